@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"coop/crdt/history"
 	"coop/crdt/record"
@@ -39,6 +40,7 @@ const (
 	maxWorkEach = 3     // more, for each piece
 	maxLineWork = 1_000 // of a line
 	maxLineEach = 10    // more, for each piece of it
+	maxSideEach = 100   // for the sides of a place: as much as for a line, and this for each piece of the place
 )
 
 // Between the sides of a place, where one line is shown for all.
@@ -106,17 +108,45 @@ func (l *Library) passages(d document, in clock, field string) []Passage {
 }
 
 // view finds what was changed apart.
-func (l *Library) view(d document, in clock, field string) (all []Passage) {
+func (l *Library) view(d document, in clock, field string) []Passage {
 	r := l.replay(d)
 	view := apart{r: r, in: in, pieces: r.pieces(d.schema.index(field), in), left: map[int32]clock{}}
 	view.most = maxWork + maxWorkEach*len(view.pieces)
+	return view.passages(view.places(), func(p place) Passage {
+		view.work, view.most = 0, maxLineWork+maxSideEach*(p.to-p.from)
+		return view.both(p)
+	})
+}
+
+// passages returns what is said in some places, and between them.
+func (v *apart) passages(places []place, both func(place) Passage) (all []Passage) {
 	at := 0
-	for _, p := range view.places() {
-		all = append(all, view.say(at, p.from)...)
-		all = append(all, view.both(p))
+	for _, p := range places {
+		all = followed(all, append(v.say(at, p.from), both(p))...)
 		at = p.to
 	}
-	return append(all, view.say(at, len(view.pieces))...)
+	return followed(all, v.say(at, len(v.pieces))...)
+}
+
+// followed appends passages, with a space between two that would read as one number.
+func followed(all []Passage, more ...Passage) []Passage {
+	for _, p := range more {
+		says, before := p.String(), ""
+		for i := len(all) - 1; i >= 0 && says != "" && before == ""; i-- {
+			before = all[i].String()
+		}
+		if oneNumber(before, says) {
+			all = append(all, Passage{Text: " "})
+		}
+		all = append(all, p)
+	}
+	return all
+}
+
+func oneNumber(a, b string) bool {
+	last, _ := utf8.DecodeLastRuneInString(strings.TrimRight(a, ".,"))
+	first, _ := utf8.DecodeRuneInString(strings.TrimLeft(b, ".,"))
+	return unicode.IsDigit(last) && unicode.IsDigit(first)
 }
 
 func plain(s string) []Passage {
@@ -141,7 +171,8 @@ type place struct {
 	by       []int32
 }
 
-// pieces returns what a version has of a text, cut where words of what it shows begin.
+// pieces returns what a version has of a text, cut where words of what it shows begin. Edits outside the version cut
+// runs too. Those are joined again, or a later edit could change how people read the version on which they vote.
 func (r *replay) pieces(field int, in clock) []piece {
 	s, put, shown := r.texts[field], strings.Builder{}, strings.Builder{}
 	all, outs := make([]piece, 0, len(s.runs)), make([]int32, 0, len(s.gone))
@@ -162,10 +193,17 @@ func (r *replay) pieces(field int, in clock) []piece {
 		if p.shown = len(p.outs) == 0; p.shown {
 			shown.WriteString(p.text)
 		}
-		at := len(all)
-		for ; at > 0 && len(all)-at < maxPassed && r.passes(p, all[at-1]); at-- {
+		slices.Sort(p.outs)
+		if last := len(all) - 1; last >= 0 && all[last].by == p.by && slices.Equal(all[last].outs, p.outs) {
+			all[last].text = put.String()[begins-len(all[last].text):]
+		} else {
+			all = append(all, p)
 		}
-		all = slices.Insert(all, at, p)
+	}
+	for i, p := range all {
+		for at := i; at > 0 && i-at < maxPassed && r.passes(p, all[at-1]); at-- {
+			all[at-1], all[at] = p, all[at-1]
+		}
 	}
 	return cutAtWords(all, text.Words(shown.String()))
 }
@@ -233,8 +271,10 @@ func (v *apart) say(from, to int) []Passage {
 // both returns what each side says of a place. What they say alike counts once.
 func (v *apart) both(p place) (out Passage) {
 	slices.SortFunc(p.by, v.r.g.compare)
+	var reads []Passage
 	for _, e := range p.by {
-		says, left := v.version(p, e), v.r.g.all[e].ref
+		reads = v.side(p, e)
+		says, left := Flat(reads), v.r.g.all[e].ref
 		if i := slices.IndexFunc(out.Sides, func(s Side) bool { return s.Text == says }); i >= 0 {
 			out.Sides[i].Edits = append(out.Sides[i].Edits, left)
 		} else {
@@ -242,12 +282,46 @@ func (v *apart) both(p place) (out Passage) {
 		}
 	}
 	if len(out.Sides) == 1 {
-		out = Passage{Text: out.Sides[0].Text}
+		out = asOne(reads)
 	}
 	for _, m := range v.say(p.from, p.to) {
 		out.merged = m.Text
 	}
 	return out
+}
+
+// asOne makes one passage of some. If one of them has sides, those take in what stands before and behind it.
+func asOne(all []Passage) (one Passage) {
+	at := slices.IndexFunc(all, func(p Passage) bool { return p.Sides != nil })
+	if at < 0 {
+		return Passage{Text: Flat(all)}
+	}
+	one.Sides = all[at].Sides
+	first, last := &one.Sides[0], &one.Sides[len(one.Sides)-1]
+	first.Text, last.Text = Flat(all[:at])+first.Text, last.Text+Flat(all[at+1:])
+	return one
+}
+
+// side returns what people read of a place in the version that an edit left. That version may have places of its own,
+// which its author saw and did not settle. Where it takes too much to find them, it is the merged text.
+func (v *apart) side(p place, e int32) []Passage {
+	merged := v.version(p, e)
+	if v.work += len(merged); v.work > v.most {
+		return plain(merged)
+	}
+	then := apart{r: v.r, in: v.after(e), left: v.left, work: v.work, most: v.most}
+	for _, of := range v.pieces[p.from:p.to] {
+		if v.r.g.has(then.in, of.by) {
+			of.outs = slices.DeleteFunc(slices.Clone(of.outs), func(e int32) bool { return !v.r.g.has(then.in, e) })
+			of.shown = len(of.outs) == 0
+			then.pieces = append(then.pieces, of)
+		}
+	}
+	then.pieces = cutAtWords(then.pieces, text.Words(merged))
+	places, _ := then.find()
+	reads := then.passages(places, then.both)
+	v.work = then.work
+	return reads
 }
 
 // version returns what a place says in the version that an edit left.
@@ -319,6 +393,25 @@ func (v *apart) find() (all []place, ok bool) {
 			return nil, false
 		}
 	}
+	return v.withNumbers(all)
+}
+
+// withNumbers adds to some places the numbers between them that nobody wrote.
+func (v *apart) withNumbers(found []place) (all []place, ok bool) {
+	for i := range v.pieces {
+		if len(found) > 0 && found[0].from == i {
+			all, found = v.add(all, found[0]), found[1:]
+		}
+		if !v.pieces[i].first || within(all, v.wordAt(i)) {
+			continue
+		}
+		if p, wrong := v.numberOfNobody(v.wordAt(i)); wrong {
+			all = v.add(all, v.grown(p))
+		}
+		if v.work > v.most {
+			return nil, false
+		}
+	}
 	return all, true
 }
 
@@ -328,17 +421,16 @@ func within(all []place, p place) bool {
 	return last >= 0 && all[last].from <= p.from && p.to <= all[last].to
 }
 
-// add adds a place to those before it, of which it may go on some.
+// add adds a place to those before it, of which it may go on some. One that somebody settled ends no other.
 func (v *apart) add(all []place, p place) []place {
-	for len(all) > 0 && all[len(all)-1].to > p.from {
-		last := all[len(all)-1]
-		p.from, p.to = min(p.from, last.from), max(p.to, last.to)
-		all = all[:len(all)-1]
+	kept := len(all)
+	for ; kept > 0 && all[kept-1].to > p.from; kept-- {
+		p.from, p.to = min(p.from, all[kept-1].from), max(p.to, all[kept-1].to)
 	}
-	if p.by = v.last(v.pieces[p.from:p.to]); len(p.by) > 1 {
-		all = append(all, p)
+	if p.by = v.last(v.pieces[p.from:p.to]); len(p.by) < 2 {
+		return all
 	}
-	return all
+	return append(all[:kept], p)
 }
 
 // last returns those edits of some pieces that no other of them knew: at most maxSides.
@@ -380,10 +472,7 @@ func (v *apart) wordOfSeveral(_, i int) (p place, found bool) {
 	if !v.pieces[i].first {
 		return p, false
 	}
-	p = place{from: i, to: i + 1}
-	for k := v.next(i); k < len(v.pieces) && !v.pieces[k].first; k = v.next(k) {
-		p.to = k + 1
-	}
+	p = v.wordAt(i)
 	before, behind := i > 0 && !v.pieces[i-1].shown, p.to < len(v.pieces) && !v.pieces[p.to].shown
 	if p.to == i+1 && !before && !behind { // so it is with most words
 		return p, false
@@ -399,6 +488,54 @@ func (v *apart) wordOfSeveral(_, i int) (p place, found bool) {
 		p.to++
 	}
 	return p, p.to-p.from > 1 && len(v.last(v.pieces[p.from:p.to])) > 1
+}
+
+// wordAt returns the word that is shown from a piece on.
+func (v *apart) wordAt(i int) place {
+	p := place{from: i, to: i + 1}
+	for k := v.next(i); k < len(v.pieces) && !v.pieces[k].first; k = v.next(k) {
+		p.to = k + 1
+	}
+	return p
+}
+
+// numberOfNobody finds a number that none of those had whole who last changed it or what is beside it: 125, where one
+// made 12534 of "12 or 34" and the other took out 34.
+func (v *apart) numberOfNobody(at place) (p place, found bool) {
+	counts := func(of piece) bool { return of.shown && strings.ContainsFunc(of.text, unicode.IsDigit) }
+	if !slices.ContainsFunc(v.pieces[at.from:at.to], counts) {
+		return p, false
+	}
+	p = place{from: v.edge(at.from, -1), to: v.edge(at.to-1, 1) + 1}
+	sides, word := v.last(v.pieces[p.from:p.to]), v.say(at.from, at.to)[0].Text
+	whole := func(e int32) bool {
+		left, right := v.reads(at.from-1, -1, v.after(e)), v.reads(at.to, 1, v.after(e))
+		return v.version(at, e) == word && !goesOn(left, word+right) && !goesOn(left+word, right)
+	}
+	if len(sides) < 2 || slices.ContainsFunc(sides, whole) {
+		return p, false
+	}
+	inner := place{from: min(p.from+1, at.from), to: max(p.to-1, at.to)} // without the spaces around it
+	if len(v.last(v.pieces[inner.from:inner.to])) > 1 {
+		p = inner
+	}
+	return p, true
+}
+
+// maxBeside is how many words or signs beside a word can decide where it ends.
+const maxBeside = 4
+
+// edge returns the last piece from i on, or back where step is -1, that decides where a word ends that ends with i.
+func (v *apart) edge(i, step int) int {
+	for shown := 0; shown < maxBeside && i+step >= 0 && i+step < len(v.pieces); {
+		if i += step; !v.pieces[i].shown {
+			continue
+		}
+		if shown++; strings.TrimSpace(v.pieces[i].text) == "" {
+			break
+		}
+	}
+	return i
 }
 
 // goesOn reports whether two texts make one word where they meet.
@@ -488,7 +625,7 @@ const maxWord = 64
 // reads returns what a version shows from a piece on, or up to it where step is -1, as far as one word may reach.
 func (v *apart) reads(i, step int, in clock) (says string) {
 	for ; i >= 0 && i < len(v.pieces) && len(says) < maxWord && !strings.ContainsAny(says, " \n"); i += step {
-		if !v.has(in, v.pieces[i]) {
+		if v.work++; !v.has(in, v.pieces[i]) {
 			continue
 		}
 		if step < 0 {

@@ -1,6 +1,8 @@
 package document_test
 
 import (
+	"flag"
+	"fmt"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -279,7 +281,7 @@ func TestApartIsBounded(t *testing.T) {
 	got := shownNow(t, w.nodes[0], w, "notes")
 	if lines := strings.Split(got, "\n"); len(lines) != 5 || lines[0] != "The fee is [15|18] euro." || lines[2] != "Be kind." ||
 		lines[3] != lines[0] || len(lines[1]) != 2*length+len("[|]") {
-		t.Errorf("it reads %.99q … of %d", got, len(got))
+		t.Errorf("it reads %.99q … %q of %d", got, got[len(got)-99:], len(got))
 	}
 }
 
@@ -360,5 +362,103 @@ func TestParts(t *testing.T) {
 	}
 	if got := w.value(0, doc).Text("notes"); got != typed {
 		t.Errorf("it says %.60q … of %d", got, len(got))
+	}
+}
+
+// TestVersionReadsTheSame: people vote on a version as they read it, so no later edit changes how it reads.
+func TestVersionReadsTheSame(t *testing.T) {
+	const was = "Bo gets 5kg flour."
+	w := newWorld(t, 2)
+	doc := w.create(0, document.Splice("notes", 0, 0, was))
+	w.sync()
+	w.mustEdit(0, doc, document.Diff("notes", was, "Bo gets 50kg flour.")...)
+	w.mustEdit(1, doc, document.Diff("notes", was, "Bo gets 5kg saffron.")...)
+	w.sync()
+	version := w.nodes[0].lib.Version(doc)
+	voted := w.reads(0, doc, version)
+	for at := range len(was) {
+		w.mustEdit(0, doc, document.Splice("notes", at, 0, "x"), document.Splice("notes", at, 1, ""))
+	}
+	if now := w.reads(0, doc, version); now != voted {
+		t.Errorf("it read %q, and now %q", voted, now)
+	}
+}
+
+// reads is how a node shows the notes of a version.
+func (w *world) reads(n int, doc record.ID, version []record.ID) string {
+	w.t.Helper()
+	passages, err := w.nodes[n].lib.Passages(doc, version, "notes")
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	return document.Flat(passages)
+}
+
+// TestNumberOfNobody: one joins two numbers while another takes one of them out.
+func TestNumberOfNobody(t *testing.T) {
+	w := newWorld(t, 2)
+	doc := w.create(0, document.Splice("notes", 0, 0, "pay 12 or 34 euro"))
+	w.sync()
+	w.mustEdit(0, doc, document.Splice("notes", 6, 4, "5"))
+	w.mustEdit(1, doc, document.Splice("notes", 10, 2, ""))
+	w.sync()
+	if got := shownNow(t, w.nodes[0], w, "notes"); got != "pay [12 or |12534] euro" {
+		t.Errorf("it reads %q", got)
+	}
+}
+
+var typists = flag.Uint64("typists", 1000, "how many stories TestTypedNumbers plays")
+
+// TestTypedNumbers: three people type into a text as they read it, meet now and then, and leave what was changed apart
+// as it is. Nobody ever reads a number that nobody typed.
+func TestTypedNumbers(t *testing.T) {
+	const first = "pay 1,200 or 3.50 now"
+	seeds := []uint64{6324, 7842, 10955} // which were red
+	for seed := range *typists {
+		seeds = append(seeds, seed)
+	}
+	for _, seed := range seeds {
+		rng, w, story := rand.New(rand.NewPCG(seed, 1)), newWorld(t, 3), first
+		doc := w.create(0, document.Splice("notes", 0, 0, first))
+		w.sync()
+		reads := func(n int) string {
+			says := w.reads(n, doc, nil)
+			for _, shown := range number.FindAllString(says, -1) {
+				if !slices.Contains([]string{"1,200", "3.50", "15", "1,8", "70", "5"}, shown) {
+					t.Fatalf("seed %d: %s\n%d reads %s", seed, story, n, says)
+				}
+			}
+			return says
+		}
+		for range 2 + rng.IntN(7) {
+			n, word := rng.IntN(3), []string{"15kg", "1,8", "70", "not", "5."}[rng.IntN(5)]
+			if rng.IntN(4) == 0 {
+				w.nodes[n].pull(w.nodes[rng.IntN(3)])
+			}
+			words := strings.Split(reads(n), " ")
+			at := rng.IntN(len(words))
+			typed := strings.Join(slices.Replace(words, at, at+1, [][]string{{word}, {words[at], word}, nil}[rng.IntN(3)]...), " ")
+			story += fmt.Sprintf("\n%d makes %q of %q", n, typed, reads(n))
+			if e, _ := w.nodes[n].lib.Rewrite(w.keys[n].Public(), doc, nil, "notes", typed); len(e.Ops) > 0 {
+				w.mustEdit(n, doc, e.Ops...)
+			}
+		}
+		w.sync()
+		reads(0)
+		passages, _ := w.nodes[0].lib.Passages(doc, nil, "notes")
+		settled := ""
+		for _, p := range passages {
+			if settled += p.Text; p.Sides != nil {
+				settled += p.Sides[len(p.Sides)-1].Text
+			}
+		}
+		if e, _ := w.nodes[0].lib.Rewrite(w.keys[0].Public(), doc, nil, "notes", settled); len(e.Ops) > 0 {
+			w.mustEdit(0, doc, e.Ops...)
+		}
+		for _, shown := range number.FindAllString(w.reads(0, doc, nil), -1) {
+			if !slices.Contains(number.FindAllString(settled, -1), shown) {
+				t.Fatalf("seed %d: who chooses the last side of each place types %q, and reads %s", seed, settled, shown)
+			}
+		}
 	}
 }

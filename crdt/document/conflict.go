@@ -32,7 +32,19 @@ func (c Change) Value() string {
 func (l *Library) Branched(doc record.ID) bool {
 	created, _ := l.h.Find(doc)
 	k, ok := l.docs[created]
-	return ok && k.edits != nil && !k.edits.linear
+	return ok && k.branched()
+}
+
+func (k *kept) branched() bool { return k.edits != nil && !k.edits.linear }
+
+// AllBranched returns the documents of which Branched says so, sorted.
+func (l *Library) AllBranched() (all []record.ID) {
+	for created, k := range l.docs {
+		if k.branched() {
+			all = append(all, l.h.ID(created))
+		}
+	}
+	return record.SortIDs(all)
 }
 
 // Conflicts returns, in the order of the schema, the fields of a document whose

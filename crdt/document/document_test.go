@@ -577,6 +577,10 @@ func TestOpen(t *testing.T) {
 	if got, want := r.said(docs), w.nodes[2].said(docs); got != want {
 		t.Errorf("edited it says\n%s\nand elsewhere\n%s", got, want)
 	}
+	r.open(r.cache(doc))
+	if got, want := r.lib.Version(doc), w.nodes[2].lib.Version(doc); !slices.Equal(got, want) || !r.lib.Branched(doc) {
+		t.Errorf("opened again its version is %v, and elsewhere %v", got, want)
+	}
 }
 
 // TestReadAgain: a text that was read says what each edit leaves, also one that only takes out what another put in.

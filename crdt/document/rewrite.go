@@ -45,14 +45,21 @@ func rewrite(field string, was []Passage, typed string, most int) []Op {
 	type end struct{ shown, merged int }
 	shown, merged, ends := Flat(was), strings.Builder{}, []end{{}}
 	all := joined(shown, hunks(shown, typed), most)
+	var spaces []int
 	for _, p := range was {
 		from := ends[len(ends)-1].shown
 		to := from + len(p.String())
-		if p.merged != p.String() {
-			all = wholly(shown, all, from, to)
+		switch {
+		case p.merged == "" && p.Text == " ": // between two numbers, see followed: who writes beside it writes it too
+			spaces = append(spaces, from)
+		case p.merged != p.String():
+			all = wholly(shown, all, from, to, 0)
 		}
 		merged.WriteString(p.merged)
 		ends = append(ends, end{to, merged.Len()})
+	}
+	for _, at := range spaces {
+		all = wholly(shown, all, at, at+1, 1)
 	}
 	there := func(at int) int {
 		i, _ := slices.BinarySearchFunc(ends, at, func(e end, at int) int { return e.shown - at })
@@ -64,14 +71,14 @@ func rewrite(field string, was []Passage, typed string, most int) []Op {
 	return splices(field, merged.String(), all)
 }
 
-// wholly makes one hunk of those that change a place of a text, and of the place.
-func wholly(text string, all []hunk, from, to int) []hunk {
-	first := slices.IndexFunc(all, func(h hunk) bool { return h.from < to && h.to > from })
+// wholly makes one hunk of those that change a place of a text, or so many bytes beside it, and of the place.
+func wholly(text string, all []hunk, from, to, beside int) []hunk {
+	first := slices.IndexFunc(all, func(h hunk) bool { return h.from < to+beside && h.to > from-beside })
 	if first < 0 {
 		return all
 	}
 	behind := first
-	for behind < len(all) && all[behind].from < to {
+	for behind < len(all) && all[behind].from < to+beside {
 		behind++
 	}
 	h := hunk{from: min(from, all[first].from), to: max(to, all[behind-1].to)}

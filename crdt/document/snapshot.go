@@ -1,9 +1,11 @@
 package document
 
 import (
+	"encoding/binary"
 	"fmt"
 	"io"
 	"maps"
+	"math"
 	"slices"
 
 	"coop/crdt/history"
@@ -19,11 +21,12 @@ const maxListed = 1 << 15
 // saved is one document as WriteTo writes it: which records stand in it, by
 // their places in this node's order of admission, and their sizes.
 type saved struct {
-	_       struct{} `cbor:",toarray"`
-	Schema  string
-	Created savedEdit
-	Edits   [][]savedEdit // after the record that made it, so many at a time
-	Says    []savedCell   // by field, where it has many edits and somebody asked
+	_      struct{} `cbor:",toarray"`
+	Schema string
+	Edits  []byte      // the record that made it and those after it, as savedEdit.append writes them
+	Linear bool        // see edits
+	Heads  []bool      // by chain
+	Says   []savedCell // by field, where it has many edits and somebody asked
 }
 
 // savedCell is what a field says, and how people read it if it is a Text that was changed apart.
@@ -43,19 +46,42 @@ type savedPassage struct {
 	Merged string
 }
 
+// savedEdit is one record of a document. It is written as varints: to decode ten thousand of them as CBOR takes longer
+// than all else that opens a document.
 type savedEdit struct {
-	_        struct{} `cbor:",toarray"`
-	Ref      uint32
-	LenBytes uint32
-	Chars    uint32
-	Named    []int32 // the version that it named, if it did
+	ref   history.Ref
+	size  size
+	named clock // the version that it named, if it did
 }
 
-func save(ref history.Ref, s size) savedEdit {
-	return savedEdit{Ref: uint32(ref), LenBytes: uint32(s.lenBytes), Chars: uint32(s.chars)}
+func (e savedEdit) append(b []byte) []byte {
+	head := []int32{int32(e.ref), int32(e.size.lenBytes), int32(e.size.chars), int32(len(e.named))}
+	for _, n := range append(head, e.named...) {
+		b = binary.AppendUvarint(b, uint64(n))
+	}
+	return b
 }
 
-func (e savedEdit) size() size { return size{1, int(e.LenBytes), int(e.Chars)} }
+// cutEdit reads the first of some edits, and returns the bytes behind it. It must be a record of that kind.
+func (l *Library) cutEdit(b []byte, kind string) (e savedEdit, rest []byte, err error) {
+	whole := true
+	next := func() int {
+		n, read := binary.Uvarint(b)
+		if whole = whole && read > 0 && n <= math.MaxInt32; !whole {
+			return 0
+		}
+		b = b[read:]
+		return int(n)
+	}
+	e.ref, e.size = history.Ref(next()), size{1, next(), next()}
+	for left := next(); left > 0 && whole; left-- {
+		e.named = append(e.named, int32(next()))
+	}
+	if !whole || int(e.ref) >= l.h.Len() || l.h.At(e.ref).Kind != kind {
+		return e, nil, fmt.Errorf("documents: record %d is no %s", e.ref, kind)
+	}
+	return e, b, nil
+}
 
 // WriteTo writes which records stand in which document, for a cache of this
 // node: Read then need not judge them again. It means nothing to other nodes.
@@ -79,23 +105,23 @@ func (l *Library) WriteTo(w io.Writer) (n int64, err error) {
 
 func (l *Library) save(created history.Ref) saved {
 	k := l.docs[created]
-	s := saved{Schema: k.schema.Name, Created: save(created, k.size)}
+	s := saved{Schema: k.schema.Name, Edits: savedEdit{created, k.size, nil}.append(nil)}
 	if k.edits == nil {
 		return s
 	}
-	var edits []savedEdit
+	s.Linear = k.edits.linear
+	for _, c := range k.edits.chains {
+		s.Heads = append(s.Heads, c.head)
+	}
 	for i, e := range k.edits.all[1:] {
 		of := k.edits.chains[e.chain].upTo
 		own := of[e.pos]
 		if e.pos > 0 {
 			own = own.minus(of[e.pos-1])
 		}
-		edit := save(e.ref, own)
-		edit.Named = k.edits.named[int32(i+1)]
-		edits = append(edits, edit)
+		s.Edits = savedEdit{e.ref, own, k.edits.named[int32(i+1)]}.append(s.Edits)
 	}
-	s.Edits = slices.Collect(slices.Chunk(edits, maxListed))
-	if v, ok := l.values.Peek(created); ok && len(edits) > fewEdits {
+	if v, ok := l.values.Peek(created); ok && len(k.edits.all) > fewEdits {
 		views, _ := l.views.Peek(created)
 		s.Says = v.save(views)
 	}
@@ -139,37 +165,44 @@ func (l *Library) Read(b []byte) (rest []byte, err error) {
 
 func (l *Library) load(s saved) error {
 	i := slices.IndexFunc(l.schemas, func(schema Schema) bool { return schema.Name == s.Schema })
-	if i < 0 || !l.isA(KindCreate, s.Created) {
-		return fmt.Errorf("documents: record %d made none called %q", s.Created.Ref, s.Schema)
+	if i < 0 {
+		return fmt.Errorf("documents: there is no schema %q", s.Schema)
 	}
-	created := history.Ref(s.Created.Ref)
-	l.docs[created] = &kept{schema: &l.schemas[i], size: s.Created.size()}
-	if len(s.Edits) == 0 {
+	created, rest, err := l.cutEdit(s.Edits, KindCreate)
+	if err != nil {
+		return err
+	}
+	k := &kept{schema: &l.schemas[i], size: created.size}
+	if l.docs[created.ref] = k; len(rest) == 0 {
 		return nil
 	}
-	g := newEdits(l.h, created, s.Created.size())
-	edits := slices.Concat(s.Edits...)
-	g.all = slices.Grow(g.all, len(edits))
-	for _, e := range edits {
-		if !l.isA(KindEdit, e) {
-			return fmt.Errorf("documents: record %d is no edit", e.Ref)
-		}
-		ref := history.Ref(e.Ref)
-		past := g.past(ref)
-		if len(e.Named) == 0 {
-			g.add(ref, past, false, e.size())
-			continue
-		}
-		if clock(e.Named).common(past) != clock(e.Named).count() {
-			return fmt.Errorf("documents: edit %d names what it had not seen", e.Ref)
-		}
-		g.add(ref, e.Named, true, e.size())
+	k.edits = newEdits(l.h, created.ref, created.size)
+	if err := l.loadEdits(k.edits, rest, s); err != nil || len(s.Says) == 0 {
+		return err
 	}
-	l.docs[created].edits = g
-	if len(s.Says) == 0 {
-		return nil
+	return l.loadSays(document{created.ref, k.schema, k.edits}, s.Says)
+}
+
+// loadEdits builds the graph of a document. What follows from the past of each edit it takes from the cache.
+func (l *Library) loadEdits(g *edits, b []byte, s saved) error {
+	for len(b) > 0 {
+		e, rest, err := l.cutEdit(b, KindEdit)
+		if err != nil {
+			return err
+		}
+		if e.named != nil && e.named.common(g.past(e.ref)) != e.named.count() {
+			return fmt.Errorf("documents: edit %d names what it had not seen", e.ref)
+		}
+		g.add(e.ref, e.named, e.named != nil, e.size)
+		b = rest
 	}
-	return l.loadSays(document{created, &l.schemas[i], g}, s.Says)
+	if g.linear = s.Linear; len(s.Heads) != len(g.chains) {
+		return fmt.Errorf("documents: %d chains of edits, not %d", len(g.chains), len(s.Heads))
+	}
+	for no, head := range s.Heads {
+		g.chains[no].head = head
+	}
+	return nil
 }
 
 // loadSays has ready what a document says, so that its edits are replayed only when there is another.
@@ -197,8 +230,4 @@ func (l *Library) loadSays(d document, says []savedCell) error {
 		l.views.Add(d.created, views)
 	}
 	return nil
-}
-
-func (l *Library) isA(kind string, e savedEdit) bool {
-	return int64(e.Ref) < int64(l.h.Len()) && l.h.At(history.Ref(e.Ref)).Kind == kind
 }
