@@ -1,6 +1,7 @@
 package listing
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 	"unicode"
@@ -34,7 +35,7 @@ func (q Query) Match(l Listing) bool {
 	if q.category != "" && q.category != Fold(l.Category) {
 		return false
 	}
-	return q.Finds(append([]string{l.Title, l.Category, l.Place, l.Text}, l.Tags...)...)
+	return len(q.words) == 0 || q.Finds(append([]string{l.Title, l.Category, l.Place, l.Text}, l.Tags...)...)
 }
 
 // Finds reports whether every word of q stands somewhere in texts.
@@ -42,13 +43,11 @@ func (q Query) Finds(texts ...string) bool {
 	if len(q.words) == 0 {
 		return true
 	}
-	fields := make([]string, len(texts))
-	for i, text := range texts {
-		fields[i] = Fold(text)
+	all := make([]byte, 0, 1024) // on the stack, as long as it fits
+	for _, text := range texts {
+		all = append(appendFold(all, text), ' ') // which no word has
 	}
-	return !slices.ContainsFunc(q.words, func(w string) bool {
-		return !slices.ContainsFunc(fields, func(f string) bool { return strings.Contains(f, w) })
-	})
+	return !slices.ContainsFunc(q.words, func(w string) bool { return !bytes.Contains(all, []byte(w)) })
 }
 
 // letters are folded to what people type who do not have them on their keyboard
@@ -59,21 +58,32 @@ var letters = map[rune]string{
 }
 
 // Fold returns s without case and accents, for comparing what people type.
-func Fold(s string) string {
-	if strings.IndexFunc(s, func(r rune) bool { return r >= utf8.RuneSelf }) < 0 {
-		return strings.ToLower(s)
+func Fold(s string) string { return string(appendFold(make([]byte, 0, 64), s)) }
+
+func appendFold(b []byte, s string) []byte {
+	for i := range len(s) {
+		switch c := s[i]; {
+		case c >= utf8.RuneSelf:
+			return appendDecomposed(b, s[i:])
+		case 'A' <= c && c <= 'Z':
+			b = append(b, c+'a'-'A')
+		default:
+			b = append(b, c)
+		}
 	}
-	var b strings.Builder
-	b.Grow(len(s))
+	return b
+}
+
+func appendDecomposed(b []byte, s string) []byte {
 	for _, r := range norm.NFKD.String(s) {
 		r = unicode.ToLower(r)
 		if r < utf8.RuneSelf {
-			b.WriteByte(byte(r))
+			b = append(b, byte(r))
 		} else if other, ok := letters[r]; ok {
-			b.WriteString(other)
+			b = append(b, other...)
 		} else if !unicode.Is(unicode.Mn, r) {
-			b.WriteRune(r)
+			b = utf8.AppendRune(b, r)
 		}
 	}
-	return b.String()
+	return b
 }

@@ -88,7 +88,10 @@ func (t Table[K, V]) Clone() Table[K, V] { return Table[K, V]{t.tree.clone()} }
 
 // Get returns the value under k, and whether there is one.
 func (t Table[K, V]) Get(k K) (v V, ok bool) {
-	row, ok := t.tree.get(&k)
+	if t.Len() == 0 { // so are many; then no key is put on the heap
+		return v, false
+	}
+	row, ok := t.tree.get(new(k))
 	if ok {
 		v = row.(*pair[K, V]).Value
 	}
