@@ -81,6 +81,7 @@ var owners = map[string]string{
 	"github.com/dgraph-io/badger":        "node/store",
 	"github.com/automerge/automerge-go":  "crdt/document",
 	"github.com/libp2p/":                 "sync/p2p",
+	"github.com/quic-go/":                "sync/p2p",
 	"github.com/multiformats/":           "sync/p2p",
 	"golang.org/x/net/dns/":              "sync/p2p",
 	"golang.org/x/net/ipv":               "sync/p2p",

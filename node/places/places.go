@@ -17,6 +17,9 @@ const (
 	// addrsEvery is how often the node looks where it can be reached, at most.
 	addrsEvery = 2 * time.Second
 
+	// addrsSoon is the same while it is nowhere.
+	addrsSoon = 100 * time.Millisecond
+
 	// addrsKept is how often the home is written because others are somewhere else, at
 	// most: what a crash takes back, peers bring again.
 	addrsKept = 10 * time.Second
@@ -69,8 +72,11 @@ func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 		return 0, false
 	}
 	if left = pauseLeft(p.looked, now, addrsEvery); left == 0 {
-		p.looked = now
-		p.say(now)
+		all := p.network.Addrs()
+		if p.looked = now; len(all) == 0 { // most often it does not listen yet
+			p.looked = now.Add(addrsSoon - addrsEvery)
+		}
+		p.say(now, all)
 		p.forget()
 	}
 	if p.moved {
@@ -97,9 +103,9 @@ func pauseLeft(last, now time.Time, pause time.Duration) time.Duration {
 // say tells the replica where this node is, if it is anywhere: who was on a
 // network is there again when others hear of it. Addresses with a zone hold for this
 // computer only.
-func (p *Places) say(now time.Time) {
+func (p *Places) say(now time.Time, all []string) {
 	var own []string
-	for _, a := range p.network.Addrs() {
+	for _, a := range all {
 		if a, _, _ = strings.Cut(a, "/p2p/"); !strings.HasPrefix(a, "/ip6zone/") {
 			own = append(own, a)
 		}

@@ -32,6 +32,8 @@ const (
 	// others said where they are: each costs memory, and a mesh is held together by fewer.
 	enoughPeers = 32
 
+	movesMost = 3 // new addresses of a friend that end a pause, until it is met: a member can make them up
+
 	findsMost      = 256 // peers announced on the local network that are remembered
 	findsPerSource = 16  // and those that one address announced: a computer with a few homes
 	findTries      = 6   // dials of one that never let us in, until it is forgotten: a minute
@@ -48,6 +50,7 @@ type callee struct {
 	told   bool           // others said where it is
 	met    bool           // it and this node let each other in
 	failed int            // dials in a row that led to nothing
+	moves  int            // pauses that ended because it was said to be elsewhere, since it was last met
 	pause  time.Duration
 	begun  time.Time // the last dial
 	stop   func()    // ends it
@@ -217,8 +220,26 @@ func (n *Net) PassedOn(all []wire.AddrTerms) {
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	known := n.known()
+	for p, addrs := range said {
+		c, was := n.callees[p], slices.Concat(n.told[p], known[p])
+		fresh := slices.ContainsFunc(addrs, func(a ma.Multiaddr) bool { return !ma.Contains(was, a) })
+		if c != nil && c.bond() == friendly && fresh && n.byPeer[p] == nil {
+			c.moved()
+		}
+	}
 	n.told = said
 	n.wakeDialling()
+}
+
+// moved has a peer called again that is elsewhere now, but not twice in a second. A call of where it was ends.
+func (c *callee) moved() {
+	if c.moves++; c.moves > movesMost {
+		return
+	}
+	if c.pause, c.next = 0, c.begun.Add(dialFirst); c.busy {
+		c.stop()
+	}
 }
 
 // Forget makes strangers of the peers at these addresses, which end in their ids: they were put out.
@@ -305,7 +326,7 @@ func (n *Net) meet(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if c := n.callees[p]; c != nil {
-		c.met, c.failed, c.pause = true, 0, 0
+		c.met, c.failed, c.moves, c.pause = true, 0, 0, 0
 	}
 }
 

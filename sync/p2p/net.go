@@ -13,7 +13,6 @@ package p2p
 
 import (
 	"context"
-	"crypto/ed25519"
 	"fmt"
 	"log/slog"
 	"net"
@@ -23,23 +22,12 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/libp2p/go-libp2p"
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
-	"github.com/libp2p/go-libp2p/core/connmgr"
-	"github.com/libp2p/go-libp2p/core/crypto"
 	"github.com/libp2p/go-libp2p/core/event"
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
-	"github.com/libp2p/go-libp2p/core/pnet"
-	"github.com/libp2p/go-libp2p/core/transport"
 	"github.com/libp2p/go-libp2p/gologshim"
-	"github.com/libp2p/go-libp2p/p2p/muxer/yamux"
-	"github.com/libp2p/go-libp2p/p2p/net/swarm"
-	"github.com/libp2p/go-libp2p/p2p/security/noise"
-	libp2pquic "github.com/libp2p/go-libp2p/p2p/transport/quic"
-	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
-	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
@@ -197,52 +185,15 @@ func (n *Net) spawn(f func()) {
 }
 
 func (n *Net) startHost() error {
-	key, err := crypto.UnmarshalEd25519PrivateKey(ed25519.NewKeyFromSeed(n.cfg.Seed[:]))
-	if err != nil {
-		return fmt.Errorf("transport key: %w", err)
-	}
-	manager, err := newLimits()
+	limits, err := newLimits()
 	if err != nil {
 		return fmt.Errorf("network limits: %w", err)
 	}
-	n.host, err = libp2p.New(
-		libp2p.Identity(key), libp2p.NoListenAddrs, libp2p.ResourceManager(manager), libp2p.ConnectionGater(gate{n}),
-		// One that trims would trim members: who is not in is bounded by the gate, and who is in stays.
-		libp2p.ConnectionManager(connmgr.NullConnMgr{}),
-		// TLS, which QUIC cannot do without, looks at the clock.
-		libp2p.Security(noise.ID, noise.New), libp2p.SwarmOpts(swarm.WithDialRanker(tcpFirst)),
-		// Without reuse two nodes cannot share a TCP port and take each other's peers. QUIC shares none;
-		// it dials from the socket it listens on, and would leave one behind for each call if it did not.
-		libp2p.Transport(tcp.NewTCPTransport, tcp.DisableReuseport()), libp2p.Transport(newQUIC),
-		libp2p.Muxer(yamux.ID, newYamux()),
-		libp2p.DisableRelay(), libp2p.ForceReachabilityPrivate(), libp2p.DisableIdentifyAddressDiscovery(),
-		libp2p.DisableMetrics(), libp2p.Ping(false), libp2p.UserAgent("coop"),
-	)
-	if err != nil {
+	if n.host, err = newHost(n.cfg.Seed, limits, gate{n}); err != nil {
 		return err
 	}
 	n.opened, err = n.host.EventBus().Emitter(new(event.EvtPeerProtocolsUpdated))
 	return err
-}
-
-// newYamux is libp2p's multiplexer for TCP, with the patience of newQUIC: its own would
-// keep a connection for a minute behind a switch that is off, and TCP itself grows ever
-// slower in trying again.
-func newYamux() *yamux.Transport {
-	t := *yamux.DefaultTransport
-	t.KeepAliveInterval = silentMax - t.ConnectionWriteTimeout
-	return &t
-}
-
-// newQUIC is libp2p's QUIC with a shorter patience: its own would show a killed
-// node as connected for up to 45 seconds. Of the two ends of a connection the less
-// patient decides for both.
-func newQUIC(
-	key crypto.PrivKey, conns *quicreuse.ConnManager, psk pnet.PSK, gater connmgr.ConnectionGater,
-	limits network.ResourceManager,
-) (transport.Transport, error) {
-	conns.ClientConfig().MaxIdleTimeout = silentMax
-	return libp2pquic.NewTransport(key, conns, psk, gater, limits)
 }
 
 // Stop closes all and waits for every goroutine of the network.

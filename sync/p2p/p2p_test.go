@@ -21,7 +21,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/libp2p/go-libp2p"
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
 	pb "github.com/libp2p/go-libp2p-pubsub/pb"
 	"github.com/libp2p/go-libp2p/core/crypto"
@@ -481,7 +480,7 @@ func stranger(t *testing.T, with *node, opens bool) host.Host {
 		if id := must(peer.IDFromPrivateKey(key)); (id < other) != opens {
 			continue
 		}
-		h := must(libp2p.New(libp2p.Identity(key), libp2p.ListenAddrStrings("/ip4/127.0.0.1/tcp/0"), libp2p.DisableRelay()))
+		h := must(p2p.BareHost(seed))
 		t.Cleanup(func() { h.Close() })
 		return h
 	}
@@ -609,7 +608,7 @@ func TestGossipOfStrangers(t *testing.T) {
 		return topic, must(topic.Subscribe())
 	}
 	// It is its turn to open the stream: it stays connected and does not.
-	mallory, friend := stranger(t, ana, true), must(libp2p.New(libp2p.ListenAddrStrings("/ip4/127.0.0.1/tcp/0")))
+	mallory, friend := stranger(t, ana, true), must(p2p.BareHost(seedOf("friend")))
 	t.Cleanup(func() { friend.Close() })
 	topic, hears := join(mallory)
 	_, friendHears := join(friend)

@@ -45,7 +45,7 @@ const (
 )
 
 // idle connects to a node as somebody new, and does no more.
-func idle(t *testing.T, to *node) transport.CapableConn {
+func idle(t *testing.T, to string) transport.CapableConn {
 	t.Helper()
 	key, _, err := crypto.GenerateEd25519Key(rand.Reader)
 	if err != nil {
@@ -54,7 +54,7 @@ func idle(t *testing.T, to *node) transport.CapableConn {
 	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: yamux.DefaultTransport}}
 	noises := must(noise.New(noise.ID, key, muxers))
 	up := must(upgrader.New([]sec.SecureTransport{noises}, muxers, nil, nil, nil))
-	addr, id := peer.SplitAddr(must(ma.NewMultiaddr(to.net.Addrs()[0])))
+	addr, id := peer.SplitAddr(must(ma.NewMultiaddr(to)))
 	c, err := must(tcp.NewTCPTransport(up, nil, nil)).Dial(t.Context(), addr, id)
 	if err != nil {
 		t.Fatal(err)
@@ -63,9 +63,9 @@ func idle(t *testing.T, to *node) transport.CapableConn {
 	return c
 }
 
-func dialTCP(t *testing.T, to *node) net.Conn {
+func dialTCP(t *testing.T, to string) net.Conn {
 	t.Helper()
-	parts := strings.Split(to.net.Addrs()[0], "/")
+	parts := strings.Split(to, "/")
 	c := must(net.Dial("tcp", parts[2]+":"+parts[4]))
 	t.Cleanup(func() { c.Close() })
 	return c
@@ -212,7 +212,7 @@ func TestIdle(t *testing.T) {
 	var mute []net.Conn
 	var proven []transport.CapableConn
 	for range 2 * places {
-		mute, proven = append(mute, dialTCP(t, ana)), append(proven, idle(t, ana))
+		mute, proven = append(mute, dialTCP(t, ana.net.Addrs()[0])), append(proven, idle(t, ana.net.Addrs()[0]))
 	}
 	open := func() (n int) {
 		for _, c := range proven {

@@ -179,3 +179,28 @@ func TestForget(t *testing.T) {
 		t.Error("who is remembered again is a stranger")
 	}
 }
+
+// TestFriendMoved: a friend whom nobody reached for long is called soon when others say that it is elsewhere. Who never
+// let this node in gains no call by that.
+func TestFriendMoved(t *testing.T) {
+	n := quietNet(t, wire0)
+	tell := func(addr string) { n.PassedOn([]wire.AddrTerms{said(1, addr), said(2, addr)}) }
+	tell("/ip4/192.0.2.1/tcp/1")
+	now := time.Now()
+	late := now.Add(dialFar)
+	friend, other := &callee{met: true, begun: now, next: late}, &callee{told: true, begun: now, next: late}
+	n.callees[decoded(t, peerID(t, 1))], n.callees[decoded(t, peerID(t, 2))] = friend, other
+	if tell("/ip4/192.0.2.1/tcp/1"); friend.next != late {
+		t.Error("the same address ends the pause")
+	}
+	if tell("/ip4/192.0.2.2/tcp/1"); friend.next != now.Add(dialFirst) || other.next != late {
+		t.Errorf("the friend is called in %v, the other in %v", friend.next.Sub(now), other.next.Sub(now))
+	}
+	for port := range movesMost {
+		friend.next = late
+		tell(fmt.Sprint("/ip4/192.0.2.3/tcp/", 1+port))
+	}
+	if friend.next != late {
+		t.Error("who makes up ever more addresses has each called at once")
+	}
+}

@@ -1,0 +1,79 @@
+package p2p
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net"
+	"syscall"
+	"time"
+
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
+
+	"coop/crdt/reason"
+)
+
+// answersMax is how long the answer to a question by multicast can take: both wait for their turn.
+const answersMax = askFirst + tellGap + time.Second
+
+// Examine says what keeps other computers from reaching or finding this node; nil: nothing is seen to. It takes up to
+// three seconds where it has to ask the local network.
+func (n *Net) Examine(ctx context.Context) *reason.Reason {
+	if why := n.Unreachable(); why.Code != "" {
+		return &why
+	}
+	if far, _, _ := n.places(); len(far) == 0 || far[0].rank == rankDown {
+		return reason.New("network/no-link")
+	}
+	if !n.cfg.MDNS || n.unannounced() == 0 {
+		return nil
+	}
+	n.ask()
+	sleep(ctx, answersMax)
+	if silent := n.unannounced(); silent > 0 {
+		return reason.New("network/no-multicast", silent)
+	}
+	return nil
+}
+
+// unannounced counts the peers on a link of this machine whose announcement never came. Silence alone does not tell a
+// network that filters multicast from one on which nobody is.
+func (n *Net) unannounced() (count int) {
+	links := n.multicast()
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for p, s := range n.byPeer {
+		c, at := n.callees[p], []ma.Multiaddr{s.stream.Conn().RemoteMultiaddr()}
+		if s.allowed && near(at, links) && (c == nil || !near(c.found, links)) {
+			count++
+		}
+	}
+	return count
+}
+
+// Taken says which of the addresses another program listens on; nil: none. They are written as in Config.Listen.
+func Taken(listen []string) *reason.Reason {
+	addrs, err := listenAddrs(listen)
+	if err != nil {
+		return reason.Of(err)
+	}
+	for _, a := range addrs {
+		network, at, err := manet.DialArgs(a)
+		if err != nil {
+			return reason.Of(err)
+		}
+		var socket io.Closer
+		if isTCP(a) {
+			socket, err = net.Listen(network, at)
+		} else {
+			socket, err = net.ListenPacket(network, at)
+		}
+		if err == nil {
+			socket.Close()
+		} else if errors.Is(err, syscall.EADDRINUSE) {
+			return reason.New("network/port-taken", at)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,156 @@
+package p2p
+
+import (
+	"context"
+	"crypto/ed25519"
+	"crypto/hkdf"
+	"crypto/sha256"
+	"errors"
+	"io"
+	"slices"
+
+	"github.com/libp2p/go-libp2p/core/connmgr"
+	"github.com/libp2p/go-libp2p/core/crypto"
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/sec"
+	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
+	"github.com/libp2p/go-libp2p/p2p/host/eventbus"
+	"github.com/libp2p/go-libp2p/p2p/host/peerstore/pstoremem"
+	"github.com/libp2p/go-libp2p/p2p/muxer/yamux"
+	"github.com/libp2p/go-libp2p/p2p/net/swarm"
+	"github.com/libp2p/go-libp2p/p2p/net/upgrader"
+	"github.com/libp2p/go-libp2p/p2p/security/noise"
+	libp2pquic "github.com/libp2p/go-libp2p/p2p/transport/quic"
+	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
+	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
+	"github.com/quic-go/quic-go"
+)
+
+// leanHost is a host of libp2p with TCP and QUIC alone. libp2p.New would link WebRTC, WebSocket, WebTransport and a
+// framework that injects them, whatever its options say. It has no connection manager: one that trims would trim
+// members. The gate bounds who is not in, and who is in stays.
+type leanHost struct {
+	*basichost.BasicHost
+	key   crypto.PrivKey
+	gate  connmgr.ConnectionGater
+	swarm *swarm.Swarm
+	parts []io.Closer // in the order in which they were made
+}
+
+// newHost returns a host that listens nowhere yet, with the transport key of a seed. It closes the limits when it ends.
+// The gate may be nil.
+func newHost(seed [32]byte, limits network.ResourceManager, gate connmgr.ConnectionGater) (*leanHost, error) {
+	h := &leanHost{gate: gate, parts: []io.Closer{limits}}
+	if err := h.assemble(seed, limits); err != nil {
+		return nil, errors.Join(err, h.Close())
+	}
+	h.Start()
+	return h, nil
+}
+
+func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err error) {
+	if h.key, err = crypto.UnmarshalEd25519PrivateKey(ed25519.NewKeyFromSeed(seed[:])); err != nil {
+		return err
+	}
+	id, err := peer.IDFromPrivateKey(h.key)
+	if err != nil {
+		return err
+	}
+	peers, err := pstoremem.NewPeerstore()
+	if err != nil {
+		return err
+	}
+	h.parts = append(h.parts, peers)
+	if err := errors.Join(peers.AddPrivKey(id, h.key), peers.AddPubKey(id, h.key.GetPublic())); err != nil {
+		return err
+	}
+	sockets, err := newSockets(seed, limits)
+	if err != nil {
+		return err
+	}
+	h.parts = append(h.parts, sockets)
+	bus := eventbus.NewBus()
+	h.swarm, err = swarm.NewSwarm(id, peers, bus,
+		swarm.WithResourceManager(limits), swarm.WithConnectionGater(h.gate), swarm.WithDialRanker(tcpFirst))
+	if err != nil {
+		return err
+	}
+	h.parts = append(h.parts, h.swarm)
+	if err := errors.Join(h.addTCP(), h.addQUIC(sockets)); err != nil {
+		return err
+	}
+	h.BasicHost, err = basichost.NewHost(h.swarm, &basichost.HostOpts{EventBus: bus, UserAgent: "coop"})
+	if err == nil {
+		h.parts = []io.Closer{sockets, h.BasicHost} // which closes the others
+	}
+	return err
+}
+
+// Close ends all connections, and then closes the sockets.
+func (h *leanHost) Close() (err error) {
+	for _, part := range slices.Backward(h.parts) {
+		err = errors.Join(err, part.Close())
+	}
+	h.parts = nil
+	return err
+}
+
+// addTCP adds TCP with Noise: TLS, which QUIC cannot do without, looks at the clock.
+func (h *leanHost) addTCP() error {
+	// With its own patience yamux would keep a connection for a minute behind a switch that is off, and TCP itself
+	// grows ever slower in trying again.
+	mux := *yamux.DefaultTransport
+	mux.KeepAliveInterval = silentMax - mux.ConnectionWriteTimeout
+	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: &mux}}
+	secure, err := noise.New(noise.ID, h.key, muxers)
+	if err != nil {
+		return err
+	}
+	up, err := upgrader.New([]sec.SecureTransport{secure}, muxers, nil, h.swarm.ResourceManager(), h.gate)
+	if err != nil {
+		return err
+	}
+	// Without reuse two nodes cannot share a TCP port and take each other's peers. QUIC shares none;
+	// it dials from the socket it listens on, and would leave one behind for each call if it did not.
+	t, err := tcp.NewTCPTransport(up, h.swarm.ResourceManager(), nil, tcp.DisableReuseport())
+	if err != nil {
+		return err
+	}
+	return h.swarm.AddTransport(t)
+}
+
+// addQUIC adds QUIC with a shorter patience: its own would show a killed node as connected for up to 45 seconds. Of the
+// two ends of a connection the less patient decides for both.
+func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
+	sockets.ClientConfig().MaxIdleTimeout = silentMax
+	t, err := libp2pquic.NewTransport(h.key, sockets, nil, h.gate, h.swarm.ResourceManager())
+	if err != nil {
+		return err
+	}
+	return h.swarm.AddTransport(t)
+}
+
+// newSockets returns what holds QUIC's sockets. A handshake counts against the limits from its first packet on. The
+// keys follow from the seed, so that a node that starts anew can tell peers that their old connections are over
+// (RFC 9000, 10.3).
+func newSockets(seed [32]byte, limits network.ResourceManager) (*quicreuse.ConnManager, error) {
+	keys, err := hkdf.Key(sha256.New, seed[:], nil, "coop/quic", 64)
+	if err != nil {
+		return nil, err
+	}
+	count := func(ctx context.Context, caller *quic.ClientInfo) (context.Context, error) {
+		from, err := quicreuse.ToQuicMultiaddr(caller.RemoteAddr, quic.Version1)
+		if err != nil {
+			return ctx, err
+		}
+		scope, err := limits.OpenConnection(network.DirInbound, false, from)
+		if err != nil {
+			return ctx, err
+		}
+		context.AfterFunc(ctx, scope.Done)
+		return network.WithConnManagementScope(ctx, scope), nil
+	}
+	return quicreuse.NewConnManager(quic.StatelessResetKey(keys[:32]), quic.TokenGeneratorKey(keys[32:]),
+		quicreuse.ConnContext(count), quicreuse.VerifySourceAddress(limits.VerifySourceAddress))
+}

@@ -1,0 +1,110 @@
+package p2p_test
+
+import (
+	"bufio"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/transport"
+
+	"coop/crdt/record"
+	"coop/sync/wire"
+)
+
+// program is the real one, and the folder of its homes.
+type program struct {
+	t   *testing.T
+	dir string
+}
+
+func (p program) command(home string, args ...string) *exec.Cmd {
+	c := exec.Command(filepath.Join(p.dir, "program"), append([]string{"--home", filepath.Join(p.dir, home)}, args...)...)
+	c.Env = append(os.Environ(), "XDG_RUNTIME_DIR="+p.dir, "DISPLAY=", "WAYLAND_DISPLAY=")
+	return c
+}
+
+func (p program) run(home string, args ...string) string {
+	p.t.Helper()
+	c := p.command(home, args...)
+	c.Stderr = p.t.Output()
+	out, err := c.Output()
+	if err != nil {
+		p.t.Fatalf("coop %s: %v", args[0], err)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// uses returns how many files a process has open, and the most memory that it ever had, in MiB.
+func uses(pid int) (files, mib int) {
+	_, most, _ := strings.Cut(string(must(os.ReadFile(fmt.Sprint("/proc/", pid, "/status")))), "VmHWM:")
+	must(fmt.Sscan(most, &mib))
+	return len(must(os.ReadDir(fmt.Sprint("/proc/", pid, "/fd")))), mib >> 10
+}
+
+// throw says the same on ever more streams of a protocol, until the connection ends or it has said it so many times.
+func throw(t *testing.T, c transport.CapableConn, protocol string, times int, says func(int) []byte) {
+	for i := range times {
+		s, err := c.OpenStream(t.Context())
+		if err != nil {
+			return
+		}
+		_ = s.SetDeadline(time.Now().Add(lives))
+		_, _ = fmt.Fprintf(s, "\x13/multistream/1.0.0\n%c%s\n%s", len(protocol)+1, protocol, says(i))
+		_ = s.CloseWrite()
+		_, _ = io.Copy(io.Discard, s)
+		_ = s.Reset()
+	}
+	t.Errorf("a stranger opened %d streams of %s, and is still there", times, protocol)
+}
+
+// TestProgramBesieged has strangers try on the real program what the other tests try on this package: streams without
+// end, subscriptions, bombs before hello, idle connections. Its files and its memory stay bounded, and a newcomer gets in.
+func TestProgramBesieged(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it builds the program")
+	}
+	const mibMost = 64 // more than when it was idle
+	p := program{t, must(os.MkdirTemp("", "siege"))}
+	t.Cleanup(func() { os.RemoveAll(p.dir) })
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(p.dir, "program"), "coop/cmd/coop").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	p.run("ana", "found", "--name", "Mill", "--as", "Ana")
+	up := p.command("ana", "up", "--listen", "127.0.0.1:0", "--no-mdns")
+	ready := bufio.NewReader(must(up.StdoutPipe()))
+	if err := up.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { up.Process.Kill(); up.Wait() })
+	must(ready.ReadString('\n'))
+	addr := regexp.MustCompile(`/ip4/127.0.0.1/tcp/\d+/p2p/\w+`).FindString(p.run("ana", "peers", "--json"))
+	files, mib := uses(up.Process.Pid)
+
+	forged := must(record.New(record.Header{Seq: 1, Depth: 1, Kind: "note"}, []byte("x"), keyOf("Mallory")))
+	bomb := append([]byte{0}, wire.Encode(wire.Records{Records: slices.Repeat([]*record.Record{forged}, 500)})...)
+	bomb = append(binary.BigEndian.AppendUint32(nil, uint32(len(bomb))), bomb...)
+	for n := range places {
+		throw(t, idle(t, addr), "/coop/sync/1", 100, func(int) []byte { return nil })
+		throw(t, idle(t, addr), "/coop/sync/1", 100, func(int) []byte { return bomb })
+		throw(t, idle(t, addr), "/meshsub/1.2.0", 100, func(i int) []byte { return subscriptions(100*n+i, 2000) })
+	}
+	for range 2 * places {
+		dialTCP(t, addr)
+		idle(t, addr)
+	}
+	filesThen, mibThen := uses(up.Process.Pid)
+	t.Logf("idle: %d files, %d MiB; besieged: %d files, %d MiB", files, mib, filesThen, mibThen)
+	if filesThen > files+2*places || mibThen > mib+mibMost { // those that lost their place are being closed
+		t.Errorf("it has %d files and %d MiB more", filesThen-files, mibThen-mib)
+	}
+	p.run("bo", "join", p.run("ana", "invite"), "--as", "Bo", "--listen", "127.0.0.1:0", "--no-mdns", "--wait", "60s")
+}
