@@ -356,7 +356,7 @@ func TestBroken(t *testing.T) {
 	}
 	for range 2 {
 		if _, err := n.Do(t.Context(), offers("Pears")); err == nil {
-			t.Error("a record was acknowledged that cannot be stored")
+			t.Fatal("a record was acknowledged that cannot be stored")
 		}
 	}
 	if d := ana.See(); d.Me.Name != "Ana" || d.Broken == nil || d.Broken.Code != "node/stopped-writing" {

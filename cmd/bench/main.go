@@ -71,7 +71,8 @@ var works = []work{
 	{"minuted", (*bench).minuted, []string{"act to minuted p50, 4 tellers", "act to minuted p99, 4 tellers"}},
 	{"page", (*bench).page, []string{"list of all listings", "search"}},
 	{"answers", (*bench).answers, append([]string{
-		"answer status", "answer proposals", "answer listings", "answer payments"}, pageLines()...)},
+		"answer status", "answer proposals", "answer listings", "answer payments", "answer status after a record",
+	}, pageLines()...)},
 }
 
 // large is a work too long to be in every run.
@@ -468,6 +469,9 @@ func (b *bench) answers() {
 	answers(b, client, "proposals", proposals, api.ProposalsR, api.ProposalsQ{})
 	answers(b, client, "listings", listings, api.ListingsR, api.ListingsQ{})
 	answers(b, client, "payments", payments, api.PaymentsR, api.PaymentsQ{})
+	b.print("answer status after a record", payments, "ms", asked(b, client, api.StatusR, api.StatusQ{}, func() {
+		a.does(wish.Pay{Who: "treasury", Amount: "0.01"})
+	}), nil)
 	b.window(a, payments)
 }
 
@@ -487,14 +491,19 @@ func writers(count int, do func(int)) {
 
 // answers asks a question again and again.
 func answers[Q, A any](b *bench, client *api.Client, name string, n int, r api.Route[Q, A], q Q) {
-	var took []float64
+	b.print("answer "+name, n, "ms", asked(b, client, r, q, func() {}), nil)
+}
+
+// asked returns what a question takes, in milliseconds, each time after something else was done.
+func asked[Q, A any](b *bench, client *api.Client, r api.Route[Q, A], q Q, before func()) (took []float64) {
 	for range 20 {
+		before()
 		began := time.Now()
 		_, err := api.Ask(b.ctx, client, r, q)
 		check(err)
 		took = append(took, millis(began))
 	}
-	b.print("answer "+name, n, "ms", took, nil)
+	return took
 }
 
 // child runs this program for one measurement and fills out with what it tells.

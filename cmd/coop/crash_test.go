@@ -47,10 +47,6 @@ func TestHarm(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
 	}
-	program := filepath.Join(t.TempDir(), "coop")
-	if out, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput(); err != nil {
-		t.Fatalf("build: %v\n%s", err, out)
-	}
 	for _, c := range []struct {
 		name string
 		test func(harm)
@@ -69,7 +65,7 @@ func TestHarm(t *testing.T) {
 				t.Fatal(err)
 			}
 			t.Cleanup(func() { os.RemoveAll(dir) })
-			c.test(harm{t, dir, program})
+			c.test(harm{t, dir, program(t)})
 		})
 	}
 }

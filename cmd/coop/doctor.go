@@ -12,9 +12,12 @@ import (
 func doctorCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "doctor", Short: "Look whether all is well with this node", GroupID: "node", Args: args(cobra.NoArgs),
-		Long: `Looks into what a node looks into once a day, now. What listings and texts say is compared with
-what Automerge makes of the same records, as far as they changed since the last time: by
-another process, of little priority, whose end would harm nothing. The first time takes a while.`,
+		Long: `Says in words what is wrong, and what to do: no link to a network, a port that is taken, a
+network that filters multicast, nobody to reach, a clock that is off.
+
+It also compares what listings and texts say with what Automerge makes of the same records,
+as far as they changed since the last time. A node does that once a day, by another process
+whose end would harm nothing. The first time takes a while.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.DoctorR, api.Nothing{})
 			if err != nil {

@@ -14,15 +14,9 @@ import (
 	"coop/ui/api"
 )
 
-// A folder that is carried has one file of each computer, called after the co-op and the device:
-//
-//	coop-7xk2m3qa-p5w2n6ra.bundle
-//
-// Each writes its own alone, and as a whole, so there is nothing that two could spoil for each other. A file says
-// what its writer has; from all of them follows what one of the others lacks.
-const bundleEnds = ".bundle"
-
-func bundleOf(coop record.ID) string { return "coop-" + coop.Short() + "-" }
+// A folder that is carried has one file of each computer: see api.BundleName. Each writes its own alone, and as a
+// whole, so there is nothing that two could spoil for each other. A file says what its writer has; from all of them
+// follows what one of the others lacks.
 
 // syncedFolder answers a command that exchanged news by a folder.
 type syncedFolder struct {
@@ -35,9 +29,8 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 	if err != nil {
 		return err
 	}
-	begins := bundleOf(before.Coop)
-	own := filepath.Join(dir, begins+before.Device.Short()+bundleEnds)
-	others, err := othersIn(dir, begins, own)
+	own := filepath.Join(dir, api.BundleName(before.Coop, before.Device))
+	others, err := othersIn(dir, own, before.Coop)
 	if err != nil {
 		return err
 	}
@@ -48,8 +41,8 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 	}
 	q := api.BundleQ{Photos: photos}
 	for _, f := range out.Read {
-		device := strings.TrimSuffix(strings.TrimPrefix(filepath.Base(f.File), begins), bundleEnds)
-		if slices.ContainsFunc(now.Others, func(s api.Seat) bool { return s.Key.Short() == device }) {
+		wrote := func(s api.Seat) bool { return api.BundleName(now.Coop, s.Key) == filepath.Base(f.File) }
+		if slices.ContainsFunc(now.Others, wrote) {
 			q.Have = append(q.Have, f.Holds) // of one that cannot be read: that it has nothing
 		}
 	}
@@ -85,7 +78,7 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 
 // othersIn returns the files that other computers of a co-op left in a folder, and removes what this one did not
 // finish there.
-func othersIn(dir, begins, own string) (others []string, err error) {
+func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	files, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, usage("%v", err)
@@ -96,7 +89,7 @@ func othersIn(dir, begins, own string) (others []string, err error) {
 		case strings.HasPrefix(f.Name(), unfinished(own)):
 			_ = os.Remove(path)
 		case !f.Type().IsRegular(): // to read a pipe could take for ever
-		case path != own && strings.HasPrefix(f.Name(), begins) && strings.HasSuffix(f.Name(), bundleEnds):
+		case path != own && api.IsBundleOf(coop, f.Name()):
 			others = append(others, path)
 		}
 	}

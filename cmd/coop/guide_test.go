@@ -389,6 +389,17 @@ func (p *readers) look() {
 	p.bo.awaits("Up to date")
 	p.bo.press("Up to date")
 	p.bo.sees("Reached now", "heard")
+
+	p.step("On that same page, press **Share by a USB stick**.")
+	p.bo.press("Share by a USB stick")
+	p.step("Press **Save my file**, and put it on the stick.")
+	file := p.bo.press("Save my file")
+	p.step("On the other computer, choose the **Files on the stick** and press **Read them**. " +
+		"Then leave that computer's file for the way back.")
+	p.ana.open(p.ana.at + "/sync/stick")
+	p.ana.types("Files on the stick", file)
+	p.ana.press("Read them")
+	p.ana.sees("It has nothing new.") // these two share a network
 }
 
 func (p *readers) keep() {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"log/slog"
@@ -14,6 +15,7 @@ import (
 	"coop/node/keys"
 	"coop/node/oracle"
 	"coop/node/store"
+	"coop/sync/p2p"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -98,7 +100,12 @@ func (t *terminal) connect(ctx context.Context) (client *api.Client, done func()
 	case err != nil:
 		return nil, nil, err
 	}
-	process := api.Process{Remove: func() { t.forsake(p.home, dir) }}
+	process := api.Process{
+		Remove: func() { t.forsake(p.home, dir) },
+		Examine: func(context.Context) *reason.Reason {
+			return cmp.Or(p2p.Taken(everywhere(p.home.Secrets().Port)), reason.New("network/off"))
+		},
+	}
 	return api.Direct(api.New(p.node, words.English, process)), p.close, nil
 }
 

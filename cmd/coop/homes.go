@@ -137,7 +137,7 @@ func (c computer) Homes() (all []web.Home) {
 	c.mu.Unlock()
 	for _, h := range c.taken() {
 		all = append(all, web.Home{Dir: h.Dir, Name: filepath.Base(h.Dir), Person: h.Window.Person,
-			Coop: h.Window.Coop, Here: h.Dir == c.here, Why: failed[h.Dir]})
+			Coop: h.Window.Coop, Anew: h.Window.Anew, Here: h.Dir == c.here, Why: failed[h.Dir]})
 		delete(failed, h.Dir)
 	}
 	for _, dir := range slices.Sorted(maps.Keys(failed)) {
@@ -203,6 +203,7 @@ type listed struct {
 	Person string `json:"person"`
 	Coop   string `json:"coop"`
 	Runs   bool   `json:"runs"`
+	Anew   bool   `json:"anew"` // its co-op goes on from another
 }
 
 func (t *terminal) listHomes() error {
@@ -215,7 +216,10 @@ func (t *terminal) listHomes() error {
 		if runs(h.Dir) {
 			state = "runs"
 		}
-		out.Homes = append(out.Homes, listed{h.Dir, h.Window.Person, h.Window.Coop, state != ""})
+		out.Homes = append(out.Homes, listed{h.Dir, h.Window.Person, h.Window.Coop, state != "", h.Window.Anew})
+		if h.Window.Anew {
+			h.Window.Coop += " (begun anew)"
+		}
 		rows = append(rows, []string{line(h.Window.Person), line(h.Window.Coop), state, h.Dir})
 	}
 	return t.answer(out, func() { t.table([]string{"WHO", "CO-OP", "", "HOME"}, rows) })

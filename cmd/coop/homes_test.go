@@ -62,6 +62,7 @@ func TestDamagedHomes(t *testing.T) {
 			t.Fatalf("nobody does this harm: %s", what)
 		}
 		t.Run(what, func(t *testing.T) {
+			t.Parallel()
 			base, all := settle(t)
 			for _, h := range []suffering{
 				{is: "founder", home: "a", device: "a-pc", owner: "a"}, {is: "member", home: "b", device: "b-pc", owner: "b"},
@@ -89,11 +90,7 @@ func (h suffering) wentAll(way string) {
 
 // settle makes the co-op. Of all nodes only Eve's runs then.
 func settle(t *testing.T) (harm, *settled) {
-	program := filepath.Join(t.TempDir(), "coop")
-	if out, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput(); err != nil {
-		t.Fatalf("build: %v\n%s", err, out)
-	}
-	h, all := harm{t, shortDir(t), program}, &settled{words: map[string]string{}}
+	h, all := harm{t, shortDir(t), program(t)}, &settled{words: map[string]string{}}
 	if err := mountSmall(h.dir, "320m"); err == nil {
 		all.small = true
 		t.Cleanup(func() { unmount(h.dir) })
@@ -179,6 +176,9 @@ func (h suffering) seen(what string) {
 	out, errs, _ := h.try(h.home, "status")
 	if !strings.Contains(out+errs, what) || strings.Contains(out, "not admitted") {
 		h.t.Errorf("coop status does not say %q: %s%s", what, out, errs)
+	}
+	if out, errs, _ := h.try(h.home, "doctor"); !strings.Contains(out+errs, what) {
+		h.t.Errorf("coop doctor does not say %q: %s%s", what, out, errs)
 	}
 	if _, errs, status := h.try(h.home, "listing", "add", "--offer", "--title", "Meanwhile"); status == 0 || !strings.Contains(errs, what) {
 		h.t.Errorf("it writes meanwhile, or does not say %q: exit status %d: %s", what, status, errs)
@@ -347,11 +347,7 @@ func (h suffering) remount(readOnly bool) {
 // TestInTurn: a node that is started while another command has its home open waits
 // for it.
 func TestInTurn(t *testing.T) {
-	program := filepath.Join(t.TempDir(), "coop")
-	if out, err := exec.Command("go", "build", "-o", program, ".").CombinedOutput(); err != nil {
-		t.Fatalf("build: %v\n%s", err, out)
-	}
-	h := harm{t, shortDir(t), program}
+	h := harm{t, shortDir(t), program(t)}
 	h.found("a", 0)
 	home, err := keys.Open(h.home("a"))
 	if err != nil {

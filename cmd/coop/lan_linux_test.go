@@ -147,3 +147,49 @@ func TestAnnouncedElsewhere(t *testing.T) {
 		t.Errorf("the stranger made the node call %d times", calls)
 	}
 }
+
+// TestFiltered: where the switch passes no multicast and every address has changed, computers stay apart. One typed
+// address for each brings all together, and the doctor says at each step what is wrong.
+func TestFiltered(t *testing.T) {
+	t.Parallel()
+	const hosts = 4
+	l := newLAN(t, hosts, "v4")
+	l.coopOf(hosts)
+	doctor := func(i int, want string) {
+		t.Helper()
+		if says := l.coop(i, "doctor"); !strings.Contains(says, want) {
+			t.Errorf("the doctor does not say %q:\n%s", want, says)
+		}
+	}
+	doctor(0, "✗ network: Coop does not run")
+	stops := []func(){l.up(0), l.up(1)}
+	l.until("two are connected", func() bool { return l.meshed(2) })
+	doctor(0, "✓ network")
+
+	last := 100
+	l.best("a mesh from one address", 3, 5*time.Second, func() func() bool {
+		for _, stop := range stops {
+			stop()
+		}
+		for i := range hosts {
+			last++
+			l.ip("-n", l.hub(), "link", "set", fmt.Sprint("port", i), "type", "bridge_slave", "mcast_flood", "off")
+			l.ip("-n", l.host(i), "addr", "flush", "dev", "lan0")
+			l.address(i, last)
+			stops = append(stops, l.up(i))
+		}
+		doctor(1, "? others: nobody of the co-op is reached")
+		for i := 1; i < hosts; i++ {
+			l.coop(i, "sync", l.status(0).Addrs[0])
+		}
+		return func() bool { return l.meshed(hosts) }
+	})
+	doctor(1, "✗ network: no announcement comes from 3 computers")
+
+	l.ip("-n", l.hub(), "link", "set", "port1", "down")
+	l.until("the cable is missed", func() bool { return strings.Contains(l.coop(1, "doctor"), "no link to any network") })
+	port := strings.Split(l.status(2).Addrs[0], "/")[4]
+	l.coop(2, "down")
+	l.counting(2, ":"+port)
+	doctor(2, "✗ network: another program listens on 0.0.0.0:"+port)
+}

@@ -110,10 +110,14 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 		}
 	}
 	return t.begin(ctx, func(home *keys.Home, s *store.Store) (string, error) {
-		if home.Empty() {
-			return start.Join(home, in, t.now())
+		if !home.Empty() {
+			return "", start.JoinAgain(home, s, in, t.now())
 		}
-		return "", start.JoinAgain(home, s, in, t.now())
+		words, err := start.Join(home, in, t.now())
+		if err == nil && old != nil {
+			_ = home.CallAnew() // else its folder tells it from the old one
+		}
+		return words, err
 	}, "this computer has its keys")
 }
 

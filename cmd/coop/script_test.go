@@ -75,6 +75,7 @@ func TestScripts(t *testing.T) {
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("COOP_HOME", filepath.Join(e.WorkDir, "ana"))
 			e.Setenv("XDG_RUNTIME_DIR", os.Getenv("XDG_RUNTIME_DIR"))
+			e.Setenv("COOP_MUTANT", os.Getenv("COOP_MUTANT")) // the rule that `make mutate` breaks
 			e.Setenv("LONG", strings.Repeat("x", 201))
 			return nil
 		},

@@ -58,17 +58,18 @@ func (t *terminal) serve(ctx context.Context, dir string, f network, during func
 		}
 		defer t.window.end()
 	}
-	process := api.Process{Down: stop, Open: t.window.address, Remove: func() {
+	net, err := t.startNetwork(ctx, p, f)
+	if err != nil {
+		return err
+	}
+	defer net.Stop()
+	process := api.Process{Down: stop, Open: t.window.address, Examine: net.Examine, Remove: func() {
 		t.forsake(p.home, dir)
 		stop()
 	}}
 	handler := api.New(p.node, words.English, process)
-	s := &served{parts: p, client: api.Direct(handler), stopped: ctx}
+	s := &served{parts: p, net: net, client: api.Direct(handler), stopped: ctx}
 	t.window.Attach(p.node, process)
-	if s.net, err = t.startNetwork(ctx, p, f); err != nil {
-		return err
-	}
-	defer s.net.Stop()
 	listener, err := api.Listen(keys.Socket(dir))
 	if err != nil {
 		return err
@@ -143,5 +144,10 @@ func (t *terminal) listenOn(home *keys.Home, f network) ([]string, error) {
 			return nil, err
 		}
 	}
-	return []string{fmt.Sprintf("0.0.0.0:%d", port), fmt.Sprintf("[::]:%d", port)}, nil
+	return everywhere(port), nil
+}
+
+// everywhere is a port on all addresses of this computer.
+func everywhere(port int) []string {
+	return []string{fmt.Sprintf("0.0.0.0:%d", port), fmt.Sprintf("[::]:%d", port)}
 }

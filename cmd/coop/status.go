@@ -193,7 +193,7 @@ func (t *terminal) full(s api.Status) {
 	}
 	t.fields("computer", s.DeviceName, "key", s.Device.String(), "co-op", s.Coop.ID.String(), "succeeds", succeeds,
 		"records", fmt.Sprintf("%d, of them %d in the minutes", s.Records, s.Minuted),
-		"heads", strings.Join(heads, " "), "digest", s.Full.Digest, "people", said(s.Full.Heard))
+		"heads", strings.Join(heads, " "), "digest", s.Full.Digest, "people", said(s.Heard))
 	for _, one := range s.Full.Tellers {
 		t.fields("teller", fmt.Sprintf("%s (%s), last record: %s", one.Member.Name, one.Device, t.wrote(one)))
 	}

@@ -24,6 +24,9 @@ func ReadClause(typed string) (s member.Setting, err error) {
 	if unclear := (*amount.Unclear)(nil); errors.As(err, &unclear) {
 		return s, err
 	}
+	if whole, decimals, _ := strings.Cut(number, "."); strings.Trim(decimals, "0") == "" {
+		number = whole
+	}
 	if s.Number, err = strconv.ParseInt(number, 10, 64); err != nil {
 		s.Number, s.Text = 0, member.TidyNouns(clause, value)
 	}

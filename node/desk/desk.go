@@ -38,6 +38,19 @@ type Desk struct {
 	Here
 	Lately *Lately                          // see News; the node keeps it from one desk to the next
 	Load   func(history.Ref) *record.Record // a record that is held, with its body
+
+	open []*proposal.Proposal // see Open; nil: nobody asked yet
+}
+
+// Open returns the proposals that are not decided, by id. They are looked up once for a desk, and must not be changed.
+func (d *Desk) Open() []*proposal.Proposal {
+	if d.open == nil {
+		for id := range d.State.Proposals.Undecided.All() {
+			p, _ := d.State.Proposals.Proposals.Get(id)
+			d.open = append(d.open, &p)
+		}
+	}
+	return d.open
 }
 
 // Owner is under which id the history knows the person of this device: that of the member,
@@ -52,10 +65,10 @@ func (d *Desk) Owner() record.ID {
 
 // Todo is what waits for this member.
 type Todo struct {
-	Vote    []proposal.Proposal // open, and they have not voted
-	Confirm []ledger.Payment    // to accept or to pay
-	Admit   []Card              // newcomers whom they may admit, and members to be recovered
-	Hidden  int                 // cards for recoveries that are not shown, since too many are for one person
+	Vote    []*proposal.Proposal // open, and they have not voted
+	Confirm []ledger.Payment     // to accept or to pay
+	Admit   []Card               // newcomers whom they may admit, and members to be recovered
+	Hidden  int                  // cards for recoveries that are not shown, since too many are for one person
 }
 
 // Todo returns what waits for this member. It costs the proposals that are open, and what
@@ -64,9 +77,8 @@ func (d *Desk) Todo() (t Todo) {
 	if d.Me.ID == (record.ID{}) {
 		return t
 	}
-	for id := range d.State.Proposals.Undecided.All() {
-		p, _ := d.State.Proposals.Proposals.Get(id)
-		if _, voted := d.State.Proposals.Voted(id, d.Me.ID); !voted && slices.Contains(p.Voters, d.Me.ID) {
+	for _, p := range d.Open() {
+		if _, voted := d.State.Proposals.Voted(p.ID, d.Me.ID); !voted && slices.Contains(p.Voters, d.Me.ID) {
 			t.Vote = append(t.Vote, p)
 		}
 	}

@@ -20,8 +20,9 @@ func (d *Desk) Unsettled() []Unsettled { return slices.Clone(d.recent().apart) }
 
 func (d *Desk) unsettled() (all []Unsettled) {
 	library := d.Coop.Library()
-	for _, l := range d.State.Listings.All() {
-		if !library.Branched(l.ID) || !d.isMe(l.Owner) || l.Over(d.Now.UnixMilli()) {
+	for _, id := range library.AllBranched() {
+		l, isListing := d.State.Listings.Get(id)
+		if !isListing || !d.isMe(l.Owner) || l.Over(d.Now.UnixMilli()) {
 			continue
 		}
 		if edits := changedApart(library, l); len(edits) > 0 {

@@ -143,7 +143,7 @@ func (d *Desk) Advice() *reason.Reason {
 		return d.Stuck()
 	}
 	switch {
-	case !votes || deciding(d.State):
+	case !votes || d.deciding():
 		return nil
 	case out != nil:
 		return reason.New("tellers/out", out, d.ChangeTellers())
@@ -183,7 +183,7 @@ func (d *Desk) looked() bool { return !d.Since.IsZero() && d.Now.Sub(d.Since) >=
 // seat cannot pass to another one: that would have to become final, too.
 func (d *Desk) Misses() bool {
 	seats := d.State.Minuted.People.Tellers
-	return d.looked() && len(seats) <= d.Needs() && slices.ContainsFunc(seats, func(key record.Key) bool {
+	return len(seats) <= d.Needs() && slices.ContainsFunc(seats, func(key record.Key) bool {
 		device, _ := d.State.People.Devices.Get(key)
 		return device.Member == d.Me.ID && !d.Reached(key)
 	})
@@ -265,9 +265,8 @@ func (d *Desk) heard(key record.Key) bool {
 }
 
 // deciding reports whether a proposal for other tellers is open.
-func deciding(s *coop.State) bool {
-	for id := range s.Proposals.Undecided.All() {
-		p, _ := s.Proposals.Proposals.Get(id)
+func (d *Desk) deciding() bool {
+	for _, p := range d.Open() {
 		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectTellers }) {
 			return true
 		}

@@ -17,6 +17,7 @@ type Window struct {
 	// what people tell the home by from others on this computer; "": not known yet
 	Person string `json:"person"`
 	Coop   string `json:"coop"`
+	Anew   bool   `json:"anew,omitempty"` // its co-op goes on from another, most often of the same name
 }
 
 // Window returns what SetWindow kept. Where nothing is kept, or the file is damaged, it has a new key:
@@ -42,6 +43,13 @@ func (h *Home) Call(person, coop string) error {
 		return nil
 	}
 	w.Person, w.Coop = person, coop
+	return h.SetWindow(w)
+}
+
+// CallAnew keeps that the co-op of the home goes on from another.
+func (h *Home) CallAnew() error {
+	w := h.Window()
+	w.Anew = true
 	return h.SetWindow(w)
 }
 

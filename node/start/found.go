@@ -81,6 +81,9 @@ func found(
 		return "", errors.Join(err, home.Discard())
 	}
 	_ = home.Call(text.NFC(as), terms.Name) // a home without a name is known by its folder
+	if terms.Succeeds.Coop != (record.ID{}) {
+		_ = home.CallAnew()
+	}
 	return phrase.String(), nil
 }
 

@@ -2,6 +2,7 @@ package wish
 
 import (
 	"errors"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -222,16 +223,21 @@ func (a *Author) budgetEndEffect(details string) (e proposal.Effect, err error) 
 	return e, nil
 }
 
+// betweenDigits is a comma that may be a part of a number.
+var betweenDigits = regexp.MustCompile(`\d,\d`)
+
 // cutAmount cuts an amount with its unit from what stands behind it. "12,50 euro,rent" is
 // 12.50 euro for rent; "12,50,rent" may be 12.50 or 12.
 func (a *Author) cutAmount(typed string) (sum, rest string, err error) {
 	first, rest, _ := strings.Cut(typed, ",")
 	decimals, behind, more := strings.Cut(rest, ",")
 	whole := first + "," + decimals
-	if _, _, err := amountOf(a.State, whole, ""); err != nil || !more {
+	_, _, err = amountOf(a.State, whole, "")
+	joined := betweenDigits.MatchString(whole) && namedUnit(a.State, first) == ""
+	if !joined && (err != nil || !more) {
 		return first, rest, nil
 	}
-	if namedUnit(a.State, whole) == "" {
+	if err != nil || namedUnit(a.State, whole) == "" {
 		return "", "", reason.New("amount/comma-or-list", whole, first+"."+decimals)
 	}
 	return whole, behind, nil

@@ -46,6 +46,13 @@ func amountOf(s *coop.State, typed, code string) (u member.Unit, n int64, err er
 	return u, n, err
 }
 
+// PlainAmount reads an amount in the unit of a code, and writes it so that it can stand in an effect: with its unit,
+// and without any comma. The error says why it is no amount of that unit.
+func PlainAmount(s *coop.State, typed, code string) (string, error) {
+	u, n, err := amountOf(s, typed, code)
+	return amount.Plain(ledger.FormatAmount(n, u)) + " " + u.Code, err
+}
+
 // someOf is amountOf for an amount that cannot be nothing.
 func someOf(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
 	if u, n, err = amountOf(s, typed, code); err == nil && n == 0 {

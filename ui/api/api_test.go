@@ -263,7 +263,7 @@ func TestRoutes(t *testing.T) {
 	if len(r.People) != 1 || *r.AsOf != founded || r.People[0].Act != founded || r.People[0].Decision != nil || r.People[0].Since != r.Time {
 		t.Errorf("the register as of the founding: got %+v", r)
 	}
-	if h := status.Full.Heard; h == nil || h.Text != "heard from everybody since yesterday" {
+	if h := status.Heard; h == nil || h.Text != "heard from everybody since yesterday" {
 		t.Errorf("who was heard: got %+v", h)
 	}
 	if d := ask(t, bo, api.DevicesR, none).Devices; len(d) != 1 || !d[0].Here || d[0].State != "in use" {
@@ -733,4 +733,27 @@ func TestDirect(t *testing.T) {
 	if err := api.Follow(t.Context(), ana.client, api.FollowR, api.FollowQ{}, nil); statusOf(t, err) != words.Unavailable {
 		t.Errorf("the log of a node that is closed: got %v", err)
 	}
+}
+
+// TestDoctorOnClocks: the doctor names the one computer whose clock differs, by which no node doubts its own.
+func TestDoctorOnClocks(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	s := serve(t, ana)
+	says := func(peers int, want string) {
+		t.Helper()
+		ana.Await("its peers", func(d *desk.Desk) bool { return len(d.Peers) == peers && (peers == 0 || d.Peers[0].Live) })
+		out, err := api.Ask(t.Context(), s.client, api.DoctorR, api.Nothing{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if c := out.Checks[len(out.Checks)-1]; !strings.HasPrefix(c.State+": "+c.Says.Text, want) {
+			t.Errorf("the doctor says %s: %s, not %s", c.State, c.Says.Text, want)
+		}
+	}
+	says(1, "well: this clock agrees with that of 1 computer")
+	street.Part(others[0])
+	says(0, "unknown: there is no other computer")
+	others[0].Sleep(20*time.Minute + 30*time.Second)
+	street.Meet(ana, others[0])
+	says(1, "ill: this clock and that of Bo are 20 minutes apart")
 }

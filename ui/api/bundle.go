@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"path"
 	"time"
 
 	"coop/crdt/listing"
@@ -47,6 +48,19 @@ type HaveA struct {
 	Device  record.Key `json:"device"`
 	Joined  bool       `json:"joined"` // this computer is in its co-op
 	Others  []Seat     `json:"others"` // the other computers that are
+}
+
+// BundleName is what the file of a device is called on a stick, such as coop-7xk2m3qa-p5w2n6ra.bundle.
+func BundleName(coop record.ID, device record.Key) string { return bundleName(coop, device.Short()) }
+
+// IsBundleOf reports whether a file is called as those of a co-op are.
+func IsBundleOf(coop record.ID, name string) bool {
+	is, _ := path.Match(bundleName(coop, "*"), name) // the pattern is well formed
+	return is
+}
+
+func bundleName(coop record.ID, device string) string {
+	return "coop-" + coop.Short() + "-" + device + ".bundle"
 }
 
 func (s *Server) writeBundle(ctx context.Context, q BundleQ, to io.Writer, begin func(records int)) error {

@@ -153,11 +153,12 @@ type (
 )
 
 func (v *View) proposals(q ProposalsQ) (out ProposalsA, err error) {
-	newest := func(a, b proposal.Proposal) int {
+	newest := func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(v.sortable(b.Opened), v.sortable(a.Opened)), a.ID.Compare(b.ID))
 	}
-	page, err := pageOf(q.Page, newest, func(typed string) (proposal.Proposal, error) {
-		return desk.FindProposal(v.State, typed)
+	page, err := pageOf(q.Page, newest, func(typed string) (*proposal.Proposal, error) {
+		p, err := desk.FindProposal(v.State, typed)
+		return &p, err
 	})
 	if err != nil {
 		return out, err
@@ -168,27 +169,26 @@ func (v *View) proposals(q ProposalsQ) (out ProposalsA, err error) {
 			return out, err
 		}
 	}
-	all := v.State.Proposals
 	query := listing.NewQuery(q.Search, "")
-	offer := func(p proposal.Proposal) {
+	offer := func(p *proposal.Proposal) {
 		text, _ := v.State.Texts.Get(p.Doc)
-		if query.Finds(p.Title, text.Text) && (q.About == "" || concerns(p, about)) {
+		if query.Finds(p.Title, text.Text) && (q.About == "" || concerns(*p, about)) {
 			page.offer(p)
 		}
 	}
 	if q.Status == string(proposal.StatusOpen) {
-		for id := range all.Undecided.All() {
-			p, _ := all.Proposals.Get(id)
+		for _, p := range v.Open() {
 			offer(p)
 		}
 	} else {
-		for _, p := range all.Proposals.All() {
+		for _, p := range v.State.Proposals.Proposals.All() {
 			if q.Status == "" || q.Status == string(p.Status) {
-				offer(p)
+				offer(new(p))
 			}
 		}
 	}
-	out.Proposals, out.Next = shown(page, v.proposal, func(row Proposal) record.ID { return row.ID })
+	show := func(p *proposal.Proposal) Proposal { return v.proposal(*p) }
+	out.Proposals, out.Next = shown(page, show, func(row Proposal) record.ID { return row.ID })
 	return out, nil
 }
 

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"time"
 
 	"coop/crdt/document"
 	"coop/crdt/reason"
@@ -17,7 +18,7 @@ type (
 
 	// Check is one thing that was looked into.
 	Check struct {
-		Name  string `json:"name"`  // documents
+		Name  string `json:"name"`  // documents, home, network, others, clock
 		State string `json:"state"` // well, ill; unknown: it could not be looked into
 		Says  *Said  `json:"says"`
 	}
@@ -30,12 +31,19 @@ const (
 	CheckUnknown = "unknown"
 )
 
+// examination looks into one thing.
+type examination func(*Server, context.Context) (state string, says *reason.Reason)
+
 // checks are what a doctor looks into, in this order.
 var checks = []struct {
 	name string
-	look func(*Server, context.Context) (state string, says *reason.Reason)
+	look examination
 }{
 	{"documents", (*Server).lookAtDocuments},
+	{"home", atDesk(lookAtHome)},
+	{"network", (*Server).lookAtNetwork},
+	{"others", atDesk(lookAtOthers)},
+	{"clock", atDesk(lookAtClock)},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {
@@ -44,6 +52,82 @@ func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error)
 		out.Checks = append(out.Checks, Check{c.name, state, say(s.speaker(), says)})
 	}
 	return out, ctx.Err()
+}
+
+// atDesk is an examination that needs nothing but what the node knows.
+func atDesk(look func(*desk.Desk) (string, *reason.Reason)) examination {
+	return func(s *Server, ctx context.Context) (state string, says *reason.Reason) {
+		if err := s.node.Read(ctx, func(d *desk.Desk) { state, says = look(d) }); err != nil {
+			return CheckUnknown, reason.Of(err)
+		}
+		return state, says
+	}
+}
+
+func (s *Server) lookAtNetwork(ctx context.Context) (string, *reason.Reason) {
+	why := reason.New("network/off")
+	if s.process.Examine != nil {
+		why = s.process.Examine(ctx)
+	}
+	if why != nil {
+		return CheckIll, why
+	}
+	return CheckWell, reason.New("doctor/reachable")
+}
+
+// lookAtHome says what keeps this computer from signing, or what it signs from becoming final.
+func lookAtHome(d *desk.Desk) (string, *reason.Reason) {
+	switch {
+	case d.Broken != nil:
+		return CheckIll, d.Broken
+	case d.State == nil || !d.Known:
+		return CheckUnknown, reason.Of(d.NotIn)
+	case d.Advice() != nil:
+		return CheckIll, d.Advice()
+	}
+	return CheckWell, reason.New("doctor/signs")
+}
+
+func lookAtOthers(d *desk.Desk) (string, *reason.Reason) {
+	live := 0
+	for _, p := range d.Peers {
+		if p.Live {
+			live++
+		}
+	}
+	switch {
+	case live > 0:
+		return CheckWell, reason.New("doctor/connected", live)
+	case d.ShutOut != nil:
+		return CheckIll, d.ShutOut
+	case len(d.Addrs) == 0:
+		return CheckUnknown, reason.New("doctor/not-looking")
+	}
+	return CheckUnknown, reason.New("doctor/nobody")
+}
+
+// clockApart is by how much two clocks may differ before a doctor speaks of it.
+const clockApart = 5 * time.Minute
+
+// lookAtClock also speaks of a single clock that differs, by which a node does not doubt its own.
+func lookAtClock(d *desk.Desk) (string, *reason.Reason) {
+	if d.Clock != nil {
+		return CheckIll, d.Clock
+	}
+	compared := 0
+	for _, p := range d.Peers {
+		if !p.Live || !p.Timed {
+			continue
+		}
+		if apart := max(p.Ahead, -p.Ahead); apart > clockApart.Milliseconds() {
+			return CheckIll, reason.New("doctor/clock-apart", p.Device, apart/time.Minute.Milliseconds())
+		}
+		compared++
+	}
+	if compared == 0 {
+		return CheckUnknown, reason.New("doctor/clock-alone")
+	}
+	return CheckWell, reason.New("doctor/clock-same", compared)
 }
 
 // lookAtDocuments compares those that changed since the last time with Automerge.

@@ -168,13 +168,27 @@ type (
 	}
 )
 
+// ranked is what says where a listing stands in a list. It is small, for all listings are compared to find a page.
+type ranked struct {
+	id     record.ID
+	made   int64  // where the newest come first
+	called string // its title, where they do not
+}
+
+func (v *View) rank(l *listing.Listing, newest bool) ranked {
+	if newest {
+		return ranked{id: l.ID, made: v.sortable(v.at(l.ID))}
+	}
+	return ranked{id: l.ID, called: l.Title}
+}
+
 func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 	byTitle := words.Order()
-	order := func(a, b listing.Listing) int { return cmp.Or(byTitle(a.Title, b.Title), a.ID.Compare(b.ID)) }
-	if q.Newest {
-		order = func(a, b listing.Listing) int {
-			return cmp.Or(cmp.Compare(v.sortable(v.at(b.ID)), v.sortable(v.at(a.ID))), a.ID.Compare(b.ID))
+	order := func(a, b ranked) int {
+		if order := cmp.Or(cmp.Compare(b.made, a.made), byTitle(a.called, b.called)); order != 0 {
+			return order
 		}
+		return a.id.Compare(b.id)
 	}
 	owner := record.ID{}
 	if q.Owner != "" {
@@ -184,8 +198,9 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		}
 		owner = m.ID
 	}
-	page, err := pageOf(q.Page, order, func(typed string) (listing.Listing, error) {
-		return desk.FindListing(v.State, typed)
+	page, err := pageOf(q.Page, order, func(typed string) (ranked, error) {
+		l, err := desk.FindListing(v.State, typed)
+		return v.rank(&l, q.Newest), err
 	})
 	if err != nil {
 		return out, err
@@ -200,10 +215,14 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		case owner != (record.ID{}) && !v.isOf(l.Owner, owner), q.Tag != "" && !slices.Contains(l.Tags, q.Tag),
 			!query.Match(l):
 		default:
-			page.offer(l)
+			page.offer(v.rank(&l, q.Newest))
 		}
 	}
-	out.Listings, out.Next = shown(page, v.listing, func(row Listing) record.ID { return row.ID })
+	show := func(row ranked) Listing {
+		l, _ := v.State.Listings.Get(row.id)
+		return v.listing(l)
+	}
+	out.Listings, out.Next = shown(page, show, func(row Listing) record.ID { return row.ID })
 	return out, nil
 }
 
@@ -325,7 +344,7 @@ func (v *View) hidden(id record.ID) *Hidden {
 	out := &Hidden{Here: here, Why: from.Why}
 	if all {
 		by := v.who(from.By)
-		out.By, out.Time, out.Act = &by, timeOf(v.at(from.Act)), &from.Act
+		out.By, out.Time, out.Act = &by, timeOf(v.at(from.Act)), new(from.Act)
 	}
 	return out
 }

@@ -257,10 +257,8 @@ func (v *View) balance(key ledger.AccountKey, u member.Unit) Balance {
 
 // moved is when an account was moved last; nil: never.
 func (v *View) moved(k ledger.AccountKey) *time.Time {
-	for _, e := range v.entries(k, true) {
-		return timeOf(e.Time)
-	}
-	return nil
+	last, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: v.State.Ledger.Account(k).Entries - 1})
+	return timeOf(last.Time)
 }
 
 func (v *View) budget(key ledger.BudgetKey, b ledger.Budget) Budget {

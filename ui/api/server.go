@@ -44,6 +44,8 @@ type Process struct {
 	// nil: it has no window
 	Open   func(invite string) string
 	Remove func() // asks it to end, and to take the home off this computer then; it must not wait
+	// says what keeps other computers from this node, or nil; nil itself: nothing is known of a network
+	Examine func(context.Context) *reason.Reason
 }
 
 // New returns the handler of a node's interface, which says reasons in the language.

@@ -2,7 +2,7 @@ package api
 
 import (
 	"iter"
-	"math"
+	"slices"
 	"time"
 
 	"coop/crdt/ledger"
@@ -100,7 +100,7 @@ type sums struct{ before, after, in, out int64 }
 func (v *View) sums(k ledger.AccountKey, during period) (s sums) {
 	now := v.State.Ledger.Account(k).Balance
 	s.before, s.after = now, now
-	minuted := v.State.Minuted.Ledger.Account(k).Entries
+	minuted := int(v.State.Minuted.Ledger.Account(k).Entries)
 	for i, e := range v.entries(k, false) {
 		switch final := i < minuted; {
 		case e.Time >= during.to:
@@ -119,23 +119,29 @@ func (v *View) sums(k ledger.AccountKey, during period) (s sums) {
 
 // shows reports whether an entry stands in the statement of a period. What is not final yet stands in each from its
 // own on: else its sum would be called final.
-func (p period) shows(e ledger.Entry, final bool) bool {
+func (p period) shows(e step, final bool) bool {
 	return p.has(e.Time) || !final && e.Time < p.from
 }
 
-// entries walks what moved an account by number, from 0 on, or from the last one back.
-func (v *View) entries(k ledger.AccountKey, back bool) iter.Seq2[uint64, ledger.Entry] {
-	all := v.State.Ledger.Entries.From(ledger.EntryKey{Account: k})
-	if back {
-		all = v.State.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64})
-	}
-	return func(yield func(uint64, ledger.Entry) bool) {
-		for at, e := range all {
-			if at.Account != k || !yield(at.Number, e) {
-				return
+// step is what sums need of an entry: its change in minor units, and its time in unix milliseconds.
+type step struct{ Change, Time int64 }
+
+// entries walks what moved an account by number, from 0 on, or from the last one back. A page walks the same account
+// several times, and a slice is much faster than a table: so the view keeps that of the last account.
+func (v *View) entries(k ledger.AccountKey, back bool) iter.Seq2[int, step] {
+	if v.stepsOf != k {
+		v.stepsOf, v.steps = k, make([]step, 0, v.State.Ledger.Account(k).Entries)
+		for _, e := range v.State.Ledger.Entries.From(ledger.EntryKey{Account: k}) {
+			if len(v.steps) == cap(v.steps) {
+				break
 			}
+			v.steps = append(v.steps, step{e.Change, e.Time})
 		}
 	}
+	if back {
+		return slices.Backward(v.steps)
+	}
+	return slices.All(v.steps)
 }
 
 // movements returns a page of what moved an account in a period, by payments with one other account or,
@@ -144,16 +150,16 @@ func (v *View) entries(k ledger.AccountKey, back bool) iter.Seq2[uint64, ledger.
 func (v *View) movements(
 	k ledger.AccountKey, during period, s sums, with record.ID, q StatementQ,
 ) (all []Movement, next int) {
-	back, balance, minuted := q.Latest || q.Daily, s.before, v.State.Minuted.Ledger.Account(k).Entries
+	back, balance, minuted := q.Latest || q.Daily, s.before, int(v.State.Minuted.Ledger.Account(k).Entries)
 	if back {
 		balance = s.after
 	}
-	all = []Movement{}
+	all, last := []Movement{}, period{} // the day of the last of them
 	for i, e := range v.entries(k, back) {
 		if !during.shows(e, i < minuted) {
 			continue
 		}
-		after, number := balance, int(i)+1
+		after, number := balance, i+1
 		if back {
 			balance -= e.Change
 		} else {
@@ -163,11 +169,11 @@ func (v *View) movements(
 		if q.After != 0 && back != (number < q.After) || number == q.After {
 			continue // it was on a page before
 		}
-		at := time.UnixMilli(e.Time)
-		if q.Daily && len(all) > 0 && sameDay(at, all[len(all)-1].Time) {
+		if q.Daily && last.has(e.Time) {
 			continue
 		}
-		p, _ := v.State.Ledger.Payments.Get(e.Payment)
+		entry, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: uint64(i)})
+		p, _ := v.State.Ledger.Payments.Get(entry.Payment)
 		other := p.From
 		if other == k.Owner {
 			other = p.To
@@ -178,6 +184,8 @@ func (v *View) movements(
 		if len(all) == rowsOf(q.Limit) {
 			return all, all[len(all)-1].Number
 		}
+		at := time.UnixMilli(e.Time)
+		last = dayOf(at)
 		all = append(all, Movement{
 			Number: number, ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(e.Change, k.Unit),
 			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: i < minuted,
@@ -186,7 +194,8 @@ func (v *View) movements(
 	return all, 0
 }
 
-// sameDay reports whether two moments are of one day on this computer.
-func sameDay(a, b time.Time) bool {
-	return a.Local().Format(time.DateOnly) == b.Local().Format(time.DateOnly)
+// dayOf is the day of a moment on this computer.
+func dayOf(at time.Time) period {
+	begins := time.Date(at.Year(), at.Month(), at.Day(), 0, 0, 0, 0, time.Local)
+	return period{from: begins.UnixMilli(), to: begins.AddDate(0, 0, 1).UnixMilli()}
 }

@@ -44,6 +44,7 @@ type (
 		OutOfReach *Said       `json:"out_of_reach,omitempty"` // which tellers lack where too few can be reached
 		Reseatings []Reseating `json:"reseatings,omitempty"`   // by which other tellers were put in place
 		Peers      []Peer      `json:"peers"`
+		Heard      *Said       `json:"heard,omitempty"` // of how many others something was heard lately
 		Alone      *time.Time  `json:"alone,omitempty"` // since when no peer is connected, if none is
 		Kept       int         `json:"kept,omitempty"`  // own records that no other computer is known to hold, up to 99
 		Trouble    int         `json:"trouble"`         // how much was cheated or went wrong
@@ -77,7 +78,6 @@ type (
 		Digest   string      `json:"digest"` // of the state: equal where the same records are held
 		Tellers  []Teller    `json:"tellers"`
 		Problems []Problem   `json:"problems"`
-		Heard    *Said       `json:"heard,omitempty"` // of how many others something was heard lately
 	}
 
 	// Event is something that happened at this node.
@@ -244,19 +244,19 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 		out.Waiting = v.waits(s.Pending[0])
 	}
 	out.Advice, out.Stuck, out.OutOfReach = v.say(v.Advice()), v.say(v.Stuck()), v.say(v.OutOfReach())
-	out.Reseatings = v.reseatings()
+	out.Reseatings, out.Heard = v.reseatings(), v.say(v.HeardOf())
 	todo, gone := v.Todo(), v.gone()
-	slices.SortFunc(todo.Vote, func(a, b proposal.Proposal) int {
+	slices.SortFunc(todo.Vote, func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
 	})
-	todo.Vote = inTurn(todo.Vote, func(p proposal.Proposal) record.ID { return p.Author })
+	todo.Vote = inTurn(todo.Vote, func(p *proposal.Proposal) record.ID { return p.Author })
 	todo.Confirm = inTurn(todo.Confirm, func(p ledger.Payment) record.ID {
 		if p.Asked {
 			return p.To
 		}
 		return p.From
 	})
-	out.ToVote, out.More.Vote = few(todo.Vote, v.proposal)
+	out.ToVote, out.More.Vote = few(todo.Vote, func(p *proposal.Proposal) Proposal { return v.proposal(*p) })
 	out.ToConfirm, out.More.Confirm = few(todo.Confirm, v.payment)
 	out.ToAdmit, out.More.Admit = few(todo.Admit, v.card)
 	out.More.Admit += todo.Hidden
@@ -275,7 +275,7 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	}
 	if q.Full {
 		digest := s.Digest()
-		out.Full = &Full{list(s.Heads), hex.EncodeToString(digest[:]), v.tellers(), v.problems(), v.say(v.HeardOf())}
+		out.Full = &Full{list(s.Heads), hex.EncodeToString(digest[:]), v.tellers(), v.problems()}
 	}
 }
 

@@ -19,6 +19,8 @@ type View struct {
 	Nouns   map[string]words.Nouns // what the co-op calls its units, and what it has: see words.Language
 	labels  *desk.Labels
 	speaker words.Speaker
+	stepsOf ledger.AccountKey // see entries
+	steps   []step
 }
 
 // ViewOf looks at a desk, and says reasons with the speaker. It holds for as long as the desk does.
@@ -266,7 +268,7 @@ func shown[T, A any](p *pager[T], show func(T) A, id func(A) record.ID) (all []A
 // sortable is a time by which the latest come first. One that is more than a day ahead is no time: with
 // it something would stay on top for ever.
 func (v *View) sortable(ms int64) int64 {
-	if ms > v.Now.AddDate(0, 0, 1).UnixMilli() {
+	if ms > v.Now.UnixMilli()+(24*time.Hour).Milliseconds() {
 		return 0
 	}
 	return ms

@@ -1,8 +1,6 @@
 package web
 
 import (
-	"io"
-	"net/http"
 	"time"
 
 	"coop/crdt/reason"
@@ -11,29 +9,8 @@ import (
 
 // keepBackup has the browser keep a backup, as it is made.
 func keepBackup(v *visit) (string, error) {
-	to := &download{v, false}
-	err := v.inside.node.Backups.Send(v.Context(), to)
-	switch {
-	case err == nil:
-		return gone, nil
-	case to.begun:
-		panic(http.ErrAbortHandler) // or the browser would take half a file for a whole one
-	}
-	return "", err
-}
-
-// download is a file that begins with its first byte: until then a page can still say what is wrong.
-type download struct {
-	*visit
-	begun bool
-}
-
-func (d *download) Write(b []byte) (int, error) {
-	if !d.begun {
-		d.begun = true
-		d.keeps("coop-" + d.now.Format(time.DateOnly) + ".backup")
-	}
-	return d.w.Write(b)
+	to := &download{visit: v, name: "coop-" + v.now.Format(time.DateOnly) + ".backup"}
+	return to.ended(v.inside.node.Backups.Send(v.Context(), to))
 }
 
 func restore(*api.View, *visit) (shown, error) {
@@ -42,12 +19,12 @@ func restore(*api.View, *visit) (shown, error) {
 
 // putBack reads a backup as it is posted, behind the words that open it.
 func putBack(v *visit) (string, error) {
-	if v.backup == nil {
-		return "", reason.New("backup/none")
+	for file := range v.files.all {
+		err := (*v.s.begin.Load()).Restore(v.Context(), file, v.typed("words"))
+		if err == nil {
+			v.did(v.say("Your backup is back. What happened after it comes from the others, once they are near."))
+		}
+		return "/", err
 	}
-	err := (*v.s.begin.Load()).Restore(v.Context(), v.backup, v.typed("words"))
-	if err != nil {
-		_, _ = io.Copy(io.Discard, v.backup) // a browser that is still sending hears no answer
-	}
-	return "/", err
+	return "", reason.New("backup/none")
 }

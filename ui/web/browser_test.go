@@ -112,6 +112,38 @@ func TestLiveUnderThePointer(t *testing.T) {
 	run(t, ctx, chromedp.Evaluate[chromedp.Void](`clearInterval(window.hand)`), chromedp.WaitVisible(`//*[contains(text(), "Two are left.")]`))
 }
 
+// TestLiveButtonTakesAPlace: who presses where the payment of Bo stood a moment ago does not decline that of Chiara.
+func TestLiveButtonTakesAPlace(t *testing.T) {
+	ctx := chromium(t)
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	a, payers := sit(t, ana), map[string]*nodetest.House{}
+	for _, h := range others {
+		payers[h.Does(wish.Pay{Who: "Ana", Amount: "1"}).String()] = h
+	}
+	nodetest.AwaitSame(append(others, ana)...)
+	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()), chromedp.Navigate(a.at+"/money"))
+	first, err := chromedp.Run(ctx, chromedp.Evaluate[string](`(() => {
+		const button = () => document.querySelector('[value=decline]'), id = () => button().form.elements.id.value
+		const first = id(), {x, y} = button().getBoundingClientRect()
+		const press = () => button().dispatchEvent(new MouseEvent('click', {clientX: x + 5, clientY: y + 5, view: window, detail: 1, bubbles: true, cancelable: true}))
+		addEventListener('submit', event => event.preventDefault())
+		new MutationObserver((_, watch) => {
+			if (id() == first) return
+			watch.disconnect()
+			const atOnce = press()
+			setTimeout(() => window.pressed = 'at once ' + atOnce + ', later ' + press(), 1100)
+		}).observe(document.body, {subtree: true, childList: true, attributes: true})
+		return first
+	})()`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	payers[first].Does(wish.Cancel{Payment: first})
+	if got, err := chromedp.Run(ctx, chromedp.Poll[string](`window.pressed`)); got != "at once false, later true" {
+		t.Errorf("a press counts: %s %v", got, err)
+	}
+}
+
 // TestSearchAsTyped: what is found follows what somebody types, and stays what it is when others bring something new.
 func TestSearchAsTyped(t *testing.T) {
 	ctx := chromium(t)

@@ -143,9 +143,9 @@ func (v voice) wideBar(a api.Balance, stands string) template.HTML {
 // drawBar draws a bar, with a number above it where the account stands; "": none. Low is what stands below
 // its lowest end.
 func (v voice) drawBar(a api.Balance, stands string, low any) template.HTML {
-	class, top := "bar", 22
+	class, top, lowAt := "bar", 22, 70 // on a line of its own: on a phone it is as wide as the bar
 	if stands == "" {
-		class, top = "bar low", 6
+		class, top, lowAt = "bar low", 6, 39
 	}
 	limit, now, final := number(a.Limit), number(a.Balance), number(a.Minuted)
 	high := max(limit*.6, now*1.3, final*1.3, 1)
@@ -165,8 +165,8 @@ func (v voice) drawBar(a api.Balance, stands string, low any) template.HTML {
 	}
 	fmt.Fprintf(&b, `<path class="post" d="M1.5 %d V%d"/><line class="zero" x1="%.1f%%" x2="%.1f%%" y1="%d" y2="%d"/>`,
 		top-4, top+18, at(0), at(0), top-4, top+18)
-	fmt.Fprintf(&b, `<text x="0" y="%d">%s</text>`, top+33, v.markup(low))
-	if at(0) > numberWide {
+	fmt.Fprintf(&b, `<text x="0" y="%d">%s</text>`, lowAt, v.markup(low))
+	if at(0) > 3*numberWide {
 		fmt.Fprintf(&b, `<text class="mid" x="%.1f%%" y="%d">0</text>`, at(0), top+33)
 	}
 	if x := at(number(stands)); stands != "" {

@@ -30,7 +30,7 @@ const (
 func decisions(v *api.View, r *visit) (shown, error) {
 	q := r.URL.Query()
 	d := decisionsD{Which: q.Get("which"), Quorum: quorum(v)}
-	out := shown{file: "decisions", title: "Decisions", live: "decisions"}
+	out := shown{file: "decisions", title: "Decisions", live: "decisions heard"}
 	var err error
 	if d.Which == "" {
 		err = d.short(v)
@@ -123,7 +123,8 @@ func decision(v *api.View, r *visit) (shown, error) {
 		d.Since = changes(document.Between(p.Text, now.Text))
 	}
 	d.Known, err = api.RecordR.Answer(v, api.IDQ{ID: p.ID.String()})
-	return shown{file: "decision", title: "{0}", of: p.Title, data: d, live: "state effects tally comments known"}, err
+	return shown{file: "decision", title: "{0}", of: p.Title, data: d,
+		live: "state effects tally ended comments known"}, err
 }
 
 // sort puts votes that are alike together, by name, and apart what does not count.

@@ -335,3 +335,36 @@ func TestBylaws(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get("/bylaws"), "40 of 100set by Let us")
 }
+
+// TestAmountsOfProposals: the forms of proposals read an amount as that of a payment does, and no part of one field
+// lands in another.
+func TestAmountsOfProposals(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	a := sit(t, ana)
+	look := func(what string, status int, more ...string) string {
+		return a.posted("/decisions/new?what="+what, status, append(more, "do", "look", "who", id(ana), "unit", "euro", "for", "rent, light")...)
+	}
+	for typed, want := range map[string]string{"12,50 €": "12.50", "12,50 Euro": "12.50", "1 500,5 €": "1500.50", "1.500,50 €": "1500.50", "100 €": "100.00"} {
+		says(t, look("budget", http.StatusOK, "amount", typed), want+" euro for “rent, light”")
+		says(t, look("credit-limit", http.StatusOK, "amount", typed), "−"+want+" euro")
+	}
+	for _, wrong := range [][]string{{"amount", "12,soup"}, {"amount", "12 hours"}, {"amount", "12", "parts", "three"}} {
+		look("budget", http.StatusBadRequest, wrong...)
+	}
+	ana.Refuses(wish.OpenProposal{Title: "Rent", Effects: []string{"budget:Ana,12,50 € euro,rent"}}, "amount/comma-or-list")
+	says(t, look("bylaw", http.StatusOK, "clause", "credit-limit/euro", "value", "2.500,00"), "2500")
+	says(t, look("bylaw", http.StatusBadRequest, "clause", "credit-limit/euro", "value", "12,50"), "a whole number")
+	a.post("/language", "language", "de", "back", "/")
+	says(t, look("budget", http.StatusBadRequest, "amount", "1.250"), "1250 oder 1,250", "1,25 für")
+}
+
+// TestLongDraft: a long text of wide characters can be saved, and a form that cannot be read leaves no empty one.
+func TestLongDraft(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	a, at := sit(t, ana), "/drafts/"+ana.Does(wish.DraftProposal{Title: "Rules", Text: "Sweep."}).String()
+	base := hidden(a.get(at), "base")
+	if page := a.posted(at, http.StatusBadRequest, "base", base, "text", strings.Repeat("x", 8<<20)); hidden(page, "base") != base {
+		t.Error("the form is of no version any more")
+	}
+	a.post(at, "base", base, "text", strings.Repeat("合作社的规则。", 20_000))
+}

@@ -29,14 +29,15 @@ func draft(v *api.View, r *visit) (shown, error) {
 	}
 	d := draftD{Draft: now, Typed: now.Text, Base: ids(now.Version)}
 	switch typed := r.typed("text"); {
+	case !r.PostForm.Has("text"): // no form, or one that could not be read
 	case r.err != nil: // nothing is saved, and nothing typed is lost
 		d.Typed, d.Base = typed, r.PostFormValue("base")
-	case r.PostForm != nil:
+	default:
 		d.Meanwhile = changes(document.Between(typed, now.Text))
 	}
 	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: id, Newest: true, Page: api.Page{Limit: versionsBeside}})
 	d.Versions = revisions(edits.Edits, "/drafts/"+now.ID.String(), "")
-	return shown{file: "draft", title: "{0}", of: now.Title, data: d, live: "now history"}, err
+	return shown{file: "draft", title: "{0}", of: now.Title, data: d, live: "head apart now history"}, err
 }
 
 func newDraft(*api.View, *visit) (shown, error) {

@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"bytes"
+	"context"
 	"net/http"
 	"net/http/cookiejar"
 	"regexp"
@@ -183,12 +184,39 @@ func TestHostileRecords(t *testing.T) {
 	run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.at+a.window.Ticket()))
 	for _, of := range all {
 		for _, path := range of[:min(len(of), 2)] {
-			run(t, ctx, chromedp.Navigate(a.at+path))
-			wide, err := chromedp.Run(ctx, chromedp.Evaluate[int](`document.querySelectorAll('details').forEach(d => d.open = true), document.documentElement.scrollWidth`))
-			if err != nil || wide > 320 {
-				t.Errorf("%s is %d wide: %v", path, wide, err)
-			}
+			fitsPhone(t, ctx, a.at+path)
 		}
+	}
+}
+
+// TestOneWideCharacter: emoji that are joined are one character for a browser, which it cannot break. They make no page
+// wider than a phone.
+func TestOneWideCharacter(t *testing.T) {
+	ctx := looking(t)
+	wide := strings.Repeat("👩\u200d", 30) + "👩"
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a := sit(t, ana)
+	offer := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
+	poll := ana.Does(wish.OpenProposal{Title: wide, Text: wide}).String()
+	ana.Does(wish.Comment{About: offer, Text: wide})
+	ana.Does(wish.Comment{About: poll, Text: "```\nsoup" + strings.Repeat(" ", 600) + "and 500 euro\n```"}) // nor does a fence
+	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Note: wide})
+	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "1", Note: wide}).String()
+	nodetest.AwaitSame(ana, others[0])
+	others[0].Does(wish.Decline{Payment: unpaid})
+	nodetest.AwaitSame(ana, others[0])
+	run(t, ctx, chromedp.EmulateViewport(320, 900), chromedp.Navigate(a.at+a.window.Ticket()))
+	for _, path := range []string{"/", "/offers", "/offers/" + offer, "/decisions/" + poll, "/money", "/money/unpaid"} {
+		fitsPhone(t, ctx, a.at+path)
+	}
+}
+
+func fitsPhone(t *testing.T, ctx context.Context, address string) {
+	t.Helper()
+	run(t, ctx, chromedp.Navigate(address))
+	wide, err := chromedp.Run(ctx, chromedp.Evaluate[int](`document.querySelectorAll('details').forEach(d => d.open = true), document.documentElement.scrollWidth`))
+	if err != nil || wide > 320 {
+		t.Errorf("%s is %d wide: %v", address, wide, err)
 	}
 }
 
@@ -250,13 +278,13 @@ func rel(n *html.Node) string {
 // TestLinksSayWhere: who follows a link of somebody's text knows to whom it leads.
 func TestLinksSayWhere(t *testing.T) {
 	for text, want := range map[string]string{
-		"[your bank](https://evil.example/login)":          "your bank (evil.example)",
-		"[https://bank.example](https://evil.example)":     "https://bank.example (evil.example)",
-		"[bank.example](http://bank.example.evil.example)": "bank.example (bank.example.evil.example)",
+		"[your bank](https://evil.example/login)":          "your bank (https://evil.example/login)",
+		"[https://bank.example](https://evil.example)":     "https://bank.example (https://evil.example)",
+		"[bank.example](http://bank.example.evil.example)": "bank.example (http://bank.example.evil.example)",
 		"https://example.org/a?b=c":                        "https://example.org/a?b=c",
 		"www.example.org/a":                                "www.example.org/a",
-		"[our offer](/offers/abc)":                         "our offer",
-		"[ana@coop.example](mailto:bo@evil.example)":       "ana@coop.example (bo@evil.example)",
+		"[our offer](/offers/abc)":                         "our offer (/offers/abc)",
+		"[ana@coop.example](mailto:bo@evil.example)":       "ana@coop.example (mailto:bo@evil.example)",
 		"bo@coop.example":                                  "bo@coop.example",
 		"[https://bank.example](https:evil.example)":       "[https://bank.example](https:evil.example)",
 	} {
@@ -268,7 +296,7 @@ func TestLinksSayWhere(t *testing.T) {
 
 // TestNoLinkWithoutAHost: a browser reads https:evil.example as https://evil.example, and http:/x as a page of this window.
 func TestNoLinkWithoutAHost(t *testing.T) {
-	for _, to := range []string{"https:evil.example", "https:///evil.example", "http:/money/pay?to=mallory&amount=50"} {
+	for _, to := range []string{"https:evil.example", "https:///evil.example", "http:/money/pay?to=mallory&amount=50", "///evil.example/x", "//evil.example", "mailto:?to=evil"} {
 		for _, text := range []string{"[photos](" + to + ")", "<" + to + ">", to} {
 			if shown := web.Prose(text); strings.Contains(shown, "href") {
 				t.Errorf("%s leads somewhere: %s", text, shown)
@@ -284,18 +312,32 @@ func TestNothingIsHidden(t *testing.T) {
 		"<div>\n" + clause + "\n</div>", "<!-- " + clause + " -->", "<!--\n" + clause + "\n-->", "We sweep.<!-- " + clause + " -->",
 		"<p title='" + clause + "'>", "[" + clause + "]: /x", "[soup]: /x '" + clause + "'", "![" + clause + "](x)",
 		"![soup](http://a.example '" + clause + "')", "[soup](http://a.example '" + clause + "')", "[soup](<" + clause + ">)",
-		"``` " + clause + "\nsoup\n```", "~~~ " + clause, "- ``` " + clause + "\n  soup",
+		"``` " + clause + "\nsoup\n```", "~~~ " + clause, "- ``` " + clause + "\n  soup", "[](</" + clause + ">)",
 	} {
-		if shown := web.Unmarked(web.Prose("All stays as it is.\n\n" + text)); !strings.Contains(shown, clause) {
+		if shown := web.Unmarked(web.Prose("*All* stays as it is.\n\n" + text)); !strings.Contains(shown, clause) || shown[0] == '*' {
 			t.Errorf("of %q the window shows %s", text, shown)
 		}
 	}
-	for _, text := range []string{"2. Ana\n5. Bo", "2) Ana\n\n5) Bo", "2. Ana\n5.\n   Bo", "- 2. Ana\n  5. Bo", "> 2. Ana\n> 5. Bo"} {
+	for _, text := range []string{"2. Ana\n5. Bo", "2) Ana\n\n5) Bo", "2. Ana\n5.\n   Bo", "- 2. Ana\n  5. Bo", "> 2. Ana\n> 5. Bo", ">\t2. Ana\n>\t5. Bo"} {
 		shown := strings.NewReplacer(")", ".", "\n", "").Replace(web.Unmarked(web.Prose(text)))
-		if !strings.Contains(shown, "2. Ana") || !strings.Contains(shown, "5. Bo") {
+		if !strings.Contains(shown, "2. Ana") || !strings.Contains(shown, "5. Bo") || !strings.Contains(web.Prose(text), "<li>") {
 			t.Errorf("of %q the window shows %s", text, shown)
 		}
 	}
+}
+
+// FuzzProse: a page shows the numbers of a text, in their order, and no others.
+func FuzzProse(f *testing.F) {
+	for _, text := range []string{">\t-", ">\t1500. euro", "2*3*4 euro", "1`2`", "1,*5*", "&#49;0", "- a\n\t1. b", "[1](/2)"} {
+		f.Add(text)
+	}
+	number := regexp.MustCompile(`\p{Nd}+([.,]\p{Nd}+)*`)
+	f.Fuzz(func(t *testing.T, text string) {
+		shown := web.Unmarked(web.Prose(text))
+		if !slices.Equal(number.FindAllString(shown, -1), number.FindAllString(text, -1)) {
+			t.Errorf("of %q the window shows %q", text, shown)
+		}
+	})
 }
 
 // TestLongTexts: no text that a member can write keeps a page busy.

@@ -70,7 +70,7 @@ func versions(v *api.View, r *visit) (shown, error) {
 		}
 		d.Passages, d.By = passages(now.Written)
 	}
-	return shown{file: "history", title: "Versions of {0}", of: d.Title, data: d, live: "versions"}, nil
+	return shown{file: "history", title: "Versions of {0}", of: d.Title, data: d, live: "head versions"}, nil
 }
 
 // revision is an edit in a list: the first of what it changed, and how much that is.

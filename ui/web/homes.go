@@ -29,6 +29,7 @@ type Home struct {
 	Name   string // for who has no better one
 	Person string // "": not known, as of a home that only an older program had open
 	Coop   string
+	Anew   bool  // its co-op goes on from another
 	Here   bool  // it is that of this window
 	Why    error // why it could not be opened
 }

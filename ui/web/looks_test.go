@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"image"
 	"image/color"
+	"image/draw"
 	"image/png"
 	"log/slog"
 	"maps"
@@ -30,7 +31,7 @@ import (
 
 var (
 	shots = flag.String("shots", "", "write pictures of the pages into this folder")
-	reads = flag.String("reads", "en,de", "the languages that a browser asks for, of light and of dark pages")
+	reads = flag.String("reads", "", "look at every page in each of these languages, such as en,de: in both themes, on all screens")
 )
 
 // heaviest is how many bytes of HTML a page may have. Only the statement for paper may have more: see sheetPage.
@@ -72,35 +73,62 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// looks checks that pages can be used by everybody, as far as a program can tell: with all details open, in
-// both themes, a language each, on a phone and at a desk. What looks as another page does is looked at in one way on a
-// phone, and in the other at a desk. It writes pictures of them where -shots says. A path may have a form behind it that is posted there:
-// "/money/ask with to=Bo". The path "" is the page that is open.
+// screen is how wide a page is, in pixels of CSS, and how large each of them is shown.
+type screen struct {
+	wide int64
+	zoom float64
+}
+
+var phone, tablet, desktop, zoomed = screen{320, 1}, screen{768, 1}, screen{1280, 1}, screen{640, 2}
+
+// taste is how somebody reads pages.
+type taste struct {
+	theme, language string
+	always, first   []screen // for each page; besides, for the first that is made of a template
+}
+
+// tastes are all that -reads asks for, or else as many as a run of all tests has time for.
+func tastes() (all []taste) {
+	if *reads == "" {
+		return []taste{
+			{"light", "en", []screen{desktop}, []screen{zoomed}},
+			{"dark", "de", []screen{phone}, []screen{tablet}}, // the longest words on the narrowest screen
+		}
+	}
+	for language := range strings.SplitSeq(*reads, ",") {
+		for _, theme := range []string{"light", "dark"} {
+			all = append(all, taste{theme, language, []screen{phone, zoomed, tablet, desktop}, nil})
+		}
+	}
+	return all
+}
+
+// looks checks that pages can be used by everybody, as far as a program can tell, with all details open. It writes
+// pictures of them where -shots says. A path may have a form behind it that is posted there: "/money/ask with to=Bo".
+// The path "" is the page that is open.
 func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string) {
 	t.Helper()
-	light, dark, _ := strings.Cut(*reads, ",")
 	for _, name := range slices.Sorted(maps.Keys(pages)) {
-		fresh := *shots != ""
-		for i, as := range [][2]string{{"light", light}, {"dark", cmp.Or(dark, light)}} {
-			run(t, ctx, asksFor(as[1]), themed(as[0]))
+		fresh := false
+		for _, as := range tastes() {
+			run(t, ctx, asksFor(as.language), themed(as.theme))
 			if pages[name] != "" {
 				for _, file := range opens(t, ctx, p, pages[name]) {
 					fresh = fresh || !looked.files[file]
 					looked.files[file] = true
 				}
 			}
-			widths := []int64{320, 768, 1280}
-			if !fresh {
-				widths = []int64{widths[2*i]}
+			if fresh {
+				as.always = append(as.always, as.first...)
 			}
-			for _, wide := range widths {
-				run(t, ctx, chromedp.EmulateViewport(wide, 900))
-				as := fmt.Sprintf("%s-%s-%d", name, as[0], wide)
-				if *shots != "" {
-					shoot(t, ctx, as, chromedp.FullScreenshot(100))
-					shoot(t, ctx, as+"-top", chromedp.CaptureScreenshot()) // a long page, as far as documents show it
+			for _, s := range as.always {
+				run(t, ctx, chromedp.EmulateViewport(s.wide, int64(900/s.zoom), chromedp.EmulateScale(s.zoom)))
+				picture := fmt.Sprintf("%s-%s-%d", name, as.theme, s.wide)
+				if *shots != "" && s != zoomed {
+					shoot(t, ctx, picture, chromedp.FullScreenshot(100))
+					shoot(t, ctx, picture+"-top", chromedp.CaptureScreenshot()) // a long page, as far as documents show it
 				}
-				usable(t, ctx, as, wide)
+				usable(t, ctx, picture+" in "+as.language, s.wide)
 			}
 		}
 		if *shots != "" {
@@ -159,13 +187,15 @@ func usable(t testing.TB, ctx context.Context, as string, wide int64) {
 		Found        []wrong
 		Wide, Weighs int64
 		Path         string
+		Moves        bool
 	}](`(async () => {
 		const closed = document.querySelectorAll('details:not([open])');
 		closed.forEach(d => d.open = true);
-		const all = await axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
+		const all = await axe.run({resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
 		const wide = document.documentElement.scrollWidth;
 		closed.forEach(d => d.open = false);
 		return {Wide: wide, Weighs: performance.getEntriesByType('navigation')[0].decodedBodySize, Path: location.pathname,
+			Moves: [...document.all].map(e => getComputedStyle(e)).some(s => s.transitionDuration != '0s' || s.animationName != 'none' || s.scrollBehavior == 'smooth'),
 			Found: all.violations.map(v => ({ID: v.id, Help: v.help, Nodes: v.nodes.map(n => ({HTML: n.html}))}))};
 	})()`, chromedp.EvalAwaitPromise))
 	if err != nil {
@@ -174,6 +204,9 @@ func usable(t testing.TB, ctx context.Context, as string, wide int64) {
 	looked.paths[patternOf(found.Path)] = true
 	for _, w := range found.Found {
 		t.Errorf("%s: %s: %s: %.300s", as, w.ID, w.Help, w.Nodes[0].HTML)
+	}
+	if found.Moves {
+		t.Errorf("%s: something moves for who asked for less motion", as)
 	}
 	if found.Wide > wide {
 		t.Errorf("%s: it is %d wide", as, found.Wide)
@@ -217,24 +250,24 @@ func small(b []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	of, often := picture.Bounds(), map[color.Color]int{}
-	for y := range of.Dy() {
-		for x := range of.Dx() {
-			often[picture.At(x, y)]++
-		}
+	pixels, often := image.NewRGBA(picture.Bounds()), map[[4]byte]int{}
+	draw.Draw(pixels, pixels.Rect, picture, image.Point{}, draw.Src)
+	for c := range slices.Chunk(pixels.Pix, 4) {
+		often[[4]byte(c)]++
 	}
-	all := slices.SortedFunc(maps.Keys(often), func(a, b color.Color) int { return cmp.Compare(often[b], often[a]) })
-	out, nearest := image.NewPaletted(of, all[:min(len(all), 256)]), map[color.Color]uint8{}
-	for _, c := range all {
-		nearest[c] = uint8(out.Palette.Index(c))
-	}
-	for y := range of.Dy() {
-		for x := range of.Dx() {
-			out.SetColorIndex(x, y, nearest[picture.At(x, y)])
+	out, nearest := image.NewPaletted(pixels.Rect, nil), map[[4]byte]uint8{}
+	for _, c := range slices.SortedFunc(maps.Keys(often), func(a, b [4]byte) int { return cmp.Compare(often[b], often[a]) }) {
+		colour := color.RGBA{c[0], c[1], c[2], c[3]}
+		if len(out.Palette) < 256 {
+			out.Palette = append(out.Palette, colour)
 		}
+		nearest[c] = uint8(out.Palette.Index(colour))
+	}
+	for i := range out.Pix {
+		out.Pix[i] = nearest[[4]byte(pixels.Pix[4*i:])]
 	}
 	var file bytes.Buffer
-	err = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(&file, out)
+	err = png.Encode(&file, out)
 	return file.Bytes(), err
 }
 
@@ -295,7 +328,7 @@ func firstPages(t *testing.T, ctx context.Context) {
 	street.Meet(ana, bo)
 	b := sit(t, bo)
 	run(t, ctx, chromedp.Navigate(b.at+b.window.Ticket()))
-	looks(t, ctx, b, map[string]string{"wait": "/wait"})
+	looks(t, ctx, b, map[string]string{"wait": "/wait", "wait-stick": "/sync/stick"})
 	other := httptest.NewServer(web.New([32]byte{2}, slog.New(slog.DiscardHandler)).Handler())
 	t.Cleanup(other.Close)
 	looks(t, ctx, &person{at: other.URL}, map[string]string{"closed": "/"})
@@ -326,7 +359,7 @@ func everydayPages(t *testing.T, ctx context.Context) {
 		"home": "/", "offers": "/offers", "offer": bread, "offer-edit": mine + "/edit", "offer-new": "/offers/new",
 		"words": "/words", "people": "/people",
 		"person": "/people/" + id(others[0]), "register": "/people/register", "invites": "/invites",
-		"computer": "/computer", "news": "/news", "sync": "/sync", "trouble": "/trouble", "find": "/find?q=b",
+		"computer": "/computer", "news": "/news", "sync": "/sync", "stick": "/sync/stick", "trouble": "/trouble", "find": "/find?q=b",
 		"words-check": "/words/check", "words-wrong": "/words/check with word=no", "me": "/people/" + id(ana), "ended": "/offers/" + jam,
 		"offers-ended": "/offers?which=over", "offers-nearest": "/offers?q=bred", "offers-none": "/offers?q=zebra",
 		"offer-refused": "/offers/new with kind=offer&title=Jam&price=3,", "find-nothing": "/find", "find-none": "/find?q=zebra",

@@ -20,9 +20,9 @@ import (
 // that the form has; what is not here is in no field.
 var fieldsOf = map[string][]string{
 	"about": {"for"}, "account": {"amount"}, "address": {"peer"}, "amount": {"amount", "max", "value"},
-	"backup": {"backup"}, "budget": {"line"}, "card": {"card"}, "clause": {"value"}, "code": {"code"},
-	"comment": {"text", "new"}, "coop/name": {"name"}, "date": {"expires"}, "device/name": {"as"},
-	"effect/budget-purpose": {"for"}, "effect/days": {"apart"}, "effect/parts": {"parts"},
+	"backup": {"backup"}, "budget": {"line"}, "bundle": {"bundle"}, "card": {"card"}, "clause": {"value"},
+	"code": {"code"}, "comment": {"text", "new"}, "coop/name": {"name"}, "date": {"expires"},
+	"device/name": {"as"}, "effect/budget-purpose": {"for"}, "effect/days": {"apart"}, "effect/parts": {"parts"},
 	"effect/unsaid": {"who", "seat", "card", "line", "value"}, "hide": {"why"}, "invite/uses": {"uses"},
 	"join/no-name": {"as"}, "leave/name": {"coop"}, "ledger/short": {"amount"}, "listing/ended": {"expires"},
 	"member/name": {"as", "name"}, "member/none": {"to", "who", "with"},

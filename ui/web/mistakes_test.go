@@ -68,6 +68,7 @@ func TestMistakes(t *testing.T) {
 		{"/money/pay", http.StatusConflict, "amount", []string{"do", "look", "to", "Bo", "amount", "9999", "unit", "hour"}},
 		{"/decisions/new?what=poll", http.StatusBadRequest, "days", []string{"do", "look", "title", "T", "days", "x"}},
 		{"/decisions/new?what=office", http.StatusBadRequest, "who", []string{"do", "look", "title", "T"}},
+		{"/money", http.StatusBadRequest, "max", []string{"do", "always", "max", "", "unit", "hour"}},
 		{"/invites", http.StatusBadRequest, "days", []string{"days", "x"}},
 		{"/computer", http.StatusBadRequest, "name", []string{"do", "rename", "name", "A,B"}},
 		{"/computer", http.StatusBadRequest, "coop", []string{"do", "leave", "coop", "Elm Street"}},
@@ -117,11 +118,15 @@ func TestMistakesComeFirst(t *testing.T) {
 		run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 			_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled,
 				emulation.SetScriptExecutionDisabledParams{Value: !scripts})
+			if err == nil { // a browser without a screen loses the focus of its window at times
+				_, err = chromedp.Call(ctx, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
+			}
 			return err
 		}))
 		for _, at := range []string{"/computer", "/computer#leave-h"} {
 			run(t, ctx, chromedp.Navigate("about:blank"), chromedp.Navigate(a.at+at),
-				chromedp.SendKeys(chromedp.CSS("#name"), ","), chromedp.Click(chromedp.CSS(`button[value="rename"]`)),
+				chromedp.SendKeys(chromedp.CSS("#name"), ","), chromedp.Focus(chromedp.CSS(`button[value="rename"]`)),
+				chromedp.KeyEvent(" "), // a click would miss while the page scrolls
 				chromedp.WaitVisible(chromedp.CSS("#errors")), chromedp.WaitVisible(chromedp.CSS("#errors:focus")),
 				chromedp.WaitVisible(chromedp.CSS("#name[aria-invalid]")))
 		}

@@ -70,7 +70,7 @@ func money(v *api.View, r *visit) (out shown, err error) {
 	if ask.After == 0 && !d.Sought.Any() {
 		d.Course, err = courseOf(v, d.Unit)
 	}
-	return shown{file: "money", title: "Money", data: d, live: "account"}, err
+	return shown{file: "money", title: "Money", data: d, live: "accounts account heard"}, err
 }
 
 // fill adds what does not hang on what somebody looks for. Without a unit it takes what moved last: that is
@@ -131,7 +131,7 @@ func unpaid(v *api.View, r *visit) (shown, error) {
 	if d.Next != "" {
 		d.Older = "/money/unpaid?which=" + d.Which + "&after=" + d.Next
 	}
-	return shown{file: "money-unpaid", title: "What was not paid", data: d}, err
+	return shown{file: "money-unpaid", title: "What was not paid", data: d, live: "unpaid"}, err
 }
 
 // waitsFor reports whether somebody is to answer a payment or request that waits.

@@ -210,6 +210,15 @@ func TestStatementSheet(t *testing.T) {
 	if !strings.Contains(sheet, `,treasury,-2.00,-2.00,hour,"'=dues; ""half""",true,`) {
 		t.Errorf("got the table\n%s", sheet)
 	}
+	a.post("/language", "language", "de", "back", "/")
+	if sheet = a.get("/money/statement?unit=hour&save=csv"); !strings.HasPrefix(sheet, "\ufeffday;") || !strings.Contains(sheet, ";-2,00;-2,00;") {
+		t.Errorf("a German spreadsheet cannot read\n%s", sheet)
+	}
+	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Unit: "euro", Note: "x,=1+1,"})
+	if sheet = a.get("/money/statement?unit=euro&save=csv"); !strings.Contains(sheet, "x,'=1+1,") {
+		t.Errorf("a spreadsheet that cuts at commas runs\n%s", sheet)
+	}
+	a.post("/language", "language", "en", "back", "/")
 	hledger, err := exec.LookPath("hledger")
 	if err != nil {
 		machine.Lacks(t, "hledger is not installed")

@@ -212,7 +212,7 @@ func payment(v *api.View, r *visit) (out shown, err error) {
 		d.Look = &p
 	}
 	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
-	return shown{file: "payment", title: "Payment", data: d, live: "payment"}, err
+	return shown{file: "payment", title: "Payment", data: d, live: "head payment"}, err
 }
 
 // Short reports whether it is a request for more than this person can pay now.

@@ -282,7 +282,11 @@ func person(v *api.View, r *visit) (out shown, err error) {
 		}
 		d.Payments = payments.Payments
 	}
-	return shown{file: "person", title: "{0}", of: d.Name, data: d, live: "standing between known"}, nil
+	live := "standing balances offers devices known"
+	if !d.Mine {
+		live += " between"
+	}
+	return shown{file: "person", title: "{0}", of: d.Name, data: d, live: live}, nil
 }
 
 // registerD is the register of members, and the decisions as of which it can be shown.

@@ -335,11 +335,12 @@ func TestAnew(t *testing.T) {
 	backup := ana.Backup()
 	ana.Close()
 	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
-	desktop.Sleep(time.Minute)
 	a := sit(t, desktop)
+	says(t, a.get("/computer"), "taking it out does not change that") // from the first moment on
+	desktop.Sleep(time.Minute)
 	a.window.On(&shelf{})
 	says(t, a.get("/"), "the co-op can only go on anew", "Go on anew")
-	says(t, a.get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' --yes")
+	says(t, a.get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' It shows", "First get the news")
 }
 
 // TestComeBack: with the code that any member can make, a page asks for the 24 words, and only who has none for a name.

@@ -23,7 +23,8 @@ var errTooLong = errors.New("the form is too long")
 // readParts reads a form with pictures. Each becomes a photo, one after the other, and its name stands in the field in
 // place of the picture. One that cannot be read is the error; all else that was typed is there.
 func (v *visit) readParts() error {
-	if v.inside != nil { // else a backup may come, which is as long as it is
+	long, takesLong := longFiles[v.URL.Path]
+	if !takesLong {
 		v.Body = http.MaxBytesReader(v.w, v.Body, picturesMost)
 	}
 	parts, err := v.MultipartReader()
@@ -40,8 +41,8 @@ func (v *visit) readParts() error {
 		if err != nil {
 			return reason.New("request/unreadable", err)
 		}
-		if part.FormName() == "backup" && v.inside == nil {
-			v.backup = part // the last of its form: it is read by who puts it back
+		if takesLong && part.FormName() == long {
+			v.files = uploads{part, parts}
 			return wrong
 		}
 		if part.FileName() != "" {

@@ -18,24 +18,26 @@ import (
 
 // effects are what a proposal can change. Each reads the fields of its form as effects of a proposal, the
 // way people type them: see package wish. People and things are meant by whole ids, never by names.
-var effects = map[string]func(*visit) []string{
-	"poll":    func(*visit) []string { return nil },
-	"members": func(v *visit) []string { return effect("members", v.PostForm["who"]...) },
-	"office":  func(v *visit) []string { return effect("office", v.typed("who"), v.typed("taken")+v.typed("office")) },
+var effects = map[string]func(effectForm) []string{
+	"poll":    func(effectForm) []string { return nil },
+	"members": func(v effectForm) []string { return effect("members", v.PostForm["who"]...) },
+	"office": func(v effectForm) []string {
+		return effect("office", v.typed("who"), v.typed("taken")+v.typed("office"))
+	},
 	"rest":    aboutOne("rest"),
 	"expel":   aboutOne("expel"),
 	"readmit": aboutOne("readmit"),
-	"credit-limit": func(v *visit) []string {
-		return effect("credit-limit", v.typed("who"), v.typed("amount")+" "+v.typed("unit"))
+	"credit-limit": func(v effectForm) []string {
+		return effect("credit-limit", v.typed("who"), v.amount)
 	},
-	"budget": func(v *visit) []string {
-		return effect("budget", v.typed("who"), v.typed("amount")+" "+v.typed("unit"), v.typed("for"),
+	"budget": func(v effectForm) []string {
+		return effect("budget", v.typed("who"), v.amount, v.typed("for"),
 			cmp.Or(v.typed("parts"), "0"), cmp.Or(v.typed("apart"), "0"))
 	},
-	"budget-end": func(v *visit) []string { return effect("budget-end", v.typed("line")) },
-	"bylaw":      func(v *visit) []string { return effect("bylaw", v.typed("clause")+"="+v.typed("value")) },
-	"tellers":    func(v *visit) []string { return effect("tellers", v.PostForm["seat"]...) },
-	"recover": func(v *visit) []string {
+	"budget-end": func(v effectForm) []string { return effect("budget-end", v.typed("line")) },
+	"bylaw":      func(v effectForm) []string { return effect("bylaw", v.typed("clause")+"="+v.typed("value")) },
+	"tellers":    func(v effectForm) []string { return effect("tellers", v.PostForm["seat"]...) },
+	"recover": func(v effectForm) []string {
 		out := effect("recover", v.typed("card"))
 		if seats := v.PostForm["seat"]; seats != nil { // of somebody who kept the minutes
 			out = append(effect("tellers", seats...), out...)
@@ -52,8 +54,26 @@ func effect(kind string, details ...string) []string {
 	return []string{kind + ":" + strings.Join(details, ",")}
 }
 
-func aboutOne(kind string) func(*visit) []string {
-	return func(v *visit) []string { return effect(kind, v.typed("who")) }
+func aboutOne(kind string) func(effectForm) []string {
+	return func(v effectForm) []string { return effect(kind, v.typed("who")) }
+}
+
+// effectForm is the form of an effect. No field of it can run into the next one.
+type effectForm struct {
+	*visit
+	amount string // with its unit; "": none was typed
+}
+
+func effectFormOf(at *api.View, v *visit) (f effectForm, err error) {
+	for _, field := range []string{"parts", "apart"} {
+		if _, err := strconv.ParseUint(cmp.Or(v.typed(field), "0"), 10, 32); err != nil {
+			return f, reason.New("request/number", field, v.typed(field))
+		}
+	}
+	if f.visit = v; v.typed("amount") != "" {
+		f.amount, err = wish.PlainAmount(at.State, v.typed("amount"), v.typed("unit"))
+	}
+	return f, err
 }
 
 // whom says of what standing those are about whom something can change.
@@ -214,7 +234,7 @@ func seats(m api.Member, should []string) (all []choice) {
 
 // look says what the proposal would be that was typed.
 func (d *proposeD) look(v *api.View, r *visit) error {
-	w, err := proposalOf(r)
+	w, err := proposalOf(v, r)
 	if err != nil {
 		return err
 	}
@@ -232,13 +252,26 @@ func (d *proposeD) look(v *api.View, r *visit) error {
 	return err
 }
 
+// proposal is proposalOf for an act.
+func (v *visit) proposal() (w wish.OpenProposal, err error) {
+	err = v.see(func(at *api.View) (err error) {
+		w, err = proposalOf(at, v)
+		return err
+	})
+	return w, err
+}
+
 // proposalOf reads the form of a proposal.
-func proposalOf(v *visit) (w wish.OpenProposal, err error) {
+func proposalOf(at *api.View, v *visit) (w wish.OpenProposal, err error) {
 	read, known := effects[v.URL.Query().Get("what")]
 	if !known {
 		return w, reason.New("request/field", "what")
 	}
-	w = wish.OpenProposal{Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Effects: read(v)}
+	f, err := effectFormOf(at, v)
+	if err != nil {
+		return w, err
+	}
+	w = wish.OpenProposal{Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Effects: read(f)}
 	for _, e := range w.Effects {
 		if strings.HasSuffix(e, ":") {
 			return w, reason.New("effect/unsaid")
@@ -254,7 +287,7 @@ func proposalOf(v *visit) (w wish.OpenProposal, err error) {
 
 // lookAtDecision goes on to the review, unless the proposal would be refused.
 func lookAtDecision(v *visit) (string, error) {
-	w, err := proposalOf(v)
+	w, err := v.proposal()
 	if err == nil && w.Title == "" && w.Draft == "" && w.Effects != nil {
 		w.Title, err = v.title(w)
 		v.PostForm.Set("title", w.Title)
@@ -304,7 +337,7 @@ func (v *visit) title(w wish.OpenProposal) (title string, err error) {
 func change(*visit) (string, error) { return again, nil }
 
 func openDecision(v *visit) (string, error) {
-	w, err := proposalOf(v)
+	w, err := v.proposal()
 	if err != nil {
 		return "", err
 	}

@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"unicode"
 
 	"github.com/microcosm-cc/bluemonday"
 	"github.com/yuin/goldmark"
@@ -35,8 +36,8 @@ var markdown = goldmark.New(goldmark.WithExtensions(extension.Linkify, extension
 		parser.WithASTTransformers(util.Prioritized(whole{}, 1)))),
 	goldmark.WithRendererOptions(html.WithHardWraps()))
 
-// links reads links. Pictures, links with a title, and those that lead nowhere stand as typed: a page would leave out a
-// part of them.
+// links reads links, and has each say where it leads: its own words may name another place. Pictures, links with a
+// title, and those that lead nowhere stand as typed: a page would leave out a part of them.
 type links struct{ parser.InlineParser }
 
 func (l links) Parse(parent ast.Node, in text.Reader, c parser.Context) ast.Node {
@@ -48,6 +49,7 @@ func (l links) Parse(parent ast.Node, in text.Reader, c parser.Context) ast.Node
 	if isLink && link.Title == nil {
 		to, err := url.Parse(string(util.URLEscape(link.Destination, true)))
 		if err == nil && leads(to) {
+			n.AppendChild(n, ast.NewString([]byte(" ("+string(link.Destination)+")")))
 			return n
 		}
 	}
@@ -61,15 +63,15 @@ func (l links) CloseBlock(parent ast.Node, in text.Reader, c parser.Context) {
 }
 
 // leads reports whether a link leads to a site, a page of this window or an address of mail, and says so. Browsers also
-// go to a site by https:evil.example, and to a page by http:/money.
+// go to a site by https:evil.example, ///evil.example and https://bank@evil.example, and to a page by http:/money.
 func leads(to *url.URL) bool {
 	switch to.Scheme {
 	case "http", "https":
-		return to.Host != ""
+		return to.Host != "" && to.User == nil
 	case "":
-		return to.Host != "" || strings.HasPrefix(to.Path, "/")
+		return to.Host == "" && strings.HasPrefix(to.Path, "/") && !strings.HasPrefix(to.Path, "//")
 	}
-	return to.Scheme == "mailto"
+	return to.Scheme == "mailto" && to.Opaque != ""
 }
 
 // whole has a page show the numbers of a list as they were typed, and what stands behind a fence.
@@ -114,6 +116,7 @@ var clean = sync.OnceValue(func() *bluemonday.Policy {
 	p.AllowStandardURLs()
 	p.AllowURLSchemeWithCustomPolicy("http", leads)
 	p.AllowURLSchemeWithCustomPolicy("https", leads)
+	p.AllowURLSchemeWithCustomPolicy("mailto", leads)
 	p.AllowAttrs("href").OnElements("a")
 	p.RequireNoReferrerOnLinks(true)
 	p.AddTargetBlankToFullyQualifiedLinks(true) // with noopener
@@ -126,36 +129,45 @@ var nested = regexp.MustCompile(`(?m)^(?:[ \t]*(?:[-+*>]|\d+[.)])){30}`)
 
 const linksMost = 5000
 
-// prose is a text that somebody wrote, in Markdown. One that would take long stands as it was typed.
+// prose is a text that somebody wrote, in Markdown. It stands as it was typed where it would take long, or where people
+// would read other letters or numbers than it has: 234 of 2*3*4.
 func prose(says string) template.HTML {
+	if page, ok := marked(says); ok && gist(unmarked(page)) == gist(says) {
+		return template.HTML(page)
+	}
+	return template.HTML("<p>" + strings.ReplaceAll(template.HTMLEscapeString(says), "\n", "<br>\n") + "</p>")
+}
+
+// marked returns a text in Markdown as a part of a page, unless that fails.
+func marked(says string) (page string, ok bool) {
+	if strings.Count(says, "](") > linksMost || nested.MatchString(says) {
+		return "", false
+	}
+	defer func() { _ = recover() }() // no comment shall take away the page on which people vote
 	var out bytes.Buffer
-	if strings.Count(says, "](") > linksMost || nested.MatchString(says) ||
-		markdown.Convert([]byte(says), &out) != nil {
-		return template.HTML("<p>" + template.HTMLEscapeString(says) + "</p>")
-	}
-	return template.HTML(leaving.ReplaceAllStringFunc(clean().Sanitize(out.String()), sayWhere))
+	err := markdown.Convert([]byte(strings.ReplaceAll(says, "\t", "    ")), &out) // the parser miscounts behind tabs
+	return clean().Sanitize(out.String()), err == nil
 }
 
-// leaving is a link as clean leaves it.
-var leaving = regexp.MustCompile(`(?s)<a href="([^"]*)"[^>]*>(.*?)</a>`)
-
-// sayWhere says in a link where it leads, unless its own words do: they may name another place.
-func sayWhere(link string) string {
-	parts := leaving.FindStringSubmatch(link)
-	to, err := url.Parse(entities.UnescapeString(parts[1]))
-	if err != nil || to.Host+to.Opaque == "" {
-		return link
+// gist is the letters of a text and its numbers, each number with a space behind it.
+func gist(says string) string {
+	all, kept := []rune(" "+says+" "), strings.Builder{}
+	for i := 1; i < len(all); i++ {
+		switch r, inNumber := all[i], unicode.IsDigit(all[i-1]); {
+		case unicode.IsDigit(r), inNumber && (r == '.' || r == ',') && unicode.IsDigit(all[i+1]):
+			kept.WriteRune(r)
+		case inNumber:
+			kept.WriteByte(' ')
+		}
+		if unicode.IsLetter(all[i]) {
+			kept.WriteRune(all[i])
+		}
 	}
-	where := to.Host + to.Opaque // a site, or an address of mail
-	says := unmarked(parts[2])
-	own, err := url.Parse(says)
-	if err == nil && own.Host+own.Opaque == where || says == where || strings.HasPrefix(says, where+"/") {
-		return link
-	}
-	return strings.TrimSuffix(link, "</a>") + " (" + template.HTMLEscapeString(where) + ")</a>"
+	return kept.String()
 }
+
+// tag is one of a page that this program wrote: what people wrote has no < or > there.
+var tag = regexp.MustCompile(`<[^>]*>`)
 
 // unmarked is a part of a page without its markup.
-func unmarked(part string) string {
-	return entities.UnescapeString(bluemonday.StrictPolicy().Sanitize(part))
-}
+func unmarked(part string) string { return entities.UnescapeString(tag.ReplaceAllString(part, "")) }

@@ -6,6 +6,7 @@ import (
 	"html/template"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -169,7 +170,7 @@ func (s *Server) write(w http.ResponseWriter, code int, file string, f frame) {
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(code)
-	_, _ = w.Write(bytes.Map(visible, out)) // a reader that went away is no error of this node
+	_, _ = w.Write(breakable(bytes.Map(visible, out))) // a reader that went away is no error of this node
 }
 
 // visible leaves out of a page the characters that turn or hide what stands beside them, whoever wrote them there.
@@ -180,3 +181,9 @@ func visible(r rune) rune {
 	}
 	return r
 }
+
+// fourJoiners matches emoji that are joined by one joiner more than any has that Unicode recommends (UTS #51).
+var fourJoiners = regexp.MustCompile(`(\x{200d}(?:\pS[\p{Sk}\pM]*\x{200d}){2}\pS[\p{Sk}\pM]*)\x{200d}`)
+
+// breakable cuts long rows of joined emoji. A browser takes each for one character, and makes the page as wide.
+func breakable(page []byte) []byte { return fourJoiners.ReplaceAll(page, []byte("$1")) }

@@ -31,7 +31,12 @@ func codeIn(file []byte) (string, error) {
 			continue
 		}
 		before = by
-		if text, ok := scan(greys(whole, by)); ok {
+		grey := greys(whole, by)
+		if text, ok := scan(grey); ok {
+			return text, nil
+		}
+		// The reader goes along rows, and misses about one in twenty codes that are held aslant. It finds them turned.
+		if text, ok := scan(turned(grey)); ok {
 			return text, nil
 		}
 	}
@@ -72,6 +77,17 @@ func scan(drawn image.Image) (text string, found bool) {
 		return "", false
 	}
 	return codes[0].GetText(), true
+}
+
+// turned is a picture on its side.
+func turned(p *image.Gray) *image.Gray {
+	out := image.NewGray(image.Rect(0, 0, p.Rect.Dy(), p.Rect.Dx()))
+	for y := range p.Rect.Dy() {
+		for x := range p.Rect.Dx() {
+			out.SetGray(p.Rect.Dy()-1-y, x, p.GrayAt(x, y))
+		}
+	}
+	return out
 }
 
 // greys makes a picture smaller, without colours, and from black to white: each pixel is the mean of a square of so

@@ -2,7 +2,9 @@ package web_test
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/binary"
+	"fmt"
 	"hash/crc32"
 	"image"
 	"image/color"
@@ -121,6 +123,20 @@ func TestPhotoOfAnInvite(t *testing.T) {
 		if page := bo.shows("/join", file.Bytes(), http.StatusOK); !strings.Contains(strings.ToLower(page), code) {
 			t.Errorf("%s: the code is not read: %s", name, seen(page))
 		}
+	}
+}
+
+// TestPhotoAslant: this code is read from this photo only once the picture is turned.
+func TestPhotoAslant(t *testing.T) {
+	text := strings.Repeat(fmt.Sprintf("%X", sha256.Sum256([]byte{14})), 6)[:335]
+	code, err := go_qr.EncodeText(text, go_qr.Low)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var file bytes.Buffer
+	_ = png.Encode(&file, photo{side: 12, turned: 0.2, aslant: 0.1, noise: 25, dark: 30, light: 220}.taken(code, 1100, 1100))
+	if page := stand(t).shows("/join", file.Bytes(), http.StatusBadRequest); !strings.Contains(page, text) { // it is no invite
+		t.Errorf("the code is not read: %s", seen(page))
 	}
 }
 

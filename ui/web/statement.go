@@ -73,12 +73,16 @@ func statement(v *api.View, r *visit) (out shown, err error) {
 	file := "statement-" + d.Unit + "-" + d.Since.Format(time.DateOnly) + "-" + d.Until.Format(time.DateOnly)
 	switch q.Get("save") {
 	case "csv":
-		return shown{save: &saved{file + ".csv", spreadsheet(d.StatementA)}}, nil
+		return shown{save: &saved{file + ".csv", r.spreadsheet(d.StatementA)}}, nil
 	case "journal":
 		return shown{save: &saved{file + ".journal", journal(d.StatementA, d.Since)}}, nil
 	}
 	err = d.fill(v)
-	return shown{file: "statement", title: "Statement", data: d}, err
+	out = shown{file: "statement", title: "Statement", data: d}
+	if len(d.Movements) <= sheetPage { // a longer one is for paper, and too dear to make again and again
+		out.live = "sheet"
+	}
+	return out, err
 }
 
 // fill adds what a sheet says besides the payments.
@@ -109,14 +113,24 @@ func (d *statementD) fill(v *api.View) error {
 	return err
 }
 
-// spreadsheet is a statement for spreadsheets. What people wrote runs in none of them.
-func spreadsheet(s api.StatementA) []byte {
-	var out bytes.Buffer
-	w := csv.NewWriter(&out)
+// spreadsheet is a statement for the spreadsheets of a language: where a comma marks decimals they want semicolons
+// between the fields. What people wrote runs in none of them.
+func (v voice) spreadsheet(s api.StatementA) []byte {
+	out, number := bytes.NewBufferString("\ufeff"), v.language.Number // without that mark Excel does not read UTF-8
+	w := csv.NewWriter(out)
+	if strings.Contains(number("0.5"), ",") {
+		w.Comma = ';'
+	}
 	rows := [][]string{{"day", "with", "change", "balance", "unit", "note", "final", "id"}}
 	for _, m := range s.Movements {
-		rows = append(rows, []string{m.Time.Local().Format(time.DateOnly), listing.Guard(m.Other.Name), m.Change,
-			m.Balance, s.Unit, listing.Guard(m.Note), strconv.FormatBool(m.Minuted), m.ID.String()})
+		var cells []string // of a spreadsheet that takes commas for separators all the same
+		for cell := range strings.SplitSeq(m.Note, ",") {
+			cells = append(cells, listing.Guard(cell))
+		}
+		note := strings.Join(cells, ",")
+		rows = append(rows, []string{m.Time.Local().Format(time.DateOnly), listing.Guard(m.Other.Name),
+			number(m.Change), number(m.Balance), s.Unit, note, strconv.FormatBool(m.Minuted),
+			m.ID.String()})
 	}
 	_ = w.WriteAll(rows) // a buffer takes all
 	return out.Bytes()

@@ -100,3 +100,22 @@ func TestAssets(t *testing.T) {
 		t.Errorf("another path leads there too: %v", err)
 	}
 }
+
+// TestWeights: the style has at most 50 kB, and all scripts of a page at most 20 kB as they are sent.
+func TestWeights(t *testing.T) {
+	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	style, scripts := 0, bytes.Buffer{}
+	for _, m := range regexp.MustCompile(`"(/[^"]+\.(css|js))"`).FindAllStringSubmatch(a.get("/"), -1) {
+		if m[2] == "css" {
+			style += len(a.get(m[1]))
+			continue
+		}
+		packed := gzip.NewWriter(&scripts)
+		packed.Write([]byte(a.get(m[1]))) // in memory
+		packed.Close()
+	}
+	t.Logf("style: %d bytes; scripts: %d bytes", style, scripts.Len())
+	if style == 0 || style > 50_000 || scripts.Len() == 0 || scripts.Len() > 20_000 {
+		t.Error("that is nothing, or too much")
+	}
+}

@@ -52,7 +52,8 @@ func treasury(v *api.View, r *visit) (out shown, err error) {
 	}
 	d.Treasurers, err = holders(v, member.Treasurer)
 	d.Signs = v.Me.Holds(member.Treasurer)
-	return shown{file: "treasury", title: "Treasury and all accounts", data: d, live: "treasury"}, err
+	return shown{file: "treasury", title: "Treasury and all accounts", data: d,
+		live: "accounts treasury treasurers heard"}, err
 }
 
 // sort puts the accounts of the co-op where the page shows them.

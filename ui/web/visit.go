@@ -3,7 +3,6 @@ package web
 import (
 	"context"
 	"html/template"
-	"io"
 	"mime"
 	"net/http"
 	"slices"
@@ -25,7 +24,7 @@ type visit struct {
 	s       *Server
 	inside  *inside
 	picture []byte     // that was posted where there are no photos yet: of a code
-	backup  io.Reader  // that is being posted; nil: none is
+	files   uploads    // that are being posted
 	made    any        // what an act made, for the page that is shown again
 	err     *api.Error // why what was posted was not done
 	now     time.Time  // as the node's clock says
@@ -109,8 +108,9 @@ const again = "."
 // gone is where an act goes on that wrote its own page, for there is no node any more that could.
 const gone = "-"
 
-// formMost bounds what a form may carry, in bytes, without pictures.
-const formMost = 1 << 20
+// formMost bounds what a form may carry, in bytes, without pictures. The longest text has 300,000 characters, and a
+// browser sends up to 12 bytes for each; what two wrote apart may be twice as long.
+const formMost = 8 << 20
 
 // read reads what was posted.
 func (v *visit) read() error {

@@ -69,6 +69,7 @@ var table = []page{
 		"theme": useTheme}},
 	{"/remove", removal, acts{"": remove}},
 	{"/sync", syncPage, acts{"": askForNews}},
+	{stickPath, stick, acts{"": readNews, "save": saveNews, "admit": admit}},
 	{"/sync/others", reseat, acts{"replace": replaceTellers, "look": lookAtReseat, "sign": signReseat,
 		"keep": keepReseat}},
 	{"/trouble", troubles, nil},
@@ -99,7 +100,7 @@ type page struct {
 }
 
 // atDoor are the pages for who waits to be let in.
-var atDoor = []string{"/wait", "/words", "/words/check", "/homes", "/remove"}
+var atDoor = []string{"/wait", "/words", "/words/check", "/homes", "/remove", stickPath}
 
 // show says what stands on a page. The view is nil on the first pages.
 type show func(*api.View, *visit) (shown, error)

@@ -25,8 +25,8 @@ var money = Table{
 		Status: Usage},
 	"amount/too-much": {Text: "{0} is more than {1}, the most there can be at once", Status: Usage},
 	"amount/unclear": {
-		Text:   "{0q} may be {1} or {2}",
-		Hint:   "write {1} for the first, {3} for the second",
+		Text:   "{0q} may be {1} or {2n}",
+		Hint:   "write {1} for the first, {3n} for the second",
 		Status: Usage,
 	},
 

@@ -1,7 +1,9 @@
 package words
 
 import (
+	"cmp"
 	"strings"
+	"unicode/utf8"
 
 	"golang.org/x/text/collate"
 	"golang.org/x/text/language"
@@ -13,6 +15,9 @@ func Order() func(a, b string) int {
 	c := collate.New(language.Und, collate.Numeric)
 	return func(a, b string) int {
 		at := sameWords(a, b)
+		if order := plainOrder(a[at:], b[at:]); order != 0 || a == b {
+			return order
+		}
 		if order := c.CompareString(a[at:], b[at:]); order != 0 {
 			return order
 		}
@@ -28,4 +33,35 @@ func sameWords(a, b string) int {
 		n++
 	}
 	return strings.LastIndexByte(a[:n], ' ') + 1
+}
+
+// plainOrder compares texts that first differ in a letter from a to z, or in a number; 0: they differ otherwise.
+// It says what the collator would, in far less time.
+func plainOrder(a, b string) int {
+	for i := range min(len(a), len(b)) {
+		x, y := a[i]|0x20, b[i]|0x20 // letters in lower case
+		if min(x, y) < 'a' || max(x, y) > 'z' {
+			if n, m := leadingNumber(a[i:]), leadingNumber(b[i:]); n != "" && m != "" {
+				return cmp.Or(len(n)-len(m), strings.Compare(n, m))
+			}
+			break
+		}
+		if x != y {
+			return cmp.Compare(x, y)
+		}
+	}
+	return 0
+}
+
+// leadingNumber returns the digits with which a text begins; "" where the first is 0, or those of another script may
+// follow.
+func leadingNumber(s string) string {
+	n := 0
+	for n < len(s) && '0' <= s[n] && s[n] <= '9' {
+		n++
+	}
+	if s[0] == '0' || n < len(s) && s[n] >= utf8.RuneSelf {
+		return ""
+	}
+	return s[:n]
 }

@@ -169,7 +169,7 @@ var people = Table{
 	"clause/for-all-units": {Text: "the clause {0} is one for all units", Hint: "leave out /{1}", Status: Usage},
 	"clause/for-one-unit": {Text: "the clause {0} is set for one unit", Hint: "write {0}/ and the unit",
 		Status: Usage},
-	"clause/is-number": {Text: "{0} is a number, not a text", Status: Usage},
+	"clause/is-number": {Text: "{0} takes a whole number, without a unit", Status: Usage},
 	"clause/is-text":   {Text: "{0} is a text, not a number", Status: Usage},
 	"clause/range":     {Text: "{0} is {1}, not {2} to {3}", Status: Usage},
 	"clause/too-long":  {Text: "{0} has {1} bytes, more than {2}", Status: Usage},

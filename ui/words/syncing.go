@@ -82,6 +82,33 @@ var syncing = Table{
 		Hint:   "is the port taken? choose another with --listen",
 		Status: Failed,
 	},
+	"network/no-link": {
+		Text: "this computer has an address, but no link to any network",
+		Hint: "plug the cable in, or switch the wireless on",
+	},
+	"network/no-multicast": {
+		Text: "no announcement comes from {0 computer computers} on this network: it filters multicast, or " +
+			"announcing is off there. Computers cannot find each other by themselves then",
+		Hint: "allow multicast and UDP port 5353 in router and firewall, or reach one computer by its address",
+	},
+	"network/off": {Text: "Coop does not run on this computer, so it shares nothing", Hint: "start it with `coop up`"},
+	"network/port-taken": {
+		Text: "another program listens on {0}, where Coop would",
+		Hint: "end that program, or choose another port with `coop up --listen`",
+	},
+	"doctor/signs":       {Text: "this computer can sign"},
+	"doctor/not-looking": {Text: "nobody is looked for while Coop does not run"},
+	"doctor/reachable":   {Text: "this computer is on a network, and listens there"},
+	"doctor/connected":   {Text: "connected with {0 computer computers} of the co-op"},
+	"doctor/nobody": {
+		Text: "nobody of the co-op is reached: their computers are off or elsewhere, or this network hides them",
+		Hint: "if one runs here, reach it by the address that `coop peers` shows there: `coop sync ADDR`",
+	},
+	"doctor/clock-alone": {Text: "there is no other computer to compare the clock with"},
+	"doctor/clock-same":  {Text: "this clock agrees with that of {0 computer computers}"},
+	"doctor/clock-apart": {
+		Text: "this clock and that of {0} are {1 minute minutes} apart", Hint: "set the one that is wrong",
+	},
 	"network/none": {
 		Text: "no other computer can reach this node: this one is on no network; it is found as soon as it is",
 	},

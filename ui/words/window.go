@@ -151,12 +151,15 @@ var onPages = Table{
 
 	// What only a terminal meets, or what is done there.
 	"doctor/documents-differ": onPage("doctor/documents-differ", ""),
+	"doctor/nobody":           onPage("doctor/nobody", ""),
 	"evidence/none":           onPage("evidence/none", ""),
 	"home/foreign":            onPage("home/foreign", ""),
 	"home/has-coop":           onPage("home/has-coop", ""),
 	"home/of-another":         onPage("home/of-another", ""),
 	"import/unit":             onPage("import/unit", ""),
 	"network/cannot-listen":   onPage("network/cannot-listen", ""),
+	"network/off":             onPage("network/off", ""),
+	"network/port-taken":      onPage("network/port-taken", ""),
 	"network/not-listening":   onPage("network/not-listening", ""),
 	"node/ended-unanswered":   onPage("node/ended-unanswered", "open Coop again, and look whether it was done"),
 	"node/gone":               onPage("node/gone", "open Coop again"),

@@ -12,6 +12,7 @@
 //	,    a list with nothing but commas between, _ with spaces
 //	;    a list with a line for each, of reasons with what to do about it
 //	t    a word of the program, such as "declined", in the language
+//	n    a number with decimals, as the language marks them
 //
 // and {0 day days} counts.
 package words
@@ -111,7 +112,7 @@ func (s Speaker) fill(sentence string, args []reason.Arg) string {
 // place says the argument that a place in a sentence names.
 func (s Speaker) place(place string, args []reason.Arg) string {
 	number, nouns, counts := strings.Cut(place, " ")
-	digits := strings.TrimRight(number, "q#!.,_;t")
+	digits := strings.TrimRight(number, "q#!.,_;tn")
 	i, err := strconv.Atoi(digits)
 	if err != nil || i >= len(args) {
 		return "{" + place + "}"
@@ -152,6 +153,8 @@ func (s Speaker) marked(a reason.Arg, marks string) string {
 		return s.Language.Quote(s.Arg(a))
 	case "t":
 		return s.Language.Sentence(s.Arg(a))
+	case "n":
+		return s.Language.Number(s.Arg(a))
 	case "#":
 		return short(a)
 	case "!":

@@ -23,7 +23,25 @@ addEventListener('htmx:before:swap', event => {
     const target = typeof tasks[i].target === 'string' ? document.querySelector(tasks[i].target) : tasks[i].target
     if (used(target)) tasks.splice(i, 1)
   }
+  noteButtons()
 })
+
+// A pointer that rests, or a finger on its way, says nothing before it presses. So a press does nothing where a button
+// for something else stood less than a second ago.
+let stood = []
+const lately = () => stood.filter(was => performance.now() - was.until < rest)
+const meaning = button => [button.value, ...[...button.form.querySelectorAll('[type=hidden]:not([name=once])')]
+  .map(field => field.value)].join()
+function noteButtons() {
+  const shown = document.querySelectorAll('form[method=post] button:not(details:not([open]) *)')
+  stood = lately().concat([...shown].map(button =>
+    ({box: button.getBoundingClientRect(), scrollY, means: meaning(button), until: performance.now()})))
+}
+addEventListener('click', event => {
+  const button = event.target.closest('form[method=post] button'), {x, pageY: y} = event
+  if (button && event.detail > 0 && lately().some(({box, scrollY, means}) => means !== meaning(button) &&
+    box.left <= x && x <= box.right && box.top <= y - scrollY && y - scrollY <= box.bottom)) event.preventDefault()
+}, true)
 
 // A page that is good on paper has a button that prints it. Without scripts the browser's own does.
 for (const button of document.querySelectorAll('[data-print]')) {

@@ -1,0 +1,105 @@
+package web_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"golang.org/x/net/html"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// unmoved returns what a page says outside its live regions, and so goes on saying until it is loaded anew. Forms and
+// times of day are left out: the first are a person's own, and the second change whatever others do.
+func unmoved(t *testing.T, path, page string) (says []string) {
+	t.Helper()
+	live := map[string]bool{}
+	for _, m := range regexp.MustCompile(`#([\w-]+):outerMorph`).FindAllStringSubmatch(page, -1) {
+		if live[m[1]] = true; strings.Count(page, ` id="`+m[1]+`"`) != 1 {
+			t.Errorf("%s has not one region %q", path, m[1])
+		}
+	}
+	var read func(*html.Node)
+	read = func(n *html.Node) {
+		switch text := strings.TrimSpace(n.Data); {
+		case n.Type == html.TextNode && text != "":
+			says = append(says, text)
+		case slices.Contains([]string{"head", "form", "time"}, text):
+		case slices.ContainsFunc(n.Attr, func(a html.Attribute) bool { return a.Key == "id" && live[a.Val] }):
+		default:
+			for child := range n.ChildNodes() {
+				read(child)
+			}
+		}
+	}
+	read(harmless(t, path, page))
+	return says
+}
+
+// TestAllFollows: what others do every day changes nothing on a page but its live regions.
+func TestAllFollows(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	a, bo, all := sit(t, ana), others[0], append(others, ana)
+	bread := bo.Does(wish.AddListing{Listing: listingCalled("Bread")}).String()
+	office := bo.Does(wish.OpenProposal{Title: "Bo pays", Text: "He can count.",
+		Effects: []string{"office:Bo,treasurer", "budget:Bo,1 hour,flour"}}).String()
+	text := bo.Does(wish.DraftProposal{Title: "House rules", Text: "Close the door."})
+	draft := text.String()
+	paid := ana.Does(wish.Pay{Who: "Bo", Amount: "2"}).String()
+	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "3"}).String()
+	nodetest.AwaitSame(all...)
+	a.get("/") // which says more the first time
+	before := map[string][]string{}
+	for _, path := range []string{
+		"/", "/news", "/offers", "/offers/" + bread, "/offers/" + bread + "/history", "/decisions", "/decisions/" + office,
+		"/drafts/" + draft, "/bylaws", "/money", "/money/unpaid", "/money/statement", "/payments/" + paid, "/treasury", "/people",
+		"/people/" + id(bo), "/people/" + id(ana), "/sync", "/trouble", "/records/" + paid, "/find?q=bread",
+	} {
+		before[path] = unmoved(t, path, a.get(path))
+	}
+	bo.Does(wish.EditListing{ID: bread, Listing: wish.Listing{
+		Title: new("Rye bread"), Text: new("On Fridays"), Price: new("2 hour"), Place: new("Depot")}})
+	bo.Does(wish.CloseListing{ID: bread})
+	bo.Does(wish.AddListing{Listing: listingCalled("White bread")})
+	bo.Does(wish.EditText{Draft: draft, Text: "Close the shed."})
+	others[1].Does(wish.EditText{Draft: draft, Text: "Close the gate.", Base: []record.ID{text}})
+	bo.Does(wish.Accept{Payment: paid})
+	bo.Does(wish.Decline{Payment: unpaid})
+	bo.Does(wish.Pay{Who: "treasury", Amount: "1"})
+	bo.Does(wish.Request{Who: "Ana", Amount: "1"})
+	for _, h := range others {
+		h.Does(wish.Comment{About: office, Text: "Good."})
+		h.Does(wish.Vote{Proposal: office, Option: "yes"})
+	}
+	nodetest.AwaitSame(all...)
+	for path, said := range before {
+		if now := unmoved(t, path, a.get(path)); !slices.Equal(said, now) {
+			t.Errorf("%s goes on saying %q, and not %q", path, without(said, now), without(now, said))
+		}
+	}
+}
+
+func without(all, these []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(these, s) })
+}
+
+// TestHowFresh: each page with numbers that others change says from how many of them this computer heard lately.
+func TestHowFresh(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	a, poll := sit(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()
+	nodetest.AwaitSame(append(others, ana)...)
+	street.Part(ana)
+	ana.Await("she is alone", func(d *desk.Desk) bool { return !d.Apart().IsZero() })
+	ana.Sleep(48 * time.Hour)
+	for _, path := range []string{
+		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + id(others[0]),
+	} {
+		says(t, a.get(path), "heard from 0 of 2")
+	}
+}
