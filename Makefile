@@ -5,23 +5,26 @@ GO      ?= go
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 SEEDS   ?= 200
 FUZZ    ?= 20s
+BELOW   ?= .
 RULES   ?= .
 PAGE    ?= true
 BENCH   ?=
 SHOTS   ?= bin/screenshots
 PAGES   ?= TestPages
+READS   ?= en,de,es
 
-.PHONY: help build run demo test quick check lint race small sim fuzz mutate bench assets screenshots clean
+.PHONY: help build run demo test quick check lint race small sim fuzz mutate bench assets screenshots axe clean
 
 build: bin/coop ## build the program
 
 help: ## what there is
 	@sed -nE 's/^([a-z]+):.*## (.*)/\1\t\2/p' Makefile | awk -F'\t' '{printf "make %-8s %s\n", $$1, $$2}'
 
+# Without -trimpath, with which all that the tests have compiled would be compiled again.
 bin/coop: FORCE
 	@command -v gcc >/dev/null || command -v cc >/dev/null || { echo "coop needs a C compiler (Debian: apt-get install gcc libc6-dev)"; exit 1; }
 	@test -e bin/coop || echo "compiling: on a machine that never did this it takes some minutes"
-	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/coop ./cmd/coop
+	$(GO) build -ldflags "-X main.version=$(VERSION)" -o bin/coop ./cmd/coop
 
 FORCE:
 
@@ -58,15 +61,16 @@ small: ## every other target that is named anywhere, in small, each with an end
 	timeout 120 $(MAKE) sim SEEDS=2
 	timeout 240 $(MAKE) bench BENCH='-small -runs 2'
 	timeout 240 $(MAKE) mutate RULES='a key of small order' PAGE=false
-	timeout 480 $(MAKE) fuzz FUZZ=1x
+	timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
 	timeout 120 $(MAKE) assets ASSETS=-check
-	timeout 240 $(MAKE) screenshots PAGES=TestPages/history
+	timeout 240 $(MAKE) screenshots PAGES=TestPages/photos
+	timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
 
 sim: ## SEEDS simulated co-ops of 30 days each
 	$(GO) test ./sync/simnet -run Seeds -seeds $(SEEDS) -days 30 -timeout 60m
 
-fuzz: ## every decoder of foreign bytes, FUZZ each
-	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' .); do \
+fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make test` runs what each begins with
+	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \
 		for name in $$(sed -nE 's/^func (Fuzz[A-Za-z0-9_]*).*/\1/p' $$f); do \
 			echo "== $$name in $$(dirname $$f)"; \
 			$(GO) test $$(dirname $$f) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZ) -fuzzminimizetime 50x || exit 1; \
@@ -86,8 +90,11 @@ assets: ## fetch anew what pages need and others made: fonts, icons, htmx; ASSET
 
 screenshots: ## pictures of every page into SHOTS, in both themes and three widths; those that documents show are made anew
 	mkdir -p $(SHOTS)
-	$(GO) test ./ui/web -run '$(PAGES)' -count 1 -reads en -shots $(abspath $(SHOTS))
+	$(GO) test ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads en -shots $(abspath $(SHOTS))
 	@for f in docs/pictures/*.png; do if [ -f $(SHOTS)/$${f##*/} ]; then cp $(SHOTS)/$${f##*/} $$f; fi; done
+
+axe: ## look at every page with axe-core in the languages of READS: both themes, three widths, 200 % zoom
+	$(GO) test ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
 
 clean:
 	rm -rf bin

@@ -5,11 +5,11 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"hash"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,6 +17,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 )
@@ -42,7 +43,7 @@ type mutation struct {
 	new     []string
 	pkg     string
 	tests   string // an expression for -run
-	seen    string // the file that says that it was seen red on the source as it is
+	seen    string // the file with what its tests said when they were red, on the source as it is
 }
 
 // mutations reads the table. A block is
@@ -57,12 +58,8 @@ type mutation struct {
 // begins with # names the section of PROTOCOL.md that those below it are of.
 func mutations(t *testing.T) (all []mutation) {
 	t.Helper()
-	b, err := os.ReadFile(mutationsFile)
-	if err != nil {
-		t.Fatal(err)
-	}
 	section := ""
-	for block := range strings.SplitSeq(strings.TrimSpace(string(b)), "\n\n") {
+	for block := range strings.SplitSeq(strings.TrimSpace(string(read(t, mutationsFile))), "\n\n") {
 		if name, ok := strings.CutPrefix(block, "# "); ok {
 			section = name
 			continue
@@ -90,20 +87,18 @@ func mutations(t *testing.T) (all []mutation) {
 }
 
 // broken returns the file with the rule broken.
-func (m mutation) broken() ([]byte, error) {
-	b, err := os.ReadFile(m.file)
-	if err != nil {
-		return nil, err
-	}
+func (m mutation) broken(t *testing.T) []byte {
+	t.Helper()
+	b := read(t, m.file)
 	var lines []string
 	for _, l := range m.old {
 		lines = append(lines, strings.ReplaceAll(regexp.QuoteMeta(strings.TrimSpace(l)), " ", `\s+`))
 	}
 	found := regexp.MustCompile(strings.Join(lines, `\n\s*`)).FindAllIndex(b, -1)
 	if len(found) != 1 {
-		return nil, fmt.Errorf("%s: the old lines stand there %d times, not once:\n%s", m.file, len(found), strings.Join(m.old, "\n"))
+		t.Fatalf("%s: the old lines stand there %d times, not once:\n%s", m.file, len(found), strings.Join(m.old, "\n"))
 	}
-	return slices.Concat(b[:found[0][0]], []byte(strings.Join(m.new, "\n")), b[found[0][1]:]), nil
+	return slices.Concat(b[:found[0][0]], []byte(strings.Join(m.new, "\n")), b[found[0][1]:])
 }
 
 // TestMutationsMatch keeps the table from rotting: what it breaks is there, and so
@@ -116,9 +111,7 @@ func TestMutationsMatch(t *testing.T) {
 			t.Errorf("the rule %q is there twice", m.rule)
 		}
 		seen[m.rule] = true
-		if _, err := m.broken(); err != nil {
-			t.Errorf("%s: %v", m.rule, err)
-		}
+		t.Run(m.rule, func(t *testing.T) { m.broken(t) })
 		if !m.hasTest(t) {
 			t.Errorf("%s: there is no test %s in %s", m.rule, m.tests, m.pkg)
 		}
@@ -128,11 +121,7 @@ func TestMutationsMatch(t *testing.T) {
 // TestMutationsPage: the page in docs lists the rules of the table, no more and no
 // fewer, and says which of them no run has seen red yet.
 func TestMutationsPage(t *testing.T) {
-	doc, err := os.ReadFile(mutationsDoc)
-	if err != nil {
-		t.Fatal(err)
-	}
-	all := mutations(t)
+	doc, all := read(t, mutationsDoc), mutations(t)
 	days, whole := readPage(string(doc))
 	if string(doc) != mutationsPage(all, days, whole) {
 		t.Errorf("%s is not what %s makes: run `make mutate`", mutationsDoc, mutationsFile)
@@ -202,23 +191,20 @@ func readPage(doc string) (days map[string]string, whole string) {
 	return days, whole
 }
 
-// writePage adds to the page what this run has seen.
-func writePage(t *testing.T, all, ran []mutation, began time.Time) {
-	old, err := os.ReadFile(mutationsDoc)
-	if err != nil {
-		t.Fatal(err)
-	}
-	days, whole := readPage(string(old))
+// writePage adds to the page the rules that were seen red: some of them before this run began.
+func writePage(t *testing.T, all, ran []mutation, before int, began time.Time) {
+	days, whole := readPage(string(read(t, mutationsDoc)))
 	today := time.Now().UTC().Format(time.DateOnly)
 	for _, m := range ran {
 		days[m.row()] = today
 	}
 	if len(ran) == len(all) {
 		whole = fmt.Sprintf("The last run of all was on %s: %d rules in %s on %d cores.", today, len(all), time.Since(began).Round(time.Second), runtime.NumCPU())
+		if before > 0 {
+			whole += fmt.Sprintf(" It went on from earlier runs, which had seen %d of them on the same source.", before)
+		}
 	}
-	if err := os.WriteFile(mutationsDoc, []byte(mutationsPage(all, days, whole)), 0o644); err != nil {
-		t.Error(err)
-	}
+	write(t, mutationsDoc, []byte(mutationsPage(all, days, whole)))
 }
 
 // sources returns a hash for each package of what its tests are made of: the
@@ -250,16 +236,17 @@ func sources(t *testing.T, pkgs []string) map[string][]byte {
 	return of
 }
 
-// hashFolder hashes the Go files of a folder and all of its testdata.
+// hashFolder hashes the files of a folder, its testdata, and what the window embeds.
 func hashFolder(t *testing.T, h hash.Hash, dir string) {
 	t.Helper()
+	data := regexp.MustCompile(`/(testdata|pages|static)(/|$)`)
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		switch inData := strings.Contains(path, string(filepath.Separator)+"testdata"); {
+		switch inData := data.MatchString(filepath.ToSlash(path)); {
 		case err != nil:
 			return err
 		case d.IsDir() && path != dir && !inData:
 			return filepath.SkipDir
-		case !d.IsDir() && (inData || strings.HasSuffix(path, ".go")):
+		case !d.IsDir():
 			hashFile(t, h, path)
 		}
 		return nil
@@ -271,10 +258,7 @@ func hashFolder(t *testing.T, h hash.Hash, dir string) {
 
 func hashFile(t *testing.T, h hash.Hash, path string) {
 	t.Helper()
-	b, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
-	}
+	b := read(t, path)
 	fmt.Fprintf(h, "%s %d\n", filepath.Base(path), len(b))
 	h.Write(b)
 }
@@ -293,19 +277,26 @@ func TestMutations(t *testing.T) {
 	wanted := regexp.MustCompile(*mutate)
 	ran := slices.DeleteFunc(slices.Clone(all), func(m mutation) bool { return !m.matches(wanted) })
 	todo := unseen(t, ran)
-	t.Run("unbroken", func(t *testing.T) { testUnbroken(t, todo) })
+	before := len(ran) - len(todo)
+	source, within, apart := schemata(t, todo)
+	programs := unbroken(t, source, todo)
 	t.Run("broken", func(t *testing.T) {
-		for _, m := range todo {
+		for i, m := range append(within, apart...) {
 			t.Run(m.rule, func(t *testing.T) {
 				t.Parallel()
-				if m.run(t); !t.Failed() && *mutateTest == "" {
-					note(t, m.seen)
+				p, green := programs[m.pkg]
+				if !green {
+					t.Skip("its tests are red anyway")
 				}
+				if i >= len(within) {
+					p = overlay{m.file: m.broken(t)}.build(t, m.pkg)
+				}
+				m.noticedBy(t, p)
 			})
 		}
 	})
 	if *mutatePage && *mutateTest == "" {
-		writePage(t, all, slices.DeleteFunc(ran, func(m mutation) bool { return !m.wasSeen() }), began)
+		writePage(t, all, slices.DeleteFunc(ran, func(m mutation) bool { return !m.wasSeen() }), before, began)
 	}
 }
 
@@ -334,71 +325,50 @@ func (m mutation) wasSeen() bool {
 	return err == nil
 }
 
-// note makes a file, and so says that a rule was seen red.
-func note(t *testing.T, file string) {
-	err := os.MkdirAll(filepath.Dir(file), 0o755)
-	if err == nil {
-		err = os.WriteFile(file, nil, 0o644)
+// unbroken compiles the tests that the rules name, and returns by package those programs that are green while nothing
+// is broken.
+func unbroken(t *testing.T, source overlay, rules []mutation) map[string]program {
+	tests, programs := map[string][]string{}, map[string]program{}
+	for _, m := range rules {
+		tests[m.pkg] = append(tests[m.pkg], cmp.Or(*mutateTest, m.tests))
 	}
-	if err != nil {
-		t.Error(err)
+	var red sync.Map
+	var running sync.WaitGroup
+	for _, pkg := range slices.Sorted(maps.Keys(tests)) {
+		p := source.build(t, pkg)
+		programs[pkg] = p
+		running.Go(func() {
+			if out, err := p.run("", strings.Join(tests[pkg], "|"), "-test.timeout=20m"); err != nil {
+				red.Store(pkg, out)
+			}
+		})
 	}
+	running.Wait()
+	for pkg, out := range red.Range {
+		t.Errorf("%s is red although nothing is broken:\n%s", pkg, out)
+		delete(programs, pkg.(string))
+	}
+	return programs
 }
 
-// testUnbroken wants the same tests green while nothing is broken. The go tool
-// remembers those that were.
-func testUnbroken(t *testing.T, todo []mutation) {
-	tests := map[string][]string{}
-	for _, m := range todo {
-		if !slices.Contains(tests[m.pkg], m.tests) && *mutateTest == "" {
-			tests[m.pkg] = append(tests[m.pkg], m.tests)
-		}
-	}
-	for pkg, of := range tests {
-		if out, err := exec.Command("go", "test", "-vet=off", "./"+pkg, "-run", strings.Join(of, "|")).CombinedOutput(); err != nil {
-			t.Errorf("%s is red although nothing is broken:\n%s", pkg, out)
-		}
-	}
-}
+// hangs ends the words of a rule whose tests never end once it is broken. For all others that is no proof: the machine
+// may be busy.
+const hangs = ", and it hangs"
 
-func (m mutation) run(t *testing.T) {
-	dir := t.TempDir()
-	source, err := m.broken()
-	if err != nil {
-		t.Fatal(err)
-	}
-	file, err := filepath.Abs(m.file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	replaced := filepath.Join(dir, "broken.go")
-	overlay, _ := json.Marshal(map[string]map[string]string{"Replace": {file: replaced}})
-	for path, b := range map[string][]byte{replaced: source, filepath.Join(dir, "overlay"): overlay} {
-		if err := os.WriteFile(path, b, 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
-	run := m.tests
-	if *mutateTest != "" {
-		run = *mutateTest
-	}
-	// Programs that a test builds are broken alike.
-	flags := "GOFLAGS=" + strings.TrimSpace(os.Getenv("GOFLAGS")+" -overlay="+filepath.Join(dir, "overlay"))
-	binary := filepath.Join(dir, "test")
-	build := exec.Command("go", "test", "-vet=off", "-ldflags=-s -w", "-c", "-o", binary, "./"+m.pkg)
-	build.Env = append(os.Environ(), flags, "RAPID_NOFAILFILE=true") // nothing is left in the source
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("it does not compile: %v\n%s", err, out)
-	}
-	test := exec.Command(binary, "-test.run", run, "-test.timeout", "2m", "-test.v")
-	test.Dir, test.Env = m.pkg, build.Env
-	out, err := test.CombinedOutput()
+// noticedBy wants the rule's tests red in a program in which it can be broken, and notes that they were.
+func (m mutation) noticedBy(t *testing.T, p program) {
+	tests := cmp.Or(*mutateTest, m.tests)
+	out, err := p.run(m.rule, tests, "-test.v", "-test.timeout=2m", fmt.Sprint("-test.failfast=", *mutateTest == ""))
 	switch {
 	case !bytes.Contains(out, []byte("=== RUN")):
 		t.Errorf("no test ran\n%s", out)
 	case err == nil:
-		t.Errorf("nobody noticed: %s %s is green", m.pkg, run)
+		t.Errorf("nobody noticed: %s %s is green", m.pkg, tests)
+	case bytes.Contains(out, []byte("panic: test timed out")) && !strings.HasSuffix(m.rule, hangs):
+		t.Errorf("%s %s did not end. If that is what the broken rule does, end its words with %q", m.pkg, tests, hangs)
 	case *mutateTest != "":
 		t.Logf("noticed by %q", regexp.MustCompile(`(?m)^--- FAIL: \w+`).FindAll(out, -1))
+	default:
+		write(t, m.seen, out)
 	}
 }
