@@ -49,7 +49,7 @@ func (n *Node) here() desk.Here {
 	}
 	h.Known = h.Joined || secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors)
 	if n.network != nil {
-		h.Addrs = n.network.Addrs()
+		h.Addrs, h.Relays = n.network.Addrs(), n.network.Relays()
 	}
 	h.NotIn = reason.New("node/not-admitted")
 	if why := n.vigil.Why(); why != nil {

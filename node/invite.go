@@ -109,7 +109,7 @@ func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (
 	code := member.Invite{
 		Coop: people.Coop, CoopName: people.Name, Seed: once.Seed(ctx, n.cfg.Home.Secrets().Transport),
 		Secret:  n.cfg.Home.Secrets().Network,
-		Addrs:   d.Addrs[:min(len(d.Addrs), member.MaxAddrs)], // few, so that it fits a QR code
+		Addrs:   n.places.ForInvite(),
 		Anchors: desk.AnchorsHash(d.Coop.Minutes().Anchors()), Leader: d.State.Last, Agreement: people.Agreement,
 		Expires: d.Now.Add(lasts).UnixMilli(),
 	}

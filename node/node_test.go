@@ -296,6 +296,8 @@ type spy struct {
 
 func (s *spy) Addrs() []string { return nil }
 
+func (s *spy) Relays() []string { return nil }
+
 func (s *spy) PassedOn([]wire.AddrTerms) {}
 
 func (s *spy) Forget([]string) {}

@@ -136,9 +136,9 @@ func (l *lan) coop(i int, args ...string) string {
 }
 
 // up runs a node on a host until the test is over, or it is stopped.
-func (l *lan) up(i int) (stop func()) {
+func (l *lan) up(i int, flags ...string) (stop func()) {
 	l.t.Helper()
-	c := l.command(i, "up")
+	c := l.command(i, append([]string{"up"}, flags...)...)
 	out, err := c.StdoutPipe()
 	if err != nil {
 		l.t.Fatal(err)

@@ -56,6 +56,9 @@ func (t *terminal) peers(out api.PeersA) {
 	for _, a := range out.Addrs {
 		t.note("  reach this node at %s", a)
 	}
+	for _, a := range out.Relays {
+		t.note("  or through the relay at %s", a)
+	}
 }
 
 func peerState(p api.Peer) string {

@@ -17,8 +17,10 @@ import (
 
 // network are the flags of a command that runs the network.
 type network struct {
-	listen []string
-	noMDNS bool
+	listen   []string
+	noMDNS   bool
+	relay    bool
+	announce []string
 }
 
 func (f *network) bind(t *terminal, c *cobra.Command) {
@@ -26,6 +28,10 @@ func (f *network) bind(t *terminal, c *cobra.Command) {
 	fs.StringArrayVar(&f.listen, "listen", nil,
 		"address to listen on, host:port or a multiaddr; may be given many times (default: all, on a port chosen once)")
 	fs.BoolVar(&f.noMDNS, "no-mdns", false, "neither announce this node on the local network nor look for others there")
+	fs.BoolVar(&f.relay, "relay", false,
+		"carry calls between members behind routers; this computer sees who talks with whom, when and how much")
+	fs.StringArrayVar(&f.announce, "announce", nil,
+		"host:port at which a router passes calls from the internet on to this computer")
 	fs.BoolVar(&t.unlisted, "unlisted", false,
 		"do not have members pass on to each other where this computer is; "+
 			"who is connected to it sees that all the same")
@@ -113,7 +119,7 @@ func (t *terminal) startNetwork(ctx context.Context, p parts, f network) (*p2p.N
 	}
 	net, err := p2p.New(ctx, p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: p.node, Listen: listen, MDNS: !f.noMDNS,
-		Log: t.logger(), Addrs: p.node.KnownAddrs,
+		Log: t.logger(), Addrs: p.node.KnownAddrs, Relay: f.relay, Announce: f.announce,
 	})
 	if err != nil {
 		return nil, err

@@ -25,6 +25,7 @@ type Here struct {
 	Words  bool          // the 24 words are on this computer
 	Card   func() string // the four words of the card that it shows at doors; the first call takes some 10 ms
 	Addrs  []string      // under which this node can be reached
+	Relays []string      // addresses of those that pass calls on to it
 	Events []Event
 	Hidden []record.ID // listings and comments that are hidden on this computer alone, sorted
 

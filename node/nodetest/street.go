@@ -246,6 +246,9 @@ func (d *port) Dial(_ context.Context, addr string) error {
 
 func (d *port) Addrs() []string { return append([]string{d.addr}, d.bridges...) }
 
+// Relays are none: all on a street reach each other.
+func (d *port) Relays() []string { return nil }
+
 func (d *port) PassedOn(all []wire.AddrTerms) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

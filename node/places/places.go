@@ -28,6 +28,7 @@ const (
 // Network finds peers.
 type Network interface {
 	Addrs() []string                         // under which this node can be reached, the most useful first
+	Relays() []string                        // addresses of those that pass calls on to this node
 	PassedOn([]wire.AddrTerms)               // where other nodes say that they are: to call them
 	Addr(id replica.SessionID) string        // where a peer is, with its identity
 	PeerAddrs(id replica.SessionID) []string // under which a peer can be reached
@@ -115,6 +116,16 @@ func (p *Places) say(now time.Time, all []string) {
 	} else if own != nil {
 		p.Replica.SetAddrs(now, own)
 	}
+}
+
+// ForInvite returns where a newcomer finds this node, and relays that lead to it: few, so that they fit a QR code.
+func (p *Places) ForInvite() []string {
+	if p.network == nil {
+		return nil
+	}
+	long := func(a string) bool { return len(a) > wire.MaxAddrLen }
+	own, relays := slices.DeleteFunc(p.network.Addrs(), long), slices.DeleteFunc(p.network.Relays(), long)
+	return append(own[:min(len(own), wire.MaxAddrs-len(relays))], relays...)
 }
 
 // Use has the network call those of whom peers said where they are.

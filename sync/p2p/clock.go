@@ -7,33 +7,36 @@ import (
 
 	"github.com/libp2p/go-libp2p/core/network"
 	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
 
 	"coop/crdt/reason"
 )
 
-// quicLater is how long QUIC is given no try where there is a TCP address too.
-const quicLater = 250 * time.Millisecond
+// nextWay is how long a better way to a peer is tried alone, unless it fails sooner.
+const nextWay = 250 * time.Millisecond
 
-// tcpFirst tries TCP before QUIC. QUIC's handshake checks certificates against the
-// clock, and fails where two clocks differ by an hour: with TCP the two can at least
-// tell each other what time it is.
-func tcpFirst(addrs []ma.Multiaddr) []network.AddrDelay {
-	var tcp, ranked []network.AddrDelay
+// inOrder ranks the ways to a peer. Nearby TCP comes first: QUIC's handshake checks certificates against the clock, and
+// fails where two clocks differ by an hour; with TCP the two can at least tell each other what time it is. Over the
+// internet QUIC does: so a relay sees the port at which a hole can be punched. Circuits come last.
+func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
+	var ranks [3][]ma.Multiaddr
 	for _, a := range addrs {
-		if _, err := a.ValueForProtocol(ma.P_TCP); err == nil {
-			tcp = append(tcp, network.AddrDelay{Addr: a})
+		rank := 1
+		if isCircuit(a) {
+			rank = 2
+		} else if isTCP(a) != manet.IsPublicAddr(a) {
+			rank = 0
 		}
+		ranks[rank] = append(ranks[rank], a)
 	}
-	ranked = tcp
-	for _, a := range addrs {
-		if _, err := a.ValueForProtocol(ma.P_TCP); err == nil {
-			continue
+	var delay time.Duration
+	for _, same := range ranks {
+		for _, a := range same {
+			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: delay})
 		}
-		delay := quicLater
-		if len(tcp) == 0 {
-			delay = 0
+		if same != nil {
+			delay += nextWay
 		}
-		ranked = append(ranked, network.AddrDelay{Addr: a, Delay: delay})
 	}
 	return ranked
 }

@@ -200,11 +200,30 @@ func TestSettle(t *testing.T) {
 
 func TestTCPFirst(t *testing.T) {
 	udp, tcp := ma.StringCast("/ip4/192.0.2.7/udp/4001/quic-v1"), ma.StringCast("/ip4/192.0.2.7/tcp/4001")
-	got := tcpFirst([]ma.Multiaddr{udp, tcp})
-	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != quicLater {
+	got := inOrder([]ma.Multiaddr{udp, tcp})
+	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != nextWay {
 		t.Errorf("both: %v", got)
 	}
-	if got := tcpFirst([]ma.Multiaddr{udp}); len(got) != 1 || got[0].Delay > 0 {
+	if got := inOrder([]ma.Multiaddr{udp}); len(got) != 1 || got[0].Delay > 0 {
 		t.Errorf("QUIC alone: %v", got)
+	}
+	udp, tcp = ma.StringCast("/dns/coop.example.org/udp/4001/quic-v1"), ma.StringCast("/ip4/11.0.0.1/tcp/4001")
+	if got := inOrder([]ma.Multiaddr{circuit, tcp, udp}); !got[0].Addr.Equal(udp) || !got[2].Addr.Equal(circuit) {
+		t.Errorf("over the internet: %v", got)
+	}
+}
+
+// TestForAnybody: who connects, be it through a relay, is told no address of the internet but one that is meant for it.
+func TestForAnybody(t *testing.T) {
+	announced, _ := announcedAddrs([]string{"coop.example.org:4001"})
+	h := leanHost{announced: announced}
+	got := h.forAnybody([]ma.Multiaddr{ma.StringCast("/ip6/2a00::1/tcp/1"), ma.StringCast("/ip4/10.0.0.1/tcp/1")})
+	if want := "[/dns/coop.example.org/tcp/4001 /dns/coop.example.org/udp/4001/quic-v1 /ip4/10.0.0.1/tcp/1]"; fmt.Sprint(got) != want {
+		t.Errorf("told %v", got)
+	}
+	for _, typed := range []string{"coop.example.org", ":4001", "a:b"} {
+		if got, err := announcedAddrs([]string{typed}); err == nil {
+			t.Errorf("%q is announced as %v", typed, got)
+		}
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
-	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 
@@ -168,6 +167,9 @@ func (n *Net) dial(p peer.ID, c *callee, addrs []ma.Multiaddr, b bond, near bool
 	parent := n.dialling
 	ctx, cancel := context.WithTimeout(parent, dialTimeout)
 	c.busy, c.begun, c.stop = true, time.Now(), cancel
+	if b != strange {
+		addrs = append(addrs, n.circuits()...)
+	}
 	n.spawn(func() {
 		defer cancel()
 		n.forgetBackoff(p)
@@ -282,9 +284,7 @@ func (n *Net) mayBeTold(a ma.Multiaddr) bool {
 // forgetBackoff has libp2p dial a peer although it did so in vain a short while ago:
 // when to call is decided here.
 func (n *Net) forgetBackoff(p peer.ID) {
-	if s, ok := n.host.Network().(interface{ Backoff() *swarm.DialBackoff }); ok {
-		s.Backoff().Clear(p)
-	}
+	n.host.swarm.Backoff().Clear(p)
 }
 
 // soon is when to call a peer that may call at this moment as well: two connections

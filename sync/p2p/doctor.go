@@ -45,7 +45,7 @@ func (n *Net) unannounced() (count int) {
 	defer n.mu.Unlock()
 	for p, s := range n.byPeer {
 		c, at := n.callees[p], []ma.Multiaddr{s.stream.Conn().RemoteMultiaddr()}
-		if s.allowed && near(at, links) && (c == nil || !near(c.found, links)) {
+		if s.allowed && !isCircuit(at[0]) && near(at, links) && (c == nil || !near(c.found, links)) {
 			count++
 		}
 	}

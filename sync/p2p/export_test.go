@@ -1,8 +1,12 @@
 package p2p
 
 import (
+	"slices"
+
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
 	ma "github.com/multiformats/go-multiaddr"
 )
 
@@ -14,3 +18,12 @@ func BareHost(seed [32]byte) (host.Host, error) {
 	}
 	return h, h.Network().Listen(ma.StringCast("/ip4/127.0.0.1/tcp/0"))
 }
+
+// AddCircuits lets such a host call through relays.
+func AddCircuits(h host.Host) error { return client.AddTransport(h, h.(*leanHost).upgrader) }
+
+// Host returns what a member has who changes the program.
+func (n *Net) Host() host.Host { return n.host }
+
+// Gossips reports whether a peer is in this node's gossip.
+func (n *Net) Gossips(p peer.ID) bool { return slices.Contains(n.topic.ListPeers(), p) }

@@ -26,7 +26,7 @@ import (
 func (n *Net) startGossip() error {
 	var err error
 	name := topicName(n.cfg.Secret)
-	n.gossip, err = pubsub.NewGossipSub(n.ctx, guarded{n.host, n},
+	n.gossip, err = pubsub.NewGossipSub(n.ctx, newReminding(n, name),
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
 		pubsub.WithNoAuthor(),
 		pubsub.WithMessageIdFn(messageID),
@@ -109,13 +109,15 @@ type strangers struct{ n *Net }
 func (strangers) Add(peer.ID) bool { return false }
 
 func (b strangers) Contains(p peer.ID) bool {
-	if p == b.n.host.ID() || p == "" {
-		return false
-	}
-	b.n.mu.Lock()
-	defer b.n.mu.Unlock()
-	s, ok := b.n.byPeer[p]
-	return !ok || !s.gossips
+	return p != b.n.host.ID() && p != "" && !b.n.welcomed(p)
+}
+
+// welcomed reports whether the replica let a peer in.
+func (n *Net) welcomed(p peer.ID) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	s, ok := n.byPeer[p]
+	return ok && s.gossips
 }
 
 // subscriptionsMost bounds the subscriptions in one message. There is one topic.

@@ -14,6 +14,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/core/sec"
+	"github.com/libp2p/go-libp2p/core/transport"
 	basichost "github.com/libp2p/go-libp2p/p2p/host/basic"
 	"github.com/libp2p/go-libp2p/p2p/host/eventbus"
 	"github.com/libp2p/go-libp2p/p2p/host/peerstore/pstoremem"
@@ -24,6 +25,8 @@ import (
 	libp2pquic "github.com/libp2p/go-libp2p/p2p/transport/quic"
 	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
 	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
 	"github.com/quic-go/quic-go"
 )
 
@@ -32,16 +35,20 @@ import (
 // members. The gate bounds who is not in, and who is in stays.
 type leanHost struct {
 	*basichost.BasicHost
-	key   crypto.PrivKey
-	gate  connmgr.ConnectionGater
-	swarm *swarm.Swarm
-	parts []io.Closer // in the order in which they were made
+	key       crypto.PrivKey
+	gate      connmgr.ConnectionGater
+	swarm     *swarm.Swarm
+	upgrader  transport.Upgrader // makes connections of sockets and circuits
+	announced []ma.Multiaddr
+	parts     []io.Closer // in the order in which they were made
 }
 
 // newHost returns a host that listens nowhere yet, with the transport key of a seed. It closes the limits when it ends.
-// The gate may be nil.
-func newHost(seed [32]byte, limits network.ResourceManager, gate connmgr.ConnectionGater) (*leanHost, error) {
-	h := &leanHost{gate: gate, parts: []io.Closer{limits}}
+// The gate may be nil. Announced addresses are told to anybody.
+func newHost(
+	seed [32]byte, limits network.ResourceManager, gate connmgr.ConnectionGater, announced ...ma.Multiaddr,
+) (*leanHost, error) {
+	h := &leanHost{gate: gate, announced: announced, parts: []io.Closer{limits}}
 	if err := h.assemble(seed, limits); err != nil {
 		return nil, errors.Join(err, h.Close())
 	}
@@ -72,7 +79,7 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	h.parts = append(h.parts, sockets)
 	bus := eventbus.NewBus()
 	h.swarm, err = swarm.NewSwarm(id, peers, bus,
-		swarm.WithResourceManager(limits), swarm.WithConnectionGater(h.gate), swarm.WithDialRanker(tcpFirst))
+		swarm.WithResourceManager(limits), swarm.WithConnectionGater(h.gate), swarm.WithDialRanker(inOrder))
 	if err != nil {
 		return err
 	}
@@ -80,11 +87,18 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	if err := errors.Join(h.addTCP(), h.addQUIC(sockets)); err != nil {
 		return err
 	}
-	h.BasicHost, err = basichost.NewHost(h.swarm, &basichost.HostOpts{EventBus: bus, UserAgent: "coop"})
+	h.BasicHost, err = basichost.NewHost(h.swarm,
+		&basichost.HostOpts{EventBus: bus, UserAgent: "coop", AddrsFactory: h.forAnybody})
 	if err == nil {
 		h.parts = []io.Closer{sockets, h.BasicHost} // which closes the others
 	}
 	return err
+}
+
+// forAnybody returns what libp2p tells whoever connects, also through a relay. An address of the internet says where
+// somebody lives: members hear it once they are let in.
+func (h *leanHost) forAnybody(listens []ma.Multiaddr) []ma.Multiaddr {
+	return slices.Concat(h.announced, ma.FilterAddrs(listens, manet.IsPrivateAddr))
 }
 
 // Close ends all connections, and then closes the sockets.
@@ -107,13 +121,13 @@ func (h *leanHost) addTCP() error {
 	if err != nil {
 		return err
 	}
-	up, err := upgrader.New([]sec.SecureTransport{secure}, muxers, nil, h.swarm.ResourceManager(), h.gate)
+	h.upgrader, err = upgrader.New([]sec.SecureTransport{secure}, muxers, nil, h.swarm.ResourceManager(), h.gate)
 	if err != nil {
 		return err
 	}
 	// Without reuse two nodes cannot share a TCP port and take each other's peers. QUIC shares none;
 	// it dials from the socket it listens on, and would leave one behind for each call if it did not.
-	t, err := tcp.NewTCPTransport(up, h.swarm.ResourceManager(), nil, tcp.DisableReuseport())
+	t, err := tcp.NewTCPTransport(h.upgrader, h.swarm.ResourceManager(), nil, tcp.DisableReuseport())
 	if err != nil {
 		return err
 	}

@@ -79,7 +79,7 @@ func (n *Net) linksNow() []link {
 	return slices.Clone(n.links)
 }
 
-// keepWatching looks at the interfaces whenever they may have changed.
+// keepWatching looks at the interfaces whenever they may have changed, and at gossip now and then.
 func (n *Net) keepWatching() {
 	events := n.watchLinks()
 	tick := time.NewTicker(linksEvery)
@@ -90,6 +90,7 @@ func (n *Net) keepWatching() {
 		case <-n.ctx.Done():
 			return
 		case <-tick.C:
+			n.mendGossip()
 		case <-events:
 			told = true
 			sleep(n.ctx, linksSettle)
@@ -301,6 +302,9 @@ func (n *Net) Addrs() []string {
 		far = near
 	}
 	var addrs []string
+	for _, a := range n.host.announced {
+		addrs = append(addrs, a.String()+"/p2p/"+n.host.ID().String())
+	}
 	for _, p := range far {
 		addrs = append(addrs, p.addr.String()+"/p2p/"+n.host.ID().String())
 	}

@@ -1,7 +1,8 @@
 // Package p2p carries a replica's sessions over libp2p: streams over TCP and
 // QUIC, gossipsub for new records, and discovery by mDNS, by remembered
-// addresses and by addresses a person types. It is the only package that knows
-// libp2p; what is said and what it means is not its business.
+// addresses and by addresses a person types. Members' relays carry those who cannot
+// reach each other. It is the only package that knows libp2p; what is said and
+// what it means is not its business.
 //
 // A stranger on the same network can see that a node runs this program, and
 // nothing of the co-op: mDNS uses one generic name, and gossip is spoken only
@@ -13,6 +14,7 @@ package p2p
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"net"
@@ -24,12 +26,13 @@ import (
 
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
 	"github.com/libp2p/go-libp2p/core/event"
-	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/gologshim"
+	"github.com/libp2p/go-libp2p/p2p/protocol/holepunch"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
+	bucket "golang.org/x/time/rate"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -75,6 +78,9 @@ type Config struct {
 	MDNS    bool            // announce and look for peers on the local network
 	Addrs   func() []string // addresses to keep trying: full multiaddrs with a peer id, or host:port
 	Log     *slog.Logger
+
+	Relay    bool     // carry circuits between members who cannot reach each other
+	Announce []string // host:port at which a router passes calls on to this node
 }
 
 // Net is a running network. Stop ends it.
@@ -83,7 +89,9 @@ type Net struct {
 	ctx     context.Context
 	cancel  context.CancelFunc
 	running sync.WaitGroup
-	host    host.Host
+	host    *leanHost
+	punches *holepunch.Service
+	newWays *bucket.Limiter // of relays that end all pauses: a member can come and go as one
 	listen  []ma.Multiaddr
 	gossip  *pubsub.PubSub
 	topic   *pubsub.Topic
@@ -132,6 +140,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 		closed:      map[peer.ID]refusal{}, pauses: map[peer.ID]*time.Timer{},
 		met: map[peer.ID]bool{}, callees: map[peer.ID]*callee{}, local: map[network.Conn]netip.Addr{},
 		redial: make(chan struct{}, 1), moved: make(chan struct{}, 1), asks: make(chan struct{}, 1),
+		newWays: bucket.NewLimiter(bucket.Every(dialTold), movesMost),
 	}
 	var err error
 	if n.links, err = readLinks(); err != nil {
@@ -146,7 +155,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 		n.cancel()
 		return nil, err
 	}
-	if err := n.startGossip(); err != nil {
+	if err := errors.Join(n.startGossip(), n.startCircuits(), n.startPunching()); err != nil {
 		n.Stop()
 		return nil, err
 	}
@@ -185,11 +194,15 @@ func (n *Net) spawn(f func()) {
 }
 
 func (n *Net) startHost() error {
+	announced, err := announcedAddrs(n.cfg.Announce)
+	if err != nil {
+		return err
+	}
 	limits, err := newLimits()
 	if err != nil {
 		return fmt.Errorf("network limits: %w", err)
 	}
-	if n.host, err = newHost(n.cfg.Seed, limits, gate{n}); err != nil {
+	if n.host, err = newHost(n.cfg.Seed, limits, gate{n}, announced...); err != nil {
 		return err
 	}
 	n.opened, err = n.host.EventBus().Emitter(new(event.EvtPeerProtocolsUpdated))
@@ -238,19 +251,24 @@ func (n *Net) PeerAddrs(id replica.SessionID) []string {
 	if !ok {
 		return nil
 	}
-	var all []ma.Multiaddr
-	if c := s.stream.Conn(); c.Stat().Direction == network.DirOutbound || !isTCP(c.RemoteMultiaddr()) {
-		// Where it is right now comes first: a young connection's peer has not told more. A
-		// peer that called over TCP did so from a port on which nobody listens.
-		all = append(all, c.RemoteMultiaddr())
-	}
 	var addrs []string
-	for _, a := range append(all, n.host.Peerstore().Addrs(s.peer)...) {
+	for _, a := range n.listensAt(s) {
 		if text := a.String() + "/p2p/" + s.peer.String(); !slices.Contains(addrs, text) {
 			addrs = append(addrs, text)
 		}
 	}
 	return addrs[:min(len(addrs), addrsPerPeer)]
+}
+
+// listensAt returns where a session's peer can be called without a relay.
+func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
+	if c := s.stream.Conn(); c.Stat().Direction == network.DirOutbound || !isTCP(c.RemoteMultiaddr()) {
+		// Where it is right now comes first: a young connection's peer has not told more. A
+		// peer that called over TCP did so from a port on which nobody listens.
+		all = append(all, c.RemoteMultiaddr())
+	}
+	said := n.host.Peerstore().Addrs(s.peer)
+	return slices.DeleteFunc(slices.Concat(all, ma.FilterAddrs(said, hasName), said), isCircuit)
 }
 
 func isTCP(a ma.Multiaddr) bool {
@@ -272,6 +290,25 @@ func listenAddrs(listen []string) ([]ma.Multiaddr, error) {
 			return nil, err
 		}
 		addrs = append(addrs, both...)
+	}
+	return addrs, nil
+}
+
+// announcedAddrs returns the TCP and the QUIC address of each host:port. A name stays a name.
+func announcedAddrs(typed []string) (addrs []ma.Multiaddr, err error) {
+	for _, s := range typed {
+		host, port, _ := net.SplitHostPort(s)
+		kind := "dns"
+		if ip, err := netip.ParseAddr(host); err == nil {
+			kind = map[bool]string{true: "ip4", false: "ip6"}[ip.Is4()]
+		}
+		for _, way := range []string{"/%s/%s/tcp/%s", "/%s/%s/udp/%s/quic-v1"} {
+			a, err := ma.NewMultiaddr(fmt.Sprintf(way, kind, host, port))
+			if err != nil {
+				return nil, reason.New("address/unclear", s)
+			}
+			addrs = append(addrs, a)
+		}
 	}
 	return addrs, nil
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/protocol"
 
 	"coop/crdt/coop"
 	"coop/crdt/history"
@@ -91,6 +92,7 @@ type node struct {
 // options are what a test changes.
 type options struct {
 	listen string
+	relay  bool
 	secret [32]byte
 	card   []byte
 	addrs  []string
@@ -129,7 +131,7 @@ func start(t *testing.T, name string, change ...func(*options)) *node {
 	var err error
 	n.net, err = p2p.New(ctx, p2p.Config{
 		Seed: o.seed, Secret: o.secret, Handler: n, Listen: []string{o.listen}, Addrs: func() []string { return o.addrs },
-		Log: slog.New(slog.DiscardHandler),
+		Log: slog.New(slog.DiscardHandler), Relay: o.relay,
 	})
 	n.mu.Unlock()
 	if err == nil {
@@ -596,6 +598,19 @@ func joinGossip(t *testing.T, h host.Host) *pubsub.Topic {
 	return must(ps.Join(topicName()))
 }
 
+// modest opens one stream to each peer. Gossip would try again and again, and be thrown out for it.
+type modest struct {
+	host.Host
+	opened sync.Map
+}
+
+func (m *modest) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
+	if _, again := m.opened.LoadOrStore(p, true); again {
+		return nil, network.ErrNoConn
+	}
+	return m.Host.NewStream(ctx, p, ids...)
+}
+
 // TestGossipOfStrangers has a peer in the gossip that knows even the topic's
 // name, and whom nobody has welcomed: it hears nothing, and nobody hears it.
 func TestGossipOfStrangers(t *testing.T) {
@@ -610,7 +625,7 @@ func TestGossipOfStrangers(t *testing.T) {
 	// It is its turn to open the stream: it stays connected and does not.
 	mallory, friend := stranger(t, ana, true), must(p2p.BareHost(seedOf("friend")))
 	t.Cleanup(func() { friend.Close() })
-	topic, hears := join(mallory)
+	topic, hears := join(&modest{Host: mallory})
 	_, friendHears := join(friend)
 	id := connect(t, mallory, ana)
 	if err := mallory.Connect(ctx, peer.AddrInfo{ID: friend.ID(), Addrs: friend.Addrs()}); err != nil {

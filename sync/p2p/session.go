@@ -7,12 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/libp2p/go-libp2p/core/event"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
-	"github.com/libp2p/go-libp2p/core/protocol"
-
-	pubsub "github.com/libp2p/go-libp2p-pubsub"
 	"github.com/multiformats/go-multistream"
 
 	"coop/sync/replica"
@@ -43,6 +39,18 @@ type session struct {
 	over    bool          // closing is closed. Guarded by Net.mu
 	live    bool          // the peer welcomed us. Guarded by Net.mu
 	letIn   chan struct{} // closed when live is set
+	letWait chan struct{} // holds one: the peer asked us to wait
+	relays  bool          // the peer carries our calls. Guarded by Net.mu
+}
+
+// reaches waits for something, and reports whether the session lasted until then.
+func (s *session) reaches(done <-chan struct{}) bool {
+	select {
+	case <-done:
+		return true
+	case <-s.closing:
+		return false
+	}
 }
 
 // connected deals with a new connection. A peer dials only when it has none, so
@@ -50,20 +58,21 @@ type session struct {
 // or its cable was cut.
 func (n *Net) connected(c network.Conn) {
 	n.arrived(c)
-	p, crossed := c.RemotePeer(), false
-	if c.Stat().Direction == network.DirInbound {
-		for _, old := range n.host.Network().ConnsToPeer(p) {
-			switch {
-			case old == c:
-			case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < crossMax:
-				crossed = true // or the peer started again at once: the new one lives for sure
-			default:
-				_ = old.Close()
-			}
+	p, anew := c.RemotePeer(), false
+	for _, old := range n.host.Network().ConnsToPeer(p) {
+		switch {
+		case old == c:
+		case isCircuit(old.RemoteMultiaddr()) && !isCircuit(c.RemoteMultiaddr()):
+			anew = true // the session moves
+		case c.Stat().Direction != network.DirInbound:
+		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < crossMax:
+			anew = true // they crossed, or the peer started again at once: the new one lives for sure
+		default:
+			_ = old.Close()
 		}
 	}
 	n.noteLocal(c)
-	n.open(p, crossed)
+	n.open(p, anew)
 }
 
 // open opens the stream to a connected peer, if it is this side's to open;
@@ -90,13 +99,17 @@ func (n *Net) open(p peer.ID, anew bool) {
 	})
 }
 
-// newStream opens a stream on the newest connection with a peer. libp2p would
+// newStream opens a stream on the newest connection with a peer, a direct one first. libp2p would
 // choose, and of a computer that was switched off without a word the older
 // connection lives on for a while.
 func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 	conns := n.host.Network().ConnsToPeer(p)
 	if len(conns) == 0 {
 		return nil, network.ErrNoConn
+	}
+	relayed := func(c network.Conn) bool { return isCircuit(c.RemoteMultiaddr()) }
+	if direct := slices.DeleteFunc(slices.Clone(conns), relayed); len(direct) > 0 {
+		conns = direct
 	}
 	c := slices.MaxFunc(conns, func(a, b network.Conn) int { return a.Stat().Opened.Compare(b.Stat().Opened) })
 	ctx, cancel := context.WithTimeout(n.ctx, dialTimeout)
@@ -139,6 +152,7 @@ func (n *Net) begin(stream network.Stream, dialer bool) {
 	s := &session{
 		id: replica.SessionID(n.nextID.Add(1)), peer: stream.Conn().RemotePeer(), stream: stream,
 		wake: make(chan struct{}, 1), closing: make(chan struct{}), letIn: make(chan struct{}),
+		letWait: make(chan struct{}, 1),
 	}
 	n.mu.Lock()
 	if old, ok := n.byPeer[s.peer]; ok {
@@ -232,10 +246,12 @@ func (n *Net) read(s *session) {
 			return
 		}
 		n.cfg.Handler.Message(s.id, m)
-		if _, ok := m.(wire.Welcome); ok {
+		switch m.(type) {
+		case wire.Welcome:
 			n.live(s)
-		}
-		if _, ok := m.(wire.Bye); ok {
+		case wire.Wait:
+			wake(s.letWait)
+		case wire.Bye:
 			n.shut(s.peer)
 		}
 	}
@@ -352,7 +368,12 @@ func (n *Net) allow(s *session) {
 	}
 	n.mu.Unlock()
 	if both {
-		n.gossipWith(s.peer)
+		n.gossipWith(s)
+	}
+	if isCircuit(s.stream.Conn().RemoteMultiaddr()) {
+		n.spawn(func() { n.punch(s) })
+	} else {
+		n.spawn(func() { n.useRelay(s) })
 	}
 }
 
@@ -377,18 +398,16 @@ func (n *Net) live(s *session) {
 	both := s.allowed
 	n.mu.Unlock()
 	if both {
-		n.gossipWith(s.peer)
+		n.gossipWith(s)
 	}
 }
 
 // gossipWith tells gossip of a peer that both sides welcomed: it was kept from
 // it until now.
-func (n *Net) gossipWith(p peer.ID) {
-	n.meet(p)
-	if err := n.opened.Emit(event.EvtPeerProtocolsUpdated{Peer: p,
-		Added: []protocol.ID{pubsub.GossipSubID_v12}}); err != nil {
-		n.cfg.Log.Debug("gossip", "error", err)
-	}
+func (n *Net) gossipWith(s *session) {
+	n.meet(s.peer)
+	n.leaveCircuits(s.stream.Conn())
+	n.offerGossip(s.peer)
 }
 
 // shut remembers a closed door, so that it is not knocked at without pause.

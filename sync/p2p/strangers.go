@@ -63,8 +63,11 @@ type connections struct {
 	count uint64
 }
 
-// ends names a connection: no two live ones have the same ends.
+// ends names a connection: no two live ones have the same ends, but for circuits through one relay.
 func ends(c network.ConnMultiaddrs) string {
+	if ready, ok := c.(network.Conn); ok && isCircuit(c.RemoteMultiaddr()) {
+		return ready.ID()
+	}
 	return c.LocalMultiaddr().String() + " " + c.RemoteMultiaddr().String()
 }
 
@@ -224,10 +227,17 @@ func (n *Net) mayOpen(stream network.Stream) bool {
 // gate tells a Net of incoming connections from their first byte on.
 type gate struct{ n *Net }
 
+// socket returns what ends a connection during its handshake. A circuit takes no place yet: it is one of the few
+// streams that its relay may open.
+func socket(c network.ConnMultiaddrs) (io.Closer, bool) {
+	conn, ok := c.(io.Closer)
+	return conn, ok && !isCircuit(c.RemoteMultiaddr())
+}
+
 // InterceptAccept, InterceptSecured and the others are those of
 // connmgr.ConnectionGater. They let everybody in: by who it is, others go.
 func (g gate) InterceptAccept(c network.ConnMultiaddrs) bool {
-	if conn, ok := c.(io.Closer); ok {
+	if conn, ok := socket(c); ok {
 		_, out := g.n.connections.put(c, conn, stranger, "")
 		g.n.makeWay(out)
 	}
@@ -235,7 +245,7 @@ func (g gate) InterceptAccept(c network.ConnMultiaddrs) bool {
 }
 
 func (g gate) InterceptSecured(dir network.Direction, p peer.ID, c network.ConnMultiaddrs) bool {
-	if conn, ok := c.(io.Closer); ok && dir == network.DirInbound && g.n.knows(p) {
+	if conn, ok := socket(c); ok && dir == network.DirInbound && g.n.knows(p) {
 		g.n.connections.put(c, conn, friend, "")
 	}
 	return true

@@ -146,10 +146,11 @@ type (
 	}
 	// PeersA is an answer.
 	PeersA struct {
-		Peers []Peer   `json:"peers"`
-		Addrs []string `json:"addrs"`           // under which this node can be reached
-		Heard *Said    `json:"heard,omitempty"` // of how many others something was heard lately
-		Kept  []Kept   `json:"kept"`            // own records that no other computer is known to hold, the latest first
+		Peers  []Peer   `json:"peers"`
+		Addrs  []string `json:"addrs"`            // under which this node can be reached
+		Relays []string `json:"relays,omitempty"` // addresses of some that pass calls on to it
+		Heard  *Said    `json:"heard,omitempty"`  // of how many others something was heard lately
+		Kept   []Kept   `json:"kept"`             // own records that no other computer is known to hold, the latest first
 	}
 	// Kept is a record that is on this computer alone, as far as is known here.
 	Kept struct {
@@ -373,7 +374,7 @@ func (v *View) tellers() []Teller {
 }
 
 func (v *View) peersA(Nothing) (PeersA, error) {
-	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs), Kept: []Kept{}}
+	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs), Relays: v.Relays, Kept: []Kept{}}
 	if v.State == nil || !v.Known {
 		return out, nil
 	}

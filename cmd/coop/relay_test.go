@@ -1,0 +1,86 @@
+package main_test
+
+import (
+	"fmt"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node/nodetest/machine"
+	"coop/ui/api"
+)
+
+// router hides who is behind it, and drops what nobody there asked for.
+const router = `
+table ip router {
+	chain out { type nat hook postrouting priority 100; oifname lan0 masquerade %s; }
+	chain in { type filter hook input priority 0; iifname lan0 drop; }
+	chain through { type filter hook forward priority 0; iifname lan0 ct state new drop; }
+}`
+
+// newInternet makes a world with no way out: host 0 has a public address, and hosts 1 and 2 are behind the routers 3
+// and 4. With "random" those are symmetric: each call leaves from another port.
+func newInternet(t *testing.T, ports string) *lan {
+	if _, err := exec.LookPath("nft"); err != nil {
+		machine.Lacks(t, "there is no nft: install nftables")
+	}
+	l := newLAN(t, 5)
+	for _, i := range []int{0, 3, 4} {
+		l.ip("-n", l.host(i), "addr", "add", fmt.Sprintf("11.0.0.%d/24", i+1), "dev", "lan0")
+	}
+	for _, i := range []int{1, 2} {
+		in, out, subnet := l.host(i), l.host(i+2), fmt.Sprintf("192.168.%d.", i)
+		l.ip("-n", in, "link", "del", "lan0")
+		l.ip("link", "add", "lan0", "netns", in, "type", "veth", "peer", "name", "home0", "netns", out)
+		l.ip("-n", out, "addr", "add", subnet+"1/24", "dev", "home0")
+		l.ip("-n", out, "link", "set", "home0", "up")
+		l.ip("-n", in, "addr", "add", subnet+"2/24", "dev", "lan0")
+		l.ip("-n", in, "link", "set", "lan0", "addrgenmode", "none", "up")
+		l.ip("-n", in, "route", "add", "default", "via", subnet+"1")
+		l.ip("-n", out, "route", "add", "default", "via", "11.0.0.1") // where a call of a private address is lost
+		l.ip("netns", "exec", out, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward")
+		l.ip("netns", "exec", out, "nft", fmt.Sprintf(router, ports))
+	}
+	return l
+}
+
+// with reports whether a host is in a session with somebody, through a relay or without one.
+func (l *lan) with(i int, name string, relayed bool) bool {
+	return slices.ContainsFunc(l.status(i).Peers, func(p api.Peer) bool {
+		return p.Live && p.Member.Name == name && strings.Contains(p.Addr, "p2p-circuit") == relayed
+	})
+}
+
+// TestBehindRouters: Cleo joins by Bo's code, each behind a router, through the relay of Ana. Where the routers allow
+// it the two then talk without her.
+func TestBehindRouters(t *testing.T) {
+	t.Parallel()
+	for name, ports := range map[string]string{"usual": "", "symmetric": "random"} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			l := newInternet(t, ports)
+			l.coop(0, "found", "--name", "Willow Street", "--as", "Ana")
+			stopAna := l.up(0, "--relay")
+			l.coop(1, "join", l.coop(0, "invite"), "--as", "Bo", "--wait", "60s")
+			l.coop(0, "vote", l.coop(0, "proposal", "open", "--title", "Bo", "--effect", "members:Bo", "--effect", "office:Bo,sponsor"), "yes")
+			l.up(1)
+			l.coop(1, "sync", "--wait")
+			l.until("Bo has a relay", func() bool { return strings.Contains(l.coop(1, "peers", "--json"), `"relays"`) })
+			l.coop(2, "join", l.coop(1, "invite"), "--as", "Cleo", "--wait", "60s")
+
+			stop := func() {}
+			l.best("from Cleo's start", 3, 2*time.Second, func() func() bool {
+				stop()
+				stop = l.up(2)
+				return func() bool { return l.with(2, "Bo", ports != "") }
+			})
+			if ports == "" {
+				stopAna()
+			}
+			l.coop(2, "listing", "add", "--offer", "--title", "Eggs")
+			l.until("Bo sees it", func() bool { return strings.Contains(l.coop(1, "listing", "list"), "Eggs") })
+		})
+	}
+}

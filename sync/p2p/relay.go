@@ -1,0 +1,223 @@
+package p2p
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/host"
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/protocol"
+	"github.com/libp2p/go-libp2p/core/transport"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
+	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
+)
+
+const (
+	// circuitsPerPeer fits into streamsPerPeer beside the session and gossip. A mesh is held together by fewer, and a
+	// circuit ends when its two ends reach each other.
+	circuitsPerPeer = 8
+	circuitsAtOnce  = 2 // that this node asks for
+	relaysAtOnce    = 2 // that one call tries, and that an invite names
+
+	// A circuit carries so many bytes for so long, unless the relay has let in who asked for it. That is enough to
+	// show a card and to be answered.
+	newcomerBytes = 256 << 10
+	newcomerMax   = 2 * time.Minute
+
+	// reservedMax is for ever: a reservation ends with its connection, whatever clocks say.
+	reservedMax = 100 * 365 * 24 * time.Hour
+)
+
+var circuit = ma.StringCast("/p2p-circuit")
+
+func isCircuit(a ma.Multiaddr) bool {
+	return slices.ContainsFunc(a, func(c ma.Component) bool { return c.Code() == ma.P_CIRCUIT })
+}
+
+// startCircuits lets this node call and be called through relays, and be one if it shall.
+func (n *Net) startCircuits() error {
+	c, err := client.New(carrier{n.host, n}, n.host.upgrader)
+	if err != nil {
+		return err
+	}
+	if err := n.host.swarm.AddTransport(inTurn{c, make(chan struct{}, circuitsAtOnce)}); err != nil {
+		return err
+	}
+	c.Start()
+	if err := n.host.swarm.Listen(circuit); err != nil || !n.cfg.Relay {
+		return err
+	}
+	// Without a limit: libp2p keeps gossip off a circuit that has any. See carried for newcomers.
+	r, err := relay.New(carrier{n.host, n}, relay.WithACL(carrier{n.host, n}), relay.WithResources(relay.Resources{
+		ReservationTTL: reservedMax, MaxCircuits: circuitsPerPeer, BufferSize: 16 << 10,
+		MaxReservations: connsMost, MaxReservationsPerIP: connsMost, MaxReservationsPerASN: connsMost,
+	}))
+	if err == nil {
+		n.host.parts = append(n.host.parts, r)
+	}
+	return err
+}
+
+// inTurn asks for few circuits at a time: all that are called at once would take the streams that a relay allows.
+type inTurn struct {
+	*client.Client
+	turns chan struct{}
+}
+
+// Dial is that of transport.Transport.
+func (t inTurn) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.CapableConn, error) {
+	select {
+	case t.turns <- struct{}{}:
+		defer func() { <-t.turns }()
+		return t.Client.Dial(ctx, a, p)
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// carrier is the host as circuits see it, at their ends and in the middle.
+type carrier struct {
+	host.Host
+	n *Net
+}
+
+// SetStreamHandler is that of host.Host. A newcomer may ask for a circuit; all else is for who was let in.
+func (c carrier) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
+	c.Host.SetStreamHandler(id, func(s network.Stream) {
+		switch p := s.Conn().RemotePeer(); {
+		case c.n.welcomed(p):
+			handle(s)
+		case c.n.mayOpen(s) && id == proto.ProtoIDv2Hop && c.n.waiting(p):
+			handle(c.n.carry(s))
+		default:
+			_ = s.Reset()
+		}
+	})
+}
+
+// NewStream is that of host.Host. It calls nobody: an old address may name a relay that was put out.
+func (c carrier) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
+	if !c.n.welcomed(p) {
+		return nil, errStranger
+	}
+	return c.Host.NewStream(network.WithNoDial(ctx, "circuit"), p, ids...)
+}
+
+// AllowReserve is that of relay.ACLFilter.
+func (c carrier) AllowReserve(p peer.ID, _ ma.Multiaddr) bool { return c.n.welcomed(p) }
+
+// AllowConnect is that of relay.ACLFilter. SetStreamHandler has judged one end, and NewStream will the other.
+func (carrier) AllowConnect(peer.ID, ma.Multiaddr, peer.ID) bool { return true }
+
+// waiting reports whether a peer proved the network secret, showed a card, and waits at this door.
+func (n *Net) waiting(p peer.ID) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	s, ok := n.byPeer[p]
+	return ok && s.waits
+}
+
+// carried is the stream of a newcomer's circuit. The two ends say something every few seconds, or end it themselves.
+type carried struct {
+	network.Stream
+	n     *Net
+	until time.Time
+	bytes atomic.Int64 // both ways
+}
+
+func (n *Net) carry(s network.Stream) *carried {
+	return &carried{Stream: s, n: n, until: time.Now().Add(newcomerMax)}
+}
+
+var errSpent = errors.New("the circuit of a newcomer is spent")
+
+func (c *carried) Read(b []byte) (int, error) { return c.spend(c.Stream.Read(b)) }
+
+func (c *carried) Write(b []byte) (int, error) { return c.spend(c.Stream.Write(b)) }
+
+func (c *carried) spend(bytes int, err error) (int, error) {
+	spent := c.bytes.Add(int64(bytes)) > newcomerBytes || time.Now().After(c.until)
+	if spent && !c.n.welcomed(c.Conn().RemotePeer()) {
+		return 0, errSpent
+	}
+	return bytes, err
+}
+
+// useRelay calls others through a peer that this node let in, if that is a relay, and has it pass calls on.
+func (n *Net) useRelay(s *session) {
+	if !s.reaches(n.host.IDService().IdentifyWait(s.stream.Conn())) {
+		return
+	}
+	if id, _ := n.host.Peerstore().FirstSupportedProtocol(s.peer, proto.ProtoIDv2Hop); id == "" {
+		return
+	}
+	select {
+	case <-s.letWait:
+		n.callThrough(s)
+	case <-s.letIn:
+	case <-s.closing:
+	}
+	if !s.reaches(s.letIn) {
+		return
+	}
+	if _, err := client.Reserve(n.ctx, carrier{n.host, n}, peer.AddrInfo{ID: s.peer}); err != nil {
+		n.cfg.Log.Debug("no reservation", "peer", s.peer, "error", err)
+		return
+	}
+	n.callThrough(s)
+}
+
+// callThrough notes a relay. Who could not be reached may be now.
+func (n *Net) callThrough(s *session) {
+	n.mu.Lock()
+	s.relays = true
+	n.mu.Unlock()
+	if n.newWays.Allow() {
+		n.hurry(true)
+	}
+}
+
+// relays returns some sessions with relays, by chance: one that carries nobody keeps nobody apart for long. The caller
+// holds n.mu.
+func (n *Net) relays() (some []*session) {
+	for _, s := range n.byPeer {
+		if s.relays && s.allowed && len(some) < relaysAtOnce {
+			some = append(some, s)
+		}
+	}
+	return some
+}
+
+// circuits returns the ways to anybody through relays. The caller holds n.mu.
+func (n *Net) circuits() (ways []ma.Multiaddr) {
+	for _, s := range n.relays() {
+		ways = append(ways, ma.StringCast("/p2p/"+s.peer.String()).Encapsulate(circuit))
+	}
+	return ways
+}
+
+// Relays returns at most four addresses of relays that pass calls on to this node, each with its peer id.
+func (n *Net) Relays() (addrs []string) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, s := range n.relays() {
+		all := slices.Concat(n.listensAt(s), n.told[s.peer])
+		all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(all, manet.IsPublicAddr), all)
+		for _, tcp := range []bool{true, false} {
+			if i := slices.IndexFunc(all, func(a ma.Multiaddr) bool { return isTCP(a) == tcp }); i >= 0 {
+				addrs = append(addrs, all[i].String()+"/p2p/"+s.peer.String())
+			}
+		}
+	}
+	return addrs
+}
+
+// hasName reports whether an address has a name in the DNS, which lasts where numbers change.
+func hasName(a ma.Multiaddr) bool { return len(a) > 0 && a[0].Code() == ma.P_DNS }

@@ -1,0 +1,178 @@
+package p2p_test
+
+import (
+	"context"
+	"crypto/rand"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/host"
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
+	ma "github.com/multiformats/go-multiaddr"
+
+	"coop/crdt/member"
+	"coop/sync/p2p"
+	"coop/sync/replica"
+)
+
+func relaying(o *options) { o.relay = true }
+
+func (n *node) peerID() peer.ID { return n.net.Host().ID() }
+
+// hidden is where a node is for who cannot reach it.
+func (n *node) hidden() string { return "/ip4/127.0.0.1/tcp/1/p2p/" + n.peerID().String() }
+
+// wayTo returns by which address a node is in session with another; "": it is not.
+func (n *node) wayTo(to *node) string {
+	for _, id := range n.live() {
+		if a := n.net.Addr(id); strings.HasSuffix(a, to.peerID().String()) {
+			return a
+		}
+	}
+	return ""
+}
+
+// behind starts a node that a relay passes calls on to.
+func behind(t *testing.T, relay *node, name string, change ...func(*options)) *node {
+	n := start(t, name, change...)
+	n.dial(relay)
+	until(t, name+" has a reservation", func() bool { return len(n.net.Relays()) > 0 })
+	return n
+}
+
+func callThrough(ctx context.Context, h host.Host, relay, to *node) error {
+	way := ma.StringCast("/p2p/" + relay.peerID().String() + "/p2p-circuit")
+	return h.Connect(ctx, peer.AddrInfo{ID: to.peerID(), Addrs: []ma.Multiaddr{way}})
+}
+
+// TestRelayed: two that cannot reach each other have a session and gossip through a relay, without a limit.
+func TestRelayed(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana", relaying)
+	bo := behind(t, ana, "Bo")
+	chi := behind(t, ana, "Chi", func(o *options) { o.addrs = []string{bo.hidden()} })
+	until(t, "they meet through Ana", func() bool { return strings.Contains(chi.wayTo(bo), "p2p-circuit") })
+	until(t, "they gossip", func() bool { return chi.net.Gossips(bo.peerID()) && bo.net.Gossips(chi.peerID()) })
+	const size = 20 << 20
+	began := time.Now()
+	if got := pour(t, chi, bo, size); got != size {
+		t.Errorf("%d bytes of %d came through", got, size)
+	}
+	t.Logf("20 MiB in %v", time.Since(began))
+	for _, id := range chi.live() {
+		if kept := strings.Join(chi.net.PeerAddrs(id), " "); strings.Contains(kept, "p2p-circuit") {
+			t.Errorf("a circuit is remembered: %s", kept)
+		}
+	}
+}
+
+// pour sends bytes over the connection that two nodes have, and returns how many arrive.
+func pour(t *testing.T, from, to *node, size int64) int64 {
+	came := make(chan int64, 1)
+	to.net.Host().SetStreamHandler("/pour", func(s network.Stream) {
+		n, _ := io.Copy(io.Discard, s)
+		came <- n
+	})
+	s := must(from.net.Host().NewStream(t.Context(), to.peerID(), "/pour"))
+	_, _ = io.CopyN(s, rand.Reader, size)
+	s.CloseWrite()
+	return <-came
+}
+
+// TestSessionMoves: session and gossip leave the relay for a hole, and go on without it. Either may open the stream.
+func TestSessionMoves(t *testing.T) {
+	t.Parallel()
+	quic := func(o *options) { o.listen = "127.0.0.1:0" }
+	for _, names := range [][2]string{{"Bo", "Chi"}, {"Chi", "Bo"}} {
+		t.Run(names[0], func(t *testing.T) {
+			ana := start(t, "Ana", relaying)
+			a := behind(t, ana, names[0], quic)
+			b := behind(t, ana, names[1], quic, func(o *options) { o.addrs = []string{a.hidden()} })
+			until(t, "no circuit is left", func() bool {
+				relayed := func(c network.Conn) bool { return strings.Contains(c.RemoteMultiaddr().String(), "circuit") }
+				return a.wayTo(b) != "" && !slices.ContainsFunc(a.net.Host().Network().Conns(), relayed)
+			})
+			ana.stop()
+			until(t, "gossip goes both ways", func() bool {
+				a.write("note", nil)
+				b.write("note", nil)
+				time.Sleep(50 * time.Millisecond) // not a flood
+				return a.heard.Load() > 0 && b.heard.Load() > 0
+			})
+		})
+	}
+}
+
+// TestRelayIsOff: nobody carries calls unasked.
+func TestRelayIsOff(t *testing.T) {
+	t.Parallel()
+	ana, bo := start(t, "Ana"), start(t, "Bo")
+	bo.dial(ana)
+	if _, err := client.Reserve(t.Context(), bo.net.Host(), peer.AddrInfo{ID: ana.peerID()}); err == nil {
+		t.Error("a node is a relay without being told")
+	}
+}
+
+// TestRelayOfStrangers: a stranger gets neither a reservation nor a circuit.
+func TestRelayOfStrangers(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana", relaying)
+	bo := behind(t, ana, "Bo")
+	mallory := stranger(t, ana, true)
+	if err := p2p.AddCircuits(mallory); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := client.Reserve(t.Context(), mallory, peer.AddrInfo{ID: connect(t, mallory, ana)}); err == nil {
+		t.Error("a stranger has a reservation")
+	}
+	if callThrough(t.Context(), mallory, ana, bo) == nil {
+		t.Error("a stranger has a circuit")
+	}
+}
+
+// invitedThrough starts a newcomer whom a node invited that only a relay reaches.
+func invitedThrough(t *testing.T, relay, sponsor *node, name string, asks bool) *node {
+	code := member.Invite{Coop: founding.ID, Seed: seedOf("code " + name)}
+	invite := sponsor.write(member.KindInvite, member.NewInvite(code.Key().Public(), 1, 0, asks))
+	until(t, "the relay knows the invite", func() bool { return relay.holds(invite) })
+	terms := member.CardTerms{Coop: founding.ID, Name: name, DeviceName: "laptop"}
+	card := must(member.NewCard(terms, code.Key(), keyOf("root "+name), keyOf(name)))
+	return start(t, name, func(o *options) {
+		o.card, o.addrs = card.Encode(), append(sponsor.net.Relays(), sponsor.hidden())
+	})
+}
+
+// TestRelayOfNewcomers: who shows a card reaches their sponsor, by a circuit that carries little until they are in.
+func TestRelayOfNewcomers(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana", relaying)
+	bo := behind(t, ana, "Bo")
+	dan := invitedThrough(t, ana, bo, "Dan", false)
+	until(t, "Dan is in", func() bool { return dan.wayTo(bo) != "" && dan.wayTo(ana) != "" })
+	session := dan.live()
+
+	eve := invitedThrough(t, ana, bo, "Eve", true)
+	until(t, "Eve is at Bo's door", func() (there bool) {
+		bo.turn(func() {
+			there = slices.ContainsFunc(bo.events, func(e replica.Event) bool { return e.Device == eve.key.Public() })
+		})
+		return there
+	})
+	if !slices.Equal(dan.live(), session) {
+		t.Error("a second circuit through one relay ended the first")
+	}
+	if _, err := client.Reserve(t.Context(), eve.net.Host(), peer.AddrInfo{ID: ana.peerID()}); err == nil {
+		t.Error("a newcomer has a reservation")
+	}
+	if got := pour(t, eve, bo, 1<<20); got > 256<<10 {
+		t.Errorf("a newcomer's circuit carried %d bytes", got)
+	}
+	if got := pour(t, dan, bo, 1<<20); got != 1<<20 {
+		t.Errorf("the circuit of who was let in carried %d bytes", got)
+	}
+}
