@@ -81,6 +81,9 @@ func (n *Node) author() (*wish.Author, error) {
 	case d.Me.ID == (record.ID{}): // its card was taken, and no record says so yet
 		return nil, d.NotIn
 	}
+	if err := n.Latch.Pass(); err != nil {
+		return nil, err
+	}
 	held := func(id record.ID) int64 { return n.replica.HeldSince(id, d.Now).UnixMilli() }
 	return &wish.Author{Desk: d, Key: n.cfg.Home.Device(), Words: n.cfg.Home.Secrets().Words, Held: held}, nil
 }

@@ -69,7 +69,7 @@ func whose(c *coop.Coop, device record.Key) *reason.Reason {
 
 // closed tells of a door that was closed, by this node or on it.
 func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
-	n.others.part(e.Device, n.cfg.Now())
+	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
 		n.places.Closed(e.Session)
 		n.say(reason.New("door/closed", who, why))
@@ -89,10 +89,10 @@ func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 // there.
 func (n *Node) Disconnected(id replica.SessionID) {
 	_ = n.ask(context.Background(), func() {
-		n.others.see(n.replica.Peers())
+		n.others.See(n.coop, n.replica.Peers())
 		for _, p := range n.replica.Peers() {
 			if p.Session == id {
-				n.others.part(p.Device, n.cfg.Now())
+				n.others.Part(n.coop, p.Device, n.cfg.Now())
 			}
 		}
 		n.replica.Disconnected(id)

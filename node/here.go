@@ -15,9 +15,9 @@ func (n *Node) desk() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load, Here: n.here(),
 		Lately: &n.lately}
 	if n.replica != nil {
-		d.Peers, d.Parted = n.replica.Peers(), maps.Clone(n.others.parted)
-		n.others.see(d.Peers)
-		d.Shared = n.others.shared
+		d.Peers = n.replica.Peers()
+		n.others.See(n.coop, d.Peers)
+		d.Others = n.others.Clone()
 		desk.DropCards(n.cards, d.Peers, n.coop.Introduced)
 		d.Cards = slices.Collect(maps.Values(n.cards))
 	}
@@ -40,7 +40,7 @@ func (n *Node) here() desk.Here {
 	h := desk.Here{
 		Proof: n.vigil.Fork, Events: slices.Clone(n.told), Waits: ifSaid(n.door.Waits), ShutOut: ifSaid(n.door.ShutOut),
 		Words: secrets.Words != "", Card: n.cardWords, Hidden: n.hidden,
-		Seen: n.seen, Threads: n.threads,
+		Seen: n.seen, Threads: n.threads, Guard: n.Latch.Guard(), Locked: n.Latch.Locked(),
 		HasPhoto: n.photos.Has, Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
 	if n.replica != nil {
@@ -68,6 +68,8 @@ func (n *Node) cannotWrite() *reason.Reason {
 		return n.vigil.Never()
 	case n.vigil.Why() != nil:
 		return n.vigil.Why()
+	case n.coop.Outdated() != nil:
+		return reason.Of(n.coop.Outdated())
 	case n.coop.History().Len() == 0:
 		return nil
 	}
@@ -82,6 +84,9 @@ func (n *Node) cannotWrite() *reason.Reason {
 // there is no other copy of this home.
 func (n *Node) TrustHome(ctx context.Context) error {
 	return n.do(ctx, func() error {
+		if err := n.Latch.Pass(); err != nil {
+			return err
+		}
 		if why := n.vigil.Never(); why != nil {
 			return why
 		}

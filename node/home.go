@@ -82,16 +82,11 @@ func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err err
 	return d, nil
 }
 
-// Words returns the 24 words of this person's root key, for the person alone.
-func (n *Node) Words() (keys.Phrase, error) {
-	if words := n.cfg.Home.Secrets().Words; words != "" {
-		return keys.ParsePhrase(words)
-	}
-	return keys.Phrase{}, reason.New("words/forgotten")
-}
-
 // ForgetWords takes the root key off this computer, see keys.Home.ForgetWords.
 func (n *Node) ForgetWords(ctx context.Context, paper string) error {
+	if err := n.Latch.Pass(); err != nil {
+		return err
+	}
 	return n.do(ctx, func() error { return n.cfg.Home.ForgetWords(paper) })
 }
 

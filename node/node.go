@@ -105,7 +105,7 @@ type Node struct {
 	threads   []desk.Thread // see desk.Here; replaced, never changed
 	lately    desk.Lately   // see desk.Desk
 
-	others others
+	others desk.Others
 	vigil  *vigil.Vigil
 	watch  watch
 	wishes *once.Wishes
@@ -115,6 +115,7 @@ type Node struct {
 	*news
 
 	Backups *backup.Maker // works beside the loop
+	Latch   *keys.Latch   // likewise
 }
 
 // ErrClosed says that the node is closed.
@@ -154,7 +155,7 @@ func Open(cfg Config) (*Node, error) {
 // read returns the node of an open home as far as it can be read without running.
 func read(cfg Config) (*Node, error) {
 	n := &Node{
-		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{},
+		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
 		news: &news{log: cfg.Log, clock: cfg.Now, followers: map[chan struct{}]struct{}{}},
 	}
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
@@ -173,7 +174,7 @@ func read(cfg Config) (*Node, error) {
 	n.door, noDoor = readDoor(cfg.Store)
 	n.hidden, noHidden = readHidden(cfg.Store)
 	n.seen, n.threads, noSeen = readSeen(cfg.Store)
-	n.others, noShared = readOthers(cfg.Store, n.coop)
+	n.others, noShared = readOthers(cfg.Store)
 	n.photos, noPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if noPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
@@ -229,9 +230,10 @@ const foldCache = "fold"
 // keep has the home know what it must know without the store: that this node has
 // joined, for should what its invite names ever be taken back it is a member's node
 // all the same; and the anchors of epochs that the minutes reached, with which no
-// later fold decides those anew. A node that is not in keeps what it knew before.
+// later fold decides those anew. A node that is not in keeps what it knew before,
+// and so does one that cannot judge who the tellers are.
 func (n *Node) keep() error {
-	if !n.replica.Joined() || n.coop.History().Len() == 0 {
+	if !n.replica.Joined() || n.coop.History().Len() == 0 || n.joined && n.coop.Outdated() != nil {
 		return nil
 	}
 	anchors := n.coop.Minutes().Anchors()
@@ -268,7 +270,9 @@ func (n *Node) loop() {
 			n.commit()
 			n.saveFold()
 			n.places.Keep()
-			n.others.keep(n.cfg.Store, n.cfg.Log)
+			if n.network != nil {
+				keepOthers(n.others, n.cfg.Store, n.cfg.Log)
+			}
 			return
 		}
 		if left, waits := n.looksFor(); waits && left <= 0 {

@@ -79,7 +79,7 @@ func TestJoin(t *testing.T) {
 // TestWords: without the 24 words no other computer is let in, and they come back to no computer.
 func TestWords(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
-	if words := must[keys.Phrase](t)(ana.Words()); words.String() != ana.Phrase() || !ana.See().Words {
+	if words := must[keys.Phrase](t)(ana.Latch.Words()); words.String() != ana.Phrase() || !ana.See().Words {
 		t.Error("the words are not there")
 	}
 	if err := ana.ForgetWords(t.Context(), ""); err != nil || ana.See().Words {
@@ -87,7 +87,7 @@ func TestWords(t *testing.T) {
 	}
 	_, err := ana.InviteOne(t.Context(), 0, "")
 	nodetest.Refuse(t, err, "words/not-here")
-	_, err = ana.Words()
+	_, err = ana.Latch.Words()
 	nodetest.Refuse(t, err, "words/forgotten")
 	if n := ana.See().State.Records; n != 1 {
 		t.Errorf("%d records although nothing was signed", n)

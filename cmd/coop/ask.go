@@ -19,7 +19,7 @@ func (t *terminal) talk(ctx context.Context, f func(context.Context, *api.Client
 	if t.once != "" {
 		ctx = api.WithOnce(ctx, t.once)
 	}
-	return f(ctx, client)
+	return t.unlocked(ctx, client, func() error { return f(ctx, client) })
 }
 
 // ask asks the node of this home a question.

@@ -157,7 +157,7 @@ func (t *terminal) refill(ctx context.Context, f *os.File, words, device string)
 	if err != nil {
 		return held, err
 	}
-	home, err := openInTurn(ctx, dir)
+	home, err := t.openInTurn(ctx, dir)
 	if err != nil {
 		return held, err
 	}

@@ -115,7 +115,8 @@ func (s *stage) play(who string, b block) {
 		lines = append(lines, l)
 	}
 	last := len(lines) - 1
-	ups := lines[last] == "bin/coop up"
+	up := lines[last]
+	ups := strings.HasPrefix(up, "bin/coop up")
 	if ups {
 		lines = lines[:last]
 	}
@@ -126,7 +127,7 @@ func (s *stage) play(who string, b block) {
 		s.code = code
 	}
 	if ups {
-		c := s.command(context.Background(), who, "sh", "-c", "exec "+stay("bin/coop up"))
+		c := s.command(context.Background(), who, "sh", "-c", "exec "+stay(up))
 		if err := start(c); err != nil {
 			s.t.Fatal(err)
 		}
@@ -225,6 +226,18 @@ func TestMeshGuide(t *testing.T) {
 	}
 }
 
+// TestLANAndArchiveGuides does what docs/lan.md says, and goes on with docs/archive.md.
+func TestLANAndArchiveGuides(t *testing.T) {
+	t.Parallel()
+	s := newStage(t)
+	for _, b := range blocks(read(t, "docs/lan.md") + read(t, "docs/archive.md")) {
+		s.play(regexp.MustCompile(`(\w+)'s computer`).FindStringSubmatch(b.before)[1], b)
+	}
+	if got := s.run("Ana", "bin/coop member list"); !regexp.MustCompile(`(?s)Bo\s+associate.*Shop\s+archive`).MatchString(got) {
+		t.Errorf("the co-op has:\n%s", got)
+	}
+}
+
 // TestThreeHomes does what README.md tells who tries it on one computer, in one shell.
 func TestThreeHomes(t *testing.T) {
 	t.Parallel()
@@ -258,7 +271,7 @@ func TestCommandsExist(t *testing.T) {
 	s := newStage(t)
 	named := regexp.MustCompile("`(?:bin/)?coop ([a-z][a-z-]*(?: [a-z][a-z-]*)?)")
 	seen := map[string]bool{}
-	for _, path := range []string{"README.md", "docs/cli.md", "docs/mesh.md"} {
+	for _, path := range []string{"README.md", "docs/cli.md", "docs/mesh.md", "docs/lan.md", "docs/archive.md"} {
 		for _, m := range named.FindAllStringSubmatch(read(t, path), -1) {
 			if !seen[m[1]] {
 				seen[m[1]] = true
@@ -332,10 +345,10 @@ func TestEffectsTable(t *testing.T) {
 	for _, name := range []string{"Bo", "Chi", "Dee"} {
 		s.run(name, stay("bin/coop join "+code+" --as "+name+" --wait 30s"))
 	}
-	fill := strings.NewReplacer("NAME,NAME", "Bo,Chi", "NAME", "Bo", "OFFICE", "treasurer", "CARD", "zzzzzzzz",
+	fill := strings.NewReplacer("NAME,NAME", "Bo,Chi", "NAME", "Bo", "VERSION", "2", "OFFICE", "treasurer", "CARD", "zzzzzzzz",
 		"AMOUNT UNIT", "12.50 hour", "FOR", "roof", "[,PARTS,DAYS]", ",3,30", "CLAUSE=VALUE", "quorum=40")
 	// Where the form is fine but the co-op is not such that it could take place.
-	want := map[string]int{"recover:NAME,CARD": 3, "readmit:NAME": 5, "office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3}
+	want := map[string]int{"recover:NAME,CARD": 3, "readmit:NAME": 5, "archive:NAME": 5, "rules:VERSION": 5, "office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3}
 	for _, form := range forms(documented) {
 		if form == "office:NAME,OFFICE" { // from here on they are members
 			s.run("Ana", `bin/coop vote "$(bin/coop member propose Bo Chi)" yes`)

@@ -113,9 +113,9 @@ func (t *terminal) connect(ctx context.Context) (client *api.Client, done func()
 // or for a node that is just starting.
 const lockMax = 20 * time.Second
 
-func openInTurn(ctx context.Context, dir string) (home *keys.Home, err error) {
+func (t *terminal) openInTurn(ctx context.Context, dir string) (home *keys.Home, err error) {
 	err = inTurn(ctx, dir, func() error {
-		home, err = keys.Open(dir)
+		home, err = t.openHome(dir)
 		return err
 	})
 	return home, err
@@ -165,7 +165,7 @@ func (t *terminal) openParts(dir string, fixed fixing) (p parts, err error) {
 	if _, err := os.Stat(dir); err != nil {
 		return p, noCoop(dir)
 	}
-	if p.home, err = keys.Open(dir); err != nil {
+	if p.home, err = t.openHome(dir); err != nil {
 		return p, err
 	}
 	defer func() {

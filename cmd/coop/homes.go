@@ -66,7 +66,7 @@ func (n *neighbours) taken() []keys.Neighbour {
 }
 
 // open returns an address that lets a browser into the window of a home, and starts its node if none runs.
-func (n *neighbours) open(ctx context.Context, dir string) (string, error) {
+func (n *neighbours) open(ctx context.Context, dir, passphrase string) (string, error) {
 	if runs(dir) {
 		out, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.OpenR, api.OpenQ{})
 		n.fails(dir, err)
@@ -76,6 +76,7 @@ func (n *neighbours) open(ctx context.Context, dir string) (string, error) {
 	t := newTerminal(n.t.in, io.Discard, n.t.err, n.t.getenv)
 	t.home, t.beside, t.quiet, t.now = dir, n, true, n.t.now
 	t.staging, t.photos, t.unlisted = n.t.staging, n.t.photos, n.t.unlisted
+	t.guardedBy, t.unasked = passphrase, true
 	t.shows = func(a string) { address <- a }
 	n.lives.Go(func() { ended <- t.liveIn(n.ctx, dir, n.f) })
 	select {
@@ -146,7 +147,7 @@ func (c computer) Homes() (all []web.Home) {
 	return all
 }
 
-func (c computer) Open(ctx context.Context, home string) (string, error) {
+func (c computer) Open(ctx context.Context, home, passphrase string) (string, error) {
 	known := func(h web.Home) bool { return h.Dir == home }
 	switch {
 	case home == "":
@@ -158,7 +159,7 @@ func (c computer) Open(ctx context.Context, home string) (string, error) {
 	case !slices.ContainsFunc(c.Homes(), known):
 		return "", reason.New("home/gone")
 	}
-	address, err := c.open(ctx, home)
+	address, err := c.open(ctx, home, passphrase)
 	if err == nil {
 		c.opened()
 	}

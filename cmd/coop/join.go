@@ -22,7 +22,8 @@ computer.
 
 If you are in the co-op and have none of your computers any more, ask any member
 for a code (coop member recover YOU) and join with your 24 words: --words -, and --as is
-the name of this computer.
+the name of this computer. If somebody else has your words, say --spare-words - and your
+own name: the old words and all your computers are out then (coop words spare).
 
 If the co-op goes on from another that you were in, say --from and the old home: you keep
 your name and 24 words, so your account is yours; your open listings are brought along, and
@@ -37,6 +38,7 @@ type joining struct {
 	network
 	in                    start.JoinAs
 	from, words, oldWords string
+	spareWords            string
 	wait                  time.Duration // 0: until interrupted
 	stays                 bool          // --wait 0s: only get ready
 }
@@ -57,7 +59,9 @@ func joinCmd(t *terminal) *cobra.Command {
 	c.Flags().StringVar(&j.in.Device, "device", "", "name of this computer (default: its host name)")
 	wordsFlag(c, &j.words, "words")
 	wordsFlag(c, &j.oldWords, "old-words")
-	atMostOne(c, "words", "old-words", "from")
+	c.Flags().StringVar(&j.spareWords, "spare-words", "",
+		"file with your 24 spare words; - asks for them, or reads standard input")
+	atMostOne(c, "words", "old-words", "spare-words", "from")
 	c.Flags().DurationVar(&j.wait, "wait", 0,
 		"how long to wait; 0s: not at all, only get ready (default: until interrupted)")
 	return c
@@ -103,6 +107,9 @@ func (t *terminal) readJoining(j *joining, code string) (err error) {
 		return err
 	}
 	if j.in.Words, err = t.wordsFrom(j.words); err != nil {
+		return err
+	}
+	if j.in.Spare, err = t.phraseFrom(j.spareWords, "spare words"); err != nil {
 		return err
 	}
 	j.in.Kept, err = t.wordsFrom(j.oldWords)

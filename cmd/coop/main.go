@@ -44,6 +44,7 @@ func run() int {
 func execute(ctx context.Context, t *terminal, args []string) int {
 	root := newRoot(t)
 	root.SetArgs(args)
+	t.unasked = len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
 	err := root.ExecuteContext(ctx)
 	if err == nil && t.unwritten != nil {
 		err = failure(words.Failed, "", "the answer was not written whole: %v", t.unwritten)
@@ -107,7 +108,7 @@ Join one:   coop join - --as Bo`,
 	)
 	root.AddCommand(
 		foundCmd(t), upCmd(t), openCmd(t), joinCmd(t), inviteCmd(t),
-		memberCmd(t), deviceCmd(t), wordsCmd(t),
+		memberCmd(t), deviceCmd(t), wordsCmd(t), keysCmd(t),
 		listingCmd(t), commentCmd(t), historyCmd(t), hideCmd(t), unhideCmd(t),
 		payCmd(t), requestCmd(t), acceptCmd(t), declineCmd(t), cancelCmd(t), ledgerCmd(t),
 		proposalCmd(t), voteCmd(t), bylawsCmd(t), tellersCmd(t),

@@ -11,6 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/crdt/reason"
+	"coop/node/desk"
 	"coop/node/keys"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -53,6 +54,16 @@ func (t *terminal) peers(out api.PeersA) {
 		rows = append(rows, []string{nameOf(p.Member), line(p.Device), peerState(p), t.when(p.Heard), p.Addr})
 	}
 	t.table([]string{"WHO", "COMPUTER", "STATE", "HEARD", "WHERE"}, rows)
+	for _, b := range out.Behind {
+		heard, lacks := "never heard", count(b.Lacks, "record")
+		if b.Heard != nil {
+			heard = "heard " + t.when(*b.Heard)
+		}
+		if b.Lacks == desk.LacksMost {
+			lacks += " or more"
+		}
+		t.note("  %s/%s may lack %s; %s", nameOf(&b.Member), line(b.Device), lacks, heard)
+	}
 	for _, a := range out.Addrs {
 		t.note("  reach this node at %s", a)
 	}
@@ -106,7 +117,7 @@ on with what comes; a record that was not in the minutes comes again once it is.
 	c.AddCommand(&cobra.Command{
 		Use: "show ID", Short: "Show one record, and who is known to hold it", Args: args(cobra.ExactArgs(1)),
 		Long: `Shows one record as it was signed, and how far it has come. Somebody is known to hold it who
-wrote something on top of it, or whose computer is connected and holds the same records. Others
+wrote something on top of it, or whose computer was seen to hold the same records. Others
 may hold it too: they have not said so to this computer. At the end stands all that was signed in
 the words of the protocol, with amounts in minor units; what is empty is left out, but in --json.`,
 		RunE: func(c *cobra.Command, a []string) error {
@@ -126,7 +137,7 @@ func (t *terminal) record(r api.RecordA) {
 	held := len(r.HeldBy)
 	t.fields("held by", fmt.Sprintf("%d of %d people: %s", held, held+len(r.Unknown), names(r.HeldBy)),
 		"not known", names(r.Unknown), "tellers", cmp.Or(names(r.Tellers), "none is known to hold it"),
-		"minutes", said(r.Waits))
+		"archive", names(r.Archives), "minutes", said(r.Waits))
 	var parents []string
 	for _, id := range r.Parents {
 		parents = append(parents, t.id(id.String()))
@@ -255,6 +266,9 @@ func (t *terminal) awaitDown(ctx context.Context, look func(*keys.Home) error) e
 		home, err := keys.Open(dir)
 		if err == nil {
 			return errors.Join(look(home), home.Close())
+		}
+		if keys.Guarded(err) {
+			return nil // it is down, and nobody is to be asked for that
 		}
 		if !reason.Is(err, keys.InUse) {
 			return err

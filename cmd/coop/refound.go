@@ -35,7 +35,7 @@ func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) 
 		return nil, failure(words.NotFound, "name the folder of the old co-op, which `coop up` prints behind \"ready\"",
 			"there is no home %s", dir)
 	}
-	home, err := openInTurn(ctx, dir)
+	home, err := t.openInTurn(ctx, dir)
 	if reason.Is(err, keys.InUse) {
 		return nil, hinted(err, "the node of the old co-op must not run meanwhile: coop --home "+dir+" down")
 	}

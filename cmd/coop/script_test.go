@@ -79,11 +79,14 @@ func TestScripts(t *testing.T) {
 			e.Setenv("LONG", strings.Repeat("x", 201))
 			return nil
 		},
-		Condition: func(cond string) (bool, error) { // cgo: the program has what was written in C
-			if cond != "cgo" {
-				return false, fmt.Errorf("unknown condition %q", cond)
+		Condition: func(cond string) (bool, error) {
+			switch cond {
+			case "cgo": // the program has what was written in C
+				return build.Default.CgoEnabled, nil
+			case "ci": // nothing may be skipped
+				return os.Getenv("CI") != "", nil
 			}
-			return build.Default.CgoEnabled, nil
+			return false, fmt.Errorf("unknown condition %q", cond)
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exits, "until": until, "field": field, "save": save, "up": up, "willow": willow, "twin": twin,
@@ -225,7 +228,7 @@ func up(ts *testscript.TestScript, neg bool, args []string) {
 	program, err := exec.LookPath("coop")
 	ts.Check(err)
 	c := exec.Command(program, append([]string{"--home", home, "up", "--listen", "127.0.0.1:0", "--no-mdns"}, args[1:]...)...)
-	c.Env = append(os.Environ(), "HOME=/no-home", "TMPDIR="+ts.Getenv("TMPDIR"))
+	c.Env = append(os.Environ(), "HOME=/no-home", "TMPDIR="+ts.Getenv("TMPDIR"), "COOP_PASSPHRASE_FILE="+ts.Getenv("COOP_PASSPHRASE_FILE"))
 	ts.Check(start(c))
 	ts.Defer(func() { stop(c) })
 }

@@ -71,7 +71,10 @@ const wordsInPhrase = 24
 
 // wordsFrom reads the 24 words from a file, or with "-" from standard input: as
 // many lines as they take.
-func (t *terminal) wordsFrom(file string) (string, error) {
+func (t *terminal) wordsFrom(file string) (string, error) { return t.phraseFrom(file, "words") }
+
+// phraseFrom is wordsFrom, and says which words it asks for.
+func (t *terminal) phraseFrom(file, which string) (string, error) {
 	if file == "" {
 		return "", nil
 	}
@@ -88,7 +91,7 @@ func (t *terminal) wordsFrom(file string) (string, error) {
 	next := func() (string, error) { return lines.ReadString('\n') }
 	if file == "-" && t.asksPerson() {
 		next = func() (string, error) {
-			return t.hear("Type your 24 words, in their order, on one line or more. They are not shown: ", true)
+			return t.hear("Type your 24 "+which+", in their order, on one line or more. They are not shown: ", true)
 		}
 	}
 	text, n := "", 0

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node"
@@ -16,6 +17,7 @@ import (
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
+	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -86,7 +88,7 @@ func (t *terminal) begin(
 	if err != nil {
 		return err
 	}
-	home, err := openInTurn(ctx, dir)
+	home, err := t.openInTurn(ctx, dir)
 	if err != nil {
 		return err
 	}
@@ -144,7 +146,39 @@ func wordsCmd(t *terminal) *cobra.Command {
 			}
 			return t.answer(out, func() { fmt.Fprintln(t.out, out.Words) })
 		},
-	}, forgetWordsCmd(t))
+	}, forgetWordsCmd(t), spareWordsCmd(t))
+	return c
+}
+
+func spareWordsCmd(t *terminal) *cobra.Command {
+	var paper, words string
+	c := &cobra.Command{
+		Use: "spare [--paper -]", Short: "Make spare words, for when yours are stolen", Args: args(cobra.NoArgs),
+		Long: `Shows 24 new words. Write them on paper, then type them in with --paper: from then on they
+are your spare words, and nobody can name others. No computer keeps them.
+
+Whoever joins with them (coop join - --spare-words -) is you, and your present words and
+computers are out. So keep that paper elsewhere than the other, and at least as well.`,
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if paper == "" {
+				out := api.WordsA{Words: start.NewWords(), Asked: []int{}}
+				return t.answer(out, func() {
+					fmt.Fprintln(t.out, out.Words)
+					t.note("  next: write them on paper, and type them in from there: coop words spare --paper -")
+				})
+			}
+			var w wish.NameSpare
+			if w.Spare, err = t.phraseFrom(paper, "spare words"); err != nil {
+				return err
+			}
+			if w.Words, err = t.wordsFrom(words); err != nil {
+				return err
+			}
+			return t.make(c.Context(), w, "these are your spare words")
+		},
+	}
+	c.Flags().StringVar(&paper, "paper", "", "file with the spare words; - asks for them, or reads standard input")
+	wordsFlag(c, &words, "words")
 	return c
 }
 
@@ -199,6 +233,10 @@ func upCmd(t *terminal) *cobra.Command {
 the other commands. It prints a line that begins with "ready". Stop it with Ctrl-C
 or ` + "`coop down`" + `; what was acknowledged is on the disk.`,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if t.archive && !c.Flags().Changed("photos") {
+				t.photos = archivePhotos
+			}
+			t.noBrowser = t.noBrowser || t.archive
 			if t.staging < 1 || t.staging > 1<<20 {
 				return usage("--staging is 1 to %d MiB, not %d", 1<<20, t.staging)
 			}
@@ -218,8 +256,12 @@ or ` + "`coop down`" + `; what was acknowledged is on the disk.`,
 		"how much of what may not be taken one person may have wait on this disk, in MiB")
 	c.Flags().Int64Var(&t.photos, "photos", node.PhotosMost>>20,
 		"how much of others' photos this disk keeps, in MiB")
+	c.Flags().BoolVar(&t.archive, "archive", false,
+		"this is an archive: open no browser, keep 16 GiB of photos, and say whether the members have decided on it")
 	return c
 }
+
+const archivePhotos = 16 << 10 // MiB: half of a usual memory card
 
 // run runs a node until it is stopped.
 func (t *terminal) run(ctx context.Context, dir string, f network) error {
@@ -252,6 +294,11 @@ func (t *terminal) ready(s *served, dir string) error {
 		t.warn(out.Unreachable)
 		if status, err := s.status(); err == nil {
 			t.warn(status.Clock)
+			if t.archive && status.Joined && status.Standing != member.StatusArchive.String() {
+				t.note("! this is no archive until the members have decided so")
+				t.note("  next: on a member's computer: coop proposal open --title Archive --effect archive:%s",
+					status.Me.ID.Short())
+			}
 		}
 		fmt.Fprintf(t.out, "ready %s\n", dir)
 		t.shows(out.Window)

@@ -129,7 +129,7 @@ func newerProgram(t *testing.T) string {
 			"case h.Version != Version:", "case h.Version != 1 && h.Version != Version:",
 		},
 		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
-		"crdt/coop/snapshot.go": {"const snapshotVersion = ", "const snapshotVersion = 1000 + "}, // other rules: all is folded anew
+		"crdt/member/rules.go":  {"const Rules = 1", "const Rules = 2"}, // so all is folded anew
 	} {
 		source := read(t, file)
 		for i := 0; i < len(change); i += 2 {
@@ -155,7 +155,7 @@ func newerProgram(t *testing.T) string {
 		t.Fatal(err)
 	}
 	path := filepath.Join(dir, "coop")
-	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-overlay", filepath.Join(dir, "overlay"), "-o", path, ".").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-gcflags=coop/...=-N -l -dwarf=false", "-overlay", filepath.Join(dir, "overlay"), "-o", path, ".").CombinedOutput(); err != nil {
 		t.Fatalf("build: %v\n%s", err, out)
 	}
 	return path
@@ -222,6 +222,37 @@ func TestOlderAmongNewer(t *testing.T) {
 			t.Errorf("%s, updated, shows %s and the problems %v", who, list, s.Full.Problems)
 		}
 	}
+	outdated(t, newer.program)
+}
+
+// outdated has another co-op decide on newer rules. Who lacks them cannot say yes; then reads, writes nothing, and says
+// so; and has lost nothing once they have updated.
+func outdated(t *testing.T, program string) {
+	h := onStreet(t)
+	newer := h
+	newer.program = program
+	newer.found("Ana", 0)
+	newer.up("Ana")
+	bo := h.join("Ana", "Bo", "Bo")
+	refused := func(why string, args ...string) {
+		t.Helper()
+		if out, err := exec.Command(h.program, append([]string{"--home", h.home("Bo")}, args...)...).CombinedOutput(); err == nil || !strings.Contains(string(out), why) {
+			t.Errorf("coop %v: %v, %s", args, err, out)
+		}
+	}
+	id := newer.coop("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:2", "--quiet")
+	newer.equal("Ana", "Bo")
+	refused("that is about version 2", "vote", id, "yes")
+	newer.coop("Ana", "vote", id, "yes")
+	paid := newer.coop("Ana", "pay", "Bo", "1", "--quiet")
+	h.until("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
+	refused("has decided on version 2", "listing", "add", "--offer", "--title", "Eggs")
+	if s := h.status("Bo"); !saidOf(s.Broken, "newest version") || len(s.ToConfirm) > 0 || s.Trouble > 0 {
+		t.Errorf("the older program says %+v", s)
+	}
+	h.coop("Bo", "down")
+	bo.Wait()
+	newer.coop("Bo", "accept", paid)
 }
 
 // TestMesh: nodes of which each knows one neighbour only come to be connected each with

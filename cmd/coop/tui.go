@@ -68,6 +68,7 @@ type terminal struct {
 	staging  int64 // MiB, see node.Config; 0: as the node does by itself
 	unlisted bool  // see node.Config
 	photos   int64 // MiB, see node.Config; 0: as the node does by itself
+	archive  bool  // the node is meant to be one
 	json     bool
 	quiet    bool
 	once     string // word by which what is posted counts once; "": each command counts
@@ -77,6 +78,9 @@ type terminal struct {
 	unwritten error                  // why an answer did not reach standard output, if it did not
 	colours   bool                   // of marks on standard error
 	width     int                    // of a line on standard output, in letters
+
+	guardedBy string // the passphrase of the home, once it was said
+	unasked   bool   // nobody is asked for it here: a page does that, or a shell completes a word
 
 	window    *window     // of the node that this process runs; nil: there is none yet
 	beside    *neighbours // nil: this process runs no node

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
@@ -124,12 +125,14 @@ func (t *terminal) live(ctx context.Context, f network) error {
 		if dir == "" {
 			return n.choose(nil)
 		}
-		t.home = dir
+		t.home, t.unasked = dir, true
 		err = t.liveIn(ctx, dir, f)
 		if err == nil || errors.Is(err, context.Canceled) || api.AsError(err).Status == words.Usage {
 			return err
 		}
-		t.warn(&api.AsError(err).Said)
+		if !reason.Is(err, keys.Locked) { // the page asks
+			t.warn(&api.AsError(err).Said)
+		}
 		n.fails(dir, err)
 		return n.choose(err)
 	})
@@ -190,7 +193,7 @@ type steps struct {
 // firstSteps serves the pages on which a person begins, until the home has a co-op. It returns nil
 // where the home has one already.
 func (t *terminal) firstSteps(ctx context.Context, dir string) (*steps, error) {
-	home, err := openInTurn(ctx, dir)
+	home, err := t.openInTurn(ctx, dir)
 	if err != nil {
 		return nil, err
 	}

@@ -1,6 +1,7 @@
 package coop
 
 import (
+	"cmp"
 	"io"
 
 	"coop/crdt/history"
@@ -112,7 +113,7 @@ func (a *Acts) problem(n history.Vertex, err error) {
 // run gives an act to its subject and lets what it decides take effect.
 func (s *step) run(r *record.Record) error {
 	by, err := s.People.AuthorOf(r)
-	if err != nil {
+	if err := cmp.Or(member.CheckRules(s.People.Rules), err, by.MayWrite(r.Kind)); err != nil {
 		return err
 	}
 	by = s.People.Wake(by.ID)

@@ -56,6 +56,8 @@ var kinds = map[string]kind{
 	member.KindIntroduce: {act: (*step).people, body: member.Card{}},
 	member.KindAdmit:     {act: (*step).people, introduces: member.Introduces, body: member.Admission{}},
 	member.KindRename:    {act: (*step).people, body: member.NameBody{}},
+	member.KindSpare:     {act: (*step).people, body: member.SpareBody{}},
+	member.KindRotate:    {act: (*step).people, introduces: member.Introduces, body: member.Card{}},
 	member.KindLeave:     {act: (*step).people},
 	member.KindDeviceAdd: {act: (*step).people, introduces: member.Introduces, body: member.DeviceCard{}},
 	member.KindRevoke:    {act: (*step).people, body: member.KeyBody{}},

@@ -17,12 +17,13 @@ import (
 
 // snapshotVersion changes whenever the form or the meaning of a snapshot does:
 // one of another version is folded anew.
-const snapshotVersion = 14
+const snapshotVersion = 15
 
 // snapshotHead is what stands before the tables of a snapshot.
 type snapshotHead struct {
 	_       struct{} `cbor:",toarray"`
 	Version uint64
+	Rules   int64  // that the program had: it judged no act by later ones
 	Records uint64 // how many records it covers
 	Courses []snapshotCourse
 }
@@ -39,7 +40,7 @@ func (c *Coop) Snapshot() []byte {
 	c.settle()
 	c.showEdited()
 	var b bytes.Buffer
-	head := snapshotHead{Version: snapshotVersion, Records: uint64(c.h.Len())}
+	head := snapshotHead{Version: snapshotVersion, Rules: member.Rules, Records: uint64(c.h.Len())}
 	for _, l := range c.courses {
 		head.Courses = append(head.Courses, snapshotCourse{By: l.id(), Minutes: l.minutes.Snapshot()})
 	}
@@ -102,7 +103,7 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 	if b, err = record.UnmarshalFirst(b, &head); err != nil {
 		return 0, err
 	}
-	if head.Version != snapshotVersion || len(head.Courses) == 0 || head.Records == 0 ||
+	if head.Version != snapshotVersion || head.Rules != member.Rules || len(head.Courses) == 0 || head.Records == 0 ||
 		head.Records > uint64(c.h.Len()) {
 		return 0, errors.New("snapshot of another version or of other records")
 	}

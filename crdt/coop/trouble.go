@@ -274,7 +274,9 @@ func (t *troubles) forkedTellers() {
 // problems sorts the records without effect by why that is so.
 func (t *troubles) problems() {
 	for _, p := range t.layer.Problems.All() {
-		t.problem(p)
+		if p.Reason.Code != member.NewerRules { // that is this program's lack, and nobody's doing
+			t.problem(p)
+		}
 	}
 	for _, p := range t.contents.Problems.All() {
 		t.problem(p)

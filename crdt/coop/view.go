@@ -118,6 +118,15 @@ func (c *Coop) People() *member.State {
 	return c.layer.People
 }
 
+// Outdated says that the minutes go on by rules which this program lacks, or nil.
+func (c *Coop) Outdated() error {
+	if c.h.Len() == 0 {
+		return nil
+	}
+	c.settleMinutes()
+	return member.CheckRules(c.minuted.People.Rules)
+}
+
 // OpenProposals returns the proposals that are open, by id.
 func (c *Coop) OpenProposals() []proposal.Proposal {
 	c.settle()

@@ -59,7 +59,7 @@ func (s *State) Limit(people *member.State, k AccountKey) int64 {
 	if a := s.Account(k); a.OwnLimit {
 		return a.Limit
 	}
-	if m.Status == member.StatusAssociate {
+	if !m.Full() {
 		return 0
 	}
 	return people.CreditLimit(k.Unit)

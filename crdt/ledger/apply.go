@@ -338,6 +338,8 @@ func checkPerson(people *member.State, id record.ID) error {
 		return reason.New("member/awaited", id)
 	case !ok:
 		return reason.New("member/unknown", id)
+	case m.Status == member.StatusArchive:
+		return reason.New("member/archive", id)
 	case m.Gone():
 		return reason.New("member/gone", id)
 	}

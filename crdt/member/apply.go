@@ -135,6 +135,10 @@ func (s *State) Apply(by Member, r *record.Record) error {
 		return s.leave(by, r)
 	case KindRename:
 		return s.rename(by, r)
+	case KindSpare:
+		return s.spare(by, r)
+	case KindRotate:
+		return s.rotate(r)
 	case KindDeviceAdd:
 		return s.deviceAdd(by, r)
 	case KindRevoke:
@@ -181,7 +185,7 @@ func (s *State) invite(by Member, r *record.Record) error {
 }
 
 // sponsors reports whether a person may invite and admit.
-func (s *State) sponsors(m Member) bool { return m.full() && m.Holds(Sponsor) }
+func (s *State) sponsors(m Member) bool { return m.Full() && m.Holds(Sponsor) }
 
 func (s *State) uninvite(by Member, r *record.Record) error {
 	var b KeyBody
@@ -318,7 +322,7 @@ func (s *State) admit(by Member, r *record.Record) error {
 	} else {
 		s.Persons.Put(id, id)
 		m = s.become(Member{ID: id, Name: c.Name, Root: c.Root}, s.arrive(id))
-		if m.full() {
+		if m.Full() {
 			s.Turnover++
 		}
 	}
@@ -365,7 +369,7 @@ func (s *State) leave(by Member, r *record.Record) error {
 
 func (s *State) remove(m Member, status Status) {
 	if !s.Lenient {
-		if m.full() {
+		if m.Full() {
 			s.Turnover++
 		}
 		m.Offices = nil

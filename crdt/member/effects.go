@@ -17,7 +17,9 @@ func (s *State) MakeMember(ids []record.ID) error {
 	var not []*reason.Reason
 	for _, id := range ids {
 		m, err := s.present(id)
-		if err == nil && m.Status != StatusAssociate {
+		if m.Status == StatusArchive {
+			err = reason.New("member/archive", id)
+		} else if m.Full() {
 			err = reason.New("member/already", id)
 		}
 		if err != nil {
@@ -36,6 +38,16 @@ func (s *State) MakeMember(ids []record.ID) error {
 	return reason.New("member/not-all", not)
 }
 
+// MakeArchive makes an associate an archive.
+func (s *State) MakeArchive(id record.ID) error {
+	m, _ := s.Members.Get(id)
+	if m.Status != StatusAssociate {
+		return reason.New("archive/no-guest", id)
+	}
+	s.Members.Put(id, s.become(m, StatusArchive))
+	return nil
+}
+
 // Expel puts a person out, as deciders people could decide. A teller must lose the
 // seat first, by a decision; a member, also one who was none yet when it was
 // proposed, can be expelled only where MinRemain could decide and as many others
@@ -48,7 +60,7 @@ func (s *State) Expel(id record.ID, deciders int) error {
 	if s.IsTeller(id) {
 		return reason.New("member/teller", id)
 	}
-	if m.full() {
+	if m.Full() {
 		if deciders < MinRemain {
 			return reason.New("member/few-decided", id, deciders, MinRemain)
 		}
@@ -83,7 +95,7 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 		return err
 	case !slices.Contains(Offices(), office):
 		return reason.New("office/unknown", office, Offices())
-	case on && !m.full():
+	case on && !m.Full():
 		return reason.New("member/associate", id)
 	case on && m.Holds(office):
 		return reason.New("office/held", id, office)
@@ -140,7 +152,7 @@ func (s *State) CheckTellers(devices []record.Key) error {
 		if err != nil {
 			return err
 		}
-		if !m.full() {
+		if !m.Full() {
 			return reason.New("member/associate", m.ID)
 		}
 		if slices.Contains(owners, m.ID) {
@@ -155,36 +167,48 @@ func (s *State) CheckTellers(devices []record.Key) error {
 // card; all their old devices are out. A teller must lose the seat first, by a
 // decision: else a simple majority could take it.
 func (s *State) Recover(id record.ID, card []byte) error {
-	m, err := s.present(id)
+	c, err := ParseCard(card)
 	if err != nil {
 		return err
 	}
-	c, err := ParseCard(card)
-	switch {
-	case err != nil:
+	m, err := s.recoverable(id, c)
+	if err != nil {
 		return err
-	case c.Coop != s.Coop:
-		return reason.New("card/other-coop", id)
-	case c.Recovers != id:
-		return reason.New("card/of-another", id)
-	case s.Persons.Has(c.Member()):
-		return reason.New("card/root-had", id)
-	case s.Awaited.Has(c.Member()):
-		return reason.New("card/root-awaited", id)
-	case s.IsTeller(id):
+	}
+	if s.IsTeller(id) {
 		return reason.New("member/teller", id)
 	}
-	if err := s.free(c.Device); err != nil {
-		return err
+	s.rekey(m, c)
+	return nil
+}
+
+// recoverable returns the person who can have the keys of a card, or says why they cannot.
+func (s *State) recoverable(id record.ID, c Card) (Member, error) {
+	m, err := s.present(id)
+	switch {
+	case err != nil:
+		return m, err
+	case c.Coop != s.Coop:
+		return m, reason.New("card/other-coop", id)
+	case c.Recovers != id:
+		return m, reason.New("card/of-another", id)
+	case s.Persons.Has(c.Member()):
+		return m, reason.New("card/root-had", id)
+	case s.Awaited.Has(c.Member()):
+		return m, reason.New("card/root-awaited", id)
 	}
+	return m, s.free(c.Device)
+}
+
+// rekey gives a person the keys of a card in place of all they had, a spare too: a thief may have named it.
+func (s *State) rekey(m Member, c Card) {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
 		s.revoke(d)
 	}
-	m.Root, m.Devices = c.Root, nil
-	s.Persons.Put(c.Member(), id)
+	m.Root, m.Spare, m.Devices = c.Root, record.ID{}, nil
+	s.Persons.Put(c.Member(), m.ID)
 	s.addDevice(m, c.Device, c.DeviceName)
-	return nil
 }
 
 // Rest takes a member out of electorates until they act again, if they were silent

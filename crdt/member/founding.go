@@ -210,6 +210,8 @@ func Introduces(r *record.Record) []history.Introduction {
 			return nil
 		}
 		return a.Card.introduces(r.Coop)
+	case KindRotate:
+		return CardIntroduces(r.Coop, r.Body)
 	case KindDeviceAdd:
 		c, err := ParseDeviceCard(r.Body)
 		if err != nil || c.Coop != r.Coop {

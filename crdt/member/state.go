@@ -51,11 +51,12 @@ const (
 	StatusResting                     // a member out of electorates until they act again
 	StatusLeft
 	StatusExpelled
+	StatusArchive // no person: a computer that stores and serves, and whose acts have no effect
 )
 
 // String returns the word for a status.
 func (s Status) String() string {
-	return [...]string{"nobody", "associate", "member", "resting", "left", "expelled"}[s]
+	return [...]string{"nobody", "associate", "member", "resting", "left", "expelled", "archive"}[s]
 }
 
 // The offices a member may hold.
@@ -77,6 +78,7 @@ type Member struct {
 	Status  Status
 	Offices []string   // sorted; must not be changed
 	Root    record.Key // the current one
+	Spare   record.ID  // MemberID of the root that may follow it; zero: none was named
 	// all they ever had, since they were recovered, in the order in which they came; must not be
 	// changed
 	Devices     []record.Key
@@ -113,8 +115,8 @@ func (m Member) Names() []string {
 	return names
 }
 
-// full reports whether the person is a member and no mere associate.
-func (m Member) full() bool { return m.Status == StatusMember || m.Status == StatusResting }
+// Full reports whether the person is a member and no mere associate.
+func (m Member) Full() bool { return m.Status == StatusMember || m.Status == StatusResting }
 
 // Device is a signing key, and how far its chain has been folded.
 type Device struct {
@@ -165,6 +167,7 @@ type Head struct {
 	Succeeds  Succession   // zero: no co-op
 	Turnover  uint64       // how often who votes changed
 	Acts      uint64       // how many acts people of the co-op wrote, with effect or without
+	Rules     int64        // the version by which acts are judged, see Rules
 }
 
 // State is everything about people at one place in the order. Use Clone to
@@ -373,6 +376,20 @@ func (s *State) IsTeller(id record.ID) bool {
 	})
 }
 
+// IsArchive reports whether a device stands, and is that of an archive.
+func (s *State) IsArchive(device record.Key) bool {
+	m, _ := s.Author(device)
+	return m.Status == StatusArchive
+}
+
+// MayWrite says that an archive does nothing but leave, or nil.
+func (m Member) MayWrite(kind string) error {
+	if m.Status == StatusArchive && kind != KindLeave {
+		return reason.New("member/archive", m.ID)
+	}
+	return nil
+}
+
 // Voters returns the electorate as it is now: members who do not rest, sorted.
 func (s *State) Voters() []record.ID {
 	var ids []record.ID
@@ -416,7 +433,7 @@ func (s *State) Read(b []byte) (rest []byte, err error) {
 
 // New returns a state without people, to Read into. A co-op begins with Found.
 func New() *State {
-	s := &State{}
+	s := &State{Head: Head{Rules: 1}}
 	table.Make(s.tables())
 	return s
 }

@@ -66,7 +66,7 @@ func (s *State) open(people *member.State, by member.Member, r *record.Record) e
 func expelsMember(people *member.State, effects []Effect) bool {
 	return slices.ContainsFunc(effects, func(e Effect) bool {
 		target, _ := people.Members.Get(e.Member)
-		return e.against() && target.Status != member.StatusAssociate
+		return e.against() && target.Full()
 	})
 }
 

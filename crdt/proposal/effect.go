@@ -65,6 +65,8 @@ var kinds = map[string]kind{
 	EffectBudget:      budgetEffect,
 	EffectBudgetEnd:   budgetEndEffect,
 	EffectBylaw:       bylawEffect,
+	EffectArchive:     archiveEffect,
+	EffectRules:       rulesEffect,
 	EffectTellers:     tellersEffect,
 }
 

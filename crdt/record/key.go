@@ -240,6 +240,7 @@ const (
 	DomainFrontier    Domain = "coop/1 frontier\x00"    // hash: the digest of a frontier
 	DomainAnchors     Domain = "coop/1 anchors\x00"     // hash: the list of anchors
 	DomainSeat        Domain = "coop/1 seat\x00"        // signature of a root over the passing of a teller's seat
+	DomainSpare       Domain = "coop/1 spare\x00"       // signature of a root over which root follows it
 	DomainReseat      Domain = "coop/1 reseat\x00"      // signature of a member over a re-seating
 	DomainInvite      Domain = "coop/1 invite\x00"      // hash: the checksum of an invite code
 	DomainWords       Domain = "coop/1 words\x00"       // stretched hash: the four words of a card
@@ -254,7 +255,7 @@ func Domains() []Domain {
 		DomainID, DomainRecord, DomainMember, DomainActor, DomainFounder, DomainCard, DomainDevice,
 		DomainCertificate, DomainTransport, DomainAddrs, DomainHello, DomainTopic, DomainState, DomainRoll,
 		DomainFrontier, DomainAnchors, DomainSeat, DomainReseat, DomainInvite, DomainWords,
-		DomainBlob, DomainBackup, DomainBundle,
+		DomainBlob, DomainBackup, DomainBundle, DomainSpare,
 	}
 }
 

@@ -28,13 +28,12 @@ type Desk struct {
 	Device record.Key    // of this computer
 	Now    time.Time
 
-	Peers  []replica.Peer
-	Where  map[replica.SessionID]string // at what address each is
-	Parted map[record.Key]time.Time     // when a session with a device last ended
-	Since  time.Time                    // when this node got its network; zero: it has none
-	Shared int                          // so many records, the first that came here, others were seen to hold too
-	Cards  []Card                       // at this node's door, see AtDoor
+	Peers []replica.Peer
+	Where map[replica.SessionID]string // at what address each is
+	Since time.Time                    // when this node got its network; zero: it has none
+	Cards []Card                       // at this node's door, see AtDoor
 
+	Others
 	Here
 	Lately *Lately                          // see News; the node keeps it from one desk to the next
 	Load   func(history.Ref) *record.Record // a record that is held, with its body

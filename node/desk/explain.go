@@ -163,6 +163,12 @@ func saysOfPeople(r *record.Record) *reason.Reason {
 		if name, err := member.ParseRename(r); err == nil {
 			return reason.New("record/renames", name)
 		}
+	case member.KindSpare:
+		return reason.New("record/names-spare")
+	case member.KindRotate:
+		if card, err := member.ParseCard(r.Body); err == nil {
+			return reason.New("record/rotates", card.Recovers)
+		}
 	case member.KindIntroduce:
 		if card, err := member.ParseCard(r.Body); err == nil {
 			return reason.New("record/introduces", card.Name)

@@ -22,6 +22,8 @@ type Here struct {
 	Clock        *reason.Reason // what should be said about this computer's clock
 	ClockBlocked bool           // it may be wrong: nothing is done that it decides
 
+	Guard  string // of the keys, see keys.Latch
+	Locked bool
 	Words  bool          // the 24 words are on this computer
 	Card   func() string // the four words of the card that it shows at doors; the first call takes some 10 ms
 	Addrs  []string      // under which this node can be reached

@@ -71,18 +71,17 @@ func (d *Desk) Connected(device record.Key) bool {
 }
 
 // Holds reports whether a device is known to hold a record: it is this one, it wrote on top of
-// the record, or it is connected and last said that it holds what this one holds.
+// the record, or it once said that it holds what this one held.
 func (d *Desk) Holds(device record.Key, ref history.Ref) bool {
 	h := d.Coop.History()
-	same := func(p replica.Peer) bool { return p.Device == device && p.Live && p.Equal }
-	return device == d.Device || slices.ContainsFunc(d.Peers, same) ||
+	return device == d.Device || int(ref) < d.Shared[device] ||
 		slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(ref, tip) })
 }
 
 // Apart is since when no other computer is connected, as far as this node can tell; zero: one is, or this
 // node has no network.
 func (d *Desk) Apart() time.Time {
-	if slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
+	if d.Since.IsZero() || slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
 		return time.Time{}
 	}
 	last := d.Since
@@ -106,8 +105,7 @@ func (d *Desk) Kept() (ids []record.ID) {
 		return nil
 	}
 	back := func(n int) history.Ref { return h.Back(tips[0], uint64(n)) }
-	seq := int(h.At(tips[0]).Seq)
-	alone := sort.Search(seq, func(n int) bool { return int(back(n)) < d.Shared })
+	alone := int(h.At(tips[0]).Seq)
 	for key := range d.State.People.Devices.All() {
 		if key != d.Device && alone > 0 && d.Holds(key, back(alone-1)) {
 			alone = sort.Search(alone, func(n int) bool { return d.Holds(key, back(n)) })
@@ -125,6 +123,7 @@ func (d *Desk) Kept() (ids []record.ID) {
 // Reach is how far a record has come, by what is known here.
 type Reach struct {
 	Held, Unknown []record.ID  // who is in the co-op and is known to hold it, and who is not
+	Archives      []record.ID  // that are known to hold it
 	Tellers       []record.Key // devices with a teller's seat that are known to hold it
 }
 
@@ -135,6 +134,10 @@ func (d *Desk) ReachOf(id record.ID) (r Reach) {
 	for _, m := range d.State.People.Members.All() {
 		switch {
 		case m.Gone():
+		case m.Status == member.StatusArchive:
+			if slices.ContainsFunc(m.Devices, holds) {
+				r.Archives = append(r.Archives, m.ID)
+			}
 		case slices.ContainsFunc(m.Devices, holds):
 			r.Held = append(r.Held, m.ID)
 		default:
@@ -154,8 +157,11 @@ const lately = 24 * time.Hour
 
 // Heard is when something was last heard of somebody here: now, while a device of theirs is
 // connected; else when one of them parted, or wrote by its own clock. Zero: never.
-func (d *Desk) Heard(m member.Member) (last time.Time) {
-	for _, key := range m.Devices {
+func (d *Desk) Heard(m member.Member) time.Time { return d.HeardFrom(m.Devices...) }
+
+// HeardFrom is Heard for some devices.
+func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
+	for _, key := range devices {
 		if key == d.Device || d.Connected(key) {
 			return d.Now
 		}
@@ -172,7 +178,7 @@ func (d *Desk) Heard(m member.Member) (last time.Time) {
 func (d *Desk) HeardOf() *reason.Reason {
 	heard, others := 0, 0
 	for _, m := range d.State.People.Members.All() {
-		if m.Gone() || m.ID == d.Me.ID {
+		if m.Gone() || m.Status == member.StatusArchive || m.ID == d.Me.ID {
 			continue
 		}
 		if others++; d.Now.Sub(d.Heard(m)).Abs() <= lately {

@@ -142,9 +142,9 @@ func TestHeard(t *testing.T) {
 	says(1, 2)
 	ana.Sleep(5 * time.Hour)
 	says(0, 2)
-	ana.Reopen() // and forgets who parted when
-	if got := heard(bo); got != 2*day+25*time.Hour {
-		t.Errorf("Bo wrote 73 hours ago, and was heard %s ago", got)
+	ana.Reopen() // and remembers who parted when
+	if got := heard(bo); got != 25*time.Hour {
+		t.Errorf("Bo parted 25 hours ago, and was heard %s ago", got)
 	}
 
 	// Whose clock is far ahead is not heard for as long as that.
@@ -194,5 +194,5 @@ func TestReachOf(t *testing.T) {
 	nodetest.AwaitSame(ana, bo, chi)
 	street.Part(bo)
 	bo.Await("nobody", func(d *desk.Desk) bool { return len(d.Peers) == 0 })
-	is("Ana wrote on top of it, and Chi said nothing that stays", pears, "held by Ana Bo, 1 tellers")
+	is("Ana wrote on top of it, and what Chi said is remembered", pears, "held by Ana Bo Chi, 1 tellers")
 }

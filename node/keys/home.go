@@ -5,7 +5,7 @@
 // A home is one folder of one co-op:
 //
 //	lock      held while a program has the home open; names its process
-//	secrets   0600: everything Secrets has, written as a whole and synced
+//	secrets   0600: everything Secrets has, written as a whole and synced; see wrapping
 //	marker    the last record this device signed, outside the store
 //	peers     addresses of peers, to find them again, each with the device that was there
 //	addresses where the co-op's nodes say that they are, as they signed it
@@ -132,10 +132,11 @@ type Home struct {
 
 	changing sync.Mutex // held from reading the secrets to writing them
 
-	mu      sync.RWMutex
-	secrets Secrets         // guarded by mu
-	device  *record.Private // of the secrets; guarded by mu
-	empty   bool            // likewise
+	mu       sync.RWMutex
+	secrets  Secrets         // guarded by mu
+	device   *record.Private // of the secrets; guarded by mu
+	wrapping wrapping        // likewise
+	empty    bool            // likewise
 
 	marker  *os.File // nil until it is needed
 	place   [32]byte // of the open marker
@@ -148,7 +149,10 @@ type Home struct {
 // Open opens the home in dir, which it makes if it is not there. Errors are InUse while
 // another program has it open, Foreign, Exposed, Damaged and NoSecrets, among others. An
 // empty home is no error: see Empty.
-func Open(dir string) (*Home, error) {
+func Open(dir string) (*Home, error) { return OpenWith(dir, "") }
+
+// OpenWith is Open with a passphrase, should the home want one: see Guarded for more errors.
+func OpenWith(dir, passphrase string) (*Home, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, unwritten(dir, err)
 	}
@@ -165,7 +169,7 @@ func Open(dir string) (*Home, error) {
 		return nil, h.lockedBy()
 	}
 	h.sayWho()
-	if err := h.read(); err != nil {
+	if err := h.read(passphrase); err != nil {
 		h.Close()
 		return nil, err
 	}
@@ -224,7 +228,7 @@ func (h *Home) Empty() bool {
 	return h.empty
 }
 
-func (h *Home) read() error {
+func (h *Home) read(passphrase string) error {
 	path := h.path(secretsFile)
 	f, err := openOwn(path, os.O_RDONLY)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -246,9 +250,12 @@ func (h *Home) read() error {
 	if err != nil {
 		return unread(path, err)
 	}
-	if err := decodeSecrets(b, &h.secrets); errors.Is(err, errUnknown) {
+	switch err := h.decode(b, passphrase); {
+	case Guarded(err):
+		return err
+	case errors.Is(err, errUnknown):
 		return reason.New(OtherVersion, path)
-	} else if err != nil {
+	case err != nil:
 		return reason.New(Damaged, path, err)
 	}
 	h.device = record.NewPrivate(h.secrets.Device)
@@ -275,8 +282,12 @@ func Missing(dir string) error {
 // errUnknown says that secrets have more in them than this program knows.
 var errUnknown = errors.New("unknown fields")
 
-func decodeSecrets(b []byte, s *Secrets) error {
+func (h *Home) decode(b []byte, passphrase string) error {
+	s := &h.secrets
 	b, err := unseal(b)
+	if err == nil {
+		h.wrapping, b, err = unwrap(b, passphrase)
+	}
 	if err != nil {
 		return err
 	}
@@ -303,7 +314,7 @@ func (h *Home) Create(s Secrets) error {
 	if !h.Empty() {
 		return h.Taken()
 	}
-	if err := h.write(s); err != nil {
+	if err := h.write(s, wrapping{}); err != nil {
 		return err
 	}
 	if err := h.Mark(0, record.ID{}); err != nil {
@@ -342,8 +353,11 @@ func (h *Home) Discard() error {
 }
 
 // write replaces the secrets as a whole: a crash leaves the old or the new.
-func (h *Home) write(s Secrets) error {
+func (h *Home) write(s Secrets, w wrapping) error {
 	b, err := json.MarshalIndent(s, "", "\t")
+	if err == nil {
+		b, err = w.wrap(b)
+	}
 	if err != nil {
 		return err
 	}
@@ -352,8 +366,14 @@ func (h *Home) write(s Secrets) error {
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	h.secrets, h.device, h.empty = s, record.NewPrivate(s.Device), false
+	h.secrets, h.device, h.empty, h.wrapping = s, record.NewPrivate(s.Device), false, w
 	return nil
+}
+
+func (h *Home) wrapped() wrapping {
+	h.mu.RLock()
+	defer h.mu.RUnlock()
+	return h.wrapping
 }
 
 // replace writes a sealed file anew. The new one grows up in the home: the system's
@@ -386,7 +406,7 @@ func (h *Home) change(change func(*Secrets)) error {
 	defer h.changing.Unlock()
 	s := h.Secrets()
 	change(&s)
-	return h.write(s)
+	return h.write(s, h.wrapped())
 }
 
 // ForgetWords takes the root key off this computer. Of who says what stands on paper, the words that Phrase.Asked names

@@ -156,6 +156,8 @@ func (a *anything) people(founder *record.Private) {
 		Number: 1, Amount: 1}))
 	a.decide("Less", proposal.Effect{Kind: proposal.EffectBudgetEnd, Proposal: spend, Line: 1},
 		proposal.Effect{Kind: proposal.EffectCreditLimit, Member: bo, Unit: "euro", Amount: 7})
+	a.decide("Keep", proposal.Effect{Kind: proposal.EffectArchive, Member: out},
+		proposal.Effect{Kind: proposal.EffectRules, Amount: 1})
 	a.decide("Out", proposal.Effect{Kind: proposal.EffectExpel, Member: out})
 	a.decide("And in", proposal.Effect{Kind: proposal.EffectReadmit, Member: out})
 	a.decide("Rules", proposal.Effect{Kind: proposal.EffectBylaw, Name: "quorum", Amount: 0},
@@ -167,7 +169,13 @@ func (a *anything) people(founder *record.Private) {
 		panic("nodetest: " + err.Error())
 	}
 	a.decide("New keys", proposal.Effect{Kind: proposal.EffectRecover, Member: trades, Card: card.Encode()})
-	a.writers[2], a.roots[1] = device, root
+	spare, next := a.key(), a.key()
+	a.append(device, member.KindSpare, member.NewSpare(id, root, spare.Public()))
+	card, _ = member.NewRecoveryCard(terms, spare, next) // the terms were good before
+	a.append(founder, member.KindRotate, card.Encode())
+	a.writers[2], a.roots[1] = next, spare
+	a.open(founder, proposal.OpenBody{Title: "Never mind", Rule: proposal.Ordinary})
+	a.append(founder, proposal.KindWithdraw, record.Marshal(proposal.NameBody{Proposal: a.last(proposal.KindOpen)}))
 	rest := []proposal.Effect{whole(proposal.Effect{Kind: proposal.EffectRest, Member: bo})}
 	a.open(founder, proposal.OpenBody{Title: "Rest", Rule: proposal.RuleFor(rest), Effects: rest})
 	a.open(founder, proposal.OpenBody{Title: "Textless", Rule: proposal.Ordinary, Doc: id, Version: []record.ID{id}})
@@ -322,7 +330,9 @@ func (a *anything) body(by *record.Private, kind string) []byte {
 		return fill[member.KeyBody](a)
 	case member.KindRename:
 		return member.NewRename(pick(a, a.text(), fmt.Sprintf("Chi %d", a.IntN(100))))
-	case member.KindIntroduce:
+	case member.KindSpare:
+		return fill[member.SpareBody](a)
+	case member.KindIntroduce, member.KindRotate:
 		return a.card().Encode()
 	case member.KindAdmit:
 		return member.Admit(a.card(), by)

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/blob"
 	"coop/crdt/coop"
 	"coop/crdt/listing"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/album"
@@ -231,7 +232,7 @@ type worth int
 const (
 	worthNothing worth = iota // nothing that is shown here names it
 	worthLittle               // it is a large one, or of something that is over
-	worthMuch                 // it is a small one: a page of offers shows it
+	worthMuch                 // it is a small one: a page of offers shows it; or this is an archive
 	worthMost                 // this person's own: this may be the only computer that still has it
 )
 
@@ -273,6 +274,7 @@ func (s *Names) named() map[record.ID]named {
 		}
 		all[id] = n
 	}
+	me, _ := s.State.People.Members.Get(s.Me)
 	for _, l := range s.State.Listings.All() {
 		if len(l.Photos) == 0 {
 			continue
@@ -287,6 +289,9 @@ func (s *Names) named() map[record.ID]named {
 			continue
 		case l.Over(s.Now) || of[owner.ID] >= mostOfOne:
 			small = worthLittle
+		}
+		if me.Status == member.StatusArchive && of[owner.ID] < mostOfOne {
+			small, large = max(small, worthMuch), max(large, worthMuch)
 		}
 		for _, photo := range l.Photos {
 			of[owner.ID]++

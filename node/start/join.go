@@ -21,6 +21,7 @@ type JoinAs struct {
 	Device string // the name of this computer; "": its host name
 	Words  string // of somebody who is in the co-op and has no other computer; "" otherwise
 	Kept   string // words that a newcomer has already: if the co-op awaits them, their account is theirs
+	Spare  string // the spare words of who is in the co-op, with a code that was made for them
 }
 
 // Join prepares an empty home to join with an invite: its keys and the card it will show. It
@@ -36,6 +37,10 @@ func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 	if in.Kept != "" && (invite.ForDevice() || invite.ForRecovery()) {
 		return "", reason.New("join/is-in-already", invite.CoopName)
 	}
+	if in.Spare != "" && !invite.ForRecovery() {
+		return "", reason.New("spare/other-code")
+	}
+	in.Kept = cmp.Or(in.Spare, in.Kept)
 	key := record.NewPrivate(random32())
 	card, words, err := newCard(invite, in, key)
 	if err != nil {
@@ -58,6 +63,9 @@ func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 	_ = home.Call(called, invite.CoopName) // a home without a name is known by its folder
 	return words, nil
 }
+
+// NewWords returns 24 words that nobody has.
+func NewWords() string { return keys.NewPhrase().String() }
 
 // readCode reads a code that holds at this time.
 func readCode(code string, now time.Time) (member.Invite, error) {
@@ -228,7 +236,7 @@ func mayComeBack(home *keys.Home, d *desk.Desk, me member.Member, in JoinAs) err
 // asBefore completes what is typed with another code by the card that the home has. Its person
 // stays the same, so other words are refused.
 func asBefore(secrets keys.Secrets, in JoinAs) (JoinAs, error) {
-	words := cmp.Or(in.Words, in.Kept, secrets.Words)
+	words := cmp.Or(in.Words, in.Kept, in.Spare, secrets.Words)
 	in.Words, in.Kept = "", ""
 	var root record.Key
 	if req, err := member.ParseDeviceRequest(secrets.Card); err == nil {

@@ -81,7 +81,7 @@ func (o *Old) Terms() (member.Founding, error) {
 		Succeeds: member.Succession{Coop: people.Coop, Frontier: o.State.Frontier},
 	}
 	for _, m := range people.Members.All() {
-		if m.Gone() {
+		if m.Gone() || m.Status == member.StatusArchive {
 			continue
 		}
 		opening := member.Opening{Name: m.Name, Root: m.Root, Member: m.Status != member.StatusAssociate}

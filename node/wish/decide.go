@@ -158,6 +158,9 @@ func (w Vote) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("vote/option", w.Option)
 	}
 	p, err := desk.FindProposal(a.State, w.Proposal)
+	if err == nil && o == proposal.Yes {
+		err = hasRules(p.Effects...)
+	}
 	if err != nil {
 		return nil, err
 	}

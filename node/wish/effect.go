@@ -21,6 +21,8 @@ var effects = map[string]func(a *Author, details string) (proposal.Effect, error
 	proposal.EffectMembers:     (*Author).membersEffect,
 	proposal.EffectExpel:       (*Author).personEffect,
 	proposal.EffectReadmit:     (*Author).personEffect,
+	proposal.EffectArchive:     (*Author).personEffect,
+	proposal.EffectRules:       (*Author).rulesEffect,
 	proposal.EffectRest:        (*Author).personEffect,
 	proposal.EffectOffice:      (*Author).officeEffect,
 	proposal.EffectRecover:     (*Author).recoverEffect,
@@ -71,6 +73,25 @@ func (a *Author) personEffect(details string) (proposal.Effect, error) {
 		err = errForm
 	}
 	return e, err
+}
+
+// rulesEffect reads VERSION.
+func (*Author) rulesEffect(details string) (e proposal.Effect, err error) {
+	e.Kind = proposal.EffectRules
+	if e.Amount, err = strconv.ParseInt(details, 10, 32); err != nil {
+		return e, errForm
+	}
+	return e, hasRules(e)
+}
+
+// hasRules keeps people from wanting rules that their program lacks. If no program had them, nobody could write again.
+func hasRules(effects ...proposal.Effect) error {
+	for _, e := range effects {
+		if e.Kind == proposal.EffectRules && e.Amount > member.Rules {
+			return reason.New("rules/lacking", e.Amount, member.Rules)
+		}
+	}
+	return nil
 }
 
 // officeEffect reads WHO,OFFICE or WHO,-OFFICE.

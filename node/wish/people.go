@@ -166,6 +166,25 @@ func (a *Author) passSeat(from record.Key, to, words string, revoke bool) ([]Sta
 	return []Statement{{Kind: member.KindSeatPass, Body: a.State.People.NewSeatPass(from, next.Key, revoke, root)}}, nil
 }
 
+// NameSpare says which 24 words follow this member's, should those be stolen or lost.
+type NameSpare struct {
+	Spare string `json:"spare"`           // as they stand on paper; no computer keeps them
+	Words string `json:"words,omitempty"` // the present ones; "": they are on this computer
+}
+
+func (w NameSpare) Statements(a *Author) ([]Statement, error) {
+	spare, err := keys.ParsePhrase(w.Spare)
+	if err != nil {
+		return nil, err
+	}
+	root, err := a.Root(w.Words)
+	if err != nil {
+		return nil, err
+	}
+	body := member.NewSpare(a.State.People.Coop, root, spare.Root().Public())
+	return []Statement{{Kind: member.KindSpare, Body: body}}, nil
+}
+
 // Root returns the root key of this member, of the words that were typed or of those on this
 // computer.
 func (a *Author) Root(words string) (*record.Private, error) {

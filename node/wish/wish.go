@@ -59,6 +59,9 @@ func (a *Author) permit(s Statement) error {
 	if n := len(s.Body); n > record.MaxBodyLen {
 		return reason.New("record/too-long", n, record.MaxBodyLen)
 	}
+	if err := a.Me.MayWrite(s.Kind); err != nil {
+		return err
+	}
 	switch s.Kind {
 	case document.KindCreate:
 		c, err := document.DecodeCreate(s.Body)

@@ -43,6 +43,8 @@ type duty struct {
 	clockAt     time.Time // when peers are told the time again
 	doubt       bool      // this node's clock may be wrong
 	hintAt      time.Time // when peers are told what this node holds now; zero: they know
+	owesReceipt bool      // see planReceipt
+	nextReceipt time.Time // none before
 }
 
 // heard is told of every record taken from a peer. It takes what waited for it,
@@ -87,19 +89,22 @@ func (r *Replica) settle(now time.Time) {
 	if r.signs() && r.joined && r.addsItself() {
 		r.writeDuty(now, member.KindDeviceAdd, r.cfg.Card)
 	}
-	if !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device) {
+	if !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device) || r.coop.Outdated() != nil {
 		// Nothing can be written now, so nothing is due: a time left standing
 		// would have the driver tick for ever.
 		r.duty.covers, r.duty.planned, r.duty.ackAt, r.duty.closeAt = nil, 0, time.Time{}, time.Time{}
+		r.duty.owesReceipt = false
 		return
 	}
 	if r.duty.planned != r.duty.seen {
 		r.duty.planned = r.duty.seen
 		r.planCovers(now)
+		r.planReceipt()
 		r.admitWaiting(now)
 		r.duty.closeAt = now // whatever may be over by now is looked for
 	}
 	r.cover(now)
+	r.receipt(now)
 	if r.duty.doubt {
 		r.duty.closeAt = time.Time{}
 	} else {
@@ -124,6 +129,9 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 	}
 	for _, f := range r.floods {
 		earlier(f.until)
+	}
+	if r.duty.owesReceipt {
+		earlier(r.duty.nextReceipt)
 	}
 	earlier(r.duty.ackAt)
 	earlier(r.duty.closeAt)
@@ -339,9 +347,6 @@ func (r *Replica) wait(s *session, why *reason.Reason) {
 
 // admits reports whether this node admits a card without asking its person.
 func (r *Replica) admits(now time.Time, card member.Card) bool {
-	if !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device) {
-		return false
-	}
 	people := r.coop.People()
 	me, err := people.Author(r.cfg.Device)
 	if err != nil {
@@ -375,11 +380,23 @@ func (r *Replica) admitWaiting(now time.Time) {
 // admitByItself admits a card without asking this node's person, if it may, and
 // reports whether its device stands by that.
 func (r *Replica) admitByItself(now time.Time, card member.Card) bool {
-	if !r.admits(now, card) {
+	switch {
+	case !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device):
+		return false
+	case r.admits(now, card):
+		r.writeDuty(now, member.KindAdmit, member.Admit(card, r.cfg.Key))
+	case r.rotates(card):
+		r.writeDuty(now, member.KindRotate, card.Encode())
+	default:
 		return false
 	}
-	r.writeDuty(now, member.KindAdmit, member.Admit(card, r.cfg.Key))
 	return r.coop.Stands(card.Device)
+}
+
+// rotates reports whether a card has the spare root of whom it recovers. Other cards cost no signature.
+func (r *Replica) rotates(card member.Card) bool {
+	m, _ := r.coop.People().Members.Get(card.Recovers)
+	return m.Spare == card.Member() && r.coop.Try(r.cfg.Device, member.KindRotate, card.Encode()) == nil
 }
 
 // reviewDoors lets in the newcomers who were admitted since they came, and

@@ -249,6 +249,8 @@ func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
 		return record.Header{}, member.Forked(r.cfg.Device)
 	case r.cfg.Key == nil:
 		return record.Header{}, reason.New(Locked)
+	case r.coop.Outdated() != nil:
+		return record.Header{}, r.coop.Outdated()
 	case !r.joined:
 		return record.Header{}, reason.New(NotJoined)
 	case !r.coop.Stands(r.cfg.Device) && !r.addsItself():

@@ -56,12 +56,12 @@ func TestAnythingCanBeRead(t *testing.T) {
 			t.Errorf("no %s had an effect, so nothing reads what one says", kind)
 		}
 	}
-	const kinds, rest = 11, proposal.EffectRest // who rests was silent for a month, and no dice throw that
+	const kinds, rest = 13, proposal.EffectRest // who rests was silent for a month, and no dice throw that
 	if _, opened := done[rest]; len(done) < kinds || !opened {
 		t.Errorf("proposals had the effects %v alone", done)
 	}
 	for kind, done := range done {
-		if !done && kind != rest {
+		if !done && kind != rest && kind != proposal.EffectRules { // behind other rules nothing has an effect
 			t.Errorf("no effect %s took place", kind)
 		}
 	}

@@ -37,10 +37,11 @@ type (
 		Parents  []record.ID `json:"parents"`            // what it builds on besides
 		Fields   []Field     `json:"fields"`             // all that its body says, in its order
 
-		HeldBy  []Who `json:"held_by"`         // who wrote on top of it, or is connected and holds the same records
-		Unknown []Who `json:"unknown"`         // the others who are in the co-op: they may hold it or not
-		Tellers []Who `json:"tellers"`         // of those who keep the minutes, who is known to hold it
-		Waits   *Said `json:"waits,omitempty"` // what it waits for until it is in the minutes
+		HeldBy   []Who `json:"held_by"`         // who wrote on top of it, or was seen to hold the same records
+		Unknown  []Who `json:"unknown"`         // the others who are in the co-op: they may hold it or not
+		Tellers  []Who `json:"tellers"`         // of those who keep the minutes, who is known to hold it
+		Archives []Who `json:"archives"`        // that are known to hold it
+		Waits    *Said `json:"waits,omitempty"` // what it waits for until it is in the minutes
 	}
 
 	// Field is something that a record says.
@@ -97,6 +98,7 @@ func (v *View) recordOf(q IDQ) (RecordA, error) {
 		Signed: v.signed(signed), Depth: signed.Depth, Previous: idOf(signed.Prev), Parents: list(signed.Parents),
 		Fields: []Field{}, Waits: v.say(v.WaitsFor(id)),
 		HeldBy: v.whos(reach.Held), Unknown: v.whos(reach.Unknown), Tellers: []Who{},
+		Archives: v.whos(reach.Archives),
 	}
 	for _, f := range coop.Fields(signed.Record) {
 		out.Fields = append(out.Fields, v.field(f))

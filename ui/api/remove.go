@@ -12,7 +12,10 @@ import (
 
 // remove takes the home off this computer, unless something speaks against it.
 func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
-	var why error
+	why := s.node.Latch.Pass()
+	if why != nil {
+		return Nothing{}, why
+	}
 	asked := s.node.Read(ctx, func(d *desk.Desk) { why = s.viewOf(d).mayRemove(q) })
 	if err := errors.Join(asked, why); err != nil {
 		return Nothing{}, err

@@ -95,6 +95,7 @@ var Wanted = []Wish{
 	want[wish.Leave]("leave", "leave the co-op"),
 	want[wish.TakeBackInvite]("take-back-invite", "take back an invite"),
 	want[wish.RevokeDevice]("revoke-device", "take one of one's own computers out"),
+	want[wish.NameSpare]("name-spare", "say which 24 words follow one's own, should those be stolen"),
 	want[wish.PassSeat]("pass-seat", "let another computer of one's own keep the minutes"),
 }
 

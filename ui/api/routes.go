@@ -100,6 +100,12 @@ var (
 	SignReseatR = Route[wish.SignReseat, ReseatA]{Path: "sign-reseat", Acts: true,
 		Does: "sign along, or look at what is to be signed"}
 
+	KeysR = Route[Nothing, KeysA]{Path: "keys", Does: "how one's keys are kept on this computer",
+		Outside: true, read: (*View).keys}
+	ProtectR = Route[ProtectQ, Nothing]{Path: "protect", Acts: true, Does: "encrypt one's keys on this disk"}
+	LockR    = Route[Nothing, Nothing]{Path: "lock", Acts: true, Does: "refuse wishes until the passphrase is said"}
+	UnlockR  = Route[UnlockQ, Nothing]{Path: "unlock", Acts: true, Does: "say the passphrase"}
+
 	ForgetWordsR = Route[ForgetWordsQ, Nothing]{Path: "forget-words", Acts: true,
 		Does: "take the 24 words off this computer"}
 	TrustHomeR = Route[Nothing, Nothing]{Path: "trust-home", Acts: true,
@@ -162,7 +168,7 @@ func (s *Server) routes() []served {
 		reads(s, EvidenceR),
 
 		calls(s, WordsR, func(context.Context, Nothing) (out WordsA, err error) {
-			words, err := s.node.Words()
+			words, err := s.node.Latch.Words()
 			if err == nil {
 				out.Words, out.Asked = words.String(), words.Asked()
 			}
@@ -189,6 +195,10 @@ func (s *Server) routes() []served {
 		calls(s, ForgetWordsR, func(ctx context.Context, q ForgetWordsQ) (Nothing, error) {
 			return Nothing{}, s.node.ForgetWords(ctx, q.Paper)
 		}),
+		reads(s, KeysR),
+		calls(s, ProtectR, s.protect),
+		calls(s, LockR, done(func(context.Context) error { return s.node.Latch.Lock() })),
+		calls(s, UnlockR, s.unlock),
 		calls(s, TrustHomeR, done(s.node.TrustHome)),
 		calls(s, ClockOKR, done(s.node.ClockOK)),
 		calls(s, BackupR, s.backup),

@@ -150,7 +150,16 @@ type (
 		Addrs  []string `json:"addrs"`            // under which this node can be reached
 		Relays []string `json:"relays,omitempty"` // addresses of some that pass calls on to it
 		Heard  *Said    `json:"heard,omitempty"`  // of how many others something was heard lately
-		Kept   []Kept   `json:"kept"`             // own records that no other computer is known to hold, the latest first
+		Kept   []Kept   `json:"kept"`             // own records that nobody else is known to hold, the latest first
+
+		Behind []Behind `json:"behind"` // at most 100, those first that were heard last
+	}
+	// Behind is a computer of the co-op that is not known to hold all that this one holds.
+	Behind struct {
+		Member Who        `json:"member"`
+		Device string     `json:"device"`
+		Heard  *time.Time `json:"heard,omitempty"` // last; none: never
+		Lacks  int        `json:"lacks"`           // so many records at most; 100: or more
 	}
 	// Kept is a record that is on this computer alone, as far as is known here.
 	Kept struct {
@@ -374,15 +383,36 @@ func (v *View) tellers() []Teller {
 }
 
 func (v *View) peersA(Nothing) (PeersA, error) {
-	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs), Relays: v.Relays, Kept: []Kept{}}
+	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs), Relays: v.Relays, Kept: []Kept{}, Behind: []Behind{}}
 	if v.State == nil || !v.Known {
 		return out, nil
 	}
-	out.Heard = v.say(v.HeardOf())
+	out.Heard, out.Behind = v.say(v.HeardOf()), v.behind()
 	for _, s := range v.Signed(v.Desk.Kept()) {
 		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), v.say(v.Says(s.Record))})
 	}
 	return out, nil
+}
+
+const behindMost = 100
+
+func (v *View) behind() []Behind {
+	var others []member.Device
+	heard := map[record.Key]time.Time{}
+	for key, d := range v.State.People.Devices.All() {
+		if key != v.Device && v.State.People.Stands(key) {
+			others, heard[key] = append(others, d), v.HeardFrom(key)
+		}
+	}
+	slices.SortStableFunc(others, func(a, b member.Device) int { return heard[b.Key].Compare(heard[a.Key]) })
+	out := []Behind{}
+	for i := 0; i < len(others) && len(out) < behindMost; i++ {
+		d := others[i]
+		if lacks := v.Lacks(d.Key); lacks > 0 {
+			out = append(out, Behind{v.who(d.Member), d.Name, timeOf(max(0, heard[d.Key].UnixMilli())), lacks})
+		}
+	}
+	return out
 }
 
 // sync asks peers for news, and answers when they were heard.

@@ -12,6 +12,7 @@ import (
 // computerD is this computer, the others of its person, and what somebody leaves who leaves.
 type computerD struct {
 	Devices  []api.Device
+	Keys     api.KeysA
 	Seat     bool // one of them keeps the minutes
 	Misses   bool // see desk.Desk.Misses: no other can take its seat
 	Trust    bool // it signs nothing until its person says that this is the only copy
@@ -52,6 +53,9 @@ func computerOf(v *api.View) (d computerD, err error) {
 		return d, err
 	}
 	d.Offers = offers.Listings
+	if d.Keys, err = api.KeysR.Answer(v, api.Nothing{}); err != nil {
+		return d, err
+	}
 	pending, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: "pending"})
 	d.Pending = pending.Payments
 	return d, err

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/member"
+	"coop/crdt/reason"
 	"coop/node/start"
 	"coop/ui/api"
 )
@@ -102,6 +103,7 @@ func scanCode(v *visit) (string, error) {
 func joinCoop(v *visit) (string, error) {
 	err := (*v.s.begin.Load()).Join(v.Context(), start.JoinAs{
 		Code: v.typed("code"), As: v.typed("as"), Words: v.typed("words"), Kept: v.typed("kept"),
+		Spare: v.typed("spare"),
 	})
 	return "/wait", err
 }
@@ -120,7 +122,10 @@ func wait(v *api.View, r *visit) (shown, error) {
 
 // paper shows the 24 words, to be written on paper.
 func paper(_ *api.View, r *visit) (shown, error) {
-	words, err := r.inside.node.Words()
+	words, err := r.inside.node.Latch.Words()
+	if reason.Is(err, locked) {
+		return unlocking(nil, r)
+	}
 	if err != nil {
 		return shown{to: "/"}, nil // they are not here any more
 	}
@@ -129,7 +134,10 @@ func paper(_ *api.View, r *visit) (shown, error) {
 
 // paperCheck asks for some of the words, so that nobody takes them off this computer without having them.
 func paperCheck(_ *api.View, r *visit) (shown, error) {
-	words, err := r.inside.node.Words()
+	words, err := r.inside.node.Latch.Words()
+	if reason.Is(err, locked) {
+		return unlocking(nil, r)
+	}
 	if err != nil {
 		return shown{to: "/"}, nil // they are not here any more
 	}

@@ -14,7 +14,7 @@ type Computer interface {
 	Homes() []Home
 	// Open returns an address that lets a browser into the window of a home, and starts what does not run. The home
 	// "" is one without a co-op, for somebody who begins.
-	Open(ctx context.Context, home string) (address string, err error)
+	Open(ctx context.Context, home, passphrase string) (address string, err error)
 	// Folder is that of the home of this window.
 	Folder() string
 	// Habits are what this computer does by itself.
@@ -78,7 +78,10 @@ func openHome(v *visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	address, err := c.Open(v.Context(), v.PostFormValue("home"))
+	address, err := c.Open(v.Context(), v.PostFormValue("home"), v.PostFormValue("passphrase"))
+	if err != nil && v.Locked(v.wrong(err)) {
+		return again, nil // the page says so beside that home
+	}
 	if err != nil {
 		return "", err
 	}

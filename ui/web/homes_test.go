@@ -29,10 +29,11 @@ func (s *shelf) Homes() []web.Home {
 	return []web.Home{
 		{Dir: "/a", Name: "a", Person: "Ana", Coop: "Willow Street", Here: true}, {Dir: "/b", Name: "b", Person: "Bo", Coop: "Brass Band"},
 		{Dir: "/old", Name: "old", Why: reason.New("secrets/other-version", "/old/secrets")},
+		{Dir: "/c", Name: "c", Person: "Chi", Coop: "Choir", Why: reason.New("keys/locked")},
 	}
 }
 
-func (s *shelf) Open(_ context.Context, home string) (string, error) {
+func (s *shelf) Open(_ context.Context, home, _ string) (string, error) {
 	if home == "/old" {
 		return "", errors.New("too new")
 	}
@@ -161,7 +162,13 @@ func homePages(t *testing.T, ctx context.Context) {
 	ana.window.On(&shelf{habits: web.Habits{Menu: true, May: true}})
 	run(t, ctx, chromedp.Navigate(ana.at+ana.window.Ticket()))
 	looks(t, ctx, ana, map[string]string{"begun": "", "remove": "/remove", "this-computer": "/computer",
-		"leave-refused": "/computer with do=leave&coop=x", "remove-refused": "/remove with coop=x"})
+		"leave-refused": "/computer with do=leave&coop=x", "remove-refused": "/remove with coop=x",
+		"guard": "/computer/guard", "lost": "/computer/lost", "spare": "/words/spare"})
+	const passphrase = "plum ladder frost violin"
+	ana.post("/computer/guard", "guard", "passphrase", "new", passphrase, "again", passphrase)
+	ana.post("/computer/guard", "do", "lock")
+	looks(t, ctx, ana, map[string]string{"unlock": "/words"})
+	ana.post("/words", "do", "stay", "unlock", passphrase)
 	ana.window.Attach(ana.Node, api.Process{Down: func() {}, Remove: func() {}})
 	looks(t, ctx, ana, map[string]string{"stopped": "/computer with do=stop", "removed": "/remove with coop=Willow+Street&sure=1"})
 }

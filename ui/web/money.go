@@ -182,7 +182,7 @@ func people(v *api.View) (all []string, err error) {
 			}
 			name = who.Name
 		}
-		if m.ID != v.Me.ID {
+		if m.ID != v.Me.ID && m.Standing != "archive" {
 			all = append(all, name)
 		}
 	}

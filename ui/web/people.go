@@ -47,7 +47,7 @@ const (
 
 // standings are those that one word asks for.
 var standings = map[string][]string{
-	"":     {"member", "resting", "associate", "awaited"},
+	"":     {"member", "resting", "associate", "archive", "awaited"},
 	"gone": {"left", "expelled"},
 }
 
@@ -177,7 +177,7 @@ func (f frame) About(m api.Member) template.HTML {
 		all = append(all, f.say("keeps the minutes"))
 	}
 	switch m.Standing {
-	case "member", "resting", "associate":
+	case "member", "resting", "associate", "archive":
 		if f.Status.Me == nil || m.ID != f.Status.Me.ID {
 			all = append(all, f.Heard(m.Heard))
 		}
@@ -239,7 +239,10 @@ func (d *personD) decided(about api.ProposalsA) {
 }
 
 // standing are the effects by which somebody becomes a member, a guest or nobody of the co-op.
-var standing = map[string]bool{proposal.EffectMembers: true, proposal.EffectExpel: true, proposal.EffectReadmit: true}
+var standing = map[string]bool{
+	proposal.EffectMembers: true, proposal.EffectExpel: true, proposal.EffectReadmit: true,
+	proposal.EffectArchive: true,
+}
 
 // betweenMost is how many payments, offers, needs and decisions stand on the page of a person.
 const betweenMost = 12

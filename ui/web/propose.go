@@ -24,6 +24,7 @@ var effects = map[string]func(effectForm) []string{
 	"office": func(v effectForm) []string {
 		return effect("office", v.typed("who"), v.typed("taken")+v.typed("office"))
 	},
+	"archive": aboutOne("archive"),
 	"rest":    aboutOne("rest"),
 	"expel":   aboutOne("expel"),
 	"readmit": aboutOne("readmit"),
@@ -80,7 +81,8 @@ func effectFormOf(at *api.View, v *visit) (f effectForm, err error) {
 var whom = map[string][]string{
 	"members": {"associate"}, "office": {"member", "resting"}, "rest": {"member"}, "readmit": {"expelled"},
 	"tellers": {"member", "resting"}, "recover": {"member", "resting"},
-	"expel": present, "credit-limit": present, "budget": present,
+	"archive": {"associate"}, "expel": {"member", "resting", "associate", "archive"},
+	"credit-limit": present, "budget": present,
 }
 
 var present = []string{"member", "resting", "associate"}

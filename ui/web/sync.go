@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/node/desk"
 	"coop/ui/api"
 )
 
@@ -17,6 +18,9 @@ type syncD struct {
 	Silent []api.Member // nothing was heard of them for a day, the longest first
 	More   int          // of them
 }
+
+// LacksMost is where counting stops.
+func (syncD) LacksMost() int { return desk.LacksMost }
 
 // next is a page on which something can be put right.
 type next struct {
@@ -46,7 +50,7 @@ func syncPage(v *api.View, _ *visit) (out shown, err error) {
 	slices.SortStableFunc(d.Silent, func(a, b api.Member) int { return heardAt(a).Compare(heardAt(b)) })
 	d.More = max(0, len(d.Silent)-silentMost)
 	d.Silent = d.Silent[:len(d.Silent)-d.More]
-	return shown{file: "sync", title: "Sharing", data: d, live: "word peers minutes kept"}, err
+	return shown{file: "sync", title: "Sharing", data: d, live: "word peers minutes kept behind"}, err
 }
 
 func heardAt(m api.Member) (at time.Time) {

@@ -138,9 +138,16 @@ func (v *visit) act(p page) {
 		v.show(p)
 		return
 	}
+	if err := v.unlock(); err != nil {
+		v.err, p.show = v.wrong(err), unlocking
+		v.show(p)
+		return
+	}
 	next, err := do(v)
 	if err != nil {
-		v.err = v.wrong(err)
+		if v.err = v.wrong(err); v.err.Code == locked {
+			p.show = unlocking
+		}
 		v.show(p)
 		return
 	}

@@ -55,8 +55,9 @@ var table = []page{
 	{"/treasury", treasury, nil},
 	{"/treasury/pay", payPart, acts{"sign": signPart}},
 
-	{"/words", paper, nil},
-	{"/words/check", paperCheck, acts{"": forgetWords}},
+	{"/words", paper, acts{"stay": stay}},
+	{"/words/check", paperCheck, acts{"": forgetWords, "stay": stay}},
+	{"/words/spare", spare, acts{"": nameSpare}},
 	{"/wait", wait, nil},
 
 	{"/people", directory, acts{"admit": admit}},
@@ -67,6 +68,8 @@ var table = []page{
 	{"/computer", computer, acts{"rename": rename, "out": takeOut, "seat": passSeat, "clock": clockOK,
 		"trust": trustHome, "backup": keepBackup, "leave": leave, "stop": stop, "habits": keepHabits, "keys": useKeys,
 		"theme": useTheme}},
+	{"/computer/guard", guardPage, acts{"": protect, "lock": lock}},
+	{"/computer/lost", lostComputer, acts{"out": takeOut, "seat": passSeat, "back": takeBackInvite}},
 	{"/remove", removal, acts{"": remove}},
 	{"/sync", syncPage, acts{"": askForNews}},
 	{stickPath, stick, acts{"": readNews, "save": saveNews, "admit": admit}},

@@ -213,6 +213,8 @@ var told = Table{
 	"record/passes-seat-out":   {Text: "has another computer keep the minutes, {1}, and takes out {0}"},
 	"record/reseats":           {Text: "puts others into the tellers' place, by {1 signature signatures}: {0}"},
 	"record/leaves":            {Text: "leaves the co-op"},
+	"record/names-spare":       {Text: "names spare words"},
+	"record/rotates":           {Text: "lets {0} go on with their spare words"},
 	"record/renames":           {Text: "takes the name {0q}"},
 	"record/introduces":        {Text: "introduces {0}"},
 	"record/admits":            {Text: "admits {0}", Hint: "coop member propose {1!}"},
@@ -301,6 +303,8 @@ var told = Table{
 		"more will be"},
 	"does/budget-end-none": {Text: "ends line {1} of the budget of {0#}, which is not there"},
 	"does/bylaw":           {Text: "bylaw {0} becomes {1}"},
+	"does/archive":         {Text: "makes {0} an archive"},
+	"does/rules":           {Text: "has version {0} of the rules hold; older programs can then only read"},
 	"does/tellers":         {Text: "{0} keep the minutes"},
 	"does/unknown":         {Text: "does {0}, which this version does not know"},
 }

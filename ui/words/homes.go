@@ -35,6 +35,39 @@ var homes = Table{
 		Hint:   withoutSecrets,
 		Status: Failed,
 	},
+	"keys/locked": {
+		Text: "your keys are locked",
+		Hint: "say it again at a terminal, which asks for the passphrase; or name a file with it in " +
+			"COOP_PASSPHRASE_FILE",
+		Status: Unavailable,
+	},
+	"keys/other-passphrase": {
+		Text: "that is not the passphrase",
+		Hint: "if you have forgotten it, ask any member for a code, and come back in another --home with your " +
+			"24 words: coop join - --as NAME-OF-THE-COMPUTER --words -",
+		Status: Usage,
+	},
+	"keys/no-keyring": {
+		Text: "the keyring of this system does not give what opens your keys: {0}",
+		Hint: "log in at the desktop. If the keyring is gone, ask any member for a code, and come back in " +
+			"another --home with your 24 words: coop join - --as NAME-OF-THE-COMPUTER --words -",
+		Status: Unavailable,
+	},
+	"keys/keyring-refuses": {
+		Text:   "this system has no open keyring: {0}. Nothing was changed",
+		Hint:   "take a passphrase instead",
+		Status: Failed,
+	},
+	"keys/short-passphrase": {Text: "a passphrase has at least {0} characters", Status: Usage},
+	"keys/two-passphrases": {
+		Text:   "the two passphrases are not the same. Nothing was changed",
+		Status: Usage,
+	},
+	"keys/no-passphrase": {
+		Text:   "only keys with a passphrase can be locked",
+		Hint:   "coop keys protect passphrase",
+		Status: Usage,
+	},
 	"secrets/other-version": {
 		Text: "a newer version of Coop wrote {0}, and this one cannot read it. Nothing was changed",
 		Hint: "install the newest version of Coop on this computer, and open it again", Status: Failed,

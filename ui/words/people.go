@@ -27,6 +27,42 @@ var people = Table{
 		Text: "{0q} is, or was, the name of {1}",
 		Hint: "put something to it by which people can tell you apart, such as a second name",
 	},
+	"member/archive": {
+		Text: "{0} is an archive: it keeps what the co-op has, and neither votes nor trades",
+	},
+	"archive/no-guest": {
+		Text: "{0} cannot become an archive",
+		Hint: "let the computer join under a name of its own, and propose that one",
+	},
+	"archive/has-money": {
+		Text: "the account of {0} is not at zero, and an archive has none",
+		Hint: "settle it first",
+	},
+	"rules/newer": {
+		Text: "the co-op has decided on version {0} of the rules, and this program has version {1}. It shows " +
+			"people, decisions and money as they were before that, and writes nothing",
+		Hint:   "install the newest version of Coop on this computer",
+		Status: Failed,
+	},
+	"rules/lacking": {
+		Text: "that is about version {0} of the rules, and this program has version {1}",
+		Hint: "install the newest version of Coop on this computer",
+	},
+	"rules/not-later": {
+		Text: "the co-op goes by version {0} of the rules, and can only take a later one",
+	},
+	"spare/named-before": {
+		Text: "{0} has spare words already",
+		Hint: "others can be named once those were used, or the members gave new keys",
+	},
+	"spare/unsigned": {Text: "the 24 words of {0} did not sign for these spare words"},
+	"spare/in-use":   {Text: "these words are in use, or were", Hint: "take new ones as spare words"},
+	"spare/other":    {Text: "these are not the spare words of {0}"},
+	"spare/other-code": {
+		Text:   "spare words need a code that was made for you",
+		Hint:   "ask any member to say: coop member recover YOU",
+		Status: Usage,
+	},
 	"member/new-root": {
 		Text: "{0} was given new keys, so the 24 words of before are no longer theirs",
 		Hint: "use the 24 words that came with the new keys",

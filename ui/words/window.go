@@ -53,6 +53,20 @@ var onPages = Table{
 	"home/unasked": onPage("home/unasked", "it asks, and goes on by itself after 15 seconds if nobody can be "+
 		"reached"),
 
+	"spare/other-code": onPage("spare/other-code", "ask any member to make it on your page"),
+
+	"keys/locked": onPage("keys/locked", "type your passphrase"),
+
+	"keys/other-passphrase": onPage("keys/other-passphrase",
+		"if you have forgotten it, ask any member for a code, begin here as somebody else, and come back "+
+			"with your 24 words"),
+
+	"keys/no-keyring": onPage("keys/no-keyring",
+		"log in at the desktop. If the keyring is gone, ask any member for a code, begin here as somebody"+
+			" else, and come back with your 24 words"),
+
+	"keys/no-passphrase": onPage("keys/no-passphrase", "choose one first"),
+
 	"remove/last":      onPage("remove/last", "if it shall be gone, say so below"),
 	"remove/only-here": onPage("remove/only-here", leaveOn+", or say that you want it all the same"),
 	"remove/teller": onPage("remove/teller", "let another computer take over first, or say that you want it all the "+

@@ -91,6 +91,8 @@ office:NAME,OFFICE         gives the office of sponsor, treasurer or moderator
 office:NAME,-OFFICE        takes it
 expel:NAME                 puts somebody out
 readmit:NAME               lets somebody who was expelled come back, with an invite
+archive:NAME               makes an associate an archive: it stores and serves, and does nothing else
+rules:VERSION              has all that is done from then on judged by a later version of the rules
 rest:NAME                  sets a silent member resting
 recover:NAME,CARD          new keys for somebody who lost theirs (CARD: its four words with
                            hyphens between, or see coop member waiting)

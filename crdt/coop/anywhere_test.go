@@ -1,0 +1,90 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// TestArchive: a guest whom the members make an archive goes on standing, and does nothing but leave.
+func TestArchive(t *testing.T) {
+	_, desks := found(t, "Ana")
+	ana := desks[0]
+	pi, rich := ana.join("Shop"), ana.join("Rich")
+	paid := ana.pay(rich.id(), 5)
+	rich.pull(ana).act(ledger.KindAccept, answer(paid))
+	archive := func(d *desk) proposal.Effect { return proposal.Effect{Kind: proposal.EffectArchive, Member: d.id()} }
+	whyNot := func(e proposal.Effect) string { return said(ana.c.TryEffects([]proposal.Effect{e})[0]) }
+	refuse(t, whyNot(archive(ana)), "archive/")
+	ana.pull(rich)
+	refuse(t, whyNot(archive(rich)), "archive/has-money")
+
+	ana.pay(pi.id(), 7) // nobody will accept it
+	noneFailed(t, ana.proposal(ana.decide(nil, archive(pi))))
+	equal(t, "it stands", ana.c.Stands(pi.device()), true)
+	equal(t, "what waits for it", len(ana.c.State().Ledger.Pending(pi.id())), 0)
+	equal(t, "its credit", ana.c.State().Ledger.Available(ana.c.People(), ledger.AccountKey{Unit: "hour", Owner: pi.id()}), 0)
+	refuse(t, ana.problem(ana.write(ledger.KindTransfer, transfer(pi.id(), 1))), "member/archive")
+	refuse(t, pi.pull(ana).problem(pi.write(member.KindRename, member.NewRename("Boss"))), "member/archive")
+	refuse(t, whyNot(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{pi.id()}}), "member/archive")
+	refuse(t, whyNot(archive(pi)), "archive/no-guest")
+	pi.act(member.KindLeave, nil)
+	noneFailed(t, ana.proposal(ana.decide(nil, proposal.Effect{Kind: proposal.EffectExpel, Member: pi.id()})))
+}
+
+func said(err error) string {
+	if err == nil {
+		return ""
+	}
+	return err.Error()
+}
+
+// TestNewerRules: behind a decision for rules that this program lacks it judges no act, and accuses nobody.
+func TestNewerRules(t *testing.T) {
+	w, desks := found(t, "Ana")
+	ana := desks[0]
+	rules := func(n int64) proposal.Effect { return proposal.Effect{Kind: proposal.EffectRules, Amount: n} }
+	refuse(t, said(ana.c.TryEffects([]proposal.Effect{rules(1)})[0]), "rules/not-later")
+	ana.pay(w.id, 3)
+	equal(t, "the rule", ana.proposal(ana.decide(nil, rules(member.Rules+1))).Rule, proposal.Constitutional)
+	refuse(t, said(ana.c.Outdated()), "rules/newer(2, 1)")
+	refuse(t, ana.problem(ana.write(ledger.KindTransfer, transfer(w.id, 1))), "rules/newer")
+	equal(t, "the balance", ana.balance(w.id), 3)
+	eggs := ana.offer("Eggs")
+	equal(t, "contents are shown", ana.c.State().Listings.Has(eggs), true)
+	_, troubles := ana.c.Troubles()
+	equal(t, "troubles", troubles, 0)
+}
+
+// TestSpare: a thief has Ana's computer and her words. With the spare ones she takes back her account and her seat.
+func TestSpare(t *testing.T) {
+	w, ana, ben, _, _, _ := village(t)
+	names := func(root, next string) []byte { return member.NewSpare(w.id, rootOf(root), rootOf(next).Public()) }
+	card := func(root, device string) []byte {
+		terms := member.CardTerms{Coop: w.id, Recovers: ana.id(), Name: "Ana", DeviceName: "new"}
+		c, err := member.NewRecoveryCard(terms, rootOf(root), key(device))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return c.Encode()
+	}
+	refuse(t, ben.problem(ben.write(member.KindRotate, card("Thief", "a"))), "spare/other")
+	refuse(t, ana.problem(ana.write(member.KindSpare, names("Thief", "Thief"))), "spare/unsigned")
+	refuse(t, ana.problem(ana.write(member.KindSpare, names("Ana", "Ana"))), "spare/in-use")
+	ana.act(member.KindSpare, names("Ana", "Spare"))
+
+	refuse(t, ana.problem(ana.write(member.KindSpare, names("Ana", "Thief"))), "spare/named-before")
+	refuse(t, ana.problem(ana.write(member.KindRotate, card("Thief", "b"))), "spare/other")
+	ben.pull(ana).act(member.KindRotate, card("Spare", "new"))
+	equal(t, "her root", ben.member(ana).Root, rootOf("Spare").Public())
+	equalSlices(t, "the tellers", ben.c.People().Tellers, []record.Key{key("new").Public()})
+	refuse(t, ana.pull(ben).problem(ana.write(member.KindRename, member.NewRename("Thief"))), "device/revoked")
+	refuse(t, ben.problem(ben.write(member.KindRotate, card("Spare", "c"))), "card/root-had")
+
+	again := w.desk("Ana", "new", nil)
+	again.key = key("new")
+	again.pull(ana).act(member.KindSpare, names("Spare", "Third"))
+}

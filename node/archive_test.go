@@ -1,0 +1,38 @@
+package node_test
+
+import (
+	"testing"
+	"time"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// TestReceipts: archives sign for what people write, seldom, and not for each other's receipts.
+func TestReceipts(t *testing.T) {
+	_, ana, rest := nodetest.Willow(t, false, "Shop", "Attic")
+	shop, attic := rest[0], rest[1]
+	nodetest.Decide([]string{"archive:Shop", "archive:Attic"}, ana)
+	records := func(after time.Duration) int {
+		nodetest.AwaitSame(ana, shop, attic)
+		for _, h := range []*nodetest.House{ana, shop, attic} {
+			h.Sleep(after)
+			h.See()
+		}
+		nodetest.AwaitSame(ana, shop, attic)
+		return nodetest.Ask(ana, func(d *desk.Desk) int { return d.State.Records })
+	}
+	before := records(0)
+	for range 3 {
+		ana.Does(wish.DraftProposal{Title: "Rota"})
+	}
+	for _, step := range []struct {
+		after time.Duration
+		more  int
+	}{{time.Minute, 3}, {10 * time.Minute, 5}, {11 * time.Minute, 5}} {
+		if got := records(step.after) - before; got != step.more {
+			t.Errorf("%v later there are %d records more, want %d", step.after, got, step.more)
+		}
+	}
+}

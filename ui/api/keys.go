@@ -1,0 +1,34 @@
+package api
+
+import "context"
+
+type (
+	// KeysA says how the keys of this computer are kept.
+	KeysA struct {
+		Guard  string `json:"guard"`  // none, keyring or passphrase
+		Locked bool   `json:"locked"` // nothing is signed for the person before they say the passphrase
+		Spare  bool   `json:"spare"`  // the person has spare words
+	}
+	// ProtectQ gives the keys another guard.
+	ProtectQ struct {
+		Guard      string `json:"guard"`
+		Passphrase string `json:"passphrase,omitempty"` // the new one, of 10 characters or more
+		Before     string `json:"before,omitempty"`     // the one they have, if any
+	}
+	// UnlockQ opens the keys until nothing was signed for 15 minutes.
+	UnlockQ struct {
+		Passphrase string `json:"passphrase"`
+	}
+)
+
+func (v *View) keys(Nothing) (KeysA, error) {
+	return KeysA{Guard: v.Guard, Locked: v.Locked, Spare: idOf(v.Me.Spare) != nil}, nil
+}
+
+func (s *Server) protect(_ context.Context, q ProtectQ) (Nothing, error) {
+	return Nothing{}, s.node.Latch.Protect(q.Guard, q.Passphrase, q.Before)
+}
+
+func (s *Server) unlock(_ context.Context, q UnlockQ) (Nothing, error) {
+	return Nothing{}, s.node.Latch.Unlock(q.Passphrase)
+}
