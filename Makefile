@@ -12,8 +12,22 @@ BENCH   ?=
 SHOTS   ?= bin/screenshots
 PAGES   ?= TestPages
 READS   ?= en,de,es
+QUICK   ?= . ./crdt/... ./sync/wire ./sync/replica ./sync/bundle ./node/keys ./node/desk ./node/wish ./ui/words
+SYSTEMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
+FORMATS ?= deb rpm
+EXACT   ?= true
+OUT     ?= bin/release
 
-.PHONY: help build run demo test quick check lint race small sim fuzz mutate bench assets screenshots axe clean
+# Many tests wait for a timeout of the product, so more run at once than there are cores. lint has vetted.
+TEST = $(GO) test -vet=off -parallel 4 -timeout 20m
+
+# These ask one question after the other, thousands of them: the race detector would watch one goroutine for minutes.
+SWEEPS = Anything|Floods|Hostile|Language|NoEnglish|ManyTroubles|PhotoOfAnInvite
+
+# The compiler is a quarter faster with more memory. Tests that weigh a process must not inherit this.
+lint race: export GOGC = 400
+
+.PHONY: help build run demo test quick check lint race small sim fuzz mutate bench assets screenshots axe release clean
 
 build: bin/coop ## build the program
 
@@ -35,12 +49,12 @@ demo: build ## three people found a co-op on three computers, here, in under a m
 	./bin/coop demo
 
 test: ## all tests of the project
-	$(GO) test -timeout 20m ./...
+	$(TEST) ./...
 
 quick: ## what one runs before every commit: under a minute where little has changed
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || { echo "run gofmt -w on the files above"; exit 1; }
 	$(GO) vet ./...
-	$(GO) test -short . ./crdt/... ./sync/wire ./sync/replica ./sync/bundle ./node/keys ./node/desk ./node/wish ./ui/words
+	$(TEST) -short $(QUICK)
 
 check: lint small race test ## all that CI runs; the test runner's summary comes last
 
@@ -50,39 +64,40 @@ lint:
 	$(GO) tool -modfile=tools/go.mod staticcheck ./...
 
 race: ## the packages with goroutines, under the race detector
-	$(GO) test -race -short -timeout 20m ./crdt/table ./node ./node/album ./node/photos ./sync/p2p ./ui/api ./ui/web
+	$(TEST) -race -short -skip '$(SWEEPS)' -p 3 ./crdt/table ./node ./node/album ./node/photos ./sync/p2p ./ui/api ./ui/web
 
 small: ## every other target that is named anywhere, in small, each with an end
 	timeout 10 $(MAKE) help
-	timeout 300 $(MAKE) quick
+	timeout 300 $(MAKE) quick QUICK=./crdt/blob
 	timeout 300 $(MAKE) build
-	timeout 120 sh -c '(COOP_HOME=$$(mktemp -d) timeout -s INT 30 $(MAKE) run || true) | grep "http://127.0.0.1:"'
+	timeout 120 sh -c 'export COOP_HOME=$$(mktemp -d); $(MAKE) run | { grep -m 1 "http://127.0.0.1:" && ./bin/coop down; }'
 	timeout 120 $(MAKE) demo
 	timeout 120 $(MAKE) sim SEEDS=2
 	timeout 240 $(MAKE) bench BENCH='-small -runs 2'
 	timeout 240 $(MAKE) mutate RULES='a key of small order' PAGE=false
 	timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
+	timeout 240 $(MAKE) release SYSTEMS=linux/$$($(GO) env GOARCH) FORMATS= EXACT=false OUT=bin/small
 	timeout 120 $(MAKE) assets ASSETS=-check
 	timeout 240 $(MAKE) screenshots PAGES=TestPages/photos
 	timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
 
 sim: ## SEEDS simulated co-ops of 30 days each
-	$(GO) test ./sync/simnet -run Seeds -seeds $(SEEDS) -days 30 -timeout 60m
+	$(TEST) ./sync/simnet -run Seeds -seeds $(SEEDS) -days 30 -timeout 60m
 
 fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make test` runs what each begins with
 	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \
 		for name in $$(sed -nE 's/^func (Fuzz[A-Za-z0-9_]*).*/\1/p' $$f); do \
 			echo "== $$name in $$(dirname $$f)"; \
-			$(GO) test $$(dirname $$f) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZ) -fuzzminimizetime 50x || exit 1; \
+			$(GO) test -vet=off $$(dirname $$f) -run '^$$' -fuzz "^$$name\$$" -fuzztime $(FUZZ) -fuzzminimizetime 50x || exit 1; \
 		done; \
 	done
 
 mutate: ## break every rule, or those that match RULES, once; a test must notice each. Writes docs/mutations.md
-	$(GO) test . -run 'TestMutations$$' -mutate '$(RULES)' -mutate-page=$(PAGE) -count 1 -parallel 4 -timeout 60m
+	$(TEST) . -run 'TestMutations$$' -mutate '$(RULES)' -mutate-page=$(PAGE) -count 1 -timeout 60m
 
 bench: ## one JSON line a measurement, then what long texts cost; BENCH=-small shows only that each works
 	$(GO) run ./cmd/bench $(BENCH)
-	$(GO) test ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
+	$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
 		$(if $(findstring small,$(BENCH)),-short -benchtime 1x,-benchtime 3x)
 
 assets: ## fetch anew what pages need and others made: fonts, icons, htmx; ASSETS=-check only compares
@@ -90,11 +105,14 @@ assets: ## fetch anew what pages need and others made: fonts, icons, htmx; ASSET
 
 screenshots: ## pictures of every page into SHOTS, in both themes and three widths; those that documents show are made anew
 	mkdir -p $(SHOTS)
-	$(GO) test ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads en -shots $(abspath $(SHOTS))
+	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads en -shots $(abspath $(SHOTS))
 	@for f in docs/pictures/*.png; do if [ -f $(SHOTS)/$${f##*/} ]; then cp $(SHOTS)/$${f##*/} $$f; fi; done
 
 axe: ## look at every page with axe-core in the languages of READS: both themes, three widths, 200 % zoom
-	$(GO) test ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
+	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
+
+release: ## packages for SYSTEMS into OUT, for Linux also in FORMATS; EXACT=false is quicker, and not reproducible
+	GO='$(GO)' VERSION='$(VERSION)' SYSTEMS='$(SYSTEMS)' FORMATS='$(FORMATS)' EXACT=$(EXACT) OUT='$(abspath $(OUT))' tools/release/release.sh
 
 clean:
 	rm -rf bin

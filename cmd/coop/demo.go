@@ -197,7 +197,7 @@ func (d *demo) until(what string, done func() bool) {
 func (d *demo) up(home string) {
 	c := d.command(home, "up", "--listen", freePort(), "--no-mdns")
 	c.Stderr = &bytes.Buffer{}
-	c.Cancel = func() error { return c.Process.Signal(syscall.SIGTERM) }
+	c.Cancel = func() error { return end(c.Process) }
 	out, err := c.StdoutPipe()
 	if err != nil {
 		d.fail("%v", err)
@@ -229,8 +229,16 @@ func (d *demo) stop(home string) {
 	}
 	delete(d.running, home)
 	// A process that is gone already cannot be told to go.
-	_ = c.Process.Signal(syscall.SIGTERM)
+	_ = end(c.Process)
 	_ = c.Wait()
+}
+
+// end asks a process to end. Windows cannot ask.
+func end(p *os.Process) error {
+	if p.Signal(syscall.SIGTERM) == nil {
+		return nil
+	}
+	return p.Kill()
 }
 
 // connect lets one node call another.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"iter"
 	"os"
 	"slices"
 	"strings"
@@ -60,7 +61,7 @@ ways stands in the last column, apart. FILE must not exist; - is standard output
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{}, a[0])
 		},
-	}, exportPhotoCmd(t))
+	}, exportPhotoCmd(t), exportAllCmd(t))
 	return c
 }
 
@@ -82,17 +83,20 @@ func (t *terminal) exportListings(ctx context.Context, path string) error {
 		return err
 	}
 	var file bytes.Buffer
-	err = listing.WriteCSV(&file, func(yield func(listing.Draft) bool) {
-		for _, l := range mine.Listings {
+	if err := listing.WriteCSV(&file, draftsOf(mine.Listings)); err != nil {
+		return err
+	}
+	return t.export(path, file.Bytes())
+}
+
+func draftsOf(all []api.Listing) iter.Seq[listing.Draft] {
+	return func(yield func(listing.Draft) bool) {
+		for _, l := range all {
 			if !yield(draftOf(l)) {
 				return
 			}
 		}
-	})
-	if err != nil {
-		return err
 	}
-	return t.export(path, file.Bytes())
 }
 
 func draftOf(l api.Listing) listing.Draft {

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -10,7 +9,7 @@ import (
 	"strings"
 
 	"coop/crdt/record"
-	"coop/node/keys"
+	"coop/node/files"
 	"coop/ui/api"
 )
 
@@ -79,14 +78,14 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 // othersIn returns the files that other computers of a co-op left in a folder, and removes what this one did not
 // finish there.
 func othersIn(dir, own string, coop record.ID) (others []string, err error) {
-	files, err := os.ReadDir(dir)
+	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, usage("%v", err)
 	}
-	for _, f := range files {
+	for _, f := range entries {
 		path := filepath.Join(dir, f.Name())
 		switch {
-		case strings.HasPrefix(f.Name(), unfinished(own)):
+		case strings.HasPrefix(f.Name(), files.Unfinished(own)):
 			_ = os.Remove(path)
 		case !f.Type().IsRegular(): // to read a pipe could take for ever
 		case path != own && api.IsBundleOf(coop, f.Name()):
@@ -95,9 +94,6 @@ func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	}
 	return others, nil
 }
-
-// unfinished is how a file is called while it is written.
-func unfinished(path string) string { return "." + filepath.Base(path) + "-" }
 
 // leaveBundle writes the bundle of this computer anew.
 func (t *terminal) leaveBundle(
@@ -113,24 +109,16 @@ func (t *terminal) leaveBundle(
 	return out, err
 }
 
-// replaceWhole writes a file beside the one that it replaces, has it reach the disk, and then puts it in its place:
-// who pulls out the stick meanwhile has the old one or the new one.
+// replaceWhole writes a file that is handed on: who pulls out the stick meanwhile has the old one or the new one.
 func replaceWhole(path string, write func(io.Writer) error) error {
-	f, err := os.CreateTemp(filepath.Dir(path), unfinished(path))
-	if err != nil {
-		return usage("%v", err)
+	begun := false
+	err := files.Replace(path, 0o644, func(to io.Writer) error { // another user reads it on another computer
+		begun = true
+		return write(to)
+	})
+	if !begun {
+		return usage("%s cannot be written: %v", path, err)
 	}
-	if err = write(f); err == nil {
-		err = f.Sync()
-	}
-	_ = f.Chmod(0o644) // another user reads it on another computer; some sticks know no users
-	if err = errors.Join(err, f.Close()); err == nil {
-		err = os.Rename(f.Name(), path)
-	}
-	if err != nil {
-		_ = os.Remove(f.Name())
-		return err
-	}
-	_ = keys.SyncDir(filepath.Dir(path)) // some sticks cannot; then the old file may still be there
-	return nil
+	_ = files.SyncDir(filepath.Dir(path)) // some sticks cannot; then the old file may still be there
+	return err
 }

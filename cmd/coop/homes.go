@@ -7,6 +7,7 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -196,6 +197,26 @@ your 24 words and a code of any member. Who wants to leave says so first: coop m
 		RunE: func(*cobra.Command, []string) error { return t.listHomes() },
 	}, remove)
 	return c
+}
+
+// pickHome takes the home that is called so, as `coop home list` shows it; "": the usual one.
+func (t *terminal) pickHome(called string) error {
+	if called == "" {
+		return nil
+	}
+	if t.home != "" {
+		return usage("--coop and --home do not go together: say one of them")
+	}
+	found := slices.DeleteFunc((&neighbours{t: t}).taken(), func(h keys.Neighbour) bool {
+		w := h.Window
+		return !strings.EqualFold(called, w.Coop) && !strings.EqualFold(called, w.Person+"/"+w.Coop)
+	})
+	if len(found) != 1 {
+		return failure(words.NotFound, "see: coop home list, and say PERSON/CO-OP, or --home",
+			"%q means %s on this computer", called, count(len(found), "home"))
+	}
+	t.home = found[0].Dir
+	return nil
 }
 
 // listed is a home among others, for programs.

@@ -368,3 +368,53 @@ func TestWayBack(t *testing.T) {
 		})
 	})
 }
+
+// TestTwoHalves: eight computers vote and pay; the cable between two switches is pulled, and both halves go on; it is
+// plugged in, and all have one state.
+func TestTwoHalves(t *testing.T) {
+	t.Parallel()
+	const hosts = 8
+	l := newLAN(t, hosts, "v4")
+	hub := func(args ...string) { l.ip(append([]string{"-n", l.hub(), "link"}, args...)...) }
+	hub("add", "other", "up", "type", "bridge", "mcast_snooping", "0")
+	hub("add", "left", "master", "switch", "up", "type", "veth", "peer", "name", "right")
+	hub("set", "right", "master", "other", "up")
+	for i := hosts / 2; i < hosts; i++ {
+		hub("set", fmt.Sprint("port", i), "master", "other")
+	}
+	l.coopOf(hosts)
+	for i := range hosts {
+		l.up(i)
+	}
+	same := func(from, to int) func() bool {
+		return func() bool {
+			digests := map[string]bool{}
+			for i := from; i < to; i++ {
+				s, err := api.Ask(t.Context(), api.Dial(keys.Socket(l.home(i))), api.StatusR, api.StatusQ{Full: true})
+				if err != nil || s.Full == nil {
+					return false
+				}
+				digests[s.Full.Digest] = true
+			}
+			return len(digests) == 1
+		}
+	}
+	l.coop(0, "vote", l.coop(0, "member", "propose", "P1", "P2", "P3", "P4", "P5", "P6", "P7"), "yes")
+	poll := l.coop(0, "proposal", "open", "--title", "Picnic")
+	l.until("all are connected, and the same", func() bool { return l.meshed(hosts) && same(0, hosts)() })
+
+	hub("set", "left", "down")
+	for i := range hosts {
+		l.coop(i, "vote", poll, "yes")
+		l.coop(i, "pay", "treasury", "1")
+	}
+	l.until("each half is the same", func() bool { return same(0, hosts/2)() && same(hosts/2, hosts)() })
+	if waits := l.status(hosts - 1).Provisional; waits != hosts {
+		t.Errorf("far from the teller %d acts are not final", waits)
+	}
+	hub("set", "left", "up")
+	l.until("all are the same again", func() bool { return same(0, hosts)() && l.status(0).Provisional == 0 })
+	if shown := l.coop(7, "proposal", "list") + l.coop(7, "ledger"); !strings.Contains(shown, "passed") || !strings.Contains(shown, "8.00") {
+		t.Errorf("in the end:\n%s", shown)
+	}
+}

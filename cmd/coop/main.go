@@ -96,6 +96,8 @@ Join one:   coop join - --as Bo`,
 	flags := root.PersistentFlags()
 	flags.StringVar(&t.home, "home", "",
 		"folder of this co-op on this computer (default: $COOP_HOME, else ~/.local/share/coop/default)")
+	called := flags.String("coop", "", "in place of --home: the name of a co-op on this computer, or PERSON/CO-OP")
+	root.PersistentPreRunE = func(*cobra.Command, []string) error { return t.pickHome(*called) }
 	flags.BoolVar(&t.json, "json", false, "answer in JSON, versioned")
 	flags.BoolVar(&t.quiet, "quiet", false, "answer with ids only")
 	flags.StringVar(&t.once, "once", "", "any word: said again with the same word, a command is not done again")
@@ -125,7 +127,10 @@ Join one:   coop join - --as Bo`,
 		switch {
 		case len(a) != 1:
 		case strings.HasPrefix(strings.ToLower(a[0]), "coop:"): // a link that somebody opened
-			return beginAnew(a[0])
+			if err := hideLink(a[0]); err != nil {
+				return err
+			}
+			t.link, a = a[0], nil
 		case a[0] == "-":
 			if t.link, err = t.codeFrom(a[0]); err != nil {
 				return err

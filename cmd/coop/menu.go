@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -21,6 +22,9 @@ type menu struct {
 	entry, icon string // where they are
 	text        string
 }
+
+// hasMenu: desktops of this system read such files.
+const hasMenu = runtime.GOOS == "linux"
 
 const entryName = "coop.desktop"
 
@@ -67,6 +71,9 @@ func (m menu) installed() bool {
 }
 
 func (m menu) install(ctx context.Context) error {
+	if !hasMenu {
+		return usage("on this system, put Coop where your other programs are, and open it by a double click")
+	}
 	if err := errors.Join(put(m.entry, m.text), put(m.icon, web.Icon())); err != nil {
 		return err
 	}
@@ -119,7 +126,7 @@ func menuCmd(t *terminal) *cobra.Command {
 // habits are what this computer does by itself for a home.
 func (t *terminal) habits(home string) web.Habits {
 	m, err := t.menu()
-	h := web.Habits{Menu: err == nil && m.installed(), May: hasSystemd()}
+	h := web.Habits{Menu: err == nil && m.installed(), May: hasStarter(), NoMenu: !hasMenu}
 	if s, err := t.serviceOf(home); err == nil {
 		h.Login = s.installed()
 	}

@@ -9,6 +9,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -16,23 +18,13 @@ import (
 	"coop/ui/words"
 )
 
-// service has systemd run the node of a home for as long as its person is logged in.
+// service has the system run the node of a home for as long as its person is logged in.
 type service struct {
-	name string // of the unit
-	file string
-	text string
+	starter
+	name, path string
+	up         []string // the command, without the person's flags
+	flags      []string
 }
-
-const unitText = `[Unit]
-Description=Coop: the node of %[2]s
-
-[Service]
-ExecStart=%[1]s --home %[2]s up --no-browser
-Restart=on-failure
-
-[Install]
-WantedBy=default.target
-`
 
 // serviceOf returns the service of a home.
 func (t *terminal) serviceOf(home string) (s service, err error) {
@@ -43,40 +35,40 @@ func (t *terminal) serviceOf(home string) (s service, err error) {
 	if err != nil {
 		return s, err
 	}
-	config, err := t.userFolder("XDG_CONFIG_HOME", ".config")
-	s.name = "coop-" + notPlain.ReplaceAllString(filepath.Base(home), "-") + ".service"
-	s.file = filepath.Join(config, "systemd/user", s.name)
-	s.text = fmt.Sprintf(unitText, quoted(program), quoted(home))
+	s.starter, s.name = starters[runtime.GOOS], "coop-"+notPlain.ReplaceAllString(filepath.Base(home), "-")
+	folder, err := t.userFolder(s.variable, s.otherwise)
+	s.path = filepath.Join(folder, fmt.Sprintf(s.file, s.name))
+	s.up = []string{program, "--home", home, "up", "--no-browser"}
 	return s, err
 }
 
 // installed reports whether the service is there, for this very home: others may be called the same.
 func (s service) installed() bool {
-	text, err := os.ReadFile(s.file)
-	return err == nil && string(text) == s.text
+	text, err := os.ReadFile(s.path)
+	return err == nil && strings.Contains(string(text), s.command(s.up...))
 }
 
-// notPlain are letters that the name of a unit cannot have.
+// notPlain are letters that the name of a service cannot have.
 var notPlain = regexp.MustCompile(`[^A-Za-z0-9_]+`)
-
-// quoted is a path as systemd reads it.
-func quoted(path string) string {
-	return `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "%", "%%", "$", "$$").Replace(path) + `"`
-}
 
 func serviceCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{Use: "service", Short: "Let the node run whenever you are logged in", GroupID: "node"}
 	c.AddCommand(&cobra.Command{
-		Use: "install", Short: "Start the node now and at each login", Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) error {
+		Use: "install [-- FLAGS-OF-UP]", Short: "Start the node at each login, and on Linux now",
+		Example: "coop service install -- --relay", Args: args(cobra.ArbitraryArgs),
+		RunE: func(c *cobra.Command, a []string) error {
+			if up := upCmd(t); up.ParseFlags(a) != nil || up.Flags().NArg() > 0 {
+				return hinted(usage("`coop up` takes no %q", strings.Join(a, " ")), "see: coop up --help")
+			}
 			s, err := t.ownService()
-			if err == nil {
+			if s.flags = a; err == nil {
 				err = s.install(c.Context(), "--now")
 			}
 			if err != nil {
 				return err
 			}
-			t.note("✓ the node runs, and will at each login; its window opens with `coop`")
+			runs := map[bool]string{true: "runs, and will", false: "will run"}[s.systemd]
+			t.note("✓ the node %s at each login; its window opens with `coop`", runs)
 			return nil
 		},
 	}, &cobra.Command{
@@ -98,7 +90,7 @@ func serviceCmd(t *terminal) *cobra.Command {
 
 // ownService is the service of the home that is meant.
 func (t *terminal) ownService() (s service, err error) {
-	if !hasSystemd() {
+	if !hasStarter() {
 		return s, failure(words.Unavailable, "have this computer run `coop up` at login in its own way",
 			"this computer has no systemd")
 	}
@@ -109,29 +101,29 @@ func (t *terminal) ownService() (s service, err error) {
 	return t.serviceOf(home)
 }
 
-func hasSystemd() bool {
+func hasStarter() bool {
 	_, err := exec.LookPath("systemctl")
-	return err == nil
+	return err == nil || !starters[runtime.GOOS].systemd
 }
 
 // install has the node run at login, and with --now at once.
 func (s service) install(ctx context.Context, now ...string) error {
-	if err := put(s.file, s.text); err != nil {
+	if err := put(s.path, s.runs(s.name, slices.Concat(s.up, s.flags))); err != nil {
 		return err
 	}
-	if err := systemd(ctx, "daemon-reload"); err != nil {
-		return errors.Join(err, os.Remove(s.file)) // else it would seem to be there
+	if err := s.tell(ctx, "daemon-reload"); err != nil {
+		return errors.Join(err, os.Remove(s.path)) // else it would seem to be there
 	}
-	return systemd(ctx, append([]string{"enable"}, append(now, s.name)...)...)
+	return s.tell(ctx, append([]string{"enable"}, append(now, filepath.Base(s.path))...)...)
 }
 
 // remove ends that.
 func (s service) remove(ctx context.Context, now ...string) error {
-	_ = systemd(ctx, append([]string{"disable"}, append(now, s.name)...)...) // it may be gone already
-	if err := os.Remove(s.file); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	_ = s.tell(ctx, append([]string{"disable"}, append(now, filepath.Base(s.path))...)...) // it may be gone already
+	if err := os.Remove(s.path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
-	return systemd(ctx, "daemon-reload")
+	return s.tell(ctx, "daemon-reload")
 }
 
 // noLogin ends that the node of a home runs at login, if it does.
@@ -151,7 +143,11 @@ func put(path, text string) error {
 	return os.WriteFile(path, []byte(text), 0o644)
 }
 
-func systemd(ctx context.Context, args ...string) error {
+// tell tells systemd, where that starts things.
+func (s service) tell(ctx context.Context, args ...string) error {
+	if !s.systemd {
+		return nil
+	}
 	out, err := exec.CommandContext(ctx, "systemctl", append([]string{"--user"}, args...)...).CombinedOutput()
 	if err != nil {
 		return failure(words.Failed, "log in at a desktop, or over ssh, and say it again",

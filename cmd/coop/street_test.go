@@ -236,8 +236,8 @@ func outdated(t *testing.T, program string) {
 	bo := h.join("Ana", "Bo", "Bo")
 	refused := func(why string, args ...string) {
 		t.Helper()
-		if out, err := exec.Command(h.program, append([]string{"--home", h.home("Bo")}, args...)...).CombinedOutput(); err == nil || !strings.Contains(string(out), why) {
-			t.Errorf("coop %v: %v, %s", args, err, out)
+		if _, errs, status := h.try("Bo", args...); status == 0 || !strings.Contains(errs, why) {
+			t.Errorf("coop %v: status %d, %s", args, status, errs)
 		}
 	}
 	id := newer.coop("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:2", "--quiet")

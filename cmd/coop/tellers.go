@@ -3,11 +3,10 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"os"
-	"path/filepath"
 	"strings"
 
-	"github.com/google/renameio/v2"
 	"github.com/spf13/cobra"
 
 	"coop/node/wish"
@@ -178,19 +177,14 @@ func againFlag(c *cobra.Command, again *bool) {
 // sign has the node sign and writes what it signed to a file, whole, or says that it is done.
 // What cannot be written, and so not handed on, is not signed.
 func sign[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatA], q Q) error {
-	f, err := renameio.NewPendingFile(path, renameio.WithTempDir(filepath.Dir(path)))
-	if err != nil {
-		return usage("%s cannot be written: %v", path, err)
-	}
-	defer f.Cleanup()
-	out, err := ask(t, ctx, r, q)
-	if err != nil {
+	var out api.ReseatA
+	err := replaceWhole(path, func(to io.Writer) (err error) {
+		if out, err = ask(t, ctx, r, q); err == nil {
+			_, err = to.Write(out.File)
+		}
 		return err
-	}
-	if _, err := f.Write(out.File); err != nil {
-		return err
-	}
-	if err := f.CloseAtomicallyReplace(); err != nil {
+	})
+	if err != nil {
 		return err
 	}
 	return t.answer(out, func() {

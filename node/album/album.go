@@ -23,6 +23,7 @@ import (
 	"coop/crdt/blob"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/files"
 )
 
 const (
@@ -164,17 +165,9 @@ func (a *Album) write(id record.ID, b []byte, own bool) error {
 		return err
 	}
 	if own {
-		return syncFolder(a.folder(own))
+		return files.SyncDir(a.folder(own))
 	}
 	return nil
-}
-
-func syncFolder(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }
 
 // Drop deletes a photo; it may be absent.

@@ -15,6 +15,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/album"
 	"coop/node/desk"
+	"coop/node/files"
 	"coop/node/keys"
 	"coop/node/store"
 )
@@ -82,7 +83,7 @@ func (m *Maker) File(ctx context.Context, path string) (made Held, err error) {
 	if err := os.Rename(f.Name(), path); err != nil {
 		return made, wrap(path, err)
 	}
-	_ = keys.SyncDir(filepath.Dir(path)) // a stick may not be able to
+	_ = files.SyncDir(filepath.Dir(path)) // a stick may not be able to
 	m.note(ctx, made)
 	return made, nil
 }

@@ -34,13 +34,12 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 
 	"github.com/gofrs/flock"
-	"github.com/google/renameio/v2"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/files"
 )
 
 // What can be wrong with a home: codes of reasons. Each has the folder or the file first.
@@ -160,7 +159,7 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 		return nil, err
 	}
 	h := &Home{dir: dir, lock: flock.New(filepath.Join(dir, lockFile),
-		flock.SetFlag(os.O_CREATE|os.O_RDONLY|syscall.O_NOFOLLOW), flock.SetPermissions(0o600))}
+		flock.SetFlag(os.O_CREATE|os.O_RDONLY|files.NoFollow), flock.SetPermissions(0o600))}
 	ok, err := h.lock.TryLock()
 	if err != nil {
 		return nil, unwritten(dir, err)
@@ -243,8 +242,8 @@ func (h *Home) read(passphrase string) error {
 	if err != nil {
 		return unread(path, err)
 	}
-	if mode := info.Mode().Perm(); mode&0o077 != 0 {
-		return reason.New(Exposed, path, modeText(mode))
+	if files.Exposed(info) {
+		return reason.New(Exposed, path, modeText(info.Mode().Perm()))
 	}
 	b, err := io.ReadAll(f)
 	if err != nil {
@@ -379,10 +378,14 @@ func (h *Home) wrapped() wrapping {
 // replace writes a sealed file anew. The new one grows up in the home: the system's
 // folder for temporary files is no place for secrets.
 func (h *Home) replace(name string, b []byte) error {
-	if err := renameio.WriteFile(h.path(name), seal(b), 0o600, renameio.WithTempDir(h.dir)); err != nil {
+	err := files.Replace(h.path(name), 0o600, func(to io.Writer) error {
+		_, err := to.Write(seal(b))
+		return err
+	})
+	if err != nil {
 		return err
 	}
-	return SyncDir(h.dir)
+	return files.SyncDir(h.dir)
 }
 
 // Secrets returns what the home keeps. Its slices must not be changed.

@@ -71,7 +71,11 @@ func (h *Home) RemoveOnClose() { h.removed.Store(true) }
 // remove takes away what a home consists of. It follows no link.
 func (h *Home) remove() error {
 	for _, name := range ofHome {
-		if err := os.RemoveAll(h.path(name)); err != nil {
+		err := os.RemoveAll(h.path(name))
+		if err != nil && name == lockFile { // Windows removes no file that is open
+			err = errors.Join(h.lock.Unlock(), os.Remove(h.path(name)))
+		}
+		if err != nil {
 			return unwritten(h.path(name), err)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"coop/crdt/record"
+	"coop/node/files"
 )
 
 // Marker is the last record this device signed (Seq 0: none yet), and where: the
@@ -68,7 +69,7 @@ func (h *Home) Mark(seq uint64, id record.ID) error {
 		return unwritten(h.path(markerFile), err)
 	}
 	if h.marked == nil {
-		err = errors.Join(f.Truncate(markerLen), f.Sync(), SyncDir(h.dir))
+		err = errors.Join(f.Truncate(markerLen), f.Sync(), files.SyncDir(h.dir))
 	}
 	h.marked = &m
 	return errors.Join(err, h.testify(m))
@@ -170,13 +171,4 @@ func (h *Home) openMarker() (*os.File, error) {
 func placeOf(f *os.File) [32]byte {
 	id, _ := os.ReadFile("/etc/machine-id")
 	return sha256.Sum256(append(append([]byte("coop/machine "), id...), fileOf(f)...))
-}
-
-// SyncDir makes the names in a folder durable.
-func SyncDir(dir string) error {
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
 }

@@ -11,9 +11,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"syscall"
 
 	"coop/crdt/reason"
+	"coop/node/files"
 )
 
 // close keeps everybody else out of the folder, and then looks at all that is in
@@ -27,13 +27,11 @@ func closeFolder(dir string) error {
 	if !info.IsDir() {
 		return reason.New("home/no-folder", dir)
 	}
-	if owner, ok := ownerOf(info); ok && owner != os.Geteuid() {
+	if owner, ok := files.Owner(info); ok && owner != os.Geteuid() {
 		return reason.New("home/of-another", dir, owner)
 	}
-	if mode := info.Mode().Perm(); mode&0o077 != 0 {
-		if err := os.Chmod(dir, 0o700); err != nil {
-			return reason.New("home/open", dir, modeText(mode), err)
-		}
+	if err := files.Close(dir, info); err != nil {
+		return reason.New("home/open", dir, modeText(info.Mode().Perm()), err)
 	}
 	return filepath.WalkDir(dir+string(filepath.Separator), func(path string, d fs.DirEntry, err error) error {
 		if err != nil {
@@ -53,7 +51,7 @@ func closeFolder(dir string) error {
 // checkOwn says why a thing in a home may be somebody else's doing, or nil.
 func checkOwn(path string, info fs.FileInfo) error {
 	var why *reason.Reason
-	owner, known := ownerOf(info)
+	owner, known := files.Owner(info)
 	switch kind := info.Mode().Type(); {
 	case kind == fs.ModeSymlink:
 		why = reason.New("file/link")
@@ -61,26 +59,12 @@ func checkOwn(path string, info fs.FileInfo) error {
 		why = reason.New("file/odd")
 	case known && owner != os.Geteuid() && owner != 0: // root needs no tricks
 		why = reason.New("file/of-another", owner)
-	case kind == 0 && linksOf(info) > 1:
+	case kind == 0 && files.Links(info) > 1:
 		why = reason.New("file/two-names")
 	default:
 		return nil
 	}
 	return reason.New(Foreign, path, why)
-}
-
-func ownerOf(info fs.FileInfo) (uid int, known bool) {
-	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
-		return int(stat.Uid), true
-	}
-	return 0, false
-}
-
-func linksOf(info fs.FileInfo) uint64 {
-	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
-		return uint64(stat.Nlink)
-	}
-	return 1
 }
 
 // modeText writes who may use a file as chmod takes it.
@@ -103,7 +87,7 @@ func known(err error, failed *reason.Reason) error {
 // openOwn opens a file of a home without following a link, and without waiting for
 // the other end should it be no file.
 func openOwn(path string, flags int) (*os.File, error) {
-	f, err := os.OpenFile(path, flags|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0o600)
+	f, err := os.OpenFile(path, flags|files.NoFollow, 0o600)
 	if err != nil {
 		return nil, err
 	}

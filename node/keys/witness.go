@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"syscall"
 
 	"coop/crdt/record"
+	"coop/node/files"
 )
 
 // witness is a second marker of a device, outside the home and on no disk: what puts
@@ -45,11 +45,11 @@ func openWitness(device record.Key) (*witness, error) {
 	if err != nil {
 		return nil, err
 	}
-	if owner, _ := ownerOf(info); !info.IsDir() || owner != os.Geteuid() || info.Mode().Perm()&0o077 != 0 {
+	if owner, known := files.Owner(info); !info.IsDir() || known && owner != os.Geteuid() || files.Exposed(info) {
 		return nil, fmt.Errorf("%s is not this user's alone", dir)
 	}
 	name := sha256.Sum256(append([]byte("coop/witness "+boot), device[:]...))
-	f, err := openOwn(filepath.Join(dir, hex.EncodeToString(name[:16])), os.O_RDWR|syscall.O_CREAT)
+	f, err := openOwn(filepath.Join(dir, hex.EncodeToString(name[:16])), os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, err
 	}

@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/exec"
 	"sync"
-	"syscall"
 
 	"coop/crdt/document"
 )
@@ -18,9 +17,6 @@ type task struct {
 	Page  document.Page   `json:",omitempty"`
 }
 
-// memoryMost is what the other process may take, in bytes. The system ends one that wants more.
-const memoryMost = 2 << 30
-
 // Main is all that the other process does: it builds what comes on standard input, until that ends.
 func Main() error {
 	if err := bound(); err != nil {
@@ -30,15 +26,6 @@ func Main() error {
 		io.Reader
 		io.Writer
 	}{os.Stdin, os.Stdout})
-}
-
-// bound has this process stand behind all others, and take no more memory than it may.
-func bound() error {
-	return errors.Join(
-		syscall.Setpgid(0, 0), // for the system gives a priority to all threads of a group, or else to one
-		syscall.Setpriority(syscall.PRIO_PGRP, 0, 19),
-		syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: memoryMost, Max: memoryMost}),
-	)
 }
 
 // Serve builds what is asked for on a connection, until that ends.

@@ -23,6 +23,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"coop/crdt/reason"
+	"coop/node/files"
 )
 
 const (
@@ -52,11 +53,10 @@ func (s *Store) room(need uint64) error {
 	if s.fixed != nil {
 		return s.fixed
 	}
-	var disk syscall.Statfs_t
-	if s.dir == "" || syscall.Statfs(s.dir, &disk) != nil {
+	if s.dir == "" {
 		return nil
 	}
-	if free := uint64(disk.Bavail) * uint64(disk.Bsize); free < need {
+	if free, err := files.Free(s.dir); err == nil && free < need {
 		return reason.New(Full, s.dir, reason.New("disk/left", free>>20, need>>20))
 	}
 	return nil
@@ -85,7 +85,7 @@ func (s *Store) takeLock() error {
 // closed has nothing of the kind: doubtful is false.
 func prepare(dir string) (doubtful bool, err error) {
 	db := filepath.Join(dir, recordsDir)
-	files, err := os.ReadDir(db)
+	entries, err := os.ReadDir(db)
 	if err != nil {
 		return false, explain(dir, err)
 	}
@@ -97,7 +97,7 @@ func prepare(dir string) (doubtful bool, err error) {
 	if torn {
 		unsafe[badger.ManifestFilename] = copyFile
 	}
-	for _, f := range files {
+	for _, f := range entries {
 		id, isTable := table.ParseFileID(f.Name())
 		isLog := filepath.Ext(f.Name()) == ".mem"
 		info, err := f.Info()
@@ -167,8 +167,8 @@ func whole(path string) bool {
 }
 
 // putAside puts files of records/ into a new folder inside opening/.
-func putAside(dir string, files map[string]func(from, to string) error) error {
-	if len(files) == 0 {
+func putAside(dir string, ways map[string]func(from, to string) error) error {
+	if len(ways) == 0 {
 		return nil
 	}
 	err := os.MkdirAll(filepath.Join(dir, openingDir), 0o700)
@@ -176,7 +176,7 @@ func putAside(dir string, files map[string]func(from, to string) error) error {
 		return err
 	}
 	to, err := os.MkdirTemp(filepath.Join(dir, openingDir), "")
-	for name, put := range files {
+	for name, put := range ways {
 		if err == nil {
 			err = put(filepath.Join(dir, recordsDir, name), filepath.Join(to, name))
 		}
@@ -246,7 +246,7 @@ func explain(dir string, err error) error {
 		return nil
 	case is(syscall.EROFS):
 		return reason.New(ReadOnly, dir, err)
-	case is(syscall.EACCES, syscall.EPERM):
+	case is(syscall.EACCES, syscall.EPERM), errors.Is(err, fs.ErrPermission):
 		return reason.New(Forbidden, dir, err)
 	case is(syscall.ENOSPC, syscall.EDQUOT):
 		return reason.New(Full, dir, err)

@@ -8,9 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gofrs/flock"
-
 	"coop/crdt/reason"
+	"coop/node/files"
 )
 
 const (
@@ -35,7 +34,7 @@ func OpenFixed(dir string, why error) (*Store, error) {
 func (s *Store) Fixed() error { return s.fixed }
 
 func openCopy(dir string) (*Store, error) {
-	original := &Store{dir: dir, lock: flock.New(dir, flock.SetFlag(os.O_RDONLY))}
+	original := &Store{dir: dir, lock: files.Lock(dir)}
 	if err := original.takeLock(); err != nil {
 		return nil, err
 	}
@@ -68,7 +67,7 @@ func sweep(in string) {
 		if err != nil || !info.IsDir() || time.Since(info.ModTime()) < copyYoung {
 			continue
 		}
-		lock := flock.New(dir, flock.SetFlag(os.O_RDONLY))
+		lock := files.Lock(dir)
 		if ok, err := lock.TryLock(); err == nil && ok {
 			_ = os.RemoveAll(dir)
 		}

@@ -3,6 +3,8 @@ package store
 import (
 	"os"
 	"path/filepath"
+
+	"coop/node/files"
 )
 
 // stagingRoomBytes is what staging leaves free: what a peer sends may keep
@@ -23,12 +25,8 @@ func (s *Store) Stage() (*Staging, error) {
 	if err := s.room(stagingRoomBytes); err != nil {
 		return nil, err
 	}
-	f, err := os.CreateTemp(s.dir, stagingFormat)
+	f, err := files.Nameless(s.dir, stagingFormat)
 	if err != nil {
-		return nil, explain(s.dir, err)
-	}
-	if err := os.Remove(f.Name()); err != nil {
-		f.Close()
 		return nil, explain(s.dir, err)
 	}
 	return &Staging{f, s}, nil

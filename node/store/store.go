@@ -44,6 +44,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/files"
 )
 
 const (
@@ -98,7 +99,7 @@ func Open(dir string) (*Store, error) {
 	if err := os.MkdirAll(filepath.Join(dir, recordsDir), 0o700); err != nil {
 		return nil, explain(dir, err)
 	}
-	s := &Store{dir: dir, lock: flock.New(dir, flock.SetFlag(os.O_RDONLY))}
+	s := &Store{dir: dir, lock: files.Lock(dir)}
 	err := s.open()
 	if err == nil {
 		return s, nil

@@ -52,6 +52,8 @@ func (n *Net) unannounced() (count int) {
 	return count
 }
 
+const inUseOnWindows = syscall.Errno(10048) // WSAEADDRINUSE
+
 // Taken says which of the addresses another program listens on; nil: none. They are written as in Config.Listen.
 func Taken(listen []string) *reason.Reason {
 	addrs, err := listenAddrs(listen)
@@ -71,7 +73,7 @@ func Taken(listen []string) *reason.Reason {
 		}
 		if err == nil {
 			socket.Close()
-		} else if errors.Is(err, syscall.EADDRINUSE) {
+		} else if errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, inUseOnWindows) {
 			return reason.New("network/port-taken", at)
 		}
 	}

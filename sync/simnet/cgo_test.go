@@ -12,11 +12,11 @@ import (
 
 var digest = flag.String("digest", "", "the state in which TestWithoutC must end; none: that which the same test has without C")
 
-// TestWithoutC: the program builds without C, its documents pass their tests, and a co-op ends in the same state with it
-// and without.
+// TestWithoutC: without C documents pass their tests, and a co-op ends in the same state. TestOtherSystems holds
+// that the rest of the program needs none.
 func TestWithoutC(t *testing.T) {
 	if testing.Short() {
-		t.Skip("it builds the program anew")
+		t.Skip("it builds packages anew")
 	}
 	w := simnet.New(simnet.Config{Seed: 2, Nodes: 5, Active: config(2).Active, Days: 2})
 	if err := w.Run(); err != nil {
@@ -30,9 +30,8 @@ func TestWithoutC(t *testing.T) {
 		return
 	}
 	for _, args := range [][]string{
-		{"build", "-o", os.DevNull, "coop/cmd/coop"},
-		{"test", "-short", "coop/crdt/document"},
-		{"test", "coop/sync/simnet", "-run", "TestWithoutC$", "-count", "1", "-digest", got},
+		{"test", "-vet=off", "-short", "coop/crdt/document"},
+		{"test", "-vet=off", "coop/sync/simnet", "-run", "TestWithoutC$", "-count", "1", "-digest", got},
 	} {
 		cmd := exec.Command("go", args...)
 		cmd.Env = append(os.Environ(), "CGO_ENABLED=0")

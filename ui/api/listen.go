@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"coop/crdt/reason"
+	"coop/node/files"
 )
 
 // Listen listens on a node's socket, in a folder that only its owner can open: so no
@@ -37,8 +38,8 @@ func makeWay(socket string) error {
 	if err != nil {
 		return err
 	}
-	if mode := info.Mode().Perm(); mode&0o077 != 0 {
-		return reason.New("socket/open-folder", dir, fmt.Sprintf("%04o", mode))
+	if files.Exposed(info) {
+		return reason.New("socket/open-folder", dir, fmt.Sprintf("%04o", info.Mode().Perm()))
 	}
 	info, err = os.Lstat(socket)
 	if errors.Is(err, fs.ErrNotExist) {

@@ -39,6 +39,8 @@ type Habits struct {
 	Menu  bool // it stands in the menu of the desktop, and opens links to invites
 	Login bool // its node runs whenever the person is logged in
 	May   bool // there is a way to have it run at login
+
+	NoMenu bool // the program cannot put itself into the menu here
 }
 
 // On has the window know its computer. It is called before Handler serves anything.

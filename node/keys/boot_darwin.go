@@ -1,5 +1,3 @@
-//go:build !linux
-
 package keys
 
 import "golang.org/x/sys/unix"

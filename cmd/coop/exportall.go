@@ -1,0 +1,184 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"os"
+	"path/filepath"
+
+	"github.com/spf13/cobra"
+
+	"coop/crdt/document"
+	"coop/crdt/listing"
+	"coop/crdt/record"
+	"coop/ui/api"
+)
+
+func exportAllCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "all FOLDER", Short: "Write everything into a new folder, in open formats", Args: args(cobra.ExactArgs(1)),
+		Long: `Writes all that this computer holds of the co-op, for other programs:
+
+  *.jsonl       people, bylaws, listings, drafts, proposals with their votes, comments,
+                balances, payments and budgets: one JSON object a line, as --json has them
+  listings.csv  for spreadsheets
+  documents/    listings, texts and the ledger with their history, as Automerge files
+  photos/       those that are on this computer
+  evidence      all signed records, which "coop verify" checks
+
+It has no key in it, and is not encrypted: give it to nobody who may not see all that members
+see. Stop the node first if all files shall be of one moment.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			if err := os.Mkdir(a[0], 0o700); err != nil {
+				return usage("%v", err)
+			}
+			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
+				e := exporting{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, done: map[record.ID]bool{}}
+				if e.all(); e.err != nil {
+					_ = os.RemoveAll(a[0]) // a part must not pass for the whole
+					return e.err
+				}
+				return t.answer(e, func() { t.exported(e) })
+			})
+		},
+	}
+}
+
+func (t *terminal) exported(e exporting) {
+	t.note("✓ written to %s", e.Folder)
+	if !document.HasAutomerge {
+		t.note("! without documents/: this program was built without Automerge")
+	}
+	if len(e.Lacks) > 0 {
+		t.note("! without %s that this computer lacks or cannot make, such as %s; --json names all",
+			count(len(e.Lacks), "file"), e.Lacks[0])
+	}
+}
+
+// exporting writes a folder. After its first error it does nothing.
+type exporting struct {
+	Folder string   `json:"folder"`
+	Lacks  []string `json:"lacks"` // photos that are elsewhere, and documents that Automerge did not build
+
+	ctx      context.Context
+	client   *api.Client
+	done     map[record.ID]bool // photos: several listings may name one
+	comments []api.Comment
+	err      error
+}
+
+func (e *exporting) all() {
+	writeRows(e, "people", every(e, api.MembersR, api.MembersQ{Gone: true}).Members)
+	writeRows(e, "bylaws", one(e, api.BylawsR, api.Nothing{}).Clauses)
+	writeRows(e, "balances", every(e, api.AccountsR, api.AccountQ{}).Balances)
+	writeRows(e, "payments", every(e, api.PaymentsR, api.PaymentsQ{}).Payments)
+	writeRows(e, "budgets", every(e, api.BudgetsR, api.BudgetsQ{}).Budgets)
+	e.listings()
+	e.decisions()
+	writeRows(e, "comments", e.comments)
+	e.document("ledger")
+	e.file("evidence", one(e, api.EvidenceR, api.EvidenceQ{}).Evidence)
+}
+
+func (e *exporting) listings() {
+	all := every(e, api.ListingsR, api.ListingsQ{All: true, Hidden: true}).Listings
+	writeRows(e, "listings", all)
+	e.write("listings.csv", func(to io.Writer) error { return listing.WriteCSV(to, draftsOf(all)) })
+	for _, l := range all {
+		e.talkAbout(l.ID)
+		e.document(l.ID.String())
+		for _, p := range l.Photos {
+			e.photo(p.Small)
+			e.photo(p.Large)
+		}
+	}
+}
+
+func (e *exporting) decisions() {
+	proposals := every(e, api.ProposalsR, api.ProposalsQ{}).Proposals
+	for i, p := range proposals {
+		proposals[i] = one(e, api.ProposalR, api.IDQ{ID: p.ID.String()})
+		if e.talkAbout(p.ID); proposals[i].Text != "" {
+			e.document(p.ID.String())
+		}
+	}
+	writeRows(e, "proposals", proposals)
+	drafts := every(e, api.DraftsR, api.DraftsQ{}).Drafts
+	for i, d := range drafts {
+		drafts[i] = one(e, api.DraftR, api.IDQ{ID: d.ID.String()})
+		e.document(d.ID.String())
+	}
+	writeRows(e, "drafts", drafts)
+}
+
+func (e *exporting) talkAbout(id record.ID) {
+	e.comments = append(e.comments, every(e, api.CommentsR, api.CommentsQ{ID: id.String()}).Comments...)
+}
+
+func (e *exporting) document(id string) {
+	if e.err == nil && document.HasAutomerge {
+		d, err := api.Ask(e.ctx, e.client, api.DocumentR, api.IDQ{ID: id})
+		e.ifThere("documents/"+id+".automerge", d.Automerge, err)
+	}
+}
+
+func (e *exporting) photo(id record.ID) {
+	if e.err == nil && !e.done[id] {
+		e.done[id] = true
+		p, err := api.Ask(e.ctx, e.client, api.PhotoR, api.IDQ{ID: id.String()})
+		e.ifThere("photos/"+id.String()+".jpg", p.JPEG, err)
+	}
+}
+
+// ifThere writes a file, or notes that it lacks: no member's document keeps another from leaving with the rest.
+func (e *exporting) ifThere(name string, b []byte, err error) {
+	if err != nil {
+		e.Lacks = append(e.Lacks, name)
+		return
+	}
+	e.file(name, b)
+}
+
+func (e *exporting) file(name string, b []byte) {
+	e.write(name, func(to io.Writer) error {
+		_, err := to.Write(b)
+		return err
+	})
+}
+
+func (e *exporting) write(name string, write func(io.Writer) error) {
+	path := filepath.Join(e.Folder, name)
+	if e.err == nil {
+		e.err = os.MkdirAll(filepath.Dir(path), 0o700)
+	}
+	if e.err == nil {
+		e.err = makeNew(path, write)
+	}
+}
+
+func writeRows[T any](e *exporting, name string, rows []T) {
+	e.write(name+".jsonl", func(to io.Writer) error {
+		lines := json.NewEncoder(to)
+		for _, row := range rows {
+			if err := lines.Encode(row); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func one[Q, A any](e *exporting, r api.Route[Q, A], q Q) (out A) {
+	if e.err == nil {
+		out, e.err = api.Ask(e.ctx, e.client, r, q)
+	}
+	return out
+}
+
+func every[Q, A any](e *exporting, r api.Route[Q, A], q Q) (out A) {
+	if e.err == nil {
+		out, e.err = pages(e.ctx, e.client, r, q)
+	}
+	return out
+}

@@ -1,0 +1,16 @@
+name: coop
+arch: ${GOARCH}
+version: ${NUMBER}
+section: net
+maintainer: The authors of Coop
+description: A cooperative's listings, decisions and money on its members' own computers
+license: Apache-2.0
+rpm:
+  buildhost: coop
+contents:
+  - {src: coop, dst: /usr/bin/coop}
+  - {src: coop.desktop, dst: /usr/share/applications/coop.desktop}
+  - {src: coop.svg, dst: /usr/share/icons/hicolor/scalable/apps/coop.svg}
+  - {src: coop.service, dst: /usr/lib/systemd/user/coop.service}
+  - {src: LICENSE, dst: /usr/share/doc/coop/copyright}
+  - {src: NOTICES.txt, dst: /usr/share/doc/coop/NOTICES.txt}

@@ -1,0 +1,115 @@
+#!/usr/bin/env bash
+# Writes the packages of a release into $OUT, with checksums and a bill of materials for each program.
+# `make release` runs it on Linux, and says what the variables mean.
+set -euo pipefail
+umask 022
+here=$PWD/tools/release
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
+largest=43000000 # bytes of a program: what it has today, so that it does not grow unseen. The aim is 36 MB
+
+fail() { echo "release: $*" >&2; exit 1; }
+need() { command -v "$1" >/dev/null || fail "there is no $1 (Debian: apt-get install $2)"; }
+
+# build FILE compiles for $GOOS and $GOARCH. Linux has Automerge, linked statically; the others need no C.
+build() {
+	local flags=() link="-s -w -buildid= -X main.version=$VERSION"
+	$EXACT && flags=(-trimpath -tags netgo,osusergo)
+	[ "$GOOS" = linux ] && link+=" -linkmode external -extldflags -static"
+	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"
+	[ "$(stat -c %s "$1")" -le $largest ] || fail "$1 has $(stat -c %s "$1") bytes, more than $largest"
+}
+
+# again FILE compiles once more, in another folder and with nothing cached, and wants the same bytes.
+again() {
+	mkdir -p "$work/else/where"
+	cp -R go.mod go.sum cmd crdt node sync ui "$work/else/where"
+	(cd "$work/else/where" && GOCACHE=$work/else/cache build "$work/else/coop")
+	cmp "$1" "$work/else/coop" || fail "two builds for $GOOS/$GOARCH differ"
+	rm -rf "$work/else"
+}
+
+# bill FILE lists the modules that are linked into a program, as CycloneDX.
+bill() {
+	$GO version -m "$1" | awk -v version="$VERSION" '
+		function library(name, at) { printf "{\"type\":\"library\",\"name\":\"%s\",\"version\":\"%s\",\"purl\":\"pkg:golang/%s@%s\"}", name, at, name, at }
+		NR == 1 {
+			printf "{\"bomFormat\":\"CycloneDX\",\"specVersion\":\"1.5\",\"version\":1,\n"
+			printf "\"metadata\":{\"component\":{\"type\":\"application\",\"name\":\"coop\",\"version\":\"%s\"}},\n\"components\":[\n", version
+			library("stdlib", substr($NF, 3))
+		}
+		$1 == "dep" { print ","; library($2, $3) }
+		END { print "\n]}" }'
+}
+
+# notices prints the licences of what others made.
+notices() {
+	{
+		echo "Go $($GO env GOROOT)"
+		$GO list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/coop | sort -u
+	} | while read -r name dir; do
+		printf '\n==> %s <==\n' "$name"
+		find "$dir/" -maxdepth 1 -type f -iregex '.*/\(licen[cs]e\|copying\|notice\)[^/]*' -print0 | sort -z | xargs -0 -r cat
+	done
+	tail -n +1 ui/web/static/*.LICENSE.txt ui/web/static/fonts/OFL-*.txt
+}
+
+# pack NAME makes the packages of the folder with that name.
+pack() {
+	find "$work/$1" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
+	if [ "$GOOS" != linux ]; then
+		rm -f "$OUT/$1.zip"
+		(cd "$work" && find "$1" | sort | zip -qX -@ "$OUT/$1.zip")
+		return
+	fi
+	tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -c "$1" | gzip -n >"$OUT/$1.tar.gz"
+	for format in $FORMATS; do
+		(cd "$work/$1" && "$work/nfpm" package -f "$here/nfpm.yaml" -p "$format" -t "$OUT/$1.$format" >/dev/null)
+	done
+}
+
+release() {
+	export GOOS=${1%/*} GOARCH=${1#*/} CGO_ENABLED=0
+	local name=coop-$VERSION-$GOOS-$GOARCH program
+	local dir=$work/$name
+	mkdir "$dir"
+	case $GOOS in
+	linux)
+		CGO_ENABLED=1 program=$dir/coop
+		if [ "$GOARCH" != "$($GO env GOHOSTARCH)" ]; then
+			local machine=x86_64
+			[ "$GOARCH" = arm64 ] && machine=aarch64
+			export CC=$machine-linux-gnu-gcc
+			need "$CC" "gcc-${machine/_/-}-linux-gnu libc6-dev-$GOARCH-cross"
+		fi
+		cp "$here/coop.desktop" "$here/coop.service" "$dir"
+		cp ui/web/static/favicon.svg "$dir/coop.svg"
+		;;
+	darwin)
+		need zip zip
+		program=$dir/Coop.app/Contents/MacOS/coop
+		install -D "$here/launch" "$dir/Coop.app/Contents/MacOS/launch"
+		cp "$here/Info.plist" "$dir/Coop.app/Contents"
+		;;
+	windows)
+		need zip zip
+		program=$dir/coop.exe
+		;;
+	esac
+	build "$program"
+	if $EXACT; then again "$program"; fi
+	cp LICENSE docs/install.md "$dir"
+	notices >"$dir/NOTICES.txt"
+	bill "$program" >"$OUT/$name.cdx.json"
+	pack "$name"
+	echo "$name: $(stat -c %s "$program") bytes"
+}
+
+mkdir -p "$OUT"
+# A package's version begins with a digit; before the first tag there is only a commit.
+export NUMBER=${VERSION#v}
+[[ $VERSION = v[0-9]* ]] || NUMBER=0.0.0+${VERSION//-/.}
+[ -z "$FORMATS" ] || $GO build -C "$here" -o "$work/nfpm" github.com/goreleaser/nfpm/v2/cmd/nfpm
+for system in $SYSTEMS; do (release "$system"); done
+cd "$OUT" && sha256sum "coop-$VERSION"-* >SHA256SUMS
