@@ -21,11 +21,11 @@ OUT     ?= bin/release
 # Many tests wait for a timeout of the product, so more run at once than there are cores. lint has vetted.
 TEST = $(GO) test -vet=off -parallel 4 -timeout 20m
 
-# These ask one question after the other, thousands of them: the race detector would watch one goroutine for minutes.
-SWEEPS = Anything|Floods|Hostile|Language|NoEnglish|ManyTroubles|PhotoOfAnInvite
+# These ask thousands of questions one after the other, or compute: the race detector would watch one goroutine for minutes.
+SWEEPS = Anything|Floods|Hostile|Language|NoEnglish|ManyTroubles|PhotoOfAnInvite|PhotoAslant|Locked
 
-# The compiler is a quarter faster with more memory. Tests that weigh a process must not inherit this.
-lint race: export GOGC = 400
+# Compiler and tests are faster with more memory.
+lint race test: export GOGC = 400
 
 .PHONY: help build run demo test quick check lint race small sim fuzz mutate bench assets screenshots axe release clean
 
@@ -48,8 +48,8 @@ run: build ## build, and open the window: pages in your browser; it runs until C
 demo: build ## three people found a co-op on three computers, here, in under a minute
 	./bin/coop demo
 
-test: ## all tests of the project
-	$(TEST) ./...
+test: ## all tests of the project, the longest first
+	$(TEST) -p 3 ./cmd/coop ./ui/web ./sync/p2p ./...
 
 quick: ## what one runs before every commit: under a minute where little has changed
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || { echo "run gofmt -w on the files above"; exit 1; }
@@ -64,7 +64,7 @@ lint:
 	$(GO) tool -modfile=tools/go.mod staticcheck ./...
 
 race: ## the packages with goroutines, under the race detector
-	$(TEST) -race -short -skip '$(SWEEPS)' -p 3 ./crdt/table ./node ./node/album ./node/photos ./sync/p2p ./ui/api ./ui/web
+	$(TEST) -race -short -skip '$(SWEEPS)' -p 3 ./sync/p2p ./ui/web ./node ./ui/api ./crdt/table ./node/album ./node/photos
 
 small: ## every other target that is named anywhere, in small, each with an end
 	timeout 10 $(MAKE) help

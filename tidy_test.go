@@ -50,7 +50,7 @@ var layers = map[string][]string{
 	"node/picture":          {"crdt/listing", "crdt/reason"},
 	"node/photos":           {"node/album", "node/picture", "sync/replica", "sync/wire", "crdt/"},
 	"node/courier":          {"node/keys", "node/photos", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
-	"node/places":           {"node/keys", "sync/replica", "sync/wire"},
+	"node/places":           {"node/keys", "sync/replica", "sync/wire", "crdt/record"},
 	"node/keys":             {"node/files", "sync/bundle", "crdt/reason", "crdt/record", "crdt/text"},
 	"node/desk":             {"node/keys", "sync/replica", "crdt/"},
 	"node/wish":             {"node/desk", "node/keys", "crdt/"},

@@ -71,7 +71,7 @@ func whose(c *coop.Coop, device record.Key) *reason.Reason {
 func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
-		n.places.Closed(e.Session)
+		n.places.Closed(e.Session, e.Device)
 		n.say(reason.New("door/closed", who, why))
 		return
 	}

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -99,7 +100,7 @@ func forLost(a *wish.Author, typed string, code *member.Invite) error {
 // newCode is an invite to this co-op as it stands, for a newcomer. Lasts is 0 for as long as the
 // bylaws say.
 func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (member.Invite, error) {
-	if err := n.watch.trusted(); err != nil {
+	if err := cmp.Or(n.Latch.Pass(), n.watch.trusted()); err != nil {
 		return member.Invite{}, err
 	}
 	people := d.State.People

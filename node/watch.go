@@ -86,6 +86,9 @@ func (w *watch) trusted() error {
 
 // ClockOK notes that this computer's person says that its clock is right.
 func (n *Node) ClockOK(ctx context.Context) error {
+	if err := n.Latch.Pass(); err != nil {
+		return err
+	}
 	return n.do(ctx, func() error {
 		n.watch.Right(n.cfg.Now().UnixMilli(), clock.Others(n.replica.Peers(), n.coop))
 		n.watch.look()

@@ -91,6 +91,8 @@ func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Ph
 		if out, err := ask(t, ctx, api.WordsR, api.Nothing{}); err == nil {
 			phrase, err = keys.ParsePhrase(out.Words)
 			return phrase, true, err
+		} else if api.AsError(err).Code == keys.Locked {
+			return phrase, false, hinted(err, "type the 24 words instead: --words -")
 		}
 		file = "-"
 	}

@@ -143,7 +143,7 @@ func (h harm) client(home string) *api.Client { return api.Dial(keys.Socket(h.ho
 // to say: here a busy machine may take its time.
 func (h harm) until(what string, done func() bool) {
 	h.t.Helper()
-	for end := time.Now().Add(time.Minute); !done(); time.Sleep(20 * time.Millisecond) {
+	for end, pause := time.Now().Add(time.Minute), pauses(); !done(); pause() {
 		if time.Now().After(end) {
 			h.t.Fatalf("not within a minute: %s", what)
 		}

@@ -30,7 +30,9 @@ func exportAllCmd(t *terminal) *cobra.Command {
 It has no key in it, and is not encrypted: give it to nobody who may not see all that members
 see. Stop the node first if all files shall be of one moment.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			if err := os.Mkdir(a[0], 0o700); err != nil {
+			if err := os.Mkdir(a[0], 0o700); os.IsExist(err) {
+				return usage("%s exists: choose another name", a[0])
+			} else if err != nil {
 				return usage("%v", err)
 			}
 			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
@@ -46,7 +48,8 @@ see. Stop the node first if all files shall be of one moment.`,
 }
 
 func (t *terminal) exported(e exporting) {
-	t.note("✓ written to %s", e.Folder)
+	t.note("✓ written to %s, not encrypted: it has all that members see", e.Folder)
+	t.note("  anybody can check it: coop verify %s", filepath.Join(e.Folder, "evidence"))
 	if !document.HasAutomerge {
 		t.note("! without documents/: this program was built without Automerge")
 	}

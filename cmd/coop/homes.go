@@ -33,7 +33,7 @@ type neighbours struct {
 }
 
 func (t *terminal) withNeighbours(ctx context.Context, f network, live func(*neighbours) error) error {
-	n := &neighbours{ctx: ctx, t: t, f: network{noMDNS: f.noMDNS}, failed: map[string]error{}}
+	n := &neighbours{ctx: ctx, t: t, f: f, failed: map[string]error{}}
 	t.beside = n
 	defer n.lives.Wait()
 	return live(n)
@@ -79,7 +79,11 @@ func (n *neighbours) open(ctx context.Context, dir, passphrase string) (string, 
 	t.staging, t.photos, t.unlisted = n.t.staging, n.t.photos, n.t.unlisted
 	t.guardedBy, t.unasked = passphrase, true
 	t.shows = func(a string) { address <- a }
-	n.lives.Go(func() { ended <- t.liveIn(n.ctx, dir, n.f) })
+	f := network{noMDNS: n.f.noMDNS} // two nodes cannot listen at one address
+	if dir == n.t.home {
+		f = n.f
+	}
+	n.lives.Go(func() { ended <- t.liveIn(n.ctx, dir, f) })
 	select {
 	case a := <-address:
 		n.fails(dir, nil)

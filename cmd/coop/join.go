@@ -94,6 +94,9 @@ func (t *terminal) join(ctx context.Context, j joining, code []string) error {
 		switch {
 		case err == nil && old != nil:
 			err = t.arrived(s, old, j.from)
+		case err == nil && j.in.Spare != "":
+			t.note("  your old words, computers and invites are out once this is in the minutes: coop status")
+			t.note("  next: look through coop ledger; make new spare words, and a new backup")
 		case err == nil && j.in.Kept != "":
 			err = t.recognised(s)
 		}

@@ -96,7 +96,15 @@ func (t *terminal) protect(ctx context.Context, guard string) error {
 		if err != nil {
 			return err
 		}
-		return t.answer(api.Nothing{}, func() { t.note("✓ %s", guards[guard]) })
+		return t.answer(api.Nothing{}, func() {
+			t.note("✓ %s", guards[guard])
+			if guard == keys.GuardPassphrase {
+				t.note("  without it nothing opens this home while no node runs: no start at login, no timer")
+			}
+			if guard != keys.GuardNone {
+				t.note("  next: see that your 24 words are on paper, for only they help if that is lost")
+			}
+		})
 	})
 }
 

@@ -27,7 +27,8 @@ var version = "unknown"
 func main() { os.Exit(run()) }
 
 func run() int {
-	log.SetOutput(io.Discard) // libraries that still use it speak of peers, of whom the node reports
+	log.SetOutput(io.Discard)    // libraries that still use it speak of peers, of whom the node reports
+	cobra.MousetrapHelpText = "" // on Windows a double click opens the window
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	t := newTerminal(os.Stdin, os.Stdout, os.Stderr, os.Getenv)

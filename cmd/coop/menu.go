@@ -154,7 +154,7 @@ func (t *terminal) take(ctx context.Context, home string, h web.Habits) error {
 	case err != nil:
 		return err
 	case h.Login && !now.Login:
-		return s.install(ctx) // without --now: its node runs already
+		return s.install(ctx)
 	case !h.Login && now.Login:
 		return s.remove(ctx)
 	}

@@ -248,7 +248,7 @@ func downCmd(t *terminal) *cobra.Command {
 			if err == nil {
 				err = t.awaitDown(c.Context(), func(*keys.Home) error { return nil })
 			}
-			if err != nil {
+			if err != nil && !keys.Guarded(err) { // which only a home says that nobody has open
 				return err
 			}
 			return t.answer(out, func() { t.note("✓ stopped") })
@@ -266,9 +266,6 @@ func (t *terminal) awaitDown(ctx context.Context, look func(*keys.Home) error) e
 		home, err := keys.Open(dir)
 		if err == nil {
 			return errors.Join(look(home), home.Close())
-		}
-		if keys.Guarded(err) {
-			return nil // it is down, and nobody is to be asked for that
 		}
 		if !reason.Is(err, keys.InUse) {
 			return err

@@ -19,7 +19,8 @@ person by voice for the four words of their card, which stand on both screens.`,
 			return t.code(c, api.InviteQ{Of: a[0]},
 				"on their new computer, with their 24 words: coop join - --as NAME-OF-THE-COMPUTER --words -",
 				"without the words, which the members must decide: coop join - --as "+line(a[0]),
-				"both while your `coop up` runs here")
+				"both while your `coop up` runs here",
+				"if their words were stolen, with spare ones: coop join - --as "+line(a[0])+" --spare-words -")
 		},
 	}
 }

@@ -62,6 +62,9 @@ func (t *terminal) keptWords(old *start.Old) (words string, err error) {
 			return "", err
 		}
 	}
+	if old.Me.Spare != (record.ID{}) {
+		t.note("! your spare words do not come along: name them again there, with coop words spare --paper -")
+	}
 	return old.Words(words)
 }
 
@@ -85,6 +88,7 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 		return err
 	}
 	err = t.begin(ctx, func(home *keys.Home, s *store.Store) (string, error) {
+		home.GuardLike(old.Home)
 		return "", start.Refound(home, first(s), old, in, words, t.now())
 	}, "the co-op is founded anew; your 24 words stay the same")
 	if err != nil {
@@ -112,6 +116,9 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 	return t.begin(ctx, func(home *keys.Home, s *store.Store) (string, error) {
 		if !home.Empty() {
 			return "", start.JoinAgain(home, s, in, t.now())
+		}
+		if old != nil {
+			home.GuardLike(old.Home)
 		}
 		words, err := start.Join(home, in, t.now())
 		if err == nil && old != nil {

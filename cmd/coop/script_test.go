@@ -28,6 +28,15 @@ import (
 // waitMax bounds every wait for what nodes do by themselves.
 const waitMax = 30 * time.Second
 
+// pauses sleeps longer each time: who asks by a process takes the core from what they wait for.
+func pauses() func() {
+	next := 40 * time.Millisecond
+	return func() {
+		time.Sleep(next)
+		next = min(2*next, 400*time.Millisecond)
+	}
+}
+
 // TestMain makes of this test binary the program as well: "coop" in a script is
 // a process of its own.
 func TestMain(m *testing.M) {
@@ -141,7 +150,7 @@ func until(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	pattern, err := regexp.Compile(`(?m)` + args[0])
 	ts.Check(err)
-	for end := time.Now().Add(waitMax); ; time.Sleep(20 * time.Millisecond) {
+	for end, pause := time.Now().Add(waitMax), pauses(); ; pause() {
 		err := ts.Exec(args[1], args[2:]...)
 		if err == nil && pattern.MatchString(ts.ReadFile("stdout")) {
 			return

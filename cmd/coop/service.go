@@ -15,6 +15,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/crdt/reason"
+	"coop/node/keys"
 	"coop/ui/words"
 )
 
@@ -24,6 +26,7 @@ type service struct {
 	name, path string
 	up         []string // the command, without the person's flags
 	flags      []string
+	asks       bool // its home wants a passphrase
 }
 
 // serviceOf returns the service of a home.
@@ -38,6 +41,7 @@ func (t *terminal) serviceOf(home string) (s service, err error) {
 	s.starter, s.name = starters[runtime.GOOS], "coop-"+notPlain.ReplaceAllString(filepath.Base(home), "-")
 	folder, err := t.userFolder(s.variable, s.otherwise)
 	s.path = filepath.Join(folder, fmt.Sprintf(s.file, s.name))
+	s.asks = keys.WantsPassphrase(home)
 	s.up = []string{program, "--home", home, "up", "--no-browser"}
 	return s, err
 }
@@ -62,7 +66,10 @@ func serviceCmd(t *terminal) *cobra.Command {
 			}
 			s, err := t.ownService()
 			if s.flags = a; err == nil {
-				err = s.install(c.Context(), "--now")
+				err = s.install(c.Context())
+			}
+			if err == nil { // one that runs has other flags
+				err = s.tell(c.Context(), "restart", filepath.Base(s.path))
 			}
 			if err != nil {
 				return err
@@ -106,18 +113,21 @@ func hasStarter() bool {
 	return err == nil || !starters[runtime.GOOS].systemd
 }
 
-// install has the node run at login, and with --now at once.
-func (s service) install(ctx context.Context, now ...string) error {
+// install has the node run at login.
+func (s service) install(ctx context.Context) error {
+	if s.asks {
+		return reason.New("keys/no-login")
+	}
 	if err := put(s.path, s.runs(s.name, slices.Concat(s.up, s.flags))); err != nil {
 		return err
 	}
 	if err := s.tell(ctx, "daemon-reload"); err != nil {
 		return errors.Join(err, os.Remove(s.path)) // else it would seem to be there
 	}
-	return s.tell(ctx, append([]string{"enable"}, append(now, filepath.Base(s.path))...)...)
+	return s.tell(ctx, "enable", filepath.Base(s.path))
 }
 
-// remove ends that.
+// remove ends that, and with --now the node.
 func (s service) remove(ctx context.Context, now ...string) error {
 	_ = s.tell(ctx, append([]string{"disable"}, append(now, filepath.Base(s.path))...)...) // it may be gone already
 	if err := os.Remove(s.path); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -88,6 +88,9 @@ func (t *terminal) status(s api.Status) {
 		t.fields("words", "your 24 words are still on this computer: write them on paper (`coop words show`), "+
 			"then `coop words forget`")
 	}
+	if s.Locked {
+		t.fields("keys", "locked: coop keys unlock")
+	}
 	t.fields("backup", said(s.Backup))
 	t.full(s)
 }

@@ -31,6 +31,7 @@ func TestArchive(t *testing.T) {
 	refuse(t, pi.pull(ana).problem(pi.write(member.KindRename, member.NewRename("Boss"))), "member/archive")
 	refuse(t, whyNot(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{pi.id()}}), "member/archive")
 	refuse(t, whyNot(archive(pi)), "archive/no-guest")
+	pi.addDevice("next Pi")
 	pi.act(member.KindLeave, nil)
 	noneFailed(t, ana.proposal(ana.decide(nil, proposal.Effect{Kind: proposal.EffectExpel, Member: pi.id()})))
 }
@@ -78,13 +79,26 @@ func TestSpare(t *testing.T) {
 
 	refuse(t, ana.problem(ana.write(member.KindSpare, names("Ana", "Thief"))), "spare/named-before")
 	refuse(t, ana.problem(ana.write(member.KindRotate, card("Thief", "b"))), "spare/other")
+	helper := ana.invited("Helper")
+	equal(t, "the spare signs for other tellers", ana.c.People().Consents(ana.id(), rootOf("Spare").Public()), true)
 	ben.pull(ana).act(member.KindRotate, card("Spare", "new"))
+	refuse(t, said(ben.c.People().CheckInvite(helper)), "invite/revoked")
 	equal(t, "her root", ben.member(ana).Root, rootOf("Spare").Public())
 	equalSlices(t, "the tellers", ben.c.People().Tellers, []record.Key{key("new").Public()})
 	refuse(t, ana.pull(ben).problem(ana.write(member.KindRename, member.NewRename("Thief"))), "device/revoked")
 	refuse(t, ben.problem(ben.write(member.KindRotate, card("Spare", "c"))), "card/root-had")
 
-	again := w.desk("Ana", "new", nil)
-	again.key = key("new")
-	again.pull(ana).act(member.KindSpare, names("Spare", "Third"))
+	root, device := "Spare", "new"
+	namesNext := func() string {
+		d := w.desk("Ana", device, nil)
+		d.key = key(device)
+		defer ben.pull(d)
+		return d.pull(ben).problem(d.write(member.KindSpare, names(root, root+"'")))
+	}
+	for range member.MaxRotations - 1 {
+		equal(t, "another spare", namesNext(), "")
+		root, device = root+"'", device+"'"
+		ben.act(member.KindRotate, card(root, device))
+	}
+	refuse(t, namesNext(), "spare/too-often")
 }

@@ -178,6 +178,7 @@ func (s *State) Recover(id record.ID, card []byte) error {
 	if s.IsTeller(id) {
 		return reason.New("member/teller", id)
 	}
+	m.Rotations = 0
 	s.rekey(m, c)
 	return nil
 }
@@ -200,11 +201,18 @@ func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 	return m, s.free(c.Device)
 }
 
-// rekey gives a person the keys of a card in place of all they had, a spare too: a thief may have named it.
+// rekey gives a person the keys of a card in place of all they had. Their spare and their invites end too: a thief may
+// have made them.
 func (s *State) rekey(m Member, c Card) {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
 		s.revoke(d)
+	}
+	for key, i := range s.Invites.Clone().All() {
+		if i.By == m.ID && i.Used < i.Uses && !s.Lenient {
+			i.Revoked = true
+			s.Invites.Put(key, i)
+		}
 	}
 	m.Root, m.Spare, m.Devices = c.Root, record.ID{}, nil
 	s.Persons.Put(c.Member(), m.ID)

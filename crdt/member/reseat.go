@@ -93,18 +93,20 @@ func ReseatNeeds(voters int) int { return max(1, (2*voters+2)/3) }
 func (s *State) Had(id record.ID, key record.Key) bool {
 	owner, ok := s.Persons.Get(MemberID(s.Coop, key))
 	d, has := s.Devices.Get(key)
-	return ok && owner == id || has && d.Member == id
+	m, _ := s.Members.Get(id)
+	return ok && owner == id || has && d.Member == id || m.Spare == MemberID(s.Coop, key)
 }
 
 // Consents reports whether a key may sign a re-seating for a member: they vote,
-// and it is their current root or a device of theirs that is not put out.
+// and it is their current root, a device of theirs that is not put out, or their spare:
+// a rotation does not get into minutes that stand still.
 func (s *State) Consents(id record.ID, key record.Key) bool {
 	m, ok := s.Members.Get(id)
 	if !ok || m.Status != StatusMember {
 		return false
 	}
 	d, ok := s.Devices.Get(key)
-	return m.Root == key || ok && d.Member == id && !d.out()
+	return m.Root == key || m.Spare == MemberID(s.Coop, key) || ok && d.Member == id && !d.out()
 }
 
 // Reseat seats the tellers of a re-seating that counts: what changes from here on, until the

@@ -14,6 +14,9 @@ const (
 	KindRotate = "member/rotate" // its body is a recovery card whose root is the spare
 )
 
+// MaxRotations is how often somebody gets new keys without a decision. Each time they may have MaxDevices anew.
+const MaxRotations = 4
+
 // SpareBody commits to the next root.
 type SpareBody struct {
 	_       struct{}   `cbor:",toarray"`
@@ -36,6 +39,8 @@ func (s *State) spare(by Member, r *record.Record) error {
 	switch {
 	case by.Spare != record.ID{}:
 		return reason.New("spare/named-before", by.ID)
+	case by.Rotations >= MaxRotations:
+		return reason.New("spare/too-often", by.ID, MaxRotations)
 	case !by.Root.Verify(record.DomainSpare, slices.Concat(s.Coop[:], b.Spare[:]), b.RootSig):
 		return reason.New("spare/unsigned", by.ID)
 	case s.Persons.Has(b.Spare):
@@ -61,6 +66,7 @@ func (s *State) rotate(r *record.Record) error {
 		return reason.New("spare/other", m.ID)
 	}
 	seat := slices.IndexFunc(s.Tellers, func(k record.Key) bool { return slices.Contains(m.Devices, k) })
+	m.Rotations++
 	s.rekey(m, c)
 	if seat >= 0 {
 		s.seat(slices.Replace(slices.Clone(s.Tellers), seat, seat+1, c.Device))

@@ -72,13 +72,14 @@ func Offices() []string { return []string{Moderator, Sponsor, Treasurer} }
 // Member is a person of the co-op, whether they vote or not, also after they
 // are gone.
 type Member struct {
-	_       struct{} `cbor:",toarray"`
-	ID      record.ID
-	Name    string
-	Status  Status
-	Offices []string   // sorted; must not be changed
-	Root    record.Key // the current one
-	Spare   record.ID  // MemberID of the root that may follow it; zero: none was named
+	_         struct{} `cbor:",toarray"`
+	ID        record.ID
+	Name      string
+	Status    Status
+	Offices   []string   // sorted; must not be changed
+	Root      record.Key // the current one
+	Spare     record.ID  // MemberID of the root that may follow it; zero: none was named
+	Rotations uint8      // since they came, or a decision gave them new keys
 	// all they ever had, since they were recovered, in the order in which they came; must not be
 	// changed
 	Devices     []record.Key
@@ -382,9 +383,9 @@ func (s *State) IsArchive(device record.Key) bool {
 	return m.Status == StatusArchive
 }
 
-// MayWrite says that an archive does nothing but leave, or nil.
+// MayWrite says that an archive does nothing but change its computers and leave, or nil.
 func (m Member) MayWrite(kind string) error {
-	if m.Status == StatusArchive && kind != KindLeave {
+	if m.Status == StatusArchive && kind != KindLeave && kind != KindDeviceAdd && kind != KindRevoke {
 		return reason.New("member/archive", m.ID)
 	}
 	return nil

@@ -211,6 +211,8 @@ func (r *reader) read(ref history.Ref) {
 	switch at.Kind {
 	case proposal.KindCast, proposal.KindClose:
 		r.countedLate(n, at.Kind, ref)
+	case member.KindSpare, member.KindRotate:
+		r.rekeyed(n, ref)
 	}
 	if author.ID == r.Me.ID {
 		return // they know
@@ -238,6 +240,18 @@ func (r *reader) read(ref history.Ref) {
 func (r *reader) tell(n News, why Why, about record.ID, what *reason.Reason) {
 	n.Why, n.About, n.What = why, about, what
 	r.news = append(r.news, n)
+}
+
+// rekeyed tells what may have been a thief's doing, also to whose computer signed it.
+func (r *reader) rekeyed(n News, ref history.Ref) {
+	if _, void := r.State.Problem(n.ID); void {
+		return
+	}
+	if card, err := member.ParseCard(r.Load(ref).Body); err == nil {
+		r.tell(n, WhyAll, card.Recovers, reason.New("news/rotated", card.Recovers))
+	} else if n.by == r.Me.ID {
+		r.tell(n, WhyYours, r.Me.ID, reason.New("news/spare"))
+	}
 }
 
 // countedLate tells the end of what a vote, or a teller, helped to decide who came here after others by

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"io"
+	"path/filepath"
 	"unicode/utf8"
 
 	"github.com/zalando/go-keyring"
@@ -129,4 +130,21 @@ func unwrap(b []byte, passphrase string) (w wrapping, plain []byte, err error) {
 // Guarded reports whether an error says that a guard did not give the secrets.
 func Guarded(err error) bool {
 	return reason.Is(err, Locked) || reason.Is(err, OtherPassphrase) || reason.Is(err, NoKeyring)
+}
+
+// GuardLike has the secrets that an empty home will get guarded like those of another, whose words they have.
+func (h *Home) GuardLike(other *Home) {
+	w := other.wrapped()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if h.empty {
+		h.wrapping = w
+	}
+}
+
+// WantsPassphrase reports whether the home in dir does, also while another program has it open.
+func WantsPassphrase(dir string) bool {
+	b, _ := readOwn(filepath.Join(dir, secretsFile)) // what cannot be read wants none
+	var w wrapping
+	return json.NewDecoder(bytes.NewReader(b)).Decode(&w) == nil && w.Guard == GuardPassphrase
 }

@@ -168,11 +168,20 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 		return nil, h.lockedBy()
 	}
 	h.sayWho()
+	h.sweep()
 	if err := h.read(passphrase); err != nil {
 		h.Close()
 		return nil, err
 	}
 	return h, nil
+}
+
+// sweep deletes secrets that a crash left half written: they would stay plain when the others get a guard.
+func (h *Home) sweep() {
+	left, _ := fs.Glob(os.DirFS(h.dir), files.Unfinished(secretsFile)+"*")
+	for _, name := range left {
+		_ = os.Remove(h.path(name)) // the disk may be read-only
+	}
 }
 
 // sayWho tells whoever does not get the lock who holds it; nothing depends on it.
@@ -313,7 +322,7 @@ func (h *Home) Create(s Secrets) error {
 	if !h.Empty() {
 		return h.Taken()
 	}
-	if err := h.write(s, wrapping{}); err != nil {
+	if err := h.write(s, h.wrapped()); err != nil {
 		return err
 	}
 	if err := h.Mark(0, record.ID{}); err != nil {

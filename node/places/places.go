@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/record"
 	"coop/node/keys"
 	"coop/sync/replica"
 	"coop/sync/wire"
@@ -200,8 +201,8 @@ func (p *Places) forget() {
 
 // Closed makes a stranger of a peer on whom this node closed its door, if its device was put out.
 // It may never have said where it can be reached.
-func (p *Places) Closed(id replica.SessionID) {
-	if p.network != nil && p.Replica.IsOut(p.peer(id).Device) {
+func (p *Places) Closed(id replica.SessionID, device record.Key) {
+	if p.network != nil && p.Replica.IsOut(device) {
 		p.forget()
 		p.network.Forget([]string{p.network.Addr(id)})
 	}

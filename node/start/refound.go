@@ -24,6 +24,7 @@ type Old struct {
 	State *coop.State
 	Me    member.Member
 	Album *album.Album // its photos
+	Home  *keys.Home   // closed by now: for keys.Home.GuardLike
 	words string       // "": not in the home
 }
 
@@ -38,7 +39,7 @@ func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
 	if err != nil {
 		return nil, err
 	}
-	old := &Old{words: home.Secrets().Words, Album: photos}
+	old := &Old{words: home.Secrets().Words, Album: photos, Home: home}
 	if d.Known {
 		old.State = d.State
 		device, _ := old.State.People.Devices.Get(d.Device)
@@ -47,6 +48,10 @@ func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
 	switch {
 	case old.Me.ID == record.ID{}:
 		return nil, reason.New("refound/never-admitted")
+	case d.Coop.Outdated() != nil: // its balances are old ones
+		return nil, d.Coop.Outdated()
+	case old.Me.Status == member.StatusArchive:
+		return nil, reason.New("member/archive", old.Me.Name)
 	case old.Me.Gone():
 		return nil, reason.New("refound/gone", old.Me.Name, old.State.People.Name)
 	}

@@ -62,6 +62,9 @@ func (s *Store) room(need uint64) error {
 	return nil
 }
 
+// holderFile names the process that has the store open.
+func (s *Store) holderFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
+
 // takeLock keeps other processes out before anything in the folder is touched.
 func (s *Store) takeLock() error {
 	ok, err := s.lock.TryLock()
@@ -70,7 +73,7 @@ func (s *Store) takeLock() error {
 	}
 	if !ok {
 		by := reason.New("process/unknown")
-		if pid, _ := os.ReadFile(filepath.Join(s.dir, recordsDir, "LOCK")); len(bytes.TrimSpace(pid)) > 0 { // Badger's
+		if pid, _ := os.ReadFile(s.holderFile()); len(bytes.TrimSpace(pid)) > 0 {
 			by = reason.New("process/number", string(bytes.TrimSpace(pid)))
 		}
 		return reason.New(InUse, s.dir, by)

@@ -35,6 +35,7 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -129,11 +130,15 @@ func (s *Store) open() error {
 	if s.room(appendRoomBytes) != nil {
 		o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // until it is opened with more room
 	}
+	// The store has its own lock. Badger's is given up by closing a file, so it lingers while any child process of
+	// this program is being started, and the next Open would take that for damage.
+	o.BypassLockGuard = true
 	db, err := badger.Open(o)
 	if err != nil { // db is not nil then, and not usable
 		return explain(s.dir, err)
 	}
 	s.db = db
+	_ = os.WriteFile(s.holderFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // nothing depends on it
 	s.findCount()
 	return s.settle(doubtful)
 }
@@ -171,6 +176,9 @@ func tuned(o badger.Options) badger.Options {
 func (s *Store) Close() (err error) {
 	if s.db != nil {
 		err = s.db.Close()
+	}
+	if s.db != nil && s.dir != "" {
+		_ = os.Remove(s.holderFile())
 	}
 	if s.noted != nil {
 		err = errors.Join(err, s.noted.Sync(), s.noted.Close())

@@ -74,9 +74,20 @@ func (a *Author) permit(s Statement) error {
 		if err != nil {
 			return err
 		}
-		return a.Coop.Library().CheckEdit(a.Device, a.Owner(), e)
+		return a.permitEdit(e)
 	}
 	return a.Coop.Try(a.Device, s.Kind, s.Body)
+}
+
+func (a *Author) permitEdit(e document.Edit) error {
+	err := a.Coop.Library().CheckEdit(a.Device, a.Owner(), e)
+	if reason.Is(err, "field/of-another") {
+		v, _ := a.Coop.Library().Value(e.Doc)
+		if maker, _ := a.State.People.Person(v.Owner); maker.ID == a.Me.ID {
+			return reason.New("field/old-keys")
+		}
+	}
+	return err
 }
 
 func act(kind string, body any) []Statement {

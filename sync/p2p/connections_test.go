@@ -221,7 +221,7 @@ func TestForAnybody(t *testing.T) {
 	if want := "[/dns/coop.example.org/tcp/4001 /dns/coop.example.org/udp/4001/quic-v1 /ip4/10.0.0.1/tcp/1]"; fmt.Sprint(got) != want {
 		t.Errorf("told %v", got)
 	}
-	for _, typed := range []string{"coop.example.org", ":4001", "a:b"} {
+	for _, typed := range []string{"coop.example.org", ":4001", "a:b", "a\x01b:1"} {
 		if got, err := announcedAddrs([]string{typed}); err == nil {
 			t.Errorf("%q is announced as %v", typed, got)
 		}

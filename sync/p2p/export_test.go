@@ -27,3 +27,8 @@ func (n *Net) Host() host.Host { return n.host }
 
 // Gossips reports whether a peer is in this node's gossip.
 func (n *Net) Gossips(p peer.ID) bool { return slices.Contains(n.topic.ListPeers(), p) }
+
+// WouldCarry reports whether this relay has room for a circuit.
+func (n *Net) WouldCarry(from, to peer.ID) bool {
+	return carrier{n.host, n}.AllowConnect(from, nil, to)
+}

@@ -304,7 +304,7 @@ func announcedAddrs(typed []string) (addrs []ma.Multiaddr, err error) {
 		}
 		for _, way := range []string{"/%s/%s/tcp/%s", "/%s/%s/udp/%s/quic-v1"} {
 			a, err := ma.NewMultiaddr(fmt.Sprintf(way, kind, host, port))
-			if err != nil {
+			if err != nil || !isPlain(a) && !hasName(a) {
 				return nil, reason.New("address/unclear", s)
 			}
 			addrs = append(addrs, a)

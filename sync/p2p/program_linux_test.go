@@ -80,6 +80,7 @@ func TestProgramBesieged(t *testing.T) {
 	}
 	p.run("ana", "found", "--name", "Mill", "--as", "Ana")
 	up := p.command("ana", "up", "--listen", "127.0.0.1:0", "--no-mdns")
+	up.Env = append(up.Environ(), "GOGC=") // as a member runs it
 	ready := bufio.NewReader(must(up.StdoutPipe()))
 	if err := up.Start(); err != nil {
 		t.Fatal(err)

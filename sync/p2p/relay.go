@@ -3,6 +3,7 @@ package p2p
 import (
 	"context"
 	"errors"
+	"regexp"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -20,11 +21,13 @@ import (
 )
 
 const (
-	// circuitsPerPeer fits into streamsPerPeer beside the session and gossip. A mesh is held together by fewer, and a
-	// circuit ends when its two ends reach each other.
-	circuitsPerPeer = 8
-	circuitsAtOnce  = 2 // that this node asks for
-	relaysAtOnce    = 2 // that one call tries, and that an invite names
+	// Members and newcomers cannot take each other's circuits. Both fit into streamsPerPeer beside the session and
+	// gossip. A mesh is held together by fewer, and a circuit ends when its two ends reach each other.
+	circuitsPerPeer   = 8 // beyond which it gets none with a member
+	newcomersCircuits = 4 // of all together, and half as many of one
+
+	circuitsAtOnce = 2 // that this node asks for
+	relaysAtOnce   = 2 // that one call tries, and that an invite names
 
 	// A circuit carries so many bytes for so long, unless the relay has let in who asked for it. That is enough to
 	// show a card and to be answered.
@@ -56,7 +59,7 @@ func (n *Net) startCircuits() error {
 	}
 	// Without a limit: libp2p keeps gossip off a circuit that has any. See carried for newcomers.
 	r, err := relay.New(carrier{n.host, n}, relay.WithACL(carrier{n.host, n}), relay.WithResources(relay.Resources{
-		ReservationTTL: reservedMax, MaxCircuits: circuitsPerPeer, BufferSize: 16 << 10,
+		ReservationTTL: reservedMax, MaxCircuits: circuitsPerPeer + newcomersCircuits, BufferSize: 16 << 10,
 		MaxReservations: connsMost, MaxReservationsPerIP: connsMost, MaxReservationsPerASN: connsMost,
 	}))
 	if err == nil {
@@ -114,7 +117,30 @@ func (c carrier) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 func (c carrier) AllowReserve(p peer.ID, _ ma.Multiaddr) bool { return c.n.welcomed(p) }
 
 // AllowConnect is that of relay.ACLFilter. SetStreamHandler has judged one end, and NewStream will the other.
-func (carrier) AllowConnect(peer.ID, ma.Multiaddr, peer.ID) bool { return true }
+func (c carrier) AllowConnect(from peer.ID, _ ma.Multiaddr, to peer.ID) bool {
+	if c.n.welcomed(from) {
+		return c.carries(from) <= circuitsPerPeer && c.carries(to) < circuitsPerPeer
+	}
+	all := 0
+	for _, p := range c.Network().Peers() {
+		if !c.n.welcomed(p) {
+			all += c.carries(p)
+		}
+	}
+	return all <= newcomersCircuits && c.carries(from) <= newcomersCircuits/2
+}
+
+// carries counts the circuits of a peer, with those that it is asking for.
+func (c carrier) carries(p peer.ID) (n int) {
+	for _, conn := range c.Network().ConnsToPeer(p) {
+		for _, s := range conn.GetStreams() {
+			if s.Protocol() == proto.ProtoIDv2Hop || s.Protocol() == proto.ProtoIDv2Stop {
+				n++
+			}
+		}
+	}
+	return n
+}
 
 // waiting reports whether a peer proved the network secret, showed a card, and waits at this door.
 func (n *Net) waiting(p peer.ID) bool {
@@ -209,7 +235,8 @@ func (n *Net) Relays() (addrs []string) {
 	defer n.mu.Unlock()
 	for _, s := range n.relays() {
 		all := slices.Concat(n.listensAt(s), n.told[s.peer])
-		all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(all, manet.IsPublicAddr), all)
+		plain := ma.FilterAddrs(all, isPlain) // a member may say anything, and an invite must stay one
+		all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(plain, manet.IsPublicAddr), plain)
 		for _, tcp := range []bool{true, false} {
 			if i := slices.IndexFunc(all, func(a ma.Multiaddr) bool { return isTCP(a) == tcp }); i >= 0 {
 				addrs = append(addrs, all[i].String()+"/p2p/"+s.peer.String())
@@ -220,4 +247,6 @@ func (n *Net) Relays() (addrs []string) {
 }
 
 // hasName reports whether an address has a name in the DNS, which lasts where numbers change.
-func hasName(a ma.Multiaddr) bool { return len(a) > 0 && a[0].Code() == ma.P_DNS }
+func hasName(a ma.Multiaddr) bool { return named.MatchString(a.String()) }
+
+var named = regexp.MustCompile(`^/dns/[A-Za-z0-9.-]+/(tcp/\d+|udp/\d+/quic-v1)$`)

@@ -13,6 +13,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
 	ma "github.com/multiformats/go-multiaddr"
 
 	"coop/crdt/member"
@@ -81,7 +82,12 @@ func pour(t *testing.T, from, to *node, size int64) int64 {
 	s := must(from.net.Host().NewStream(t.Context(), to.peerID(), "/pour"))
 	_, _ = io.CopyN(s, rand.Reader, size)
 	s.CloseWrite()
-	return <-came
+	select {
+	case n := <-came:
+		return n
+	case <-time.After(patience):
+		return 0 // it ended before a byte was read
+	}
 }
 
 // TestSessionMoves: session and gossip leave the relay for a hole, and go on without it. Either may open the stream.
@@ -105,6 +111,19 @@ func TestSessionMoves(t *testing.T) {
 				return a.heard.Load() > 0 && b.heard.Load() > 0
 			})
 		})
+	}
+}
+
+// TestRelayThatLies: what a relay says of its addresses gets into invites only if it is one.
+func TestRelayThatLies(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana", relaying)
+	bo := behind(t, ana, "Bo")
+	for _, said := range []string{"/dns/a\x01b/tcp/1", "/dns4/a\xffb.org/udp/1/quic-v1"} {
+		bo.net.Host().Peerstore().AddAddr(ana.peerID(), ma.StringCast(said), time.Hour)
+	}
+	if got := bo.net.Relays(); !slices.Equal(got, ana.net.Addrs()) {
+		t.Errorf("an invite would name %q", got)
 	}
 }
 
@@ -168,6 +187,15 @@ func TestRelayOfNewcomers(t *testing.T) {
 	}
 	if _, err := client.Reserve(t.Context(), eve.net.Host(), peer.AddrInfo{ID: ana.peerID()}); err == nil {
 		t.Error("a newcomer has a reservation")
+	}
+	time.Sleep(3 * time.Second) // or she is thrown out for her haste
+	for range 2 {               // asked for, and never used
+		s := must(eve.net.Host().NewStream(t.Context(), ana.peerID(), proto.ProtoIDv2Hop))
+		must(s.Write(nil))
+	}
+	until(t, "Eve has her share", func() bool { return !ana.net.WouldCarry(eve.peerID(), bo.peerID()) })
+	if !ana.net.WouldCarry(dan.peerID(), bo.peerID()) {
+		t.Error("a newcomer took the circuits of members")
 	}
 	if got := pour(t, eve, bo, 1<<20); got > 256<<10 {
 		t.Errorf("a newcomer's circuit carried %d bytes", got)

@@ -304,6 +304,9 @@ func (r *Replica) judgeCard(now time.Time, device record.Key, shown []byte) (in 
 		if m, ok := r.coop.People().Members.Get(card.Recovers); !ok || m.Gone() {
 			return false, nil, reason.New(DoorNobody)
 		}
+		if r.coop.People().Persons.Has(card.Member()) && !r.coop.Introduced(device) {
+			return false, nil, reason.New(DoorDevice, reason.New("spare/old-words")) // no decision could help
+		}
 		return false, reason.New(WaitDecision), nil
 	}
 	if err := r.coop.People().CheckInvite(card); err != nil {

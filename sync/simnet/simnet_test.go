@@ -99,12 +99,12 @@ func TestPlantedBug(t *testing.T) {
 	}{
 		simnet.ServeBeforeStore: {3, []simnet.Rule{simnet.RuleForks}},
 		simnet.SkipSync:         {1, []simnet.Rule{simnet.RuleForks, simnet.RuleLost, simnet.RuleMinutes}},
-		simnet.SignAfterRestore: {1, []simnet.Rule{simnet.RuleForks}},
+		simnet.SignAfterRestore: {27, []simnet.Rule{simnet.RuleForks}},
 		simnet.MixUpRecords:     {7, []simnet.Rule{simnet.RuleStates, simnet.RuleMinutes, simnet.RuleUndone, simnet.RuleSpeech}},
-		simnet.TakeAnything:     {10, []simnet.Rule{simnet.RuleFlood}},
+		simnet.TakeAnything:     {46, []simnet.Rule{simnet.RuleFlood}},
 		simnet.BearTooMuch:      {1, []simnet.Rule{simnet.RuleMinutes, simnet.RuleUndone}},
 		simnet.DeafNode:         {3, []simnet.Rule{simnet.RuleSets}},
-		simnet.ForgetAnchors:    {41, []simnet.Rule{simnet.RuleStates, simnet.RuleSets, simnet.RuleMinutes, simnet.RuleUndone}},
+		simnet.ForgetAnchors:    {42, []simnet.Rule{simnet.RuleStates, simnet.RuleSets, simnet.RuleMinutes, simnet.RuleUndone}},
 		simnet.LazyTellers:      {2, []simnet.Rule{simnet.RuleMinuted}},
 	} {
 		t.Run(string(fault), func(t *testing.T) {

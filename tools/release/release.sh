@@ -52,6 +52,9 @@ notices() {
 		printf '\n==> %s <==\n' "$name"
 		find "$dir/" -maxdepth 1 -type f -iregex '.*/\(licen[cs]e\|copying\|notice\)[^/]*' -print0 | sort -z | xargs -0 -r cat
 	done
+	[ "$GOOS" != linux ] || printf '\n==> linked statically <==\n%s\n%s\n\n' \
+		"The GNU C Library (LGPL-2.1-or-later), https://www.gnu.org/software/libc" \
+		"Automerge (MIT) with the Rust crates that it uses, https://github.com/automerge/automerge"
 	tail -n +1 ui/web/static/*.LICENSE.txt ui/web/static/fonts/OFL-*.txt
 }
 
@@ -107,9 +110,9 @@ release() {
 }
 
 mkdir -p "$OUT"
-# A package's version begins with a digit; before the first tag there is only a commit.
-export NUMBER=${VERSION#v}
-[[ $VERSION = v[0-9]* ]] || NUMBER=0.0.0+${VERSION//-/.}
+# A package's version must grow: the last tag, and the time of the commit.
+tag=$(git describe --tags --abbrev=0 --match 'v[0-9]*' 2>/dev/null || echo v0.0.0)
+export NUMBER=${tag#v}+$SOURCE_DATE_EPOCH
 [ -z "$FORMATS" ] || $GO build -C "$here" -o "$work/nfpm" github.com/goreleaser/nfpm/v2/cmd/nfpm
 for system in $SYSTEMS; do (release "$system"); done
 cd "$OUT" && sha256sum "coop-$VERSION"-* >SHA256SUMS

@@ -60,6 +60,7 @@ type (
 		Addrs      []string    `json:"addrs"`
 		Words      bool        `json:"words"` // the 24 words are on this computer
 		Events     []Event     `json:"events"`
+		Locked     bool        `json:"locked,omitempty"` // see KeysA
 		Full       *Full       `json:"full,omitempty"`
 	}
 
@@ -224,7 +225,7 @@ func (v *View) status(q StatusQ) (Status, error) {
 		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: list(v.Addrs), Words: v.Words,
 		Broken: v.say(v.Broken), Clock: v.say(v.Clock), Waits: v.say(v.Waits), ShutOut: v.say(v.ShutOut),
 		Peers: v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
-		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{},
+		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
 	}
 	for _, e := range v.Events {
 		out.Events = append(out.Events, Event{e.Time.UTC(), v.say(e.What), e.Trouble})

@@ -112,3 +112,8 @@ func (f frame) Now() template.HTML {
 	return template.HTML(`<time datetime="` + f.now.Format(time.RFC3339) + `">` +
 		f.date("2 January 2006, 15:04", f.now) + `</time>`)
 }
+
+// Votes reports whether the person is a member, and Archive whether there is no person.
+func (f frame) Votes() bool { return f.Status.Standing != "associate" && !f.Archive() }
+
+func (f frame) Archive() bool { return f.Status.Standing == "archive" }

@@ -149,7 +149,7 @@ var worse = append([]string{
 // wordless are the kinds of records into which nobody can write a text.
 var wordless = []string{
 	member.KindInvite, member.KindUninvite, member.KindRevoke, member.KindSeatPass, member.KindReseat, member.KindLeave,
-	proposal.KindWithdraw, proposal.KindClose, coop.KindAck,
+	proposal.KindWithdraw, proposal.KindClose, coop.KindAck, member.KindSpare,
 }
 
 // TestHostileRecords: whatever the program of a member signs, in any field of any record, is text on every page, and fits a phone.
@@ -233,7 +233,9 @@ func harmless(t *testing.T, path, page string) *html.Node {
 	}
 	for n := range root.Descendants() {
 		if n.Type == html.TextNode && strings.Contains(n.Data, "שר") && !alone(n) { // one letter is a monogram
-			t.Errorf("%s turns what stands beside %q", path, n.Data)
+			var around strings.Builder
+			html.Render(&around, n.Parent)
+			t.Errorf("%s turns what stands beside %q: %.300s", path, n.Data, &around)
 		}
 		if n.Type != html.ElementNode {
 			continue
@@ -263,7 +265,12 @@ func alone(text *html.Node) bool {
 		}
 	}
 	block := slices.Contains([]string{"p", "li", "dd", "td", "h1", "h2", "h3"}, text.Parent.Data)
-	return block && text.PrevSibling == nil && text.NextSibling == nil
+	if text.PrevSibling == nil && text.NextSibling == nil {
+		return block
+	}
+	// A paragraph that somebody wrote has their own links in it, and no word of the program.
+	written := func(a html.Attribute) bool { return a.Key == "class" && a.Val == "prose words" }
+	return block && len(text.Parent.Attr) == 0 && slices.ContainsFunc(text.Parent.Parent.Attr, written)
 }
 
 func rel(n *html.Node) string {

@@ -572,6 +572,7 @@ func labelled(t testing.TB, page string) {
 func TestAnything(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	signed := h.Anything(4, 300)
+	h.Sleep(-2 * time.Hour)
 	p := sit(t, h)
 	says(t, p.get("/computer"), "This computer’s clock is right")
 	hush(t, p.post("/computer", "do", "clock"), "This computer’s clock is right")

@@ -35,6 +35,11 @@ var homes = Table{
 		Hint:   withoutSecrets,
 		Status: Failed,
 	},
+	"keys/no-login": {
+		Text:   "with a passphrase Coop cannot start by itself",
+		Hint:   "open it yourself, or let the keyring guard your keys",
+		Status: Usage,
+	},
 	"keys/locked": {
 		Text: "your keys are locked",
 		Hint: "say it again at a terminal, which asks for the passphrase; or name a file with it in " +

@@ -182,6 +182,10 @@ var listings = Table{
 		Text: "Automerge could not build {0 document documents}, so there is nothing to compare with",
 		Hint: "if that stays so, please report it",
 	},
+	"field/old-keys": {
+		Text: "you made this with your old keys, and only those can change it",
+		Hint: "make it anew, and ask a moderator to hide the old one",
+	},
 	"field/of-another":  {Text: "only the member who made it may change {0}"},
 	"field/unknown":     {Text: "a {0} has no field {1q}"},
 	"field/other-type":  {Text: "{0} is not of the type that was written"},

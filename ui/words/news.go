@@ -25,8 +25,12 @@ var news = Table{
 	"news/pays-in":          {Text: "{0} pays {1} into the treasury"},
 	"news/proposes":         {Text: "{0} proposes {1}"},
 	"news/rejected":         {Text: "{0} did not pass"},
-	"news/said":             {Text: "{0} said something about {1}"},
-	"news/withdrawn":        {Text: "{0} was taken back"},
+	"news/rotated":          {Text: "{0} went on with spare words, and their old computers are out"},
+	"news/spare": {
+		Text: "spare words were named for you; if not by you, ask the members for new keys",
+	},
+	"news/said":      {Text: "{0} said something about {1}"},
+	"news/withdrawn": {Text: "{0} was taken back"},
 
 	"nouns/form": {Text: "{0} says how one and how several are called, with a comma between, of a unit also how it " +
 		"is called in short: 2 to {1} words", Hint: "write for example: hour, hours, h", Status: Usage},

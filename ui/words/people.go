@@ -57,7 +57,15 @@ var people = Table{
 	},
 	"spare/unsigned": {Text: "the 24 words of {0} did not sign for these spare words"},
 	"spare/in-use":   {Text: "these words are in use, or were", Hint: "take new ones as spare words"},
-	"spare/other":    {Text: "these are not the spare words of {0}"},
+	"spare/too-often": {
+		Text: "{0} has gone on with spare words {1} times",
+		Hint: "ask the members for new keys",
+	},
+	"spare/old-words": {
+		Text: "these are no spare words, for they are in use or were: take the co-op off this computer, and " +
+			"join with the other paper",
+	},
+	"spare/other": {Text: "these are not the spare words of {0}"},
 	"spare/other-code": {
 		Text:   "spare words need a code that was made for you",
 		Hint:   "ask any member to say: coop member recover YOU",
