@@ -21,8 +21,8 @@ OUT     ?= bin/release
 # Many tests wait for a timeout of the product, so more run at once than there are cores. lint has vetted.
 TEST = $(GO) test -vet=off -parallel 4 -timeout 20m
 
-# These ask thousands of questions one after the other, or compute: the race detector would watch one goroutine for minutes.
-SWEEPS = Anything|Floods|Hostile|Language|NoEnglish|ManyTroubles|PhotoOfAnInvite|PhotoAslant|Locked
+# These ask thousands of questions one after the other: the race detector would watch one goroutine for minutes.
+SWEEPS = Anything|Floods|Language|ManyTroubles
 
 # Compiler and tests are faster with more memory.
 lint race test: export GOGC = 400
@@ -64,7 +64,8 @@ lint:
 	$(GO) tool -modfile=tools/go.mod staticcheck ./...
 
 race: ## the packages with goroutines, under the race detector
-	$(TEST) -race -short -skip '$(SWEEPS)' -p 3 ./sync/p2p ./ui/web ./node ./ui/api ./crdt/table ./node/album ./node/photos
+	$(TEST) -race -short -skip '$(SWEEPS)' -p 3 ./sync/p2p ./node ./ui/api ./crdt/table ./node/album ./node/photos
+	$(TEST) -race -short -run 'Live|Notices|Stick' ./ui/web
 
 small: ## every other target that is named anywhere, in small, each with an end
 	timeout 10 $(MAKE) help

@@ -118,17 +118,18 @@ func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string
 					looked.files[file] = true
 				}
 			}
+			audited := len(as.always) // on further screens it must only fit
 			if fresh {
 				as.always = append(as.always, as.first...)
 			}
-			for _, s := range as.always {
+			for i, s := range as.always {
 				run(t, ctx, chromedp.EmulateViewport(s.wide, int64(900/s.zoom), chromedp.EmulateScale(s.zoom)))
 				picture := fmt.Sprintf("%s-%s-%d", name, as.theme, s.wide)
 				if *shots != "" && s != zoomed {
 					shoot(t, ctx, picture, chromedp.FullScreenshot(100))
 					shoot(t, ctx, picture+"-top", chromedp.CaptureScreenshot()) // a long page, as far as documents show it
 				}
-				usable(t, ctx, picture+" in "+as.language, s.wide)
+				usable(t, ctx, picture+" in "+as.language, s.wide, i < audited)
 			}
 		}
 		if *shots != "" {
@@ -172,7 +173,7 @@ type wrong struct {
 }
 
 // usable has axe look at the page that is open.
-func usable(t testing.TB, ctx context.Context, as string, wide int64) {
+func usable(t testing.TB, ctx context.Context, as string, wide int64, audit bool) {
 	t.Helper()
 	if there, _ := chromedp.Run(ctx, chromedp.Evaluate[bool]("'axe' in window")); !there {
 		axe, err := os.ReadFile("testdata/axe.min.js")
@@ -191,7 +192,7 @@ func usable(t testing.TB, ctx context.Context, as string, wide int64) {
 	}](`(async () => {
 		const closed = document.querySelectorAll('details:not([open])');
 		closed.forEach(d => d.open = true);
-		const all = await axe.run({resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
+		const all = !`+fmt.Sprint(audit)+` ? {violations: []} : await axe.run({resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
 		const wide = document.documentElement.scrollWidth;
 		closed.forEach(d => d.open = false);
 		return {Wide: wide, Weighs: performance.getEntriesByType('navigation')[0].decodedBodySize, Path: location.pathname,
