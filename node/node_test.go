@@ -292,6 +292,7 @@ type spy struct {
 	t     *testing.T
 	h     *nodetest.House
 	heard chan record.ID
+	blind bool // the store is closed, and a look into it might never end
 }
 
 func (s *spy) Addrs() []string { return nil }
@@ -304,7 +305,7 @@ func (s *spy) Forget([]string) {}
 
 func (s *spy) Publish(rs []*record.Record) {
 	for _, r := range rs {
-		if !held(s.h, r.ID) {
+		if s.blind || !held(s.h, r.ID) {
 			s.t.Errorf("%s was published before it was on the disk", r.Kind)
 		}
 		s.heard <- r.ID
@@ -353,12 +354,13 @@ func TestBroken(t *testing.T) {
 	ana.Does(offers("Apples"))
 	<-s.heard
 	n := ana.Node
+	s.blind = true
 	if err := ana.Store.Close(); err != nil {
 		t.Fatal(err)
 	}
 	for range 2 {
 		if _, err := n.Do(t.Context(), offers("Pears")); err == nil {
-			t.Fatal("a record was acknowledged that cannot be stored")
+			t.Error("a record was acknowledged that cannot be stored")
 		}
 	}
 	if d := ana.See(); d.Me.Name != "Ana" || d.Broken == nil || d.Broken.Code != "node/stopped-writing" {

@@ -462,3 +462,17 @@ func TestTypedNumbers(t *testing.T) {
 		}
 	}
 }
+
+// TestWordOfSeveral: programs need not replace whole words. Of "sled" and "leds" nobody reads "sleds".
+func TestWordOfSeveral(t *testing.T) {
+	w := newWorld(t, 2)
+	doc := w.create(0, document.Splice("notes", 0, 0, "buy led now"))
+	w.sync()
+	w.mustEdit(0, doc, document.Splice("notes", 4, 0, "s"))
+	w.mustEdit(1, doc, document.Splice("notes", 7, 0, "s"))
+	w.sync()
+	passages, err := w.nodes[0].lib.Passages(doc, nil, "notes")
+	if shown := document.Flat(passages); err != nil || strings.Contains(shown, "sleds") {
+		t.Errorf("it reads %q: %v", shown, err)
+	}
+}

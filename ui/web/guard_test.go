@@ -122,7 +122,7 @@ var hostile = []string{
 func TestHostileTexts(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], sit(t, ana)
-	pages, kind := []string{"/", "/offers"}, "offer"
+	pages, kind := []string{"/", "/offers", "/find?q=a%E2%80%AEb"}, "offer"
 	for _, text := range hostile {
 		title := text
 		l := wish.Listing{Kind: &kind, Title: &title, Text: &text, Category: &text, Place: &text, Quantity: &text}

@@ -10,6 +10,8 @@ import (
 
 	"coop/node/keys"
 	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
 )
 
 // carried are the hidden fields of the page that asks for the passphrase.
@@ -68,4 +70,26 @@ func TestLostComputer(t *testing.T) {
 	}
 	says(t, a.post("/words/spare", "spare", words), "You have spare words")
 	says(t, a.get("/computer/lost"), "Make that code")
+}
+
+// TestAfterSpareWords: what somebody writes with new keys is shown as theirs.
+func TestAfterSpareWords(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	spare, id := start.NewWords(), others[0].See().Me.ID
+	others[0].Does(wish.NameSpare{Spare: spare})
+	nodetest.AwaitSame(ana, others[0])
+	others[0].Close()
+	bo := nodetest.JoinWith(t, street, start.JoinAs{Code: ana.RecoveryCode("Bo"), As: "Bo", Spare: spare})
+	street.Meet(ana, bo)
+	bo.Await("he is in", nodetest.Joined)
+	eggs, _ := bo.Offers("Eggs")
+	bo.Does(wish.Comment{About: eggs.String(), Text: "Fresh"})
+	draft := bo.Does(wish.DraftProposal{Title: "Rota", Text: "Mondays"})
+	b, named := sit(t, bo), regexp.MustCompile(`href="/people/([a-z2-7]{52})`)
+	pages := b.get("/offers/"+eggs.String()) + b.get("/drafts/"+draft.String()+"/history") + b.get("/decisions")
+	for _, m := range named.FindAllStringSubmatch(pages, -1) {
+		if m[1] != id.String() && m[1] != ana.See().Me.ID.String() {
+			t.Errorf("a page leads to %s, who is nobody", m[1])
+		}
+	}
 }
