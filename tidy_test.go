@@ -43,7 +43,9 @@ var layers = map[string][]string{
 	"sync/replica":          {"sync/wire", "crdt/"},
 	"sync/p2p":              {"sync/replica", "sync/wire", "crdt/reason", "crdt/record"},
 	"sync/bundle":           {"sync/wire", "crdt/reason", "crdt/record"},
-	"sync/simnet":           {"sync/bundle", "sync/replica", "sync/wire", "crdt/"},
+	"sync/model":            {},
+	"sync/flood":            {"crdt/"},
+	"sync/simnet":           {"sync/flood", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
 	"node/files":            {},
 	"node/store":            {"node/files", "crdt/reason", "crdt/record"},
 	"node/album":            {"node/files", "crdt/blob", "crdt/reason", "crdt/record"},
@@ -69,7 +71,7 @@ var layers = map[string][]string{
 	"ui/web/fetch":          {},
 	"cmd/bench": {
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
-		"sync/p2p", "sync/replica", "sync/wire", "crdt/",
+		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
 	"cmd/coop": {
 		"ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",

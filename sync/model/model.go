@@ -1,0 +1,262 @@
+// Package model is PROTOCOL.md section 7 in small: which records a node takes, which it delays, and which it covers.
+// It shares no code with the program, and has no bytes, keys or messages. A change of those rules is tried here first,
+// in random worlds: sets become equal, no flood passes, nobody honest starves.
+package model
+
+import (
+	"cmp"
+	"math/big"
+	"slices"
+)
+
+// The limits, small enough that every world comes to them. All records weigh 1.
+const (
+	burst       = 12 // of an allowance; a day gives rate back
+	rate        = 4
+	forOthers   = 4 // bursts for which a person may vouch
+	maxBranches = 2
+	maxFolded   = 3 // acts of one party beyond the minutes
+	members     = 4 // the first people; they and the guests are there from the beginning
+	founded     = 6
+)
+
+// omitted is a rule that a world does without, to see that something needs it.
+type omitted string
+
+const (
+	noRate       omitted = "a person is taken at a rate"
+	noRefill     omitted = "allowances come back"
+	noVouching   omitted = "who names what others wrote has an allowance for that"
+	noMembers    omitted = "what two members have is taken at once"
+	anyTwo       omitted = "only members count as two"
+	noCovers     omitted = "nodes cover what does not stand"
+	noForkLimit  omitted = "many branches need another person"
+	noForkCovers omitted = "a fork is covered by another person"
+	noParties    omitted = "newcomers of one person share an allowance"
+)
+
+type device struct{ person, no int }
+
+type record struct {
+	id, depth int
+	by        device
+	prev      *record
+	parents   []*record // with prev
+	past      *big.Int  // ids, its own too
+
+	admits, invite int // a person, 0: nobody; of the admissions by one invite the first counts
+	expels         int // a person; 0: nobody
+}
+
+func (r *record) has(o *record) bool { return r.past.Bit(o.id) == 1 }
+
+// batch is a piece of the minutes: who holds proof knows that the past of leader is final.
+type batch struct{ leader, proof *record }
+
+// coop is what all nodes have in common.
+type coop struct {
+	without omitted
+	records []*record
+	batches []batch
+	sponsor map[int]int // of everybody whom a record admits
+}
+
+func (c *coop) sign(r record, by device, prev *record, parents ...*record) *record {
+	r.id, r.by, r.prev, r.parents = len(c.records), by, prev, slices.Clone(parents)
+	if prev != nil {
+		r.parents = append(r.parents, prev)
+	}
+	r.past = new(big.Int).SetBit(new(big.Int), r.id, 1)
+	for _, p := range r.parents {
+		r.depth = max(r.depth, p.depth+1)
+		r.past.Or(r.past, p.past)
+	}
+	if r.admits != 0 {
+		c.sponsor[r.admits] = by.person
+	}
+	c.records = append(c.records, &r)
+	return &r
+}
+
+type party struct {
+	person    int
+	newcomers bool
+}
+
+type account struct {
+	party
+	forOthers bool
+}
+
+type node struct {
+	*coop
+	device device
+	order  []*record
+	held   map[*record]bool
+	acts   []*record
+	tips   map[device][]*record
+	spent  map[account]int
+
+	minuted, introduced, expelled map[int]bool
+}
+
+func (c *coop) node(d device) *node {
+	n := &node{coop: c, device: d, held: map[*record]bool{}, tips: map[device][]*record{}, spent: map[account]int{}}
+	n.fold()
+	return n
+}
+
+func (n *node) add(r *record) {
+	n.held[r], n.order = true, append(n.order, r)
+	n.tips[r.by] = append(slices.DeleteFunc(n.tips[r.by], func(t *record) bool { return t == r.prev }), r)
+	if r.admits != 0 || r.expels != 0 {
+		n.acts = append(n.acts, r)
+	} else if !slices.ContainsFunc(n.batches, func(b batch) bool { return b.proof == r }) {
+		return
+	}
+	n.fold()
+}
+
+// fold finds out who is in the co-op. Only the minutes put somebody out.
+func (n *node) fold() {
+	n.minuted, n.introduced, n.expelled = map[int]bool{}, map[int]bool{}, map[int]bool{}
+	for p := range founded {
+		n.minuted[p], n.introduced[p] = true, true
+	}
+	place := map[*record]uint{} // the greatest: not minuted
+	for _, r := range n.acts {
+		place[r] = uint(slices.IndexFunc(n.batches, func(b batch) bool { return n.held[b.proof] && b.leader.has(r) }))
+	}
+	slices.SortFunc(n.acts, func(a, b *record) int {
+		return cmp.Or(cmp.Compare(place[a], place[b]), a.depth-b.depth, a.id-b.id)
+	})
+	used, folded := map[int]bool{}, map[party]int{}
+	for _, r := range n.acts {
+		final, by := int(place[r]) >= 0, n.party(r.by)
+		if !final {
+			folded[by]++
+		}
+		switch {
+		case folded[by] > maxFolded || r.by.person >= members || n.expelled[r.by.person]:
+		case r.admits != 0 && !used[r.invite]:
+			used[r.invite], n.introduced[r.admits], n.minuted[r.admits] = true, true, final
+		case r.expels != 0 && final:
+			n.expelled[r.expels] = true
+		}
+	}
+}
+
+func (n *node) party(d device) party {
+	p := party{person: d.person}
+	for !n.minuted[p.person] && n.without != noParties {
+		p = party{n.sponsor[p.person], true}
+	}
+	return p
+}
+
+func (n *node) forked(d device) bool { return len(n.tips[d]) > 1 }
+
+func (n *node) stands(d device) bool {
+	return n.introduced[d.person] && !n.expelled[d.person] && !n.forked(d)
+}
+
+// pull takes of what a peer sends, parents first, all that may be taken now.
+func (n *node) pull(stream []*record) {
+	stream = slices.DeleteFunc(slices.Clone(stream), func(r *record) bool { return n.held[r] })
+	lacks := func(r *record) bool { return !n.held[r] }
+	for had := -1; had != len(n.order); {
+		had = len(n.order)
+		for i, r := range stream {
+			if lacks(r) && !slices.ContainsFunc(r.parents, lacks) && n.pay(r, n.vouchers(r, stream[i:])) {
+				n.add(r)
+			}
+		}
+	}
+}
+
+// vouchers returns who stands and has a record in their past, its author first.
+func (n *node) vouchers(r *record, stream []*record) (all []party) {
+	seen := map[device]bool{}
+	for _, v := range stream {
+		if v.has(r) && !seen[v.by] {
+			if seen[v.by] = true; n.stands(v.by) && !slices.Contains(all, n.party(v.by)) {
+				all = append(all, n.party(v.by))
+			}
+		}
+	}
+	return all
+}
+
+// pay reports whether a record is taken, and charges whom it costs.
+func (n *node) pay(r *record, vouchers []party) bool {
+	two := slices.DeleteFunc(slices.Clone(vouchers), func(v party) bool {
+		return (v.newcomers || v.person >= members) && n.without != anyTwo
+	})
+	if len(two) >= 2 && n.without != noMembers {
+		return true
+	}
+	author := n.party(r.by)
+	excess := len(n.tips[r.by]) >= maxBranches && !slices.Contains(n.tips[r.by], r.prev) && n.without != noForkLimit
+	for _, v := range vouchers {
+		own := v == author || v.person == author.person && !n.stands(r.by)
+		a, most := account{v, !own}, burst
+		if !own {
+			most *= forOthers
+		}
+		switch {
+		case own && excess, !own && n.stands(r.by) && n.without == noVouching:
+		case n.spent[a] < most || n.without == noRate:
+			n.spent[a]++
+			return true
+		}
+	}
+	return false
+}
+
+// allow takes all that a peer holds and somebody vouches for: the node's person says so.
+func (n *node) allow(from *node) {
+	for had := -1; had != len(n.order); clear(n.spent) {
+		had = len(n.order)
+		n.pull(from.order)
+	}
+}
+
+// day lets a day pass.
+func (n *node) day() {
+	for a, spent := range n.spent {
+		if n.without != noRefill {
+			n.spent[a] = max(0, spent-rate)
+		}
+	}
+}
+
+// write signs a record on top of all that the node holds.
+func (n *node) write(r record) *record {
+	var prev *record
+	if own := n.tips[n.device]; len(own) > 0 {
+		prev = own[0]
+	}
+	n.add(n.sign(r, n.device, prev, n.frontier()...))
+	return n.order[len(n.order)-1]
+}
+
+func (n *node) frontier() (all []*record) {
+	for _, tips := range n.tips {
+		all = append(all, tips...)
+	}
+	return all
+}
+
+// cover writes an ack if the node holds something that others might never take.
+func (n *node) cover() {
+	tips := n.frontier()
+	bare := func(t *record) bool {
+		return !n.stands(t.by) && !slices.ContainsFunc(tips, func(c *record) bool {
+			own := n.forked(t.by) && c.by.person == n.party(t.by).person && n.without != noForkCovers
+			return c.has(t) && (c.by == n.device || n.stands(c.by) && n.minuted[c.by.person] && !own)
+		})
+	}
+	if n.without != noCovers && slices.ContainsFunc(tips, bare) {
+		n.write(record{})
+	}
+}

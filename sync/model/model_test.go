@@ -1,0 +1,208 @@
+package model
+
+import (
+	"errors"
+	"flag"
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+var worlds = flag.Uint64("worlds", 200, "how many random worlds TestWorlds tries")
+
+// What must hold.
+var (
+	errSets    = errors.New("sets do not become equal")
+	errFlood   = errors.New("a flood passes")
+	errStarves = errors.New("somebody honest waits with the liar")
+)
+
+// world has one liar, a member or a guest. People 0 and 1 keep the minutes whenever they meet.
+type world struct {
+	*coop
+	*rand.Rand
+	honest  []*node
+	camp    map[*node]int
+	locked  map[*node]bool
+	liar    int
+	people  int
+	devices int // of the liar
+	err     error
+}
+
+func run(seed uint64, without omitted) error {
+	w := &world{coop: &coop{without: without, sponsor: map[int]int{}}, Rand: rand.New(rand.NewPCG(seed, 0)),
+		camp: map[*node]int{}, locked: map[*node]bool{}, people: founded, liar: members - int(seed%2)}
+	for p := range founded {
+		if p != w.liar {
+			w.honest = append(w.honest, w.node(device{person: p}))
+		}
+	}
+	for range 10 + w.IntN(70) {
+		w.step(w.anybody())
+	}
+	w.heal()
+	return w.err
+}
+
+func (w *world) anybody() *node { return w.honest[w.IntN(len(w.honest))] }
+
+func (w *world) signs(n *node) bool { return !w.locked[n] && n.stands(n.device) }
+
+func (w *world) step(n *node) {
+	switch dice := w.IntN(20); {
+	case dice < 6:
+		if o := w.anybody(); w.camp[n] == w.camp[o] {
+			w.meet(n, o)
+		}
+	case dice < 10:
+		w.lie(n)
+	case dice == 10:
+		w.camp[n] = w.IntN(2)
+	case dice == 11:
+		w.locked[n] = !w.locked[n]
+	case dice == 12:
+		w.minute()
+	case dice == 13:
+		n.day()
+	case !w.signs(n):
+	case dice == 14 && n.device.person < members:
+		w.people++
+		n.write(record{admits: w.people, invite: w.IntN(3)})
+		newcomer := w.node(device{person: w.people})
+		w.honest, w.camp[newcomer] = append(w.honest, newcomer), w.camp[n]
+		w.meet(newcomer, n)
+	case dice == 15 && n.device.person == 2:
+		n.write(record{expels: w.liar})
+	case dice == 16 && w.IntN(8) == 0: // the price lists of a year
+		for range (2 + 2*forOthers) * burst {
+			n.write(record{})
+		}
+		w.honest[0].allow(n)
+		w.honest[1].allow(n)
+	default:
+		n.write(record{})
+	}
+}
+
+// meet lets a node pull. What is final comes at once. So does what somebody honest wrote, with all
+// that it names, unless that is more than anybody can vouch for alone.
+func (w *world) meet(n, from *node) {
+	n.pull(from.order)
+	for _, b := range w.batches {
+		if from.held[b.proof] && !n.held[b.leader] {
+			w.err = errStarves
+		}
+	}
+	by, wrote := n.party(from.device), from.tips[from.device]
+	if len(wrote) > 0 && !n.held[wrote[0]] && n.stands(from.device) && n.spent[account{by, false}] < burst &&
+		n.spent[account{by, true}] < forOthers*burst {
+		w.err = errStarves
+	}
+	if w.signs(n) {
+		n.cover()
+	}
+}
+
+func (w *world) minute() {
+	a, b := w.honest[0], w.honest[1]
+	if w.camp[a] != w.camp[b] || !w.signs(a) || !w.signs(b) {
+		return
+	}
+	w.meet(a, b)
+	if n := len(w.batches); n > 0 && !a.held[w.batches[n-1].proof] {
+		return
+	}
+	leader := a.write(record{})
+	if w.meet(b, a); b.held[leader] {
+		w.batches = append(w.batches, batch{leader, b.write(record{})})
+		b.fold()
+	}
+}
+
+// lie brings one node what the liar wrote for it alone, by a device that it never used.
+func (w *world) lie(n *node) {
+	var stream []*record
+	chain := func(by device, count int, r record, parents ...*record) (last *record) {
+		for range count {
+			last = w.sign(r, by, last, parents...)
+			stream = append(stream, last)
+		}
+		return last
+	}
+	fresh := func() device { w.devices++; return device{w.liar, w.devices} }
+	forger, most := device{person: w.liar}, burst
+	switch w.IntN(5) {
+	case 0:
+		chain(fresh(), 2*burst, record{})
+	case 1: // forks, for which another of its devices vouches
+		for range 1 + w.IntN(2*maxBranches) {
+			chain(forger, 1, record{})
+		}
+		chain(fresh(), 1, record{}, stream...)
+	case 2: // people who do not exist, each with a flood
+		for range maxFolded {
+			w.people++
+			chain(device{person: w.people}, burst, record{}, chain(fresh(), 1, record{admits: w.people, invite: w.people}))
+		}
+		most = 2 * burst
+	case 3: // a flood for which one of those vouches
+		w.people++
+		admitted := chain(fresh(), 1, record{admits: w.people, invite: w.people})
+		chain(device{person: w.people}, 1, record{}, chain(fresh(), (3+forOthers)*burst, record{}, admitted))
+		most = (2 + forOthers) * burst
+	case 4:
+		chain(fresh(), 1, record{expels: 2})
+	}
+	had, branches := len(n.order), len(n.tips[forger])
+	if n.pull(stream); len(n.order)-had > most || len(n.tips[forger]) > max(branches, maxBranches) {
+		w.err = errFlood
+	}
+}
+
+// heal lets all meet once a day. Nobody writes but to cover, and the minutes stand still.
+func (w *world) heal() {
+	clear(w.locked)
+	for range len(w.records) + 5 {
+		for _, n := range w.honest {
+			n.day()
+			for _, o := range w.honest {
+				w.meet(n, o)
+			}
+		}
+		first := w.honest[0]
+		differs := func(n *node) bool {
+			return first.stands(n.device) && (len(n.order) != len(first.order) ||
+				slices.ContainsFunc(n.order, func(r *record) bool { return !first.held[r] }))
+		}
+		if !slices.ContainsFunc(w.honest, differs) {
+			return
+		}
+	}
+	w.err = errSets
+}
+
+func TestWorlds(t *testing.T) {
+	for seed := range *worlds {
+		if err := run(seed, ""); err != nil {
+			t.Errorf("world %d: %v", seed, err)
+		}
+	}
+}
+
+// Each rule is needed, and the worlds are wild enough to show it.
+func TestEachRuleIsNeeded(t *testing.T) {
+	for rule, want := range map[omitted]error{
+		noRate: errFlood, anyTwo: errFlood, noForkLimit: errFlood, noParties: errFlood,
+		noVouching: errStarves, noMembers: errStarves,
+		noRefill: errSets, noCovers: errSets, noForkCovers: errSets,
+	} {
+		seed := uint64(0)
+		for seed < 1000 && run(seed, rule) != want {
+			seed++
+		}
+		if seed == 1000 {
+			t.Errorf("without %q no world shows that %v", rule, want)
+		}
+	}
+}
