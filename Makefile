@@ -112,7 +112,7 @@ screenshots: ## pictures of every page into SHOTS, in both themes and three widt
 axe: ## look at every page with axe-core in the languages of READS: both themes, three widths, 200 % zoom
 	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
 
-release: ## packages for SYSTEMS into OUT, for Linux also in FORMATS; EXACT=false is quicker, and not reproducible
+release: ## packages for SYSTEMS into OUT, for Linux also in FORMATS; EXACT=false is quicker, larger, and not reproducible
 	GO='$(GO)' VERSION='$(VERSION)' SYSTEMS='$(SYSTEMS)' FORMATS='$(FORMATS)' EXACT=$(EXACT) OUT='$(abspath $(OUT))' tools/release/release.sh
 
 clean:

@@ -49,8 +49,10 @@ var layers = map[string][]string{
 	"node/files":            {},
 	"node/store":            {"node/files", "crdt/reason", "crdt/record"},
 	"node/album":            {"node/files", "crdt/blob", "crdt/reason", "crdt/record"},
+	"node/past":             {"node/files", "crdt/reason", "crdt/record"},
 	"node/picture":          {"crdt/listing", "crdt/reason"},
 	"node/photos":           {"node/album", "node/picture", "sync/replica", "sync/wire", "crdt/"},
+	"node/eraser":           {"node/photos", "node/store", "crdt/"},
 	"node/courier":          {"node/keys", "node/photos", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
 	"node/places":           {"node/keys", "sync/replica", "sync/wire", "crdt/record"},
 	"node/keys":             {"node/files", "sync/bundle", "crdt/reason", "crdt/record", "crdt/text"},
@@ -58,15 +60,16 @@ var layers = map[string][]string{
 	"node/wish":             {"node/desk", "node/keys", "crdt/"},
 	"node/clock":            {"sync/replica", "crdt/"},
 	"node/oracle":           {"node/desk", "node/store", "crdt/"},
+	"node/attention":        {"node/desk", "node/store", "crdt/"},
 	"node/once":             {"node/store", "crdt/"},
 	"node/vigil":            {"node/keys", "crdt/"},
 	"node/backup":           {"node/files", "node/album", "node/desk", "node/keys", "node/store", "sync/bundle", "crdt/"},
-	"node":                  {"node/backup", "node/clock", "node/courier", "node/desk", "node/once", "node/oracle", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
+	"node":                  {"node/attention", "node/backup", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
 	"node/start":            {"node", "node/album", "node/backup", "node/desk", "node/store", "node/keys", "crdt/"},
 	"node/nodetest":         {"node", "node/start", "node/desk", "node/oracle", "node/wish", "node/store", "node/keys", "sync/replica", "sync/wire", "crdt/"},
 	"node/nodetest/machine": {},
 	"ui/words":              {"crdt/reason", "crdt/record"},
-	"ui/api":                {"node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/wish", "crdt/"},
+	"ui/api":                {"node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
 	"ui/web":                {"ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/web/fetch":          {},
 	"cmd/bench": {
@@ -77,6 +80,8 @@ var layers = map[string][]string{
 		"ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
 		"node/files", "node/wish", "sync/p2p", "crdt/",
 	},
+
+	"sync/p2p/noasn": {}, "node/store/notrace": {}, "node/store/notrace/attribute": {}, // see go.mod
 }
 
 // owners are the libraries that one package alone may import.

@@ -43,6 +43,17 @@ func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
 	return n.ask(ctx, func() { f(n.desk()) })
 }
 
+// atDesk is do for what needs a co-op that can be shown.
+func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
+	return n.do(ctx, func() error {
+		d := n.desk()
+		if d.State == nil || !d.Known {
+			return d.NotIn
+		}
+		return f(d)
+	})
+}
+
 func (n *Node) grant(w wish.Wish) (ids []record.ID, err error) {
 	statements, err := n.permitted(w)
 	if err != nil {

@@ -39,6 +39,8 @@ func (n *Node) event(e replica.Event) {
 		} else {
 			n.accuse(reason.New("peer/flood", who, e.Count, why))
 		}
+	case replica.EventDelayed:
+		n.say(why)
 	case replica.EventGarbage:
 		n.accuse(reason.New("peer/garbage", who, why))
 	case replica.EventGap:
@@ -123,7 +125,7 @@ func (n *Node) atDoor(d door) {
 
 // readDoor reads what a node was told before it was stopped.
 func readDoor(s *store.Store) (d door, err error) {
-	_, err = readSmall(s, doorName, &d)
+	_, err = s.ReadSmall(doorName, &d)
 	return d, err
 }
 

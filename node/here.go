@@ -15,7 +15,7 @@ func (n *Node) desk() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load, Here: n.here(),
 		Lately: &n.lately}
 	if n.replica != nil {
-		d.Peers = n.replica.Peers()
+		d.Peers, d.Delays = n.replica.Peers(), n.replica.Delays()
 		n.others.See(n.coop, d.Peers)
 		d.Others = n.others.Clone()
 		desk.DropCards(n.cards, d.Peers, n.coop.Introduced)
@@ -39,17 +39,18 @@ func (n *Node) here() desk.Here {
 	secrets := n.cfg.Home.Secrets()
 	h := desk.Here{
 		Proof: n.vigil.Fork, Events: slices.Clone(n.told), Waits: ifSaid(n.door.Waits), ShutOut: ifSaid(n.door.ShutOut),
-		Words: secrets.Words != "", Card: n.cardWords, Hidden: n.hidden,
-		Seen: n.seen, Threads: n.threads, Guard: n.Latch.Guard(), Locked: n.Latch.Locked(),
+		Words: secrets.Words != "", Card: n.cardWords, Guard: n.Latch.Guard(), Locked: n.Latch.Locked(),
 		HasPhoto: n.photos.Has, Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
+	n.Lay(&h)
 	if n.replica != nil {
 		n.watch.look()
 		h.Joined, h.Clock, h.ClockBlocked = n.replica.Joined(), n.watch.shown.Why, n.watch.shown.Blocked
 	}
 	h.Known = h.Joined || secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors)
-	if n.network != nil {
-		h.Addrs, h.Relays = n.network.Addrs(), n.network.Relays()
+	none := func() []string { return nil }
+	if h.Addrs, h.Relays = none, none; n.network != nil {
+		h.Addrs, h.Relays = n.network.Addrs, n.network.Relays
 	}
 	h.NotIn = reason.New("node/not-admitted")
 	if why := n.vigil.Why(); why != nil {
@@ -84,9 +85,6 @@ func (n *Node) cannotWrite() *reason.Reason {
 // there is no other copy of this home.
 func (n *Node) TrustHome(ctx context.Context) error {
 	return n.do(ctx, func() error {
-		if err := n.Latch.Pass(); err != nil {
-			return err
-		}
 		if why := n.vigil.Never(); why != nil {
 			return why
 		}
@@ -94,5 +92,20 @@ func (n *Node) TrustHome(ctx context.Context) error {
 			return reason.New("home/nothing-to-trust")
 		}
 		return n.vigil.Trust()
+	})
+}
+
+// Allow takes what is delayed of somebody, who is named as people type it, and lets them bring more.
+func (n *Node) Allow(ctx context.Context, who string) error {
+	return n.do(ctx, func() error {
+		d := n.desk()
+		if d.State == nil { // a newcomer may need it in order to join
+			return d.NotIn
+		}
+		m, err := desk.FindMember(d.State, who)
+		if err == nil {
+			n.replica.Allow(m.ID)
+		}
+		return err
 	})
 }

@@ -28,7 +28,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 		Coop: n.coop, CoopID: secrets.Coop, Key: key, Forked: n.vigil.Fork != nil, Device: key.Public(),
 		Transport: transport, TransportKey: transportKey, Secret: secrets.Network,
 		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed),
-		Load:  func(ref history.Ref) (*record.Record, error) { return n.cfg.Store.Record(int(ref)) },
+		Load:  func(ref history.Ref) (*record.Record, error) { return n.ahead.Record(int(ref)) },
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))
@@ -84,9 +84,6 @@ func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err err
 
 // ForgetWords takes the root key off this computer, see keys.Home.ForgetWords.
 func (n *Node) ForgetWords(ctx context.Context, paper string) error {
-	if err := n.Latch.Pass(); err != nil {
-		return err
-	}
 	return n.do(ctx, func() error { return n.cfg.Home.ForgetWords(paper) })
 }
 

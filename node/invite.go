@@ -1,7 +1,6 @@
 package node
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/once"
+	"coop/node/places"
 	"coop/node/wish"
 )
 
@@ -100,7 +100,7 @@ func forLost(a *wish.Author, typed string, code *member.Invite) error {
 // newCode is an invite to this co-op as it stands, for a newcomer. Lasts is 0 for as long as the
 // bylaws say.
 func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (member.Invite, error) {
-	if err := cmp.Or(n.Latch.Pass(), n.watch.trusted()); err != nil {
+	if err := n.watch.trusted(); err != nil {
 		return member.Invite{}, err
 	}
 	people := d.State.People
@@ -110,7 +110,7 @@ func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (
 	code := member.Invite{
 		Coop: people.Coop, CoopName: people.Name, Seed: once.Seed(ctx, n.cfg.Home.Secrets().Transport),
 		Secret:  n.cfg.Home.Secrets().Network,
-		Addrs:   n.places.ForInvite(),
+		Addrs:   places.ForInvite(d.Addrs(), d.Relays()),
 		Anchors: desk.AnchorsHash(d.Coop.Minutes().Anchors()), Leader: d.State.Last, Agreement: people.Agreement,
 		Expires: d.Now.Add(lasts).UnixMilli(),
 	}

@@ -23,11 +23,14 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/attention"
 	"coop/node/backup"
 	"coop/node/desk"
+	"coop/node/eraser"
 	"coop/node/keys"
 	"coop/node/once"
 	"coop/node/oracle"
+	"coop/node/past"
 	"coop/node/photos"
 	"coop/node/places"
 	"coop/node/store"
@@ -93,18 +96,17 @@ type Node struct {
 	// The rest belongs to the loop.
 	after     []func(error) // to call when what was handled is durable
 	broken    error         // the store failed: nothing more is taken or written
-	begun     bool          // the next commit has something to finish
-	snapshot  int           // records the cached fold covers
-	stored    []record.ID   // anchors that the home keeps
-	joined    bool          // it was in its co-op, and holds what it held then
+	ahead     store.Ahead
+	begun     bool        // the next commit has something to finish
+	snapshot  int         // records the cached fold covers
+	stored    []record.ID // anchors that the home keeps
+	joined    bool        // it was in its co-op, and holds what it held then
 	cards     map[record.Key]desk.Card
 	cardWords func() string // of the card that this computer shows at doors
 	door      door
-	hidden    []record.ID   // see desk.Here; replaced, never changed
-	seen      desk.Seen     // see desk.Here
-	threads   []desk.Thread // see desk.Here; replaced, never changed
-	lately    desk.Lately   // see desk.Desk
+	lately    desk.Lately // see desk.Desk
 
+	eraser eraser.Eraser
 	others desk.Others
 	vigil  *vigil.Vigil
 	watch  watch
@@ -113,9 +115,11 @@ type Node struct {
 	photos *photos.Photos // works beside the loop
 	Oracle *oracle.Oracle // likewise
 	*news
+	*attention.Attention
 
 	Backups *backup.Maker // works beside the loop
 	Latch   *keys.Latch   // likewise
+	Past    past.Shelf    // likewise
 }
 
 // ErrClosed says that the node is closed.
@@ -139,6 +143,7 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.replica = replica.New(rc)
+	n.replica.ResumeAllowances(cfg.Now(), cfg.Store.Cache(allowancesCache))
 	n.vigil.Sign = n.replica.Unlock
 	n.places = places.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if n.vigil.Fork == nil && cfg.Store.Fixed() == nil { // else nothing is ever signed
@@ -148,6 +153,9 @@ func Open(cfg Config) (*Node, error) {
 	if err := n.watch.begin(); err != nil {
 		return nil, err
 	}
+	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.wake,
+		Recache: func() { n.snapshot = 0; n.saveFold() }}
+	n.eraser.Resume()
 	go n.loop()
 	return n, nil
 }
@@ -157,7 +165,9 @@ func read(cfg Config) (*Node, error) {
 	n := &Node{
 		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
 		news: &news{log: cfg.Log, clock: cfg.Now, followers: map[chan struct{}]struct{}{}},
+		Past: past.Shelf(cfg.Home.PastDir()),
 	}
+	n.ahead.Store = cfg.Store
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
 	n.Oracle, err = oracle.Open(oracle.Config{
@@ -170,18 +180,17 @@ func read(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log, Say: n.say}
-	var noDoor, noHidden, noSeen, noShared, noPhotos error
+	var noDoor, noSeen, noShared, noPhotos error
 	n.door, noDoor = readDoor(cfg.Store)
-	n.hidden, noHidden = readHidden(cfg.Store)
-	n.seen, n.threads, noSeen = readSeen(cfg.Store)
+	n.Attention, noSeen = attention.Read(cfg.Store, n.atDesk, n.wake)
 	n.others, noShared = readOthers(cfg.Store)
 	n.photos, noPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if noPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
-			Stopped: n.stopped, Settings: []string{hiddenName, seenName, threadsName}}
+			Stopped: n.stopped, Settings: attention.Names}
 		noPhotos = n.Backups.Read()
 	}
-	return n, errors.Join(n.vigil.ReadFork(), noDoor, noHidden, noSeen, noShared, noPhotos)
+	return n, errors.Join(n.vigil.ReadFork(), noDoor, noSeen, noShared, noPhotos)
 }
 
 // load returns a record the node holds. One that cannot be read any more stops
@@ -192,7 +201,7 @@ func (n *Node) load(ref history.Ref) *record.Record {
 	if n.replica != nil {
 		r, err = n.replica.Load(ref)
 	} else {
-		r, err = n.cfg.Store.Record(int(ref))
+		r, err = n.ahead.Record(int(ref))
 	}
 	if err != nil {
 		panic(unreadable{err})
@@ -225,7 +234,7 @@ func (n *Node) restore() error {
 	return nil
 }
 
-const foldCache = "fold"
+const foldCache, allowancesCache = "fold", "allowances"
 
 // keep has the home know what it must know without the store: that this node has
 // joined, for should what its invite names ever be taken back it is a member's node
@@ -268,7 +277,9 @@ func (n *Node) loop() {
 		case <-n.quit:
 			n.drain()
 			n.commit()
+			n.eraser.Scrub()
 			n.saveFold()
+			_ = n.cfg.Store.PutCache(allowancesCache, n.replica.Allowances()) // else they are full at the next start
 			n.places.Keep()
 			if n.network != nil {
 				keepOthers(n.others, n.cfg.Store, n.cfg.Log)
@@ -283,7 +294,7 @@ func (n *Node) loop() {
 		}
 		n.commit()
 		left, waits := n.places.SeeTo(n.cfg.Now())
-		wait := n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now())
+		wait := n.eraser.SeeTo(n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now()))
 		if waits {
 			wait = min(wait, left)
 		}
@@ -392,7 +403,8 @@ func (n *Node) commit() {
 		}
 	}
 	if err == nil {
-		if err = n.keep(); err != nil {
+		bodies := func() error { return n.coop.StoreBodies(n.eraser.Replace) }
+		if err = cmp.Or(n.keep(), n.guard(bodies)); err != nil {
 			n.fail(err)
 			err = n.broken
 		}
@@ -411,9 +423,15 @@ func (n *Node) commit() {
 	if len(out.Events) > 0 {
 		n.commit()
 	}
-	if n.coop.History().Len()-n.snapshot >= max(snapshotEvery, n.snapshot/2) {
+	if n.coop.History().Len()-n.snapshot >= max(snapshotEvery, n.snapshot/2) && len(out.Store) == 0 && !n.receives() {
 		n.saveFold()
 	}
+}
+
+// receives reports whether a peer is still sending many records, and no more came than a start folds in seconds.
+func (n *Node) receives() bool {
+	sends := func(p replica.Peer) bool { return p.Left > 0 }
+	return n.coop.History().Len()-n.snapshot < 50*snapshotEvery && slices.ContainsFunc(n.replica.Peers(), sends)
 }
 
 // tell hands the replica's output to the network and to people.

@@ -443,7 +443,7 @@ func TestSync(t *testing.T) {
 	nodetest.Refuse(t, bo.Sync(t.Context(), "Ana"), "peer/not-connected", "Ana")
 	nodetest.Refuse(t, bo.Sync(t.Context(), "/street/Zoe/p2p/Zoe"), "peer/silent", "/street/Zoe/p2p/Zoe")
 	nodetest.Refuse(t, bo.Sync(t.Context(), "/street/Zoe"), "address/no-peer", "/street/Zoe")
-	asks(ana.See().Addrs[0])
+	asks(ana.See().Addrs()[0])
 	nodetest.AwaitSame(ana, bo)
 	asks("Ana")
 

@@ -13,7 +13,7 @@ const othersName = "others"
 // readOthers reads what was seen of other computers when this node last ran.
 func readOthers(s *store.Store) (desk.Others, error) {
 	var kept []desk.Sighting
-	_, err := readSmall(s, othersName, &kept)
+	_, err := s.ReadSmall(othersName, &kept)
 	return desk.NewOthers(kept), err
 }
 

@@ -54,7 +54,7 @@ func (n *Node) photosNamed() *photos.Names {
 	if n.coop.History().Len() == 0 || !n.replica.Joined() {
 		return nil
 	}
-	s := &photos.Names{State: n.coop.State(), Hidden: n.hidden, Now: n.cfg.Now().UnixMilli()}
+	s := &photos.Names{State: n.coop.State(), Hidden: n.Hidden(), Now: n.cfg.Now().UnixMilli()}
 	me, _ := s.State.People.Author(n.cfg.Home.Device().Public())
 	s.Me = me.ID
 	return s

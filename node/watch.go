@@ -33,7 +33,7 @@ const (
 // begin reads what is kept of the clock. A home that kept nothing yet knows from its own
 // records what it showed.
 func (w *watch) begin() error {
-	written, err := readSmall(w.cfg.Store, watchName, &w.Clock)
+	written, err := w.cfg.Store.ReadSmall(watchName, &w.Clock)
 	if err != nil {
 		return err
 	}
@@ -86,9 +86,6 @@ func (w *watch) trusted() error {
 
 // ClockOK notes that this computer's person says that its clock is right.
 func (n *Node) ClockOK(ctx context.Context) error {
-	if err := n.Latch.Pass(); err != nil {
-		return err
-	}
 	return n.do(ctx, func() error {
 		n.watch.Right(n.cfg.Now().UnixMilli(), clock.Others(n.replica.Peers(), n.coop))
 		n.watch.look()

@@ -6,6 +6,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"flag"
@@ -13,12 +14,12 @@ import (
 	"io"
 	"log"
 	"log/slog"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -26,6 +27,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
+	"coop/sync/flood"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -38,6 +40,7 @@ type result struct {
 	Unit  string  `json:"unit"`
 	Raw   float64 `json:"raw,omitempty"` // what is possible at most, in the same unit
 	Ratio float64 `json:"ratio,omitempty"`
+	Slow  bool    `json:"slow_disk,omitempty"`
 	Runs  int     `json:"runs"`
 }
 
@@ -67,20 +70,29 @@ var works = []work{
 	{"W3", (*bench).burst, []string{"W3"}},
 	{"W4", (*bench).difference, []string{"W4", "W4 wire"}},
 	{"W5", (*bench).start, []string{"W5", "W5 memory"}},
-	{"W6", (*bench).fanOut, []string{"W6 p50", "W6 p99", "W6 burst"}},
+	{"W6", (*bench).fanOut, []string{"W6 p50", "W6 p99", "W6 burst", "W6 wire an item"}},
 	{"minuted", (*bench).minuted, []string{"act to minuted p50, 4 tellers", "act to minuted p99, 4 tellers"}},
 	{"page", (*bench).page, []string{"list of all listings", "search"}},
 	{"answers", (*bench).answers, append([]string{
 		"answer status", "answer proposals", "answer listings", "answer payments", "answer status after a record",
 	}, pageLines()...)},
+	{"idle", (*bench).idle, []string{"idle", "idle memory", "idle disk", "idle wire a minute"}},
+	growth("growth", 1e3, 1e4, 1e5),
+	liars("floods", megabytes(1)),
 }
 
-// large is a work too long to be in every run.
-var large = work{"W1 100k", func(b *bench) { b.catchUp(b.size(100000)) }, caughtUpLines("W1")}
+// large are works too long to be in every run.
+var large = []work{
+	{"W1 100k", func(b *bench) { b.catchUp(b.size(100000)) }, caughtUpLines("W1")},
+	growth("million", 1e6),
+	liars("floods 10 MB", megabytes(10)),
+	liars("tiny acts", flood.Size{Records: 100000, Bytes: math.MaxInt}, tinyActs...),
+}
 
 // caughtUpLines are the lines that newcomers prints.
 func caughtUpLines(name string) []string {
-	return []string{name, name + " first", name + " wire a record", name + " peak memory", name + " disk"}
+	return []string{name, name + " first", name + " wire a record", name + " peak memory", name + " disk",
+		name + " syncs of the newcomer"}
 }
 
 // workMost is how long a work may take in small, on a slow and busy machine.
@@ -90,9 +102,12 @@ func main() {
 	log.SetOutput(io.Discard)
 	runs := flag.Int("runs", 3, "of which the median counts")
 	only := flag.String("only", "", "one work, such as W2")
-	withLarge := flag.Bool("large", false, "W1 with 100,000 listings too")
+	withLarge := flag.Bool("large", false, "also the works that take minutes each")
 	small := flag.Bool("small", false, "every work with a few items: shows that it runs, measures nothing")
+	flag.StringVar(&profiles, "profiles", "", "a folder for profiles of the processor, of allocations and of blocking")
+	flag.DurationVar(&disk.slower, "sync", 0, "how much longer each sync of records takes")
 	flag.Parse()
+	defer profile(cmp.Or(flag.Arg(0), "bench"))()
 	if flag.NArg() > 0 {
 		check(child(flag.Args()))
 		return
@@ -103,8 +118,13 @@ func main() {
 	check(os.Setenv("XDG_RUNTIME_DIR", dir)) // what homes keep in memory goes too
 	b := &bench{ctx: context.Background(), dir: dir, runs: *runs, small: *small}
 	all := works
-	if *withLarge {
-		all = append(all, large)
+	for _, w := range works {
+		if slices.Contains([]string{"W1 10k", "append", "W2", "W3", "W4", "W6", "minuted"}, w.name) {
+			all = append(all, onSlowDisk(w))
+		}
+	}
+	if *withLarge || *only != "" || *small {
+		all = append(all, large...)
 	}
 	ran := false
 	for _, w := range all {
@@ -137,6 +157,9 @@ func (b *bench) size(n int) int {
 	if b.small {
 		return max(n/500, 4)
 	}
+	if disk.slower > 0 {
+		return max(n/20, 10)
+	}
 	return n
 }
 
@@ -157,7 +180,7 @@ func (b *bench) home() string {
 // print prints the medians of what was measured. Without raw, or without a
 // measure of it, there is no ratio.
 func (b *bench) print(work string, n int, unit string, values, raw []float64) {
-	r := result{Work: work, N: n, Unit: unit, Value: round(median(values)), Runs: len(values)}
+	r := result{Work: work, N: n, Unit: unit, Value: round(median(values)), Runs: len(values), Slow: disk.slower > 0}
 	if m := median(raw); m > 0 {
 		r.Raw, r.Ratio = round(m), round(median(values)/m)
 	}
@@ -235,7 +258,7 @@ func (b *bench) appends() {
 // newcomers lets empty nodes, each a process of its own, join a node and hold so
 // many listings, and prints what that took.
 func (b *bench) newcomers(work string, n int, a *peer, listings int) {
-	var all, first, wire, peak, disk, raw []float64
+	var all, first, wire, peak, files, syncs, raw []float64
 	for i := range b.runs {
 		raw = append(raw, a.rawCatchUp(b.home()))
 		dir := b.home()
@@ -245,13 +268,14 @@ func (b *bench) newcomers(work string, n int, a *peer, listings int) {
 		records := float64(a.view().State.Records)
 		all, first = append(all, got.All), append(first, got.First)
 		wire, peak = append(wire, float64(got.Bytes)/records), append(peak, got.Peak)
-		disk = append(disk, diskUse(dir))
+		files, syncs = append(files, diskUse(dir)), append(syncs, float64(got.Syncs))
 	}
 	b.print(work, n, "s", all, raw)
 	b.print(work+" first", n, "s", first, nil)
 	b.print(work+" wire a record", n, "B", wire, nil)
 	b.print(work+" peak memory", n, "MB", peak, nil)
-	b.print(work+" disk", n, "MB", disk, nil)
+	b.print(work+" disk", n, "MB", files, nil)
+	b.print(work+" syncs of the newcomer", n, "syncs", syncs, nil)
 }
 
 // proposals is W1 with acts: proposals with a text, and a vote on each.
@@ -378,13 +402,15 @@ func (b *bench) start() {
 func (b *bench) fanOut() {
 	const nodes = 8
 	n := b.size(200)
-	var p50, p99, burst, raw50, raw99 []float64
+	var p50, p99, burst, wire, raw50, raw99 []float64
 	for range b.runs {
 		peers := b.group(nodes)
+		sent := loopback()
 		var took []float64
 		for i := range n {
 			took = append(took, spread(peers, i))
 		}
+		wire = append(wire, (loopback()-sent)/1000/float64(n))
 		began := time.Now()
 		write(peers[0], n, 4)
 		for _, p := range peers[1:] {
@@ -399,6 +425,7 @@ func (b *bench) fanOut() {
 	b.print("W6 p50", n, "ms", p50, raw50)
 	b.print("W6 p99", n, "ms", p99, raw99)
 	b.print("W6 burst", n, "s", burst, nil)
+	b.print("W6 wire an item", n, "kB", wire, nil)
 }
 
 // minuted measures from an act until it is in the minutes, with four tellers.
@@ -510,6 +537,7 @@ func asked[Q, A any](b *bench, client *api.Client, r api.Route[Q, A], q Q, befor
 func (b *bench) child(out any, args ...string) {
 	program, err := os.Executable()
 	check(err)
+	args = append([]string{"-profiles", profiles, "-sync", disk.slower.String()}, args...)
 	c := exec.CommandContext(b.ctx, program, args...)
 	c.Stderr = os.Stderr
 	answer, err := c.Output()
@@ -519,9 +547,9 @@ func (b *bench) child(out any, args ...string) {
 
 // caughtUp is what a newcomer's process tells.
 type caughtUp struct {
-	First, All float64 // seconds
-	Bytes      int64
-	Peak       float64 // megabytes of memory
+	First, All   float64 // seconds
+	Bytes, Syncs int64
+	Peak         float64 // megabytes of memory
 }
 
 // child is what a process does that is measured as a whole.
@@ -544,6 +572,10 @@ func child(args []string) error {
 		}
 		p.close()
 		return json.NewEncoder(os.Stdout).Encode(peakMemory())
+	case "idle":
+		return json.NewEncoder(os.Stdout).Encode(rest(args[1], args[2], args[3]))
+	case "town":
+		return json.NewEncoder(os.Stdout).Encode(visit(ctx, args[1]))
 	case "join":
 		return joinAndTell(ctx, args[1], args[2], args[3], args[4])
 	}
@@ -567,18 +599,13 @@ func joinAndTell(ctx context.Context, dir, code, name, count string) error {
 	})
 	out.All, out.Bytes = seconds(began), p.net.Received.Load()
 	p.close()
-	out.Peak = peakMemory()
+	out.Peak, out.Syncs = peakMemory(), disk.syncs.Load()
 	return json.NewEncoder(os.Stdout).Encode(out)
 }
 
 // peakMemory returns the megabytes this process held at most, 0 where the system
 // does not tell. (What wait4 tells begins with what the parent held.)
-func peakMemory() (megabytes float64) {
-	b, _ := os.ReadFile("/proc/self/status")
-	_, line, _ := strings.Cut(string(b), "VmHWM:")
-	fmt.Sscan(line, &megabytes)
-	return megabytes / 1024
-}
+func peakMemory() float64 { return counter("/proc/self/status", "VmHWM:") / 1024 }
 
 func quietLog() *slog.Logger { return slog.New(slog.NewTextHandler(io.Discard, nil)) }
 

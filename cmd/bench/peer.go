@@ -36,7 +36,7 @@ func openPeer(dir string) (p *peer, err error) {
 }
 
 func (p *peer) open() (err error) {
-	if p.store, err = store.Open(p.home.StoreDir()); err != nil {
+	if p.store, err = openStore(p.home.StoreDir(), true); err != nil {
 		return err
 	}
 	cfg := node.Config{Home: p.home, Store: p.store, Now: time.Now, Log: quietLog(), Agent: "bench"}

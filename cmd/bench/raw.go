@@ -34,7 +34,7 @@ type raw struct {
 }
 
 func newRaw(dir string, seed byte) *raw {
-	s, err := store.Open(dir)
+	s, err := openStore(dir, false)
 	check(err)
 	r := &raw{dir: dir, store: s, got: make(chan int, 1<<16), live: make(chan replica.SessionID, 8)}
 	r.net, err = p2p.New(context.Background(), p2p.Config{
@@ -214,7 +214,7 @@ func awaitAll(group []*raw) bool {
 // rawWrites returns how many milliseconds each of n synced writes takes.
 func (p *peer) rawWrites(n int) (took []float64) {
 	rs := p.records()
-	s, err := store.Open(p.dir + "raw")
+	s, err := openStore(p.dir+"raw", false)
 	check(err)
 	defer os.RemoveAll(p.dir + "raw")
 	defer s.Close()
@@ -234,7 +234,7 @@ func rawOpen(dir string) error {
 		return err
 	}
 	defer home.Close()
-	s, err := store.Open(home.StoreDir())
+	s, err := openStore(home.StoreDir(), false)
 	if err != nil {
 		return err
 	}

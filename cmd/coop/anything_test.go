@@ -73,6 +73,10 @@ func TestAnythingIsShown(t *testing.T) {
 	for _, read := range reads {
 		shown(t, home, read)
 	}
+	other := filepath.Join(shortDir(t), "other")
+	coop.Execute(other, "found", "--name", "Garden", "--as", "Bo")
+	shown(t, other, []string{"past", "import", filepath.Join(files, "ledger")})
+	shown(t, other, []string{"past", "show", state.People.Name})
 	files = t.TempDir()
 	for i, args := range exports(state) {
 		args = append(append([]string{"--home", home}, args...), filepath.Join(files, fmt.Sprint(i)))

@@ -31,6 +31,9 @@ func (t *terminal) comment(c api.Comment) {
 	} else if c.Edited != nil {
 		about = append(about, "edited "+t.when(*c.Edited))
 	}
+	if c.Erasing {
+		about = append(about, "to be erased")
+	}
 	if c.Hidden != nil {
 		about = append(about, "hidden "+line(t.hidden(c.Hidden)))
 	}
@@ -71,7 +74,7 @@ func commentWithdrawCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "withdraw ID", Short: "Take back a comment of yours", Args: args(cobra.ExactArgs(1)),
 		Long: `Takes back a comment of yours. Its place stays, for what others wrote below may answer it; the
-text is shown no more. Who has it on their computer already has it still.`,
+text is shown no more. Who has it on their computer already has it still: see coop erase.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.make(c.Context(), wish.WithdrawComment{ID: a[0]}, "withdrawn")
 		},

@@ -267,7 +267,7 @@ func (t *terminal) proposal(p api.Proposal) {
 	t.fields("status", status, "rule", p.Rule, "votes", tally(p), "by", p.Author.Name, "opened", t.when(p.Opened),
 		"closes", t.whenSet(p.ClosesAt), "minutes", inMinutes(p), "id", p.ID.String())
 	for _, e := range p.Effects {
-		t.fields("effect", said(e.Does), "words", e.Words, "failed", said(e.Failed))
+		t.fields("effect", said(e.Does), "that is", e.Erases, "words", e.Words, "failed", said(e.Failed))
 	}
 	t.fields("careful", unseats(p))
 	t.text(p.Text)

@@ -345,10 +345,10 @@ func TestEffectsTable(t *testing.T) {
 	for _, name := range []string{"Bo", "Chi", "Dee"} {
 		s.run(name, stay("bin/coop join "+code+" --as "+name+" --wait 30s"))
 	}
-	fill := strings.NewReplacer("NAME,NAME", "Bo,Chi", "NAME", "Bo", "VERSION", "2", "OFFICE", "treasurer", "CARD", "zzzzzzzz",
+	fill := strings.NewReplacer("NAME,NAME", "Bo,Chi", "NAME", "Bo", "VERSION", "2", "OFFICE", "treasurer", "CARD", "zzzzzzzz", "ID", "zzzzzzzz",
 		"AMOUNT UNIT", "12.50 hour", "FOR", "roof", "[,PARTS,DAYS]", ",3,30", "CLAUSE=VALUE", "quorum=40")
 	// Where the form is fine but the co-op is not such that it could take place.
-	want := map[string]int{"recover:NAME,CARD": 3, "readmit:NAME": 5, "archive:NAME": 5, "rules:VERSION": 5, "office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3}
+	want := map[string]int{"recover:NAME,CARD": 3, "readmit:NAME": 5, "archive:NAME": 5, "rules:VERSION": 5, "office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3, "erase:ID": 3}
 	for _, form := range forms(documented) {
 		if form == "office:NAME,OFFICE" { // from here on they are members
 			s.run("Ana", `bin/coop vote "$(bin/coop member propose Bo Chi)" yes`)

@@ -182,7 +182,7 @@ if more of them lied than the answer says may have.`,
 			if err != nil {
 				return failure(words.Refused, "", "this file proves nothing: %s", said(&api.AsError(err).Said))
 			}
-			return t.answer(out, func() { t.audited(out) })
+			return t.answer(out, func() { t.verified(out) })
 		},
 	}
 }
@@ -244,6 +244,10 @@ func (t *terminal) audited(a api.Audited) {
 		t.books(books{*a.Accounts, a.Budgets, a.Payments})
 		fmt.Fprintln(t.out, "\nThe balances of each unit add up to zero.")
 	}
+}
+
+func (t *terminal) verified(a api.Audited) {
+	t.audited(a)
 	t.note("✓ the records in this file are signed as they say, and all of this was computed from them alone")
 	t.note("  next: is it your co-op? Its id must be the co-op in: coop status --full. " +
 		"It may be an old file: what came after it is not in it")

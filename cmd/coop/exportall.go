@@ -2,10 +2,14 @@ package main
 
 import (
 	"context"
+	"encoding/csv"
 	"encoding/json"
 	"io"
 	"os"
 	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -15,6 +19,9 @@ import (
 	"coop/ui/api"
 )
 
+// evidenceFile has the signed records of an export.
+const evidenceFile = "evidence"
+
 func exportAllCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "all FOLDER", Short: "Write everything into a new folder, in open formats", Args: args(cobra.ExactArgs(1)),
@@ -22,20 +29,20 @@ func exportAllCmd(t *terminal) *cobra.Command {
 
   *.jsonl       people, bylaws, listings, drafts, proposals with their votes, comments,
                 balances, payments and budgets: one JSON object a line, as --json has them
-  listings.csv  for spreadsheets
+  *.csv         people, listings and payments, for spreadsheets
   documents/    listings, texts and the ledger with their history, as Automerge files
   photos/       those that are on this computer
-  evidence      all signed records, which "coop verify" checks
+  evidence      all signed records, which "coop verify" checks and "coop past import" takes
 
 It has no key in it, and is not encrypted: give it to nobody who may not see all that members
 see. Stop the node first if all files shall be of one moment.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			if err := os.Mkdir(a[0], 0o700); os.IsExist(err) {
-				return usage("%s exists: choose another name", a[0])
-			} else if err != nil {
-				return usage("%v", err)
-			}
 			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
+				if err := os.Mkdir(a[0], 0o700); os.IsExist(err) {
+					return usage("%s exists: choose another name", a[0])
+				} else if err != nil {
+					return usage("%v", err)
+				}
 				e := exporting{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, done: map[record.ID]bool{}}
 				if e.all(); e.err != nil {
 					_ = os.RemoveAll(a[0]) // a part must not pass for the whole
@@ -49,7 +56,7 @@ see. Stop the node first if all files shall be of one moment.`,
 
 func (t *terminal) exported(e exporting) {
 	t.note("✓ written to %s, not encrypted: it has all that members see", e.Folder)
-	t.note("  anybody can check it: coop verify %s", filepath.Join(e.Folder, "evidence"))
+	t.note("  anybody can check it: coop verify %s", filepath.Join(e.Folder, evidenceFile))
 	if !document.HasAutomerge {
 		t.note("! without documents/: this program was built without Automerge")
 	}
@@ -72,16 +79,54 @@ type exporting struct {
 }
 
 func (e *exporting) all() {
-	writeRows(e, "people", every(e, api.MembersR, api.MembersQ{Gone: true}).Members)
+	e.file(evidenceFile, one(e, api.EvidenceR, api.EvidenceQ{}).Evidence) // first, for the lock may refuse it
+	e.people()
 	writeRows(e, "bylaws", one(e, api.BylawsR, api.Nothing{}).Clauses)
 	writeRows(e, "balances", every(e, api.AccountsR, api.AccountQ{}).Balances)
-	writeRows(e, "payments", every(e, api.PaymentsR, api.PaymentsQ{}).Payments)
+	e.payments()
 	writeRows(e, "budgets", every(e, api.BudgetsR, api.BudgetsQ{}).Budgets)
 	e.listings()
 	e.decisions()
 	writeRows(e, "comments", e.comments)
 	e.document("ledger")
-	e.file("evidence", one(e, api.EvidenceR, api.EvidenceQ{}).Evidence)
+}
+
+func (e *exporting) people() {
+	all := every(e, api.MembersR, api.MembersQ{Gone: true}).Members
+	writeRows(e, "people", all)
+	rows := [][]string{{"name", "standing", "offices", "since", "id"}}
+	for _, m := range all {
+		since := ""
+		if m.Since != nil {
+			since = m.Since.Format(time.RFC3339)
+		}
+		rows = append(rows, []string{m.Name, m.Standing, strings.Join(m.Offices, " "), since, m.ID.String()})
+	}
+	e.table("people.csv", rows)
+}
+
+func (e *exporting) payments() {
+	all := every(e, api.PaymentsR, api.PaymentsQ{}).Payments
+	writeRows(e, "payments", all)
+	rows := [][]string{{"time", "from", "to", "amount", "unit", "note", "status", "final", "id", "from_id", "to_id"}}
+	for _, p := range all {
+		if !p.Asked { // a request that was paid would count twice in a sum
+			rows = append(rows, []string{p.Time.Format(time.RFC3339), p.From.Name, p.To.Name, p.Amount, p.Unit, p.Note,
+				p.Status, strconv.FormatBool(p.Minuted), p.ID.String(), p.From.ID.String(), p.To.ID.String()})
+		}
+	}
+	e.table("payments.csv", rows)
+}
+
+// table writes a CSV file in which no spreadsheet runs what people wrote.
+func (e *exporting) table(name string, rows [][]string) {
+	for _, row := range rows {
+		for i := range row {
+			row[i] = listing.Guard(row[i])
+		}
+	}
+	rows[0][0] = "\ufeff" + rows[0][0] // without that mark Excel does not read UTF-8
+	e.write(name, func(to io.Writer) error { return csv.NewWriter(to).WriteAll(rows) })
 }
 
 func (e *exporting) listings() {

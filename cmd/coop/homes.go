@@ -28,6 +28,8 @@ type neighbours struct {
 	f     network
 	lives sync.WaitGroup // of the nodes that were started so
 
+	all bool // the flags are meant for every home
+
 	mu     sync.Mutex
 	failed map[string]error // why a home could not be opened, by folder; guarded by mu
 }
@@ -80,7 +82,7 @@ func (n *neighbours) open(ctx context.Context, dir, passphrase string) (string, 
 	t.guardedBy, t.unasked = passphrase, true
 	t.shows = func(a string) { address <- a }
 	f := network{noMDNS: n.f.noMDNS} // two nodes cannot listen at one address
-	if dir == n.t.home {
+	if n.all || dir == n.t.home {
 		f = n.f
 	}
 	n.lives.Go(func() { ended <- t.liveIn(n.ctx, dir, f) })
@@ -94,6 +96,58 @@ func (n *neighbours) open(ctx context.Context, dir, passphrase string) (string, 
 	case <-ctx.Done():
 		return "", ctx.Err()
 	}
+}
+
+// fitsAll refuses what can be said of one home only.
+func (t *terminal) fitsAll(up *cobra.Command) error {
+	if t.home != "" || slices.ContainsFunc([]string{"listen", "announce", "archive"}, up.Flags().Changed) {
+		return hinted(usage("--home, --coop, --listen, --announce and --archive are about one home, not about --all"),
+			"start that one first, by itself: --all leaves out what runs")
+	}
+	return nil
+}
+
+// openAll starts the node of each home that has none. One that cannot be opened keeps no other from running.
+func (n *neighbours) openAll() error {
+	n.all = true
+	ready := []isReady{}
+	for _, h := range n.taken() {
+		if runs(h.Dir) {
+			n.t.note("  %s runs already", h.Dir)
+		} else if one, err := n.start(h.Dir); err != nil {
+			n.t.note("! %s does not run", h.Dir)
+			n.t.warn(&api.AsError(err).Said)
+		} else {
+			ready = append(ready, one)
+		}
+	}
+	if len(ready) == 0 {
+		return failure(words.Unavailable, "see: coop home list", "no co-op was started")
+	}
+	return n.t.answer(map[string][]isReady{"homes": ready}, func() {
+		for _, one := range ready {
+			fmt.Fprintf(n.t.out, "ready %s\n%s\n", one.Home, one.Window)
+		}
+	})
+}
+
+// start runs a home, and asks at the terminal for its passphrase if it has one.
+func (n *neighbours) start(dir string) (out isReady, err error) {
+	out, n.t.guardedBy = isReady{Ready: true, Home: dir}, ""
+	open := func() (err error) {
+		out.Window, err = n.open(n.ctx, dir, n.t.guardedBy)
+		return err
+	}
+	if err = open(); reason.Is(err, keys.Locked) && n.t.asksPerson() {
+		n.t.note("  %s is locked", dir)
+		err = n.t.withPassphrase(false, open)
+	}
+	if err != nil {
+		return out, err
+	}
+	peers, err := api.Ask(n.ctx, api.Dial(keys.Socket(dir)), api.PeersR, api.Nothing{})
+	out.Addrs = peers.Addrs
+	return out, err
 }
 
 func (n *neighbours) fails(dir string, why error) {
@@ -125,7 +179,7 @@ func (n *neighbours) choose(why error) error {
 	case <-time.After(chooseMost):
 		return why
 	case <-n.ctx.Done():
-		return n.ctx.Err()
+		return nil
 	}
 }
 
@@ -260,15 +314,11 @@ func (t *terminal) removeHome(ctx context.Context, q api.RemoveQ) error {
 	if _, err := ask(t, ctx, api.RemoveR, q); err != nil {
 		return err
 	}
-	err = t.awaitDown(ctx, func(home *keys.Home) error {
-		if !home.Empty() {
-			return failure(words.Failed, "stop what runs on it, and say it again", "%s is still there", dir)
-		}
-		home.RemoveOnClose() // the folder that was just made to look into it
-		return nil
-	})
-	if err != nil {
+	if err := t.awaitDown(ctx); err != nil {
 		return err
+	}
+	if keys.Taken(dir) {
+		return failure(words.Failed, "stop what runs on it, and say it again", "%s is still there", dir)
 	}
 	return t.answer(api.Nothing{}, func() { t.note("✓ the co-op is off this computer; you are still in it") })
 }

@@ -53,14 +53,12 @@ func keysCmd(t *terminal) *cobra.Command {
 			if !t.running() {
 				return notRunning()
 			}
-			if err := t.hearPassphrase(true); err != nil {
-				return err
-			}
-			out, err := ask(t, c.Context(), api.UnlockR, api.UnlockQ{Passphrase: t.guardedBy})
-			if err != nil {
-				return err
-			}
-			return t.answer(out, func() { t.note("✓ unlocked") })
+			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
+				if err := t.unlock(ctx, c, true); err != nil {
+					return err
+				}
+				return t.answer(api.Nothing{}, func() { t.note("✓ unlocked") })
+			})
 		},
 	})
 	return c
@@ -84,7 +82,7 @@ func (t *terminal) protect(ctx context.Context, guard string) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
 		now, err := api.Ask(ctx, c, api.KeysR, api.Nothing{})
 		if err == nil && now.Guard == keys.GuardPassphrase {
-			err = t.hearPassphrase(true)
+			err = t.unlock(ctx, c, true)
 		}
 		q := api.ProtectQ{Guard: guard, Before: t.guardedBy}
 		if err == nil && guard == keys.GuardPassphrase {
@@ -140,16 +138,43 @@ func (t *terminal) hearPassphrase(fromPipe bool) (err error) {
 	return err
 }
 
+// passphraseTries is how often a person is asked for it.
+const passphraseTries = 3
+
+// withPassphrase gets the passphrase and tries it. A person who mistyped it is asked again.
+func (t *terminal) withPassphrase(fromPipe bool, try func() error) error {
+	typed := t.guardedBy == "" && t.getenv("COOP_PASSPHRASE_FILE") == "" && t.asksPerson()
+	for tries := 1; ; tries++ {
+		if err := t.hearPassphrase(fromPipe); err != nil {
+			return err
+		}
+		err := try()
+		if err == nil || !typed || tries == passphraseTries || api.AsError(err).Code != keys.OtherPassphrase {
+			return err
+		}
+		t.guardedBy = ""
+		t.note("! %s", api.AsError(err).Text)
+	}
+}
+
 // openHome opens a home, with its passphrase if it wants one.
 func (t *terminal) openHome(dir string) (*keys.Home, error) {
 	home, err := keys.Open(dir)
 	if !reason.Is(err, keys.Locked) {
 		return home, err
 	}
-	if err := t.hearPassphrase(false); err != nil {
-		return nil, err
-	}
-	return keys.OpenWith(dir, t.guardedBy)
+	err = t.withPassphrase(false, func() (err error) {
+		home, err = keys.OpenWith(dir, t.guardedBy)
+		return err
+	})
+	return home, err
+}
+
+func (t *terminal) unlock(ctx context.Context, c *api.Client, fromPipe bool) error {
+	return t.withPassphrase(fromPipe, func() error {
+		_, err := api.Ask(ctx, c, api.UnlockR, api.UnlockQ{Passphrase: t.guardedBy})
+		return err
+	})
 }
 
 // unlocked does something, and once more with the passphrase where a lock refused it.
@@ -157,10 +182,7 @@ func (t *terminal) unlocked(ctx context.Context, c *api.Client, do func() error)
 	if err := do(); err == nil || api.AsError(err).Code != keys.Locked {
 		return err
 	}
-	if err := t.hearPassphrase(false); err != nil {
-		return err
-	}
-	if _, err := api.Ask(ctx, c, api.UnlockR, api.UnlockQ{Passphrase: t.guardedBy}); err != nil {
+	if err := t.unlock(ctx, c, false); err != nil {
 		return err
 	}
 	return do()

@@ -112,11 +112,11 @@ Join one:   coop join - --as Bo`,
 	root.AddCommand(
 		foundCmd(t), upCmd(t), openCmd(t), joinCmd(t), inviteCmd(t),
 		memberCmd(t), deviceCmd(t), wordsCmd(t), keysCmd(t),
-		listingCmd(t), commentCmd(t), historyCmd(t), hideCmd(t), unhideCmd(t),
+		listingCmd(t), commentCmd(t), historyCmd(t), hideCmd(t), unhideCmd(t), eraseCmd(t),
 		payCmd(t), requestCmd(t), acceptCmd(t), declineCmd(t), cancelCmd(t), ledgerCmd(t),
 		proposalCmd(t), voteCmd(t), bylawsCmd(t), tellersCmd(t),
 		statusCmd(t), newsCmd(t), clockCmd(t), logCmd(t), troubleCmd(t), doctorCmd(t), automergeCmd(),
-		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), verifyCmd(t), backupCmd(t), downCmd(t),
+		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t), downCmd(t),
 		homeCmd(t), serviceCmd(t), menuCmd(t), demoCmd(t), manCmd(root), exitCodesCmd(),
 	)
 	root.SetHelpCommand(helpCmd(root))

@@ -2,8 +2,8 @@ package main
 
 import (
 	"context"
+	_ "embed"
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -31,16 +31,10 @@ const entryName = "coop.desktop"
 // linkType is what desktops call links that begin with "coop:". An invite can be one.
 const linkType = "x-scheme-handler/coop"
 
-const entryText = `[Desktop Entry]
-Type=Application
-Name=Coop
-Comment=What you share, decide and owe each other
-Exec=%s %%u
-Icon=coop
-Terminal=false
-Categories=Office;
-MimeType=` + linkType + `;
-`
+// entryText is what packages install too.
+//
+//go:embed coop.desktop
+var entryText string
 
 func (t *terminal) menu() (m menu, err error) {
 	program, err := os.Executable()
@@ -50,7 +44,7 @@ func (t *terminal) menu() (m menu, err error) {
 	data, err := t.userFolder("XDG_DATA_HOME", ".local/share")
 	m.entry = filepath.Join(data, "applications", entryName)
 	m.icon = filepath.Join(data, "icons/hicolor/scalable/apps/coop.svg")
-	m.text = fmt.Sprintf(entryText, inEntry(program))
+	m.text = strings.Replace(entryText, "Exec=coop", "Exec="+inEntry(program), 1)
 	return m, err
 }
 
@@ -128,7 +122,7 @@ func (t *terminal) habits(home string) web.Habits {
 	m, err := t.menu()
 	h := web.Habits{Menu: err == nil && m.installed(), May: hasStarter(), NoMenu: !hasMenu}
 	if s, err := t.serviceOf(home); err == nil {
-		h.Login = s.installed()
+		h.Login, h.May = s.installed(), h.May && t.noRival(s.home) == nil
 	}
 	return h
 }

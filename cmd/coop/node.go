@@ -3,14 +3,12 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/ui/api"
@@ -246,9 +244,9 @@ func downCmd(t *terminal) *cobra.Command {
 			}
 			out, err := ask(t, c.Context(), api.DownR, api.Nothing{})
 			if err == nil {
-				err = t.awaitDown(c.Context(), func(*keys.Home) error { return nil })
+				err = t.awaitDown(c.Context())
 			}
-			if err != nil && !keys.Guarded(err) { // which only a home says that nobody has open
+			if err != nil {
 				return err
 			}
 			return t.answer(out, func() { t.note("✓ stopped") })
@@ -256,24 +254,12 @@ func downCmd(t *terminal) *cobra.Command {
 	}
 }
 
-// awaitDown waits until the node that was asked to stop has let go of its home, and then looks into it.
-func (t *terminal) awaitDown(ctx context.Context, look func(*keys.Home) error) error {
+// awaitDown waits until the node that was asked to stop has let go of its home.
+func (t *terminal) awaitDown(ctx context.Context) error {
 	dir, err := t.homeDir()
-	if err != nil {
-		return err
+	for err == nil && keys.Busy(dir) {
+		time.Sleep(20 * time.Millisecond)
+		err = ctx.Err()
 	}
-	for {
-		home, err := keys.Open(dir)
-		if err == nil {
-			return errors.Join(look(home), home.Close())
-		}
-		if !reason.Is(err, keys.InUse) {
-			return err
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(20 * time.Millisecond):
-		}
-	}
+	return err
 }

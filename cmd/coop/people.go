@@ -19,8 +19,28 @@ func memberCmd(t *terminal) *cobra.Command {
 		Aliases: []string{"members"},
 	}
 	c.AddCommand(memberListCmd(t), memberShowCmd(t), memberRegisterCmd(t), memberProposeCmd(t), memberWaitingCmd(t),
-		memberAdmitCmd(t), memberRecoverCmd(t), memberRenameCmd(t), memberLeaveCmd(t))
+		memberAdmitCmd(t), memberRecoverCmd(t), memberRenameCmd(t), memberLeaveCmd(t), memberAllowCmd(t))
 	return c
+}
+
+func memberAllowCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "allow NAME", Short: "Take at once what waits of somebody who wrote very much",
+		Args: args(cobra.ExactArgs(1)),
+		Long: `A computer takes only so much of one person at a time; the rest comes slowly, and
+` + "`coop status`" + ` names them. This takes it now. Ask them first what it is: all members
+come to keep it for ever.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			out, err := ask(t, c.Context(), api.AllowR, api.AllowQ{Who: a[0]})
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() {
+				t.note("✓ for a day this computer takes more of %s, and passes it on", a[0])
+				t.note("  if it came in a file, read that again")
+			})
+		},
+	}
 }
 
 func memberListCmd(t *terminal) *cobra.Command {

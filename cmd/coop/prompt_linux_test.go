@@ -128,3 +128,33 @@ func TestPaper(t *testing.T) {
 		t.Errorf("this computer still has %q", still)
 	}
 }
+
+// TestTypo: a mistyped passphrase is asked for again.
+func TestTypo(t *testing.T) {
+	t.Parallel()
+	h := harm{t, shortDir(t), program(t)}
+	h.coop("a", "found", "--name", "Willow Street", "--as", "Ana")
+	protect := exec.Command(program(t), "--home", h.home("a"), "keys", "protect", "passphrase")
+	protect.Stdin = strings.NewReader("plum ladder frost\n")
+	if err := protect.Run(); err != nil {
+		t.Fatal(err)
+	}
+	c, typed, seen := screenOf(t, "--home", h.home("a"), "keys", "show")
+	for i, said := range []string{"plum ladder frots", "plum ladder frost"} {
+		awaits(t, seen, func(s string) bool { return strings.Count(s, "Passphrase: ") > i })
+		fmt.Fprintln(typed, said)
+	}
+	if err := c.Wait(); err != nil {
+		t.Errorf("%v: %s", err, seen())
+	}
+}
+
+// TestWindowEndsWell: Ctrl-C is no failure of a window that runs until then.
+func TestWindowEndsWell(t *testing.T) {
+	c, typed, seen := screenOf(t, "--home", shortDir(t), "--no-browser")
+	awaits(t, seen, func(s string) bool { return strings.Contains(s, "http://") })
+	fmt.Fprint(typed, "\x03")
+	if err := c.Wait(); err != nil {
+		t.Error(err)
+	}
+}

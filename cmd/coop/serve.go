@@ -73,6 +73,12 @@ func (t *terminal) serve(ctx context.Context, dir string, f network, during func
 		t.forsake(p.home, dir)
 		stop()
 	}}
+	process.Relaying, process.SetRelay = net.Relaying, func(on bool) error {
+		if err := p.home.SetRelay(on); err != nil {
+			return err
+		}
+		return net.SetRelay(on)
+	}
 	handler := api.New(p.node, words.English, process)
 	s := &served{parts: p, net: net, client: api.Direct(handler), stopped: ctx}
 	t.window.Attach(p.node, process)
@@ -119,7 +125,7 @@ func (t *terminal) startNetwork(ctx context.Context, p parts, f network) (*p2p.N
 	}
 	net, err := p2p.New(ctx, p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: p.node, Listen: listen, MDNS: !f.noMDNS,
-		Log: t.logger(), Addrs: p.node.KnownAddrs, Relay: f.relay, Announce: f.announce,
+		Log: t.logger(), Addrs: p.node.KnownAddrs, Relay: f.relay || secrets.Relay, Announce: f.announce,
 	})
 	if err != nil {
 		return nil, err

@@ -23,27 +23,49 @@ import (
 // service has the system run the node of a home for as long as its person is logged in.
 type service struct {
 	starter
-	name, path string
-	up         []string // the command, without the person's flags
-	flags      []string
-	asks       bool // its home wants a passphrase
+	home, name, path string
+	up               []string // the command, without the person's flags
+	flags            []string
+	asks             bool // its home wants a passphrase
 }
+
+// allHomes stands in place of a home for the service that runs every one.
+const allHomes = ""
 
 // serviceOf returns the service of a home.
 func (t *terminal) serviceOf(home string) (s service, err error) {
 	program, err := os.Executable()
-	if err == nil {
-		home, err = filepath.Abs(home)
-	}
 	if err != nil {
 		return s, err
 	}
-	s.starter, s.name = starters[runtime.GOOS], "coop-"+notPlain.ReplaceAllString(filepath.Base(home), "-")
+	s.starter, s.name, s.up = starters[runtime.GOOS], "coop", []string{program, "up", "--all"}
+	if home != allHomes {
+		if home, err = filepath.Abs(home); err != nil {
+			return s, err
+		}
+		s.name += "-" + notPlain.ReplaceAllString(filepath.Base(home), "-")
+		s.home, s.asks = home, keys.WantsPassphrase(home)
+		s.up = []string{program, "--home", home, "up", "--no-browser"}
+	}
 	folder, err := t.userFolder(s.variable, s.otherwise)
 	s.path = filepath.Join(folder, fmt.Sprintf(s.file, s.name))
-	s.asks = keys.WantsPassphrase(home)
-	s.up = []string{program, "--home", home, "up", "--no-browser"}
 	return s, err
+}
+
+// noRival refuses a second service for a home: the two would race for it at each login.
+func (t *terminal) noRival(home string) error {
+	for _, h := range (&neighbours{t: t}).taken() {
+		rival, remove := allHomes, "coop service remove --all"
+		if home == allHomes {
+			rival, remove = h.Dir, fmt.Sprintf("coop --home %q service remove", h.Dir)
+		} else if h.Dir != home {
+			continue
+		}
+		if s, err := t.serviceOf(rival); err == nil && s.installed() {
+			return failure(words.Refused, "end that first: "+remove, "%s runs at login already", h.Dir)
+		}
+	}
+	return nil
 }
 
 // installed reports whether the service is there, for this very home: others may be called the same.
@@ -57,14 +79,22 @@ var notPlain = regexp.MustCompile(`[^A-Za-z0-9_]+`)
 
 func serviceCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{Use: "service", Short: "Let the node run whenever you are logged in", GroupID: "node"}
+	all := c.PersistentFlags().Bool("all", false, "one process for every co-op on this computer")
 	c.AddCommand(&cobra.Command{
 		Use: "install [-- FLAGS-OF-UP]", Short: "Start the node at each login, and on Linux now",
 		Example: "coop service install -- --relay", Args: args(cobra.ArbitraryArgs),
 		RunE: func(c *cobra.Command, a []string) error {
-			if up := upCmd(t); up.ParseFlags(a) != nil || up.Flags().NArg() > 0 {
+			up := upCmd(t)
+			if up.ParseFlags(a) != nil || up.Flags().NArg() > 0 {
 				return hinted(usage("`coop up` takes no %q", strings.Join(a, " ")), "see: coop up --help")
 			}
-			s, err := t.ownService()
+			s, err := t.ownService(*all || up.Flags().Changed("all"))
+			if err == nil && s.home == allHomes {
+				err = t.fitsAll(up)
+			}
+			if err == nil {
+				err = t.noRival(s.home)
+			}
 			if s.flags = a; err == nil {
 				err = s.install(c.Context())
 			}
@@ -81,7 +111,10 @@ func serviceCmd(t *terminal) *cobra.Command {
 	}, &cobra.Command{
 		Use: "remove", Short: "End that; the co-op stays on this computer", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
-			s, err := t.ownService()
+			s, err := t.ownService(*all)
+			if err == nil && !s.installed() {
+				err = t.noRival(s.home) // or it would go on running
+			}
 			if err == nil {
 				err = s.remove(c.Context(), "--now")
 			}
@@ -96,10 +129,13 @@ func serviceCmd(t *terminal) *cobra.Command {
 }
 
 // ownService is the service of the home that is meant.
-func (t *terminal) ownService() (s service, err error) {
+func (t *terminal) ownService(all bool) (s service, err error) {
 	if !hasStarter() {
 		return s, failure(words.Unavailable, "have this computer run `coop up` at login in its own way",
 			"this computer has no systemd")
+	}
+	if all {
+		return t.serviceOf(allHomes)
 	}
 	home, err := t.homeDir()
 	if err != nil {

@@ -227,6 +227,7 @@ func (t *terminal) askPaper(ctx context.Context) (paper string, err error) {
 
 func upCmd(t *terminal) *cobra.Command {
 	var f network
+	var all bool
 	c := &cobra.Command{
 		Use: "up", Short: "Run the node until it is stopped", GroupID: "start", Args: args(cobra.NoArgs),
 		Long: `Runs the node in the foreground: it syncs with the other members' nodes and answers
@@ -243,6 +244,12 @@ or ` + "`coop down`" + `; what was acknowledged is on the disk.`,
 			if t.photos < 1 || t.photos > 1<<20 {
 				return usage("--photos is 1 to %d MiB, not %d", 1<<20, t.photos)
 			}
+			if all {
+				if err := t.fitsAll(c); err != nil {
+					return err
+				}
+				return t.withNeighbours(c.Context(), f, (*neighbours).openAll)
+			}
 			dir, err := t.homeDir()
 			if err != nil {
 				return err
@@ -252,6 +259,7 @@ or ` + "`coop down`" + `; what was acknowledged is on the disk.`,
 	}
 	f.bind(t, c)
 	t.browserFlag(c)
+	c.Flags().BoolVar(&all, "all", false, "run every co-op on this computer in this one process, and open no browser")
 	c.Flags().Int64Var(&t.staging, "staging", node.StagedMost>>20,
 		"how much of what may not be taken one person may have wait on this disk, in MiB")
 	c.Flags().Int64Var(&t.photos, "photos", node.PhotosMost>>20,

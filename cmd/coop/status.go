@@ -69,6 +69,12 @@ func (t *terminal) status(s api.Status) {
 		t.fields("offline", said(s.OutOfReach)+"; the bylaws limit what you can pay until then")
 	}
 	t.provisional(s)
+	for _, limit := range s.Limits {
+		t.fields("limit", said(limit))
+	}
+	for _, d := range s.Delayed {
+		t.fields("delayed", said(d.Why))
+	}
 	t.todo(s)
 	if s.News > 0 {
 		t.fields("news", fmt.Sprintf("%d new   coop news", s.News))

@@ -247,6 +247,9 @@ func (t *terminal) listingStatus(l api.Listing) string {
 	if status == "open" && l.Over {
 		status = "over"
 	}
+	if l.Erasing {
+		return "to be erased"
+	}
 	if l.Hidden != nil {
 		status += ", hidden"
 	}

@@ -122,7 +122,10 @@ func (t *terminal) live(ctx context.Context, f network) error {
 		}
 		t.home, t.unasked = dir, true
 		err = t.liveIn(ctx, dir, f)
-		if err == nil || errors.Is(err, context.Canceled) || api.AsError(err).Status == words.Usage {
+		if err == nil || errors.Is(err, context.Canceled) {
+			return nil // Ctrl-C is how it is meant to end
+		}
+		if api.AsError(err).Status == words.Usage {
 			return err
 		}
 		if !reason.Is(err, keys.Locked) { // the page asks
@@ -165,6 +168,9 @@ type steps struct {
 // firstSteps serves the pages on which a person begins, until the home has a co-op. It returns nil
 // where the home has one already.
 func (t *terminal) firstSteps(ctx context.Context, dir string) (*steps, error) {
+	if keys.Taken(dir) { // to open it would cost its passphrase a second time
+		return nil, nil
+	}
 	home, err := t.openInTurn(ctx, dir)
 	if err != nil {
 		return nil, err

@@ -165,6 +165,26 @@ func TestFirstSteps(t *testing.T) {
 	bo.awaits("/", "Nothing waits for you")
 }
 
+// TestRelayPage: the switch holds for the next start too.
+func TestRelayPage(t *testing.T) {
+	h := harm{t, shortDir(t), program(t)}
+	h.coop("a", "found", "--name", "Willow Street", "--as", "Ana")
+	sits := func() *seat {
+		h.up("a")
+		address, err := url.Parse(h.coop("a", "open", "--no-browser"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return before(t, h.home("a"), address)
+	}
+	sits().post("/sync", url.Values{"do": {"relay"}, "on": {"1"}})
+	h.coop("a", "down")
+	ana := sits()
+	ana.awaits("/sync", "Stop passing calls on")
+	ana.post("/sync", url.Values{"do": {"relay"}})
+	ana.awaits("/sync", "Pass calls on")
+}
+
 // TestKeptInTheBrowser: somebody saves a backup in a browser, and puts it back in another.
 func TestKeptInTheBrowser(t *testing.T) {
 	dir := shortDir(t)

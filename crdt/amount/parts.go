@@ -60,8 +60,8 @@ func Take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	if c := clockForm.FindStringSubmatch(rest); c != nil {
 		return clock(p, c)
 	}
-	p.From = strings.TrimSpace(number.FindString(rest))
-	rest = rest[len(number.FindString(rest)):]
+	from := number.FindString(rest)
+	p.From, rest = strings.TrimSpace(from), rest[len(from):]
 	if s := signForm.FindStringSubmatch(rest); s != nil && p.Unit == "" {
 		p.Unit = s[1]
 		if rest = rest[len(s[0]):]; s[2] != "" { // 4€50

@@ -18,8 +18,12 @@ type Acts struct {
 	People    *member.State
 	Proposals *proposal.State
 	Ledger    *ledger.State
-	Hidden    table.Table[record.ID, Hiding] // by the document
+	Hidden    table.Table[record.ID, Hiding]    // by the document
+	Erasures  table.Table[record.ID, record.ID] // by the document: the act or the proposal that erases it
 	Problems  table.Table[record.ID, Problem]
+
+	tallies tallies
+	erased  []record.ID // those of Erasures that came since settleErased, or since this was cloned
 }
 
 func newActs(people *member.State, books *ledger.State) *Acts {
@@ -28,10 +32,13 @@ func newActs(people *member.State, books *ledger.State) *Acts {
 	return a
 }
 
-func (a *Acts) tables() []table.Any { return []table.Any{&a.Hidden, &a.Problems} }
+func (a *Acts) tables() []table.Any {
+	return []table.Any{&a.Hidden, &a.Erasures, &a.Problems, &a.tallies}
+}
 
 func (a *Acts) clone() *Acts {
 	c := *a
+	c.erased = nil
 	c.People, c.Proposals, c.Ledger = a.People.Clone(), a.Proposals.Clone(), a.Ledger.Clone()
 	table.Part(c.tables())
 	return &c
@@ -43,23 +50,14 @@ type part interface {
 	Read([]byte) (rest []byte, err error)
 }
 
-func (a *Acts) parts() []part { return []part{a.People, a.Proposals, a.Ledger, &a.Hidden, &a.Problems} }
+func (a *Acts) parts() []part {
+	return []part{a.People, a.Proposals, a.Ledger, &a.Hidden, &a.Erasures, &a.Problems, &a.tallies}
+}
 
 func (a *Acts) writeTo(w io.Writer) {
 	for _, p := range a.parts() {
 		write(w, p)
 	}
-}
-
-// act is one record in its place in the order. What is no act is needed only
-// to count the device's slots, so its body is not loaded.
-type act struct {
-	vertex history.Vertex
-	record func() *record.Record
-}
-
-func (c *Coop) act(ref history.Ref) act {
-	return act{c.h.At(ref), func() *record.Record { return c.load(ref) }}
 }
 
 // removed reports whether a device is somebody's and was put out.
@@ -70,6 +68,7 @@ func (a *Acts) removed(device record.Key) bool {
 // step is one act being applied.
 type step struct {
 	*Acts
+	h        *history.History
 	at       record.ID
 	asked    mandate     // as of the last time all open proposals were judged
 	departed []record.ID // who left or was expelled by the act
@@ -81,33 +80,30 @@ type mandate struct{ turnover, seating uint64 }
 
 func (a *Acts) mandate() mandate { return mandate{a.People.Turnover, a.People.Seating} }
 
-func (a *Acts) step(at record.ID) *step { return &step{Acts: a, at: at, asked: a.mandate()} }
-
-// apply gives one record to the state machine. It reports whether somebody's
-// devices were put out.
-func (a *Acts) apply(act act) (removed bool) {
-	n := act.vertex
-	if n.Prev == history.None && n.Depth == 1 {
-		return false // the founding record made the state
-	}
-	s := a.step(n.ID)
-	before := a.People.Removals
-	if err := a.People.Advance(n.ID, n.Device, n.Seq); err != nil {
-		a.problem(n, err)
-		return a.People.Removals != before
-	}
-	if kinds[n.Kind].place != inOrder {
-		return false
-	}
-	if err := s.run(act.record()); err != nil {
-		a.problem(n, err)
-	}
-	s.review()
-	return a.People.Removals != before
+func (a *Acts) step(h *history.History, at record.ID) *step {
+	return &step{Acts: a, h: h, at: at, asked: a.mandate()}
 }
 
-func (a *Acts) problem(n history.Vertex, err error) {
-	a.Problems.Put(n.ID, Problem{Record: n.ID, Kind: n.Kind, Device: n.Device, Reason: reason.Agreed(err)})
+// apply gives one record to the state machine. It reports whether somebody's devices were put out. What is no act
+// only counts its device's slots, so its body is not loaded.
+func (c *Coop) apply(a *Acts, w *waiting) (removed bool) {
+	c.work.Folded++
+	n, before := c.h.At(w.ref), a.People.Removals
+	s := a.step(c.h, n.ID)
+	err := a.People.Advance(n.ID, n.Device, n.Seq)
+	if err == nil && kinds[n.Kind].place == inOrder {
+		if w.record == nil {
+			w.record = c.load(w.ref).Remembering()
+		}
+		err = s.run(w.record)
+		c.work.Judged += s.review()
+	} else if err == nil && n.Kind == member.KindReseat {
+		_, err = c.readReseat(w.ref)
+	}
+	if !a.People.Lenient { // nobody is shown that
+		c.noteOutcome(a, w, err)
+	}
+	return a.People.Removals != before
 }
 
 // run gives an act to its subject and lets what it decides take effect.
@@ -154,14 +150,16 @@ func (s *step) judge(id record.ID) {
 
 // review judges all open proposals again, by id, if the mandate has changed, until it
 // changes no more: once for an act and once for each decision, whatever it has of
-// effects. What is not open any more costs nothing.
-func (s *step) review() {
+// effects. What is not open any more costs nothing. It returns how many were judged.
+func (s *step) review() (judged uint64) {
 	for s.asked != s.mandate() {
 		s.asked = s.mandate()
 		for id := range s.Proposals.Undecided.Clone().All() {
 			s.judge(id)
+			judged++
 		}
 	}
+	return judged
 }
 
 // depart settles what somebody who is no longer there leaves behind.
@@ -182,7 +180,7 @@ func (s *step) execute(p proposal.Proposal) {
 }
 
 func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
-	return e.Act(proposal.Subjects{People: s.People, Ledger: s.Ledger, Depart: s.depart}, p)
+	return e.Act(proposal.Subjects{People: s.People, Ledger: s.Ledger, Depart: s.depart, Erase: s.erase}, p)
 }
 
 // Try says why an act of this device would be a Problem now, or nil. Nothing
@@ -190,9 +188,13 @@ func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
 func (c *Coop) Try(device record.Key, kind string, body []byte) error {
 	c.settle()
 	if kind == member.KindReseat {
-		return c.tryReseat(body)
+		return c.tryReseat(device, body)
 	}
-	trial := c.layer.clone().step(record.ID{})
+	// A thief must not keep somebody from putting the stolen device out.
+	if err := c.Backlogged(device); err != nil && kind != member.KindRevoke && kind != member.KindSeatPass {
+		return err
+	}
+	trial := c.layer.clone().step(c.h, record.ID{})
 	return trial.run(&record.Record{Header: record.Header{Coop: c.h.Coop(), Device: device, Kind: kind}, Body: body})
 }
 
@@ -200,7 +202,7 @@ func (c *Coop) Try(device record.Key, kind string, body []byte) error {
 // were all decided now, nil where it could. Nothing is changed.
 func (c *Coop) TryEffects(effects []proposal.Effect) []error {
 	c.settle()
-	trial := c.layer.clone().step(record.ID{})
+	trial := c.layer.clone().step(c.h, record.ID{})
 	errs := make([]error, len(effects))
 	for i, e := range effects {
 		errs[i] = trial.effect(proposal.Proposal{Effects: effects, Voters: proposal.Electorate(trial.People, effects),

@@ -20,10 +20,14 @@ type Contents struct {
 	Comments table.Table[record.ID, listing.Comment]
 	Texts    table.Table[record.ID, proposal.Text]
 	Problems table.Table[record.ID, Problem]
+	Erased   table.Table[record.ID, record.ID] // those of Acts.Erasures that are final
+
+	hollow index // records without a body, by their owner
+	void   index // edits that can be erased and do not count, by the document that they name
 }
 
 func (c *Contents) tables() []table.Any {
-	return []table.Any{&c.Listings, &c.Comments, &c.Texts, &c.Problems}
+	return []table.Any{&c.Listings, &c.Comments, &c.Texts, &c.Problems, &c.Erased, &c.hollow, &c.void}
 }
 
 func newContents() (c Contents) {
@@ -50,10 +54,18 @@ func (c *Coop) foldContent(ref history.Ref) {
 	}
 	doc, err := c.library.Add(ref)
 	switch {
+	case reason.Is(err, "document/hollow"):
+		c.noteHollow(ref, true)
+	case document.Erasable(n.Kind) && c.contents.Erased.Has(doc):
+		c.drop(ref) // an edit of somebody who had not heard of that
 	case err != nil:
+		if n.Kind == document.KindEdit {
+			c.contents.void.Put(entry{Under: doc, Record: n.ID}, true)
+		}
 		p := Problem{Record: n.ID, Kind: n.Kind, Device: n.Device, Reason: reason.Agreed(err)}
 		c.contents.Problems.Put(n.ID, p)
-	case n.Kind == document.KindCreate:
+		c.noteVoid(ref, true)
+	case document.Creates(n.Kind):
 		c.contents.show(c.library, doc)
 	default:
 		c.edited[doc] = true

@@ -4,8 +4,8 @@
 // its own records when one of them arrives. Acts (joining, deciding, paying)
 // are applied one after the other: first those in the minutes, which are
 // final; then, on a copy, those that are not minuted yet, in a provisional
-// order. The state is a function of the set of records held and of nothing
-// else, so two nodes that hold the same records show the same state.
+// order. The state is a function of the set of records and bodies held and of
+// nothing else, so two nodes that hold the same records show the same state.
 //
 // The fold never fails. A record without effect leaves a Problem that says why.
 //
@@ -14,8 +14,6 @@
 package coop
 
 import (
-	"slices"
-
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
@@ -33,28 +31,25 @@ type Source func(history.Ref) *record.Record
 // Coop is one co-op as this node holds it. One goroutine uses it; the states
 // it hands out may be read by others.
 type Coop struct {
-	load     Source
+	bodies
 	h        *history.History
 	library  *document.Library
 	contents Contents
 	edited   map[record.ID]bool // documents whose rows in contents are older than their last edit
+	erasures int                // how many the courses had when contents last followed them
 
-	courses []*course
-	*course                           // the last of courses
-	reseats map[record.ID][]*reseat   // that are held, by what they replace; sorted by id
-	unread  []Reseating               // those that cannot be read
-	anchors map[record.ID][]record.ID // stored before, by the re-seating after which they come
-	holds   map[record.ID]record.ID   // what is held behind such a one
+	courses   []*course
+	*course                                // the last of courses
+	reseats   map[record.ID][]*reseat      // that are held, by what they replace; sorted by id
+	reseatsBy map[record.Key][]history.Ref // the same, by device
+	anchors   map[record.ID][]record.ID    // stored before, by the re-seating after which they come
+	holds     map[record.ID]record.ID      // what is held behind such a one
 
-	pending []history.Ref // not minuted, sorted by Before
-	layer   *Acts         // minuted and pending
-	lenient *Acts         // the same without removals; nil when there are none
-	layered int           // how many of pending are in layer
-	changed uint64        // counts what moved the fold
-	folded  uint64        // counts the acts that were applied to the layer
-
-	troubles   []Trouble // as of troublesAt, a count of changed; nil: nobody asked
-	troublesAt uint64
+	backlog
+	parties parties
+	changed uint64 // counts what moved the fold
+	work    Work
+	shown   shown
 
 	cardOf map[record.Key]record.Key // devices that came by a card of their own, to the root that signed it
 	cards  map[record.Key]int        // how many came so, by root
@@ -68,11 +63,12 @@ type Coop struct {
 // New returns an empty co-op. The first record added must found it.
 func New(load Source) *Coop {
 	c := &Coop{
-		load: load, h: history.New(history.Rules{Introduces: Introduces, Content: isContent}),
+		bodies:   bodies{source: load, unstored: map[history.Ref]*record.Record{}},
+		h:        history.New(history.Rules{Introduces: Introduces, Content: document.Erasable}),
 		contents: newContents(), edited: map[record.ID]bool{},
 		cardOf: map[record.Key]record.Key{}, cards: map[record.Key]int{},
 		course: &course{}, reseats: map[record.ID][]*reseat{}, anchors: map[record.ID][]record.ID{},
-		holds: map[record.ID]record.ID{},
+		holds: map[record.ID]record.ID{}, reseatsBy: map[record.Key][]history.Ref{},
 	}
 	c.library = document.NewLibrary(c.h, c.body, schemas())
 	return c
@@ -83,11 +79,16 @@ func schemas() []document.Schema {
 }
 
 func (c *Coop) body(ref history.Ref) ([]byte, bool) {
-	r := c.adding
-	if r == nil || ref != c.addingAs {
-		r = c.load(ref)
-	}
+	r := c.folding(ref)
 	return r.Body, !r.Hollow
+}
+
+// folding is load for a record that may be the one that is being added.
+func (c *Coop) folding(ref history.Ref) *record.Record {
+	if c.adding != nil && ref == c.addingAs {
+		return c.adding
+	}
+	return c.load(ref)
 }
 
 // Record returns a record that is held, with its body.
@@ -154,7 +155,8 @@ func (c *Coop) begin(r *record.Record, anchors []record.ID) error {
 	m.Add(history.Ref(c.h.Len() - 1))
 	c.course = newCourse(m, acts)
 	c.courses = []*course{c.course}
-	c.layer = c.minuted.clone()
+	c.layer = c.minuted
+	c.pendAnew()
 	c.staleMinutes, c.staleLayer = true, true
 	return nil
 }
@@ -167,18 +169,8 @@ func (c *Coop) fold(ref history.Ref) {
 	c.note(ref)
 	c.noteCard(c.adding)
 	c.foldContent(ref)
-	c.insert(ref)
+	c.pendAdded(ref)
 	c.staleMinutes, c.staleLayer = true, true
-}
-
-// insert puts a record that is not minuted where it belongs in the provisional
-// order. Where that is not the end, the layer is folded anew from the minutes.
-func (c *Coop) insert(ref history.Ref) {
-	at, _ := slices.BinarySearchFunc(c.pending, ref, c.compare)
-	c.pending = slices.Insert(c.pending, at, ref)
-	if at < c.layered {
-		c.layered = -1
-	}
 }
 
 func (c *Coop) compare(a, b history.Ref) int {
@@ -199,6 +191,7 @@ func (c *Coop) settle() {
 	c.settleMinutes()
 	c.staleLayer = false
 	c.changed++
+	c.shown.state, c.shown.troubles = nil, nil
 	c.foldPending()
 	c.layer.Ledger.CheckZero()
 }
@@ -210,48 +203,28 @@ func (c *Coop) settleMinutes() {
 		return
 	}
 	c.staleMinutes = false
+	persons := c.minuted.People.Persons.Len()
 	switch moved, anew := c.settleCourses(); {
 	case anew:
 		c.pendAnew()
 	case moved:
-		c.pending = slices.DeleteFunc(c.pending, c.minutes.Minuted)
-		c.layered = -1
+		c.unpend(persons != c.minuted.People.Persons.Len())
 	}
 }
 
-// pendAnew finds out anew what is not minuted: something was taken back.
-func (c *Coop) pendAnew() {
-	c.pending = c.pending[:0]
-	for ref := range history.Ref(c.h.Len()) {
-		if !c.minutes.Minuted(ref) {
-			c.insert(ref)
-		}
-	}
-	c.layered = -1
+// Work is what a co-op has cost since it was made, in counts that no machine changes. Tests hold by it what a peer
+// can make a node do.
+type Work struct {
+	Folded uint64 // records that were applied to a state
+	Copies uint64 // of a state, by the fold
+	Judged uint64 // proposals that were judged again
+	Steps  uint64 // see history.History.Steps
+	Edits  uint64 // that were run on a replayed document
 }
 
-// Folded returns how many acts were applied to the provisional layer: what it has
-// cost. Tests hold by it what a peer can make a node do.
-func (c *Coop) Folded() uint64 { return c.folded }
-
-// foldPending brings the provisional layer up to date.
-func (c *Coop) foldPending() {
-	if c.layered < 0 {
-		c.layer, c.lenient, c.layered = c.minuted.clone(), nil, 0
-	}
-	for i := c.layered; i < len(c.pending); i++ {
-		a := c.act(c.pending[i])
-		c.folded++
-		removed := c.layer.apply(a)
-		if c.lenient != nil {
-			c.lenient.apply(a)
-		} else if removed {
-			c.lenient = c.minuted.clone()
-			c.lenient.People.Lenient = true
-			for _, ref := range c.pending[:i+1] {
-				c.lenient.apply(c.act(ref))
-			}
-		}
-	}
-	c.layered = len(c.pending)
+// Work returns what the co-op has cost so far.
+func (c *Coop) Work() Work {
+	w := c.work
+	w.Steps, w.Edits = c.h.Steps(), c.library.Runs()
+	return w
 }

@@ -477,6 +477,7 @@ func peopleOf(s *coop.State) []byte {
 	for id, m := range s.People.Members.All() {
 		m.Stirred = 0
 		people.Members.Put(id, m)
+		people.Recount()
 	}
 	people.WriteTo(&b)
 	return b.Bytes()

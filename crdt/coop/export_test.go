@@ -1,4 +1,9 @@
 package coop
 
+import "coop/crdt/record"
+
 // IsContent is for tests that write records of any kind.
 var IsContent = isContent
+
+// Takeable is Takes for a whole record.
+func (c *Coop) Takeable(r *record.Record) bool { return c.Takes(ClaimOf(r)) }

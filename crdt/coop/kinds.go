@@ -30,6 +30,8 @@ type kind struct {
 	place place
 	body  any // a value of the type that its body has; nil: it has none
 
+	weight int // beyond that of its bytes, see MaxProvisional: a signature is checked each time that it is folded
+
 	// act lets it take effect, or says why it has none; nil unless it is inOrder.
 	act func(*step, member.Member, *record.Record) error
 
@@ -44,11 +46,14 @@ func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 // kinds has a row for each kind of record there is. A new act of a subject is a row here, and a
 // case of that subject.
 var kinds = map[string]kind{
-	KindAck:             {place: nowhere},
-	document.KindCreate: {place: content, body: document.Create{}},
-	document.KindEdit:   {place: content, body: document.Edit{}},
-	KindHide:            {act: (*step).moderate, body: HideBody{}},
-	KindShow:            {act: (*step).moderate, body: HideBody{}},
+	KindAck:                 {place: nowhere},
+	document.KindCreate:     {place: content, body: document.Create{}},
+	document.KindEdit:       {place: content, body: document.Edit{}},
+	document.KindCreateText: {place: content, body: document.Create{}},
+	document.KindEditText:   {place: content, body: document.Edit{}},
+	KindErase:               {act: (*step).eraseOwn, body: EraseBody{}},
+	KindHide:                {act: (*step).moderate, body: HideBody{}},
+	KindShow:                {act: (*step).moderate, body: HideBody{}},
 
 	member.KindFound:     {act: (*step).people, introduces: member.Introduces, body: member.FoundBody{}},
 	member.KindInvite:    {act: (*step).people, body: member.InviteBody{}},
@@ -56,12 +61,12 @@ var kinds = map[string]kind{
 	member.KindIntroduce: {act: (*step).people, body: member.Card{}},
 	member.KindAdmit:     {act: (*step).people, introduces: member.Introduces, body: member.Admission{}},
 	member.KindRename:    {act: (*step).people, body: member.NameBody{}},
-	member.KindSpare:     {act: (*step).people, body: member.SpareBody{}},
+	member.KindSpare:     {act: (*step).people, body: member.SpareBody{}, weight: 16},
 	member.KindRotate:    {act: (*step).people, introduces: member.Introduces, body: member.Card{}},
 	member.KindLeave:     {act: (*step).people},
 	member.KindDeviceAdd: {act: (*step).people, introduces: member.Introduces, body: member.DeviceCard{}},
 	member.KindRevoke:    {act: (*step).people, body: member.KeyBody{}},
-	member.KindSeatPass:  {act: (*step).people, body: member.PassBody{}},
+	member.KindSeatPass:  {act: (*step).people, body: member.PassBody{}, weight: 16},
 	member.KindReseat:    {place: apart, body: member.Reseat{}},
 
 	proposal.KindOpen:     {act: (*step).decisions, introduces: proposal.Introduces, body: proposal.OpenBody{}},
@@ -81,7 +86,7 @@ var kinds = map[string]kind{
 // isAct reports whether records of a kind change what is agreed, in the order or apart from it.
 func isAct(kind string) bool { return kinds[kind].place <= apart }
 
-// isContent reports whether records of a kind make or change a document: their bodies can be left out.
+// isContent reports whether records of a kind make or change a document.
 func isContent(kind string) bool { return kinds[kind].place == content }
 
 // NeedsBody reports whether Restored records of a kind must come with their

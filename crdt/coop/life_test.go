@@ -234,14 +234,14 @@ func budget(s *coop.State) (id record.ID) {
 func (l *lived) content(d *desk) (string, []byte) {
 	switch l.IntN(3) {
 	case 0:
-		return document.KindCreate, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "Be kind.")}.Encode()
+		return document.KindCreateText, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "Be kind.")}.Encode()
 	case 1:
 		ops, _ := listing.Draft{Kind: listing.Need, Title: "Eggs", Tags: []string{"a"}}.Create()
 		return document.KindCreate, document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
 	}
 	field := pick(l, []string{"text", "text", "title", "tags"})
 	ops := []document.Op{document.Splice(field, l.IntN(6), l.IntN(2), fmt.Sprint(l.IntN(10)))}
-	return document.KindEdit, document.Edit{Doc: pick(l, l.docs), Ops: ops}.Encode()
+	return pick(l, []string{document.KindEdit, document.KindEditText}), document.Edit{Doc: pick(l, l.docs), Ops: ops}.Encode()
 }
 
 func (l *lived) propose(d *desk, s *coop.State, me member.Member) (string, []byte) {

@@ -294,27 +294,14 @@ func TestContents(t *testing.T) {
 	got, _ = ana.c.State().Listings.Get(apples)
 	equal(t, "title after an edit", got.Title, "Worms")
 
-	text := ana.act(document.KindCreate, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "ab")}.Encode())
+	text := ana.act(document.KindCreateText, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "ab")}.Encode())
 	sync(ana, ben)
-	ana.act(document.KindEdit, document.Edit{Doc: text, Ops: []document.Op{document.Splice("text", 1, 0, "1")}}.Encode())
-	ben.act(document.KindEdit, document.Edit{Doc: text, Ops: []document.Op{document.Splice("text", 2, 0, "2")}}.Encode())
+	ana.act(document.KindEditText, document.Edit{Doc: text, Ops: []document.Op{document.Splice("text", 1, 0, "1")}}.Encode())
+	ben.act(document.KindEditText, document.Edit{Doc: text, Ops: []document.Op{document.Splice("text", 2, 0, "2")}}.Encode())
 	sync(ana, ben)
 	same(ana, ben)
 	both, _ := ana.c.State().Texts.Get(text)
 	equal(t, "text written together", both.Text, "a1b2")
-
-	hollow := ana.held[len(ana.held)-1].Erase()
-	bare := coop.New(ana.load)
-	for _, r := range ana.held {
-		if r.ID == hollow.ID {
-			r = hollow
-		}
-		if _, _, err := bare.Add(r); err != nil {
-			t.Fatal(err)
-		}
-	}
-	p, _ := bare.State().Problems().Get(hollow.ID)
-	refuse(t, p.Reason.Error(), "document/hollow")
 }
 
 // TestPrecedes: of two acts the one comes first that was applied first, whichever is nearer to the

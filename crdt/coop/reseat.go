@@ -20,6 +20,7 @@ type course struct {
 	minutes *minutes.Minutes
 	minuted *Acts // after the last batch
 	opening *Acts // as it was when the open epoch began, to go back to
+	records int   // that are minuted; it is right for the last course
 
 	by    *reseat // that began it; nil: the founding did
 	below *course
@@ -41,6 +42,8 @@ type reseat struct {
 	good    map[record.ID]bool // verdicts on its signatures, as far as they mattered
 	signers []record.ID        // who count
 	why     error              // it does not count on the course it was judged on; nil: it does
+	began   bool               // see takenUp
+	copied  bool               // one with its terms and a greater id has begun
 }
 
 // Reseating is a re-seating for people.
@@ -70,19 +73,48 @@ func (l *course) id() (id record.ID) {
 	return id
 }
 
-// note remembers a record if it is a re-seating, also one that cannot be read.
+// MaxReseats is how many re-seatings of one chain are looked at. Each is judged anew whenever a teller writes, and a
+// co-op needs one in years. It is a constant of the protocol.
+const MaxReseats = 4
+
+// readReseat returns what a re-seating says, or why it never counts. That depends on its past alone.
+func (c *Coop) readReseat(ref history.Ref) (member.Reseat, error) {
+	if err := c.mayReseat(c.h.At(ref).Prev); err != nil {
+		return member.Reseat{}, err
+	}
+	body, _ := c.body(ref)
+	return member.ParseReseat(body)
+}
+
+// mayReseat says that a chain has all its re-seatings up to a record, or nil.
+func (c *Coop) mayReseat(prev history.Ref) error {
+	if prev == history.None {
+		return nil
+	}
+	had := 0
+	for _, earlier := range c.reseatsBy[c.h.At(prev).Device] {
+		if c.h.InPast(earlier, prev) {
+			had++
+		}
+	}
+	if had >= MaxReseats {
+		return reason.New("reseat/too-many", MaxReseats)
+	}
+	return nil
+}
+
+// note remembers a record if it is a re-seating that may count.
 func (c *Coop) note(ref history.Ref) {
 	n := c.h.At(ref)
 	if n.Kind != member.KindReseat {
 		return
 	}
-	body, _ := c.body(ref)
-	r := &reseat{ref: ref, id: n.ID, device: n.Device, good: map[record.ID]bool{}}
-	var err error
-	if r.Reseat, err = member.ParseReseat(body); err != nil {
-		c.unread = append(c.unread, Reseating{Record: n.ID, Device: n.Device, Reason: reason.Agreed(err)})
+	terms, err := c.readReseat(ref)
+	if err != nil {
 		return
 	}
+	r := &reseat{Reseat: terms, ref: ref, id: n.ID, device: n.Device, good: map[record.ID]bool{}}
+	c.reseatsBy[n.Device] = append(c.reseatsBy[n.Device], ref)
 	rs := c.reseats[r.Replaces]
 	at, _ := slices.BinarySearchFunc(rs, r.id, func(o *reseat, id record.ID) int { return o.id.Compare(id) })
 	c.reseats[r.Replaces] = slices.Insert(rs, at, r)
@@ -118,6 +150,7 @@ func (c *Coop) settleCourses() (moved, anew bool) {
 		}
 	}
 	c.course = c.courses[len(c.courses)-1]
+	c.settleErased(anew || c.course != top)
 	return moved, anew || c.course != top
 }
 
@@ -143,7 +176,6 @@ func (c *Coop) settleCourse(l *course) (moved, taken bool) {
 
 // foldNext applies the next batch of a course.
 func (c *Coop) foldNext(l *course) bool {
-	last := l.minutes.Last()
 	b, ok := l.minutes.Next()
 	if !ok {
 		return false
@@ -151,15 +183,12 @@ func (c *Coop) foldNext(l *course) bool {
 	if b.Opens {
 		l.opening = l.minuted.clone()
 	}
-	before, turnover := l.minuted.People.Tellers, l.minuted.People.Turnover
-	voters, counted := l.voters[last]
+	before := l.minuted.People.Tellers
 	for _, ref := range b.Records {
-		l.minuted.apply(c.act(ref))
+		c.apply(l.minuted, &waiting{ref: ref})
 	}
-	if !counted || turnover != l.minuted.People.Turnover {
-		voters = len(l.minuted.People.Voters())
-	}
-	l.voters[b.Leader] = voters
+	l.records += len(b.Records)
+	l.voters[b.Leader] = len(l.minuted.People.Voters())
 	if after := l.minuted.People.Tellers; !slices.Equal(before, after) {
 		l.minutes.Seat(after)
 	}
@@ -172,9 +201,9 @@ func (c *Coop) find(id record.ID) history.Ref {
 }
 
 // follow returns the re-seating that goes on from a course, or nil: of those that
-// count the one with the smallest id. They are judged anew when the course moved
+// count, and are no late copy, the one with the smallest id. They are judged anew when the course moved
 // or there is one more.
-func (c *Coop) follow(l *course) *reseat {
+func (c *Coop) follow(l *course) (chosen *reseat) {
 	rs := c.reseats[l.id()]
 	if l.judged != l.minutes.Last() || l.judgedBy != l.minutes.Counted() || l.judgedAll != len(rs) {
 		l.judged, l.judgedBy, l.judgedAll = l.minutes.Last(), l.minutes.Counted(), len(rs)
@@ -182,12 +211,35 @@ func (c *Coop) follow(l *course) *reseat {
 			r.why = c.judge(l, r)
 		}
 	}
-	for _, r := range rs {
-		if r.why == nil {
-			return r
+	counting := slices.DeleteFunc(slices.Clone(rs), func(r *reseat) bool { return r.why != nil })
+	for i, r := range slices.Backward(counting) {
+		r.copied = slices.ContainsFunc(counting[i+1:], func(o *reseat) bool { return o.began && o.same(r) })
+		if !r.copied {
+			r.began, chosen = c.takenUp(r, counting[:i]), r
 		}
 	}
-	return nil
+	return chosen
+}
+
+func (r *reseat) same(o *reseat) bool {
+	return r.After == o.After && slices.Equal(r.Tellers, o.Tellers)
+}
+
+// takenUp reports whether enough tellers of a re-seating saw it before any of some others with the same terms. Anybody
+// can write its signatures again, until the id is smaller: that must not take back what those tellers made final.
+func (c *Coop) takenUp(r *reseat, smaller []*reseat) bool {
+	sawFirst := func(tip history.Ref) bool {
+		first := c.h.FirstWith(r.ref, tip)
+		return first != history.None &&
+			!slices.ContainsFunc(smaller, func(o *reseat) bool { return o.same(r) && c.h.InPast(o.ref, first) })
+	}
+	n := 0
+	for _, teller := range r.Tellers {
+		if slices.ContainsFunc(c.h.TipsOf(teller), sawFirst) {
+			n++
+		}
+	}
+	return n >= minutes.Quorum(len(r.Tellers))
 }
 
 // judge says why a re-seating does not count on a course, or nil.
@@ -275,7 +327,7 @@ func (c *Coop) begun(below *course, r *reseat) *course {
 // reseated returns what the acts have made of the co-op where a re-seating goes
 // on, with its tellers seated.
 func (c *Coop) reseated(below *course, r *reseat) *Acts {
-	s := c.stateAt(below, c.find(r.After)).clone().step(r.id)
+	s := c.stateAt(below, c.find(r.After)).clone().step(c.h, r.id)
 	s.People.Reseat(r.id, r.Tellers)
 	s.review()
 	return s.Acts
@@ -400,8 +452,7 @@ func (c *Coop) turn(ref history.Ref) int {
 }
 
 // reseatings returns the re-seatings that are held, for people, sorted by id.
-func (c *Coop) reseatings() []Reseating {
-	all := slices.Clone(c.unread)
+func (c *Coop) reseatings() (all []Reseating) {
 	for _, rs := range c.reseats {
 		for _, r := range rs {
 			all = append(all, c.reseating(r))
@@ -419,6 +470,8 @@ func (c *Coop) reseating(r *reseat) Reseating {
 		out.Reason = *reason.New("reseat/replaces-none", r.Replaces)
 	case r.why != nil:
 		out.Reason, out.Signers = reason.Agreed(r.why), r.signers
+	case r.copied:
+		out.Reason, out.Signers = *reason.New("reseat/copy"), r.signers
 	case c.courses[at+1].by != r:
 		out.Reason, out.Signers = *reason.New("reseat/smaller-id", c.courses[at+1].by.id), r.signers
 	default:
@@ -428,7 +481,12 @@ func (c *Coop) reseating(r *reseat) Reseating {
 }
 
 // tryReseat says why a re-seating would not count if this node wrote it now.
-func (c *Coop) tryReseat(body []byte) error {
+func (c *Coop) tryReseat(device record.Key, body []byte) error {
+	for _, tip := range c.h.TipsOf(device) {
+		if err := c.mayReseat(tip); err != nil {
+			return err
+		}
+	}
 	terms, err := member.ParseReseat(body)
 	switch {
 	case err != nil:
@@ -440,3 +498,5 @@ func (c *Coop) tryReseat(body []byte) error {
 	}
 	return c.judgeTerms(c.course, &reseat{Reseat: terms, good: map[record.ID]bool{}})
 }
+
+func (r Reseating) compare(id record.ID) int { return r.Record.Compare(id) }

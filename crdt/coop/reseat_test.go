@@ -630,3 +630,35 @@ func TestReseatInRegister(t *testing.T) {
 	}
 	eve.everywhere()
 }
+
+// Whoever writes the signatures of a re-seating again, with a smaller id, takes nothing back.
+func TestReseatCopied(t *testing.T) {
+	w, ds := street(t)
+	eve, liar := ds[4], ds[5]
+	body := w.signedBy(eve.plan(eve), ds[0].who, ds[1].who, eve.who, liar.who).Encode()
+	id := eve.act(member.KindReseat, body)
+	paid := eve.pay(w.id, 1)
+	again := liar.sign(member.KindReseat, body)
+	for again.ID.Compare(id) > 0 {
+		again = liar.sign(member.KindReseat, body)
+	}
+	liar.add(again)
+	equal(t, "alone it counts", liar.c.State().Reseated, again.ID)
+	sync(eve, liar)
+	same(eve, liar)
+	equal(t, "the minutes go on from", eve.c.State().Reseated, id)
+	equal(t, "the payment is final", eve.c.State().InMinutes(paid), true)
+	refuse(t, eve.problem(again.ID), "reseat/copy")
+}
+
+func TestReseatsOfOneChain(t *testing.T) {
+	w, ds := street(t)
+	eve := ds[4]
+	for range coop.MaxReseats {
+		refuse(t, eve.problem(eve.write(member.KindReseat, eve.plan(eve).Encode())), "reseat/few-signed")
+	}
+	body := w.signedBy(eve.plan(eve), ds[0].who, ds[1].who, eve.who, ds[5].who).Encode()
+	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindReseat, body)), "reseat/too-many")
+	refuse(t, eve.problem(eve.write(member.KindReseat, body)), "reseat/too-many")
+	ds[5].pull(eve).act(member.KindReseat, body)
+}

@@ -17,7 +17,7 @@ import (
 
 // snapshotVersion changes whenever the form or the meaning of a snapshot does:
 // one of another version is folded anew.
-const snapshotVersion = 15
+const snapshotVersion = 18
 
 // snapshotHead is what stands before the tables of a snapshot.
 type snapshotHead struct {
@@ -83,14 +83,8 @@ func Restore(
 		}
 		restored = 0
 	}
-	for ref := range history.Ref(c.h.Len()) {
-		switch {
-		case int(ref) >= max(restored, 1):
-			c.foldContent(ref)
-			c.insert(ref)
-		case !c.minutes.Minuted(ref):
-			c.insert(ref)
-		}
+	for ref := max(restored, 1); ref < c.h.Len(); ref++ {
+		c.foldContent(history.Ref(ref))
 	}
 	c.staleMinutes, c.staleLayer = true, true
 	return c, restored, nil
@@ -126,11 +120,15 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 	if b, err = table.Read(b, contents.tables()); err != nil {
 		return 0, err
 	}
+	if !contents.fitsBodies(c.h, int(head.Records)) {
+		return 0, errors.New("snapshot from before a body came or went")
+	}
 	if b, err = library.Read(b); err != nil || len(b) > 0 {
 		return 0, fmt.Errorf("snapshot of documents: %w", err)
 	}
 	c.courses, c.course, c.contents, c.library = courses, courses[len(courses)-1], contents, library
-	c.layer, c.layered = c.minuted.clone(), -1
+	c.layer = c.minuted
+	c.pendAnew()
 	return int(head.Records), nil
 }
 

@@ -275,7 +275,7 @@ func TestTroublesAreBounded(t *testing.T) {
 	}
 	void := ana.pull(phone).write("new/thing", nil)
 	got, of := cleo.pull(ana).c.Troubles()
-	if len(got) != 2 || of != 2 || got[0].ID != void || got[0].More != 0 || got[0].Others != nil {
+	if len(got) != 2 || of != 2 || got[0].ID != void || got[0].More != 0 || len(got[0].Others) > 0 {
 		t.Fatalf("%d of %d: %+v", len(got), of, got)
 	}
 	if g := got[1]; g.Person != ben.id() || g.ID != phone.held[len(phone.held)-1].ID || g.More != 39 || len(g.Others) != coop.MaxEvidence {
@@ -321,7 +321,7 @@ func TestTroubleOfNobody(t *testing.T) {
 		t.Errorf("Ana sees %+v\nCleo sees %+v", got, want)
 	}
 	forks := slices.DeleteFunc(got, func(g coop.Trouble) bool { return g.Kind != coop.TroubleFork })
-	if len(forks) != 1 || forks[0].Person != (record.ID{}) || forks[0].More != 11+12 {
+	if len(forks) != 1 || forks[0].Person != (record.ID{}) || forks[0].More != 11 {
 		t.Errorf("of the forks: %+v", forks)
 	}
 }

@@ -3,6 +3,7 @@ package coop
 import (
 	"crypto/sha256"
 	"io"
+	"slices"
 
 	"coop/crdt/history"
 	"coop/crdt/member"
@@ -23,35 +24,56 @@ type Problem struct {
 
 // State is what people see: a copy that stays as it is while the co-op goes on.
 type State struct {
-	Acts                 // with what is not in the minutes yet
-	Contents             // as of all records held
-	Minuted  *Acts       // by the minutes alone
-	Pending  []record.ID // acts that are not in the minutes, in the provisional order
-	Epochs   []record.ID // the anchors, from the founding record on
-	Last     record.ID   // the last leader of the minutes
-	Records  int         // how many records are held
-	Order    int         // how many of them are in the minutes
-	Frontier [32]byte    // digest of the frontier: equal where the same records are held
-	Heads    []record.ID // records without a child
+	Acts                                  // with what is not in the minutes yet
+	Contents                              // as of all records held
+	Minuted  *Acts                        // by the minutes alone
+	Pending  []record.ID                  // acts that are not in the minutes and are folded, in the provisional order
+	Deferred table.Table[record.ID, bool] // those that are not folded either, see MaxProvisional
+	Epochs   []record.ID                  // the anchors, from the founding record on
+	Last     record.ID                    // the last leader of the minutes
+	Records  int                          // how many records are held
+	Order    int                          // how many of them are in the minutes
+	Frontier [32]byte                     // digest of the frontier: equal where the same records are held
+	Heads    []record.ID                  // records without a child
 
 	Reseated   record.ID   // the re-seating that the minutes go on from; zero: none
-	Reseatings []Reseating // all there are, sorted by id
+	Reseatings []Reseating // all that may count, sorted by id
 
 	pending map[record.ID]bool
 }
 
-// State returns the state as of all records added so far.
+// shown is what readers were given, kept until it changes; nil: nobody asked since.
+type shown struct {
+	state    *State // without its tables
+	troubles []Trouble
+	void     map[record.ID][]history.Ref // contents with a problem by owner, by Before; once there it is kept up
+}
+
+// State returns the state as of all records added so far. Its lists must not be changed.
 func (c *Coop) State() *State {
 	c.settle()
 	c.showEdited()
-	s := &State{
-		Acts: *c.layer.clone(), Contents: c.contents.clone(), Minuted: c.minuted.clone(),
-		Records: c.h.Len(), Order: c.h.Len() - len(c.pending), Frontier: c.h.Digest(),
-		Last: c.h.ID(c.minutes.Last()), Reseated: c.course.id(), Reseatings: c.reseatings(),
-		pending: map[record.ID]bool{},
+	if c.shown.state == nil {
+		c.shown.state = c.outline()
 	}
-	for _, ref := range c.pending {
-		if n := c.h.At(ref); isAct(n.Kind) {
+	s := *c.shown.state
+	s.Acts, s.Contents, s.Minuted = *c.layer.clone(), c.contents.clone(), c.minuted.clone()
+	s.Deferred = c.deferred.Clone()
+	return &s
+}
+
+// Provisional returns how many acts are not in the minutes, folded or not.
+func (s *State) Provisional() int { return len(s.Pending) + s.Deferred.Len() }
+
+// outline returns the state without its tables.
+func (c *Coop) outline() *State {
+	s := &State{
+		Records: c.h.Len(), Order: c.course.records, Frontier: c.h.Digest(),
+		Last: c.h.ID(c.minutes.Last()), Reseated: c.course.id(), Reseatings: c.reseatings(),
+		pending: make(map[record.ID]bool, len(c.order)),
+	}
+	for _, w := range c.order {
+		if n := c.h.At(w.ref); isAct(n.Kind) {
 			s.Pending = append(s.Pending, n.ID)
 			s.pending[n.ID] = true
 		}
@@ -67,7 +89,7 @@ func (c *Coop) State() *State {
 
 // InMinutes reports whether a payment, vote or other act is final.
 func (s *State) InMinutes(id record.ID) bool {
-	return !s.pending[id]
+	return !s.pending[id] && !s.Deferred.Has(id)
 }
 
 // Digest is a hash over everything in the state. It is equal on two nodes that
@@ -102,13 +124,7 @@ func (c *Coop) Changed() uint64 {
 // Provisional returns how many acts are not in the minutes yet.
 func (c *Coop) Provisional() int {
 	c.settle()
-	n := 0
-	for _, ref := range c.pending {
-		if isAct(c.h.At(ref).Kind) {
-			n++
-		}
-	}
-	return n
+	return c.acts
 }
 
 // People returns who is in the co-op, with what is not minuted yet. It must
@@ -160,7 +176,7 @@ func (c *Coop) Introduced(device record.Key) bool {
 // asks Changed. Until then what is judged is judged as if the last ones came later.
 func (c *Coop) catchUp() {
 	c.settleMinutes()
-	if c.layered >= 0 || c.changed == 0 {
+	if c.valid >= c.layered || c.changed == 0 {
 		c.settle()
 	}
 }
@@ -225,13 +241,10 @@ func OfDevice(device record.Key) Claim { return Claim{Device: device} }
 // Card reports whether the record is the own card of a new device.
 func (cl Claim) Card() bool { return cl.card != nil }
 
-// Takeable reports whether a record may be taken from a peer for itself: its
+// Takes reports whether a record may be taken from a peer for itself: its
 // device stands, or it is the founding record, or it is a device's own card
 // and the person is in the co-op.
-func (c *Coop) Takeable(r *record.Record) bool { return c.Takes(ClaimOf(r)) }
-
-// Takes is Takeable for a record of which only the claim is at hand. It may judge
-// by a fold that lacks what was added since Changed was asked: what it refuses then
+// It may judge by a fold that lacks what was added since Changed was asked: what it refuses then
 // is to be asked again after that.
 func (c *Coop) Takes(cl Claim) bool {
 	if cl.founding {
@@ -278,32 +291,30 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 	return false
 }
 
-// Uncovered returns the tips of devices that do not stand, or came by one of so
-// many cards that others may not take it by itself, which no record of the device
-// own, or of a standing device the minutes introduced, has in its past.
+// Uncovered returns the tips that others may never take unless this node writes on top of them. Those are the tips of
+// devices that do not stand, or came by one of too many cards, which no record of the device own, or of a standing
+// device the minutes introduced, has in its past. Of a forked device that must be another person's: see Toll.
 func (c *Coop) Uncovered(own record.Key) []history.Ref {
 	c.settle()
-	var covering, open []history.Ref
-	for _, tip := range c.h.Tips() {
-		device := c.h.At(tip).Device
-		if device == own || c.StandsByMinutes(device) {
-			covering = append(covering, tip)
-		}
-		if !c.Stands(device) || c.crowded(device) {
-			open = append(open, tip)
-		}
-	}
-	var bare []history.Ref
-	for _, tip := range open {
-		covered := false
-		for _, by := range covering {
-			covered = covered || c.h.InPast(tip, by)
-		}
-		if !covered {
-			bare = append(bare, tip)
+	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool { return !c.Stands(d) || c.crowded(d) })
+	asked := map[record.ID]bool{}
+	for _, device := range c.h.Forked() {
+		if by := c.Party(OfDevice(device)).Person; !asked[by] && len(bare) == 0 {
+			asked[by] = true
+			bare = c.uncovered(own, by,
+				func(d record.Key) bool { return c.forked(d) && c.Party(OfDevice(d)).Person == by })
 		}
 	}
 	return bare
+}
+
+// uncovered returns the tips of some devices that nobody covers, leaving out what one person does.
+func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) bool) []history.Ref {
+	bare := c.h.Uncovered(func(tip history.Ref) bool {
+		device := c.h.At(tip).Device
+		return device == own || c.partyOf(tip).Person != but && c.StandsByMinutes(device)
+	})
+	return slices.DeleteFunc(bare, func(tip history.Ref) bool { return !needs(c.h.At(tip).Device) })
 }
 
 // crowded reports whether a device came by a card of its own that is not in the
@@ -332,10 +343,9 @@ func (s *State) Problem(id record.ID) (Problem, bool) {
 	if p, ok := s.Contents.Problems.Get(id); ok {
 		return p, true
 	}
-	for _, r := range s.Reseatings {
-		if r.Record == id && !r.Reason.Zero() {
-			return Problem{Record: id, Kind: member.KindReseat, Device: r.Device, Reason: r.Reason}, true
-		}
+	if i, ok := slices.BinarySearchFunc(s.Reseatings, id, Reseating.compare); ok && !s.Reseatings[i].Reason.Zero() {
+		r := s.Reseatings[i]
+		return Problem{Record: id, Kind: member.KindReseat, Device: r.Device, Reason: r.Reason}, true
 	}
 	return Problem{}, false
 }

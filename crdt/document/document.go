@@ -1,8 +1,9 @@
 // Package document holds the documents of a co-op: listings, comments, texts of
 // proposals, built from the typed edits of its members.
 //
-// A doc/create record makes a document, doc/edit records change it. What they
-// carry are typed ops (put, delete, insert into and delete from a list, splice a
+// A doc/create record makes a document, doc/edit records change it; text/create
+// and text/edit do so for what is never erased. What they carry
+// are typed ops (put, delete, insert into and delete from a list, splice a
 // text), and a schema says which fields there are, how large, and who may change
 // them. A record is judged once, as a whole, in its own past: one bad op, and
 // nothing of it counts. A later edit that has such a record in its past is
@@ -47,7 +48,7 @@ const maxValues = 4096
 const maxCarried = 16 << 10
 
 // Source returns the body of an admitted record, false if it is hollow. It must
-// go on returning the body of a record that stood when it was added.
+// go on returning the body of a record that stood when it was added, until its document is forgotten.
 type Source func(history.Ref) ([]byte, bool)
 
 // Library is all the documents of a co-op. It is not safe for concurrent use:
@@ -61,7 +62,11 @@ type Library struct {
 	views   *simplelru.LRU[history.Ref, map[string][]Passage] // by field, of what was changed apart
 	replays *simplelru.LRU[history.Ref, *replay]
 	took    int // bytes of memory that replays take, by estimate
+	runs    uint64
 }
+
+// Runs counts the edits that were run on replayed documents: what merging has cost.
+func (l *Library) Runs() uint64 { return l.runs }
 
 // kept is what a library always keeps of a document. It must be small.
 type kept struct {
@@ -105,10 +110,19 @@ func (l *Library) Add(ref history.Ref) (record.ID, error) {
 	switch {
 	case !ok:
 		return record.ID{}, reason.New("document/hollow")
-	case n.Kind == KindCreate:
+	case Creates(n.Kind):
 		return n.ID, l.create(ref, n.Owner, body)
 	}
 	return l.edit(ref, n.Owner, body)
+}
+
+// Forget takes a document out, as if none of its records had been added.
+func (l *Library) Forget(doc record.ID) {
+	created, _ := l.h.Find(doc)
+	delete(l.docs, created)
+	l.values.Remove(created)
+	l.views.Remove(created)
+	l.replays.Remove(created)
 }
 
 func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
@@ -117,6 +131,9 @@ func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
 		return err
 	}
 	s, err := l.judgeCreate(c)
+	if err == nil && !s.writtenBy(l.h.At(ref).Kind) {
+		err = reason.New("document/unknown-schema", c.Schema)
+	}
 	if err != nil {
 		return err
 	}
@@ -141,6 +158,7 @@ func (l *Library) edit(ref history.Ref, writer record.ID, body []byte) (record.I
 		return record.ID{}, err
 	}
 	d, ok := l.find(e.Doc)
+	ok = ok && d.schema.writtenBy(l.h.At(ref).Kind) // the same reason as where the document is erased
 	if !ok || !l.h.InPast(d.created, ref) {
 		return e.Doc, reason.New("document/unseen", e.Doc)
 	}
@@ -170,14 +188,8 @@ func (l *Library) edit(ref history.Ref, writer record.ID, body []byte) (record.I
 func (l *Library) judgeEdit(
 	d document, past clock, device record.Key, writer record.ID, e Edit, added size,
 ) (on clock, err error) {
-	own := d.ownSize(past, device).plus(added)
-	switch {
-	case own.edits > MaxEdits:
-		return nil, reason.New("document/many-edits", MaxEdits)
-	case own.lenBytes > MaxLenBytes:
-		return nil, reason.New("document/many-bytes", MaxLenBytes)
-	case own.chars > MaxChars:
-		return nil, reason.New("document/many-characters", MaxChars)
+	if err := d.ownSize(past, device).plus(added).check(); err != nil {
+		return nil, err
 	}
 	on = past
 	if len(e.Base) > 0 {
@@ -194,6 +206,30 @@ func (l *Library) judgeEdit(
 		}
 		return int(l.replay(d).at(on).lens[field])
 	})
+}
+
+// check says that one device may not write so much into one document, or nil.
+func (own size) check() error {
+	switch {
+	case own.edits > MaxEdits:
+		return reason.New("document/many-edits", MaxEdits)
+	case own.lenBytes > MaxLenBytes:
+		return reason.New("document/many-bytes", MaxLenBytes)
+	case own.chars > MaxChars:
+		return reason.New("document/many-characters", MaxChars)
+	}
+	return nil
+}
+
+// Exceeds reports whether a record is an edit with which all branches of its device together would pass the limits of
+// one device, or may: it is hollow. That is no verdict, for it depends on what else is here.
+func (l *Library) Exceeds(r *record.Record) bool {
+	if r.Kind != KindEdit && r.Kind != KindEditText {
+		return false
+	}
+	e, _ := DecodeEdit(r.Body)
+	d, ok := l.find(e.Doc)
+	return r.Hollow || ok && d.ownSize(d.now(), r.Device).plus(sizeOf(r.Body, e.Ops)).check() != nil
 }
 
 // join returns the version that some edits name, which must be in another; else the first that is not.
@@ -265,7 +301,7 @@ func (l *Library) ops(ref history.Ref) []Op {
 		err     error
 		body, _ = l.source(ref)
 	)
-	if l.h.At(ref).Kind == KindCreate {
+	if Creates(l.h.At(ref).Kind) {
 		c, err = DecodeCreate(body)
 	} else {
 		e, err = DecodeEdit(body)
@@ -332,6 +368,7 @@ func (l *Library) replay(d document) *replay {
 func (l *Library) run(r *replay, ref history.Ref, on clock, ops []Op) {
 	l.took -= r.lenBytes()
 	r.run(l.h.ID(ref), on, ops)
+	l.runs++
 	l.took += r.lenBytes()
 	for l.took > maxReplayBytes && l.replays.Len() > 1 {
 		l.replays.RemoveOldest()

@@ -9,12 +9,24 @@ import (
 	"coop/crdt/record"
 )
 
-// Kinds of the records that make and change documents. They are all the
-// contents there are: no other kind may be without its body.
+// Kinds of the records that make and change documents. They are all the contents there are.
+// What can be erased has other kinds than what lasts, so that a header says whether its body may be absent.
 const (
 	KindCreate = "doc/create"
 	KindEdit   = "doc/edit"
+
+	KindCreateText = "text/create"
+	KindEditText   = "text/edit"
 )
+
+// Creates reports whether records of a kind make a document.
+func Creates(kind string) bool { return kind == KindCreate || kind == KindCreateText }
+
+// Edits reports whether records of a kind change a document.
+func Edits(kind string) bool { return kind == KindEdit || kind == KindEditText }
+
+// Erasable reports whether records of a kind may be without their body.
+func Erasable(kind string) bool { return kind == KindCreate || kind == KindEdit }
 
 // MaxOps bounds the ops of one record, and so what one signature can make every
 // node compute. Diff returns at most half as many.
@@ -126,7 +138,7 @@ func checkOps(ops []Op) error {
 	return nil
 }
 
-// Create is the body of a doc/create record: a new document, named by the id of
+// Create is the body of a record that Creates: a new document, named by the id of
 // the record.
 type Create struct {
 	_      struct{} `cbor:",toarray"`
@@ -134,7 +146,7 @@ type Create struct {
 	Ops    []Op
 }
 
-// Edit is the body of a doc/edit record.
+// Edit is the body of a record that Edits.
 type Edit struct {
 	_    struct{} `cbor:",toarray"`
 	Doc  record.ID
@@ -173,7 +185,10 @@ func DecodeEdit(body []byte) (Edit, error) {
 		return Edit{}, unreadable(fmt.Errorf("%d ids of a version, not sorted or more than %d", len(e.Base),
 			record.MaxParents))
 	}
-	return e, unreadable(checkOps(e.Ops))
+	if err := checkOps(e.Ops); err != nil {
+		return Edit{}, unreadable(err)
+	}
+	return e, nil
 }
 
 // unreadable is why a body counts for nothing that only a broken program writes. What is
@@ -183,4 +198,18 @@ func unreadable(err error) error {
 		return nil
 	}
 	return reason.New("document/unreadable", err)
+}
+
+// Of returns the document that a record makes or changes, zero if it names none, and its ops as far as they can be
+// read. Whether they count it does not say.
+func Of(r *record.Record) (doc record.ID, ops []Op) {
+	if Creates(r.Kind) {
+		c, _ := DecodeCreate(r.Body)
+		return r.ID, c.Ops
+	}
+	if Edits(r.Kind) {
+		e, _ := DecodeEdit(r.Body)
+		return e.Doc, e.Ops
+	}
+	return doc, nil
 }

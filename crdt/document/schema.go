@@ -49,7 +49,11 @@ type Field struct {
 type Schema struct {
 	Name   string
 	Fields []Field
+	Lasts  bool // its documents are never erased
 }
+
+// writtenBy reports whether records of a kind write documents of this schema. For others there is no such schema.
+func (s *Schema) writtenBy(kind string) bool { return s.Lasts != Erasable(kind) }
 
 // index returns the place of a field, or -1. Schemas have few fields.
 func (s *Schema) index(name string) int {

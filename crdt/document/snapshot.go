@@ -62,8 +62,8 @@ func (e savedEdit) append(b []byte) []byte {
 	return b
 }
 
-// cutEdit reads the first of some edits, and returns the bytes behind it. It must be a record of that kind.
-func (l *Library) cutEdit(b []byte, kind string) (e savedEdit, rest []byte, err error) {
+// cutEdit reads the first of some edits, and returns the bytes behind it. It must be a record of such a kind.
+func (l *Library) cutEdit(b []byte, is func(kind string) bool) (e savedEdit, rest []byte, err error) {
 	whole := true
 	next := func() int {
 		n, read := binary.Uvarint(b)
@@ -77,8 +77,8 @@ func (l *Library) cutEdit(b []byte, kind string) (e savedEdit, rest []byte, err 
 	for left := next(); left > 0 && whole; left-- {
 		e.named = append(e.named, int32(next()))
 	}
-	if !whole || int(e.ref) >= l.h.Len() || l.h.At(e.ref).Kind != kind {
-		return e, nil, fmt.Errorf("documents: record %d is no %s", e.ref, kind)
+	if !whole || int(e.ref) >= l.h.Len() || !is(l.h.At(e.ref).Kind) {
+		return e, nil, fmt.Errorf("documents: record %d is of another kind", e.ref)
 	}
 	return e, b, nil
 }
@@ -168,7 +168,7 @@ func (l *Library) load(s saved) error {
 	if i < 0 {
 		return fmt.Errorf("documents: there is no schema %q", s.Schema)
 	}
-	created, rest, err := l.cutEdit(s.Edits, KindCreate)
+	created, rest, err := l.cutEdit(s.Edits, Creates)
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func (l *Library) load(s saved) error {
 // loadEdits builds the graph of a document. What follows from the past of each edit it takes from the cache.
 func (l *Library) loadEdits(g *edits, b []byte, s saved) error {
 	for len(b) > 0 {
-		e, rest, err := l.cutEdit(b, KindEdit)
+		e, rest, err := l.cutEdit(b, Edits)
 		if err != nil {
 			return err
 		}

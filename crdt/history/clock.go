@@ -59,18 +59,31 @@ func (c clock) higher() clock {
 	return clock{&span{halves: [2]*span{c.top}}, c.high + 1}
 }
 
+// joiner joins clocks. It remembers the joins that took long: two large clocks that share nothing can be named
+// together again and again.
+type joiner struct {
+	known       map[[2]*span]*span
+	steps, made uint64 // spans that were looked at, and that were made
+}
+
+const (
+	joinLong  = 32 // steps
+	joinsMost = 4096
+)
+
 // join returns a clock that has seen what either has. It looks only where they differ.
-func (c clock) join(o clock) clock {
+func (j *joiner) join(c, o clock) clock {
 	for c.high < o.high {
 		c = c.higher()
 	}
 	for o.high < c.high {
 		o = o.higher()
 	}
-	return clock{c.top.join(o.top, c.high), c.high}
+	return clock{j.spans(c.top, o.top, c.high), c.high}
 }
 
-func (s *span) join(o *span, high int) *span {
+func (j *joiner) spans(s, o *span, high int) *span {
+	j.steps++
 	switch {
 	case o == nil || s == o:
 		return s
@@ -81,15 +94,34 @@ func (s *span) join(o *span, high int) *span {
 			return s
 		}
 		return o
+	case 1<<high < joinLong:
+		return j.halves(s, o, high)
 	}
-	out := span{halves: [2]*span{s.halves[0].join(o.halves[0], high-1), s.halves[1].join(o.halves[1], high-1)}}
-	switch out {
-	case *s:
+	both := [2]*span{s, o}
+	if out := j.known[both]; out != nil {
+		return out
+	}
+	before := j.steps
+	out := j.halves(s, o, high)
+	if j.steps-before >= joinLong {
+		if j.known == nil || len(j.known) == joinsMost {
+			j.known = map[[2]*span]*span{}
+		}
+		j.known[both] = out
+	}
+	return out
+}
+
+func (j *joiner) halves(s, o *span, high int) *span {
+	halves := [2]*span{j.spans(s.halves[0], o.halves[0], high-1), j.spans(s.halves[1], o.halves[1], high-1)}
+	switch halves {
+	case s.halves:
 		return s
-	case *o:
+	case o.halves:
 		return o
 	}
-	return &out
+	j.made++
+	return &span{halves: halves}
 }
 
 // since returns where c has seen more than an earlier clock, by branch. It stops behind most of them.

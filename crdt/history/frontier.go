@@ -3,23 +3,38 @@ package history
 import (
 	"maps"
 	"slices"
+	"sort"
 
 	"coop/crdt/record"
 )
 
 // Heads returns the records that have no child, sorted by id.
 func (h *History) Heads() []Ref {
-	return slices.SortedFunc(maps.Keys(h.heads), func(a, b Ref) int { return h.ID(a).Compare(h.ID(b)) })
+	h.sortHeads()
+	return slices.Clone(h.sorted)
+}
+
+func (h *History) sortHeads() {
+	if h.sorted != nil {
+		return
+	}
+	h.sorted = slices.SortedFunc(maps.Keys(h.heads), func(a, b Ref) int { return h.ID(a).Compare(h.ID(b)) })
+	var ids []byte
+	for _, ref := range h.sorted {
+		ids = append(ids, h.vertices[ref].id[:]...)
+	}
+	h.digest = record.DomainFrontier.Hash(ids)
 }
 
 // Tips returns the last record of every device's chain, of every branch of it
-// where a device forked, sorted by id: together they are the frontier.
+// where a device forked, the latest first: together they are the frontier.
 func (h *History) Tips() []Ref {
 	tips := make([]Ref, len(h.branches))
 	for i, b := range h.branches {
 		tips[i] = b.tip()
 	}
-	slices.SortFunc(tips, func(a, b Ref) int { return h.ID(a).Compare(h.ID(b)) })
+	slices.Sort(tips)
+	slices.Reverse(tips)
 	return tips
 }
 
@@ -33,25 +48,46 @@ func (h *History) TipsOf(device record.Key) []Ref {
 	return tips
 }
 
-// Digest is SHA-256 over the sorted ids of all tips: two histories with equal
+// Digest is SHA-256 over the sorted ids of all heads: two histories with equal
 // digests hold the same records.
 func (h *History) Digest() [32]byte {
-	var ids []byte
-	for _, t := range h.Tips() {
-		id := h.ID(t)
-		ids = append(ids, id[:]...)
-	}
-	return record.DomainFrontier.Hash(ids)
+	h.sortHeads()
+	return h.digest
 }
+
+// Uncovered returns the tips that are in the past of no tip for which covers is true. It asks about no tip that is
+// covered already. Where all heads cover, it costs nothing for the other tips.
+func (h *History) Uncovered(covers func(tip Ref) bool) (bare []Ref) {
+	if !slices.ContainsFunc(h.Heads(), func(head Ref) bool { return !covers(head) }) {
+		return nil
+	}
+	var covered clock
+	for _, tip := range h.Tips() {
+		switch {
+		case h.has(covered, tip):
+		case covers(tip):
+			covered = h.seeing(covered, tip)
+		default:
+			bare = append(bare, tip)
+		}
+	}
+	return bare
+}
+
+// Branches returns how many branches a device has, and whether a record behind prev would begin another.
+func (h *History) Branches(device record.Key, prev record.ID) (n int, another bool) {
+	ref, ok := h.Find(prev)
+	return len(h.byDevice[device]), !ok || h.branches[h.vertices[ref].branch].tip() != ref
+}
+
+// Forked returns the devices that forked. It must not be changed.
+func (h *History) Forked() []record.Key { return h.forked }
 
 // Beyond returns the records that are in the past of none of the known ones,
 // in the order in which they were admitted, parents first. It costs what it
-// returns, not what there is.
+// returns, and a look at each branch.
 func (h *History) Beyond(known []Ref) []Ref {
-	var seen clock
-	for _, k := range known {
-		seen = seen.join(h.clockOf(k))
-	}
+	seen := h.seeing(clock{}, known...)
 	var out []Ref
 	for no, b := range h.branches {
 		if to := seen.at(int32(no)); to < b.from {
@@ -78,6 +114,15 @@ func (h *History) Back(ref Ref, n uint64) Ref {
 	return None
 }
 
+// FirstWith returns the first record of the chain up to tip that has ref in its past, or None.
+func (h *History) FirstWith(ref, tip Ref) Ref {
+	with := sort.Search(int(h.vertices[tip].seq), func(k int) bool { return !h.InPast(ref, h.Back(tip, uint64(k))) })
+	if with == 0 {
+		return None
+	}
+	return h.Back(tip, uint64(with-1))
+}
+
 // Fork returns two records that a device wrote into one slot, if it ever did:
 // the proof that it, or a thief of its key, lied.
 func (h *History) Fork(device record.Key) (a, b Ref, ok bool) {
@@ -88,6 +133,26 @@ func (h *History) Fork(device record.Key) (a, b Ref, ok bool) {
 	// The first branch begins at seq 1; the second leaves it, or begins there too.
 	first, second := h.branches[branches[0]], h.branches[branches[1]]
 	return first.refs[second.from-first.from], second.refs[0], true
+}
+
+// FirstFork returns the first two records, by Before, in the lowest slot that a forked device wrote twice. Unlike Fork
+// it is the same on all nodes that hold the same, and costs a look at each branch.
+func (h *History) FirstFork(device record.Key) (a, b Ref) {
+	all, slot := h.byDevice[device], uint32(record.MaxSeq)
+	for _, no := range all[1:] {
+		slot = min(slot, h.branches[no].from)
+	}
+	a, b = h.branches[all[0]].refs[slot-1], None
+	for _, no := range all[1:] {
+		switch ref := h.branches[no].refs[0]; {
+		case h.branches[no].from != slot:
+		case h.Before(ref, a):
+			a, b = ref, a
+		case b == None || h.Before(ref, b):
+			b = ref
+		}
+	}
+	return a, b
 }
 
 // IntroducedBy returns the first record, by (depth, id), that introduces the

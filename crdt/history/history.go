@@ -5,7 +5,7 @@
 // so its verdict is the same on every node and for ever; whether what a record
 // says has any effect is judged elsewhere. The rules are A1 to A8:
 //
-//	A1  sizes; the body is present and matches, only contents may be hollow
+//	A1  sizes; the body is present and matches, only what can be erased may be hollow
 //	A2  strict encoding, seal 0; another version is too new, not refused
 //	A3  the record is of our co-op, or is its founding record
 //	A4  the device's key and signature are valid
@@ -18,7 +18,7 @@
 // A1 (sizes), A2 and A5 need nothing but the record: package record holds them.
 //
 // "Is e in the past of f" takes constant time. Each branch of a device's chain
-// has a number; a record keeps, against its prev, which branches it has seen
+// has a number; a record keeps, against the deepest that it names, which branches it has seen
 // further, and every wholeEvery records its whole clock. A fork starts a branch.
 package history
 
@@ -39,8 +39,9 @@ type Ref int32
 const None Ref = -1
 
 const (
-	wholeEvery = 32 // bounds how many records a look-up of what was seen walks over
-	seenMost   = 16 // entries: a record that has seen more anew keeps its whole clock, which shares them
+	wholeEvery  = 16 // bounds how many records a look-up of what was seen walks over
+	seenMost    = 16 // entries: a record that has seen more anew keeps its whole clock, which shares them
+	rebuiltMost = 1024
 )
 
 // Introduction is what one record says about who a device belongs to.
@@ -71,6 +72,7 @@ type Vertex struct {
 	Prev    Ref
 	Parents []Ref // must not be changed
 	Time    int64 // unix milliseconds, as the author's clock said
+	BodyLen int   // bytes, as the header says
 	Hollow  bool
 }
 
@@ -86,18 +88,20 @@ type vertex struct {
 	seq     uint32
 	depth   uint32
 	kind    uint32
+	bodyLen uint32
 	hollow  bool
-	whole   bool // what it has seen is in History.clocks, and not in seen
+	hops    uint8 // from base to base, to a record whose whole clock is in History.clocks
+	base    Ref   // the deepest of prev and parents
 	prev    Ref
 	parents []Ref
-	seen    []entry // what prev has not; sorted by branch; without the record's own branch
+	seen    []entry // what base has not; sorted by branch; without the record's own branch
 	time    int64
 }
 
 // branch is an unforked run of one device's records.
 type branch struct {
 	device record.Key
-	owner  record.ID
+	owner  claim
 	from   uint32 // seq of the first record
 	refs   []Ref
 	clock  clock // of the last record
@@ -117,6 +121,7 @@ type History struct {
 	vertices []vertex
 	byID     map[record.ID]Ref
 	clocks   map[Ref]clock // of records that are whole
+	rebuilt  map[Ref]clock // of some others: all that name one of them share it
 	branches []*branch
 	byDevice map[record.Key][]int32
 	heads    map[Ref]struct{}
@@ -124,6 +129,10 @@ type History struct {
 	roots    map[record.Key][]claim
 	kinds    []string
 	kindNo   map[string]uint32
+	forked   []record.Key
+	sorted   []Ref    // the heads by id; nil: nobody asked since they changed
+	digest   [32]byte // of sorted
+	joiner
 }
 
 // Refused says that a record can never be admitted, by which rule and why. Only a broken
@@ -157,6 +166,7 @@ func New(rules Rules) *History {
 		devices:  map[record.Key][]claim{},
 		roots:    map[record.Key][]claim{},
 		kindNo:   map[string]uint32{},
+		rebuilt:  map[Ref]clock{},
 		clocks:   map[Ref]clock{},
 	}
 }
@@ -184,8 +194,9 @@ func (h *History) At(ref Ref) Vertex {
 	n := &h.vertices[ref]
 	b := h.branches[n.branch]
 	return Vertex{
-		ID: n.id, Device: b.device, Owner: b.owner, Seq: uint64(n.seq), Depth: uint64(n.depth),
+		ID: n.id, Device: b.device, Owner: b.owner.member, Seq: uint64(n.seq), Depth: uint64(n.depth),
 		Kind: h.kinds[n.kind], Prev: n.prev, Parents: n.parents, Time: n.time, Hollow: n.hollow,
+		BodyLen: int(n.bodyLen),
 	}
 }
 
@@ -281,21 +292,22 @@ func (h *History) checkPlace(r *record.Record, prev Ref, parents []Ref) error {
 	return nil
 }
 
-// owner holds A8 and returns the member the device belongs to.
-func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (record.ID, error) {
+// owner holds A8 and returns the member the device belongs to, with the record that says so.
+func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (claim, error) {
 	if prev != None {
 		return h.branches[h.vertices[prev].branch].owner, nil
 	}
 	if c, ok := h.firstClaim(h.devices[r.Device], parents); ok {
-		return c.member, nil
+		return c, nil
 	}
 	for _, in := range h.rules.Introduces(r) {
 		card := in.SignedBy != record.Key{}
 		if in.Device == r.Device && (r.Founding() || card && h.counts(in, parents)) {
-			return in.Member, nil
+			root, _ := h.firstClaim(h.roots[in.SignedBy], parents)
+			return claim{root.ref, in.Member}, nil
 		}
 	}
-	return record.ID{}, &Refused{"A8", reason.New("record/stranger", r.Device)}
+	return claim{}, &Refused{"A8", reason.New("record/stranger", r.Device)}
 }
 
 // firstClaim returns, of the claims in the past of any of the records, the
@@ -320,28 +332,17 @@ func (h *History) counts(in Introduction, past []Ref) bool {
 	})
 }
 
-func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner record.ID) Ref {
+func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Ref {
 	ref := Ref(len(h.vertices))
-	var before clock
-	if prev != None {
-		before = h.clockOf(prev)
-	}
-	seen := before
-	for _, p := range parents {
-		seen = seen.join(h.clockOf(p))
-	}
-	no := h.branchFor(r, prev, owner)
 	n := vertex{
-		id: r.ID, branch: no, seq: uint32(r.Seq), depth: uint32(r.Depth), kind: h.kind(r.Kind),
+		id: r.ID, seq: uint32(r.Seq), depth: uint32(r.Depth), kind: h.kind(r.Kind), bodyLen: uint32(r.BodyLen),
 		hollow: r.Hollow, prev: prev, parents: parents, time: r.Time,
 	}
-	if n.whole = prev == None || r.Seq%wholeEvery == 0; !n.whole {
-		n.seen = seen.since(before, seenMost)
-		n.whole = len(n.seen) > seenMost
-	}
-	seen = seen.with(no, n.seq)
-	if n.whole {
-		n.seen, h.clocks[ref] = nil, seen
+	seen := h.look(&n)
+	no := h.branchFor(r, prev, owner)
+	n.branch, seen = no, seen.with(no, n.seq)
+	if n.hops == 0 {
+		h.clocks[ref] = seen
 	}
 	h.vertices = append(h.vertices, n)
 	h.byID[r.ID] = ref
@@ -354,9 +355,44 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner record.ID
 	for _, p := range parents {
 		delete(h.heads, p)
 	}
-	h.heads[ref] = struct{}{}
+	h.heads[ref], h.sorted = struct{}{}, nil
 	h.introduce(r, ref)
 	return ref
+}
+
+// look returns what a new record has seen, without itself, and notes in it what its base has not.
+func (h *History) look(n *vertex) clock {
+	n.base = n.prev
+	for _, p := range n.parents {
+		if n.base == None || h.vertices[p].depth > h.vertices[n.base].depth {
+			n.base = p
+		}
+	}
+	if n.base == None {
+		return clock{}
+	}
+	before := h.clockOf(n.base)
+	seen := h.seeing(h.seeing(before, n.prev), n.parents...)
+	if hops := h.vertices[n.base].hops + 1; hops < wholeEvery {
+		if more := seen.since(before, seenMost); len(more) <= seenMost {
+			n.hops, n.seen = hops, more
+		}
+	}
+	return seen
+}
+
+// seeing returns a clock that has seen these records too. None is no record.
+func (h *History) seeing(c clock, refs ...Ref) clock {
+	for _, ref := range refs {
+		if ref != None && !h.has(c, ref) {
+			c = h.join(c, h.clockOf(ref))
+		}
+	}
+	return c
+}
+
+func (h *History) has(c clock, ref Ref) bool {
+	return c.at(h.vertices[ref].branch) >= h.vertices[ref].seq
 }
 
 // introduce remembers what a record that was just added introduces.
@@ -365,18 +401,26 @@ func (h *History) introduce(r *record.Record, ref Ref) {
 		if !h.counts(in, []Ref{ref}) {
 			continue
 		}
-		if in.Device != (record.Key{}) {
+		if in.Device != (record.Key{}) && !h.repeats(h.devices[in.Device], ref, nil) {
 			h.devices[in.Device] = append(h.devices[in.Device], claim{ref, in.Member})
 		}
-		if in.Root != (record.Key{}) {
+		if in.Root != (record.Key{}) && !h.repeats(h.roots[in.Root], ref, &in.Member) {
 			h.roots[in.Root] = append(h.roots[in.Root], claim{ref, in.Member})
 		}
 	}
 }
 
+// repeats reports whether a record has one of these claims in its past, for a member or for anybody. Its own then
+// tells nothing to who has seen it: so a branch has one claim to a key.
+func (h *History) repeats(claims []claim, ref Ref, member *record.ID) bool {
+	return slices.ContainsFunc(claims, func(c claim) bool {
+		return (member == nil || c.member == *member) && h.InPast(c.ref, ref)
+	})
+}
+
 // branchFor returns the branch a record goes on, a new one if it forks or is
 // its device's first.
-func (h *History) branchFor(r *record.Record, prev Ref, owner record.ID) int32 {
+func (h *History) branchFor(r *record.Record, prev Ref, owner claim) int32 {
 	if prev != None {
 		no := h.vertices[prev].branch
 		if h.branches[no].tip() == prev {
@@ -385,7 +429,9 @@ func (h *History) branchFor(r *record.Record, prev Ref, owner record.ID) int32 {
 	}
 	no := int32(len(h.branches))
 	h.branches = append(h.branches, &branch{device: r.Device, owner: owner, from: uint32(r.Seq)})
-	h.byDevice[r.Device] = append(h.byDevice[r.Device], no)
+	if h.byDevice[r.Device] = append(h.byDevice[r.Device], no); len(h.byDevice[r.Device]) == 2 {
+		h.forked = append(h.forked, r.Device)
+	}
 	return no
 }
 
@@ -405,34 +451,45 @@ func (h *History) clockOf(ref Ref) clock {
 	if b := h.branches[n.branch]; b.tip() == ref {
 		return b.clock
 	}
-	if n.whole {
+	if n.hops == 0 {
 		return h.clocks[ref]
 	}
-	c := h.clockOf(n.prev)
-	for _, e := range n.seen {
-		c = c.with(e.branch, e.seq)
+	c, known := h.rebuilt[ref]
+	if known {
+		return c
 	}
-	return c.with(n.branch, n.seq)
+	c = h.clockOf(n.base).with(n.branch, n.seq)
+	for _, e := range n.seen {
+		c = c.with(e.branch, max(e.seq, c.at(e.branch)))
+	}
+	if h.made += uint64((1 + len(n.seen)) * (1 + c.high)); len(h.rebuilt) == rebuiltMost {
+		clear(h.rebuilt)
+	}
+	h.rebuilt[ref] = c
+	return c
 }
 
 // InPast reports whether e is in the past of f. A record is in its own past.
 func (h *History) InPast(e, f Ref) bool {
 	n := &h.vertices[e]
-	return h.seen(f, n.branch) >= n.seq
+	return e <= f && h.seen(f, n.branch) >= n.seq
 }
 
 // seen returns how far the record f has seen a branch.
 func (h *History) seen(f Ref, no int32) uint32 {
-	for at := f; at != None; at = h.vertices[at].prev {
+	h.steps++
+	for at := f; at != None; at = h.vertices[at].base {
 		n := &h.vertices[at]
 		if n.branch == no {
 			return n.seq
 		}
-		if n.whole {
+		if n.hops == 0 {
 			return h.clocks[at].at(no)
 		}
-		if i, ok := slices.BinarySearchFunc(n.seen, no, func(e entry, no int32) int { return int(e.branch - no) }); ok {
-			return n.seen[i].seq
+		for _, e := range n.seen {
+			if e.branch == no {
+				return e.seq
+			}
 		}
 	}
 	return 0
@@ -441,8 +498,26 @@ func (h *History) seen(f Ref, no int32) uint32 {
 // Branch returns the number of the unforked run of its device's records that a record stands in.
 func (h *History) Branch(ref Ref) int32 { return h.vertices[ref].branch }
 
+// Introducer returns the record in the past of another by which that has its Owner.
+func (h *History) Introducer(ref Ref) Ref { return h.branches[h.vertices[ref].branch].owner.ref }
+
 // Seen returns how far a record has seen a branch: up to which seq. 0: not at all.
 func (h *History) Seen(ref Ref, branch int32) uint64 { return uint64(h.seen(ref, branch)) }
+
+// Gained returns the branches of which a record has seen more than one in its past; None has seen nothing.
+func (h *History) Gained(earlier, ref Ref) (branches []int32) {
+	for _, e := range h.clockOf(ref).since(h.seeing(clock{}, earlier), len(h.branches)) {
+		branches = append(branches, e.branch)
+	}
+	return branches
+}
+
+// Steps counts the looks into a record's past so far: what the graph has cost, whatever the machine.
+func (h *History) Steps() uint64 { return h.steps }
+
+// ClockBytes counts the memory that was taken for what records have seen. No index of a graph stays small for
+// every graph, so nodes charge this to who brought the records.
+func (h *History) ClockBytes() int64 { return int64(h.made) * 24 }
 
 // Before orders records by (depth, id), which puts a record behind its past.
 func (h *History) Before(a, b Ref) bool {

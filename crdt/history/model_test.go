@@ -523,12 +523,12 @@ func checkModel(t *testing.T, h *history.History, g *grower) {
 	if got, want := idsOf(h, h.Heads()), m.heads(); !slices.Equal(got, want) {
 		t.Fatalf("heads: got %v, want %v", got, want)
 	}
-	if got, want := idsOf(h, h.Tips()), m.tips(); !slices.Equal(got, want) {
+	if got, want := record.SortIDs(idsOf(h, h.Tips())), m.tips(); !slices.Equal(got, want) {
 		t.Fatalf("tips: got %v, want %v", got, want)
 	}
 	digest := sha256.New()
 	digest.Write([]byte("coop/1 frontier\x00"))
-	for _, id := range m.tips() {
+	for _, id := range m.heads() {
 		digest.Write(id[:])
 	}
 	if got, want := h.Digest(), [32]byte(digest.Sum(nil)); got != want {

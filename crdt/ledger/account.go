@@ -105,6 +105,30 @@ func (s *State) Statement(k AccountKey, from uint64) iter.Seq2[Entry, Payment] {
 	}
 }
 
+// spentLook is at how many entries Spent looks, and at how much that is pending.
+const spentLook = 32
+
+// Spent walks some payments that an account made lately or has reserved. It costs little, however many there are.
+func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
+	return func(yield func(record.ID) bool) {
+		looked := 0
+		for at := range s.PendingOf.From(PendingKey{Member: k.Owner}) {
+			if looked++; at.Member != k.Owner || looked > spentLook {
+				break
+			}
+			if p, _ := s.Payments.Get(at.ID); !p.Asked && p.payer() == k && !yield(p.ID) {
+				return
+			}
+		}
+		looked = 0
+		for at, e := range s.Entries.Down(EntryKey{Account: k, Number: math.MaxUint64}) {
+			if looked++; at.Account != k || looked > spentLook || e.Change < 0 && !yield(e.Payment) {
+				return
+			}
+		}
+	}
+}
+
 // Latest walks all payments and requests from the last one that is not after a number, back to
 // the first.
 func (s *State) Latest(from Number) iter.Seq[Payment] {

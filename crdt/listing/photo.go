@@ -103,3 +103,14 @@ func photoOps(stored []string, photos []Photo) (ops []document.Op) {
 	}
 	return ops
 }
+
+// PhotosIn returns the photos that ops put into a listing.
+func PhotosIn(ops []document.Op) []Photo {
+	var names []string
+	for _, op := range ops {
+		if op.Field == "photos" {
+			names = append(names, op.Text)
+		}
+	}
+	return readPhotos(names)
+}

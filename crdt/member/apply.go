@@ -181,6 +181,7 @@ func (s *State) invite(by Member, r *record.Record) error {
 		return reason.New("invite/issued-before", b.Key)
 	}
 	s.Invites.Put(b.Key, Invitation{Key: b.Key, By: by.ID, Uses: b.Uses, Expires: b.Expires, Asks: b.Asks})
+	s.Issued.Put(pair{Under: by.ID, Is: record.ID(b.Key)}, true)
 	return nil
 }
 
@@ -210,7 +211,7 @@ func (s *State) uninvite(by Member, r *record.Record) error {
 // still be unknown: the one who carries a card may not have heard of it. A
 // later card of the same person replaces the earlier.
 func (s *State) introduce(by Member, r *record.Record) error {
-	c, err := ParseCard(r.Body)
+	c, err := record.Parse(r, ParseCard)
 	if err != nil {
 		return err
 	}
@@ -223,7 +224,20 @@ func (s *State) introduce(by Member, r *record.Record) error {
 		}
 	}
 	s.Carried.Put(c.Member(), Carried{Card: c, By: by.ID, Record: r.ID})
+	s.carry(by, c.Member())
 	return nil
+}
+
+// carry notes whose card somebody brought. Beyond MaxCarried the one that they brought first is forgotten.
+func (s *State) carry(by Member, who record.ID) {
+	by.Carries = append(slices.DeleteFunc(slices.Clone(by.Carries), func(id record.ID) bool { return id == who }), who)
+	if len(by.Carries) > MaxCarried {
+		if first, _ := s.Carried.Get(by.Carries[0]); first.By == by.ID {
+			s.Carried.Delete(by.Carries[0])
+		}
+		by.Carries = by.Carries[1:]
+	}
+	s.Members.Put(by.ID, by)
 }
 
 // newcomer says why a card is not that of a newcomer to this co-op.
@@ -300,7 +314,7 @@ func (s *State) CheckInvite(c Card) error {
 }
 
 func (s *State) admit(by Member, r *record.Record) error {
-	a, err := ParseAdmission(r)
+	a, err := record.Parse(r, func([]byte) (Admission, error) { return ParseAdmission(r) })
 	if err != nil {
 		return err
 	}
@@ -326,7 +340,7 @@ func (s *State) admit(by Member, r *record.Record) error {
 			s.Turnover++
 		}
 	}
-	m.SponsoredBy, m.Admitted, m.Since = by.ID, r.ID, r.Time
+	m.SponsoredBy, m.Invite, m.Admitted, m.Since = by.ID, c.Invite, r.ID, r.Time
 	s.addDevice(m, c.Device, c.DeviceName)
 	return nil
 }
@@ -349,9 +363,10 @@ func (s *State) back(m Member) Member {
 func (s *State) addDevice(m Member, device record.Key, name string) {
 	d, _ := s.Strangers.Get(device)
 	s.Strangers.Delete(device)
-	s.Devices.Put(device, Device{Key: device, Member: m.ID, Name: name, LastSeq: d.LastSeq})
+	s.Devices.Put(device, Device{Key: device, Member: m.ID, Name: name, Last: d.Last, LastSeq: d.LastSeq})
 	m.Devices = append(slices.Clone(m.Devices), device)
 	s.Members.Put(m.ID, m)
+	s.Called.Put(calledKey(m.Name, m.ID), true)
 }
 
 // leave: where a teller goes must be settled before, by a decision, for the
@@ -379,7 +394,7 @@ func (s *State) remove(m Member, status Status) {
 }
 
 func (s *State) deviceAdd(by Member, r *record.Record) error {
-	c, err := ParseDeviceCard(r.Body)
+	c, err := record.Parse(r, ParseDeviceCard)
 	if err != nil {
 		return err
 	}
@@ -472,6 +487,8 @@ func (s *State) seatPass(by Member, r *record.Record) error {
 		return reason.New("seat/none", b.From)
 	case slices.Contains(s.Tellers, b.To):
 		return reason.New("seat/taken", b.To)
+	case to.Seated >= MaxSeated:
+		return reason.New("seat/too-often", b.To, MaxSeated)
 	case to.out():
 		_, err := s.Author(b.To)
 		return err

@@ -158,6 +158,17 @@ func TestInviteLivesWithItsIssuer(t *testing.T) {
 	}
 }
 
+func TestManyCarried(t *testing.T) {
+	w := found(t, "Ana", "Bo")
+	w.must(w.act(deviceOf("Bo"), member.KindIntroduce, w.card("Dee", "i").Encode()))
+	for i := range member.MaxCarried + 1 {
+		w.must(w.act(deviceOf("Ana"), member.KindIntroduce, w.card(fmt.Sprint("No. ", i), "i").Encode()))
+	}
+	if w.Carried.Len() != member.MaxCarried+1 || w.Carried.Has(w.id("No. 0")) || !w.Carried.Has(w.id("Dee")) {
+		t.Errorf("%d cards wait, want Bo's and Ana's latest", w.Carried.Len())
+	}
+}
+
 func TestIntroduce(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Chi")
@@ -411,9 +422,17 @@ func TestSeatPass(t *testing.T) {
 			}
 		})
 	}
+	t.Run("not to and fro for ever", func(t *testing.T) {
+		w := setUp(t)
+		for range member.MaxSeated {
+			w.must(w.act(bo, member.KindSeatPass, pass(w, bo, tablet, false, nil)))
+			w.must(w.act(tablet, member.KindSeatPass, pass(w, tablet, bo, false, nil)))
+		}
+		refuse(t, w.act(bo, member.KindSeatPass, pass(w, bo, tablet, false, nil)), "seat/too-often", tablet.Public(), member.MaxSeated)
+	})
 	t.Run("a forked device's seat by the root alone", func(t *testing.T) {
 		w := setUp(t)
-		mustFail(t, "fork", w.Advance(record.ID{5}, bo.Public(), 9))
+		w.fork(t, bo.Public())
 		if !slices.Equal(tellers(w), []record.Key{deviceOf("Ana").Public(), bo.Public(), deviceOf("Chi").Public()}) {
 			t.Error("a forked device must keep its seat")
 		}
@@ -460,7 +479,7 @@ func TestSeatPass(t *testing.T) {
 			return pass(w, bo, tablet, false, nil)
 		}, "device/revoked"},
 		"to a forked device": {bo, func(w *world) []byte {
-			mustFail(t, "fork", w.Advance(record.ID{5}, tablet.Public(), 9))
+			w.fork(t, tablet.Public())
 			return pass(w, bo, tablet, false, nil)
 		}, "device/forked"},
 		"no body": {bo, func(w *world) []byte { return nil }, "act/unreadable"},
@@ -584,7 +603,7 @@ func TestAdvance(t *testing.T) {
 	_, err := w.Author(bo)
 	refuse(t, err, "device/forked", bo)
 	w.must(w.Advance(record.ID{6}, ana, 3))
-	refuse(t, w.Advance(record.ID{7}, ana, 5), "device/forked", ana) // a slot was left out
+	w.must(w.Advance(record.ID{7}, ana, 5)) // what stands between is no act
 }
 
 // TestAdvanceCountsStrangers: records of a device that nobody admitted count,
@@ -599,6 +618,7 @@ func TestAdvanceCountsStrangers(t *testing.T) {
 	w.join("Chi")
 	w.must(w.act(deviceOf("Chi"), member.KindLeave, nil))
 
+	w.must(w.Advance(record.ID{2}, deviceOf("Dee").Public(), 2))
 	refuse(t, w.Advance(record.ID{1}, deviceOf("Dee").Public(), 2), "device/forked", deviceOf("Dee"))
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, invite("i", 1)))
 	refuse(t, w.admit("Ana", w.card("Dee", "i")), "device/forked", deviceOf("Dee"))
@@ -615,7 +635,7 @@ func TestLenient(t *testing.T) {
 	w.must(w.act(deviceOf("Bo"), member.KindLeave, nil))
 	w.must(w.Expel(w.id("Chi"), member.MinRemain))
 	w.must(w.act(deviceOf("Ana"), member.KindRevoke, member.NewRevoke(key("tablet").Public())))
-	mustFail(t, "fork", w.Advance(record.ID{1}, deviceOf("Dee").Public(), 9))
+	w.fork(t, deviceOf("Dee").Public())
 	c, err := member.NewRecoveryCard(recoveryTerms(w, "Chi"), key("r"), key("d"))
 	w.must(err)
 	w.must(w.Recover(w.id("Chi"), c.Encode()))

@@ -208,10 +208,14 @@ func (s *State) rekey(m Member, c Card) {
 		d, _ := s.Devices.Get(k)
 		s.revoke(d)
 	}
-	for key, i := range s.Invites.Clone().All() {
-		if i.By == m.ID && i.Used < i.Uses && !s.Lenient {
+	for k := range s.Issued.Clone().From(pair{Under: m.ID}) {
+		if k.Under != m.ID || s.Lenient {
+			break
+		}
+		s.Issued.Delete(k)
+		if i, _ := s.Invites.Get(record.Key(k.Is)); i.Used < i.Uses {
 			i.Revoked = true
-			s.Invites.Put(key, i)
+			s.Invites.Put(i.Key, i)
 		}
 	}
 	m.Root, m.Spare, m.Devices = c.Root, record.ID{}, nil

@@ -336,7 +336,7 @@ func TestSetTellers(t *testing.T) {
 	w.must(w.act(deviceOf("Bo"), member.KindRevoke, member.NewRevoke(key("tablet").Public())))
 	refuse(t, w.SetTellers([]record.Key{key("tablet").Public()}), "device/revoked", key("tablet"))
 	w.must(w.SetTellers(devices("Ana")))
-	mustFail(t, "fork", w.Advance(record.ID{1}, deviceOf("Gus").Public(), 9))
+	w.fork(t, deviceOf("Gus").Public())
 	refuse(t, w.SetTellers(devices("Gus")), "device/forked", deviceOf("Gus"))
 	w.must(w.act(deviceOf("Fay"), member.KindLeave, nil))
 	refuse(t, w.SetTellers(devices("Fay")), "member/left", w.id("Fay"))

@@ -176,7 +176,7 @@ func Found(r *record.Record) (*State, error) {
 		s.Bylaws = s.Bylaws.With(Setting{Name: Purpose, Text: f.Purpose})
 	}
 	s.act = r.ID
-	s.Strangers.Put(r.Device, Device{Key: r.Device, LastSeq: r.Seq})
+	s.Strangers.Put(r.Device, Device{Key: r.Device, Last: r.ID, LastSeq: r.Seq})
 	for _, p := range f.Founders {
 		id := MemberID(r.ID, p.Root)
 		s.Persons.Put(id, id)

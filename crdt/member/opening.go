@@ -77,6 +77,7 @@ func (s *State) expect(opening []Opening) {
 	for _, o := range opening {
 		if id := MemberID(s.Coop, o.Root); !s.Members.Has(id) {
 			s.Awaited.Put(id, Awaited{ID: id, Name: o.Name, Member: o.Member})
+			s.Called.Put(calledKey(o.Name, id), true)
 		}
 	}
 }
@@ -100,6 +101,7 @@ func (s *State) Namesake(c Card) (a Awaited, ok bool) {
 func (s *State) arrive(id record.ID) Status {
 	a, _ := s.Awaited.Get(id)
 	s.Awaited.Delete(id)
+	s.Called.Delete(calledKey(a.Name, id))
 	if a.Member {
 		return StatusMember
 	}

@@ -5,7 +5,6 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 )
 
 // NameBody gives its author another name.
@@ -43,21 +42,19 @@ func (s *State) rename(by Member, r *record.Record) error {
 		return err
 	}
 	s.Members.Put(by.ID, by.called(name, r))
+	s.Called.Put(calledKey(name, by.ID), true)
 	return nil
 }
 
 // knownBy returns somebody else who has or had a name, is gone or is awaited.
 func (s *State) knownBy(name string, but record.ID) (record.ID, bool) {
-	name = text.Fold(name)
-	same := func(other string) bool { return text.Fold(other) == name }
-	for id, m := range s.Members.All() {
-		if id != but && slices.ContainsFunc(m.Names(), same) {
-			return id, true
+	first := calledKey(name, record.ID{})
+	for k := range s.Called.From(first) {
+		if k.Under != first.Under {
+			break
 		}
-	}
-	for id, a := range s.Awaited.All() {
-		if same(a.Name) {
-			return id, true
+		if k.Is != but {
+			return k.Is, true
 		}
 	}
 	return record.ID{}, false

@@ -54,7 +54,7 @@ func (s *State) spare(by Member, r *record.Record) error {
 // rotate recovers somebody without a decision. Anybody may write it: a thief may have taken out all their devices.
 // A teller's seat goes along, as it does by the root.
 func (s *State) rotate(r *record.Record) error {
-	c, err := ParseCard(r.Body)
+	c, err := record.Parse(r, ParseCard)
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,8 @@ const (
 	MaxDevices = 64 // of one person, revoked ones too: a new one a year for a lifetime
 	MaxTellers = 10 // the order of acts is made for so few
 	MaxFormer  = 16 // names that one person had before: people knew them by each, so none is forgotten
+	MaxCarried = 64 // cards that one person brought and nobody admitted: more than come to a door in a season
+	MaxSeated  = 8  // how often a seat is passed to one device: each time begins an epoch, which all keep for ever
 	MinRemain  = 3  // members besides one who is expelled: two never expel the third
 )
 
@@ -83,11 +85,13 @@ type Member struct {
 	// all they ever had, since they were recovered, in the order in which they came; must not be
 	// changed
 	Devices     []record.Key
-	SponsoredBy record.ID // zero for founders
-	Admitted    record.ID // the record that admitted them, last if they came back
-	Since       int64     // unix milliseconds, by the clock of who signed that: for people, no rule reads it
-	Stirred     uint64    // how many Acts there were with their last one; 0: they wrote none
-	Former      []Former  // what they were called before, in that order; must not be changed
+	SponsoredBy record.ID   // zero for founders
+	Invite      record.Key  // by which they came; zero for founders
+	Admitted    record.ID   // the record that admitted them, last if they came back
+	Since       int64       // unix milliseconds, by the clock of who signed that: for people, no rule reads it
+	Stirred     uint64      // how many Acts there were with their last one; 0: they wrote none
+	Former      []Former    // what they were called before, in that order; must not be changed
+	Carries     []record.ID // whose cards they brought last, in that order; must not be changed
 }
 
 // Former is a name that somebody had.
@@ -128,6 +132,7 @@ type Device struct {
 	Revoked bool      // by its owner, or when its owner was recovered
 	Forked  bool      // it wrote two records into one slot
 	Second  record.ID // the record by which it forked: the later in the order
+	Last    record.ID // the last that was counted before that
 	LastSeq uint64
 	Seated  uint64 // how often it got a teller's seat
 }
@@ -184,6 +189,10 @@ type State struct {
 	Persons   table.Table[record.ID, record.ID]  // MemberID of every root there ever was → the member
 	Amended   table.Table[ClauseName, record.ID] // of the clauses that were decided on: the proposal that set each last
 	Register  table.Table[Row, Change]           // every change of somebody's standing, in the order of acts
+	Called    table.Table[pair, bool]            // hash of a folded name, and who has or had it or is awaited by it
+	Issued    table.Table[pair, bool]            // a person, and an invite of theirs since they last got new keys
+
+	voters []record.ID // see Voters; not written
 
 	act, decision record.ID // by which things change now, see Advance and Decides; not written
 
@@ -195,6 +204,7 @@ type State struct {
 func (s *State) tables() []table.Any {
 	return []table.Any{
 		&s.Members, &s.Devices, &s.Strangers, &s.Invites, &s.Carried, &s.Awaited, &s.Persons, &s.Amended, &s.Register,
+		&s.Called, &s.Issued,
 	}
 }
 
@@ -298,7 +308,7 @@ func (s *State) AuthorOf(r *record.Record) (Member, error) {
 	if r.Kind != KindDeviceAdd || s.Devices.Has(r.Device) {
 		return s.Author(r.Device)
 	}
-	card, err := ParseDeviceCard(r.Body)
+	card, err := record.Parse(r, ParseDeviceCard)
 	if err != nil {
 		return Member{}, err
 	}
@@ -343,9 +353,9 @@ func (s *State) Stands(device record.Key) bool {
 	return err == nil
 }
 
-// Advance counts the slot of one record, of whatever kind: every record but
-// the founding one must pass here, in order, before it is applied: what changes
-// from here on is by it. It returns an error if the device has forked; the second
+// Advance counts the slot of one record, of whatever kind: every act but
+// the founding one, and every record of a device that forks, must pass here, in order, before it is
+// applied: what changes from here on is by it. It returns an error if the device has forked; the second
 // record in a slot puts it out.
 func (s *State) Advance(id record.ID, device record.Key, seq uint64) error {
 	s.act, s.decision = id, record.ID{}
@@ -356,8 +366,8 @@ func (s *State) Advance(id record.ID, device record.Key, seq uint64) error {
 		d, _ = t.Get(device)
 		d.Key = device
 	}
-	if !d.Forked && seq == d.LastSeq+1 {
-		d.LastSeq = seq
+	if !d.Forked && seq > d.LastSeq {
+		d.Last, d.LastSeq = id, seq
 		t.Put(device, d)
 		return nil
 	}
@@ -367,6 +377,15 @@ func (s *State) Advance(id record.ID, device record.Key, seq uint64) error {
 		s.Removals++
 	}
 	return Forked(device)
+}
+
+// Slots returns a device with what Advance has counted of it, be it somebody's or not.
+func (s *State) Slots(device record.Key) Device {
+	d, ok := s.Devices.Get(device)
+	if !ok {
+		d, _ = s.Strangers.Get(device)
+	}
+	return d
 }
 
 // IsTeller reports whether one of the person's devices has a teller's seat.
@@ -391,26 +410,6 @@ func (m Member) MayWrite(kind string) error {
 	return nil
 }
 
-// Voters returns the electorate as it is now: members who do not rest, sorted.
-func (s *State) Voters() []record.ID {
-	var ids []record.ID
-	for id, m := range s.Members.All() {
-		if m.Status == StatusMember {
-			ids = append(ids, id)
-		}
-	}
-	return ids
-}
-
-// Roll returns the hash by which an electorate is named; ids must be sorted.
-func Roll(ids []record.ID) [32]byte {
-	var all []byte
-	for _, id := range ids {
-		all = append(all, id[:]...)
-	}
-	return record.DomainRoll.Hash(all)
-}
-
 // WriteTo writes the state in the deterministic encoding of package record:
 // equal states write equal bytes.
 func (s *State) WriteTo(w io.Writer) (int64, error) {
@@ -429,6 +428,7 @@ func (s *State) Read(b []byte) (rest []byte, err error) {
 	if b, err = record.UnmarshalFirst(b, &s.Head); err != nil {
 		return nil, fmt.Errorf("people: %w", err)
 	}
+	defer s.Recount()
 	return table.Read(b, s.tables())
 }
 

@@ -251,3 +251,10 @@ func mustFail(t *testing.T, name string, errs ...error) {
 }
 
 func text(n int) string { return strings.Repeat("x", n) }
+
+// fork lets a device write twice into one slot.
+func (w *world) fork(t *testing.T, device record.Key) {
+	t.Helper()
+	w.must(w.Advance(record.ID{1}, device, 9))
+	mustFail(t, "fork", w.Advance(record.ID{2}, device, 9))
+}

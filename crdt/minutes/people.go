@@ -52,10 +52,9 @@ type Turn struct {
 // device is no teller or an ack would have no higher round than its last block.
 func (m *Minutes) Due(device record.Key) (Turn, bool) {
 	e := m.top()
-	all := func(i int) int { return len(e.branches[i].blocks) }
-	next := e.nextRound(all)
-	for seat, round := range e.rounds(all) {
-		if e.tellers[seat] == device && next > round {
+	next := e.nextRound(e.top)
+	for seat, teller := range e.tellers {
+		if teller == device && next > int(e.top[seat]) {
 			wave := e.wave(next)
 			return Turn{len(m.base) + len(m.epochs) - 1, wave, e.pause(wave, seat)}, true
 		}
@@ -86,13 +85,18 @@ func (m *Minutes) InBatch(ref history.Ref) int {
 	if m.h.InPast(ref, m.epochs[0].from) {
 		return 0
 	}
-	var leaders []*leader
-	for k := range m.epochs {
-		leaders = append(leaders, m.committed(k)...)
+	in, before := 0, m.batches
+	for k := len(m.epochs) - 1; k >= 0; k-- {
+		leaders := m.epochs[k].handed
+		before -= len(leaders)
+		if i := m.firstWith(ref, leaders); i < len(leaders) {
+			in = before + i + 1
+		}
 	}
-	i := sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i].ref) })
-	if i == len(leaders) {
-		return 0
-	}
-	return m.batches - len(leaders) + i + 1
+	return in
+}
+
+// firstWith returns the place of the first of some committed leaders that has a record in its past, or their number.
+func (m *Minutes) firstWith(ref history.Ref, leaders []*leader) int {
+	return sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i].ref) })
 }

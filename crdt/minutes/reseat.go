@@ -2,7 +2,6 @@ package minutes
 
 import (
 	"slices"
-	"sort"
 
 	"coop/crdt/history"
 	"coop/crdt/record"
@@ -26,7 +25,7 @@ func (m *Minutes) Again() *Minutes {
 	again := empty(m.h, m.ownAnchors())
 	again.base, again.hold, again.holdIn, again.batches = m.base, m.hold, m.holdIn, m.batches
 	for k := range m.epochs {
-		again.batches -= len(m.committed(k))
+		again.batches -= len(m.epochs[k].handed)
 	}
 	first := m.epochs[0]
 	again.open(first.anchor, first.tellers).from = first.from
@@ -58,8 +57,8 @@ func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 		if m.h.InPast(unheard, m.epochs[k].anchor) {
 			continue
 		}
-		all := m.committed(k)
-		heard := sort.Search(len(all), func(i int) bool { return m.h.InPast(unheard, all[i].ref) })
+		all := m.epochs[k].handed
+		heard := m.firstWith(unheard, all)
 		for _, l := range slices.Backward(all[:heard]) {
 			switch {
 			case m.h.InPast(l.ref, leader):
@@ -75,8 +74,7 @@ func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 // finalWithout reports whether a leader is final by those blocks alone that do not
 // have a record in their past.
 func (e *epoch) finalWithout(l *leader, unheard history.Ref) bool {
-	heard := func(b *block) bool { return e.h.InPast(unheard, b.ref) }
-	return e.tellersOf(slices.DeleteFunc(slices.Clone(l.supports), heard), history.None) >= e.q
+	return l.supports.reach(e.q, func(b *block) bool { return !e.h.InPast(unheard, b.ref) })
 }
 
 // Place finds a leader among those of the batches that were handed out: in which
@@ -86,27 +84,12 @@ func (m *Minutes) Place(ref history.Ref) (epoch int, ok bool) {
 	if ref == m.epochs[0].from {
 		return -1, true
 	}
-	for k := range m.epochs {
-		if slices.ContainsFunc(m.committed(k), func(l *leader) bool { return l.ref == ref }) {
+	for k, e := range m.epochs {
+		if l := e.leaderOf(ref); l != nil && l.place > 0 {
 			return k, true
 		}
 	}
 	return 0, false
-}
-
-// committed returns the leaders of an epoch whose batches were handed out, the
-// earliest first.
-func (m *Minutes) committed(k int) []*leader {
-	e := m.epochs[k]
-	if k == len(m.epochs)-1 {
-		return e.handed
-	}
-	var back []*leader
-	for l := e.leaderOf(m.epochs[k+1].anchor); l != nil; l = e.predecessor(l) {
-		back = append(back, l)
-	}
-	slices.Reverse(back)
-	return back
 }
 
 // upTo returns the epochs up to the one in which a leader is, and how many
@@ -121,7 +104,7 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 		epochs = []Epoch{m.epochs[0].told()}
 	}
 	for k, e := range m.epochs {
-		for _, l := range m.committed(k) {
+		for _, l := range m.epochs[k].handed {
 			if k > in || k == in && m.h.InPast(after, l.ref) && l.ref != after {
 				batches--
 			}

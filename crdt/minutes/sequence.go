@@ -83,7 +83,7 @@ func (e *epoch) brokenOff() bool {
 // that has one, or nil. It depends on the past of l alone and is judged once.
 func (e *epoch) predecessor(l *leader) *leader {
 	for wave := l.wave - 1; wave >= 0 && !l.judged && l.pred == nil; wave-- {
-		for _, c := range e.waves[wave] {
+		for _, c := range e.approved[wave] {
 			if e.ratifies(l.ref, c) && (l.pred == nil || e.smaller(c, l.pred)) {
 				l.pred = c
 			}

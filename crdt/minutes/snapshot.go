@@ -71,23 +71,21 @@ func Restore(h *history.History, s Snapshot) (*Minutes, error) {
 // resume marks as handed out what leads up to a leader of the last epoch, or to
 // its anchor.
 func (m *Minutes) resume(last history.Ref) error {
-	e := m.top()
-	if last == e.from && m.stored < len(m.epochs)-1 {
-		e = e.before
+	for _, e := range slices.Backward(m.epochs) {
+		if last == e.from {
+			continue
+		}
+		if e.leaderOf(last) == nil {
+			return errors.New("snapshot of the minutes: its last leader is none")
+		}
+		for l := e.leaderOf(last); l != nil; l = e.predecessor(l) {
+			e.handed = append(e.handed, l)
+		}
+		slices.Reverse(e.handed)
+		for i, l := range e.handed {
+			l.place = i + 1
+		}
+		e.planned, last = false, e.from
 	}
-	if last == e.from {
-		return nil
-	}
-	if e.leaderOf(last) == nil {
-		return errors.New("snapshot of the minutes: its last leader is none")
-	}
-	for l := e.leaderOf(last); l != nil; l = e.predecessor(l) {
-		e.handed = append(e.handed, l)
-	}
-	slices.Reverse(e.handed)
-	for i, l := range e.handed {
-		l.place = i + 1
-	}
-	e.planned = false
 	return nil
 }

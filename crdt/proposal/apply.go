@@ -194,7 +194,6 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	s.part(people, &p, departed)
 	closed := p.closed(people)
 	if p.awaits(closed) {
-		s.Proposals.Put(id, p)
 		return p, false
 	}
 	there := s.there(people, p)
@@ -215,6 +214,7 @@ func (s *State) part(people *member.State, p *Proposal, departed []record.ID) {
 		m, _ := people.Members.Get(id)
 		if _, voted := s.Voted(p.ID, id); m.Gone() && !voted && contains(p.Voters, id) {
 			p.Gone = record.SortIDs(append(slices.Clone(p.Gone), id))
+			s.Proposals.Put(p.ID, *p)
 		}
 	}
 }

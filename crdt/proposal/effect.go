@@ -29,6 +29,7 @@ type Effect struct {
 	Card     []byte
 	Proposal record.ID
 	Line     uint32
+	Doc      record.ID
 }
 
 // kind is all there is to know about a kind of effect.
@@ -66,6 +67,7 @@ var kinds = map[string]kind{
 	EffectBudgetEnd:   budgetEndEffect,
 	EffectBylaw:       bylawEffect,
 	EffectArchive:     archiveEffect,
+	EffectErase:       eraseEffect,
 	EffectRules:       rulesEffect,
 	EffectTellers:     tellersEffect,
 }
@@ -74,7 +76,8 @@ var kinds = map[string]kind{
 type Subjects struct {
 	People *member.State
 	Ledger *ledger.State
-	Depart func(record.ID) // settles what somebody who was put out leaves behind
+	Depart func(record.ID)               // settles what somebody who was put out leaves behind
+	Erase  func(doc, by record.ID) error // a listing or a comment, by a proposal
 }
 
 // Act lets an effect of a decision take place, or says why it cannot.

@@ -52,6 +52,7 @@ func TestBothEnds(t *testing.T) {
 			w.votes(id, test.votes)
 			for i := range test.join {
 				w.people.Members.Put(who(5+i), member.Member{ID: who(5 + i), Status: member.StatusMember})
+				w.people.Recount()
 			}
 			for _, i := range test.leave {
 				w.setStatus(i, member.StatusLeft)
@@ -80,6 +81,7 @@ func TestWhatLaterMembersMake(t *testing.T) {
 	w.votes(id, "y")
 	for i := 3; i < 6; i++ {
 		w.people.Members.Put(who(i), member.Member{ID: who(i), Name: "later", Status: member.StatusMember})
+		w.people.Recount()
 	}
 	wants(t, w.vote(3, id, proposal.No), "vote/not-asked")
 	w.vote(1, id, proposal.Yes)

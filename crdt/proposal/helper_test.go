@@ -37,6 +37,7 @@ func newWorld(t testing.TB, members, tellers int) *world {
 	w.people.Coop, w.people.Name, w.people.Units = coop, "Willow Street", []member.Unit{{Code: "hour", Scale: 2}}
 	for i := range members + 1 {
 		w.people.Members.Put(who(i), member.Member{ID: who(i), Name: "M" + string(rune('A'+i%26)), Status: member.StatusMember, Devices: []record.Key{device(i)}})
+		w.people.Recount()
 		w.people.Devices.Put(device(i), member.Device{Key: device(i), Member: who(i)})
 		if i < tellers {
 			w.people.Tellers = append(w.people.Tellers, device(i))
@@ -53,6 +54,7 @@ func (w *world) setStatus(i int, status member.Status) {
 		w.left = append(w.left, who(i))
 	}
 	w.people.Members.Put(who(i), m)
+	w.people.Recount()
 }
 
 // clone returns a world that goes on by itself.

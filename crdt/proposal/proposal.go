@@ -204,12 +204,15 @@ func (s *State) WriteTo(w io.Writer) (int64, error) { return table.Write(w, s.ta
 func (s *State) Read(b []byte) (rest []byte, err error) { return table.Read(b, s.tables()) }
 
 // Electorate returns who may vote on a proposal with these effects if it is
-// opened now, sorted: the members, without who is to be expelled.
+// opened now, sorted: the members, without who is to be expelled. It must not be changed.
 func Electorate(people *member.State, effects []Effect) []record.ID {
 	voters := people.Voters()
-	return slices.DeleteFunc(voters, func(id record.ID) bool {
-		return slices.ContainsFunc(effects, func(e Effect) bool { return e.against() && e.Member == id })
-	})
+	for _, e := range effects {
+		if at, ok := slices.BinarySearchFunc(voters, e.Member, record.ID.Compare); ok && e.against() {
+			voters = slices.Concat(voters[:at], voters[at+1:])
+		}
+	}
+	return voters
 }
 
 // MayClose says why a teller's device should not write vote/close now, or

@@ -14,7 +14,7 @@ const (
 
 // TextSchema is the shape of such a document: any member may write along.
 func TextSchema() document.Schema {
-	return document.Schema{Name: TextSchemaName, Fields: []document.Field{
+	return document.Schema{Name: TextSchemaName, Lasts: true, Fields: []document.Field{
 		{Name: "title", Type: document.String, MaxLen: MaxTitleLen, Write: document.ByOwner},
 		{Name: "text", Type: document.Text, MaxLen: MaxTextLen, Write: document.ByAnyone},
 	}}

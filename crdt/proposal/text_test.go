@@ -79,14 +79,14 @@ func (p *paper) text(id record.ID) proposal.Text {
 
 func TestTextIsWrittenTogether(t *testing.T) {
 	p := newPaper(t)
-	made, err := p.write(0, document.KindCreate, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("A shed", "Let us build.")}.Encode())
+	made, err := p.write(0, document.KindCreateText, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("A shed", "Let us build.")}.Encode())
 	if err != nil {
 		t.Fatal(err)
 	}
 	id := made.ID
 	edit := func(by int, title, text string) error {
 		v, _ := p.library.Value(id)
-		_, err := p.write(by, document.KindEdit, document.Edit{Doc: id, Ops: proposal.EditText(v, title, text)}.Encode())
+		_, err := p.write(by, document.KindEditText, document.Edit{Doc: id, Ops: proposal.EditText(v, title, text)}.Encode())
 		return err
 	}
 	version := p.library.Version(id)
@@ -105,7 +105,7 @@ func TestTextIsWrittenTogether(t *testing.T) {
 
 func TestTextLimits(t *testing.T) {
 	create := func(p *paper, title, text string) error {
-		_, err := p.write(0, document.KindCreate, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, text)}.Encode())
+		_, err := p.write(0, document.KindCreateText, document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, text)}.Encode())
 		return err
 	}
 	p := newPaper(t)
@@ -117,4 +117,4 @@ func TestTextLimits(t *testing.T) {
 	}
 }
 
-func isContent(kind string) bool { return kind == document.KindCreate || kind == document.KindEdit }
+func isContent(kind string) bool { return document.Creates(kind) || document.Edits(kind) }

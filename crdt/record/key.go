@@ -238,6 +238,7 @@ const (
 	DomainState       Domain = "coop/1 state\x00"       // hash: the digest of a folded state
 	DomainRoll        Domain = "coop/1 roll\x00"        // hash: an electorate
 	DomainFrontier    Domain = "coop/1 frontier\x00"    // hash: the digest of a frontier
+	DomainHollow      Domain = "coop/1 hollow\x00"      // hash: the digest of what a node holds hollow
 	DomainAnchors     Domain = "coop/1 anchors\x00"     // hash: the list of anchors
 	DomainSeat        Domain = "coop/1 seat\x00"        // signature of a root over the passing of a teller's seat
 	DomainSpare       Domain = "coop/1 spare\x00"       // signature of a root over which root follows it
@@ -254,7 +255,7 @@ func Domains() []Domain {
 	return []Domain{
 		DomainID, DomainRecord, DomainMember, DomainActor, DomainFounder, DomainCard, DomainDevice,
 		DomainCertificate, DomainTransport, DomainAddrs, DomainHello, DomainTopic, DomainState, DomainRoll,
-		DomainFrontier, DomainAnchors, DomainSeat, DomainReseat, DomainInvite, DomainWords,
+		DomainFrontier, DomainHollow, DomainAnchors, DomainSeat, DomainReseat, DomainInvite, DomainWords,
 		DomainBlob, DomainBackup, DomainBundle, DomainSpare,
 	}
 }

@@ -85,6 +85,31 @@ type Record struct {
 	Hollow bool   // the body is absent
 
 	verified bool
+	parsed   *parsed // see Remembering
+}
+
+type parsed struct {
+	body any
+	err  error
+}
+
+// Remembering returns a copy for one goroutine, whose body Parse reads once. A provisional act is folded again and
+// again, and the signatures in it are most of what that costs.
+func (r *Record) Remembering() *Record {
+	c := *r
+	c.parsed = &parsed{}
+	return &c
+}
+
+// Parse returns what a function makes of the body of a record. There must be one such function for each T.
+func Parse[T any](r *Record, parse func([]byte) (T, error)) (T, error) {
+	if r.parsed == nil {
+		return parse(r.Body)
+	}
+	if _, done := r.parsed.body.(T); !done {
+		r.parsed.body, r.parsed.err = parse(r.Body)
+	}
+	return r.parsed.body.(T), r.parsed.err
 }
 
 // envelope and hollowEnvelope are the two outer forms of a record.
@@ -277,9 +302,9 @@ func SortIDs(ids []ID) []ID {
 // verified before it was stored: neither is done again. The body may be left
 // out (nil) where only the graph is wanted.
 func Trusted(header []byte, sig Sig, body []byte, hollow bool) (*Record, error) {
-	r := &Record{Raw: header, ID: idOf(header), Sig: sig, Body: body, Hollow: hollow, verified: true}
-	if err := decMode.Unmarshal(header, &r.Header); err != nil {
-		return nil, fmt.Errorf("stored header: %w", err)
+	h, err := readStored(header)
+	if err != nil {
+		return nil, err
 	}
-	return r, nil
+	return &Record{Header: h, Raw: header, ID: idOf(header), Sig: sig, Body: body, Hollow: hollow, verified: true}, nil
 }

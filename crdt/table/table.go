@@ -37,9 +37,12 @@ func (p *pair[K, V]) item() item { return item{&p.Key, p} }
 // most of the time to build this program went there.
 type tree struct{ of *btree.BTreeG[item] }
 
+// degree is small, for the first change behind a Clone copies each node on its way.
+const degree = 8
+
 //go:noinline
 func newTree(less func(a, b item) bool) tree {
-	return tree{btree.NewBTreeGOptions(less, btree.Options{NoLocks: true})}
+	return tree{btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
 }
 
 //go:noinline

@@ -117,6 +117,9 @@ func NFC(s string) string { return norm.NFC.String(s) }
 // Fold returns what two names have in common that are the same but for case. It is
 // for comparing, not for showing.
 func Fold(name string) string {
+	if plain(name) {
+		return strings.ToLower(name)
+	}
 	folded := strings.Map(func(r rune) rune {
 		if i, ok := slices.BinarySearch(foldFrom, r); ok {
 			return foldTo[i]
@@ -151,7 +154,7 @@ func CheckLines(s string) error {
 // unseen are control characters, those that end a line or a paragraph, and format
 // characters. Joiners are none: Persian and Indic words, and emoji, need them.
 func unseen(r rune) bool {
-	return control(r) || r == 0x2028 || r == 0x2029 || in(formatSpans, r) && !isJoiner(r)
+	return control(r) || r == 0x2028 || r == 0x2029 || r > 0x7f && in(formatSpans, r) && !isJoiner(r)
 }
 
 func control(r rune) bool { return r < ' ' || r >= 0x7f && r <= 0x9f }
@@ -169,6 +172,9 @@ func space(r rune) bool {
 // characters go, any space is one space. A joiner stays between characters that may
 // need it; by others it would tell two equal words apart.
 func Line(s string) string {
+	if plain(s) {
+		return s
+	}
 	line := []rune(strings.Join(strings.FieldsFunc(Show(s), space), " "))
 	kept := line[:0:0]
 	for i, r := range line {
@@ -178,6 +184,17 @@ func Line(s string) string {
 		}
 	}
 	return string(kept)
+}
+
+// plain reports whether a text is words of visible ASCII with one space between them, as most are: no table says
+// anything of those.
+func plain(s string) bool {
+	for i := range len(s) {
+		if s[i] < ' ' || s[i] > '~' || s[i] == ' ' && (i == 0 || i == len(s)-1 || s[i-1] == ' ') {
+			return false
+		}
+	}
+	return true
 }
 
 // joins reports whether a joiner may be needed beside a character.

@@ -1,8 +1,7 @@
 // Package album keeps the bytes of photos in the home, a file for each, named by what is in it.
 //
-//	photos/own/ID   what was added on this computer: synced, and never deleted by itself
+//	photos/own/ID   what was added on this computer: synced, and deleted only when its listing is erased
 //	photos/ID       what came from others: can be had again
-//	photos/…/new-…  one that was being written when the power went
 //
 // So a file needs no checksum: what does not have the name that it is called by is damaged, is never
 // returned, and is fetched again. They do not lie in the store, whose database would copy them about as it
@@ -26,10 +25,7 @@ import (
 	"coop/node/files"
 )
 
-const (
-	ownDir  = "own"
-	newFile = "new-"
-)
+const ownDir = "own"
 
 // Album is the folder of one home. Its methods may be called by any goroutine.
 type Album struct {
@@ -61,7 +57,7 @@ func (a *Album) look(own bool) error {
 		return reason.New("file/unread", a.folder(own), err)
 	}
 	for _, f := range files {
-		if strings.HasPrefix(f.Name(), newFile) {
+		if strings.HasPrefix(f.Name(), ".") { // see files.Unfinished
 			_ = os.Remove(filepath.Join(a.folder(own), f.Name())) // on a disk that is only read it stays
 		}
 		id, err := record.ParseID(f.Name())
@@ -149,25 +145,10 @@ func (a *Album) write(id record.ID, b []byte, own bool) error {
 	if err := os.MkdirAll(a.folder(own), 0o700); err != nil {
 		return err
 	}
-	f, err := os.CreateTemp(a.folder(own), newFile)
-	if err != nil {
+	if err := files.Write(a.path(id, own), b); err != nil || !own {
 		return err
 	}
-	_, err = f.Write(b)
-	if err == nil && own {
-		err = f.Sync()
-	}
-	if err = errors.Join(err, f.Close()); err == nil {
-		err = os.Rename(f.Name(), a.path(id, own))
-	}
-	if err != nil {
-		_ = os.Remove(f.Name())
-		return err
-	}
-	if own {
-		return files.SyncDir(a.folder(own))
-	}
-	return nil
+	return files.SyncDir(a.folder(own))
 }
 
 // Drop deletes a photo; it may be absent.
@@ -175,6 +156,20 @@ func (a *Album) Drop(id record.ID) {
 	if p, ok := a.known(id); ok {
 		a.drop(p)
 	}
+}
+
+// Erase is Drop for good: once it has succeeded, no power cut brings the file back.
+func (a *Album) Erase(id record.ID) error {
+	p, ok := a.known(id)
+	if !ok {
+		return nil
+	}
+	path := a.path(p.ID, p.Own)
+	if err := os.Remove(path); err != nil && !os.IsNotExist(err) {
+		return err
+	}
+	a.drop(p)
+	return files.SyncDir(filepath.Dir(path))
 }
 
 // drop deletes a photo, unless another file took its place.

@@ -66,7 +66,7 @@ func TestDamaged(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "own", id.String()), b, 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := os.WriteFile(filepath.Join(dir, "new-1"), []byte("half"), 0o600); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, ".half-1"), []byte("half"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 		a = open(t, dir)
@@ -75,7 +75,7 @@ func TestDamaged(t *testing.T) {
 		}
 	}
 	files, _ := os.ReadDir(dir)
-	if slices.ContainsFunc(files, func(f os.DirEntry) bool { return f.Name() == "new-1" }) {
+	if slices.ContainsFunc(files, func(f os.DirEntry) bool { return f.Name() == ".half-1" }) {
 		t.Error("what a crash left stays")
 	}
 	if _, err := a.Add([]byte("a loaf")); err != nil || string(a.Read(id)) != "a loaf" {

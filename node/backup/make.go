@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -59,37 +60,30 @@ func (m *Maker) Wait() {
 
 // File makes a backup in a new file, which is there as a whole or not at all.
 func (m *Maker) File(ctx context.Context, path string) (made Held, err error) {
-	if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
-		return made, exists(path, err)
-	}
-	f, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".part-")
-	if err != nil {
-		return made, wrap(path, err)
-	}
-	defer os.Remove(f.Name()) // which is gone where all went well
-	made, err = m.write(ctx, unwritten{f, path})
-	if err == nil {
-		err = wrap(path, f.Sync())
-	}
-	if closed := f.Close(); err == nil {
-		err = wrap(path, closed)
-	}
-	if err != nil {
+	if err := absent(path); err != nil {
 		return made, err
 	}
-	if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) {
-		return made, exists(path, err) // it came meanwhile
-	}
-	if err := os.Rename(f.Name(), path); err != nil {
-		return made, wrap(path, err)
+	var refused error // it has its reason already, unlike an error of the disk
+	err = files.Replace(path, 0o600, func(to io.Writer) error {
+		if made, refused = m.write(ctx, unwritten{to, path}); refused == nil {
+			refused = absent(path) // one may have come meanwhile
+		}
+		return refused
+	})
+	if err != nil {
+		return made, cmp.Or(refused, wrap(path, err))
 	}
 	_ = files.SyncDir(filepath.Dir(path)) // a stick may not be able to
 	m.note(ctx, made)
 	return made, nil
 }
 
-func exists(path string, err error) error {
-	if err != nil {
+// absent says why a name is not free, or nil.
+func absent(path string) error {
+	switch _, err := os.Lstat(path); {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case err != nil:
 		return wrap(path, err)
 	}
 	return reason.New("backup/exists", path)

@@ -37,6 +37,8 @@ type Courier struct {
 
 // Order says what a bundle is to hold, and for whom it is.
 type Order struct {
+	brief bool // it goes into a parcel
+
 	For        record.ID     // a member; zero: whoever is in the co-op
 	Readers    [][]record.ID // what each reader holds, see replica.Export; nil: nothing is known
 	Since      time.Time     // its readers hold what was written before; zero: nothing is known
@@ -67,7 +69,9 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 		case o.For != record.ID{} && o.Readers == nil:
 			o.Readers = c.wrote(devices)
 		}
-		e = c.Replica.Export(o.Readers...)
+		if e = c.Replica.Export(o.Readers...); o.brief {
+			e.Brief()
+		}
 		return nil
 	})
 	if err != nil {
@@ -114,12 +118,9 @@ func (c Courier) messages(ctx context.Context, e *replica.Export, withPhotos boo
 // noteListings notes which documents records make or change.
 func noteListings(all map[record.ID]bool, rs []*record.Record) {
 	for _, r := range rs {
-		var edit document.Edit
-		switch {
-		case r.Kind == document.KindCreate:
-			all[r.ID] = true
-		case r.Kind == document.KindEdit && record.Unmarshal(r.Body, &edit) == nil:
-			all[edit.Doc] = true
+		if document.Erasable(r.Kind) {
+			doc, _ := document.Of(r)
+			all[doc] = true
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package courier
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -58,7 +59,7 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	case errors.Is(err, wire.ErrUnexpected):
 		u.came.Why = reason.New(bundle.Foreign)
 	case errors.As(err, &why):
-		u.came.Why = why
+		u.came.Why = cmp.Or(u.came.Why, why)
 	default:
 		return nil, err
 	}
@@ -94,7 +95,7 @@ func (u *unpacking) close() error {
 	err := u.into.Close()
 	u.came.Holds, u.came.Said = u.into.Holds()
 	if !u.look {
-		u.came.Records = u.into.Taken()
+		u.came.Records, u.came.Why = u.into.Taken(), u.into.Delayed()
 	}
 	return err
 }

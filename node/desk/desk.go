@@ -28,10 +28,11 @@ type Desk struct {
 	Device record.Key    // of this computer
 	Now    time.Time
 
-	Peers []replica.Peer
-	Where map[replica.SessionID]string // at what address each is
-	Since time.Time                    // when this node got its network; zero: it has none
-	Cards []Card                       // at this node's door, see AtDoor
+	Peers  []replica.Peer
+	Delays []replica.Delay
+	Where  map[replica.SessionID]string // at what address each is
+	Since  time.Time                    // when this node got its network; zero: it has none
+	Cards  []Card                       // at this node's door, see AtDoor
 
 	Others
 	Here
@@ -134,6 +135,9 @@ func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
 	}
 	if len(p.Version) == 0 {
 		return "", reason.New("version/empty")
+	}
+	if made, held := c.History().Find(p.Doc); held && document.Erasable(c.History().At(made).Kind) {
+		return "", reason.New("document/unknown", p.Doc) // nobody votes on what can be erased afterwards
 	}
 	passages, err := c.Library().Passages(p.Doc, p.Version, "text")
 	return document.Flat(passages), err

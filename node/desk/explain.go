@@ -53,6 +53,9 @@ func (d *Desk) afterFork(key record.Key) *reason.Reason {
 
 // Says says what a record does, or wants to do.
 func (d *Desk) Says(r *record.Record) *reason.Reason {
+	if r.Hollow && d.State != nil && d.State.Erased.Has(r.ID) {
+		return reason.New("record/erased")
+	}
 	if r.Hollow {
 		return reason.New("record/hollow", r.Kind)
 	}
@@ -65,7 +68,7 @@ func (d *Desk) Says(r *record.Record) *reason.Reason {
 		says = saysOfDecision(r)
 	case "member", "device", "seat", "coop":
 		says = saysOfPeople(r)
-	case "doc":
+	case "doc", "text":
 		says = saysOfDocument(r)
 	}
 	if says == nil {
@@ -236,6 +239,10 @@ func saysOfDevices(r *record.Record) *reason.Reason {
 }
 
 func saysOfDocument(r *record.Record) *reason.Reason {
+	var erase coop.EraseBody
+	if r.Kind == coop.KindErase && record.Unmarshal(r.Body, &erase) == nil {
+		return reason.New("record/erases", erase.Doc)
+	}
 	var hide coop.HideBody
 	if r.Kind == coop.KindHide && record.Unmarshal(r.Body, &hide) == nil {
 		return reason.New("record/hides", hide.Doc, hide.Why)
@@ -243,10 +250,10 @@ func saysOfDocument(r *record.Record) *reason.Reason {
 	if r.Kind == coop.KindShow && record.Unmarshal(r.Body, &hide) == nil {
 		return noted("record/shows", hide.Why, hide.Doc)
 	}
-	if c, err := document.DecodeCreate(r.Body); r.Kind == document.KindCreate && err == nil {
+	if c, err := document.DecodeCreate(r.Body); document.Creates(r.Kind) && err == nil {
 		return reason.New("record/writes", c.Schema, titled(c.Ops))
 	}
-	if e, err := document.DecodeEdit(r.Body); r.Kind == document.KindEdit && err == nil {
+	if e, err := document.DecodeEdit(r.Body); document.Edits(r.Kind) && err == nil {
 		return reason.New("record/changes", e.Doc, titled(e.Ops))
 	}
 	return nil

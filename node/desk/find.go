@@ -214,12 +214,14 @@ func FindUnit(s *coop.State, code string) (member.Unit, error) {
 
 // FindListing returns the listing whose id begins with what a person typed.
 func FindListing(s *coop.State, typed string) (listing.Listing, error) {
-	return findByID(s.Listings, "listing", typed)
+	l, err := findByID(s.Listings, "listing", typed)
+	return l, orErased(s, typed, err)
 }
 
 // FindComment returns the comment whose id begins with what a person typed.
 func FindComment(s *coop.State, typed string) (listing.Comment, error) {
-	return findByID(s.Comments, "comment", typed)
+	c, err := findByID(s.Comments, "comment", typed)
+	return c, orErased(s, typed, err)
 }
 
 // FindProposal returns the proposal whose id begins with what a person typed.
@@ -256,7 +258,28 @@ func FindAbout(s *coop.State, typed string) (record.ID, error) {
 
 // FindContent returns the listing or the comment that somebody wants hidden or shown.
 func FindContent(s *coop.State, typed string) (record.ID, error) {
-	return findEither(s.Listings, s.Comments, "content", typed)
+	id, err := findEither(s.Listings, s.Comments, "content", typed)
+	return id, orErased(s, typed, err)
+}
+
+// FindErasable returns the listing or the comment that somebody wants erased.
+func FindErasable(s *coop.State, typed string) (record.ID, error) {
+	id, err := FindContent(s, typed)
+	if _, none := findEither(s.Texts, s.Proposals.Proposals, "about", typed); err != nil && none == nil {
+		return id, reason.New("erase/lasts")
+	}
+	return id, err
+}
+
+// orErased says of something that was not found that it is erased, if it is.
+func orErased(s *coop.State, typed string, notFound error) error {
+	if notFound == nil {
+		return nil
+	}
+	if _, err := findByID(s.Erased, "content", typed); err == nil {
+		return reason.New("erase/gone")
+	}
+	return notFound
 }
 
 // FindDocument returns the listing or the text that an id means: see FindText.
@@ -266,7 +289,7 @@ func FindDocument(s *coop.State, typed string) (record.ID, error) {
 	}
 	t, noText := FindText(s, typed)
 	if _, noProposal := FindProposal(s, typed); noText != nil && noProposal != nil {
-		return t.ID, reason.New("document/none", typed)
+		return t.ID, orErased(s, typed, reason.New("document/none", typed))
 	}
 	return t.ID, noText
 }

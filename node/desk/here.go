@@ -24,10 +24,10 @@ type Here struct {
 
 	Guard  string // of the keys, see keys.Latch
 	Locked bool
-	Words  bool          // the 24 words are on this computer
-	Card   func() string // the four words of the card that it shows at doors; the first call takes some 10 ms
-	Addrs  []string      // under which this node can be reached
-	Relays []string      // addresses of those that pass calls on to it
+	Words  bool            // the 24 words are on this computer
+	Card   func() string   // the four words of the card that it shows at doors; the first call takes some 10 ms
+	Addrs  func() []string // under which this node can be reached; the system is asked each time
+	Relays func() []string // addresses of those that pass calls on to it
 	Events []Event
 	Hidden []record.ID // listings and comments that are hidden on this computer alone, sorted
 

@@ -101,28 +101,22 @@ func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
 		return found, reason.New("trouble/short-id", typed, minPrefix)
 	}
 	all, _ := d.Troubles()
-	count := 0
+	meant := map[record.ID]bool{}
 	for _, t := range all {
-		// One record may be trouble in two ways: the first tells of it.
-		if begins(typed, t) && (count == 0 || t.ID != found.ID) {
-			found, count = t, count+1
+		for _, id := range append([]record.ID{t.ID}, t.Others...) {
+			// One record may be trouble in two ways: the first that is called by it tells of it, else the last.
+			if strings.HasPrefix(id.String(), typed) && found.ID != id {
+				found, meant[id] = t, true
+			}
 		}
 	}
-	switch count {
+	switch len(meant) {
 	case 0:
 		return found, reason.New("trouble/none", typed)
 	case 1:
 		return found, nil
 	}
-	return found, reason.New("trouble/several", typed, count)
-}
-
-// begins reports whether the id of a trouble, or of one like it that is shown with it, begins
-// so.
-func begins(typed string, t Trouble) bool {
-	return slices.ContainsFunc(append([]record.ID{t.ID}, t.Others...), func(id record.ID) bool {
-		return strings.HasPrefix(id.String(), typed)
-	})
+	return found, reason.New("trouble/several", typed, len(meant))
 }
 
 // Signed reads the records that show a trouble.

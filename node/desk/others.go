@@ -69,11 +69,8 @@ const LacksMost = 100
 // Lacks returns how many records a device is not known to hold, without acks, of the last thousand that came here.
 func (d *Desk) Lacks(device record.Key) (n int) {
 	h := d.Coop.History()
-	tips := h.TipsOf(device)
-	for i := h.Len() - 1; i >= max(d.Shared[device], h.Len()-10*LacksMost) && n < LacksMost; i-- {
-		ref := history.Ref(i)
-		held := slices.ContainsFunc(tips, func(tip history.Ref) bool { return h.InPast(ref, tip) })
-		if !held && h.At(ref).Kind != coop.KindAck {
+	for i := h.Len() - 1; i >= max(0, h.Len()-10*LacksMost) && n < LacksMost; i-- {
+		if ref := history.Ref(i); h.At(ref).Kind != coop.KindAck && !d.Holds(device, ref) {
 			n++
 		}
 	}

@@ -223,6 +223,9 @@ func (d *Desk) Offline(unit string, amount int64) error {
 // CanPay returns what the owner of an account can pay now, in minor units: of this member no
 // more than the offline limit leaves, while too few tellers can be reached.
 func (d *Desk) CanPay(k ledger.AccountKey) int64 {
+	if k.Owner == d.Me.ID && d.Coop.Backlogged(d.Device) != nil {
+		return 0
+	}
 	most := d.State.Ledger.Available(d.State.People, k)
 	if k.Owner == d.Me.ID && !d.Reachable() {
 		most = min(most, ledger.OfflineLeft(d.State.People, k.Unit, provisional(d.State, k.Owner, k.Unit)))

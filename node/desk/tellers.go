@@ -75,7 +75,11 @@ func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
 		}
 		others = append(others, t.says(slices.Contains(w.SeenBy, t.Device.Key)))
 	}
-	return waitsFor(needs, w.Of, others)
+	waits := waitsFor(needs, w.Of, others)
+	if d.State.Deferred.Has(id) {
+		return reason.New("waits/deferred", waits)
+	}
+	return waits
 }
 
 // waitsFor says how many other tellers something needs, and where they are. This computer is

@@ -37,6 +37,14 @@ func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 	return err
 }
 
+// Write is Replace for bytes that are at hand, and for their owner alone.
+func Write(path string, b []byte) error {
+	return Replace(path, 0o600, func(to io.Writer) error {
+		_, err := to.Write(b)
+		return err
+	})
+}
+
 // Nameless returns a new file in a folder that is gone when it is closed, or the program ends in whatever way. Its
 // name, while it has one, is made as by os.CreateTemp.
 func Nameless(dir, pattern string) (*os.File, error) {

@@ -87,7 +87,8 @@ func (w wrapping) fetchKey(passphrase string) (key Secret, err error) {
 		if err != nil {
 			return key, reason.New(NoKeyring, err)
 		}
-		return key, key.UnmarshalText([]byte(kept))
+		err = key.UnmarshalText([]byte(kept))
+		return key, err
 	case w.Guard != GuardPassphrase:
 		return key, errUnknown
 	case passphrase == "":
@@ -127,8 +128,8 @@ func unwrap(b []byte, passphrase string) (w wrapping, plain []byte, err error) {
 	return w, plain, err
 }
 
-// Guarded reports whether an error says that a guard did not give the secrets.
-func Guarded(err error) bool {
+// guarded reports whether an error says that a guard did not give the secrets.
+func guarded(err error) bool {
 	return reason.Is(err, Locked) || reason.Is(err, OtherPassphrase) || reason.Is(err, NoKeyring)
 }
 

@@ -64,6 +64,7 @@ const (
 
 	storeFolder  = "store"
 	photosFolder = "photos"
+	pastFolder   = "past"
 
 	maxPeerAddrs = 1024 // a few for each device of a large co-op
 	maxAddrLen   = 256  // bytes; real ones have less than 150
@@ -98,7 +99,8 @@ type Secrets struct {
 	Invite        string         `json:"invite"`    // the code this home was made with; "": it needs none
 	Card          []byte         `json:"card"`      // the join card that goes with it
 	DeviceInvites []DeviceInvite `json:"device_invites"`
-	Port          int            `json:"port"` // chosen once, so that firewalls can be told
+	Port          int            `json:"port"`            // chosen once, so that firewalls can be told
+	Relay         bool           `json:"relay,omitempty"` // its person has made the node one
 	Kept          Kept           `json:"kept"`
 }
 
@@ -150,7 +152,7 @@ type Home struct {
 // empty home is no error: see Empty.
 func Open(dir string) (*Home, error) { return OpenWith(dir, "") }
 
-// OpenWith is Open with a passphrase, should the home want one: see Guarded for more errors.
+// OpenWith is Open with a passphrase, should the home want one: see Locked for more errors.
 func OpenWith(dir, passphrase string) (*Home, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, unwritten(dir, err)
@@ -226,6 +228,9 @@ func (h *Home) StoreDir() string { return h.path(storeFolder) }
 // PhotosDir is where the home's photos are.
 func (h *Home) PhotosDir() string { return h.path(photosFolder) }
 
+// PastDir is where the histories of other co-ops are.
+func (h *Home) PastDir() string { return h.path(pastFolder) }
+
 // Socket is where a node of the home in dir listens.
 func Socket(dir string) string { return filepath.Join(dir, socketFile) }
 
@@ -259,7 +264,7 @@ func (h *Home) read(passphrase string) error {
 		return unread(path, err)
 	}
 	switch err := h.decode(b, passphrase); {
-	case Guarded(err):
+	case guarded(err):
 		return err
 	case errors.Is(err, errUnknown):
 		return reason.New(OtherVersion, path)
@@ -454,6 +459,9 @@ func (h *Home) DropCode() error {
 // SetPort remembers the port this node listens on.
 func (h *Home) SetPort(port int) error { return h.change(func(s *Secrets) { s.Port = port }) }
 
+// SetRelay keeps whether the node is a relay at each start.
+func (h *Home) SetRelay(on bool) error { return h.change(func(s *Secrets) { s.Relay = on }) }
+
 // Keep changes what the home keeps for the node.
 func (h *Home) Keep(change func(*Kept)) error {
 	return h.change(func(s *Secrets) { change(&s.Kept) })
@@ -534,6 +542,10 @@ func (h *Home) RememberPeer(device record.Key, addrs []string) error {
 // RememberPeers is RememberPeer for many devices.
 func (h *Home) RememberPeers(met []Met) error {
 	old := h.Peers()
+	isNew := func(m Met) bool { return !slices.Contains(old[max(0, len(old)-maxPeerAddrs/2):], m) }
+	if !slices.ContainsFunc(met, isNew) {
+		return nil // none is about to be forgotten. Else each pull would write the file anew, in another order
+	}
 	again := map[string]bool{}
 	for _, m := range met {
 		again[m.Addr] = true

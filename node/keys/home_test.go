@@ -433,3 +433,20 @@ func TestPeers(t *testing.T) {
 		t.Errorf("%d addresses, want the newest 1024", len(got))
 	}
 }
+
+// To meet the same peers in turn writes nothing.
+func TestPeersMetAgain(t *testing.T) {
+	h, err := keys.Open(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer h.Close()
+	for _, addr := range []string{"/a", "/b", "/a"} {
+		if err := h.RememberPeer(record.Key{1}, []string{addr}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := h.PeerAddrs(); !slices.Equal(got, []string{"/a", "/b"}) {
+		t.Errorf("the file has %v", got)
+	}
+}

@@ -6,6 +6,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"github.com/gofrs/flock"
+
+	"coop/node/files"
 )
 
 // Homes is the folder in which a user has homes beside each other: of several people, or of one person in
@@ -27,13 +31,26 @@ func (f Homes) All() (all []Neighbour) {
 		if _, err := os.Lstat(filepath.Join(dir, lockFile)); err != nil {
 			continue
 		}
-		_, err := os.Lstat(filepath.Join(dir, secretsFile))
-		if err != nil {
-			_, err = os.Lstat(filepath.Join(dir, markerFile)) // its secrets are lost
-		}
-		all = append(all, Neighbour{dir, err != nil, windowIn(dir)})
+		all = append(all, Neighbour{dir, !Taken(dir), windowIn(dir)})
 	}
 	return all
+}
+
+// Taken reports whether the home in dir has a co-op. No guard is asked.
+func Taken(dir string) bool {
+	_, err := os.Lstat(filepath.Join(dir, secretsFile))
+	if err != nil {
+		_, err = os.Lstat(filepath.Join(dir, markerFile)) // its secrets are lost
+	}
+	return err == nil
+}
+
+// Busy reports whether a program has the home in dir open. No guard is asked, and nothing is made.
+func Busy(dir string) bool {
+	lock := flock.New(filepath.Join(dir, lockFile), flock.SetFlag(os.O_RDONLY|files.NoFollow))
+	defer lock.Close()
+	free, err := lock.TryLock()
+	return err == nil && !free
 }
 
 // First is the name of the first home in its folder.
@@ -60,8 +77,8 @@ func (f Homes) Free() string {
 // ofHome is all that a home consists of, in the order in which it is removed: a crash in between leaves a home
 // that can be opened and removed again.
 var ofHome = []string{
-	storeFolder, photosFolder, addrsFile, peersFile, windowFile, socketFile, markerFile, secretsFile, refillFile,
-	lockFile,
+	storeFolder, photosFolder, pastFolder, addrsFile, peersFile, windowFile, socketFile, markerFile, secretsFile,
+	refillFile, lockFile,
 }
 
 // RemoveOnClose has Close take the home off this computer, with its keys. What else somebody put into the

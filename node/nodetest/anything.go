@@ -112,7 +112,7 @@ func (a *anything) take(r *record.Record) bool {
 	}
 	a.ids, a.keys = append(a.ids, r.ID), append(a.keys, r.Device)
 	a.of[r.Kind] = append(a.of[r.Kind], r.ID)
-	if c, err := document.DecodeCreate(r.Body); r.Kind == document.KindCreate && err == nil {
+	if c, err := document.DecodeCreate(r.Body); document.Creates(r.Kind) && err == nil {
 		i := slices.IndexFunc(schemas, func(s document.Schema) bool { return s.Name == c.Schema })
 		a.texts = append(a.texts, text{r.ID, r.Device, schemas[i]})
 	}
@@ -143,6 +143,7 @@ func (a *anything) people(founder *record.Private) {
 	}
 	a.ids = append(a.ids, a.members...)
 	bo, trades, out := a.members[1], a.members[2], a.members[3]
+	a.listings(a.writers[4])
 	a.append(a.writers[4], member.KindLeave, nil)
 	a.writers = a.writers[:3]
 	a.decide("Be a member", proposal.Effect{Kind: proposal.EffectMembers, Members: a.members[1:2]})
@@ -156,6 +157,10 @@ func (a *anything) people(founder *record.Private) {
 		Number: 1, Amount: 1}))
 	a.decide("Less", proposal.Effect{Kind: proposal.EffectBudgetEnd, Proposal: spend, Line: 1},
 		proposal.Effect{Kind: proposal.EffectCreditLimit, Member: bo, Unit: "euro", Amount: 7})
+	a.decide("Erase", proposal.Effect{Kind: proposal.EffectErase, Doc: a.of[document.KindCreate][0]})
+	hide := record.Marshal(coop.HideBody{Doc: a.of[document.KindCreate][1], Why: "@"})
+	a.append(founder, coop.KindHide, hide)
+	a.append(founder, coop.KindShow, hide)
 	a.decide("Keep", proposal.Effect{Kind: proposal.EffectArchive, Member: out},
 		proposal.Effect{Kind: proposal.EffectRules, Amount: 1})
 	a.decide("Out", proposal.Effect{Kind: proposal.EffectExpel, Member: out})
@@ -179,6 +184,15 @@ func (a *anything) people(founder *record.Private) {
 	rest := []proposal.Effect{whole(proposal.Effect{Kind: proposal.EffectRest, Member: bo})}
 	a.open(founder, proposal.OpenBody{Title: "Rest", Rule: proposal.RuleFor(rest), Effects: rest})
 	a.open(founder, proposal.OpenBody{Title: "Textless", Rule: proposal.Ordinary, Doc: id, Version: []record.ID{id}})
+}
+
+// listings has somebody make three, and erase the last.
+func (a *anything) listings(by *record.Private) {
+	for range 3 {
+		a.append(by, document.KindCreate,
+			document.Create{Schema: listing.SchemaName, Ops: []document.Op{document.Put("title", "@3")}}.Encode())
+	}
+	a.append(by, coop.KindErase, record.Marshal(coop.EraseBody{Doc: a.last(document.KindCreate)}))
 }
 
 // seats has the founder, who alone keeps the minutes, pass the seat to another computer and back, and then both
@@ -369,10 +383,12 @@ func (a *anything) body(by *record.Private, kind string) []byte {
 			Number: 1 + a.Uint32N(3), Amount: 1 + a.Int64N(60), Note: a.text()})
 	case coop.KindHide, coop.KindShow:
 		return record.Marshal(coop.HideBody{Doc: a.one(document.KindCreate), Why: a.text()})
-	case document.KindCreate:
+	case coop.KindErase:
+		return record.Marshal(coop.EraseBody{Doc: pick(a, a.ids...)})
+	case document.KindCreate, document.KindCreateText:
 		schema := pick(a, schemas...)
 		return document.Create{Schema: schema.Name, Ops: a.ops(schema)}.Encode()
-	case document.KindEdit:
+	case document.KindEdit, document.KindEditText:
 		own := slices.DeleteFunc(slices.Clone(a.texts), func(t text) bool { return t.by != by.Public() })
 		if !a.chance(4) && len(own) > 0 {
 			t := pick(a, own...)
@@ -410,6 +426,7 @@ func (a *anything) effects() (effects []proposal.Effect) {
 					Parts:  pick[uint32](a, 0, 1), Days: pick[uint32](a, 0, proposal.MaxPeriod), Text: a.text()},
 				proposal.Effect{Kind: proposal.EffectBudgetEnd, Proposal: pick(a, a.ids...),
 					Line: pick[uint32](a, 0, 1, 1<<32-1)},
+				proposal.Effect{Kind: proposal.EffectErase, Doc: pick(a, a.ids...)},
 				proposal.Effect{Kind: proposal.EffectOffice, Member: pick(a, a.members...),
 					Name: pick(a, member.Sponsor, member.Treasurer), On: a.chance(2)},
 			)

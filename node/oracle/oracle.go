@@ -190,9 +190,9 @@ func changed(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
 	for ref := history.Ref(from); int(ref) < upto; ref++ {
 		at := h.At(ref)
 		switch at.Kind {
-		case document.KindCreate:
+		case document.KindCreate, document.KindCreateText:
 			docs = append(docs, at.ID)
-		case document.KindEdit:
+		case document.KindEdit, document.KindEditText:
 			if e, err := document.DecodeEdit(d.Load(ref).Body); err == nil {
 				docs = append(docs, e.Doc)
 			}

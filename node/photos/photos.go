@@ -96,6 +96,27 @@ func (p *Photos) Add(picked []byte) (photo listing.Photo, err error) {
 	return photo, err
 }
 
+// Erase deletes photos of a listing that was erased, also those that were added here, unless another listing names
+// them.
+func (p *Photos) Erase(all []listing.Photo, s *coop.State) error {
+	gone := map[record.ID]bool{}
+	for _, photo := range all {
+		gone[photo.Small], gone[photo.Large] = true, true
+	}
+	for _, l := range s.Listings.All() {
+		for _, photo := range l.Photos {
+			delete(gone, photo.Small)
+			delete(gone, photo.Large)
+		}
+	}
+	for id := range gone {
+		if err := p.album.Erase(id); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // Read returns the bytes of a rendition, a JPEG. One that is not here is sought from now on.
 func (p *Photos) Read(id record.ID) ([]byte, error) {
 	if b := p.album.Read(id); b != nil {

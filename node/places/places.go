@@ -120,12 +120,9 @@ func (p *Places) say(now time.Time, all []string) {
 }
 
 // ForInvite returns where a newcomer finds this node, and relays that lead to it: few, so that they fit a QR code.
-func (p *Places) ForInvite() []string {
-	if p.network == nil {
-		return nil
-	}
+func ForInvite(own, relays []string) []string {
 	long := func(a string) bool { return len(a) > wire.MaxAddrLen }
-	own, relays := slices.DeleteFunc(p.network.Addrs(), long), slices.DeleteFunc(p.network.Relays(), long)
+	own, relays = slices.DeleteFunc(slices.Clone(own), long), slices.DeleteFunc(slices.Clone(relays), long)
 	return append(own[:min(len(own), wire.MaxAddrs-len(relays))], relays...)
 }
 

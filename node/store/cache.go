@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 
 	"github.com/dgraph-io/badger/v4"
+
+	"coop/crdt/record"
 )
 
 // Small is a small value and its name.
@@ -42,6 +44,15 @@ func (s *Store) Small(name string) ([]byte, error) {
 		return nil, explain(s.dir, err)
 	}
 	return item.ValueCopy(nil)
+}
+
+// ReadSmall decodes a small value that record.Marshal made into a variable, if it was ever written.
+func (s *Store) ReadSmall(name string, into any) (written bool, err error) {
+	b, err := s.Small(name)
+	if b == nil || err != nil {
+		return false, err
+	}
+	return true, record.Unmarshal(b, into)
 }
 
 // A cache is a file of its own: four bytes of checksum, then the value. Badger

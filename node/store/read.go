@@ -53,6 +53,8 @@ func (s *Store) Headers(fn func(pos int, r Raw) error) error {
 // that order; runs of positions are read fastest. It stops at the first error
 // of fn and returns it; its own errors are Damaged.
 func (s *Store) Read(positions []int, fn func(pos int, r Raw) error) error {
+	s.reading.RLock()
+	defer s.reading.RUnlock()
 	txn := s.db.NewTransaction(false)
 	defer txn.Discard()
 	headers, bodies := iterate(txn), iterate(txn)
@@ -84,23 +86,6 @@ func (s *Store) Record(pos int) (r *record.Record, err error) {
 		return err
 	})
 	return r, err
-}
-
-// Body reads the body of the record at pos, nil if the record is hollow.
-func (s *Store) Body(pos int) ([]byte, error) {
-	txn := s.db.NewTransaction(false)
-	defer txn.Discard()
-	if item, err := txn.Get(key(pos, bodyPart)); err == nil {
-		return item.ValueCopy(nil)
-	}
-	item, err := txn.Get(key(pos, headerPart))
-	switch {
-	case err != nil || item.UserMeta() == bodyStored:
-		return nil, s.missing(pos, err)
-	case item.UserMeta() == bodyHollow:
-		return nil, nil
-	}
-	return []byte{}, nil
 }
 
 // verify reads every record.

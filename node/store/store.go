@@ -21,6 +21,7 @@
 //	'r' block(4) 'b' rest(2)  →  body
 //	'r' block(4) 'h' rest(2)  →  signature(64) header; the meta byte says where the body is
 //	's' name                  →  a small value
+//	'x' key of a body         →  nothing: that body is erased, and may still stand in a file
 //
 // # Promises
 //
@@ -64,6 +65,7 @@ const (
 const (
 	recordPrefix = 'r'
 	smallPrefix  = 's'
+	erasedPrefix = 'x'
 	bodyPart     = 'b'
 	headerPart   = 'h' // behind bodyPart: the last key of all records is a header
 	blockBits    = 10  // positions that lie together
@@ -86,8 +88,16 @@ type Store struct {
 	noted *os.File // the count file
 	count atomic.Int64
 
+	// Synced is called behind each sync of records, if it was set before the first. The bench counts them by it, and
+	// plays a slow disk.
+	Synced func()
+
+	replaced atomic.Int64 // counts the calls of Replace
+
 	fixed    error  // why nothing can be written at all: see OpenFixed
 	original *Store // what this is a copy of; nil: nothing
+
+	reading sync.RWMutex // held by who reads bodies: Scrub takes them from under a transaction
 
 	mu     sync.Mutex
 	broken error // why nothing can be appended any more; guarded by mu
@@ -217,6 +227,9 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 			s.broken = reason.New("store/stopped", explain(s.dir, err))
 			return s.broken
 		}
+		if s.Synced != nil {
+			s.Synced()
+		}
 		s.count.Add(int64(n))
 		s.note()
 		rs = rs[n:]
@@ -245,23 +258,27 @@ func (s *Store) write(rs []*record.Record, with []Small) error {
 		}
 	}
 	for i, r := range rs {
-		pos, where := s.Count()+i, bodyStored
-		switch {
-		case r.Hollow:
-			where = bodyHollow
-		case len(r.Body) == 0:
-			where = bodyEmpty
-		default:
-			if err := txn.Set(key(pos, bodyPart), r.Body); err != nil {
-				return err
-			}
-		}
-		value := append(append(make([]byte, 0, len(r.Sig)+len(r.Raw)), r.Sig[:]...), r.Raw...)
-		if err := txn.SetEntry(badger.NewEntry(key(pos, headerPart), value).WithMeta(where)); err != nil {
+		if err := put(txn, s.Count()+i, r); err != nil {
 			return err
 		}
 	}
 	return txn.Commit()
+}
+
+func put(txn *badger.Txn, pos int, r *record.Record) error {
+	where := bodyStored
+	switch {
+	case r.Hollow:
+		where = bodyHollow
+	case len(r.Body) == 0:
+		where = bodyEmpty
+	default:
+		if err := txn.Set(key(pos, bodyPart), r.Body); err != nil {
+			return err
+		}
+	}
+	value := append(append(make([]byte, 0, len(r.Sig)+len(r.Raw)), r.Sig[:]...), r.Raw...)
+	return txn.SetEntry(badger.NewEntry(key(pos, headerPart), value).WithMeta(where))
 }
 
 func key(pos int, part byte) []byte {

@@ -100,15 +100,15 @@ func TestReadSingly(t *testing.T) {
 		if r.ID != want.ID || !bytes.Equal(r.Encode(), want.Encode()) || r.Verify() != nil {
 			t.Errorf("record %d is %v, want %v", pos, r, want)
 		}
-		if b, err := s.Body(pos); err != nil || !bytes.Equal(b, want.Body) || (b == nil) != (pos == 5) {
-			t.Errorf("Body(%d) is %q, %v", pos, b, err)
+		if b, err := s.Record(pos); err != nil || !bytes.Equal(b.Body, want.Body) || (b.Body == nil) != (pos == 5) {
+			t.Errorf("Body(%d) is %v, %v", pos, b, err)
 		}
 	}
 	for _, pos := range []int{-1, 20} {
 		if _, err := s.Record(pos); err == nil || reason.Is(err, store.Damaged) {
 			t.Errorf("Record(%d): %v, want an error that is not damage", pos, err)
 		}
-		if _, err := s.Body(pos); err == nil || reason.Is(err, store.Damaged) {
+		if _, err := s.Record(pos); err == nil || reason.Is(err, store.Damaged) {
 			t.Errorf("Body(%d): %v, want an error that is not damage", pos, err)
 		}
 	}

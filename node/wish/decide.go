@@ -210,7 +210,8 @@ func (w DraftProposal) Statements(*Author) ([]Statement, error) {
 	if err := proposal.CheckTitle(title); err != nil { // it is opened under this title, and cannot be changed
 		return nil, err
 	}
-	return create(proposal.TextSchemaName, proposal.NewText(title, w.Text)), nil
+	made := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, w.Text)}
+	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
 }
 
 // EditText changes the text of a draft or of a proposal. What was opened for votes stays the
@@ -247,7 +248,7 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 		return nil, err
 	}
 	for _, part := range e.Parts() {
-		all = append(all, Statement{Kind: document.KindEdit, Body: part.Encode()})
+		all = append(all, Statement{Kind: document.KindEditText, Body: part.Encode()})
 	}
 	return all, nil
 }

@@ -23,6 +23,7 @@ var effects = map[string]func(a *Author, details string) (proposal.Effect, error
 	proposal.EffectReadmit:     (*Author).personEffect,
 	proposal.EffectArchive:     (*Author).personEffect,
 	proposal.EffectRules:       (*Author).rulesEffect,
+	proposal.EffectErase:       (*Author).eraseEffect,
 	proposal.EffectRest:        (*Author).personEffect,
 	proposal.EffectOffice:      (*Author).officeEffect,
 	proposal.EffectRecover:     (*Author).recoverEffect,
@@ -72,6 +73,12 @@ func (a *Author) personEffect(details string) (proposal.Effect, error) {
 	if err == nil && rest != "" {
 		err = errForm
 	}
+	return e, err
+}
+
+// eraseEffect reads ID.
+func (a *Author) eraseEffect(details string) (e proposal.Effect, err error) {
+	e.Doc, err = desk.FindErasable(a.State, strings.TrimSpace(details))
 	return e, err
 }
 

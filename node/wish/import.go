@@ -8,7 +8,6 @@ import (
 
 	"coop/crdt/amount"
 	"coop/crdt/coop"
-	"coop/crdt/document"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -95,7 +94,7 @@ func (a *Author) take(row listing.Row, known *ownListings, all []Statement, out 
 		return all, nil
 	}
 	out.Changed = append(out.Changed, row.Title)
-	return append(all, Statement{Kind: document.KindEdit, Body: document.Edit{Doc: l.ID, Ops: ops}.Encode()}), nil
+	return append(all, a.change(l.ID, ops)), nil
 }
 
 // distinct leaves out the rows that say word for word what one above says, and tells of those

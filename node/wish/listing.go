@@ -352,3 +352,13 @@ func (a *Author) moderate(kind, typed, why string) ([]Statement, error) {
 	id, err := desk.FindContent(a.State, typed)
 	return act(kind, coop.HideBody{Doc: id, Why: text.Line(why)}), err
 }
+
+// Erase erases a listing or a comment of this member from all computers, for good.
+type Erase struct {
+	ID string `json:"id"`
+}
+
+func (w Erase) Statements(a *Author) ([]Statement, error) {
+	id, err := desk.FindErasable(a.State, w.ID)
+	return act(coop.KindErase, coop.EraseBody{Doc: id}), err
+}

@@ -124,6 +124,7 @@ func (a *Author) ReseatOf(r member.Reseat) Reseat {
 			out.Signed = append(out.Signed, s.Member)
 		}
 	}
-	out.Missing = slices.DeleteFunc(people.Voters(), func(id record.ID) bool { return slices.Contains(out.Signed, id) })
+	out.Missing = slices.DeleteFunc(slices.Clone(people.Voters()),
+		func(id record.ID) bool { return slices.Contains(out.Signed, id) })
 	return out
 }

@@ -63,13 +63,13 @@ func (a *Author) permit(s Statement) error {
 		return err
 	}
 	switch s.Kind {
-	case document.KindCreate:
+	case document.KindCreate, document.KindCreateText:
 		c, err := document.DecodeCreate(s.Body)
 		if err != nil {
 			return err
 		}
 		return a.Coop.Library().CheckCreate(c)
-	case document.KindEdit:
+	case document.KindEdit, document.KindEditText:
 		e, err := document.DecodeEdit(s.Body)
 		if err != nil {
 			return err
@@ -107,7 +107,17 @@ func (a *Author) edit(doc record.ID, ops func(document.Value) ([]document.Op, er
 	if list = a.Coop.Library().Typed(doc, list); len(list) == 0 {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return []Statement{{Kind: document.KindEdit, Body: document.Edit{Doc: doc, Ops: list}.Encode()}}, nil
+	return []Statement{a.change(doc, list)}, nil
+}
+
+// change is an edit of a listing or a comment. Where a body may still come that changes it too, it names the version
+// that it was made on: else it would mean something else then.
+func (a *Author) change(doc record.ID, ops []document.Op) Statement {
+	e := document.Edit{Doc: doc, Ops: ops}
+	if version := a.Coop.Library().Version(doc); a.Coop.HollowOf(a.Owner()) && len(version) <= record.MaxParents {
+		e.Base = version
+	}
+	return Statement{Kind: document.KindEdit, Body: e.Encode()}
 }
 
 func create(schema string, ops []document.Op) []Statement {

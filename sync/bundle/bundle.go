@@ -5,6 +5,7 @@
 //
 //	bundle             the co-op, and what the records go on from
 //	pull               what the writer holds: so the reader knows what it lacks
+//	lack               and which of that it holds without a body
 //	vouch              the card of a newcomer, who has no records to give
 //	records …          parents first, as they would be sent
 //	piece …            of photos
@@ -87,7 +88,7 @@ func NewReader(from io.Reader) (*Reader, error) {
 func (r *Reader) Head() wire.Bundle { return r.head }
 
 // inside are the messages between the head of a bundle and its end.
-var inside = wire.Expect(wire.Pull{}, wire.Vouch{}, wire.Records{}, wire.Piece{}, wire.End{})
+var inside = wire.Expect(wire.Pull{}, wire.Lack{}, wire.Vouch{}, wire.Records{}, wire.Piece{}, wire.End{})
 
 // Next returns the next message, at last the End, and behind that io.EOF.
 // The code Cut says that the bundle breaks off, any other that it is damaged; in both

@@ -32,3 +32,9 @@ func (n *Net) Gossips(p peer.ID) bool { return slices.Contains(n.topic.ListPeers
 func (n *Net) WouldCarry(from, to peer.ID) bool {
 	return carrier{n.host, n}.AllowConnect(from, nil, to)
 }
+
+// RelayOn makes this node a relay on a host that its keeper has tampered with.
+func (n *Net) RelayOn(h host.Host) (err error) {
+	n.relay, err = n.newRelay(h)
+	return err
+}

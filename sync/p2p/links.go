@@ -303,10 +303,10 @@ func (n *Net) Addrs() []string {
 	}
 	var addrs []string
 	for _, a := range n.host.announced {
-		addrs = append(addrs, a.String()+"/p2p/"+n.host.ID().String())
+		addrs = append(addrs, withID(a, n.host.ID()))
 	}
 	for _, p := range far {
-		addrs = append(addrs, p.addr.String()+"/p2p/"+n.host.ID().String())
+		addrs = append(addrs, withID(p.addr, n.host.ID()))
 	}
 	return addrs
 }

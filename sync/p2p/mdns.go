@@ -410,7 +410,7 @@ func (m *mdns) answer(l link) []byte {
 	places := m.n.placesOn(l, nil)
 	slices.SortFunc(places, place.compare)
 	for _, p := range places {
-		text := mdnsAddr + p.addr.String() + "/p2p/" + m.n.host.ID().String()
+		text := mdnsAddr + withID(p.addr, m.n.host.ID())
 		if size += len(text) + 1; size > tellBytes {
 			break
 		}

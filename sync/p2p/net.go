@@ -29,6 +29,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	"github.com/libp2p/go-libp2p/gologshim"
+	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/relay"
 	"github.com/libp2p/go-libp2p/p2p/protocol/holepunch"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
@@ -103,6 +104,9 @@ type Net struct {
 	Sent, Received atomic.Int64
 
 	connections connections
+
+	relayMu sync.Mutex
+	relay   *relay.Relay // nil: this node is none; guarded by relayMu
 
 	mu       sync.Mutex
 	sessions map[replica.SessionID]*session
@@ -221,6 +225,7 @@ func (n *Net) Stop() {
 	if n.opened != nil {
 		n.opened.Close()
 	}
+	_, _ = n.switchRelay(false)
 	n.host.Close()
 	n.connections.stop()
 	n.mu.Lock()
@@ -231,6 +236,9 @@ func (n *Net) Stop() {
 	n.running.Wait()
 }
 
+// withID is an address as people and invites hand it on.
+func withID(a ma.Multiaddr, p peer.ID) string { return a.String() + "/p2p/" + p.String() }
+
 // Addr returns where a session's peer is, "" if it is gone.
 func (n *Net) Addr(id replica.SessionID) string {
 	n.mu.Lock()
@@ -239,7 +247,7 @@ func (n *Net) Addr(id replica.SessionID) string {
 	if !ok {
 		return ""
 	}
-	return s.stream.Conn().RemoteMultiaddr().String() + "/p2p/" + s.peer.String()
+	return withID(s.stream.Conn().RemoteMultiaddr(), s.peer)
 }
 
 // PeerAddrs returns where a session's peer says that it listens, each with its
@@ -253,7 +261,7 @@ func (n *Net) PeerAddrs(id replica.SessionID) []string {
 	}
 	var addrs []string
 	for _, a := range n.listensAt(s) {
-		if text := a.String() + "/p2p/" + s.peer.String(); !slices.Contains(addrs, text) {
+		if text := withID(a, s.peer); !slices.Contains(addrs, text) {
 			addrs = append(addrs, text)
 		}
 	}

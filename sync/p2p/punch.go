@@ -66,7 +66,7 @@ func (n *Net) punch(s *session) {
 // leaveCircuits ends the circuits with a peer, once its session runs on a direct connection.
 func (n *Net) leaveCircuits(direct network.Conn) {
 	for _, c := range n.host.Network().ConnsToPeer(direct.RemotePeer()) {
-		if isCircuit(c.RemoteMultiaddr()) && !isCircuit(direct.RemoteMultiaddr()) {
+		if relayed(c) && !relayed(direct) {
 			_ = c.Close()
 		}
 	}

@@ -44,6 +44,8 @@ func isCircuit(a ma.Multiaddr) bool {
 	return slices.ContainsFunc(a, func(c ma.Component) bool { return c.Code() == ma.P_CIRCUIT })
 }
 
+func relayed(c network.ConnMultiaddrs) bool { return isCircuit(c.RemoteMultiaddr()) }
+
 // startCircuits lets this node call and be called through relays, and be one if it shall.
 func (n *Net) startCircuits() error {
 	c, err := client.New(carrier{n.host, n}, n.host.upgrader)
@@ -57,15 +59,50 @@ func (n *Net) startCircuits() error {
 	if err := n.host.swarm.Listen(circuit); err != nil || !n.cfg.Relay {
 		return err
 	}
+	n.relay, err = n.newRelay(n.host)
+	return err
+}
+
+func (n *Net) newRelay(on host.Host) (*relay.Relay, error) {
 	// Without a limit: libp2p keeps gossip off a circuit that has any. See carried for newcomers.
-	r, err := relay.New(carrier{n.host, n}, relay.WithACL(carrier{n.host, n}), relay.WithResources(relay.Resources{
+	return relay.New(carrier{on, n}, relay.WithACL(carrier{on, n}), relay.WithResources(relay.Resources{
 		ReservationTTL: reservedMax, MaxCircuits: circuitsPerPeer + newcomersCircuits, BufferSize: 16 << 10,
-		MaxReservations: connsMost, MaxReservationsPerIP: connsMost, MaxReservationsPerASN: connsMost,
+		MaxReservations: connsMost, MaxReservationsPerIP: connsMost,
 	}))
-	if err == nil {
-		n.host.parts = append(n.host.parts, r)
+}
+
+// Relaying reports whether this node is a relay.
+func (n *Net) Relaying() bool {
+	n.relayMu.Lock()
+	defer n.relayMu.Unlock()
+	return n.relay != nil
+}
+
+// SetRelay makes this node a relay, or ends that. A change hangs up on everybody: so circuits end, and peers, who look
+// for a relay when a session begins, look again.
+func (n *Net) SetRelay(on bool) error {
+	changed, err := n.switchRelay(on)
+	if changed {
+		for _, c := range n.host.Network().Conns() {
+			_ = c.Close()
+		}
 	}
 	return err
+}
+
+func (n *Net) switchRelay(on bool) (changed bool, err error) {
+	n.relayMu.Lock()
+	defer n.relayMu.Unlock()
+	switch {
+	case on == (n.relay != nil):
+		return false, nil
+	case on:
+		n.relay, err = n.newRelay(n.host)
+	default:
+		err = n.relay.Close()
+		n.relay = nil
+	}
+	return err == nil, err
 }
 
 // inTurn asks for few circuits at a time: all that are called at once would take the streams that a relay allows.
@@ -239,7 +276,7 @@ func (n *Net) Relays() (addrs []string) {
 		all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(plain, manet.IsPublicAddr), plain)
 		for _, tcp := range []bool{true, false} {
 			if i := slices.IndexFunc(all, func(a ma.Multiaddr) bool { return isTCP(a) == tcp }); i >= 0 {
-				addrs = append(addrs, all[i].String()+"/p2p/"+s.peer.String())
+				addrs = append(addrs, withID(all[i], s.peer))
 			}
 		}
 	}

@@ -1,17 +1,21 @@
 package p2p_test
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/protocol"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/proto"
 	ma "github.com/multiformats/go-multiaddr"
@@ -134,6 +138,82 @@ func TestRelayIsOff(t *testing.T) {
 	bo.dial(ana)
 	if _, err := client.Reserve(t.Context(), bo.net.Host(), peer.AddrInfo{ID: ana.peerID()}); err == nil {
 		t.Error("a node is a relay without being told")
+	}
+}
+
+// TestRelaySwitch: peers notice that a running node becomes a relay, and what it carries ends when it is one no more.
+func TestRelaySwitch(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana")
+	bo := start(t, "Bo", func(o *options) { o.addrs = ana.net.Addrs() })
+	chi := start(t, "Chi", func(o *options) { o.addrs = append(ana.net.Addrs(), bo.hidden()) })
+	until(t, "both are with Ana", func() bool { return len(ana.live()) == 2 })
+	for _, on := range []bool{true, false} {
+		if err := ana.net.SetRelay(on); err != nil || ana.net.Relaying() != on {
+			t.Fatal(on, err)
+		}
+		until(t, fmt.Sprint("they follow the switch to ", on), func() bool {
+			reserved, carried := len(bo.net.Relays()) > 0, strings.Contains(chi.wayTo(bo), "p2p-circuit")
+			return len(ana.live()) == 2 && reserved == on && carried == on
+		})
+	}
+}
+
+// tap is a host that keeps every byte of the circuits that it carries, after its own encryption is taken off.
+type tap struct {
+	host.Host
+	mu   sync.Mutex
+	kept [2][]byte // each way
+}
+
+func (t *tap) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
+	t.Host.SetStreamHandler(id, func(s network.Stream) { handle(tapped{s, t}) })
+}
+
+func (t *tap) keep(way int, b []byte) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.kept[way] = append(t.kept[way], b...)
+}
+
+type tapped struct {
+	network.Stream
+	tap *tap
+}
+
+func (s tapped) Read(b []byte) (int, error) {
+	n, err := s.Stream.Read(b)
+	s.tap.keep(0, b[:n])
+	return n, err
+}
+
+func (s tapped) Write(b []byte) (int, error) {
+	s.tap.keep(1, b)
+	return s.Stream.Write(b)
+}
+
+// TestRelayCapture: a newcomer shows his card and is let in through a relay, and what that carries shows nothing of it.
+func TestRelayCapture(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana")
+	capture := &tap{Host: ana.net.Host()}
+	if err := ana.net.RelayOn(capture); err != nil {
+		t.Fatal(err)
+	}
+	bo := behind(t, ana, "Bo")
+	dan := invitedThrough(t, ana, bo, "Daniel", false)
+	until(t, "Daniel is in", func() bool { return strings.Contains(dan.wayTo(bo), "p2p-circuit") })
+	capture.mu.Lock()
+	defer capture.mu.Unlock()
+	all := slices.Concat(capture.kept[:]...)
+	if !bytes.Contains(all, []byte("/noise")) || len(all) < 2000 {
+		t.Fatalf("the session is not in the capture: %q", all)
+	}
+	bos, dans := bo.key.Public(), dan.key.Public()
+	for _, secret := range []string{"Daniel", "laptop", "Willow", "/coop/", string(founding.ID[:]), string(bos[:]), string(dans[:])} {
+		if bytes.Contains(all, []byte(secret)) {
+			t.Errorf("the relay carried %q in clear", secret)
+		}
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"sync"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
@@ -62,7 +63,7 @@ func (n *Net) connected(c network.Conn) {
 	for _, old := range n.host.Network().ConnsToPeer(p) {
 		switch {
 		case old == c:
-		case isCircuit(old.RemoteMultiaddr()) && !isCircuit(c.RemoteMultiaddr()):
+		case relayed(old) && !relayed(c):
 			anew = true // the session moves
 		case c.Stat().Direction != network.DirInbound:
 		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < crossMax:
@@ -107,8 +108,8 @@ func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 	if len(conns) == 0 {
 		return nil, network.ErrNoConn
 	}
-	relayed := func(c network.Conn) bool { return isCircuit(c.RemoteMultiaddr()) }
-	if direct := slices.DeleteFunc(slices.Clone(conns), relayed); len(direct) > 0 {
+	indirect := func(c network.Conn) bool { return relayed(c) }
+	if direct := slices.DeleteFunc(slices.Clone(conns), indirect); len(direct) > 0 {
 		conns = direct
 	}
 	c := slices.MaxFunc(conns, func(a, b network.Conn) int { return a.Stat().Opened.Compare(b.Stat().Opened) })
@@ -235,8 +236,16 @@ func (n *Net) read(s *session) {
 		return
 	}
 	in := &counter{r: s.stream, n: &n.Received}
+	var taking sync.WaitGroup // records: the next are read and verified meanwhile, on another core
 	for {
-		m, err := codec.ReadFrame(in, func() wire.Expected { return n.cfg.Handler.Expects(s.id) })
+		m, err := codec.ReadFrame(in, func() wire.Expected { taking.Wait(); return n.cfg.Handler.Expects(s.id) })
+		taking.Wait()
+		if rs, ok := m.(wire.Records); ok && err == nil && rs.Left > 0 {
+			codec.Unasked = n.cfg.Handler.Expects(s.id) & wire.Expect(rs)
+			taking.Go(func() { n.cfg.Handler.Message(s.id, m) })
+			continue
+		}
+		codec.Unasked = 0
 		if err != nil {
 			if !in.quietEnd(err) {
 				n.cfg.Handler.Garbage(s.id, err)
@@ -370,7 +379,7 @@ func (n *Net) allow(s *session) {
 	if both {
 		n.gossipWith(s)
 	}
-	if isCircuit(s.stream.Conn().RemoteMultiaddr()) {
+	if relayed(s.stream.Conn()) {
 		n.spawn(func() { n.punch(s) })
 	} else {
 		n.spawn(func() { n.useRelay(s) })

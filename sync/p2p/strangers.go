@@ -65,7 +65,7 @@ type connections struct {
 
 // ends names a connection: no two live ones have the same ends, but for circuits through one relay.
 func ends(c network.ConnMultiaddrs) string {
-	if ready, ok := c.(network.Conn); ok && isCircuit(c.RemoteMultiaddr()) {
+	if ready, ok := c.(network.Conn); ok && relayed(ready) {
 		return ready.ID()
 	}
 	return c.LocalMultiaddr().String() + " " + c.RemoteMultiaddr().String()
@@ -231,7 +231,7 @@ type gate struct{ n *Net }
 // streams that its relay may open.
 func socket(c network.ConnMultiaddrs) (io.Closer, bool) {
 	conn, ok := c.(io.Closer)
-	return conn, ok && !isCircuit(c.RemoteMultiaddr())
+	return conn, ok && !relayed(c)
 }
 
 // InterceptAccept, InterceptSecured and the others are those of

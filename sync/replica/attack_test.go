@@ -135,12 +135,12 @@ func TestCardsOfOne(t *testing.T) {
 	w.links[0].close()
 	p := w.call(ana, "Eve", true).enter(eve.key)
 	rs := w.cards(eve, "card ", 1000, ana.disk[len(ana.disk)-1])
-	held, folded := len(ana.disk), ana.coop.Folded()
+	held, folded := len(ana.disk), ana.coop.Work().Folded
 	p.stream(t, rs)
 	if got := len(ana.disk) - held; got > member.MaxDevices {
 		t.Errorf("%d of %d cards were taken, more than %d", got, len(rs), member.MaxDevices)
 	}
-	if got := ana.coop.Folded() - folded; got > 16*member.MaxDevices {
+	if got := ana.coop.Work().Folded - folded; got > 16*member.MaxDevices {
 		t.Errorf("%d acts were folded for %d cards", got, len(rs))
 	}
 	if _, of := ana.coop.Troubles(); of > 2 {

@@ -38,7 +38,7 @@ func (r *Replica) Export(readers ...[]record.ID) *Export {
 	}
 	lacking := r.lacking(readers)
 	head.Assumes = record.SortIDs(r.ids(r.below(lacking), wire.MaxTips))
-	return &Export{r: r, first: []wire.Message{head, own},
+	return &Export{r: r, first: append([]wire.Message{head, own}, r.lackInBundle()...),
 		s: session{answer: true, serving: lacking, told: own.Digest}}
 }
 
@@ -70,6 +70,15 @@ func (r *Replica) below(refs []history.Ref) (parents []history.Ref) {
 	return slices.Compact(parents)
 }
 
+// Brief names few of the bodies that are lacking, for where there is little room.
+func (e *Export) Brief() {
+	for i, m := range e.first {
+		if lack, ok := m.(wire.Lack); ok {
+			e.first[i] = wire.Lack{IDs: lack.IDs[:min(len(lack.IDs), 8)]}
+		}
+	}
+}
+
 // Left returns how many records are still to come.
 func (e *Export) Left() int { return len(e.s.serving) }
 
@@ -92,8 +101,12 @@ type Import struct {
 	s    *session // of nobody: it is not among the sessions
 	head wire.Bundle
 
-	knocked bool       // it had the card of a newcomer
-	own     *wire.Pull // what its writer held
+	bodies  []*record.Record // of records that are hollow here
+	size    int              // of those, in bytes
+	delayed *reason.Reason
+	knocked bool        // it had the card of a newcomer
+	own     *wire.Pull  // what its writer held
+	lacks   []record.ID // of that, without a body
 }
 
 // Import begins to take a bundle. An error means that it is of no use here.
@@ -131,12 +144,35 @@ func (i *Import) message(now time.Time, m wire.Message) error {
 		return nil
 	case wire.Vouch:
 		return i.knock(now, m.Card)
+	case wire.Lack:
+		i.lacks = m.IDs
+		return nil
 	case wire.Records:
+		i.gather(m.Records)
 		return i.r.handleRecords(now, i.s, m)
 	case wire.End:
 		return i.Close()
 	}
 	return wire.ErrUnexpected
+}
+
+// fillLen is how many bytes of late bodies are taken together: each time their documents are judged anew.
+const fillLen = 16 << 20
+
+func (i *Import) gather(rs []*record.Record) {
+	for _, r := range rs {
+		if ref, held := i.r.coop.History().Find(r.ID); held && !r.Hollow && i.r.coop.Hollow(ref) {
+			i.bodies, i.size = append(i.bodies, r), i.size+sentLen(r)
+		}
+	}
+	if i.size >= fillLen {
+		i.fill()
+	}
+}
+
+func (i *Import) fill() {
+	i.r.coop.Fill(i.bodies)
+	i.bodies, i.size = nil, 0
 }
 
 // Close ends an import: of a bundle that broke off too, what may be taken by now is taken. It is no
@@ -145,15 +181,26 @@ func (i *Import) Close() error {
 	if !i.s.pulling {
 		return nil
 	}
-	err := i.r.rejudge(i.s, true)
+	err := i.r.rejudge(i.s)
 	i.end()
 	return err
 }
 
 func (i *Import) end() {
+	i.fill()
 	i.s.pulling = false
+	if st := i.s.staging; st != nil && len(st.delayed) > 0 {
+		all := delays(st.delayed)
+		for k := range all {
+			all[k].InFile = true
+		}
+		i.r.leftInFile, i.delayed, st.told = leftInFile{all, st.heads()}, all[0].Why(), true
+	}
 	i.r.endPull(i.s)
 }
+
+// Delayed says, once the import is over, that somebody brought more than their allowance; or nil.
+func (i *Import) Delayed() *reason.Reason { return i.delayed }
 
 // Taken returns how many records were taken so far.
 func (i *Import) Taken() int { return i.s.got }
@@ -164,7 +211,7 @@ func (i *Import) Holds() ([]record.ID, bool) {
 	if i.own == nil {
 		return nil, false
 	}
-	return i.own.Tips, true
+	return i.r.heldWhole(i.own.Tips, i.lacks), true
 }
 
 // knock does with the card of a newcomer what is done with one that is shown at the door.

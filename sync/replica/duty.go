@@ -1,13 +1,10 @@
 package replica
 
 import (
-	"errors"
 	"slices"
-	"sort"
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/history"
 	"coop/crdt/lookalike"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -30,15 +27,15 @@ const hintAfter = time.Second
 
 // duty is what this node owes the co-op, and since when.
 type duty struct {
-	seen        uint64                   // the fold as it was when settle last looked
-	planned     uint64                   // the fold as it was when covers were last planned
-	covers      map[record.Key]time.Time // devices to cover, and when
-	ackAt       time.Time                // when an ack is due; zero: none is
-	epoch, wave int                      // in which an ack could last be written
-	since       time.Time                // when it first could be, there
-	closeAt     time.Time                // when the next proposal is over by this clock
-	closed      time.Time                // when this node last closed some
-	held        map[record.ID]time.Time  // open proposals that are in this device's past, and since when
+	seen        uint64                  // the fold as it was when settle last looked
+	planned     uint64                  // the fold as it was when covers were last planned
+	coverAt     time.Time               // when a cover is due; zero: none is
+	ackAt       time.Time               // when an ack is due; zero: none is
+	epoch, wave int                     // in which an ack could last be written
+	since       time.Time               // when it first could be, there
+	closeAt     time.Time               // when the next proposal is over by this clock
+	closed      time.Time               // when this node last closed some
+	held        map[record.ID]time.Time // open proposals that are in this device's past, and since when
 	nextPull    time.Time
 	clockAt     time.Time // when peers are told the time again
 	doubt       bool      // this node's clock may be wrong
@@ -56,17 +53,7 @@ func (r *Replica) heard(rec *record.Record) {
 		r.event(Event{Kind: EventCopied, Device: rec.Device})
 	}
 	for _, next := range r.orphans.Ready(rec.ID) {
-		if !r.coop.Takeable(next) {
-			continue // a pull brings it if something that stands covers it
-		}
-		fresh, err := r.admit(next)
-		var missing *history.Missing
-		if errors.As(err, &missing) {
-			r.orphans.Put(next, missing.IDs[0])
-		}
-		if fresh {
-			r.heard(next)
-		}
+		_ = r.takeAlone(next) // else a pull brings it
 	}
 }
 
@@ -92,13 +79,13 @@ func (r *Replica) settle(now time.Time) {
 	if !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device) || r.coop.Outdated() != nil {
 		// Nothing can be written now, so nothing is due: a time left standing
 		// would have the driver tick for ever.
-		r.duty.covers, r.duty.planned, r.duty.ackAt, r.duty.closeAt = nil, 0, time.Time{}, time.Time{}
+		r.duty.planned, r.duty.coverAt, r.duty.ackAt, r.duty.closeAt = 0, time.Time{}, time.Time{}, time.Time{}
 		r.duty.owesReceipt = false
 		return
 	}
 	if r.duty.planned != r.duty.seen {
 		r.duty.planned = r.duty.seen
-		r.planCovers(now)
+		r.planCover(now)
 		r.planReceipt()
 		r.admitWaiting(now)
 		r.duty.closeAt = now // whatever may be over by now is looked for
@@ -124,9 +111,7 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 	for _, id := range r.sessionIDs() {
 		earlier(r.sessions[id].deadline)
 	}
-	for _, at := range r.duty.covers {
-		earlier(at)
-	}
+	earlier(r.duty.coverAt)
 	for _, f := range r.floods {
 		earlier(f.until)
 	}
@@ -146,29 +131,20 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 	return next
 }
 
-// planCovers finds what nobody has covered yet and picks a time for each.
-func (r *Replica) planCovers(now time.Time) {
-	bare := map[record.Key]time.Time{}
-	for _, tip := range r.coop.Uncovered(r.cfg.Device) {
-		device := r.coop.History().At(tip).Device
-		at, ok := r.duty.covers[device]
-		if !ok {
-			at = now.Add(time.Duration(r.cfg.Random.Int64N(int64(coverMax))))
-		}
-		bare[device] = at
+// planCover picks a time to cover what nobody has yet. Until then it does not look again: there can be much of it.
+func (r *Replica) planCover(now time.Time) {
+	if r.duty.coverAt.IsZero() && len(r.coop.Uncovered(r.cfg.Device)) > 0 {
+		r.duty.coverAt = now.Add(time.Duration(r.cfg.Random.Int64N(int64(coverMax))))
 	}
-	r.duty.covers = bare
 }
 
-// cover writes one ack if any cover is due: it has all this node holds in its
-// past.
+// cover writes one ack when it is due, unless another cover came first: it has all this node holds in its past.
 func (r *Replica) cover(now time.Time) {
-	for _, at := range r.duty.covers {
-		if !now.Before(at) {
-			r.writeDuty(now, coop.KindAck, nil)
-			clear(r.duty.covers)
-			return
-		}
+	if r.duty.coverAt.IsZero() || !due(r.duty.coverAt, now, coverMax) {
+		return
+	}
+	if r.duty.coverAt = (time.Time{}); len(r.coop.Uncovered(r.cfg.Device)) > 0 {
+		r.writeDuty(now, coop.KindAck, nil)
 	}
 }
 
@@ -210,6 +186,9 @@ func (r *Replica) closeOver(now time.Time) {
 // proposal.MaxClosed, and when the next one will be over; zero: none.
 func (r *Replica) over(now time.Time) (ids []record.ID, next time.Time) {
 	people, held := r.coop.People(), map[record.ID]time.Time{}
+	if !slices.Contains(people.Tellers, r.cfg.Device) || r.coop.Backlogged(r.cfg.Device) != nil {
+		return nil, next // a close that is not folded would be written again and again
+	}
 	for _, p := range r.coop.OpenProposals() {
 		if p.Closable(people, r.cfg.Device) != nil {
 			continue
@@ -250,10 +229,7 @@ func (r *Replica) heldSince(id record.ID) (since time.Time, ok bool) {
 	if !held || len(tips) != 1 || !h.InPast(ref, tips[0]) {
 		return since, false
 	}
-	tip := tips[0]
-	n := int(h.At(tip).Seq)
-	back := sort.Search(n, func(k int) bool { return !h.InPast(ref, h.Back(tip, uint64(k))) })
-	return time.UnixMilli(h.At(h.Back(tip, uint64(back-1))).Time), true
+	return time.UnixMilli(h.At(h.FirstWith(ref, tips[0])).Time), true
 }
 
 // writeDuty writes a record nobody asked for. If it cannot, the duty is left
@@ -339,7 +315,8 @@ func Namesakes(people *member.State, card member.Card) (all []member.Member) {
 // addsItself reports whether this node's device is nobody's yet and its own card
 // makes it somebody's.
 func (r *Replica) addsItself() bool {
-	return r.ownCard != nil && !r.coop.Introduced(r.cfg.Device) && r.coop.MayAdd(r.ownCard.Root, r.ownCard.Device)
+	return r.ownCard != nil && !r.coop.Introduced(r.cfg.Device) && r.coop.History().TipsOf(r.cfg.Device) == nil &&
+		r.coop.MayAdd(r.ownCard.Root, r.ownCard.Device)
 }
 
 // wait keeps a newcomer at the door and tells this node's person.

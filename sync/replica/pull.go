@@ -6,9 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/history"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/sync/wire"
 )
@@ -29,10 +27,27 @@ func (r *Replica) pull(id SessionID) {
 		return
 	}
 	s.pulling, s.have, s.again, s.got = true, false, false, 0
-	s.staging = newStaging(r.cfg.Stage, r.limitOf(person), r.sharedBy(person), r.coop.Changed())
+	if s.staging == nil {
+		s.staging = newStaging(r.cfg.Stage, r.limitOf(person), r.sharedBy(person), r.coop.Changed())
+	}
+	s.staging.begin()
+	s.told = r.coop.History().Digest()
+	r.send(s, wire.Pull{Digest: s.told, Tips: r.tipsFor(s)})
+}
+
+// recentTips is how many tips a pull names besides the heads. A peer who knows those has most others in their past, and
+// probes for the rest: so no number of chains makes each pull long for ever.
+const recentTips = 128
+
+// tipsFor returns what a peer need not send, with its past: what is held, and what waits of that peer.
+func (r *Replica) tipsFor(s *session) []record.ID {
 	h := r.coop.History()
-	s.told = h.Digest()
-	r.send(s, wire.Pull{Digest: s.told, Tips: r.ids(r.deepestFirst(h.Tips()), wire.MaxTips)})
+	tips := h.Tips()
+	tips = append(tips[:min(len(tips), recentTips)], h.Heads()...)
+	slices.Sort(tips)
+	waits := slices.DeleteFunc(s.staging.heads(), func(id record.ID) bool { _, held := h.Find(id); return held })
+	ids := append(r.ids(r.deepestFirst(slices.Compact(tips)), wire.MaxTips), waits...)
+	return ids[:min(len(ids), wire.MaxTips)]
 }
 
 // deepestFirst orders tips so that the first, where not all can be named, have most in
@@ -78,7 +93,7 @@ func (r *Replica) known(ids []record.ID) (known []history.Ref, all bool) {
 // it may also hold more of what this node would send: ask first.
 func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	h := r.coop.History()
-	s.digest = m.Digest
+	s.digest, s.delays = m.Digest, false
 	if m.Digest == h.Digest() {
 		r.serve(s, nil)
 		return nil
@@ -93,6 +108,7 @@ func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	}
 	if all {
 		r.serve(s, h.Beyond(known))
+		s.delays = len(s.serving) == 0 // it has been sent all, knows nothing else, and holds less
 		return nil
 	}
 	s.probed = r.probe(h.Beyond(known))
@@ -151,133 +167,12 @@ func (r *Replica) serve(s *session, refs []history.Ref) {
 	r.out.Ready = append(r.out.Ready, s.id)
 }
 
-// handleRecords takes what may be taken and stages the rest.
-func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error {
-	if len(m.Records) == 0 {
-		return wire.ErrUnexpected
-	}
-	s.left = m.Left
-	s.staging.came += len(m.Records)
-	for _, rec := range m.Records {
-		if !s.staging.again(rec.ID) {
-			s.staging.brought += cost(rec)
-			s.deadline = s.until(now) // what came in this pull before gives no more time
-		}
-		if _, ok := r.coop.History().Find(rec.ID); ok {
-			continue
-		}
-		claim := coop.ClaimOf(rec)
-		var err error
-		if r.coop.Takes(claim) {
-			err = r.takeWithPast(s, rec)
-		} else {
-			err = r.stage(s, rec, claim)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return r.rejudge(s, false)
-}
-
-// stage lets a record wait. If there are too many of them, some may be taken by
-// now.
-func (r *Replica) stage(s *session, rec *record.Record, claim coop.Claim) error {
-	if !s.staging.fits(rec) {
-		if err := r.rejudge(s, true); err != nil {
-			return err
-		}
-		if r.coop.Takes(claim) {
-			return r.takeWithPast(s, rec)
-		}
-	}
-	return s.staging.add(rec, claim)
-}
-
-// takeWithPast takes what is staged of the past of a record, and then the record.
-func (r *Replica) takeWithPast(s *session, rec *record.Record) error {
-	if err := r.takeStaged(s, append([]record.ID{rec.Prev}, rec.Parents...)...); err != nil {
-		return err
-	}
-	return r.take(s, rec)
-}
-
-// takeStaged takes what is staged of some records and their past.
-func (r *Replica) takeStaged(s *session, ids ...record.ID) error {
-	order, err := s.staging.past(ids...)
-	for _, i := range order {
-		var rec *record.Record
-		if rec, err = s.staging.read(i); err == nil {
-			s.staging.remove(i)
-			err = r.take(s, rec)
-		}
-		if err != nil {
-			break
-		}
-	}
-	return err
-}
-
-// take takes one record.
-func (r *Replica) take(s *session, rec *record.Record) error {
-	fresh, err := r.admit(rec)
-	var missing *history.Missing
-	switch {
-	case errors.As(err, &missing) && s.staging.lost != nil:
-		s.staging.dropped++ // the peer sent its past, for which there was no room
-		return nil
-	case errors.As(err, &missing):
-		r.event(Event{Kind: EventGap, Session: s.id, Device: s.device, Reason: *reason.Of(err)})
-	}
-	if err != nil {
-		return reason.New("record/not-taken", rec.ID, err)
-	}
-	if fresh {
-		s.got++
-		r.heard(rec)
-	}
-	return nil
-}
-
-// rejudge takes what became takeable since it was staged: someone was admitted,
-// and what they wrote was there. Each time may cost a fold of all that is not
-// minuted, so it is done once for a message, and a few times at the end of the
-// stream. What would need more comes with the next.
-func (r *Replica) rejudge(s *session, atEnd bool) error {
-	times := 1
-	if atEnd {
-		times = rejudgeMost
-	}
-	for ; times > 0 && s.staging.due(r.coop.Changed, atEnd); times-- {
-		for _, device := range s.staging.devices {
-			if err := r.rejudgeDevice(s, s.staging.byDevice[device]); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-// rejudgeDevice takes of one device what may be taken by now: all, if it stands,
-// until it shows that it forked; or its own card.
-func (r *Replica) rejudgeDevice(s *session, d *stagedDevice) error {
-	for _, i := range d.all {
-		if st := &s.staging.all[i]; st.waits &&
-			(i == d.card && r.coop.Takes(d.claim) || r.coop.Takes(coop.OfDevice(d.claim.Device))) {
-			if err := r.takeStaged(s, st.id); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
 // handleEnd closes a pull.
 func (r *Replica) handleEnd(s *session, m wire.End) error {
-	if err := r.rejudge(s, true); err != nil {
+	if err := r.rejudge(s); err != nil {
 		return err
 	}
-	r.endPull(s)
+	r.keepDelayed(s)
 	s.pulling, s.deadline, s.left, s.digest = false, time.Time{}, 0, m.Digest
 	s.settled = [2][32]byte{r.coop.History().Digest(), m.Digest}
 	r.event(Event{Kind: EventPulled, Session: s.id, Device: s.device, Count: s.got})
@@ -314,6 +209,7 @@ func (r *Replica) checkJoined() {
 		return
 	}
 	r.joined = true
+	clear(r.allowances.spent) // all that ever happened came at once
 	for _, id := range r.sessionIDs() {
 		r.pull(id)
 	}

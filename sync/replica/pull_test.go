@@ -226,7 +226,6 @@ func TestBrokenStreams(t *testing.T) {
 			s := newStage(t)
 			held := len(s.ana.disk)
 			rs := c.stream(s)
-			// What is hollow does not pass the wire; here it meets the next guard.
 			s.ana.r.Message(s.ana.now(), s.p.id, records(rs...))
 			s.p.listen()
 			if !s.p.closed || !strings.Contains(s.p.reason(), c.want) {
@@ -242,17 +241,11 @@ func TestBrokenStreams(t *testing.T) {
 	}
 }
 
-// TestHollow has a peer send an act without its body: the message is refused as
-// a whole, and the door closes.
+// TestHollow has a peer send an act without its body: the door closes.
 func TestHollow(t *testing.T) {
 	s := newStage(t)
 	a := s.chi.chain().next("note", []byte("body"), s.head())
-	_, err := wire.Decode(wire.Encode(records(a.Erase())))
-	if err == nil {
-		t.Fatal("a hollow act passes the wire")
-	}
-	s.ana.r.Garbage(s.p.id, err)
-	s.p.listen()
+	s.p.say(records(a.Erase()))
 	if !s.p.closed || !strings.Contains(s.p.reason(), "without its body") {
 		t.Errorf("closed %v, %q", s.p.closed, s.p.reason())
 	}

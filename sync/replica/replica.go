@@ -30,6 +30,7 @@
 // co-op, or a record that may be taken came along and has it in its past. All
 // else waits in a staging area, outside memory, and is dropped with the end of the
 // pull. After a flood the peer is asked again later each time, and may stage more.
+// What one person brings is taken at a rate: the rest stays staged while its peer is there.
 // A node that holds records of a device that does not stand, and that nobody's
 // standing device has in its past, covers them with an ack of its own.
 package replica
@@ -77,6 +78,8 @@ type Config struct {
 
 	Stage      func() (Area, error) // an empty area for what a pull stages; nil: in memory
 	StagedMost int64                // what the pulls from one person may stage, in bytes; 0: StagedMost
+	Burst      int64                // 0: Burst
+	Refill     time.Duration        // 0: Refill
 
 	TransportKey *record.Private // whose identity Transport is; nil: this node takes no part in passing addresses on
 }
@@ -109,7 +112,8 @@ const (
 	EventGarbage                         // a peer sent what is no message, or a record nobody may take
 	// a peer proved that this device signed two records in one slot: it signs no more
 	EventForked
-	EventCopied // a peer had a record of this device that this node did not sign: it is locked
+	EventCopied  // a peer had a record of this device that this node did not sign: it is locked
+	EventDelayed // somebody brought more than their allowance: see Delays
 )
 
 // Event is something a person or a log should be told.
@@ -140,6 +144,10 @@ type Replica struct {
 	shared   map[record.ID]*shared // by the person of peers that answer a pull now
 	joined   bool
 	ownCard  *member.DeviceCard // that this device came with, if it adds itself; else nil
+
+	allowances allowances
+	leftInFile leftInFile
+	nextRound  map[record.ID]time.Time // by person: before it their nodes are not asked for bodies
 }
 
 // New returns a replica of what the co-op holds. If that is nothing, the node
@@ -155,6 +163,9 @@ func New(cfg Config) *Replica {
 		cfg: cfg, coop: cfg.Coop, sessions: map[SessionID]*session{}, orphans: history.NewOrphans(),
 		floods: map[record.ID]*flood{}, shared: map[record.ID]*shared{}, stored: cfg.Coop.History().Len(),
 		joined: cfg.Joined == nil, addrs: addrs{known: map[record.Key]addrList{}, ofOne: map[record.ID]int{}},
+		allowances: allowances{burst: cmp.Or(cfg.Burst, Burst), refill: cmp.Or(cfg.Refill, Refill),
+			spent: map[account]int64{}},
+		nextRound: map[record.ID]time.Time{},
 	}
 	if card, err := member.ParseDeviceCard(cfg.Card); err == nil {
 		r.ownCard = &card
@@ -192,6 +203,7 @@ func (r *Replica) Take(now time.Time) Output {
 		r.settle(now) // what this node wrote by itself is news too, and may be a reason to write
 	}
 	r.askForBlobs(now)
+	r.askForBodies(now)
 	out := r.out
 	out.Store = r.unstored
 	r.stored += len(r.unstored)
@@ -319,11 +331,10 @@ func (r *Replica) Gossip(now time.Time, from SessionID, rs []*record.Record) (pa
 	pass = true
 	for _, rec := range rs {
 		if err := r.gossiped(now, from, rec); err != nil {
-			switch e := err.(type) {
+			switch err.(type) {
 			case *history.Refused:
 				return false, err
 			case *history.Missing:
-				r.orphans.Put(rec, e.IDs[0])
 				r.pull(from)
 			}
 			pass = false
@@ -332,7 +343,7 @@ func (r *Replica) Gossip(now time.Time, from SessionID, rs []*record.Record) (pa
 	return pass, nil
 }
 
-var errNotTaken = errors.New("its device does not stand")
+var errNotTaken = errors.New("it may not be taken for itself now")
 
 func (r *Replica) gossiped(now time.Time, from SessionID, rec *record.Record) error {
 	if _, ok := r.coop.History().Find(rec.ID); ok {
@@ -342,14 +353,7 @@ func (r *Replica) gossiped(now time.Time, from SessionID, rec *record.Record) er
 		r.pull(from)
 		return errNotTaken
 	}
-	if !r.coop.Takeable(rec) {
-		return errNotTaken
-	}
-	if _, err := r.admit(rec); err != nil {
-		return err
-	}
-	r.heard(rec)
-	return nil
+	return r.takeAlone(rec)
 }
 
 // Tick lets time pass: it closes sessions that are late and does what is due.
@@ -359,6 +363,7 @@ func (r *Replica) Tick(now time.Time) {
 			r.bye(s, reason.New(DoorLate))
 		}
 	}
+	r.allowances.pass(now)
 	r.endPauses(now)
 	r.tellTime(now)
 	r.passAddrs(now)
@@ -369,6 +374,7 @@ func (r *Replica) Tick(now time.Time) {
 	}
 	if due(r.duty.nextPull, now, pullEvery) {
 		r.duty.nextPull = now.Add(pullEvery)
+		r.takeDelayed()
 		r.pullFromSomebody()
 	}
 }
@@ -404,7 +410,7 @@ func (r *Replica) Peers() []Peer {
 		peers = append(peers, Peer{
 			Session: id, Transport: s.transport, Device: s.device, Live: s.stage == stageLive, Heard: s.heard,
 			Ahead: s.ahead, Timed: s.timed, Agent: s.agent, Equal: s.digest == r.coop.History().Digest(), Left: s.left,
-			Waits: s.waits,
+			Waits: s.waits, Delays: s.delays && s.digest != r.coop.History().Digest(),
 		})
 	}
 	return peers
@@ -419,6 +425,7 @@ type Peer struct {
 	Live      bool          // both sides said welcome
 	Heard     time.Time     // when it last said anything
 	Equal     bool          // by what it last said, it holds the same records
+	Delays    bool          // by its last pull, it delays some of what this node sent
 	Left      uint64        // records it is still sending us
 	Waits     reason.Reason // what it makes us wait for
 	Timed     bool          // it said what its clock says

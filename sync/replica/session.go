@@ -73,11 +73,14 @@ type session struct {
 	again   bool          // pull once more when it is done
 	got     int           // records taken in this pull
 	left    uint64        // as the peer counts
-	staging *staging      // records of this pull that may not be taken yet
+	staging *staging      // records of this pull that may not be taken yet, or that are delayed
 	digest  [32]byte      // of its frontier, as it last said
 	told    [32]byte      // of ours, as we last said
 
+	delays bool // see Peer
+
 	fetching fetching
+	filling  filling
 
 	// settled is the digest of ours, and the peer's, when our last pull was over. As
 	// long as both are the same another brings nothing: what the peer holds and we do
@@ -147,6 +150,9 @@ func (r *Replica) Next(id SessionID) (wire.Message, bool) {
 		return m, true
 	}
 	m, err := r.nextRecords(s)
+	if m == nil && err == nil {
+		m = r.nextBodies(s)
+	}
 	if err != nil {
 		r.bye(s, reason.New(DoorUnread))
 		return r.Next(s.id)
@@ -173,12 +179,12 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 			return nil, err
 		}
 		rs = append(rs, rec)
-		lenBytes += len(rec.Raw) + len(rec.Body) + len(rec.Sig)
+		lenBytes += sentLen(rec)
 		s.serving = s.serving[1:]
 	}
 	if len(rs) == 0 {
 		s.answer, s.serving, s.ended = false, nil, true
-		return wire.End{Digest: s.told}, nil // not what came since: that is news
+		return wire.End{Digest: s.told, Hollow: r.coop.HollowDigest()}, nil // not what came since: that is news
 	}
 	return wire.Records{Records: rs, Left: uint64(len(s.serving))}, nil
 }
@@ -259,7 +265,7 @@ func (s *session) expectsInside() wire.Expected {
 	if s.pulling && !s.have {
 		e |= wire.Expect(wire.Probe{}) // a second question, and a third … would pile up answers nobody reads
 	}
-	return e
+	return e | s.expectsOfBodies()
 }
 
 // putOut closes the door on a peer that was let in and stands no longer. What it
@@ -326,7 +332,13 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 	case wire.Records:
 		return r.handleRecords(now, s, m)
 	case wire.End:
+		s.filling.ended(m)
 		return r.handleEnd(s, m)
+	case wire.Lack:
+		r.handleLack(s, m)
+		return nil
+	case wire.Bodies:
+		return r.handleBodies(now, s, m)
 	case wire.Clock:
 		return nil
 	case wire.Addrs:
@@ -341,6 +353,8 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 		s.digest = m.Digest
 		if m.Digest != r.coop.History().Digest() {
 			r.pull(s.id)
+		} else {
+			s.delays = false
 		}
 		return nil
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"maps"
-	"slices"
 	"time"
 
 	"coop/crdt/coop"
@@ -52,41 +51,40 @@ func (m *memory) ReadAt(b []byte, at int64) (int, error) { return copy(b, m.b[at
 
 func (m *memory) Close() error { return nil }
 
-// staging holds, for the time of one pull, records that may not be taken yet,
+// staging holds, for one pull or while some are delayed, records that may not be taken yet,
 // in the order in which they came. In memory is only where each is.
 type staging struct {
-	open     func() (Area, error)
-	area     Area // nil: nothing was staged yet
-	limit    int64
-	shared   *shared
-	used     int64 // of the limit, by this stream
-	brought  int64 // what came in all, as the limit counts
-	end      int64 // of what is in the area
-	all      []staged
-	byID     map[record.ID]int
-	byDevice map[record.Key]*stagedDevice
-	devices  []record.Key         // in the order in which they came
-	judged   uint64               // the fold by which all that is staged was judged last
-	came     int                  // records that came since
-	lost     error                // why some could not be staged: the disk has no room
-	dropped  int                  // those, and what needs them
-	full     bool                 // the peer sent more than the limit
-	seen     map[[8]byte]struct{} // how the ids begin of all that came, staged or not
+	open    func() (Area, error)
+	area    Area // nil: nothing was staged yet
+	limit   int64
+	shared  *shared
+	used    int64 // of the limit, by this stream
+	brought int64 // what came in all, as the limit counts
+	end     int64 // of what is in the area
+	all     []staged
+	byID    map[record.ID]int
+	delayed map[record.ID]int    // how many wait for the allowance of each person
+	told    bool                 // that some do
+	forced  int                  // sweeps of this pull for want of room
+	judged  uint64               // the fold by which all that is staged was judged last
+	came    int                  // records that came since
+	lost    error                // why some could not be staged: the disk has no room
+	dropped int                  // those, and what needs them
+	full    bool                 // the peer sent more than the limit
+	seen    map[[8]byte]struct{} // how the ids begin of all that came, staged or not
 }
 
-// staged is one record: where it is, and whether it still waits.
+// staged is one record: where it is, and all that it takes to judge it again.
 type staged struct {
-	id     record.ID
-	at     int64
-	length int
-	waits  bool
-}
-
-// stagedDevice is what is staged of one device.
-type stagedDevice struct {
-	all   []int
-	card  int // its own card, see coop.Claim
-	claim coop.Claim
+	id      record.ID
+	claim   coop.Claim
+	toll    coop.Toll      // as it was when the record was last read
+	parents []int          // places of those that were staged, with prev
+	behind  *record.ID     // the person for whose allowance it waits; nil: nobody's
+	record  *record.Record // until its message is over; then it is in the area
+	at      int64
+	length  int
+	waits   bool
 }
 
 // shared is what all streams of one person's devices have staged now: their limit is
@@ -114,7 +112,7 @@ func (r *Replica) sender(device record.Key) record.ID {
 
 func newStaging(open func() (Area, error), limit int64, sh *shared, judged uint64) *staging {
 	return &staging{open: open, limit: limit, shared: sh, judged: judged, byID: map[record.ID]int{},
-		byDevice: map[record.Key]*stagedDevice{}, seen: map[[8]byte]struct{}{}}
+		delayed: map[record.ID]int{}, seen: map[[8]byte]struct{}{}}
 }
 
 // again reports whether a record came in this pull before, and remembers it.
@@ -125,50 +123,89 @@ func (st *staging) again(id record.ID) bool {
 	return ok
 }
 
-// count returns how many records wait, and how many were lost.
-func (st *staging) count() int { return len(st.byID) + st.dropped }
-
-// add stages a record. An error ends the stream; that there is no room does not.
-func (st *staging) add(r *record.Record, claim coop.Claim) error {
-	if _, ok := st.byID[r.ID]; ok {
-		return nil
+// count returns how many records were lost, or wait for which nobody vouches.
+func (st *staging) count() int {
+	n := len(st.byID) + st.dropped
+	for _, delayed := range st.delayed {
+		n -= delayed
 	}
-	if len(st.byID) == 0 {
+	return max(n, st.dropped)
+}
+
+// begin is told of each pull.
+func (st *staging) begin() {
+	st.brought, st.forced = 0, 0
+	clear(st.seen)
+}
+
+// add stages a record in memory.
+func (st *staging) add(r *record.Record) {
+	if _, ok := st.byID[r.ID]; !ok {
+		st.came++
+		st.put(staged{id: r.ID, claim: coop.ClaimOf(r), record: r, waits: true})
+	}
+}
+
+func (st *staging) put(e staged) *staged {
+	e.parents = nil
+	for _, id := range append([]record.ID{e.record.Prev}, e.record.Parents...) {
+		if p, ok := st.byID[id]; ok {
+			e.parents = append(e.parents, p)
+		}
+	}
+	st.byID[e.id], st.all = len(st.all), append(st.all, e)
+	return &st.all[len(st.all)-1]
+}
+
+// sweepFrom returns from where on records are judged with a message, which begins at first and has a size. All are,
+// where that costs little beside what came, or may make room.
+func (st *staging) sweepFrom(first int, size int64) int {
+	switch {
+	case len(st.all) <= st.came*sweepShare:
+	case !st.fits(size) && st.forced < rejudgeMost:
+		st.forced++
+	default:
+		return first
+	}
+	return 0
+}
+
+// spill writes what is left of a message into the area. An error ends the stream; that there is no room does not.
+func (st *staging) spill(first int) error {
+	var left []staged
+	for _, e := range st.all[first:] {
+		if e.waits {
+			left = append(left, e)
+			delete(st.byID, e.id)
+		}
+	}
+	clear(st.all[first:])
+	if st.all = st.all[:first]; len(st.byID) == 0 {
 		st.restart()
 	}
-	if !st.fits(r) {
-		st.full = true
-		st.dropped++
-		return reason.New(DoorFlood, st.limit>>20)
+	for _, e := range left {
+		if !st.fits(cost(e.record)) {
+			st.full = true
+			st.dropped++
+			return reason.New(DoorFlood, st.limit>>20)
+		}
+		st.uses(cost(e.record))
+		b := e.record.Encode()
+		if st.lost == nil {
+			st.lost = st.write(b)
+		}
+		if st.lost != nil {
+			st.dropped++
+			continue
+		}
+		e.at, e.length = st.end, len(b)
+		st.put(e).record, st.end = nil, st.end+int64(len(b))
 	}
-	st.uses(cost(r))
-	b := r.Encode()
-	if st.lost == nil {
-		st.lost = st.write(b)
-	}
-	if st.lost != nil {
-		st.dropped++
-		return nil
-	}
-	i := len(st.all)
-	st.all = append(st.all, staged{r.ID, st.end, len(b), true})
-	st.end += int64(len(b))
-	st.byID[r.ID] = i
-	d := st.byDevice[r.Device]
-	if d == nil {
-		d = &stagedDevice{claim: claim}
-		st.byDevice[r.Device] = d
-		st.devices = append(st.devices, r.Device)
-	}
-	if claim.Card() {
-		d.card, d.claim = i, claim
-	}
-	d.all = append(d.all, i)
 	return nil
 }
 
-// fits reports whether a record may be staged beside what is.
-func (st *staging) fits(r *record.Record) bool { return st.shared.used+cost(r) <= st.limit }
+// fits reports whether so much may be staged beside what is.
+func (st *staging) fits(size int64) bool { return st.shared.used+size <= st.limit }
 
 // uses counts what is staged more; below zero: less.
 func (st *staging) uses(n int64) {
@@ -187,10 +224,10 @@ func (s *session) until(now time.Time) time.Time {
 }
 
 // cost is how much of the limit a record takes: what it takes of the area, or
-// more.
+// more. A body counts that may come later.
 func cost(r *record.Record) int64 {
 	const envelope = 16 // CBOR around header, signature and body
-	return int64(max(len(r.Raw)+len(r.Sig)+len(r.Body)+envelope, stagedMin))
+	return int64(max(len(r.Raw)+len(r.Sig)+int(r.BodyLen)+envelope, stagedMin))
 }
 
 // restart uses the area from its beginning: nothing waits in it.
@@ -198,8 +235,7 @@ func (st *staging) restart() {
 	if st.lost == nil {
 		st.uses(-st.used)
 	}
-	st.end, st.all, st.devices = 0, nil, nil
-	clear(st.byDevice)
+	st.end, st.all = 0, nil
 }
 
 func (st *staging) write(b []byte) (err error) {
@@ -213,14 +249,17 @@ func (st *staging) write(b []byte) (err error) {
 }
 
 // read returns a staged record. Nothing but its id is believed of what was read.
-func (st *staging) read(i int) (*record.Record, error) {
-	b := make([]byte, st.all[i].length)
-	_, err := st.area.ReadAt(b, st.all[i].at)
+func (st *staging) read(e *staged) (*record.Record, error) {
+	if e.record != nil {
+		return e.record, nil
+	}
+	b := make([]byte, e.length)
+	_, err := st.area.ReadAt(b, e.at)
 	var r *record.Record
 	if err == nil {
 		r, err = record.Decode(b)
 	}
-	if err == nil && r.ID != st.all[i].id {
+	if err == nil && r.ID != e.id {
 		err = errors.New("it is another record")
 	}
 	if err != nil {
@@ -229,58 +268,24 @@ func (st *staging) read(i int) (*record.Record, error) {
 	return r, nil
 }
 
-func (st *staging) remove(i int) {
-	st.all[i].waits = false
-	delete(st.byID, st.all[i].id)
+func (st *staging) remove(e *staged) {
+	e.waits = false
+	delete(st.byID, e.id)
 }
 
-// past returns what is staged of the past of some records, these included, in
-// the order in which it came.
-func (st *staging) past(ids ...record.ID) ([]int, error) {
-	seen := map[int]bool{}
-	for len(ids) > 0 {
-		id := ids[len(ids)-1]
-		ids = ids[:len(ids)-1]
-		i, ok := st.byID[id]
-		if !ok || seen[i] {
-			continue
+// heads returns the records that wait and that no other of them names, the latest first.
+func (st *staging) heads() (ids []record.ID) {
+	named := make([]bool, len(st.all))
+	for i := len(st.all) - 1; i >= 0; i-- {
+		for _, p := range st.all[i].parents {
+			named[p] = true
 		}
-		seen[i] = true
-		r, err := st.read(i)
-		if err != nil {
-			return nil, err
+		if st.all[i].waits && !named[i] {
+			ids = append(ids, st.all[i].id)
 		}
-		ids = append(append(ids, r.Prev), r.Parents...)
 	}
-	order := make([]int, 0, len(seen))
-	for i := range seen {
-		order = append(order, i)
-	}
-	slices.Sort(order)
-	return order, nil
+	return ids
 }
-
-// due reports whether what is staged is to be judged anew: the fold moved. Where
-// many devices wait that costs something, so it is not done at every message, but
-// at the end in any case.
-func (st *staging) due(changed func() uint64, atEnd bool) bool {
-	if len(st.byID) == 0 || !atEnd && st.came < len(st.devices)/judgeShare {
-		return false
-	}
-	now := changed()
-	if st.judged == now {
-		return false
-	}
-	st.judged, st.came = now, 0
-	return true
-}
-
-// rejudgeMost is how often what is staged is judged anew at the end of a stream.
-const rejudgeMost = 8
-
-// judgeShare is how many staged devices may be judged anew for each record that
-// came.
-const judgeShare = 16
 
 // close forgets what is staged.
 func (st *staging) close() {
@@ -322,6 +327,7 @@ func (r *Replica) endPull(s *session) {
 	if st == nil {
 		return
 	}
+	r.tellDelayed(s)
 	s.staging = nil
 	st.close()
 	maps.DeleteFunc(r.shared, func(_ record.ID, sh *shared) bool { return sh.streams == 0 })

@@ -36,6 +36,9 @@ const (
 	RuleSilence Rule = "a co-op that agrees is silent"
 	RuleSpeech  Rule = "honest nodes understand each other, and close no door"
 	RuleMesh    Rule = "who knows one neighbour comes to know where all are"
+	RuleCost    Rule = "work is bounded for each byte, honest or not"
+	RuleRate    Rule = "what one person brings is taken at a rate"
+	RulePower   Rule = "what passes was open for a day or could not fail, and has the members of its day"
 	RuleProof   Rule = "where minutes differed, more tellers forked than the order bears, or a re-seating says " +
 		"what it took back; all hold the proof"
 )
@@ -56,12 +59,12 @@ type checks struct {
 	changed map[*Node]uint64
 	starts  map[*Node]int
 	batches map[*Node]int
-	last    map[*Node]record.ID   // the leader of the last of them
-	leaders map[int]record.ID     // of each batch of the minutes
-	minuted map[int][32]byte      // what the minutes made of the co-op up to each batch
-	paid    map[record.ID]paid    // what the minutes of anybody say is paid
-	states  map[[32]byte][32]byte // digest of the state by digest of the frontier
-	acked   map[record.ID]*Node   // what people were told is safe
+	last    map[*Node]record.ID      // the leader of the last of them
+	leaders map[int]record.ID        // of each batch of the minutes
+	minuted map[int][32]byte         // what the minutes made of the co-op up to each batch
+	paid    map[record.ID]paid       // what the minutes of anybody say is paid
+	states  map[[2][32]byte][32]byte // digest of the state by those of the frontier and of what is hollow
+	acked   map[record.ID]*Node      // what people were told is safe
 	// of the devices introduced to a node when it was looked at last, whether they stood
 	stood map[*Node]map[record.Key]bool
 }
@@ -77,7 +80,7 @@ func newChecks() checks {
 	return checks{
 		changed: map[*Node]uint64{}, starts: map[*Node]int{}, batches: map[*Node]int{}, last: map[*Node]record.ID{},
 		leaders: map[int]record.ID{}, minuted: map[int][32]byte{}, paid: map[record.ID]paid{},
-		states: map[[32]byte][32]byte{}, acked: map[record.ID]*Node{}, stood: map[*Node]map[record.Key]bool{},
+		states: map[[2][32]byte][32]byte{}, acked: map[record.ID]*Node{}, stood: map[*Node]map[record.Key]bool{},
 	}
 }
 
@@ -95,6 +98,7 @@ func (k *checks) node(n *Node, stored []*record.Record) {
 		k.digest(n, s)
 	}
 	k.flood(n, stored)
+	n.checkCost()
 	for _, other := range w.nodes {
 		if a, b, ok := n.coop.History().Fork(other.device()); ok && other.honest {
 			w.fail(RuleForks, "the honest device of %s wrote %s and %s into one slot", other.name,
@@ -167,7 +171,7 @@ func (w *World) differ(rule Rule, format string, args ...any) {
 // flood holds that a node takes of a device that does not stand only what
 // somebody who stands has in their past. A device may have been put out by the
 // very records that came with its others, or what introduced it or put it out was
-// taken back by them.
+// taken back by them; or the record of who vouches is itself delayed.
 func (k *checks) flood(n *Node, stored []*record.Record) {
 	h := n.coop.History()
 	stood := func(device record.Key) bool {
@@ -183,7 +187,7 @@ func (k *checks) flood(n *Node, stored []*record.Record) {
 			device := h.At(tip).Device
 			return device != r.Device && h.InPast(ref, tip) && stood(device)
 		})
-		if !answered && !stoodWhenTaken(n, r) {
+		if !answered && !n.vouched(ref, stood) && !stoodWhenTaken(n, r) {
 			n.w.fail(RuleFlood, "%s holds %s %s, whose device %s does not stand", n.name, r.Kind, r.ID.Short(),
 				r.Device.Short())
 		}
@@ -241,13 +245,13 @@ func (k *checks) destroyed(nodes []*Node) {
 	maps.DeleteFunc(k.paid, func(_ record.ID, p paid) bool { return p.batches > most })
 }
 
-// digest holds that the state is a function of the set of records.
+// digest holds that the state is a function of the set of records and bodies.
 func (k *checks) digest(n *Node, s *coop.State) {
-	digest := s.Digest()
-	if other, ok := k.states[s.Frontier]; ok && other != digest {
+	digest, held := s.Digest(), [2][32]byte{s.Frontier, n.coop.HollowDigest()}
+	if other, ok := k.states[held]; ok && other != digest {
 		n.w.fail(RuleStates, "%s: the same %d records make another state than elsewhere", n.name, s.Records)
 	}
-	k.states[s.Frontier] = digest
+	k.states[held] = digest
 }
 
 func minutedSum(s *coop.State) [32]byte {
@@ -319,6 +323,9 @@ func (w *World) agreed() error {
 		if n.coop.History().Digest() != first.Frontier {
 			return fmt.Errorf("nodes 0 and %d hold %d and %d records", n.no, first.Records, n.coop.History().Len())
 		}
+		if n.coop.HollowDigest() != w.nodes[0].coop.HollowDigest() {
+			return fmt.Errorf("nodes 0 and %d hold other bodies", n.no)
+		}
 		if want == ([32]byte{}) {
 			want = first.Digest() // which is dear
 		}
@@ -357,7 +364,9 @@ func (w *World) finalChecks() {
 	s := n.coop.State()
 	w.checkRefold(n, s.Digest())
 	w.checkProof(n)
+	n.checkMandates(s)
 	in := w.members()
+	w.checkErased(in)
 	for id, by := range w.check.acked { // of a locked node they may not have come yet: nobody waits for it
 		if _, ok := n.coop.History().Find(id); !ok && by.honest && slices.Contains(in, by) {
 			w.fail(RuleLost, "record %s of %s was acknowledged and is gone", id.Short(), by.name)

@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/sync/bundle"
+	"coop/sync/wire"
 )
 
 // file is a bundle that somebody carried to a computer.
@@ -87,6 +88,8 @@ func (n *Node) take(from io.Reader) (taken int, err error) {
 		}
 		if err == nil {
 			err = i.Message(n.clock(), m)
+			sent, _ := m.(wire.Records)
+			n.notTaken(sent.Records)
 		}
 		n.commit()
 		if err != nil && n.misses(r.Head().Assumes) {

@@ -39,7 +39,7 @@ var lies = []lie{
 	{name: "admits people who do not exist, who then decide", act: inventPeople},
 	{name: "adds a device of its own after it was put out", act: addDevice},
 	{name: "writes what nobody knows", act: writeNonsense},
-	{name: "floods", act: flood},
+	{name: "floods", act: spam},
 	{name: "edits at old heads", act: editOldHeads},
 	// tellers, where they have a seat
 	{name: "signs two acks in one slot", act: forkAcks, p: 0.4},
@@ -89,6 +89,10 @@ func (w *World) beLiars() {
 		for _, n := range w.nodes[1:3] {
 			n.lie, n.honest = &captor, false
 		}
+		return
+	}
+	if w.cfg.Flooded {
+		w.nodes[1].lie, w.nodes[1].honest = &flooder, false
 		return
 	}
 	if w.cfg.Stolen {
@@ -349,7 +353,7 @@ func writeNonsense(n *Node) {
 	n.anyway(kinds[n.w.IntN(len(kinds))], body)
 }
 
-func flood(n *Node) {
+func spam(n *Node) {
 	prev := n.last()
 	if prev == nil {
 		return
@@ -407,7 +411,7 @@ func editOldHeads(n *Node) {
 		first := n.load(ref)
 		for range 5 {
 			body := document.Edit{Doc: id, Ops: []document.Op{document.Splice("text", 0, 0, "x")}}.Encode()
-			prev = n.forge(prev, document.KindEdit, body, first)
+			prev = n.forge(prev, document.KindEditText, body, first)
 			n.tellAll(prev)
 		}
 		return

@@ -172,6 +172,9 @@ func (w *World) live(n *Node) {
 			n.lie.act(n)
 		})
 	}
+	if n.inside() && w.cfg.Fault == CloseAtOnce {
+		closeEarly(n)
+	}
 	if n.inside() {
 		w.happen(n.name+" acts", func() { w.act(n) })
 	}
@@ -181,6 +184,8 @@ func (w *World) act(n *Node) {
 	s := n.coop.State()
 	me, _ := s.People.Author(n.device())
 	switch k := w.IntN(100); {
+	case k < 3 && w.cfg.Erasing:
+		w.erase(n, s, me)
 	case k < 12:
 		w.offer(n)
 	case k < 20:
@@ -237,10 +242,10 @@ func (w *World) editText(n *Node, s *coop.State, me member.Member) {
 			continue
 		}
 		ops := []document.Op{document.Splice("text", w.IntN(len([]rune(t.Text))+1), 0, string(letter))}
-		w.life.typed[n.write(document.KindEdit, document.Edit{Doc: id, Ops: ops}.Encode())] = letter
+		w.life.typed[n.write(document.KindEditText, document.Edit{Doc: id, Ops: ops}.Encode())] = letter
 		return
 	}
-	n.write(document.KindCreate, document.Create{Schema: proposal.TextSchemaName,
+	n.write(document.KindCreateText, document.Create{Schema: proposal.TextSchemaName,
 		Ops: proposal.NewText("House rules", "Be kind.")}.Encode())
 }
 
@@ -342,6 +347,12 @@ func (w *World) propose(n *Node, s *coop.State, me member.Member) {
 	case k < 9:
 		add(proposal.Effect{Kind: proposal.EffectCreditLimit, Member: who.ID, Unit: "hour", Amount: w.Int64N(9000)})
 		add(proposal.Effect{Kind: proposal.EffectBudget, Member: who.ID, Unit: "hour", Amount: 1000})
+		for id := range s.Listings.All() {
+			if w.cfg.Erasing {
+				add(proposal.Effect{Kind: proposal.EffectErase, Doc: id})
+				break
+			}
+		}
 	}
 	b.Rule, b.ClosesAt = proposal.RuleFor(b.Effects),
 		n.clock().Add(w.between(5*time.Second, 3*24*time.Hour)).UnixMilli()
@@ -380,13 +391,13 @@ func (n *Node) permit(kind string, body []byte) error {
 		return err
 	}
 	switch kind {
-	case document.KindCreate:
+	case document.KindCreate, document.KindCreateText:
 		c, err := document.DecodeCreate(body)
 		if err != nil {
 			return err
 		}
 		return n.coop.Library().CheckCreate(c)
-	case document.KindEdit:
+	case document.KindEdit, document.KindEditText:
 		e, err := document.DecodeEdit(body)
 		if err != nil {
 			return err

@@ -129,6 +129,9 @@ func (c *conn) send(from int, m wire.Message) {
 	if _, ok := m.(wire.Pull); ok {
 		w.pulls++
 	}
+	if w.cfg.Erasing && c.ends[from].lie != nil {
+		m = feignErased(m)
+	}
 	hear := w.carried(m)
 	if n := c.ends[from]; n.lie != nil && n.lie.wire != nil && c.chance(0.1) {
 		w.Stats.Lies++

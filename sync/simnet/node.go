@@ -36,6 +36,7 @@ type Node struct {
 	careless  bool          // restores backups
 	honest    bool          // it never did, and never lied
 	lie       *lie
+	flooded   int // how often
 
 	disk      []*record.Record
 	synced    int              // how many records of the disk survive a power cut for certain
@@ -67,7 +68,8 @@ type Node struct {
 	heard   map[record.ID]bool // gossip that was passed on
 	tick    time.Time
 	starts  int
-	areas   int // that are open
+	areas   int  // that are open
+	bill    bill // since its start
 }
 
 func (w *World) newNode(i int) *Node {
@@ -154,7 +156,7 @@ func (n *Node) start() {
 		return
 	}
 	n.starts++
-	n.replica, n.areas = nil, 0
+	n.replica, n.areas, n.bill = nil, 0, bill{}
 	if n.lie != nil && n.lie.start != nil {
 		n.lie.start(n)
 	}
@@ -189,6 +191,9 @@ func (n *Node) start() {
 	}
 	if n.w.cfg.Street {
 		cfg.TransportKey = n.transportKey()
+	}
+	if n.w.cfg.Flooded && n.w.cfg.Fault != NoAllowance {
+		cfg.Burst, cfg.Refill = burst, refill
 	}
 	n.replica = replica.New(cfg)
 	n.replica.LearnAddrs(n.clock(), n.places)
@@ -266,6 +271,7 @@ func (n *Node) commit() {
 		n.say(out)
 	}
 	n.disk = append(n.disk, out.Store...)
+	n.checkCloses(out.Store)
 	if len(out.Store) > 0 && n.cut() {
 		return
 	}
@@ -274,6 +280,7 @@ func (n *Node) commit() {
 	if len(out.Store) > 0 && n.cut() {
 		return
 	}
+	_ = n.coop.StoreBodies(n.storeBodies) // which cannot fail
 	if n.w.cfg.Fault != ServeBeforeStore {
 		n.say(out)
 	}
@@ -427,7 +434,7 @@ func (n *Node) hear(c *conn, arrives func() (wire.Message, error)) {
 	n.w.trace("%s hears %T on %d", n.name, m, c.id)
 	switch from := c.ends[1-c.side(n)]; {
 	case err == nil:
-		n.replica.Message(n.clock(), c.id, m)
+		n.billed(c, m)
 	case from.lie == nil:
 		n.w.fail(RuleSpeech, "%s sent what cannot be read: %v", from.name, err)
 	default:
@@ -465,6 +472,8 @@ func (n *Node) event(e replica.Event) {
 			func() { n.w.happen(n.name+" sees a card", func() { n.w.cardShown(n, e.Card) }) })
 	case replica.EventDropped:
 		n.w.Stats.Dropped += e.Count
+	case replica.EventDelayed:
+		n.w.Stats.Delayed += e.Count
 	case replica.EventForked:
 		if n.forked = true; n.honest {
 			n.w.fail(RuleForks, "%s is shown that it did", n.name)

@@ -29,9 +29,10 @@ func TestMain(m *testing.M) {
 
 // config is the co-op of a seed: of three, one has no liars; of ten, one has
 // tellers of whom too many lie, one loses too many, in one the keys of tellers of the
-// first days are stolen, and two are streets where each knows one neighbour.
+// first days are stolen, one is flooded, and two are streets where each knows one neighbour. Half erase.
 func config(seed uint64) simnet.Config {
 	c := simnet.Config{Seed: seed, Nodes: 5 + int(seed%4), Active: time.Minute * time.Duration(1+seed%3), Days: *days, Fault: simnet.Fault(*fault), Street: seed%5 == 3}
+	c.Erasing = seed%4 < 2
 	switch {
 	case seed%10 == 7:
 		c.Captured = true
@@ -39,6 +40,8 @@ func config(seed uint64) simnet.Config {
 		c.Lost = true
 	case seed%10 == 1:
 		c.Stolen, c.Nodes = true, max(6, c.Nodes)
+	case seed%10 == 9:
+		c.Flooded = true
 	case seed%3 == 0:
 		c.Idle = true
 	default:
@@ -82,7 +85,7 @@ func TestSeeds(t *testing.T) {
 		"power cuts": sum.Cuts, "partitions": sum.Partitions, "epochs": sum.Epochs - *seeds, "problems": sum.Problems, "removals": sum.Removed,
 		"forks": sum.Forks, "dropped records": sum.Dropped, "polls": sum.Polls, "decisions": sum.Passed, "meetings": sum.Meetings, "lies": sum.Lies,
 		"weeks apart": sum.Camps, "old disks": sum.Old, "records on sticks": sum.Carried, "payments": sum.Payments, "minutes that differed": sum.Differed, "re-seatings": sum.Reseated, "first days rewritten": sum.Rewritten,
-		"meetings of who was only told of": sum.Told,
+		"meetings of who was only told of": sum.Told, "delayed records": sum.Delayed, "erasures": sum.Erased, "bodies that came late": sum.Filled,
 	} {
 		if n == 0 {
 			t.Errorf("no %s in %d seeds: the simulation is too tame", what, *seeds)
@@ -105,13 +108,17 @@ func TestPlantedBug(t *testing.T) {
 		simnet.BearTooMuch:      {1, []simnet.Rule{simnet.RuleMinutes, simnet.RuleUndone}},
 		simnet.DeafNode:         {3, []simnet.Rule{simnet.RuleSets}},
 		simnet.ForgetAnchors:    {42, []simnet.Rule{simnet.RuleStates, simnet.RuleSets, simnet.RuleMinutes, simnet.RuleUndone}},
+		simnet.FoldAllAgain:     {2, []simnet.Rule{simnet.RuleCost}},
+		simnet.PullAllAgain:     {2, []simnet.Rule{simnet.RuleCost}},
+		simnet.NoAllowance:      {99, []simnet.Rule{simnet.RuleRate}},
+		simnet.CloseAtOnce:      {2, []simnet.Rule{simnet.RulePower}},
 		simnet.LazyTellers:      {2, []simnet.Rule{simnet.RuleMinuted}},
 	} {
 		t.Run(string(fault), func(t *testing.T) {
 			t.Parallel()
 			for seed := found.seed; seed < found.seed+40; seed++ {
 				cfg := config(seed)
-				cfg.Fault = fault
+				cfg.Fault, cfg.Erasing = fault, false
 				cfg.Captured, cfg.Stolen = fault == simnet.BearTooMuch, fault == simnet.ForgetAnchors
 				var broken *simnet.Broken
 				if errors.As(simnet.New(cfg).Run(), &broken) {

@@ -46,10 +46,13 @@ type Config struct {
 	Lost bool
 	// of 6 nodes or more, one has the keys of three of the first four tellers, when others have
 	// followed them
-	Stolen bool
-	Street bool // each node knows one neighbour, and of the others what is passed on
-	Idle   bool // in the end, look whether a co-op that agrees is silent
-	Fault  Fault
+	Stolen  bool
+	Flooded bool // one person writes floods and keeps old papers, and allowances are small
+	Street  bool // each node knows one neighbour, and of the others what is passed on
+	Idle    bool // in the end, look whether a co-op that agrees is silent
+	Fault   Fault
+
+	Erasing bool // people erase listings, and each liar also passes all of them on as if they were erased
 
 	// of all that may happen, see World.Happened; nil: everything does
 	Only  []string                         `json:",omitempty"`
@@ -85,6 +88,7 @@ type World struct {
 	err    *Broken
 
 	arrived  map[*record.Record]*record.Record // what records are that were sent before
+	opened   map[record.ID]time.Time           // when somebody first held each proposal
 	check    checks
 	life     life
 	Happened []string // the names of all that people and faults brought about, or would have
@@ -130,7 +134,8 @@ type Stats struct {
 	Records, Batches, Epochs, Joined, Cuts, Partitions, Problems, Removed, Forks, Dropped, Polls, Passed, Meetings,
 	Lies int
 	Founders, Camps, Old, Carried, Payments, Differed, Reseated, Rewritten,
-	Told int
+	Told, Delayed int
+	Erased, Filled int
 
 	Contacts int           // the pulls the nodes needed to agree
 	Healed   time.Duration // how long that took
@@ -147,7 +152,8 @@ func (s Stats) Add(o Stats) Stats {
 	s.Founders, s.Camps, s.Old, s.Carried = s.Founders+o.Founders, s.Camps+o.Camps, s.Old+o.Old, s.Carried+o.Carried
 	s.Payments, s.Differed, s.Reseated, s.Rewritten = s.Payments+o.Payments, s.Differed+o.Differed,
 		s.Reseated+o.Reseated, s.Rewritten+o.Rewritten
-	s.Told += o.Told
+	s.Told, s.Delayed = s.Told+o.Told, s.Delayed+o.Delayed
+	s.Erased, s.Filled = s.Erased+o.Erased, s.Filled+o.Filled
 	s.Contacts, s.Healed = max(s.Contacts, o.Contacts), max(s.Healed, o.Healed)
 	return s
 }
@@ -177,7 +183,7 @@ func (q *queue) Pop() any {
 func New(cfg Config) *World {
 	w := &World{
 		cfg: cfg, now: time.Unix(1_800_000_000, 0), calm: true, times: map[string]int{},
-		arrived: map[*record.Record]*record.Record{}, check: newChecks(),
+		arrived: map[*record.Record]*record.Record{}, opened: map[record.ID]time.Time{}, check: newChecks(),
 	}
 	if cfg.Only != nil {
 		w.only = map[string]bool{}
@@ -274,6 +280,9 @@ func (w *World) agree() {
 			return false
 		}
 		next = w.now.Add(time.Second)
+		if slices.ContainsFunc(w.members(), func(n *Node) bool { return n.up && n.replica.Delays() != nil }) {
+			w.pulls = 0 // a flood comes a part at a time: healMax bounds that
+		}
 		return w.agreed() == nil && w.minutedWhereTheyCan() == nil && w.meshed() == nil
 	})
 	w.Stats.Healed, w.Stats.Contacts = w.now.Sub(healed), w.pulls

@@ -17,7 +17,7 @@
 //	8 probe    ids                            which of these do you have?
 //	9 have     ids                            these
 //	10 records records, left                  answer to pull, parents first; left is how many are still to come
-//	11 end     digest                         the answer to pull is complete; digest of the sender's frontier
+//	11 end     digest, hollow                 the answer to pull is complete; digests of frontier and hollow records
 //	12 hint    digest                         I have news; pull if your digest differs
 //	13 bundle  coop, assumes                  begins a file, see package bundle; it is never said on a stream
 //	14 ask     mac                            I do not know your device: how did it come to the co-op?
@@ -26,6 +26,8 @@
 //	17 addrs   lists                          where nodes can be reached, as each says and signed itself
 //	18 want    blobs, at                      that piece of the first of these that you have
 //	19 piece   blob, at, of, bytes            this one; or nothing: none of them is here
+//	20 lack    ids                            I hold these hollow: send me those whose body you have
+//	21 bodies  records, left                  these; at so many of the last ids I did not look
 package wire
 
 import (
@@ -49,6 +51,7 @@ const (
 	// of a pull or a bundle; a node that holds more names only so many and may be sent records it
 	// has
 	MaxTips      = 4096
+	MaxLack      = 4096
 	MaxProbe     = 4096
 	MaxCardLen   = 1 << 10 // bytes of a newcomer's card
 	MaxVouch     = 16      // certificates: so many admissions and devices in a row may be unheard of
@@ -71,8 +74,9 @@ const (
 // counted: what the limits of its fields come to, rounded up.
 var longest = [...]int{
 	1: 64, 2: 64, 3: 256, 4: 2, 5: 512, 6: 8 << 10,
-	7: idsLen, 8: idsLen, 9: idsLen, 10: MaxMessageLen, 11: 64, 12: 64, 13: idsLen, 14: 64, 15: MaxCardLen + 4<<10,
+	7: idsLen, 8: idsLen, 9: idsLen, 10: MaxMessageLen, 11: 80, 12: 64, 13: idsLen, 14: 64, 15: MaxCardLen + 4<<10,
 	16: 64, 17: MaxLists*(maxListLen+4) + 16, 18: MaxWant*34 + 16, 19: blob.PieceLen + blob.MaxPieces*34 + 64,
+	20: idsLen, 21: MaxMessageLen,
 }
 
 // idsLen is the room for the most ids that a message names.
@@ -152,6 +156,7 @@ type (
 	End struct {
 		_      struct{} `cbor:",toarray"`
 		Digest [32]byte
+		Hollow [32]byte
 	}
 	Hint struct {
 		_      struct{} `cbor:",toarray"`
@@ -185,6 +190,15 @@ type Want struct {
 // that none of them is there.
 type Piece struct{ blob.Piece }
 
+// Lack asks for the bodies of records that are held hollow.
+type Lack struct {
+	_   struct{} `cbor:",toarray"`
+	IDs []record.ID
+}
+
+// Bodies answers Lack, with whole records.
+type Bodies Records
+
 // Clock repeats the time of Hello.
 type Clock struct {
 	_    struct{} `cbor:",toarray"`
@@ -215,6 +229,8 @@ func (Vouch) number() byte   { return 15 }
 func (Clock) number() byte   { return 16 }
 func (Want) number() byte    { return 18 }
 func (Piece) number() byte   { return 19 }
+func (Lack) number() byte    { return 20 }
+func (Bodies) number() byte  { return 21 }
 
 var errTooMuch = errors.New("more than the protocol allows, or the same twice")
 
@@ -223,6 +239,8 @@ func Encode(m Message) []byte {
 	body := any(m)
 	switch m := m.(type) {
 	case Records:
+		body = encodedRecords{Records: encodeAll(m.Records), Left: m.Left}
+	case Bodies:
 		body = encodedRecords{Records: encodeAll(m.Records), Left: m.Left}
 	case Addrs:
 		body = m.encoded()
@@ -269,7 +287,7 @@ func Decode(b []byte) (Message, error) {
 	case 9:
 		return decode(b, func(m Have) bool { return fewIDs(m.IDs, MaxProbe) })
 	case 10:
-		return decodeRecords(b)
+		return decodeRecords[Records](b)
 	case 11:
 		return decode[End](b, nil)
 	case 12:
@@ -288,6 +306,10 @@ func Decode(b []byte) (Message, error) {
 		return decode(b, func(m Want) bool { return fewIDs(m.Blobs, MaxWant) && m.fits() })
 	case 19:
 		return decodePiece(b)
+	case 20:
+		return decode(b, func(m Lack) bool { return fewIDs(m.IDs, MaxLack) })
+	case 21:
+		return decodeRecords[Bodies](b)
 	}
 	panic("wire: a message without a decoder")
 }
@@ -363,16 +385,16 @@ func decodePiece(b []byte) (Message, error) {
 	return m, nil
 }
 
-func decodeRecords(b []byte) (Message, error) {
+func decodeRecords[M Records | Bodies](b []byte) (Message, error) {
 	var e encodedRecords
 	if err := record.Unmarshal(b[1:], &e); err != nil {
-		return nil, fmt.Errorf("message 10: %w", err)
+		return nil, fmt.Errorf("message %d: %w", b[0], err)
 	}
 	rs, err := OpenRecords(e.Records)
 	if err != nil {
 		return nil, err
 	}
-	return Records{Records: rs, Left: e.Left}, nil
+	return any(M{Records: rs, Left: e.Left}).(Message), nil
 }
 
 // OpenRecords decodes encoded records and checks their signatures. It refuses
@@ -383,10 +405,6 @@ func OpenRecords(encoded [][]byte) ([]*record.Record, error) {
 		r, err := record.Decode(b)
 		if err != nil {
 			return nil, err
-		}
-		if r.Hollow {
-			return nil, fmt.Errorf("record %s comes without its body, and no body can be erased in this version",
-				r.ID.Short())
 		}
 		rs[i] = r
 	}
@@ -420,12 +438,18 @@ func DecodeGossip(b []byte) ([]*record.Record, error) {
 	if len(encoded) == 0 || len(encoded) > MaxGossip {
 		return nil, fmt.Errorf("gossip has %d records, not 1 to %d", len(encoded), MaxGossip)
 	}
-	return OpenRecords(encoded)
+	rs, err := OpenRecords(encoded)
+	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.Hollow }) {
+		return nil, errors.New("gossip has a record without its body") // what is new is not erased yet
+	}
+	return rs, err
 }
 
 // Codec packs and unpacks frames. Its methods may be called by one goroutine
 // for reading and another for writing.
 type Codec struct {
+	Unasked Expected // what ReadFrame reads without asking
+
 	packer   *zstd.Encoder
 	unpacker *zstd.Decoder
 }
@@ -442,7 +466,7 @@ func NewCodec() (*Codec, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Codec{packer, unpacker}, nil
+	return &Codec{packer: packer, unpacker: unpacker}, nil
 }
 
 // WriteFrame writes one message and returns the bytes it took.
@@ -492,7 +516,7 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 	if err := fitting(number, n-1); err != nil {
 		return nil, err
 	}
-	if expects()&(1<<number) == 0 {
+	if c.Unasked&(1<<number) == 0 && expects()&(1<<number) == 0 {
 		return nil, ErrUnexpected
 	}
 	message := make([]byte, n-1)

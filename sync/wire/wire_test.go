@@ -59,6 +59,8 @@ func messages(t testing.TB) []wire.Message {
 		wire.Clock{Time: 16},
 		wire.Addrs{Lists: []wire.AddrList{where(1, asItIs)}},
 		wire.Want{Blobs: []record.ID{{17}, {18}}},
+		wire.Lack{IDs: []record.ID{{20}}},
+		wire.Bodies{Records: []*record.Record{}, Left: 21},
 		piece(1000),
 		wire.Piece{Piece: blob.Piece{Of: [][32]byte{}, Bytes: []byte{}}},
 	}
@@ -306,7 +308,6 @@ func TestBadRecords(t *testing.T) {
 		{"bad signature", [][]byte{rs[0].Encode(), forged.Encode(), rs[2].Encode()}, "bad signature"},
 		{"bad signature first, the same record behind it", [][]byte{forged.Encode(), rs[1].Encode()}, "twice"},
 		{"no record", [][]byte{{1, 2, 3}}, "record"},
-		{"hollow", [][]byte{rs[1].Erase().Encode()}, "without its body"},
 	}
 	for _, tt := range tests {
 		if _, err := wire.OpenRecords(tt.encoded); err == nil || !strings.Contains(err.Error(), tt.want) {
@@ -424,4 +425,10 @@ func FuzzDecodeGossip(f *testing.F) {
 			t.Errorf("%x is %d records and encodes to %x", b, len(got), wire.EncodeGossip(got))
 		}
 	})
+}
+
+func TestHollowGossip(t *testing.T) {
+	if _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{chain(t, 1)[1].Erase()})); err == nil {
+		t.Error("a hollow record passes as news")
+	}
 }

@@ -7,18 +7,26 @@ here=$PWD/tools/release
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
-largest=43000000 # bytes of a program: what it has today, so that it does not grow unseen. The aim is 36 MB
+largest=36000000 # bytes of a program
+
+# Templates call methods by name, so the linker keeps every exported one. The compiler makes up for that: it shortens
+# the names of generic functions, and inlines only in the packages in which a node spends its time.
+lean=("-gcflags=all=-d=maxshapelen=64,noopendefer=1 -l")
+for hot in runtime internal/... sync/... math/bits encoding/binary crypto/internal/... golang.org/x/crypto/... \
+	github.com/oasisprotocol/... filippo.io/edwards25519/... github.com/klauspost/... image/...; do
+	lean+=("-gcflags=$hot=-d=maxshapelen=64")
+done
 
 fail() { echo "release: $*" >&2; exit 1; }
 need() { command -v "$1" >/dev/null || fail "there is no $1 (Debian: apt-get install $2)"; }
 
 # build FILE compiles for $GOOS and $GOARCH. Linux has Automerge, linked statically; the others need no C.
 build() {
-	local flags=() link="-s -w -buildid= -X main.version=$VERSION"
-	$EXACT && flags=(-trimpath -tags netgo,osusergo)
-	[ "$GOOS" = linux ] && link+=" -linkmode external -extldflags -static"
+	local flags=() link="-s -w -buildid= -funcalign=4 -X main.version=$VERSION"
+	$EXACT && flags=(-trimpath -tags netgo,osusergo,nethttpomithttp2 "${lean[@]}")
+	[ "$GOOS" = linux ] && link+=" -linkmode external -extldflags '-static -Wl,--gc-sections'"
 	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"
-	[ "$(stat -c %s "$1")" -le $largest ] || fail "$1 has $(stat -c %s "$1") bytes, more than $largest"
+	! $EXACT || [ "$(stat -c %s "$1")" -le $largest ] || fail "$1 has $(stat -c %s "$1") bytes, more than $largest"
 }
 
 # again FILE compiles once more, in another folder and with nothing cached, and wants the same bytes.
@@ -30,7 +38,7 @@ again() {
 	rm -rf "$work/else"
 }
 
-# bill FILE lists the modules that are linked into a program, as CycloneDX.
+# bill FILE lists the modules that are linked into a program, as CycloneDX. One without a checksum is replaced by ours.
 bill() {
 	$GO version -m "$1" | awk -v version="$VERSION" '
 		function library(name, at) { printf "{\"type\":\"library\",\"name\":\"%s\",\"version\":\"%s\",\"purl\":\"pkg:golang/%s@%s\"}", name, at, name, at }
@@ -39,7 +47,7 @@ bill() {
 			printf "\"metadata\":{\"component\":{\"type\":\"application\",\"name\":\"coop\",\"version\":\"%s\"}},\n\"components\":[\n", version
 			library("stdlib", substr($NF, 3))
 		}
-		$1 == "dep" { print ","; library($2, $3) }
+		$1 == "dep" && $4 != "" { print ","; library($2, $3) }
 		END { print "\n]}" }'
 }
 
@@ -47,14 +55,16 @@ bill() {
 notices() {
 	{
 		echo "Go $($GO env GOROOT)"
-		$GO list -deps -f '{{with .Module}}{{if not .Main}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/coop | sort -u
+		$GO list -deps -f '{{with .Module}}{{if not (or .Main .Replace)}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/coop | sort -u
 	} | while read -r name dir; do
 		printf '\n==> %s <==\n' "$name"
 		find "$dir/" -maxdepth 1 -type f -iregex '.*/\(licen[cs]e\|copying\|notice\)[^/]*' -print0 | sort -z | xargs -0 -r cat
 	done
-	[ "$GOOS" != linux ] || printf '\n==> linked statically <==\n%s\n%s\n\n' \
-		"The GNU C Library (LGPL-2.1-or-later), https://www.gnu.org/software/libc" \
-		"Automerge (MIT) with the Rust crates that it uses, https://github.com/automerge/automerge"
+	if [ "$GOOS" = linux ]; then
+		cat "$here/static.txt"
+		tail -n +1 /usr/share/doc/libc6/copyright /usr/share/common-licenses/LGPL-2.1 ||
+			fail "the licences of the C library are not where Debian and Ubuntu have them"
+	fi
 	tail -n +1 ui/web/static/*.LICENSE.txt ui/web/static/fonts/OFL-*.txt
 }
 
@@ -86,7 +96,7 @@ release() {
 			export CC=$machine-linux-gnu-gcc
 			need "$CC" "gcc-${machine/_/-}-linux-gnu libc6-dev-$GOARCH-cross"
 		fi
-		cp "$here/coop.desktop" "$here/coop.service" "$dir"
+		cp cmd/coop/coop.desktop "$here/coop.service" "$dir"
 		cp ui/web/static/favicon.svg "$dir/coop.svg"
 		;;
 	darwin)

@@ -56,7 +56,7 @@ func TestAnythingCanBeRead(t *testing.T) {
 			t.Errorf("no %s had an effect, so nothing reads what one says", kind)
 		}
 	}
-	const kinds, rest = 13, proposal.EffectRest // who rests was silent for a month, and no dice throw that
+	const kinds, rest = 14, proposal.EffectRest // who rests was silent for a month, and no dice throw that
 	if _, opened := done[rest]; len(done) < kinds || !opened {
 		t.Errorf("proposals had the effects %v alone", done)
 	}

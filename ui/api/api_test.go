@@ -406,6 +406,7 @@ func TestRoutes(t *testing.T) {
 	}
 	ask(t, ana, api.AliveR, none)
 	ask(t, ana, api.ClockOKR, none)
+	ask(t, ana, api.AllowR, api.AllowQ{Who: "Bo"})
 	ask(t, ana, api.TrustHomeR, none)
 	if words := ask(t, ana, api.WordsR, none).Words; len(strings.Fields(words)) != 24 {
 		t.Errorf("words: got %d", len(strings.Fields(words)))

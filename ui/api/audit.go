@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/ui/words"
 )
 
 type (
@@ -81,13 +82,24 @@ func Audit(file []byte) (Audited, error) {
 	if err != nil {
 		return Audited{}, err
 	}
-	s := c.State()
-	out := Audited{
+	return finalView(c, plain).audit(about)
+}
+
+// finalView looks at what is in the minutes of a co-op that no node runs.
+func finalView(c *coop.Coop, speaker words.Speaker) *View {
+	s := *c.State()
+	s.Acts, s.Pending = *s.Minuted, nil
+	d := &desk.Desk{Coop: c, State: &s, Load: c.Record}
+	d.HasPhoto = func(record.ID) bool { return false }
+	return ViewOf(d, speaker)
+}
+
+func (v *View) audit(about string) (out Audited, err error) {
+	c, s := v.Coop, v.State
+	out = Audited{
 		Coop: s.People.Coop, Name: s.People.Name, Records: s.Records, Minuted: s.Order, Leader: s.Last,
 		Latest: lastWrote(s, c.History()),
 	}
-	s.Acts, s.Pending = *s.Minuted, nil
-	v := ViewOf(&desk.Desk{Coop: c, State: s}, plain)
 	out.Reseatings = v.reseatings()
 	for _, key := range s.People.Tellers {
 		out.Tellers = append(out.Tellers, v.seat(key).Member)

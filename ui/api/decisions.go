@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strconv"
 	"time"
@@ -92,7 +93,9 @@ type (
 		Parts  uint32       `json:"parts,omitempty"` // in which a budget is paid
 		Days   uint32       `json:"days,omitempty"`  // between them
 		Text   string       `json:"text,omitempty"`
-		Of     *Decision    `json:"of,omitempty"` // whose budget line ends
+		Of     *Decision    `json:"of,omitempty"`     // whose budget line ends
+		Doc    *record.ID   `json:"doc,omitempty"`    // the listing or comment that is erased, if there is one
+		Erases string       `json:"erases,omitempty"` // whose that is and how it begins, while it is here
 		// of a card that somebody gets new keys by, where one proposal was asked for
 		Words  string `json:"words,omitempty"`
 		Failed *Said  `json:"failed,omitempty"` // why it did not take place
@@ -382,6 +385,12 @@ func (v *View) effect(e proposal.Effect) Effect {
 		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: v.decision(e.Proposal)}
 	if e.Member != (record.ID{}) {
 		out.Who = []Who{v.who(e.Member)}
+	}
+	if s := v.State; s.Listings.Has(e.Doc) || s.Comments.Has(e.Doc) || s.Erased.Has(e.Doc) {
+		out.Doc = &e.Doc
+		if is, err := v.erasure(IDQ{ID: e.Doc.String()}); err == nil && !is.Erased {
+			out.Erases = fmt.Sprintf("%s: %.60q", is.Author.Name, cmp.Or(is.Title, is.Text))
+		}
 	}
 	if len(e.Members) > 0 {
 		out.Who = v.whos(e.Members)

@@ -100,7 +100,7 @@ func lookAtOthers(d *desk.Desk) (string, *reason.Reason) {
 		return CheckWell, reason.New("doctor/connected", live)
 	case d.ShutOut != nil:
 		return CheckIll, d.ShutOut
-	case len(d.Addrs) == 0:
+	case len(d.Addrs()) == 0:
 		return CheckUnknown, reason.New("doctor/not-looking")
 	}
 	return CheckUnknown, reason.New("doctor/nobody")

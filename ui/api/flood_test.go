@@ -21,7 +21,11 @@ type flood []document.Create
 
 func (f flood) Statements(*wish.Author) (all []wish.Statement, _ error) {
 	for _, c := range f {
-		all = append(all, wish.Statement{Kind: document.KindCreate, Body: c.Encode()})
+		kind := document.KindCreate
+		if c.Schema == proposal.TextSchemaName {
+			kind = document.KindCreateText
+		}
+		all = append(all, wish.Statement{Kind: kind, Body: c.Encode()})
 	}
 	return all, nil
 }

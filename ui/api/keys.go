@@ -25,6 +25,14 @@ func (v *View) keys(Nothing) (KeysA, error) {
 	return KeysA{Guard: v.Guard, Locked: v.Locked, Spare: idOf(v.Me.Spare) != nil}, nil
 }
 
+// pass refuses what is guarded while the keys are locked.
+func (s *Server) pass(guarded bool) error {
+	if !guarded {
+		return nil
+	}
+	return s.node.Latch.Pass()
+}
+
 func (s *Server) protect(_ context.Context, q ProtectQ) (Nothing, error) {
 	return Nothing{}, s.node.Latch.Protect(q.Guard, q.Passphrase, q.Before)
 }

@@ -40,7 +40,8 @@ type (
 		Owner    Who        `json:"owner"`
 		Mine     bool       `json:"mine"`
 		Hidden   *Hidden    `json:"hidden,omitempty"`
-		Apart    []Apart    `json:"apart,omitempty"` // fields to settle
+		Erasing  bool       `json:"erasing,omitempty"` // it is erased once that is in the minutes
+		Apart    []Apart    `json:"apart,omitempty"`   // fields to settle
 		Comments []Comment  `json:"comments,omitempty"`
 		// of who wrote more than 100 the latest are among them, and these are not
 		MoreComments int `json:"more_comments,omitempty"`
@@ -79,6 +80,7 @@ type (
 		Edited    *time.Time `json:"edited,omitempty"`    // last, by their clock
 		EditedBy  *record.ID `json:"edited_by,omitempty"` // the record that did it
 		Withdrawn bool       `json:"withdrawn,omitempty"` // by its author: there is no text
+		Erasing   bool       `json:"erasing,omitempty"`   // it is erased once that is in the minutes
 		// there is no text among others, but where it alone is asked for
 		Hidden *Hidden `json:"hidden,omitempty"`
 		Text   string  `json:"text"`
@@ -293,7 +295,7 @@ func (v *View) listing(l listing.Listing) Listing {
 		Title: l.Title, Text: l.Text, Category: l.Category,
 		Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity, Place: l.Place, Code: l.Code, List: l.List,
 		Made: timeOf(v.at(l.ID)), Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Mine: v.mine(l.Owner),
-		Hidden: v.hidden(l.ID), Photos: v.photos(l.Photos),
+		Hidden: v.hidden(l.ID), Photos: v.photos(l.Photos), Erasing: v.State.Erasures.Has(l.ID),
 	}
 	if v.Coop.Library().Branched(l.ID) {
 		out.Text, out.Apart = v.reads(l.ID)
@@ -446,7 +448,7 @@ func (v *View) commentOf(q IDQ) (Comment, error) {
 func (v *View) comment(c listing.Comment) Comment {
 	out := Comment{
 		ID: c.ID, Author: v.who(c.Owner), Mine: v.mine(c.Owner), Time: timeOf(v.at(c.ID)),
-		Withdrawn: c.Withdrawn, Hidden: v.hidden(c.ID), Text: c.Text,
+		Withdrawn: c.Withdrawn, Hidden: v.hidden(c.ID), Text: c.Text, Erasing: v.State.Erasures.Has(c.ID),
 	}
 	if last, edited := v.Coop.Library().Edited(c.ID); edited {
 		edit := v.Coop.History().At(last)

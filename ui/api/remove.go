@@ -12,10 +12,7 @@ import (
 
 // remove takes the home off this computer, unless something speaks against it.
 func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
-	why := s.node.Latch.Pass()
-	if why != nil {
-		return Nothing{}, why
-	}
+	var why error
 	asked := s.node.Read(ctx, func(d *desk.Desk) { why = s.viewOf(d).mayRemove(q) })
 	if err := errors.Join(asked, why); err != nil {
 		return Nothing{}, err

@@ -19,6 +19,7 @@ type Route[Q, A any] struct {
 	Does    string // for the reference
 	Acts    bool   // it changes something on this computer: a POST; else a GET, with Q in the query
 	Outside bool   // it is answered also where no co-op is known, or the person was never in it
+	Guarded bool   // it is refused while the keys are locked, as every wish is
 
 	read func(*View, Q) (A, error) // what answers it, where the desk suffices
 }
@@ -27,6 +28,9 @@ type Route[Q, A any] struct {
 func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	if !r.Outside && (v.State == nil || !v.Known) {
 		return out, v.NotIn
+	}
+	if r.Guarded && v.Locked {
+		return out, reason.New("keys/locked")
 	}
 	return r.read(v, q)
 }
@@ -39,8 +43,9 @@ type Stream[Q, A any] struct {
 
 // Given is a question whose answer is a file, as long as it takes.
 type Given[Q any] struct {
-	Path string // behind Base
-	Does string // for the reference
+	Path    string       // behind Base
+	Does    string       // for the reference
+	Guarded func(Q) bool // see Route
 }
 
 // Taken is a route that takes a file, as long as it takes, with Q in the query.
@@ -87,6 +92,7 @@ var Wanted = []Wish{
 	want[wish.EditComment]("edit-comment", "change one's own comment"),
 	want[wish.WithdrawComment]("withdraw-comment", "take it back: its place stays, without the text"),
 
+	want[wish.Erase]("erase", "erase a listing or a comment of yours from all computers, for good"),
 	want[wish.Hide]("hide", "hide a listing or a comment from all, as a moderator"),
 	want[wish.Show]("show", "show it again"),
 

@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 
+	"coop/node/past"
 	"coop/node/wish"
 )
 
@@ -40,6 +41,8 @@ var (
 	ListingR  = Route[IDQ, Listing]{Path: "listing", Does: "one of them, with its comments", read: (*View).listingOf}
 	CommentR  = Route[IDQ, Comment]{Path: "comment", Does: "one comment, also one that is hidden",
 		read: (*View).commentOf}
+	ErasureR = Route[IDQ, ErasureA]{Path: "erasure", Does: "whether a listing or a comment is erased, and what stays",
+		read: (*View).erasure}
 	CommentsR = Route[CommentsQ, CommentsA]{Path: "comments", Does: "all comments on a listing or a proposal",
 		read: (*View).commentsOn}
 	AddPhotoR = Route[AddPhotoQ, Photo]{Path: "add-photo", Acts: true,
@@ -75,12 +78,13 @@ var (
 	PreviewR = Route[PreviewQ, PreviewA]{Path: "preview",
 		Does: "what a payment or a request would do to one's account", read: (*View).preview}
 	RulesR    = Route[Nothing, RulesA]{Path: "rules", Does: "what one accepts by itself", read: (*View).rules}
-	EvidenceR = Route[EvidenceQ, EvidenceA]{Path: "evidence",
+	EvidenceR = Route[EvidenceQ, EvidenceA]{Path: "evidence", Guarded: true,
 		Does: "a file with which others check a decision, a record or the books", read: (*View).evidence}
 
 	WordsR  = Route[Nothing, WordsA]{Path: "words", Does: "one's 24 words, if they are on this computer"}
-	InviteR = Route[InviteQ, InviteA]{Path: "invite", Acts: true, Does: "make a code with which somebody joins"}
-	HideR   = Route[HideQ, Nothing]{Path: "hide", Acts: true,
+	InviteR = Route[InviteQ, InviteA]{Path: "invite", Acts: true, Guarded: true,
+		Does: "make a code with which somebody joins"}
+	HideR = Route[HideQ, Nothing]{Path: "hide", Acts: true,
 		Does: "hide a listing or a comment on this computer alone"}
 	SeeR  = Route[SeeQ, Nothing]{Path: "see", Acts: true, Does: "say that one has seen the news, on this computer"}
 	HearR = Route[HearQ, Nothing]{Path: "hear", Acts: true,
@@ -88,12 +92,22 @@ var (
 	ImportR = Route[ImportQ, ImportA]{Path: "import", Acts: true, Does: "make listings of a file"}
 	DoctorR = Route[Nothing, DoctorA]{Path: "doctor", Acts: true, Does: "look whether all is well with this node"}
 	SyncR   = Route[SyncQ, SyncA]{Path: "sync", Acts: true, Does: "ask peers for news now"}
+	RelayR  = Route[RelayQ, Nothing]{Path: "relay", Acts: true, Guarded: true,
+		Does: "carry calls between members behind routers, or end that"}
 
 	HaveR = Route[Nothing, HaveA]{Path: "have",
 		Does: "a note of what this computer has, for who writes a bundle for it"}
-	BundleR = Given[BundleQ]{Path: "bundle",
+	// Without a passphrase it opens only for the co-op, as a backup does only for its person: a timer may write both.
+	BundleR = Given[BundleQ]{Path: "bundle", Guarded: func(q BundleQ) bool { return q.Passphrase != "" },
 		Does: "records in an encrypted file, for a person to carry to other computers of the co-op"}
 	ReadBundleR = Taken[ReadBundleQ, ReadBundleA]{Path: "read-bundle", Does: "take what is in such a file"}
+
+	ImportPastR = Taken[Nothing, past.Label]{Path: "import-past",
+		Does: "check the evidence of another co-op, and keep it on this computer as history"}
+	PastsR      = Route[Nothing, PastsA]{Path: "pasts", Does: "the other co-ops whose history is on this computer"}
+	PastR       = Route[IDQ, PastA]{Path: "past", Does: "one of them as a whole, by its name or id, checked anew"}
+	RemovePastR = Route[IDQ, past.Label]{Path: "remove-past", Acts: true, Guarded: true,
+		Does: "take one off this computer"}
 
 	ReplaceTellersR = Route[wish.ReplaceTellers, ReseatA]{Path: "replace-tellers", Acts: true,
 		Does: "sign others into the place of lost tellers"}
@@ -106,15 +120,17 @@ var (
 	LockR    = Route[Nothing, Nothing]{Path: "lock", Acts: true, Does: "refuse wishes until the passphrase is said"}
 	UnlockR  = Route[UnlockQ, Nothing]{Path: "unlock", Acts: true, Does: "say the passphrase"}
 
-	ForgetWordsR = Route[ForgetWordsQ, Nothing]{Path: "forget-words", Acts: true,
+	ForgetWordsR = Route[ForgetWordsQ, Nothing]{Path: "forget-words", Acts: true, Guarded: true,
 		Does: "take the 24 words off this computer"}
-	TrustHomeR = Route[Nothing, Nothing]{Path: "trust-home", Acts: true,
+	TrustHomeR = Route[Nothing, Nothing]{Path: "trust-home", Acts: true, Guarded: true,
 		Does: "say that this is the only copy of this home"}
-	ClockOKR = Route[Nothing, Nothing]{Path: "clock-ok", Acts: true,
+	ClockOKR = Route[Nothing, Nothing]{Path: "clock-ok", Acts: true, Guarded: true,
 		Does: "say that this computer's clock is right"}
+	AllowR = Route[AllowQ, Nothing]{Path: "allow", Acts: true, Guarded: true,
+		Does: "take what waits of somebody who brought more than is taken at once"}
 	BackupR = Route[BackupQ, BackupA]{Path: "backup", Acts: true,
 		Does: "write all that must not be lost into a file that only one's 24 words open"}
-	RemoveR = Route[RemoveQ, Nothing]{Path: "remove", Acts: true,
+	RemoveR = Route[RemoveQ, Nothing]{Path: "remove", Acts: true, Guarded: true,
 		Does: "stop the node, and take the co-op and one's keys off this computer"}
 	OpenR  = Route[OpenQ, OpenA]{Path: "open", Acts: true, Does: "let a browser of this computer into the window"}
 	DownR  = Route[Nothing, Nothing]{Path: "down", Acts: true, Does: "stop the node"}
@@ -144,6 +160,7 @@ func (s *Server) routes() []served {
 		reads(s, ListingsR),
 		reads(s, ListingR),
 		reads(s, CommentR),
+		reads(s, ErasureR),
 		reads(s, CommentsR),
 		calls(s, AddPhotoR, s.addPhoto),
 		calls(s, PhotoR, s.photo),
@@ -187,9 +204,14 @@ func (s *Server) routes() []served {
 		calls(s, ImportR, s.importListings),
 		calls(s, DoctorR, s.doctor),
 		calls(s, SyncR, s.sync),
+		calls(s, RelayR, s.relay),
 		calls(s, HaveR, s.have),
 		gives(s, BundleR, s.writeBundle),
 		takes(s, ReadBundleR, s.readBundle),
+		takes(s, ImportPastR, s.importPast),
+		calls(s, PastsR, s.pasts),
+		calls(s, PastR, s.past),
+		calls(s, RemovePastR, s.removePast),
 		calls(s, ReplaceTellersR, s.replaceTellers),
 		calls(s, SignReseatR, s.signReseat),
 		calls(s, ForgetWordsR, func(ctx context.Context, q ForgetWordsQ) (Nothing, error) {
@@ -201,6 +223,9 @@ func (s *Server) routes() []served {
 		calls(s, UnlockR, s.unlock),
 		calls(s, TrustHomeR, done(s.node.TrustHome)),
 		calls(s, ClockOKR, done(s.node.ClockOK)),
+		calls(s, AllowR, func(ctx context.Context, q AllowQ) (Nothing, error) {
+			return Nothing{}, s.node.Allow(ctx, q.Who)
+		}),
 		calls(s, BackupR, s.backup),
 		calls(s, RemoveR, s.remove),
 	)

@@ -46,6 +46,9 @@ type Process struct {
 	Remove func() // asks it to end, and to take the home off this computer then; it must not wait
 	// says what keeps other computers from this node, or nil; nil itself: nothing is known of a network
 	Examine func(context.Context) *reason.Reason
+
+	Relaying func() bool         // nil: it has no network
+	SetRelay func(on bool) error // now, and at each start; likewise
 }
 
 // New returns the handler of a node's interface, which says reasons in the language.
@@ -105,6 +108,9 @@ func calls[Q, A any](s *Server, r Route[Q, A], f func(context.Context, Q) (A, er
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
 			err := s.question(w, req, r.Acts, &q)
+			if err == nil {
+				err = s.pass(r.Guarded)
+			}
 			if err != nil {
 				s.answer(w, nil, err)
 				return
@@ -153,6 +159,9 @@ func gives[Q any](
 			var q Q
 			begun := false
 			err := s.question(w, req, false, &q)
+			if err == nil {
+				err = s.pass(r.Guarded(q))
+			}
 			if err == nil {
 				err = f(req.Context(), q, w, func(records int) {
 					begun = true

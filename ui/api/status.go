@@ -60,8 +60,16 @@ type (
 		Addrs      []string    `json:"addrs"`
 		Words      bool        `json:"words"` // the 24 words are on this computer
 		Events     []Event     `json:"events"`
-		Locked     bool        `json:"locked,omitempty"` // see KeysA
+		Limits     []*Said     `json:"limits,omitempty"`  // that this person has reached
+		Delayed    []Delayed   `json:"delayed,omitempty"` // a few of those who bring more than is taken at once
+		Locked     bool        `json:"locked,omitempty"`  // see KeysA
 		Full       *Full       `json:"full,omitempty"`
+	}
+
+	// Delayed is somebody whose records wait at this node.
+	Delayed struct {
+		Who Who   `json:"who"`
+		Why *Said `json:"why"`
 	}
 
 	// More is how many there are besides those that the lists of a status name: each names a few.
@@ -168,6 +176,10 @@ type (
 		Time time.Time `json:"time"`
 		Says *Said     `json:"says"`
 	}
+	// AllowQ lets somebody bring more than their allowance.
+	AllowQ struct {
+		Who string `json:"who"` // a name or an id
+	}
 	// SyncQ asks peers for news.
 	SyncQ struct {
 		Peer string `json:"peer"` // a name, an address, or "": all
@@ -222,7 +234,7 @@ type (
 // status answers whatever this computer knows.
 func (v *View) status(q StatusQ) (Status, error) {
 	out := Status{
-		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: list(v.Addrs), Words: v.Words,
+		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: list(v.Addrs()), Words: v.Words,
 		Broken: v.say(v.Broken), Clock: v.say(v.Clock), Waits: v.say(v.Waits), ShutOut: v.say(v.ShutOut),
 		Peers: v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
 		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
@@ -242,7 +254,7 @@ func (v *View) status(q StatusQ) (Status, error) {
 func (v *View) fillStatus(out *Status, q StatusQ) {
 	s := v.State
 	out.Coop, out.Succeeds = Who{s.People.Coop, s.People.Name}, idOf(s.People.Succeeds.Coop)
-	out.Records, out.Minuted, out.Provisional = s.Records, s.Order, len(s.Pending)
+	out.Records, out.Minuted, out.Provisional = s.Records, s.Order, s.Provisional()
 	if d, ok := s.People.Devices.Get(v.Device); ok {
 		out.DeviceName = d.Name
 	}
@@ -256,6 +268,7 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	}
 	out.Advice, out.Stuck, out.OutOfReach = v.say(v.Advice()), v.say(v.Stuck()), v.say(v.OutOfReach())
 	out.Reseatings, out.Heard = v.reseatings(), v.say(v.HeardOf())
+	v.fillLimits(out)
 	todo, gone := v.Todo(), v.gone()
 	slices.SortFunc(todo.Vote, func(a, b *proposal.Proposal) int {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
@@ -287,6 +300,15 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	if q.Full {
 		digest := s.Digest()
 		out.Full = &Full{list(s.Heads), hex.EncodeToString(digest[:]), v.tellers(), v.problems()}
+	}
+}
+
+func (v *View) fillLimits(out *Status) {
+	for _, why := range v.Limits() {
+		out.Limits = append(out.Limits, v.say(why))
+	}
+	for _, d := range v.Delays[:min(len(v.Delays), fewMost)] {
+		out.Delayed = append(out.Delayed, Delayed{v.who(d.Person), v.say(d.Why())})
 	}
 }
 
@@ -384,7 +406,7 @@ func (v *View) tellers() []Teller {
 }
 
 func (v *View) peersA(Nothing) (PeersA, error) {
-	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs), Relays: v.Relays, Kept: []Kept{}, Behind: []Behind{}}
+	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs()), Relays: v.Relays(), Kept: []Kept{}, Behind: []Behind{}}
 	if v.State == nil || !v.Known {
 		return out, nil
 	}

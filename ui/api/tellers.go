@@ -52,7 +52,7 @@ func (v *View) tellersA(Nothing) (TellersA, error) {
 	if advice == nil {
 		advice = v.Stuck()
 	}
-	return TellersA{v.tellers(), v.Needs(), len(v.State.Pending), v.say(advice), v.reseatings()}, nil
+	return TellersA{v.tellers(), v.Needs(), v.State.Provisional(), v.say(advice), v.reseatings()}, nil
 }
 
 // reseatings are those that count, in their order.

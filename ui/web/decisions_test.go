@@ -279,7 +279,7 @@ type retitle struct {
 
 func (w retitle) Statements(*wish.Author) ([]wish.Statement, error) {
 	e := document.Edit{Doc: w.draft, Ops: []document.Op{{Verb: document.VerbPutString, Field: "title", Text: w.title}}}
-	return []wish.Statement{{Kind: document.KindEdit, Body: e.Encode()}}, nil
+	return []wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, nil
 }
 
 // TestRetitled: nobody opens a proposal under a title that they did not see.

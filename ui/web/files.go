@@ -7,7 +7,7 @@ import (
 
 // longFiles are the fields for files that are as long as they are, by the path of their page. Each is the last of its
 // form: its act reads the files as they come, so none is held in memory.
-var longFiles = map[string]string{"/restore": "backup", stickPath: "bundle"}
+var longFiles = map[string]string{"/restore": "backup", stickPath: "bundle", pastPath: "evidence"}
 
 // uploads are long files that are being posted. The zero value has none.
 type uploads struct {

@@ -124,7 +124,7 @@ func wait(v *api.View, r *visit) (shown, error) {
 func paper(_ *api.View, r *visit) (shown, error) {
 	words, err := r.inside.node.Latch.Words()
 	if reason.Is(err, locked) {
-		return unlocking(nil, r)
+		return shown{}, err
 	}
 	if err != nil {
 		return shown{to: "/"}, nil // they are not here any more
@@ -136,7 +136,7 @@ func paper(_ *api.View, r *visit) (shown, error) {
 func paperCheck(_ *api.View, r *visit) (shown, error) {
 	words, err := r.inside.node.Latch.Words()
 	if reason.Is(err, locked) {
-		return unlocking(nil, r)
+		return shown{}, err
 	}
 	if err != nil {
 		return shown{to: "/"}, nil // they are not here any more

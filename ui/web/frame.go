@@ -41,7 +41,7 @@ func (f frame) Sync() syncing {
 		return syncing{"refresh-cw", f.say("Syncing"), f.say("{0} left", live.left), "/sync", false}
 	case s.Kept > 0:
 		return syncing{"laptop", f.say("Saved here, not shared yet"), f.say("{0}", s.Kept), "/sync", false}
-	case live.equal == 0:
+	case live.equal == 0 || s.Delayed != nil:
 		return syncing{"refresh-cw", f.say("Syncing"), "", "/sync", false}
 	}
 	return syncing{"circle-check", f.say("Up to date"),

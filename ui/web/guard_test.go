@@ -147,7 +147,7 @@ var worse = append([]string{
 }, hostile...)
 
 // wordless are the kinds of records into which nobody can write a text.
-var wordless = []string{
+var wordless = []string{coop.KindErase,
 	member.KindInvite, member.KindUninvite, member.KindRevoke, member.KindSeatPass, member.KindReseat, member.KindLeave,
 	proposal.KindWithdraw, proposal.KindClose, coop.KindAck, member.KindSpare,
 }

@@ -132,6 +132,16 @@ func TestKeys(t *testing.T) {
 	}
 }
 
+// camera starts a browser whose camera sees JPEGs, one after the other.
+func camera(t *testing.T, frames []byte) context.Context {
+	film := filepath.Join(t.TempDir(), "film.mjpeg")
+	if err := os.WriteFile(film, frames, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return chromium(t, chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true),
+		chromedp.Flag("use-file-for-fake-video-capture", film))
+}
+
 // TestCamera: a camera that sees the picture of an invite reads it.
 func TestCamera(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
@@ -140,12 +150,7 @@ func TestCamera(t *testing.T) {
 	if err := jpeg.Encode(&frame, photo{side: 8, turned: 0.1, noise: 5, dark: 30, light: 220}.taken(drawn, 800, 800), nil); err != nil {
 		t.Fatal(err)
 	}
-	film := filepath.Join(t.TempDir(), "film.mjpeg")
-	if err := os.WriteFile(film, frame.Bytes(), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	ctx := chromium(t, chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true),
-		chromedp.Flag("use-file-for-fake-video-capture", film))
+	ctx := camera(t, frame.Bytes())
 	bo := stand(t)
 	run(t, ctx, chromedp.Navigate(bo.at+bo.window.Ticket()), chromedp.Navigate(bo.at+"/join"), chromedp.Click(chromedp.CSS("#camera")),
 		chromedp.WaitVisible(`//h1[contains(., "Join Willow Street")]`))

@@ -108,12 +108,12 @@ func (in voice) codeOf(v *api.View, code string) (*codeD, error) {
 		called := named(who)
 		d.Of = &called
 	}
-	d.Picture, err = in.picture(d.Text)
+	d.Picture, err = drawCode(d.Text, in.say("The invite as a picture to scan"))
 	return d, err
 }
 
-// picture draws a code to be scanned. In capitals it is smaller, and means the same.
-func (v voice) picture(code string) (template.HTML, error) {
+// drawCode draws a code to be scanned. In capitals it is smaller, and means the same.
+func drawCode(code string, label template.HTML) (template.HTML, error) {
 	q, err := go_qr.EncodeText(strings.ToUpper(code), go_qr.Low)
 	if err != nil {
 		return "", err
@@ -132,7 +132,7 @@ func (v voice) picture(code string) (template.HTML, error) {
 	}
 	return template.HTML(fmt.Sprintf(`<svg viewBox="0 0 %d %d" role="img" aria-label="%s" `+
 		`shape-rendering="crispEdges"><path d="%s"/></svg>`,
-		q.Size(), q.Size(), v.say("The invite as a picture to scan"), path.String())), nil
+		q.Size(), q.Size(), label, path.String())), nil
 }
 
 // invite makes a code, and shows it in its own answer: see codeD.

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -36,12 +35,7 @@ func (v *visit) unlock() error {
 
 // unlocking stands in for a page that the lock refused. It posts all that was typed once more, with the passphrase.
 func unlocking(_ *api.View, r *visit) (shown, error) {
-	typed := []field{}
-	for _, name := range slices.Sorted(maps.Keys(r.PostForm)) {
-		for _, value := range r.PostForm[name] {
-			typed = append(typed, field{name, value})
-		}
-	}
+	typed := r.fields()
 	if len(typed) == 0 {
 		typed = append(typed, field{"do", "stay"})
 	}
@@ -49,7 +43,7 @@ func unlocking(_ *api.View, r *visit) (shown, error) {
 }
 
 // stay is the act of who only wanted to see a page that is behind the lock.
-func stay(*visit) (string, error) { return "", nil }
+func stay(v *visit) (string, error) { return v.URL.RequestURI(), nil }
 
 func guardPage(v *api.View, _ *visit) (shown, error) {
 	keys, err := api.KeysR.Answer(v, api.Nothing{})

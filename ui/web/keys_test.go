@@ -40,7 +40,7 @@ func TestLocked(t *testing.T) {
 	ana.Sleep(keys.LockAfter + time.Minute)
 	page := a.posted("/offers/new", http.StatusServiceUnavailable, "kind", "offer", "title", `Eggs & "ham"`)
 	ana.Sleep(-keys.LockAfter) // a clock that is set back opens nothing
-	for _, at := range []string{"/words", "/words/check"} {
+	for _, at := range []string{"/words", "/words/check", "/treasury?save=1"} {
 		says(t, a.get(at), "Say your passphrase")
 	}
 	page = a.posted("/offers/new", http.StatusBadRequest, append(carried(page), "unlock", right+"s")...)
@@ -51,6 +51,9 @@ func TestLocked(t *testing.T) {
 
 	a.post("/computer/guard", "do", "lock")
 	says(t, a.post("/words", append(carried(a.get("/words")), "unlock", right)...), "They are on paper")
+	if !strings.HasPrefix(a.post("/treasury?save=1", "do", "stay"), "coop/1 evidence") {
+		t.Error("the file that was asked for does not come")
+	}
 }
 
 // TestLostComputer goes through the page from the top.

@@ -34,7 +34,7 @@ var terms = []string{
 	"associate", "member", "resting", "left", "expelled", "awaited", "open", "closed", "passed", "rejected", "withdrawn",
 	"pending", "accepted", "declined", "cancelled", "yes", "no", "abstain", "ordinary", "governance", "constitutional",
 	"title", "text", "kind", "price", "category", "quantity", "place", "expires", "tags", "status", "code", "list", "photos", "offer", "need",
-	"listing", "comment", "proposal", "members", "office", "rest", "expel", "readmit", "credit-limit", "budget", "budget-end",
+	"listing", "comment", "proposal", "members", "office", "rest", "expel", "readmit", "credit-limit", "budget", "budget-end", "erase",
 	"archive", "rules", "bylaw", "tellers", "recover", "sponsor", "treasurer", "moderator", "treasury", "gift", "swap", "one hour", "one euro",
 	"hour", "euro", "{0} hour", "{0} euro", "{0} and {1}", "0.5",
 }

@@ -358,9 +358,12 @@ func everydayPages(t *testing.T, ctx context.Context) {
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()))
 	looks(t, ctx, a, map[string]string{
 		"home": "/", "offers": "/offers", "offer": bread, "offer-edit": mine + "/edit", "offer-new": "/offers/new",
+		"erase": strings.Replace(mine, "offers", "erase", 1), "erase-other": strings.Replace(bread, "offers", "erase", 1),
 		"words": "/words", "people": "/people",
 		"person": "/people/" + id(others[0]), "register": "/people/register", "invites": "/invites",
 		"computer": "/computer", "news": "/news", "sync": "/sync", "stick": "/sync/stick", "trouble": "/trouble", "find": "/find?q=b",
+		"pictures": "/sync/pictures with do=", "pasts": "/computer/past",
+		"past":        "/computer/past with do=read&id=" + hidden(a.imports(200, otherBooks(t)), "id"),
 		"words-check": "/words/check", "words-wrong": "/words/check with word=no", "me": "/people/" + id(ana), "ended": "/offers/" + jam,
 		"offers-ended": "/offers?which=over", "offers-nearest": "/offers?q=bred", "offers-none": "/offers?q=zebra",
 		"offer-refused": "/offers/new with kind=offer&title=Jam&price=3,", "find-nothing": "/find", "find-none": "/find?q=zebra",

@@ -79,7 +79,7 @@ func offer(v *api.View, r *visit) (shown, error) {
 	if len(l.Photos) > 0 && r.inside != nil {
 		r.inside.node.LookAt(l.Photos[d.Photo].Large)
 	}
-	return shown{file: "offer", title: "{0}", of: l.Title, data: d, live: "head offer terms facts comments"}, err
+	return shown{file: "offer", title: "{0}", of: l.Title, data: d, live: "head offer terms facts erase comments"}, err
 }
 
 // offerD is what stands in the form of an offer or need before anybody types.

@@ -66,14 +66,14 @@ func (v *visit) readParts() error {
 	}
 }
 
-// addPhoto makes a photo of a picture that was posted, and returns its name. Who is in no co-op has no photos: their
-// picture is kept for the page that asked for it.
+// addPhoto makes a photo of a picture that was posted, and returns its name. That of a code becomes no photo: it
+// is kept for the page that asked for it.
 func (v *visit) addPhoto(part *multipart.Part) (string, error) {
 	b, err := io.ReadAll(io.LimitReader(part, node.PictureMost+1)) // one more is too large
 	if err != nil {
 		return "", reason.New("request/unreadable", err)
 	}
-	if v.inside == nil {
+	if v.inside == nil || v.URL.Path == picturesPath {
 		v.picture = b
 		return "", nil
 	}

@@ -36,6 +36,7 @@ var effects = map[string]func(effectForm) []string{
 			cmp.Or(v.typed("parts"), "0"), cmp.Or(v.typed("apart"), "0"))
 	},
 	"budget-end": func(v effectForm) []string { return effect("budget-end", v.typed("line")) },
+	"erase":      func(v effectForm) []string { return effect("erase", v.typed("doc")) },
 	"bylaw":      func(v effectForm) []string { return effect("bylaw", v.typed("clause")+"="+v.typed("value")) },
 	"tellers":    func(v effectForm) []string { return effect("tellers", v.PostForm["seat"]...) },
 	"recover": func(v effectForm) []string {
@@ -91,6 +92,7 @@ var present = []string{"member", "resting", "associate"}
 type proposeD struct {
 	What    string // "": ask first what should change
 	Who     string // id of whom it is about, if that is said already
+	Doc     string // id of what is to be erased
 	People  []choice
 	Offices []string
 	Seats   []choice // computers that can keep the minutes
@@ -122,7 +124,7 @@ type field struct{ Name, Value string }
 func newDecision(v *api.View, r *visit) (shown, error) {
 	q := r.URL.Query()
 	d := proposeD{What: q.Get("what"), Who: q.Get("who"), Card: q.Get("card"), Quorum: quorum(v),
-		Offices: member.Offices()}
+		Offices: member.Offices(), Doc: q.Get("doc")}
 	out := shown{file: "decision-new", title: "Propose something"}
 	if _, known := effects[d.What]; !known {
 		d.What = ""
@@ -242,15 +244,9 @@ func (d *proposeD) look(v *api.View, r *visit) error {
 	}
 	opening, err := api.OpeningR.Answer(v, api.OpeningQ{Effects: w.Effects, Days: w.Days})
 	d.Opening, d.Other, d.Titled = &opening, r.typed("do") == "open", r.made == titled
-	for name, values := range r.PostForm {
-		if slices.Contains([]string{"do", "once", "seen"}, name) || d.Titled && name == "title" {
-			continue
-		}
-		for _, value := range values {
-			d.Typed = append(d.Typed, field{name, value})
-		}
-	}
-	slices.SortStableFunc(d.Typed, func(a, b field) int { return cmp.Compare(a.Name, b.Name) })
+	d.Typed = slices.DeleteFunc(r.fields(), func(f field) bool {
+		return slices.Contains([]string{"do", "once", "seen"}, f.Name) || d.Titled && f.Name == "title"
+	})
 	return err
 }
 

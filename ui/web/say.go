@@ -98,6 +98,9 @@ func (v voice) markup(arg any) template.HTML {
 
 // name leads to somebody, or to the treasury.
 func (v voice) name(who api.Who) template.HTML {
+	if who.Name == who.ID.Short() { // a record can name an id that is nobody's, and has no page
+		return isolated(who.Name)
+	}
 	to := "/people/" + who.ID.String()
 	if who.Name == v.language.Sentence(member.Treasury) { // people who are called so, or nearly, are marked
 		to = "/treasury"

@@ -63,12 +63,15 @@ func (p photo) taken(code *go_qr.QrCode, width, height int) image.Image {
 	return out
 }
 
-// shows sends a picture to where one joins.
-func (p *person) shows(path string, picture []byte, status int) string {
+// shows sends a picture of a code, with the parts that were read before.
+func (p *person) shows(path string, picture []byte, status int, parts ...string) string {
 	p.t.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	_ = form.WriteField("do", "scan")
+	for _, part := range parts {
+		_ = form.WriteField("part", part)
+	}
 	file, err := form.CreateFormFile("picture", "photo.jpg")
 	if err != nil {
 		p.t.Fatal(err)

@@ -17,6 +17,7 @@ type syncD struct {
 	api.TellersA
 	Silent []api.Member // nothing was heard of them for a day, the longest first
 	More   int          // of them
+	Relay  bool         // this computer is one
 }
 
 // LacksMost is where counting stops.
@@ -33,8 +34,8 @@ const (
 	silentMost  = 12
 )
 
-func syncPage(v *api.View, _ *visit) (out shown, err error) {
-	var d syncD
+func syncPage(v *api.View, r *visit) (out shown, err error) {
+	d := syncD{Relay: r.inside.relaying != nil && r.inside.relaying()}
 	if d.PeersA, err = api.PeersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
@@ -129,6 +130,19 @@ func askForNews(v *visit) (string, error) {
 	_, err := api.Ask(v.once(), v.inside.client, api.SyncR, api.SyncQ{Peer: v.typed("peer")})
 	if err == nil {
 		v.did(v.say("Asked. What is new comes in by itself."))
+	}
+	return "", err
+}
+
+func switchRelay(v *visit) (string, error) {
+	_, err := api.Ask(v.Context(), v.inside.client, api.RelayR, api.RelayQ{On: v.typed("on") != ""})
+	return "#relay", err
+}
+
+func allow(v *visit) (string, error) {
+	_, err := api.Ask(v.Context(), v.inside.client, api.AllowR, api.AllowQ{Who: v.typed("who")})
+	if err == nil {
+		v.did(v.say("Allowed. If it came in a file, read that again."))
 	}
 	return "", err
 }

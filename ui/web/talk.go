@@ -47,3 +47,14 @@ func hideHere(v *visit) (string, error) {
 	_, err := api.Ask(v.Context(), v.inside.client, api.HideR, q)
 	return "", err
 }
+
+// erasure shows what would be erased and what stays, and afterwards how far that has come.
+func erasure(v *api.View, r *visit) (shown, error) {
+	e, err := api.ErasureR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	return shown{file: "erase", title: "Erase for good", data: e, live: "erasure"}, err
+}
+
+func erase(v *visit) (string, error) {
+	_, err := v.do(wish.Erase{ID: v.PathValue("id")})
+	return "", err
+}

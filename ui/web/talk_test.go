@@ -48,3 +48,29 @@ func TestTalk(t *testing.T) {
 	same()
 	says(t, a.post(bread, "do", "unsay", "id", said), "Taken back.")
 }
+
+// TestErase: its author erases something after reading what stays. Others propose it, in words that do not repeat it.
+func TestErase(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	a, b := sit(t, ana), sit(t, bo)
+	bread, _ := bo.Offers("Bread")
+	said := "/erase/" + bo.Does(wish.Comment{About: bread.String(), Text: "It is rye."}).String()
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	says(t, b.get(said), "It is rye.", "What stays", "Older backups")
+	says(t, b.post(said), "as soon as that is in the minutes")
+	says(t, b.get("/offers/"+bread.String()), "Will be erased")
+	says(t, a.get(said), "Propose to erase it")
+	says(t, a.posted(said, http.StatusConflict), "let the members decide")
+
+	page := a.post("/decisions/new?what=erase", "doc", bread.String(), "do", "look")
+	if says(t, page, "is erased for good"); strings.Contains(seen(page), "Bread") {
+		t.Error("the proposal repeats what it erases")
+	}
+	street.Meet(ana, bo)
+	nodetest.Decide([]string{"erase:" + bread.String()}, ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	says(t, b.get(said), "It is erased")
+	says(t, b.get("/records/"+bread.String()), "wrote something that is erased")
+}

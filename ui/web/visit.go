@@ -3,6 +3,7 @@ package web
 import (
 	"context"
 	"html/template"
+	"maps"
 	"mime"
 	"net/http"
 	"slices"
@@ -23,7 +24,7 @@ type visit struct {
 	w       http.ResponseWriter
 	s       *Server
 	inside  *inside
-	picture []byte     // that was posted where there are no photos yet: of a code
+	picture []byte     // of a code, that was posted
 	files   uploads    // that are being posted
 	made    any        // what an act made, for the page that is shown again
 	err     *api.Error // why what was posted was not done
@@ -47,7 +48,10 @@ func (v *visit) show(p page) {
 				out.to = "/wait" // who is not in yet sees nothing but the door
 				return
 			}
-			if out, err = p.show(view, v); err != nil {
+			if out, err = p.show(view, v); reason.Is(err, locked) {
+				out, err = unlocking(view, v)
+			}
+			if err != nil {
 				err = view.Error(err)
 			}
 		})
@@ -166,6 +170,16 @@ func (v *visit) act(p page) {
 
 // typed returns what a form says in a field, without spaces around it; "" where none was sent.
 func (v *visit) typed(field string) string { return strings.TrimSpace(lines(v.PostForm.Get(field))) }
+
+// fields returns all that was posted, sorted by name, for a form that carries it on.
+func (v *visit) fields() (all []field) {
+	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
+		for _, value := range v.PostForm[name] {
+			all = append(all, field{name, value})
+		}
+	}
+	return all
+}
 
 // lines has one character for the end of a line, where browsers send two.
 func lines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }

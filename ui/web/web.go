@@ -23,7 +23,7 @@ import (
 // table has every page: its path, who shows it, and what can be done on it, by the name of the
 // button that was pressed.
 var table = []page{
-	{"/", home, acts{"accept": accept, "decline": decline, "admit": admit}},
+	{"/", home, acts{"accept": accept, "decline": decline, "admit": admit, "allow": allow}},
 
 	{"/news", news, acts{"seen": sawNews, "hear": hear}},
 
@@ -33,11 +33,12 @@ var table = []page{
 	{"/offers/{id}/edit", editOffer, acts{"": saveOffer}},
 	{"/offers/{id}/history", versions, nil},
 	{"/offers/{id}/history/{edit}", version, acts{"": bringBack}},
+	{"/erase/{id}", erasure, acts{"": erase}},
 
 	{"/decisions", decisions, nil},
 	{"/decisions/new", newDecision, acts{"look": lookAtDecision, "change": change, "open": openDecision}},
 	{"/decisions/{id}", decision, withTalk(acts{"vote": vote, "withdraw": withdraw, "close": closeDecision})},
-	{"/decisions/{id}/proof", proof, nil},
+	{"/decisions/{id}/proof", proof, acts{"stay": stay}},
 	{"/drafts/new", newDraft, acts{"": addDraft}},
 	{"/drafts/{id}", draft, acts{"": saveDraft}},
 	{"/drafts/{id}/history", versions, nil},
@@ -52,7 +53,7 @@ var table = []page{
 	{"/money/unpaid", unpaid, nil},
 	{"/payments/{id}", payment, acts{"accept": acceptThis, "decline": declineThis, "cancel": cancelThis,
 		"back": giveBack}},
-	{"/treasury", treasury, nil},
+	{"/treasury", treasury, acts{"stay": stay}},
 	{"/treasury/pay", payPart, acts{"sign": signPart}},
 
 	{"/words", paper, acts{"stay": stay}},
@@ -70,15 +71,17 @@ var table = []page{
 		"theme": useTheme}},
 	{"/computer/guard", guardPage, acts{"": protect, "lock": lock}},
 	{"/computer/lost", lostComputer, acts{"out": takeOut, "seat": passSeat, "back": takeBackInvite}},
+	{pastPath, pasts, acts{"": importPast, "read": readPast, "remove": removePast}},
 	{"/remove", removal, acts{"": remove}},
-	{"/sync", syncPage, acts{"": askForNews}},
+	{"/sync", syncPage, acts{"": askForNews, "relay": switchRelay}},
 	{stickPath, stick, acts{"": readNews, "save": saveNews, "admit": admit}},
+	{picturesPath, pictures, acts{"": firstParcel, "scan": scanPart, "take": takeParcel}},
 	{"/sync/others", reseat, acts{"replace": replaceTellers, "look": lookAtReseat, "sign": signReseat,
 		"keep": keepReseat}},
 	{"/trouble", troubles, nil},
 	{"/trouble/{id}", trouble, nil},
 	{"/records/{id}", signedRecord, nil},
-	{"/records/{id}/proof", recordProof, nil},
+	{"/records/{id}/proof", recordProof, acts{"stay": stay}},
 	{"/find", find, nil},
 }
 
@@ -147,8 +150,9 @@ type Server struct {
 
 // inside is what pages of a running node speak to, which answers in their language.
 type inside struct {
-	node   *node.Node
-	client *api.Client
+	node     *node.Node
+	client   *api.Client
+	relaying func() bool // nil: it has no network
 }
 
 // New returns the window of a home, which has a key that only this user's browsers get to know. It
@@ -168,7 +172,7 @@ func NewChoice(log *slog.Logger) *Server {
 func (s *Server) Attach(n *node.Node, process api.Process) {
 	all := map[voice]*inside{}
 	for _, l := range s.languages {
-		all[voice{l}] = &inside{n, api.Direct(api.New(n, l, process))}
+		all[voice{l}] = &inside{n, api.Direct(api.New(n, l, process)), process.Relaying}
 	}
 	s.inside.Store(&all)
 }

@@ -88,7 +88,10 @@ var decisions = Table{
 	"reseat/other-counts":    {Text: "the re-seating {0#} counts", Hint: "make one that replaces it"},
 	"reseat/replaced-unseen": {Text: "whoever wrote it had not seen the re-seating {0#}, which it replaces"},
 	"reseat/replaces-none":   {Text: "the re-seating {0#}, which it replaces, does not count"},
-	"reseat/smaller-id":      {Text: "the re-seating {0#} counts in its place: of two the smaller id does"},
+	"reseat/copy":            {Text: "it repeats a re-seating from which the minutes have gone on"},
+	"reseat/too-many": {Text: "one computer writes {0} re-seatings at most",
+		Hint: "let somebody else sign last"},
+	"reseat/smaller-id": {Text: "the re-seating {0#} counts in its place: of two the smaller id does"},
 
 	"vote/bad-close":     {Text: "it does not name 1 to {0} proposals, sorted and unique", Status: Usage},
 	"vote/came-back":     {Text: "{0} left since the proposal was opened, and came back as an associate"},

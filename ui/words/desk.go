@@ -176,6 +176,8 @@ var advised = Table{
 
 // told is what node/desk says of records, and of what went wrong.
 var told = Table{
+	"record/erased":     {Text: "wrote something that is erased"},
+	"record/erases":     {Text: "erases {0#}"},
 	"record/hollow":     {Text: "is a {0}; what it says is not here"},
 	"record/unreadable": {Text: "is a {0} that this version cannot read"},
 
@@ -290,6 +292,7 @@ var told = Table{
 	"does/members":      {Text: "makes members of {0}"},
 	"does/office":       {Text: "{0} becomes {1}"},
 	"does/office-taken": {Text: "{0} is {1} no longer"},
+	"does/erase":        {Text: "erases the listing or comment {0#} for good"},
 	"does/expel":        {Text: "expels {0}"},
 	"does/readmit":      {Text: "lets {0} come back, if somebody admits them"},
 	"does/rest":         {Text: "sets {0} resting"},

@@ -9,6 +9,17 @@ var listings = Table{
 	"listing/closed-already": {Text: "the listing is closed already", Status: Usage},
 	"listing/open-already":   {Text: "the listing is open already", Status: Usage},
 
+	"erase/gone":  {Text: "it was erased", Status: NotFound},
+	"erase/lasts": {Text: "only listings and comments can be erased: proposals and their texts stay"},
+	"erase/of-another": {Text: "somebody else wrote it",
+		Hint: "ask them, or let the members decide: coop proposal open --title TITLE --effect erase:{0#}"},
+	"erase/twice":   {Text: "it is being erased already"},
+	"stays/answers": {Text: "comments on it, payments for it with their notes, and photos that another listing has"},
+	"stays/away":    {Text: "all of it on a computer that is away, until that hears of it"},
+	"stays/copies":  {Text: "older backups, sticks and exports, and what somebody copied or took along on leaving"},
+	"stays/header": {Text: "who wrote and erased it, when, and how long it was; whoever guesses all of it, letter by " +
+		"letter, can check the guess"},
+
 	"hide/hidden-before": {Text: "{0} hid it from all before"},
 	"hide/hidden-here":   {Text: "it is hidden on this computer already", Status: Usage},
 	"hide/long-reason":   {Text: "the reason has {0} bytes, more than {1}", Hint: "shorten it", Status: Usage},

@@ -117,13 +117,19 @@ var people = Table{
 	"seat/none":   {Text: "{0} does not keep the minutes"},
 	"seat/number": {Text: "a co-op has 1 to {1} tellers, not {0}"},
 	"seat/taken":  {Text: "{0} keeps the minutes already"},
-	"seat/two":    {Text: "{0} would have two of the tellers' seats"},
+	"seat/too-often": {Text: "{0} took over the minutes {1} times, as often as one may",
+		Hint: "choose another computer"},
+	"seat/two": {Text: "{0} would have two of the tellers' seats"},
 	"seat/unsigned": {
 		Text: "the 24 words of its owner did not sign that {0} passes its teller's seat, or it got the seat anew since",
 		Hint: "sign it again",
 	},
 
 	"card/of-another": {Text: "the card is not for the recovery of {0}", Hint: "ask them for a new one"},
+	"card/many-carried": {
+		Text: "you passed on the cards of {0} newcomers: with each further one the earliest is forgotten",
+		Hint: "ask somebody who may invite to let them in",
+	},
 	"card/other-agreement": {
 		Text: "{0} accepted another agreement than this co-op's",
 		Hint: "ask them to join again with a new code",

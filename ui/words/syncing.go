@@ -52,6 +52,26 @@ var syncing = Table{
 		Status: Pending,
 	},
 
+	"act/backlog": {
+		Text: "{0} things of yours are not final yet, and that is the limit: " +
+			"for now you cannot pay, answer payments, vote or propose",
+		Hint: "meet those who keep the minutes, on a network or by a USB stick",
+	},
+	"waits/deferred": {Text: "{0}; until then it has no effect, for too much of its author waits before it"},
+	"bundle/delayed": {
+		Text: "{0} wrote more than a computer takes of one person at a time: {1 record records} stayed in the file",
+		Hint: "if you expect so much, say `coop member allow {0!}` and read it again",
+	},
+	"staging/delayed": {
+		Text: "{0} wrote more than a computer takes of one person at a time: {1 record records} will come in slowly",
+		Hint: "ask them what it is; then `coop member allow {0!}`, " +
+			"or `coop proposal open --title Flood --effect expel:{0!}`",
+	},
+	"staging/yours": {
+		Text: "{0} takes what comes from here only slowly, payments and votes too: " +
+			"it is more of one person than a computer takes at a time",
+		Hint: "nothing is lost; wait, or ask them to say `coop member allow` with your name",
+	},
 	"staging/no-room":  {Text: "they could not wait here: {0}"},
 	"staging/pause":    {Text: "it is not asked again for {0 second seconds}; then {1} MiB may wait"},
 	"staging/unread":   {Text: "what was put aside until it may be taken cannot be read: {0}", Status: Failed},
@@ -156,4 +176,9 @@ var syncing = Table{
 	"bundle/other-coop":       {Text: "this bundle is of another co-op"},
 	"bundle/other-note":       {Text: "this note is of a computer of another co-op", Status: Usage},
 	"bundle/other-passphrase": {Text: "this is not the passphrase of the bundle", Status: Usage},
+
+	"pictures/foreign": {Text: "this picture has no news of a co-op",
+		Hint: "read what this same page shows on the other computer", Status: Usage},
+	"pictures/too-much": {Text: "the other computer lacks more than pictures can carry",
+		Hint: "give them a USB stick. Their news can still come here by pictures"},
 }

@@ -25,6 +25,10 @@ var onPages = Table{
 	"device/out-expelled": onPage("device/out-expelled", "if the co-op decides to readmit you, ask for an invite"),
 	"device/out-left":     onPage("device/out-left", "to come back, ask for an invite"),
 
+	"bundle/delayed":  onPage("bundle/delayed", "if you expect so much, allow it under Home and read the file again"),
+	"staging/yours":   onPage("staging/yours", "nothing is lost; wait, or ask them to allow it"),
+	"staging/delayed": onPage("staging/delayed", "ask them what it is: all members come to keep it for ever"),
+
 	"backup/never": onPage("backup/never", "save one on another disk"),
 	"backup/old":   onPage("backup/old", "save another one"),
 
@@ -215,6 +219,7 @@ var onPages = Table{
 	"effect/bylaw":           onPage("effect/bylaw", "choose a rule, and say what it shall be"),
 	"effect/form":            {Text: "what this should change, {0q}, cannot be read", Status: Usage},
 	"effect/not-associates":  onPage("effect/not-associates", "choose only guests"),
+	"erase/of-another":       onPage("erase/of-another", "ask them, or let the members decide"),
 	"hide/no-moderator":      onPage("hide/no-moderator", "ask one"),
 	"hide/not-hidden-here":   onPage("hide/not-hidden-here", ""),
 	"instalment/just-paid":   onPage("instalment/just-paid", "if another is meant to be paid now, say so"),

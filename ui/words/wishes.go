@@ -102,5 +102,6 @@ budget:NAME,AMOUNT UNIT,FOR[,PARTS,DAYS]
                            no more than one part at once; FOR may have commas
 budget-end:PROPOSAL[,LINE]
                            nothing more is paid of the budget line that PROPOSAL made
+erase:ID                   erases a listing or a comment, whoever wrote it
 bylaw:CLAUSE=VALUE         changes a clause, such as quorum=40 or credit-limit/hour=80
 tellers:NAME,NAME          who keeps the minutes, NAME or NAME/COMPUTER`

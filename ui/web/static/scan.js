@@ -1,15 +1,23 @@
-// The code of an invite is read by the camera: this computer looks at what it sees, until there is a code in it.
-const form = document.querySelector('#picture-form'), button = document.querySelector('#camera')
+// Codes are read by the camera: this computer looks at what it sees, until it has an invite or all parts of a parcel.
+const button = document.querySelector('#camera'), parts = document.querySelector('#parts')
 const video = document.querySelector('#seen'), none = document.querySelector('#no-camera')
 
 if (navigator.mediaDevices) button.hidden = false
 
-const codeIn = async picture => {
-  const data = new FormData()
+// read puts what a picture says into the page. Once nothing lacks, it returns the button with which to go on.
+const read = async picture => {
+  const data = new FormData(button.form)
   data.set('do', 'scan')
   data.set('picture', picture, 'camera.jpg')
   const answer = await fetch(location.pathname, {method: 'POST', body: data})
-  return answer.ok && new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('input[name=code]')
+  if (!answer.ok) return null
+  const page = new DOMParser().parseFromString(await answer.text(), 'text/html')
+  if (parts) {
+    parts.replaceChildren(...page.querySelector('#parts').children)
+    return parts.querySelector('button')
+  }
+  document.querySelector('#code').value = page.querySelector('input[name=code]').value
+  return document.querySelector('button[value=look]')
 }
 
 button.addEventListener('click', async () => {
@@ -25,16 +33,14 @@ button.addEventListener('click', async () => {
   video.srcObject = stream
   await video.play()
   const canvas = document.createElement('canvas')
-  for (let code; !code;) {
+  let goOn
+  while (!goOn) {
     canvas.width = video.videoWidth
     canvas.height = video.videoHeight
     canvas.getContext('2d').drawImage(video, 0, 0)
-    code = await codeIn(await new Promise(done => canvas.toBlob(done, 'image/jpeg', .9)))
-    if (code) {
-      stream.getTracks().forEach(track => track.stop())
-      document.querySelector('#code').value = code.value
-      document.querySelector('button[value=look]').click()
-    }
-    await new Promise(done => setTimeout(done, 200))
+    goOn = await read(await new Promise(done => canvas.toBlob(done, 'image/jpeg', .9)))
+    await new Promise(done => setTimeout(done, 50))
   }
+  stream.getTracks().forEach(track => track.stop())
+  goOn.click()
 })

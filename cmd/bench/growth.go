@@ -1,0 +1,103 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/sync/flood"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// grown is what a process tells that opened a town, in milliseconds and megabytes.
+type grown struct {
+	Start, Peak, Heap    float64
+	Append, Status, Page []float64
+}
+
+// growth is a work that measures towns of so many records. Each has a person for 100 of them, and 1,000 at most.
+func growth(name string, sizes ...int) work {
+	lines := []string{"town: start without cache", "town: start", "town: append", "town: status after a record",
+		"town: page of listings", "town: heap", "town: peak memory"}
+	return work{name, func(b *bench) {
+		for _, n := range sizes {
+			n = b.size(n)
+			dir := b.town(min(1+n/100, 1000), n)
+			var cold, warm grown
+			b.child(&cold, "town", dir)
+			b.child(&warm, "town", dir)
+			for i, values := range [][]float64{{cold.Start}, {warm.Start}, warm.Append, warm.Status, warm.Page} {
+				b.print(lines[i], n, "ms", values, nil)
+			}
+			b.print(lines[5], n, "MB", []float64{warm.Heap}, nil)
+			b.print(lines[6], n, "MB", []float64{warm.Peak}, nil)
+		}
+	}, slices.Repeat(lines, len(sizes))}
+}
+
+// town returns the home of the only teller of a co-op, whose members wrote in turn. Of ten records one is a listing,
+// five are payments, three are acks of members and one is the teller's.
+func (b *bench) town(people, records int) string {
+	a := b.found()
+	defer a.close()
+	s := a.view().State.People
+	a.node.Close()
+	rs := a.records()
+	last, teller := rs[0], &flood.Pen{Key: a.home.Device(), Last: rs[0]}
+	rs = nil
+	write := func(p *flood.Pen, kind string, body []byte) {
+		last = p.Write(kind, body, last)
+		if rs = append(rs, last); len(rs) == 2000 {
+			check(a.store.Append(rs))
+			rs = nil
+		}
+	}
+	pens := flood.Enrol(s, teller.Key, 1, people+1, func(kind string, body []byte) { write(teller, kind, body) })
+	write(teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: last.ID, Option: proposal.Yes}))
+	pay := record.Marshal(ledger.TransferBody{To: s.Coop, Unit: s.Units[0].Code, Amount: 1})
+	for i := range records {
+		switch p := pens[(i+i/10)%people]; i % 10 {
+		case 0:
+			write(p, document.KindCreate, flood.Listing(i))
+		case 1, 2, 3, 4, 5:
+			write(p, ledger.KindTransfer, pay)
+		case 9:
+			write(teller, coop.KindAck, nil)
+		default:
+			write(p, coop.KindAck, nil)
+		}
+	}
+	check(a.store.Append(rs))
+	return a.dir
+}
+
+// visit opens a town, and does there what people do.
+func visit(ctx context.Context, dir string) (out grown) {
+	began := time.Now()
+	p, err := openPeer(dir)
+	check(err)
+	defer p.close()
+	p.online()
+	s := p.view().State
+	if out.Start = millis(began); s.Problems().Len() > 0 {
+		check(fmt.Errorf("%d records of the town have no effect", s.Problems().Len()))
+	}
+	b, client := &bench{ctx: ctx}, api.Direct(api.New(p.node, words.English, api.Process{}))
+	out.Status = asked(b, client, api.StatusR, api.StatusQ{}, func() {
+		began := time.Now()
+		p.does(wish.Pay{Who: member.Treasury, Amount: "0.01"})
+		out.Append = append(out.Append, millis(began))
+	})
+	out.Page = asked(b, client, api.ListingsR, api.ListingsQ{}, func() {})
+	out.Heap, out.Peak = heap(), peakMemory()
+	return out
+}

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"sync/atomic"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/store"
+)
+
+// disk is that of all stores of this process.
+var disk struct {
+	slower time.Duration // than this machine's, each sync; changed only while no store is open
+	syncs  atomic.Int64  // of nodes
+}
+
+func openStore(dir string, counted bool) (*store.Store, error) {
+	s, err := store.Open(dir)
+	if err == nil {
+		s.Synced = func() {
+			if time.Sleep(disk.slower); counted {
+				disk.syncs.Add(1)
+			}
+		}
+	}
+	return s, err
+}
+
+// onSlowDisk is a work once, with a twentieth of its items, where each sync of records takes 8 ms more. A last line
+// counts those of all its nodes, from the founding on.
+func onSlowDisk(w work) work {
+	return work{"slow disk", func(b *bench) {
+		runs := b.runs
+		b.runs, disk.slower = 1, 8*time.Millisecond
+		disk.syncs.Store(0)
+		w.run(b)
+		b.print(w.name+" syncs", 0, "syncs", []float64{float64(disk.syncs.Load())}, nil)
+		b.runs, disk.slower = runs, 0
+	}, append(w.lines[:len(w.lines):len(w.lines)], w.name+" syncs")}
+}
+
+// loopback returns the bytes that all programs of this machine have sent to each other, headers of packets included.
+func loopback() float64 { return counter("/proc/net/dev", "lo:") }
+
+// counter returns the number behind a word in a file of the system, 0 where that does not tell.
+func counter(file, word string) (n float64) {
+	b, _ := os.ReadFile(file)
+	_, behind, _ := bytes.Cut(b, []byte(word))
+	fmt.Sscan(string(behind), &n)
+	return n
+}
+
+// idled is what a process tells whose node had nothing to do.
+type idled struct{ Core, Memory, Written, Wire float64 }
+
+// idle measures a node with 1,000 listings and one peer, for a minute.
+func (b *bench) idle() {
+	a := b.found()
+	defer a.close()
+	b.fill(a, b.size(1000))
+	var got idled
+	b.child(&got, "idle", b.home(), a.invite(), fmt.Sprint(b.size(60000), "ms"))
+	b.print("idle", 0, "% of a core", []float64{got.Core}, nil)
+	b.print("idle memory", 0, "MB", []float64{got.Memory}, nil)
+	b.print("idle disk", 0, "B", []float64{got.Written}, nil)
+	b.print("idle wire a minute", 0, "B", []float64{got.Wire}, nil)
+}
+
+func rest(dir, code, long string) (out idled) {
+	d, err := time.ParseDuration(long)
+	check(err)
+	p := joiner(dir, code, "Bo")
+	defer p.close()
+	p.online()
+	p.await(func(v desk.Desk) bool { return v.Joined && v.Me.ID != (record.ID{}) })
+	time.Sleep(d / 4) // until all is said that comes of joining
+	written := func() float64 { return counter("/proc/self/io", "\nwrite_bytes:") }
+	wrote, sent := written(), loopback()
+	out.Core = 100 * cpu(func() { time.Sleep(d) }) / d.Seconds()
+	out.Written, out.Wire = written()-wrote, (loopback()-sent)/d.Minutes()
+	out.Memory = counter("/proc/self/status", "VmRSS:") / 1024
+	return out
+}

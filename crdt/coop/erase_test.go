@@ -1,0 +1,175 @@
+package coop_test
+
+import (
+	"bytes"
+	"fmt"
+	"testing"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/history"
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+func erasing(doc record.ID) []byte { return record.Marshal(coop.EraseBody{Doc: doc}) }
+
+func typing(doc record.ID, at int, s string) []byte {
+	return document.Edit{Doc: doc, Ops: []document.Op{document.Splice("text", at, 0, s)}}.Encode()
+}
+
+// has stores the bodies that came or went, and reports whether a word stands in the records or the cache.
+func (d *desk) has(word string) bool {
+	cache := d.c.Snapshot()
+	d.c.StoreBodies(func(changed map[history.Ref]*record.Record) error {
+		for ref, r := range changed {
+			d.held[ref] = r
+		}
+		return nil
+	})
+	return bytes.Contains(append(cache, d.c.Evidence("ledger")...), []byte(word))
+}
+
+// TestErase: all that was written into a listing goes with the minutes, also what did not count or came late.
+func TestErase(t *testing.T) {
+	_, ana, ben, _, dora, _ := village(t)
+	phone := dora.addDevice("phone")
+	id := dora.offer("secret title")
+	dora.offer("Eggs")
+	dora.act(document.KindEdit, typing(id, 0, "secret text"))
+	dora.write(document.KindEdit, typing(id, 99, "secret in vain"))
+	early := phone.write(coop.KindErase, erasing(id))
+	refuse(t, phone.pull(dora).problem(early), "document/unseen")
+	phone.act(document.KindEdit, typing(id, 0, "secret and late"))
+	refuse(t, ben.problem(ben.pull(dora).write(coop.KindErase, erasing(id))), "erase/of-another")
+	dora.act(coop.KindErase, erasing(id))
+	refuse(t, dora.problem(dora.write(coop.KindErase, erasing(id))), "erase/twice")
+	equal(t, "there before the minutes", dora.has("secret title"), true)
+
+	minute(ana.pull(dora, ben))
+	ana.pull(phone)
+	whole, cache := append([]*record.Record{}, ana.held...), ana.c.Snapshot()
+	equal(t, "there after them", ana.has("secret"), false)
+	equal(t, "the other listing", ana.has("Eggs"), true)
+	equal(t, "bodies that are taken again", ana.c.Fill(whole), 0)
+	same(ana, ana.restart(), ben.pull(ana), phone.pull(ana))
+	for seed := range uint64(8) {
+		equal(t, "in another order", fold(t, shuffled(whole, seed)).State().Digest(), ana.c.State().Digest())
+	}
+	crashed, _ := restore(t, whole, cache, nil) // the cache was written, and the bodies are still there
+	crashed.State()
+	equal(t, "there after a crash", bytes.Contains(crashed.Evidence("ledger"), []byte("secret")), false)
+}
+
+// TestTextsLast: nobody erases the text of a proposal, sends it hollow, or writes it by records that could be.
+func TestTextsLast(t *testing.T) {
+	_, ana, ben, cleo, _, _ := village(t)
+	body := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "Be kind.")}.Encode()
+	id := ana.act(document.KindCreateText, body)
+	refuse(t, ana.problem(ana.write(coop.KindErase, erasing(id))), "erase/lasts")
+	ana.decide([]*desk{ben, cleo}, proposal.Effect{Kind: proposal.EffectErase, Doc: id})
+	minute(ana)
+	equal(t, "erased", ana.c.State().Erased.Len(), 0)
+	refuse(t, ana.problem(ana.write(document.KindCreate, body)), "document/unknown-schema")
+	refuse(t, ana.problem(ana.write(document.KindEdit, typing(id, 0, "x"))), "document/unseen")
+	lasting := document.Create{Schema: listing.SchemaName}.Encode()
+	refuse(t, ana.problem(ana.write(document.KindCreateText, lasting)), "document/unknown-schema")
+	_, _, err := ana.c.Add(ana.sign(document.KindEditText, typing(id, 0, "x")).Erase())
+	refuse(t, fmt.Sprint(err), "A1")
+}
+
+// TestEraseWithOtherKeys: a decision erases what anybody wrote, and who was recovered what their old device did.
+func TestEraseWithOtherKeys(t *testing.T) {
+	w, ana, ben, cleo, dora, _ := village(t)
+	spam, old := dora.offer("Pills"), dora.offer("Bread")
+	card, err := member.NewRecoveryCard(member.CardTerms{Coop: w.id, Recovers: dora.id(), Name: "Dora",
+		DeviceName: "new"}, key("new root"), key("new"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ana.pull(dora).decide([]*desk{ben, cleo}, proposal.Effect{Kind: proposal.EffectErase, Doc: spam},
+		proposal.Effect{Kind: proposal.EffectRecover, Member: dora.id(), Card: card.Encode()})
+	minute(ana)
+	equal(t, "what was decided on", ana.has("Pills"), false)
+	refuse(t, dora.problem(dora.pull(ana).write(coop.KindErase, erasing(old))), "device/revoked")
+	recovered := w.desk("Dora", "new", ana.held)
+	recovered.act(coop.KindErase, erasing(old))
+	minute(ana.pull(recovered))
+	equal(t, "what her old device wrote", ana.has("Bread"), false)
+}
+
+// TestEraseOutlastsReseating: the act is taken back and has no effect in the new order. It stays erased, also for
+// who still gets the body.
+func TestEraseOutlastsReseating(t *testing.T) {
+	w, ds := street(t)
+	ana, dora, eve, finn := ds[0], ds[3], ds[4], ds[5]
+	id := dora.offer("secret")
+	phone := dora.addDevice("phone")
+	act := phone.act(coop.KindErase, erasing(id))
+	minute(ana.pull(phone), ds[1], ds[2])
+	dora.act(member.KindRevoke, member.NewRevoke(phone.device()))
+	dora.act(member.KindReseat, record.Marshal(w.signedBy(dora.plan(dora, eve, finn), "Cleo", "Dora", "Eve", "Finn")))
+	minute(dora, eve, finn)
+	minute(dora.pull(ana), eve, finn)
+	refuse(t, dora.problem(act), "device/revoked")
+	equal(t, "there", dora.has("secret"), false)
+	same(dora, ana.pull(dora))
+	dora.everywhere()
+}
+
+// TestFill: whichever bodies come late, in whichever order, the state is that of who had them at once. Until then
+// nobody is blamed.
+func TestFill(t *testing.T) {
+	w, ana, _, _, _, _ := village(t)
+	before := len(ana.held)
+	id := ana.offer("Eggs")
+	for i, letter := range "abc" {
+		ana.act(document.KindEdit, typing(id, i, string(letter)))
+	}
+	for missing := range 32 {
+		d, late := w.desk("Ben", "late", ana.held[:before]), []*record.Record{}
+		for i, r := range ana.held[before:] {
+			if missing>>i&1 == 1 {
+				late, r = append(late, r), r.Erase()
+			}
+			d.add(r)
+		}
+		troubles, _ := d.c.Troubles()
+		equal(t, "troubles", len(troubles), 0)
+		d = d.restart()
+		for i := range late {
+			if missing >= 16 {
+				i = len(late) - 1 - i
+			}
+			d.c.Fill(late[i : i+1])
+		}
+		same(ana, d)
+	}
+}
+
+// An edit that cannot be read names no document, whether its body comes at once or late.
+func TestUnreadableEditOfErased(t *testing.T) {
+	_, ana, ben, _, _, eve := village(t)
+	id := eve.offer("x")
+	eve.act(coop.KindErase, erasing(id))
+	minute(ana.pull(eve))
+	r := eve.sign(document.KindEdit, document.Edit{Doc: id, Ops: []document.Op{{Verb: 99}}}.Encode())
+	ben.pull(ana).add(r.Erase())
+	ana.add(r)
+	ben.c.State()
+	ben.c.Fill([]*record.Record{r})
+	same(ana, ben)
+}
+
+func TestTroubleGoesWithErased(t *testing.T) {
+	_, ana, _, _, _, eve := village(t)
+	id := ana.offer("x")
+	eve.pull(ana).write(document.KindCreate, nil)
+	eve.write(document.KindEdit, typing(id, 0, "x"))
+	before, _ := ana.pull(eve).c.Troubles()
+	ana.act(coop.KindErase, erasing(id))
+	after, _ := ana.c.Troubles()
+	equal(t, "further records, before and after", [2]int{before[0].More, after[0].More}, [2]int{1, 0})
+}

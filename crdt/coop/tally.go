@@ -1,0 +1,204 @@
+package coop
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+// tallies are what troubles are made of. Each record is counted where it is folded, so nobody walks over all problems
+// and votes. No rule reads them.
+type tallies = table.Table[subject, tally]
+
+type subject struct {
+	_    struct{} `cbor:",toarray"`
+	Kind TroubleKind
+	Of   record.ID // a person; of a fork the device
+}
+
+func (s subject) Compare(o subject) int {
+	return cmp.Or(cmp.Compare(s.Kind, o.Kind), s.Of.Compare(o.Of))
+}
+
+// tally is some records of one subject. It does not depend on the order in which they were counted.
+type tally struct {
+	_        struct{} `cbor:",toarray"`
+	Count    int
+	Costs    bool
+	Latest   []record.ID // by Before, the latest first: one more than MaxEvidence
+	Evidence []record.ID // what stands against the first
+}
+
+func one(id record.ID, costs bool, evidence ...record.ID) tally {
+	return tally{Count: 1, Costs: costs, Latest: []record.ID{id}, Evidence: evidence}
+}
+
+// count adds records to those of a subject.
+func (c *Coop) count(all tallies, of subject, more tally) {
+	t, _ := all.Get(of)
+	t.Count, t.Costs = t.Count+more.Count, t.Costs || more.Costs
+	for _, id := range more.Latest {
+		at, twice := slices.BinarySearchFunc(t.Latest, id, c.latestFirst)
+		if twice {
+			t.Count--
+		} else if at <= MaxEvidence {
+			t.Latest = slices.Concat(t.Latest[:at], []record.ID{id}, t.Latest[at:min(len(t.Latest), MaxEvidence)])
+		}
+	}
+	if t.Latest[0] == more.Latest[0] {
+		t.Evidence = more.Evidence
+	}
+	all.Put(of, t)
+}
+
+func (c *Coop) latestFirst(a, b record.ID) int { return c.compare(c.find(b), c.find(a)) }
+
+// person returns who is answerable for a record: the person of its device, or of the
+// root that signed the card of a device which did not come to be theirs.
+func (c *Coop) person(a *Acts, id record.ID) record.ID {
+	n := c.h.At(c.find(id))
+	if d, ok := a.People.Devices.Get(n.Device); ok {
+		return d.Member
+	}
+	who, _ := a.People.Persons.Get(n.Owner)
+	return who
+}
+
+// contentTallies returns the problems of contents of each owner, in no order.
+func (c *Coop) contentTallies() (all []tally) {
+	if c.shown.void == nil {
+		c.shown.void = map[record.ID][]history.Ref{}
+		for id := range c.contents.Problems.All() {
+			c.noteVoid(c.find(id), true)
+		}
+	}
+	for _, refs := range c.shown.void {
+		t := tally{Count: len(refs)}
+		for _, ref := range slices.Backward(refs[max(0, len(refs)-MaxEvidence-1):]) {
+			t.Latest = append(t.Latest, c.h.ID(ref))
+		}
+		if t.Count > 0 {
+			all = append(all, t)
+		}
+	}
+	return all
+}
+
+// noteVoid notes that a content has a problem, or has it no more.
+func (c *Coop) noteVoid(ref history.Ref, void bool) {
+	all, owner := c.shown.void, c.h.At(ref).Owner
+	switch at, was := slices.BinarySearchFunc(all[owner], ref, c.compare); {
+	case all == nil || was == void:
+	case void:
+		all[owner] = slices.Insert(all[owner], at, ref)
+	default:
+		all[owner] = slices.Delete(all[owner], at, at+1)
+	}
+}
+
+// noteOutcome keeps why a record that was just applied has no effect, if that is so, and counts what is trouble.
+func (c *Coop) noteOutcome(a *Acts, w *waiting, why error) {
+	n := c.h.At(w.ref)
+	var kind TroubleKind
+	var t tally
+	switch {
+	case why != nil:
+		p := Problem{Record: n.ID, Kind: n.Kind, Device: n.Device, Reason: reason.Agreed(why)}
+		a.Problems.Put(n.ID, p)
+		kind, t = c.ofProblem(a, p, w.record)
+	case n.Kind == proposal.KindCast:
+		kind, t = c.ofVote(a, w.record)
+	}
+	switch kind {
+	case "":
+	case TroubleFork:
+		c.count(a.tallies, subject{Kind: kind, Of: record.ID(n.Device)}, t)
+	default:
+		c.count(a.tallies, subject{Kind: kind, Of: c.person(a, n.ID)}, t)
+	}
+}
+
+// ofProblem sorts a record without effect by why that is so. A payment that has no effect leaves somebody unpaid,
+// unless what it was for is paid already.
+func (c *Coop) ofProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tally) {
+	d, unpaid := a.People.Slots(p.Device), p.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
+	_, out := a.People.Author(p.Device)
+	switch {
+	case p.Reason.Code == member.NewerRules: // that is this program's lack, and nobody's doing
+		return "", tally{}
+	case d.Second == p.Record: // it is the fork itself
+		return "", tally{}
+	case d.Forked:
+		return TroubleFork, one(p.Record, true)
+	case out != nil && d.Member != record.ID{}:
+		return TroubleGone, one(p.Record, unpaid)
+	case p.Kind == member.KindAdmit && p.Reason.Code == member.UsedUp:
+		return TroubleInvite, one(p.Record, true)
+	case p.Kind == ledger.KindTransfer && p.Reason.Code == ledger.Short:
+		if others := c.spentApart(a, d.Member, r); others != nil {
+			return TroubleSpent, one(p.Record, true, others...)
+		}
+	}
+	return TroubleVoid, one(p.Record, unpaid)
+}
+
+// knew reports whether a record has another in its past.
+func (c *Coop) knew(id, other record.ID) bool { return c.h.InPast(c.find(other), c.find(id)) }
+
+// spentApart returns payments that left too little for one: of the same person, in the same unit, and unknown to it.
+func (c *Coop) spentApart(a *Acts, payer record.ID, r *record.Record) (others []record.ID) {
+	var b ledger.TransferBody
+	_ = record.Unmarshal(r.Body, &b) // the ledger has read it
+	for id := range a.Ledger.Spent(ledger.AccountKey{Unit: b.Unit, Owner: payer}) {
+		if !c.knew(r.ID, id) {
+			if others = append(others, id); len(others) == MaxEvidence-1 {
+				break
+			}
+		}
+	}
+	return others
+}
+
+// ofVote finds out whether a vote came late without its author's fault, or cannot be meant together with one of theirs
+// before it. Who votes when the time is over by their own clock was told so.
+func (c *Coop) ofVote(a *Acts, r *record.Record) (TroubleKind, tally) {
+	var cast proposal.CastBody
+	_ = record.Unmarshal(r.Body, &cast) // it was counted
+	b, _ := a.Proposals.Ballots.Get(proposal.BallotKey{Proposal: cast.Proposal, Voter: c.person(a, r.ID)})
+	v, earlier := b.Votes[len(b.Votes)-1], b.Votes[max(0, len(b.Votes)-MaxEvidence):len(b.Votes)-1]
+	if v.Late {
+		p, _ := a.Proposals.Proposals.Get(cast.Proposal)
+		first := !slices.ContainsFunc(earlier, func(o proposal.Vote) bool { return o.Late })
+		if first && v.Time < p.ClosesAt && !c.knewDecided(a, p, v.ID) {
+			return TroubleLate, one(v.ID, false)
+		}
+		return "", tally{}
+	}
+	for _, o := range slices.Backward(earlier) {
+		if o.Option != v.Option && !c.knew(v.ID, o.ID) {
+			return TroubleVotes, one(o.ID, false, v.ID)
+		}
+	}
+	return "", tally{}
+}
+
+// knewDecided reports whether a vote has in its past what decided its proposal: the
+// act by which it was decided, and all votes that count.
+func (c *Coop) knewDecided(a *Acts, p proposal.Proposal, vote record.ID) bool {
+	knew := c.knew(vote, p.Decided)
+	for k := range a.Proposals.Ballots.From(proposal.BallotKey{Proposal: p.ID}) {
+		if !knew || k.Proposal != p.ID {
+			break
+		}
+		v, voted := a.Proposals.Voted(p.ID, k.Voter)
+		knew = !voted || c.knew(vote, v.ID)
+	}
+	return knew
+}

@@ -1,0 +1,55 @@
+package record
+
+import "errors"
+
+// stored is what is left of a header that this node stored. A start reads every one, and the library takes ten times
+// as long. Foreign bytes never come here.
+type stored struct {
+	rest []byte
+	bad  bool
+}
+
+// readStored reads what Marshal made of a header.
+func readStored(b []byte) (h Header, err error) {
+	const number, bytes, text, array = 0, 2, 3, 4 // major types, RFC 8949 section 3.1
+	s := stored{rest: b}
+	id := func() (id ID) {
+		copy(id[:], s.take(s.head(bytes)))
+		return id
+	}
+	s.head(array)
+	h.Version, h.Coop, h.Device, h.Seq, h.Prev = s.head(number), id(), Key(id()), s.head(number), id()
+	h.Parents = make([]ID, min(s.head(array), MaxParents))
+	for i := range h.Parents {
+		h.Parents[i] = id()
+	}
+	h.Depth, h.Kind, h.Seal = s.head(number), string(s.take(s.head(text))), s.head(number)
+	h.Time, h.BodyLen, h.BodyHash = int64(s.head(number)), s.head(number), id()
+	if s.bad || len(s.rest) > 0 {
+		return h, errors.New("stored header is damaged")
+	}
+	return h, nil
+}
+
+// head reads the argument of an item of a major type.
+func (s *stored) head(major byte) (n uint64) {
+	first := s.take(1)
+	if s.bad = s.bad || first[0]>>5 != major; s.bad {
+		return 0
+	}
+	info := first[0] & 31
+	if info < 24 {
+		return uint64(info)
+	}
+	for _, b := range s.take(1 << (info - 24)) {
+		n = n<<8 | uint64(b)
+	}
+	return n
+}
+
+func (s *stored) take(n uint64) (b []byte) {
+	if s.bad = s.bad || n > uint64(len(s.rest)); !s.bad {
+		b, s.rest = s.rest[:n], s.rest[n:]
+	}
+	return b
+}

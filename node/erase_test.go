@@ -1,0 +1,85 @@
+package node_test
+
+import (
+	"image/color"
+	"testing"
+	"time"
+
+	"coop/crdt/document"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+const marker = "Quince-Lane-17"
+
+// awaitGone waits until no file of a running node has the marker.
+func awaitGone(t *testing.T, h *nodetest.House) {
+	t.Helper()
+	for end := time.Now().Add(20 * time.Second); h.FilesWith([]byte(marker)) != nil; time.Sleep(20 * time.Millisecond) {
+		if time.Now().After(end) {
+			t.Fatalf("%s still has it in %v", h.Name, h.FilesWith([]byte(marker)))
+		}
+	}
+}
+
+// TestErase: what is erased stands in no file: of its author, of who was away, or of a home made of a later backup.
+func TestErase(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo, white := others[0], nodetest.Picture(color.White)
+	id, photos := ana.Offers(marker, red, blue, white)
+	ana.Offers("Bread", white)
+	nodetest.AwaitSame(ana, bo)
+	bo.AwaitPhotos(true, photos[0].Small)
+	street.Part(bo)
+	ana.Reopen() // now it stands in a table and in the cache, and the edit will in a log
+	ana.Does(wish.EditListing{ID: id.String(),
+		Listing: wish.Listing{Text: new(marker), Photos: &[]string{photos[0].String()}}})
+	if in := ana.FilesWith([]byte(marker)); len(in) < 3 {
+		t.Fatalf("the search finds it only in %v", in)
+	}
+	bo.Refuses(wish.Erase{ID: id.String()}, "erase/of-another")
+	ana.Does(wish.Erase{ID: id.String()})
+	awaitGone(t, ana)
+	ana.Refuses(wish.Erase{ID: id.String()}, "erase/gone")
+
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	restored := nodetest.Restore(t, nodetest.NewStreet(), ana.Backup(), ana.Phrase(), "new")
+	for _, h := range []*nodetest.House{ana, bo, restored} {
+		awaitGone(t, h)
+		h.Reopen()
+		h.AwaitPhotos(false, photos[0].Small, photos[0].Large, photos[1].Small, photos[1].Large)
+		h.Await("the other listing", func(d *desk.Desk) bool { return d.State.Listings.Len() == 1 })
+	}
+	ana.AwaitPhotos(true, photos[2].Small, photos[2].Large)
+}
+
+// TestEditBesideHollow: while a body of its author may still come, an edit names the version that it was made on.
+func TestEditBesideHollow(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	gone, _ := ana.Offers("Bread")
+	id, _ := ana.Offers("Eggs")
+	ana.Does(wish.Erase{ID: gone.String()})
+	ana.Await("the minutes", func(d *desk.Desk) bool { return d.State.Erased.Has(gone) })
+	edit := ana.Does(wish.CloseListing{ID: id.String()})
+	e, _ := document.DecodeEdit(nodetest.Ask(ana, func(d *desk.Desk) []byte {
+		ref, _ := d.Coop.History().Find(edit)
+		return d.Load(ref).Body
+	}))
+	if len(e.Base) != 1 || e.Base[0] != id {
+		t.Errorf("it was made on %v", e.Base)
+	}
+}
+
+// TestListingIsNoText: a proposal that names what can be erased has no text.
+func TestListingIsNoText(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	id, _ := ana.Offers("Bread")
+	nodetest.Refuse(t, nodetest.Ask(ana, func(d *desk.Desk) error {
+		_, err := desk.TextOf(d.Coop, proposal.Proposal{Doc: id, Version: []record.ID{id}})
+		return err
+	}), "document/unknown")
+}

@@ -1,0 +1,93 @@
+// Package eraser has a home follow the fold where bodies went or came late: its records, its photos, and the files in
+// which an erased body still stands. It belongs to the node's loop.
+package eraser
+
+import (
+	"log/slog"
+	"maps"
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/history"
+	"coop/crdt/listing"
+	"coop/crdt/record"
+	"coop/node/photos"
+	"coop/node/store"
+)
+
+const (
+	// scrubShare is how many times as long as a scrub took the next one waits: who erases without end takes a
+	// twentieth of the loop's time.
+	scrubShare = 20
+
+	// retryAfter is the wait behind a scrub that failed.
+	retryAfter = time.Minute
+)
+
+// Eraser is that of one node.
+type Eraser struct {
+	Store   *store.Store
+	Photos  *photos.Photos
+	Coop    *coop.Coop
+	Log     *slog.Logger
+	News    func() // what is shown has changed
+	Recache func() // the cached fold is gone, or of other bodies
+
+	owed bool      // a scrub
+	next time.Time // not before; by the time that has passed, whatever the node's clock says
+}
+
+// Resume takes up what the node left undone when it last ran.
+func (e *Eraser) Resume() { e.owed = e.Store.Unscrubbed() }
+
+// Replace stores records whose body came or went. Photos go first: afterwards nothing says which they were.
+func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
+	var positions []int
+	var rs []*record.Record
+	var named []listing.Photo
+	for _, ref := range slices.Sorted(maps.Keys(changed)) {
+		was, err := e.Store.Record(int(ref))
+		if err != nil {
+			return err
+		}
+		_, ops := document.Of(was)
+		positions, rs = append(positions, int(ref)), append(rs, changed[ref])
+		named = append(named, listing.PhotosIn(ops)...)
+	}
+	if len(named) > 0 {
+		if err := e.Photos.Erase(named, e.Coop.State()); err != nil {
+			return err
+		}
+	}
+	e.owed = true
+	e.News()
+	return e.Store.Replace(positions, rs)
+}
+
+// Scrub takes what is erased out of the files, if that is still to be done.
+func (e *Eraser) Scrub() {
+	if !e.owed {
+		return
+	}
+	began := time.Now()
+	if err := e.Store.Scrub(); err != nil {
+		e.Log.Error("what was erased is still on the disk", "error", err)
+		e.next = began.Add(retryAfter)
+		return
+	}
+	e.Recache()
+	e.owed, e.next = false, began.Add(scrubShare*time.Since(began))
+}
+
+// SeeTo scrubs if it is time, and returns how much of a wait may pass until it is called again.
+func (e *Eraser) SeeTo(wait time.Duration) time.Duration {
+	if time.Until(e.next) <= 0 {
+		e.Scrub()
+	}
+	if e.owed {
+		return min(wait, time.Until(e.next))
+	}
+	return wait
+}

@@ -1,0 +1,245 @@
+package replica_test
+
+import (
+	"bytes"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/sync/flood"
+	"coop/sync/replica"
+	"coop/sync/wire"
+)
+
+// smallBurst is so many small records.
+const smallBurst = 100
+
+// apart returns three members who are tellers and two guests. All have written, hold the same, and are not connected.
+func apart(t *testing.T, burst int64) (w *world, ana, bo, chi, eve, fay *node) {
+	w = newWorld(t, "Ana", "Bo", "Chi")
+	ana, bo, chi = w.nodes[0], w.nodes[1], w.nodes[2]
+	w.dial(ana, bo)
+	w.dial(ana, chi)
+	eve, fay = w.join(ana, "Eve"), w.join(ana, "Fay")
+	for _, n := range w.nodes {
+		n.write(coop.KindAck, nil)
+	}
+	w.pass(time.Minute)
+	wantSame(t, w.nodes...)
+	for _, l := range w.links {
+		l.close()
+	}
+	for _, n := range w.nodes {
+		n.startWith(func(c *replica.Config) { c.Burst, c.Refill = burst, 100*time.Minute })
+	}
+	return w, ana, bo, chi, eve, fay
+}
+
+func (n *node) lists(count int) {
+	for i := range count {
+		n.writeAny(document.KindCreate, flood.Listing(i))
+	}
+}
+
+func (n *node) held(kind string) int {
+	return len(slices.DeleteFunc(slices.Clone(n.disk), func(r *record.Record) bool { return r.Kind != kind }))
+}
+
+func (n *node) wantListings(least, most int) {
+	n.w.t.Helper()
+	if got := n.held(document.KindCreate); got < least || got > most {
+		n.w.t.Fatalf("%s holds %d listings, want %d to %d", n.name, got, least, most)
+	}
+}
+
+func TestAllowance(t *testing.T) {
+	w, ana, _, _, eve, _ := apart(t, smallBurst<<10)
+	eve.lists(300)
+	l := w.dial(ana, eve)
+	ana.wantListings(smallBurst, smallBurst)
+	if got := ana.r.Delays(); !slices.Equal(got, []replica.Delay{{Person: eve.member(), Records: 200}}) {
+		t.Errorf("delays: %v", got)
+	}
+	w.pass(50 * time.Minute)
+	ana.wantListings(149, 151)
+	ana.r.Allow(eve.member())
+	ana.commit()
+	ana.wantListings(300, 300)
+	w.run()
+	sent := 0
+	for _, m := range l.said[1] {
+		if m, ok := m.(wire.Records); ok {
+			sent += len(m.Records)
+		}
+	}
+	if told := len(ana.heard(replica.EventDelayed)); sent != 300 || told != 1 || ana.r.Delays() != nil {
+		t.Errorf("%d records were sent, she was told %d times, %v wait", sent, told, ana.r.Delays())
+	}
+}
+
+func TestAllowanceOfGossip(t *testing.T) {
+	w, ana, _, _, eve, _ := apart(t, smallBurst<<10)
+	w.gossip = true
+	w.dial(ana, eve)
+	eve.lists(150)
+	ana.wantListings(smallBurst, smallBurst)
+	w.pass(time.Hour)
+	wantSame(t, ana, eve)
+}
+
+// Who names what a liar wrote is not held with the liar. But one person cannot vouch for everything: they may be the liar.
+func TestVouching(t *testing.T) {
+	w, ana, bo, chi, eve, fay := apart(t, smallBurst<<10)
+	vouches := func(n, from *node) {
+		n.r.Allow(eve.member())
+		w.dial(n, from).close()
+		n.write(coop.KindAck, nil)
+	}
+	eve.lists(300)
+	vouches(fay, eve)
+	w.dial(ana, fay).close()
+	wantSame(t, ana, fay)
+	eve.lists(1000)
+	vouches(fay, eve)
+	w.dial(ana, fay).close()
+	ana.wantListings(5*smallBurst, 5*smallBurst)
+	vouches(bo, fay)
+	w.dial(ana, bo).close()
+	ana.wantListings(9*smallBurst, 9*smallBurst)
+	vouches(chi, bo) // a second member
+	for range 3 {
+		eve.lists(200)
+		vouches(bo, eve)
+		vouches(chi, bo)
+	}
+	w.dial(ana, chi)
+	wantSame(t, ana, chi)
+}
+
+// What the only teller has is final.
+func TestOnlyTellerIsNotDelayed(t *testing.T) {
+	w := newWorld(t, "Ana")
+	ana, bo := w.nodes[0], w.join(w.nodes[0], "Bo")
+	w.links[0].close()
+	bo.startWith(func(c *replica.Config) { c.Burst = 1 })
+	ana.lists(10)
+	w.dial(ana, bo)
+	wantSame(t, ana, bo)
+}
+
+func TestPriceListPasses(t *testing.T) {
+	w, ana, _, _, eve, _ := apart(t, 0)
+	for range 10_000 {
+		must(eve.r.Write(eve.now(), document.KindCreate, bytes.Repeat([]byte{1}, 2<<10)))
+	}
+	eve.commit()
+	w.dial(ana, eve)
+	ana.wantListings(10_000, 10_000)
+}
+
+// brings hands a node records as a bundle does.
+func (n *node) brings(rs []*record.Record) {
+	n.w.t.Helper()
+	in := must(n.r.Import(wire.Bundle{Coop: n.w.coop}))
+	for some := range slices.Chunk(rs, 100) {
+		if err := in.Message(n.now(), records(some...)); err != nil {
+			n.w.t.Fatal(err)
+		}
+	}
+	if err := in.Close(); err != nil {
+		n.w.t.Fatal(err)
+	}
+	n.commit()
+}
+
+func (n *node) floods(name string, count int) []*record.Record {
+	f := flood.Floods[slices.IndexFunc(flood.Floods, func(f flood.Flood) bool { return f.Name == name })]
+	return f.Write(n.coop, n.root, n.key, flood.Size{Records: count, Bytes: 1 << 30})
+}
+
+// What costs more than its bytes weighs more.
+func TestWeights(t *testing.T) {
+	for name, most := range map[string]int{"ghosts": 40, "own cards": 16, "used invite": 64, "re-seatings": 1} {
+		_, _, _, _, eve, fay := apart(t, 1<<20)
+		had := len(fay.disk)
+		if fay.brings(eve.floods(name, 150)); len(fay.disk) == had || len(fay.disk)-had > most {
+			t.Errorf("of %s %d records were taken, want 1 to %d", name, len(fay.disk)-had, most)
+		}
+		if got := fay.r.Delays(); len(got) != 1 || got[0].Person != eve.member() {
+			t.Errorf("%s: delays %v", name, got)
+		}
+	}
+}
+
+// Two nodes were given different branches, as many as each takes. They cover them, and hold the same.
+func TestBranches(t *testing.T) {
+	w, ana, bo, _, eve, fay := apart(t, 0)
+	rs := eve.floods("forks", 22)
+	ana.brings(rs[:2])
+	w.dial(ana, bo)
+	w.pass(time.Minute) // her tablet is in the minutes
+	w.links[len(w.links)-1].close()
+	ana.brings(rs)
+	slices.Reverse(rs[2:22])
+	fay.brings(rs)
+	for _, n := range []*node{ana, fay} {
+		if got := len(n.coop.History().TipsOf(eve.device())); got != coop.MaxBranches {
+			t.Errorf("%s holds %d branches", n.name, got)
+		}
+	}
+	w.dial(ana, fay)
+	w.pass(time.Minute)
+	wantSame(t, ana, fay)
+}
+
+// That its own person has a fork in their past is no cover.
+func TestForkIsCoveredByAnother(t *testing.T) {
+	w, ana, bo, _, eve, _ := apart(t, 0)
+	rs := eve.floods("forks", 4)
+	ana.brings(rs[:2])
+	w.dial(ana, bo)
+	w.pass(time.Minute)
+	if ana.brings(rs); !ana.holds(rs[4]) || len(ana.coop.Uncovered(ana.device())) == 0 {
+		t.Error("she does not cover it")
+	}
+}
+
+func TestForksBringNoRoomInDocuments(t *testing.T) {
+	_, _, _, _, eve, fay := apart(t, 0)
+	rs := eve.floods("forks", 2) // adds a tablet
+	pen := flood.Pen{Key: eve.key, Last: rs[0]}
+	doc := pen.Write(document.KindCreateText, document.Create{Schema: proposal.TextSchemaName}.Encode())
+	long := string(bytes.Repeat([]byte{'a'}, 60_000))
+	edit := document.Edit{Doc: doc.ID, Ops: []document.Op{document.Splice("text", 0, 0, long), document.Splice("text", 0, len(long), "")}}
+	room := document.MaxChars / (2 * len(long))
+	rs = append(rs, doc)
+	tablet := flood.Pen{Key: flood.Key(eve.root.Public(), len(eve.disk), 1), Last: rs[1]}
+	for i := range 2 {
+		branch := pen
+		rs = append(rs, branch.Write(coop.KindAck, []byte{byte(i)}))
+		for range room {
+			rs = append(rs, branch.Write(document.KindEditText, edit.Encode()))
+		}
+		rs = append(rs, tablet.Write(coop.KindAck, nil, branch.Last))
+	}
+	if fay.brings(rs); fay.held(document.KindEditText) != room {
+		t.Errorf("%d edits were taken, and one chain has room for %d", fay.held(document.KindEditText), room)
+	}
+}
+
+func TestDelayOfFileEnds(t *testing.T) {
+	w, ana, _, _, eve, _ := apart(t, smallBurst<<10)
+	eve.lists(110)
+	ana.brings(eve.disk)
+	if ana.brings(nil); len(ana.r.Delays()) != 1 {
+		t.Error("another file made her forget it")
+	}
+	w.dial(ana, eve)
+	if w.pass(time.Hour); ana.r.Delays() != nil {
+		t.Error("all has come, and is said to wait")
+	}
+}

@@ -1,0 +1,204 @@
+package simnet
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/sync/flood"
+	"coop/sync/wire"
+)
+
+// In a flooded world allowances are so small that each flood comes to them, and come back while the network heals.
+const (
+	floodLen   = 120 // records
+	floodsMost = 3
+	burst      = 48 << 10
+	refill     = time.Minute
+)
+
+// flooder attacks what the others pay, and what they decide.
+var flooder = lie{name: "writes floods, and keeps old papers", p: 0.3, act: func(n *Node) {
+	switch w := n.w; {
+	case !n.inside() || n.last() == nil:
+	case n.flooded < min(w.round+1, floodsMost) && w.chance(0.3):
+		f := flood.Floods[(int(w.cfg.Seed/10)+n.flooded*w.round)%len(flood.Floods)]
+		w.trace("%s floods: %s", n.name, f.Name)
+		n.flooded++
+		for _, r := range f.Write(n.coop, n.person.root, n.key, flood.Size{Records: floodLen, Bytes: stagedMost}) {
+			_ = n.replica.Found(r) // which takes anything; the others pull it
+		}
+		n.commit()
+	case w.round < 3:
+		n.lay(proposal.Governance, record.MaxTime)
+	default:
+		n.lay(proposal.Ordinary, 1)
+		for _, p := range n.coop.OpenProposals() {
+			if p.Title == paper && p.Count.Yes < 2 && w.chance(0.5) {
+				n.write(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: p.ID, Option: proposal.Yes}))
+			}
+		}
+	}
+}}
+
+const paper = "An old paper"
+
+// lay opens a proposal, to sleep for years or to be over at once.
+func (n *Node) lay(rule proposal.Rule, closesAt int64) {
+	me, _ := n.coop.People().Author(n.device())
+	body, _ := proposal.Open(n.coop.People(), me.ID, proposal.OpenBody{Title: paper, Rule: rule, ClosesAt: closesAt})
+	n.write(proposal.KindOpen, body)
+}
+
+// bill is what a node holds, and what that has cost it besides the work of its fold.
+type bill struct {
+	records         int
+	honest, hostile uint64 // bytes
+	checked         uint64 // signatures of records that honest peers sent
+	wasted          uint64 // records that a planted bug folded
+
+	unheld []*record.Record
+	owed   float64   // bytes of the flooder that were taken and that time has not paid for,
+	at     time.Time // as of then
+}
+
+// billed hands a message to the replica, and holds that it keeps to the rate where only one liar vouches.
+func (n *Node) billed(c *conn, m wire.Message) {
+	if pull, ok := m.(wire.Pull); ok && n.w.cfg.Fault == PullAllAgain {
+		pull.Tips = nil
+		m = pull
+	}
+	h, from := n.coop.History(), c.ends[1-c.side(n)]
+	had := h.Len()
+	n.replica.Message(n.clock(), c.id, m)
+	sent, _ := m.(wire.Records)
+	n.notTaken(sent.Records)
+	if from.lie == nil {
+		n.bill.checked += uint64(len(sent.Records))
+	}
+	alone := len(sent.Records) > 0 &&
+		!slices.ContainsFunc(sent.Records, func(r *record.Record) bool { return r.Device != from.device() })
+	if !n.w.cfg.Flooded || from.lie == nil || !alone || !n.replica.Joined() {
+		return
+	}
+	b := &n.bill
+	b.owed, b.at = max(0, b.owed-burst*n.w.now.Sub(b.at).Seconds()/refill.Seconds()), n.w.now
+	for _, r := range sent.Records {
+		if ref, _ := h.Find(r.ID); int(ref) >= had {
+			b.owed += 1 << 10
+		}
+	}
+	if b.owed > 2*burst { // nodes give back once a minute
+		n.w.fail(RuleRate, "%s has taken %.0f KiB of %s beyond the rate", n.name, b.owed/1024, from.name)
+	}
+}
+
+// notTaken notes what a node was sent and does not hold.
+func (n *Node) notTaken(rs []*record.Record) {
+	for _, r := range rs {
+		if _, held := n.coop.History().Find(r.ID); !held {
+			n.bill.unheld = append(n.bill.unheld, r)
+		}
+	}
+}
+
+// vouched reports whether a record was sent of a device that stood, and not taken, which has another in its past.
+func (n *Node) vouched(ref history.Ref, stood func(record.Key) bool) bool {
+	h, has := n.coop.History(), map[record.ID]bool{}
+	return slices.ContainsFunc(n.bill.unheld, func(r *record.Record) bool {
+		has[r.ID] = slices.ContainsFunc(append([]record.ID{r.Prev}, r.Parents...), func(id record.ID) bool {
+			at, held := h.Find(id)
+			return has[id] || held && h.InPast(ref, at)
+		})
+		return has[r.ID] && stood(r.Device)
+	})
+}
+
+// checkCost holds that a node's work is bounded by what it holds. The bounds are some four times the most that was seen
+// in 200 worlds. An honest kilobyte may cost more: it comes alone, and from all neighbours.
+func (n *Node) checkCost() {
+	b := &n.bill
+	for ; b.records < len(n.disk); b.records++ {
+		r := n.disk[b.records]
+		of := &b.hostile
+		if slices.ContainsFunc(n.w.nodes, func(o *Node) bool { return o.lie == nil && o.device() == r.Device }) {
+			of = &b.honest
+		}
+		*of += uint64(len(r.Raw)+len(r.Sig)) + r.BodyLen
+	}
+	if n.w.cfg.Fault == FoldAllAgain {
+		n.snapshot = nil
+		again := n.restore()
+		again.Changed()
+		b.wasted += again.Work().Folded
+	}
+	work := n.coop.Work()
+	for _, c := range []struct {
+		what                string
+		is, honest, hostile uint64 // the last two for each KiB
+	}{
+		{"records folded", work.Folded + b.wasted, 60, 20},
+		{"copies of the state", work.Copies, 4, 1},
+		{"proposals judged again", work.Judged, 80, 40},
+		{"steps in the graph", work.Steps, 1200, 400},
+		{"edits merged", work.Edits, 8, 8},
+		{"signatures checked", b.checked, 24, 16},
+	} {
+		const grace = 16 << 10 // bytes: at first few records bear all that is constant
+		if most := (c.honest*(b.honest+grace) + c.hostile*b.hostile) >> 10; c.is > most {
+			n.w.fail(RuleCost, "%s: %d %s for %d honest and %d hostile bytes, more than %d", n.name, c.is, c.what,
+				b.honest, b.hostile, most)
+		}
+	}
+}
+
+// checkCloses holds that an honest teller closes no proposal on the day when it became known.
+func (n *Node) checkCloses(stored []*record.Record) {
+	w := n.w
+	for _, r := range stored {
+		if _, known := w.opened[r.ID]; r.Kind == proposal.KindOpen && !known {
+			w.opened[r.ID] = w.now
+		}
+		var b proposal.CloseBody
+		own := n.lie == nil && r.Device == n.device()
+		if !own || r.Kind != proposal.KindClose || record.Unmarshal(r.Body, &b) != nil {
+			continue
+		}
+		for _, id := range b.Proposals {
+			if open := w.now.Sub(w.opened[id]); open < 24*time.Hour-time.Second {
+				w.fail(RulePower, "%s closes %s after %v", n.name, id.Short(), open)
+			}
+		}
+	}
+}
+
+// checkMandates holds that more than half of the members of its day said yes to each decision that is no poll. It
+// counts them by the register, and leaves out whoever changed with the very act, and one who may have been expelled.
+func (n *Node) checkMandates(s *coop.State) {
+	h := n.coop.History()
+	for _, p := range s.Minuted.Proposals.Proposals.All() {
+		if p.Status != proposal.StatusPassed || p.Rule.Poll() {
+			continue
+		}
+		decided, _ := h.Find(p.Decided)
+		members := map[record.ID]bool{}
+		for _, row := range s.Minuted.People.Register.All() {
+			if act, _ := h.Find(row.Act); act != decided && !n.coop.Precedes(act, decided) {
+				break
+			}
+			if delete(members, row.Member); row.Status == member.StatusMember && row.Act != p.Decided {
+				members[row.Member] = true
+			}
+		}
+		if len(p.Effects) == 1 && p.Effects[0].Kind == proposal.EffectExpel {
+			delete(members, p.Effects[0].Member)
+		}
+		if 2*p.Count.Yes <= len(members) {
+			n.w.fail(RulePower, "%q passed with %d of %d", p.Title, p.Count.Yes, len(members))
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package api
+
+import (
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// ErasureA is a listing or a comment for somebody who thinks of erasing it, and how far that has come.
+type ErasureA struct {
+	ID     record.ID  `json:"id"`
+	Author Who        `json:"author"`
+	Mine   bool       `json:"mine"` // else it takes a decision
+	Title  string     `json:"title,omitempty"`
+	Text   string     `json:"text,omitempty"`
+	By     *record.ID `json:"by,omitempty"` // the act or the proposal that erases it
+	Erased bool       `json:"erased"`       // that is in the minutes, and it is gone from this computer
+	Stays  []*Said    `json:"stays"`        // what erasing does not reach
+}
+
+func (v *View) erasure(q IDQ) (out ErasureA, err error) {
+	if out.ID, err = desk.FindErasable(v.State, q.ID); reason.Is(err, "erase/gone") {
+		out.ID, err = v.FindRecord(q.ID)
+	}
+	if err != nil {
+		return out, err
+	}
+	made, _ := v.Coop.History().Find(out.ID)
+	owner := v.Coop.History().At(made).Owner
+	out.Author, out.Mine = v.who(owner), v.mine(owner)
+	if l, ok := v.State.Listings.Get(out.ID); ok {
+		out.Title, out.Text = l.Title, l.Text
+	} else if c, ok := v.State.Comments.Get(out.ID); ok {
+		out.Text = c.Text
+	}
+	if by, ok := v.State.Erased.Get(out.ID); ok {
+		out.By, out.Erased = &by, true
+	} else if by, ok := v.State.Erasures.Get(out.ID); ok {
+		out.By = &by
+	}
+	out.Stays = []*Said{v.say(reason.New("stays/header")), v.say(reason.New("stays/answers")),
+		v.say(reason.New("stays/away")), v.say(reason.New("stays/copies"))}
+	return out, nil
+}

@@ -1,0 +1,57 @@
+package web_test
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+	"testing"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/sync/replica"
+)
+
+// TestDelayed: of somebody who wrote very much a part comes, by file or by network. Both are told, and the reader
+// allows the rest.
+func TestDelayed(t *testing.T) {
+	street, ana, rest := nodetest.Willow(t, false, "Bo")
+	bo := rest[0]
+	street.Part(bo)
+	text := strings.Repeat("🥕", 10_000)
+	var list wish.BringListings
+	for i := range replica.Burst/len(text) + 20 {
+		list.Listings = append(list.Listings, wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Carrots ", i)), Text: &text})
+	}
+	bo.Does(list)
+	a, b := sit(t, ana), sit(t, bo)
+	says(t, a.reads(http.StatusOK, "", b.post("/sync/stick", "do", "save")), "Bo wrote more", "stayed in the file")
+	ana.Reopen() // which gives him nothing back
+	a = sit(t, ana)
+	says(t, a.get("/"), "stayed in the file")
+	street.Meet(ana, bo)
+	bo.Await("that he is told", func(d *desk.Desk) bool { return d.Peers != nil && d.Peers[0].Delays })
+	says(t, b.get("/"), "takes what comes from here only slowly")
+	home := a.get("/")
+	says(t, home, "Bo wrote more", "Propose to put them out")
+	says(t, a.post("/", "do", "allow", "who", hidden(home, "who")), "Allowed")
+	nodetest.AwaitSame(ana, bo)
+	if strings.Contains(a.get("/"), "wrote more") {
+		t.Error("she is still told")
+	}
+}
+
+func TestBackloggedIsTold(t *testing.T) {
+	street, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	street.Part(bo)
+	pay := wish.Pay{Who: "treasury", Amount: "0.01"}
+	for range 256 {
+		bo.Does(pay)
+	}
+	bo.Refuses(pay, "act/backlog")
+	says(t, sit(t, bo).get("/"), "256 things of yours")
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	bo.Does(pay)
+}

@@ -1,0 +1,114 @@
+package web_test
+
+import (
+	"bytes"
+	"crypto/rand"
+	"fmt"
+	"image"
+	"image/color"
+	"image/draw"
+	"image/jpeg"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+const pictures = "/sync/pictures"
+
+// filmed returns the codes that a page draws, each as a camera has it.
+func filmed(page string) (all [][]byte) {
+	// Chromium's fake camera garbles JPEGs of pure black and white.
+	dark, light := image.NewUniform(color.Gray{70}), image.NewUniform(color.Gray{180})
+	for _, m := range regexp.MustCompile(`crispEdges"><path d="([^"]+)z"`).FindAllStringSubmatch(page, -1) {
+		screen := image.NewRGBA(image.Rect(0, 0, 640, 480))
+		draw.Draw(screen, screen.Rect, light, image.Point{}, draw.Src)
+		for stroke := range strings.SplitSeq(m[1], "z") {
+			var x, y, long int
+			fmt.Sscanf(stroke, "M%d %dh%d", &x, &y, &long)
+			at := image.Rect(4*x, 4*y, 4*(x+long), 4*y+4).Add(image.Pt(90, 40))
+			draw.Draw(screen, at, dark, image.Point{}, draw.Src)
+		}
+		var file bytes.Buffer
+		_ = jpeg.Encode(&file, screen, nil)
+		all = append(all, file.Bytes())
+	}
+	return all
+}
+
+// watches has somebody read pictures one by one, and go on.
+func (p *person) watches(status int, film [][]byte) string {
+	p.t.Helper()
+	var parts, form []string
+	for _, picture := range film {
+		page := p.shows(pictures, picture, http.StatusOK, parts...)
+		parts, form = nil, nil
+		for _, m := range regexp.MustCompile(`name="part" value="([^"]+)"`).FindAllStringSubmatch(page, -1) {
+			parts, form = append(parts, m[1]), append(form, "part", m[1])
+		}
+	}
+	return p.posted(pictures, status, append(form, "do", "take")...)
+}
+
+// noise is a text of about so many bytes that hardly compresses.
+func noise(bytes int) (text string) {
+	for range bytes / 26 {
+		text += rand.Text()
+	}
+	return text
+}
+
+// TestPictures: two who both wrote while apart come to the same, although all that they hold is too much for pictures.
+func TestPictures(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	ana.Does(wish.DraftProposal{Title: "Handbook", Text: noise(20_000)})
+	for range 4 {
+		ana.Offers("Bread")
+	}
+	roof := ana.Does(wish.OpenProposal{Title: "Roof"})
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	a, b := sit(t, ana), sit(t, bo)
+	old := filmed(b.post(pictures))
+	ana.Does(wish.DraftProposal{Title: "Rota", Text: noise(7_000)})
+	bo.Does(wish.Vote{Proposal: roof.String(), Option: "no", Reason: "Too dear"})
+	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour", Note: "Cheese"})
+
+	film := filmed(b.watches(http.StatusOK, filmed(a.post(pictures))))
+	says(t, a.watches(http.StatusBadRequest, film[1:]), "no news of a co-op")
+	slices.Reverse(film)
+	page := a.watches(http.StatusOK, slices.Concat(old, film[:1], film))
+	says(t, a.get("/decisions/"+roof.String())+a.get("/payments/"+paid.String()), "Too dear", "Cheese")
+	says(t, b.watches(http.StatusOK, filmed(page)), "signed records came", "You are done")
+	says(t, b.get("/decisions"), "Rota")
+
+	chi := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Chi"))
+	says(t, chi.watches(http.StatusBadRequest, film), "another co-op")
+	says(t, a.shows(pictures, filmed(a.post("/invites"))[0], http.StatusBadRequest), "no news of a co-op")
+	ana.Does(wish.DraftProposal{Title: "More", Text: noise(20_000)})
+	says(t, a.watches(http.StatusOK, filmed(b.post(pictures))), "more than pictures can carry")
+}
+
+// TestFilm: a browser reads moving pictures by its camera, and shows its answer in the same way.
+func TestFilm(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	street.Part(others[0])
+	a, b := sit(t, ana), sit(t, others[0])
+	ana.Offers("Bread")
+	others[0].Offers("Eggs")
+	var film []byte
+	for _, picture := range filmed(b.watches(http.StatusOK, filmed(a.post(pictures)))) {
+		film = append(film, bytes.Repeat(picture, 10)...) // of 30 a second
+	}
+	run(t, camera(t, film), chromedp.Navigate(a.at+a.window.Ticket()), chromedp.Navigate(a.at+pictures),
+		chromedp.WaitVisible(chromedp.CSS("#camera")), chromedp.Focus(chromedp.CSS("#camera")), chromedp.KeyEvent(" "),
+		chromedp.WaitVisible(chromedp.CSS("#film:has(> :first-child[hidden])")))
+	says(t, a.get("/offers"), "Eggs")
+}
