@@ -4,6 +4,7 @@
 GO      ?= go
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 SEEDS   ?= 200
+FIRST   ?= 1
 FUZZ    ?= 20s
 BELOW   ?= .
 RULES   ?= .
@@ -82,8 +83,8 @@ small: ## every other target that is named anywhere, in small, each with an end
 	timeout 240 $(MAKE) screenshots PAGES=TestPages/photos
 	timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
 
-sim: ## SEEDS simulated co-ops of 30 days each
-	$(TEST) ./sync/simnet -run Seeds -seeds $(SEEDS) -days 30 -timeout 60m
+sim: ## SEEDS simulated co-ops of 30 days each, from the seed FIRST on
+	$(TEST) ./sync/simnet -run Seeds -seeds $(SEEDS) -first $(FIRST) -days 30 -timeout 60m
 
 fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make test` runs what each begins with
 	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \
@@ -96,8 +97,9 @@ fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make te
 mutate: ## break every rule, or those that match RULES, once; a test must notice each. Writes docs/mutations.md
 	$(TEST) . -run 'TestMutations$$' -mutate '$(RULES)' -mutate-page=$(PAGE) -count 1 -timeout 60m
 
-bench: ## one JSON line a measurement, then what long texts cost; BENCH=-small shows only that each works
-	$(GO) run ./cmd/bench $(BENCH)
+bench: ## one JSON line a measurement, bin/growth.svg, then what long texts cost; BENCH=-small shows only that each works
+	mkdir -p bin
+	$(GO) run ./cmd/bench -plot bin/growth.svg $(BENCH)
 	$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
 		$(if $(findstring small,$(BENCH)),-short -benchtime 1x,-benchtime 3x)
 

@@ -32,7 +32,7 @@ var layers = map[string][]string{
 	"crdt/member":    {"crdt/history", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/amount":    {"crdt/reason"},
 	"crdt/blob":      {"crdt/record"},
-	"crdt/listing":   {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/text"},
+	"crdt/listing":   {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/proposal":  {"crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/ledger":    {"crdt/amount", "crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/coop": {
@@ -204,7 +204,7 @@ func TestPurity(t *testing.T) {
 		}
 		for _, path := range imports(f) {
 			seeded := path == "math/rand/v2" && !pure // a seeded source that the caller hands over
-			if !seeded && (slices.Contains(impure, path) || names([]string{"os/", "net/", "log/", "math/rand/", "sync/"}, path)) && !ownRuntime(f, path) {
+			if !seeded && (slices.Contains(impure, path) || names([]string{"os/", "net/", "log/", "math/rand/", "sync/"}, path)) && !excepted(f, path) {
 				t.Errorf("%s imports %s: this package does no input and output", f.path, path)
 			}
 		}
@@ -222,10 +222,10 @@ func TestPurity(t *testing.T) {
 	}
 }
 
-// ownRuntime is the one exception: the owner of Automerge collects the memory
-// that Go's collector does not see.
-func ownRuntime(f file, path string) bool {
-	return f.path == filepath.FromSlash("crdt/document/automerge.go") && path == "runtime"
+// excepted are two imports: the owner of Automerge collects the memory that Go's collector does not see, and readers
+// of a table share the rows that one of them decoded.
+func excepted(f file, path string) bool {
+	return map[string]string{"crdt/document/automerge.go": "runtime", "crdt/table/cache.go": "sync/atomic"}[filepath.ToSlash(f.path)] == path
 }
 
 func TestNoPackageState(t *testing.T) {

@@ -83,3 +83,17 @@ func TestListingIsNoText(t *testing.T) {
 		return err
 	}), "document/unknown")
 }
+
+// TestEraseOthersPhoto: who names a photo of an earlier version of somebody's listing, and erases that, takes nothing from them.
+func TestEraseOthersPhoto(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	id, photos := ana.Offers("Bread", red)
+	ana.Does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Photos: &[]string{}}})
+	copied, _ := bo.Offers(marker, red)
+	nodetest.AwaitSame(ana, bo)
+	bo.Does(wish.Erase{ID: copied.String()})
+	ana.Await("the minutes", func(d *desk.Desk) bool { return d.State.Erased.Has(copied) })
+	ana.Reopen()
+	ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
+}

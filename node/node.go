@@ -13,6 +13,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io"
 	"log/slog"
 	"math/rand/v2"
 	"slices"
@@ -47,6 +48,10 @@ const (
 	// covers, at least: what a start after a crash has to fold again. It grows with
 	// what is held, so that a long catch-up does not write everything again and again.
 	snapshotEvery = 2000
+
+	// unsavedShare: a node that stops leaves one in so many records out of the caches rather than write those anew.
+	// Else each command would write hundreds of megabytes in a large co-op.
+	unsavedShare = 1000
 
 	// retryAfter is how often a node that cannot write, or not note that it may sign
 	// again, looks whether it can.
@@ -154,7 +159,7 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.wake,
-		Recache: func() { n.snapshot = 0; n.saveFold() }}
+		Device: cfg.Home.Device().Public(), Recache: func() { n.snapshot = 0; n.saveFold(); n.saveAllowances() }}
 	n.eraser.Resume()
 	go n.loop()
 	return n, nil
@@ -174,7 +179,7 @@ func read(cfg Config) (*Node, error) {
 		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, News: n.wake, Now: cfg.Now, Log: cfg.Log,
 	})
 	if err == nil {
-		err = n.guard(n.restore)
+		err = n.restore()
 	}
 	if err != nil {
 		return nil, err
@@ -211,30 +216,22 @@ func (n *Node) load(ref history.Ref) *record.Record {
 
 type unreadable struct{ error }
 
-// restore reads the store: the graph from the headers, the fold from the cache
-// as far as it goes.
+// restore reads the store, and its caches as far as they go.
 func (n *Node) restore() error {
-	graph := func(admit func(*record.Record) error) error {
-		return n.cfg.Store.Headers(func(pos int, raw store.Raw) error {
-			r, err := raw.Record()
-			if err == nil && coop.NeedsBody(r.Kind) {
-				r, err = n.cfg.Store.Record(pos)
-			}
-			if err != nil {
-				return err
-			}
-			return admit(r)
-		})
-	}
+	s := n.cfg.Store
 	n.stored = n.cfg.Home.Secrets().Kept.Anchors
-	var err error
-	if n.coop, n.snapshot, err = coop.Restore(n.load, n.cfg.Store.Cache(foldCache), n.stored, graph); err != nil {
+	var refused error
+	err := loading(func() {
+		n.coop, n.snapshot, refused = coop.Restore(coop.Stored{Load: n.load, Records: s.Count(), Anchors: n.stored,
+			Graph: s.Cache(store.Graph), Fold: s.Cache(store.Fold)})
+	})
+	if err = cmp.Or(err, refused); err != nil {
 		return reason.New("home/unreadable", err)
 	}
 	return nil
 }
 
-const foldCache, allowancesCache = "fold", "allowances"
+const allowancesCache = "allowances"
 
 // keep has the home know what it must know without the store: that this node has
 // joined, for should what its invite names ever be taken back it is a member's node
@@ -249,7 +246,7 @@ func (n *Node) keep() error {
 	if n.joined && slices.Equal(anchors, n.stored) {
 		return nil
 	}
-	n.joined, n.stored = true, anchors
+	n.joined, n.stored, n.snapshot = true, anchors, 0 // a cached fold that lacks an anchor is of no use
 	return n.cfg.Home.Keep(func(k *keys.Kept) { k.Joined, k.Back, k.Anchors = true, false, anchors })
 }
 
@@ -278,8 +275,10 @@ func (n *Node) loop() {
 			n.drain()
 			n.commit()
 			n.eraser.Scrub()
-			n.saveFold()
-			_ = n.cfg.Store.PutCache(allowancesCache, n.replica.Allowances()) // else they are full at the next start
+			if n.coop.History().Len()-n.snapshot > n.snapshot/unsavedShare {
+				n.saveFold()
+			}
+			n.saveAllowances()
 			n.places.Keep()
 			if n.network != nil {
 				keepOthers(n.others, n.cfg.Store, n.cfg.Log)
@@ -361,17 +360,26 @@ func (n *Node) handle(in input) {
 }
 
 func (n *Node) guard(do func() error) (err error) {
+	if unread := loading(func() { err = do() }); unread != nil {
+		n.fail(unread)
+		return n.broken
+	}
+	return err
+}
+
+// loading does what may load records, and says why one could not be read, or nil.
+func loading(do func()) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
 			u, ok := p.(unreadable)
 			if !ok {
 				panic(p)
 			}
-			n.fail(u.error)
-			err = n.broken
+			err = u.error
 		}
 	}()
-	return do()
+	do()
+	return nil
 }
 
 func (n *Node) fail(err error) {
@@ -464,7 +472,7 @@ func batches(groups [][]*record.Record) [][]*record.Record {
 	for _, g := range groups {
 		for _, r := range g {
 			size := len(r.Raw) + len(r.Body) + 96
-			if len(out) == 0 || len(out[len(out)-1]) == wire.MaxGossip || lenBytes+size > wire.MaxGossipLen {
+			if len(out) == 0 || len(out[len(out)-1]) == wire.MaxGossip || lenBytes+size > wire.GossipRoom {
 				out, lenBytes = append(out, nil), 0
 			}
 			out[len(out)-1] = append(out[len(out)-1], r)
@@ -480,10 +488,16 @@ func (n *Node) saveFold() {
 	if held == 0 || held == n.snapshot || n.writable() != nil {
 		return
 	}
-	if err := n.cfg.Store.PutCache(foldCache, n.coop.Snapshot()); err != nil {
+	s := n.cfg.Store
+	if err := cmp.Or(s.PutCache(store.Graph, n.coop.SaveGraph), s.PutCache(store.Fold, n.coop.SaveFold)); err != nil {
 		n.cfg.Log.Warn("the fold could not be cached", "error", err)
 	}
 	n.snapshot = held
+}
+
+// saveAllowances may fail: then they are full at the next start.
+func (n *Node) saveAllowances() {
+	_ = n.cfg.Store.PutCache(allowancesCache, func(w io.Writer) { w.Write(n.replica.Allowances()) })
 }
 
 func newRandom(seed [32]byte) *rand.Rand { return rand.New(rand.NewChaCha8(seed)) }

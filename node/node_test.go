@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"testing"
 	"time"
 
@@ -258,7 +259,7 @@ func TestRestart(t *testing.T) {
 		if !bytes.Contains(b, []byte("Willow Street")) {
 			t.Fatal("the node saved no fold when it closed")
 		}
-		if err := s.PutCache("fold", bytes.ReplaceAll(b, []byte("Willow Street"), []byte("Poplar Street"))); err != nil {
+		if err := s.PutCache("fold", func(w io.Writer) { w.Write(bytes.ReplaceAll(b, []byte("Willow Street"), []byte("Poplar Street"))) }); err != nil {
 			t.Fatal(err)
 		}
 	})
@@ -272,7 +273,7 @@ func TestRestart(t *testing.T) {
 	})
 	check("without a cache")
 	cache(func(s *store.Store) {
-		if err := s.PutCache("fold", []byte("nonsense")); err != nil {
+		if err := s.PutCache("fold", func(w io.Writer) { io.WriteString(w, "nonsense") }); err != nil {
 			t.Fatal(err)
 		}
 	})

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"os"
 	"slices"
 	"time"
 
@@ -20,26 +21,43 @@ import (
 
 // grown is what a process tells that opened a town, in milliseconds and megabytes.
 type grown struct {
-	Start, Peak, Heap    float64
-	Append, Status, Page []float64
+	Start, Heap, Own, Peak float64
+	Append, Status, Page   []float64
 }
 
-// growth is a work that measures towns of so many records. Each has a person for 100 of them, and 1,000 at most.
-func growth(name string, sizes ...int) work {
+func grownLine(line string) string { return "growth: " + line }
+
+// holding is a work once, in a co-op that has so many listings before it begins.
+func holding(w work, listings int) work {
+	return work{"growth", func(b *bench) {
+		runs := b.runs
+		b.runs, b.held = 1, b.size(listings)
+		w.run(b)
+		b.runs, b.held = runs, 0
+	}, w.lines}
+}
+
+// towns is a work that measures towns of so many records. Each has a person for 100 of them, and 1,000 at most.
+func towns(sizes ...int) work {
 	lines := []string{"town: start without cache", "town: start", "town: append", "town: status after a record",
-		"town: page of listings", "town: heap", "town: peak memory"}
-	return work{name, func(b *bench) {
+		"town: page of listings", "town: heap", "town: memory that is no file's", "town: peak memory"}
+	return work{"towns", func(b *bench) {
 		for _, n := range sizes {
 			n = b.size(n)
-			dir := b.town(min(1+n/100, 1000), n)
+			people := min(1+n/100, 1000)
+			dir := b.town(people, n)
 			var cold, warm grown
 			b.child(&cold, "town", dir)
 			b.child(&warm, "town", dir)
+			check(os.RemoveAll(dir))
+			b.held = n
 			for i, values := range [][]float64{{cold.Start}, {warm.Start}, warm.Append, warm.Status, warm.Page} {
-				b.print(lines[i], n, "ms", values, nil)
+				b.print(lines[i], people, "ms", values, nil)
 			}
-			b.print(lines[5], n, "MB", []float64{warm.Heap}, nil)
-			b.print(lines[6], n, "MB", []float64{warm.Peak}, nil)
+			for i, megabytes := range []float64{warm.Heap, warm.Own, warm.Peak} {
+				b.print(lines[5+i], people, "MB", []float64{megabytes}, nil)
+			}
+			b.held = 0
 		}
 	}, slices.Repeat(lines, len(sizes))}
 }
@@ -51,7 +69,7 @@ func (b *bench) town(people, records int) string {
 	defer a.close()
 	s := a.view().State.People
 	a.node.Close()
-	rs := a.records()
+	rs := a.records(1)
 	last, teller := rs[0], &flood.Pen{Key: a.home.Device(), Last: rs[0]}
 	rs = nil
 	write := func(p *flood.Pen, kind string, body []byte) {
@@ -98,6 +116,7 @@ func visit(ctx context.Context, dir string) (out grown) {
 		out.Append = append(out.Append, millis(began))
 	})
 	out.Page = asked(b, client, api.ListingsR, api.ListingsQ{}, func() {})
+	out.Own = counter("/proc/self/status", "RssAnon:") / 1024
 	out.Heap, out.Peak = heap(), peakMemory()
 	return out
 }

@@ -20,6 +20,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"syscall"
 	"time"
@@ -36,6 +37,7 @@ import (
 type result struct {
 	Work  string  `json:"work"`
 	N     int     `json:"n,omitempty"`
+	Held  int     `json:"held,omitempty"` // records that were there before, where a work is done at several such sizes
 	Value float64 `json:"value"`
 	Unit  string  `json:"unit"`
 	Raw   float64 `json:"raw,omitempty"` // what is possible at most, in the same unit
@@ -51,6 +53,8 @@ type bench struct {
 	runs    int
 	small   bool
 	nth     int
+	held    int // see result
+	results []result
 	printed []string // the names of the lines of the work that is on
 }
 
@@ -62,8 +66,7 @@ type work struct {
 }
 
 var works = []work{
-	{"W1", func(b *bench) { b.catchUp(b.size(1000)) }, caughtUpLines("W1")},
-	{"W1 10k", func(b *bench) { b.catchUp(b.size(10000)) }, caughtUpLines("W1")},
+	{"W1", func(b *bench) { b.catchUp(b.size(10000)) }, caughtUpLines("W1")},
 	{"append", (*bench).appends, []string{"own write", "append at 10k against 1k"}},
 	{"proposals", (*bench).proposals, append([]string{"proposal and vote"}, caughtUpLines("W1 proposals")...)},
 	{"W2", (*bench).live, []string{"W2 p50", "W2 p99"}},
@@ -77,14 +80,15 @@ var works = []work{
 		"answer status", "answer proposals", "answer listings", "answer payments", "answer status after a record",
 	}, pageLines()...)},
 	{"idle", (*bench).idle, []string{"idle", "idle memory", "idle disk", "idle wire a minute"}},
-	growth("growth", 1e3, 1e4, 1e5),
+	{"crowd", (*bench).crowd, []string{"crowd: all have joined", "crowd: all have an item"}},
+	{"terms", (*bench).terms, []string{"change of tellers, the last against the first",
+		"start after changes of tellers", "start after changes of tellers memory"}},
+	towns(1e3, 1e4, 1e5, 1e6),
 	liars("floods", megabytes(1)),
 }
 
 // large are works too long to be in every run.
 var large = []work{
-	{"W1 100k", func(b *bench) { b.catchUp(b.size(100000)) }, caughtUpLines("W1")},
-	growth("million", 1e6),
 	liars("floods 10 MB", megabytes(10)),
 	liars("tiny acts", flood.Size{Records: 100000, Bytes: math.MaxInt}, tinyActs...),
 }
@@ -104,6 +108,7 @@ func main() {
 	only := flag.String("only", "", "one work, such as W2")
 	withLarge := flag.Bool("large", false, "also the works that take minutes each")
 	small := flag.Bool("small", false, "every work with a few items: shows that it runs, measures nothing")
+	plotTo := flag.String("plot", "", "a file for an SVG of how costs grow")
 	flag.StringVar(&profiles, "profiles", "", "a folder for profiles of the processor, of allocations and of blocking")
 	flag.DurationVar(&disk.slower, "sync", 0, "how much longer each sync of records takes")
 	flag.Parse()
@@ -119,8 +124,15 @@ func main() {
 	b := &bench{ctx: context.Background(), dir: dir, runs: *runs, small: *small}
 	all := works
 	for _, w := range works {
-		if slices.Contains([]string{"W1 10k", "append", "W2", "W3", "W4", "W6", "minuted"}, w.name) {
+		if slices.Contains([]string{"W1", "append", "W2", "W3", "W4", "W6", "minuted"}, w.name) {
 			all = append(all, onSlowDisk(w))
+		}
+	}
+	for _, held := range []int{1e3, 1e4, 1e5} {
+		for _, w := range works {
+			if slices.Contains([]string{"W1", "W2", "W3", "W4", "W5", "W6"}, w.name) {
+				all = append(all, holding(w, held))
+			}
 		}
 	}
 	if *withLarge || *only != "" || *small {
@@ -135,6 +147,9 @@ func main() {
 	}
 	if !ran {
 		check(fmt.Errorf("there is no work %q", *only))
+	}
+	if *plotTo != "" {
+		check(plot(*plotTo, b.results))
 	}
 }
 
@@ -180,12 +195,16 @@ func (b *bench) home() string {
 // print prints the medians of what was measured. Without raw, or without a
 // measure of it, there is no ratio.
 func (b *bench) print(work string, n int, unit string, values, raw []float64) {
-	r := result{Work: work, N: n, Unit: unit, Value: round(median(values)), Runs: len(values), Slow: disk.slower > 0}
+	r := result{Work: work, N: n, Held: b.held, Unit: unit, Value: round(median(values)), Runs: len(values),
+		Slow: disk.slower > 0}
+	if b.held > 0 && !strings.HasPrefix(work, "town") {
+		r.Work = grownLine(work)
+	}
 	if m := median(raw); m > 0 {
 		r.Raw, r.Ratio = round(m), round(median(values)/m)
 	}
 	check(json.NewEncoder(os.Stdout).Encode(r))
-	b.printed = append(b.printed, work)
+	b.printed, b.results = append(b.printed, work), append(b.results, r)
 }
 
 func median(values []float64) float64 { return quantile(values, 0.5) }
@@ -239,7 +258,10 @@ func write(p *peer, count, writers int) (took []float64) {
 func (b *bench) catchUp(n int) {
 	a := b.found()
 	defer a.close()
-	write(a, n, 1)
+	if b.held == 0 {
+		write(a, n, 1)
+	}
+	n = cmp.Or(b.held, n)
 	b.newcomers("W1", n, a, n)
 }
 
@@ -260,7 +282,7 @@ func (b *bench) appends() {
 func (b *bench) newcomers(work string, n int, a *peer, listings int) {
 	var all, first, wire, peak, files, syncs, raw []float64
 	for i := range b.runs {
-		raw = append(raw, a.rawCatchUp(b.home()))
+		raw = append(raw, a.rawCatchUp(b.home(), math.MaxInt))
 		dir := b.home()
 		code := a.invite()
 		var got caughtUp
@@ -330,9 +352,9 @@ func (b *bench) burst() {
 		peers := b.group(2)
 		began := time.Now()
 		write(peers[0], n, 4)
-		peers[1].await(func(v desk.Desk) bool { return v.State.Listings.Len() == n })
+		peers[1].await(func(v desk.Desk) bool { return v.State.Listings.Len() == b.held+n })
 		took = append(took, seconds(began))
-		raw = append(raw, peers[0].rawCatchUp(b.home()))
+		raw = append(raw, peers[0].rawCatchUp(b.home(), n))
 		closeAll(peers)
 	}
 	b.print("W3", n, "s", took, raw)
@@ -342,21 +364,21 @@ func (b *bench) burst() {
 // and meet.
 func (b *bench) difference() {
 	const each = 10
-	n := b.size(10000)
+	n := cmp.Or(b.held, b.size(10000))
 	peers := b.group(2)
 	defer closeAll(peers)
-	b.fill(peers[0], n)
+	b.fill(peers[0], n-b.held)
 	same(peers)
 	var took, kilobytes, raw []float64
-	for range b.runs {
+	for range 3 * b.runs { // each takes no time
 		for _, p := range peers {
 			p.net.Stop()
 			write(p, each, 1)
 		}
-		for _, p := range peers {
-			p.online()
-		}
+		peers[0].online()
+		peers[1].plug()
 		began := time.Now()
+		peers[1].start()
 		check(peers[1].net.Dial(b.ctx, peers[0].net.Addrs()[0]))
 		raw = append(raw, millis(began)) // connected: no node can be faster
 		same(peers)
@@ -380,22 +402,26 @@ func (b *bench) fill(p *peer, n int) {
 
 // start is W5: from the start of a process until it shows the first page.
 func (b *bench) start() {
-	n := b.size(10000)
+	n := cmp.Or(b.held, b.size(10000))
 	a := b.found()
-	b.fill(a, n)
+	b.fill(a, n-b.held)
 	a.close()
+	b.starts("W5", n, a.dir)
+}
+
+func (b *bench) starts(work string, n int, dir string) {
 	var took, memory, raw []float64
-	for range b.runs {
+	for range 3 * b.runs { // each takes no time
 		began := time.Now()
 		var peak float64
-		b.child(&peak, "read", a.dir)
+		b.child(&peak, "read", dir)
 		took, memory = append(took, millis(began)), append(memory, peak)
 		began = time.Now()
-		b.child(&peak, "open", a.dir)
+		b.child(&peak, "open", dir)
 		raw = append(raw, millis(began))
 	}
-	b.print("W5", n, "ms", took, raw)
-	b.print("W5 memory", n, "MB", memory, nil)
+	b.print(work, n, "ms", took, raw)
+	b.print(work+" memory", n, "MB", memory, nil)
 }
 
 // fanOut is W6: eight nodes, until all have what one writes.
@@ -414,7 +440,7 @@ func (b *bench) fanOut() {
 		began := time.Now()
 		write(peers[0], n, 4)
 		for _, p := range peers[1:] {
-			p.await(func(v desk.Desk) bool { return v.State.Listings.Len() == 2*n })
+			p.await(func(v desk.Desk) bool { return v.State.Listings.Len() == b.held+2*n })
 		}
 		burst = append(burst, seconds(began))
 		raw := peers[0].rawGossip(n, nodes-1)
@@ -567,8 +593,9 @@ func child(args []string) error {
 			return err
 		}
 		p.online()
-		if p.view().State.Listings.Len() == 0 {
-			return fmt.Errorf("there are no listings")
+		client := api.Direct(api.New(p.node, words.English, api.Process{}))
+		if page, err := api.Ask(ctx, client, api.ListingsR, api.ListingsQ{}); len(page.Listings) == 0 {
+			return fmt.Errorf("there are no listings: %w", err)
 		}
 		p.close()
 		return json.NewEncoder(os.Stdout).Encode(peakMemory())

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"strings"
 	"time"
 
 	"coop/crdt/member"
@@ -24,6 +25,10 @@ type peer struct {
 	store *store.Store
 	node  *node.Node
 	net   *p2p.Net // nil: offline
+
+	news     <-chan struct{} // it follows them all the time, as an open window does
+	listen   []string
+	unlisted bool
 }
 
 // openPeer opens the node of a home that has a co-op, or joins one, offline.
@@ -39,15 +44,18 @@ func (p *peer) open() (err error) {
 	if p.store, err = openStore(p.home.StoreDir(), true); err != nil {
 		return err
 	}
-	cfg := node.Config{Home: p.home, Store: p.store, Now: time.Now, Log: quietLog(), Agent: "bench"}
+	cfg := node.Config{Home: p.home, Store: p.store, Now: time.Now, Log: quietLog(), Agent: "bench",
+		Unlisted: p.unlisted}
 	if _, err := rand.Read(cfg.Seed[:]); err != nil {
 		return err
 	}
-	p.node, err = node.Open(cfg)
+	if p.node, err = node.Open(cfg); err == nil {
+		p.news, err = p.node.Follow(context.Background())
+	}
 	return err
 }
 
-// found founds a co-op.
+// found founds a co-op, with as many listings as the work is to find.
 func (b *bench) found() *peer {
 	dir := b.home()
 	home, err := keys.Open(dir)
@@ -60,31 +68,53 @@ func (b *bench) found() *peer {
 	check(s.Close())
 	p := &peer{dir: dir, home: home}
 	check(p.open())
+	b.fill(p, b.held)
 	return p
 }
 
 // joiner prepares a node that will join with a code.
-func joiner(dir, code, name string) *peer {
-	home, err := keys.Open(dir)
+func joiner(dir, code, name string) *peer { return (&peer{dir: dir}).joining(code, name) }
+
+func (p *peer) joining(code, name string) *peer {
+	var err error
+	p.home, err = keys.Open(p.dir)
 	check(err)
-	_, err = start.Join(home, start.JoinAs{Code: code, As: name}, time.Now())
+	_, err = start.Join(p.home, start.JoinAs{Code: code, As: name}, time.Now())
 	check(err)
-	p := &peer{dir: dir, home: home}
 	check(p.open())
 	return p
 }
 
 // online starts the network of a peer.
 func (p *peer) online() {
+	p.plug()
+	p.start()
+}
+
+func (p *peer) start() {
+	check(p.net.Start())
+	if p.listen == nil { // a node keeps its port
+		for _, a := range p.net.Addrs() {
+			a, _, _ = strings.Cut(a, "/p2p/")
+			p.listen = append(p.listen, a)
+		}
+	}
+}
+
+// plug gives a peer a network, which neither listens nor calls yet.
+func (p *peer) plug() {
+	listen := p.listen
+	if listen == nil {
+		listen = []string{"127.0.0.1:0"}
+	}
 	secrets := p.home.Secrets()
 	var err error
 	p.net, err = p2p.New(context.Background(), p2p.Config{
-		Seed: secrets.Transport, Secret: secrets.Network, Handler: p.node, Listen: []string{"127.0.0.1:0"},
+		Seed: secrets.Transport, Secret: secrets.Network, Handler: p.node, Listen: listen,
 		Log: quietLog(), Addrs: p.node.KnownAddrs,
 	})
 	check(err)
 	check(p.node.Attach(p.net))
-	check(p.net.Start())
 }
 
 // invite returns a code for one more person, who finds this peer online.
@@ -131,15 +161,12 @@ const waitMax = 2 * time.Minute
 
 // await returns as soon as what a peer shows is as wanted.
 func (p *peer) await(wanted func(desk.Desk) bool) {
-	ctx, cancel := context.WithTimeout(context.Background(), waitMax)
-	defer cancel()
-	news, err := p.node.Follow(ctx)
-	check(err)
+	over := time.After(waitMax)
 	for tick := time.NewTicker(10 * time.Millisecond); !wanted(p.view()); {
 		select {
-		case <-news:
+		case <-p.news:
 		case <-tick.C: // what no record tells, such as being let in
-		case <-ctx.Done():
+		case <-over:
 			check(fmt.Errorf("%s did not come to it in %s", p.dir, waitMax))
 		}
 	}
@@ -180,28 +207,30 @@ func (b *bench) group(n int) []*peer {
 	return peers
 }
 
-// seat makes all peers members and tellers.
-func (b *bench) seat(peers []*peer) {
-	decide := func(members int, effect string) {
-		id := peers[0].does(wish.OpenProposal{Title: "Go on", Effects: []string{effect}})
-		for _, p := range peers[:members] {
-			p.await(func(v desk.Desk) bool { return v.State.Proposals.Proposals.Has(id) })
-			if _, err := p.node.Do(b.ctx, wish.Vote{Proposal: id.String(), Option: "yes"}); err != nil {
-				break // it passed already
-			}
+// decide has the first of some members propose an effect, and all say yes.
+func (b *bench) decide(members []*peer, effect string) {
+	id := members[0].does(wish.OpenProposal{Title: "Go on", Effects: []string{effect}})
+	for _, p := range members {
+		p.await(func(v desk.Desk) bool { return v.State.Proposals.Proposals.Has(id) })
+		if _, err := p.node.Do(b.ctx, wish.Vote{Proposal: id.String(), Option: "yes"}); err != nil {
+			break // it passed already
 		}
 	}
+}
+
+// seat makes all peers members and tellers.
+func (b *bench) seat(peers []*peer) {
 	tellers := "tellers:Ana"
 	for i := range peers[1:] {
 		name := fmt.Sprint("Bo ", i+1)
-		decide(i+1, "members:"+name)
+		b.decide(peers[:i+1], "members:"+name)
 		peers[0].await(func(v desk.Desk) bool {
 			m, err := desk.FindMember(v.State, name)
 			return err == nil && m.Status == member.StatusMember
 		})
 		tellers += "," + name
 	}
-	decide(len(peers), tellers)
+	b.decide(peers, tellers)
 	for _, p := range peers {
 		p.await(func(v desk.Desk) bool { return len(v.State.Minuted.People.Tellers) == len(peers) })
 	}

@@ -108,10 +108,11 @@ func (r *raw) Next(replica.SessionID) (wire.Message, bool) {
 	return m, true
 }
 
-// records returns all records of a peer.
-func (p *peer) records() (rs []*record.Record) {
-	for i := range p.store.Count() {
-		r, err := p.store.Record(i)
+// records returns the last records of a peer, as far as it has so many.
+func (p *peer) records(n int) (rs []*record.Record) {
+	from := store.Ahead{Store: p.store}
+	for i := max(0, p.store.Count()-n); i < p.store.Count(); i++ {
+		r, err := from.Record(i)
 		check(err)
 		rs = append(rs, r)
 	}
@@ -131,10 +132,10 @@ func frames(rs []*record.Record) (ms []wire.Message) {
 	return ms
 }
 
-// rawCatchUp returns how many seconds all records of a peer need from one store
+// rawCatchUp returns how many seconds the last n records of a peer need from one store
 // to another: connected, streamed, checked, synced, but not folded.
-func (p *peer) rawCatchUp(dir string) float64 {
-	rs := p.records()
+func (p *peer) rawCatchUp(dir string, n int) float64 {
+	rs := p.records(n)
 	a, b := newRaw(dir+"a", 1), newRaw(dir+"b", 2)
 	defer a.close()
 	defer b.close()
@@ -163,7 +164,7 @@ func (r *raw) await(n int, atMost time.Duration) bool {
 // rawGossip returns how many milliseconds each of n records needs to be stored
 // by one, published, and stored by so many others, who are all connected.
 func (p *peer) rawGossip(n, others int) (took []float64) {
-	rs := p.records()
+	rs := p.records(n + 16) // some are for gossip to find its way
 	a := newRaw(p.dir+"raw0", 1)
 	defer a.close()
 	group := []*raw{a}
@@ -213,7 +214,7 @@ func awaitAll(group []*raw) bool {
 
 // rawWrites returns how many milliseconds each of n synced writes takes.
 func (p *peer) rawWrites(n int) (took []float64) {
-	rs := p.records()
+	rs := p.records(n)
 	s, err := openStore(p.dir+"raw", false)
 	check(err)
 	defer os.RemoveAll(p.dir + "raw")

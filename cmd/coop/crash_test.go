@@ -355,7 +355,11 @@ func (h harm) oneChain(home string) {
 	}
 	defer s.Close()
 	last := map[record.Key]*record.Record{}
-	err = s.Headers(func(pos int, raw store.Raw) error {
+	all := make([]int, s.Count())
+	for i := range all {
+		all[i] = i
+	}
+	err = s.Read(all, func(pos int, raw store.Raw) error {
 		r, err := raw.Record()
 		if err != nil {
 			return err

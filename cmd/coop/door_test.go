@@ -151,9 +151,8 @@ func (l *lan) holdsNothing(home string, secrets ...string) {
 	if err != nil {
 		l.t.Fatal(err)
 	}
-	held := 0
-	if err := s.Headers(func(int, store.Raw) error { held++; return nil }); err != nil || held > 0 {
-		l.t.Errorf("%s holds %d records, %v", home, held, err)
+	if held := s.Count(); held > 0 {
+		l.t.Errorf("%s holds %d records", home, held)
 	}
 	s.Close()
 	h.Close()

@@ -80,7 +80,7 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
-		return nil, usage("%v", err)
+		return nil, hinted(usage("%v", err), "is the stick plugged in, and is this its folder?")
 	}
 	for _, f := range entries {
 		path := filepath.Join(dir, f.Name())

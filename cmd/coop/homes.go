@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -32,13 +33,18 @@ type neighbours struct {
 
 	mu     sync.Mutex
 	failed map[string]error // why a home could not be opened, by folder; guarded by mu
+	died   error            // why the first node ended that had run; guarded by mu
 }
 
 func (t *terminal) withNeighbours(ctx context.Context, f network, live func(*neighbours) error) error {
 	n := &neighbours{ctx: ctx, t: t, f: f, failed: map[string]error{}}
 	t.beside = n
-	defer n.lives.Wait()
-	return live(n)
+	err := live(n)
+	n.lives.Wait()
+	if n.all && err == nil {
+		return n.died
+	}
+	return err
 }
 
 // begins says which home opens without a question; "": the person chooses.
@@ -89,6 +95,7 @@ func (n *neighbours) open(ctx context.Context, dir, passphrase string) (string, 
 	select {
 	case a := <-address:
 		n.fails(dir, nil)
+		n.lives.Go(func() { n.ended(dir, <-ended) })
 		return a, nil
 	case err := <-ended:
 		n.fails(dir, err)
@@ -148,6 +155,18 @@ func (n *neighbours) start(dir string) (out isReady, err error) {
 	peers, err := api.Ask(n.ctx, api.Dial(keys.Socket(dir)), api.PeersR, api.Nothing{})
 	out.Addrs = peers.Addrs
 	return out, err
+}
+
+// ended says that a node has stopped by an error, while others may go on.
+func (n *neighbours) ended(dir string, why error) {
+	if why == nil {
+		return
+	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.died = cmp.Or(n.died, why)
+	n.t.note("! %s runs no more", dir)
+	n.t.warn(&api.AsError(why).Said)
 }
 
 func (n *neighbours) fails(dir string, why error) {

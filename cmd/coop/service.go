@@ -106,6 +106,11 @@ func serviceCmd(t *terminal) *cobra.Command {
 			}
 			runs := map[bool]string{true: "runs, and will", false: "will run"}[s.systemd]
 			t.note("✓ the node %s at each login; its window opens with `coop`", runs)
+			for _, h := range (&neighbours{t: t}).taken() {
+				if s.home == allHomes && keys.WantsPassphrase(h.Dir) {
+					t.note("! not that of %s: nobody types its passphrase then", h.Dir)
+				}
+			}
 			return nil
 		},
 	}, &cobra.Command{

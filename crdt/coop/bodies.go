@@ -109,9 +109,9 @@ func (c *Coop) Lacking() (ids []record.ID) {
 // fitsBodies reports whether the same of the first records are hollow here as in a history that was just read.
 func (c Contents) fitsBodies(h *history.History, records int) bool {
 	count := 0
-	for ref := range history.Ref(records) {
-		if n := h.At(ref); n.Hollow {
-			if count++; !c.hollow.Has(byOwner(n)) {
+	for _, ref := range h.Hollow() {
+		if int(ref) < records {
+			if count++; !c.hollow.Has(byOwner(h.At(ref))) {
 				return false
 			}
 		}
@@ -147,13 +147,13 @@ func (c *Coop) unfold(doc record.ID) []history.Ref {
 		c.noteVoid(ref, false)
 	}
 	c.library.Forget(doc)
-	c.contents.Listings.Delete(doc)
+	c.unlist(doc)
 	c.contents.Comments.Delete(doc)
 	return refs
 }
 
 // Fill takes the bodies of those of some records that are held hollow and are not erased. Their documents are judged
-// anew: a later edit may count only now. It returns how many records were judged, which is what it cost.
+// anew: a later edit may count only now. It returns what that cost: how many records were judged, and how many KiB.
 func (c *Coop) Fill(rs []*record.Record) (judged int) {
 	var refs []history.Ref
 	docs := map[record.ID]bool{}
@@ -173,8 +173,10 @@ func (c *Coop) Fill(rs []*record.Record) (judged int) {
 	}
 	slices.Sort(refs)
 	refs = slices.Compact(refs)
+	lenBytes := 0
 	for _, ref := range refs {
 		c.foldContent(ref)
+		lenBytes += c.h.At(ref).BodyLen
 	}
-	return len(refs)
+	return len(refs) + lenBytes>>10
 }

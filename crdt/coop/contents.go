@@ -2,6 +2,7 @@ package coop
 
 import (
 	"io"
+	"iter"
 	"maps"
 	"slices"
 
@@ -21,12 +22,16 @@ type Contents struct {
 	Texts    table.Table[record.ID, proposal.Text]
 	Problems table.Table[record.ID, Problem]
 	Erased   table.Table[record.ID, record.ID] // those of Acts.Erasures that are final
+	Catalog  listing.Catalog                   // of Listings
 
 	hollow index // records without a body, by their owner
 	void   index // edits that can be erased and do not count, by the document that they name
 }
 
-func (c *Contents) tables() []table.Any {
+func (c *Contents) tables() []table.Any { return append(c.agreed(), &c.Catalog.Table) }
+
+// agreed are the tables that are the same on all nodes, whatever libraries these were built with.
+func (c *Contents) agreed() []table.Any {
 	return []table.Any{&c.Listings, &c.Comments, &c.Texts, &c.Problems, &c.Erased, &c.hollow, &c.void}
 }
 
@@ -41,7 +46,7 @@ func (c Contents) clone() Contents {
 }
 
 func (c Contents) writeTo(w io.Writer) {
-	for _, t := range c.tables() {
+	for _, t := range c.agreed() {
 		write(w, t)
 	}
 }
@@ -66,7 +71,7 @@ func (c *Coop) foldContent(ref history.Ref) {
 		c.contents.Problems.Put(n.ID, p)
 		c.noteVoid(ref, true)
 	case document.Creates(n.Kind):
-		c.contents.show(c.library, doc)
+		c.show(doc)
 	default:
 		c.edited[doc] = true
 	}
@@ -76,23 +81,53 @@ func (c *Coop) foldContent(ref history.Ref) {
 // read once for all that came together.
 func (c *Coop) showEdited() {
 	for _, doc := range record.SortIDs(slices.Collect(maps.Keys(c.edited))) {
-		c.contents.show(c.library, doc)
+		c.unlist(doc)
+		c.show(doc)
 	}
 	clear(c.edited)
 }
 
-// show puts what a document says into its row.
-func (c Contents) show(library *document.Library, doc record.ID) {
-	v, ok := library.Value(doc)
+// show puts what a document says into its row. A listing must have none.
+func (c *Coop) show(doc record.ID) {
+	v, ok := c.library.Value(doc)
 	if !ok {
 		return
 	}
 	switch v.Schema {
 	case listing.SchemaName:
-		c.Listings.Put(doc, listing.FromValue(doc, v))
+		l := listing.FromValue(doc, v)
+		c.contents.Listings.Put(doc, l)
+		for _, p := range c.places(&l) {
+			c.contents.Catalog.Put(p, true)
+		}
 	case listing.CommentSchemaName:
-		c.Comments.Put(doc, listing.CommentFromValue(doc, v))
+		c.contents.Comments.Put(doc, listing.CommentFromValue(doc, v))
 	case proposal.TextSchemaName:
-		c.Texts.Put(doc, proposal.TextFromValue(doc, v))
+		c.contents.Texts.Put(doc, proposal.TextFromValue(doc, v))
+	}
+}
+
+// unlist takes a listing out, if there is one.
+func (c *Coop) unlist(doc record.ID) {
+	if l, ok := c.contents.Listings.Get(doc); ok {
+		c.contents.Listings.Delete(doc)
+		for _, p := range c.places(&l) {
+			c.contents.Catalog.Delete(p)
+		}
+	}
+}
+
+func (c *Coop) places(l *listing.Listing) []listing.Place {
+	return c.sorter.Places(l, c.h.At(c.find(l.ID)).Time)
+}
+
+// Shelf walks the listings of one.
+func (c Contents) Shelf(on listing.Shelf) iter.Seq[listing.Listing] {
+	return func(yield func(listing.Listing) bool) {
+		for p := range c.Catalog.Behind(listing.Place{Shelf: on}) {
+			if l, _ := c.Listings.Get(p.ID); !yield(l) {
+				return
+			}
+		}
 	}
 }

@@ -35,6 +35,7 @@ type Coop struct {
 	h        *history.History
 	library  *document.Library
 	contents Contents
+	sorter   *listing.Sorter
 	edited   map[record.ID]bool // documents whose rows in contents are older than their last edit
 	erasures int                // how many the courses had when contents last followed them
 
@@ -61,11 +62,16 @@ type Coop struct {
 }
 
 // New returns an empty co-op. The first record added must found it.
-func New(load Source) *Coop {
+func New(load Source) *Coop { return on(history.New(admission), load) }
+
+var admission = history.Rules{Introduces: Introduces, Content: document.Erasable}
+
+// on returns a co-op that has folded nothing of a history.
+func on(h *history.History, load Source) *Coop {
 	c := &Coop{
 		bodies:   bodies{source: load, unstored: map[history.Ref]*record.Record{}},
-		h:        history.New(history.Rules{Introduces: Introduces, Content: document.Erasable}),
-		contents: newContents(), edited: map[record.ID]bool{},
+		h:        h,
+		contents: newContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
 		cardOf: map[record.Key]record.Key{}, cards: map[record.Key]int{},
 		course: &course{}, reseats: map[record.ID][]*reseat{}, anchors: map[record.ID][]record.ID{},
 		holds: map[record.ID]record.ID{}, reseatsBy: map[record.Key][]history.Ref{},

@@ -3,6 +3,7 @@ package coop_test
 import (
 	"bytes"
 	"fmt"
+	"strings"
 	"testing"
 
 	"coop/crdt/coop"
@@ -22,7 +23,7 @@ func typing(doc record.ID, at int, s string) []byte {
 
 // has stores the bodies that came or went, and reports whether a word stands in the records or the cache.
 func (d *desk) has(word string) bool {
-	cache := d.c.Snapshot()
+	cache := cached(d.c).Fold
 	d.c.StoreBodies(func(changed map[history.Ref]*record.Record) error {
 		for ref, r := range changed {
 			d.held[ref] = r
@@ -50,7 +51,7 @@ func TestErase(t *testing.T) {
 
 	minute(ana.pull(dora, ben))
 	ana.pull(phone)
-	whole, cache := append([]*record.Record{}, ana.held...), ana.c.Snapshot()
+	whole, cache := append([]*record.Record{}, ana.held...), coop.Stored{Fold: cached(ana.c).Fold}
 	equal(t, "there after them", ana.has("secret"), false)
 	equal(t, "the other listing", ana.has("Eggs"), true)
 	equal(t, "bodies that are taken again", ana.c.Fill(whole), 0)
@@ -172,4 +173,16 @@ func TestTroubleGoesWithErased(t *testing.T) {
 	ana.act(coop.KindErase, erasing(id))
 	after, _ := ana.c.Troubles()
 	equal(t, "further records, before and after", [2]int{before[0].More, after[0].More}, [2]int{1, 0})
+}
+
+// What a late body costs counts the bytes of its document, not only the records.
+func TestFillCountsBytes(t *testing.T) {
+	_, ana, _, _, dora, _ := village(t)
+	id := dora.offer("Eggs")
+	dora.act(document.KindEdit, typing(id, 0, strings.Repeat("a", 9<<10)))
+	ana.pull(dora)
+	dora.act(document.KindEdit, typing(id, 0, "late"))
+	late := dora.held[len(dora.held)-1]
+	ana.add(late.Erase())
+	equal(t, "cost", ana.c.Fill([]*record.Record{late}), 3+9)
 }

@@ -19,20 +19,12 @@ func FuzzRestore(f *testing.F) {
 	ana.act(member.KindInvite, member.NewInvite(key("code").Public(), 2, 0, false))
 	minute(ana, ben)
 	f.Add([]byte{})
-	f.Add(ana.c.Snapshot())
+	f.Add(cached(ana.c).Fold)
 	held := ana.held
 	f.Fuzz(func(t *testing.T, snapshot []byte) {
-		graph := func(admit func(*record.Record) error) error {
-			for _, r := range held {
-				if err := admit(r); err != nil {
-					return err
-				}
-			}
-			return nil
-		}
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		c, n, err := coop.Restore(func(ref history.Ref) *record.Record { return held[ref] }, snapshot, nil, graph)
+		c, n, err := coop.Restore(coop.Stored{Load: func(ref history.Ref) *record.Record { return held[ref] }, Records: len(held), Fold: snapshot})
 		runtime.ReadMemStats(&after)
 		if took := after.TotalAlloc - before.TotalAlloc; took > 64<<20+uint64(256*len(snapshot)) {
 			t.Errorf("a snapshot of %d bytes takes %d of memory", len(snapshot), took)

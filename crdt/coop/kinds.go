@@ -89,10 +89,6 @@ func isAct(kind string) bool { return kinds[kind].place <= apart }
 // isContent reports whether records of a kind make or change a document.
 func isContent(kind string) bool { return kinds[kind].place == content }
 
-// NeedsBody reports whether Restored records of a kind must come with their
-// body: the graph itself reads it.
-func NeedsBody(kind string) bool { return kinds[kind].introduces != nil }
-
 // Introduces returns whose keys a record brings, having checked the signatures of its cards.
 func Introduces(r *record.Record) []history.Introduction {
 	if of := kinds[r.Kind].introduces; of != nil {

@@ -468,30 +468,33 @@ func TestRestore(t *testing.T) {
 				continue
 			}
 			held := rs[:i+1]
-			snapshot, want := running.Snapshot(), running.State().Digest()
-			if got := fold(t, held).Snapshot(); !bytes.Equal(got, snapshot) {
+			caches, want := cached(running), running.State().Digest()
+			graph, snapshot := caches.Graph, caches.Fold
+			if got := cached(fold(t, held)).Fold; !bytes.Equal(got, snapshot) {
 				t.Errorf("seed %d: after %d records the snapshot of a fresh fold has other bytes", seed, i+1)
 			}
 			more := rs[:i+1+random.IntN(len(rs)-i)]
 			for _, test := range []struct {
 				name     string
-				snapshot []byte
+				snapshot coop.Stored
 				restored int
 			}{
-				{"whole", snapshot, i + 1},
-				{"none", nil, 0},
-				{"cut off", snapshot[:random.IntN(len(snapshot))], 0},
-				{"longer", append(slices.Clone(snapshot), 0), 0},
+				{"whole", caches, i + 1},
+				{"none", coop.Stored{}, 0},
+				{"no graph", coop.Stored{Fold: snapshot}, 0},
+				{"graph cut off", coop.Stored{Graph: graph[:random.IntN(len(graph))], Fold: snapshot}, 0},
+				{"cut off", coop.Stored{Graph: graph, Fold: snapshot[:random.IntN(len(snapshot))]}, 0},
+				{"longer", coop.Stored{Graph: graph, Fold: append(slices.Clone(snapshot), 0)}, 0},
 			} {
 				c, n := restore(t, held, test.snapshot, running.Minutes().Anchors())
 				if n != test.restored || c.State().Digest() != want {
 					t.Errorf("seed %d: restored %d of %d records from a snapshot (%s): another state", seed, n, i+1, test.name)
 				}
-				if got := c.Snapshot(); !bytes.Equal(got, snapshot) {
+				if got := cached(c).Fold; !bytes.Equal(got, snapshot) {
 					t.Errorf("seed %d: a snapshot (%s) of what was restored has other bytes", seed, test.name)
 				}
 				ahead, _ := restore(t, more, test.snapshot, running.Minutes().Anchors())
-				if whole := fold(t, more); ahead.State().Digest() != whole.State().Digest() || !bytes.Equal(ahead.Snapshot(), whole.Snapshot()) {
+				if whole := fold(t, more); ahead.State().Digest() != whole.State().Digest() || !bytes.Equal(cached(ahead).Fold, cached(whole).Fold) {
 					t.Errorf("seed %d: restored from a snapshot (%s) of %d of %d records: another state", seed, test.name, i+1, len(more))
 				}
 			}
@@ -508,13 +511,13 @@ func TestRestoreOthers(t *testing.T) {
 	_, all := live(t, 7, 80)
 	want := fold(t, all).State().Digest()
 	_, others := live(t, 8, 60)
-	later := fold(t, all).Snapshot()
-	later[1]++ // the number of its version, behind the head of an array
-	for name, snapshot := range map[string][]byte{
+	later := cached(fold(t, all))
+	later.Fold[1]++ // the number of its version, behind the head of an array
+	for name, snapshot := range map[string]coop.Stored{
 		"another version":            later,
-		"another co-op":              fold(t, others).Snapshot(),
-		"the same in another order":  fold(t, shuffled(all, 5)).Snapshot(),
-		"more records than are held": fold(t, all).Snapshot(),
+		"another co-op":              cached(fold(t, others)),
+		"the same in another order":  cached(fold(t, shuffled(all, 5))),
+		"more records than are held": cached(fold(t, all)),
 	} {
 		held, want := all, want
 		if name == "more records than are held" {
@@ -534,7 +537,7 @@ func TestRestoreOthers(t *testing.T) {
 func TestRestoreBeforeAnchor(t *testing.T) {
 	_, ds := street(t)
 	ana := ds[0]
-	early, covers := ana.c.Snapshot(), len(ana.held)
+	early, covers := cached(ana.c), len(ana.held)
 	ana.decide(ds[1:], proposal.Effect{Kind: proposal.EffectTellers, Keys: []record.Key{ana.device()}})
 	minute(ds...)
 	ana.pay(ana.w.id, 10)
@@ -546,4 +549,38 @@ func TestRestoreBeforeAnchor(t *testing.T) {
 		equal(t, fmt.Sprintf("with %d anchors restored", stored), n, want)
 		equal(t, "digest", c.State().Digest(), ana.c.State().Digest())
 	}
+}
+
+// TestRestoreReadsLittle: with both caches a start loads a few records, however many there are.
+func TestRestoreReadsLittle(t *testing.T) {
+	_, ds := found(t, "Ana")
+	for i := range 1000 {
+		ds[0].offer(fmt.Sprint("Article ", i))
+	}
+	s, loaded := cached(ds[0].c), 0
+	s.Records, s.Load = len(ds[0].held), func(ref history.Ref) *record.Record { loaded++; return ds[0].held[ref] }
+	c, n, err := coop.Restore(s)
+	if err != nil || n != s.Records || loaded > 16 || c.Work().Folded > 0 {
+		t.Errorf("%d of %d records restored, %d loaded, %d folded: %v", n, s.Records, loaded, c.Work().Folded, err)
+	}
+}
+
+// TestCatalog: it has each listing where it belongs, and nothing else, whatever was edited and erased.
+func TestCatalog(t *testing.T) {
+	_, ds := found(t, "Ana")
+	ana, ids := ds[0], map[string]record.ID{}
+	for _, title := range []string{"Zucchini", "Brot 10", "Äpfel", "brot 9", "Birnen", "Eggs"} {
+		ids[title] = ana.offer(title)
+	}
+	ana.act(document.KindEdit, document.Edit{Doc: ids["Zucchini"], Ops: []document.Op{document.Put("title", "Aal"), document.PutInt("expires", 5)}}.Encode())
+	ana.act(coop.KindErase, erasing(ids["Eggs"]))
+	titles := func(on listing.Shelf) (all []string) {
+		for l := range ana.c.State().Shelf(on) {
+			all = append(all, l.Title)
+		}
+		return all
+	}
+	equal(t, "by title", fmt.Sprint(titles(listing.ByTitle)), "[Aal Äpfel Birnen brot 9 Brot 10]")
+	equal(t, "with an end", fmt.Sprint(titles(listing.Ending)), "[Aal]")
+	equal(t, "places", ana.c.State().Catalog.Len(), 2*5+1)
 }

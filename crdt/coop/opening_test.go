@@ -3,6 +3,7 @@ package coop_test
 import (
 	"testing"
 
+	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -52,10 +53,10 @@ func TestOpening(t *testing.T) {
 	b.act(ledger.KindTransfer, transfer(ana.id(), 3000))
 	sync(ana, b, eve, mal)
 	same(ana, b, eve, mal)
-	c, n := restore(t, ana.held, ana.c.Snapshot(), ana.c.Minutes().Anchors())
+	c, n := restore(t, ana.held, cached(ana.c), ana.c.Minutes().Anchors())
 	equal(t, "restored from a snapshot", n, len(ana.held))
 	equal(t, "the state from a snapshot", c.State().Digest(), ana.c.State().Digest())
-	c, _ = restore(t, ana.held, nil, ana.c.Minutes().Anchors())
+	c, _ = restore(t, ana.held, coop.Stored{}, ana.c.Minutes().Anchors())
 	equal(t, "the state folded anew", c.State().Digest(), ana.c.State().Digest())
 }
 

@@ -251,14 +251,9 @@ func TestTakenBack(t *testing.T) {
 func (d *desk) restart() *desk {
 	d.w.t.Helper()
 	again := &desk{w: d.w, who: d.who, name: d.name + " restarted", key: d.key, held: slices.Clone(d.held)}
-	c, n, err := coop.Restore(again.load, d.c.Snapshot(), d.c.Minutes().Anchors(), func(admit func(*record.Record) error) error {
-		for _, r := range again.held {
-			if err := admit(r); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	s := cached(d.c)
+	s.Load, s.Records, s.Anchors = again.load, len(again.held), d.c.Minutes().Anchors()
+	c, n, err := coop.Restore(s)
 	if err != nil || n != len(d.held) {
 		d.w.t.Fatalf("%s restarts with %d of %d records: %v", d.name, n, len(d.held), err)
 	}

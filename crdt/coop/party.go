@@ -45,9 +45,10 @@ func (c *Coop) Party(cl Claim) Party {
 	if c.h.Len() == 0 {
 		return Party{}
 	}
+	byCard := cl.card != nil && !c.introduced(cl.Device) // else it is taken whoever signed that
 	for _, a := range []*Acts{c.minuted, c.layer, cmp.Or(c.lenient, c.layer)} {
 		d, ok := a.People.Devices.Get(cl.Device)
-		if !ok && cl.card != nil {
+		if byCard {
 			d.Member, ok = a.People.Persons.Get(cl.card.Member)
 		}
 		if ok && c.minuted.People.Members.Has(d.Member) {
@@ -99,7 +100,7 @@ const (
 // Toll is what it takes for a record to be taken.
 type Toll struct {
 	Weight int64 // beyond the record's length, in bytes
-	Excess bool  // it has by a fork what one chain may not have: another person must vouch for it
+	Excess bool  // it has by a fork what one chain may not have: its own person can vouch for very few such
 }
 
 // Toll returns that of a record whose past is held.

@@ -82,7 +82,7 @@ func TestNonsense(t *testing.T) {
 			s.Ledger.CheckZero()
 			agreed(t, s)
 			same(by, &desk{w: by.w, name: "a refold", c: fold(t, shuffled(by.held, 9))})
-			restored, n := restore(t, by.held, by.c.Snapshot(), nil)
+			restored, n := restore(t, by.held, cached(by.c), nil)
 			if n != len(by.held) || restored.State().Digest() != s.Digest() {
 				t.Error("restored, it is another state")
 			}

@@ -22,9 +22,10 @@ type course struct {
 	opening *Acts // as it was when the open epoch began, to go back to
 	records int   // that are minuted; it is right for the last course
 
-	by    *reseat // that began it; nil: the founding did
-	below *course
-	took  []record.ID // acts that were final on the course below, behind where this one goes on
+	by     *reseat // that began it; nil: the founding did
+	below  *course
+	took   []record.ID // acts that were final on the course below, behind where this one goes on,
+	tookTo history.Ref // up to this leader
 
 	asOf      map[history.Ref]*Acts // behind committed leaders, as far as somebody asked
 	voters    map[history.Ref]int   // how many members there were behind committed leaders, as far as they were folded
@@ -61,7 +62,7 @@ type Reseating struct {
 
 func newCourse(m *minutes.Minutes, begins *Acts) *course {
 	return &course{minutes: m, minuted: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
-		judged: history.None,
+		judged: history.None, tookTo: history.None,
 		voters: map[history.Ref]int{m.Last(): len(begins.People.Voters())}}
 }
 
@@ -131,7 +132,7 @@ func (c *Coop) settleCourses() (moved, anew bool) {
 		moved, anew = moved || m, anew || taken
 		next := c.follow(l)
 		if above := c.courses[i+1:]; next != nil && len(above) > 0 && above[0].by == next {
-			above[0].took = c.actsSince(l, next)
+			c.noteTaken(above[0])
 			continue
 		}
 		c.courses = c.courses[:i+1]
@@ -320,7 +321,8 @@ func (c *Coop) begun(below *course, r *reseat) *course {
 	m := minutes.Reseat(below.minutes, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
 	c.holdStored(m, r.id)
 	l := newCourse(m, c.reseated(below, r))
-	l.by, l.below, l.took = r, below, c.actsSince(below, r)
+	l.by, l.below = r, below
+	c.noteTaken(l)
 	return l
 }
 
@@ -407,15 +409,20 @@ func (c *Coop) reseat(id record.ID) *reseat {
 	return nil
 }
 
-// actsSince returns the acts of a course behind where a re-seating goes on that were
-// final for somebody who had not heard of it.
-func (c *Coop) actsSince(l *course, r *reseat) (acts []record.ID) {
-	for _, ref := range l.minutes.Since(c.find(r.After), r.ref) {
+// noteTaken finds the acts behind where a course goes on that were final below for somebody who had not heard of its
+// re-seating. Old tellers who have go on acking, and what that brings in was final for nobody. It costs what is new.
+func (c *Coop) noteTaken(l *course) {
+	below, after := l.below.minutes, c.find(l.by.After)
+	last := below.LastWithout(after, l.by.ref)
+	if _, stands := below.Place(l.tookTo); !stands || !c.h.InPast(l.tookTo, last) {
+		l.took, l.tookTo = nil, after
+	}
+	for _, ref := range below.Between(l.tookTo, last) {
 		if n := c.h.At(ref); isAct(n.Kind) {
-			acts = append(acts, n.ID)
+			l.took = append(l.took, n.ID)
 		}
 	}
-	return acts
+	l.tookTo = last
 }
 
 // Place returns the number of the batch of the minutes a record is in, counted

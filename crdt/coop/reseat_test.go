@@ -72,9 +72,9 @@ func (d *desk) everywhere() {
 		}
 	}
 	same(d, d.restart())
-	bare, _ := restore(t, d.held, nil, d.c.Minutes().Anchors())
+	bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
 	equal(t, "state from the stored anchors", bare.State().Digest(), want.Digest())
-	equal(t, "snapshot from the stored anchors", string(bare.Snapshot()), string(d.c.Snapshot()))
+	equal(t, "snapshot from the stored anchors", string(cached(bare).Fold), string(cached(d.c).Fold))
 	_, audited, err := coop.Audit(d.c.Evidence("ledger"))
 	if err != nil {
 		t.Fatal(err)
@@ -555,7 +555,7 @@ func TestReseatOfCaptured(t *testing.T) {
 		}
 		equal(t, d.name+": it counts", d.problem(id), "")
 		equal(t, d.name+": paid", d.c.State().InMinutes(paid), true)
-		bare, _ := restore(t, d.held, nil, d.c.Minutes().Anchors())
+		bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
 		equal(t, d.name+": from the stored anchors", bare.State().Digest(), d.c.State().Digest())
 		same(d, d.restart())
 	}
@@ -661,4 +661,29 @@ func TestReseatsOfOneChain(t *testing.T) {
 	refuse(t, fmt.Sprint(eve.c.Try(eve.device(), member.KindReseat, body)), "reseat/too-many")
 	refuse(t, eve.problem(eve.write(member.KindReseat, body)), "reseat/too-many")
 	ds[5].pull(eve).act(member.KindReseat, body)
+}
+
+// The only teller was put out of office and goes on without a word of that: each of its records is final below. Each costs
+// the same.
+func TestDeposedTellerCostsLittle(t *testing.T) {
+	w, ds := found(t, "Ana")
+	ana := ds[0]
+	ben, cleo := ana.join("Ben"), ana.join("Cleo")
+	ana.decide(nil, proposal.Effect{Kind: proposal.EffectMembers, Members: record.SortIDs([]record.ID{ben.id(), cleo.id()})})
+	minute(ana)
+	ben.pull(ana)
+	ben.act(member.KindReseat, record.Marshal(w.signedBy(ben.plan(ben), "Ana", "Ben", "Cleo")))
+	minute(ben)
+	const acts = 1000
+	before := ben.c.Work().Steps
+	for range acts {
+		ana.write(ledger.KindRule, noRule)
+		ben.add(ana.held[len(ana.held)-1])
+		ben.c.Changed()
+	}
+	if steps := (ben.c.Work().Steps - before) / acts; steps > 100 {
+		t.Errorf("%d steps an act", steps)
+	}
+	equal(t, "taken back", len(ben.c.State().Reseatings[0].Took), acts)
+	same(ben, ben.restart())
 }

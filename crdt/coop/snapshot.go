@@ -2,13 +2,16 @@ package coop
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
+	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/minutes"
 	"coop/crdt/record"
@@ -17,13 +20,14 @@ import (
 
 // snapshotVersion changes whenever the form or the meaning of a snapshot does:
 // one of another version is folded anew.
-const snapshotVersion = 18
+const snapshotVersion = 19
 
 // snapshotHead is what stands before the tables of a snapshot.
 type snapshotHead struct {
 	_       struct{} `cbor:",toarray"`
 	Version uint64
 	Rules   int64  // that the program had: it judged no act by later ones
+	Sorted  string // by which its catalog is
 	Records uint64 // how many records it covers
 	Courses []snapshotCourse
 }
@@ -34,50 +38,89 @@ type snapshotCourse struct {
 	Minutes minutes.Snapshot
 }
 
-// Snapshot returns the fold as bytes, for a cache: what Restore needs to go on
-// without folding everything again. It is no ground state and may be lost.
-func (c *Coop) Snapshot() []byte {
+// SaveFold writes the fold for a cache: what Restore needs to go on without folding everything again. It is no ground
+// state and may be lost. Errors of w are for its owner to notice.
+func (c *Coop) SaveFold(w io.Writer) {
 	c.settle()
 	c.showEdited()
-	var b bytes.Buffer
-	head := snapshotHead{Version: snapshotVersion, Rules: member.Rules, Records: uint64(c.h.Len())}
+	w = table.Cache{Writer: w}
+	head := snapshotHead{Version: snapshotVersion, Rules: member.Rules, Sorted: listing.Collation,
+		Records: uint64(c.h.Len())}
 	for _, l := range c.courses {
 		head.Courses = append(head.Courses, snapshotCourse{By: l.id(), Minutes: l.minutes.Snapshot()})
 	}
-	b.Write(record.Marshal(head))
+	w.Write(record.Marshal(head))
 	for _, l := range c.courses {
-		l.minuted.writeTo(&b)
-		l.opening.writeTo(&b)
+		l.minuted.writeTo(w)
+		l.opening.writeTo(w)
 	}
-	c.contents.writeTo(&b)
-	c.library.WriteTo(&b)
-	return b.Bytes()
+	table.Write(w, c.contents.tables())
+	c.library.WriteTo(w)
 }
 
-// Restore rebuilds a co-op from a snapshot and the records of the store, in the
-// order in which they were admitted; records may come without bodies where
-// NeedsBody does not ask for them. With a snapshot that is damaged, or of other
-// records, it folds everything anew. Restored are as many records as the
-// snapshot covers. Anchors are those Minutes().Anchors() returned before; they
-// are ground state, to be kept apart from caches.
-func Restore(
-	load Source, snapshot []byte, anchors []record.ID, graph func(admit func(*record.Record) error) error,
-) (c *Coop, restored int, err error) {
-	c = New(load)
-	err = graph(func(r *record.Record) error {
-		_, _, err := c.h.Admit(r)
-		if err == nil {
-			c.noteCard(r)
-		}
-		return err
-	})
-	if err != nil || c.h.Len() == 0 {
-		return c, 0, err
+// SaveGraph is SaveFold for the history: with that, Restore need not read every record.
+func (c *Coop) SaveGraph(w io.Writer) {
+	c.settle()
+	var hollow []history.Ref
+	for e := range c.contents.hollow.All() {
+		hollow = append(hollow, c.find(e.Record))
 	}
-	for ref := range history.Ref(c.h.Len()) {
+	w.Write(graphHead())
+	c.h.Save(w, hollow)
+}
+
+// graphHead begins a cached graph: a program with other kinds of record may admit otherwise. It has 8 bytes.
+func graphHead() []byte {
+	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, snapshotVersion), uint32(member.Rules))
+}
+
+// Stored is what a node keeps of a co-op.
+type Stored struct {
+	Load    Source
+	Records int         // how many there are
+	Anchors []record.ID // that Minutes().Anchors() returned before; they are ground state, and kept apart from caches
+
+	// Either cache may be absent or old. Whoever stores them answers for it that they are whole and of these records,
+	// and never change: much of them is read where it lies, when it is needed. The graph must be dropped before a
+	// stored body comes or goes.
+	Graph, Fold []byte
+}
+
+// graph returns the history of the cache if some of its records are those of the store, else an empty one.
+func (s Stored) graph() *history.History {
+	cache, ours := bytes.CutPrefix(s.Graph, graphHead())
+	h, err := history.Open(admission, cache)
+	if !ours || err != nil || h.Len() > s.Records {
+		return history.New(admission)
+	}
+	for back := 1; back < 2*h.Len(); back *= 2 {
+		if ref := history.Ref(max(0, h.Len()-back)); s.Load(ref).ID != h.ID(ref) {
+			return history.New(admission)
+		}
+	}
+	return h
+}
+
+// Restore rebuilds a co-op. What the caches lack, or all where they are seen not to fit, is admitted and folded anew.
+// Restored are as many records as both cover. An error is that of a record which cannot be admitted.
+func Restore(s Stored) (c *Coop, restored int, err error) {
+	c = on(s.graph(), s.Load)
+	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
+	for ref := graphed; ref < s.Records; ref++ {
+		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
+			return c, 0, err
+		}
+	}
+	if c.h.Len() == 0 {
+		return c, 0, nil
+	}
+	for _, ref := range c.h.OfKind(member.KindDeviceAdd) {
+		c.noteCard(load(ref))
+	}
+	for _, ref := range c.h.OfKind(member.KindReseat) {
 		c.note(ref)
 	}
-	if restored, err = c.resume(snapshot, anchors); err != nil {
+	if restored, err = c.resume(s.Fold, anchors); err != nil {
 		if err := c.begin(load(0), anchors); err != nil {
 			return nil, 0, err
 		}
@@ -87,7 +130,7 @@ func Restore(
 		c.foldContent(history.Ref(ref))
 	}
 	c.staleMinutes, c.staleLayer = true, true
-	return c, restored, nil
+	return c, min(restored, graphed), nil
 }
 
 // resume takes the fold from a snapshot. One that does not know all stored anchors
@@ -98,7 +141,7 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 		return 0, err
 	}
 	if head.Version != snapshotVersion || head.Rules != member.Rules || len(head.Courses) == 0 || head.Records == 0 ||
-		head.Records > uint64(c.h.Len()) {
+		head.Sorted != listing.Collation || head.Records > uint64(c.h.Len()) {
 		return 0, errors.New("snapshot of another version or of other records")
 	}
 	contents, library := newContents(), document.NewLibrary(c.h, c.body, schemas())

@@ -368,27 +368,22 @@ func fold(t testing.TB, rs []*record.Record) *coop.Coop {
 
 // restore starts a co-op from a snapshot and the records of a store, which
 // gives bodies only where they are asked for.
-func restore(t testing.TB, rs []*record.Record, snapshot []byte, anchors []record.ID) (*coop.Coop, int) {
+func restore(t testing.TB, rs []*record.Record, s coop.Stored, anchors []record.ID) (*coop.Coop, int) {
 	t.Helper()
-	c, n, err := coop.Restore(func(ref history.Ref) *record.Record { return rs[ref] }, snapshot, anchors, func(admit func(*record.Record) error) error {
-		for _, r := range rs {
-			if !coop.NeedsBody(r.Kind) {
-				bare, err := record.Trusted(r.Raw, r.Sig, nil, r.Hollow)
-				if err != nil {
-					return err
-				}
-				r = bare
-			}
-			if err := admit(r); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	s.Load, s.Records, s.Anchors = func(ref history.Ref) *record.Record { return rs[ref] }, len(rs), anchors
+	c, n, err := coop.Restore(s)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return c, n
+}
+
+// cached returns the caches of a co-op.
+func cached(c *coop.Coop) coop.Stored {
+	var graph, fold bytes.Buffer
+	c.SaveGraph(&graph)
+	c.SaveFold(&fold)
+	return coop.Stored{Graph: graph.Bytes(), Fold: fold.Bytes()}
 }
 
 // noneFailed fails the test unless all effects of a decision took place.

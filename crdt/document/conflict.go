@@ -31,16 +31,15 @@ func (c Change) Value() string {
 // and this costs nothing.
 func (l *Library) Branched(doc record.ID) bool {
 	created, _ := l.h.Find(doc)
-	k, ok := l.docs[created]
-	return ok && k.branched()
+	return l.edited[created].branched()
 }
 
-func (k *kept) branched() bool { return k.edits != nil && !k.edits.linear }
+func (g *edits) branched() bool { return g != nil && !g.linear }
 
 // AllBranched returns the documents of which Branched says so, sorted.
 func (l *Library) AllBranched() (all []record.ID) {
-	for created, k := range l.docs {
-		if k.branched() {
+	for created, edits := range l.edited {
+		if edits.branched() {
 			all = append(all, l.h.ID(created))
 		}
 	}

@@ -34,6 +34,9 @@ type hunk struct {
 // be valid UTF-8. Words and numbers are replaced as a whole. They fit one record: of
 // very many places, those that are nearest to one another are replaced as one.
 func Diff(field, from, to string) []Op {
+	if from == "" && to != "" { // so are most
+		return splices(field, from, []hunk{{text: to}})
+	}
 	return splices(field, from, joined(from, hunks(from, to), maxSplices))
 }
 

@@ -57,7 +57,8 @@ type Library struct {
 	h       *history.History
 	source  Source
 	schemas []Schema
-	docs    map[history.Ref]*kept
+	docs    map[history.Ref]kept
+	edited  map[history.Ref]*edits // of those that have another edit
 	values  *simplelru.LRU[history.Ref, Value]
 	views   *simplelru.LRU[history.Ref, map[string][]Passage] // by field, of what was changed apart
 	replays *simplelru.LRU[history.Ref, *replay]
@@ -68,11 +69,10 @@ type Library struct {
 // Runs counts the edits that were run on replayed documents: what merging has cost.
 func (l *Library) Runs() uint64 { return l.runs }
 
-// kept is what a library always keeps of a document. It must be small.
+// kept is what a library always keeps of a document. It must be small, and has no pointer for the collector to follow.
 type kept struct {
-	schema *Schema
-	size   size   // of the record that made it
-	edits  *edits // nil while there is no other edit
+	schema int  // its place in schemas
+	size   size // of the record that made it
 }
 
 // document is one document of a library. The record that made it names it.
@@ -86,7 +86,8 @@ func unknown(doc record.ID) error { return reason.New("document/unknown", doc) }
 
 // NewLibrary returns an empty library of documents of the given schemas.
 func NewLibrary(h *history.History, source Source, schemas []Schema) *Library {
-	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: map[history.Ref]*kept{}}
+	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: map[history.Ref]kept{},
+		edited: map[history.Ref]*edits{}}
 	l.values = newLRU[Value](maxValues, nil)
 	l.views = newLRU[map[string][]Passage](maxReplays, nil)
 	l.replays = newLRU(maxReplays, func(_ history.Ref, r *replay) { l.took -= r.lenBytes() })
@@ -120,6 +121,7 @@ func (l *Library) Add(ref history.Ref) (record.ID, error) {
 func (l *Library) Forget(doc record.ID) {
 	created, _ := l.h.Find(doc)
 	delete(l.docs, created)
+	delete(l.edited, created)
 	l.values.Remove(created)
 	l.views.Remove(created)
 	l.replays.Remove(created)
@@ -140,12 +142,17 @@ func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
 	v := newValue(s, owner, ref)
 	v.run(c.Ops)
 	l.values.Add(ref, v)
-	l.docs[ref] = &kept{schema: s, size: sizeOf(body, c.Ops)}
+	l.docs[ref] = kept{schema: l.schemaNo(s.Name), size: sizeOf(body, c.Ops)}
 	return nil
 }
 
+// schemaNo returns the place of a schema; -1 if there is none of that name.
+func (l *Library) schemaNo(name string) int {
+	return slices.IndexFunc(l.schemas, func(s Schema) bool { return s.Name == name })
+}
+
 func (l *Library) judgeCreate(c Create) (*Schema, error) {
-	i := slices.IndexFunc(l.schemas, func(s Schema) bool { return s.Name == c.Schema })
+	i := l.schemaNo(c.Schema)
 	if i < 0 {
 		return nil, reason.New("document/unknown-schema", c.Schema)
 	}
@@ -169,7 +176,7 @@ func (l *Library) edit(ref history.Ref, writer record.ID, body []byte) (record.I
 	}
 	onAll := on.count() == len(d.all)
 	d.add(ref, on, len(e.Base) > 0, added)
-	l.docs[d.created].edits = d.edits
+	l.edited[d.created] = d.edits
 	v, ok := l.values.Peek(d.created)
 	l.values.Remove(d.created)
 	l.views.Remove(d.created)
@@ -286,7 +293,7 @@ func (l *Library) find(id record.ID) (document, bool) {
 	if !ok {
 		return document{}, false
 	}
-	d := document{created, k.schema, k.edits}
+	d := document{created, &l.schemas[k.schema], l.edited[created]}
 	if d.edits == nil {
 		d.edits = newEdits(l.h, created, k.size)
 	}
@@ -353,7 +360,7 @@ func (l *Library) replay(d document) *replay {
 	if ok {
 		return r
 	}
-	l.docs[d.created].edits = d.edits // which the replay reads when there are more
+	l.edited[d.created] = d.edits // which the replay reads when there are more
 	r = newReplay(d.edits, d.schema)
 	l.replays.Add(d.created, r)
 	l.took += r.lenBytes()

@@ -104,24 +104,24 @@ func (l *Library) WriteTo(w io.Writer) (n int64, err error) {
 }
 
 func (l *Library) save(created history.Ref) saved {
-	k := l.docs[created]
-	s := saved{Schema: k.schema.Name, Edits: savedEdit{created, k.size, nil}.append(nil)}
-	if k.edits == nil {
+	k, edits := l.docs[created], l.edited[created]
+	s := saved{Schema: l.schemas[k.schema].Name, Edits: savedEdit{created, k.size, nil}.append(nil)}
+	if edits == nil {
 		return s
 	}
-	s.Linear = k.edits.linear
-	for _, c := range k.edits.chains {
+	s.Linear = edits.linear
+	for _, c := range edits.chains {
 		s.Heads = append(s.Heads, c.head)
 	}
-	for i, e := range k.edits.all[1:] {
-		of := k.edits.chains[e.chain].upTo
+	for i, e := range edits.all[1:] {
+		of := edits.chains[e.chain].upTo
 		own := of[e.pos]
 		if e.pos > 0 {
 			own = own.minus(of[e.pos-1])
 		}
-		s.Edits = savedEdit{e.ref, own, k.edits.named[int32(i+1)]}.append(s.Edits)
+		s.Edits = savedEdit{e.ref, own, edits.named[int32(i+1)]}.append(s.Edits)
 	}
-	if v, ok := l.values.Peek(created); ok && len(k.edits.all) > fewEdits {
+	if v, ok := l.values.Peek(created); ok && len(edits.all) > fewEdits {
 		views, _ := l.views.Peek(created)
 		s.Says = v.save(views)
 	}
@@ -164,7 +164,7 @@ func (l *Library) Read(b []byte) (rest []byte, err error) {
 }
 
 func (l *Library) load(s saved) error {
-	i := slices.IndexFunc(l.schemas, func(schema Schema) bool { return schema.Name == s.Schema })
+	i := l.schemaNo(s.Schema)
 	if i < 0 {
 		return fmt.Errorf("documents: there is no schema %q", s.Schema)
 	}
@@ -172,15 +172,15 @@ func (l *Library) load(s saved) error {
 	if err != nil {
 		return err
 	}
-	k := &kept{schema: &l.schemas[i], size: created.size}
-	if l.docs[created.ref] = k; len(rest) == 0 {
+	if l.docs[created.ref] = (kept{i, created.size}); len(rest) == 0 {
 		return nil
 	}
-	k.edits = newEdits(l.h, created.ref, created.size)
-	if err := l.loadEdits(k.edits, rest, s); err != nil || len(s.Says) == 0 {
+	edits := newEdits(l.h, created.ref, created.size)
+	l.edited[created.ref] = edits
+	if err := l.loadEdits(edits, rest, s); err != nil || len(s.Says) == 0 {
 		return err
 	}
-	return l.loadSays(document{created.ref, k.schema, k.edits}, s.Says)
+	return l.loadSays(document{created.ref, &l.schemas[i], edits}, s.Says)
 }
 
 // loadEdits builds the graph of a document. What follows from the past of each edit it takes from the cache.

@@ -21,7 +21,7 @@ func (h *History) sortHeads() {
 	h.sorted = slices.SortedFunc(maps.Keys(h.heads), func(a, b Ref) int { return h.ID(a).Compare(h.ID(b)) })
 	var ids []byte
 	for _, ref := range h.sorted {
-		ids = append(ids, h.vertices[ref].id[:]...)
+		ids = append(ids, h.vertex(ref).id[:]...)
 	}
 	h.digest = record.DomainFrontier.Hash(ids)
 }
@@ -77,7 +77,7 @@ func (h *History) Uncovered(covers func(tip Ref) bool) (bare []Ref) {
 // Branches returns how many branches a device has, and whether a record behind prev would begin another.
 func (h *History) Branches(device record.Key, prev record.ID) (n int, another bool) {
 	ref, ok := h.Find(prev)
-	return len(h.byDevice[device]), !ok || h.branches[h.vertices[ref].branch].tip() != ref
+	return len(h.byDevice[device]), !ok || h.branches[h.vertex(ref).branch].tip() != ref
 }
 
 // Forked returns the devices that forked. It must not be changed.
@@ -103,20 +103,20 @@ func (h *History) Beyond(known []Ref) []Ref {
 // Back returns the record n places before ref on its device's chain, or None.
 func (h *History) Back(ref Ref, n uint64) Ref {
 	for ref != None {
-		node := &h.vertices[ref]
+		node := h.vertex(ref)
 		b := h.branches[node.branch]
 		if n <= uint64(node.seq-b.from) {
 			return b.refs[uint64(node.seq-b.from)-n]
 		}
 		n -= uint64(node.seq-b.from) + 1
-		ref = h.vertices[b.refs[0]].prev
+		ref = h.vertex(b.refs[0]).prev
 	}
 	return None
 }
 
 // FirstWith returns the first record of the chain up to tip that has ref in its past, or None.
 func (h *History) FirstWith(ref, tip Ref) Ref {
-	with := sort.Search(int(h.vertices[tip].seq), func(k int) bool { return !h.InPast(ref, h.Back(tip, uint64(k))) })
+	with := sort.Search(int(h.vertex(tip).seq), func(k int) bool { return !h.InPast(ref, h.Back(tip, uint64(k))) })
 	if with == 0 {
 		return None
 	}
@@ -170,4 +170,26 @@ func (h *History) first(claims []claim) (Ref, bool) {
 		}
 	}
 	return best, best != None
+}
+
+// Wrote returns the records of a device from one place in the order of admission up to before another, by branch.
+func (h *History) Wrote(device record.Key, from, to Ref) (refs []Ref) {
+	for _, no := range h.byDevice[device] {
+		all := h.branches[no].refs
+		first, _ := slices.BinarySearch(all, from)
+		end, _ := slices.BinarySearch(all, max(from, to))
+		refs = append(refs, all[first:end]...)
+	}
+	return refs
+}
+
+// OfKind returns the records of a kind, in the order of admission. Where there is one, it costs a look at each record.
+func (h *History) OfKind(name string) (refs []Ref) {
+	no, known := h.kindNo[name]
+	for ref := Ref(0); known && int(ref) < h.Len(); ref++ {
+		if h.vertex(ref).kind == no {
+			refs = append(refs, ref)
+		}
+	}
+	return refs
 }

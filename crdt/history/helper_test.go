@@ -55,8 +55,10 @@ func introsOf(r *record.Record) []intro {
 	return b.Intros
 }
 
-func newHistory() *history.History {
-	return history.New(history.Rules{
+func newHistory() *history.History { return history.New(rules()) }
+
+func rules() history.Rules {
+	return history.Rules{
 		Introduces: func(r *record.Record) []history.Introduction {
 			var out []history.Introduction
 			for _, in := range introsOf(r) {
@@ -65,7 +67,7 @@ func newHistory() *history.History {
 			return out
 		},
 		Content: func(kind string) bool { return kind == content },
-	})
+	}
 }
 
 func keyOf(n int) *record.Private {

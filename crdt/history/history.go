@@ -73,7 +73,6 @@ type Vertex struct {
 	Parents []Ref // must not be changed
 	Time    int64 // unix milliseconds, as the author's clock said
 	BodyLen int   // bytes, as the header says
-	Hollow  bool
 }
 
 // entry says how far a branch has been seen: up to the record with this seq.
@@ -82,20 +81,23 @@ type entry struct {
 	seq    uint32
 }
 
+// vertex has no pointers, so that the collector never looks at it, and a cache can have it as it is.
 type vertex struct {
 	id      record.ID
+	time    int64
 	branch  int32
 	seq     uint32
 	depth   uint32
 	kind    uint32
 	bodyLen uint32
-	hollow  bool
-	hops    uint8 // from base to base, to a record whose whole clock is in History.clocks
-	base    Ref   // the deepest of prev and parents
+	base    Ref // the deepest of prev and parents
 	prev    Ref
-	parents []Ref
-	seen    []entry // what base has not; sorted by branch; without the record's own branch
-	time    int64
+	parents run
+	seen    run    // of entries: what base has not; sorted by branch; without the record's own branch
+	top     uint32 // the span of a whole clock, where that lies in a cache; else 0
+	high    uint8  // of that clock
+	hops    uint8  // from base to base, to a record that keeps its whole clock
+	_       [6]byte
 }
 
 // branch is an unforked run of one device's records.
@@ -104,7 +106,7 @@ type branch struct {
 	owner  claim
 	from   uint32 // seq of the first record
 	refs   []Ref
-	clock  clock // of the last record
+	clock  clock // of the last record, unless that lies in a cache
 }
 
 func (b *branch) tip() Ref { return b.refs[len(b.refs)-1] }
@@ -118,7 +120,10 @@ type claim struct {
 type History struct {
 	rules    Rules
 	coop     record.ID
-	vertices []vertex
+	vertices column[vertex]
+	parents  column[Ref]
+	entries  column[entry]
+	hollow   []Ref
 	byID     map[record.ID]Ref
 	clocks   map[Ref]clock // of records that are whole
 	rebuilt  map[Ref]clock // of some others: all that name one of them share it
@@ -133,6 +138,11 @@ type History struct {
 	sorted   []Ref    // the heads by id; nil: nobody asked since they changed
 	digest   [32]byte // of sorted
 	joiner
+
+	// These are for the records of a cache what byID and clocks are for the others.
+	places []place // by id
+	spans  []keptSpan
+	thawed map[uint32]*span
 }
 
 // Refused says that a record can never be admitted, by which rule and why. Only a broken
@@ -168,6 +178,7 @@ func New(rules Rules) *History {
 		kindNo:   map[string]uint32{},
 		rebuilt:  map[Ref]clock{},
 		clocks:   map[Ref]clock{},
+		thawed:   map[uint32]*span{},
 	}
 }
 
@@ -175,28 +186,34 @@ func New(rules Rules) *History {
 func (h *History) Coop() record.ID { return h.coop }
 
 // Len returns the number of admitted records.
-func (h *History) Len() int { return len(h.vertices) }
+func (h *History) Len() int { return h.vertices.len() }
+
+func (h *History) vertex(ref Ref) *vertex { return h.vertices.at(int(ref)) }
+
+// Hollow returns the records that came without their body. It must not be changed.
+func (h *History) Hollow() []Ref { return h.hollow }
 
 // Find returns the place of a record, or None and false.
 func (h *History) Find(id record.ID) (Ref, bool) {
-	ref, ok := h.byID[id]
-	if !ok {
-		return None, false
+	if ref, ok := h.byID[id]; ok {
+		return ref, true
 	}
-	return ref, true
+	if at, ok := slices.BinarySearchFunc(h.places, id, h.comparePlace); ok {
+		return h.places[at].ref, true
+	}
+	return None, false
 }
 
 // ID returns the id of an admitted record.
-func (h *History) ID(ref Ref) record.ID { return h.vertices[ref].id }
+func (h *History) ID(ref Ref) record.ID { return h.vertex(ref).id }
 
 // At returns what is known of an admitted record.
 func (h *History) At(ref Ref) Vertex {
-	n := &h.vertices[ref]
+	n := h.vertex(ref)
 	b := h.branches[n.branch]
 	return Vertex{
 		ID: n.id, Device: b.device, Owner: b.owner.member, Seq: uint64(n.seq), Depth: uint64(n.depth),
-		Kind: h.kinds[n.kind], Prev: n.prev, Parents: n.parents, Time: n.time, Hollow: n.hollow,
-		BodyLen: int(n.bodyLen),
+		Kind: h.kinds[n.kind], Prev: n.prev, Parents: h.parents.of(n.parents), Time: n.time, BodyLen: int(n.bodyLen),
 	}
 }
 
@@ -204,7 +221,7 @@ func (h *History) At(ref Ref) Vertex {
 // the record's place and whether it is new. Errors are *Refused, *Missing, or
 // wrap record.ErrTooNew; after an error the history is as it was.
 func (h *History) Admit(r *record.Record) (ref Ref, fresh bool, err error) {
-	if ref, ok := h.byID[r.ID]; ok {
+	if ref, ok := h.Find(r.ID); ok {
 		return ref, false, nil
 	}
 	if err := h.checkAlone(r); err != nil {
@@ -230,7 +247,7 @@ func (h *History) checkAlone(r *record.Record) error {
 	if r.Hollow && !h.rules.Content(r.Kind) {
 		return &Refused{"A1", fmt.Errorf("a %s without its body", r.Kind)}
 	}
-	if len(h.vertices) > 0 && r.CoopID() != h.coop {
+	if h.Len() > 0 && r.CoopID() != h.coop {
 		return &Refused{"A3", reason.New("record/other-coop", r.CoopID(), h.coop)}
 	}
 	if r.Seq == 1 {
@@ -241,7 +258,7 @@ func (h *History) checkAlone(r *record.Record) error {
 	if err := r.Verify(); err != nil {
 		return &Refused{"A4", err}
 	}
-	if len(h.vertices) == 0 && !r.Founding() {
+	if h.Len() == 0 && !r.Founding() {
 		return &Missing{[]record.ID{r.Coop}}
 	}
 	return nil
@@ -251,7 +268,7 @@ func (h *History) checkAlone(r *record.Record) error {
 func (h *History) resolve(r *record.Record) (prev Ref, parents []Ref, err error) {
 	var missing []record.ID
 	find := func(id record.ID) Ref {
-		ref, ok := h.byID[id]
+		ref, ok := h.Find(id)
 		if !ok {
 			missing = append(missing, id)
 		}
@@ -274,10 +291,10 @@ func (h *History) resolve(r *record.Record) (prev Ref, parents []Ref, err error)
 func (h *History) checkPlace(r *record.Record, prev Ref, parents []Ref) error {
 	depth := uint32(0)
 	for _, p := range parents {
-		depth = max(depth, h.vertices[p].depth)
+		depth = max(depth, h.vertex(p).depth)
 	}
 	if prev != None {
-		p := &h.vertices[prev]
+		p := h.vertex(prev)
 		if h.branches[p.branch].device != r.Device {
 			return &Refused{"A7", errors.New("prev is by another device")}
 		}
@@ -295,7 +312,7 @@ func (h *History) checkPlace(r *record.Record, prev Ref, parents []Ref) error {
 // owner holds A8 and returns the member the device belongs to, with the record that says so.
 func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (claim, error) {
 	if prev != None {
-		return h.branches[h.vertices[prev].branch].owner, nil
+		return h.branches[h.vertex(prev).branch].owner, nil
 	}
 	if c, ok := h.firstClaim(h.devices[r.Device], parents); ok {
 		return c, nil
@@ -333,10 +350,10 @@ func (h *History) counts(in Introduction, past []Ref) bool {
 }
 
 func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Ref {
-	ref := Ref(len(h.vertices))
+	ref := Ref(h.Len())
 	n := vertex{
 		id: r.ID, seq: uint32(r.Seq), depth: uint32(r.Depth), kind: h.kind(r.Kind), bodyLen: uint32(r.BodyLen),
-		hollow: r.Hollow, prev: prev, parents: parents, time: r.Time,
+		prev: prev, parents: h.parents.add(parents...), time: r.Time,
 	}
 	seen := h.look(&n)
 	no := h.branchFor(r, prev, owner)
@@ -344,7 +361,10 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 	if n.hops == 0 {
 		h.clocks[ref] = seen
 	}
-	h.vertices = append(h.vertices, n)
+	if r.Hollow {
+		h.hollow = append(h.hollow, ref)
+	}
+	h.vertices.add(n)
 	h.byID[r.ID] = ref
 	b := h.branches[no]
 	b.refs, b.clock = append(b.refs, ref), seen
@@ -363,8 +383,8 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 // look returns what a new record has seen, without itself, and notes in it what its base has not.
 func (h *History) look(n *vertex) clock {
 	n.base = n.prev
-	for _, p := range n.parents {
-		if n.base == None || h.vertices[p].depth > h.vertices[n.base].depth {
+	for _, p := range h.parents.of(n.parents) {
+		if n.base == None || h.vertex(p).depth > h.vertex(n.base).depth {
 			n.base = p
 		}
 	}
@@ -372,10 +392,10 @@ func (h *History) look(n *vertex) clock {
 		return clock{}
 	}
 	before := h.clockOf(n.base)
-	seen := h.seeing(h.seeing(before, n.prev), n.parents...)
-	if hops := h.vertices[n.base].hops + 1; hops < wholeEvery {
+	seen := h.seeing(h.seeing(before, n.prev), h.parents.of(n.parents)...)
+	if hops := h.vertex(n.base).hops + 1; hops < wholeEvery {
 		if more := seen.since(before, seenMost); len(more) <= seenMost {
-			n.hops, n.seen = hops, more
+			n.hops, n.seen = hops, h.entries.add(more...)
 		}
 	}
 	return seen
@@ -392,7 +412,7 @@ func (h *History) seeing(c clock, refs ...Ref) clock {
 }
 
 func (h *History) has(c clock, ref Ref) bool {
-	return c.at(h.vertices[ref].branch) >= h.vertices[ref].seq
+	return c.at(h.vertex(ref).branch) >= h.vertex(ref).seq
 }
 
 // introduce remembers what a record that was just added introduces.
@@ -422,15 +442,19 @@ func (h *History) repeats(claims []claim, ref Ref, member *record.ID) bool {
 // its device's first.
 func (h *History) branchFor(r *record.Record, prev Ref, owner claim) int32 {
 	if prev != None {
-		no := h.vertices[prev].branch
+		no := h.vertex(prev).branch
 		if h.branches[no].tip() == prev {
 			return no
 		}
 	}
+	return h.addBranch(&branch{device: r.Device, owner: owner, from: uint32(r.Seq)})
+}
+
+func (h *History) addBranch(b *branch) int32 {
 	no := int32(len(h.branches))
-	h.branches = append(h.branches, &branch{device: r.Device, owner: owner, from: uint32(r.Seq)})
-	if h.byDevice[r.Device] = append(h.byDevice[r.Device], no); len(h.byDevice[r.Device]) == 2 {
-		h.forked = append(h.forked, r.Device)
+	h.branches = append(h.branches, b)
+	if h.byDevice[b.device] = append(h.byDevice[b.device], no); len(h.byDevice[b.device]) == 2 {
+		h.forked = append(h.forked, b.device)
 	}
 	return no
 }
@@ -447,22 +471,22 @@ func (h *History) kind(name string) uint32 {
 
 // clockOf returns what a record has seen, itself too.
 func (h *History) clockOf(ref Ref) clock {
-	n := &h.vertices[ref]
-	if b := h.branches[n.branch]; b.tip() == ref {
+	n := h.vertex(ref)
+	if b := h.branches[n.branch]; b.tip() == ref && b.clock.top != nil {
 		return b.clock
 	}
 	if n.hops == 0 {
-		return h.clocks[ref]
+		return h.whole(ref)
 	}
 	c, known := h.rebuilt[ref]
 	if known {
 		return c
 	}
 	c = h.clockOf(n.base).with(n.branch, n.seq)
-	for _, e := range n.seen {
+	for _, e := range h.entries.of(n.seen) {
 		c = c.with(e.branch, max(e.seq, c.at(e.branch)))
 	}
-	if h.made += uint64((1 + len(n.seen)) * (1 + c.high)); len(h.rebuilt) == rebuiltMost {
+	if h.made += uint64((1 + int(n.seen.len)) * (1 + c.high)); len(h.rebuilt) == rebuiltMost {
 		clear(h.rebuilt)
 	}
 	h.rebuilt[ref] = c
@@ -471,22 +495,22 @@ func (h *History) clockOf(ref Ref) clock {
 
 // InPast reports whether e is in the past of f. A record is in its own past.
 func (h *History) InPast(e, f Ref) bool {
-	n := &h.vertices[e]
+	n := h.vertex(e)
 	return e <= f && h.seen(f, n.branch) >= n.seq
 }
 
 // seen returns how far the record f has seen a branch.
 func (h *History) seen(f Ref, no int32) uint32 {
 	h.steps++
-	for at := f; at != None; at = h.vertices[at].base {
-		n := &h.vertices[at]
+	for at := f; at != None; at = h.vertex(at).base {
+		n := h.vertex(at)
 		if n.branch == no {
 			return n.seq
 		}
 		if n.hops == 0 {
-			return h.clocks[at].at(no)
+			return h.wholeAt(at, no)
 		}
-		for _, e := range n.seen {
+		for _, e := range h.entries.of(n.seen) {
 			if e.branch == no {
 				return e.seq
 			}
@@ -496,10 +520,10 @@ func (h *History) seen(f Ref, no int32) uint32 {
 }
 
 // Branch returns the number of the unforked run of its device's records that a record stands in.
-func (h *History) Branch(ref Ref) int32 { return h.vertices[ref].branch }
+func (h *History) Branch(ref Ref) int32 { return h.vertex(ref).branch }
 
 // Introducer returns the record in the past of another by which that has its Owner.
-func (h *History) Introducer(ref Ref) Ref { return h.branches[h.vertices[ref].branch].owner.ref }
+func (h *History) Introducer(ref Ref) Ref { return h.branches[h.vertex(ref).branch].owner.ref }
 
 // Seen returns how far a record has seen a branch: up to which seq. 0: not at all.
 func (h *History) Seen(ref Ref, branch int32) uint64 { return uint64(h.seen(ref, branch)) }
@@ -521,7 +545,7 @@ func (h *History) ClockBytes() int64 { return int64(h.made) * 24 }
 
 // Before orders records by (depth, id), which puts a record behind its past.
 func (h *History) Before(a, b Ref) bool {
-	x, y := &h.vertices[a], &h.vertices[b]
+	x, y := h.vertex(a), h.vertex(b)
 	if x.depth != y.depth {
 		return x.depth < y.depth
 	}

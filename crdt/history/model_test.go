@@ -1,6 +1,7 @@
 package history_test
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"math/rand"
 	"slices"
@@ -467,7 +468,7 @@ func admitLikeModel(t *testing.T, h *history.History, g *grower, r *record.Recor
 }
 
 // shuffled admits all records of a world in another order: those that come too
-// early are offered again until nothing moves.
+// early are offered again until nothing moves. Now and then it goes on from a cache.
 func shuffled(t *testing.T, g *grower) *history.History {
 	t.Helper()
 	h := newHistory()
@@ -477,6 +478,9 @@ func shuffled(t *testing.T, g *grower) *history.History {
 		moved = false
 		var early []*record.Record
 		for _, r := range open {
+			if g.rng.Intn(len(g.all)) < 3 && h.Len() > 0 {
+				h = reopened(t, h)
+			}
 			_, _, err := h.Admit(r)
 			v := verdict(err)
 			if v == "missing" {
@@ -494,6 +498,18 @@ func shuffled(t *testing.T, g *grower) *history.History {
 		if want := g.m.verdict[r.ID]; want != "missing" {
 			t.Fatalf("%s never came in, want %q", r.ID.Short(), want)
 		}
+	}
+	return h
+}
+
+// reopened returns a history as it goes on from its cache.
+func reopened(t *testing.T, h *history.History) *history.History {
+	t.Helper()
+	var b bytes.Buffer
+	h.Save(&b, h.Hollow())
+	h, err := history.Open(rules(), b.Bytes())
+	if err != nil {
+		t.Fatal(err)
 	}
 	return h
 }
@@ -542,7 +558,7 @@ func checkNode(t *testing.T, h *history.History, ref history.Ref, e *entry) {
 	t.Helper()
 	n, r := h.At(ref), e.record
 	if n.ID != r.ID || h.ID(ref) != r.ID || n.Device != r.Device || n.Owner != e.owner || n.Seq != r.Seq || n.Depth != r.Depth ||
-		n.Kind != r.Kind || n.Time != r.Time || n.Hollow != r.Hollow {
+		n.Kind != r.Kind || n.Time != r.Time || slices.Contains(h.Hollow(), ref) != r.Hollow {
 		t.Fatalf("node: got %+v, want %+v of %s", n, r.Header, e.owner.Short())
 	}
 	if (n.Prev == history.None) != (e.prev == nil) || e.prev != nil && h.ID(n.Prev) != r.Prev || !slices.Equal(idsOf(h, n.Parents), r.Parents) {

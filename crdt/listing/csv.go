@@ -97,6 +97,8 @@ func (t Table) Err() error {
 		return reason.New("table/bad-header", all)
 	case slices.ContainsFunc(t.Bad, decimals):
 		return reason.New("table/bad-decimals", all)
+	case !slices.ContainsFunc(t.Bad, func(b RowError) bool { return !reason.Is(b.Why, "price/no-unit") }):
+		return reason.New("table/no-unit", all[:1])
 	case t.Bad[0].Row == 0:
 		return reason.New("table/bad", all)
 	}

@@ -17,7 +17,7 @@ type Query struct {
 }
 
 // NewQuery returns the query for listings that have every word of words
-// somewhere in title, text, category, tags or place, and that are of the given
+// somewhere in title, text, category, tags, place or code, and that are of the given
 // category, if it is not empty. A word may stand inside a longer one (brot finds
 // Vollkornbrot). Case and accents make no difference, in the category neither.
 func NewQuery(words, category string) Query {
@@ -35,7 +35,7 @@ func (q Query) Match(l Listing) bool {
 	if q.category != "" && q.category != Fold(l.Category) {
 		return false
 	}
-	return len(q.words) == 0 || q.Finds(append([]string{l.Title, l.Category, l.Place, l.Text}, l.Tags...)...)
+	return len(q.words) == 0 || q.Finds(append([]string{l.Title, l.Category, l.Place, l.Code, l.Text}, l.Tags...)...)
 }
 
 // Finds reports whether every word of q stands somewhere in texts.
@@ -60,16 +60,24 @@ var letters = map[rune]string{
 // Fold returns s without case and accents, for comparing what people type.
 func Fold(s string) string { return string(appendFold(make([]byte, 0, 64), s)) }
 
-func appendFold(b []byte, s string) []byte {
-	for i := range len(s) {
-		switch c := s[i]; {
-		case c >= utf8.RuneSelf:
-			return appendDecomposed(b, s[i:])
-		case 'A' <= c && c <= 'Z':
-			b = append(b, c+'a'-'A')
-		default:
-			b = append(b, c)
+// lower has the ASCII letters in lower case, and all other bytes as they are.
+var lower = func() (all [256]byte) {
+	for c := range all {
+		if all[c] = byte(c); 'A' <= c && c <= 'Z' {
+			all[c] += 'a' - 'A'
 		}
+	}
+	return all
+}()
+
+func appendFold(b []byte, s string) []byte {
+	b = append(b, s...)
+	plain := b[len(b)-len(s):]
+	for i, c := range plain {
+		if c >= utf8.RuneSelf {
+			return appendDecomposed(b[:len(b)-len(s)+i], s[i:])
+		}
+		plain[i] = lower[c]
 	}
 	return b
 }

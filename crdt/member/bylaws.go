@@ -104,21 +104,21 @@ const (
 )
 
 // Clauses lists every clause there is.
-func Clauses() []Clause {
-	return []Clause{
-		{CreditLimit, ClausePerUnit, 50, 0, 1_000_000},
-		{OfflineLimit, ClausePerUnit, 10, 0, 1_000_000},
-		{Quorum, ClausePercent, 30, 0, 100},
-		{PollDays, ClauseDays, 7, 1, 365},
-		{ProposalDays, ClauseDays, 30, 1, 365},
-		{ShortestDays, ClauseDays, 1, 1, 30},
-		{InviteDays, ClauseDays, 14, 1, 365},
-		{Purpose, ClauseText, 0, 0, MaxTextLen},
-		{UnitNouns, ClauseUnitNouns, 0, 0, 3},
-		{OfferNouns, ClauseNouns, 0, 0, 2},
-		{NeedNouns, ClauseNouns, 0, 0, 2},
-		{MemberNouns, ClauseNouns, 0, 0, 2},
-	}
+func Clauses() []Clause { return slices.Clone(clauses) }
+
+var clauses = []Clause{
+	{CreditLimit, ClausePerUnit, 50, 0, 1_000_000},
+	{OfflineLimit, ClausePerUnit, 10, 0, 1_000_000},
+	{Quorum, ClausePercent, 30, 0, 100},
+	{PollDays, ClauseDays, 7, 1, 365},
+	{ProposalDays, ClauseDays, 30, 1, 365},
+	{ShortestDays, ClauseDays, 1, 1, 30},
+	{InviteDays, ClauseDays, 14, 1, 365},
+	{Purpose, ClauseText, 0, 0, MaxTextLen},
+	{UnitNouns, ClauseUnitNouns, 0, 0, 3},
+	{OfferNouns, ClauseNouns, 0, 0, 2},
+	{NeedNouns, ClauseNouns, 0, 0, 2},
+	{MemberNouns, ClauseNouns, 0, 0, 2},
 }
 
 // Setting is the value a co-op gave to a clause.
@@ -169,7 +169,7 @@ func (b Bylaws) With(s Setting) Bylaws {
 // clauseOf finds the clause that a setting's name means, and its unit.
 func clauseOf(name string) (c Clause, unit string, err error) {
 	clause, unit, perUnit := strings.Cut(name, "/")
-	for _, c := range Clauses() {
+	for _, c := range clauses {
 		if c.Name == clause && perUnit == c.PerUnit() {
 			return c, unit, nil
 		}

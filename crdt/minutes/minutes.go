@@ -121,8 +121,7 @@ type Epoch struct {
 // neither walks over history. Of devices that are no tellers it is one look-up.
 type Minutes struct {
 	h       *history.History
-	added   history.Ref // how many records were added
-	wrote   map[record.Key][]history.Ref
+	added   history.Ref         // how many records were added
 	sat     map[record.Key]bool // devices that are or were tellers
 	base    []Epoch             // where a re-seating goes on: the epochs before it; else nil
 	epochs  []*epoch
@@ -148,7 +147,6 @@ func New(h *history.History, tellers []record.Key, anchors ...record.ID) *Minute
 func empty(h *history.History, anchors []record.ID) *Minutes {
 	return &Minutes{
 		h:       h,
-		wrote:   map[record.Key][]history.Ref{},
 		sat:     map[record.Key]bool{},
 		anchors: slices.Clone(anchors),
 		hold:    history.None,
@@ -198,9 +196,7 @@ func (m *Minutes) top() *epoch { return m.epochs[len(m.epochs)-1] }
 // admitted record in order of admission; what was added before is left out.
 func (m *Minutes) Add(ref history.Ref) {
 	for ; m.added <= ref; m.added++ {
-		n := m.h.At(m.added)
-		m.wrote[n.Device] = append(m.wrote[n.Device], m.added)
-		if m.sat[n.Device] {
+		if n := m.h.At(m.added); m.sat[n.Device] {
 			m.counted++
 			m.count(m.added, n)
 		}
@@ -231,9 +227,7 @@ func (m *Minutes) Seat(tellers []record.Key) {
 	e := m.open(anchor, tellers)
 	var refs []history.Ref
 	for _, t := range tellers {
-		wrote := m.wrote[t]
-		after, _ := slices.BinarySearch(wrote, anchor+1)
-		refs = append(refs, wrote[after:]...)
+		refs = append(refs, m.h.Wrote(t, anchor+1, m.added)...)
 	}
 	slices.Sort(refs)
 	for _, ref := range refs {

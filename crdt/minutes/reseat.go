@@ -39,14 +39,21 @@ func (m *Minutes) Begun() bool {
 	return m.stored > 0 || len(m.anchors) > 0 || len(m.epochs[0].handed) > 0
 }
 
-// Since returns the records behind one of the leaders that were final also for
-// those who had not heard of a record, sorted by history.Before: old tellers who
-// heard of a re-seating go on acking, and what that brings in was final for nobody.
-func (m *Minutes) Since(leader, unheard history.Ref) []history.Ref {
-	if last := m.LastWithout(leader, unheard); last != leader {
-		return m.between(leader, last)
+// Between returns the records of the batches behind one leader up to another, in their order. Both were handed out, or
+// are where the minutes begin. It costs what it returns.
+func (m *Minutes) Between(from, to history.Ref) []history.Ref {
+	var batches [][]history.Ref
+	for to != from {
+		in, _ := m.Place(to)
+		e := m.epochs[in]
+		before := e.from
+		if place := e.leaderOf(to).place; place > 1 {
+			before = e.handed[place-2].ref
+		}
+		batches, to = append(batches, m.between(before, to)), before
 	}
-	return nil
+	slices.Reverse(batches)
+	return slices.Concat(batches...)
 }
 
 // LastWithout returns the last leader, from this one on, that was final also for those

@@ -104,7 +104,7 @@ func (f *fold) checkSince(w *world, view bitset, r reseat, want []batch, own []*
 			}
 		}
 		unheard, _ := f.h.Find(w.recs[x].id)
-		for _, ref := range f.m.Since(after, unheard) {
+		for _, ref := range f.m.Between(after, f.m.LastWithout(after, unheard)) {
 			since = append(since, f.order[ref])
 		}
 		slices.Sort(since)

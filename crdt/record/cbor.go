@@ -8,6 +8,9 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
+// Bytes is a string that need not be text. It is encoded as bytes are.
+type Bytes = cbor.ByteString
+
 var errEncoding = errors.New("not in deterministic encoding")
 
 // The two modes are built once and never change.

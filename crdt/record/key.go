@@ -2,7 +2,6 @@ package record
 
 import (
 	"bytes"
-	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/base32"
 	"errors"
@@ -130,22 +129,36 @@ func (k Key) Verify(d Domain, m []byte, sig Sig) bool {
 }
 
 func (k Key) verify(d Domain, m []byte, sig Sig) bool {
-	return voi.VerifyWithOptions(k[:], d.message(m), sig[:], zip215)
+	point := k.point()
+	return point != nil && voi.VerifyExpandedWithOptions(point, d.message(m), sig[:], zip215)
 }
+
+// point returns a key as verifying needs it, nil if it is no point of the curve. To find that takes as long as all
+// else that a signature costs in a batch, and few keys sign most records.
+func (k Key) point() *voi.ExpandedPublicKey {
+	point, ok := points.Get(k)
+	if !ok {
+		point, _ = voi.NewExpandedPublicKey(k[:])
+		points.Add(k, point)
+	}
+	return point
+}
+
+var points = newCache[Key, *voi.ExpandedPublicKey](1 << 10) // 1.5 KB each
 
 // Keys that passed Check, and hashes of what passed Verify. Each rule that reads a
 // card looks at its keys and signatures, and so does each fold anew. What is bad
 // is not kept. The two are apart: a key can be made to look like a hash.
 var (
-	goodKeys = newCache[Key]()
-	goodSigs = newCache[[32]byte]()
+	goodKeys = newCache[Key, struct{}](1 << 12)
+	goodSigs = newCache[[32]byte, struct{}](1 << 12)
 )
 
 // Remembered returns how many good signatures are remembered. Tests hold by it where they are verified.
 func Remembered() int { return goodSigs.Len() }
 
-func newCache[K comparable]() *lru.Cache[K, struct{}] {
-	c, err := lru.New[K, struct{}](1 << 12)
+func newCache[K comparable, V any](size int) *lru.Cache[K, V] {
+	c, err := lru.New[K, V](size)
 	if err != nil {
 		panic(err) // the size is not positive
 	}
@@ -153,20 +166,20 @@ func newCache[K comparable]() *lru.Cache[K, struct{}] {
 }
 
 // Private is a key that signs. It is the only thing in this program that does.
-type Private struct{ key ed25519.PrivateKey }
+type Private struct{ key voi.PrivateKey }
 
 // NewPrivate derives a key from its 32 secret bytes.
-func NewPrivate(seed [32]byte) *Private { return &Private{ed25519.NewKeyFromSeed(seed[:])} }
+func NewPrivate(seed [32]byte) *Private { return &Private{voi.NewKeyFromSeed(seed[:])} }
 
 // Public returns the key that verifies what p signs.
-func (p *Private) Public() Key { return Key(p.key.Public().(ed25519.PublicKey)) }
+func (p *Private) Public() Key { return Key(p.key.Public().(voi.PublicKey)) }
 
 // Seed returns the secret bytes p was made from.
 func (p *Private) Seed() [32]byte { return [32]byte(p.key.Seed()) }
 
 // Sign signs m in the given domain.
 func (p *Private) Sign(d Domain, m []byte) Sig {
-	return Sig(ed25519.Sign(p.key, d.message(m)))
+	return Sig(voi.Sign(p.key, d.message(m)))
 }
 
 // zip215 is the one rule for signatures, for one and for many.
@@ -204,7 +217,7 @@ func VerifyAll(rs []*Record) (bad *Record) {
 	}
 	batch := voi.NewBatchVerifierWithCapacity(len(open))
 	for _, r := range open {
-		batch.AddWithOptions(r.Device[:], DomainRecord.message(r.Raw), r.Sig[:], zip215)
+		batch.AddExpandedWithOptions(r.Device.point(), DomainRecord.message(r.Raw), r.Sig[:], zip215)
 	}
 	all, each := batch.Verify(nil)
 	for i, r := range open {

@@ -8,10 +8,6 @@ package table
 import (
 	"io"
 	"iter"
-
-	"github.com/tidwall/btree"
-
-	"coop/crdt/record"
 )
 
 // Ordered is what a key must be able to do.
@@ -27,57 +23,11 @@ type pair[K, V any] struct {
 	Value V
 }
 
-// item is what the tree holds: a pointer to a row's key, and one to the row.
-type item struct{ key, row any }
-
 func (p *pair[K, V]) item() item { return item{&p.Key, p} }
-
-// tree is the one tree of all tables. The compiler makes a generic type anew for
-// each of its uses, in each package that sees one: with a B-tree for every table,
-// most of the time to build this program went there.
-type tree struct{ of *btree.BTreeG[item] }
-
-// degree is small, for the first change behind a Clone copies each node on its way.
-const degree = 8
-
-//go:noinline
-func newTree(less func(a, b item) bool) tree {
-	return tree{btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
-}
-
-//go:noinline
-func (t tree) clone() tree { return tree{t.of.Copy()} }
-
-//go:noinline
-func (t tree) get(k any) (any, bool) {
-	i, ok := t.of.Get(item{key: k})
-	return i.row, ok
-}
-
-//go:noinline
-func (t tree) put(i item) { t.of.Set(i) }
-
-//go:noinline
-func (t tree) load(i item) { t.of.Load(i) }
-
-//go:noinline
-func (t tree) delete(k any) { t.of.Delete(item{key: k}) }
-
-//go:noinline
-func (t tree) len() int { return t.of.Len() }
-
-//go:noinline
-func (t tree) scan(f func(item) bool) { t.of.Scan(f) }
-
-//go:noinline
-func (t tree) ascend(k any, f func(item) bool) { t.of.Ascend(item{key: k}, f) }
-
-//go:noinline
-func (t tree) descend(k any, f func(item) bool) { t.of.Descend(item{key: k}, f) }
 
 // Table maps keys to values in the order of the keys. The zero Table is not
 // ready: use New. One goroutine may write a Table while others use its Clones.
-type Table[K Ordered[K], V any] struct{ tree tree }
+type Table[K Ordered[K], V any] struct{ tree *tree }
 
 // New returns an empty table.
 func New[K Ordered[K], V any]() Table[K, V] {
@@ -114,27 +64,27 @@ func (t Table[K, V]) Put(k K, v V) { t.tree.put((&pair[K, V]{Key: k, Value: v}).
 func (t Table[K, V]) Delete(k K) { t.tree.delete(&k) }
 
 // Len returns the number of keys.
-func (t Table[K, V]) Len() int { return t.tree.len() }
+func (t Table[K, V]) Len() int { return t.tree.len }
 
 // All walks the table in the order of its keys. The table must not be changed
 // meanwhile; walk a Clone for that.
 func (t Table[K, V]) All() iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
-		t.tree.scan(each(yield))
+		t.tree.walk(nil, up, each(yield))
 	}
 }
 
 // From walks the keys that are not less than k, in order.
 func (t Table[K, V]) From(k K) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
-		t.tree.ascend(&k, each(yield))
+		t.tree.walk(&k, up, each(yield))
 	}
 }
 
 // Down walks the keys that are not greater than k, the greatest first.
 func (t Table[K, V]) Down(k K) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
-		t.tree.descend(&k, each(yield))
+		t.tree.walk(&k, down, each(yield))
 	}
 }
 
@@ -148,19 +98,8 @@ func each[K, V any](yield func(K, V) bool) func(item) bool {
 
 // WriteTo writes the table in the deterministic encoding of package record: one
 // encoded row after the other, preceded by their number. Equal tables write
-// equal bytes.
-func (t Table[K, V]) WriteTo(w io.Writer) (n int64, err error) {
-	write := func(v any) bool {
-		var k int
-		k, err = w.Write(record.Marshal(v))
-		n += int64(k)
-		return err == nil
-	}
-	if write(uint64(t.Len())) {
-		t.tree.scan(func(i item) bool { return write(i.row) })
-	}
-	return n, err
-}
+// equal bytes. To a Cache it writes more.
+func (t Table[K, V]) WriteTo(w io.Writer) (n int64, err error) { return t.tree.writeTo(w) }
 
 // Any is a table, whatever it maps. A state names its tables once, in a list, for all that is
 // done to each of them.

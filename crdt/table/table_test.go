@@ -124,7 +124,15 @@ func TestModel(t *testing.T) {
 			"write and read": func(t *rapid.T) {
 				i := pick(t)
 				again := newTable()
-				rest, err := again.Read(append(write(t, tables[i]), 9, 9))
+				b := bytes.NewBuffer(write(t, tables[i]))
+				if rapid.Bool().Draw(t, "for a cache") {
+					b = &bytes.Buffer{}
+					tables[i].WriteTo(table.Cache{Writer: b})
+				}
+				rest, err := again.Read(append(b.Bytes(), 9, 9))
+				if err == nil && !bytes.Equal(write(t, again), write(t, tables[i])) {
+					t.Fatalf("what was read writes other bytes")
+				}
 				if err != nil || !bytes.Equal(rest, []byte{9, 9}) {
 					t.Fatalf("Read: %x left, %v", rest, err)
 				}
@@ -139,7 +147,7 @@ func TestModel(t *testing.T) {
 	})
 }
 
-// checkFrom holds From against All, also where the walk ends early.
+// checkFrom holds From and Down against All, also where the walk ends early.
 func checkFrom(t *rapid.T, tb tableOf, from record.ID) {
 	var want, got []record.ID
 	for k := range tb.All() {
@@ -155,6 +163,18 @@ func checkFrom(t *rapid.T, tb tableOf, from record.ID) {
 	}
 	if !slices.Equal(got, want) {
 		t.Fatalf("From(%s): got %v, want %v", from.Short(), got, want)
+	}
+	want, got = nil, nil
+	for k := range tb.All() {
+		if k.Compare(from) <= 0 {
+			want = append(want, k)
+		}
+	}
+	for k := range tb.Down(from) {
+		got = slices.Insert(got, 0, k)
+	}
+	if !slices.Equal(got, want) {
+		t.Fatalf("Down(%s): got %v, want %v", from.Short(), got, want)
 	}
 	for range tb.From(from) {
 		break
@@ -312,6 +332,9 @@ func firstRow(t *testing.T) []byte {
 // like any other.
 func readOrRefuse(t fataler, b []byte) {
 	t.Helper()
+	if len(b) > 0 && b[0]>>5 == 1 {
+		return // written to a Cache: a checksum answers for that
+	}
 	tb := newTable()
 	rest, err := tb.Read(b)
 	if err != nil {
@@ -394,5 +417,29 @@ func TestCloneCost(t *testing.T) {
 	b := testing.AllocsPerRun(100, func() { large.Clone() })
 	if a != b {
 		t.Errorf("a copy of 10 rows takes %v allocations, of 20,000 rows %v", a, b)
+	}
+}
+
+// TestCacheCost holds that to read a cache and find a row in it costs few rows.
+func TestCacheCost(t *testing.T) {
+	tb, _ := fill(20_000)
+	var b bytes.Buffer
+	tb.WriteTo(table.Cache{Writer: &b})
+	allocs := testing.AllocsPerRun(3, func() {
+		again := newTable()
+		if _, err := again.Read(b.Bytes()); err != nil || !again.Has(idOf(7)) {
+			t.Fatal(err)
+		}
+	})
+	if allocs > 300 {
+		t.Errorf("%v allocations", allocs)
+	}
+	for _, cut := range []int{3, 1000, b.Len() - 1} {
+		if _, err := newTable().Read(b.Bytes()[:cut]); err == nil {
+			t.Errorf("cut off at %d: accepted", cut)
+		}
+	}
+	if _, err := table.New[record.ID, bool]().Read(b.Bytes()); err == nil {
+		t.Error("rows of another type are accepted")
 	}
 }

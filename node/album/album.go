@@ -158,10 +158,11 @@ func (a *Album) Drop(id record.ID) {
 	}
 }
 
-// Erase is Drop for good: once it has succeeded, no power cut brings the file back.
-func (a *Album) Erase(id record.ID) error {
+// Erase is Drop for good: once it has succeeded, no power cut brings the file back. One that was added here stays
+// unless own is set.
+func (a *Album) Erase(id record.ID, own bool) error {
 	p, ok := a.known(id)
-	if !ok {
+	if !ok || p.Own && !own {
 		return nil
 	}
 	path := a.path(p.ID, p.Own)

@@ -31,7 +31,7 @@ type Turn struct {
 	Taken  int    // records
 	Gives  int    // records in the answer
 	Answer []byte // a parcel; nil: both hold the same
-	Why    error  // the answer cannot give what the other lacks; it still asks
+	Why    error  // not all that came was taken, or the answer cannot give what the other lacks; it still asks
 }
 
 // Parcel returns the first parcel, which only says what this node holds.
@@ -72,7 +72,15 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	case p.Coop != c.Home.Secrets().Coop:
 		return t, reason.New("bundle/other-note")
 	}
-	if t.Taken, err = c.take(ctx, p.Bundle); err != nil {
+	came := &Came{}
+	if len(p.Bundle) > 0 {
+		if came, err = c.Read(ctx, bytes.NewReader(p.Bundle), "", false); err != nil {
+			return t, err
+		}
+	}
+	if t.Taken = came.Records; came.Why != nil { // to go on would bring the same again
+		t.Why = came.Why
+		t.Answer, err = c.Parcel(ctx)
 		return t, err
 	}
 	var news small
@@ -86,20 +94,6 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	}
 	t.Answer, err = c.parcel(ctx, news)
 	return t, err
-}
-
-func (c Courier) take(ctx context.Context, bundle []byte) (records int, err error) {
-	if len(bundle) == 0 {
-		return 0, nil
-	}
-	came, err := c.Read(ctx, bytes.NewReader(bundle), "", false)
-	if err != nil {
-		return 0, err
-	}
-	if came.Why != nil {
-		return 0, came.Why
-	}
-	return came.Records, nil
 }
 
 // holds reports whether all of some records are here.

@@ -171,8 +171,8 @@ func (d *Desk) recent() *Lately {
 // lately looks through the latest records, back to the one with which this computer came.
 func (d *Desk) lately() Lately {
 	out := Lately{changed: d.Coop.Changed(), apart: d.unsettled()}
-	for _, l := range d.State.Listings.All() {
-		if l.Expires != 0 && l.Status == listing.Open && d.isMe(l.Owner) {
+	for l := range d.State.Shelf(listing.Ending) {
+		if d.isMe(l.Owner) {
 			out.ending = append(out.ending, l)
 		}
 	}

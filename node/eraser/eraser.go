@@ -31,6 +31,7 @@ type Eraser struct {
 	Store   *store.Store
 	Photos  *photos.Photos
 	Coop    *coop.Coop
+	Device  record.Key // of this computer
 	Log     *slog.Logger
 	News    func() // what is shown has changed
 	Recache func() // the cached fold is gone, or of other bodies
@@ -46,7 +47,7 @@ func (e *Eraser) Resume() { e.owed = e.Store.Unscrubbed() }
 func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
 	var positions []int
 	var rs []*record.Record
-	var named []listing.Photo
+	named := map[bool][]listing.Photo{}
 	for _, ref := range slices.Sorted(maps.Keys(changed)) {
 		was, err := e.Store.Record(int(ref))
 		if err != nil {
@@ -54,16 +55,28 @@ func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
 		}
 		_, ops := document.Of(was)
 		positions, rs = append(positions, int(ref)), append(rs, changed[ref])
-		named = append(named, listing.PhotosIn(ops)...)
+		own := e.isOwn(e.Coop.History().At(ref).Owner)
+		named[own] = append(named[own], listing.PhotosIn(ops)...)
 	}
-	if len(named) > 0 {
-		if err := e.Photos.Erase(named, e.Coop.State()); err != nil {
+	for own, some := range named {
+		if len(some) == 0 {
+			continue
+		}
+		if err := e.Photos.Erase(some, own, e.isOwn, e.Coop.State()); err != nil {
 			return err
 		}
 	}
 	e.owed = true
 	e.News()
 	return e.Store.Replace(positions, rs)
+}
+
+// isOwn reports whether the owner of a record is this computer's person.
+func (e *Eraser) isOwn(owner record.ID) bool {
+	people := e.Coop.People()
+	device, _ := people.Devices.Get(e.Device)
+	author, known := people.Person(owner)
+	return known && author.ID == device.Member
 }
 
 // Scrub takes what is erased out of the files, if that is still to be done.

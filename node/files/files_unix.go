@@ -52,6 +52,12 @@ func SyncDir(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
+// Map returns the first bytes of a file without reading them. They stay until the program ends, whatever becomes of the
+// file's name.
+func Map(f *os.File, n int) ([]byte, error) {
+	return syscall.Mmap(int(f.Fd()), 0, n, syscall.PROT_READ, syscall.MAP_SHARED)
+}
+
 func rename(from, to string) error { return os.Rename(from, to) }
 
 func unname(f *os.File) (*os.File, error) { return f, os.Remove(f.Name()) }

@@ -83,3 +83,6 @@ func unname(f *os.File) (*os.File, error) {
 	}
 	return os.OpenFile(f.Name(), os.O_RDWR|windows.FILE_FLAG_DELETE_ON_CLOSE, 0)
 }
+
+// Map fails: a file that is mapped could be neither replaced nor deleted.
+func Map(*os.File, int) ([]byte, error) { return nil, errors.ErrUnsupported }

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -448,5 +449,18 @@ func TestPeersMetAgain(t *testing.T) {
 	}
 	if got := h.PeerAddrs(); !slices.Equal(got, []string{"/a", "/b"}) {
 		t.Errorf("the file has %v", got)
+	}
+}
+
+// The terminal asks for the passphrase first. A program that talks to the node need not.
+func TestGuardStays(t *testing.T) {
+	h := open(t, filled(t))
+	defer h.Close()
+	latch := keys.NewLatch(h, time.Now)
+	if err := latch.Protect(keys.GuardPassphrase, "a long sentence of ours", ""); err != nil {
+		t.Fatal(err)
+	}
+	if err := latch.Protect(keys.GuardPassphrase, "a long sentence of theirs", "a guess"); !reason.Is(err, keys.OtherPassphrase) {
+		t.Errorf("with a wrong passphrase: %v", err)
 	}
 }

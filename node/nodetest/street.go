@@ -195,7 +195,7 @@ func (e *end) write() {
 
 // hear hands a node what a peer published.
 func (e *end) hear(b []byte) {
-	if rs, err := wire.DecodeGossip(b); err == nil {
+	if rs, _, err := wire.DecodeGossip(b); err == nil {
 		_, _ = e.port.node.Gossip(e.id, rs)
 	}
 }

@@ -96,21 +96,24 @@ func (p *Photos) Add(picked []byte) (photo listing.Photo, err error) {
 	return photo, err
 }
 
-// Erase deletes photos of a listing that was erased, also those that were added here, unless another listing names
-// them.
-func (p *Photos) Erase(all []listing.Photo, s *coop.State) error {
+// Erase deletes photos of a listing that was erased, unless another listing names them. Anybody can name a photo: so
+// those that were added here go only with an own listing, and only another own one keeps them.
+func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID) bool, s *coop.State) error {
 	gone := map[record.ID]bool{}
 	for _, photo := range all {
 		gone[photo.Small], gone[photo.Large] = true, true
 	}
-	for _, l := range s.Listings.All() {
+	for l := range s.Shelf(listing.Pictured) {
+		if own && !isOwn(l.Owner) {
+			continue
+		}
 		for _, photo := range l.Photos {
 			delete(gone, photo.Small)
 			delete(gone, photo.Large)
 		}
 	}
 	for id := range gone {
-		if err := p.album.Erase(id); err != nil {
+		if err := p.album.Erase(id, own); err != nil {
 			return err
 		}
 	}
@@ -296,10 +299,7 @@ func (s *Names) named() map[record.ID]named {
 		all[id] = n
 	}
 	me, _ := s.State.People.Members.Get(s.Me)
-	for _, l := range s.State.Listings.All() {
-		if len(l.Photos) == 0 {
-			continue
-		}
+	for l := range s.State.Shelf(listing.Pictured) {
 		owner, _ := s.State.People.Person(l.Owner)
 		_, here := slices.BinarySearchFunc(s.Hidden, l.ID, record.ID.Compare)
 		small, large := worthMuch, worthLittle

@@ -33,6 +33,7 @@ func TestPhotosOfOne(t *testing.T) {
 				l.Photos, of[p.Small] = append(l.Photos, p), who
 			}
 			state.Listings.Put(l.ID, l)
+			state.Catalog.Put(listing.Place{Shelf: listing.Pictured, ID: l.ID}, true)
 		}
 	}
 	names("Bo", 500)
@@ -67,6 +68,7 @@ func TestNamedAsSmall(t *testing.T) {
 		}
 		id := record.DomainID.Hash([]byte(who))
 		state.Listings.Put(id, listing.Listing{ID: id, Owner: m.ID, Photos: []listing.Photo{p}})
+		state.Catalog.Put(listing.Place{Shelf: listing.Pictured, ID: id}, true)
 	}
 	names("Mallory", listing.Photo{Small: large})
 	bo, _ := desk.FindMember(state, "Bo") // on another computer of his

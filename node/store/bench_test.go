@@ -51,9 +51,8 @@ func BenchmarkAppend(b *testing.B) {
 	}
 }
 
-// BenchmarkHeaders reads the headers of 10,000 records that were appended one
-// by one, and of a million with COOP_BENCH_LARGE=1.
-func BenchmarkHeaders(b *testing.B) {
+// BenchmarkOpen opens a store of 10,000 records, and of a million with COOP_BENCH_LARGE=1, and reads the last.
+func BenchmarkOpen(b *testing.B) {
 	rs := records(b, 10_000, 400)
 	for _, n := range []int{10_000, 1_000_000} {
 		if n > 10_000 && os.Getenv("COOP_BENCH_LARGE") == "" {
@@ -70,9 +69,8 @@ func BenchmarkHeaders(b *testing.B) {
 			s = open(b, dir)
 			defer s.Close()
 			opened := time.Since(start)
-			sum := 0
 			for b.Loop() {
-				err := s.Headers(func(_ int, r store.Raw) error { sum += len(r.Header); return nil })
+				_, err := s.Record(n - 1)
 				if err != nil {
 					b.Fatal(err)
 				}

@@ -36,12 +36,18 @@ const (
 
 // Badger writes through memory maps of sparse files: on a full disk that ends
 // the process. So a store is not opened with less room than its logs may take,
-// nothing is appended with less than a flush and a compaction may take, and a
-// store opened with less than that is not compacted.
+// nothing is appended with less than a flush and a compaction may take, and with
+// less than that nothing is merged.
 const (
 	openRoomBytes   = 32 << 20
-	appendRoomBytes = 96 << 20                // two logs to flush, levelZeroMax tables to merge
+	appendRoomBytes = 96 << 20                // two logs to flush, unmergedBytes and one more table
 	beginRoomBytes  = appendRoomBytes + 8<<20 // what was begun with so much left can be appended
+)
+
+// A disk with plenty of room is not asked again at once: each write would ask five times, and none fills so fast.
+const (
+	plentyBytes = 2 << 30
+	plentyFor   = 50 * time.Millisecond
 )
 
 // Room says that the disk has too little room to begin anything that will be
@@ -53,11 +59,14 @@ func (s *Store) room(need uint64) error {
 	if s.fixed != nil {
 		return s.fixed
 	}
-	if s.dir == "" {
+	if seen := s.plenty.Load(); s.dir == "" || seen != nil && time.Since(*seen) < plentyFor && need < plentyBytes/2 {
 		return nil
 	}
-	if free, err := files.Free(s.dir); err == nil && free < need {
+	switch free, err := files.Free(s.dir); {
+	case err == nil && free < need:
 		return reason.New(Full, s.dir, reason.New("disk/left", free>>20, need>>20))
+	case free >= plentyBytes:
+		s.plenty.Store(new(time.Now()))
 	}
 	return nil
 }

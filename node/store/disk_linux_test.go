@@ -154,7 +154,7 @@ func TestFixed(t *testing.T) {
 	defer syscall.Unmount(dir, syscall.MNT_DETACH)
 	live := open(t, filepath.Join(t.TempDir(), "live"))
 	appendAll(t, live, numberedUpTo(150), 50)
-	if err := live.PutCache("fold", []byte("folded")); err != nil {
+	if err := live.PutCache("fold", value([]byte("folded"))); err != nil {
 		t.Fatal(err)
 	}
 	for _, state := range []string{"killed", "closed"} {
@@ -191,7 +191,7 @@ func TestFixed(t *testing.T) {
 				t.Errorf("%s, %s: %d records, cache %q, %v", state, disk.what, s.Count(), s.Cache("fold"), err)
 			}
 			_, staged := s.Stage()
-			for what, err := range map[string]error{"Append": s.Append(numberedUpTo(1)), "SetSmall": s.SetSmall("x", nil), "PutCache": s.PutCache("x", nil), "Stage": staged, "Room": s.Room(), "Fixed": s.Fixed()} {
+			for what, err := range map[string]error{"Append": s.Append(numberedUpTo(1)), "SetSmall": s.SetSmall("x", nil), "PutCache": s.PutCache("x", value(nil)), "Stage": staged, "Room": s.Room(), "Fixed": s.Fixed()} {
 				if !reason.Is(err, disk.want) {
 					t.Errorf("%s, %s: %s says %v", state, disk.what, what, err)
 				}

@@ -16,6 +16,9 @@ import (
 // again, but stands in the files until Scrub. After a crash some first part of them is replaced.
 func (s *Store) Replace(positions []int, rs []*record.Record) error {
 	defer s.replaced.Add(1)
+	if err := s.DeleteCache(Graph); err != nil {
+		return err
+	}
 	for len(rs) > 0 {
 		if err := s.room(appendRoomBytes); err != nil {
 			return err

@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"bytes"
+	"errors"
 	"os"
 	"path/filepath"
 	"testing"
@@ -41,7 +42,7 @@ func TestScrub(t *testing.T) {
 		}
 		good(s.Append(all[s.Count():]))
 		old, young, back := long[round], long[len(long)-1], long[100]
-		good(s.PutCache("fold", all[old].Body))
+		good(s.PutCache("fold", value(all[old].Body)))
 		good(s.Replace([]int{old, young, back}, []*record.Record{all[old].Erase(), all[young].Erase(), all[back].Erase()}))
 		good(s.Replace([]int{back}, all[back:back+1]))
 		if round%2 == 1 {
@@ -55,5 +56,16 @@ func TestScrub(t *testing.T) {
 		}
 		good(s.Replace([]int{old, young}, []*record.Record{all[old], all[young]}))
 		good(check(s))
+	}
+}
+
+// A cached graph says which records are hollow. After a crash nobody would notice that it is wrong.
+func TestReplaceDropsGraph(t *testing.T) {
+	s := open(t, t.TempDir())
+	defer s.Close()
+	rs := numberedUpTo(3)
+	err := errors.Join(s.Append(rs), s.PutCache(store.Graph, value([]byte("whole"))), s.Replace([]int{1}, []*record.Record{rs[1].Erase()}))
+	if got := s.Cache(store.Graph); err != nil || got != nil {
+		t.Errorf("the graph says %q, %v", got, err)
 	}
 }

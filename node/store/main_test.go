@@ -3,6 +3,7 @@ package store_test
 import (
 	"bytes"
 	"fmt"
+	"io"
 	"os"
 	"strconv"
 	"testing"
@@ -82,22 +83,7 @@ func fill(what string, pos, size int) []byte {
 
 // check compares every record of s with what numbered says.
 func check(s *store.Store) error {
-	next := 0
-	err := s.Headers(func(pos int, r store.Raw) error {
-		want := numbered(pos)
-		if pos != next || !bytes.Equal(r.Header, want.Raw) || r.Sig != want.Sig || r.Hollow != want.Hollow || r.Body != nil {
-			return fmt.Errorf("header %d is not what was written", pos)
-		}
-		next++
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	if next != s.Count() {
-		return fmt.Errorf("%d headers, Count says %d", next, s.Count())
-	}
-	all := make([]int, next)
+	all := make([]int, s.Count())
 	for i := range all {
 		all[i] = i
 	}
@@ -109,3 +95,6 @@ func check(s *store.Store) error {
 		return nil
 	})
 }
+
+// value writes a cache.
+func value(b []byte) func(io.Writer) { return func(w io.Writer) { w.Write(b) } }

@@ -16,11 +16,11 @@ import (
 type Raw struct {
 	Header []byte // as it was signed
 	Sig    record.Sig
-	Body   []byte // nil from Headers, and when hollow
+	Body   []byte // nil when hollow
 	Hollow bool
 }
 
-// Encode returns the one encoding of the record, when the body was read.
+// Encode returns the one encoding of the record.
 func (r Raw) Encode() []byte {
 	return (&record.Record{Raw: r.Header, Sig: r.Sig, Body: r.Body, Hollow: r.Hollow}).Encode()
 }
@@ -28,25 +28,6 @@ func (r Raw) Encode() []byte {
 // Record returns the record, in memory of its own.
 func (r Raw) Record() (*record.Record, error) {
 	return record.Trusted(bytes.Clone(r.Header), r.Sig, bytes.Clone(r.Body), r.Hollow)
-}
-
-// Headers calls fn for every record in order of position, without its body. It
-// stops at the first error of fn and returns it; its own errors are Damaged.
-func (s *Store) Headers(fn func(pos int, r Raw) error) error {
-	txn := s.db.NewTransaction(false)
-	defer txn.Discard()
-	it := iterate(txn)
-	defer it.Close()
-	for pos, n := 0, s.Count(); pos < n; pos++ {
-		r, _, err := s.header(it, pos)
-		if err == nil {
-			err = fn(pos, r)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // Read calls fn for the records at the given positions, bodies included, in

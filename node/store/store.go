@@ -14,9 +14,8 @@
 // # Keys
 //
 // Records have positions 0, 1, 2 … Those of 1,024 positions lie together, first
-// their bodies, then their headers. So headers are read in one sweep without
-// bodies, and a new record sorts behind all older ones: Badger never rewrites
-// old records to make room for new ones.
+// their bodies, then their headers. So a new record sorts behind all older ones:
+// Badger never rewrites old records to make room for new ones.
 //
 //	'r' block(4) 'b' rest(2)  →  body
 //	'r' block(4) 'h' rest(2)  →  signature(64) header; the meta byte says where the body is
@@ -39,6 +38,7 @@ import (
 	"strconv"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
@@ -52,7 +52,10 @@ import (
 const (
 	syncBytesMax   = 1 << 20 // records written and synced at once; Badger takes 1.2 MB
 	syncRecordsMax = 2048    // likewise; Badger takes 13,000 entries
-	levelZeroMax   = 8       // tables of 8 MB that wait to be merged: bounds what that takes of the disk
+
+	// So much may wait to be merged. The first bounds how long that mostly takes, the second what a read looks at.
+	unmergedBytes  = 48 << 20
+	unmergedTables = 16
 )
 
 // Where the body of a record is.
@@ -92,15 +95,17 @@ type Store struct {
 	// plays a slow disk.
 	Synced func()
 
-	replaced atomic.Int64 // counts the calls of Replace
+	replaced atomic.Int64              // counts the calls of Replace
+	plenty   atomic.Pointer[time.Time] // when the disk was last seen with plentyBytes left
 
 	fixed    error  // why nothing can be written at all: see OpenFixed
 	original *Store // what this is a copy of; nil: nothing
 
 	reading sync.RWMutex // held by who reads bodies: Scrub takes them from under a transaction
 
-	mu     sync.Mutex
-	broken error // why nothing can be appended any more; guarded by mu
+	mu       sync.Mutex
+	broken   error // why nothing can be appended any more; guarded by mu
+	unmerged bool  // a merge failed; guarded by mu
 }
 
 // Open opens the store in dir, or makes an empty one. Errors are InUse when another
@@ -137,9 +142,6 @@ func (s *Store) open() error {
 		return err
 	}
 	o := tuned(badger.DefaultOptions(filepath.Join(s.dir, recordsDir)))
-	if s.room(appendRoomBytes) != nil {
-		o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // until it is opened with more room
-	}
 	// The store has its own lock. Badger's is given up by closing a file, so it lingers while any child process of
 	// this program is being started, and the next Open would take that for damage.
 	o.BypassLockGuard = true
@@ -150,7 +152,27 @@ func (s *Store) open() error {
 	s.db = db
 	_ = os.WriteFile(s.holderFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // nothing depends on it
 	s.findCount()
-	return s.settle(doubtful)
+	if err := s.settle(doubtful); err != nil {
+		return err
+	}
+	s.merge()
+	return nil
+}
+
+// merge merges the tables that were written last, if they are many. Badger would do that by waking 40 times a second
+// for ever. There must be room for all tables once more: a body that came late can have them all written anew. If it
+// fails the tables stay as they are until the next start, and who reads them finds any damage.
+func (s *Store) merge() {
+	levels, all := s.db.Levels(), uint64(0)
+	if s.unmerged || levels[0].Size < unmergedBytes && levels[0].NumTables < unmergedTables {
+		return
+	}
+	for _, l := range levels[1:] {
+		all += uint64(l.Size)
+	}
+	if s.room(appendRoomBytes+all) == nil {
+		s.unmerged = s.db.Flatten(1) != nil // which logs why
+	}
 }
 
 // OpenMemory returns an empty store that never touches the disk and keeps no
@@ -173,12 +195,11 @@ func tuned(o badger.Options) badger.Options {
 	o.Compression = options.None // hashes and signatures do not shrink
 	o.BlockCacheSize = 0         // the page cache does
 	o.ChecksumVerificationMode = options.OnBlockRead
-	o.MemTableSize, o.NumMemtables = 8<<20, 2    // a log is twice that, sparse
-	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10 // few files, few open descriptors
-	o.ValueLogFileSize = 1 << 20                 // unused: every value stands in the tables,
-	o.ValueThreshold = 1 << 20                   // as none is larger
-	o.NumCompactors = 2
-	o.NumLevelZeroTables, o.NumLevelZeroTablesStall = levelZeroMax/2, levelZeroMax
+	o.MemTableSize, o.NumMemtables = 8<<20, 2                   // a log is twice that, sparse
+	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10                // few files, few open descriptors
+	o.ValueLogFileSize = 1 << 20                                // unused: every value stands in the tables,
+	o.ValueThreshold = 1 << 20                                  // as none is larger
+	o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // see merge
 	return o
 }
 
@@ -215,6 +236,7 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 		return s.broken
 	}
 	for len(rs) > 0 {
+		s.merge()
 		if err := s.room(appendRoomBytes); err != nil {
 			return err
 		}

@@ -114,8 +114,8 @@ func TestReadSingly(t *testing.T) {
 	}
 	stop := errors.New("stop")
 	calls := 0
-	if err := s.Headers(func(int, store.Raw) error { calls++; return stop }); err != stop || calls != 1 {
-		t.Errorf("Headers went on for %d calls and returned %v", calls, err)
+	if err := s.Read([]int{0, 1}, func(int, store.Raw) error { calls++; return stop }); err != stop || calls != 1 {
+		t.Errorf("Read went on for %d calls and returned %v", calls, err)
 	}
 }
 
@@ -174,7 +174,7 @@ func TestCache(t *testing.T) {
 	}
 	for _, size := range []int{5 << 20, 0, 100} {
 		want := fill("cache", size, size)
-		if err := s.PutCache("fold", want); err != nil {
+		if err := s.PutCache("fold", value(want)); err != nil {
 			t.Fatal(err)
 		}
 		if got := s.Cache("fold"); got == nil || !bytes.Equal(got, want) {
@@ -186,7 +186,7 @@ func TestCache(t *testing.T) {
 			t.Errorf("the cache is not deleted: %v", err)
 		}
 	}
-	s.PutCache("fold", []byte("a snapshot"))
+	s.PutCache("fold", value([]byte("a snapshot")))
 	path := filepath.Join(dir, "cache", "fold")
 	whole, _ := os.ReadFile(path)
 	for i := range whole {
@@ -241,5 +241,24 @@ func TestAppendBroken(t *testing.T) {
 	appendAll(t, s, numberedUpTo(11)[10:], 1)
 	if s.Count() != 11 {
 		t.Errorf("opened again it holds %d records, want 11", s.Count())
+	}
+}
+
+// TestCacheOfOtherRecords: the records were put back, and the caches were not.
+func TestCacheOfOtherRecords(t *testing.T) {
+	dirs := [2]string{t.TempDir(), t.TempDir()}
+	for _, dir := range dirs {
+		s := open(t, dir)
+		if err := errors.Join(s.PutCache(store.Fold, value([]byte(dir))), s.Close()); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := os.Rename(filepath.Join(dirs[1], "cache", store.Fold), filepath.Join(dirs[0], "cache", store.Fold)); err != nil {
+		t.Fatal(err)
+	}
+	s := open(t, dirs[0])
+	defer s.Close()
+	if got := s.Cache(store.Fold); got != nil {
+		t.Errorf("it says %q", got)
 	}
 }

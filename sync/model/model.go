@@ -15,6 +15,7 @@ const (
 	rate        = 4
 	forOthers   = 4 // bursts for which a person may vouch
 	maxBranches = 2
+	forksAtOnce = 1 // further branches for which their own person vouches in the time of a burst
 	maxFolded   = 3 // acts of one party beyond the minutes
 	members     = 4 // the first people; they and the guests are there from the beginning
 	founded     = 6
@@ -32,6 +33,7 @@ const (
 	noCovers     omitted = "nodes cover what does not stand"
 	noForkLimit  omitted = "many branches need another person"
 	noForkCovers omitted = "a fork is covered by another person"
+	noOwnForks   omitted = "their own person can vouch for further branches, slowly"
 	noParties    omitted = "newcomers of one person share an allowance"
 )
 
@@ -85,8 +87,16 @@ type party struct {
 
 type account struct {
 	party
-	forOthers bool
+	purpose
 }
+
+type purpose int
+
+const (
+	wrote purpose = iota
+	vouched
+	forked
+)
 
 type node struct {
 	*coop
@@ -198,15 +208,19 @@ func (n *node) pay(r *record, vouchers []party) bool {
 	author := n.party(r.by)
 	excess := len(n.tips[r.by]) >= maxBranches && !slices.Contains(n.tips[r.by], r.prev) && n.without != noForkLimit
 	for _, v := range vouchers {
-		own := v == author || v.person == author.person && !n.stands(r.by)
-		a, most := account{v, !own}, burst
-		if !own {
-			most *= forOthers
+		own := v == author || v.person == author.person && !author.newcomers && !n.stands(r.by)
+		a, most, cost := account{v, wrote}, burst, 1
+		switch {
+		case !own:
+			a.purpose, most = vouched, forOthers*burst
+		case excess:
+			a.purpose, cost = forked, burst/forksAtOnce
 		}
 		switch {
-		case own && excess, !own && n.stands(r.by) && n.without == noVouching:
+		case a.purpose == forked && (n.without == noOwnForks || n.without == noForkCovers): // it would hide the lack
+		case !own && n.stands(r.by) && n.without == noVouching:
 		case n.spent[a] < most || n.without == noRate:
-			n.spent[a]++
+			n.spent[a] += cost
 			return true
 		}
 	}

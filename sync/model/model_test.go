@@ -94,9 +94,9 @@ func (w *world) meet(n, from *node) {
 			w.err = errStarves
 		}
 	}
-	by, wrote := n.party(from.device), from.tips[from.device]
-	if len(wrote) > 0 && !n.held[wrote[0]] && n.stands(from.device) && n.spent[account{by, false}] < burst &&
-		n.spent[account{by, true}] < forOthers*burst {
+	by, last := n.party(from.device), from.tips[from.device]
+	if len(last) > 0 && !n.held[last[0]] && n.stands(from.device) && n.spent[account{by, wrote}] < burst &&
+		n.spent[account{by, vouched}] < forOthers*burst && n.spent[account{by, forked}] < burst {
 		w.err = errStarves
 	}
 	if w.signs(n) {
@@ -132,7 +132,7 @@ func (w *world) lie(n *node) {
 	}
 	fresh := func() device { w.devices++; return device{w.liar, w.devices} }
 	forger, most := device{person: w.liar}, burst
-	switch w.IntN(5) {
+	switch w.IntN(6) {
 	case 0:
 		chain(fresh(), 2*burst, record{})
 	case 1: // forks, for which another of its devices vouches
@@ -153,9 +153,16 @@ func (w *world) lie(n *node) {
 		most = (2 + forOthers) * burst
 	case 4:
 		chain(fresh(), 1, record{expels: 2})
+	case 5: // a device that was stolen from a member forks: each node is shown other branches
+		for range maxBranches {
+			if w.without == noForkCovers {
+				break // see pay
+			}
+			chain(device{person: 2, no: -1}, 1, record{})
+		}
 	}
 	had, branches := len(n.order), len(n.tips[forger])
-	if n.pull(stream); len(n.order)-had > most || len(n.tips[forger]) > max(branches, maxBranches) {
+	if n.pull(stream); len(n.order)-had > most || len(n.tips[forger]) > max(branches, maxBranches)+forksAtOnce {
 		w.err = errFlood
 	}
 }
@@ -195,7 +202,7 @@ func TestEachRuleIsNeeded(t *testing.T) {
 	for rule, want := range map[omitted]error{
 		noRate: errFlood, anyTwo: errFlood, noForkLimit: errFlood, noParties: errFlood,
 		noVouching: errStarves, noMembers: errStarves,
-		noRefill: errSets, noCovers: errSets, noForkCovers: errSets,
+		noRefill: errSets, noCovers: errSets, noForkCovers: errSets, noOwnForks: errSets,
 	} {
 		seed := uint64(0)
 		for seed < 1000 && run(seed, rule) != want {

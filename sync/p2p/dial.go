@@ -31,6 +31,8 @@ const (
 	// others said where they are: each costs memory, and a mesh is held together by fewer.
 	enoughPeers = 32
 
+	knownMost = callsPerPeer / 2 // addresses at which a remembered peer is called; the rest is for what is said of it
+
 	movesMost = 3 // new addresses of a friend that end a pause, until it is met: a member can make them up
 
 	findsMost      = 256 // peers announced on the local network that are remembered
@@ -103,7 +105,10 @@ func (n *Net) dialAll() time.Duration {
 	for _, all := range []map[peer.ID][]ma.Multiaddr{known, n.told} {
 		for p := range all {
 			if n.callees[p] == nil {
-				n.callees[p] = &callee{next: n.soon(p)}
+				n.callees[p] = &callee{}
+				if known[p] == nil || n.cfg.MDNS && near(known[p], links) { // else it has not just heard of this node
+					n.callees[p].next = n.soon(p)
+				}
 			}
 		}
 	}
@@ -402,7 +407,7 @@ func (n *Net) roomForFind(source netip.Addr) bool {
 	return true
 }
 
-// known returns the remembered peers with all their addresses.
+// known returns the remembered peers with their latest addresses.
 func (n *Net) known() map[peer.ID][]ma.Multiaddr {
 	known := map[peer.ID][]ma.Multiaddr{}
 	for _, s := range n.cfg.Addrs() {
@@ -410,7 +415,8 @@ func (n *Net) known() map[peer.ID][]ma.Multiaddr {
 		if err != nil {
 			n.cfg.Log.Debug("remembered address", "address", s, "error", err)
 		} else if info.ID != n.host.ID() {
-			known[info.ID] = append(known[info.ID], info.Addrs...)
+			all := append(known[info.ID], info.Addrs...)
+			known[info.ID] = all[max(0, len(all)-knownMost):]
 		}
 	}
 	return known

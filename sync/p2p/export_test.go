@@ -38,3 +38,6 @@ func (n *Net) RelayOn(h host.Host) (err error) {
 	n.relay, err = n.newRelay(h)
 	return err
 }
+
+// PassesOn reports whether this node would pass on what another publishes now.
+func (n *Net) PassesOn(of *Net) bool { return n.reachesMore(of.marks()) }

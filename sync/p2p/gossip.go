@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"sync/atomic"
 
 	pubsub "github.com/libp2p/go-libp2p-pubsub"
@@ -35,6 +36,7 @@ func (n *Net) startGossip() error {
 		pubsub.WithAppSpecificRpcInspector(n.inspect),
 		pubsub.WithSubscriptionFilter(pubsub.WrapLimitSubscriptionFilter(pubsub.NewAllowlistSubscriptionFilter(name),
 			subscriptionsMost)),
+		pubsub.WithFloodPublish(true), // see marks
 		pubsub.WithPeerOutboundQueueSize(1024),
 	)
 	if err != nil {
@@ -66,9 +68,28 @@ func messageID(m *pb.Message) string {
 
 // Publish gossips records of this node.
 func (n *Net) Publish(rs []*record.Record) {
-	if err := n.topic.Publish(n.ctx, wire.EncodeGossip(rs)); err != nil && n.ctx.Err() == nil {
+	if err := n.topic.Publish(n.ctx, wire.EncodeGossip(rs, n.marks()...)); err != nil && n.ctx.Err() == nil {
 		n.cfg.Log.Debug("publish", "error", err)
 	}
+}
+
+// marks returns those of this node and of the peers with which it gossips. Where all are connected, gossipsub by itself
+// has each of them send every message to each other.
+func (n *Net) marks() []wire.Mark {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	all := []wire.Mark{wire.MarkOf([]byte(n.host.ID()))}
+	for _, s := range n.byPeer {
+		if s.allowed && s.live {
+			all = append(all, s.mark)
+		}
+	}
+	return all
+}
+
+// reachesMore reports whether this node has a peer that is none of these.
+func (n *Net) reachesMore(reached []wire.Mark) bool {
+	return slices.ContainsFunc(n.marks(), func(m wire.Mark) bool { return !slices.Contains(reached, m) })
 }
 
 // validate judges a gossip message. It runs in the order of arrival.
@@ -82,7 +103,7 @@ func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsu
 	if !ok {
 		return pubsub.ValidationIgnore
 	}
-	rs, err := wire.DecodeGossip(m.Data)
+	rs, reached, err := wire.DecodeGossip(m.Data)
 	if errors.Is(err, record.ErrTooNew) {
 		n.cfg.Log.Warn("a peer runs a newer version", "peer", from, "error", err)
 		return pubsub.ValidationIgnore
@@ -96,7 +117,7 @@ func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsu
 	case err != nil:
 		n.cfg.Log.Warn("bad gossip", "peer", from, "error", err)
 		return pubsub.ValidationReject
-	case pass:
+	case pass && n.reachesMore(reached):
 		return pubsub.ValidationAccept
 	}
 	return pubsub.ValidationIgnore

@@ -9,6 +9,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
 	rcmgr "github.com/libp2p/go-libp2p/p2p/host/resource-manager"
+	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	bucket "github.com/libp2p/go-libp2p/x/rate"
 	ma "github.com/multiformats/go-multiaddr"
 )
@@ -19,18 +20,25 @@ const (
 	connsMost       = 1024
 	handshakesMost  = 256 // under way; TCP's are strangers' places, so this is for those that just lost theirs
 	quicShakesMost  = 64  // of them over QUIC, where the oldest cannot make room
-	connsPerPeer    = 8
-	streamsPerPeer  = 16 // each way: a session, gossip, what libp2p asks
+	connsPerPeer    = 8   // that it opens
+	callsPerPeer    = 32  // of its addresses that are tried at once
+	streamsPerPeer  = 16  // each way: a session, gossip, what libp2p asks
 	streamsMost     = connsMost * streamsPerPeer
 	bytesPerPeer    = 4 << 20 // windows of streams
 	bytesMost       = 1 << 30
 	bytesHandshakes = 64 << 20
 )
 
+// allowCalls sets what libp2p has no option for. A call of QUIC to where nobody is takes seconds, and counts as a
+// connection meanwhile. With libp2p's 8 of each, the old addresses of a laptop that was in many networks kept its new
+// one from being tried, and its own calls from being taken.
+var allowCalls = sync.OnceFunc(func() { swarm.DefaultPerPeerRateLimit = callsPerPeer })
+
 // newLimits returns the resource manager of a host. There is no limit for an address,
 // neither of connections nor of their rate: a whole co-op may sit behind one router,
 // and a stranger beside it. Strangers have places of their own (strangers.go).
 func newLimits() (network.ResourceManager, error) {
+	allowCalls()
 	limits := rcmgr.PartialLimitConfig{
 		System: rcmgr.ResourceLimits{
 			Conns: connsMost, ConnsInbound: connsMost, ConnsOutbound: connsMost, FD: connsMost,
@@ -42,7 +50,8 @@ func newLimits() (network.ResourceManager, error) {
 			Memory: bytesHandshakes,
 		},
 		PeerDefault: rcmgr.ResourceLimits{
-			Conns: connsPerPeer, ConnsInbound: connsPerPeer, ConnsOutbound: connsPerPeer, FD: connsPerPeer,
+			Conns: connsPerPeer + callsPerPeer, ConnsInbound: connsPerPeer, ConnsOutbound: callsPerPeer,
+			FD:      connsPerPeer + callsPerPeer,
 			Streams: 2 * streamsPerPeer, StreamsInbound: streamsPerPeer, StreamsOutbound: streamsPerPeer,
 			Memory: bytesPerPeer,
 		},

@@ -69,19 +69,20 @@ var secret = seedOf("network")
 
 // node drives a real replica over the network, with its disk in memory.
 type node struct {
-	t      *testing.T
-	key    *record.Private
-	seed   [32]byte
-	ahead  atomic.Int64 // nanoseconds its clock is ahead
-	heard  atomic.Int64 // gossip messages it was handed
-	began  atomic.Int64 // sessions
-	ended  atomic.Int64
-	told   atomic.Int64 // messages it was handed
-	turns  atomic.Int64 // of its loop, but for those that only let time pass
-	cancel func()
-	done   chan struct{}
-	once   sync.Once
-	net    *p2p.Net
+	t       *testing.T
+	key     *record.Private
+	seed    [32]byte
+	ahead   atomic.Int64 // nanoseconds its clock is ahead
+	heard   atomic.Int64 // gossip messages it was handed
+	began   atomic.Int64 // sessions
+	ended   atomic.Int64
+	told    atomic.Int64 // messages it was handed
+	turns   atomic.Int64 // of its loop, but for those that only let time pass
+	heardOf sync.Map     // the devices that wrote those messages
+	cancel  func()
+	done    chan struct{}
+	once    sync.Once
+	net     *p2p.Net
 
 	mu     sync.Mutex
 	disk   []*record.Record
@@ -223,6 +224,7 @@ func (n *node) Next(id replica.SessionID) (m wire.Message, ok bool) {
 
 func (n *node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err error) {
 	n.heard.Add(1)
+	n.heardOf.Store(rs[0].Device, true)
 	n.do(func() {
 		if n.r.Welcome(id) {
 			pass, err = n.r.Gossip(n.now(), id, rs)
@@ -747,7 +749,7 @@ func TestGossipEnds(t *testing.T) {
 	for over := time.After(time.Second); over != nil; {
 		select {
 		case data := <-heard:
-			if slices.ContainsFunc(must(wire.DecodeGossip(data)), func(r *record.Record) bool { return r.ID == last.ID }) {
+			if rs, _, _ := wire.DecodeGossip(data); slices.ContainsFunc(rs, func(r *record.Record) bool { return r.ID == last.ID }) {
 				t.Fatal("who was sent away still hears gossip")
 			}
 		case <-over:
@@ -816,4 +818,49 @@ func TestStop(t *testing.T) {
 			t.Fatalf("%d goroutines, %d before\n%s", runtime.NumGoroutine(), before, stacks[:runtime.Stack(stacks, true)])
 		}
 	}
+}
+
+// TestOldAddresses: a laptop was in many networks. Where it was keeps nobody from reaching it, and it from nobody.
+func TestOldAddresses(t *testing.T) {
+	t.Parallel()
+	for _, called := range []bool{false, true} {
+		ana := start(t, "Ana")
+		_, id, _ := strings.Cut(ana.net.Addrs()[0], "/p2p/")
+		var old []string
+		var last net.PacketConn
+		for range 40 {
+			last = must(net.ListenPacket("udp", "127.0.0.1:0"))
+			defer last.Close()
+			old = append(old, fmt.Sprintf("/ip4/127.0.0.1/udp/%d/quic-v1/p2p/%s", last.LocalAddr().(*net.UDPAddr).Port, id))
+		}
+		bo := start(t, "Bo", func(o *options) { o.addrs = old })
+		last.SetReadDeadline(time.Now().Add(20 * time.Second))
+		if _, _, err := last.ReadFrom(make([]byte, 2000)); err != nil {
+			t.Fatal("the latest address is not called: ", err)
+		}
+		began := time.Now()
+		if called {
+			ana.dial(bo)
+		} else {
+			bo.dial(ana)
+		}
+		if took := time.Since(began); took > 4*time.Second { // a call in vain takes five
+			t.Errorf("they met after %v", took)
+		}
+	}
+}
+
+// TestGossipIsPassedOn: to who is not connected with its author, and only then.
+func TestGossipIsPassedOn(t *testing.T) {
+	t.Parallel()
+	ana, bo, chi := start(t, "Ana"), start(t, "Bo"), start(t, "Chi")
+	ana.dial(bo)
+	chi.dial(bo)
+	until(t, "gossip through Bo", func() bool {
+		ana.write(coop.KindAck, nil)
+		_, heard := chi.heardOf.Load(ana.key.Public())
+		return heard
+	})
+	chi.dial(ana)
+	until(t, "Bo passes on nothing any more", func() bool { return !bo.net.PassesOn(ana.net) })
 }

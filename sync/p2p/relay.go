@@ -213,13 +213,26 @@ func (c *carried) spend(bytes int, err error) (int, error) {
 	return bytes, err
 }
 
+// relayTries is how often a peer is asked to be a relay. One that has just started may not say yet that it is one.
+const relayTries = 3
+
 // useRelay calls others through a peer that this node let in, if that is a relay, and has it pass calls on.
 func (n *Net) useRelay(s *session) {
 	if !s.reaches(n.host.IDService().IdentifyWait(s.stream.Conn())) {
 		return
 	}
+	for try := 1; !n.tryRelay(s) && try < relayTries; try++ {
+		select {
+		case <-time.After(dialFirst << try):
+		case <-s.closing:
+			return
+		}
+	}
+}
+
+func (n *Net) tryRelay(s *session) bool {
 	if id, _ := n.host.Peerstore().FirstSupportedProtocol(s.peer, proto.ProtoIDv2Hop); id == "" {
-		return
+		return false
 	}
 	select {
 	case <-s.letWait:
@@ -228,13 +241,14 @@ func (n *Net) useRelay(s *session) {
 	case <-s.closing:
 	}
 	if !s.reaches(s.letIn) {
-		return
+		return false
 	}
 	if _, err := client.Reserve(n.ctx, carrier{n.host, n}, peer.AddrInfo{ID: s.peer}); err != nil {
 		n.cfg.Log.Debug("no reservation", "peer", s.peer, "error", err)
-		return
+		return false
 	}
 	n.callThrough(s)
+	return true
 }
 
 // callThrough notes a relay. Who could not be reached may be now.

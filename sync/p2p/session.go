@@ -30,6 +30,7 @@ const (
 type session struct {
 	id      replica.SessionID
 	peer    peer.ID
+	mark    wire.Mark // of peer
 	stream  network.Stream
 	wake    chan struct{} // holds one: something to write, or to close
 	closing chan struct{} // closed when nothing more may be said
@@ -153,7 +154,7 @@ func (n *Net) begin(stream network.Stream, dialer bool) {
 	s := &session{
 		id: replica.SessionID(n.nextID.Add(1)), peer: stream.Conn().RemotePeer(), stream: stream,
 		wake: make(chan struct{}, 1), closing: make(chan struct{}), letIn: make(chan struct{}),
-		letWait: make(chan struct{}, 1),
+		letWait: make(chan struct{}, 1), mark: wire.MarkOf([]byte(stream.Conn().RemotePeer())),
 	}
 	n.mu.Lock()
 	if old, ok := n.byPeer[s.peer]; ok {

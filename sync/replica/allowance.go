@@ -2,6 +2,7 @@ package replica
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -22,15 +23,27 @@ const (
 	// forOthers is how many bursts a party has for what others wrote: who met four liars is not held with them.
 	forOthers = 4
 
+	// forksAtOnce is how many records in excess a party can vouch for by itself in a Refill. With none, a thief could
+	// show the owner of a device one branch and all others four, and nobody would take the owner's records again.
+	forksAtOnce = 4
+
 	// allowedFor is how long it lasts that more is allowed.
 	allowedFor = 24 * time.Hour
 )
 
-// account is an allowance of a party: for what it wrote, or for what it vouches for.
+// account is an allowance of a party.
 type account struct {
 	coop.Party
-	forOthers bool
+	purpose purpose
 }
+
+type purpose uint8
+
+const (
+	wrote   purpose = iota
+	vouched         // for what others wrote
+	forked          // for what its own forks have in excess, see coop.Toll
+)
 
 // allowances are token buckets.
 type allowances struct {
@@ -42,7 +55,7 @@ type allowances struct {
 }
 
 func (as *allowances) most(a account) int64 {
-	if a.forOthers {
+	if a.purpose == vouched {
 		return forOthers * as.burst
 	}
 	return as.burst
@@ -125,13 +138,21 @@ func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict
 		return verdict{vouched: true, now: true}
 	}
 	author := r.coop.Party(claim)
+	if allowed := (account{Party: author}); r.allowances.spent[allowed] < 0 {
+		return verdict{true, true, allowed}
+	}
 	for _, v := range append([]*voucher{self}, all[:]...) {
 		if v == nil {
 			continue
 		}
-		own := v.party == author || self == nil && v.party.Person == author.Person
-		a := account{v.party, !own}
-		if spent := r.allowances.spent[a]; spent < 0 || spent < r.allowances.most(a) && !(own && excess) {
+		a := account{v.party, vouched}
+		// A sponsor is somebody else than a newcomer, though both are one person's party.
+		if v.party == author || self == nil && v.party.Person == author.Person && !author.Newcomers {
+			if a.purpose = wrote; excess {
+				a.purpose = forked
+			}
+		}
+		if r.allowances.spent[a] < r.allowances.most(a) {
 			return verdict{true, true, a}
 		}
 	}
@@ -142,7 +163,11 @@ func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict
 func (r *Replica) charge(payer account, rec *record.Record, toll coop.Toll) (fresh bool, err error) {
 	h := r.coop.History()
 	before := h.ClockBytes()
-	if fresh, err = r.admit(rec); fresh && payer != (account{}) {
+	switch fresh, err = r.admit(rec); {
+	case !fresh || payer == (account{}):
+	case payer.purpose == forked:
+		r.allowances.spent[payer] += (r.allowances.burst + forksAtOnce - 1) / forksAtOnce
+	default:
 		r.allowances.spent[payer] += cost(rec) + toll.Weight + h.ClockBytes() - before
 	}
 	return fresh, err
@@ -181,12 +206,18 @@ type leftInFile struct {
 // Delays returns whose records wait now.
 func (r *Replica) Delays() []Delay {
 	most := map[record.ID]int{}
+	note := func(delayed map[record.ID]int) {
+		for person, n := range delayed {
+			most[person] = max(most[person], n) // peers bring the same
+		}
+	}
 	for _, s := range r.sessions {
 		if s.staging != nil {
-			for person, n := range s.staging.delayed {
-				most[person] = max(most[person], n) // peers bring the same
-			}
+			note(s.staging.delayed)
 		}
+	}
+	for _, f := range r.floods {
+		note(f.delayed)
 	}
 	all := delays(most)
 	if _, came := r.known(r.leftInFile.Heads); !came {
@@ -210,7 +241,7 @@ func (r *Replica) Allow(person record.ID) {
 	for _, newcomers := range []bool{false, true} {
 		r.allowances.spent[account{Party: coop.Party{Person: person, Newcomers: newcomers}}] = -r.cfg.StagedMost
 	}
-	delete(r.floods, person)
+	maps.DeleteFunc(r.floods, func(of record.ID, f *flood) bool { return of == person || f.delayed[person] > 0 })
 	r.takeDelayed()
 	for _, id := range r.sessionIDs() {
 		r.pull(id)
@@ -238,16 +269,16 @@ type keptAllowances struct {
 }
 
 type keptAccount struct {
-	Party     coop.Party
-	ForOthers bool
-	Bytes     int64
+	Party   coop.Party
+	Purpose purpose
+	Bytes   int64
 }
 
 // Allowances returns them as bytes, for ResumeAllowances.
 func (r *Replica) Allowances() []byte {
 	k := keptAllowances{At: r.allowances.at.UnixMilli(), Allowed: r.allowances.allowed.UnixMilli(), Left: r.leftInFile}
 	for a, spent := range r.allowances.spent {
-		k.Spent = append(k.Spent, keptAccount{a.Party, a.forOthers, spent})
+		k.Spent = append(k.Spent, keptAccount{a.Party, a.purpose, spent})
 	}
 	return record.Marshal(k)
 }
@@ -258,7 +289,7 @@ func (r *Replica) ResumeAllowances(now time.Time, b []byte) {
 	if record.Unmarshal(b, &k) == nil {
 		r.allowances.at, r.allowances.allowed, r.leftInFile = time.UnixMilli(k.At), time.UnixMilli(k.Allowed), k.Left
 		for _, a := range k.Spent {
-			r.allowances.spent[account{a.Party, a.ForOthers}] = a.Bytes
+			r.allowances.spent[account{a.Party, a.Purpose}] = a.Bytes
 		}
 	}
 	r.allowances.pass(now)

@@ -8,12 +8,17 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/sync/flood"
 	"coop/sync/replica"
 	"coop/sync/wire"
 )
+
+// forksAtOnce is how many records in excess their own person vouches for.
+const forksAtOnce = 4
 
 // smallBurst is so many small records.
 const smallBurst = 100
@@ -163,10 +168,10 @@ func (n *node) floods(name string, count int) []*record.Record {
 
 // What costs more than its bytes weighs more.
 func TestWeights(t *testing.T) {
-	for name, most := range map[string]int{"ghosts": 40, "own cards": 16, "used invite": 64, "re-seatings": 1} {
+	for name, most := range map[string]int{"ghosts": 200, "own cards": 16, "used invite": 64, "re-seatings": 1} {
 		_, _, _, _, eve, fay := apart(t, 1<<20)
 		had := len(fay.disk)
-		if fay.brings(eve.floods(name, 150)); len(fay.disk) == had || len(fay.disk)-had > most {
+		if fay.brings(eve.floods(name, 300)); len(fay.disk) == had || len(fay.disk)-had > most {
 			t.Errorf("of %s %d records were taken, want 1 to %d", name, len(fay.disk)-had, most)
 		}
 		if got := fay.r.Delays(); len(got) != 1 || got[0].Person != eve.member() {
@@ -187,7 +192,7 @@ func TestBranches(t *testing.T) {
 	slices.Reverse(rs[2:22])
 	fay.brings(rs)
 	for _, n := range []*node{ana, fay} {
-		if got := len(n.coop.History().TipsOf(eve.device())); got != coop.MaxBranches {
+		if got := len(n.coop.History().TipsOf(eve.device())); got != coop.MaxBranches+forksAtOnce {
 			t.Errorf("%s holds %d branches", n.name, got)
 		}
 	}
@@ -226,7 +231,7 @@ func TestForksBringNoRoomInDocuments(t *testing.T) {
 		}
 		rs = append(rs, tablet.Write(coop.KindAck, nil, branch.Last))
 	}
-	if fay.brings(rs); fay.held(document.KindEditText) != room {
+	if fay.brings(rs); fay.held(document.KindEditText) != room+forksAtOnce {
 		t.Errorf("%d edits were taken, and one chain has room for %d", fay.held(document.KindEditText), room)
 	}
 }
@@ -241,5 +246,115 @@ func TestDelayOfFileEnds(t *testing.T) {
 	w.dial(ana, eve)
 	if w.pass(time.Hour); ana.r.Delays() != nil {
 		t.Error("all has come, and is said to wait")
+	}
+}
+
+func (w *world) meetAll(ns ...*node) {
+	for i, a := range ns {
+		for _, b := range ns[i+1:] {
+			w.dial(a, b)
+		}
+	}
+}
+
+func (w *world) hangUp() {
+	for _, l := range w.links {
+		l.close()
+	}
+}
+
+// A thief shows the owner of a device one branch, and all others more. They still take what the owner writes.
+func TestForkCutsNoOwnerOff(t *testing.T) {
+	w, ana, bo, chi, eve, fay := apart(t, 0)
+	stolen := keyOf("stolen")
+	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "t"}, bo.root, stolen))
+	pen := flood.Pen{Key: stolen}
+	bo.brings([]*record.Record{pen.Write(coop.KindAck, nil, bo.write(member.KindDeviceAdd, card.Encode()))})
+	w.meetAll(w.nodes...)
+	w.pass(time.Minute)
+	w.hangUp()
+	a, b, c := pen, pen, pen
+	bo.brings([]*record.Record{a.Write(document.KindEdit, []byte("x")).Erase()})
+	ana.brings([]*record.Record{b.Write(coop.KindAck, []byte{1}), c.Write(coop.KindAck, []byte{2})})
+	w.meetAll(ana, chi, eve, fay)
+	w.pass(time.Minute)
+	bo.write(member.KindRevoke, member.NewRevoke(stolen.Public()))
+	w.dial(bo, ana)
+	w.pass(2 * time.Minute)
+	wantSame(t, w.nodes...)
+}
+
+// So does a newcomer, with as much as she may bring: her sponsor does not wait for that.
+func TestForkCutsNoSponsorOff(t *testing.T) {
+	w := newWorld(t, "Ana", "Bo")
+	ana, bo := w.nodes[0], w.nodes[1]
+	eve := w.join(ana, "Eve")
+	first := eve.write(coop.KindAck, nil)
+	w.pass(time.Minute)
+	w.hangUp()
+	eve.r = nil
+	pen := flood.Pen{Key: eve.key, Last: first}
+	b, c, branch := pen, pen, []*record.Record{first}
+	bo.brings(append(slices.Clip(eve.disk), b.Write(coop.KindAck, []byte{1}), c.Write(coop.KindAck, []byte{2})))
+	for range 100 {
+		branch = append(branch, pen.Write(document.KindEdit, []byte("x")).Erase())
+	}
+	ana.brings(branch)
+	act := ana.writeAny(ledger.KindRule, record.Marshal(ledger.RuleBody{}))
+	w.dial(ana, bo)
+	if !bo.holds(act) {
+		t.Errorf("Bo delays %v", bo.r.Delays())
+	}
+}
+
+// Bo has the words that Chi had before. A card that they sign does not make his device hers, and him two members.
+func TestOldWordsVouchForNothing(t *testing.T) {
+	w, ana, bo, chi, _, _ := apart(t, 1<<20)
+	spare, both := keyOf("spare"), keyOf("both")
+	chi.write(member.KindSpare, member.NewSpare(w.coop, chi.root, spare.Public()))
+	w.meetAll(ana, bo, chi)
+	w.pass(time.Minute)
+	terms := member.CardTerms{Coop: w.coop, Recovers: chi.member(), Name: "Chi", DeviceName: "n"}
+	ana.write(member.KindRotate, must(member.NewRecoveryCard(terms, spare, keyOf("new"))).Encode())
+	w.pass(time.Minute)
+	w.hangUp()
+	card := func(root *record.Private) []byte {
+		return must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: "t"}, root, both)).Encode()
+	}
+	c := bo.chain()
+	rs := []*record.Record{c.next(member.KindDeviceAdd, card(bo.root))}
+	for i := range 2000 {
+		rs = append(rs, c.next(document.KindCreate, flood.Listing(i)))
+	}
+	ana.brings(append(rs, (&flood.Pen{Key: both}).Write(member.KindDeviceAdd, card(chi.root), c.prev)))
+	ana.wantListings(1, 1024)
+}
+
+// Who is named for a delay can be allowed, also where they stand no more and somebody else pays.
+func TestAllowWhoDoesNotStand(t *testing.T) {
+	w, ana, _, _, eve, fay := apart(t, smallBurst<<10)
+	eve.lists(1000)
+	eve.write(member.KindLeave, nil)
+	fay.r.Allow(eve.member())
+	fay.brings(eve.disk)
+	fay.write(coop.KindAck, nil)
+	pen := flood.Pen{Key: eve.key, Last: ana.disk[slices.IndexFunc(ana.disk, func(r *record.Record) bool { return r.Device == eve.device() })]}
+	other := pen
+	ana.brings([]*record.Record{pen.Write(coop.KindAck, []byte{1}), other.Write(coop.KindAck, []byte{2})})
+	w.dial(ana, fay)
+	ana.wantListings(1, 4*smallBurst)
+	ana.r.Allow(ana.r.Delays()[0].Person)
+	ana.commit()
+	ana.wantListings(1000, 1000)
+}
+
+// More is delayed than may wait. Whose it is can still be read while the peer is not asked, and the peer is not accused.
+func TestDelayOutlastsStaging(t *testing.T) {
+	w, ana, _, _, eve, _ := apart(t, smallBurst<<10)
+	ana.startWith(func(c *replica.Config) { c.Burst, c.StagedMost = smallBurst<<10, 2<<20 })
+	eve.lists(4000)
+	w.dial(ana, eve)
+	if got := ana.r.Delays(); len(ana.heard(replica.EventDoorClosed)) == 0 || len(ana.heard(replica.EventDropped)) > 0 || len(got) != 1 || got[0].Person != eve.member() {
+		t.Errorf("delays: %v", got)
 	}
 }

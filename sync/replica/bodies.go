@@ -14,8 +14,9 @@ import (
 // is such an act. So each peer at which other records are hollow than here is asked for all bodies that are lacking, in
 // one round of questions.
 
-// Behind a round a peer is not asked for roundPause for each roundWork records that were named, or judged anew. So what
-// a member can make others do by hollow records is little in each second, and a few bodies come at once.
+// Behind a round a peer is not asked for roundPause for each roundWork records that were named or judged anew, or KiB
+// that were. So what a member can make others do by hollow records is little in each second, and a few bodies come at
+// once.
 const (
 	roundWork  = 256
 	roundPause = 5 * time.Second
@@ -51,10 +52,10 @@ func (r *Replica) askForBodies(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		f := &s.filling
-		if s.stage != stageLive || s.pulling || f.theirs == nil || len(f.left) > 0 {
+		if s.stage != stageLive || s.pulling || f.theirs == nil || len(f.left) > 0 || !r.rested(now, s) {
 			continue
 		}
-		if ours := r.coop.HollowDigest(); ours != *f.theirs && ours != f.ours && r.rested(now, s) {
+		if ours := r.coop.HollowDigest(); ours != *f.theirs && ours != f.ours {
 			f.ours, f.left, f.work = ours, r.coop.Lacking(), 0
 			r.askOn(s)
 		}

@@ -70,13 +70,9 @@ func (r *Replica) below(refs []history.Ref) (parents []history.Ref) {
 	return slices.Compact(parents)
 }
 
-// Brief names few of the bodies that are lacking, for where there is little room.
+// Brief names no bodies that are lacking, for where there is little room.
 func (e *Export) Brief() {
-	for i, m := range e.first {
-		if lack, ok := m.(wire.Lack); ok {
-			e.first[i] = wire.Lack{IDs: lack.IDs[:min(len(lack.IDs), 8)]}
-		}
-	}
+	e.first = slices.DeleteFunc(e.first, func(m wire.Message) bool { _, lack := m.(wire.Lack); return lack })
 }
 
 // Left returns how many records are still to come.

@@ -32,7 +32,7 @@ func TestGossipJudged(t *testing.T) {
 		taken   bool
 	}{
 		{"good", func(s *stage) *record.Record { return s.chi.chain().next("note", nil, s.head()) }, true, false, true},
-		{"known", func(s *stage) *record.Record { return s.head() }, true, false, true},
+		{"known", func(s *stage) *record.Record { return s.head() }, false, false, true},
 		{"unknown parents", func(s *stage) *record.Record {
 			c := s.chi.chain()
 			c.next("note", nil, s.head())
@@ -88,7 +88,7 @@ func TestGossipBadSignature(t *testing.T) {
 	good := s.chi.chain().next("note", nil, s.head())
 	bad := *good
 	bad.Sig[0] ^= 1
-	if _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{&bad})); err == nil {
+	if _, _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{&bad})); err == nil {
 		t.Error("it was decoded")
 	}
 	decoded := must(record.Decode(bad.Encode()))

@@ -326,9 +326,10 @@ func (r *Replica) admit(rec *record.Record) (fresh bool, err error) {
 
 // Gossip judges records that a welcome peer published and takes those it may.
 // Err says that the message breaks the protocol and must not be passed on;
-// pass is false where it should not be passed on for now.
+// pass is false where it should not be passed on for now, or has nothing new.
 func (r *Replica) Gossip(now time.Time, from SessionID, rs []*record.Record) (pass bool, err error) {
 	pass = true
+	had := r.coop.History().Len()
 	for _, rec := range rs {
 		if err := r.gossiped(now, from, rec); err != nil {
 			switch err.(type) {
@@ -340,7 +341,7 @@ func (r *Replica) Gossip(now time.Time, from SessionID, rs []*record.Record) (pa
 			pass = false
 		}
 	}
-	return pass, nil
+	return pass && r.coop.History().Len() > had, nil
 }
 
 var errNotTaken = errors.New("it may not be taken for itself now")

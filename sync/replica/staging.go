@@ -303,6 +303,8 @@ type flood struct {
 	pause time.Duration // the last
 	until time.Time     // before which nothing is pulled from them; zero: pull
 	last  time.Time
+
+	delayed map[record.ID]int // of what was dropped, until the pause is over: see staging
 }
 
 // limitOf returns what the streams of a person's devices may stage together.
@@ -339,13 +341,16 @@ func (r *Replica) endPull(s *session) {
 	e := Event{Kind: EventDropped, Session: s.id, Device: s.device, Count: n}
 	if st.used >= floodMin && s.device != (record.Key{}) { // a bundle is nobody's
 		f := r.flooded(r.sender(s.device), s.heard)
-		if st.full {
+		if f.delayed = st.delayed; st.full {
 			f.limit = min(2*f.limit, r.cfg.StagedMost)
 		}
 		e.Reason = *reason.New("staging/pause", int64(f.pause/time.Second), f.limit>>20)
 	}
-	if st.lost != nil {
+	switch {
+	case st.lost != nil:
 		e.Reason = *reason.New("staging/no-room", st.lost)
+	case st.full && len(st.delayed) > 0:
+		return // who wrote it was named: the peer may only have passed it on
 	}
 	r.event(e)
 }
@@ -388,7 +393,7 @@ func (r *Replica) endPauses(now time.Time) {
 	over := false
 	for _, f := range r.floods {
 		if !f.until.IsZero() && !now.Before(f.until) {
-			f.until, over = time.Time{}, true
+			f.until, f.delayed, over = time.Time{}, nil, true
 		}
 	}
 	if !over {

@@ -205,14 +205,7 @@ func (k *checks) flood(n *Node, stored []*record.Record) {
 func stoodWhenTaken(n *Node, r *record.Record) bool {
 	before := n.disk[:slices.Index(n.disk, r)]
 	load := func(ref history.Ref) *record.Record { return before[ref] }
-	c, _, err := coop.Restore(load, nil, n.anchors, func(admit func(*record.Record) error) error {
-		for _, b := range before {
-			if err := admit(b); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	c, _, err := coop.Restore(coop.Stored{Load: load, Records: len(before), Anchors: n.anchors})
 	return err == nil && c.Stands(r.Device)
 }
 
@@ -271,7 +264,8 @@ func (k *checks) complaint(n *Node, e replica.Event) {
 		return
 	}
 	from := c.ends[1-c.side(n)]
-	if from.lie != nil || e.Reason.Code == replica.DoorFlood && !(from.covers() && n.covers()) {
+	// Of a flood that is delayed an honest peer can have more than may be staged.
+	if from.lie != nil || e.Reason.Code == replica.DoorFlood && (!from.covers() || !n.covers() || n.w.cfg.Flooded) {
 		return
 	}
 	fine := []string{replica.DoorLate, replica.DoorOut, replica.DoorUnknown, replica.DoorInvite,
@@ -436,34 +430,34 @@ func (w *World) checkRefold(n *Node, want [32]byte) {
 	if w.cfg.Stolen {
 		anchors = n.coop.Minutes().Anchors() // without which the thief is believed
 	}
-	c, _, err := coop.Restore(load, nil, anchors, func(admit func(*record.Record) error) error { return admit(rs[0]) })
+	c, _, err := coop.Restore(coop.Stored{Load: load, Records: 1, Anchors: anchors})
 	if err != nil {
 		w.fail(RuleRefold, "the founding record cannot be read: %v", err)
 		return
 	}
 	half := w.IntN(len(rs) + 1)
-	var snapshot []byte
+	var stored coop.Stored
 	for i, r := range rs {
 		if _, fresh, err := c.Add(r); err != nil || fresh == (i == 0) {
 			w.fail(RuleRefold, "record %d of %d is refused in another order: %v", i, len(rs), err)
 			return
 		}
 		if i+1 == half {
-			snapshot = c.Snapshot()
+			stored = cached(c)
 		}
 	}
-	if c.State().Digest() != want {
+	whole := func(c *coop.Coop) [32]byte {
+		if c.State(); w.cfg.Captured { // an erasure may have been final for a while: peers bring those bodies back
+			c.Fill(rs)
+		}
+		return c.State().Digest()
+	}
+	if whole(c) != want {
 		w.fail(RuleRefold, "folded in another order, %d records make another state", len(rs))
 	}
-	restored, covered, err := coop.Restore(load, snapshot, anchors, func(admit func(*record.Record) error) error {
-		for _, r := range rs {
-			if err := admit(r); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-	if err != nil || covered != half || restored.State().Digest() != want {
+	stored.Load, stored.Records, stored.Anchors = load, len(rs), anchors
+	restored, covered, err := coop.Restore(stored)
+	if err != nil || covered != half || whole(restored) != want {
 		w.fail(RuleRefold, "restored from a snapshot of %d of %d records (%d): another state, %v", half, len(rs),
 			covered, err)
 	}

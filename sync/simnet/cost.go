@@ -59,7 +59,6 @@ type bill struct {
 	records         int
 	honest, hostile uint64 // bytes
 	checked         uint64 // signatures of records that honest peers sent
-	wasted          uint64 // records that a planted bug folded
 
 	unheld []*record.Record
 	owed   float64   // bytes of the flooder that were taken and that time has not paid for,
@@ -118,8 +117,8 @@ func (n *Node) vouched(ref history.Ref, stood func(record.Key) bool) bool {
 	})
 }
 
-// checkCost holds that a node's work is bounded by what it holds. The bounds are some four times the most that was seen
-// in 200 worlds. An honest kilobyte may cost more: it comes alone, and from all neighbours.
+// checkCost holds that a node's work is bounded by what it holds. The bounds are twice the most that was seen in
+// 2,000 worlds, or more. An honest kilobyte may cost more: it comes alone, and from all neighbours.
 func (n *Node) checkCost() {
 	b := &n.bill
 	for ; b.records < len(n.disk); b.records++ {
@@ -130,21 +129,16 @@ func (n *Node) checkCost() {
 		}
 		*of += uint64(len(r.Raw)+len(r.Sig)) + r.BodyLen
 	}
-	if n.w.cfg.Fault == FoldAllAgain {
-		n.snapshot = nil
-		again := n.restore()
-		again.Changed()
-		b.wasted += again.Work().Folded
-	}
 	work := n.coop.Work()
 	for _, c := range []struct {
 		what                string
 		is, honest, hostile uint64 // the last two for each KiB
 	}{
-		{"records folded", work.Folded + b.wasted, 60, 20},
+		{"records folded", work.Folded, 120, 40},
 		{"copies of the state", work.Copies, 4, 1},
 		{"proposals judged again", work.Judged, 80, 40},
 		{"steps in the graph", work.Steps, 1200, 400},
+		{"bytes held in clocks", uint64(n.coop.History().ClockBytes()), 8 << 10, 8 << 10},
 		{"edits merged", work.Edits, 8, 8},
 		{"signatures checked", b.checked, 24, 16},
 	} {
@@ -200,5 +194,18 @@ func (n *Node) checkMandates(s *coop.State) {
 		if 2*p.Count.Yes <= len(members) {
 			n.w.fail(RulePower, "%q passed with %d of %d", p.Title, p.Count.Yes, len(members))
 		}
+	}
+}
+
+// allowAll has people take what is delayed. A liar who stays can bring each node another record a minute for hours.
+func (w *World) allowAll() {
+	for _, n := range w.members() {
+		if !n.up {
+			continue
+		}
+		for _, d := range n.replica.Delays() {
+			n.replica.Allow(d.Person)
+		}
+		n.commit()
 	}
 }

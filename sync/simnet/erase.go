@@ -26,7 +26,7 @@ func (w *World) erase(n *Node, s *coop.State, me member.Member) {
 
 // storeBodies replaces records on the disk, which may share its memory with an older one.
 func (n *Node) storeBodies(changed map[history.Ref]*record.Record) error {
-	n.disk = slices.Clone(n.disk)
+	n.disk, n.caches.Graph = slices.Clone(n.disk), nil
 	for ref, r := range changed {
 		if n.disk[ref] = r; !r.Hollow {
 			n.w.Stats.Filled++

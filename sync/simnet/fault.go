@@ -15,7 +15,7 @@ const (
 	BearTooMuch      Fault = "of four tellers two fork, and nobody is to notice"
 	DeafNode         Fault = "a node does not listen to answers"
 	ForgetAnchors    Fault = "nodes forget, with their caches, who followed the first tellers"
-	FoldAllAgain     Fault = "each record has all others folded again"
+	LookAtAll        Fault = "each record has the graph asked about all others"
 	PullAllAgain     Fault = "a pull names no tips, so that all is sent and checked again"
 	NoAllowance      Fault = "all that one person brings is taken at once"
 	CloseAtOnce      Fault = "tellers believe the author of a proposal that it is over"

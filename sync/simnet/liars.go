@@ -234,7 +234,7 @@ func swapDisks(n *Node) {
 		n.otherDisk = slices.Clone(n.disk)
 	}
 	n.disk, n.otherDisk = n.otherDisk, n.disk
-	n.snapshot, n.anchors, n.marker, n.signed, n.synced = nil, nil, record.ID{}, 0, len(n.disk)
+	n.caches, n.anchors, n.marker, n.signed, n.synced = coop.Stored{}, nil, record.ID{}, 0, len(n.disk)
 }
 
 // backdate writes on top of nothing but its own last record, or one before:

@@ -208,7 +208,7 @@ func (w *World) arrive(sent, got []*record.Record) {
 // gossip brings records to all neighbours of a node: some not, some twice.
 func (w *World) gossip(n *Node, rs []*record.Record) {
 	if !w.allArrived(rs) { // a node publishes records one by one
-		got, err := wire.DecodeGossip(wire.EncodeGossip(rs))
+		got, _, err := wire.DecodeGossip(wire.EncodeGossip(rs))
 		if err != nil || len(got) != len(rs) {
 			w.fail(RuleSpeech, "a node published what cannot be read: %v", err)
 			return

@@ -1,6 +1,7 @@
 package simnet
 
 import (
+	"bytes"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -51,7 +52,7 @@ type Node struct {
 	otherDisk []*record.Record // of a liar
 	forgotten []*record.Record // of a device of a liar, with its card
 	then      *coop.State      // what that device knows
-	snapshot  []byte
+	caches    coop.Stored      // but for those nothing is in it
 	card      []byte
 	places    []wire.AddrList // where nodes said that they are
 	invite    *member.Invite
@@ -102,8 +103,15 @@ func (n *Node) whole() bool { return n.up || n.asleep }
 // save lets the fold of this moment be there at the next start.
 func (n *Node) save() {
 	if n.coop.History().Len() > 0 {
-		n.snapshot = n.coop.Snapshot()
+		n.caches = cached(n.coop)
 	}
+}
+
+func cached(c *coop.Coop) coop.Stored {
+	var graph, fold bytes.Buffer
+	c.SaveGraph(&graph)
+	c.SaveFold(&fold)
+	return coop.Stored{Graph: graph.Bytes(), Fold: fold.Bytes()}
 }
 
 // load reads a record from the disk, or what the replica has not handed out.
@@ -235,22 +243,15 @@ func (a *area) Close() error {
 
 // restore folds what is on the disk, with the help of a cached fold or without.
 func (n *Node) restore() *coop.Coop {
-	snapshot := n.snapshot
+	s := n.caches
+	s.Load, s.Records, s.Anchors = n.load, len(n.disk), n.anchors
 	if n.chance(0.3) {
-		snapshot = nil
+		s.Fold = nil
 	}
-	anchors := n.anchors
 	if n.w.cfg.Fault == ForgetAnchors {
-		snapshot, anchors = nil, nil
+		s.Fold, s.Anchors = nil, nil
 	}
-	c, _, err := coop.Restore(n.load, snapshot, anchors, func(admit func(*record.Record) error) error {
-		for _, r := range n.disk {
-			if err := admit(r); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	c, _, err := coop.Restore(s)
 	if err != nil {
 		n.w.fail(RuleRefold, "%s cannot read its own disk: %v", n.name, err)
 	}
@@ -271,6 +272,11 @@ func (n *Node) commit() {
 		n.say(out)
 	}
 	n.disk = append(n.disk, out.Store...)
+	if h := n.coop.History(); n.w.cfg.Fault == LookAtAll {
+		for i := range len(out.Store) * h.Len() {
+			h.InPast(history.Ref(i%h.Len()), history.Ref(h.Len()-1))
+		}
+	}
 	n.checkCloses(out.Store)
 	if len(out.Store) > 0 && n.cut() {
 		return
@@ -405,7 +411,8 @@ func (n *Node) comeBack() {
 	n.w.Stats.Old++
 	n.w.trace("%s has %d records of %d", n.name, n.backup, len(n.disk))
 	lost := n.disk[n.backup:]
-	n.disk, n.synced, n.anchors, n.snapshot, n.asleep = slices.Clip(n.disk[:n.backup]), n.backup, n.backedUp, nil, false
+	n.disk, n.synced, n.anchors, n.asleep = slices.Clip(n.disk[:n.backup]), n.backup, n.backedUp, false
+	n.caches = coop.Stored{}
 	n.places = nil
 	n.w.check.restored(n, lost)
 }
@@ -419,7 +426,7 @@ func (n *Node) goBack() {
 			return
 		}
 	}
-	n.honest, n.snapshot, n.anchors, n.marker, n.signed = false, nil, nil, record.ID{}, 0
+	n.honest, n.caches, n.anchors, n.marker, n.signed = false, coop.Stored{}, nil, record.ID{}, 0
 	n.disk = slices.Clip(n.disk[:max(1, len(n.disk)-1-n.w.IntN(10))])
 	n.synced, n.backup, n.w.check.batches[n] = len(n.disk), 0, 0
 	n.w.trace("%s goes back to %d records", n.name, len(n.disk))
@@ -457,7 +464,7 @@ func (n *Node) gossiped(c *conn, rs []*record.Record) {
 		n.w.fail(RuleSpeech, "%s rejects gossip: %v", n.name, err)
 	}
 	n.commit()
-	if first := rs[0].ID; pass && n.up && !n.heard[first] {
+	if first := rs[0].ID; (pass || n.w.cfg.Fault == TakeAnything) && n.up && !n.heard[first] {
 		n.heard[first] = true
 		n.w.gossip(n, rs)
 	}

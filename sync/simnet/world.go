@@ -283,6 +283,9 @@ func (w *World) agree() {
 		if slices.ContainsFunc(w.members(), func(n *Node) bool { return n.up && n.replica.Delays() != nil }) {
 			w.pulls = 0 // a flood comes a part at a time: healMax bounds that
 		}
+		if w.now.Sub(healed) > healMax/2 {
+			w.allowAll()
+		}
 		return w.agreed() == nil && w.minutedWhereTheyCan() == nil && w.meshed() == nil
 	})
 	w.Stats.Healed, w.Stats.Contacts = w.now.Sub(healed), w.pulls

@@ -31,6 +31,7 @@
 package wire
 
 import (
+	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -417,24 +418,54 @@ func OpenRecords(encoded [][]byte) ([]*record.Record, error) {
 	return rs, nil
 }
 
-// EncodeGossip returns the gossip message that carries these records.
-func EncodeGossip(rs []*record.Record) []byte { return record.Marshal(encodeAll(rs)) }
+// Mark stands for a node in gossip: the first bytes of the hash of its transport identity.
+type Mark uint32
+
+// MarkOf returns that of a transport identity.
+func MarkOf(transport []byte) Mark {
+	sum := sha256.Sum256(transport)
+	return Mark(binary.BigEndian.Uint32(sum[:]))
+}
+
+type gossip struct {
+	_       struct{} `cbor:",toarray"`
+	Records [][]byte
+	Reached []Mark
+}
+
+// EncodeGossip returns the gossip message that carries these records. It names the first MaxReached of the nodes that
+// have it from its publisher: nobody need pass it on to them.
+func EncodeGossip(rs []*record.Record, reached ...Mark) []byte {
+	return record.Marshal(gossip{Records: encodeAll(rs), Reached: reached[:min(len(reached), MaxReached)]})
+}
 
 // Limits of a gossip message.
 const (
 	MaxGossip    = 8        // records
+	MaxReached   = 128      // marks
 	MaxGossipLen = 96 << 10 // bytes
+
+	// GossipRoom is how much of MaxGossipLen is left for records in any case, in bytes.
+	GossipRoom = MaxGossipLen - 5*MaxReached - 8
 )
 
 // DecodeGossip reads a gossip message and checks its records' signatures.
-func DecodeGossip(b []byte) ([]*record.Record, error) {
+func DecodeGossip(b []byte) (rs []*record.Record, reached []Mark, err error) {
 	if len(b) > MaxGossipLen {
-		return nil, fmt.Errorf("gossip is %d bytes, more than %d", len(b), MaxGossipLen)
+		return nil, nil, fmt.Errorf("gossip is %d bytes, more than %d", len(b), MaxGossipLen)
 	}
-	var encoded [][]byte
-	if err := record.Unmarshal(b, &encoded); err != nil {
-		return nil, fmt.Errorf("gossip: %w", err)
+	var g gossip
+	if err := record.Unmarshal(b, &g); err != nil {
+		return nil, nil, fmt.Errorf("gossip: %w", err)
 	}
+	if len(g.Reached) > MaxReached {
+		return nil, nil, fmt.Errorf("gossip: %w", errTooMuch)
+	}
+	rs, err = openGossip(g.Records)
+	return rs, g.Reached, err
+}
+
+func openGossip(encoded [][]byte) ([]*record.Record, error) {
 	if len(encoded) == 0 || len(encoded) > MaxGossip {
 		return nil, fmt.Errorf("gossip has %d records, not 1 to %d", len(encoded), MaxGossip)
 	}

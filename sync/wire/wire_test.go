@@ -223,7 +223,7 @@ func TestTwice(t *testing.T) {
 	}
 	other := forged
 	other.Sig[1] ^= 1 // one record, two signatures
-	if _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{&forged, &other})); err == nil || !strings.Contains(err.Error(), "twice") {
+	if _, _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{&forged, &other})); err == nil || !strings.Contains(err.Error(), "twice") {
 		t.Errorf("gossip: %v", err)
 	}
 }
@@ -313,7 +313,7 @@ func TestBadRecords(t *testing.T) {
 		if _, err := wire.OpenRecords(tt.encoded); err == nil || !strings.Contains(err.Error(), tt.want) {
 			t.Errorf("%s: %v, want %q", tt.name, err, tt.want)
 		}
-		if _, err := wire.DecodeGossip(record.Marshal(tt.encoded)); err == nil {
+		if _, _, err := wire.DecodeGossip(record.Marshal([]any{tt.encoded, []int{}})); err == nil {
 			t.Errorf("%s: taken from gossip", tt.name)
 		}
 	}
@@ -321,20 +321,21 @@ func TestBadRecords(t *testing.T) {
 
 func TestGossip(t *testing.T) {
 	rs := chain(t, wire.MaxGossip)
-	got, err := wire.DecodeGossip(wire.EncodeGossip(rs[:wire.MaxGossip]))
+	got, _, err := wire.DecodeGossip(wire.EncodeGossip(rs[:wire.MaxGossip]))
 	if err != nil || len(got) != wire.MaxGossip || got[1].ID != rs[1].ID {
 		t.Errorf("%d records came back, %v", len(got), err)
 	}
-	for _, b := range [][]byte{nil, record.Marshal([][]byte{}), wire.EncodeGossip(rs), make([]byte, wire.MaxGossipLen+1)} {
-		if _, err := wire.DecodeGossip(b); err == nil {
+	for _, b := range [][]byte{nil, wire.EncodeGossip(nil), wire.EncodeGossip(rs),
+		record.Marshal([]any{[][]byte{rs[0].Encode()}, make([]int, wire.MaxReached+1)}), make([]byte, wire.MaxGossipLen+1)} {
+		if _, _, err := wire.DecodeGossip(b); err == nil {
 			t.Errorf("gossip of %d bytes was taken", len(b))
 		}
 	}
-	if _, err := wire.DecodeGossip(wire.EncodeGossip(large(t, 3))); err == nil || !strings.Contains(err.Error(), "more than") {
+	if _, _, err := wire.DecodeGossip(wire.EncodeGossip(large(t, 3))); err == nil || !strings.Contains(err.Error(), "more than") {
 		t.Errorf("three records of 40 KiB: %v", err)
 	}
-	newer := record.Marshal([][]byte{record.Marshal([][]byte{append([]byte{0x8c, 2}, make([]byte, 80)...), make([]byte, 64), {}})})
-	if _, err := wire.DecodeGossip(newer); !errors.Is(err, record.ErrTooNew) {
+	newer := record.Marshal([]any{[][]byte{record.Marshal([][]byte{append([]byte{0x8c, 2}, make([]byte, 80)...), make([]byte, 64), {}})}, []int{}})
+	if _, _, err := wire.DecodeGossip(newer); !errors.Is(err, record.ErrTooNew) {
 		t.Errorf("a record of version 2: %v, want ErrTooNew", err)
 	}
 }
@@ -418,17 +419,18 @@ func FuzzDecodeGossip(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) {
 		var got []*record.Record
 		var err error
-		if took := allocated(func() { got, err = wire.DecodeGossip(b) }); took > 16<<20 {
+		var reached []wire.Mark
+		if took := allocated(func() { got, reached, err = wire.DecodeGossip(b) }); took > 16<<20 {
 			t.Errorf("%d bytes take %d of memory", len(b), took)
 		}
-		if err == nil && (len(got) > wire.MaxGossip || !bytes.Equal(wire.EncodeGossip(got), b)) {
+		if err == nil && (len(got) > wire.MaxGossip || !bytes.Equal(wire.EncodeGossip(got, reached...), b)) {
 			t.Errorf("%x is %d records and encodes to %x", b, len(got), wire.EncodeGossip(got))
 		}
 	})
 }
 
 func TestHollowGossip(t *testing.T) {
-	if _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{chain(t, 1)[1].Erase()})); err == nil {
+	if _, _, err := wire.DecodeGossip(wire.EncodeGossip([]*record.Record{chain(t, 1)[1].Erase()})); err == nil {
 		t.Error("a hollow record passes as news")
 	}
 }

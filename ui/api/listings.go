@@ -15,7 +15,6 @@ import (
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
-	"coop/ui/words"
 )
 
 type (
@@ -170,28 +169,55 @@ type (
 	}
 )
 
-// ranked is what says where a listing stands in a list. It is small, for all listings are compared to find a page.
-type ranked struct {
-	id     record.ID
-	made   int64  // where the newest come first
-	called string // its title, where they do not
+// shelved walks all listings behind the one that is named, or from the first on.
+func (v *View) shelved(newest bool, after string) (iter.Seq[record.ID], error) {
+	from := listing.Place{Shelf: listing.ByTitle}
+	tomorrow := listing.MadeAt(v.Now.Add(aheadMost).UnixMilli()) // see sortable
+	if newest {
+		from = tomorrow
+	}
+	if after != "" {
+		l, err := desk.FindListing(v.State, after)
+		if err != nil {
+			return nil, err
+		}
+		from, _ = listing.NewSorter().Place(from.Shelf, &l, v.at(l.ID))
+	}
+	ahead := func(p listing.Place) bool { return newest && p.Compare(tomorrow) < 0 }
+	return func(yield func(record.ID) bool) {
+		rest := from
+		if !ahead(from) {
+			for p := range v.State.Catalog.Behind(from) {
+				if !yield(p.ID) {
+					return
+				}
+			}
+			rest = listing.Place{Shelf: from.Shelf}
+		}
+		for p := range v.State.Catalog.Behind(rest) {
+			if !ahead(p) || !yield(p.ID) {
+				return
+			}
+		}
+	}, nil
 }
 
-func (v *View) rank(l *listing.Listing, newest bool) ranked {
-	if newest {
-		return ranked{id: l.ID, made: v.sortable(v.at(l.ID))}
+// finder tells the listings that have the words and the category that are asked for. To read all in the order of their
+// table takes half as long as to look each up.
+func (v *View) finder(q ListingsQ) func(record.ID) bool {
+	if q.Search == "" && q.Category == "" {
+		return func(record.ID) bool { return true }
 	}
-	return ranked{id: l.ID, called: l.Title}
+	query, found := listing.NewQuery(q.Search, q.Category), map[record.ID]bool{}
+	for id, l := range v.State.Listings.All() {
+		if query.Match(l) {
+			found[id] = true
+		}
+	}
+	return func(id record.ID) bool { return found[id] }
 }
 
 func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
-	byTitle := words.Order()
-	order := func(a, b ranked) int {
-		if order := cmp.Or(cmp.Compare(b.made, a.made), byTitle(a.called, b.called)); order != 0 {
-			return order
-		}
-		return a.id.Compare(b.id)
-	}
 	owner := record.ID{}
 	if q.Owner != "" {
 		m, err := desk.FindMember(v.State, q.Owner)
@@ -200,31 +226,34 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		}
 		owner = m.ID
 	}
-	page, err := pageOf(q.Page, order, func(typed string) (ranked, error) {
-		l, err := desk.FindListing(v.State, typed)
-		return v.rank(&l, q.Newest), err
-	})
+	ids, err := v.shelved(q.Newest, q.After)
 	if err != nil {
 		return out, err
 	}
-	query := listing.NewQuery(q.Search, q.Category)
-	for _, l := range v.State.Listings.All() {
+	most, err := q.rows()
+	if err != nil {
+		return out, err
+	}
+	out.Listings = []Listing{}
+	finds := v.finder(q)
+	for id := range ids {
+		if !finds(id) {
+			continue
+		}
+		l, _ := v.State.Listings.Get(id)
 		over := l.Over(v.Now.UnixMilli())
 		switch {
 		case !q.Hidden && v.unseen(l.ID, l.Owner):
 		case over && !q.All && !q.Over, q.Over && !over:
 		case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !v.mine(l.Owner):
-		case owner != (record.ID{}) && !v.isOf(l.Owner, owner), q.Tag != "" && !slices.Contains(l.Tags, q.Tag),
-			!query.Match(l):
+		case owner != (record.ID{}) && !v.isOf(l.Owner, owner), q.Tag != "" && !slices.Contains(l.Tags, q.Tag):
+		case len(out.Listings) == most:
+			out.Next = out.Listings[most-1].ID.String()
+			return out, nil
 		default:
-			page.offer(v.rank(&l, q.Newest))
+			out.Listings = append(out.Listings, v.listing(l))
 		}
 	}
-	show := func(row ranked) Listing {
-		l, _ := v.State.Listings.Get(row.id)
-		return v.listing(l)
-	}
-	out.Listings, out.Next = shown(page, show, func(row Listing) record.ID { return row.ID })
 	return out, nil
 }
 

@@ -5,9 +5,11 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -31,6 +33,9 @@ func TestTrouble(t *testing.T) {
 	street.Meet(ana.House, bo.House)
 	nodetest.AwaitSame(ana.House, bo.House)
 	ana.Garbage(ana.See().Peers[0].Session, errors.New("noise"))
+	ana.Await("what a peer did", func(d *desk.Desk) bool {
+		return slices.ContainsFunc(d.Events, func(e desk.Event) bool { return e.Trouble })
+	})
 	out := ask(t, ana, api.TroubleL, none)
 	if len(out.Peers) != 1 || !strings.Contains(out.Peers[0].What.Text, "Bo") || !strings.Contains(out.Peers[0].What.Text, "noise") {
 		t.Errorf("of a peer that sent garbage is told %+v", out.Peers)

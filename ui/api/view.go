@@ -199,6 +199,14 @@ func rowsOf(limit int) int {
 	return min(limit, PageMost)
 }
 
+// rows is rowsOf, where the limit can be one.
+func (q Page) rows() (int, error) {
+	if q.Limit < 0 {
+		return 0, reason.New("request/number", "limit", q.Limit)
+	}
+	return rowsOf(q.Limit), nil
+}
+
 // pager keeps, of all rows that are offered, those of one page. It costs a look at each row, and
 // no more memory than two pages.
 type pager[T any] struct {
@@ -211,12 +219,10 @@ type pager[T any] struct {
 
 // pageOf begins a page. Find returns the row that an id means.
 func pageOf[T any](q Page, order func(a, b T) int, find func(typed string) (T, error)) (*pager[T], error) {
-	p := &pager[T]{most: rowsOf(q.Limit), cmp: order}
-	if q.Limit < 0 {
-		return nil, reason.New("request/number", "limit", q.Limit)
-	}
-	if q.After == "" {
-		return p, nil
+	most, err := q.rows()
+	p := &pager[T]{most: most, cmp: order}
+	if err != nil || q.After == "" {
+		return p, err
 	}
 	last, err := find(q.After)
 	p.after = &last
@@ -265,10 +271,12 @@ func shown[T, A any](p *pager[T], show func(T) A, id func(A) record.ID) (all []A
 	return all, next
 }
 
-// sortable is a time by which the latest come first. One that is more than a day ahead is no time: with
-// it something would stay on top for ever.
+// aheadMost is how far a time may be ahead and still be one: else something would stay on top for ever.
+const aheadMost = 24 * time.Hour
+
+// sortable is a time by which the latest come first.
 func (v *View) sortable(ms int64) int64 {
-	if ms > v.Now.UnixMilli()+(24*time.Hour).Milliseconds() {
+	if ms > v.Now.Add(aheadMost).UnixMilli() {
 		return 0
 	}
 	return ms

@@ -115,6 +115,10 @@ var listings = Table{
 	"table/bad-rows": {
 		Text: "{0;}\nnothing was imported", Hint: "mend these rows and import the file again", Status: Usage,
 	},
+	"table/no-unit": {
+		Text: "{0;}\nnothing was imported", Hint: "say for all rows what their prices are in, such as: --unit euro",
+		Status: Usage,
+	},
 	"table/more-errors": {Text: "and {0} more", Status: Usage},
 	"import/row":        {Text: "row {0}: {1}", Status: Usage},
 	"import/formula":    {Text: "{0} is what a spreadsheet writes where a formula fails", Status: Usage},

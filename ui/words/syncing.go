@@ -54,7 +54,7 @@ var syncing = Table{
 
 	"act/backlog": {
 		Text: "{0} things of yours are not final yet, and that is the limit: " +
-			"for now you cannot pay, answer payments, vote or propose",
+			"for now you cannot pay, answer payments, vote, propose or erase",
 		Hint: "meet those who keep the minutes, on a network or by a USB stick",
 	},
 	"waits/deferred": {Text: "{0}; until then it has no effect, for too much of its author waits before it"},

@@ -186,6 +186,7 @@ var onPages = Table{
 	"socket/path":             onPage("socket/path", "the path must be shorter than about 90 characters"),
 	"store/in-use":            onPage("store/in-use", "close that program, and try again"),
 	"table/bad-decimals":      onPage("table/bad-decimals", "mend this, or say how the whole file marks decimals"),
+	"table/no-unit":           onPage("table/no-unit", "say for all rows what their prices are in"),
 	"table/bad-header":        onPage("table/bad-header", "mend the row that names the columns"),
 
 	// What was looked for and is not there: a page leads to what is.

@@ -1,0 +1,197 @@
+package history
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"coop/crdt/record"
+)
+
+// cacheVersion changes whenever the form or the meaning of a cache does.
+const cacheVersion = 1
+
+// place finds a record of a cache by its id. The first bytes of that spare most looks at the records.
+type place struct {
+	begins uint32
+	ref    Ref
+}
+
+func beginning(id record.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
+
+func (h *History) comparePlace(p place, id record.ID) int {
+	if order := cmp.Compare(p.begins, beginning(id)); order != 0 {
+		return order
+	}
+	return h.ID(p.ref).Compare(id)
+}
+
+// keptSpan is a span in a cache: the numbers of its halves, or its seq. Number 0 is no span.
+type keptSpan [2]uint32
+
+type keptBranch struct {
+	device record.Key
+	owner  claim
+	from   uint32
+	refs   run
+}
+
+type keptClaim struct {
+	key record.Key
+	claim
+}
+
+// Save writes the history for a cache of this machine, with the records that are hollow by now. Errors of w are for
+// its owner to notice.
+func (h *History) Save(w io.Writer, hollow []Ref) {
+	vertices, spans := h.keepClocks()
+	var branches []keptBranch
+	var refs column[Ref]
+	for _, b := range h.branches {
+		branches = append(branches, keptBranch{b.device, b.owner, b.from, refs.add(b.refs...)})
+	}
+	writeList(w, []uint32{cacheVersion})
+	writeList(w, h.vertices.kept, vertices)
+	writeList(w, h.parents.kept, h.parents.added)
+	writeList(w, h.entries.kept, h.entries.added)
+	writeList(w, spans.kept, spans.added)
+	writeList(w, h.allPlaces())
+	writeList(w, branches)
+	writeList(w, refs.added)
+	writeList(w, h.Heads())
+	writeList(w, hollow)
+	writeList(w, keepClaims(h.devices))
+	writeList(w, keepClaims(h.roots))
+	writeList(w, []byte(strings.Join(h.kinds, " ")))
+}
+
+// keepClocks returns the vertices that were added with the numbers of their clocks, and the spans of all clocks. What
+// two clocks share in memory they share there.
+func (h *History) keepClocks() ([]vertex, column[keptSpan]) {
+	spans, numbers := column[keptSpan]{kept: h.spans}, map[*span]uint32{nil: 0}
+	if spans.len() == 0 {
+		spans.add(keptSpan{})
+	}
+	for no, s := range h.thawed {
+		numbers[s] = no
+	}
+	var keep func(s *span, high int) uint32
+	keep = func(s *span, high int) uint32 {
+		no, known := numbers[s]
+		if !known {
+			k := keptSpan{s.seq}
+			if high > 0 {
+				k = keptSpan{keep(s.halves[0], high-1), keep(s.halves[1], high-1)}
+			}
+			no = spans.add(k).from
+			numbers[s] = no
+		}
+		return no
+	}
+	vertices := slices.Clone(h.vertices.added)
+	for i := range vertices {
+		if n := &vertices[i]; n.hops == 0 {
+			c := h.clocks[Ref(len(h.vertices.kept)+i)]
+			n.top, n.high = keep(c.top, c.high), uint8(c.high)
+		}
+	}
+	return vertices, spans
+}
+
+func (h *History) allPlaces() []place {
+	all := slices.Grow(slices.Clone(h.places), len(h.byID))
+	for id, ref := range h.byID {
+		all = append(all, place{beginning(id), ref})
+	}
+	slices.SortFunc(all, func(a, b place) int {
+		if a.begins != b.begins {
+			return cmp.Compare(a.begins, b.begins)
+		}
+		return h.comparePlace(a, h.ID(b.ref))
+	})
+	return all
+}
+
+func keepClaims(of map[record.Key][]claim) (all []keptClaim) {
+	for _, key := range slices.SortedFunc(maps.Keys(of), record.Key.Compare) {
+		for _, c := range of[key] {
+			all = append(all, keptClaim{key, c})
+		}
+	}
+	return all
+}
+
+// Open returns the history that Save wrote. It costs a look at each branch, and none at any record: they are read
+// where they lie. So a checksum must have shown the bytes whole, and they must not change while the history is used.
+// They must begin at a multiple of 8 in memory. An error says that the cache is of no use.
+func Open(rules Rules, b []byte) (*History, error) {
+	h := New(rules)
+	version := readList[uint32](&b)
+	h.vertices.kept, h.parents.kept, h.entries.kept = readList[vertex](&b), readList[Ref](&b), readList[entry](&b)
+	h.spans, h.places = readList[keptSpan](&b), readList[place](&b)
+	branches, refs := readList[keptBranch](&b), column[Ref]{kept: readList[Ref](&b)}
+	heads, hollow := readList[Ref](&b), readList[Ref](&b)
+	devices, roots, kinds := readList[keptClaim](&b), readList[keptClaim](&b), readList[byte](&b)
+	if b == nil || len(b) > 0 || !slices.Equal(version, []uint32{cacheVersion}) || h.Len() == 0 {
+		return nil, errors.New("cache of the history: it is cut off, or of another version or machine")
+	}
+	h.coop, h.hollow = h.ID(0), hollow
+	for _, k := range branches {
+		h.addBranch(&branch{device: k.device, owner: k.owner, from: k.from, refs: refs.of(k.refs)})
+	}
+	for _, ref := range heads {
+		h.heads[ref] = struct{}{}
+	}
+	for _, k := range devices {
+		h.devices[k.key] = append(h.devices[k.key], k.claim)
+	}
+	for _, k := range roots {
+		h.roots[k.key] = append(h.roots[k.key], k.claim)
+	}
+	for name := range bytes.FieldsSeq(kinds) {
+		h.kind(string(name))
+	}
+	return h, nil
+}
+
+// whole returns the clock of a record that keeps all of it.
+func (h *History) whole(ref Ref) clock {
+	if n := h.vertex(ref); n.top != 0 {
+		return clock{h.thaw(n.top, int(n.high)), int(n.high)}
+	}
+	return h.clocks[ref]
+}
+
+// thaw returns a span of the cache, always the same: joins tell by that where two clocks are equal.
+func (h *History) thaw(no uint32, high int) *span {
+	s := h.thawed[no]
+	if s == nil && no != 0 {
+		k := h.spans[no]
+		if s = (&span{seq: k[0]}); high > 0 {
+			*s = span{halves: [2]*span{h.thaw(k[0], high-1), h.thaw(k[1], high-1)}}
+		}
+		h.thawed[no] = s
+	}
+	return s
+}
+
+// wholeAt is whole(ref).at(branch), and takes no memory.
+func (h *History) wholeAt(ref Ref, branch int32) uint32 {
+	n := h.vertex(ref)
+	if n.top == 0 {
+		return h.clocks[ref].at(branch)
+	}
+	if branch>>n.high != 0 {
+		return 0
+	}
+	no := n.top
+	for bit := int(n.high) - 1; bit >= 0; bit-- {
+		no = h.spans[no][branch>>bit&1]
+	}
+	return h.spans[no][0]
+}

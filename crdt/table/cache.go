@@ -1,0 +1,172 @@
+package table
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"sync/atomic"
+
+	"coop/crdt/record"
+)
+
+// Cache is a writer to which a table of more than a few rows also writes where each of them ends. Read then decodes no
+// row before somebody asks for it: what a start costs does not grow with the table.
+type Cache struct{ io.Writer }
+
+// few is how many rows are decoded at once in any case.
+const few = 16
+
+// endLen is the length of the number that says where a row ends, in bytes.
+const endLen = 8
+
+// kept are encoded rows, in the order of their keys. They never change, and any goroutine may read them.
+type kept struct {
+	rows, ends []byte
+	decode     func(row []byte) (i item, rest []byte, err error)
+	decoded    []atomic.Pointer[item]
+}
+
+func (k *kept) len() int { return len(k.decoded) }
+
+// begin returns where a row begins, or the last one ends.
+func (k *kept) begin(at int) uint64 {
+	if at == 0 {
+		return 0
+	}
+	return binary.LittleEndian.Uint64(k.ends[(at-1)*endLen:])
+}
+
+func (k *kept) item(at int) item {
+	if i := k.decoded[at].Load(); i != nil {
+		return *i
+	}
+	i, _, err := k.decode(k.rows[k.begin(at):])
+	if err != nil {
+		panic("table: a cache that was found whole is damaged: " + err.Error())
+	}
+	k.decoded[at].Store(&i)
+	return i
+}
+
+// encode hands out all rows in order, in runs: one that was changed, or those that are kept from one place up to
+// another. It decodes only what it takes to find those places.
+func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
+	from := 0
+	t.changed.Scan(func(i item) bool {
+		to, hidden := t.search(i.key)
+		kept(from, to)
+		if from = to; hidden {
+			from++
+		}
+		if i.row != nil {
+			changed(record.Marshal(i.row))
+		}
+		return true
+	})
+	kept(from, t.kept.len())
+}
+
+// writeTo writes the number of rows, negative if their ends follow, and the rows.
+func (t *tree) writeTo(w io.Writer) (n int64, err error) {
+	write := func(b []byte) {
+		if err == nil && len(b) > 0 {
+			var k int
+			k, err = w.Write(b)
+			n += int64(k)
+		}
+	}
+	k := t.kept
+	if _, cache := w.(Cache); !cache || t.len <= few {
+		write(record.Marshal(t.len))
+		t.encode(write, func(from, to int) { write(k.rows[k.begin(from):k.begin(to)]) })
+		return n, err
+	}
+	var runs [][]byte
+	ends, end := make([]byte, 0, t.len*endLen), uint64(0)
+	ended := func(rowLen uint64) {
+		end += rowLen
+		ends = binary.LittleEndian.AppendUint64(ends, end)
+	}
+	t.encode(func(row []byte) {
+		runs = append(runs, row)
+		ended(uint64(len(row)))
+	}, func(from, to int) {
+		if from < to {
+			runs = append(runs, k.rows[k.begin(from):k.begin(to)])
+		}
+		for at := from; at < to; at++ {
+			ended(k.begin(at+1) - k.begin(at))
+		}
+	})
+	write(record.Marshal(-t.len))
+	write(ends)
+	for _, run := range runs {
+		write(run)
+	}
+	return n, err
+}
+
+// Read fills an empty table from what WriteTo wrote and returns the bytes
+// behind it. It is for caches this node wrote itself: an error means that the
+// cache is damaged and must be thrown away. What was written to a Cache is not looked through: a checksum must have
+// shown it whole, and it must not change while the table or a Clone is used.
+func (t Table[K, V]) Read(b []byte) (rest []byte, err error) {
+	rest, err = t.tree.read(b, func(b []byte) (item, []byte, error) {
+		p := new(pair[K, V])
+		rest, err := record.UnmarshalFirst(b, p)
+		return p.item(), rest, err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("table: %w", err)
+	}
+	return rest, nil
+}
+
+func (t *tree) read(b []byte, decode func([]byte) (item, []byte, error)) (rest []byte, err error) {
+	var n int32
+	if b, err = record.UnmarshalFirst(b, &n); err != nil {
+		return nil, err
+	}
+	if n < 0 {
+		return t.keep(b, -int(n), decode)
+	}
+	for range n {
+		var i item
+		if i, b, err = decode(b); err != nil {
+			return nil, err
+		}
+		t.changed.Load(i)
+	}
+	if t.len = t.changed.Len(); t.len != int(n) {
+		return nil, fmt.Errorf("%d keys, not %d", t.len, n)
+	}
+	return b, nil
+}
+
+// keep takes so many rows as they are. The first shows whether they are of the right type.
+func (t *tree) keep(b []byte, n int, decode func([]byte) (item, []byte, error)) (rest []byte, err error) {
+	if n <= few || n > len(b)/endLen {
+		return nil, errors.New("its ends are cut off")
+	}
+	k := &kept{ends: b[:n*endLen], decode: decode, decoded: make([]atomic.Pointer[item], n)}
+	if b = b[n*endLen:]; k.begin(n) > uint64(len(b)) {
+		return nil, errors.New("its rows are cut off")
+	}
+	k.rows, rest = b[:k.begin(n)], b[k.begin(n):]
+	if _, _, err := decode(k.rows); err != nil {
+		return nil, err
+	}
+	t.kept, t.len = k, n
+	return rest, nil
+}
+
+// Read fills empty tables from what Write wrote and returns the bytes behind them.
+func Read(b []byte, tables []Any) (rest []byte, err error) {
+	for _, t := range tables {
+		if b, err = t.Read(b); err != nil {
+			return nil, err
+		}
+	}
+	return b, nil
+}

@@ -1,0 +1,116 @@
+package table
+
+import "github.com/tidwall/btree"
+
+// item is what the tree holds: a pointer to a row's key, and one to the row. Without a row it says that the key was
+// deleted from what is kept.
+type item struct{ key, row any }
+
+// tree is the one tree of all tables. The compiler makes a generic type anew for
+// each of its uses, in each package that sees one: with a B-tree for every table,
+// most of the time to build this program went there. For the same reason nothing here is inlined.
+type tree struct {
+	kept    *kept               // the rows that a cache had
+	changed *btree.BTreeG[item] // since; they hide those that are kept
+	len     int
+}
+
+// degree is small, for the first change behind a Clone copies each node on its way.
+const degree = 8
+
+//go:noinline
+func newTree(less func(a, b item) bool) *tree {
+	return &tree{kept: &kept{}, changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
+}
+
+//go:noinline
+func (t *tree) clone() *tree { return &tree{t.kept, t.changed.Copy(), t.len} }
+
+//go:noinline
+func (t *tree) get(k any) (any, bool) {
+	if i, ok := t.changed.Get(item{key: k}); ok {
+		return i.row, i.row != nil
+	}
+	if at, ok := t.search(k); ok {
+		return t.kept.item(at).row, true
+	}
+	return nil, false
+}
+
+// search returns the place of the first row that is kept and is not less than a key, and whether it has that key.
+func (t *tree) search(k any) (at int, found bool) {
+	for end := t.kept.len(); at < end; {
+		if mid := (at + end) / 2; t.changed.Less(t.kept.item(mid), item{key: k}) {
+			at = mid + 1
+		} else {
+			end = mid
+		}
+	}
+	return at, at < t.kept.len() && !t.changed.Less(item{key: k}, t.kept.item(at))
+}
+
+//go:noinline
+func (t *tree) put(i item) {
+	old, had := t.changed.Set(i)
+	if had {
+		had = old.row != nil
+	} else {
+		_, had = t.search(i.key)
+	}
+	if !had {
+		t.len++
+	}
+}
+
+//go:noinline
+func (t *tree) delete(k any) {
+	if _, ok := t.get(k); !ok {
+		return
+	}
+	t.len--
+	if _, kept := t.search(k); kept {
+		t.changed.Set(item{key: k})
+	} else {
+		t.changed.Delete(item{key: k})
+	}
+}
+
+// The ways to walk.
+const up, down = 1, -1
+
+// walk visits the rows from a key on, or up from the first if that is nil, until visit says false.
+//
+//go:noinline
+func (t *tree) walk(from any, way int, visit func(item) bool) {
+	at, goOn := 0, true
+	if from != nil {
+		var found bool
+		if at, found = t.search(from); way == down && !found {
+			at--
+		}
+	}
+	before := func(a, b item) bool {
+		return way == up && t.changed.Less(a, b) || way == down && t.changed.Less(b, a)
+	}
+	left := func() bool { return goOn && at >= 0 && at < t.kept.len() }
+	merge := func(i item) bool {
+		for ; left() && !before(i, t.kept.item(at)); at += way {
+			if k := t.kept.item(at); before(k, i) {
+				goOn = visit(k)
+			}
+		}
+		goOn = goOn && (i.row == nil || visit(i))
+		return goOn
+	}
+	switch {
+	case from == nil:
+		t.changed.Scan(merge)
+	case way == up:
+		t.changed.Ascend(item{key: from}, merge)
+	default:
+		t.changed.Descend(item{key: from}, merge)
+	}
+	for ; left(); at += way {
+		goOn = visit(t.kept.item(at))
+	}
+}
