@@ -184,7 +184,9 @@ func TestFiltered(t *testing.T) {
 		}
 		return func() bool { return l.meshed(hosts) }
 	})
-	doctor(1, "✗ network: no announcement comes from 3 computers")
+	l.until("the doctor names the filter", func() bool { // calls that crossed may still replace a session
+		return strings.Contains(l.coop(1, "doctor"), "✗ network: no announcement comes from 3 computers")
+	})
 
 	l.ip("-n", l.hub(), "link", "set", "port1", "down")
 	l.until("the cable is missed", func() bool { return strings.Contains(l.coop(1, "doctor"), "no link to any network") })
