@@ -11,21 +11,21 @@ import (
 
 // Do does what this node's member wants, and returns the ids of the records that came of it
 // once they are durable: all that the wish needs, or none. An error is the reason why nothing
-// was signed, or that a look failed. Looks see either in the same trip through the loop, once all of its batch is
-// stored, and are bound like what Read is given.
+// was signed, or that a look or the disk failed. Looks see ids or refusal in the same trip through the loop, and
+// are bound like what Read is given.
 func (n *Node) Do(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	done := make(chan error, 1)
+	var unseen error
 	err = n.enqueue(ctx, input{do: func() error {
 		ids, err = n.wishes.Do(ctx, n.coop.History(), func() ([]record.ID, error) { return n.grant(w) })
 		return err
-	}, done: func(err error) {
+	}, sealed: func(refused error) {
 		for _, look := range looks {
-			err = cmp.Or(err, n.guard(func() error { look(n.desk(), ids, err); return nil }))
+			unseen = cmp.Or(unseen, n.guard(func() error { look(n.desk(), ids, refused); return nil }))
 		}
-		done <- err
-	}}, done)
+	}, done: func(err error) { done <- cmp.Or(err, unseen) }}, done)
 	return ids, err
 }
 
@@ -38,9 +38,13 @@ func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 }
 
 // Read has f look at what this node knows, in one trip through the loop: f must be quick, and
-// keep nothing of the desk's Coop.
+// keep nothing of the desk's Coop. It returns when the records that f saw are stored, if they can be.
 func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
-	return n.ask(ctx, func() { f(n.desk()) })
+	return n.look(ctx, func() {
+		if f(n.desk()); n.network != nil {
+			n.network.Probe()
+		}
+	})
 }
 
 // atDesk is do for what needs a co-op that can be shown.

@@ -91,6 +91,10 @@ func (n *Node) TrustHome(ctx context.Context) error {
 		if n.vigil.Why() != nil && (!n.replica.Joined() || n.coop.History().Len() == 0) {
 			return reason.New("home/nothing-to-trust")
 		}
+		n.commit() // the marker must not be ahead of the disk
+		if n.flush(); n.broken != nil {
+			return n.broken
+		}
 		return n.vigil.Trust()
 	})
 }

@@ -3,11 +3,11 @@ package node
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"strings"
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/history"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -27,8 +27,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 	c := replica.Config{
 		Coop: n.coop, CoopID: secrets.Coop, Key: key, Forked: n.vigil.Fork != nil, Device: key.Public(),
 		Transport: transport, TransportKey: transportKey, Secret: secrets.Network,
-		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed),
-		Load:  func(ref history.Ref) (*record.Record, error) { return n.ahead.Record(int(ref)) },
+		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))
@@ -45,8 +44,32 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 	case !desk.Reaches(n.coop, secrets.Kept.Anchors):
 		c.Joined = func(held *coop.Coop) bool { return desk.Refilled(held, secrets.Kept.Anchors) }
 	}
-	n.joined = c.Joined == nil
 	return c, nil
+}
+
+// keeper has the home know what it must know without the store: that this node has joined, for should what its invite
+// names ever be taken back it is a member's node all the same; and the anchors of epochs that the minutes reached, with
+// which no later fold decides those anew.
+type keeper struct {
+	home    *keys.Home
+	replica *replica.Replica
+	joined  bool        // it was in its co-op, and holds what it held then
+	anchors []record.ID // that the home keeps
+}
+
+// owes reports whether there is something to keep. A node that is not in keeps what it knew before, and so does one
+// that cannot judge who the tellers are.
+func (k *keeper) owes() bool {
+	c := k.replica.Coop()
+	if !k.replica.Joined() || c.History().Len() == 0 || k.joined && c.Outdated() != nil {
+		return false
+	}
+	return !k.joined || !slices.Equal(c.Minutes().Anchors(), k.anchors)
+}
+
+func (k *keeper) keep() error {
+	k.joined, k.anchors = true, k.replica.Coop().Minutes().Anchors()
+	return k.home.Keep(func(kept *keys.Kept) { kept.Joined, kept.Back, kept.Anchors = true, false, k.anchors })
 }
 
 // InviteOf returns the invite of a newcomer's home; nil of one that has joined, or whose person

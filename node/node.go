@@ -7,13 +7,14 @@
 // anybody is told of it: neither the person who asked nor a peer.
 //
 //	input → replica → store (synced) → marker → answer, network, events
+//
+// The next inputs are handled during the sync.
 package node
 
 import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"log/slog"
 	"math/rand/v2"
 	"slices"
@@ -26,6 +27,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/attention"
 	"coop/node/backup"
+	"coop/node/cacher"
 	"coop/node/desk"
 	"coop/node/eraser"
 	"coop/node/keys"
@@ -40,23 +42,9 @@ import (
 	"coop/sync/wire"
 )
 
-const (
-	// inputsMost is how many inputs one commit may gather: they share an fsync.
-	inputsMost = 256
-
-	// snapshotEvery is how many records may be held beyond those a cached fold
-	// covers, at least: what a start after a crash has to fold again. It grows with
-	// what is held, so that a long catch-up does not write everything again and again.
-	snapshotEvery = 2000
-
-	// unsavedShare: a node that stops leaves one in so many records out of the caches rather than write those anew.
-	// Else each command would write hundreds of megabytes in a large co-op.
-	unsavedShare = 1000
-
-	// retryAfter is how often a node that cannot write, or not note that it may sign
-	// again, looks whether it can.
-	retryAfter = time.Second
-)
+// retryAfter is how often a node that cannot write, or not note that it may sign
+// again, looks whether it can.
+const retryAfter = time.Second
 
 // Network carries what the replica says to its peers, and finds them.
 type Network interface {
@@ -64,6 +52,7 @@ type Network interface {
 	Close(replica.SessionID)
 	Publish([]*record.Record)
 	Dial(ctx context.Context, addr string) error
+	Probe() // somebody looks who is there
 	places.Network
 	Stop()
 }
@@ -99,18 +88,15 @@ type Node struct {
 	attached time.Time // when that was
 
 	// The rest belongs to the loop.
-	after     []func(error) // to call when what was handled is durable
-	broken    error         // the store failed: nothing more is taken or written
-	ahead     store.Ahead
-	begun     bool        // the next commit has something to finish
-	snapshot  int         // records the cached fold covers
-	stored    []record.ID // anchors that the home keeps
-	joined    bool        // it was in its co-op, and holds what it held then
+	commits   commits
+	broken    error // the store failed: nothing more is taken or written
 	cards     map[record.Key]desk.Card
 	cardWords func() string // of the card that this computer shows at doors
 	door      door
 	lately    desk.Lately // see desk.Desk
 
+	keeper keeper
+	cacher cacher.Cacher
 	eraser eraser.Eraser
 	others desk.Others
 	vigil  *vigil.Vigil
@@ -148,7 +134,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.replica = replica.New(rc)
-	n.replica.ResumeAllowances(cfg.Now(), cfg.Store.Cache(allowancesCache))
+	n.cacher.Resume(n.replica, cfg.Now())
+	n.keeper = keeper{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
+		anchors: cfg.Home.Secrets().Kept.Anchors}
 	n.vigil.Sign = n.replica.Unlock
 	n.places = places.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if n.vigil.Fork == nil && cfg.Store.Fixed() == nil { // else nothing is ever signed
@@ -159,7 +147,7 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.wake,
-		Device: cfg.Home.Device().Public(), Recache: func() { n.snapshot = 0; n.saveFold(); n.saveAllowances() }}
+		Device: cfg.Home.Device().Public(), Recache: func() { n.cacher.Covers = 0; n.cache(n.cacher.SaveAll) }}
 	n.eraser.Resume()
 	go n.loop()
 	return n, nil
@@ -170,9 +158,9 @@ func read(cfg Config) (*Node, error) {
 	n := &Node{
 		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
 		news: &news{log: cfg.Log, clock: cfg.Now, followers: map[chan struct{}]struct{}{}},
-		Past: past.Shelf(cfg.Home.PastDir()),
+		Past: past.Shelf(cfg.Home.PastDir()), commits: commits{synced: make(chan error, 1)},
 	}
-	n.ahead.Store = cfg.Store
+	n.commits.ahead.Store = cfg.Store
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
 	n.Oracle, err = oracle.Open(oracle.Config{
@@ -206,7 +194,7 @@ func (n *Node) load(ref history.Ref) *record.Record {
 	if n.replica != nil {
 		r, err = n.replica.Load(ref)
 	} else {
-		r, err = n.ahead.Record(int(ref))
+		r, err = n.commits.record(ref)
 	}
 	if err != nil {
 		panic(unreadable{err})
@@ -218,36 +206,20 @@ type unreadable struct{ error }
 
 // restore reads the store, and its caches as far as they go.
 func (n *Node) restore() error {
-	s := n.cfg.Store
-	n.stored = n.cfg.Home.Secrets().Kept.Anchors
+	n.coop = coop.New(n.load)
+	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load}
 	var refused error
-	err := loading(func() {
-		n.coop, n.snapshot, refused = coop.Restore(coop.Stored{Load: n.load, Records: s.Count(), Anchors: n.stored,
-			Graph: s.Cache(store.Graph), Fold: s.Cache(store.Fold)})
-	})
-	if err = cmp.Or(err, refused); err != nil {
+	if err := cmp.Or(loading(func() { refused = n.cacher.Restore() }), refused); err != nil {
 		return reason.New("home/unreadable", err)
 	}
 	return nil
 }
 
-const allowancesCache = "allowances"
-
-// keep has the home know what it must know without the store: that this node has
-// joined, for should what its invite names ever be taken back it is a member's node
-// all the same; and the anchors of epochs that the minutes reached, with which no
-// later fold decides those anew. A node that is not in keeps what it knew before,
-// and so does one that cannot judge who the tellers are.
-func (n *Node) keep() error {
-	if !n.replica.Joined() || n.coop.History().Len() == 0 || n.joined && n.coop.Outdated() != nil {
-		return nil
+// cache has the cacher write, once all that is held is stored.
+func (n *Node) cache(write func()) {
+	if n.flush(); n.writable() == nil {
+		_ = n.fail(loading(write))
 	}
-	anchors := n.coop.Minutes().Anchors()
-	if n.joined && slices.Equal(anchors, n.stored) {
-		return nil
-	}
-	n.joined, n.stored, n.snapshot = true, anchors, 0 // a cached fold that lacks an anchor is of no use
-	return n.cfg.Home.Keep(func(k *keys.Kept) { k.Joined, k.Back, k.Anchors = true, false, anchors })
 }
 
 // Close stops the loop after what was begun is durable, and saves the fold.
@@ -259,51 +231,76 @@ func (n *Node) Close() error {
 	return n.broken
 }
 
-// loop is the one goroutine that touches the replica.
+// loop is the one goroutine that touches the replica. While one commit is synced it handles the inputs of the next.
 func (n *Node) loop() {
 	defer close(n.stopped)
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
 		select {
-		case in := <-n.inputs:
+		case in := <-n.commits.intake(n.inputs):
 			n.handle(in)
 			n.drain()
+		case err := <-n.commits.synced:
+			n.finish(n.commits.syncing, n.fail(err))
 		case <-timer.C:
 			n.handle(input{do: func() error { n.replica.Tick(n.cfg.Now()); return nil }})
 		case <-n.quit:
-			n.drain()
-			n.commit()
-			n.eraser.Scrub()
-			if n.coop.History().Len()-n.snapshot > n.snapshot/unsavedShare {
-				n.saveFold()
-			}
-			n.saveAllowances()
-			n.places.Keep()
-			if n.network != nil {
-				keepOthers(n.others, n.cfg.Store, n.cfg.Log)
-			}
+			n.windUp()
 			return
 		}
-		if left, waits := n.looksFor(); waits && left <= 0 {
-			n.vigil.Alone()
+		if n.commits.syncing != nil {
+			continue
 		}
 		if n.watch.due(n.cfg.Now()) {
 			n.watch.look()
 		}
 		n.commit()
-		left, waits := n.places.SeeTo(n.cfg.Now())
-		wait := n.eraser.SeeTo(n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now()))
-		if waits {
-			wait = min(wait, left)
-		}
-		if left, waits := n.looksFor(); waits {
-			wait = min(wait, max(left, retryAfter))
-		}
-		if n.writable() != nil {
-			wait = max(wait, retryAfter) // what is due cannot be done, and would be due again at once
-		}
-		timer.Reset(wait)
+		timer.Reset(n.chores())
+	}
+}
+
+// chores does what is due beside the inputs, and returns how long the loop may sleep.
+func (n *Node) chores() time.Duration {
+	if left, waits := n.looksFor(); waits && left <= 0 {
+		n.flush()
+		n.vigil.Alone()
+		n.commit() // what the device owes
+	}
+	if n.eraser.Due() {
+		n.flush()
+		n.eraser.Scrub()
+	}
+	if left, owed := n.cacher.Due(); owed && left <= 0 {
+		n.cache(func() { _ = n.fail(n.cacher.SeeTo()) })
+	}
+	left, waits := n.places.SeeTo(n.cfg.Now())
+	wait := n.eraser.Wait(n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now()))
+	if waits {
+		wait = min(wait, left)
+	}
+	if left, owed := n.cacher.Due(); owed {
+		wait = min(wait, left)
+	}
+	if left, waits := n.looksFor(); waits {
+		wait = min(wait, max(left, retryAfter))
+	}
+	if n.writable() != nil {
+		wait = max(wait, retryAfter) // what is due cannot be done, and would be due again at once
+	}
+	return wait
+}
+
+// windUp finishes what was begun, and keeps what spares the next start some work.
+func (n *Node) windUp() {
+	n.drain()
+	n.commit()
+	n.flush()
+	n.eraser.Scrub()
+	n.cache(n.cacher.SaveAll)
+	n.places.Keep()
+	if n.network != nil {
+		keepOthers(n.others, n.cfg.Store, n.cfg.Log)
 	}
 }
 
@@ -330,7 +327,7 @@ func (n *Node) writable() error {
 func (n *Node) drain() {
 	for range inputsMost {
 		select {
-		case in := <-n.inputs:
+		case in := <-n.commits.intake(n.inputs):
 			n.handle(in)
 		default:
 			return
@@ -346,23 +343,19 @@ func (n *Node) handle(in input) {
 		err = n.writable()
 	}
 	if err == nil {
-		n.begun = n.begun || !in.reads
+		n.commits.begun = n.commits.begun || !in.reads
 		err = n.guard(in.do)
 	}
-	if in.done == nil {
-		return
+	if refused := in; err != nil { // which may rest on records that are not durable yet
+		refused.isSealed(err)
+		in = input{done: func(error) { refused.isDone(err) }}
 	}
-	if err != nil {
-		in.done(err)
-		return
-	}
-	n.after = append(n.after, in.done)
+	n.commits.handled = append(n.commits.handled, in)
 }
 
 func (n *Node) guard(do func() error) (err error) {
 	if unread := loading(func() { err = do() }); unread != nil {
-		n.fail(unread)
-		return n.broken
+		return n.fail(unread)
 	}
 	return err
 }
@@ -382,122 +375,14 @@ func loading(do func()) (err error) {
 	return nil
 }
 
-func (n *Node) fail(err error) {
+// fail breaks the node if there is an error, and says so.
+func (n *Node) fail(err error) error {
+	if err == nil {
+		return nil
+	}
 	n.broken = reason.New("node/stopped-writing", err)
 	n.cfg.Log.Error("node stopped writing", "error", err)
-}
-
-// commit makes durable what was handled, and then tells everybody.
-func (n *Node) commit() {
-	var out replica.Output
-	err := n.broken
-	if err == nil && !n.begun {
-		err = n.writable()
-	}
-	n.begun = false
-	if err == nil {
-		err = n.guard(func() error {
-			out = n.replica.Take(n.cfg.Now())
-			return nil
-		})
-	}
-	if err == nil && len(out.Store) > 0 {
-		if err = n.cfg.Store.Append(out.Store, n.wishes.Fresh()...); err != nil {
-			n.fail(err)
-			err = n.broken
-		} else {
-			n.wishes.Stored()
-			n.vigil.Mark(out.Store)
-		}
-	}
-	if err == nil {
-		bodies := func() error { return n.coop.StoreBodies(n.eraser.Replace) }
-		if err = cmp.Or(n.keep(), n.guard(bodies)); err != nil {
-			n.fail(err)
-			err = n.broken
-		}
-	}
-	for _, done := range n.after {
-		done(err)
-	}
-	n.after = nil
-	if err != nil {
-		return
-	}
-	n.tell(out)
-	if len(out.Store) > 0 {
-		n.wake()
-	}
-	if len(out.Events) > 0 {
-		n.commit()
-	}
-	if n.coop.History().Len()-n.snapshot >= max(snapshotEvery, n.snapshot/2) && len(out.Store) == 0 && !n.receives() {
-		n.saveFold()
-	}
-}
-
-// receives reports whether a peer is still sending many records, and no more came than a start folds in seconds.
-func (n *Node) receives() bool {
-	sends := func(p replica.Peer) bool { return p.Left > 0 }
-	return n.coop.History().Len()-n.snapshot < 50*snapshotEvery && slices.ContainsFunc(n.replica.Peers(), sends)
-}
-
-// tell hands the replica's output to the network and to people.
-func (n *Node) tell(out replica.Output) {
-	for _, e := range out.Events {
-		n.event(e) // which may write: the next commit stores that
-	}
-	n.photos.Arrived(out.Blobs)
-	if n.network == nil {
-		return
-	}
-	for _, rs := range batches(out.Gossip) {
-		n.network.Publish(rs)
-	}
-	for _, id := range out.Ready {
-		n.network.Ready(id)
-	}
-	for _, id := range out.Close {
-		n.network.Close(id)
-	}
-	if out.Addrs {
-		n.places.Use()
-	}
-}
-
-// batches joins own records into as few gossip messages as they fit.
-func batches(groups [][]*record.Record) [][]*record.Record {
-	var out [][]*record.Record
-	lenBytes := 0
-	for _, g := range groups {
-		for _, r := range g {
-			size := len(r.Raw) + len(r.Body) + 96
-			if len(out) == 0 || len(out[len(out)-1]) == wire.MaxGossip || lenBytes+size > wire.GossipRoom {
-				out, lenBytes = append(out, nil), 0
-			}
-			out[len(out)-1] = append(out[len(out)-1], r)
-			lenBytes += size
-		}
-	}
-	return out
-}
-
-// saveFold caches the fold, so that the next start need not repeat it.
-func (n *Node) saveFold() {
-	held := n.coop.History().Len()
-	if held == 0 || held == n.snapshot || n.writable() != nil {
-		return
-	}
-	s := n.cfg.Store
-	if err := cmp.Or(s.PutCache(store.Graph, n.coop.SaveGraph), s.PutCache(store.Fold, n.coop.SaveFold)); err != nil {
-		n.cfg.Log.Warn("the fold could not be cached", "error", err)
-	}
-	n.snapshot = held
-}
-
-// saveAllowances may fail: then they are full at the next start.
-func (n *Node) saveAllowances() {
-	_ = n.cfg.Store.PutCache(allowancesCache, func(w io.Writer) { w.Write(n.replica.Allowances()) })
+	return n.broken
 }
 
 func newRandom(seed [32]byte) *rand.Rand { return rand.New(rand.NewChaCha8(seed)) }
@@ -531,11 +416,15 @@ func (n *Node) Expects(id replica.SessionID) (e wire.Expected) {
 	return e
 }
 
-// Message handles what a peer said and returns when that is durable. A node
-// that cannot take records ends the session: a peer waits for no lost answer.
+// Message handles what a peer said and returns when that is durable; records behind which more come, when their commit
+// has begun. A node that cannot take records ends the session: a peer waits for no lost answer.
 func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	replica.Check(m)
-	err := n.do(context.Background(), func() error {
+	do := n.do
+	if rs, ok := m.(wire.Records); ok && rs.Left > 0 {
+		do = n.begin // the next are folded while these are synced
+	}
+	err := do(context.Background(), func() error {
 		switch m.(type) {
 		case wire.Welcome, wire.Pull, wire.Clock:
 			n.watch.looked = 0 // by now another clock may be known

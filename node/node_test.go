@@ -300,6 +300,7 @@ func (s *spy) Addrs() []string { return nil }
 
 func (s *spy) Relays() []string { return nil }
 
+func (s *spy) Probe()                    {}
 func (s *spy) PassedOn([]wire.AddrTerms) {}
 
 func (s *spy) Forget([]string) {}

@@ -13,11 +13,24 @@ type queue struct {
 	closing sync.Once
 }
 
-// input is something for the loop to do. Done, if any, is called once it is durable.
+// input is something for the loop to do. The loop calls its functions in their order, the last two if there are any.
 type input struct {
-	do    func() error
-	done  func(error)
-	reads bool // it takes no record: a node that cannot write still does it
+	do     func() error
+	sealed func(error) // when its commit has begun: the co-op is then what will be durable
+	done   func(error) // when that is durable
+	reads  bool        // it takes no record: a node that cannot write still does it
+}
+
+func (in input) isSealed(err error) {
+	if in.sealed != nil {
+		in.sealed(err)
+	}
+}
+
+func (in input) isDone(err error) {
+	if in.done != nil {
+		in.done(err)
+	}
 }
 
 func newQueue() *queue {
@@ -28,6 +41,23 @@ func newQueue() *queue {
 func (q *queue) do(ctx context.Context, f func() error) error {
 	done := make(chan error, 1)
 	return q.enqueue(ctx, input{do: f, done: func(err error) { done <- err }}, done)
+}
+
+// begin runs f in the loop and returns when its commit has begun.
+func (q *queue) begin(ctx context.Context, f func() error) error {
+	sealed := make(chan error, 1)
+	return q.enqueue(ctx, input{do: f, sealed: func(err error) { sealed <- err }}, sealed)
+}
+
+// look runs f, which takes no record, in the loop and returns when all that it saw is durable, or never will be.
+func (q *queue) look(ctx context.Context, f func()) error {
+	done, saw := make(chan error, 1), false
+	return q.enqueue(ctx, input{reads: true, do: func() error { f(); saw = true; return nil }, done: func(err error) {
+		if saw {
+			err = nil
+		}
+		done <- err
+	}}, done)
 }
 
 // ask runs f, which takes no record, in the loop and returns as soon as it has.

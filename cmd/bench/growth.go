@@ -40,7 +40,8 @@ func holding(w work, listings int) work {
 // towns is a work that measures towns of so many records. Each has a person for 100 of them, and 1,000 at most.
 func towns(sizes ...int) work {
 	lines := []string{"town: start without cache", "town: start", "town: append", "town: status after a record",
-		"town: page of listings", "town: heap", "town: memory that is no file's", "town: peak memory"}
+		"town: page of listings", "town: heap", "town: memory that is no file's", "town: peak memory",
+		"town: heap behind a start without cache"}
 	return work{"towns", func(b *bench) {
 		for _, n := range sizes {
 			n = b.size(n)
@@ -54,7 +55,7 @@ func towns(sizes ...int) work {
 			for i, values := range [][]float64{{cold.Start}, {warm.Start}, warm.Append, warm.Status, warm.Page} {
 				b.print(lines[i], people, "ms", values, nil)
 			}
-			for i, megabytes := range []float64{warm.Heap, warm.Own, warm.Peak} {
+			for i, megabytes := range []float64{warm.Heap, warm.Own, warm.Peak, cold.Heap} {
 				b.print(lines[5+i], people, "MB", []float64{megabytes}, nil)
 			}
 			b.held = 0

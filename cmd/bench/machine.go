@@ -55,7 +55,7 @@ func counter(file, word string) (n float64) {
 }
 
 // idled is what a process tells whose node had nothing to do.
-type idled struct{ Core, Memory, Written, Wire float64 }
+type idled struct{ Core, Memory, Own, Written, Wire float64 }
 
 // idle measures a node with 1,000 listings and one peer, for a minute.
 func (b *bench) idle() {
@@ -66,6 +66,7 @@ func (b *bench) idle() {
 	b.child(&got, "idle", b.home(), a.invite(), fmt.Sprint(b.size(60000), "ms"))
 	b.print("idle", 0, "% of a core", []float64{got.Core}, nil)
 	b.print("idle memory", 0, "MB", []float64{got.Memory}, nil)
+	b.print("idle memory that is no file's", 0, "MB", []float64{got.Own}, nil)
 	b.print("idle disk", 0, "B", []float64{got.Written}, nil)
 	b.print("idle wire a minute", 0, "B", []float64{got.Wire}, nil)
 }
@@ -83,5 +84,6 @@ func rest(dir, code, long string) (out idled) {
 	out.Core = 100 * cpu(func() { time.Sleep(d) }) / d.Seconds()
 	out.Written, out.Wire = written()-wrote, (loopback()-sent)/d.Minutes()
 	out.Memory = counter("/proc/self/status", "VmRSS:") / 1024
+	out.Own = counter("/proc/self/status", "RssAnon:") / 1024
 	return out
 }

@@ -65,21 +65,24 @@ type work struct {
 	lines []string
 }
 
+var starting = work{"W5", (*bench).start, []string{"W5", "W5 memory"}}
+
 var works = []work{
 	{"W1", func(b *bench) { b.catchUp(b.size(10000)) }, caughtUpLines("W1")},
 	{"append", (*bench).appends, []string{"own write", "append at 10k against 1k"}},
 	{"proposals", (*bench).proposals, append([]string{"proposal and vote"}, caughtUpLines("W1 proposals")...)},
 	{"W2", (*bench).live, []string{"W2 p50", "W2 p99"}},
-	{"W3", (*bench).burst, []string{"W3"}},
+	{"W3", (*bench).burst, []string{"W3", "W3 against writers who wait", "W3 by 64 writers"}},
 	{"W4", (*bench).difference, []string{"W4", "W4 wire"}},
-	{"W5", (*bench).start, []string{"W5", "W5 memory"}},
+	starting,
 	{"W6", (*bench).fanOut, []string{"W6 p50", "W6 p99", "W6 burst", "W6 wire an item"}},
 	{"minuted", (*bench).minuted, []string{"act to minuted p50, 4 tellers", "act to minuted p99, 4 tellers"}},
 	{"page", (*bench).page, []string{"list of all listings", "search"}},
 	{"answers", (*bench).answers, append([]string{
 		"answer status", "answer proposals", "answer listings", "answer payments", "answer status after a record",
 	}, pageLines()...)},
-	{"idle", (*bench).idle, []string{"idle", "idle memory", "idle disk", "idle wire a minute"}},
+	{"idle", (*bench).idle, []string{"idle", "idle memory", "idle memory that is no file's",
+		"idle disk", "idle wire a minute"}},
 	{"crowd", (*bench).crowd, []string{"crowd: all have joined", "crowd: all have an item"}},
 	{"terms", (*bench).terms, []string{"change of tellers, the last against the first",
 		"start after changes of tellers", "start after changes of tellers memory"}},
@@ -89,6 +92,7 @@ var works = []work{
 
 // large are works too long to be in every run.
 var large = []work{
+	{"W5 of a million", holding(starting, 1e6).run, starting.lines},
 	liars("floods 10 MB", megabytes(10)),
 	liars("tiny acts", flood.Size{Records: 100000, Bytes: math.MaxInt}, tinyActs...),
 }
@@ -272,9 +276,13 @@ func (b *bench) appends() {
 	a := b.found()
 	defer a.close()
 	took := write(a, n, 1)
-	last := took[n-n/10:]
-	b.print("own write", n, "ms", last, a.rawWrites(b.size(500)))
-	b.print("append at 10k against 1k", n, "ms", last, took[n/20:n/20+n/10])
+	s, err := openStore(b.home(), false)
+	check(err)
+	defer s.Close()
+	own, raw := a.inTurns(b.size(1000), func(int) float64 { return write(a, 1, 1)[0] },
+		func(r *record.Record) bool { check(s.Append([]*record.Record{r})); return true })
+	b.print("own write", n, "ms", own, raw)
+	b.print("append at 10k against 1k", n, "ms", took[n-n/10:], took[n/20:n/20+n/10])
 }
 
 // newcomers lets empty nodes, each a process of its own, join a node and hold so
@@ -320,17 +328,20 @@ func (b *bench) live() {
 	var p50, p99, raw50, raw99 []float64
 	for range b.runs {
 		peers := b.group(2)
-		var took []float64
-		for i := range n {
-			took = append(took, spread(peers, i))
-		}
-		raw := peers[0].rawGossip(n, 1)
+		took, raw := spreads(peers, n)
 		closeAll(peers)
 		p50, p99 = append(p50, quantile(took, .5)), append(p99, quantile(took, .99))
 		raw50, raw99 = append(raw50, quantile(raw, .5)), append(raw99, quantile(raw, .99))
 	}
 	b.print("W2 p50", n, "ms", p50, raw50)
 	b.print("W2 p99", n, "ms", p99, raw99)
+}
+
+// spreads is spread for n listings, in turns with the raw limit.
+func spreads(peers []*peer, n int) (took, raw []float64) {
+	limit, end := peers[0].rawGossip(len(peers) - 1)
+	defer end()
+	return peers[0].inTurns(n, func(i int) float64 { return spread(peers, i) }, limit)
 }
 
 // spread writes a listing at the first peer and returns after how many
@@ -344,20 +355,26 @@ func spread(peers []*peer, i int) float64 {
 	return millis(began)
 }
 
-// burst is W3: as fast as four people can, until the other has all.
+// burst is W3: as fast as four people can, until the other has all. Each waits until theirs is durable, which the raw
+// stream does not: so they are also held against a limit that does, and so many write that few wait for a sync.
 func (b *bench) burst() {
 	n := b.size(2000)
-	var took, raw []float64
+	var few, many, raw, waiting []float64
 	for range b.runs {
 		peers := b.group(2)
-		began := time.Now()
-		write(peers[0], n, 4)
-		peers[1].await(func(v desk.Desk) bool { return v.State.Listings.Len() == b.held+n })
-		took = append(took, seconds(began))
-		raw = append(raw, peers[0].rawCatchUp(b.home(), n))
+		by := func(writers int) float64 {
+			had, began := peers[1].view().State.Listings.Len(), time.Now()
+			write(peers[0], n, writers)
+			peers[1].await(func(v desk.Desk) bool { return v.State.Listings.Len() == had+n })
+			return seconds(began)
+		}
+		few, raw = append(few, by(4)), append(raw, peers[0].rawCatchUp(b.home(), n))
+		many, waiting = append(many, by(64)), append(waiting, peers[0].rawBurst(b.home(), n, 4))
 		closeAll(peers)
 	}
-	b.print("W3", n, "s", took, raw)
+	b.print("W3", n, "s", few, raw)
+	b.print("W3 against writers who wait", n, "s", few, waiting)
+	b.print("W3 by 64 writers", n, "s", many, raw)
 }
 
 // difference is W4: two nodes that hold 10,000 listings write ten each, apart,
@@ -391,13 +408,24 @@ func (b *bench) difference() {
 
 // fill makes n listings with few writes.
 func (b *bench) fill(p *peer, n int) {
-	all := make([]wish.Listing, n)
-	for i := range all {
-		all[i] = draft(i)
+	const together = 1000
+	for from := 0; from < n; from += together {
+		p.does(drafts{from, min(n, from+together)})
 	}
-	for part := range slices.Chunk(all, 1000) {
-		p.does(wish.BringListings{Listings: part})
+}
+
+// drafts is the wish for those from one number up to before another.
+type drafts struct{ from, to int }
+
+func (d drafts) Statements(a *wish.Author) (all []wish.Statement, err error) {
+	for i := d.from; i < d.to; i++ {
+		one, err := wish.AddListing{Listing: draft(i)}.Statements(a)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, one...)
 	}
+	return all, nil
 }
 
 // start is W5: from the start of a process until it shows the first page.
@@ -431,19 +459,18 @@ func (b *bench) fanOut() {
 	var p50, p99, burst, wire, raw50, raw99 []float64
 	for range b.runs {
 		peers := b.group(nodes)
+		took, raw := spreads(peers, n)
 		sent := loopback()
-		var took []float64
 		for i := range n {
-			took = append(took, spread(peers, i))
+			spread(peers, i)
 		}
 		wire = append(wire, (loopback()-sent)/1000/float64(n))
 		began := time.Now()
 		write(peers[0], n, 4)
 		for _, p := range peers[1:] {
-			p.await(func(v desk.Desk) bool { return v.State.Listings.Len() == b.held+2*n })
+			p.await(func(v desk.Desk) bool { return v.State.Listings.Len() == b.held+3*n })
 		}
 		burst = append(burst, seconds(began))
-		raw := peers[0].rawGossip(n, nodes-1)
 		closeAll(peers)
 		p50, p99 = append(p50, quantile(took, .5)), append(p99, quantile(took, .99))
 		raw50, raw99 = append(raw50, quantile(raw, .5)), append(raw99, quantile(raw, .99))
@@ -457,18 +484,18 @@ func (b *bench) fanOut() {
 // minuted measures from an act until it is in the minutes, with four tellers.
 func (b *bench) minuted() {
 	const tellers = 4
-	n := b.size(30)
+	n := b.size(100)
 	peers := b.group(tellers)
 	defer closeAll(peers)
 	b.seat(peers)
-	var took []float64
-	for i := range n {
+	hop, end := peers[0].rawGossip(1)
+	defer end()
+	took, raw := peers[0].inTurns(n, func(i int) float64 {
 		began := time.Now()
 		id := peers[i%tellers].does(wish.OpenProposal{Title: fmt.Sprint("Proposal ", i)})
 		peers[0].await(func(v desk.Desk) bool { _, ok := v.State.Minuted.Proposals.Proposals.Get(id); return ok })
-		took = append(took, millis(began))
-	}
-	raw := peers[0].rawGossip(b.size(100), 1)
+		return millis(began)
+	}, hop)
 	b.print("act to minuted p50, 4 tellers", n, "ms", took, []float64{5 * median(raw)}) // five hops
 	b.print("act to minuted p99, 4 tellers", n, "ms", []float64{quantile(took, .99)}, nil)
 }

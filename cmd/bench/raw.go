@@ -3,15 +3,16 @@ package main
 import (
 	"context"
 	"fmt"
-	"math/rand/v2"
 	"os"
 	"slices"
 	"sync"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/record"
 	"coop/node/keys"
 	"coop/node/store"
+	"coop/sync/flood"
 	"coop/sync/p2p"
 	"coop/sync/replica"
 	"coop/sync/wire"
@@ -161,16 +162,37 @@ func (r *raw) await(n int, atMost time.Duration) bool {
 	return true
 }
 
-// rawGossip returns how many milliseconds each of n records needs to be stored
-// by one, published, and stored by so many others, who are all connected.
-func (p *peer) rawGossip(n, others int) (took []float64) {
-	rs := p.records(n + 16) // some are for gossip to find its way
-	a := newRaw(p.dir+"raw0", 1)
-	defer a.close()
-	group := []*raw{a}
-	for i := range others {
-		b := newRaw(fmt.Sprint(p.dir, "raw", i+1), byte(i+2))
-		defer b.close()
+// turn is how many items a node has before the raw limit has the same: so both meet the machine in the same mood.
+const turn = 20
+
+// breath is the pause before a turn, for what the one before has left to do.
+const breath = 5 * time.Millisecond
+
+// inTurns returns how many milliseconds each of n items took at a peer, and how many its record did without a co-op, if
+// it came.
+func (p *peer) inTurns(n int, item func(i int) float64, raw func(*record.Record) bool) (took, limit []float64) {
+	for len(took) < n {
+		some := min(turn, n-len(took))
+		time.Sleep(breath)
+		for range some {
+			took = append(took, item(len(took)))
+		}
+		rs := p.records(some)
+		time.Sleep(breath)
+		for _, r := range rs {
+			if began := time.Now(); raw(r) {
+				limit = append(limit, millis(began))
+			}
+		}
+	}
+	return took, limit
+}
+
+// rawGossip returns what has a record stored by one, published, and stored by so many others, who are all connected.
+func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func()) {
+	var group []*raw
+	for i := range 1 + others {
+		b := newRaw(fmt.Sprint(p.dir, "raw", i), byte(i+1))
 		for _, o := range group {
 			check(b.net.Dial(context.Background(), o.net.Addrs()[0]))
 			<-o.live
@@ -178,10 +200,10 @@ func (p *peer) rawGossip(n, others int) (took []float64) {
 		}
 		group = append(group, b)
 	}
+	a, pen := group[0], p.rawPen()
 	deaf := func(b *raw) bool { return len(b.got) == 0 } // gossip has not heard of it
-	for some := slices.Clone(rs); slices.ContainsFunc(group[1:], deaf); time.Sleep(10 * time.Millisecond) {
-		rand.Shuffle(len(some), func(i, j int) { some[i], some[j] = some[j], some[i] })
-		a.net.Publish(some[:min(len(some), 6)]) // gossip says the same thing once
+	for ; slices.ContainsFunc(group[1:], deaf); time.Sleep(10 * time.Millisecond) {
+		a.net.Publish([]*record.Record{pen.Write(coop.KindAck, nil)})
 	}
 	time.Sleep(100 * time.Millisecond) // the last of it is on its way
 	for _, b := range group[1:] {
@@ -189,18 +211,45 @@ func (p *peer) rawGossip(n, others int) (took []float64) {
 			<-b.got
 		}
 	}
-	for i := range min(n, len(rs)) {
-		began := time.Now()
-		r := rs[len(rs)-1-i : len(rs)-i]
-		check(a.store.Append(r))
-		a.net.Publish(r)
-		if awaitAll(group[1:]) { // gossip promises nothing: a node would pull
-			took = append(took, millis(began))
-		} else {
-			fmt.Fprintln(os.Stderr, "raw: gossip lost a record")
+	spread = func(r *record.Record) bool {
+		check(a.store.Append([]*record.Record{r}))
+		a.net.Publish([]*record.Record{r})
+		return awaitAll(group[1:]) // gossip promises nothing: a node would pull
+	}
+	return spread, func() {
+		for _, b := range group {
+			b.close()
 		}
 	}
-	return took
+}
+
+// rawPen signs records that no node gets.
+func (p *peer) rawPen() *flood.Pen { return &flood.Pen{Key: p.home.Device(), Last: p.records(1)[0]} }
+
+// rawBurst returns how many seconds it takes until another has stored n records, of which so many at a time are signed
+// and synced, and many sent together. That is the least for writers who each wait until theirs is durable.
+func (p *peer) rawBurst(dir string, n, writers int) float64 {
+	a, b := newRaw(dir+"a", 1), newRaw(dir+"b", 2)
+	defer a.close()
+	defer b.close()
+	check(b.net.Dial(context.Background(), a.net.Addrs()[0]))
+	session, pen, like, began := <-a.live, p.rawPen(), p.records(1)[0], time.Now()
+	const together = 100
+	var rs []*record.Record
+	for left := n; left > 0; left -= writers {
+		had := len(rs)
+		for range min(left, writers) {
+			rs = append(rs, pen.Write(like.Kind, like.Body))
+		}
+		if check(a.store.Append(rs[had:])); len(rs) >= together || left <= writers {
+			a.say(session, wire.Records{Records: rs, Left: 1})
+			rs = nil
+		}
+	}
+	if !b.await(n, waitMax) {
+		check(fmt.Errorf("raw: not all %d records came", n))
+	}
+	return seconds(began)
 }
 
 // awaitAll reports whether one record came to all in time.
@@ -210,21 +259,6 @@ func awaitAll(group []*raw) bool {
 		all = b.await(1, time.Second) && all
 	}
 	return all
-}
-
-// rawWrites returns how many milliseconds each of n synced writes takes.
-func (p *peer) rawWrites(n int) (took []float64) {
-	rs := p.records(n)
-	s, err := openStore(p.dir+"raw", false)
-	check(err)
-	defer os.RemoveAll(p.dir + "raw")
-	defer s.Close()
-	for i := range min(n, len(rs)) {
-		began := time.Now()
-		check(s.Append(rs[i : i+1]))
-		took = append(took, millis(began))
-	}
-	return took
 }
 
 // rawOpen is the least that a process does which shows a home: it opens the

@@ -56,6 +56,24 @@ var ErrNone = errors.New("no number")
 // is how the text itself marks decimals, Unknown if it leaves that open. The
 // error is *Unclear, ErrNone, or a reason.
 func Read(text string, by Marks) (number string, shows Marks, err error) {
+	if isUsual(text) && by == Unknown {
+		if strings.Contains(text, ".") {
+			shows = Point
+		}
+		return text, shows, nil
+	}
+	return read(text, by)
+}
+
+// isUsual reports whether a number is as nodes mostly write one: 4, 4.50 or 0.25. Each node reads all prices, and
+// the forms that people type cost twenty times as much to find the same.
+func isUsual(number string) bool {
+	whole, decimals, point := strings.Cut(number, ".")
+	return len(number) <= maxLen && isDigits(whole) && (whole == "0" || whole[0] != '0') &&
+		(!point || len(decimals) == 2 && isDigits(decimals))
+}
+
+func read(text string, by Marks) (number string, shows Marks, err error) {
 	s := plainSigns(strings.TrimSpace(text))
 	if len(s) > maxLen {
 		return "", Unknown, reason.New("amount/too-long", utf8.RuneCountInString(s))
@@ -170,7 +188,12 @@ func split(s string, by Marks) (whole, decimals string, shows Marks, ok bool) {
 	return "", "", Unknown, false
 }
 
-func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
+func isDigits(s string) bool { return within(s, '0', '9') }
+
+// within reports whether a text has characters, and only such from one to another.
+func within(s string, first, last rune) bool {
+	return s != "" && !strings.ContainsFunc(s, func(r rune) bool { return r < first || r > last })
+}
 
 // Plain returns a number that Read returned so that nobody reads it in two ways:
 // one with three decimals has two or four.

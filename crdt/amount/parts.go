@@ -46,6 +46,21 @@ var glyphs = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛"
 // Halves and hours with minutes come as decimals; the error says what of them
 // cannot be read.
 func Take(text string, known func(string) bool) (p Parts, ok bool, err error) {
+	if p, ok := usual(text); ok {
+		return p, true, nil
+	}
+	return take(text, known)
+}
+
+// usual takes apart "4.50 euro" and "4.50 euro/kg", as take does: see isUsual.
+func usual(text string) (p Parts, ok bool) {
+	from, behind, _ := strings.Cut(text, " ")
+	unit, per, _ := strings.Cut(behind, "/")
+	return Parts{From: from, Unit: unit, Rest: behind[len(unit):]},
+		isUsual(from) && within(unit, 'a', 'z') && !isPer(unit) && (per == "" || within(per, 'a', 'z'))
+}
+
+func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	text = strings.Join(strings.FieldsFunc(text, unicode.IsSpace), " ")
 	begins := strings.TrimSpace(glyphs.Replace(text))
 	m := partsForm.FindStringSubmatch(begins)

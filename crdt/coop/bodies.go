@@ -26,10 +26,13 @@ func (b *bodies) load(ref history.Ref) *record.Record {
 	return b.source(ref)
 }
 
+// BodiesChanged reports whether StoreBodies has something to do.
+func (b *bodies) BodiesChanged() bool { return len(b.unstored) > 0 }
+
 // StoreBodies hands the records whose body came or went since the last time to a function, if there are any. Once that
 // has succeeded, Source must return them so.
 func (b *bodies) StoreBodies(store func(map[history.Ref]*record.Record) error) error {
-	if len(b.unstored) == 0 {
+	if !b.BodiesChanged() {
 		return nil
 	}
 	err := store(b.unstored)

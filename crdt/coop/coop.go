@@ -62,13 +62,14 @@ type Coop struct {
 }
 
 // New returns an empty co-op. The first record added must found it.
-func New(load Source) *Coop { return on(history.New(admission), load) }
+func New(load Source) *Coop { return new(Coop).on(history.New(admission), load) }
 
 var admission = history.Rules{Introduces: Introduces, Content: document.Erasable}
 
-// on returns a co-op that has folded nothing of a history.
-func on(h *history.History, load Source) *Coop {
-	c := &Coop{
+// on makes this a co-op that has folded nothing of a history. Its counts go on.
+func (c *Coop) on(h *history.History, load Source) *Coop {
+	*c = Coop{
+		changed: c.changed, work: c.Work(),
 		bodies:   bodies{source: load, unstored: map[history.Ref]*record.Record{}},
 		h:        h,
 		contents: newContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
@@ -80,6 +81,7 @@ func on(h *history.History, load Source) *Coop {
 	return c
 }
 
+// schemas returns all. A cached fold names them by their places here.
 func schemas() []document.Schema {
 	return []document.Schema{listing.Schema(), listing.CommentSchema(), proposal.TextSchema()}
 }
@@ -103,7 +105,7 @@ func (c *Coop) Record(ref history.Ref) *record.Record { return c.load(ref) }
 // History returns the graph of the records. It must only be read.
 func (c *Coop) History() *history.History { return c.h }
 
-// Minutes returns the order of acts. It must only be read.
+// Minutes returns the order of acts. It must only be read, by the goroutine of the co-op.
 func (c *Coop) Minutes() *minutes.Minutes { return c.minutes }
 
 // Library returns the documents. It must only be read.
@@ -231,6 +233,8 @@ type Work struct {
 // Work returns what the co-op has cost so far.
 func (c *Coop) Work() Work {
 	w := c.work
-	w.Steps, w.Edits = c.h.Steps(), c.library.Runs()
+	if c.h != nil {
+		w.Steps, w.Edits = w.Steps+c.h.Steps(), w.Edits+c.library.Runs()
+	}
 	return w
 }

@@ -2,16 +2,19 @@ package coop_test
 
 import (
 	"runtime"
+	"slices"
 	"testing"
 
+	"coop/crdt/column"
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/member"
+	"coop/crdt/minutes"
 	"coop/crdt/record"
 )
 
-// FuzzRestore gives any bytes as the cached fold: they are taken or thrown away,
-// without a panic and without much memory, and the co-op is there.
+// FuzzRestore gives any bytes as the tables of the cached fold: they are taken or thrown away, without a panic and
+// without much memory, and the co-op is there. The minutes before them are believed by the store's checksum alone.
 func FuzzRestore(f *testing.F) {
 	_, ds := found(f, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -19,9 +22,17 @@ func FuzzRestore(f *testing.F) {
 	ana.act(member.KindInvite, member.NewInvite(key("code").Public(), 2, 0, false))
 	minute(ana, ben)
 	f.Add([]byte{})
-	f.Add(cached(ana.c).Fold)
+	fold := cached(ana.c).Fold
+	tables := fold
+	column.Read[byte](&tables)
+	_, tables, err := minutes.Open(ana.c.History(), tables)
+	if err != nil {
+		f.Fatal(err)
+	}
+	f.Add(tables)
 	held := ana.held
-	f.Fuzz(func(t *testing.T, snapshot []byte) {
+	f.Fuzz(func(t *testing.T, rest []byte) {
+		snapshot := slices.Concat(fold[:len(fold)-len(tables)], rest)
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
 		c, n, err := coop.Restore(coop.Stored{Load: func(ref history.Ref) *record.Record { return held[ref] }, Records: len(held), Fold: snapshot})

@@ -7,12 +7,14 @@ import (
 	"slices"
 	"testing"
 
+	"coop/crdt/column"
 	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
+	"coop/crdt/minutes"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 )
@@ -452,6 +454,21 @@ func TestConverge(t *testing.T) {
 	}
 }
 
+// cachedTables returns the cached fold without the blocks of its minutes. Which of those an earlier epoch has depends on
+// when an anchor was stored.
+func cachedTables(t testing.TB, c *coop.Coop) []byte {
+	b := cached(c).Fold
+	head := slices.Clone(column.Read[byte](&b))
+	for courses := 0; ; courses++ {
+		m, rest, err := minutes.Open(c.History(), b)
+		if err != nil {
+			equal(t, "there are minutes", courses > 0, true)
+			return append(head, b...)
+		}
+		head, b = fmt.Append(head, m.Epochs(), m.Anchors(), m.Last(), m.Batches(), m.Held()), rest
+	}
+}
+
 // TestRestore: going on from a snapshot taken at any time, from a damaged one
 // and from none comes to the same as never having stopped.
 func TestRestore(t *testing.T) {
@@ -470,7 +487,8 @@ func TestRestore(t *testing.T) {
 			held := rs[:i+1]
 			caches, want := cached(running), running.State().Digest()
 			graph, snapshot := caches.Graph, caches.Fold
-			if got := cached(fold(t, held)).Fold; !bytes.Equal(got, snapshot) {
+			tables := cachedTables(t, running)
+			if !bytes.Equal(cachedTables(t, fold(t, held)), tables) {
 				t.Errorf("seed %d: after %d records the snapshot of a fresh fold has other bytes", seed, i+1)
 			}
 			more := rs[:i+1+random.IntN(len(rs)-i)]
@@ -490,11 +508,11 @@ func TestRestore(t *testing.T) {
 				if n != test.restored || c.State().Digest() != want {
 					t.Errorf("seed %d: restored %d of %d records from a snapshot (%s): another state", seed, n, i+1, test.name)
 				}
-				if got := cached(c).Fold; !bytes.Equal(got, snapshot) {
+				if !bytes.Equal(cachedTables(t, c), tables) {
 					t.Errorf("seed %d: a snapshot (%s) of what was restored has other bytes", seed, test.name)
 				}
 				ahead, _ := restore(t, more, test.snapshot, running.Minutes().Anchors())
-				if whole := fold(t, more); ahead.State().Digest() != whole.State().Digest() || !bytes.Equal(cached(ahead).Fold, cached(whole).Fold) {
+				if whole := fold(t, more); ahead.State().Digest() != whole.State().Digest() || !bytes.Equal(cachedTables(t, ahead), cachedTables(t, whole)) {
 					t.Errorf("seed %d: restored from a snapshot (%s) of %d of %d records: another state", seed, test.name, i+1, len(more))
 				}
 			}
@@ -512,7 +530,7 @@ func TestRestoreOthers(t *testing.T) {
 	want := fold(t, all).State().Digest()
 	_, others := live(t, 8, 60)
 	later := cached(fold(t, all))
-	later.Fold[1]++ // the number of its version, behind the head of an array
+	later.Fold[9]++ // the number of its version, behind the heads of a list and of an array
 	for name, snapshot := range map[string]coop.Stored{
 		"another version":            later,
 		"another co-op":              cached(fold(t, others)),

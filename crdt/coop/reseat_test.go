@@ -1,6 +1,7 @@
 package coop_test
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"testing"
@@ -74,7 +75,7 @@ func (d *desk) everywhere() {
 	same(d, d.restart())
 	bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
 	equal(t, "state from the stored anchors", bare.State().Digest(), want.Digest())
-	equal(t, "snapshot from the stored anchors", string(cached(bare).Fold), string(cached(d.c).Fold))
+	equal(t, "snapshot from the stored anchors", bytes.Equal(cachedTables(t, bare), cachedTables(t, d.c)), true)
 	_, audited, err := coop.Audit(d.c.Evidence("ledger"))
 	if err != nil {
 		t.Fatal(err)

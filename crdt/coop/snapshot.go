@@ -8,6 +8,7 @@ import (
 	"io"
 	"slices"
 
+	"coop/crdt/column"
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
@@ -18,24 +19,19 @@ import (
 	"coop/crdt/table"
 )
 
-// snapshotVersion changes whenever the form or the meaning of a snapshot does:
-// one of another version is folded anew.
-const snapshotVersion = 19
+// snapshotVersion changes whenever the form or the meaning of a snapshot does, also of what lies in it as in
+// memory: one of another version is folded anew.
+const snapshotVersion = 20
 
 // snapshotHead is what stands before the tables of a snapshot.
 type snapshotHead struct {
 	_       struct{} `cbor:",toarray"`
 	Version uint64
-	Rules   int64  // that the program had: it judged no act by later ones
-	Sorted  string // by which its catalog is
-	Records uint64 // how many records it covers
-	Courses []snapshotCourse
-}
-
-type snapshotCourse struct {
-	_       struct{}  `cbor:",toarray"`
-	By      record.ID // the re-seating that began it; zero: the founding did
-	Minutes minutes.Snapshot
+	Rules   int64       // that the program had: it judged no act by later ones
+	Sorted  string      // by which its catalog is
+	Records uint64      // how many records it covers
+	Some    []record.ID // of them, see sample
+	Courses []record.ID // the re-seating that began each; zero: the founding did
 }
 
 // SaveFold writes the fold for a cache: what Restore needs to go on without folding everything again. It is no ground
@@ -43,13 +39,16 @@ type snapshotCourse struct {
 func (c *Coop) SaveFold(w io.Writer) {
 	c.settle()
 	c.showEdited()
-	w = table.Cache{Writer: w}
 	head := snapshotHead{Version: snapshotVersion, Rules: member.Rules, Sorted: listing.Collation,
-		Records: uint64(c.h.Len())}
+		Records: uint64(c.h.Len()), Some: sample(c.h.Len(), c.h.ID)}
 	for _, l := range c.courses {
-		head.Courses = append(head.Courses, snapshotCourse{By: l.id(), Minutes: l.minutes.Snapshot()})
+		head.Courses = append(head.Courses, l.id())
 	}
-	w.Write(record.Marshal(head))
+	column.Write(w, record.Marshal(head))
+	for _, l := range c.courses {
+		l.minutes.Save(w) // before all that has any length
+	}
+	w = table.Cache{Writer: w}
 	for _, l := range c.courses {
 		l.minuted.writeTo(w)
 		l.opening.writeTo(w)
@@ -81,8 +80,8 @@ type Stored struct {
 	Anchors []record.ID // that Minutes().Anchors() returned before; they are ground state, and kept apart from caches
 
 	// Either cache may be absent or old. Whoever stores them answers for it that they are whole and of these records,
-	// and never change: much of them is read where it lies, when it is needed. The graph must be dropped before a
-	// stored body comes or goes.
+	// and never change: much of them is read where it lies, when it is needed. Each begins at a multiple of 8 in
+	// memory. The graph must be dropped before a stored body comes or goes.
 	Graph, Fold []byte
 }
 
@@ -90,29 +89,55 @@ type Stored struct {
 func (s Stored) graph() *history.History {
 	cache, ours := bytes.CutPrefix(s.Graph, graphHead())
 	h, err := history.Open(admission, cache)
-	if !ours || err != nil || h.Len() > s.Records {
+	stored := func(ref history.Ref) record.ID { return s.Load(ref).ID }
+	if !ours || err != nil || h.Len() > s.Records || !slices.Equal(sample(h.Len(), stored), sample(h.Len(), h.ID)) {
 		return history.New(admission)
 	}
-	for back := 1; back < 2*h.Len(); back *= 2 {
-		if ref := history.Ref(max(0, h.Len()-back)); s.Load(ref).ID != h.ID(ref) {
-			return history.New(admission)
-		}
-	}
 	return h
+}
+
+// sample returns the ids of some of the first records: the last, and ever fewer back to the founding record. Caches
+// name records by their places, which mean nothing beside others.
+func sample(records int, id func(history.Ref) record.ID) (ids []record.ID) {
+	for back := 1; back < 2*records; back *= 2 {
+		ids = append(ids, id(history.Ref(max(0, records-back))))
+	}
+	return ids
 }
 
 // Restore rebuilds a co-op. What the caches lack, or all where they are seen not to fit, is admitted and folded anew.
 // Restored are as many records as both cover. An error is that of a record which cannot be admitted.
 func Restore(s Stored) (c *Coop, restored int, err error) {
-	c = on(s.graph(), s.Load)
+	c = &Coop{}
+	restored, err = c.Restore(s)
+	return c, restored, err
+}
+
+// Restore has a co-op of which all is stored go on as after a start: what its caches have then takes no heap. Places of
+// records stay valid, and so do states that it handed out; its history, minutes and library do not. Where it fails,
+// also by a panic of Load, the co-op is as it was.
+func (c *Coop) Restore(s Stored) (restored int, err error) {
+	was, done := *c, false
+	defer func() {
+		if !done {
+			*c = was
+		}
+	}()
+	restored, err = c.restore(s)
+	done = err == nil
+	return restored, err
+}
+
+func (c *Coop) restore(s Stored) (restored int, err error) {
+	c.on(s.graph(), s.Load)
 	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
 	for ref := graphed; ref < s.Records; ref++ {
 		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
-			return c, 0, err
+			return 0, err
 		}
 	}
 	if c.h.Len() == 0 {
-		return c, 0, nil
+		return 0, nil
 	}
 	for _, ref := range c.h.OfKind(member.KindDeviceAdd) {
 		c.noteCard(load(ref))
@@ -122,7 +147,7 @@ func Restore(s Stored) (c *Coop, restored int, err error) {
 	}
 	if restored, err = c.resume(s.Fold, anchors); err != nil {
 		if err := c.begin(load(0), anchors); err != nil {
-			return nil, 0, err
+			return 0, err
 		}
 		restored = 0
 	}
@@ -130,31 +155,25 @@ func Restore(s Stored) (c *Coop, restored int, err error) {
 		c.foldContent(history.Ref(ref))
 	}
 	c.staleMinutes, c.staleLayer = true, true
-	return c, min(restored, graphed), nil
+	return min(restored, graphed), nil
 }
 
 // resume takes the fold from a snapshot. One that does not know all stored anchors
 // is of no use: what those decided would be decided anew.
 func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 	var head snapshotHead
-	if b, err = record.UnmarshalFirst(b, &head); err != nil {
+	if err = record.Unmarshal(column.Read[byte](&b), &head); err != nil {
 		return 0, err
 	}
 	if head.Version != snapshotVersion || head.Rules != member.Rules || len(head.Courses) == 0 || head.Records == 0 ||
-		head.Sorted != listing.Collation || head.Records > uint64(c.h.Len()) {
+		head.Sorted != listing.Collation || head.Records > uint64(c.h.Len()) ||
+		!slices.Equal(head.Some, sample(int(head.Records), c.h.ID)) {
 		return 0, errors.New("snapshot of another version or of other records")
 	}
 	contents, library := newContents(), document.NewLibrary(c.h, c.body, schemas())
-	var courses []*course
-	for i, h := range head.Courses {
-		var l *course
-		if l, b, err = c.readCourse(h, b); err != nil {
-			return 0, err
-		}
-		if i > 0 {
-			l.below = courses[i-1]
-		}
-		courses = append(courses, l)
+	courses, b, err := c.readCourses(head.Courses, b)
+	if err != nil {
+		return 0, err
 	}
 	known := courses[len(courses)-1].minutes.Anchors()
 	if len(anchors) > len(known) || !slices.Equal(anchors, known[:len(anchors)]) {
@@ -175,24 +194,30 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 	return int(head.Records), nil
 }
 
-// readCourse reads one course, without the one below.
-func (c *Coop) readCourse(head snapshotCourse, b []byte) (l *course, rest []byte, err error) {
-	m, err := minutes.Restore(c.h, head.Minutes)
-	if err != nil {
-		return nil, nil, err
+// readCourses reads those that some re-seatings began.
+func (c *Coop) readCourses(by []record.ID, b []byte) (courses []*course, rest []byte, err error) {
+	orders := make([]*minutes.Minutes, len(by))
+	for i := range orders {
+		if orders[i], b, err = minutes.Open(c.h, b); err != nil {
+			return nil, nil, err
+		}
 	}
-	minuted, b, err := readActs(b)
-	if err != nil {
-		return nil, nil, err
+	var below *course
+	for i, m := range orders {
+		var minuted *Acts
+		if minuted, b, err = readActs(b); err != nil {
+			return nil, nil, err
+		}
+		l := newCourse(m, minuted)
+		if l.opening, b, err = readActs(b); err != nil {
+			return nil, nil, err
+		}
+		if l.by, l.below = c.reseat(by[i]), below; l.by == nil && by[i] != (record.ID{}) {
+			return nil, nil, errors.New("snapshot of a re-seating that is not held")
+		}
+		courses, below = append(courses, l), l
 	}
-	l = newCourse(m, minuted)
-	if l.opening, b, err = readActs(b); err != nil {
-		return nil, nil, err
-	}
-	if l.by = c.reseat(head.By); l.by == nil && head.By != (record.ID{}) {
-		return nil, nil, errors.New("snapshot of a re-seating that is not held")
-	}
-	return l, b, nil
+	return courses, b, nil
 }
 
 func readActs(b []byte) (a *Acts, rest []byte, err error) {

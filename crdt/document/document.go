@@ -28,6 +28,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/table"
 )
 
 // Limits of what one device writes into one document, counted over its edits in the past
@@ -41,7 +42,7 @@ const (
 )
 
 // maxValues bounds the values kept ready: a few pages of listings.
-const maxValues = 4096
+const maxValues = 512
 
 // maxCarried bounds the texts, in bytes, that are made anew for each edit where nobody else wrote: to replay a longer
 // one costs less.
@@ -57,7 +58,7 @@ type Library struct {
 	h       *history.History
 	source  Source
 	schemas []Schema
-	docs    map[history.Ref]kept
+	docs    table.Table[history.Ref, kept]
 	edited  map[history.Ref]*edits // of those that have another edit
 	values  *simplelru.LRU[history.Ref, Value]
 	views   *simplelru.LRU[history.Ref, map[string][]Passage] // by field, of what was changed apart
@@ -69,11 +70,14 @@ type Library struct {
 // Runs counts the edits that were run on replayed documents: what merging has cost.
 func (l *Library) Runs() uint64 { return l.runs }
 
-// kept is what a library always keeps of a document. It must be small, and has no pointer for the collector to follow.
+// kept is what a library always keeps of a document. It must be small.
 type kept struct {
-	schema int  // its place in schemas
-	size   size // of the record that made it
+	_               struct{} `cbor:",toarray"`
+	Schema          int32    // its place in schemas
+	LenBytes, Chars int32    // of the record that made it
 }
+
+func (k kept) size() size { return size{1, int(k.LenBytes), int(k.Chars)} }
 
 // document is one document of a library. The record that made it names it.
 type document struct {
@@ -86,7 +90,7 @@ func unknown(doc record.ID) error { return reason.New("document/unknown", doc) }
 
 // NewLibrary returns an empty library of documents of the given schemas.
 func NewLibrary(h *history.History, source Source, schemas []Schema) *Library {
-	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: map[history.Ref]kept{},
+	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: table.New[history.Ref, kept](),
 		edited: map[history.Ref]*edits{}}
 	l.values = newLRU[Value](maxValues, nil)
 	l.views = newLRU[map[string][]Passage](maxReplays, nil)
@@ -120,7 +124,7 @@ func (l *Library) Add(ref history.Ref) (record.ID, error) {
 // Forget takes a document out, as if none of its records had been added.
 func (l *Library) Forget(doc record.ID) {
 	created, _ := l.h.Find(doc)
-	delete(l.docs, created)
+	l.docs.Delete(created)
 	delete(l.edited, created)
 	l.values.Remove(created)
 	l.views.Remove(created)
@@ -142,7 +146,8 @@ func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
 	v := newValue(s, owner, ref)
 	v.run(c.Ops)
 	l.values.Add(ref, v)
-	l.docs[ref] = kept{schema: l.schemaNo(s.Name), size: sizeOf(body, c.Ops)}
+	made := sizeOf(body, c.Ops)
+	l.docs.Put(ref, kept{Schema: int32(l.schemaNo(s.Name)), LenBytes: int32(made.lenBytes), Chars: int32(made.chars)})
 	return nil
 }
 
@@ -255,13 +260,9 @@ func (l *Library) join(d document, in clock, ids []record.ID) (version clock, no
 	return version, nil
 }
 
-// CheckCreate says why a record with this body would not count, or nil. Ask
-// before signing.
+// CheckCreate says why a record would not count of whose body DecodeCreate made this, or nil. Ask before signing.
 func (l *Library) CheckCreate(c Create) error {
-	c, err := DecodeCreate(c.Encode())
-	if err == nil {
-		_, err = l.judgeCreate(c)
-	}
+	_, err := l.judgeCreate(c)
 	return err
 }
 
@@ -289,13 +290,13 @@ func (l *Library) CheckEdit(device record.Key, writer record.ID, e Edit) error {
 // each time, to keep the many such small.
 func (l *Library) find(id record.ID) (document, bool) {
 	created, _ := l.h.Find(id)
-	k, ok := l.docs[created]
+	k, ok := l.docs.Get(created)
 	if !ok {
 		return document{}, false
 	}
-	d := document{created, &l.schemas[k.schema], l.edited[created]}
+	d := document{created, &l.schemas[k.Schema], l.edited[created]}
 	if d.edits == nil {
-		d.edits = newEdits(l.h, created, k.size)
+		d.edits = newEdits(l.h, created, k.size())
 	}
 	return d, true
 }

@@ -18,15 +18,15 @@ const fewEdits = 64
 // maxListed is how long a list may be in a cache. A decoder takes no longer ones than a record has.
 const maxListed = 1 << 15
 
-// saved is one document as WriteTo writes it: which records stand in it, by
+// saved is one document that was edited, as WriteTo writes it: which records stand in it, by
 // their places in this node's order of admission, and their sizes.
 type saved struct {
-	_      struct{} `cbor:",toarray"`
-	Schema string
-	Edits  []byte      // the record that made it and those after it, as savedEdit.append writes them
-	Linear bool        // see edits
-	Heads  []bool      // by chain
-	Says   []savedCell // by field, where it has many edits and somebody asked
+	_       struct{} `cbor:",toarray"`
+	Created history.Ref
+	Edits   []byte      // those after it, as savedEdit.append writes them
+	Linear  bool        // see edits
+	Heads   []bool      // by chain
+	Says    []savedCell // by field, where it has many edits and somebody asked
 }
 
 // savedCell is what a field says, and how people read it if it is a Text that was changed apart.
@@ -62,8 +62,8 @@ func (e savedEdit) append(b []byte) []byte {
 	return b
 }
 
-// cutEdit reads the first of some edits, and returns the bytes behind it. It must be a record of such a kind.
-func (l *Library) cutEdit(b []byte, is func(kind string) bool) (e savedEdit, rest []byte, err error) {
+// cutEdit reads the first of some edits, and returns the bytes behind it.
+func (l *Library) cutEdit(b []byte) (e savedEdit, rest []byte, err error) {
 	whole := true
 	next := func() int {
 		n, read := binary.Uvarint(b)
@@ -77,14 +77,14 @@ func (l *Library) cutEdit(b []byte, is func(kind string) bool) (e savedEdit, res
 	for left := next(); left > 0 && whole; left-- {
 		e.named = append(e.named, int32(next()))
 	}
-	if !whole || int(e.ref) >= l.h.Len() || !is(l.h.At(e.ref).Kind) {
+	if !whole || int(e.ref) >= l.h.Len() || !Edits(l.h.At(e.ref).Kind) {
 		return e, nil, fmt.Errorf("documents: record %d is of another kind", e.ref)
 	}
 	return e, b, nil
 }
 
 // WriteTo writes which records stand in which document, for a cache of this
-// node: Read then need not judge them again. It means nothing to other nodes.
+// node: Read then need not judge them again. It means nothing to other nodes, nor with other schemas.
 func (l *Library) WriteTo(w io.Writer) (n int64, err error) {
 	write := func(v any) bool {
 		var k int
@@ -92,10 +92,10 @@ func (l *Library) WriteTo(w io.Writer) (n int64, err error) {
 		n += int64(k)
 		return err == nil
 	}
-	if !write(uint64(len(l.docs))) {
+	if n, err = l.docs.WriteTo(w); err != nil || !write(uint64(len(l.edited))) {
 		return n, err
 	}
-	for _, created := range slices.Sorted(maps.Keys(l.docs)) {
+	for _, created := range slices.Sorted(maps.Keys(l.edited)) {
 		if !write(l.save(created)) {
 			return n, err
 		}
@@ -104,12 +104,8 @@ func (l *Library) WriteTo(w io.Writer) (n int64, err error) {
 }
 
 func (l *Library) save(created history.Ref) saved {
-	k, edits := l.docs[created], l.edited[created]
-	s := saved{Schema: l.schemas[k.schema].Name, Edits: savedEdit{created, k.size, nil}.append(nil)}
-	if edits == nil {
-		return s
-	}
-	s.Linear = edits.linear
+	edits := l.edited[created]
+	s := saved{Created: created, Linear: edits.linear}
 	for _, c := range edits.chains {
 		s.Heads = append(s.Heads, c.head)
 	}
@@ -145,10 +141,14 @@ func (v Value) save(views map[string][]Passage) (all []savedCell) {
 
 // Read fills an empty library, whose history holds the records, from what
 // WriteTo wrote and returns the bytes behind it. An error means that the cache
-// is damaged, or of other records, and must be thrown away.
+// is damaged, or of other records, and must be thrown away. Only documents that were edited are looked at:
+// see table.Table.Read.
 func (l *Library) Read(b []byte) (rest []byte, err error) {
 	var n uint64
-	if b, err = record.UnmarshalFirst(b, &n); err != nil {
+	if b, err = l.docs.Read(b); err == nil {
+		b, err = record.UnmarshalFirst(b, &n)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("documents: %w", err)
 	}
 	for range n {
@@ -164,29 +164,22 @@ func (l *Library) Read(b []byte) (rest []byte, err error) {
 }
 
 func (l *Library) load(s saved) error {
-	i := l.schemaNo(s.Schema)
-	if i < 0 {
-		return fmt.Errorf("documents: there is no schema %q", s.Schema)
+	k, ok := l.docs.Get(s.Created)
+	if !ok || s.Created < 0 || int(s.Created) >= l.h.Len() || k.Schema < 0 || int(k.Schema) >= len(l.schemas) {
+		return fmt.Errorf("documents: record %d made none", s.Created)
 	}
-	created, rest, err := l.cutEdit(s.Edits, Creates)
-	if err != nil {
+	edits := newEdits(l.h, s.Created, k.size())
+	l.edited[s.Created] = edits
+	if err := l.loadEdits(edits, s); err != nil || len(s.Says) == 0 {
 		return err
 	}
-	if l.docs[created.ref] = (kept{i, created.size}); len(rest) == 0 {
-		return nil
-	}
-	edits := newEdits(l.h, created.ref, created.size)
-	l.edited[created.ref] = edits
-	if err := l.loadEdits(edits, rest, s); err != nil || len(s.Says) == 0 {
-		return err
-	}
-	return l.loadSays(document{created.ref, &l.schemas[i], edits}, s.Says)
+	return l.loadSays(document{s.Created, &l.schemas[k.Schema], edits}, s.Says)
 }
 
 // loadEdits builds the graph of a document. What follows from the past of each edit it takes from the cache.
-func (l *Library) loadEdits(g *edits, b []byte, s saved) error {
-	for len(b) > 0 {
-		e, rest, err := l.cutEdit(b, Edits)
+func (l *Library) loadEdits(g *edits, s saved) error {
+	for b := s.Edits; len(b) > 0; {
+		e, rest, err := l.cutEdit(b)
 		if err != nil {
 			return err
 		}

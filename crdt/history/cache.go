@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/column"
 	"coop/crdt/record"
 )
 
@@ -38,7 +39,7 @@ type keptBranch struct {
 	device record.Key
 	owner  claim
 	from   uint32
-	refs   run
+	refs   column.Run
 }
 
 type keptClaim struct {
@@ -51,31 +52,31 @@ type keptClaim struct {
 func (h *History) Save(w io.Writer, hollow []Ref) {
 	vertices, spans := h.keepClocks()
 	var branches []keptBranch
-	var refs column[Ref]
+	var refs column.List[Ref]
 	for _, b := range h.branches {
-		branches = append(branches, keptBranch{b.device, b.owner, b.from, refs.add(b.refs...)})
+		branches = append(branches, keptBranch{b.device, b.owner, b.from, refs.Add(b.refs...)})
 	}
-	writeList(w, []uint32{cacheVersion})
-	writeList(w, h.vertices.kept, vertices)
-	writeList(w, h.parents.kept, h.parents.added)
-	writeList(w, h.entries.kept, h.entries.added)
-	writeList(w, spans.kept, spans.added)
-	writeList(w, h.allPlaces())
-	writeList(w, branches)
-	writeList(w, refs.added)
-	writeList(w, h.Heads())
-	writeList(w, hollow)
-	writeList(w, keepClaims(h.devices))
-	writeList(w, keepClaims(h.roots))
-	writeList(w, []byte(strings.Join(h.kinds, " ")))
+	column.Write(w, []uint32{cacheVersion})
+	column.Write(w, h.vertices.Kept, vertices)
+	column.Write(w, h.parents.Kept, h.parents.Added)
+	column.Write(w, h.entries.Kept, h.entries.Added)
+	column.Write(w, spans.Kept, spans.Added)
+	column.Write(w, h.allPlaces())
+	column.Write(w, branches)
+	column.Write(w, refs.Added)
+	column.Write(w, h.Heads())
+	column.Write(w, hollow)
+	column.Write(w, keepClaims(h.devices))
+	column.Write(w, keepClaims(h.roots))
+	column.Write(w, []byte(strings.Join(h.kinds, " ")))
 }
 
 // keepClocks returns the vertices that were added with the numbers of their clocks, and the spans of all clocks. What
 // two clocks share in memory they share there.
-func (h *History) keepClocks() ([]vertex, column[keptSpan]) {
-	spans, numbers := column[keptSpan]{kept: h.spans}, map[*span]uint32{nil: 0}
-	if spans.len() == 0 {
-		spans.add(keptSpan{})
+func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
+	spans, numbers := column.List[keptSpan]{Kept: h.spans}, map[*span]uint32{nil: 0}
+	if spans.Len() == 0 {
+		spans.Add(keptSpan{})
 	}
 	for no, s := range h.thawed {
 		numbers[s] = no
@@ -88,15 +89,15 @@ func (h *History) keepClocks() ([]vertex, column[keptSpan]) {
 			if high > 0 {
 				k = keptSpan{keep(s.halves[0], high-1), keep(s.halves[1], high-1)}
 			}
-			no = spans.add(k).from
+			no = spans.Add(k).From
 			numbers[s] = no
 		}
 		return no
 	}
-	vertices := slices.Clone(h.vertices.added)
+	vertices := slices.Clone(h.vertices.Added)
 	for i := range vertices {
 		if n := &vertices[i]; n.hops == 0 {
-			c := h.clocks[Ref(len(h.vertices.kept)+i)]
+			c := h.clocks[Ref(len(h.vertices.Kept)+i)]
 			n.top, n.high = keep(c.top, c.high), uint8(c.high)
 		}
 	}
@@ -131,18 +132,18 @@ func keepClaims(of map[record.Key][]claim) (all []keptClaim) {
 // They must begin at a multiple of 8 in memory. An error says that the cache is of no use.
 func Open(rules Rules, b []byte) (*History, error) {
 	h := New(rules)
-	version := readList[uint32](&b)
-	h.vertices.kept, h.parents.kept, h.entries.kept = readList[vertex](&b), readList[Ref](&b), readList[entry](&b)
-	h.spans, h.places = readList[keptSpan](&b), readList[place](&b)
-	branches, refs := readList[keptBranch](&b), column[Ref]{kept: readList[Ref](&b)}
-	heads, hollow := readList[Ref](&b), readList[Ref](&b)
-	devices, roots, kinds := readList[keptClaim](&b), readList[keptClaim](&b), readList[byte](&b)
+	version := column.Read[uint32](&b)
+	h.vertices.Kept, h.parents.Kept = column.Read[vertex](&b), column.Read[Ref](&b)
+	h.entries.Kept, h.spans, h.places = column.Read[entry](&b), column.Read[keptSpan](&b), column.Read[place](&b)
+	branches, refs := column.Read[keptBranch](&b), column.List[Ref]{Kept: column.Read[Ref](&b)}
+	heads, hollow := column.Read[Ref](&b), column.Read[Ref](&b)
+	devices, roots, kinds := column.Read[keptClaim](&b), column.Read[keptClaim](&b), column.Read[byte](&b)
 	if b == nil || len(b) > 0 || !slices.Equal(version, []uint32{cacheVersion}) || h.Len() == 0 {
 		return nil, errors.New("cache of the history: it is cut off, or of another version or machine")
 	}
 	h.coop, h.hollow = h.ID(0), hollow
 	for _, k := range branches {
-		h.addBranch(&branch{device: k.device, owner: k.owner, from: k.from, refs: refs.of(k.refs)})
+		h.addBranch(&branch{device: k.device, owner: k.owner, from: k.from, refs: refs.Of(k.refs)})
 	}
 	for _, ref := range heads {
 		h.heads[ref] = struct{}{}

@@ -23,10 +23,12 @@
 package history
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
 
+	"coop/crdt/column"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -34,6 +36,9 @@ import (
 // Ref is the place of a record in the order in which this node admitted it,
 // counted from 0. It means nothing to any other node.
 type Ref int32
+
+// Compare orders records as they were admitted.
+func (r Ref) Compare(o Ref) int { return cmp.Compare(r, o) }
 
 // None is no record.
 const None Ref = -1
@@ -92,11 +97,11 @@ type vertex struct {
 	bodyLen uint32
 	base    Ref // the deepest of prev and parents
 	prev    Ref
-	parents run
-	seen    run    // of entries: what base has not; sorted by branch; without the record's own branch
-	top     uint32 // the span of a whole clock, where that lies in a cache; else 0
-	high    uint8  // of that clock
-	hops    uint8  // from base to base, to a record that keeps its whole clock
+	parents column.Run
+	seen    column.Run // of entries: what base has not; sorted by branch; without the record's own branch
+	top     uint32     // the span of a whole clock, where that lies in a cache; else 0
+	high    uint8      // of that clock
+	hops    uint8      // from base to base, to a record that keeps its whole clock
 	_       [6]byte
 }
 
@@ -120,9 +125,9 @@ type claim struct {
 type History struct {
 	rules    Rules
 	coop     record.ID
-	vertices column[vertex]
-	parents  column[Ref]
-	entries  column[entry]
+	vertices column.List[vertex]
+	parents  column.List[Ref]
+	entries  column.List[entry]
 	hollow   []Ref
 	byID     map[record.ID]Ref
 	clocks   map[Ref]clock // of records that are whole
@@ -186,9 +191,9 @@ func New(rules Rules) *History {
 func (h *History) Coop() record.ID { return h.coop }
 
 // Len returns the number of admitted records.
-func (h *History) Len() int { return h.vertices.len() }
+func (h *History) Len() int { return h.vertices.Len() }
 
-func (h *History) vertex(ref Ref) *vertex { return h.vertices.at(int(ref)) }
+func (h *History) vertex(ref Ref) *vertex { return h.vertices.At(int(ref)) }
 
 // Hollow returns the records that came without their body. It must not be changed.
 func (h *History) Hollow() []Ref { return h.hollow }
@@ -213,7 +218,7 @@ func (h *History) At(ref Ref) Vertex {
 	b := h.branches[n.branch]
 	return Vertex{
 		ID: n.id, Device: b.device, Owner: b.owner.member, Seq: uint64(n.seq), Depth: uint64(n.depth),
-		Kind: h.kinds[n.kind], Prev: n.prev, Parents: h.parents.of(n.parents), Time: n.time, BodyLen: int(n.bodyLen),
+		Kind: h.kinds[n.kind], Prev: n.prev, Parents: h.parents.Of(n.parents), Time: n.time, BodyLen: int(n.bodyLen),
 	}
 }
 
@@ -353,7 +358,7 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 	ref := Ref(h.Len())
 	n := vertex{
 		id: r.ID, seq: uint32(r.Seq), depth: uint32(r.Depth), kind: h.kind(r.Kind), bodyLen: uint32(r.BodyLen),
-		prev: prev, parents: h.parents.add(parents...), time: r.Time,
+		prev: prev, parents: h.parents.Add(parents...), time: r.Time,
 	}
 	seen := h.look(&n)
 	no := h.branchFor(r, prev, owner)
@@ -364,7 +369,7 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 	if r.Hollow {
 		h.hollow = append(h.hollow, ref)
 	}
-	h.vertices.add(n)
+	h.vertices.Add(n)
 	h.byID[r.ID] = ref
 	b := h.branches[no]
 	b.refs, b.clock = append(b.refs, ref), seen
@@ -383,7 +388,7 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 // look returns what a new record has seen, without itself, and notes in it what its base has not.
 func (h *History) look(n *vertex) clock {
 	n.base = n.prev
-	for _, p := range h.parents.of(n.parents) {
+	for _, p := range h.parents.Of(n.parents) {
 		if n.base == None || h.vertex(p).depth > h.vertex(n.base).depth {
 			n.base = p
 		}
@@ -392,10 +397,10 @@ func (h *History) look(n *vertex) clock {
 		return clock{}
 	}
 	before := h.clockOf(n.base)
-	seen := h.seeing(h.seeing(before, n.prev), h.parents.of(n.parents)...)
+	seen := h.seeing(h.seeing(before, n.prev), h.parents.Of(n.parents)...)
 	if hops := h.vertex(n.base).hops + 1; hops < wholeEvery {
 		if more := seen.since(before, seenMost); len(more) <= seenMost {
-			n.hops, n.seen = hops, h.entries.add(more...)
+			n.hops, n.seen = hops, h.entries.Add(more...)
 		}
 	}
 	return seen
@@ -483,10 +488,10 @@ func (h *History) clockOf(ref Ref) clock {
 		return c
 	}
 	c = h.clockOf(n.base).with(n.branch, n.seq)
-	for _, e := range h.entries.of(n.seen) {
+	for _, e := range h.entries.Of(n.seen) {
 		c = c.with(e.branch, max(e.seq, c.at(e.branch)))
 	}
-	if h.made += uint64((1 + int(n.seen.len)) * (1 + c.high)); len(h.rebuilt) == rebuiltMost {
+	if h.made += uint64((1 + int(n.seen.Len)) * (1 + c.high)); len(h.rebuilt) == rebuiltMost {
 		clear(h.rebuilt)
 	}
 	h.rebuilt[ref] = c
@@ -510,7 +515,7 @@ func (h *History) seen(f Ref, no int32) uint32 {
 		if n.hops == 0 {
 			return h.wholeAt(at, no)
 		}
-		for _, e := range h.entries.of(n.seen) {
+		for _, e := range h.entries.Of(n.seen) {
 			if e.branch == no {
 				return e.seq
 			}

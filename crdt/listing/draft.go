@@ -175,7 +175,7 @@ func readLine(s string) (string, error) { return clean(s), nil }
 
 // readText is for Markdown: lines end in "\n", what nobody sees goes.
 func readText(s string) (string, error) {
-	return text.Lines(strings.NewReplacer("\r\n", "\n", "\r", "\n").Replace(s)), nil
+	return text.Lines(strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")), nil
 }
 
 func readTitle(s string) (string, error) {

@@ -2,10 +2,13 @@ package listing
 
 import (
 	"bytes"
+	"iter"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"coop/crdt/record"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -36,6 +39,40 @@ func (q Query) Match(l Listing) bool {
 		return false
 	}
 	return len(q.words) == 0 || q.Finds(append([]string{l.Title, l.Category, l.Place, l.Code, l.Text}, l.Tags...)...)
+}
+
+// Among returns those of some listings that q finds. To wait for memory costs more than to compare, and a processor
+// waits for many places at once if nothing comes between: so the texts of some listings are touched before any is read.
+func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
+	found, some := map[record.ID]bool{}, make([]Listing, 0, 32)
+	read := func() {
+		touch(some)
+		for i := range some {
+			if q.Match(some[i]) {
+				found[some[i].ID] = true
+			}
+		}
+		some = some[:0]
+	}
+	for _, l := range all {
+		if some = append(some, l); len(some) == cap(some) {
+			read()
+		}
+	}
+	read()
+	return found
+}
+
+//go:noinline
+func touch(some []Listing) (sum byte) {
+	for i := range some {
+		for _, s := range [...]string{some[i].Title, some[i].Category, some[i].Place, some[i].Text} {
+			if s != "" {
+				sum += s[0] + s[len(s)/2] + s[len(s)-1]
+			}
+		}
+	}
+	return sum
 }
 
 // Finds reports whether every word of q stands somewhere in texts.

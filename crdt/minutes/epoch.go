@@ -3,18 +3,20 @@ package minutes
 import (
 	"slices"
 
+	"coop/crdt/column"
 	"coop/crdt/history"
 	"coop/crdt/record"
 )
 
-// block is a block of one epoch.
+// block is a block of one epoch. It has no pointers, so that a cache can have it as it is.
 type block struct {
 	ref    history.Ref
+	leads  bool // it is a leader block
+	_      [3]byte
 	seat   int
 	round  int
 	before int    // the round of prev
 	top    rounds // in its past, itself too
-	leads  *leader
 }
 
 // rounds has the greatest round of some blocks of each teller, by seat; 0: there is none.
@@ -23,7 +25,7 @@ type rounds [MaxTellers]int32
 // leader is a leader block. Of the blocks that approve or support it, the first
 // ones on each branch are kept: what has a later one in its past has those.
 type leader struct {
-	*block
+	ref       history.Ref
 	wave      int
 	approvals witnesses
 	supports  witnesses
@@ -33,13 +35,19 @@ type leader struct {
 	pred      *leader // once judged
 }
 
+// wave is the leader blocks of one wave, in the order of admission.
+type wave struct {
+	leaders  []*leader
+	approved []*leader // those that a block can ratify: one at most, unless more than f lie
+}
+
 // branch is an unforked run of one teller's blocks: of each record's past it
 // holds a first part, and its rounds never fall.
 type branch struct {
 	no     int32  // in the history
 	from   uint64 // seq of the first block
 	seat   int
-	blocks []*block
+	blocks column.List[block]
 }
 
 // epoch counts the blocks of one list of tellers.
@@ -51,17 +59,16 @@ type epoch struct {
 	tellers  []record.Key
 	f, q     int
 	lenWave  int
-	blocks   map[history.Ref]*block
 	branches []*branch
 	numbered map[int32]*branch
 	top      rounds
-	waves    [][]*leader
-	approved [][]*leader // by wave, those that a block can ratify: one at most, unless more than f lie
+	waves    map[int]wave // see in
+	kept     keptWaves
 
-	until  record.ID   // the stored anchor of the next epoch, which alone decides; zero: none
-	hold   history.Ref // a leader to which what decides must go back; None: it need not
-	last   *leader     // the final leader that decides
-	handed []*leader
+	until  record.ID     // the stored anchor of the next epoch, which alone decides; zero: none
+	hold   history.Ref   // a leader to which what decides must go back; None: it need not
+	last   *leader       // the final leader that decides
+	handed []history.Ref // leaders, each behind the one before; it may lie in a cache
 
 	planned bool      // the two below are up to date
 	stay    int       // how many of handed are committed
@@ -74,7 +81,7 @@ func Quorum(m int) int { return (m+(m-1)/3)/2 + 1 }
 func newEpoch(h *history.History, anchor history.Ref, tellers []record.Key) *epoch {
 	m := len(tellers)
 	e := &epoch{h: h, anchor: anchor, from: anchor, hold: history.None, tellers: slices.Clone(tellers),
-		blocks: map[history.Ref]*block{}, numbered: map[int32]*branch{}}
+		waves: map[int]wave{}, numbered: map[int32]*branch{}}
 	e.f = (m - 1) / 3
 	e.q = Quorum(m)
 	switch {
@@ -92,10 +99,28 @@ func (e *epoch) wave(round int) int { return (round - 1) / e.lenWave }
 
 func (e *epoch) leaderSeat(wave int) int { return wave % len(e.tellers) }
 
+// lenWaves returns how many waves have begun.
+func (e *epoch) lenWaves() int { return (int(slices.Max(e.top[:])) + e.lenWave - 1) / e.lenWave }
+
+// block returns the block that a record is, or nil. None is no record.
+func (e *epoch) block(ref history.Ref) *block {
+	if ref == history.None {
+		return nil
+	}
+	br := e.numbered[e.h.Branch(ref)]
+	if br == nil {
+		return nil
+	}
+	if at := int(e.h.At(ref).Seq) - int(br.from); at >= 0 && at < br.blocks.Len() {
+		return br.blocks.At(at)
+	}
+	return nil
+}
+
 // add counts a record if it is a block. All blocks in its past were added.
 func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	seat := slices.Index(e.tellers, n.Device)
-	prev := e.blocks[n.Prev]
+	prev := e.block(n.Prev)
 	if seat < 0 || prev == nil && !e.begun(ref) {
 		return
 	}
@@ -106,9 +131,10 @@ func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	fresh := e.look(b, n.Prev)
 	b.round = e.nextRound(b.top)
 	b.top[seat] = int32(b.round)
+	b.leads = e.leads(b)
 	e.place(b, n.Seq)
-	if l := e.lead(b); l != nil {
-		fresh = append(fresh, l)
+	if b.leads {
+		fresh = append(fresh, e.lead(b))
 	}
 	e.approve(b, fresh)
 	e.support(b, prev)
@@ -127,8 +153,8 @@ func (e *epoch) begun(ref history.Ref) bool {
 	if anchor == nil {
 		return false
 	}
-	for _, wave := range e.before.approved[anchor.wave:] {
-		for _, l := range wave {
+	for wave := anchor.wave; wave < e.before.lenWaves(); wave++ {
+		for _, l := range e.before.in(wave).approved {
 			if l.final && e.before.enough(l.supports, ref) && e.before.goesBack(l, anchor) {
 				return true
 			}
@@ -139,10 +165,13 @@ func (e *epoch) begun(ref history.Ref) bool {
 
 // leaderOf returns the leader block that a record is, or nil.
 func (e *epoch) leaderOf(ref history.Ref) *leader {
-	if b := e.blocks[ref]; b != nil {
-		return b.leads
+	b := e.block(ref)
+	if b == nil || !b.leads {
+		return nil
 	}
-	return nil
+	all := e.in(e.wave(b.round)).leaders
+	at, _ := slices.BinarySearchFunc(all, ref, func(l *leader, ref history.Ref) int { return l.ref.Compare(ref) })
+	return all[at]
 }
 
 // look finds out which rounds b has in its past, and returns the leaders there that
@@ -152,10 +181,11 @@ func (e *epoch) look(b *block, prev history.Ref) (fresh []*leader) {
 		prev = history.None
 	}
 	for _, br := range e.gained(prev, b.ref) {
-		for _, c := range br.blocks[e.prefix(br, prev):e.prefix(br, b.ref)] {
+		for i, end := e.prefix(br, prev), e.prefix(br, b.ref); i < end; i++ {
+			c := br.blocks.At(i)
 			b.top[br.seat] = max(b.top[br.seat], int32(c.round))
-			if c.leads != nil {
-				fresh = append(fresh, c.leads)
+			if c.leads {
+				fresh = append(fresh, e.leaderOf(c.ref))
 			}
 		}
 	}
@@ -177,7 +207,7 @@ func (e *epoch) gained(prev, ref history.Ref) (some []*branch) {
 
 // prefix returns how many of the blocks of a branch are in the past of ref.
 func (e *epoch) prefix(br *branch, ref history.Ref) int {
-	return min(max(0, int(e.h.Seen(ref, br.no))-int(br.from)+1), len(br.blocks))
+	return min(max(0, int(e.h.Seen(ref, br.no))-int(br.from)+1), br.blocks.Len())
 }
 
 // nextRound returns the round of a block with these rounds in its past.
@@ -186,23 +216,28 @@ func (e *epoch) nextRound(seen rounds) int {
 	return int(seen[len(seen)-e.q]) + 1
 }
 
-// lead makes b a leader block if it is one.
-func (e *epoch) lead(b *block) *leader {
+// leads reports whether b is a leader block.
+func (e *epoch) leads(b *block) bool {
 	wave := e.wave(b.round)
-	for len(e.waves) <= wave {
-		e.waves, e.approved = append(e.waves, nil), append(e.approved, nil)
-	}
-	if b.seat != e.leaderSeat(wave) || b.before > wave*e.lenWave {
-		return nil
-	}
-	l := &leader{block: b, wave: wave}
-	b.leads = l
-	e.waves[wave] = append(e.waves[wave], l)
-	if e.f == 0 {
-		e.approved[wave] = e.waves[wave]
-	}
+	return b.seat == e.leaderSeat(wave) && b.before <= wave*e.lenWave
+}
+
+// lead counts a leader block.
+func (e *epoch) lead(b *block) *leader {
+	l := &leader{ref: b.ref, wave: e.wave(b.round)}
+	e.waves[l.wave] = e.with(e.in(l.wave), l)
 	e.elect(l) // a stored anchor need not be final
 	return l
+}
+
+// with returns a wave that has one more leader.
+func (e *epoch) with(w wave, l *leader) wave {
+	if w.leaders = append(w.leaders, l); e.f == 0 {
+		w.approved = w.leaders
+	} else if l.approvals.tellers >= e.q {
+		w.approved = append(w.approved, l)
+	}
+	return w
 }
 
 // place puts b at the end of its branch.
@@ -213,7 +248,7 @@ func (e *epoch) place(b *block, seq uint64) {
 		br = &branch{no: no, from: seq, seat: b.seat}
 		e.branches, e.numbered[no] = append(e.branches, br), br
 	}
-	br.blocks, e.blocks[b.ref] = append(br.blocks, b), b
+	br.blocks.Add(*b)
 	e.top[b.seat] = max(e.top[b.seat], int32(b.round))
 }
 
@@ -227,14 +262,15 @@ func (e *epoch) approve(b *block, fresh []*leader) {
 	for i, l := range fresh {
 		rivals := fresh[max(i-1, 0):min(i+2, len(fresh))]
 		if b.before > l.wave*e.lenWave { // else prev has seen no leader of that wave
-			rivals = e.waves[l.wave]
+			rivals = e.in(l.wave).leaders
 		}
 		rival := func(r *leader) bool { return r != l && r.wave == l.wave && e.h.InPast(r.ref, b.ref) }
 		if e.enough(l.approvals, b.ref) || slices.ContainsFunc(rivals, rival) {
 			continue
 		}
-		if l.approvals.add(b) && l.approvals.tellers == e.q {
-			e.approved[l.wave] = append(e.approved[l.wave], l)
+		if l.approvals.add(witness{b.ref, int32(b.seat)}) && l.approvals.tellers == e.q {
+			w := e.in(l.wave)
+			e.waves[l.wave] = wave{w.leaders, append(w.approved, l)}
 		}
 	}
 }
@@ -248,11 +284,11 @@ func (e *epoch) ratifies(ref history.Ref, l *leader) bool {
 // is not kept.
 func (e *epoch) support(b, prev *block) {
 	for wave := b.before / e.lenWave; wave <= e.wave(b.round); wave++ {
-		for _, l := range e.approved[wave] {
+		for _, l := range e.in(wave).approved {
 			if e.enough(l.supports, b.ref) || !e.ratifies(b.ref, l) || prev != nil && e.ratifies(prev.ref, l) {
 				continue
 			}
-			l.supports.add(b)
+			l.supports.add(witness{b.ref, int32(b.seat)})
 			l.final = l.supports.tellers >= e.q
 			e.elect(l)
 		}
@@ -261,5 +297,5 @@ func (e *epoch) support(b, prev *block) {
 
 // enough reports whether blocks of q tellers are in the past of ref.
 func (e *epoch) enough(w witnesses, ref history.Ref) bool {
-	return w.reach(e.q, func(b *block) bool { return e.h.InPast(b.ref, ref) })
+	return w.reach(e.q, func(b witness) bool { return e.h.InPast(b.ref, ref) })
 }

@@ -208,7 +208,7 @@ func (m *Minutes) Add(ref history.Ref) {
 // shown already.
 func (m *Minutes) count(ref history.Ref, n history.Vertex) {
 	from := m.stored
-	for from > 0 && m.epochs[from].blocks[n.Prev] == nil {
+	for from > 0 && m.epochs[from].block(n.Prev) == nil {
 		from--
 	}
 	for _, e := range m.epochs[from:] {
@@ -305,10 +305,10 @@ func (m *Minutes) forget(n int) {
 	e := m.decided()
 	m.epochs = m.epochs[:m.stored+1]
 	m.batches -= len(e.handed) - n
-	for _, l := range e.handed[n:] {
-		l.place = 0
+	for _, ref := range e.handed[n:] {
+		e.leaderOf(ref).place = 0
 	}
-	e.handed = e.handed[:n]
+	e.handed = slices.Clip(e.handed[:n]) // a cache is not written to
 }
 
 // Last returns the leader of the last batch that was handed out, or the
@@ -316,7 +316,7 @@ func (m *Minutes) forget(n int) {
 func (m *Minutes) Last() history.Ref {
 	e := m.top()
 	if n := len(e.handed); n > 0 {
-		return e.handed[n-1].ref
+		return e.handed[n-1]
 	}
 	return e.from
 }
@@ -328,7 +328,7 @@ func (m *Minutes) Minuted(ref history.Ref) bool { return m.h.InPast(ref, m.Last(
 // Batches returns how many batches were handed out. A re-seating counts as one.
 func (m *Minutes) Batches() int { return m.batches }
 
-// Counted returns how many records of tellers were added since they were that: what is
+// Counted returns how many records of tellers were added since they were that, and since Open: what is
 // final for whom may have changed only with another.
 func (m *Minutes) Counted() int { return m.counted }
 

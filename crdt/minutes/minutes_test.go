@@ -1,6 +1,7 @@
 package minutes_test
 
 import (
+	"bytes"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -266,41 +267,109 @@ func TestTooManyLiars(t *testing.T) {
 	}
 }
 
-// A restored node goes on as if it had never stopped.
+// saved returns the cache of some minutes.
+func saved(m *minutes.Minutes) []byte {
+	var b bytes.Buffer
+	m.Save(&b)
+	return b.Bytes()
+}
+
+// reopened returns minutes as a start finds them. They must leave their cache as it is: it may be mapped.
+func reopened(t *testing.T, h *history.History, m *minutes.Minutes) *minutes.Minutes {
+	t.Helper()
+	cache := saved(m)
+	was := slices.Clone(cache)
+	again, rest, err := minutes.Open(h, cache)
+	if err != nil || len(rest) > 0 {
+		t.Fatalf("%d bytes are left, %v", len(rest), err)
+	}
+	t.Cleanup(func() {
+		if !bytes.Equal(cache, was) {
+			t.Error("a cache was written to")
+		}
+	})
+	return again
+}
+
+// says is all that minutes tell.
+func says(h *history.History, m *minutes.Minutes) string {
+	all := []any{m.Epochs(), m.Anchors(), m.Batches(), m.Last(), m.Held()}
+	for _, teller := range m.Epochs()[len(m.Epochs())-1].Tellers {
+		turn, due := m.Due(teller)
+		all = append(all, turn, due)
+	}
+	for ref := history.Ref(0); int(ref) < h.Len(); ref += 7 {
+		in, leads := m.Place(ref)
+		all = append(all, m.InBatch(ref), m.Status(ref).SeenBy, in, leads, m.LastWithout(0, ref))
+	}
+	return fmt.Sprint(all...)
+}
+
+// A node that starts from its cache, again and again, goes on as if it had never stopped.
 func TestRestore(t *testing.T) {
-	for seed := range uint64(120) {
+	takenBack := 0
+	for seed := range uint64(240) {
 		w := newWorld(planOf(seed, seed%2 == 0), seed)
 		signed := w.sign(t)
 		rng := rand.New(rand.NewPCG(seed, 8))
-		order := w.shuffled(w.full(), rng)
-		f := newFold(t, w.tellers)
-		half := rng.IntN(len(order)) + 1
-		for _, i := range order[:half] {
-			f.add(signed[i], i)
-		}
-		var s minutes.Snapshot
-		if err := record.Unmarshal(record.Marshal(f.m.Snapshot()), &s); err != nil {
-			t.Fatal(err)
-		}
-		g := *f
-		g.h, g.batches = newHistory(), slices.Clone(f.batches)
-		for _, i := range order[:half] {
-			if _, _, err := g.h.Admit(signed[i]); err != nil {
-				t.Fatal(err)
-			}
-		}
-		g.order = slices.Clone(order[:half])
-		var err error
-		if g.m, err = minutes.Restore(g.h, s); err != nil {
-			t.Fatalf("seed %d: %v", seed, err)
-		}
-		for _, i := range order[half:] {
+		f, g := newFold(t, w.tellers), newFold(t, w.tellers)
+		for n, i := range w.shuffled(w.full(), rng) {
 			f.add(signed[i], i)
 			g.add(signed[i], i)
-			if fmt.Sprint(f.batches) != fmt.Sprint(g.batches) || f.takenBack != g.takenBack || fmt.Sprint(f.m.Snapshot()) != fmt.Sprint(g.m.Snapshot()) {
-				t.Fatalf("seed %d: after %d of %d: got\n%v\nwant\n%v", seed, half, len(order), g.batches, f.batches)
+			if fmt.Sprint(f.batches) != fmt.Sprint(g.batches) || f.takenBack != g.takenBack {
+				t.Fatalf("seed %d: after %d records: got\n%v\nwant\n%v", seed, n, g.batches, f.batches)
+			}
+			if rng.IntN(8) == 0 {
+				if got, want := says(g.h, reopened(t, g.h, g.m)), says(f.h, f.m); got != want {
+					t.Fatalf("seed %d: after %d records: got\n%v\nwant\n%v", seed, n, got, want)
+				}
+				g.m = reopened(t, g.h, g.m)
 			}
 		}
+		takenBack += g.takenBack
+	}
+	if takenBack == 0 {
+		t.Error("nothing was taken back")
+	}
+}
+
+// Records that came behind the cache are counted when it is opened.
+func TestRestoreLate(t *testing.T) {
+	for seed := range uint64(60) {
+		w := newWorld(planOf(seed, seed%2 == 0), seed)
+		signed, rng := w.sign(t), rand.New(rand.NewPCG(seed, 9))
+		f, g := newFold(t, w.tellers), newFold(t, w.tellers)
+		for some := range slices.Chunk(w.shuffled(w.full(), rng), 1+rng.IntN(12)) {
+			cache := saved(g.m)
+			f.late, g.late = true, true
+			for _, i := range some {
+				f.add(signed[i], i)
+				g.add(signed[i], i)
+			}
+			var err error
+			if g.m, _, err = minutes.Open(g.h, cache); err != nil {
+				t.Fatal(err)
+			}
+			f.settle()
+			g.settle()
+			if fmt.Sprint(f.batches) != fmt.Sprint(g.batches) || says(f.h, f.m) != says(g.h, g.m) {
+				t.Fatalf("seed %d: got\n%v\nwant\n%v", seed, g.batches, f.batches)
+			}
+		}
+	}
+}
+
+// A start looks at as little with many blocks as with few.
+func TestRestoreCosts(t *testing.T) {
+	w := newWorld(plan{tellers: 1, devices: 2, records: 150}, 1)
+	f := newFold(t, w.tellers)
+	for i, r := range w.sign(t) {
+		f.add(r, i)
+	}
+	before := f.h.Steps()
+	m := reopened(t, f.h, f.m)
+	if _, more := m.Next(); more || m.Batches() < 40 || f.h.Steps()-before > 10 {
+		t.Errorf("%d batches took %d steps; there are more: %v", m.Batches(), f.h.Steps()-before, more)
 	}
 }
 
@@ -310,29 +379,13 @@ func TestRestoreRefuses(t *testing.T) {
 	for i, r := range w.sign(t) {
 		f.add(r, i)
 	}
-	good := f.m.Snapshot()
-	other := f.h.ID(5) // of no teller
-	for ref := range history.Ref(f.h.Len()) {
-		if f.h.At(ref).Device != key(w.tellers[0]) {
-			other = f.h.ID(ref)
+	good := saved(f.m)
+	for n := range good {
+		if _, _, err := minutes.Open(f.h, good[:n]); err == nil {
+			t.Errorf("%d of %d bytes are taken", n, len(good))
 		}
 	}
-	for name, change := range map[string]func(*minutes.Snapshot){
-		"no epochs":        func(s *minutes.Snapshot) { s.Epochs = nil },
-		"unknown last":     func(s *minutes.Snapshot) { s.Last = record.ID{9} },
-		"last is no block": func(s *minutes.Snapshot) { s.Last = other },
-		"unknown anchor": func(s *minutes.Snapshot) {
-			s.Epochs = []minutes.Epoch{{Anchor: record.ID{9}, Tellers: s.Epochs[0].Tellers}}
-		},
-		"no tellers": func(s *minutes.Snapshot) { s.Epochs = []minutes.Epoch{{Anchor: s.Epochs[0].Anchor}} },
-	} {
-		s := good
-		change(&s)
-		if _, err := minutes.Restore(f.h, s); err == nil {
-			t.Errorf("%s: restored", name)
-		}
-	}
-	if _, err := minutes.Restore(f.h, good); err != nil {
-		t.Errorf("good snapshot: %v", err)
+	if _, _, err := minutes.Open(newHistory(), good); err == nil {
+		t.Error("a history that lacks the records is taken")
 	}
 }

@@ -28,7 +28,7 @@ func (m *Minutes) Status(ref history.Ref) Progress {
 	e := m.top()
 	var seen [MaxTellers]bool
 	for _, br := range e.branches {
-		if m.h.InPast(ref, br.blocks[len(br.blocks)-1].ref) {
+		if m.h.InPast(ref, br.blocks.At(br.blocks.Len()-1).ref) {
 			seen[br.seat] = true
 		}
 	}
@@ -64,7 +64,7 @@ func (m *Minutes) Due(device record.Key) (Turn, bool) {
 
 // pause returns how long a teller waits for the leader of a wave.
 func (e *epoch) pause(wave, seat int) time.Duration {
-	if e.leaderSeat(wave) == seat || wave < len(e.waves) && len(e.waves[wave]) > 0 {
+	if e.leaderSeat(wave) == seat || len(e.in(wave).leaders) > 0 {
 		return 0
 	}
 	waves := wave
@@ -97,6 +97,6 @@ func (m *Minutes) InBatch(ref history.Ref) int {
 }
 
 // firstWith returns the place of the first of some committed leaders that has a record in its past, or their number.
-func (m *Minutes) firstWith(ref history.Ref, leaders []*leader) int {
-	return sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i].ref) })
+func (m *Minutes) firstWith(ref history.Ref, leaders []history.Ref) int {
+	return sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i]) })
 }

@@ -48,7 +48,7 @@ func (m *Minutes) Between(from, to history.Ref) []history.Ref {
 		e := m.epochs[in]
 		before := e.from
 		if place := e.leaderOf(to).place; place > 1 {
-			before = e.handed[place-2].ref
+			before = e.handed[place-2]
 		}
 		batches, to = append(batches, m.between(before, to)), before
 	}
@@ -68,10 +68,10 @@ func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 		heard := m.firstWith(unheard, all)
 		for _, l := range slices.Backward(all[:heard]) {
 			switch {
-			case m.h.InPast(l.ref, leader):
+			case m.h.InPast(l, leader):
 				return leader
-			case m.epochs[k].finalWithout(l, unheard):
-				return l.ref
+			case m.epochs[k].finalWithout(m.epochs[k].leaderOf(l), unheard):
+				return l
 			}
 		}
 	}
@@ -81,7 +81,7 @@ func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 // finalWithout reports whether a leader is final by those blocks alone that do not
 // have a record in their past.
 func (e *epoch) finalWithout(l *leader, unheard history.Ref) bool {
-	return l.supports.reach(e.q, func(b *block) bool { return !e.h.InPast(unheard, b.ref) })
+	return l.supports.reach(e.q, func(b witness) bool { return !e.h.InPast(unheard, b.ref) })
 }
 
 // Place finds a leader among those of the batches that were handed out: in which
@@ -112,7 +112,7 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	}
 	for k, e := range m.epochs {
 		for _, l := range m.epochs[k].handed {
-			if k > in || k == in && m.h.InPast(after, l.ref) && l.ref != after {
+			if k > in || k == in && m.h.InPast(after, l) && l != after {
 				batches--
 			}
 		}

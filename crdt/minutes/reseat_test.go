@@ -8,7 +8,6 @@ import (
 
 	"coop/crdt/history"
 	"coop/crdt/minutes"
-	"coop/crdt/record"
 )
 
 // reseat makes up a re-seating of a world: of its committed leaders some record
@@ -146,15 +145,8 @@ func TestReseatFollowsTheSpecification(t *testing.T) {
 				continue
 			}
 			g.checkReseated(w, view, r)
-			var s minutes.Snapshot
-			if err := record.Unmarshal(record.Marshal(g.m.Snapshot()), &s); err != nil {
-				t.Fatal(err)
-			}
-			again, err := minutes.Restore(g.h, s)
-			if err != nil {
-				t.Fatalf("seed %d: %v", seed, err)
-			}
-			if fmt.Sprint(again.Epochs(), again.Anchors(), again.Batches(), again.Last(), again.Snapshot()) != fmt.Sprint(g.m.Epochs(), g.m.Anchors(), g.m.Batches(), g.m.Last(), g.m.Snapshot()) {
+			again := reopened(t, g.h, g.m)
+			if says(g.h, again) != says(g.h, g.m) {
 				t.Fatalf("seed %d: restored other minutes", seed)
 			}
 			g.m = again
@@ -200,9 +192,8 @@ func TestHold(t *testing.T) {
 		if !held {
 			continue
 		}
-		again, err := minutes.Restore(f.h, f.m.Snapshot())
-		if err != nil || again.Last() != f.m.Last() || again.Held() != 2 {
-			t.Errorf("restored: %v, last leader %d, held %d", err, again.Last(), again.Held())
+		if again := reopened(t, f.h, f.m); again.Last() != f.m.Last() || again.Held() != 2 {
+			t.Errorf("restored: last leader %d, held %d", again.Last(), again.Held())
 		}
 		fresh := newFold(t, s.w.tellers)
 		fresh.late = true

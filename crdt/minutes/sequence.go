@@ -40,8 +40,8 @@ func (e *epoch) electAnew() {
 		return
 	}
 	e.last, e.planned = nil, false
-	for _, wave := range e.waves {
-		for _, l := range wave {
+	for wave := range e.lenWaves() {
+		for _, l := range e.in(wave).leaders {
 			e.elect(l)
 		}
 	}
@@ -68,7 +68,7 @@ func (e *epoch) plan() {
 
 // hand notes that the batch of l, the first ahead, is handed out.
 func (e *epoch) hand(l *leader) {
-	e.handed = append(e.handed, l)
+	e.handed = append(e.handed, l.ref)
 	l.place = len(e.handed)
 	e.ahead, e.stay = e.ahead[1:], l.place
 }
@@ -83,7 +83,7 @@ func (e *epoch) brokenOff() bool {
 // that has one, or nil. It depends on the past of l alone and is judged once.
 func (e *epoch) predecessor(l *leader) *leader {
 	for wave := l.wave - 1; wave >= 0 && !l.judged && l.pred == nil; wave-- {
-		for _, c := range e.approved[wave] {
+		for _, c := range e.in(wave).approved {
 			if e.ratifies(l.ref, c) && (l.pred == nil || e.smaller(c, l.pred)) {
 				l.pred = c
 			}

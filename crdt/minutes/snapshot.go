@@ -3,89 +3,179 @@ package minutes
 import (
 	"errors"
 	"fmt"
+	"io"
 	"slices"
+	"sort"
 
+	"coop/crdt/column"
 	"coop/crdt/history"
 	"coop/crdt/record"
 )
 
-// Snapshot is what a start needs to go on where the fold stood, without folding
-// every batch again.
-type Snapshot struct {
-	_       struct{}  `cbor:",toarray"`
-	Base    []Epoch   // those before a re-seating; else none
-	From    record.ID // what the first of Epochs goes on from
-	Epochs  []Epoch
+// snapshot is what a cache has of the minutes beside their epochs' lists. Records stand by their places in the history.
+type snapshot struct {
+	_       struct{} `cbor:",toarray"`
+	Base    []Epoch  // those before a re-seating; else none
+	Epochs  []keptEpoch
 	Anchors []record.ID // of the second of Epochs and later, as far as they are stored
-	Hold    record.ID   // zero: nothing is held
-	HoldIn  uint64
-	Last    record.ID // leader of the last batch that was handed out, or From
-	Batches uint64
+	Hold    history.Ref
+	HoldIn  int
+	Batches int
+	Added   history.Ref
 }
 
-// Snapshot returns what Restore needs.
-func (m *Minutes) Snapshot() Snapshot {
-	s := Snapshot{Base: m.base, From: m.h.ID(m.epochs[0].from), Epochs: m.own(), Anchors: m.ownAnchors(),
-		Last: m.h.ID(m.Last()), Batches: uint64(m.batches)}
-	if m.hold != history.None {
-		s.Hold, s.HoldIn = m.h.ID(m.hold), uint64(m.holdIn)
-	}
-	return s
+type keptEpoch struct {
+	_            struct{} `cbor:",toarray"`
+	Tellers      []record.Key
+	Anchor, From history.Ref
+	Last         history.Ref // the final leader that decides; None: there is none
+	Top          rounds
 }
 
-// Restore returns the minutes as they were when the snapshot was taken, with all
-// records that the history holds now added. An error says that the snapshot is
-// not of this history: it must be thrown away and everything folded again.
-func Restore(h *history.History, s Snapshot) (*Minutes, error) {
-	last, ok := h.Find(s.Last)
-	from, ok2 := h.Find(s.From)
-	if len(s.Epochs) == 0 || !ok || !ok2 {
-		return nil, errors.New("snapshot of the minutes: it has no epoch, or its last leader is unknown")
+type keptBranch struct {
+	no, seat, blocks int32
+	from             uint32
+}
+
+// keptWaves are the leaders that a cache had, by wave. Few are ever asked for again.
+type keptWaves struct {
+	leaders   []keptLeader
+	witnesses column.List[witness]
+}
+
+type keptLeader struct {
+	ref                 history.Ref
+	wave                int32
+	approvals, supports column.Run
+}
+
+func (k *keptWaves) add(ref history.Ref, wave int, approvals, supports []witness) {
+	l := keptLeader{ref, int32(wave), k.witnesses.Add(approvals...), k.witnesses.Add(supports...)}
+	k.leaders = append(k.leaders, l)
+}
+
+// in returns the leaders of a wave. Those of a cache are made when somebody first asks.
+func (e *epoch) in(no int) wave {
+	w, made := e.waves[no]
+	all := e.kept.leaders
+	if made || len(all) == 0 || no > int(all[len(all)-1].wave) {
+		return w
 	}
-	m := empty(h, s.Anchors)
-	m.batches = int(s.Batches)
+	from := sort.Search(len(all), func(i int) bool { return int(all[i].wave) >= no })
+	for _, k := range all[from:] {
+		if int(k.wave) != no {
+			break
+		}
+		w = e.with(w, e.thaw(k))
+	}
+	e.waves[no] = w
+	return w
+}
+
+func (e *epoch) thaw(k keptLeader) *leader {
+	l := &leader{ref: k.ref, wave: int(k.wave)}
+	for _, b := range e.kept.witnesses.Of(k.approvals) {
+		l.approvals.add(b)
+	}
+	for _, b := range e.kept.witnesses.Of(k.supports) {
+		l.supports.add(b)
+	}
+	l.final = l.supports.tellers >= e.q
+	if at, handed := slices.BinarySearch(e.handed, k.ref); handed {
+		l.place = at + 1
+	}
+	return l
+}
+
+// Save writes the minutes for a cache of this machine. Errors of w are for its owner to notice.
+func (m *Minutes) Save(w io.Writer) {
+	s := snapshot{Base: m.base, Anchors: m.ownAnchors(), Hold: m.hold, HoldIn: m.holdIn, Batches: m.batches,
+		Added: m.added}
+	for _, e := range m.epochs {
+		k := keptEpoch{Tellers: e.tellers, Anchor: e.anchor, From: e.from, Last: history.None, Top: e.top}
+		if e.last != nil {
+			k.Last = e.last.ref
+		}
+		s.Epochs = append(s.Epochs, k)
+	}
+	column.Write(w, record.Marshal(s))
+	for _, e := range m.epochs {
+		e.save(w)
+	}
+}
+
+func (e *epoch) save(w io.Writer) {
+	var branches []keptBranch
+	var blocks [][]block
+	for _, br := range e.branches {
+		branches = append(branches, keptBranch{br.no, int32(br.seat), int32(br.blocks.Len()), uint32(br.from)})
+		blocks = append(blocks, br.blocks.Kept, br.blocks.Added)
+	}
+	waves := e.keepWaves()
+	column.Write(w, branches)
+	column.Write(w, blocks...)
+	column.Write(w, waves.leaders)
+	column.Write(w, waves.witnesses.Added)
+	column.Write(w, e.handed)
+}
+
+// keepWaves returns all leaders for a cache, and makes none that only a cache had.
+func (e *epoch) keepWaves() (all keptWaves) {
+	old := e.kept
+	for no := range e.lenWaves() {
+		w, made := e.waves[no]
+		for _, l := range w.leaders {
+			all.add(l.ref, no, l.approvals.blocks, l.supports.blocks)
+		}
+		for ; len(old.leaders) > 0 && int(old.leaders[0].wave) == no; old.leaders = old.leaders[1:] {
+			if k := old.leaders[0]; !made {
+				all.add(k.ref, no, old.witnesses.Of(k.approvals), old.witnesses.Of(k.supports))
+			}
+		}
+	}
+	return all
+}
+
+var errCache = errors.New("cache of the minutes: it is cut off, or of another history or machine")
+
+// Open returns the minutes that Save wrote, with all records added that the history holds by now, and the bytes behind
+// them. It costs a look at each epoch and each teller's branch: blocks are read where they lie. So a checksum must have
+// shown the bytes whole and of this history, and they must not change while the minutes are used. They must begin at a
+// multiple of 8 in memory. After an error everything must be folded again.
+func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
+	var s snapshot
+	if record.Unmarshal(column.Read[byte](&b), &s) != nil || len(s.Epochs) == 0 || int(s.Added) > h.Len() {
+		return nil, nil, errCache
+	}
+	m = empty(h, s.Anchors)
+	m.batches, m.added, m.hold, m.holdIn = s.Batches, s.Added, s.Hold, s.HoldIn
 	if len(s.Base) > 0 {
 		m.base = s.Base
 	}
-	if s.Hold != (record.ID{}) {
-		if m.hold, ok = h.Find(s.Hold); !ok {
-			return nil, errors.New("snapshot of the minutes: the leader it holds on to is unknown")
+	for _, k := range s.Epochs {
+		if err := checkTellers(k.Tellers); err != nil {
+			return nil, nil, fmt.Errorf("cache of the minutes: %w", err)
 		}
-		m.holdIn = int(s.HoldIn)
-	}
-	for i, e := range s.Epochs {
-		anchor, ok := h.Find(e.Anchor)
-		if err := checkTellers(e.Tellers); err != nil || !ok || (anchor == 0) != (i == 0 && m.base == nil) {
-			return nil, fmt.Errorf("snapshot of the minutes: epoch %d has a wrong anchor or wrong tellers", i)
+		if b = m.open(k.Anchor, k.Tellers).resume(k, b); b == nil {
+			return nil, nil, errCache
 		}
-		m.open(anchor, e.Tellers)
 	}
-	m.epochs[0].from = from
 	m.Add(history.Ref(h.Len() - 1))
-	if err := m.resume(last); err != nil {
-		return nil, err
-	}
-	return m, nil
+	return m, b, nil
 }
 
-// resume marks as handed out what leads up to a leader of the last epoch, or to
-// its anchor.
-func (m *Minutes) resume(last history.Ref) error {
-	for _, e := range slices.Backward(m.epochs) {
-		if last == e.from {
-			continue
-		}
-		if e.leaderOf(last) == nil {
-			return errors.New("snapshot of the minutes: its last leader is none")
-		}
-		for l := e.leaderOf(last); l != nil; l = e.predecessor(l) {
-			e.handed = append(e.handed, l)
-		}
-		slices.Reverse(e.handed)
-		for i, l := range e.handed {
-			l.place = i + 1
-		}
-		e.planned, last = false, e.from
+// resume takes what save wrote, and returns the bytes behind it; nil if it is not there.
+func (e *epoch) resume(k keptEpoch, b []byte) []byte {
+	branches, blocks := column.Read[keptBranch](&b), column.Read[block](&b)
+	e.kept.leaders, e.kept.witnesses.Kept = column.Read[keptLeader](&b), column.Read[witness](&b)
+	if e.handed = column.Read[history.Ref](&b); b == nil {
+		return nil
 	}
-	return nil
+	for _, kb := range branches {
+		br := &branch{no: kb.no, from: uint64(kb.from), seat: int(kb.seat)}
+		br.blocks.Kept, blocks = blocks[:kb.blocks], blocks[kb.blocks:]
+		e.branches, e.numbered[br.no] = append(e.branches, br), br
+	}
+	e.from, e.top, e.last = k.From, k.Top, e.leaderOf(k.Last)
+	return b
 }

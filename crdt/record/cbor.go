@@ -65,11 +65,23 @@ func Unmarshal(b []byte, v any) error {
 	if err := decMode.Unmarshal(b, v); err != nil {
 		return err
 	}
-	again, err := encMode.Marshal(v)
-	if err != nil || !bytes.Equal(b, again) {
+	rest := expected(b)
+	if err := encMode.NewEncoder(&rest).Encode(v); err != nil || len(rest) > 0 {
 		return errEncoding
 	}
 	return nil
+}
+
+// expected is a writer that takes nothing but these bytes. So what is encoded again takes no memory.
+type expected []byte
+
+func (e *expected) Write(b []byte) (int, error) {
+	rest, ok := bytes.CutPrefix(*e, b)
+	if !ok {
+		return 0, errEncoding
+	}
+	*e = rest
+	return len(b), nil
 }
 
 // UnmarshalFirst reads the first of several values written one after the other

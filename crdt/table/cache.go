@@ -136,7 +136,7 @@ func (t *tree) read(b []byte, decode func([]byte) (item, []byte, error)) (rest [
 		if i, b, err = decode(b); err != nil {
 			return nil, err
 		}
-		t.changed.Load(i)
+		t.own().Load(i)
 	}
 	if t.len = t.changed.Len(); t.len != int(n) {
 		return nil, fmt.Errorf("%d keys, not %d", t.len, n)

@@ -37,7 +37,7 @@ func New[K Ordered[K], V any]() Table[K, V] {
 }
 
 // Clone returns a copy; a change to one is not seen in the other.
-func (t Table[K, V]) Clone() Table[K, V] { return Table[K, V]{t.tree.clone()} }
+func (t Table[K, V]) Clone() Table[K, V] { return Table[K, V]{new(t.tree.share())} }
 
 // Get returns the value under k, and whether there is one.
 func (t Table[K, V]) Get(k K) (v V, ok bool) {
@@ -107,11 +107,11 @@ type Any interface {
 	io.WriterTo
 	Read([]byte) (rest []byte, err error)
 	begin()
-	part()
+	part(into *tree)
 }
 
-func (t *Table[K, V]) begin() { *t = New[K, V]() }
-func (t *Table[K, V]) part()  { *t = t.Clone() }
+func (t *Table[K, V]) begin()          { *t = New[K, V]() }
+func (t *Table[K, V]) part(into *tree) { *into, t.tree = t.tree.share(), into }
 
 // Make makes each table new and empty.
 func Make(tables []Any) {
@@ -123,8 +123,9 @@ func Make(tables []Any) {
 // Part makes each table a Clone of what it was: for a copy of a struct, whose tables are still
 // those of the original.
 func Part(tables []Any) {
-	for _, t := range tables {
-		t.part()
+	trees := make([]tree, len(tables))
+	for i, t := range tables {
+		t.part(&trees[i])
 	}
 }
 

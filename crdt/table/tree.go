@@ -13,6 +13,7 @@ type tree struct {
 	kept    *kept               // the rows that a cache had
 	changed *btree.BTreeG[item] // since; they hide those that are kept
 	len     int
+	shared  bool // other trees may have the same changed: then nobody writes to it
 }
 
 // degree is small, for the first change behind a Clone copies each node on its way.
@@ -23,8 +24,25 @@ func newTree(less func(a, b item) bool) *tree {
 	return &tree{kept: &kept{}, changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
 }
 
+// share returns a copy. Most copies are only read, and most tables stay as they are until the next one: so it is the
+// first write that pays.
+//
 //go:noinline
-func (t *tree) clone() *tree { return &tree{t.kept, t.changed.Copy(), t.len} }
+func (t *tree) share() tree {
+	if !t.shared { // a copy may have many readers
+		t.shared = true
+	}
+	return *t
+}
+
+// own returns changed, to be written to.
+func (t *tree) own() *btree.BTreeG[item] {
+	if t.shared {
+		was := *t.changed // Copy writes to what it copies
+		t.changed, t.shared = was.Copy(), false
+	}
+	return t.changed
+}
 
 //go:noinline
 func (t *tree) get(k any) (any, bool) {
@@ -51,7 +69,7 @@ func (t *tree) search(k any) (at int, found bool) {
 
 //go:noinline
 func (t *tree) put(i item) {
-	old, had := t.changed.Set(i)
+	old, had := t.own().Set(i)
 	if had {
 		had = old.row != nil
 	} else {
@@ -69,9 +87,9 @@ func (t *tree) delete(k any) {
 	}
 	t.len--
 	if _, kept := t.search(k); kept {
-		t.changed.Set(item{key: k})
+		t.own().Set(item{key: k})
 	} else {
-		t.changed.Delete(item{key: k})
+		t.own().Delete(item{key: k})
 	}
 }
 

@@ -88,7 +88,7 @@ func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
 // all. Nobody else hears of it.
 func (a *Attention) Saw(ctx context.Context, place int) error {
 	return a.do(ctx, func(d *desk.Desk) error {
-		held := d.Coop.History().Len()
+		held := a.store.Count() // after a crash other records may take the places behind those
 		if place <= 0 || place > held {
 			place = held
 		}

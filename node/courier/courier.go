@@ -27,7 +27,8 @@ import (
 // Courier is what bundles need of a node.
 type Courier struct {
 	Do      func(context.Context, func() error) error // runs something in the loop; what it did is durable then
-	Ask     func(context.Context, func()) error       // runs what takes no record there, also where none can be stored
+	Ask     func(context.Context, func()) error       // the same for what only reads, also on a full disk
+	Stored  func() int                                // how many records are
 	Replica *replica.Replica
 	Photos  *photos.Photos
 	Names   func() *photos.Names // of the moment; it is called in the loop
@@ -56,7 +57,9 @@ func (c Courier) look(ctx context.Context, f func() error) (err error) {
 func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
 	var e *replica.Export
 	var devices []record.Key
+	var held int
 	err := c.look(ctx, func() (err error) {
+		held = c.Replica.Coop().History().Len()
 		if devices, err = c.devices(o.For); err != nil {
 			return err
 		}
@@ -76,6 +79,9 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	})
 	if err != nil {
 		return err
+	}
+	if stored := c.Stored(); stored < held { // an own record that is handed on, and lost here, forks the device
+		return reason.New("node/stopped-writing", reason.New("store/lacks", stored, held))
 	}
 	begin(e.Left())
 	sealed, err := c.seal(to, o.Passphrase, devices)

@@ -94,11 +94,11 @@ func (e *Eraser) Scrub() {
 	e.owed, e.next = false, began.Add(scrubShare*time.Since(began))
 }
 
-// SeeTo scrubs if it is time, and returns how much of a wait may pass until it is called again.
-func (e *Eraser) SeeTo(wait time.Duration) time.Duration {
-	if time.Until(e.next) <= 0 {
-		e.Scrub()
-	}
+// Due reports whether it is time to Scrub.
+func (e *Eraser) Due() bool { return e.owed && time.Until(e.next) <= 0 }
+
+// Wait returns how much of a wait may pass until it is.
+func (e *Eraser) Wait(wait time.Duration) time.Duration {
 	if e.owed {
 		return min(wait, time.Until(e.next))
 	}

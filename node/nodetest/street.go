@@ -249,6 +249,9 @@ func (d *port) Addrs() []string { return append([]string{d.addr}, d.bridges...) 
 // Relays are none: all on a street reach each other.
 func (d *port) Relays() []string { return nil }
 
+// Probe does nothing: a street has no silent ends.
+func (d *port) Probe() {}
+
 func (d *port) PassedOn(all []wire.AddrTerms) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -111,11 +111,11 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	return ids, nil
 }
 
-// Fresh returns what is to be stored with the records that came of wishes, in one batch.
-func (all *Wishes) Fresh() []store.Small { return all.fresh }
-
-// Stored notes that it is.
-func (all *Wishes) Stored() { all.fresh = nil }
+// Take returns, once, what is to be stored with the records that came of wishes, in one batch.
+func (all *Wishes) Take() (fresh []store.Small) {
+	fresh, all.fresh = all.fresh, nil
+	return fresh
+}
 
 // came returns the records that came of a wish. They were admitted one behind the other.
 func (w wish) came(h *history.History) (ids []record.ID) {

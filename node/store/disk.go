@@ -28,6 +28,7 @@ import (
 
 const (
 	recordsDir  = "records"
+	logExt      = ".mem"
 	countFile   = "count"
 	openingDir  = "opening"
 	cacheDir    = "cache"
@@ -111,7 +112,7 @@ func prepare(dir string) (doubtful bool, err error) {
 	}
 	for _, f := range entries {
 		id, isTable := table.ParseFileID(f.Name())
-		isLog := filepath.Ext(f.Name()) == ".mem"
+		isLog := filepath.Ext(f.Name()) == logExt
 		info, err := f.Info()
 		switch {
 		case err != nil:

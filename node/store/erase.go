@@ -23,7 +23,7 @@ func (s *Store) Replace(positions []int, rs []*record.Record) error {
 		if err := s.room(appendRoomBytes); err != nil {
 			return err
 		}
-		n := fitting(rs)
+		n, _ := fitting(rs)
 		if err := s.db.Update(func(txn *badger.Txn) error { return replace(txn, positions, rs[:n]) }); err != nil {
 			return explain(s.dir, err)
 		}

@@ -32,6 +32,7 @@ package store
 import (
 	"encoding/binary"
 	"errors"
+	"io/fs"
 	"math"
 	"os"
 	"path/filepath"
@@ -56,6 +57,9 @@ const (
 	// So much may wait to be merged. The first bounds how long that mostly takes, the second what a read looks at.
 	unmergedBytes  = 48 << 20
 	unmergedTables = 16
+
+	tableBytes = 8 << 20  // what Badger holds in memory and in a log before it writes a table
+	tendEvery  = 64 << 10 // bytes of records between two looks at those
 )
 
 // Where the body of a record is.
@@ -104,8 +108,10 @@ type Store struct {
 	reading sync.RWMutex // held by who reads bodies: Scrub takes them from under a transaction
 
 	mu       sync.Mutex
-	broken   error // why nothing can be appended any more; guarded by mu
-	unmerged bool  // a merge failed; guarded by mu
+	broken   error  // why nothing can be appended any more; guarded by mu
+	unmerged bool   // a merge failed; guarded by mu
+	written  int    // bytes of records since the last look at tables and logs; guarded by mu
+	log      string // the last that was given small pages; guarded by mu
 }
 
 // Open opens the store in dir, or makes an empty one. Errors are InUse when another
@@ -195,7 +201,7 @@ func tuned(o badger.Options) badger.Options {
 	o.Compression = options.None // hashes and signatures do not shrink
 	o.BlockCacheSize = 0         // the page cache does
 	o.ChecksumVerificationMode = options.OnBlockRead
-	o.MemTableSize, o.NumMemtables = 8<<20, 2                   // a log is twice that, sparse
+	o.MemTableSize, o.NumMemtables = tableBytes, 2              // a log is twice that, sparse
 	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10                // few files, few open descriptors
 	o.ValueLogFileSize = 1 << 20                                // unused: every value stands in the tables,
 	o.ValueThreshold = 1 << 20                                  // as none is larger
@@ -236,11 +242,15 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 		return s.broken
 	}
 	for len(rs) > 0 {
-		s.merge()
+		n, lenBytes := fitting(rs)
+		if s.written += lenBytes; s.written >= tendEvery {
+			s.written = 0
+			s.merge()
+			s.spareDisk()
+		}
 		if err := s.room(appendRoomBytes); err != nil {
 			return err
 		}
-		n := fitting(rs)
 		var last []Small
 		if n == len(rs) {
 			last = with
@@ -259,16 +269,30 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 	return nil
 }
 
-// fitting returns how many of rs one transaction takes.
-func fitting(rs []*record.Record) int {
-	size := 0
-	for i, r := range rs {
-		size += len(r.Raw) + len(r.Body) + 192 // signature, two keys, Badger's own
-		if i > 0 && (size > syncBytesMax || i == syncRecordsMax) {
-			return i
-		}
+// spareDisk keeps each sync of Badger's log from writing hundreds of kilobytes. That takes 2 ms for each log, so it is
+// done only once much is written: the first pages of a log are small anyway.
+func (s *Store) spareDisk() {
+	if s.dir == "" {
+		return
 	}
-	return len(rs)
+	dir := filepath.Join(s.dir, recordsDir)
+	logs, _ := fs.Glob(os.DirFS(dir), "*"+logExt)
+	if n := len(logs); n > 0 && logs[n-1] != s.log {
+		s.log = logs[n-1]
+		files.SmallPages(filepath.Join(dir, s.log), tableBytes)
+	}
+}
+
+// fitting returns how many of rs one transaction takes, and about how long they are there.
+func fitting(rs []*record.Record) (n, lenBytes int) {
+	for i, r := range rs {
+		more := len(r.Raw) + len(r.Body) + 192 // signature, two keys, Badger's own
+		if i > 0 && (lenBytes+more > syncBytesMax || i == syncRecordsMax) {
+			return i, lenBytes
+		}
+		lenBytes += more
+	}
+	return len(rs), lenBytes
 }
 
 func (s *Store) write(rs []*record.Record, with []Small) error {

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"log/slog"
 	"math"
+	"slices"
 	"time"
 
 	"coop/crdt/coop"
@@ -141,9 +142,10 @@ func (v *Vigil) Trust() error {
 // Mark notes the own records that are now durable.
 func (v *Vigil) Mark(stored []*record.Record) {
 	own := v.Home.Device().Public()
-	for _, r := range stored {
+	for _, r := range slices.Backward(stored) {
 		if r.Device == own && v.why == nil {
 			v.noted("the marker", v.Home.Mark(r.Seq, r.ID))
+			return
 		}
 	}
 }

@@ -103,6 +103,7 @@ func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsu
 	if !ok {
 		return pubsub.ValidationIgnore
 	}
+	s.heard.Store(n.now())
 	rs, reached, err := wire.DecodeGossip(m.Data)
 	if errors.Is(err, record.ErrTooNew) {
 		n.cfg.Log.Warn("a peer runs a newer version", "peer", from, "error", err)
@@ -198,14 +199,17 @@ func (g guarded) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 
 // counter counts the bytes of frames read, and knows whether reading failed.
 type counter struct {
-	r   io.Reader
-	n   *atomic.Int64
-	err error // of the last read
+	r     io.Reader
+	n     *atomic.Int64
+	err   error // of the last read
+	heard func()
 }
 
 func (c *counter) Read(b []byte) (int, error) {
 	k, err := c.r.Read(b)
 	c.n.Add(int64(k))
-	c.err = err
+	if c.err = err; k > 0 {
+		c.heard()
+	}
 	return k, err
 }

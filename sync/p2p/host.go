@@ -112,10 +112,8 @@ func (h *leanHost) Close() (err error) {
 
 // addTCP adds TCP with Noise: TLS, which QUIC cannot do without, looks at the clock.
 func (h *leanHost) addTCP() error {
-	// With its own patience yamux would keep a connection for a minute behind a switch that is off, and TCP itself
-	// grows ever slower in trying again.
 	mux := *yamux.DefaultTransport
-	mux.KeepAliveInterval = silentMax - mux.ConnectionWriteTimeout
+	mux.KeepAliveInterval, mux.MeasureRTTInterval = probeIdle, probeRTT
 	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: &mux}}
 	secure, err := noise.New(noise.ID, h.key, muxers)
 	if err != nil {

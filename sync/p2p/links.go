@@ -127,6 +127,7 @@ func (n *Net) lookAtLinks(told bool) bool {
 	if changed {
 		n.closeGone(links)
 	}
+	n.Probe()
 	n.hurry(changed)
 	n.tell()
 	return true

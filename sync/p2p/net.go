@@ -99,6 +99,7 @@ type Net struct {
 	unrelay pubsub.RelayCancelFunc
 	opened  event.Emitter
 	nextID  atomic.Uint64
+	made    time.Time
 
 	// Sent and Received count the bytes of frames, without the transport's own.
 	Sent, Received atomic.Int64
@@ -139,7 +140,7 @@ type refusal struct {
 func New(ctx context.Context, cfg Config) (*Net, error) {
 	gologshim.SetDefaultHandler(quiet{cfg.Log.Handler()})
 	n := &Net{
-		cfg: cfg, sessions: map[replica.SessionID]*session{}, byPeer: map[peer.ID]*session{},
+		cfg: cfg, made: time.Now(), sessions: map[replica.SessionID]*session{}, byPeer: map[peer.ID]*session{},
 		connections: connections{all: map[string]*connection{}},
 		closed:      map[peer.ID]refusal{}, pauses: map[peer.ID]*time.Timer{},
 		met: map[peer.ID]bool{}, callees: map[peer.ID]*callee{}, local: map[network.Conn]netip.Addr{},
@@ -247,7 +248,7 @@ func (n *Net) Addr(id replica.SessionID) string {
 	if !ok {
 		return ""
 	}
-	return withID(s.stream.Conn().RemoteMultiaddr(), s.peer)
+	return s.addr
 }
 
 // PeerAddrs returns where a session's peer says that it listens, each with its

@@ -31,6 +31,7 @@ type session struct {
 	id      replica.SessionID
 	peer    peer.ID
 	mark    wire.Mark // of peer
+	addr    string    // of peer, with its id
 	stream  network.Stream
 	wake    chan struct{} // holds one: something to write, or to close
 	closing chan struct{} // closed when nothing more may be said
@@ -43,6 +44,7 @@ type session struct {
 	letIn   chan struct{} // closed when live is set
 	letWait chan struct{} // holds one: the peer asked us to wait
 	relays  bool          // the peer carries our calls. Guarded by Net.mu
+	probe
 }
 
 // reaches waits for something, and reports whether the session lasted until then.
@@ -156,6 +158,7 @@ func (n *Net) begin(stream network.Stream, dialer bool) {
 		wake: make(chan struct{}, 1), closing: make(chan struct{}), letIn: make(chan struct{}),
 		letWait: make(chan struct{}, 1), mark: wire.MarkOf([]byte(stream.Conn().RemotePeer())),
 	}
+	s.addr = withID(stream.Conn().RemoteMultiaddr(), s.peer)
 	n.mu.Lock()
 	if old, ok := n.byPeer[s.peer]; ok {
 		// It is the same peer: what it says of the topic meanwhile must not be lost, and the
@@ -236,7 +239,7 @@ func (n *Net) read(s *session) {
 		n.cfg.Log.Error("no codec", "error", err)
 		return
 	}
-	in := &counter{r: s.stream, n: &n.Received}
+	in := &counter{r: s.stream, n: &n.Received, heard: func() { s.heard.Store(n.now()) }}
 	var taking sync.WaitGroup // records: the next are read and verified meanwhile, on another core
 	for {
 		m, err := codec.ReadFrame(in, func() wire.Expected { taking.Wait(); return n.cfg.Handler.Expects(s.id) })
@@ -306,6 +309,8 @@ func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
 		n.allow(s)
 	case wire.Wait:
 		n.letWait(s)
+	case wire.Pull, wire.Hint, wire.Clock: // a hint follows each write. Behind a cut TCP tries ever more rarely
+		n.doubt(s)
 	}
 	sent, err := codec.WriteFrame(s.stream, m)
 	n.Sent.Add(int64(sent))

@@ -21,6 +21,10 @@ const coverMax = 2 * time.Second
 // thousand end one by one costs tellers a few records.
 const closePause = 10 * time.Minute
 
+// closeLook is the least between two looks for proposals that are over, where nothing but news gives a reason. Each
+// costs all that are open, and they end by days.
+const closeLook = time.Second
+
 // hintAfter is how long after news peers are told the digest of what this node
 // holds: gossip and pulls have settled by then, so that few pull in vain.
 const hintAfter = time.Second
@@ -34,6 +38,7 @@ type duty struct {
 	epoch, wave int                     // in which an ack could last be written
 	since       time.Time               // when it first could be, there
 	closeAt     time.Time               // when the next proposal is over by this clock
+	looked      time.Time               // when this node last looked for such
 	closed      time.Time               // when this node last closed some
 	held        map[record.ID]time.Time // open proposals that are in this device's past, and since when
 	nextPull    time.Time
@@ -88,7 +93,7 @@ func (r *Replica) settle(now time.Time) {
 		r.planCover(now)
 		r.planReceipt()
 		r.admitWaiting(now)
-		r.duty.closeAt = now // whatever may be over by now is looked for
+		r.planClose(now)
 	}
 	r.cover(now)
 	r.receipt(now)
@@ -165,6 +170,17 @@ func (r *Replica) ack(now time.Time) {
 	}
 }
 
+// planClose has whatever may be over by now looked for soon.
+func (r *Replica) planClose(now time.Time) {
+	at := r.duty.looked.Add(closeLook)
+	if due(at, now, closeLook) {
+		at = now
+	}
+	if r.duty.closeAt.IsZero() || at.Before(r.duty.closeAt) {
+		r.duty.closeAt = at
+	}
+}
+
 // closeOver writes for a teller, in one record, which proposals are over by this
 // node's clock.
 func (r *Replica) closeOver(now time.Time) {
@@ -175,7 +191,7 @@ func (r *Replica) closeOver(now time.Time) {
 	if again := r.duty.closed.Add(closePause); len(over) > 0 && !due(again, now, closePause) {
 		over, next = nil, again
 	}
-	r.duty.closeAt = next
+	r.duty.closeAt, r.duty.looked = next, now
 	if len(over) > 0 {
 		r.duty.closed = now
 		r.writeDuty(now, proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: over}))

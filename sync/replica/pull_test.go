@@ -49,6 +49,23 @@ func TestPullOfNothing(t *testing.T) {
 	}
 }
 
+// TestQuietPulls: two who hold the same ask each other every ten minutes, and no oftener.
+func TestQuietPulls(t *testing.T) {
+	w := newWorld(t, "Ana")
+	w.join(w.nodes[0], "Bo")
+	w.pass(3 * time.Second)
+	l := w.links[0]
+	l.said = [2][]wire.Message{}
+	for range 35 {
+		w.pass(time.Minute)
+	}
+	for _, said := range l.said {
+		if pulls := strings.Count(kinds(said), "pull"); pulls != 3 {
+			t.Errorf("%d pulls in 35 minutes: %s", pulls, kinds(said))
+		}
+	}
+}
+
 // TestPull lets two nodes meet who hold a history together and something of
 // their own.
 func TestPull(t *testing.T) {

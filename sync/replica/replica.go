@@ -376,7 +376,7 @@ func (r *Replica) Tick(now time.Time) {
 	if due(r.duty.nextPull, now, pullEvery) {
 		r.duty.nextPull = now.Add(pullEvery)
 		r.takeDelayed()
-		r.pullFromSomebody()
+		r.pullFromSomebody(now)
 	}
 }
 
@@ -391,10 +391,14 @@ func (r *Replica) sessionIDs() []SessionID {
 	return ids
 }
 
-func (r *Replica) pullFromSomebody() {
+// pullFromSomebody asks a peer chosen at random. One that said that it holds the same says so when it has news: it is
+// asked only every pullQuiet, for bodies that came to it late.
+func (r *Replica) pullFromSomebody(now time.Time) {
 	var live []SessionID
 	for _, id := range r.sessionIDs() {
-		if r.sessions[id].stage == stageLive {
+		s := r.sessions[id]
+		quiet := s.digest == r.coop.History().Digest() && !due(s.began.Add(pullQuiet), now, pullQuiet)
+		if s.stage == stageLive && !quiet {
 			live = append(live, id)
 		}
 	}

@@ -19,6 +19,7 @@ const (
 	helloMax  = 10 * time.Second // for hello, proof and show together
 	answerMax = time.Minute      // for the next part of the answer to a pull
 	pullEvery = time.Minute      // how often a peer chosen at random is asked for news
+	pullQuiet = 10 * time.Minute
 )
 
 type stage int

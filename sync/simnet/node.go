@@ -107,6 +107,19 @@ func (n *Node) save() {
 	}
 }
 
+// goOn has a node that runs go on from its caches now and then, as one does that has got much.
+func (n *Node) goOn(stored int) {
+	const every = 64 // records
+	if len(n.disk)/every == (len(n.disk)-stored)/every || n.lie != nil || n.w.cfg.Fault != "" {
+		return
+	}
+	s := cached(n.coop)
+	s.Load, s.Records, s.Anchors = n.load, len(n.disk), n.anchors
+	if _, err := n.coop.Restore(s); err != nil {
+		n.w.fail(RuleRefold, "%s cannot go on from its caches: %v", n.name, err)
+	}
+}
+
 func cached(c *coop.Coop) coop.Stored {
 	var graph, fold bytes.Buffer
 	c.SaveGraph(&graph)
@@ -287,6 +300,7 @@ func (n *Node) commit() {
 		return
 	}
 	_ = n.coop.StoreBodies(n.storeBodies) // which cannot fail
+	n.goOn(len(out.Store))
 	if n.w.cfg.Fault != ServeBeforeStore {
 		n.say(out)
 	}

@@ -202,19 +202,21 @@ func (v *View) shelved(newest bool, after string) (iter.Seq[record.ID], error) {
 	}, nil
 }
 
-// finder tells the listings that have the words and the category that are asked for. To read all in the order of their
-// table takes half as long as to look each up.
-func (v *View) finder(q ListingsQ) func(record.ID) bool {
+// among walks those of some listings that have the words and the category that are asked for. To read all in the order
+// of their table takes half as long as to look each up.
+func (v *View) among(ids iter.Seq[record.ID], q ListingsQ) iter.Seq[record.ID] {
 	if q.Search == "" && q.Category == "" {
-		return func(record.ID) bool { return true }
+		return ids
 	}
-	query, found := listing.NewQuery(q.Search, q.Category), map[record.ID]bool{}
-	for id, l := range v.State.Listings.All() {
-		if query.Match(l) {
-			found[id] = true
+	found := listing.NewQuery(q.Search, q.Category).Among(v.State.Listings.All())
+	return func(yield func(record.ID) bool) {
+		for id := range ids {
+			if len(found) == 0 || found[id] && !yield(id) {
+				return
+			}
+			delete(found, id)
 		}
 	}
-	return func(id record.ID) bool { return found[id] }
 }
 
 func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
@@ -235,11 +237,7 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		return out, err
 	}
 	out.Listings = []Listing{}
-	finds := v.finder(q)
-	for id := range ids {
-		if !finds(id) {
-			continue
-		}
+	for id := range v.among(ids, q) {
 		l, _ := v.State.Listings.Get(id)
 		over := l.Over(v.Now.UnixMilli())
 		switch {

@@ -1,0 +1,180 @@
+package node_test
+
+import (
+	"fmt"
+	"io"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/courier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/store"
+	"coop/node/wish"
+	"coop/sync/wire"
+)
+
+// slowDisk holds each sync of a house's records until it is told to go on.
+type slowDisk struct{ reached, open chan struct{} }
+
+func slow(h *nodetest.House) *slowDisk {
+	d := &slowDisk{make(chan struct{}, 100), make(chan struct{})}
+	h.See() // the loop rests
+	h.Store.Synced = func() { d.reached <- struct{}{}; <-d.open }
+	return d
+}
+
+// stream returns Bo, who is about to get Ana's listings, and the messages that bring them one by one.
+func stream(t *testing.T, listings int) (bo *nodetest.House, all []wire.Records) {
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	bo = nodetest.Join(t, street, ana.Code(0), "Bo")
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	for i := range listings {
+		ana.Does(offers(fmt.Sprint("Article ", i)))
+	}
+	carry(ana, bo, func(m wire.Message) wire.Message {
+		if rs, ok := m.(wire.Records); ok {
+			for _, r := range rs.Records {
+				all = append(all, wire.Records{Records: []*record.Record{r}, Left: 1})
+			}
+		}
+		if len(all) > 0 {
+			return nil
+		}
+		return m
+	})
+	return bo, all
+}
+
+// TestFoldsWhileSyncing: the next records of a stream are folded while the last are synced. Who looks meanwhile can
+// read both, and is answered when both are stored.
+func TestFoldsWhileSyncing(t *testing.T) {
+	bo, all := stream(t, 2)
+	disk, stored := slow(bo), bo.Store.Count()
+	bo.Message(hand, all[0])
+	<-disk.reached
+	var returned atomic.Int32
+	var calls sync.WaitGroup
+	calls.Go(func() { bo.Message(hand, all[1]); returned.Add(1) })
+	for both := false; !both; {
+		saw := make(chan bool, 1)
+		calls.Go(func() {
+			held := 0
+			err := bo.Read(t.Context(), func(d *desk.Desk) {
+				if held = d.State.Records; d.Load(history.Ref(stored)) != all[0].Records[0] {
+					t.Error("the record that is being synced is asked of the store, which need not have it yet")
+				}
+				saw <- d.State.Listings.Len() == 2
+			})
+			if returned.Add(1); err != nil || bo.Store.Count() < held {
+				t.Errorf("%d records were shown, %d are stored: %v", held, bo.Store.Count(), err)
+			}
+		})
+		select {
+		case both = <-saw:
+		case <-time.After(20 * time.Second):
+			t.Error("the loop waits for the disk")
+			both = true
+		}
+		queued()
+	}
+	if returned.Load() > 0 {
+		t.Error("somebody did not wait for the disk")
+	}
+	close(disk.open)
+	calls.Wait()
+}
+
+// TestHandsOnWhatIsStored: a bundle has no own record that a crash can take back, and a refusal does not rest on one.
+func TestHandsOnWhatIsStored(t *testing.T) {
+	bo, all := stream(t, 1)
+	disk := slow(bo)
+	bo.Message(hand, all[0])
+	<-disk.reached
+	var returned atomic.Int32
+	var calls sync.WaitGroup
+	calls.Go(func() { bo.Does(offers("Pears")) })
+	queued()
+	calls.Go(func() {
+		err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) { returned.Add(1) })
+		if err != nil {
+			t.Error(err)
+		}
+	})
+	calls.Go(func() {
+		if _, err := bo.Do(t.Context(), offers("")); err == nil {
+			t.Error("a listing without a title is made")
+		}
+		returned.Add(1)
+	})
+	if queued(); returned.Load() > 0 {
+		t.Error("somebody did not wait for the disk")
+	}
+	close(disk.open)
+	calls.Wait()
+}
+
+// TestBrokenWhileSyncing: a sync that fails beside the loop stops the node from writing, like any other.
+func TestBrokenWhileSyncing(t *testing.T) {
+	bo, all := stream(t, 1)
+	if err := bo.Store.Close(); err != nil {
+		t.Fatal(err)
+	}
+	bo.Message(hand, all[0])
+	bo.Await("it says so", func(d *desk.Desk) bool { return d.Broken != nil && d.Broken.Code == "node/stopped-writing" })
+	var begun sync.WaitGroup
+	begun.Go(func() {
+		err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) {
+			t.Error("what was never stored is handed on")
+			runtime.Goexit() // a closed store is not to be read
+		})
+		if !reason.Is(err, "node/stopped-writing") {
+			t.Errorf("a bundle: %v", err)
+		}
+	})
+	begun.Wait()
+	if err := bo.Node.Close(); err == nil {
+		t.Error("the node closes as if nothing had been wrong")
+	}
+	bo.Node = nil
+	bo.Home.Close()
+}
+
+// TestGoesOnFromCaches: a node that has got much caches it once it is quiet, lets go of it, and is the same.
+func TestGoesOnFromCaches(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it signs 20,000 records")
+	}
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	graph := nodetest.Ask(ana, func(d *desk.Desk) *history.History { return d.Coop.History() })
+	for part := range 20 {
+		many := make([]wish.Listing, 1000)
+		for i := range many {
+			many[i] = offers(fmt.Sprint("Article ", part, i)).Listing
+		}
+		ana.Does(wish.BringListings{Listings: many})
+	}
+	before := ana.See().State
+	for end, same := time.Now().Add(time.Minute), true; same; time.Sleep(10 * time.Millisecond) {
+		if err := ana.Read(t.Context(), func(d *desk.Desk) { same = d.Coop.History() == graph }); err != nil || time.Now().After(end) {
+			t.Fatalf("it does not go on from its caches: %v", err)
+		}
+	}
+	if ana.Store.Cache(store.Fold) == nil || ana.See().State.Digest() != before.Digest() {
+		t.Error("there is no cache, or another state")
+	}
+	ana.Does(offers("Pears"))
+	want := ana.See().State.Digest()
+	if ana.Reopen(); ana.See().State.Digest() != want {
+		t.Error("a start finds another state")
+	}
+}

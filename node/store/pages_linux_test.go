@@ -1,0 +1,32 @@
+package store_test
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"testing"
+
+	"coop/crdt/record"
+)
+
+// TestSyncWritesLittle: a sync of one record writes a few pages, however far on in its log. A kernel whose pages do
+// not grow, and a folder in memory, pass in any case.
+func TestSyncWritesLittle(t *testing.T) {
+	written := func() (n int) {
+		b, _ := os.ReadFile("/proc/self/io")
+		_, behind, _ := bytes.Cut(b, []byte("\nwrite_bytes:"))
+		fmt.Sscan(string(behind), &n)
+		return n
+	}
+	const syncs = 50
+	s, rs := open(t, t.TempDir()), make([]*record.Record, 10_000+syncs)
+	for i := range rs {
+		rs[i] = &record.Record{Raw: make([]byte, 200), Body: make([]byte, 300)}
+	}
+	appendAll(t, s, rs[syncs:], 100)
+	before := written()
+	appendAll(t, s, rs[:syncs], 1)
+	if each := (written() - before) / syncs; each > 8*os.Getpagesize() {
+		t.Errorf("each sync writes %d bytes", each)
+	}
+}
