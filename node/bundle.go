@@ -1,8 +1,6 @@
 package node
 
-import (
-	"coop/node/courier"
-)
+import "coop/node/courier"
 
 // Courier returns who writes what this node holds into files for a person to carry, and reads those of others.
 func (n *Node) Courier() courier.Courier {

@@ -66,7 +66,7 @@ func Read(text string, by Marks) (number string, shows Marks, err error) {
 }
 
 // isUsual reports whether a number is as nodes mostly write one: 4, 4.50 or 0.25. Each node reads all prices, and
-// the forms that people type cost twenty times as much to find the same.
+// the forms that people type cost many times as much to find the same.
 func isUsual(number string) bool {
 	whole, decimals, point := strings.Cut(number, ".")
 	return len(number) <= maxLen && isDigits(whole) && (whole == "0" || whole[0] != '0') &&

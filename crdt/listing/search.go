@@ -8,9 +8,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"coop/crdt/record"
-
 	"golang.org/x/text/unicode/norm"
+
+	"coop/crdt/record"
 )
 
 // Query is what a person looks for. The zero Query finds every listing.
@@ -63,6 +63,8 @@ func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
 	return found
 }
 
+// touch is not inlined, or the compiler would see that nobody wants its sum.
+//
 //go:noinline
 func touch(some []Listing) (sum byte) {
 	for i := range some {

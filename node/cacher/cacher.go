@@ -20,11 +20,9 @@ const (
 	// to fold again. It grows with what is held, so that a long catch-up does not write everything again and again.
 	uncachedLeast = 2000
 
-	// quietFor is how long no record must have come before they are cached. That is waited for busyMost, and not with
-	// uncachedMost records, which a start folds in seconds.
-	busyMost     = time.Minute
-	quietFor     = time.Second
-	uncachedMost = 100_000
+	quietFor     = time.Second // no record must have come for so long before they are cached
+	busyMost     = time.Minute // so long that is waited for at most
+	uncachedMost = 100_000     // records, which a start folds in seconds: with more it is not waited for
 
 	// heapLeast is how many records the co-op may have in the heap before it goes on from its caches: some 40 MB. It
 	// grows with what is held, for a cache that was gone on from takes its room on the disk until the program ends.

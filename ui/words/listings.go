@@ -133,7 +133,8 @@ var listings = Table{
 	"table/unknown-encoding": {Text: "its encoding is not known", Hint: saveAgain, Status: Usage},
 	"table/many-columns":     {Text: "there are {0} columns, more than {1}", Hint: "delete some", Status: Usage},
 	"table/many-rows": {
-		Text: "there are more than {0} rows", Hint: "put this and all below into another file", Status: Usage,
+		Text: "there are more than {0} rows", Status: Usage,
+		Hint: "split the file into parts of no more than that, and give each part a list of its own",
 	},
 	"table/unknown-columns": {
 		Text: "the columns are not known",
