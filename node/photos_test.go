@@ -130,6 +130,8 @@ func TestNoPhotos(t *testing.T) {
 	ana.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title, Photos: &names}})
 	_, last := ana.Offers("Eggs", blue)
 	bo.AwaitPhotos(true, good[0].Small, last[0].Small)
+	_, later := ana.Offers("Leeks", nodetest.Picture(color.White)) // Eggs can overtake the trap; this is sought a look later
+	bo.AwaitPhotos(true, later[0].Small)
 	bo.AwaitPhotos(false, ids...)
 }
 

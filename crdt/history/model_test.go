@@ -396,6 +396,25 @@ func TestModel(t *testing.T) {
 	}
 }
 
+// TestSeesManyAtOnce has one record see more branches anew than a record keeps against its base. Random worlds do not
+// always have such a one.
+func TestSeesManyAtOnce(t *testing.T) {
+	const others = 24
+	var intros []intro
+	for i := 1; i <= others; i++ {
+		intros = append(intros, intro{Member: memberOf(i), Device: keyOf(i).Public()})
+	}
+	g := begin(shape{name: "many", devices: 1 + others}, newSeed(t), intros...)
+	for i := 1; i <= others; i++ {
+		g.add(g.act(keyOf(i), nil, g.all[:1]))
+	}
+	g.add(g.act(keyOf(0), g.all[0], g.all[1:]))
+	if len(g.m.entries) != len(g.all) {
+		t.Fatalf("%d of %d records admitted", len(g.m.entries), len(g.all))
+	}
+	checkModel(t, shuffled(t, g), g)
+}
+
 // TestForksAtFullClocks forks a device just before, at and behind the places
 // where a record keeps its whole clock, forks the forks, and lets them meet.
 func TestForksAtFullClocks(t *testing.T) {

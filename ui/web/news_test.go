@@ -76,6 +76,9 @@ func TestNotices(t *testing.T) {
 			static async requestPermission() { self.asked++; Notification.permission = 'granted' }
 			constructor(title, more) { self.told.push(title + ': ' + more.body) }
 		}
+		self.EventSource = class extends EventSource {
+			constructor(at) { super(at); this.addEventListener('open', () => { self.listens ||= at === '/notices' }) }
+		}
 		Object.defineProperty(document, 'hidden', {get: () => true})
 		''`)
 	if got := told(`self.asked + ' ' + localStorage.getItem('notices')`); got != "0 null" {
@@ -83,15 +86,19 @@ func TestNotices(t *testing.T) {
 	}
 	run(t, ctx, chromedp.Click(chromedp.CSS(`#notices button[value="on"]`)),
 		chromedp.WaitVisible(chromedp.CSS(`#notices button[value="off"]`)))
+	await := func(js string) {
+		for end := time.Now().Add(10 * time.Second); told(`String(`+js+`)`) != "true" && time.Now().Before(end); {
+			time.Sleep(20 * time.Millisecond)
+		}
+	}
+	await(`self.listens`) // what came before that is not told
 	kind, title := "offer", "Bread for nobody else to read"
 	for range 3 {
 		bo.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
 	}
 	nodetest.AwaitSame(ana, bo)
 	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "things are new.")]`))
-	for end := time.Now().Add(10 * time.Second); told(`String(self.told.length)`) == "0" && time.Now().Before(end); {
-		time.Sleep(20 * time.Millisecond)
-	}
+	await(`self.told.length > 0`)
 	if got := told(`self.told.join('|')`); got != "Coop: One thing is new." && !strings.HasSuffix(got, " things are new.") ||
 		strings.Contains(got, "|") || strings.Contains(got, "Bread") {
 		t.Errorf("the browser tells %q", got)
