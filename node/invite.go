@@ -10,7 +10,6 @@ import (
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/once"
-	"coop/node/places"
 	"coop/node/wish"
 )
 
@@ -110,7 +109,7 @@ func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (
 	code := member.Invite{
 		Coop: people.Coop, CoopName: people.Name, Seed: once.Seed(ctx, n.cfg.Home.Secrets().Transport),
 		Secret:  n.cfg.Home.Secrets().Network,
-		Addrs:   places.ForInvite(d.Addrs(), d.Relays()),
+		Addrs:   n.places.ForInvite(),
 		Anchors: desk.AnchorsHash(d.Coop.Minutes().Anchors()), Leader: d.State.Last, Agreement: people.Agreement,
 		Expires: d.Now.Add(lasts).UnixMilli(),
 	}

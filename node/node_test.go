@@ -298,7 +298,8 @@ type spy struct {
 
 func (s *spy) Addrs() []string { return nil }
 
-func (s *spy) Relays() []string { return nil }
+func (s *spy) Relays() []string     { return nil }
+func (s *spy) LastRelays() []string { return nil }
 
 func (s *spy) Probe()                    {}
 func (s *spy) PassedOn([]wire.AddrTerms) {}

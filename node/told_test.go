@@ -57,6 +57,7 @@ func (g *gate) Addrs() []string                      { return nil }
 func (g *gate) PeerAddrs(replica.SessionID) []string { return nil }
 func (g *gate) Addr(replica.SessionID) string        { return "" }
 func (g *gate) Relays() []string                     { return nil }
+func (g *gate) LastRelays() []string                 { return nil }
 func (g *gate) Probe()                               {}
 func (g *gate) PassedOn([]wire.AddrTerms)            {}
 func (g *gate) Forget([]string)                      {}

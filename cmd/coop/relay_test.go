@@ -53,8 +53,8 @@ func (l *lan) with(i int, name string, relayed bool) bool {
 	})
 }
 
-// TestBehindRouters: Cleo joins by Bo's code, each behind a router, through the relay of Ana. Where the routers allow
-// it the two then talk without her.
+// TestBehindRouters: Cleo joins by Bo's code, each behind a router, through the relay of Ana. She was away when he
+// made the code. Where the routers allow it the two then talk without her.
 func TestBehindRouters(t *testing.T) {
 	t.Parallel()
 	for name, ports := range map[string]string{"usual": "", "symmetric": "random"} {
@@ -68,7 +68,11 @@ func TestBehindRouters(t *testing.T) {
 			l.up(1)
 			l.coop(1, "sync", "--wait")
 			l.until("Bo has a relay", func() bool { return strings.Contains(l.coop(1, "peers", "--json"), `"relays"`) })
-			l.coop(2, "join", l.coop(1, "invite"), "--as", "Cleo", "--wait", "60s")
+			stopAna()
+			l.until("Ana is away", func() bool { return l.live(1) == 0 })
+			code := l.coop(1, "invite")
+			stopAna = l.up(0, "--relay")
+			l.coop(2, "join", code, "--as", "Cleo", "--wait", "60s")
 
 			stop := func() {}
 			l.best("from Cleo's start", 3, 2*time.Second, func() func() bool {

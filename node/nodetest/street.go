@@ -249,6 +249,9 @@ func (d *port) Addrs() []string { return append([]string{d.addr}, d.bridges...) 
 // Relays are none: all on a street reach each other.
 func (d *port) Relays() []string { return nil }
 
+// LastRelays are none either.
+func (d *port) LastRelays() []string { return nil }
+
 // Probe does nothing: a street has no silent ends.
 func (d *port) Probe() {}
 

@@ -30,6 +30,7 @@ const (
 type Network interface {
 	Addrs() []string                         // under which this node can be reached, the most useful first
 	Relays() []string                        // addresses of those that pass calls on to this node
+	LastRelays() []string                    // the same; while there are none, of those that did
 	PassedOn([]wire.AddrTerms)               // where other nodes say that they are: to call them
 	Addr(id replica.SessionID) string        // where a peer is, with its identity
 	PeerAddrs(id replica.SessionID) []string // under which a peer can be reached
@@ -120,9 +121,13 @@ func (p *Places) say(now time.Time, all []string) {
 }
 
 // ForInvite returns where a newcomer finds this node, and relays that lead to it: few, so that they fit a QR code.
-func ForInvite(own, relays []string) []string {
+func (p *Places) ForInvite() []string {
+	if p.network == nil {
+		return nil
+	}
 	long := func(a string) bool { return len(a) > wire.MaxAddrLen }
-	own, relays = slices.DeleteFunc(slices.Clone(own), long), slices.DeleteFunc(slices.Clone(relays), long)
+	own := slices.DeleteFunc(slices.Clone(p.network.Addrs()), long)
+	relays := slices.DeleteFunc(p.network.LastRelays(), long)
 	return append(own[:min(len(own), wire.MaxAddrs-len(relays))], relays...)
 }
 

@@ -52,6 +52,44 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
+// TestCrossingQUIC: two calls that cross have the same ends, and neither is taken for dead.
+func TestCrossingQUIC(t *testing.T) {
+	var hosts [2]*leanHost
+	for i := range hosts {
+		h, err := newHost([32]byte{byte(i)}, &network.NullResourceManager{}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer h.Close()
+		if hosts[i] = h; h.swarm.Listen(ma.StringCast("/ip4/127.0.0.1/udp/0/quic-v1")) != nil {
+			t.Fatal("cannot listen")
+		}
+	}
+	ana, bo := hosts[0], hosts[1]
+	came := make(chan network.Conn, 2)
+	ana.swarm.Notify(&network.NotifyBundle{ConnectedF: func(_ network.Network, c network.Conn) { came <- c }})
+	if err := ana.Connect(t.Context(), peer.AddrInfo{ID: bo.ID(), Addrs: bo.swarm.ListenAddresses()}); err != nil {
+		t.Fatal(err)
+	}
+	at := ana.swarm.ListenAddresses()[0]
+	late, err := bo.swarm.TransportForDialing(at).Dial(t.Context(), at, ana.ID())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer late.Close()
+	first, second := <-came, <-came
+	if !first.RemoteMultiaddr().Equal(second.RemoteMultiaddr()) {
+		t.Fatalf("the ends differ: %v and %v", first, second)
+	}
+	ls := connections{all: map[string]*connection{}}
+	defer ls.stop()
+	for _, c := range []network.Conn{first, second} {
+		if _, out := ls.put(c, c, friend, bo.ID()); out != nil {
+			t.Errorf("%v has to go", out)
+		}
+	}
+}
+
 // TestOrigin: an address is what one home or office has.
 func TestOrigin(t *testing.T) {
 	for addr, want := range map[string]string{

@@ -121,6 +121,7 @@ type Net struct {
 	// Who is called, and what is known of this machine's links. Guarded by mu.
 	callees      map[peer.ID]*callee
 	told         map[peer.ID][]ma.Multiaddr // see PassedOn
+	lastRelays   []lastRelay                // see LastRelays
 	links        []link
 	local        map[network.Conn]netip.Addr // this machine's end of connections
 	dialling     context.Context             // of the calls that are under way

@@ -221,7 +221,13 @@ func (n *Net) useRelay(s *session) {
 	if !s.reaches(n.host.IDService().IdentifyWait(s.stream.Conn())) {
 		return
 	}
-	for try := 1; !n.tryRelay(s) && try < relayTries; try++ {
+	for try := 1; !n.tryRelay(s); try++ {
+		if try == relayTries {
+			n.mu.Lock()
+			n.dropRelay(s.peer)
+			n.mu.Unlock()
+			return
+		}
 		select {
 		case <-time.After(dialFirst << try):
 		case <-s.closing:
@@ -254,7 +260,11 @@ func (n *Net) tryRelay(s *session) bool {
 // callThrough notes a relay. Who could not be reached may be now.
 func (n *Net) callThrough(s *session) {
 	n.mu.Lock()
-	s.relays = true
+	if s.relays = true; s.allowed {
+		n.dropRelay(s.peer)
+		n.lastRelays = slices.Insert(n.lastRelays, 0, lastRelay{s.peer, n.relayAt(s)})
+		n.lastRelays = n.lastRelays[:min(len(n.lastRelays), relaysAtOnce)]
+	}
 	n.mu.Unlock()
 	if n.newWays.Allow() {
 		n.hurry(true)
@@ -285,16 +295,48 @@ func (n *Net) Relays() (addrs []string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for _, s := range n.relays() {
-		all := slices.Concat(n.listensAt(s), n.told[s.peer])
-		plain := ma.FilterAddrs(all, isPlain) // a member may say anything, and an invite must stay one
-		all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(plain, manet.IsPublicAddr), plain)
-		for _, tcp := range []bool{true, false} {
-			if i := slices.IndexFunc(all, func(a ma.Multiaddr) bool { return isTCP(a) == tcp }); i >= 0 {
-				addrs = append(addrs, withID(all[i], s.peer))
-			}
+		addrs = append(addrs, n.relayAt(s)...)
+	}
+	return addrs
+}
+
+// relayAt returns the best address of TCP and of QUIC of a relay, each with its peer id. The caller holds n.mu.
+func (n *Net) relayAt(s *session) (addrs []string) {
+	all := slices.Concat(n.listensAt(s), n.told[s.peer])
+	plain := ma.FilterAddrs(all, isPlain) // a member may say anything, and an invite must stay one
+	all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(plain, manet.IsPublicAddr), plain)
+	for _, tcp := range []bool{true, false} {
+		if i := slices.IndexFunc(all, func(a ma.Multiaddr) bool { return isTCP(a) == tcp }); i >= 0 {
+			addrs = append(addrs, withID(all[i], s.peer))
 		}
 	}
 	return addrs
+}
+
+// lastRelay is a peer that passed calls on to this node, and where it was then.
+type lastRelay struct {
+	peer  peer.ID
+	addrs []string
+}
+
+// LastRelays is Relays, but where there are none it returns those of before, since the start. An invite lasts for days,
+// and must not depend on the second in which it is made.
+func (n *Net) LastRelays() []string {
+	addrs := n.Relays()
+	if addrs != nil {
+		return addrs
+	}
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, r := range n.lastRelays {
+		addrs = append(addrs, r.addrs...)
+	}
+	return addrs
+}
+
+// dropRelay has invites name a peer no more. The caller holds n.mu.
+func (n *Net) dropRelay(p peer.ID) {
+	n.lastRelays = slices.DeleteFunc(n.lastRelays, func(r lastRelay) bool { return r.peer == p })
 }
 
 // hasName reports whether an address has a name in the DNS, which lasts where numbers change.

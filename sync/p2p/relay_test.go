@@ -131,6 +131,23 @@ func TestRelayThatLies(t *testing.T) {
 	}
 }
 
+// TestLastRelays: invites name a relay that is away, but none that was put out, or is back as no relay.
+func TestLastRelays(t *testing.T) {
+	t.Parallel()
+	ana := start(t, "Ana", relaying)
+	bo, chi, at := behind(t, ana, "Bo"), behind(t, ana, "Chi"), ana.net.Addrs()
+	ana.stop()
+	until(t, "Ana is away", func() bool { return bo.net.Relays() == nil && chi.net.Relays() == nil })
+	if got := bo.net.LastRelays(); !slices.Equal(got, at) {
+		t.Errorf("while the relay is away an invite names %q", got)
+	}
+	if chi.net.Forget(at); chi.net.LastRelays() != nil {
+		t.Error("an invite names a relay that was put out")
+	}
+	bo.dial(start(t, "Ana"))
+	until(t, "Bo sees that she is none now", func() bool { return bo.net.LastRelays() == nil })
+}
+
 // TestRelayIsOff: nobody carries calls unasked.
 func TestRelayIsOff(t *testing.T) {
 	t.Parallel()

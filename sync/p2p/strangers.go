@@ -2,6 +2,7 @@ package p2p
 
 import (
 	"cmp"
+	"fmt"
 	"io"
 	"net/netip"
 	"slices"
@@ -14,6 +15,7 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
+	"github.com/quic-go/quic-go"
 	bucket "golang.org/x/time/rate"
 )
 
@@ -59,14 +61,19 @@ type connection struct {
 // connections are all there are.
 type connections struct {
 	mu    sync.Mutex
-	all   map[string]*connection // by both ends
+	all   map[string]*connection // see ends
 	count uint64
 }
 
-// ends names a connection: no two live ones have the same ends, but for circuits through one relay.
+// ends names a connection. No two live ones of TCP have the same ends. Circuits through one relay have, and so have
+// calls of QUIC that cross: it calls from the port it listens on.
 func ends(c network.ConnMultiaddrs) string {
 	if ready, ok := c.(network.Conn); ok && relayed(ready) {
 		return ready.ID()
+	}
+	var inner *quic.Conn
+	if outer, ok := c.(interface{ As(any) bool }); ok && outer.As(&inner) {
+		return fmt.Sprintf("%p", inner) // who holds the name holds the connection, so no other gets that address
 	}
 	return c.LocalMultiaddr().String() + " " + c.RemoteMultiaddr().String()
 }
