@@ -224,10 +224,10 @@ func TestPurity(t *testing.T) {
 	}
 }
 
-// excepted are two imports: the owner of Automerge collects the memory that Go's collector does not see, and readers
-// of a table share the rows that one of them decoded.
+// excepted are few imports: Automerge and tables have memory that Go's collector does not see, and readers of a table
+// share the rows that one of them decoded.
 func excepted(f file, path string) bool {
-	return map[string]string{"crdt/document/automerge.go": "runtime", "crdt/table/cache.go": "sync/atomic"}[filepath.ToSlash(f.path)] == path
+	return slices.Contains(map[string][]string{"crdt/document/automerge.go": {"runtime"}, "crdt/table/cache.go": {"runtime", "sync/atomic"}}[filepath.ToSlash(f.path)], path)
 }
 
 func TestNoPackageState(t *testing.T) {

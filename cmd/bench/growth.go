@@ -21,8 +21,8 @@ import (
 
 // grown is what a process tells that opened a town, in milliseconds and megabytes.
 type grown struct {
-	Start, Heap, Own, Peak float64
-	Append, Status, Page   []float64
+	Start, Heap, Own, OwnMost, Peak float64
+	Append, Status, Page            []float64
 }
 
 func grownLine(line string) string { return "growth: " + line }
@@ -41,7 +41,7 @@ func holding(w work, listings int) work {
 func towns(sizes ...int) work {
 	lines := []string{"town: start without cache", "town: start", "town: append", "town: status after a record",
 		"town: page of listings", "town: heap", "town: memory that is no file's", "town: peak memory",
-		"town: heap behind a start without cache"}
+		"town: heap behind a start without cache", "town: most memory that is no file's in a start without cache"}
 	return work{"towns", func(b *bench) {
 		for _, n := range sizes {
 			n = b.size(n)
@@ -55,7 +55,7 @@ func towns(sizes ...int) work {
 			for i, values := range [][]float64{{cold.Start}, {warm.Start}, warm.Append, warm.Status, warm.Page} {
 				b.print(lines[i], people, "ms", values, nil)
 			}
-			for i, megabytes := range []float64{warm.Heap, warm.Own, warm.Peak, cold.Heap} {
+			for i, megabytes := range []float64{warm.Heap, warm.Own, warm.Peak, cold.Heap, cold.OwnMost} {
 				b.print(lines[5+i], people, "MB", []float64{megabytes}, nil)
 			}
 			b.held = 0
@@ -101,7 +101,7 @@ func (b *bench) town(people, records int) string {
 
 // visit opens a town, and does there what people do.
 func visit(ctx context.Context, dir string) (out grown) {
-	began := time.Now()
+	began, most := time.Now(), watchOwnMemory()
 	p, err := openPeer(dir)
 	check(err)
 	defer p.close()
@@ -110,6 +110,7 @@ func visit(ctx context.Context, dir string) (out grown) {
 	if out.Start = millis(began); s.Problems().Len() > 0 {
 		check(fmt.Errorf("%d records of the town have no effect", s.Problems().Len()))
 	}
+	out.OwnMost = most()
 	b, client := &bench{ctx: ctx}, api.Direct(api.New(p.node, words.English, api.Process{}))
 	out.Status = asked(b, client, api.StatusR, api.StatusQ{}, func() {
 		began := time.Now()
@@ -117,7 +118,7 @@ func visit(ctx context.Context, dir string) (out grown) {
 		out.Append = append(out.Append, millis(began))
 	})
 	out.Page = asked(b, client, api.ListingsR, api.ListingsQ{}, func() {})
-	out.Own = counter("/proc/self/status", "RssAnon:") / 1024
+	out.Own = ownMemory()
 	out.Heap, out.Peak = heap(), peakMemory()
 	return out
 }

@@ -54,6 +54,25 @@ func counter(file, word string) (n float64) {
 	return n
 }
 
+// ownMemory returns the megabytes of this process that are no file's: those that the system cannot take back.
+func ownMemory() float64 { return counter("/proc/self/status", "RssAnon:") / 1024 }
+
+// watchOwnMemory looks at that 50 times a second, until it is asked for the most.
+func watchOwnMemory() (most func() float64) {
+	asked := make(chan float64)
+	go func() {
+		for peak := 0.0; ; {
+			peak = max(peak, ownMemory())
+			select {
+			case asked <- peak:
+				return
+			case <-time.After(20 * time.Millisecond):
+			}
+		}
+	}()
+	return func() float64 { return <-asked }
+}
+
 // idled is what a process tells whose node had nothing to do.
 type idled struct{ Core, Memory, Own, Written, Wire float64 }
 
@@ -84,6 +103,6 @@ func rest(dir, code, long string) (out idled) {
 	out.Core = 100 * cpu(func() { time.Sleep(d) }) / d.Seconds()
 	out.Written, out.Wire = written()-wrote, (loopback()-sent)/d.Minutes()
 	out.Memory = counter("/proc/self/status", "VmRSS:") / 1024
-	out.Own = counter("/proc/self/status", "RssAnon:") / 1024
+	out.Own = ownMemory()
 	return out
 }

@@ -99,8 +99,8 @@ var large = []work{
 
 // caughtUpLines are the lines that newcomers prints.
 func caughtUpLines(name string) []string {
-	return []string{name, name + " first", name + " wire a record", name + " peak memory", name + " disk",
-		name + " syncs of the newcomer"}
+	return []string{name, name + " first", name + " wire a record", name + " peak memory",
+		name + " most memory that is no file's", name + " disk", name + " syncs of the newcomer"}
 }
 
 // workMost is how long a work may take in small, on a slow and busy machine.
@@ -288,7 +288,7 @@ func (b *bench) appends() {
 // newcomers lets empty nodes, each a process of its own, join a node and hold so
 // many listings, and prints what that took.
 func (b *bench) newcomers(work string, n int, a *peer, listings int) {
-	var all, first, wire, peak, files, syncs, raw []float64
+	var all, first, wire, peak, own, files, syncs, raw []float64
 	for i := range b.runs {
 		raw = append(raw, a.rawCatchUp(b.home(), math.MaxInt))
 		dir := b.home()
@@ -298,12 +298,14 @@ func (b *bench) newcomers(work string, n int, a *peer, listings int) {
 		records := float64(a.view().State.Records)
 		all, first = append(all, got.All), append(first, got.First)
 		wire, peak = append(wire, float64(got.Bytes)/records), append(peak, got.Peak)
+		own = append(own, got.Own)
 		files, syncs = append(files, diskUse(dir)), append(syncs, float64(got.Syncs))
 	}
 	b.print(work, n, "s", all, raw)
 	b.print(work+" first", n, "s", first, nil)
 	b.print(work+" wire a record", n, "B", wire, nil)
 	b.print(work+" peak memory", n, "MB", peak, nil)
+	b.print(work+" most memory that is no file's", n, "MB", own, nil)
 	b.print(work+" disk", n, "MB", files, nil)
 	b.print(work+" syncs of the newcomer", n, "syncs", syncs, nil)
 }
@@ -602,7 +604,7 @@ func (b *bench) child(out any, args ...string) {
 type caughtUp struct {
 	First, All   float64 // seconds
 	Bytes, Syncs int64
-	Peak         float64 // megabytes of memory
+	Peak, Own    float64 // megabytes of memory
 }
 
 // child is what a process does that is measured as a whole.
@@ -642,7 +644,7 @@ func joinAndTell(ctx context.Context, dir, code, name, count string) error {
 		return err
 	}
 	p := joiner(dir, code, name)
-	began := time.Now()
+	began, most := time.Now(), watchOwnMemory()
 	p.online()
 	var out caughtUp
 	p.await(func(v desk.Desk) bool {
@@ -653,7 +655,7 @@ func joinAndTell(ctx context.Context, dir, code, name, count string) error {
 	})
 	out.All, out.Bytes = seconds(began), p.net.Received.Load()
 	p.close()
-	out.Peak, out.Syncs = peakMemory(), disk.syncs.Load()
+	out.Peak, out.Own, out.Syncs = peakMemory(), most(), disk.syncs.Load()
 	return json.NewEncoder(os.Stdout).Encode(out)
 }
 

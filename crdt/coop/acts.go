@@ -47,7 +47,7 @@ func (a *Acts) clone() *Acts {
 // part is what of a state is written as a whole.
 type part interface {
 	io.WriterTo
-	Read([]byte) (rest []byte, err error)
+	Read(b []byte, owner any) (rest []byte, err error)
 }
 
 func (a *Acts) parts() []part {

@@ -14,6 +14,8 @@
 package coop
 
 import (
+	"slices"
+
 	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
@@ -43,7 +45,8 @@ type Coop struct {
 	*course                                // the last of courses
 	reseats   map[record.ID][]*reseat      // that are held, by what they replace; sorted by id
 	reseatsBy map[record.Key][]history.Ref // the same, by device
-	anchors   map[record.ID][]record.ID    // stored before, by the re-seating after which they come
+	stored    []record.ID                  // the anchors with which it was restored
+	anchors   map[record.ID][]record.ID    // the same, by the re-seating after which they come
 	holds     map[record.ID]record.ID      // what is held behind such a one
 
 	backlog
@@ -179,6 +182,18 @@ func (c *Coop) fold(ref history.Ref) {
 	c.foldContent(ref)
 	c.pendAdded(ref)
 	c.staleMinutes, c.staleLayer = true, true
+	if c.adding.Kind == member.KindReseat && slices.Contains(c.stored, c.adding.ID) {
+		c.beginAnew()
+	}
+}
+
+// beginAnew folds all acts again. A store that is being filled again may lack a stored anchor at a start, and only the
+// record tells that this is a re-seating: until then the minutes took it for a change of tellers, and waited for it.
+func (c *Coop) beginAnew() {
+	c.erasures = -1 // the contents follow them all
+	if err := c.begin(c.load(0), c.stored); err != nil {
+		panic("coop: the founding record was admitted and founds nothing: " + err.Error())
+	}
 }
 
 func (c *Coop) compare(a, b history.Ref) int {

@@ -377,6 +377,7 @@ func (c *Coop) again(l *course) *course {
 // keepStored takes the anchors that Anchors returned earlier apart: which belong
 // to which course, and which leaders the re-seatings among them hold.
 func (c *Coop) keepStored(anchors []record.ID) {
+	clear(c.anchors)
 	var by record.ID
 	for _, id := range anchors {
 		if r := c.reseat(id); r != nil {

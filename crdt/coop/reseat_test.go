@@ -75,6 +75,7 @@ func (d *desk) everywhere() {
 	same(d, d.restart())
 	bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
 	equal(t, "state from the stored anchors", bare.State().Digest(), want.Digest())
+	d.refilled()
 	equal(t, "snapshot from the stored anchors", bytes.Equal(cachedTables(t, bare), cachedTables(t, d.c)), true)
 	_, audited, err := coop.Audit(d.c.Evidence("ledger"))
 	if err != nil {
@@ -145,6 +146,30 @@ func TestReseat(t *testing.T) {
 	equal(t, "stored anchors", len(ana.c.Minutes().Anchors()), 2)
 	ana.everywhere()
 	ana.placed()
+}
+
+// refilled holds that a node whose store was lost comes to what a desk shows, wherever it stops and starts meanwhile.
+func (d *desk) refilled() {
+	t, anchors := d.w.t, d.c.Minutes().Anchors()
+	t.Helper()
+	load := func(ref history.Ref) *record.Record { return d.held[ref] }
+	for had := 1; had < len(d.held); had += 3 {
+		var s coop.Stored
+		for _, start := range []string{"first", "second"} {
+			s.Load, s.Records, s.Anchors = load, had, anchors
+			c, _, err := coop.Restore(s)
+			s = cached(c)
+			for _, r := range d.held[had:] {
+				if err == nil {
+					_, _, err = c.Add(r)
+				}
+				c.Changed()
+			}
+			if err != nil || c.State().Digest() != d.c.State().Digest() {
+				t.Fatalf("behind its %s start with %d of %d records: another state, %v", start, had, len(d.held), err)
+			}
+		}
+	}
 }
 
 // placed holds that every batch of the minutes has records, but that of a

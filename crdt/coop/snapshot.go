@@ -83,7 +83,18 @@ type Stored struct {
 	// and never change: much of them is read where it lies, when it is needed. Each begins at a multiple of 8 in
 	// memory. The graph must be dropped before a stored body comes or goes.
 	Graph, Fold []byte
+
+	// Owner stands for the memory of the caches; it may be nil. Once another Restore has succeeded, only states that
+	// were handed out read them, and these hold on to it.
+	Owner any
+
+	Most int // records that may be admitted or folded anew, all in the heap; 0: any number
 }
+
+// ErrMany says that the caches lack more records than Stored.Most.
+var ErrMany = errors.New("the caches lack too many records")
+
+func (s Stored) lacksMany(covered int) bool { return s.Most > 0 && s.Records-covered > s.Most }
 
 // graph returns the history of the cache if some of its records are those of the store, else an empty one.
 func (s Stored) graph() *history.History {
@@ -106,7 +117,7 @@ func sample(records int, id func(history.Ref) record.ID) (ids []record.ID) {
 }
 
 // Restore rebuilds a co-op. What the caches lack, or all where they are seen not to fit, is admitted and folded anew.
-// Restored are as many records as both cover. An error is that of a record which cannot be admitted.
+// Restored are as many records as both cover. An error is ErrMany, or that of a record which cannot be admitted.
 func Restore(s Stored) (c *Coop, restored int, err error) {
 	c = &Coop{}
 	restored, err = c.Restore(s)
@@ -114,8 +125,8 @@ func Restore(s Stored) (c *Coop, restored int, err error) {
 }
 
 // Restore has a co-op of which all is stored go on as after a start: what its caches have then takes no heap. Places of
-// records stay valid, and so do states that it handed out; its history, minutes and library do not. Where it fails,
-// also by a panic of Load, the co-op is as it was.
+// records stay valid, and so do states that it handed out; its history, minutes and library do not, nor do lists
+// that these returned. Where it fails, also by a panic of Load, the co-op is as it was.
 func (c *Coop) Restore(s Stored) (restored int, err error) {
 	was, done := *c, false
 	defer func() {
@@ -131,6 +142,10 @@ func (c *Coop) Restore(s Stored) (restored int, err error) {
 func (c *Coop) restore(s Stored) (restored int, err error) {
 	c.on(s.graph(), s.Load)
 	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
+	c.stored = anchors
+	if s.lacksMany(graphed) {
+		return 0, ErrMany
+	}
 	for ref := graphed; ref < s.Records; ref++ {
 		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
 			return 0, err
@@ -145,11 +160,12 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	for _, ref := range c.h.OfKind(member.KindReseat) {
 		c.note(ref)
 	}
-	if restored, err = c.resume(s.Fold, anchors); err != nil {
+	if restored, err = c.resume(s.Fold, s.Owner, anchors); s.lacksMany(restored) {
+		return 0, ErrMany
+	} else if err != nil {
 		if err := c.begin(load(0), anchors); err != nil {
 			return 0, err
 		}
-		restored = 0
 	}
 	for ref := max(restored, 1); ref < c.h.Len(); ref++ {
 		c.foldContent(history.Ref(ref))
@@ -160,7 +176,7 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 
 // resume takes the fold from a snapshot. One that does not know all stored anchors
 // is of no use: what those decided would be decided anew.
-func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
+func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, err error) {
 	var head snapshotHead
 	if err = record.Unmarshal(column.Read[byte](&b), &head); err != nil {
 		return 0, err
@@ -171,7 +187,7 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 		return 0, errors.New("snapshot of another version or of other records")
 	}
 	contents, library := newContents(), document.NewLibrary(c.h, c.body, schemas())
-	courses, b, err := c.readCourses(head.Courses, b)
+	courses, b, err := c.readCourses(head.Courses, b, owner)
 	if err != nil {
 		return 0, err
 	}
@@ -179,13 +195,13 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 	if len(anchors) > len(known) || !slices.Equal(anchors, known[:len(anchors)]) {
 		return 0, errors.New("snapshot from before an anchor was stored")
 	}
-	if b, err = table.Read(b, contents.tables()); err != nil {
+	if b, err = table.Read(b, owner, contents.tables()); err != nil {
 		return 0, err
 	}
 	if !contents.fitsBodies(c.h, int(head.Records)) {
 		return 0, errors.New("snapshot from before a body came or went")
 	}
-	if b, err = library.Read(b); err != nil || len(b) > 0 {
+	if b, err = library.Read(b, owner); err != nil || len(b) > 0 {
 		return 0, fmt.Errorf("snapshot of documents: %w", err)
 	}
 	c.courses, c.course, c.contents, c.library = courses, courses[len(courses)-1], contents, library
@@ -195,7 +211,7 @@ func (c *Coop) resume(b []byte, anchors []record.ID) (restored int, err error) {
 }
 
 // readCourses reads those that some re-seatings began.
-func (c *Coop) readCourses(by []record.ID, b []byte) (courses []*course, rest []byte, err error) {
+func (c *Coop) readCourses(by []record.ID, b []byte, owner any) (courses []*course, rest []byte, err error) {
 	orders := make([]*minutes.Minutes, len(by))
 	for i := range orders {
 		if orders[i], b, err = minutes.Open(c.h, b); err != nil {
@@ -205,11 +221,11 @@ func (c *Coop) readCourses(by []record.ID, b []byte) (courses []*course, rest []
 	var below *course
 	for i, m := range orders {
 		var minuted *Acts
-		if minuted, b, err = readActs(b); err != nil {
+		if minuted, b, err = readActs(b, owner); err != nil {
 			return nil, nil, err
 		}
 		l := newCourse(m, minuted)
-		if l.opening, b, err = readActs(b); err != nil {
+		if l.opening, b, err = readActs(b, owner); err != nil {
 			return nil, nil, err
 		}
 		if l.by, l.below = c.reseat(by[i]), below; l.by == nil && by[i] != (record.ID{}) {
@@ -220,10 +236,10 @@ func (c *Coop) readCourses(by []record.ID, b []byte) (courses []*course, rest []
 	return courses, b, nil
 }
 
-func readActs(b []byte) (a *Acts, rest []byte, err error) {
+func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
 	a = newActs(member.New(), ledger.New())
 	for _, p := range a.parts() {
-		if b, err = p.Read(b); err != nil {
+		if b, err = p.Read(b, owner); err != nil {
 			return nil, nil, err
 		}
 	}

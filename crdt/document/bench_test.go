@@ -209,7 +209,7 @@ func (r *replica) cache(doc record.ID) []byte {
 func (r *replica) open(cache []byte) {
 	r.t.Helper()
 	r.lib = document.NewLibrary(r.h, r.body, []document.Schema{page})
-	if rest, err := r.lib.Read(cache); err != nil || len(rest) > 0 {
+	if rest, err := r.lib.Read(cache, nil); err != nil || len(rest) > 0 {
 		r.t.Fatalf("%d bytes are left, %v", len(rest), err)
 	}
 }

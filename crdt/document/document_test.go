@@ -621,7 +621,7 @@ func TestSnapshot(t *testing.T) {
 	snapshot := slices.Clone(b.Bytes())
 	restore := func(b []byte) error {
 		r.lib = document.NewLibrary(r.h, r.body, []document.Schema{page})
-		rest, err := r.lib.Read(b)
+		rest, err := r.lib.Read(b, nil)
 		if err == nil && len(rest) > 0 {
 			t.Errorf("%d bytes are left", len(rest))
 		}

@@ -143,9 +143,9 @@ func (v Value) save(views map[string][]Passage) (all []savedCell) {
 // WriteTo wrote and returns the bytes behind it. An error means that the cache
 // is damaged, or of other records, and must be thrown away. Only documents that were edited are looked at:
 // see table.Table.Read.
-func (l *Library) Read(b []byte) (rest []byte, err error) {
+func (l *Library) Read(b []byte, owner any) (rest []byte, err error) {
 	var n uint64
-	if b, err = l.docs.Read(b); err == nil {
+	if b, err = l.docs.Read(b, owner); err == nil {
 		b, err = record.UnmarshalFirst(b, &n)
 	}
 	if err != nil {

@@ -199,9 +199,9 @@ func (s *State) WriteTo(w io.Writer) (int64, error) { return table.Write(w, s.ta
 
 // Read fills an empty ledger from what WriteTo wrote and returns the bytes
 // behind it. An error, also that a unit does not add up to zero, means that the
-// cache is damaged and must be thrown away.
-func (s *State) Read(b []byte) (rest []byte, err error) {
-	if rest, err = table.Read(b, s.tables()); err != nil {
+// cache is damaged and must be thrown away. For the owner see table.Table.Read.
+func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
+	if rest, err = table.Read(b, owner, s.tables()); err != nil {
 		return nil, err
 	}
 	return rest, s.addUp()

@@ -947,7 +947,7 @@ func TestCheckZero(t *testing.T) {
 		if panicked == tt.ok {
 			t.Errorf("%s: panicked is %v", tt.name, panicked)
 		}
-		if _, err := ledger.New().Read(bytesOf(s)); (err == nil) != tt.ok {
+		if _, err := ledger.New().Read(bytesOf(s), nil); (err == nil) != tt.ok {
 			t.Errorf("%s: read: %v", tt.name, err)
 		}
 	}
@@ -958,11 +958,11 @@ func TestReadErrors(t *testing.T) {
 	w.accepted(t, bo, ana, 500)
 	b := bytesOf(w.State)
 	for n := range b {
-		if _, err := ledger.New().Read(b[:n]); err == nil {
+		if _, err := ledger.New().Read(b[:n], nil); err == nil {
 			t.Errorf("read the first %d of %d bytes", n, len(b))
 		}
 	}
-	rest, err := ledger.New().Read(append(b, 1, 2))
+	rest, err := ledger.New().Read(append(b, 1, 2), nil)
 	if err != nil || !bytes.Equal(rest, []byte{1, 2}) {
 		t.Errorf("rest is %v, %v", rest, err)
 	}

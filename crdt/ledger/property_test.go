@@ -337,7 +337,7 @@ func TestRandomPeople(t *testing.T) {
 			}
 		}
 		again := ledger.New()
-		rest, err := again.Read(bytesOf(c.State))
+		rest, err := again.Read(bytesOf(c.State), nil)
 		if err != nil || len(rest) > 0 || !bytes.Equal(bytesOf(again), bytesOf(c.State)) {
 			t.Fatalf("read what was written: %d bytes left, %v", len(rest), err)
 		}

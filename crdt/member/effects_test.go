@@ -85,7 +85,7 @@ func TestStateBytes(t *testing.T) {
 			t.Errorf("%s: a change is not in the bytes", name)
 		}
 		back := member.New()
-		_, err := back.Read(c.bytes())
+		_, err := back.Read(c.bytes(), nil)
 		w.must(err)
 		if again := (&world{t, back, nil}).bytes(); !slices.Equal(again, c.bytes()) {
 			t.Errorf("%s: read back it is another", name)

@@ -149,7 +149,7 @@ func TestAnythingGoes(t *testing.T) {
 			c.check()
 		}
 		back := member.New()
-		rest, err := back.Read(append(c.bytes(), 7))
+		rest, err := back.Read(append(c.bytes(), 7), nil)
 		c.must(err)
 		if again := (&world{t, back, nil}).bytes(); len(rest) != 1 || !bytes.Equal(again, c.bytes()) {
 			rt.Fatal("read back, the state is another")
@@ -213,7 +213,7 @@ func TestReadDamaged(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	b := w.bytes()
 	for n := range len(b) {
-		if _, err := member.New().Read(b[:n]); err == nil {
+		if _, err := member.New().Read(b[:n], nil); err == nil {
 			t.Errorf("%d of %d bytes: accepted", n, len(b))
 		}
 	}

@@ -423,13 +423,13 @@ func (s *State) WriteTo(w io.Writer) (int64, error) {
 
 // Read fills an empty state (New) from what WriteTo wrote and returns the bytes
 // behind it. It is for caches this node wrote itself: after an error the cache
-// must be thrown away.
-func (s *State) Read(b []byte) (rest []byte, err error) {
+// must be thrown away. For the owner see table.Table.Read.
+func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 	if b, err = record.UnmarshalFirst(b, &s.Head); err != nil {
 		return nil, fmt.Errorf("people: %w", err)
 	}
 	defer s.Recount()
-	return table.Read(b, s.tables())
+	return table.Read(b, owner, s.tables())
 }
 
 // New returns a state without people, to Read into. A co-op begins with Found.

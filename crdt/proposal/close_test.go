@@ -300,7 +300,7 @@ func TestReadWhatWasWritten(t *testing.T) {
 	w.close(1, w.open(0, proposal.Ordinary))
 	b := w.bytes()
 	again := proposal.New()
-	rest, err := again.Read(append(b, 1, 2, 3))
+	rest, err := again.Read(append(b, 1, 2, 3), nil)
 	if err != nil || len(rest) != 3 {
 		t.Fatalf("Read: %d bytes left, %v", len(rest), err)
 	}
@@ -309,7 +309,7 @@ func TestReadWhatWasWritten(t *testing.T) {
 		t.Errorf("read, and written again, it is something else")
 	}
 	for _, n := range []int{0, 1, len(b) / 2, len(b) - 1} {
-		if _, err := proposal.New().Read(b[:n]); err == nil {
+		if _, err := proposal.New().Read(b[:n], nil); err == nil {
 			t.Errorf("read %d of %d bytes without an error", n, len(b))
 		}
 	}

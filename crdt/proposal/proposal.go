@@ -200,8 +200,10 @@ func (s *State) Clone() *State {
 func (s *State) WriteTo(w io.Writer) (int64, error) { return table.Write(w, s.tables()) }
 
 // Read fills an empty state from what WriteTo wrote and returns the bytes
-// behind it. An error means that the cache is damaged and must be thrown away.
-func (s *State) Read(b []byte) (rest []byte, err error) { return table.Read(b, s.tables()) }
+// behind it. An error means that the cache is damaged and must be thrown away. For the owner see table.Table.Read.
+func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
+	return table.Read(b, owner, s.tables())
+}
 
 // Electorate returns who may vote on a proposal with these effects if it is
 // opened now, sorted: the members, without who is to be expelled. It must not be changed.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"runtime"
 	"sync/atomic"
 
 	"coop/crdt/record"
@@ -20,14 +21,34 @@ const few = 16
 // endLen is the length of the number that says where a row ends, in bytes.
 const endLen = 8
 
+// stride is how many rows make a part. A search keeps the first key of each part that it looks at, and no other: so to
+// add rows to a large table does not bring the old ones into the heap.
+const stride = 32
+
+// small is up to how many rows a search keeps all that it looks at: those of members are asked for again and again.
+const small = 4096
+
+// codec reads the rows of one type of table.
+type codec struct {
+	row func([]byte) (i item, rest []byte, err error)
+	key func([]byte) (key any, err error) // of a row
+}
+
 // kept are encoded rows, in the order of their keys. They never change, and any goroutine may read them.
 type kept struct {
 	rows, ends []byte
-	decode     func(row []byte) (i item, rest []byte, err error)
-	decoded    []atomic.Pointer[item]
+	owner      any // of their memory
+	decode     codec
+	parts      []atomic.Pointer[part]
 }
 
-func (k *kept) len() int { return len(k.decoded) }
+// part is what was decoded of some rows.
+type part struct {
+	first any // key
+	rows  [stride]atomic.Pointer[item]
+}
+
+func (k *kept) len() int { return len(k.ends) / endLen }
 
 // begin returns where a row begins, or the last one ends.
 func (k *kept) begin(at int) uint64 {
@@ -37,16 +58,45 @@ func (k *kept) begin(at int) uint64 {
 	return binary.LittleEndian.Uint64(k.ends[(at-1)*endLen:])
 }
 
+func (k *kept) part(no int) *part {
+	if k.parts[no].Load() == nil {
+		k.parts[no].CompareAndSwap(nil, &part{first: k.decodeKey(no * stride)})
+	}
+	return k.parts[no].Load()
+}
+
 func (k *kept) item(at int) item {
-	if i := k.decoded[at].Load(); i != nil {
+	decoded := &k.part(at / stride).rows[at%stride]
+	if i := decoded.Load(); i != nil {
 		return *i
 	}
-	i, _, err := k.decode(k.rows[k.begin(at):])
-	if err != nil {
+	i, _, err := k.decode.row(k.rows[k.begin(at):])
+	k.wasRead(err)
+	decoded.Store(&i)
+	return i
+}
+
+func (k *kept) key(at int) any {
+	switch p := k.part(at / stride); {
+	case at%stride == 0:
+		return p.first
+	case k.len() <= small || p.rows[at%stride].Load() != nil:
+		return k.item(at).key
+	}
+	return k.decodeKey(at)
+}
+
+func (k *kept) decodeKey(at int) any {
+	key, err := k.decode.key(k.rows[k.begin(at):])
+	k.wasRead(err)
+	return key
+}
+
+// wasRead ends each look at the bytes: until then their owner must live.
+func (k *kept) wasRead(err error) {
+	if runtime.KeepAlive(k); err != nil {
 		panic("table: a cache that was found whole is damaged: " + err.Error())
 	}
-	k.decoded[at].Store(&i)
-	return i
 }
 
 // encode hands out all rows in order, in runs: one that was changed, or those that are kept from one place up to
@@ -77,6 +127,7 @@ func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 		}
 	}
 	k := t.kept
+	defer k.wasRead(nil)
 	if _, cache := w.(Cache); !cache || t.len <= few {
 		write(record.Marshal(t.len))
 		t.encode(write, func(from, to int) { write(k.rows[k.begin(from):k.begin(to)]) })
@@ -110,30 +161,34 @@ func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 // Read fills an empty table from what WriteTo wrote and returns the bytes
 // behind it. It is for caches this node wrote itself: an error means that the
 // cache is damaged and must be thrown away. What was written to a Cache is not looked through: a checksum must have
-// shown it whole, and it must not change while the table or a Clone is used.
-func (t Table[K, V]) Read(b []byte) (rest []byte, err error) {
-	rest, err = t.tree.read(b, func(b []byte) (item, []byte, error) {
+// shown it whole, and it must not change while the owner can be reached. The table and its Clones hold on to that.
+func (t Table[K, V]) Read(b []byte, owner any) (rest []byte, err error) {
+	rest, err = t.tree.read(b, owner, codec{row: func(b []byte) (item, []byte, error) {
 		p := new(pair[K, V])
 		rest, err := record.UnmarshalFirst(b, p)
 		return p.item(), rest, err
-	})
+	}, key: func(b []byte) (any, error) {
+		k := new(K)
+		_, err := record.UnmarshalFirst(b[1:], k) // behind the head of the pair
+		return k, err
+	}})
 	if err != nil {
 		return nil, fmt.Errorf("table: %w", err)
 	}
 	return rest, nil
 }
 
-func (t *tree) read(b []byte, decode func([]byte) (item, []byte, error)) (rest []byte, err error) {
+func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) {
 	var n int32
 	if b, err = record.UnmarshalFirst(b, &n); err != nil {
 		return nil, err
 	}
 	if n < 0 {
-		return t.keep(b, -int(n), decode)
+		return t.keep(b, -int(n), owner, decode)
 	}
 	for range n {
 		var i item
-		if i, b, err = decode(b); err != nil {
+		if i, b, err = decode.row(b); err != nil {
 			return nil, err
 		}
 		t.own().Load(i)
@@ -145,16 +200,16 @@ func (t *tree) read(b []byte, decode func([]byte) (item, []byte, error)) (rest [
 }
 
 // keep takes so many rows as they are. The first shows whether they are of the right type.
-func (t *tree) keep(b []byte, n int, decode func([]byte) (item, []byte, error)) (rest []byte, err error) {
+func (t *tree) keep(b []byte, n int, owner any, decode codec) (rest []byte, err error) {
 	if n <= few || n > len(b)/endLen {
 		return nil, errors.New("its ends are cut off")
 	}
-	k := &kept{ends: b[:n*endLen], decode: decode, decoded: make([]atomic.Pointer[item], n)}
+	k := &kept{ends: b[:n*endLen], owner: owner, decode: decode, parts: make([]atomic.Pointer[part], (n-1)/stride+1)}
 	if b = b[n*endLen:]; k.begin(n) > uint64(len(b)) {
 		return nil, errors.New("its rows are cut off")
 	}
 	k.rows, rest = b[:k.begin(n)], b[k.begin(n):]
-	if _, _, err := decode(k.rows); err != nil {
+	if _, _, err := decode.row(k.rows); err != nil {
 		return nil, err
 	}
 	t.kept, t.len = k, n
@@ -162,9 +217,9 @@ func (t *tree) keep(b []byte, n int, decode func([]byte) (item, []byte, error)) 
 }
 
 // Read fills empty tables from what Write wrote and returns the bytes behind them.
-func Read(b []byte, tables []Any) (rest []byte, err error) {
+func Read(b []byte, owner any, tables []Any) (rest []byte, err error) {
 	for _, t := range tables {
-		if b, err = t.Read(b); err != nil {
+		if b, err = t.Read(b, owner); err != nil {
 			return nil, err
 		}
 	}

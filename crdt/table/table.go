@@ -105,7 +105,7 @@ func (t Table[K, V]) WriteTo(w io.Writer) (n int64, err error) { return t.tree.w
 // done to each of them.
 type Any interface {
 	io.WriterTo
-	Read([]byte) (rest []byte, err error)
+	Read(b []byte, owner any) (rest []byte, err error)
 	begin()
 	part(into *tree)
 }

@@ -129,7 +129,7 @@ func TestModel(t *testing.T) {
 					b = &bytes.Buffer{}
 					tables[i].WriteTo(table.Cache{Writer: b})
 				}
-				rest, err := again.Read(append(b.Bytes(), 9, 9))
+				rest, err := again.Read(append(b.Bytes(), 9, 9), nil)
 				if err == nil && !bytes.Equal(write(t, again), write(t, tables[i])) {
 					t.Fatalf("what was read writes other bytes")
 				}
@@ -288,7 +288,7 @@ func TestReadDamaged(t *testing.T) {
 	tb, want := fill(20)
 	good := write(t, tb)
 	for i := range good {
-		if _, err := newTable().Read(good[:i]); err == nil {
+		if _, err := newTable().Read(good[:i], nil); err == nil {
 			t.Errorf("cut off at %d: accepted", i)
 		}
 		for _, c := range []byte{0, 1, 0x80, 0xf6, 0xff, good[i] ^ 1, good[i] ^ 0x20} {
@@ -312,12 +312,12 @@ func TestReadDamaged(t *testing.T) {
 		{"null for a value", append(append([]byte{1, 0x82, 0x58, 32}, make([]byte, 32)...), 0x61, 'a')},
 	}
 	for _, tt := range tests {
-		if _, err := newTable().Read(tt.in); err == nil {
+		if _, err := newTable().Read(tt.in, nil); err == nil {
 			t.Errorf("%s: accepted", tt.name)
 		}
 	}
 	again := newTable()
-	if rest, err := again.Read(good); err != nil || len(rest) != 0 {
+	if rest, err := again.Read(good, nil); err != nil || len(rest) != 0 {
 		t.Fatalf("undamaged: %x left, %v", rest, err)
 	}
 	check(t, again, want)
@@ -336,7 +336,7 @@ func readOrRefuse(t fataler, b []byte) {
 		return // written to a Cache: a checksum answers for that
 	}
 	tb := newTable()
-	rest, err := tb.Read(b)
+	rest, err := tb.Read(b, nil)
 	if err != nil {
 		return
 	}
@@ -346,7 +346,7 @@ func readOrRefuse(t fataler, b []byte) {
 	}
 	check(t, tb, m)
 	again := newTable()
-	if _, err := again.Read(write(t, tb)); err != nil || len(rest) > len(b) {
+	if _, err := again.Read(write(t, tb), nil); err != nil || len(rest) > len(b) {
 		t.Fatalf("%x: what was read cannot be read again: %v", b, err)
 	}
 	check(t, again, m)
@@ -427,7 +427,7 @@ func TestCacheCost(t *testing.T) {
 	tb.WriteTo(table.Cache{Writer: &b})
 	allocs := testing.AllocsPerRun(3, func() {
 		again := newTable()
-		if _, err := again.Read(b.Bytes()); err != nil || !again.Has(idOf(7)) {
+		if _, err := again.Read(b.Bytes(), nil); err != nil || !again.Has(idOf(7)) {
 			t.Fatal(err)
 		}
 	})
@@ -435,11 +435,53 @@ func TestCacheCost(t *testing.T) {
 		t.Errorf("%v allocations", allocs)
 	}
 	for _, cut := range []int{3, 1000, b.Len() - 1} {
-		if _, err := newTable().Read(b.Bytes()[:cut]); err == nil {
+		if _, err := newTable().Read(b.Bytes()[:cut], nil); err == nil {
 			t.Errorf("cut off at %d: accepted", cut)
 		}
 	}
-	if _, err := table.New[record.ID, bool]().Read(b.Bytes()); err == nil {
+	if _, err := table.New[record.ID, bool]().Read(b.Bytes(), nil); err == nil {
 		t.Error("rows of another type are accepted")
+	}
+}
+
+// counted is a value that counts how often one was decoded.
+type counted struct{}
+
+var decoded int
+
+func (counted) MarshalCBOR() ([]byte, error) { return []byte{0}, nil }
+func (*counted) UnmarshalCBOR([]byte) error  { decoded++; return nil }
+
+// TestLargeCache: in a large table each key has its place, and to put rows between the others decodes none of those.
+func TestLargeCache(t *testing.T) {
+	const rows = 5003
+	key := func(n int) record.ID { return record.ID{byte(n >> 8), byte(n)} }
+	tb, again := table.New[record.ID, counted](), table.New[record.ID, counted]()
+	for i := range rows {
+		tb.Put(key(2*i+1), counted{})
+	}
+	var b bytes.Buffer
+	tb.WriteTo(table.Cache{Writer: &b})
+	if _, err := again.Read(b.Bytes(), nil); err != nil {
+		t.Fatal(err)
+	}
+	more := again.Clone()
+	decoded = 0
+	for n := range 2*rows + 1 {
+		more.Put(key(n), counted{})
+	}
+	if more.WriteTo(table.Cache{Writer: io.Discard}); decoded > 0 || more.Len() != 2*rows+1 {
+		t.Errorf("%d rows were decoded, and there are %d", decoded, more.Len())
+	}
+	for n := range 2 * rows {
+		if again.Has(key(n)) != (n%2 == 1) {
+			t.Fatalf("it is wrong about %d", n)
+		}
+		for next := range again.From(key(n)) {
+			if next != key(n|1) {
+				t.Fatalf("from %d it goes on with %x", n, next[:2])
+			}
+			break
+		}
 	}
 }

@@ -1,6 +1,10 @@
 package table
 
-import "github.com/tidwall/btree"
+import (
+	"sort"
+
+	"github.com/tidwall/btree"
+)
 
 // item is what the tree holds: a pointer to a row's key, and one to the row. Without a row it says that the key was
 // deleted from what is kept.
@@ -57,14 +61,25 @@ func (t *tree) get(k any) (any, bool) {
 
 // search returns the place of the first row that is kept and is not less than a key, and whether it has that key.
 func (t *tree) search(k any) (at int, found bool) {
-	for end := t.kept.len(); at < end; {
-		if mid := (at + end) / 2; t.changed.Less(t.kept.item(mid), item{key: k}) {
-			at = mid + 1
-		} else {
+	behind := func(at int) bool { return t.changed.Less(item{key: k}, item{key: t.kept.key(at)}) }
+	no := sort.Search(len(t.kept.parts), func(no int) bool { return behind(no * stride) }) - 1
+	if no < 0 {
+		return 0, false
+	}
+	at = no * stride
+	last := item{key: t.kept.key(at)} // of those that are not behind k
+	for end := min(at+stride, t.kept.len()); at+1 < end; {
+		mid := (at + end) / 2
+		if i := (item{key: t.kept.key(mid)}); t.changed.Less(item{key: k}, i) {
 			end = mid
+		} else {
+			at, last = mid, i
 		}
 	}
-	return at, at < t.kept.len() && !t.changed.Less(item{key: k}, t.kept.item(at))
+	if t.changed.Less(last, item{key: k}) {
+		return at + 1, false
+	}
+	return at, true
 }
 
 //go:noinline

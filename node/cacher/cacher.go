@@ -4,12 +4,16 @@ package cacher
 
 import (
 	"cmp"
+	"errors"
 	"io"
 	"log/slog"
+	"runtime"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/record"
 	"coop/node/keys"
 	"coop/node/store"
 	"coop/sync/replica"
@@ -20,18 +24,20 @@ const (
 	// to fold again. It grows with what is held, so that a long catch-up does not write everything again and again.
 	uncachedLeast = 2000
 
-	quietFor     = time.Second // no record must have come for so long before they are cached
-	busyMost     = time.Minute // so long that is waited for at most
-	uncachedMost = 100_000     // records, which a start folds in seconds: with more it is not waited for
-
-	// heapLeast is how many records the co-op may have in the heap before it goes on from its caches: some 40 MB. It
-	// grows with what is held, for a cache that was gone on from takes its room on the disk until the program ends.
-	heapLeast = 20_000
+	quietFor = time.Second // no record must have come for so long before they are cached
+	busyMost = time.Minute // so long that is waited for at most
 
 	// unsavedShare: a node that stops leaves one in so many records out of the caches rather than write those anew.
 	// Else each command would write hundreds of megabytes in a large co-op.
 	unsavedShare = 1000
 )
+
+// heapMost returns how many records a co-op may have in the heap, at 3 to 6 kB each, beside so many that it reads from
+// its caches. Then it goes on from new ones; a quiet one does at half. The number grows slowly, for each time all is
+// written anew: a million records take 25 times.
+func heapMost(kept int) int { return max(heapLeast, kept/32) }
+
+var heapLeast = 40_000 // tests have fewer
 
 // Cacher is that of one node. When it writes, all that the co-op holds must be stored.
 type Cacher struct {
@@ -43,18 +49,67 @@ type Cacher struct {
 	Covers int // records that the caches have; 0: they are of no use
 
 	replica *replica.Replica
+	files   *files    // that the co-op reads
 	kept    int       // records that the co-op reads from a cache
 	failed  bool      // the last save
 	owed    time.Time // since when something is; zero: nothing
 	came    time.Time // when the last records did; by the time that has passed, whatever the node's clock says
 }
 
-// Restore has the co-op go on from the store, and from its caches as far as they go.
-func (c *Cacher) Restore() (err error) {
-	c.Covers, err = c.Coop.Restore(coop.Stored{Load: c.Load, Records: c.Store.Count(),
-		Anchors: c.Home.Secrets().Kept.Anchors, Graph: c.Store.Cache(store.Graph), Fold: c.Store.Cache(store.Fold)})
-	c.kept = c.Covers
+// files are the caches as they were at some time.
+type files struct{ graph, fold []byte }
+
+// retire gives up their memory, and their room on the disk, once no state reads them any more.
+func (f *files) retire() {
+	runtime.AddCleanup(f, func(was files) { store.Release(was.graph); store.Release(was.fold) }, *f)
+	debug.FreeOSMemory() // an idle program collects only every two minutes
+}
+
+// Restore has the co-op go on from the store, and from its caches as far as they go. Where they lack much, it writes
+// them first.
+func (c *Cacher) Restore() error {
+	s := coop.Stored{Records: c.Store.Count(), Anchors: c.Home.Secrets().Kept.Anchors}
+	s.Most = 2 * heapMost(s.Records) // a crash leaves less
+	err := c.restore(s)
+	if errors.Is(err, coop.ErrMany) {
+		c.cacheInSteps(s.Anchors)
+		s.Most = 0
+		err = c.restore(s)
+	}
 	return err
+}
+
+func (c *Cacher) restore(s coop.Stored) error {
+	f := &files{c.Store.Cache(store.Graph), c.Store.Cache(store.Fold)}
+	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph, f.fold, f
+	covers, err := c.Coop.Restore(s)
+	if err == nil {
+		c.Covers, c.kept, c.files, f = covers, covers, f, c.files
+	}
+	if f != nil {
+		f.retire()
+	}
+	return err
+}
+
+// cacheInSteps folds the store as its records came, and caches each step. It does without the stored anchors, for with
+// them nothing is final before they are held. So it ends where it comes to other anchors or other bodies than the home
+// has, and where a cache is of no use. What it leaves undone is folded at once.
+func (c *Cacher) cacheInSteps(stored []record.ID) {
+	for done := 0; done < c.Store.Count(); done = c.Covers {
+		c.Log.Info("reading all records", "done", done, "of", c.Store.Count())
+		if c.restore(coop.Stored{Records: min(done+heapMost(done), c.Store.Count())}) != nil || c.Covers < done {
+			return
+		}
+		c.Coop.Changed() // lets the minutes catch up
+		reached := c.Coop.Minutes().Anchors()
+		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
+			return
+		}
+		if c.save(); c.failed {
+			return
+		}
+	}
 }
 
 const allowancesCache = "allowances"
@@ -70,8 +125,9 @@ func (c *Cacher) Came() { c.came = time.Now() }
 
 func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.Covers }
 
-// heavy reports whether the co-op had better go on from its caches.
-func (c *Cacher) heavy() bool { return c.Coop.History().Len()-c.kept >= max(heapLeast, c.kept/2) }
+// heavy reports whether the co-op had better go on from its caches; full, that it must.
+func (c *Cacher) heavy() bool { return c.Coop.History().Len()-c.kept >= heapMost(c.kept)/2 }
+func (c *Cacher) full() bool  { return c.Coop.History().Len()-c.kept >= heapMost(c.kept) }
 
 // Due returns in how long SeeTo is to be called; false if nothing is owed.
 func (c *Cacher) Due() (in time.Duration, owed bool) {
@@ -82,7 +138,7 @@ func (c *Cacher) Due() (in time.Duration, owed bool) {
 	case c.owed.IsZero():
 		c.owed = time.Now()
 	}
-	if c.uncached() >= max(uncachedMost, c.Covers/2) {
+	if c.full() {
 		return 0, true
 	}
 	return c.patience(), true
@@ -92,15 +148,14 @@ func (c *Cacher) patience() time.Duration {
 	return min(quietFor-time.Since(c.came), busyMost-time.Since(c.owed))
 }
 
-// SeeTo does what is due. An error is that of Restore.
+// SeeTo does what is due. An error is that of coop.Restore.
 func (c *Cacher) SeeTo() (err error) {
 	if c.uncached() > 0 {
 		c.save()
 	}
-	if c.heavy() && c.patience() <= 0 {
+	if c.heavy() {
 		if !c.failed {
-			err = c.Restore()
-			debug.FreeOSMemory() // an idle program collects only every two minutes
+			err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
 		}
 		c.kept = c.Coop.History().Len() // also where it did not work: that is not tried again at once
 	}

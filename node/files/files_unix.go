@@ -52,11 +52,14 @@ func SyncDir(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-// Map returns the first bytes of a file without reading them. They stay until the program ends, whatever becomes of the
+// Map returns the first bytes of a file without reading them. They stay until Unmap, whatever becomes of the
 // file's name.
 func Map(f *os.File, n int) ([]byte, error) {
 	return syscall.Mmap(int(f.Fd()), 0, n, syscall.PROT_READ, syscall.MAP_SHARED)
 }
+
+// Unmap ends what Map returned: to read it then ends the program. Other bytes are left as they are.
+func Unmap(b []byte) { _ = syscall.Munmap(b) }
 
 func rename(from, to string) error { return os.Rename(from, to) }
 

@@ -86,3 +86,6 @@ func unname(f *os.File) (*os.File, error) {
 
 // Map fails: a file that is mapped could be neither replaced nor deleted.
 func Map(*os.File, int) ([]byte, error) { return nil, errors.ErrUnsupported }
+
+// Unmap does nothing.
+func Unmap([]byte) {}

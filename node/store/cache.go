@@ -138,7 +138,7 @@ func (w sparing) Write(b []byte) (int, error) {
 }
 
 // Cache returns a cache, nil if there is none or it is damaged. It must not be changed, and begins at a multiple of 8.
-// Of a large one only what is looked at takes memory. It stays valid, and on the disk, until the program ends.
+// Of a large one only what is looked at takes memory. It stays valid, and on the disk, until Release.
 func (s *Store) Cache(name string) []byte {
 	f, err := os.Open(s.cachePath(name))
 	if err != nil {
@@ -168,6 +168,9 @@ func (s *Store) Cache(name string) []byte {
 	}
 	return b
 }
+
+// Release gives up what Cache returned. Nobody may read it any more.
+func Release(cache []byte) { files.Unmap(cache) }
 
 // DeleteCache deletes a cache for good; it may be absent.
 func (s *Store) DeleteCache(name string) error {

@@ -53,6 +53,7 @@ type Node struct {
 	forgotten []*record.Record // of a device of a liar, with its card
 	then      *coop.State      // what that device knows
 	caches    coop.Stored      // but for those nothing is in it
+	graph     []byte           // that goOn used last
 	card      []byte
 	places    []wire.AddrList // where nodes said that they are
 	invite    *member.Invite
@@ -118,6 +119,10 @@ func (n *Node) goOn(stored int) {
 	if _, err := n.coop.Restore(s); err != nil {
 		n.w.fail(RuleRefold, "%s cannot go on from its caches: %v", n.name, err)
 	}
+	for i := range n.graph { // a real node unmaps it: nobody may still read it
+		n.graph[i] = 0xff
+	}
+	n.graph = s.Graph
 }
 
 func cached(c *coop.Coop) coop.Stored {

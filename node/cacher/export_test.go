@@ -1,0 +1,6 @@
+package cacher
+
+// Step is how many records the heap may have in these tests.
+const Step = 100
+
+func init() { heapLeast = Step }
