@@ -89,7 +89,7 @@ func InviteOf(home *keys.Home) (*member.Invite, error) {
 func (n *Node) Knocks() string { return n.cfg.Home.Window().Coop }
 
 // Look returns what a home knows on which no node runs. What is said as Known is that of the
-// co-op that it was in or was invited to.
+// co-op that it was in or was invited to. It writes nothing but caches.
 func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err error) {
 	n, err := read(Config{Home: home, Store: s, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return now }})

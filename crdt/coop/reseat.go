@@ -1,7 +1,6 @@
 package coop
 
 import (
-	"maps"
 	"math"
 	"slices"
 
@@ -10,6 +9,7 @@ import (
 	"coop/crdt/minutes"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/table"
 )
 
 // course is one course of the minutes, and what the acts in it have made of the
@@ -27,24 +27,25 @@ type course struct {
 	took   []record.ID // acts that were final on the course below, behind where this one goes on,
 	tookTo history.Ref // up to this leader
 
-	asOf      map[history.Ref]*Acts // behind committed leaders, as far as somebody asked
-	voters    map[history.Ref]int   // how many members there were behind committed leaders, as far as they were folded
-	judged    history.Ref           // the last leader when the re-seatings of this course were judged,
-	judgedBy  int                   // how many records of tellers were counted,
-	judgedAll int                   // and how many re-seatings there were
+	asOf      map[history.Ref]*Acts         // behind committed leaders, as far as somebody asked
+	voters    table.Table[history.Ref, int] // how many members there are behind each leader that changed it
+	judged    history.Ref                   // the last leader when the re-seatings of this course were judged,
+	judgedBy  int                           // how many records of tellers were counted,
+	judgedAll int                           // and how many re-seatings there were
 }
 
 // reseat is a re-seating that is held.
 type reseat struct {
 	member.Reseat
-	ref     history.Ref
-	id      record.ID
-	device  record.Key
-	good    map[record.ID]bool // verdicts on its signatures, as far as they mattered
-	signers []record.ID        // who count
-	why     error              // it does not count on the course it was judged on; nil: it does
-	began   bool               // see takenUp
-	copied  bool               // one with its terms and a greater id has begun
+	ref      history.Ref
+	id       record.ID
+	device   record.Key
+	good     map[record.ID]bool // verdicts on its signatures, as far as they mattered
+	signers  []record.ID        // who count
+	why      error              // it does not count on the course it was judged on; nil: it does
+	judgedAt []history.Ref      // the leaders behind which it took the state to judge it
+	began    bool               // see takenUp
+	copied   bool               // one with its terms and a greater id has begun
 }
 
 // Reseating is a re-seating for people.
@@ -61,9 +62,27 @@ type Reseating struct {
 }
 
 func newCourse(m *minutes.Minutes, begins *Acts) *course {
-	return &course{minutes: m, minuted: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
-		judged: history.None, tookTo: history.None,
-		voters: map[history.Ref]int{m.Last(): len(begins.People.Voters())}}
+	l := &course{minutes: m, minuted: begins, opening: begins.clone(), asOf: map[history.Ref]*Acts{},
+		judged: history.None, tookTo: history.None, voters: table.New[history.Ref, int]()}
+	l.countVoters()
+	return l
+}
+
+// countVoters notes how many members there are behind the last leader. What it noted of leaders that were taken back
+// may stay: each that follows is compared with it.
+func (l *course) countVoters() {
+	if last, n := l.minutes.Last(), len(l.minuted.People.Voters()); l.voters.Len() == 0 || l.votersAt(last) != n {
+		l.voters.Put(last, n)
+	}
+}
+
+// votersAt returns how many members there were behind one of its leaders. Each has those before in its past, and so a
+// later place.
+func (l *course) votersAt(leader history.Ref) int {
+	for _, n := range l.voters.Down(leader) {
+		return n
+	}
+	return 0
 }
 
 // id names a course by the re-seating that began it; zero: the founding did.
@@ -163,7 +182,6 @@ func (c *Coop) settleCourse(l *course) (moved, taken bool) {
 		l.minuted = l.opening.clone()
 		l.minutes.Rewind()
 		clear(l.asOf)
-		clear(l.voters)
 		l.judged = history.None
 		for range to {
 			c.foldNext(l)
@@ -189,7 +207,7 @@ func (c *Coop) foldNext(l *course) bool {
 		c.apply(l.minuted, &waiting{ref: ref})
 	}
 	l.records += len(b.Records)
-	l.voters[b.Leader] = len(l.minuted.People.Voters())
+	l.countVoters()
 	if after := l.minuted.People.Tellers; !slices.Equal(before, after) {
 		l.minutes.Seat(after)
 	}
@@ -260,7 +278,7 @@ func (c *Coop) judge(l *course, r *reseat) error {
 // record: else old tellers who have, and go on, would void it when the co-op has grown.
 // What is costly comes last: it takes so many members to get there.
 func (c *Coop) judgeTerms(l *course, r *reseat) error {
-	r.signers = nil
+	r.signers, r.judgedAt = nil, nil
 	after := c.find(r.After)
 	if _, ok := l.minutes.Place(after); !ok {
 		return reason.New("reseat/no-leader", r.After)
@@ -281,9 +299,10 @@ func (c *Coop) judgeTerms(l *course, r *reseat) error {
 			good++
 		}
 	}
-	if err := few("reseat/few-signed", good, c.votersAt(l, end)); err != nil {
+	if err := few("reseat/few-signed", good, l.votersAt(end)); err != nil {
 		return err
 	}
+	r.judgedAt = append(r.judgedAt, end)
 	now := c.stateAt(l, end).People
 	for _, s := range r.Sigs {
 		if now.Consents(s.Member, s.Key) && c.signed(r, s) {
@@ -293,6 +312,7 @@ func (c *Coop) judgeTerms(l *course, r *reseat) error {
 	if err := few("reseat/few-signed", len(r.signers), len(now.Voters())); err != nil {
 		return err
 	}
+	r.judgedAt = append(r.judgedAt, after)
 	then := c.stateAt(l, after).People
 	n := 0
 	for _, who := range r.signers {
@@ -349,17 +369,6 @@ func (c *Coop) stateAt(l *course, leader history.Ref) *Acts {
 	}
 	l.asOf[leader] = again.minuted
 	return again.minuted
-}
-
-// votersAt returns how many members there were behind one of the leaders of a course.
-func (c *Coop) votersAt(l *course, leader history.Ref) int {
-	if _, ok := l.voters[leader]; !ok {
-		again := c.again(l)
-		for c.foldNext(again) {
-		}
-		maps.Copy(l.voters, again.voters)
-	}
-	return l.voters[leader]
 }
 
 // again returns a course with nothing folded yet.

@@ -76,6 +76,7 @@ func (d *desk) everywhere() {
 	bare, _ := restore(t, d.held, coop.Stored{}, d.c.Minutes().Anchors())
 	equal(t, "state from the stored anchors", bare.State().Digest(), want.Digest())
 	d.refilled()
+	d.startsWarm()
 	equal(t, "snapshot from the stored anchors", bytes.Equal(cachedTables(t, bare), cachedTables(t, d.c)), true)
 	_, audited, err := coop.Audit(d.c.Evidence("ledger"))
 	if err != nil {
@@ -148,6 +149,17 @@ func TestReseat(t *testing.T) {
 	ana.placed()
 }
 
+// startsWarm holds that a start with caches folds no course from the founding on, whatever re-seatings there are.
+func (d *desk) startsWarm() {
+	t, s, founded := d.w.t, cached(d.c), false
+	t.Helper()
+	s.Records, s.Load = len(d.held), func(ref history.Ref) *record.Record { founded = founded || ref == 0; return d.held[ref] }
+	c, _, err := coop.Restore(s)
+	if founded = false; err != nil || c.State() == nil || founded {
+		t.Errorf("a start folds from the founding on: %v", err)
+	}
+}
+
 // refilled holds that a node whose store was lost comes to what a desk shows, wherever it stops and starts meanwhile.
 func (d *desk) refilled() {
 	t, anchors := d.w.t, d.c.Minutes().Anchors()
@@ -168,6 +180,9 @@ func (d *desk) refilled() {
 			if err != nil || c.State().Digest() != d.c.State().Digest() {
 				t.Fatalf("behind its %s start with %d of %d records: another state, %v", start, had, len(d.held), err)
 			}
+		}
+		if c, _ := restore(t, d.held, s, anchors); c.State().Digest() != d.c.State().Digest() {
+			t.Fatalf("killed with all records and the caches of %d: another state", had)
 		}
 	}
 }

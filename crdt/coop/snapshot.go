@@ -21,7 +21,7 @@ import (
 
 // snapshotVersion changes whenever the form or the meaning of a snapshot does, also of what lies in it as in
 // memory: one of another version is folded anew.
-const snapshotVersion = 20
+const snapshotVersion = 21
 
 // snapshotHead is what stands before the tables of a snapshot.
 type snapshotHead struct {
@@ -50,11 +50,49 @@ func (c *Coop) SaveFold(w io.Writer) {
 	}
 	w = table.Cache{Writer: w}
 	for _, l := range c.courses {
-		l.minuted.writeTo(w)
-		l.opening.writeTo(w)
+		c.saveCourse(w, l)
 	}
 	table.Write(w, c.contents.tables())
 	c.library.WriteTo(w)
+}
+
+// saveCourse writes the states of a course, and all that its re-seatings are judged by: else each start would fold the
+// course again from its beginning.
+func (c *Coop) saveCourse(w io.Writer, l *course) {
+	var earlier []history.Ref
+	for _, r := range c.reseats[l.id()] {
+		earlier = append(earlier, r.judgedAt...)
+	}
+	slices.Sort(earlier)
+	earlier = slices.DeleteFunc(slices.Compact(earlier), func(at history.Ref) bool { return at == l.minutes.Last() })
+	l.minuted.writeTo(w)
+	l.opening.writeTo(w)
+	write(w, l.voters)
+	w.Write(record.Marshal(earlier))
+	for _, leader := range earlier {
+		c.stateAt(l, leader).writeTo(w)
+	}
+}
+
+// readCourse reads what saveCourse wrote.
+func readCourse(m *minutes.Minutes, b []byte, owner any) (l *course, rest []byte, err error) {
+	minuted, b, err := readActs(b, owner)
+	if err != nil {
+		return nil, nil, err
+	}
+	l = newCourse(m, minuted)
+	l.voters = table.New[history.Ref, int]()
+	var earlier []history.Ref
+	if l.opening, b, err = readActs(b, owner); err == nil {
+		b, err = l.voters.Read(b, owner)
+	}
+	if err == nil {
+		b, err = record.UnmarshalFirst(b, &earlier)
+	}
+	for i := 0; err == nil && i < len(earlier); i++ {
+		l.asOf[earlier[i]], b, err = readActs(b, owner)
+	}
+	return l, b, err
 }
 
 // SaveGraph is SaveFold for the history: with that, Restore need not read every record.
@@ -117,7 +155,8 @@ func sample(records int, id func(history.Ref) record.ID) (ids []record.ID) {
 }
 
 // Restore rebuilds a co-op. What the caches lack, or all where they are seen not to fit, is admitted and folded anew.
-// Restored are as many records as both cover. An error is ErrMany, or that of a record which cannot be admitted.
+// Restored are as many records as both cover, also with ErrMany. Another error is that of a record which cannot be
+// admitted.
 func Restore(s Stored) (c *Coop, restored int, err error) {
 	c = &Coop{}
 	restored, err = c.Restore(s)
@@ -143,15 +182,14 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	c.on(s.graph(), s.Load)
 	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
 	c.stored = anchors
-	if s.lacksMany(graphed) {
-		return 0, ErrMany
-	}
-	for ref := graphed; ref < s.Records; ref++ {
+	for ref := graphed; ref < s.Records && !s.lacksMany(graphed); ref++ {
 		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
 			return 0, err
 		}
 	}
-	if c.h.Len() == 0 {
+	if c.h.Len() == 0 && s.lacksMany(0) {
+		return 0, ErrMany
+	} else if c.h.Len() == 0 {
 		return 0, nil
 	}
 	for _, ref := range c.h.OfKind(member.KindDeviceAdd) {
@@ -161,7 +199,7 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 		c.note(ref)
 	}
 	if restored, err = c.resume(s.Fold, s.Owner, anchors); s.lacksMany(restored) {
-		return 0, ErrMany
+		return restored, ErrMany
 	} else if err != nil {
 		if err := c.begin(load(0), anchors); err != nil {
 			return 0, err
@@ -195,6 +233,10 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	if len(anchors) > len(known) || !slices.Equal(anchors, known[:len(anchors)]) {
 		return 0, errors.New("snapshot from before an anchor was stored")
 	}
+	late := func(id record.ID) bool { r := c.reseat(id); return r != nil && uint64(r.ref) >= head.Records }
+	if slices.ContainsFunc(known, late) { // see beginAnew
+		return 0, errors.New("snapshot that took a re-seating for a change of tellers")
+	}
 	if b, err = table.Read(b, owner, contents.tables()); err != nil {
 		return 0, err
 	}
@@ -220,12 +262,8 @@ func (c *Coop) readCourses(by []record.ID, b []byte, owner any) (courses []*cour
 	}
 	var below *course
 	for i, m := range orders {
-		var minuted *Acts
-		if minuted, b, err = readActs(b, owner); err != nil {
-			return nil, nil, err
-		}
-		l := newCourse(m, minuted)
-		if l.opening, b, err = readActs(b, owner); err != nil {
+		var l *course
+		if l, b, err = readCourse(m, b, owner); err != nil {
 			return nil, nil, err
 		}
 		if l.by, l.below = c.reseat(by[i]), below; l.by == nil && by[i] != (record.ID{}) {

@@ -69,36 +69,40 @@ func (f *files) retire() {
 // them first.
 func (c *Cacher) Restore() error {
 	s := coop.Stored{Records: c.Store.Count(), Anchors: c.Home.Secrets().Kept.Anchors}
-	s.Most = 2 * heapMost(s.Records) // a crash leaves less
-	err := c.restore(s)
+	if c.Store.Fixed() == nil {
+		s.Most = 2 * heapMost(s.Records) // a crash leaves less
+	}
+	_, err := c.restore(s)
 	if errors.Is(err, coop.ErrMany) {
 		c.cacheInSteps(s.Anchors)
 		s.Most = 0
-		err = c.restore(s)
+		_, err = c.restore(s)
 	}
 	return err
 }
 
-func (c *Cacher) restore(s coop.Stored) error {
+// restore is coop.Restore with the caches as they are now.
+func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 	f := &files{c.Store.Cache(store.Graph), c.Store.Cache(store.Fold)}
 	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph, f.fold, f
-	covers, err := c.Coop.Restore(s)
-	if err == nil {
+	if covers, err = c.Coop.Restore(s); err == nil {
 		c.Covers, c.kept, c.files, f = covers, covers, f, c.files
 	}
 	if f != nil {
 		f.retire()
 	}
-	return err
+	return covers, err
 }
 
 // cacheInSteps folds the store as its records came, and caches each step. It does without the stored anchors, for with
 // them nothing is final before they are held. So it ends where it comes to other anchors or other bodies than the home
 // has, and where a cache is of no use. What it leaves undone is folded at once.
 func (c *Cacher) cacheInSteps(stored []record.ID) {
-	for done := 0; done < c.Store.Count(); done = c.Covers {
-		c.Log.Info("reading all records", "done", done, "of", c.Store.Count())
-		if c.restore(coop.Stored{Records: min(done+heapMost(done), c.Store.Count())}) != nil || c.Covers < done {
+	all := c.Store.Count()
+	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // by a start that was cut short
+	for ; done < all; done = c.Covers {
+		c.Log.Info("reading all records", "done", done, "of", all)
+		if had, err := c.restore(coop.Stored{Records: min(done+heapMost(done), all)}); err != nil || had < done {
 			return
 		}
 		c.Coop.Changed() // lets the minutes catch up
@@ -155,7 +159,7 @@ func (c *Cacher) SeeTo() (err error) {
 	}
 	if c.heavy() {
 		if !c.failed {
-			err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
+			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
 		}
 		c.kept = c.Coop.History().Len() // also where it did not work: that is not tried again at once
 	}

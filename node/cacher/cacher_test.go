@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -37,7 +38,7 @@ func lived(t *testing.T, text string) (p past) {
 		ref, _ := d.Coop.History().Find(id)
 		return d.Load(ref)
 	})
-	for i := range 3 * cacher.Step / 2 {
+	for i := range 5 * cacher.Step / 2 {
 		ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Article ", i)), Text: &text}})
 		ana.Does(wish.OpenProposal{Title: "Flour"})
 	}
@@ -107,6 +108,31 @@ func TestStartInSteps(t *testing.T) {
 	check(t, c.Store.DeleteCache(store.Fold))
 	if check(t, c.Restore()); c.Covers != len(p.records) {
 		t.Error("beside a whole graph all was folded at once")
+	}
+}
+
+// TestStartGoesOn: a start goes on from the steps of one that was cut short.
+func TestStartGoesOn(t *testing.T) {
+	p := lived(t, "")
+	c, _ := p.cacher(t, len(p.records))
+	c.Load = func(ref history.Ref) *record.Record {
+		if ref > 2*cacher.Step {
+			runtime.Goexit()
+		}
+		return p.load(ref)
+	}
+	var cut sync.WaitGroup
+	cut.Go(func() { _ = c.Restore() })
+	cut.Wait()
+	again := 0
+	c.Load = func(ref history.Ref) *record.Record {
+		if ref < cacher.Step {
+			again++
+		}
+		return p.load(ref)
+	}
+	if check(t, c.Restore()); again >= cacher.Step || c.Coop.State().Digest() != p.want.Digest() {
+		t.Errorf("it read %d records of the first step again, or has another state", again)
 	}
 }
 

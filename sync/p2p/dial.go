@@ -265,7 +265,6 @@ func (n *Net) Forget(addrs []string) {
 		delete(n.callees, info.ID)
 		delete(n.told, info.ID)
 		delete(n.met, info.ID)
-		n.dropRelay(info.ID)
 		delete(n.knownIDs, info.ID.String())
 		n.host.Peerstore().ClearAddrs(info.ID)
 		n.makeWay(n.connections.estrange(info.ID))

@@ -223,9 +223,7 @@ func (n *Net) useRelay(s *session) {
 	}
 	for try := 1; !n.tryRelay(s); try++ {
 		if try == relayTries {
-			n.mu.Lock()
-			n.dropRelay(s.peer)
-			n.mu.Unlock()
+			n.noteRelay(s, false)
 			return
 		}
 		select {
@@ -253,6 +251,7 @@ func (n *Net) tryRelay(s *session) bool {
 		n.cfg.Log.Debug("no reservation", "peer", s.peer, "error", err)
 		return false
 	}
+	n.noteRelay(s, true)
 	n.callThrough(s)
 	return true
 }
@@ -260,11 +259,7 @@ func (n *Net) tryRelay(s *session) bool {
 // callThrough notes a relay. Who could not be reached may be now.
 func (n *Net) callThrough(s *session) {
 	n.mu.Lock()
-	if s.relays = true; s.allowed {
-		n.dropRelay(s.peer)
-		n.lastRelays = slices.Insert(n.lastRelays, 0, lastRelay{s.peer, n.relayAt(s)})
-		n.lastRelays = n.lastRelays[:min(len(n.lastRelays), relaysAtOnce)]
-	}
+	s.relays = true
 	n.mu.Unlock()
 	if n.newWays.Allow() {
 		n.hurry(true)
@@ -328,15 +323,24 @@ func (n *Net) LastRelays() []string {
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
+	known := n.known()
 	for _, r := range n.lastRelays {
-		addrs = append(addrs, r.addrs...)
+		if known[r.peer] != nil || n.told[r.peer] != nil { // who is put out is neither
+			addrs = append(addrs, r.addrs...)
+		}
 	}
 	return addrs
 }
 
-// dropRelay has invites name a peer no more. The caller holds n.mu.
-func (n *Net) dropRelay(p peer.ID) {
-	n.lastRelays = slices.DeleteFunc(n.lastRelays, func(r lastRelay) bool { return r.peer == p })
+// noteRelay keeps for LastRelays whether a peer gave this node a reservation.
+func (n *Net) noteRelay(s *session, gave bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	all := slices.DeleteFunc(n.lastRelays, func(r lastRelay) bool { return r.peer == s.peer })
+	if gave {
+		all = append(all, lastRelay{s.peer, n.relayAt(s)})
+	}
+	n.lastRelays = all[max(0, len(all)-relaysAtOnce):]
 }
 
 // hasName reports whether an address has a name in the DNS, which lasts where numbers change.

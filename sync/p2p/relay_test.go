@@ -135,17 +135,21 @@ func TestRelayThatLies(t *testing.T) {
 func TestLastRelays(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
-	bo, chi, at := behind(t, ana, "Bo"), behind(t, ana, "Chi"), ana.net.Addrs()
+	at := ana.net.Addrs()
+	bo, chi := behind(t, ana, "Bo", func(o *options) { o.addrs = at }), behind(t, ana, "Chi")
 	ana.stop()
 	until(t, "Ana is away", func() bool { return bo.net.Relays() == nil && chi.net.Relays() == nil })
 	if got := bo.net.LastRelays(); !slices.Equal(got, at) {
 		t.Errorf("while the relay is away an invite names %q", got)
 	}
-	if chi.net.Forget(at); chi.net.LastRelays() != nil {
-		t.Error("an invite names a relay that was put out")
+	if chi.net.LastRelays() != nil {
+		t.Error("an invite names a relay that is neither remembered nor passed on")
 	}
-	bo.dial(start(t, "Ana"))
-	until(t, "Bo sees that she is none now", func() bool { return bo.net.LastRelays() == nil })
+	back := start(t, "Ana")
+	until(t, "Bo sees that she is none now", func() bool {
+		_ = bo.net.Dial(t.Context(), back.net.Addrs()[0])
+		return bo.net.LastRelays() == nil
+	})
 }
 
 // TestRelayIsOff: nobody carries calls unasked.
