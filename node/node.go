@@ -66,6 +66,8 @@ type Config struct {
 	Log   *slog.Logger
 	Agent string
 
+	Reading func(done, all int) // is told how far a start is that must read very many records; it may be nil
+
 	Unlisted bool // nobody is told where this node is but who is connected to it
 
 	Automerge oracle.Program // runs it in another process; nil: there is none
@@ -207,7 +209,8 @@ type unreadable struct{ error }
 // restore reads the store, and its caches as far as they go.
 func (n *Node) restore() error {
 	n.coop = coop.New(n.load)
-	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load}
+	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
+		Reading: n.cfg.Reading}
 	var refused error
 	if err := cmp.Or(loading(func() { refused = n.cacher.Restore() }), refused); err != nil {
 		return reason.New("home/unreadable", err)

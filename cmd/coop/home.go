@@ -183,6 +183,7 @@ func (t *terminal) openParts(dir string, fixed fixing) (p parts, err error) {
 	cfg := node.Config{
 		Home: p.home, Store: p.store, Now: t.now, Log: t.logger(), Agent: "coop " + version,
 		StagedMost: t.staging << 20, PhotosMost: t.photos << 20, Unlisted: t.unlisted,
+		Reading: func(done, all int) { t.note("  reading all records, which is needed once: %d of %d", done, all) },
 	}
 	if self, err := os.Executable(); err == nil { // else documents are neither compared nor exported
 		cfg.Automerge = oracle.Run(self, automergeCommand)

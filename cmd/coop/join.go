@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -180,6 +181,16 @@ func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 	}
 }
 
+// receiving says how much is still to come to a newcomer; "" if nothing is on its way.
+func receiving(s api.Status) string {
+	for _, p := range s.Peers {
+		if p.Receiving > 0 {
+			return fmt.Sprintf("receiving, %d records left", p.Receiving)
+		}
+	}
+	return ""
+}
+
 // waitsFor says what happens to a newcomer now, the last that happened at the node if anything did; and what to do.
 func waitsFor(s api.Status) (waits, hint string) {
 	waits = "waiting for somebody of the co-op on this network or at the addresses of the code. " +
@@ -187,11 +198,7 @@ func waitsFor(s api.Status) (waits, hint string) {
 	if s.Waits != nil {
 		waits = "waiting: " + said(s.Waits)
 	}
-	for _, p := range s.Peers {
-		if p.Receiving > 0 {
-			waits = fmt.Sprintf("receiving, %d records left", p.Receiving)
-		}
-	}
+	waits = cmp.Or(receiving(s), waits)
 	if n := len(s.Events); n > 0 {
 		last := s.Events[n-1].What
 		if waits = said(last); s.ShutOut != nil && last.Same(*s.ShutOut) {

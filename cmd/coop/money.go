@@ -109,7 +109,7 @@ func acceptCmd(t *terminal) *cobra.Command {
 				return t.showRules(c.Context())
 			case f.always && len(a) == 1:
 				w := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
-				return t.make(c.Context(), w, "payments up to "+a[0]+" are accepted by themselves")
+				return t.make(c.Context(), w, "from now on payments up to "+a[0]+" are accepted by themselves")
 			case f.byHand && len(a) == 0:
 				return t.acceptByHand(c.Context(), f.unit)
 			case !f.always && !f.byHand && !f.rules && len(a) == 1:

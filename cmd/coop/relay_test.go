@@ -67,11 +67,13 @@ func TestBehindRouters(t *testing.T) {
 			l.coop(0, "vote", l.coop(0, "proposal", "open", "--title", "Bo", "--effect", "members:Bo", "--effect", "office:Bo,sponsor"), "yes")
 			l.up(1)
 			l.coop(1, "sync", "--wait")
-			l.until("Bo has a relay", func() bool { return strings.Contains(l.coop(1, "peers", "--json"), `"relays"`) })
+			reserved := func() bool { return strings.Contains(l.coop(1, "peers", "--json"), `"relays"`) }
+			l.until("Bo has a relay", reserved)
 			stopAna()
 			l.until("Ana is away", func() bool { return l.live(1) == 0 })
 			code := l.coop(1, "invite")
 			stopAna = l.up(0, "--relay")
+			l.until("Bo has it again", reserved)
 			l.coop(2, "join", code, "--as", "Cleo", "--wait", "60s")
 
 			stop := func() {}

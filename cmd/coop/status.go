@@ -109,6 +109,10 @@ func (t *terminal) outside(s api.Status) {
 			"shut out", said(s.ShutOut))
 		return
 	}
+	if left := receiving(s); left != "" && s.Broken == nil {
+		fmt.Fprintf(t.out, "joining: %s; there is nothing for you to do\n", left)
+		return
+	}
 	waits := said(s.Waits)
 	if s.Broken == nil {
 		fmt.Fprintln(t.out, "not admitted yet")

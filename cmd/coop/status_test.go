@@ -37,3 +37,13 @@ func TestWhatIsFinal(t *testing.T) {
 		t.Errorf("the account says\n%s", &out)
 	}
 }
+
+// TestJoining: who is being sent the records is not told to ask anybody.
+func TestJoining(t *testing.T) {
+	var out bytes.Buffer
+	bo := &terminal{out: &out, err: &out, home: t.TempDir()}
+	bo.status(api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
+	if want := "joining: receiving, 45203 records left; there is nothing for you to do\n"; out.String() != want {
+		t.Errorf("the status says\n%s", &out)
+	}
+}

@@ -181,7 +181,6 @@ func (c *Coop) Restore(s Stored) (restored int, err error) {
 func (c *Coop) restore(s Stored) (restored int, err error) {
 	c.on(s.graph(), s.Load)
 	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
-	c.stored = anchors
 	for ref := graphed; ref < s.Records && !s.lacksMany(graphed); ref++ {
 		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
 			return 0, err
@@ -192,6 +191,7 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	} else if c.h.Len() == 0 {
 		return 0, nil
 	}
+	c.stored = anchors
 	for _, ref := range c.h.OfKind(member.KindDeviceAdd) {
 		c.noteCard(load(ref))
 	}

@@ -41,12 +41,13 @@ var heapLeast = 40_000 // tests have fewer
 
 // Cacher is that of one node. When it writes, all that the co-op holds must be stored.
 type Cacher struct {
-	Store  *store.Store
-	Coop   *coop.Coop
-	Log    *slog.Logger
-	Home   *keys.Home
-	Load   coop.Source
-	Covers int // records that the caches have; 0: they are of no use
+	Store   *store.Store
+	Coop    *coop.Coop
+	Log     *slog.Logger
+	Home    *keys.Home
+	Load    coop.Source
+	Reading func(done, all int) // is told before each step of a start; it may be nil
+	Covers  int                 // records that the caches have; 0: they are of no use
 
 	replica *replica.Replica
 	files   *files    // that the co-op reads
@@ -101,7 +102,9 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 	all := c.Store.Count()
 	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // by a start that was cut short
 	for ; done < all; done = c.Covers {
-		c.Log.Info("reading all records", "done", done, "of", all)
+		if c.Reading != nil {
+			c.Reading(done, all)
+		}
 		if had, err := c.restore(coop.Stored{Records: min(done+heapMost(done), all)}); err != nil || had < done {
 			return
 		}

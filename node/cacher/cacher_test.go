@@ -95,14 +95,15 @@ func check(t *testing.T, err error) {
 func TestStartInSteps(t *testing.T) {
 	p := lived(t, "")
 	c, _ := p.cacher(t, len(p.records))
-	ahead := 0
+	ahead, told := 0, 0
+	c.Reading = func(done, _ int) { told = done }
 	c.Load = func(ref history.Ref) *record.Record { ahead = max(ahead, int(ref)-c.Covers); return p.load(ref) }
 	check(t, c.Restore())
 	if ahead >= cacher.Step || c.Covers != len(p.records) {
 		t.Errorf("it read %d records ahead of its caches, which cover %d of %d", ahead, c.Covers, len(p.records))
 	}
-	if c.Coop.State().Digest() != p.want.Digest() {
-		t.Error("another state")
+	if c.Coop.State().Digest() != p.want.Digest() || told < c.Covers-cacher.Step {
+		t.Errorf("another state, or nobody heard how far it is behind %d", told)
 	}
 
 	check(t, c.Store.DeleteCache(store.Fold))

@@ -19,7 +19,7 @@ import (
 )
 
 // Old is the co-op of a home of this computer, from which its person goes on to the one that
-// succeeds it. Nothing is written into it.
+// succeeds it. Nothing but caches is written there.
 type Old struct {
 	State *coop.State
 	Me    member.Member

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"testing"
+	"time"
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
@@ -77,7 +78,11 @@ func TestCrossingQUIC(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer late.Close()
+	defer time.AfterFunc(time.Minute, func() { close(came) }).Stop()
 	first, second := <-came, <-came
+	if second == nil {
+		t.Fatal("a call did not arrive")
+	}
 	if !first.RemoteMultiaddr().Equal(second.RemoteMultiaddr()) {
 		t.Fatalf("the ends differ: %v and %v", first, second)
 	}

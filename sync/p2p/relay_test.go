@@ -131,7 +131,7 @@ func TestRelayThatLies(t *testing.T) {
 	}
 }
 
-// TestLastRelays: invites name a relay that is away, but none that was put out, or is back as no relay.
+// TestLastRelays: invites name a relay that is away, but none that is back as no relay, or is forgotten: as who is put out is.
 func TestLastRelays(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
