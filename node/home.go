@@ -137,14 +137,17 @@ func (n *Node) Sync(ctx context.Context, peer string) error {
 // meetMax is how long a call waits for a peer that was reached to let us in.
 const meetMax = 5 * time.Second
 
-// awaitLive returns when the peer at an address is in session with this node.
+// awaitLive returns when the peer at an address is in session with this node, and is remembered.
 func (n *Node) awaitLive(ctx context.Context, addr string) error {
 	_, id, _ := strings.Cut(addr, "/p2p/")
 	for end := time.Now().Add(meetMax); ; {
 		live, shut := false, (*reason.Reason)(nil)
 		err := n.ask(ctx, func() {
 			for _, p := range n.replica.Peers() {
-				live = live || p.Live && strings.HasSuffix(n.network.Addr(p.Session), id)
+				if p.Live && strings.HasSuffix(n.network.Addr(p.Session), id) {
+					live = true
+					n.places.Remember(p.Session) // a session that was there before has no welcome to do that
+				}
 			}
 			shut = ifSaid(n.door.ShutOut)
 		})

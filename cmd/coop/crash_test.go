@@ -183,6 +183,24 @@ func (h harm) pair() (a, b *exec.Cmd) {
 	return a, b
 }
 
+// TestTypedIsRemembered: an address that a person types is kept, also where its peer is connected already.
+func TestTypedIsRemembered(t *testing.T) {
+	t.Parallel()
+	h := harm{t, shortDir(t), program(t)}
+	h.coop("a", "found", "--name", "Willow Street", "--as", "Ana")
+	h.up("a")
+	h.coop("b", "join", h.coop("a", "invite", "--quiet"), "--as", "Bo", "--wait", "60s")
+	h.up("b")
+	at := h.status("b").Addrs[0]
+	h.coop("a", "sync", at)
+	h.coop("a", "sync", "--wait")
+	os.Remove(filepath.Join(h.home("a"), "peers"))
+	h.coop("a", "sync", at)
+	if known, _ := os.ReadFile(filepath.Join(h.home("a"), "peers")); !strings.Contains(string(known), at) {
+		t.Errorf("%s is not among %s", at, known)
+	}
+}
+
 // equal waits until two nodes show the same state.
 func (h harm) equal(a, b string) {
 	h.t.Helper()
