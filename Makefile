@@ -8,7 +8,6 @@ FIRST   ?= 1
 FUZZ    ?= 20s
 BELOW   ?= .
 RULES   ?= .
-PAGE    ?= true
 BENCH   ?=
 SHOTS   ?= bin/screenshots
 PAGES   ?= TestPages
@@ -76,7 +75,7 @@ small: ## every other target that is named anywhere, in small, each with an end
 	timeout 120 $(MAKE) demo
 	timeout 120 $(MAKE) sim SEEDS=2
 	timeout 240 $(MAKE) bench BENCH='-small -runs 2'
-	timeout 240 $(MAKE) mutate RULES='a key of small order' PAGE=false
+	timeout 240 $(MAKE) mutate RULES='a key of small order'
 	timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
 	timeout 240 $(MAKE) release SYSTEMS=linux/$$($(GO) env GOARCH) FORMATS= EXACT=false OUT=bin/small
 	timeout 120 $(MAKE) assets ASSETS=-check
@@ -94,8 +93,8 @@ fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make te
 		done; \
 	done
 
-mutate: ## break every rule, or those that match RULES, once; a test must notice each. Writes docs/mutations.md
-	$(TEST) . -run 'TestMutations$$' -mutate '$(RULES)' -mutate-page=$(PAGE) -count 1 -timeout 60m
+mutate: ## break each rule that matches RULES and check that a test fails; writes bin/mutations.md
+	$(GO) run ./cmd/mutate -rules '$(RULES)'
 
 bench: ## one JSON line a measurement, bin/growth.svg, then what long texts cost; BENCH=-small shows only that each works
 	mkdir -p bin

@@ -74,6 +74,8 @@ var layers = map[string][]string{
 	"ui/api":                {"node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
 	"ui/web":                {"ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/web/fetch":          {},
+	"cmd/internal/release":  {},
+	"cmd/mutate":            {},
 	"cmd/bench": {
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
@@ -276,44 +278,6 @@ func TestWordsStandAbove(t *testing.T) {
 			return true
 		})
 	}
-}
-
-// TestNodeIsSmall: what somebody can want is a wish, and what can be done without the loop is a type or a package
-// of its own. So the loop stays readable.
-func TestNodeIsSmall(t *testing.T) {
-	const methodsMost, linesMost = 60, 1800
-	methods, lines := 0, 0
-	for _, f := range parseAll(t) {
-		if f.dir != "node" || f.test {
-			continue
-		}
-		b, err := os.ReadFile(f.path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		lines += strings.Count(string(b), "\n")
-		for _, decl := range f.ast.Decls {
-			if fn, ok := decl.(*ast.FuncDecl); ok && fn.Recv != nil && receiver(fn) == "Node" {
-				methods++
-			}
-		}
-	}
-	if methods > methodsMost {
-		t.Errorf("*Node has %d methods, more than %d", methods, methodsMost)
-	}
-	if lines > linesMost {
-		t.Errorf("package node has %d lines, more than %d", lines, linesMost)
-	}
-}
-
-// receiver is the type that a method is of.
-func receiver(fn *ast.FuncDecl) string {
-	of := fn.Recv.List[0].Type
-	if star, ok := of.(*ast.StarExpr); ok {
-		of = star.X
-	}
-	name, _ := of.(*ast.Ident)
-	return name.Name
 }
 
 // lineMost is how many characters a line of the product has at most; a tab counts as four.

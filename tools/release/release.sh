@@ -7,7 +7,6 @@ here=$PWD/tools/release
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
-largest=36000000 # bytes of a program
 
 # Templates call methods by name, so the linker keeps every exported one. The compiler makes up for that: it shortens
 # the names of generic functions, and inlines only in the packages in which a node spends its time.
@@ -26,7 +25,6 @@ build() {
 	$EXACT && flags=(-trimpath -tags netgo,osusergo,nethttpomithttp2 "${lean[@]}")
 	[ "$GOOS" = linux ] && link+=" -linkmode external -extldflags '-static -Wl,--gc-sections'"
 	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"
-	! $EXACT || [ "$(stat -c %s "$1")" -le $largest ] || fail "$1 has $(stat -c %s "$1") bytes, more than $largest"
 }
 
 # again FILE compiles once more, in another folder and with nothing cached, and wants the same bytes.

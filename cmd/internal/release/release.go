@@ -1,0 +1,89 @@
+// Package release extracts and builds earlier releases of Coop from the
+// repository's history. The compatibility tests run them next to the current
+// program.
+package release
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// The releases that introduced each storage format.
+const (
+	Format0 = "3a2c32c"
+	Format1 = "c589dc5"
+)
+
+// ErrNoHistory means that the source tree is not a full git clone, so earlier
+// releases are unavailable.
+var ErrNoHistory = errors.New("the repository's git history is not available")
+
+// Root returns the root folder of the repository that contains the working directory.
+func Root() (string, error) {
+	out, err := run(".", "go", "list", "-m", "-f", "{{.Dir}}")
+	return strings.TrimSpace(string(out)), err
+}
+
+// Extract writes the source of a commit into dir, which must exist.
+func Extract(commit, dir string) error {
+	root, err := Root()
+	if err != nil {
+		return err
+	}
+	if _, err := run(root, "git", "cat-file", "-e", commit+"^{commit}"); err != nil {
+		return fmt.Errorf("%w: %v", ErrNoHistory, err)
+	}
+	archive := filepath.Join(dir, "source.tar")
+	defer os.Remove(archive)
+	if _, err := run(root, "git", "archive", "-o", archive, commit); err != nil {
+		return err
+	}
+	_, err = run(dir, "tar", "-xf", archive)
+	return err
+}
+
+// Program returns the path of the coop program of a commit. It builds the
+// program on first use and keeps it in bin/releases.
+func Program(commit string) (string, error) {
+	root, err := Root()
+	if err != nil {
+		return "", err
+	}
+	program := filepath.Join(root, "bin", "releases", "coop-"+commit)
+	if _, err := os.Stat(program); err == nil {
+		return program, nil
+	}
+	dir, err := os.MkdirTemp("", "release")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(dir)
+	if err := Extract(commit, dir); err != nil {
+		return "", err
+	}
+	// Several test binaries may build at once, so the program appears atomically.
+	// Skipping optimization halves the build time.
+	partial := program + "." + filepath.Base(dir)
+	_, err = run(dir, "go", "build", "-buildvcs=false", "-gcflags=coop/...=-N -l -dwarf=false",
+		"-ldflags=-s -w -X main.version="+commit, "-o", partial, "./cmd/coop")
+	if err != nil {
+		return "", err
+	}
+	return program, os.Rename(partial, program)
+}
+
+func run(dir, name string, args ...string) ([]byte, error) {
+	var stderr bytes.Buffer
+	c := exec.Command(name, args...)
+	c.Dir, c.Stderr = dir, &stderr
+	out, err := c.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%s %s: %w\n%s", name, strings.Join(args, " "), err, &stderr)
+	}
+	return out, nil
+}

@@ -1,0 +1,135 @@
+package main
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// Compiling and linking a test takes longer than running it. One binary
+// therefore holds every mutated function next to its original, and this
+// environment variable selects the active mutant. The technique is known as
+// mutant schemata (Untch, Offutt and Harrold, 1993).
+const mutantVariable = "COOP_MUTANT"
+
+// An overlay maps file paths to the contents that the compiler reads instead.
+type overlay map[string][]byte
+
+// buildSchemata returns source in which each mutation can be switched on.
+// Mutations outside a function body, such as a changed constant, cannot be
+// switched. Each needs a binary of its own, and standalone has their rules.
+func buildSchemata(all []mutation) (source overlay, standalone map[string]bool, err error) {
+	source, standalone = overlay{}, map[string]bool{}
+	branches := map[string]map[int]string{} // by file and insertion offset
+	for _, m := range all {
+		b, err := m.branch()
+		if err != nil {
+			return nil, nil, err
+		}
+		if b.code == "" {
+			standalone[m.rule] = true
+			continue
+		}
+		if branches[m.file] == nil {
+			branches[m.file] = map[int]string{}
+		}
+		branches[m.file][b.offset] += b.code
+		source[filepath.Join(filepath.Dir(m.file), "mutant.go")] = fmt.Appendf(nil,
+			"package %s\nimport \"os\"\nvar brokenRule = os.Getenv(%q)\n", b.pkg, mutantVariable)
+	}
+	for file, byOffset := range branches {
+		b, err := os.ReadFile(file)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, offset := range slices.Backward(slices.Sorted(maps.Keys(byOffset))) {
+			b = slices.Insert(b, offset, []byte(byOffset[offset])...)
+		}
+		source[file] = b
+	}
+	return source, standalone, nil
+}
+
+// A branch is a statement that runs a mutated function body instead of the original.
+type branch struct {
+	pkg    string // name of the file's package
+	offset int    // where to insert the statement
+	code   string
+}
+
+// branch returns m as a branch, or the zero value if m is not confined to one function body.
+func (m mutation) branch() (branch, error) {
+	original, mutated, err := m.apply()
+	if err != nil || filepath.Ext(m.file) != ".go" {
+		return branch{}, err
+	}
+	f, err := parser.ParseFile(token.NewFileSet(), m.file, original, parser.SkipObjectResolution)
+	if err != nil {
+		return branch{}, err
+	}
+	text := func(n ast.Node) string { return string(original[n.Pos()-f.FileStart : n.End()-f.FileStart]) }
+	for _, decl := range f.Decls {
+		fn, ok := decl.(*ast.FuncDecl)
+		if !ok || shadowsType(fn) {
+			continue
+		}
+		offset := int(fn.Body.Lbrace-f.FileStart) + 1
+		body, samePrefix := bytes.CutPrefix(mutated, original[:offset])
+		body, sameSuffix := bytes.CutSuffix(body, original[fn.Body.Rbrace-f.FileStart:])
+		if samePrefix && sameSuffix {
+			// The line directives make the compiler name the rule if its new lines do not compile.
+			code := fmt.Sprintf("\n//line %s:1\nif brokenRule == %[1]q { %s }\n//line %s:%d\n",
+				m.rule, callBody(fn.Type, body, text), m.file, bytes.Count(original[:offset], []byte("\n"))+1)
+			return branch{f.Name.Name, offset, code}, nil
+		}
+	}
+	return branch{}, nil
+}
+
+// shadowsType reports whether a parameter or result has the name of a type in
+// the signature. The signature then cannot be repeated inside the function.
+func shadowsType(fn *ast.FuncDecl) bool {
+	var names, types []string
+	for _, field := range slices.Concat(fn.Type.Params.List, cmp.Or(fn.Type.Results, new(ast.FieldList)).List) {
+		for _, name := range field.Names {
+			names = append(names, name.Name)
+		}
+		for n := range ast.Preorder(field.Type) {
+			if id, ok := n.(*ast.Ident); ok {
+				types = append(types, id.Name)
+			}
+		}
+	}
+	return slices.ContainsFunc(names, func(name string) bool { return slices.Contains(types, name) })
+}
+
+// callBody returns a statement that runs body and returns its results. The
+// body gets its own parameters and results, so that := and defer behave as
+// they would in the original function.
+func callBody(fn *ast.FuncType, body []byte, text func(ast.Node) string) string {
+	var params, args []string
+	for _, field := range fn.Params.List {
+		typ := text(field.Type)
+		if variadic, ok := field.Type.(*ast.Ellipsis); ok {
+			typ = "[]" + text(variadic.Elt)
+		}
+		for _, name := range field.Names {
+			if name.Name != "_" {
+				params, args = append(params, name.Name+" "+typ), append(args, name.Name)
+			}
+		}
+	}
+	in, given := strings.Join(params, ", "), strings.Join(args, ", ")
+	if fn.Results == nil {
+		return fmt.Sprintf("func(%s) {%s}(%s); return", in, body, given)
+	}
+	return fmt.Sprintf("return func(%s) %s {%s}(%s)", in, text(fn.Results), body, given)
+}
