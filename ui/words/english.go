@@ -6,7 +6,7 @@ import "maps"
 // that speaks.
 var English = &Language{Tag: "en", Name: "English", Says: joined(
 	general, people, money, decisions, listings, syncing, homes, found, advised, told, wishes, nodes, starts, news,
-	backups,
+	backups, upgrade, formats, protocols, audits, apiv1, tallies,
 )}
 
 func joined(tables ...Table) Table {

@@ -1,33 +1,43 @@
 package words
 
 import (
-	_ "embed"
+	"embed"
+	"io/fs"
 	"strings"
 	"sync"
 )
 
-var (
-	//go:embed german.txt
-	german string
-	//go:embed spanish.txt
-	spanish string
-)
+// translations has a folder for each language, with one file per subject.
+//
+//go:embed de es
+var translations embed.FS
 
-// Languages returns those that pages speak: English first, and translations of what it says there. They are
-// read when somebody first opens the window, for the terminal does without.
+// Languages returns the languages of the web UI, English first. The
+// translations are parsed on first use.
 var Languages = sync.OnceValue(func() []*Language {
 	return []*Language{
 		Window,
-		{Tag: "de", Name: "Deutsch", Says: translation(german)},
-		{Tag: "es", Name: "Español", Says: translation(spanish)},
+		{Tag: "de", Name: "Deutsch", Says: readTranslation("de")},
+		{Tag: "es", Name: "Español", Says: readTranslation("es")},
 	}
 })
 
-// translation reads a file that has for each code, or sentence in English, what a language says. A line
-// is the code or sentence, the next one the translation, and a third what to do. An empty line ends it, and
-// what begins with # is for who translates.
-func translation(file string) Table {
+// readTranslation merges the files in a language's folder.
+func readTranslation(tag string) Table {
 	all := Table{}
+	files, _ := fs.Glob(translations, tag+"/*.txt")
+	for _, file := range files {
+		b, _ := translations.ReadFile(file) // embedded, so reading cannot fail
+		parseTranslation(string(b), all)
+	}
+	return all
+}
+
+// parseTranslation adds the entries of a translation file to all. An entry is
+// two or three lines: a reason code or an English sentence, its translation,
+// and optionally a hint. Blank lines separate entries, and lines that start
+// with # are notes for translators.
+func parseTranslation(file string, all Table) {
 	for part := range strings.SplitSeq(file, "\n\n") {
 		var lines []string
 		for line := range strings.Lines(part) {
@@ -42,8 +52,7 @@ func translation(file string) Table {
 		case 3:
 			all[lines[0]] = Entry{Text: lines[1], Hint: lines[2]}
 		default:
-			panic("words: a translation has no such parts: " + part) // the files are in the program
+			panic("words: malformed entry in an embedded translation: " + part)
 		}
 	}
-	return all
 }

@@ -1,0 +1,4 @@
+package words
+
+// apiv1 has the messages about version 1 of the API.
+var apiv1 = Table{}

@@ -1,0 +1,4 @@
+package words
+
+// tallies has the messages about vote counts and effects.
+var tallies = Table{}
