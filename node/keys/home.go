@@ -154,6 +154,9 @@ func Open(dir string) (*Home, error) { return OpenWith(dir, "") }
 
 // OpenWith is Open with a passphrase, should the home want one: see Locked for more errors.
 func OpenWith(dir, passphrase string) (*Home, error) {
+	if err := CheckFormat(dir); err != nil {
+		return nil, err
+	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, unwritten(dir, err)
 	}
@@ -273,6 +276,7 @@ func (h *Home) read(passphrase string) error {
 	}
 	h.device = record.NewPrivate(h.secrets.Device)
 	_ = os.Remove(h.path(refillFile)) // a crash may leave it behind a home that is whole: see Refill
+	_ = format.Record(h.dir)          // the disk may be read-only, and a directory without the file is in this format
 	return nil
 }
 
@@ -304,16 +308,14 @@ func (h *Home) decode(b []byte, passphrase string) error {
 	if err != nil {
 		return err
 	}
+	if hasUnknownFields(b) {
+		return errUnknown
+	}
 	if err = json.Unmarshal(b, s); err != nil {
 		return err
 	}
-	if (s.Coop == record.ID{} || s.Device == Secret{} || s.Transport == Secret{} || s.Network == Secret{}) {
+	if !s.hasKeys() {
 		return reason.New("file/no-key")
-	}
-	d := json.NewDecoder(bytes.NewReader(b))
-	d.DisallowUnknownFields()
-	if d.Decode(new(Secrets)) != nil {
-		return errUnknown
 	}
 	return nil
 }
@@ -326,6 +328,9 @@ func (h *Home) Taken() error { return reason.New(HasCoop, h.dir) }
 func (h *Home) Create(s Secrets) error {
 	if !h.Empty() {
 		return h.Taken()
+	}
+	if err := format.Record(h.dir); err != nil {
+		return unwritten(h.path(files.FormatFile), err)
 	}
 	if err := h.write(s, h.wrapped()); err != nil {
 		return err

@@ -95,7 +95,7 @@ func TestSecrets(t *testing.T) {
 	for _, d := range []string{dir, os.TempDir()} {
 		files, _ := os.ReadDir(d)
 		for _, f := range files {
-			if !slices.Contains([]string{"secrets", "lock", "marker"}, f.Name()) {
+			if !slices.Contains([]string{"secrets", "lock", "marker", "format"}, f.Name()) {
 				t.Errorf("%s was left in %s", f.Name(), d)
 			}
 		}

@@ -78,7 +78,7 @@ func (f Homes) Free() string {
 // that can be opened and removed again.
 var ofHome = []string{
 	storeFolder, photosFolder, pastFolder, addrsFile, peersFile, windowFile, socketFile, markerFile, secretsFile,
-	refillFile, lockFile,
+	refillFile, files.FormatFile, lockFile,
 }
 
 // RemoveOnClose has Close take the home off this computer, with its keys. What else somebody put into the

@@ -22,6 +22,9 @@ const (
 // is there can be read: from a copy, in memory where that can be, for Badger writes
 // also where it is only to read. All that writes is refused with why.
 func OpenFixed(dir string, why error) (*Store, error) {
+	if err := checkFormat(dir); err != nil {
+		return nil, err
+	}
 	s, err := openCopy(dir)
 	if err != nil {
 		return nil, reason.New("store/unread", why, err)

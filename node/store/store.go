@@ -118,6 +118,9 @@ type Store struct {
 // process has it open, Full, ReadOnly, Forbidden, or Damaged when acknowledged records
 // are missing. After Full and ReadOnly OpenFixed can still read it.
 func Open(dir string) (*Store, error) {
+	if err := checkFormat(dir); err != nil {
+		return nil, err
+	}
 	if err := os.MkdirAll(filepath.Join(dir, recordsDir), 0o700); err != nil {
 		return nil, explain(dir, err)
 	}
@@ -162,7 +165,7 @@ func (s *Store) open() error {
 		return err
 	}
 	s.merge()
-	return nil
+	return explain(s.dir, format.Record(s.dir))
 }
 
 // merge merges the tables that were written last, if they are many. Badger would do that by waking 40 times a second

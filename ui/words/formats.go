@@ -1,4 +1,20 @@
 package words
 
 // formats has the messages about the versions of stored data.
-var formats = Table{}
+var formats = Table{
+	"home/old-format": {
+		Text:   "the data folder {0} is from an earlier version of Coop and needs an upgrade. Nothing was changed",
+		Hint:   "run `coop upgrade`",
+		Status: Failed,
+	},
+	"store/other-version": {
+		Text:   "a newer version of Coop wrote the records in {0}, and this one cannot read them. Nothing was changed",
+		Hint:   "install the latest version of Coop on this computer",
+		Status: Failed,
+	},
+	"format/damaged": {
+		Text:   "the file {0}, which records the version of your data, is damaged. Nothing was changed",
+		Hint:   "install the latest version of Coop, delete that file, and open Coop again",
+		Status: Failed,
+	},
+}

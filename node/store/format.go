@@ -1,0 +1,27 @@
+package store
+
+import (
+	"coop/crdt/reason"
+	"coop/node/files"
+)
+
+// OtherVersion is the reason code for a store that a later program wrote. Its
+// argument is the store's directory.
+const OtherVersion = "store/other-version"
+
+// format is the version of the directory layout and of the keys in the
+// database. A store without a format file has version 1.
+var format = files.Format{Name: "coop/store", Version: 1}
+
+// checkFormat returns an error if the store in dir is in a format that this
+// program cannot open. It changes nothing.
+func checkFormat(dir string) error {
+	switch newer, err := format.IsNewer(dir); {
+	case newer:
+		return reason.New(OtherVersion, dir)
+	case reason.Is(err, "format/damaged"):
+		return err
+	default:
+		return explain(dir, err)
+	}
+}
