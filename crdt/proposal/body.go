@@ -85,8 +85,8 @@ func (b *OpenBody) check() error {
 	if b.ClosesAt < 1 || b.ClosesAt > record.MaxTime {
 		return reason.New("proposal/no-end")
 	}
-	if !slices.Contains(rules(), string(b.Rule)) {
-		return reason.New("proposal/no-rule", string(b.Rule), rules())
+	if !slices.Contains(ruleNames(), string(b.Rule)) {
+		return reason.New("proposal/no-rule", string(b.Rule), ruleNames())
 	}
 	return checkEffects(b.Effects, b.Rule)
 }

@@ -3,6 +3,7 @@ package proposal
 import (
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 )
 
 // dayLen is a day in milliseconds.
@@ -11,49 +12,35 @@ const dayLen = 24 * 60 * 60 * 1000
 // Silent is how many of the electorate have not voted and still may.
 func (p Proposal) Silent() int { return len(p.Voters) - len(p.Gone) - p.Count.Cast() }
 
-// end is what counts at one end of a proposal: where it was opened, or where it
-// would pass.
-type end struct {
-	rule   Rule
-	n      int // of how many
-	quorum int64
-	count  Count
-	silent int // who has not voted and still may
+// Result counts the votes against the electorate that was frozen when the
+// proposal was opened.
+func (p Proposal) Result() tally.Result {
+	return p.Rule.Count(p.Count, len(p.Voters), p.Silent(), p.Quorum)
 }
 
-func (p Proposal) opened() end { return end{p.Rule, len(p.Voters), p.Quorum, p.Count, p.Silent()} }
-
-func (p Proposal) passing(t There) end {
-	return end{p.Rule, t.Members, t.Quorum, t.Count, len(p.Voters) - len(t.Away) - t.Count.Cast()}
+// ResultAmong counts the votes against the membership that t describes. A
+// proposal passes only if this count and [Proposal.Result] both pass.
+func (p Proposal) ResultAmong(t There) tally.Result {
+	return p.Rule.Count(t.Count, t.Members, len(p.Voters)-len(t.Away)-t.Count.Cast(), t.Quorum)
 }
 
-// all is the end with all who are silent voting alike.
-func (e end) all(o Option) end {
-	e.count.add(o, e.silent)
-	e.silent = 0
-	return e
-}
-
-// passes reports whether there is enough, and the silent cannot change that: it is
-// closed, or there would be enough with all of them against it.
-func (e end) passes(closed bool) bool { return e.carried() && (closed || e.all(No).carried()) }
-
-// ready reports whether a proposal passes by its electorate.
+// ready reports whether the frozen electorate has passed the proposal. Effects
+// with a notice period pass only once voting is closed.
 func (p Proposal) ready(closed bool) bool {
-	return p.opened().passes(closed) && (closed || Patience(p.Effects) == 0)
+	return p.Result().Passes(closed) && (closed || Patience(p.Effects) == 0)
 }
 
-// hopeless reports whether an open proposal is rejected unless it passes: it is
-// closed, or its electorate has not enough even with all who are silent for it.
-func (p Proposal) hopeless(closed bool) bool { return closed || !p.opened().all(Yes).carried() }
+// hopeless reports whether a proposal that has not passed never will: voting is
+// closed, or it would fail even if all outstanding voters voted yes.
+func (p Proposal) hopeless(closed bool) bool { return closed || !p.Result().Possible }
 
-// awaits reports whether a proposal stays open, whoever the members are by now.
+// awaits reports whether the proposal stays open whatever the current membership is.
 func (p Proposal) awaits(closed bool) bool { return !p.ready(closed) && !p.hopeless(closed) }
 
-// verdict says what the votes make of a proposal.
+// verdict returns the status that follows from the votes.
 func (p Proposal) verdict(t There, closed bool) Status {
 	switch {
-	case p.ready(closed) && p.passing(t).passes(closed):
+	case p.ready(closed) && p.ResultAmong(t).Passes(closed):
 		return StatusPassed
 	case p.hopeless(closed):
 		return StatusRejected
@@ -99,7 +86,8 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	if !ok {
 		return Tally{}, false
 	}
-	t := Tally{Proposal: p, Needed: Needed(p.Rule, len(p.Voters)), Turnout: Turnout(p.Quorum, len(p.Voters))}
+	result := p.Result()
+	t := Tally{Proposal: p, Needed: result.Support.Needed, Turnout: result.Turnout.Needed}
 	if t.There = p.There; p.Status == StatusOpen {
 		t.There = s.there(people, p)
 	}

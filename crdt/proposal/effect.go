@@ -114,7 +114,7 @@ func (e Effect) check(rule Rule) error {
 	if !known {
 		return reason.New("effect/unknown")
 	}
-	if rule != k.rule && wayOf(rule).also != k.rule {
+	if rule != k.rule && rule.spec().includes != k.rule {
 		return reason.New("effect/other-rule", string(k.rule), string(rule))
 	}
 	only := k.uses(e)

@@ -1,64 +1,88 @@
 package proposal
 
-import "slices"
+import (
+	"slices"
 
-// Rule says how votes are counted, and so how many a proposal needs.
+	"coop/crdt/tally"
+)
+
+// Rule is the class of a proposal. It selects the counting method and limits
+// the effects that the proposal may have.
 type Rule string
 
-// way is all there is to know about a way of counting.
-type way struct {
-	rule    Rule
-	also    Rule            // what needs that rule may be decided by this one as well; "": nothing
-	quorum  bool            // enough must take part, as the bylaws say
-	needed  func(n int) int // how many of n must say yes; nil: that depends on the others, see carried
-	carried func(end) bool  // whether there is enough if no more votes come; nil: if as many said yes as needed
+// The rules.
+const (
+	Ordinary       Rule = "ordinary"       // for polls: a simple majority with a quorum
+	Governance     Rule = "governance"     // for people, roles, credit and budgets: more than half of all members
+	Constitutional Rule = "constitutional" // for bylaws and tellers: two thirds of all members
+)
+
+// ruleSpec is a row of [ruleSpecs].
+type ruleSpec struct {
+	rule     Rule
+	method   tally.Method
+	includes Rule // another rule whose effects this rule may decide too, or ""
 }
 
-// ways has a row for each way of counting there is, from the one that asks for the
-// fewest votes on. A new way is a file like the others and its row here.
-var ways = []way{ordinary, governance, constitutional}
+// ruleSpecs lists the rules from the least to the most demanding.
+var ruleSpecs = []ruleSpec{
+	{rule: Ordinary, method: tally.SimpleMajority()},
+	{rule: Governance, method: tally.AbsoluteMajority()},
+	{rule: Constitutional, method: tally.TwoThirds(), includes: Governance},
+}
 
-func wayOf(rule Rule) (w way) {
-	if i := slices.IndexFunc(ways, func(w way) bool { return w.rule == rule }); i >= 0 {
-		w = ways[i]
+// spec returns the row of r, or the zero row if r is unknown.
+func (r Rule) spec() (spec ruleSpec) {
+	if i := slices.IndexFunc(ruleSpecs, func(s ruleSpec) bool { return s.rule == r }); i >= 0 {
+		spec = ruleSpecs[i]
 	}
-	return w
+	return spec
 }
 
-// Poll reports whether enough must take part, as the bylaws say, and not a part of all say yes.
-func (r Rule) Poll() bool { return wayOf(r).quorum }
+// Method returns the counting method of r, or the zero method if r is unknown.
+func (r Rule) Method() tally.Method { return r.spec().method }
 
-func rules() (all []string) {
-	for _, w := range ways {
-		all = append(all, string(w.rule))
+// Poll reports whether r requires the quorum of the bylaws instead of a fixed
+// share of yes votes.
+func (r Rule) Poll() bool { return r.Method().UsesQuorum }
+
+// Count counts votes under r. Outstanding is the number of people in the
+// electorate who may still vote, and quorum is a percentage.
+func (r Rule) Count(votes Count, electorate, outstanding int, quorum int64) tally.Result {
+	return r.Method().Count(tally.Poll{
+		Electorate: electorate, Outstanding: outstanding, Quorum: quorum,
+		Ballots: []tally.Ballot{
+			{Marks: []int{tally.Yes}, Voters: votes.Yes},
+			{Marks: []int{tally.No}, Voters: votes.No},
+			{Marks: []int{tally.Abstain}, Voters: votes.Abstain},
+		},
+	})
+}
+
+func ruleNames() (names []string) {
+	for _, s := range ruleSpecs {
+		names = append(names, string(s.rule))
 	}
-	return all
+	return names
 }
 
-// RuleFor returns the rule under which these effects may be opened: the one
-// that asks for the fewest votes, ordinary if there are none.
+// RuleFor returns the most demanding rule that any of the effects requires, or
+// [Ordinary] if there are no effects.
 func RuleFor(effects []Effect) Rule {
-	for _, w := range slices.Backward(ways) {
-		if slices.ContainsFunc(effects, func(e Effect) bool { return kinds[e.Kind].rule == w.rule }) {
-			return w.rule
+	for _, s := range slices.Backward(ruleSpecs) {
+		if slices.ContainsFunc(effects, func(e Effect) bool { return kinds[e.Kind].rule == s.rule }) {
+			return s.rule
 		}
 	}
 	return Ordinary
 }
 
-// Needed returns how many of an electorate of n must say yes, 0 where that depends on
-// how the others vote.
-func Needed(rule Rule, n int) int {
-	if w := wayOf(rule); w.needed != nil {
-		return w.needed(n)
-	}
-	return 0
-}
+// Needed returns how many people of an electorate of n must vote yes, or 0 if
+// that depends on how the others vote.
+func Needed(rule Rule, n int) int { return rule.Count(Count{}, n, n, 0).Support.Needed }
 
-// carried reports whether there is enough if no more votes come.
-func (e end) carried() bool {
-	if carried := wayOf(e.rule).carried; carried != nil {
-		return carried(e)
-	}
-	return e.count.Yes >= Needed(e.rule, e.n)
-}
+// Turnout returns how many people of an electorate of n must vote to meet a
+// quorum given in percent.
+//
+// Deprecated: Use [tally.Turnout].
+func Turnout(quorum int64, n int) int { return tally.Turnout(quorum, n) }

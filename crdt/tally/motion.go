@@ -1,0 +1,58 @@
+package tally
+
+import "coop/crdt/reason"
+
+// The marks on a motion, which is a question answered by yes, no or abstain.
+// They are also the indexes of [Result.Options].
+const (
+	Yes = iota
+	No
+	Abstain
+)
+
+// motion describes what a yes/no vote takes to pass.
+type motion struct {
+	support int  // the least number of yes votes
+	turnout int  // the least number of votes
+	beatsNo bool // whether yes votes must outnumber no votes
+}
+
+func (m motion) carries(yes, no, abstain int) bool {
+	return yes >= m.support && yes+no+abstain >= m.turnout && (!m.beatsNo || yes > no)
+}
+
+func (m motion) count(p Poll) Result {
+	options := []Option{Yes: {Name: "yes"}, No: {Name: "no"}, Abstain: {Name: "abstain"}}
+	for _, b := range p.Ballots {
+		if len(b.Marks) == 1 && b.Marks[0] >= 0 && b.Marks[0] < len(options) {
+			options[b.Marks[0]].Votes += b.Voters
+		}
+	}
+	yes, no, abstain := options[Yes].Votes, options[No].Votes, options[Abstain].Votes
+	cast, carried := yes+no+abstain, m.carries(yes, no, abstain)
+	return Result{
+		Options:     options,
+		Electorate:  p.Electorate,
+		Cast:        cast,
+		Outstanding: p.Outstanding,
+		Ineligible:  p.Electorate - cast - p.Outstanding,
+		Support:     Threshold{Needed: m.support, Reached: yes},
+		Turnout:     Threshold{Needed: m.turnout, Reached: cast},
+		Carried:     carried,
+		// The worst cases are that everyone else stays away or votes no.
+		Certain:  carried && m.carries(yes, no+p.Outstanding, abstain),
+		Possible: m.carries(yes+p.Outstanding, no, abstain),
+	}
+}
+
+// shareMethod returns a method that passes a motion once needed(n) people of an
+// electorate of n have voted yes. The argument share names that part of n.
+func shareMethod(name string, share *reason.Reason, needed func(n int) int) Method {
+	return Method{
+		Name:    name,
+		Shape:   One,
+		Share:   share,
+		Summary: reason.New("tally/share", share),
+		count:   func(p Poll) Result { return motion{support: needed(p.Electorate)}.count(p) },
+	}
+}
