@@ -1,10 +1,18 @@
 package api
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/words"
 )
 
 type (
@@ -82,4 +90,66 @@ func (v *View) decision(id record.ID) *Decision {
 		return nil
 	}
 	return &Decision{ID: id, Title: p.Title, Waits: v.waits(p.Decided)}
+}
+
+// CheckUnitNouns returns an error if clause names one of the co-op's units with
+// a noun that any supported language uses for another of them. Members who read
+// that language could not tell which unit a payment is in. The argument nouns is
+// the clause's value, and other clauses are always accepted.
+//
+// The state machine checks the co-op's own nouns only. It cannot make this check,
+// because translations change between releases.
+func CheckUnitNouns(clause, nouns string, units []string) error {
+	unit, ok := strings.CutPrefix(clause, member.UnitNouns+"/")
+	if !ok {
+		return nil
+	}
+	for noun := range strings.SplitSeq(nouns, ",") {
+		noun = text.Line(noun)
+		same := func(name string) bool { return text.Same(name, noun) }
+		for _, other := range units {
+			uses := func(l *words.Language) bool { return slices.ContainsFunc(l.Called(other), same) }
+			if other != unit && slices.ContainsFunc(words.Languages(), uses) {
+				return reason.New("nouns/taken", noun, other)
+			}
+		}
+	}
+	return nil
+}
+
+// checkEffectNouns applies [CheckUnitNouns] to the effects of a proposal.
+func checkEffectNouns(d *desk.Desk, effects []proposal.Effect) error {
+	for _, e := range effects {
+		if e.Kind != proposal.EffectBylaw {
+			continue
+		}
+		if err := CheckUnitNouns(e.Name, e.Text, desk.Units(d.State)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// WithLanguageChecks adds to a command the checks that need the translations,
+// which package wish cannot import. See [CheckUnitNouns].
+func WithLanguageChecks(w wish.Wish) wish.Wish {
+	if open, ok := w.(wish.OpenProposal); ok {
+		return checkedProposal{open}
+	}
+	return w
+}
+
+// checkedProposal opens a proposal unless its unit nouns clash with a translation.
+type checkedProposal struct{ wish.OpenProposal }
+
+func (w checkedProposal) Statements(a *wish.Author) ([]wish.Statement, error) {
+	statements, err := w.OpenProposal.Statements(a)
+	if err != nil {
+		return nil, err
+	}
+	terms, err := w.Terms(a.Desk)
+	if err != nil {
+		return nil, err
+	}
+	return statements, checkEffectNouns(a.Desk, terms.Effects)
 }

@@ -2,14 +2,9 @@ package web
 
 import (
 	"html/template"
-	"slices"
 	"strings"
 
-	"coop/crdt/member"
-	"coop/crdt/reason"
-	"coop/crdt/text"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // bylawsD are the rules of the co-op, those together that are about the same.
@@ -40,25 +35,9 @@ func bylaws(v *api.View, _ *visit) (shown, error) {
 	return shown{file: "bylaws", title: "Bylaws", data: d, live: "bylaws"}, err
 }
 
-// taken refuses a noun for a unit that any language has for another: who reads that language could not tell what is
-// paid. What the co-op itself calls its units, the fold knows.
-func (s *Server) taken(clause, nouns string, units []string) error {
-	unit, ok := strings.CutPrefix(clause, member.UnitNouns+"/")
-	for _, other := range units {
-		if !ok || other == unit {
-			continue
-		}
-		for noun := range strings.SplitSeq(nouns, ",") {
-			noun = text.Line(noun)
-			same := func(called string) bool { return text.Same(called, noun) }
-			if slices.ContainsFunc(s.languages, func(l *words.Language) bool {
-				return slices.ContainsFunc(l.Called(other), same)
-			}) {
-				return reason.New("nouns/taken", noun, other)
-			}
-		}
-	}
-	return nil
+// taken refuses unit nouns that clash with a translation. See [api.CheckUnitNouns].
+func (*Server) taken(clause, nouns string, units []string) error {
+	return api.CheckUnitNouns(clause, nouns, units)
 }
 
 // quorum is how many of a hundred must take part in a poll.
