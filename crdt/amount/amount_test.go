@@ -146,7 +146,7 @@ func TestTake(t *testing.T) {
 	}
 	for text, want := range map[string]string{
 		"1/2 kg": "amount/part-or-price(1/2 kg, 2 kg, kg)", "1/3": "amount/endless(1/3, 0.33)",
-		"3/2": "amount/endless(3/2, 0.33)", "1/0": "amount/endless(1/0, 0.33)",
+		"3/2": "amount/endless(3/2, 1.5)", "1/0": "amount/endless(1/0, 0.33)",
 		"1:20": "amount/endless(1:20, 1.33)", "1:30 euro": "amount/time(1:30, euro)",
 	} {
 		if got, _, err := amount.Take(text, known); err == nil || err.Error() != want {

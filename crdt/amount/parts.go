@@ -122,8 +122,11 @@ func fraction(p Parts, f []string, known func(string) bool) (Parts, bool, error)
 	whole, _ := strconv.Atoi("0" + f[1])
 	n, _ := strconv.Atoi(f[2])
 	of, _ := strconv.Atoi(f[3])
-	if of == 0 || n >= of || 1_000_000%of != 0 {
+	if of == 0 {
 		return p, true, reason.New("amount/endless", text, "0.33")
+	}
+	if n >= of || 1_000_000%of != 0 {
+		return p, true, reason.New("amount/endless", text, nearest(whole*of+n, of, 2))
 	}
 	p.From, p.Part = decimal(whole, n, of), true
 	return p, true, nil
@@ -142,7 +145,7 @@ func clock(p Parts, c []string) (Parts, bool, error) {
 	hours, _ := strconv.Atoi(c[1])
 	minutes, _ := strconv.Atoi(c[2])
 	if minutes%3 != 0 { // 1/60 has endless decimals, 3/60 has two
-		return p, true, reason.New("amount/endless", text, "1.33")
+		return p, true, reason.New("amount/endless", text, nearest(60*hours+minutes, 60, 2))
 	}
 	p.From, p.Clock = decimal(hours, minutes, 60), true
 	return p, true, nil

@@ -3,15 +3,18 @@ package words
 // money is what crdt/ledger and crdt/amount say of payments and amounts.
 var money = Table{
 	// What somebody typed.
-	"amount/below-zero":    {Text: "{0q} is below zero", Hint: "write an amount above zero", Status: Usage},
-	"amount/endless":       {Text: "{0q} has no exact decimals", Hint: "write decimals, such as {1}", Status: Usage},
+	"amount/below-zero": {Text: "{0q} is below zero", Hint: "write an amount above zero", Status: Usage},
+	"amount/endless": {
+		Text: "{0q} cannot be written exactly with decimals",
+		Hint: "enter a decimal amount, such as {1n}", Status: Usage,
+	},
 	"amount/needless-zero": {Text: "{0q} begins with a zero too many", Status: Usage},
 	"amount/none":          {Text: "{0q} is not an amount", Hint: "write for example 12 or 12.50", Status: Usage},
 	"amount/other-marks":   {Text: "{0q} does not fit: here {1q} marks decimals", Status: Usage},
 	"amount/other-unit":    {Text: "{0q} is an amount of {1}, not of {2}", Status: Usage},
 	"amount/part-or-price": {
 		Text:   "{0q} may be a part of one, or a price for {1}",
-		Hint:   "write for example 0.5 {2}, or 1 euro/{1}",
+		Hint:   "enter for example 0.5 {2}, or name the currency before \"/{1}\"",
 		Status: Usage,
 	},
 	"amount/shortened": {
@@ -26,7 +29,7 @@ var money = Table{
 	"amount/too-much": {Text: "{0} is more than {1}, the most there can be at once", Status: Usage},
 	"amount/unclear": {
 		Text:   "{0q} may be {1} or {2n}",
-		Hint:   "write {1} for the first, {3n} for the second",
+		Hint:   "enter {1}, or {3n} if you meant decimals",
 		Status: Usage,
 	},
 
