@@ -285,7 +285,7 @@ func TestTableErr(t *testing.T) {
 		{"decimals in two ways", "name,price\nRye,1.25\nOats,\"2,5\"\n", unknown, "table/bad-decimals([decimals/mixed("},
 		{"thousands or decimals", "name,price\nRye,1.250\nOats,x,\n", unknown, "table/bad-decimals([import/cell(2, price, "},
 		{"a sign of several units", "name,price\nRye,¥ 4\n", unknown,
-			"table/bad-rows([import/cell(2, price, unit/unclear(¥))])"},
+			"table/bad-rows([import/cell(2, price, unit/unclear(¥, euro))])"},
 		{"decimals are known", "name,price\nRye,1.250\n,2\n", point, "table/bad-rows([import/cell(3, name, title/empty)])"},
 		{"more than anybody reads", "name,price\n" + strings.Repeat(",2\n", 1002), unknown, "table/bad-rows([import/cell(2, "},
 	} {
@@ -355,7 +355,7 @@ func TestReadTableSizeLimit(t *testing.T) {
 
 func TestReadTableWithoutDefaultUnit(t *testing.T) {
 	_, bad := readCSV(strings.NewReader("name,price,unit\nRye,2.20,kg\n"), "")
-	want := "import/cell(2, price, price/no-unit(2.20, 2.20))"
+	want := "import/cell(2, price, price/no-unit(2.20, 2.20, euro))"
 	if len(bad) != 1 || bad[0].Error() != want {
 		t.Errorf("got %v, want %q", bad, want)
 	}

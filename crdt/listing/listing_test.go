@@ -89,7 +89,7 @@ func TestCreateErrors(t *testing.T) {
 			"field/wrong(tags, tag/wrong(a,b, tag/comma))"},
 		{"many tags", func(d *listing.Draft) { d.Tags = strings.Split(numbers(21), ",") },
 			"field/wrong(tags, tags/many(21, 20))"},
-		{"bad price", func(d *listing.Draft) { d.Price = "4.50" }, "field/wrong(price, price/no-unit(4.50, 4.50))"},
+		{"bad price", func(d *listing.Draft) { d.Price = "4.50" }, "field/wrong(price, price/no-unit(4.50, 4.50, euro))"},
 		{"expires before 1970", func(d *listing.Draft) { d.Expires = -1 }, "field/wrong(expires, date/out-of-range)"},
 		{"expires after 9999", func(d *listing.Draft) { d.Expires = listing.MaxExpires + 1 },
 			"field/wrong(expires, date/out-of-range)"},

@@ -115,16 +115,16 @@ func (r Reader) price(text string, parts amount.Parts) (p Price, err error) {
 	}
 	switch {
 	case parts.Rest == "/", parts.Rest != "" && p.Per == "" && perForm.MatchString(parts.Rest):
-		return Price{}, reason.New("price/per-nothing")
+		return Price{}, reason.New("price/per-nothing", r.exampleUnit())
 	case parts.Rest != "" && p.Per == "":
-		return Price{}, reason.New("price/goes-on", text)
+		return Price{}, reason.New("price/goes-on", text, r.exampleUnit())
 	}
 	if p.Unit, err = r.unit(parts.Unit); err != nil {
 		return Price{}, err
 	}
 	switch {
 	case p.Unit == "":
-		return Price{}, reason.New("price/no-unit", parts.From, p.From)
+		return Price{}, reason.New("price/no-unit", parts.From, p.From, r.exampleUnit())
 	case parts.Clock && !amount.IsHour(p.Unit):
 		return Price{}, reason.New("amount/time", text, p.Unit)
 	}
@@ -143,7 +143,7 @@ func (r Reader) unit(word string) (string, error) {
 		return r.Unit, nil
 	}
 	if amount.IsSign(word) {
-		return "", reason.New("unit/unclear", word)
+		return "", reason.New("unit/unclear", word, r.exampleUnit())
 	}
 	return word, nil
 }

@@ -70,12 +70,12 @@ func TestParsePrice(t *testing.T) {
 
 func TestParsePriceErrors(t *testing.T) {
 	tests := []struct{ text, want string }{
-		{"4.50", "price/no-unit(4.50, 4.50)"},
-		{"4.50/kg", "price/no-unit(4.50, 4.50)"},
-		{"4.50 per kg", "price/no-unit(4.50, 4.50)"},
-		{"4.50 euro/", "price/per-nothing"},
-		{"€4.50", "unit/unclear(€)"},
-		{"4.50 €/kg", "unit/unclear(€)"},
+		{"4.50", "price/no-unit(4.50, 4.50, euro)"},
+		{"4.50/kg", "price/no-unit(4.50, 4.50, euro)"},
+		{"4.50 per kg", "price/no-unit(4.50, 4.50, euro)"},
+		{"4.50 euro/", "price/per-nothing(euro)"},
+		{"€4.50", "unit/unclear(€, euro)"},
+		{"4.50 €/kg", "unit/unclear(€, euro)"},
 		{"-4 euro", "amount/below-zero(-4)"},
 		{"0 euro", "price/zero(0)"},
 		{"0.00 euro", "price/zero(0.00)"},
@@ -87,9 +87,9 @@ func TestParsePriceErrors(t *testing.T) {
 		{"1.250 euro", "amount/unclear(1.250, 1250, 1.250, 1.25)"},
 		{"1.200-1.500 euro", "amount/unclear(1.200, 1200, 1.200, 1.20)"},
 		{"1e3 euro", "amount/shortened(1e3)"},
-		{"2 for the price of 1", "price/goes-on(2 for the price of 1)"},
-		{"10 % of the harvest", "price/goes-on(10 % of the harvest)"},
-		{"3-4-5", "price/goes-on(3-4-5)"},
+		{"2 for the price of 1", "price/goes-on(2 for the price of 1, euro)"},
+		{"10 % of the harvest", "price/goes-on(10 % of the harvest, euro)"},
+		{"3-4-5", "price/goes-on(3-4-5, euro)"},
 		{"1:30 euro", "amount/time(1:30, euro)"},
 		{"1/3 hour", "amount/endless(1/3, 0.33)"},
 		{"3-2 hour", "price/no-range(3, 2)"},
@@ -97,7 +97,7 @@ func TestParsePriceErrors(t *testing.T) {
 		{"10-9 euro", "price/no-range(10, 9)"},
 		{"1234567890123 euro", "price/many-digits(1234567890123, 12)"},
 		{"1.1234567 euro", "price/many-decimals(1.1234567, 6)"},
-		{"4.50 /", "price/per-nothing"},
+		{"4.50 /", "price/per-nothing(euro)"},
 		{"swap for", "price/swap-for-nothing"},
 	}
 	for _, tt := range tests {

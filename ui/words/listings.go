@@ -79,13 +79,13 @@ var listings = Table{
 		Text: `"swap for" does not say what for`, Hint: `write for example "swap for eggs", or "swap"`, Status: Usage,
 	},
 	"price/no-range": {Text: "{0}-{1} is no range", Hint: "write the smaller amount first", Status: Usage},
-	"price/no-unit":  {Text: "{0q} has no unit", Hint: "write for example {1} euro or {1} hour", Status: Usage},
+	"price/no-unit":  {Text: "{0q} has no unit", Hint: "add one, for example {1n} {2}", Status: Usage},
 	"price/goes-on": {
 		Text: "{0q} begins as an amount and goes on as none",
-		Hint: "write for example 4.50 euro/kg, or begin with a word", Status: Usage,
+		Hint: "write for example 4.50 {1}/kg, or begin with a word", Status: Usage,
 	},
 	"price/zero":        {Text: "{0q} is zero", Hint: "write gift for what costs nothing", Status: Usage},
-	"price/per-nothing": {Text: `nothing stands behind "/"`, Hint: "write for example 4.50 euro/kg", Status: Usage},
+	"price/per-nothing": {Text: `nothing stands behind "/"`, Hint: "write for example 4.50 {0}/kg", Status: Usage},
 	"price/per-unknown": {
 		Text: "{0q} does not say how much the price is for", Hint: "write for example 100, or nothing", Status: Usage,
 	},
@@ -93,7 +93,7 @@ var listings = Table{
 	"price/many-decimals": {Text: "{0q} has more than {1} decimals", Status: Usage},
 	"unit/unclear": {
 		Text: "{0q} may be a sign of several units",
-		Hint: "name the unit as a word behind the amount, such as 4.50 euro", Status: Usage,
+		Hint: "name the unit as a word after the amount, such as 4.50 {1}", Status: Usage,
 	},
 	"case/no-kilograms": {
 		Text: "{0q} is no number of kilograms", Hint: "write for example 12.5, or nothing", Status: Usage,
