@@ -449,13 +449,16 @@ const (
 // checkName holds what a name of a co-op, a person or a device may be.
 func checkName(of, name string) error {
 	if len(name) > MaxNameLen {
-		return reason.New(of, reason.New("name/too-long", len(name), MaxNameLen))
+		return nameError(of, reason.New("name/too-long", len(name), MaxNameLen))
 	}
 	if err := text.CheckName(name); err != nil {
-		return reason.New(of, err)
+		return nameError(of, err)
 	}
 	return nil
 }
+
+// nameError wraps why in the reason code of, which says whose name is invalid.
+func nameError(of string, why error) error { return reason.New(of, why) }
 
 // checkPerson holds what a name of a person may be besides: commands put names
 // into lists, behind a device or an effect, know one account that is nobody's, and

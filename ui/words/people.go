@@ -187,8 +187,8 @@ var people = Table{
 	"name/accents":     {Text: "{0q} has more than {1} accents on one letter", Hint: "take some out"},
 	"name/bare-accent": {Text: "{0q} has the accent {1} where there is nothing below it", Hint: "take it out"},
 	"name/bracket": {
-		Text: "{0q} has a bracket: in brackets programs say whom a name means, where that is in doubt",
-		Hint: "write it without",
+		Text: "{0q} cannot contain brackets",
+		Hint: "remove the brackets",
 	},
 	"name/character": {
 		Text: "{0q} has the character {1}, which no name may have",
@@ -198,8 +198,9 @@ var people = Table{
 	"name/like-an-id":  {Text: "{0q} looks like an id", Hint: "put a space or a hyphen into it"},
 	"name/normal-form": {Text: "{0q} is not in normal form C of Unicode", Hint: "write {1q}"},
 	"name/other-form":  {Text: "{0q} has the character {1}, another form of {2q}", Hint: "write {2q}"},
-	"name/separator":   {Text: "{0q} has a comma, a slash or a colon, which commands need between names"},
+	"name/separator":   {Text: "{0q} cannot contain a comma, a slash or a colon"},
 	"name/spaces":      {Text: "{0q} begins or ends with a space, or has two in a row", Hint: "take the space out"},
+	"name/suggestion":  {Text: "{0}", Hint: "try {1q}"},
 	"name/too-long":    {Text: "has {0} bytes, more than {1}"},
 	"name/treasury":    {Text: "{0q} can be nobody's: the account of the co-op itself is known as {1}"},
 
