@@ -3,20 +3,23 @@ package coop
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 
 	"coop/crdt/history"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
-// evidenceMagic begins a file of evidence.
+// evidenceMagic is the first line of an evidence file.
 const evidenceMagic = "coop/1 evidence\n"
 
-// Evidence returns what an auditor needs to come to this node's minutes without
-// it: all records, parents first. What makes the last batch final is in no
-// smaller part of them. The file is the magic line, a line that says what it is
-// evidence of, and then each record with its length (uint32, big-endian) before
-// it.
+// Evidence returns an export from which [Audit] rebuilds this node's state. It
+// holds every record, parents first, because no smaller subset proves that the
+// last batch is committed.
+//
+// The file consists of the magic line, a line with subject, and the records,
+// each prefixed with its length as a big-endian uint32.
 func (c *Coop) Evidence(subject string) []byte {
 	b := []byte(evidenceMagic + subject + "\n")
 	for ref := range history.Ref(c.h.Len()) {
@@ -26,32 +29,121 @@ func (c *Coop) Evidence(subject string) []byte {
 	return b
 }
 
-// Audit folds evidence anew, trusting nobody: each record is admitted by its
-// signature and its past, as a node would, and the minutes are computed from
-// the tellers' records. Errors name the first record that cannot stand. What
-// the exporter left out an auditor cannot know: the minutes end earlier then.
+// Report is the result of [Examine].
+type Report struct {
+	Subject string // what the exporter passed to [Coop.Evidence]
+	Coop    *Coop  // the co-op, rebuilt from the file's records
+
+	// Unreadable lists the confirmed records that this version cannot
+	// interpret, in file order. They have no effect on Coop.
+	Unreadable []Problem
+
+	// Incomplete is nil if this version understood the whole file. Otherwise it
+	// says why the state may differ from the exporter's. The caller must then
+	// show it with the results and must not report success.
+	Incomplete error
+}
+
+// Audit verifies an evidence file and returns the co-op that it describes. It
+// is [Examine] for callers that need a complete result: it also fails if this
+// version cannot interpret a confirmed record or the co-op's rules.
 func Audit(evidence []byte) (subject string, c *Coop, err error) {
+	report, err := Examine(evidence)
+	if err == nil {
+		err = report.Incomplete
+	}
+	if err != nil {
+		return "", nil, err
+	}
+	return report.Subject, report.Coop, nil
+}
+
+// Examine rebuilds a co-op from a file written by [Coop.Evidence], without
+// trusting the exporter. It admits each record as a node would and derives the
+// committed log from the tellers' records. It cannot detect that the newest
+// records were left out; the log then ends earlier.
+//
+// An error names the first record that cannot be decoded or admitted. A validly
+// signed record that this version cannot interpret is reported in
+// [Report.Incomplete] instead. Any member can sign such a record, and that must
+// not make all later exports useless. But a file from another version looks the
+// same, and its results would be wrong.
+func Examine(evidence []byte) (Report, error) {
 	b, ok := bytes.CutPrefix(evidence, []byte(evidenceMagic))
 	line, b, whole := bytes.Cut(b, []byte("\n"))
 	if !ok || !whole {
-		return "", nil, reason.New("evidence/none")
+		return Report{}, reason.New("evidence/none")
 	}
 	var records []*record.Record
-	c = New(func(ref history.Ref) *record.Record { return records[ref] })
+	c := New(func(ref history.Ref) *record.Record { return records[ref] })
 	for n := 1; len(b) > 0; n++ {
-		var r *record.Record
-		if r, b, err = nextRecord(b); err == nil {
-			records = append(records, r)
+		r, rest, err := nextRecord(b)
+		if err == nil {
+			records, b = append(records, r), rest
 			err = c.addAudited(r)
 		}
 		if err != nil {
-			return "", nil, reason.New("evidence/bad-record", n, err)
+			return Report{}, c.explainRejected(n, err)
 		}
 	}
 	if c.h.Len() == 0 {
-		return "", nil, reason.New("evidence/empty")
+		return Report{}, reason.New("evidence/empty")
 	}
-	return string(line), c, nil
+	report := Report{Subject: string(line), Coop: c, Unreadable: c.unreadable(c.isConfirmed)}
+	if c.Outdated() != nil {
+		report.Incomplete = reason.New("evidence/newer-rules", c.minuted.People.Rules, member.Rules)
+	} else if all := report.Unreadable; len(all) > 0 {
+		report.Incomplete = reason.New("evidence/unreadable", len(all), all[0].Record, all[0].Kind)
+	}
+	return report, nil
+}
+
+// explainRejected returns the error for the nth record of a file, which could
+// not be decoded or admitted.
+func (c *Coop) explainRejected(n int, err error) error {
+	// An earlier record that this version cannot read may have added the device.
+	var refused *history.Refused
+	unknownDevice := errors.As(err, &refused) && reason.Is(refused.Why, "record/stranger")
+	anyRecord := func(history.Ref) bool { return true }
+	if errors.Is(err, record.ErrTooNew) || unknownDevice && len(c.unreadable(anyRecord)) > 0 {
+		return reason.New("evidence/other-version", n)
+	}
+	return reason.New("evidence/bad-record", n, err)
+}
+
+// isConfirmed reports whether a record is in the committed log, or is a
+// re-seating, which takes effect without being committed first.
+func (c *Coop) isConfirmed(ref history.Ref) bool {
+	return c.minutes.Minuted(ref) || c.h.At(ref).Kind == member.KindReseat
+}
+
+// unreadable returns the problems of the selected records that this version
+// cannot interpret, in order of admission.
+func (c *Coop) unreadable(selected func(history.Ref) bool) (found []Problem) {
+	state := c.State()
+	for ref := range history.Ref(c.h.Len()) {
+		if p, ok := state.Problem(c.h.ID(ref)); ok && isUnreadable(p.Reason) && selected(ref) {
+			found = append(found, p)
+		}
+	}
+	return found
+}
+
+// isUnreadable reports whether a record was rejected for a format or a term
+// that this version does not know, rather than for breaking a rule.
+func isUnreadable(why reason.Reason) bool {
+	switch why.Code {
+	case "act/unknown", "act/unreadable", member.NewerRules,
+		"effect/unknown", "proposal/no-rule", "proposal/no-end", "vote/option",
+		"document/unreadable", "document/unknown-schema", "field/unknown":
+		return true
+	}
+	for _, arg := range why.Args {
+		if arg.Kind == reason.KindReason && isUnreadable(arg.Reason()) {
+			return true
+		}
+	}
+	return false
 }
 
 func (c *Coop) addAudited(r *record.Record) error {
@@ -62,6 +154,7 @@ func (c *Coop) addAudited(r *record.Record) error {
 	return err
 }
 
+// nextRecord decodes the length-prefixed record at the start of b.
 func nextRecord(b []byte) (r *record.Record, rest []byte, err error) {
 	if len(b) < 4 {
 		return nil, nil, reason.New("evidence/cut-off")
@@ -71,5 +164,8 @@ func nextRecord(b []byte) (r *record.Record, rest []byte, err error) {
 		return nil, nil, reason.New("evidence/cut-off")
 	}
 	r, err = record.Decode(b[:n])
+	if err != nil && !errors.Is(err, record.ErrTooNew) {
+		err = reason.New("evidence/undecodable", err)
+	}
 	return r, b[n:], err
 }
