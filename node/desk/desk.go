@@ -77,34 +77,30 @@ func (d *Desk) Todo() (t Todo) {
 	if d.Me.ID == (record.ID{}) {
 		return t
 	}
-	for _, p := range d.Open() {
-		if _, voted := d.State.Proposals.Voted(p.ID, d.Me.ID); !voted && slices.Contains(p.Voters, d.Me.ID) {
-			t.Vote = append(t.Vote, p)
-		}
-	}
-	for _, p := range d.State.Ledger.Pending(d.Me.ID) {
-		if answerer(p) == d.Me.ID {
-			t.Confirm = append(t.Confirm, p)
-		}
-	}
-	cards, hidden := Shown(d.AtDoor())
-	for _, c := range cards {
-		if d.Me.Holds(member.Sponsor) || c.Recovers() && d.Me.Status == member.StatusMember {
-			t.Admit = append(t.Admit, c)
-		}
-	}
-	if d.Me.Status == member.StatusMember {
-		t.Hidden = hidden
-	}
+	t.Vote, t.Confirm = d.awaitingVote(), d.awaitingAnswer()
+	t.Admit, t.Hidden = d.awaitingAdmission()
 	return t
 }
 
-// answerer is who is to answer a payment or request.
-func answerer(p ledger.Payment) record.ID {
-	if p.Asked {
-		return p.From
+// FormerMember returns the owner of this device if they have left the co-op or were expelled. [Desk.Me] is zero
+// then, but they can still read their account.
+func (d *Desk) FormerMember() (member.Member, bool) {
+	device, _ := d.State.People.Devices.Get(d.Device)
+	m, ok := d.State.People.Members.Get(device.Member)
+	return m, ok && m.Gone()
+}
+
+// Incomplete returns a warning if this node is known to lack records that are on their way, so that a search may
+// miss results. It returns nil otherwise.
+func (d *Desk) Incomplete() *reason.Reason {
+	receiving := slices.ContainsFunc(d.Peers, func(p replica.Peer) bool {
+		neverCaughtUp := len(d.Shared) == 0 && !p.Equal && d.Me.SponsoredBy != (record.ID{})
+		return p.Live && (p.Left > 0 || neverCaughtUp)
+	})
+	if receiving || len(d.Delays) > 0 {
+		return reason.New("search/incomplete")
 	}
-	return p.To
+	return nil
 }
 
 // Wrote is the time of the latest record of a device, as its own clock said; zero if there is

@@ -29,14 +29,14 @@ func (d *Desk) due() (all []News) {
 			all = append(all, n)
 		}
 	}
-	todo, people := d.Todo(), d.State.People
+	people := d.State.People
 	notice := time.Duration(people.Bylaws.Number(member.ShortestDays)) * day
-	for _, p := range todo.Vote {
+	for _, p := range d.awaitingVote() {
 		ends := time.UnixMilli(p.Over(people, p.Opened))
 		remind(ends.Add(-notice), News{ID: p.ID, About: p.ID, Time: time.UnixMilli(p.Opened), Until: ends,
 			What: reason.New("due/vote", p.ID)})
 	}
-	for _, p := range todo.Confirm {
+	for _, p := range d.awaitingAnswer() {
 		made, sum, code := time.UnixMilli(p.Time), reason.Amount{N: p.Amount, Unit: p.Unit}, "due/accept"
 		other := p.From
 		if p.Asked {

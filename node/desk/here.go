@@ -34,6 +34,8 @@ type Here struct {
 	Seen    Seen     // up to where this person has seen the news
 	Threads []Thread // of which they want to hear more or less than others do, sorted by id
 
+	Dismissed []record.ID // keys of the tasks that the user dismissed, oldest first
+
 	Backup   Backup               // the last that was made
 	HasPhoto func(record.ID) bool // whether the bytes of a photo are on this computer
 	Differ   []Differing          // what was found by comparing documents with Automerge

@@ -19,6 +19,9 @@ type homeD struct {
 	Words bool // the 24 words are on this computer, and on no paper that is known of
 }
 
+// homeActs are the actions of the forms on Home.
+var homeActs = acts{"accept": accept, "decline": decline, "admit": admit, "allow": allow}
+
 func home(v *api.View, r *visit) (out shown, err error) {
 	var d homeD
 	mine, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Page: api.Page{Limit: 20}})

@@ -8,6 +8,24 @@ var news = Table{
 	"due/settle": {Text: "{0} was changed in two ways at the same time, on two of your computers: say what counts"},
 	"due/vote":   {Text: "your vote on {0} is missing"},
 
+	"task/accept":       {Text: "{0} sent you {1}, which you can accept or decline"},
+	"task/final-credit": {Text: "{0} is no longer in the co-op and still has a credit of {1}"},
+	"task/final-debt":   {Text: "{0} is no longer in the co-op and still owes {1}"},
+	"task/pay":          {Text: "{0} requested {1} from you"},
+	"task/pay-expense":  {Text: "pay {1} to {0} for the approved expense {2q}"},
+	"task/propose-members": {
+		Text: "propose membership for {0}. Guests cannot vote, and they start without credit",
+	},
+	"task/remove-device": {Text: "{0} can still act in your name. If it was lost or stolen, remove it now"},
+	"task/settle":        {Text: "{0} has conflicting edits. Choose the version to keep"},
+	"task/vote":          {Text: "vote on {0}"},
+
+	"task/none": {Text: "there is no task {0q} that can be dismissed",
+		Hint: "check your current tasks, because this one may be done already", Status: NotFound},
+	"task/several": {Text: "{1} tasks have an ID that starts with {0q}", Hint: "type more of the ID", Status: NotFound},
+
+	"search/incomplete": {Text: "this computer is still receiving changes, so some results may be missing"},
+
 	"hear/how":  {Text: "{0q} is none of {1}", Status: Usage},
 	"hear/many": {Text: "you hear more or less than others do of {0} things, and there is no room for more"},
 

@@ -1,0 +1,70 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+)
+
+// The steps of a [Checklist], in order. The values appear in the JSON API and do not change.
+const (
+	StepInvite  = "invite"  // done when a second person has joined
+	StepMembers = "members" // done when the co-op has a second member
+	StepTellers = "tellers" // done when it has three tellers
+	StepPhrase  = "phrase"  // done when the user has the recovery phrase somewhere other than on this device
+	StepPost    = "post"    // done when it has a listing
+)
+
+// Step is one item of a [Checklist].
+type Step struct {
+	Name    string // one of the Step constants
+	Done    bool
+	Blocked bool // whether an earlier step has to bring in more people first
+}
+
+// Checklist holds the first steps in a new co-op. It is zero when there is nothing to show.
+type Checklist struct {
+	Steps   []Step
+	Dismiss record.ID // the key with which the user can hide it, see [Desk.WithDismissed]
+}
+
+// Checklist returns the user's first steps until all are done or the user dismisses them. Sponsors, who may invite
+// people, get every step. Other members and guests get only the two that they can do alone, and archives get none.
+func (d *Desk) Checklist() Checklist {
+	key := dismissKey("checklist")
+	if d.Me.ID == (record.ID{}) || d.Me.Status == member.StatusArchive || slices.Contains(d.Dismissed, key) {
+		return Checklist{}
+	}
+	var steps []Step
+	if d.Me.Holds(member.Sponsor) {
+		steps = d.foundingSteps()
+	}
+	steps = append(steps,
+		Step{Name: StepPhrase, Done: !d.Words || d.AddedItself()},
+		Step{Name: StepPost, Done: d.State.Listings.Len() > 0},
+	)
+	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done }) {
+		return Checklist{}
+	}
+	return Checklist{Steps: steps, Dismiss: key}
+}
+
+// foundingSteps returns the steps that turn one person's co-op into a group's.
+func (d *Desk) foundingSteps() []Step {
+	people, members := 0, 0
+	for _, m := range d.State.People.Members.All() {
+		if !m.Gone() && m.Status != member.StatusArchive {
+			people++
+		}
+		if m.Full() {
+			members++
+		}
+	}
+	enoughTellers := len(d.State.People.Tellers) >= tellersWanted
+	return []Step{
+		{Name: StepInvite, Done: people > 1},
+		{Name: StepMembers, Done: members > 1, Blocked: people <= 1},
+		{Name: StepTellers, Done: enoughTellers, Blocked: !enoughTellers && members < tellersWanted},
+	}
+}

@@ -1,0 +1,59 @@
+package desk
+
+import (
+	"bytes"
+	"math"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+const (
+	// duplicateWindow is how long a completed payment counts as recent.
+	duplicateWindow = 24 * time.Hour
+
+	// maxDuplicateScan bounds how many of the co-op's latest payments are compared.
+	maxDuplicateScan = 2000
+)
+
+// DuplicatePayment returns the latest payment or request that equals p in direction, accounts, unit and amount, and
+// that is either unanswered or was completed in the last 24 hours. Notes are ignored, because someone who repeats a
+// payment by mistake may word it differently.
+func (d *Desk) DuplicatePayment(p ledger.Payment) (found ledger.Payment, ok bool) {
+	same := func(o ledger.Payment) bool {
+		return o.Asked == p.Asked && o.From == p.From && o.To == p.To && o.Unit == p.Unit && o.Amount == p.Amount
+	}
+	for _, o := range d.State.Ledger.Pending(initiator(p)) {
+		if same(o) && (!ok || o.Number > found.Number) {
+			found, ok = o, true
+		}
+	}
+	scanned := 0
+	for o := range d.State.Ledger.Latest(math.MaxUint64) {
+		if scanned++; scanned > maxDuplicateScan || ok && o.Number <= found.Number {
+			break
+		}
+		if same(o) && o.Status == ledger.StatusAccepted && d.Now.Sub(time.UnixMilli(o.Time)) < duplicateWindow {
+			return o, true
+		}
+	}
+	return found, ok
+}
+
+// DuplicateProposal returns an open proposal with the same effects, or nil. Proposals without effects are compared
+// by title instead.
+func (d *Desk) DuplicateProposal(title string, effects []proposal.Effect) *proposal.Proposal {
+	encoded := record.Marshal(effects)
+	for _, p := range d.Open() {
+		switch {
+		case len(p.Effects) != len(effects):
+		case len(effects) == 0 && title != "" && text.Same(p.Title, text.Line(title)),
+			len(effects) > 0 && bytes.Equal(record.Marshal(p.Effects), encoded):
+			return p
+		}
+	}
+	return nil
+}

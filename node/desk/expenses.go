@@ -1,0 +1,78 @@
+package desk
+
+import (
+	"cmp"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// BudgetPurpose returns what a budget line is for: the text of the effect that created it, or else the title of
+// its proposal.
+func (d *Desk) BudgetPurpose(key ledger.BudgetKey) string {
+	p, _ := d.State.Proposals.Proposals.Get(key.Proposal)
+	line := uint32(0)
+	for i, e := range p.Effects {
+		if e.Kind != proposal.EffectBudget || i < len(p.Failed) && !p.Failed[i].Zero() {
+			continue // only an effect that succeeded has a line
+		}
+		if line == key.Line {
+			return cmp.Or(e.Text, p.Title)
+		}
+		line++
+	}
+	return p.Title
+}
+
+// PaymentPurpose returns the purpose of the budget line from which the treasury made a payment, or "" for any other
+// payment.
+func (d *Desk) PaymentPurpose(p ledger.Payment) string {
+	if key, ok := d.budgetLineOf(p); ok {
+		return d.BudgetPurpose(key)
+	}
+	return ""
+}
+
+// budgetLineOf returns the budget line from which a payment was made.
+func (d *Desk) budgetLineOf(p ledger.Payment) (key ledger.BudgetKey, ok bool) {
+	if p.From != d.State.People.Coop {
+		return key, false
+	}
+	h := d.Coop.History()
+	ref, held := h.Find(p.ID)
+	if !held || h.At(ref).Kind != ledger.KindInstalment {
+		return key, false
+	}
+	key.Proposal = p.For
+	if !d.State.Ledger.Budgets.Has(ledger.BudgetKey{Proposal: p.For, Line: 1}) {
+		return key, true // the only line, so the record need not be read from disk
+	}
+	var body ledger.InstalmentBody
+	err := record.Unmarshal(d.Load(ref).Body, &body)
+	key.Line = body.Line
+	return key, err == nil
+}
+
+// instalmentDue reports whether the next payment of a budget line is due. After a complete instalment of a periodic
+// line, the next one is due a period later.
+func (d *Desk) instalmentDue(key ledger.BudgetKey, b ledger.Budget) bool {
+	if b.Line.PeriodDays == 0 || b.Made == 0 || b.Begun() {
+		return true
+	}
+	payee := ledger.AccountKey{Unit: b.Line.Unit, Owner: b.Line.Payee}
+	periodStart := d.Now.Add(-time.Duration(b.Line.PeriodDays) * day).UnixMilli()
+	for n := d.State.Ledger.Account(payee).Entries; n > 0; n-- {
+		entry, _ := d.State.Ledger.Entries.Get(ledger.EntryKey{Account: payee, Number: n - 1})
+		if entry.Change < 0 {
+			continue
+		}
+		if p, _ := d.State.Ledger.Payments.Get(entry.Payment); p.For == key.Proposal {
+			if from, ok := d.budgetLineOf(p); ok && from == key {
+				return p.Time <= periodStart
+			}
+		}
+	}
+	return true
+}

@@ -1,0 +1,337 @@
+package desk
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"slices"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// TaskKind identifies a kind of [Task]. The values appear in the JSON API and do not change.
+type TaskKind string
+
+// The kinds of tasks.
+const (
+	TaskRemoveDevice   TaskKind = "remove-device"   // remove or keep a device that may be lost
+	TaskVote           TaskKind = "vote"            // vote on an open proposal
+	TaskConfirm        TaskKind = "confirm"         // answer a payment or a payment request
+	TaskAdmit          TaskKind = "admit"           // answer a join or recovery request
+	TaskSettle         TaskKind = "settle"          // resolve conflicting edits of a listing
+	TaskPayExpense     TaskKind = "pay-expense"     // pay an approved expense from the treasury
+	TaskFinalBalance   TaskKind = "final-balance"   // settle the balance of a former member
+	TaskProposeMembers TaskKind = "propose-members" // propose the guests as members
+)
+
+// taskSources lists the kinds of tasks in display order. A new kind needs a row here and a sentence in ui/words.
+// The user interfaces show a kind that they do not know as that sentence and a link to its subject.
+var taskSources = []struct {
+	kind TaskKind
+	find func(*Desk) TaskList
+}{
+	{TaskRemoveDevice, (*Desk).removeDeviceTasks},
+	{TaskVote, (*Desk).voteTasks},
+	{TaskConfirm, (*Desk).confirmTasks},
+	{TaskAdmit, (*Desk).admitTasks},
+	{TaskSettle, (*Desk).settleTasks},
+	{TaskPayExpense, (*Desk).payExpenseTasks},
+	{TaskFinalBalance, (*Desk).finalBalanceTasks},
+	{TaskProposeMembers, (*Desk).proposeMembersTasks},
+}
+
+// Task is something that the user is asked to do. The fields after Dismiss are its subject: a task sets those that
+// apply to it.
+type Task struct {
+	What *reason.Reason // describes the task in one sentence
+	// Dismiss is the key with which the user can dismiss the task, or zero if it must be answered.
+	// See [Desk.WithDismissed].
+	Dismiss record.ID
+
+	Proposal *proposal.Proposal // shared with [Desk.Open], so it must not be modified
+	Payment  *ledger.Payment
+	Card     *Card // a request from a device that is connected to this node
+	Carried  *member.Carried
+	Listing  *listing.Listing
+	Budget   *ledger.BudgetKey
+	Device   record.Key
+	People   []record.ID
+	Amounts  []reason.Amount
+}
+
+// TaskList holds the tasks of one kind, the most urgent first.
+type TaskList struct {
+	Kind   TaskKind
+	Tasks  []Task
+	Hidden int // number of further tasks that are left out to contain a flood, see [Shown]
+}
+
+// Tasks returns the user's tasks by kind, without dismissed tasks and without empty lists.
+func (d *Desk) Tasks() (lists []TaskList) {
+	if d.Me.ID == (record.ID{}) {
+		return nil
+	}
+	for _, source := range taskSources {
+		list := source.find(d)
+		list.Kind = source.kind
+		list.Tasks = slices.DeleteFunc(list.Tasks, func(t Task) bool { return slices.Contains(d.Dismissed, t.Dismiss) })
+		if len(list.Tasks)+list.Hidden > 0 {
+			lists = append(lists, list)
+		}
+	}
+	return lists
+}
+
+// dismissKey derives the key of a dismissible task. A dismissed task returns when one of the facts changes.
+func dismissKey(kind TaskKind, facts ...any) record.ID {
+	return sha256.Sum256(record.Marshal([]any{string(kind), facts}))
+}
+
+// maxDismissed bounds the stored list of dismissed tasks. Beyond it the oldest entries are dropped.
+const maxDismissed = 1024
+
+// WithDismissed returns [Here.Dismissed] with one more key: that of the task or the checklist whose key starts with
+// typed. The caller stores the result. Dismissing a task twice is not an error.
+func (d *Desk) WithDismissed(typed string) ([]record.ID, error) {
+	typed = strings.TrimSpace(typed)
+	matches := func(key record.ID) bool { return key != (record.ID{}) && beginsID(key, typed) }
+	keys := []record.ID{d.Checklist().Dismiss}
+	for _, list := range d.Tasks() {
+		for _, t := range list.Tasks {
+			keys = append(keys, t.Dismiss)
+		}
+	}
+	switch keys = slices.DeleteFunc(keys, func(key record.ID) bool { return !matches(key) }); {
+	case len(keys) > 1:
+		return nil, reason.New("task/several", typed, len(keys))
+	case len(keys) == 1:
+		return slices.Concat(d.Dismissed[max(0, len(d.Dismissed)-maxDismissed+1):], keys), nil
+	case slices.ContainsFunc(d.Dismissed, matches):
+		return d.Dismissed, nil
+	}
+	return nil, reason.New("task/none", typed)
+}
+
+// Interleave reorders items so that the first item of every person comes before anyone's second, and so on. One
+// person's many items then cannot bury those of others.
+func Interleave[T any](items []T, person func(T) record.ID) []T {
+	var rounds [][]T
+	seen := map[record.ID]int{}
+	for _, item := range items {
+		round := seen[person(item)]
+		if seen[person(item)]++; round == len(rounds) {
+			rounds = append(rounds, nil)
+		}
+		rounds[round] = append(rounds[round], item)
+	}
+	return slices.Concat(rounds...)
+}
+
+// awaitingVote returns the open proposals on which the user may vote and has not.
+func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
+	for _, p := range d.Open() {
+		if _, voted := d.State.Proposals.Voted(p.ID, d.Me.ID); !voted && slices.Contains(p.Voters, d.Me.ID) {
+			open = append(open, p)
+		}
+	}
+	return open
+}
+
+func (d *Desk) voteTasks() (list TaskList) {
+	open := d.awaitingVote()
+	slices.SortFunc(open, func(a, b *proposal.Proposal) int {
+		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
+	})
+	for _, p := range Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
+		list.Tasks = append(list.Tasks, Task{What: reason.New("task/vote", p.ID), Proposal: p})
+	}
+	return list
+}
+
+// awaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.
+func (d *Desk) awaitingAnswer() (pending []ledger.Payment) {
+	for _, p := range d.State.Ledger.Pending(d.Me.ID) {
+		if p.Answerer() == d.Me.ID {
+			pending = append(pending, p)
+		}
+	}
+	return pending
+}
+
+// initiator returns the account that made a payment or sent a request.
+func initiator(p ledger.Payment) record.ID {
+	if p.Asked {
+		return p.To
+	}
+	return p.From
+}
+
+func (d *Desk) confirmTasks() (list TaskList) {
+	for _, p := range Interleave(d.awaitingAnswer(), initiator) {
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		what := reason.New("task/accept", p.From, sum)
+		if p.Asked {
+			what = reason.New("task/pay", p.To, sum)
+		}
+		list.Tasks = append(list.Tasks, Task{What: what, Payment: &p})
+	}
+	return list
+}
+
+// awaitingAdmission returns the requests at this node that the user may answer, and the number of recovery requests
+// that are left out.
+func (d *Desk) awaitingAdmission() (cards []Card, hidden int) {
+	cards, hidden = Shown(d.AtDoor())
+	votes := d.Me.Status == member.StatusMember
+	if !votes {
+		hidden = 0
+	}
+	mayAnswer := func(c Card) bool { return d.Me.Holds(member.Sponsor) || c.Recovers() && votes }
+	return slices.DeleteFunc(cards, func(c Card) bool { return !mayAnswer(c) }), hidden
+}
+
+func (d *Desk) admitTasks() TaskList {
+	cards, hidden := d.awaitingAdmission()
+	list := TaskList{Hidden: hidden}
+	for _, c := range cards {
+		list.Tasks = append(list.Tasks, Task{What: d.Wants(c), Card: &c})
+	}
+	if d.Me.Holds(member.Sponsor) {
+		for _, c := range d.Forwarded() {
+			list.Tasks = append(list.Tasks, Task{What: d.Wants(Card{Card: c.Card}), Carried: &c})
+		}
+	}
+	return list
+}
+
+// maxForwarded bounds the result of [Desk.Forwarded].
+const maxForwarded = 10
+
+// Forwarded returns up to ten join requests that other members forwarded to the sponsors, taking each of those
+// members in turn. It leaves out requests that were also made directly at this node.
+func (d *Desk) Forwarded() (all []member.Carried) {
+	for _, w := range d.State.People.Carried.All() {
+		if !slices.ContainsFunc(d.Cards, func(c Card) bool { return c.Card.Device == w.Card.Device }) {
+			all = append(all, w)
+		}
+	}
+	all = Interleave(all, func(w member.Carried) record.ID { return w.By })
+	return all[:min(len(all), maxForwarded)]
+}
+
+func (d *Desk) settleTasks() (list TaskList) {
+	for _, l := range d.Unsettled() {
+		list.Tasks = append(list.Tasks, Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
+	}
+	return list
+}
+
+// removeDeviceTasks asks about the user's older devices if this one was set up from the recovery phrase or a backup.
+// People usually do that after losing a device, and the lost one can sign until it is revoked.
+func (d *Desk) removeDeviceTasks() (list TaskList) {
+	if !d.AddedItself() {
+		return list
+	}
+	h := d.Coop.History()
+	recovered, _ := h.IntroducedBy(d.Device)
+	for _, key := range d.Me.Devices {
+		added, held := h.IntroducedBy(key)
+		if key == d.Device || !d.State.People.Stands(key) || held && h.InPast(recovered, added) {
+			continue
+		}
+		list.Tasks = append(list.Tasks, Task{
+			What: reason.New("task/remove-device", key), Device: key,
+			Dismiss: dismissKey(TaskRemoveDevice, d.Device, key),
+		})
+	}
+	return list
+}
+
+// payExpenseTasks gives a treasurer the budget lines of which a payment is due.
+func (d *Desk) payExpenseTasks() (list TaskList) {
+	if !d.Me.Holds(member.Treasurer) {
+		return list
+	}
+	for key, b := range d.State.Ledger.Budgets.All() {
+		if b.Left() == 0 || !d.instalmentDue(key, b) {
+			continue
+		}
+		next := reason.Amount{N: b.Next(), Unit: b.Line.Unit}
+		list.Tasks = append(list.Tasks, Task{
+			What:   reason.New("task/pay-expense", b.Line.Payee, next, d.BudgetPurpose(key)),
+			Budget: &key, People: []record.ID{b.Line.Payee}, Amounts: []reason.Amount{next},
+			Dismiss: dismissKey(TaskPayExpense, key, b.Paid),
+		})
+	}
+	return list
+}
+
+// finalBalanceTasks gives a treasurer one task for each unit in which a former member's balance is not zero.
+func (d *Desk) finalBalanceTasks() (list TaskList) {
+	if !d.Me.Holds(member.Treasurer) {
+		return list
+	}
+	for id, m := range d.State.People.Members.All() {
+		if !m.Gone() {
+			continue
+		}
+		for _, u := range d.State.People.Units {
+			balance := d.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Balance
+			if balance == 0 {
+				continue
+			}
+			what := reason.New("task/final-credit", id, reason.Amount{N: balance, Unit: u.Code})
+			if balance < 0 {
+				what = reason.New("task/final-debt", id, reason.Amount{N: -balance, Unit: u.Code})
+			}
+			list.Tasks = append(list.Tasks, Task{
+				What: what, People: []record.ID{id}, Amounts: []reason.Amount{{N: balance, Unit: u.Code}},
+				Dismiss: dismissKey(TaskFinalBalance, id, u.Code, balance),
+			})
+		}
+	}
+	return list
+}
+
+// proposeMembersTasks gives a sponsor a single task for all guests who are not the subject of an open proposal.
+// If it is dismissed, it returns when another guest joins.
+func (d *Desk) proposeMembersTasks() (list TaskList) {
+	if !d.Me.Holds(member.Sponsor) {
+		return list
+	}
+	var guests []record.ID
+	var newest member.Member
+	for id, m := range d.State.People.Members.All() {
+		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || d.statusUnderVote(id) {
+			continue
+		}
+		if guests = append(guests, id); m.Since >= newest.Since {
+			newest = m
+		}
+	}
+	if guests != nil {
+		list.Tasks = []Task{{
+			What: reason.New("task/propose-members", guests), People: guests,
+			Dismiss: dismissKey(TaskProposeMembers, newest.Admitted),
+		}}
+	}
+	return list
+}
+
+// statusUnderVote reports whether an open proposal would make a guest a member or an archive, or expel them.
+func (d *Desk) statusUnderVote(guest record.ID) bool {
+	return slices.ContainsFunc(d.Open(), func(p *proposal.Proposal) bool {
+		return slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
+			switch e.Kind {
+			case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel:
+				return e.Member == guest || slices.Contains(e.Members, guest)
+			}
+			return false
+		})
+	})
+}
