@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"coop/crdt/document"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -34,7 +35,8 @@ type Here struct {
 	Seen    Seen     // up to where this person has seen the news
 	Threads []Thread // of which they want to hear more or less than others do, sorted by id
 
-	Dismissed []record.ID // keys of the tasks that the user dismissed, oldest first
+	Refused   func(member.Card) bool // whether the user refused a join request; nil if none was refused
+	Dismissed []record.ID            // keys of the tasks that the user dismissed, oldest first
 
 	Backup   Backup               // the last that was made
 	HasPhoto func(record.ID) bool // whether the bytes of a photo are on this computer

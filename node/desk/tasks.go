@@ -213,10 +213,11 @@ func (d *Desk) admitTasks() TaskList {
 const maxForwarded = 10
 
 // Forwarded returns up to ten join requests that other members forwarded to the sponsors, taking each of those
-// members in turn. It leaves out requests that were also made directly at this node.
+// members in turn. It leaves out requests that the user refused or that were also made directly at this node.
 func (d *Desk) Forwarded() (all []member.Carried) {
 	for _, w := range d.State.People.Carried.All() {
-		if !slices.ContainsFunc(d.Cards, func(c Card) bool { return c.Card.Device == w.Card.Device }) {
+		direct := slices.ContainsFunc(d.Cards, func(c Card) bool { return c.Card.Device == w.Card.Device })
+		if !direct && (d.Refused == nil || !d.Refused(w.Card)) {
 			all = append(all, w)
 		}
 	}
