@@ -65,6 +65,23 @@ func (d *Desk) wroteLately(after time.Time) (first history.Ref, ok bool) {
 	return h.Back(tips[0], uint64(older-1)), true
 }
 
+// repingAfter is how long the result of a ping is trusted before another is sent.
+const repingAfter = 15 * time.Second
+
+// PingDue reports whether a ping could show that enough tellers are reachable: too few are known to be, some peer is
+// connected that could pass it on, and this device has not just sent one. See [replica.Replica.Ping].
+func (d *Desk) PingDue() bool {
+	if d.Reachable() || !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
+		return false
+	}
+	h := d.Coop.History()
+	return !slices.ContainsFunc(h.TipsOf(d.Device), func(tip history.Ref) bool {
+		last := h.At(tip)
+		justSent := d.Now.Sub(time.UnixMilli(last.Time)).Abs() < repingAfter
+		return last.Kind == coop.KindAck && len(last.Parents) == 0 && justSent
+	})
+}
+
 // Connected reports whether a device is connected to this node.
 func (d *Desk) Connected(device record.Key) bool {
 	return slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live && p.Device == device })
