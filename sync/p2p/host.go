@@ -78,8 +78,11 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	}
 	h.parts = append(h.parts, sockets)
 	bus := eventbus.NewBus()
+	// The black-hole detectors are off. They take many failed dials for a network without UDP or IPv6, and
+	// then block both for minutes. Here most dials fail simply because members are offline.
 	h.swarm, err = swarm.NewSwarm(id, peers, bus,
-		swarm.WithResourceManager(limits), swarm.WithConnectionGater(h.gate), swarm.WithDialRanker(inOrder))
+		swarm.WithResourceManager(limits), swarm.WithConnectionGater(h.gate), swarm.WithDialRanker(inOrder),
+		swarm.WithUDPBlackHoleSuccessCounter(nil), swarm.WithIPv6BlackHoleSuccessCounter(nil))
 	if err != nil {
 		return err
 	}
@@ -114,6 +117,9 @@ func (h *leanHost) Close() (err error) {
 func (h *leanHost) addTCP() error {
 	mux := *yamux.DefaultTransport
 	mux.KeepAliveInterval, mux.MeasureRTTInterval = probeIdle, probeRTT
+	// yamux reserves memory for a stream before the resource manager counts it. This bounds what a burst of
+	// streams can reserve, and leaves room for streams that are closing.
+	mux.MaxIncomingStreams = streamsPerPeer + streamsPerPeer/2
 	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: &mux}}
 	secure, err := noise.New(noise.ID, h.key, muxers)
 	if err != nil {

@@ -24,9 +24,17 @@ const (
 	callsPerPeer    = 32  // of its addresses that are tried at once
 	streamsPerPeer  = 16  // each way: a session, gossip, what libp2p asks
 	streamsMost     = connsMost * streamsPerPeer
-	bytesPerPeer    = 4 << 20 // windows of streams
 	bytesMost       = 1 << 30
 	bytesHandshakes = 64 << 20
+)
+
+// bytesPerPeer bounds the memory that is reserved for one peer's stream windows. yamux ends the
+// whole connection if it cannot reserve the initial window of an incoming stream, and it lets
+// windows grow until half of the limit is used. So the other half must hold the initial window
+// of every stream that a peer may have, plus the small buffers of libp2p's own protocols.
+const (
+	initialStreamWindow = 256 << 10 // fixed by the yamux specification
+	bytesPerPeer        = 2*(2*streamsPerPeer*initialStreamWindow) + 1<<20
 )
 
 // allowCalls sets what libp2p has no option for. A call of QUIC to where nobody is takes seconds, and counts as a
