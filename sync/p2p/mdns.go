@@ -183,10 +183,12 @@ func (m *mdns) send(build func(link) []byte) {
 		if b == nil {
 			continue
 		}
-		if m.v4 != nil {
+		// On Windows, x/net ignores control messages, and only the socket option selects the interface.
+		i := &net.Interface{Index: l.index, Name: l.name}
+		if m.v4 != nil && m.v4.SetMulticastInterface(i) == nil {
 			_, _ = m.v4.WriteTo(b, &ipv4.ControlMessage{IfIndex: l.index}, group4)
 		}
-		if m.v6 != nil {
+		if m.v6 != nil && m.v6.SetMulticastInterface(i) == nil {
 			_, _ = m.v6.WriteTo(b, &ipv6.ControlMessage{IfIndex: l.index}, group6)
 		}
 	}
