@@ -3,6 +3,8 @@ package courier
 import (
 	"context"
 	"encoding/base32"
+	"regexp"
+	"strconv"
 	"strings"
 
 	"coop/crdt/reason"
@@ -14,6 +16,9 @@ import (
 // writes goes on from all that was there. It is a bundle's first message in letters and digits, so a QR code has room
 // for some 80 of them.
 const noteBegins = "have1"
+
+// formatVersion is the version of the formats of notes and parcels.
+const formatVersion = 1
 
 var letters = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
@@ -42,6 +47,9 @@ func (c Courier) ReadNote(note string) ([]record.ID, error) {
 	if note == "" {
 		return []record.ID{}, nil
 	}
+	if version, ok := noteVersion(note); ok && version > formatVersion {
+		return nil, reason.New("bundle/note-version", version, formatVersion)
+	}
 	typed, begins := strings.CutPrefix(note, noteBegins)
 	b, err := letters.DecodeString(typed)
 	if err != nil || !begins {
@@ -56,4 +64,17 @@ func (c Courier) ReadNote(note string) ([]record.ID, error) {
 		return nil, reason.New("bundle/other-note")
 	}
 	return said.Assumes, nil
+}
+
+// notePrefixPattern matches the start of a note of any version.
+var notePrefixPattern = regexp.MustCompile(`^have([0-9]{1,4})[a-z]`)
+
+// noteVersion returns the version that a lowercase note declares in its prefix.
+func noteVersion(note string) (version int, ok bool) {
+	match := notePrefixPattern.FindStringSubmatch(note)
+	if match == nil {
+		return 0, false
+	}
+	version, err := strconv.Atoi(match[1])
+	return version, err == nil
 }

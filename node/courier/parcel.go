@@ -7,6 +7,7 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/sync/wire"
 )
 
 const (
@@ -65,6 +66,9 @@ func landmarks(h *history.History) (ids []record.ID) {
 
 // Exchange takes what is in the parcel of another computer, and answers it.
 func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
+	if version, ok := wire.LeadingVersion(b); ok && version > formatVersion {
+		return t, reason.New("pictures/version", version, formatVersion)
+	}
 	var p parcel
 	switch {
 	case record.Unmarshal(b, &p) != nil:

@@ -24,6 +24,7 @@ import (
 	"io"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/sync/wire"
 )
 
@@ -75,7 +76,13 @@ func NewReader(from io.Reader) (*Reader, error) {
 		return nil, err
 	}
 	r := &Reader{from: from, codec: codec}
-	m, err := r.codec.ReadFrame(from, func() wire.Expected { return wire.Expect(wire.Bundle{}) })
+	m, err := r.codec.ReadFrame(from, func() wire.Expected { return wire.Expect(wire.Bundle{}, wire.Hello{}) })
+	if other, ok := errors.AsType[*wire.VersionError](err); ok && other.Version > Version {
+		return nil, versionError(other.Version)
+	}
+	if hello, ok := m.(wire.Hello); ok && hello.Version > Version {
+		return nil, versionError(hello.Version)
+	}
 	head, ok := m.(wire.Bundle)
 	if err != nil || !ok {
 		return nil, reason.New(None)
@@ -109,6 +116,9 @@ func (r *Reader) Next() (wire.Message, error) {
 		r.done = reason.New("bundle/damaged", err)
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 			r.done = reason.New(Cut)
+		}
+		if errors.Is(err, record.ErrTooNew) {
+			r.done = reason.New("bundle/newer-records")
 		}
 		if errors.Is(err, wire.ErrUnexpected) {
 			r.done = reason.New(Foreign)

@@ -45,6 +45,9 @@ func Seal(to io.Writer, readers []record.Key) (io.WriteCloser, error) {
 		}
 		recipients = append(recipients, r)
 	}
+	if 0 < len(readers) && len(readers) < ReadersMost {
+		recipients = append(recipients, versionWriter{})
+	}
 	return age.Encrypt(to, recipients...)
 }
 
@@ -65,9 +68,12 @@ func Open(from io.Reader, passphrase string, keys ...*record.Private) (io.Reader
 		return nil, err
 	}
 	cut := &watched{Reader: from}
-	opened, err := age.Decrypt(cut, own...)
+	declared := &versionReader{version: Version}
+	opened, err := age.Decrypt(cut, append([]age.Identity{declared}, own...)...)
 	var none *age.NoIdentityMatchError
 	switch {
+	case declared.version != Version && (err == nil || errors.As(err, &none)): // not if the header's MAC is wrong
+		return nil, versionError(declared.version)
 	case err == nil:
 		return whole{opened, cut}, nil
 	case !errors.As(err, &none):

@@ -342,6 +342,7 @@ func (n *Net) lost(c network.Conn) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	delete(n.local, c)
+	delete(n.versions, c)
 	e := n.callees[p]
 	if e == nil || !e.met || n.host.Network().Connectedness(p) == network.Connected {
 		return
@@ -445,5 +446,5 @@ func (n *Net) Dial(ctx context.Context, addr string) error {
 	if err := n.host.Connect(ctx, *info); err != nil {
 		return unreached(addr, err)
 	}
-	return nil
+	return n.checkVersion(ctx, info.ID)
 }

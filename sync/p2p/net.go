@@ -117,6 +117,7 @@ type Net struct {
 	met      map[peer.ID]bool        // was let in since the start
 	knownIDs map[string]bool         // ids of remembered peers, as they were at knownAt
 	knownAt  time.Time
+	versions map[network.Conn]uint64 // protocol version in the last hello on each connection
 
 	// Who is called, and what is known of this machine's links. Guarded by mu.
 	callees      map[peer.ID]*callee
@@ -146,7 +147,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 		closed:      map[peer.ID]refusal{}, pauses: map[peer.ID]*time.Timer{},
 		met: map[peer.ID]bool{}, callees: map[peer.ID]*callee{}, local: map[network.Conn]netip.Addr{},
 		redial: make(chan struct{}, 1), moved: make(chan struct{}, 1), asks: make(chan struct{}, 1),
-		newWays: bucket.NewLimiter(bucket.Every(dialTold), movesMost),
+		newWays: bucket.NewLimiter(bucket.Every(dialTold), movesMost), versions: map[network.Conn]uint64{},
 	}
 	var err error
 	if n.links, err = readLinks(); err != nil {

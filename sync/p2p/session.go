@@ -244,6 +244,7 @@ func (n *Net) read(s *session) {
 	for {
 		m, err := codec.ReadFrame(in, func() wire.Expected { taking.Wait(); return n.cfg.Handler.Expects(s.id) })
 		taking.Wait()
+		n.noteVersion(s, m, err)
 		if rs, ok := m.(wire.Records); ok && err == nil && rs.Left > 0 {
 			codec.Unasked = n.cfg.Handler.Expects(s.id) & wire.Expect(rs)
 			taking.Go(func() { n.cfg.Handler.Message(s.id, m) })

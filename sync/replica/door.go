@@ -31,12 +31,14 @@ const (
 	DoorAwaited   = "door/awaited"    // a name: it is that of somebody who is awaited with other keys
 	DoorNobody    = "door/nobody"     // whose keys are lost is not in the co-op
 	DoorFlood     = "door/flood"      // MiB: more came of what may not be taken
+	DoorRefused   = "door/refused"    // the user refused the join request
 	DoorUnread    = "door/unread"     // this node cannot read its own records
 )
 
 // The codes of why a stranger is sent away, who is told nothing.
 const (
 	PeerVersion = "peer/version" // that of the peer, that of this node
+	PeerOlder   = "peer/older"   // the peer's protocol is older: its version, this node's version
 	PeerSecret  = "peer/secret"  // the peer does not know the network secret
 )
 

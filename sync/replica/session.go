@@ -287,6 +287,10 @@ func (r *Replica) Garbage(id SessionID, err error) {
 	if !ok || s.stage == -1 {
 		return
 	}
+	if other, ok := errors.AsType[*wire.VersionError](err); ok && s.stage == stageHello {
+		r.bye(s, CheckVersion(other.Version))
+		return
+	}
 	e := Event{Kind: EventGarbage, Session: id, Device: s.device, Reason: *reason.Of(err)}
 	if errors.Is(err, record.ErrTooNew) {
 		e.Kind, err = EventTooNew, reason.New(DoorTooNew)
@@ -363,8 +367,8 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 }
 
 func (r *Replica) handleHello(s *session, m wire.Hello) error {
-	if m.Version != wire.Version {
-		return reason.New(PeerVersion, m.Version, wire.Version)
+	if err := CheckVersion(m.Version); err != nil {
+		return err
 	}
 	s.theirs, s.stage = m.Nonce, stageProof
 	r.send(s, wire.Proof{MAC: r.mac(s, r.cfg.Secret, s.dialer)})

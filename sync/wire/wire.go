@@ -98,8 +98,8 @@ func Expect(ms ...Message) (e Expected) {
 // read nor unpacked.
 var ErrUnexpected = errors.New("that message was not expected now")
 
-// Version is the number of this protocol of messages.
-const Version = 1
+// helloNumber is the message number of [Hello] in every version of the protocol.
+const helloNumber = 1
 
 // Message is one of the message types of this package.
 type Message interface{ number() byte }
@@ -212,7 +212,7 @@ type encodedRecords struct {
 	Left    uint64
 }
 
-func (Hello) number() byte   { return 1 }
+func (Hello) number() byte   { return helloNumber }
 func (Proof) number() byte   { return 2 }
 func (Show) number() byte    { return 3 }
 func (Welcome) number() byte { return 4 }
@@ -265,12 +265,13 @@ func Decode(b []byte) (Message, error) {
 	if len(b) == 0 {
 		return nil, errors.New("message is empty")
 	}
+	if b[0] == helloNumber {
+		return decodeHello(b)
+	}
 	if err := fitting(b[0], len(b)); err != nil {
 		return nil, err
 	}
 	switch b[0] {
-	case 1:
-		return decode(b, func(m Hello) bool { return isTime(m.Time) })
 	case 2:
 		return decode[Proof](b, nil)
 	case 3:
@@ -545,7 +546,9 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 	}
 	// Packed, a message is never longer than plain.
 	if err := fitting(number, n-1); err != nil {
-		return nil, err
+		if number != helloNumber || n-1 > maxAnyHelloLen { // a later version's hello may be longer than ours
+			return nil, err
+		}
 	}
 	if c.Unasked&(1<<number) == 0 && expects()&(1<<number) == 0 {
 		return nil, ErrUnexpected
