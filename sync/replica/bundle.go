@@ -218,7 +218,7 @@ func (i *Import) knock(now time.Time, shown []byte) error {
 	}
 	i.knocked = true
 	device := deviceOf(shown)
-	if !i.r.joined || i.r.coop.Introduced(device) {
+	if !i.r.joined || i.r.coop.Introduced(device) || i.r.refused(shown) {
 		return nil
 	}
 	in, _, err := i.r.judgeCard(now, device, shown)

@@ -73,6 +73,9 @@ type Config struct {
 	ShowSig record.Sig
 	// whether a newcomer has all its invite names; nil if it is none
 	Joined func(*coop.Coop) bool
+	// Refused reports whether this node's user has refused a join or recovery request. Such a
+	// request ends the session with [DoorRefused] and causes no [EventCard]. It may be nil.
+	Refused func(member.Card) bool
 	// for nonces and pauses; seeded from the system, or by a simulator
 	Random *rand.Rand
 

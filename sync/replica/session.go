@@ -569,6 +569,9 @@ func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 	if !first || r.coop.Introduced(s.device) {
 		return err
 	}
+	if r.refused(m.Card) {
+		return reason.New(DoorRefused)
+	}
 	s.card = m.Card
 	return r.newcomer(now, s)
 }

@@ -1,0 +1,28 @@
+package replica
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Refuse ends the sessions in which device waits for approval of its join
+// request, and tells it so with the code [DoorRefused]. The replica does not
+// remember the refusal. To keep the request from returning, the caller must
+// report it through [Config.Refused] from now on.
+func (r *Replica) Refuse(device record.Key) {
+	for _, id := range r.sessionIDs() {
+		if s := r.sessions[id]; s.device == device && s.stage == stageDoor && !s.welcomed && s.card != nil {
+			r.bye(s, reason.New(DoorRefused))
+		}
+	}
+}
+
+// refused reports whether this node's user has refused an encoded request.
+func (r *Replica) refused(encoded []byte) bool {
+	if r.cfg.Refused == nil {
+		return false
+	}
+	card, err := member.ParseCard(encoded)
+	return err == nil && r.cfg.Refused(card)
+}

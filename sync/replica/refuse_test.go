@@ -1,0 +1,46 @@
+package replica_test
+
+import (
+	"testing"
+
+	"coop/crdt/member"
+	"coop/sync/replica"
+	"coop/sync/wire"
+)
+
+// TestRefuse checks that a refused caller is told so, and that its request
+// comes back neither over the network nor in a sync file.
+func TestRefuse(t *testing.T) {
+	w := newWorld(t, "Ana")
+	ana := w.nodes[0]
+	refused := false
+	ana.startWith(func(c *replica.Config) { c.Refused = func(member.Card) bool { return refused } })
+	invite := ana.invite("code", 1, w.now.UnixMilli()-1) // expired, so the request waits for approval
+	bo := w.newcomer("Bo", invite)
+	knock := func() *peer {
+		p := w.call(ana, "Bo", true).greet()
+		p.showsCard(bo.key, must(member.ParseCard(bo.card)).Invite, bo.card)
+		return p
+	}
+	first := knock()
+	ana.r.Refuse(keyOf("another device").Public())
+	if first.listen(); first.closed {
+		t.Fatalf("closed before the refusal: %s", first.reason())
+	}
+
+	refused = true
+	ana.r.Refuse(bo.device())
+	first.listen()
+	for name, p := range map[string]*peer{"waiting": first, "returning": knock()} {
+		if !p.closed || p.reason() != replica.DoorRefused {
+			t.Errorf("the %s caller: closed %v, told %q", name, p.closed, p.reason())
+		}
+	}
+	file := must(ana.r.Import(wire.Bundle{Coop: w.coop}))
+	if err := file.Message(ana.now(), wire.Vouch{Card: bo.card}); err != nil {
+		t.Errorf("a sync file with the request: %v", err)
+	}
+	if ana.commit(); len(ana.heard(replica.EventCard)) != 1 {
+		t.Errorf("the request was shown %d times, want once", len(ana.heard(replica.EventCard)))
+	}
+}
