@@ -231,31 +231,6 @@ func (s *State) addUp() error {
 	return nil
 }
 
-// reserve sets aside what a pending payment will take, or with a negative
-// amount frees it again.
-func (s *State) reserve(k AccountKey, amount int64) {
-	a := s.Account(k)
-	a.Reserved = mustAdd(a.Reserved, amount)
-	s.Accounts.Put(k, a)
-}
-
-// checkRoom says why an account cannot change by an amount, whatever its limit.
-func (s *State) checkRoom(k AccountKey, change int64) error {
-	if sum, ok := add(s.Account(k).Balance, change); !ok || sum > maxBalance || sum < -maxBalance {
-		return reason.New("account/full", k.Owner, k.Unit)
-	}
-	return nil
-}
-
-func (s *State) post(k AccountKey, payment record.ID, change, time int64) {
-	a := s.Account(k)
-	a.Balance = mustAdd(a.Balance, change)
-	e := Entry{Payment: payment, Change: change, Balance: a.Balance, Time: time}
-	s.Entries.Put(EntryKey{Account: k, Number: a.Entries}, e)
-	a.Entries++
-	s.Accounts.Put(k, a)
-}
-
 // add returns the sum of two numbers, unless it does not fit.
 func add(a, b int64) (sum int64, ok bool) {
 	sum = a + b

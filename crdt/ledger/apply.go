@@ -52,16 +52,16 @@ func (a act) transfer() error {
 	if err := a.checkOther(p.To, p.Unit); err != nil {
 		return err
 	}
-	if err := a.checkFunds(p); err != nil {
-		return err
-	}
 	if a.Agreed(a.people, p) {
-		return a.pay(p)
+		return a.pay(Posting{Payment: p})
 	}
-	if err := a.begin(p); err != nil {
+	if tooMany := a.checkPendingLimit(); tooMany != nil {
+		return cmp.Or(a.checkFunds(a.people, p.payer(), p.Amount), tooMany) // lack of funds is reported first
+	}
+	if err := a.Reserve(a.people, p.payer(), p.Amount); err != nil {
 		return err
 	}
-	a.reserve(p.payer(), p.Amount)
+	a.addPending(p)
 	return nil
 }
 
@@ -78,13 +78,17 @@ func (a act) request() error {
 	if err := a.checkOther(p.From, p.Unit); err != nil {
 		return err
 	}
-	return a.begin(p)
+	if err := a.checkPendingLimit(); err != nil {
+		return err
+	}
+	a.addPending(p)
+	return nil
 }
 
 // payment is what is common to all that this act may begin.
 func (a act) payment(unit string, amount int64, note string) Payment {
 	return Payment{
-		ID: a.r.ID, Number: Number(a.Payments.Len()), By: a.by.ID, Unit: unit, Amount: amount, Note: note,
+		ID: a.r.ID, Number: a.nextNumber(), By: a.by.ID, Unit: unit, Amount: amount, Note: note,
 		Time: a.r.Time, Status: StatusPending,
 	}
 }
@@ -162,17 +166,6 @@ const Short = "ledger/short"
 // PaidBefore is the code of a payment whose request was paid by another.
 const PaidBefore = "payment/request-paid"
 
-// checkFunds holds the credit limit: nobody goes below it by their own act.
-func (a act) checkFunds(p Payment) error {
-	available := a.Available(a.people, p.payer())
-	if p.Amount <= available {
-		return nil
-	}
-	acc, u := a.Account(p.payer()), p.Unit
-	return reason.New(Short, in(p.Amount, u), in(max(available, 0), u), a.by.ID,
-		in(acc.Balance, u), in(acc.Reserved, u), in(a.Limit(a.people, p.payer()), u))
-}
-
 // Agreed reports whether the payee has accepted a transfer beforehand.
 func (s *State) Agreed(people *member.State, p Payment) bool {
 	if p.To == people.Coop || p.Request != (record.ID{}) || p.Reverses != (record.ID{}) {
@@ -185,15 +178,14 @@ func (s *State) Agreed(people *member.State, p Payment) bool {
 	})
 }
 
-// pay carries out a payment: what one account loses the other gets.
-func (a act) pay(p Payment) error {
-	if err := a.checkRoom(p.payee(), p.Amount); err != nil {
+// pay posts a payment at the act's time, and updates the request that it pays
+// or the payment that it reverses.
+func (a act) pay(posting Posting) error {
+	posting.Time = a.r.Time
+	if err := a.Post(a.people, posting); err != nil {
 		return err
 	}
-	p.Status = StatusAccepted
-	a.keep(p)
-	a.post(p.payer(), p.ID, -p.Amount, a.r.Time)
-	a.post(p.payee(), p.ID, p.Amount, a.r.Time)
+	p := posting.Payment
 	if p.Request != (record.ID{}) {
 		q, _ := a.Payments.Get(p.Request)
 		q.Request = p.ID
@@ -243,13 +235,9 @@ func (a act) answer() error {
 		return reason.New("payment/other-answers", p.Answerer(), p.ID)
 	case a.r.Kind == KindDecline:
 		a.end(p, StatusDeclined, b.Note)
-	case p.Asked:
-		return reason.New("payment/is-request", p.ID)
 	default:
-		if err := a.pay(p); err != nil {
-			return err
-		}
-		a.end(p, StatusAccepted, b.Note)
+		p.Answer = b.Note
+		return a.pay(Posting{Payment: p, Reserved: p.Amount})
 	}
 	return nil
 }
@@ -297,29 +285,41 @@ func (s *State) keep(p Payment) {
 	s.Numbers.Put(p.Number, p.ID)
 }
 
-// begin lets a payment or request wait for an answer.
-func (a act) begin(p Payment) error {
-	n, _ := a.Begun.Get(p.By)
+// checkPendingLimit fails if the author has [MaxWaiting] unanswered payments
+// and requests.
+func (a act) checkPendingLimit() error {
+	n, _ := a.Begun.Get(a.by.ID)
 	if n >= MaxWaiting {
 		return reason.New("payment/many-waiting", n, a.by.ID)
 	}
-	a.Begun.Put(p.By, n+1)
-	a.keep(p)
-	a.PendingOf.Put(PendingKey{Member: p.From, ID: p.ID}, p.From == p.By)
-	a.PendingOf.Put(PendingKey{Member: p.To, ID: p.ID}, p.To == p.By)
 	return nil
 }
 
-// end undoes begin, with the outcome, and frees what a payment had reserved.
-func (s *State) end(p Payment, status Status, answer string) {
-	p.Status, p.Answer = status, answer
+// addPending stores a payment or request that awaits an answer.
+func (s *State) addPending(p Payment) {
+	n, _ := s.Begun.Get(p.By)
+	s.Begun.Put(p.By, n+1)
 	s.keep(p)
+	s.PendingOf.Put(PendingKey{Member: p.From, ID: p.ID}, p.From == p.By)
+	s.PendingOf.Put(PendingKey{Member: p.To, ID: p.ID}, p.To == p.By)
+}
+
+// removePending removes p from the indexes of pending payments.
+func (s *State) removePending(p Payment) {
 	s.PendingOf.Delete(PendingKey{Member: p.From, ID: p.ID})
 	s.PendingOf.Delete(PendingKey{Member: p.To, ID: p.ID})
 	n, _ := s.Begun.Get(p.By)
 	s.Begun.Put(p.By, n-1)
+}
+
+// end gives a pending payment or request its final status without moving money,
+// and releases a payment's reservation.
+func (s *State) end(p Payment, status Status, answer string) {
+	p.Status, p.Answer = status, answer
+	s.keep(p)
+	s.removePending(p)
 	if !p.Asked {
-		s.reserve(p.payer(), -p.Amount)
+		s.Release(p.payer(), p.Amount)
 	}
 }
 

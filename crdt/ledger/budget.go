@@ -140,12 +140,9 @@ func (a act) instalment() error {
 	if err := checkPerson(a.people, line.Payee); err != nil {
 		return err
 	}
-	if err := a.checkRoom(Treasury(a.people, line.Unit), -b.Amount); err != nil {
-		return err
-	}
 	p := a.payment(line.Unit, b.Amount, b.Note)
 	p.From, p.To, p.For = a.people.Coop, line.Payee, b.Proposal
-	if err := a.pay(p); err != nil {
+	if err := a.pay(Posting{Payment: p, Overdraw: true}); err != nil {
 		return err
 	}
 	budget.Paid, budget.Made = budget.Paid+b.Amount, budget.Made+1
