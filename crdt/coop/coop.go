@@ -15,6 +15,7 @@ package coop
 
 import (
 	"slices"
+	"time"
 
 	"coop/crdt/document"
 	"coop/crdt/history"
@@ -54,6 +55,8 @@ type Coop struct {
 	changed uint64 // counts what moved the fold
 	work    Work
 	shown   shown
+
+	heldProposals map[heldKey]time.Time // caches HeldSince for the open proposals
 
 	cardOf map[record.Key]record.Key // devices that came by a card of their own, to the root that signed it
 	cards  map[record.Key]int        // how many came so, by root

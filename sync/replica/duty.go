@@ -7,7 +7,6 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/lookalike"
 	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/sync/wire"
@@ -31,16 +30,15 @@ const hintAfter = time.Second
 
 // duty is what this node owes the co-op, and since when.
 type duty struct {
-	seen        uint64                  // the fold as it was when settle last looked
-	planned     uint64                  // the fold as it was when covers were last planned
-	coverAt     time.Time               // when a cover is due; zero: none is
-	ackAt       time.Time               // when an ack is due; zero: none is
-	epoch, wave int                     // in which an ack could last be written
-	since       time.Time               // when it first could be, there
-	closeAt     time.Time               // when the next proposal is over by this clock
-	looked      time.Time               // when this node last looked for such
-	closed      time.Time               // when this node last closed some
-	held        map[record.ID]time.Time // open proposals that are in this device's past, and since when
+	seen        uint64    // the fold as it was when settle last looked
+	planned     uint64    // the fold as it was when covers were last planned
+	coverAt     time.Time // when a cover is due; zero: none is
+	ackAt       time.Time // when an ack is due; zero: none is
+	epoch, wave int       // in which an ack could last be written
+	since       time.Time // when it first could be, there
+	closeAt     time.Time // when the next proposal is over by this clock
+	looked      time.Time // when this node last looked for such
+	closed      time.Time // when this node last closed some
 	nextPull    time.Time
 	clockAt     time.Time // when peers are told the time again
 	doubt       bool      // this node's clock may be wrong
@@ -181,71 +179,30 @@ func (r *Replica) planClose(now time.Time) {
 	}
 }
 
-// closeOver writes for a teller, in one record, which proposals are over by this
-// node's clock.
+// closeOver writes the records that [coop.Coop.Due] reports, at most once per
+// closePause, and schedules the next check.
 func (r *Replica) closeOver(now time.Time) {
 	if r.duty.closeAt.IsZero() || now.Before(r.duty.closeAt) {
 		return
 	}
-	over, next := r.over(now)
+	over, next := r.coop.Due(r.cfg.Device, now)
 	if again := r.duty.closed.Add(closePause); len(over) > 0 && !due(again, now, closePause) {
 		over, next = nil, again
 	}
 	r.duty.closeAt, r.duty.looked = next, now
-	if len(over) > 0 {
+	for _, automatic := range over {
 		r.duty.closed = now
-		r.writeDuty(now, proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: over}))
+		r.writeDuty(now, automatic.Kind, automatic.Body)
 	}
-}
-
-// over returns the open proposals that this teller has to close now, at most
-// proposal.MaxClosed, and when the next one will be over; zero: none.
-func (r *Replica) over(now time.Time) (ids []record.ID, next time.Time) {
-	people, held := r.coop.People(), map[record.ID]time.Time{}
-	if !slices.Contains(people.Tellers, r.cfg.Device) || r.coop.Backlogged(r.cfg.Device) != nil {
-		return nil, next // a close that is not folded would be written again and again
-	}
-	for _, p := range r.coop.OpenProposals() {
-		if p.Closable(people, r.cfg.Device) != nil {
-			continue
-		}
-		since, known := r.duty.held[p.ID]
-		if !known {
-			since, known = r.heldSince(p.ID)
-		}
-		if !known {
-			continue // this device's next record has it in its past, and moves the fold
-		}
-		held[p.ID] = since
-		at := time.UnixMilli(p.Over(people, since.UnixMilli()))
-		switch {
-		case !at.After(now) && len(ids) < proposal.MaxClosed:
-			ids = append(ids, p.ID)
-		case next.IsZero() || at.Before(next):
-			next = at
-		}
-	}
-	r.duty.held = held
-	return ids, next
 }
 
 // HeldSince returns since when this device has held a record, as its own chain
 // tells: the time of the first own record that has it in its past; now, if none has.
 func (r *Replica) HeldSince(id record.ID, now time.Time) time.Time {
-	if since, ok := r.heldSince(id); ok {
+	if since, ok := r.coop.HeldSince(r.cfg.Device, id); ok {
 		return since
 	}
 	return now
-}
-
-func (r *Replica) heldSince(id record.ID) (since time.Time, ok bool) {
-	h := r.coop.History()
-	ref, held := h.Find(id)
-	tips := h.TipsOf(r.cfg.Device)
-	if !held || len(tips) != 1 || !h.InPast(ref, tips[0]) {
-		return since, false
-	}
-	return time.UnixMilli(h.At(h.FirstWith(ref, tips[0])).Time), true
 }
 
 // writeDuty writes a record nobody asked for. If it cannot, the duty is left

@@ -1,0 +1,105 @@
+package coop
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// Automatic is a record that a device writes without being asked, because a
+// deadline has passed.
+type Automatic struct {
+	Kind string
+	Body []byte
+}
+
+// A deadlineRule is [Coop.Due] for one subject.
+type deadlineRule func(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time)
+
+// deadlineRules has one rule for each subject with deadlines.
+var deadlineRules = []deadlineRule{(*Coop).dueProposalCloses}
+
+// Due returns the automatic records that a device should write at time now, and
+// when the next one becomes due. That time is zero if there is none, and may
+// have passed if more is due than the returned records can hold. The answer may
+// change whenever [Coop.Changed] does.
+//
+// The state machine reads no clock, so a deadline takes effect only when enough
+// tellers have written that it has passed. Due is the one place that decides
+// when they do. The caller signs the records and limits their rate.
+//
+// Acknowledgements have no deadline in the state. They depend on the node's own
+// timers; see [coop/crdt/minutes.Minutes.Due] and [Coop.Uncovered].
+func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time.Time) {
+	if c.h.Len() == 0 || c.Outdated() != nil || !slices.Contains(c.People().Tellers, device) {
+		return nil, next
+	}
+	if c.Backlogged(device) != nil {
+		return nil, next // a deferred record changes nothing, so it would be due again at once
+	}
+	for _, rule := range deadlineRules {
+		records, at := rule(c, device, now)
+		due, next = append(due, records...), earliest(next, at)
+	}
+	return due, next
+}
+
+// earliest returns the earlier of two times, where zero means never.
+func earliest(a, b time.Time) time.Time {
+	if a.IsZero() || !b.IsZero() && b.Before(a) {
+		return b
+	}
+	return a
+}
+
+// heldKey identifies a cached result of [Coop.HeldSince].
+type heldKey struct {
+	device record.Key
+	record record.ID
+}
+
+// dueProposalCloses returns one record that closes up to [proposal.MaxClosed]
+// proposals whose voting period has ended. See PROTOCOL.md 13.5.
+func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automatic, next time.Time) {
+	var ids []record.ID
+	people, held := c.People(), map[heldKey]time.Time{}
+	for _, p := range c.OpenProposals() {
+		if p.Closable(people, device) != nil {
+			continue
+		}
+		key := heldKey{device, p.ID}
+		since, known := c.heldProposals[key]
+		if !known {
+			since, known = c.HeldSince(device, p.ID)
+		}
+		if !known {
+			continue // the device's next record will acknowledge it, and change the state
+		}
+		held[key] = since
+		at := time.UnixMilli(p.Over(people, since.UnixMilli()))
+		if !at.After(now) && len(ids) < proposal.MaxClosed {
+			ids = append(ids, p.ID)
+		} else {
+			next = earliest(next, at)
+		}
+	}
+	c.heldProposals = held
+	if len(ids) == 0 {
+		return nil, next
+	}
+	return []Automatic{{proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: ids})}}, next
+}
+
+// HeldSince returns the time of the device's first record that has id among its
+// ancestors. Unlike the time in that record itself, its author cannot backdate
+// this. The result is false if there is no such record or the device has forked.
+func (c *Coop) HeldSince(device record.Key, id record.ID) (since time.Time, ok bool) {
+	ref, held := c.h.Find(id)
+	tips := c.h.TipsOf(device)
+	if !held || len(tips) != 1 || !c.h.InPast(ref, tips[0]) {
+		return since, false
+	}
+	return time.UnixMilli(c.h.At(c.h.FirstWith(ref, tips[0])).Time), true
+}
