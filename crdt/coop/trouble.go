@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -47,6 +48,13 @@ type Trouble struct {
 	// somebody lost something by it, or can: money, the way in, or a computer. The others are no more than
 	// to be known: a late vote
 	Costs bool
+
+	// Harmless reports that the records only arrived too late to matter, as
+	// happens when honest members work offline: a vote after the decision, or
+	// an act that another had already carried out. An interface must not present
+	// this as misbehaviour or count it as needing attention. Only ID and Others
+	// are considered, but a trouble with Costs is never harmless.
+	Harmless bool
 }
 
 // Troubles returns what was cheated or went wrong, the latest first: at most
@@ -101,9 +109,39 @@ func (c *Coop) trouble(kind TroubleKind, t tally) Trouble {
 	}
 	return Trouble{
 		ID: id, Kind: kind, Device: c.h.At(c.find(id)).Device, Person: c.person(c.layer, id), Reason: p.Reason,
-		Evidence: append(slices.Clip(t.Evidence), id), Costs: t.Costs,
+		Evidence: append(slices.Clip(t.Evidence), id), Costs: t.Costs, Harmless: c.isHarmless(kind, t),
 		More: t.Count - 1, Others: t.Latest[1:min(len(t.Latest), MaxEvidence+1)],
 	}
+}
+
+// isHarmless computes [Trouble.Harmless].
+func (c *Coop) isHarmless(kind TroubleKind, t tally) bool {
+	if kind != TroubleVoid || t.Costs {
+		return kind == TroubleLate
+	}
+	for _, id := range t.Latest {
+		if p, _ := c.layer.Problems.Get(id); !isSuperseded(p) {
+			return false
+		}
+	}
+	return true
+}
+
+// isSuperseded reports whether an act was rejected only because an earlier one
+// left nothing for it to do, so that its author has nothing to correct.
+func isSuperseded(p Problem) bool {
+	switch p.Reason.Code {
+	case "proposal/withdrawn", "proposal/decided", "proposal/closed-before", "proposal/not-teller",
+		"member/admitted-before", "invite/revoked-before", "device/revoked-before",
+		"hide/hidden-before", "hide/not-hidden", "erase/twice", "instalment/paid", ledger.PaidBefore:
+		return true
+	case "payment/answered":
+		// If the other answer had the opposite outcome, the author is mistaken
+		// about whether money moved.
+		paid := p.Reason.Args[1].String() == ledger.StatusAccepted.String()
+		return paid == (p.Kind == ledger.KindAccept)
+	}
+	return false
 }
 
 // forks returns a trouble for each device of a person that signed two records in one slot, and one for all others.
