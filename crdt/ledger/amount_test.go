@@ -68,9 +68,9 @@ func TestParseAmountErrors(t *testing.T) {
 	}{
 		{"1.2345", euro, "amount/too-fine(1.2345, euro, 2)"},
 		{"0.999", euro, "amount/too-fine(0.999, euro, 2)"},
-		{"1.234", euro, "amount/unclear(1.234, 1234, 1.234, 1.2340)"},
-		{"1.500", euro, "amount/unclear(1.500, 1500, 1.500, 1.50)"},
-		{"1,500", euro3, "amount/unclear(1,500, 1500, 1.500, 1.50)"},
+		{"1.234", euro, "amount/unclear(1.234, 1234, 1.234, 1.23)"},
+		{"1.500", euro, "amount/unclear(1.500, 1500, 1.500, 1.5)"},
+		{"1,500", euro3, "amount/unclear(1,500, 1500, 1.500, 1.5)"},
 		{"1.5", bread, "amount/too-fine(1.5, bread, 0)"},
 		{"1,5", bread, "amount/too-fine(1.5, bread, 0)"},
 		{"0.0000001", gram, "amount/too-fine(0.0000001, gram, 6)"},
