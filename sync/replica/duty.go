@@ -12,57 +12,64 @@ import (
 	"coop/sync/wire"
 )
 
-// coverMax is the longest a node waits before it covers: with many nodes
-// waiting at random, the first cover usually spares the others theirs.
+// coverMax bounds the random delay before a node covers records, that is,
+// acknowledges them so that other nodes accept them (PROTOCOL.md 7). The first
+// acknowledgement usually makes those of the other nodes unnecessary.
 const coverMax = 2 * time.Second
 
-// closePause is the least between two records that close proposals: whoever lets a
-// thousand end one by one costs tellers a few records.
+// closePause is the minimum interval between writes of due records. A member who
+// opens a thousand proposals with staggered deadlines then costs each teller
+// only a few records.
 const closePause = 10 * time.Minute
 
-// closeLook is the least between two looks for proposals that are over, where nothing but news gives a reason. Each
-// costs all that are open, and they end by days.
+// closeLook is the minimum interval between checks for due records that are
+// triggered only by a state change. A check visits every open proposal, and
+// deadlines are days apart.
 const closeLook = time.Second
 
-// hintAfter is how long after news peers are told the digest of what this node
-// holds: gossip and pulls have settled by then, so that few pull in vain.
+// hintAfter is the delay between a state change and announcing the new frontier
+// digest to peers. Gossip and pulls have settled by then, so the announcement
+// rarely causes a needless pull.
 const hintAfter = time.Second
 
-// duty is what this node owes the co-op, and since when.
+// duty holds the timers for the records and messages that a node sends
+// automatically.
 type duty struct {
-	seen        uint64    // the fold as it was when settle last looked
-	planned     uint64    // the fold as it was when covers were last planned
-	coverAt     time.Time // when a cover is due; zero: none is
-	ackAt       time.Time // when an ack is due; zero: none is
-	epoch, wave int       // in which an ack could last be written
-	since       time.Time // when it first could be, there
-	closeAt     time.Time // when the next proposal is over by this clock
-	looked      time.Time // when this node last looked for such
-	closed      time.Time // when this node last closed some
+	seen        uint64    // coop.Changed when settle last ran
+	planned     uint64    // coop.Changed when the timers were last planned
+	coverAt     time.Time // when to cover records, or zero if none need it
+	ackAt       time.Time // when to write a teller's ack, or zero if none is due
+	epoch, wave int       // the epoch and wave in which an ack was last possible
+	since       time.Time // when an ack first became possible in that wave
+	closeAt     time.Time // when to call coop.Due next, or zero for no deadline
+	looked      time.Time // when coop.Due was last called
+	closed      time.Time // when due records were last written
 	nextPull    time.Time
-	clockAt     time.Time // when peers are told the time again
-	doubt       bool      // this node's clock may be wrong
-	hintAt      time.Time // when peers are told what this node holds now; zero: they know
-	owesReceipt bool      // see planReceipt
-	nextReceipt time.Time // none before
+	clockAt     time.Time // when to send peers the local time again
+	doubt       bool      // whether the local clock may be wrong
+	hintAt      time.Time // when to announce the frontier digest, or zero if peers know it
+	owesReceipt bool      // whether this archive must acknowledge new records; see planReceipt
+	nextReceipt time.Time // the earliest time for the next receipt
 }
 
-// heard is told of every record taken from a peer. It takes what waited for it,
-// and what waited for that. A record of this very device that comes from outside was
-// signed by a copy of its key: this node signs nothing more, or both were out.
+// heard is called for every record accepted from a peer, and accepts the orphans
+// that were waiting for it, recursively.
+//
+// A record of this node's own device can only come from a copy of its key. The
+// node then stops signing, because a fork would exclude both copies.
 func (r *Replica) heard(rec *record.Record) {
 	if rec.Device == r.cfg.Device && r.signs() {
 		r.cfg.Key = nil
 		r.event(Event{Kind: EventCopied, Device: rec.Device})
 	}
 	for _, next := range r.orphans.Ready(rec.ID) {
-		_ = r.takeAlone(next) // else a pull brings it
+		_ = r.takeAlone(next) // on failure, a later pull fetches it again
 	}
 }
 
-// settle sees to what an honest node does by itself: it lets in newcomers who
-// were admitted meanwhile and sends away who was put out, covers, acks, and
-// closes proposals that are over.
+// settle performs the node's automatic work. It welcomes newcomers who have been
+// admitted, disconnects removed devices, and writes the acknowledgements and
+// deadline records that are due.
 func (r *Replica) settle(now time.Time) {
 	r.limitAnswers(now)
 	if r.coop.History().Len() == 0 {
@@ -80,8 +87,8 @@ func (r *Replica) settle(now time.Time) {
 		r.writeDuty(now, member.KindDeviceAdd, r.cfg.Card)
 	}
 	if !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device) || r.coop.Outdated() != nil {
-		// Nothing can be written now, so nothing is due: a time left standing
-		// would have the driver tick for ever.
+		// The node cannot write. Clear the timers, or NextTick would keep
+		// returning a time in the past.
 		r.duty.planned, r.duty.coverAt, r.duty.ackAt, r.duty.closeAt = 0, time.Time{}, time.Time{}, time.Time{}
 		r.duty.owesReceipt = false
 		return
@@ -103,7 +110,7 @@ func (r *Replica) settle(now time.Time) {
 	r.ack(now)
 }
 
-// NextTick returns when Tick is wanted at the latest.
+// NextTick returns the latest time at which the driver must call [Replica.Tick].
 func (r *Replica) NextTick(now time.Time) time.Time {
 	next := now.Add(pullEvery)
 	earlier := func(t time.Time) {
@@ -134,14 +141,16 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 	return next
 }
 
-// planCover picks a time to cover what nobody has yet. Until then it does not look again: there can be much of it.
+// planCover schedules a cover if some records need one. It does not search again
+// while one is scheduled, because there may be many such records.
 func (r *Replica) planCover(now time.Time) {
 	if r.duty.coverAt.IsZero() && len(r.coop.Uncovered(r.cfg.Device)) > 0 {
 		r.duty.coverAt = now.Add(time.Duration(r.cfg.Random.Int64N(int64(coverMax))))
 	}
 }
 
-// cover writes one ack when it is due, unless another cover came first: it has all this node holds in its past.
+// cover writes the scheduled ack, unless another node's has made it unnecessary.
+// One ack is enough, because it descends from every record that this node holds.
 func (r *Replica) cover(now time.Time) {
 	if r.duty.coverAt.IsZero() || !due(r.duty.coverAt, now, coverMax) {
 		return
@@ -151,8 +160,8 @@ func (r *Replica) cover(now time.Time) {
 	}
 }
 
-// ack writes the teller's ack that brings acts into the minutes, when it is
-// due.
+// ack writes the acknowledgement by which a teller advances the committed log,
+// once its turn has come (PROTOCOL.md 9.6).
 func (r *Replica) ack(now time.Time) {
 	r.duty.ackAt = time.Time{}
 	turn, ok := r.coop.Minutes().Due(r.cfg.Device)
@@ -168,7 +177,8 @@ func (r *Replica) ack(now time.Time) {
 	}
 }
 
-// planClose has whatever may be over by now looked for soon.
+// planClose schedules a check for due records, no sooner than closeLook after the
+// previous one.
 func (r *Replica) planClose(now time.Time) {
 	at := r.duty.looked.Add(closeLook)
 	if due(at, now, closeLook) {
@@ -196,8 +206,8 @@ func (r *Replica) closeOver(now time.Time) {
 	}
 }
 
-// HeldSince returns since when this device has held a record, as its own chain
-// tells: the time of the first own record that has it in its past; now, if none has.
+// HeldSince returns [coop.Coop.HeldSince] for this device, or now if the device
+// has not acknowledged the record yet.
 func (r *Replica) HeldSince(id record.ID, now time.Time) time.Time {
 	if since, ok := r.coop.HeldSince(r.cfg.Device, id); ok {
 		return since
@@ -205,15 +215,15 @@ func (r *Replica) HeldSince(id record.ID, now time.Time) time.Time {
 	return now
 }
 
-// writeDuty writes a record nobody asked for. If it cannot, the duty is left
-// to others, and the next change of the fold brings it up again.
+// writeDuty writes an automatic record. A failure is only reported as an event:
+// other nodes can do the same work, and the next state change causes a retry.
 func (r *Replica) writeDuty(now time.Time, kind string, body []byte) {
 	if _, err := r.Write(now, kind, body); err != nil {
 		r.event(Event{Kind: EventDuty, Reason: *reason.Of(err)})
 	}
 }
 
-// newcomer lets in a device that shows a card, or has it wait.
+// newcomer welcomes a device that presents a join request, or keeps it waiting.
 func (r *Replica) newcomer(now time.Time, s *session) error {
 	in, waits, err := r.judgeCard(now, s.device, s.card)
 	switch {
@@ -227,10 +237,13 @@ func (r *Replica) newcomer(now time.Time, s *session) error {
 	return nil
 }
 
-// judgeCard decides about a card that a device shows: of somebody who wants to
-// join or to be recovered, or of a further computer of a member. A card of an invite that this
-// person issued is admitted by itself, unless the invite asks; for the rest the person, or the node that
-// has the root key, is asked. It returns whether the device is in by now, or what it waits for.
+// judgeCard evaluates the signed request (card) that a device presents in order
+// to join, to recover an account, or to become a member's additional device. It
+// reports whether the device is now admitted, or else what it is waiting for.
+//
+// A request that uses this member's own invitation is admitted automatically,
+// unless the invitation requires approval. Other requests wait for a person or
+// for the node that holds the root key.
 func (r *Replica) judgeCard(now time.Time, device record.Key, shown []byte) (in bool, waits *reason.Reason, err error) {
 	card, err := member.ParseCard(shown)
 	if err != nil {
@@ -243,7 +256,8 @@ func (r *Replica) judgeCard(now time.Time, device record.Key, shown []byte) (in 
 		return false, nil, reason.New(DoorOtherCard)
 	}
 	if a, ok := r.coop.People().Namesake(card); ok && card.Recovers == (record.ID{}) {
-		// Let in, they would be a second person of this name, without the account that may be theirs.
+		// Admission would create a second person with this name, cut off from the
+		// opening balance that may be theirs.
 		return false, nil, reason.New(DoorAwaited, a.Name)
 	}
 	if r.admitByItself(now, card) {
@@ -254,7 +268,7 @@ func (r *Replica) judgeCard(now time.Time, device record.Key, shown []byte) (in 
 			return false, nil, reason.New(DoorNobody)
 		}
 		if r.coop.People().Persons.Has(card.Member()) && !r.coop.Introduced(device) {
-			return false, nil, reason.New(DoorDevice, reason.New("spare/old-words")) // no decision could help
+			return false, nil, reason.New(DoorDevice, reason.New("spare/old-words")) // a vote could not admit it either
 		}
 		return false, reason.New(WaitDecision), nil
 	}
@@ -267,9 +281,10 @@ func (r *Replica) judgeCard(now time.Time, device record.Key, shown []byte) (in 
 	return false, reason.New(WaitSponsor), nil
 }
 
-// Namesakes returns whom a newcomer could be taken for, by a name that they have or had or one
-// that looks like it, and who they were themselves: with any of them it takes a person to let
-// the newcomer in. The co-op itself stands for its account.
+// Namesakes returns the members with whom a newcomer could be confused: those
+// whose current or former name looks like the newcomer's, and those with the
+// same root key. If there are any, a person must approve the admission. A name
+// like the treasury's yields an entry with the co-op's ID.
 func Namesakes(people *member.State, card member.Card) (all []member.Member) {
 	like := lookalike.Names[bool]{}
 	like.Add(card.Name, true)
@@ -285,20 +300,20 @@ func Namesakes(people *member.State, card member.Card) (all []member.Member) {
 	return all
 }
 
-// addsItself reports whether this node's device is nobody's yet and its own card
-// makes it somebody's.
+// addsItself reports whether this node's device still has to be added to its
+// member, and its own device card allows that.
 func (r *Replica) addsItself() bool {
 	return r.ownCard != nil && !r.coop.Introduced(r.cfg.Device) && r.coop.History().TipsOf(r.cfg.Device) == nil &&
 		r.coop.MayAdd(r.ownCard.Root, r.ownCard.Device)
 }
 
-// wait keeps a newcomer at the door and tells this node's person.
+// wait keeps a newcomer in the handshake and notifies this node's user.
 func (r *Replica) wait(s *session, why *reason.Reason) {
 	r.event(Event{Kind: EventCard, Session: s.id, Device: s.device, Card: s.card})
 	r.send(s, wire.Wait{Reason: r.openly(why)})
 }
 
-// admits reports whether this node admits a card without asking its person.
+// admits reports whether this node may admit a join request without asking its user.
 func (r *Replica) admits(now time.Time, card member.Card) bool {
 	people := r.coop.People()
 	me, err := people.Author(r.cfg.Device)
@@ -310,14 +325,14 @@ func (r *Replica) admits(now time.Time, card member.Card) bool {
 		return false
 	}
 	if Namesakes(people, card) != nil {
-		return false // its person knows whether it is another of that name, or somebody who pretends
+		return false // only a person can tell a namesake from an impostor
 	}
 	return r.coop.Try(r.cfg.Device, member.KindAdmit, member.Admit(card, r.cfg.Key)) == nil
 }
 
-// admitWaiting admits who waits at the door with a card that this node may admit
-// by itself by now: it was locked when they came, or lacked something. Once they
-// stand they are let in.
+// admitWaiting retries automatic admission for waiting newcomers. The first
+// attempt may have failed because the node was locked or lacked records.
+// reviewDoors then welcomes them.
 func (r *Replica) admitWaiting(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
@@ -330,8 +345,8 @@ func (r *Replica) admitWaiting(now time.Time) {
 	}
 }
 
-// admitByItself admits a card without asking this node's person, if it may, and
-// reports whether its device stands by that.
+// admitByItself writes the admission or key rotation for a request that needs no
+// approval, and reports whether the request's device is authorized as a result.
 func (r *Replica) admitByItself(now time.Time, card member.Card) bool {
 	switch {
 	case !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device):
@@ -346,18 +361,19 @@ func (r *Replica) admitByItself(now time.Time, card member.Card) bool {
 	return r.coop.Stands(card.Device)
 }
 
-// rotates reports whether a card has the spare root of whom it recovers. Other cards cost no signature.
+// rotates reports whether a recovery request is signed by the member's spare root
+// key and would take effect. It verifies no signature for any other request.
 func (r *Replica) rotates(card member.Card) bool {
 	m, _ := r.coop.People().Members.Get(card.Recovers)
 	return m.Spare == card.Member() && r.coop.Try(r.cfg.Device, member.KindRotate, card.Encode()) == nil
 }
 
-// reviewDoors lets in the newcomers who were admitted since they came, and
-// closes the door on devices that were put out since they were let in.
+// reviewDoors welcomes waiting newcomers who have been admitted, and disconnects
+// devices that were removed after their handshake.
 func (r *Replica) reviewDoors() {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
-		r.answerAsk(s) // who was let in elsewhere stands by now
+		r.answerAsk(s) // the device may have been admitted by another node
 		switch {
 		case s.stage == stageDoor && !s.welcomed && r.coop.Stands(s.device):
 			r.letIn(s)
