@@ -50,6 +50,7 @@ type duty struct {
 	hintAt      time.Time // when to announce the frontier digest, or zero if peers know it
 	owesReceipt bool      // whether this archive must acknowledge new records; see planReceipt
 	nextReceipt time.Time // the earliest time for the next receipt
+	pings       pings     // received pings, see [Replica.Ping]
 }
 
 // heard is called for every record accepted from a peer, and accepts the orphans
@@ -58,6 +59,7 @@ type duty struct {
 // A record of this node's own device can only come from a copy of its key. The
 // node then stops signing, because a fork would exclude both copies.
 func (r *Replica) heard(rec *record.Record) {
+	r.duty.pings.note(rec)
 	if rec.Device == r.cfg.Device && r.signs() {
 		r.cfg.Key = nil
 		r.event(Event{Kind: EventCopied, Device: rec.Device})
@@ -108,6 +110,7 @@ func (r *Replica) settle(now time.Time) {
 		r.closeOver(now)
 	}
 	r.ack(now)
+	r.duty.pings.answer(r, now)
 }
 
 // NextTick returns the latest time at which the driver must call [Replica.Tick].
