@@ -27,15 +27,15 @@ func proposalOpenCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use:   "open --title T [--text T] [--effect E]… | open --draft ID",
 		Short: "Open a proposal for votes", Args: args(cobra.NoArgs),
-		Long: `Opens a proposal. All members of this moment can vote on it. What it changes, its
-effects, happens by itself where it passes. Without an effect it is a poll.
+		Long: `Opens a proposal. Everyone who is a member now can vote on it. If it passes, its
+effects are applied automatically. A proposal without effects is a poll.
 
-More than half of all members must say yes to decide about people, offices and
-money, two thirds about bylaws and tellers. A poll passes with more yes than no
-if enough took part.
+Decisions about people, roles and money need yes votes from more than half of all
+members. Bylaws and tellers need two thirds. A poll passes if enough members vote
+and there are more yes than no votes.
 
 Effects:
-` + words.Effects,
+` + effectsHelp() + "\n\n" + placeholderHelp,
 		Example: `coop proposal open --title "Bo keeps the books" --effect office:Bo,treasurer`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if w.Title == "" && w.Draft == "" {
@@ -58,6 +58,37 @@ Effects:
 	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the least its effects need)")
 	fs.IntVar(&w.Days, "days", 0, "a poll stays open so long (default: as the bylaws say)")
 	return c
+}
+
+// placeholderHelp explains the placeholders in [effectsHelp] that are not obvious.
+const placeholderHelp = `NAME         a member; a teller may also be given as NAME/COMPUTER
+OFFICE       sponsor, treasurer or moderator; -OFFICE removes the role
+CARD         the verification code with hyphens, or an id from coop member waiting
+FOR          the purpose, which may contain commas
+PARTS,DAYS   pay in PARTS instalments, DAYS apart, instead of as needed
+LINE         which budget line, if PROPOSAL approved several
+CLAUSE       see coop bylaws; for example quorum=40 or credit-limit/hour=80`
+
+// effectsHelp lists the syntax of every effect, with its title and description.
+func effectsHelp() string {
+	const column, width = 27, 90
+	speaker := words.Speaker{Language: words.English}
+	var lines []string
+	for _, kind := range wish.EffectKinds() {
+		lines = append(lines, kind.Syntax...)
+		if len(lines[len(lines)-1]) > column-2 {
+			lines = append(lines, "")
+		}
+		title := speaker.Say(*kind.Title)
+		for word := range strings.FieldsSeq(title.Text + ". " + title.Hint) {
+			if len(lines[len(lines)-1])+1+len(word) > width {
+				lines = append(lines, "")
+			}
+			last := &lines[len(lines)-1]
+			*last = fmt.Sprintf("%-*s %s", column-1, *last, word)
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // voteOnIt is what to do about a proposal that was just opened.
@@ -198,29 +229,31 @@ func (t *terminal) over(p api.Proposal) string {
 	return p.Status
 }
 
-// votes says in a list how a proposal stands.
+// votes summarizes a proposal's count for a list.
 func (t *terminal) votes(p api.Proposal) string {
-	if t.tty {
-		return fmt.Sprintf("%d yes, %d no of %d", p.Yes, p.No, p.Electorate)
+	if r := p.Result; t.tty {
+		return fmt.Sprintf("%d yes, %d no of %d", r.Option("yes").Votes, r.Option("no").Votes, r.Electorate)
 	}
 	return tally(p)
 }
 
-// tally says how a proposal stands.
+// tally describes a proposal's count in full.
 func tally(p api.Proposal) string {
-	s := fmt.Sprintf("%d yes, %d no, %d abstain of %d", p.Yes, p.No, p.Abstain, p.Electorate)
-	if p.Needed > 0 {
-		s += fmt.Sprintf(" (%d yes needed)", p.Needed)
+	r := p.Result
+	var totals []string
+	for _, o := range r.Options {
+		totals = append(totals, fmt.Sprintf("%d %s", o.Votes, line(o.Name)))
 	}
-	if missing := p.Turnout - p.Yes - p.No - p.Abstain; missing > 0 {
-		s += fmt.Sprintf(" (%d must take part: %d too few)", p.Turnout, missing)
+	s := fmt.Sprintf("%s of %d", strings.Join(totals, ", "), r.Electorate)
+	if r.Support.Needed > 0 {
+		s += fmt.Sprintf(" (%d yes needed)", r.Support.Needed)
 	}
-	if p.Status == "open" && p.Needed > 0 && p.Members != p.Electorate {
-		share := "more than half"
-		if p.Rule == "constitutional" {
-			share = "two thirds"
-		}
-		s += fmt.Sprintf(", and %s of the %d members of today, of whom %d said yes", share, p.Members, p.YesOfThem)
+	if r.Turnout.Missing > 0 {
+		s += fmt.Sprintf(" (%d must take part: %d too few)", r.Turnout.Needed, r.Turnout.Missing)
+	}
+	if now := r.Current; p.Status == "open" && r.Share != nil && now != nil && now.Members != r.Electorate {
+		s += fmt.Sprintf(", and %s of the %d members of today, of whom %d said yes",
+			r.Share.Text, now.Members, now.Support.Reached)
 	}
 	return s
 }

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	coop "coop/cmd/coop"
-	"coop/ui/words"
 )
 
 func read(t *testing.T, path string) string {
@@ -335,10 +334,11 @@ func forms(effects string) (all []string) {
 func TestEffectsTable(t *testing.T) {
 	t.Parallel()
 	documented := strings.Join(blocks(section(t, read(t, "docs/cli.md"), "Effects of proposals"))[0].lines, "\n")
-	if documented != words.Effects {
-		t.Errorf("docs/cli.md lists\n%s\nthe program\n%s", documented, words.Effects)
-	}
 	s := newStage(t)
+	_, help, _ := strings.Cut(s.run("Ana", "bin/coop proposal open --help"), "Effects:\n")
+	if help, _, _ = strings.Cut(help, "\n\n"); documented != help {
+		t.Errorf("docs/cli.md lists\n%s\nthe program\n%s", documented, help)
+	}
 	s.run("Ana", `bin/coop found --name "Willow Street" --as Ana --unit hour --quiet`)
 	s.play("Ana", block{lines: []string{"$ bin/coop up"}})
 	code := strings.TrimSpace(s.run("Ana", "bin/coop invite --uses 3"))

@@ -20,6 +20,8 @@ type OpenProposal struct {
 	Effects []string `json:"effects,omitempty"` // each as effect.go reads it
 	Rule    string   `json:"rule,omitempty"`    // "": the one that asks for the fewest votes
 	Days    int      `json:"days,omitempty"`    // it stays open so long; 0: as the bylaws say
+	// further effects, each given as named fields; they follow those in "effects"
+	Changes []Change `json:"changes,omitempty"`
 }
 
 func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
@@ -66,11 +68,18 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 		}
 	}
 	for _, typed := range w.Effects {
-		e, err := a.effect(typed)
+		e, err := a.parseEffect(typed)
 		if err != nil {
 			return d, err
 		}
 		d.Effects = append(d.Effects, e)
+	}
+	for _, c := range w.Changes {
+		effects, err := a.readChange(c)
+		if err != nil {
+			return d, err
+		}
+		d.Effects = append(d.Effects, effects...)
 	}
 	if err := a.inVain(d.Effects); err != nil {
 		return d, err
@@ -159,7 +168,7 @@ func (w Vote) Statements(a *Author) ([]Statement, error) {
 	}
 	p, err := desk.FindProposal(a.State, w.Proposal)
 	if err == nil && o == proposal.Yes {
-		err = hasRules(p.Effects...)
+		err = checkRulesKnown(p.Effects...)
 	}
 	if err != nil {
 		return nil, err

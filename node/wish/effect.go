@@ -1,272 +1,148 @@
 package wish
 
 import (
-	"errors"
-	"regexp"
-	"strconv"
-	"strings"
+	"slices"
 
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node/desk"
 )
 
-// effects says how the details of each kind of effect are read. The words of "effect/form" say
-// how people type them.
-var effects = map[string]func(a *Author, details string) (proposal.Effect, error){
-	proposal.EffectMembers:     (*Author).membersEffect,
-	proposal.EffectExpel:       (*Author).personEffect,
-	proposal.EffectReadmit:     (*Author).personEffect,
-	proposal.EffectArchive:     (*Author).personEffect,
-	proposal.EffectRules:       (*Author).rulesEffect,
-	proposal.EffectErase:       (*Author).eraseEffect,
-	proposal.EffectRest:        (*Author).personEffect,
-	proposal.EffectOffice:      (*Author).officeEffect,
-	proposal.EffectRecover:     (*Author).recoverEffect,
-	proposal.EffectTellers:     (*Author).tellersEffect,
-	proposal.EffectBylaw:       (*Author).bylawEffect,
-	proposal.EffectCreditLimit: (*Author).creditLimitEffect,
-	proposal.EffectBudget:      (*Author).budgetEffect,
-	proposal.EffectBudgetEnd:   (*Author).budgetEndEffect,
+// effectSpec describes how people enter one kind of effect. The text syntax,
+// its help and the web form are all derived from it.
+type effectSpec struct {
+	kind   string
+	group  *reason.Reason // its section in a menu of effects; nil leaves it out of menus
+	title  *reason.Reason // its name, with a description as the hint; nil uses the sentence of the effect
+	fields []field        // in the order of the text syntax
+
+	// before names an effect that may have to precede this one in the same
+	// proposal. The form includes its fields while needsBefore returns a reason.
+	before      string
+	needsBefore func(*desk.Desk) *reason.Reason
 }
 
-// errForm is that details are not of the form of their kind.
-var errForm = errors.New("not of this form")
+// Membership statuses that effects may target.
+var (
+	guests    = []member.Status{member.StatusAssociate}
+	voters    = []member.Status{member.StatusMember}
+	members   = []member.Status{member.StatusMember, member.StatusResting}
+	traders   = slices.Concat(members, guests)
+	everybody = append(slices.Clone(traders), member.StatusArchive)
+	expelled  = []member.Status{member.StatusExpelled}
+)
 
-// effect reads one effect as a person types it, KIND:DETAILS.
-func (a *Author) effect(typed string) (e proposal.Effect, err error) {
-	kind, details, _ := strings.Cut(typed, ":")
-	read, known := effects[kind]
-	if !known || details == "" {
-		return e, reason.New("effect/form", typed)
+// The sections of a menu of effects.
+var (
+	peopleGroup = reason.New("propose/people")
+	moneyGroup  = reason.New("propose/money")
+	rulesGroup  = reason.New("propose/rules")
+)
+
+// effectSpecs has a row for each kind of effect in package proposal.
+var effectSpecs = []effectSpec{
+	{
+		kind: proposal.EffectMembers, group: peopleGroup, title: reason.New("propose/members"),
+		fields: []field{peopleField(guests)},
+	},
+	{
+		kind: proposal.EffectOffice, group: peopleGroup, title: reason.New("propose/office"),
+		fields: []field{personField(members), officeField(), removalField()},
+	},
+	{
+		kind: proposal.EffectRest, group: peopleGroup, title: reason.New("propose/rest"),
+		fields: []field{personField(voters)},
+	},
+	{
+		kind: proposal.EffectRecover, group: peopleGroup, title: reason.New("propose/recover"),
+		fields: []field{personField(members).textOnly(), cardField()},
+		before: proposal.EffectTellers, needsBefore: tellerLostKeys,
+	},
+	{
+		kind: proposal.EffectArchive, group: peopleGroup, title: reason.New("propose/archive"),
+		fields: []field{personField(guests)},
+	},
+	{
+		kind: proposal.EffectExpel, group: peopleGroup, title: reason.New("propose/expel"),
+		fields: []field{personField(everybody)},
+	},
+	{
+		kind: proposal.EffectReadmit, group: peopleGroup, title: reason.New("propose/readmit"),
+		fields: []field{personField(expelled)},
+	},
+	{
+		kind: proposal.EffectBudget, group: moneyGroup, title: reason.New("propose/budget"),
+		fields: []field{
+			personField(traders).labelled(reason.New("form/recipient")),
+			totalField(), purposeField(), partsField(), intervalField(),
+		},
+	},
+	{
+		kind: proposal.EffectBudgetEnd, group: moneyGroup, title: reason.New("propose/budget-end"),
+		fields: []field{proposalField().textOnly(), budgetLineField()},
+	},
+	{
+		kind: proposal.EffectCreditLimit, group: moneyGroup, title: reason.New("propose/credit-limit"),
+		fields: []field{personField(traders), amountField().labelled(reason.New("form/credit-limit"))},
+	},
+	{
+		kind: proposal.EffectBylaw, group: rulesGroup, title: reason.New("propose/bylaw"),
+		fields: []field{clauseField(), clauseValueField()},
+	},
+	{
+		kind: proposal.EffectTellers, group: rulesGroup, title: reason.New("propose/tellers"),
+		fields: []field{seatsField(members)},
+	},
+	{kind: proposal.EffectErase, title: reason.New("propose/erase"), fields: []field{documentField()}},
+	{kind: proposal.EffectRules, title: reason.New("propose/upgrade"), fields: []field{versionField()}},
+}
+
+func findEffectSpec(kind string) (effectSpec, bool) {
+	i := slices.IndexFunc(effectSpecs, func(s effectSpec) bool { return s.kind == kind })
+	if i < 0 {
+		return effectSpec{}, false
 	}
-	if e, err = read(a, details); err == errForm {
-		err = reason.New("effect/form", typed)
+	return effectSpecs[i], true
+}
+
+// EffectKind describes a kind of effect for menus and help.
+type EffectKind struct {
+	Kind   string
+	Group  *reason.Reason // its section in a menu, or nil if menus leave it out
+	Title  *reason.Reason // its name; the hint, if any, describes it
+	Syntax []string       // the forms that [OpenProposal.Effects] accepts, such as "expel:NAME"
+}
+
+// EffectKinds lists every kind of effect. The kinds of one group are adjacent.
+func EffectKinds() (kinds []EffectKind) {
+	for _, s := range effectSpecs {
+		kinds = append(kinds, EffectKind{Kind: s.kind, Group: s.group, Title: s.menuTitle(), Syntax: s.syntax()})
 	}
-	e.Kind = kind
-	return e, err
+	return kinds
 }
 
-// fields cuts details at their commas.
-func fields(details string) []string {
-	args := strings.Split(details, ",")
-	for i := range args {
-		args[i] = strings.TrimSpace(args[i])
+// menuTitle returns the title, or else the effect's own sentence with gaps for
+// its arguments.
+func (s effectSpec) menuTitle() *reason.Reason {
+	if s.title != nil {
+		return s.title
 	}
-	return args
-}
-
-// on reads who stands first in the details of an effect on one person, and returns the rest.
-func (a *Author) on(details string) (e proposal.Effect, rest string, err error) {
-	who, rest, _ := strings.Cut(details, ",")
-	m, err := desk.FindMember(a.State, strings.TrimSpace(who))
-	e.Member = m.ID
-	return e, strings.TrimSpace(rest), err
-}
-
-func (a *Author) personEffect(details string) (proposal.Effect, error) {
-	e, rest, err := a.on(details)
-	if err == nil && rest != "" {
-		err = errForm
+	sentence := proposal.Effect{Kind: s.kind}.Says(ledger.New())
+	for i := range sentence.Args {
+		sentence.Args[i] = reason.Arg{Kind: reason.KindText, Value: []byte("…")}
 	}
-	return e, err
+	return sentence
 }
 
-// eraseEffect reads ID.
-func (a *Author) eraseEffect(details string) (e proposal.Effect, err error) {
-	e.Doc, err = desk.FindErasable(a.State, strings.TrimSpace(details))
-	return e, err
-}
-
-// rulesEffect reads VERSION.
-func (*Author) rulesEffect(details string) (e proposal.Effect, err error) {
-	e.Kind = proposal.EffectRules
-	if e.Amount, err = strconv.ParseInt(details, 10, 32); err != nil {
-		return e, errForm
-	}
-	return e, hasRules(e)
-}
-
-// hasRules keeps people from wanting rules that their program lacks. If no program had them, nobody could write again.
-func hasRules(effects ...proposal.Effect) error {
+// checkRulesKnown refuses an upgrade to rules that this program lacks. If no
+// program had them, nobody could write to the co-op again.
+func checkRulesKnown(effects ...proposal.Effect) error {
 	for _, e := range effects {
 		if e.Kind == proposal.EffectRules && e.Amount > member.Rules {
 			return reason.New("rules/lacking", e.Amount, member.Rules)
 		}
 	}
 	return nil
-}
-
-// officeEffect reads WHO,OFFICE or WHO,-OFFICE.
-func (a *Author) officeEffect(details string) (proposal.Effect, error) {
-	e, office, err := a.on(details)
-	if err == nil && (office == "" || strings.Contains(office, ",")) {
-		return e, errForm
-	}
-	name, taken := strings.CutPrefix(office, "-")
-	e.Name, e.On = name, !taken
-	return e, err
-}
-
-// recoverEffect reads WHO,CARD.
-func (a *Author) recoverEffect(details string) (proposal.Effect, error) {
-	e, id, err := a.on(details)
-	if err != nil {
-		return e, err
-	}
-	if id == "" || strings.Contains(id, ",") {
-		return e, errForm
-	}
-	card, err := a.FindCard(id)
-	e.Card = card.Bytes
-	return e, err
-}
-
-// creditLimitEffect reads WHO,AMOUNT UNIT.
-func (a *Author) creditLimitEffect(details string) (proposal.Effect, error) {
-	e, limit, err := a.on(details)
-	if err != nil {
-		return e, err
-	}
-	if limit == "" {
-		return e, errForm
-	}
-	u, n, err := amountOf(a.State, limit, "")
-	e.Unit, e.Amount = u.Code, n
-	return e, err
-}
-
-func (a *Author) membersEffect(details string) (e proposal.Effect, err error) {
-	for _, name := range fields(details) {
-		m, err := desk.FindMember(a.State, name)
-		if err != nil {
-			return e, err
-		}
-		e.Members = append(e.Members, m.ID)
-	}
-	e.Members = record.SortIDs(e.Members)
-	return e, nil
-}
-
-func (a *Author) tellersEffect(details string) (e proposal.Effect, err error) {
-	e.Keys, err = a.Seats(fields(details))
-	return e, err
-}
-
-// Seats reads the devices that are to keep the minutes, each as NAME or NAME/COMPUTER.
-func (a *Author) Seats(names []string) (keys []record.Key, err error) {
-	for _, typed := range names {
-		name, device, _ := strings.Cut(typed, "/")
-		m, err := desk.FindMember(a.State, name)
-		if err != nil {
-			return nil, err
-		}
-		key, err := a.seat(m, device)
-		if err != nil {
-			return nil, err
-		}
-		keys = append(keys, key)
-	}
-	return keys, nil
-}
-
-// seat returns the device with which somebody is to be a teller: the one that is typed, or
-// else the usual one.
-func (a *Author) seat(m member.Member, typed string) (record.Key, error) {
-	if typed == "" {
-		key, ok := desk.TellerDevice(a.State.People, m)
-		if !ok {
-			return key, reason.New("device/none-stands", m.ID)
-		}
-		return key, nil
-	}
-	d, err := desk.FindSeat(a.State.People, m, typed)
-	return d.Key, err
-}
-
-// bylawEffect reads CLAUSE=VALUE.
-func (a *Author) bylawEffect(typed string) (e proposal.Effect, err error) {
-	s, err := desk.ReadClause(typed)
-	if err != nil {
-		return e, err
-	}
-	e.Name, e.Amount, e.Text = s.Name, s.Number, s.Text
-	return e, a.State.People.CheckClause(s.Name, s.Number, s.Text)
-}
-
-// budgetEffect reads WHO,AMOUNT UNIT,FOR[,PARTS,DAYS]. The amount may have a decimal comma, and
-// what it is for any commas: two whole numbers at the end are parts and days.
-func (a *Author) budgetEffect(details string) (proposal.Effect, error) {
-	e, rest, err := a.on(details)
-	if err != nil {
-		return e, err
-	}
-	if !strings.Contains(rest, ",") {
-		return e, errForm
-	}
-	sum, purpose, err := a.cutAmount(rest)
-	if err != nil {
-		return e, err
-	}
-	u, total, err := someOf(a.State, sum, "")
-	if err != nil {
-		return e, err
-	}
-	e.Unit, e.Amount = u.Code, total
-	if args := strings.Split(purpose, ","); len(args) > 2 {
-		parts, badParts := strconv.ParseUint(strings.TrimSpace(args[len(args)-2]), 10, 32)
-		days, badDays := strconv.ParseUint(strings.TrimSpace(args[len(args)-1]), 10, 32)
-		if badParts == nil && badDays == nil {
-			e.Parts, e.Days, purpose = uint32(parts), uint32(days), strings.Join(args[:len(args)-2], ",")
-		}
-	}
-	if e.Text = text.Line(purpose); e.Text == "" {
-		return e, reason.New("effect/budget-purpose", e.Member, sum)
-	}
-	return e, nil
-}
-
-// budgetEndEffect reads PROPOSAL[,LINE]. A proposal that made one line needs no LINE.
-func (a *Author) budgetEndEffect(details string) (e proposal.Effect, err error) {
-	args := fields(details)
-	p, err := desk.FindProposal(a.State, args[0])
-	if err != nil {
-		return e, err
-	}
-	e.Proposal = p.ID
-	if len(args) == 1 && a.State.Ledger.Budgets.Has(ledger.BudgetKey{Proposal: p.ID, Line: 1}) {
-		return e, reason.New("budget/which-line", p.ID)
-	}
-	if len(args) > 1 {
-		n, err := strconv.ParseUint(args[1], 10, 32)
-		if err != nil || len(args) > 2 {
-			return e, reason.New("budget/no-line", p.ID, strings.Join(args[1:], ","))
-		}
-		e.Line = uint32(n)
-	}
-	return e, nil
-}
-
-// betweenDigits is a comma that may be a part of a number.
-var betweenDigits = regexp.MustCompile(`\d,\d`)
-
-// cutAmount cuts an amount with its unit from what stands behind it. "12,50 euro,rent" is
-// 12.50 euro for rent; "12,50,rent" may be 12.50 or 12.
-func (a *Author) cutAmount(typed string) (sum, rest string, err error) {
-	first, rest, _ := strings.Cut(typed, ",")
-	decimals, behind, more := strings.Cut(rest, ",")
-	whole := first + "," + decimals
-	_, _, err = amountOf(a.State, whole, "")
-	joined := betweenDigits.MatchString(whole) && namedUnit(a.State, first) == ""
-	if !joined && (err != nil || !more) {
-		return first, rest, nil
-	}
-	if err != nil || namedUnit(a.State, whole) == "" {
-		return "", "", reason.New("amount/comma-or-list", whole, first+"."+decimals)
-	}
-	return whole, behind, nil
 }

@@ -33,9 +33,9 @@ func namedUnit(s *coop.State, typed string) string {
 	return cmp.Or(code, parts.Unit)
 }
 
-// amountOf reads an amount in the unit of a code, or where that is "", in the unit that the
+// ReadAmount reads an amount in the unit of a code, or where that is "", in the unit that the
 // amount itself names, or else in the co-op's first.
-func amountOf(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
+func ReadAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
 	if u, err = desk.FindUnit(s, cmp.Or(code, namedUnit(s, typed))); err != nil {
 		return u, 0, err
 	}
@@ -48,14 +48,16 @@ func amountOf(s *coop.State, typed, code string) (u member.Unit, n int64, err er
 
 // PlainAmount reads an amount in the unit of a code, and writes it so that it can stand in an effect: with its unit,
 // and without any comma. The error says why it is no amount of that unit.
+//
+// Deprecated: Give the amount and its unit as separate fields of a [Change].
 func PlainAmount(s *coop.State, typed, code string) (string, error) {
-	u, n, err := amountOf(s, typed, code)
+	u, n, err := ReadAmount(s, typed, code)
 	return amount.Plain(ledger.FormatAmount(n, u)) + " " + u.Code, err
 }
 
-// someOf is amountOf for an amount that cannot be nothing.
-func someOf(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
-	if u, n, err = amountOf(s, typed, code); err == nil && n == 0 {
+// readPositiveAmount is ReadAmount for an amount that cannot be nothing.
+func readPositiveAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
+	if u, n, err = ReadAmount(s, typed, code); err == nil && n == 0 {
 		err = reason.New("amount/nothing", typed)
 	}
 	return u, n, err
@@ -74,7 +76,7 @@ func (a *Author) payment(who, typed, code, about string) (p payment, err error) 
 	if p.who, err = desk.FindAccount(s, who); err != nil {
 		return p, err
 	}
-	u, n, err := someOf(s, typed, code)
+	u, n, err := readPositiveAmount(s, typed, code)
 	if err != nil {
 		return p, err
 	}
@@ -194,7 +196,7 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 		back = left
 	}
 	if w.Amount != "" {
-		if _, back, err = someOf(a.State, w.Amount, p.Unit); err != nil {
+		if _, back, err = readPositiveAmount(a.State, w.Amount, p.Unit); err != nil {
 			return nil, err
 		}
 	}
@@ -215,7 +217,7 @@ type AcceptAlways struct {
 }
 
 func (w AcceptAlways) Statements(a *Author) ([]Statement, error) {
-	u, most, err := someOf(a.State, w.Max, w.Unit)
+	u, most, err := readPositiveAmount(a.State, w.Max, w.Unit)
 	if err != nil {
 		return nil, err
 	}
@@ -279,7 +281,7 @@ func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
 	}
 	n := budget.Next()
 	if w.Amount != "" {
-		if _, n, err = someOf(a.State, w.Amount, budget.Line.Unit); err != nil {
+		if _, n, err = readPositiveAmount(a.State, w.Amount, budget.Line.Unit); err != nil {
 			return nil, err
 		}
 	}

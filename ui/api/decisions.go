@@ -55,8 +55,9 @@ type (
 		Unseats  []Who     `json:"unseats,omitempty"`
 		Comments []Comment `json:"comments,omitempty"`
 		// of who wrote more than 100 the latest are among them, and these are not
-		MoreComments int   `json:"more_comments,omitempty"`
-		Mine         *Mine `json:"mine,omitempty"` // none where nobody looks at it
+		MoreComments int    `json:"more_comments,omitempty"`
+		Mine         *Mine  `json:"mine,omitempty"` // none where nobody looks at it
+		Result       Result `json:"result"`         // the count of its votes
 	}
 
 	// Mine is what a proposal is to this node's person.
@@ -78,6 +79,7 @@ type (
 		Needed   int       `json:"needed"`            // yes of them, to pass; 0 for a poll
 		Turnout  int       `json:"turnout,omitempty"` // votes that a poll needs
 		ClosesAt time.Time `json:"closes_at"`
+		Result   Result    `json:"result"` // the count before any vote is cast
 	}
 
 	// Effect is what a proposal does when it passes.
@@ -272,19 +274,26 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	out.Close = p.TimeOver(v.Now.UnixMilli()) && p.Closable(v.State.People, v.Device) == nil
 }
 
-// opening answers what a proposal would be.
-func (v *View) opening(q OpeningQ) (out Opening, err error) {
-	d, err := wish.OpenProposal{Effects: q.Effects, Days: q.Days}.Terms(v.Desk)
+func (v *View) opening(q OpeningQ) (Opening, error) {
+	return v.Opening(wish.OpenProposal{Effects: q.Effects, Days: q.Days})
+}
+
+// Opening previews the proposal that w would open.
+func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
+	d, err := w.Terms(v.Desk)
+	if err == nil {
+		err = checkEffectNouns(v.Desk, d.Effects)
+	}
 	if err != nil {
 		return out, err
 	}
 	people := v.State.People.Clone()
-	people.Wake(v.Me.ID) // as opening it will
+	people.Wake(v.Me.ID) // opening a proposal makes an inactive author active
 	voters := proposal.Electorate(people, d.Effects)
-	out = Opening{Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters),
-		Needed: proposal.Needed(d.Rule, len(voters)), ClosesAt: time.UnixMilli(d.ClosesAt).UTC()}
-	if d.Rule.Poll() {
-		out.Turnout = proposal.Turnout(people.Bylaws.Number(member.Quorum), len(voters))
+	count := d.Rule.Count(proposal.Count{}, len(voters), len(voters), people.Bylaws.Number(member.Quorum))
+	out = Opening{
+		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(d.ClosesAt).UTC(),
+		Needed: count.Support.Needed, Turnout: count.Turnout.Needed, Result: v.result(d.Rule.Method(), count, count),
 	}
 	for _, e := range d.Effects {
 		shown := v.effect(e)
@@ -319,12 +328,13 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	out := Proposal{
 		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: v.who(p.Author),
 		TextID: idOf(p.Doc), Effects: []Effect{}, Opened: time.UnixMilli(p.Opened).UTC(), ClosesAt: timeOf(p.ClosesAt),
-		Over: p.TimeOver(v.Now.UnixMilli()), Electorate: len(p.Voters), Needed: proposal.Needed(p.Rule, len(p.Voters)),
-		Yes: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
+		Over: p.TimeOver(v.Now.UnixMilli()), Yes: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
 	}
-	if t, ok := v.State.Proposals.Tally(v.State.People, p.ID); ok {
-		out.Members, out.YesOfThem, out.Turnout = t.There.Members, t.There.Count.Yes, t.Turnout
-	}
+	t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
+	out.Members, out.YesOfThem = t.There.Members, t.There.Count.Yes
+	out.Result = v.proposalResult(p, t.There)
+	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
+	out.Turnout = out.Result.Turnout.Needed
 	for i, e := range p.Effects {
 		shown := v.effect(e)
 		if i < len(p.Failed) {
@@ -358,8 +368,9 @@ func (v *View) mineOf(p proposal.Proposal) *Mine {
 		return nil
 	}
 	vote, voted := v.State.Proposals.Voted(p.ID, v.Me.ID)
+	mayVote := slices.Contains(p.Voters, v.Me.ID) && !slices.Contains(p.Gone, v.Me.ID)
 	return &Mine{Vote: string(vote.Option), Reason: vote.Reason,
-		Asked: !voted && p.Status == proposal.StatusOpen && slices.Contains(p.Voters, v.Me.ID)}
+		Asked: !voted && p.Status == proposal.StatusOpen && mayVote}
 }
 
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"html/template"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,40 +15,36 @@ import (
 // stroke; more are a band.
 const strokesLeast, strokesMost = 5, 60
 
-// strokes are how people stand, a stroke each, in the order in which they are drawn. Shapes differ, not
-// only colours.
-func strokes(p api.Proposal) (all []string) {
-	order := []struct {
-		kind string
-		n    int
-	}{{"yes", p.YesMinuted}, {"wait", p.Yes - p.YesMinuted}, {"sil", silent(p)}, {"abs", p.Abstain}, {"no", p.No}}
-	if p.Needed == 0 { // a poll counts who takes part
-		order = append(append(order[:2:2], order[3:]...), order[2])
+// strokes returns the CSS class of each voter's stroke, in drawing order. The
+// classes differ in shape as well as in colour. People who can no longer vote
+// get no stroke.
+func strokes(r api.Result) (all []string) {
+	add := func(class string, n int) { all = append(all, slices.Repeat([]string{class}, max(0, n))...) }
+	add("yes", r.Option("yes").Confirmed())
+	add("wait", r.Option("yes").Pending)
+	if r.Support.Needed > 0 { // the line marks yes votes, so those who could still add one come next
+		add("sil", r.Outstanding)
 	}
-	for _, o := range order {
-		for range o.n {
-			all = append(all, o.kind)
-		}
+	add("abs", r.Option("abstain").Votes)
+	add("no", r.Option("no").Votes)
+	if r.Support.Needed == 0 { // the line marks the turnout, so all votes come first
+		add("sil", r.Outstanding)
 	}
 	return all
 }
 
-// silent is how many have not voted.
-func silent(p api.Proposal) int { return max(0, p.Electorate-p.Yes-p.No-p.Abstain) }
+// mark returns the number of strokes before the dashed line that shows the threshold.
+func mark(r api.Result) int { return max(r.Support.Needed, r.Turnout.Needed) }
 
-// mark is how many strokes lie before the dashed line: what it needs to pass.
-func mark(p api.Proposal) int { return max(p.Needed, p.Turnout) }
-
-// standing says how a proposal stands, for who does not see the drawing.
-func (v voice) standing(p api.Proposal) template.HTML {
-	said := v.count("One person may vote: {1} have voted yes, {2} abstain, {3} no, {4} have not voted.",
-		"Of {0} people {1} have voted yes, {2} abstain, {3} no, {4} have not voted.", p.Electorate,
-		p.Yes, p.Abstain, p.No, silent(p))
-	if p.Needed > 0 {
-		said += " " + v.say("It needs {0} yes.", p.Needed)
+// standing is the text alternative of a chart.
+func (v voice) standing(r api.Result) template.HTML {
+	said := v.say("Yes: {0}. No: {1}. Abstained: {2}. Not voted: {3}.",
+		r.Option("yes").Votes, r.Option("no").Votes, r.Option("abstain").Votes, r.Outstanding)
+	if r.Support.Needed > 0 {
+		said += " " + v.say("Yes votes needed: {0}.", r.Support.Needed)
 	}
-	if p.Turnout > 0 {
-		said += " " + v.say("{0} must take part.", p.Turnout)
+	if r.Turnout.Needed > 0 {
+		said += " " + v.say("Votes needed: {0}.", r.Turnout.Needed)
 	}
 	return said
 }
@@ -71,7 +68,7 @@ func (v voice) tally(p api.Proposal) template.HTML { return inList.draw(p, v) }
 func (v voice) tallyLarge(p api.Proposal) template.HTML { return inPage.draw(p, v) }
 
 func (s scale) draw(p api.Proposal, in voice) template.HTML {
-	all := strokes(p)
+	all := strokes(p.Result)
 	switch {
 	case len(all) < strokesLeast:
 		return ""
@@ -81,11 +78,11 @@ func (s scale) draw(p api.Proposal, in voice) template.HTML {
 	var b strings.Builder
 	wide := s.at(len(all))
 	fmt.Fprintf(&b, `<svg class="tally" role="img" viewBox="0 0 %d %d" width="%d" height="%d"><title>%s</title>`,
-		wide, s.high, wide, s.high, in.standing(p))
+		wide, s.high, wide, s.high, in.standing(p.Result))
 	for i, kind := range all {
 		b.WriteString(s.stroke(kind, s.at(i)))
 	}
-	if n := mark(p); n > 0 && n <= len(all) {
+	if n := mark(p.Result); n > 0 && n <= len(all) {
 		fmt.Fprintf(&b, `<path class="need" d="M%.1f -1V%d"/>`, float64(s.at(n-1)+s.at(n)+5)/2, s.high-1)
 	}
 	b.WriteString("</svg>")
@@ -110,24 +107,26 @@ func (s scale) stroke(kind string, x int) string {
 // for a stroke each. Who took part is framed.
 func (v voice) band(p api.Proposal) template.HTML {
 	var b strings.Builder
-	share := func(n int) float64 { return math.Round(10000*float64(n)/float64(max(1, p.Electorate))) / 100 }
+	r := p.Result
+	yes, abstain, no := r.Option("yes").Votes, r.Option("abstain").Votes, r.Option("no").Votes
+	share := func(n int) float64 { return math.Round(10000*float64(n)/float64(max(1, r.Electorate))) / 100 }
 	part := func(class string, from, n int) {
 		fmt.Fprintf(&b, `<rect %s x="%.2f%%" width="%.2f%%" height="14"/>`, class, share(from), share(n))
 	}
 	hatch := "h" + p.ID.Short()
 	fmt.Fprintf(&b, `<svg class="band" role="img"><title>%s</title><defs><pattern id="%s" width="6" height="6" `+
 		`patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><path class="hatch" d="M0 0V6"/></pattern></defs>`,
-		v.standing(p), hatch)
-	part(`class="sil"`, 0, p.Electorate)
-	part(`class="yes"`, 0, p.Yes)
-	part(`class="abs"`, p.Yes, p.Abstain)
-	part(`class="no"`, p.Yes+p.Abstain, p.No)
-	part(`fill="url(#`+hatch+`)"`, p.Yes+p.Abstain, p.No)
-	if n := mark(p); n > 0 && p.Status == "open" {
+		v.standing(r), hatch)
+	part(`class="sil"`, 0, r.Cast+r.Outstanding)
+	part(`class="yes"`, 0, yes)
+	part(`class="abs"`, yes, abstain)
+	part(`class="no"`, yes+abstain, no)
+	part(`fill="url(#`+hatch+`)"`, yes+abstain, no)
+	if n := mark(r); n > 0 && p.Status == "open" {
 		fmt.Fprintf(&b, `<line class="need" x1="%.2f%%" x2="%.2f%%" y1="0" y2="14"/>`, share(n), share(n))
 	}
 	fmt.Fprintf(&b, `<rect class="frame" x=".75" y=".75" width="%.2f%%" height="12.5"/></svg>`,
-		max(0, share(p.Yes+p.Abstain+p.No)-.3))
+		max(0, share(r.Cast)-.3))
 	return template.HTML(b.String())
 }
 

@@ -1,7 +1,6 @@
 package web
 
 import (
-	"html/template"
 	"slices"
 	"time"
 
@@ -132,7 +131,9 @@ func (d *decisionD) sort() {
 	byName := words.Order()
 	slices.SortStableFunc(d.Votes, func(a, b api.Vote) int { return byName(a.Member.Name, b.Member.Name) })
 	slices.SortStableFunc(d.Silent, func(a, b api.Who) int { return byName(a.Name, b.Name) })
-	d.Sides = []side{{Option: "yes"}, {Option: "no"}, {Option: "abstain"}}
+	for _, o := range d.Result.Options {
+		d.Sides = append(d.Sides, side{Option: o.Name})
+	}
 	for _, vote := range d.Votes {
 		at := &d.Sides[slices.IndexFunc(d.Sides, func(s side) bool { return s.Option == vote.Option })]
 		switch {
@@ -174,14 +175,5 @@ func proof(v *api.View, r *visit) (shown, error) {
 	return shown{save: &saved{"decision-" + p.ID.Short() + ".evidence", e.Evidence}}, err
 }
 
-// rule says how votes are counted.
-func (v voice) rule(name string) template.HTML {
-	switch name {
-	case "governance":
-		return v.say("People and money: more than half of all members say yes.")
-	case "constitutional":
-		return v.say("Bylaws and who keeps the minutes: two thirds of all members say yes.")
-	}
-	return v.say("A poll: enough take part, and more say yes than no. It ends when its time is over, or as soon as " +
-		"nobody else can change it.")
-}
+// rule says what a proposal takes to pass.
+func (voice) rule(r api.Result) string { return r.Summary.Text }

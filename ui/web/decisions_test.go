@@ -19,15 +19,15 @@ import (
 func TestDecision(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, b, c := sit(t, ana), sit(t, others[0]), sit(t, others[1])
-	says(t, a.get("/decisions/new"), "What should change?", "The treasury pays for something")
+	says(t, a.get("/decisions/new"), "New proposal", "Approve a budget")
 	const form = "/decisions/new?what=budget"
-	says(t, a.get(form), "To whom?", "Bo", "hour", "euro")
+	says(t, a.get(form), "Recipient", "Bo", "hour", "euro")
 	typed := []string{"who", ana.Whom("Bo"), "amount", "480", "unit", "euro", "for", "a bike, used, 2", "parts", "3",
 		"apart", "30", "title", "A second bike", "text", "One bike is *slow*."}
-	says(t, a.post(form, append(typed, "do", "look")...), "Look at it once more", "A second bike", "One bike is slow.",
+	says(t, a.post(form, append(typed, "do", "look")...), "Preview your proposal", "A second bike", "One bike is slow.",
 		"The treasury may pay Bo 480.00 euro for “a bike, used, 2”, in 3 parts, 30 days apart.",
-		"more than half of all members say yes. That is 2 people.", "3 people can vote:")
-	says(t, a.post(form, append(typed, "do", "change")...), "To whom?", "One bike is *slow*.")
+		"yes votes from more than half of all members. Yes votes needed: 2.", "3 people can vote:")
+	says(t, a.post(form, append(typed, "do", "change")...), "Recipient", "One bike is *slow*.")
 	page := a.post(form, append(typed, "do", "open")...)
 	says(t, page, "A second bike", "2 more yes and it passes.", "Your vote")
 	nodetest.AwaitSame(append(others, ana)...)
@@ -63,7 +63,7 @@ func TestEachChange(t *testing.T) {
 		what, want string
 		fields     []string
 	}{
-		{"poll", "Nothing changes by itself.", nil},
+		{"poll", "This is a poll, so nothing changes automatically.", nil},
 		{"office", "Bo becomes treasurer.", []string{"who", bo, "office", "treasurer", "taken", ""}},
 		{"credit-limit", "Bo may go down to −80.50 hours.", []string{"who", bo, "amount", "80.5", "unit", "hour"}},
 		{"credit-limit", "Bo may go down to −80.50 hours.", []string{"who", bo, "amount", "80,5", "unit", "hour"}},
@@ -95,13 +95,13 @@ func TestNobodyDecidesYet(t *testing.T) {
 	says(t, a.get("/decisions"), "Nothing to decide. Begin with a text or a proposal.")
 	says(t, a.get("/decisions?which=passed"), "There is none.")
 	form := "/decisions/new?what=members"
-	says(t, a.get(form), "Who? Bo")
-	says(t, a.posted(form, http.StatusBadRequest, "title", "Bo with us", "do", "look"), "say first who or what it is about")
+	says(t, a.get(form), "People Bo")
+	says(t, a.posted(form, http.StatusBadRequest, "title", "Bo with us", "do", "look"), "a required field is empty")
 	page := a.post(form, "who", ana.Whom("Bo"), "title", "Bo with us", "days", "3", "do", "open")
 	says(t, page, "Bo becomes a member.", "One more yes and it passes.", "Take it back")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get(path(page)), "Members vote. You are a guest, and become a member when they decide so.")
-	says(t, b.get("/decisions/new"), "Members propose.")
+	says(t, b.get("/decisions/new"), "Only members can make proposals.")
 	says(t, a.post(path(page), "do", "withdraw"), "Taken back")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get("/decisions?which=withdrawn"), "Bo with us")
@@ -158,7 +158,7 @@ func TestRefusedProposal(t *testing.T) {
 		t.Errorf("what was typed is gone:\n%s", page)
 	}
 	says(t, a.posted("/decisions/new?what=budget", http.StatusBadRequest, "who", ana.Whom("Bo"), "amount", "3", "unit", "euro",
-		"for", "", "title", "Tea", "do", "look"), "say first who or what it is about")
+		"for", "", "title", "Tea", "do", "look"), "a required field is empty")
 }
 
 // TestStopPaying: a budget line can be ended, by a choice of what is promised.
@@ -167,7 +167,7 @@ func TestStopPaying(t *testing.T) {
 	a := sit(t, ana)
 	nodetest.Decide([]string{"budget:Bo,60 euro,flour"}, ana)
 	page := a.get("/decisions/new?what=budget-end")
-	says(t, page, "Let us", "to Bo, of 60.00 euro are 60.00 euro not paid yet")
+	says(t, page, "Let us", "For Bo: 60.00 euro of 60.00 euro left")
 	_, line, _ := strings.Cut(page, `name="line" value="`)
 	line, _, _ = strings.Cut(line, `"`)
 	says(t, a.post("/decisions/new?what=budget-end", "line", line, "title", "No flour", "do", "look"),
@@ -210,7 +210,7 @@ func TestNewKeys(t *testing.T) {
 	if !strings.HasPrefix(rest, " required checked") {
 		t.Errorf("the card is not chosen: %s", rest[:40])
 	}
-	_, words, _ := strings.Cut(card, ",")
+	_, words, _ := strings.Cut(card, " ")
 	says(t, a.post(form, "card", card, "title", "New keys for Bo", "do", "open"), "Bo gets new keys", words)
 }
 
@@ -225,7 +225,7 @@ func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
 	ana.Await("the card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
 	const form = "/decisions/new?what=recover"
 	page := a.get(form)
-	says(t, page, "One of them keeps the minutes, and cannot any more.")
+	says(t, page, "The computer that Bo lost was confirming payments and votes.")
 	fields := []string{"title", "New keys for Bo", "do", "look"}
 	for _, part := range strings.Split(page, `<input `) {
 		name, rest, _ := strings.Cut(strings.TrimPrefix(part[strings.Index(part, "name=")+1:], `ame="`), `" value="`)
@@ -257,12 +257,12 @@ func TestDraft(t *testing.T) {
 	}
 	says(t, a.get("/decisions"), "House rules")
 	id := strings.TrimPrefix(at, "/drafts/")
-	says(t, a.get("/decisions/new?draft="+id), "If members say yes to “House rules”:")
+	says(t, a.get("/decisions/new?draft="+id), "Choose what changes if “House rules” passes.")
 	form := "/decisions/new?what=poll&draft=" + id
 	says(t, a.post(form, "draft", id, "title", "House rules", "do", "look"), "Light off at eleven.")
 	now := "Close the door behind you.\n\nLight off at eleven."
 	page = a.post(form, "draft", id, "title", "House rules", "seen", base, "do", "open")
-	says(t, page, "somebody changed the text meanwhile")
+	says(t, page, "someone edited the draft")
 	page = a.post(form, "draft", id, "title", "House rules", "seen", hidden(page, "seen"), "do", "open")
 	says(t, page, "Light off at eleven.", "Where it stands")
 	nodetest.AwaitSame(ana, others[0])
@@ -295,7 +295,7 @@ func TestRetitled(t *testing.T) {
 	bo.Does(retitle{draft, "Bo is right"})
 	nodetest.AwaitSame(ana, bo)
 	page = a.post(form, append(typed, "seen", hidden(page, "seen"), "do", "open")...)
-	says(t, page, "somebody changed the text meanwhile", "Bo is right")
+	says(t, page, "someone edited the draft", "Bo is right")
 	says(t, a.post(form, append(typed, "seen", hidden(page, "seen"), "do", "open")...), "Bo is right", "Where it stands")
 }
 
@@ -330,7 +330,7 @@ func TestBylaws(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
 	says(t, a.get("/bylaws"), "How many must take part in a poll30 of 100as every co-op begins", "euro with 2 decimals")
-	says(t, a.get("/decisions/new?what=bylaw&clause=quorum"), "Now it is 30 of 100.")
+	says(t, a.get("/decisions/new?what=bylaw&clause=quorum"), "Currently: 30 of 100")
 	nodetest.Decide([]string{"bylaw:quorum=40"}, ana)
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get("/bylaws"), "40 of 100set by Let us")
@@ -367,4 +367,24 @@ func TestLongDraft(t *testing.T) {
 		t.Error("the form is of no version any more")
 	}
 	a.post(at, "base", base, "text", strings.Repeat("合作社的规则。", 20_000))
+}
+
+// TestDepartedVoter checks that the result, the chart and the list agree about a
+// voter who left without voting.
+func TestDepartedVoter(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza", "Emre", "Femi")
+	all := append(others, ana)
+	id := ana.Does(wish.OpenProposal{Title: "Bo pays", Effects: []string{"office:Bo,treasurer"}}).String()
+	ana.Does(wish.Vote{Proposal: id, Option: "yes"})
+	nodetest.AwaitSame(all...)
+	others[4].Does(wish.Leave{Coop: "Willow Street"})
+	ana.Await("the departure", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 5 })
+
+	page := sit(t, ana).get("/decisions/" + id)
+	says(t, page, "4 not yet", "1 left without voting", "Not yet4", "3 more yes and it passes.",
+		"yes votes from 3 of today's 5 members. It has 1.")
+	const legendSymbols = 1
+	if n := strings.Count(page, `<circle class="sil"`) - legendSymbols; n != 4 || !strings.Contains(page, "Not voted: 4.") {
+		t.Errorf("the chart shows %d outstanding voters, want 4", n)
+	}
 }

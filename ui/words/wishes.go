@@ -30,8 +30,8 @@ var wishes = Table{
 	"effect/budget-purpose": {Text: "what the money is for is missing", Hint: "budget:{0!},{1},FOR", Status: Usage},
 	"effect/bylaw": {Text: "{0q} is no clause with a value",
 		Hint: "write bylaw:CLAUSE=VALUE, such as bylaw:quorum=40", Status: Usage},
-	"effect/form":           {Text: "the effect {0q} cannot be read. There are:\n" + Effects, Status: Usage},
-	"effect/unsaid":         {Text: "say first who or what it is about", Status: Usage},
+	"effect/form":           {Text: "the effect {0q} cannot be read. There are:\n{1;}", Status: Usage},
+	"effect/unsaid":         {Text: "a required field is empty", Hint: "fill it in and try again", Status: Usage},
 	"effect/not-associates": {Text: "{0}", Hint: "propose only associates, whom `coop member list` shows"},
 	"effect/of-a-teller":    {Text: "{0}", Hint: "{1}"},
 
@@ -85,7 +85,9 @@ var wishes = Table{
 	"words/of-another": {Text: "these 24 words are not those of {0}"},
 }
 
-// Effects says how the effects of a proposal are typed, one a line.
+// Effects lists the text syntax of the effects of rules version 1.
+//
+// Deprecated: Use wish.EffectKinds, which lists every effect that the program knows.
 const Effects = `members:NAME,NAME          associates become members
 office:NAME,OFFICE         gives the office of sponsor, treasurer or moderator
 office:NAME,-OFFICE        takes it

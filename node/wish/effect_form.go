@@ -1,0 +1,185 @@
+package wish
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// Change is an effect given as named fields, as a form submits it.
+type Change struct {
+	Kind   string `json:"kind"`   // the kind of effect, such as "budget"
+	Fields Values `json:"fields"` // the values by field name, such as "who", "amount" and "unit"
+}
+
+// Values holds the values of an effect's fields by field name.
+type Values map[string][]string
+
+// get returns the first value of a field, or "".
+func (v Values) get(name string) string {
+	if len(v[name]) == 0 {
+		return ""
+	}
+	return v[name][0]
+}
+
+func (v Values) set(name, value string) { v[name] = []string{value} }
+
+// Input is the kind of control that a form shows for a field.
+type Input string
+
+// The kinds of controls.
+const (
+	InputSelect      Input = "select"       // one of many choices
+	InputOne         Input = "one"          // one of a few choices
+	InputMany        Input = "many"         // any number of choices
+	InputCard        Input = "card"         // one recovery request; each note is a verification code
+	InputAmount      Input = "amount"       // an amount, with its unit in the field "unit"
+	InputLine        Input = "line"         // a line of text
+	InputNumber      Input = "number"       // a whole number
+	InputHidden      Input = "hidden"       // a value that the link to the form supplies
+	InputClause      Input = "clause"       // a clause of the bylaws
+	InputClauseValue Input = "clause-value" // a value for the clause in the field "clause"
+)
+
+// FormField is one control of an effect's form.
+type FormField struct {
+	Name     string // its key in [Change.Fields]
+	Input    Input
+	Optional bool
+	Intro    *reason.Reason // text to show before the field, or nil
+	Label    *reason.Reason // its label; the hint, if any, is help text
+	Choices  []Choice
+	// Empty is set if the field needs a choice and there is none. It is shown in
+	// place of the form.
+	Empty *reason.Reason
+}
+
+// Choice is one of the values that a field offers.
+type Choice struct {
+	Value    string
+	Name     string         // text that a user wrote, such as a member's name; "" if Label is set
+	Label    *reason.Reason // text to translate, with help text as its hint; may be nil
+	Note     string         // text to show as it is, such as a computer's name
+	Detail   *reason.Reason // a further description, or nil
+	Selected bool           // whether the form starts with this choice selected
+
+	alias string // another value by which a preset may select it
+}
+
+// EffectForm returns the fields of the form for a kind of effect, and whether
+// the kind exists. Choices that preset names start out selected.
+func EffectForm(d *desk.Desk, kind string, preset Values) (fields []FormField, ok bool) {
+	spec, ok := findEffectSpec(kind)
+	for _, f := range spec.fields {
+		if f.Input != "" {
+			fields = append(fields, f.formField(d, preset[f.Name]))
+		}
+	}
+	if spec.before == "" {
+		return fields, ok
+	}
+	if why := spec.needsBefore(d); why != nil {
+		more, _ := EffectForm(d, spec.before, preset)
+		more[0].Intro = why
+		fields = append(fields, more...)
+	}
+	return fields, ok
+}
+
+func (f field) formField(d *desk.Desk, preset []string) FormField {
+	out := f.FormField
+	if f.choices != nil {
+		out.Choices = f.choices(d)
+	}
+	for i, c := range out.Choices {
+		if slices.Contains(preset, c.Value) || c.alias != "" && slices.Contains(preset, c.alias) {
+			out.Choices[i].Selected = true
+		}
+	}
+	if len(out.Choices) > 0 {
+		out.Empty = nil
+	}
+	return out
+}
+
+// ChangeFromForm returns the change that a submitted form describes. It keeps
+// only the values that belong to the form of that kind of effect.
+func ChangeFromForm(kind string, submitted Values) Change {
+	c := Change{Kind: kind, Fields: Values{}}
+	spec, _ := findEffectSpec(kind)
+	for _, name := range spec.fieldNames(func(f field) bool { return f.Input != "" }) {
+		for _, value := range submitted[name] {
+			c.Fields[name] = append(c.Fields[name], strings.TrimSpace(strings.ReplaceAll(value, "\r\n", "\n")))
+		}
+	}
+	return c
+}
+
+// fieldNames returns the keys in [Values] of the fields that keep selects,
+// including those of a preceding effect.
+func (s effectSpec) fieldNames(keep func(field) bool) (names []string) {
+	before, _ := findEffectSpec(s.before)
+	for _, f := range slices.Concat(s.fields, before.fields) {
+		if !keep(f) {
+			continue
+		}
+		if names = append(names, f.Name); f.Input == InputAmount {
+			names = append(names, "unit")
+		}
+	}
+	return names
+}
+
+// readChange returns the effect that c describes, after the effect that must
+// precede it if c has values for that too.
+func (a *Author) readChange(c Change) (effects []proposal.Effect, err error) {
+	spec, known := findEffectSpec(c.Kind)
+	if !known {
+		var kinds []string
+		for _, s := range effectSpecs {
+			kinds = append(kinds, s.kind)
+		}
+		return nil, reason.New("effect/kind", c.Kind, kinds)
+	}
+	names := spec.fieldNames(func(field) bool { return true })
+	for _, name := range slices.Sorted(maps.Keys(c.Fields)) {
+		if !slices.Contains(names, name) {
+			return nil, reason.New("request/field", name)
+		}
+	}
+	specs := []effectSpec{spec}
+	if before, ok := findEffectSpec(spec.before); ok && len(c.Fields[before.fields[0].Name]) > 0 {
+		specs = []effectSpec{before, spec}
+	}
+	for _, s := range specs {
+		e, err := a.readFields(s, c.Fields)
+		if err != nil {
+			return nil, err
+		}
+		effects = append(effects, e)
+	}
+	return effects, nil
+}
+
+func (a *Author) readFields(spec effectSpec, values Values) (e proposal.Effect, err error) {
+	e.Kind = spec.kind
+	for _, f := range spec.fields {
+		switch missing := values.get(f.Name) == ""; {
+		case len(values[f.Name]) > 1 && f.Input != InputMany:
+			return e, reason.New("effect/one-value", f.Name)
+		case missing && f.Input == "":
+			continue // a later field's choice supplies it
+		case missing && !f.Optional:
+			return e, reason.New("effect/unsaid", f.Name)
+		}
+		if err := f.read(a, values, &e); err != nil {
+			return e, err
+		}
+	}
+	return e, nil
+}

@@ -1,0 +1,251 @@
+package wish
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// personField is one person. Forms offer those who have one of the statuses.
+func personField(statuses []member.Status) field {
+	return field{
+		FormField: FormField{
+			Name: "who", Input: InputSelect, Label: reason.New("form/person"), Empty: reason.New("form/no-person"),
+		},
+		choices: func(d *desk.Desk) (choices []Choice) {
+			labels := desk.NewLabels(d.State)
+			for _, m := range d.State.People.Members.All() {
+				if slices.Contains(statuses, m.Status) {
+					choices = append(choices, Choice{Value: m.ID.String(), Name: labels.Name(m.ID)})
+				}
+			}
+			return choices
+		},
+		syntax: []string{",NAME"},
+		scan:   scanItem,
+		read: func(a *Author, v Values, e *proposal.Effect) error {
+			m, err := desk.FindMember(a.State, v.get("who"))
+			e.Member = m.ID
+			return err
+		},
+	}
+}
+
+// peopleField is like [personField] for one or more people.
+func peopleField(statuses []member.Status) field {
+	f := personField(statuses).labelled(reason.New("form/people"))
+	f.Input, f.syntax, f.scan = InputMany, []string{",NAME,NAME"}, scanList
+	f.read = func(a *Author, v Values, e *proposal.Effect) error {
+		for _, name := range v["who"] {
+			m, err := desk.FindMember(a.State, name)
+			if err != nil {
+				return err
+			}
+			e.Members = append(e.Members, m.ID)
+		}
+		e.Members = record.SortIDs(e.Members)
+		return nil
+	}
+	return f
+}
+
+// officeField is a role.
+func officeField() field {
+	return field{
+		FormField: FormField{Name: "office", Input: InputOne, Label: reason.New("form/office")},
+		choices: func(*desk.Desk) (choices []Choice) {
+			labels := map[string]*reason.Reason{
+				member.Moderator: reason.New("form/office-moderator"),
+				member.Sponsor:   reason.New("form/office-sponsor"),
+				member.Treasurer: reason.New("form/office-treasurer"),
+			}
+			for _, office := range member.Offices() {
+				choices = append(choices, Choice{Value: office, Label: labels[office]})
+			}
+			return choices
+		},
+		syntax: []string{",OFFICE", "," + removal + "OFFICE"},
+		scan:   scanOffice,
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			e.Name = v.get("office")
+			return nil
+		},
+	}
+}
+
+// removal is the value of [removalField] that removes a role.
+const removal = "-"
+
+// removalField says whether the role in [officeField] is assigned or removed.
+func removalField() field {
+	return field{
+		FormField: FormField{Name: "taken", Input: InputOne, Optional: true, Label: reason.New("form/action")},
+		choices: func(*desk.Desk) []Choice {
+			return []Choice{
+				{Value: "", Label: reason.New("form/assign"), Selected: true},
+				{Value: removal, Label: reason.New("form/remove")},
+			}
+		},
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			if e.On = v.get("taken") == ""; !e.On && v.get("taken") != removal {
+				return reason.New("effect/choice-gone", "taken")
+			}
+			return nil
+		},
+	}
+}
+
+// cardField is a recovery request. After a [personField] it is the request's
+// verification code or id. Otherwise it is a choice, which names the person too.
+func cardField() field {
+	return field{
+		FormField: FormField{
+			Name: "card", Input: InputCard, Label: reason.New("form/card"), Empty: reason.New("form/no-card"),
+		},
+		choices: func(d *desk.Desk) (choices []Choice) {
+			labels := desk.NewLabels(d.State)
+			for _, c := range recoveryRequests(d) {
+				choices = append(choices, Choice{
+					Value: cardChoiceValue(c), Name: labels.Name(c.Card.Recovers), Note: c.Words(),
+					alias: c.Card.Device.String(),
+				})
+			}
+			return choices
+		},
+		syntax: []string{",CARD"},
+		scan:   scanLastItem,
+		read:   readCard,
+	}
+}
+
+// cardChoiceValue identifies both the member and the new keys. The verification
+// code covers only the keys, so with the code alone a request could be replaced
+// by one for another member between the preview and the vote.
+func cardChoiceValue(c desk.Card) string { return c.Card.Recovers.String() + " " + c.Words() }
+
+func readCard(a *Author, v Values, e *proposal.Effect) error {
+	if v.get("who") != "" {
+		card, err := a.FindCard(v.get("card"))
+		e.Card = card.Bytes
+		return err
+	}
+	for _, c := range a.AtDoor() {
+		if c.Recovers() && cardChoiceValue(c) == v.get("card") {
+			e.Member, e.Card = c.Card.Recovers, c.Bytes
+			return nil
+		}
+	}
+	return reason.New("effect/choice-gone", "card")
+}
+
+// recoveryRequests returns the waiting requests for new keys that are shown to users.
+func recoveryRequests(d *desk.Desk) []desk.Card {
+	shown, _ := desk.Shown(d.AtDoor())
+	return slices.DeleteFunc(shown, func(c desk.Card) bool { return !c.Recovers() })
+}
+
+// tellerLostKeys explains that the tellers must change, if one of them is asking
+// for new keys. Otherwise it returns nil.
+func tellerLostKeys(d *desk.Desk) *reason.Reason {
+	for _, c := range recoveryRequests(d) {
+		if d.State.People.IsTeller(c.Card.Recovers) {
+			return reason.New("form/replace-teller", c.Card.Recovers)
+		}
+	}
+	return nil
+}
+
+// seatsField is a list of tellers' computers. Forms offer the computers of those
+// who have one of the statuses.
+func seatsField(statuses []member.Status) field {
+	return field{
+		FormField: FormField{
+			Name: "seat", Input: InputMany, Label: reason.New("form/seats"), Empty: reason.New("form/no-person"),
+		},
+		choices: func(d *desk.Desk) []Choice { return seatChoices(d, statuses) },
+		syntax:  []string{",NAME,NAME"},
+		scan:    scanList,
+		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
+			e.Keys, err = a.Seats(v["seat"])
+			return err
+		},
+	}
+}
+
+// seatChoices lists the computers that could be tellers. It selects those that
+// the node recommends, or the current tellers if it recommends no change.
+func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
+	people, labels, requests := d.State.People, desk.NewLabels(d.State), recoveryRequests(d)
+	selected := recommendedTellers(d.Advice())
+	if selected == nil {
+		selected = people.Tellers
+	}
+	for _, m := range people.Members.All() {
+		lostKeys := slices.ContainsFunc(requests, func(c desk.Card) bool { return c.Card.Recovers == m.ID })
+		if lostKeys || !slices.Contains(statuses, m.Status) {
+			continue
+		}
+		for _, key := range m.Devices {
+			if device, _ := people.Devices.Get(key); people.Stands(key) {
+				choices = append(choices, Choice{
+					Value: m.ID.String() + "/" + key.String(), Name: labels.Name(m.ID), Note: device.Name,
+					Selected: slices.Contains(selected, key),
+				})
+			}
+		}
+	}
+	return choices
+}
+
+// recommendedTellers returns the computers that advice proposes as tellers, if any.
+func recommendedTellers(advice *reason.Reason) (keys []record.Key) {
+	if advice == nil {
+		return nil
+	}
+	for _, arg := range advice.Args {
+		if advice.Code == "tellers/propose" {
+			for _, key := range arg.List() {
+				keys = append(keys, key.Key())
+			}
+		} else if keys == nil {
+			keys = recommendedTellers(new(arg.Reason()))
+		}
+	}
+	return keys
+}
+
+// Seats resolves tellers, each given as NAME or NAME/COMPUTER, to device keys.
+func (a *Author) Seats(names []string) (keys []record.Key, err error) {
+	for _, typed := range names {
+		name, device, _ := strings.Cut(typed, "/")
+		m, err := desk.FindMember(a.State, name)
+		if err != nil {
+			return nil, err
+		}
+		key, err := a.findSeat(m, device)
+		if err != nil {
+			return nil, err
+		}
+		keys = append(keys, key)
+	}
+	return keys, nil
+}
+
+// findSeat returns the device of m that typed names. If typed is empty, it
+// returns the default of [desk.TellerDevice].
+func (a *Author) findSeat(m member.Member, typed string) (record.Key, error) {
+	if typed == "" {
+		key, ok := desk.TellerDevice(a.State.People, m)
+		if !ok {
+			return key, reason.New("device/none-stands", m.ID)
+		}
+		return key, nil
+	}
+	d, err := desk.FindSeat(a.State.People, m, typed)
+	return d.Key, err
+}

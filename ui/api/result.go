@@ -1,0 +1,103 @@
+package api
+
+import (
+	"coop/crdt/proposal"
+	"coop/crdt/tally"
+)
+
+type (
+	// Result is the count of a proposal's votes. Clients display it and need no counting rules of their own.
+	// The fields cast, outstanding and ineligible add up to electorate.
+	Result struct {
+		Method  string `json:"method"`          // simple-majority, absolute-majority or two-thirds
+		Shape   string `json:"shape"`           // the input that a ballot takes: "one" is exactly one of the options
+		Summary *Said  `json:"summary"`         // what it takes to pass
+		Share   *Said  `json:"share,omitempty"` // the part of the electorate that must be in favour, if that is fixed
+
+		Options []OptionTotal `json:"options"` // in the order of the ballot
+
+		Electorate  int `json:"electorate"`  // the number of people against whom the thresholds are measured
+		Cast        int `json:"cast"`        // how many voted in time, including those who abstained
+		Outstanding int `json:"outstanding"` // how many have not voted in time, apart from the ineligible
+		Ineligible  int `json:"ineligible"`  // how many have not voted and cannot, for example because they left
+
+		Support Threshold `json:"support"` // votes in favour
+		Turnout Threshold `json:"turnout"` // votes of any kind
+		Carried bool      `json:"carried"` // whether this count passes if nobody else votes
+
+		// the second count, which must pass too: among the current members, or those at the time of the
+		// decision. It is absent if it is the same as this count
+		Current *MemberCount `json:"current,omitempty"`
+	}
+
+	// OptionTotal is one option of a ballot with its votes.
+	OptionTotal struct {
+		Name    string `json:"name"`    // the value to vote with, such as "yes"
+		Votes   int    `json:"votes"`   // how many votes it has
+		Pending int    `json:"pending"` // how many more votes it has than are confirmed
+	}
+
+	// Threshold compares a number of votes with the number required.
+	Threshold struct {
+		Needed  int `json:"needed"`  // the number required, or 0 if there is no such requirement
+		Reached int `json:"reached"` // the number so far
+		Missing int `json:"missing"` // how many more it takes
+	}
+
+	// MemberCount is a count of the same votes against a changed membership.
+	MemberCount struct {
+		Members int       `json:"members"` // the number of members
+		Support Threshold `json:"support"` // their votes in favour
+		Turnout Threshold `json:"turnout"` // their votes of any kind
+		Carried bool      `json:"carried"` // whether this count passes if nobody else votes
+	}
+)
+
+// Option returns the total of the named option, or zero if there is no such option.
+func (r Result) Option(name string) OptionTotal {
+	for _, o := range r.Options {
+		if o.Name == name {
+			return o
+		}
+	}
+	return OptionTotal{Name: name}
+}
+
+// Confirmed returns how many of the option's votes are confirmed.
+func (o OptionTotal) Confirmed() int { return o.Votes - o.Pending }
+
+func thresholdOf(t tally.Threshold) Threshold { return Threshold{t.Needed, t.Reached, t.Missing()} }
+
+// result converts a count. Confirmed is the count of the committed votes alone.
+func (v *View) result(method tally.Method, r, confirmed tally.Result) Result {
+	out := Result{
+		Method: method.Name, Shape: string(method.Shape), Summary: v.say(method.Summary), Share: v.say(method.Share),
+		Options:    []OptionTotal{},
+		Electorate: r.Electorate, Cast: r.Cast, Outstanding: r.Outstanding, Ineligible: r.Ineligible,
+		Support: thresholdOf(r.Support), Turnout: thresholdOf(r.Turnout), Carried: r.Carried,
+	}
+	for i, o := range r.Options {
+		pending := o.Votes
+		if i < len(confirmed.Options) {
+			pending = max(0, o.Votes-confirmed.Options[i].Votes)
+		}
+		out.Options = append(out.Options, OptionTotal{Name: o.Name, Votes: o.Votes, Pending: pending})
+	}
+	return out
+}
+
+// proposalResult returns both counts of p. There is the membership for the second.
+func (v *View) proposalResult(p proposal.Proposal, there proposal.There) Result {
+	committed, _ := v.State.Minuted.Proposals.Proposals.Get(p.ID)
+	first, second := p.Result(), p.ResultAmong(there)
+	out := v.result(p.Rule.Method(), first, committed.Result())
+	differs := second.Electorate != first.Electorate || second.Support != first.Support ||
+		second.Turnout != first.Turnout
+	if differs && p.Status != proposal.StatusWithdrawn {
+		out.Current = &MemberCount{
+			Members: second.Electorate, Support: thresholdOf(second.Support), Turnout: thresholdOf(second.Turnout),
+			Carried: second.Carried,
+		}
+	}
+	return out
+}
