@@ -87,7 +87,7 @@ func (a *Author) list(d listing.Draft) ([]Statement, error) {
 // price reads a price as a person types it: a sign or a code of money stands for the unit of
 // the co-op that it plainly means.
 func (a *Author) price(typed string) (string, error) {
-	p, err := listing.Reader{Units: desk.Units(a.State)}.Price(typed)
+	p, err := listing.ParseTypedPrice(typed, desk.Units(a.State))
 	if err != nil {
 		return "", reason.New("field/wrong", "price", err)
 	}

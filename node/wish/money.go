@@ -20,10 +20,13 @@ import (
 func taken(s *coop.State, typed string) (parts amount.Parts, code string) {
 	knows := func(word string) bool { return desk.UnitCalled(s, word) != "" || amount.IsMoney(word) }
 	parts, ok, _ := amount.Take(typed, knows)
-	if !ok {
-		return parts, ""
+	if ok {
+		code = desk.UnitCalled(s, parts.Unit)
 	}
-	return parts, desk.UnitCalled(s, parts.Unit)
+	if unit := amount.DurationUnit(typed, desk.Units(s)); code == "" && unit != "" {
+		return amount.Parts{Unit: unit}, unit
+	}
+	return parts, code
 }
 
 // namedUnit is the code of the unit that an amount names, or the word where the co-op has

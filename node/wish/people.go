@@ -6,7 +6,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/keys"
 )
@@ -72,7 +71,10 @@ type Rename struct {
 }
 
 func (w Rename) Statements(a *Author) ([]Statement, error) {
-	name := text.NFC(w.Name)
+	name, err := member.TidyName(w.Name)
+	if err != nil {
+		return nil, err
+	}
 	s := Statement{Kind: member.KindRename, Body: member.NewRename(name)}
 	if why := desk.Resembles(a.State, a.Me, name); why != nil && !w.Sure && a.permit(s) == nil {
 		return nil, reason.New("rename/doubted", why)

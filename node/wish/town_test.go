@@ -48,11 +48,21 @@ type person struct {
 // the minutes.
 func found(t *testing.T) (w *town, ana *person) {
 	t.Helper()
+	return foundWith(t, "hour", "euro")
+}
+
+// foundWith is like found for a co-op with the given units, each with two decimals.
+func foundWith(t *testing.T, codes ...string) (w *town, ana *person) {
+	t.Helper()
+	var units []member.Unit
+	for _, code := range codes {
+		units = append(units, member.Unit{Code: code, Scale: 2})
+	}
 	w = &town{t: t, now: time.Date(2027, 3, 1, 12, 0, 0, 0, time.UTC)}
 	w.coop = coop.New(func(ref history.Ref) *record.Record { return w.held[ref] })
 	ana = w.person("Ana")
 	f := member.Founding{
-		Name: "Willow Street", Units: []member.Unit{{Code: "hour", Scale: 2}, {Code: "euro", Scale: 2}},
+		Name: "Willow Street", Units: units,
 		Founders: []member.Founder{{Name: "Ana", Root: ana.root.Public(), Device: ana.key.Public(), DeviceName: "laptop"}},
 	}
 	body, err := member.NewFounding(f, []member.FounderSig{f.Sign(ana.root, ana.key)})
