@@ -355,7 +355,7 @@ func TestAmountsOfProposals(t *testing.T) {
 	says(t, look("bylaw", http.StatusOK, "clause", "credit-limit/euro", "value", "2.500,00"), "2500")
 	says(t, look("bylaw", http.StatusBadRequest, "clause", "credit-limit/euro", "value", "12,50"), "a whole number")
 	a.post("/language", "language", "de", "back", "/")
-	says(t, look("budget", http.StatusBadRequest, "amount", "1.250"), "1250 oder 1,250", "1,25 für")
+	says(t, look("budget", http.StatusBadRequest, "amount", "1.250"), "1250 oder 1,250", "1,25, wenn")
 }
 
 // TestLongDraft: a long text of wide characters can be saved, and a form that cannot be read leaves no empty one.
