@@ -90,7 +90,7 @@ func (n *Node) finish(c *commit, err error) {
 		n.vigil.Mark(c.Store)
 	}
 	if err == nil && !c.overlaps && n.keeper.owes() {
-		n.cacher.Covers = 0 // a cached fold that lacks an anchor is of no use
+		n.cacher.Invalidate() // a cached fold that lacks an anchor is of no use
 		err = n.fail(n.keeper.keep())
 	}
 	if err == nil && !c.overlaps {
@@ -104,7 +104,7 @@ func (n *Node) finish(c *commit, err error) {
 	}
 	n.tell(c.Output)
 	if len(c.Store) > 0 {
-		n.wake()
+		n.followers.wake()
 	}
 	if len(c.Events) > 0 {
 		n.commit()

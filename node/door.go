@@ -28,23 +28,23 @@ func (n *Node) event(e replica.Event) {
 		n.atDoor(door{Waits: *why})
 	case replica.EventForked:
 		n.vigil.Forked(e.Proof)
-		n.say(n.vigil.Never())
+		n.events.say(n.vigil.Never())
 	case replica.EventCopied:
 		n.vigil.Copied()
 	case replica.EventTooNew:
-		n.say(reason.New("peer/newer", who))
+		n.events.say(reason.New("peer/newer", who))
 	case replica.EventDropped:
 		if why.Zero() {
-			n.say(reason.New("peer/unanswered-for", who, e.Count)) // nobody covered them yet
+			n.events.say(reason.New("peer/unanswered-for", who, e.Count)) // nobody covered them yet
 		} else {
-			n.accuse(reason.New("peer/flood", who, e.Count, why))
+			n.events.accuse(reason.New("peer/flood", who, e.Count, why))
 		}
 	case replica.EventDelayed:
-		n.say(why)
+		n.events.say(why)
 	case replica.EventGarbage:
-		n.accuse(reason.New("peer/garbage", who, why))
+		n.events.accuse(reason.New("peer/garbage", who, why))
 	case replica.EventGap:
-		n.accuse(reason.New("peer/gap", who, why))
+		n.events.accuse(reason.New("peer/gap", who, why))
 	case replica.EventWelcome:
 		n.atDoor(door{})
 		n.places.Remember(e.Session)
@@ -74,14 +74,14 @@ func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
 		n.places.Closed(e.Session, e.Device)
-		n.say(reason.New("door/closed", who, why))
+		n.events.say(reason.New("door/closed", who, why))
 		return
 	}
 	if !n.replica.Joined() {
 		who = reason.New("peer/somebody")
 	}
 	shut := reason.New("door/shut-out", who, why)
-	n.say(shut)
+	n.events.say(shut)
 	if !welcomeElsewhere(n.replica, e.Session) {
 		n.atDoor(door{ShutOut: *shut})
 	}
@@ -171,7 +171,7 @@ func (n *Node) card(e replica.Event) {
 	n.cards[e.Device] = c
 	desk.DropCards(n.cards, n.replica.Peers(), n.coop.Introduced)
 	if fresh {
-		n.say(n.desk().Wants(c))
+		n.events.say(n.desk().Wants(c))
 	}
 }
 
@@ -179,11 +179,11 @@ func (n *Node) card(e replica.Event) {
 // this node made.
 func (n *Node) addDevice(req member.DeviceRequest) {
 	phrase, err := keys.ParsePhrase(n.cfg.Home.Secrets().Words)
-	if err != nil || n.vigil.Why() != nil || n.vigil.Fork != nil {
+	if err != nil || n.vigil.Blocked() != nil {
 		return // nothing can be signed here: the code stays good
 	}
 	for _, inv := range n.cfg.Home.DeviceInvites() {
-		if n.watch.trusted() != nil {
+		if n.clock.Trusted() != nil {
 			return // whether it has ended cannot be said
 		}
 		if n.cfg.Now().UnixMilli() > inv.Expires {
@@ -198,7 +198,7 @@ func (n *Node) addDevice(req member.DeviceRequest) {
 			return
 		}
 		if _, err := n.replica.Write(n.cfg.Now(), member.KindDeviceAdd, card.Encode()); err != nil {
-			n.say(reason.New("device/not-added", err))
+			n.events.say(reason.New("device/not-added", err))
 		}
 		return
 	}

@@ -38,14 +38,14 @@ func (n *Node) desk() *desk.Desk {
 func (n *Node) here() desk.Here {
 	secrets := n.cfg.Home.Secrets()
 	h := desk.Here{
-		Proof: n.vigil.Fork, Events: slices.Clone(n.told), Waits: ifSaid(n.door.Waits), ShutOut: ifSaid(n.door.ShutOut),
+		Proof: n.vigil.Proof(), Events: n.events.recent(), Waits: ifSaid(n.door.Waits), ShutOut: ifSaid(n.door.ShutOut),
 		Words: secrets.Words != "", Card: n.cardWords, Guard: n.Latch.Guard(), Locked: n.Latch.Locked(),
 		HasPhoto: n.photos.Has, Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
-	n.Lay(&h)
+	n.Attention.Lay(&h)
 	if n.replica != nil {
-		n.watch.look()
-		h.Joined, h.Clock, h.ClockBlocked = n.replica.Joined(), n.watch.shown.Why, n.watch.shown.Blocked
+		doubt := n.clock.Check()
+		h.Joined, h.Clock, h.ClockBlocked = n.replica.Joined(), doubt.Why, doubt.Blocked
 	}
 	h.Known = h.Joined || secrets.Kept.Back && desk.Reaches(n.coop, secrets.Kept.Anchors)
 	none := func() []string { return nil }
@@ -65,20 +65,12 @@ func (n *Node) cannotWrite() *reason.Reason {
 	switch err := n.writable(); {
 	case err != nil:
 		return reason.Of(err)
-	case n.vigil.Fork != nil:
-		return n.vigil.Never()
-	case n.vigil.Why() != nil:
-		return n.vigil.Why()
+	case n.vigil.Blocked() != nil:
+		return n.vigil.Blocked()
 	case n.coop.Outdated() != nil:
 		return reason.Of(n.coop.Outdated())
-	case n.coop.History().Len() == 0:
-		return nil
 	}
-	people, device := n.coop.People(), n.cfg.Home.Device().Public()
-	if _, err := people.Author(device); err != nil && people.Devices.Has(device) {
-		return n.vigil.Out(err)
-	}
-	return nil
+	return n.vigil.Excluded()
 }
 
 // TrustHome lets this device sign although its marker speaks against it: its person knows that
@@ -111,5 +103,13 @@ func (n *Node) Allow(ctx context.Context, who string) error {
 			n.replica.Allow(m.ID)
 		}
 		return err
+	})
+}
+
+// ClockOK notes that this computer's person says that its clock is right.
+func (n *Node) ClockOK(ctx context.Context) error {
+	return n.do(ctx, func() error {
+		n.clock.Confirm()
+		return nil
 	})
 }

@@ -25,7 +25,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 	transportKey := record.NewPrivate(secrets.Transport)
 	transport := wire.TransportIdentity(transportKey.Public())
 	c := replica.Config{
-		Coop: n.coop, CoopID: secrets.Coop, Key: key, Forked: n.vigil.Fork != nil, Device: key.Public(),
+		Coop: n.coop, CoopID: secrets.Coop, Key: key, Forked: n.vigil.Proof() != nil, Device: key.Public(),
 		Transport: transport, TransportKey: transportKey, Secret: secrets.Network,
 		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,

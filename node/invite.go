@@ -99,7 +99,7 @@ func forLost(a *wish.Author, typed string, code *member.Invite) error {
 // newCode is an invite to this co-op as it stands, for a newcomer. Lasts is 0 for as long as the
 // bylaws say.
 func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (member.Invite, error) {
-	if err := n.watch.trusted(); err != nil {
+	if err := n.clock.Trusted(); err != nil {
 		return member.Invite{}, err
 	}
 	people := d.State.People

@@ -10,38 +10,42 @@ import (
 	"coop/node/desk"
 )
 
-// news is what happened at this node, for its people, and who follows what comes. It belongs to
-// the loop.
-type news struct {
-	log       *slog.Logger
-	clock     func() time.Time
-	told      []desk.Event
-	followers map[chan struct{}]struct{}
+// An eventLog holds the recent notifications for the user. It belongs to the loop.
+type eventLog struct {
+	log    *slog.Logger
+	now    func() time.Time
+	events []desk.Event // oldest first
 }
+
+// recent returns a copy of the events, oldest first.
+func (l *eventLog) recent() []desk.Event { return slices.Clone(l.events) }
 
 // eventsMost is how many events are remembered for people; the log has all.
 const eventsMost = 100
 
 // say tells people something: what was told before comes to the end, so that a peer that goes on
 // and on hides nothing else.
-func (n *news) say(what *reason.Reason) { n.add(desk.Event{What: what}) }
+func (l *eventLog) say(what *reason.Reason) { l.add(desk.Event{What: what}) }
 
 // accuse says what a peer did that no honest one does.
-func (n *news) accuse(what *reason.Reason) { n.add(desk.Event{What: what, Trouble: true}) }
+func (l *eventLog) accuse(what *reason.Reason) { l.add(desk.Event{What: what, Trouble: true}) }
 
-func (n *news) add(e desk.Event) {
-	n.log.Info(e.What.Error())
-	e.Time = n.clock()
-	n.told = slices.DeleteFunc(slices.Clone(n.told), func(o desk.Event) bool { return o.What.Equal(*e.What) })
-	n.told = append(n.told, e)
-	if len(n.told) > eventsMost {
-		n.told = n.told[len(n.told)-eventsMost:]
+func (l *eventLog) add(e desk.Event) {
+	l.log.Info(e.What.Error())
+	e.Time = l.now()
+	l.events = slices.DeleteFunc(slices.Clone(l.events), func(o desk.Event) bool { return o.What.Equal(*e.What) })
+	l.events = append(l.events, e)
+	if len(l.events) > eventsMost {
+		l.events = l.events[len(l.events)-eventsMost:]
 	}
 }
 
+// followers is the set of channels that [Node.Follow] returned. It belongs to the loop.
+type followers map[chan struct{}]struct{}
+
 // wake tells followers that something came.
-func (n *news) wake() {
-	for c := range n.followers {
+func (f followers) wake() {
+	for c := range f {
 		select {
 		case c <- struct{}{}:
 		default:
@@ -52,9 +56,9 @@ func (n *news) wake() {
 // Follow returns a channel that receives when records came or were written, until ctx ends.
 func (n *Node) Follow(ctx context.Context) (<-chan struct{}, error) {
 	c := make(chan struct{}, 1)
-	err := n.ask(ctx, func() { n.news.followers[c] = struct{}{} })
+	err := n.ask(ctx, func() { n.followers[c] = struct{}{} })
 	context.AfterFunc(ctx, func() {
-		_ = n.ask(context.Background(), func() { delete(n.news.followers, c) })
+		_ = n.ask(context.Background(), func() { delete(n.followers, c) })
 	})
 	return c, err
 }

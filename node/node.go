@@ -28,6 +28,7 @@ import (
 	"coop/node/attention"
 	"coop/node/backup"
 	"coop/node/cacher"
+	"coop/node/clock"
 	"coop/node/desk"
 	"coop/node/eraser"
 	"coop/node/keys"
@@ -95,6 +96,8 @@ type Node struct {
 	cards     map[record.Key]desk.Card
 	cardWords func() string // of the card that this computer shows at doors
 	door      door
+	events    eventLog
+	followers followers
 	lately    desk.Lately // see desk.Desk
 
 	keeper keeper
@@ -102,12 +105,11 @@ type Node struct {
 	eraser eraser.Eraser
 	others desk.Others
 	vigil  *vigil.Vigil
-	watch  watch
+	clock  *clock.Monitor
 	wishes *once.Wishes
 	places places.Places
 	photos *photos.Photos // works beside the loop
 	Oracle *oracle.Oracle // likewise
-	*news
 	*attention.Attention
 
 	Backups *backup.Maker // works beside the loop
@@ -139,17 +141,20 @@ func Open(cfg Config) (*Node, error) {
 	n.cacher.Resume(n.replica, cfg.Now())
 	n.keeper = keeper{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
 		anchors: cfg.Home.Secrets().Kept.Anchors}
-	n.vigil.Sign = n.replica.Unlock
 	n.places = places.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
-	if n.vigil.Fork == nil && cfg.Store.Fixed() == nil { // else nothing is ever signed
+	if cfg.Store.Fixed() == nil { // else nothing is ever signed
 		n.vigil.Begin(desk.Reaches(n.coop, cfg.Home.Secrets().Kept.Anchors))
 	}
-	n.watch = watch{cfg: cfg, coop: n.coop, replica: n.replica, say: n.say}
-	if err := n.watch.begin(); err != nil {
+	device := cfg.Home.Device().Public()
+	n.clock, err = clock.NewMonitor(clock.Config{
+		Store: cfg.Store, Coop: n.coop, Replica: n.replica, Now: cfg.Now, Log: cfg.Log, Warn: n.events.say,
+		LastWrite: func() time.Time { return (&desk.Desk{Coop: n.coop}).Wrote(device) },
+	})
+	if err != nil {
 		return nil, err
 	}
-	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.wake,
-		Device: cfg.Home.Device().Public(), Recache: func() { n.cacher.Covers = 0; n.cache(n.cacher.SaveAll) }}
+	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.followers.wake,
+		Device: device, Recache: n.rebuildCaches}
 	n.eraser.Resume()
 	go n.loop()
 	return n, nil
@@ -159,14 +164,14 @@ func Open(cfg Config) (*Node, error) {
 func read(cfg Config) (*Node, error) {
 	n := &Node{
 		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
-		news: &news{log: cfg.Log, clock: cfg.Now, followers: map[chan struct{}]struct{}{}},
+		events: eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
 		Past: past.Shelf(cfg.Home.PastDir()), commits: commits{synced: make(chan error, 1)},
 	}
 	n.commits.ahead.Store = cfg.Store
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
 	var err error
 	n.Oracle, err = oracle.Open(oracle.Config{
-		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, News: n.wake, Now: cfg.Now, Log: cfg.Log,
+		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, News: n.followers.wake, Now: cfg.Now, Log: cfg.Log,
 	})
 	if err == nil {
 		err = n.restore()
@@ -174,10 +179,11 @@ func read(cfg Config) (*Node, error) {
 	if err != nil {
 		return nil, err
 	}
-	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log, Say: n.say}
+	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log, Say: n.events.say,
+		Sign: func(key *record.Private) { n.replica.Unlock(key) }}
 	var noDoor, noSeen, noShared, noPhotos error
 	n.door, noDoor = readDoor(cfg.Store)
-	n.Attention, noSeen = attention.Read(cfg.Store, n.atDesk, n.wake)
+	n.Attention, noSeen = attention.Read(cfg.Store, n.atDesk, n.followers.wake)
 	n.others, noShared = readOthers(cfg.Store)
 	n.photos, noPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if noPhotos == nil {
@@ -225,6 +231,12 @@ func (n *Node) cache(write func()) {
 	}
 }
 
+// rebuildCaches discards the caches and writes new ones from the current state.
+func (n *Node) rebuildCaches() {
+	n.cacher.Invalidate()
+	n.cache(n.cacher.SaveAll)
+}
+
 // Close stops the loop after what was begun is durable, and saves the fold.
 func (n *Node) Close() error {
 	n.Oracle.Close()
@@ -255,9 +267,7 @@ func (n *Node) loop() {
 		if n.commits.syncing != nil {
 			continue
 		}
-		if n.watch.due(n.cfg.Now()) {
-			n.watch.look()
-		}
+		n.clock.Poll()
 		n.commit()
 		timer.Reset(n.chores())
 	}
@@ -278,8 +288,11 @@ func (n *Node) chores() time.Duration {
 		n.cache(func() { _ = n.fail(n.cacher.SeeTo()) })
 	}
 	left, waits := n.places.SeeTo(n.cfg.Now())
-	wait := n.eraser.Wait(n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now()))
+	wait := n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now())
 	if waits {
+		wait = min(wait, left)
+	}
+	if left, pending := n.eraser.Next(); pending {
 		wait = min(wait, left)
 	}
 	if left, owed := n.cacher.Due(); owed {
@@ -430,7 +443,7 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	err := do(context.Background(), func() error {
 		switch m.(type) {
 		case wire.Welcome, wire.Pull, wire.Clock:
-			n.watch.looked = 0 // by now another clock may be known
+			n.clock.PeersChanged()
 		}
 		n.replica.Message(n.cfg.Now(), id, m)
 		return nil

@@ -43,7 +43,7 @@ func (n *Node) startPhotos() error {
 		Names: n.photosNamed, Seek: n.replica.Seek,
 		Kept: func() {
 			n.replica.Kept()
-			n.wake()
+			n.followers.wake()
 		},
 	})
 	return nil
@@ -51,11 +51,8 @@ func (n *Node) startPhotos() error {
 
 // photosNamed is what decides which photos are wanted.
 func (n *Node) photosNamed() *photos.Names {
-	if n.coop.History().Len() == 0 || !n.replica.Joined() {
+	if !n.replica.Joined() {
 		return nil
 	}
-	s := &photos.Names{State: n.coop.State(), Hidden: n.Hidden(), Now: n.cfg.Now().UnixMilli()}
-	me, _ := s.State.People.Author(n.cfg.Home.Device().Public())
-	s.Me = me.ID
-	return s
+	return photos.NamesFor(n.coop, n.cfg.Home.Device().Public(), n.Attention.Hidden(), n.cfg.Now())
 }

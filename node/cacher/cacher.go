@@ -47,7 +47,12 @@ type Cacher struct {
 	Home    *keys.Home
 	Load    coop.Source
 	Reading func(done, all int) // is told before each step of a start; it may be nil
-	Covers  int                 // records that the caches have; 0: they are of no use
+
+	// Covers is the number of records that the caches cover, or 0 if they are
+	// unusable.
+	//
+	// Deprecated: The Cacher maintains this count. Use [Cacher.Invalidate] to reset it.
+	Covers int
 
 	replica *replica.Replica
 	files   *files    // that the co-op reads
@@ -126,6 +131,11 @@ func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
 	c.replica = r
 	r.ResumeAllowances(now, c.Store.Cache(allowancesCache))
 }
+
+// Invalidate marks the caches as unusable, so that the next save rewrites them.
+// The caller must invoke it when the state changes in a way that replaying newer
+// records on top of the caches would not reproduce.
+func (c *Cacher) Invalidate() { c.Covers = 0 }
 
 // Came is told of records.
 func (c *Cacher) Came() { c.came = time.Now() }

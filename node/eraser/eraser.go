@@ -97,10 +97,16 @@ func (e *Eraser) Scrub() {
 // Due reports whether it is time to Scrub.
 func (e *Eraser) Due() bool { return e.owed && time.Until(e.next) <= 0 }
 
-// Wait returns how much of a wait may pass until it is.
+// Next returns the time until [Eraser.Scrub] should be called, and whether a
+// scrub is pending at all.
+func (e *Eraser) Next() (in time.Duration, pending bool) { return time.Until(e.next), e.owed }
+
+// Wait shortens wait so that it ends when the next scrub is due.
+//
+// Deprecated: Use [Eraser.Next].
 func (e *Eraser) Wait(wait time.Duration) time.Duration {
-	if e.owed {
-		return min(wait, time.Until(e.next))
+	if in, pending := e.Next(); pending {
+		return min(wait, in)
 	}
 	return wait
 }

@@ -289,6 +289,17 @@ type Names struct {
 	Now    int64       // unix milliseconds
 }
 
+// NamesFor returns the [Names] for the user of device, who has hidden the sorted
+// IDs in hidden. It returns nil if c holds no records.
+func NamesFor(c *coop.Coop, device record.Key, hidden []record.ID, now time.Time) *Names {
+	if c.History().Len() == 0 {
+		return nil
+	}
+	state := c.State()
+	me, _ := state.People.Author(device)
+	return &Names{State: state, Me: me.ID, Hidden: hidden, Now: now.UnixMilli()}
+}
+
 // named returns all renditions that are named by something that is shown here.
 func (s *Names) named() map[record.ID]named {
 	all, of := map[record.ID]named{}, map[record.ID]int{}

@@ -4,6 +4,7 @@
 package vigil
 
 import (
+	"cmp"
 	"errors"
 	"log/slog"
 	"math"
@@ -43,11 +44,35 @@ type Vigil struct {
 	lastSeq uint64 // while why is there: up to which seq this home knows that it signed
 
 	// Fork is the proof that this device signed two records in one slot, hollow; nil: there is none.
+	//
+	// Deprecated: Use [Vigil.Proof].
 	Fork []*record.Record
 }
 
 // Why says why this device does not sign although its key is there; nil: it does.
 func (v *Vigil) Why() *reason.Reason { return v.why }
+
+// Proof returns the two header-only records that prove that this device
+// equivocated, or nil if there is no such proof.
+func (v *Vigil) Proof() []*record.Record { return v.Fork }
+
+// Blocked returns the reason why the device must not sign, either permanently
+// ([Vigil.Never]) or for now ([Vigil.Why]). It returns nil if the device may sign.
+func (v *Vigil) Blocked() *reason.Reason { return cmp.Or(v.Never(), v.why) }
+
+// Excluded returns the reason why the co-op no longer authorizes this device,
+// together with the user's way back in. It returns nil if the device is
+// authorized or has not joined yet.
+func (v *Vigil) Excluded() *reason.Reason {
+	if v.Coop.History().Len() == 0 {
+		return nil
+	}
+	people, device := v.Coop.People(), v.Home.Device().Public()
+	if _, err := people.Author(device); err != nil && people.Devices.Has(device) {
+		return v.Out(err)
+	}
+	return nil
+}
 
 // Never says why this device never signs again, or nil.
 func (v *Vigil) Never() *reason.Reason {
@@ -58,6 +83,8 @@ func (v *Vigil) Never() *reason.Reason {
 }
 
 // Out adds to why this device may not sign how its person goes on.
+//
+// Deprecated: Use [Vigil.Excluded] or [Vigil.Never].
 func (v *Vigil) Out(why error) *reason.Reason {
 	if v.Coop.History().Len() == 0 {
 		return reason.Of(why)
@@ -101,6 +128,9 @@ func (v *Vigil) Forked(proof [2]*record.Record) {
 // nothing is signed until peers have told all they know. Whole says whether what is held reaches
 // as far as this node had come.
 func (v *Vigil) Begin(whole bool) {
+	if v.Fork != nil {
+		return // the device never signs again
+	}
 	kept := v.Home.Secrets().Kept
 	if kept.Copied {
 		v.othersSigned()
