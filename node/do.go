@@ -37,27 +37,6 @@ func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 	})
 }
 
-// Read has f look at what this node knows, in one trip through the loop: f must be quick, and
-// keep nothing of the desk's Coop. It returns when the records that f saw are stored, if they can be.
-func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
-	return n.look(ctx, func() {
-		if f(n.desk()); n.network != nil {
-			n.network.Probe()
-		}
-	})
-}
-
-// atDesk is do for what needs a co-op that can be shown.
-func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
-	return n.do(ctx, func() error {
-		d := n.desk()
-		if d.State == nil || !d.Known {
-			return d.NotIn
-		}
-		return f(d)
-	})
-}
-
 func (n *Node) grant(w wish.Wish) (ids []record.ID, err error) {
 	statements, err := n.permitted(w)
 	if err != nil {

@@ -115,13 +115,3 @@ func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (
 	}
 	return code, code.Check()
 }
-
-// KnownAddrs returns the addresses at which peers may be found, the latest last: until this
-// node is in those of the invite, and those remembered.
-func (n *Node) KnownAddrs() []string {
-	addrs := n.cfg.Home.PeerAddrs()
-	if invite, err := member.ParseInvite(n.cfg.Home.Secrets().Invite); err == nil {
-		addrs = append(invite.Addrs, addrs...)
-	}
-	return addrs
-}

@@ -1,28 +1,13 @@
-// Package node is one member's node: the only loop, the only writer and the
-// only clock. It owns the store and the replica of one co-op; people's commands,
-// the network's messages and the ticks of time reach it as inputs, one after
-// the other.
-//
-// What an input wrote or took is on the disk, in one synced batch, before
-// anybody is told of it: neither the person who asked nor a peer.
-//
-//	input → replica → store (synced) → marker → answer, network, events
-//
-// The next inputs are handled during the sync.
 package node
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"log/slog"
-	"math/rand/v2"
-	"slices"
 	"sync"
 	"time"
 
 	"coop/crdt/coop"
-	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/attention"
@@ -40,23 +25,7 @@ import (
 	"coop/node/store"
 	"coop/node/vigil"
 	"coop/sync/replica"
-	"coop/sync/wire"
 )
-
-// retryAfter is how often a node that cannot write, or not note that it may sign
-// again, looks whether it can.
-const retryAfter = time.Second
-
-// Network carries what the replica says to its peers, and finds them.
-type Network interface {
-	Ready(replica.SessionID)
-	Close(replica.SessionID)
-	Publish([]*record.Record)
-	Dial(ctx context.Context, addr string) error
-	Probe() // somebody looks who is there
-	places.Network
-	Stop()
-}
 
 // Config is what a node is made of.
 type Config struct {
@@ -194,24 +163,6 @@ func read(cfg Config) (*Node, error) {
 	return n, errors.Join(n.vigil.ReadFork(), noDoor, noSeen, noShared, noPhotos)
 }
 
-// load returns a record the node holds. One that cannot be read any more stops
-// the node: it could not go on without lying.
-func (n *Node) load(ref history.Ref) *record.Record {
-	var r *record.Record
-	var err error
-	if n.replica != nil {
-		r, err = n.replica.Load(ref)
-	} else {
-		r, err = n.commits.record(ref)
-	}
-	if err != nil {
-		panic(unreadable{err})
-	}
-	return r
-}
-
-type unreadable struct{ error }
-
 // restore reads the store, and its caches as far as they go.
 func (n *Node) restore() error {
 	n.coop = coop.New(n.load)
@@ -224,19 +175,6 @@ func (n *Node) restore() error {
 	return nil
 }
 
-// cache has the cacher write, once all that is held is stored.
-func (n *Node) cache(write func()) {
-	if n.flush(); n.writable() == nil {
-		_ = n.fail(loading(write))
-	}
-}
-
-// rebuildCaches discards the caches and writes new ones from the current state.
-func (n *Node) rebuildCaches() {
-	n.cacher.Invalidate()
-	n.cache(n.cacher.SaveAll)
-}
-
 // Close stops the loop after what was begun is durable, and saves the fold.
 func (n *Node) Close() error {
 	n.Oracle.Close()
@@ -244,246 +182,4 @@ func (n *Node) Close() error {
 	n.photos.Wait()
 	n.Backups.Wait()
 	return n.broken
-}
-
-// loop is the one goroutine that touches the replica. While one commit is synced it handles the inputs of the next.
-func (n *Node) loop() {
-	defer close(n.stopped)
-	timer := time.NewTimer(0)
-	defer timer.Stop()
-	for {
-		select {
-		case in := <-n.commits.intake(n.inputs):
-			n.handle(in)
-			n.drain()
-		case err := <-n.commits.synced:
-			n.finish(n.commits.syncing, n.fail(err))
-		case <-timer.C:
-			n.handle(input{do: func() error { n.replica.Tick(n.cfg.Now()); return nil }})
-		case <-n.quit:
-			n.windUp()
-			return
-		}
-		if n.commits.syncing != nil {
-			continue
-		}
-		n.clock.Poll()
-		n.commit()
-		timer.Reset(n.chores())
-	}
-}
-
-// chores does what is due beside the inputs, and returns how long the loop may sleep.
-func (n *Node) chores() time.Duration {
-	if left, waits := n.looksFor(); waits && left <= 0 {
-		n.flush()
-		n.vigil.Alone()
-		n.commit() // what the device owes
-	}
-	if n.eraser.Due() {
-		n.flush()
-		n.eraser.Scrub()
-	}
-	if left, owed := n.cacher.Due(); owed && left <= 0 {
-		n.cache(func() { _ = n.fail(n.cacher.SeeTo()) })
-	}
-	left, waits := n.places.SeeTo(n.cfg.Now())
-	wait := n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now())
-	if waits {
-		wait = min(wait, left)
-	}
-	if left, pending := n.eraser.Next(); pending {
-		wait = min(wait, left)
-	}
-	if left, owed := n.cacher.Due(); owed {
-		wait = min(wait, left)
-	}
-	if left, waits := n.looksFor(); waits {
-		wait = min(wait, max(left, retryAfter))
-	}
-	if n.writable() != nil {
-		wait = max(wait, retryAfter) // what is due cannot be done, and would be due again at once
-	}
-	return wait
-}
-
-// windUp finishes what was begun, and keeps what spares the next start some work.
-func (n *Node) windUp() {
-	n.drain()
-	n.commit()
-	n.flush()
-	n.eraser.Scrub()
-	n.cache(n.cacher.SaveAll)
-	n.places.Keep()
-	if n.network != nil {
-		keepOthers(n.others, n.cfg.Store, n.cfg.Log)
-	}
-}
-
-// looksFor returns how much longer somebody is looked for who can say what this device signed;
-// false if nobody is any more, or somebody was found.
-func (n *Node) looksFor() (left time.Duration, waits bool) {
-	live := func(p replica.Peer) bool { return p.Live }
-	if !n.vigil.Asks() || n.network == nil || slices.ContainsFunc(n.replica.Peers(), live) {
-		return 0, false
-	}
-	return n.attached.Add(vigil.AskMax).Sub(n.cfg.Now()), true
-}
-
-// writable says why no record can be taken or written now, or nil. For want of
-// room nothing is begun, so that all goes on by itself when there is room again.
-func (n *Node) writable() error {
-	if n.broken != nil {
-		return n.broken
-	}
-	return n.cfg.Store.Room()
-}
-
-// drain handles what is queued, so that it shares one commit.
-func (n *Node) drain() {
-	for range inputsMost {
-		select {
-		case in := <-n.commits.intake(n.inputs):
-			n.handle(in)
-		default:
-			return
-		}
-	}
-}
-
-// handle does one input. A record that cannot be read breaks the node, not the
-// program.
-func (n *Node) handle(in input) {
-	var err error
-	if !in.reads {
-		err = n.writable()
-	}
-	if err == nil {
-		n.commits.begun = n.commits.begun || !in.reads
-		err = n.guard(in.do)
-	}
-	if refused := in; err != nil { // which may rest on records that are not durable yet
-		refused.isSealed(err)
-		in = input{done: func(error) { refused.isDone(err) }}
-	}
-	n.commits.handled = append(n.commits.handled, in)
-}
-
-func (n *Node) guard(do func() error) (err error) {
-	if unread := loading(func() { err = do() }); unread != nil {
-		return n.fail(unread)
-	}
-	return err
-}
-
-// loading does what may load records, and says why one could not be read, or nil.
-func loading(do func()) (err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			u, ok := p.(unreadable)
-			if !ok {
-				panic(p)
-			}
-			err = u.error
-		}
-	}()
-	do()
-	return nil
-}
-
-// fail breaks the node if there is an error, and says so.
-func (n *Node) fail(err error) error {
-	if err == nil {
-		return nil
-	}
-	n.broken = reason.New("node/stopped-writing", err)
-	n.cfg.Log.Error("node stopped writing", "error", err)
-	return n.broken
-}
-
-func newRandom(seed [32]byte) *rand.Rand { return rand.New(rand.NewChaCha8(seed)) }
-
-// Attach gives the node its network, which must hand what comes in to this
-// node's methods. Another one may take its place later.
-func (n *Node) Attach(network Network) error {
-	first := false
-	err := n.ask(context.Background(), func() {
-		first = n.network == nil
-		n.network, n.attached = network, n.cfg.Now()
-		n.places.Attach(network, n.attached)
-	})
-	if err != nil || !first {
-		return err
-	}
-	n.Oracle.Start()
-	return n.startPhotos()
-}
-
-// The methods below are what a network calls. See replica.Replica.
-
-// Connected begins a session.
-func (n *Node) Connected(id replica.SessionID, transport []byte, dialer bool) {
-	_ = n.ask(context.Background(), func() { n.replica.Connected(n.cfg.Now(), id, transport, dialer) })
-}
-
-// Expects returns what a peer may say now.
-func (n *Node) Expects(id replica.SessionID) (e wire.Expected) {
-	_ = n.ask(context.Background(), func() { e = n.replica.Expects(id) })
-	return e
-}
-
-// Message handles what a peer said and returns when that is durable; records behind which more come, when their commit
-// has begun. A node that cannot take records ends the session: a peer waits for no lost answer.
-func (n *Node) Message(id replica.SessionID, m wire.Message) {
-	replica.Check(m)
-	do := n.do
-	if rs, ok := m.(wire.Records); ok && rs.Left > 0 {
-		do = n.begin // the next are folded while these are synced
-	}
-	err := do(context.Background(), func() error {
-		switch m.(type) {
-		case wire.Welcome, wire.Pull, wire.Clock:
-			n.clock.PeersChanged()
-		}
-		n.replica.Message(n.cfg.Now(), id, m)
-		return nil
-	})
-	if err != nil {
-		_ = n.ask(context.Background(), func() { n.network.Close(id) })
-	}
-}
-
-// Garbage closes a session whose peer does not speak the protocol.
-func (n *Node) Garbage(id replica.SessionID, err error) {
-	_ = n.ask(context.Background(), func() { n.replica.Garbage(id, err) })
-}
-
-// Next returns the next message for a session's peer. It waits until all it may
-// hold is durable: a peer must never know a record that a crash can take back. A photo is
-// read here and not in the loop.
-func (n *Node) Next(id replica.SessionID) (m wire.Message, ok bool) {
-	var photo wire.Want
-	var wanted bool
-	ask := func() {
-		if m, ok = n.replica.Next(id); !ok {
-			photo, wanted = n.replica.Wanted(id)
-		}
-	}
-	err := n.do(context.Background(), func() error { ask(); return nil })
-	if err == nil && wanted {
-		return n.photos.Give(photo), true
-	}
-	return m, ok && err == nil
-}
-
-// Gossip judges records a peer published.
-func (n *Node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err error) {
-	if asked := n.now(context.Background(), false, func() {
-		if n.replica.Welcome(id) {
-			pass, err = n.replica.Gossip(n.cfg.Now(), id, rs)
-		}
-	}); asked != nil {
-		return false, nil
-	}
-	return pass, err
 }

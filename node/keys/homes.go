@@ -6,10 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-
-	"github.com/gofrs/flock"
-
-	"coop/node/files"
 )
 
 // Homes is the folder in which a user has homes beside each other: of several people, or of one person in
@@ -45,14 +41,6 @@ func Taken(dir string) bool {
 	return err == nil
 }
 
-// Busy reports whether a program has the home in dir open. No guard is asked, and nothing is made.
-func Busy(dir string) bool {
-	lock := flock.New(filepath.Join(dir, lockFile), flock.SetFlag(os.O_RDONLY|files.NoFollow))
-	defer lock.Close()
-	free, err := lock.TryLock()
-	return err == nil && !free
-}
-
 // First is the name of the first home in its folder.
 const First = "default"
 
@@ -72,30 +60,4 @@ func (f Homes) Free() string {
 			return dir
 		}
 	}
-}
-
-// ofHome is all that a home consists of, in the order in which it is removed: a crash in between leaves a home
-// that can be opened and removed again.
-var ofHome = []string{
-	storeFolder, photosFolder, pastFolder, addrsFile, peersFile, windowFile, socketFile, markerFile, secretsFile,
-	refillFile, files.FormatFile, lockFile,
-}
-
-// RemoveOnClose has Close take the home off this computer, with its keys. What else somebody put into the
-// folder stays. The caller has told the person what that means.
-func (h *Home) RemoveOnClose() { h.removed.Store(true) }
-
-// remove takes away what a home consists of. It follows no link.
-func (h *Home) remove() error {
-	for _, name := range ofHome {
-		err := os.RemoveAll(h.path(name))
-		if err != nil && name == lockFile { // Windows removes no file that is open
-			err = errors.Join(h.lock.Unlock(), os.Remove(h.path(name)))
-		}
-		if err != nil {
-			return unwritten(h.path(name), err)
-		}
-	}
-	_ = os.Remove(h.dir) // it is not empty where somebody put something into it
-	return nil
 }

@@ -1,16 +1,12 @@
 package keys
 
 import (
-	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"coop/crdt/reason"
 	"coop/node/files"
@@ -109,26 +105,4 @@ func readOwn(path string) ([]byte, error) {
 	}
 	defer f.Close()
 	return io.ReadAll(f)
-}
-
-// sumLine begins the last line of a sealed file, which has the SHA-256 of all
-// before it.
-const sumLine = "sha256 "
-
-// seal adds the checksum to what a file shall hold.
-func seal(b []byte) []byte {
-	sum := sha256.Sum256(b)
-	return append(b, sumLine+hex.EncodeToString(sum[:])+"\n"...)
-}
-
-// unseal returns what a sealed file holds.
-func unseal(b []byte) ([]byte, error) {
-	at := bytes.LastIndex(b, []byte(sumLine))
-	if at < 0 {
-		return nil, reason.New("file/no-end")
-	}
-	if string(seal(bytes.Clone(b[:at]))) != strings.TrimRight(string(b), "\n")+"\n" {
-		return nil, reason.New("file/changed")
-	}
-	return b[:at], nil
 }

@@ -5,15 +5,11 @@ package oracle
 
 import (
 	"context"
-	"encoding/json"
-	"io"
 	"log/slog"
-	"slices"
 	"sync"
 	"time"
 
 	"coop/crdt/document"
-	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -142,125 +138,6 @@ func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 	return len(l.seen), err
 }
 
-// look is one of them.
-type look struct {
-	*Oracle
-	builder
-	kept kept
-	seen map[record.ID]bool // documents that were compared
-}
-
-func (l *look) all(ctx context.Context) error {
-	before := l.kept.Found
-	l.kept.Found = nil
-	for _, d := range before {
-		if err := l.compare(ctx, d.Doc); err != nil {
-			return err
-		}
-	}
-	for more := true; more && l.found(true) < foundMost; {
-		var docs []record.ID
-		var upto int
-		err := l.cfg.Read(ctx, func(d *desk.Desk) { docs, upto, more = changed(d, l.kept.Upto) })
-		for _, doc := range docs {
-			if err == nil && !l.seen[doc] {
-				err = l.compare(ctx, doc)
-			}
-		}
-		if err != nil {
-			return err
-		}
-		l.kept.Upto = upto
-		if err := l.keep(ctx); err != nil {
-			return err
-		}
-	}
-	l.kept.Time = l.cfg.Now().UnixMilli()
-	return l.keep(ctx)
-}
-
-// changed returns the documents that the records behind a place made or changed, up to which place, and whether there
-// are more behind that.
-func changed(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
-	h := d.Coop.History()
-	if from > h.Len() { // the records came back in another order
-		from = 0
-	}
-	upto = min(from+portion, h.Len())
-	for ref := history.Ref(from); int(ref) < upto; ref++ {
-		at := h.At(ref)
-		switch at.Kind {
-		case document.KindCreate, document.KindCreateText:
-			docs = append(docs, at.ID)
-		case document.KindEdit, document.KindEditText:
-			if e, err := document.DecodeEdit(d.Load(ref).Body); err == nil {
-				docs = append(docs, e.Doc)
-			}
-		}
-	}
-	return docs, upto, upto < h.Len()
-}
-
-// compare compares one document. One that cannot be built is noted, and is no error.
-func (l *look) compare(ctx context.Context, doc record.ID) error {
-	var steps document.Steps
-	var none error
-	if err := l.cfg.Read(ctx, func(d *desk.Desk) { steps, none = d.Coop.Library().Steps(doc) }); err != nil {
-		return err
-	}
-	if none != nil { // nothing of the record counts
-		return nil
-	}
-	l.seen[doc] = true
-	built, err := l.build(ctx, task{Steps: &steps})
-	switch {
-	case reason.Is(err, "document/not-built"):
-		l.cfg.Log.Warn("Automerge did not build a document", "document", doc)
-	case err != nil:
-		return err
-	}
-	found := desk.Differing{Doc: doc, Time: l.cfg.Now().UnixMilli()}
-	if err == nil {
-		found.Fields = steps.Mismatches(built)
-	}
-	if found.Fields != nil || err != nil && l.found(false) < foundMost {
-		l.kept.Found = append(l.kept.Found, found)
-	}
-	return nil
-}
-
-// found returns how many documents differ, or how many could not be built.
-func (l *look) found(differ bool) (n int) {
-	for _, d := range l.kept.Found {
-		if (d.Fields != nil) == differ {
-			n++
-		}
-	}
-	return n
-}
-
-// keep notes how far a look has come.
-func (l *look) keep(ctx context.Context) (err error) {
-	k := l.kept
-	k.Found = slices.Clone(k.Found)
-	asked := l.cfg.Read(ctx, func(*desk.Desk) {
-		if err = l.cfg.Store.SetSmall(keptName, record.Marshal(k)); err != nil {
-			return
-		}
-		l.mu.Lock()
-		news := len(l.Oracle.kept.Found) != len(k.Found)
-		l.Oracle.kept = k
-		l.mu.Unlock()
-		if news {
-			l.cfg.News()
-		}
-	})
-	if asked != nil {
-		return asked
-	}
-	return err
-}
-
 // Export returns a document in the format of Automerge, if that says what this node shows.
 func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
 	built, err := o.once(ctx, task{Steps: &s})
@@ -283,52 +160,4 @@ func (o *Oracle) once(ctx context.Context, t task) (document.Built, error) {
 	b := builder{start: o.cfg.Program}
 	defer b.drop()
 	return b.build(ctx, t)
-}
-
-// about is the document, or what the page names first.
-func (t task) about() record.ID {
-	if t.Steps != nil {
-		return t.Steps.Doc
-	}
-	return t.Page[0].Names
-}
-
-// builder has the other process build one thing after the other. Where it ends, the next begins with a new one.
-type builder struct {
-	start   Program
-	process io.ReadWriteCloser // nil: none runs
-	in      *json.Encoder
-	out     *json.Decoder
-}
-
-func (b *builder) build(ctx context.Context, t task) (built document.Built, err error) {
-	if b.process == nil {
-		if b.process, err = b.start(); err != nil {
-			return built, reason.New("oracle/no-start", err)
-		}
-		b.in, b.out = json.NewEncoder(b.process), json.NewDecoder(b.process)
-	}
-	limited, cancel := context.WithTimeout(ctx, timeMost)
-	defer cancel()
-	process := b.process
-	defer context.AfterFunc(limited, func() { process.Close() })()
-	if err = b.in.Encode(t); err == nil {
-		err = b.out.Decode(&built)
-	}
-	if err == nil {
-		return built, nil
-	}
-	b.drop()
-	if ctx.Err() != nil {
-		return document.Built{}, ctx.Err()
-	}
-	return document.Built{}, reason.New("document/not-built", t.about())
-}
-
-// drop ends the process that runs.
-func (b *builder) drop() {
-	if b.process != nil {
-		b.process.Close()
-		b.process = nil
-	}
 }

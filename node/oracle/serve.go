@@ -5,10 +5,9 @@ import (
 	"errors"
 	"io"
 	"os"
-	"os/exec"
-	"sync"
 
 	"coop/crdt/document"
+	"coop/crdt/record"
 )
 
 // task is what the other process is asked to build: a document, or a page.
@@ -65,36 +64,10 @@ func (t task) build() (b document.Built, err error) {
 	return b, err
 }
 
-// Program starts a process that runs Main, and returns the connection with it, whose Close ends it.
-type Program func() (io.ReadWriteCloser, error)
-
-// Run returns the program of a file that runs Main when it is called so.
-func Run(path string, args ...string) Program {
-	return func() (io.ReadWriteCloser, error) {
-		c := exec.Command(path, args...)
-		in, err := c.StdinPipe()
-		if err != nil {
-			return nil, err
-		}
-		out, err := c.StdoutPipe()
-		if err == nil {
-			err = c.Start()
-		}
-		if err != nil {
-			in.Close()
-			return nil, err
-		}
-		return &process{Writer: in, Reader: out, end: sync.OnceValue(func() error {
-			_ = c.Process.Kill() // which it may have done itself
-			return c.Wait()
-		})}, nil
+// about is the document, or what the page names first.
+func (t task) about() record.ID {
+	if t.Steps != nil {
+		return t.Steps.Doc
 	}
+	return t.Page[0].Names
 }
-
-type process struct {
-	io.Writer
-	io.Reader
-	end func() error
-}
-
-func (p *process) Close() error { return p.end() }

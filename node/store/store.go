@@ -1,39 +1,8 @@
-// Package store keeps one co-op on this machine's disk: its records in the
-// order in which this node admitted them, a few small values, and caches. It is
-// the only package that knows Badger.
-//
-// # Folder
-//
-//	records/   the Badger database: records and small values, synced
-//	cache/     a file per cache, not synced, thrown away when damaged
-//	count      how many records Append returned for: shows when some are gone
-//	staging-…  what a pull stages: a file whose name is taken at once
-//	opening/   what Open puts aside until it knows that nothing is missing
-//	aside-…/   the same, kept after damage
-//
-// # Keys
-//
-// Records have positions 0, 1, 2 … Those of 1,024 positions lie together, first
-// their bodies, then their headers. So a new record sorts behind all older ones:
-// Badger never rewrites old records to make room for new ones.
-//
-//	'r' block(4) 'b' rest(2)  →  body
-//	'r' block(4) 'h' rest(2)  →  signature(64) header; the meta byte says where the body is
-//	's' name                  →  a small value
-//	'x' key of a body         →  nothing: that body is erased, and may still stand in a file
-//
-// # Promises
-//
-// What Append returned for survives a crash at any instant, and positions stay
-// a prefix without gaps. What is found missing is damage; nothing is ever
-// deleted to make a damaged store open.
 package store
 
 import (
-	"encoding/binary"
+	"bytes"
 	"errors"
-	"io/fs"
-	"math"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -42,11 +11,9 @@ import (
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/options"
 	"github.com/gofrs/flock"
 
 	"coop/crdt/reason"
-	"coop/crdt/record"
 	"coop/node/files"
 )
 
@@ -60,31 +27,6 @@ const (
 
 	tableBytes = 8 << 20  // what Badger holds in memory and in a log before it writes a table
 	tendEvery  = 64 << 10 // bytes of records between two looks at those
-)
-
-// Where the body of a record is.
-const (
-	bodyStored byte = iota
-	bodyEmpty
-	bodyHollow
-)
-
-const (
-	recordPrefix = 'r'
-	smallPrefix  = 's'
-	erasedPrefix = 'x'
-	bodyPart     = 'b'
-	headerPart   = 'h' // behind bodyPart: the last key of all records is a header
-	blockBits    = 10  // positions that lie together
-)
-
-// What can be wrong with a store: codes of reasons. Each has its folder, and why.
-const (
-	InUse     = "store/in-use"
-	Damaged   = "store/damaged"
-	Full      = "store/full"
-	ReadOnly  = "store/read-only"
-	Forbidden = "store/forbidden"
 )
 
 // Store is the open store of one co-op. One goroutine appends; any number read.
@@ -168,22 +110,6 @@ func (s *Store) open() error {
 	return explain(s.dir, format.Record(s.dir))
 }
 
-// merge merges the tables that were written last, if they are many. Badger would do that by waking 40 times a second
-// for ever. There must be room for all tables once more: a body that came late can have them all written anew. If it
-// fails the tables stay as they are until the next start, and who reads them finds any damage.
-func (s *Store) merge() {
-	levels, all := s.db.Levels(), uint64(0)
-	if s.unmerged || levels[0].Size < unmergedBytes && levels[0].NumTables < unmergedTables {
-		return
-	}
-	for _, l := range levels[1:] {
-		all += uint64(l.Size)
-	}
-	if s.room(appendRoomBytes+all) == nil {
-		s.unmerged = s.db.Flatten(1) != nil // which logs why
-	}
-}
-
 // OpenMemory returns an empty store that never touches the disk and keeps no
 // caches, for tests.
 func OpenMemory() (*Store, error) {
@@ -192,24 +118,6 @@ func OpenMemory() (*Store, error) {
 		return nil, err
 	}
 	return &Store{db: db}, nil
-}
-
-// tuned sets the sizes of a desktop. Badger's own make sparse files of 2.2 GB
-// and take hundreds of megabytes of memory.
-func tuned(o badger.Options) badger.Options {
-	o.SyncWrites = true
-	o.DetectConflicts = false // one writer
-	o.MetricsEnabled = false
-	o.Logger = logger{}
-	o.Compression = options.None // hashes and signatures do not shrink
-	o.BlockCacheSize = 0         // the page cache does
-	o.ChecksumVerificationMode = options.OnBlockRead
-	o.MemTableSize, o.NumMemtables = tableBytes, 2              // a log is twice that, sparse
-	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10                // few files, few open descriptors
-	o.ValueLogFileSize = 1 << 20                                // unused: every value stands in the tables,
-	o.ValueThreshold = 1 << 20                                  // as none is larger
-	o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // see merge
-	return o
 }
 
 // Close writes what is left in memory and gives the folder free.
@@ -232,119 +140,30 @@ func (s *Store) Close() (err error) {
 // Count returns how many records there are: positions are 0 to Count()-1.
 func (s *Store) Count() int { return int(s.count.Load()) }
 
-// Append writes records at the positions from Count() on, in order, and returns
-// when they are on the disk: with one sync for each 1 MiB or 2,048 of them.
-// When it fails, or the machine stops in the middle, the store holds some first
-// part of rs and nothing behind it; after an error other than Full for want
-// of room nothing more can be appended until the store is opened again.
-// Small values that came of rs are there when the last of them is.
-func (s *Store) Append(rs []*record.Record, with ...Small) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.broken != nil {
-		return s.broken
+const (
+	recordsDir  = "records"
+	logExt      = ".mem"
+	countFile   = "count"
+	openingDir  = "opening"
+	cacheDir    = "cache"
+	asideFormat = "aside-20060102-150405.000"
+)
+
+// holderFile names the process that has the store open.
+func (s *Store) holderFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
+
+// takeLock keeps other processes out before anything in the folder is touched.
+func (s *Store) takeLock() error {
+	ok, err := s.lock.TryLock()
+	if err != nil {
+		return explain(s.dir, err)
 	}
-	for len(rs) > 0 {
-		n, lenBytes := fitting(rs)
-		if s.written += lenBytes; s.written >= tendEvery {
-			s.written = 0
-			s.merge()
-			s.spareDisk()
+	if !ok {
+		by := reason.New("process/unknown")
+		if pid, _ := os.ReadFile(s.holderFile()); len(bytes.TrimSpace(pid)) > 0 {
+			by = reason.New("process/number", string(bytes.TrimSpace(pid)))
 		}
-		if err := s.room(appendRoomBytes); err != nil {
-			return err
-		}
-		var last []Small
-		if n == len(rs) {
-			last = with
-		}
-		if err := s.write(rs[:n], last); err != nil {
-			s.broken = reason.New("store/stopped", explain(s.dir, err))
-			return s.broken
-		}
-		if s.Synced != nil {
-			s.Synced()
-		}
-		s.count.Add(int64(n))
-		s.note()
-		rs = rs[n:]
+		return reason.New(InUse, s.dir, by)
 	}
 	return nil
-}
-
-// spareDisk keeps each sync of Badger's log from writing hundreds of kilobytes. That takes 2 ms for each log, so it is
-// done only once much is written: the first pages of a log are small anyway.
-func (s *Store) spareDisk() {
-	if s.dir == "" {
-		return
-	}
-	dir := filepath.Join(s.dir, recordsDir)
-	logs, _ := fs.Glob(os.DirFS(dir), "*"+logExt)
-	if n := len(logs); n > 0 && logs[n-1] != s.log {
-		s.log = logs[n-1]
-		files.SmallPages(filepath.Join(dir, s.log), tableBytes)
-	}
-}
-
-// fitting returns how many of rs one transaction takes, and about how long they are there.
-func fitting(rs []*record.Record) (n, lenBytes int) {
-	for i, r := range rs {
-		more := len(r.Raw) + len(r.Body) + 192 // signature, two keys, Badger's own
-		if i > 0 && (lenBytes+more > syncBytesMax || i == syncRecordsMax) {
-			return i, lenBytes
-		}
-		lenBytes += more
-	}
-	return len(rs), lenBytes
-}
-
-func (s *Store) write(rs []*record.Record, with []Small) error {
-	txn := s.db.NewTransaction(true)
-	defer txn.Discard()
-	for _, v := range with {
-		if err := txn.Set(smallKey(v.Name), v.Value); err != nil {
-			return err
-		}
-	}
-	for i, r := range rs {
-		if err := put(txn, s.Count()+i, r); err != nil {
-			return err
-		}
-	}
-	return txn.Commit()
-}
-
-func put(txn *badger.Txn, pos int, r *record.Record) error {
-	where := bodyStored
-	switch {
-	case r.Hollow:
-		where = bodyHollow
-	case len(r.Body) == 0:
-		where = bodyEmpty
-	default:
-		if err := txn.Set(key(pos, bodyPart), r.Body); err != nil {
-			return err
-		}
-	}
-	value := append(append(make([]byte, 0, len(r.Sig)+len(r.Raw)), r.Sig[:]...), r.Raw...)
-	return txn.SetEntry(badger.NewEntry(key(pos, headerPart), value).WithMeta(where))
-}
-
-func key(pos int, part byte) []byte {
-	k := append(make([]byte, 0, 8), recordPrefix)
-	k = binary.BigEndian.AppendUint32(k, uint32(pos>>blockBits))
-	return binary.BigEndian.AppendUint16(append(k, part), uint16(pos&(1<<blockBits-1)))
-}
-
-// findCount finds the count from the last key, which is a header.
-func (s *Store) findCount() {
-	txn := s.db.NewTransaction(false)
-	defer txn.Discard()
-	it := txn.NewIterator(badger.IteratorOptions{Reverse: true, Prefix: []byte{recordPrefix}})
-	defer it.Close()
-	if it.Seek([]byte{recordPrefix, 255, 255, 255, 255, 255}); it.Valid() {
-		k := it.Item().Key()
-		last := int64(binary.BigEndian.Uint32(k[1:]))<<blockBits | int64(binary.BigEndian.Uint16(k[6:]))
-		s.count.Store(last + 1)
-	}
 }

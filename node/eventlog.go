@@ -1,7 +1,6 @@
 package node
 
 import (
-	"context"
 	"log/slog"
 	"slices"
 	"time"
@@ -38,27 +37,4 @@ func (l *eventLog) add(e desk.Event) {
 	if len(l.events) > eventsMost {
 		l.events = l.events[len(l.events)-eventsMost:]
 	}
-}
-
-// followers is the set of channels that [Node.Follow] returned. It belongs to the loop.
-type followers map[chan struct{}]struct{}
-
-// wake tells followers that something came.
-func (f followers) wake() {
-	for c := range f {
-		select {
-		case c <- struct{}{}:
-		default:
-		}
-	}
-}
-
-// Follow returns a channel that receives when records came or were written, until ctx ends.
-func (n *Node) Follow(ctx context.Context) (<-chan struct{}, error) {
-	c := make(chan struct{}, 1)
-	err := n.ask(ctx, func() { n.followers[c] = struct{}{} })
-	context.AfterFunc(ctx, func() {
-		_ = n.ask(context.Background(), func() { delete(n.followers, c) })
-	})
-	return c, err
 }

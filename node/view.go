@@ -2,11 +2,15 @@ package node
 
 import (
 	"context"
+	"log/slog"
 	"maps"
 	"slices"
+	"time"
 
 	"coop/crdt/reason"
 	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/store"
 	"coop/sync/replica"
 )
 
@@ -73,43 +77,40 @@ func (n *Node) cannotWrite() *reason.Reason {
 	return n.vigil.Excluded()
 }
 
-// TrustHome lets this device sign although its marker speaks against it: its person knows that
-// there is no other copy of this home.
-func (n *Node) TrustHome(ctx context.Context) error {
-	return n.do(ctx, func() error {
-		if why := n.vigil.Never(); why != nil {
-			return why
+// Read has f look at what this node knows, in one trip through the loop: f must be quick, and
+// keep nothing of the desk's Coop. It returns when the records that f saw are stored, if they can be.
+func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
+	return n.look(ctx, func() {
+		if f(n.desk()); n.network != nil {
+			n.network.Probe()
 		}
-		if n.vigil.Why() != nil && (!n.replica.Joined() || n.coop.History().Len() == 0) {
-			return reason.New("home/nothing-to-trust")
-		}
-		n.commit() // the marker must not be ahead of the disk
-		if n.flush(); n.broken != nil {
-			return n.broken
-		}
-		return n.vigil.Trust()
 	})
 }
 
-// Allow takes what is delayed of somebody, who is named as people type it, and lets them bring more.
-func (n *Node) Allow(ctx context.Context, who string) error {
+// atDesk is do for what needs a co-op that can be shown.
+func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
 	return n.do(ctx, func() error {
 		d := n.desk()
-		if d.State == nil { // a newcomer may need it in order to join
+		if d.State == nil || !d.Known {
 			return d.NotIn
 		}
-		m, err := desk.FindMember(d.State, who)
-		if err == nil {
-			n.replica.Allow(m.ID)
-		}
-		return err
+		return f(d)
 	})
 }
 
-// ClockOK notes that this computer's person says that its clock is right.
-func (n *Node) ClockOK(ctx context.Context) error {
-	return n.do(ctx, func() error {
-		n.clock.Confirm()
-		return nil
-	})
+// Look returns what a home knows on which no node runs. What is said as Known is that of the
+// co-op that it was in or was invited to. It writes nothing but caches.
+func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err error) {
+	n, err := read(Config{Home: home, Store: s, Log: slog.New(slog.DiscardHandler),
+		Now: func() time.Time { return now }})
+	if err != nil {
+		return nil, err
+	}
+	invite, err := InviteOf(home)
+	if err != nil {
+		return nil, err
+	}
+	d = n.desk()
+	d.Known = d.State != nil && (invite == nil || desk.Holds(n.coop, *invite))
+	return d, nil
 }

@@ -10,10 +10,8 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
@@ -23,73 +21,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"coop/crdt/reason"
-	"coop/node/files"
 )
-
-const (
-	recordsDir  = "records"
-	logExt      = ".mem"
-	countFile   = "count"
-	openingDir  = "opening"
-	cacheDir    = "cache"
-	asideFormat = "aside-20060102-150405.000"
-)
-
-// Badger writes through memory maps of sparse files: on a full disk that ends
-// the process. So a store is not opened with less room than its logs may take,
-// nothing is appended with less than a flush and a compaction may take, and with
-// less than that nothing is merged.
-const (
-	openRoomBytes   = 32 << 20
-	appendRoomBytes = 96 << 20                // two logs to flush, unmergedBytes and one more table
-	beginRoomBytes  = appendRoomBytes + 8<<20 // what was begun with so much left can be appended
-)
-
-// A disk with plenty of room is not asked again at once: each write would ask five times, and none fills so fast.
-const (
-	plentyBytes = 2 << 30
-	plentyFor   = 50 * time.Millisecond
-)
-
-// Room says that the disk has too little room to begin anything that will be
-// appended; the error is Full. There may be room again later.
-func (s *Store) Room() error { return s.room(beginRoomBytes) }
-
-// room refuses when the disk has less than need bytes left for this user.
-func (s *Store) room(need uint64) error {
-	if s.fixed != nil {
-		return s.fixed
-	}
-	if seen := s.plenty.Load(); s.dir == "" || seen != nil && time.Since(*seen) < plentyFor && need < plentyBytes/2 {
-		return nil
-	}
-	switch free, err := files.Free(s.dir); {
-	case err == nil && free < need:
-		return reason.New(Full, s.dir, reason.New("disk/left", free>>20, need>>20))
-	case free >= plentyBytes:
-		s.plenty.Store(new(time.Now()))
-	}
-	return nil
-}
-
-// holderFile names the process that has the store open.
-func (s *Store) holderFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
-
-// takeLock keeps other processes out before anything in the folder is touched.
-func (s *Store) takeLock() error {
-	ok, err := s.lock.TryLock()
-	if err != nil {
-		return explain(s.dir, err)
-	}
-	if !ok {
-		by := reason.New("process/unknown")
-		if pid, _ := os.ReadFile(s.holderFile()); len(bytes.TrimSpace(pid)) > 0 {
-			by = reason.New("process/number", string(bytes.TrimSpace(pid)))
-		}
-		return reason.New(InUse, s.dir, by)
-	}
-	return nil
-}
 
 // prepare looks at the folder before Badger does: Badger deletes tables that its
 // manifest does not name, cuts its logs at the first bad byte, and ends the
@@ -243,39 +175,3 @@ func (s *Store) note() {
 		slog.Error("store: count", "error", err)
 	}
 }
-
-func damaged(dir string, why error) error { return reason.New(Damaged, dir, why) }
-
-// explain says what an error of the system means for the store; anything else that
-// Badger says about its files is damage.
-func explain(dir string, err error) error {
-	is := func(nos ...syscall.Errno) bool {
-		return slices.ContainsFunc(nos, func(no syscall.Errno) bool { // Badger passes on the text only
-			return errors.Is(err, no) || strings.Contains(err.Error(), no.Error())
-		})
-	}
-	switch {
-	case err == nil:
-		return nil
-	case is(syscall.EROFS):
-		return reason.New(ReadOnly, dir, err)
-	case is(syscall.EACCES, syscall.EPERM), errors.Is(err, fs.ErrPermission):
-		return reason.New(Forbidden, dir, err)
-	case is(syscall.ENOSPC, syscall.EDQUOT):
-		return reason.New(Full, dir, err)
-	case is(syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM, syscall.ENOTDIR), errors.Is(err, badger.ErrDBClosed),
-		errors.Is(err, badger.ErrBlockedWrites):
-		return reason.New("store/failed", dir, err)
-	}
-	return damaged(dir, err)
-}
-
-// logger passes Badger's errors on.
-type logger struct{}
-
-func (logger) Errorf(format string, args ...any) {
-	slog.Error("store: " + strings.TrimSpace(fmt.Sprintf(format, args...)))
-}
-func (logger) Warningf(string, ...any) {}
-func (logger) Infof(string, ...any)    {}
-func (logger) Debugf(string, ...any)   {}

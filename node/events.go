@@ -1,0 +1,61 @@
+package node
+
+import (
+	"coop/crdt/coop"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/sync/replica"
+)
+
+// event deals with what the replica reports.
+func (n *Node) event(e replica.Event) {
+	why, who := &e.Reason, whose(n.coop, e.Device)
+	switch e.Kind {
+	case replica.EventCard:
+		n.card(e)
+	case replica.EventDoorClosed:
+		n.closed(e, who, why)
+	case replica.EventWaiting:
+		n.atDoor(door{Waits: *why})
+	case replica.EventForked:
+		n.vigil.Forked(e.Proof)
+		n.events.say(n.vigil.Never())
+	case replica.EventCopied:
+		n.vigil.Copied()
+	case replica.EventTooNew:
+		n.events.say(reason.New("peer/newer", who))
+	case replica.EventDropped:
+		if why.Zero() {
+			n.events.say(reason.New("peer/unanswered-for", who, e.Count)) // nobody covered them yet
+		} else {
+			n.events.accuse(reason.New("peer/flood", who, e.Count, why))
+		}
+	case replica.EventDelayed:
+		n.events.say(why)
+	case replica.EventGarbage:
+		n.events.accuse(reason.New("peer/garbage", who, why))
+	case replica.EventGap:
+		n.events.accuse(reason.New("peer/gap", who, why))
+	case replica.EventWelcome:
+		n.atDoor(door{})
+		n.places.Remember(e.Session)
+	case replica.EventPulled:
+		if n.replica.Joined() {
+			n.vigil.Pulled()
+		}
+		n.places.Remember(e.Session) // by now the peer has told all its addresses
+	default:
+		n.cfg.Log.Debug("replica", "event", e.Kind, "why", why)
+	}
+}
+
+// whose says whose device something is about.
+func whose(c *coop.Coop, device record.Key) *reason.Reason {
+	switch {
+	case device == (record.Key{}):
+		return reason.New("peer/stranger")
+	case c.History().Len() > 0 && c.People().Devices.Has(device):
+		return reason.New("peer/device", device)
+	}
+	return reason.New("peer/unknown-device", device)
+}

@@ -1,0 +1,129 @@
+package keys
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"coop/crdt/record"
+)
+
+const (
+	maxPeerAddrs = 1024 // a few for each device of a large co-op
+	maxAddrLen   = 256  // bytes; real ones have less than 150
+)
+
+// Met is where a device was met.
+type Met struct {
+	_      struct{} `cbor:",toarray"`
+	Addr   string
+	Device record.Key
+}
+
+// Peers returns what RememberPeer kept, the newest last; nothing if the file is damaged,
+// for wrong addresses only cost time.
+func (h *Home) Peers() (all []Met) {
+	b, err := readOwn(h.path(peersFile))
+	if err == nil {
+		b, err = unseal(b)
+	}
+	if err != nil {
+		return nil
+	}
+	for line := range strings.Lines(string(b)) {
+		var m Met
+		if words := strings.Fields(line); len(words) == 2 && m.Device.UnmarshalText([]byte(words[1])) == nil {
+			m.Addr = words[0]
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+func (h *Home) setPeers(all []Met) error {
+	var b strings.Builder
+	for _, m := range all {
+		fmt.Fprintln(&b, m.Addr, m.Device)
+	}
+	return h.replace(peersFile, []byte(b.String()))
+}
+
+// PeerAddrs returns the remembered addresses of peers, the newest last.
+func (h *Home) PeerAddrs() (addrs []string) {
+	for _, m := range h.Peers() {
+		addrs = append(addrs, m.Addr)
+	}
+	return addrs
+}
+
+// RememberPeer remembers at which addresses a device was met. What does not fit any
+// more, the oldest, is forgotten.
+func (h *Home) RememberPeer(device record.Key, addrs []string) error {
+	met := make([]Met, len(addrs))
+	for i, a := range addrs {
+		met[i] = Met{Addr: a, Device: device}
+	}
+	return h.RememberPeers(met)
+}
+
+// RememberPeers is RememberPeer for many devices.
+func (h *Home) RememberPeers(met []Met) error {
+	old := h.Peers()
+	isNew := func(m Met) bool { return !slices.Contains(old[max(0, len(old)-maxPeerAddrs/2):], m) }
+	if !slices.ContainsFunc(met, isNew) {
+		return nil // none is about to be forgotten. Else each pull would write the file anew, in another order
+	}
+	again := map[string]bool{}
+	for _, m := range met {
+		again[m.Addr] = true
+	}
+	all := slices.DeleteFunc(slices.Clone(old), func(m Met) bool { return again[m.Addr] })
+	for _, m := range met {
+		if len(m.Addr) <= maxAddrLen && slices.Equal(strings.Fields(m.Addr), []string{m.Addr}) {
+			all = append(all, m)
+		}
+	}
+	all = all[max(0, len(all)-maxPeerAddrs):]
+	if slices.Equal(all, old) {
+		return nil
+	}
+	return h.setPeers(all)
+}
+
+// ForgetPeers forgets where those devices were met that are out, and returns the
+// addresses.
+func (h *Home) ForgetPeers(isOut func(device record.Key) bool) (gone []string, err error) {
+	left := slices.DeleteFunc(h.Peers(), func(m Met) bool {
+		out := isOut(m.Device)
+		if out {
+			gone = append(gone, m.Addr)
+		}
+		return out
+	})
+	if len(gone) == 0 {
+		return nil, nil
+	}
+	return gone, h.setPeers(left)
+}
+
+// Addresses returns what SetAddresses kept; nothing if the file is damaged, for peers
+// bring it again.
+func (h *Home) Addresses() (lists [][]byte) {
+	b, err := readOwn(h.path(addrsFile))
+	if err == nil {
+		b, err = unseal(b)
+	}
+	if err != nil || record.Unmarshal(b, &lists) != nil {
+		return nil
+	}
+	return lists
+}
+
+// SetAddresses keeps where nodes say that they are, in place of what was kept.
+func (h *Home) SetAddresses(lists [][]byte) error {
+	if slices.EqualFunc(lists, h.Addresses(), bytes.Equal) {
+		return nil
+	}
+	return h.replace(addrsFile, record.Marshal(lists))
+}
