@@ -14,7 +14,13 @@ func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
 		n.places.Closed(e.Session, e.Device)
-		n.events.say(reason.New("door/closed", who, why))
+		switch {
+		case why.Code == replica.DoorRefused: // the user has dealt with this request
+		case replica.VersionMismatch(why) != nil:
+			n.events.say(why)
+		default:
+			n.events.say(reason.New("door/closed", who, why))
+		}
 		return
 	}
 	if !n.replica.Joined() {

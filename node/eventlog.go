@@ -6,35 +6,57 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/node/desk"
 )
 
+// maxEvents is the number of events kept for the user. The log receives all of them.
+const maxEvents = 100
+
 // An eventLog holds the recent notifications for the user. It belongs to the loop.
 type eventLog struct {
-	log    *slog.Logger
-	now    func() time.Time
-	events []desk.Event // oldest first
+	log     *slog.Logger
+	now     func() time.Time
+	entries []eventEntry // oldest first
+}
+
+type eventEntry struct {
+	desk.Event
+	applicant record.Key // the device whose request the event announces, or zero
 }
 
 // recent returns a copy of the events, oldest first.
-func (l *eventLog) recent() []desk.Event { return slices.Clone(l.events) }
+func (l *eventLog) recent() (events []desk.Event) {
+	for _, e := range l.entries {
+		events = append(events, e.Event)
+	}
+	return events
+}
 
-// eventsMost is how many events are remembered for people; the log has all.
-const eventsMost = 100
+// say notifies the user.
+func (l *eventLog) say(what *reason.Reason) { l.add(desk.Event{What: what}, record.Key{}) }
 
-// say tells people something: what was told before comes to the end, so that a peer that goes on
-// and on hides nothing else.
-func (l *eventLog) say(what *reason.Reason) { l.add(desk.Event{What: what}) }
+// accuse notifies the user of something that no honest peer does.
+func (l *eventLog) accuse(what *reason.Reason) {
+	l.add(desk.Event{What: what, Trouble: true}, record.Key{})
+}
 
-// accuse says what a peer did that no honest one does.
-func (l *eventLog) accuse(what *reason.Reason) { l.add(desk.Event{What: what, Trouble: true}) }
+// announce notifies the user of a join or recovery request from applicant.
+func (l *eventLog) announce(what *reason.Reason, applicant record.Key) {
+	l.add(desk.Event{What: what}, applicant)
+}
 
-func (l *eventLog) add(e desk.Event) {
+// withdraw removes the announcements of applicant's requests.
+func (l *eventLog) withdraw(applicant record.Key) {
+	l.entries = slices.DeleteFunc(l.entries, func(e eventEntry) bool { return e.applicant == applicant })
+}
+
+// add appends an event. A repeated event replaces its earlier occurrence, so a
+// peer that causes the same event again and again cannot push out the others.
+func (l *eventLog) add(e desk.Event, applicant record.Key) {
 	l.log.Info(e.What.Error())
 	e.Time = l.now()
-	l.events = slices.DeleteFunc(slices.Clone(l.events), func(o desk.Event) bool { return o.What.Equal(*e.What) })
-	l.events = append(l.events, e)
-	if len(l.events) > eventsMost {
-		l.events = l.events[len(l.events)-eventsMost:]
-	}
+	l.entries = slices.DeleteFunc(l.entries, func(o eventEntry) bool { return o.What.Equal(*e.What) })
+	l.entries = append(l.entries, eventEntry{e, applicant})
+	l.entries = l.entries[max(0, len(l.entries)-maxEvents):]
 }

@@ -63,6 +63,7 @@ type Node struct {
 	commits   commits
 	broken    error // the store failed: nothing more is taken or written
 	cards     map[record.Key]desk.Card
+	refusals  *refusals
 	cardWords func() string // of the card that this computer shows at doors
 	door      door
 	events    eventLog
@@ -150,17 +151,18 @@ func read(cfg Config) (*Node, error) {
 	}
 	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log, Say: n.events.say,
 		Sign: func(key *record.Private) { n.replica.Unlock(key) }}
-	var noDoor, noSeen, noShared, noPhotos error
+	var noDoor, noSeen, noShared, noRefusals, noPhotos error
 	n.door, noDoor = readDoor(cfg.Store)
 	n.Attention, noSeen = attention.Read(cfg.Store, n.atDesk, n.followers.wake)
 	n.others, noShared = readOthers(cfg.Store)
+	n.refusals, noRefusals = loadRefusals(cfg.Store)
 	n.photos, noPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if noPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
 			Stopped: n.stopped, Settings: attention.Names}
 		noPhotos = n.Backups.Read()
 	}
-	return n, errors.Join(n.vigil.ReadFork(), noDoor, noSeen, noShared, noPhotos)
+	return n, errors.Join(n.vigil.ReadFork(), noDoor, noSeen, noShared, noRefusals, noPhotos)
 }
 
 // restore reads the store, and its caches as far as they go.

@@ -19,7 +19,7 @@ func (n *Node) card(e replica.Event) {
 		return
 	}
 	card, err := member.ParseCard(e.Card)
-	if err != nil {
+	if err != nil || n.refusals.has(card) { // the refusal may be newer than the event
 		return
 	}
 	c := n.cards[e.Device]
@@ -33,7 +33,7 @@ func (n *Node) card(e replica.Event) {
 	n.cards[e.Device] = c
 	desk.DropCards(n.cards, n.replica.Peers(), n.coop.Introduced)
 	if fresh {
-		n.events.say(n.desk().Wants(c))
+		n.events.announce(n.desk().Wants(c), e.Device)
 	}
 }
 

@@ -18,6 +18,7 @@ import (
 func (n *Node) desk() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load, Here: n.here(),
 		Lately: &n.lately}
+	d.Refused = n.refusals.snapshot().has
 	if n.replica != nil {
 		d.Peers, d.Delays = n.replica.Peers(), n.replica.Delays()
 		n.others.See(n.coop, d.Peers)
