@@ -8,18 +8,21 @@ import (
 	"coop/sync/replica"
 )
 
-// keeper has the home know what it must know without the store: that this node has joined, for should what its invite
-// names ever be taken back it is a member's node all the same; and the anchors of epochs that the minutes reached, with
-// which no later fold decides those anew.
+// A checkpointer saves two facts in the data directory, where they survive the
+// loss of the store. The first is that this node has joined: it remains a
+// member's node even if the entries named in its invitation are later
+// superseded. The second is the anchors of the epochs that the minutes have
+// reached, which keep a later replay from deciding those epochs differently.
 type keeper struct {
 	home    *keys.Home
 	replica *replica.Replica
-	joined  bool        // it was in its co-op, and holds what it held then
-	anchors []record.ID // that the home keeps
+	joined  bool        // whether the node has joined and still holds the records it had then
+	anchors []record.ID // the anchors that were last saved
 }
 
-// owes reports whether there is something to keep. A node that is not in keeps what it knew before, and so does one
-// that cannot judge who the tellers are.
+// isDue reports whether there is something new to save. A node that has not
+// joined keeps its earlier checkpoint, and so does one that is too old to tell
+// who the tellers are.
 func (k *keeper) owes() bool {
 	c := k.replica.Coop()
 	if !k.replica.Joined() || c.History().Len() == 0 || k.joined && c.Outdated() != nil {
@@ -28,6 +31,7 @@ func (k *keeper) owes() bool {
 	return !k.joined || !slices.Equal(c.Minutes().Anchors(), k.anchors)
 }
 
+// save writes the checkpoint.
 func (k *keeper) keep() error {
 	k.joined, k.anchors = true, k.replica.Coop().Minutes().Anchors()
 	return k.home.Keep(func(kept *keys.Kept) { kept.Joined, kept.Back, kept.Anchors = true, false, k.anchors })

@@ -8,20 +8,21 @@ import (
 	"coop/sync/wire"
 )
 
-// inputsMost is how many inputs one commit may gather: they share an fsync.
+// maxBatchInputs is the number of inputs that can share one fsync.
 const inputsMost = 256
 
-// commits is the way from the replica to the disk. One commit is being synced at most, and the next gathers meanwhile.
+// A commitPipeline moves the replica's output to the disk. At most one batch is
+// being written, and the next one is gathered meanwhile.
 type commits struct {
-	handled []input // of the next
-	begun   bool    // one of them may have taken or written records
+	handled []input // the inputs of the next batch
+	begun   bool    // whether a pending input may have added records
 
-	syncing *commit    // nil: none is
-	synced  chan error // tells how that went
+	syncing *commit    // the batch being written, or nil
+	synced  chan error // receives the result of a write in the background
 	ahead   store.Ahead
 }
 
-// intake returns where the next input comes from; nil if the next commit has all that it may.
+// intake returns inputs, or a nil channel if the next batch is full.
 func (c *commits) intake(inputs <-chan input) <-chan input {
 	if len(c.handled) >= inputsMost {
 		return nil
@@ -29,7 +30,8 @@ func (c *commits) intake(inputs <-chan input) <-chan input {
 	return inputs
 }
 
-// record returns one that the replica has handed out.
+// record returns a record that the replica has handed over for storage, even if
+// it is still being written.
 func (c *commits) record(ref history.Ref) (*record.Record, error) {
 	if s := c.syncing; s != nil && int(ref) >= s.from {
 		return s.Store[int(ref)-s.from], nil
@@ -37,18 +39,23 @@ func (c *commits) record(ref history.Ref) (*record.Record, error) {
 	return c.ahead.Record(int(ref))
 }
 
-// commit is what one sync makes durable, and who is told of it.
+// A batch is the output that one write makes durable, together with the inputs
+// that wait for it.
 type commit struct {
 	replica.Output
-	from     int // the position of the first of its records
+	from     int // the store position of the batch's first record
 	inputs   []input
-	overlaps bool // further inputs are handled before it is finished
+	overlaps bool // whether the loop handles further inputs during the write
 }
 
-// commit begins to make durable what was handled. Events, anchors and bodies are dealt with behind the sync, by the
-// co-op as it is then. So with any of them the loop waits: it must find nothing there that a crash can take back. It
-// also waits with own records: writers would else part into two groups that take turns, and each would wait for two
-// syncs.
+// commit seals the pending inputs into a batch and starts writing it.
+//
+// The write overlaps with further inputs only if the batch holds nothing but
+// records from peers. Events, new anchors and changed bodies are processed after
+// the write, against the state at that time, which must then contain nothing
+// that a crash could take back. The device's own records do not overlap either:
+// concurrent writers would split into two groups that take turns, and each would
+// wait for two fsyncs.
 func (n *Node) commit() {
 	n.flush()
 	c := &commit{from: n.cfg.Store.Count(), inputs: n.commits.handled}
@@ -77,20 +84,21 @@ func (n *Node) commit() {
 	}
 }
 
-// flush returns when no commit is being synced.
+// flush waits until no batch is being written.
 func (n *Node) flush() {
 	for n.commits.syncing != nil {
 		n.finish(n.commits.syncing, n.fail(<-n.commits.synced))
 	}
 }
 
-// finish tells everybody of a commit that is durable, or those who wait why it is not.
+// finish completes a batch whose write ended with err. It replies to the waiting
+// inputs, and if the batch is durable it also notifies peers and followers.
 func (n *Node) finish(c *commit, err error) {
 	if n.commits.syncing = nil; err == nil {
 		n.vigil.Mark(c.Store)
 	}
 	if err == nil && !c.overlaps && n.keeper.owes() {
-		n.cacher.Invalidate() // a cached fold that lacks an anchor is of no use
+		n.cacher.Invalidate() // a cached state without the new anchor is unusable
 		err = n.fail(n.keeper.keep())
 	}
 	if err == nil && !c.overlaps {
@@ -111,10 +119,10 @@ func (n *Node) finish(c *commit, err error) {
 	}
 }
 
-// tell hands the replica's output to the network and to people.
+// dispatch passes the replica's durable output to the user and the network.
 func (n *Node) tell(out replica.Output) {
 	for _, e := range out.Events {
-		n.event(e) // which may write: the next commit stores that
+		n.event(e) // may write records, which the next batch stores
 	}
 	n.photos.Arrived(out.Blobs)
 	if n.network == nil {
@@ -134,7 +142,7 @@ func (n *Node) tell(out replica.Output) {
 	}
 }
 
-// batches joins own records into as few gossip messages as they fit.
+// packGossip packs records, in order, into as few gossip messages as possible.
 func batches(groups [][]*record.Record) [][]*record.Record {
 	var out [][]*record.Record
 	lenBytes := 0

@@ -9,10 +9,16 @@ import (
 	"coop/node/wish"
 )
 
-// Do does what this node's member wants, and returns the ids of the records that came of it
-// once they are durable: all that the wish needs, or none. An error is the reason why nothing
-// was signed, or that a look or the disk failed. Looks see ids or refusal in the same trip through the loop, and
-// are bound like what Read is given.
+// Do executes the command w as this node's user, and returns the IDs of the
+// resulting records once they are durable. A rejected command signs nothing. An
+// error gives the reason for the rejection, or reports a failure of the disk or
+// of a record that one of looks tried to read.
+//
+// Each function in looks is called with the outcome and with a view of the state
+// in the same pass of the loop. The rules for the callback of [Node.Read] apply.
+//
+// If ctx carries an idempotency key from [once.With], repeating the call returns
+// the same IDs and writes nothing.
 func (n *Node) Do(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
@@ -29,7 +35,8 @@ func (n *Node) Do(
 	return ids, err
 }
 
-// Try says why a wish would be refused, or nil. Nothing is signed.
+// Try returns the error with which [Node.Do] would reject w, or nil. It signs
+// nothing.
 func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 	return n.do(ctx, func() error {
 		_, err := n.permitted(w)
@@ -37,6 +44,7 @@ func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 	})
 }
 
+// execute signs the records of w and adds them to the replica.
 func (n *Node) grant(w wish.Wish) (ids []record.ID, err error) {
 	statements, err := n.permitted(w)
 	if err != nil {
@@ -55,7 +63,7 @@ func (n *Node) grant(w wish.Wish) (ids []record.ID, err error) {
 	return ids, nil
 }
 
-// permitted returns the statements of a wish, if the rules allow each of them.
+// authorize returns the statements of w if the rules allow all of them.
 func (n *Node) permitted(w wish.Wish) ([]wish.Statement, error) {
 	a, err := n.author()
 	if err != nil {
@@ -64,7 +72,8 @@ func (n *Node) permitted(w wish.Wish) ([]wish.Statement, error) {
 	return a.Permitted(w)
 }
 
-// author returns who writes on this node, or says why nobody can.
+// author returns the context in which the user's commands run, or the reason why
+// this node cannot write for the user.
 func (n *Node) author() (*wish.Author, error) {
 	d := n.desk()
 	switch {
@@ -72,7 +81,7 @@ func (n *Node) author() (*wish.Author, error) {
 		return nil, d.NotIn
 	case d.Broken != nil:
 		return nil, d.Broken
-	case d.Me.ID == (record.ID{}): // its card was taken, and no record says so yet
+	case d.Me.ID == (record.ID{}): // the request was accepted, but no record shows that yet
 		return nil, d.NotIn
 	}
 	if err := n.Latch.Pass(); err != nil {

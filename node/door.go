@@ -9,7 +9,8 @@ import (
 	"coop/sync/replica"
 )
 
-// closed tells of a door that was closed, by this node or on it.
+// handleClosed reports that this node or the peer ended a session. The peer is
+// described by who.
 func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
@@ -33,18 +34,19 @@ func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 	}
 }
 
-// door is the last word of the doors that this node stood at; zero once it was let in
-// somewhere.
+// handshakeStatus is the latest answer that peers gave this node in the session
+// handshake. It is zero once a peer has accepted the node.
 type door struct {
 	_       struct{}      `cbor:",toarray"`
-	Waits   reason.Reason // what a newcomer waits for
-	ShutOut reason.Reason // who closed the door, and why
+	Waits   reason.Reason // what the node's join request is waiting for
+	ShutOut reason.Reason // which peer rejected the node, and why
 }
 
+// handshakeStatusName is the name of the small value that holds the status.
 const doorName = "door"
 
-// atDoor notes what this node was told at a door, and keeps it, so that its person can look it
-// up also when no node runs.
+// setHandshakeStatus updates the status and stores it, so that the user can see
+// it even when no node is running.
 func (n *Node) atDoor(d door) {
 	if d.Waits.Equal(n.door.Waits) && d.ShutOut.Equal(n.door.ShutOut) {
 		return
@@ -55,16 +57,17 @@ func (n *Node) atDoor(d door) {
 	}
 }
 
-// readDoor reads what a node was told before it was stopped.
+// loadHandshakeStatus reads the stored status.
 func readDoor(s *store.Store) (d door, err error) {
 	_, err = s.ReadSmall(doorName, &d)
 	return d, err
 }
 
-// ForgetDoor forgets what the node of a home was told at doors: it comes with another card.
+// ForgetDoor clears the stored outcome of earlier handshakes. Call it when a
+// data directory is about to make a new join request.
 func ForgetDoor(s *store.Store) error { return s.SetSmall(doorName, record.Marshal(door{})) }
 
-// ifSaid is a reason, nil where nothing was said.
+// nilIfZero returns a pointer to r, or nil if r is zero.
 func ifSaid(r reason.Reason) *reason.Reason {
 	if r.Zero() {
 		return nil
@@ -72,14 +75,15 @@ func ifSaid(r reason.Reason) *reason.Reason {
 	return &r
 }
 
-// welcomeElsewhere reports whether this node is let in by another peer than that of a session,
-// or as a newcomer stands at its open door. Who closes theirs may only not have heard of the
-// invite, or not mean well.
+// welcomeElsewhere reports whether a peer outside the session id has accepted
+// this node or is holding its join request. One rejection then means little:
+// that peer may not know the invitation yet, or may be malicious.
 func welcomeElsewhere(r *replica.Replica, id replica.SessionID) bool {
 	return slices.ContainsFunc(r.Peers(), func(p replica.Peer) bool {
 		return p.Session != id && (p.Live || !r.Joined() && !p.Waits.Zero())
 	})
 }
 
-// Knocks is what the co-op is called at whose door this home stands; "" if only an older program knew.
+// Knocks returns the name of the co-op that this node is asking to join. It is
+// empty if the program that made the request did not record the name.
 func (n *Node) Knocks() string { return n.cfg.Home.Window().Coop }

@@ -7,7 +7,7 @@ import (
 	"coop/sync/replica"
 )
 
-// event deals with what the replica reports.
+// handleEvent acts on an event from the replica.
 func (n *Node) event(e replica.Event) {
 	why, who := &e.Reason, whose(n.coop, e.Device)
 	switch e.Kind {
@@ -26,7 +26,7 @@ func (n *Node) event(e replica.Event) {
 		n.events.say(reason.New("peer/newer", who))
 	case replica.EventDropped:
 		if why.Zero() {
-			n.events.say(reason.New("peer/unanswered-for", who, e.Count)) // nobody covered them yet
+			n.events.say(reason.New("peer/unanswered-for", who, e.Count)) // nobody has acknowledged them yet
 		} else {
 			n.events.accuse(reason.New("peer/flood", who, e.Count, why))
 		}
@@ -43,13 +43,14 @@ func (n *Node) event(e replica.Event) {
 		if n.replica.Joined() {
 			n.vigil.Pulled()
 		}
-		n.places.Remember(e.Session) // by now the peer has told all its addresses
+		n.places.Remember(e.Session) // the peer has sent all its addresses by now
 	default:
 		n.cfg.Log.Debug("replica", "event", e.Kind, "why", why)
 	}
 }
 
-// whose says whose device something is about.
+// describeDevice identifies a peer in a message: as a member's device, an
+// unknown device, or a stranger who has shown none.
 func whose(c *coop.Coop, device record.Key) *reason.Reason {
 	switch {
 	case device == (record.Key{}):

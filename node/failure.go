@@ -6,8 +6,9 @@ import (
 	"coop/crdt/record"
 )
 
-// writable says why no record can be taken or written now, or nil. For want of
-// room nothing is begun, so that all goes on by itself when there is room again.
+// writable returns nil if records can be accepted and written now. Work is not
+// even started on a nearly full disk, so the node resumes by itself when there
+// is space again.
 func (n *Node) writable() error {
 	if n.broken != nil {
 		return n.broken
@@ -15,7 +16,8 @@ func (n *Node) writable() error {
 	return n.cfg.Store.Room()
 }
 
-// fail breaks the node if there is an error, and says so.
+// fail stops the node from writing if err is not nil, and returns the error for
+// callers to report.
 func (n *Node) fail(err error) error {
 	if err == nil {
 		return nil
@@ -25,8 +27,9 @@ func (n *Node) fail(err error) error {
 	return n.broken
 }
 
-// load returns a record the node holds. One that cannot be read any more stops
-// the node: it could not go on without lying.
+// load returns a record that the node holds. If the record cannot be read, load
+// panics with an [unreadableError], because continuing without it would produce
+// a wrong state. Callers run under [catchUnreadable].
 func (n *Node) load(ref history.Ref) *record.Record {
 	var r *record.Record
 	var err error
@@ -41,9 +44,11 @@ func (n *Node) load(ref history.Ref) *record.Record {
 	return r
 }
 
+// unreadableError is the value with which [Node.load] panics.
 type unreadable struct{ error }
 
-// loading does what may load records, and says why one could not be read, or nil.
+// catchUnreadable calls do and returns the error of a record that could not be
+// loaded. Other panics pass through.
 func loading(do func()) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -58,6 +63,8 @@ func loading(do func()) (err error) {
 	return nil
 }
 
+// runOrFail calls do and returns its error. If do meets an unreadable record,
+// the node stops writing.
 func (n *Node) guard(do func() error) (err error) {
 	if unread := loading(func() { err = do() }); unread != nil {
 		return n.fail(unread)

@@ -5,7 +5,7 @@ import "context"
 // followers is the set of channels that [Node.Follow] returned. It belongs to the loop.
 type followers map[chan struct{}]struct{}
 
-// wake tells followers that something came.
+// wake signals all followers without blocking.
 func (f followers) wake() {
 	for c := range f {
 		select {
@@ -15,7 +15,9 @@ func (f followers) wake() {
 	}
 }
 
-// Follow returns a channel that receives when records came or were written, until ctx ends.
+// Follow returns a channel that is signalled when records are added or the view
+// changes in another way, until ctx is done. Signals are coalesced, and the
+// channel is never closed.
 func (n *Node) Follow(ctx context.Context) (<-chan struct{}, error) {
 	c := make(chan struct{}, 1)
 	err := n.ask(ctx, func() { n.followers[c] = struct{}{} })

@@ -13,7 +13,9 @@ import (
 	"coop/sync/wire"
 )
 
-// replicaConfig says who this node is.
+// replicaConfig builds the replica's configuration from the secrets. For a node
+// that is joining, or refilling a lost store, it sets the condition under which
+// the node has caught up.
 func (n *Node) replicaConfig() (replica.Config, error) {
 	home := n.cfg.Home
 	key, secrets := home.Device(), home.Secrets()
@@ -43,8 +45,9 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 	return c, nil
 }
 
-// InviteOf returns the invite of a newcomer's home; nil of one that has joined, or whose person
-// founded.
+// InviteOf returns the invitation with which a data directory is joining its
+// co-op. It returns nil if the directory has already joined, or founded the
+// co-op.
 func InviteOf(home *keys.Home) (*member.Invite, error) {
 	if home.Secrets().Kept.Joined {
 		return nil, nil

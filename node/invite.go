@@ -13,16 +13,17 @@ import (
 	"coop/node/wish"
 )
 
-// Invited is an invite code, and until when and how often it can be used.
+// Invited describes a new invitation.
 type Invited struct {
-	ID      record.ID
-	Code    string
-	Uses    int
+	ID      record.ID // the invitation's record, or zero if it has none
+	Code    string    // the text to give to the invited person
+	Uses    int       // how many people can join with it
 	Expires time.Time
 }
 
-// Invite makes a code with which people join: its record says how many, and whether a person is asked
-// about each.
+// Invite creates an invitation with which up to uses people can join. It is
+// valid for lasts, or for the period in the bylaws if lasts is zero. If asks is
+// set, a member must approve each join request.
 func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks bool) (out Invited, err error) {
 	if uses < 1 || uses > member.MaxUses {
 		return out, reason.New("invite/uses", uses, member.MaxUses)
@@ -35,7 +36,7 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 		return []wish.Statement{{Kind: member.KindInvite,
 			Body: member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks)}}, nil
 	}))
-	if err == nil && code.Coop == (record.ID{}) { // nothing was written, for it was wished before
+	if err == nil && code.Coop == (record.ID{}) { // a repeated command: derive the same code again
 		err = n.do(ctx, func() error {
 			code, err = n.newCode(ctx, n.desk(), lasts)
 			if made, ok := n.coop.People().Invites.Get(code.Key().Public()); ok {
@@ -50,14 +51,17 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 	return Invited{ID: ids[0], Code: code.String(), Uses: uses, Expires: time.UnixMilli(code.Expires)}, nil
 }
 
-// making is a wish that this package makes itself.
+// commandFunc adapts a function to [wish.Wish].
 type making func(*wish.Author) ([]wish.Statement, error)
 
 func (m making) Statements(a *wish.Author) ([]wish.Statement, error) { return m(a) }
 
-// InviteOne makes a code for one person, that is in no record: for a further computer of this
-// member, whom only this node lets in; or for somebody else who lost all their computers and their
-// 24 words, and asks for new keys. The co-op decides about these: a code alone gives nothing.
+// InviteOne creates an invitation for one device and writes no record.
+//
+// If lost is empty, it is for another device of this node's user, and only this
+// node can approve it. Otherwise lost names a member who has lost all devices
+// and the recovery phrase. That member can use it to ask for new keys, which the
+// co-op must vote on: the invitation alone grants nothing.
 func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) (out Invited, err error) {
 	err = n.do(ctx, func() error {
 		a, err := n.author()
@@ -79,6 +83,8 @@ func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) 
 	return out, err
 }
 
+// bindToOwnMember turns code into an invitation for another device of the user,
+// and remembers it until it is used.
 func forDevice(home *keys.Home, a *wish.Author, code *member.Invite) error {
 	if a.Words == "" {
 		return reason.New("words/not-here")
@@ -87,6 +93,8 @@ func forDevice(home *keys.Home, a *wish.Author, code *member.Invite) error {
 	return home.AddDeviceInvite(keys.DeviceInvite{Key: code.Key().Public(), Expires: code.Expires})
 }
 
+// bindToLostMember turns code into a recovery invitation for the member named by
+// typed.
 func forLost(a *wish.Author, typed string, code *member.Invite) error {
 	who, err := desk.FindMember(a.State, typed)
 	if err == nil && who.Gone() {
@@ -96,8 +104,8 @@ func forLost(a *wish.Author, typed string, code *member.Invite) error {
 	return err
 }
 
-// newCode is an invite to this co-op as it stands, for a newcomer. Lasts is 0 for as long as the
-// bylaws say.
+// newCode returns an invitation that pins the co-op's current state. If lasts is
+// zero, the bylaws set its lifetime.
 func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (member.Invite, error) {
 	if err := n.clock.Trusted(); err != nil {
 		return member.Invite{}, err

@@ -7,8 +7,10 @@ import (
 	"coop/node/desk"
 )
 
-// TrustHome lets this device sign although its marker speaks against it: its person knows that
-// there is no other copy of this home.
+// TrustHome records the user's confirmation that no other copy of the data
+// directory is in use, and lets the device sign although it appears to have been
+// copied or rolled back. It fails if the device is proven to have equivocated.
+// See [vigil.Vigil.Trust].
 func (n *Node) TrustHome(ctx context.Context) error {
 	return n.do(ctx, func() error {
 		if why := n.vigil.Never(); why != nil {
@@ -17,7 +19,7 @@ func (n *Node) TrustHome(ctx context.Context) error {
 		if n.vigil.Why() != nil && (!n.replica.Joined() || n.coop.History().Len() == 0) {
 			return reason.New("home/nothing-to-trust")
 		}
-		n.commit() // the marker must not be ahead of the disk
+		n.commit() // the marker must not get ahead of the store
 		if n.flush(); n.broken != nil {
 			return n.broken
 		}
@@ -25,7 +27,7 @@ func (n *Node) TrustHome(ctx context.Context) error {
 	})
 }
 
-// ClockOK notes that this computer's person says that its clock is right.
+// ClockOK records the user's confirmation that the local clock is right.
 func (n *Node) ClockOK(ctx context.Context) error {
 	return n.do(ctx, func() error {
 		n.clock.Confirm()
@@ -33,11 +35,12 @@ func (n *Node) ClockOK(ctx context.Context) error {
 	})
 }
 
-// Allow takes what is delayed of somebody, who is named as people type it, and lets them bring more.
+// Allow accepts the rate-limited records of the member named by who, and raises
+// that member's quota.
 func (n *Node) Allow(ctx context.Context, who string) error {
 	return n.do(ctx, func() error {
 		d := n.desk()
-		if d.State == nil { // a newcomer may need it in order to join
+		if d.State == nil { // Known is not required: a joining node may need this to catch up
 			return d.NotIn
 		}
 		m, err := desk.FindMember(d.State, who)
@@ -48,7 +51,8 @@ func (n *Node) Allow(ctx context.Context, who string) error {
 	})
 }
 
-// ForgetWords takes the root key off this computer, see keys.Home.ForgetWords.
+// ForgetWords removes the recovery phrase from this computer; see
+// [keys.Home.ForgetWords].
 func (n *Node) ForgetWords(ctx context.Context, paper string) error {
 	return n.do(ctx, func() error { return n.cfg.Home.ForgetWords(paper) })
 }

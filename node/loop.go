@@ -8,11 +8,12 @@ import (
 	"coop/sync/replica"
 )
 
-// retryAfter is how often a node that cannot write, or not note that it may sign
-// again, looks whether it can.
+// retryAfter is the time between attempts while the node cannot write records,
+// or cannot record that the device may sign again.
 const retryAfter = time.Second
 
-// loop is the one goroutine that touches the replica. While one commit is synced it handles the inputs of the next.
+// loop is the event loop, the only goroutine that uses the replica. While one
+// batch is being written, it handles the inputs of the next.
 func (n *Node) loop() {
 	defer close(n.stopped)
 	timer := time.NewTimer(0)
@@ -39,12 +40,13 @@ func (n *Node) loop() {
 	}
 }
 
-// chores does what is due beside the inputs, and returns how long the loop may sleep.
+// runDueWork does the background work that is due, and returns how long the loop
+// may sleep until more is.
 func (n *Node) chores() time.Duration {
 	if left, waits := n.looksFor(); waits && left <= 0 {
 		n.flush()
 		n.vigil.Alone()
-		n.commit() // what the device owes
+		n.commit() // write the automatic records that were held back
 	}
 	if n.eraser.Due() {
 		n.flush()
@@ -68,12 +70,13 @@ func (n *Node) chores() time.Duration {
 		wait = min(wait, max(left, retryAfter))
 	}
 	if n.writable() != nil {
-		wait = max(wait, retryAfter) // what is due cannot be done, and would be due again at once
+		wait = max(wait, retryAfter) // due work cannot be done, so avoid a busy loop
 	}
 	return wait
 }
 
-// windUp finishes what was begun, and keeps what spares the next start some work.
+// shutDown commits the queued inputs and saves the state that speeds up the next
+// start.
 func (n *Node) windUp() {
 	n.drain()
 	n.commit()
@@ -86,8 +89,9 @@ func (n *Node) windUp() {
 	}
 }
 
-// looksFor returns how much longer somebody is looked for who can say what this device signed;
-// false if nobody is any more, or somebody was found.
+// peerSearchLeft returns how much longer the node looks for a peer who can
+// confirm what this device has signed. It reports false if the node needs no
+// such peer, has found one, or has no network.
 func (n *Node) looksFor() (left time.Duration, waits bool) {
 	live := func(p replica.Peer) bool { return p.Live }
 	if !n.vigil.Asks() || n.network == nil || slices.ContainsFunc(n.replica.Peers(), live) {
@@ -96,7 +100,8 @@ func (n *Node) looksFor() (left time.Duration, waits bool) {
 	return n.attached.Add(vigil.AskMax).Sub(n.cfg.Now()), true
 }
 
-// drain handles what is queued, so that it shares one commit.
+// drain handles the inputs that are already queued, so that they share one
+// batch.
 func (n *Node) drain() {
 	for range inputsMost {
 		select {
@@ -108,8 +113,8 @@ func (n *Node) drain() {
 	}
 }
 
-// handle does one input. A record that cannot be read breaks the node, not the
-// program.
+// handle runs one input and adds it to the next batch. An unreadable record
+// stops the node from writing, but does not crash the program.
 func (n *Node) handle(in input) {
 	var err error
 	if !in.reads {
@@ -119,14 +124,17 @@ func (n *Node) handle(in input) {
 		n.commits.begun = n.commits.begun || !in.reads
 		err = n.guard(in.do)
 	}
-	if refused := in; err != nil { // which may rest on records that are not durable yet
+	// A rejection may depend on records that are not durable yet, so it is also
+	// reported only after the batch is written.
+	if refused := in; err != nil {
 		refused.isSealed(err)
 		in = input{done: func(error) { refused.isDone(err) }}
 	}
 	n.commits.handled = append(n.commits.handled, in)
 }
 
-// cache has the cacher write, once all that is held is stored.
+// writeCaches calls write, a method of the cacher, once all records are stored.
+// It does nothing if the node cannot write.
 func (n *Node) cache(write func()) {
 	if n.flush(); n.writable() == nil {
 		_ = n.fail(loading(write))

@@ -9,19 +9,32 @@ import (
 	"coop/sync/wire"
 )
 
-// Network carries what the replica says to its peers, and finds them.
+// A Network finds peers and carries the replica's messages; package sync/p2p
+// implements it. Except for Dial and Stop, the node calls its methods from the
+// event loop, so they must not block.
 type Network interface {
+	// Ready signals that [Node.Next] has a message for the session.
 	Ready(replica.SessionID)
+	// Close ends the session once its remaining messages are sent.
 	Close(replica.SessionID)
+	// Publish gossips records that this device wrote.
 	Publish([]*record.Record)
+	// Dial connects to the peer at addr.
 	Dial(ctx context.Context, addr string) error
-	Probe() // somebody looks who is there
+	// Probe checks whether silent peers are still there. The node calls it when
+	// the user looks at the state.
+	Probe()
 	places.Network
+	// Stop closes all connections and waits until the network has stopped.
 	Stop()
 }
 
-// Attach gives the node its network, which must hand what comes in to this
-// node's methods. Another one may take its place later.
+// Attach gives the node a network, or replaces the one it has. The network must
+// report each session through [Node.Connected], [Node.Message], [Node.Gossip],
+// [Node.Garbage] and [Node.Disconnected], and send what [Node.Next] returns.
+//
+// The first call also starts the fetching of photos and the daily cross-check of
+// documents.
 func (n *Node) Attach(network Network) error {
 	first := false
 	err := n.ask(context.Background(), func() {
@@ -36,24 +49,28 @@ func (n *Node) Attach(network Network) error {
 	return n.startPhotos()
 }
 
-// Connected begins a session.
+// Connected starts a session with the peer that has proved the given transport
+// identity. The argument dialer reports whether this node opened the connection.
 func (n *Node) Connected(id replica.SessionID, transport []byte, dialer bool) {
 	_ = n.ask(context.Background(), func() { n.replica.Connected(n.cfg.Now(), id, transport, dialer) })
 }
 
-// Expects returns what a peer may say now.
+// Expects returns the kinds of message that the peer may send now, so that the
+// network need not decode any other.
 func (n *Node) Expects(id replica.SessionID) (e wire.Expected) {
 	_ = n.ask(context.Background(), func() { e = n.replica.Expects(id) })
 	return e
 }
 
-// Message handles what a peer said and returns when that is durable; records behind which more come, when their commit
-// has begun. A node that cannot take records ends the session: a peer waits for no lost answer.
+// Message handles a message from a peer and returns when its effects are
+// durable. For a batch of records that more will follow, it returns as soon as
+// the write has begun. If the node cannot accept records, it closes the session
+// so that the peer does not wait for an answer.
 func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	replica.Check(m)
 	do := n.do
 	if rs, ok := m.(wire.Records); ok && rs.Left > 0 {
-		do = n.begin // the next are folded while these are synced
+		do = n.begin // apply the next records while these are written
 	}
 	err := do(context.Background(), func() error {
 		switch m.(type) {
@@ -68,14 +85,15 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	}
 }
 
-// Garbage closes a session whose peer does not speak the protocol.
+// Garbage closes the session of a peer that violated the protocol with err.
 func (n *Node) Garbage(id replica.SessionID, err error) {
 	_ = n.ask(context.Background(), func() { n.replica.Garbage(id, err) })
 }
 
-// Next returns the next message for a session's peer. It waits until all it may
-// hold is durable: a peer must never know a record that a crash can take back. A photo is
-// read here and not in the loop.
+// Next returns the next message to send to a peer, or false if there is none. It
+// waits until the message's contents are durable, because a peer must never see
+// a record that a crash could take back. Photos are read on the caller's
+// goroutine, outside the loop.
 func (n *Node) Next(id replica.SessionID) (m wire.Message, ok bool) {
 	var photo wire.Want
 	var wanted bool
@@ -91,7 +109,8 @@ func (n *Node) Next(id replica.SessionID) (m wire.Message, ok bool) {
 	return m, ok && err == nil
 }
 
-// Gossip judges records a peer published.
+// Gossip handles records that a peer published, and reports whether to forward
+// them. It ignores peers that have not completed the handshake.
 func (n *Node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err error) {
 	if asked := n.now(context.Background(), false, func() {
 		if n.replica.Welcome(id) {
@@ -103,8 +122,8 @@ func (n *Node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err
 	return pass, err
 }
 
-// Disconnected ends a session. What came before from its device shows no more that it is
-// there.
+// Disconnected ends a session. Records that arrived earlier from the peer's
+// device no longer count as evidence that it is online.
 func (n *Node) Disconnected(id replica.SessionID) {
 	_ = n.ask(context.Background(), func() {
 		n.others.See(n.coop, n.replica.Peers())

@@ -27,48 +27,60 @@ import (
 	"coop/sync/replica"
 )
 
-// Config is what a node is made of.
+// Config holds the dependencies and limits of a [Node]. Home, Store, Now and Log
+// are required.
 type Config struct {
-	Home  *keys.Home
-	Store *store.Store
-	Now   func() time.Time
-	Seed  [32]byte // for nonces and pauses
+	Home  *keys.Home       // the open data directory
+	Store *store.Store     // the open store of Home
+	Now   func() time.Time // reads the clock
+	Seed  [32]byte         // seeds the generator of nonces and random delays
 	Log   *slog.Logger
-	Agent string
+	Agent string // the program's name and version, as shown to peers
 
-	Reading func(done, all int) // is told how far a start is that must read very many records; it may be nil
+	// Reading, if not nil, reports the progress of a start that has to replay
+	// many records.
+	Reading func(done, all int)
 
-	Unlisted bool // nobody is told where this node is but who is connected to it
+	// Unlisted keeps the node's addresses from being passed on. Only directly
+	// connected peers learn them.
+	Unlisted bool
 
-	Automerge oracle.Program // runs it in another process; nil: there is none
+	// Automerge starts a process that runs Automerge. If it is nil, documents
+	// are neither cross-checked nor exported in that format.
+	Automerge oracle.Program
 
-	StagedMost int64 // how much all devices of one person may have wait, in bytes; 0: StagedMost
-	PhotosMost int64 // how much of the photos of others is kept, in bytes; 0: PhotosMost
+	// StagedMost limits the bytes that one person's devices may have staged.
+	// Zero means [StagedMost].
+	StagedMost int64
+	// PhotosMost limits the bytes of other members' photos that are kept. Zero
+	// means [PhotosMost].
+	PhotosMost int64
 }
 
-// StagedMost is how much of what may not be taken one person may have wait on the
-// disk, in bytes.
+// StagedMost is the default limit, in bytes per person, for staged records:
+// those that were received but cannot be accepted yet, and wait on the disk.
 const StagedMost = replica.StagedMost
 
-// Node is a running node. Its methods may be called by any goroutine.
+// A Node is a running member node; see the package comment. Its methods are safe
+// for concurrent use unless they say otherwise.
 type Node struct {
 	*queue
 	cfg      Config
 	replica  *replica.Replica
 	coop     *coop.Coop
-	network  Network   // set before it is used, by Attach; guarded by the loop
-	attached time.Time // when that was
+	network  Network   // nil until Attach is called; owned by the loop
+	attached time.Time // when network was attached
 
-	// The rest belongs to the loop.
+	// The loop owns the following fields, except where noted.
 	commits   commits
-	broken    error // the store failed: nothing more is taken or written
-	cards     map[record.Key]desk.Card
+	broken    error                    // why the node has stopped writing for good, or nil
+	cards     map[record.Key]desk.Card // pending join and recovery requests, by device
 	refusals  *refusals
-	cardWords func() string // of the card that this computer shows at doors
+	cardWords func() string // returns the verification code of this device's own request
 	door      door
 	events    eventLog
 	followers followers
-	lately    desk.Lately // see desk.Desk
+	lately    desk.Lately // results that successive views share
 
 	keeper keeper
 	cacher cacher.Cacher
@@ -78,20 +90,21 @@ type Node struct {
 	clock  *clock.Monitor
 	wishes *once.Wishes
 	places places.Places
-	photos *photos.Photos // works beside the loop
-	Oracle *oracle.Oracle // likewise
+	photos *photos.Photos // safe for concurrent use
+	Oracle *oracle.Oracle // cross-checks documents; safe for concurrent use
 	*attention.Attention
 
-	Backups *backup.Maker // works beside the loop
-	Latch   *keys.Latch   // likewise
-	Past    past.Shelf    // likewise
+	Backups *backup.Maker // writes backups; safe for concurrent use
+	Latch   *keys.Latch   // locks signing behind the passphrase; safe for concurrent use
+	Past    past.Shelf    // imported histories of other co-ops; safe for concurrent use
 }
 
-// ErrClosed says that the node is closed.
+// ErrClosed is returned by calls on a node that has been closed.
 var ErrClosed error = reason.New("node/closed")
 
-// Open starts the node on a home that has a co-op, or is joining one. The caller
-// closes the store and the home after it has closed the node.
+// Open starts a node on a data directory that belongs to a co-op or is joining
+// one. The caller must call [Node.Close] before closing the store and the
+// directory.
 func Open(cfg Config) (*Node, error) {
 	n, err := read(cfg)
 	if err != nil {
@@ -112,7 +125,7 @@ func Open(cfg Config) (*Node, error) {
 	n.keeper = keeper{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
 		anchors: cfg.Home.Secrets().Kept.Anchors}
 	n.places = places.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
-	if cfg.Store.Fixed() == nil { // else nothing is ever signed
+	if cfg.Store.Fixed() == nil { // a read-only node never signs
 		n.vigil.Begin(desk.Reaches(n.coop, cfg.Home.Secrets().Kept.Anchors))
 	}
 	device := cfg.Home.Device().Public()
@@ -130,7 +143,8 @@ func Open(cfg Config) (*Node, error) {
 	return n, nil
 }
 
-// read returns the node of an open home as far as it can be read without running.
+// loadNode reads a node's state from the disk. The result has no replica and no
+// running loop.
 func read(cfg Config) (*Node, error) {
 	n := &Node{
 		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
@@ -165,7 +179,8 @@ func read(cfg Config) (*Node, error) {
 	return n, errors.Join(n.vigil.ReadFork(), noDoor, noSeen, noShared, noRefusals, noPhotos)
 }
 
-// restore reads the store, and its caches as far as they go.
+// restoreState rebuilds the co-op's state from the caches and from the records
+// that they do not cover.
 func (n *Node) restore() error {
 	n.coop = coop.New(n.load)
 	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
@@ -177,7 +192,9 @@ func (n *Node) restore() error {
 	return nil
 }
 
-// Close stops the loop after what was begun is durable, and saves the fold.
+// Close makes the queued work durable, saves the caches and stops the node. It
+// returns the error that stopped the node from writing, if any. It does not stop
+// the network.
 func (n *Node) Close() error {
 	n.Oracle.Close()
 	n.end()

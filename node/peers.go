@@ -13,7 +13,10 @@ import (
 	"coop/node/store"
 )
 
-// Sync asks for news: from all peers, from one by its owner's name, or from an address.
+// Sync starts a pull. The argument peer is empty for all connected peers, a
+// member's name for that member's devices, or an address. For an address, Sync
+// dials it and waits until the peer has accepted this node. It does not wait for
+// the records.
 func (n *Node) Sync(ctx context.Context, peer string) error {
 	asked := false
 	err := n.do(ctx, func() error {
@@ -37,10 +40,12 @@ func (n *Node) Sync(ctx context.Context, peer string) error {
 	return n.awaitLive(ctx, peer)
 }
 
-// meetMax is how long a call waits for a peer that was reached to let us in.
+// maxHandshakeWait is how long [Node.Sync] waits for a dialed peer to accept
+// this node.
 const meetMax = 5 * time.Second
 
-// awaitLive returns when the peer at an address is in session with this node, and is remembered.
+// awaitLive waits until the peer at addr has completed the handshake, and
+// remembers its address.
 func (n *Node) awaitLive(ctx context.Context, addr string) error {
 	_, id, _ := strings.Cut(addr, "/p2p/")
 	for end := time.Now().Add(meetMax); ; {
@@ -49,7 +54,7 @@ func (n *Node) awaitLive(ctx context.Context, addr string) error {
 			for _, p := range n.replica.Peers() {
 				if p.Live && strings.HasSuffix(n.network.Addr(p.Session), id) {
 					live = true
-					n.places.Remember(p.Session) // a session that was there before has no welcome to do that
+					n.places.Remember(p.Session) // an existing session raises no EventWelcome
 				}
 			}
 			shut = ifSaid(n.door.ShutOut)
@@ -70,8 +75,9 @@ func (n *Node) awaitLive(ctx context.Context, addr string) error {
 	}
 }
 
-// KnownAddrs returns the addresses at which peers may be found, the latest last: until this
-// node is in those of the invite, and those remembered.
+// KnownAddrs returns the addresses at which peers may be found: those in the
+// invitation, as long as it is kept, followed by the remembered ones with the
+// most recent last.
 func (n *Node) KnownAddrs() []string {
 	addrs := n.cfg.Home.PeerAddrs()
 	if invite, err := member.ParseInvite(n.cfg.Home.Secrets().Invite); err == nil {
@@ -80,16 +86,18 @@ func (n *Node) KnownAddrs() []string {
 	return addrs
 }
 
+// sightingsName is the name of the small value that holds the sightings.
 const othersName = "others"
 
-// readOthers reads what was seen of other computers when this node last ran.
+// loadSightings reads what the node knew about other devices when it last
+// stopped.
 func readOthers(s *store.Store) (desk.Others, error) {
 	var kept []desk.Sighting
 	_, err := s.ReadSmall(othersName, &kept)
 	return desk.NewOthers(kept), err
 }
 
-// keepOthers keeps that for when this node runs again.
+// saveSightings stores what the node knows about other devices for its next run.
 func keepOthers(o desk.Others, s *store.Store, log *slog.Logger) {
 	if len(o.Parted) == 0 || s.Room() != nil {
 		return

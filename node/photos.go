@@ -10,14 +10,17 @@ import (
 )
 
 const (
-	// PhotosMost is how much of the photos of others a home keeps, in bytes: some 50,000 small ones.
+	// PhotosMost is the default limit, in bytes, for other members' photos. It
+	// holds about 50,000 thumbnails.
 	PhotosMost = 1 << 30
 
-	// PictureMost is how large a picture may be of which a photo is made, in bytes.
+	// PictureMost is the size, in bytes, of the largest image that
+	// [Node.AddPhoto] accepts.
 	PictureMost = picture.MaxLen
 )
 
-// AddPhoto makes a photo of a picture, see photos.Photos.
+// AddPhoto converts an image file into a photo for a listing and stores it; see
+// [photos.Photos.Add].
 func (n *Node) AddPhoto(picked []byte) (listing.Photo, error) {
 	if err := n.cfg.Store.Room(); err != nil {
 		return listing.Photo{}, err
@@ -25,20 +28,22 @@ func (n *Node) AddPhoto(picked []byte) (listing.Photo, error) {
 	return n.photos.Add(picked)
 }
 
-// Photo returns the bytes of a rendition, a JPEG. One that is not here is sought from now on.
+// Photo returns a rendition of a photo as a JPEG. If it is not stored here,
+// Photo returns an error and starts fetching it.
 func (n *Node) Photo(id record.ID) ([]byte, error) { return n.photos.Read(id) }
 
-// LookAt has photos fetched that somebody wants to see, if listings name them. It may be called in the loop.
+// LookAt requests photos that the user wants to see. They are fetched only if a
+// listing refers to them. LookAt may also be called from the event loop.
 func (n *Node) LookAt(ids ...record.ID) { n.photos.LookAt(ids...) }
 
-// startPhotos has photos fetched, checked and deleted from now on.
+// startPhotos starts the goroutine that fetches, checks and evicts photos.
 func (n *Node) startPhotos() error {
 	records, err := n.Follow(context.Background())
 	if err != nil {
 		return err
 	}
 	n.photos.Start(photos.Loop{
-		Ask:     func(f func()) { _ = n.ask(context.Background(), f) }, // which fails once the node stops
+		Ask:     func(f func()) { _ = n.ask(context.Background(), f) }, // fails only once the node has stopped
 		Records: records, Stopped: n.stopped, Room: n.cfg.Store.Room, Log: n.cfg.Log,
 		Names: n.photosNamed, Seek: n.replica.Seek,
 		Kept: func() {
@@ -49,7 +54,8 @@ func (n *Node) startPhotos() error {
 	return nil
 }
 
-// photosNamed is what decides which photos are wanted.
+// photoNames returns the state that determines which photos are wanted, or nil
+// until the node has joined.
 func (n *Node) photosNamed() *photos.Names {
 	if !n.replica.Joined() {
 		return nil

@@ -5,20 +5,22 @@ import (
 	"sync"
 )
 
-// queue hands to the loop what any goroutine wants done.
+// A queue passes work from any goroutine to the event loop. Its methods differ
+// in how long they wait.
 type queue struct {
 	inputs  chan input
-	quit    chan struct{}
-	stopped chan struct{}
+	quit    chan struct{} // closed to ask the loop to stop
+	stopped chan struct{} // closed when the loop has stopped
 	closing sync.Once
 }
 
-// input is something for the loop to do. The loop calls its functions in their order, the last two if there are any.
+// An input is a unit of work for the event loop, which calls do, sealed and done
+// in that order. The last two may be nil.
 type input struct {
 	do     func() error
-	sealed func(error) // when its commit has begun: the co-op is then what will be durable
-	done   func(error) // when that is durable
-	reads  bool        // it takes no record: a node that cannot write still does it
+	sealed func(error) // called when the batch is sealed; the state then equals what will be durable
+	done   func(error) // called when the batch is durable, or has failed
+	reads  bool        // whether do adds no records, and so runs even if the node cannot write
 }
 
 func (in input) isSealed(err error) {
@@ -37,19 +39,20 @@ func newQueue() *queue {
 	return &queue{inputs: make(chan input, inputsMost), quit: make(chan struct{}), stopped: make(chan struct{})}
 }
 
-// do runs f in the loop and returns when what it did is durable.
+// do runs f in the loop and waits until its effects are durable.
 func (q *queue) do(ctx context.Context, f func() error) error {
 	done := make(chan error, 1)
 	return q.enqueue(ctx, input{do: f, done: func(err error) { done <- err }}, done)
 }
 
-// begin runs f in the loop and returns when its commit has begun.
+// doUntilSealed runs f in the loop and waits only until its batch is sealed.
 func (q *queue) begin(ctx context.Context, f func() error) error {
 	sealed := make(chan error, 1)
 	return q.enqueue(ctx, input{do: f, sealed: func(err error) { sealed <- err }}, sealed)
 }
 
-// look runs f, which takes no record, in the loop and returns when all that it saw is durable, or never will be.
+// readDurable runs the read-only function f in the loop, and waits until the
+// records that f saw are durable or their write has failed.
 func (q *queue) look(ctx context.Context, f func()) error {
 	done, saw := make(chan error, 1), false
 	return q.enqueue(ctx, input{reads: true, do: func() error { f(); saw = true; return nil }, done: func(err error) {
@@ -60,19 +63,23 @@ func (q *queue) look(ctx context.Context, f func()) error {
 	}}, done)
 }
 
-// ask runs f, which takes no record, in the loop and returns as soon as it has.
+// read runs the read-only function f in the loop and returns as soon as f has.
 func (q *queue) ask(ctx context.Context, f func()) error { return q.now(ctx, true, f) }
 
+// runNow runs f in the loop and returns as soon as f has, without waiting for
+// the disk.
 func (q *queue) now(ctx context.Context, reads bool, f func()) error {
 	done := make(chan error, 1)
 	return q.enqueue(ctx, input{reads: reads, do: func() error { f(); done <- nil; return nil }, done: func(err error) {
 		select {
-		case done <- err: // f did not come to its end
+		case done <- err: // needed only if f did not run to its end
 		default:
 		}
 	}}, done)
 }
 
+// enqueue sends in to the loop and waits for a result on done. Once the input is
+// queued, cancelling ctx has no effect.
 func (q *queue) enqueue(ctx context.Context, in input, done chan error) error {
 	select {
 	case q.inputs <- in:
@@ -94,7 +101,7 @@ func (q *queue) enqueue(ctx context.Context, in input, done chan error) error {
 	}
 }
 
-// end asks the loop to end, and returns when it has.
+// stop asks the loop to stop and waits until it has.
 func (q *queue) end() {
 	q.closing.Do(func() { close(q.quit) })
 	<-q.stopped

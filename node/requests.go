@@ -11,8 +11,9 @@ import (
 	"coop/sync/replica"
 )
 
-// card remembers a newcomer at the door. Another computer of this person, with a code that this
-// node made, gets its device card at once.
+// handleRequest adds a join or recovery request to the pending ones and
+// announces it. A request from another device of the user goes to
+// [Node.addDevice] instead.
 func (n *Node) card(e replica.Event) {
 	if req, err := member.ParseDeviceRequest(e.Card); err == nil {
 		n.addDevice(req)
@@ -23,7 +24,7 @@ func (n *Node) card(e replica.Event) {
 		return
 	}
 	c := n.cards[e.Device]
-	fresh := !bytes.Equal(c.Bytes, e.Card) // also who took another code meanwhile, with the keys it had
+	fresh := !bytes.Equal(c.Bytes, e.Card) // also true if a known device returns with a new invitation
 	if fresh {
 		m, _ := n.coop.People().Members.Get(card.Recovers)
 		c = desk.Card{Card: card, Bytes: e.Card, Root: m.Root}
@@ -37,16 +38,16 @@ func (n *Node) card(e replica.Event) {
 	}
 }
 
-// addDevice signs the card of another computer of this person, which came with a code that
-// this node made.
+// addDevice authorizes another device of the user, if its request matches an
+// unexpired invitation that this node created. The invitation is used up.
 func (n *Node) addDevice(req member.DeviceRequest) {
 	phrase, err := keys.ParsePhrase(n.cfg.Home.Secrets().Words)
 	if err != nil || n.vigil.Blocked() != nil {
-		return // nothing can be signed here: the code stays good
+		return // the node cannot sign, so the invitation stays valid
 	}
 	for _, inv := range n.cfg.Home.DeviceInvites() {
 		if n.clock.Trusted() != nil {
-			return // whether it has ended cannot be said
+			return // expiry cannot be judged with a suspect clock
 		}
 		if n.cfg.Now().UnixMilli() > inv.Expires {
 			continue

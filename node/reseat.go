@@ -10,8 +10,9 @@ import (
 	"coop/node/wish"
 )
 
-// Reseat makes a re-seating, or takes one that somebody handed on, and signs it. As soon as enough
-// members have signed, the record is written.
+// Reseat starts a forced change of the tellers, or continues one that another
+// member passed on, and adds the user's signature if w asks for that. When that
+// brings enough signatures, it writes the record.
 func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, err error) {
 	sign, again := w.Signs()
 	err = n.do(ctx, func() error {
@@ -43,8 +44,9 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 	return out, err
 }
 
-// signReseat signs one re-seating, and no other that goes on from the same course unless its
-// person says so: two that both count would take back each other's minutes.
+// signReseat adds the user's signature to r. It refuses to sign a second,
+// different change for the same branch of the minutes unless again is set: if
+// both took effect, each would undo the other's entries.
 func signReseat(home *keys.Home, a *wish.Author, r member.Reseat, again bool) (member.Reseat, error) {
 	key, err := a.ReseatKey()
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"coop/sync/replica"
 )
 
-// desk returns what this node knows now.
+// view returns a read view of the node's current state.
 func (n *Node) desk() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load, Here: n.here(),
 		Lately: &n.lately}
@@ -39,7 +39,7 @@ func (n *Node) desk() *desk.Desk {
 	return d
 }
 
-// here returns what is to be said of this computer.
+// localStatus returns the part of the view that describes this device.
 func (n *Node) here() desk.Here {
 	secrets := n.cfg.Home.Secrets()
 	h := desk.Here{
@@ -65,7 +65,8 @@ func (n *Node) here() desk.Here {
 	return h
 }
 
-// cannotWrite says why nothing can be written now, or nil.
+// cannotWrite returns the reason why the device cannot write records now, or
+// nil.
 func (n *Node) cannotWrite() *reason.Reason {
 	switch err := n.writable(); {
 	case err != nil:
@@ -78,8 +79,10 @@ func (n *Node) cannotWrite() *reason.Reason {
 	return n.vigil.Excluded()
 }
 
-// Read has f look at what this node knows, in one trip through the loop: f must be quick, and
-// keep nothing of the desk's Coop. It returns when the records that f saw are stored, if they can be.
+// Read calls f with a consistent view of the node's state. It runs f in the
+// event loop, so f must be quick, must not wait for the node, and must not
+// retain the view's Coop. Read returns when the records that f saw are durable,
+// or their write has failed.
 func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
 	return n.look(ctx, func() {
 		if f(n.desk()); n.network != nil {
@@ -88,7 +91,8 @@ func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
 	})
 }
 
-// atDesk is do for what needs a co-op that can be shown.
+// doWithView is like [queue.do], but passes f a view. It fails if the node has
+// no co-op to show yet.
 func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
 	return n.do(ctx, func() error {
 		d := n.desk()
@@ -99,8 +103,9 @@ func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
 	})
 }
 
-// Look returns what a home knows on which no node runs. What is said as Known is that of the
-// co-op that it was in or was invited to. It writes nothing but caches.
+// Look returns a view of a data directory on which no node is running. The
+// view's Known field reports whether the store holds the co-op that the
+// directory has joined or was invited to. Look writes nothing except caches.
 func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err error) {
 	n, err := read(Config{Home: home, Store: s, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return now }})

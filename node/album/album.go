@@ -1,11 +1,12 @@
-// Package album keeps the bytes of photos in the home, a file for each, named by what is in it.
+// Package album stores photos in the data directory, one file per rendition,
+// named by the hash of its content.
 //
-//	photos/own/ID   what was added on this computer: synced, and deleted only when its listing is erased
-//	photos/ID       what came from others: can be had again
+//	photos/own/ID  added on this device; deleted only when its listing is erased
+//	photos/ID      received from peers; can be fetched again
 //
-// So a file needs no checksum: what does not have the name that it is called by is damaged, is never
-// returned, and is fetched again. They do not lie in the store, whose database would copy them about as it
-// merges its tables, and sync each.
+// The name serves as the checksum: a file that does not match it is damaged, is
+// never returned, and is fetched again. Photos are not in the store, because its
+// database would sync each one and copy it in every compaction.
 package album
 
 import (
@@ -27,25 +28,25 @@ import (
 
 const ownDir = "own"
 
-// Album is the folder of one home. Its methods may be called by any goroutine.
+// An Album is a directory of photos. It is safe for concurrent use.
 type Album struct {
 	dir string
 
-	writing sync.Mutex // held as long as files change
+	writing sync.Mutex // held while files change
 
-	mu   sync.Mutex // held for a moment: Has never waits for the disk
+	mu   sync.Mutex // guards held; never held during I/O, so Has does not block
 	held map[record.ID]Photo
 }
 
-// Photo is what is known of a photo without reading it.
+// Photo is the metadata of a stored rendition.
 type Photo struct {
 	ID   record.ID
-	Own  bool // it was added on this computer
-	Len  int64
-	Came time.Time
+	Own  bool      // whether it was added on this device
+	Len  int64     // in bytes
+	Came time.Time // when it was stored
 }
 
-// Open looks at what is in a folder, which may be absent, and removes what was never finished.
+// Open indexes dir, which need not exist, and removes incomplete files.
 func Open(dir string) (*Album, error) {
 	a := &Album{dir: dir, held: map[record.ID]Photo{}}
 	return a, errors.Join(a.look(false), a.look(true))
@@ -58,7 +59,7 @@ func (a *Album) look(own bool) error {
 	}
 	for _, f := range files {
 		if strings.HasPrefix(f.Name(), ".") { // see files.Unfinished
-			_ = os.Remove(filepath.Join(a.folder(own), f.Name())) // on a disk that is only read it stays
+			_ = os.Remove(filepath.Join(a.folder(own), f.Name())) // fails on a read-only disk
 		}
 		id, err := record.ParseID(f.Name())
 		if err != nil {
@@ -80,7 +81,7 @@ func (a *Album) folder(own bool) string {
 
 func (a *Album) path(id record.ID, own bool) string { return filepath.Join(a.folder(own), id.String()) }
 
-// Has reports whether a photo is here. It reads no file.
+// Has reports whether a photo is stored, without reading the disk.
 func (a *Album) Has(id record.ID) bool {
 	_, ok := a.known(id)
 	return ok
@@ -93,8 +94,8 @@ func (a *Album) known(id record.ID) (Photo, bool) {
 	return p, ok
 }
 
-// Read returns the bytes of a photo, nil if it is not here or cannot be read. One that is damaged is deleted, so
-// that it is fetched again.
+// Read returns a photo's bytes, or nil if it is missing or unreadable. It
+// deletes a damaged file, so that the photo is fetched again.
 func (a *Album) Read(id record.ID) []byte {
 	for {
 		p, ok := a.known(id)
@@ -107,14 +108,14 @@ func (a *Album) Read(id record.ID) []byte {
 			return b
 		case err != nil && !errors.Is(err, fs.ErrNotExist), a.drop(p):
 			return nil
-		} // else it was just put elsewhere
+		} // otherwise the file has just been moved, so try again
 	}
 }
 
-// Add keeps what this person adds, and returns its name once it is on the disk.
+// Add durably stores a photo that the user added, and returns its ID.
 func (a *Album) Add(b []byte) (record.ID, error) { return a.keep(b, true) }
 
-// Keep keeps what came from others. After a power cut it may be gone.
+// Keep stores a photo received from a peer. A power failure may lose it.
 func (a *Album) Keep(b []byte) error {
 	_, err := a.keep(b, false)
 	return err
@@ -140,7 +141,7 @@ func (a *Album) keep(b []byte, own bool) (record.ID, error) {
 	return id, nil
 }
 
-// write puts a file in its place as a whole.
+// write creates the photo's file atomically.
 func (a *Album) write(id record.ID, b []byte, own bool) error {
 	if err := os.MkdirAll(a.folder(own), 0o700); err != nil {
 		return err
@@ -151,15 +152,15 @@ func (a *Album) write(id record.ID, b []byte, own bool) error {
 	return files.SyncDir(a.folder(own))
 }
 
-// Drop deletes a photo; it may be absent.
+// Drop deletes a photo, if it is stored.
 func (a *Album) Drop(id record.ID) {
 	if p, ok := a.known(id); ok {
 		a.drop(p)
 	}
 }
 
-// Erase is Drop for good: once it has succeeded, no power cut brings the file back. One that was added here stays
-// unless own is set.
+// Erase durably deletes a photo, so that a power failure cannot bring it back. A
+// photo that was added on this device is deleted only if own is set.
 func (a *Album) Erase(id record.ID, own bool) error {
 	p, ok := a.known(id)
 	if !ok || p.Own && !own {
@@ -173,28 +174,28 @@ func (a *Album) Erase(id record.ID, own bool) error {
 	return files.SyncDir(filepath.Dir(path))
 }
 
-// drop deletes a photo, unless another file took its place.
+// drop deletes p unless it has been replaced, and reports whether it did.
 func (a *Album) drop(p Photo) bool {
 	a.writing.Lock()
 	defer a.writing.Unlock()
 	if now, ok := a.known(p.ID); !ok || now != p {
 		return false
 	}
-	_ = os.Remove(a.path(p.ID, p.Own)) // what cannot be deleted is found again at the next start
+	_ = os.Remove(a.path(p.ID, p.Own)) // if this fails, the next start finds the file again
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	delete(a.held, p.ID)
 	return true
 }
 
-// All returns what is here, in no order.
+// All returns the stored photos in no particular order.
 func (a *Album) All() []Photo {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return slices.Collect(maps.Values(a.held))
 }
 
-// Others returns what came from others, in no order.
+// Others returns the photos received from peers, in no particular order.
 func (a *Album) Others() []Photo {
 	return slices.DeleteFunc(a.All(), func(p Photo) bool { return p.Own })
 }

@@ -1,5 +1,6 @@
-// Package attention keeps what a node's person hides, has seen, and wants to hear of. It lies beside the records, and
-// nobody else is told.
+// Package attention stores the user's private preferences: what they have
+// hidden, what they have seen, and which discussions they follow. These are
+// small values in the store. They are never sent to peers.
 package attention
 
 import (
@@ -18,18 +19,22 @@ const (
 	seenName    = "seen"
 	threadsName = "threads"
 
-	// How many things a person can hide, and hear more or less of than others do: all are written with each.
+	// Limits on hidden items and on followed or muted discussions. Each change
+	// rewrites the whole list.
 	hiddenMost  = 4096
 	threadsMost = 4096
 )
 
-// Names are those of the small values that a backup has of it.
+// Names lists the small values of this package that a backup includes.
 var Names = []string{hiddenName, seenName, threadsName}
 
-// Loop runs a function in the loop of a node that shows its co-op, and returns when what it did is durable.
+// A Loop runs a function with a view in the node's event loop, and returns when
+// its effects are durable. It fails if the node has no co-op to show.
 type Loop func(context.Context, func(*desk.Desk) error) error
 
-// Attention is that of one person. Its lists are replaced, never changed.
+// Attention holds the preferences of one user. Its methods are safe for
+// concurrent use unless they say otherwise. Its slices are replaced, never
+// modified, so views can share them.
 type Attention struct {
 	store *store.Store
 	do    Loop
@@ -40,7 +45,8 @@ type Attention struct {
 	threads []desk.Thread
 }
 
-// Read returns what a store keeps. News is called when pages should be shown anew.
+// Read loads the preferences from s. The function news is called when pages
+// should refresh.
 func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
 	a := &Attention{store: s, do: do, news: news}
 	_, noHidden := s.ReadSmall(hiddenName, &a.hidden)
@@ -49,13 +55,16 @@ func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
 	return a, errors.Join(noHidden, noSeen, noThreads)
 }
 
-// Hidden returns what is hidden, sorted. It belongs to the loop.
+// Hidden returns the sorted IDs of the hidden items. It may only be called from
+// the event loop.
 func (a *Attention) Hidden() []record.ID { return a.hidden }
 
-// Lay puts it on a desk. It belongs to the loop.
+// Lay copies the preferences into a view. It may only be called from the event
+// loop.
 func (a *Attention) Lay(h *desk.Here) { h.Hidden, h.Seen, h.Threads = a.hidden, a.seen, a.threads }
 
-// Hide hides a listing or a comment on this computer, or shows it again. Nobody else hears of it.
+// Hide hides the listing or comment named by typed on this device, or shows it
+// again if hide is false.
 func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
 	return a.do(ctx, func(d *desk.Desk) error {
 		id, err := desk.FindContent(d.State, typed)
@@ -84,11 +93,11 @@ func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
 	})
 }
 
-// Saw notes that this node's person has seen what happened up to a place in this node's order of admission; 0:
-// all. Nobody else hears of it.
+// Saw marks the first place records, in this node's order of admission, as seen.
+// Zero marks all of them.
 func (a *Attention) Saw(ctx context.Context, place int) error {
 	return a.do(ctx, func(d *desk.Desk) error {
-		held := a.store.Count() // after a crash other records may take the places behind those
+		held := a.store.Count() // later positions may hold other records after a crash
 		if place <= 0 || place > held {
 			place = held
 		}
@@ -97,13 +106,14 @@ func (a *Attention) Saw(ctx context.Context, place int) error {
 			return err
 		}
 		a.seen = seen
-		a.news() // pages say how much is new
+		a.news() // pages show the number of unseen items
 		return nil
 	})
 }
 
-// Hear has this node's person hear all that is said about a listing or a proposal ("loud"), nothing of it
-// ("quiet"), or what concerns them, as of any other ("normal"). Nobody else hears of it.
+// Hear sets the notifications for the listing or proposal named by typed: "loud"
+// for every comment, "quiet" for none, or "normal" for those that concern the
+// user.
 func (a *Attention) Hear(ctx context.Context, typed, how string) error {
 	return a.do(ctx, func(d *desk.Desk) error {
 		id, err := desk.FindAbout(d.State, typed)

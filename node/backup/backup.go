@@ -1,18 +1,18 @@
-// Package backup writes all of a home that must not be lost into a file that only its person can open, and reads it
-// back.
+// Package backup writes the irreplaceable contents of a data directory to one
+// encrypted file ([Maker]), and reads such a file ([Read]).
 //
-// A backup is a file of age (age-encryption.org), encrypted to the person's root key. So nobody has to choose a
-// password for it, or be there while one is made, and what opens it are the 24 words that bring a person back in any
-// case. Inside is a line with the version, and behind it parts, each with its length before it:
+// A backup is an age file (age-encryption.org) encrypted to the user's root key.
+// Making one therefore needs no password and no user, and the recovery phrase
+// opens it. The plaintext is a version line followed by length-prefixed parts:
 //
-//	home      whose it is and from when, and what a home must know beside its records
-//	setting   a small value of the store that is its person's choice
-//	records   of the co-op, in the order in which they came to the home
-//	photo     the bytes of one
-//	end       the device's signature over all before it
+//	home     the owner, the time, and the node state that is not in records
+//	setting  a small value of the store that holds a preference of the user
+//	records  a batch of records, in this node's order of admission
+//	photo    the bytes of one rendition
+//	end      the device's signature over everything before it
 //
-// No secret key is in it. Who puts it back comes to the co-op as another computer of theirs, so what the old one signed
-// meanwhile is in nobody's way.
+// A backup contains no signing key. Restoring it creates a new device, so
+// records that the old device signed after the backup cause no conflict.
 package backup
 
 import (
@@ -27,13 +27,13 @@ import (
 	"coop/sync/bundle"
 )
 
-// begins is the first line inside a backup, and ends with its version.
+// The first line of the plaintext is versionPrefix followed by the version.
 const (
 	begins  = "coop/backup "
 	version = "1"
 )
 
-// The kinds of parts.
+// Kinds of part.
 const (
 	partHome    = "home"
 	partSetting = "setting"
@@ -43,58 +43,58 @@ const (
 )
 
 const (
-	partMost    = 4 << 20   // bytes; all addresses that a home keeps take less than one million
-	recordsMost = 256 << 10 // bytes of records after which a part ends: what is in memory at a time
-	batchMost   = 1024      // records in one
+	partMost    = 4 << 20   // the largest part, with all saved addresses, is under 1 MB
+	recordsMost = 256 << 10 // ends a records part, which bounds memory use
+	batchMost   = 1024      // records in one part
 )
 
-// Home is the first part.
+// Home is the first part of a backup.
 type Home struct {
 	_ struct{} `cbor:",toarray"`
 
 	Coop     record.ID
 	CoopName string
-	Person   string     // their name
-	Computer string     // that made the backup
-	Device   record.Key // its key, which signs the end
-	Time     int64      // unix milliseconds
-	Records  uint64
+	Person   string     // the user's name
+	Computer string     // the name of the device that made the backup
+	Device   record.Key // that device's key, which signs the end
+	Time     int64      // in Unix milliseconds
+	Records  uint64     // the number of records in the backup
 
 	Network   [32]byte    // the co-op's network secret
 	Anchors   []record.ID // see keys.Kept
-	Reseat    []byte      // likewise
-	Peers     []keys.Met  // where others were met
+	Reseat    []byte      // see keys.Kept
+	Peers     []keys.Met  // where other devices were last seen
 	Addresses [][]byte    // see keys.Home.Addresses
 }
 
-// part is what stands behind its length.
+// A part is the unit that follows each length prefix.
 type part struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  string
 	Value []byte
 }
 
-// setting is the value of a part.
+// setting is the value of a setting part.
 type setting struct {
 	_     struct{} `cbor:",toarray"`
 	Name  string
 	Value []byte
 }
 
-// photo is the value of a part.
+// photo is the value of a photo part.
 type photo struct {
 	_     struct{} `cbor:",toarray"`
-	Own   bool     // it was added on the computer that made the backup
+	Own   bool     // whether it was added on the device that made the backup
 	Bytes []byte
 }
 
-// writer writes the parts of a backup.
+// A writer writes the parts of a backup.
 type writer struct {
-	to  io.WriteCloser // which encrypts
-	sum hash.Hash      // of all that was written
+	to  io.WriteCloser // encrypts
+	sum hash.Hash      // hashes the plaintext written so far
 }
 
-// newWriter begins a backup for who has the root key.
+// newWriter starts a backup that is encrypted to root.
 func newWriter(to io.Writer, root record.Key, version string) (*writer, error) {
 	encrypted, err := bundle.Seal(to, []record.Key{root})
 	if err != nil {
@@ -115,7 +115,7 @@ func (w *writer) part(kind string, value []byte) error {
 	return w.write(append(binary.BigEndian.AppendUint32(nil, uint32(len(b))), b...))
 }
 
-// end signs what was written, and ends it.
+// end signs everything written so far and completes the file.
 func (w *writer) end(device *record.Private) error {
 	sig := device.Sign(record.DomainBackup, w.sum.Sum(nil))
 	if err := w.part(partEnd, sig[:]); err != nil {
@@ -124,13 +124,13 @@ func (w *writer) end(device *record.Private) error {
 	return w.to.Close()
 }
 
-// reader reads them.
+// A reader reads the parts of a backup.
 type reader struct {
-	from io.Reader // which decrypts
-	sum  hash.Hash // of all parts but the end
+	from io.Reader // decrypts
+	sum  hash.Hash // hashes everything before the end part
 }
 
-// next returns the next part. What it read of the end is not in the sum.
+// next returns the next part, and adds it to the hash unless it is the end.
 func (r *reader) next() (p part, err error) {
 	head := make([]byte, 4)
 	if _, err := io.ReadFull(r.from, head); err != nil {

@@ -21,26 +21,29 @@ import (
 	"coop/node/store"
 )
 
-// Maker makes backups of the home of a node while that runs. Its methods may be called by any goroutine.
+// A Maker backs up the data directory of a running node. Set the exported fields
+// and call [Maker.Read] first. Its methods are safe for concurrent use unless
+// they say otherwise.
 type Maker struct {
 	Home     *keys.Home
 	Store    *store.Store
 	Album    *album.Album
-	Settings []string // the small values of the store that are its person's choice
+	Settings []string // the names of the small values that hold the user's preferences
 
-	// These are the loop of the node: what it knows, and what it is to do. Both fail once it has stopped.
+	// Look runs a query in the node's event loop, and Do runs a write there.
+	// Both fail once Stopped is closed.
 	Look    func(context.Context, func(*desk.Desk)) error
 	Do      func(context.Context, func() error) error
 	Stopped <-chan struct{}
 
-	busy sync.RWMutex // held for reading while something of the store is read
-	last desk.Backup  // belongs to the loop
+	busy sync.RWMutex // read-locked during each read from the store
+	last desk.Backup  // owned by the event loop
 }
 
-// lastName is the small value that says which backup was the last.
+// lastName is the name of the small value that describes the latest backup.
 const lastName = "backup"
 
-// Read reads which backup was the last.
+// Read loads the description of the latest backup.
 func (m *Maker) Read() error {
 	b, err := m.Store.Small(lastName)
 	if b == nil || err != nil {
@@ -49,36 +52,38 @@ func (m *Maker) Read() error {
 	return record.Unmarshal(b, &m.last)
 }
 
-// Last returns which backup was the last. Only the loop calls it.
+// Last describes the latest backup. It may only be called from the event loop.
 func (m *Maker) Last() desk.Backup { return m.last }
 
-// Wait returns when nobody reads the store any more, after the node has stopped.
+// Wait waits until no backup is reading the store. Call it after the node has
+// stopped and before closing the store.
 func (m *Maker) Wait() {
 	m.busy.Lock()
 	defer m.busy.Unlock()
 }
 
-// File makes a backup in a new file, which is there as a whole or not at all.
+// File writes a backup to a new file at path, which appears complete or not at
+// all.
 func (m *Maker) File(ctx context.Context, path string) (made Held, err error) {
 	if err := absent(path); err != nil {
 		return made, err
 	}
-	var refused error // it has its reason already, unlike an error of the disk
+	var refused error // already a reason, unlike an error from the disk
 	err = files.Replace(path, 0o600, func(to io.Writer) error {
 		if made, refused = m.write(ctx, unwritten{to, path}); refused == nil {
-			refused = absent(path) // one may have come meanwhile
+			refused = absent(path) // another file may have appeared meanwhile
 		}
 		return refused
 	})
 	if err != nil {
 		return made, cmp.Or(refused, wrap(path, err))
 	}
-	_ = files.SyncDir(filepath.Dir(path)) // a stick may not be able to
+	_ = files.SyncDir(filepath.Dir(path)) // a USB drive may not support it
 	m.note(ctx, made)
 	return made, nil
 }
 
-// absent says why a name is not free, or nil.
+// checkAbsent returns an error unless path is free.
 func absent(path string) error {
 	switch _, err := os.Lstat(path); {
 	case errors.Is(err, fs.ErrNotExist):
@@ -89,7 +94,7 @@ func absent(path string) error {
 	return reason.New("backup/exists", path)
 }
 
-// unwritten says of a write that fails which file it was.
+// A namedWriter adds the file's path to write errors.
 type unwritten struct {
 	io.Writer
 	path string
@@ -100,7 +105,8 @@ func (u unwritten) Write(b []byte) (int, error) {
 	return n, wrap(u.path, err)
 }
 
-// wrap says why a file cannot be written, without the name that it has until it is whole.
+// writeError reports that path cannot be written, without mentioning its
+// temporary name.
 func wrap(path string, err error) error {
 	if err == nil {
 		return nil
@@ -111,7 +117,8 @@ func wrap(path string, err error) error {
 	return reason.New("file/unwritten", path, err)
 }
 
-// Send makes a backup for somebody who keeps it themselves, such as a browser.
+// Send writes a backup to a destination that the caller manages, such as a
+// browser download.
 func (m *Maker) Send(ctx context.Context, to io.Writer) error {
 	made, err := m.write(ctx, to)
 	if err == nil {
@@ -120,8 +127,8 @@ func (m *Maker) Send(ctx context.Context, to io.Writer) error {
 	return err
 }
 
-// note keeps that there is a backup. Where that cannot be, as on a disk that is full, the backup is as good, and its
-// person is reminded too early.
+// recordLast saves the description of a completed backup. If that fails, as on a
+// full disk, the backup is still good and the user is merely reminded too early.
 func (m *Maker) note(ctx context.Context, made Held) {
 	_ = m.Do(ctx, func() error {
 		last := desk.Backup{Time: made.Time, Records: made.Records}
@@ -133,7 +140,8 @@ func (m *Maker) note(ctx context.Context, made Held) {
 	})
 }
 
-// write writes a backup. What it holds in memory does not grow with the home.
+// write streams a backup, so its memory use does not grow with the number of
+// records.
 func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) {
 	var root record.Key
 	var unknown error
@@ -160,7 +168,7 @@ func (m *Maker) write(ctx context.Context, to io.Writer) (made Held, err error) 
 	return made, err
 }
 
-// home returns the first part, and the root key of its person.
+// home returns the first part and the user's root key.
 func (m *Maker) home(d *desk.Desk) (h Home, root record.Key, err error) {
 	if d.State == nil || !d.Known {
 		return h, root, d.NotIn
@@ -197,8 +205,8 @@ func (m *Maker) settings(w *writer) error {
 	return nil
 }
 
-// reading reads something of the store, unless the node has stopped. Nobody writes meanwhile to who takes the backup:
-// they may be slow, and the store must be closed soon.
+// readStore calls do unless the node has stopped. The function must not write to
+// the destination, which may be slow and would delay closing the store.
 func (m *Maker) reading(do func() error) error {
 	m.busy.RLock()
 	defer m.busy.RUnlock()
@@ -227,7 +235,7 @@ func (m *Maker) records(ctx context.Context, w *writer, count int) error {
 
 var errFull = errors.New("the part is full")
 
-// batch returns the next records, as many as a part takes.
+// batch returns as many records, starting at from, as fit into one part.
 func (m *Maker) batch(from, count int) (batch [][]byte, err error) {
 	positions := make([]int, min(batchMost, count-from))
 	for i := range positions {
@@ -250,7 +258,7 @@ func (m *Maker) batch(from, count int) (batch [][]byte, err error) {
 	return batch, err
 }
 
-// photos writes those that are here. One that is deleted meanwhile is missed by nobody.
+// photos writes the stored photos, and skips any that are deleted meanwhile.
 func (m *Maker) photos(ctx context.Context, w *writer) (count int, err error) {
 	all := m.Album.All()
 	slices.SortFunc(all, func(a, b album.Photo) int { return a.ID.Compare(b.ID) })

@@ -13,30 +13,32 @@ import (
 	"coop/sync/bundle"
 )
 
-// What can be wrong with a backup: codes of reasons.
+// Reason codes for a backup that cannot be read.
 const (
-	None         = "backup/none"          // the file is something else
-	OtherWords   = "backup/other-words"   // these words do not open it
-	OtherVersion = "backup/other-version" // of this program wrote it
-	Damaged      = "backup/damaged"       // it was changed, or is not whole
-	Foreign      = "backup/foreign"       // no computer of its person made it
+	None         = "backup/none"          // the file is not a backup
+	OtherWords   = "backup/other-words"   // the recovery phrase does not open it
+	OtherVersion = "backup/other-version" // another version of the program wrote it
+	Damaged      = "backup/damaged"       // it is truncated or corrupt
+	Foreign      = "backup/foreign"       // none of the user's devices signed it
 )
 
-// Into takes what is in a backup as it comes, each part once. A function that is nil takes nothing.
+// Into receives the parts of a backup as they are read. A nil function skips
+// those parts.
 type Into struct {
 	Records func([]*record.Record) error
 	Setting func(name string, value []byte) error
 	Photo   func(b []byte, own bool) error
 }
 
-// Held is what is in a backup.
+// Held summarizes the contents of a backup.
 type Held struct {
 	Home
 	Photos int
 }
 
-// Read reads a backup to its end, with the root key of its person. Only if it returns no error was the backup whole,
-// and theirs: until then nothing of what it handed on may count.
+// Read decrypts a backup with the user's root key and passes its parts to into.
+// The backup is complete and authentic only if Read returns nil, so the caller
+// must not rely on any part before then.
 func Read(from io.Reader, root *record.Private, into Into) (held Held, err error) {
 	r, err := open(from, root)
 	if err != nil {
@@ -83,7 +85,7 @@ func Read(from io.Reader, root *record.Private, into Into) (held Held, err error
 	}
 }
 
-// open begins to read.
+// open starts decrypting and checks the version line.
 func open(from io.Reader, root *record.Private) (*reader, error) {
 	decrypted, err := bundle.Open(from, "", root)
 	if reason.Is(err, bundle.NotForUs) {
@@ -106,7 +108,7 @@ func open(from io.Reader, root *record.Private) (*reader, error) {
 	return r, nil
 }
 
-// lineMost is how long the first line may be that some version wrote.
+// maxLineBytes is the longest first line that any version may write.
 const lineMost = 64
 
 func (r *reader) line() (string, error) {
@@ -123,7 +125,8 @@ func (r *reader) line() (string, error) {
 	return string(line), nil
 }
 
-// ended judges what was read, at its end.
+// verifyEnd checks the record count, the absence of trailing data, and the
+// signature.
 func (r *reader) ended(end part, home Home, records uint64, theirs bool) error {
 	if len(end.Value) != len(record.Sig{}) || records != home.Records {
 		return reason.New(Damaged)
@@ -137,7 +140,7 @@ func (r *reader) ended(end part, home Home, records uint64, theirs bool) error {
 	return nil
 }
 
-// decode reads records that stand one after the other, and checks their signatures.
+// decodeRecords decodes a records part and verifies the signatures.
 func decode(b []byte) (rs []*record.Record, err error) {
 	var all [][]byte
 	if err := record.Unmarshal(b, &all); err != nil {
@@ -156,8 +159,9 @@ func decode(b []byte) (rs []*record.Record, err error) {
 	return rs, nil
 }
 
-// certifies reports whether a record shows that a root key said of a device that it is its person's. Anybody in the
-// co-op knows that key, and could encrypt to it: a backup that none of the person's computers signed is not theirs.
+// certifies reports whether r shows that root authorized device. Every member
+// knows the public root key and could encrypt to it, so a backup is authentic
+// only if one of the user's devices signed it.
 func certifies(r *record.Record, root, device record.Key) bool {
 	return slices.ContainsFunc(coop.Introduces(r), func(in history.Introduction) bool {
 		return in.Device == device && (in.Root == root || in.SignedBy == root)

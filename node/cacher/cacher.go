@@ -1,5 +1,11 @@
-// Package cacher writes what spares a node's next start some work: its graph, its fold and its allowances. It belongs
-// to the node's loop: everybody waits while they are written.
+// Package cacher saves snapshots that speed up a node's next start: the causal
+// graph, the state, and the peers' quotas. It also bounds memory, by switching a
+// large co-op from records in the heap to memory-mapped snapshots.
+//
+// A node calls [Cacher.Restore] and [Cacher.Resume] when it starts,
+// [Cacher.Came] for new records, [Cacher.SeeTo] when [Cacher.Due] says so, and
+// [Cacher.SaveAll] when it stops. All calls come from the event loop, which is
+// blocked while a snapshot is written.
 package cacher
 
 import (
@@ -20,33 +26,40 @@ import (
 )
 
 const (
-	// uncachedLeast is how many records may be held beyond those that the caches cover: what a start after a crash has
-	// to fold again. It grows with what is held, so that a long catch-up does not write everything again and again.
+	// minUncached is the number of uncached records at which a save becomes due.
+	// A start after a crash has to replay them. The threshold grows with the
+	// co-op, so that a long catch-up does not rewrite everything again and
+	// again.
 	uncachedLeast = 2000
 
-	quietFor = time.Second // no record must have come for so long before they are cached
-	busyMost = time.Minute // so long that is waited for at most
+	quietFor = time.Second // a save waits until no record has arrived for this long
+	busyMost = time.Minute // but it waits no longer than this
 
-	// unsavedShare: a node that stops leaves one in so many records out of the caches rather than write those anew.
-	// Else each command would write hundreds of megabytes in a large co-op.
+	// At shutdown, the caches are not rewritten if at most one record in
+	// unsavedRatio is missing from them. Otherwise every command would write
+	// hundreds of megabytes in a large co-op.
 	unsavedShare = 1000
 )
 
-// heapMost returns how many records a co-op may have in the heap, at 3 to 6 kB each, beside so many that it reads from
-// its caches. Then it goes on from new ones; a quiet one does at half. The number grows slowly, for each time all is
-// written anew: a million records take 25 times.
+// maxInHeap returns how many records, of 3 to 6 kB each, a co-op may hold in the
+// heap in addition to kept records that it reads from caches. At that limit it
+// switches to new caches; an idle node switches at half of it. The limit grows
+// slowly, because each switch rewrites everything: a million records take 25
+// switches.
 func heapMost(kept int) int { return max(heapLeast, kept/32) }
 
-var heapLeast = 40_000 // tests have fewer
+var heapLeast = 40_000 // a variable so that tests can lower it
 
-// Cacher is that of one node. When it writes, all that the co-op holds must be stored.
+// A Cacher manages the caches of one node. Set the exported fields, except
+// Covers, before the first call. All records of the co-op must be in the store
+// whenever it saves.
 type Cacher struct {
 	Store   *store.Store
 	Coop    *coop.Coop
 	Log     *slog.Logger
 	Home    *keys.Home
 	Load    coop.Source
-	Reading func(done, all int) // is told before each step of a start; it may be nil
+	Reading func(done, all int) // if not nil, called before each step of a long start
 
 	// Covers is the number of records that the caches cover, or 0 if they are
 	// unusable.
@@ -55,28 +68,30 @@ type Cacher struct {
 	Covers int
 
 	replica *replica.Replica
-	files   *files    // that the co-op reads
-	kept    int       // records that the co-op reads from a cache
-	failed  bool      // the last save
-	owed    time.Time // since when something is; zero: nothing
-	came    time.Time // when the last records did; by the time that has passed, whatever the node's clock says
+	files   *files    // the caches that the co-op currently reads
+	kept    int       // the number of records that the co-op reads from them
+	failed  bool      // whether the most recent save failed
+	owed    time.Time // when a save became due, or zero if none is due
+	came    time.Time // when records last arrived, by the monotonic clock and not the node's
 }
 
-// files are the caches as they were at some time.
+// A snapshot is one generation of the graph and state caches.
 type files struct{ graph, fold []byte }
 
-// retire gives up their memory, and their room on the disk, once no state reads them any more.
+// retire releases the snapshot's memory and disk space once no state refers to
+// it.
 func (f *files) retire() {
 	runtime.AddCleanup(f, func(was files) { store.Release(was.graph); store.Release(was.fold) }, *f)
-	debug.FreeOSMemory() // an idle program collects only every two minutes
+	debug.FreeOSMemory() // an idle process collects garbage only every two minutes
 }
 
-// Restore has the co-op go on from the store, and from its caches as far as they go. Where they lack much, it writes
-// them first.
+// Restore loads the co-op from the caches and replays the records that they do
+// not cover. If there are too many of those for the heap, it first rebuilds the
+// caches step by step.
 func (c *Cacher) Restore() error {
 	s := coop.Stored{Records: c.Store.Count(), Anchors: c.Home.Secrets().Kept.Anchors}
 	if c.Store.Fixed() == nil {
-		s.Most = 2 * heapMost(s.Records) // a crash leaves less
+		s.Most = 2 * heapMost(s.Records) // more than a crash can leave uncached
 	}
 	_, err := c.restore(s)
 	if errors.Is(err, coop.ErrMany) {
@@ -87,7 +102,7 @@ func (c *Cacher) Restore() error {
 	return err
 }
 
-// restore is coop.Restore with the caches as they are now.
+// restore calls [coop.Coop.Restore] with the current caches.
 func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 	f := &files{c.Store.Cache(store.Graph), c.Store.Cache(store.Fold)}
 	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph, f.fold, f
@@ -100,12 +115,14 @@ func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
 	return covers, err
 }
 
-// cacheInSteps folds the store as its records came, and caches each step. It does without the stored anchors, for with
-// them nothing is final before they are held. So it ends where it comes to other anchors or other bodies than the home
-// has, and where a cache is of no use. What it leaves undone is folded at once.
+// cacheInSteps replays the store in the order of admission and saves the caches
+// after each step. It ignores the stored anchors, because with them nothing is
+// committed until their records are held. It therefore stops when it reaches
+// anchors or bodies that differ from the stored ones, or when a cache is
+// unusable. The caller replays the rest at once.
 func (c *Cacher) cacheInSteps(stored []record.ID) {
 	all := c.Store.Count()
-	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // by a start that was cut short
+	done, _ := c.restore(coop.Stored{Records: all, Most: 1}) // progress of an interrupted start
 	for ; done < all; done = c.Covers {
 		if c.Reading != nil {
 			c.Reading(done, all)
@@ -113,7 +130,7 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 		if had, err := c.restore(coop.Stored{Records: min(done+heapMost(done), all)}); err != nil || had < done {
 			return
 		}
-		c.Coop.Changed() // lets the minutes catch up
+		c.Coop.Changed() // brings the minutes up to date
 		reached := c.Coop.Minutes().Anchors()
 		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
 			return
@@ -126,7 +143,7 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 
 const allowancesCache = "allowances"
 
-// Resume has a replica go on with the allowances of the last run.
+// Resume restores the quotas that r's peers had when the node last stopped.
 func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
 	c.replica = r
 	r.ResumeAllowances(now, c.Store.Cache(allowancesCache))
@@ -137,16 +154,18 @@ func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
 // records on top of the caches would not reproduce.
 func (c *Cacher) Invalidate() { c.Covers = 0 }
 
-// Came is told of records.
+// Came notes that records have arrived, which postpones a save.
 func (c *Cacher) Came() { c.came = time.Now() }
 
 func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.Covers }
 
-// heavy reports whether the co-op had better go on from its caches; full, that it must.
+// shouldSwitch reports whether the co-op should switch to new caches when the
+// node is idle, and mustSwitch whether it must do so now.
 func (c *Cacher) heavy() bool { return c.Coop.History().Len()-c.kept >= heapMost(c.kept)/2 }
 func (c *Cacher) full() bool  { return c.Coop.History().Len()-c.kept >= heapMost(c.kept) }
 
-// Due returns in how long SeeTo is to be called; false if nothing is owed.
+// Due returns the time until [Cacher.SeeTo] should be called, and whether there
+// is any work for it.
 func (c *Cacher) Due() (in time.Duration, owed bool) {
 	switch {
 	case !c.heavy() && c.uncached() < max(uncachedLeast, c.Covers/2):
@@ -161,11 +180,14 @@ func (c *Cacher) Due() (in time.Duration, owed bool) {
 	return c.patience(), true
 }
 
+// remainingDelay returns how much longer a due save may wait for the node to
+// become idle.
 func (c *Cacher) patience() time.Duration {
 	return min(quietFor-time.Since(c.came), busyMost-time.Since(c.owed))
 }
 
-// SeeTo does what is due. An error is that of coop.Restore.
+// SeeTo saves the caches, and switches the co-op to them if the heap has grown
+// large. An error comes from [coop.Coop.Restore].
 func (c *Cacher) SeeTo() (err error) {
 	if c.uncached() > 0 {
 		c.save()
@@ -174,12 +196,13 @@ func (c *Cacher) SeeTo() (err error) {
 		if !c.failed {
 			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
 		}
-		c.kept = c.Coop.History().Len() // also where it did not work: that is not tried again at once
+		c.kept = c.Coop.History().Len() // even after a failure, to avoid an immediate retry
 	}
 	return err
 }
 
-// SaveAll saves what is worth it to the next start. Allowances that cannot be written are full then.
+// SaveAll saves the quotas, and the caches if enough has changed. Quotas that
+// cannot be saved are full at the next start.
 func (c *Cacher) SaveAll() {
 	_ = c.Store.PutCache(allowancesCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
 	if c.uncached() > c.Covers/unsavedShare {
@@ -187,7 +210,8 @@ func (c *Cacher) SaveAll() {
 	}
 }
 
-// save caches graph and fold. Where that fails, it is tried again once there is as much more.
+// save writes the graph and state caches. After a failure, the next attempt
+// waits for the usual number of new records.
 func (c *Cacher) save() {
 	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
 	if c.failed = err != nil; c.failed {

@@ -1,5 +1,8 @@
-// Package clock doubts this computer's clock: it compares it with what it showed before, and
-// with the clocks of others. It reads no clock and keeps nothing by itself.
+// Package clock detects that the local clock is probably wrong, by comparing it
+// with its earlier readings and with the clocks of connected peers.
+//
+// [Clock] holds the rules, and neither reads a clock nor stores anything.
+// [Monitor] applies them for a running node.
 package clock
 
 import (
@@ -16,44 +19,48 @@ import (
 )
 
 const (
-	// offBy is by how much two clocks may differ without a word: a node closes a poll so much
-	// too early or too late without harm.
+	// maxSkew is the difference between two clocks that is tolerated silently.
+	// Closing a vote that much early or late does no harm.
 	offBy = time.Hour
 
-	// persons is how many members it takes to speak against this node's clock: among three the
-	// one in the middle is honest, or beside one who is. Associates do not count: one sponsor
-	// lets in as many as they like.
+	// minMembers is the number of members needed to overrule the local clock.
+	// Among three with one liar, the median is honest or lies between honest
+	// clocks. Guests do not count, because one sponsor can admit any number of
+	// them.
 	persons = 3
 
-	// gap is how long this node may not have run, and its clock is believed where there is
-	// nobody to ask: after a longer time it may as well be wrong by that much.
+	// maxDowntime is the longest pause after which the clock is trusted without
+	// a peer's confirmation. A longer jump could just as well be an error.
 	gap = 7 * 24 * time.Hour
 
-	// What a clock shows is kept again when the latest time has gone on by keptEvery, or what
-	// others are ahead has changed by keptAhead: to keep is to wait for the disk.
+	// The state is saved again when the latest reading has advanced by
+	// saveInterval, or the peers' offset has changed by saveOffset. Each save
+	// waits for the disk.
 	keptEvery = 10 * time.Minute
 	keptAhead = time.Minute
 )
 
-// Floor is a time at which there was no co-op of this program yet, in unix milliseconds.
+// Floor is a time before any co-op existed, in Unix milliseconds.
 var Floor = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
 
-// Clock is what is known of this computer's clock. Times are in unix milliseconds.
+// Clock is what is known about the local clock. Times are in Unix milliseconds
+// and offsets in milliseconds.
 type Clock struct {
 	_      struct{} `cbor:",toarray"`
-	Latest int64    // the latest time that it showed and that was believed; 0: none yet
-	Apart  bool     // when enough others were last there, most of their clocks said otherwise
-	Ahead  int64    // and were ahead by so much
-	Agreed int64    // so much ahead they may be: this computer's person said that theirs is right
+	Latest int64    // the latest trusted reading, or 0 if there is none
+	Apart  bool     // whether most members disagreed when enough of them were last connected
+	Ahead  int64    // how far ahead their median clock was
+	Agreed int64    // the offset that the user accepted by confirming the local clock
 }
 
-// Doubt is what should be said about the clock.
+// Doubt is a verdict on the local clock.
 type Doubt struct {
-	Why     *reason.Reason // nil: nothing
-	Blocked bool           // it may be wrong: nothing is done that it decides
+	Why     *reason.Reason // the warning for the user, or nil
+	Blocked bool           // whether decisions that depend on the time must wait
 }
 
-// Look compares the clock, which shows now, with what it showed before and with others.
+// Look compares the reading now with earlier readings and with others, updates
+// c, and returns the verdict.
 func (c *Clock) Look(now int64, others []Other) Doubt {
 	if agree := c.compare(others); agree && now >= Floor {
 		c.Latest = now
@@ -63,7 +70,7 @@ func (c *Clock) Look(now int64, others []Other) Doubt {
 	return c.doubt(now, others)
 }
 
-// Right notes that this computer's person says that the clock, which shows now, is right.
+// Right records the user's confirmation that the reading now is correct.
 func (c *Clock) Right(now int64, others []Other) {
 	c.Latest, c.Apart, c.Agreed = now, false, c.Ahead
 	if voices := members(others); len(voices) > 0 {
@@ -74,7 +81,7 @@ func (c *Clock) Right(now int64, others []Other) {
 	}
 }
 
-// Differs reports whether what is known is to be kept again, after it was kept as before.
+// Differs reports whether c has changed enough since before to be saved again.
 func (c Clock) Differs(before Clock) bool {
 	if passed := c.Latest - before.Latest; 0 <= passed && passed < keptEvery.Milliseconds() {
 		before.Latest = c.Latest
@@ -85,9 +92,9 @@ func (c Clock) Differs(before Clock) bool {
 	return before != c
 }
 
-// compare judges the clock by those of others, and reports whether they agree. Fewer than
-// enough never speak against it, for one of them may lie; all of them together speak for it,
-// but one alone not against what most said before.
+// compare reports whether others agree with the local clock. Fewer than
+// [minMembers] cannot overrule it, since one of them may lie. They can confirm
+// it if they all agree, but a single peer cannot overturn an earlier majority.
 func (c *Clock) compare(others []Other) (agree bool) {
 	if voices := members(others); len(voices) >= persons {
 		c.Ahead = middle(voices)
@@ -122,7 +129,7 @@ func (c *Clock) doubt(now int64, others []Other) Doubt {
 	return Doubt{}
 }
 
-// ownDoubt says what speaks against the clock without a look at any other.
+// ownDoubt returns the evidence against the clock that needs no peer, or nil.
 func (c *Clock) ownDoubt(now int64) *reason.Reason {
 	latest, here := c.Latest, time.UnixMilli(now)
 	switch {
@@ -136,14 +143,14 @@ func (c *Clock) ownDoubt(now int64) *reason.Reason {
 	return nil
 }
 
-// Other is the clock of another computer that is connected.
+// Other is the clock of a connected peer.
 type Other struct {
-	who    record.ID // zero where this computer knows nobody yet
-	ahead  int64     // of this computer's, in milliseconds
-	member bool      // of somebody whom the members decided on
+	who    record.ID // the peer's member ID, or zero if this node knows no members yet
+	ahead  int64     // its offset from the local clock, in milliseconds
+	member bool      // whether the peer is a full member and not a guest
 }
 
-// differs says what the two clocks say, where they are apart.
+// differs returns the warning that o's clock disagrees with the local one.
 func (o Other) differs(here, there time.Time) *reason.Reason {
 	if o.who == (record.ID{}) {
 		return reason.New("clock/other-differs", here, there)
@@ -151,15 +158,16 @@ func (o Other) differs(here, there time.Time) *reason.Reason {
 	return reason.New("clock/one-differs", here, o.who, there)
 }
 
-// Others returns the clocks of those who are connected, one for each person: of who has several
-// computers there, that which agrees best. The most behind come first. A newcomer knows no
-// persons: all count as one, from the moment that they have shown their device.
+// Others returns the clocks of connected peers, sorted by offset. Each person
+// counts once, with the device that agrees best. A joining node knows no
+// members, so it treats all peers that have identified their device as one
+// person.
 func Others(peers []replica.Peer, c *coop.Coop) (all []Other) {
 	best := map[record.ID]Other{}
 	for _, p := range peers {
 		o := Other{ahead: p.Ahead}
 		if p.Device == (record.Key{}) {
-			continue // a stranger, for all that is known
+			continue // the peer has not identified itself
 		}
 		if c.History().Len() > 0 {
 			d, known := c.People().Devices.Get(p.Device)
@@ -179,13 +187,13 @@ func Others(peers []replica.Peer, c *coop.Coop) (all []Other) {
 	return all
 }
 
-// members returns the clocks of members.
+// members returns the clocks of full members.
 func members(others []Other) []Other {
 	return slices.DeleteFunc(slices.Clone(others), func(o Other) bool { return !o.member })
 }
 
-// middle returns by how much the clock in the middle is ahead; of two in the middle that which
-// agrees better.
+// median returns the median offset. Of two in the middle, it picks the smaller
+// in magnitude.
 func middle(sorted []Other) int64 {
 	low, high := sorted[(len(sorted)-1)/2].ahead, sorted[len(sorted)/2].ahead
 	if abs(low) < abs(high) {

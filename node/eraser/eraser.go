@@ -1,5 +1,9 @@
-// Package eraser has a home follow the fold where bodies went or came late: its records, its photos, and the files in
-// which an erased body still stands. It belongs to the node's loop.
+// Package eraser keeps the disk in step with the state when record bodies are
+// erased or arrive late. It rewrites the records, deletes their photos, and
+// scrubs erased bodies from the database's files.
+//
+// A node passes [Eraser.Replace] to the co-op after each commit, and calls
+// [Eraser.Scrub] when [Eraser.Due] is true. All calls come from the event loop.
 package eraser
 
 import (
@@ -18,32 +22,36 @@ import (
 )
 
 const (
-	// scrubShare is how many times as long as a scrub took the next one waits: who erases without end takes a
+	// scrubIntervalFactor is the ratio of the interval between scrubs to the
+	// duration of one. A member who erases constantly can thus take only a
 	// twentieth of the loop's time.
 	scrubShare = 20
 
-	// retryAfter is the wait behind a scrub that failed.
+	// retryAfter is the delay after a failed scrub.
 	retryAfter = time.Minute
 )
 
-// Eraser is that of one node.
+// An Eraser erases content for one node. Set all exported fields, then call
+// [Eraser.Resume].
 type Eraser struct {
 	Store   *store.Store
 	Photos  *photos.Photos
 	Coop    *coop.Coop
-	Device  record.Key // of this computer
+	Device  record.Key // the key of this device
 	Log     *slog.Logger
-	News    func() // what is shown has changed
-	Recache func() // the cached fold is gone, or of other bodies
+	News    func() // called when the view has changed
+	Recache func() // called after a scrub, which deletes the caches
 
-	owed bool      // a scrub
-	next time.Time // not before; by the time that has passed, whatever the node's clock says
+	owed bool      // whether a scrub is pending
+	next time.Time // the earliest time for it, by the monotonic clock and not the node's
 }
 
-// Resume takes up what the node left undone when it last ran.
+// Resume schedules a scrub if the node's last run left one unfinished.
 func (e *Eraser) Resume() { e.owed = e.Store.Unscrubbed() }
 
-// Replace stores records whose body came or went. Photos go first: afterwards nothing says which they were.
+// Replace stores records whose bodies arrived or were erased, and schedules a
+// scrub. It deletes their photos first, because afterwards nothing identifies
+// them.
 func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
 	var positions []int
 	var rs []*record.Record
@@ -71,7 +79,7 @@ func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
 	return e.Store.Replace(positions, rs)
 }
 
-// isOwn reports whether the owner of a record is this computer's person.
+// isOwn reports whether owner is this device's user.
 func (e *Eraser) isOwn(owner record.ID) bool {
 	people := e.Coop.People()
 	device, _ := people.Devices.Get(e.Device)
@@ -79,7 +87,8 @@ func (e *Eraser) isOwn(owner record.ID) bool {
 	return known && author.ID == device.Member
 }
 
-// Scrub takes what is erased out of the files, if that is still to be done.
+// Scrub removes erased bodies from the files, if any are pending. It logs a
+// failure and schedules a retry.
 func (e *Eraser) Scrub() {
 	if !e.owed {
 		return
@@ -94,7 +103,7 @@ func (e *Eraser) Scrub() {
 	e.owed, e.next = false, began.Add(scrubShare*time.Since(began))
 }
 
-// Due reports whether it is time to Scrub.
+// Due reports whether [Eraser.Scrub] should be called now.
 func (e *Eraser) Due() bool { return e.owed && time.Until(e.next) <= 0 }
 
 // Next returns the time until [Eraser.Scrub] should be called, and whether a

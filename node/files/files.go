@@ -1,5 +1,6 @@
-// Package files is what systems do differently with files: who may use them, how they are locked, and how they become
-// durable.
+// Package files provides the file operations that differ between operating
+// systems: permissions, locks, memory maps and durable replacement. It also
+// reads and writes the version of a directory's layout; see [Format].
 package files
 
 import (
@@ -10,12 +11,14 @@ import (
 	"path/filepath"
 )
 
-// Unfinished is how the name of a file begins while Replace writes it.
+// Unfinished returns the name prefix of the temporary file that [Replace] uses
+// for path.
 func Unfinished(path string) string { return "." + filepath.Base(path) + "-" }
 
-// Replace writes a file beside the one that it replaces, has it reach the disk, and then puts it in its place: a crash
-// leaves the old one or the new one. Only after SyncDir is it the new one for sure. Write is not called where the
-// folder takes no file.
+// Replace atomically replaces the file at path with the output of write. It
+// writes and syncs a temporary file in the same directory and then renames it,
+// so a crash leaves the old file or the new one. The rename is durable only
+// after [SyncDir]. If the temporary file cannot be created, write is not called.
 func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 	f, err := os.CreateTemp(filepath.Dir(path), Unfinished(path))
 	if err != nil {
@@ -24,7 +27,7 @@ func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 	if err = write(f); err == nil {
 		err = f.Sync()
 	}
-	_ = f.Chmod(mode) // it was made for its owner alone; some sticks know no users
+	_ = f.Chmod(mode) // it is private already, and some USB drives have no permissions
 	if closed := f.Close(); err == nil {
 		err = closed
 	}
@@ -37,7 +40,7 @@ func Replace(path string, mode fs.FileMode, write func(io.Writer) error) error {
 	return err
 }
 
-// Write is Replace for bytes that are at hand, and for their owner alone.
+// Write is like [Replace] for a byte slice, with mode 0600.
 func Write(path string, b []byte) error {
 	return Replace(path, 0o600, func(to io.Writer) error {
 		_, err := to.Write(b)
@@ -45,8 +48,8 @@ func Write(path string, b []byte) error {
 	})
 }
 
-// Nameless returns a new file in a folder that is gone when it is closed, or the program ends in whatever way. Its
-// name, while it has one, is made as by os.CreateTemp.
+// Nameless creates a file in dir that disappears when it is closed or the
+// process ends. The pattern of its temporary name is that of [os.CreateTemp].
 func Nameless(dir, pattern string) (*os.File, error) {
 	f, err := os.CreateTemp(dir, pattern)
 	if err != nil {

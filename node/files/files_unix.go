@@ -11,39 +11,41 @@ import (
 	"github.com/gofrs/flock"
 )
 
-// NoFollow has os.OpenFile follow no link, and not wait for the other end of what is no file.
+// NoFollow is a flag for [os.OpenFile] that refuses symbolic links and does not
+// block on a named pipe.
 const NoFollow = syscall.O_NOFOLLOW | syscall.O_NONBLOCK
 
-// Owner returns whose a file is; false where the system has no numbers for users.
+// Owner returns the user ID of a file's owner, and whether the system has such
+// IDs.
 func Owner(info fs.FileInfo) (uid int, known bool) {
 	return int(info.Sys().(*syscall.Stat_t).Uid), true
 }
 
-// Links returns how many names a file has.
+// Links returns the number of hard links to a file.
 func Links(info fs.FileInfo) uint64 { return uint64(info.Sys().(*syscall.Stat_t).Nlink) }
 
-// Exposed reports whether the mode of a file lets others than its owner use it.
+// Exposed reports whether a file's mode grants access to anyone but its owner.
 func Exposed(info fs.FileInfo) bool { return info.Mode().Perm()&0o077 != 0 }
 
-// Close keeps everybody but its owner out of a folder.
+// Close restricts the directory dir to its owner.
 func Close(dir string, info fs.FileInfo) error {
 	if !Exposed(info) {
-		return nil // the disk may be read-only
+		return nil // do not write needlessly: the disk may be read-only
 	}
 	return os.Chmod(dir, 0o700)
 }
 
-// Lock returns the lock of a folder.
+// Lock returns an advisory lock for the directory dir.
 func Lock(dir string) *flock.Flock { return flock.New(dir, flock.SetFlag(os.O_RDONLY)) }
 
-// Free returns how many bytes this user may still write to the disk of a folder.
+// Free returns the bytes available to this user on the disk that holds dir.
 func Free(dir string) (uint64, error) {
 	var disk syscall.Statfs_t
 	err := syscall.Statfs(dir, &disk)
 	return uint64(disk.Bavail) * uint64(disk.Bsize), err
 }
 
-// SyncDir makes the names in a folder durable.
+// SyncDir makes the entries of dir durable.
 func SyncDir(dir string) error {
 	d, err := os.Open(dir)
 	if err != nil {
@@ -52,13 +54,14 @@ func SyncDir(dir string) error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-// Map returns the first bytes of a file without reading them. They stay until Unmap, whatever becomes of the
-// file's name.
+// Map maps the first n bytes of f into memory, read-only. They stay valid until
+// [Unmap], even if the file is replaced or deleted.
 func Map(f *os.File, n int) ([]byte, error) {
 	return syscall.Mmap(int(f.Fd()), 0, n, syscall.PROT_READ, syscall.MAP_SHARED)
 }
 
-// Unmap ends what Map returned: to read it then ends the program. Other bytes are left as they are.
+// Unmap releases a result of [Map], after which reading it crashes the program.
+// It ignores other slices.
 func Unmap(b []byte) { _ = syscall.Munmap(b) }
 
 func rename(from, to string) error { return os.Rename(from, to) }

@@ -12,19 +12,22 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// NoFollow has os.OpenFile open a link itself, and not what it leads to.
+// NoFollow is a flag for [os.OpenFile] that opens a link itself instead of its
+// target.
 const NoFollow = windows.FILE_FLAG_OPEN_REPARSE_POINT
 
-// Owner knows nothing: users have no numbers here.
+// Owner reports false, because Windows has no numeric user IDs.
 func Owner(fs.FileInfo) (uid int, known bool) { return 0, false }
 
-// Links is not told by a look at a folder.
+// Links returns 1, because a directory listing does not include link counts on
+// Windows.
 func Links(fs.FileInfo) uint64 { return 1 }
 
-// Exposed is never so: modes mean nothing here, and files inherit what Close gave their folder.
+// Exposed returns false. Modes have no meaning on Windows, where files inherit
+// the access list that [Close] sets.
 func Exposed(fs.FileInfo) bool { return false }
 
-// Close keeps everybody but this user and the system out of a folder, and of all that is in it.
+// Close restricts dir and its contents to this user and the system.
 func Close(dir string, _ fs.FileInfo) error {
 	user, err := windows.GetCurrentProcessToken().GetTokenUser()
 	if err != nil {
@@ -36,7 +39,7 @@ func Close(dir string, _ fs.FileInfo) error {
 	}
 	has, err := windows.GetNamedSecurityInfo(dir, windows.SE_FILE_OBJECT, windows.DACL_SECURITY_INFORMATION)
 	if err == nil && strings.Replace(has.String(), "D:PAI", "D:P", 1) == want.String() {
-		return nil // to set it again would visit every photo
+		return nil // setting it again would visit every photo
 	}
 	list, _, err := want.DACL()
 	if err != nil {
@@ -46,10 +49,10 @@ func Close(dir string, _ fs.FileInfo) error {
 		windows.DACL_SECURITY_INFORMATION|windows.PROTECTED_DACL_SECURITY_INFORMATION, nil, nil, list, nil)
 }
 
-// Lock returns the lock of a folder, which is a file in it.
+// Lock returns an advisory lock for the directory dir, held on a file inside it.
 func Lock(dir string) *flock.Flock { return flock.New(filepath.Join(dir, "lock")) }
 
-// Free returns how many bytes this user may still write to the disk of a folder.
+// Free returns the bytes available to this user on the disk that holds dir.
 func Free(dir string) (free uint64, err error) {
 	name, err := windows.UTF16PtrFromString(dir)
 	if err == nil {
@@ -58,10 +61,12 @@ func Free(dir string) (free uint64, err error) {
 	return free, err
 }
 
-// SyncDir does nothing: folders cannot be synced, and Replace writes through.
+// SyncDir does nothing. Windows cannot sync directories, and [Replace] writes
+// through.
 func SyncDir(string) error { return nil }
 
-// rename waits up to two seconds for whoever reads the old file, such as a virus scanner.
+// rename retries for about two seconds while another process, such as a virus
+// scanner, has the old file open.
 func rename(from, to string) error {
 	a, badFrom := windows.UTF16PtrFromString(from)
 	b, badTo := windows.UTF16PtrFromString(to)
@@ -84,7 +89,7 @@ func unname(f *os.File) (*os.File, error) {
 	return os.OpenFile(f.Name(), os.O_RDWR|windows.FILE_FLAG_DELETE_ON_CLOSE, 0)
 }
 
-// Map fails: a file that is mapped could be neither replaced nor deleted.
+// Map always fails, because Windows cannot replace or delete a mapped file.
 func Map(*os.File, int) ([]byte, error) { return nil, errors.ErrUnsupported }
 
 // Unmap does nothing.

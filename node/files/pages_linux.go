@@ -6,11 +6,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// adviceLen is what Linux reads for one piece of advice on any disk, in bytes.
+// adviceLen is the number of bytes that Linux reads for one fadvise call on any
+// disk.
 const adviceLen = 128 << 10
 
-// SmallPages has the system hold the first bytes of a file in pages of the least size, as far as it holds none yet. Who
-// writes on through a map gets ever larger ones, of up to 2 MiB, and each sync writes a whole page. It is only advice.
+// SmallPages advises the system to cache the first lenBytes of a file in the
+// smallest pages, where they are not cached yet. Sequential writes through a
+// memory map otherwise get ever larger pages, up to 2 MiB, and each sync writes
+// a whole page.
 func SmallPages(path string, lenBytes int64) {
 	f, err := os.Open(path)
 	if err != nil {

@@ -2,5 +2,5 @@
 
 package files
 
-// SmallPages does nothing: only on Linux do the pages of a file grow.
+// SmallPages does nothing, because only Linux grows the pages of a file.
 func SmallPages(string, int64) {}

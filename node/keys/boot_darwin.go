@@ -2,10 +2,10 @@ package keys
 
 import "golang.org/x/sys/unix"
 
-// memoryDir would be a folder that is on no disk: there is none.
+// memoryDir is empty because macOS has no memory-backed directory.
 const memoryDir = ""
 
-// bootID names the time since this machine was started.
+// bootID returns a value that identifies the current boot.
 func bootID() string {
 	id, _ := unix.Sysctl("kern.bootsessionuuid")
 	return id

@@ -2,10 +2,10 @@ package keys
 
 import "os"
 
-// memoryDir is a folder that is on no disk.
+// memoryDir is a memory-backed directory.
 const memoryDir = "/dev/shm"
 
-// bootID names the time since this machine was started.
+// bootID returns a value that identifies the current boot.
 func bootID() string {
 	b, _ := os.ReadFile("/proc/sys/kernel/random/boot_id")
 	return string(b)

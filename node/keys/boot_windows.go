@@ -6,10 +6,11 @@ import (
 	"golang.org/x/sys/windows/registry"
 )
 
-// memoryDir would be a folder that is on no disk: there is none.
+// memoryDir is empty because Windows has no memory-backed directory.
 const memoryDir = ""
 
-// bootID names the time since this user logged in, by a random value in a key of the registry that is on no disk.
+// bootID returns a value that identifies the current login session. It is a
+// random value in a volatile registry key, which is never written to the disk.
 func bootID() string {
 	key, err := registry.OpenKey(registry.CURRENT_USER, "Volatile Environment", registry.QUERY_VALUE|registry.SET_VALUE)
 	if err != nil {

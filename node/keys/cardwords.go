@@ -11,26 +11,28 @@ import (
 
 const (
 	cardWords  = 4
-	cardBytes  = 6       // that hold their 44 bits
-	cardRounds = 1 << 14 // some 10 ms; for whoever looks for keys with the same words, 2^58 hashes
+	cardBytes  = 6       // enough for four words of 11 bits
+	cardRounds = 1 << 14 // about 10 ms; finding keys with the same words takes 2^58 hashes
 )
 
-// CardWords returns the four words of a join or recovery card, with spaces between:
-// who shows it and who sees it compare them by voice. They come from the two keys
-// alone, for these are what the co-op would take; the rest of a card is for reading.
-// It takes some 10 ms, so that another card with these words costs more than it brings.
+// CardWords returns the verification code of a join or recovery request: four
+// words separated by spaces, which the applicant and the approving member
+// compare by voice. The code depends only on the two keys, because they are what
+// the co-op would authorize. The rest of a request is informational.
+//
+// It deliberately takes about 10 ms, to make forging a request with the same
+// code too expensive.
 func CardWords(root, device record.Key) string {
 	keys := string(root[:]) + string(device[:])
 	bits, err := pbkdf2.Key(sha512.New, keys, []byte(record.DomainWords), cardRounds, cardBytes)
 	if err != nil {
-		panic(err) // only for parameters other than these
+		panic(err) // unreachable with these parameters
 	}
 	return strings.Join(spell(bits, cardWords), " ")
 }
 
-// ParseCardWords reads the words of a card as somebody typed them: in capitals or not,
-// with hyphens or anything else that is no letter between them. It reports whether
-// they are such words.
+// ParseCardWords normalizes a verification code that a user typed, and reports
+// whether it is one. It ignores case and treats any non-letter as a separator.
 func ParseCardWords(typed string) (spelt string, ok bool) {
 	all, list := typedWords(typed), words()
 	for _, w := range all {

@@ -11,17 +11,18 @@ import (
 	"coop/node/files"
 )
 
-// sumLine begins the last line of a sealed file, which has the SHA-256 of all
-// before it.
+// checksumPrefix starts the last line of a checksummed file. The rest of that
+// line is the SHA-256 hash, in hexadecimal, of everything before the line.
 const sumLine = "sha256 "
 
-// seal adds the checksum to what a file shall hold.
+// appendChecksum appends the checksum line to b.
 func seal(b []byte) []byte {
 	sum := sha256.Sum256(b)
 	return append(b, sumLine+hex.EncodeToString(sum[:])+"\n"...)
 }
 
-// unseal returns what a sealed file holds.
+// verifyChecksum checks the checksum line of b and returns the contents before
+// it.
 func unseal(b []byte) ([]byte, error) {
 	at := bytes.LastIndex(b, []byte(sumLine))
 	if at < 0 {
@@ -33,8 +34,9 @@ func unseal(b []byte) ([]byte, error) {
 	return b[:at], nil
 }
 
-// replace writes a sealed file anew. The new one grows up in the home: the system's
-// folder for temporary files is no place for secrets.
+// replaceFile atomically and durably writes b and its checksum to the named
+// file. The temporary file is in the data directory, because the system's
+// temporary directory is no place for secrets.
 func (h *Home) replace(name string, b []byte) error {
 	err := files.Replace(h.path(name), 0o600, func(to io.Writer) error {
 		_, err := to.Write(seal(b))

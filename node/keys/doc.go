@@ -1,21 +1,27 @@
-// Package keys keeps what of a co-op must stay on this computer: the device's
-// key, the transport key, the network secret, and the 24 words of the root key
-// for as long as the person leaves them here.
+// Package keys manages a data directory ([Home]) and the secrets in it: the
+// device key, the transport key, the co-op's network secret, and the recovery
+// phrase for as long as the user leaves it there.
 //
-// A home is one folder of one co-op:
+// A data directory belongs to one device in one co-op. It contains:
 //
-//	lock      held while a program has the home open; names its process
-//	secrets   0600: everything Secrets has, written as a whole and synced; see wrapping
-//	marker    the last record this device signed, outside the store
-//	peers     addresses of peers, to find them again, each with the device that was there
-//	addresses where the co-op's nodes say that they are, as they signed it
-//	store/    the records, see package store
-//	photos/   of listings, see package album
-//	window    on which port the window is, and the key of the browsers that were let in
-//	node.sock the node's local interface, while it runs
-//	restoring is there while a backup is put back, see Refill
+//	format     the version of these files; see CheckFormat
+//	lock       locked while a process has the directory open; holds its ID
+//	secrets    the Secrets, mode 0600, optionally encrypted, replaced atomically
+//	marker     the last record that this device signed; see Marker
+//	peers      addresses at which devices were last seen
+//	addresses  address lists that the co-op's nodes have signed
+//	window     the web UI's port, and the key of its browser sessions
+//	store/     the records; see package store
+//	photos/    the photos of listings; see package album
+//	past/      imported histories; see package past
+//	node.sock  the node's local API, while it runs
+//	restoring  present while a backup is being restored; see Home.Refill
 //
-// With what stands beside store/, a store that is lost is filled again by the other
-// members' nodes. Each of these files has a checksum. A home is its user's alone:
-// see closeFolder. What the marker says is also kept outside the home, see witness.
+// The files outside store/ are enough to refill a lost store from other members'
+// nodes. The secrets, marker, peers, addresses and window files have checksums.
+// A copy of the marker is kept outside the directory, to detect a rollback of
+// the whole disk.
+//
+// Only its owner may have access to a data directory. [Open] tightens the
+// permissions and rejects links and files of other users.
 package keys

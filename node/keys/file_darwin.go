@@ -6,7 +6,7 @@ import (
 	"syscall"
 )
 
-// fileOf names a file by its inode.
+// fileIdentity identifies a file by its inode.
 func fileOf(f *os.File) (name []byte) {
 	if info, err := f.Stat(); err == nil {
 		if stat, ok := info.Sys().(*syscall.Stat_t); ok {

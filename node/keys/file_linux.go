@@ -7,8 +7,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// fileOf names a file by its inode and by when that was made: a file that is put
-// back where another was removed often gets the same inode again.
+// fileIdentity identifies a file by its inode and creation time. The inode alone
+// is not enough, because a restored file often reuses that of the deleted one.
 func fileOf(f *os.File) (name []byte) {
 	var s unix.Statx_t
 	if unix.Statx(int(f.Fd()), "", unix.AT_EMPTY_PATH, unix.STATX_INO|unix.STATX_BTIME, &s) == nil {

@@ -7,7 +7,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// fileOf names a file by its volume and its number there.
+// fileIdentity identifies a file by its volume and file index.
 func fileOf(f *os.File) (name []byte) {
 	var info windows.ByHandleFileInformation
 	if windows.GetFileInformationByHandle(windows.Handle(f.Fd()), &info) == nil {

@@ -17,34 +17,39 @@ import (
 	"coop/sync/bundle"
 )
 
-// What guards the secrets of a home against whoever has its disk. Records and photos are guarded by none of them.
+// Guards protect the secrets from someone who has the disk. None of them
+// protects records or photos.
 const (
 	GuardNone       = "none"
-	GuardKeyring    = "keyring"    // of the system: it opens when its user logs in
-	GuardPassphrase = "passphrase" // see also Latch
+	GuardKeyring    = "keyring"    // the system keyring, which unlocks when the user logs in
+	GuardPassphrase = "passphrase" // a passphrase; see also Latch
 )
 
-// The codes of why guarded secrets do not open.
+// Reason codes for protected secrets that cannot be decrypted.
 const (
-	Locked          = "keys/locked" // they want their passphrase
-	OtherPassphrase = "keys/other-passphrase"
-	NoKeyring       = "keys/no-keyring" // why
+	Locked          = "keys/locked"           // the passphrase is required
+	OtherPassphrase = "keys/other-passphrase" // the passphrase is wrong
+	NoKeyring       = "keys/no-keyring"       // the keyring did not return the key; the argument says why
 )
 
-// passphraseLeast is in characters. A guess costs about a second and 256 MiB (scrypt, N = 2^18).
+// minPassphraseChars is the minimum length of a passphrase. Each guess costs
+// about a second and 256 MiB (scrypt, N = 2^18).
 const passphraseLeast = 10
 
 const keyringService = "coop"
 
-// wrapping is how secrets lie on the disk: encrypted by AES-256-GCM with a random key, which the guard keeps. So they
-// can change without anybody being asked. The zero value leaves them plain.
+// A wrapping is the envelope in which secrets are stored. They are encrypted
+// with AES-256-GCM under a random key, and the guard protects only that key. The
+// secrets can therefore change without prompting the user. The zero value stores
+// them in plain text.
 type wrapping struct {
 	Guard   string `json:"guard"`
-	Kept    []byte `json:"key"` // the key as a file of age, or the name under which the keyring has it
+	Kept    []byte `json:"key"` // the key as an age file, or its name in the keyring
 	Wrapped []byte `json:"secrets"`
 	key     Secret
 }
 
+// newWrapping generates a key and places it under the given guard.
 func newWrapping(guard, passphrase string) (w wrapping, err error) {
 	w.Guard = guard
 	rand.Read(w.key[:]) // never fails
@@ -52,7 +57,8 @@ func newWrapping(guard, passphrase string) (w wrapping, err error) {
 	case GuardNone:
 		return wrapping{}, nil
 	case GuardKeyring:
-		// No entry is ever replaced or deleted: a copy of this home may be the one that goes on.
+		// Entries are never replaced or deleted, because a copy of this
+		// directory may still need the old one.
 		w.Kept = []byte(rand.Text())
 		key, _ := w.key.MarshalText()
 		if err := keyring.Set(keyringService, string(w.Kept), string(key)); err != nil {
@@ -66,6 +72,7 @@ func newWrapping(guard, passphrase string) (w wrapping, err error) {
 	return w, reason.New("request/field", "guard")
 }
 
+// sealKey encrypts key with a passphrase, as an age file.
 func sealKey(key Secret, passphrase string) ([]byte, error) {
 	if utf8.RuneCountInString(passphrase) < passphraseLeast {
 		return nil, reason.New("keys/short-passphrase", passphraseLeast)
@@ -73,13 +80,13 @@ func sealKey(key Secret, passphrase string) ([]byte, error) {
 	var b bytes.Buffer
 	to, err := bundle.SealWith(&b, passphrase)
 	if err == nil {
-		_, _ = to.Write(key[:]) // Close tells
+		_, _ = to.Write(key[:]) // Close reports any error
 		err = to.Close()
 	}
 	return b.Bytes(), err
 }
 
-// fetchKey asks the guard for the key.
+// fetchKey obtains the key from the guard.
 func (w wrapping) fetchKey(passphrase string) (key Secret, err error) {
 	switch {
 	case w.Guard == GuardKeyring:
@@ -96,18 +103,19 @@ func (w wrapping) fetchKey(passphrase string) (key Secret, err error) {
 	}
 	from, err := bundle.Open(bytes.NewReader(w.Kept), text.NFC(passphrase))
 	if err != nil {
-		return key, reason.New(OtherPassphrase) // the file has a checksum, so it is not that
+		return key, reason.New(OtherPassphrase) // the file's checksum rules out corruption
 	}
 	_, err = io.ReadFull(from, key[:])
 	return key, err
 }
 
 func (w wrapping) cipher() cipher.AEAD {
-	block, _ := aes.NewCipher(w.key[:])            // its size is right
-	aead, _ := cipher.NewGCMWithRandomNonce(block) // and it is AES
+	block, _ := aes.NewCipher(w.key[:])            // the key size is valid
+	aead, _ := cipher.NewGCMWithRandomNonce(block) // cannot fail for AES
 	return aead
 }
 
+// wrap encrypts plain and returns the envelope as JSON.
 func (w wrapping) wrap(plain []byte) ([]byte, error) {
 	if w.Guard == "" {
 		return plain, nil
@@ -116,7 +124,7 @@ func (w wrapping) wrap(plain []byte) ([]byte, error) {
 	return json.MarshalIndent(w, "", "\t")
 }
 
-// unwrap reads what wrap wrote.
+// unwrap reverses [wrapping.wrap].
 func unwrap(b []byte, passphrase string) (w wrapping, plain []byte, err error) {
 	if err := json.Unmarshal(b, &w); err != nil || w.Guard == "" {
 		return wrapping{}, b, err
@@ -128,12 +136,13 @@ func unwrap(b []byte, passphrase string) (w wrapping, plain []byte, err error) {
 	return w, plain, err
 }
 
-// guarded reports whether an error says that a guard did not give the secrets.
+// isGuardError reports whether err means that the guard did not release the key.
 func guarded(err error) bool {
 	return reason.Is(err, Locked) || reason.Is(err, OtherPassphrase) || reason.Is(err, NoKeyring)
 }
 
-// GuardLike has the secrets that an empty home will get guarded like those of another, whose words they have.
+// GuardLike makes an empty directory protect its future secrets in the same way
+// as other. Use it when they will share a recovery phrase.
 func (h *Home) GuardLike(other *Home) {
 	w := other.wrapped()
 	h.mu.Lock()
@@ -143,9 +152,10 @@ func (h *Home) GuardLike(other *Home) {
 	}
 }
 
-// WantsPassphrase reports whether the home in dir does, also while another program has it open.
+// WantsPassphrase reports whether the data directory dir is protected by a
+// passphrase. It works while another process has the directory open.
 func WantsPassphrase(dir string) bool {
-	b, _ := readOwn(filepath.Join(dir, secretsFile)) // what cannot be read wants none
+	b, _ := readOwn(filepath.Join(dir, secretsFile)) // an unreadable file yields false
 	var w wrapping
 	return json.NewDecoder(bytes.NewReader(b)).Decode(&w) == nil && w.Guard == GuardPassphrase
 }

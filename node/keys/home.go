@@ -14,17 +14,18 @@ import (
 	"coop/node/files"
 )
 
-// What can be wrong with a home: codes of reasons. Each has the folder or the file first.
+// Reason codes for a data directory that cannot be used. The first argument is
+// the directory or file. See also [OldFormat].
 const (
-	InUse     = "home/in-use"     // by which process
-	HasCoop   = "home/has-coop"   // it is no home for another co-op
-	Foreign   = "home/foreign"    // why: something in it may be somebody else's doing
-	Exposed   = "secrets/exposed" // the mode of the file
-	Damaged   = "secrets/damaged" // why
-	NoSecrets = "secrets/missing"
+	InUse     = "home/in-use"     // another process has it open; the second argument says which
+	HasCoop   = "home/has-coop"   // it already belongs to a co-op
+	Foreign   = "home/foreign"    // another user may have placed a file in it; the second argument says why
+	Exposed   = "secrets/exposed" // other users can access the secrets; the second argument is the mode
+	Damaged   = "secrets/damaged" // the secrets are corrupt; the second argument says how
+	NoSecrets = "secrets/missing" // the secrets have been lost
 
-	Unfinished   = "home/restoring"        // a backup was being put back into it
-	OtherVersion = "secrets/other-version" // the file is whole, and has what this program does not know
+	Unfinished   = "home/restoring"        // restoring a backup was interrupted
+	OtherVersion = "secrets/other-version" // a later version of the program wrote it
 )
 
 const (
@@ -39,34 +40,39 @@ const (
 	pastFolder   = "past"
 )
 
-// Home is an open home. One program has it open at a time. Any goroutine may read
-// and change the secrets; one alone marks and remembers peers.
+// A Home is an open data directory. Only one process can have it open at a time.
+// Its secrets may be read and changed concurrently, but the marker and the peer
+// addresses must be used from a single goroutine.
 type Home struct {
 	dir  string
 	lock *flock.Flock
 
-	changing sync.Mutex // held from reading the secrets to writing them
+	changing sync.Mutex // serializes read-modify-write cycles of the secrets
 
 	mu       sync.RWMutex
 	secrets  Secrets         // guarded by mu
-	device   *record.Private // of the secrets; guarded by mu
-	wrapping wrapping        // likewise
-	empty    bool            // likewise
+	device   *record.Private // derived from secrets; guarded by mu
+	wrapping wrapping        // guarded by mu
+	empty    bool            // guarded by mu
 
-	marker  *os.File // nil until it is needed
-	place   [32]byte // of the open marker
-	marked  *Marker  // what is in it, nil if unknown
-	witness *witness // nil until it is needed
+	marker  *os.File // the marker file, opened on first use
+	place   [32]byte // the identity of the open marker file; see placeOf
+	marked  *Marker  // the marker's contents, or nil if not read yet
+	witness *witness // opened on first use
 
-	removed atomic.Bool // see RemoveOnClose
+	removed atomic.Bool // set by RemoveOnClose
 }
 
-// Open opens the home in dir, which it makes if it is not there. Errors are InUse while
-// another program has it open, Foreign, Exposed, Damaged and NoSecrets, among others. An
-// empty home is no error: see Empty.
+// Open opens and locks the data directory dir, creating it if necessary. A
+// directory without a co-op is not an error; see [Home.Empty].
+//
+// The reason codes of its errors include [InUse], [Foreign], [Exposed],
+// [Damaged], [NoSecrets], [OldFormat] and [OtherVersion]. A directory in another
+// format is left untouched.
 func Open(dir string) (*Home, error) { return OpenWith(dir, "") }
 
-// OpenWith is Open with a passphrase, should the home want one: see Locked for more errors.
+// OpenWith is like [Open], but decrypts the secrets with passphrase if they need
+// one. Further reason codes are [Locked], [OtherPassphrase] and [NoKeyring].
 func OpenWith(dir, passphrase string) (*Home, error) {
 	if err := CheckFormat(dir); err != nil {
 		return nil, err
@@ -95,7 +101,8 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 	return h, nil
 }
 
-// Close lets other programs open the home, unless it was to be removed.
+// Close releases the directory's lock. After [Home.RemoveOnClose] it deletes the
+// directory first.
 func (h *Home) Close() error {
 	var err error
 	if h.marker != nil {
@@ -110,33 +117,35 @@ func (h *Home) Close() error {
 
 func (h *Home) path(name string) string { return filepath.Join(h.dir, name) }
 
-// Dir is the folder of the home.
+// Dir returns the path of the data directory.
 func (h *Home) Dir() string { return h.dir }
 
-// StoreDir is where the home's store is.
+// StoreDir returns the directory of the record store.
 func (h *Home) StoreDir() string { return h.path(storeFolder) }
 
-// PhotosDir is where the home's photos are.
+// PhotosDir returns the directory of the photos.
 func (h *Home) PhotosDir() string { return h.path(photosFolder) }
 
-// PastDir is where the histories of other co-ops are.
+// PastDir returns the directory of the imported histories of other co-ops.
 func (h *Home) PastDir() string { return h.path(pastFolder) }
 
-// Socket is where a node of the home in dir listens.
+// Socket returns the path of the socket on which the node of the data directory
+// dir listens.
 func Socket(dir string) string { return filepath.Join(dir, socketFile) }
 
-// Empty reports whether the home has no co-op yet.
+// Empty reports whether the directory does not belong to a co-op yet.
 func (h *Home) Empty() bool {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.empty
 }
 
-// Taken says that the home has a co-op, where an empty one is needed.
+// Taken returns the [HasCoop] error, for callers that need an empty directory.
 func (h *Home) Taken() error { return reason.New(HasCoop, h.dir) }
 
-// Create fills an empty home. The error is Taken where it has a co-op; after any other
-// the home is empty again.
+// Create stores the first secrets of an empty directory. It returns [HasCoop] if
+// the directory is not empty. After any other error the directory is still
+// empty.
 func (h *Home) Create(s Secrets) error {
 	if !h.Empty() {
 		return h.Taken()
@@ -153,8 +162,8 @@ func (h *Home) Create(s Secrets) error {
 	return nil
 }
 
-// Renew changes what a home keeps to itself to that of another device, which has
-// signed nothing yet.
+// Renew turns the directory into that of a new device: it applies change, which
+// must replace the device key, and resets the marker.
 func (h *Home) Renew(change func(*Secrets)) error {
 	if err := h.change(change); err != nil {
 		return err
@@ -167,8 +176,8 @@ func (h *Home) Renew(change func(*Secrets)) error {
 	return h.Mark(0, record.ID{})
 }
 
-// Discard empties a home again whose co-op came to nothing: nobody was told of
-// these keys.
+// Discard undoes [Home.Create] after founding or joining has failed. It is safe
+// only if nobody else has learned of the keys.
 func (h *Home) Discard() error {
 	if err := h.Unmark(); err != nil {
 		return err

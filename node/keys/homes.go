@@ -8,20 +8,21 @@ import (
 	"path/filepath"
 )
 
-// Homes is the folder in which a user has homes beside each other: of several people, or of one person in
-// several co-ops.
+// Homes is a directory that holds several data directories, for several people
+// or for one person in several co-ops.
 type Homes string
 
-// Neighbour is one of them, as far as it can be known while another program has it open.
+// A Neighbour describes a data directory in [Homes], using only what can be read
+// while another process has it open.
 type Neighbour struct {
 	Dir    string
-	Empty  bool   // it has no co-op yet
-	Window Window // "" as its names: its window was never opened
+	Empty  bool   // whether it has no co-op yet
+	Window Window // its names are empty if its web UI was never opened
 }
 
-// All returns the homes in the folder, sorted by its names for them. Nothing in them is changed.
+// All returns the data directories in f, sorted by name. It changes nothing.
 func (f Homes) All() (all []Neighbour) {
-	entries, _ := os.ReadDir(string(f)) // who has no such folder has no homes in it
+	entries, _ := os.ReadDir(string(f)) // a missing directory has no entries
 	for _, e := range entries {
 		dir := filepath.Join(string(f), e.Name())
 		if _, err := os.Lstat(filepath.Join(dir, lockFile)); err != nil {
@@ -32,19 +33,21 @@ func (f Homes) All() (all []Neighbour) {
 	return all
 }
 
-// Taken reports whether the home in dir has a co-op. No guard is asked.
+// Taken reports whether the data directory dir belongs to a co-op. It needs no
+// passphrase.
 func Taken(dir string) bool {
 	_, err := os.Lstat(filepath.Join(dir, secretsFile))
 	if err != nil {
-		_, err = os.Lstat(filepath.Join(dir, markerFile)) // its secrets are lost
+		_, err = os.Lstat(filepath.Join(dir, markerFile)) // the secrets may have been lost
 	}
 	return err == nil
 }
 
-// First is the name of the first home in its folder.
+// First is the name of the first data directory in [Homes].
 const First = "default"
 
-// Free returns the folder of a home without a co-op: one that is there already, or one that Open would make.
+// Free returns the path of a data directory without a co-op: an existing one, or
+// a new path for [Open] to create.
 func (f Homes) Free() string {
 	for _, n := range f.All() {
 		if n.Empty {

@@ -8,33 +8,37 @@ import (
 	"coop/crdt/reason"
 )
 
-// LockAfter is how long a latch stays open after its person last signed something.
+// LockAfter is how long a [Latch] stays unlocked after the user last signed
+// something.
 const LockAfter = 15 * time.Minute
 
-// Latch keeps whoever sits down at a running node from signing as its person, where the home has a passphrase. The keys
-// stay in the memory of the process, for it goes on signing what the minutes need: a latch stops no program that can
-// read that memory. Any goroutine may use it.
+// A Latch keeps someone at an unattended computer from signing as the user, if
+// the secrets have a passphrase. The keys stay in memory, because the node still
+// has to sign automatic records, so a Latch does not stop a program that can
+// read the process's memory. It is safe for concurrent use.
 type Latch struct {
 	home *Home
 	now  func() time.Time
 
-	guessing sync.Mutex // one passphrase is tried at a time
+	guessing sync.Mutex // allows one passphrase attempt at a time
 
 	mu   sync.Mutex
-	used time.Time // zero: it is locked; guarded by mu
+	used time.Time // time of the last use, or zero if locked; guarded by mu
 }
 
-// NewLatch returns the latch of a home that was just opened.
+// NewLatch returns an unlocked latch for a directory that was just opened.
 func NewLatch(home *Home, now func() time.Time) *Latch {
-	// By the wall clock: the monotonic one stands still while a laptop sleeps.
+	// Use the wall clock, because the monotonic clock stops while a laptop
+	// sleeps.
 	wall := func() time.Time { return now().Round(0) }
 	return &Latch{home: home, now: wall, used: wall()}
 }
 
-// Guard returns what guards the secrets.
+// Guard returns [GuardNone], [GuardKeyring] or [GuardPassphrase].
 func (l *Latch) Guard() string { return cmp.Or(l.home.wrapped().Guard, GuardNone) }
 
-// Locked reports whether the passphrase is wanted. Once it is, no clock that is set back opens the latch again.
+// Locked reports whether the passphrase is required. Setting the clock back does
+// not unlock the latch.
 func (l *Latch) Locked() bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -48,7 +52,8 @@ func (l *Latch) locked() bool {
 	return l.used.IsZero() && l.Guard() == GuardPassphrase
 }
 
-// Pass is asked before anything is done in the person's name. The error is Locked.
+// Pass must be called before acting in the user's name. It returns [Locked] if
+// the latch is locked, and otherwise restarts the idle timer.
 func (l *Latch) Pass() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -65,7 +70,7 @@ func (l *Latch) set(used time.Time) {
 	l.used = used
 }
 
-// Lock locks at once.
+// Lock locks the latch immediately. It fails if there is no passphrase.
 func (l *Latch) Lock() error {
 	if l.Guard() != GuardPassphrase {
 		return reason.New("keys/no-passphrase")
@@ -74,7 +79,8 @@ func (l *Latch) Lock() error {
 	return nil
 }
 
-// Unlock takes about a second. The error is OtherPassphrase, also where the latch is open.
+// Unlock checks passphrase, which takes about a second, and unlocks the latch. A
+// wrong one yields [OtherPassphrase] even if the latch is not locked.
 func (l *Latch) Unlock(passphrase string) error {
 	l.guessing.Lock()
 	defer l.guessing.Unlock()
@@ -87,7 +93,8 @@ func (l *Latch) Unlock(passphrase string) error {
 	return nil
 }
 
-// Protect gives the secrets another guard. A passphrase that they had must be said, also while the latch is open.
+// Protect re-encrypts the secrets under a new guard. If they have a passphrase,
+// before must be that passphrase, even while the latch is unlocked.
 func (l *Latch) Protect(guard, passphrase, before string) error {
 	if err := l.Unlock(before); err != nil {
 		return err
@@ -101,7 +108,8 @@ func (l *Latch) Protect(guard, passphrase, before string) error {
 	return l.home.write(l.home.Secrets(), w)
 }
 
-// Words returns the 24 words of the root key, for their person alone.
+// Words returns the recovery phrase, which must be shown only to the user. It
+// fails while the latch is locked.
 func (l *Latch) Words() (Phrase, error) {
 	words := l.home.Secrets().Words
 	if words == "" {

@@ -12,9 +12,9 @@ import (
 	"coop/node/files"
 )
 
-// sayWho tells whoever does not get the lock who holds it; nothing depends on it.
-// What stands there is written over, not cut off first: who reads meanwhile finds a
-// number.
+// writePID records this process in the lock file, only for the error message of
+// other processes. It overwrites the file without truncating it, so that a
+// concurrent reader always finds a number.
 func (h *Home) sayWho() {
 	if f, err := openOwn(h.path(lockFile), os.O_WRONLY); err == nil {
 		_, _ = f.WriteAt(fmt.Appendf(nil, "%-10d\n", os.Getpid()), 0)
@@ -22,6 +22,7 @@ func (h *Home) sayWho() {
 	}
 }
 
+// inUseError returns the [InUse] error, with the process that holds the lock.
 func (h *Home) lockedBy() error {
 	by := reason.New("process/unknown")
 	if pid, err := readOwn(h.path(lockFile)); err == nil && len(bytes.TrimSpace(pid)) > 0 {
@@ -30,7 +31,8 @@ func (h *Home) lockedBy() error {
 	return reason.New(InUse, h.dir, by)
 }
 
-// Busy reports whether a program has the home in dir open. No guard is asked, and nothing is made.
+// Busy reports whether a process has the data directory dir open. It needs no
+// passphrase and creates nothing.
 func Busy(dir string) bool {
 	lock := flock.New(filepath.Join(dir, lockFile), flock.SetFlag(os.O_RDONLY|files.NoFollow))
 	defer lock.Close()

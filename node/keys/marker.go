@@ -11,26 +11,27 @@ import (
 	"coop/node/files"
 )
 
-// Marker is the last record this device signed (Seq 0: none yet), and where: the
-// machine and the file it was noted in. A copy of a home has another file, and so does one put
-// back from a backup.
+// A Marker records the last record that this device signed; Seq is 0 if there is
+// none. It also identifies the machine and the file in which it was written,
+// which differ for a copied or restored data directory.
 type Marker struct {
 	Seq   uint64
 	ID    record.ID
 	place [32]byte
 }
 
-// Verdict is what the marker says about the store.
+// A Verdict is the result of [Home.CheckMarker].
 type Verdict uint8
 
 const (
-	MarkerOK     Verdict = iota
-	MarkerBehind         // the store lacks the last record: it was put back from a backup, or the whole disk was
-	// this machine was started anew since the last mark: had its disk been put back, nothing here
-	// would tell
+	MarkerOK     Verdict = iota // the store holds everything that the device signed
+	MarkerBehind                // the store, or the whole disk, was rolled back
+	// MarkerUnasked means that the machine has rebooted since the last mark, so
+	// a rollback of the whole disk would leave no local evidence.
 	MarkerUnasked
-	// this home was copied or put back, or is on another machine, or another one of this device was
-	// used here, or its marker is lost: the original may sign more
+	// MarkerMoved means that the directory was copied, restored or moved to
+	// another machine, that another copy was used on this machine, or that the
+	// marker is lost. The original may go on signing.
 	MarkerMoved
 )
 
@@ -53,9 +54,10 @@ func decodeMarker(b []byte) (Marker, bool) {
 	return Marker{binary.BigEndian.Uint64(b), record.ID(b[8:40]), [32]byte(b[40:72])}, true
 }
 
-// Mark notes the last record this device signed, or that came back from a peer;
-// an older one than is noted is passed over. It is not synced, but for the first time: after a power
-// cut it may be behind the store, never ahead of what was signed.
+// Mark records the last record of this device, whether signed here or received
+// back from a peer. It ignores a record older than the current marker. Only the
+// first write is synced, so after a power failure the marker may lag behind the
+// store, but it is never ahead of what was signed.
 func (h *Home) Mark(seq uint64, id record.ID) error {
 	f, err := h.openMarker()
 	if err != nil {
@@ -75,8 +77,8 @@ func (h *Home) Mark(seq uint64, id record.ID) error {
 	return errors.Join(err, h.testify(m))
 }
 
-// testify has the witness know the marker. Where there can be none, every start is
-// one that nothing vouches for.
+// updateWitness copies the marker to the witness. On a system without a witness,
+// every start yields [MarkerUnasked].
 func (h *Home) testify(m Marker) error {
 	if w := h.openWitness(); w != nil {
 		return w.write(m)
@@ -91,7 +93,7 @@ func (h *Home) openWitness() *witness {
 	return h.witness
 }
 
-// Marked returns the last marker, false if there is none or it is torn.
+// Marked returns the current marker, or false if it is missing or torn.
 func (h *Home) Marked() (Marker, bool) {
 	if h.marked == nil {
 		b, err := readOwn(h.path(markerFile))
@@ -107,7 +109,8 @@ func (h *Home) Marked() (Marker, bool) {
 	return *h.marked, true
 }
 
-// Unmark forgets the last marker: the next Mark may note an older record.
+// Unmark deletes the marker, so that the next [Home.Mark] can record an older
+// record.
 func (h *Home) Unmark() error {
 	if h.marker != nil {
 		h.marker.Close()
@@ -119,14 +122,16 @@ func (h *Home) Unmark() error {
 	return nil
 }
 
-// CheckMarker compares the marker and the witness with the store, which holds the
-// records for which holds says so. After any verdict but MarkerOK nothing may be
-// signed before peers had nothing newer to tell, and after MarkerMoved, whatever they
-// tell, before the person insists; then Mark. Last is the seq of the last record that
-// this home knows it signed.
+// CheckMarker compares the marker and the witness with the store, whose contents
+// holds reports. It also returns the highest sequence number that the device is
+// known to have signed.
+//
+// After any verdict but [MarkerOK], the device must not sign until peers have
+// confirmed that they hold nothing newer. After [MarkerMoved] it needs the
+// user's confirmation, whatever peers say. The caller then calls [Home.Mark].
 func (h *Home) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) {
 	if h.Empty() {
-		return MarkerOK, 0 // nothing was signed here yet
+		return MarkerOK, 0 // nothing has been signed yet
 	}
 	m, ok := h.Marked()
 	seen, witnessed := h.openWitness().read()
@@ -141,12 +146,13 @@ func (h *Home) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) 
 	return MarkerOK, m.Seq
 }
 
-// placeNow names where the marker is now; zeros if that cannot be known.
+// currentPlace returns [placeOf] the marker file, or zero if it cannot be
+// opened.
 func (h *Home) placeNow() [32]byte {
 	if h.marker != nil {
 		return h.place
 	}
-	f, err := openOwn(h.path(markerFile), os.O_RDONLY) // also on a disk that cannot be written
+	f, err := openOwn(h.path(markerFile), os.O_RDONLY) // works on a read-only disk too
 	if err != nil {
 		return [32]byte{}
 	}
@@ -166,8 +172,8 @@ func (h *Home) openMarker() (*os.File, error) {
 	return f, nil
 }
 
-// placeOf names this machine and a file, as far as they can be named: the
-// machine by its id (Linux), the file as fileOf does. The hash tells neither.
+// placeOf hashes the identity of this machine (its machine ID, on Linux) and of
+// f (see [fileIdentity]). The hash reveals neither.
 func placeOf(f *os.File) [32]byte {
 	id, _ := os.ReadFile("/etc/machine-id")
 	return sha256.Sum256(append(append([]byte("coop/machine "), id...), fileOf(f)...))

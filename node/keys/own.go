@@ -12,11 +12,11 @@ import (
 	"coop/node/files"
 )
 
-// close keeps everybody else out of the folder, and then looks at all that is in
-// it: who could write there before may have put links there, to have files of this
-// user overwritten, or files of their own. Afterwards nobody else can.
+// secureDir restricts dir to its owner and then checks everything in it. Anyone
+// who had write access before could have planted their own files, or links that
+// make this user overwrite other files. After the restriction nobody else can.
 func closeFolder(dir string) error {
-	info, err := os.Stat(dir) // the folder itself may be reached by a link: whoever typed it meant that
+	info, err := os.Stat(dir) // dir itself may be a link, since the user chose the path
 	if err != nil {
 		return err
 	}
@@ -35,7 +35,7 @@ func closeFolder(dir string) error {
 		}
 		info, err := d.Info()
 		if errors.Is(err, fs.ErrNotExist) {
-			return nil // of a program that has the home open
+			return nil // removed by a process that has the directory open
 		}
 		if err == nil {
 			err = checkOwn(filepath.Clean(path), info)
@@ -44,7 +44,7 @@ func closeFolder(dir string) error {
 	})
 }
 
-// checkOwn says why a thing in a home may be somebody else's doing, or nil.
+// checkOwn returns a [Foreign] error if another user may have planted the file.
 func checkOwn(path string, info fs.FileInfo) error {
 	var why *reason.Reason
 	owner, known := files.Owner(info)
@@ -53,7 +53,7 @@ func checkOwn(path string, info fs.FileInfo) error {
 		why = reason.New("file/link")
 	case kind&^(fs.ModeDir|fs.ModeSocket) != 0:
 		why = reason.New("file/odd")
-	case known && owner != os.Geteuid() && owner != 0: // root needs no tricks
+	case known && owner != os.Geteuid() && owner != 0: // root has full access anyway
 		why = reason.New("file/of-another", owner)
 	case kind == 0 && files.Links(info) > 1:
 		why = reason.New("file/two-names")
@@ -63,7 +63,7 @@ func checkOwn(path string, info fs.FileInfo) error {
 	return reason.New(Foreign, path, why)
 }
 
-// modeText writes who may use a file as chmod takes it.
+// modeText formats mode in octal, as chmod takes it.
 func modeText(mode fs.FileMode) string { return fmt.Sprintf("%04o", mode) }
 
 func unread(path string, err error) error { return known(err, reason.New("file/unread", path, err)) }
@@ -72,7 +72,7 @@ func unwritten(path string, err error) error {
 	return known(err, reason.New("file/unwritten", path, err))
 }
 
-// known returns the reason that an error of a file is, or else what the system could not do.
+// reasonOr returns the reason in err's chain, or failed if there is none.
 func known(err error, failed *reason.Reason) error {
 	if why := (*reason.Reason)(nil); errors.As(err, &why) {
 		return why
@@ -80,8 +80,8 @@ func known(err error, failed *reason.Reason) error {
 	return failed
 }
 
-// openOwn opens a file of a home without following a link, and without waiting for
-// the other end should it be no file.
+// openOwn opens a file in a data directory and applies [checkOwn]. It does not
+// follow links, and does not block on a named pipe.
 func openOwn(path string, flags int) (*os.File, error) {
 	f, err := os.OpenFile(path, flags|files.NoFollow, 0o600)
 	if err != nil {
@@ -98,6 +98,7 @@ func openOwn(path string, flags int) (*os.File, error) {
 	return f, nil
 }
 
+// readOwn reads a whole file through [openOwn].
 func readOwn(path string) ([]byte, error) {
 	f, err := openOwn(path, os.O_RDONLY)
 	if err != nil {

@@ -11,18 +11,18 @@ import (
 
 const (
 	maxPeerAddrs = 1024 // a few for each device of a large co-op
-	maxAddrLen   = 256  // bytes; real ones have less than 150
+	maxAddrLen   = 256  // in bytes; real addresses are shorter than 150
 )
 
-// Met is where a device was met.
+// Met is an address at which a device was seen.
 type Met struct {
 	_      struct{} `cbor:",toarray"`
 	Addr   string
 	Device record.Key
 }
 
-// Peers returns what RememberPeer kept, the newest last; nothing if the file is damaged,
-// for wrong addresses only cost time.
+// Peers returns the remembered addresses, the most recent last. It returns nil
+// if the file is damaged, since wrong addresses would only waste time.
 func (h *Home) Peers() (all []Met) {
 	b, err := readOwn(h.path(peersFile))
 	if err == nil {
@@ -49,7 +49,7 @@ func (h *Home) setPeers(all []Met) error {
 	return h.replace(peersFile, []byte(b.String()))
 }
 
-// PeerAddrs returns the remembered addresses of peers, the newest last.
+// PeerAddrs is like [Home.Peers], but returns only the addresses.
 func (h *Home) PeerAddrs() (addrs []string) {
 	for _, m := range h.Peers() {
 		addrs = append(addrs, m.Addr)
@@ -57,8 +57,8 @@ func (h *Home) PeerAddrs() (addrs []string) {
 	return addrs
 }
 
-// RememberPeer remembers at which addresses a device was met. What does not fit any
-// more, the oldest, is forgotten.
+// RememberPeer records the addresses at which device was seen. When the list is
+// full, the oldest entries are dropped.
 func (h *Home) RememberPeer(device record.Key, addrs []string) error {
 	met := make([]Met, len(addrs))
 	for i, a := range addrs {
@@ -67,12 +67,14 @@ func (h *Home) RememberPeer(device record.Key, addrs []string) error {
 	return h.RememberPeers(met)
 }
 
-// RememberPeers is RememberPeer for many devices.
+// RememberPeers is like [Home.RememberPeer] for several devices.
 func (h *Home) RememberPeers(met []Met) error {
 	old := h.Peers()
 	isNew := func(m Met) bool { return !slices.Contains(old[max(0, len(old)-maxPeerAddrs/2):], m) }
 	if !slices.ContainsFunc(met, isNew) {
-		return nil // none is about to be forgotten. Else each pull would write the file anew, in another order
+		// All are known and far from being dropped. Rewriting the file only to
+		// reorder it would cost a write on every pull.
+		return nil
 	}
 	again := map[string]bool{}
 	for _, m := range met {
@@ -91,8 +93,8 @@ func (h *Home) RememberPeers(met []Met) error {
 	return h.setPeers(all)
 }
 
-// ForgetPeers forgets where those devices were met that are out, and returns the
-// addresses.
+// ForgetPeers removes the addresses of the devices for which isOut is true, and
+// returns them.
 func (h *Home) ForgetPeers(isOut func(device record.Key) bool) (gone []string, err error) {
 	left := slices.DeleteFunc(h.Peers(), func(m Met) bool {
 		out := isOut(m.Device)
@@ -107,8 +109,8 @@ func (h *Home) ForgetPeers(isOut func(device record.Key) bool) (gone []string, e
 	return gone, h.setPeers(left)
 }
 
-// Addresses returns what SetAddresses kept; nothing if the file is damaged, for peers
-// bring it again.
+// Addresses returns the lists saved by [Home.SetAddresses]. It returns nil if
+// the file is damaged, since peers will send them again.
 func (h *Home) Addresses() (lists [][]byte) {
 	b, err := readOwn(h.path(addrsFile))
 	if err == nil {
@@ -120,7 +122,8 @@ func (h *Home) Addresses() (lists [][]byte) {
 	return lists
 }
 
-// SetAddresses keeps where nodes say that they are, in place of what was kept.
+// SetAddresses replaces the saved address lists, which nodes sign to announce
+// where they can be reached.
 func (h *Home) SetAddresses(lists [][]byte) error {
 	if slices.EqualFunc(lists, h.Addresses(), bytes.Equal) {
 		return nil

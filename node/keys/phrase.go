@@ -28,31 +28,32 @@ const (
 	phraseWords  = 24
 	wordBits     = 11
 	seedRounds   = 2048
-	seedSalt     = "mnemonic" // BIP-39: followed by a passphrase, of which we have none
+	seedSalt     = "mnemonic" // BIP-39 appends a passphrase, which is empty here
 	rootPurpose  = "coop/1 root 0"
 	entropyBytes = 32
 )
 
 func words() []string { return strings.Fields(wordList) }
 
-// Phrase is the 24 words on paper from which a person's root key comes.
+// A Phrase is a recovery phrase: the 24 words from which a person's root key is
+// derived.
 //
-// They encode 32 random bytes and a checksum as BIP-39 says, and give its seed
-// of 64 bytes (PBKDF2, no passphrase). The root key's secret is the first half
-// of HMAC-SHA512 with that seed as key over "coop/1 root 0"; further root keys
-// of the same words would count on from there.
+// The words encode 32 random bytes and a checksum, and yield a 64-byte seed, as
+// BIP-39 specifies (PBKDF2, no passphrase). The root key's secret is the first
+// half of HMAC-SHA512 of "coop/1 root 0", keyed with that seed. Further root
+// keys for the same phrase would increment the final number.
 type Phrase struct{ words []string }
 
-// NewPhrase makes a phrase nobody can guess.
+// NewPhrase returns a random phrase.
 func NewPhrase() Phrase {
 	entropy := make([]byte, entropyBytes)
 	rand.Read(entropy) // never fails
 	return Phrase{encode(entropy)}
 }
 
-// ParsePhrase reads a phrase as somebody typed it: in capitals or not, with
-// numbers, commas or new lines between the words. The error says which word is
-// wrong where that can be told.
+// ParsePhrase parses a phrase that a user typed. It ignores case, and any
+// numbers, commas or newlines between the words. Where possible, the error names
+// the wrong word.
 func ParsePhrase(typed string) (Phrase, error) {
 	p := Phrase{typedWords(typed)}
 	if len(p.words) != phraseWords {
@@ -64,8 +65,8 @@ func ParsePhrase(typed string) (Phrase, error) {
 	return p, nil
 }
 
-// typedWords returns the words in what somebody typed, whatever is between them. Four letters are enough of a word, as
-// they are on plates of steel: no two words share them.
+// typedWords splits typed into lowercase words and completes four-letter
+// prefixes, which are unique in the list and are what steel backup plates hold.
 func typedWords(typed string) []string {
 	list := words()
 	typedAs := strings.FieldsFunc(strings.ToLower(typed), func(c rune) bool { return c < 'a' || c > 'z' })
@@ -78,11 +79,12 @@ func typedWords(typed string) []string {
 	return typedAs
 }
 
-// String returns the words with spaces between.
+// String returns the words separated by spaces.
 func (p Phrase) String() string { return strings.Join(p.words, " ") }
 
-// Asked returns the numbers of three words, from 1, by which somebody shows that all stand on paper. They are
-// always the same of a phrase: who looks again can write them down then.
+// Asked returns the positions, counted from 1, of three words with which the
+// user shows that they wrote the phrase down. They are fixed for each phrase, so
+// the user can go back, write the words down and try again.
 func (p Phrase) Asked() (numbers []int) {
 	sum := sha256.Sum256([]byte(p.String()))
 	for i := range 3 {
@@ -91,7 +93,8 @@ func (p Phrase) Asked() (numbers []int) {
 	return numbers
 }
 
-// stands says which of the words that are asked for somebody has otherwise.
+// checkAsked verifies the words at the positions of [Phrase.Asked]. The error
+// names the first wrong position.
 func (p Phrase) stands(paper string) error {
 	said := typedWords(paper)
 	for i, n := range p.Asked() {
@@ -102,7 +105,7 @@ func (p Phrase) stands(paper string) error {
 	return nil
 }
 
-// Root returns the root key. It takes a millisecond or so.
+// Root derives the root key, which takes about a millisecond.
 func (p Phrase) Root() *record.Private {
 	mac := hmac.New(sha512.New, seed(p.String(), ""))
 	mac.Write([]byte(rootPurpose))
@@ -112,19 +115,19 @@ func (p Phrase) Root() *record.Private {
 func seed(phrase, passphrase string) []byte {
 	b, err := pbkdf2.Key(sha512.New, phrase, []byte(seedSalt+passphrase), seedRounds, sha512.Size)
 	if err != nil {
-		panic(err) // only for parameters other than these
+		panic(err) // unreachable with these parameters
 	}
 	return b
 }
 
-// encode writes entropy and the first bits of its SHA-256, one for each 32, as
-// words of 11 bits.
+// encode returns the words for entropy, followed by one bit of its SHA-256 hash
+// for every 32 bits of entropy.
 func encode(entropy []byte) []string {
 	sum := sha256.Sum256(entropy)
 	return spell(append(slices.Clone(entropy), sum[0]), len(entropy)*3/4)
 }
 
-// spell writes the first bits as words of 11 bits.
+// spell encodes the leading bits as n words of 11 bits each.
 func spell(bits []byte, n int) []string {
 	list, out := words(), make([]string, n)
 	for i := range out {
@@ -137,7 +140,7 @@ func spell(bits []byte, n int) []string {
 	return out
 }
 
-// decode is the inverse of encode.
+// decode reverses [encode] and verifies the checksum.
 func decode(phrase []string) ([]byte, error) {
 	list, bits := words(), make([]byte, len(phrase)*wordBits/8+1)
 	for i, w := range phrase {
@@ -157,13 +160,12 @@ func decode(phrase []string) ([]byte, error) {
 	return entropy, nil
 }
 
-// nearest returns the word of the list that takes the fewest changes of a
-// letter to become w.
+// nearest returns the word in list with the smallest edit distance to w.
 func nearest(list []string, w string) string {
 	return slices.MinFunc(list, func(a, b string) int { return distance(a, w) - distance(b, w) })
 }
 
-// distance is Levenshtein's.
+// editDistance returns the Levenshtein distance between a and b.
 func distance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 )
 
-// refillFile stands in a home from before the first of a backup is put back until the home has its secrets.
+// refillFile exists from the start of a restore until the secrets are written.
 const refillFile = "restoring"
 
 func refilling(dir string) bool {
@@ -14,12 +14,14 @@ func refilling(dir string) bool {
 	return err == nil
 }
 
-// Refilling reports whether a backup was being put back into this home when something stopped that.
+// Refilling reports whether restoring a backup into this directory was
+// interrupted.
 func (h *Home) Refilling() bool { return h.Empty() && refilling(h.dir) }
 
-// Refill fills an empty home with a backup: fill puts records and photos into it, and returns its secrets. Those come
-// last, so until all is there the home is of no co-op. What an attempt leaves behind that failed is deleted at once,
-// and after a crash by the next.
+// Refill restores a backup into an empty directory. The function fill stores the
+// records and photos and returns the secrets. These are written last, so the
+// directory belongs to no co-op until it is complete. A failed attempt is
+// cleaned up at once, or by the next attempt after a crash.
 func (h *Home) Refill(fill func() (Secrets, error)) error {
 	if !h.Empty() {
 		return h.Taken()
@@ -40,7 +42,7 @@ func (h *Home) Refill(fill func() (Secrets, error)) error {
 	return os.Remove(h.path(refillFile))
 }
 
-// vacate deletes what Refill began.
+// clearRefill deletes the remains of an incomplete [Home.Refill].
 func (h *Home) vacate() error {
 	for _, name := range []string{storeFolder, photosFolder, refillFile} {
 		if err := os.RemoveAll(h.path(name)); err != nil {

@@ -8,16 +8,16 @@ import (
 	"coop/crdt/record"
 )
 
-// Secret is 32 bytes that only this computer knows, or only the co-op. Printing
-// it does not show it.
+// A Secret is a 32-byte key known only to this computer or to the co-op.
 type Secret [32]byte
 
+// String returns a placeholder, which keeps the key out of logs.
 func (s Secret) String() string { return "(secret)" }
 
-// MarshalText writes 64 hexadecimal digits.
+// MarshalText encodes s as 64 hexadecimal digits.
 func (s Secret) MarshalText() ([]byte, error) { return []byte(hex.EncodeToString(s[:])), nil }
 
-// UnmarshalText reads what MarshalText wrote.
+// UnmarshalText decodes the output of [Secret.MarshalText].
 func (s *Secret) UnmarshalText(text []byte) error {
 	b, err := hex.DecodeString(string(text))
 	if err != nil || len(b) != len(s) {
@@ -27,58 +27,62 @@ func (s *Secret) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Secrets is what a home keeps to itself.
+// Secrets is the content of the secrets file. The first release of format 1
+// rejects a file with unknown fields, so adding one locks that release out.
 type Secrets struct {
 	Coop          record.ID      `json:"coop"`
-	Device        Secret         `json:"device"`    // secret bytes of the device's key
-	Transport     Secret         `json:"transport"` // of the transport key
+	Device        Secret         `json:"device"`    // seed of the device key
+	Transport     Secret         `json:"transport"` // seed of the transport key
 	Network       Secret         `json:"network"`   // the co-op's network secret
-	Words         string         `json:"words"`     // of the root key; "": not on this computer
-	Invite        string         `json:"invite"`    // the code this home was made with; "": it needs none
-	Card          []byte         `json:"card"`      // the join card that goes with it
+	Words         string         `json:"words"`     // the recovery phrase, or "" if it is not stored here
+	Invite        string         `json:"invite"`    // the invitation used to join, or "" if none is needed
+	Card          []byte         `json:"card"`      // the signed join request for Invite
 	DeviceInvites []DeviceInvite `json:"device_invites"`
-	Port          int            `json:"port"`            // chosen once, so that firewalls can be told
-	Relay         bool           `json:"relay,omitempty"` // its person has made the node one
+	Port          int            `json:"port"`            // chosen once, so that firewall rules stay valid
+	Relay         bool           `json:"relay,omitempty"` // whether the user has made the node a relay
 	Kept          Kept           `json:"kept"`
 }
 
-// String keeps the words out of logs.
+// String returns a placeholder, which keeps the recovery phrase out of logs.
 func (Secrets) String() string { return "(secrets)" }
 
-// Kept is what a node must still know should its store be lost, or put back from
-// a backup: it is no secret, but is kept like one.
+// Kept is the node state that must survive the loss or rollback of the store. It
+// is not secret, but is stored with the secrets.
 type Kept struct {
-	Joined  bool        `json:"joined"`  // the node is in its co-op
-	Back    bool        `json:"back"`    // its person was in it, is gone, and asks to come back
-	Anchors []record.ID `json:"anchors"` // of the minutes, as they were last known
-	Copied  bool        `json:"copied"`  // another copy of this home has signed
-	Reseat  []byte      `json:"reseat"`  // the terms of the re-seating this node signed, encoded; nil: none
-	// the two records, encoded, that prove that this device forked; nil: there is no such proof
+	Joined  bool        `json:"joined"`  // whether the node has joined its co-op
+	Back    bool        `json:"back"`    // whether the user is a former member who is asking to return
+	Anchors []record.ID `json:"anchors"` // the last known anchors of the minutes (the committed log)
+	Copied  bool        `json:"copied"`  // whether another copy of this directory has signed a record
+	Reseat  []byte      `json:"reseat"`  // the encoded forced change of tellers last signed here, or nil
+	// Fork holds two encoded records that prove that this device equivocated, or
+	// nil.
 	Fork [][]byte `json:"fork"`
 }
 
-// DeviceInvite is a code this node made for another computer of its person.
+// A DeviceInvite is an invitation that this node created for another device of
+// its user.
 type DeviceInvite struct {
 	Key     record.Key `json:"key"`
-	Expires int64      `json:"expires"` // unix milliseconds
+	Expires int64      `json:"expires"` // in Unix milliseconds
 }
 
-// Secrets returns what the home keeps. Its slices must not be changed.
+// Secrets returns the current secrets. The caller must not modify their slices.
 func (h *Home) Secrets() Secrets {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.secrets
 }
 
-// Device returns the device's key, nil in an empty home.
+// Device returns the device key, or nil if the directory is empty.
 func (h *Home) Device() *record.Private {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.device
 }
 
-// ForgetWords takes the root key off this computer. Of who says what stands on paper, the words that Phrase.Asked names
-// must be right; "" asks for none.
+// ForgetWords removes the recovery phrase from this computer. Unless paper is
+// empty, it must contain the words at the positions that [Phrase.Asked] returns,
+// which shows that the user has written the phrase down.
 func (h *Home) ForgetWords(paper string) error {
 	if words := h.Secrets().Words; paper != "" && words != "" {
 		p, err := ParsePhrase(words)
@@ -92,14 +96,14 @@ func (h *Home) ForgetWords(paper string) error {
 	return h.change(func(s *Secrets) { s.Words = "" })
 }
 
-// TakeCode gives the home of a newcomer another code and the card that goes with
-// it. Its keys stay.
+// TakeCode replaces the invitation, network secret and join request of a device
+// that is still joining. Its keys stay the same.
 func (h *Home) TakeCode(invite string, network Secret, card []byte) error {
 	return h.change(func(s *Secrets) { s.Invite, s.Network, s.Card = invite, network, card })
 }
 
-// DropCode forgets the code that this home was made with, of a node that is in and found
-// somebody: who made it may be put out later, and would be called for ever.
+// DropCode forgets the invitation once the node has joined and found a peer.
+// Otherwise the node would keep dialing the inviter, who may be expelled later.
 func (h *Home) DropCode() error {
 	if h.Secrets().Invite == "" {
 		return nil
@@ -107,21 +111,22 @@ func (h *Home) DropCode() error {
 	return h.change(func(s *Secrets) { s.Invite = "" })
 }
 
-// SetPort remembers the port this node listens on.
+// SetPort saves the port on which the node listens.
 func (h *Home) SetPort(port int) error { return h.change(func(s *Secrets) { s.Port = port }) }
 
-// SetRelay keeps whether the node is a relay at each start.
+// SetRelay saves whether the node acts as a relay.
 func (h *Home) SetRelay(on bool) error { return h.change(func(s *Secrets) { s.Relay = on }) }
 
-// Keep changes what the home keeps for the node.
+// Keep applies change to the [Kept] state and saves it.
 func (h *Home) Keep(change func(*Kept)) error {
 	return h.change(func(s *Secrets) { change(&s.Kept) })
 }
 
-// DeviceInvites returns the codes for further computers that were not used.
+// DeviceInvites returns the unused invitations for the user's other devices.
 func (h *Home) DeviceInvites() []DeviceInvite { return h.Secrets().DeviceInvites }
 
-// AddDeviceInvite remembers a code for a further computer.
+// AddDeviceInvite saves an invitation for another device, unless it is already
+// saved.
 func (h *Home) AddDeviceInvite(i DeviceInvite) error {
 	if slices.ContainsFunc(h.DeviceInvites(), func(has DeviceInvite) bool { return has.Key == i.Key }) {
 		return nil
@@ -129,7 +134,7 @@ func (h *Home) AddDeviceInvite(i DeviceInvite) error {
 	return h.change(func(s *Secrets) { s.DeviceInvites = append(slices.Clone(s.DeviceInvites), i) })
 }
 
-// DropDeviceInvite strikes off a code that was used.
+// DropDeviceInvite removes an invitation that has been used.
 func (h *Home) DropDeviceInvite(key record.Key) error {
 	return h.change(func(s *Secrets) {
 		used := func(i DeviceInvite) bool { return i.Key == key }

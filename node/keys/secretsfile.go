@@ -12,6 +12,7 @@ import (
 	"coop/node/files"
 )
 
+// readSecrets loads the secrets file. If it is absent, the directory is empty.
 func (h *Home) read(passphrase string) error {
 	path := h.path(secretsFile)
 	f, err := openOwn(path, os.O_RDONLY)
@@ -43,12 +44,13 @@ func (h *Home) read(passphrase string) error {
 		return reason.New(Damaged, path, err)
 	}
 	h.device = record.NewPrivate(h.secrets.Device)
-	_ = os.Remove(h.path(refillFile)) // a crash may leave it behind a home that is whole: see Refill
+	_ = os.Remove(h.path(refillFile)) // left over if a crash interrupted the last step of Refill
 	_ = format.Record(h.dir)          // the disk may be read-only, and a directory without the file is in this format
 	return nil
 }
 
-// missing says that a home whose secrets are not there had some, or nil.
+// checkNeverUsed returns an error if a directory without secrets has a marker,
+// which shows that it once had them.
 func (h *Home) missing() error {
 	if _, err := os.Lstat(h.path(markerFile)); err == nil {
 		return Missing(h.dir)
@@ -56,7 +58,8 @@ func (h *Home) missing() error {
 	return nil
 }
 
-// Missing is the error of a home in dir that has no secrets and is not empty.
+// Missing returns the error for a data directory that has data but no secrets:
+// [Unfinished] or [NoSecrets].
 func Missing(dir string) error {
 	if refilling(dir) {
 		return reason.New(Unfinished, dir)
@@ -64,9 +67,10 @@ func Missing(dir string) error {
 	return reason.New(NoSecrets, dir)
 }
 
-// errUnknown says that secrets have more in them than this program knows.
+// errNewerSecrets reports that a later version of the program wrote the secrets.
 var errUnknown = errors.New("unknown fields")
 
+// decodeSecrets verifies, decrypts and parses the contents of the secrets file.
 func (h *Home) decode(b []byte, passphrase string) error {
 	s := &h.secrets
 	b, err := unseal(b)
@@ -88,8 +92,8 @@ func (h *Home) decode(b []byte, passphrase string) error {
 	return nil
 }
 
-// change replaces the secrets by what change makes of them, one change after the
-// other.
+// updateSecrets applies change to the secrets and saves them. Concurrent updates
+// are serialized.
 func (h *Home) change(change func(*Secrets)) error {
 	h.changing.Lock()
 	defer h.changing.Unlock()
@@ -98,7 +102,8 @@ func (h *Home) change(change func(*Secrets)) error {
 	return h.write(s, h.wrapped())
 }
 
-// write replaces the secrets as a whole: a crash leaves the old or the new.
+// writeSecrets replaces the secrets atomically: a crash leaves the old file or
+// the new one.
 func (h *Home) write(s Secrets, w wrapping) error {
 	b, err := json.MarshalIndent(s, "", "\t")
 	if err == nil {
@@ -122,7 +127,8 @@ func (h *Home) wrapped() wrapping {
 	return h.wrapping
 }
 
-// sweep deletes secrets that a crash left half written: they would stay plain when the others get a guard.
+// removeTempSecrets deletes temporary copies of the secrets that a crash left
+// behind. They would stay in plain text when the user turns on encryption.
 func (h *Home) sweep() {
 	left, _ := fs.Glob(os.DirFS(h.dir), files.Unfinished(secretsFile)+"*")
 	for _, name := range left {

@@ -8,20 +8,22 @@ import (
 
 const windowFile = "window"
 
-// Window is where browsers of this computer find a home's pages, and how it knows them. An empty home
-// has one too, for there a person begins.
+// Window holds the settings of a data directory's web UI. An empty directory has
+// them too, because the user sets it up there.
 type Window struct {
-	Port int    `json:"port"` // 0: none was chosen yet
-	Key  Secret `json:"key"`
+	Port int    `json:"port"` // 0 until a port has been chosen
+	Key  Secret `json:"key"`  // authenticates browser sessions
 
-	// what people tell the home by from others on this computer; "": not known yet
+	// Person and Coop distinguish the directory from others on this computer.
+	// They are empty until known.
 	Person string `json:"person"`
 	Coop   string `json:"coop"`
-	Anew   bool   `json:"anew,omitempty"` // its co-op goes on from another, most often of the same name
+	Anew   bool   `json:"anew,omitempty"` // whether the co-op succeeds another, often of the same name
 }
 
-// Window returns what SetWindow kept. Where nothing is kept, or the file is damaged, it has a new key:
-// browsers then have to be let in again.
+// Window returns the settings saved by [Home.SetWindow]. If they are missing or
+// damaged, it returns defaults with a new key, and browsers must authenticate
+// again.
 func (h *Home) Window() Window { return windowIn(h.dir) }
 
 func windowIn(dir string) (w Window) {
@@ -36,7 +38,7 @@ func windowIn(dir string) (w Window) {
 	return w
 }
 
-// Call keeps what people tell the home by, where it is not called so already.
+// Call saves the names of the person and the co-op, if they have changed.
 func (h *Home) Call(person, coop string) error {
 	w := h.Window()
 	if w.Person == person && w.Coop == coop {
@@ -46,14 +48,14 @@ func (h *Home) Call(person, coop string) error {
 	return h.SetWindow(w)
 }
 
-// CallAnew keeps that the co-op of the home goes on from another.
+// CallAnew records that the co-op is the successor of another.
 func (h *Home) CallAnew() error {
 	w := h.Window()
 	w.Anew = true
 	return h.SetWindow(w)
 }
 
-// SetWindow keeps it.
+// SetWindow saves the settings of the web UI.
 func (h *Home) SetWindow(w Window) error {
 	b, err := json.Marshal(w)
 	if err != nil {

@@ -12,14 +12,15 @@ import (
 	"coop/node/files"
 )
 
-// witness is a second marker of a device, outside the home and on no disk: what puts
-// a disk back, marker and all, does not put that back. The time since the machine was
-// started is part of its name, so it counts for no other. It names the place of the
-// home that signed, which shows where two homes of one device are used.
+// A witness is a second copy of a device's marker, kept outside the data
+// directory and in memory where possible, so that a rollback of the disk does
+// not affect it. Its name includes the boot ID, so it is valid for one boot
+// only. It records which copy of the directory signed last, which reveals two
+// copies in use on one machine.
 type witness struct{ file *os.File }
 
-// runDir is where the witnesses of this user's homes are, in memory where that can
-// be.
+// runDir returns the directory of this user's witnesses, which is memory-backed
+// where possible.
 func runDir() string {
 	if dir := os.Getenv("XDG_RUNTIME_DIR"); dir != "" {
 		return filepath.Join(dir, "coop")
@@ -31,7 +32,7 @@ func runDir() string {
 	return filepath.Join(dir, fmt.Sprintf("coop-%d", os.Getuid()))
 }
 
-// openWitness opens the witness of a device, and makes it if it is not there.
+// openWitness opens or creates the witness of device.
 func openWitness(device record.Key) (*witness, error) {
 	boot := bootID()
 	if boot == "" {
@@ -56,7 +57,8 @@ func openWitness(device record.Key) (*witness, error) {
 	return &witness{f}, nil
 }
 
-// read returns what was marked since the machine was started, false if nothing was.
+// read returns the last marker written since the boot, or false if there is
+// none.
 func (w *witness) read() (Marker, bool) {
 	b := make([]byte, markerLen)
 	if w == nil {

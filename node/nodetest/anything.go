@@ -21,26 +21,27 @@ import (
 	"coop/node/keys"
 )
 
-// Anything puts n records into the house's store while its node is off: random
-// ones that are admissible, of every kind, with extreme values in every field, by
-// the house's own device and by those of two others, on old heads and in forks.
-// Some of each kind have an effect, as far as one device can bring it about; the others are Problems. Every other text
-// is one of those that are given. It returns their ids.
+// Anything restarts the house with n random, admissible records added to its
+// store, and returns the IDs of all records and members. The records are of
+// every kind, have extreme values in every field, come from the house's device
+// and two others, and include old parents and equivocations. Some of each kind
+// take effect, as far as one device can bring that about, and the rest are
+// rejected operations. Half of the text fields use one of texts.
 func (h *House) Anything(seed uint64, n int, texts ...string) []record.ID {
 	h.t.Helper()
 	return h.thrown(seed, texts, func(a *anything) {
 		for end := len(a.records) + n; len(a.records) < end; {
 			kind := pick(a, kinds...)
 			if (kind == member.KindLeave || kind == member.KindRevoke) && len(a.records) < end-n/2 {
-				continue // nothing of who is out has an effect
+				continue // an excluded member's later records would have no effect
 			}
 			a.write(pick(a, a.writers...), kind)
 		}
 	})
 }
 
-// Floods is Anything with n records of each kind in a row, by the house's own person, who may do all that
-// somebody can do alone.
+// Floods is like [House.Anything], but adds n consecutive records of each kind
+// by the house's user, who may do everything that one member can do alone.
 func (h *House) Floods(seed uint64, n int) []record.ID {
 	h.t.Helper()
 	return h.thrown(seed, nil, func(a *anything) {
@@ -52,7 +53,7 @@ func (h *House) Floods(seed uint64, n int) []record.ID {
 	})
 }
 
-// thrown puts what is thrown into the house's store.
+// generate restarts the house with the records that throw produces.
 func (h *House) thrown(seed uint64, texts []string, throw func(*anything)) []record.ID {
 	h.t.Helper()
 	h.Close()
@@ -77,33 +78,34 @@ func (h *House) thrown(seed uint64, texts []string, throw func(*anything)) []rec
 	return a.ids
 }
 
-// kinds are those that records can have, some of them more often, and two that nobody knows.
+// kinds lists the record kinds, some of them twice for weight, and two unknown
+// ones.
 var kinds = append(coop.Kinds(), ledger.KindTransfer, document.KindCreate, "vote/guess", "-/0")
 
-// anything is a co-op that is written by dice.
+// A generator writes random records to a co-op.
 type anything struct {
 	*rand.Rand
 	coop    *coop.Coop
 	records []*record.Record
 	ids     []record.ID            // of records and members
-	of      map[string][]record.ID // the ids of records by their kind
+	of      map[string][]record.ID // the IDs of records by kind
 	members []record.ID
 	keys    []record.Key
 	roots   []*record.Private
 	texts   []text
-	given   []string // that stand in half of all fields; none: in none
+	given   []string // the caller's texts, used for half of all text fields
 	invites []*record.Private
 	writers []*record.Private
 }
 
-// text is a document that somebody's device made.
+// text is a document that a device created.
 type text struct {
 	id     record.ID
 	by     record.Key
 	schema document.Schema
 }
 
-// take admits a record, if it is admissible.
+// take adds r if it is admissible, and reports whether it did.
 func (a *anything) take(r *record.Record) bool {
 	a.records = append(a.records, r)
 	if _, fresh, err := a.coop.Add(r); err != nil || !fresh {
@@ -121,8 +123,9 @@ func (a *anything) take(r *record.Record) bool {
 
 var schemas = []document.Schema{listing.Schema(), listing.CommentSchema(), proposal.TextSchema()}
 
-// people admits four: the first becomes a member who spends, the second trades, the third is put out, and the fourth
-// leaves. Each effect that one device can bring about takes place, so that what comes of it can be read.
+// people admits four people: the first becomes a member and treasurer, the
+// second trades, the third is expelled, and the fourth leaves. It triggers every
+// effect that one device can bring about, so that tests can read the results.
 func (a *anything) people(founder *record.Private) {
 	a.writers = []*record.Private{founder}
 	id := a.coop.History().Coop()
@@ -176,7 +179,7 @@ func (a *anything) people(founder *record.Private) {
 	a.decide("New keys", proposal.Effect{Kind: proposal.EffectRecover, Member: trades, Card: card.Encode()})
 	spare, next := a.key(), a.key()
 	a.append(device, member.KindSpare, member.NewSpare(id, root, spare.Public()))
-	card, _ = member.NewRecoveryCard(terms, spare, next) // the terms were good before
+	card, _ = member.NewRecoveryCard(terms, spare, next) // these terms succeeded above
 	a.append(founder, member.KindRotate, card.Encode())
 	a.writers[2], a.roots[1] = next, spare
 	a.open(founder, proposal.OpenBody{Title: "Never mind", Rule: proposal.Ordinary})
@@ -186,7 +189,7 @@ func (a *anything) people(founder *record.Private) {
 	a.open(founder, proposal.OpenBody{Title: "Textless", Rule: proposal.Ordinary, Doc: id, Version: []record.ID{id}})
 }
 
-// listings has somebody make three, and erase the last.
+// listings creates three listings and erases the last.
 func (a *anything) listings(by *record.Private) {
 	for range 3 {
 		a.append(by, document.KindCreate,
@@ -195,8 +198,8 @@ func (a *anything) listings(by *record.Private) {
 	a.append(by, coop.KindErase, record.Marshal(coop.EraseBody{Doc: a.last(document.KindCreate)}))
 }
 
-// seats has the founder, who alone keeps the minutes, pass the seat to another computer and back, and then both
-// members seat the founder anew.
+// seats makes the founder, the only teller, pass the seat to another device and
+// back. Both members then force a change of tellers to the founder.
 func (a *anything) seats(words string) {
 	phrase, err := keys.ParsePhrase(words)
 	if err != nil {
@@ -218,24 +221,25 @@ func (a *anything) seats(words string) {
 	a.append(founder, member.KindReseat, r.Encode())
 }
 
-// pass has a device pass its seat to another, again if the dice put that where it does not count.
+// pass moves a teller's seat to another device, and retries if random parents
+// void the record.
 func (a *anything) pass(from, to *record.Private) {
 	for !slices.Contains(a.coop.People().Tellers, to.Public()) {
 		a.append(from, member.KindSeatPass, a.coop.People().NewSeatPass(from.Public(), to.Public(), false, nil))
 	}
 }
 
-// last returns the id of the last record of a kind.
+// last returns the ID of the latest record of a kind.
 func (a *anything) last(kind string) record.ID { return a.of[kind][len(a.of[kind])-1] }
 
-// whole returns an effect with its lists as a record has them: none is nil.
+// whole replaces the nil slices of e with empty ones, as in a decoded record.
 func whole(e proposal.Effect) proposal.Effect {
 	e.Members, e.Keys = slices.Concat([]record.ID{}, e.Members), slices.Concat([]record.Key{}, e.Keys)
 	e.Card = slices.Concat([]byte{}, e.Card)
 	return e
 }
 
-// decide has the first two pass what can take place.
+// decide makes the first two writers pass a proposal with effects.
 func (a *anything) decide(title string, effects ...proposal.Effect) {
 	for i, e := range effects {
 		effects[i] = whole(e)
@@ -249,7 +253,8 @@ func (a *anything) decide(title string, effects ...proposal.Effect) {
 	}
 }
 
-// open opens a proposal that closes at once, if it may be opened.
+// open opens a proposal that closes immediately, and reports whether that was
+// allowed.
 func (a *anything) open(by *record.Private, b proposal.OpenBody) bool {
 	b.ClosesAt = 1
 	people := a.coop.People()
@@ -270,8 +275,8 @@ func (a *anything) key() *record.Private {
 	return k
 }
 
-// write writes a record of a kind, somewhere in the graph: mostly one that would have an effect now, if the dice
-// bring such a one soon.
+// write adds a record of a kind somewhere in the graph. It usually retries a few
+// times to find a body that would take effect.
 func (a *anything) write(by *record.Private, kind string) {
 	body := a.body(by, kind)
 	for tries := a.IntN(3) * 100; tries > 0 && a.coop.Try(by.Public(), kind, body) != nil; tries-- {
@@ -280,8 +285,8 @@ func (a *anything) write(by *record.Private, kind string) {
 	a.append(by, kind, body)
 }
 
-// append signs a record: mostly on top of all heads, at times on top of any others,
-// and at times into a slot that is taken.
+// append signs and adds a record. Its parents are usually the current heads and
+// sometimes random records, and occasionally it reuses a sequence number.
 func (a *anything) append(by *record.Private, kind string, body []byte) {
 	h := a.coop.History()
 	head := record.Header{Coop: h.Coop(), Seq: 1, Kind: kind, Time: a.time()}
@@ -294,7 +299,7 @@ func (a *anything) append(by *record.Private, kind string, body []byte) {
 	}
 	if tips := h.TipsOf(by.Public()); len(tips) > 0 {
 		prev := tips[a.IntN(len(tips))]
-		if by != a.writers[0] && a.chance(300) { // the house's own device does not fork
+		if by != a.writers[0] && a.chance(300) { // the house's own device never equivocates
 			prev = h.Back(prev, uint64(a.IntN(3)))
 		}
 		if prev == history.None {
@@ -317,7 +322,7 @@ func (a *anything) chance(oneIn int) bool { return a.IntN(oneIn) == 0 }
 
 func pick[T any](a *anything, from ...T) T { return from[a.IntN(len(from))] }
 
-// one returns the id of a record, mostly of one of these kinds.
+// one returns the ID of a random record, usually of one of kinds.
 func (a *anything) one(kinds ...string) record.ID {
 	if of := a.of[pick(a, kinds...)]; len(of) > 0 && !a.chance(4) {
 		return pick(a, of...)
@@ -329,7 +334,7 @@ func (a *anything) time() int64 {
 	return pick(a, 0, 1, record.MaxTime, 1_800_000_000_000, 1_800_000_000_000+a.Int64N(1e10), a.Int64N(record.MaxTime))
 }
 
-// body returns a body for a kind: at times one for another.
+// body returns a random body for kind, or occasionally for another kind.
 func (a *anything) body(by *record.Private, kind string) []byte {
 	if a.chance(40) {
 		kind = pick(a, kinds...)
@@ -399,7 +404,7 @@ func (a *anything) body(by *record.Private, kind string) []byte {
 	return []byte(a.text())
 }
 
-// transfer pays somebody, mostly as it can be done.
+// transfer returns the body of a payment that is usually valid.
 func (a *anything) transfer() []byte {
 	var b ledger.TransferBody
 	a.fill(reflect.ValueOf(&b).Elem())
@@ -410,7 +415,7 @@ func (a *anything) transfer() []byte {
 	return record.Marshal(b)
 }
 
-// effects are some that can take place, and some that cannot.
+// effects returns a mix of valid and invalid effects.
 func (a *anything) effects() (effects []proposal.Effect) {
 	for range a.IntN(4) {
 		var e proposal.Effect
@@ -437,7 +442,7 @@ func (a *anything) effects() (effects []proposal.Effect) {
 	return effects
 }
 
-// card is one of a newcomer with a name that nobody asked about.
+// card returns a join or recovery request with an unchecked name.
 func (a *anything) card() member.Card {
 	invite, root, device := pick(a, a.invites...), a.key(), a.key()
 	name := pick(a, a.text(), fmt.Sprintf("Chi %d", a.IntN(100)))
@@ -452,7 +457,8 @@ func (a *anything) card() member.Card {
 	return card
 }
 
-// proposal opens what could be opened, but for its effects.
+// proposal returns the body of a proposal that is valid except perhaps for its
+// effects.
 func (a *anything) proposal(by *record.Private) []byte {
 	b := proposal.OpenBody{Version: []record.ID{}, Title: cmp.Or(strings.TrimSpace(a.text()), "T"),
 		ClosesAt: max(a.time(), 1)}
@@ -469,7 +475,7 @@ func (a *anything) proposal(by *record.Private) []byte {
 	return record.Marshal(b)
 }
 
-// ops are some for the fields of a schema, with any value.
+// ops returns edits with random values for the fields of a schema.
 func (a *anything) ops(of document.Schema) (ops []document.Op) {
 	for range 1 + a.IntN(5) {
 		f := pick(a, of.Fields...)
@@ -490,7 +496,7 @@ func (a *anything) ops(of document.Schema) (ops []document.Op) {
 	return ops
 }
 
-// fill returns the encoding of a body with any values.
+// fill returns the encoding of a T with random values.
 func fill[T any](a *anything) []byte {
 	var v T
 	a.fill(reflect.ValueOf(&v).Elem())
@@ -500,7 +506,7 @@ func fill[T any](a *anything) []byte {
 func (a *anything) fill(v reflect.Value) {
 	switch p := v.Addr().Interface().(type) {
 	case *record.ID:
-		some := a.of[pick(a, slices.Sorted(maps.Keys(a.of))...)] // of a kind, however rare it is
+		some := a.of[pick(a, slices.Sorted(maps.Keys(a.of))...)] // choose the kind first, so that rare kinds occur
 		*p = pick(a, pick(a, a.ids...), pick(a, some...), pick(a, a.members...), record.ID{})
 		return
 	case *record.Key:
@@ -550,7 +556,8 @@ func (a *anything) number() int64 {
 		a.Int64N(500), a.Int64N(500))
 }
 
-// text is a word that means something somewhere, or one that is hard to show.
+// text returns a word that has a meaning somewhere in the program, or one that
+// is hard to display.
 func (a *anything) text() string {
 	if len(a.given) > 0 && a.chance(2) {
 		return pick(a, a.given...)

@@ -9,7 +9,7 @@ import (
 	"coop/node/start"
 )
 
-// Backup returns a backup of the house's home.
+// Backup returns a backup of the house's data directory.
 func (h *House) Backup() []byte {
 	h.t.Helper()
 	var b bytes.Buffer
@@ -19,7 +19,7 @@ func (h *House) Backup() []byte {
 	return b.Bytes()
 }
 
-// Restore returns the house of somebody who put a backup back on another computer.
+// Restore returns the house of a new device on which backup was restored.
 func Restore(t testing.TB, street *Street, backup []byte, words, device string) *House {
 	t.Helper()
 	h := house(t, street, device)

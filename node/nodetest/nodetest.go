@@ -1,6 +1,7 @@
-// Package nodetest runs real nodes for the tests of what stands above them: with
-// their homes and stores in temporary folders, and a street in place of the
-// network, which carries the frames of the real one through pipes.
+// Package nodetest runs real nodes for tests. A [House] is a node with its data
+// directory and store in a temporary directory. A [Street] replaces the network
+// and carries real frames through in-memory pipes. [Willow] sets up a small
+// co-op.
 package nodetest
 
 import (
@@ -25,10 +26,10 @@ import (
 	"coop/sync/wire"
 )
 
-// waitMax bounds every wait for what nodes do by themselves.
+// maxWait bounds every wait for something that nodes do on their own.
 const waitMax = 20 * time.Second
 
-// House is where a member lives: a home on the disk and the node that runs on
+// A House is one device in a test: a data directory and the node that runs on
 // it.
 type House struct {
 	*node.Node
@@ -36,10 +37,10 @@ type House struct {
 	Home  *keys.Home
 	Store *store.Store
 
-	Unlisted   bool           // from the next start of the node on
-	PhotosMost int64          // likewise
-	Automerge  oracle.Program // likewise; at first it runs in the process of the test
-	Bridges    []string       // likewise: addresses behind the one of the house, at which nobody comes to it
+	Unlisted   bool           // applies from the node's next start
+	PhotosMost int64          // applies from the node's next start
+	Automerge  oracle.Program // applies from the next start; runs in the test's process by default
+	Bridges    []string       // unreachable extra addresses; applies from the next start
 
 	t      testing.TB
 	dir    string
@@ -47,17 +48,17 @@ type House struct {
 	port   *port
 
 	mu  sync.Mutex
-	off time.Duration // guarded by mu
+	off time.Duration // the offset of the house's clock; guarded by mu
 }
 
-// Found returns the house of somebody who founded a co-op. It counts in hours
-// unless other units are given.
+// Found returns the house of who, the founder of a new co-op. Its unit is the
+// hour unless units are given.
 func Found(t testing.TB, street *Street, who string, units ...string) *House {
 	t.Helper()
 	return FoundWith(t, street, start.FoundAs{Name: "Willow Street", As: who, Device: "laptop", Units: units})
 }
 
-// FoundWith returns the house of somebody who types all this to found a co-op.
+// FoundWith is like [Found] with all options.
 func FoundWith(t testing.TB, street *Street, as start.FoundAs) *House {
 	t.Helper()
 	h := house(t, street, as.As)
@@ -68,22 +69,22 @@ func FoundWith(t testing.TB, street *Street, as start.FoundAs) *House {
 	return h
 }
 
-// Join returns the house of somebody who has a code and waits to be let in. For
-// the code of a further device, who is the name of the device.
+// Join returns the house of who, which asks to join with an invitation. For a
+// device invitation, who is the name of the device.
 func Join(t testing.TB, street *Street, code, who string) *House {
 	t.Helper()
 	h := house(t, street, who)
 	return join(h, start.JoinAs{Code: code, As: who, Device: "laptop"})
 }
 
-// JoinWith returns the house of somebody who types all this to join.
+// JoinWith is like [Join] with all options.
 func JoinWith(t testing.TB, street *Street, in start.JoinAs) *House {
 	t.Helper()
 	return join(house(t, street, in.Device), in)
 }
 
-// Return returns the house of somebody who has a code and the 24 words, and no
-// other computer.
+// Return returns the house of a member who has no device left, and comes back
+// with an invitation and the recovery phrase.
 func Return(t testing.TB, street *Street, code, words, device string) *House {
 	t.Helper()
 	return join(house(t, street, device), start.JoinAs{Code: code, As: device, Words: words})
@@ -95,13 +96,13 @@ func join(h *House, in start.JoinAs) *House {
 	return h
 }
 
-// JoinAgain gives a house that waits another code, and runs its node again.
+// JoinAgain gives a waiting house another invitation and restarts its node.
 func (h *House) JoinAgain(code string) error {
 	h.t.Helper()
 	return h.JoinAgainAs(start.JoinAs{Code: code})
 }
 
-// JoinAgainAs is JoinAgain with more than a code.
+// JoinAgainAs is like [House.JoinAgain] with all options.
 func (h *House) JoinAgainAs(in start.JoinAs) error {
 	h.t.Helper()
 	h.Close()
@@ -136,14 +137,14 @@ func (h *House) openHome() {
 	}
 }
 
-// At has the house live on the home in another folder from the next Reopen on, and
-// returns the folder it lived in.
+// At makes the house use the data directory dir from the next [House.Reopen] on,
+// and returns the previous one.
 func (h *House) At(dir string) (before string) {
 	before, h.dir = h.dir, dir
 	return before
 }
 
-// start runs the node on an open home.
+// start runs the node on the open data directory.
 func (h *House) start() {
 	h.t.Helper()
 	if err := h.open(); err != nil {
@@ -151,8 +152,8 @@ func (h *House) start() {
 	}
 }
 
-// Start opens the home of a house that is closed, and returns why its node does not
-// start; then all is closed again.
+// Start starts the node of a closed house. If that fails, it closes everything
+// again and returns the error.
 func (h *House) Start() error {
 	h.t.Helper()
 	h.openHome()
@@ -180,14 +181,14 @@ func (h *House) open() error {
 	return n.Attach(h.port)
 }
 
-// inProcess runs Automerge in the process of the test.
+// inProcess runs Automerge in the test's process.
 func inProcess() (io.ReadWriteCloser, error) {
 	here, there := net.Pipe()
-	go func() { _ = oracle.Serve(there) }() // until here is closed
+	go func() { _ = oracle.Serve(there) }() // returns when here is closed
 	return here, nil
 }
 
-// Close stops the node as it is stopped in earnest. It may be called twice.
+// Close shuts the node down cleanly. It may be called more than once.
 func (h *House) Close() {
 	if h.Node == nil {
 		return
@@ -205,7 +206,7 @@ func (h *House) Close() {
 	}
 }
 
-// Reopen starts the node again on its home.
+// Reopen restarts the node.
 func (h *House) Reopen() {
 	h.t.Helper()
 	h.Close()
@@ -213,15 +214,17 @@ func (h *House) Reopen() {
 	h.start()
 }
 
-// Now is the house's clock: the real one, moved by Sleep.
+// Now returns the time on the house's clock: the real time plus all calls of
+// [House.Sleep].
 func (h *House) Now() time.Time {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return time.Now().Add(h.off)
 }
 
-// Sleep lets so much time pass for this house alone, as for a computer that slept: whom it was connected to it meets
-// anew. A session that went on would take whatever it waits for as late.
+// Sleep advances this house's clock by d, as if the computer had slept. It
+// reconnects to its peers, because a continuing session would see its deadlines
+// expire.
 func (h *House) Sleep(d time.Duration) {
 	h.t.Helper()
 	ends, before := h.port.all(), 0
@@ -240,7 +243,7 @@ func (h *House) Sleep(d time.Duration) {
 	}
 }
 
-// live is with how many others a node exchanges records.
+// countLive returns the number of peers with which a node exchanges records.
 func live(d *desk.Desk) (n int) {
 	for _, p := range d.Peers {
 		if p.Live {
@@ -250,7 +253,8 @@ func live(d *desk.Desk) (n int) {
 	return n
 }
 
-// See returns what the node knows, but for Coop, which belongs to its loop: see Ask.
+// See returns the node's view without Coop and Load, which belong to the event
+// loop. Use [Ask] for those.
 func (h *House) See() *desk.Desk {
 	h.t.Helper()
 	seen := Ask(h, func(d *desk.Desk) *desk.Desk { return d })
@@ -258,7 +262,8 @@ func (h *House) See() *desk.Desk {
 	return seen
 }
 
-// Await waits until what a node shows is as it should be.
+// Await waits until the node's view satisfies is, and fails the test after a
+// timeout.
 func (h *House) Await(what string, is func(*desk.Desk) bool) *desk.Desk {
 	h.t.Helper()
 	for end := time.Now().Add(waitMax); ; time.Sleep(5 * time.Millisecond) {
@@ -272,8 +277,7 @@ func (h *House) Await(what string, is func(*desk.Desk) bool) *desk.Desk {
 	}
 }
 
-// AwaitSame waits until houses hold the same records, all in the minutes or
-// waiting for nobody who is here, and show the same state.
+// AwaitSame waits until all houses have the same state and no pending records.
 func AwaitSame(houses ...*House) {
 	t := houses[0].t
 	t.Helper()
@@ -290,7 +294,7 @@ func AwaitSame(houses ...*House) {
 	}
 }
 
-// held is what a house holds, for a test that failed.
+// describe summarizes what a house holds, for a failure message.
 func (h *House) held() string {
 	v := Ask(h, func(d *desk.Desk) string {
 		all := d.Coop.History()
@@ -312,8 +316,9 @@ func same(houses []*House) bool {
 	return true
 }
 
-// RunDir has the homes of this process keep in a folder of their own what must not
-// outlive the machine's run, and returns what removes it. For TestMain.
+// RunDir gives the test process its own runtime directory for marker witnesses.
+// It is meant for TestMain, and returns a function that removes the directory
+// and exits with the given code.
 func RunDir() (remove func(code int)) {
 	dir, err := os.MkdirTemp("", "run")
 	if err == nil {

@@ -15,8 +15,9 @@ import (
 	"coop/node/wish"
 )
 
-// Willow returns the house of Ana, who founded a co-op that counts in hours and euros, and those of
-// others, who joined: as members, or else as associates. All are connected and hold the same.
+// Willow sets up a co-op with the units hour and euro, founded by Ana. The
+// others join as full members if members is set, and otherwise as guests. All
+// houses are connected and in sync.
 func Willow(t testing.TB, members bool, others ...string) (street *Street, ana *House, rest []*House) {
 	t.Helper()
 	street = NewStreet()
@@ -40,10 +41,11 @@ func Willow(t testing.TB, members bool, others ...string) (street *Street, ana *
 	return street, ana, all[1:]
 }
 
-// Joined reports whether a node is in its co-op.
+// Joined reports whether a node has joined its co-op.
 func Joined(d *desk.Desk) bool { return d.Joined && d.Me.ID != record.ID{} }
 
-// Decide has the first propose effects and all vote yes, each once they know of it.
+// Decide passes a proposal with effects: the first voter opens it, and all vote
+// yes.
 func Decide(effects []string, voters ...*House) {
 	voters[0].t.Helper()
 	id := voters[0].Does(wish.OpenProposal{Title: "Let us", Effects: effects})
@@ -53,14 +55,15 @@ func Decide(effects []string, voters ...*House) {
 	AwaitSame(voters...)
 }
 
-// Votes votes as soon as the proposal is there.
+// Votes waits for the proposal to arrive and votes on it.
 func (h *House) Votes(id record.ID, option proposal.Option) {
 	h.t.Helper()
 	h.Await("the proposal", func(d *desk.Desk) bool { return d.State.Proposals.Proposals.Has(id) })
 	h.Does(wish.Vote{Proposal: id.String(), Option: string(option)})
 }
 
-// Does does what the house's person wants, and returns the last record that came of it.
+// Does executes a command, fails the test if it is rejected, and returns the ID
+// of its last record.
 func (h *House) Does(w wish.Wish) record.ID {
 	h.t.Helper()
 	ids, err := h.Do(context.Background(), w)
@@ -70,15 +73,15 @@ func (h *House) Does(w wish.Wish) record.ID {
 	return ids[len(ids)-1]
 }
 
-// Refuses fails the test unless what the house's person wants is refused, see Refuse.
+// Refuses fails the test unless the command is rejected; see [Refuse].
 func (h *House) Refuses(w wish.Wish, code string, says ...string) {
 	h.t.Helper()
 	_, err := h.Do(context.Background(), w)
 	Refuse(h.t, err, code, says...)
 }
 
-// Refuse fails the test unless an error has a code, and says words behind that: its arguments as
-// the log shows them.
+// Refuse fails the test unless err has the reason code, and its text contains
+// all of says.
 func Refuse(t testing.TB, err error, code string, says ...string) {
 	t.Helper()
 	if err == nil || reason.Of(err).Code != code {
@@ -92,19 +95,20 @@ func Refuse(t testing.TB, err error, code string, says ...string) {
 	}
 }
 
-// Code returns a code with which one person joins. Lasts is 0 for as long as the bylaws say.
+// Code returns an invitation for one person. If lasts is zero, the bylaws set
+// its lifetime.
 func (h *House) Code(lasts time.Duration) string {
 	h.t.Helper()
 	return h.code(h.Invite(context.Background(), 1, lasts, false))
 }
 
-// DeviceCode returns a code for another computer of the house's person.
+// DeviceCode returns an invitation for another device of the house's user.
 func (h *House) DeviceCode(lasts time.Duration) string {
 	h.t.Helper()
 	return h.code(h.InviteOne(context.Background(), lasts, ""))
 }
 
-// RecoveryCode returns a code for somebody who lost all their computers.
+// RecoveryCode returns an invitation for a member who has lost all devices.
 func (h *House) RecoveryCode(who string) string {
 	h.t.Helper()
 	return h.code(h.InviteOne(context.Background(), 0, who))
@@ -118,10 +122,10 @@ func (h *House) code(i node.Invited, err error) string {
 	return i.Code
 }
 
-// Phrase is the 24 words of the house's person, "" where they are not here.
+// Phrase returns the user's recovery phrase, or "" if it is not stored here.
 func (h *House) Phrase() string { return h.Home.Secrets().Words }
 
-// Ask returns what follows from all that a house's node knows.
+// Ask runs a query in the event loop of h's node and returns its result.
 func Ask[T any](h *House, what func(*desk.Desk) T) (answer T) {
 	h.t.Helper()
 	if err := h.Read(context.Background(), func(d *desk.Desk) { answer = what(d) }); err != nil {
@@ -130,10 +134,11 @@ func Ask[T any](h *House, what func(*desk.Desk) T) (answer T) {
 	return answer
 }
 
-// Says reports whether a reason says a word, as the log shows it; nil says nothing.
+// Says reports whether r is non-nil and its log text contains word.
 func Says(r *reason.Reason, word string) bool { return r != nil && strings.Contains(r.Error(), word) }
 
-// Within returns the reason with a code that stands in another, or is that; nil if there is none.
+// Within returns the reason with the given code, which may be r or nested in it,
+// or nil.
 func Within(r *reason.Reason, code string) *reason.Reason {
 	if r == nil || r.Code == code {
 		return r
@@ -155,8 +160,9 @@ func within(args []reason.Arg, code string) *reason.Reason {
 	return nil
 }
 
-// Whose are the names of the people whom a list in a reason names by their devices or ids, in
-// their order; twice, where two devices of one are named.
+// Whose returns the names of the members that a reason's argument refers to by
+// device or ID, in order and separated by spaces. A member with two listed
+// devices appears twice.
 func (h *House) Whose(a reason.Arg) string {
 	var names []string
 	s := h.See().State
@@ -173,7 +179,7 @@ func (h *House) Whose(a reason.Arg) string {
 	return strings.Join(names, " ")
 }
 
-// Whom returns the id of the person who has a name, as a form has it.
+// Whom returns the ID of the member called name, as a form would submit it.
 func (h *House) Whom(name string) string {
 	h.t.Helper()
 	m, err := desk.FindMember(h.See().State, name)

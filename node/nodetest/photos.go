@@ -12,7 +12,7 @@ import (
 	"coop/node/wish"
 )
 
-// Picture returns a picture of 640 × 480 pixels in a colour, as a PNG.
+// Picture returns a PNG of 640 × 480 pixels in one colour.
 func Picture(of color.Color) []byte {
 	p := image.NewPaletted(image.Rect(0, 0, 640, 480), color.Palette{of})
 	var b bytes.Buffer
@@ -22,7 +22,7 @@ func Picture(of color.Color) []byte {
 	return b.Bytes()
 }
 
-// Offers has the house's person offer something with photos of pictures, and returns the listing.
+// Offers posts an offer with the given images, and returns its ID and photos.
 func (h *House) Offers(title string, pictures ...[]byte) (id record.ID, photos []listing.Photo) {
 	h.t.Helper()
 	var names []string
@@ -37,7 +37,8 @@ func (h *House) Offers(title string, pictures ...[]byte) (id record.ID, photos [
 	return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title, Photos: &names}}), photos
 }
 
-// AwaitPhotos waits until renditions of photos are here, or are not.
+// AwaitPhotos waits until all renditions are stored if here is set, and
+// otherwise until none is.
 func (h *House) AwaitPhotos(here bool, ids ...record.ID) {
 	h.t.Helper()
 	h.Await(map[bool]string{true: "photos", false: "no photos any more"}[here], func(d *desk.Desk) bool {

@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 )
 
-// FilesWith returns the files of the home in which some bytes stand.
+// FilesWith returns the files in the data directory that contain b.
 func (h *House) FilesWith(b []byte) (paths []string) {
 	_ = filepath.WalkDir(h.dir, func(path string, _ fs.DirEntry, _ error) error {
-		if all, _ := os.ReadFile(path); bytes.Contains(all, b) { // files of a running node come and go
+		if all, _ := os.ReadFile(path); bytes.Contains(all, b) { // a running node's files can disappear
 			paths = append(paths, path)
 		}
 		return nil

@@ -18,18 +18,19 @@ import (
 	"coop/sync/wire"
 )
 
-// Street is a network without sockets. Nodes on it are connected by Meet, or
-// when one dials the other.
+// A Street is a network without sockets. Nodes on it connect through
+// [Street.Meet] or by dialing.
 type Street struct {
-	last  atomic.Uint64 // session id
+	last atomic.Uint64 // the last session ID
+	// guarded by mu; by address
 	mu    sync.Mutex
 	ports map[string]*port // by address; guarded by mu
 }
 
-// NewStreet returns a street without houses.
+// NewStreet returns an empty street.
 func NewStreet() *Street { return &Street{ports: map[string]*port{}} }
 
-// port is one node's end of the street.
+// A port is one node's attachment to the street.
 type port struct {
 	street    *Street
 	addr      string
@@ -40,18 +41,18 @@ type port struct {
 
 	mu       sync.Mutex
 	ends     map[replica.SessionID]*end // guarded by mu
-	isClosed bool                       // likewise
-	told     []wire.AddrTerms           // likewise
-	forgot   []string                   // likewise
+	isClosed bool                       // guarded by mu
+	told     []wire.AddrTerms           // guarded by mu
+	forgot   []string                   // guarded by mu
 }
 
-// end is one side of a session.
+// An end is one side of a session.
 type end struct {
 	id      replica.SessionID
 	port    *port
 	other   *end
 	pipe    net.Conn
-	wake    chan struct{} // holds one
+	wake    chan struct{} // signalled when the node has a message to send
 	gossip  chan []byte
 	closing chan struct{}
 	once    sync.Once
@@ -65,10 +66,10 @@ func (s *Street) open(name string, n *node.Node, transport []byte) *port {
 	return d
 }
 
-// address is that of the house of somebody.
+// address returns the address of the house called name.
 func address(name string) string { return "/street/" + name + "/p2p/" + name }
 
-// Meet connects houses, each with each.
+// Meet connects every pair of houses.
 func (s *Street) Meet(houses ...*House) {
 	for i, h := range houses {
 		for _, o := range houses[:i] {
@@ -77,7 +78,7 @@ func (s *Street) Meet(houses ...*House) {
 	}
 }
 
-// Part cuts all connections of a house.
+// Part cuts all connections of h.
 func (s *Street) Part(h *House) {
 	for _, e := range h.port.all() {
 		e.cut()
@@ -127,7 +128,7 @@ func (d *port) end(id replica.SessionID) *end {
 	return d.ends[id]
 }
 
-// cut ends a session at once, on both sides.
+// cut ends a session immediately, on both sides.
 func (e *end) cut() {
 	for _, x := range []*end{e, e.other} {
 		x.once.Do(func() { close(x.closing) })
@@ -154,7 +155,7 @@ func (e *end) read() {
 			if !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrClosedPipe) {
 				e.port.node.Garbage(e.id, err)
 				e.port.Close(e.id)
-				_, _ = io.Copy(io.Discard, e.pipe) // until the peer has read why
+				_, _ = io.Copy(io.Discard, e.pipe) // until the peer has read the reason
 			}
 			return
 		}
@@ -179,7 +180,7 @@ func (e *end) write() {
 		case b := <-e.gossip:
 			e.other.hear(b)
 		case <-e.closing:
-			for len(e.gossip) > 0 { // it was published before the door closed
+			for len(e.gossip) > 0 { // deliver what was published before the close
 				e.other.hear(<-e.gossip)
 			}
 			for m, ok := e.port.node.Next(e.id); ok; m, ok = e.port.node.Next(e.id) {
@@ -193,15 +194,14 @@ func (e *end) write() {
 	}
 }
 
-// hear hands a node what a peer published.
+// hear delivers a gossip message to the node.
 func (e *end) hear(b []byte) {
 	if rs, _, err := wire.DecodeGossip(b); err == nil {
 		_, _ = e.port.node.Gossip(e.id, rs)
 	}
 }
 
-// Ready, Close, Publish, Dial, Addrs, PassedOn, PeerAddrs, Addr, Forget and Stop are those of
-// node.Network.
+// The following methods implement [node.Network].
 
 func (d *port) Ready(id replica.SessionID) {
 	if e := d.end(id); e != nil {
@@ -218,8 +218,8 @@ func (d *port) Close(id replica.SessionID) {
 	}
 }
 
-// Publish reaches those who are connected; a peer who is slow misses it, and
-// pulls.
+// Publish sends to connected peers. A slow peer misses the message and has to
+// pull.
 func (d *port) Publish(rs []*record.Record) {
 	b := wire.EncodeGossip(rs)
 	for _, e := range d.all() {
@@ -246,13 +246,13 @@ func (d *port) Dial(_ context.Context, addr string) error {
 
 func (d *port) Addrs() []string { return append([]string{d.addr}, d.bridges...) }
 
-// Relays are none: all on a street reach each other.
+// Relays returns nil, because all nodes on a street reach each other.
 func (d *port) Relays() []string { return nil }
 
-// LastRelays are none either.
+// LastRelays returns nil.
 func (d *port) LastRelays() []string { return nil }
 
-// Probe does nothing: a street has no silent ends.
+// Probe does nothing, because connections on a street never fail silently.
 func (d *port) Probe() {}
 
 func (d *port) PassedOn(all []wire.AddrTerms) {
@@ -261,7 +261,7 @@ func (d *port) PassedOn(all []wire.AddrTerms) {
 	d.told = all
 }
 
-// Told returns where peers say that others are, by the devices of these.
+// Told returns, by device, the addresses that peers have passed on to the house.
 func (h *House) Told() map[record.Key][]string {
 	h.port.mu.Lock()
 	defer h.port.mu.Unlock()
@@ -280,7 +280,8 @@ func (d *port) Forget(addrs []string) {
 	d.forgot = append(d.forgot, addrs...)
 }
 
-// Forgot returns where those were whom the network was to forget since the node started.
+// Forgot returns the addresses that the node has told its network to forget
+// since it started.
 func (h *House) Forgot() []string {
 	h.port.mu.Lock()
 	defer h.port.mu.Unlock()

@@ -1,5 +1,10 @@
-// Package once makes a wish count once: said again with the same token it is not done again, and
-// answered with the same records, also by a node that was killed meanwhile.
+// Package once makes commands idempotent. A command that is repeated with the
+// same idempotency key is not executed again and returns the same records, even
+// if the node was killed in between.
+//
+// The caller attaches a key to a context with [With]. The node runs commands
+// through [Wishes.Do], and stores the result of [Wishes.Take] atomically with
+// their records.
 package once
 
 import (
@@ -14,53 +19,57 @@ import (
 	"coop/node/store"
 )
 
-// most is how many wishes a home remembers: the last ones. An older one that is said again is
-// done again.
+// maxRemembered is the number of recent commands that are remembered. Repeating
+// an older one executes it again.
 const most = 4096
 
-// With returns a context in which what is written is a wish of its own. Wish tells wishes apart:
-// one token cannot mean two of them.
+// With returns a context that carries the idempotency key token. The argument
+// wish is a hash of the command, so that reusing a key for a different command
+// is an error.
 func With(ctx context.Context, token, wish [32]byte) context.Context {
 	return context.WithValue(ctx, key{}, &said{token: token, wish: wish})
 }
 
 type key struct{}
 
-// said is a wish that is being done. What it takes may be written in steps, each with a token of
-// its own.
+// A request is a command in progress. It may write in several steps, each with a
+// key of its own.
 type said struct {
 	token, wish [32]byte
 	steps       byte
 }
 
-// step returns the token of the next step.
+// nextKey returns the key of the next step.
 func (s *said) step() [32]byte {
 	s.steps++
 	return sha256.Sum256(append(s.token[:], s.steps))
 }
 
-// wish is one that was done, and the records that came of it: so many from the first on.
+// An entry records an executed command. Its records are the Count consecutive
+// ones that start at First.
 type wish struct {
 	_      struct{} `cbor:",toarray"`
-	Number uint64   // of all wishes of this home: 0, 1, 2 …
+	Number uint64   // counts the commands of this data directory from 0
 	Token  [32]byte
 	Wish   [32]byte
 	First  record.ID
 	Count  int
 }
 
-// slot is where it lies in the store: in the place of the oldest.
+// slot returns the name of the entry's small value. The slots form a ring, so a
+// new entry replaces the oldest.
 func (w wish) slot() string { return fmt.Sprintf("once-%04d", w.Number%most) }
 
-// Wishes are those that a home remembers. One goroutine uses them.
+// Wishes holds the recently executed commands. It must be used from one
+// goroutine.
 type Wishes struct {
 	next    uint64
-	by      map[[32]byte]wish // by token
-	numbers map[uint64][32]byte
-	fresh   []store.Small
+	by      map[[32]byte]wish   // by key
+	numbers map[uint64][32]byte // keys by entry number
+	fresh   []store.Small       // entries that are not stored yet
 }
 
-// Read reads the wishes that a store has.
+// Read loads the remembered commands from s.
 func Read(s *store.Store) (*Wishes, error) {
 	all := &Wishes{by: map[[32]byte]wish{}, numbers: map[uint64][32]byte{}}
 	for slot := range uint64(most) {
@@ -87,8 +96,9 @@ func (all *Wishes) add(w wish) {
 	all.next = max(all.next, w.Number+1)
 }
 
-// Do writes, unless the wish of the context was done before. Either way it returns the records
-// that came of it.
+// Do calls write, unless the command in ctx has already been executed. In both
+// cases it returns the IDs of the command's records. Without a key in ctx it
+// always calls write.
 func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]record.ID, error)) ([]record.ID, error) {
 	s, ok := ctx.Value(key{}).(*said)
 	if !ok {
@@ -111,13 +121,15 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	return ids, nil
 }
 
-// Take returns, once, what is to be stored with the records that came of wishes, in one batch.
+// Take returns and clears the entries that must be stored in the same
+// transaction as their records.
 func (all *Wishes) Take() (fresh []store.Small) {
 	fresh, all.fresh = all.fresh, nil
 	return fresh
 }
 
-// came returns the records that came of a wish. They were admitted one behind the other.
+// recordIDs returns the IDs of the command's records, which were admitted
+// consecutively.
 func (w wish) came(h *history.History) (ids []record.ID) {
 	first, ok := h.Find(w.First)
 	for i := 0; ok && i < w.Count; i++ {
@@ -126,8 +138,9 @@ func (w wish) came(h *history.History) (ids []record.ID) {
 	return ids
 }
 
-// Seed is the secret of an invite code: the same for a wish that is said again, made of a secret
-// of the home.
+// Seed returns the seed for an invitation. If ctx has an idempotency key, the
+// seed is derived from it and from secret, so that a repeated command yields the
+// same invitation. Otherwise it is random.
 func Seed(ctx context.Context, secret [32]byte) (seed [32]byte) {
 	if s, ok := ctx.Value(key{}).(*said); ok {
 		return sha256.Sum256(append(append([]byte("coop/1 once\x00"), secret[:]...), s.token[:]...))

@@ -7,13 +7,13 @@ import (
 	"syscall"
 )
 
-// memoryMost is what the other process may take, in bytes. The system ends one that wants more.
+// maxMemoryBytes limits the child process. The system ends it if it needs more.
 const memoryMost = 2 << 30
 
-// bound has this process stand behind all others, and take no more memory than it may.
+// bound gives this process the lowest priority and limits its memory.
 func bound() error {
 	return errors.Join(
-		syscall.Setpgid(0, 0), // for the system gives a priority to all threads of a group, or else to one
+		syscall.Setpgid(0, 0), // a priority applies to one thread or to a whole process group
 		syscall.Setpriority(syscall.PRIO_PGRP, 0, 19),
 		syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: memoryMost, Max: memoryMost}),
 	)

@@ -1,4 +1,4 @@
 package oracle
 
-// bound has nothing to bound: Automerge has no library for Windows.
+// bound does nothing, because Automerge has no library for Windows.
 func bound() error { return nil }

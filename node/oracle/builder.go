@@ -11,10 +11,11 @@ import (
 	"coop/crdt/reason"
 )
 
-// builder has the other process build one thing after the other. Where it ends, the next begins with a new one.
+// A builder runs tasks in a child process, one at a time. If the process ends,
+// the next task starts a new one.
 type builder struct {
 	start   Program
-	process io.ReadWriteCloser // nil: none runs
+	process io.ReadWriteCloser // nil if none is running
 	in      *json.Encoder
 	out     *json.Decoder
 }
@@ -43,7 +44,7 @@ func (b *builder) build(ctx context.Context, t task) (built document.Built, err 
 	return document.Built{}, reason.New("document/not-built", t.about())
 }
 
-// drop ends the process that runs.
+// stop ends the child process, if any.
 func (b *builder) drop() {
 	if b.process != nil {
 		b.process.Close()
@@ -51,10 +52,12 @@ func (b *builder) drop() {
 	}
 }
 
-// Program starts a process that runs Main, and returns the connection with it, whose Close ends it.
+// A Program starts a process that runs [Main] and returns a connection to it.
+// Closing the connection ends the process.
 type Program func() (io.ReadWriteCloser, error)
 
-// Run returns the program of a file that runs Main when it is called so.
+// Run returns a [Program] that executes path with args, which must lead to
+// [Main].
 func Run(path string, args ...string) Program {
 	return func() (io.ReadWriteCloser, error) {
 		c := exec.Command(path, args...)
@@ -71,7 +74,7 @@ func Run(path string, args ...string) Program {
 			return nil, err
 		}
 		return &process{Writer: in, Reader: out, end: sync.OnceValue(func() error {
-			_ = c.Process.Kill() // which it may have done itself
+			_ = c.Process.Kill() // it may have exited already
 			return c.Wait()
 		})}, nil
 	}

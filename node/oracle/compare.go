@@ -11,14 +11,15 @@ import (
 	"coop/node/desk"
 )
 
-// look is one of them.
+// A check is one run of [Oracle.Look].
 type look struct {
 	*Oracle
 	builder
 	kept kept
-	seen map[record.ID]bool // documents that were compared
+	seen map[record.ID]bool // the documents compared so far
 }
 
+// run rechecks earlier findings and then scans the new records.
 func (l *look) all(ctx context.Context) error {
 	before := l.kept.Found
 	l.kept.Found = nil
@@ -48,11 +49,12 @@ func (l *look) all(ctx context.Context) error {
 	return l.keep(ctx)
 }
 
-// changed returns the documents that the records behind a place made or changed, up to which place, and whether there
-// are more behind that.
+// changedDocuments scans the next records, starting at position from. It returns
+// the documents that they create or edit, the position reached, and whether more
+// records follow.
 func changed(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
 	h := d.Coop.History()
-	if from > h.Len() { // the records came back in another order
+	if from > h.Len() { // the store was refilled in another order
 		from = 0
 	}
 	upto = min(from+portion, h.Len())
@@ -70,14 +72,15 @@ func changed(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
 	return docs, upto, upto < h.Len()
 }
 
-// compare compares one document. One that cannot be built is noted, and is no error.
+// compare checks one document. A document that cannot be built is a finding, not
+// an error.
 func (l *look) compare(ctx context.Context, doc record.ID) error {
 	var steps document.Steps
 	var none error
 	if err := l.cfg.Read(ctx, func(d *desk.Desk) { steps, none = d.Coop.Library().Steps(doc) }); err != nil {
 		return err
 	}
-	if none != nil { // nothing of the record counts
+	if none != nil { // the record created no valid document
 		return nil
 	}
 	l.seen[doc] = true
@@ -98,7 +101,8 @@ func (l *look) compare(ctx context.Context, doc record.ID) error {
 	return nil
 }
 
-// found returns how many documents differ, or how many could not be built.
+// countFindings returns the number of mismatches if differ is set, and otherwise
+// the number of unbuildable documents.
 func (l *look) found(differ bool) (n int) {
 	for _, d := range l.kept.Found {
 		if (d.Fields != nil) == differ {
@@ -108,7 +112,7 @@ func (l *look) found(differ bool) (n int) {
 	return n
 }
 
-// keep notes how far a look has come.
+// saveProgress stores and publishes the check's results so far.
 func (l *look) keep(ctx context.Context) (err error) {
 	k := l.kept
 	k.Found = slices.Clone(k.Found)

@@ -1,6 +1,10 @@
-// Package oracle asks Automerge what documents say, and compares that with what this node shows: by PROTOCOL.md 10.4 it
-// is the same. Automerge ends the process in which it meets what it does not expect. So another process runs it, which
-// has little priority, time and memory, and whose end hurts nobody.
+// Package oracle cross-checks the node's documents against Automerge, and
+// exports them in its format. PROTOCOL.md 10.4 requires both to produce the same
+// content.
+//
+// Automerge aborts the process on unexpected input, so it runs in a child
+// process with low priority and limited time and memory. The node uses an
+// [Oracle], and the child runs [Main].
 package oracle
 
 import (
@@ -17,55 +21,61 @@ import (
 )
 
 const (
-	// timeMost is how long a document may take to be built. The largest take seconds.
+	// maxBuildTime limits the time for building one document. The largest take
+	// seconds.
 	timeMost = 2 * time.Minute
 
-	// lookEvery is how often documents that changed are compared. Whether it is time again is asked every dueEvery: a
-	// computer may sleep. The first time is a while after the start, when others have been given what they lack.
+	// checkInterval is how often changed documents are compared. The timer fires
+	// every pollInterval, because a computer may sleep. That also delays the
+	// first check until peers have had time to sync.
 	lookEvery = 24 * time.Hour
 	dueEvery  = 10 * time.Minute
 
-	// portion is how many records are gone through in one trip through the node's loop.
+	// recordsPerRead is the number of records scanned in one pass of the event
+	// loop.
 	portion = 256
 
-	// foundMost is how many documents are kept that differ. With more, a look ends: what is wrong shows by these, and
-	// people are told. Of those that could not be built as many are looked at again, and more end nothing: else who
-	// knows how to write one could end all comparing.
+	// maxFindings limits the mismatches that are kept. A check stops at that
+	// number, which is enough to show the fault and alert the user. The same
+	// number of unbuildable documents is kept for a retry, but more do not stop
+	// a check: otherwise anyone who can write one could disable checking.
 	foundMost = 16
 )
 
-// Config is what an oracle needs of its node.
+// Config holds the dependencies of an [Oracle].
 type Config struct {
-	Program Program // nil: this program has no Automerge
+	Program Program // starts the child process; nil if Automerge is unavailable
 	Store   *store.Store
-	Read    func(context.Context, func(*desk.Desk)) error // has something look at the desk, in the node's loop
-	News    func()                                        // something else was found; called in the loop
+	Read    func(context.Context, func(*desk.Desk)) error // runs a query in the event loop
+	News    func()                                        // called in the loop when findings change
 	Now     func() time.Time
 	Log     *slog.Logger
 }
 
-// Oracle compares the documents of a node. Its methods may be called by any goroutine.
+// An Oracle cross-checks the documents of one node. It is safe for concurrent
+// use.
 type Oracle struct {
 	cfg     Config
-	life    context.Context // ends when the node does
+	life    context.Context // cancelled by Close
 	end     func()
-	looking sync.Mutex // held during a look
+	looking sync.Mutex // held during a check
 
 	mu   sync.Mutex
-	kept kept // guarded by mu; its lists are replaced and never changed
+	kept kept // guarded by mu; its slices are replaced, never modified
 }
 
-// kept is what the store keeps of all looks.
+// progress is the stored outcome of all checks so far.
 type kept struct {
 	_     struct{} `cbor:",toarray"`
-	Upto  int      // so many records, in this node's order of admission, were gone through
-	Time  int64    // when the last look ended, in unix milliseconds
+	Upto  int      // the number of records scanned, in the order of admission
+	Time  int64    // when the last check ended, in Unix milliseconds
 	Found []desk.Differing
 }
 
 const keptName = "oracle"
 
-// Open returns the oracle of a node. The node may still be about to start.
+// Open loads the results of earlier checks. The node's loop need not be running
+// yet.
 func Open(cfg Config) (*Oracle, error) {
 	if !document.HasAutomerge {
 		cfg.Program = nil
@@ -79,21 +89,22 @@ func Open(cfg Config) (*Oracle, error) {
 	return o, err
 }
 
-// Close ends what is being looked at.
+// Close cancels a running check and waits for it to end.
 func (o *Oracle) Close() {
 	o.end()
-	o.looking.Lock() // until then something may still be written
+	o.looking.Lock() // a running check may still write to the store
 	defer o.looking.Unlock()
 }
 
-// Found returns the documents that differ, and those that could not be built. They must not be changed.
+// Found returns the documents that differ or could not be built. The caller must
+// not modify the result.
 func (o *Oracle) Found() []desk.Differing {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.kept.Found
 }
 
-// Start has documents compared once a day from now on.
+// Start runs a check once a day until [Oracle.Close].
 func (o *Oracle) Start() {
 	if o.cfg.Program == nil {
 		return
@@ -122,7 +133,8 @@ func (o *Oracle) lookDaily() {
 	}
 }
 
-// Look compares the documents that changed since the last look, and those that it found. It returns how many they were.
+// Look checks the documents that changed since the last check, and those that it
+// found at fault. It returns the number of documents compared.
 func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 	if o.cfg.Program == nil {
 		return 0, reason.New("oracle/none")
@@ -138,7 +150,8 @@ func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 	return len(l.seen), err
 }
 
-// Export returns a document in the format of Automerge, if that says what this node shows.
+// Export returns a document as an Automerge file. It fails if that file's
+// content would differ from the node's.
 func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
 	built, err := o.once(ctx, task{Steps: &s})
 	if err == nil && s.Mismatches(built) != nil {
@@ -147,12 +160,13 @@ func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
 	return built.File, err
 }
 
-// ExportPage returns a page in the format of Automerge.
+// ExportPage returns a page as an Automerge file.
 func (o *Oracle) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
 	built, err := o.once(ctx, task{Page: p})
 	return built.File, err
 }
 
+// buildOnce runs t in a child process of its own.
 func (o *Oracle) once(ctx context.Context, t task) (document.Built, error) {
 	if o.cfg.Program == nil {
 		return document.Built{}, reason.New("document/no-automerge", t.about())

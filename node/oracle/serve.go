@@ -10,13 +10,14 @@ import (
 	"coop/crdt/record"
 )
 
-// task is what the other process is asked to build: a document, or a page.
+// A task asks the child process to build either a document or a page.
 type task struct {
 	Steps *document.Steps `json:",omitempty"`
 	Page  document.Page   `json:",omitempty"`
 }
 
-// Main is all that the other process does: it builds what comes on standard input, until that ends.
+// Main is the body of the child process. It limits its own resources and serves
+// tasks from standard input until that is closed.
 func Main() error {
 	if err := bound(); err != nil {
 		return err
@@ -27,7 +28,7 @@ func Main() error {
 	}{os.Stdin, os.Stdout})
 }
 
-// Serve builds what is asked for on a connection, until that ends.
+// Serve answers tasks on c until it is closed.
 func Serve(c io.ReadWriter) error {
 	in, out := json.NewDecoder(c), json.NewEncoder(c)
 	for {
@@ -45,7 +46,7 @@ func Serve(c io.ReadWriter) error {
 	}
 }
 
-// ended is no error where nothing more is asked.
+// ignoreClosed returns nil if err only means that the connection was closed.
 func ended(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrClosedPipe) {
 		return nil
@@ -64,7 +65,7 @@ func (t task) build() (b document.Built, err error) {
 	return b, err
 }
 
-// about is the document, or what the page names first.
+// about returns the task's document, or the first ID that its page refers to.
 func (t task) about() record.ID {
 	if t.Steps != nil {
 		return t.Steps.Doc

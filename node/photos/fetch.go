@@ -15,28 +15,28 @@ import (
 	"coop/sync/replica"
 )
 
-// Loop is what photos need of the loop of their node.
+// Loop connects [Photos] to the node's event loop.
 type Loop struct {
-	Ask     func(func()) // runs something in the loop
-	Records <-chan struct{}
-	Stopped <-chan struct{}
-	Room    func() error // why nothing can be written now
+	Ask     func(func())    // runs a function in the loop
+	Records <-chan struct{} // signalled when records are added
+	Stopped <-chan struct{} // closed when the node has stopped
+	Room    func() error    // returns an error if nothing can be written now
 	Log     *slog.Logger
 
-	// These are called in the loop.
-	Names func() *Names
-	Seek  func([]replica.Sought)
-	Kept  func() // something was looked at, and is here now or is no photo
+	// The following functions are called only through Ask.
+	Names func() *Names          // returns the current state, or nil if it is unknown
+	Seek  func([]replica.Sought) // sets the renditions to fetch
+	Kept  func()                 // reports that one received blob was stored or rejected
 }
 
-// Start fetches, checks and deletes from now on, until the node stops.
+// Start begins fetching, validating and evicting photos, until the node stops.
 func (p *Photos) Start(n Loop) { p.running.Go(func() { p.run(n) }) }
 
-// Wait returns when that has ended.
+// Wait waits for the goroutine of [Photos.Start] to end.
 func (p *Photos) Wait() { p.running.Wait() }
 
 func (p *Photos) run(n Loop) {
-	next := time.NewTimer(0) // when what listings name is looked at
+	next := time.NewTimer(0) // fires for the next scan of the listings
 	defer next.Stop()
 	looks, last := true, time.Now()
 	for {
@@ -58,7 +58,7 @@ func (p *Photos) run(n Loop) {
 	}
 }
 
-// take looks at what came, and keeps what is a photo.
+// processArrivals validates and stores the received blobs.
 func (p *Photos) take(n Loop) {
 	p.mu.Lock()
 	came := p.came
@@ -66,19 +66,20 @@ func (p *Photos) take(n Loop) {
 	p.mu.Unlock()
 	for _, b := range came {
 		if err := p.keep(b); err != nil {
-			n.Log.Info("a photo is not kept", "name", b.ID, "error", err) // a member can name thousands
+			n.Log.Info("a photo is not kept", "name", b.ID, "error", err) // not a warning: there can be thousands
 		}
 		n.Ask(n.Kept)
 	}
 }
 
-// keep keeps what a peer gave, if it is a photo. That is looked at once, before anybody sees it.
+// keep stores a blob from a peer if it is a valid photo. Each blob is validated
+// once, before anyone sees it.
 func (p *Photos) keep(b replica.Blob) error {
 	side, sought := p.sides[b.ID]
 	if !sought {
-		return nil // nobody names it any more
+		return nil // no listing refers to it any more
 	}
-	if b.Bytes == nil { // it has more pieces than a small one, and may be named as a large one since
+	if b.Bytes == nil { // too long for a thumbnail, but a listing may now call it large
 		side = listing.MaxSmallSide
 	}
 	if err := picture.Check(b.Bytes, side); err != nil {
@@ -88,7 +89,8 @@ func (p *Photos) keep(b replica.Blob) error {
 	return p.album.Keep(b.Bytes)
 }
 
-// seek looks at what listings name, deletes what nobody needs, and says what is to be fetched.
+// scan evicts renditions that are no longer needed, and tells the replica which
+// ones to fetch.
 func (p *Photos) seek(n Loop) {
 	var at *Names
 	n.Ask(func() { at = n.Names() })
@@ -101,8 +103,9 @@ func (p *Photos) seek(n Loop) {
 	n.Ask(func() { n.Seek(sought) })
 }
 
-// tidy deletes photos of others that nothing names, and where there are too many those that are worth little, the
-// oldest first. It reports whether there is room for more.
+// evict deletes other members' renditions that no listing refers to. While the
+// quota is exceeded, it also deletes those of low priority, oldest first. It
+// reports whether there is room for more.
 func (p *Photos) tidy(all map[record.ID]named) (room bool) {
 	var used int64
 	var little []album.Photo
@@ -130,8 +133,9 @@ func (p *Photos) tidy(all map[record.ID]named) (room bool) {
 	return used <= most
 }
 
-// choose returns what is not here and is fetched: what somebody looks at, then small ones, of each person one
-// after the other, so that nobody's thousands come before others' first.
+// choose returns the missing renditions to fetch. Those that the user is viewing
+// come first. The rest alternate between members, so that one member's thousands
+// of photos do not delay another's first.
 func (p *Photos) choose(all map[record.ID]named, room bool) (sought []replica.Sought) {
 	maps.DeleteFunc(p.bad, func(id record.ID, _ int) bool { return all[id].worth == worthNothing })
 	p.mu.Lock()

@@ -1,5 +1,11 @@
-// Package photos sees to the pictures that listings name, beside the node's loop: what it does with files and pictures
-// takes long. Of others it fetches the small ones by itself, and the large ones that somebody looks at.
+// Package photos adds, fetches, serves and evicts the photos of listings. Each
+// photo has two renditions, a thumbnail and a large one. Other members'
+// thumbnails are fetched automatically, and large renditions when the user views
+// them.
+//
+// Decoding images and writing files is slow, so this work runs on its own
+// goroutine, which [Photos.Start] connects to the node's event loop. Package
+// album stores the bytes, and package picture converts and validates them.
 package photos
 
 import (
@@ -19,35 +25,37 @@ import (
 )
 
 const (
-	// spare is what is kept free, of what the photos of others may take, for what is on its way.
+	// reservedBytes is the part of the quota kept free for photos in transit.
 	spare = 2 << 20
 
-	// seekEvery is the least time between two looks at what listings name.
+	// scanInterval is the least time between two scans of the listings.
 	seekEvery = time.Second / 4
 
-	// lookedMost is how many large photos are fetched because somebody looked at them: those of the last pages.
+	// maxViewed is the number of recently viewed renditions that are fetched,
+	// which covers the last few pages.
 	lookedMost = 64
 
-	// mostOfOne is how many photos of one person others fetch unasked.
+	// maxPerMember is the number of one member's photos that are fetched
+	// automatically.
 	mostOfOne = 1024
 )
 
-// Photos are those that a home keeps. Its methods may be called by any goroutine.
+// Photos manages the photos of a data directory. It is safe for concurrent use.
 type Photos struct {
 	album *album.Album
-	most  int64
-	news  chan struct{} // holds one: something came, or is looked at
+	most  int64         // the quota for other members' photos, in bytes
+	news  chan struct{} // signalled when a photo arrives or is viewed
 
 	mu     sync.Mutex
-	came   []replica.Blob // not looked at yet; guarded by mu
-	looked []record.ID    // that somebody wants to see, the latest last; likewise
+	came   []replica.Blob // received but not validated yet; guarded by mu
+	looked []record.ID    // viewed but missing, the most recent last; guarded by mu
 
 	running sync.WaitGroup
-	sides   map[record.ID]int // how large those may be that are sought, in pixels
-	bad     map[record.ID]int // those that are no photos, or larger than this side, in pixels
+	sides   map[record.ID]int // for each requested rendition, its maximum side in pixels
+	bad     map[record.ID]int // for each rejected rendition, the maximum side it was checked against
 }
 
-// Open opens the photos in a folder. Those of others take up to most bytes.
+// Open opens the photos in dir. Other members' photos may take up to most bytes.
 func Open(dir string, most int64) (*Photos, error) {
 	a, err := album.Open(dir)
 	if err != nil {
@@ -56,14 +64,14 @@ func Open(dir string, most int64) (*Photos, error) {
 	return &Photos{album: a, most: most, news: make(chan struct{}, 1), bad: map[record.ID]int{}}, nil
 }
 
-// Album is where their bytes are.
+// Album returns the underlying storage.
 func (p *Photos) Album() *album.Album { return p.album }
 
-// Has reports whether a rendition is here.
+// Has reports whether a rendition is stored here.
 func (p *Photos) Has(id record.ID) bool { return p.album.Has(id) }
 
-// Add makes a photo of a picture and keeps it, for a listing to name. Reasons say what is wrong with the
-// picture.
+// Add converts an image file into a photo and stores it, so that a listing can
+// refer to it. The error's reason says what is wrong with an unusable image.
 func (p *Photos) Add(picked []byte) (photo listing.Photo, err error) {
 	picture.One.Lock()
 	defer picture.One.Unlock()
@@ -78,8 +86,10 @@ func (p *Photos) Add(picked []byte) (photo listing.Photo, err error) {
 	return photo, err
 }
 
-// Erase deletes photos of a listing that was erased, unless another listing names them. Anybody can name a photo: so
-// those that were added here go only with an own listing, and only another own one keeps them.
+// Erase deletes the photos of an erased listing, unless another listing refers
+// to them. Anyone can refer to any photo. So a photo that was added here is
+// deleted only with a listing of the user's own, and only another such listing
+// preserves it.
 func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID) bool, s *coop.State) error {
 	gone := map[record.ID]bool{}
 	for _, photo := range all {
@@ -102,7 +112,8 @@ func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID
 	return nil
 }
 
-// Read returns the bytes of a rendition, a JPEG. One that is not here is sought from now on.
+// Read returns a rendition as a JPEG. If it is missing, Read requests it and
+// returns an error.
 func (p *Photos) Read(id record.ID) ([]byte, error) {
 	if b := p.album.Read(id); b != nil {
 		return b, nil
@@ -111,7 +122,8 @@ func (p *Photos) Read(id record.ID) ([]byte, error) {
 	return nil, reason.New("photo/not-here")
 }
 
-// LookAt has photos fetched that somebody wants to see, if listings name them.
+// LookAt requests renditions that the user wants to see. They are fetched only
+// if a listing refers to them.
 func (p *Photos) LookAt(ids ...record.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -131,7 +143,7 @@ func (p *Photos) wake() {
 	}
 }
 
-// Arrived takes what the replica brings; the loop does not wait.
+// Arrived queues blobs that the replica has received. It does not block.
 func (p *Photos) Arrived(all []replica.Blob) {
 	if len(all) == 0 {
 		return
@@ -142,7 +154,8 @@ func (p *Photos) Arrived(all []replica.Blob) {
 	p.wake()
 }
 
-// Give answers a peer that wants a piece of the first photo that is here.
+// Give answers a peer's request with a piece of the first wanted rendition that
+// is stored here.
 func (p *Photos) Give(want wire.Want) wire.Piece {
 	for _, id := range want.Blobs {
 		if piece, ok := blob.Cut(p.album.Read(id), want.At); ok {
@@ -152,8 +165,9 @@ func (p *Photos) Give(want wire.Want) wire.Piece {
 	return wire.Piece{}
 }
 
-// Taker returns what keeps photos that came by another way than from a peer: those that listings name, that are
-// not here, and for which there is room. It reports whether one is kept.
+// Taker returns a function that imports renditions from a source other than a
+// peer, such as a bundle. That function keeps a rendition if a listing refers to
+// it, it is missing, and there is room. It reports whether it kept it.
 func (p *Photos) Taker(at *Names) func(photo []byte) (kept bool, err error) {
 	all, room := at.named(), p.most-spare
 	for _, photo := range p.album.Others() {

@@ -10,30 +10,31 @@ import (
 	"coop/crdt/record"
 )
 
-// worth says what a photo of others is to this home. What is worth little goes where there is no room.
+// A priority determines whether a rendition is fetched, and how soon it is
+// evicted.
 type worth int
 
 const (
-	worthNothing worth = iota // nothing that is shown here names it
-	worthLittle               // it is a large one, or of something that is over
-	worthMuch                 // it is a small one: a page of offers shows it; or this is an archive
-	worthMost                 // this person's own: this may be the only computer that still has it
+	worthNothing worth = iota // no visible listing refers to it
+	worthLittle               // a large rendition, or the thumbnail of an ended listing
+	worthMuch                 // a thumbnail of a current listing, or any rendition on an archive
+	worthMost                 // the user's own; this may be the only copy left
 )
 
-// named is a rendition that a listing names.
+// A rendition describes a blob that a listing refers to.
 type named struct {
 	worth
-	side int // how large it may be, in pixels
-	turn int // so many photos of the same person come before it
+	side int // its maximum side in pixels
+	turn int // its rank among the same member's photos
 }
 
-// Names is what decides which photos are wanted; nil where nothing is known of what listings name: what is here
-// stays.
+// Names is the state that determines which photos are wanted. A nil *Names means
+// that the listings are unknown, and then nothing is evicted.
 type Names struct {
 	State  *coop.State
-	Me     record.ID
-	Hidden []record.ID // see desk.Here
-	Now    int64       // unix milliseconds
+	Me     record.ID   // the user's member ID
+	Hidden []record.ID // the listings that the user has hidden, sorted
+	Now    int64       // in Unix milliseconds
 }
 
 // NamesFor returns the [Names] for the user of device, who has hidden the sorted
@@ -47,7 +48,7 @@ func NamesFor(c *coop.Coop, device record.Key, hidden []record.ID, now time.Time
 	return &Names{State: state, Me: me.ID, Hidden: hidden, Now: now.UnixMilli()}
 }
 
-// named returns all renditions that are named by something that is shown here.
+// renditions returns all renditions that visible listings refer to.
 func (s *Names) named() map[record.ID]named {
 	all, of := map[record.ID]named{}, map[record.ID]int{}
 	note := func(id record.ID, n named) {

@@ -6,9 +6,10 @@ import (
 	"image/jpeg"
 )
 
-// Check says why the bytes of a photo, from whomever they came, are none that may be shown, or nil. A photo is a
-// whole baseline JPEG with a longer side of at most so many pixels, and with nothing in it but what is needed to
-// draw it: no comment, no Exif, nothing behind its end.
+// Check returns an error unless b, which may come from anyone, is a photo that
+// is safe to show. A photo is a complete baseline JPEG of at most side pixels in
+// each direction, with nothing but the data needed to draw it: no comment, no
+// Exif, and no trailing bytes.
 func Check(b []byte, side int) error {
 	c, err := jpeg.DecodeConfig(bytes.NewReader(b))
 	if err != nil {
@@ -24,7 +25,7 @@ func Check(b []byte, side int) error {
 	return err
 }
 
-// The markers of a JPEG that a photo may have.
+// The JPEG markers that a photo may contain.
 const (
 	beginning    = 0xd8
 	end          = 0xd9
@@ -36,7 +37,7 @@ const (
 
 var errMore = errors.New("photo: there is more in it than a picture")
 
-// bare says whether there is nothing in a JPEG but its tables and one scan, and nothing behind that.
+// checkSegments verifies that a JPEG contains only its tables and one scan.
 func bare(b []byte) error {
 	if !bytes.HasPrefix(b, []byte{0xff, beginning}) {
 		return errMore
@@ -53,7 +54,7 @@ func bare(b []byte) error {
 	return errMore
 }
 
-// endsAfter says whether the first marker in the data of a scan is the end of all.
+// checkScanEnd verifies that the first marker in the scan data ends the file.
 func endsAfter(data []byte) error {
 	for {
 		at := bytes.IndexByte(data, 0xff)

@@ -1,6 +1,7 @@
-// Package picture makes photos of the pictures that people choose, and looks at those of others before
-// anybody sees them. A photo is drawn anew: nothing of the file goes along, neither where it was taken nor
-// when, nor on whose camera.
+// Package picture converts users' image files into photos ([Make]), and
+// validates photos from peers before they are shown ([Check]). A photo is
+// re-encoded from its pixels, so it carries no metadata such as the place, time
+// or camera.
 package picture
 
 import (
@@ -22,30 +23,31 @@ import (
 	"coop/crdt/reason"
 )
 
-// Limits of what a person may choose.
+// Limits on the images that a user can choose.
 const (
-	MaxLen   = 15_000_000 // bytes: what a camera writes, with room
-	MaxWhole = 50_000_000 // pixels; one takes up to 8 bytes while it is read
+	MaxLen   = 15_000_000 // in bytes; well above what a camera writes
+	MaxWhole = 50_000_000 // in pixels; each takes up to 8 bytes during decoding
 
-	// What a photo should have at most, in bytes: a page of offers comes quickly over a slow line too.
+	// Target sizes in bytes, so that a page of listings loads quickly over a
+	// slow connection.
 	smallLen = 25_000
 	largeLen = 160_000
 
 	bestQuality, worstQuality, qualityStep = 82, 10, 8
 )
 
-// Photo is a picture as others get it.
+// A Photo holds the two renditions of an image.
 type Photo struct {
-	Small, Large  []byte // JPEG without any metadata
-	Width, Height int    // of the large one, in pixels
+	Small, Large  []byte // JPEGs without metadata
+	Width, Height int    // of the large rendition, in pixels
 }
 
-// kind is a format that can be read.
+// A format is an image format that can be decoded.
 type kind struct {
-	begins []string // each as its first bytes, "?" for any; at least one fits
+	begins []string // possible file signatures; "?" matches any byte
 	size   func(io.Reader) (image.Config, error)
 	read   func(io.Reader) (image.Image, error)
-	meta   imagemeta.ImageFormat // where its orientation stands; 0: it has none
+	meta   imagemeta.ImageFormat // the container of its Exif orientation, or 0 if it has none
 }
 
 var kinds = []kind{
@@ -55,7 +57,8 @@ var kinds = []kind{
 	{[]string{"RIFF????WEBP"}, webp.DecodeConfig, webp.Decode, imagemeta.WebP},
 }
 
-// foreign are formats that cannot be read, but are known: what phones write that nobody else reads.
+// unsupportedSignatures identify formats that cannot be decoded but deserve a
+// specific error, such as those that some phones write.
 var foreign = []string{
 	"????ftyphei", "????ftyphev", "????ftypmif", "????ftypmsf", "????ftypavi", "\x00\x00\x00\x0cJXL ", "\xff\x0a",
 	"II*\x00", "MM\x00*", "II\x2b\x00", "BM",
@@ -73,10 +76,12 @@ func begins(b []byte, with string) bool {
 	return true
 }
 
-// One is held by who reads a picture, for as long as they need it: that can take 400 MB.
+// One must be held for as long as a decoded image is in use, since that can take
+// 400 MB.
 var One sync.Mutex
 
-// Read reads a picture as it lies in its file, which may be on its side. It may take a second.
+// Read decodes an image without applying its Exif orientation. It can take a
+// second.
 func Read(b []byte) (image.Image, error) {
 	whole, _, err := read(b)
 	return whole, err
@@ -98,7 +103,8 @@ func read(b []byte) (whole image.Image, as kind, err error) {
 	return nil, as, reason.New("photo/none")
 }
 
-// Make makes a photo of a picture, with as much as Read takes.
+// Make converts an image file into a photo. It needs as much time and memory as
+// [Read].
 func Make(b []byte) (p Photo, err error) {
 	whole, as, err := read(b)
 	if err != nil {
@@ -113,8 +119,8 @@ func Make(b []byte) (p Photo, err error) {
 	return p, err
 }
 
-// open reads a picture, if it is not too large to be read: a file of a few bytes may say that it has a
-// million times as many pixels.
+// decode decodes an image after checking its dimensions, because a tiny file can
+// declare a huge number of pixels.
 func (k kind) open(b []byte) (image.Image, error) {
 	c, err := k.size(bytes.NewReader(b))
 	if err != nil {
@@ -124,7 +130,7 @@ func (k kind) open(b []byte) (image.Image, error) {
 	switch {
 	case deep(c.ColorModel):
 		pixels *= 2
-	case c.ColorModel == color.CMYKModel: // which takes up to 20 bytes while it is read
+	case c.ColorModel == color.CMYKModel: // up to 20 bytes per pixel during decoding
 		pixels *= 4
 	}
 	switch {
@@ -140,13 +146,13 @@ func (k kind) open(b []byte) (image.Image, error) {
 	return whole, nil
 }
 
-// deep reports whether a pixel takes twice as much as of others.
+// isDeepColor reports whether m has 16 bits per channel.
 func deep(m color.Model) bool {
 	return slices.Contains([]color.Model{color.RGBA64Model, color.NRGBA64Model}, m)
 }
 
-// orientation is how a picture must be turned to stand upright, as Exif counts: 1 to 8. A file that says
-// nothing of it, or nonsense, stands as it is.
+// orientation returns the image's Exif orientation, from 1 to 8. A missing or
+// invalid value leaves the image unrotated.
 func (k kind) orientation(b []byte) (as int) {
 	if k.meta == 0 {
 		return 1
@@ -165,8 +171,10 @@ func (k kind) orientation(b []byte) (as int) {
 	return as
 }
 
-// shrunk returns a picture whose longer side has at most so many pixels. A good scaler looks at each pixel, which for
-// some formats takes half a minute; so a quick one, which looks at what comes out, makes the first step.
+// shrink scales an image so that its longer side is at most most pixels. A
+// high-quality scaler visits every source pixel, which takes half a minute for
+// some formats. So a fast one, whose cost depends on the output, takes the first
+// step.
 func shrunk(from image.Image, most int) *image.RGBA {
 	size := from.Bounds().Size()
 	w, h := size.X, size.Y
@@ -179,7 +187,7 @@ func shrunk(from image.Image, most int) *image.RGBA {
 	return scaled(draw.CatmullRom, from, w, h)
 }
 
-// scaled returns a picture in another size, on white where one sees through it.
+// scale resizes an image and replaces transparency with white.
 func scaled(by draw.Scaler, from image.Image, w, h int) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
@@ -187,7 +195,7 @@ func scaled(by draw.Scaler, from image.Image, w, h int) *image.RGBA {
 	return out
 }
 
-// turned returns a picture as it stands upright.
+// orient applies an Exif orientation.
 func turned(from *image.RGBA, as int) *image.RGBA {
 	if as < 2 || as > 8 {
 		return from
@@ -216,7 +224,8 @@ func turned(from *image.RGBA, as int) *image.RGBA {
 	return out
 }
 
-// written returns a picture as JPEG that has the wanted length, or as little more as can be.
+// encodeJPEG lowers the quality until the JPEG is at most wanted bytes long. If
+// the lowest quality does not get there, it accepts up to most bytes.
 func written(p image.Image, wanted, most int) ([]byte, error) {
 	var out bytes.Buffer
 	for quality := bestQuality; ; quality -= qualityStep {

@@ -2,19 +2,20 @@ package store
 
 import "coop/crdt/record"
 
-// aheadMost is how many records are read ahead at most: 4 MiB of the longest.
+// maxReadAhead is the number of records read at once, which is at most 4 MiB.
 const aheadMost = 64
 
-// Ahead reads records for one goroutine. The longer it is asked for one behind the other, the more it reads at once:
-// to find a place costs Badger ten times as much as to go on from there.
+// Ahead reads records with read-ahead, for a single goroutine. The longer a
+// sequential run of reads lasts, the more it fetches at once, because a seek
+// costs Badger ten times as much as a step.
 type Ahead struct {
 	Store *Store
-	from  int
+	from  int // the position of run[0]
 	run   []*record.Record
-	as    int64 // how often bodies had been replaced then
+	as    int64 // Store.replaced at the time run was read
 }
 
-// Record is that of the store.
+// Record is like [Store.Record].
 func (a *Ahead) Record(pos int) (*record.Record, error) {
 	if now := a.Store.replaced.Load(); now != a.as {
 		a.run, a.as = nil, now
@@ -37,7 +38,7 @@ func (a *Ahead) Record(pos int) (*record.Record, error) {
 		}
 		return err
 	})
-	if len(a.run) == 0 { // damage further on is told to who asks for that
+	if len(a.run) == 0 { // damage further ahead is reported when that record is requested
 		return nil, err
 	}
 	return a.run[0], nil

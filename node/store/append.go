@@ -5,12 +5,13 @@ import (
 	"coop/crdt/record"
 )
 
-// Append writes records at the positions from Count() on, in order, and returns
-// when they are on the disk: with one sync for each 1 MiB or 2,048 of them.
-// When it fails, or the machine stops in the middle, the store holds some first
-// part of rs and nothing behind it; after an error other than Full for want
-// of room nothing more can be appended until the store is opened again.
-// Small values that came of rs are there when the last of them is.
+// Append writes rs at the positions from [Store.Count] on, and returns when they
+// are durable. It syncs once per 1 MiB or 2,048 records. The small values in
+// with are written atomically with the last record.
+//
+// After an error or a crash, the store holds a prefix of rs. After any error
+// except [Full] from the check for free space, Append fails until the store is
+// reopened.
 func (s *Store) Append(rs []*record.Record, with ...Small) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -45,10 +46,11 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 	return nil
 }
 
-// fitting returns how many of rs one transaction takes, and about how long they are there.
+// fitTransaction returns how many of rs fit into one transaction, and their
+// approximate size in it.
 func fitting(rs []*record.Record) (n, lenBytes int) {
 	for i, r := range rs {
-		more := len(r.Raw) + len(r.Body) + 192 // signature, two keys, Badger's own
+		more := len(r.Raw) + len(r.Body) + 192 // the signature, two keys and Badger's overhead
 		if i > 0 && (lenBytes+more > syncBytesMax || i == syncRecordsMax) {
 			return i, lenBytes
 		}
@@ -57,6 +59,7 @@ func fitting(rs []*record.Record) (n, lenBytes int) {
 	return len(rs), lenBytes
 }
 
+// writeTransaction writes rs and the small values in one synced transaction.
 func (s *Store) write(rs []*record.Record, with []Small) error {
 	txn := s.db.NewTransaction(true)
 	defer txn.Discard()

@@ -15,27 +15,30 @@ import (
 	"coop/node/files"
 )
 
-// tuned sets the sizes of a desktop. Badger's own make sparse files of 2.2 GB
-// and take hundreds of megabytes of memory.
+// desktopOptions sizes Badger for a desktop computer. Its defaults create sparse
+// files of 2.2 GB and use hundreds of megabytes of memory.
 func tuned(o badger.Options) badger.Options {
 	o.SyncWrites = true
-	o.DetectConflicts = false // one writer
+	o.DetectConflicts = false // there is only one writer
 	o.MetricsEnabled = false
 	o.Logger = logger{}
-	o.Compression = options.None // hashes and signatures do not shrink
-	o.BlockCacheSize = 0         // the page cache does
+	o.Compression = options.None // hashes and signatures do not compress
+	o.BlockCacheSize = 0         // the system's page cache is enough
 	o.ChecksumVerificationMode = options.OnBlockRead
-	o.MemTableSize, o.NumMemtables = tableBytes, 2              // a log is twice that, sparse
-	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10                // few files, few open descriptors
-	o.ValueLogFileSize = 1 << 20                                // unused: every value stands in the tables,
-	o.ValueThreshold = 1 << 20                                  // as none is larger
-	o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // see merge
+	o.MemTableSize, o.NumMemtables = tableBytes, 2              // a log is a sparse file of twice this size
+	o.BaseTableSize, o.BlockSize = 8<<20, 16<<10                // keeps the number of open files low
+	o.ValueLogFileSize = 1 << 20                                // unused, because no value is large enough
+	o.ValueThreshold = 1 << 20                                  // to leave the tables
+	o.NumCompactors, o.NumLevelZeroTablesStall = 0, math.MaxInt // see compact
 	return o
 }
 
-// merge merges the tables that were written last, if they are many. Badger would do that by waking 40 times a second
-// for ever. There must be room for all tables once more: a body that came late can have them all written anew. If it
-// fails the tables stay as they are until the next start, and who reads them finds any damage.
+// compact merges the newest tables once there are many. It replaces Badger's
+// background workers, which wake up 40 times a second even when idle.
+//
+// It needs space for a copy of all tables, because a body that arrived late can
+// force them all to be rewritten. After a failure the tables stay as they are
+// until the next start, and reads detect any damage.
 func (s *Store) merge() {
 	levels, all := s.db.Levels(), uint64(0)
 	if s.unmerged || levels[0].Size < unmergedBytes && levels[0].NumTables < unmergedTables {
@@ -45,12 +48,13 @@ func (s *Store) merge() {
 		all += uint64(l.Size)
 	}
 	if s.room(appendRoomBytes+all) == nil {
-		s.unmerged = s.db.Flatten(1) != nil // which logs why
+		s.unmerged = s.db.Flatten(1) != nil // Badger logs the error
 	}
 }
 
-// spareDisk keeps each sync of Badger's log from writing hundreds of kilobytes. That takes 2 ms for each log, so it is
-// done only once much is written: the first pages of a log are small anyway.
+// shrinkLogPages keeps each sync of Badger's log from writing hundreds of
+// kilobytes; see [files.SmallPages]. It costs 2 ms per log, so it runs only
+// after substantial writes. The first pages of a log are small anyway.
 func (s *Store) spareDisk() {
 	if s.dir == "" {
 		return
@@ -63,7 +67,8 @@ func (s *Store) spareDisk() {
 	}
 }
 
-// logger passes Badger's errors on.
+// logger forwards Badger's errors to the default logger and drops its other
+// messages.
 type logger struct{}
 
 func (logger) Errorf(format string, args ...any) {

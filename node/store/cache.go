@@ -17,11 +17,13 @@ import (
 	"coop/node/files"
 )
 
-// A cache is a file of its own: the value, then four bytes of checksum. Badger
-// would cut it in pieces, sync each, and copy it about later.
+// Each cache is a file with the value followed by a four-byte checksum. Badger
+// would split a large value, sync each piece, and copy it again in compactions.
 
-// The caches that say what the records at some positions are. The checksum of each is also kept with the records: so a
-// cache counts only beside those for which it was written, whatever was put back. Replace deletes the graph.
+// Names of the caches that are derived from record positions: the causal graph
+// and the state. Their checksums are also stored with the records, so that they
+// are valid only for the records they were written for, whatever is restored
+// from a backup. [Store.Replace] deletes the graph.
 const (
 	Graph = "graph"
 	Fold  = "fold"
@@ -31,11 +33,14 @@ func ofRecords(cache string) bool { return cache == Graph || cache == Fold }
 
 func sealName(cache string) string { return "cache-" + cache }
 
-// mapFrom is the length of a cache, in bytes, from which on it is not read into the heap.
+// minMappedBytes is the size from which a cache is memory-mapped instead of read
+// into the heap.
 const mapFrom = 1 << 20
 
-// PutCache replaces a cache as a whole, however large, by what a function writes. That need not look at errors. The
-// name is a file name; one goroutine writes it. The file is not synced: after a power cut there may be none.
+// PutCache atomically replaces the named cache with the output of value, which
+// may be of any size and need not check for write errors. The name must be a
+// valid file name, and only one goroutine may write it. The file is not synced,
+// so a power failure may lose it.
 func (s *Store) PutCache(name string, value func(io.Writer)) error {
 	if s.dir == "" {
 		return nil
@@ -79,7 +84,8 @@ func (s *Store) writeCache(path string, value func(io.Writer)) (seal []byte, err
 	return seal, cmp.Or(err, f.Close())
 }
 
-// sparing writes to a file, but never the room that records need.
+// A reserveWriter writes to a file, but fails rather than use the space reserved
+// for records.
 type sparing struct {
 	store *Store
 	file  *os.File
@@ -92,8 +98,10 @@ func (w sparing) Write(b []byte) (int, error) {
 	return w.file.Write(b)
 }
 
-// Cache returns a cache, nil if there is none or it is damaged. It must not be changed, and begins at a multiple of 8.
-// Of a large one only what is looked at takes memory. It stays valid, and on the disk, until Release.
+// Cache returns the named cache, or nil if it is missing or damaged. The result
+// is 8-byte aligned and must not be modified. A large cache is memory-mapped, so
+// only the parts in use take memory. It stays valid, and occupies the disk,
+// until it is passed to [Release].
 func (s *Store) Cache(name string) []byte {
 	f, err := os.Open(s.cachePath(name))
 	if err != nil {
@@ -124,10 +132,10 @@ func (s *Store) Cache(name string) []byte {
 	return b
 }
 
-// Release gives up what Cache returned. Nobody may read it any more.
+// Release frees a result of [Store.Cache], which must not be read afterwards.
 func Release(cache []byte) { files.Unmap(cache) }
 
-// DeleteCache deletes a cache for good; it may be absent.
+// DeleteCache durably deletes the named cache, if it exists.
 func (s *Store) DeleteCache(name string) error {
 	if s.dir == "" {
 		return nil
@@ -143,5 +151,6 @@ func (s *Store) cachePath(name string) string { return filepath.Join(s.dir, cach
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// sealOf is never zeros: a power cut may leave those.
+// checksumBytes encodes sum. The result is never all zeros, which a power
+// failure can leave behind.
 func sealOf(sum hash.Hash32) []byte { return binary.BigEndian.AppendUint32(nil, sum.Sum32()|1) }

@@ -1,30 +1,32 @@
-// Package store keeps one co-op on this machine's disk: its records in the
-// order in which this node admitted them, a few small values, and caches. It is
-// the only package that knows Badger.
+// Package store keeps one co-op on the local disk: its records in the order in
+// which this node admitted them, a few named small values, and caches. It is the
+// only package that imports Badger.
 //
-// # Folder
+// # Directory
 //
-//	records/   the Badger database: records and small values, synced
-//	cache/     a file per cache, not synced, thrown away when damaged
-//	count      how many records Append returned for: shows when some are gone
-//	staging-…  what a pull stages: a file whose name is taken at once
-//	opening/   what Open puts aside until it knows that nothing is missing
-//	aside-…/   the same, kept after damage
+//	format     the version of this layout
+//	records/   the Badger database with the records and small values; synced
+//	cache/     one file per cache; not synced, and ignored when damaged
+//	count      the number of acknowledged records, to detect their loss
+//	staging-…  temporary files of a pull, unlinked right after creation
+//	opening/   files that Open sets aside until it knows that nothing is missing
+//	aside-…/   the same files, kept because the store is damaged
 //
 // # Keys
 //
-// Records have positions 0, 1, 2 … Those of 1,024 positions lie together, first
-// their bodies, then their headers. So a new record sorts behind all older ones:
-// Badger never rewrites old records to make room for new ones.
+// Records have the positions 0, 1, 2 and so on. Each block of 1,024 positions is
+// stored together, bodies first and then headers. New records therefore sort
+// after all older blocks, and Badger never has to rewrite old records to make
+// room for new ones.
 //
 //	'r' block(4) 'b' rest(2)  →  body
-//	'r' block(4) 'h' rest(2)  →  signature(64) header; the meta byte says where the body is
+//	'r' block(4) 'h' rest(2)  →  signature(64) header; the meta byte has the body's state
 //	's' name                  →  a small value
-//	'x' key of a body         →  nothing: that body is erased, and may still stand in a file
+//	'x' key of a body         →  empty; the body is erased but may remain in a file
 //
-// # Promises
+// # Guarantees
 //
-// What Append returned for survives a crash at any instant, and positions stay
-// a prefix without gaps. What is found missing is damage; nothing is ever
-// deleted to make a damaged store open.
+// Records for which [Store.Append] has returned survive a crash at any instant,
+// and the positions never have gaps. Missing records are reported as [Damaged].
+// Nothing is ever deleted to make a damaged store open.
 package store

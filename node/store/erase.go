@@ -12,8 +12,9 @@ import (
 	"coop/crdt/record"
 )
 
-// Replace writes records anew at their positions, because their bodies came or went. A body that went is never read
-// again, but stands in the files until Scrub. After a crash some first part of them is replaced.
+// Replace rewrites the records at positions, after their bodies have arrived or
+// been erased. An erased body is never returned again, but remains in the files
+// until [Store.Scrub]. After a crash, a prefix of rs has been replaced.
 func (s *Store) Replace(positions []int, rs []*record.Record) error {
 	defer s.replaced.Add(1)
 	if err := s.DeleteCache(Graph); err != nil {
@@ -32,8 +33,8 @@ func (s *Store) Replace(positions []int, rs []*record.Record) error {
 	return nil
 }
 
-// replace leaves the key of an erased body alone: Badger would only note that it is deleted, and then refuse to drop
-// what it takes for gone.
+// replace marks an erased body instead of deleting its key. Badger would only
+// write a tombstone, and then refuse to drop data that it considers gone.
 func replace(txn *badger.Txn, positions []int, rs []*record.Record) (err error) {
 	for i, r := range rs {
 		if mark := erasedKey(key(positions[i], bodyPart)); r.Hollow {
@@ -50,10 +51,10 @@ func replace(txn *badger.Txn, positions []int, rs []*record.Record) (err error) 
 
 func erasedKey(body []byte) []byte { return append([]byte{erasedPrefix}, body...) }
 
-// Unscrubbed reports whether Scrub has something to do.
+// Unscrubbed reports whether erased bodies are waiting for [Store.Scrub].
 func (s *Store) Unscrubbed() bool { return len(s.erased()) > 0 }
 
-// erased returns the keys of the bodies that wait for Scrub.
+// erased returns the keys of the bodies that are waiting for [Store.Scrub].
 func (s *Store) erased() (keys [][]byte) {
 	txn := s.db.NewTransaction(false)
 	defer txn.Discard()
@@ -65,8 +66,10 @@ func (s *Store) erased() (keys [][]byte) {
 	return keys
 }
 
-// Scrub takes erased bodies out of the files: Badger deletes its logs, and writes the tables anew in which they stand.
-// Caches go as a whole. Nobody may write meanwhile. What a crash or an error leaves undone the next Scrub does.
+// Scrub removes erased bodies from the files: Badger deletes its logs and
+// rewrites the affected tables. All caches are deleted too. The caller must not
+// write during a scrub. The next call completes one that a crash or an error
+// interrupted.
 func (s *Store) Scrub() error {
 	keys := s.erased()
 	if len(keys) == 0 {
@@ -94,7 +97,8 @@ func (s *Store) Scrub() error {
 	return nil
 }
 
-// unmark notes that bodies are gone, if they are: Badger keeps some failures of DropPrefix to itself.
+// unmark removes the marks of erased bodies after verifying that they are gone,
+// because Badger does not report every failure of DropPrefix.
 func unmark(txn *badger.Txn, keys [][]byte) error {
 	for _, k := range keys {
 		if _, err := txn.Get(k); !errors.Is(err, badger.ErrKeyNotFound) {

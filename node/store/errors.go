@@ -12,7 +12,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// What can be wrong with a store: codes of reasons. Each has its folder, and why.
+// Reason codes for a store that cannot be used. The arguments are the store's
+// directory and the cause. See also [OtherVersion].
 const (
 	InUse     = "store/in-use"
 	Damaged   = "store/damaged"
@@ -23,11 +24,11 @@ const (
 
 func damaged(dir string, why error) error { return reason.New(Damaged, dir, why) }
 
-// explain says what an error of the system means for the store; anything else that
-// Badger says about its files is damage.
+// classify maps an error of the system to a reason code. Any other error that
+// Badger reports about its files counts as damage.
 func explain(dir string, err error) error {
 	is := func(nos ...syscall.Errno) bool {
-		return slices.ContainsFunc(nos, func(no syscall.Errno) bool { // Badger passes on the text only
+		return slices.ContainsFunc(nos, func(no syscall.Errno) bool { // Badger keeps only the error's text
 			return errors.Is(err, no) || strings.Contains(err.Error(), no.Error())
 		})
 	}

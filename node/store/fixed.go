@@ -13,14 +13,15 @@ import (
 )
 
 const (
-	memoryDir  = "/dev/shm"   // a folder that is on no disk, on Linux
-	copyPrefix = "coop-read-" // of the folder of a copy
-	copyYoung  = time.Minute  // a copy may be under way that is in nobody's hands yet
+	memoryDir  = "/dev/shm"   // a memory-backed directory on Linux
+	copyPrefix = "coop-read-" // starts the directory name of a copy
+	copyYoung  = time.Minute  // a younger copy may be in the making and not locked yet
 )
 
-// OpenFixed opens a store whose disk cannot be written, for why, as Open said. What
-// is there can be read: from a copy, in memory where that can be, for Badger writes
-// also where it is only to read. All that writes is refused with why.
+// OpenFixed opens a read-only view of a store whose disk cannot be written. The
+// argument why is the error from [Open], and all writes fail with it. Because
+// Badger writes even when it only reads, OpenFixed works on a temporary copy, in
+// memory where possible.
 func OpenFixed(dir string, why error) (*Store, error) {
 	if err := checkFormat(dir); err != nil {
 		return nil, err
@@ -33,9 +34,10 @@ func OpenFixed(dir string, why error) (*Store, error) {
 	return s, nil
 }
 
-// Fixed says why nothing can be written to this store, or nil.
+// Fixed returns the reason why the store is read-only, or nil.
 func (s *Store) Fixed() error { return s.fixed }
 
+// openCopy locks the store in dir and opens a temporary copy of it.
 func openCopy(dir string) (*Store, error) {
 	original := &Store{dir: dir, lock: files.Lock(dir)}
 	if err := original.takeLock(); err != nil {
@@ -61,8 +63,9 @@ func openCopy(dir string) (*Store, error) {
 	return s, nil
 }
 
-// sweep removes copies whose process was killed: they hold what members wrote, and
-// memory. Who reads one holds its lock; those of other users cannot be opened.
+// removeStaleCopies deletes copies whose process was killed, since they contain
+// members' data and use memory. A copy in use is locked, and those of other
+// users cannot be opened.
 func sweep(in string) {
 	all, _ := filepath.Glob(filepath.Join(in, copyPrefix+"*"))
 	for _, dir := range all {
@@ -78,7 +81,7 @@ func sweep(in string) {
 	}
 }
 
-// closeCopy gives the original free and removes the copy.
+// closeCopy deletes the copy and unlocks the original.
 func (s *Store) closeCopy() error {
 	if s.original == nil {
 		return nil
@@ -86,7 +89,7 @@ func (s *Store) closeCopy() error {
 	return errors.Join(os.RemoveAll(s.dir), s.original.Close())
 }
 
-// copyStore copies what Open reads. Logs are sparse, and stay so.
+// copyStore copies the files that [Open] reads, and keeps logs sparse.
 func copyStore(from, to string) error {
 	return filepath.WalkDir(from, func(path string, d fs.DirEntry, err error) error {
 		rel, _ := filepath.Rel(from, path)

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Where the body of a record is.
+// States of a record's body, stored in the meta byte of its header.
 const (
 	bodyStored byte = iota
 	bodyEmpty
@@ -20,16 +20,18 @@ const (
 	smallPrefix  = 's'
 	erasedPrefix = 'x'
 	bodyPart     = 'b'
-	headerPart   = 'h' // behind bodyPart: the last key of all records is a header
-	blockBits    = 10  // positions that lie together
+	headerPart   = 'h' // sorts after bodyPart, so the last record key is a header
+	blockBits    = 10  // a block holds 1 << blockBits positions
 )
 
+// key returns the key of the body or header of the record at pos.
 func key(pos int, part byte) []byte {
 	k := append(make([]byte, 0, 8), recordPrefix)
 	k = binary.BigEndian.AppendUint32(k, uint32(pos>>blockBits))
 	return binary.BigEndian.AppendUint16(append(k, part), uint16(pos&(1<<blockBits-1)))
 }
 
+// put writes r at pos.
 func put(txn *badger.Txn, pos int, r *record.Record) error {
 	where := bodyStored
 	switch {
@@ -46,7 +48,7 @@ func put(txn *badger.Txn, pos int, r *record.Record) error {
 	return txn.SetEntry(badger.NewEntry(key(pos, headerPart), value).WithMeta(where))
 }
 
-// findCount finds the count from the last key, which is a header.
+// findCount derives the number of records from the last key, which is a header.
 func (s *Store) findCount() {
 	txn := s.db.NewTransaction(false)
 	defer txn.Discard()

@@ -11,28 +11,28 @@ import (
 	"coop/crdt/record"
 )
 
-// Raw is a record as it lies in the store. Its slices are valid only during the
-// call that hands it out.
+// Raw is a record in its stored form. Its slices are valid only during the
+// callback that receives it.
 type Raw struct {
-	Header []byte // as it was signed
+	Header []byte // the signed bytes
 	Sig    record.Sig
-	Body   []byte // nil when hollow
-	Hollow bool
+	Body   []byte // nil if Hollow
+	Hollow bool   // whether the record is header-only
 }
 
-// Encode returns the one encoding of the record.
+// Encode returns the record's canonical encoding.
 func (r Raw) Encode() []byte {
 	return (&record.Record{Raw: r.Header, Sig: r.Sig, Body: r.Body, Hollow: r.Hollow}).Encode()
 }
 
-// Record returns the record, in memory of its own.
+// Record decodes r into a record that owns its memory.
 func (r Raw) Record() (*record.Record, error) {
 	return record.Trusted(bytes.Clone(r.Header), r.Sig, bytes.Clone(r.Body), r.Hollow)
 }
 
-// Read calls fn for the records at the given positions, bodies included, in
-// that order; runs of positions are read fastest. It stops at the first error
-// of fn and returns it; its own errors are Damaged.
+// Read calls fn for the records at positions, in that order and with their
+// bodies. Consecutive positions are fastest. It stops at the first error from fn
+// and returns it. An unreadable record yields [Damaged].
 func (s *Store) Read(positions []int, fn func(pos int, r Raw) error) error {
 	s.reading.RLock()
 	defer s.reading.RUnlock()
@@ -60,7 +60,7 @@ func (s *Store) Read(positions []int, fn func(pos int, r Raw) error) error {
 	return nil
 }
 
-// Record reads the record at pos.
+// Record returns the record at pos.
 func (s *Store) Record(pos int) (r *record.Record, err error) {
 	err = s.Read([]int{pos}, func(_ int, raw Raw) error {
 		r, err = raw.Record()
@@ -69,7 +69,7 @@ func (s *Store) Record(pos int) (r *record.Record, err error) {
 	return r, err
 }
 
-// verify reads every record.
+// verify reads every record in order to detect damage.
 func (s *Store) verify() error {
 	all := make([]int, s.Count())
 	for i := range all {
@@ -82,7 +82,7 @@ func iterate(txn *badger.Txn) *badger.Iterator {
 	return txn.NewIterator(badger.IteratorOptions{Prefix: []byte{recordPrefix}})
 }
 
-// header reads a signature and a header, and where the body is.
+// header returns the signature and header at pos, and the state of the body.
 func (s *Store) header(it *badger.Iterator, pos int) (Raw, byte, error) {
 	v, err := s.value(it, pos, headerPart)
 	if err != nil || len(v) < len(record.Sig{}) {
@@ -93,8 +93,8 @@ func (s *Store) header(it *badger.Iterator, pos int) (Raw, byte, error) {
 		where, nil
 }
 
-// value moves it to a key, by one step if that does it, and reads the value,
-// which is valid until it moves again.
+// value moves it to the key of pos and part, by a single step if possible, and
+// returns the value. The value is valid until it moves again.
 func (s *Store) value(it *badger.Iterator, pos int, part byte) (value []byte, err error) {
 	k := key(pos, part)
 	found := func() bool { return it.Valid() && bytes.Equal(it.Item().Key(), k) }
@@ -114,7 +114,7 @@ func (s *Store) value(it *badger.Iterator, pos int, part byte) (value []byte, er
 	return value, nil
 }
 
-// missing says why the record at pos could not be read.
+// readError returns the error for a record that could not be read.
 func (s *Store) missing(pos int, err error) error {
 	switch {
 	case pos < 0 || pos >= s.Count():

@@ -23,11 +23,11 @@ import (
 	"coop/crdt/reason"
 )
 
-// prepare looks at the folder before Badger does: Badger deletes tables that its
-// manifest does not name, cuts its logs at the first bad byte, and ends the
-// process at a cut table. Damage that prepare finds leaves everything as it is;
-// what Badger may delete or cut is first put into opening/. A store that was
-// closed has nothing of the kind: doubtful is false.
+// prepare inspects the directory before Badger opens it. Badger deletes tables
+// that its manifest does not list, truncates logs at the first bad byte, and
+// ends the process on a truncated table. If prepare finds damage, it changes
+// nothing. Otherwise it saves whatever Badger might delete or truncate in
+// opening/, and reports whether there was any. A cleanly closed store has none.
 func prepare(dir string) (doubtful bool, err error) {
 	db := filepath.Join(dir, recordsDir)
 	entries, err := os.ReadDir(db)
@@ -55,7 +55,7 @@ func prepare(dir string) (doubtful bool, err error) {
 			if !whole(filepath.Join(db, f.Name())) {
 				return false, damaged(dir, reason.New("file/cut", "records/"+f.Name()))
 			}
-		case isTable, info.Size() == 0: // a log or value log without a byte does not open
+		case isTable, info.Size() == 0: // Badger cannot open an empty log or value log
 			unsafe[f.Name()] = os.Rename
 		case isLog:
 			unsafe[f.Name()] = copyFile
@@ -64,12 +64,12 @@ func prepare(dir string) (doubtful bool, err error) {
 	if err := putAside(dir, unsafe); err != nil {
 		return false, explain(dir, err)
 	}
-	_, err = os.Stat(filepath.Join(dir, openingDir)) // maybe of an Open that was killed
+	_, err = os.Stat(filepath.Join(dir, openingDir)) // may be left from an Open that was killed
 	return err == nil, nil
 }
 
-// manifest returns the ids of the tables that Badger's manifest names, nil if
-// there is none, and whether its end is torn off.
+// readManifest returns the IDs of the tables listed in Badger's manifest, or nil
+// if there is no manifest, and whether its end is torn.
 func manifest(path string) (named map[uint64]bool, torn bool, err error) {
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -88,8 +88,9 @@ func manifest(path string) (named map[uint64]bool, torn bool, err error) {
 	return named, size != end, err
 }
 
-// whole checks the end of a table: the index and its checksum, each followed by
-// its length. Blocks have checksums of their own, checked when they are read.
+// isTableIntact checks the end of a table: the index and its checksum, each
+// followed by its length. Blocks have their own checksums, which are verified on
+// reading.
 func whole(path string) bool {
 	f, err := os.Open(path)
 	if err != nil {
@@ -97,7 +98,7 @@ func whole(path string) bool {
 	}
 	defer f.Close()
 	end, _ := f.Seek(0, io.SeekEnd)
-	part := func() []byte { // zeros where the file cannot be read
+	part := func() []byte { // yields zeros if the file cannot be read
 		size := make([]byte, 4)
 		f.ReadAt(size, end-4)
 		b := make([]byte, max(0, min(int64(binary.BigEndian.Uint32(size)), end)))
@@ -111,7 +112,7 @@ func whole(path string) bool {
 	return err == nil && len(index) > 0 && sum.Algo == pb.Checksum_CRC32C && y.VerifyChecksum(index, sum) == nil
 }
 
-// putAside puts files of records/ into a new folder inside opening/.
+// putAside moves or copies files from records/ into a new directory in opening/.
 func putAside(dir string, ways map[string]func(from, to string) error) error {
 	if len(ways) == 0 {
 		return nil
@@ -129,7 +130,7 @@ func putAside(dir string, ways map[string]func(from, to string) error) error {
 	return err
 }
 
-// keepAside keeps what was put aside, after damage.
+// keepAside preserves the files in opening/ after damage was found.
 func keepAside(dir string) {
 	err := os.Rename(filepath.Join(dir, openingDir), filepath.Join(dir, time.Now().Format(asideFormat)))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -137,7 +138,8 @@ func keepAside(dir string) {
 	}
 }
 
-// copyFile copies without the zeros behind the end, which are most of a log.
+// copyFile copies a file without its trailing zeros, which make up most of a
+// log.
 func copyFile(from, to string) error {
 	b, err := os.ReadFile(from)
 	if err != nil {
@@ -146,8 +148,9 @@ func copyFile(from, to string) error {
 	return os.WriteFile(to, bytes.TrimRight(b, "\x00"), 0o600)
 }
 
-// settle compares what was found with what was acknowledged. What was put aside
-// was needless when nothing is missing.
+// checkComplete compares the records found with the number that was
+// acknowledged, and reads them all if doubtful is set. If none is missing, it
+// deletes the files that were set aside.
 func (s *Store) settle(doubtful bool) (err error) {
 	if s.noted, err = os.OpenFile(filepath.Join(s.dir, countFile), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
 		return explain(s.dir, err)
@@ -165,8 +168,9 @@ func (s *Store) settle(doubtful bool) (err error) {
 	return explain(s.dir, errors.Join(s.noted.Sync(), os.RemoveAll(filepath.Join(s.dir, openingDir))))
 }
 
-// note writes down how many records were acknowledged. It is not synced: after
-// a power cut it may be behind or torn, never ahead, and then only notices less.
+// writeCount records the number of acknowledged records. The file is not synced.
+// After a power failure it may be behind or torn but is never ahead, so the
+// check for lost records only gets weaker.
 func (s *Store) note() {
 	if s.noted == nil {
 		return

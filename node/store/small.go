@@ -8,7 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// Small is a small value and its name.
+// Small is a named value that is stored alongside the records, such as a
+// setting.
 type Small struct {
 	Name  string
 	Value []byte
@@ -16,8 +17,7 @@ type Small struct {
 
 func smallKey(name string) []byte { return []byte(string(smallPrefix) + name) }
 
-// SetSmall keeps a small value, such as the id of the co-op, under a name. It
-// returns when the value is on the disk.
+// SetSmall stores value under name, and returns when it is durable.
 func (s *Store) SetSmall(name string, value []byte) error {
 	if err := s.room(appendRoomBytes); err != nil {
 		return err
@@ -27,7 +27,7 @@ func (s *Store) SetSmall(name string, value []byte) error {
 	}))
 }
 
-// Small returns the value kept under a name, nil if there is none.
+// Small returns the value stored under name, or nil if there is none.
 func (s *Store) Small(name string) ([]byte, error) {
 	txn := s.db.NewTransaction(false)
 	defer txn.Discard()
@@ -41,7 +41,8 @@ func (s *Store) Small(name string) ([]byte, error) {
 	return item.ValueCopy(nil)
 }
 
-// ReadSmall decodes a small value that record.Marshal made into a variable, if it was ever written.
+// ReadSmall decodes the value stored under name, which [record.Marshal] must
+// have produced, and reports whether there was one.
 func (s *Store) ReadSmall(name string, into any) (written bool, err error) {
 	b, err := s.Small(name)
 	if b == nil || err != nil {

@@ -7,27 +7,29 @@ import (
 	"coop/node/files"
 )
 
-// Badger writes through memory maps of sparse files: on a full disk that ends
-// the process. So a store is not opened with less room than its logs may take,
-// nothing is appended with less than a flush and a compaction may take, and with
-// less than that nothing is merged.
+// Badger writes through memory maps of sparse files, so a full disk would crash
+// the process. The store therefore needs enough free space for its logs in order
+// to open, and enough for a flush and a compaction in order to append or
+// compact.
 const (
 	openRoomBytes   = 32 << 20
-	appendRoomBytes = 96 << 20                // two logs to flush, unmergedBytes and one more table
-	beginRoomBytes  = appendRoomBytes + 8<<20 // what was begun with so much left can be appended
+	appendRoomBytes = 96 << 20                // two logs to flush, maxUnmergedBytes and one more table
+	beginRoomBytes  = appendRoomBytes + 8<<20 // work begun with this much left can still be appended
 )
 
-// A disk with plenty of room is not asked again at once: each write would ask five times, and none fills so fast.
+// A disk with plenty of space is not queried again for a short time. Each write
+// would otherwise query it five times, and no disk fills up that fast.
 const (
 	plentyBytes = 2 << 30
 	plentyFor   = 50 * time.Millisecond
 )
 
-// Room says that the disk has too little room to begin anything that will be
-// appended; the error is Full. There may be room again later.
+// Room returns [Full] if the disk has too little space to start work that will
+// append records. The condition may be temporary.
 func (s *Store) Room() error { return s.room(beginRoomBytes) }
 
-// room refuses when the disk has less than need bytes left for this user.
+// requireSpace returns an error if the store is read-only, or if fewer than need
+// bytes are available to this user.
 func (s *Store) room(need uint64) error {
 	if s.fixed != nil {
 		return s.fixed

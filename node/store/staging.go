@@ -7,20 +7,20 @@ import (
 	"coop/node/files"
 )
 
-// stagingRoomBytes is what staging leaves free: what a peer sends may keep
-// nobody here from writing.
+// stagingRoomBytes is the space that staging leaves free, so that a peer's data
+// cannot keep this node from writing.
 const stagingRoomBytes = beginRoomBytes + 64<<20
 
 const stagingFormat = "staging-*"
 
-// Staging is a file for what may not be taken yet. It has no name: closed, or
-// when the program ends in whatever way, it is gone.
+// Staging is a temporary file for records that cannot be accepted yet. It has no
+// name, so it disappears when it is closed or the process ends.
 type Staging struct {
 	*os.File
 	store *Store
 }
 
-// Stage returns an empty Staging.
+// Stage returns a new, empty [Staging] file.
 func (s *Store) Stage() (*Staging, error) {
 	if err := s.room(stagingRoomBytes); err != nil {
 		return nil, err
@@ -32,7 +32,8 @@ func (s *Store) Stage() (*Staging, error) {
 	return &Staging{f, s}, nil
 }
 
-// WriteAt is that of a file, but the error is Full before the disk is full.
+// WriteAt is like [os.File.WriteAt], but returns [Full] before the disk fills
+// up.
 func (s *Staging) WriteAt(b []byte, at int64) (int, error) {
 	if err := s.store.room(stagingRoomBytes); err != nil {
 		return 0, err
@@ -41,7 +42,8 @@ func (s *Staging) WriteAt(b []byte, at int64) (int, error) {
 	return n, explain(s.store.dir, err)
 }
 
-// sweep deletes what a crash left between making a Staging and taking its name.
+// removeStaging deletes staging files that a crash left between creation and
+// unlinking.
 func (s *Store) sweep() error {
 	left, err := filepath.Glob(filepath.Join(s.dir, stagingFormat))
 	for _, path := range left {

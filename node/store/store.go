@@ -18,47 +18,50 @@ import (
 )
 
 const (
-	syncBytesMax   = 1 << 20 // records written and synced at once; Badger takes 1.2 MB
-	syncRecordsMax = 2048    // likewise; Badger takes 13,000 entries
+	syncBytesMax   = 1 << 20 // per transaction; Badger allows 1.2 MB
+	syncRecordsMax = 2048    // per transaction; Badger allows 13,000 entries
 
-	// So much may wait to be merged. The first bounds how long that mostly takes, the second what a read looks at.
+	// Limits on the tables that await compaction. The first bounds the usual
+	// duration of a compaction, the second the number of tables that a read
+	// consults.
 	unmergedBytes  = 48 << 20
 	unmergedTables = 16
 
-	tableBytes = 8 << 20  // what Badger holds in memory and in a log before it writes a table
-	tendEvery  = 64 << 10 // bytes of records between two looks at those
+	tableBytes = 8 << 20  // what Badger buffers in memory and in a log before writing a table
+	tendEvery  = 64 << 10 // bytes appended between two checks of the tables and logs
 )
 
-// Store is the open store of one co-op. One goroutine appends; any number read.
+// A Store is an open store. One goroutine may append while any number read.
 type Store struct {
 	db    *badger.DB
-	dir   string // "" in memory
+	dir   string // "" for a store in memory
 	lock  *flock.Flock
-	noted *os.File // the count file
+	noted *os.File // the open count file
 	count atomic.Int64
 
-	// Synced is called behind each sync of records, if it was set before the first. The bench counts them by it, and
-	// plays a slow disk.
+	// Synced, if set before the first append, is called after each sync of
+	// records. Benchmarks use it to count syncs and to simulate a slow disk.
 	Synced func()
 
-	replaced atomic.Int64              // counts the calls of Replace
-	plenty   atomic.Pointer[time.Time] // when the disk was last seen with plentyBytes left
+	replaced atomic.Int64              // the number of calls of Replace
+	plenty   atomic.Pointer[time.Time] // when the disk last had plentyBytes available
 
-	fixed    error  // why nothing can be written at all: see OpenFixed
-	original *Store // what this is a copy of; nil: nothing
+	fixed    error  // why the store is read-only, or nil; see OpenFixed
+	original *Store // the locked store of which this is a copy, or nil
 
-	reading sync.RWMutex // held by who reads bodies: Scrub takes them from under a transaction
+	reading sync.RWMutex // held while reading bodies, because Scrub ignores transactions
 
 	mu       sync.Mutex
-	broken   error  // why nothing can be appended any more; guarded by mu
-	unmerged bool   // a merge failed; guarded by mu
-	written  int    // bytes of records since the last look at tables and logs; guarded by mu
-	log      string // the last that was given small pages; guarded by mu
+	broken   error  // why appends fail until the store is reopened; guarded by mu
+	unmerged bool   // whether a compaction has failed; guarded by mu
+	written  int    // bytes appended since the tables and logs were checked; guarded by mu
+	log      string // the last log passed to files.SmallPages; guarded by mu
 }
 
-// Open opens the store in dir, or makes an empty one. Errors are InUse when another
-// process has it open, Full, ReadOnly, Forbidden, or Damaged when acknowledged records
-// are missing. After Full and ReadOnly OpenFixed can still read it.
+// Open opens the store in dir, creating it if necessary. The reason codes of its
+// errors include [InUse], [Full], [ReadOnly], [Forbidden], [OtherVersion], and
+// [Damaged] if acknowledged records are missing. After [Full] or [ReadOnly],
+// [OpenFixed] can still read the store.
 func Open(dir string) (*Store, error) {
 	if err := checkFormat(dir); err != nil {
 		return nil, err
@@ -93,15 +96,16 @@ func (s *Store) open() error {
 		return err
 	}
 	o := tuned(badger.DefaultOptions(filepath.Join(s.dir, recordsDir)))
-	// The store has its own lock. Badger's is given up by closing a file, so it lingers while any child process of
-	// this program is being started, and the next Open would take that for damage.
+	// The store has its own lock. Badger's lock is released by closing a file,
+	// so it lingers while this program is starting a child process, and the next
+	// Open would mistake that for damage.
 	o.BypassLockGuard = true
 	db, err := badger.Open(o)
-	if err != nil { // db is not nil then, and not usable
+	if err != nil { // db is non-nil but unusable
 		return explain(s.dir, err)
 	}
 	s.db = db
-	_ = os.WriteFile(s.holderFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // nothing depends on it
+	_ = os.WriteFile(s.holderFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // only for error messages
 	s.findCount()
 	if err := s.settle(doubtful); err != nil {
 		return err
@@ -110,8 +114,8 @@ func (s *Store) open() error {
 	return explain(s.dir, format.Record(s.dir))
 }
 
-// OpenMemory returns an empty store that never touches the disk and keeps no
-// caches, for tests.
+// OpenMemory returns an empty store for tests. It never touches the disk and
+// keeps no caches.
 func OpenMemory() (*Store, error) {
 	db, err := badger.Open(tuned(badger.DefaultOptions("").WithInMemory(true)))
 	if err != nil {
@@ -120,7 +124,7 @@ func OpenMemory() (*Store, error) {
 	return &Store{db: db}, nil
 }
 
-// Close writes what is left in memory and gives the folder free.
+// Close flushes buffered data and unlocks the directory.
 func (s *Store) Close() (err error) {
 	if s.db != nil {
 		err = s.db.Close()
@@ -137,7 +141,7 @@ func (s *Store) Close() (err error) {
 	return errors.Join(err, s.closeCopy())
 }
 
-// Count returns how many records there are: positions are 0 to Count()-1.
+// Count returns the number of records. Their positions are 0 to Count()-1.
 func (s *Store) Count() int { return int(s.count.Load()) }
 
 const (
@@ -149,10 +153,12 @@ const (
 	asideFormat = "aside-20060102-150405.000"
 )
 
-// holderFile names the process that has the store open.
+// pidFile returns the file that holds the ID of the process that has the store
+// open.
 func (s *Store) holderFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
 
-// takeLock keeps other processes out before anything in the folder is touched.
+// takeLock locks the directory against other processes. It must precede any
+// change to the data.
 func (s *Store) takeLock() error {
 	ok, err := s.lock.TryLock()
 	if err != nil {

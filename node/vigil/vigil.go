@@ -1,6 +1,10 @@
-// Package vigil keeps a device from signing where it may have signed more than its home holds: to
-// sign again in a slot that was used would look like a lie, and part the device from the co-op.
-// PROTOCOL.md, section 18, says what can be told, and what not.
+// Package vigil detects that a data directory was copied or rolled back, so that
+// the device may have signed more records than it holds. Reusing a sequence
+// number would count as equivocation and get the device excluded from the co-op.
+// PROTOCOL.md, section 18, says which cases can be detected.
+//
+// A node calls [Vigil.ReadFork] and [Vigil.Begin] when it starts, [Vigil.Mark]
+// after each commit, and the other methods as events occur.
 package vigil
 
 import (
@@ -19,37 +23,41 @@ import (
 	"coop/node/keys"
 )
 
-// AskMax is how long a node that merely was not asked yet looks for somebody to ask.
+// AskMax is how long a node for which [Vigil.Asks] is true looks for a peer.
 const AskMax = 15 * time.Second
 
-// until is what lets a device sign again, beside its person who insists.
+// A condition says what lets the device sign again. The user's confirmation
+// always does.
 type until int
 
 const (
-	untilBrought until = iota // a peer has told all it knows, and that has what the marker names and nothing beyond
+	untilBrought until = iota // a complete pull has restored the marked record, and nothing beyond
 	untilAsked                // the same, or no peer can be reached
 	untilSaid                 // nothing else
 )
 
-// Vigil is what a node knows of what its device signed. One goroutine uses it.
+// A Vigil withholds the device key from the replica while the data directory may
+// have been copied or rolled back. See [Vigil.Blocked]. Set Home, Coop, Log,
+// Sign and Say before the first call, and use it from one goroutine.
 type Vigil struct {
 	Home *keys.Home
 	Coop *coop.Coop
 	Log  *slog.Logger
-	Sign func(*record.Private) // gives the replica the device's key; nil takes it away
-	Say  func(*reason.Reason)
+	Sign func(*record.Private) // gives the replica the device key, or withdraws it if nil
+	Say  func(*reason.Reason)  // notifies the user
 
-	why     *reason.Reason // why nothing is signed; nil: nothing speaks against it
+	why     *reason.Reason // why signing is suspended, or nil
 	until   until
-	lastSeq uint64 // while why is there: up to which seq this home knows that it signed
+	lastSeq uint64 // while suspended, the highest sequence number known to be signed
 
-	// Fork is the proof that this device signed two records in one slot, hollow; nil: there is none.
+	// Fork holds two header-only records that prove that this device
+	// equivocated, or nil.
 	//
 	// Deprecated: Use [Vigil.Proof].
 	Fork []*record.Record
 }
 
-// Why says why this device does not sign although its key is there; nil: it does.
+// Why returns the reason why signing is suspended, or nil.
 func (v *Vigil) Why() *reason.Reason { return v.why }
 
 // Proof returns the two header-only records that prove that this device
@@ -74,7 +82,7 @@ func (v *Vigil) Excluded() *reason.Reason {
 	return nil
 }
 
-// Never says why this device never signs again, or nil.
+// Never returns the reason why this device may never sign again, or nil.
 func (v *Vigil) Never() *reason.Reason {
 	if v.Fork == nil {
 		return nil
@@ -82,7 +90,8 @@ func (v *Vigil) Never() *reason.Reason {
 	return v.Out(member.Forked(v.Home.Device().Public()))
 }
 
-// Out adds to why this device may not sign how its person goes on.
+// Out wraps why, the reason why this device may not sign, in advice on how the
+// user can get back in.
 //
 // Deprecated: Use [Vigil.Excluded] or [Vigil.Never].
 func (v *Vigil) Out(why error) *reason.Reason {
@@ -103,7 +112,8 @@ func (v *Vigil) Out(why error) *reason.Reason {
 	return reason.Of(why)
 }
 
-// ReadFork reads the proof that the home keeps, if there is one.
+// ReadFork loads the proof of equivocation from the data directory, if there is
+// one.
 func (v *Vigil) ReadFork() error {
 	for _, b := range v.Home.Secrets().Kept.Fork {
 		r, err := record.Decode(b)
@@ -115,18 +125,19 @@ func (v *Vigil) ReadFork() error {
 	return nil
 }
 
-// Forked keeps the proof: a peer that closed the door for that showed it, and the replica has
-// checked it. The two may never come here as records, for nobody gives a forked device any; what
-// it signs has no effect all the same, so it signs nothing more.
+// Forked saves a proof that this device equivocated, which a peer presented and
+// the replica verified. The two records may never arrive by sync, because peers
+// send nothing to such a device. Its records no longer have any effect, so it
+// stops signing.
 func (v *Vigil) Forked(proof [2]*record.Record) {
 	v.Fork, v.why = proof[:], nil
 	err := v.Home.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
 	v.noted("the proof that this device forked", err)
 }
 
-// Begin compares what this device last signed with what the store holds. If there may be more,
-// nothing is signed until peers have told all they know. Whole says whether what is held reaches
-// as far as this node had come.
+// Begin compares the last record that this device signed with the store. If the
+// device may have signed more, it suspends signing. The argument whole reports
+// whether the store reaches the node's last checkpoint.
 func (v *Vigil) Begin(whole bool) {
 	if v.Fork != nil {
 		return // the device never signs again
@@ -151,25 +162,25 @@ func (v *Vigil) Begin(whole bool) {
 	case verdict == keys.MarkerUnasked:
 		v.distrust(untilAsked, "home/unasked")
 	default:
-		// A power cut may have taken the last marks and left what they were of.
+		// A power failure may have lost the last marks but kept their records.
 		v.noted("the marker", v.markTip())
 	}
 }
 
-// Trust lets this device sign although its marker speaks against it: the person knows that there
-// is no other copy of this home, and that this device signed nothing that is not in it.
+// Trust resumes signing on the user's word that there is no other copy of the
+// data directory, and that the device has signed nothing that is missing here.
 func (v *Vigil) Trust() error {
 	if v.why == nil {
 		return nil
 	}
-	// The marker may be ahead of what is here; it counts from here on.
+	// The marker may be ahead of the store, so start it afresh.
 	if err := errors.Join(v.Home.Unmark(), v.keepCopied(false)); err != nil {
 		return err
 	}
 	return v.signAgain()
 }
 
-// Mark notes the own records that are now durable.
+// Mark updates the marker after the records in stored have become durable.
 func (v *Vigil) Mark(stored []*record.Record) {
 	own := v.Home.Device().Public()
 	for _, r := range slices.Backward(stored) {
@@ -180,9 +191,10 @@ func (v *Vigil) Mark(stored []*record.Record) {
 	}
 }
 
-// Pulled has a device that waited for it sign again once a peer has told all it knows, if that
-// brought what was missing and nothing beyond. If it did, another copy of this home has signed
-// since, and may do so again.
+// Pulled must be called after each complete pull. If the pull restored exactly
+// the records known to be missing, signing resumes, unless it needs the user's
+// confirmation. If it brought later records of this device, another copy has
+// signed them and may sign again; see [Vigil.Copied].
 func (v *Vigil) Pulled() {
 	seq := v.ownSeq()
 	switch {
@@ -196,16 +208,18 @@ func (v *Vigil) Pulled() {
 	}
 }
 
-// Asks reports whether this device only waits until somebody was asked what it signed. Where
-// nobody can be reached for AskMax, Alone lets it sign: a member who is alone must be able to work.
-// Disks that are put back are rare, and most people meet somebody first.
+// Asks reports whether signing is suspended only until a peer has been asked
+// what this device signed. If no peer is found within [AskMax], the node calls
+// [Vigil.Alone], because a member must be able to work offline. Rollbacks of a
+// whole disk are rare, and most nodes reach a peer first.
 func (v *Vigil) Asks() bool { return v.why != nil && v.until == untilAsked }
 
-// Alone has such a device sign.
+// Alone resumes signing without a peer's confirmation. Call it only while
+// [Vigil.Asks] is true.
 func (v *Vigil) Alone() { v.noted("the marker", v.signAgain()) }
 
-// Copied stops all signing, for good: a record of this device came that it did not sign. Its
-// person may insist.
+// Copied suspends signing, also across restarts, because a record arrived that
+// another copy of this device signed. Only [Vigil.Trust] resumes it.
 func (v *Vigil) Copied() {
 	v.othersSigned()
 	v.noted("that this home was copied", v.keepCopied(true))
@@ -223,14 +237,15 @@ func (v *Vigil) keepCopied(copied bool) error {
 	return v.Home.Keep(func(k *keys.Kept) { k.Copied = copied })
 }
 
-// distrust has this device sign nothing, and says why.
+// suspend withholds the device key and tells the user why.
 func (v *Vigil) distrust(until until, code string) {
 	v.why, v.until = reason.New(code), until
 	v.Say(v.why)
 	v.Sign(nil)
 }
 
-// signAgain lets a device sign whose own records are all here.
+// resume returns the device key to the replica, once all of the device's records
+// are held.
 func (v *Vigil) signAgain() error {
 	if err := v.markTip(); err != nil {
 		return err
@@ -241,7 +256,7 @@ func (v *Vigil) signAgain() error {
 	return nil
 }
 
-// markTip notes the last of this device's records that is held.
+// markTip sets the marker to the latest record of this device that is held.
 func (v *Vigil) markTip() error {
 	tips := v.ownTips()
 	switch len(tips) {
@@ -254,7 +269,7 @@ func (v *Vigil) markTip() error {
 	return nil
 }
 
-// ownSeq returns the seq of the last record of this device that is held.
+// ownSeq returns the highest sequence number of this device that is held.
 func (v *Vigil) ownSeq() (seq uint64) {
 	for _, tip := range v.ownTips() {
 		seq = max(seq, v.Coop.History().At(tip).Seq)
@@ -264,6 +279,7 @@ func (v *Vigil) ownSeq() (seq uint64) {
 
 func (v *Vigil) ownTips() []history.Ref { return v.Coop.History().TipsOf(v.Home.Device().Public()) }
 
+// warnUnsaved logs a failure to save what.
 func (v *Vigil) noted(what string, err error) {
 	if err != nil {
 		v.Log.Warn(what+" is not kept", "error", err)

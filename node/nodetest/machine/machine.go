@@ -1,4 +1,4 @@
-// Package machine says what a test needs of the machine and does not find there.
+// Package machine handles tests that need something that the machine lacks.
 package machine
 
 import (
@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-// Lacks ends a test that this machine cannot run: it is skipped, but for CI, where nothing may be left out.
+// Lacks skips a test that this machine cannot run. In CI, where nothing may be
+// skipped, it fails the test instead.
 func Lacks(t testing.TB, what string, args ...any) {
 	t.Helper()
 	if os.Getenv("CI") != "" {

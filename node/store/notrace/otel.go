@@ -1,13 +1,14 @@
-// Package otel takes the place of OpenTelemetry, to which Badger reports its compactions. Coop reports to nobody, so
-// the real one would do nothing as well, in a megabyte.
+// Package otel replaces OpenTelemetry, to which Badger reports its compactions.
+// Coop exports no telemetry, so the real library would add a megabyte and do
+// nothing.
 package otel
 
 import "context"
 
-// Silent is both the tracer and its spans.
+// Silent is a tracer, and also a span, that records nothing.
 type Silent struct{}
 
-// Tracer returns one that keeps nothing.
+// Tracer returns a [Silent] tracer.
 func Tracer(string) Silent { return Silent{} }
 
 func (s Silent) Start(ctx context.Context, _ string) (context.Context, Silent) { return ctx, s }

@@ -1,4 +1,5 @@
-// Package attribute has what Badger would say of a span: see package otel.
+// Package attribute stubs the span attributes that Badger uses; see package
+// otel.
 package attribute
 
 func String(string, string) any { return nil }
