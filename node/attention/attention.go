@@ -15,9 +15,10 @@ import (
 )
 
 const (
-	hiddenName  = "hidden"
-	seenName    = "seen"
-	threadsName = "threads"
+	hiddenName    = "hidden"
+	seenName      = "seen"
+	threadsName   = "threads"
+	dismissedName = "dismissed"
 
 	// Limits on hidden items and on followed or muted discussions. Each change
 	// rewrites the whole list.
@@ -40,9 +41,10 @@ type Attention struct {
 	do    Loop
 	news  func()
 
-	hidden  []record.ID
-	seen    desk.Seen
-	threads []desk.Thread
+	hidden    []record.ID
+	seen      desk.Seen
+	threads   []desk.Thread
+	dismissed []record.ID
 }
 
 // Read loads the preferences from s. The function news is called when pages
@@ -52,7 +54,8 @@ func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
 	_, noHidden := s.ReadSmall(hiddenName, &a.hidden)
 	_, noSeen := s.ReadSmall(seenName, &a.seen)
 	_, noThreads := s.ReadSmall(threadsName, &a.threads)
-	return a, errors.Join(noHidden, noSeen, noThreads)
+	_, noDismissed := s.ReadSmall(dismissedName, &a.dismissed)
+	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed)
 }
 
 // Hidden returns the sorted IDs of the hidden items. It may only be called from
@@ -61,7 +64,9 @@ func (a *Attention) Hidden() []record.ID { return a.hidden }
 
 // Lay copies the preferences into a view. It may only be called from the event
 // loop.
-func (a *Attention) Lay(h *desk.Here) { h.Hidden, h.Seen, h.Threads = a.hidden, a.seen, a.threads }
+func (a *Attention) Lay(h *desk.Here) {
+	h.Hidden, h.Seen, h.Threads, h.Dismissed = a.hidden, a.seen, a.threads, a.dismissed
+}
 
 // Hide hides the listing or comment named by typed on this device, or shows it
 // again if hide is false.
@@ -135,6 +140,22 @@ func (a *Attention) Hear(ctx context.Context, typed, how string) error {
 			return err
 		}
 		a.threads = threads
+		a.news()
+		return nil
+	})
+}
+
+// Dismiss removes the task named by typed from the user's list on this device.
+func (a *Attention) Dismiss(ctx context.Context, typed string) error {
+	return a.do(ctx, func(d *desk.Desk) error {
+		ids, err := d.WithDismissed(typed)
+		if err != nil {
+			return err
+		}
+		if err := a.store.SetSmall(dismissedName, record.Marshal(ids)); err != nil {
+			return err
+		}
+		a.dismissed = ids
 		a.news()
 		return nil
 	})
