@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/once"
 	"coop/node/wish"
 )
 
@@ -19,7 +20,27 @@ import (
 //
 // If ctx carries an idempotency key from [once.With], repeating the call returns
 // the same IDs and writes nothing.
+//
+// Before a payment above the offline limit is rejected, the node pings the
+// tellers, which signs an acknowledgement and can take up to five seconds.
 func (n *Node) Do(
+	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
+) (ids []record.ID, err error) {
+	ids, err = n.doOnce(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
+		for i := 0; i < len(looks) && !overOfflineLimit(refused); i++ {
+			looks[i](d, ids, refused)
+		}
+	})
+	if overOfflineLimit(err) {
+		n.pingTellers(ctx)
+		once.Rewind(ctx)
+		return n.doOnce(ctx, w, looks...)
+	}
+	return ids, err
+}
+
+// doOnce is [Node.Do] without the second attempt after pinging the tellers.
+func (n *Node) doOnce(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
 	done := make(chan error, 1)
@@ -36,12 +57,17 @@ func (n *Node) Do(
 }
 
 // Try returns the error with which [Node.Do] would reject w, or nil. It signs
-// nothing.
+// none of the records of w, but pings the tellers as Do does.
 func (n *Node) Try(ctx context.Context, w wish.Wish) error {
-	return n.do(ctx, func() error {
+	check := func() error {
 		_, err := n.permitted(w)
 		return err
-	})
+	}
+	if err := n.do(ctx, check); !overOfflineLimit(err) {
+		return err
+	}
+	n.pingTellers(ctx)
+	return n.do(ctx, check)
 }
 
 // execute signs the records of w and adds them to the replica.

@@ -30,6 +30,15 @@ func With(ctx context.Context, token, wish [32]byte) context.Context {
 	return context.WithValue(ctx, key{}, &said{token: token, wish: wish})
 }
 
+// Rewind makes the next step of the command in ctx reuse the key of the previous
+// one. Call it before retrying a step that was rejected. Otherwise a repeat of
+// the command that succeeds on its first attempt would be executed twice.
+func Rewind(ctx context.Context) {
+	if s, ok := ctx.Value(key{}).(*said); ok && s.steps > 0 {
+		s.steps--
+	}
+}
+
 type key struct{}
 
 // A request is a command in progress. It may write in several steps, each with a
