@@ -5,6 +5,6 @@ import "coop/node/courier"
 // Courier returns the reader and writer of this node's bundles, the files with
 // which nodes sync offline.
 func (n *Node) Courier() courier.Courier {
-	return courier.Courier{Do: n.do, Ask: n.look, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
-		Replica: n.replica, Photos: n.photos, Names: n.photosNamed, Home: n.cfg.Home}
+	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
+		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home}
 }

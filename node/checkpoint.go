@@ -13,7 +13,7 @@ import (
 // member's node even if the entries named in its invitation are later
 // superseded. The second is the anchors of the epochs that the minutes have
 // reached, which keep a later replay from deciding those epochs differently.
-type keeper struct {
+type checkpointer struct {
 	home    *keys.Home
 	replica *replica.Replica
 	joined  bool        // whether the node has joined and still holds the records it had then
@@ -23,7 +23,7 @@ type keeper struct {
 // isDue reports whether there is something new to save. A node that has not
 // joined keeps its earlier checkpoint, and so does one that is too old to tell
 // who the tellers are.
-func (k *keeper) owes() bool {
+func (k *checkpointer) isDue() bool {
 	c := k.replica.Coop()
 	if !k.replica.Joined() || c.History().Len() == 0 || k.joined && c.Outdated() != nil {
 		return false
@@ -32,7 +32,7 @@ func (k *keeper) owes() bool {
 }
 
 // save writes the checkpoint.
-func (k *keeper) keep() error {
+func (k *checkpointer) save() error {
 	k.joined, k.anchors = true, k.replica.Coop().Minutes().Anchors()
 	return k.home.Keep(func(kept *keys.Kept) { kept.Joined, kept.Back, kept.Anchors = true, false, k.anchors })
 }

@@ -9,22 +9,22 @@ import (
 )
 
 // maxBatchInputs is the number of inputs that can share one fsync.
-const inputsMost = 256
+const maxBatchInputs = 256
 
 // A commitPipeline moves the replica's output to the disk. At most one batch is
 // being written, and the next one is gathered meanwhile.
-type commits struct {
-	handled []input // the inputs of the next batch
-	begun   bool    // whether a pending input may have added records
+type commitPipeline struct {
+	pending        []input // the inputs of the next batch
+	mayHaveWritten bool    // whether a pending input may have added records
 
-	syncing *commit    // the batch being written, or nil
+	syncing *batch     // the batch being written, or nil
 	synced  chan error // receives the result of a write in the background
 	ahead   store.Ahead
 }
 
 // intake returns inputs, or a nil channel if the next batch is full.
-func (c *commits) intake(inputs <-chan input) <-chan input {
-	if len(c.handled) >= inputsMost {
+func (c *commitPipeline) intake(inputs <-chan input) <-chan input {
+	if len(c.pending) >= maxBatchInputs {
 		return nil
 	}
 	return inputs
@@ -32,7 +32,7 @@ func (c *commits) intake(inputs <-chan input) <-chan input {
 
 // record returns a record that the replica has handed over for storage, even if
 // it is still being written.
-func (c *commits) record(ref history.Ref) (*record.Record, error) {
+func (c *commitPipeline) record(ref history.Ref) (*record.Record, error) {
 	if s := c.syncing; s != nil && int(ref) >= s.from {
 		return s.Store[int(ref)-s.from], nil
 	}
@@ -41,7 +41,7 @@ func (c *commits) record(ref history.Ref) (*record.Record, error) {
 
 // A batch is the output that one write makes durable, together with the inputs
 // that wait for it.
-type commit struct {
+type batch struct {
 	replica.Output
 	from     int // the store position of the batch's first record
 	inputs   []input
@@ -58,17 +58,17 @@ type commit struct {
 // wait for two fsyncs.
 func (n *Node) commit() {
 	n.flush()
-	c := &commit{from: n.cfg.Store.Count(), inputs: n.commits.handled}
+	c := &batch{from: n.cfg.Store.Count(), inputs: n.commits.pending}
 	err := n.broken
-	if err == nil && !n.commits.begun {
+	if err == nil && !n.commits.mayHaveWritten {
 		err = n.writable()
 	}
 	if err == nil {
-		err = n.guard(func() error { c.Output = n.replica.Take(n.cfg.Now()); return nil })
+		err = n.runOrFail(func() error { c.Output = n.replica.Take(n.cfg.Now()); return nil })
 	}
-	n.commits.handled, n.commits.begun, n.commits.syncing = nil, false, c
+	n.commits.pending, n.commits.mayHaveWritten, n.commits.syncing = nil, false, c
 	for _, in := range c.inputs {
-		in.isSealed(err)
+		in.notifySealed(err)
 	}
 	if len(c.Store) == 0 {
 		n.finish(c, err)
@@ -77,7 +77,7 @@ func (n *Node) commit() {
 	n.cacher.Came()
 	wishes := n.wishes.Take()
 	store := func() error { return n.cfg.Store.Append(c.Store, wishes...) }
-	if c.overlaps = len(c.Gossip)+len(c.Events) == 0 && !n.keeper.owes() && !n.coop.BodiesChanged(); c.overlaps {
+	if c.overlaps = len(c.Gossip)+len(c.Events) == 0 && !n.checkpoint.isDue() && !n.coop.BodiesChanged(); c.overlaps {
 		go func() { n.commits.synced <- store() }()
 	} else {
 		n.finish(c, n.fail(store()))
@@ -93,24 +93,24 @@ func (n *Node) flush() {
 
 // finish completes a batch whose write ended with err. It replies to the waiting
 // inputs, and if the batch is durable it also notifies peers and followers.
-func (n *Node) finish(c *commit, err error) {
+func (n *Node) finish(c *batch, err error) {
 	if n.commits.syncing = nil; err == nil {
 		n.vigil.Mark(c.Store)
 	}
-	if err == nil && !c.overlaps && n.keeper.owes() {
+	if err == nil && !c.overlaps && n.checkpoint.isDue() {
 		n.cacher.Invalidate() // a cached state without the new anchor is unusable
-		err = n.fail(n.keeper.keep())
+		err = n.fail(n.checkpoint.save())
 	}
 	if err == nil && !c.overlaps {
-		err = n.guard(func() error { return n.fail(n.coop.StoreBodies(n.eraser.Replace)) })
+		err = n.runOrFail(func() error { return n.fail(n.coop.StoreBodies(n.eraser.Replace)) })
 	}
 	for _, in := range c.inputs {
-		in.isDone(err)
+		in.notifyDone(err)
 	}
 	if err != nil {
 		return
 	}
-	n.tell(c.Output)
+	n.dispatch(c.Output)
 	if len(c.Store) > 0 {
 		n.followers.wake()
 	}
@@ -120,15 +120,15 @@ func (n *Node) finish(c *commit, err error) {
 }
 
 // dispatch passes the replica's durable output to the user and the network.
-func (n *Node) tell(out replica.Output) {
+func (n *Node) dispatch(out replica.Output) {
 	for _, e := range out.Events {
-		n.event(e) // may write records, which the next batch stores
+		n.handleEvent(e) // may write records, which the next batch stores
 	}
 	n.photos.Arrived(out.Blobs)
 	if n.network == nil {
 		return
 	}
-	for _, rs := range batches(out.Gossip) {
+	for _, rs := range packGossip(out.Gossip) {
 		n.network.Publish(rs)
 	}
 	for _, id := range out.Ready {
@@ -143,7 +143,7 @@ func (n *Node) tell(out replica.Output) {
 }
 
 // packGossip packs records, in order, into as few gossip messages as possible.
-func batches(groups [][]*record.Record) [][]*record.Record {
+func packGossip(groups [][]*record.Record) [][]*record.Record {
 	var out [][]*record.Record
 	lenBytes := 0
 	for _, g := range groups {

@@ -46,11 +46,11 @@ func (n *Node) doOnce(
 	done := make(chan error, 1)
 	var unseen error
 	err = n.enqueue(ctx, input{do: func() error {
-		ids, err = n.wishes.Do(ctx, n.coop.History(), func() ([]record.ID, error) { return n.grant(w) })
+		ids, err = n.wishes.Do(ctx, n.coop.History(), func() ([]record.ID, error) { return n.execute(w) })
 		return err
 	}, sealed: func(refused error) {
 		for _, look := range looks {
-			unseen = cmp.Or(unseen, n.guard(func() error { look(n.desk(), ids, refused); return nil }))
+			unseen = cmp.Or(unseen, n.runOrFail(func() error { look(n.view(), ids, refused); return nil }))
 		}
 	}, done: func(err error) { done <- cmp.Or(err, unseen) }}, done)
 	return ids, err
@@ -60,7 +60,7 @@ func (n *Node) doOnce(
 // none of the records of w, but pings the tellers as Do does.
 func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 	check := func() error {
-		_, err := n.permitted(w)
+		_, err := n.authorize(w)
 		return err
 	}
 	if err := n.do(ctx, check); !overOfflineLimit(err) {
@@ -71,8 +71,8 @@ func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 }
 
 // execute signs the records of w and adds them to the replica.
-func (n *Node) grant(w wish.Wish) (ids []record.ID, err error) {
-	statements, err := n.permitted(w)
+func (n *Node) execute(w wish.Wish) (ids []record.ID, err error) {
+	statements, err := n.authorize(w)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (n *Node) grant(w wish.Wish) (ids []record.ID, err error) {
 }
 
 // authorize returns the statements of w if the rules allow all of them.
-func (n *Node) permitted(w wish.Wish) ([]wish.Statement, error) {
+func (n *Node) authorize(w wish.Wish) ([]wish.Statement, error) {
 	a, err := n.author()
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (n *Node) permitted(w wish.Wish) ([]wish.Statement, error) {
 // author returns the context in which the user's commands run, or the reason why
 // this node cannot write for the user.
 func (n *Node) author() (*wish.Author, error) {
-	d := n.desk()
+	d := n.view()
 	switch {
 	case !d.Joined || d.State == nil:
 		return nil, d.NotIn

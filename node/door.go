@@ -11,7 +11,7 @@ import (
 
 // handleClosed reports that this node or the peer ended a session. The peer is
 // described by who.
-func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
+func (n *Node) handleClosed(e replica.Event, who, why *reason.Reason) {
 	n.others.Part(n.coop, e.Device, n.cfg.Now())
 	if !e.Theirs {
 		n.places.Closed(e.Session, e.Device)
@@ -30,45 +30,47 @@ func (n *Node) closed(e replica.Event, who, why *reason.Reason) {
 	shut := reason.New("door/shut-out", who, why)
 	n.events.say(shut)
 	if !welcomeElsewhere(n.replica, e.Session) {
-		n.atDoor(door{ShutOut: *shut})
+		n.setHandshakeStatus(handshakeStatus{ShutOut: *shut})
 	}
 }
 
 // handshakeStatus is the latest answer that peers gave this node in the session
 // handshake. It is zero once a peer has accepted the node.
-type door struct {
+type handshakeStatus struct {
 	_       struct{}      `cbor:",toarray"`
 	Waits   reason.Reason // what the node's join request is waiting for
 	ShutOut reason.Reason // which peer rejected the node, and why
 }
 
 // handshakeStatusName is the name of the small value that holds the status.
-const doorName = "door"
+const handshakeStatusName = "door"
 
 // setHandshakeStatus updates the status and stores it, so that the user can see
 // it even when no node is running.
-func (n *Node) atDoor(d door) {
-	if d.Waits.Equal(n.door.Waits) && d.ShutOut.Equal(n.door.ShutOut) {
+func (n *Node) setHandshakeStatus(d handshakeStatus) {
+	if d.Waits.Equal(n.handshake.Waits) && d.ShutOut.Equal(n.handshake.ShutOut) {
 		return
 	}
-	n.door = d
-	if err := n.cfg.Store.SetSmall(doorName, record.Marshal(d)); err != nil {
+	n.handshake = d
+	if err := n.cfg.Store.SetSmall(handshakeStatusName, record.Marshal(d)); err != nil {
 		n.cfg.Log.Warn("what was said at the door is not kept", "error", err)
 	}
 }
 
 // loadHandshakeStatus reads the stored status.
-func readDoor(s *store.Store) (d door, err error) {
-	_, err = s.ReadSmall(doorName, &d)
+func loadHandshakeStatus(s *store.Store) (d handshakeStatus, err error) {
+	_, err = s.ReadSmall(handshakeStatusName, &d)
 	return d, err
 }
 
 // ForgetDoor clears the stored outcome of earlier handshakes. Call it when a
 // data directory is about to make a new join request.
-func ForgetDoor(s *store.Store) error { return s.SetSmall(doorName, record.Marshal(door{})) }
+func ForgetDoor(s *store.Store) error {
+	return s.SetSmall(handshakeStatusName, record.Marshal(handshakeStatus{}))
+}
 
 // nilIfZero returns a pointer to r, or nil if r is zero.
-func ifSaid(r reason.Reason) *reason.Reason {
+func nilIfZero(r reason.Reason) *reason.Reason {
 	if r.Zero() {
 		return nil
 	}

@@ -8,15 +8,15 @@ import (
 )
 
 // handleEvent acts on an event from the replica.
-func (n *Node) event(e replica.Event) {
-	why, who := &e.Reason, whose(n.coop, e.Device)
+func (n *Node) handleEvent(e replica.Event) {
+	why, who := &e.Reason, describeDevice(n.coop, e.Device)
 	switch e.Kind {
 	case replica.EventCard:
-		n.card(e)
+		n.handleRequest(e)
 	case replica.EventDoorClosed:
-		n.closed(e, who, why)
+		n.handleClosed(e, who, why)
 	case replica.EventWaiting:
-		n.atDoor(door{Waits: *why})
+		n.setHandshakeStatus(handshakeStatus{Waits: *why})
 	case replica.EventForked:
 		n.vigil.Forked(e.Proof)
 		n.events.say(n.vigil.Never())
@@ -37,7 +37,7 @@ func (n *Node) event(e replica.Event) {
 	case replica.EventGap:
 		n.events.accuse(reason.New("peer/gap", who, why))
 	case replica.EventWelcome:
-		n.atDoor(door{})
+		n.setHandshakeStatus(handshakeStatus{})
 		n.places.Remember(e.Session)
 	case replica.EventPulled:
 		if n.replica.Joined() {
@@ -51,7 +51,7 @@ func (n *Node) event(e replica.Event) {
 
 // describeDevice identifies a peer in a message: as a member's device, an
 // unknown device, or a stranger who has shown none.
-func whose(c *coop.Coop, device record.Key) *reason.Reason {
+func describeDevice(c *coop.Coop, device record.Key) *reason.Reason {
 	switch {
 	case device == (record.Key{}):
 		return reason.New("peer/stranger")

@@ -39,20 +39,20 @@ func (n *Node) load(ref history.Ref) *record.Record {
 		r, err = n.commits.record(ref)
 	}
 	if err != nil {
-		panic(unreadable{err})
+		panic(unreadableError{err})
 	}
 	return r
 }
 
 // unreadableError is the value with which [Node.load] panics.
-type unreadable struct{ error }
+type unreadableError struct{ error }
 
 // catchUnreadable calls do and returns the error of a record that could not be
 // loaded. Other panics pass through.
-func loading(do func()) (err error) {
+func catchUnreadable(do func()) (err error) {
 	defer func() {
 		if p := recover(); p != nil {
-			u, ok := p.(unreadable)
+			u, ok := p.(unreadableError)
 			if !ok {
 				panic(p)
 			}
@@ -65,8 +65,8 @@ func loading(do func()) (err error) {
 
 // runOrFail calls do and returns its error. If do meets an unreadable record,
 // the node stops writing.
-func (n *Node) guard(do func() error) (err error) {
-	if unread := loading(func() { err = do() }); unread != nil {
+func (n *Node) runOrFail(do func() error) (err error) {
+	if unread := catchUnreadable(func() { err = do() }); unread != nil {
 		return n.fail(unread)
 	}
 	return err

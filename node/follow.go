@@ -20,9 +20,9 @@ func (f followers) wake() {
 // channel is never closed.
 func (n *Node) Follow(ctx context.Context) (<-chan struct{}, error) {
 	c := make(chan struct{}, 1)
-	err := n.ask(ctx, func() { n.followers[c] = struct{}{} })
+	err := n.read(ctx, func() { n.followers[c] = struct{}{} })
 	context.AfterFunc(ctx, func() {
-		_ = n.ask(context.Background(), func() { delete(n.followers, c) })
+		_ = n.read(context.Background(), func() { delete(n.followers, c) })
 	})
 	return c, err
 }

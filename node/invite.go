@@ -29,7 +29,7 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 		return out, reason.New("invite/uses", uses, member.MaxUses)
 	}
 	var code member.Invite
-	ids, err := n.Do(ctx, making(func(a *wish.Author) ([]wish.Statement, error) {
+	ids, err := n.Do(ctx, commandFunc(func(a *wish.Author) ([]wish.Statement, error) {
 		if code, err = n.newCode(ctx, a.Desk, lasts); err != nil {
 			return nil, err
 		}
@@ -38,7 +38,7 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 	}))
 	if err == nil && code.Coop == (record.ID{}) { // a repeated command: derive the same code again
 		err = n.do(ctx, func() error {
-			code, err = n.newCode(ctx, n.desk(), lasts)
+			code, err = n.newCode(ctx, n.view(), lasts)
 			if made, ok := n.coop.People().Invites.Get(code.Key().Public()); ok {
 				code.Expires = made.Expires
 			}
@@ -52,9 +52,9 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 }
 
 // commandFunc adapts a function to [wish.Wish].
-type making func(*wish.Author) ([]wish.Statement, error)
+type commandFunc func(*wish.Author) ([]wish.Statement, error)
 
-func (m making) Statements(a *wish.Author) ([]wish.Statement, error) { return m(a) }
+func (m commandFunc) Statements(a *wish.Author) ([]wish.Statement, error) { return m(a) }
 
 // InviteOne creates an invitation for one device and writes no record.
 //
@@ -70,9 +70,9 @@ func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) 
 		}
 		code, err := n.newCode(ctx, a.Desk, lasts)
 		if err == nil && lost == "" {
-			err = forDevice(n.cfg.Home, a, &code)
+			err = bindToOwnMember(n.cfg.Home, a, &code)
 		} else if err == nil {
-			err = forLost(a, lost, &code)
+			err = bindToLostMember(a, lost, &code)
 		}
 		if err == nil {
 			err = code.Check()
@@ -85,7 +85,7 @@ func (n *Node) InviteOne(ctx context.Context, lasts time.Duration, lost string) 
 
 // bindToOwnMember turns code into an invitation for another device of the user,
 // and remembers it until it is used.
-func forDevice(home *keys.Home, a *wish.Author, code *member.Invite) error {
+func bindToOwnMember(home *keys.Home, a *wish.Author, code *member.Invite) error {
 	if a.Words == "" {
 		return reason.New("words/not-here")
 	}
@@ -95,7 +95,7 @@ func forDevice(home *keys.Home, a *wish.Author, code *member.Invite) error {
 
 // bindToLostMember turns code into a recovery invitation for the member named by
 // typed.
-func forLost(a *wish.Author, typed string, code *member.Invite) error {
+func bindToLostMember(a *wish.Author, typed string, code *member.Invite) error {
 	who, err := desk.FindMember(a.State, typed)
 	if err == nil && who.Gone() {
 		err = reason.New("recover/gone", who.ID)

@@ -39,7 +39,7 @@ func (n *Node) ClockOK(ctx context.Context) error {
 // that member's quota.
 func (n *Node) Allow(ctx context.Context, who string) error {
 	return n.do(ctx, func() error {
-		d := n.desk()
+		d := n.view()
 		if d.State == nil { // Known is not required: a joining node may need this to catch up
 			return d.NotIn
 		}

@@ -28,7 +28,7 @@ func (n *Node) loop() {
 		case <-timer.C:
 			n.handle(input{do: func() error { n.replica.Tick(n.cfg.Now()); return nil }})
 		case <-n.quit:
-			n.windUp()
+			n.shutDown()
 			return
 		}
 		if n.commits.syncing != nil {
@@ -36,14 +36,14 @@ func (n *Node) loop() {
 		}
 		n.clock.Poll()
 		n.commit()
-		timer.Reset(n.chores())
+		timer.Reset(n.runDueWork())
 	}
 }
 
 // runDueWork does the background work that is due, and returns how long the loop
 // may sleep until more is.
-func (n *Node) chores() time.Duration {
-	if left, waits := n.looksFor(); waits && left <= 0 {
+func (n *Node) runDueWork() time.Duration {
+	if left, waits := n.peerSearchLeft(); waits && left <= 0 {
 		n.flush()
 		n.vigil.Alone()
 		n.commit() // write the automatic records that were held back
@@ -53,7 +53,7 @@ func (n *Node) chores() time.Duration {
 		n.eraser.Scrub()
 	}
 	if left, owed := n.cacher.Due(); owed && left <= 0 {
-		n.cache(func() { _ = n.fail(n.cacher.SeeTo()) })
+		n.writeCaches(func() { _ = n.fail(n.cacher.SeeTo()) })
 	}
 	left, waits := n.places.SeeTo(n.cfg.Now())
 	wait := n.replica.NextTick(n.cfg.Now()).Sub(n.cfg.Now())
@@ -66,7 +66,7 @@ func (n *Node) chores() time.Duration {
 	if left, owed := n.cacher.Due(); owed {
 		wait = min(wait, left)
 	}
-	if left, waits := n.looksFor(); waits {
+	if left, waits := n.peerSearchLeft(); waits {
 		wait = min(wait, max(left, retryAfter))
 	}
 	if n.writable() != nil {
@@ -77,22 +77,22 @@ func (n *Node) chores() time.Duration {
 
 // shutDown commits the queued inputs and saves the state that speeds up the next
 // start.
-func (n *Node) windUp() {
+func (n *Node) shutDown() {
 	n.drain()
 	n.commit()
 	n.flush()
 	n.eraser.Scrub()
-	n.cache(n.cacher.SaveAll)
+	n.writeCaches(n.cacher.SaveAll)
 	n.places.Keep()
 	if n.network != nil {
-		keepOthers(n.others, n.cfg.Store, n.cfg.Log)
+		saveSightings(n.others, n.cfg.Store, n.cfg.Log)
 	}
 }
 
 // peerSearchLeft returns how much longer the node looks for a peer who can
 // confirm what this device has signed. It reports false if the node needs no
 // such peer, has found one, or has no network.
-func (n *Node) looksFor() (left time.Duration, waits bool) {
+func (n *Node) peerSearchLeft() (left time.Duration, waits bool) {
 	live := func(p replica.Peer) bool { return p.Live }
 	if !n.vigil.Asks() || n.network == nil || slices.ContainsFunc(n.replica.Peers(), live) {
 		return 0, false
@@ -103,7 +103,7 @@ func (n *Node) looksFor() (left time.Duration, waits bool) {
 // drain handles the inputs that are already queued, so that they share one
 // batch.
 func (n *Node) drain() {
-	for range inputsMost {
+	for range maxBatchInputs {
 		select {
 		case in := <-n.commits.intake(n.inputs):
 			n.handle(in)
@@ -117,32 +117,32 @@ func (n *Node) drain() {
 // stops the node from writing, but does not crash the program.
 func (n *Node) handle(in input) {
 	var err error
-	if !in.reads {
+	if !in.readOnly {
 		err = n.writable()
 	}
 	if err == nil {
-		n.commits.begun = n.commits.begun || !in.reads
-		err = n.guard(in.do)
+		n.commits.mayHaveWritten = n.commits.mayHaveWritten || !in.readOnly
+		err = n.runOrFail(in.do)
 	}
 	// A rejection may depend on records that are not durable yet, so it is also
 	// reported only after the batch is written.
 	if refused := in; err != nil {
-		refused.isSealed(err)
-		in = input{done: func(error) { refused.isDone(err) }}
+		refused.notifySealed(err)
+		in = input{done: func(error) { refused.notifyDone(err) }}
 	}
-	n.commits.handled = append(n.commits.handled, in)
+	n.commits.pending = append(n.commits.pending, in)
 }
 
 // writeCaches calls write, a method of the cacher, once all records are stored.
 // It does nothing if the node cannot write.
-func (n *Node) cache(write func()) {
+func (n *Node) writeCaches(write func()) {
 	if n.flush(); n.writable() == nil {
-		_ = n.fail(loading(write))
+		_ = n.fail(catchUnreadable(write))
 	}
 }
 
 // rebuildCaches discards the caches and writes new ones from the current state.
 func (n *Node) rebuildCaches() {
 	n.cacher.Invalidate()
-	n.cache(n.cacher.SaveAll)
+	n.writeCaches(n.cacher.SaveAll)
 }

@@ -37,7 +37,7 @@ type Network interface {
 // documents.
 func (n *Node) Attach(network Network) error {
 	first := false
-	err := n.ask(context.Background(), func() {
+	err := n.read(context.Background(), func() {
 		first = n.network == nil
 		n.network, n.attached = network, n.cfg.Now()
 		n.places.Attach(network, n.attached)
@@ -52,13 +52,13 @@ func (n *Node) Attach(network Network) error {
 // Connected starts a session with the peer that has proved the given transport
 // identity. The argument dialer reports whether this node opened the connection.
 func (n *Node) Connected(id replica.SessionID, transport []byte, dialer bool) {
-	_ = n.ask(context.Background(), func() { n.replica.Connected(n.cfg.Now(), id, transport, dialer) })
+	_ = n.read(context.Background(), func() { n.replica.Connected(n.cfg.Now(), id, transport, dialer) })
 }
 
 // Expects returns the kinds of message that the peer may send now, so that the
 // network need not decode any other.
 func (n *Node) Expects(id replica.SessionID) (e wire.Expected) {
-	_ = n.ask(context.Background(), func() { e = n.replica.Expects(id) })
+	_ = n.read(context.Background(), func() { e = n.replica.Expects(id) })
 	return e
 }
 
@@ -70,7 +70,7 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	replica.Check(m)
 	do := n.do
 	if rs, ok := m.(wire.Records); ok && rs.Left > 0 {
-		do = n.begin // apply the next records while these are written
+		do = n.doUntilSealed // apply the next records while these are written
 	}
 	err := do(context.Background(), func() error {
 		switch m.(type) {
@@ -81,13 +81,13 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 		return nil
 	})
 	if err != nil {
-		_ = n.ask(context.Background(), func() { n.network.Close(id) })
+		_ = n.read(context.Background(), func() { n.network.Close(id) })
 	}
 }
 
 // Garbage closes the session of a peer that violated the protocol with err.
 func (n *Node) Garbage(id replica.SessionID, err error) {
-	_ = n.ask(context.Background(), func() { n.replica.Garbage(id, err) })
+	_ = n.read(context.Background(), func() { n.replica.Garbage(id, err) })
 }
 
 // Next returns the next message to send to a peer, or false if there is none. It
@@ -112,7 +112,7 @@ func (n *Node) Next(id replica.SessionID) (m wire.Message, ok bool) {
 // Gossip handles records that a peer published, and reports whether to forward
 // them. It ignores peers that have not completed the handshake.
 func (n *Node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err error) {
-	if asked := n.now(context.Background(), false, func() {
+	if asked := n.runNow(context.Background(), false, func() {
 		if n.replica.Welcome(id) {
 			pass, err = n.replica.Gossip(n.cfg.Now(), id, rs)
 		}
@@ -125,7 +125,7 @@ func (n *Node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err
 // Disconnected ends a session. Records that arrived earlier from the peer's
 // device no longer count as evidence that it is online.
 func (n *Node) Disconnected(id replica.SessionID) {
-	_ = n.ask(context.Background(), func() {
+	_ = n.read(context.Background(), func() {
 		n.others.See(n.coop, n.replica.Peers())
 		for _, p := range n.replica.Peers() {
 			if p.Session == id {

@@ -72,26 +72,26 @@ type Node struct {
 	attached time.Time // when network was attached
 
 	// The loop owns the following fields, except where noted.
-	commits   commits
+	commits   commitPipeline
 	broken    error                    // why the node has stopped writing for good, or nil
 	cards     map[record.Key]desk.Card // pending join and recovery requests, by device
 	refusals  *refusals
 	cardWords func() string // returns the verification code of this device's own request
-	door      door
+	handshake handshakeStatus
 	events    eventLog
 	followers followers
 	lately    desk.Lately // results that successive views share
 
-	keeper keeper
-	cacher cacher.Cacher
-	eraser eraser.Eraser
-	others desk.Others
-	vigil  *vigil.Vigil
-	clock  *clock.Monitor
-	wishes *once.Wishes
-	places places.Places
-	photos *photos.Photos // safe for concurrent use
-	Oracle *oracle.Oracle // cross-checks documents; safe for concurrent use
+	checkpoint checkpointer
+	cacher     cacher.Cacher
+	eraser     eraser.Eraser
+	others     desk.Others
+	vigil      *vigil.Vigil
+	clock      *clock.Monitor
+	wishes     *once.Wishes
+	places     places.Places
+	photos     *photos.Photos // safe for concurrent use
+	Oracle     *oracle.Oracle // cross-checks documents; safe for concurrent use
 	*attention.Attention
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
@@ -106,7 +106,7 @@ var ErrClosed error = reason.New("node/closed")
 // one. The caller must call [Node.Close] before closing the store and the
 // directory.
 func Open(cfg Config) (*Node, error) {
-	n, err := read(cfg)
+	n, err := loadNode(cfg)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func Open(cfg Config) (*Node, error) {
 	}
 	n.replica = replica.New(rc)
 	n.cacher.Resume(n.replica, cfg.Now())
-	n.keeper = keeper{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
+	n.checkpoint = checkpointer{home: cfg.Home, replica: n.replica, joined: rc.Joined == nil,
 		anchors: cfg.Home.Secrets().Kept.Anchors}
 	n.places = places.Places{Home: cfg.Home, Replica: n.replica, Log: cfg.Log, Unlisted: cfg.Unlisted}
 	if cfg.Store.Fixed() == nil { // a read-only node never signs
@@ -145,11 +145,11 @@ func Open(cfg Config) (*Node, error) {
 
 // loadNode reads a node's state from the disk. The result has no replica and no
 // running loop.
-func read(cfg Config) (*Node, error) {
+func loadNode(cfg Config) (*Node, error) {
 	n := &Node{
 		cfg: cfg, queue: newQueue(), cards: map[record.Key]desk.Card{}, Latch: keys.NewLatch(cfg.Home, cfg.Now),
 		events: eventLog{log: cfg.Log, now: cfg.Now}, followers: followers{},
-		Past: past.Shelf(cfg.Home.PastDir()), commits: commits{synced: make(chan error, 1)},
+		Past: past.Shelf(cfg.Home.PastDir()), commits: commitPipeline{synced: make(chan error, 1)},
 	}
 	n.commits.ahead.Store = cfg.Store
 	n.cardWords = sync.OnceValue(func() string { return desk.WordsOf(cfg.Home.Secrets().Card) })
@@ -158,35 +158,35 @@ func read(cfg Config) (*Node, error) {
 		Program: cfg.Automerge, Store: cfg.Store, Read: n.Read, News: n.followers.wake, Now: cfg.Now, Log: cfg.Log,
 	})
 	if err == nil {
-		err = n.restore()
+		err = n.restoreState()
 	}
 	if err != nil {
 		return nil, err
 	}
 	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log, Say: n.events.say,
 		Sign: func(key *record.Private) { n.replica.Unlock(key) }}
-	var noDoor, noSeen, noShared, noRefusals, noPhotos error
-	n.door, noDoor = readDoor(cfg.Store)
-	n.Attention, noSeen = attention.Read(cfg.Store, n.atDesk, n.followers.wake)
-	n.others, noShared = readOthers(cfg.Store)
-	n.refusals, noRefusals = loadRefusals(cfg.Store)
-	n.photos, noPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
-	if noPhotos == nil {
+	var errHandshake, errAttention, errSightings, errRefusals, errPhotos error
+	n.handshake, errHandshake = loadHandshakeStatus(cfg.Store)
+	n.Attention, errAttention = attention.Read(cfg.Store, n.doWithView, n.followers.wake)
+	n.others, errSightings = loadSightings(cfg.Store)
+	n.refusals, errRefusals = loadRefusals(cfg.Store)
+	n.photos, errPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
+	if errPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
 			Stopped: n.stopped, Settings: attention.Names}
-		noPhotos = n.Backups.Read()
+		errPhotos = n.Backups.Read()
 	}
-	return n, errors.Join(n.vigil.ReadFork(), noDoor, noSeen, noShared, noRefusals, noPhotos)
+	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errPhotos)
 }
 
 // restoreState rebuilds the co-op's state from the caches and from the records
 // that they do not cover.
-func (n *Node) restore() error {
+func (n *Node) restoreState() error {
 	n.coop = coop.New(n.load)
 	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
 		Reading: n.cfg.Reading}
 	var refused error
-	if err := cmp.Or(loading(func() { refused = n.cacher.Restore() }), refused); err != nil {
+	if err := cmp.Or(catchUnreadable(func() { refused = n.cacher.Restore() }), refused); err != nil {
 		return reason.New("home/unreadable", err)
 	}
 	return nil
@@ -197,7 +197,7 @@ func (n *Node) restore() error {
 // the network.
 func (n *Node) Close() error {
 	n.Oracle.Close()
-	n.end()
+	n.stop()
 	n.photos.Wait()
 	n.Backups.Wait()
 	return n.broken

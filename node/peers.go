@@ -20,7 +20,7 @@ import (
 func (n *Node) Sync(ctx context.Context, peer string) error {
 	asked := false
 	err := n.do(ctx, func() error {
-		for _, id := range n.desk().PeersCalled(peer) {
+		for _, id := range n.view().PeersCalled(peer) {
 			n.replica.Pull(id)
 			asked = true
 		}
@@ -42,22 +42,22 @@ func (n *Node) Sync(ctx context.Context, peer string) error {
 
 // maxHandshakeWait is how long [Node.Sync] waits for a dialed peer to accept
 // this node.
-const meetMax = 5 * time.Second
+const maxHandshakeWait = 5 * time.Second
 
 // awaitLive waits until the peer at addr has completed the handshake, and
 // remembers its address.
 func (n *Node) awaitLive(ctx context.Context, addr string) error {
 	_, id, _ := strings.Cut(addr, "/p2p/")
-	for end := time.Now().Add(meetMax); ; {
+	for end := time.Now().Add(maxHandshakeWait); ; {
 		live, shut := false, (*reason.Reason)(nil)
-		err := n.ask(ctx, func() {
+		err := n.read(ctx, func() {
 			for _, p := range n.replica.Peers() {
 				if p.Live && strings.HasSuffix(n.network.Addr(p.Session), id) {
 					live = true
 					n.places.Remember(p.Session) // an existing session raises no EventWelcome
 				}
 			}
-			shut = ifSaid(n.door.ShutOut)
+			shut = nilIfZero(n.handshake.ShutOut)
 		})
 		switch {
 		case err != nil || live:
@@ -87,22 +87,22 @@ func (n *Node) KnownAddrs() []string {
 }
 
 // sightingsName is the name of the small value that holds the sightings.
-const othersName = "others"
+const sightingsName = "others"
 
 // loadSightings reads what the node knew about other devices when it last
 // stopped.
-func readOthers(s *store.Store) (desk.Others, error) {
+func loadSightings(s *store.Store) (desk.Others, error) {
 	var kept []desk.Sighting
-	_, err := s.ReadSmall(othersName, &kept)
+	_, err := s.ReadSmall(sightingsName, &kept)
 	return desk.NewOthers(kept), err
 }
 
 // saveSightings stores what the node knows about other devices for its next run.
-func keepOthers(o desk.Others, s *store.Store, log *slog.Logger) {
+func saveSightings(o desk.Others, s *store.Store, log *slog.Logger) {
 	if len(o.Parted) == 0 || s.Room() != nil {
 		return
 	}
-	if err := s.SetSmall(othersName, record.Marshal(o.Sightings())); err != nil {
+	if err := s.SetSmall(sightingsName, record.Marshal(o.Sightings())); err != nil {
 		log.Warn("what others hold is not kept", "error", err)
 	}
 }

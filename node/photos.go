@@ -43,9 +43,9 @@ func (n *Node) startPhotos() error {
 		return err
 	}
 	n.photos.Start(photos.Loop{
-		Ask:     func(f func()) { _ = n.ask(context.Background(), f) }, // fails only once the node has stopped
+		Ask:     func(f func()) { _ = n.read(context.Background(), f) }, // fails only once the node has stopped
 		Records: records, Stopped: n.stopped, Room: n.cfg.Store.Room, Log: n.cfg.Log,
-		Names: n.photosNamed, Seek: n.replica.Seek,
+		Names: n.photoNames, Seek: n.replica.Seek,
 		Kept: func() {
 			n.replica.Kept()
 			n.followers.wake()
@@ -56,7 +56,7 @@ func (n *Node) startPhotos() error {
 
 // photoNames returns the state that determines which photos are wanted, or nil
 // until the node has joined.
-func (n *Node) photosNamed() *photos.Names {
+func (n *Node) photoNames() *photos.Names {
 	if !n.replica.Joined() {
 		return nil
 	}

@@ -17,26 +17,26 @@ type queue struct {
 // An input is a unit of work for the event loop, which calls do, sealed and done
 // in that order. The last two may be nil.
 type input struct {
-	do     func() error
-	sealed func(error) // called when the batch is sealed; the state then equals what will be durable
-	done   func(error) // called when the batch is durable, or has failed
-	reads  bool        // whether do adds no records, and so runs even if the node cannot write
+	do       func() error
+	sealed   func(error) // called when the batch is sealed; the state then equals what will be durable
+	done     func(error) // called when the batch is durable, or has failed
+	readOnly bool        // whether do adds no records, and so runs even if the node cannot write
 }
 
-func (in input) isSealed(err error) {
+func (in input) notifySealed(err error) {
 	if in.sealed != nil {
 		in.sealed(err)
 	}
 }
 
-func (in input) isDone(err error) {
+func (in input) notifyDone(err error) {
 	if in.done != nil {
 		in.done(err)
 	}
 }
 
 func newQueue() *queue {
-	return &queue{inputs: make(chan input, inputsMost), quit: make(chan struct{}), stopped: make(chan struct{})}
+	return &queue{inputs: make(chan input, maxBatchInputs), quit: make(chan struct{}), stopped: make(chan struct{})}
 }
 
 // do runs f in the loop and waits until its effects are durable.
@@ -46,16 +46,17 @@ func (q *queue) do(ctx context.Context, f func() error) error {
 }
 
 // doUntilSealed runs f in the loop and waits only until its batch is sealed.
-func (q *queue) begin(ctx context.Context, f func() error) error {
+func (q *queue) doUntilSealed(ctx context.Context, f func() error) error {
 	sealed := make(chan error, 1)
 	return q.enqueue(ctx, input{do: f, sealed: func(err error) { sealed <- err }}, sealed)
 }
 
 // readDurable runs the read-only function f in the loop, and waits until the
 // records that f saw are durable or their write has failed.
-func (q *queue) look(ctx context.Context, f func()) error {
+func (q *queue) readDurable(ctx context.Context, f func()) error {
 	done, saw := make(chan error, 1), false
-	return q.enqueue(ctx, input{reads: true, do: func() error { f(); saw = true; return nil }, done: func(err error) {
+	run := func() error { f(); saw = true; return nil }
+	return q.enqueue(ctx, input{readOnly: true, do: run, done: func(err error) {
 		if saw {
 			err = nil
 		}
@@ -64,13 +65,14 @@ func (q *queue) look(ctx context.Context, f func()) error {
 }
 
 // read runs the read-only function f in the loop and returns as soon as f has.
-func (q *queue) ask(ctx context.Context, f func()) error { return q.now(ctx, true, f) }
+func (q *queue) read(ctx context.Context, f func()) error { return q.runNow(ctx, true, f) }
 
 // runNow runs f in the loop and returns as soon as f has, without waiting for
 // the disk.
-func (q *queue) now(ctx context.Context, reads bool, f func()) error {
+func (q *queue) runNow(ctx context.Context, readOnly bool, f func()) error {
 	done := make(chan error, 1)
-	return q.enqueue(ctx, input{reads: reads, do: func() error { f(); done <- nil; return nil }, done: func(err error) {
+	run := func() error { f(); done <- nil; return nil }
+	return q.enqueue(ctx, input{readOnly: readOnly, do: run, done: func(err error) {
 		select {
 		case done <- err: // needed only if f did not run to its end
 		default:
@@ -102,7 +104,7 @@ func (q *queue) enqueue(ctx context.Context, in input, done chan error) error {
 }
 
 // stop asks the loop to stop and waits until it has.
-func (q *queue) end() {
+func (q *queue) stop() {
 	q.closing.Do(func() { close(q.quit) })
 	<-q.stopped
 }

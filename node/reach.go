@@ -25,7 +25,7 @@ func (n *Node) pingTellers(ctx context.Context) {
 	}
 	var wait bool
 	err = n.do(ctx, func() error {
-		if wait = n.desk().PingDue(); !wait {
+		if wait = n.view().PingDue(); !wait {
 			return nil
 		}
 		return n.replica.Ping(n.cfg.Now())
@@ -33,7 +33,7 @@ func (n *Node) pingTellers(ctx context.Context) {
 	for err == nil && wait {
 		select {
 		case <-changed:
-			err = n.look(ctx, func() { wait = !n.desk().Reachable() })
+			err = n.readDurable(ctx, func() { wait = !n.view().Reachable() })
 		case <-ctx.Done():
 			return
 		}

@@ -30,7 +30,7 @@ const refusalsName = "refused"
 // Refuse signs nothing, so it does not bind other nodes, and the invitation
 // stays valid.
 func (n *Node) Refuse(ctx context.Context, who string) (refused member.Card, err error) {
-	err = n.atDesk(ctx, func(d *desk.Desk) error {
+	err = n.doWithView(ctx, func(d *desk.Desk) error {
 		pending := n.pendingRequests(d)
 		card, err := findRequest(d, pending, who)
 		if err != nil {

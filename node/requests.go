@@ -14,7 +14,7 @@ import (
 // handleRequest adds a join or recovery request to the pending ones and
 // announces it. A request from another device of the user goes to
 // [Node.addDevice] instead.
-func (n *Node) card(e replica.Event) {
+func (n *Node) handleRequest(e replica.Event) {
 	if req, err := member.ParseDeviceRequest(e.Card); err == nil {
 		n.addDevice(req)
 		return
@@ -34,7 +34,7 @@ func (n *Node) card(e replica.Event) {
 	n.cards[e.Device] = c
 	desk.DropCards(n.cards, n.replica.Peers(), n.coop.Introduced)
 	if fresh {
-		n.events.announce(n.desk().Wants(c), e.Device)
+		n.events.announce(n.view().Wants(c), e.Device)
 	}
 }
 

@@ -33,7 +33,7 @@ func (n *Node) Reseat(ctx context.Context, w wish.Reseating) (out wish.Reseat, e
 		if out = a.ReseatOf(r); !sign || len(out.Signed) < out.Needs {
 			return nil
 		}
-		ids, err := n.grant(making(func(*wish.Author) ([]wish.Statement, error) {
+		ids, err := n.execute(commandFunc(func(*wish.Author) ([]wish.Statement, error) {
 			return []wish.Statement{{Kind: member.KindReseat, Body: r.Encode()}}, nil
 		}))
 		if err == nil {

@@ -15,9 +15,9 @@ import (
 )
 
 // view returns a read view of the node's current state.
-func (n *Node) desk() *desk.Desk {
-	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load, Here: n.here(),
-		Lately: &n.lately}
+func (n *Node) view() *desk.Desk {
+	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load,
+		Here: n.localStatus(), Lately: &n.lately}
 	d.Refused = n.refusals.snapshot().has
 	if n.replica != nil {
 		d.Peers, d.Delays = n.replica.Peers(), n.replica.Delays()
@@ -40,10 +40,11 @@ func (n *Node) desk() *desk.Desk {
 }
 
 // localStatus returns the part of the view that describes this device.
-func (n *Node) here() desk.Here {
+func (n *Node) localStatus() desk.Here {
 	secrets := n.cfg.Home.Secrets()
 	h := desk.Here{
-		Proof: n.vigil.Proof(), Events: n.events.recent(), Waits: ifSaid(n.door.Waits), ShutOut: ifSaid(n.door.ShutOut),
+		Proof: n.vigil.Proof(), Events: n.events.recent(),
+		Waits: nilIfZero(n.handshake.Waits), ShutOut: nilIfZero(n.handshake.ShutOut),
 		Words: secrets.Words != "", Card: n.cardWords, Guard: n.Latch.Guard(), Locked: n.Latch.Locked(),
 		HasPhoto: n.photos.Has, Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
@@ -84,8 +85,8 @@ func (n *Node) cannotWrite() *reason.Reason {
 // retain the view's Coop. Read returns when the records that f saw are durable,
 // or their write has failed.
 func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
-	return n.look(ctx, func() {
-		if f(n.desk()); n.network != nil {
+	return n.readDurable(ctx, func() {
+		if f(n.view()); n.network != nil {
 			n.network.Probe()
 		}
 	})
@@ -93,9 +94,9 @@ func (n *Node) Read(ctx context.Context, f func(*desk.Desk)) error {
 
 // doWithView is like [queue.do], but passes f a view. It fails if the node has
 // no co-op to show yet.
-func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
+func (n *Node) doWithView(ctx context.Context, f func(*desk.Desk) error) error {
 	return n.do(ctx, func() error {
-		d := n.desk()
+		d := n.view()
 		if d.State == nil || !d.Known {
 			return d.NotIn
 		}
@@ -107,7 +108,7 @@ func (n *Node) atDesk(ctx context.Context, f func(*desk.Desk) error) error {
 // view's Known field reports whether the store holds the co-op that the
 // directory has joined or was invited to. Look writes nothing except caches.
 func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err error) {
-	n, err := read(Config{Home: home, Store: s, Log: slog.New(slog.DiscardHandler),
+	n, err := loadNode(Config{Home: home, Store: s, Log: slog.New(slog.DiscardHandler),
 		Now: func() time.Time { return now }})
 	if err != nil {
 		return nil, err
@@ -116,7 +117,7 @@ func Look(home *keys.Home, s *store.Store, now time.Time) (d *desk.Desk, err err
 	if err != nil {
 		return nil, err
 	}
-	d = n.desk()
+	d = n.view()
 	d.Known = d.State != nil && (invite == nil || desk.Holds(n.coop, *invite))
 	return d, nil
 }

@@ -49,10 +49,10 @@ type Photo struct {
 // Open indexes dir, which need not exist, and removes incomplete files.
 func Open(dir string) (*Album, error) {
 	a := &Album{dir: dir, held: map[record.ID]Photo{}}
-	return a, errors.Join(a.look(false), a.look(true))
+	return a, errors.Join(a.index(false), a.index(true))
 }
 
-func (a *Album) look(own bool) error {
+func (a *Album) index(own bool) error {
 	files, err := os.ReadDir(a.folder(own))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return reason.New("file/unread", a.folder(own), err)
@@ -83,11 +83,11 @@ func (a *Album) path(id record.ID, own bool) string { return filepath.Join(a.fol
 
 // Has reports whether a photo is stored, without reading the disk.
 func (a *Album) Has(id record.ID) bool {
-	_, ok := a.known(id)
+	_, ok := a.lookup(id)
 	return ok
 }
 
-func (a *Album) known(id record.ID) (Photo, bool) {
+func (a *Album) lookup(id record.ID) (Photo, bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	p, ok := a.held[id]
@@ -98,7 +98,7 @@ func (a *Album) known(id record.ID) (Photo, bool) {
 // deletes a damaged file, so that the photo is fetched again.
 func (a *Album) Read(id record.ID) []byte {
 	for {
-		p, ok := a.known(id)
+		p, ok := a.lookup(id)
 		if !ok {
 			return nil
 		}
@@ -125,7 +125,7 @@ func (a *Album) keep(b []byte, own bool) (record.ID, error) {
 	id := blob.Name(b)
 	a.writing.Lock()
 	defer a.writing.Unlock()
-	before, twice := a.known(id)
+	before, twice := a.lookup(id)
 	if twice && (before.Own || !own) {
 		return id, nil
 	}
@@ -154,7 +154,7 @@ func (a *Album) write(id record.ID, b []byte, own bool) error {
 
 // Drop deletes a photo, if it is stored.
 func (a *Album) Drop(id record.ID) {
-	if p, ok := a.known(id); ok {
+	if p, ok := a.lookup(id); ok {
 		a.drop(p)
 	}
 }
@@ -162,7 +162,7 @@ func (a *Album) Drop(id record.ID) {
 // Erase durably deletes a photo, so that a power failure cannot bring it back. A
 // photo that was added on this device is deleted only if own is set.
 func (a *Album) Erase(id record.ID, own bool) error {
-	p, ok := a.known(id)
+	p, ok := a.lookup(id)
 	if !ok || p.Own && !own {
 		return nil
 	}
@@ -178,7 +178,7 @@ func (a *Album) Erase(id record.ID, own bool) error {
 func (a *Album) drop(p Photo) bool {
 	a.writing.Lock()
 	defer a.writing.Unlock()
-	if now, ok := a.known(p.ID); !ok || now != p {
+	if now, ok := a.lookup(p.ID); !ok || now != p {
 		return false
 	}
 	_ = os.Remove(a.path(p.ID, p.Own)) // if this fails, the next start finds the file again

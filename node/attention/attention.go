@@ -22,8 +22,8 @@ const (
 
 	// Limits on hidden items and on followed or muted discussions. Each change
 	// rewrites the whole list.
-	hiddenMost  = 4096
-	threadsMost = 4096
+	maxHidden  = 4096
+	maxThreads = 4096
 )
 
 // Names lists the small values of this package that a backup includes.
@@ -83,8 +83,8 @@ func (a *Attention) Hide(ctx context.Context, typed string, hide bool) error {
 			return reason.New("hide/hidden-here")
 		case !hide && !hidden:
 			return reason.New("hide/not-hidden-here")
-		case hide && len(ids) >= hiddenMost:
-			return reason.New("hide/many", hiddenMost)
+		case hide && len(ids) >= maxHidden:
+			return reason.New("hide/many", maxHidden)
 		case hide:
 			ids = slices.Insert(ids, at, id)
 		default:
@@ -130,8 +130,8 @@ func (a *Attention) Hear(ctx context.Context, typed, how string) error {
 		case !slices.Contains(desk.Loudness, how):
 			return reason.New("hear/how", how, desk.Loudness)
 		case how == desk.Normal:
-		case len(threads) >= threadsMost:
-			return reason.New("hear/many", threadsMost)
+		case len(threads) >= maxThreads:
+			return reason.New("hear/many", maxThreads)
 		default:
 			threads = append(threads, desk.Thread{ID: id, Loud: how == desk.Loud})
 			slices.SortFunc(threads, func(a, b desk.Thread) int { return a.ID.Compare(b.ID) })

@@ -29,8 +29,8 @@ import (
 
 // The first line of the plaintext is versionPrefix followed by the version.
 const (
-	begins  = "coop/backup "
-	version = "1"
+	versionPrefix = "coop/backup "
+	version       = "1"
 )
 
 // Kinds of part.
@@ -43,9 +43,9 @@ const (
 )
 
 const (
-	partMost    = 4 << 20   // the largest part, with all saved addresses, is under 1 MB
-	recordsMost = 256 << 10 // ends a records part, which bounds memory use
-	batchMost   = 1024      // records in one part
+	maxPartBytes    = 4 << 20   // the largest part, with all saved addresses, is under 1 MB
+	maxBatchBytes   = 256 << 10 // ends a records part, which bounds memory use
+	maxBatchRecords = 1024      // records in one part
 )
 
 // Home is the first part of a backup.
@@ -101,7 +101,7 @@ func newWriter(to io.Writer, root record.Key, version string) (*writer, error) {
 		return nil, err
 	}
 	w := &writer{to: encrypted, sum: sha256.New()}
-	return w, w.write([]byte(begins + version + "\n"))
+	return w, w.write([]byte(versionPrefix + version + "\n"))
 }
 
 func (w *writer) write(b []byte) error {
@@ -137,7 +137,7 @@ func (r *reader) next() (p part, err error) {
 		return p, err
 	}
 	size := binary.BigEndian.Uint32(head)
-	if size > partMost {
+	if size > maxPartBytes {
 		return p, io.ErrUnexpectedEOF
 	}
 	b := make([]byte, size)

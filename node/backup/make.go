@@ -65,49 +65,49 @@ func (m *Maker) Wait() {
 // File writes a backup to a new file at path, which appears complete or not at
 // all.
 func (m *Maker) File(ctx context.Context, path string) (made Held, err error) {
-	if err := absent(path); err != nil {
+	if err := checkAbsent(path); err != nil {
 		return made, err
 	}
 	var refused error // already a reason, unlike an error from the disk
 	err = files.Replace(path, 0o600, func(to io.Writer) error {
-		if made, refused = m.write(ctx, unwritten{to, path}); refused == nil {
-			refused = absent(path) // another file may have appeared meanwhile
+		if made, refused = m.write(ctx, namedWriter{to, path}); refused == nil {
+			refused = checkAbsent(path) // another file may have appeared meanwhile
 		}
 		return refused
 	})
 	if err != nil {
-		return made, cmp.Or(refused, wrap(path, err))
+		return made, cmp.Or(refused, writeError(path, err))
 	}
 	_ = files.SyncDir(filepath.Dir(path)) // a USB drive may not support it
-	m.note(ctx, made)
+	m.recordLast(ctx, made)
 	return made, nil
 }
 
 // checkAbsent returns an error unless path is free.
-func absent(path string) error {
+func checkAbsent(path string) error {
 	switch _, err := os.Lstat(path); {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
-		return wrap(path, err)
+		return writeError(path, err)
 	}
 	return reason.New("backup/exists", path)
 }
 
 // A namedWriter adds the file's path to write errors.
-type unwritten struct {
+type namedWriter struct {
 	io.Writer
 	path string
 }
 
-func (u unwritten) Write(b []byte) (int, error) {
+func (u namedWriter) Write(b []byte) (int, error) {
 	n, err := u.Writer.Write(b)
-	return n, wrap(u.path, err)
+	return n, writeError(u.path, err)
 }
 
 // writeError reports that path cannot be written, without mentioning its
 // temporary name.
-func wrap(path string, err error) error {
+func writeError(path string, err error) error {
 	if err == nil {
 		return nil
 	}
@@ -122,14 +122,14 @@ func wrap(path string, err error) error {
 func (m *Maker) Send(ctx context.Context, to io.Writer) error {
 	made, err := m.write(ctx, to)
 	if err == nil {
-		m.note(ctx, made)
+		m.recordLast(ctx, made)
 	}
 	return err
 }
 
 // recordLast saves the description of a completed backup. If that fails, as on a
 // full disk, the backup is still good and the user is merely reminded too early.
-func (m *Maker) note(ctx context.Context, made Held) {
+func (m *Maker) recordLast(ctx context.Context, made Held) {
 	_ = m.Do(ctx, func() error {
 		last := desk.Backup{Time: made.Time, Records: made.Records}
 		if err := m.Store.SetSmall(lastName, record.Marshal(last)); err != nil {
@@ -191,7 +191,7 @@ func (m *Maker) home(d *desk.Desk) (h Home, root record.Key, err error) {
 func (m *Maker) settings(w *writer) error {
 	for _, name := range m.Settings {
 		var value []byte
-		err := m.reading(func() (err error) {
+		err := m.readStore(func() (err error) {
 			value, err = m.Store.Small(name)
 			return err
 		})
@@ -207,7 +207,7 @@ func (m *Maker) settings(w *writer) error {
 
 // readStore calls do unless the node has stopped. The function must not write to
 // the destination, which may be slow and would delay closing the store.
-func (m *Maker) reading(do func() error) error {
+func (m *Maker) readStore(do func() error) error {
 	m.busy.RLock()
 	defer m.busy.RUnlock()
 	select {
@@ -237,16 +237,16 @@ var errFull = errors.New("the part is full")
 
 // batch returns as many records, starting at from, as fit into one part.
 func (m *Maker) batch(from, count int) (batch [][]byte, err error) {
-	positions := make([]int, min(batchMost, count-from))
+	positions := make([]int, min(maxBatchRecords, count-from))
 	for i := range positions {
 		positions[i] = from + i
 	}
 	size := 0
-	err = m.reading(func() error {
+	err = m.readStore(func() error {
 		return m.Store.Read(positions, func(_ int, raw store.Raw) error {
 			b := raw.Encode()
 			batch, size = append(batch, b), size+len(b)
-			if size >= recordsMost {
+			if size >= maxBatchBytes {
 				return errFull
 			}
 			return nil

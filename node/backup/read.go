@@ -56,7 +56,7 @@ func Read(from io.Reader, root *record.Private, into Into) (held Held, err error
 		switch p.Kind {
 		case partRecords:
 			var rs []*record.Record
-			if rs, err = decode(p.Value); err == nil && into.Records != nil {
+			if rs, err = decodeRecords(p.Value); err == nil && into.Records != nil {
 				err = into.Records(rs)
 			}
 			records += uint64(len(rs))
@@ -75,7 +75,7 @@ func Read(from io.Reader, root *record.Private, into Into) (held Held, err error
 			}
 			held.Photos++
 		case partEnd:
-			return held, r.ended(p, held.Home, records, theirs)
+			return held, r.verifyEnd(p, held.Home, records, theirs)
 		default:
 			err = reason.New(Damaged)
 		}
@@ -96,7 +96,7 @@ func open(from io.Reader, root *record.Private) (*reader, error) {
 	}
 	r := &reader{decrypted, sha256.New()}
 	line, err := r.line()
-	of, ours := strings.CutPrefix(line, begins)
+	of, ours := strings.CutPrefix(line, versionPrefix)
 	switch {
 	case err != nil:
 		return nil, reason.New(Damaged)
@@ -109,11 +109,11 @@ func open(from io.Reader, root *record.Private) (*reader, error) {
 }
 
 // maxLineBytes is the longest first line that any version may write.
-const lineMost = 64
+const maxLineBytes = 64
 
 func (r *reader) line() (string, error) {
 	var line []byte
-	for b := make([]byte, 1); len(line) < lineMost; line = append(line, b[0]) {
+	for b := make([]byte, 1); len(line) < maxLineBytes; line = append(line, b[0]) {
 		if _, err := io.ReadFull(r.from, b); err != nil {
 			return "", err
 		}
@@ -127,7 +127,7 @@ func (r *reader) line() (string, error) {
 
 // verifyEnd checks the record count, the absence of trailing data, and the
 // signature.
-func (r *reader) ended(end part, home Home, records uint64, theirs bool) error {
+func (r *reader) verifyEnd(end part, home Home, records uint64, theirs bool) error {
 	if len(end.Value) != len(record.Sig{}) || records != home.Records {
 		return reason.New(Damaged)
 	}
@@ -141,7 +141,7 @@ func (r *reader) ended(end part, home Home, records uint64, theirs bool) error {
 }
 
 // decodeRecords decodes a records part and verifies the signatures.
-func decode(b []byte) (rs []*record.Record, err error) {
+func decodeRecords(b []byte) (rs []*record.Record, err error) {
 	var all [][]byte
 	if err := record.Unmarshal(b, &all); err != nil {
 		return nil, reason.New(Damaged)

@@ -30,15 +30,15 @@ const (
 	// A start after a crash has to replay them. The threshold grows with the
 	// co-op, so that a long catch-up does not rewrite everything again and
 	// again.
-	uncachedLeast = 2000
+	minUncached = 2000
 
-	quietFor = time.Second // a save waits until no record has arrived for this long
-	busyMost = time.Minute // but it waits no longer than this
+	idleDelay    = time.Second // a save waits until no record has arrived for this long
+	maxSaveDelay = time.Minute // but it waits no longer than this
 
 	// At shutdown, the caches are not rewritten if at most one record in
 	// unsavedRatio is missing from them. Otherwise every command would write
 	// hundreds of megabytes in a large co-op.
-	unsavedShare = 1000
+	unsavedRatio = 1000
 )
 
 // maxInHeap returns how many records, of 3 to 6 kB each, a co-op may hold in the
@@ -46,9 +46,9 @@ const (
 // switches to new caches; an idle node switches at half of it. The limit grows
 // slowly, because each switch rewrites everything: a million records take 25
 // switches.
-func heapMost(kept int) int { return max(heapLeast, kept/32) }
+func maxInHeap(kept int) int { return max(minHeapLimit, kept/32) }
 
-var heapLeast = 40_000 // a variable so that tests can lower it
+var minHeapLimit = 40_000 // a variable so that tests can lower it
 
 // A Cacher manages the caches of one node. Set the exported fields, except
 // Covers, before the first call. All records of the co-op must be in the store
@@ -67,21 +67,21 @@ type Cacher struct {
 	// Deprecated: The Cacher maintains this count. Use [Cacher.Invalidate] to reset it.
 	Covers int
 
-	replica *replica.Replica
-	files   *files    // the caches that the co-op currently reads
-	kept    int       // the number of records that the co-op reads from them
-	failed  bool      // whether the most recent save failed
-	owed    time.Time // when a save became due, or zero if none is due
-	came    time.Time // when records last arrived, by the monotonic clock and not the node's
+	replica     *replica.Replica
+	current     *snapshot // the caches that the co-op currently reads
+	mapped      int       // the number of records that the co-op reads from them
+	saveFailed  bool      // whether the most recent save failed
+	dueSince    time.Time // when a save became due, or zero if none is due
+	lastArrival time.Time // when records last arrived, by the monotonic clock and not the node's
 }
 
 // A snapshot is one generation of the graph and state caches.
-type files struct{ graph, fold []byte }
+type snapshot struct{ graph, fold []byte }
 
 // retire releases the snapshot's memory and disk space once no state refers to
 // it.
-func (f *files) retire() {
-	runtime.AddCleanup(f, func(was files) { store.Release(was.graph); store.Release(was.fold) }, *f)
+func (f *snapshot) retire() {
+	runtime.AddCleanup(f, func(was snapshot) { store.Release(was.graph); store.Release(was.fold) }, *f)
 	debug.FreeOSMemory() // an idle process collects garbage only every two minutes
 }
 
@@ -91,7 +91,7 @@ func (f *files) retire() {
 func (c *Cacher) Restore() error {
 	s := coop.Stored{Records: c.Store.Count(), Anchors: c.Home.Secrets().Kept.Anchors}
 	if c.Store.Fixed() == nil {
-		s.Most = 2 * heapMost(s.Records) // more than a crash can leave uncached
+		s.Most = 2 * maxInHeap(s.Records) // more than a crash can leave uncached
 	}
 	_, err := c.restore(s)
 	if errors.Is(err, coop.ErrMany) {
@@ -104,10 +104,10 @@ func (c *Cacher) Restore() error {
 
 // restore calls [coop.Coop.Restore] with the current caches.
 func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
-	f := &files{c.Store.Cache(store.Graph), c.Store.Cache(store.Fold)}
+	f := &snapshot{c.Store.Cache(store.Graph), c.Store.Cache(store.Fold)}
 	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph, f.fold, f
 	if covers, err = c.Coop.Restore(s); err == nil {
-		c.Covers, c.kept, c.files, f = covers, covers, f, c.files
+		c.Covers, c.mapped, c.current, f = covers, covers, f, c.current
 	}
 	if f != nil {
 		f.retire()
@@ -127,7 +127,7 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 		if c.Reading != nil {
 			c.Reading(done, all)
 		}
-		if had, err := c.restore(coop.Stored{Records: min(done+heapMost(done), all)}); err != nil || had < done {
+		if had, err := c.restore(coop.Stored{Records: min(done+maxInHeap(done), all)}); err != nil || had < done {
 			return
 		}
 		c.Coop.Changed() // brings the minutes up to date
@@ -135,7 +135,7 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 		if len(reached) > len(stored) || !slices.Equal(reached, stored[:len(reached)]) || c.Coop.BodiesChanged() {
 			return
 		}
-		if c.save(); c.failed {
+		if c.save(); c.saveFailed {
 			return
 		}
 	}
@@ -155,35 +155,35 @@ func (c *Cacher) Resume(r *replica.Replica, now time.Time) {
 func (c *Cacher) Invalidate() { c.Covers = 0 }
 
 // Came notes that records have arrived, which postpones a save.
-func (c *Cacher) Came() { c.came = time.Now() }
+func (c *Cacher) Came() { c.lastArrival = time.Now() }
 
 func (c *Cacher) uncached() int { return c.Coop.History().Len() - c.Covers }
 
 // shouldSwitch reports whether the co-op should switch to new caches when the
 // node is idle, and mustSwitch whether it must do so now.
-func (c *Cacher) heavy() bool { return c.Coop.History().Len()-c.kept >= heapMost(c.kept)/2 }
-func (c *Cacher) full() bool  { return c.Coop.History().Len()-c.kept >= heapMost(c.kept) }
+func (c *Cacher) shouldSwitch() bool { return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped)/2 }
+func (c *Cacher) mustSwitch() bool   { return c.Coop.History().Len()-c.mapped >= maxInHeap(c.mapped) }
 
 // Due returns the time until [Cacher.SeeTo] should be called, and whether there
 // is any work for it.
 func (c *Cacher) Due() (in time.Duration, owed bool) {
 	switch {
-	case !c.heavy() && c.uncached() < max(uncachedLeast, c.Covers/2):
-		c.owed = time.Time{}
+	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.Covers/2):
+		c.dueSince = time.Time{}
 		return 0, false
-	case c.owed.IsZero():
-		c.owed = time.Now()
+	case c.dueSince.IsZero():
+		c.dueSince = time.Now()
 	}
-	if c.full() {
+	if c.mustSwitch() {
 		return 0, true
 	}
-	return c.patience(), true
+	return c.remainingDelay(), true
 }
 
 // remainingDelay returns how much longer a due save may wait for the node to
 // become idle.
-func (c *Cacher) patience() time.Duration {
-	return min(quietFor-time.Since(c.came), busyMost-time.Since(c.owed))
+func (c *Cacher) remainingDelay() time.Duration {
+	return min(idleDelay-time.Since(c.lastArrival), maxSaveDelay-time.Since(c.dueSince))
 }
 
 // SeeTo saves the caches, and switches the co-op to them if the heap has grown
@@ -192,11 +192,11 @@ func (c *Cacher) SeeTo() (err error) {
 	if c.uncached() > 0 {
 		c.save()
 	}
-	if c.heavy() {
-		if !c.failed {
+	if c.shouldSwitch() {
+		if !c.saveFailed {
 			_, err = c.restore(coop.Stored{Records: c.Store.Count(), Anchors: c.Coop.Minutes().Anchors()})
 		}
-		c.kept = c.Coop.History().Len() // even after a failure, to avoid an immediate retry
+		c.mapped = c.Coop.History().Len() // even after a failure, to avoid an immediate retry
 	}
 	return err
 }
@@ -205,7 +205,7 @@ func (c *Cacher) SeeTo() (err error) {
 // cannot be saved are full at the next start.
 func (c *Cacher) SaveAll() {
 	_ = c.Store.PutCache(allowancesCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
-	if c.uncached() > c.Covers/unsavedShare {
+	if c.uncached() > c.Covers/unsavedRatio {
 		c.save()
 	}
 }
@@ -214,7 +214,7 @@ func (c *Cacher) SaveAll() {
 // waits for the usual number of new records.
 func (c *Cacher) save() {
 	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
-	if c.failed = err != nil; c.failed {
+	if c.saveFailed = err != nil; c.saveFailed {
 		c.Log.Warn("the fold could not be cached", "error", err)
 	}
 	c.Covers = c.Coop.History().Len()

@@ -3,4 +3,4 @@ package cacher
 // Step is how many records the heap may have in these tests.
 const Step = 100
 
-func init() { heapLeast = Step }
+func init() { minHeapLimit = Step }

@@ -21,23 +21,23 @@ import (
 const (
 	// maxSkew is the difference between two clocks that is tolerated silently.
 	// Closing a vote that much early or late does no harm.
-	offBy = time.Hour
+	maxSkew = time.Hour
 
 	// minMembers is the number of members needed to overrule the local clock.
 	// Among three with one liar, the median is honest or lies between honest
 	// clocks. Guests do not count, because one sponsor can admit any number of
 	// them.
-	persons = 3
+	minMembers = 3
 
 	// maxDowntime is the longest pause after which the clock is trusted without
 	// a peer's confirmation. A longer jump could just as well be an error.
-	gap = 7 * 24 * time.Hour
+	maxDowntime = 7 * 24 * time.Hour
 
 	// The state is saved again when the latest reading has advanced by
 	// saveInterval, or the peers' offset has changed by saveOffset. Each save
 	// waits for the disk.
-	keptEvery = 10 * time.Minute
-	keptAhead = time.Minute
+	saveInterval = 10 * time.Minute
+	saveOffset   = time.Minute
 )
 
 // Floor is a time before any co-op existed, in Unix milliseconds.
@@ -77,16 +77,16 @@ func (c *Clock) Right(now int64, others []Other) {
 		others = voices
 	}
 	if len(others) > 0 {
-		c.Agreed = middle(others)
+		c.Agreed = median(others)
 	}
 }
 
 // Differs reports whether c has changed enough since before to be saved again.
 func (c Clock) Differs(before Clock) bool {
-	if passed := c.Latest - before.Latest; 0 <= passed && passed < keptEvery.Milliseconds() {
+	if passed := c.Latest - before.Latest; 0 <= passed && passed < saveInterval.Milliseconds() {
 		before.Latest = c.Latest
 	}
-	if abs(c.Ahead-before.Ahead) < keptAhead.Milliseconds() {
+	if abs(c.Ahead-before.Ahead) < saveOffset.Milliseconds() {
 		before.Ahead = c.Ahead
 	}
 	return before != c
@@ -96,15 +96,15 @@ func (c Clock) Differs(before Clock) bool {
 // [minMembers] cannot overrule it, since one of them may lie. They can confirm
 // it if they all agree, but a single peer cannot overturn an earlier majority.
 func (c *Clock) compare(others []Other) (agree bool) {
-	if voices := members(others); len(voices) >= persons {
-		c.Ahead = middle(voices)
-		if !off(c.Ahead) {
+	if voices := members(others); len(voices) >= minMembers {
+		c.Ahead = median(voices)
+		if !isSkewed(c.Ahead) {
 			c.Agreed = 0
 		}
-		c.Apart = off(c.Ahead - c.Agreed)
+		c.Apart = isSkewed(c.Ahead - c.Agreed)
 		return !c.Apart
 	}
-	if len(others) == 0 || slices.ContainsFunc(others, func(o Other) bool { return off(o.ahead) }) {
+	if len(others) == 0 || slices.ContainsFunc(others, func(o Other) bool { return isSkewed(o.ahead) }) {
 		return false
 	}
 	c.Apart = c.Apart && len(others) == 1
@@ -119,9 +119,9 @@ func (c *Clock) doubt(now int64, others []Other) Doubt {
 	if why != nil {
 		return Doubt{why, true}
 	}
-	if len(members(others)) < persons {
+	if len(members(others)) < minMembers {
 		for _, o := range others {
-			if off(o.ahead - c.Agreed) {
+			if isSkewed(o.ahead - c.Agreed) {
 				return Doubt{Why: o.differs(time.UnixMilli(now), time.UnixMilli(now+o.ahead))}
 			}
 		}
@@ -135,9 +135,9 @@ func (c *Clock) ownDoubt(now int64) *reason.Reason {
 	switch {
 	case now < Floor && (latest == 0 || latest >= Floor):
 		return reason.New("clock/before-coops", here)
-	case off(latest-now) && latest > now:
+	case isSkewed(latest-now) && latest > now:
 		return reason.New("clock/set-back", here, time.UnixMilli(latest))
-	case latest != 0 && now-latest > gap.Milliseconds():
+	case latest != 0 && now-latest > maxDowntime.Milliseconds():
 		return reason.New("clock/long-unasked", here, time.UnixMilli(latest))
 	}
 	return nil
@@ -194,7 +194,7 @@ func members(others []Other) []Other {
 
 // median returns the median offset. Of two in the middle, it picks the smaller
 // in magnitude.
-func middle(sorted []Other) int64 {
+func median(sorted []Other) int64 {
 	low, high := sorted[(len(sorted)-1)/2].ahead, sorted[len(sorted)/2].ahead
 	if abs(low) < abs(high) {
 		return low
@@ -202,6 +202,6 @@ func middle(sorted []Other) int64 {
 	return high
 }
 
-func off(ms int64) bool { return abs(ms) >= offBy.Milliseconds() }
+func isSkewed(ms int64) bool { return abs(ms) >= maxSkew.Milliseconds() }
 
 func abs(ms int64) int64 { return max(ms, -ms) }

@@ -25,7 +25,7 @@ const (
 	// scrubIntervalFactor is the ratio of the interval between scrubs to the
 	// duration of one. A member who erases constantly can thus take only a
 	// twentieth of the loop's time.
-	scrubShare = 20
+	scrubIntervalFactor = 20
 
 	// retryAfter is the delay after a failed scrub.
 	retryAfter = time.Minute
@@ -42,12 +42,12 @@ type Eraser struct {
 	News    func() // called when the view has changed
 	Recache func() // called after a scrub, which deletes the caches
 
-	owed bool      // whether a scrub is pending
-	next time.Time // the earliest time for it, by the monotonic clock and not the node's
+	pending   bool      // whether a scrub is pending
+	notBefore time.Time // the earliest time for it, by the monotonic clock and not the node's
 }
 
 // Resume schedules a scrub if the node's last run left one unfinished.
-func (e *Eraser) Resume() { e.owed = e.Store.Unscrubbed() }
+func (e *Eraser) Resume() { e.pending = e.Store.Unscrubbed() }
 
 // Replace stores records whose bodies arrived or were erased, and schedules a
 // scrub. It deletes their photos first, because afterwards nothing identifies
@@ -74,7 +74,7 @@ func (e *Eraser) Replace(changed map[history.Ref]*record.Record) error {
 			return err
 		}
 	}
-	e.owed = true
+	e.pending = true
 	e.News()
 	return e.Store.Replace(positions, rs)
 }
@@ -90,25 +90,25 @@ func (e *Eraser) isOwn(owner record.ID) bool {
 // Scrub removes erased bodies from the files, if any are pending. It logs a
 // failure and schedules a retry.
 func (e *Eraser) Scrub() {
-	if !e.owed {
+	if !e.pending {
 		return
 	}
 	began := time.Now()
 	if err := e.Store.Scrub(); err != nil {
 		e.Log.Error("what was erased is still on the disk", "error", err)
-		e.next = began.Add(retryAfter)
+		e.notBefore = began.Add(retryAfter)
 		return
 	}
 	e.Recache()
-	e.owed, e.next = false, began.Add(scrubShare*time.Since(began))
+	e.pending, e.notBefore = false, began.Add(scrubIntervalFactor*time.Since(began))
 }
 
 // Due reports whether [Eraser.Scrub] should be called now.
-func (e *Eraser) Due() bool { return e.owed && time.Until(e.next) <= 0 }
+func (e *Eraser) Due() bool { return e.pending && time.Until(e.notBefore) <= 0 }
 
 // Next returns the time until [Eraser.Scrub] should be called, and whether a
 // scrub is pending at all.
-func (e *Eraser) Next() (in time.Duration, pending bool) { return time.Until(e.next), e.owed }
+func (e *Eraser) Next() (in time.Duration, pending bool) { return time.Until(e.notBefore), e.pending }
 
 // Wait shortens wait so that it ends when the next scrub is due.
 //

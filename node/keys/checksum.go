@@ -13,22 +13,22 @@ import (
 
 // checksumPrefix starts the last line of a checksummed file. The rest of that
 // line is the SHA-256 hash, in hexadecimal, of everything before the line.
-const sumLine = "sha256 "
+const checksumPrefix = "sha256 "
 
 // appendChecksum appends the checksum line to b.
-func seal(b []byte) []byte {
+func appendChecksum(b []byte) []byte {
 	sum := sha256.Sum256(b)
-	return append(b, sumLine+hex.EncodeToString(sum[:])+"\n"...)
+	return append(b, checksumPrefix+hex.EncodeToString(sum[:])+"\n"...)
 }
 
 // verifyChecksum checks the checksum line of b and returns the contents before
 // it.
-func unseal(b []byte) ([]byte, error) {
-	at := bytes.LastIndex(b, []byte(sumLine))
+func verifyChecksum(b []byte) ([]byte, error) {
+	at := bytes.LastIndex(b, []byte(checksumPrefix))
 	if at < 0 {
 		return nil, reason.New("file/no-end")
 	}
-	if string(seal(bytes.Clone(b[:at]))) != strings.TrimRight(string(b), "\n")+"\n" {
+	if string(appendChecksum(bytes.Clone(b[:at]))) != strings.TrimRight(string(b), "\n")+"\n" {
 		return nil, reason.New("file/changed")
 	}
 	return b[:at], nil
@@ -37,9 +37,9 @@ func unseal(b []byte) ([]byte, error) {
 // replaceFile atomically and durably writes b and its checksum to the named
 // file. The temporary file is in the data directory, because the system's
 // temporary directory is no place for secrets.
-func (h *Home) replace(name string, b []byte) error {
+func (h *Home) replaceFile(name string, b []byte) error {
 	err := files.Replace(h.path(name), 0o600, func(to io.Writer) error {
-		_, err := to.Write(seal(b))
+		_, err := to.Write(appendChecksum(b))
 		return err
 	})
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 )
 
 // fileIdentity identifies a file by its volume and file index.
-func fileOf(f *os.File) (name []byte) {
+func fileIdentity(f *os.File) (name []byte) {
 	var info windows.ByHandleFileInformation
 	if windows.GetFileInformationByHandle(windows.Handle(f.Fd()), &info) == nil {
 		for _, n := range []uint32{info.VolumeSerialNumber, info.FileIndexHigh, info.FileIndexLow} {

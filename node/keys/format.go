@@ -47,7 +47,7 @@ func CheckFormat(dir string) error {
 	if isFormat0(b) {
 		return reason.New(OldFormat, dir)
 	}
-	if b, err = unseal(b); err == nil && hasUnknownFields(b) {
+	if b, err = verifyChecksum(b); err == nil && hasUnknownFields(b) {
 		return reason.New(OtherVersion, path)
 	}
 	return nil

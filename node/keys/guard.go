@@ -34,7 +34,7 @@ const (
 
 // minPassphraseChars is the minimum length of a passphrase. Each guess costs
 // about a second and 256 MiB (scrypt, N = 2^18).
-const passphraseLeast = 10
+const minPassphraseChars = 10
 
 const keyringService = "coop"
 
@@ -74,8 +74,8 @@ func newWrapping(guard, passphrase string) (w wrapping, err error) {
 
 // sealKey encrypts key with a passphrase, as an age file.
 func sealKey(key Secret, passphrase string) ([]byte, error) {
-	if utf8.RuneCountInString(passphrase) < passphraseLeast {
-		return nil, reason.New("keys/short-passphrase", passphraseLeast)
+	if utf8.RuneCountInString(passphrase) < minPassphraseChars {
+		return nil, reason.New("keys/short-passphrase", minPassphraseChars)
 	}
 	var b bytes.Buffer
 	to, err := bundle.SealWith(&b, passphrase)
@@ -97,7 +97,7 @@ func (w wrapping) fetchKey(passphrase string) (key Secret, err error) {
 		err = key.UnmarshalText([]byte(kept))
 		return key, err
 	case w.Guard != GuardPassphrase:
-		return key, errUnknown
+		return key, errNewerSecrets
 	case passphrase == "":
 		return key, reason.New(Locked)
 	}
@@ -137,14 +137,14 @@ func unwrap(b []byte, passphrase string) (w wrapping, plain []byte, err error) {
 }
 
 // isGuardError reports whether err means that the guard did not release the key.
-func guarded(err error) bool {
+func isGuardError(err error) bool {
 	return reason.Is(err, Locked) || reason.Is(err, OtherPassphrase) || reason.Is(err, NoKeyring)
 }
 
 // GuardLike makes an empty directory protect its future secrets in the same way
 // as other. Use it when they will share a recovery phrase.
 func (h *Home) GuardLike(other *Home) {
-	w := other.wrapped()
+	w := other.currentWrapping()
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.empty {

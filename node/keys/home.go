@@ -78,23 +78,23 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 		return nil, err
 	}
 	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, unwritten(dir, err)
+		return nil, writeError(dir, err)
 	}
-	if err := closeFolder(dir); err != nil {
+	if err := secureDir(dir); err != nil {
 		return nil, err
 	}
 	h := &Home{dir: dir, lock: flock.New(filepath.Join(dir, lockFile),
 		flock.SetFlag(os.O_CREATE|os.O_RDONLY|files.NoFollow), flock.SetPermissions(0o600))}
 	ok, err := h.lock.TryLock()
 	if err != nil {
-		return nil, unwritten(dir, err)
+		return nil, writeError(dir, err)
 	}
 	if !ok {
-		return nil, h.lockedBy()
+		return nil, h.inUseError()
 	}
-	h.sayWho()
-	h.sweep()
-	if err := h.read(passphrase); err != nil {
+	h.writePID()
+	h.removeTempSecrets()
+	if err := h.readSecrets(passphrase); err != nil {
 		h.Close()
 		return nil, err
 	}
@@ -151,9 +151,9 @@ func (h *Home) Create(s Secrets) error {
 		return h.Taken()
 	}
 	if err := format.Record(h.dir); err != nil {
-		return unwritten(h.path(files.FormatFile), err)
+		return writeError(h.path(files.FormatFile), err)
 	}
-	if err := h.write(s, h.wrapped()); err != nil {
+	if err := h.writeSecrets(s, h.currentWrapping()); err != nil {
 		return err
 	}
 	if err := h.Mark(0, record.ID{}); err != nil {
@@ -165,7 +165,7 @@ func (h *Home) Create(s Secrets) error {
 // Renew turns the directory into that of a new device: it applies change, which
 // must replace the device key, and resets the marker.
 func (h *Home) Renew(change func(*Secrets)) error {
-	if err := h.change(change); err != nil {
+	if err := h.updateSecrets(change); err != nil {
 		return err
 	}
 	h.witness.close()
@@ -183,7 +183,7 @@ func (h *Home) Discard() error {
 		return err
 	}
 	if err := os.Remove(h.path(secretsFile)); err != nil {
-		return unwritten(h.path(secretsFile), err)
+		return writeError(h.path(secretsFile), err)
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()

@@ -28,7 +28,7 @@ func (f Homes) All() (all []Neighbour) {
 		if _, err := os.Lstat(filepath.Join(dir, lockFile)); err != nil {
 			continue
 		}
-		all = append(all, Neighbour{dir, !Taken(dir), windowIn(dir)})
+		all = append(all, Neighbour{dir, !Taken(dir), readWindow(dir)})
 	}
 	return all
 }

@@ -35,7 +35,7 @@ func NewLatch(home *Home, now func() time.Time) *Latch {
 }
 
 // Guard returns [GuardNone], [GuardKeyring] or [GuardPassphrase].
-func (l *Latch) Guard() string { return cmp.Or(l.home.wrapped().Guard, GuardNone) }
+func (l *Latch) Guard() string { return cmp.Or(l.home.currentWrapping().Guard, GuardNone) }
 
 // Locked reports whether the passphrase is required. Setting the clock back does
 // not unlock the latch.
@@ -84,7 +84,7 @@ func (l *Latch) Lock() error {
 func (l *Latch) Unlock(passphrase string) error {
 	l.guessing.Lock()
 	defer l.guessing.Unlock()
-	if w := l.home.wrapped(); w.Guard == GuardPassphrase {
+	if w := l.home.currentWrapping(); w.Guard == GuardPassphrase {
 		if _, err := w.fetchKey(passphrase); err != nil {
 			return reason.New(OtherPassphrase)
 		}
@@ -105,7 +105,7 @@ func (l *Latch) Protect(guard, passphrase, before string) error {
 	}
 	l.home.changing.Lock()
 	defer l.home.changing.Unlock()
-	return l.home.write(l.home.Secrets(), w)
+	return l.home.writeSecrets(l.home.Secrets(), w)
 }
 
 // Words returns the recovery phrase, which must be shown only to the user. It

@@ -61,25 +61,25 @@ func decodeMarker(b []byte) (Marker, bool) {
 func (h *Home) Mark(seq uint64, id record.ID) error {
 	f, err := h.openMarker()
 	if err != nil {
-		return unwritten(h.path(markerFile), err)
+		return writeError(h.path(markerFile), err)
 	}
 	if m, ok := h.Marked(); ok && m.Seq > seq {
 		return nil
 	}
 	m := Marker{seq, id, h.place}
 	if _, err := f.WriteAt(m.encode(), 0); err != nil {
-		return unwritten(h.path(markerFile), err)
+		return writeError(h.path(markerFile), err)
 	}
 	if h.marked == nil {
 		err = errors.Join(f.Truncate(markerLen), f.Sync(), files.SyncDir(h.dir))
 	}
 	h.marked = &m
-	return errors.Join(err, h.testify(m))
+	return errors.Join(err, h.updateWitness(m))
 }
 
 // updateWitness copies the marker to the witness. On a system without a witness,
 // every start yields [MarkerUnasked].
-func (h *Home) testify(m Marker) error {
+func (h *Home) updateWitness(m Marker) error {
 	if w := h.openWitness(); w != nil {
 		return w.write(m)
 	}
@@ -117,7 +117,7 @@ func (h *Home) Unmark() error {
 	}
 	h.marker, h.marked, h.place = nil, nil, [32]byte{}
 	if err := os.Remove(h.path(markerFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return unwritten(h.path(markerFile), err)
+		return writeError(h.path(markerFile), err)
 	}
 	return nil
 }
@@ -136,7 +136,7 @@ func (h *Home) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) 
 	m, ok := h.Marked()
 	seen, witnessed := h.openWitness().read()
 	switch {
-	case !ok, m.place != h.placeNow(), witnessed && m.place != seen.place:
+	case !ok, m.place != h.currentPlace(), witnessed && m.place != seen.place:
 		return MarkerMoved, m.Seq
 	case m.Seq > 0 && !holds(m.ID), seen.Seq > 0 && !holds(seen.ID):
 		return MarkerBehind, max(m.Seq, seen.Seq)
@@ -148,7 +148,7 @@ func (h *Home) CheckMarker(holds func(record.ID) bool) (v Verdict, last uint64) 
 
 // currentPlace returns [placeOf] the marker file, or zero if it cannot be
 // opened.
-func (h *Home) placeNow() [32]byte {
+func (h *Home) currentPlace() [32]byte {
 	if h.marker != nil {
 		return h.place
 	}
@@ -176,5 +176,5 @@ func (h *Home) openMarker() (*os.File, error) {
 // f (see [fileIdentity]). The hash reveals neither.
 func placeOf(f *os.File) [32]byte {
 	id, _ := os.ReadFile("/etc/machine-id")
-	return sha256.Sum256(append(append([]byte("coop/machine "), id...), fileOf(f)...))
+	return sha256.Sum256(append(append([]byte("coop/machine "), id...), fileIdentity(f)...))
 }

@@ -15,7 +15,7 @@ import (
 // secureDir restricts dir to its owner and then checks everything in it. Anyone
 // who had write access before could have planted their own files, or links that
 // make this user overwrite other files. After the restriction nobody else can.
-func closeFolder(dir string) error {
+func secureDir(dir string) error {
 	info, err := os.Stat(dir) // dir itself may be a link, since the user chose the path
 	if err != nil {
 		return err
@@ -66,14 +66,16 @@ func checkOwn(path string, info fs.FileInfo) error {
 // modeText formats mode in octal, as chmod takes it.
 func modeText(mode fs.FileMode) string { return fmt.Sprintf("%04o", mode) }
 
-func unread(path string, err error) error { return known(err, reason.New("file/unread", path, err)) }
+func readError(path string, err error) error {
+	return reasonOr(err, reason.New("file/unread", path, err))
+}
 
-func unwritten(path string, err error) error {
-	return known(err, reason.New("file/unwritten", path, err))
+func writeError(path string, err error) error {
+	return reasonOr(err, reason.New("file/unwritten", path, err))
 }
 
 // reasonOr returns the reason in err's chain, or failed if there is none.
-func known(err error, failed *reason.Reason) error {
+func reasonOr(err error, failed *reason.Reason) error {
 	if why := (*reason.Reason)(nil); errors.As(err, &why) {
 		return why
 	}

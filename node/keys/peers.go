@@ -26,7 +26,7 @@ type Met struct {
 func (h *Home) Peers() (all []Met) {
 	b, err := readOwn(h.path(peersFile))
 	if err == nil {
-		b, err = unseal(b)
+		b, err = verifyChecksum(b)
 	}
 	if err != nil {
 		return nil
@@ -46,7 +46,7 @@ func (h *Home) setPeers(all []Met) error {
 	for _, m := range all {
 		fmt.Fprintln(&b, m.Addr, m.Device)
 	}
-	return h.replace(peersFile, []byte(b.String()))
+	return h.replaceFile(peersFile, []byte(b.String()))
 }
 
 // PeerAddrs is like [Home.Peers], but returns only the addresses.
@@ -114,7 +114,7 @@ func (h *Home) ForgetPeers(isOut func(device record.Key) bool) (gone []string, e
 func (h *Home) Addresses() (lists [][]byte) {
 	b, err := readOwn(h.path(addrsFile))
 	if err == nil {
-		b, err = unseal(b)
+		b, err = verifyChecksum(b)
 	}
 	if err != nil || record.Unmarshal(b, &lists) != nil {
 		return nil
@@ -128,5 +128,5 @@ func (h *Home) SetAddresses(lists [][]byte) error {
 	if slices.EqualFunc(lists, h.Addresses(), bytes.Equal) {
 		return nil
 	}
-	return h.replace(addrsFile, record.Marshal(lists))
+	return h.replaceFile(addrsFile, record.Marshal(lists))
 }

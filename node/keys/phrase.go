@@ -95,7 +95,7 @@ func (p Phrase) Asked() (numbers []int) {
 
 // checkAsked verifies the words at the positions of [Phrase.Asked]. The error
 // names the first wrong position.
-func (p Phrase) stands(paper string) error {
+func (p Phrase) checkAsked(paper string) error {
 	said := typedWords(paper)
 	for i, n := range p.Asked() {
 		if i >= len(said) || said[i] != p.words[n-1] {
@@ -162,11 +162,11 @@ func decode(phrase []string) ([]byte, error) {
 
 // nearest returns the word in list with the smallest edit distance to w.
 func nearest(list []string, w string) string {
-	return slices.MinFunc(list, func(a, b string) int { return distance(a, w) - distance(b, w) })
+	return slices.MinFunc(list, func(a, b string) int { return editDistance(a, w) - editDistance(b, w) })
 }
 
 // editDistance returns the Levenshtein distance between a and b.
-func distance(a, b string) int {
+func editDistance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {
 		row[j] = j

@@ -26,27 +26,27 @@ func (h *Home) Refill(fill func() (Secrets, error)) error {
 	if !h.Empty() {
 		return h.Taken()
 	}
-	if err := h.vacate(); err != nil {
+	if err := h.clearRefill(); err != nil {
 		return err
 	}
-	if err := h.replace(refillFile, nil); err != nil {
-		return unwritten(h.path(refillFile), err)
+	if err := h.replaceFile(refillFile, nil); err != nil {
+		return writeError(h.path(refillFile), err)
 	}
 	s, err := fill()
 	if err == nil {
 		err = h.Create(s)
 	}
 	if err != nil {
-		return errors.Join(err, h.vacate())
+		return errors.Join(err, h.clearRefill())
 	}
 	return os.Remove(h.path(refillFile))
 }
 
 // clearRefill deletes the remains of an incomplete [Home.Refill].
-func (h *Home) vacate() error {
+func (h *Home) clearRefill() error {
 	for _, name := range []string{storeFolder, photosFolder, refillFile} {
 		if err := os.RemoveAll(h.path(name)); err != nil {
-			return unwritten(h.path(name), err)
+			return writeError(h.path(name), err)
 		}
 	}
 	return nil

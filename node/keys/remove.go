@@ -9,7 +9,7 @@ import (
 
 // homeEntries lists the contents of a data directory in the order of removal. A
 // crash at any point leaves a directory that can be opened and removed again.
-var ofHome = []string{
+var homeEntries = []string{
 	storeFolder, photosFolder, pastFolder, addrsFile, peersFile, windowFile, socketFile, markerFile, secretsFile,
 	refillFile, files.FormatFile, lockFile,
 }
@@ -20,13 +20,13 @@ func (h *Home) RemoveOnClose() { h.removed.Store(true) }
 
 // remove deletes [homeEntries] without following links.
 func (h *Home) remove() error {
-	for _, name := range ofHome {
+	for _, name := range homeEntries {
 		err := os.RemoveAll(h.path(name))
 		if err != nil && name == lockFile { // Windows cannot remove an open file
 			err = errors.Join(h.lock.Unlock(), os.Remove(h.path(name)))
 		}
 		if err != nil {
-			return unwritten(h.path(name), err)
+			return writeError(h.path(name), err)
 		}
 	}
 	_ = os.Remove(h.dir) // fails if unrelated files remain

@@ -87,19 +87,19 @@ func (h *Home) ForgetWords(paper string) error {
 	if words := h.Secrets().Words; paper != "" && words != "" {
 		p, err := ParsePhrase(words)
 		if err == nil {
-			err = p.stands(paper)
+			err = p.checkAsked(paper)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	return h.change(func(s *Secrets) { s.Words = "" })
+	return h.updateSecrets(func(s *Secrets) { s.Words = "" })
 }
 
 // TakeCode replaces the invitation, network secret and join request of a device
 // that is still joining. Its keys stay the same.
 func (h *Home) TakeCode(invite string, network Secret, card []byte) error {
-	return h.change(func(s *Secrets) { s.Invite, s.Network, s.Card = invite, network, card })
+	return h.updateSecrets(func(s *Secrets) { s.Invite, s.Network, s.Card = invite, network, card })
 }
 
 // DropCode forgets the invitation once the node has joined and found a peer.
@@ -108,18 +108,18 @@ func (h *Home) DropCode() error {
 	if h.Secrets().Invite == "" {
 		return nil
 	}
-	return h.change(func(s *Secrets) { s.Invite = "" })
+	return h.updateSecrets(func(s *Secrets) { s.Invite = "" })
 }
 
 // SetPort saves the port on which the node listens.
-func (h *Home) SetPort(port int) error { return h.change(func(s *Secrets) { s.Port = port }) }
+func (h *Home) SetPort(port int) error { return h.updateSecrets(func(s *Secrets) { s.Port = port }) }
 
 // SetRelay saves whether the node acts as a relay.
-func (h *Home) SetRelay(on bool) error { return h.change(func(s *Secrets) { s.Relay = on }) }
+func (h *Home) SetRelay(on bool) error { return h.updateSecrets(func(s *Secrets) { s.Relay = on }) }
 
 // Keep applies change to the [Kept] state and saves it.
 func (h *Home) Keep(change func(*Kept)) error {
-	return h.change(func(s *Secrets) { change(&s.Kept) })
+	return h.updateSecrets(func(s *Secrets) { change(&s.Kept) })
 }
 
 // DeviceInvites returns the unused invitations for the user's other devices.
@@ -131,12 +131,12 @@ func (h *Home) AddDeviceInvite(i DeviceInvite) error {
 	if slices.ContainsFunc(h.DeviceInvites(), func(has DeviceInvite) bool { return has.Key == i.Key }) {
 		return nil
 	}
-	return h.change(func(s *Secrets) { s.DeviceInvites = append(slices.Clone(s.DeviceInvites), i) })
+	return h.updateSecrets(func(s *Secrets) { s.DeviceInvites = append(slices.Clone(s.DeviceInvites), i) })
 }
 
 // DropDeviceInvite removes an invitation that has been used.
 func (h *Home) DropDeviceInvite(key record.Key) error {
-	return h.change(func(s *Secrets) {
+	return h.updateSecrets(func(s *Secrets) {
 		used := func(i DeviceInvite) bool { return i.Key == key }
 		s.DeviceInvites = slices.DeleteFunc(slices.Clone(s.DeviceInvites), used)
 	})

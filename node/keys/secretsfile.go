@@ -13,32 +13,32 @@ import (
 )
 
 // readSecrets loads the secrets file. If it is absent, the directory is empty.
-func (h *Home) read(passphrase string) error {
+func (h *Home) readSecrets(passphrase string) error {
 	path := h.path(secretsFile)
 	f, err := openOwn(path, os.O_RDONLY)
 	if errors.Is(err, fs.ErrNotExist) {
 		h.empty = true
-		return h.missing()
+		return h.checkNeverUsed()
 	}
 	if err != nil {
-		return unread(path, err)
+		return readError(path, err)
 	}
 	defer f.Close()
 	info, err := f.Stat()
 	if err != nil {
-		return unread(path, err)
+		return readError(path, err)
 	}
 	if files.Exposed(info) {
 		return reason.New(Exposed, path, modeText(info.Mode().Perm()))
 	}
 	b, err := io.ReadAll(f)
 	if err != nil {
-		return unread(path, err)
+		return readError(path, err)
 	}
-	switch err := h.decode(b, passphrase); {
-	case guarded(err):
+	switch err := h.decodeSecrets(b, passphrase); {
+	case isGuardError(err):
 		return err
-	case errors.Is(err, errUnknown):
+	case errors.Is(err, errNewerSecrets):
 		return reason.New(OtherVersion, path)
 	case err != nil:
 		return reason.New(Damaged, path, err)
@@ -51,7 +51,7 @@ func (h *Home) read(passphrase string) error {
 
 // checkNeverUsed returns an error if a directory without secrets has a marker,
 // which shows that it once had them.
-func (h *Home) missing() error {
+func (h *Home) checkNeverUsed() error {
 	if _, err := os.Lstat(h.path(markerFile)); err == nil {
 		return Missing(h.dir)
 	}
@@ -68,12 +68,12 @@ func Missing(dir string) error {
 }
 
 // errNewerSecrets reports that a later version of the program wrote the secrets.
-var errUnknown = errors.New("unknown fields")
+var errNewerSecrets = errors.New("unknown fields")
 
 // decodeSecrets verifies, decrypts and parses the contents of the secrets file.
-func (h *Home) decode(b []byte, passphrase string) error {
+func (h *Home) decodeSecrets(b []byte, passphrase string) error {
 	s := &h.secrets
-	b, err := unseal(b)
+	b, err := verifyChecksum(b)
 	if err == nil {
 		h.wrapping, b, err = unwrap(b, passphrase)
 	}
@@ -81,7 +81,7 @@ func (h *Home) decode(b []byte, passphrase string) error {
 		return err
 	}
 	if hasUnknownFields(b) {
-		return errUnknown
+		return errNewerSecrets
 	}
 	if err = json.Unmarshal(b, s); err != nil {
 		return err
@@ -94,17 +94,17 @@ func (h *Home) decode(b []byte, passphrase string) error {
 
 // updateSecrets applies change to the secrets and saves them. Concurrent updates
 // are serialized.
-func (h *Home) change(change func(*Secrets)) error {
+func (h *Home) updateSecrets(change func(*Secrets)) error {
 	h.changing.Lock()
 	defer h.changing.Unlock()
 	s := h.Secrets()
 	change(&s)
-	return h.write(s, h.wrapped())
+	return h.writeSecrets(s, h.currentWrapping())
 }
 
 // writeSecrets replaces the secrets atomically: a crash leaves the old file or
 // the new one.
-func (h *Home) write(s Secrets, w wrapping) error {
+func (h *Home) writeSecrets(s Secrets, w wrapping) error {
 	b, err := json.MarshalIndent(s, "", "\t")
 	if err == nil {
 		b, err = w.wrap(b)
@@ -112,8 +112,8 @@ func (h *Home) write(s Secrets, w wrapping) error {
 	if err != nil {
 		return err
 	}
-	if err := h.replace(secretsFile, append(b, '\n')); err != nil {
-		return unwritten(h.path(secretsFile), err)
+	if err := h.replaceFile(secretsFile, append(b, '\n')); err != nil {
+		return writeError(h.path(secretsFile), err)
 	}
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -121,7 +121,7 @@ func (h *Home) write(s Secrets, w wrapping) error {
 	return nil
 }
 
-func (h *Home) wrapped() wrapping {
+func (h *Home) currentWrapping() wrapping {
 	h.mu.RLock()
 	defer h.mu.RUnlock()
 	return h.wrapping
@@ -129,7 +129,7 @@ func (h *Home) wrapped() wrapping {
 
 // removeTempSecrets deletes temporary copies of the secrets that a crash left
 // behind. They would stay in plain text when the user turns on encryption.
-func (h *Home) sweep() {
+func (h *Home) removeTempSecrets() {
 	left, _ := fs.Glob(os.DirFS(h.dir), files.Unfinished(secretsFile)+"*")
 	for _, name := range left {
 		_ = os.Remove(h.path(name)) // the disk may be read-only

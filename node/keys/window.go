@@ -24,12 +24,12 @@ type Window struct {
 // Window returns the settings saved by [Home.SetWindow]. If they are missing or
 // damaged, it returns defaults with a new key, and browsers must authenticate
 // again.
-func (h *Home) Window() Window { return windowIn(h.dir) }
+func (h *Home) Window() Window { return readWindow(h.dir) }
 
-func windowIn(dir string) (w Window) {
+func readWindow(dir string) (w Window) {
 	b, err := readOwn(filepath.Join(dir, windowFile))
 	if err == nil {
-		b, err = unseal(b)
+		b, err = verifyChecksum(b)
 	}
 	if err != nil || json.Unmarshal(b, &w) != nil || w.Key == (Secret{}) {
 		w = Window{}
@@ -61,8 +61,8 @@ func (h *Home) SetWindow(w Window) error {
 	if err != nil {
 		return err
 	}
-	if err := h.replace(windowFile, b); err != nil {
-		return unwritten(h.path(windowFile), err)
+	if err := h.replaceFile(windowFile, b); err != nil {
+		return writeError(h.path(windowFile), err)
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ import (
 // rejected operations. Half of the text fields use one of texts.
 func (h *House) Anything(seed uint64, n int, texts ...string) []record.ID {
 	h.t.Helper()
-	return h.thrown(seed, texts, func(a *anything) {
+	return h.generate(seed, texts, func(a *generator) {
 		for end := len(a.records) + n; len(a.records) < end; {
 			kind := pick(a, kinds...)
 			if (kind == member.KindLeave || kind == member.KindRevoke) && len(a.records) < end-n/2 {
@@ -44,7 +44,7 @@ func (h *House) Anything(seed uint64, n int, texts ...string) []record.ID {
 // by the house's user, who may do everything that one member can do alone.
 func (h *House) Floods(seed uint64, n int) []record.ID {
 	h.t.Helper()
-	return h.thrown(seed, nil, func(a *anything) {
+	return h.generate(seed, nil, func(a *generator) {
 		for _, kind := range coop.Kinds() {
 			for range n {
 				a.write(a.writers[0], kind)
@@ -54,11 +54,11 @@ func (h *House) Floods(seed uint64, n int) []record.ID {
 }
 
 // generate restarts the house with the records that throw produces.
-func (h *House) thrown(seed uint64, texts []string, throw func(*anything)) []record.ID {
+func (h *House) generate(seed uint64, texts []string, throw func(*generator)) []record.ID {
 	h.t.Helper()
 	h.Close()
 	h.openHome()
-	a := &anything{Rand: rand.New(rand.NewPCG(seed, 1)), of: map[string][]record.ID{}, given: texts}
+	a := &generator{Rand: rand.New(rand.NewPCG(seed, 1)), of: map[string][]record.ID{}, given: texts}
 	a.coop = coop.New(func(ref history.Ref) *record.Record { return a.records[ref] })
 	for i := range h.Store.Count() {
 		r, err := h.Store.Record(i)
@@ -83,7 +83,7 @@ func (h *House) thrown(seed uint64, texts []string, throw func(*anything)) []rec
 var kinds = append(coop.Kinds(), ledger.KindTransfer, document.KindCreate, "vote/guess", "-/0")
 
 // A generator writes random records to a co-op.
-type anything struct {
+type generator struct {
 	*rand.Rand
 	coop    *coop.Coop
 	records []*record.Record
@@ -106,7 +106,7 @@ type text struct {
 }
 
 // take adds r if it is admissible, and reports whether it did.
-func (a *anything) take(r *record.Record) bool {
+func (a *generator) take(r *record.Record) bool {
 	a.records = append(a.records, r)
 	if _, fresh, err := a.coop.Add(r); err != nil || !fresh {
 		a.records = a.records[:len(a.records)-1]
@@ -126,7 +126,7 @@ var schemas = []document.Schema{listing.Schema(), listing.CommentSchema(), propo
 // people admits four people: the first becomes a member and treasurer, the
 // second trades, the third is expelled, and the fourth leaves. It triggers every
 // effect that one device can bring about, so that tests can read the results.
-func (a *anything) people(founder *record.Private) {
+func (a *generator) people(founder *record.Private) {
 	a.writers = []*record.Private{founder}
 	id := a.coop.History().Coop()
 	a.members = []record.ID{a.coop.People().OwnerOf(founder.Public())}
@@ -190,7 +190,7 @@ func (a *anything) people(founder *record.Private) {
 }
 
 // listings creates three listings and erases the last.
-func (a *anything) listings(by *record.Private) {
+func (a *generator) listings(by *record.Private) {
 	for range 3 {
 		a.append(by, document.KindCreate,
 			document.Create{Schema: listing.SchemaName, Ops: []document.Op{document.Put("title", "@3")}}.Encode())
@@ -200,7 +200,7 @@ func (a *anything) listings(by *record.Private) {
 
 // seats makes the founder, the only teller, pass the seat to another device and
 // back. Both members then force a change of tellers to the founder.
-func (a *anything) seats(words string) {
+func (a *generator) seats(words string) {
 	phrase, err := keys.ParsePhrase(words)
 	if err != nil {
 		panic("nodetest: " + err.Error())
@@ -223,14 +223,14 @@ func (a *anything) seats(words string) {
 
 // pass moves a teller's seat to another device, and retries if random parents
 // void the record.
-func (a *anything) pass(from, to *record.Private) {
+func (a *generator) pass(from, to *record.Private) {
 	for !slices.Contains(a.coop.People().Tellers, to.Public()) {
 		a.append(from, member.KindSeatPass, a.coop.People().NewSeatPass(from.Public(), to.Public(), false, nil))
 	}
 }
 
 // last returns the ID of the latest record of a kind.
-func (a *anything) last(kind string) record.ID { return a.of[kind][len(a.of[kind])-1] }
+func (a *generator) last(kind string) record.ID { return a.of[kind][len(a.of[kind])-1] }
 
 // whole replaces the nil slices of e with empty ones, as in a decoded record.
 func whole(e proposal.Effect) proposal.Effect {
@@ -240,7 +240,7 @@ func whole(e proposal.Effect) proposal.Effect {
 }
 
 // decide makes the first two writers pass a proposal with effects.
-func (a *anything) decide(title string, effects ...proposal.Effect) {
+func (a *generator) decide(title string, effects ...proposal.Effect) {
 	for i, e := range effects {
 		effects[i] = whole(e)
 	}
@@ -255,7 +255,7 @@ func (a *anything) decide(title string, effects ...proposal.Effect) {
 
 // open opens a proposal that closes immediately, and reports whether that was
 // allowed.
-func (a *anything) open(by *record.Private, b proposal.OpenBody) bool {
+func (a *generator) open(by *record.Private, b proposal.OpenBody) bool {
 	b.ClosesAt = 1
 	people := a.coop.People()
 	body, err := proposal.Open(people, people.OwnerOf(by.Public()), b)
@@ -265,7 +265,7 @@ func (a *anything) open(by *record.Private, b proposal.OpenBody) bool {
 	return err == nil
 }
 
-func (a *anything) key() *record.Private {
+func (a *generator) key() *record.Private {
 	var seed [32]byte
 	for i := range seed {
 		seed[i] = byte(a.Uint32())
@@ -277,7 +277,7 @@ func (a *anything) key() *record.Private {
 
 // write adds a record of a kind somewhere in the graph. It usually retries a few
 // times to find a body that would take effect.
-func (a *anything) write(by *record.Private, kind string) {
+func (a *generator) write(by *record.Private, kind string) {
 	body := a.body(by, kind)
 	for tries := a.IntN(3) * 100; tries > 0 && a.coop.Try(by.Public(), kind, body) != nil; tries-- {
 		body = a.body(by, kind)
@@ -287,7 +287,7 @@ func (a *anything) write(by *record.Private, kind string) {
 
 // append signs and adds a record. Its parents are usually the current heads and
 // sometimes random records, and occasionally it reuses a sequence number.
-func (a *anything) append(by *record.Private, kind string, body []byte) {
+func (a *generator) append(by *record.Private, kind string, body []byte) {
 	h := a.coop.History()
 	head := record.Header{Coop: h.Coop(), Seq: 1, Kind: kind, Time: a.time()}
 	parents := h.Heads()
@@ -318,24 +318,24 @@ func (a *anything) append(by *record.Private, kind string, body []byte) {
 	}
 }
 
-func (a *anything) chance(oneIn int) bool { return a.IntN(oneIn) == 0 }
+func (a *generator) chance(oneIn int) bool { return a.IntN(oneIn) == 0 }
 
-func pick[T any](a *anything, from ...T) T { return from[a.IntN(len(from))] }
+func pick[T any](a *generator, from ...T) T { return from[a.IntN(len(from))] }
 
 // one returns the ID of a random record, usually of one of kinds.
-func (a *anything) one(kinds ...string) record.ID {
+func (a *generator) one(kinds ...string) record.ID {
 	if of := a.of[pick(a, kinds...)]; len(of) > 0 && !a.chance(4) {
 		return pick(a, of...)
 	}
 	return pick(a, a.ids...)
 }
 
-func (a *anything) time() int64 {
+func (a *generator) time() int64 {
 	return pick(a, 0, 1, record.MaxTime, 1_800_000_000_000, 1_800_000_000_000+a.Int64N(1e10), a.Int64N(record.MaxTime))
 }
 
 // body returns a random body for kind, or occasionally for another kind.
-func (a *anything) body(by *record.Private, kind string) []byte {
+func (a *generator) body(by *record.Private, kind string) []byte {
 	if a.chance(40) {
 		kind = pick(a, kinds...)
 	}
@@ -405,7 +405,7 @@ func (a *anything) body(by *record.Private, kind string) []byte {
 }
 
 // transfer returns the body of a payment that is usually valid.
-func (a *anything) transfer() []byte {
+func (a *generator) transfer() []byte {
 	var b ledger.TransferBody
 	a.fill(reflect.ValueOf(&b).Elem())
 	if !a.chance(3) {
@@ -416,7 +416,7 @@ func (a *anything) transfer() []byte {
 }
 
 // effects returns a mix of valid and invalid effects.
-func (a *anything) effects() (effects []proposal.Effect) {
+func (a *generator) effects() (effects []proposal.Effect) {
 	for range a.IntN(4) {
 		var e proposal.Effect
 		a.fill(reflect.ValueOf(&e).Elem())
@@ -443,7 +443,7 @@ func (a *anything) effects() (effects []proposal.Effect) {
 }
 
 // card returns a join or recovery request with an unchecked name.
-func (a *anything) card() member.Card {
+func (a *generator) card() member.Card {
 	invite, root, device := pick(a, a.invites...), a.key(), a.key()
 	name := pick(a, a.text(), fmt.Sprintf("Chi %d", a.IntN(100)))
 	t := member.CardTerms{Coop: a.coop.History().Coop(), Invite: invite.Public(), Root: root.Public(),
@@ -459,7 +459,7 @@ func (a *anything) card() member.Card {
 
 // proposal returns the body of a proposal that is valid except perhaps for its
 // effects.
-func (a *anything) proposal(by *record.Private) []byte {
+func (a *generator) proposal(by *record.Private) []byte {
 	b := proposal.OpenBody{Version: []record.ID{}, Title: cmp.Or(strings.TrimSpace(a.text()), "T"),
 		ClosesAt: max(a.time(), 1)}
 	b.Effects = a.effects()
@@ -476,7 +476,7 @@ func (a *anything) proposal(by *record.Private) []byte {
 }
 
 // ops returns edits with random values for the fields of a schema.
-func (a *anything) ops(of document.Schema) (ops []document.Op) {
+func (a *generator) ops(of document.Schema) (ops []document.Op) {
 	for range 1 + a.IntN(5) {
 		f := pick(a, of.Fields...)
 		switch f.Type {
@@ -497,13 +497,13 @@ func (a *anything) ops(of document.Schema) (ops []document.Op) {
 }
 
 // fill returns the encoding of a T with random values.
-func fill[T any](a *anything) []byte {
+func fill[T any](a *generator) []byte {
 	var v T
 	a.fill(reflect.ValueOf(&v).Elem())
 	return record.Marshal(v)
 }
 
-func (a *anything) fill(v reflect.Value) {
+func (a *generator) fill(v reflect.Value) {
 	switch p := v.Addr().Interface().(type) {
 	case *record.ID:
 		some := a.of[pick(a, slices.Sorted(maps.Keys(a.of))...)] // choose the kind first, so that rare kinds occur
@@ -551,14 +551,14 @@ func (a *anything) fill(v reflect.Value) {
 	}
 }
 
-func (a *anything) number() int64 {
+func (a *generator) number() int64 {
 	return pick(a, 0, 1, 100, 1e12, 1<<53+1, record.MaxTime, record.MaxTime+1, -1, math.MaxInt64, math.MinInt64,
 		a.Int64N(500), a.Int64N(500))
 }
 
 // text returns a word that has a meaning somewhere in the program, or one that
 // is hard to display.
-func (a *anything) text() string {
+func (a *generator) text() string {
 	if len(a.given) > 0 && a.chance(2) {
 		return pick(a, a.given...)
 	}

@@ -27,7 +27,7 @@ import (
 )
 
 // maxWait bounds every wait for something that nodes do on their own.
-const waitMax = 20 * time.Second
+const maxWait = 20 * time.Second
 
 // A House is one device in a test: a data directory and the node that runs on
 // it.
@@ -229,7 +229,7 @@ func (h *House) Sleep(d time.Duration) {
 	h.t.Helper()
 	ends, before := h.port.all(), 0
 	if len(ends) > 0 {
-		before = live(h.See())
+		before = countLive(h.See())
 		h.street.Part(h)
 	}
 	h.mu.Lock()
@@ -239,12 +239,12 @@ func (h *House) Sleep(d time.Duration) {
 		h.street.connect(h.port, e.other.port)
 	}
 	if before > 0 {
-		h.Await("those who were there before", func(d *desk.Desk) bool { return live(d) >= before })
+		h.Await("those who were there before", func(d *desk.Desk) bool { return countLive(d) >= before })
 	}
 }
 
 // countLive returns the number of peers with which a node exchanges records.
-func live(d *desk.Desk) (n int) {
+func countLive(d *desk.Desk) (n int) {
 	for _, p := range d.Peers {
 		if p.Live {
 			n++
@@ -266,13 +266,13 @@ func (h *House) See() *desk.Desk {
 // timeout.
 func (h *House) Await(what string, is func(*desk.Desk) bool) *desk.Desk {
 	h.t.Helper()
-	for end := time.Now().Add(waitMax); ; time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(maxWait); ; time.Sleep(5 * time.Millisecond) {
 		v := h.See()
 		if is(v) {
 			return v
 		}
 		if time.Now().After(end) {
-			h.t.Fatalf("%s's node does not show within %s: %s\nevents: %v", h.Name, waitMax, what, v.Events)
+			h.t.Fatalf("%s's node does not show within %s: %s\nevents: %v", h.Name, maxWait, what, v.Events)
 		}
 	}
 }
@@ -281,21 +281,21 @@ func (h *House) Await(what string, is func(*desk.Desk) bool) *desk.Desk {
 func AwaitSame(houses ...*House) {
 	t := houses[0].t
 	t.Helper()
-	for end := time.Now().Add(waitMax); ; time.Sleep(5 * time.Millisecond) {
+	for end := time.Now().Add(maxWait); ; time.Sleep(5 * time.Millisecond) {
 		if same(houses) {
 			return
 		}
 		if time.Now().After(end) {
 			for _, h := range houses {
-				t.Log(h.held())
+				t.Log(h.describe())
 			}
-			t.Fatalf("%d houses do not come to hold the same records within %s", len(houses), waitMax)
+			t.Fatalf("%d houses do not come to hold the same records within %s", len(houses), maxWait)
 		}
 	}
 }
 
 // describe summarizes what a house holds, for a failure message.
-func (h *House) held() string {
+func (h *House) describe() string {
 	v := Ask(h, func(d *desk.Desk) string {
 		all := d.Coop.History()
 		return fmt.Sprintf("%d records, tips %v, state %v, order %d, pending %v, %d peers", all.Len(), all.Tips(),

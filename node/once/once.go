@@ -21,20 +21,20 @@ import (
 
 // maxRemembered is the number of recent commands that are remembered. Repeating
 // an older one executes it again.
-const most = 4096
+const maxRemembered = 4096
 
 // With returns a context that carries the idempotency key token. The argument
 // wish is a hash of the command, so that reusing a key for a different command
 // is an error.
 func With(ctx context.Context, token, wish [32]byte) context.Context {
-	return context.WithValue(ctx, key{}, &said{token: token, wish: wish})
+	return context.WithValue(ctx, key{}, &request{token: token, wish: wish})
 }
 
 // Rewind makes the next step of the command in ctx reuse the key of the previous
 // one. Call it before retrying a step that was rejected. Otherwise a repeat of
 // the command that succeeds on its first attempt would be executed twice.
 func Rewind(ctx context.Context) {
-	if s, ok := ctx.Value(key{}).(*said); ok && s.steps > 0 {
+	if s, ok := ctx.Value(key{}).(*request); ok && s.steps > 0 {
 		s.steps--
 	}
 }
@@ -43,20 +43,20 @@ type key struct{}
 
 // A request is a command in progress. It may write in several steps, each with a
 // key of its own.
-type said struct {
+type request struct {
 	token, wish [32]byte
 	steps       byte
 }
 
 // nextKey returns the key of the next step.
-func (s *said) step() [32]byte {
+func (s *request) nextKey() [32]byte {
 	s.steps++
 	return sha256.Sum256(append(s.token[:], s.steps))
 }
 
 // An entry records an executed command. Its records are the Count consecutive
 // ones that start at First.
-type wish struct {
+type entry struct {
 	_      struct{} `cbor:",toarray"`
 	Number uint64   // counts the commands of this data directory from 0
 	Token  [32]byte
@@ -67,26 +67,26 @@ type wish struct {
 
 // slot returns the name of the entry's small value. The slots form a ring, so a
 // new entry replaces the oldest.
-func (w wish) slot() string { return fmt.Sprintf("once-%04d", w.Number%most) }
+func (w entry) slot() string { return fmt.Sprintf("once-%04d", w.Number%maxRemembered) }
 
 // Wishes holds the recently executed commands. It must be used from one
 // goroutine.
 type Wishes struct {
-	next    uint64
-	by      map[[32]byte]wish   // by key
-	numbers map[uint64][32]byte // keys by entry number
-	fresh   []store.Small       // entries that are not stored yet
+	next     uint64
+	byKey    map[[32]byte]entry  // by key
+	numbers  map[uint64][32]byte // keys by entry number
+	unstored []store.Small       // entries that are not stored yet
 }
 
 // Read loads the remembered commands from s.
 func Read(s *store.Store) (*Wishes, error) {
-	all := &Wishes{by: map[[32]byte]wish{}, numbers: map[uint64][32]byte{}}
-	for slot := range uint64(most) {
-		b, err := s.Small(wish{Number: slot}.slot())
+	all := &Wishes{byKey: map[[32]byte]entry{}, numbers: map[uint64][32]byte{}}
+	for slot := range uint64(maxRemembered) {
+		b, err := s.Small(entry{Number: slot}.slot())
 		if b == nil || err != nil {
 			return all, err
 		}
-		var w wish
+		var w entry
 		if err := record.Unmarshal(b, &w); err != nil {
 			return nil, reason.New("once/unreadable", err)
 		}
@@ -95,13 +95,13 @@ func Read(s *store.Store) (*Wishes, error) {
 	return all, nil
 }
 
-func (all *Wishes) add(w wish) {
-	if w.Number >= most {
-		old := w.Number - most
-		delete(all.by, all.numbers[old])
+func (all *Wishes) add(w entry) {
+	if w.Number >= maxRemembered {
+		old := w.Number - maxRemembered
+		delete(all.byKey, all.numbers[old])
 		delete(all.numbers, old)
 	}
-	all.by[w.Token], all.numbers[w.Number] = w, w.Token
+	all.byKey[w.Token], all.numbers[w.Number] = w, w.Token
 	all.next = max(all.next, w.Number+1)
 }
 
@@ -109,16 +109,16 @@ func (all *Wishes) add(w wish) {
 // cases it returns the IDs of the command's records. Without a key in ctx it
 // always calls write.
 func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]record.ID, error)) ([]record.ID, error) {
-	s, ok := ctx.Value(key{}).(*said)
+	s, ok := ctx.Value(key{}).(*request)
 	if !ok {
 		return write()
 	}
-	w := wish{Token: s.step(), Wish: s.wish}
-	if done, ok := all.by[w.Token]; ok {
+	w := entry{Token: s.nextKey(), Wish: s.wish}
+	if done, ok := all.byKey[w.Token]; ok {
 		if done.Wish != w.Wish {
 			return nil, reason.New("once/said-before")
 		}
-		return done.came(h), nil
+		return done.recordIDs(h), nil
 	}
 	ids, err := write()
 	if err != nil || len(ids) == 0 {
@@ -126,20 +126,20 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	}
 	w.Number, w.First, w.Count = all.next, ids[0], len(ids)
 	all.add(w)
-	all.fresh = append(all.fresh, store.Small{Name: w.slot(), Value: record.Marshal(w)})
+	all.unstored = append(all.unstored, store.Small{Name: w.slot(), Value: record.Marshal(w)})
 	return ids, nil
 }
 
 // Take returns and clears the entries that must be stored in the same
 // transaction as their records.
 func (all *Wishes) Take() (fresh []store.Small) {
-	fresh, all.fresh = all.fresh, nil
+	fresh, all.unstored = all.unstored, nil
 	return fresh
 }
 
 // recordIDs returns the IDs of the command's records, which were admitted
 // consecutively.
-func (w wish) came(h *history.History) (ids []record.ID) {
+func (w entry) recordIDs(h *history.History) (ids []record.ID) {
 	first, ok := h.Find(w.First)
 	for i := 0; ok && i < w.Count; i++ {
 		ids = append(ids, h.ID(first+history.Ref(i)))
@@ -151,7 +151,7 @@ func (w wish) came(h *history.History) (ids []record.ID) {
 // seed is derived from it and from secret, so that a repeated command yields the
 // same invitation. Otherwise it is random.
 func Seed(ctx context.Context, secret [32]byte) (seed [32]byte) {
-	if s, ok := ctx.Value(key{}).(*said); ok {
+	if s, ok := ctx.Value(key{}).(*request); ok {
 		return sha256.Sum256(append(append([]byte("coop/1 once\x00"), secret[:]...), s.token[:]...))
 	}
 	rand.Read(seed[:]) // never fails

@@ -27,7 +27,7 @@ func (b *builder) build(ctx context.Context, t task) (built document.Built, err 
 		}
 		b.in, b.out = json.NewEncoder(b.process), json.NewDecoder(b.process)
 	}
-	limited, cancel := context.WithTimeout(ctx, timeMost)
+	limited, cancel := context.WithTimeout(ctx, maxBuildTime)
 	defer cancel()
 	process := b.process
 	defer context.AfterFunc(limited, func() { process.Close() })()
@@ -37,7 +37,7 @@ func (b *builder) build(ctx context.Context, t task) (built document.Built, err 
 	if err == nil {
 		return built, nil
 	}
-	b.drop()
+	b.stop()
 	if ctx.Err() != nil {
 		return document.Built{}, ctx.Err()
 	}
@@ -45,7 +45,7 @@ func (b *builder) build(ctx context.Context, t task) (built document.Built, err 
 }
 
 // stop ends the child process, if any.
-func (b *builder) drop() {
+func (b *builder) stop() {
 	if b.process != nil {
 		b.process.Close()
 		b.process = nil

@@ -12,26 +12,26 @@ import (
 )
 
 // A check is one run of [Oracle.Look].
-type look struct {
+type check struct {
 	*Oracle
 	builder
-	kept kept
-	seen map[record.ID]bool // the documents compared so far
+	state progress
+	seen  map[record.ID]bool // the documents compared so far
 }
 
 // run rechecks earlier findings and then scans the new records.
-func (l *look) all(ctx context.Context) error {
-	before := l.kept.Found
-	l.kept.Found = nil
+func (l *check) run(ctx context.Context) error {
+	before := l.state.Found
+	l.state.Found = nil
 	for _, d := range before {
 		if err := l.compare(ctx, d.Doc); err != nil {
 			return err
 		}
 	}
-	for more := true; more && l.found(true) < foundMost; {
+	for more := true; more && l.countFindings(true) < maxFindings; {
 		var docs []record.ID
 		var upto int
-		err := l.cfg.Read(ctx, func(d *desk.Desk) { docs, upto, more = changed(d, l.kept.Upto) })
+		err := l.cfg.Read(ctx, func(d *desk.Desk) { docs, upto, more = changedDocuments(d, l.state.Upto) })
 		for _, doc := range docs {
 			if err == nil && !l.seen[doc] {
 				err = l.compare(ctx, doc)
@@ -40,24 +40,24 @@ func (l *look) all(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		l.kept.Upto = upto
-		if err := l.keep(ctx); err != nil {
+		l.state.Upto = upto
+		if err := l.saveProgress(ctx); err != nil {
 			return err
 		}
 	}
-	l.kept.Time = l.cfg.Now().UnixMilli()
-	return l.keep(ctx)
+	l.state.Time = l.cfg.Now().UnixMilli()
+	return l.saveProgress(ctx)
 }
 
 // changedDocuments scans the next records, starting at position from. It returns
 // the documents that they create or edit, the position reached, and whether more
 // records follow.
-func changed(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
+func changedDocuments(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
 	h := d.Coop.History()
 	if from > h.Len() { // the store was refilled in another order
 		from = 0
 	}
-	upto = min(from+portion, h.Len())
+	upto = min(from+recordsPerRead, h.Len())
 	for ref := history.Ref(from); int(ref) < upto; ref++ {
 		at := h.At(ref)
 		switch at.Kind {
@@ -74,7 +74,7 @@ func changed(d *desk.Desk, from int) (docs []record.ID, upto int, more bool) {
 
 // compare checks one document. A document that cannot be built is a finding, not
 // an error.
-func (l *look) compare(ctx context.Context, doc record.ID) error {
+func (l *check) compare(ctx context.Context, doc record.ID) error {
 	var steps document.Steps
 	var none error
 	if err := l.cfg.Read(ctx, func(d *desk.Desk) { steps, none = d.Coop.Library().Steps(doc) }); err != nil {
@@ -95,16 +95,16 @@ func (l *look) compare(ctx context.Context, doc record.ID) error {
 	if err == nil {
 		found.Fields = steps.Mismatches(built)
 	}
-	if found.Fields != nil || err != nil && l.found(false) < foundMost {
-		l.kept.Found = append(l.kept.Found, found)
+	if found.Fields != nil || err != nil && l.countFindings(false) < maxFindings {
+		l.state.Found = append(l.state.Found, found)
 	}
 	return nil
 }
 
 // countFindings returns the number of mismatches if differ is set, and otherwise
 // the number of unbuildable documents.
-func (l *look) found(differ bool) (n int) {
-	for _, d := range l.kept.Found {
+func (l *check) countFindings(differ bool) (n int) {
+	for _, d := range l.state.Found {
 		if (d.Fields != nil) == differ {
 			n++
 		}
@@ -113,16 +113,16 @@ func (l *look) found(differ bool) (n int) {
 }
 
 // saveProgress stores and publishes the check's results so far.
-func (l *look) keep(ctx context.Context) (err error) {
-	k := l.kept
+func (l *check) saveProgress(ctx context.Context) (err error) {
+	k := l.state
 	k.Found = slices.Clone(k.Found)
 	asked := l.cfg.Read(ctx, func(*desk.Desk) {
-		if err = l.cfg.Store.SetSmall(keptName, record.Marshal(k)); err != nil {
+		if err = l.cfg.Store.SetSmall(progressName, record.Marshal(k)); err != nil {
 			return
 		}
 		l.mu.Lock()
-		news := len(l.Oracle.kept.Found) != len(k.Found)
-		l.Oracle.kept = k
+		news := len(l.Oracle.saved.Found) != len(k.Found)
+		l.Oracle.saved = k
 		l.mu.Unlock()
 		if news {
 			l.cfg.News()

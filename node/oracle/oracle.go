@@ -23,23 +23,23 @@ import (
 const (
 	// maxBuildTime limits the time for building one document. The largest take
 	// seconds.
-	timeMost = 2 * time.Minute
+	maxBuildTime = 2 * time.Minute
 
 	// checkInterval is how often changed documents are compared. The timer fires
 	// every pollInterval, because a computer may sleep. That also delays the
 	// first check until peers have had time to sync.
-	lookEvery = 24 * time.Hour
-	dueEvery  = 10 * time.Minute
+	checkInterval = 24 * time.Hour
+	pollInterval  = 10 * time.Minute
 
 	// recordsPerRead is the number of records scanned in one pass of the event
 	// loop.
-	portion = 256
+	recordsPerRead = 256
 
 	// maxFindings limits the mismatches that are kept. A check stops at that
 	// number, which is enough to show the fault and alert the user. The same
 	// number of unbuildable documents is kept for a retry, but more do not stop
 	// a check: otherwise anyone who can write one could disable checking.
-	foundMost = 16
+	maxFindings = 16
 )
 
 // Config holds the dependencies of an [Oracle].
@@ -55,24 +55,24 @@ type Config struct {
 // An Oracle cross-checks the documents of one node. It is safe for concurrent
 // use.
 type Oracle struct {
-	cfg     Config
-	life    context.Context // cancelled by Close
-	end     func()
-	looking sync.Mutex // held during a check
+	cfg      Config
+	life     context.Context // cancelled by Close
+	end      func()
+	checking sync.Mutex // held during a check
 
-	mu   sync.Mutex
-	kept kept // guarded by mu; its slices are replaced, never modified
+	mu    sync.Mutex
+	saved progress // guarded by mu; its slices are replaced, never modified
 }
 
 // progress is the stored outcome of all checks so far.
-type kept struct {
+type progress struct {
 	_     struct{} `cbor:",toarray"`
 	Upto  int      // the number of records scanned, in the order of admission
 	Time  int64    // when the last check ended, in Unix milliseconds
 	Found []desk.Differing
 }
 
-const keptName = "oracle"
+const progressName = "oracle"
 
 // Open loads the results of earlier checks. The node's loop need not be running
 // yet.
@@ -82,9 +82,9 @@ func Open(cfg Config) (*Oracle, error) {
 	}
 	o := &Oracle{cfg: cfg}
 	o.life, o.end = context.WithCancel(context.Background())
-	b, err := cfg.Store.Small(keptName)
+	b, err := cfg.Store.Small(progressName)
 	if b != nil && err == nil {
-		err = record.Unmarshal(b, &o.kept)
+		err = record.Unmarshal(b, &o.saved)
 	}
 	return o, err
 }
@@ -92,8 +92,8 @@ func Open(cfg Config) (*Oracle, error) {
 // Close cancels a running check and waits for it to end.
 func (o *Oracle) Close() {
 	o.end()
-	o.looking.Lock() // a running check may still write to the store
-	defer o.looking.Unlock()
+	o.checking.Lock() // a running check may still write to the store
+	defer o.checking.Unlock()
 }
 
 // Found returns the documents that differ or could not be built. The caller must
@@ -101,7 +101,7 @@ func (o *Oracle) Close() {
 func (o *Oracle) Found() []desk.Differing {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	return o.kept.Found
+	return o.saved.Found
 }
 
 // Start runs a check once a day until [Oracle.Close].
@@ -114,7 +114,7 @@ func (o *Oracle) Start() {
 			select {
 			case <-o.life.Done():
 				return
-			case <-time.After(dueEvery):
+			case <-time.After(pollInterval):
 				o.lookDaily()
 			}
 		}
@@ -123,9 +123,9 @@ func (o *Oracle) Start() {
 
 func (o *Oracle) lookDaily() {
 	o.mu.Lock()
-	since := o.cfg.Now().Sub(time.UnixMilli(o.kept.Time))
+	since := o.cfg.Now().Sub(time.UnixMilli(o.saved.Time))
 	o.mu.Unlock()
-	if 0 <= since && since < lookEvery {
+	if 0 <= since && since < checkInterval {
 		return
 	}
 	if _, err := o.Look(o.life); err != nil && o.life.Err() == nil {
@@ -139,21 +139,21 @@ func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 	if o.cfg.Program == nil {
 		return 0, reason.New("oracle/none")
 	}
-	o.looking.Lock()
-	defer o.looking.Unlock()
+	o.checking.Lock()
+	defer o.checking.Unlock()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(o.life, cancel)()
-	l := look{Oracle: o, builder: builder{start: o.cfg.Program}, kept: o.kept, seen: map[record.ID]bool{}}
-	defer l.drop()
-	err = l.all(ctx)
+	l := check{Oracle: o, builder: builder{start: o.cfg.Program}, state: o.saved, seen: map[record.ID]bool{}}
+	defer l.stop()
+	err = l.run(ctx)
 	return len(l.seen), err
 }
 
 // Export returns a document as an Automerge file. It fails if that file's
 // content would differ from the node's.
 func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
-	built, err := o.once(ctx, task{Steps: &s})
+	built, err := o.buildOnce(ctx, task{Steps: &s})
 	if err == nil && s.Mismatches(built) != nil {
 		return nil, reason.New("document/other-in-automerge", s.Doc)
 	}
@@ -162,16 +162,16 @@ func (o *Oracle) Export(ctx context.Context, s document.Steps) ([]byte, error) {
 
 // ExportPage returns a page as an Automerge file.
 func (o *Oracle) ExportPage(ctx context.Context, p document.Page) ([]byte, error) {
-	built, err := o.once(ctx, task{Page: p})
+	built, err := o.buildOnce(ctx, task{Page: p})
 	return built.File, err
 }
 
 // buildOnce runs t in a child process of its own.
-func (o *Oracle) once(ctx context.Context, t task) (document.Built, error) {
+func (o *Oracle) buildOnce(ctx context.Context, t task) (document.Built, error) {
 	if o.cfg.Program == nil {
 		return document.Built{}, reason.New("document/no-automerge", t.about())
 	}
 	b := builder{start: o.cfg.Program}
-	defer b.drop()
+	defer b.stop()
 	return b.build(ctx, t)
 }

@@ -34,7 +34,7 @@ func Serve(c io.ReadWriter) error {
 	for {
 		var t task
 		if err := in.Decode(&t); err != nil {
-			return ended(err)
+			return ignoreClosed(err)
 		}
 		built, err := t.build()
 		if err == nil {
@@ -47,7 +47,7 @@ func Serve(c io.ReadWriter) error {
 }
 
 // ignoreClosed returns nil if err only means that the connection was closed.
-func ended(err error) error {
+func ignoreClosed(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrClosedPipe) {
 		return nil
 	}

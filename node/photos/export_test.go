@@ -15,7 +15,7 @@ func Sought(t *testing.T, s *coop.State, me record.ID) []replica.Sought {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return p.choose((&Names{State: s, Me: me}).named(), true)
+	return p.choose((&Names{State: s, Me: me}).renditions(), true)
 }
 
 // SoughtAfter is what a node fetches once something else is named, after a peer gave what is no photo as it was named
@@ -27,13 +27,13 @@ func SoughtAfter(t *testing.T, s *coop.State, me record.ID, came replica.Blob, t
 		t.Fatal(err)
 	}
 	names := &Names{State: s, Me: me}
-	p.choose(names.named(), true)
+	p.choose(names.renditions(), true)
 	if p.keep(came) == nil {
 		t.Fatal("it is kept")
 	}
-	if len(p.choose(names.named(), true)) != 0 {
+	if len(p.choose(names.renditions(), true)) != 0 {
 		t.Error("what is no photo is fetched again")
 	}
 	then()
-	return p.choose(names.named(), true)
+	return p.choose(names.renditions(), true)
 }

@@ -45,24 +45,24 @@ func (p *Photos) run(n Loop) {
 			return
 		case <-next.C:
 			looks, last = false, time.Now()
-			p.seek(n)
+			p.scan(n)
 			continue
 		case <-n.Records:
 		case <-p.news:
-			p.take(n)
+			p.processArrivals(n)
 		}
 		if !looks {
 			looks = true
-			next.Reset(seekEvery - time.Since(last))
+			next.Reset(scanInterval - time.Since(last))
 		}
 	}
 }
 
 // processArrivals validates and stores the received blobs.
-func (p *Photos) take(n Loop) {
+func (p *Photos) processArrivals(n Loop) {
 	p.mu.Lock()
-	came := p.came
-	p.came = nil
+	came := p.arrived
+	p.arrived = nil
 	p.mu.Unlock()
 	for _, b := range came {
 		if err := p.keep(b); err != nil {
@@ -83,7 +83,7 @@ func (p *Photos) keep(b replica.Blob) error {
 		side = listing.MaxSmallSide
 	}
 	if err := picture.Check(b.Bytes, side); err != nil {
-		p.bad[b.ID] = side
+		p.rejected[b.ID] = side
 		return err
 	}
 	return p.album.Keep(b.Bytes)
@@ -91,14 +91,14 @@ func (p *Photos) keep(b replica.Blob) error {
 
 // scan evicts renditions that are no longer needed, and tells the replica which
 // ones to fetch.
-func (p *Photos) seek(n Loop) {
+func (p *Photos) scan(n Loop) {
 	var at *Names
 	n.Ask(func() { at = n.Names() })
 	if at == nil {
 		return
 	}
-	all := at.named()
-	room := p.tidy(all) && n.Room() == nil
+	all := at.renditions()
+	room := p.evict(all) && n.Room() == nil
 	sought := p.choose(all, room)
 	n.Ask(func() { n.Seek(sought) })
 }
@@ -106,20 +106,20 @@ func (p *Photos) seek(n Loop) {
 // evict deletes other members' renditions that no listing refers to. While the
 // quota is exceeded, it also deletes those of low priority, oldest first. It
 // reports whether there is room for more.
-func (p *Photos) tidy(all map[record.ID]named) (room bool) {
+func (p *Photos) evict(all map[record.ID]rendition) (room bool) {
 	var used int64
 	var little []album.Photo
 	for _, photo := range p.album.Others() {
-		switch all[photo.ID].worth {
-		case worthNothing:
+		switch all[photo.ID].priority {
+		case priorityNone:
 			p.album.Drop(photo.ID)
 			continue
-		case worthLittle:
+		case priorityLow:
 			little = append(little, photo)
 		}
 		used += photo.Len
 	}
-	most := p.most - spare
+	most := p.quota - reservedBytes
 	if used > most {
 		slices.SortFunc(little, func(a, b album.Photo) int { return a.Came.Compare(b.Came) })
 	}
@@ -136,25 +136,25 @@ func (p *Photos) tidy(all map[record.ID]named) (room bool) {
 // choose returns the missing renditions to fetch. Those that the user is viewing
 // come first. The rest alternate between members, so that one member's thousands
 // of photos do not delay another's first.
-func (p *Photos) choose(all map[record.ID]named, room bool) (sought []replica.Sought) {
-	maps.DeleteFunc(p.bad, func(id record.ID, _ int) bool { return all[id].worth == worthNothing })
+func (p *Photos) choose(all map[record.ID]rendition, room bool) (sought []replica.Sought) {
+	maps.DeleteFunc(p.rejected, func(id record.ID, _ int) bool { return all[id].priority == priorityNone })
 	p.mu.Lock()
-	p.looked = slices.DeleteFunc(p.looked, func(id record.ID) bool {
-		return p.album.Has(id) || all[id].worth == worthNothing
+	p.viewed = slices.DeleteFunc(p.viewed, func(id record.ID) bool {
+		return p.album.Has(id) || all[id].priority == priorityNone
 	})
 	looked := map[record.ID]bool{}
-	for _, id := range p.looked {
+	for _, id := range p.viewed {
 		looked[id] = true
 	}
 	p.mu.Unlock()
 	p.sides = map[record.ID]int{}
 	for id, n := range all {
-		wanted := n.worth == worthMost || room && (n.worth == worthMuch || looked[id])
-		if !wanted || p.bad[id] >= n.side || p.album.Has(id) {
+		wanted := n.priority == priorityOwn || room && (n.priority == priorityHigh || looked[id])
+		if !wanted || p.rejected[id] >= n.side || p.album.Has(id) {
 			continue
 		}
 		if looked[id] {
-			n.turn = 0
+			n.rank = 0
 		}
 		all[id], p.sides[id] = n, n.side
 		pieces := blob.MaxPieces
@@ -164,7 +164,7 @@ func (p *Photos) choose(all map[record.ID]named, room bool) (sought []replica.So
 		sought = append(sought, replica.Sought{ID: id, Pieces: pieces})
 	}
 	slices.SortFunc(sought, func(a, b replica.Sought) int {
-		return cmp.Or(cmp.Compare(all[a.ID].turn, all[b.ID].turn), a.ID.Compare(b.ID))
+		return cmp.Or(cmp.Compare(all[a.ID].rank, all[b.ID].rank), a.ID.Compare(b.ID))
 	})
 	return sought
 }

@@ -26,33 +26,33 @@ import (
 
 const (
 	// reservedBytes is the part of the quota kept free for photos in transit.
-	spare = 2 << 20
+	reservedBytes = 2 << 20
 
 	// scanInterval is the least time between two scans of the listings.
-	seekEvery = time.Second / 4
+	scanInterval = time.Second / 4
 
 	// maxViewed is the number of recently viewed renditions that are fetched,
 	// which covers the last few pages.
-	lookedMost = 64
+	maxViewed = 64
 
 	// maxPerMember is the number of one member's photos that are fetched
 	// automatically.
-	mostOfOne = 1024
+	maxPerMember = 1024
 )
 
 // Photos manages the photos of a data directory. It is safe for concurrent use.
 type Photos struct {
 	album *album.Album
-	most  int64         // the quota for other members' photos, in bytes
+	quota int64         // the quota for other members' photos, in bytes
 	news  chan struct{} // signalled when a photo arrives or is viewed
 
-	mu     sync.Mutex
-	came   []replica.Blob // received but not validated yet; guarded by mu
-	looked []record.ID    // viewed but missing, the most recent last; guarded by mu
+	mu      sync.Mutex
+	arrived []replica.Blob // received but not validated yet; guarded by mu
+	viewed  []record.ID    // viewed but missing, the most recent last; guarded by mu
 
-	running sync.WaitGroup
-	sides   map[record.ID]int // for each requested rendition, its maximum side in pixels
-	bad     map[record.ID]int // for each rejected rendition, the maximum side it was checked against
+	running  sync.WaitGroup
+	sides    map[record.ID]int // for each requested rendition, its maximum side in pixels
+	rejected map[record.ID]int // for each rejected rendition, the maximum side it was checked against
 }
 
 // Open opens the photos in dir. Other members' photos may take up to most bytes.
@@ -61,7 +61,7 @@ func Open(dir string, most int64) (*Photos, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Photos{album: a, most: most, news: make(chan struct{}, 1), bad: map[record.ID]int{}}, nil
+	return &Photos{album: a, quota: most, news: make(chan struct{}, 1), rejected: map[record.ID]int{}}, nil
 }
 
 // Album returns the underlying storage.
@@ -128,12 +128,12 @@ func (p *Photos) LookAt(ids ...record.ID) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, id := range ids {
-		if !p.album.Has(id) && !slices.Contains(p.looked, id) {
-			p.looked = append(p.looked, id)
+		if !p.album.Has(id) && !slices.Contains(p.viewed, id) {
+			p.viewed = append(p.viewed, id)
 			p.wake()
 		}
 	}
-	p.looked = slices.Clone(p.looked[max(0, len(p.looked)-lookedMost):])
+	p.viewed = slices.Clone(p.viewed[max(0, len(p.viewed)-maxViewed):])
 }
 
 func (p *Photos) wake() {
@@ -150,7 +150,7 @@ func (p *Photos) Arrived(all []replica.Blob) {
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.came = append(p.came, all...)
+	p.arrived = append(p.arrived, all...)
 	p.wake()
 }
 
@@ -169,14 +169,14 @@ func (p *Photos) Give(want wire.Want) wire.Piece {
 // peer, such as a bundle. That function keeps a rendition if a listing refers to
 // it, it is missing, and there is room. It reports whether it kept it.
 func (p *Photos) Taker(at *Names) func(photo []byte) (kept bool, err error) {
-	all, room := at.named(), p.most-spare
+	all, room := at.renditions(), p.quota-reservedBytes
 	for _, photo := range p.album.Others() {
 		room -= photo.Len
 	}
 	return func(b []byte) (bool, error) {
 		id := blob.Name(b)
 		n := all[id]
-		if n.worth == worthNothing || p.album.Has(id) || int64(len(b)) > room && n.worth != worthMost {
+		if n.priority == priorityNone || p.album.Has(id) || int64(len(b)) > room && n.priority != priorityOwn {
 			return false, nil
 		}
 		if err := picture.Check(b, n.side); err != nil {

@@ -12,20 +12,20 @@ import (
 
 // A priority determines whether a rendition is fetched, and how soon it is
 // evicted.
-type worth int
+type priority int
 
 const (
-	worthNothing worth = iota // no visible listing refers to it
-	worthLittle               // a large rendition, or the thumbnail of an ended listing
-	worthMuch                 // a thumbnail of a current listing, or any rendition on an archive
-	worthMost                 // the user's own; this may be the only copy left
+	priorityNone priority = iota // no visible listing refers to it
+	priorityLow                  // a large rendition, or the thumbnail of an ended listing
+	priorityHigh                 // a thumbnail of a current listing, or any rendition on an archive
+	priorityOwn                  // the user's own; this may be the only copy left
 )
 
 // A rendition describes a blob that a listing refers to.
-type named struct {
-	worth
+type rendition struct {
+	priority
 	side int // its maximum side in pixels
-	turn int // its rank among the same member's photos
+	rank int // its rank among the same member's photos
 }
 
 // Names is the state that determines which photos are wanted. A nil *Names means
@@ -49,11 +49,11 @@ func NamesFor(c *coop.Coop, device record.Key, hidden []record.ID, now time.Time
 }
 
 // renditions returns all renditions that visible listings refer to.
-func (s *Names) named() map[record.ID]named {
-	all, of := map[record.ID]named{}, map[record.ID]int{}
-	note := func(id record.ID, n named) {
+func (s *Names) renditions() map[record.ID]rendition {
+	all, of := map[record.ID]rendition{}, map[record.ID]int{}
+	note := func(id record.ID, n rendition) {
 		if before, twice := all[id]; twice {
-			n = named{max(n.worth, before.worth), max(n.side, before.side), min(n.turn, before.turn)}
+			n = rendition{max(n.priority, before.priority), max(n.side, before.side), min(n.rank, before.rank)}
 		}
 		all[id] = n
 	}
@@ -61,22 +61,22 @@ func (s *Names) named() map[record.ID]named {
 	for l := range s.State.Shelf(listing.Pictured) {
 		owner, _ := s.State.People.Person(l.Owner)
 		_, here := slices.BinarySearchFunc(s.Hidden, l.ID, record.ID.Compare)
-		small, large := worthMuch, worthLittle
+		small, large := priorityHigh, priorityLow
 		switch {
 		case owner.ID == s.Me:
-			small, large = worthMost, worthMost
+			small, large = priorityOwn, priorityOwn
 		case here || s.State.Hidden.Has(l.ID):
 			continue
-		case l.Over(s.Now) || of[owner.ID] >= mostOfOne:
-			small = worthLittle
+		case l.Over(s.Now) || of[owner.ID] >= maxPerMember:
+			small = priorityLow
 		}
-		if me.Status == member.StatusArchive && of[owner.ID] < mostOfOne {
-			small, large = max(small, worthMuch), max(large, worthMuch)
+		if me.Status == member.StatusArchive && of[owner.ID] < maxPerMember {
+			small, large = max(small, priorityHigh), max(large, priorityHigh)
 		}
 		for _, photo := range l.Photos {
 			of[owner.ID]++
-			note(photo.Small, named{small, listing.MaxSmallSide, of[owner.ID]})
-			note(photo.Large, named{large, listing.MaxPhotoSide, of[owner.ID]})
+			note(photo.Small, rendition{small, listing.MaxSmallSide, of[owner.ID]})
+			note(photo.Large, rendition{large, listing.MaxPhotoSide, of[owner.ID]})
 		}
 	}
 	return all

@@ -18,7 +18,7 @@ func Check(b []byte, side int) error {
 	if c.Width > side || c.Height > side {
 		return errors.New("photo: it is larger than it may be")
 	}
-	if err := bare(b); err != nil {
+	if err := checkSegments(b); err != nil {
 		return err
 	}
 	_, err = jpeg.Decode(bytes.NewReader(b))
@@ -35,37 +35,37 @@ const (
 	baseline     = 0xc0
 )
 
-var errMore = errors.New("photo: there is more in it than a picture")
+var errExtraData = errors.New("photo: there is more in it than a picture")
 
 // checkSegments verifies that a JPEG contains only its tables and one scan.
-func bare(b []byte) error {
+func checkSegments(b []byte) error {
 	if !bytes.HasPrefix(b, []byte{0xff, beginning}) {
-		return errMore
+		return errExtraData
 	}
 	for b = b[2:]; len(b) >= 4 && b[0] == 0xff; {
 		kind, length := b[1], 2+(int(b[2])<<8|int(b[3]))
 		if length > len(b) || kind != scan && kind != quantization && kind != huffman && kind != baseline {
-			return errMore
+			return errExtraData
 		}
 		if b = b[length:]; kind == scan {
-			return endsAfter(b)
+			return checkScanEnd(b)
 		}
 	}
-	return errMore
+	return errExtraData
 }
 
 // checkScanEnd verifies that the first marker in the scan data ends the file.
-func endsAfter(data []byte) error {
+func checkScanEnd(data []byte) error {
 	for {
 		at := bytes.IndexByte(data, 0xff)
 		if at < 0 || at+1 == len(data) {
-			return errMore
+			return errExtraData
 		}
 		if next := data[at+1]; next != 0 {
 			if next == end && at+2 == len(data) {
 				return nil
 			}
-			return errMore
+			return errExtraData
 		}
 		data = data[at+2:]
 	}

@@ -43,14 +43,14 @@ type Photo struct {
 }
 
 // A format is an image format that can be decoded.
-type kind struct {
-	begins []string // possible file signatures; "?" matches any byte
-	size   func(io.Reader) (image.Config, error)
-	read   func(io.Reader) (image.Image, error)
-	meta   imagemeta.ImageFormat // the container of its Exif orientation, or 0 if it has none
+type format struct {
+	signatures []string // possible file signatures; "?" matches any byte
+	size       func(io.Reader) (image.Config, error)
+	read       func(io.Reader) (image.Image, error)
+	meta       imagemeta.ImageFormat // the container of its Exif orientation, or 0 if it has none
 }
 
-var kinds = []kind{
+var formats = []format{
 	{[]string{"\xff\xd8\xff"}, jpeg.DecodeConfig, jpeg.Decode, imagemeta.JPEG},
 	{[]string{"\x89PNG\r\n\x1a\n"}, png.DecodeConfig, png.Decode, imagemeta.PNG},
 	{[]string{"GIF87a", "GIF89a"}, gif.DecodeConfig, gif.Decode, 0},
@@ -59,12 +59,12 @@ var kinds = []kind{
 
 // unsupportedSignatures identify formats that cannot be decoded but deserve a
 // specific error, such as those that some phones write.
-var foreign = []string{
+var unsupportedSignatures = []string{
 	"????ftyphei", "????ftyphev", "????ftypmif", "????ftypmsf", "????ftypavi", "\x00\x00\x00\x0cJXL ", "\xff\x0a",
 	"II*\x00", "MM\x00*", "II\x2b\x00", "BM",
 }
 
-func begins(b []byte, with string) bool {
+func hasSignature(b []byte, with string) bool {
 	if len(b) < len(with) {
 		return false
 	}
@@ -87,17 +87,17 @@ func Read(b []byte) (image.Image, error) {
 	return whole, err
 }
 
-func read(b []byte) (whole image.Image, as kind, err error) {
+func read(b []byte) (whole image.Image, as format, err error) {
 	if len(b) > MaxLen {
 		return nil, as, reason.New("photo/long", MaxLen/1_000_000)
 	}
-	is := func(with string) bool { return begins(b, with) }
-	at := slices.IndexFunc(kinds, func(k kind) bool { return slices.ContainsFunc(k.begins, is) })
+	is := func(with string) bool { return hasSignature(b, with) }
+	at := slices.IndexFunc(formats, func(k format) bool { return slices.ContainsFunc(k.signatures, is) })
 	switch {
 	case at >= 0:
-		whole, err = kinds[at].open(b)
-		return whole, kinds[at], err
-	case slices.ContainsFunc(foreign, is):
+		whole, err = formats[at].decode(b)
+		return whole, formats[at], err
+	case slices.ContainsFunc(unsupportedSignatures, is):
 		return nil, as, reason.New("photo/foreign")
 	}
 	return nil, as, reason.New("photo/none")
@@ -110,25 +110,25 @@ func Make(b []byte) (p Photo, err error) {
 	if err != nil {
 		return p, err
 	}
-	large := turned(shrunk(whole, listing.MaxPhotoSide), as.orientation(b))
+	large := orient(shrink(whole, listing.MaxPhotoSide), as.orientation(b))
 	p.Width, p.Height = large.Rect.Dx(), large.Rect.Dy()
-	if p.Large, err = written(large, largeLen, listing.MaxLargeLen); err != nil {
+	if p.Large, err = encodeJPEG(large, largeLen, listing.MaxLargeLen); err != nil {
 		return p, err
 	}
-	p.Small, err = written(shrunk(large, listing.MaxSmallSide), smallLen, listing.MaxSmallLen)
+	p.Small, err = encodeJPEG(shrink(large, listing.MaxSmallSide), smallLen, listing.MaxSmallLen)
 	return p, err
 }
 
 // decode decodes an image after checking its dimensions, because a tiny file can
 // declare a huge number of pixels.
-func (k kind) open(b []byte) (image.Image, error) {
+func (k format) decode(b []byte) (image.Image, error) {
 	c, err := k.size(bytes.NewReader(b))
 	if err != nil {
 		return nil, reason.New("photo/damaged")
 	}
 	pixels := int64(c.Width) * int64(c.Height)
 	switch {
-	case deep(c.ColorModel):
+	case isDeepColor(c.ColorModel):
 		pixels *= 2
 	case c.ColorModel == color.CMYKModel: // up to 20 bytes per pixel during decoding
 		pixels *= 4
@@ -147,13 +147,13 @@ func (k kind) open(b []byte) (image.Image, error) {
 }
 
 // isDeepColor reports whether m has 16 bits per channel.
-func deep(m color.Model) bool {
+func isDeepColor(m color.Model) bool {
 	return slices.Contains([]color.Model{color.RGBA64Model, color.NRGBA64Model}, m)
 }
 
 // orientation returns the image's Exif orientation, from 1 to 8. A missing or
 // invalid value leaves the image unrotated.
-func (k kind) orientation(b []byte) (as int) {
+func (k format) orientation(b []byte) (as int) {
 	if k.meta == 0 {
 		return 1
 	}
@@ -175,20 +175,20 @@ func (k kind) orientation(b []byte) (as int) {
 // high-quality scaler visits every source pixel, which takes half a minute for
 // some formats. So a fast one, whose cost depends on the output, takes the first
 // step.
-func shrunk(from image.Image, most int) *image.RGBA {
+func shrink(from image.Image, most int) *image.RGBA {
 	size := from.Bounds().Size()
 	w, h := size.X, size.Y
 	if longer := max(w, h); longer > most {
 		w, h = max(1, (w*most+longer/2)/longer), max(1, (h*most+longer/2)/longer)
 	}
 	if max(size.X, size.Y) > 2*most {
-		from = scaled(draw.ApproxBiLinear, from, 2*w, 2*h)
+		from = scale(draw.ApproxBiLinear, from, 2*w, 2*h)
 	}
-	return scaled(draw.CatmullRom, from, w, h)
+	return scale(draw.CatmullRom, from, w, h)
 }
 
 // scale resizes an image and replaces transparency with white.
-func scaled(by draw.Scaler, from image.Image, w, h int) *image.RGBA {
+func scale(by draw.Scaler, from image.Image, w, h int) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
 	by.Scale(out, out.Rect, from, from.Bounds(), draw.Over, nil)
@@ -196,7 +196,7 @@ func scaled(by draw.Scaler, from image.Image, w, h int) *image.RGBA {
 }
 
 // orient applies an Exif orientation.
-func turned(from *image.RGBA, as int) *image.RGBA {
+func orient(from *image.RGBA, as int) *image.RGBA {
 	if as < 2 || as > 8 {
 		return from
 	}
@@ -226,7 +226,7 @@ func turned(from *image.RGBA, as int) *image.RGBA {
 
 // encodeJPEG lowers the quality until the JPEG is at most wanted bytes long. If
 // the lowest quality does not get there, it accepts up to most bytes.
-func written(p image.Image, wanted, most int) ([]byte, error) {
+func encodeJPEG(p image.Image, wanted, most int) ([]byte, error) {
 	var out bytes.Buffer
 	for quality := bestQuality; ; quality -= qualityStep {
 		out.Reset()

@@ -3,30 +3,30 @@ package store
 import "coop/crdt/record"
 
 // maxReadAhead is the number of records read at once, which is at most 4 MiB.
-const aheadMost = 64
+const maxReadAhead = 64
 
 // Ahead reads records with read-ahead, for a single goroutine. The longer a
 // sequential run of reads lasts, the more it fetches at once, because a seek
 // costs Badger ten times as much as a step.
 type Ahead struct {
-	Store *Store
-	from  int // the position of run[0]
-	run   []*record.Record
-	as    int64 // Store.replaced at the time run was read
+	Store      *Store
+	from       int // the position of run[0]
+	run        []*record.Record
+	generation int64 // Store.replaced at the time run was read
 }
 
 // Record is like [Store.Record].
 func (a *Ahead) Record(pos int) (*record.Record, error) {
-	if now := a.Store.replaced.Load(); now != a.as {
-		a.run, a.as = nil, now
+	if now := a.Store.replaced.Load(); now != a.generation {
+		a.run, a.generation = nil, now
 	}
 	at := pos - a.from
 	if at >= 0 && at < len(a.run) {
 		return a.run[at], nil
 	}
 	positions := []int{pos}
-	if near := at >= 0 && at < len(a.run)+aheadMost/4; near {
-		for next := pos + 1; next < min(pos+2*len(a.run), pos+aheadMost, a.Store.Count()); next++ {
+	if near := at >= 0 && at < len(a.run)+maxReadAhead/4; near {
+		for next := pos + 1; next < min(pos+2*len(a.run), pos+maxReadAhead, a.Store.Count()); next++ {
 			positions = append(positions, next)
 		}
 	}

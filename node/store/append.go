@@ -19,28 +19,28 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 		return s.broken
 	}
 	for len(rs) > 0 {
-		n, lenBytes := fitting(rs)
-		if s.written += lenBytes; s.written >= tendEvery {
+		n, lenBytes := fitTransaction(rs)
+		if s.written += lenBytes; s.written >= maintenanceBytes {
 			s.written = 0
-			s.merge()
-			s.spareDisk()
+			s.compact()
+			s.shrinkLogPages()
 		}
-		if err := s.room(appendRoomBytes); err != nil {
+		if err := s.requireSpace(appendRoomBytes); err != nil {
 			return err
 		}
 		var last []Small
 		if n == len(rs) {
 			last = with
 		}
-		if err := s.write(rs[:n], last); err != nil {
-			s.broken = reason.New("store/stopped", explain(s.dir, err))
+		if err := s.writeTransaction(rs[:n], last); err != nil {
+			s.broken = reason.New("store/stopped", classify(s.dir, err))
 			return s.broken
 		}
 		if s.Synced != nil {
 			s.Synced()
 		}
 		s.count.Add(int64(n))
-		s.note()
+		s.writeCount()
 		rs = rs[n:]
 	}
 	return nil
@@ -48,10 +48,10 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 
 // fitTransaction returns how many of rs fit into one transaction, and their
 // approximate size in it.
-func fitting(rs []*record.Record) (n, lenBytes int) {
+func fitTransaction(rs []*record.Record) (n, lenBytes int) {
 	for i, r := range rs {
 		more := len(r.Raw) + len(r.Body) + 192 // the signature, two keys and Badger's overhead
-		if i > 0 && (lenBytes+more > syncBytesMax || i == syncRecordsMax) {
+		if i > 0 && (lenBytes+more > maxSyncBytes || i == maxSyncRecords) {
 			return i, lenBytes
 		}
 		lenBytes += more
@@ -60,7 +60,7 @@ func fitting(rs []*record.Record) (n, lenBytes int) {
 }
 
 // writeTransaction writes rs and the small values in one synced transaction.
-func (s *Store) write(rs []*record.Record, with []Small) error {
+func (s *Store) writeTransaction(rs []*record.Record, with []Small) error {
 	txn := s.db.NewTransaction(true)
 	defer txn.Discard()
 	for _, v := range with {

@@ -17,7 +17,7 @@ import (
 
 // desktopOptions sizes Badger for a desktop computer. Its defaults create sparse
 // files of 2.2 GB and use hundreds of megabytes of memory.
-func tuned(o badger.Options) badger.Options {
+func desktopOptions(o badger.Options) badger.Options {
 	o.SyncWrites = true
 	o.DetectConflicts = false // there is only one writer
 	o.MetricsEnabled = false
@@ -39,23 +39,23 @@ func tuned(o badger.Options) badger.Options {
 // It needs space for a copy of all tables, because a body that arrived late can
 // force them all to be rewritten. After a failure the tables stay as they are
 // until the next start, and reads detect any damage.
-func (s *Store) merge() {
+func (s *Store) compact() {
 	levels, all := s.db.Levels(), uint64(0)
-	if s.unmerged || levels[0].Size < unmergedBytes && levels[0].NumTables < unmergedTables {
+	if s.compactFailed || levels[0].Size < maxUnmergedBytes && levels[0].NumTables < maxUnmergedTables {
 		return
 	}
 	for _, l := range levels[1:] {
 		all += uint64(l.Size)
 	}
-	if s.room(appendRoomBytes+all) == nil {
-		s.unmerged = s.db.Flatten(1) != nil // Badger logs the error
+	if s.requireSpace(appendRoomBytes+all) == nil {
+		s.compactFailed = s.db.Flatten(1) != nil // Badger logs the error
 	}
 }
 
 // shrinkLogPages keeps each sync of Badger's log from writing hundreds of
 // kilobytes; see [files.SmallPages]. It costs 2 ms per log, so it runs only
 // after substantial writes. The first pages of a log are small anyway.
-func (s *Store) spareDisk() {
+func (s *Store) shrinkLogPages() {
 	if s.dir == "" {
 		return
 	}

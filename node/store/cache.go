@@ -29,13 +29,13 @@ const (
 	Fold  = "fold"
 )
 
-func ofRecords(cache string) bool { return cache == Graph || cache == Fold }
+func dependsOnPositions(cache string) bool { return cache == Graph || cache == Fold }
 
-func sealName(cache string) string { return "cache-" + cache }
+func checksumName(cache string) string { return "cache-" + cache }
 
 // minMappedBytes is the size from which a cache is memory-mapped instead of read
 // into the heap.
-const mapFrom = 1 << 20
+const minMappedBytes = 1 << 20
 
 // PutCache atomically replaces the named cache with the output of value, which
 // may be of any size and need not check for write errors. The name must be a
@@ -45,7 +45,7 @@ func (s *Store) PutCache(name string, value func(io.Writer)) error {
 	if s.dir == "" {
 		return nil
 	}
-	if err := s.room(openRoomBytes); err != nil {
+	if err := s.requireSpace(openRoomBytes); err != nil {
 		return err
 	}
 	path := s.cachePath(name)
@@ -54,8 +54,8 @@ func (s *Store) PutCache(name string, value func(io.Writer)) error {
 	if err == nil {
 		seal, err = s.writeCache(path+".new", value)
 	}
-	if err == nil && ofRecords(name) {
-		err = s.SetSmall(sealName(name), seal)
+	if err == nil && dependsOnPositions(name) {
+		err = s.SetSmall(checksumName(name), seal)
 	}
 	if err == nil {
 		err = os.Rename(path+".new", path)
@@ -66,7 +66,7 @@ func (s *Store) PutCache(name string, value func(io.Writer)) error {
 	if reason.Is(err, Full) {
 		return err
 	}
-	return explain(s.dir, err)
+	return classify(s.dir, err)
 }
 
 func (s *Store) writeCache(path string, value func(io.Writer)) (seal []byte, err error) {
@@ -75,10 +75,10 @@ func (s *Store) writeCache(path string, value func(io.Writer)) (seal []byte, err
 		return nil, err
 	}
 	sum := crc32.New(castagnoli)
-	w := bufio.NewWriterSize(io.MultiWriter(sum, sparing{s, f}), 64<<10)
+	w := bufio.NewWriterSize(io.MultiWriter(sum, reserveWriter{s, f}), 64<<10)
 	value(w)
 	if err = w.Flush(); err == nil {
-		seal = sealOf(sum)
+		seal = checksumBytes(sum)
 		_, err = f.Write(seal)
 	}
 	return seal, cmp.Or(err, f.Close())
@@ -86,13 +86,13 @@ func (s *Store) writeCache(path string, value func(io.Writer)) (seal []byte, err
 
 // A reserveWriter writes to a file, but fails rather than use the space reserved
 // for records.
-type sparing struct {
+type reserveWriter struct {
 	store *Store
 	file  *os.File
 }
 
-func (w sparing) Write(b []byte) (int, error) {
-	if err := w.store.room(openRoomBytes + uint64(len(b))); err != nil {
+func (w reserveWriter) Write(b []byte) (int, error) {
+	if err := w.store.requireSpace(openRoomBytes + uint64(len(b))); err != nil {
 		return 0, err
 	}
 	return w.file.Write(b)
@@ -114,13 +114,13 @@ func (s *Store) Cache(name string) []byte {
 	}
 	sum, seal := crc32.New(castagnoli), make([]byte, crc32.Size)
 	_, unread := io.CopyBuffer(sum, io.NewSectionReader(f, 0, n), make([]byte, min(n+1, 256<<10)))
-	if _, err := io.ReadFull(f, seal); err != nil || unread != nil || !bytes.Equal(seal, sealOf(sum)) {
+	if _, err := io.ReadFull(f, seal); err != nil || unread != nil || !bytes.Equal(seal, checksumBytes(sum)) {
 		return nil
 	}
-	if kept, _ := s.Small(sealName(name)); ofRecords(name) && !bytes.Equal(kept, seal) {
+	if kept, _ := s.Small(checksumName(name)); dependsOnPositions(name) && !bytes.Equal(kept, seal) {
 		return nil
 	}
-	if n >= mapFrom {
+	if n >= minMappedBytes {
 		if b, err := files.Map(f, int(n)); err == nil {
 			return b
 		}
@@ -144,7 +144,7 @@ func (s *Store) DeleteCache(name string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return explain(s.dir, cmp.Or(err, files.SyncDir(filepath.Join(s.dir, cacheDir))))
+	return classify(s.dir, cmp.Or(err, files.SyncDir(filepath.Join(s.dir, cacheDir))))
 }
 
 func (s *Store) cachePath(name string) string { return filepath.Join(s.dir, cacheDir, name) }
@@ -153,4 +153,4 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // checksumBytes encodes sum. The result is never all zeros, which a power
 // failure can leave behind.
-func sealOf(sum hash.Hash32) []byte { return binary.BigEndian.AppendUint32(nil, sum.Sum32()|1) }
+func checksumBytes(sum hash.Hash32) []byte { return binary.BigEndian.AppendUint32(nil, sum.Sum32()|1) }

@@ -21,12 +21,12 @@ func (s *Store) Replace(positions []int, rs []*record.Record) error {
 		return err
 	}
 	for len(rs) > 0 {
-		if err := s.room(appendRoomBytes); err != nil {
+		if err := s.requireSpace(appendRoomBytes); err != nil {
 			return err
 		}
-		n, _ := fitting(rs)
+		n, _ := fitTransaction(rs)
 		if err := s.db.Update(func(txn *badger.Txn) error { return replace(txn, positions, rs[:n]) }); err != nil {
-			return explain(s.dir, err)
+			return classify(s.dir, err)
 		}
 		positions, rs = positions[n:], rs[n:]
 	}
@@ -75,18 +75,18 @@ func (s *Store) Scrub() error {
 	if len(keys) == 0 {
 		return nil
 	}
-	if err := s.room(appendRoomBytes); err != nil {
+	if err := s.requireSpace(appendRoomBytes); err != nil {
 		return err
 	}
 	if s.dir != "" {
 		if err := os.RemoveAll(filepath.Join(s.dir, cacheDir)); err != nil {
-			return explain(s.dir, err)
+			return classify(s.dir, err)
 		}
 	}
 	s.reading.Lock()
 	defer s.reading.Unlock()
 	err := s.db.DropPrefix(keys...)
-	for some := range slices.Chunk(keys, syncRecordsMax) {
+	for some := range slices.Chunk(keys, maxSyncRecords) {
 		if err == nil {
 			err = s.db.Update(func(txn *badger.Txn) error { return unmark(txn, some) })
 		}

@@ -26,7 +26,7 @@ func damaged(dir string, why error) error { return reason.New(Damaged, dir, why)
 
 // classify maps an error of the system to a reason code. Any other error that
 // Badger reports about its files counts as damage.
-func explain(dir string, err error) error {
+func classify(dir string, err error) error {
 	is := func(nos ...syscall.Errno) bool {
 		return slices.ContainsFunc(nos, func(no syscall.Errno) bool { // Badger keeps only the error's text
 			return errors.Is(err, no) || strings.Contains(err.Error(), no.Error())

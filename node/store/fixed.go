@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	memoryDir  = "/dev/shm"   // a memory-backed directory on Linux
-	copyPrefix = "coop-read-" // starts the directory name of a copy
-	copyYoung  = time.Minute  // a younger copy may be in the making and not locked yet
+	memoryDir   = "/dev/shm"   // a memory-backed directory on Linux
+	copyPrefix  = "coop-read-" // starts the directory name of a copy
+	minStaleAge = time.Minute  // a younger copy may be in the making and not locked yet
 )
 
 // OpenFixed opens a read-only view of a store whose disk cannot be written. The
@@ -47,7 +47,7 @@ func openCopy(dir string) (*Store, error) {
 	if info, err := os.Stat(memoryDir); err == nil && info.IsDir() {
 		in = memoryDir
 	}
-	sweep(in)
+	removeStaleCopies(in)
 	scratch, err := os.MkdirTemp(in, copyPrefix)
 	if err == nil {
 		err = copyStore(dir, scratch)
@@ -66,11 +66,11 @@ func openCopy(dir string) (*Store, error) {
 // removeStaleCopies deletes copies whose process was killed, since they contain
 // members' data and use memory. A copy in use is locked, and those of other
 // users cannot be opened.
-func sweep(in string) {
+func removeStaleCopies(in string) {
 	all, _ := filepath.Glob(filepath.Join(in, copyPrefix+"*"))
 	for _, dir := range all {
 		info, err := os.Lstat(dir)
-		if err != nil || !info.IsDir() || time.Since(info.ModTime()) < copyYoung {
+		if err != nil || !info.IsDir() || time.Since(info.ModTime()) < minStaleAge {
 			continue
 		}
 		lock := files.Lock(dir)

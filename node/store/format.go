@@ -22,6 +22,6 @@ func checkFormat(dir string) error {
 	case reason.Is(err, "format/damaged"):
 		return err
 	default:
-		return explain(dir, err)
+		return classify(dir, err)
 	}
 }

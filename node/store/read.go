@@ -86,7 +86,7 @@ func iterate(txn *badger.Txn) *badger.Iterator {
 func (s *Store) header(it *badger.Iterator, pos int) (Raw, byte, error) {
 	v, err := s.value(it, pos, headerPart)
 	if err != nil || len(v) < len(record.Sig{}) {
-		return Raw{}, 0, s.missing(pos, err)
+		return Raw{}, 0, s.readError(pos, err)
 	}
 	where := it.Item().UserMeta()
 	return Raw{Header: v[len(record.Sig{}):], Sig: record.Sig(v[:len(record.Sig{})]), Hollow: where == bodyHollow},
@@ -105,17 +105,17 @@ func (s *Store) value(it *badger.Iterator, pos int, part byte) (value []byte, er
 		it.Seek(k)
 	}
 	if !found() {
-		return nil, s.missing(pos, nil)
+		return nil, s.readError(pos, nil)
 	}
 	err = it.Item().Value(func(v []byte) error { value = v; return nil })
 	if err != nil {
-		return nil, s.missing(pos, err)
+		return nil, s.readError(pos, err)
 	}
 	return value, nil
 }
 
 // readError returns the error for a record that could not be read.
-func (s *Store) missing(pos int, err error) error {
+func (s *Store) readError(pos int, err error) error {
 	switch {
 	case pos < 0 || pos >= s.Count():
 		return fmt.Errorf("position %d is not in a store of %d records", pos, s.Count())

@@ -32,9 +32,9 @@ func prepare(dir string) (doubtful bool, err error) {
 	db := filepath.Join(dir, recordsDir)
 	entries, err := os.ReadDir(db)
 	if err != nil {
-		return false, explain(dir, err)
+		return false, classify(dir, err)
 	}
-	named, torn, err := manifest(filepath.Join(db, badger.ManifestFilename))
+	named, torn, err := readManifest(filepath.Join(db, badger.ManifestFilename))
 	if err != nil {
 		return false, damaged(dir, reason.New("file/unread", "records/MANIFEST", err))
 	}
@@ -48,11 +48,11 @@ func prepare(dir string) (doubtful bool, err error) {
 		info, err := f.Info()
 		switch {
 		case err != nil:
-			return false, explain(dir, err)
+			return false, classify(dir, err)
 		case named == nil && (isTable || isLog):
 			return false, damaged(dir, reason.New("file/missing", "records/MANIFEST"))
 		case isTable && named[id]:
-			if !whole(filepath.Join(db, f.Name())) {
+			if !isTableIntact(filepath.Join(db, f.Name())) {
 				return false, damaged(dir, reason.New("file/cut", "records/"+f.Name()))
 			}
 		case isTable, info.Size() == 0: // Badger cannot open an empty log or value log
@@ -62,7 +62,7 @@ func prepare(dir string) (doubtful bool, err error) {
 		}
 	}
 	if err := putAside(dir, unsafe); err != nil {
-		return false, explain(dir, err)
+		return false, classify(dir, err)
 	}
 	_, err = os.Stat(filepath.Join(dir, openingDir)) // may be left from an Open that was killed
 	return err == nil, nil
@@ -70,7 +70,7 @@ func prepare(dir string) (doubtful bool, err error) {
 
 // readManifest returns the IDs of the tables listed in Badger's manifest, or nil
 // if there is no manifest, and whether its end is torn.
-func manifest(path string) (named map[uint64]bool, torn bool, err error) {
+func readManifest(path string) (named map[uint64]bool, torn bool, err error) {
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, false, nil
@@ -91,7 +91,7 @@ func manifest(path string) (named map[uint64]bool, torn bool, err error) {
 // isTableIntact checks the end of a table: the index and its checksum, each
 // followed by its length. Blocks have their own checksums, which are verified on
 // reading.
-func whole(path string) bool {
+func isTableIntact(path string) bool {
 	f, err := os.Open(path)
 	if err != nil {
 		return false
@@ -151,11 +151,11 @@ func copyFile(from, to string) error {
 // checkComplete compares the records found with the number that was
 // acknowledged, and reads them all if doubtful is set. If none is missing, it
 // deletes the files that were set aside.
-func (s *Store) settle(doubtful bool) (err error) {
-	if s.noted, err = os.OpenFile(filepath.Join(s.dir, countFile), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
-		return explain(s.dir, err)
+func (s *Store) checkComplete(doubtful bool) (err error) {
+	if s.countFile, err = os.OpenFile(filepath.Join(s.dir, countFile), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
+		return classify(s.dir, err)
 	}
-	b, _ := io.ReadAll(s.noted)
+	b, _ := io.ReadAll(s.countFile)
 	if n, err := strconv.Atoi(strings.TrimSpace(string(b))); err == nil && n > s.Count() {
 		return damaged(s.dir, reason.New("store/lacks", s.Count(), n))
 	}
@@ -164,18 +164,18 @@ func (s *Store) settle(doubtful bool) (err error) {
 			return err
 		}
 	}
-	s.note()
-	return explain(s.dir, errors.Join(s.noted.Sync(), os.RemoveAll(filepath.Join(s.dir, openingDir))))
+	s.writeCount()
+	return classify(s.dir, errors.Join(s.countFile.Sync(), os.RemoveAll(filepath.Join(s.dir, openingDir))))
 }
 
 // writeCount records the number of acknowledged records. The file is not synced.
 // After a power failure it may be behind or torn but is never ahead, so the
 // check for lost records only gets weaker.
-func (s *Store) note() {
-	if s.noted == nil {
+func (s *Store) writeCount() {
+	if s.countFile == nil {
 		return
 	}
-	if _, err := s.noted.WriteAt(fmt.Appendf(nil, "%020d\n", s.Count()), 0); err != nil {
+	if _, err := s.countFile.WriteAt(fmt.Appendf(nil, "%020d\n", s.Count()), 0); err != nil {
 		slog.Error("store: count", "error", err)
 	}
 }

@@ -21,8 +21,8 @@ func TestNotMerged(t *testing.T) {
 			machine.Lacks(t, "no disk of our own here: %v", err)
 		}
 		defer syscall.Unmount(dir, syscall.MNT_DETACH)
-		for range unmergedTables {
-			db, err := badger.Open(tuned(badger.DefaultOptions(filepath.Join(dir, recordsDir))))
+		for range maxUnmergedTables {
+			db, err := badger.Open(desktopOptions(badger.DefaultOptions(filepath.Join(dir, recordsDir))))
 			if err == nil {
 				err = errors.Join(db.Update(func(txn *badger.Txn) error { return txn.Set(smallKey("x"), nil) }), db.Close())
 			}

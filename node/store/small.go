@@ -19,10 +19,10 @@ func smallKey(name string) []byte { return []byte(string(smallPrefix) + name) }
 
 // SetSmall stores value under name, and returns when it is durable.
 func (s *Store) SetSmall(name string, value []byte) error {
-	if err := s.room(appendRoomBytes); err != nil {
+	if err := s.requireSpace(appendRoomBytes); err != nil {
 		return err
 	}
-	return explain(s.dir, s.db.Update(func(txn *badger.Txn) error {
+	return classify(s.dir, s.db.Update(func(txn *badger.Txn) error {
 		return txn.Set(smallKey(name), value)
 	}))
 }
@@ -36,7 +36,7 @@ func (s *Store) Small(name string) ([]byte, error) {
 		return nil, nil
 	}
 	if err != nil {
-		return nil, explain(s.dir, err)
+		return nil, classify(s.dir, err)
 	}
 	return item.ValueCopy(nil)
 }

@@ -26,11 +26,11 @@ const (
 
 // Room returns [Full] if the disk has too little space to start work that will
 // append records. The condition may be temporary.
-func (s *Store) Room() error { return s.room(beginRoomBytes) }
+func (s *Store) Room() error { return s.requireSpace(beginRoomBytes) }
 
 // requireSpace returns an error if the store is read-only, or if fewer than need
 // bytes are available to this user.
-func (s *Store) room(need uint64) error {
+func (s *Store) requireSpace(need uint64) error {
 	if s.fixed != nil {
 		return s.fixed
 	}

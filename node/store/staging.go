@@ -22,12 +22,12 @@ type Staging struct {
 
 // Stage returns a new, empty [Staging] file.
 func (s *Store) Stage() (*Staging, error) {
-	if err := s.room(stagingRoomBytes); err != nil {
+	if err := s.requireSpace(stagingRoomBytes); err != nil {
 		return nil, err
 	}
 	f, err := files.Nameless(s.dir, stagingFormat)
 	if err != nil {
-		return nil, explain(s.dir, err)
+		return nil, classify(s.dir, err)
 	}
 	return &Staging{f, s}, nil
 }
@@ -35,21 +35,21 @@ func (s *Store) Stage() (*Staging, error) {
 // WriteAt is like [os.File.WriteAt], but returns [Full] before the disk fills
 // up.
 func (s *Staging) WriteAt(b []byte, at int64) (int, error) {
-	if err := s.store.room(stagingRoomBytes); err != nil {
+	if err := s.store.requireSpace(stagingRoomBytes); err != nil {
 		return 0, err
 	}
 	n, err := s.File.WriteAt(b, at)
-	return n, explain(s.store.dir, err)
+	return n, classify(s.store.dir, err)
 }
 
 // removeStaging deletes staging files that a crash left between creation and
 // unlinking.
-func (s *Store) sweep() error {
+func (s *Store) removeStaging() error {
 	left, err := filepath.Glob(filepath.Join(s.dir, stagingFormat))
 	for _, path := range left {
 		if err == nil {
 			err = os.Remove(path)
 		}
 	}
-	return explain(s.dir, err)
+	return classify(s.dir, err)
 }

@@ -18,26 +18,26 @@ import (
 )
 
 const (
-	syncBytesMax   = 1 << 20 // per transaction; Badger allows 1.2 MB
-	syncRecordsMax = 2048    // per transaction; Badger allows 13,000 entries
+	maxSyncBytes   = 1 << 20 // per transaction; Badger allows 1.2 MB
+	maxSyncRecords = 2048    // per transaction; Badger allows 13,000 entries
 
 	// Limits on the tables that await compaction. The first bounds the usual
 	// duration of a compaction, the second the number of tables that a read
 	// consults.
-	unmergedBytes  = 48 << 20
-	unmergedTables = 16
+	maxUnmergedBytes  = 48 << 20
+	maxUnmergedTables = 16
 
-	tableBytes = 8 << 20  // what Badger buffers in memory and in a log before writing a table
-	tendEvery  = 64 << 10 // bytes appended between two checks of the tables and logs
+	tableBytes       = 8 << 20  // what Badger buffers in memory and in a log before writing a table
+	maintenanceBytes = 64 << 10 // bytes appended between two checks of the tables and logs
 )
 
 // A Store is an open store. One goroutine may append while any number read.
 type Store struct {
-	db    *badger.DB
-	dir   string // "" for a store in memory
-	lock  *flock.Flock
-	noted *os.File // the open count file
-	count atomic.Int64
+	db        *badger.DB
+	dir       string // "" for a store in memory
+	lock      *flock.Flock
+	countFile *os.File // the open count file
+	count     atomic.Int64
 
 	// Synced, if set before the first append, is called after each sync of
 	// records. Benchmarks use it to count syncs and to simulate a slow disk.
@@ -51,11 +51,11 @@ type Store struct {
 
 	reading sync.RWMutex // held while reading bodies, because Scrub ignores transactions
 
-	mu       sync.Mutex
-	broken   error  // why appends fail until the store is reopened; guarded by mu
-	unmerged bool   // whether a compaction has failed; guarded by mu
-	written  int    // bytes appended since the tables and logs were checked; guarded by mu
-	log      string // the last log passed to files.SmallPages; guarded by mu
+	mu            sync.Mutex
+	broken        error  // why appends fail until the store is reopened; guarded by mu
+	compactFailed bool   // whether a compaction has failed; guarded by mu
+	written       int    // bytes appended since the tables and logs were checked; guarded by mu
+	log           string // the last log passed to files.SmallPages; guarded by mu
 }
 
 // Open opens the store in dir, creating it if necessary. The reason codes of its
@@ -67,7 +67,7 @@ func Open(dir string) (*Store, error) {
 		return nil, err
 	}
 	if err := os.MkdirAll(filepath.Join(dir, recordsDir), 0o700); err != nil {
-		return nil, explain(dir, err)
+		return nil, classify(dir, err)
 	}
 	s := &Store{dir: dir, lock: files.Lock(dir)}
 	err := s.open()
@@ -85,39 +85,39 @@ func (s *Store) open() error {
 	if err := s.takeLock(); err != nil {
 		return err
 	}
-	if err := s.room(openRoomBytes); err != nil {
+	if err := s.requireSpace(openRoomBytes); err != nil {
 		return err
 	}
-	if err := s.sweep(); err != nil {
+	if err := s.removeStaging(); err != nil {
 		return err
 	}
 	doubtful, err := prepare(s.dir)
 	if err != nil {
 		return err
 	}
-	o := tuned(badger.DefaultOptions(filepath.Join(s.dir, recordsDir)))
+	o := desktopOptions(badger.DefaultOptions(filepath.Join(s.dir, recordsDir)))
 	// The store has its own lock. Badger's lock is released by closing a file,
 	// so it lingers while this program is starting a child process, and the next
 	// Open would mistake that for damage.
 	o.BypassLockGuard = true
 	db, err := badger.Open(o)
 	if err != nil { // db is non-nil but unusable
-		return explain(s.dir, err)
+		return classify(s.dir, err)
 	}
 	s.db = db
-	_ = os.WriteFile(s.holderFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // only for error messages
+	_ = os.WriteFile(s.pidFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // only for error messages
 	s.findCount()
-	if err := s.settle(doubtful); err != nil {
+	if err := s.checkComplete(doubtful); err != nil {
 		return err
 	}
-	s.merge()
-	return explain(s.dir, format.Record(s.dir))
+	s.compact()
+	return classify(s.dir, format.Record(s.dir))
 }
 
 // OpenMemory returns an empty store for tests. It never touches the disk and
 // keeps no caches.
 func OpenMemory() (*Store, error) {
-	db, err := badger.Open(tuned(badger.DefaultOptions("").WithInMemory(true)))
+	db, err := badger.Open(desktopOptions(badger.DefaultOptions("").WithInMemory(true)))
 	if err != nil {
 		return nil, err
 	}
@@ -130,10 +130,10 @@ func (s *Store) Close() (err error) {
 		err = s.db.Close()
 	}
 	if s.db != nil && s.dir != "" {
-		_ = os.Remove(s.holderFile())
+		_ = os.Remove(s.pidFile())
 	}
-	if s.noted != nil {
-		err = errors.Join(err, s.noted.Sync(), s.noted.Close())
+	if s.countFile != nil {
+		err = errors.Join(err, s.countFile.Sync(), s.countFile.Close())
 	}
 	if s.lock != nil {
 		err = errors.Join(err, s.lock.Unlock())
@@ -155,18 +155,18 @@ const (
 
 // pidFile returns the file that holds the ID of the process that has the store
 // open.
-func (s *Store) holderFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
+func (s *Store) pidFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
 
 // takeLock locks the directory against other processes. It must precede any
 // change to the data.
 func (s *Store) takeLock() error {
 	ok, err := s.lock.TryLock()
 	if err != nil {
-		return explain(s.dir, err)
+		return classify(s.dir, err)
 	}
 	if !ok {
 		by := reason.New("process/unknown")
-		if pid, _ := os.ReadFile(s.holderFile()); len(bytes.TrimSpace(pid)) > 0 {
+		if pid, _ := os.ReadFile(s.pidFile()); len(bytes.TrimSpace(pid)) > 0 {
 			by = reason.New("process/number", string(bytes.TrimSpace(pid)))
 		}
 		return reason.New(InUse, s.dir, by)

@@ -28,12 +28,12 @@ const AskMax = 15 * time.Second
 
 // A condition says what lets the device sign again. The user's confirmation
 // always does.
-type until int
+type condition int
 
 const (
-	untilBrought until = iota // a complete pull has restored the marked record, and nothing beyond
-	untilAsked                // the same, or no peer can be reached
-	untilSaid                 // nothing else
+	untilRestored  condition = iota // a complete pull has restored the marked record, and nothing beyond
+	untilAsked                      // the same, or no peer can be reached
+	untilConfirmed                  // nothing else
 )
 
 // A Vigil withholds the device key from the replica while the data directory may
@@ -47,7 +47,7 @@ type Vigil struct {
 	Say  func(*reason.Reason)  // notifies the user
 
 	why     *reason.Reason // why signing is suspended, or nil
-	until   until
+	until   condition
 	lastSeq uint64 // while suspended, the highest sequence number known to be signed
 
 	// Fork holds two header-only records that prove that this device
@@ -132,7 +132,7 @@ func (v *Vigil) ReadFork() error {
 func (v *Vigil) Forked(proof [2]*record.Record) {
 	v.Fork, v.why = proof[:], nil
 	err := v.Home.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
-	v.noted("the proof that this device forked", err)
+	v.warnUnsaved("the proof that this device forked", err)
 }
 
 // Begin compares the last record that this device signed with the store. If the
@@ -154,16 +154,16 @@ func (v *Vigil) Begin(whole bool) {
 	v.lastSeq = max(last, v.ownSeq())
 	switch {
 	case verdict == keys.MarkerMoved:
-		v.distrust(untilSaid, "home/moved")
+		v.suspend(untilConfirmed, "home/moved")
 	case kept.Joined && !whole:
-		v.distrust(untilBrought, "home/records-gone")
+		v.suspend(untilRestored, "home/records-gone")
 	case verdict == keys.MarkerBehind:
-		v.distrust(untilBrought, "home/put-back")
+		v.suspend(untilRestored, "home/put-back")
 	case verdict == keys.MarkerUnasked:
-		v.distrust(untilAsked, "home/unasked")
+		v.suspend(untilAsked, "home/unasked")
 	default:
 		// A power failure may have lost the last marks but kept their records.
-		v.noted("the marker", v.markTip())
+		v.warnUnsaved("the marker", v.markTip())
 	}
 }
 
@@ -174,10 +174,10 @@ func (v *Vigil) Trust() error {
 		return nil
 	}
 	// The marker may be ahead of the store, so start it afresh.
-	if err := errors.Join(v.Home.Unmark(), v.keepCopied(false)); err != nil {
+	if err := errors.Join(v.Home.Unmark(), v.saveCopied(false)); err != nil {
 		return err
 	}
-	return v.signAgain()
+	return v.resume()
 }
 
 // Mark updates the marker after the records in stored have become durable.
@@ -185,7 +185,7 @@ func (v *Vigil) Mark(stored []*record.Record) {
 	own := v.Home.Device().Public()
 	for _, r := range slices.Backward(stored) {
 		if r.Device == own && v.why == nil {
-			v.noted("the marker", v.Home.Mark(r.Seq, r.ID))
+			v.warnUnsaved("the marker", v.Home.Mark(r.Seq, r.ID))
 			return
 		}
 	}
@@ -201,8 +201,8 @@ func (v *Vigil) Pulled() {
 	case v.why == nil || seq < v.lastSeq:
 	case seq > v.lastSeq:
 		v.Copied()
-	case v.until != untilSaid:
-		v.noted("the marker", v.signAgain())
+	case v.until != untilConfirmed:
+		v.warnUnsaved("the marker", v.resume())
 	case v.why.Code != "home/asked":
 		v.why = reason.New("home/asked", v.why)
 	}
@@ -216,21 +216,21 @@ func (v *Vigil) Asks() bool { return v.why != nil && v.until == untilAsked }
 
 // Alone resumes signing without a peer's confirmation. Call it only while
 // [Vigil.Asks] is true.
-func (v *Vigil) Alone() { v.noted("the marker", v.signAgain()) }
+func (v *Vigil) Alone() { v.warnUnsaved("the marker", v.resume()) }
 
 // Copied suspends signing, also across restarts, because a record arrived that
 // another copy of this device signed. Only [Vigil.Trust] resumes it.
 func (v *Vigil) Copied() {
 	v.othersSigned()
-	v.noted("that this home was copied", v.keepCopied(true))
+	v.warnUnsaved("that this home was copied", v.saveCopied(true))
 }
 
 func (v *Vigil) othersSigned() {
 	v.lastSeq = math.MaxUint64
-	v.distrust(untilSaid, "home/copy-signed")
+	v.suspend(untilConfirmed, "home/copy-signed")
 }
 
-func (v *Vigil) keepCopied(copied bool) error {
+func (v *Vigil) saveCopied(copied bool) error {
 	if v.Home.Secrets().Kept.Copied == copied {
 		return nil
 	}
@@ -238,7 +238,7 @@ func (v *Vigil) keepCopied(copied bool) error {
 }
 
 // suspend withholds the device key and tells the user why.
-func (v *Vigil) distrust(until until, code string) {
+func (v *Vigil) suspend(until condition, code string) {
 	v.why, v.until = reason.New(code), until
 	v.Say(v.why)
 	v.Sign(nil)
@@ -246,7 +246,7 @@ func (v *Vigil) distrust(until until, code string) {
 
 // resume returns the device key to the replica, once all of the device's records
 // are held.
-func (v *Vigil) signAgain() error {
+func (v *Vigil) resume() error {
 	if err := v.markTip(); err != nil {
 		return err
 	}
@@ -280,7 +280,7 @@ func (v *Vigil) ownSeq() (seq uint64) {
 func (v *Vigil) ownTips() []history.Ref { return v.Coop.History().TipsOf(v.Home.Device().Public()) }
 
 // warnUnsaved logs a failure to save what.
-func (v *Vigil) noted(what string, err error) {
+func (v *Vigil) warnUnsaved(what string, err error) {
 	if err != nil {
 		v.Log.Warn(what+" is not kept", "error", err)
 	}
