@@ -56,7 +56,7 @@ var ErrNone = errors.New("no number")
 // is how the text itself marks decimals, Unknown if it leaves that open. The
 // error is *Unclear, ErrNone, or a reason.
 func Read(text string, by Marks) (number string, shows Marks, err error) {
-	if isUsual(text) && by == Unknown {
+	if isCanonical(text) && by == Unknown {
 		if strings.Contains(text, ".") {
 			shows = Point
 		}
@@ -67,14 +67,14 @@ func Read(text string, by Marks) (number string, shows Marks, err error) {
 
 // isUsual reports whether a number is as nodes mostly write one: 4, 4.50 or 0.25. Each node reads all prices, and
 // the forms that people type cost many times as much to find the same.
-func isUsual(number string) bool {
+func isCanonical(number string) bool {
 	whole, decimals, point := strings.Cut(number, ".")
 	return len(number) <= maxLen && isDigits(whole) && (whole == "0" || whole[0] != '0') &&
 		(!point || len(decimals) == 2 && isDigits(decimals))
 }
 
 func read(text string, by Marks) (number string, shows Marks, err error) {
-	s := plainSigns(strings.TrimSpace(text))
+	s := normalizePunctuation(strings.TrimSpace(text))
 	if len(s) > maxLen {
 		return "", Unknown, reason.New("amount/too-long", utf8.RuneCountInString(s))
 	}
@@ -85,7 +85,7 @@ func read(text string, by Marks) (number string, shows Marks, err error) {
 	if exponentForm.MatchString(s) {
 		return "", Unknown, reason.New("amount/shortened", text)
 	}
-	whole, decimals, shows, ok := split(s, by)
+	whole, decimals, shows, ok := splitNumber(s, by)
 	switch {
 	case !ok:
 		return "", Unknown, ErrNone
@@ -127,7 +127,7 @@ var (
 )
 
 // plainSigns writes spaces, apostrophes and dashes of all kinds in one way.
-func plainSigns(s string) string {
+func normalizePunctuation(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsSpace(r) || r == '\u2007' || r == '\u2060':
@@ -143,11 +143,11 @@ func plainSigns(s string) string {
 
 // split takes a number apart. Where a mark can be read in two ways, shows is
 // Unknown, and whole and decimals are as if it marked decimals.
-func split(s string, by Marks) (whole, decimals string, shows Marks, ok bool) {
+func splitNumber(s string, by Marks) (whole, decimals string, shows Marks, ok bool) {
 	if dashForm.MatchString(s) { // nothing behind the mark of decimals
 		mark := strings.TrimRight(s, "-")
 		sign := mark[len(mark)-1]
-		whole, decimals, shows, ok = split(mark[:len(mark)-1]+string(sign)+"00", by)
+		whole, decimals, shows, ok = splitNumber(mark[:len(mark)-1]+string(sign)+"00", by)
 		return whole, "", shows, ok && decimals == "00"
 	}
 	if m := groupForm.FindStringSubmatch(s); m != nil {

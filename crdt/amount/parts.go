@@ -37,7 +37,7 @@ var (
 )
 
 // glyphs are halves and the like in one character.
-var glyphs = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛", " 1/8", "⅜", " 3/8", "⅝", " 5/8", "⅞",
+var expandFractions = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛", " 1/8", "⅜", " 3/8", "⅝", " 5/8", "⅞",
 	" 7/8", "⁄", "/")
 
 // Take takes a text apart that begins as an amount, with or without a unit before
@@ -46,23 +46,23 @@ var glyphs = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛"
 // Halves and hours with minutes come as decimals; the error says what of them
 // cannot be read.
 func Take(text string, known func(string) bool) (p Parts, ok bool, err error) {
-	if p, ok := usual(text); ok {
+	if p, ok := takeCanonical(text); ok {
 		return p, true, nil
 	}
 	return take(text, known)
 }
 
 // usual takes apart "4.50 euro" and "4.50 euro/kg", as take does: see isUsual.
-func usual(text string) (p Parts, ok bool) {
+func takeCanonical(text string) (p Parts, ok bool) {
 	from, behind, _ := strings.Cut(text, " ")
 	unit, per, _ := strings.Cut(behind, "/")
 	return Parts{From: from, Unit: unit, Rest: behind[len(unit):]},
-		isUsual(from) && within(unit, 'a', 'z') && !isPer(unit) && (per == "" || within(per, 'a', 'z'))
+		isCanonical(from) && within(unit, 'a', 'z') && !isPer(unit) && (per == "" || within(per, 'a', 'z'))
 }
 
 func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	text = strings.Join(strings.FieldsFunc(text, unicode.IsSpace), " ")
-	begins := strings.TrimSpace(glyphs.Replace(text))
+	begins := strings.TrimSpace(expandFractions.Replace(text))
 	m := partsForm.FindStringSubmatch(begins)
 	if m == nil || m[1] != "" && !IsSign(m[1]) && !known(m[1]) {
 		return p, false, nil
@@ -70,10 +70,10 @@ func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	p.Unit = m[1]
 	rest := m[2]
 	if f := fractionForm.FindStringSubmatch(rest); f != nil {
-		return fraction(p, f, known)
+		return takeFraction(p, f, known)
 	}
 	if c := clockForm.FindStringSubmatch(rest); c != nil {
-		return clock(p, c)
+		return takeClock(p, c)
 	}
 	from := number.FindString(rest)
 	p.From, rest = strings.TrimSpace(from), rest[len(from):]
@@ -93,12 +93,12 @@ func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 			p.Unit, rest = s[1], rest[len(s[0]):]
 		}
 	}
-	p.Unit, p.Rest = unitBehind(p.Unit, rest)
+	p.Unit, p.Rest = cutUnit(p.Unit, rest)
 	return p, true, nil
 }
 
 // unitBehind takes the word of a unit that stands behind an amount.
-func unitBehind(unit, rest string) (string, string) {
+func cutUnit(unit, rest string) (string, string) {
 	if w := wordForm.FindStringSubmatch(rest); w != nil && unit == "" && !isPer(w[1]) {
 		unit, rest = w[1], rest[len(w[0]):]
 	}
@@ -113,9 +113,9 @@ func IsSign(word string) bool {
 
 // fraction reads 1/2 and 1 1/2: halves of hours, mostly. Behind a bare amount of
 // money "1/2 kg" may as well be a price for 2 kg.
-func fraction(p Parts, f []string, known func(string) bool) (Parts, bool, error) {
+func takeFraction(p Parts, f []string, known func(string) bool) (Parts, bool, error) {
 	text := strings.TrimSpace(f[1] + " " + f[2] + "/" + f[3])
-	p.Unit, p.Rest = unitBehind(p.Unit, f[4])
+	p.Unit, p.Rest = cutUnit(p.Unit, f[4])
 	if p.Unit != "" && !IsSign(p.Unit) && !known(p.Unit) && !IsHour(p.Unit) {
 		return p, true, reason.New("amount/part-or-price", text+" "+p.Unit, f[3]+" "+p.Unit, p.Unit)
 	}
@@ -133,9 +133,9 @@ func fraction(p Parts, f []string, known func(string) bool) (Parts, bool, error)
 }
 
 // clock reads 1:30, which is one hour and a half.
-func clock(p Parts, c []string) (Parts, bool, error) {
+func takeClock(p Parts, c []string) (Parts, bool, error) {
 	text := c[1] + ":" + c[2]
-	p.Unit, p.Rest = unitBehind(p.Unit, c[3])
+	p.Unit, p.Rest = cutUnit(p.Unit, c[3])
 	if p.Unit == "" && strings.Contains(c[0], "h") {
 		p.Unit = "h"
 	}

@@ -7,8 +7,8 @@ import (
 
 // words are signs, codes and words for one unit. A sign of several currencies
 // stands with each of them.
-var words = [][]string{
-	hours,
+var unitSynonyms = [][]string{
+	hourWords,
 	{"€", "eur", "euro", "euros"},
 	{"$", "us$", "usd", "dollar", "dollars"},
 	{"$", "ca$", "cad", "dollar", "dollars"},
@@ -31,16 +31,16 @@ var words = [][]string{
 	{"₽", "rub", "rouble", "roubles"},
 }
 
-var hours = []string{"h", "hr", "hrs", "hour", "hours", "std", "std.", "stunde", "stunden", "heure", "heures", "hora",
+var hourWords = []string{"h", "hr", "hrs", "hour", "hours", "std", "std.", "stunde", "stunden", "heure", "heures", "hora",
 	"horas", "ora", "ore", "uur", "uren"}
 
 // IsHour reports whether a word means hours.
-func IsHour(word string) bool { return slices.Contains(hours, strings.ToLower(word)) }
+func IsHour(word string) bool { return slices.Contains(hourWords, strings.ToLower(word)) }
 
 // Same reports whether two words may mean one unit: EUR and euro.
 func Same(a, b string) bool {
 	a, b = strings.ToLower(a), strings.ToLower(b)
-	return a == b || slices.ContainsFunc(words,
+	return a == b || slices.ContainsFunc(unitSynonyms,
 		func(w []string) bool { return slices.Contains(w, a) && slices.Contains(w, b) })
 }
 
@@ -48,7 +48,7 @@ func Same(a, b string) bool {
 // means hours.
 func IsMoney(word string) bool {
 	word = strings.ToLower(word)
-	return slices.ContainsFunc(words, func(w []string) bool { return slices.Contains(w, word) })
+	return slices.ContainsFunc(unitSynonyms, func(w []string) bool { return slices.Contains(w, word) })
 }
 
 // Among returns which of some units a word plainly means; "" if none, or more

@@ -4,7 +4,7 @@ import "testing"
 
 // sameEitherWay holds that the short ways for usual texts lead where the long ones do.
 func sameEitherWay(t *testing.T, text string) (usuals int) {
-	if p, ok := usual(text); ok {
+	if p, ok := takeCanonical(text); ok {
 		if want, ok, err := take(text, IsMoney); p != want || !ok || err != nil {
 			t.Errorf("%q is taken as %+v, not %+v, %v, %v", text, p, want, ok, err)
 		}

@@ -44,7 +44,7 @@ func (c *List[T]) Of(r Run) []T {
 }
 
 // align is what the place of each list in a cache is a multiple of, in bytes.
-const align = 8
+const alignment = 8
 
 // Write writes how many values there are, and the memory of each. They must have no pointers. Errors of w are
 // for its owner to notice.
@@ -57,7 +57,7 @@ func Write[T any](w io.Writer, parts ...[]T) {
 	for _, p := range parts {
 		w.Write(unsafe.Slice((*byte)(unsafe.Pointer(unsafe.SliceData(p))), len(p)*size))
 	}
-	w.Write(make([]byte, -n*size&(align-1)))
+	w.Write(make([]byte, -n*size&(alignment-1)))
 }
 
 // Read returns what Write wrote, where it lies, and moves on behind it. Where that is not there, or is of
@@ -65,16 +65,16 @@ func Write[T any](w io.Writer, parts ...[]T) {
 func Read[T any](b *[]byte) []T {
 	rest, size := *b, uint64(unsafe.Sizeof(*new(T)))
 	*b = nil
-	if len(rest) < align || uintptr(unsafe.Pointer(&rest[0]))%align != 0 {
+	if len(rest) < alignment || uintptr(unsafe.Pointer(&rest[0]))%alignment != 0 {
 		return nil
 	}
 	n := uint64(binary.NativeEndian.Uint32(rest))
-	end := align + (n*size+align-1)&^(align-1)
+	end := alignment + (n*size+alignment-1)&^(alignment-1)
 	if uint64(binary.NativeEndian.Uint32(rest[4:])) != size || end > uint64(len(rest)) {
 		return nil
 	}
 	if *b = rest[end:]; n == 0 {
 		return nil
 	}
-	return unsafe.Slice((*T)(unsafe.Pointer(&rest[align])), n)
+	return unsafe.Slice((*T)(unsafe.Pointer(&rest[alignment])), n)
 }

@@ -110,26 +110,26 @@ func (l *Library) passages(d document, in clock, field string) []Passage {
 // view finds what was changed apart.
 func (l *Library) view(d document, in clock, field string) []Passage {
 	r := l.replay(d)
-	view := apart{r: r, in: in, pieces: r.pieces(d.schema.index(field), in), left: map[int32]clock{}}
-	view.most = maxWork + maxWorkEach*len(view.pieces)
-	return view.passages(view.places(), func(p place) Passage {
-		view.work, view.most = 0, maxLineWork+maxSideEach*(p.to-p.from)
-		return view.both(p)
+	view := conflictFinder{r: r, in: in, pieces: r.pieces(d.schema.index(field), in), versions: map[int32]clock{}}
+	view.maxWork = maxWork + maxWorkEach*len(view.pieces)
+	return view.passages(view.places(), func(p region) Passage {
+		view.work, view.maxWork = 0, maxLineWork+maxSideEach*(p.to-p.from)
+		return view.sidesOf(p)
 	})
 }
 
 // passages returns what is said in some places, and between them.
-func (v *apart) passages(places []place, both func(place) Passage) (all []Passage) {
+func (v *conflictFinder) passages(places []region, both func(region) Passage) (all []Passage) {
 	at := 0
 	for _, p := range places {
-		all = followed(all, append(v.say(at, p.from), both(p))...)
+		all = appendPassages(all, append(v.mergedText(at, p.from), both(p))...)
 		at = p.to
 	}
-	return followed(all, v.say(at, len(v.pieces))...)
+	return appendPassages(all, v.mergedText(at, len(v.pieces))...)
 }
 
 // followed appends passages, with a space between two that would read as one number.
-func followed(all []Passage, more ...Passage) []Passage {
+func appendPassages(all []Passage, more ...Passage) []Passage {
 	for _, p := range more {
 		says, before := p.String(), ""
 		for i := len(all) - 1; i >= 0 && says != "" && before == ""; i-- {
@@ -158,15 +158,15 @@ func plain(s string) []Passage {
 
 // piece is a part of the merged text, or what was taken out of it there.
 type piece struct {
-	text  string
-	by    int32
-	outs  []int32
-	shown bool
-	first bool // a word of what is shown begins with it
+	text      string
+	by        int32
+	deletedBy []int32
+	shown     bool
+	first     bool // a word of what is shown begins with it
 }
 
 // place is some pieces which edits changed last that did not know one another.
-type place struct {
+type region struct {
 	from, to int // to is behind it
 	by       []int32
 }
@@ -177,7 +177,7 @@ func (r *replay) pieces(field int, in clock) []piece {
 	s, put, shown := r.texts[field], strings.Builder{}, strings.Builder{}
 	all, outs := make([]piece, 0, len(s.runs)), make([]int32, 0, len(s.gone))
 	for of := range s.all {
-		r.looked++
+		r.visited++
 		if of.n == 0 || !r.g.has(in, of.edit) {
 			continue
 		}
@@ -189,19 +189,19 @@ func (r *replay) pieces(field int, in clock) []piece {
 				outs = append(outs, s.gone[at].by)
 			}
 		}
-		p.outs = outs[known:len(outs):len(outs)]
-		if p.shown = len(p.outs) == 0; p.shown {
+		p.deletedBy = outs[known:len(outs):len(outs)]
+		if p.shown = len(p.deletedBy) == 0; p.shown {
 			shown.WriteString(p.text)
 		}
-		slices.Sort(p.outs)
-		if last := len(all) - 1; last >= 0 && all[last].by == p.by && slices.Equal(all[last].outs, p.outs) {
+		slices.Sort(p.deletedBy)
+		if last := len(all) - 1; last >= 0 && all[last].by == p.by && slices.Equal(all[last].deletedBy, p.deletedBy) {
 			all[last].text = put.String()[begins-len(all[last].text):]
 		} else {
 			all = append(all, p)
 		}
 	}
 	for i, p := range all {
-		for at := i; at > 0 && i-at < maxPassed && r.passes(p, all[at-1]); at-- {
+		for at := i; at > 0 && i-at < maxTombstoneShift && r.passes(p, all[at-1]); at-- {
 			all[at-1], all[at] = p, all[at-1]
 		}
 	}
@@ -209,12 +209,12 @@ func (r *replay) pieces(field int, in clock) []piece {
 }
 
 // maxPassed bounds how far what was taken out moves.
-const maxPassed = 64
+const maxTombstoneShift = 64
 
 // passes reports whether what was taken out is to stand before what is shown there: that was written behind the place
 // by somebody for whom the other was gone already.
 func (r *replay) passes(p, shown piece) bool {
-	return shown.shown && slices.ContainsFunc(p.outs, func(e int32) bool { return r.g.knew(shown.by, e) })
+	return shown.shown && slices.ContainsFunc(p.deletedBy, func(e int32) bool { return r.g.knew(shown.by, e) })
 }
 
 func cutAtWords(all []piece, words []string) (out []piece) {
@@ -238,27 +238,27 @@ func cutAtWords(all []piece, words []string) (out []piece) {
 }
 
 // apart is the pieces of a text in which people should see what others wrote without knowing of them.
-type apart struct {
-	r      *replay
-	in     clock
-	pieces []piece
-	behind []int32         // by piece: the first behind it that is shown, or their number
-	left   map[int32]clock // versions that edits left
-	work   int             // how many pieces were looked at
-	most   int             // how many may be
+type conflictFinder struct {
+	r         *replay
+	in        clock
+	pieces    []piece
+	nextShown []int32         // by piece: the first behind it that is shown, or their number
+	versions  map[int32]clock // versions that edits left
+	work      int             // how many pieces were looked at
+	maxWork   int             // how many may be
 }
 
-func (v *apart) after(e int32) clock {
-	in, ok := v.left[e]
+func (v *conflictFinder) after(e int32) clock {
+	in, ok := v.versions[e]
 	if !ok {
 		in = v.r.g.after(e)
-		v.left[e] = in
+		v.versions[e] = in
 	}
 	return in
 }
 
 // say returns what pieces show that nobody changed apart.
-func (v *apart) say(from, to int) []Passage {
+func (v *conflictFinder) mergedText(from, to int) []Passage {
 	var says strings.Builder
 	for _, p := range v.pieces[from:to] {
 		if p.shown {
@@ -269,7 +269,7 @@ func (v *apart) say(from, to int) []Passage {
 }
 
 // both returns what each side says of a place. What they say alike counts once.
-func (v *apart) both(p place) (out Passage) {
+func (v *conflictFinder) sidesOf(p region) (out Passage) {
 	slices.SortFunc(p.by, v.r.g.compare)
 	var reads []Passage
 	for _, e := range p.by {
@@ -282,16 +282,16 @@ func (v *apart) both(p place) (out Passage) {
 		}
 	}
 	if len(out.Sides) == 1 {
-		out = asOne(reads)
+		out = joinPassages(reads)
 	}
-	for _, m := range v.say(p.from, p.to) {
+	for _, m := range v.mergedText(p.from, p.to) {
 		out.merged = m.Text
 	}
 	return out
 }
 
 // asOne makes one passage of some. If one of them has sides, those take in what stands before and behind it.
-func asOne(all []Passage) (one Passage) {
+func joinPassages(all []Passage) (one Passage) {
 	at := slices.IndexFunc(all, func(p Passage) bool { return p.Sides != nil })
 	if at < 0 {
 		return Passage{Text: Flat(all)}
@@ -304,28 +304,28 @@ func asOne(all []Passage) (one Passage) {
 
 // side returns what people read of a place in the version that an edit left. That version may have places of its own,
 // which its author saw and did not settle. Where it takes too much to find them, it is the merged text.
-func (v *apart) side(p place, e int32) []Passage {
+func (v *conflictFinder) side(p region, e int32) []Passage {
 	merged := v.version(p, e)
-	if v.work += len(merged); v.work > v.most {
+	if v.work += len(merged); v.work > v.maxWork {
 		return plain(merged)
 	}
-	then := apart{r: v.r, in: v.after(e), left: v.left, work: v.work, most: v.most}
+	then := conflictFinder{r: v.r, in: v.after(e), versions: v.versions, work: v.work, maxWork: v.maxWork}
 	for _, of := range v.pieces[p.from:p.to] {
 		if v.r.g.has(then.in, of.by) {
-			of.outs = slices.DeleteFunc(slices.Clone(of.outs), func(e int32) bool { return !v.r.g.has(then.in, e) })
-			of.shown = len(of.outs) == 0
+			of.deletedBy = slices.DeleteFunc(slices.Clone(of.deletedBy), func(e int32) bool { return !v.r.g.has(then.in, e) })
+			of.shown = len(of.deletedBy) == 0
 			then.pieces = append(then.pieces, of)
 		}
 	}
 	then.pieces = cutAtWords(then.pieces, text.Words(merged))
 	places, _ := then.find()
-	reads := then.passages(places, then.both)
+	reads := then.passages(places, then.sidesOf)
 	v.work = then.work
 	return reads
 }
 
 // version returns what a place says in the version that an edit left.
-func (v *apart) version(p place, e int32) string {
+func (v *conflictFinder) version(p region, e int32) string {
 	v.work += p.to - p.from
 	in, says := v.after(e), strings.Builder{}
 	for _, of := range v.pieces[p.from:p.to] {
@@ -337,28 +337,28 @@ func (v *apart) version(p place, e int32) string {
 }
 
 // has reports whether a version shows a piece.
-func (v *apart) has(in clock, p piece) bool {
-	return v.r.g.has(in, p.by) && !slices.ContainsFunc(p.outs, func(e int32) bool { return v.r.g.has(in, e) })
+func (v *conflictFinder) has(in clock, p piece) bool {
+	return v.r.g.has(in, p.by) && !slices.ContainsFunc(p.deletedBy, func(e int32) bool { return v.r.g.has(in, e) })
 }
 
 // places returns the places that were changed apart, from the beginning on.
-func (v *apart) places() []place {
+func (v *conflictFinder) places() []region {
 	all, ok := v.find()
 	if ok {
 		return all
 	}
 	for from := 0; from < len(v.pieces); {
 		to := v.lineEnd(from)
-		line := apart{r: v.r, in: v.in, pieces: v.pieces[from:to], left: v.left}
+		line := conflictFinder{r: v.r, in: v.in, pieces: v.pieces[from:to], versions: v.versions}
 		if to-from < len(v.pieces) {
-			line.most = maxLineWork + maxLineEach*(to-from)
+			line.maxWork = maxLineWork + maxLineEach*(to-from)
 		}
 		places, ok := line.find()
 		if !ok {
-			places = line.add(nil, place{from: 0, to: to - from})
+			places = line.add(nil, region{from: 0, to: to - from})
 		}
 		for _, p := range places {
-			all = append(all, place{from: from + p.from, to: from + p.to, by: p.by})
+			all = append(all, region{from: from + p.from, to: from + p.to, by: p.by})
 		}
 		from = to + 1
 	}
@@ -366,7 +366,7 @@ func (v *apart) places() []place {
 }
 
 // lineEnd returns where the line ends that begins with a piece: where the end of a line is shown, or the text ends.
-func (v *apart) lineEnd(from int) int {
+func (v *conflictFinder) lineEnd(from int) int {
 	for i, of := range v.pieces[from:] {
 		if of.shown && strings.HasPrefix(of.text, "\n") {
 			return from + i
@@ -376,20 +376,20 @@ func (v *apart) lineEnd(from int) int {
 }
 
 // find finds the places, unless that takes too much.
-func (v *apart) find() (all []place, ok bool) {
+func (v *conflictFinder) find() (all []region, ok bool) {
 	before := -1 // the last piece that is shown
 	for i, of := range v.pieces {
-		for _, find := range []func(before, i int) (place, bool){
-			v.wordOfSeveral, v.takenByBoth, v.writtenIntoTaken, v.besideNumber, v.saidTwice,
+		for _, find := range []func(before, i int) (region, bool){
+			v.findMixedWord, v.findDoubleDelete, v.findInsertInDeleted, v.findSplitQuantity, v.findDuplicateInsert,
 		} {
 			if p, found := find(before, i); found && !within(all, p) {
-				all = v.add(all, v.grown(p))
+				all = v.add(all, v.expand(p))
 			}
 		}
 		if of.shown {
 			before = i
 		}
-		if v.work > v.most {
+		if v.work > v.maxWork {
 			return nil, false
 		}
 	}
@@ -397,7 +397,7 @@ func (v *apart) find() (all []place, ok bool) {
 }
 
 // withNumbers adds to some places the numbers between them that nobody wrote.
-func (v *apart) withNumbers(found []place) (all []place, ok bool) {
+func (v *conflictFinder) withNumbers(found []region) (all []region, ok bool) {
 	for i := range v.pieces {
 		if len(found) > 0 && found[0].from == i {
 			all, found = v.add(all, found[0]), found[1:]
@@ -405,10 +405,10 @@ func (v *apart) withNumbers(found []place) (all []place, ok bool) {
 		if !v.pieces[i].first || within(all, v.wordAt(i)) {
 			continue
 		}
-		if p, wrong := v.numberOfNobody(v.wordAt(i)); wrong {
-			all = v.add(all, v.grown(p))
+		if p, wrong := v.findSplicedNumber(v.wordAt(i)); wrong {
+			all = v.add(all, v.expand(p))
 		}
-		if v.work > v.most {
+		if v.work > v.maxWork {
 			return nil, false
 		}
 	}
@@ -416,29 +416,29 @@ func (v *apart) withNumbers(found []place) (all []place, ok bool) {
 }
 
 // within reports whether the last of some places has another in it.
-func within(all []place, p place) bool {
+func within(all []region, p region) bool {
 	last := len(all) - 1
 	return last >= 0 && all[last].from <= p.from && p.to <= all[last].to
 }
 
 // add adds a place to those before it, of which it may go on some. One that somebody settled ends no other.
-func (v *apart) add(all []place, p place) []place {
+func (v *conflictFinder) add(all []region, p region) []region {
 	kept := len(all)
 	for ; kept > 0 && all[kept-1].to > p.from; kept-- {
 		p.from, p.to = min(p.from, all[kept-1].from), max(p.to, all[kept-1].to)
 	}
-	if p.by = v.last(v.pieces[p.from:p.to]); len(p.by) < 2 {
+	if p.by = v.latestEdits(v.pieces[p.from:p.to]); len(p.by) < 2 {
 		return all
 	}
 	return append(all[:kept], p)
 }
 
 // last returns those edits of some pieces that no other of them knew: at most maxSides.
-func (v *apart) last(pieces []piece) (last []int32) {
+func (v *conflictFinder) latestEdits(pieces []piece) (last []int32) {
 	v.work += len(pieces)
 	var by []int32
 	for _, p := range pieces {
-		by = append(append(by, p.by), p.outs...)
+		by = append(append(by, p.by), p.deletedBy...)
 	}
 	slices.Sort(by)
 	by = slices.Compact(by)
@@ -451,24 +451,26 @@ func (v *apart) last(pieces []piece) (last []int32) {
 	return last
 }
 
-func (v *apart) apart(a, b int32) bool { return a != b && !v.r.g.knew(a, b) && !v.r.g.knew(b, a) }
+func (v *conflictFinder) concurrent(a, b int32) bool {
+	return a != b && !v.r.g.knew(a, b) && !v.r.g.knew(b, a)
+}
 
 // next returns the first piece behind i that is shown, or their number.
-func (v *apart) next(i int) int {
-	if v.behind == nil {
-		v.behind = make([]int32, len(v.pieces))
+func (v *conflictFinder) next(i int) int {
+	if v.nextShown == nil {
+		v.nextShown = make([]int32, len(v.pieces))
 		next := int32(len(v.pieces))
 		for i, of := range slices.Backward(v.pieces) {
-			if v.behind[i] = next; of.shown {
+			if v.nextShown[i] = next; of.shown {
 				next = int32(i)
 			}
 		}
 	}
-	return int(v.behind[i])
+	return int(v.nextShown[i])
 }
 
 // wordOfSeveral finds a word that is made of what several wrote or left over: 1815, of 15 and 18.
-func (v *apart) wordOfSeveral(_, i int) (p place, found bool) {
+func (v *conflictFinder) findMixedWord(_, i int) (p region, found bool) {
 	if !v.pieces[i].first {
 		return p, false
 	}
@@ -478,21 +480,21 @@ func (v *apart) wordOfSeveral(_, i int) (p place, found bool) {
 		return p, false
 	}
 	word := ""
-	for _, says := range v.say(i, p.to) {
+	for _, says := range v.mergedText(i, p.to) {
 		word = says.Text
 	}
-	if before && goesOn(v.pieces[i-1].text, word) {
+	if before && formsOneWord(v.pieces[i-1].text, word) {
 		p.from--
 	}
-	if behind && goesOn(word, v.pieces[p.to].text) {
+	if behind && formsOneWord(word, v.pieces[p.to].text) {
 		p.to++
 	}
-	return p, p.to-p.from > 1 && len(v.last(v.pieces[p.from:p.to])) > 1
+	return p, p.to-p.from > 1 && len(v.latestEdits(v.pieces[p.from:p.to])) > 1
 }
 
 // wordAt returns the word that is shown from a piece on.
-func (v *apart) wordAt(i int) place {
-	p := place{from: i, to: i + 1}
+func (v *conflictFinder) wordAt(i int) region {
+	p := region{from: i, to: i + 1}
 	for k := v.next(i); k < len(v.pieces) && !v.pieces[k].first; k = v.next(k) {
 		p.to = k + 1
 	}
@@ -501,22 +503,22 @@ func (v *apart) wordAt(i int) place {
 
 // numberOfNobody finds a number that none of those had whole who last changed it or what is beside it: 125, where one
 // made 12534 of "12 or 34" and the other took out 34.
-func (v *apart) numberOfNobody(at place) (p place, found bool) {
+func (v *conflictFinder) findSplicedNumber(at region) (p region, found bool) {
 	counts := func(of piece) bool { return of.shown && strings.ContainsFunc(of.text, unicode.IsDigit) }
 	if !slices.ContainsFunc(v.pieces[at.from:at.to], counts) {
 		return p, false
 	}
-	p = place{from: v.edge(at.from, -1), to: v.edge(at.to-1, 1) + 1}
-	sides, word := v.last(v.pieces[p.from:p.to]), v.say(at.from, at.to)[0].Text
+	p = region{from: v.edge(at.from, -1), to: v.edge(at.to-1, 1) + 1}
+	sides, word := v.latestEdits(v.pieces[p.from:p.to]), v.mergedText(at.from, at.to)[0].Text
 	whole := func(e int32) bool {
-		left, right := v.reads(at.from-1, -1, v.after(e)), v.reads(at.to, 1, v.after(e))
-		return v.version(at, e) == word && !goesOn(left, word+right) && !goesOn(left+word, right)
+		left, right := v.wordContext(at.from-1, -1, v.after(e)), v.wordContext(at.to, 1, v.after(e))
+		return v.version(at, e) == word && !formsOneWord(left, word+right) && !formsOneWord(left+word, right)
 	}
 	if len(sides) < 2 || slices.ContainsFunc(sides, whole) {
 		return p, false
 	}
-	inner := place{from: min(p.from+1, at.from), to: max(p.to-1, at.to)} // without the spaces around it
-	if len(v.last(v.pieces[inner.from:inner.to])) > 1 {
+	inner := region{from: min(p.from+1, at.from), to: max(p.to-1, at.to)} // without the spaces around it
+	if len(v.latestEdits(v.pieces[inner.from:inner.to])) > 1 {
 		p = inner
 	}
 	return p, true
@@ -526,7 +528,7 @@ func (v *apart) numberOfNobody(at place) (p place, found bool) {
 const maxBeside = 4
 
 // edge returns the last piece from i on, or back where step is -1, that decides where a word ends that ends with i.
-func (v *apart) edge(i, step int) int {
+func (v *conflictFinder) edge(i, step int) int {
 	for shown := 0; shown < maxBeside && i+step >= 0 && i+step < len(v.pieces); {
 		if i += step; !v.pieces[i].shown {
 			continue
@@ -539,7 +541,7 @@ func (v *apart) edge(i, step int) int {
 }
 
 // goesOn reports whether two texts make one word where they meet.
-func goesOn(a, b string) bool {
+func formsOneWord(a, b string) bool {
 	a, b = a[strings.LastIndexAny(a, " \n")+1:], b+" "
 	b = b[:strings.IndexAny(b, " \n")]
 	if a == "" || b == "" {
@@ -555,14 +557,14 @@ func goesOn(a, b string) bool {
 }
 
 // takenByBoth finds words that two took out, where one of them at least wrote something else.
-func (v *apart) takenByBoth(before, i int) (place, bool) {
-	outs := v.pieces[i].outs
-	return place{from: max(before, 0), to: i + 1}, len(outs) > 1 && before >= 0 &&
-		slices.Contains(outs, v.pieces[before].by) && len(v.last(v.pieces[i:i+1])) > 1
+func (v *conflictFinder) findDoubleDelete(before, i int) (region, bool) {
+	outs := v.pieces[i].deletedBy
+	return region{from: max(before, 0), to: i + 1}, len(outs) > 1 && before >= 0 &&
+		slices.Contains(outs, v.pieces[before].by) && len(v.latestEdits(v.pieces[i:i+1])) > 1
 }
 
 // writtenIntoTaken finds what one wrote into a passage that another took out.
-func (v *apart) writtenIntoTaken(before, i int) (p place, found bool) {
+func (v *conflictFinder) findInsertInDeleted(before, i int) (p region, found bool) {
 	if before == i-1 || !v.pieces[i].shown {
 		return p, false
 	}
@@ -573,14 +575,14 @@ func (v *apart) writtenIntoTaken(before, i int) (p place, found bool) {
 	if to == len(v.pieces) || v.pieces[to].shown {
 		return p, false
 	}
-	return place{from: i - 1, to: to + 1}, slices.ContainsFunc(v.pieces[i-1].outs, func(e int32) bool {
-		return slices.Contains(v.pieces[to].outs, e) && v.apart(e, by)
+	return region{from: i - 1, to: to + 1}, slices.ContainsFunc(v.pieces[i-1].deletedBy, func(e int32) bool {
+		return slices.Contains(v.pieces[to].deletedBy, e) && v.concurrent(e, by)
 	})
 }
 
 // besideNumber finds a number and a word beside it that two changed: 12 euro, of which one made 15 euro and the
 // other 12 hours.
-func (v *apart) besideNumber(before, i int) (p place, found bool) {
+func (v *conflictFinder) findSplitQuantity(before, i int) (p region, found bool) {
 	if before < 0 || !v.pieces[i].shown || !blank(v.pieces[i].text) {
 		return p, false
 	}
@@ -589,28 +591,28 @@ func (v *apart) besideNumber(before, i int) (p place, found bool) {
 		return p, false
 	}
 	a, b := &v.pieces[before], &v.pieces[to]
-	return place{from: before, to: to + 1}, v.apart(a.by, b.by) && !blank(a.text) && !blank(b.text) &&
+	return region{from: before, to: to + 1}, v.concurrent(a.by, b.by) && !blank(a.text) && !blank(b.text) &&
 		strings.ContainsFunc(a.text+b.text, unicode.IsDigit)
 }
 
 // saidTwice finds what two put into the same place alike.
-func (v *apart) saidTwice(before, i int) (p place, found bool) {
-	if before != i-1 || i == 0 || !v.pieces[i].shown || !v.apart(v.pieces[before].by, v.pieces[i].by) {
+func (v *conflictFinder) findDuplicateInsert(before, i int) (p region, found bool) {
+	if before != i-1 || i == 0 || !v.pieces[i].shown || !v.concurrent(v.pieces[before].by, v.pieces[i].by) {
 		return p, false
 	}
-	p = place{from: before, to: i}
+	p = region{from: before, to: i}
 	one, other := v.pieces[before].by, v.pieces[i].by
 	for ; p.from > 0 && v.pieces[p.from-1].shown && v.pieces[p.from-1].by == one; p.from-- {
 	}
 	for ; p.to < len(v.pieces) && v.pieces[p.to].shown && v.pieces[p.to].by == other; p.to++ {
 	}
-	first, second := v.say(p.from, i), v.say(i, p.to)
+	first, second := v.mergedText(p.from, i), v.mergedText(i, p.to)
 	return p, first[0].Text == second[0].Text
 }
 
 // beside returns the last piece before to, and the first behind from, that a version shows.
-func (v *apart) beside(from, to int, in clock) place {
-	p := place{from: to - 1, to: from + 1}
+func (v *conflictFinder) beside(from, to int, in clock) region {
+	p := region{from: to - 1, to: from + 1}
 	for ; p.from >= 0 && !v.has(in, v.pieces[p.from]); p.from-- {
 	}
 	for ; p.to < len(v.pieces) && !v.has(in, v.pieces[p.to]); p.to++ {
@@ -623,7 +625,7 @@ func (v *apart) beside(from, to int, in clock) place {
 const maxWord = 64
 
 // reads returns what a version shows from a piece on, or up to it where step is -1, as far as one word may reach.
-func (v *apart) reads(i, step int, in clock) (says string) {
+func (v *conflictFinder) wordContext(i, step int, in clock) (says string) {
 	for ; i >= 0 && i < len(v.pieces) && len(says) < maxWord && !strings.ContainsAny(says, " \n"); i += step {
 		if v.work++; !v.has(in, v.pieces[i]) {
 			continue
@@ -639,10 +641,10 @@ func (v *apart) reads(i, step int, in clock) (says string) {
 
 // grown returns a place with what its sides wrote and took out beside it, up to the ends of words: of those that are
 // shown, and of those that each side had there.
-func (v *apart) grown(p place) place {
-	for from, to := -1, -1; (from != p.from || to != p.to) && v.work <= v.most; {
+func (v *conflictFinder) expand(p region) region {
+	for from, to := -1, -1; (from != p.from || to != p.to) && v.work <= v.maxWork; {
 		from, to = p.from, p.to
-		p.by = v.last(v.pieces[from:to])
+		p.by = v.latestEdits(v.pieces[from:to])
 		for i := p.from - 1; i >= 0 && v.belongs(p, i, &p.from, i); i-- {
 		}
 		for i := p.to; i < len(v.pieces) && v.belongs(p, i, &p.to, i+1); i++ {
@@ -651,11 +653,11 @@ func (v *apart) grown(p place) place {
 			says := v.version(p, e)
 			for _, in := range []clock{v.in, v.after(e)} {
 				by := v.beside(p.to-1, p.from, in)
-				left, right := v.reads(by.from, -1, in), v.reads(by.to, 1, in)
-				if goesOn(left, says+right) && !v.knewAll(v.pieces[by.from].by, p.by) {
+				left, right := v.wordContext(by.from, -1, in), v.wordContext(by.to, 1, in)
+				if formsOneWord(left, says+right) && !v.knewAll(v.pieces[by.from].by, p.by) {
 					p.from = by.from
 				}
-				if goesOn(left+says, right) && !v.knewAll(v.pieces[by.to].by, p.by) {
+				if formsOneWord(left+says, right) && !v.knewAll(v.pieces[by.to].by, p.by) {
 					p.to = by.to + 1
 				}
 			}
@@ -665,19 +667,19 @@ func (v *apart) grown(p place) place {
 }
 
 // knewAll reports whether an edit knew all sides: then it settled them, or was made beside them.
-func (v *apart) knewAll(e int32, sides []int32) bool {
+func (v *conflictFinder) knewAll(e int32, sides []int32) bool {
 	return !slices.ContainsFunc(sides, func(side int32) bool { return !v.r.g.knew(e, side) })
 }
 
 // belongs reports whether a place may go on over a piece, and moves its end there if the piece belongs to it.
-func (v *apart) belongs(p place, i int, end *int, to int) bool {
+func (v *conflictFinder) belongs(p region, i int, end *int, to int) bool {
 	v.work++
 	of := &v.pieces[i]
-	if slices.ContainsFunc(of.outs, func(e int32) bool { return v.knewAll(e, p.by) }) {
+	if slices.ContainsFunc(of.deletedBy, func(e int32) bool { return v.knewAll(e, p.by) }) {
 		return false
 	}
 	mine := slices.Contains(p.by, of.by) && of.text != "\n" ||
-		slices.ContainsFunc(of.outs, func(e int32) bool { return slices.Contains(p.by, e) })
+		slices.ContainsFunc(of.deletedBy, func(e int32) bool { return slices.Contains(p.by, e) })
 	if mine {
 		*end = to
 		return true

@@ -24,7 +24,7 @@ type Change struct {
 func (c Change) Value() string {
 	var v cell
 	v.run(&c.Op)
-	return v.says(verbs[c.Op.Verb].on)
+	return v.format(verbs[c.Op.Verb].on)
 }
 
 // Branched reports whether a document has edits that did not know one another. Else nothing of it was changed apart,

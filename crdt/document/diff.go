@@ -37,11 +37,11 @@ func Diff(field, from, to string) []Op {
 	if from == "" && to != "" { // so are most
 		return splices(field, from, []hunk{{text: to}})
 	}
-	return splices(field, from, joined(from, hunks(from, to), maxSplices))
+	return splices(field, from, coalesceHunks(from, hunks(from, to), maxSplices))
 }
 
 // joined returns at most so many hunks, each of which is one or several with what stands between them.
-func joined(from string, all []hunk, most int) (out []hunk) {
+func coalesceHunks(from string, all []hunk, most int) (out []hunk) {
 	if len(all) <= most {
 		return all
 	}
@@ -55,7 +55,7 @@ func joined(from string, all []hunk, most int) (out []hunk) {
 	begin := 0
 	for _, end := range ends {
 		h := hunk{from: all[begin].from, to: all[end].to}
-		h.text = said(from, all[begin:end+1], h.from, h.to)
+		h.text = applyHunks(from, all[begin:end+1], h.from, h.to)
 		out, begin = append(out, h), end+1
 	}
 	return out
@@ -78,12 +78,12 @@ func splices(field, from string, all []hunk) (ops []Op) {
 func hunks(from, to string) (all []hunk) {
 	dmp := diffmatchpatch.New()
 	dmp.DiffTimeout = 0 // no clock
-	at, end := alike(from, to)
+	at, end := commonAffixes(from, to)
 	whole := []part{
 		{Type: diffmatchpatch.DiffDelete, Text: from[at : len(from)-end]},
 		{Type: diffmatchpatch.DiffInsert, Text: to[at : len(to)-end]},
 	}
-	byLine := paired(refine(dmp, whole, []func(string) []string{lines}))
+	byLine := pairLines(refine(dmp, whole, []func(string) []string{lines}))
 	for _, p := range refine(dmp, byLine, []func(string) []string{phrases, text.Words}) {
 		if p.Type == diffmatchpatch.DiffEqual {
 			at += len(p.Text)
@@ -110,7 +110,7 @@ func hunks(from, to string) (all []hunk) {
 
 // alike returns with how many bytes two texts begin and end alike, up to where a word begins in both: most changes are
 // of a few words, and to cut a long text into all of its words takes long.
-func alike(a, b string) (begin, end int) {
+func commonAffixes(a, b string) (begin, end int) {
 	for begin < min(len(a), len(b)) && a[begin] == b[begin] {
 		begin++
 	}
@@ -158,7 +158,7 @@ func refine(dmp *diffmatchpatch.DiffMatchPatch, parts []part, cuts []func(string
 
 // paired compares line by line what is too long to be compared as a whole, and has as many lines as before: so it is
 // where a name is replaced throughout.
-func paired(parts []part) (out []part) {
+func pairLines(parts []part) (out []part) {
 	for i, p := range parts {
 		out = append(out, p)
 		if i == 0 || parts[i-1].Type != diffmatchpatch.DiffDelete || p.Type != diffmatchpatch.DiffInsert {

@@ -46,7 +46,7 @@ const maxValues = 512
 
 // maxCarried bounds the texts, in bytes, that are made anew for each edit where nobody else wrote: to replay a longer
 // one costs less.
-const maxCarried = 16 << 10
+const maxIncrementalLen = 16 << 10
 
 // Source returns the body of an admitted record, false if it is hollow. It must
 // go on returning the body of a record that stood when it was added, until its document is forgotten.
@@ -55,29 +55,29 @@ type Source func(history.Ref) ([]byte, bool)
 // Library is all the documents of a co-op. It is not safe for concurrent use:
 // also what only reads may build and drop documents inside.
 type Library struct {
-	h       *history.History
-	source  Source
-	schemas []Schema
-	docs    table.Table[history.Ref, kept]
-	edited  map[history.Ref]*edits // of those that have another edit
-	values  *simplelru.LRU[history.Ref, Value]
-	views   *simplelru.LRU[history.Ref, map[string][]Passage] // by field, of what was changed apart
-	replays *simplelru.LRU[history.Ref, *replay]
-	took    int // bytes of memory that replays take, by estimate
-	runs    uint64
+	h           *history.History
+	source      Source
+	schemas     []Schema
+	docs        table.Table[history.Ref, summary]
+	edited      map[history.Ref]*edits // of those that have another edit
+	values      *simplelru.LRU[history.Ref, Value]
+	views       *simplelru.LRU[history.Ref, map[string][]Passage] // by field, of what was changed apart
+	replays     *simplelru.LRU[history.Ref, *replay]
+	replayBytes int // bytes of memory that replays take, by estimate
+	runs        uint64
 }
 
 // Runs counts the edits that were run on replayed documents: what merging has cost.
 func (l *Library) Runs() uint64 { return l.runs }
 
 // kept is what a library always keeps of a document. It must be small.
-type kept struct {
+type summary struct {
 	_               struct{} `cbor:",toarray"`
 	Schema          int32    // its place in schemas
 	LenBytes, Chars int32    // of the record that made it
 }
 
-func (k kept) size() size { return size{1, int(k.LenBytes), int(k.Chars)} }
+func (k summary) size() size { return size{1, int(k.LenBytes), int(k.Chars)} }
 
 // document is one document of a library. The record that made it names it.
 type document struct {
@@ -90,11 +90,11 @@ func unknown(doc record.ID) error { return reason.New("document/unknown", doc) }
 
 // NewLibrary returns an empty library of documents of the given schemas.
 func NewLibrary(h *history.History, source Source, schemas []Schema) *Library {
-	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: table.New[history.Ref, kept](),
+	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: table.New[history.Ref, summary](),
 		edited: map[history.Ref]*edits{}}
 	l.values = newLRU[Value](maxValues, nil)
 	l.views = newLRU[map[string][]Passage](maxReplays, nil)
-	l.replays = newLRU(maxReplays, func(_ history.Ref, r *replay) { l.took -= r.lenBytes() })
+	l.replays = newLRU(maxReplays, func(_ history.Ref, r *replay) { l.replayBytes -= r.lenBytes() })
 	return l
 }
 
@@ -147,7 +147,7 @@ func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
 	v.run(c.Ops)
 	l.values.Add(ref, v)
 	made := sizeOf(body, c.Ops)
-	l.docs.Put(ref, kept{Schema: int32(l.schemaNo(s.Name)), LenBytes: int32(made.lenBytes), Chars: int32(made.chars)})
+	l.docs.Put(ref, summary{Schema: int32(l.schemaNo(s.Name)), LenBytes: int32(made.lenBytes), Chars: int32(made.chars)})
 	return nil
 }
 
@@ -187,7 +187,7 @@ func (l *Library) edit(ref history.Ref, writer record.ID, body []byte) (record.I
 	l.views.Remove(d.created)
 	if r, replayed := l.replays.Peek(d.created); replayed {
 		l.run(r, ref, on, e.Ops)
-	} else if ok && onAll && v.lenBytes() <= maxCarried {
+	} else if ok && onAll && v.lenBytes() <= maxIncrementalLen {
 		v = v.after(e.Ops)
 		v.Edited = ref
 		l.values.Add(d.created, v)
@@ -364,7 +364,7 @@ func (l *Library) replay(d document) *replay {
 	l.edited[d.created] = d.edits // which the replay reads when there are more
 	r = newReplay(d.edits, d.schema)
 	l.replays.Add(d.created, r)
-	l.took += r.lenBytes()
+	l.replayBytes += r.lenBytes()
 	for e := range d.all {
 		ref := d.all[e].ref
 		l.run(r, ref, d.before(int32(e)), l.ops(ref))
@@ -374,11 +374,11 @@ func (l *Library) replay(d document) *replay {
 
 // run runs the next edit of a document that is replayed, and drops others while all take too much.
 func (l *Library) run(r *replay, ref history.Ref, on clock, ops []Op) {
-	l.took -= r.lenBytes()
+	l.replayBytes -= r.lenBytes()
 	r.run(l.h.ID(ref), on, ops)
 	l.runs++
-	l.took += r.lenBytes()
-	for l.took > maxReplayBytes && l.replays.Len() > 1 {
+	l.replayBytes += r.lenBytes()
+	for l.replayBytes > maxReplayBytes && l.replays.Len() > 1 {
 		l.replays.RemoveOldest()
 	}
 }

@@ -28,13 +28,13 @@ func (l *Library) DropOldest() {
 // Looked returns how many parts of the texts of a replayed document were looked at, of all that were ever put in.
 func (l *Library) Looked(created history.Ref) int {
 	if r, ok := l.replays.Peek(created); ok {
-		return r.looked
+		return r.visited
 	}
 	return 0
 }
 
 // Replays returns how many documents are kept replayed, and the estimate of what they take.
-func (l *Library) Replays() (n, lenBytes int) { return l.replays.Len(), l.took }
+func (l *Library) Replays() (n, lenBytes int) { return l.replays.Len(), l.replayBytes }
 
 // IsReplayed reports whether a document is kept replayed.
 func (l *Library) IsReplayed(created history.Ref) bool { return l.replays.Contains(created) }

@@ -24,7 +24,7 @@ func Merge(base, mine, theirs string) string {
 			j = reach(b, j, from, &to)
 		}
 		out.WriteString(base[at:from])
-		out.WriteString(both(base[from:to], said(base, a[:i], from, to), said(base, b[:j], from, to), i > 0, j > 0))
+		out.WriteString(mergeRegion(base[from:to], applyHunks(base, a[:i], from, to), applyHunks(base, b[:j], from, to), i > 0, j > 0))
 		a, b, at = a[i:], b[j:], to
 	}
 	out.WriteString(base[at:])
@@ -49,7 +49,7 @@ func reach(all []hunk, n, from int, to *int) int {
 }
 
 // said is what a place of a text says after some hunks.
-func said(base string, all []hunk, from, to int) string {
+func applyHunks(base string, all []hunk, from, to int) string {
 	var out strings.Builder
 	for _, h := range all {
 		out.WriteString(base[from:h.from])
@@ -60,7 +60,7 @@ func said(base string, all []hunk, from, to int) string {
 }
 
 // both is what a place says that one of two people changed, or both.
-func both(was, mine, theirs string, changed, changedToo bool) string {
+func mergeRegion(was, mine, theirs string, changed, changedToo bool) string {
 	switch {
 	case !changedToo || mine == theirs:
 		return mine

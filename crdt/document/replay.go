@@ -30,24 +30,24 @@ const (
 type replay struct {
 	g       *edits
 	schema  *Schema
-	ran     []ran
+	ran     []appliedEdit
 	spans   []span      // what each edit put in and took out, one edit after the other
 	puts    [][][]put   // by field and chain
 	texts   []*sequence // by field; nil for a scalar
 	cursors []*cursor   // the one used last is first
 	values  int         // bytes that scalars and items took, by estimate
-	looked  int         // how many runs were looked at: what an edit costs, by no clock
+	visited int         // how many runs were looked at: what an edit costs, by no clock
 }
 
 // ran is an edit that was run.
-type ran struct {
+type appliedEdit struct {
 	actor [16]byte // orders what has the same number
 	next  uint32   // the first number behind its own and all that it knew
 	spans int      // where its spans begin
 }
 
 // name is what the changes of a document are ordered by. Only their first numbers and their edits are kept.
-type name struct {
+type opID struct {
 	no   uint32
 	edit int32
 }
@@ -57,7 +57,7 @@ type span struct{ field, first, n int32 }
 
 // put is a value that an edit gave to a scalar; one that is not set deletes it.
 type put struct {
-	name
+	opID
 	cell cell
 }
 
@@ -95,7 +95,7 @@ func (r *replay) lenBytes() int {
 }
 
 // less orders changes: by number, and those that have the same by the actor of their edit.
-func (r *replay) less(a, b name) bool {
+func (r *replay) less(a, b opID) bool {
 	if a.no != b.no {
 		return a.no < b.no
 	}
@@ -118,18 +118,18 @@ func (r *replay) run(id record.ID, on clock, ops []Op) {
 			}
 		}
 	}
-	r.ran = append(r.ran, ran{actor: Actor(id), spans: len(r.spans)})
+	r.ran = append(r.ran, appliedEdit{actor: Actor(id), spans: len(r.spans)})
 	c.seen = c.seen.with(chain)
 	c.seen[chain]++
 	c.edits++
 	for i := range ops {
-		next += r.op(c, name{next, e}, &ops[i])
+		next += r.op(c, opID{next, e}, &ops[i])
 	}
 	r.ran[e].next = next
 }
 
 // op runs an op, whose first change has a name, and returns how many changes it made.
-func (r *replay) op(c *cursor, first name, op *Op) uint32 {
+func (r *replay) op(c *cursor, first opID, op *Op) uint32 {
 	at := r.schema.index(op.Field)
 	s := r.texts[at]
 	switch op.Verb {
@@ -144,7 +144,7 @@ func (r *replay) op(c *cursor, first name, op *Op) uint32 {
 		s.chars = append(s.chars, []rune(op.Text)...)
 		return s.splice(c, first, int32(op.At), int32(op.Del), int32(len(s.chars)-before))
 	}
-	says := put{name: first}
+	says := put{opID: first}
 	if op.Verb != VerbDelete {
 		says.cell.run(op)
 	}
@@ -186,7 +186,7 @@ func (r *replay) latest(field int, in clock) iter.Seq[put] {
 			}
 		}
 		slices.SortFunc(ends, func(a, b put) int {
-			if r.less(b.name, a.name) {
+			if r.less(b.opID, a.opID) {
 				return -1
 			}
 			return 1

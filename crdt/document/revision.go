@@ -60,7 +60,7 @@ func (v Value) differences(ops []Op) (all []Difference) {
 		op, at := &ops[i], v.schema.index(ops[i].Field)
 		was, of := v.cells[at], v.schema.Fields[at].Type
 		v.cells[at].run(op)
-		d := Difference{Field: op.Field, Was: was.says(of), Is: v.cells[at].says(of)}
+		d := Difference{Field: op.Field, Was: was.format(of), Is: v.cells[at].format(of)}
 		switch op.Verb {
 		case VerbListInsert:
 			d.Is = op.Text
@@ -135,7 +135,7 @@ func (v Value) Since(before Value) (all []Difference) {
 		if !f.Type.scalar() {
 			continue
 		}
-		if d := (Difference{Field: f.Name, Was: was.says(f.Type), Is: is.says(f.Type)}); d.Was != d.Is {
+		if d := (Difference{Field: f.Name, Was: was.format(f.Type), Is: is.format(f.Type)}); d.Was != d.Is {
 			all = append(all, d)
 		}
 	}

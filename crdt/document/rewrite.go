@@ -44,7 +44,7 @@ func (l *Library) Rewrite(
 func rewrite(field string, was []Passage, typed string, most int) []Op {
 	type end struct{ shown, merged int }
 	shown, merged, ends := Flat(was), strings.Builder{}, []end{{}}
-	all := joined(shown, hunks(shown, typed), most)
+	all := coalesceHunks(shown, hunks(shown, typed), most)
 	var spaces []int
 	for _, p := range was {
 		from := ends[len(ends)-1].shown
@@ -53,13 +53,13 @@ func rewrite(field string, was []Passage, typed string, most int) []Op {
 		case p.merged == "" && p.Text == " ": // between two numbers, see followed: who writes beside it writes it too
 			spaces = append(spaces, from)
 		case p.merged != p.String():
-			all = wholly(shown, all, from, to, 0)
+			all = widenHunks(shown, all, from, to, 0)
 		}
 		merged.WriteString(p.merged)
 		ends = append(ends, end{to, merged.Len()})
 	}
 	for _, at := range spaces {
-		all = wholly(shown, all, at, at+1, 1)
+		all = widenHunks(shown, all, at, at+1, 1)
 	}
 	there := func(at int) int {
 		i, _ := slices.BinarySearchFunc(ends, at, func(e end, at int) int { return e.shown - at })
@@ -72,7 +72,7 @@ func rewrite(field string, was []Passage, typed string, most int) []Op {
 }
 
 // wholly makes one hunk of those that change a place of a text, or so many bytes beside it, and of the place.
-func wholly(text string, all []hunk, from, to, beside int) []hunk {
+func widenHunks(text string, all []hunk, from, to, beside int) []hunk {
 	first := slices.IndexFunc(all, func(h hunk) bool { return h.from < to+beside && h.to > from-beside })
 	if first < 0 {
 		return all
@@ -82,7 +82,7 @@ func wholly(text string, all []hunk, from, to, beside int) []hunk {
 		behind++
 	}
 	h := hunk{from: min(from, all[first].from), to: max(to, all[behind-1].to)}
-	h.text = said(text, all[first:behind], h.from, h.to)
+	h.text = applyHunks(text, all[first:behind], h.from, h.to)
 	return slices.Replace(all, first, behind, h)
 }
 

@@ -14,42 +14,42 @@ var maxRuns int32 = 64
 type sequence struct {
 	r      *replay
 	field  int32
-	chars  []rune   // of a Text: the items, as they were put in
-	items  []string // of a StringList
-	begins []int32  // by item: the run that begins with it
-	runs   []run    // the first is empty and stands before all
-	gone   []taken  // the first is not used
+	chars  []rune     // of a Text: the items, as they were put in
+	items  []string   // of a StringList
+	begins []int32    // by item: the run that begins with it
+	runs   []run      // the first is empty and stands before all
+	gone   []deletion // the first is not used
 	blocks []block
 	order  []int32 // the blocks as they stand in the text
 }
 
 // run is items that one edit put in one behind the other, and that were never parted.
 type run struct {
-	name        // of the first item; those behind it count on
+	opID        // of the first item; those behind it count on
 	first, n    int32
 	gone        int32 // who took it out last, in gone; 0: nobody did
 	block, next int32 // next in the block; 0: none
 }
 
 // taken says who took a run out, and who did before, without knowing it.
-type taken struct{ by, before int32 }
+type deletion struct{ by, before int32 }
 
 // block is some runs that stand together.
 type block struct {
 	first, last, runs int32
-	least             name   // of the runs
-	says              string // of a Text: what its latest version has there
-	said              bool   // nothing changed there since
+	least             opID   // of the runs
+	text              string // of a Text: what its latest version has there
+	fresh             bool   // nothing changed there since
 }
 
 func newSequence(r *replay, field int32) *sequence {
-	return &sequence{r: r, field: field, runs: make([]run, 1), gone: make([]taken, 1), order: make([]int32, 1),
+	return &sequence{r: r, field: field, runs: make([]run, 1), gone: make([]deletion, 1), order: make([]int32, 1),
 		blocks: []block{{runs: 1}}}
 }
 
 // shows reports whether a version shows a run.
 func (s *sequence) shows(r *run, version clock) bool {
-	s.r.looked++
+	s.r.visited++
 	if !s.r.g.has(version, r.edit) {
 		return false
 	}
@@ -62,26 +62,26 @@ func (s *sequence) shows(r *run, version clock) bool {
 }
 
 // splice takes n items out from position at on, puts the next ones in there, and returns how many changes that makes.
-func (s *sequence) splice(c *cursor, first name, at, n, comes int32) uint32 {
+func (s *sequence) splice(c *cursor, first opID, at, n, comes int32) uint32 {
 	place, behind := s.cut(c, at)
 	end := s.remove(c, first.edit, place, behind, n)
 	first.no += uint32(n)
 	into := s.insert(c, first, place, behind, comes)
-	s.divide(max(end, into)) // the last one first: to divide one moves those behind it
-	s.divide(min(end, into))
-	s.divide(place)
+	s.splitBlock(max(end, into)) // the last one first: to divide one moves those behind it
+	s.splitBlock(min(end, into))
+	s.splitBlock(place)
 	return uint32(n + comes)
 }
 
 // insert puts the next n items behind a run, and returns the place of their block.
-func (s *sequence) insert(c *cursor, first name, place int, behind, n int32) int {
+func (s *sequence) insert(c *cursor, first opID, place int, behind, n int32) int {
 	if n == 0 {
 		return place
 	}
-	place, behind = s.pass(place, behind, first)
+	place, behind = s.skipConcurrent(place, behind, first)
 	item := int32(len(s.begins))
 	s.begins = append(s.begins, make([]int32, n)...)
-	s.link(behind, run{name: first, first: item, n: n})
+	s.link(behind, run{opID: first, first: item, n: n})
 	c.add(s.field, s.order[place], n)
 	s.r.spans = append(s.r.spans, span{s.field, item, n})
 	return place
@@ -102,9 +102,9 @@ func (s *sequence) remove(c *cursor, e int32, place int, r, left int32) int {
 			s.split(r, left)
 		}
 		of := &s.runs[r]
-		s.gone = append(s.gone, taken{by: e, before: of.gone})
+		s.gone = append(s.gone, deletion{by: e, before: of.gone})
 		of.gone = int32(len(s.gone) - 1)
-		s.blocks[of.block].said = false
+		s.blocks[of.block].fresh = false
 		c.add(s.field, of.block, -of.n)
 		s.r.spans = append(s.r.spans, span{s.field, of.first, of.n})
 		left -= of.n
@@ -137,7 +137,7 @@ func (s *sequence) cut(c *cursor, at int32) (place int, r int32) {
 
 // pass returns the run behind which something with a name comes that is put behind r: what others put there without
 // knowing it stands before it if it has a greater name, with all that was put behind that.
-func (s *sequence) pass(place int, r int32, with name) (int, int32) {
+func (s *sequence) skipConcurrent(place int, r int32, with opID) (int, int32) {
 	for {
 		next, in := s.runs[r].next, place
 		if next == 0 {
@@ -150,7 +150,7 @@ func (s *sequence) pass(place int, r int32, with name) (int, int32) {
 			}
 			next = s.blocks[s.order[in]].first
 		}
-		if !s.r.less(with, s.runs[next].name) {
+		if !s.r.less(with, s.runs[next].opID) {
 			return place, r
 		}
 		place, r = in, next
@@ -176,16 +176,16 @@ func (s *sequence) link(behind int32, r run) {
 		b.last = no
 	}
 	b.runs++
-	b.said = false
-	if s.r.less(r.name, b.least) {
-		b.least = r.name
+	b.fresh = false
+	if s.r.less(r.opID, b.least) {
+		b.least = r.opID
 	}
 	s.begins[r.first] = no
 	s.runs = append(s.runs, r)
 }
 
 // divide makes two blocks of one that has too many runs.
-func (s *sequence) divide(place int) {
+func (s *sequence) splitBlock(place int) {
 	from, to := s.order[place], int32(len(s.blocks))
 	old := s.blocks[from]
 	if old.runs <= maxRuns {
@@ -214,14 +214,14 @@ func (s *sequence) divide(place int) {
 
 // block makes a block of the runs from one on.
 func (s *sequence) block(first, no int32) block {
-	b := block{first: first, least: s.runs[first].name}
+	b := block{first: first, least: s.runs[first].opID}
 	for r := first; ; r = s.runs[r].next {
 		of := &s.runs[r]
 		of.block = no
 		b.last = r
 		b.runs++
-		if s.r.less(of.name, b.least) {
-			b.least = of.name
+		if s.r.less(of.opID, b.least) {
+			b.least = of.opID
 		}
 		if of.next == 0 {
 			return b
@@ -269,20 +269,20 @@ func (s *sequence) now() string {
 	var text strings.Builder
 	for _, no := range s.order {
 		b := &s.blocks[no]
-		if !b.said {
-			b.says, b.said = s.saysNow(b.first), true
+		if !b.fresh {
+			b.text, b.fresh = s.blockText(b.first), true
 		}
-		text.WriteString(b.says)
+		text.WriteString(b.text)
 	}
 	return text.String()
 }
 
 // saysNow returns what the latest version has of a block that begins with a run.
-func (s *sequence) saysNow(first int32) string {
+func (s *sequence) blockText(first int32) string {
 	var text strings.Builder
 	for r := first; ; {
 		of := &s.runs[r]
-		if s.r.looked++; of.gone == 0 {
+		if s.r.visited++; of.gone == 0 {
 			s.write(&text, of)
 		}
 		if r = of.next; r == 0 {

@@ -13,7 +13,7 @@ import (
 )
 
 // fewEdits is how many edits are replayed in no time. What a document with more says is in the cache too.
-const fewEdits = 64
+const maxUncachedEdits = 64
 
 // maxListed is how long a list may be in a cache. A decoder takes no longer ones than a record has.
 const maxListed = 1 << 15
@@ -117,7 +117,7 @@ func (l *Library) save(created history.Ref) saved {
 		}
 		s.Edits = savedEdit{e.ref, own, edits.named[int32(i+1)]}.append(s.Edits)
 	}
-	if v, ok := l.values.Peek(created); ok && len(edits.all) > fewEdits {
+	if v, ok := l.values.Peek(created); ok && len(edits.all) > maxUncachedEdits {
 		views, _ := l.views.Peek(created)
 		s.Says = v.save(views)
 	}
@@ -173,7 +173,7 @@ func (l *Library) load(s saved) error {
 	if err := l.loadEdits(edits, s); err != nil || len(s.Says) == 0 {
 		return err
 	}
-	return l.loadSays(document{s.Created, &l.schemas[k.Schema], edits}, s.Says)
+	return l.loadValue(document{s.Created, &l.schemas[k.Schema], edits}, s.Says)
 }
 
 // loadEdits builds the graph of a document. What follows from the past of each edit it takes from the cache.
@@ -199,7 +199,7 @@ func (l *Library) loadEdits(g *edits, s saved) error {
 }
 
 // loadSays has ready what a document says, so that its edits are replayed only when there is another.
-func (l *Library) loadSays(d document, says []savedCell) error {
+func (l *Library) loadValue(d document, says []savedCell) error {
 	v, views := newValue(d.schema, l.h.At(d.created).Owner, d.created), map[string][]Passage{}
 	if len(says) != len(v.cells) {
 		return fmt.Errorf("documents: record %d made one of %d fields, not %d", d.created, len(v.cells), len(says))

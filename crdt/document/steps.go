@@ -56,7 +56,7 @@ func (v Value) shown() (all []Shown) {
 		c := v.cells[i]
 		s := Shown{Field: f.Name, Set: c.set, Text: c.text, Items: c.items}
 		if f.Type.scalar() {
-			s.Text = c.says(f.Type)
+			s.Text = c.format(f.Type)
 		}
 		all = append(all, s)
 	}
@@ -124,7 +124,7 @@ func (s Steps) Mismatches(b Built) (all []Mismatch) {
 			there = b.Shown[i]
 		}
 		if !here.equal(there) {
-			a, b := near(here.String(), there.String())
+			a, b := excerpts(here.String(), there.String())
 			all = append(all, Mismatch{Field: here.Field, Here: a, There: b})
 		}
 	}
@@ -132,23 +132,23 @@ func (s Steps) Mismatches(b Built) (all []Mismatch) {
 }
 
 const (
-	nearMost   = 2000 // characters that are kept of a text that differs
-	nearBefore = 100  // and of them before the first that does
+	maxExcerptLen = 2000 // characters that are kept of a text that differs
+	excerptLead   = 100  // and of them before the first that does
 )
 
 // near cuts two long texts to what is near the first character by which they differ.
-func near(a, b string) (string, string) {
+func excerpts(a, b string) (string, string) {
 	x, y := []rune(a), []rune(b)
-	if max(len(x), len(y)) <= nearMost {
+	if max(len(x), len(y)) <= maxExcerptLen {
 		return a, b
 	}
 	same := 0
 	for same < min(len(x), len(y)) && x[same] == y[same] {
 		same++
 	}
-	from := max(0, same-nearBefore)
+	from := max(0, same-excerptLead)
 	cut := func(of []rune) string {
-		to := min(len(of), from+nearMost)
+		to := min(len(of), from+maxExcerptLen)
 		return dots(from > 0) + string(of[from:to]) + dots(to < len(of))
 	}
 	return cut(x), cut(y)

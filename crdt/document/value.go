@@ -134,7 +134,7 @@ func (c *cell) run(op *Op) {
 }
 
 // says writes a scalar, "" where it is not set.
-func (c cell) says(of Type) string {
+func (c cell) format(of Type) string {
 	switch {
 	case !c.set:
 		return ""

@@ -29,7 +29,7 @@ const (
 const Collation = collate.CLDRVersion + " " + collate.UnicodeVersion
 
 // sortedLen is how many bytes of a title's sort key count: some 60 letters.
-const sortedLen = 128
+const maxSortKeyLen = 128
 
 // Place is where a listing stands in a Catalog.
 type Place struct {
@@ -68,7 +68,7 @@ func (s *Sorter) Place(on Shelf, l *Listing, made int64) (p Place, ok bool) {
 	case ByTitle:
 		s.keys.Reset()
 		key := s.titles.KeyFromString(&s.keys, l.Title)
-		p.Key = record.Bytes(key[:min(len(key), sortedLen)])
+		p.Key = record.Bytes(key[:min(len(key), maxSortKeyLen)])
 	case ByTime:
 		p.Key = MadeAt(made).Key
 	case Pictured:

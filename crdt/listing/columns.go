@@ -99,14 +99,14 @@ func rank(name string) int {
 }
 
 // sums are how a row begins that adds up those above it.
-var sums = []string{"total", "totals", "grand total", "subtotal", "sub total", "sum",
+var totalLabels = []string{"total", "totals", "grand total", "subtotal", "sub total", "sum",
 	"summe", "gesamt", "gesamtsumme", "zwischensumme", "insgesamt",
 	"total général", "sous total", "total general", "suma", "totale", "subtotale", "totaal", "subtotaal"}
 
 // sumOf is how a row calls itself that adds up others; "" if it does not.
-func sumOf(row []string) string {
+func totalLabel(row []string) string {
 	at := slices.IndexFunc(row, func(cell string) bool { return clean(cell) != "" })
-	if at < 0 || !slices.Contains(sums, plainName(row[at])) {
+	if at < 0 || !slices.Contains(totalLabels, plainName(row[at])) {
 		return ""
 	}
 	return clean(row[at])
@@ -114,13 +114,13 @@ func sumOf(row []string) string {
 
 // joined names the columns by two rows, the upper of which may name several at once: "Preis" above
 // "netto" and "brutto".
-func joined(upper, lower []string) (header []string) {
+func joinHeaderRows(upper, lower []string) (header []string) {
 	group := ""
 	for i := range max(len(upper), len(lower)) {
 		over, under := cellAt(upper, i), cellAt(lower, i)
 		group = cmp.Or(over, group)
-		alone, _ := known(under)
-		if whole, _ := known(group + " " + under); under != "" && alone == "" && whole != "" {
+		alone, _ := parseHeaderCell(under)
+		if whole, _ := parseHeaderCell(group + " " + under); under != "" && alone == "" && whole != "" {
 			under = group + " " + under
 		}
 		header = append(header, cmp.Or(under, over))
@@ -136,7 +136,7 @@ func cellAt(row []string, i int) string {
 }
 
 // several are the fields of which a file often has more than one column.
-var several = []string{"code", "supplier", "note", "category", "currency"}
+var repeatableFields = []string{"code", "supplier", "note", "category", "currency"}
 
 // fieldNames are ours, in their order.
 func fieldNames() (names []string) {
@@ -167,7 +167,7 @@ var (
 )
 
 // known returns what a header cell is about, "" if it is not known.
-func known(cell string) (field string, c column) {
+func parseHeaderCell(cell string) (field string, c column) {
 	c.name = strings.ToLower(clean(cell))
 	name := c.name
 	if name == "" {
@@ -209,7 +209,7 @@ type columns struct {
 }
 
 // find looks for the columns in a row that may be the header.
-func find(header []string, row int, names map[string]string) columns {
+func findColumns(header []string, row int, names map[string]string) columns {
 	c := columns{of: map[string]column{}}
 	note := func(column string, why error) { c.bad = append(c.bad, RowError{row, column, why}) }
 	for field, name := range names {
@@ -220,20 +220,20 @@ func find(header []string, row int, names map[string]string) columns {
 		case at < 0:
 			note("", reason.New("column/unknown", name))
 		default:
-			_, c.of[field] = known(header[at])
+			_, c.of[field] = parseHeaderCell(header[at])
 			c.of[field] = column{at: at, name: strings.ToLower(clean(header[at])), money: c.of[field].money,
 				per: c.of[field].per}
 		}
 	}
 	for i, cell := range header {
-		field, col := known(cell)
+		field, col := parseHeaderCell(cell)
 		col.at = i
 		other, twice := c.of[field]
 		_, named := names[field]
 		switch {
-		case col.name == apart:
+		case col.name == conflictsColumn:
 		case twice && other.at == i:
-		case twice && !named && (slices.Contains(several, field) || onSale(col, other)):
+		case twice && !named && (slices.Contains(repeatableFields, field) || onSale(col, other)):
 			if rank(col.name) < rank(other.name) {
 				c.of[field], col = col, other
 			}
@@ -250,7 +250,7 @@ func find(header []string, row int, names map[string]string) columns {
 			c.of[field] = col
 		}
 	}
-	c.weak()
+	c.useNoteAsTitle()
 	return c
 }
 
@@ -271,7 +271,7 @@ func isNamed(of map[string]column, at int) bool {
 }
 
 // weak takes a description for the title where nothing else is.
-func (c *columns) weak() {
+func (c *columns) useNoteAsTitle() {
 	_, has := c.of["title"]
 	if note, ok := c.of["note"]; ok && !has {
 		c.of["title"] = note
@@ -285,12 +285,12 @@ func (c columns) has(field string) bool {
 }
 
 // header reports whether such columns are those of a list.
-func (c columns) header() bool { return c.has("title") && (c.has("price") || c.has("kind")) }
+func (c columns) isHeader() bool { return c.has("title") && (c.has("price") || c.has("kind")) }
 
 // missing says what a header lacks.
 func (c columns) missing(row int) []RowError {
 	if !c.has("title") {
-		return []RowError{{row, "", reason.New("table/unknown-columns", strings.Join(own, ","))}}
+		return []RowError{{row, "", reason.New("table/unknown-columns", strings.Join(exportColumns, ","))}}
 	}
 	return []RowError{{row, "price", reason.New("column/missing")}}
 }

@@ -49,12 +49,12 @@ func (e RowError) reason() *reason.Reason {
 func (e RowError) Error() string { return e.reason().Error() }
 
 // own are the columns that WriteCSV writes and ReadTable reads.
-var own = []string{"title", "kind", "text", "category", "tags", "price", "quantity", "place", "expires", "status",
+var exportColumns = []string{"title", "kind", "text", "category", "tags", "price", "quantity", "place", "expires", "status",
 	"code", "list"}
 
 // apart is a further column that WriteCSV writes for people: what else was put into the fields of a row by who did not
 // know of the other. ReadTable passes over it, so that a file settles nothing but what somebody changes in it.
-const apart = "apart"
+const conflictsColumn = "apart"
 
 // TableOptions say how a file is read.
 type TableOptions struct {
@@ -74,7 +74,7 @@ type Table struct {
 	Unused    []string         // columns that are not known
 	Sums      []*reason.Reason // rows that only add up others
 
-	headless bool // what is bad is what the columns are called
+	badHeader bool // what is bad is what the columns are called
 }
 
 // Err returns all that is bad as one error, whose code says what would mend it, or nil.
@@ -90,10 +90,10 @@ func (t Table) Err() error {
 		all = append(all, reason.New("table/more-errors", more))
 	}
 	decimals := func(b RowError) bool {
-		return reason.Is(b.Why, mixedDecimals) || t.Marks == amount.Unknown && unclear(b.Why)
+		return reason.Is(b.Why, mixedDecimals) || t.Marks == amount.Unknown && isAmbiguous(b.Why)
 	}
 	switch {
-	case t.headless:
+	case t.badHeader:
 		return reason.New("table/bad-header", all)
 	case slices.ContainsFunc(t.Bad, decimals):
 		return reason.New("table/bad-decimals", all)
@@ -106,7 +106,7 @@ func (t Table) Err() error {
 }
 
 // unclear reports whether an amount can be read in two ways.
-func unclear(err error) bool {
+func isAmbiguous(err error) bool {
 	two := (*amount.Unclear)(nil)
 	return errors.As(err, &two)
 }
@@ -151,9 +151,9 @@ func ReadTable(r io.Reader, o TableOptions) (t Table) {
 	if len(bytes.TrimSpace(data)) == 0 {
 		return fail(reason.New("table/empty"))
 	}
-	s, cols, width, bad := begin(data, o.Columns)
+	s, cols, width, bad := findHeader(data, o.Columns)
 	if bad != nil {
-		t.Bad, t.headless = bad, true
+		t.Bad, t.badHeader = bad, true
 		return t
 	}
 	t.Unused, t.Separator = cols.unused, s.name()
@@ -163,7 +163,7 @@ func ReadTable(r io.Reader, o TableOptions) (t Table) {
 
 // begin finds what separates the cells and which row is the header, and returns
 // the sheet behind that row.
-func begin(data []byte, names map[string]string) (best *sheet, cols columns, width int, bad []RowError) {
+func findHeader(data []byte, names map[string]string) (best *sheet, cols columns, width int, bad []RowError) {
 	known := -1
 	take := func(comma rune, body []byte, skipped int) {
 		s := newSheet(body, comma)
@@ -178,10 +178,10 @@ func begin(data []byte, names map[string]string) (best *sheet, cols columns, wid
 				continue
 			}
 			at := s
-			if two, both := twoRows(s, skipped, header, names); two != nil {
+			if two, both := twoRowHeader(s, skipped, header, names); two != nil {
 				at, header = two, both
 			}
-			if c := find(header, at.row, names); c.header() && len(c.of) > known {
+			if c := findColumns(header, at.row, names); c.isHeader() && len(c.of) > known {
 				best, cols, width, known = at, c, len(header), len(c.of)
 				return
 			}
@@ -195,16 +195,16 @@ func begin(data []byte, names map[string]string) (best *sheet, cols columns, wid
 		}
 	}
 	if best == nil {
-		return nil, cols, 0, noHeader(data, names)
+		return nil, cols, 0, headerErrors(data, names)
 	}
 	return best, cols, width, cols.bad
 }
 
 // twoRows returns the names that a header has together with the row below it, as where cells were
 // merged, and the sheet behind both; nil if that row is the first of the list.
-func twoRows(at *sheet, skipped int, upper []string, names map[string]string) (*sheet, []string) {
-	one := find(upper, at.row, nil)
-	if !one.header() {
+func twoRowHeader(at *sheet, skipped int, upper []string, names map[string]string) (*sheet, []string) {
+	one := findColumns(upper, at.row, nil)
+	if !one.isHeader() {
 		return nil, nil
 	}
 	s := newSheet(at.data, at.reader.Comma)
@@ -215,16 +215,16 @@ func twoRows(at *sheet, skipped int, upper []string, names map[string]string) (*
 	if err != nil || strings.ContainsFunc(strings.Join(lower, ""), unicode.IsDigit) {
 		return nil, nil
 	}
-	header := joined(upper, trimEmpty(lower))
-	both := find(header, s.row, names)
-	if !both.header() || len(both.of) <= len(one.of) && cellAt(lower, one.of["title"].at) != "" {
+	header := joinHeaderRows(upper, trimEmpty(lower))
+	both := findColumns(header, s.row, names)
+	if !both.isHeader() || len(both.of) <= len(one.of) && cellAt(lower, one.of["title"].at) != "" {
 		return nil, nil
 	}
 	return s, header
 }
 
 // noHeader says what is wrong with the first row of a file without a header.
-func noHeader(data []byte, names map[string]string) (bad []RowError) {
+func headerErrors(data []byte, names map[string]string) (bad []RowError) {
 	for _, sep := range separators {
 		s := newSheet(data, sep.comma)
 		header, err := s.next()
@@ -234,7 +234,7 @@ func noHeader(data []byte, names map[string]string) (bad []RowError) {
 		if n := len(trimEmpty(header)); n > maxColumns {
 			return []RowError{{s.row, "", reason.New("table/many-columns", n, maxColumns)}}
 		}
-		c := find(trimEmpty(header), s.row, names)
+		c := findColumns(trimEmpty(header), s.row, names)
 		if found := append(c.bad, c.missing(s.row)...); bad == nil || c.has("title") {
 			bad = found
 		}
@@ -274,20 +274,20 @@ var variants = []string{"variant", "variant_2", "variant_3"}
 
 // goOn takes from the row above what a row leaves out that only says what else there
 // is of the same thing: another size or colour.
-func (l line) goOn(above line) {
+func (l line) inheritFrom(above line) {
 	other := slices.ContainsFunc(variants, func(v string) bool { return clean(l.cells[v]) != "" })
 	if !other || clean(l.cells["title"]) != "" {
 		return
 	}
 	for field, cell := range above.cells {
-		if clean(l.cells[field]) == "" && !slices.Contains(variants, field) && !slices.Contains(ownOfVariant, field) {
+		if clean(l.cells[field]) == "" && !slices.Contains(variants, field) && !slices.Contains(perVariantFields, field) {
 			l.cells[field] = cell
 		}
 	}
 }
 
 // ownOfVariant are the fields that a row of a variant says for itself.
-var ownOfVariant = []string{"price", "quantity", "code"}
+var perVariantFields = []string{"price", "quantity", "code"}
 
 // titleOf is the title with the variant, but for the word that shops write where
 // there is only one.
@@ -332,24 +332,24 @@ func (t *Table) fill(s *sheet, cols columns, width int, o TableOptions) {
 		if l.empty() {
 			continue
 		}
-		if sum := sumOf(row); sum != "" && clean(l.cells["unit"]) == "" && !cols.has("kind") {
+		if sum := totalLabel(row); sum != "" && clean(l.cells["unit"]) == "" && !cols.has("kind") {
 			t.Sums = append(t.Sums, reason.New("import/sum", s.row, sum))
 			continue
 		}
 		if len(lines) > 0 {
-			l.goOn(lines[len(lines)-1])
+			l.inheritFrom(lines[len(lines)-1])
 		}
 		lines = append(lines, l)
 	}
 	if o.Marks == amount.Unknown {
-		if !t.showMarks(lines, o) {
+		if !t.detectMarks(lines, o) {
 			return
 		}
 		o.Marks = t.Marks
 	}
 	t.Marks = o.Marks
 	for _, l := range lines {
-		t.take(l, cols, o)
+		t.addRow(l, cols, o)
 	}
 	slices.SortStableFunc(t.Bad, func(a, b RowError) int { return a.Row - b.Row })
 }
@@ -359,7 +359,7 @@ const mixedDecimals = "decimals/mixed"
 
 // showMarks finds out how the file marks decimals. Two amounts that show different
 // ways are an error of the whole file: then it is not ok.
-func (t *Table) showMarks(lines []line, o TableOptions) (ok bool) {
+func (t *Table) detectMarks(lines []line, o TableOptions) (ok bool) {
 	var first [3]reason.Reason // where each way is shown
 	for _, l := range lines {
 		for _, field := range []string{"price", "case_kg"} {
@@ -389,14 +389,14 @@ func (t *Table) showMarks(lines []line, o TableOptions) (ok bool) {
 }
 
 // broken is what a spreadsheet writes into a cell whose formula fails, in any language.
-var broken = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
+var formulaError = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
 
 // take reads one row.
-func (t *Table) take(l line, cols columns, o TableOptions) {
+func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	d, bad := o.draft(l.cells, cols)
 	for field := range cols.of {
-		if cell := clean(l.cells[field]); broken.MatchString(cell) && !cols.has("kind") {
-			bad = []wrong{{field, reason.New("import/formula", cell)}}
+		if cell := clean(l.cells[field]); formulaError.MatchString(cell) && !cols.has("kind") {
+			bad = []fieldError{{field, reason.New("import/formula", cell)}}
 		}
 	}
 	for _, e := range bad {
@@ -418,10 +418,10 @@ func (t *Table) take(l line, cols columns, o TableOptions) {
 }
 
 // draft reads the cells of a row.
-func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []wrong) {
+func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []fieldError) {
 	note := func(field string, err error) {
 		if err != nil {
-			bad = append(bad, wrong{field, err})
+			bad = append(bad, fieldError{field, err})
 		}
 	}
 	d = Draft{
@@ -442,7 +442,7 @@ func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []wrong) {
 	note("price", err)
 	if kg := clean(r["case_kg"]); kg != "" {
 		number, _, err := amount.Read(kg, o.Marks)
-		if err != nil && !unclear(err) {
+		if err != nil && !isAmbiguous(err) {
 			err = reason.New("case/no-kilograms", kg)
 		}
 		note("case_kg", err)
@@ -537,7 +537,7 @@ func (o TableOptions) perOf(r cells) (string, error) {
 	}
 	number, _, err := amount.Read(per, o.Marks)
 	switch {
-	case unclear(err):
+	case isAmbiguous(err):
 		return "", err
 	case err != nil || strings.Trim(number, "0.") == "":
 		return "", reason.New("price/per-unknown", per)
@@ -560,11 +560,11 @@ func statusOf(cell string) Status {
 
 // days are how people and spreadsheets write a day that can be read in one way only: with
 // dots the day comes first wherever people write dots.
-var days = []string{time.DateOnly, "2006/1/2", "2.1.2006", "2.1.06"}
+var dayLayouts = []string{time.DateOnly, "2006/1/2", "2.1.2006", "2.1.06"}
 
 // ParseDay reads a day, and returns when it begins at a place.
 func ParseDay(typed string, at *time.Location) (begins time.Time, ok bool) {
-	for _, day := range days {
+	for _, day := range dayLayouts {
 		if t, err := time.ParseInLocation(day, typed, at); err == nil {
 			return t, true
 		}
@@ -603,10 +603,10 @@ func unguard(cell string) string { return guarded.ReplaceAllString(cell, "$1$2$3
 // anything in it and that ReadTable reads as the same drafts. It is UTF-8 without
 // a byte order mark and has no ids and owners.
 func WriteCSV(w io.Writer, listings iter.Seq[Draft]) error {
-	out, columns := csv.NewWriter(w), append(slices.Clone(own), apart)
+	out, columns := csv.NewWriter(w), append(slices.Clone(exportColumns), conflictsColumn)
 	out.Write(columns) // errors stay until Flush
 	for d := range listings {
-		r := cells{"tags": strings.Join(d.Tags, ", "), apart: d.Apart}
+		r := cells{"tags": strings.Join(d.Tags, ", "), conflictsColumn: d.Apart}
 		if d.Expires != 0 {
 			r["expires"] = formatTime(d.Expires)
 		}

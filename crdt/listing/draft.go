@@ -31,15 +31,15 @@ type Draft struct {
 }
 
 // wrong is what is wrong with one field of a draft.
-type wrong struct {
+type fieldError struct {
 	field string
 	why   error
 }
 
-func (w wrong) reason() *reason.Reason { return reason.New("field/wrong", w.field, w.why) }
+func (w fieldError) reason() *reason.Reason { return reason.New("field/wrong", w.field, w.why) }
 
 // refuse returns everything that is wrong with a draft as one error.
-func refuse(bad []wrong) error {
+func joinFieldErrors(bad []fieldError) error {
 	if len(bad) == 1 {
 		return bad[0].reason()
 	}
@@ -63,7 +63,7 @@ func (l Listing) Draft() Draft {
 func (d Draft) Create() ([]document.Op, error) {
 	d, bad := d.check(nil)
 	if bad != nil {
-		return nil, refuse(bad)
+		return nil, joinFieldErrors(bad)
 	}
 	return d.ops(Draft{Status: Open}, document.Value{}), nil
 }
@@ -75,7 +75,7 @@ func Edit(v document.Value, d Draft) ([]document.Op, error) {
 	was := FromValue(record.ID{}, v).Draft()
 	d, bad := d.check(&was)
 	if bad != nil {
-		return nil, refuse(bad)
+		return nil, joinFieldErrors(bad)
 	}
 	return d.ops(was, v), nil
 }
@@ -131,7 +131,7 @@ func editComment(was, text string) ([]document.Op, error) {
 		err = reason.New("comment/empty")
 	}
 	if err != nil {
-		return nil, wrong{"text", err}.reason()
+		return nil, fieldError{"text", err}.reason()
 	}
 	return document.Diff("text", was, text), nil
 }
@@ -208,10 +208,10 @@ func oneOf(a, b string) func(string) (string, error) {
 
 // check returns d as it is written, and what is wrong with it. What equals was
 // is left as it is.
-func (d Draft) check(was *Draft) (_ Draft, bad []wrong) {
+func (d Draft) check(was *Draft) (_ Draft, bad []fieldError) {
 	note := func(field string, err error) {
 		if err != nil {
-			bad = append(bad, wrong{field, err})
+			bad = append(bad, fieldError{field, err})
 		}
 	}
 	if d.Status == "" {

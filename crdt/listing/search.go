@@ -46,7 +46,7 @@ func (q Query) Match(l Listing) bool {
 func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
 	found, some := map[record.ID]bool{}, make([]Listing, 0, 32)
 	read := func() {
-		touch(some)
+		prefetch(some)
 		for i := range some {
 			if q.Match(some[i]) {
 				found[some[i].ID] = true
@@ -66,7 +66,7 @@ func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
 // touch is not inlined, or the compiler would see that nobody wants its sum.
 //
 //go:noinline
-func touch(some []Listing) (sum byte) {
+func prefetch(some []Listing) (sum byte) {
 	for i := range some {
 		for _, s := range [...]string{some[i].Title, some[i].Category, some[i].Place, some[i].Text} {
 			if s != "" {

@@ -17,12 +17,12 @@ import (
 )
 
 // foreign are the beginnings of files that people name in place of a CSV file.
-var foreign = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0", "%PDF-"}
+var otherFormats = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0", "%PDF-"}
 
 // decode returns a file as UTF-8, and what it was: spreadsheets and shops write
 // in several encodings and seldom say in which.
 func decode(data []byte) (text []byte, name string, err error) {
-	for _, begin := range foreign {
+	for _, begin := range otherFormats {
 		if bytes.HasPrefix(data, []byte(begin)) {
 			return nil, "", reason.New("table/not-csv")
 		}
@@ -32,9 +32,9 @@ func decode(data []byte) (text []byte, name string, err error) {
 	case bytes.HasPrefix(data, []byte("\ufeff")):
 		data = data[len("\ufeff"):]
 		name = "UTF-8"
-	case bytes.HasPrefix(data, []byte("\xff\xfe")), zeros(data, 1):
+	case bytes.HasPrefix(data, []byte("\xff\xfe")), alternatesWithZeros(data, 1):
 		name, e = "UTF-16", unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
-	case bytes.HasPrefix(data, []byte("\xfe\xff")), zeros(data, 0):
+	case bytes.HasPrefix(data, []byte("\xfe\xff")), alternatesWithZeros(data, 0):
 		name, e = "UTF-16", unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
 	case utf8.Valid(data):
 		name = "UTF-8"
@@ -57,7 +57,7 @@ func decode(data []byte) (text []byte, name string, err error) {
 
 // zeros reports whether every second byte of the beginning is zero, as in UTF-16
 // of Latin letters.
-func zeros(data []byte, from int) bool {
+func alternatesWithZeros(data []byte, from int) bool {
 	if len(data) < 8 {
 		return false
 	}

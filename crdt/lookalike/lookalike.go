@@ -19,7 +19,7 @@ type Names[T any] map[string][]T
 
 // Add adds what has a name.
 func (n Names[T]) Add(name string, of T) {
-	for _, k := range keys(name) {
+	for _, k := range skeletons(name) {
 		n[k] = append(n[k], of)
 	}
 }
@@ -27,7 +27,7 @@ func (n Names[T]) Add(name string, of T) {
 // Like returns all that have this name, in whatever case, or one that looks like
 // it; some of them twice.
 func (n Names[T]) Like(name string) (all []T) {
-	for _, k := range keys(name) {
+	for _, k := range skeletons(name) {
 		all = append(all, n[k]...)
 	}
 	return all
@@ -49,19 +49,19 @@ func Contains(name, other string) bool {
 // keys returns the skeletons (UTS 39) by which two names are alike if they have one
 // in common: of the name as it is written, where I is like l, and of its letters in
 // one case, where A is like a Cyrillic one.
-func keys(name string) [2]string {
-	if k, ok := made.Get(name); ok {
+func skeletons(name string) [2]string {
+	if k, ok := skeletonCache.Get(name); ok {
 		return k
 	}
 	k := [2]string{"as written " + text.Fold(confusables.Skeleton(name)),
 		"in one case " + confusables.Skeleton(text.Fold(name))}
-	made.Add(name, k)
+	skeletonCache.Add(name, k)
 	return k
 }
 
 // made are keys that were asked for lately. To make them takes some microseconds, and a
 // node compares each newcomer at its door with all members whenever anything changed.
-var made = newCache()
+var skeletonCache = newCache()
 
 func newCache() *lru.Cache[string, [2]string] {
 	c, err := lru.New[string, [2]string](1 << 12)

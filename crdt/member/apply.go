@@ -118,7 +118,7 @@ func (s *State) passTerms(b PassBody) []byte {
 // returned for it. An error is the reason why the act has no effect; then nothing
 // was changed.
 func (s *State) Apply(by Member, r *record.Record) error {
-	by, err := s.present(by.ID)
+	by, err := s.currentMember(by.ID)
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (s *State) Apply(by Member, r *record.Record) error {
 	case KindRename:
 		return s.rename(by, r)
 	case KindSpare:
-		return s.spare(by, r)
+		return s.setSpare(by, r)
 	case KindRotate:
 		return s.rotate(r)
 	case KindDeviceAdd:
@@ -165,7 +165,7 @@ func (s *State) invite(by Member, r *record.Record) error {
 	if err := unmarshal(r, &b); err != nil {
 		return err
 	}
-	if !s.sponsors(by) {
+	if !s.maySponsor(by) {
 		return reason.New("member/no-sponsor", by.ID)
 	}
 	if err := b.Key.Check(); err != nil {
@@ -186,7 +186,7 @@ func (s *State) invite(by Member, r *record.Record) error {
 }
 
 // sponsors reports whether a person may invite and admit.
-func (s *State) sponsors(m Member) bool { return m.Full() && m.Holds(Sponsor) }
+func (s *State) maySponsor(m Member) bool { return m.Full() && m.Holds(Sponsor) }
 
 func (s *State) uninvite(by Member, r *record.Record) error {
 	var b KeyBody
@@ -197,7 +197,7 @@ func (s *State) uninvite(by Member, r *record.Record) error {
 	switch {
 	case !ok:
 		return reason.New("invite/unknown", b.Key)
-	case i.By != by.ID && !s.sponsors(by):
+	case i.By != by.ID && !s.maySponsor(by):
 		return reason.New("invite/of-another", by.ID, b.Key)
 	case i.Revoked:
 		return reason.New("invite/revoked-before", b.Key)
@@ -215,21 +215,21 @@ func (s *State) introduce(by Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
-	if err := s.newcomer(c); err != nil {
+	if err := s.checkNewcomer(c); err != nil {
 		return err
 	}
 	if s.Invites.Has(c.Invite) {
-		if err := s.usable(c); err != nil {
+		if err := s.checkInviteUsable(c); err != nil {
 			return err
 		}
 	}
 	s.Carried.Put(c.Member(), Carried{Card: c, By: by.ID, Record: r.ID})
-	s.carry(by, c.Member())
+	s.noteCarried(by, c.Member())
 	return nil
 }
 
 // carry notes whose card somebody brought. Beyond MaxCarried the one that they brought first is forgotten.
-func (s *State) carry(by Member, who record.ID) {
+func (s *State) noteCarried(by Member, who record.ID) {
 	by.Carries = append(slices.DeleteFunc(slices.Clone(by.Carries), func(id record.ID) bool { return id == who }), who)
 	if len(by.Carries) > MaxCarried {
 		if first, _ := s.Carried.Get(by.Carries[0]); first.By == by.ID {
@@ -241,7 +241,7 @@ func (s *State) carry(by Member, who record.ID) {
 }
 
 // newcomer says why a card is not that of a newcomer to this co-op.
-func (s *State) newcomer(c Card) error {
+func (s *State) checkNewcomer(c Card) error {
 	switch {
 	case c.Coop != s.Coop:
 		return reason.New("card/other-coop", c.Name)
@@ -255,7 +255,7 @@ func (s *State) newcomer(c Card) error {
 			return err
 		}
 	}
-	return s.free(c.Device)
+	return s.checkDeviceFree(c.Device)
 }
 
 // mayReturn says why somebody whom the co-op knows cannot be admitted with a card.
@@ -271,11 +271,11 @@ func (s *State) mayReturn(m Member, c Card) error {
 	case m.Root != c.Root:
 		return reason.New("member/new-root", m.ID)
 	}
-	return m.mayBeCalled(c.Name)
+	return m.checkRename(c.Name)
 }
 
 // free says why a device cannot become somebody's.
-func (s *State) free(device record.Key) error {
+func (s *State) checkDeviceFree(device record.Key) error {
 	if d, ok := s.Devices.Get(device); ok {
 		return reason.New("device/added-before", device, d.Member)
 	}
@@ -287,7 +287,7 @@ func (s *State) free(device record.Key) error {
 
 // usable says why the invite of a card cannot admit its owner. Whether it
 // expired is not asked.
-func (s *State) usable(c Card) error {
+func (s *State) checkInviteUsable(c Card) error {
 	i, ok := s.Invites.Get(c.Invite)
 	if !ok {
 		return reason.New("invite/unknown", c.Invite)
@@ -298,7 +298,7 @@ func (s *State) usable(c Card) error {
 		return reason.New("invite/revoked", c.Name)
 	case i.Used >= i.Uses:
 		return reason.New(UsedUp, c.Name, i.Used, i.Uses)
-	case !s.sponsors(issuer):
+	case !s.maySponsor(issuer):
 		return reason.New("invite/by-no-sponsor", c.Name, i.By)
 	}
 	return nil
@@ -307,10 +307,10 @@ func (s *State) usable(c Card) error {
 // CheckInvite says why a card cannot be admitted now, or nil. Whether its
 // invite expired, the caller asks: the fold reads no clock.
 func (s *State) CheckInvite(c Card) error {
-	if err := s.newcomer(c); err != nil {
+	if err := s.checkNewcomer(c); err != nil {
 		return err
 	}
-	return s.usable(c)
+	return s.checkInviteUsable(c)
 }
 
 func (s *State) admit(by Member, r *record.Record) error {
@@ -319,7 +319,7 @@ func (s *State) admit(by Member, r *record.Record) error {
 		return err
 	}
 	c := a.Card
-	if !s.sponsors(by) {
+	if !s.maySponsor(by) {
 		return reason.New("member/no-sponsor", by.ID)
 	}
 	if err := s.CheckInvite(c); err != nil {
@@ -332,10 +332,10 @@ func (s *State) admit(by Member, r *record.Record) error {
 	s.Carried.Delete(id)
 	m, back := s.Person(id)
 	if back {
-		m = s.back(m).called(c.Name, r)
+		m = s.rejoin(m).renamed(c.Name, r)
 	} else {
 		s.Persons.Put(id, id)
-		m = s.become(Member{ID: id, Name: c.Name, Root: c.Root}, s.arrive(id))
+		m = s.setStatus(Member{ID: id, Name: c.Name, Root: c.Root}, s.endAwaiting(id))
 		if m.Full() {
 			s.Turnover++
 		}
@@ -347,13 +347,13 @@ func (s *State) admit(by Member, r *record.Record) error {
 
 // back returns who left as who comes back: as an associate, like anybody who comes,
 // and without the devices of before, which may be in any hands by now.
-func (s *State) back(m Member) Member {
+func (s *State) rejoin(m Member) Member {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
 		s.revoke(d)
 	}
 	if !s.Lenient {
-		m = s.become(m, StatusAssociate)
+		m = s.setStatus(m, StatusAssociate)
 	}
 	m.Devices = nil
 	return m
@@ -388,7 +388,7 @@ func (s *State) remove(m Member, status Status) {
 			s.Turnover++
 		}
 		m.Offices = nil
-		s.Members.Put(m.ID, s.become(m, status))
+		s.Members.Put(m.ID, s.setStatus(m, status))
 		s.Removals++
 	}
 }
@@ -422,7 +422,7 @@ func (s *State) CheckDevice(root, device record.Key) (Member, error) {
 	if len(owner.Devices) >= MaxDevices {
 		return Member{}, reason.New("device/too-many", owner.ID, MaxDevices)
 	}
-	return owner, s.free(device)
+	return owner, s.checkDeviceFree(device)
 }
 
 func (s *State) revokeOwn(by Member, r *record.Record) error {
@@ -489,7 +489,7 @@ func (s *State) seatPass(by Member, r *record.Record) error {
 		return reason.New("seat/taken", b.To)
 	case to.Seated >= MaxSeated:
 		return reason.New("seat/too-often", b.To, MaxSeated)
-	case to.out():
+	case to.excluded():
 		_, err := s.Author(b.To)
 		return err
 	case b.RootSig == (record.Sig{}) && r.Device != b.From:

@@ -199,7 +199,7 @@ func (s Setting) check(units []Unit, laws Bylaws) error {
 	case ClauseText:
 		return checkText(s.Name, s.Text, int(c.Max))
 	case ClauseUnitNouns:
-		if err := s.checkTold(unit, units, laws); err != nil {
+		if err := s.checkDistinctNouns(unit, units, laws); err != nil {
 			return err
 		}
 		return s.checkNouns(c)

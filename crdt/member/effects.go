@@ -16,7 +16,7 @@ import (
 func (s *State) MakeMember(ids []record.ID) error {
 	var not []*reason.Reason
 	for _, id := range ids {
-		m, err := s.present(id)
+		m, err := s.currentMember(id)
 		if m.Status == StatusArchive {
 			err = reason.New("member/archive", id)
 		} else if m.Full() {
@@ -26,7 +26,7 @@ func (s *State) MakeMember(ids []record.ID) error {
 			not = append(not, reason.Of(err))
 			continue
 		}
-		s.Members.Put(id, s.become(m, StatusMember))
+		s.Members.Put(id, s.setStatus(m, StatusMember))
 		s.Turnover++
 	}
 	switch len(not) {
@@ -44,7 +44,7 @@ func (s *State) MakeArchive(id record.ID) error {
 	if m.Status != StatusAssociate {
 		return reason.New("archive/no-guest", id)
 	}
-	s.Members.Put(id, s.become(m, StatusArchive))
+	s.Members.Put(id, s.setStatus(m, StatusArchive))
 	return nil
 }
 
@@ -53,7 +53,7 @@ func (s *State) MakeArchive(id record.ID) error {
 // proposed, can be expelled only where MinRemain could decide and as many others
 // are left to vote.
 func (s *State) Expel(id record.ID, deciders int) error {
-	m, err := s.present(id)
+	m, err := s.currentMember(id)
 	if err != nil {
 		return err
 	}
@@ -83,13 +83,13 @@ func (s *State) Readmit(id record.ID) error {
 	if !ok || m.Status != StatusExpelled {
 		return reason.New("member/not-expelled", id)
 	}
-	s.Members.Put(id, s.become(m, StatusLeft))
+	s.Members.Put(id, s.setStatus(m, StatusLeft))
 	return nil
 }
 
 // SetOffice gives an office to a member or takes it.
 func (s *State) SetOffice(id record.ID, office string, on bool) error {
-	m, err := s.present(id)
+	m, err := s.currentMember(id)
 	switch {
 	case err != nil:
 		return err
@@ -185,7 +185,7 @@ func (s *State) Recover(id record.ID, card []byte) error {
 
 // recoverable returns the person who can have the keys of a card, or says why they cannot.
 func (s *State) recoverable(id record.ID, c Card) (Member, error) {
-	m, err := s.present(id)
+	m, err := s.currentMember(id)
 	switch {
 	case err != nil:
 		return m, err
@@ -198,7 +198,7 @@ func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 	case s.Awaited.Has(c.Member()):
 		return m, reason.New("card/root-awaited", id)
 	}
-	return m, s.free(c.Device)
+	return m, s.checkDeviceFree(c.Device)
 }
 
 // rekey gives a person the keys of a card in place of all they had. Their spare and their invites end too: a thief may
@@ -226,7 +226,7 @@ func (s *State) rekey(m Member, c Card) {
 // Rest takes a member out of electorates until they act again, if they were silent
 // since there were so many Acts.
 func (s *State) Rest(id record.ID, since uint64) error {
-	m, err := s.present(id)
+	m, err := s.currentMember(id)
 	switch {
 	case err != nil:
 		return err
@@ -235,7 +235,7 @@ func (s *State) Rest(id record.ID, since uint64) error {
 	case m.Stirred > since:
 		return reason.New("rest/acted", id)
 	}
-	s.Members.Put(id, s.become(m, StatusResting))
+	s.Members.Put(id, s.setStatus(m, StatusResting))
 	s.Turnover++
 	return nil
 }
@@ -249,7 +249,7 @@ func (s *State) Wake(id record.ID) Member {
 		return m
 	}
 	if m.Status == StatusResting {
-		m = s.become(m, StatusMember)
+		m = s.setStatus(m, StatusMember)
 		s.Turnover++
 	}
 	s.Acts++

@@ -181,10 +181,10 @@ func Found(r *record.Record) (*State, error) {
 		id := MemberID(r.ID, p.Root)
 		s.Persons.Put(id, id)
 		m := Member{ID: id, Name: p.Name, Offices: Offices(), Root: p.Root, Admitted: r.ID, Since: r.Time}
-		s.addDevice(s.become(m, StatusMember), p.Device, p.DeviceName)
+		s.addDevice(s.setStatus(m, StatusMember), p.Device, p.DeviceName)
 		s.Tellers = append(s.Tellers, p.Device)
 	}
-	s.expect(f.Opening)
+	s.awaitOpening(f.Opening)
 	return s, nil
 }
 

@@ -38,7 +38,7 @@ func (s *State) Recount() {
 }
 
 // enrol lets somebody vote, or vote no more.
-func (s *State) enrol(id record.ID, votes bool) {
+func (s *State) setVoter(id record.ID, votes bool) {
 	switch at, voted := slices.BinarySearchFunc(s.voters, id, record.ID.Compare); {
 	case votes && !voted:
 		s.voters = slices.Concat(s.voters[:at], []record.ID{id}, s.voters[at:])

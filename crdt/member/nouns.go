@@ -13,14 +13,14 @@ import (
 const MaxNounLen = 32
 
 // nounsApart stands between nouns.
-const nounsApart = ", "
+const nounSeparator = ", "
 
 // Nouns are what a co-op calls something: one of it, several, and a unit in short, behind a number.
 type Nouns struct{ One, Many, Short string }
 
 // Nouns returns what a clause of nouns says; false where it leaves them to the language that people read.
 func (b Bylaws) Nouns(clause string) (n Nouns, ok bool) {
-	all := strings.Split(b.Text(clause), nounsApart)
+	all := strings.Split(b.Text(clause), nounSeparator)
 	if len(all) < 2 {
 		return n, false
 	}
@@ -37,7 +37,7 @@ func (s Setting) checkNouns(c Clause) error {
 	if s.Text == "" {
 		return nil
 	}
-	all := strings.Split(s.Text, nounsApart)
+	all := strings.Split(s.Text, nounSeparator)
 	if len(all) < 2 || int64(len(all)) > c.Max {
 		return reason.New("nouns/form", s.Name, c.Max)
 	}
@@ -57,14 +57,14 @@ func (s Setting) checkNouns(c Clause) error {
 }
 
 // checkTold holds that no two units are called the same: who reads an amount must know what is paid.
-func (s Setting) checkTold(unit string, units []Unit, laws Bylaws) error {
+func (s Setting) checkDistinctNouns(unit string, units []Unit, laws Bylaws) error {
 	for _, u := range units {
 		if u.Code == unit {
 			continue
 		}
 		n, _ := laws.Nouns(UnitNouns + "/" + u.Code)
-		others := append(u.called(), n.One, n.Many, n.Short)
-		for noun := range strings.SplitSeq(s.Text, nounsApart) {
+		others := append(u.defaultNouns(), n.One, n.Many, n.Short)
+		for noun := range strings.SplitSeq(s.Text, nounSeparator) {
 			if noun != "" && slices.ContainsFunc(others, func(o string) bool { return text.Same(o, noun) }) {
 				return reason.New("nouns/taken", noun, u.Code)
 			}
@@ -74,7 +74,7 @@ func (s Setting) checkTold(unit string, units []Unit, laws Bylaws) error {
 }
 
 // called is what a unit is called that has no nouns: its code, and all that could be its plural in English.
-func (u Unit) called() []string {
+func (u Unit) defaultNouns() []string {
 	all := []string{u.Code, u.Code + "s", u.Code + "es"}
 	if stem, ok := strings.CutSuffix(u.Code, "y"); ok {
 		all = append(all, stem+"ies")
@@ -91,5 +91,5 @@ func TidyNouns(clause, typed string) string {
 	for i := range all {
 		all[i] = text.Line(all[i])
 	}
-	return strings.Join(all, nounsApart)
+	return strings.Join(all, nounSeparator)
 }

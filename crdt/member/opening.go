@@ -73,7 +73,7 @@ func (o Opening) check(units []Unit) error {
 }
 
 // expect remembers who of the opening is to come: all but the founders.
-func (s *State) expect(opening []Opening) {
+func (s *State) awaitOpening(opening []Opening) {
 	for _, o := range opening {
 		if id := MemberID(s.Coop, o.Root); !s.Members.Has(id) {
 			s.Awaited.Put(id, Awaited{ID: id, Name: o.Name, Member: o.Member})
@@ -98,7 +98,7 @@ func (s *State) Namesake(c Card) (a Awaited, ok bool) {
 
 // arrive returns with which status somebody is admitted, who is then not awaited
 // any more.
-func (s *State) arrive(id record.ID) Status {
+func (s *State) endAwaiting(id record.ID) Status {
 	a, _ := s.Awaited.Get(id)
 	s.Awaited.Delete(id)
 	s.Called.Delete(calledKey(a.Name, id))

@@ -23,9 +23,9 @@ type Change struct {
 }
 
 // become returns somebody with another status, which goes into the register.
-func (s *State) become(m Member, status Status) Member {
+func (s *State) setStatus(m Member, status Status) Member {
 	m.Status = status
-	s.enrol(m.ID, status == StatusMember)
+	s.setVoter(m.ID, status == StatusMember)
 	s.Register.Put(Row(s.Register.Len()), Change{Member: m.ID, Status: status, Act: s.act, Decision: s.decision})
 	return m
 }

@@ -35,19 +35,19 @@ func (s *State) rename(by Member, r *record.Record) error {
 	if name == by.Name {
 		return reason.New("member/name-kept", name)
 	}
-	if other, ok := s.knownBy(name, by.ID); ok {
+	if other, ok := s.otherWithName(name, by.ID); ok {
 		return reason.New("member/name-taken", name, other)
 	}
-	if err := by.mayBeCalled(name); err != nil {
+	if err := by.checkRename(name); err != nil {
 		return err
 	}
-	s.Members.Put(by.ID, by.called(name, r))
+	s.Members.Put(by.ID, by.renamed(name, r))
 	s.Called.Put(calledKey(name, by.ID), true)
 	return nil
 }
 
 // knownBy returns somebody else who has or had a name, is gone or is awaited.
-func (s *State) knownBy(name string, but record.ID) (record.ID, bool) {
+func (s *State) otherWithName(name string, but record.ID) (record.ID, bool) {
 	first := calledKey(name, record.ID{})
 	for k := range s.Called.From(first) {
 		if k.Under != first.Under {
@@ -61,7 +61,7 @@ func (s *State) knownBy(name string, but record.ID) (record.ID, bool) {
 }
 
 // mayBeCalled says why a person can take no other name, or nil.
-func (m Member) mayBeCalled(name string) error {
+func (m Member) checkRename(name string) error {
 	if name != m.Name && len(m.Former) >= MaxFormer {
 		return reason.New("member/many-names", m.ID, MaxFormer)
 	}
@@ -69,7 +69,7 @@ func (m Member) mayBeCalled(name string) error {
 }
 
 // called returns a person under the name that an act gives them.
-func (m Member) called(name string, r *record.Record) Member {
+func (m Member) renamed(name string, r *record.Record) Member {
 	if name != m.Name {
 		m.Former = append(slices.Clone(m.Former), Former{Name: m.Name, Until: r.Time, Act: r.ID})
 		m.Name = name

@@ -106,7 +106,7 @@ func (s *State) Consents(id record.ID, key record.Key) bool {
 		return false
 	}
 	d, ok := s.Devices.Get(key)
-	return m.Root == key || m.Spare == MemberID(s.Coop, key) || ok && d.Member == id && !d.out()
+	return m.Root == key || m.Spare == MemberID(s.Coop, key) || ok && d.Member == id && !d.excluded()
 }
 
 // Reseat seats the tellers of a re-seating that counts: what changes from here on, until the

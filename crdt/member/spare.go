@@ -31,7 +31,7 @@ func NewSpare(coop record.ID, root *record.Private, next record.Key) []byte {
 	return record.Marshal(SpareBody{Spare: spare, RootSig: sig})
 }
 
-func (s *State) spare(by Member, r *record.Record) error {
+func (s *State) setSpare(by Member, r *record.Record) error {
 	var b SpareBody
 	if err := unmarshal(r, &b); err != nil {
 		return err

@@ -137,7 +137,7 @@ type Device struct {
 	Seated  uint64 // how often it got a teller's seat
 }
 
-func (d Device) out() bool { return d.Revoked || d.Forked }
+func (d Device) excluded() bool { return d.Revoked || d.Forked }
 
 // Invitation is an invite as the co-op knows it.
 type Invitation struct {
@@ -290,7 +290,7 @@ func (s *State) Author(device record.Key) (Member, error) {
 	if !ok {
 		return Member{}, reason.New("device/unknown", device)
 	}
-	m, err := s.present(d.Member)
+	m, err := s.currentMember(d.Member)
 	switch {
 	case err != nil:
 		return Member{}, err
@@ -327,11 +327,11 @@ func (s *State) rootOwner(root record.Key) (Member, error) {
 	case m.Root != root && !s.Lenient:
 		return Member{}, reason.New("member/new-root", m.ID)
 	}
-	return s.present(m.ID)
+	return s.currentMember(m.ID)
 }
 
 // present returns a person who is in the co-op, or says what became of them.
-func (s *State) present(id record.ID) (Member, error) {
+func (s *State) currentMember(id record.ID) (Member, error) {
 	m, ok := s.Members.Get(id)
 	switch {
 	case !ok:

@@ -65,7 +65,7 @@ func Unmarshal(b []byte, v any) error {
 	if err := decMode.Unmarshal(b, v); err != nil {
 		return err
 	}
-	rest := expected(b)
+	rest := expectWriter(b)
 	if err := encMode.NewEncoder(&rest).Encode(v); err != nil || len(rest) > 0 {
 		return errEncoding
 	}
@@ -73,9 +73,9 @@ func Unmarshal(b []byte, v any) error {
 }
 
 // expected is a writer that takes nothing but these bytes. So what is encoded again takes no memory.
-type expected []byte
+type expectWriter []byte
 
-func (e *expected) Write(b []byte) (int, error) {
+func (e *expectWriter) Write(b []byte) (int, error) {
 	rest, ok := bytes.CutPrefix(*e, b)
 	if !ok {
 		return 0, errEncoding

@@ -24,7 +24,7 @@ type Key [32]byte
 type Sig [64]byte
 
 // text is how ids and keys are written for people and in JSON: 52 characters.
-var text = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
+var idEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
 // shortLen is enough to tell the records of one co-op apart by eye.
 const shortLen = 8
@@ -32,7 +32,7 @@ const shortLen = 8
 func idOf(header []byte) ID { return DomainID.Hash(header) }
 
 // String returns the full text form of an id.
-func (id ID) String() string { return text.EncodeToString(id[:]) }
+func (id ID) String() string { return idEncoding.EncodeToString(id[:]) }
 
 // Short returns the first characters of the text form.
 func (id ID) Short() string { return id.String()[:shortLen] }
@@ -58,16 +58,16 @@ func (id *ID) UnmarshalText(b []byte) error {
 // ParseID reads the text form of an id.
 func ParseID(s string) (ID, error) {
 	lower := strings.ToLower(s)
-	b, err := text.DecodeString(lower)
+	b, err := idEncoding.DecodeString(lower)
 	// Some letters outside ASCII become shorter and ASCII in lower case.
-	if err != nil || len(b) != len(ID{}) || len(s) != len(lower) || text.EncodeToString(b) != lower {
+	if err != nil || len(b) != len(ID{}) || len(s) != len(lower) || idEncoding.EncodeToString(b) != lower {
 		return ID{}, fmt.Errorf("%q is not an id", s)
 	}
 	return ID(b), nil
 }
 
 // String returns the full text form of a key.
-func (k Key) String() string { return text.EncodeToString(k[:]) }
+func (k Key) String() string { return idEncoding.EncodeToString(k[:]) }
 
 // Short returns the first characters of the text form.
 func (k Key) Short() string { return k.String()[:shortLen] }

@@ -302,7 +302,7 @@ func SortIDs(ids []ID) []ID {
 // verified before it was stored: neither is done again. The body may be left
 // out (nil) where only the graph is wanted.
 func Trusted(header []byte, sig Sig, body []byte, hollow bool) (*Record, error) {
-	h, err := readStored(header)
+	h, err := decodeStoredHeader(header)
 	if err != nil {
 		return nil, err
 	}

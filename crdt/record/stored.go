@@ -4,15 +4,15 @@ import "errors"
 
 // stored is what is left of a header that this node stored. A start reads every one, and the library takes ten times
 // as long. Foreign bytes never come here.
-type stored struct {
+type headerReader struct {
 	rest []byte
 	bad  bool
 }
 
 // readStored reads what Marshal made of a header.
-func readStored(b []byte) (h Header, err error) {
+func decodeStoredHeader(b []byte) (h Header, err error) {
 	const number, bytes, text, array = 0, 2, 3, 4 // major types, RFC 8949 section 3.1
-	s := stored{rest: b}
+	s := headerReader{rest: b}
 	id := func() (id ID) {
 		copy(id[:], s.take(s.head(bytes)))
 		return id
@@ -32,7 +32,7 @@ func readStored(b []byte) (h Header, err error) {
 }
 
 // head reads the argument of an item of a major type.
-func (s *stored) head(major byte) (n uint64) {
+func (s *headerReader) head(major byte) (n uint64) {
 	first := s.take(1)
 	if s.bad = s.bad || first[0]>>5 != major; s.bad {
 		return 0
@@ -47,7 +47,7 @@ func (s *stored) head(major byte) (n uint64) {
 	return n
 }
 
-func (s *stored) take(n uint64) (b []byte) {
+func (s *headerReader) take(n uint64) (b []byte) {
 	if s.bad = s.bad || n > uint64(len(s.rest)); !s.bad {
 		b, s.rest = s.rest[:n], s.rest[n:]
 	}

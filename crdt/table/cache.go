@@ -16,7 +16,7 @@ import (
 type Cache struct{ io.Writer }
 
 // few is how many rows are decoded at once in any case.
-const few = 16
+const maxEagerRows = 16
 
 // endLen is the length of the number that says where a row ends, in bytes.
 const endLen = 8
@@ -26,7 +26,7 @@ const endLen = 8
 const stride = 32
 
 // small is up to how many rows a search keeps all that it looks at: those of members are asked for again and again.
-const small = 4096
+const maxMemoizedRows = 4096
 
 // codec reads the rows of one type of table.
 type codec struct {
@@ -35,7 +35,7 @@ type codec struct {
 }
 
 // kept are encoded rows, in the order of their keys. They never change, and any goroutine may read them.
-type kept struct {
+type cachedRows struct {
 	rows, ends []byte
 	owner      any // of their memory
 	decode     codec
@@ -48,24 +48,24 @@ type part struct {
 	rows  [stride]atomic.Pointer[item]
 }
 
-func (k *kept) len() int { return len(k.ends) / endLen }
+func (k *cachedRows) len() int { return len(k.ends) / endLen }
 
 // begin returns where a row begins, or the last one ends.
-func (k *kept) begin(at int) uint64 {
+func (k *cachedRows) begin(at int) uint64 {
 	if at == 0 {
 		return 0
 	}
 	return binary.LittleEndian.Uint64(k.ends[(at-1)*endLen:])
 }
 
-func (k *kept) part(no int) *part {
+func (k *cachedRows) part(no int) *part {
 	if k.parts[no].Load() == nil {
 		k.parts[no].CompareAndSwap(nil, &part{first: k.decodeKey(no * stride)})
 	}
 	return k.parts[no].Load()
 }
 
-func (k *kept) item(at int) item {
+func (k *cachedRows) item(at int) item {
 	decoded := &k.part(at / stride).rows[at%stride]
 	if i := decoded.Load(); i != nil {
 		return *i
@@ -76,24 +76,24 @@ func (k *kept) item(at int) item {
 	return i
 }
 
-func (k *kept) key(at int) any {
+func (k *cachedRows) key(at int) any {
 	switch p := k.part(at / stride); {
 	case at%stride == 0:
 		return p.first
-	case k.len() <= small || p.rows[at%stride].Load() != nil:
+	case k.len() <= maxMemoizedRows || p.rows[at%stride].Load() != nil:
 		return k.item(at).key
 	}
 	return k.decodeKey(at)
 }
 
-func (k *kept) decodeKey(at int) any {
+func (k *cachedRows) decodeKey(at int) any {
 	key, err := k.decode.key(k.rows[k.begin(at):])
 	k.wasRead(err)
 	return key
 }
 
 // wasRead ends each look at the bytes: until then their owner must live.
-func (k *kept) wasRead(err error) {
+func (k *cachedRows) wasRead(err error) {
 	if runtime.KeepAlive(k); err != nil {
 		panic("table: a cache that was found whole is damaged: " + err.Error())
 	}
@@ -114,7 +114,7 @@ func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
 		}
 		return true
 	})
-	kept(from, t.kept.len())
+	kept(from, t.cached.len())
 }
 
 // writeTo writes the number of rows, negative if their ends follow, and the rows.
@@ -126,9 +126,9 @@ func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 			n += int64(k)
 		}
 	}
-	k := t.kept
+	k := t.cached
 	defer k.wasRead(nil)
-	if _, cache := w.(Cache); !cache || t.len <= few {
+	if _, cache := w.(Cache); !cache || t.len <= maxEagerRows {
 		write(record.Marshal(t.len))
 		t.encode(write, func(from, to int) { write(k.rows[k.begin(from):k.begin(to)]) })
 		return n, err
@@ -184,14 +184,14 @@ func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) 
 		return nil, err
 	}
 	if n < 0 {
-		return t.keep(b, -int(n), owner, decode)
+		return t.adoptRows(b, -int(n), owner, decode)
 	}
 	for range n {
 		var i item
 		if i, b, err = decode.row(b); err != nil {
 			return nil, err
 		}
-		t.own().Load(i)
+		t.writable().Load(i)
 	}
 	if t.len = t.changed.Len(); t.len != int(n) {
 		return nil, fmt.Errorf("%d keys, not %d", t.len, n)
@@ -200,11 +200,11 @@ func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) 
 }
 
 // keep takes so many rows as they are. The first shows whether they are of the right type.
-func (t *tree) keep(b []byte, n int, owner any, decode codec) (rest []byte, err error) {
-	if n <= few || n > len(b)/endLen {
+func (t *tree) adoptRows(b []byte, n int, owner any, decode codec) (rest []byte, err error) {
+	if n <= maxEagerRows || n > len(b)/endLen {
 		return nil, errors.New("its ends are cut off")
 	}
-	k := &kept{ends: b[:n*endLen], owner: owner, decode: decode, parts: make([]atomic.Pointer[part], (n-1)/stride+1)}
+	k := &cachedRows{ends: b[:n*endLen], owner: owner, decode: decode, parts: make([]atomic.Pointer[part], (n-1)/stride+1)}
 	if b = b[n*endLen:]; k.begin(n) > uint64(len(b)) {
 		return nil, errors.New("its rows are cut off")
 	}
@@ -212,7 +212,7 @@ func (t *tree) keep(b []byte, n int, owner any, decode codec) (rest []byte, err 
 	if _, _, err := decode.row(k.rows); err != nil {
 		return nil, err
 	}
-	t.kept, t.len = k, n
+	t.cached, t.len = k, n
 	return rest, nil
 }
 

@@ -14,7 +14,7 @@ type item struct{ key, row any }
 // each of its uses, in each package that sees one: with a B-tree for every table,
 // most of the time to build this program went there. For the same reason nothing here is inlined.
 type tree struct {
-	kept    *kept               // the rows that a cache had
+	cached  *cachedRows         // the rows that a cache had
 	changed *btree.BTreeG[item] // since; they hide those that are kept
 	len     int
 	shared  bool // other trees may have the same changed: then nobody writes to it
@@ -25,7 +25,7 @@ const degree = 8
 
 //go:noinline
 func newTree(less func(a, b item) bool) *tree {
-	return &tree{kept: &kept{}, changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
+	return &tree{cached: &cachedRows{}, changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
 }
 
 // share returns a copy. Most copies are only read, and most tables stay as they are until the next one: so it is the
@@ -40,7 +40,7 @@ func (t *tree) share() tree {
 }
 
 // own returns changed, to be written to.
-func (t *tree) own() *btree.BTreeG[item] {
+func (t *tree) writable() *btree.BTreeG[item] {
 	if t.shared {
 		was := *t.changed // Copy writes to what it copies
 		t.changed, t.shared = was.Copy(), false
@@ -54,23 +54,23 @@ func (t *tree) get(k any) (any, bool) {
 		return i.row, i.row != nil
 	}
 	if at, ok := t.search(k); ok {
-		return t.kept.item(at).row, true
+		return t.cached.item(at).row, true
 	}
 	return nil, false
 }
 
 // search returns the place of the first row that is kept and is not less than a key, and whether it has that key.
 func (t *tree) search(k any) (at int, found bool) {
-	behind := func(at int) bool { return t.changed.Less(item{key: k}, item{key: t.kept.key(at)}) }
-	no := sort.Search(len(t.kept.parts), func(no int) bool { return behind(no * stride) }) - 1
+	behind := func(at int) bool { return t.changed.Less(item{key: k}, item{key: t.cached.key(at)}) }
+	no := sort.Search(len(t.cached.parts), func(no int) bool { return behind(no * stride) }) - 1
 	if no < 0 {
 		return 0, false
 	}
 	at = no * stride
-	last := item{key: t.kept.key(at)} // of those that are not behind k
-	for end := min(at+stride, t.kept.len()); at+1 < end; {
+	last := item{key: t.cached.key(at)} // of those that are not behind k
+	for end := min(at+stride, t.cached.len()); at+1 < end; {
 		mid := (at + end) / 2
-		if i := (item{key: t.kept.key(mid)}); t.changed.Less(item{key: k}, i) {
+		if i := (item{key: t.cached.key(mid)}); t.changed.Less(item{key: k}, i) {
 			end = mid
 		} else {
 			at, last = mid, i
@@ -84,7 +84,7 @@ func (t *tree) search(k any) (at int, found bool) {
 
 //go:noinline
 func (t *tree) put(i item) {
-	old, had := t.own().Set(i)
+	old, had := t.writable().Set(i)
 	if had {
 		had = old.row != nil
 	} else {
@@ -102,9 +102,9 @@ func (t *tree) delete(k any) {
 	}
 	t.len--
 	if _, kept := t.search(k); kept {
-		t.own().Set(item{key: k})
+		t.writable().Set(item{key: k})
 	} else {
-		t.own().Delete(item{key: k})
+		t.writable().Delete(item{key: k})
 	}
 }
 
@@ -125,10 +125,10 @@ func (t *tree) walk(from any, way int, visit func(item) bool) {
 	before := func(a, b item) bool {
 		return way == up && t.changed.Less(a, b) || way == down && t.changed.Less(b, a)
 	}
-	left := func() bool { return goOn && at >= 0 && at < t.kept.len() }
+	left := func() bool { return goOn && at >= 0 && at < t.cached.len() }
 	merge := func(i item) bool {
-		for ; left() && !before(i, t.kept.item(at)); at += way {
-			if k := t.kept.item(at); before(k, i) {
+		for ; left() && !before(i, t.cached.item(at)); at += way {
+			if k := t.cached.item(at); before(k, i) {
 				goOn = visit(k)
 			}
 		}
@@ -144,6 +144,6 @@ func (t *tree) walk(from any, way int, visit func(item) bool) {
 		t.changed.Descend(item{key: from}, merge)
 	}
 	for ; left(); at += way {
-		goOn = visit(t.kept.item(at))
+		goOn = visit(t.cached.item(at))
 	}
 }

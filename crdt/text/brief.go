@@ -6,7 +6,7 @@ import (
 )
 
 // more stands where a text goes on that is not shown.
-const more = "…"
+const ellipsis = "…"
 
 // Begin returns how a text begins: up to so many characters, and … if it goes on. It ends where a word does, or,
 // where a script writes no spaces, with a character as people see them.
@@ -23,10 +23,10 @@ func Begin(s string, most int) string {
 		if blank := strings.LastIndexFunc(s[:at], space); blank >= at/2 {
 			at = blank
 		} else {
-			at = seam(s, at)
+			at = clusterStart(s, at)
 		}
 	}
-	return strings.TrimRightFunc(s[:at], space) + more
+	return strings.TrimRightFunc(s[:at], space) + ellipsis
 }
 
 // End returns how a text ends, as Begin returns how it begins.
@@ -40,18 +40,18 @@ func End(s string, most int) string {
 		if blank := strings.IndexFunc(s[at:], space); blank >= 0 && blank <= (len(s)-at)/2 {
 			at += blank
 		} else {
-			at = seam(s, at)
+			at = clusterStart(s, at)
 		}
 	}
 	if at == 0 {
 		return s
 	}
-	return more + strings.TrimLeftFunc(s[at:], space)
+	return ellipsis + strings.TrimLeftFunc(s[at:], space)
 }
 
 // seam returns the last place in a text, up to one, where a character ends as people see them: not between a letter
 // and its accent, nor within an emoji or a flag that are made of several.
-func seam(s string, at int) int {
+func clusterStart(s string, at int) int {
 	for at > 0 {
 		last, n := utf8.DecodeLastRuneInString(s[:at])
 		next, _ := utf8.DecodeRuneInString(s[at:])

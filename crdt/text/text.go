@@ -70,7 +70,7 @@ func CheckName(s string) error {
 		case before == ' ' && r == ' ':
 			return reason.New("name/spaces", s)
 		case before == ' ' && marks > 0:
-			return reason.New("name/bare-accent", s, point(r))
+			return reason.New("name/bare-accent", s, codePoint(r))
 		case marks > maxMarks:
 			return reason.New("name/accents", s, maxMarks)
 		}
@@ -93,15 +93,15 @@ func badCharacter(s string, r rune) error {
 	plain := norm.NFKC.String(string(r))
 	switch {
 	case Show(string(r)) != string(r):
-		return reason.New("text/invisible", s, point(r))
+		return reason.New("text/invisible", s, codePoint(r))
 	case plain != string(r) && CheckName(plain) == nil:
-		return reason.New("name/other-form", s, point(r), plain)
+		return reason.New("name/other-form", s, codePoint(r), plain)
 	}
-	return reason.New("name/character", s, point(r), UnicodeVersion)
+	return reason.New("name/character", s, codePoint(r), UnicodeVersion)
 }
 
 // point names a character that may not show: U+200B.
-func point(r rune) string { return fmt.Sprintf("%U", r) }
+func codePoint(r rune) string { return fmt.Sprintf("%U", r) }
 
 // LooksLikeID reports whether people, and commands, could take a name for an id or
 // for the beginning of one.
@@ -117,7 +117,7 @@ func NFC(s string) string { return norm.NFC.String(s) }
 // Fold returns what two names have in common that are the same but for case. It is
 // for comparing, not for showing.
 func Fold(name string) string {
-	if plain(name) {
+	if isPlainASCII(name) {
 		return strings.ToLower(name)
 	}
 	folded := strings.Map(func(r rune) rune {
@@ -144,8 +144,8 @@ func CheckLine(s string) error {
 // characters by which it could show as something else than it is.
 func CheckLines(s string) error {
 	for _, r := range s {
-		if r != '\n' && r != '\t' && unseen(r) {
-			return reason.New("text/invisible", s, point(r))
+		if r != '\n' && r != '\t' && isInvisible(r) {
+			return reason.New("text/invisible", s, codePoint(r))
 		}
 	}
 	return nil
@@ -153,7 +153,7 @@ func CheckLines(s string) error {
 
 // unseen are control characters, those that end a line or a paragraph, and format
 // characters. Joiners are none: Persian and Indic words, and emoji, need them.
-func unseen(r rune) bool {
+func isInvisible(r rune) bool {
 	return control(r) || r == 0x2028 || r == 0x2029 || r > 0x7f && in(formatSpans, r) && !isJoiner(r)
 }
 
@@ -172,13 +172,13 @@ func space(r rune) bool {
 // characters go, any space is one space. A joiner stays between characters that may
 // need it; by others it would tell two equal words apart.
 func Line(s string) string {
-	if plain(s) {
+	if isPlainASCII(s) {
 		return s
 	}
 	line := []rune(strings.Join(strings.FieldsFunc(Show(s), space), " "))
 	kept := line[:0:0]
 	for i, r := range line {
-		needed := len(kept) > 0 && i+1 < len(line) && joins(kept[len(kept)-1]) && joins(line[i+1])
+		needed := len(kept) > 0 && i+1 < len(line) && mayNeedJoiner(kept[len(kept)-1]) && mayNeedJoiner(line[i+1])
 		if needed || !isJoiner(r) {
 			kept = append(kept, r)
 		}
@@ -188,7 +188,7 @@ func Line(s string) string {
 
 // plain reports whether a text is words of visible ASCII with one space between them, as most are: no table says
 // anything of those.
-func plain(s string) bool {
+func isPlainASCII(s string) bool {
 	for i := range len(s) {
 		if s[i] < ' ' || s[i] > '~' || s[i] == ' ' && (i == 0 || i == len(s)-1 || s[i-1] == ' ') {
 			return false
@@ -198,14 +198,14 @@ func plain(s string) bool {
 }
 
 // joins reports whether a joiner may be needed beside a character.
-func joins(r rune) bool { return r > 0x7f && !isJoiner(r) }
+func mayNeedJoiner(r rune) bool { return r > 0x7f && !isJoiner(r) }
 
 func isJoiner(r rune) bool { return r == joiner || r == nonJoiner }
 
 // Lines returns a text of any number of lines as it is written down.
 func Lines(s string) string {
 	return strings.Map(func(r rune) rune {
-		if r != '\n' && r != '\t' && unseen(r) {
+		if r != '\n' && r != '\t' && isInvisible(r) {
 			return -1
 		}
 		return r
@@ -218,7 +218,7 @@ func Show(s string) string {
 	var b strings.Builder
 	gap := false
 	for _, r := range s {
-		if unseen(r) {
+		if isInvisible(r) {
 			gap = gap || space(r)
 			continue
 		}

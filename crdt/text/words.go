@@ -7,7 +7,7 @@ import (
 
 // joints are what stands inside of words, numbers, dates and addresses. At their ends it
 // belongs to the sentence.
-const joints = ".,:;'’-‐‑–/\\@_&=?#+~٫٬"
+const connectors = ".,:;'’-‐‑–/\\@_&=?#+~٫٬"
 
 // signs belong to the number behind them.
 const signs = "+-−±"
@@ -51,7 +51,7 @@ func restLen(s string) (n int) {
 		switch {
 		case inWord(r):
 			n, joint = at, 0
-		case strings.ContainsRune(joints, r) && joint < maxJoint:
+		case strings.ContainsRune(connectors, r) && joint < maxConnectors:
 			joint++
 		default:
 			return n
@@ -61,7 +61,7 @@ func restLen(s string) (n int) {
 }
 
 // maxJoint is how many joints may stand together in a word: as many as in an address.
-const maxJoint = 3
+const maxConnectors = 3
 
 func digitAt(s string) bool { return s != "" && s[0] >= '0' && s[0] <= '9' }
 
