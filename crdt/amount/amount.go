@@ -1,9 +1,16 @@
-// Package amount reads amounts as people and spreadsheets write them: prices,
-// payments, limits, sizes. It is the one reader for all of them.
+// Package amount parses amounts as people and spreadsheets write them. All prices, payments, limits
+// and sizes go through it.
 //
-// Which sign stands before decimals differs from country to country. What can be
-// read in two ways is refused with both readings, unless it is known how the
-// text or file it stands in writes decimals.
+// The decimal separator differs between countries. A number with two possible readings, such as
+// 1.250, is rejected with both of them unless the caller knows which separator the surrounding text
+// uses. Nothing is ever rounded.
+//
+// [Parse] converts typed input to minor units. It is built from three steps that callers can also
+// use alone: [Take] splits a text into number, unit and remainder, [Read] normalizes the number,
+// and [Minor] scales it.
+//
+// Stored prices are parsed with Take and Read, and the result is part of the replicated state. What
+// those two accept and return must therefore never change. New input forms belong in Parse.
 package amount
 
 import (
@@ -17,17 +24,17 @@ import (
 	"coop/crdt/reason"
 )
 
-// Marks says which sign stands before decimals.
+// Marks identifies the decimal separator of a text.
 type Marks uint8
 
-// The ways of marking decimals.
+// The decimal separators.
 const (
-	Unknown Marks = iota // what can be read in two ways is refused
+	Unknown Marks = iota // ambiguous numbers are rejected
 	Point                // 1,234.50   1'234.50
 	Comma                // 1.234,50   1 234,50
 )
 
-// String names the sign.
+// String returns "unknown", "point" or "comma".
 func (m Marks) String() string { return [...]string{"unknown", "point", "comma"}[m] }
 
 func (m Marks) sign() string { return [...]string{"", ".", ","}[m] }
@@ -39,22 +46,26 @@ func marksOf(sign byte) Marks {
 	return Point
 }
 
-// maxLen bounds what is looked at, in bytes, before anything is read.
+// maxLen is the maximum length of an amount in bytes. It is checked before parsing.
 const maxLen = 64
 
-// Unclear is the reason of a number that can be read in two ways.
+// Unclear is the error for an ambiguous number, which could contain either a thousands separator or
+// three decimals.
 type Unclear struct{ *reason.Reason }
 
+// Unwrap returns the underlying reason.
 func (e *Unclear) Unwrap() error { return e.Reason }
 
-// ErrNone says that a text is no number. Who reads it says what was wanted instead.
+// ErrNone reports that a text is not a number. Callers replace it with a reason that says what they
+// expected.
 var ErrNone = errors.New("no number")
 
-// Read reads a number and returns it with a point and without marks for
-// thousands, its decimals as they were written: "1'234,50" is "1234.50". Signs
-// below zero, exponents, and what begins with needless zeros are refused. Shows
-// is how the text itself marks decimals, Unknown if it leaves that open. The
-// error is *Unclear, ErrNone, or a reason.
+// Read normalizes a number: the result has a decimal point, no thousands separators, and the
+// decimals as written, so "1'234,50" becomes "1234.50". Negative numbers, exponents and leading
+// zeros are rejected.
+//
+// by is the decimal separator if the caller knows it. shows is the separator that text itself
+// reveals, or [Unknown]. The error is an [*Unclear], [ErrNone] or a [reason.Reason].
 func Read(text string, by Marks) (number string, shows Marks, err error) {
 	if isCanonical(text) && by == Unknown {
 		if strings.Contains(text, ".") {
@@ -65,14 +76,16 @@ func Read(text string, by Marks) (number string, shows Marks, err error) {
 	return read(text, by)
 }
 
-// isUsual reports whether a number is as nodes mostly write one: 4, 4.50 or 0.25. Each node reads all prices, and
-// the forms that people type cost many times as much to find the same.
+// isCanonical reports whether number has the form in which nodes usually store one, such as 4, 4.50
+// or 0.25. It selects a fast path: every node parses every price, and the general parser is many
+// times slower.
 func isCanonical(number string) bool {
 	whole, decimals, point := strings.Cut(number, ".")
 	return len(number) <= maxLen && isDigits(whole) && (whole == "0" || whole[0] != '0') &&
 		(!point || len(decimals) == 2 && isDigits(decimals))
 }
 
+// read implements [Read] without the fast path.
 func read(text string, by Marks) (number string, shows Marks, err error) {
 	s := normalizePunctuation(strings.TrimSpace(text))
 	if len(s) > maxLen {
@@ -119,14 +132,14 @@ var (
 	dashForm     = regexp.MustCompile(`^[0-9][0-9.,' ]*[.,]--?$`) // 4,-
 	exponentForm = regexp.MustCompile(`^[0-9.,]+[eE][-+]?[0-9]+$`)
 	groupForm    = regexp.MustCompile(`^[0-9]{1,3}(?:([ '])[0-9]{3})(?:[ '][0-9]{3})*([.,][0-9]+)?$`)
-	// thousands or three decimals
+	// thousandForm matches the ambiguous case: a thousands separator or three decimals.
 	thousandForm = regexp.MustCompile(`^[1-9][0-9]{0,2}[.,][0-9]{3}$`)
-	// the second as in India
+	// The second alternative is Indian grouping, as in 12,34,567.
 	commaGroups = regexp.MustCompile(`^[0-9]{1,3}(,[0-9]{3})+$|^[0-9]{1,2}(,[0-9]{2})+,[0-9]{3}$`)
 	pointGroups = regexp.MustCompile(`^[0-9]{1,3}(\.[0-9]{3})+$`)
 )
 
-// plainSigns writes spaces, apostrophes and dashes of all kinds in one way.
+// normalizePunctuation maps all kinds of spaces, apostrophes and dashes to their ASCII forms.
 func normalizePunctuation(s string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -141,10 +154,10 @@ func normalizePunctuation(s string) string {
 	}, s)
 }
 
-// split takes a number apart. Where a mark can be read in two ways, shows is
-// Unknown, and whole and decimals are as if it marked decimals.
+// splitNumber splits s into its whole and decimal digits. If the separator is ambiguous, shows is
+// Unknown and s is split as if it were a decimal separator.
 func splitNumber(s string, by Marks) (whole, decimals string, shows Marks, ok bool) {
-	if dashForm.MatchString(s) { // nothing behind the mark of decimals
+	if dashForm.MatchString(s) { // a dash stands for zero decimals
 		mark := strings.TrimRight(s, "-")
 		sign := mark[len(mark)-1]
 		whole, decimals, shows, ok = splitNumber(mark[:len(mark)-1]+string(sign)+"00", by)
@@ -190,13 +203,13 @@ func splitNumber(s string, by Marks) (whole, decimals string, shows Marks, ok bo
 
 func isDigits(s string) bool { return within(s, '0', '9') }
 
-// within reports whether a text has characters, and only such from one to another.
+// within reports whether s is not empty and has only characters from first to last.
 func within(s string, first, last rune) bool {
 	return s != "" && !strings.ContainsFunc(s, func(r rune) bool { return r < first || r > last })
 }
 
-// Plain returns a number that Read returned so that nobody reads it in two ways:
-// one with three decimals has two or four.
+// Plain returns an unambiguous spelling of a number from [Read]. Where three decimals could be
+// mistaken for thousands, it removes or appends a zero.
 func Plain(number string) string {
 	if !thousandForm.MatchString(number) {
 		return number
@@ -207,8 +220,9 @@ func Plain(number string) string {
 	return number + "0"
 }
 
-// Minor returns a number that Read returned in minor units: so many that 10^scale
-// of them are one of the unit. There may be most.
+// Minor converts a number from [Read] to minor units, of which 10^scale make one unit. It fails if
+// the number has more than scale significant decimals or the result exceeds most. unit is used only
+// in errors.
 func Minor(number, unit string, scale int, most int64) (int64, error) {
 	whole, decimals, _ := strings.Cut(number, ".")
 	if decimals = strings.TrimRight(decimals, "0"); len(decimals) > scale {

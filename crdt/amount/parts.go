@@ -10,16 +10,17 @@ import (
 	"coop/crdt/reason"
 )
 
-// Parts is what stands in a text that begins as an amount.
+// Parts are the components of a text that begins with an amount. See [Take].
 type Parts struct {
-	From, To string // numbers as they are written; To is "" where there is no range
-	Unit     string // the sign or word of the unit before or behind the amount; "": none
-	Rest     string // what stands behind
-	Clock    bool   // it was written as hours and minutes
-	Part     bool   // it was written as a fraction
+	From, To string // the numbers as written; To is empty unless the amount is a range
+	Unit     string // the unit's symbol or word, before or after the number; empty if none
+	Rest     string // the text after the amount and its unit
+	Clock    bool   // From was converted from hours and minutes
+	Part     bool   // From was converted from a fraction
 }
 
-// Decimal reports whether the numbers stand there as they are written.
+// Decimal reports whether From and To appear literally in the text, and so reveal its decimal
+// separator.
 func (p Parts) Decimal() bool { return !p.Clock && !p.Part }
 
 var (
@@ -36,15 +37,16 @@ var (
 	clockForm    = regexp.MustCompile(`^([0-9]{1,4})(?::| ?h ?)([0-5][0-9])(?: ?min\.?)?\b(.*)$`)
 )
 
-// glyphs are halves and the like in one character.
+// expandFractions spells out single-character fractions such as ½.
 var expandFractions = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛", " 1/8", "⅜", " 3/8", "⅝", " 5/8", "⅞",
 	" 7/8", "⁄", "/")
 
-// Take takes a text apart that begins as an amount, with or without a unit before
-// it; ok is false where it begins as anything else. Known tells whether a word is
-// a unit: of words that are none, only those behind an amount are taken for one.
-// Halves and hours with minutes come as decimals; the error says what of them
-// cannot be read.
+// Take splits a text that begins with an amount, optionally preceded by a unit. ok is false if the
+// text begins with anything else.
+//
+// A word before the number counts as a unit only if known accepts it or it contains a currency
+// symbol. Any word after the number counts as one. Fractions and times such as 1:30 are converted
+// to decimals, and the error says why one cannot be.
 func Take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	if p, ok := takeCanonical(text); ok {
 		return p, true, nil
@@ -52,7 +54,7 @@ func Take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	return take(text, known)
 }
 
-// usual takes apart "4.50 euro" and "4.50 euro/kg", as take does: see isUsual.
+// takeCanonical is the fast path of [Take] for "4.50 euro" and "4.50 euro/kg". See [isCanonical].
 func takeCanonical(text string) (p Parts, ok bool) {
 	from, behind, _ := strings.Cut(text, " ")
 	unit, per, _ := strings.Cut(behind, "/")
@@ -60,6 +62,7 @@ func takeCanonical(text string) (p Parts, ok bool) {
 		isCanonical(from) && within(unit, 'a', 'z') && !isPer(unit) && (per == "" || within(per, 'a', 'z'))
 }
 
+// take implements [Take] without the fast path.
 func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	text = strings.Join(strings.FieldsFunc(text, unicode.IsSpace), " ")
 	begins := strings.TrimSpace(expandFractions.Replace(text))
@@ -97,7 +100,8 @@ func take(text string, known func(string) bool) (p Parts, ok bool, err error) {
 	return p, true, nil
 }
 
-// unitBehind takes the word of a unit that stands behind an amount.
+// cutUnit takes the unit from the start of rest, unless unit is already set. It returns the unit
+// and the remaining text.
 func cutUnit(unit, rest string) (string, string) {
 	if w := wordForm.FindStringSubmatch(rest); w != nil && unit == "" && !isPer(w[1]) {
 		unit, rest = w[1], rest[len(w[0]):]
@@ -105,14 +109,14 @@ func cutUnit(unit, rest string) (string, string) {
 	return unit, strings.TrimSpace(rest)
 }
 
-// IsSign reports whether a word has the sign of a currency in it, which may be that of
-// several.
+// IsSign reports whether word contains a currency symbol. One symbol may stand for several
+// currencies.
 func IsSign(word string) bool {
 	return strings.ContainsFunc(word, func(r rune) bool { return unicode.Is(unicode.Sc, r) })
 }
 
-// fraction reads 1/2 and 1 1/2: halves of hours, mostly. Behind a bare amount of
-// money "1/2 kg" may as well be a price for 2 kg.
+// takeFraction converts a fraction such as 1/2 or 1 1/2, typically of an hour. It rejects "1/2 kg",
+// which could also be a price of 1 per 2 kg.
 func takeFraction(p Parts, f []string, known func(string) bool) (Parts, bool, error) {
 	text := strings.TrimSpace(f[1] + " " + f[2] + "/" + f[3])
 	p.Unit, p.Rest = cutUnit(p.Unit, f[4])
@@ -132,7 +136,7 @@ func takeFraction(p Parts, f []string, known func(string) bool) (Parts, bool, er
 	return p, true, nil
 }
 
-// clock reads 1:30, which is one hour and a half.
+// takeClock converts hours and minutes, such as 1:30, to decimal hours.
 func takeClock(p Parts, c []string) (Parts, bool, error) {
 	text := c[1] + ":" + c[2]
 	p.Unit, p.Rest = cutUnit(p.Unit, c[3])
@@ -144,20 +148,20 @@ func takeClock(p Parts, c []string) (Parts, bool, error) {
 	}
 	hours, _ := strconv.Atoi(c[1])
 	minutes, _ := strconv.Atoi(c[2])
-	if minutes%3 != 0 { // 1/60 has endless decimals, 3/60 has two
+	if minutes%3 != 0 { // 1/60 is a recurring decimal; 3/60 is 0.05
 		return p, true, reason.New("amount/endless", text, nearest(60*hours+minutes, 60, 2))
 	}
 	p.From, p.Clock = decimal(hours, minutes, 60), true
 	return p, true, nil
 }
 
-// decimal writes whole + n/of with a point, without needless zeros.
+// decimal formats whole + n/of with a decimal point and no trailing zeros.
 func decimal(whole, n, of int) string {
 	s := fmt.Sprintf("%d.%06d", whole, n*1_000_000/of)
 	return strings.TrimSuffix(strings.TrimRight(s, "0"), ".")
 }
 
-// isPer reports whether a word stands before what an amount buys.
+// isPer reports whether word means "per".
 func isPer(word string) bool { return perWords[strings.ToLower(word)] }
 
 var perWords = map[string]bool{"per": true, "pro": true, "je": true, "par": true, "por": true, "le": true, "la": true,

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// words are signs, codes and words for one unit. A sign of several currencies
-// stands with each of them.
+// unitSynonyms has one group of symbols, codes and names for each unit. A symbol that several
+// currencies share is in each of their groups.
 var unitSynonyms = [][]string{
 	hourWords,
 	{"€", "eur", "euro", "euros"},
@@ -34,25 +34,24 @@ var unitSynonyms = [][]string{
 var hourWords = []string{"h", "hr", "hrs", "hour", "hours", "std", "std.", "stunde", "stunden", "heure", "heures", "hora",
 	"horas", "ora", "ore", "uur", "uren"}
 
-// IsHour reports whether a word means hours.
+// IsHour reports whether word means hours in one of several languages.
 func IsHour(word string) bool { return slices.Contains(hourWords, strings.ToLower(word)) }
 
-// Same reports whether two words may mean one unit: EUR and euro.
+// Same reports whether two words can mean the same unit, such as EUR and euro.
 func Same(a, b string) bool {
 	a, b = strings.ToLower(a), strings.ToLower(b)
 	return a == b || slices.ContainsFunc(unitSynonyms,
 		func(w []string) bool { return slices.Contains(w, a) && slices.Contains(w, b) })
 }
 
-// IsMoney reports whether a word is the sign, code or name of a currency or
-// means hours.
+// IsMoney reports whether word is the symbol, code or name of a currency, or means hours.
 func IsMoney(word string) bool {
 	word = strings.ToLower(word)
 	return slices.ContainsFunc(unitSynonyms, func(w []string) bool { return slices.Contains(w, word) })
 }
 
-// Among returns which of some units a word plainly means; "" if none, or more
-// than one.
+// Among returns the one of units that word means. An exact match wins. It returns "" if word could
+// mean none of them or several.
 func Among(word string, units []string) (unit string) {
 	for _, u := range units {
 		if u == word {

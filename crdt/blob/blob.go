@@ -1,6 +1,9 @@
-// Package blob names bytes that are too many for a record: those of photos. Records have the name
-// alone. The bytes come from any node that holds them, in pieces, and each piece proves that it is
-// part of what was asked for.
+// Package blob implements content addressing for data that is too large for a record, namely photos
+// (PROTOCOL.md 17.10).
+//
+// A record holds only a blob's [Name]. The data is fetched in pieces from any node that has it. The
+// name is a hash of the pieces' hashes, so each [Piece] can be verified alone and the sender need
+// not be trusted.
 package blob
 
 import (
@@ -10,26 +13,27 @@ import (
 	"coop/crdt/record"
 )
 
-// Limits of a blob. What listings name is smaller: see listing.Photo.
+// Limits of a blob. Package listing sets the limits for each rendition of a photo.
 const (
-	PieceLen  = 64 << 10 // bytes of a piece; the last one may have fewer, and one at least
+	PieceLen  = 64 << 10 // bytes per piece; the last piece may be shorter, but not empty
 	MaxPieces = 4
 	MaxLen    = MaxPieces * PieceLen
 )
 
-// Piece is a part of a blob, with the hashes of all parts, of which the name is made.
+// Piece is one chunk of a blob, with the hashes that prove that it belongs to the blob.
 type Piece struct {
 	_     struct{} `cbor:",toarray"`
 	Blob  record.ID
-	At    uint64     // its place, from 0
-	Of    [][32]byte // SHA-256 of each piece
+	At    uint64     // index of this piece, from 0
+	Of    [][32]byte // SHA-256 of every piece of the blob, in order
 	Bytes []byte
 }
 
-// Name returns the name of 1 to MaxLen bytes.
+// Name returns the content address of b, which must have 1 to [MaxLen] bytes.
 func Name(b []byte) record.ID { return nameOf(hashes(b)) }
 
-// Cut returns a piece of 1 to MaxLen bytes; false if they have no such piece.
+// Cut returns the piece of b with index at, or false if there is none. b must have 1 to [MaxLen]
+// bytes.
 func Cut(b []byte, at uint64) (p Piece, ok bool) {
 	of := hashes(b)
 	if at >= uint64(len(of)) {
@@ -39,7 +43,7 @@ func Cut(b []byte, at uint64) (p Piece, ok bool) {
 	return Piece{Blob: nameOf(of), At: at, Of: of, Bytes: b[from:min(from+PieceLen, len(b))]}, true
 }
 
-// Good reports whether a piece is part of the blob that it names.
+// Good reports whether p is a valid piece of the blob p.Blob.
 func (p Piece) Good() bool {
 	if len(p.Of) > MaxPieces || p.At >= uint64(len(p.Of)) || len(p.Bytes) == 0 || len(p.Bytes) > PieceLen {
 		return false

@@ -1,5 +1,6 @@
-// Package column has lists of values without pointers, which a cache of this machine holds as they are in memory.
-// Nothing of them is decoded or copied at a start, and the collector never looks at them.
+// Package column stores lists of pointer-free values in a cache file in their in-memory layout.
+// Loading a list decodes and copies nothing, and the garbage collector never scans it. The format
+// is specific to the machine that wrote it.
 package column
 
 import (
@@ -8,13 +9,14 @@ import (
 	"unsafe"
 )
 
-// List is a list that only grows. Its first part may lie in a cache, and must not be changed.
+// List is an append-only list. Kept is the prefix that was loaded from a cache and must not be
+// modified. Added holds the values appended since.
 type List[T any] struct{ Kept, Added []T }
 
-// Len returns how many values there are.
+// Len returns the number of values.
 func (c *List[T]) Len() int { return len(c.Kept) + len(c.Added) }
 
-// At returns a value that must not be changed.
+// At returns a pointer to the value at index i. The caller must not modify it.
 func (c *List[T]) At(i int) *T {
 	if i < len(c.Kept) {
 		return &c.Kept[i]
@@ -22,16 +24,16 @@ func (c *List[T]) At(i int) *T {
 	return &c.Added[i-len(c.Kept)]
 }
 
-// Run is some values that were added to a list together.
+// Run is the index range of the values from one call of [List.Add].
 type Run struct{ From, Len uint32 }
 
-// Add puts values at the end.
+// Add appends values and returns their range.
 func (c *List[T]) Add(values ...T) Run {
 	c.Added = append(c.Added, values...)
 	return Run{uint32(c.Len() - len(values)), uint32(len(values))}
 }
 
-// Of returns values that must not be changed.
+// Of returns the values in r. The caller must not modify them.
 func (c *List[T]) Of(r Run) []T {
 	if r.Len == 0 {
 		return nil
@@ -43,11 +45,12 @@ func (c *List[T]) Of(r Run) []T {
 	return list[from : from+int(r.Len) : from+int(r.Len)]
 }
 
-// align is what the place of each list in a cache is a multiple of, in bytes.
+// alignment is the alignment of each list in a cache, in bytes.
 const alignment = 8
 
-// Write writes how many values there are, and the memory of each. They must have no pointers. Errors of w are
-// for its owner to notice.
+// Write writes the concatenation of parts as one list: the count, the element size, and the raw
+// memory of the values. T must not contain pointers. Write ignores errors, so the caller must get
+// them from w.
 func Write[T any](w io.Writer, parts ...[]T) {
 	n, size := 0, int(unsafe.Sizeof(*new(T)))
 	for _, p := range parts {
@@ -60,8 +63,9 @@ func Write[T any](w io.Writer, parts ...[]T) {
 	w.Write(make([]byte, -n*size&(alignment-1)))
 }
 
-// Read returns what Write wrote, where it lies, and moves on behind it. Where that is not there, or is of
-// another type or another kind of machine, it leaves nil to read.
+// Read returns the list that [Write] wrote at the start of *b, without copying it, and advances *b
+// past it. If the data is truncated or misaligned, or has a different element size or byte order,
+// Read sets *b to nil.
 func Read[T any](b *[]byte) []T {
 	rest, size := *b, uint64(unsafe.Sizeof(*new(T)))
 	*b = nil

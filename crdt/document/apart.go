@@ -11,46 +11,49 @@ import (
 	"coop/crdt/text"
 )
 
-// This file shows a text that people changed apart. The merged text has all that they put in, one beside the
-// other: of 12 that became 15 and 18 it says 1815, which nobody wrote. So people read a view of it, in which such
-// places say what each version said there. The view follows from the merged text and from who put in and took out
-// each part of it. Nothing of it is stored or agreed on, and an ordinary edit of the place settles it.
+// This file presents concurrent changes to a text. The CRDT merge keeps every insertion, so if two
+// people change 12 to 15 and to 18, the merged text reads 1815, which nobody wrote. Readers
+// therefore see a view in which each conflicting region lists what each version says there.
+//
+// The view is derived from the merged text and from which edits inserted and deleted each part. It
+// is not replicated state, and an ordinary edit of a region resolves the conflict.
 
-// Passage is a part of a text as people should read it.
+// Passage is a section of a text for display: either agreed text or a conflict.
 type Passage struct {
-	Text  string // "" where those who changed it apart say different things
-	Sides []Side // what they say: none, or at least two that differ
+	Text  string // the text, or empty if this is a conflict
+	Sides []Side // the conflicting wordings: nil, or at least two that differ
 
-	merged string // what the merged text says there
+	merged string // the corresponding part of the merged text
 }
 
-// Side is what a place says in the versions that some edits left.
+// Side is one wording of a conflict, with the edits whose versions have it.
 type Side struct {
-	Text  string        // "": they took out what was there
-	Edits []history.Ref // by (depth, id)
+	Text  string        // empty if the edits deleted the text
+	Edits []history.Ref // sorted by depth and ID
 }
 
-// maxSides bounds how many say something else about a place. More are in the history.
+// maxSides is the maximum number of sides of a conflict. Any others remain visible in the history.
 const maxSides = 16
 
-// Bounds on how many pieces are looked at to tell places apart. A text that was written to take more is looked at line
-// by line. A line that takes too much is one place, of which each side says all.
+// Work budgets for finding conflicts, counted in pieces visited. A text that exceeds its budget is
+// examined line by line. A line that exceeds its own becomes a single conflict, in which each side
+// gives the whole line.
 const (
 	maxWork     = 300_000
-	maxWorkEach = 3     // more, for each piece
-	maxLineWork = 1_000 // of a line
-	maxLineEach = 10    // more, for each piece of it
-	maxSideEach = 100   // for the sides of a place: as much as for a line, and this for each piece of the place
+	maxWorkEach = 3     // added to maxWork for each piece
+	maxLineWork = 1_000 // base budget of a line
+	maxLineEach = 10    // added to maxLineWork for each piece of the line
+	maxSideEach = 100   // added to maxLineWork for each piece of a region, when computing its sides
 )
 
-// Between the sides of a place, where one line is shown for all.
+// Separators and the placeholder with which [Passage.String] shows a conflict.
 const (
 	between      = " / "
 	betweenLines = "\n\n/\n\n"
 	nothing      = "—"
 )
 
-// String returns a passage as it stands in a text of which people read one line after the other.
+// String returns p as running text, with the sides of a conflict separated by slashes.
 func (p Passage) String() string {
 	if p.Sides == nil {
 		return p.Text
@@ -67,7 +70,7 @@ func (p Passage) String() string {
 	return strings.Join(says, by)
 }
 
-// Flat returns passages as one text.
+// Flat concatenates the [Passage.String] forms of all.
 func Flat(all []Passage) string {
 	var out strings.Builder
 	for _, p := range all {
@@ -76,8 +79,8 @@ func Flat(all []Passage) string {
 	return out.String()
 }
 
-// Passages returns what people should read of a Text in a version that Version named; of none: now. They must not be
-// changed.
+// Passages returns a Text field for display, in a version from [Library.Version] or, if version is
+// empty, in the latest one. The caller must not modify the result.
 func (l *Library) Passages(doc record.ID, version []record.ID, field string) ([]Passage, error) {
 	d, in, err := l.version(doc, version)
 	if err != nil {
@@ -107,7 +110,7 @@ func (l *Library) passages(d document, in clock, field string) []Passage {
 	return views[field]
 }
 
-// view finds what was changed apart.
+// view computes the passages of a field in the version in, without caching.
 func (l *Library) view(d document, in clock, field string) []Passage {
 	r := l.replay(d)
 	view := conflictFinder{r: r, in: in, pieces: r.pieces(d.schema.index(field), in), versions: map[int32]clock{}}
@@ -118,7 +121,7 @@ func (l *Library) view(d document, in clock, field string) []Passage {
 	})
 }
 
-// passages returns what is said in some places, and between them.
+// passages converts each of places with both, and fills the gaps between them with the merged text.
 func (v *conflictFinder) passages(places []region, both func(region) Passage) (all []Passage) {
 	at := 0
 	for _, p := range places {
@@ -128,7 +131,8 @@ func (v *conflictFinder) passages(places []region, both func(region) Passage) (a
 	return appendPassages(all, v.mergedText(at, len(v.pieces))...)
 }
 
-// followed appends passages, with a space between two that would read as one number.
+// appendPassages appends more to all, inserting a space between passages that would otherwise read
+// as one number.
 func appendPassages(all []Passage, more ...Passage) []Passage {
 	for _, p := range more {
 		says, before := p.String(), ""
@@ -156,23 +160,26 @@ func plain(s string) []Passage {
 	return []Passage{{Text: s, merged: s}}
 }
 
-// piece is a part of the merged text, or what was taken out of it there.
+// piece is a fragment of a text that one edit inserted. It may have been deleted since.
 type piece struct {
 	text      string
-	by        int32
+	by        int32 // the edit that inserted it
 	deletedBy []int32
-	shown     bool
-	first     bool // a word of what is shown begins with it
+	shown     bool // whether it is visible, that is, not deleted
+	first     bool // whether a visible word begins with it
 }
 
-// place is some pieces which edits changed last that did not know one another.
+// region is a range of pieces whose latest edits are concurrent.
 type region struct {
-	from, to int // to is behind it
-	by       []int32
+	from, to int     // a half-open range of piece indexes
+	by       []int32 // those edits
 }
 
-// pieces returns what a version has of a text, cut where words of what it shows begin. Edits outside the version cut
-// runs too. Those are joined again, or a later edit could change how people read the version on which they vote.
+// pieces returns the visible and deleted fragments of a field in the version in, split at the start
+// of each visible word.
+//
+// Edits outside the version also split runs. Such runs are joined again, because otherwise a later
+// edit could change how a version that is being voted on is displayed.
 func (r *replay) pieces(field int, in clock) []piece {
 	s, put, shown := r.texts[field], strings.Builder{}, strings.Builder{}
 	all, outs := make([]piece, 0, len(s.runs)), make([]int32, 0, len(s.gone))
@@ -208,18 +215,20 @@ func (r *replay) pieces(field int, in clock) []piece {
 	return cutAtWords(all, text.Words(shown.String()))
 }
 
-// maxPassed bounds how far what was taken out moves.
+// maxTombstoneShift is the maximum number of pieces by which a deleted piece is moved forward.
 const maxTombstoneShift = 64
 
-// passes reports whether what was taken out is to stand before what is shown there: that was written behind the place
-// by somebody for whom the other was gone already.
+// passes reports whether the deleted piece p should move in front of the visible piece shown. That
+// is the case if the author of shown had already seen the deletion.
 func (r *replay) passes(p, shown piece) bool {
 	return shown.shown && slices.ContainsFunc(p.deletedBy, func(e int32) bool { return r.g.knew(shown.by, e) })
 }
 
+// cutAtWords splits the visible pieces at the boundaries of words, which must concatenate to the
+// visible text.
 func cutAtWords(all []piece, words []string) (out []piece) {
 	out = make([]piece, 0, len(all)+len(words))
-	left := 0 // of the word that goes on
+	left := 0 // bytes left in the current word
 	for _, p := range all {
 		rest := p.text
 		for p.shown && rest != "" {
@@ -237,17 +246,18 @@ func cutAtWords(all []piece, words []string) (out []piece) {
 	return out
 }
 
-// apart is the pieces of a text in which people should see what others wrote without knowing of them.
+// conflictFinder finds the conflicting regions in one version of a text.
 type conflictFinder struct {
 	r         *replay
 	in        clock
 	pieces    []piece
-	nextShown []int32         // by piece: the first behind it that is shown, or their number
-	versions  map[int32]clock // versions that edits left
-	work      int             // how many pieces were looked at
-	maxWork   int             // how many may be
+	nextShown []int32         // for each piece, the index of the next visible one, or len(pieces)
+	versions  map[int32]clock // memoized results of after
+	work      int             // number of pieces visited
+	maxWork   int             // the budget for work
 }
 
+// after returns the version that the edit e produced.
 func (v *conflictFinder) after(e int32) clock {
 	in, ok := v.versions[e]
 	if !ok {
@@ -257,7 +267,7 @@ func (v *conflictFinder) after(e int32) clock {
 	return in
 }
 
-// say returns what pieces show that nobody changed apart.
+// mergedText returns the visible text of a range of pieces as at most one passage.
 func (v *conflictFinder) mergedText(from, to int) []Passage {
 	var says strings.Builder
 	for _, p := range v.pieces[from:to] {
@@ -268,7 +278,7 @@ func (v *conflictFinder) mergedText(from, to int) []Passage {
 	return plain(says.String())
 }
 
-// both returns what each side says of a place. What they say alike counts once.
+// sidesOf returns the passage for the region p, with one side for each distinct wording.
 func (v *conflictFinder) sidesOf(p region) (out Passage) {
 	slices.SortFunc(p.by, v.r.g.compare)
 	var reads []Passage
@@ -290,7 +300,8 @@ func (v *conflictFinder) sidesOf(p region) (out Passage) {
 	return out
 }
 
-// asOne makes one passage of some. If one of them has sides, those take in what stands before and behind it.
+// joinPassages combines passages into one. If one is a conflict, the preceding text joins its first
+// side and the following text its last.
 func joinPassages(all []Passage) (one Passage) {
 	at := slices.IndexFunc(all, func(p Passage) bool { return p.Sides != nil })
 	if at < 0 {
@@ -302,8 +313,9 @@ func joinPassages(all []Passage) (one Passage) {
 	return one
 }
 
-// side returns what people read of a place in the version that an edit left. That version may have places of its own,
-// which its author saw and did not settle. Where it takes too much to find them, it is the merged text.
+// side returns the passages of p in the version that e produced. That version can contain conflicts
+// that its author saw and left unresolved. If finding them would exceed the budget, side returns
+// that version's merged text.
 func (v *conflictFinder) side(p region, e int32) []Passage {
 	merged := v.version(p, e)
 	if v.work += len(merged); v.work > v.maxWork {
@@ -324,7 +336,7 @@ func (v *conflictFinder) side(p region, e int32) []Passage {
 	return reads
 }
 
-// version returns what a place says in the version that an edit left.
+// version returns the merged text of p in the version that e produced.
 func (v *conflictFinder) version(p region, e int32) string {
 	v.work += p.to - p.from
 	in, says := v.after(e), strings.Builder{}
@@ -336,12 +348,13 @@ func (v *conflictFinder) version(p region, e int32) string {
 	return says.String()
 }
 
-// has reports whether a version shows a piece.
+// has reports whether p is visible in the version in.
 func (v *conflictFinder) has(in clock, p piece) bool {
 	return v.r.g.has(in, p.by) && !slices.ContainsFunc(p.deletedBy, func(e int32) bool { return v.r.g.has(in, e) })
 }
 
-// places returns the places that were changed apart, from the beginning on.
+// places returns the conflicting regions in text order, working line by line if the whole text
+// exceeds the budget.
 func (v *conflictFinder) places() []region {
 	all, ok := v.find()
 	if ok {
@@ -365,7 +378,7 @@ func (v *conflictFinder) places() []region {
 	return all
 }
 
-// lineEnd returns where the line ends that begins with a piece: where the end of a line is shown, or the text ends.
+// lineEnd returns the index of the first visible line break at or after from, or len(v.pieces).
 func (v *conflictFinder) lineEnd(from int) int {
 	for i, of := range v.pieces[from:] {
 		if of.shown && strings.HasPrefix(of.text, "\n") {
@@ -375,9 +388,10 @@ func (v *conflictFinder) lineEnd(from int) int {
 	return len(v.pieces)
 }
 
-// find finds the places, unless that takes too much.
+// find returns the conflicting regions, or false if it exceeds the budget. Each detector is given a
+// piece's index and the index of the visible piece before it.
 func (v *conflictFinder) find() (all []region, ok bool) {
-	before := -1 // the last piece that is shown
+	before := -1 // index of the last visible piece
 	for i, of := range v.pieces {
 		for _, find := range []func(before, i int) (region, bool){
 			v.findMixedWord, v.findDoubleDelete, v.findInsertInDeleted, v.findSplitQuantity, v.findDuplicateInsert,
@@ -396,7 +410,7 @@ func (v *conflictFinder) find() (all []region, ok bool) {
 	return v.withNumbers(all)
 }
 
-// withNumbers adds to some places the numbers between them that nobody wrote.
+// withNumbers merges found with the regions in which the merge produced a number that nobody wrote.
 func (v *conflictFinder) withNumbers(found []region) (all []region, ok bool) {
 	for i := range v.pieces {
 		if len(found) > 0 && found[0].from == i {
@@ -415,13 +429,14 @@ func (v *conflictFinder) withNumbers(found []region) (all []region, ok bool) {
 	return all, true
 }
 
-// within reports whether the last of some places has another in it.
+// within reports whether the last region of all contains p.
 func within(all []region, p region) bool {
 	last := len(all) - 1
 	return last >= 0 && all[last].from <= p.from && p.to <= all[last].to
 }
 
-// add adds a place to those before it, of which it may go on some. One that somebody settled ends no other.
+// add appends p to all, merging it with regions that it overlaps. If the result has been resolved
+// by a later edit, all is returned unchanged.
 func (v *conflictFinder) add(all []region, p region) []region {
 	kept := len(all)
 	for ; kept > 0 && all[kept-1].to > p.from; kept-- {
@@ -433,7 +448,8 @@ func (v *conflictFinder) add(all []region, p region) []region {
 	return append(all[:kept], p)
 }
 
-// last returns those edits of some pieces that no other of them knew: at most maxSides.
+// latestEdits returns up to [maxSides] of the edits that inserted or deleted pieces, omitting any
+// that another of them had seen.
 func (v *conflictFinder) latestEdits(pieces []piece) (last []int32) {
 	v.work += len(pieces)
 	var by []int32
@@ -442,8 +458,8 @@ func (v *conflictFinder) latestEdits(pieces []piece) (last []int32) {
 	}
 	slices.Sort(by)
 	by = slices.Compact(by)
-	slices.SortFunc(by, v.r.g.compare)      // the same on every node
-	for _, e := range slices.Backward(by) { // whoever knows another came later
+	slices.SortFunc(by, v.r.g.compare)      // the same order on every node
+	for _, e := range slices.Backward(by) { // descendants sort after their ancestors
 		if len(last) < maxSides && !slices.ContainsFunc(last, func(l int32) bool { return v.r.g.knew(l, e) }) {
 			last = append(last, e)
 		}
@@ -451,11 +467,12 @@ func (v *conflictFinder) latestEdits(pieces []piece) (last []int32) {
 	return last
 }
 
+// concurrent reports whether a and b are different edits and neither had seen the other.
 func (v *conflictFinder) concurrent(a, b int32) bool {
 	return a != b && !v.r.g.knew(a, b) && !v.r.g.knew(b, a)
 }
 
-// next returns the first piece behind i that is shown, or their number.
+// next returns the index of the first visible piece after i, or len(v.pieces).
 func (v *conflictFinder) next(i int) int {
 	if v.nextShown == nil {
 		v.nextShown = make([]int32, len(v.pieces))
@@ -469,14 +486,14 @@ func (v *conflictFinder) next(i int) int {
 	return int(v.nextShown[i])
 }
 
-// wordOfSeveral finds a word that is made of what several wrote or left over: 1815, of 15 and 18.
+// findMixedWord detects a word assembled from concurrent edits, such as 1815 from 15 and 18.
 func (v *conflictFinder) findMixedWord(_, i int) (p region, found bool) {
 	if !v.pieces[i].first {
 		return p, false
 	}
 	p = v.wordAt(i)
 	before, behind := i > 0 && !v.pieces[i-1].shown, p.to < len(v.pieces) && !v.pieces[p.to].shown
-	if p.to == i+1 && !before && !behind { // so it is with most words
+	if p.to == i+1 && !before && !behind { // the common case
 		return p, false
 	}
 	word := ""
@@ -492,7 +509,7 @@ func (v *conflictFinder) findMixedWord(_, i int) (p region, found bool) {
 	return p, p.to-p.from > 1 && len(v.latestEdits(v.pieces[p.from:p.to])) > 1
 }
 
-// wordAt returns the word that is shown from a piece on.
+// wordAt returns the region of the visible word that starts at piece i.
 func (v *conflictFinder) wordAt(i int) region {
 	p := region{from: i, to: i + 1}
 	for k := v.next(i); k < len(v.pieces) && !v.pieces[k].first; k = v.next(k) {
@@ -501,8 +518,9 @@ func (v *conflictFinder) wordAt(i int) region {
 	return p
 }
 
-// numberOfNobody finds a number that none of those had whole who last changed it or what is beside it: 125, where one
-// made 12534 of "12 or 34" and the other took out 34.
+// findSplicedNumber detects a number that is not a whole word in any of the latest versions that
+// changed it or its surroundings. For example, if one edit turns "12 or 34" into 12534 and another
+// deletes 34, the merge gives 125.
 func (v *conflictFinder) findSplicedNumber(at region) (p region, found bool) {
 	counts := func(of piece) bool { return of.shown && strings.ContainsFunc(of.text, unicode.IsDigit) }
 	if !slices.ContainsFunc(v.pieces[at.from:at.to], counts) {
@@ -517,17 +535,18 @@ func (v *conflictFinder) findSplicedNumber(at region) (p region, found bool) {
 	if len(sides) < 2 || slices.ContainsFunc(sides, whole) {
 		return p, false
 	}
-	inner := region{from: min(p.from+1, at.from), to: max(p.to-1, at.to)} // without the spaces around it
+	inner := region{from: min(p.from+1, at.from), to: max(p.to-1, at.to)} // exclude the surrounding spaces
 	if len(v.latestEdits(v.pieces[inner.from:inner.to])) > 1 {
 		p = inner
 	}
 	return p, true
 }
 
-// maxBeside is how many words or signs beside a word can decide where it ends.
+// maxBeside is the number of adjacent visible pieces that can affect where a word ends.
 const maxBeside = 4
 
-// edge returns the last piece from i on, or back where step is -1, that decides where a word ends that ends with i.
+// edge returns the farthest piece from i, in the direction step, that can affect the word boundary
+// at i.
 func (v *conflictFinder) edge(i, step int) int {
 	for shown := 0; shown < maxBeside && i+step >= 0 && i+step < len(v.pieces); {
 		if i += step; !v.pieces[i].shown {
@@ -540,7 +559,7 @@ func (v *conflictFinder) edge(i, step int) int {
 	return i
 }
 
-// goesOn reports whether two texts make one word where they meet.
+// formsOneWord reports whether a word spans the boundary in a+b.
 func formsOneWord(a, b string) bool {
 	a, b = a[strings.LastIndexAny(a, " \n")+1:], b+" "
 	b = b[:strings.IndexAny(b, " \n")]
@@ -556,14 +575,15 @@ func formsOneWord(a, b string) bool {
 	return false
 }
 
-// takenByBoth finds words that two took out, where one of them at least wrote something else.
+// findDoubleDelete detects text that concurrent edits both deleted, where at least one wrote a
+// replacement.
 func (v *conflictFinder) findDoubleDelete(before, i int) (region, bool) {
 	outs := v.pieces[i].deletedBy
 	return region{from: max(before, 0), to: i + 1}, len(outs) > 1 && before >= 0 &&
 		slices.Contains(outs, v.pieces[before].by) && len(v.latestEdits(v.pieces[i:i+1])) > 1
 }
 
-// writtenIntoTaken finds what one wrote into a passage that another took out.
+// findInsertInDeleted detects an insertion into a passage that a concurrent edit deleted.
 func (v *conflictFinder) findInsertInDeleted(before, i int) (p region, found bool) {
 	if before == i-1 || !v.pieces[i].shown {
 		return p, false
@@ -580,8 +600,8 @@ func (v *conflictFinder) findInsertInDeleted(before, i int) (p region, found boo
 	})
 }
 
-// besideNumber finds a number and a word beside it that two changed: 12 euro, of which one made 15 euro and the
-// other 12 hours.
+// findSplitQuantity detects concurrent changes to a number and an adjacent word, such as "12 euro"
+// changed to "15 euro" and to "12 hours".
 func (v *conflictFinder) findSplitQuantity(before, i int) (p region, found bool) {
 	if before < 0 || !v.pieces[i].shown || !blank(v.pieces[i].text) {
 		return p, false
@@ -595,7 +615,7 @@ func (v *conflictFinder) findSplitQuantity(before, i int) (p region, found bool)
 		strings.ContainsFunc(a.text+b.text, unicode.IsDigit)
 }
 
-// saidTwice finds what two put into the same place alike.
+// findDuplicateInsert detects the same text inserted at the same position by concurrent edits.
 func (v *conflictFinder) findDuplicateInsert(before, i int) (p region, found bool) {
 	if before != i-1 || i == 0 || !v.pieces[i].shown || !v.concurrent(v.pieces[before].by, v.pieces[i].by) {
 		return p, false
@@ -610,7 +630,8 @@ func (v *conflictFinder) findDuplicateInsert(before, i int) (p region, found boo
 	return p, first[0].Text == second[0].Text
 }
 
-// beside returns the last piece before to, and the first behind from, that a version shows.
+// beside returns the indexes of the last piece before to and the first piece after from that are
+// visible in the version in.
 func (v *conflictFinder) beside(from, to int, in clock) region {
 	p := region{from: to - 1, to: from + 1}
 	for ; p.from >= 0 && !v.has(in, v.pieces[p.from]); p.from-- {
@@ -621,10 +642,11 @@ func (v *conflictFinder) beside(from, to int, in clock) region {
 	return p
 }
 
-// maxWord bounds how many bytes of a word are read to see whether it goes on.
+// maxWord is the number of bytes of context read to find a word boundary.
 const maxWord = 64
 
-// reads returns what a version shows from a piece on, or up to it where step is -1, as far as one word may reach.
+// wordContext returns the text visible in the version in, from piece i in the direction step, as
+// far as one word can extend.
 func (v *conflictFinder) wordContext(i, step int, in clock) (says string) {
 	for ; i >= 0 && i < len(v.pieces) && len(says) < maxWord && !strings.ContainsAny(says, " \n"); i += step {
 		if v.work++; !v.has(in, v.pieces[i]) {
@@ -639,8 +661,8 @@ func (v *conflictFinder) wordContext(i, step int, in clock) (says string) {
 	return says
 }
 
-// grown returns a place with what its sides wrote and took out beside it, up to the ends of words: of those that are
-// shown, and of those that each side had there.
+// expand grows p to include adjacent insertions and deletions by its sides, and then to word
+// boundaries, both in the merged text and in each side's version.
 func (v *conflictFinder) expand(p region) region {
 	for from, to := -1, -1; (from != p.from || to != p.to) && v.work <= v.maxWork; {
 		from, to = p.from, p.to
@@ -666,12 +688,14 @@ func (v *conflictFinder) expand(p region) region {
 	return p
 }
 
-// knewAll reports whether an edit knew all sides: then it settled them, or was made beside them.
+// knewAll reports whether e had seen every one of sides. Such an edit either resolved the conflict
+// or is not part of it.
 func (v *conflictFinder) knewAll(e int32, sides []int32) bool {
 	return !slices.ContainsFunc(sides, func(side int32) bool { return !v.r.g.knew(e, side) })
 }
 
-// belongs reports whether a place may go on over a piece, and moves its end there if the piece belongs to it.
+// belongs reports whether p can expand across piece i. If the piece is part of the conflict, it
+// also sets *end to the index to.
 func (v *conflictFinder) belongs(p region, i int, end *int, to int) bool {
 	v.work++
 	of := &v.pieces[i]

@@ -14,59 +14,56 @@ import (
 	"coop/crdt/record"
 )
 
-// This file is all that touches Automerge. Automerge ends the process when it is
-// given bytes it does not expect, so it is given none: only typed ops that were
-// judged, and changes that this process made from them. Its memory is freed by
-// finalizers and its documents lock one another, so everything here stays on the
-// goroutine that calls.
+// This is the only file that calls Automerge. Automerge aborts the process on unexpected input, so
+// it receives only validated ops and the changes that this process made from them. Its memory is
+// freed by finalizers and its documents lock each other, so all work stays on the calling
+// goroutine.
 
-// HasAutomerge says whether this program was built with it.
+// HasAutomerge reports whether this build includes the Automerge library, which requires cgo.
 const HasAutomerge = true
 
-// Bounds on what a document takes while Automerge builds it.
+// Memory limits for building a document in Automerge.
 const (
-	// maxBranches bounds how many old versions are kept open: one for each device that
-	// writes apart from the others, and one that they start from. Two stay whatever they
-	// take: with less, each edit would fork.
+	// maxBranches is the number of old versions kept open: one for each concurrently writing
+	// device, and their common base. minBranches are kept whatever their size, since with fewer
+	// every edit would need a fork.
 	maxBranches = 32
 	minBranches = 2
-	// maxBuildBytes bounds what they take together, by estimate.
+	// maxBuildBytes limits the estimated total size of the open versions.
 	maxBuildBytes = 64 << 20
 
-	// What an edit takes in Automerge and what each character, measured.
+	// Measured memory use in Automerge, per edit and per character.
 	editBytes = 1536
 	charBytes = 420
 )
 
-// What the ways to an old version cost, measured, in microseconds: cloning a
-// document and forking it as it once was, for each edit or three characters in
-// it, and applying one more edit.
+// Measured costs of reaching an old version, in microseconds. Cloning and forking are per edit or
+// per three characters in the document. Applying is per additional edit.
 const (
 	cloneCost = 2
 	forkCost  = 12
 	applyCost = 40
 )
 
-// schemaKey is where the name of its schema stands in an Automerge document. No
-// field has this name.
+// schemaKey is the Automerge key that holds the schema's name. No field has this name.
 const schemaKey = "@schema"
 
-// build is a document in Automerge, as PROTOCOL.md 10.4 builds it: the edits so far, and
-// some old versions to which the next concurrent edit is likely to be applied.
+// build is a document under construction in Automerge (PROTOCOL.md 10.4). Besides the edits so far,
+// it keeps old versions on which the next concurrent edit is likely to be based.
 type build struct {
 	g        *edits
 	schema   *Schema
 	main     branch
-	branches []*branch // the one used last is first
+	branches []*branch // most recently used first
 	hashes   []automerge.ChangeHash
-	chars    int // that all edits put in or took out
+	chars    int // total characters inserted and deleted
 }
 
-// branch is an Automerge document and the edits in it.
+// branch is an Automerge document and the version that it holds.
 type branch struct {
 	am   *automerge.Doc
 	seen clock
-	own  bool // an edit was made on it, and its author's next is likely to be
+	own  bool // an edit was made on it, so its author's next edit probably will be too
 }
 
 func newBuild(s Steps) *build {
@@ -74,7 +71,7 @@ func newBuild(s Steps) *build {
 }
 
 func (s Steps) build() Built {
-	defer runtime.GC() // it does not see the memory of Automerge, and so would not run in time
+	defer runtime.GC() // the collector cannot see Automerge's memory and would run too late
 	b := newBuild(s)
 	for _, e := range s.Edits {
 		b.run(e.ID, e.Ops)
@@ -101,7 +98,7 @@ func (p Page) build() []byte {
 	return b.am.Save()
 }
 
-// mapIn returns a map below another. What is not there is made.
+// mapIn returns the nested map at the path keys, creating missing maps.
 func mapIn(in *automerge.Map, keys []string) *automerge.Map {
 	for _, key := range keys {
 		v := get(in, key)
@@ -116,13 +113,13 @@ func mapIn(in *automerge.Map, keys []string) *automerge.Map {
 	return in
 }
 
-// run executes the next edit on the version it was made on. Every program gets the
-// same change from it: it depends on the edit and its past alone.
+// run applies the next edit to the version on which it was made. The resulting change depends only
+// on the edit and its ancestors, so every implementation gets the same one.
 func (b *build) run(id record.ID, ops []Op) {
 	e := int32(len(b.hashes))
 	past := b.g.before(e)
 	on := b.at(past)
-	if on != &b.main && !on.own { // others will start from here, too
+	if on != &b.main && !on.own { // other edits may be based on this version too
 		am, err := on.am.Fork()
 		must(err)
 		on = b.keep(&branch{am: am, own: true})
@@ -136,9 +133,9 @@ func (b *build) run(id record.ID, ops []Op) {
 	b.chars += sizeOf(nil, ops).chars
 }
 
-// at returns the document as it stood in a version, all of whose edits have
-// run: itself if it has no others, else a branch made or moved there, whichever
-// is cheaper. It is valid until the next call.
+// at returns a branch that holds the version want, all of whose edits must have run. That is the
+// main branch for the latest version. Otherwise at forks a new branch or advances an existing one,
+// whichever is cheaper. The result is valid until the next call.
 func (b *build) at(want clock) *branch {
 	n := want.count()
 	if n == len(b.hashes) {
@@ -160,14 +157,14 @@ func (b *build) at(want clock) *branch {
 		}
 	}
 	if to == nil {
-		// At one head: with several, the binding may free what it still reads.
+		// Fork at a single head. With several, the binding may free memory that it still reads.
 		am, err := b.main.am.Fork(b.hashes[deepest])
 		must(err)
 		to = &branch{am: am, seen: forked}
 	}
 	b.keep(to)
 	for _, e := range b.g.between(to.seen, want) {
-		// One by one: a change out of a list brings the whole list along.
+		// Fetch changes singly, because a change from a list retains the whole list.
 		change, err := b.main.am.Change(b.hashes[e])
 		must(err)
 		must(to.am.Apply(change))
@@ -176,8 +173,8 @@ func (b *build) at(want clock) *branch {
 	return to
 }
 
-// keep puts a branch first, and drops those not used for longest while there are
-// too many or they take too much.
+// keep marks to as most recently used, and evicts the least recently used branches until the limits
+// are met.
 func (b *build) keep(to *branch) *branch {
 	b.branches = slices.DeleteFunc(b.branches, func(old *branch) bool { return old == to })
 	b.branches = slices.Insert(b.branches, 0, to)
@@ -188,7 +185,7 @@ func (b *build) keep(to *branch) *branch {
 	return to
 }
 
-// commit executes the ops of one edit.
+// commit applies the ops of one edit as one Automerge change.
 func (b *branch) commit(s *Schema, id record.ID, ops []Op) automerge.ChangeHash {
 	actor := Actor(id)
 	must(b.am.SetActorID(hex.EncodeToString(actor[:])))
@@ -202,7 +199,7 @@ func (b *branch) commit(s *Schema, id record.ID, ops []Op) automerge.ChangeHash 
 	return b.end(id)
 }
 
-// end ends a change, which a record names.
+// end commits the pending change, with the record ID as its message.
 func (b *branch) end(id record.ID) automerge.ChangeHash {
 	zero := time.Unix(0, 0)
 	hash, err := b.am.Commit(id.String(), automerge.CommitOptions{Time: &zero, AllowEmpty: true})
@@ -210,8 +207,8 @@ func (b *branch) end(id record.ID) automerge.ChangeHash {
 	return hash
 }
 
-// layOut makes the Text and StringList fields of a new document, so that there
-// is one of each for ever.
+// layOut creates the Text and StringList objects of a new document, so that concurrent edits never
+// create competing ones.
 func layOut(root *automerge.Map, s *Schema) {
 	must(root.Set(schemaKey, s.Name))
 	for _, f := range s.Fields {
@@ -243,7 +240,7 @@ func runOp(root *automerge.Map, op *Op) {
 	case VerbSplice:
 		text := get(root, op.Field).Text()
 		must(text.Splice(int(op.At), int(op.Del), op.Text))
-		runtime.KeepAlive(text) // the binding forgets to
+		runtime.KeepAlive(text) // the binding does not keep it alive
 	}
 }
 
@@ -253,7 +250,7 @@ func get(root *automerge.Map, field string) *automerge.Value {
 	return v
 }
 
-// read fills the cells of v with what the document says.
+// read fills the cells of v from the Automerge document.
 func (b *branch) read(v Value) {
 	root := b.am.RootMap()
 	for i, f := range v.schema.Fields {
@@ -291,7 +288,7 @@ func readCell(v *automerge.Value, t Type) (c cell) {
 	return c
 }
 
-// must holds that Automerge does what was judged to be possible.
+// must panics if Automerge rejects an operation that passed validation.
 func must(err error) {
 	if err != nil {
 		panic("document: automerge: " + err.Error())

@@ -2,7 +2,7 @@
 
 package document
 
-// HasAutomerge says whether this program was built with it.
+// HasAutomerge reports whether this build includes the Automerge library, which requires cgo.
 const HasAutomerge = false
 
 func (Steps) build() Built { panic("document: there is no Automerge") }

@@ -7,28 +7,28 @@ import (
 	"coop/crdt/record"
 )
 
-// Conflict is a String, Int or Bool that people changed at the same time. The
-// document shows one of what they put; they should be told of the others.
+// Conflict is a scalar field that concurrent edits set to different values. The document shows one
+// of them, and users should be told about the others.
 type Conflict struct {
 	Field   string
-	Changes []Change // at least two, not all alike, by (depth, id)
+	Changes []Change // at least two, not all equal, sorted by depth and ID
 }
 
-// Change is what one edit did to a field in the end: a put or a delete.
+// Change is the net effect of one edit on a scalar field: a put or a delete.
 type Change struct {
 	Edit history.Ref
 	Op   Op
 }
 
-// Value returns what a change put, "" where it unset the field.
+// Value returns the new value as text, or "" for a delete.
 func (c Change) Value() string {
 	var v cell
 	v.run(&c.Op)
 	return v.format(verbs[c.Op.Verb].on)
 }
 
-// Branched reports whether a document has edits that did not know one another. Else nothing of it was changed apart,
-// and this costs nothing.
+// Branched reports whether a document has concurrent edits. It is a cheap test: a document without
+// them has no conflicts.
 func (l *Library) Branched(doc record.ID) bool {
 	created, _ := l.h.Find(doc)
 	return l.edited[created].branched()
@@ -36,7 +36,7 @@ func (l *Library) Branched(doc record.ID) bool {
 
 func (g *edits) branched() bool { return g != nil && !g.linear }
 
-// AllBranched returns the documents of which Branched says so, sorted.
+// AllBranched returns the sorted IDs of all documents with concurrent edits.
 func (l *Library) AllBranched() (all []record.ID) {
 	for created, edits := range l.edited {
 		if edits.branched() {
@@ -46,9 +46,8 @@ func (l *Library) AllBranched() (all []record.ID) {
 	return record.SortIDs(all)
 }
 
-// Conflicts returns, in the order of the schema, the fields of a document whose
-// last changes do not have one another in their past. A conflict ends with the
-// next change that has all of them in its past.
+// Conflicts returns a document's conflicting scalar fields in schema order. A conflict is resolved
+// by any change that has seen all of the conflicting ones.
 func (l *Library) Conflicts(doc record.ID) (all []Conflict) {
 	d, ok := l.find(doc)
 	if !ok || d.linear {

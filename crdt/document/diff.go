@@ -10,42 +10,44 @@ import (
 	"coop/crdt/text"
 )
 
-// Bounds on how finely texts are compared. It reads no clock, so it stops by count.
+// Limits on diffing. This package has no clock, so they are counts rather than timeouts.
 const (
-	// maxDiffWork bounds the product of the two lengths compared at a time:
-	// 4,000 lines or words each take a tenth of a second at worst.
+	// maxDiffWork limits the product of the token counts in one comparison. Two texts of 4,000
+	// lines or words take at most 0.1 s.
 	maxDiffWork = 16 << 20
-	// maxSplices is how many places of a text one record changes: half of MaxOps leaves room for other fields.
+	// maxSplices is the number of splices in one record. Half of MaxOps leaves room for other
+	// fields.
 	maxSplices = MaxOps / 2
-	// maxPlaces is how many places of a text are changed at once, by several records.
+	// maxPlaces is the number of splices in one rewrite, which may span several records.
 	maxPlaces = 8 * MaxOps
 )
 
 type part = diffmatchpatch.Diff
 
-// hunk is a place of a text where other words stand in another text.
+// hunk replaces a range of the old text with new text.
 type hunk struct {
-	from, to int // bytes of the first
+	from, to int // byte offsets in the old text
 	text     string
 }
 
-// Diff returns the splices that turn one text into another, so that what others
-// write elsewhere in it at the same time stays; nil if they are equal. Both must
-// be valid UTF-8. Words and numbers are replaced as a whole. They fit one record: of
-// very many places, those that are nearest to one another are replaced as one.
+// Diff returns the splices that turn the text from into to, or nil if they are equal. Both must be
+// valid UTF-8.
+//
+// Unchanged text is left alone, so that concurrent edits to it survive. Words and numbers are
+// replaced whole. If there are too many changes for one record, the closest ones are combined.
 func Diff(field, from, to string) []Op {
-	if from == "" && to != "" { // so are most
+	if from == "" && to != "" { // the common case
 		return splices(field, from, []hunk{{text: to}})
 	}
 	return splices(field, from, coalesceHunks(from, hunks(from, to), maxSplices))
 }
 
-// joined returns at most so many hunks, each of which is one or several with what stands between them.
+// coalesceHunks reduces all to at most most hunks, by merging across the smallest gaps.
 func coalesceHunks(from string, all []hunk, most int) (out []hunk) {
 	if len(all) <= most {
 		return all
 	}
-	ends := make([]int, len(all)-1) // by what stands behind them, the longest first
+	ends := make([]int, len(all)-1) // hunk indexes, sorted by the gap that follows, largest first
 	for i := range ends {
 		ends[i] = i
 	}
@@ -61,7 +63,7 @@ func coalesceHunks(from string, all []hunk, most int) (out []hunk) {
 	return out
 }
 
-// splices writes hunks as ops.
+// splices converts hunks to ops.
 func splices(field, from string, all []hunk) (ops []Op) {
 	at, chars := 0, 0
 	for _, h := range all {
@@ -73,11 +75,11 @@ func splices(field, from string, all []hunk) (ops []Op) {
 	return ops
 }
 
-// hunks returns where one text says other words than another, from the beginning on. Changes
-// with nothing but spaces between them are one.
+// hunks returns the word-level differences between two texts in order. Changes separated only by
+// spaces form one hunk.
 func hunks(from, to string) (all []hunk) {
 	dmp := diffmatchpatch.New()
-	dmp.DiffTimeout = 0 // no clock
+	dmp.DiffTimeout = 0 // a timeout would make the result depend on the clock
 	at, end := commonAffixes(from, to)
 	whole := []part{
 		{Type: diffmatchpatch.DiffDelete, Text: from[at : len(from)-end]},
@@ -108,8 +110,8 @@ func hunks(from, to string) (all []hunk) {
 	return slices.DeleteFunc(all, func(h hunk) bool { return h.from == h.to && h.text == "" })
 }
 
-// alike returns with how many bytes two texts begin and end alike, up to where a word begins in both: most changes are
-// of a few words, and to cut a long text into all of its words takes long.
+// commonAffixes returns the lengths in bytes of the common prefix and suffix of a and b, cut at
+// word boundaries. Most edits change a few words, and tokenizing all of a long text is slow.
 func commonAffixes(a, b string) (begin, end int) {
 	for begin < min(len(a), len(b)) && a[begin] == b[begin] {
 		begin++
@@ -126,7 +128,7 @@ func commonAffixes(a, b string) (begin, end int) {
 	return begin, end
 }
 
-// wordAt reports whether a word surely begins at a byte, or the text does.
+// wordAt reports whether at is the start of s or certainly the start of a word.
 func wordAt(s string, at int) bool {
 	return at == 0 || (s[at-1] == ' ' || s[at-1] == '\n') && at < len(s) && s[at] > ' ' && s[at] < utf8.RuneSelf
 }
@@ -137,7 +139,8 @@ func phrases(s string) []string { return strings.SplitAfter(s, " ") }
 
 func blank(s string) bool { return !strings.Contains(s, "\n") && strings.TrimSpace(s) == "" }
 
-// refine compares each text that goes with the text that comes in its place, cut ever finer.
+// refine diffs each deletion against the insertion that follows it, using each tokenizer of cuts in
+// turn.
 func refine(dmp *diffmatchpatch.DiffMatchPatch, parts []part, cuts []func(string) []string) []part {
 	if len(cuts) == 0 {
 		return parts
@@ -156,8 +159,8 @@ func refine(dmp *diffmatchpatch.DiffMatchPatch, parts []part, cuts []func(string
 	return out
 }
 
-// paired compares line by line what is too long to be compared as a whole, and has as many lines as before: so it is
-// where a name is replaced throughout.
+// pairLines splits a replacement that is too large to diff into line-by-line replacements, if both
+// sides have the same number of lines. That happens when a name is replaced throughout a text.
 func pairLines(parts []part) (out []part) {
 	for i, p := range parts {
 		out = append(out, p)
@@ -177,7 +180,7 @@ func pairLines(parts []part) (out []part) {
 	return out
 }
 
-// compare compares two texts that are cut into pieces.
+// compare diffs two texts token by token. If they are too large, it returns one replacement.
 func compare(dmp *diffmatchpatch.DiffMatchPatch, from, to string, cut func(string) []string) []part {
 	var words []string
 	number := map[string]rune{}
@@ -208,11 +211,11 @@ func compare(dmp *diffmatchpatch.DiffMatchPatch, from, to string, cut func(strin
 	return slices.DeleteFunc(parts, func(p part) bool { return p.Text == "" })
 }
 
-// surrogates is the first number that cannot stand for a word, since it is no
-// character.
+// surrogates is the first code point that is not a valid character. Tokens are diffed as runes, so
+// it limits the number of distinct tokens.
 const surrogates = 0xd800
 
-// trim takes the words off a hunk with which both texts begin there, and those with which both end.
+// trim removes the leading and trailing words that h does not change.
 func (h *hunk) trim(from string) {
 	was, is := text.Words(from[h.from:h.to]), text.Words(h.text)
 	for len(was) > 0 && len(is) > 0 && was[0] == is[0] {

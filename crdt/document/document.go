@@ -1,22 +1,23 @@
-// Package document holds the documents of a co-op: listings, comments, texts of
-// proposals, built from the typed edits of its members.
+// Package document implements a co-op's collaboratively edited documents, such as listings,
+// comments and proposal texts (PROTOCOL.md 10).
 //
-// A doc/create record makes a document, doc/edit records change it; text/create
-// and text/edit do so for what is never erased. What they carry
-// are typed ops (put, delete, insert into and delete from a list, splice a
-// text), and a schema says which fields there are, how large, and who may change
-// them. A record is judged once, as a whole, in its own past: one bad op, and
-// nothing of it counts. A later edit that has such a record in its past is
-// judged without it.
+// A doc/create record creates a document and doc/edit records change it. The kinds text/create and
+// text/edit do the same for documents that are never erased. Each record carries typed operations
+// ([Op]), and a [Schema] defines the fields, their limits and who may write them.
 //
-// People edit at the same time. So every node runs each edit on the document as it
-// stood in the edit's past, and merges by the rules of Automerge: whatever the order
-// in which edits arrive, a document says the same. Automerge itself judges nothing.
-// It is what tests and nodes compare with, and it writes documents as files that other
-// programs open; a program that was built without C has all but that.
+// A record is validated once, as a whole, against its own causal history. If any op is invalid, the
+// whole record is rejected, and later edits are validated as if it did not exist.
 //
-// No byte from a peer reaches Automerge, no other package imports it, and a
-// Library belongs to one goroutine.
+// Edits can be concurrent. Every node applies each edit to the version on which it was made and
+// merges by Automerge's rules, so the result does not depend on arrival order. This package
+// implements those rules itself. The Automerge library validates nothing: it is the reference that
+// tests and nodes compare against, and it exports documents for other programs. A build without cgo
+// lacks only those two features. No bytes from a peer reach Automerge, and no other package imports
+// it.
+//
+// Feed records to a [Library] with [Library.Add], and read documents with [Library.Value] or, for
+// text with conflicts, [Library.Passages]. Where edits need a total order, they are sorted by depth
+// and then ID.
 package document
 
 import (
@@ -31,55 +32,56 @@ import (
 	"coop/crdt/table"
 )
 
-// Limits of what one device writes into one document, counted over its edits in the past
-// of each edit and with it. So nobody can use up what others may write, and an edit that
-// is made on an old version has no more room. They bound what replaying them costs: about
-// a second, and 50 MB.
+// Limits on what one device may write to one document. They count an edit together with that
+// device's edits in its causal history. One device therefore cannot use up another's quota, and
+// editing an old version gains no room. The limits bound the cost of replaying a device's edits to
+// about a second and 50 MB.
 const (
-	MaxEdits    = 1 << 14 // records: ten every working day, for six years
-	MaxLenBytes = 4 << 20 // of the bodies of its records
-	MaxChars    = 1 << 21 // put into its texts or taken out
+	MaxEdits    = 1 << 14 // records: ten every working day for six years
+	MaxLenBytes = 4 << 20 // total size of record bodies
+	MaxChars    = 1 << 21 // characters inserted into or deleted from Text fields
 )
 
-// maxValues bounds the values kept ready: a few pages of listings.
+// maxValues is the number of cached document values, enough for a few pages of listings.
 const maxValues = 512
 
-// maxCarried bounds the texts, in bytes, that are made anew for each edit where nobody else wrote: to replay a longer
-// one costs less.
+// maxIncrementalLen is the text size in bytes up to which a sequential edit is applied directly to
+// the cached value. That copies the text, so for longer texts a replay is cheaper.
 const maxIncrementalLen = 16 << 10
 
-// Source returns the body of an admitted record, false if it is hollow. It must
-// go on returning the body of a record that stood when it was added, until its document is forgotten.
+// Source returns the body of an admitted record, or false if the record is header-only. Once
+// [Library.Add] has accepted a record, its body must stay available until the document is
+// forgotten.
 type Source func(history.Ref) ([]byte, bool)
 
-// Library is all the documents of a co-op. It is not safe for concurrent use:
-// also what only reads may build and drop documents inside.
+// Library holds all documents of a co-op. It is not safe for concurrent use, even by readers,
+// because reads update its caches.
 type Library struct {
 	h           *history.History
 	source      Source
 	schemas     []Schema
 	docs        table.Table[history.Ref, summary]
-	edited      map[history.Ref]*edits // of those that have another edit
+	edited      map[history.Ref]*edits // edit graphs of documents edited after their creation
 	values      *simplelru.LRU[history.Ref, Value]
-	views       *simplelru.LRU[history.Ref, map[string][]Passage] // by field, of what was changed apart
+	views       *simplelru.LRU[history.Ref, map[string][]Passage] // cached passages of branched documents, by field
 	replays     *simplelru.LRU[history.Ref, *replay]
-	replayBytes int // bytes of memory that replays take, by estimate
+	replayBytes int // estimated memory use of replays
 	runs        uint64
 }
 
-// Runs counts the edits that were run on replayed documents: what merging has cost.
+// Runs returns the number of edits applied during replays, as a measure of merging cost.
 func (l *Library) Runs() uint64 { return l.runs }
 
-// kept is what a library always keeps of a document. It must be small.
+// summary is what a library keeps permanently for every document. It must stay small.
 type summary struct {
 	_               struct{} `cbor:",toarray"`
-	Schema          int32    // its place in schemas
-	LenBytes, Chars int32    // of the record that made it
+	Schema          int32    // index into Library.schemas
+	LenBytes, Chars int32    // size of the creating record
 }
 
 func (k summary) size() size { return size{1, int(k.LenBytes), int(k.Chars)} }
 
-// document is one document of a library. The record that made it names it.
+// document is a handle to one document, identified by the record that created it.
 type document struct {
 	created history.Ref
 	schema  *Schema
@@ -88,7 +90,7 @@ type document struct {
 
 func unknown(doc record.ID) error { return reason.New("document/unknown", doc) }
 
-// NewLibrary returns an empty library of documents of the given schemas.
+// NewLibrary returns an empty library for documents with the given schemas.
 func NewLibrary(h *history.History, source Source, schemas []Schema) *Library {
 	l := &Library{h: h, source: source, schemas: slices.Clone(schemas), docs: table.New[history.Ref, summary](),
 		edited: map[history.Ref]*edits{}}
@@ -106,9 +108,9 @@ func newLRU[V any](size int, dropped func(history.Ref, V)) *simplelru.LRU[histor
 	return lru
 }
 
-// Add takes in a record of a content kind that was just admitted: each once, in
-// the order of admission. It returns the document that the record makes or
-// changes, zeros if it names none. The error is why nothing of the record counts.
+// Add applies a newly admitted document record. Call it once per record, in order of admission. It
+// returns the ID of the document that the record creates or edits, or zero if it names none. If Add
+// returns an error, the whole record is rejected.
 func (l *Library) Add(ref history.Ref) (record.ID, error) {
 	n := l.h.At(ref)
 	body, ok := l.source(ref)
@@ -121,7 +123,7 @@ func (l *Library) Add(ref history.Ref) (record.ID, error) {
 	return l.edit(ref, n.Owner, body)
 }
 
-// Forget takes a document out, as if none of its records had been added.
+// Forget removes a document as if none of its records had been added.
 func (l *Library) Forget(doc record.ID) {
 	created, _ := l.h.Find(doc)
 	l.docs.Delete(created)
@@ -151,7 +153,7 @@ func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
 	return nil
 }
 
-// schemaNo returns the place of a schema; -1 if there is none of that name.
+// schemaNo returns the index of the named schema, or -1.
 func (l *Library) schemaNo(name string) int {
 	return slices.IndexFunc(l.schemas, func(s Schema) bool { return s.Name == name })
 }
@@ -170,7 +172,7 @@ func (l *Library) edit(ref history.Ref, writer record.ID, body []byte) (record.I
 		return record.ID{}, err
 	}
 	d, ok := l.find(e.Doc)
-	ok = ok && d.schema.writtenBy(l.h.At(ref).Kind) // the same reason as where the document is erased
+	ok = ok && d.schema.writtenBy(l.h.At(ref).Kind) // report the same reason as for an erased document
 	if !ok || !l.h.InPast(d.created, ref) {
 		return e.Doc, reason.New("document/unseen", e.Doc)
 	}
@@ -195,8 +197,8 @@ func (l *Library) edit(ref history.Ref, writer record.ID, body []byte) (record.I
 	return e.Doc, nil
 }
 
-// judgeEdit judges an edit that has this version of the document in its past, and returns
-// the version that it was made on.
+// judgeEdit validates an edit whose causal history contains the version past. It returns the
+// version on which the edit was made.
 func (l *Library) judgeEdit(
 	d document, past clock, device record.Key, writer record.ID, e Edit, added size,
 ) (on clock, err error) {
@@ -220,7 +222,7 @@ func (l *Library) judgeEdit(
 	})
 }
 
-// check says that one device may not write so much into one document, or nil.
+// check returns an error if own exceeds what one device may write to one document.
 func (own size) check() error {
 	switch {
 	case own.edits > MaxEdits:
@@ -233,8 +235,9 @@ func (own size) check() error {
 	return nil
 }
 
-// Exceeds reports whether a record is an edit with which all branches of its device together would pass the limits of
-// one device, or may: it is hollow. That is no verdict, for it depends on what else is here.
+// Exceeds reports whether r is an edit that would put its device over the limits when all of the
+// device's branches are counted together. It also reports true for a header-only edit, which cannot
+// be measured. The answer depends on which records this node holds, so it is not a verdict on r.
 func (l *Library) Exceeds(r *record.Record) bool {
 	if r.Kind != KindEdit && r.Kind != KindEditText {
 		return false
@@ -244,7 +247,8 @@ func (l *Library) Exceeds(r *record.Record) bool {
 	return r.Hollow || ok && d.ownSize(d.now(), r.Device).plus(sizeOf(r.Body, e.Ops)).check() != nil
 }
 
-// join returns the version that some edits name, which must be in another; else the first that is not.
+// join returns the version that consists of the edits ids and their ancestors. If one of them is
+// not in the version in, it returns that ID as none.
 func (l *Library) join(d document, in clock, ids []record.ID) (version clock, none *record.ID) {
 	for _, id := range ids {
 		ref, held := l.h.Find(id)
@@ -260,15 +264,16 @@ func (l *Library) join(d document, in clock, ids []record.ID) (version clock, no
 	return version, nil
 }
 
-// CheckCreate says why a record would not count of whose body DecodeCreate made this, or nil. Ask before signing.
+// CheckCreate returns the error that [Library.Add] would return for a record with the body c, which
+// must come from [DecodeCreate]. Call it before signing.
 func (l *Library) CheckCreate(c Create) error {
 	_, err := l.judgeCreate(c)
 	return err
 }
 
-// CheckEdit says why a record with this body, written with a device of a member who
-// has seen all that is here, would not count, or nil. Ask before signing. An edit of several
-// parts is judged as a whole.
+// CheckEdit returns the error that [Library.Add] would return for e, if writer signed it on device
+// after seeing every record in l. Call it before signing. An edit with several [Edit.Parts] is
+// checked as a whole.
 func (l *Library) CheckEdit(device record.Key, writer record.ID, e Edit) error {
 	var added size
 	for _, part := range e.Parts() {
@@ -286,8 +291,8 @@ func (l *Library) CheckEdit(device record.Key, writer record.ID, e Edit) error {
 	return err
 }
 
-// find returns a document. The graph of one that was never edited is made anew
-// each time, to keep the many such small.
+// find returns the document id. Most documents are never edited, so to save memory their edit graph
+// is rebuilt on each call.
 func (l *Library) find(id record.ID) (document, bool) {
 	created, _ := l.h.Find(id)
 	k, ok := l.docs.Get(created)
@@ -301,7 +306,7 @@ func (l *Library) find(id record.ID) (document, bool) {
 	return d, true
 }
 
-// ops returns the ops of a record that stands.
+// ops returns the ops of an accepted record.
 func (l *Library) ops(ref history.Ref) []Op {
 	var (
 		c       Create
@@ -320,7 +325,7 @@ func (l *Library) ops(ref history.Ref) []Op {
 	return append(c.Ops, e.Ops...)
 }
 
-// Value returns what a document says now, and whether there is one.
+// Value returns the current value of a document and whether the document exists.
 func (l *Library) Value(doc record.ID) (Value, bool) {
 	created, _ := l.h.Find(doc)
 	if v, ok := l.values.Get(created); ok {
@@ -342,7 +347,7 @@ func (l *Library) value(d document) Value {
 	return v
 }
 
-// valueAt returns what a version of a document says.
+// valueAt returns the value of d in the given version.
 func (l *Library) valueAt(d document, version clock) Value {
 	v := newValue(d.schema, l.h.At(d.created).Owner, d.created)
 	if len(d.all) == 1 {
@@ -354,14 +359,14 @@ func (l *Library) valueAt(d document, version clock) Value {
 	return v
 }
 
-// replay returns a document that was edited, with all its edits run. It may drop others: what it
-// returns is valid until the next call.
+// replay returns the replay of all of d's edits. It may evict other replays, so the result is valid
+// only until the next call.
 func (l *Library) replay(d document) *replay {
 	r, ok := l.replays.Get(d.created)
 	if ok {
 		return r
 	}
-	l.edited[d.created] = d.edits // which the replay reads when there are more
+	l.edited[d.created] = d.edits // the replay must see edits that are added later
 	r = newReplay(d.edits, d.schema)
 	l.replays.Add(d.created, r)
 	l.replayBytes += r.lenBytes()
@@ -372,7 +377,7 @@ func (l *Library) replay(d document) *replay {
 	return r
 }
 
-// run runs the next edit of a document that is replayed, and drops others while all take too much.
+// run applies the next edit to r, then evicts other replays until the memory limit is met.
 func (l *Library) run(r *replay, ref history.Ref, on clock, ops []Op) {
 	l.replayBytes -= r.lenBytes()
 	r.run(l.h.ID(ref), on, ops)
@@ -383,8 +388,8 @@ func (l *Library) run(r *replay, ref history.Ref, on clock, ops []Op) {
 	}
 }
 
-// Edited returns the last edit of a document, by (depth, id), and whether there is one besides that
-// which made it. It asks nobody what the document says, which can cost much.
+// Edited returns the last edit of a document by depth and ID, and whether the document was edited
+// after its creation. It avoids computing the value, which can be expensive.
 func (l *Library) Edited(doc record.ID) (history.Ref, bool) {
 	d, ok := l.find(doc)
 	if !ok || len(d.all) == 1 {
@@ -393,7 +398,7 @@ func (l *Library) Edited(doc record.ID) (history.Ref, bool) {
 	return d.last(d.now()), true
 }
 
-// ValueAt returns what a document said in a version that Version named.
+// ValueAt returns the value of a document in a version from [Library.Version].
 func (l *Library) ValueAt(doc record.ID, version []record.ID) (Value, error) {
 	d, in, err := l.version(doc, version)
 	switch {
@@ -405,7 +410,8 @@ func (l *Library) ValueAt(doc record.ID, version []record.ID) (Value, error) {
 	return l.valueAt(d, in), nil
 }
 
-// version returns a document and the version of it that some of its edits name; none name the latest.
+// version returns a document and the version of it that the edits ids identify. No IDs mean the
+// latest version.
 func (l *Library) version(doc record.ID, ids []record.ID) (d document, in clock, err error) {
 	d, ok := l.find(doc)
 	if !ok {
@@ -424,9 +430,8 @@ func (l *Library) version(doc record.ID, ids []record.ID) (d document, in clock,
 	return d, nil, reason.New("version/no-edit", *none)
 }
 
-// Version returns the ids of a document's edits that no other of its edits has
-// in its past, sorted: they name exactly what it says now. It is nil if there is
-// no such document.
+// Version returns the sorted IDs of a document's heads, the edits on which no other edit builds.
+// They identify its current value. Version returns nil if the document does not exist.
 func (l *Library) Version(doc record.ID) []record.ID {
 	d, ok := l.find(doc)
 	if !ok {
@@ -439,8 +444,8 @@ func (l *Library) Version(doc record.ID) []record.ID {
 	return record.SortIDs(ids)
 }
 
-// History returns the records that stand in a document, the one that made it
-// first, by (depth, id); nil if there is no such document.
+// History returns a document's accepted records by depth and ID, starting with its creation. It
+// returns nil if the document does not exist.
 func (l *Library) History(doc record.ID) []history.Ref {
 	d, ok := l.find(doc)
 	if !ok {

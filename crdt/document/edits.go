@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// size is what limits count of records.
+// size holds the quantities that [MaxEdits], [MaxLenBytes] and [MaxChars] limit.
 type size struct{ edits, lenBytes, chars int }
 
 func (s size) plus(other size) size {
@@ -31,28 +31,28 @@ func sizeOf(body []byte, ops []Op) size {
 	return s
 }
 
-// edit is a record that stands in a document: the one that made it or a later
-// one. Edits are named by their place in the order in which they were added.
+// edit is an accepted record of a document, including the creating one. Other code refers to edits
+// by their index in [edits].all.
 type edit struct {
 	ref   history.Ref
 	chain int32
-	pos   int32 // in its chain
+	pos   int32 // index within its chain
 }
 
-// chain is the edits in one branch of the history: each has those before it in its
-// past. So what a record has in its past of a chain is a beginning of it.
+// chain holds a document's edits from one branch of one device's history. Each descends from those
+// before it, so any record's ancestors include a prefix of the chain.
 type chain struct {
 	branch int32
 	device record.Key
-	depth  uint64 // of the first
+	depth  uint64 // depth of the first edit
 	edits  []int32
-	seqs   []uint64 // by which its device numbers them
-	upTo   []size   // of all up to and including each
-	head   bool     // no other edit has the last one in its past
+	seqs   []uint64 // the device's sequence number of each edit
+	upTo   []size   // cumulative size up to and including each edit
+	head   bool     // whether the last edit is a head of the document
 }
 
-// clock says how many edits of each chain a version of a document has. A chain
-// beyond its end has none.
+// clock is a version vector: for each chain, the number of its edits in a version. Missing entries
+// are zero.
 type clock []int32
 
 func (c clock) of(chain int32) int32 {
@@ -62,7 +62,7 @@ func (c clock) of(chain int32) int32 {
 	return 0
 }
 
-// with returns c, which may change, with room for a chain.
+// with extends c to have an entry for chain. It may modify c.
 func (c clock) with(chain int32) clock {
 	for int(chain) >= len(c) {
 		c = append(c, 0)
@@ -70,7 +70,7 @@ func (c clock) with(chain int32) clock {
 	return c
 }
 
-// join returns c, which may change, with the edits of other.
+// join returns the union of c and other. It may modify c.
 func (c clock) join(other clock) clock {
 	c = c.with(int32(len(other)) - 1)
 	for no, n := range other {
@@ -82,7 +82,7 @@ func (c clock) join(other clock) clock {
 // count returns the number of edits in c.
 func (c clock) count() int { return c.common(c) }
 
-// common returns the number of edits in both.
+// common returns the number of edits in both c and other.
 func (c clock) common(other clock) int {
 	n := 0
 	for no := range min(len(c), len(other)) {
@@ -91,19 +91,19 @@ func (c clock) common(other clock) int {
 	return n
 }
 
-// is reports whether two versions have the same edits.
+// is reports whether c and other are the same version.
 func (c clock) is(other clock) bool {
 	both := c.common(other)
 	return both == c.count() && both == other.count()
 }
 
-// edits is the graph of a document's edits.
+// edits is the causal graph of a document's edits.
 type edits struct {
 	h      *history.History
 	all    []edit
 	chains []chain
-	linear bool            // each has all before it in its past: there is nothing to merge
-	named  map[int32]clock // by edit: the version it was made on, where that is not all of its past
+	linear bool            // no edits are concurrent, so there is nothing to merge
+	named  map[int32]clock // the base version of each edit that names one explicitly
 }
 
 func newEdits(h *history.History, created history.Ref, s size) *edits {
@@ -112,7 +112,8 @@ func newEdits(h *history.History, created history.Ref, s size) *edits {
 	return g
 }
 
-// add appends an edit that was made on a version, which it named or else had in its past.
+// add appends an edit that was made on the version on. named says whether the edit named that
+// version, rather than basing itself on all its ancestors.
 func (g *edits) add(ref history.Ref, on clock, named bool, added size) {
 	g.linear = g.linear && on.count() == len(g.all)
 	for no, n := range on {
@@ -133,7 +134,7 @@ func (g *edits) add(ref history.Ref, on clock, named bool, added size) {
 	c.seqs, c.upTo, c.head = append(c.seqs, g.h.At(ref).Seq), append(c.upTo, added), true
 }
 
-// chainFor returns the chain that a record goes on, a new one if there is none.
+// chainFor returns the index of ref's chain, creating the chain if necessary.
 func (g *edits) chainFor(ref history.Ref) int {
 	branch := g.h.Branch(ref)
 	for no := range g.chains {
@@ -146,7 +147,7 @@ func (g *edits) chainFor(ref history.Ref) int {
 	return len(g.chains) - 1
 }
 
-// find returns the edit that a record is.
+// find returns the index of the edit ref.
 func (g *edits) find(ref history.Ref) (int32, bool) {
 	branch, seq := g.h.Branch(ref), g.h.At(ref).Seq
 	for no := range g.chains {
@@ -160,7 +161,7 @@ func (g *edits) find(ref history.Ref) (int32, bool) {
 	return 0, false
 }
 
-// heads returns the edits that no other has in its past.
+// heads returns the edits on which no other edit builds.
 func (g *edits) heads() (heads []int32) {
 	for no := range g.chains {
 		if of := &g.chains[no]; of.head {
@@ -170,7 +171,7 @@ func (g *edits) heads() (heads []int32) {
 	return heads
 }
 
-// now is the version with all edits.
+// now returns the latest version.
 func (g *edits) now() clock {
 	c := make(clock, len(g.chains))
 	for no := range g.chains {
@@ -179,12 +180,12 @@ func (g *edits) now() clock {
 	return c
 }
 
-// past returns the version that a record has in its past. An edit itself is not in it.
+// past returns the version that consists of ref's ancestors, excluding ref itself.
 func (g *edits) past(ref history.Ref) (c clock) {
 	own, at := g.h.Branch(ref), g.h.At(ref)
 	for no := range g.chains {
 		of := &g.chains[no]
-		if of.depth >= at.Depth { // whatever is in the past of a record is less deep
+		if of.depth >= at.Depth { // ancestors have a smaller depth
 			continue
 		}
 		seen := at.Seq - 1
@@ -203,7 +204,7 @@ func (g *edits) past(ref history.Ref) (c clock) {
 	return c
 }
 
-// before returns the version that an edit was made on.
+// before returns the version on which e was made.
 func (g *edits) before(e int32) clock {
 	if on, ok := g.named[e]; ok {
 		return slices.Clone(on)
@@ -211,7 +212,7 @@ func (g *edits) before(e int32) clock {
 	return g.past(g.all[e].ref)
 }
 
-// after returns the version that an edit left.
+// after returns the version that e produced.
 func (g *edits) after(e int32) clock {
 	at := &g.all[e]
 	c := g.before(e).with(at.chain)
@@ -219,13 +220,13 @@ func (g *edits) after(e int32) clock {
 	return c
 }
 
-// has reports whether an edit is in a version.
+// has reports whether the version in contains e.
 func (g *edits) has(in clock, e int32) bool {
 	at := &g.all[e]
 	return at.pos < in.of(at.chain)
 }
 
-// knew reports whether an edit was made on a version that has another.
+// knew reports whether e was made on a version that contains other.
 func (g *edits) knew(e, other int32) bool {
 	if on, ok := g.named[e]; ok {
 		return g.has(on, other)
@@ -244,12 +245,12 @@ func (g *edits) ends(c clock) []int32 {
 	return ends
 }
 
-// last returns the last edit in a version, by (depth, id).
+// last returns the last edit in the version c by depth and ID.
 func (g *edits) last(c clock) history.Ref {
 	return g.all[slices.MaxFunc(g.ends(c), g.compare)].ref
 }
 
-// ownSize returns the size of what a device wrote of a version.
+// ownSize returns the total size of device's edits in the version c.
 func (g *edits) ownSize(c clock, device record.Key) (s size) {
 	for no, n := range c {
 		if of := &g.chains[no]; n > 0 && of.device == device {
@@ -259,7 +260,8 @@ func (g *edits) ownSize(c clock, device record.Key) (s size) {
 	return s
 }
 
-// own returns the version that a device knew by what it wrote of another.
+// own returns the union of the versions that device's edits in c produced. The device has certainly
+// seen that version.
 func (g *edits) own(c clock, device record.Key) (known clock) {
 	for no, n := range c {
 		if of := &g.chains[no]; n > 0 && of.device == device {
@@ -269,8 +271,8 @@ func (g *edits) own(c clock, device record.Key) (known clock) {
 	return known
 }
 
-// between returns the edits that are in one version and not in another, in the
-// order in which they were added, which has parents first.
+// between returns the edits that are in to but not in from, in the order in which they were added,
+// so parents come first.
 func (g *edits) between(from, to clock) []int32 {
 	var list []int32
 	for no, n := range to {
@@ -282,7 +284,7 @@ func (g *edits) between(from, to clock) []int32 {
 	return list
 }
 
-// compare orders edits as history.Before does.
+// compare orders edits by depth and ID, like [history.History.Before].
 func (g *edits) compare(a, b int32) int {
 	switch {
 	case a == b:
@@ -293,7 +295,7 @@ func (g *edits) compare(a, b int32) int {
 	return 1
 }
 
-// sorted returns all edits of a document in the order of history.Before.
+// sorted returns all edits by depth and ID.
 func (g *edits) sorted() []int32 {
 	return slices.SortedFunc(slices.Values(g.between(nil, g.now())), g.compare)
 }

@@ -8,9 +8,8 @@ import (
 	"coop/crdt/text"
 )
 
-// Merge returns a text with what two people made of it apart. What one of them changed is changed. Where
-// both changed the same place, what theirs and what mine says there stand one after the other, so that
-// nothing is lost that somebody wrote.
+// Merge performs a three-way merge of two texts derived from base. Where both changed the same
+// region, the result has theirs followed by mine, so nobody's writing is lost.
 func Merge(base, mine, theirs string) string {
 	a, b := hunks(base, mine), hunks(base, theirs)
 	var out strings.Builder
@@ -18,7 +17,7 @@ func Merge(base, mine, theirs string) string {
 	for len(a)+len(b) > 0 {
 		from := first(a, b)
 		to, i, j := from, 0, 0
-		for before := -1; before < i+j; { // each may draw in one of the other
+		for before := -1; before < i+j; { // a hunk of one side may pull in more of the other
 			before = i + j
 			i = reach(a, i, from, &to)
 			j = reach(b, j, from, &to)
@@ -31,7 +30,7 @@ func Merge(base, mine, theirs string) string {
 	return out.String()
 }
 
-// first is where the next place begins that one of two changed.
+// first returns the offset of the earliest hunk in a or b.
 func first(a, b []hunk) int {
 	if len(b) == 0 || len(a) > 0 && a[0].from < b[0].from {
 		return a[0].from
@@ -39,7 +38,7 @@ func first(a, b []hunk) int {
 	return b[0].from
 }
 
-// reach returns how many of some hunks belong to a place, which grows by them.
+// reach advances n past the hunks that overlap the region from..*to, and extends *to to cover them.
 func reach(all []hunk, n, from int, to *int) int {
 	for n < len(all) && (all[n].from < *to || all[n].from == from) {
 		*to = max(*to, all[n].to)
@@ -48,7 +47,7 @@ func reach(all []hunk, n, from int, to *int) int {
 	return n
 }
 
-// said is what a place of a text says after some hunks.
+// applyHunks returns base[from:to] with the hunks applied.
 func applyHunks(base string, all []hunk, from, to int) string {
 	var out strings.Builder
 	for _, h := range all {
@@ -59,7 +58,8 @@ func applyHunks(base string, all []hunk, from, to int) string {
 	return out.String() + base[from:to]
 }
 
-// both is what a place says that one of two people changed, or both.
+// mergeRegion returns the merged text of a region. changed and changedToo say whether mine and
+// theirs, respectively, changed it.
 func mergeRegion(was, mine, theirs string, changed, changedToo bool) string {
 	switch {
 	case !changedToo || mine == theirs:
@@ -68,7 +68,7 @@ func mergeRegion(was, mine, theirs string, changed, changedToo bool) string {
 		return theirs
 	}
 	words, mines, others := text.Words(was), text.Words(mine), text.Words(theirs)
-	end := 0 // of the words with which all three end, such as the space behind them
+	end := 0 // number of trailing tokens common to all three, such as a space
 	for end < min(len(words), len(mines), len(others)) && back(words, end) == back(mines, end) &&
 		back(words, end) == back(others, end) {
 		end++

@@ -9,8 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// Kinds of the records that make and change documents. They are all the contents there are.
-// What can be erased has other kinds than what lasts, so that a header says whether its body may be absent.
+// The kinds of record that create and edit documents. There are no other content records. Erasable
+// and permanent documents use different kinds, so that the header alone says whether a body may be
+// absent.
 const (
 	KindCreate = "doc/create"
 	KindEdit   = "doc/edit"
@@ -19,38 +20,37 @@ const (
 	KindEditText   = "text/edit"
 )
 
-// Creates reports whether records of a kind make a document.
+// Creates reports whether records of the given kind create a document.
 func Creates(kind string) bool { return kind == KindCreate || kind == KindCreateText }
 
-// Edits reports whether records of a kind change a document.
+// Edits reports whether records of the given kind edit a document.
 func Edits(kind string) bool { return kind == KindEdit || kind == KindEditText }
 
-// Erasable reports whether records of a kind may be without their body.
+// Erasable reports whether records of the given kind may be header-only.
 func Erasable(kind string) bool { return kind == KindCreate || kind == KindEdit }
 
-// MaxOps bounds the ops of one record, and so what one signature can make every
-// node compute. Diff returns at most half as many.
+// MaxOps is the maximum number of ops in a record. It limits the work that one signature can cause
+// on every node. [Diff] returns at most half as many.
 const MaxOps = 256
 
-// Verb is what an op does.
+// Verb is the type of an [Op].
 type Verb uint8
 
-// The verbs. Scalars are put and deleted as a whole; of what several people put
-// at the same time, Automerge shows one. Lists and texts are changed in places,
-// and what several people do at the same time is all done.
+// The verbs. Scalars are replaced whole, and one of several concurrent values wins. Lists and texts
+// are edited by position, and all concurrent changes take effect.
 const (
-	VerbPutString  Verb = iota + 1 // Field becomes Text
-	VerbPutInt                     // Field becomes Int
-	VerbPutBool                    // Field becomes Int != 0, which is 0 or 1
-	VerbDelete                     // Field is no longer set; it need not have been
-	VerbListInsert                 // Text becomes the item at At, which is at most the number of items
-	VerbListDelete                 // the item at At goes
-	VerbSplice                     // at At, Del characters go and Text comes
+	VerbPutString  Verb = iota + 1 // set Field to Text
+	VerbPutInt                     // set Field to Int
+	VerbPutBool                    // set Field to Int == 1; Int must be 0 or 1
+	VerbDelete                     // unset Field, whether or not it is set
+	VerbListInsert                 // insert Text at index At, which may equal the length
+	VerbListDelete                 // delete the item at index At
+	VerbSplice                     // replace Del characters at At with Text
 )
 
-// Op is one typed change to one field. Ops of a record run one after the other:
-// positions count as the ops before left it. A character is a Unicode code
-// point. What a verb does not use is zero.
+// Op is one change to one field. A record's ops apply in order, so each position refers to the
+// result of the preceding ops. Positions in text count Unicode code points. Fields that the verb
+// does not use must be zero.
 type Op struct {
 	_     struct{} `cbor:",toarray"`
 	Verb  Verb
@@ -61,13 +61,13 @@ type Op struct {
 	Text  string
 }
 
-// Put sets a string.
+// Put returns an op that sets a String field.
 func Put(field, s string) Op { return Op{Verb: VerbPutString, Field: field, Text: s} }
 
-// PutInt sets an integer.
+// PutInt returns an op that sets an Int field.
 func PutInt(field string, n int64) Op { return Op{Verb: VerbPutInt, Field: field, Int: n} }
 
-// PutBool sets a boolean.
+// PutBool returns an op that sets a Bool field.
 func PutBool(field string, b bool) Op {
 	op := Op{Verb: VerbPutBool, Field: field}
 	if b {
@@ -76,26 +76,26 @@ func PutBool(field string, b bool) Op {
 	return op
 }
 
-// Delete unsets a string, integer or boolean.
+// Delete returns an op that unsets a scalar field.
 func Delete(field string) Op { return Op{Verb: VerbDelete, Field: field} }
 
-// ListInsert puts an item before the one at position at, or at the end.
+// ListInsert returns an op that inserts item at index at, which may equal the list's length.
 func ListInsert(field string, at int, item string) Op {
 	return Op{Verb: VerbListInsert, Field: field, At: uint32(at), Text: item}
 }
 
-// ListDelete takes out the item at position at.
+// ListDelete returns an op that deletes the item at index at.
 func ListDelete(field string, at int) Op {
 	return Op{Verb: VerbListDelete, Field: field, At: uint32(at)}
 }
 
-// Splice takes del characters out of a text at position at and puts s there.
+// Splice returns an op that replaces del characters at position at with s.
 func Splice(field string, at, del int, s string) Op {
 	return Op{Verb: VerbSplice, Field: field, At: uint32(at), Del: uint32(del), Text: s}
 }
 
-// verbs says what fields a verb changes (VerbDelete any scalar), and what parts
-// of an op it reads.
+// verbs gives each verb's field type and the parts of an [Op] that it uses. VerbDelete applies to
+// any scalar.
 var verbs = [...]struct {
 	on                 Type
 	at, del, num, text bool
@@ -109,7 +109,7 @@ var verbs = [...]struct {
 	VerbSplice:     {on: Text, at: true, del: true, text: true},
 }
 
-// check holds what is true of an op in any document.
+// check validates what does not depend on a schema or a document.
 func (op *Op) check() error {
 	if op.Verb == 0 || int(op.Verb) >= len(verbs) {
 		return fmt.Errorf("verb %d is unknown", op.Verb)
@@ -138,30 +138,29 @@ func checkOps(ops []Op) error {
 	return nil
 }
 
-// Create is the body of a record that Creates: a new document, named by the id of
-// the record.
+// Create is the body of a record that creates a document. The record's ID becomes the document's
+// ID.
 type Create struct {
 	_      struct{} `cbor:",toarray"`
 	Schema string
 	Ops    []Op
 }
 
-// Edit is the body of a record that Edits.
+// Edit is the body of a record that edits a document.
 type Edit struct {
 	_    struct{} `cbor:",toarray"`
 	Doc  record.ID
-	Base []record.ID // the version that it changes, sorted; none: all that its author had seen
+	Base []record.ID // the version edited, sorted; if empty, everything that the author had seen
 	Ops  []Op        // at least one
 }
 
-// Encode returns the one encoding of c.
+// Encode returns the canonical encoding of c.
 func (c Create) Encode() []byte { return record.Marshal(c) }
 
-// Encode returns the one encoding of e.
+// Encode returns the canonical encoding of e.
 func (e Edit) Encode() []byte { return record.Marshal(e) }
 
-// DecodeCreate reads the body of a doc/create record and checks what needs no
-// schema and no document.
+// DecodeCreate decodes a [Create] and validates what does not depend on a schema.
 func DecodeCreate(body []byte) (Create, error) {
 	var c Create
 	if err := record.Unmarshal(body, &c); err != nil {
@@ -170,8 +169,7 @@ func DecodeCreate(body []byte) (Create, error) {
 	return c, unreadable(checkOps(c.Ops))
 }
 
-// DecodeEdit reads the body of a doc/edit record and checks what needs no
-// schema and no document.
+// DecodeEdit decodes an [Edit] and validates what does not depend on a schema or a document.
 func DecodeEdit(body []byte) (Edit, error) {
 	var e Edit
 	if err := record.Unmarshal(body, &e); err != nil {
@@ -191,8 +189,8 @@ func DecodeEdit(body []byte) (Edit, error) {
 	return e, nil
 }
 
-// unreadable is why a body counts for nothing that only a broken program writes. What is
-// wrong with it tells an engineer something, nobody else.
+// unreadable wraps a non-nil error about a malformed body. Only a faulty program writes one, so the
+// details are addressed to engineers.
 func unreadable(err error) error {
 	if err == nil {
 		return nil
@@ -200,8 +198,8 @@ func unreadable(err error) error {
 	return reason.New("document/unreadable", err)
 }
 
-// Of returns the document that a record makes or changes, zero if it names none, and its ops as far as they can be
-// read. Whether they count it does not say.
+// Of returns the ID of the document that r creates or edits, or zero if it names none, and whatever
+// ops can be decoded. It does not check that r is valid.
 func Of(r *record.Record) (doc record.ID, ops []Op) {
 	if Creates(r.Kind) {
 		c, _ := DecodeCreate(r.Body)

@@ -10,63 +10,65 @@ import (
 	"coop/crdt/record"
 )
 
-// Bounds on documents that are kept replayed.
+// Limits of the replay cache.
 const (
-	// maxReplays bounds how many there are: 128 that people edit together are more than a co-op has open at once.
+	// maxReplays is the number of cached replays, more than a co-op edits collaboratively at once.
 	maxReplays = 128
-	// maxReplayBytes bounds what they take together, by estimate. One may take more.
+	// maxReplayBytes limits their estimated total size. A single replay may exceed it.
 	maxReplayBytes = 64 << 20
-	// maxCursors bounds the versions of one document in which positions are known at once: one for each device
-	// that writes apart from the others.
+	// maxCursors is the number of cursors per document: one for each concurrently writing device.
 	maxCursors = 32
 
-	valueBytes = 80 // of each value of a scalar, besides its text
+	valueBytes = 80 // estimated overhead of a scalar value, excluding its text
 )
 
-// replay is a document in all its versions at once, by PROTOCOL.md 10.4. What was put into it stays, with the edits
-// that put it there and took it out: so each version shows what its own edits leave, and nothing is ever copied to go
-// back to one. The idea is that of the event graph walker of Gentle and Kleppmann; but several versions are at hand at
-// a time, since edits are judged in the order in which they arrive.
+// replay represents all versions of a document at once (PROTOCOL.md 10.4). Deleted content stays,
+// tagged with the edits that inserted and deleted it, so any version can be read by filtering and
+// without copying.
+//
+// The design follows the event graph walker of Gentle and Kleppmann. It differs in keeping cursors
+// for several versions, because edits are validated in arrival order.
 type replay struct {
 	g       *edits
 	schema  *Schema
 	ran     []appliedEdit
-	spans   []span      // what each edit put in and took out, one edit after the other
-	puts    [][][]put   // by field and chain
-	texts   []*sequence // by field; nil for a scalar
-	cursors []*cursor   // the one used last is first
-	values  int         // bytes that scalars and items took, by estimate
-	visited int         // how many runs were looked at: what an edit costs, by no clock
+	spans   []span      // the insertions and deletions of all edits, in edit order
+	puts    [][][]put   // indexed by field and chain
+	texts   []*sequence // indexed by field; nil for a scalar
+	cursors []*cursor   // most recently used first
+	values  int         // estimated bytes of scalars and list items
+	visited int         // number of runs visited: a deterministic measure of cost
 }
 
-// ran is an edit that was run.
+// appliedEdit is what a replay keeps about each edit.
 type appliedEdit struct {
-	actor [16]byte // orders what has the same number
-	next  uint32   // the first number behind its own and all that it knew
-	spans int      // where its spans begin
+	actor [16]byte // breaks ties between equal counters
+	next  uint32   // the first counter above those of this edit and its ancestors
+	spans int      // index of its first span in replay.spans
 }
 
-// name is what the changes of a document are ordered by. Only their first numbers and their edits are kept.
+// opID is the Lamport timestamp that orders changes: a counter, and the edit whose actor breaks
+// ties. A run of changes stores only its first opID.
 type opID struct {
 	no   uint32
 	edit int32
 }
 
-// span is items of a text or list that an edit put in or took out.
+// span is a range of text or list items that an edit inserted or deleted.
 type span struct{ field, first, n int32 }
 
-// put is a value that an edit gave to a scalar; one that is not set deletes it.
+// put is an assignment to a scalar. A put whose cell is not set is a deletion.
 type put struct {
 	opID
 	cell cell
 }
 
-// cursor is a version in which positions can be found.
+// cursor resolves positions in one version of a document.
 type cursor struct {
 	seen  clock
-	edits int       // in seen
-	shown [][]int32 // by field: how many items each block shows
-	lens  []int32   // by field: how many they are together
+	edits int       // number of edits in seen
+	shown [][]int32 // visible items, by field and block
+	lens  []int32   // total visible items, by field
 }
 
 func newReplay(g *edits, s *Schema) *replay {
@@ -83,7 +85,7 @@ func newReplay(g *edits, s *Schema) *replay {
 	return r
 }
 
-// lenBytes estimates what r takes of memory.
+// lenBytes estimates r's memory use.
 func (r *replay) lenBytes() int {
 	n := 64*len(r.ran) + 12*cap(r.spans) + r.values
 	for _, s := range r.texts {
@@ -94,7 +96,7 @@ func (r *replay) lenBytes() int {
 	return n
 }
 
-// less orders changes: by number, and those that have the same by the actor of their edit.
+// less orders opIDs by counter, then by actor.
 func (r *replay) less(a, b opID) bool {
 	if a.no != b.no {
 		return a.no < b.no
@@ -102,7 +104,7 @@ func (r *replay) less(a, b opID) bool {
 	return bytes.Compare(r.ran[a.edit].actor[:], r.ran[b.edit].actor[:]) < 0
 }
 
-// run runs the next edit, which was made on a version.
+// run applies the next edit, which was made on the version on.
 func (r *replay) run(id record.ID, on clock, ops []Op) {
 	e := int32(len(r.ran))
 	c, chain := r.at(on), r.g.all[e].chain
@@ -110,7 +112,7 @@ func (r *replay) run(id record.ID, on clock, ops []Op) {
 	for _, end := range r.g.ends(on) {
 		next = max(next, r.ran[end].next)
 	}
-	if e == 0 { // the name of the schema is put, and an empty text or list made for each such field
+	if e == 0 { // Automerge spends one op on the schema name and one on each empty text or list
 		next++
 		for _, s := range r.texts {
 			if s != nil {
@@ -128,7 +130,7 @@ func (r *replay) run(id record.ID, on clock, ops []Op) {
 	r.ran[e].next = next
 }
 
-// op runs an op, whose first change has a name, and returns how many changes it made.
+// op applies op, whose first change has the ID first, and returns the number of changes.
 func (r *replay) op(c *cursor, first opID, op *Op) uint32 {
 	at := r.schema.index(op.Field)
 	s := r.texts[at]
@@ -151,7 +153,8 @@ func (r *replay) op(c *cursor, first opID, op *Op) uint32 {
 	return r.put(c, at, says)
 }
 
-// put gives a value to a scalar. It is no change to put what is there alone, nor to delete what is not there.
+// put assigns a scalar and returns the number of changes. As in Automerge, assigning a field's only
+// current value or deleting an unset field is not a change.
 func (r *replay) put(c *cursor, field int, p put) uint32 {
 	there, same := 0, false
 	for old := range r.latest(field, c.seen) {
@@ -175,11 +178,11 @@ func (r *replay) put(c *cursor, field int, p put) uint32 {
 	return 1
 }
 
-// latest returns what a scalar was last given in a version, by edits that did not know one another. What is shown is
-// the first that is set.
+// latest iterates over the concurrent latest assignments to a scalar in the version in, greatest
+// opID first. The first one that is set is the field's value.
 func (r *replay) latest(field int, in clock) iter.Seq[put] {
 	return func(yield func(put) bool) {
-		var ends []put // of each chain: whoever puts a value knows those that they put before
+		var ends []put // only each chain's last put matters, since it supersedes the earlier ones
 		for no, puts := range r.puts[field][:min(len(in), len(r.puts[field]))] {
 			if n := sort.Search(len(puts), func(i int) bool { return !r.g.has(in, puts[i].edit) }); n > 0 {
 				ends = append(ends, r.puts[field][no][n-1])
@@ -200,7 +203,8 @@ func (r *replay) latest(field int, in clock) iter.Seq[put] {
 	}
 }
 
-// at returns a cursor in a version, all of whose edits have run. It is valid until the next call.
+// at returns a cursor for version, all of whose edits must have run. It is valid until the next
+// call.
 func (r *replay) at(version clock) *cursor {
 	count, best, far := version.count(), 0, math.MaxInt
 	for i, c := range r.cursors {
@@ -209,7 +213,7 @@ func (r *replay) at(version clock) *cursor {
 		}
 	}
 	c := r.cursors[best]
-	if last := len(r.cursors) - 1; far > 0 && (best != last || last+1 < maxCursors) { // others go on from there
+	if last := len(r.cursors) - 1; far > 0 && (best != last || last+1 < maxCursors) { // keep c for reuse
 		if last+1 < maxCursors {
 			r.cursors = append(r.cursors, &cursor{shown: make([][]int32, len(r.texts))})
 			last++
@@ -231,7 +235,8 @@ func (c *cursor) copy(from *cursor) {
 	}
 }
 
-// move takes a cursor to a version, back over the edits that it has not and on over those that it has.
+// move repositions c at the version to, by undoing the edits that to lacks and redoing those that
+// it has.
 func (r *replay) move(c *cursor, to clock) {
 	for no := range c.seen {
 		for chain := int32(no); c.seen[no] > to.of(chain); {
@@ -246,7 +251,7 @@ func (r *replay) move(c *cursor, to clock) {
 	}
 }
 
-// step takes a cursor over an edit.
+// step moves c across the edit e: forward if by is 1, backward if it is -1.
 func (r *replay) step(c *cursor, chain, e, by int32) {
 	to := len(r.spans)
 	if int(e)+1 < len(r.ran) {
@@ -259,8 +264,8 @@ func (r *replay) step(c *cursor, chain, e, by int32) {
 	r.count(c, changed, 1)
 }
 
-// count adds what a cursor shows of some spans to what it counts, or takes it off. What an edit both put in and took
-// out is never shown.
+// count adds the visible items of spans to c's counts, or subtracts them if sign is -1. Items that
+// one edit both inserted and deleted are never visible, so they are not counted twice.
 func (r *replay) count(c *cursor, spans []span, sign int32) {
 	for _, of := range spans {
 		s := r.texts[of.field]
@@ -279,7 +284,7 @@ func (c *cursor) add(field, block, n int32) {
 	c.lens[field] += n
 }
 
-// read fills the cells of v with what a version says.
+// read fills the cells of v with the given version.
 func (r *replay) read(version clock, v Value) {
 	for i, s := range r.texts {
 		if s != nil {

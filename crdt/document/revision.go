@@ -8,25 +8,25 @@ import (
 	"coop/crdt/text"
 )
 
-// Revision is one edit of a document, and what it changed.
+// Revision is one edit of a document with the changes that it made.
 type Revision struct {
 	Edit        history.Ref
 	Differences []Difference
 }
 
-// Difference is one place that an edit changed, as it found it and as it left it: a String, Int
-// or Bool, an item of a list, or characters of a text with some of what stands beside them.
+// Difference is one change to a scalar, a list item or a range of text.
 type Difference struct {
 	Field         string
-	Was, Is       string // "": nothing
-	Before, After string // of a text alone: what stands beside it, with … where there is more
+	Was, Is       string // the old and new content; empty if absent
+	Before, After string // for a Text field, the surrounding text, with an ellipsis where it is cut
 }
 
-// besideLen is how many characters of a text are shown on each side of a change: half a line.
+// besideLen is the number of context characters on each side of a change, about half a line.
 const besideLen = 30
 
-// Revisions returns up to most edits of a document behind the first ones, by (depth, id), with the
-// record that made it. What an edit found is what its author had seen, not what others wrote meanwhile.
+// Revisions returns up to most of a document's edits by depth and ID, skipping the first behind.
+// The creating record counts as the first edit. Differences are relative to the version that each
+// author saw, and exclude concurrent changes.
 func (l *Library) Revisions(doc record.ID, behind, most int) (all []Revision) {
 	d, ok := l.find(doc)
 	if !ok {
@@ -47,13 +47,13 @@ func (l *Library) Revisions(doc record.ID, behind, most int) (all []Revision) {
 	return all
 }
 
-// version is what a document says where it has these edits.
+// version pairs a document's value with the edits that produce it.
 type version struct {
 	value Value
 	edits clock
 }
 
-// differences returns what ops change that were judged.
+// differences returns the changes that the validated ops make to v.
 func (v Value) differences(ops []Op) (all []Difference) {
 	v = v.after(nil)
 	for i := range ops {
@@ -74,7 +74,7 @@ func (v Value) differences(ops []Op) (all []Difference) {
 	return all
 }
 
-// spliced returns what a splice changes in a text, and the text with it.
+// spliced applies a splice to before, and returns the change and the new text.
 func spliced(before string, op *Op) (d Difference, after string) {
 	from := offset(before, int(op.At))
 	to := from + offset(before[from:], int(op.Del))
@@ -84,7 +84,7 @@ func spliced(before string, op *Op) (d Difference, after string) {
 	}, before[:from] + op.Text + before[to:]
 }
 
-// Between returns the places in which a text says something else than one before it.
+// Between returns the differences between two texts.
 func Between(before, after string) (all []Difference) {
 	for _, op := range Diff("text", before, after) {
 		var d Difference
@@ -94,10 +94,11 @@ func Between(before, after string) (all []Difference) {
 	return all
 }
 
-// Piece is a part of two versions of a text: what both say, or what one said and the other says in its place.
+// Piece is a section of a two-way diff: either common text (Both), or old text (Was) and its
+// replacement (Is).
 type Piece struct{ Both, Was, Is string }
 
-// Compare returns two versions of a text as one, piece by piece.
+// Compare returns a word-level diff that covers both texts in full.
 func Compare(before, after string) (all []Piece) {
 	at := 0
 	both := func(to int) {
@@ -114,8 +115,8 @@ func Compare(before, after string) (all []Piece) {
 	return all
 }
 
-// Since returns in which fields, but for Texts, a document says something else than in a version before it; than in
-// none: all that it says there.
+// Since returns the differences from before to v in all fields except Text fields. If before is the
+// zero Value, everything in v counts as new.
 func (v Value) Since(before Value) (all []Difference) {
 	for i, f := range v.schema.Fields {
 		is, was := v.cells[i], cell{}

@@ -9,9 +9,12 @@ import (
 	"coop/crdt/record"
 )
 
-// Rewrite returns the edit by which a device makes a Text say what somebody typed into a version of it, as Flat shows
-// that; of none: into the latest. Its Parts fit records. It has no ops where nothing changed. What others wrote since
-// stays, and where they changed the same words, both stand.
+// Rewrite returns the edit with which device changes a Text field to typed. The user must have
+// started from the [Flat] form of the version base, or of the latest version if base is empty.
+// Changes that others made since base are kept, and where they touch the same words, both wordings
+// remain.
+//
+// The edit has no ops if nothing changed. Split it with [Edit.Parts] before signing.
 func (l *Library) Rewrite(
 	device record.Key, doc record.ID, base []record.ID, field, typed string,
 ) (e Edit, err error) {
@@ -26,7 +29,7 @@ func (l *Library) Rewrite(
 	on := named
 	if len(base) > 0 {
 		own := slices.Clone(named).join(d.own(d.now(), device))
-		if !own.is(named) { // typed into two windows of one computer, which knows what it wrote
+		if !own.is(named) { // this device has edited since base, for example in another window
 			latest := l.passages(d, own, field)
 			typed, was = Merge(Flat(was), typed, Flat(latest)), latest
 		}
@@ -39,8 +42,8 @@ func (l *Library) Rewrite(
 	return e, nil
 }
 
-// rewrite returns the splices of the merged text by which its passages say what was typed. What was changed apart is
-// replaced as a whole: whoever writes there settles it.
+// rewrite returns the splices on the merged text that make the passages was read as typed. An edit
+// that touches a conflict replaces all of it, which resolves it.
 func rewrite(field string, was []Passage, typed string, most int) []Op {
 	type end struct{ shown, merged int }
 	shown, merged, ends := Flat(was), strings.Builder{}, []end{{}}
@@ -50,7 +53,7 @@ func rewrite(field string, was []Passage, typed string, most int) []Op {
 		from := ends[len(ends)-1].shown
 		to := from + len(p.String())
 		switch {
-		case p.merged == "" && p.Text == " ": // between two numbers, see followed: who writes beside it writes it too
+		case p.merged == "" && p.Text == " ": // a space from appendPassages; an adjacent edit makes it real
 			spaces = append(spaces, from)
 		case p.merged != p.String():
 			all = widenHunks(shown, all, from, to, 0)
@@ -71,7 +74,8 @@ func rewrite(field string, was []Passage, typed string, most int) []Op {
 	return splices(field, merged.String(), all)
 }
 
-// wholly makes one hunk of those that change a place of a text, or so many bytes beside it, and of the place.
+// widenHunks merges the hunks that touch text[from:to], or come within beside bytes of it, into one
+// hunk that covers the whole range.
 func widenHunks(text string, all []hunk, from, to, beside int) []hunk {
 	first := slices.IndexFunc(all, func(h hunk) bool { return h.from < to+beside && h.to > from-beside })
 	if first < 0 {
@@ -86,8 +90,9 @@ func widenHunks(text string, all []hunk, from, to, beside int) []hunk {
 	return slices.Replace(all, first, behind, h)
 }
 
-// Typed returns the ops by which the Texts of a document say what somebody typed who had read them as Flat shows them,
-// of ops that make so of the merged text.
+// Typed adapts ops for a document with conflicts. ops must turn the merged text into what a user
+// typed after reading the [Flat] form. In the result, each changed Text field is rewritten relative
+// to that form instead.
 func (l *Library) Typed(doc record.ID, ops []Op) []Op {
 	d, ok := l.find(doc)
 	if !ok || d.linear {
@@ -104,17 +109,18 @@ func (l *Library) Typed(doc record.ID, ops []Op) []Op {
 	return ops
 }
 
-// partLen is how much text an edit has that is a part of a longer one, in bytes.
+// partLen is the maximum number of text bytes in one of [Edit.Parts].
 const partLen = record.MaxBodyLen - 4096
 
-// Parts returns edits that do together what e does to a Text, each of which fits a record. They begin at the end of
-// the text, so each can be judged before those that come first are signed.
+// Parts splits an edit of a single Text field into edits that each fit in a record. Any other edit
+// is returned whole. The parts work backward from the end of the text, so each can be validated
+// before the preceding ones are signed.
 func (e Edit) Parts() (parts []Edit) {
 	text := !slices.ContainsFunc(e.Ops, func(op Op) bool { return op.Verb != VerbSplice || op.Field != e.Ops[0].Field })
 	if !text || len(e.Ops) <= MaxOps && len(e.Encode()) <= record.MaxBodyLen {
 		return []Edit{e}
 	}
-	var back []Op // from the end on, at places as they are before
+	var back []Op // last position first, with positions in the original text
 	moved := 0
 	for _, op := range e.Ops {
 		at, rest := int(op.At)-moved, op.Text
@@ -141,13 +147,14 @@ func (e Edit) Parts() (parts []Edit) {
 	return parts
 }
 
-// Written is a part of a text that one edit put in.
+// Written is a range of text with the edit that inserted it.
 type Written struct {
 	Text string
 	Edit history.Ref
 }
 
-// Written returns who wrote which words of a Text in a version that Version named; of none: now.
+// Written attributes each part of a Text field to its edit, in a version from [Library.Version] or,
+// if version is empty, in the latest one.
 func (l *Library) Written(doc record.ID, version []record.ID, field string) (all []Written, err error) {
 	d, in, err := l.version(doc, version)
 	if err != nil {

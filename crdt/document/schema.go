@@ -9,9 +9,9 @@ import (
 // Type is the type of a field.
 type Type uint8
 
-// The types. String, Int and Bool are scalars: one value, put as a whole. Text
-// is written together, character by character; it and StringList are there from
-// the start, empty.
+// The field types. String, Int and Bool are scalars, which are replaced whole. Text is edited
+// collaboratively by character. Text and StringList fields exist, empty, from a document's
+// creation.
 const (
 	String Type = iota + 1
 	Int
@@ -22,12 +22,12 @@ const (
 
 func (t Type) scalar() bool { return t == String || t == Int || t == Bool }
 
-// Access says who may change a field.
+// Access says who may edit a field.
 type Access uint8
 
-// Whoever makes a document owns it, and writes all of it then.
+// The access levels. A document's creator owns it, and may set every field on creation.
 const (
-	ByOwner  Access = iota + 1 // devices of the member who made the document
+	ByOwner  Access = iota + 1 // the owner's devices
 	ByAnyone                   // any device
 )
 
@@ -35,27 +35,27 @@ const (
 type Field struct {
 	Name string
 	Type Type
-	// characters of a String, a Text or one item. Several who write at once may pass it together;
-	// then the text can only be shortened
+	// MaxLen is the maximum number of characters in a String, a Text or a list item. Concurrent
+	// edits can together exceed it, after which the text cannot grow until it is shortened.
 	MaxLen   int
-	MaxItems int // items of a StringList, likewise
+	MaxItems int // maximum items in a StringList; concurrent edits can exceed it too
 	Write    Access
 }
 
-// Schema is the shape of a kind of document. What a schema says is part of the
-// protocol: records are judged by it. Scalars may be added to one later; a Text
-// or StringList needs a schema of another name, since documents have theirs from
-// the start.
+// Schema defines the fields of a kind of document. Schemas are part of the protocol, because
+// records are validated against them. Scalars can be added to a schema later. Adding a Text or
+// StringList requires a new schema name, since those fields are created with the document.
 type Schema struct {
 	Name   string
 	Fields []Field
-	Lasts  bool // its documents are never erased
+	Lasts  bool // documents of this schema are never erased
 }
 
-// writtenBy reports whether records of a kind write documents of this schema. For others there is no such schema.
+// writtenBy reports whether records of the given kind may use s. For other kinds, the schema is
+// treated as unknown.
 func (s *Schema) writtenBy(kind string) bool { return s.Lasts != Erasable(kind) }
 
-// index returns the place of a field, or -1. Schemas have few fields.
+// index returns the index of the named field, or -1. Schemas are small, so it searches linearly.
 func (s *Schema) index(name string) int {
 	for i := range s.Fields {
 		if s.Fields[i].Name == name {
@@ -65,11 +65,10 @@ func (s *Schema) index(name string) int {
 	return -1
 }
 
-// judge says why the ops of one record must not run, or nil. lenOf tells how
-// long a Text or StringList, by its place in the schema, is before the ops; it
-// is asked only where that matters.
+// judge validates the ops of one record. lenOf returns the length that a Text or StringList field
+// has before the ops, and is called only for fields that they touch.
 func (s *Schema) judge(ops []Op, byOwner bool, lenOf func(field int) int) error {
-	was := make([]int, len(s.Fields)) // -1 where not asked for
+	was := make([]int, len(s.Fields)) // -1 until lenOf is called
 	now := make([]int, len(s.Fields))
 	for i := range was {
 		was[i] = -1
@@ -105,7 +104,7 @@ func (s *Schema) judge(ops []Op, byOwner bool, lenOf func(field int) int) error 
 	return nil
 }
 
-// max is the greatest length of a Text in characters, of a StringList in items.
+// max returns the limit on f's length: characters for a Text, items for a StringList.
 func (f *Field) max() int {
 	if f.Type == StringList {
 		return f.MaxItems
@@ -113,7 +112,7 @@ func (f *Field) max() int {
 	return f.MaxLen
 }
 
-// admits judges what of an op does not depend on the state of the document.
+// admits validates the parts of op that do not depend on the document's content.
 func (f *Field) admits(op *Op, byOwner bool) error {
 	switch {
 	case f.Write == ByOwner && !byOwner:
@@ -128,7 +127,8 @@ func (f *Field) admits(op *Op, byOwner bool) error {
 	return nil
 }
 
-// after returns the length of a Text or StringList after an op.
+// after returns the length of a Text or StringList of length n after op, or an error if op is out
+// of range.
 func (f *Field) after(op *Op, n int) (int, error) {
 	at, del := int(op.At), int(op.Del)
 	switch {

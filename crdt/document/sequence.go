@@ -5,41 +5,43 @@ import (
 	"strings"
 )
 
-// maxRuns bounds the runs of a block: looking for a position passes whole blocks, and then runs of one. Only tests
-// change it, so that small texts have many blocks.
+// maxRuns is the maximum number of runs in a block. A position lookup skips whole blocks and then
+// scans the runs of one. Only tests change it, to give small texts many blocks.
 var maxRuns int32 = 64
 
-// sequence is all that was ever put into a Text or a StringList, in its place. The order is the same in every version:
-// an item stands behind the one it was put behind, and of what was put there apart the greater name is first (RGA).
+// sequence is a replicated growable array (RGA) that holds every item ever inserted into a Text or
+// StringList. Items have the same order in all versions: each follows the item after which it was
+// inserted, and among concurrent insertions the greater [opID] comes first.
 type sequence struct {
 	r      *replay
 	field  int32
-	chars  []rune     // of a Text: the items, as they were put in
-	items  []string   // of a StringList
-	begins []int32    // by item: the run that begins with it
-	runs   []run      // the first is empty and stands before all
-	gone   []deletion // the first is not used
+	chars  []rune     // the items of a Text, in insertion order
+	items  []string   // the items of a StringList, in insertion order
+	begins []int32    // for each item that begins a run, that run's index
+	runs   []run      // runs[0] is an empty sentinel at the start
+	gone   []deletion // gone[0] is unused, so that 0 can mean none
 	blocks []block
-	order  []int32 // the blocks as they stand in the text
+	order  []int32 // block indexes in text order
 }
 
-// run is items that one edit put in one behind the other, and that were never parted.
+// run is a range of consecutive items from one edit that has never been split.
 type run struct {
-	opID        // of the first item; those behind it count on
+	opID        // ID of the first item; later items have consecutive counters
 	first, n    int32
-	gone        int32 // who took it out last, in gone; 0: nobody did
-	block, next int32 // next in the block; 0: none
+	gone        int32 // index of its latest deletion in sequence.gone, or 0
+	block, next int32 // next is the following run in the block, or 0
 }
 
-// taken says who took a run out, and who did before, without knowing it.
+// deletion is an entry in a run's list of concurrent deletions: the deleting edit and the index of
+// the previous entry.
 type deletion struct{ by, before int32 }
 
-// block is some runs that stand together.
+// block is a linked list of adjacent runs.
 type block struct {
 	first, last, runs int32
-	least             opID   // of the runs
-	text              string // of a Text: what its latest version has there
-	fresh             bool   // nothing changed there since
+	least             opID   // the smallest ID among its runs
+	text              string // for a Text, the block's cached content in the latest version
+	fresh             bool   // whether text is up to date
 }
 
 func newSequence(r *replay, field int32) *sequence {
@@ -47,7 +49,7 @@ func newSequence(r *replay, field int32) *sequence {
 		blocks: []block{{runs: 1}}}
 }
 
-// shows reports whether a version shows a run.
+// shows reports whether r is visible in version.
 func (s *sequence) shows(r *run, version clock) bool {
 	s.r.visited++
 	if !s.r.g.has(version, r.edit) {
@@ -61,19 +63,20 @@ func (s *sequence) shows(r *run, version clock) bool {
 	return true
 }
 
-// splice takes n items out from position at on, puts the next ones in there, and returns how many changes that makes.
+// splice deletes n items at position at, and inserts there the comes items that were last appended
+// to s. It returns the number of changes.
 func (s *sequence) splice(c *cursor, first opID, at, n, comes int32) uint32 {
 	place, behind := s.cut(c, at)
 	end := s.remove(c, first.edit, place, behind, n)
 	first.no += uint32(n)
 	into := s.insert(c, first, place, behind, comes)
-	s.splitBlock(max(end, into)) // the last one first: to divide one moves those behind it
+	s.splitBlock(max(end, into)) // last block first, because a split shifts later blocks
 	s.splitBlock(min(end, into))
 	s.splitBlock(place)
 	return uint32(n + comes)
 }
 
-// insert puts the next n items behind a run, and returns the place of their block.
+// insert places the next n items after the run behind, and returns their block's index in s.order.
 func (s *sequence) insert(c *cursor, first opID, place int, behind, n int32) int {
 	if n == 0 {
 		return place
@@ -87,7 +90,8 @@ func (s *sequence) insert(c *cursor, first opID, place int, behind, n int32) int
 	return place
 }
 
-// remove takes out the n items that are shown behind a run, and returns the place of the last one's block.
+// remove deletes the first left visible items after the run r. It returns the index in s.order of
+// the last one's block.
 func (s *sequence) remove(c *cursor, e int32, place int, r, left int32) int {
 	for left > 0 {
 		for r = s.runs[r].next; r == 0; {
@@ -112,7 +116,8 @@ func (s *sequence) remove(c *cursor, e int32, place int, r, left int32) int {
 	return place
 }
 
-// cut returns the run behind which position at begins in the version of a cursor, and the place of its block.
+// cut returns the run that ends at position at in c's version, splitting a run if necessary, and
+// its block's index in s.order.
 func (s *sequence) cut(c *cursor, at int32) (place int, r int32) {
 	if at == 0 {
 		return 0, 0
@@ -135,8 +140,9 @@ func (s *sequence) cut(c *cursor, at int32) (place int, r int32) {
 	return place, r
 }
 
-// pass returns the run behind which something with a name comes that is put behind r: what others put there without
-// knowing it stands before it if it has a greater name, with all that was put behind that.
+// skipConcurrent returns the run after which an insertion with the ID with belongs, given that it
+// was made after r. It skips concurrent insertions with greater IDs, and everything inserted after
+// those.
 func (s *sequence) skipConcurrent(place int, r int32, with opID) (int, int32) {
 	for {
 		next, in := s.runs[r].next, place
@@ -157,7 +163,7 @@ func (s *sequence) skipConcurrent(place int, r int32, with opID) (int, int32) {
 	}
 }
 
-// split parts a run behind its first n items.
+// split splits the run r after its first n items.
 func (s *sequence) split(r, n int32) {
 	rest := s.runs[r]
 	rest.no += uint32(n)
@@ -167,7 +173,7 @@ func (s *sequence) split(r, n int32) {
 	s.link(r, rest)
 }
 
-// link puts a run behind another.
+// link inserts r after the run behind.
 func (s *sequence) link(behind int32, r run) {
 	no, before := int32(len(s.runs)), &s.runs[behind]
 	r.block, r.next, before.next = before.block, before.next, no
@@ -184,7 +190,7 @@ func (s *sequence) link(behind int32, r run) {
 	s.runs = append(s.runs, r)
 }
 
-// divide makes two blocks of one that has too many runs.
+// splitBlock halves the block s.order[place] if it has too many runs.
 func (s *sequence) splitBlock(place int) {
 	from, to := s.order[place], int32(len(s.blocks))
 	old := s.blocks[from]
@@ -212,7 +218,7 @@ func (s *sequence) splitBlock(place int) {
 	}
 }
 
-// block makes a block of the runs from one on.
+// block assigns the list of runs that starts at first to the block no, and returns that block.
 func (s *sequence) block(first, no int32) block {
 	b := block{first: first, least: s.runs[first].opID}
 	for r := first; ; r = s.runs[r].next {
@@ -229,7 +235,7 @@ func (s *sequence) block(first, no int32) block {
 	}
 }
 
-// all returns the runs as they stand in the text.
+// all iterates over the runs in text order.
 func (s *sequence) all(yield func(*run) bool) {
 	for _, b := range s.order {
 		for r := s.blocks[b].first; ; {
@@ -244,7 +250,7 @@ func (s *sequence) all(yield func(*run) bool) {
 	}
 }
 
-// read returns what a version says.
+// read returns the field's content in version.
 func (s *sequence) read(version clock) (c cell) {
 	if s.items == nil && version.count() == len(s.r.ran) {
 		return cell{text: s.now()}
@@ -264,7 +270,7 @@ func (s *sequence) read(version clock) (c cell) {
 	return c
 }
 
-// now returns what the latest version of a Text says. Only blocks that changed since are read anew.
+// now returns the latest version of a Text. It rereads only the blocks that have changed.
 func (s *sequence) now() string {
 	var text strings.Builder
 	for _, no := range s.order {
@@ -277,7 +283,7 @@ func (s *sequence) now() string {
 	return text.String()
 }
 
-// saysNow returns what the latest version has of a block that begins with a run.
+// blockText returns the latest text of the block that starts with the run first.
 func (s *sequence) blockText(first int32) string {
 	var text strings.Builder
 	for r := first; ; {

@@ -12,24 +12,27 @@ import (
 	"coop/crdt/record"
 )
 
-// fewEdits is how many edits are replayed in no time. What a document with more says is in the cache too.
+// maxUncachedEdits is the number of edits that replay in negligible time. For a document with more,
+// the cache also stores the value.
 const maxUncachedEdits = 64
 
-// maxListed is how long a list may be in a cache. A decoder takes no longer ones than a record has.
+// maxListed is the maximum length of a list in the cache. The decoder rejects lists longer than a
+// record could hold.
 const maxListed = 1 << 15
 
-// saved is one document that was edited, as WriteTo writes it: which records stand in it, by
-// their places in this node's order of admission, and their sizes.
+// saved is the cached form of an edited document: its accepted records, by their index in this
+// node's order of admission, and their sizes.
 type saved struct {
 	_       struct{} `cbor:",toarray"`
 	Created history.Ref
-	Edits   []byte      // those after it, as savedEdit.append writes them
-	Linear  bool        // see edits
-	Heads   []bool      // by chain
-	Says    []savedCell // by field, where it has many edits and somebody asked
+	Edits   []byte      // the edits after the creation, encoded by [savedEdit.append]
+	Linear  bool        // see [edits].linear
+	Heads   []bool      // indexed by chain
+	Says    []savedCell // indexed by field; only if there are many edits and the value was in memory
 }
 
-// savedCell is what a field says, and how people read it if it is a Text that was changed apart.
+// savedCell is the cached value of a field, with its passages if it is a Text with concurrent
+// edits.
 type savedCell struct {
 	_     struct{} `cbor:",toarray"`
 	Set   bool
@@ -46,12 +49,12 @@ type savedPassage struct {
 	Merged string
 }
 
-// savedEdit is one record of a document. It is written as varints: to decode ten thousand of them as CBOR takes longer
-// than all else that opens a document.
+// savedEdit is the cached form of one edit. It uses varints, because decoding ten thousand edits
+// from CBOR would dominate the time to open a document.
 type savedEdit struct {
 	ref   history.Ref
 	size  size
-	named clock // the version that it named, if it did
+	named clock // the explicit base version, or nil
 }
 
 func (e savedEdit) append(b []byte) []byte {
@@ -62,7 +65,7 @@ func (e savedEdit) append(b []byte) []byte {
 	return b
 }
 
-// cutEdit reads the first of some edits, and returns the bytes behind it.
+// cutEdit decodes the first edit in b and returns the remaining bytes.
 func (l *Library) cutEdit(b []byte) (e savedEdit, rest []byte, err error) {
 	whole := true
 	next := func() int {
@@ -83,8 +86,8 @@ func (l *Library) cutEdit(b []byte) (e savedEdit, rest []byte, err error) {
 	return e, b, nil
 }
 
-// WriteTo writes which records stand in which document, for a cache of this
-// node: Read then need not judge them again. It means nothing to other nodes, nor with other schemas.
+// WriteTo writes a cache of which records each document has accepted, so that [Library.Read] need
+// not validate them again. The output is valid only on this node and with the same schemas.
 func (l *Library) WriteTo(w io.Writer) (n int64, err error) {
 	write := func(v any) bool {
 		var k int
@@ -139,10 +142,10 @@ func (v Value) save(views map[string][]Passage) (all []savedCell) {
 	return all
 }
 
-// Read fills an empty library, whose history holds the records, from what
-// WriteTo wrote and returns the bytes behind it. An error means that the cache
-// is damaged, or of other records, and must be thrown away. Only documents that were edited are looked at:
-// see table.Table.Read.
+// Read fills an empty library from the output of [Library.WriteTo] and returns the remaining bytes.
+// The library's history must already hold the records. After an error, the cache is damaged or
+// belongs to other records, and must be discarded. Only edited documents are decoded eagerly: see
+// [table.Table.Read].
 func (l *Library) Read(b []byte, owner any) (rest []byte, err error) {
 	var n uint64
 	if b, err = l.docs.Read(b, owner); err == nil {
@@ -176,7 +179,8 @@ func (l *Library) load(s saved) error {
 	return l.loadValue(document{s.Created, &l.schemas[k.Schema], edits}, s.Says)
 }
 
-// loadEdits builds the graph of a document. What follows from the past of each edit it takes from the cache.
+// loadEdits rebuilds a document's edit graph. It takes linearity and heads from the cache instead
+// of computing each edit's ancestors.
 func (l *Library) loadEdits(g *edits, s saved) error {
 	for b := s.Edits; len(b) > 0; {
 		e, rest, err := l.cutEdit(b)
@@ -198,7 +202,7 @@ func (l *Library) loadEdits(g *edits, s saved) error {
 	return nil
 }
 
-// loadSays has ready what a document says, so that its edits are replayed only when there is another.
+// loadValue restores a document's cached value, so that no replay is needed until its next edit.
 func (l *Library) loadValue(d document, says []savedCell) error {
 	v, views := newValue(d.schema, l.h.At(d.created).Owner, d.created), map[string][]Passage{}
 	if len(says) != len(v.cells) {

@@ -9,9 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// Steps are all that Automerge needs to build a document (PROTOCOL.md 10.4), and what this program says of it. They are
-// plain values, so that another process can build it: Automerge ends the one it runs in when it meets what it does not
-// expect.
+// Steps holds everything that Automerge needs to build a document (PROTOCOL.md 10.4), and this
+// program's result for comparison. It consists of plain values so that it can be sent to a child
+// process, because Automerge aborts its process on unexpected input.
 type Steps struct {
 	Doc    record.ID
 	Schema Schema
@@ -19,19 +19,19 @@ type Steps struct {
 	Shown  []Shown
 }
 
-// Step is an edit.
+// Step is one edit in [Steps].
 type Step struct {
 	ID    record.ID
-	Chain int32   // the edits of a chain have those before them in their past
-	On    []int32 // with which edits the version ends that it was made on: their places in Edits
+	Chain int32   // each edit of a chain descends from the earlier ones
+	On    []int32 // the last edit of each chain in its base version, as indexes into Edits
 	Ops   []Op
 }
 
-// Shown is what a field says.
+// Shown is the value of one field, in a form for comparison.
 type Shown struct {
 	Field string
-	Set   bool   // of a scalar
-	Text  string // also of a number and a boolean
+	Set   bool   // whether a scalar is set
+	Text  string // numbers and booleans are formatted as text
 	Items []string
 }
 
@@ -39,7 +39,8 @@ func (s Shown) equal(o Shown) bool {
 	return s.Field == o.Field && s.Set == o.Set && s.Text == o.Text && slices.Equal(s.Items, o.Items)
 }
 
-// String is for people to compare. What is set and empty, and each item of a list, is in quotes.
+// String formats s for people to compare. List items, and a string that is set but empty, are
+// quoted.
 func (s Shown) String() string {
 	if s.Set && s.Text == "" {
 		return `""`
@@ -63,7 +64,7 @@ func (v Value) shown() (all []Shown) {
 	return all
 }
 
-// Steps returns how a document is built.
+// Steps returns the steps that build the document doc.
 func (l *Library) Steps(doc record.ID) (Steps, error) {
 	d, ok := l.find(doc)
 	if !ok {
@@ -76,7 +77,7 @@ func (l *Library) Steps(doc record.ID) (Steps, error) {
 	return s, nil
 }
 
-// graph returns the edits as the library has them, but without their history.
+// graph rebuilds the edit graph from s. The result has no [history.History].
 func (s Steps) graph() *edits {
 	g := &edits{named: map[int32]clock{}}
 	for e, step := range s.Edits {
@@ -94,14 +95,15 @@ func (s Steps) graph() *edits {
 	return g
 }
 
-// Built is what Automerge made of a document.
+// Built is the result of building a document in Automerge.
 type Built struct {
-	File  []byte // in its own format, with the whole history
+	File  []byte // the document and its whole history, in Automerge's format
 	Shown []Shown
 }
 
-// Build has Automerge build a document. The message of each change is the id of the record that it was made from. It is
-// an error if this program has no Automerge. Steps that no library returned can end the process.
+// Build builds the document in Automerge. Each change's message is the ID of its record. Build
+// returns an error if [HasAutomerge] is false. It can abort the process if s did not come from
+// [Library.Steps].
 func (s Steps) Build() (Built, error) {
 	if !HasAutomerge {
 		return Built{}, reason.New("document/no-automerge", s.Doc)
@@ -109,14 +111,14 @@ func (s Steps) Build() (Built, error) {
 	return s.build(), nil
 }
 
-// Mismatch is a field of which Automerge says something else than this program.
+// Mismatch is a field on which Automerge and this program disagree.
 type Mismatch struct {
 	_           struct{} `cbor:",toarray"`
 	Field       string
-	Here, There string // long texts as far as they are near the first character that differs
+	Here, There string // this program's value and Automerge's; long ones are cut around the first difference
 }
 
-// Mismatches compares what Automerge made of a document with what this program shows.
+// Mismatches returns the fields in which b differs from this program's result.
 func (s Steps) Mismatches(b Built) (all []Mismatch) {
 	for i, here := range s.Shown {
 		there := Shown{}
@@ -132,11 +134,11 @@ func (s Steps) Mismatches(b Built) (all []Mismatch) {
 }
 
 const (
-	maxExcerptLen = 2000 // characters that are kept of a text that differs
-	excerptLead   = 100  // and of them before the first that does
+	maxExcerptLen = 2000 // characters kept of a mismatching text
+	excerptLead   = 100  // how many of them precede the first difference
 )
 
-// near cuts two long texts to what is near the first character by which they differ.
+// excerpts cuts two long texts down to the area around their first difference.
 func excerpts(a, b string) (string, string) {
 	x, y := []rune(a), []rune(b)
 	if max(len(x), len(y)) <= maxExcerptLen {
@@ -161,30 +163,30 @@ func dots(left bool) string {
 	return ""
 }
 
-// Page is what people do not edit, and other programs may want to read as an Automerge document. It grows: a later page
-// begins with the lines of an earlier one, but for the last.
+// Page describes data that people do not edit, such as the ledger, for export as an Automerge
+// document. It only grows: a later Page begins with all but the last line of an earlier one.
 type Page []Line
 
-// Line makes one change, on top of the one before.
+// Line describes one Automerge change, which builds on the previous line's.
 type Line struct {
-	Names record.ID // the message of the change
-	Actor [16]byte  // of the change. Of two values that were put apart with the same number, that of the greater shows
+	Names record.ID // the change's message
+	Actor [16]byte  // the change's actor; among concurrent puts with equal counters, the greatest wins
 	Puts  []Puts
 }
 
-// Puts puts scalars into a map.
+// Puts assigns scalars in one nested map.
 type Puts struct {
-	In  []string // from the root on; a map that is not there is made
+	In  []string // the path from the root; missing maps are created
 	Ops []Op
 }
 
-// Actor is that of a change of which there is one for a record.
+// Actor returns the Automerge actor for the single change that the record id produces.
 func Actor(id record.ID) [16]byte {
 	actor := record.DomainActor.Hash(id[:])
 	return [16]byte(actor[:16])
 }
 
-// Build has Automerge write a page, which has a line.
+// Build returns p as an Automerge file. p must not be empty.
 func (p Page) Build() ([]byte, error) {
 	if !HasAutomerge {
 		return nil, reason.New("document/no-automerge", p[0].Names)

@@ -9,20 +9,20 @@ import (
 	"coop/crdt/record"
 )
 
-// Value is what a document says in one version. It never changes.
+// Value is the immutable content of one version of a document.
 type Value struct {
 	Schema  string
-	Owner   record.ID   // the member who made the document
-	Created history.Ref // the record that made it
-	Edited  history.Ref // the last of its edits, by (depth, id); Created if there is none
+	Owner   record.ID   // the member who created the document
+	Created history.Ref // the creating record
+	Edited  history.Ref // the last edit by depth and ID, or Created if there is none
 
 	schema *Schema
-	cells  []cell // by place in the schema
+	cells  []cell // in schema order
 }
 
-// cell holds what a field says.
+// cell holds the value of one field.
 type cell struct {
-	set   bool // of a scalar
+	set   bool // whether a scalar is set
 	num   int64
 	text  string // valid UTF-8
 	items []string
@@ -42,30 +42,30 @@ func (v Value) cell(field string, types ...Type) cell {
 	return cell{}
 }
 
-// Text returns a String or Text, "" if the field is not set or of another type.
+// Text returns a String or Text field, or "" if it is unset or has another type.
 func (v Value) Text(field string) string { return v.cell(field, String, Text).text }
 
-// Int returns an Int, 0 if the field is not set or of another type.
+// Int returns an Int field, or 0 if it is unset or has another type.
 func (v Value) Int(field string) int64 { return v.cell(field, Int).num }
 
-// Bool returns a Bool, false if the field is not set or of another type.
+// Bool returns a Bool field, or false if it is unset or has another type.
 func (v Value) Bool(field string) bool { return v.cell(field, Bool).num != 0 }
 
-// List returns a StringList, empty if the field is of another type. It must not
-// be changed.
+// List returns a StringList field, or nil if it has another type. The caller must not modify the
+// result.
 func (v Value) List(field string) []string { return v.cell(field, StringList).items }
 
 // Has reports whether a scalar field is set.
 func (v Value) Has(field string) bool { return v.cell(field, String, Int, Bool).set }
 
-// Again returns the op that puts into a scalar what it says already: where people put other values
-// at the same time, that settles it.
+// Again returns an op that sets a scalar field to its current value. That resolves a [Conflict] in
+// favour of the value shown.
 func (v Value) Again(field string) Op {
 	i := v.schema.index(field)
 	return v.cells[i].op(&v.schema.Fields[i])
 }
 
-// op returns the op that gives a scalar what c says.
+// op returns an op that sets the scalar f to c.
 func (c cell) op(f *Field) Op {
 	switch {
 	case !c.set:
@@ -78,9 +78,8 @@ func (c cell) op(f *Field) Op {
 	return Put(f.Name, c.text)
 }
 
-// Encode returns the one encoding of what v says: schema, owner, and per field
-// in the order of the schema [set, integer, text, items]. It holds nothing that
-// differs between nodes with the same records.
+// Encode returns the canonical encoding of v: its schema, its owner, and [set, integer, text,
+// items] for each field in schema order. Nodes with the same records produce the same bytes.
 func (v Value) Encode() []byte {
 	type field struct {
 		_     struct{} `cbor:",toarray"`
@@ -102,14 +101,14 @@ func (v Value) Encode() []byte {
 	return record.Marshal(w)
 }
 
-// after returns what v says after ops that were judged. v stays as it is.
+// after returns a copy of v with the validated ops applied.
 func (v Value) after(ops []Op) Value {
 	v.cells = slices.Clone(v.cells)
 	v.run(ops)
 	return v
 }
 
-// run runs ops that were judged on a value that nobody has seen yet.
+// run applies validated ops to v in place. v must not have been shared yet.
 func (v Value) run(ops []Op) {
 	for i := range ops {
 		v.cells[v.schema.index(ops[i].Field)].run(&ops[i])
@@ -133,7 +132,7 @@ func (c *cell) run(op *Op) {
 	}
 }
 
-// says writes a scalar, "" where it is not set.
+// format returns a scalar as text, or "" if it is unset.
 func (c cell) format(of Type) string {
 	switch {
 	case !c.set:
@@ -146,7 +145,7 @@ func (c cell) format(of Type) string {
 	return c.text
 }
 
-// offset returns where in s, in bytes, character n begins.
+// offset returns the byte offset of character n in s.
 func offset(s string, n int) int {
 	for at := range s {
 		if n == 0 {
@@ -157,7 +156,7 @@ func offset(s string, n int) int {
 	return len(s)
 }
 
-// lenBytes returns how long the texts of v are.
+// lenBytes returns the total size of v's strings and texts.
 func (v Value) lenBytes() (n int) {
 	for _, c := range v.cells {
 		n += len(c.text)
@@ -165,7 +164,7 @@ func (v Value) lenBytes() (n int) {
 	return n
 }
 
-// lenOf returns the length of a Text in characters, of a StringList in items.
+// lenOf returns a field's length: characters for a Text, items for a StringList.
 func (v Value) lenOf(field int) int {
 	if v.schema.Fields[field].Type == StringList {
 		return len(v.cells[field].items)

@@ -13,25 +13,26 @@ import (
 	"coop/crdt/table"
 )
 
-// Shelf is some listings in some order.
+// Shelf identifies one sorted index of a [Catalog].
 type Shelf uint8
 
-// The shelves. Where listings are equal on one, they stand by id.
+// The indexes. Ties are ordered by ID.
 const (
-	ByTitle  Shelf = iota // all: "Äpfel" beside "Apfel", and what has number 9 before what has number 10
-	ByTime                // all, the latest first, by their authors' clocks
-	Pictured              // those with photos
-	Ending                // those that are open and have a last day
+	ByTitle  Shelf = iota // all listings, collated: "Äpfel" next to "Apfel", 9 before 10
+	ByTime                // all listings, newest first by their authors' clocks
+	Pictured              // listings with photos
+	Ending                // open listings with an expiry time
 	shelves
 )
 
-// Collation names the tables by which titles are sorted. A catalog that was made with others must be made anew.
+// Collation identifies the tables used to sort titles. A catalog built with different tables must
+// be rebuilt.
 const Collation = collate.CLDRVersion + " " + collate.UnicodeVersion
 
-// sortedLen is how many bytes of a title's sort key count: some 60 letters.
+// maxSortKeyLen is the number of bytes kept of a title's sort key, about 60 letters.
 const maxSortKeyLen = 128
 
-// Place is where a listing stands in a Catalog.
+// Place is the key of a listing's entry in a [Catalog].
 type Place struct {
 	_     struct{} `cbor:",toarray"`
 	Shelf Shelf
@@ -39,7 +40,7 @@ type Place struct {
 	ID    record.ID
 }
 
-// Compare orders places by shelf, and as they stand there.
+// Compare orders places by index, then sort key, then ID.
 func (p Place) Compare(o Place) int {
 	if order := cmp.Or(int(p.Shelf)-int(o.Shelf), strings.Compare(string(p.Key), string(o.Key))); order != 0 {
 		return order
@@ -47,21 +48,23 @@ func (p Place) Compare(o Place) int {
 	return p.ID.Compare(o.ID)
 }
 
-// Catalog finds listings without a look at all of them. It follows from them, and no rule reads it.
+// Catalog holds sorted indexes of listings, so that queries need not scan them all. It is derived
+// data, and no rule of the state machine reads it.
 type Catalog struct{ table.Table[Place, bool] }
 
-// Sorter knows where listings stand. It serves one goroutine.
+// Sorter computes catalog keys. It is not safe for concurrent use.
 type Sorter struct {
 	titles *collate.Collator
 	keys   collate.Buffer
 }
 
-// NewSorter returns one.
+// NewSorter returns a Sorter with a language-neutral collation.
 func NewSorter() *Sorter {
 	return &Sorter{titles: collate.New(language.Und, collate.Numeric, collate.Loose)}
 }
 
-// Place returns where a listing stands on a shelf; false if nowhere. Made is the time of its first record.
+// Place returns l's key in the index on, or false if l does not belong in it. made is the time of
+// l's first record.
 func (s *Sorter) Place(on Shelf, l *Listing, made int64) (p Place, ok bool) {
 	p = Place{Shelf: on, ID: l.ID}
 	switch on {
@@ -79,12 +82,12 @@ func (s *Sorter) Place(on Shelf, l *Listing, made int64) (p Place, ok bool) {
 	return p, true
 }
 
-// MadeAt returns the place on ByTime before all that was made at a time or earlier.
+// MadeAt returns the [ByTime] key that precedes all listings created at or before made.
 func MadeAt(made int64) Place {
 	return Place{Shelf: ByTime, Key: record.Bytes(binary.BigEndian.AppendUint64(nil, ^uint64(made)))}
 }
 
-// Places returns all places of a listing.
+// Places returns l's keys in all indexes that contain it.
 func (s *Sorter) Places(l *Listing, made int64) (all []Place) {
 	for on := range shelves {
 		if p, ok := s.Place(on, l, made); ok {
@@ -94,7 +97,7 @@ func (s *Sorter) Places(l *Listing, made int64) (all []Place) {
 	return all
 }
 
-// Behind walks a shelf from behind a place on.
+// Behind iterates over the keys that follow after in the same index.
 func (c Catalog) Behind(after Place) iter.Seq[Place] {
 	return func(yield func(Place) bool) {
 		for p := range c.From(after) {

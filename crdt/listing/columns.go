@@ -9,8 +9,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// The names of what a file says about a listing, as WriteCSV writes them and as
-// shops, suppliers and spreadsheets do. The first name is ours.
+// columnNames lists, for each field, the column headings that [WriteCSV], shops, suppliers and
+// spreadsheets use for it. The first heading is the field's own name.
 var columnNames = [][]string{
 	{"title", "name", "product", "product name", "product title", "item", "item name", "article", "article name",
 		"artikel", "artikelname", "artikelbezeichnung", "bezeichnung", "produkt", "produktname", "produktbezeichnung",
@@ -76,7 +76,7 @@ var columnNames = [][]string{
 		"moeda"},
 }
 
-// fieldOf is the field that a column of a name is about.
+// fieldOf maps a heading, normalized by [plainName], to its field.
 var fieldOf = func() map[string]string {
 	of := map[string]string{}
 	for _, names := range columnNames {
@@ -87,8 +87,8 @@ var fieldOf = func() map[string]string {
 	return of
 }()
 
-// rank orders names of one field: of two columns that may be the code the one that
-// is named first counts.
+// rank returns the position of a heading among its field's headings. If two columns match one
+// field, the lower rank wins.
 func rank(name string) int {
 	for _, names := range columnNames {
 		if i := slices.IndexFunc(names, func(n string) bool { return plainName(n) == plainName(name) }); i >= 0 {
@@ -98,12 +98,12 @@ func rank(name string) int {
 	return len(columnNames)
 }
 
-// sums are how a row begins that adds up those above it.
+// totalLabels are the labels with which a row of totals begins.
 var totalLabels = []string{"total", "totals", "grand total", "subtotal", "sub total", "sum",
 	"summe", "gesamt", "gesamtsumme", "zwischensumme", "insgesamt",
 	"total général", "sous total", "total general", "suma", "totale", "subtotale", "totaal", "subtotaal"}
 
-// sumOf is how a row calls itself that adds up others; "" if it does not.
+// totalLabel returns the label of a row of totals, or "" for any other row.
 func totalLabel(row []string) string {
 	at := slices.IndexFunc(row, func(cell string) bool { return clean(cell) != "" })
 	if at < 0 || !slices.Contains(totalLabels, plainName(row[at])) {
@@ -112,8 +112,8 @@ func totalLabel(row []string) string {
 	return clean(row[at])
 }
 
-// joined names the columns by two rows, the upper of which may name several at once: "Preis" above
-// "netto" and "brutto".
+// joinHeaderRows merges a two-row header. A cell of the upper row may span several columns, such as
+// "Preis" above "netto" and "brutto".
 func joinHeaderRows(upper, lower []string) (header []string) {
 	group := ""
 	for i := range max(len(upper), len(lower)) {
@@ -135,10 +135,10 @@ func cellAt(row []string, i int) string {
 	return ""
 }
 
-// several are the fields of which a file often has more than one column.
+// repeatableFields are the fields for which files often have more than one column.
 var repeatableFields = []string{"code", "supplier", "note", "category", "currency"}
 
-// fieldNames are ours, in their order.
+// fieldNames returns the names of all fields in order.
 func fieldNames() (names []string) {
 	for _, n := range columnNames {
 		names = append(names, strings.ReplaceAll(n[0], " ", "_"))
@@ -146,18 +146,18 @@ func fieldNames() (names []string) {
 	return names
 }
 
-// plainName makes one name of those that differ in case, dots and dashes.
+// plainName normalizes a heading so that case and punctuation do not matter.
 func plainName(s string) string {
 	s = strings.ToLower(clean(s))
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune(" _-.:*#'’\"", r) }), " ")
 }
 
-// column is a column of a file.
+// column describes one column of an imported file.
 type column struct {
-	at    int    // place in a row
-	name  string // as the header says it, in small letters
-	money string // the unit that the header names beside the price; "": none
-	per   string // what the price buys, as the header says; "": nothing
+	at    int    // index within a row
+	name  string // the heading in lower case
+	money string // the currency named in a price heading, or empty
+	per   string // the quantity named in a price heading, such as "kg", or empty
 }
 
 var (
@@ -166,7 +166,7 @@ var (
 	priceOfForm = regexp.MustCompile(`^(.*?) ?(?:/| pro | per | je | par | por | al )\s*([^/]+)$`)
 )
 
-// known returns what a header cell is about, "" if it is not known.
+// parseHeaderCell returns the field that a heading names, or "" if it is not recognized.
 func parseHeaderCell(cell string) (field string, c column) {
 	c.name = strings.ToLower(clean(cell))
 	name := c.name
@@ -201,14 +201,15 @@ func parseHeaderCell(cell string) (field string, c column) {
 	return field, c
 }
 
-// columns are those of a file that are known, by what they are about.
+// columns is the result of matching a header row against the known fields.
 type columns struct {
 	of     map[string]column
-	unused []string // names of those that are not
+	unused []string // headings that are ignored
 	bad    []RowError
 }
 
-// find looks for the columns in a row that may be the header.
+// findColumns matches a candidate header row against the known fields. names maps fields to
+// headings that the user chose, and takes precedence.
 func findColumns(header []string, row int, names map[string]string) columns {
 	c := columns{of: map[string]column{}}
 	note := func(column string, why error) { c.bad = append(c.bad, RowError{row, column, why}) }
@@ -254,8 +255,8 @@ func findColumns(header []string, row int, names map[string]string) columns {
 	return c
 }
 
-// onSale reports whether one of two prices only counts for a time. Its dates stand
-// elsewhere, so the other is read.
+// onSale reports whether a and b are a regular price and a sale price. The regular price is
+// imported, because the sale's dates are in other columns.
 func onSale(a, b column) bool {
 	names := []string{plainName(a.name), plainName(b.name)}
 	return slices.Contains(names, "regular price") && slices.Contains(names, "sale price")
@@ -270,7 +271,7 @@ func isNamed(of map[string]column, at int) bool {
 	return false
 }
 
-// weak takes a description for the title where nothing else is.
+// useNoteAsTitle uses the description column as the title if there is no title column.
 func (c *columns) useNoteAsTitle() {
 	_, has := c.of["title"]
 	if note, ok := c.of["note"]; ok && !has {
@@ -284,10 +285,10 @@ func (c columns) has(field string) bool {
 	return ok
 }
 
-// header reports whether such columns are those of a list.
+// isHeader reports whether c has the columns that an import requires.
 func (c columns) isHeader() bool { return c.has("title") && (c.has("price") || c.has("kind")) }
 
-// missing says what a header lacks.
+// missing returns the error for a header that lacks a required column.
 func (c columns) missing(row int) []RowError {
 	if !c.has("title") {
 		return []RowError{{row, "", reason.New("table/unknown-columns", strings.Join(exportColumns, ","))}}

@@ -18,21 +18,21 @@ import (
 	"coop/crdt/reason"
 )
 
-// Limits of a file that is imported: each row becomes a record for ever.
+// Limits of an imported file. Every row becomes a permanent record.
 const (
 	MaxFileLen  = 4 << 20 // bytes; 10,000 rows of a price list are about 700 KiB
-	MaxFileRows = 10_000  // below the header
+	MaxFileRows = 10_000  // not counting the header
 
-	maxColumns   = 200 // shops write a hundred and more
-	headerWithin = 30  // rows: banks and shops write some lines above the header
+	maxColumns   = 200 // shop exports can have more than a hundred
+	headerWithin = 30  // rows searched for the header; banks and shops put text above it
 
-	maxErrors = 1000 // that are said of a file: nobody reads on
+	maxErrors = 1000 // errors reported per file; nobody reads more
 )
 
-// RowError is what is wrong with a cell, row or file.
+// RowError is an error in a cell, a row or a whole file.
 type RowError struct {
-	Row    int    // as a spreadsheet counts: the first is 1. 0: the file as a whole
-	Column string // as the header names it. Empty: the row as a whole
+	Row    int    // the spreadsheet row number, from 1; 0 for the whole file
+	Column string // the column's heading; empty for the whole row
 	Why    error
 }
 
@@ -46,38 +46,41 @@ func (e RowError) reason() *reason.Reason {
 	return reason.New("import/cell", e.Row, e.Column, e.Why)
 }
 
+// Error formats e for logs and tests.
 func (e RowError) Error() string { return e.reason().Error() }
 
-// own are the columns that WriteCSV writes and ReadTable reads.
+// exportColumns are the columns that [WriteCSV] writes and [ReadTable] reads back.
 var exportColumns = []string{"title", "kind", "text", "category", "tags", "price", "quantity", "place", "expires", "status",
 	"code", "list"}
 
-// apart is a further column that WriteCSV writes for people: what else was put into the fields of a row by who did not
-// know of the other. ReadTable passes over it, so that a file settles nothing but what somebody changes in it.
+// conflictsColumn is an informational column in which [WriteCSV] lists conflicting values from
+// concurrent edits. [ReadTable] ignores it, so importing a file resolves only the conflicts that
+// the user edited.
 const conflictsColumn = "apart"
 
-// TableOptions say how a file is read.
+// TableOptions are the options of [ReadTable].
 type TableOptions struct {
-	Reader                    // Marks Unknown: as the file shows itself
-	Columns map[string]string // names of columns by what they are about, beside those that are known
-	List    string            // the name of the list; "": as the rows say, by a column list or the supplier
+	Reader                    // if Marks is Unknown, it is detected from the file
+	Columns map[string]string // headings by field name, in addition to the recognized ones
+	List    string            // the price list's name; if empty, from the list or supplier column
 }
 
-// Table is a file of listings that was read.
+// Table is the result of [ReadTable].
 type Table struct {
-	Rows      []Row      // the good ones
-	Bad       []RowError // an error for each cell that is not good, in the order of the rows
-	Encoding  string     // in which it is written
-	Separator string     // what separates its cells
+	Rows      []Row      // the valid rows
+	Bad       []RowError // one error per invalid cell, in row order
+	Encoding  string     // the detected character encoding
+	Separator string     // the name of the detected cell separator
 	Marks     amount.Marks
-	Shown     reason.Reason    // where the file shows that; zero: nowhere
-	Unused    []string         // columns that are not known
-	Sums      []*reason.Reason // rows that only add up others
+	Shown     reason.Reason    // the cell that revealed Marks, or zero if none did
+	Unused    []string         // headings of ignored columns
+	Sums      []*reason.Reason // rows that were skipped as totals
 
-	badHeader bool // what is bad is what the columns are called
+	badHeader bool // the errors in Bad concern the header
 }
 
-// Err returns all that is bad as one error, whose code says what would mend it, or nil.
+// Err combines t.Bad into one error, whose code indicates the remedy. It returns nil if there are
+// no errors.
 func (t Table) Err() error {
 	if len(t.Bad) == 0 {
 		return nil
@@ -105,34 +108,34 @@ func (t Table) Err() error {
 	return reason.New("table/bad-rows", all)
 }
 
-// unclear reports whether an amount can be read in two ways.
+// isAmbiguous reports whether err is about a number with two possible readings.
 func isAmbiguous(err error) bool {
 	two := (*amount.Unclear)(nil)
 	return errors.As(err, &two)
 }
 
-// Row is a row of a table, fit for Create.
+// Row is an imported row whose draft is valid for [Draft.Create].
 type Row struct {
 	Draft
-	Row    int      // as a spreadsheet counts
-	Fields []string // that the file has columns for
+	Row    int      // the spreadsheet row number
+	Fields []string // the fields for which the file has columns
 }
 
-// cells are the cells of a row by what they are about.
+// cells maps field names to the cells of one row.
 type cells map[string]string
 
-// ReadTable reads a file of listings: what WriteCSV wrote, or the price list of a
-// supplier or a shop. One of the first rows names the columns; they stand in any
-// order, under the names that shops in several languages give them. A title must
-// be there, and a price or a kind. Commas, semicolons, tabs or bars separate cells.
+// ReadTable parses a CSV file of listings: the output of [WriteCSV], or a price list from a
+// supplier or shop. Cells may be separated by commas, semicolons, tabs or vertical bars.
 //
-// How the file marks decimals is found out once, from all its amounts: one that
-// can be read in two ways is read as the others are, and is an error where those
-// do not tell.
+// One of the first rows must be a header. Columns may be in any order, and common headings in
+// several languages are recognized. A title column is required, along with a price or kind column.
+// Rows that are empty in all recognized columns are skipped.
 //
-// Shops sell one thing in several sizes or colours: the title of such a row has its
-// variant too, and what the row leaves out is as in the row above. A row that says
-// nothing in any known column is passed over.
+// The decimal separator is detected once, from all amounts in the file. An ambiguous amount follows
+// the others, and is an error if they do not settle it.
+//
+// A row for a product variant, such as a size or colour, gets the variant appended to its title and
+// inherits empty cells from the row above.
 func ReadTable(r io.Reader, o TableOptions) (t Table) {
 	fail := func(err error) Table {
 		t.Bad = []RowError{{Why: err}}
@@ -161,8 +164,8 @@ func ReadTable(r io.Reader, o TableOptions) (t Table) {
 	return t
 }
 
-// begin finds what separates the cells and which row is the header, and returns
-// the sheet behind that row.
+// findHeader detects the cell separator and the header row. It returns a sheet positioned after the
+// header.
 func findHeader(data []byte, names map[string]string) (best *sheet, cols columns, width int, bad []RowError) {
 	known := -1
 	take := func(comma rune, body []byte, skipped int) {
@@ -200,8 +203,9 @@ func findHeader(data []byte, names map[string]string) (best *sheet, cols columns
 	return best, cols, width, cols.bad
 }
 
-// twoRows returns the names that a header has together with the row below it, as where cells were
-// merged, and the sheet behind both; nil if that row is the first of the list.
+// twoRowHeader checks whether the next row continues the header upper, as happens with merged
+// cells. If so, it returns a sheet positioned after both rows, and the combined headings. Otherwise
+// it returns nil.
 func twoRowHeader(at *sheet, skipped int, upper []string, names map[string]string) (*sheet, []string) {
 	one := findColumns(upper, at.row, nil)
 	if !one.isHeader() {
@@ -223,7 +227,7 @@ func twoRowHeader(at *sheet, skipped int, upper []string, names map[string]strin
 	return s, header
 }
 
-// noHeader says what is wrong with the first row of a file without a header.
+// headerErrors explains why the first row of data is not a usable header.
 func headerErrors(data []byte, names map[string]string) (bad []RowError) {
 	for _, sep := range separators {
 		s := newSheet(data, sep.comma)
@@ -242,7 +246,7 @@ func headerErrors(data []byte, names map[string]string) (bad []RowError) {
 	return bad
 }
 
-// name is the word for what separates the cells.
+// name returns the name of s's cell separator.
 func (s *sheet) name() string {
 	for _, sep := range separators {
 		if sep.comma == s.reader.Comma {
@@ -252,14 +256,14 @@ func (s *sheet) name() string {
 	return string(s.reader.Comma)
 }
 
-// line is a row that was read and not understood yet.
+// line is a row whose cells are assigned to fields but not yet parsed.
 type line struct {
 	row   int
 	cells cells
 }
 
-// empty reports whether no known column says anything: shops write rows of a further
-// picture, or of a sum.
+// empty reports whether all recognized cells are blank. Shops export such rows for extra pictures
+// or totals.
 func (l line) empty() bool {
 	for _, cell := range l.cells {
 		if strings.TrimSpace(cell) != "" {
@@ -269,11 +273,10 @@ func (l line) empty() bool {
 	return true
 }
 
-// variants are the fields that tell apart what is sold under one title.
+// variants are the fields that distinguish products with the same title.
 var variants = []string{"variant", "variant_2", "variant_3"}
 
-// goOn takes from the row above what a row leaves out that only says what else there
-// is of the same thing: another size or colour.
+// inheritFrom fills l's empty cells from the row above, if l has a variant but no title.
 func (l line) inheritFrom(above line) {
 	other := slices.ContainsFunc(variants, func(v string) bool { return clean(l.cells[v]) != "" })
 	if !other || clean(l.cells["title"]) != "" {
@@ -286,11 +289,11 @@ func (l line) inheritFrom(above line) {
 	}
 }
 
-// ownOfVariant are the fields that a row of a variant says for itself.
+// perVariantFields are the fields that a variant's row does not inherit.
 var perVariantFields = []string{"price", "quantity", "code"}
 
-// titleOf is the title with the variant, but for the word that shops write where
-// there is only one.
+// titleOf returns the title followed by the row's variants. It omits the placeholders that shops
+// use for a product with a single variant.
 func titleOf(r cells) string {
 	title := r["title"]
 	for _, v := range variants {
@@ -302,7 +305,7 @@ func titleOf(r cells) string {
 	return title
 }
 
-// fill reads the rows below the header.
+// fill parses the rows after the header into t.
 func (t *Table) fill(s *sheet, cols columns, width int, o TableOptions) {
 	var lines []line
 	for n := 0; ; {
@@ -354,13 +357,13 @@ func (t *Table) fill(s *sheet, cols columns, width int, o TableOptions) {
 	slices.SortStableFunc(t.Bad, func(a, b RowError) int { return a.Row - b.Row })
 }
 
-// mixedDecimals says that a file marks decimals in two ways.
+// mixedDecimals is the reason code for a file that uses both decimal separators.
 const mixedDecimals = "decimals/mixed"
 
-// showMarks finds out how the file marks decimals. Two amounts that show different
-// ways are an error of the whole file: then it is not ok.
+// detectMarks sets t.Marks from the amounts in lines. If they use both separators, it records an
+// error for the whole file and returns false.
 func (t *Table) detectMarks(lines []line, o TableOptions) (ok bool) {
-	var first [3]reason.Reason // where each way is shown
+	var first [3]reason.Reason // the first evidence for each separator
 	for _, l := range lines {
 		for _, field := range []string{"price", "case_kg"} {
 			parts, ok, err := amount.Take(l.cells[field], o.knows)
@@ -388,10 +391,10 @@ func (t *Table) detectMarks(lines []line, o TableOptions) (ok bool) {
 	return true
 }
 
-// broken is what a spreadsheet writes into a cell whose formula fails, in any language.
+// formulaError matches the value of a failed spreadsheet formula, in any language.
 var formulaError = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
 
-// take reads one row.
+// addRow parses l and appends it to t.Rows, or its errors to t.Bad.
 func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	d, bad := o.draft(l.cells, cols)
 	for field := range cols.of {
@@ -417,7 +420,7 @@ func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	t.Rows = append(t.Rows, row)
 }
 
-// draft reads the cells of a row.
+// draft converts the cells of a row to a validated draft.
 func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []fieldError) {
 	note := func(field string, err error) {
 		if err != nil {
@@ -454,7 +457,7 @@ func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []fieldError) {
 	}
 	d, more := d.check(nil)
 	for _, e := range more {
-		switch { // a price that was read above and is bad now is so by its unit
+		switch { // the price cell parsed above, so a new error in it comes from the unit column
 		case e.field == "price" && cols.has("unit"):
 			e.field = "unit"
 		case e.field == "text" && cols.has("note"):
@@ -465,8 +468,8 @@ func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []fieldError) {
 	return d, bad
 }
 
-// textOf is the text of a listing with what else a price list says, under the names that its header
-// has for that.
+// textOf returns a row's text followed by its supplier, origin and note. Supplier and origin are
+// labelled with the file's own headings.
 func textOf(r cells, cols columns) string {
 	text := r["text"]
 	for _, field := range []string{"supplier", "origin", "note"} {
@@ -486,7 +489,7 @@ func textOf(r cells, cols columns) string {
 	return text
 }
 
-// listOf is the name of the list that a row belongs to.
+// listOf returns the name of the price list to which a row belongs.
 func (o TableOptions) listOf(r cells, cols columns) string {
 	switch {
 	case o.List != "":
@@ -496,17 +499,16 @@ func (o TableOptions) listOf(r cells, cols columns) string {
 	case clean(r["supplier"]) != "":
 		return r["supplier"]
 	case cols.has("kind"):
-		return "" // somebody's own listings
+		return "" // a member's own listings
 	}
 	return PriceList
 }
 
-// PriceList is what a list is called that nobody named.
+// PriceList is the default name of an imported price list.
 const PriceList = "price list"
 
-// priceOf reads the price of a row: its unit may stand in the cell, in a column of
-// its own, or in the header. What it buys may stand in the cell, elsewhere in the row
-// (per), or in the header.
+// priceOf parses a row's price. The unit comes from the cell, the currency column or the heading,
+// in that order. The quantity priced comes from the cell, per or the heading.
 func (o TableOptions) priceOf(r cells, cols columns, per string) (Price, error) {
 	c := cols.of["price"]
 	for _, money := range []string{c.money, clean(r["currency"])} {
@@ -528,8 +530,8 @@ func (o TableOptions) priceOf(r cells, cols columns, per string) (Price, error) 
 	return price, err
 }
 
-// perOf is what the price of a row buys: its unit, or as many of it as a column says
-// that the price is for.
+// perOf returns the quantity that a row's price is for: its unit of measure, multiplied by the
+// "per" column if that is a number.
 func (o TableOptions) perOf(r cells) (string, error) {
 	unit, per := strings.TrimLeft(clean(r["unit"]), "/ "), clean(r["per"])
 	if per == "" || strings.ContainsFunc(per, unicode.IsLetter) {
@@ -547,7 +549,7 @@ func (o TableOptions) perOf(r cells) (string, error) {
 	return clean(amount.Plain(number) + " " + unit), nil
 }
 
-// statusOf reads whether something is to be had.
+// statusOf converts an availability cell to a status.
 func statusOf(cell string) Status {
 	switch strings.ToLower(clean(cell)) {
 	case "x", "no", "nein", "non", "0", "false", "out of stock", "nicht lieferbar", "ausgelistet", "draft", "archived":
@@ -558,11 +560,11 @@ func statusOf(cell string) Status {
 	return Status(cell)
 }
 
-// days are how people and spreadsheets write a day that can be read in one way only: with
-// dots the day comes first wherever people write dots.
+// dayLayouts are the unambiguous date formats. Wherever dates are written with dots, the day comes
+// first.
 var dayLayouts = []string{time.DateOnly, "2006/1/2", "2.1.2006", "2.1.06"}
 
-// ParseDay reads a day, and returns when it begins at a place.
+// ParseDay parses a date and returns the start of that day in the location at.
 func ParseDay(typed string, at *time.Location) (begins time.Time, ok bool) {
 	for _, day := range dayLayouts {
 		if t, err := time.ParseInLocation(day, typed, at); err == nil {
@@ -572,7 +574,8 @@ func ParseDay(typed string, at *time.Location) (begins time.Time, ok bool) {
 	return time.Time{}, false
 }
 
-// parseTime reads a moment, or a day, which lasts until midnight UTC. Nothing is 0.
+// parseTime parses an RFC 3339 time or a date to Unix milliseconds. A date means the end of that
+// day in UTC, and "" means 0.
 func parseTime(s string) (int64, error) {
 	if s == "" {
 		return 0, nil
@@ -586,25 +589,24 @@ func parseTime(s string) (int64, error) {
 	return 0, reason.New("date/unreadable", s)
 }
 
-// A spreadsheet runs a cell that begins with = + - or @ as a formula. So
-// WriteCSV puts a ' before that and ReadTable takes one off, both wherever a cell
-// may begin for a spreadsheet that takes other separators than ours and then
-// reads our quotation marks as something else.
+// Spreadsheets evaluate a cell that begins with =, +, - or @ as a formula. [WriteCSV] inserts an
+// apostrophe before such a character, and [ReadTable] removes one. Both also do so after
+// semicolons, tabs and line breaks: a spreadsheet that assumes another separator misreads the
+// quoting and may start a cell there.
 var (
 	formula = regexp.MustCompile(`(^|[;\t\r\n])([ "]*)('*[=+\-@＝＋－＠])`)
 	guarded = regexp.MustCompile(`(^|[;\t\r\n])([ "]*)'('*[=+\-@＝＋－＠])`)
 )
 
-// Guard returns what somebody wrote as a cell that no spreadsheet runs.
+// Guard escapes user text so that a spreadsheet does not evaluate it as a formula.
 func Guard(cell string) string   { return formula.ReplaceAllString(cell, "$1$2'$3") }
 func unguard(cell string) string { return guarded.ReplaceAllString(cell, "$1$2$3") }
 
-// WriteCSV writes listings as a file that spreadsheets open without running
-// anything in it and that ReadTable reads as the same drafts. It is UTF-8 without
-// a byte order mark and has no ids and owners.
+// WriteCSV writes listings as UTF-8 CSV without a byte order mark, IDs or owners. Cells are escaped
+// with [Guard], and [ReadTable] reads the file back as the same drafts.
 func WriteCSV(w io.Writer, listings iter.Seq[Draft]) error {
 	out, columns := csv.NewWriter(w), append(slices.Clone(exportColumns), conflictsColumn)
-	out.Write(columns) // errors stay until Flush
+	out.Write(columns) // out.Error reports any failure
 	for d := range listings {
 		r := cells{"tags": strings.Join(d.Tags, ", "), conflictsColumn: d.Apart}
 		if d.Expires != 0 {
@@ -623,8 +625,8 @@ func WriteCSV(w io.Writer, listings iter.Seq[Draft]) error {
 	return out.Error()
 }
 
-// Keys are what a row of a list names a listing by: its code, and its title with
-// what the price buys. Two listings of different lists have no key in common.
+// Keys returns the keys that match an imported row to an existing listing: its code, if it has one,
+// and its title with the quantity priced. Listings in different price lists never share a key.
 func Keys(d Draft) (keys []string) {
 	list := string(d.Kind) + "\x00" + Fold(d.List) + "\x00"
 	if d.Code != "" {
@@ -634,8 +636,8 @@ func Keys(d Draft) (keys []string) {
 	return append(keys, list+"title\x00"+Fold(d.Title)+"\x00"+Fold(price.Per))
 }
 
-// Onto returns a listing with what the row says of it. What the file has no column
-// for stays; what is in a list is open.
+// Onto returns the listing was, updated with r. Fields for which the file has no column keep their
+// values, except that a listed item is open by default.
 func (r Row) Onto(was Draft) Draft {
 	d := r.Draft
 	has := func(fields ...string) bool {

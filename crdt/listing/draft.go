@@ -12,25 +12,25 @@ import (
 	"coop/crdt/text"
 )
 
-// Draft is a listing as a person types it.
+// Draft is a listing as a user enters it, before validation.
 type Draft struct {
 	Kind     Kind
 	Title    string
 	Text     string // Markdown
 	Category string
 	Tags     []string
-	Price    string // read by ParsePrice
+	Price    string // parsed by [ParsePrice]
 	Quantity string
 	Place    string
-	Expires  int64  // unix milliseconds, 0: never
-	Status   Status // empty: open
-	Code     string // by which its list names it: an article number
-	List     string // the price list it is of
+	Expires  int64  // Unix milliseconds, or 0 for never
+	Status   Status // empty means Open
+	Code     string // the article number in its price list
+	List     string // the name of its price list
 	Photos   []Photo
-	Apart    string // in a file alone: what else two computers put into its fields
+	Apart    string // for CSV export only: conflicting values from concurrent edits
 }
 
-// wrong is what is wrong with one field of a draft.
+// fieldError is a validation error in one field of a draft.
 type fieldError struct {
 	field string
 	why   error
@@ -38,7 +38,7 @@ type fieldError struct {
 
 func (w fieldError) reason() *reason.Reason { return reason.New("field/wrong", w.field, w.why) }
 
-// refuse returns everything that is wrong with a draft as one error.
+// joinFieldErrors combines all of a draft's errors into one.
 func joinFieldErrors(bad []fieldError) error {
 	if len(bad) == 1 {
 		return bad[0].reason()
@@ -50,7 +50,7 @@ func joinFieldErrors(bad []fieldError) error {
 	return reason.New("fields/wrong", all)
 }
 
-// Draft returns l as a person would have typed it.
+// Draft returns l in editable form.
 func (l Listing) Draft() Draft {
 	return Draft{
 		Kind: l.Kind, Title: l.Title, Text: l.Text, Category: l.Category, Tags: slices.Clone(l.Tags),
@@ -59,7 +59,8 @@ func (l Listing) Draft() Draft {
 	}
 }
 
-// Create returns the ops of a new listing. The error names every field that is wrong.
+// Create validates d and returns the ops that create the listing. The error names every invalid
+// field.
 func (d Draft) Create() ([]document.Op, error) {
 	d, bad := d.check(nil)
 	if bad != nil {
@@ -68,9 +69,9 @@ func (d Draft) Create() ([]document.Op, error) {
 	return d.ops(Draft{Status: Open}, document.Value{}), nil
 }
 
-// Edit returns the ops that turn the listing whose document is v into d, none
-// if they are equal. Only what differs is checked and written, so a listing with
-// a field that nobody could type can still be edited. The error is as of Create.
+// Edit returns the ops that change the listing document v to d, or none if nothing differs. It
+// validates and writes only changed fields, so a listing that already has an invalid field can
+// still be edited. Errors are as for [Draft.Create].
 func Edit(v document.Value, d Draft) ([]document.Op, error) {
 	was := FromValue(record.ID{}, v).Draft()
 	d, bad := d.check(&was)
@@ -85,7 +86,7 @@ func Close(v document.Value) ([]document.Op, error) {
 	return setStatus(v, Closed, reason.New("listing/closed-already"))
 }
 
-// Reopen returns the ops that open a closed listing again.
+// Reopen returns the ops that reopen a closed listing.
 func Reopen(v document.Value) ([]document.Op, error) {
 	return setStatus(v, Open, reason.New("listing/open-already"))
 }
@@ -99,7 +100,7 @@ func setStatus(v document.Value, status Status, already error) ([]document.Op, e
 	return Edit(v, d)
 }
 
-// NewComment returns the ops of a comment about a record.
+// NewComment returns the ops that create a comment on the record about.
 func NewComment(about record.ID, text string) ([]document.Op, error) {
 	ops, err := editComment("", text)
 	if err != nil {
@@ -108,8 +109,8 @@ func NewComment(about record.ID, text string) ([]document.Op, error) {
 	return append([]document.Op{document.Put("about", about.String())}, ops...), nil
 }
 
-// EditComment returns the ops that give the comment whose document is v another
-// text, none if it is equal.
+// EditComment returns the ops that replace the text of the comment document v, or none if the text
+// is unchanged.
 func EditComment(v document.Value, text string) ([]document.Op, error) {
 	if v.Bool("withdrawn") {
 		return nil, reason.New("comment/withdrawn")
@@ -136,8 +137,8 @@ func editComment(was, text string) ([]document.Op, error) {
 	return document.Diff("text", was, text), nil
 }
 
-// fields are the fields of text: where they stand in a draft, and how what a
-// person types becomes what is written.
+// fields describes the string fields of a listing: their schema, their location in a [Draft], and
+// the function that converts input to the stored form.
 var fields = []struct {
 	name   string
 	typ    document.Type
@@ -159,7 +160,7 @@ var fields = []struct {
 	{"list", document.String, MaxListLen, func(d *Draft) *string { return &d.List }, readLine},
 }
 
-// read returns what is written of what a person typed.
+// read converts typed input with as, and checks its encoding and the length of the result.
 func read(typed string, maxLen int, as func(string) (string, error)) (string, error) {
 	if !utf8.ValidString(typed) {
 		return "", reason.New("text/not-unicode")
@@ -173,7 +174,7 @@ func read(typed string, maxLen int, as func(string) (string, error)) (string, er
 
 func readLine(s string) (string, error) { return clean(s), nil }
 
-// readText is for Markdown: lines end in "\n", what nobody sees goes.
+// readText normalizes the line endings of Markdown and removes invisible characters.
 func readText(s string) (string, error) {
 	return text.Lines(strings.ReplaceAll(strings.ReplaceAll(s, "\r\n", "\n"), "\r", "\n")), nil
 }
@@ -206,8 +207,8 @@ func oneOf(a, b string) func(string) (string, error) {
 	}
 }
 
-// check returns d as it is written, and what is wrong with it. What equals was
-// is left as it is.
+// check returns d in its stored form, and its invalid fields. If was is not nil, fields that equal
+// those of was are neither converted nor validated.
 func (d Draft) check(was *Draft) (_ Draft, bad []fieldError) {
 	note := func(field string, err error) {
 		if err != nil {
@@ -255,7 +256,7 @@ func readTags(tags []string) ([]string, error) {
 	return tags, nil
 }
 
-// ops returns what turns was, which the document says, into d.
+// ops returns the ops that change was, the draft of the document v, to d.
 func (d Draft) ops(was Draft, v document.Value) (ops []document.Op) {
 	for _, f := range fields {
 		old, s := *f.at(&was), *f.at(&d)
@@ -279,8 +280,8 @@ func (d Draft) ops(was Draft, v document.Value) (ops []document.Op) {
 	return ops
 }
 
-// tagOps returns what makes the tags of those that are stored. One that stays keeps its place, so that tags given
-// elsewhere meanwhile stay too.
+// tagOps returns the ops that change the stored tags to d.Tags. It does not touch tags that remain,
+// so tags added concurrently survive the merge.
 func (d Draft) tagOps(stored []string) (ops []document.Op) {
 	kept := slices.Clone(stored)
 	for i, t := range slices.Backward(stored) {
@@ -298,5 +299,5 @@ func (d Draft) tagOps(stored []string) (ops []document.Op) {
 	return ops
 }
 
-// formatTime writes unix milliseconds for people and programs.
+// formatTime formats Unix milliseconds as RFC 3339 in UTC.
 func formatTime(ms int64) string { return time.UnixMilli(ms).UTC().Format(time.RFC3339Nano) }

@@ -1,10 +1,11 @@
-// Package listing is what members offer and need, and what they say about it:
-// the schemas of those documents, the edits that make and change them, what is
-// shown of them, how they are searched, and their way in and out of CSV files.
+// Package listing implements members' offers and needs, and comments on them. It defines their
+// document schemas (PROTOCOL.md 10.3), builds their edits, and provides prices, photos, search,
+// sorted indexes and CSV import and export.
 //
-// A document is shown whatever stands in it: what makes no sense there (a price
-// that is none, a comment about nothing) is shown as text or as absent, never as
-// an error. What a person types is checked before it becomes a record.
+// Input is strict and reading is lenient. A [Draft] is validated before it becomes a record.
+// [FromValue] and [CommentFromValue] accept any document, and show a meaningless field, such as an
+// unparsable price, as text or as absent. Their results are part of the replicated state and must
+// be the same on every node.
 package listing
 
 import (
@@ -15,15 +16,14 @@ import (
 	"coop/crdt/text"
 )
 
-// The names of the schemas.
+// Schema names.
 const (
 	SchemaName        = "listing"
 	CommentSchemaName = "comment"
 )
 
-// Limits in characters (Unicode code points), so that a whole listing fits one
-// record in every script, and a list of them a page. They are constants of the
-// protocol.
+// Field limits in Unicode code points. They ensure that a listing fits in one record in any script,
+// and that a list of them fits on a page. They are protocol constants.
 const (
 	MaxTitleLen    = 200
 	MaxTextLen     = 10_000
@@ -34,17 +34,17 @@ const (
 	MaxCodeLen     = 64
 	MaxListLen     = 100
 	MaxTagLen      = 60
-	MaxTags        = 20 // tags
+	MaxTags        = 20 // number of tags
 	MaxCommentLen  = 10_000
 
-	maxWordLen = 16 // of a kind or status, with room for new ones
-	aboutLen   = 52 // the text form of an id
+	maxWordLen = 16 // a kind or status, with room for future values
+	aboutLen   = 52 // the text form of an ID
 )
 
-// MaxExpires is the last moment at which a listing can expire, in unix milliseconds.
+// MaxExpires is the latest possible expiry time in Unix milliseconds.
 const MaxExpires = record.MaxTime
 
-// Kind says which way a listing goes.
+// Kind says whether a listing is an offer or a need.
 type Kind string
 
 // The kinds of listing.
@@ -53,7 +53,7 @@ const (
 	Need  Kind = "need"
 )
 
-// Status says whether a listing still holds.
+// Status says whether a listing is open or closed.
 type Status string
 
 // The statuses of a listing.
@@ -62,7 +62,7 @@ const (
 	Closed Status = "closed"
 )
 
-// Schema returns the schema of a listing. Only its owner's devices may write.
+// Schema returns the schema of a listing. Only the owner's devices may edit one.
 func Schema() document.Schema {
 	s := document.Schema{Name: SchemaName}
 	for _, f := range fields {
@@ -78,7 +78,7 @@ func Schema() document.Schema {
 	return s
 }
 
-// CommentSchema returns the schema of a comment. Only its owner's devices may write.
+// CommentSchema returns the schema of a comment. Only the owner's devices may edit one.
 func CommentSchema() document.Schema {
 	return document.Schema{Name: CommentSchemaName, Fields: []document.Field{
 		{Name: "about", Type: document.String, MaxLen: aboutLen, Write: document.ByOwner},
@@ -87,12 +87,12 @@ func CommentSchema() document.Schema {
 	}}
 }
 
-// Listing is what is shown of a listing, the same on every node. Text is as it
-// stands in the document; title and the like are made one line.
+// Listing is the displayed form of a listing document, identical on every node. Text is verbatim,
+// and the other strings are reduced to one line.
 type Listing struct {
 	_        struct{} `cbor:",toarray"`
 	ID       record.ID
-	Owner    record.ID // the member
+	Owner    record.ID // the member who created it
 	Kind     Kind
 	Status   Status
 	Title    string
@@ -102,13 +102,13 @@ type Listing struct {
 	Price    Price
 	Quantity string
 	Place    string
-	Expires  int64  // unix milliseconds, 0: never; shown to people, read by no rule
-	Code     string // by which its list names it
-	List     string // the price list it is of; "": none
+	Expires  int64  // Unix milliseconds, or 0 for never; no rule depends on it
+	Code     string // the article number in its price list
+	List     string // the name of its price list, or empty
 	Photos   []Photo
 }
 
-// FromValue returns what is shown of the listing whose document is v.
+// FromValue converts the document v to a Listing. It never fails.
 func FromValue(id record.ID, v document.Value) Listing {
 	l := Listing{
 		ID: id, Owner: v.Owner, Kind: Offer, Status: Open,
@@ -135,24 +135,24 @@ func FromValue(id record.ID, v document.Value) Listing {
 	return l
 }
 
-// Over reports whether nobody can have l any more at a time, in unix milliseconds.
+// Over reports whether l is closed or has expired at now, in Unix milliseconds.
 func (l Listing) Over(now int64) bool {
 	return l.Status == Closed || l.Expires != 0 && l.Expires <= now
 }
 
-// Comment is what is shown of a comment. One that its author withdrew keeps its place, without
-// the text: which of those below answer it no program knows, and without it they would answer
-// what stands above.
+// Comment is the displayed form of a comment document. A withdrawn comment loses its text but keeps
+// its place. Replies are not linked to comments, so without the placeholder they would seem to
+// answer the previous one.
 type Comment struct {
 	_         struct{} `cbor:",toarray"`
 	ID        record.ID
-	Owner     record.ID // the member
-	About     record.ID // zeros if the document names nothing
+	Owner     record.ID // the member who wrote it
+	About     record.ID // the record commented on, or zero if the document names none
 	Text      string    // Markdown
 	Withdrawn bool
 }
 
-// CommentFromValue returns what is shown of the comment whose document is v.
+// CommentFromValue converts the document v to a Comment. It never fails.
 func CommentFromValue(id record.ID, v document.Value) Comment {
 	about, err := record.ParseID(v.Text("about"))
 	if err != nil {
@@ -164,11 +164,11 @@ func CommentFromValue(id record.ID, v document.Value) Comment {
 	return Comment{ID: id, Owner: v.Owner, About: about, Text: v.Text("text")}
 }
 
-// clean makes one line of s.
+// clean reduces s to one line.
 func clean(s string) string { return text.Line(s) }
 
-// distinct returns the tags cleaned, in their order, without empty ones and
-// those that differ from an earlier one in case or accents only.
+// distinct cleans tags and keeps their order. It drops empty tags and those that differ from an
+// earlier one only in case or accents.
 func distinct(tags []string) (out []string) {
 	var seen []string
 	for _, t := range tags {

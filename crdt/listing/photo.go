@@ -10,32 +10,32 @@ import (
 	"coop/crdt/record"
 )
 
-// Limits of photos. They are constants of the protocol.
+// Limits of photos. They are protocol constants.
 const (
 	MaxPhotos    = 8
-	MaxPhotoSide = 1280 // pixels, of the large rendition
-	MaxSmallSide = 480  // of the small one
+	MaxPhotoSide = 1280 // pixels, for the large rendition
+	MaxSmallSide = 480  // pixels, for the small rendition
 
 	MaxSmallLen = blob.PieceLen // bytes
-	MaxLargeLen = blob.MaxLen   // likewise
+	MaxLargeLen = blob.MaxLen   // bytes
 
-	maxPhotoLen = 120 // characters in which a listing names a photo, with room for new things
+	maxPhotoLen = 120 // characters in a photo reference, with room for extensions
 )
 
-// Photo names a picture: its two renditions by the names of their bytes, see package blob. How large it is
-// stands here too, so that a page keeps its place before it is there.
+// Photo refers to the two renditions of a picture by their blob names (see [blob.Name]). It
+// includes the dimensions, so that a page can reserve space before the picture arrives.
 type Photo struct {
 	_             struct{} `cbor:",toarray"`
 	Small, Large  record.ID
 	Width, Height int // of the large rendition, in pixels
 }
 
-// String is how a listing names a photo: "1280x960 SMALL LARGE".
+// String returns the reference that a listing stores: "1280x960 SMALL LARGE".
 func (p Photo) String() string {
 	return fmt.Sprintf("%dx%d %s %s", p.Width, p.Height, p.Small, p.Large)
 }
 
-// ParsePhoto reads what String wrote, and nothing else.
+// ParsePhoto parses the output of [Photo.String] and rejects any other spelling.
 func ParsePhoto(s string) (p Photo, err error) {
 	var small, large string
 	if _, err = fmt.Sscanf(s, "%dx%d %s %s", &p.Width, &p.Height, &small, &large); err == nil {
@@ -51,7 +51,7 @@ func ParsePhoto(s string) (p Photo, err error) {
 	return p, nil
 }
 
-// readPhotos returns the photos of a document, each once and without what names none.
+// readPhotos parses stored references, skipping duplicates and malformed ones.
 func readPhotos(names []string) (all []Photo) {
 	for _, name := range names {
 		if p, err := ParsePhoto(name); err == nil && !slices.Contains(all, p) {
@@ -61,7 +61,7 @@ func readPhotos(names []string) (all []Photo) {
 	return all
 }
 
-// checkPhotos returns photos as they are written: each once.
+// checkPhotos removes duplicates and enforces [MaxPhotos].
 func checkPhotos(photos []Photo) (all []Photo, err error) {
 	for _, p := range photos {
 		if !slices.Contains(all, p) {
@@ -74,8 +74,8 @@ func checkPhotos(photos []Photo) (all []Photo, err error) {
 	return all, err
 }
 
-// photoOps returns what makes a list of photos of that which is stored. One that stays where it is, is not
-// touched: so photos that were added elsewhere meanwhile stay too.
+// photoOps returns the ops that change the stored references to photos. It does not touch a photo
+// that keeps its position, so photos added concurrently survive the merge.
 func photoOps(stored []string, photos []Photo) (ops []document.Op) {
 	want := make([]string, len(photos))
 	for i, p := range photos {
@@ -104,7 +104,7 @@ func photoOps(stored []string, photos []Photo) (ops []document.Op) {
 	return ops
 }
 
-// PhotosIn returns the photos that ops put into a listing.
+// PhotosIn returns the photos that ops add to a listing.
 func PhotosIn(ops []document.Op) []Photo {
 	var names []string
 	for _, op := range ops {

@@ -10,61 +10,64 @@ import (
 	"coop/crdt/reason"
 )
 
-// PriceKind says how a price is meant.
+// PriceKind is the form of a [Price].
 type PriceKind uint8
 
 // The kinds of price.
 const (
-	PriceNone   PriceKind = iota // nothing said
+	PriceNone   PriceKind = iota // no price given
 	PriceAmount                  // 4.50 euro, 4.50 euro/kg
 	PriceRange                   // 2-3 hour
 	PriceGift                    // gift
 	PriceBarter                  // swap, swap for eggs
-	PriceText                    // anything else, as written
+	PriceText                    // free text
 )
 
-// Limits of an amount. What they admit fits an int64 of millionths, so that two
-// amounts can be compared exactly.
+// Limits of an amount. Within them, an amount in millionths fits in an int64, so comparisons are
+// exact.
 const (
 	MaxWholeDigits = 12
 	MaxDecimals    = 6
 )
 
-// Price is what a listing asks or offers. Amounts are decimals, kept as they were
-// written: "4.50" stays "4.50". Only three decimals behind a whole part that is not
-// zero become two or four, so that nobody reads thousands: see amount.Plain.
+// Price is a parsed price. Amounts are decimal strings that keep their trailing zeros, so "4.50"
+// stays "4.50". The exception is three decimals that could be mistaken for thousands: see
+// [amount.Plain].
 type Price struct {
 	_    struct{} `cbor:",toarray"`
 	Kind PriceKind
-	From string // the amount; the lower one of a range
-	To   string // the upper amount of a range
-	Unit string // one word: euro, hour
-	Per  string // what the amount buys: kg, box of 6; empty if the whole
-	Text string // what is asked in return, or the free text
+	From string // the amount, or the lower bound of a range
+	To   string // the upper bound of a range
+	Unit string // one word, such as "euro" or "hour"
+	Per  string // the quantity priced, such as "kg" or "box of 6"; empty for the whole item
+	Text string // what a swap asks in return, or the free text
 }
 
-// perForm is what stands behind a unit: / per
+// perForm matches "/" or a word for "per", and captures the quantity after it.
 var perForm = regexp.MustCompile(`^(?:/ ?|(?i:(?:per|pro|je|par|por|le|la|al|el) ))(.*)$`)
 
-// Reader is how prices are read.
+// Reader holds the options for parsing prices.
 type Reader struct {
-	Marks amount.Marks // how decimals are marked
-	Unit  string       // of prices that name none; "": such a price is an error
-	Units []string     // what the co-op counts in: a sign or a code stands for the one it plainly means
+	Marks amount.Marks // the decimal separator, if known
+	Unit  string       // the default unit; if empty, a price must name its unit
+	Units []string     // the co-op's unit codes, to which currency symbols and synonyms are resolved
 }
 
-// ParsePrice reads a price as a person types it:
+// ParsePrice parses a price such as
 //
 //	4.50 euro     4.50 euro/kg     4,50 euro per kg     2-3 hour     gift     swap for eggs
 //
-// defaultUnit, if not empty, is the unit of amounts without one.
+// If defaultUnit is not empty, it applies to amounts without a unit.
+//
+// Stored prices are parsed with ParsePrice, so what it accepts must not change. Use
+// [ParseTypedPrice] for user input.
 func ParsePrice(text, defaultUnit string) (Price, error) {
 	return Reader{Unit: defaultUnit}.Price(text)
 }
 
-// Price reads a price, with all that package amount reads. Nothing at all is
-// PriceNone; what does not begin as an amount is free text. What begins as an
-// amount and is none, and an amount without a unit, is an error.
+// Price parses a price, accepting the amounts of [amount.Take]. Empty text is [PriceNone], and text
+// that does not begin with an amount is [PriceText]. A malformed amount, or one without a unit, is
+// an error.
 func (r Reader) Price(text string) (Price, error) {
 	text = clean(text)
 	lower := strings.ToLower(text)
@@ -90,12 +93,12 @@ func (r Reader) Price(text string) (Price, error) {
 	return r.price(text, parts)
 }
 
-// knows reports whether a word is a unit.
+// knows reports whether word is a unit.
 func (r Reader) knows(word string) bool {
 	return amount.IsMoney(word) || word == r.Unit || slices.Contains(r.Units, word)
 }
 
-// price makes a price of its parts.
+// price builds a Price from the parts of text.
 func (r Reader) price(text string, parts amount.Parts) (p Price, err error) {
 	p = Price{Kind: PriceAmount}
 	if p.From, err = r.amount(parts.From); err != nil {
@@ -131,7 +134,7 @@ func (r Reader) price(text string, parts amount.Parts) (p Price, err error) {
 	return p, nil
 }
 
-// unit returns the unit that a word or a sign stands for.
+// unit resolves a word or currency symbol to a unit.
 func (r Reader) unit(word string) (string, error) {
 	if word == "" {
 		return r.Unit, nil
@@ -148,7 +151,7 @@ func (r Reader) unit(word string) (string, error) {
 	return word, nil
 }
 
-// amount reads a number of a price.
+// amount normalizes and validates one number of a price.
 func (r Reader) amount(text string) (string, error) {
 	s, _, err := amount.Read(text, r.Marks)
 	if err != nil {
@@ -170,7 +173,7 @@ func (r Reader) amount(text string) (string, error) {
 	return s, nil
 }
 
-// millionths returns the value of an amount as a price has it.
+// millionths returns a validated amount in millionths of its unit.
 func millionths(amount string) (n int64) {
 	whole, decimals, _ := strings.Cut(amount, ".")
 	for _, c := range whole + decimals + strings.Repeat("0", MaxDecimals-len(decimals)) {
@@ -179,7 +182,7 @@ func millionths(amount string) (n int64) {
 	return n
 }
 
-// readPrice reads what stands in a document: never an error, at worst free text.
+// readPrice parses a stored price. It falls back to free text instead of failing.
 func readPrice(text string) Price {
 	p, err := ParsePrice(text, "")
 	if err != nil {
@@ -188,7 +191,7 @@ func readPrice(text string) Price {
 	return p
 }
 
-// String returns the one way to write p, which ParsePrice reads as p.
+// String returns the canonical form of p, which [ParsePrice] parses back to p.
 func (p Price) String() string {
 	switch p.Kind {
 	case PriceGift:

@@ -13,16 +13,16 @@ import (
 	"coop/crdt/record"
 )
 
-// Query is what a person looks for. The zero Query finds every listing.
+// Query is a search for listings. The zero Query matches every listing.
 type Query struct {
 	words    []string
 	category string
 }
 
-// NewQuery returns the query for listings that have every word of words
-// somewhere in title, text, category, tags, place or code, and that are of the given
-// category, if it is not empty. A word may stand inside a longer one (brot finds
-// Vollkornbrot). Case and accents make no difference, in the category neither.
+// NewQuery returns a query for listings that contain every word of words in their title, text,
+// category, tags, place or code. If category is not empty, they must also be in that category.
+// Words match as substrings, so "brot" finds "Vollkornbrot". Case and accents are ignored
+// throughout.
 func NewQuery(words, category string) Query {
 	q := Query{category: Fold(clean(category))}
 	for _, w := range strings.Fields(Fold(words)) {
@@ -33,7 +33,7 @@ func NewQuery(words, category string) Query {
 	return q
 }
 
-// Match reports whether q finds l. It costs about as much as reading l's text once.
+// Match reports whether q matches l. It costs about one pass over l's text.
 func (q Query) Match(l Listing) bool {
 	if q.category != "" && q.category != Fold(l.Category) {
 		return false
@@ -41,8 +41,8 @@ func (q Query) Match(l Listing) bool {
 	return len(q.words) == 0 || q.Finds(append([]string{l.Title, l.Category, l.Place, l.Code, l.Text}, l.Tags...)...)
 }
 
-// Among returns those of some listings that q finds. To wait for memory costs more than to compare, and a processor
-// waits for many places at once if nothing comes between: so the texts of some listings are touched before any is read.
+// Among returns the IDs of the listings in all that q matches. Cache misses cost more than the
+// comparisons, so it prefetches listings in batches, which lets the processor overlap the misses.
 func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
 	found, some := map[record.ID]bool{}, make([]Listing, 0, 32)
 	read := func() {
@@ -63,7 +63,8 @@ func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
 	return found
 }
 
-// touch is not inlined, or the compiler would see that nobody wants its sum.
+// prefetch pulls the listings' strings into the CPU cache. It must not be inlined, or the compiler
+// would drop the loads because the sum is unused.
 //
 //go:noinline
 func prefetch(some []Listing) (sum byte) {
@@ -77,29 +78,28 @@ func prefetch(some []Listing) (sum byte) {
 	return sum
 }
 
-// Finds reports whether every word of q stands somewhere in texts.
+// Finds reports whether every word of q occurs in at least one of texts.
 func (q Query) Finds(texts ...string) bool {
 	if len(q.words) == 0 {
 		return true
 	}
-	all := make([]byte, 0, 1024) // on the stack, as long as it fits
+	all := make([]byte, 0, 1024) // stays on the stack unless it grows
 	for _, text := range texts {
-		all = append(appendFold(all, text), ' ') // which no word has
+		all = append(appendFold(all, text), ' ') // no query word contains a space
 	}
 	return !slices.ContainsFunc(q.words, func(w string) bool { return !bytes.Contains(all, []byte(w)) })
 }
 
-// letters are folded to what people type who do not have them on their keyboard
-// and Unicode does not take apart.
+// letters maps letters that Unicode does not decompose to what people type in their place.
 var letters = map[rune]string{
 	'ß': "ss", 'ẞ': "ss", 'æ': "ae", 'œ': "oe", 'ø': "o", 'ł': "l", 'đ': "d", 'ð': "d", 'þ': "th", 'ħ': "h", 'ı': "i",
 	'ς': "σ",
 }
 
-// Fold returns s without case and accents, for comparing what people type.
+// Fold removes case and accents from s, for comparing user input.
 func Fold(s string) string { return string(appendFold(make([]byte, 0, 64), s)) }
 
-// lower has the ASCII letters in lower case, and all other bytes as they are.
+// lower maps ASCII letters to lower case and every other byte to itself.
 var lower = func() (all [256]byte) {
 	for c := range all {
 		if all[c] = byte(c); 'A' <= c && c <= 'Z' {

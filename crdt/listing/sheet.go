@@ -16,11 +16,12 @@ import (
 	"coop/crdt/reason"
 )
 
-// foreign are the beginnings of files that people name in place of a CSV file.
+// otherFormats are the magic numbers of files that people mistake for CSV: ZIP (xlsx, ods), OLE
+// (xls) and PDF.
 var otherFormats = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0", "%PDF-"}
 
-// decode returns a file as UTF-8, and what it was: spreadsheets and shops write
-// in several encodings and seldom say in which.
+// decode converts data to UTF-8 and returns the name of the detected encoding. Spreadsheets and
+// shops use several encodings and rarely declare them.
 func decode(data []byte) (text []byte, name string, err error) {
 	for _, begin := range otherFormats {
 		if bytes.HasPrefix(data, []byte(begin)) {
@@ -49,14 +50,14 @@ func decode(data []byte) (text []byte, name string, err error) {
 	if bad := bytes.Index(data, []byte("\ufffd")); !utf8.Valid(data) || e != nil && bad >= 0 {
 		return nil, name, reason.New("table/unknown-encoding")
 	}
-	if !bytes.Contains(data, []byte("\n")) { // as spreadsheets of old Macs end their lines
+	if !bytes.Contains(data, []byte("\n")) { // classic Mac OS line endings
 		data = bytes.ReplaceAll(data, []byte("\r"), []byte("\n"))
 	}
 	return data, name, nil
 }
 
-// zeros reports whether every second byte of the beginning is zero, as in UTF-16
-// of Latin letters.
+// alternatesWithZeros reports whether data begins with a zero in every second byte, starting at
+// from, as Latin text in UTF-16 does.
 func alternatesWithZeros(data []byte, from int) bool {
 	if len(data) < 8 {
 		return false
@@ -69,12 +70,12 @@ func alternatesWithZeros(data []byte, from int) bool {
 	return data[1-from] != 0
 }
 
-// sheet reads rows and counts them as a spreadsheet does, empty lines included.
+// sheet reads CSV rows and numbers them as a spreadsheet does, counting empty lines.
 type sheet struct {
 	data   []byte
 	reader *csv.Reader
 	row    int // number of the last row read
-	line   int // number of the line behind it
+	line   int // number of the line after that row
 }
 
 func newSheet(data []byte, comma rune) *sheet {
@@ -84,17 +85,17 @@ func newSheet(data []byte, comma rune) *sheet {
 	return s
 }
 
-// sepForm is a first line by which spreadsheets tell each other what separates cells.
+// sepForm matches the "sep=" line with which a spreadsheet declares its separator.
 var sepForm = regexp.MustCompile(`^(?i:"?sep=([^"\r\n])"?)\r?\n`)
 
-// separators are what may stand between cells; names are for programs.
+// separators are the cell separators to try, with their names for [Table].Separator.
 var separators = []struct {
 	comma rune
 	name  string
 }{{',', "commas"}, {';', "semicolons"}, {'\t', "tabs"}, {'|', "bars"}}
 
-// next returns the cells of the next row, io.EOF after the last. After another
-// error that row is lost and the next can be read.
+// next returns the cells of the next row, or io.EOF at the end. After any other error, that row is
+// skipped and reading can continue.
 func (s *sheet) next() ([]string, error) {
 	from := s.reader.InputOffset()
 	cells, err := s.reader.Read()
@@ -113,7 +114,7 @@ func (s *sheet) next() ([]string, error) {
 	return cells, err
 }
 
-// fits says why a row is not one of so many columns, or nil.
+// fits returns an error if a row does not have the given number of columns.
 func (s *sheet) fits(cells []string, columns int) error {
 	if n := len(cells); n < columns {
 		return reason.New("row/short", n, columns)
@@ -124,7 +125,7 @@ func (s *sheet) fits(cells []string, columns int) error {
 	return nil
 }
 
-// trimEmpty drops the empty cells that spreadsheets write at the end of rows.
+// trimEmpty removes the empty cells that spreadsheets append to rows.
 func trimEmpty(cells []string) []string {
 	for len(cells) > 0 && strings.TrimSpace(cells[len(cells)-1]) == "" {
 		cells = cells[:len(cells)-1]

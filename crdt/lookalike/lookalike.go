@@ -1,6 +1,8 @@
-// Package lookalike says which names people can take for one another. It is for
-// warnings and for what a node does unasked: its tables are those of a library and
-// change with it, so no rule of the fold may ask it.
+// Package lookalike detects names that people could mistake for each other, using the confusable
+// skeletons of Unicode UTS 39.
+//
+// Use it for warnings and to decide what a node may do automatically. Its tables come from a
+// library and change between versions, so the state machine must never depend on it.
 package lookalike
 
 import (
@@ -14,18 +16,18 @@ import (
 	"coop/crdt/text"
 )
 
-// Names are the names that there are, by what they look like.
+// Names indexes values by the appearance of their names.
 type Names[T any] map[string][]T
 
-// Add adds what has a name.
+// Add indexes the value of under name.
 func (n Names[T]) Add(name string, of T) {
 	for _, k := range skeletons(name) {
 		n[k] = append(n[k], of)
 	}
 }
 
-// Like returns all that have this name, in whatever case, or one that looks like
-// it; some of them twice.
+// Like returns the values whose names equal or resemble name, ignoring case. The result may contain
+// duplicates.
 func (n Names[T]) Like(name string) (all []T) {
 	for _, k := range skeletons(name) {
 		all = append(all, n[k]...)
@@ -33,22 +35,22 @@ func (n Names[T]) Like(name string) (all []T) {
 	return all
 }
 
-// Alike reports whether two names are the same, in whatever case, or look so.
+// Alike reports whether two names are equal or look alike, ignoring case.
 func Alike(a, b string) bool {
 	n := Names[bool]{}
 	n.Add(a, true)
 	return n.Like(b) != nil
 }
 
-// Contains reports whether a word of a name looks like another name, or is it.
+// Contains reports whether any word of name is [Alike] other.
 func Contains(name, other string) bool {
 	words := strings.FieldsFunc(name, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 	return slices.ContainsFunc(words, func(word string) bool { return Alike(word, other) })
 }
 
-// keys returns the skeletons (UTS 39) by which two names are alike if they have one
-// in common: of the name as it is written, where I is like l, and of its letters in
-// one case, where A is like a Cyrillic one.
+// skeletons returns two UTS 39 skeletons of name. Names are alike if they share either. The first
+// is of the name as written, which matches I with l. The second is of the case-folded name, which
+// matches Latin and Cyrillic letters across cases.
 func skeletons(name string) [2]string {
 	if k, ok := skeletonCache.Get(name); ok {
 		return k
@@ -59,8 +61,8 @@ func skeletons(name string) [2]string {
 	return k
 }
 
-// made are keys that were asked for lately. To make them takes some microseconds, and a
-// node compares each newcomer at its door with all members whenever anything changed.
+// skeletonCache holds recent results of [skeletons]. Computing one takes microseconds, and a node
+// compares every join request with every member after each change.
 var skeletonCache = newCache()
 
 func newCache() *lru.Cache[string, [2]string] {

@@ -8,9 +8,9 @@ import (
 	"coop/crdt/record"
 )
 
-// The kinds of acts about people. Their bodies are: a founding (NewFounding);
-// NewInvite; NewUninvite; a Card, for introduce and admit; nothing, for leave;
-// NewRename; a DeviceCard; NewRevoke; NewSeatPass.
+// The kinds of membership operation. Their bodies come from [NewFounding], [NewInvite],
+// [NewUninvite], [Card.Encode] (introduce), [Admit], [NewRename], [DeviceCard.Encode], [NewRevoke]
+// and [State.NewSeatPass]. A leave operation has an empty body.
 const (
 	KindFound     = "coop/found"
 	KindInvite    = "member/invite"
@@ -24,69 +24,72 @@ const (
 	KindSeatPass  = "seat/pass"
 )
 
-// UsedUp is the code of an admission by an invite that admitted as many as it may.
+// UsedUp is the reason code for an admission with an invite that has no uses left.
 const UsedUp = "invite/used-up"
 
-// MaxUses is how many people one invite can admit: a co-op's whole street, but
-// not whoever finds the poster.
+// MaxUses is the maximum number of people that one invite can admit. It allows for a whole street,
+// but bounds the damage if a code leaks.
 const MaxUses = 1000
 
-// InviteBody makes an invite.
+// InviteBody is the body of a [KindInvite] operation.
 type InviteBody struct {
 	_       struct{} `cbor:",toarray"`
 	Key     record.Key
 	Uses    uint32
 	Expires int64
-	Asks    bool // no node admits by itself who comes with it
+	Asks    bool // nodes must not admit holders automatically
 }
 
-// KeyBody names an invite or a device to be revoked.
+// KeyBody is the body of a [KindUninvite] or [KindRevoke] operation.
 type KeyBody struct {
 	_   struct{} `cbor:",toarray"`
 	Key record.Key
 }
 
+// passTerms is what a root signs to transfer a seat.
 type passTerms struct {
 	_        struct{} `cbor:",toarray"`
 	Coop     record.ID
 	From, To record.Key
 	Revoke   bool
-	Seated   uint64 // how often From got a seat: the signature is for this time alone
+	Seated   uint64 // [Device].Seated of From, so the signature cannot be replayed for a later seat
 }
 
-// PassBody hands a seat on.
+// PassBody is the body of a [KindSeatPass] operation.
 type PassBody struct {
 	_        struct{} `cbor:",toarray"`
 	From, To record.Key
-	Revoke   bool       // From is revoked as well
-	RootSig  record.Sig // over passTerms; zeros: From writes the record itself
+	Revoke   bool       // also revoke From
+	RootSig  record.Sig // signature of passTerms, or zero if From itself signs the record
 }
 
-// ParseInvitation returns what an act of KindInvite makes, without its author.
+// ParseInvitation returns the invitation that a [KindInvite] operation creates. Its By field is not
+// set.
 func ParseInvitation(r *record.Record) (Invitation, error) {
 	var b InviteBody
 	err := unmarshal(r, &b)
 	return Invitation{Key: b.Key, Uses: b.Uses, Expires: b.Expires, Asks: b.Asks}, err
 }
 
-// ParseRevoked returns the invite or the device that an act of KindUninvite or KindRevoke ends.
+// ParseRevoked returns the invite or device key that a [KindUninvite] or [KindRevoke] operation
+// revokes.
 func ParseRevoked(r *record.Record) (record.Key, error) {
 	var b KeyBody
 	err := unmarshal(r, &b)
 	return b.Key, err
 }
 
-// ParseSeatPass returns from which device to which an act of KindSeatPass hands a seat, and whether the first is
-// revoked.
+// ParseSeatPass returns the old and new device of a [KindSeatPass] operation, and whether it
+// revokes the old one.
 func ParseSeatPass(r *record.Record) (from, to record.Key, revoke bool, err error) {
 	var b PassBody
 	err = unmarshal(r, &b)
 	return b.From, b.To, b.Revoke, err
 }
 
-// NewInvite returns the body of an invite: the public key of its seed, how many
-// people it admits, 1 to MaxUses, and until when, in unix milliseconds, 0: for
-// ever. With asks no node admits anybody by it without asking a person.
+// NewInvite returns the body that creates an invite. key is the public key of its seed, uses is
+// between 1 and [MaxUses], and expires is in Unix milliseconds, or 0 for never. If asks is set,
+// every admission needs a person's approval.
 func NewInvite(key record.Key, uses uint32, expires int64, asks bool) []byte {
 	return record.Marshal(InviteBody{Key: key, Uses: uses, Expires: expires, Asks: asks})
 }
@@ -97,10 +100,11 @@ func NewUninvite(key record.Key) []byte { return record.Marshal(KeyBody{Key: key
 // NewRevoke returns the body that revokes a device.
 func NewRevoke(device record.Key) []byte { return record.Marshal(KeyBody{Key: device}) }
 
-// NewSeatPass returns the body that passes a teller's seat to another device of
-// the same person and, if revoke is set, revokes the old one. The old device
-// writes it, with a nil root; or any other device, with the root's signature,
-// which counts only as long as from keeps the seat it has now.
+// NewSeatPass returns the body that transfers a teller's seat to another device of the same person,
+// and optionally revokes the old device.
+//
+// If root is nil, the old device must sign the record. Otherwise any of the person's devices may,
+// and the root's signature is valid only while from holds its current seat.
 func (s *State) NewSeatPass(from, to record.Key, revoke bool, root *record.Private) []byte {
 	b := PassBody{From: from, To: to, Revoke: revoke}
 	if root != nil {
@@ -114,9 +118,8 @@ func (s *State) passTerms(b PassBody) []byte {
 	return record.Marshal(passTerms{Coop: s.Coop, From: b.From, To: b.To, Revoke: b.Revoke, Seated: from.Seated})
 }
 
-// Apply lets one act of this package's kinds take effect; by is what AuthorOf
-// returned for it. An error is the reason why the act has no effect; then nothing
-// was changed.
+// Apply applies a membership operation. by is the result of [State.AuthorOf] for r. If Apply
+// returns an error, the operation is rejected and s is unchanged.
 func (s *State) Apply(by Member, r *record.Record) error {
 	by, err := s.currentMember(by.ID)
 	if err != nil {
@@ -156,8 +159,8 @@ func unmarshal(r *record.Record, body any) error {
 	return nil
 }
 
-// unreadable says that a body, or a card that is to become one, is not as its kind must
-// be. Only a broken or hostile program makes such a one, so why is for engineers.
+// unreadable returns the error for a malformed body or card. Only a faulty or malicious program
+// produces one, so why is addressed to engineers.
 func unreadable(kind string, why error) error { return reason.New("act/unreadable", kind, why) }
 
 func (s *State) invite(by Member, r *record.Record) error {
@@ -185,7 +188,7 @@ func (s *State) invite(by Member, r *record.Record) error {
 	return nil
 }
 
-// sponsors reports whether a person may invite and admit.
+// maySponsor reports whether m may invite and admit people.
 func (s *State) maySponsor(m Member) bool { return m.Full() && m.Holds(Sponsor) }
 
 func (s *State) uninvite(by Member, r *record.Record) error {
@@ -207,9 +210,9 @@ func (s *State) uninvite(by Member, r *record.Record) error {
 	return nil
 }
 
-// introduce remembers a card, so that sponsors see who waits. The invite may
-// still be unknown: the one who carries a card may not have heard of it. A
-// later card of the same person replaces the earlier.
+// introduce stores a join request, so that sponsors can see who is waiting. The invite may be
+// unknown, because whoever forwards the request may not have received it yet. A later request from
+// the same person replaces an earlier one.
 func (s *State) introduce(by Member, r *record.Record) error {
 	c, err := record.Parse(r, ParseCard)
 	if err != nil {
@@ -228,7 +231,8 @@ func (s *State) introduce(by Member, r *record.Record) error {
 	return nil
 }
 
-// carry notes whose card somebody brought. Beyond MaxCarried the one that they brought first is forgotten.
+// noteCarried records that by forwarded the join request of who. Beyond [MaxCarried] requests, it
+// drops by's oldest.
 func (s *State) noteCarried(by Member, who record.ID) {
 	by.Carries = append(slices.DeleteFunc(slices.Clone(by.Carries), func(id record.ID) bool { return id == who }), who)
 	if len(by.Carries) > MaxCarried {
@@ -240,7 +244,8 @@ func (s *State) noteCarried(by Member, who record.ID) {
 	s.Members.Put(by.ID, by)
 }
 
-// newcomer says why a card is not that of a newcomer to this co-op.
+// checkNewcomer returns an error if c is not a valid join request for this co-op. It does not check
+// the invite.
 func (s *State) checkNewcomer(c Card) error {
 	switch {
 	case c.Coop != s.Coop:
@@ -258,12 +263,12 @@ func (s *State) checkNewcomer(c Card) error {
 	return s.checkDeviceFree(c.Device)
 }
 
-// mayReturn says why somebody whom the co-op knows cannot be admitted with a card.
-// Who was expelled comes back no easier than they went.
+// mayReturn returns an error if the known person m cannot be readmitted with c. An expulsion must
+// first be reversed by a decision, so that returning is no easier than being expelled.
 func (s *State) mayReturn(m Member, c Card) error {
 	switch {
 	case s.Lenient:
-		return nil // there they never left
+		return nil // nobody leaves a lenient state
 	case m.Status == StatusExpelled:
 		return reason.New("member/expelled", m.ID)
 	case m.Status != StatusLeft:
@@ -274,7 +279,7 @@ func (s *State) mayReturn(m Member, c Card) error {
 	return m.checkRename(c.Name)
 }
 
-// free says why a device cannot become somebody's.
+// checkDeviceFree returns an error if device already has an owner or has equivocated.
 func (s *State) checkDeviceFree(device record.Key) error {
 	if d, ok := s.Devices.Get(device); ok {
 		return reason.New("device/added-before", device, d.Member)
@@ -285,8 +290,7 @@ func (s *State) checkDeviceFree(device record.Key) error {
 	return nil
 }
 
-// usable says why the invite of a card cannot admit its owner. Whether it
-// expired is not asked.
+// checkInviteUsable returns an error if c's invite cannot admit anyone. It does not check expiry.
 func (s *State) checkInviteUsable(c Card) error {
 	i, ok := s.Invites.Get(c.Invite)
 	if !ok {
@@ -304,8 +308,8 @@ func (s *State) checkInviteUsable(c Card) error {
 	return nil
 }
 
-// CheckInvite says why a card cannot be admitted now, or nil. Whether its
-// invite expired, the caller asks: the fold reads no clock.
+// CheckInvite returns an error if c cannot be admitted now. The state machine has no clock, so the
+// caller must check whether the invite has expired.
 func (s *State) CheckInvite(c Card) error {
 	if err := s.checkNewcomer(c); err != nil {
 		return err
@@ -345,8 +349,8 @@ func (s *State) admit(by Member, r *record.Record) error {
 	return nil
 }
 
-// back returns who left as who comes back: as an associate, like anybody who comes,
-// and without the devices of before, which may be in any hands by now.
+// rejoin returns the former member m as a guest, like any newcomer. It revokes their old devices,
+// which could be in anyone's hands by now.
 func (s *State) rejoin(m Member) Member {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
@@ -359,7 +363,8 @@ func (s *State) rejoin(m Member) Member {
 	return m
 }
 
-// addDevice stores a person with one more device, which must be free.
+// addDevice adds a device to m and stores both. The device must have passed
+// [State.checkDeviceFree].
 func (s *State) addDevice(m Member, device record.Key, name string) {
 	d, _ := s.Strangers.Get(device)
 	s.Strangers.Delete(device)
@@ -369,8 +374,8 @@ func (s *State) addDevice(m Member, device record.Key, name string) {
 	s.Called.Put(calledKey(m.Name, m.ID), true)
 }
 
-// leave: where a teller goes must be settled before, by a decision, for the
-// seat can pass to nobody but another device of the same person.
+// leave removes the author from the co-op. A teller must first be replaced by a decision, because a
+// seat can be transferred only to another device of the same person.
 func (s *State) leave(by Member, r *record.Record) error {
 	if len(r.Body) > 0 {
 		return unreadable(r.Kind, errors.New("it has a body"))
@@ -382,6 +387,7 @@ func (s *State) leave(by Member, r *record.Record) error {
 	return nil
 }
 
+// remove gives m the status of someone who left or was expelled, and clears their roles.
 func (s *State) remove(m Member, status Status) {
 	if !s.Lenient {
 		if m.Full() {
@@ -412,8 +418,8 @@ func (s *State) deviceAdd(by Member, r *record.Record) error {
 	return nil
 }
 
-// CheckDevice returns the person whose further device a certificate by their root makes
-// this one now, or says why it makes it nobody's.
+// CheckDevice returns the person who would own device given a certificate signed by root, or the
+// reason why it cannot be added.
 func (s *State) CheckDevice(root, device record.Key) (Member, error) {
 	owner, err := s.rootOwner(root)
 	if err != nil {
@@ -437,6 +443,7 @@ func (s *State) revokeOwn(by Member, r *record.Record) error {
 	return s.revokeSeatless(d)
 }
 
+// revokeSeatless revokes d unless it is a teller or already revoked.
 func (s *State) revokeSeatless(d Device) error {
 	switch {
 	case d.Revoked:
@@ -448,7 +455,7 @@ func (s *State) revokeSeatless(d Device) error {
 	return nil
 }
 
-// ownDevice returns a device of this person.
+// ownDevice returns the device with the given key, or an error if it is not m's.
 func (s *State) ownDevice(m Member, device record.Key) (Device, error) {
 	d, ok := s.Devices.Get(device)
 	if !ok || d.Member != m.ID {
@@ -481,7 +488,7 @@ func (s *State) seatPass(by Member, r *record.Record) error {
 	seat := slices.Index(s.Tellers, b.From)
 	switch {
 	case seat < 0 && b.Revoke:
-		// The seat was given to somebody else meanwhile. That the device was lost is as true.
+		// The seat was reassigned concurrently, but the device is still lost.
 		return s.revokeSeatless(from)
 	case seat < 0:
 		return reason.New("seat/none", b.From)
@@ -506,8 +513,8 @@ func (s *State) seatPass(by Member, r *record.Record) error {
 	return nil
 }
 
-// seat makes devices the tellers, and counts the seat of each that had none: what a
-// root signed about an earlier one is over.
+// seat replaces the tellers. It increments Seated for each new one, which invalidates root
+// signatures about that device's earlier seats.
 func (s *State) seat(tellers []record.Key) {
 	for _, k := range tellers {
 		if d, ok := s.Devices.Get(k); ok && !slices.Contains(s.Tellers, k) {

@@ -7,22 +7,22 @@ import (
 	"coop/crdt/reason"
 )
 
-// Limits of units and texts. They are constants of the protocol.
+// Limits of units and text clauses. They are protocol constants.
 const (
-	MaxUnits       = 8    // a co-op counts in a few things: hours, a currency, bread
-	MaxUnitCodeLen = 12   // bytes; it stands beside every amount
-	MaxScale       = 6    // decimals; 10^6 whole units at this scale are the greatest transfer, 10^12
-	MaxTextLen     = 2000 // bytes of a text clause, about a page
+	MaxUnits       = 8    // a co-op counts in only a few things, such as hours, a currency and bread
+	MaxUnitCodeLen = 12   // bytes; the code appears next to every amount
+	MaxScale       = 6    // decimals; at this scale the largest transfer, 10^12, is 10^6 whole units
+	MaxTextLen     = 2000 // bytes in a text clause, about a page
 )
 
-// Unit is something a co-op's ledger counts in.
+// Unit is a unit of account in a co-op's ledger.
 type Unit struct {
 	_     struct{} `cbor:",toarray"`
-	Code  string   // "hour", "euro": a-z, 0-9 and '-', a letter first
-	Scale uint8    // decimals: 2 means that one minor unit is a hundredth
+	Code  string   // such as "hour" or "euro": a letter followed by a-z, 0-9 or '-'
+	Scale uint8    // number of decimals; with 2, a minor unit is a hundredth
 }
 
-// Minor is how many minor units make one whole unit.
+// Minor returns the number of minor units in one whole unit.
 func (u Unit) Minor() int64 {
 	n := int64(1)
 	for range u.Scale {
@@ -51,37 +51,37 @@ func isCode(s string, maxLen int) bool {
 	return s != "" && len(s) <= maxLen
 }
 
-// ClauseKind says what the value of a clause is.
+// ClauseKind is the type of a clause's value.
 type ClauseKind uint8
 
 // The kinds of clauses.
 const (
-	ClausePercent ClauseKind = iota // a whole number of hundredths
+	ClausePercent ClauseKind = iota // a whole percentage
 	ClauseDays                      // a whole number of days
-	// a whole number of units, for each unit: its name is followed by "/" and the unit's code
+	// ClausePerUnit is a whole number of units, set separately for each unit as "name/code".
 	ClausePerUnit
-	ClauseText      // a text; min and max are its length in bytes
-	ClauseNouns     // what something is called, see Nouns; max is how many nouns there are at most
-	ClauseUnitNouns // the same for each unit
+	ClauseText      // text; Min and Max bound its length in bytes
+	ClauseNouns     // a list of [Nouns]; Max bounds their number
+	ClauseUnitNouns // like ClauseNouns, set separately for each unit
 )
 
-// Clause is one rule of the bylaws that a decision can change.
+// Clause defines a setting in the bylaws, which a decision can change.
 type Clause struct {
 	Name              string
 	Kind              ClauseKind
 	Default, Min, Max int64
 }
 
-// PerUnit reports whether there is a clause of this name for each unit.
+// PerUnit reports whether c is set separately for each unit.
 func (c Clause) PerUnit() bool { return c.Kind == ClausePerUnit || c.Kind == ClauseUnitNouns }
 
-// IsText reports whether the value of a clause is a text, and no number.
+// IsText reports whether c's value is text rather than a number.
 func (c Clause) IsText() bool {
 	return c.Kind == ClauseText || c.Kind == ClauseNouns || c.Kind == ClauseUnitNouns
 }
 
-// ClauseName is how a clause is named in the bylaws of a co-op: with "/" and the unit's code where
-// it is per unit.
+// ClauseName is the name of a setting: the clause's name, followed by "/" and the unit's code if it
+// is per unit.
 type ClauseName string
 
 // Compare orders clauses by name.
@@ -89,21 +89,21 @@ func (c ClauseName) Compare(o ClauseName) int { return strings.Compare(string(c)
 
 // The names of the clauses.
 const (
-	CreditLimit  = "credit-limit"  // how far below zero the account of somebody who becomes a member may go
-	OfflineLimit = "offline-limit" // how much a member may pay before the minutes confirm it; a rule of their node
-	Quorum       = "quorum"        // how many of those who may vote must have voted in an ordinary poll
-	PollDays     = "poll-days"     // how long an ordinary poll stays open unless its author says otherwise
-	ProposalDays = "proposal-days" // how long any other proposal stays open unless its author says otherwise
-	ShortestDays = "shortest-days" // how long tellers leave every proposal open at the least
-	InviteDays   = "invite-days"   // how long an invite can be used unless its issuer says otherwise
-	Purpose      = "purpose"       // what the co-op is for
-	UnitNouns    = "unit-nouns"    // what one and several of a unit are called, and what it is in short
-	OfferNouns   = "offer-nouns"   // what one and several offers are called
+	CreditLimit  = "credit-limit"  // how far below zero a new member's balance may go
+	OfflineLimit = "offline-limit" // how much a member may have in uncommitted payments; enforced by their node
+	Quorum       = "quorum"        // the percentage of the electorate that must vote in an ordinary poll
+	PollDays     = "poll-days"     // the default duration of an ordinary poll
+	ProposalDays = "proposal-days" // the default duration of any other proposal
+	ShortestDays = "shortest-days" // the minimum time for which tellers leave a proposal open
+	InviteDays   = "invite-days"   // the default validity of an invite
+	Purpose      = "purpose"       // the co-op's purpose
+	UnitNouns    = "unit-nouns"    // a unit's singular, plural and abbreviation
+	OfferNouns   = "offer-nouns"   // the singular and plural of "offer"
 	NeedNouns    = "need-nouns"
 	MemberNouns  = "member-nouns"
 )
 
-// Clauses lists every clause there is.
+// Clauses returns the definitions of all clauses.
 func Clauses() []Clause { return slices.Clone(clauses) }
 
 var clauses = []Clause{
@@ -121,20 +121,20 @@ var clauses = []Clause{
 	{MemberNouns, ClauseNouns, 0, 0, 2},
 }
 
-// Setting is the value a co-op gave to a clause.
+// Setting is the value that a co-op has given to a clause.
 type Setting struct {
 	_      struct{} `cbor:",toarray"`
-	Name   string   // of the clause, with "/" and the unit's code where it is per unit
-	Number int64    // 0 for a text
-	Text   string   // "" for a number
+	Name   string   // see [ClauseName]
+	Number int64    // 0 for a text clause
+	Text   string   // empty for a numeric clause
 }
 
-// Bylaws are the clauses that differ from their defaults, sorted by name.
-// They are never changed in place.
+// Bylaws are the settings that override clause defaults, sorted by name. They are never modified in
+// place.
 type Bylaws []Setting
 
-// Number returns the value of a clause that is a number, or its default. It
-// returns 0 if there is no such clause.
+// Number returns the value of a numeric clause, or its default if it is not set. It returns 0 for
+// an unknown clause.
 func (b Bylaws) Number(name string) int64 {
 	if i, ok := b.find(name); ok {
 		return b[i].Number
@@ -143,7 +143,7 @@ func (b Bylaws) Number(name string) int64 {
 	return c.Default
 }
 
-// Text returns the value of a clause that is a text, "" if it has none.
+// Text returns the value of a text clause, or "" if it is not set.
 func (b Bylaws) Text(name string) string {
 	if i, ok := b.find(name); ok {
 		return b[i].Text
@@ -155,7 +155,7 @@ func (b Bylaws) find(name string) (int, bool) {
 	return slices.BinarySearchFunc(b, name, func(s Setting, name string) int { return strings.Compare(s.Name, name) })
 }
 
-// With returns the bylaws with one clause set.
+// With returns a copy of b in which s is set.
 func (b Bylaws) With(s Setting) Bylaws {
 	i, ok := b.find(s.Name)
 	if ok {
@@ -166,7 +166,7 @@ func (b Bylaws) With(s Setting) Bylaws {
 	return slices.Insert(slices.Clone(b), i, s)
 }
 
-// clauseOf finds the clause that a setting's name means, and its unit.
+// clauseOf resolves a setting's name to its clause and unit code.
 func clauseOf(name string) (c Clause, unit string, err error) {
 	clause, unit, perUnit := strings.Cut(name, "/")
 	for _, c := range clauses {
@@ -183,7 +183,7 @@ func clauseOf(name string) (c Clause, unit string, err error) {
 	return Clause{}, "", reason.New("clause/unknown", name)
 }
 
-// check holds what may be written into the bylaws of a co-op with these units.
+// check validates s for a co-op with the given units and bylaws.
 func (s Setting) check(units []Unit, laws Bylaws) error {
 	c, unit, err := clauseOf(s.Name)
 	if err != nil {

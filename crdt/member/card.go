@@ -6,35 +6,33 @@ import (
 	"coop/crdt/record"
 )
 
-// CardTerms is what a newcomer, or somebody whose keys are lost, signs with
-// every key it names.
+// CardTerms is the signed part of a [Card]. Every key that it names must sign it.
 type CardTerms struct {
 	_          struct{} `cbor:",toarray"`
 	Coop       record.ID
-	Recovers   record.ID  // the member whose keys are lost; zero: a newcomer
-	Invite     record.Key // the invite's public key; zero when recovering
+	Recovers   record.ID  // the member who lost their keys, or zero for a newcomer
+	Invite     record.Key // the invite's public key, or zero for a recovery
 	Root       record.Key
 	Device     record.Key
 	Name       string
 	DeviceName string
-	Agreement  [32]byte // SHA-256 of the text accepted; zeros: none
+	Agreement  [32]byte // SHA-256 of the accepted agreement, or zero if none
 }
 
-// Card is a join card or, when it recovers somebody, a recovery card. The
-// signatures are over the same bytes.
+// Card is a signed join request or, if Recovers is set, a recovery request (PROTOCOL.md 16.2). All
+// signatures cover the encoded [CardTerms].
 type Card struct {
 	_ struct{} `cbor:",toarray"`
 	CardTerms
-	InviteSig record.Sig // zeros when recovering
+	InviteSig record.Sig // zero for a recovery
 	RootSig   record.Sig
 	DeviceSig record.Sig
 }
 
-// Member returns the id a newcomer with this card will have.
+// Member returns the ID that a newcomer with this card will have.
 func (c CardTerms) Member() record.ID { return MemberID(c.Coop, c.Root) }
 
-// NewCard signs a join card for the holder of an invite's key. It fills in the
-// keys of the terms.
+// NewCard fills in the keys of t and signs it as a join request.
 func NewCard(t CardTerms, invite, root, device *record.Private) (Card, error) {
 	t.Invite, t.Root, t.Device = invite.Public(), root.Public(), device.Public()
 	c := t.sign(root, device)
@@ -42,8 +40,8 @@ func NewCard(t CardTerms, invite, root, device *record.Private) (Card, error) {
 	return c, c.check()
 }
 
-// NewRecoveryCard signs the card with which t.Recovers asks the co-op for a
-// decision to go on with a new root and device. It fills in the keys.
+// NewRecoveryCard fills in the keys of t and signs it as a request by the member t.Recovers to
+// continue with a new root and device.
 func NewRecoveryCard(t CardTerms, root, device *record.Private) (Card, error) {
 	t.Invite, t.Root, t.Device = record.Key{}, root.Public(), device.Public()
 	c := t.sign(root, device)
@@ -55,10 +53,10 @@ func (t CardTerms) sign(root, device *record.Private) Card {
 	return Card{CardTerms: t, RootSig: root.Sign(record.DomainCard, b), DeviceSig: device.Sign(record.DomainCard, b)}
 }
 
-// Encode returns the card's one encoding, which is also the body of a member/introduce.
+// Encode returns the canonical encoding of c, which is the body of a [KindIntroduce] operation.
 func (c Card) Encode() []byte { return record.Marshal(c) }
 
-// ParseCard reads a card and checks everything in it, the signatures too.
+// ParseCard decodes and validates a card, including its signatures.
 func ParseCard(b []byte) (Card, error) {
 	return parse[Card](KindIntroduce, b)
 }
@@ -97,20 +95,20 @@ func (t CardTerms) check() error {
 	return checkKeys(t.Root, t.Device)
 }
 
-// Admission is what a sponsor signs to admit a newcomer: the body of member/admit.
+// Admission is the body of a [KindAdmit] operation, with which a sponsor admits a newcomer.
 type Admission struct {
 	_    struct{} `cbor:",toarray"`
 	Card Card
-	Sig  record.Sig // of the certificate with which the newcomer's device shows who admitted it
+	Sig  record.Sig // the sponsor's signature of the [record.Certificate] for the newcomer's device
 }
 
-// Admit returns the body with which a sponsor's device admits the owner of a card.
+// Admit returns the body with which the sponsor's device by admits the author of c.
 func Admit(c Card, by *record.Private) []byte {
 	return record.Marshal(Admission{Card: c, Sig: by.Certify(c.certified()).Sig})
 }
 
-// ParseAdmission reads the body of a member/admit and checks everything in it, the
-// signatures too.
+// ParseAdmission decodes and validates the body of a [KindAdmit] operation, including its
+// signatures.
 func ParseAdmission(r *record.Record) (Admission, error) {
 	a, err := parse[Admission](KindAdmit, r.Body)
 	if err == nil && !a.certificate(r.Device).Good() {
@@ -129,7 +127,8 @@ func (t CardTerms) certified() record.CertificateTerms {
 	return record.CertificateTerms{Coop: t.Coop, Owner: MemberID(t.Coop, t.Root), Device: t.Device}
 }
 
-// DeviceTerms is what a person's new device signs. Their root signs the keys alone.
+// DeviceTerms is the part of a [DeviceCard] that the new device signs. The root signs only a
+// certificate, which omits the name.
 type DeviceTerms struct {
 	_      struct{} `cbor:",toarray"`
 	Coop   record.ID
@@ -138,16 +137,16 @@ type DeviceTerms struct {
 	Name   string
 }
 
-// DeviceCard makes a device one of its owner's.
+// DeviceCard adds a device to an existing person (PROTOCOL.md 16.3).
 type DeviceCard struct {
 	_ struct{} `cbor:",toarray"`
 	DeviceTerms
-	RootSig   record.Sig // of the certificate
+	RootSig   record.Sig // signature of the card's [DeviceCard.Certificate]
 	DeviceSig record.Sig
 }
 
-// SignDeviceCard signs a device card where both keys are at hand. It fills in
-// the keys of the terms.
+// SignDeviceCard fills in the keys of t and signs it, for callers that have both private keys.
+// Others use a [DeviceRequest].
 func SignDeviceCard(t DeviceTerms, root, device *record.Private) (DeviceCard, error) {
 	t.Root, t.Device = root.Public(), device.Public()
 	return t.certifiedBy(root, device.Sign(record.DomainDevice, record.Marshal(t)))
@@ -158,7 +157,7 @@ func (t DeviceTerms) certifiedBy(root *record.Private, device record.Sig) (Devic
 	return c, c.check()
 }
 
-// Certificate is what the card says of the device without its name.
+// Certificate returns the root's certificate for the device, which omits the device's name.
 func (c DeviceCard) Certificate() record.Certificate {
 	return record.Certificate{CertificateTerms: c.certified(), By: c.Root, Sig: c.RootSig}
 }
@@ -167,11 +166,10 @@ func (t DeviceTerms) certified() record.CertificateTerms {
 	return record.CertificateTerms{Coop: t.Coop, Owner: MemberID(t.Coop, t.Root), Device: t.Device}
 }
 
-// Encode returns the card's one encoding, the body of a device/add.
+// Encode returns the canonical encoding of c, which is the body of a [KindDeviceAdd] operation.
 func (c DeviceCard) Encode() []byte { return record.Marshal(c) }
 
-// ParseDeviceCard reads a device card and checks everything in it, the
-// signatures too.
+// ParseDeviceCard decodes and validates a device card, including its signatures.
 func ParseDeviceCard(b []byte) (DeviceCard, error) {
 	return parse[DeviceCard](KindDeviceAdd, b)
 }
@@ -196,8 +194,8 @@ func (t DeviceTerms) check() error {
 	return checkKeys(t.Root, t.Device)
 }
 
-// DeviceRequest is how a new device that was given a code asks the device that
-// made the code for its card: signed by the code's key and by the device.
+// DeviceRequest is a new device's request for a [DeviceCard], sent to the device that issued its
+// invite code. It is signed by the invite's key and by the new device.
 type DeviceRequest struct {
 	_ struct{} `cbor:",toarray"`
 	DeviceTerms
@@ -205,7 +203,7 @@ type DeviceRequest struct {
 	DeviceSig record.Sig
 }
 
-// NewDeviceRequest signs a request with the key of a device invite.
+// NewDeviceRequest signs a request using i, which must be an invite for a device.
 func NewDeviceRequest(i Invite, name string, device *record.Private) (DeviceRequest, error) {
 	t := DeviceTerms{Coop: i.Coop, Root: i.Root, Device: device.Public(), Name: name}
 	if !i.ForDevice() {
@@ -217,18 +215,19 @@ func NewDeviceRequest(i Invite, name string, device *record.Private) (DeviceRequ
 	return r, t.check()
 }
 
-// Encode returns the request's one encoding.
+// Encode returns the canonical encoding of r.
 func (r DeviceRequest) Encode() []byte { return record.Marshal(r) }
 
-// ParseDeviceRequest reads a request. Grant checks who signed it.
+// ParseDeviceRequest decodes a request. It does not check the signatures; [DeviceRequest.Grant]
+// does.
 func ParseDeviceRequest(b []byte) (DeviceRequest, error) {
 	return parse[DeviceRequest](KindDeviceAdd, b)
 }
 
 func (r DeviceRequest) check() error { return r.DeviceTerms.check() }
 
-// Grant answers a request made with the code whose public key is invite: it
-// signs the device card with the root.
+// Grant checks that r was made with the invite whose public key is invite, and returns the device
+// card signed by root.
 func (r DeviceRequest) Grant(coop record.ID, invite record.Key, root *record.Private) (DeviceCard, error) {
 	terms := record.Marshal(r.DeviceTerms)
 	switch {

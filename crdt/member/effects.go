@@ -7,12 +7,12 @@ import (
 	"coop/crdt/record"
 )
 
-// What follows are the effects of decisions. Package coop calls them where a
-// decision passes. Their errors are reasons; after one nothing was changed,
-// unless it says otherwise.
+// This file holds the effects of decisions (PROTOCOL.md 13.2), which package coop calls when a
+// proposal passes. Unless documented otherwise, an effect that returns an error leaves the state
+// unchanged.
 
-// MakeMember makes associates members. The error says why of each of them who cannot
-// become one; the others do.
+// MakeMember promotes guests to members. It promotes all who are eligible, even if it returns an
+// error that lists the others.
 func (s *State) MakeMember(ids []record.ID) error {
 	var not []*reason.Reason
 	for _, id := range ids {
@@ -38,7 +38,7 @@ func (s *State) MakeMember(ids []record.ID) error {
 	return reason.New("member/not-all", not)
 }
 
-// MakeArchive makes an associate an archive.
+// MakeArchive turns a guest into an archive.
 func (s *State) MakeArchive(id record.ID) error {
 	m, _ := s.Members.Get(id)
 	if m.Status != StatusAssociate {
@@ -48,10 +48,11 @@ func (s *State) MakeArchive(id record.ID) error {
 	return nil
 }
 
-// Expel puts a person out, as deciders people could decide. A teller must lose the
-// seat first, by a decision; a member, also one who was none yet when it was
-// proposed, can be expelled only where MinRemain could decide and as many others
-// are left to vote.
+// Expel expels a person. deciders is the number of people who were eligible to vote on it.
+//
+// A teller must first be replaced by a decision. A full member, even one who was a guest when the
+// proposal opened, can be expelled only if there were at least [MinRemain] deciders and that many
+// other voters remain.
 func (s *State) Expel(id record.ID, deciders int) error {
 	m, err := s.currentMember(id)
 	if err != nil {
@@ -76,8 +77,8 @@ func (s *State) Expel(id record.ID, deciders int) error {
 	return nil
 }
 
-// Readmit lets somebody who was expelled come back as who left does: with an
-// invite, in their own time.
+// Readmit changes an expelled person's status to [StatusLeft], so that they can rejoin with an
+// invite if they wish.
 func (s *State) Readmit(id record.ID) error {
 	m, ok := s.Members.Get(id)
 	if !ok || m.Status != StatusExpelled {
@@ -87,7 +88,7 @@ func (s *State) Readmit(id record.ID) error {
 	return nil
 }
 
-// SetOffice gives an office to a member or takes it.
+// SetOffice assigns a role to a member or removes it.
 func (s *State) SetOffice(id record.ID, office string, on bool) error {
 	m, err := s.currentMember(id)
 	switch {
@@ -112,14 +113,13 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 	return nil
 }
 
-// CheckClause says why a clause of the bylaws cannot have this value, or nil.
-// A clause per unit is named with "/" and the unit's code. Number is 0 where
-// the clause is a text, text is empty where it is a number.
+// CheckClause returns an error if the clause name cannot have the given value. name is a
+// [ClauseName]. number must be 0 for a text clause, and text must be empty for a numeric one.
 func (s *State) CheckClause(name string, number int64, text string) error {
 	return Setting{Name: name, Number: number, Text: text}.check(s.Units, s.Bylaws)
 }
 
-// SetClause changes the bylaws.
+// SetClause validates a setting with [State.CheckClause] and stores it in the bylaws.
 func (s *State) SetClause(name string, number int64, text string) error {
 	if err := s.CheckClause(name, number, text); err != nil {
 		return err
@@ -129,7 +129,7 @@ func (s *State) SetClause(name string, number int64, text string) error {
 	return nil
 }
 
-// SetTellers seats other tellers, who lead in this order: see CheckTellers.
+// SetTellers replaces the tellers with devices, in leader order. See [State.CheckTellers].
 func (s *State) SetTellers(devices []record.Key) error {
 	if err := s.CheckTellers(devices); err != nil {
 		return err
@@ -140,8 +140,8 @@ func (s *State) SetTellers(devices []record.Key) error {
 	return nil
 }
 
-// CheckTellers says why devices cannot be the tellers: they must be 1 to
-// MaxTellers devices that stand, of different members.
+// CheckTellers returns an error unless devices are 1 to [MaxTellers] authorized devices of distinct
+// full members.
 func (s *State) CheckTellers(devices []record.Key) error {
 	if len(devices) == 0 || len(devices) > MaxTellers {
 		return reason.New("seat/number", len(devices), MaxTellers)
@@ -163,9 +163,9 @@ func (s *State) CheckTellers(devices []record.Key) error {
 	return nil
 }
 
-// Recover gives a person whose keys are lost the root and device of a recovery
-// card; all their old devices are out. A teller must lose the seat first, by a
-// decision: else a simple majority could take it.
+// Recover replaces the keys of a person who lost them with the root and device of a recovery card,
+// and revokes all their old devices. A teller must first be replaced by a decision, or a simple
+// majority could seize the seat.
 func (s *State) Recover(id record.ID, card []byte) error {
 	c, err := ParseCard(card)
 	if err != nil {
@@ -183,7 +183,7 @@ func (s *State) Recover(id record.ID, card []byte) error {
 	return nil
 }
 
-// recoverable returns the person who can have the keys of a card, or says why they cannot.
+// recoverable returns the person id, or an error if they cannot be given the keys of c.
 func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 	m, err := s.currentMember(id)
 	switch {
@@ -201,8 +201,8 @@ func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 	return m, s.checkDeviceFree(c.Device)
 }
 
-// rekey gives a person the keys of a card in place of all they had. Their spare and their invites end too: a thief may
-// have made them.
+// rekey replaces all of m's keys with those of c. It also cancels their spare root and their open
+// invites, which a thief may have created.
 func (s *State) rekey(m Member, c Card) {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
@@ -223,8 +223,8 @@ func (s *State) rekey(m Member, c Card) {
 	s.addDevice(m, c.Device, c.DeviceName)
 }
 
-// Rest takes a member out of electorates until they act again, if they were silent
-// since there were so many Acts.
+// Rest marks a member inactive, which excludes them from electorates until their next operation. It
+// fails if they have acted since [Head].Acts was since.
 func (s *State) Rest(id record.ID, since uint64) error {
 	m, err := s.currentMember(id)
 	switch {
@@ -240,9 +240,9 @@ func (s *State) Rest(id record.ID, since uint64) error {
 	return nil
 }
 
-// Wake notes an act of somebody, makes them vote again if they rest, and returns
-// them as they are then. Package coop calls it for the author of every act but an
-// ack, before the act is applied.
+// Wake records an operation by the person id, reactivates them if they were inactive, and returns
+// their updated entry. Package coop calls it before applying any operation other than an
+// acknowledgement.
 func (s *State) Wake(id record.ID) Member {
 	m, ok := s.Members.Get(id)
 	if !ok {

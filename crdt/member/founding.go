@@ -10,11 +10,10 @@ import (
 	"coop/crdt/record"
 )
 
-// MaxFounders is how many people may found a co-op together: all of them are
-// its first tellers.
+// MaxFounders is the maximum number of founders. They all become the first tellers.
 const MaxFounders = 7
 
-// Founder is one of those who found a co-op.
+// Founder is one founder's name and keys.
 type Founder struct {
 	_          struct{} `cbor:",toarray"`
 	Name       string
@@ -23,41 +22,41 @@ type Founder struct {
 	DeviceName string
 }
 
-// Founding is what the founders agree on. Each of them signs all of it.
+// Founding holds the terms of a new co-op, which every founder signs (PROTOCOL.md 12.2).
 type Founding struct {
 	_         struct{} `cbor:",toarray"`
 	Name      string
-	Purpose   string    // at most MaxTextLen bytes, may be empty
-	Units     []Unit    // 1 to MaxUnits, different codes
-	Bylaws    Bylaws    // what differs from the defaults: sorted by name, without the purpose
-	Agreement [32]byte  // SHA-256 of the text newcomers accept; zeros: none
-	Founders  []Founder // 1 to MaxFounders; they lead in this order
-	Nonce     [32]byte  // random, so that two co-ops with equal terms are two
+	Purpose   string    // at most MaxTextLen bytes; may be empty
+	Units     []Unit    // 1 to MaxUnits, with distinct codes
+	Bylaws    Bylaws    // overrides of the defaults, sorted by name, without the purpose
+	Agreement [32]byte  // SHA-256 of the agreement that newcomers accept, or zero if none
+	Founders  []Founder // 1 to MaxFounders, in leader order
+	Nonce     [32]byte  // random, so that co-ops with equal terms have different IDs
 	Succeeds  Succession
-	Opening   []Opening // sorted by root, each once; empty unless it succeeds a co-op
+	Opening   []Opening // sorted by root, without duplicates; empty unless Succeeds is set
 }
 
-// FounderSig is one founder's consent: the signatures of root and device.
+// FounderSig holds one founder's signatures of the [Founding].
 type FounderSig struct {
 	_            struct{} `cbor:",toarray"`
 	Root, Device record.Sig
 }
 
-// FoundBody is the body of a founding record; Sigs[i] is by Founders[i].
+// FoundBody is the body of a founding record. Sigs[i] belongs to Terms.Founders[i].
 type FoundBody struct {
 	_     struct{} `cbor:",toarray"`
 	Terms Founding
 	Sigs  []FounderSig
 }
 
-// Sign returns the consent of the founder who has these keys.
+// Sign signs f with a founder's root and device keys.
 func (f Founding) Sign(root, device *record.Private) FounderSig {
 	terms := record.Marshal(f)
 	return FounderSig{Root: root.Sign(record.DomainFounder, terms), Device: device.Sign(record.DomainFounder, terms)}
 }
 
-// NewFounding returns the body of a founding record, which one of the founders'
-// devices then signs. The signatures are in the order of the founders.
+// NewFounding returns the body of a founding record, which a founder's device must then sign. sigs
+// are in the order of f.Founders.
 func NewFounding(f Founding, sigs []FounderSig) ([]byte, error) {
 	body := FoundBody{Terms: f, Sigs: sigs}
 	if err := body.check(); err != nil {
@@ -70,8 +69,7 @@ func NewFounding(f Founding, sigs []FounderSig) ([]byte, error) {
 	return b, nil
 }
 
-// ParseFounding reads the body of a founding record and checks everything in
-// it, the signatures too.
+// ParseFounding decodes and validates the body of a founding record, including its signatures.
 func ParseFounding(body []byte) (Founding, error) {
 	b, err := parse[FoundBody](KindFound, body)
 	return b.Terms, err
@@ -156,8 +154,8 @@ func (f Founding) checkFounders() error {
 	return nil
 }
 
-// Found returns the state that a founding record makes: its founders are
-// members with all offices, and their devices the tellers.
+// Found returns the initial state for a founding record. The founders are members with every role,
+// and their devices are the tellers.
 func Found(r *record.Record) (*State, error) {
 	if !r.Founding() || r.Kind != KindFound {
 		return nil, unreadable(KindFound, fmt.Errorf("it is a %s", r.Kind))
@@ -188,10 +186,9 @@ func Found(r *record.Record) (*State, error) {
 	return s, nil
 }
 
-// Introduces returns the persons and devices that a founding record, an
-// admission or a device card introduces, for history.Rules; nothing if any of
-// its signatures is bad. It depends on the record alone. The cards in proposals
-// are for CardIntroduces.
+// Introduces returns the people and devices that a founding, admission, rotation or device card
+// introduces, for [history.Rules]. It depends on r alone, and returns nil if any signature in the
+// body is invalid. For cards in proposals, see [CardIntroduces].
 func Introduces(r *record.Record) []history.Introduction {
 	switch r.Kind {
 	case KindFound:
@@ -222,8 +219,8 @@ func Introduces(r *record.Record) []history.Introduction {
 	return nil
 }
 
-// Certificate returns what a record that introduces a device says of it without a
-// name; false for a founding record, which everybody has, and for all others.
+// Certificate returns the device certificate in an admission or a device card. It returns false for
+// any other record. A founder needs no certificate, because every node has the founding record.
 func Certificate(r *record.Record) (record.Certificate, bool) {
 	switch r.Kind {
 	case KindAdmit:
@@ -236,11 +233,12 @@ func Certificate(r *record.Record) (record.Certificate, bool) {
 	return record.Certificate{}, false
 }
 
-// CardIntroduces returns what the card in a proposal to recover somebody
-// introduces; nothing if it is not a good recovery card of this co-op. The new
-// root and device are introduced as those of a person with that first root, not
-// of the one to be recovered: a mere proposal must give no device the right to
-// write in another's name.
+// CardIntroduces returns the introduction made by a recovery card, or nil if the card is invalid or
+// for another co-op.
+//
+// The new keys are introduced under the ID derived from the new root, not under the ID of the
+// member being recovered. Otherwise a mere proposal would let a device write in someone else's
+// name.
 func CardIntroduces(coop record.ID, card []byte) []history.Introduction {
 	c, err := ParseCard(card)
 	if err != nil || c.Recovers == (record.ID{}) {

@@ -9,9 +9,10 @@ import (
 	"coop/crdt/text"
 )
 
-// What is here spares acts a walk over all people or all invites, of which one sponsor can make any number.
+// The indexes in this file save operations from scanning all people or all invites, of which a
+// single sponsor can create any number.
 
-// pair is the key of an index.
+// pair is an index key. Entries are grouped by Under.
 type pair struct {
 	_         struct{} `cbor:",toarray"`
 	Under, Is record.ID
@@ -19,15 +20,17 @@ type pair struct {
 
 func (p pair) Compare(o pair) int { return cmp.Or(p.Under.Compare(o.Under), p.Is.Compare(o.Is)) }
 
+// calledKey returns the key in [State].Called for a person and one of their names.
 func calledKey(name string, who record.ID) pair {
 	return pair{Under: sha256.Sum256([]byte(text.Fold(name))), Is: who}
 }
 
-// Voters returns the electorate as it is now: members who do not rest, sorted. All who ask
-// share it, so it must not be changed.
+// Voters returns the current electorate: the sorted IDs of all active members. The slice is shared
+// and must not be modified.
 func (s *State) Voters() []record.ID { return s.voters }
 
-// Recount finds out who votes, for a state whose Members were filled by anything but acts.
+// Recount rebuilds the electorate. Call it after filling s.Members by any means other than applying
+// operations.
 func (s *State) Recount() {
 	s.voters = nil
 	for id, m := range s.Members.All() {
@@ -37,7 +40,7 @@ func (s *State) Recount() {
 	}
 }
 
-// enrol lets somebody vote, or vote no more.
+// setVoter adds id to the electorate or removes it.
 func (s *State) setVoter(id record.ID, votes bool) {
 	switch at, voted := slices.BinarySearchFunc(s.voters, id, record.ID.Compare); {
 	case votes && !voted:
@@ -47,7 +50,7 @@ func (s *State) setVoter(id record.ID, votes bool) {
 	}
 }
 
-// Roll returns the hash by which an electorate is named; ids must be sorted.
+// Roll returns the hash that identifies an electorate. ids must be sorted.
 func Roll(ids []record.ID) [32]byte {
 	all := make([]byte, 0, len(ids)*len(record.ID{}))
 	for _, id := range ids {

@@ -14,8 +14,7 @@ import (
 	"coop/crdt/text"
 )
 
-// Limits of an invite code. It must fit a QR code, which holds 4296 letters
-// and digits.
+// Limits of an invite code. It must fit in a QR code, which holds 4296 alphanumeric characters.
 const (
 	MaxInviteLen = 4096 // characters
 	MaxAddrs     = 8
@@ -24,41 +23,39 @@ const (
 
 const (
 	invitePrefix = "coop1"
-	inviteScheme = "coop:" // before a code, it makes a link that opens this program
-	inviteSumLen = 5       // bytes: one typo in 10^12 goes unseen
+	inviteScheme = "coop:" // the URL scheme that opens this program
+	inviteSumLen = 5       // checksum bytes; misses one typo in 10^12
 )
 
 var inviteText = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// Invite is what a code tells the one who gets it: how to find the co-op, how
-// to know that it is the right one, and the secret that lets them ask to join.
-// Whoever has the code can use it.
+// Invite is the content of an invite code (PROTOCOL.md 16.1): how to reach the co-op, how to
+// authenticate it, and the secret needed to ask to join. Anyone who has the code can use it.
 type Invite struct {
 	_         struct{} `cbor:",toarray"`
 	Coop      record.ID
 	CoopName  string
-	Seed      [32]byte   // of the invite's key
-	Secret    [32]byte   // of the co-op's network
-	Addrs     []string   // where to call first
+	Seed      [32]byte   // the seed of the invite's private key
+	Secret    [32]byte   // the co-op's network secret
+	Addrs     []string   // addresses to dial first
 	Anchors   [32]byte   // hash of the list of anchors
-	Leader    record.ID  // the latest final leader
-	Agreement [32]byte   // SHA-256 of the text newcomers accept; zeros: none
-	Expires   int64      // unix milliseconds, 0: never
-	Member    record.ID  // whose further device it is for, or whose recovery; zero: it is for a newcomer
-	Root      record.Key // the root key of Member; zero: it is for a newcomer or a recovery
+	Leader    record.ID  // the latest committed leader
+	Agreement [32]byte   // SHA-256 of the agreement that newcomers accept, or zero if none
+	Expires   int64      // Unix milliseconds, or 0 for never
+	Member    record.ID  // the member who adds a device or recovers; zero for a newcomer
+	Root      record.Key // Member's root key when adding a device, otherwise zero
 }
 
-// Key returns the key that signs for the holder of the code.
+// Key returns the private key with which the holder of the code signs.
 func (i Invite) Key() *record.Private { return record.NewPrivate(i.Seed) }
 
-// ForDevice reports whether the code is for another device of Member.
+// ForDevice reports whether i adds a device for i.Member.
 func (i Invite) ForDevice() bool { return i.Root != (record.Key{}) }
 
-// ForRecovery reports whether the code is for Member, whose keys are lost, to ask
-// the co-op for a decision.
+// ForRecovery reports whether i lets i.Member request recovery after losing their keys.
 func (i Invite) ForRecovery() bool { return i.Member != (record.ID{}) && !i.ForDevice() }
 
-// Check says what is wrong with an invite that is to become a code.
+// Check validates the fields of i.
 func (i Invite) Check() error {
 	if err := checkName(nameOfCoop, i.CoopName); err != nil {
 		return err
@@ -86,9 +83,9 @@ func (i Invite) Check() error {
 	return i.Root.Check()
 }
 
-// String returns the code: "coop1", then base32 of the deflated invite and a
-// checksum. A code is typed, and half of an invite are zeros and one peer's
-// addresses.
+// String returns the invite code: "coop1" followed by the deflated invite and a checksum in base32.
+// It is compressed because people may have to type it, and half of an invite is zeros and one
+// peer's similar addresses.
 func (i Invite) String() string {
 	var b bytes.Buffer
 	w, err := flate.NewWriter(&b, flate.BestCompression)
@@ -99,13 +96,13 @@ func (i Invite) String() string {
 		err = w.Close()
 	}
 	if err != nil {
-		panic("member: " + err.Error()) // a buffer takes everything
+		panic("member: " + err.Error()) // writing to a buffer cannot fail
 	}
 	return invitePrefix + inviteText.EncodeToString(append(b.Bytes(), inviteSum(b.Bytes())...))
 }
 
-// inflate returns the invite in a code. One that would be longer than any
-// invite is cut off, and so cannot be read.
+// inflate decompresses an invite. Output beyond the size of any valid invite is truncated, so that
+// decoding it fails.
 func inflate(b []byte) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(b)), MaxInviteLen))
 }
@@ -115,11 +112,11 @@ func inviteSum(b []byte) []byte {
 	return sum[:inviteSumLen]
 }
 
-// Link returns the code as a link that opens this program, where it is installed.
+// Link returns the code as a URL that opens this program if it is installed.
 func (i Invite) Link() string { return inviteScheme + i.String() }
 
-// ParseInvite reads a code, or its link. Spaces, line breaks and capitals do no harm. The
-// errors tell a typo from something that is no code of ours.
+// ParseInvite parses an invite code or link, ignoring white space and case. Its errors distinguish
+// a typo from text that is not an invite code.
 func ParseInvite(s string) (Invite, error) {
 	if len(s) > 2*MaxInviteLen {
 		return Invite{}, reason.New("code/too-long")

@@ -8,17 +8,19 @@ import (
 	"coop/crdt/text"
 )
 
-// MaxNounLen is how long a noun may be, in bytes: it stands beside every amount. It is a constant of the
-// protocol.
+// MaxNounLen is the maximum length of a noun in bytes. A unit's noun appears next to every amount.
+// It is a protocol constant.
 const MaxNounLen = 32
 
-// nounsApart stands between nouns.
+// nounSeparator separates the nouns in a clause's text.
 const nounSeparator = ", "
 
-// Nouns are what a co-op calls something: one of it, several, and a unit in short, behind a number.
+// Nouns are a co-op's own labels for something: singular, plural and, for a unit, an optional
+// abbreviation.
 type Nouns struct{ One, Many, Short string }
 
-// Nouns returns what a clause of nouns says; false where it leaves them to the language that people read.
+// Nouns returns the labels set in a clause. It returns false if there are none, in which case the
+// reader's language supplies them.
 func (b Bylaws) Nouns(clause string) (n Nouns, ok bool) {
 	all := strings.Split(b.Text(clause), nounSeparator)
 	if len(all) < 2 {
@@ -31,8 +33,8 @@ func (b Bylaws) Nouns(clause string) (n Nouns, ok bool) {
 	return n, true
 }
 
-// checkNouns holds that a text names one and several of a thing, or nothing. No noun reads as a part of the
-// number before it.
+// checkNouns checks that s is empty or lists at least a singular and a plural. A noun must not look
+// like a continuation of the number before it.
 func (s Setting) checkNouns(c Clause) error {
 	if s.Text == "" {
 		return nil
@@ -56,7 +58,8 @@ func (s Setting) checkNouns(c Clause) error {
 	return nil
 }
 
-// checkTold holds that no two units are called the same: who reads an amount must know what is paid.
+// checkDistinctNouns checks that s shares no noun with another unit, so that an amount's unit is
+// always clear.
 func (s Setting) checkDistinctNouns(unit string, units []Unit, laws Bylaws) error {
 	for _, u := range units {
 		if u.Code == unit {
@@ -73,7 +76,8 @@ func (s Setting) checkDistinctNouns(unit string, units []Unit, laws Bylaws) erro
 	return nil
 }
 
-// called is what a unit is called that has no nouns: its code, and all that could be its plural in English.
+// defaultNouns returns the labels of a unit without nouns: its code and every possible English
+// plural of it.
 func (u Unit) defaultNouns() []string {
 	all := []string{u.Code, u.Code + "s", u.Code + "es"}
 	if stem, ok := strings.CutSuffix(u.Code, "y"); ok {
@@ -82,7 +86,8 @@ func (u Unit) defaultNouns() []string {
 	return all
 }
 
-// TidyNouns writes what somebody typed for a clause as it is kept there; only nouns are written in one way.
+// TidyNouns normalizes a typed list of nouns to its stored form. For other kinds of clause it
+// returns typed unchanged.
 func TidyNouns(clause, typed string) string {
 	if c, _, err := clauseOf(clause); err != nil || c.Kind != ClauseNouns && c.Kind != ClauseUnitNouns {
 		return typed

@@ -9,32 +9,32 @@ import (
 	"coop/crdt/text"
 )
 
-// MaxOpening is how far from zero an account may begin, in minor units. So the
-// sum over all people whom a record holds stays far from the edge of an int64.
+// MaxOpening is the maximum magnitude of an opening balance in minor units. It keeps the sum over
+// all people in one record far from overflowing an int64.
 const MaxOpening = 1_000_000_000_000
 
-// Succession names the co-op that a new one goes on from. It is for people and
-// auditors: no rule reads the old records.
+// Succession identifies the co-op that a new one continues. It is for people and auditors: no rule
+// reads the old records.
 type Succession struct {
 	_        struct{} `cbor:",toarray"`
 	Coop     record.ID
-	Frontier [32]byte // digest of the frontier of the records from which the opening was taken
+	Frontier [32]byte // digest of the frontier at which the opening balances were taken
 }
 
-// Opening is somebody of the old co-op, and what they begin with in the new one.
-// The treasury begins with what makes each unit add up to zero.
+// Opening carries a person and their balances over from the predecessor co-op. The treasury starts
+// with the balances that make each unit sum to zero.
 type Opening struct {
 	_        struct{} `cbor:",toarray"`
 	Name     string
-	Root     record.Key // their id comes from it: nobody else can have the account
-	Member   bool       // they vote as soon as they are admitted; no: an associate
-	Balances []int64    // minor units, up to MaxOpening from zero, one for each unit of the co-op, in its order
+	Root     record.Key // determines their ID, so nobody else can claim the account
+	Member   bool       // whether they are admitted as a member rather than a guest
+	Balances []int64    // minor units, at most MaxOpening in magnitude, in the order of the co-op's units
 }
 
-// Awaited is somebody of the opening who has not come yet.
+// Awaited is a person with an [Opening] who has not joined yet.
 type Awaited struct {
 	_      struct{}  `cbor:",toarray"`
-	ID     record.ID // which they will have
+	ID     record.ID // the ID that they will have
 	Name   string
 	Member bool
 }
@@ -72,7 +72,7 @@ func (o Opening) check(units []Unit) error {
 	return nil
 }
 
-// expect remembers who of the opening is to come: all but the founders.
+// awaitOpening marks everyone in opening as awaited, except the founders.
 func (s *State) awaitOpening(opening []Opening) {
 	for _, o := range opening {
 		if id := MemberID(s.Coop, o.Root); !s.Members.Has(id) {
@@ -82,8 +82,8 @@ func (s *State) awaitOpening(opening []Opening) {
 	}
 }
 
-// Namesake returns the person who is awaited by the name of a newcomer who comes
-// with other keys than theirs.
+// Namesake returns the awaited person who has the same name as the newcomer c but different keys,
+// if there is one.
 func (s *State) Namesake(c Card) (a Awaited, ok bool) {
 	if s.Awaited.Has(c.Member()) {
 		return a, false
@@ -96,8 +96,7 @@ func (s *State) Namesake(c Card) (a Awaited, ok bool) {
 	return a, false
 }
 
-// arrive returns with which status somebody is admitted, who is then not awaited
-// any more.
+// endAwaiting stops awaiting the person id, and returns the status with which they are admitted.
 func (s *State) endAwaiting(id record.ID) Status {
 	a, _ := s.Awaited.Get(id)
 	s.Awaited.Delete(id)

@@ -6,23 +6,24 @@ import (
 	"coop/crdt/record"
 )
 
-// Row numbers the rows of the register: 0, 1, 2 …
+// Row is an index into the register of members, starting at 0.
 type Row uint64
 
 // Compare orders rows by number.
 func (r Row) Compare(o Row) int { return cmp.Compare(r, o) }
 
-// Change is a row of the register of members: what somebody became. It never changes, so the
-// register as of an act is the rows up to that act.
+// Change is an entry in the register of members: one change of a person's status. The register is
+// append-only, so its state as of any operation is a prefix of it.
 type Change struct {
 	_        struct{} `cbor:",toarray"`
 	Member   record.ID
 	Status   Status
-	Act      record.ID // with which it took place
-	Decision record.ID // the proposal that made it so; zero: the act itself did
+	Act      record.ID // the operation at which the change took effect
+	Decision record.ID // the proposal that caused it, or zero if the operation itself did
 }
 
-// become returns somebody with another status, which goes into the register.
+// setStatus returns m with a new status, and updates the register and the electorate. The caller
+// must store the result.
 func (s *State) setStatus(m Member, status Status) Member {
 	m.Status = status
 	s.setVoter(m.ID, status == StatusMember)
@@ -30,5 +31,5 @@ func (s *State) setStatus(m Member, status Status) Member {
 	return m
 }
 
-// Decides says that what changes from here on, until the next Advance, is by a decision.
+// Decides attributes all changes until the next [State.Advance] to the given proposal.
 func (s *State) Decides(proposal record.ID) { s.decision = proposal }

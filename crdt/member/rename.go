@@ -7,16 +7,16 @@ import (
 	"coop/crdt/record"
 )
 
-// NameBody gives its author another name.
+// NameBody is the body of a [KindRename] operation.
 type NameBody struct {
 	_    struct{} `cbor:",toarray"`
 	Name string
 }
 
-// NewRename returns the body with which somebody takes another name.
+// NewRename returns the body that changes its author's name.
 func NewRename(name string) []byte { return record.Marshal(NameBody{Name: name}) }
 
-// ParseRename returns the name that an act gives its author.
+// ParseRename decodes and validates the new name in a [KindRename] operation.
 func ParseRename(r *record.Record) (string, error) {
 	var b NameBody
 	if err := unmarshal(r, &b); err != nil {
@@ -25,8 +25,8 @@ func ParseRename(r *record.Record) (string, error) {
 	return b.Name, checkPerson(b.Name)
 }
 
-// rename gives a person another name. At joining a sponsor knows who gets the name of
-// another; here nobody is asked, so it must be one that nobody else has or had.
+// rename changes the author's name. Nobody else may have or have had the new name. On joining, a
+// sponsor can judge a duplicate name, but nobody reviews a rename.
 func (s *State) rename(by Member, r *record.Record) error {
 	name, err := ParseRename(r)
 	if err != nil {
@@ -46,7 +46,8 @@ func (s *State) rename(by Member, r *record.Record) error {
 	return nil
 }
 
-// knownBy returns somebody else who has or had a name, is gone or is awaited.
+// otherWithName returns a person other than but who has or had name, including people who have left
+// or are awaited.
 func (s *State) otherWithName(name string, but record.ID) (record.ID, bool) {
 	first := calledKey(name, record.ID{})
 	for k := range s.Called.From(first) {
@@ -60,7 +61,7 @@ func (s *State) otherWithName(name string, but record.ID) (record.ID, bool) {
 	return record.ID{}, false
 }
 
-// mayBeCalled says why a person can take no other name, or nil.
+// checkRename returns an error if taking name would give m more than [MaxFormer] former names.
 func (m Member) checkRename(name string) error {
 	if name != m.Name && len(m.Former) >= MaxFormer {
 		return reason.New("member/many-names", m.ID, MaxFormer)
@@ -68,7 +69,7 @@ func (m Member) checkRename(name string) error {
 	return nil
 }
 
-// called returns a person under the name that an act gives them.
+// renamed returns m with the name that r gives them, and keeps the old one as a former name.
 func (m Member) renamed(name string, r *record.Record) Member {
 	if name != m.Name {
 		m.Former = append(slices.Clone(m.Former), Former{Name: m.Name, Until: r.Time, Act: r.ID})

@@ -9,21 +9,21 @@ import (
 	"coop/crdt/record"
 )
 
-// KindReseat puts other tellers in place where the minutes stand still. Package
-// coop says when it counts.
+// KindReseat is the kind of record that forces a change of tellers when the committed log has
+// stalled (PROTOCOL.md 9.8). Package coop decides when one takes effect.
 const KindReseat = "seat/reseat"
 
-// Reseat is the body of a re-seating. It is also what is passed around until
-// enough members have signed it.
+// Reseat is the body of a [KindReseat] record. Members pass it around until it has enough
+// signatures.
 type Reseat struct {
 	_        struct{}     `cbor:",toarray"`
-	After    record.ID    // the leader behind which the minutes go on
-	Replaces record.ID    // an earlier re-seating; zero: none
-	Tellers  []record.Key // devices of different full members, in the order in which they lead
-	Sigs     []Consent    // sorted by member, each once
+	After    record.ID    // the leader after which the log continues
+	Replaces record.ID    // an earlier re-seating that this one supersedes, or zero
+	Tellers  []record.Key // devices of distinct full members, in leader order
+	Sigs     []Consent    // sorted by member, without duplicates
 }
 
-// Consent is what one member signs of a re-seating.
+// Consent is one member's signature of a [Reseat].
 type Consent struct {
 	_      struct{} `cbor:",toarray"`
 	Member record.ID
@@ -38,10 +38,10 @@ type reseatTerms struct {
 	Tellers         []record.Key
 }
 
-// ParseReseat reads the body of a re-seating. Its signatures are not checked.
+// ParseReseat decodes and validates a re-seating, but does not check its signatures.
 func ParseReseat(body []byte) (Reseat, error) { return parse[Reseat](KindReseat, body) }
 
-// Encode returns the body.
+// Encode returns the canonical encoding of r.
 func (r Reseat) Encode() []byte { return record.Marshal(r) }
 
 func (r Reseat) check() error {
@@ -66,7 +66,7 @@ func (r Reseat) terms(coop record.ID) []byte {
 	return record.Marshal(reseatTerms{Coop: coop, After: r.After, Replaces: r.Replaces, Tellers: r.Tellers})
 }
 
-// Signed returns the re-seating with the consent of one more member.
+// Signed returns a copy of r with member's signature added or replaced.
 func (r Reseat) Signed(coop, member record.ID, key *record.Private) Reseat {
 	c := Consent{Member: member, Key: key.Public(), Sig: key.Sign(record.DomainReseat, r.terms(coop))}
 	at, there := slices.BinarySearchFunc(r.Sigs, c,
@@ -80,16 +80,18 @@ func (r Reseat) Signed(coop, member record.ID, key *record.Private) Reseat {
 	return r
 }
 
-// Verify reports whether a consent is a good signature of these terms.
+// Verify reports whether c is a valid signature of r's terms. See [State.Consents] for whether its
+// key may sign.
 func (r Reseat) Verify(coop record.ID, c Consent) bool {
 	return c.Key.Verify(record.DomainReseat, r.terms(coop), c.Sig)
 }
 
-// ReseatNeeds returns how many of so many members, who do not rest, must sign a
-// re-seating: at least two thirds, and at least one.
+// ReseatNeeds returns the number of signatures that a re-seating needs: two thirds of the voters,
+// rounded up, and at least one.
 func ReseatNeeds(voters int) int { return max(1, (2*voters+2)/3) }
 
-// Had reports whether a key is or was that of a person or of a device of theirs.
+// Had reports whether key is a past or present root or device of the person id, or their spare
+// root.
 func (s *State) Had(id record.ID, key record.Key) bool {
 	owner, ok := s.Persons.Get(MemberID(s.Coop, key))
 	d, has := s.Devices.Get(key)
@@ -97,9 +99,9 @@ func (s *State) Had(id record.ID, key record.Key) bool {
 	return ok && owner == id || has && d.Member == id || m.Spare == MemberID(s.Coop, key)
 }
 
-// Consents reports whether a key may sign a re-seating for a member: they vote,
-// and it is their current root, a device of theirs that is not put out, or their spare:
-// a rotation does not get into minutes that stand still.
+// Consents reports whether key may sign a re-seating for the person id. They must be an active
+// member, and key must be their current root, an authorized device or their spare root. The spare
+// counts because a rotation cannot be committed while the log is stalled.
 func (s *State) Consents(id record.ID, key record.Key) bool {
 	m, ok := s.Members.Get(id)
 	if !ok || m.Status != StatusMember {
@@ -109,8 +111,8 @@ func (s *State) Consents(id record.ID, key record.Key) bool {
 	return m.Root == key || m.Spare == MemberID(s.Coop, key) || ok && d.Member == id && !d.excluded()
 }
 
-// Reseat seats the tellers of a re-seating that counts: what changes from here on, until the
-// next Advance, is by it. They were judged by CheckTellers.
+// Reseat installs the tellers of the accepted re-seating id, which is the cause of all changes
+// until the next [State.Advance]. devices must have passed [State.CheckTellers].
 func (s *State) Reseat(id record.ID, devices []record.Key) {
 	s.act, s.decision = id, record.ID{}
 	s.seat(slices.Clone(devices))

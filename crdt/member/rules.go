@@ -2,14 +2,16 @@ package member
 
 import "coop/crdt/reason"
 
-// Rules is the latest version of the rules of acts that this program has. It has all earlier ones: a rule that changes
-// asks Head.Rules which to apply. Every co-op begins with 1.
+// Rules is the latest version of the state machine's rules that this program implements. It also
+// implements all earlier versions: a rule that differs between them consults [Head].Rules. Every
+// co-op starts at version 1.
 const Rules = 1
 
-// NewerRules is the code of what this program cannot judge. It has the version that it takes, and Rules.
+// NewerRules is the reason code for rules that this program does not implement. Its arguments are
+// the required version and [Rules].
 const NewerRules = "rules/newer"
 
-// CheckRules says that this program lacks a version of the rules, or nil.
+// CheckRules returns an error if this program does not implement the given version of the rules.
 func CheckRules(version int64) error {
 	if version > Rules {
 		return reason.New(NewerRules, version, Rules)
@@ -17,7 +19,8 @@ func CheckRules(version int64) error {
 	return nil
 }
 
-// SetRules has later acts judged by a later version, whether this program has it or not. There is no way back.
+// SetRules switches later operations to a higher version of the rules, even one that this program
+// does not implement. It cannot be undone.
 func (s *State) SetRules(version int64) error {
 	if version <= s.Rules {
 		return reason.New("rules/not-later", s.Rules)

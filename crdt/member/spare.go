@@ -7,24 +7,26 @@ import (
 	"coop/crdt/record"
 )
 
-// The kinds of acts by which a root is rotated. A person commits to their next root while all is well, and keeps it
-// elsewhere: whoever steals the present one later cannot choose what follows it (pre-rotation, as in KERI).
+// The kinds of operation that rotate a root key (PROTOCOL.md 12.12). A person commits to their next
+// root in advance and stores it separately, so a thief of the current root cannot choose its
+// successor. This is pre-rotation, as in KERI.
 const (
-	KindSpare  = "member/spare"  // its body is a SpareBody
-	KindRotate = "member/rotate" // its body is a recovery card whose root is the spare
+	KindSpare  = "member/spare"  // the body is a [SpareBody]
+	KindRotate = "member/rotate" // the body is a recovery [Card] whose root is the spare
 )
 
-// MaxRotations is how often somebody gets new keys without a decision. Each time they may have MaxDevices anew.
+// MaxRotations is how often a person can rotate their root without a decision. It is limited
+// because each rotation allows another [MaxDevices] devices.
 const MaxRotations = 4
 
-// SpareBody commits to the next root.
+// SpareBody commits to a person's next root key.
 type SpareBody struct {
 	_       struct{}   `cbor:",toarray"`
-	Spare   record.ID  // MemberID of that root, which is of one co-op
-	RootSig record.Sig // of the present root, over the id of the co-op and Spare
+	Spare   record.ID  // MemberID of the next root, which is specific to this co-op
+	RootSig record.Sig // the current root's signature of the co-op's ID and Spare
 }
 
-// NewSpare returns the body by which a root names the next.
+// NewSpare returns the body with which root commits to next as its successor.
 func NewSpare(coop record.ID, root *record.Private, next record.Key) []byte {
 	spare := MemberID(coop, next)
 	sig := root.Sign(record.DomainSpare, slices.Concat(coop[:], spare[:]))
@@ -51,8 +53,9 @@ func (s *State) setSpare(by Member, r *record.Record) error {
 	return nil
 }
 
-// rotate recovers somebody without a decision. Anybody may write it: a thief may have taken out all their devices.
-// A teller's seat goes along, as it does by the root.
+// rotate recovers a person with their spare root, without a decision. Anyone may submit it, because
+// a thief may have revoked all of the person's devices. A teller's seat moves to the new device,
+// since a root may transfer it anyway.
 func (s *State) rotate(r *record.Record) error {
 	c, err := record.Parse(r, ParseCard)
 	if err != nil {

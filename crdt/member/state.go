@@ -1,23 +1,23 @@
-// Package member says who belongs to a co-op: how it is founded, who invites
-// and admits whom, which devices speak for whom, who votes, who holds which
-// office, who the tellers are, and what the bylaws say.
+// Package member is the membership part of a co-op's state machine: founding, invites, admission,
+// devices, voting rights, roles, tellers and bylaws (PROTOCOL.md 12 and 16). Tellers are the
+// validators, the devices that commit operations to the log (the minutes).
 //
-// A person has a root key, which adds devices and passes a teller's seat, and
-// devices, each with its own key and chain of records. The id of a member is
+// Each person has a root key and a number of devices. The root key adds devices and transfers a
+// teller's seat. Each device has its own key and its own chain of records. A member's ID is
 //
-//	SHA-256("coop/1 member\0" ‖ id of the co-op ‖ first root key)
+//	SHA-256("coop/1 member\0" ‖ ID of the co-op ‖ first root key)
 //
-// so nobody is admitted twice. What a person signs before they have a record of
-// their own is a card: a join card (Card), or a device card (DeviceCard).
+// so nobody can be admitted twice. Before a device can write records, it signs a request that
+// another record carries: a join request ([Card]) or a [DeviceCard].
 //
-// State is the state of all this at one place in the order of acts. Apply takes
-// one act to the next state, or says why it has no effect; nothing here looks at
-// the graph, reads a content, or reads a clock.
+// A [State] is the membership at one position in the order of operations ("acts"). [Found] creates
+// the first. For each later operation, package coop calls [State.Advance], [State.AuthorOf] and
+// [State.Apply], which either changes the state or returns why the operation is rejected. Nothing
+// here reads the record graph, a document or a clock.
 //
-// A person who was recovered has a new root. What history knows of their new
-// devices is the id of a person with that first root (history knows no
-// decisions, and one member's proposal must not let a device write in another's
-// name): State.Person finds the member behind either id.
+// Recovery gives a person a new root key. Package history attributes their new devices to the ID
+// derived from that key, because it knows nothing of decisions, and a mere proposal must not let a
+// device write in someone else's name. [State.Person] resolves either ID to the member.
 package member
 
 import (
@@ -32,86 +32,86 @@ import (
 	"coop/crdt/text"
 )
 
-// Limits of what a person can make grow. They are constants of the protocol.
+// Limits on what one person can add to the state. They are protocol constants.
 const (
-	MaxNameLen = 64 // bytes; a name fits a line
-	MaxDevices = 64 // of one person, revoked ones too: a new one a year for a lifetime
-	MaxTellers = 10 // the order of acts is made for so few
-	MaxFormer  = 16 // names that one person had before: people knew them by each, so none is forgotten
-	MaxCarried = 64 // cards that one person brought and nobody admitted: more than come to a door in a season
-	MaxSeated  = 8  // how often a seat is passed to one device: each time begins an epoch, which all keep for ever
-	MinRemain  = 3  // members besides one who is expelled: two never expel the third
+	MaxNameLen = 64 // bytes, so that a name fits on a line
+	MaxDevices = 64 // per person, including revoked ones: one a year for a lifetime
+	MaxTellers = 10 // the ordering protocol is designed for few validators
+	MaxFormer  = 16 // former names per person; none is dropped, since people know them by each
+	MaxCarried = 64 // pending join requests forwarded by one person: more than a season brings
+	MaxSeated  = 8  // seat transfers to one device; each starts an epoch that is kept forever
+	MinRemain  = 3  // members who must remain after an expulsion, so two cannot expel a third
 )
 
-// Status is where a person stands in the co-op.
+// Status is a person's standing in the co-op.
 type Status uint8
 
 // The statuses.
 const (
-	StatusAssociate Status = iota + 1 // admitted: trades and comments, has no vote
-	StatusMember                      // votes
-	StatusResting                     // a member out of electorates until they act again
+	StatusAssociate Status = iota + 1 // a guest, who may trade and comment but not vote
+	StatusMember                      // a voting member
+	StatusResting                     // inactive: excluded from electorates until their next operation
 	StatusLeft
 	StatusExpelled
-	StatusArchive // no person: a computer that stores and serves, and whose acts have no effect
+	StatusArchive // not a person: a node that stores and serves records but cannot act
 )
 
-// String returns the word for a status.
+// String returns the status's keyword.
 func (s Status) String() string {
 	return [...]string{"nobody", "associate", "member", "resting", "left", "expelled", "archive"}[s]
 }
 
-// The offices a member may hold.
+// The roles ("offices") that a member can hold.
 const (
-	Sponsor   = "sponsor"   // invites and admits
-	Treasurer = "treasurer" // pays from budget lines
+	Sponsor   = "sponsor"   // may invite and admit people
+	Treasurer = "treasurer" // may pay from budget lines
 	Moderator = "moderator"
 )
 
-// Offices lists every office, sorted.
+// Offices returns all roles in sorted order.
 func Offices() []string { return []string{Moderator, Sponsor, Treasurer} }
 
-// Member is a person of the co-op, whether they vote or not, also after they
-// are gone.
+// Member is a person known to the co-op, including guests and people who have left. Its slices are
+// shared between states and must not be modified.
 type Member struct {
 	_         struct{} `cbor:",toarray"`
 	ID        record.ID
 	Name      string
 	Status    Status
-	Offices   []string   // sorted; must not be changed
-	Root      record.Key // the current one
-	Spare     record.ID  // MemberID of the root that may follow it; zero: none was named
-	Rotations uint8      // since they came, or a decision gave them new keys
-	// all they ever had, since they were recovered, in the order in which they came; must not be
-	// changed
+	Offices   []string   // roles, sorted
+	Root      record.Key // the current root key
+	Spare     record.ID  // MemberID of the committed successor to Root, or zero
+	Rotations uint8      // root rotations since admission or the last recovery by decision
+	// Devices lists the devices added since the last recovery or readmission, including revoked
+	// ones, oldest first.
 	Devices     []record.Key
-	SponsoredBy record.ID   // zero for founders
-	Invite      record.Key  // by which they came; zero for founders
-	Admitted    record.ID   // the record that admitted them, last if they came back
-	Since       int64       // unix milliseconds, by the clock of who signed that: for people, no rule reads it
-	Stirred     uint64      // how many Acts there were with their last one; 0: they wrote none
-	Former      []Former    // what they were called before, in that order; must not be changed
-	Carries     []record.ID // whose cards they brought last, in that order; must not be changed
+	SponsoredBy record.ID   // who admitted them; zero for founders
+	Invite      record.Key  // the invite they used; zero for founders
+	Admitted    record.ID   // the record that most recently admitted them
+	Since       int64       // Unix milliseconds of that record, by its author's clock; for display only
+	Stirred     uint64      // [Head].Acts after their latest operation, or 0 if they have none
+	Former      []Former    // former names, oldest first
+	Carries     []record.ID // people whose join requests they forwarded most recently, oldest first
 }
 
-// Former is a name that somebody had.
+// Former is a name that a person no longer uses.
 type Former struct {
 	_     struct{} `cbor:",toarray"`
 	Name  string
-	Until int64     // unix milliseconds, by the clock of who signed Act: for people, no rule reads it
-	Act   record.ID // which ended it
+	Until int64     // Unix milliseconds of Act, by its author's clock; for display only
+	Act   record.ID // the record that replaced the name
 }
 
-// Holds reports whether the member holds an office.
+// Holds reports whether m has the given role.
 func (m Member) Holds(office string) bool { return slices.Contains(m.Offices, office) }
 
 // Gone reports whether the person left or was expelled.
 func (m Member) Gone() bool { return m.Status.Gone() }
 
-// Gone reports whether it is that of who left or was expelled.
+// Gone reports whether s is [StatusLeft] or [StatusExpelled].
 func (s Status) Gone() bool { return s == StatusLeft || s == StatusExpelled }
 
-// Names returns what people know somebody by: their name, and those they had.
+// Names returns m's current name followed by their former names.
 func (m Member) Names() []string {
 	names := []string{m.Name}
 	for _, f := range m.Former {
@@ -120,84 +120,85 @@ func (m Member) Names() []string {
 	return names
 }
 
-// Full reports whether the person is a member and no mere associate.
+// Full reports whether m is a full member, active or inactive.
 func (m Member) Full() bool { return m.Status == StatusMember || m.Status == StatusResting }
 
-// Device is a signing key, and how far its chain has been folded.
+// Device is a person's signing key, and the position up to which its chain has been applied.
 type Device struct {
 	_       struct{} `cbor:",toarray"`
 	Key     record.Key
 	Member  record.ID
 	Name    string
-	Revoked bool      // by its owner, or when its owner was recovered
-	Forked  bool      // it wrote two records into one slot
-	Second  record.ID // the record by which it forked: the later in the order
-	Last    record.ID // the last that was counted before that
+	Revoked bool      // revoked by its owner or by the owner's recovery
+	Forked  bool      // it equivocated: it signed two records with the same sequence number
+	Second  record.ID // the later of those two records in the order
+	Last    record.ID // the last record counted, before any equivocation
 	LastSeq uint64
-	Seated  uint64 // how often it got a teller's seat
+	Seated  uint64 // how many times it has received a teller's seat
 }
 
+// excluded reports whether d may no longer act.
 func (d Device) excluded() bool { return d.Revoked || d.Forked }
 
-// Invitation is an invite as the co-op knows it.
+// Invitation is the replicated state of an invite. [Invite] is the secret code for it.
 type Invitation struct {
 	_       struct{} `cbor:",toarray"`
 	Key     record.Key
 	By      record.ID // the issuer
 	Uses    uint32
 	Used    uint32
-	Expires int64 // unix milliseconds, 0: never; nodes hold to it, the fold reads no clock
+	Expires int64 // Unix milliseconds, or 0 for never; enforced by nodes, as the state machine has no clock
 	Revoked bool
-	Asks    bool // a person decides about everybody who comes with it
+	Asks    bool // every join request needs a person's approval
 }
 
-// Carried is somebody whose join card was carried to the co-op.
+// Carried is a pending join request that someone forwarded to the co-op.
 type Carried struct {
 	_      struct{} `cbor:",toarray"`
 	Card   Card
-	By     record.ID // who carried it
+	By     record.ID // who forwarded it
 	Record record.ID
 }
 
-// Head is what of a state is in no table.
+// Head holds the parts of a [State] that are not in tables.
 type Head struct {
 	_         struct{} `cbor:",toarray"`
 	Coop      record.ID
 	Name      string
-	Agreement [32]byte // SHA-256 of the text newcomers accept; zeros: none
+	Agreement [32]byte // SHA-256 of the agreement that newcomers accept, or zero if none
 	Units     []Unit
 	Bylaws    Bylaws
-	Tellers   []record.Key // in the order in which they lead
-	Seating   uint64       // how often Tellers changed
-	Removals  uint64       // how often devices were put out
-	Succeeds  Succession   // zero: no co-op
-	Turnover  uint64       // how often who votes changed
-	Acts      uint64       // how many acts people of the co-op wrote, with effect or without
-	Rules     int64        // the version by which acts are judged, see Rules
+	Tellers   []record.Key // in leader order
+	Seating   uint64       // number of changes to Tellers
+	Removals  uint64       // number of times that devices or people were excluded
+	Succeeds  Succession   // the predecessor co-op, or zero
+	Turnover  uint64       // number of changes to the electorate
+	Acts      uint64       // number of operations by the co-op's people, including rejected ones
+	Rules     int64        // the version of the rules in force; see [Rules]
 }
 
-// State is everything about people at one place in the order. Use Clone to
-// keep one while another goes on. What callers read they must not change.
+// State is the membership of a co-op at one position in the order of operations. Use [State.Clone]
+// to take a snapshot. Callers must not modify values that they read from it.
 type State struct {
 	Head
 	Members   table.Table[record.ID, Member]
-	Devices   table.Table[record.Key, Device] // of somebody, standing or not
-	Strangers table.Table[record.Key, Device] // nobody's so far, but there are records of them in the order
+	Devices   table.Table[record.Key, Device] // devices with an owner, including excluded ones
+	Strangers table.Table[record.Key, Device] // devices that have ordered records but no owner yet
 	Invites   table.Table[record.Key, Invitation]
-	Carried   table.Table[record.ID, Carried]    // by the id the person would have
-	Awaited   table.Table[record.ID, Awaited]    // by the id the person will have
-	Persons   table.Table[record.ID, record.ID]  // MemberID of every root there ever was → the member
-	Amended   table.Table[ClauseName, record.ID] // of the clauses that were decided on: the proposal that set each last
-	Register  table.Table[Row, Change]           // every change of somebody's standing, in the order of acts
-	Called    table.Table[pair, bool]            // hash of a folded name, and who has or had it or is awaited by it
-	Issued    table.Table[pair, bool]            // a person, and an invite of theirs since they last got new keys
+	Carried   table.Table[record.ID, Carried]    // keyed by the ID that the person would have
+	Awaited   table.Table[record.ID, Awaited]    // keyed by the ID that the person will have
+	Persons   table.Table[record.ID, record.ID]  // maps the MemberID of every past or present root to its member
+	Amended   table.Table[ClauseName, record.ID] // the proposal that last set each amended clause
+	Register  table.Table[Row, Change]           // every change of status, in order
+	Called    table.Table[pair, bool]            // index: hash of a folded name, and who has, had or awaits it
+	Issued    table.Table[pair, bool]            // index: a person, and each invite they issued with their current root
 
-	voters []record.ID // see Voters; not written
+	voters []record.ID // see [State.Voters]; not serialized
 
-	act, decision record.ID // by which things change now, see Advance and Decides; not written
+	act, decision record.ID // the cause of current changes, set by Advance and Decides; not serialized
 
-	// Lenient puts nobody and no device out: acts that would have no such
-	// effect. It is for judging what to take from peers, and is not written.
+	// Lenient disables every effect that would exclude a person or a device. A lenient state is
+	// used to decide which records to accept from peers. It is not serialized.
 	Lenient bool
 }
 
@@ -208,20 +209,20 @@ func (s *State) tables() []table.Any {
 	}
 }
 
-// MemberID returns the id of the person whose first root key is root.
+// MemberID returns the ID of the person whose first root key is root.
 func MemberID(coop record.ID, root record.Key) record.ID {
 	return record.DomainMember.Hash(coop[:], root[:])
 }
 
-// Clone returns a copy; a change to one is not seen in the other.
+// Clone returns an independent copy of s in constant time.
 func (s *State) Clone() *State {
-	c := *s // slices are replaced, never changed in place
+	c := *s // slices are replaced, never modified in place
 	table.Part(c.tables())
 	return &c
 }
 
-// KeyBeginning returns the key that begins so, of those that a newcomer's card can
-// be about: an invite's, or somebody's id or root key.
+// KeyBeginning returns the key with the given prefix among those that a card can refer to: invite
+// keys, member IDs and root keys.
 func (s *State) KeyBeginning(begins [8]byte) (key [32]byte, ok bool) {
 	copy(key[:], begins[:])
 	for k := range s.Invites.From(key) {
@@ -241,8 +242,8 @@ func (s *State) KeyBeginning(begins [8]byte) (key [32]byte, ok bool) {
 	return key, false
 }
 
-// Person returns the member who has this id, or whose devices history knows
-// under it (history.Vertex.Owner). Neither: false.
+// Person returns the member identified by owner, which is either their ID or the ID under which
+// package history knows their devices ([history.Vertex].Owner).
 func (s *State) Person(owner record.ID) (Member, bool) {
 	id, ok := s.Persons.Get(owner)
 	if !ok {
@@ -251,15 +252,15 @@ func (s *State) Person(owner record.ID) (Member, bool) {
 	return s.Members.Get(id)
 }
 
-// OwnerOf returns the id under which history will know the person of a device
-// that has written nothing yet: MemberID of the root that introduced it.
+// OwnerOf returns the owner ID that package history will assign to a device that has not written
+// yet: the [MemberID] of the root that introduced it.
 func (s *State) OwnerOf(device record.Key) record.ID {
 	d, _ := s.Devices.Get(device)
 	m, _ := s.Members.Get(d.Member)
 	return MemberID(s.Coop, m.Root)
 }
 
-// Unit returns the unit with this code, or false.
+// Unit returns the unit with the given code and whether it exists.
 func (s *State) Unit(code string) (Unit, bool) {
 	i := slices.IndexFunc(s.Units, func(u Unit) bool { return u.Code == code })
 	if i < 0 {
@@ -268,12 +269,12 @@ func (s *State) Unit(code string) (Unit, bool) {
 	return s.Units[i], true
 }
 
-// CreditLimit returns the credit limit of new members, in minor units; 0 for
-// a unit there is not.
+// CreditLimit returns the credit limit of new members in minor units, or 0 if the unit does not
+// exist.
 func (s *State) CreditLimit(unit string) int64 { return s.perUnit(CreditLimit, unit) }
 
-// OfflineLimit returns how much a member may pay before the minutes confirm
-// it, in minor units; 0 for a unit there is not.
+// OfflineLimit returns how much a member may have in uncommitted payments, in minor units, or 0 if
+// the unit does not exist.
 func (s *State) OfflineLimit(unit string) int64 { return s.perUnit(OfflineLimit, unit) }
 
 func (s *State) perUnit(clause, unit string) int64 {
@@ -284,7 +285,8 @@ func (s *State) perUnit(clause, unit string) int64 {
 	return s.Bylaws.Number(clause+"/"+unit) * u.Minor()
 }
 
-// Author returns the person for whom a device may act now, or why it may not.
+// Author returns the person for whom device is authorized to act, or the reason why it is not
+// authorized.
 func (s *State) Author(device record.Key) (Member, error) {
 	d, ok := s.Devices.Get(device)
 	if !ok {
@@ -302,8 +304,8 @@ func (s *State) Author(device record.Key) (Member, error) {
 	return m, nil
 }
 
-// AuthorOf is Author for the device of r, except that the own device card of a
-// device the co-op does not know speaks for the person whose root signed it.
+// AuthorOf is like [State.Author] for the device that signed r. In addition, an unknown device may
+// submit its own device card, on behalf of the person whose root signed the card.
 func (s *State) AuthorOf(r *record.Record) (Member, error) {
 	if r.Kind != KindDeviceAdd || s.Devices.Has(r.Device) {
 		return s.Author(r.Device)
@@ -313,12 +315,12 @@ func (s *State) AuthorOf(r *record.Record) (Member, error) {
 		return Member{}, err
 	}
 	if card.Device != r.Device {
-		return s.Author(r.Device) // says that it is unknown
+		return s.Author(r.Device) // fails, since the device is unknown
 	}
 	return s.rootOwner(card.Root)
 }
 
-// rootOwner returns the person whose root this is now.
+// rootOwner returns the person whose current root key is root.
 func (s *State) rootOwner(root record.Key) (Member, error) {
 	m, ok := s.Person(MemberID(s.Coop, root))
 	switch {
@@ -330,7 +332,8 @@ func (s *State) rootOwner(root record.Key) (Member, error) {
 	return s.currentMember(m.ID)
 }
 
-// present returns a person who is in the co-op, or says what became of them.
+// currentMember returns the person with the given ID, or an error if they are unknown, left or were
+// expelled.
 func (s *State) currentMember(id record.ID) (Member, error) {
 	m, ok := s.Members.Get(id)
 	switch {
@@ -344,19 +347,22 @@ func (s *State) currentMember(id record.ID) (Member, error) {
 	return m, nil
 }
 
-// Forked says that a device signed two records in one slot.
+// Forked returns the error for a device that equivocated by signing two records with the same
+// sequence number.
 func Forked(device record.Key) error { return reason.New("device/forked", device) }
 
-// Stands reports whether a device may act now.
+// Stands reports whether device is currently authorized to act.
 func (s *State) Stands(device record.Key) bool {
 	_, err := s.Author(device)
 	return err == nil
 }
 
-// Advance counts the slot of one record, of whatever kind: every act but
-// the founding one, and every record of a device that forks, must pass here, in order, before it is
-// applied: what changes from here on is by it. It returns an error if the device has forked; the second
-// record in a slot puts it out.
+// Advance records that device has used the sequence number seq, and makes the record id the cause
+// of subsequent changes. It returns an error if the device has equivocated, and excludes a device
+// that reuses a sequence number.
+//
+// Call it in order, before applying the record, for every operation except the founding and for
+// every record of an equivocating device, whatever its kind.
 func (s *State) Advance(id record.ID, device record.Key, seq uint64) error {
 	s.act, s.decision = id, record.ID{}
 	t := s.Devices
@@ -379,7 +385,8 @@ func (s *State) Advance(id record.ID, device record.Key, seq uint64) error {
 	return Forked(device)
 }
 
-// Slots returns a device with what Advance has counted of it, be it somebody's or not.
+// Slots returns the device with the progress that [State.Advance] has recorded for it, whether or
+// not it has an owner.
 func (s *State) Slots(device record.Key) Device {
 	d, ok := s.Devices.Get(device)
 	if !ok {
@@ -388,7 +395,7 @@ func (s *State) Slots(device record.Key) Device {
 	return d
 }
 
-// IsTeller reports whether one of the person's devices has a teller's seat.
+// IsTeller reports whether one of the person's devices is a teller.
 func (s *State) IsTeller(id record.ID) bool {
 	return slices.ContainsFunc(s.Tellers, func(k record.Key) bool {
 		d, _ := s.Devices.Get(k)
@@ -396,13 +403,14 @@ func (s *State) IsTeller(id record.ID) bool {
 	})
 }
 
-// IsArchive reports whether a device stands, and is that of an archive.
+// IsArchive reports whether device is authorized and belongs to an archive.
 func (s *State) IsArchive(device record.Key) bool {
 	m, _ := s.Author(device)
 	return m.Status == StatusArchive
 }
 
-// MayWrite says that an archive does nothing but change its computers and leave, or nil.
+// MayWrite returns an error if m may not write operations of the given kind. An archive may only
+// add and revoke its devices and leave.
 func (m Member) MayWrite(kind string) error {
 	if m.Status == StatusArchive && kind != KindLeave && kind != KindDeviceAdd && kind != KindRevoke {
 		return reason.New("member/archive", m.ID)
@@ -410,8 +418,7 @@ func (m Member) MayWrite(kind string) error {
 	return nil
 }
 
-// WriteTo writes the state in the deterministic encoding of package record:
-// equal states write equal bytes.
+// WriteTo writes s in the deterministic encoding of package record. Equal states write equal bytes.
 func (s *State) WriteTo(w io.Writer) (int64, error) {
 	k, err := w.Write(record.Marshal(s.Head))
 	if err != nil {
@@ -421,9 +428,9 @@ func (s *State) WriteTo(w io.Writer) (int64, error) {
 	return int64(k) + n, err
 }
 
-// Read fills an empty state (New) from what WriteTo wrote and returns the bytes
-// behind it. It is for caches this node wrote itself: after an error the cache
-// must be thrown away. For the owner see table.Table.Read.
+// Read fills an empty state from the output of [State.WriteTo] and returns the remaining bytes. Use
+// it only for this node's own caches, and discard the cache after an error. See [table.Table.Read]
+// for owner.
 func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 	if b, err = record.UnmarshalFirst(b, &s.Head); err != nil {
 		return nil, fmt.Errorf("people: %w", err)
@@ -432,21 +439,21 @@ func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 	return table.Read(b, owner, s.tables())
 }
 
-// New returns a state without people, to Read into. A co-op begins with Found.
+// New returns an empty state for [State.Read]. Use [Found] for the initial state of a co-op.
 func New() *State {
 	s := &State{Head: Head{Rules: 1}}
 	table.Make(s.tables())
 	return s
 }
 
-// The codes of a name that cannot be one. Why not is in them.
+// Reason codes for an invalid name. Their argument is the specific reason.
 const (
 	nameOfCoop   = "coop/name"
 	nameOfPerson = "member/name"
 	nameOfDevice = "device/name"
 )
 
-// checkName holds what a name of a co-op, a person or a device may be.
+// checkName validates the name of a co-op, person or device. of is the reason code for errors.
 func checkName(of, name string) error {
 	if len(name) > MaxNameLen {
 		return nameError(of, reason.New("name/too-long", len(name), MaxNameLen))
@@ -460,9 +467,9 @@ func checkName(of, name string) error {
 // nameError wraps why in the reason code of, which says whose name is invalid.
 func nameError(of string, why error) error { return reason.New(of, why) }
 
-// checkPerson holds what a name of a person may be besides: commands put names
-// into lists, behind a device or an effect, know one account that is nobody's, and
-// take the beginning of an id as well.
+// checkPerson validates a person's name. Beyond [checkName], it rejects what would be ambiguous in
+// a command: the separators of lists, devices and effects, brackets, the treasury's name, and
+// anything that looks like an ID prefix.
 func checkPerson(name string) error {
 	if strings.ContainsAny(name, ",/:") {
 		return reason.New(nameOfPerson, reason.New("name/separator", name))
@@ -480,14 +487,14 @@ func checkPerson(name string) error {
 	return checkName(nameOfPerson, name)
 }
 
-// brackets are round ones and what people take for them: behind a name stands in brackets whom it
-// means, where that is in doubt, and nobody can be called so.
+// brackets are parentheses and their lookalikes. An ambiguous name is displayed with a
+// clarification in parentheses, which no name must be able to imitate.
 const brackets = "()❨❩❪❫❲❳⟮⟯⦅⦆⸨⸩〔〕﴾﴿"
 
-// Treasury is how the account of the co-op itself is called.
+// Treasury is the name of the co-op's own account.
 const Treasury = "treasury"
 
-// checkKeys refuses keys that must not enter, and one in two roles.
+// checkKeys rejects keys that fail [record.Key.Check], and duplicates.
 func checkKeys(keys ...record.Key) error {
 	for i, k := range keys {
 		if err := k.Check(); err != nil {
@@ -500,8 +507,8 @@ func checkKeys(keys ...record.Key) error {
 	return nil
 }
 
-// parse reads foreign bytes, which are or become a body of this kind, and checks
-// everything in them.
+// parse decodes and fully validates untrusted bytes. kind is the kind of record whose body they are
+// or will become.
 func parse[T interface{ check() error }](kind string, b []byte) (T, error) {
 	var v, none T
 	err := record.Unmarshal(b, &v)
@@ -514,8 +521,8 @@ func parse[T interface{ check() error }](kind string, b []byte) (T, error) {
 	return v, nil
 }
 
-// checkText refuses what is too long for a clause, and characters that could make a
-// text show as something other than what was signed.
+// checkText validates the text of a clause. It limits the length and rejects characters that could
+// make the text display differently from what was signed.
 func checkText(clause, t string, maxLen int) error {
 	if len(t) > maxLen {
 		return reason.New("clause/too-long", clause, len(t), maxLen)

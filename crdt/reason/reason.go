@@ -1,9 +1,10 @@
-// Package reason says why something is so, or what happened: a code and its arguments.
-// Nobody below the interface writes sentences for people. Package ui/words makes them of
-// reasons, in one place, which is what a translation replaces.
+// Package reason represents errors and events as a message code with typed arguments.
 //
-// A code has its subject first, such as "ledger/short". It is the same for ever: code may
-// look at it, scripts do, and it stands in what nodes say to each other.
+// Packages below ui never write sentences for people. They return a [Reason], and package ui/words
+// turns it into text in the reader's language.
+//
+// A code begins with its subject, as in "ledger/short". Codes never change, because programs and
+// scripts match on them and nodes exchange them.
 package reason
 
 import (
@@ -18,43 +19,45 @@ import (
 	"coop/crdt/record"
 )
 
-// Reason is one thing to say. It is an error where it says why not.
+// Reason is a message code with its arguments. It implements error.
 type Reason struct {
 	_    struct{} `cbor:",toarray"`
 	Code string
-	Args []Arg // what the words are about, in an order that belongs to the code
+	Args []Arg // the code defines their number and order
 }
 
-// Arg is one argument, encoded so that equal reasons have equal bytes.
+// Arg is an argument of a [Reason]. Its encoding is deterministic, so equal reasons have equal
+// bytes.
 type Arg struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  Kind
 	Value []byte
 }
 
-// Kind says what an argument is.
+// Kind is the type of an [Arg].
 type Kind uint8
 
 // The kinds of arguments.
 const (
-	KindText   Kind = iota + 1 // as somebody wrote it, or a word of the protocol
-	KindNumber                 // a whole number
-	KindAmount                 // minor units of a unit
-	KindTime                   // unix milliseconds
-	KindID                     // of a person, or of any record
-	KindKey                    // of a device, an invite or a root
-	KindReason                 // why
-	KindList                   // of arguments of one kind
+	KindText   Kind = iota + 1 // user text or a protocol keyword
+	KindNumber                 // an integer
+	KindAmount                 // an [Amount]
+	KindTime                   // Unix milliseconds
+	KindID                     // the ID of a person or a record
+	KindKey                    // a device, invite or root key
+	KindReason                 // a nested reason
+	KindList                   // a list of arguments of one kind
 )
 
-// Amount is an argument: an amount of money or hours in minor units.
+// Amount is an amount of a currency or of time, in minor units.
 type Amount struct {
 	N    int64
-	Unit string // its code
+	Unit string // the unit's code
 }
 
-// New returns a reason. Its arguments are strings, whole numbers, Amount, time.Time, record.ID,
-// record.Key, errors, and slices of those. An error that is no reason counts as its text.
+// New returns a reason with the given code. An argument may be a string, an integer, an [Amount], a
+// [time.Time], a [record.ID], a [record.Key] or an error, or a slice of strings, IDs, keys, reasons
+// or amounts. Errors are converted with [Of], and any other value is formatted as text.
 func New(code string, args ...any) *Reason {
 	r := &Reason{Code: code, Args: make([]Arg, len(args))}
 	for i, a := range args {
@@ -115,11 +118,11 @@ func list[T any](all []T) Arg {
 	return Arg{Kind: KindList, Value: record.Marshal(args)}
 }
 
-// CodeOther is the code of an error that has none: its text is the argument. Only what
-// comes from the system or a library, such as a full disk, may end so.
+// CodeOther is the code for an error that has no code of its own. The argument is the error's text.
+// Only errors from the system or a library, such as a full disk, should end up with it.
 const CodeOther = "other"
 
-// Of returns the reason that an error is, or has in it.
+// Of returns the first reason in err's chain, or else a [CodeOther] reason with err's text.
 func Of(err error) *Reason {
 	if r := (*Reason)(nil); errors.As(err, &r) {
 		return r
@@ -127,11 +130,12 @@ func Of(err error) *Reason {
 	return New(CodeOther, err.Error())
 }
 
-// CodeProtocol is what Agreed says in place of an error that has no code.
+// CodeProtocol is the code that [Agreed] substitutes for [CodeOther].
 const CodeProtocol = "protocol/broken"
 
-// Agreed returns the reason of an error as a state keeps it, which is the same on all nodes: the texts
-// of errors without a code are left out, for they change with a library or a version of Go.
+// Agreed returns err's reason in a form that is identical on all nodes, for storing in the
+// replicated state. It drops the text of errors without a code, which can vary between versions of
+// Go or of a library.
 func Agreed(err error) Reason { return agreed(*Of(err)) }
 
 func agreed(r Reason) Reason {
@@ -155,22 +159,23 @@ func agreedArgs(args []Arg) []Arg {
 	return out
 }
 
-// Is reports whether an error is, or has in it, a reason with this code.
+// Is reports whether the first reason in err's chain has the given code. It does not look at
+// arguments.
 func Is(err error, code string) bool {
 	r := (*Reason)(nil)
 	return errors.As(err, &r) && r.Code == code
 }
 
-// Equal reports whether two reasons say the same.
+// Equal reports whether r and o have the same code and arguments.
 func (r Reason) Equal(o Reason) bool {
 	return r.Code == o.Code && slices.EqualFunc(r.Args, o.Args,
 		func(a, b Arg) bool { return a.Kind == b.Kind && string(a.Value) == string(b.Value) })
 }
 
-// Zero reports whether nothing is said.
+// Zero reports whether r has no code.
 func (r Reason) Zero() bool { return r.Code == "" }
 
-// Error writes the reason for logs and tests: the code, and the arguments in brackets.
+// Error formats r as code(arguments), for logs and tests.
 func (r Reason) Error() string {
 	args := make([]string, len(r.Args))
 	for i, a := range r.Args {
@@ -179,7 +184,7 @@ func (r Reason) Error() string {
 	return strings.TrimSuffix(r.Code+"("+strings.Join(args, ", ")+")", "()")
 }
 
-// String writes an argument for logs.
+// String formats a for logs.
 func (a Arg) String() string {
 	switch a.Kind {
 	case KindNumber, KindTime:
@@ -198,7 +203,7 @@ func (a Arg) String() string {
 	return strings.ToValidUTF8(string(a.Value), "\uFFFD")
 }
 
-// Number returns a whole number or a time, zero of anything else.
+// Number decodes a [KindNumber] or [KindTime] argument. It returns 0 if the value is too short.
 func (a Arg) Number() int64 {
 	if len(a.Value) < 8 {
 		return 0
@@ -206,7 +211,7 @@ func (a Arg) Number() int64 {
 	return int64(binary.BigEndian.Uint64(a.Value))
 }
 
-// Amount returns an amount; that of a number has no unit.
+// Amount decodes a [KindAmount] argument. A [KindNumber] argument yields an amount without a unit.
 func (a Arg) Amount() Amount {
 	if len(a.Value) < 8 {
 		return Amount{}
@@ -214,19 +219,20 @@ func (a Arg) Amount() Amount {
 	return Amount{N: a.Number(), Unit: string(a.Value[8:])}
 }
 
-// ID returns an id, zeros of anything else.
+// ID decodes a [KindID] argument. It does not check the kind.
 func (a Arg) ID() (id record.ID) {
 	copy(id[:], a.Value)
 	return id
 }
 
-// Key returns a key, zeros of anything else.
+// Key decodes a [KindKey] argument. It does not check the kind.
 func (a Arg) Key() (key record.Key) {
 	copy(key[:], a.Value)
 	return key
 }
 
-// Reason returns a reason, an empty one of anything else: a peer may have sent it.
+// Reason decodes a [KindReason] argument. Arguments can come from peers, so any other or malformed
+// argument yields the zero Reason.
 func (a Arg) Reason() (r Reason) {
 	if a.Kind != KindReason || record.Unmarshal(a.Value, &r) != nil {
 		return Reason{}
@@ -234,7 +240,7 @@ func (a Arg) Reason() (r Reason) {
 	return r
 }
 
-// List returns the arguments of a list, none of anything else.
+// List decodes a [KindList] argument. It returns nil for any other or malformed argument.
 func (a Arg) List() (args []Arg) {
 	if a.Kind != KindList || record.Unmarshal(a.Value, &args) != nil {
 		return nil

@@ -8,12 +8,12 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Bytes is a string that need not be text. It is encoded as bytes are.
+// Bytes is a string that is encoded as a CBOR byte string, so it need not be valid UTF-8.
 type Bytes = cbor.ByteString
 
 var errEncoding = errors.New("not in deterministic encoding")
 
-// The two modes are built once and never change.
+// The CBOR modes are built once and never modified.
 var (
 	encMode = mustEncMode()
 	decMode = mustDecMode()
@@ -47,9 +47,9 @@ func mustDecMode() cbor.DecMode {
 	return mode
 }
 
-// Marshal returns the deterministic encoding of v, which is built from structs
-// marked `cbor:",toarray"`, slices, arrays, integers, strings and booleans. A
-// value that cannot be encoded is a mistake in this program: Marshal panics.
+// Marshal returns the deterministic CBOR encoding of v, which must consist of structs tagged
+// `cbor:",toarray"`, slices, arrays, integers, strings and booleans. It panics if v cannot be
+// encoded, since that is a programming error.
 func Marshal(v any) []byte {
 	b, err := encMode.Marshal(v)
 	if err != nil {
@@ -58,9 +58,8 @@ func Marshal(v any) []byte {
 	return b
 }
 
-// Unmarshal reads the one encoding of a value into v, a pointer. Bytes that
-// decode but are not what Marshal would write (a longer integer, an array in
-// place of bytes, a null, anything behind the value) are refused.
+// Unmarshal decodes b into the pointer v. It accepts only the bytes that [Marshal] would produce,
+// and so rejects overlong integers, arrays in place of byte strings, nulls and trailing data.
 func Unmarshal(b []byte, v any) error {
 	if err := decMode.Unmarshal(b, v); err != nil {
 		return err
@@ -72,7 +71,8 @@ func Unmarshal(b []byte, v any) error {
 	return nil
 }
 
-// expected is a writer that takes nothing but these bytes. So what is encoded again takes no memory.
+// expectWriter is a writer that fails unless it is given exactly its own bytes. It lets [Unmarshal]
+// compare the re-encoded value without buffering it.
 type expectWriter []byte
 
 func (e *expectWriter) Write(b []byte) (int, error) {
@@ -84,9 +84,8 @@ func (e *expectWriter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// UnmarshalFirst reads the first of several values written one after the other
-// by Marshal and returns the bytes behind it. It is for caches of this node's
-// own making and does not insist on the deterministic encoding.
+// UnmarshalFirst decodes the first of several concatenated values and returns the remaining bytes.
+// It does not enforce deterministic encoding, so use it only for this node's own caches.
 func UnmarshalFirst(b []byte, v any) (rest []byte, err error) {
 	return decMode.UnmarshalFirst(b, v)
 }

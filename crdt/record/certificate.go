@@ -1,8 +1,8 @@
 package record
 
-// Certificate says whose a device is. It is signed by the root key of that person, or by
-// the device that admitted them. It names nobody, so a node shows it to whoever asks how
-// its device came to the co-op.
+// Certificate binds a device to its owner (PROTOCOL.md 16.6). It is signed by the owner's root key
+// or by the device that admitted the owner. It contains no names, so a node can show it to any peer
+// that asks how the device joined.
 type Certificate struct {
 	_ struct{} `cbor:",toarray"`
 	CertificateTerms
@@ -10,20 +10,21 @@ type Certificate struct {
 	Sig Sig
 }
 
-// CertificateTerms is what a certificate's signature is over.
+// CertificateTerms is the signed part of a [Certificate].
 type CertificateTerms struct {
 	_      struct{} `cbor:",toarray"`
 	Coop   ID
-	Owner  ID // what member.MemberID makes of the person's root key
+	Owner  ID // member.MemberID of the owner's root key
 	Device Key
 }
 
-// Certify signs a certificate.
+// Certify returns a certificate for t, signed by p.
 func (p *Private) Certify(t CertificateTerms) Certificate {
 	return Certificate{CertificateTerms: t, By: p.Public(), Sig: p.Sign(DomainCertificate, Marshal(t))}
 }
 
-// Good reports whether it is signed by whom it names.
+// Good reports whether c has a valid signature by c.By. It does not check that c.By has any
+// authority.
 func (c Certificate) Good() bool {
 	return c.By.Verify(DomainCertificate, Marshal(c.CertificateTerms), c.Sig)
 }

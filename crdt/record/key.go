@@ -13,8 +13,8 @@ import (
 	voi "github.com/oasisprotocol/curve25519-voi/primitives/ed25519"
 )
 
-// ID names a record, and by extension what the record makes: a co-op, a
-// listing, a proposal, a payment.
+// ID identifies a record, and also what the record creates, such as a co-op, a listing, a proposal
+// or a payment.
 type ID [32]byte
 
 // Key is an Ed25519 public key.
@@ -23,30 +23,31 @@ type Key [32]byte
 // Sig is an Ed25519 signature.
 type Sig [64]byte
 
-// text is how ids and keys are written for people and in JSON: 52 characters.
+// idEncoding is the 52-character text form of IDs and keys, used on screen and in JSON.
 var idEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// shortLen is enough to tell the records of one co-op apart by eye.
+// shortLen is the length of an abbreviated ID. It is enough to tell one co-op's records apart by
+// eye.
 const shortLen = 8
 
 func idOf(header []byte) ID { return DomainID.Hash(header) }
 
-// String returns the full text form of an id.
+// String returns the full text form of id.
 func (id ID) String() string { return idEncoding.EncodeToString(id[:]) }
 
-// Short returns the first characters of the text form.
+// Short returns an abbreviation of the text form, for display.
 func (id ID) Short() string { return id.String()[:shortLen] }
 
-// Compare orders ids by their bytes.
+// Compare orders IDs bytewise.
 func (id ID) Compare(other ID) int { return bytes.Compare(id[:], other[:]) }
 
-// MarshalText writes the text form, for JSON.
+// MarshalText implements [encoding.TextMarshaler].
 func (id ID) MarshalText() ([]byte, error) { return []byte(id.String()), nil }
 
-// MarshalBinary gives the bytes, for CBOR: without it they are read one by one.
+// MarshalBinary returns the raw bytes. Without it, the CBOR encoder would visit them one at a time.
 func (id ID) MarshalBinary() ([]byte, error) { return id[:], nil }
 
-// UnmarshalText reads the text form.
+// UnmarshalText implements [encoding.TextUnmarshaler].
 func (id *ID) UnmarshalText(b []byte) error {
 	parsed, err := ParseID(string(b))
 	if err == nil {
@@ -55,36 +56,36 @@ func (id *ID) UnmarshalText(b []byte) error {
 	return err
 }
 
-// ParseID reads the text form of an id.
+// ParseID parses the full text form of an ID, ignoring case.
 func ParseID(s string) (ID, error) {
 	lower := strings.ToLower(s)
 	b, err := idEncoding.DecodeString(lower)
-	// Some letters outside ASCII become shorter and ASCII in lower case.
+	// The length check rejects non-ASCII letters whose lower case is ASCII.
 	if err != nil || len(b) != len(ID{}) || len(s) != len(lower) || idEncoding.EncodeToString(b) != lower {
 		return ID{}, fmt.Errorf("%q is not an id", s)
 	}
 	return ID(b), nil
 }
 
-// String returns the full text form of a key.
+// String returns the full text form of k.
 func (k Key) String() string { return idEncoding.EncodeToString(k[:]) }
 
-// Short returns the first characters of the text form.
+// Short returns an abbreviation of the text form, for display.
 func (k Key) Short() string { return k.String()[:shortLen] }
 
-// Compare orders keys by their bytes.
+// Compare orders keys bytewise.
 func (k Key) Compare(other Key) int { return bytes.Compare(k[:], other[:]) }
 
-// MarshalText writes the text form, for JSON.
+// MarshalText implements [encoding.TextMarshaler].
 func (k Key) MarshalText() ([]byte, error) { return []byte(k.String()), nil }
 
-// MarshalBinary gives the bytes, for CBOR.
+// MarshalBinary returns the raw bytes, like [ID.MarshalBinary].
 func (k Key) MarshalBinary() ([]byte, error) { return k[:], nil }
 
-// MarshalBinary gives the bytes, for CBOR.
+// MarshalBinary returns the raw bytes, like [ID.MarshalBinary].
 func (s Sig) MarshalBinary() ([]byte, error) { return s[:], nil }
 
-// UnmarshalText reads the text form.
+// UnmarshalText implements [encoding.TextUnmarshaler].
 func (k *Key) UnmarshalText(b []byte) error {
 	id, err := ParseID(string(b))
 	if err != nil {
@@ -94,9 +95,8 @@ func (k *Key) UnmarshalText(b []byte) error {
 	return nil
 }
 
-// Check refuses keys that must never enter: those that are no point of the
-// curve, those in a non-canonical encoding, and those of small order, under
-// which one signature fits every message.
+// Check returns an error if k is not a curve point, is not canonically encoded, or has small order.
+// Under a small-order key, one signature is valid for every message.
 func (k Key) Check() error {
 	if _, ok := goodKeys.Get(k); ok {
 		return nil
@@ -115,7 +115,7 @@ func (k Key) Check() error {
 	return nil
 }
 
-// Verify reports whether sig is k's signature over m in this domain.
+// Verify reports whether sig is k's signature of m in domain d. Valid signatures are cached.
 func (k Key) Verify(d Domain, m []byte, sig Sig) bool {
 	seen := d.Hash(k[:], sig[:], m)
 	if _, ok := goodSigs.Get(seen); ok {
@@ -133,8 +133,9 @@ func (k Key) verify(d Domain, m []byte, sig Sig) bool {
 	return point != nil && voi.VerifyExpandedWithOptions(point, d.message(m), sig[:], zip215)
 }
 
-// point returns a key as verifying needs it, nil if it is no point of the curve. To find that takes as long as all
-// else that a signature costs in a batch, and few keys sign most records.
+// point returns k expanded for verification, or nil if k is not a curve point. The result is
+// cached, because expansion costs as much as the rest of a batched verification and a few keys sign
+// most records.
 func (k Key) point() *voi.ExpandedPublicKey {
 	point, ok := points.Get(k)
 	if !ok {
@@ -146,15 +147,17 @@ func (k Key) point() *voi.ExpandedPublicKey {
 
 var points = newCache[Key, *voi.ExpandedPublicKey](1 << 10) // 1.5 KB each
 
-// Keys that passed Check, and hashes of what passed Verify. Each rule that reads a
-// card looks at its keys and signatures, and so does each fold anew. What is bad
-// is not kept. The two are apart: a key can be made to look like a hash.
+// goodKeys and goodSigs cache successes of [Key.Check] and [Key.Verify]. Every rule that reads a
+// card checks its keys and signatures, and does so again whenever records are reapplied. Failures
+// are not cached. The caches must stay separate, because an attacker can choose a key that equals a
+// signature's hash.
 var (
 	goodKeys = newCache[Key, struct{}](1 << 12)
 	goodSigs = newCache[[32]byte, struct{}](1 << 12)
 )
 
-// Remembered returns how many good signatures are remembered. Tests hold by it where they are verified.
+// Remembered returns the number of cached valid signatures. Tests use it to check where
+// verification happens.
 func Remembered() int { return goodSigs.Len() }
 
 func newCache[K comparable, V any](size int) *lru.Cache[K, V] {
@@ -165,29 +168,29 @@ func newCache[K comparable, V any](size int) *lru.Cache[K, V] {
 	return c
 }
 
-// Private is a key that signs. It is the only thing in this program that does.
+// Private is an Ed25519 private key. All signing in this program goes through it.
 type Private struct{ key voi.PrivateKey }
 
-// NewPrivate derives a key from its 32 secret bytes.
+// NewPrivate derives a private key from its secret seed.
 func NewPrivate(seed [32]byte) *Private { return &Private{voi.NewKeyFromSeed(seed[:])} }
 
-// Public returns the key that verifies what p signs.
+// Public returns p's public key.
 func (p *Private) Public() Key { return Key(p.key.Public().(voi.PublicKey)) }
 
-// Seed returns the secret bytes p was made from.
+// Seed returns the secret seed from which p was derived.
 func (p *Private) Seed() [32]byte { return [32]byte(p.key.Seed()) }
 
-// Sign signs m in the given domain.
+// Sign signs m in domain d.
 func (p *Private) Sign(d Domain, m []byte) Sig {
 	return Sig(voi.Sign(p.key, d.message(m)))
 }
 
-// zip215 is the one rule for signatures, for one and for many.
+// zip215 selects the ZIP-215 rules, under which single and batch verification agree.
 var zip215 = &voi.Options{Verify: voi.VerifyOptionsZIP_215}
 
 var errSignature = errors.New("signature does not verify")
 
-// Verify checks the signature of r, once.
+// Verify checks r's signature. Success is remembered in r.
 func (r *Record) Verify() error {
 	if r.verified {
 		return nil
@@ -199,9 +202,8 @@ func (r *Record) Verify() error {
 	return nil
 }
 
-// VerifyAll checks the signatures of many records together, which costs about
-// a third of checking them one by one, and returns the first that is bad, or
-// nil. The verdict on each record is that of Verify.
+// VerifyAll checks the signatures of rs in one batch and returns the first invalid record, or nil.
+// It gives the same verdicts as [Record.Verify] at about a third of the cost.
 func VerifyAll(rs []*Record) (bad *Record) {
 	var open []*Record
 	for _, r := range rs {
@@ -209,7 +211,7 @@ func VerifyAll(rs []*Record) (bad *Record) {
 			open = append(open, r)
 		}
 	}
-	if len(open) == 1 { // alone it costs less than in a batch
+	if len(open) == 1 { // a batch of one is slower than a single verification
 		if open[0].Verify() != nil {
 			return open[0]
 		}
@@ -229,41 +231,40 @@ func VerifyAll(rs []*Record) (bad *Record) {
 	return bad
 }
 
-// Domain separates the purposes for which bytes are hashed or signed, so that
-// nothing made for one can be replayed for another. It is put before the bytes;
-// no domain is a prefix of another.
+// Domain is a prefix for hashed or signed bytes, so that a hash or signature made for one purpose
+// cannot be replayed for another (PROTOCOL.md 4). No domain is a prefix of another.
 type Domain string
 
-// All the domains of the protocol.
+// The domains of the protocol.
 const (
-	DomainID          Domain = "coop/1 id\x00"          // hash: the id of a record
-	DomainRecord      Domain = "coop/1 record\x00"      // signature of a device over a header
-	DomainMember      Domain = "coop/1 member\x00"      // hash: the id of a member
+	DomainID          Domain = "coop/1 id\x00"          // hash: a record's ID
+	DomainRecord      Domain = "coop/1 record\x00"      // a device's signature of a header
+	DomainMember      Domain = "coop/1 member\x00"      // hash: a member's ID
 	DomainActor       Domain = "coop/1 actor\x00"       // hash: the Automerge actor of an edit
-	DomainFounder     Domain = "coop/1 founder\x00"     // signature of a founder over the founding terms
-	DomainCard        Domain = "coop/1 card\x00"        // signatures over a join card
-	DomainDevice      Domain = "coop/1 device\x00"      // signatures over a device card
-	DomainCertificate Domain = "coop/1 certificate\x00" // signature over whose a device is
-	DomainTransport   Domain = "coop/1 transport\x00"   // signature of a device over its node's transport key
-	DomainAddrs       Domain = "coop/1 addrs\x00"       // signature of a transport key over its node's addresses
-	DomainHello       Domain = "coop/1 hello\x00"       // HMAC that shows knowledge of the network secret
+	DomainFounder     Domain = "coop/1 founder\x00"     // a founder's signature of the founding terms
+	DomainCard        Domain = "coop/1 card\x00"        // signatures of a join card
+	DomainDevice      Domain = "coop/1 device\x00"      // signatures of a device card
+	DomainCertificate Domain = "coop/1 certificate\x00" // signature of a [Certificate]
+	DomainTransport   Domain = "coop/1 transport\x00"   // a device's signature of its node's transport key
+	DomainAddrs       Domain = "coop/1 addrs\x00"       // a transport key's signature of its node's addresses
+	DomainHello       Domain = "coop/1 hello\x00"       // HMAC that proves knowledge of the network secret
 	DomainTopic       Domain = "coop/1 topic\x00"       // HMAC that names the gossip topic
-	DomainState       Domain = "coop/1 state\x00"       // hash: the digest of a folded state
+	DomainState       Domain = "coop/1 state\x00"       // hash: the digest of a state
 	DomainRoll        Domain = "coop/1 roll\x00"        // hash: an electorate
 	DomainFrontier    Domain = "coop/1 frontier\x00"    // hash: the digest of a frontier
-	DomainHollow      Domain = "coop/1 hollow\x00"      // hash: the digest of what a node holds hollow
+	DomainHollow      Domain = "coop/1 hollow\x00"      // hash: the digest of a node's header-only records
 	DomainAnchors     Domain = "coop/1 anchors\x00"     // hash: the list of anchors
-	DomainSeat        Domain = "coop/1 seat\x00"        // signature of a root over the passing of a teller's seat
-	DomainSpare       Domain = "coop/1 spare\x00"       // signature of a root over which root follows it
-	DomainReseat      Domain = "coop/1 reseat\x00"      // signature of a member over a re-seating
+	DomainSeat        Domain = "coop/1 seat\x00"        // a root's signature that transfers a teller's seat
+	DomainSpare       Domain = "coop/1 spare\x00"       // a root's signature that commits to its successor
+	DomainReseat      Domain = "coop/1 reseat\x00"      // a member's signature of a forced change of tellers
 	DomainInvite      Domain = "coop/1 invite\x00"      // hash: the checksum of an invite code
-	DomainWords       Domain = "coop/1 words\x00"       // stretched hash: the four words of a card
-	DomainBlob        Domain = "coop/1 blob\x00"        // hash: the name of bytes that records name
-	DomainBackup      Domain = "coop/1 backup\x00"      // signature of a device over a backup of its home
-	DomainBundle      Domain = "coop/1 bundle\x00"      // hash: the key that opens a newcomer's card in a file
+	DomainWords       Domain = "coop/1 words\x00"       // stretched hash: a card's verification code
+	DomainBlob        Domain = "coop/1 blob\x00"        // hash: a blob's content address
+	DomainBackup      Domain = "coop/1 backup\x00"      // a device's signature of a backup
+	DomainBundle      Domain = "coop/1 bundle\x00"      // hash: the key that decrypts a join card in a file
 )
 
-// Domains lists every domain, for the test that keeps them apart.
+// Domains returns all domains, so that a test can check that none is a prefix of another.
 func Domains() []Domain {
 	return []Domain{
 		DomainID, DomainRecord, DomainMember, DomainActor, DomainFounder, DomainCard, DomainDevice,
@@ -273,8 +274,8 @@ func Domains() []Domain {
 	}
 }
 
-// Hash returns SHA-256 over the domain and the parts one after the other.
-// Parts of variable length must not stand next to each other.
+// Hash returns the SHA-256 hash of d followed by parts. Parts are not delimited, so variable-length
+// parts must not be adjacent.
 func (d Domain) Hash(parts ...[]byte) [32]byte {
 	h := sha256.New()
 	h.Write([]byte(d))

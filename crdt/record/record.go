@@ -1,5 +1,9 @@
-// Package record is the signed statement of one device: its one encoding, its
-// id and its signature. Everything a co-op knows is a set of such records.
+// Package record defines the record, a statement signed by one device, with its encoding, ID and
+// signature (PROTOCOL.md 3 to 5). A co-op's data is a set of records.
+//
+// [New] signs a record. [Decode] parses one from untrusted bytes, and [Record.Verify] or
+// [VerifyAll] then checks its signature. The package also provides the keys, the hash domains and
+// the strict CBOR ([Marshal], [Unmarshal]) of every wire format.
 //
 // A record on the wire, on disk and in a bundle is the CBOR array
 //
@@ -23,8 +27,8 @@
 //	id        = SHA-256("coop/1 id\0" ‖ header)
 //	signature = Ed25519("coop/1 record\0" ‖ header), verified by the rules of ZIP-215
 //
-// The encoding is deterministic CBOR (RFC 8949, section 4.2.1). What decodes is
-// validated, encoded again and compared, so one record has one encoding.
+// The encoding is deterministic CBOR (RFC 8949, section 4.2.1). Decoded values are validated,
+// re-encoded and compared with the input, so each record has exactly one encoding.
 package record
 
 import (
@@ -36,7 +40,7 @@ import (
 	"unicode/utf8"
 )
 
-// Limits of a record. They are constants of the protocol.
+// Limits of a record. They are protocol constants.
 const (
 	Version      = 1
 	MaxHeaderLen = 2 << 10  // bytes
@@ -45,20 +49,19 @@ const (
 	MaxParents   = 32
 	MaxKindLen   = 32 // bytes
 
-	// MaxTime is the last moment that a record can name, in unix milliseconds: the
-	// end of the year 9999, behind which many programs cannot write a date.
+	// MaxTime is the latest time that a record can carry, in Unix milliseconds. It is the end of
+	// the year 9999, after which many programs cannot format a date.
 	MaxTime = 253402300799999
 
-	// MaxLen bounds a whole encoded record, in bytes.
+	// MaxLen is the maximum size of an encoded record in bytes.
 	MaxLen = MaxHeaderLen + MaxBodyLen + 96
 )
 
-// ErrTooNew says that a record was written by a newer version of the protocol.
-// It is neither refused nor kept: people are told that there is a newer version.
+// ErrTooNew reports a record from a newer protocol version. Such a record is neither treated as
+// invalid nor stored. The user is told that a newer version exists.
 var ErrTooNew = errors.New("record is of a newer version of the protocol")
 
-// Header is everything of a record that is signed. Its fields are described in
-// the package comment.
+// Header is the signed part of a record. The package comment describes its fields.
 type Header struct {
 	_        struct{} `cbor:",toarray"`
 	Version  uint64
@@ -75,17 +78,17 @@ type Header struct {
 	BodyHash [32]byte
 }
 
-// Record is a decoded or freshly signed record. Nothing in it may be changed.
+// Record is a decoded or newly signed record. Callers must not modify it.
 type Record struct {
 	Header
 	ID     ID
-	Raw    []byte // the header as it was signed
+	Raw    []byte // the encoded header, as signed
 	Sig    Sig
-	Body   []byte // nil when hollow
-	Hollow bool   // the body is absent
+	Body   []byte // nil if Hollow
+	Hollow bool   // the record is header-only: its body is absent
 
 	verified bool
-	parsed   *parsed // see Remembering
+	parsed   *parsed // memoized result of [Parse], or nil; see [Record.Remembering]
 }
 
 type parsed struct {
@@ -93,15 +96,17 @@ type parsed struct {
 	err  error
 }
 
-// Remembering returns a copy for one goroutine, whose body Parse reads once. A provisional act is folded again and
-// again, and the signatures in it are most of what that costs.
+// Remembering returns a copy of r that memoizes the result of [Parse]. The copy is not safe for
+// concurrent use. An uncommitted operation is applied many times, and verifying the signatures in
+// its body is most of the cost.
 func (r *Record) Remembering() *Record {
 	c := *r
 	c.parsed = &parsed{}
 	return &c
 }
 
-// Parse returns what a function makes of the body of a record. There must be one such function for each T.
+// Parse returns parse(r.Body). The result is memoized by type if r came from [Record.Remembering],
+// so all callers must use the same function for a given T.
 func Parse[T any](r *Record, parse func([]byte) (T, error)) (T, error) {
 	if r.parsed == nil {
 		return parse(r.Body)
@@ -112,7 +117,7 @@ func Parse[T any](r *Record, parse func([]byte) (T, error)) (T, error) {
 	return r.parsed.body.(T), r.parsed.err
 }
 
-// envelope and hollowEnvelope are the two outer forms of a record.
+// envelope and hollowEnvelope are the outer encodings of a full and a header-only record.
 type envelope struct {
 	_      struct{} `cbor:",toarray"`
 	Header []byte
@@ -126,9 +131,9 @@ type hollowEnvelope struct {
 	Sig    []byte
 }
 
-// New signs a record. It fills in the version, the device and the body's length
-// and hash, and refuses a header that Decode would refuse. A time out of range
-// becomes the nearest in range: who has a wrong clock can still write.
+// New signs a record with key. It fills in the header's version, device, body length and body hash,
+// and rejects any header that [Decode] would. The time is clamped to the valid range, so that a
+// device with a wrong clock can still write.
 func New(h Header, body []byte, key *Private) (*Record, error) {
 	h.Version = Version
 	h.Device = key.Public()
@@ -152,9 +157,9 @@ func New(h Header, body []byte, key *Private) (*Record, error) {
 		verified: true}, nil
 }
 
-// Decode reads one encoded record. It checks the encoding and every limit but
-// not the signature, which Verify and VerifyAll check. Errors wrap ErrTooNew
-// when the record is of a later version.
+// Decode parses an encoded record. It checks the encoding and all limits, but not the signature:
+// call [Record.Verify] or [VerifyAll] for that. The error wraps [ErrTooNew] if the record has a
+// later version.
 func Decode(b []byte) (*Record, error) {
 	if len(b) > MaxLen {
 		return nil, fmt.Errorf("record is %d bytes, more than %d", len(b), MaxLen)
@@ -202,8 +207,8 @@ func fromParts(raw, sig, body []byte, hollow bool) (*Record, error) {
 	return r, nil
 }
 
-// versionOf reads the version of a header without trusting the rest of it:
-// another version may have another shape.
+// versionOf decodes only the version of a header, because other versions may lay out the rest
+// differently.
 func versionOf(raw []byte) (uint64, bool) {
 	if len(raw) < 2 || raw[0]>>5 != 4 || raw[0]&0x1f > 23 {
 		return 0, false
@@ -215,7 +220,7 @@ func versionOf(raw []byte) (uint64, bool) {
 	return v, true
 }
 
-// check holds the rules of a header that need nothing but the header.
+// check validates the rules that depend on the header alone.
 func (h *Header) check() error {
 	founding := h.Coop == ID{}
 	switch {
@@ -266,10 +271,10 @@ func checkKind(kind string) error {
 	return nil
 }
 
-// Founding reports whether r founds a co-op.
+// Founding reports whether r is the founding record of a co-op.
 func (r *Record) Founding() bool { return r.Coop == ID{} }
 
-// CoopID is the co-op r belongs to: its own id if r founds one.
+// CoopID returns the ID of r's co-op, which for a founding record is its own ID.
 func (r *Record) CoopID() ID {
 	if r.Founding() {
 		return r.ID
@@ -277,7 +282,7 @@ func (r *Record) CoopID() ID {
 	return r.Coop
 }
 
-// Encode returns the one encoding of r.
+// Encode returns the canonical encoding of r.
 func (r *Record) Encode() []byte {
 	if r.Hollow {
 		return Marshal(hollowEnvelope{Header: r.Raw, Sig: r.Sig[:]})
@@ -285,22 +290,22 @@ func (r *Record) Encode() []byte {
 	return Marshal(envelope{Header: r.Raw, Sig: r.Sig[:], Body: r.Body})
 }
 
-// Erase returns r without its body.
+// Erase returns a header-only copy of r.
 func (r *Record) Erase() *Record {
 	c := *r
 	c.Body, c.Hollow = nil, true
 	return &c
 }
 
-// SortIDs sorts ids in place and drops repeats, as Header.Parents needs them.
+// SortIDs sorts ids in place and removes duplicates, as [Header].Parents requires.
 func SortIDs(ids []ID) []ID {
 	slices.SortFunc(ids, ID.Compare)
 	return slices.Compact(ids)
 }
 
-// Trusted returns a record of this node's own store, which was decoded and
-// verified before it was stored: neither is done again. The body may be left
-// out (nil) where only the graph is wanted.
+// Trusted rebuilds a record from this node's own store. It skips validation and signature
+// verification, which happened before the record was stored. body may be nil if the caller needs
+// only the graph.
 func Trusted(header []byte, sig Sig, body []byte, hollow bool) (*Record, error) {
 	h, err := decodeStoredHeader(header)
 	if err != nil {

@@ -2,14 +2,14 @@ package record
 
 import "errors"
 
-// stored is what is left of a header that this node stored. A start reads every one, and the library takes ten times
-// as long. Foreign bytes never come here.
+// headerReader is a minimal CBOR decoder for headers from this node's own store. Startup reads
+// every header, and the CBOR library is ten times slower. It must not be used for untrusted input.
 type headerReader struct {
 	rest []byte
 	bad  bool
 }
 
-// readStored reads what Marshal made of a header.
+// decodeStoredHeader decodes a header that [Marshal] encoded.
 func decodeStoredHeader(b []byte) (h Header, err error) {
 	const number, bytes, text, array = 0, 2, 3, 4 // major types, RFC 8949 section 3.1
 	s := headerReader{rest: b}
@@ -31,7 +31,7 @@ func decodeStoredHeader(b []byte) (h Header, err error) {
 	return h, nil
 }
 
-// head reads the argument of an item of a major type.
+// head reads the head of a CBOR item of the given major type and returns its argument.
 func (s *headerReader) head(major byte) (n uint64) {
 	first := s.take(1)
 	if s.bad = s.bad || first[0]>>5 != major; s.bad {
@@ -47,6 +47,7 @@ func (s *headerReader) head(major byte) (n uint64) {
 	return n
 }
 
+// take consumes n bytes. If fewer remain, it sets s.bad and returns nil.
 func (s *headerReader) take(n uint64) (b []byte) {
 	if s.bad = s.bad || n > uint64(len(s.rest)); !s.bad {
 		b, s.rest = s.rest[:n], s.rest[n:]

@@ -11,46 +11,48 @@ import (
 	"coop/crdt/record"
 )
 
-// Cache is a writer to which a table of more than a few rows also writes where each of them ends. Read then decodes no
-// row before somebody asks for it: what a start costs does not grow with the table.
+// Cache wraps a writer so that large tables also write an index of their row offsets. [Table.Read]
+// then decodes rows on demand, which keeps startup time independent of table size.
 type Cache struct{ io.Writer }
 
-// few is how many rows are decoded at once in any case.
+// maxEagerRows is the size up to which a table has no index and is decoded in full.
 const maxEagerRows = 16
 
-// endLen is the length of the number that says where a row ends, in bytes.
+// endLen is the size of one row's end offset in bytes.
 const endLen = 8
 
-// stride is how many rows make a part. A search keeps the first key of each part that it looks at, and no other: so to
-// add rows to a large table does not bring the old ones into the heap.
+// stride is the number of rows in a [part]. In a large table, a search retains only the first key
+// of each part it visits, so inserting rows does not pull the old ones into the heap.
 const stride = 32
 
-// small is up to how many rows a search keeps all that it looks at: those of members are asked for again and again.
+// maxMemoizedRows is the table size up to which a search retains every row it visits. Small tables,
+// such as that of members, are queried repeatedly.
 const maxMemoizedRows = 4096
 
-// codec reads the rows of one type of table.
+// codec decodes the rows of one table type.
 type codec struct {
 	row func([]byte) (i item, rest []byte, err error)
-	key func([]byte) (key any, err error) // of a row
+	key func([]byte) (key any, err error) // decodes only a row's key
 }
 
-// kept are encoded rows, in the order of their keys. They never change, and any goroutine may read them.
+// cachedRows holds encoded rows in key order. It is immutable apart from memoized decoding, and
+// safe for concurrent use.
 type cachedRows struct {
 	rows, ends []byte
-	owner      any // of their memory
+	owner      any // keeps the memory of rows and ends alive
 	decode     codec
 	parts      []atomic.Pointer[part]
 }
 
-// part is what was decoded of some rows.
+// part memoizes the decoding of [stride] consecutive rows.
 type part struct {
-	first any // key
+	first any // key of the first row
 	rows  [stride]atomic.Pointer[item]
 }
 
 func (k *cachedRows) len() int { return len(k.ends) / endLen }
 
-// begin returns where a row begins, or the last one ends.
+// begin returns the offset of row at. For at == k.len(), it returns the end of the last row.
 func (k *cachedRows) begin(at int) uint64 {
 	if at == 0 {
 		return 0
@@ -92,15 +94,16 @@ func (k *cachedRows) decodeKey(at int) any {
 	return key
 }
 
-// wasRead ends each look at the bytes: until then their owner must live.
+// wasRead must end every access to the encoded bytes, to keep their owner alive until then. It
+// panics on a decoding error, because the cache's checksum was already verified.
 func (k *cachedRows) wasRead(err error) {
 	if runtime.KeepAlive(k); err != nil {
 		panic("table: a cache that was found whole is damaged: " + err.Error())
 	}
 }
 
-// encode hands out all rows in order, in runs: one that was changed, or those that are kept from one place up to
-// another. It decodes only what it takes to find those places.
+// encode visits all rows in order. It calls changed with the encoding of each changed row, and kept
+// with each range of unchanged cached rows. It decodes only the keys needed to find those ranges.
 func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
 	from := 0
 	t.changed.Scan(func(i item) bool {
@@ -117,7 +120,8 @@ func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
 	kept(from, t.cached.len())
 }
 
-// writeTo writes the number of rows, negative if their ends follow, and the rows.
+// writeTo writes the row count and the rows. A negative count means that the rows' end offsets come
+// first.
 func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 	write := func(b []byte) {
 		if err == nil && len(b) > 0 {
@@ -158,10 +162,12 @@ func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 	return n, err
 }
 
-// Read fills an empty table from what WriteTo wrote and returns the bytes
-// behind it. It is for caches this node wrote itself: an error means that the
-// cache is damaged and must be thrown away. What was written to a Cache is not looked through: a checksum must have
-// shown it whole, and it must not change while the owner can be reached. The table and its Clones hold on to that.
+// Read fills an empty table from the output of [Table.WriteTo] and returns the remaining bytes. Use
+// it only for this node's own caches. After an error, the cache is damaged and must be discarded.
+//
+// Rows that were written to a [Cache] are decoded lazily from b. The caller must have verified b
+// with a checksum, and b must not change while owner is reachable. The table and its clones keep
+// owner reachable.
 func (t Table[K, V]) Read(b []byte, owner any) (rest []byte, err error) {
 	rest, err = t.tree.read(b, owner, codec{row: func(b []byte) (item, []byte, error) {
 		p := new(pair[K, V])
@@ -169,7 +175,7 @@ func (t Table[K, V]) Read(b []byte, owner any) (rest []byte, err error) {
 		return p.item(), rest, err
 	}, key: func(b []byte) (any, error) {
 		k := new(K)
-		_, err := record.UnmarshalFirst(b[1:], k) // behind the head of the pair
+		_, err := record.UnmarshalFirst(b[1:], k) // skip the pair's array header
 		return k, err
 	}})
 	if err != nil {
@@ -199,7 +205,8 @@ func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) 
 	return b, nil
 }
 
-// keep takes so many rows as they are. The first shows whether they are of the right type.
+// adoptRows installs n indexed rows from b without decoding them, except for the first as a check
+// of their type.
 func (t *tree) adoptRows(b []byte, n int, owner any, decode codec) (rest []byte, err error) {
 	if n <= maxEagerRows || n > len(b)/endLen {
 		return nil, errors.New("its ends are cut off")
@@ -216,7 +223,8 @@ func (t *tree) adoptRows(b []byte, n int, owner any, decode codec) (rest []byte,
 	return rest, nil
 }
 
-// Read fills empty tables from what Write wrote and returns the bytes behind them.
+// Read fills empty tables from the output of [Write] and returns the remaining bytes. See
+// [Table.Read].
 func Read(b []byte, owner any, tables []Any) (rest []byte, err error) {
 	for _, t := range tables {
 		if b, err = t.Read(b, owner); err != nil {

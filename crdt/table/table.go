@@ -1,8 +1,11 @@
-// Package table is an ordered map that can be copied in constant time. The
-// folded state of a co-op is made of tables: what is provisional is a copy with
-// a few changes on top, and a reader gets a copy that no writer disturbs.
+// Package table provides an ordered map that can be cloned in constant time.
 //
-// Values are never changed in place: to change one, Put another.
+// A co-op's state consists of tables. The provisional state is a clone of the committed state with
+// a few changes, and each reader gets a clone that writers cannot disturb.
+//
+// Clones share their values, so a value must never be modified in place. Put a new one instead.
+// Equal tables serialize to equal bytes, and a table that was written to a [Cache] is decoded
+// lazily, row by row.
 package table
 
 import (
@@ -10,13 +13,13 @@ import (
 	"iter"
 )
 
-// Ordered is what a key must be able to do.
+// Ordered is the constraint for keys.
 type Ordered[K any] interface {
 	comparable
 	Compare(K) int
 }
 
-// pair is a row. The tree holds pointers to pairs, which are never changed.
+// pair is one row. Trees share pointers to pairs, so a pair is immutable.
 type pair[K, V any] struct {
 	_     struct{} `cbor:",toarray"`
 	Key   K
@@ -25,8 +28,8 @@ type pair[K, V any] struct {
 
 func (p *pair[K, V]) item() item { return item{&p.Key, p} }
 
-// Table maps keys to values in the order of the keys. The zero Table is not
-// ready: use New. One goroutine may write a Table while others use its Clones.
+// Table is a map sorted by key. The zero Table is not usable: call [New]. One goroutine may write
+// to a Table while others use its clones.
 type Table[K Ordered[K], V any] struct{ tree *tree }
 
 // New returns an empty table.
@@ -36,12 +39,12 @@ func New[K Ordered[K], V any]() Table[K, V] {
 	})}
 }
 
-// Clone returns a copy; a change to one is not seen in the other.
+// Clone returns an independent copy in constant time.
 func (t Table[K, V]) Clone() Table[K, V] { return Table[K, V]{new(t.tree.share())} }
 
-// Get returns the value under k, and whether there is one.
+// Get returns the value for k and whether it is present.
 func (t Table[K, V]) Get(k K) (v V, ok bool) {
-	if t.Len() == 0 { // so are many; then no key is put on the heap
+	if t.Len() == 0 { // many tables are empty, and this avoids allocating the key
 		return v, false
 	}
 	row, ok := t.tree.get(new(k))
@@ -57,38 +60,38 @@ func (t Table[K, V]) Has(k K) bool {
 	return ok
 }
 
-// Put stores v under k.
+// Put sets the value for k.
 func (t Table[K, V]) Put(k K, v V) { t.tree.put((&pair[K, V]{Key: k, Value: v}).item()) }
 
-// Delete removes k; it is no error if k is not there.
+// Delete removes k if it is present.
 func (t Table[K, V]) Delete(k K) { t.tree.delete(&k) }
 
 // Len returns the number of keys.
 func (t Table[K, V]) Len() int { return t.tree.len }
 
-// All walks the table in the order of its keys. The table must not be changed
-// meanwhile; walk a Clone for that.
+// All iterates over the table in key order. The table must not be modified during iteration;
+// iterate over a clone instead.
 func (t Table[K, V]) All() iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		t.tree.walk(nil, up, each(yield))
 	}
 }
 
-// From walks the keys that are not less than k, in order.
+// From iterates in ascending order over the keys that are at least k.
 func (t Table[K, V]) From(k K) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		t.tree.walk(&k, up, each(yield))
 	}
 }
 
-// Down walks the keys that are not greater than k, the greatest first.
+// Down iterates in descending order over the keys that are at most k.
 func (t Table[K, V]) Down(k K) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		t.tree.walk(&k, down, each(yield))
 	}
 }
 
-// each hands rows on as keys and values.
+// each adapts a typed yield function to tree items.
 func each[K, V any](yield func(K, V) bool) func(item) bool {
 	return func(i item) bool {
 		p := i.row.(*pair[K, V])
@@ -96,13 +99,12 @@ func each[K, V any](yield func(K, V) bool) func(item) bool {
 	}
 }
 
-// WriteTo writes the table in the deterministic encoding of package record: one
-// encoded row after the other, preceded by their number. Equal tables write
-// equal bytes. To a Cache it writes more.
+// WriteTo writes the row count followed by the rows, in the deterministic encoding of package
+// record. Equal tables write equal bytes. If w is a [Cache], it also writes an index.
 func (t Table[K, V]) WriteTo(w io.Writer) (n int64, err error) { return t.tree.writeTo(w) }
 
-// Any is a table, whatever it maps. A state names its tables once, in a list, for all that is
-// done to each of them.
+// Any is a pointer to a table of any key and value type. A state lists its tables once as []Any and
+// passes the list to [Make], [Part], [Write] and [Read].
 type Any interface {
 	io.WriterTo
 	Read(b []byte, owner any) (rest []byte, err error)
@@ -113,15 +115,15 @@ type Any interface {
 func (t *Table[K, V]) begin()          { *t = New[K, V]() }
 func (t *Table[K, V]) part(into *tree) { *into, t.tree = t.tree.share(), into }
 
-// Make makes each table new and empty.
+// Make initializes each table as empty.
 func Make(tables []Any) {
 	for _, t := range tables {
 		t.begin()
 	}
 }
 
-// Part makes each table a Clone of what it was: for a copy of a struct, whose tables are still
-// those of the original.
+// Part replaces each table with a clone of itself. Call it after copying a struct, to separate the
+// copy's tables from the original's.
 func Part(tables []Any) {
 	trees := make([]tree, len(tables))
 	for i, t := range tables {
@@ -129,7 +131,7 @@ func Part(tables []Any) {
 	}
 }
 
-// Write writes tables one behind the other, for Read.
+// Write writes the tables in order, for [Read].
 func Write(w io.Writer, tables []Any) (n int64, err error) {
 	for _, t := range tables {
 		k, err := t.WriteTo(w)

@@ -6,21 +6,24 @@ import (
 	"github.com/tidwall/btree"
 )
 
-// item is what the tree holds: a pointer to a row's key, and one to the row. Without a row it says that the key was
-// deleted from what is kept.
+// item is an entry of a tree: pointers to a row's key and to the row. An item without a row is a
+// tombstone for a cached row.
 type item struct{ key, row any }
 
-// tree is the one tree of all tables. The compiler makes a generic type anew for
-// each of its uses, in each package that sees one: with a B-tree for every table,
-// most of the time to build this program went there. For the same reason nothing here is inlined.
+// tree is the untyped implementation behind every [Table]: a B-tree of changes over immutable
+// cached rows.
+//
+// It is deliberately not generic. The compiler instantiates a generic type in every package that
+// uses it, and a B-tree per table type would dominate build time. Its methods are not inlined for
+// the same reason.
 type tree struct {
-	cached  *cachedRows         // the rows that a cache had
-	changed *btree.BTreeG[item] // since; they hide those that are kept
+	cached  *cachedRows         // the rows loaded from a cache
+	changed *btree.BTreeG[item] // later changes, which shadow cached rows
 	len     int
-	shared  bool // other trees may have the same changed: then nobody writes to it
+	shared  bool // changed may be shared with clones and must be copied before a write
 }
 
-// degree is small, for the first change behind a Clone copies each node on its way.
+// degree is small because the first write after a clone copies every node on its path.
 const degree = 8
 
 //go:noinline
@@ -28,21 +31,21 @@ func newTree(less func(a, b item) bool) *tree {
 	return &tree{cached: &cachedRows{}, changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
 }
 
-// share returns a copy. Most copies are only read, and most tables stay as they are until the next one: so it is the
-// first write that pays.
+// share returns a copy-on-write copy of t. The cost is deferred to the first write, because most
+// clones are only read and most tables do not change between clones.
 //
 //go:noinline
 func (t *tree) share() tree {
-	if !t.shared { // a copy may have many readers
+	if !t.shared { // avoid a write: a clone may have concurrent readers
 		t.shared = true
 	}
 	return *t
 }
 
-// own returns changed, to be written to.
+// writable returns t.changed, after copying it if it is shared.
 func (t *tree) writable() *btree.BTreeG[item] {
 	if t.shared {
-		was := *t.changed // Copy writes to what it copies
+		was := *t.changed // Copy modifies its receiver
 		t.changed, t.shared = was.Copy(), false
 	}
 	return t.changed
@@ -59,7 +62,8 @@ func (t *tree) get(k any) (any, bool) {
 	return nil, false
 }
 
-// search returns the place of the first row that is kept and is not less than a key, and whether it has that key.
+// search returns the index of the first cached row whose key is at least k, and whether that key
+// equals k.
 func (t *tree) search(k any) (at int, found bool) {
 	behind := func(at int) bool { return t.changed.Less(item{key: k}, item{key: t.cached.key(at)}) }
 	no := sort.Search(len(t.cached.parts), func(no int) bool { return behind(no * stride) }) - 1
@@ -67,7 +71,7 @@ func (t *tree) search(k any) (at int, found bool) {
 		return 0, false
 	}
 	at = no * stride
-	last := item{key: t.cached.key(at)} // of those that are not behind k
+	last := item{key: t.cached.key(at)} // the greatest key found so far that is at most k
 	for end := min(at+stride, t.cached.len()); at+1 < end; {
 		mid := (at + end) / 2
 		if i := (item{key: t.cached.key(mid)}); t.changed.Less(item{key: k}, i) {
@@ -108,10 +112,11 @@ func (t *tree) delete(k any) {
 	}
 }
 
-// The ways to walk.
+// Directions for [tree.walk].
 const up, down = 1, -1
 
-// walk visits the rows from a key on, or up from the first if that is nil, until visit says false.
+// walk visits rows in the given direction, starting at the key from, until visit returns false. If
+// from is nil, it ascends from the first row.
 //
 //go:noinline
 func (t *tree) walk(from any, way int, visit func(item) bool) {

@@ -5,11 +5,11 @@ import (
 	"unicode/utf8"
 )
 
-// more stands where a text goes on that is not shown.
+// ellipsis marks omitted text.
 const ellipsis = "…"
 
-// Begin returns how a text begins: up to so many characters, and … if it goes on. It ends where a word does, or,
-// where a script writes no spaces, with a character as people see them.
+// Begin returns up to most leading characters of s, followed by an ellipsis if s is longer. It cuts
+// at a word boundary or, if there is none nearby, between user-perceived characters.
 func Begin(s string, most int) string {
 	at := 0
 	for range most {
@@ -29,7 +29,7 @@ func Begin(s string, most int) string {
 	return strings.TrimRightFunc(s[:at], space) + ellipsis
 }
 
-// End returns how a text ends, as Begin returns how it begins.
+// End is like [Begin], but returns the end of s.
 func End(s string, most int) string {
 	at := len(s)
 	for range most {
@@ -49,8 +49,8 @@ func End(s string, most int) string {
 	return ellipsis + strings.TrimLeftFunc(s[at:], space)
 }
 
-// seam returns the last place in a text, up to one, where a character ends as people see them: not between a letter
-// and its accent, nor within an emoji or a flag that are made of several.
+// clusterStart returns the last offset up to at that is between user-perceived characters. It never
+// separates a letter from its accent, or the parts of an emoji or flag.
 func clusterStart(s string, at int) int {
 	for at > 0 {
 		last, n := utf8.DecodeLastRuneInString(s[:at])
@@ -63,10 +63,10 @@ func clusterStart(s string, at int) int {
 	return at
 }
 
-// inFlag reports whether a character is one of the two letters that make a flag.
+// inFlag reports whether r is a regional indicator. Two of them make a flag.
 func inFlag(r rune) bool { return r >= 0x1f1e6 && r <= 0x1f1ff }
 
-// flagLetters returns how many such letters end a text.
+// flagLetters returns the number of regional indicators at the end of s.
 func flagLetters(s string) (n int) {
 	for r, size := utf8.DecodeLastRuneInString(s); inFlag(r); r, size = utf8.DecodeLastRuneInString(s) {
 		s = s[:len(s)-size]

@@ -5,17 +5,19 @@ import (
 	"unicode/utf8"
 )
 
-// joints are what stands inside of words, numbers, dates and addresses. At their ends it
-// belongs to the sentence.
+// connectors are punctuation that can occur inside a word, number, date or address. At the end of a
+// word they belong to the sentence instead.
 const connectors = ".,:;'’-‐‑–/\\@_&=?#+~٫٬"
 
-// signs belong to the number behind them.
+// signs are part of the number that follows them.
 const signs = "+-−±"
 
-// Words cuts a text into what people change as a whole: words, numbers with all their
-// signs, dates, addresses, emoji; and between them spaces, and each other character alone.
-// Where a script writes no spaces it takes a dictionary to tell words apart, and all up to
-// the next punctuation mark is one. Together they are the text.
+// Words splits s into the tokens that people edit as a whole: words, signed numbers, dates,
+// addresses and emoji. Each run of spaces and each other character is a token too, so the tokens
+// concatenate to s.
+//
+// In scripts without spaces, finding words would need a dictionary, so a token extends to the next
+// punctuation mark.
 func Words(s string) (words []string) {
 	for s != "" {
 		n := wordLen(s)
@@ -25,7 +27,7 @@ func Words(s string) (words []string) {
 	return words
 }
 
-// wordLen returns how many bytes the first word of a text has.
+// wordLen returns the length of the first token of s in bytes.
 func wordLen(s string) int {
 	first, n := utf8.DecodeRuneInString(s)
 	switch {
@@ -43,7 +45,8 @@ func wordLen(s string) int {
 	}
 }
 
-// restLen returns how far a word goes on. Joints belong to it if there is more of it behind them.
+// restLen returns the number of bytes of s that continue a word. Connectors count only if more of
+// the word follows them.
 func restLen(s string) (n int) {
 	for at, joint := 0, 0; at < len(s); {
 		r, size := utf8.DecodeRuneInString(s[at:])
@@ -60,7 +63,8 @@ func restLen(s string) (n int) {
 	return n
 }
 
-// maxJoint is how many joints may stand together in a word: as many as in an address.
+// maxConnectors is the maximum number of consecutive connectors in a word, enough for the "://" of
+// a URL.
 const maxConnectors = 3
 
 func digitAt(s string) bool { return s != "" && s[0] >= '0' && s[0] <= '9' }
