@@ -38,8 +38,8 @@ var (
 )
 
 // expandFractions spells out single-character fractions such as ½.
-var expandFractions = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛", " 1/8", "⅜", " 3/8", "⅝", " 5/8", "⅞",
-	" 7/8", "⁄", "/")
+var expandFractions = strings.NewReplacer("½", " 1/2", "¼", " 1/4", "¾", " 3/4", "⅛", " 1/8", "⅜", " 3/8",
+	"⅝", " 5/8", "⅞", " 7/8", "⁄", "/")
 
 // Take splits a text that begins with an amount, optionally preceded by a unit. ok is false if the
 // text begins with anything else.

@@ -31,8 +31,8 @@ var unitSynonyms = [][]string{
 	{"₽", "rub", "rouble", "roubles"},
 }
 
-var hourWords = []string{"h", "hr", "hrs", "hour", "hours", "std", "std.", "stunde", "stunden", "heure", "heures", "hora",
-	"horas", "ora", "ore", "uur", "uren"}
+var hourWords = []string{"h", "hr", "hrs", "hour", "hours", "std", "std.", "stunde", "stunden", "heure", "heures",
+	"hora", "horas", "ora", "ore", "uur", "uren"}
 
 // IsHour reports whether word means hours in one of several languages.
 func IsHour(word string) bool { return slices.Contains(hourWords, strings.ToLower(word)) }

@@ -324,7 +324,8 @@ func (v *conflictFinder) side(p region, e int32) []Passage {
 	then := conflictFinder{r: v.r, in: v.after(e), versions: v.versions, work: v.work, maxWork: v.maxWork}
 	for _, of := range v.pieces[p.from:p.to] {
 		if v.r.g.has(then.in, of.by) {
-			of.deletedBy = slices.DeleteFunc(slices.Clone(of.deletedBy), func(e int32) bool { return !v.r.g.has(then.in, e) })
+			of.deletedBy = slices.DeleteFunc(slices.Clone(of.deletedBy),
+				func(e int32) bool { return !v.r.g.has(then.in, e) })
 			of.shown = len(of.deletedBy) == 0
 			then.pieces = append(then.pieces, of)
 		}

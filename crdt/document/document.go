@@ -149,7 +149,8 @@ func (l *Library) create(ref history.Ref, owner record.ID, body []byte) error {
 	v.run(c.Ops)
 	l.values.Add(ref, v)
 	made := sizeOf(body, c.Ops)
-	l.docs.Put(ref, summary{Schema: int32(l.schemaNo(s.Name)), LenBytes: int32(made.lenBytes), Chars: int32(made.chars)})
+	l.docs.Put(ref, summary{Schema: int32(l.schemaNo(s.Name)), LenBytes: int32(made.lenBytes),
+		Chars: int32(made.chars)})
 	return nil
 }
 

@@ -23,7 +23,8 @@ func Merge(base, mine, theirs string) string {
 			j = reach(b, j, from, &to)
 		}
 		out.WriteString(base[at:from])
-		out.WriteString(mergeRegion(base[from:to], applyHunks(base, a[:i], from, to), applyHunks(base, b[:j], from, to), i > 0, j > 0))
+		out.WriteString(mergeRegion(base[from:to], applyHunks(base, a[:i], from, to),
+			applyHunks(base, b[:j], from, to), i > 0, j > 0))
 		a, b, at = a[i:], b[j:], to
 	}
 	out.WriteString(base[at:])

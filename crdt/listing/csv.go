@@ -50,8 +50,8 @@ func (e RowError) reason() *reason.Reason {
 func (e RowError) Error() string { return e.reason().Error() }
 
 // exportColumns are the columns that [WriteCSV] writes and [ReadTable] reads back.
-var exportColumns = []string{"title", "kind", "text", "category", "tags", "price", "quantity", "place", "expires", "status",
-	"code", "list"}
+var exportColumns = []string{"title", "kind", "text", "category", "tags", "price", "quantity", "place", "expires",
+	"status", "code", "list"}
 
 // conflictsColumn is an informational column in which [WriteCSV] lists conflicting values from
 // concurrent edits. [ReadTable] ignores it, so importing a file resolves only the conflicts that
@@ -283,7 +283,8 @@ func (l line) inheritFrom(above line) {
 		return
 	}
 	for field, cell := range above.cells {
-		if clean(l.cells[field]) == "" && !slices.Contains(variants, field) && !slices.Contains(perVariantFields, field) {
+		if clean(l.cells[field]) == "" && !slices.Contains(variants, field) &&
+			!slices.Contains(perVariantFields, field) {
 			l.cells[field] = cell
 		}
 	}

@@ -211,7 +211,8 @@ func (t *tree) adoptRows(b []byte, n int, owner any, decode codec) (rest []byte,
 	if n <= maxEagerRows || n > len(b)/endLen {
 		return nil, errors.New("its ends are cut off")
 	}
-	k := &cachedRows{ends: b[:n*endLen], owner: owner, decode: decode, parts: make([]atomic.Pointer[part], (n-1)/stride+1)}
+	k := &cachedRows{ends: b[:n*endLen], owner: owner, decode: decode,
+		parts: make([]atomic.Pointer[part], (n-1)/stride+1)}
 	if b = b[n*endLen:]; k.begin(n) > uint64(len(b)) {
 		return nil, errors.New("its rows are cut off")
 	}

@@ -28,7 +28,8 @@ const degree = 8
 
 //go:noinline
 func newTree(less func(a, b item) bool) *tree {
-	return &tree{cached: &cachedRows{}, changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
+	return &tree{cached: &cachedRows{},
+		changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
 }
 
 // share returns a copy-on-write copy of t. The cost is deferred to the first write, because most
