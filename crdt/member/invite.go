@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"strings"
 
 	"coop/crdt/reason"
@@ -26,6 +27,9 @@ const (
 	inviteScheme = "coop:" // the URL scheme that opens this program
 	inviteSumLen = 5       // checksum bytes; misses one typo in 10^12
 )
+
+// laterInvite matches a code with the prefix of a later protocol version.
+var laterInvite = regexp.MustCompile(`^coop[2-9][a-z2-7]{20,}`)
 
 var inviteText = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
@@ -125,6 +129,9 @@ func ParseInvite(s string) (Invite, error) {
 	code = strings.TrimPrefix(code, inviteScheme)
 	if code == "" {
 		return Invite{}, reason.New("code/empty", invitePrefix)
+	}
+	if laterInvite.MatchString(code) {
+		return Invite{}, reason.New("code/other-version")
 	}
 	code, ok := strings.CutPrefix(code, invitePrefix)
 	if !ok {

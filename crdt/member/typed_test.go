@@ -78,3 +78,14 @@ func FuzzTidyName(f *testing.F) {
 		}
 	})
 }
+
+func TestInviteOfLaterVersion(t *testing.T) {
+	for code, want := range map[string]string{
+		"coop2abcdefghijklmnopqrstuvwxyz": "code/other-version", "coop:COOP9abcdefghij klmnopqrst": "code/other-version",
+		"coop2go": "code/no-code",
+	} {
+		if _, err := member.ParseInvite(code); !reason.Is(err, want) {
+			t.Errorf("%q: got %v, want %s", code, err, want)
+		}
+	}
+}
