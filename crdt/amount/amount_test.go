@@ -66,7 +66,7 @@ func TestReadErrors(t *testing.T) {
 	}
 }
 
-// Where it is known how decimals are marked, nothing is left open.
+// TestReadByMarks checks that a known decimal separator resolves every ambiguity.
 func TestReadByMarks(t *testing.T) {
 	for _, tt := range []struct {
 		text string
@@ -190,7 +190,7 @@ func TestAmong(t *testing.T) {
 	}
 }
 
-// FuzzTake: nothing panics, and what is read is read the same again.
+// FuzzTake checks that parsing never panics and that a normalized number parses to itself.
 func FuzzTake(f *testing.F) {
 	for _, s := range []string{"1.250/t", "€ 4", "1/2 hour", "1:30", "4,-", "1'234.50", "(4)", "1e3", "½"} {
 		f.Add(s)

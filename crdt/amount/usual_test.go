@@ -2,7 +2,7 @@ package amount
 
 import "testing"
 
-// sameEitherWay holds that the short ways for usual texts lead where the long ones do.
+// sameEitherWay checks that the fast paths give the same results as the general parsers.
 func sameEitherWay(t *testing.T, text string) (usuals int) {
 	if p, ok := takeCanonical(text); ok {
 		if want, ok, err := take(text, IsMoney); p != want || !ok || err != nil {

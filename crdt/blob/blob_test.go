@@ -16,7 +16,7 @@ func some(n int) []byte {
 	return b
 }
 
-// TestPieces: the pieces of a blob are good, make it up again, and name it.
+// TestPieces checks that a blob's pieces are valid, carry its name and reassemble to it.
 func TestPieces(t *testing.T) {
 	for _, n := range []int{1, blob.PieceLen, blob.PieceLen + 1, blob.MaxLen} {
 		b, whole := some(n), []byte{}
@@ -36,7 +36,7 @@ func TestPieces(t *testing.T) {
 	}
 }
 
-// TestBadPieces: whatever is changed in a piece, it is good no more.
+// TestBadPieces checks that any modification invalidates a piece.
 func TestBadPieces(t *testing.T) {
 	b := some(2*blob.PieceLen + 10)
 	for what, change := range map[string]func(*blob.Piece){

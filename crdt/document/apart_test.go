@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 )
 
-// shownNow returns a text as people read it, with what is said apart in brackets.
+// shownNow returns a text as displayed, with conflicts in brackets.
 func shownNow(t *testing.T, r *replica, w *world, field string) string {
 	t.Helper()
 	passages, err := r.lib.Passages(r.records[1].ID, nil, field)
@@ -36,8 +36,8 @@ func shownNow(t *testing.T, r *replica, w *world, field string) string {
 	return out.String()
 }
 
-// TestApart: where two people changed the same words without knowing of each other, both stand; where they changed
-// others, the text says what both meant; and what they changed alike is there once.
+// TestApart checks the display of concurrent edits. Changes to the same words appear side by side,
+// changes to different words merge, and identical changes appear once.
 func TestApart(t *testing.T) {
 	for _, test := range []struct{ name, base, ana, bo, want string }{
 		{"a fee", "The fee is 12 euro. Trial members pay 100 euro.", "The fee is 15 euro. Trial members pay 150 euro.",
@@ -91,7 +91,8 @@ func TestApart(t *testing.T) {
 
 var number = regexp.MustCompile(`[0-9]+([.,][0-9]+)*`)
 
-// TestNumbersStayWhole: whatever three people type apart, each number that is shown stood so in what one of them had.
+// TestNumbersStayWhole checks that after concurrent edits by three people, every displayed number
+// occurred in one of their versions.
 func TestNumbersStayWhole(t *testing.T) {
 	for seed := range uint64(1000) {
 		rng := rand.New(rand.NewPCG(seed, 5))
@@ -146,8 +147,8 @@ func TestNumbersStayWhole(t *testing.T) {
 	}
 }
 
-// TestRewrite: who types into a text, or into an older version of it, changes those words alone, and settles what
-// was said apart where they write.
+// TestRewrite checks that typing into the latest or an older version changes only the affected
+// words, and resolves the conflicts that it touches.
 func TestRewrite(t *testing.T) {
 	w := newWorld(t, 3)
 	const begins = "The fee is 12 euro. Pay on Monday. Bring a bag."
@@ -206,7 +207,7 @@ func TestRewrite(t *testing.T) {
 	}
 }
 
-// TestTypedIsRead: whatever was changed apart before, who types a text reads it so afterwards.
+// TestTypedIsRead checks that a text displays exactly as typed, whatever conflicts it had.
 func TestTypedIsRead(t *testing.T) {
 	words := strings.Fields("one two, 3 4.50 five. six: 7/8 nine; ten\n- twelve 13 euro")
 	for seed := range uint64(200) {
@@ -257,8 +258,8 @@ func TestTypedIsRead(t *testing.T) {
 	}
 }
 
-// TestApartIsBounded: a line that is made to take long to tell apart is shown as what each of its authors had, and the
-// others as ever.
+// TestApartIsBounded checks that a line crafted to exceed the work budget is shown as each author's
+// version, without affecting other lines.
 func TestApartIsBounded(t *testing.T) {
 	w := newWorld(t, 3)
 	const length, fee, kind = 8_000, "The fee is 12 euro.\n", "\nBe kind.\n"
@@ -285,7 +286,8 @@ func TestApartIsBounded(t *testing.T) {
 	}
 }
 
-// TestTyped: who changes another field, and sends back the text as they read it, settles nothing.
+// TestTyped checks that submitting a text unchanged, with a change to another field, resolves no
+// conflict.
 func TestTyped(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Diff("notes", "", "The fee is 12 euro.")...)
@@ -306,8 +308,9 @@ func TestTyped(t *testing.T) {
 	}
 }
 
-// TestManyPlaces: a name that is replaced throughout a long text is so in each place, by several records: what others
-// write between them is not in conflict, and it takes as many characters as it has.
+// TestManyPlaces checks that replacing a name throughout a long text makes separate splices over
+// several records. Concurrent edits between them do not conflict, and only the replaced characters
+// count toward the limit.
 func TestManyPlaces(t *testing.T) {
 	w := newWorld(t, 2)
 	const places = 700
@@ -338,7 +341,7 @@ func TestManyPlaces(t *testing.T) {
 	}
 }
 
-// TestParts: a text that is too long for a record is written by several.
+// TestParts checks that a text too long for one record is written in several.
 func TestParts(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0, document.Splice("notes", 0, 0, "Begins. Ends."))
@@ -365,7 +368,8 @@ func TestParts(t *testing.T) {
 	}
 }
 
-// TestVersionReadsTheSame: people vote on a version as they read it, so no later edit changes how it reads.
+// TestVersionReadsTheSame checks that later edits never change how a version is displayed, since
+// people vote on what they read.
 func TestVersionReadsTheSame(t *testing.T) {
 	const was = "Bo gets 5kg flour."
 	w := newWorld(t, 2)
@@ -384,7 +388,7 @@ func TestVersionReadsTheSame(t *testing.T) {
 	}
 }
 
-// reads is how a node shows the notes of a version.
+// reads returns the notes of a version as a node displays them.
 func (w *world) reads(n int, doc record.ID, version []record.ID) string {
 	w.t.Helper()
 	passages, err := w.nodes[n].lib.Passages(doc, version, "notes")
@@ -394,7 +398,8 @@ func (w *world) reads(n int, doc record.ID, version []record.ID) string {
 	return document.Flat(passages)
 }
 
-// TestNumberOfNobody: one joins two numbers while another takes one of them out.
+// TestNumberOfNobody covers one edit joining two numbers while a concurrent edit deletes one of
+// them.
 func TestNumberOfNobody(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("notes", 0, 0, "pay 12 or 34 euro"))
@@ -409,8 +414,8 @@ func TestNumberOfNobody(t *testing.T) {
 
 var typists = flag.Uint64("typists", 1000, "how many stories TestTypedNumbers plays")
 
-// TestTypedNumbers: three people type into a text as they read it, meet now and then, and leave what was changed apart
-// as it is. Nobody ever reads a number that nobody typed.
+// TestTypedNumbers has three people edit the displayed text and sync occasionally, without
+// resolving conflicts. No one may ever see a number that nobody typed.
 func TestTypedNumbers(t *testing.T) {
 	const first = "pay 1,200 or 3.50 now"
 	seeds := []uint64{6324, 7842, 10955} // which were red
@@ -463,7 +468,8 @@ func TestTypedNumbers(t *testing.T) {
 	}
 }
 
-// TestWordOfSeveral: programs need not replace whole words. Of "sled" and "leds" nobody reads "sleds".
+// TestWordOfSeveral covers programs that edit parts of words: "sled" and "leds" must not display as
+// "sleds".
 func TestWordOfSeveral(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("notes", 0, 0, "buy led now"))

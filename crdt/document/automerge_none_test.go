@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// sameAsAutomerge holds that a program without Automerge says that it has none.
+// sameAsAutomerge checks that a build without Automerge reports its absence.
 func sameAsAutomerge(t testing.TB, r *replica, doc record.ID) int {
 	t.Helper()
 	steps, err := r.lib.Steps(doc)

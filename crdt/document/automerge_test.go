@@ -19,7 +19,7 @@ import (
 	"coop/crdt/record"
 )
 
-// sameAsAutomerge holds that what a document says is what its file says, and that it said so in every version.
+// sameAsAutomerge checks that a document matches its Automerge file in every version.
 func sameAsAutomerge(t testing.TB, r *replica, doc record.ID) (compared int) {
 	t.Helper()
 	compared, err := r.lib.Compare(doc)
@@ -87,8 +87,8 @@ func sorted(m map[string]any) []any {
 
 var compare = flag.Int("compare", 5_000, "compare so many values and lengths with Automerge")
 
-// TestAutomerge lets the replay and Automerge build the documents of random worlds, and compares them in every
-// version that anybody edited. Before a release it runs with -compare 1000000.
+// TestAutomerge builds the documents of random worlds with both the replay and Automerge, and
+// compares every version that was edited. Run it with -compare 1000000 before a release.
 func TestAutomerge(t *testing.T) {
 	compared, edits := 0, 0
 	for seed := uint64(0); compared < *compare; seed++ {
@@ -105,7 +105,7 @@ func TestAutomerge(t *testing.T) {
 	t.Logf("%d values and lengths of %d edits are the same", compared, edits)
 }
 
-// TestMismatches holds that what Automerge says otherwise than people see is found, with what both say.
+// TestMismatches checks that a disagreement with Automerge is reported with both values.
 func TestMismatches(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0, document.PutInt("price", 1))
@@ -132,7 +132,7 @@ func TestMismatches(t *testing.T) {
 	}
 }
 
-// pageOf is the ledger of somebody who made n payments.
+// pageOf returns the ledger page of someone who made n payments.
 func pageOf(n int) (p document.Page) {
 	status := []document.Puts{{In: []string{"accounts", "hour"}, Ops: []document.Op{document.Put("ana", strconv.Itoa(-n))}}}
 	for i := range n {
@@ -146,8 +146,8 @@ func pageOf(n int) (p document.Page) {
 	return append(p, document.Line{Names: record.ID{byte(n)}, Actor: [16]byte{byte(n)}, Puts: status})
 }
 
-// TestPage holds that a page is a file that Automerge reads, the same each time, and that an older one merges into
-// it: what is known of both says the newer.
+// TestPage checks that a page builds to a deterministic Automerge file, and that merging an older
+// page into it leaves the newer values.
 func TestPage(t *testing.T) {
 	var files [][]byte
 	for _, n := range []int{2, 5, 5} {

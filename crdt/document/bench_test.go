@@ -23,7 +23,7 @@ func listingOps() []document.Op {
 	}
 }
 
-// timed admits records and then times only what the library does.
+// timed admits records first, so that it times only the library.
 func timed(b *testing.B, w *world, records []*record.Record, look bool) {
 	b.Helper()
 	took := time.Duration(0)
@@ -59,14 +59,14 @@ func timed(b *testing.B, w *world, records []*record.Record, look bool) {
 	b.ReportMetric(float64(took.Milliseconds())/float64(b.N), "cpu-ms/op")
 }
 
-// cpu is what this process has used of processors: on a busy machine the clock tells little.
+// cpu returns the process's CPU time, which is more reliable than wall time on a busy machine.
 func cpu() time.Duration {
 	var use syscall.Rusage
 	syscall.Getrusage(syscall.RUSAGE_SELF, &use)
 	return time.Duration(use.Utime.Nano() + use.Stime.Nano())
 }
 
-// BenchmarkCreate folds 10,000 listings that nobody edited.
+// BenchmarkCreate applies 10,000 listings that are never edited.
 func BenchmarkCreate(b *testing.B) {
 	w := newWorld(b, 1)
 	for range 10_000 {
@@ -75,7 +75,7 @@ func BenchmarkCreate(b *testing.B) {
 	timed(b, w, w.nodes[0].records, true)
 }
 
-// BenchmarkSequential folds 2,000 edits, one after the other, of one document.
+// BenchmarkSequential applies 2,000 sequential edits to one document.
 func BenchmarkSequential(b *testing.B) {
 	w := newWorld(b, 2)
 	doc := w.create(0, listingOps()...)
@@ -85,14 +85,14 @@ func BenchmarkSequential(b *testing.B) {
 	timed(b, w, w.nodes[0].records, true)
 }
 
-// BenchmarkConcurrent folds edits that two devices made apart, 1,000 each, as
-// they would arrive together.
+// BenchmarkConcurrent applies 1,000 concurrent edits from each of two devices, in their order of
+// arrival.
 func BenchmarkConcurrent(b *testing.B) { concurrent(b, 2, 1_000, true) }
 
-// BenchmarkConcurrentUnread is the same without looking at the document.
+// BenchmarkConcurrentUnread is BenchmarkConcurrent without reading the document.
 func BenchmarkConcurrentUnread(b *testing.B) { concurrent(b, 2, 1_000, false) }
 
-// BenchmarkConcurrentEight is the same with eight devices.
+// BenchmarkConcurrentEight is BenchmarkConcurrent with eight devices.
 func BenchmarkConcurrentEight(b *testing.B) { concurrent(b, 8, 250, true) }
 
 func concurrent(b *testing.B, devices, edits int, look bool) {
@@ -109,20 +109,22 @@ func concurrent(b *testing.B, devices, edits int, look bool) {
 	timed(b, w, records, look)
 }
 
-// BenchmarkHandbook folds 50,000 edits of a text of 100,000 characters by eight people, who meet once a week.
+// BenchmarkHandbook applies 50,000 edits to a text of 100,000 characters, by eight people who sync
+// weekly.
 func BenchmarkHandbook(b *testing.B) {
 	records, w := handbook(b, 8, 50_000, 625)
 	timed(b, w, records, false)
 }
 
-// BenchmarkOldHead folds 10,000 edits that one device makes at an old head, while another goes on.
+// BenchmarkOldHead applies 10,000 edits that one device makes on an old version while another
+// continues.
 func BenchmarkOldHead(b *testing.B) {
 	records, w := handbook(b, 2, 20_000, 10_000)
 	timed(b, w, records, false)
 }
 
-// BenchmarkFullAllowance folds all that one device may write into a text, in as many places as fit, while another
-// wrote apart from it.
+// BenchmarkFullAllowance applies one device's entire quota for a text, in as many splices as fit,
+// concurrently with another device's writing.
 func BenchmarkFullAllowance(b *testing.B) {
 	w := newWorld(b, 2)
 	doc := w.create(0, document.Splice("notes", 0, 0, strings.Repeat("work ", 10_000)))
@@ -140,7 +142,7 @@ func BenchmarkFullAllowance(b *testing.B) {
 	timed(b, w, records, false)
 }
 
-// BenchmarkOneMore adds one more edit to such a handbook, and asks what it says.
+// BenchmarkOneMore adds one edit to a handbook and reads the result.
 func BenchmarkOneMore(b *testing.B) {
 	records, w := handbook(b, 8, 50_000, 625)
 	doc, rng := records[1].ID, rand.New(rand.NewPCG(1, 1))
@@ -158,7 +160,7 @@ func BenchmarkOneMore(b *testing.B) {
 	b.ReportMetric(float64(took.Microseconds())/float64(b.N)/1000, "cpu-ms/op")
 }
 
-// BenchmarkType types a word into such a handbook as people read it, and reads it again.
+// BenchmarkType types a word into a handbook's displayed text and displays it again.
 func BenchmarkType(b *testing.B) {
 	records, w := handbook(b, 8, 50_000, 625)
 	r, doc := w.nodes[0], records[1].ID
@@ -177,7 +179,7 @@ func BenchmarkType(b *testing.B) {
 	b.ReportMetric(float64(took.Microseconds())/float64(b.N)/1000, "cpu-ms/op")
 }
 
-// BenchmarkOpen opens 10,000 edits from a cache, and asks what they say.
+// BenchmarkOpen loads a document with 10,000 edits from a cache and reads it.
 func BenchmarkOpen(b *testing.B) {
 	records, w := handbook(b, 2, 10_000, 625)
 	r, doc := w.nodes[0], records[1].ID
@@ -193,7 +195,7 @@ func BenchmarkOpen(b *testing.B) {
 	b.ReportMetric(float64(took.Microseconds())/float64(b.N)/1000, "cpu-ms/op")
 }
 
-// cache returns what a node keeps of its documents when it stops, after somebody read one.
+// cache returns the document cache that a node writes on shutdown, after one document was read.
 func (r *replica) cache(doc record.ID) []byte {
 	r.t.Helper()
 	r.lib.Value(doc)
@@ -205,7 +207,7 @@ func (r *replica) cache(doc record.ID) []byte {
 	return b.Bytes()
 }
 
-// open begins anew with such a cache.
+// open starts a new library from such a cache.
 func (r *replica) open(cache []byte) {
 	r.t.Helper()
 	r.lib = document.NewLibrary(r.h, r.body, []document.Schema{page})
@@ -214,7 +216,8 @@ func (r *replica) open(cache []byte) {
 	}
 }
 
-// TestCosts holds by counts, since clocks differ, what a text of 100,000 characters costs that eight people wrote.
+// TestCosts bounds the cost of a 100,000-character text with eight authors. It counts operations,
+// because timings vary.
 func TestCosts(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it signs 50,000 records")
@@ -262,7 +265,7 @@ func TestCosts(t *testing.T) {
 	most("bodies read to open it", r.reads-read, 0)
 }
 
-// live is how much memory is in use.
+// live returns the amount of memory in use.
 func live() int {
 	var m runtime.MemStats
 	runtime.GC()
@@ -270,13 +273,13 @@ func live() int {
 	return int(m.HeapAlloc)
 }
 
-// edited changes a word somewhere in a text.
+// edited changes a word at some position in a text.
 func edited(rng *rand.Rand, length int) []document.Op {
 	return []document.Op{document.Splice("notes", rng.IntN(length), 5, "words")}
 }
 
-// handbook has devices that write apart into a long text, each so often before they meet. In short it has a hundredth of
-// the edits.
+// handbook has several devices edit a long text concurrently and sync at intervals. In short mode
+// it makes a hundredth of the edits.
 func handbook(b testing.TB, devices, edits, apart int) ([]*record.Record, *world) {
 	if testing.Short() {
 		edits, apart = edits/100, max(apart/100, 1)

@@ -8,9 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestConverge lets several devices edit at random, meeting now and then, and
-// then holds that every order of arrival, with caches dropped in between or not,
-// gives the same documents to the last byte, and that Automerge reads them so.
+// TestConverge has several devices edit at random and sync occasionally. Every arrival order, with
+// or without dropped caches, must give byte-identical documents that match Automerge.
 func TestConverge(t *testing.T) {
 	worlds := 40
 	if testing.Short() {
@@ -52,8 +51,8 @@ func TestConverge(t *testing.T) {
 	}
 }
 
-// randomWorld has up to five devices, up to three documents, and ends with all
-// devices holding everything. Its texts have many blocks.
+// randomWorld returns a fully synced world with up to five devices and three documents, whose texts
+// have many blocks.
 func randomWorld(t *testing.T, rng *rand.Rand) (*world, []record.ID) {
 	document.SetMaxRuns(4)
 	t.Cleanup(func() { document.SetMaxRuns(64) })
@@ -89,7 +88,7 @@ func randomWorld(t *testing.T, rng *rand.Rand) (*world, []record.ID) {
 	return w, docs
 }
 
-// disturb does what must change nothing.
+// disturb performs operations that must have no visible effect.
 func disturb(rng *rand.Rand, r *replica, docs []record.ID) {
 	doc := docs[rng.IntN(len(docs))]
 	switch rng.IntN(8) {
@@ -104,7 +103,7 @@ func disturb(rng *rand.Rand, r *replica, docs []record.ID) {
 	}
 }
 
-// versions holds that each version a device ever had reads the same on another.
+// versions checks that every version that one device ever had reads the same on another.
 func versions(t *testing.T, w *world, doc record.ID) {
 	t.Helper()
 	r := newReplica(t, w.keys, w.founding)
@@ -128,8 +127,8 @@ func versions(t *testing.T, w *world, doc record.ID) {
 	}
 }
 
-// TestLineIsNotReplayed holds that documents that were never edited at the same time are shown by their ops alone, and
-// say what they say replayed.
+// TestLineIsNotReplayed checks that documents without concurrent edits are read without a replay,
+// and that a replay gives the same values.
 func TestLineIsNotReplayed(t *testing.T) {
 	for seed := range uint64(30) {
 		rng := rand.New(rand.NewPCG(seed, 2))
@@ -153,8 +152,8 @@ func TestLineIsNotReplayed(t *testing.T) {
 	}
 }
 
-// TestForkedDevice holds that the edits of a device that forked, both of which
-// others may have built on, are merged like those of two devices.
+// TestForkedDevice checks that the two branches of an equivocating device merge like edits of two
+// devices, since others may have built on either.
 func TestForkedDevice(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Splice("text", 0, 0, "ab"))

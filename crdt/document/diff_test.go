@@ -9,7 +9,7 @@ import (
 	"coop/crdt/document"
 )
 
-// applied runs the splices of a diff.
+// applied applies the splices of a diff.
 func applied(t *testing.T, text string, ops []document.Op) string {
 	t.Helper()
 	runes := []rune(text)
@@ -70,8 +70,8 @@ func TestDiffRandom(t *testing.T) {
 	}
 }
 
-// TestDiffIsBounded holds that texts with nothing in common, and with something
-// in common everywhere, give few ops.
+// TestDiffIsBounded checks that diffs have few ops, both for unrelated texts and for texts that
+// match in many places.
 func TestDiffIsBounded(t *testing.T) {
 	rng := rand.New(rand.NewPCG(1, 1))
 	letters := func(n int) string {
@@ -111,8 +111,7 @@ func TestDiffInManyPlaces(t *testing.T) {
 	}
 }
 
-// TestDiffMerges holds what Diff is for: changes of two people to different
-// words both count.
+// TestDiffMerges checks that concurrent changes to different words both survive.
 func TestDiffMerges(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Diff("text", "", "apples and pears")...)

@@ -62,7 +62,7 @@ func TestGetters(t *testing.T) {
 	}
 }
 
-// TestValuesStay holds that a value that was handed out never changes.
+// TestValuesStay checks that a returned Value never changes.
 func TestValuesStay(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.PutInt("price", 1), document.ListInsert("tags", 0, "b"), document.ListInsert("tags", 1, "c"))
@@ -83,7 +83,7 @@ func TestValuesStay(t *testing.T) {
 	}
 }
 
-// TestVoid holds that one bad op voids all of a record, and which ops are bad.
+// TestVoid checks which ops are invalid, and that one invalid op rejects the whole record.
 func TestVoid(t *testing.T) {
 	long := strings.Repeat("é", 21)
 	good := document.PutInt("price", 9)
@@ -220,8 +220,8 @@ func TestBodies(t *testing.T) {
 	}
 }
 
-// TestNotInPast holds that a document is judged in the past of the edit, not by
-// what happens to be here.
+// TestNotInPast checks that an edit is validated against its ancestors, not against whatever the
+// node holds.
 func TestNotInPast(t *testing.T) {
 	w := newWorld(t, 2)
 	first := w.create(0)
@@ -240,7 +240,8 @@ func TestNotInPast(t *testing.T) {
 	}
 }
 
-// TestBaseInPast holds that an edit names only what it could know, whoever holds more.
+// TestBaseInPast checks that an edit's base must be among its ancestors, even on a node that holds
+// more.
 func TestBaseInPast(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Splice("text", 0, 0, "abc"))
@@ -298,7 +299,8 @@ func TestHollow(t *testing.T) {
 	}
 }
 
-// TestMaxEdits holds that a device has so many edits of a document, whatever others write and whatever it has seen.
+// TestMaxEdits checks that a device's edit limit is independent of what others write and of what it
+// has seen.
 func TestMaxEdits(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0)
@@ -320,8 +322,8 @@ func TestMaxEdits(t *testing.T) {
 	}
 }
 
-// TestForksShareALimit holds that a device that forks is counted by all it had written before, in whatever order its
-// branches arrive.
+// TestForksShareALimit checks that an equivocating device is charged for all its earlier edits, in
+// whatever order its branches arrive.
 func TestForksShareALimit(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0)
@@ -485,7 +487,7 @@ func TestConflicts(t *testing.T) {
 	}
 }
 
-// TestManyApart has more devices write apart than there are cursors.
+// TestManyApart has more devices write concurrently than there are cursors.
 func TestManyApart(t *testing.T) {
 	w := newWorld(t, 36)
 	doc := w.create(0, document.Splice("text", 0, 0, "-"))
@@ -505,8 +507,8 @@ func TestManyApart(t *testing.T) {
 	sameAsAutomerge(t, w.nodes[0], doc)
 }
 
-// TestBounded holds that the documents that are kept replayed are bounded in number and in bytes, whatever is
-// looked at.
+// TestBounded checks that the replay cache stays within its count and size limits, whatever is
+// read.
 func TestBounded(t *testing.T) {
 	w := newWorld(t, 1)
 	lib := w.nodes[0].lib
@@ -532,7 +534,8 @@ func TestBounded(t *testing.T) {
 	}
 }
 
-// TestValuesAreCounted holds that what scalars were given counts as memory, however short the document is.
+// TestValuesAreCounted checks that old scalar values count toward memory use, however short the
+// document is.
 func TestValuesAreCounted(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0)
@@ -547,8 +550,8 @@ func TestValuesAreCounted(t *testing.T) {
 	}
 }
 
-// TestOpen: what a document with many edits says, and how people read it, is in the cache. No edit is read again before
-// there is another.
+// TestOpen checks that the cache holds the value and passages of a document with many edits, so no
+// edit is reread until a new one arrives.
 func TestOpen(t *testing.T) {
 	w := newWorld(t, 3)
 	doc := w.create(0, document.Splice("notes", 0, 0, "The fee is 12 euro."), document.ListInsert("tags", 0, "fees"))
@@ -583,7 +586,8 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestReadAgain: a text that was read says what each edit leaves, also one that only takes out what another put in.
+// TestReadAgain checks that cached text is refreshed after every edit, including one that only
+// deletes another's insertion.
 func TestReadAgain(t *testing.T) {
 	w := newWorld(t, 2)
 	doc := w.create(0, document.Splice("text", 0, 0, "ad"))

@@ -10,8 +10,9 @@ import (
 	"coop/crdt/record"
 )
 
-// Compare has Automerge build a document beside the replay, and compares each version that an edit was made on, and
-// the last: every value, every length, and so the order of what was put in apart. It returns how many it compared.
+// Compare builds a document in Automerge alongside the replay. It compares every value and length
+// in each base version and in the latest one, which also covers the order of concurrent insertions.
+// It returns the number of comparisons.
 func (l *Library) Compare(doc record.ID) (compared int, err error) {
 	d, ok := l.find(doc)
 	if !ok {
@@ -57,7 +58,7 @@ func (l *Library) Compare(doc record.ID) (compared int, err error) {
 	return compared, same(d.now())
 }
 
-// lenOf returns the length of a Text in characters, of a StringList in items.
+// lenOf returns a field's length: characters for a Text, items for a StringList.
 func (b *branch) lenOf(f *Field) int {
 	v := get(b.am.RootMap(), f.Name)
 	if f.Type == StringList {

@@ -5,27 +5,28 @@ import (
 	"coop/crdt/record"
 )
 
-// SetMaxRuns sets how many runs a block of a text may have.
+// SetMaxRuns sets the maximum number of runs in a block.
 func SetMaxRuns(n int32) { maxRuns = n }
 
-// DropCaches forgets everything a Library can build again.
+// DropCaches discards everything that a Library can rebuild.
 func (l *Library) DropCaches() {
 	l.values.Purge()
 	l.views.Purge()
 	l.replays.Purge()
 }
 
-// DropValues forgets what documents say.
+// DropValues discards the cached document values.
 func (l *Library) DropValues() { l.values.Purge() }
 
-// DropOldest forgets a few of the things that were not used for longest.
+// DropOldest evicts a few least recently used cache entries.
 func (l *Library) DropOldest() {
 	l.values.RemoveOldest()
 	l.views.RemoveOldest()
 	l.replays.RemoveOldest()
 }
 
-// Looked returns how many parts of the texts of a replayed document were looked at, of all that were ever put in.
+// Looked returns the number of runs that a document's replay has visited, and the number that it
+// holds.
 func (l *Library) Looked(created history.Ref) int {
 	if r, ok := l.replays.Peek(created); ok {
 		return r.visited
@@ -33,13 +34,13 @@ func (l *Library) Looked(created history.Ref) int {
 	return 0
 }
 
-// Replays returns how many documents are kept replayed, and the estimate of what they take.
+// Replays returns the number of cached replays and their estimated size.
 func (l *Library) Replays() (n, lenBytes int) { return l.replays.Len(), l.replayBytes }
 
-// IsReplayed reports whether a document is kept replayed.
+// IsReplayed reports whether a document's replay is cached.
 func (l *Library) IsReplayed(created history.Ref) bool { return l.replays.Contains(created) }
 
-// Knew reports whether an edit of a document was made on a version that has another.
+// Knew reports whether an edit was made on a version that contains another.
 func (l *Library) Knew(doc record.ID, edit, other history.Ref) bool {
 	d, _ := l.find(doc)
 	e, _ := d.edits.find(edit)
@@ -47,5 +48,5 @@ func (l *Library) Knew(doc record.ID, edit, other history.Ref) bool {
 	return d.knew(e, o)
 }
 
-// IsContent reports whether records of a kind make or change a document.
+// IsContent reports whether records of a kind create or edit a document.
 func IsContent(kind string) bool { return kind == KindCreate || kind == KindEdit }

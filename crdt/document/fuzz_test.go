@@ -36,8 +36,7 @@ func FuzzDecodeEdit(f *testing.F) {
 	})
 }
 
-// FuzzEdits gives ops to a document as edits made at the same time, and has
-// Automerge run what stands: whatever stands must run.
+// FuzzEdits applies ops as concurrent edits, and checks that Automerge can run every accepted one.
 func FuzzEdits(f *testing.F) {
 	f.Add([]byte{6, 4, 0, 0, 9, 4, 6, 0, 0, 3}, []byte{6, 4, 2, 3, 1})
 	f.Add([]byte{6, 4, 0, 5, 0}, []byte{6, 4, 5, 0, 2, 5, 6, 1, 0, 0})
@@ -56,8 +55,8 @@ func FuzzEdits(f *testing.F) {
 	})
 }
 
-// opsFrom makes an op of each five bytes: verb, field, position, how much goes,
-// and how much comes.
+// opsFrom builds an op from each five bytes: verb, field, position, deleted length and inserted
+// length.
 func opsFrom(data []byte) (ops []document.Op) {
 	for ; len(data) >= 5; data = data[5:] {
 		op := document.Op{Verb: document.Verb(data[0]%7 + 1), Field: page.Fields[int(data[1])%len(page.Fields)].Name}

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/document"
 )
 
-// TestMerge: what two people make of a text apart stands in it together.
+// TestMerge checks that a three-way merge contains both sides' changes.
 func TestMerge(t *testing.T) {
 	for _, test := range []struct{ name, base, mine, theirs, want string }{
 		{"nobody", "One two.", "One two.", "One two.", "One two."},
@@ -29,8 +29,8 @@ func TestMerge(t *testing.T) {
 	}
 }
 
-// TestMergeLosesNothing: whatever two people write, each of their new words stands in the result, and so
-// does each word that neither took out.
+// TestMergeLosesNothing checks that a merge keeps every new word, and every word that neither side
+// deleted.
 func TestMergeLosesNothing(t *testing.T) {
 	for seed := range uint64(2000) {
 		r := rand.New(rand.NewPCG(seed, 1))
@@ -73,7 +73,7 @@ func TestMergeLosesNothing(t *testing.T) {
 	}
 }
 
-// TestBetween: what others changed is shown with what stands beside it.
+// TestBetween checks that differences are reported with their context.
 func TestBetween(t *testing.T) {
 	got := document.Between("The light is on.\nI think.", "The light is always on.\nI know.")
 	want := []document.Difference{

@@ -15,8 +15,8 @@ import (
 	"coop/crdt/record"
 )
 
-// This file has documents as another program can check itself by them, and a slow model of PROTOCOL.md 10.4 that
-// knows nothing else: it builds them from the file alone.
+// This file holds document test vectors for other implementations, and a slow, independent model of
+// PROTOCOL.md 10.4 that builds documents from the vectors alone.
 
 const vectorsPath = "../../testdata/vectors/documents.json"
 
@@ -66,7 +66,7 @@ func sayOf(v document.Value) says {
 	return out
 }
 
-// vectorOf writes down a document of a replica.
+// vectorOf converts a replica's document to a test vector.
 func vectorOf(t *testing.T, r *replica, doc record.ID) (out vectorDoc) {
 	refs := r.lib.History(doc)
 	for _, ref := range refs {
@@ -100,7 +100,7 @@ func vectorOf(t *testing.T, r *replica, doc record.ID) (out vectorDoc) {
 	return out
 }
 
-// TestVectors holds that documents.json has what the library builds.
+// TestVectors checks that documents.json matches what the library builds.
 func TestVectors(t *testing.T) {
 	made := vectors{About: about, Texts: []string{"text", "notes"}, Lists: []string{"tags"}}
 	for seed := range uint64(4) {
@@ -125,8 +125,8 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// TestModel holds that the model builds from documents.json what stands there, in whatever order edits arrive, and
-// beside it what the library builds of many random worlds.
+// TestModel checks that the model reproduces documents.json in any arrival order, and agrees with
+// the library on many random worlds.
 func TestModel(t *testing.T) {
 	b, err := os.ReadFile(vectorsPath)
 	var all vectors
@@ -150,7 +150,7 @@ func TestModel(t *testing.T) {
 	}
 }
 
-// checkModel builds a document from edits that arrive in a random order, parents first.
+// checkModel builds a document from edits in a random topological order.
 func checkModel(t *testing.T, rng *rand.Rand, d vectorDoc) {
 	t.Helper()
 	m := model{edits: d.Edits, ran: map[int]uint32{}, puts: map[string][]modelPut{}, items: map[string][]modelItem{}}
@@ -175,7 +175,8 @@ func checkModel(t *testing.T, rng *rand.Rand, d vectorDoc) {
 	}
 }
 
-// model is PROTOCOL.md 10.4, "The same without Automerge", word for word and without any speed.
+// model is a literal, unoptimized implementation of "The same without Automerge" in PROTOCOL.md
+// 10.4.
 type model struct {
 	edits []vectorEdit
 	ran   map[int]uint32 // the first number behind an edit's and its past's
@@ -197,7 +198,7 @@ type modelItem struct {
 	outs []int
 }
 
-// greater compares changes by number, then by actor.
+// greater compares changes by counter, then by actor.
 func (m *model) greater(no uint32, edit int, other uint32, otherEdit int) bool {
 	if no != other {
 		return no > other

@@ -13,7 +13,7 @@ import (
 	"testing"
 )
 
-// moduleRoot is where go.mod is.
+// moduleRoot returns the directory that contains go.mod.
 func moduleRoot(t *testing.T) string {
 	dir, err := filepath.Abs(".")
 	if err != nil {
@@ -36,8 +36,7 @@ func importsAutomerge(f *ast.File) bool {
 	})
 }
 
-// TestOnlyThisPackage holds that no other package imports Automerge, not even
-// its tests.
+// TestOnlyThisPackage checks that no other package imports Automerge, even in tests.
 func TestOnlyThisPackage(t *testing.T) {
 	root, files := moduleRoot(t), 0
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
@@ -68,13 +67,13 @@ func TestOnlyThisPackage(t *testing.T) {
 	}
 }
 
-// allowed is all of Automerge that this package names. What reads bytes (Load,
-// LoadIncremental, LoadChanges, LoadSyncMessage, ReceiveMessage) is not in it.
+// allowed lists the Automerge identifiers that this package may use. It excludes those that parse
+// bytes: Load, LoadIncremental, LoadChanges, LoadSyncMessage and ReceiveMessage.
 var allowed = []string{"New", "NewText", "NewList", "NewMap", "Doc", "Map", "Value", "ChangeHash", "CommitOptions"}
 
-// TestNoBytesReachAutomerge holds that one file imports Automerge, that it names
-// nothing that reads bytes, has no exported function, and that no exported
-// function of the package takes bytes but those that read typed ops.
+// TestNoBytesReachAutomerge checks that only one file imports Automerge, and that it parses no
+// bytes and exports no function. The only exported functions of the package that take bytes must be
+// those that decode typed ops.
 func TestNoBytesReachAutomerge(t *testing.T) {
 	names, err := filepath.Glob("*.go")
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestRevisions: each edit is shown with what its author found and left, also where others wrote at
-// the same time.
+// TestRevisions checks that each edit is shown relative to what its author saw, even with
+// concurrent edits.
 func TestRevisions(t *testing.T) {
 	type diff = document.Difference
 	w := newWorld(t, 3)
@@ -66,8 +66,8 @@ func TestRevisions(t *testing.T) {
 	}
 }
 
-// TestRevisionsOfTwoApart: where two write for long without hearing of each other, each edit is shown
-// without reading all that stood before it anew.
+// TestRevisionsOfTwoApart checks that listing two long concurrent branches does not reread all
+// earlier edits for each one.
 func TestRevisionsOfTwoApart(t *testing.T) {
 	const edits = 100 // of each
 	w := newWorld(t, 2)
@@ -88,7 +88,7 @@ func TestRevisionsOfTwoApart(t *testing.T) {
 	}
 }
 
-// TestCompare: two versions of a text stand in one, and each can be read from it.
+// TestCompare checks that both texts can be reconstructed from their diff.
 func TestCompare(t *testing.T) {
 	for _, test := range []struct {
 		before, after string
@@ -107,7 +107,7 @@ func TestCompare(t *testing.T) {
 	}
 }
 
-// TestSince: what else changed than the text is named by field, and by item of a list.
+// TestSince checks that changes outside the text are reported by field and by list item.
 func TestSince(t *testing.T) {
 	w := newWorld(t, 1)
 	doc := w.create(0, document.Put("title", "Bread"), document.ListInsert("tags", 0, "dark"), document.PutInt("price", 3))

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/record"
 )
 
-// page has a field of every type, for its owner and for everybody.
+// page is a schema with fields of every type, for the owner and for anyone.
 var page = document.Schema{Name: "page", Fields: []document.Field{
 	{Name: "title", Type: document.String, MaxLen: 20, Write: document.ByOwner},
 	{Name: "price", Type: document.Int, Write: document.ByAnyone},
@@ -25,8 +25,8 @@ var page = document.Schema{Name: "page", Fields: []document.Field{
 
 func member(n int) record.ID { return record.ID{1, byte(n)} }
 
-// rules let the founding record introduce every device of a test: device n
-// belongs to member n, but the last one to member 0.
+// rules makes the founding record introduce every test device. Device n belongs to member n, except
+// that the last belongs to member 0.
 func rules(keys []*record.Private) history.Rules {
 	return history.Rules{
 		Introduces: func(r *record.Record) (in []history.Introduction) {
@@ -46,7 +46,7 @@ func rules(keys []*record.Private) history.Rules {
 	}
 }
 
-// replica is what one node holds.
+// replica holds the data of one node.
 type replica struct {
 	t       testing.TB
 	h       *history.History
@@ -88,14 +88,14 @@ func (r *replica) add(rec *record.Record) (record.ID, error) {
 	return doc, err
 }
 
-// pull adds what other has and r has not.
+// pull adds the records that other has and r lacks.
 func (r *replica) pull(other *replica) {
 	for _, rec := range other.records {
 		r.add(rec)
 	}
 }
 
-// world is some devices, each with a replica of its own.
+// world is a set of devices, each with its own replica.
 type world struct {
 	t        testing.TB
 	keys     []*record.Private
@@ -119,7 +119,7 @@ func newWorld(t testing.TB, devices int) *world {
 	return w
 }
 
-// sign makes a record by device n on top of all its replica holds.
+// sign makes a record by device n on top of everything in its replica.
 func (w *world) sign(n int, kind string, body []byte) *record.Record {
 	w.t.Helper()
 	return w.signOn(n, w.nodes[n].h.Heads(), kind, body)
@@ -150,7 +150,7 @@ func (w *world) signOn(n int, heads []history.Ref, kind string, body []byte) *re
 	return rec
 }
 
-// create lets device n make a document.
+// create has device n create a document.
 func (w *world) create(n int, ops ...document.Op) record.ID {
 	w.t.Helper()
 	rec := w.sign(n, document.KindCreate, document.Create{Schema: "page", Ops: ops}.Encode())
@@ -160,13 +160,13 @@ func (w *world) create(n int, ops ...document.Op) record.ID {
 	return rec.ID
 }
 
-// edit lets device n edit a document on top of all it holds.
+// edit has device n edit the latest version that it holds.
 func (w *world) edit(n int, doc record.ID, ops ...document.Op) error {
 	w.t.Helper()
 	return w.editOn(n, doc, nil, ops...)
 }
 
-// editOn lets device n edit a version of a document; nil: all it holds.
+// editOn has device n edit the given version, or its latest if that is nil.
 func (w *world) editOn(n int, doc record.ID, version []record.ID, ops ...document.Op) error {
 	w.t.Helper()
 	rec := w.sign(n, document.KindEdit, document.Edit{Doc: doc, Base: version, Ops: ops}.Encode())
@@ -184,7 +184,7 @@ func (w *world) mustEdit(n int, doc record.ID, ops ...document.Op) {
 	}
 }
 
-// sync lets all devices have what any has.
+// sync gives every device all records.
 func (w *world) sync() {
 	for range 2 {
 		for i := range w.nodes {
@@ -202,7 +202,7 @@ func (w *world) value(n int, doc record.ID) document.Value {
 	return v
 }
 
-// said is all a replica can tell of its documents, in a form to compare.
+// said returns everything observable about a replica's documents, in comparable form.
 func (r *replica) said(docs []record.ID) string {
 	var b strings.Builder
 	for _, doc := range docs {
@@ -238,8 +238,7 @@ func (r *replica) said(docs []record.ID) string {
 	return b.String()
 }
 
-// shuffled returns all records but the founding one, which is the first, in a
-// random order with parents first.
+// shuffled returns all records after the founding one in a random topological order.
 func shuffled(rng *rand.Rand, records []*record.Record) []*record.Record {
 	left := slices.Clone(records[1:])
 	done := map[record.ID]bool{{}: true, records[0].ID: true}
@@ -268,7 +267,7 @@ func randomText(rng *rand.Rand, n int) string {
 	return b.String()
 }
 
-// randomOp returns an op that is mostly right for a document that says v.
+// randomOp returns an op that is usually valid for a document with the value v.
 func randomOp(rng *rand.Rand, v document.Value) document.Op {
 	upTo := func(n int) int {
 		if rng.IntN(60) == 0 {

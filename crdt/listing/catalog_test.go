@@ -7,7 +7,7 @@ import (
 	"coop/crdt/record"
 )
 
-// FuzzPlaces: every node sorts every title that a member wrote, and reads its place back from a cache.
+// FuzzPlaces checks that any title yields a sort key that can be read back from a cache.
 func FuzzPlaces(f *testing.F) {
 	for _, title := range []string{"", "Äpfel 10", "0", "000000000000000000000000000001", "٣٤ ﷺ", "a\u0301\u0323\u0301", "\xff"} {
 		f.Add(title)

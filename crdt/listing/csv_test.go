@@ -27,7 +27,7 @@ const (
 	priceHeader = "supplier,name,category,price,unit,case_kg,origin,note\n"
 )
 
-// parse reads a file in euro.
+// parse reads a file whose prices are in euro.
 func parse(file string) ([]listing.Draft, []listing.RowError) {
 	return readCSV(strings.NewReader(file), "euro")
 }
@@ -41,9 +41,9 @@ func readCSV(r io.Reader, unit string) (drafts []listing.Draft, bad []listing.Ro
 	return drafts, t.Bad
 }
 
-// cmd/coop/demo/price-list.csv is the price list of a small food co-op: facts from
-// the sample data of Foodsoft (foodcoops/foodsoft, db/seeds/small.en.seeds.rb),
-// with its spelling and prices as they are.
+// TestReadTableWholePriceList reads cmd/coop/demo/price-list.csv, the price list of a small food
+// co-op. Its facts come from Foodsoft's sample data (foodcoops/foodsoft,
+// db/seeds/small.en.seeds.rb), with the original spelling and prices.
 func TestReadTableWholePriceList(t *testing.T) {
 	f, err := os.Open("../../cmd/coop/demo/price-list.csv")
 	if err != nil {
@@ -77,7 +77,8 @@ func TestReadTableWholePriceList(t *testing.T) {
 	}
 }
 
-// TestTextHasNamesOfTheHeader: what a text says beside is in the language of the file.
+// TestTextHasNamesOfTheHeader checks that labels added to a listing's text are in the file's
+// language.
 func TestTextHasNamesOfTheHeader(t *testing.T) {
 	got, bad := parse("Name;Preis;Lieferant;Herkunft\nRoggen;2,20;Hof Süd;DE\n")
 	if len(bad) > 0 || len(got) != 1 || got[0].Text != "Lieferant: Hof Süd\n\nHerkunft: DE" {
@@ -145,7 +146,7 @@ func TestReadTableOwnCells(t *testing.T) {
 	}
 }
 
-// The same two listings in the shapes in which spreadsheets write them.
+// TestReadTableShapes reads the same two listings in the various forms that spreadsheets write.
 func TestReadTableShapes(t *testing.T) {
 	const plain = "name,price,unit\nRye,2.20,kg\nOats,1.10,kg\n"
 	tests := []struct{ name, file string }{
@@ -271,7 +272,7 @@ func TestReadTableErrors(t *testing.T) {
 	}
 }
 
-// TestTableErr: the code of a file that cannot be read says what would mend it.
+// TestTableErr checks that the error code for an unreadable file indicates the remedy.
 func TestTableErr(t *testing.T) {
 	point, unknown := amount.Point, amount.Unknown
 	for _, tt := range []struct {
@@ -307,7 +308,7 @@ func TestTableErr(t *testing.T) {
 	}
 }
 
-// TestReadTableDays: a day is read as spreadsheets of several countries write it.
+// TestReadTableDays checks the date formats of several countries.
 func TestReadTableDays(t *testing.T) {
 	want := time.Date(2027, 1, 6, 0, 0, 0, 0, time.UTC).UnixMilli() - 1
 	for _, day := range []string{"2027-01-05", "05.01.2027", "5.1.2027", "5.1.27", "2027/01/05"} {
@@ -397,7 +398,7 @@ type fullDisk struct{}
 
 func (fullDisk) Write([]byte) (int, error) { return 0, errors.New("disk is full") }
 
-// export writes drafts as the listings that Create would make of them.
+// export writes drafts as CSV, in the form that Create would store.
 func export(t require, drafts []listing.Draft) []byte {
 	t.Helper()
 	var out bytes.Buffer
@@ -419,14 +420,14 @@ func export(t require, drafts []listing.Draft) []byte {
 	return out.Bytes()
 }
 
-// require is what *testing.T and *rapid.T share here.
+// require is the part of *testing.T and *rapid.T that these helpers use.
 type require interface {
 	Helper()
 	Fatalf(format string, args ...any)
 }
 
-// noFormula fails if some spreadsheet would run a cell of file, whatever it
-// takes for the separator and whether or not it minds quotation marks then.
+// noFormula fails if a spreadsheet could evaluate any cell of file, with any separator and with or
+// without honouring quotes.
 func noFormula(t require, file []byte) {
 	t.Helper()
 	for _, comma := range ",;\t" {
@@ -449,13 +450,13 @@ func noFormula(t require, file []byte) {
 	}
 }
 
-// genLine returns lines of text that are nasty in files, cleaned.
+// genLine generates cleaned lines that are awkward to put in CSV.
 func genLine(limit int) *rapid.Generator[string] {
 	nasty := rapid.SampledFrom([]rune("=+-@＝－'\";, \t\nabcüß€\u0301😀{}0\\#*"))
 	return rapid.Map(rapid.StringOfN(nasty, 0, min(limit, 12), -1), func(s string) string { return strings.Join(strings.Fields(s), " ") })
 }
 
-// genDraft returns drafts as Create takes them.
+// genDraft generates drafts that Create accepts.
 func genDraft() *rapid.Generator[listing.Draft] {
 	return rapid.Custom(func(t *rapid.T) listing.Draft {
 		d := listing.Draft{
@@ -481,7 +482,7 @@ func genDraft() *rapid.Generator[listing.Draft] {
 	})
 }
 
-// Whatever is exported is imported as it was, and no cell of it runs.
+// TestCSVRoundTrip checks that exported listings import unchanged, and that no cell is a formula.
 func TestCSVRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		drafts := rapid.SliceOfN(genDraft(), 0, 5).Draw(t, "drafts")
@@ -499,7 +500,8 @@ func TestCSVRoundTrip(t *testing.T) {
 	})
 }
 
-// No file makes ReadTable panic, and what it accepts it reads back from its own export.
+// FuzzReadTable checks that ReadTable never panics, and that accepted rows survive an export and
+// import.
 func FuzzReadTable(f *testing.F) {
 	f.Add([]byte(priceHeader + "A,Rye,Bread,1.10,kg,5,NL,organic\nB,,x,0,,,\"\n"))
 	f.Add([]byte(ownHeader + "'=Rye,offer,\"a\n'- b\",c,\"d, e\",1 hour,2,f,2027-01-31,closed\n"))

@@ -13,9 +13,9 @@ import (
 	"coop/crdt/listing"
 )
 
-// Files as spreadsheets, shops, food co-ops and banks write them, made up by us.
-// A row is the code, the title, the price in hundredths (of a range both), the
-// unit, and what the price buys.
+// TestDialects reads invented files in the formats of spreadsheets, shops, food co-ops and banks.
+// Each expected row gives the code, the title, the price in hundredths (both bounds for a range),
+// the unit and the quantity priced.
 func TestDialects(t *testing.T) {
 	for _, tt := range []struct {
 		file, encoding, separator string
@@ -83,7 +83,7 @@ func TestDialects(t *testing.T) {
 	}
 }
 
-// written is what was read of a row, in one line.
+// written summarizes a parsed row on one line.
 func written(t *testing.T, d listing.Draft) string {
 	t.Helper()
 	p, err := listing.ParsePrice(d.Price, "")

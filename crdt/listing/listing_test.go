@@ -113,8 +113,8 @@ func TestCreateErrors(t *testing.T) {
 	}
 }
 
-// The largest listing there is fits a record, when made and when changed, and
-// the schema takes every field at its limit and no more.
+// TestLimits checks that creating or changing the largest possible listing fits in a record, and
+// that the schema enforces each field's limit exactly.
 func TestLimits(t *testing.T) {
 	draft := func(r string) listing.Draft {
 		d := listing.Draft{
@@ -241,8 +241,8 @@ func TestEditErrors(t *testing.T) {
 	}
 }
 
-// Whatever stands in a document is shown, and what was not touched does not
-// keep its owner from editing the rest.
+// TestOddDocuments checks that any document can be displayed, and that an untouched invalid field
+// does not block edits to the others.
 func TestOddDocuments(t *testing.T) {
 	text := func(s string) listing.Price { return listing.Price{Kind: listing.PriceText, Text: s} }
 	tests := []struct {
@@ -294,7 +294,7 @@ func TestOddDocuments(t *testing.T) {
 	}
 }
 
-// What two devices of a member change at the same time is all there afterwards.
+// TestEditsAtTheSameTime checks that concurrent edits by a member's two devices both survive.
 func TestEditsAtTheSameTime(t *testing.T) {
 	w := newWorld(t)
 	id := w.newListing(rye())
@@ -332,7 +332,8 @@ func TestEditsAtTheSameTime(t *testing.T) {
 	}
 }
 
-// Any draft becomes any other by the ops of Edit, and then there is nothing to edit.
+// TestEditReachesDraft checks that Edit turns any draft into any other, after which nothing is left
+// to edit.
 func TestEditReachesDraft(t *testing.T) {
 	sorted := func(d listing.Draft) listing.Draft {
 		d.Tags = slices.Sorted(slices.Values(d.Tags))
@@ -451,7 +452,7 @@ func TestComments(t *testing.T) {
 	}
 }
 
-// Listings and comments have one encoding, as the rows of a table must.
+// TestEncoding checks that listings and comments have a canonical encoding, as table rows must.
 func TestEncoding(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := newWorld(t)

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 )
 
-// photo is one of many that no other is.
+// photo returns one of many distinct photos.
 func photo(n byte, of string) listing.Photo {
 	id := func(what string) record.ID { return record.DomainBlob.Hash([]byte{n}, []byte(of+what)) }
 	return listing.Photo{Small: id("small"), Large: id("large"), Width: listing.MaxPhotoSide, Height: 960}
@@ -26,7 +26,8 @@ func photos(numbers string) (all []listing.Photo) {
 	return all
 }
 
-// TestPhotoNames: a photo has one name, and what is none is not shown.
+// TestPhotoNames checks that a photo reference has one spelling, and that malformed ones are not
+// shown.
 func TestPhotoNames(t *testing.T) {
 	p := photo(1, "")
 	name := p.String()
@@ -52,7 +53,7 @@ func TestPhotoNames(t *testing.T) {
 	}
 }
 
-// TestPhotoEdits: photos are added, taken out and put in another order, whatever stands there.
+// TestPhotoEdits adds, removes and reorders photos, starting from arbitrary stored lists.
 func TestPhotoEdits(t *testing.T) {
 	some := rapid.Custom(func(t *rapid.T) string {
 		all := []rune("abcdefgh")
@@ -75,7 +76,8 @@ func TestPhotoEdits(t *testing.T) {
 	})
 }
 
-// TestPhotosThatStay are not written again: so two computers can add one each at the same time.
+// TestPhotosThatStay checks that unchanged photos are not rewritten, so two devices can each add
+// one concurrently.
 func TestPhotosThatStay(t *testing.T) {
 	w, d := newWorld(t), rye()
 	d.Photos = photos("abc")

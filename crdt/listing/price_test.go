@@ -130,7 +130,7 @@ func TestParsePriceDefaultUnit(t *testing.T) {
 	}
 }
 
-// What is accepted is written in one way, which is read as the same.
+// FuzzParsePrice checks that an accepted price has a canonical form that parses to the same price.
 func FuzzParsePrice(f *testing.F) {
 	for _, s := range []string{"4.50 euro/kg", "4,50 euro per kg", "2-3 hour", "gift", "swap for eggs", "4.50", "3-2-1", "€4", "swap for", "1 e5/", "x\x00y", "\xff"} {
 		f.Add(s, "euro")

@@ -77,7 +77,7 @@ func TestFold(t *testing.T) {
 	}
 }
 
-// What a search costs in a co-op of 10,000 listings, a quarter of them with accents.
+// BenchmarkMatch10000 searches 10,000 listings, a quarter of which contain accents.
 func BenchmarkMatch10000(b *testing.B) {
 	all := make([]listing.Listing, 10_000)
 	for i := range all {

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/listing"
 )
 
-// TestVectors: names of blobs and photos are those that another program makes and reads.
+// TestVectors checks blob names and photo references against the test vectors.
 func TestVectors(t *testing.T) {
 	b, err := os.ReadFile("../../testdata/vectors/blobs.json")
 	if err != nil {

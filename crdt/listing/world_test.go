@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Devices of a world: two of one member, one of another.
+// The devices of a world: two belong to one member and the third to another.
 const (
 	anaHome = iota
 	anaAway
@@ -17,7 +17,7 @@ const (
 	numDevices
 )
 
-// world is a co-op with real records, in which documents are made and edited.
+// world is a co-op with real records, for creating and editing documents.
 type world struct {
 	t       require
 	h       *history.History
@@ -28,7 +28,7 @@ type world struct {
 	coop    record.ID
 }
 
-// member returns whose device it is.
+// member returns a device's owner.
 func member(device int) record.ID {
 	if device == bo {
 		return record.ID{2}
@@ -55,8 +55,7 @@ func newWorld(t require) *world {
 	return w
 }
 
-// write admits a record of a device that has seen what the device wrote and,
-// beyond that, parents.
+// write admits a record that descends from the device's previous record and from parents.
 func (w *world) write(device int, kind string, body []byte, parents ...record.ID) record.ID {
 	w.t.Helper()
 	key := w.keys[device].Public()
@@ -91,7 +90,7 @@ func (w *world) write(device int, kind string, body []byte, parents ...record.ID
 	return r.ID
 }
 
-// create makes a document and returns its id.
+// create creates a document and returns its ID.
 func (w *world) create(device int, schema string, ops []document.Op) record.ID {
 	w.t.Helper()
 	id := w.write(device, document.KindCreate, document.Create{Schema: schema, Ops: ops}.Encode())
@@ -101,7 +100,7 @@ func (w *world) create(device int, schema string, ops []document.Op) record.ID {
 	return id
 }
 
-// edit changes a document as the device, and what it has seen, knows it.
+// edit edits the version of a document that the device has seen.
 func (w *world) edit(device int, doc record.ID, ops []document.Op, parents ...record.ID) error {
 	w.t.Helper()
 	return w.add(w.write(device, document.KindEdit, document.Edit{Doc: doc, Ops: ops}.Encode(), append(parents, doc)...))
@@ -122,7 +121,7 @@ func (w *world) value(doc record.ID) document.Value {
 	return v
 }
 
-// newListing makes the document of a draft.
+// newListing creates a document from a draft.
 func (w *world) newListing(d listing.Draft) record.ID {
 	w.t.Helper()
 	ops, err := d.Create()
@@ -132,13 +131,13 @@ func (w *world) newListing(d listing.Draft) record.ID {
 	return w.create(anaHome, listing.SchemaName, ops)
 }
 
-// show returns what is shown of a listing.
+// show returns the displayed form of a listing.
 func (w *world) show(doc record.ID) listing.Listing {
 	w.t.Helper()
 	return listing.FromValue(doc, w.value(doc))
 }
 
-// apply runs ops that were made without error.
+// apply applies ops, which must have been built without error.
 func (w *world) apply(doc record.ID, ops []document.Op, err error) {
 	w.t.Helper()
 	if err != nil {
@@ -149,7 +148,7 @@ func (w *world) apply(doc record.ID, ops []document.Op, err error) {
 	}
 }
 
-// rye is a listing with something in every field.
+// rye is a listing with every field set.
 func rye() listing.Draft {
 	return listing.Draft{
 		Kind: listing.Offer, Title: "Rye bread", Text: "Baked on Friday.\n\nBring a bag.", Category: "Bread & Bakery", Tags: []string{"organic", "fresh"},

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/lookalike"
 )
 
-// TestKeptKeys: to ask for one name again costs little.
+// TestKeptKeys checks that looking up a name again is cheap.
 func TestKeptKeys(t *testing.T) {
 	n := lookalike.Names[int]{}
 	n.Add("Marianne", 1)

@@ -133,8 +133,8 @@ func TestAdmitRefusesCards(t *testing.T) {
 	})
 }
 
-// TestInviteLivesWithItsIssuer: who is removed, or is no sponsor any more,
-// admits nobody through what they left lying about.
+// TestInviteLivesWithItsIssuer checks that an invite stops working when its issuer is removed or is
+// no longer a sponsor.
 func TestInviteLivesWithItsIssuer(t *testing.T) {
 	tests := map[string]func(w *world) error{
 		"no sponsor": func(w *world) error { return w.SetOffice(w.id("Bo"), member.Sponsor, false) },
@@ -221,8 +221,7 @@ func TestDeviceAdd(t *testing.T) {
 	refuse(t, w.add(key("phone"), other), "card/other-coop", "phone")
 }
 
-// TestAStrangerCarriesNoCard: a device that the co-op does not know may carry
-// only its own card.
+// TestAStrangerCarriesNoCard checks that an unknown device may submit only its own card.
 func TestAStrangerCarriesNoCard(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	refuse(t, w.add(key("thief"), w.deviceCard("Ana", "tablet")), "device/unknown", key("thief"))
@@ -262,7 +261,7 @@ func TestRevoke(t *testing.T) {
 	w.must(w.act(key("chi's tablet"), member.KindLeave, nil))
 }
 
-// TestConsents: for somebody sign their root and their devices that are not out, and nobody else's.
+// TestConsents checks that only a person's root and authorized devices may sign for them.
 func TestConsents(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.addDevice("Ana", "tablet")
@@ -297,7 +296,7 @@ func TestLeave(t *testing.T) {
 	}
 }
 
-// admission is by Ana, of somebody who has this root key, with a new device.
+// admission returns Ana's admission of the person with this root key and a new device.
 func (w *world) admission(root *record.Private, name, device, invite string) []byte {
 	w.t.Helper()
 	c, err := member.NewCard(w.cardTerms(name), key(invite), root, key(device))
@@ -305,8 +304,8 @@ func (w *world) admission(root *record.Private, name, device, invite string) []b
 	return member.Admit(c, deviceOf("Ana"))
 }
 
-// Who left comes back to the same account, as an associate, by an invite and with
-// the same root key; the devices they had stay out.
+// TestComeBack checks that someone who left can rejoin with an invite and the same root key. They
+// return as a guest to the same account, and their old devices stay revoked.
 func TestComeBack(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.must(w.SetTellers([]record.Key{deviceOf("Ana").Public()}))
@@ -354,7 +353,7 @@ func TestComeBack(t *testing.T) {
 	refuse(t, w.act(deviceOf("Dee"), member.KindLeave, nil), "device/revoked", deviceOf("Dee"))
 }
 
-// Who was recovered comes back with the root of the recovery, and not with the
+// TestComeBackAfterRecovery checks that a recovered person rejoins with their new root, not the
 // lost one.
 func TestComeBackAfterRecovery(t *testing.T) {
 	w := found(t, "Ana", "Bo")
@@ -372,8 +371,8 @@ func TestComeBackAfterRecovery(t *testing.T) {
 	}
 }
 
-// Without removals nobody left: a card that brings somebody back adds their device,
-// and takes nothing from them.
+// TestComeBackLenient checks that in a lenient state, where nobody leaves, a readmission adds a
+// device and removes nothing.
 func TestComeBackLenient(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.Lenient = true
@@ -493,7 +492,7 @@ func TestSeatPass(t *testing.T) {
 	}
 }
 
-// swapTo makes the signed passing of a seat one to Bo's desk.
+// swapTo redirects a signed seat transfer to Bo's desk.
 func swapTo(w *world, body []byte) []byte {
 	to, desk := key("tablet").Public(), key("desk").Public()
 	return replace(body, to[:], desk[:])
@@ -509,7 +508,7 @@ func flipRevoke(body []byte) []byte {
 	return body
 }
 
-// staleSeatPass is signed, and then Bo has no seat for a while.
+// staleSeatPass signs a seat transfer, after which Bo loses the seat for a while.
 func staleSeatPass(w *world) []byte {
 	bo := deviceOf("Bo").Public()
 	body := w.NewSeatPass(bo, key("tablet").Public(), true, rootOf("Bo"))
@@ -518,8 +517,8 @@ func staleSeatPass(w *world) []byte {
 	return body
 }
 
-// TestSeatPassOutlivesOthers: what others do with their seats does not void what a
-// root signed about one that stays where it is.
+// TestSeatPassOutlivesOthers checks that changes to other seats do not invalidate a root's
+// signature about an unchanged one.
 func TestSeatPassOutlivesOthers(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi")
 	w.addDevice("Bo", "tablet")
@@ -561,8 +560,8 @@ func TestGarbageBodies(t *testing.T) {
 	}
 }
 
-// TestApplyAsksWhoIsThere: Apply goes by the state, not by what the caller
-// says of the author.
+// TestApplyAsksWhoIsThere checks that Apply looks the author up in the state instead of trusting
+// its argument.
 func TestApplyAsksWhoIsThere(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Bo", "Chi")
@@ -606,8 +605,8 @@ func TestAdvance(t *testing.T) {
 	w.must(w.Advance(record.ID{7}, ana, 5)) // what stands between is no act
 }
 
-// TestAdvanceCountsStrangers: records of a device that nobody admitted count,
-// so that it goes on where it is once it is admitted.
+// TestAdvanceCountsStrangers checks that an unadmitted device's sequence numbers are tracked and
+// carry over to its admission.
 func TestAdvanceCountsStrangers(t *testing.T) {
 	w := found(t, "Ana")
 	refuse(t, w.act(deviceOf("Chi"), member.KindLeave, nil), "device/unknown", deviceOf("Chi"))

@@ -134,7 +134,7 @@ func TestDeviceCardIsChecked(t *testing.T) {
 	}
 }
 
-// TestCardsAreOfOneKind: nothing signed for one purpose serves another.
+// TestCardsAreOfOneKind checks that a signature for one purpose is not valid for another.
 func TestCardsAreOfOneKind(t *testing.T) {
 	w := found(t, "Ana")
 	join, device := w.card("Chi", "i").Encode(), w.deviceCard("Ana", "tablet").Encode()

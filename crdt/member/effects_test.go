@@ -58,8 +58,8 @@ func TestMemberID(t *testing.T) {
 	}
 }
 
-// TestStateBytes: whatever differs between two states is seen in their bytes,
-// but for Lenient, which is no part of what the co-op agrees on.
+// TestStateBytes checks that every difference between two states shows in their encoding, except
+// Lenient, which is not replicated.
 func TestStateBytes(t *testing.T) {
 	w := found(t, "Ana")
 	for name, change := range map[string]func(s *member.State){
@@ -132,8 +132,8 @@ func TestExpel(t *testing.T) {
 	refuse(t, w.Rest(w.id("Bo"), w.Acts), "member/expelled", w.id("Bo"))
 }
 
-// TestExpelWhoBecameMember: those who could decide on an associate are too few for the
-// member that the person became.
+// TestExpelWhoBecameMember checks that an electorate large enough to expel a guest can be too small
+// once the guest has become a member.
 func TestExpelWhoBecameMember(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.join("Eli")
@@ -144,8 +144,8 @@ func TestExpelWhoBecameMember(t *testing.T) {
 	w.must(w.Expel(w.id("Eli"), 3))
 }
 
-// TestTurnover: what changes who votes is counted, for it has open proposals judged
-// again; what associates do is not.
+// TestTurnover checks that changes to the electorate are counted, since they make open proposals be
+// re-evaluated, and that guests' operations are not.
 func TestTurnover(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	w.join("Eli", "Finn")
@@ -280,7 +280,8 @@ func TestClauses(t *testing.T) {
 	}
 }
 
-// TestDefaultsAreSane: each default may also be set, and trade can begin.
+// TestDefaultsAreSane checks that every default is a valid setting and that the defaults allow
+// trading.
 func TestDefaultsAreSane(t *testing.T) {
 	w := found(t, "Ana")
 	for _, c := range member.Clauses() {
@@ -429,8 +430,8 @@ func TestRecover(t *testing.T) {
 	refuse(t, w.Recover(w.id("Zoe"), good), "member/unknown", w.id("Zoe"))
 }
 
-// TestRecoverAfterTooManyDevices: a thief of the root who used up the devices
-// cannot keep the owner out.
+// TestRecoverAfterTooManyDevices checks that a thief cannot block recovery by using up the device
+// limit.
 func TestRecoverAfterTooManyDevices(t *testing.T) {
 	w := found(t, "Ana")
 	w.join("Bo")

@@ -233,7 +233,7 @@ func TestCardIntroduces(t *testing.T) {
 	})
 }
 
-// TestHistoryTakesDevices runs the introductions through the real admission.
+// TestHistoryTakesDevices runs the introductions through package history's real admission rules.
 func TestHistoryTakesDevices(t *testing.T) {
 	w := found(t, "Ana")
 	h := history.New(history.Rules{

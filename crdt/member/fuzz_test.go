@@ -10,8 +10,7 @@ import (
 
 type encoder interface{ Encode() []byte }
 
-// fuzzParse holds that a parser never panics, and that what it accepts is the
-// one encoding.
+// fuzzParse checks that a parser never panics and accepts only canonical encodings.
 func fuzzParse[T encoder](f *testing.F, seed []byte, parse func([]byte) (T, error)) {
 	f.Add(seed)
 	f.Add([]byte{})
@@ -68,8 +67,8 @@ func FuzzParseInvite(f *testing.F) {
 	})
 }
 
-// FuzzApply gives foreign bodies of every kind to a state: no panic, and what
-// has no effect changes nothing.
+// FuzzApply applies arbitrary bodies of every kind. Nothing may panic, and a rejected operation
+// must leave the state unchanged.
 func FuzzApply(f *testing.F) {
 	w := found(f, "Ana", "Bo")
 	w.addDevice("Bo", "tablet")

@@ -52,7 +52,7 @@ func TestInviteCode(t *testing.T) {
 	}
 }
 
-// TestInviteTypos changes, leaves out, doubles and swaps each character.
+// TestInviteTypos replaces, omits, doubles and transposes each character of a code.
 func TestInviteTypos(t *testing.T) {
 	s := code().String()
 	typo := func(name, s string) {
@@ -134,7 +134,7 @@ func TestWrongInvites(t *testing.T) {
 	}
 }
 
-// TestLongestInviteFits: whatever Check allows makes a code that is read.
+// TestLongestInviteFits checks that the largest invite that Check allows yields a parsable code.
 func TestLongestInviteFits(t *testing.T) {
 	i := code()
 	i.CoopName = text(member.MaxNameLen)
@@ -146,7 +146,7 @@ func TestLongestInviteFits(t *testing.T) {
 	}
 }
 
-// TestDomains: what this package signs and hashes is of no other purpose.
+// TestDomains checks that this package's signatures and hashes are not valid for other purposes.
 func TestDomains(t *testing.T) {
 	all := append(record.Domains(), "coop/1 invite\x00", "coop/1 seat\x00")
 	slices.Sort(all)
@@ -159,8 +159,8 @@ func TestDomains(t *testing.T) {
 	}
 }
 
-// TestInviteBomb: a code of a few lines that unpacks to a megabyte is cut off
-// before that takes memory.
+// TestInviteBomb checks that a short code that inflates to a megabyte is cut off before using that
+// memory.
 func TestInviteBomb(t *testing.T) {
 	var packed bytes.Buffer
 	w, err := flate.NewWriter(&packed, flate.BestCompression)

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/member"
 )
 
-// TestNameVectors joins under each name of the vectors.
+// TestNameVectors tries to join under each name in the test vectors.
 func TestNameVectors(t *testing.T) {
 	var v struct {
 		Names []struct{ Name, Wrong string }

@@ -8,8 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// succeeding are terms of Ana's that take Ana, Bo and Chi along; Chi is an
-// associate.
+// succeeding returns Ana's terms for a successor co-op that carries over Ana, Bo and the guest Chi.
 func succeeding() member.Founding {
 	f := terms("Ana")
 	f.Succeeds = member.Succession{Coop: record.ID{3}, Frontier: [32]byte{4}}
@@ -61,7 +60,7 @@ func TestOpeningIsChecked(t *testing.T) {
 	}
 }
 
-// TestNamesake: by the keys it is told who is awaited, not by the name alone.
+// TestNamesake checks that an awaited person is identified by their keys, not just their name.
 func TestNamesake(t *testing.T) {
 	w := worldOf(t, succeeding())
 	for _, tt := range []struct {
@@ -78,8 +77,7 @@ func TestNamesake(t *testing.T) {
 	}
 }
 
-// TestOpeningOfMany takes as many people along as PROTOCOL.md says fit, and then
-// too many.
+// TestOpeningOfMany carries over as many people as PROTOCOL.md says will fit, and then too many.
 func TestOpeningOfMany(t *testing.T) {
 	f := succeeding()
 	f.Opening = nil
@@ -98,8 +96,8 @@ func TestOpeningOfMany(t *testing.T) {
 	}
 }
 
-// TestAwaited holds who has a place in a co-op that succeeds another, and that
-// only the holder of the root can take it.
+// TestAwaited checks who is awaited in a successor co-op, and that only the holder of the root can
+// claim the account.
 func TestAwaited(t *testing.T) {
 	w := worldOf(t, succeeding())
 	if w.Members.Len() != 1 || w.Awaited.Len() != 2 || len(w.Voters()) != 1 || w.Succeeds.Coop != (record.ID{3}) {

@@ -14,7 +14,7 @@ import (
 
 var everybody = []string{"Ana", "Bo", "Chi", "Dee", "Eli", "Fay"}
 
-// chaos draws acts and decisions, sensible and not.
+// chaos generates random operations and decisions, both valid and invalid.
 type chaos struct {
 	*world
 	rt *rapid.T
@@ -22,7 +22,7 @@ type chaos struct {
 
 func (c chaos) person() string { return rapid.SampledFrom(everybody).Draw(c.rt, "person") }
 
-// device draws a person's first device or one of two further ones.
+// device picks a person's first device or one of two others.
 func (c chaos) device(owner string) *record.Private {
 	n := rapid.IntRange(0, 2).Draw(c.rt, "device")
 	if n == 0 {
@@ -31,7 +31,7 @@ func (c chaos) device(owner string) *record.Private {
 	return key(fmt.Sprintf("%s's device %d", owner, n))
 }
 
-// randomAct lets a device of the author act at random, and reports a Problem.
+// randomAct has one of the author's devices perform a random operation, and reports a rejection.
 func (c chaos) randomAct(author string) error {
 	by, other := c.device(author), c.person()
 	invite := rapid.SampledFrom([]string{"i", "j"}).Draw(c.rt, "invite")
@@ -68,7 +68,7 @@ func (c chaos) randomAct(author string) error {
 	return c.act(by, kind, body)
 }
 
-// decide lets a random decision take effect.
+// decide applies the effect of a random decision.
 func (c chaos) decide() {
 	who := c.id(c.person())
 	before := c.bytes()
@@ -109,7 +109,7 @@ func (c chaos) step() {
 	}
 }
 
-// check holds what is true of every state.
+// check checks the invariants of a state.
 func (c chaos) check() {
 	var owners []record.ID
 	for _, k := range c.Tellers {
@@ -157,8 +157,8 @@ func TestAnythingGoes(t *testing.T) {
 	})
 }
 
-// TestAssociatesMakeNoMember: whatever associates do among themselves, no
-// associate becomes a member, and no sponsor, teller or invite appears.
+// TestAssociatesMakeNoMember checks that guests alone cannot create a member, sponsor, teller or
+// invite.
 func TestAssociatesMakeNoMember(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		w := found(t, "Ana")

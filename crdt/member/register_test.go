@@ -8,8 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestRegister: every change of somebody's standing is a row of its own, with the act and the
-// decision by which it came, and nothing else is one.
+// TestRegister checks that the register has exactly one row for each change of status, with the
+// operation and decision that caused it.
 func TestRegister(t *testing.T) {
 	w := found(t, "Ana", "Bo", "Chi", "Dee")
 	var want []member.Change
@@ -60,8 +60,8 @@ func TestRegister(t *testing.T) {
 	}
 }
 
-// TestAmended: a clause that was decided on has the decision that set it last, the founders' have
-// none.
+// TestAmended checks that an amended clause records the latest decision that set it, and a founding
+// clause records none.
 func TestAmended(t *testing.T) {
 	w := found(t, "Ana")
 	for _, decision := range []record.ID{{1}, {2}} {

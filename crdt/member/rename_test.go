@@ -13,7 +13,7 @@ func (w *world) rename(who, name string) error {
 	return w.act(deviceOf(who), member.KindRename, member.NewRename(name))
 }
 
-// TestRename: people have the name that they took last, and those of before stay with them.
+// TestRename checks that a person has their latest name and keeps their former ones.
 func TestRename(t *testing.T) {
 	w := worldOf(t, succeeding())
 	w.join("Bo")
@@ -36,7 +36,8 @@ func TestRename(t *testing.T) {
 	refuse(t, w.rename("Ana", "Robin"), "member/name-taken", "Robin", w.id("Bo"))
 }
 
-// TestFormerNamesAreFew: all are kept, so there is an end to them, whichever way they come.
+// TestFormerNamesAreFew checks that the limit on former names applies to every way of changing a
+// name.
 func TestFormerNamesAreFew(t *testing.T) {
 	w := found(t, "Ana", "Bo")
 	w.must(w.SetTellers(devices("Ana")))

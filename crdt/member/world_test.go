@@ -19,7 +19,7 @@ var (
 	noSig      record.Sig
 )
 
-// key derives a key from a name, the same in every run.
+// key derives a deterministic key from a name.
 func key(name string) *record.Private { return record.NewPrivate(sha256.Sum256([]byte(name))) }
 
 func rootOf(name string) *record.Private   { return key(name + "'s root") }
@@ -50,7 +50,7 @@ func foundingRecord(t testing.TB, names ...string) *record.Record {
 	return foundingOf(t, terms(names...))
 }
 
-// foundingOf is the record of these terms, by the first founder's device.
+// foundingOf returns the founding record for these terms, signed by the first founder's device.
 func foundingOf(t testing.TB, f member.Founding) *record.Record {
 	t.Helper()
 	body, err := member.NewFounding(f, sigsOf(f))
@@ -69,14 +69,14 @@ func newRecord(t testing.TB, h record.Header, body []byte, by *record.Private) *
 	return r
 }
 
-// world drives a state as the fold does.
+// world drives a State as the state machine does.
 type world struct {
 	t testing.TB
 	*member.State
 	seq map[record.Key]uint64
 }
 
-// found returns a co-op whose founders are all its people.
+// found returns a co-op that consists of its founders.
 func found(t testing.TB, names ...string) *world {
 	t.Helper()
 	return worldOf(t, terms(names...))
@@ -103,7 +103,7 @@ func (w *world) record(by *record.Private, kind string, body []byte) *record.Rec
 	return newRecord(w.t, h, body, by)
 }
 
-// act gives one act to the state as package coop does.
+// act applies one operation as package coop does.
 func (w *world) act(by *record.Private, kind string, body []byte) error {
 	w.t.Helper()
 	r := w.record(by, kind, body)
@@ -124,7 +124,7 @@ func (w *world) act(by *record.Private, kind string, body []byte) error {
 	return nil
 }
 
-// must fails the test if an act has no effect.
+// must fails the test if an operation is rejected.
 func (w *world) must(err error) {
 	w.t.Helper()
 	if err != nil {
@@ -132,8 +132,8 @@ func (w *world) must(err error) {
 	}
 }
 
-// refuse fails the test unless err is or has in it the reason with this code and, where some
-// are given, these arguments. What is for engineers alone has no code, but says this.
+// refuse fails the test unless err is or contains a reason with this code and, if given, these
+// arguments. An error meant for engineers has no code, and is matched by its text.
 func refuse(t testing.TB, err error, code string, args ...any) {
 	t.Helper()
 	want := why(code, args...)
@@ -145,7 +145,7 @@ func refuse(t testing.TB, err error, code string, args ...any) {
 	}
 }
 
-// why is how a reason is written. Of a pair of keys the public one is meant.
+// why formats a reason. A private key stands for its public key.
 func why(code string, args ...any) string {
 	for i, a := range args {
 		if pair, ok := a.(*record.Private); ok {
@@ -178,7 +178,7 @@ func (w *world) cardTerms(name string) member.CardTerms {
 	return member.CardTerms{Coop: w.Coop, Name: name, DeviceName: "phone", Agreement: w.Agreement}
 }
 
-// card is the join card of somebody who has the invite named so.
+// card returns a join request that uses the named invite.
 func (w *world) card(name, invite string) member.Card {
 	w.t.Helper()
 	c, err := member.NewCard(w.cardTerms(name), key(invite), rootOf(name), deviceOf(name))
@@ -186,13 +186,13 @@ func (w *world) card(name, invite string) member.Card {
 	return c
 }
 
-// admit lets somebody admit the owner of a card.
+// admit has someone admit the author of a card.
 func (w *world) admit(by string, c member.Card) error {
 	w.t.Helper()
 	return w.act(deviceOf(by), member.KindAdmit, member.Admit(c, deviceOf(by)))
 }
 
-// join lets the first founder, Ana, invite and admit people.
+// join has the first founder, Ana, invite and admit people.
 func (w *world) join(names ...string) {
 	w.t.Helper()
 	for _, n := range names {
@@ -202,7 +202,7 @@ func (w *world) join(names ...string) {
 	}
 }
 
-// deviceCard is the card of a further device.
+// deviceCard returns the card of an additional device.
 func (w *world) deviceCard(owner, device string) member.DeviceCard {
 	w.t.Helper()
 	c, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: device}, rootOf(owner), key(device))
@@ -210,13 +210,13 @@ func (w *world) deviceCard(owner, device string) member.DeviceCard {
 	return c
 }
 
-// add lets a device add one by its card.
+// add has one device submit another's card.
 func (w *world) add(by *record.Private, c member.DeviceCard) error {
 	w.t.Helper()
 	return w.act(by, member.KindDeviceAdd, c.Encode())
 }
 
-// addDevice adds a device by the card it writes itself.
+// addDevice has a device submit its own card.
 func (w *world) addDevice(owner, device string) {
 	w.t.Helper()
 	w.must(w.act(key(device), member.KindDeviceAdd, w.deviceCard(owner, device).Encode()))
@@ -230,7 +230,7 @@ func (w *world) clone() *world {
 	return c
 }
 
-// flipped calls f with every copy of b in which one byte is another.
+// flipped calls f with every copy of b in which one byte is changed.
 func flipped(b []byte, f func(at int, b []byte)) {
 	for i := range b {
 		for _, x := range []byte{1, 0x80} {
@@ -252,7 +252,7 @@ func mustFail(t *testing.T, name string, errs ...error) {
 
 func text(n int) string { return strings.Repeat("x", n) }
 
-// fork lets a device write twice into one slot.
+// fork has a device sign two records with the same sequence number.
 func (w *world) fork(t *testing.T, device record.Key) {
 	t.Helper()
 	w.must(w.Advance(record.ID{1}, device, 9))

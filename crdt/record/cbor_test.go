@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-// inner and sample have a field of each type that a body may have.
+// inner and sample have a field of every type that a body may contain.
 type inner struct {
 	_    struct{} `cbor:",toarray"`
 	Name string

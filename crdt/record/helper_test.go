@@ -12,8 +12,8 @@ import (
 	"coop/crdt/record"
 )
 
-// What follows encodes CBOR by hand, so that the tests do not take the word of
-// the encoder they test, and can write what it never would.
+// These helpers encode CBOR without the library, so that tests do not depend on the encoder under
+// test and can produce bytes that it never would.
 
 func cborHead(major byte, n uint64) []byte {
 	switch {
@@ -46,8 +46,7 @@ func cborArray(items ...[]byte) []byte {
 	return append(cborHead(4, uint64(len(items))), slices.Concat(items...)...)
 }
 
-// cborInts writes bytes as an array of small integers, which a lax decoder
-// takes for the bytes.
+// cborInts encodes bytes as an array of integers, which a lax decoder accepts as a byte string.
 func cborInts(b []byte) []byte {
 	out := cborHead(4, uint64(len(b)))
 	for _, c := range b {
@@ -56,7 +55,7 @@ func cborInts(b []byte) []byte {
 	return out
 }
 
-// The places of the fields in a header.
+// Indexes of the fields in a header.
 const (
 	version = iota
 	coop
@@ -86,20 +85,20 @@ func fields(h record.Header) [][]byte {
 	}
 }
 
-// complete fills in what record.New fills in.
+// complete fills in the same fields as record.New.
 func complete(h record.Header, body []byte, key *record.Private) record.Header {
 	h.Version, h.Device = 1, key.Public()
 	h.BodyLen, h.BodyHash = uint64(len(body)), sha256.Sum256(body)
 	return h
 }
 
-// signRaw signs a header with nothing but the standard library.
+// signRaw signs a header using only the standard library.
 func signRaw(raw []byte, key *record.Private) []byte {
 	s := key.Seed()
 	return ed25519.Sign(ed25519.NewKeyFromSeed(s[:]), append([]byte("coop/1 record\x00"), raw...))
 }
 
-// forge wraps a header in a record with a good signature, whatever the header is.
+// forge wraps any header, valid or not, in a correctly signed record.
 func forge(raw, body []byte, key *record.Private) []byte {
 	return cborArray(cborBytes(raw), cborBytes(signRaw(raw, key)), cborBytes(body))
 }
@@ -142,7 +141,7 @@ func mustHex(t testing.TB, s string) []byte {
 	return b
 }
 
-// founding and second are the plainest headers there are.
+// founding and second are minimal valid headers.
 func founding() record.Header {
 	return record.Header{Seq: 1, Depth: 1, Kind: "coop/found", Time: 1_700_000_000_000}
 }

@@ -21,7 +21,7 @@ import (
 	"coop/crdt/record"
 )
 
-// The eight points of small order, with every encoding that decodes to one.
+// The eight small-order points, in every encoding that decodes to one of them.
 var smallOrder = []struct{ name, key string }{
 	{"order 1", "0100000000000000000000000000000000000000000000000000000000000000"},
 	{"order 2", "ecffffffffffffffffffffffffffffffffffffffffffffffffffffffffffff7f"},
@@ -65,7 +65,7 @@ func TestSmallOrderList(t *testing.T) {
 	}
 }
 
-// offCurve is the first y that belongs to no point.
+// offCurve is the smallest y coordinate that is not on the curve.
 func offCurve() (k record.Key) {
 	for ; ; k[0]++ {
 		if _, err := new(edwards25519.Point).SetBytes(k[:]); err != nil {
@@ -74,7 +74,7 @@ func offCurve() (k record.Key) {
 	}
 }
 
-// aboveP is a second encoding of a point that is not of small order.
+// aboveP is a non-canonical encoding of a point that is not of small order.
 func aboveP(t testing.TB) (k record.Key) {
 	p := new(big.Int).Sub(new(big.Int).Lsh(big.NewInt(1), 255), big.NewInt(19))
 	for y := int64(2); y < 19; y++ {
@@ -141,8 +141,7 @@ func TestCheck(t *testing.T) {
 
 func hexOfKey(k record.Key) string { return hexOf(k[:]) }
 
-// signer signs as a cheat can: with any multiple of the group's small points in
-// the key and in the signature.
+// signer is a malicious signer that can add small-order components to its key and its signatures.
 type signer struct {
 	a     *edwards25519.Scalar
 	twist *edwards25519.Point // added to the key
@@ -163,7 +162,7 @@ func (s signer) public() []byte {
 	return p.Add(p, s.twist).Bytes()
 }
 
-// sign returns R ‖ S with R = nonce·B + twistR, or R as the encoding given.
+// sign returns R ‖ S, where R is nonce·B + twistR or the given encoding.
 func (s signer) sign(m []byte, nonce byte, twistR *edwards25519.Point, encodedR []byte) (sig record.Sig) {
 	r := edwards25519.NewScalar()
 	if encodedR == nil {
@@ -181,7 +180,7 @@ func (s signer) sign(m []byte, nonce byte, twistR *edwards25519.Point, encodedR 
 	return sig
 }
 
-// addOrder adds the order of the group to S: the same scalar, written twice.
+// addOrder adds the group order to S, which gives a second encoding of the same scalar.
 func addOrder(sig record.Sig) record.Sig {
 	order, _ := new(big.Int).SetString("7237005577332262213973186563042994240857116359379907606001950938285454250989", 10)
 	var b [32]byte
@@ -192,8 +191,8 @@ func addOrder(sig record.Sig) record.Sig {
 	return sig
 }
 
-// signatureVectors signs headers of records by keys and with signatures on
-// which verifiers are known to differ.
+// signatureVectors signs record headers with keys and signatures on which verifiers are known to
+// disagree.
 func signatureVectors(t testing.TB) []signatureVector {
 	var out []signatureVector
 	zero, eight := edwards25519.NewIdentityPoint(), torsion(t)
@@ -240,8 +239,8 @@ func signatureVectors(t testing.TB) []signatureVector {
 	return out
 }
 
-// TestVerifyAll holds that a batch and a single check give one verdict, for
-// ordinary signatures and for those on which verifiers differ.
+// TestVerifyAll checks that batch and single verification agree, both on ordinary signatures and on
+// edge cases.
 func TestVerifyAll(t *testing.T) {
 	vs := signatureVectors(t)
 	encoded := make([][]byte, len(vs))
@@ -304,7 +303,8 @@ func checkBatch(t *testing.T, name string, rng *rand.Rand, encoded [][]byte, goo
 	}
 }
 
-// A record that stands twice in a batch must not lend its verdict to the next.
+// TestVerifyAllTwice checks that a record that occurs twice in a batch does not pass its verdict on
+// to the next one.
 func TestVerifyAllTwice(t *testing.T) {
 	good := mustNew(t, founding(), nil, keyOf(1)).Encode()
 	bad := bytes.Clone(good)
@@ -350,7 +350,7 @@ func TestSign(t *testing.T) {
 	})
 }
 
-// TestVerifyAgain holds that a signature that was good makes no other good.
+// TestVerifyAgain checks that a cached valid signature does not validate any other.
 func TestVerifyAgain(t *testing.T) {
 	d, key, m := record.DomainCard, keyOf(1), []byte("a message")
 	sig := key.Sign(d, m)

@@ -14,14 +14,14 @@ import (
 	"coop/crdt/record"
 )
 
-// accepted reports whether bytes are a record with a good signature.
+// accepted reports whether bytes decode to a record with a valid signature.
 func accepted(b []byte) bool {
 	r, err := record.Decode(b)
 	return err == nil && r.Verify() == nil
 }
 
-// TestChanged changes every byte of a small record to every other value, and
-// every bit of larger ones.
+// TestChanged tries every value for every byte of a small record, and flips every bit of larger
+// ones.
 func TestChanged(t *testing.T) {
 	bit := func(b []byte, i int) (out []byte) {
 		for k := range 8 {
@@ -69,7 +69,7 @@ func TestChanged(t *testing.T) {
 	}
 }
 
-// TestCut takes bytes out, puts bytes in, and cuts the record off everywhere.
+// TestCut deletes bytes, inserts bytes and truncates a record at every position.
 func TestCut(t *testing.T) {
 	whole := mustNew(t, second(), []byte("hello"), keyOf(1)).Encode()
 	for i := range whole {
@@ -87,7 +87,7 @@ func TestCut(t *testing.T) {
 	}
 }
 
-// headerGen draws headers, most of them good, with one thing wrong in some.
+// headerGen generates headers that are mostly valid, some with a single defect.
 func headerGen(t *rapid.T) record.Header {
 	id := rapid.Map(rapid.SliceOfN(rapid.Byte(), 32, 32), func(b []byte) record.ID { return record.ID(b) })
 	h := record.Header{
@@ -130,8 +130,8 @@ func headerGen(t *rapid.T) record.Header {
 	return h
 }
 
-// TestNew holds that New signs what Decode accepts and nothing else, in the
-// encoding written by hand.
+// TestNew checks that New signs exactly what Decode accepts, and matches the independent test
+// encoder.
 func TestNew(t *testing.T) {
 	var signed, refused int
 	rapid.Check(t, func(t *rapid.T) {
@@ -166,7 +166,7 @@ func TestNew(t *testing.T) {
 	}
 }
 
-// checkForms holds an accepted record against its hollow and trusted forms.
+// checkForms compares an accepted record with its header-only and trusted forms.
 func checkForms(t interface {
 	Helper()
 	Fatalf(string, ...any)
@@ -192,7 +192,7 @@ func checkForms(t interface {
 	}
 }
 
-// Who has a clock of another century can still write.
+// TestTimeIsClamped checks that a device whose clock is far out of range can still write.
 func TestTimeIsClamped(t *testing.T) {
 	for _, c := range []struct{ clock, want int64 }{
 		{-1, 0}, {math.MinInt64, 0}, {0, 0}, {record.MaxTime, record.MaxTime}, {record.MaxTime + 1, record.MaxTime}, {math.MaxInt64, record.MaxTime},
@@ -253,7 +253,7 @@ func TestVerify(t *testing.T) {
 	}
 }
 
-// TestBounded holds that what claims to be large costs no more than it is.
+// TestBounded checks that input that declares a large size costs no more than its actual size.
 func TestBounded(t *testing.T) {
 	huge := []byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff}
 	head := func(major byte) []byte { return append([]byte{major<<5 | 27}, huge...) }

@@ -7,7 +7,8 @@ import (
 	"coop/crdt/record"
 )
 
-// FuzzTrusted holds that a stored header is read as it was written, and that one which is cut off is not read.
+// FuzzTrusted checks that a stored header decodes to the original, and that a truncated one is
+// rejected.
 func FuzzTrusted(f *testing.F) {
 	for _, n := range []uint32{0, 23, 24, 255, 256, 65535, 65536, 1 << 31} {
 		f.Add(n, "a/kind-with-more-than-23-bytes"[:n%30])

@@ -19,11 +19,11 @@ import (
 	"coop/crdt/record"
 )
 
-// The vectors are for whoever writes a second implementation. They are made by
+// The vectors are for authors of other implementations. Generate them with
 //
 //	go test ./crdt/record -run Vectors -update
 //
-// and every other run holds this code against them, byte for byte.
+// Every other run compares this package with them byte for byte.
 var update = flag.Bool("update", false, "write the test vectors anew")
 
 const vectorsPath = "../../testdata/vectors/record.json"
@@ -146,7 +146,7 @@ func manyParents(n int) []record.ID {
 	return record.SortIDs(ids)
 }
 
-// invalidVectors lists what must be refused.
+// invalidVectors lists the inputs that must be rejected.
 func invalidVectors() []invalidVector {
 	var out []invalidVector
 	add := func(name, reason, says string, encoded []byte) {
@@ -386,7 +386,7 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// readVectors reads the file the way a second implementation would.
+// readVectors reads the file as another implementation would.
 func readVectors(t testing.TB) (v vectors) {
 	t.Helper()
 	b, err := os.ReadFile(vectorsPath)
@@ -504,8 +504,8 @@ func TestVectorSignatures(t *testing.T) {
 	}
 }
 
-// The vectors must hold signatures on which the standard library and ZIP-215
-// do not agree, else they say nothing about the rule.
+// TestVectorSignaturesTellTheRule checks that the vectors include signatures on which the standard
+// library and ZIP-215 disagree. Otherwise they would not pin down the rule.
 func TestVectorSignaturesTellTheRule(t *testing.T) {
 	var differ int
 	for _, v := range readVectors(t).Signatures {
@@ -526,7 +526,7 @@ func same(t *testing.T, what, got, want string) {
 	}
 }
 
-// runLen is from how many equal bytes on hexOf writes (xx*n).
+// runLen is the number of equal bytes from which hexOf abbreviates them as (xx*n).
 const runLen = 64
 
 func hexOf(b []byte) string {

@@ -31,7 +31,7 @@ type (
 
 func newTable() tableOf { return table.New[record.ID, value]() }
 
-// idOf spreads small numbers so that their order is not that of the numbers.
+// idOf maps small numbers to IDs that sort in a different order.
 func idOf(n int) (id record.ID) {
 	id[0], id[31] = byte(n*7), byte(n)
 	id[30] = byte(n >> 8)
@@ -47,7 +47,7 @@ type fataler interface {
 	Fatalf(string, ...any)
 }
 
-// check holds a table against a map.
+// check compares a table with a map.
 func check(t fataler, got tableOf, want mapOf) {
 	t.Helper()
 	if got.Len() != len(want) {
@@ -70,7 +70,7 @@ func check(t fataler, got tableOf, want mapOf) {
 	}
 }
 
-// TestModel drives a table and its copies, each beside a Go map.
+// TestModel compares a table and its clones with Go maps under random operations.
 func TestModel(t *testing.T) {
 	const keys = 300
 	rapid.Check(t, func(t *rapid.T) {
@@ -147,7 +147,7 @@ func TestModel(t *testing.T) {
 	})
 }
 
-// checkFrom holds From and Down against All, also where the walk ends early.
+// checkFrom compares From and Down with All, including iterations that stop early.
 func checkFrom(t *rapid.T, tb tableOf, from record.ID) {
 	var want, got []record.ID
 	for k := range tb.All() {
@@ -203,8 +203,7 @@ func fill(n int) (tableOf, mapOf) {
 	return tb, m
 }
 
-// TestWriteTo holds that the bytes depend on what is in a table, not on how it
-// got there, and what they are.
+// TestWriteTo checks the exact encoding, and that it depends only on a table's content.
 func TestWriteTo(t *testing.T) {
 	tb, _ := fill(500)
 	want := write(t, tb)
@@ -241,7 +240,7 @@ func TestWriteTo(t *testing.T) {
 	}
 }
 
-// full is a writer that takes so many bytes and no more.
+// full is a writer that fails after a given number of bytes.
 type full struct{ room int }
 
 func (f *full) Write(b []byte) (int, error) {
@@ -265,7 +264,7 @@ func TestWriteToFull(t *testing.T) {
 	}
 }
 
-// once is a writer that fails at its second write only.
+// once is a writer that fails only on its second write.
 type once struct{ writes int }
 
 func (o *once) Write(b []byte) (int, error) {
@@ -328,8 +327,7 @@ func firstRow(t *testing.T) []byte {
 	return write(t, tb)[1:]
 }
 
-// readOrRefuse reads bytes that may be damaged: what is accepted is a table
-// like any other.
+// readOrRefuse reads possibly damaged bytes, and checks that any accepted table is consistent.
 func readOrRefuse(t fataler, b []byte) {
 	t.Helper()
 	if len(b) > 0 && b[0]>>5 == 1 {
@@ -360,8 +358,8 @@ func FuzzRead(f *testing.F) {
 	f.Fuzz(func(t *testing.T, b []byte) { readOrRefuse(t, b) })
 }
 
-// TestCloneConcurrent reads copies while the table they were taken from is
-// written: each reader must see what was there when its copy was made.
+// TestCloneConcurrent reads clones while the original is written. Each reader must see the content
+// at the time of cloning.
 func TestCloneConcurrent(t *testing.T) {
 	tb, model := fill(400)
 	type snapshot struct {
@@ -403,13 +401,13 @@ func TestCloneConcurrent(t *testing.T) {
 	check(t, tb, model)
 }
 
-// errorer lets check run outside the goroutine of the test.
+// errorer lets check run outside the test's goroutine.
 type errorer struct{ t *testing.T }
 
 func (e errorer) Helper()                        { e.t.Helper() }
 func (e errorer) Fatalf(format string, a ...any) { e.t.Errorf(format, a...) }
 
-// TestCloneCost holds that a copy costs the same however large the table is.
+// TestCloneCost checks that the cost of a clone is independent of the table's size.
 func TestCloneCost(t *testing.T) {
 	small, _ := fill(10)
 	large, _ := fill(20_000)
@@ -420,7 +418,7 @@ func TestCloneCost(t *testing.T) {
 	}
 }
 
-// TestCacheCost holds that to read a cache and find a row in it costs few rows.
+// TestCacheCost checks that loading a cache and finding a row decodes few rows.
 func TestCacheCost(t *testing.T) {
 	tb, _ := fill(20_000)
 	var b bytes.Buffer
@@ -444,7 +442,7 @@ func TestCacheCost(t *testing.T) {
 	}
 }
 
-// counted is a value that counts how often one was decoded.
+// counted is a value type that counts how often it is decoded.
 type counted struct{}
 
 var decoded int
@@ -452,7 +450,8 @@ var decoded int
 func (counted) MarshalCBOR() ([]byte, error) { return []byte{0}, nil }
 func (*counted) UnmarshalCBOR([]byte) error  { decoded++; return nil }
 
-// TestLargeCache: in a large table each key has its place, and to put rows between the others decodes none of those.
+// TestLargeCache checks that every key of a large table is found, and that inserting rows decodes
+// no existing ones.
 func TestLargeCache(t *testing.T) {
 	const rows = 5003
 	key := func(n int) record.ID { return record.ID{byte(n >> 8), byte(n)} }

@@ -6,7 +6,8 @@ import (
 	"coop/crdt/text"
 )
 
-// TestBrief: a text that is too long is cut where a word ends, and never within what people see as one character.
+// TestBrief checks that long text is cut at a word boundary, and never within a user-perceived
+// character.
 func TestBrief(t *testing.T) {
 	const family, flag = "👩\u200d👩\u200d👧", "🇩🇪"
 	for _, test := range []struct {

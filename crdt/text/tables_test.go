@@ -16,12 +16,12 @@ import (
 
 var write = flag.Bool("write", false, "write tables.go anew")
 
-// blank are symbols that show as nothing, or stand for what is not there.
+// blank lists symbols that are invisible or are placeholders for missing content.
 var blank = map[rune]bool{0x2800: true, 0xfffc: true, 0xfffd: true, 0x1d159: true}
 
-// TestTablesAreOfTheirVersion makes the tables by the rule of PROTOCOL.md, and holds
-// that tables.go has them. It needs a Go whose tables are those of the version that
-// the protocol names; with a later one nothing can be made, and nothing changes.
+// TestTablesAreOfTheirVersion generates the tables by the rule in PROTOCOL.md and compares them
+// with tables.go. It needs a Go release with the protocol's Unicode version. With a later release,
+// the tables cannot be generated and stay as they are.
 func TestTablesAreOfTheirVersion(t *testing.T) {
 	if unicode.Version != text.UnicodeVersion {
 		t.Skipf("this Go has Unicode %s, and names are judged by %s", unicode.Version, text.UnicodeVersion)
@@ -58,7 +58,7 @@ func inName(r rune) bool {
 	return shows && !ignorable && !blank[r] && norm.NFKC.IsNormalString(string(r))
 }
 
-// attached are marks, joiners, and the tags that name the flag of a region.
+// attached covers combining marks, joiners and the tag characters of regional flags.
 func attached(r rune) bool {
 	return unicode.IsMark(r) || r == 0x200c || r == 0x200d || r >= 0xe0020 && r <= 0xe007f
 }
@@ -82,7 +82,7 @@ func spans(b *bytes.Buffer, name, what string, in func(rune) bool) {
 	b.WriteString("\n}\n\n")
 }
 
-// folds writes the letters that have another case than the one they are compared in.
+// folds writes the table of letters that differ from their case-folded form.
 func folds(b *bytes.Buffer) {
 	var from, to []rune
 	for r := rune(0); r <= unicode.MaxRune; r++ {
@@ -94,7 +94,7 @@ func folds(b *bytes.Buffer) {
 	fmt.Fprintf(b, "var foldFrom, foldTo = []rune(%q), []rune(%q)\n", string(from), string(to))
 }
 
-// fold returns the one of the letters which differ by case alone.
+// fold returns the representative of the letters that differ only in case.
 func fold(r rune) rune {
 	if !inName(r) || !unicode.IsLetter(r) {
 		return r

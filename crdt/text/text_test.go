@@ -10,7 +10,7 @@ import (
 	"coop/crdt/text"
 )
 
-// TestVectors holds the rules of names that do not ask what the name is of.
+// TestVectors checks the rules that apply to every kind of name.
 func TestVectors(t *testing.T) {
 	var v struct {
 		Names     []struct{ Name, Wrong string }
@@ -48,7 +48,7 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// TestTables holds that the checks ask the tables, and ask them right.
+// TestTables checks that validation uses the tables correctly.
 func TestTables(t *testing.T) {
 	if unicode.Version != text.UnicodeVersion {
 		t.Skipf("this Go has Unicode %s", unicode.Version)
@@ -82,8 +82,8 @@ func TestTables(t *testing.T) {
 	}
 }
 
-// TestNormalFormIsFrozen: text of characters that Unicode had assigned keeps its
-// normal form, so a later table of the library may do no more than know more.
+// TestNormalFormIsFrozen checks that assigned characters keep their normal form, so a newer library
+// may only add characters.
 func TestNormalFormIsFrozen(t *testing.T) {
 	for typed, form := range map[string]string{"e\u0301": "\u00e9", "\u1100\u1161": "\uac00", "\u0915\u093c": "\u0915\u093c"} {
 		if got := text.NFC(typed); got != form {

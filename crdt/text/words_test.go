@@ -22,7 +22,7 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// FuzzWords holds that nothing is lost, and that no word is empty.
+// FuzzWords checks that the tokens concatenate to the input and that none is empty.
 func FuzzWords(f *testing.F) {
 	f.Add("a.b. 12,5 é😀 語")
 	f.Add("0\x80")
