@@ -72,7 +72,7 @@ type Library struct {
 // Runs returns the number of edits applied during replays, as a measure of merging cost.
 func (l *Library) Runs() uint64 { return l.runs }
 
-// summary is what a library keeps permanently for every document. It must stay small.
+// summary is the permanent entry for each document in a library. It must stay small.
 type summary struct {
 	_               struct{} `cbor:",toarray"`
 	Schema          int32    // index into Library.schemas

@@ -25,8 +25,7 @@ func (l *Library) DropOldest() {
 	l.replays.RemoveOldest()
 }
 
-// Looked returns the number of runs that a document's replay has visited, and the number that it
-// holds.
+// Looked returns the number of runs that a document's replay has visited.
 func (l *Library) Looked(created history.Ref) int {
 	if r, ok := l.replays.Peek(created); ok {
 		return r.visited

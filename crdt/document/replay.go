@@ -40,7 +40,7 @@ type replay struct {
 	visited int         // number of runs visited: a deterministic measure of cost
 }
 
-// appliedEdit is what a replay keeps about each edit.
+// appliedEdit is a replay's entry for one edit.
 type appliedEdit struct {
 	actor [16]byte // breaks ties between equal counters
 	next  uint32   // the first counter above those of this edit and its ancestors

@@ -46,7 +46,7 @@ type KeyBody struct {
 	Key record.Key
 }
 
-// passTerms is what a root signs to transfer a seat.
+// passTerms is the message that a root signs to transfer a seat.
 type passTerms struct {
 	_        struct{} `cbor:",toarray"`
 	Coop     record.ID
