@@ -29,10 +29,10 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 
 func (s *State) open(people *member.State, by member.Member, r *record.Record) error {
 	var b OpenBody
-	if err := read(r, &b); err != nil {
+	if err := decodeBody(r, &b); err != nil {
 		return err
 	}
-	if err := checkNames(people, b.Effects); err != nil {
+	if err := checkEffectRefs(people, b.Effects); err != nil {
 		return err
 	}
 	voters := Electorate(people, b.Effects)
@@ -66,12 +66,12 @@ func (s *State) open(people *member.State, by member.Member, r *record.Record) e
 func expelsMember(people *member.State, effects []Effect) bool {
 	return slices.ContainsFunc(effects, func(e Effect) bool {
 		target, _ := people.Members.Get(e.Member)
-		return e.against() && target.Full()
+		return e.excludesTarget() && target.Full()
 	})
 }
 
 func (s *State) withdraw(by member.Member, r *record.Record) error {
-	p, err := s.named(r)
+	p, err := s.findNamed(r)
 	if err != nil {
 		return err
 	}
@@ -88,13 +88,13 @@ func (s *State) withdraw(by member.Member, r *record.Record) error {
 		return reason.New("proposal/voted-on")
 	}
 	p.Status, p.Decided = StatusWithdrawn, r.ID
-	s.put(p)
+	s.storeOpen(p)
 	return nil
 }
 
 func (s *State) cast(by member.Member, r *record.Record) ([]record.ID, error) {
 	var b CastBody
-	if err := read(r, &b); err != nil {
+	if err := decodeBody(r, &b); err != nil {
 		return nil, err
 	}
 	p, err := s.find(b.Proposal)
@@ -132,7 +132,7 @@ func (s *State) cast(by member.Member, r *record.Record) ([]record.ID, error) {
 // proposals that it can close: its author saw another order.
 func (s *State) close(people *member.State, r *record.Record) (judge []record.ID, err error) {
 	var b CloseBody
-	if err := read(r, &b); err != nil {
+	if err := decodeBody(r, &b); err != nil {
 		return nil, err
 	}
 	var errs []error
@@ -168,7 +168,7 @@ func (p Proposal) Closable(people *member.State, device record.Key) error {
 
 // closed reports whether more than half of those who are tellers now have
 // written that the time of a proposal is over.
-func (p Proposal) closed(people *member.State) bool {
+func (p Proposal) isClosed(people *member.State) bool {
 	n := 0
 	for _, device := range people.Tellers {
 		if slices.Contains(p.Closers, device) {
@@ -191,12 +191,12 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	if p.Status != StatusOpen {
 		return p, false
 	}
-	s.part(people, &p, departed)
-	closed := p.closed(people)
-	if p.awaits(closed) {
+	s.markDeparted(people, &p, departed)
+	closed := p.isClosed(people)
+	if p.staysOpen(closed) {
 		return p, false
 	}
-	there := s.there(people, p)
+	there := s.countMembers(people, p)
 	switch p.Status = p.verdict(there, closed); p.Status {
 	case StatusPassed:
 		p.Failed = make([]reason.Reason, len(p.Effects))
@@ -204,12 +204,12 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	case StatusRejected:
 		p.There, p.Decided = there, at
 	}
-	s.put(p)
+	s.storeOpen(p)
 	return p, p.Status == StatusPassed
 }
 
 // part notes who of an electorate left or was expelled without having voted.
-func (s *State) part(people *member.State, p *Proposal, departed []record.ID) {
+func (s *State) markDeparted(people *member.State, p *Proposal, departed []record.ID) {
 	for _, id := range departed {
 		m, _ := people.Members.Get(id)
 		if _, voted := s.Voted(p.ID, id); m.Gone() && !voted && contains(p.Voters, id) {
@@ -220,7 +220,7 @@ func (s *State) part(people *member.State, p *Proposal, departed []record.ID) {
 }
 
 // there returns what counts of a proposal at this place in the order.
-func (s *State) there(people *member.State, p Proposal) There {
+func (s *State) countMembers(people *member.State, p Proposal) There {
 	members := Electorate(people, p.Effects)
 	t := There{Members: len(members)}
 	if p.Rule.Poll() {
@@ -239,7 +239,7 @@ func (s *State) there(people *member.State, p Proposal) There {
 }
 
 // put stores a proposal that was open.
-func (s *State) put(p Proposal) {
+func (s *State) storeOpen(p Proposal) {
 	s.Proposals.Put(p.ID, p)
 	if p.Status != StatusOpen {
 		n, _ := s.Open.Get(p.Author)
@@ -261,9 +261,9 @@ func (s *State) EffectFailed(id record.ID, effect int, why error) {
 }
 
 // named returns the proposal that a NameBody names.
-func (s *State) named(r *record.Record) (Proposal, error) {
+func (s *State) findNamed(r *record.Record) (Proposal, error) {
 	var b NameBody
-	if err := read(r, &b); err != nil {
+	if err := decodeBody(r, &b); err != nil {
 		return Proposal{}, err
 	}
 	return s.find(b.Proposal)

@@ -7,7 +7,7 @@ import (
 )
 
 // dayLen is a day in milliseconds.
-const dayLen = 24 * 60 * 60 * 1000
+const millisPerDay = 24 * 60 * 60 * 1000
 
 // Silent is how many of the electorate have not voted and still may.
 func (p Proposal) Silent() int { return len(p.Voters) - len(p.Gone) - p.Count.Cast() }
@@ -26,23 +26,25 @@ func (p Proposal) ResultAmong(t There) tally.Result {
 
 // ready reports whether the frozen electorate has passed the proposal. Effects
 // with a notice period pass only once voting is closed.
-func (p Proposal) ready(closed bool) bool {
+func (p Proposal) electoratePassed(closed bool) bool {
 	return p.Result().Passes(closed) && (closed || Patience(p.Effects) == 0)
 }
 
 // hopeless reports whether a proposal that has not passed never will: voting is
 // closed, or it would fail even if all outstanding voters voted yes.
-func (p Proposal) hopeless(closed bool) bool { return closed || !p.Result().Possible }
+func (p Proposal) cannotPass(closed bool) bool { return closed || !p.Result().Possible }
 
 // awaits reports whether the proposal stays open whatever the current membership is.
-func (p Proposal) awaits(closed bool) bool { return !p.ready(closed) && !p.hopeless(closed) }
+func (p Proposal) staysOpen(closed bool) bool {
+	return !p.electoratePassed(closed) && !p.cannotPass(closed)
+}
 
 // verdict returns the status that follows from the votes.
 func (p Proposal) verdict(t There, closed bool) Status {
 	switch {
-	case p.ready(closed) && p.ResultAmong(t).Passes(closed):
+	case p.electoratePassed(closed) && p.ResultAmong(t).Passes(closed):
 		return StatusPassed
-	case p.hopeless(closed):
+	case p.cannotPass(closed):
 		return StatusRejected
 	}
 	return StatusOpen
@@ -89,12 +91,12 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	result := p.Result()
 	t := Tally{Proposal: p, Needed: result.Support.Needed, Turnout: result.Turnout.Needed}
 	if t.There = p.There; p.Status == StatusOpen {
-		t.There = s.there(people, p)
+		t.There = s.countMembers(people, p)
 	}
 	again, there := p.Count, p.There.Count
 	for _, voter := range p.Voters {
 		b, _ := s.Ballots.Get(BallotKey{Proposal: id, Voter: voter})
-		t.Voters = append(t.Voters, p.voter(voter, b))
+		t.Voters = append(t.Voters, p.voterSummary(voter, b))
 		if late, ok := b.last(true); ok {
 			again.replace(b, late)
 			if !contains(p.There.Away, voter) {
@@ -109,7 +111,7 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	return t, true
 }
 
-func (p Proposal) voter(voter record.ID, b Ballot) Voter {
+func (p Proposal) voterSummary(voter record.ID, b Ballot) Voter {
 	l := Voter{Member: voter, Gone: contains(p.Gone, voter)}
 	l.Vote, _ = b.last(false)
 	for _, v := range b.Votes {

@@ -33,29 +33,29 @@ type Effect struct {
 }
 
 // kind is all there is to know about a kind of effect.
-type kind struct {
-	rule    Rule  // that it needs
-	against bool  // it is against Member: they do not vote on it, so it is the only effect of its proposal
-	days    int64 // that people have to prevent it: it passes only when closed, and is closed no sooner
+type effectSpec struct {
+	rule           Rule  // that it needs
+	excludesTarget bool  // it is against Member: they do not vote on it, so it is the only effect of its proposal
+	noticeDays     int64 // that people have to prevent it: it passes only when closed, and is closed no sooner
 
 	// uses returns an effect with nothing but what the kind uses, and form holds the form
 	// of that; nil: any is good. names holds that whom and what it names is there, where
 	// the proposal is opened; nil: it names nothing.
-	uses  func(Effect) Effect
-	form  func(Effect) error
-	names func(*member.State, Effect) error
+	usedFields func(Effect) Effect
+	checkForm  func(Effect) error
+	checkRefs  func(*member.State, Effect) error
 
 	// act lets it take place, or says why it cannot. says returns what it does, for people.
-	act  func(Subjects, Proposal, Effect) error
-	says func(*ledger.State, Effect) *reason.Reason
+	apply    func(Subjects, Proposal, Effect) error
+	describe func(*ledger.State, Effect) *reason.Reason
 
 	// brings returns whose keys it brings to a co-op; nil: nobody's.
-	brings func(coop record.ID, e Effect) []history.Introduction
+	introduces func(coop record.ID, e Effect) []history.Introduction
 }
 
 // kinds has a row for each kind of effect there is. A new kind is a file like the others,
 // its row here, and its words in ui/words.
-var kinds = map[string]kind{
+var effectSpecs = map[string]effectSpec{
 	EffectMembers:     membersEffect,
 	EffectOffice:      officeEffect,
 	EffectExpel:       expelEffect,
@@ -81,15 +81,15 @@ type Subjects struct {
 }
 
 // Act lets an effect of a decision take place, or says why it cannot.
-func (e Effect) Act(on Subjects, p Proposal) error { return kinds[e.Kind].act(on, p, e) }
+func (e Effect) Act(on Subjects, p Proposal) error { return effectSpecs[e.Kind].apply(on, p, e) }
 
 // Says returns what an effect does, for people.
 func (e Effect) Says(l *ledger.State) *reason.Reason {
-	k, known := kinds[e.Kind]
+	k, known := effectSpecs[e.Kind]
 	if !known {
 		return reason.New("does/unknown", e.Kind)
 	}
-	return k.says(l, e)
+	return k.describe(l, e)
 }
 
 // checkEffects holds what needs no state: the form of all effects of a
@@ -98,7 +98,7 @@ func checkEffects(effects []Effect, rule Rule) error {
 	if len(effects) > MaxEffects {
 		return reason.New("proposal/many-effects", len(effects), MaxEffects)
 	}
-	if i := slices.IndexFunc(effects, Effect.against); i >= 0 && len(effects) > 1 {
+	if i := slices.IndexFunc(effects, Effect.excludesTarget); i >= 0 && len(effects) > 1 {
 		return reason.New("proposal/not-alone", effects[i].Kind)
 	}
 	for i, e := range effects {
@@ -110,29 +110,29 @@ func checkEffects(effects []Effect, rule Rule) error {
 }
 
 func (e Effect) check(rule Rule) error {
-	k, known := kinds[e.Kind]
+	k, known := effectSpecs[e.Kind]
 	if !known {
 		return reason.New("effect/unknown")
 	}
 	if rule != k.rule && rule.spec().includes != k.rule {
 		return reason.New("effect/other-rule", string(k.rule), string(rule))
 	}
-	only := k.uses(e)
+	only := k.usedFields(e)
 	only.Kind = e.Kind
 	if !bytes.Equal(record.Marshal(only), record.Marshal(e)) {
 		return reason.New("effect/says-more")
 	}
-	if k.form == nil {
+	if k.checkForm == nil {
 		return nil
 	}
-	return k.form(e)
+	return k.checkForm(e)
 }
 
 // checkNames holds that whom and what effects name is there. Whether they can take
 // place is judged where the proposal passes.
-func checkNames(people *member.State, effects []Effect) error {
+func checkEffectRefs(people *member.State, effects []Effect) error {
 	for i, e := range effects {
-		names := kinds[e.Kind].names
+		names := effectSpecs[e.Kind].checkRefs
 		if names == nil {
 			continue
 		}
@@ -143,12 +143,12 @@ func checkNames(people *member.State, effects []Effect) error {
 	return nil
 }
 
-func (e Effect) against() bool { return kinds[e.Kind].against }
+func (e Effect) excludesTarget() bool { return effectSpecs[e.Kind].excludesTarget }
 
 // Patience is how many days people have to prevent what these effects would do to them.
 func Patience(effects []Effect) (days int64) {
 	for _, e := range effects {
-		days = max(days, kinds[e.Kind].days)
+		days = max(days, effectSpecs[e.Kind].noticeDays)
 	}
 	return days
 }
@@ -157,12 +157,12 @@ func Patience(effects []Effect) (days int64) {
 // history: the keys of people who are to be recovered.
 func Introduces(r *record.Record) []history.Introduction {
 	var b OpenBody
-	if read(r, &b) != nil {
+	if decodeBody(r, &b) != nil {
 		return nil
 	}
 	var all []history.Introduction
 	for _, e := range b.Effects {
-		if brings := kinds[e.Kind].brings; brings != nil {
+		if brings := effectSpecs[e.Kind].introduces; brings != nil {
 			all = append(all, brings(r.CoopID(), e)...)
 		}
 	}
@@ -174,9 +174,9 @@ func Introduces(r *record.Record) []history.Introduction {
 func onlyMember(e Effect) Effect { return Effect{Member: e.Member} }
 
 // namesMember holds that Member is in the co-op.
-func namesMember(people *member.State, e Effect) error { return present(people, e.Member) }
+func checkMemberExists(people *member.State, e Effect) error { return checkPresent(people, e.Member) }
 
-func present(people *member.State, ids ...record.ID) error {
+func checkPresent(people *member.State, ids ...record.ID) error {
 	for _, id := range ids {
 		if m, ok := people.Members.Get(id); !ok || m.Gone() {
 			return reason.New("member/unknown", id)
@@ -186,11 +186,11 @@ func present(people *member.State, ids ...record.ID) error {
 }
 
 // namesAccount holds that Member has an account in Unit.
-func namesAccount(people *member.State, e Effect) error {
+func checkAccountExists(people *member.State, e Effect) error {
 	if _, ok := people.Unit(e.Unit); !ok {
 		return reason.New("unit/unknown", e.Unit)
 	}
-	return present(people, e.Member)
+	return checkPresent(people, e.Member)
 }
 
 // amount is Amount with its unit.

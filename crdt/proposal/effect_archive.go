@@ -8,11 +8,11 @@ import (
 // EffectArchive makes the associate Member an archive.
 const EffectArchive = "archive"
 
-var archiveEffect = kind{
-	rule:  Governance,
-	uses:  onlyMember,
-	names: namesMember,
-	act: func(on Subjects, _ Proposal, e Effect) error {
+var archiveEffect = effectSpec{
+	rule:       Governance,
+	usedFields: onlyMember,
+	checkRefs:  checkMemberExists,
+	apply: func(on Subjects, _ Proposal, e Effect) error {
 		for _, u := range on.People.Units {
 			// Nobody could ever pay that out, or be asked for it.
 			a := on.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: e.Member})
@@ -26,5 +26,5 @@ var archiveEffect = kind{
 		on.Depart(e.Member)
 		return nil
 	},
-	says: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/archive", e.Member) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/archive", e.Member) },
 }

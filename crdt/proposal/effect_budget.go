@@ -9,12 +9,12 @@ import (
 // needed), one every Days.
 const EffectBudget = "budget"
 
-var budgetEffect = kind{
+var budgetEffect = effectSpec{
 	rule: Governance,
-	uses: func(e Effect) Effect {
+	usedFields: func(e Effect) Effect {
 		return Effect{Member: e.Member, Unit: e.Unit, Amount: e.Amount, Parts: e.Parts, Days: e.Days, Text: e.Text}
 	},
-	form: func(e Effect) error {
+	checkForm: func(e Effect) error {
 		if err := checkNumber("amount/out-of-range", e.Amount, 1, MaxAmount); err != nil {
 			return err
 		}
@@ -26,13 +26,13 @@ var budgetEffect = kind{
 		}
 		return checkText("effect/text-length", e.Text, 0, MaxReasonLen)
 	},
-	names: namesAccount,
-	act: func(on Subjects, p Proposal, e Effect) error {
+	checkRefs: checkAccountExists,
+	apply: func(on Subjects, p Proposal, e Effect) error {
 		return on.Ledger.AddBudget(on.People, p.ID, ledger.BudgetLine{
 			Payee: e.Member, Unit: e.Unit, Total: e.Amount, Instalments: e.Parts, PeriodDays: e.Days,
 		})
 	},
-	says: func(_ *ledger.State, e Effect) *reason.Reason {
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		if e.Parts > 0 {
 			return reason.New("does/budget-parts", e.Member, e.amount(), e.Text, e.Parts, e.Days)
 		}

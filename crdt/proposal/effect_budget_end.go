@@ -8,12 +8,12 @@ import (
 // EffectBudgetEnd ends the budget line Line of Proposal: nothing more is paid of it.
 const EffectBudgetEnd = "budget-end"
 
-var budgetEndEffect = kind{
-	rule: Governance,
-	uses: func(e Effect) Effect { return Effect{Proposal: e.Proposal, Line: e.Line} },
-	act:  func(on Subjects, _ Proposal, e Effect) error { return on.Ledger.EndBudget(e.budget()) },
-	says: func(l *ledger.State, e Effect) *reason.Reason {
-		b, ok := l.Budgets.Get(e.budget())
+var budgetEndEffect = effectSpec{
+	rule:       Governance,
+	usedFields: func(e Effect) Effect { return Effect{Proposal: e.Proposal, Line: e.Line} },
+	apply:      func(on Subjects, _ Proposal, e Effect) error { return on.Ledger.EndBudget(e.budgetKey()) },
+	describe: func(l *ledger.State, e Effect) *reason.Reason {
+		b, ok := l.Budgets.Get(e.budgetKey())
 		if !ok {
 			return reason.New("does/budget-end-none", e.Proposal, e.Line)
 		}
@@ -22,6 +22,6 @@ var budgetEndEffect = kind{
 	},
 }
 
-func (e Effect) budget() ledger.BudgetKey {
+func (e Effect) budgetKey() ledger.BudgetKey {
 	return ledger.BudgetKey{Proposal: e.Proposal, Line: e.Line}
 }

@@ -9,12 +9,12 @@ import (
 // EffectBylaw sets the clause Name to Amount, or to Text.
 const EffectBylaw = "bylaw"
 
-var bylawEffect = kind{
-	rule:  Constitutional,
-	uses:  func(e Effect) Effect { return Effect{Name: e.Name, Amount: e.Amount, Text: e.Text} },
-	names: func(people *member.State, e Effect) error { return people.CheckClause(e.Name, e.Amount, e.Text) },
-	act:   func(on Subjects, _ Proposal, e Effect) error { return on.People.SetClause(e.Name, e.Amount, e.Text) },
-	says: func(_ *ledger.State, e Effect) *reason.Reason {
+var bylawEffect = effectSpec{
+	rule:       Constitutional,
+	usedFields: func(e Effect) Effect { return Effect{Name: e.Name, Amount: e.Amount, Text: e.Text} },
+	checkRefs:  func(people *member.State, e Effect) error { return people.CheckClause(e.Name, e.Amount, e.Text) },
+	apply:      func(on Subjects, _ Proposal, e Effect) error { return on.People.SetClause(e.Name, e.Amount, e.Text) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		if e.Text != "" {
 			return reason.New("does/bylaw", e.Name, e.Text)
 		}

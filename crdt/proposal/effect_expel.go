@@ -8,17 +8,17 @@ import (
 // EffectExpel puts Member out.
 const EffectExpel = "expel"
 
-var expelEffect = kind{
-	rule:    Governance,
-	against: true,
-	uses:    onlyMember,
-	names:   namesMember,
-	act: func(on Subjects, p Proposal, e Effect) error {
+var expelEffect = effectSpec{
+	rule:           Governance,
+	excludesTarget: true,
+	usedFields:     onlyMember,
+	checkRefs:      checkMemberExists,
+	apply: func(on Subjects, p Proposal, e Effect) error {
 		if err := on.People.Expel(e.Member, len(p.Voters)); err != nil {
 			return err
 		}
 		on.Depart(e.Member)
 		return nil
 	},
-	says: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/expel", e.Member) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/expel", e.Member) },
 }

@@ -12,16 +12,16 @@ import (
 // EffectMembers makes members of Members, who are associates.
 const EffectMembers = "members"
 
-var membersEffect = kind{
-	rule: Governance,
-	uses: func(e Effect) Effect { return Effect{Members: e.Members} },
-	form: func(e Effect) error {
+var membersEffect = effectSpec{
+	rule:       Governance,
+	usedFields: func(e Effect) Effect { return Effect{Members: e.Members} },
+	checkForm: func(e Effect) error {
 		if !slices.Equal(e.Members, record.SortIDs(slices.Clone(e.Members))) {
 			return reason.New("effect/people-unsorted")
 		}
 		return checkNumber("effect/people", int64(len(e.Members)), 1, MaxMembers)
 	},
-	names: func(people *member.State, e Effect) error { return present(people, e.Members...) },
-	act:   func(on Subjects, _ Proposal, e Effect) error { return on.People.MakeMember(e.Members) },
-	says:  func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/members", e.Members) },
+	checkRefs: func(people *member.State, e Effect) error { return checkPresent(people, e.Members...) },
+	apply:     func(on Subjects, _ Proposal, e Effect) error { return on.People.MakeMember(e.Members) },
+	describe:  func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/members", e.Members) },
 }

@@ -11,18 +11,18 @@ import (
 // EffectOffice gives Member the office Name, or takes it if not On.
 const EffectOffice = "office"
 
-var officeEffect = kind{
-	rule: Governance,
-	uses: func(e Effect) Effect { return Effect{Member: e.Member, Name: e.Name, On: e.On} },
-	form: func(e Effect) error {
+var officeEffect = effectSpec{
+	rule:       Governance,
+	usedFields: func(e Effect) Effect { return Effect{Member: e.Member, Name: e.Name, On: e.On} },
+	checkForm: func(e Effect) error {
 		if !slices.Contains(member.Offices(), e.Name) {
 			return reason.New("office/unknown", e.Name, member.Offices())
 		}
 		return nil
 	},
-	names: namesMember,
-	act:   func(on Subjects, _ Proposal, e Effect) error { return on.People.SetOffice(e.Member, e.Name, e.On) },
-	says: func(_ *ledger.State, e Effect) *reason.Reason {
+	checkRefs: checkMemberExists,
+	apply:     func(on Subjects, _ Proposal, e Effect) error { return on.People.SetOffice(e.Member, e.Name, e.On) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		if e.On {
 			return reason.New("does/office", e.Member, e.Name)
 		}

@@ -9,10 +9,10 @@ import (
 // EffectReadmit lets Member, who was expelled, come back as who left does.
 const EffectReadmit = "readmit"
 
-var readmitEffect = kind{
-	rule: Governance,
-	uses: onlyMember,
-	names: func(people *member.State, e Effect) error {
+var readmitEffect = effectSpec{
+	rule:       Governance,
+	usedFields: onlyMember,
+	checkRefs: func(people *member.State, e Effect) error {
 		switch m, ok := people.Members.Get(e.Member); {
 		case !ok:
 			return reason.New("member/unknown", e.Member)
@@ -21,6 +21,6 @@ var readmitEffect = kind{
 		}
 		return nil
 	},
-	act:  func(on Subjects, _ Proposal, e Effect) error { return on.People.Readmit(e.Member) },
-	says: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/readmit", e.Member) },
+	apply:    func(on Subjects, _ Proposal, e Effect) error { return on.People.Readmit(e.Member) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/readmit", e.Member) },
 }

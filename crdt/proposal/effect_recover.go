@@ -11,11 +11,11 @@ import (
 // EffectRecover lets Member, who lost their keys, go on with those of Card.
 const EffectRecover = "recover"
 
-var recoverEffect = kind{
-	rule: Governance,
-	uses: func(e Effect) Effect { return Effect{Member: e.Member, Card: e.Card} },
-	form: func(e Effect) error { return checkNumber("effect/card-size", int64(len(e.Card)), 1, MaxCardLen) },
-	names: func(people *member.State, e Effect) error {
+var recoverEffect = effectSpec{
+	rule:       Governance,
+	usedFields: func(e Effect) Effect { return Effect{Member: e.Member, Card: e.Card} },
+	checkForm:  func(e Effect) error { return checkNumber("effect/card-size", int64(len(e.Card)), 1, MaxCardLen) },
+	checkRefs: func(people *member.State, e Effect) error {
 		card, err := member.ParseCard(e.Card)
 		if err != nil {
 			return err
@@ -23,15 +23,15 @@ var recoverEffect = kind{
 		if card.Coop != people.Coop || card.Recovers != e.Member {
 			return reason.New("card/of-another", e.Member)
 		}
-		return present(people, e.Member)
+		return checkPresent(people, e.Member)
 	},
-	act: func(on Subjects, _ Proposal, e Effect) error { return on.People.Recover(e.Member, e.Card) },
-	says: func(_ *ledger.State, e Effect) *reason.Reason {
+	apply: func(on Subjects, _ Proposal, e Effect) error { return on.People.Recover(e.Member, e.Card) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		card, err := member.ParseCard(e.Card)
 		if err != nil {
 			return reason.New("does/recover-badly", e.Member)
 		}
 		return reason.New("does/recover", e.Member, card.Device)
 	},
-	brings: func(coop record.ID, e Effect) []history.Introduction { return member.CardIntroduces(coop, e.Card) },
+	introduces: func(coop record.ID, e Effect) []history.Introduction { return member.CardIntroduces(coop, e.Card) },
 }

@@ -8,11 +8,11 @@ import (
 // EffectRest takes Member, silent for long, out of electorates until they act again.
 const EffectRest = "rest"
 
-var restEffect = kind{
-	rule:  Ordinary,
-	days:  RestDays,
-	uses:  onlyMember,
-	names: namesMember,
-	act:   func(on Subjects, p Proposal, e Effect) error { return on.People.Rest(e.Member, p.Since) },
-	says:  func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/rest", e.Member) },
+var restEffect = effectSpec{
+	rule:       Ordinary,
+	noticeDays: RestDays,
+	usedFields: onlyMember,
+	checkRefs:  checkMemberExists,
+	apply:      func(on Subjects, p Proposal, e Effect) error { return on.People.Rest(e.Member, p.Since) },
+	describe:   func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/rest", e.Member) },
 }

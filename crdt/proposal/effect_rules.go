@@ -8,9 +8,9 @@ import (
 // EffectRules has later acts judged by version Amount of the rules.
 const EffectRules = "rules"
 
-var rulesEffect = kind{
-	rule: Constitutional,
-	uses: func(e Effect) Effect { return Effect{Amount: e.Amount} },
-	act:  func(on Subjects, _ Proposal, e Effect) error { return on.People.SetRules(e.Amount) },
-	says: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/rules", e.Amount) },
+var rulesEffect = effectSpec{
+	rule:       Constitutional,
+	usedFields: func(e Effect) Effect { return Effect{Amount: e.Amount} },
+	apply:      func(on Subjects, _ Proposal, e Effect) error { return on.People.SetRules(e.Amount) },
+	describe:   func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/rules", e.Amount) },
 }

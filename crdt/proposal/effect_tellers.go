@@ -12,10 +12,10 @@ import (
 // EffectTellers makes the devices Keys the tellers, in this order.
 const EffectTellers = "tellers"
 
-var tellersEffect = kind{
-	rule: Constitutional,
-	uses: func(e Effect) Effect { return Effect{Keys: e.Keys} },
-	form: func(e Effect) error {
+var tellersEffect = effectSpec{
+	rule:       Constitutional,
+	usedFields: func(e Effect) Effect { return Effect{Keys: e.Keys} },
+	checkForm: func(e Effect) error {
 		sorted := slices.SortedFunc(slices.Values(e.Keys), record.Key.Compare)
 		if len(slices.Compact(sorted)) != len(e.Keys) {
 			return reason.New("effect/device-twice")
@@ -25,7 +25,7 @@ var tellersEffect = kind{
 		}
 		return nil
 	},
-	names: func(people *member.State, e Effect) error {
+	checkRefs: func(people *member.State, e Effect) error {
 		for _, k := range e.Keys {
 			if !people.Devices.Has(k) {
 				return reason.New("device/unknown", k)
@@ -33,6 +33,6 @@ var tellersEffect = kind{
 		}
 		return nil
 	},
-	act:  func(on Subjects, _ Proposal, e Effect) error { return on.People.SetTellers(e.Keys) },
-	says: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/tellers", e.Keys) },
+	apply:    func(on Subjects, _ Proposal, e Effect) error { return on.People.SetTellers(e.Keys) },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason { return reason.New("does/tellers", e.Keys) },
 }

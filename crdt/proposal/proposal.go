@@ -210,7 +210,7 @@ func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 func Electorate(people *member.State, effects []Effect) []record.ID {
 	voters := people.Voters()
 	for _, e := range effects {
-		if at, ok := slices.BinarySearchFunc(voters, e.Member, record.ID.Compare); ok && e.against() {
+		if at, ok := slices.BinarySearchFunc(voters, e.Member, record.ID.Compare); ok && e.excludesTarget() {
 			voters = slices.Concat(voters[:at], voters[at+1:])
 		}
 	}
@@ -244,5 +244,5 @@ func (p Proposal) TimeOver(now int64) bool { return p.Status == StatusOpen && no
 // later than MaxDays. So no author dates a proposal back, or lets it lie for years.
 func (p Proposal) Over(people *member.State, held int64) int64 {
 	least := max(Patience(p.Effects), people.Bylaws.Number(member.ShortestDays))
-	return min(max(p.ClosesAt, held+least*dayLen), held+MaxDays*dayLen)
+	return min(max(p.ClosesAt, held+least*millisPerDay), held+MaxDays*millisPerDay)
 }

@@ -70,7 +70,7 @@ func ruleNames() (names []string) {
 // [Ordinary] if there are no effects.
 func RuleFor(effects []Effect) Rule {
 	for _, s := range slices.Backward(ruleSpecs) {
-		if slices.ContainsFunc(effects, func(e Effect) bool { return kinds[e.Kind].rule == s.rule }) {
+		if slices.ContainsFunc(effects, func(e Effect) bool { return effectSpecs[e.Kind].rule == s.rule }) {
 			return s.rule
 		}
 	}

@@ -32,7 +32,7 @@ func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	opening, err := a.opening(d)
+	opening, err := a.openStatement(d)
 	if err != nil || w.Text == "" {
 		return opening, err
 	}
@@ -60,7 +60,7 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 			return d, err
 		}
 		d.Doc, d.Version = draft.ID, a.Coop.Library().Version(draft.ID)
-		if err := a.settled(draft.ID); err != nil {
+		if err := a.checkNoConflicts(draft.ID); err != nil {
 			return d, err
 		}
 		if d.Title == "" {
@@ -81,13 +81,13 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 		}
 		d.Effects = append(d.Effects, effects...)
 	}
-	if err := a.inVain(d.Effects); err != nil {
+	if err := a.checkEffectsApply(d.Effects); err != nil {
 		return d, err
 	}
 	if d.Rule == "" {
 		d.Rule = proposal.RuleFor(d.Effects)
 	}
-	if err := a.trustClock(); err != nil {
+	if err := a.checkClock(); err != nil {
 		return d, err
 	}
 	days, err := openDays(a.State.People, w.Days, d)
@@ -96,7 +96,7 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 }
 
 // settled says why nobody can vote on a text as it stands: people changed the same words of it apart.
-func (a *Author) settled(text record.ID) error {
+func (a *Author) checkNoConflicts(text record.ID) error {
 	passages, err := a.Coop.Library().Passages(text, nil, "text")
 	for _, p := range passages {
 		if p.Sides != nil {
@@ -106,7 +106,7 @@ func (a *Author) settled(text record.ID) error {
 	return err
 }
 
-func (a *Author) opening(d proposal.OpenBody) ([]Statement, error) {
+func (a *Author) openStatement(d proposal.OpenBody) ([]Statement, error) {
 	body, err := proposal.Open(a.State.People, a.Me.ID, d)
 	return []Statement{{Kind: proposal.KindOpen, Body: body}}, err
 }
@@ -132,7 +132,7 @@ func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, erro
 
 // inVain refuses effects that could not take place as things stand: people should not vote on
 // them in vain.
-func (a *Author) inVain(effects []proposal.Effect) error {
+func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 	for i, why := range a.Coop.TryEffects(effects) {
 		if why == nil {
 			continue
@@ -173,7 +173,8 @@ func (w Vote) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	return act(proposal.KindCast, proposal.CastBody{Proposal: p.ID, Option: o, Reason: text.Line(w.Reason)}), nil
+	cast := proposal.CastBody{Proposal: p.ID, Option: o, Reason: text.Line(w.Reason)}
+	return singleStatement(proposal.KindCast, cast), nil
 }
 
 // CloseProposal says, for a teller, that a proposal's time is over.
@@ -186,13 +187,13 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := a.trustClock(); err != nil {
+	if err := a.checkClock(); err != nil {
 		return nil, err
 	}
 	if err := p.MayClose(a.State.People, a.Device, a.Held(p.ID), a.Now.UnixMilli()); err != nil {
 		return nil, err
 	}
-	return act(proposal.KindClose, proposal.CloseBody{Proposals: []record.ID{p.ID}}), nil
+	return singleStatement(proposal.KindClose, proposal.CloseBody{Proposals: []record.ID{p.ID}}), nil
 }
 
 // WithdrawProposal takes back a proposal of this member that is still open.
@@ -205,7 +206,7 @@ func (w WithdrawProposal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	return act(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
+	return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
 }
 
 // DraftProposal begins a text that all members may write along, to be proposed later.
@@ -242,7 +243,7 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 	}
 	library := a.Coop.Library()
 	if w.Restore != "" {
-		if w.Text, err = a.saidAt(t.ID, w.Restore); err != nil {
+		if w.Text, err = a.textAtEdit(t.ID, w.Restore); err != nil {
 			return nil, err
 		}
 	}
@@ -263,7 +264,7 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 }
 
 // saidAt returns what a text said when somebody made an edit of it.
-func (a *Author) saidAt(text record.ID, edit string) (string, error) {
+func (a *Author) textAtEdit(text record.ID, edit string) (string, error) {
 	id, err := a.FindRecord(edit)
 	if err != nil {
 		return "", err

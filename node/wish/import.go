@@ -50,15 +50,15 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	if err := out.Table.Err(); err != nil {
 		return nil, out, err
 	}
-	out.count(a.State)
+	out.countUnits(a.State)
 	known := a.ownListings()
-	out.Table.Rows, out.Twice = distinct(out.Table.Rows)
+	out.Table.Rows, out.Twice = dropDuplicateRows(out.Table.Rows)
 	for _, row := range out.Table.Rows {
-		if all, err = a.take(row, known, all, &out); err != nil {
+		if all, err = a.importRow(row, known, all, &out); err != nil {
 			return nil, out, reason.New("import/row", row.Row, err)
 		}
 	}
-	for _, l := range known.gone(out.Table.Rows) {
+	for _, l := range known.unclaimed(out.Table.Rows) {
 		out.Gone = append(out.Gone, l.Title)
 		if !w.CloseGone {
 			continue
@@ -73,16 +73,16 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 }
 
 // take adds what a row comes to: a listing, a change of one, or nothing.
-func (a *Author) take(row listing.Row, known *ownListings, all []Statement, out *Imported) ([]Statement, error) {
-	l, ok := known.take(row.Draft)
+func (a *Author) importRow(row listing.Row, known *ownListings, all []Statement, out *Imported) ([]Statement, error) {
+	l, ok := known.claim(row.Draft)
 	if !ok {
-		made, err := a.list(row.Draft)
+		made, err := a.createListing(row.Draft)
 		out.New = append(out.New, row.Title)
 		return append(all, made...), err
 	}
 	v, _ := a.Coop.Library().Value(l.ID)
 	was, is := l.Draft(), row.Onto(l.Draft())
-	if err := a.mayEnd(is, was); err != nil {
+	if err := a.checkExpiry(is, was); err != nil {
 		return nil, err
 	}
 	ops, err := listing.Edit(v, is)
@@ -94,13 +94,13 @@ func (a *Author) take(row listing.Row, known *ownListings, all []Statement, out 
 		return all, nil
 	}
 	out.Changed = append(out.Changed, row.Title)
-	return append(all, a.change(l.ID, ops)), nil
+	return append(all, a.editStatement(l.ID, ops)), nil
 }
 
 // distinct leaves out the rows that say word for word what one above says, and tells of those
 // that name the same with other words: shops list what comes in two qualities so, and people
 // who copy a row and forget the old one.
-func distinct(rows []listing.Row) (out []listing.Row, twice []*reason.Reason) {
+func dropDuplicateRows(rows []listing.Row) (out []listing.Row, twice []*reason.Reason) {
 	said, named := map[string]int{}, map[string]int{} // the first row with such words, and with such a name
 	for _, row := range rows {
 		keys := listing.Keys(row.Draft)
@@ -139,7 +139,7 @@ func (w Import) options(s *coop.State) (o listing.TableOptions, err error) {
 }
 
 // count counts in which units the prices are.
-func (out *Imported) count(s *coop.State) {
+func (out *Imported) countUnits(s *coop.State) {
 	out.Units = map[string]int{}
 	for _, row := range out.Table.Rows {
 		if p, err := listing.ParsePrice(row.Price, ""); err == nil && p.Unit != "" {
@@ -157,8 +157,8 @@ func (out *Imported) count(s *coop.State) {
 // ownListings are the listings that this computer can change, by what rows of a file name
 // them by.
 type ownListings struct {
-	byKey map[string][]listing.Listing
-	taken map[record.ID]bool
+	byKey   map[string][]listing.Listing
+	claimed map[record.ID]bool
 }
 
 func (a *Author) ownListings() *ownListings {
@@ -175,10 +175,10 @@ func (a *Author) ownListings() *ownListings {
 }
 
 // take returns the listing that a row names, each once: an open one before a closed one.
-func (own *ownListings) take(d listing.Draft) (best listing.Listing, ok bool) {
+func (own *ownListings) claim(d listing.Draft) (best listing.Listing, ok bool) {
 	for _, key := range listing.Keys(d) {
 		for _, l := range own.byKey[key] {
-			if own.taken[l.ID] || d.Code != "" && l.Code != "" && l.Code != d.Code {
+			if own.claimed[l.ID] || d.Code != "" && l.Code != "" && l.Code != d.Code {
 				continue
 			}
 			if !ok || best.Status == listing.Closed && l.Status == listing.Open {
@@ -186,7 +186,7 @@ func (own *ownListings) take(d listing.Draft) (best listing.Listing, ok bool) {
 			}
 		}
 		if ok {
-			own.taken[best.ID] = true
+			own.claimed[best.ID] = true
 			return best, true
 		}
 	}
@@ -194,7 +194,7 @@ func (own *ownListings) take(d listing.Draft) (best listing.Listing, ok bool) {
 }
 
 // gone are the open listings of the lists of a file that no row of it named.
-func (own *ownListings) gone(rows []listing.Row) (gone []listing.Listing) {
+func (own *ownListings) unclaimed(rows []listing.Row) (gone []listing.Listing) {
 	lists := map[string]bool{}
 	for _, row := range rows {
 		lists[row.List] = row.List != ""
@@ -202,7 +202,7 @@ func (own *ownListings) gone(rows []listing.Row) (gone []listing.Listing) {
 	seen := map[record.ID]bool{}
 	for _, ls := range own.byKey {
 		for _, l := range ls {
-			if l.Status == listing.Open && lists[l.List] && !own.taken[l.ID] && !seen[l.ID] {
+			if l.Status == listing.Open && lists[l.List] && !own.claimed[l.ID] && !seen[l.ID] {
 				gone = append(gone, l)
 				seen[l.ID] = true
 			}
@@ -222,29 +222,29 @@ func (w BringListings) Statements(a *Author) (all []Statement, err error) {
 	has := map[string]bool{}
 	for _, l := range a.State.Listings.All() {
 		if owner, _ := a.State.People.Person(l.Owner); owner.ID == a.Me.ID {
-			has[wording(l.Draft())] = true
+			has[contentKey(l.Draft())] = true
 		}
 	}
 	for _, l := range w.Listings {
-		d := l.onto(listing.Draft{})
-		if d.Photos, err = a.photos(l.Photos, nil); err != nil {
+		d := l.applyTo(listing.Draft{})
+		if d.Photos, err = a.readPhotos(l.Photos, nil); err != nil {
 			return nil, err
 		}
-		if has[wording(d)] {
+		if has[contentKey(d)] {
 			continue
 		}
-		has[wording(d)] = true
+		has[contentKey(d)] = true
 		ops, err := d.Create()
 		if err != nil {
 			return nil, reason.New("listing/of", d.Title, err)
 		}
-		all = append(all, create(listing.SchemaName, ops)...)
+		all = append(all, createDocument(listing.SchemaName, ops)...)
 	}
 	return all, nil
 }
 
 // wording is all that a listing says but whether it is open.
-func wording(d listing.Draft) string {
+func contentKey(d listing.Draft) string {
 	d.Status = listing.Open
 	return fmt.Sprintf("%#v", d)
 }

@@ -32,17 +32,17 @@ type Listing struct {
 }
 
 // onto changes those fields of a listing that were given.
-func (l Listing) onto(d listing.Draft) listing.Draft {
-	set(&d.Title, l.Title)
-	set(&d.Text, l.Text)
-	set(&d.Category, l.Category)
-	set(&d.Tags, l.Tags)
-	set(&d.Price, l.Price)
-	set(&d.Quantity, l.Quantity)
-	set(&d.Place, l.Place)
-	set(&d.Code, l.Code)
-	set(&d.List, l.List)
-	set(&d.Expires, l.Expires)
+func (l Listing) applyTo(d listing.Draft) listing.Draft {
+	setIfGiven(&d.Title, l.Title)
+	setIfGiven(&d.Text, l.Text)
+	setIfGiven(&d.Category, l.Category)
+	setIfGiven(&d.Tags, l.Tags)
+	setIfGiven(&d.Price, l.Price)
+	setIfGiven(&d.Quantity, l.Quantity)
+	setIfGiven(&d.Place, l.Place)
+	setIfGiven(&d.Code, l.Code)
+	setIfGiven(&d.List, l.List)
+	setIfGiven(&d.Expires, l.Expires)
 	if l.Kind != nil {
 		d.Kind = listing.Kind(*l.Kind)
 	}
@@ -50,12 +50,12 @@ func (l Listing) onto(d listing.Draft) listing.Draft {
 }
 
 // says reports whether a field of a listing's document was given: those here are called alike.
-func (l Listing) says(field string) bool {
+func (l Listing) hasField(field string) bool {
 	v := reflect.ValueOf(l).FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, field) })
 	return v.IsValid() && !v.IsNil()
 }
 
-func set[T any](field *T, given *T) {
+func setIfGiven[T any](field *T, given *T) {
 	if given != nil {
 		*field = *given
 	}
@@ -65,28 +65,28 @@ func set[T any](field *T, given *T) {
 type AddListing struct{ Listing }
 
 func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
-	d := w.onto(listing.Draft{})
-	if d.Price, err = a.price(d.Price); err != nil {
+	d := w.applyTo(listing.Draft{})
+	if d.Price, err = a.readPrice(d.Price); err != nil {
 		return nil, err
 	}
-	if d.Photos, err = a.photos(w.Photos, nil); err != nil {
+	if d.Photos, err = a.readPhotos(w.Photos, nil); err != nil {
 		return nil, err
 	}
-	return a.list(d)
+	return a.createListing(d)
 }
 
 // list makes a listing whose price was read.
-func (a *Author) list(d listing.Draft) ([]Statement, error) {
-	if err := a.mayEnd(d, listing.Draft{}); err != nil {
+func (a *Author) createListing(d listing.Draft) ([]Statement, error) {
+	if err := a.checkExpiry(d, listing.Draft{}); err != nil {
 		return nil, err
 	}
 	ops, err := d.Create()
-	return create(listing.SchemaName, ops), err
+	return createDocument(listing.SchemaName, ops), err
 }
 
 // price reads a price as a person types it: a sign or a code of money stands for the unit of
 // the co-op that it plainly means.
-func (a *Author) price(typed string) (string, error) {
+func (a *Author) readPrice(typed string) (string, error) {
 	p, err := listing.ParseTypedPrice(typed, desk.Units(a.State))
 	if err != nil {
 		return "", reason.New("field/wrong", "price", err)
@@ -96,7 +96,7 @@ func (a *Author) price(typed string) (string, error) {
 
 // photos returns those that were named, or else those that were there. A new one must be on this computer: others
 // could never get it.
-func (a *Author) photos(names *[]string, were []listing.Photo) (all []listing.Photo, err error) {
+func (a *Author) readPhotos(names *[]string, were []listing.Photo) (all []listing.Photo, err error) {
 	if names == nil {
 		return were, nil
 	}
@@ -114,11 +114,11 @@ func (a *Author) photos(names *[]string, were []listing.Photo) (all []listing.Ph
 }
 
 // mayEnd says why a listing cannot have the end that it is given.
-func (a *Author) mayEnd(is, was listing.Draft) error {
+func (a *Author) checkExpiry(is, was listing.Draft) error {
 	if is.Expires == 0 || is.Expires == was.Expires {
 		return nil
 	}
-	if err := a.trustClock(); err != nil {
+	if err := a.checkClock(); err != nil {
 		return err
 	}
 	if is.Expires < a.Now.UnixMilli()-time.Minute.Milliseconds() {
@@ -144,29 +144,30 @@ func (w EditListing) Statements(a *Author) ([]Statement, error) {
 		if w.Restore != "" {
 			w.Listing, err = a.listingAt(l.ID, w.Restore, w.Base)
 		} else if len(w.Base) > 0 {
-			w.Listing, err = a.changed(l, w.Listing, w.Base)
+			w.Listing, err = a.keepChangedFields(l, w.Listing, w.Base)
 		}
 		if err != nil {
 			return nil, err
 		}
 		was := l.Draft()
-		d := w.onto(was)
+		d := w.applyTo(was)
 		if d.Price != was.Price {
-			if d.Price, err = a.price(d.Price); err != nil {
+			if d.Price, err = a.readPrice(d.Price); err != nil {
 				return nil, err
 			}
 		}
-		if d.Photos, err = a.photos(w.Photos, was.Photos); err != nil {
+		if d.Photos, err = a.readPhotos(w.Photos, was.Photos); err != nil {
 			return nil, err
 		}
-		if err := a.mayEnd(d, was); err != nil {
+		if err := a.checkExpiry(d, was); err != nil {
 			return nil, err
 		}
 		ops, err := listing.Edit(v, d)
 		written := func(field string) bool {
 			return slices.ContainsFunc(ops, func(op document.Op) bool { return op.Field == field })
 		}
-		return append(ops, a.settles(l, v, func(field string) bool { return w.says(field) && !written(field) })...), err
+		restated := func(field string) bool { return w.hasField(field) && !written(field) }
+		return append(ops, a.resolveConflicts(l, v, restated)...), err
 	})
 }
 
@@ -180,32 +181,32 @@ func (a *Author) listingAt(id record.ID, edit string, base []record.ID) (l Listi
 	if err != nil {
 		return l, err
 	}
-	l, err = a.saidIn(id, []record.ID{at})
+	l, err = a.listingInVersion(id, []record.ID{at})
 	l.Expires, l.Photos = nil, nil
 	return l, err
 }
 
 // changed leaves out of what is said of a listing what it said already in the version that somebody saw.
-func (a *Author) changed(l listing.Listing, says Listing, saw []record.ID) (Listing, error) {
+func (a *Author) keepChangedFields(l listing.Listing, says Listing, saw []record.ID) (Listing, error) {
 	if says.Price != nil {
-		price, err := a.price(*says.Price)
+		price, err := a.readPrice(*says.Price)
 		if err != nil {
 			return says, err
 		}
 		says.Price = &price
 	}
-	before, err := a.saidIn(l.ID, saw)
+	before, err := a.listingInVersion(l.ID, saw)
 	if err != nil {
 		return says, err
 	}
-	now, err := a.saidIn(l.ID, a.Coop.Library().Version(l.ID))
+	now, err := a.listingInVersion(l.ID, a.Coop.Library().Version(l.ID))
 	said, was, is := reflect.ValueOf(&says).Elem(), reflect.ValueOf(before), reflect.ValueOf(now)
 	for i := range said.NumField() {
 		switch {
 		case said.Field(i).IsNil():
-		case same(said.Field(i), was.Field(i)):
+		case sameField(said.Field(i), was.Field(i)):
 			said.Field(i).SetZero()
-		case !same(was.Field(i), is.Field(i)) && !same(said.Field(i), is.Field(i)):
+		case !sameField(was.Field(i), is.Field(i)) && !sameField(said.Field(i), is.Field(i)):
 			return says, reason.New("document/changed-meanwhile")
 		}
 	}
@@ -213,13 +214,13 @@ func (a *Author) changed(l listing.Listing, says Listing, saw []record.ID) (List
 }
 
 // same reports whether two fields of a Listing say the same.
-func same(a, b reflect.Value) bool {
+func sameField(a, b reflect.Value) bool {
 	a, b = a.Elem(), b.Elem()
 	return a.Kind() == reflect.Slice && a.Len()+b.Len() == 0 || reflect.DeepEqual(a.Interface(), b.Interface())
 }
 
 // saidIn returns all that a listing said in a version.
-func (a *Author) saidIn(id record.ID, version []record.ID) (Listing, error) {
+func (a *Author) listingInVersion(id record.ID, version []record.ID) (Listing, error) {
 	v, err := a.Coop.Library().ValueAt(id, version)
 	if err != nil {
 		return Listing{}, err
@@ -236,7 +237,9 @@ func (a *Author) saidIn(id record.ID, version []record.ID) (Listing, error) {
 
 // settles returns what writes again those fields of a listing that are said, although they say it
 // already, because two computers had changed them apart.
-func (a *Author) settles(l listing.Listing, v document.Value, said func(field string) bool) (ops []document.Op) {
+func (a *Author) resolveConflicts(
+	l listing.Listing, v document.Value, said func(field string) bool,
+) (ops []document.Op) {
 	for _, c := range a.Coop.Library().Conflicts(l.ID) {
 		if said(c.Field) {
 			ops = append(ops, v.Again(c.Field))
@@ -267,7 +270,7 @@ func (a *Author) setStatus(typed string, set func(document.Value) ([]document.Op
 	return a.editListing(typed, func(v document.Value, l listing.Listing) ([]document.Op, error) {
 		ops, already := set(v)
 		if already != nil {
-			ops = a.settles(l, v, func(field string) bool { return field == "status" })
+			ops = a.resolveConflicts(l, v, func(field string) bool { return field == "status" })
 		}
 		if ops == nil {
 			return nil, already
@@ -283,7 +286,7 @@ func (a *Author) editListing(
 	if err != nil {
 		return nil, err
 	}
-	return a.edit(l.ID, func(v document.Value) ([]document.Op, error) { return ops(v, l) })
+	return a.editDocument(l.ID, func(v document.Value) ([]document.Op, error) { return ops(v, l) })
 }
 
 // Comment says something about a listing or a proposal.
@@ -298,7 +301,7 @@ func (w Comment) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	ops, err := listing.NewComment(about, w.Text)
-	return create(listing.CommentSchemaName, ops), err
+	return createDocument(listing.CommentSchemaName, ops), err
 }
 
 // EditComment gives a comment of this member another text.
@@ -325,7 +328,7 @@ func (a *Author) editComment(typed string, ops func(document.Value) ([]document.
 	if err != nil {
 		return nil, err
 	}
-	return a.edit(c.ID, ops)
+	return a.editDocument(c.ID, ops)
 }
 
 // Hide hides a listing or a comment from all, for a moderator.
@@ -350,7 +353,7 @@ func (w Show) Statements(a *Author) ([]Statement, error) {
 
 func (a *Author) moderate(kind, typed, why string) ([]Statement, error) {
 	id, err := desk.FindContent(a.State, typed)
-	return act(kind, coop.HideBody{Doc: id, Why: text.Line(why)}), err
+	return singleStatement(kind, coop.HideBody{Doc: id, Why: text.Line(why)}), err
 }
 
 // Erase erases a listing or a comment of this member from all computers, for good.
@@ -360,5 +363,5 @@ type Erase struct {
 
 func (w Erase) Statements(a *Author) ([]Statement, error) {
 	id, err := desk.FindErasable(a.State, w.ID)
-	return act(coop.KindErase, coop.EraseBody{Doc: id}), err
+	return singleStatement(coop.KindErase, coop.EraseBody{Doc: id}), err
 }

@@ -17,7 +17,7 @@ import (
 )
 
 // taken takes an amount apart. The co-op's own nouns for a unit are as good as its code.
-func taken(s *coop.State, typed string) (parts amount.Parts, code string) {
+func splitAmount(s *coop.State, typed string) (parts amount.Parts, code string) {
 	knows := func(word string) bool { return desk.UnitCalled(s, word) != "" || amount.IsMoney(word) }
 	parts, ok, _ := amount.Take(typed, knows)
 	if ok {
@@ -32,7 +32,7 @@ func taken(s *coop.State, typed string) (parts amount.Parts, code string) {
 // namedUnit is the code of the unit that an amount names, or the word where the co-op has
 // none such; "" where it names none.
 func namedUnit(s *coop.State, typed string) string {
-	parts, code := taken(s, typed)
+	parts, code := splitAmount(s, typed)
 	return cmp.Or(code, parts.Unit)
 }
 
@@ -42,7 +42,7 @@ func ReadAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err 
 	if u, err = desk.FindUnit(s, cmp.Or(code, namedUnit(s, typed))); err != nil {
 		return u, 0, err
 	}
-	if parts, code := taken(s, typed); code == u.Code && !amount.Same(parts.Unit, code) {
+	if parts, code := splitAmount(s, typed); code == u.Code && !amount.Same(parts.Unit, code) {
 		typed = strings.Replace(typed, parts.Unit, code, 1)
 	}
 	n, err = ledger.ParseAmount(typed, u)
@@ -74,7 +74,7 @@ type payment struct {
 	about  record.ID
 }
 
-func (a *Author) payment(who, typed, code, about string) (p payment, err error) {
+func (a *Author) readPayment(who, typed, code, about string) (p payment, err error) {
 	s := a.State
 	if p.who, err = desk.FindAccount(s, who); err != nil {
 		return p, err
@@ -100,14 +100,14 @@ type Pay struct {
 }
 
 func (w Pay) Statements(a *Author) ([]Statement, error) {
-	p, err := a.payment(w.Who, w.Amount, w.Unit, w.For)
+	p, err := a.readPayment(w.Who, w.Amount, w.Unit, w.For)
 	if err == nil {
 		err = a.Offline(p.unit, p.amount)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return act(ledger.KindTransfer, ledger.TransferBody{
+	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
 		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
 	}), nil
 }
@@ -122,11 +122,11 @@ type Request struct {
 }
 
 func (w Request) Statements(a *Author) ([]Statement, error) {
-	p, err := a.payment(w.Who, w.Amount, w.Unit, w.For)
+	p, err := a.readPayment(w.Who, w.Amount, w.Unit, w.For)
 	if err != nil {
 		return nil, err
 	}
-	return act(ledger.KindRequest, ledger.RequestBody{
+	return singleStatement(ledger.KindRequest, ledger.RequestBody{
 		From: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
 	}), nil
 }
@@ -144,12 +144,12 @@ func (w Accept) Statements(a *Author) ([]Statement, error) {
 	}
 	note := text.Line(w.Note)
 	if !p.Asked {
-		return act(ledger.KindAccept, ledger.AnswerBody{ID: p.ID, Note: note}), nil
+		return singleStatement(ledger.KindAccept, ledger.AnswerBody{ID: p.ID, Note: note}), nil
 	}
 	if err := a.Offline(p.Unit, p.Amount); err != nil {
 		return nil, err
 	}
-	return act(ledger.KindTransfer, ledger.TransferBody{
+	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
 		To: p.To, Unit: p.Unit, Amount: p.Amount, Note: cmp.Or(note, p.Note), For: p.For, Request: p.ID,
 	}), nil
 }
@@ -161,7 +161,7 @@ type Decline struct {
 }
 
 func (w Decline) Statements(a *Author) ([]Statement, error) {
-	return a.answer(ledger.KindDecline, w.Payment, w.Note)
+	return a.answerPayment(ledger.KindDecline, w.Payment, w.Note)
 }
 
 // Cancel takes back a payment or a request that nobody has answered.
@@ -171,15 +171,15 @@ type Cancel struct {
 }
 
 func (w Cancel) Statements(a *Author) ([]Statement, error) {
-	return a.answer(ledger.KindCancel, w.Payment, w.Note)
+	return a.answerPayment(ledger.KindCancel, w.Payment, w.Note)
 }
 
-func (a *Author) answer(kind, typed, note string) ([]Statement, error) {
+func (a *Author) answerPayment(kind, typed, note string) ([]Statement, error) {
 	p, err := desk.FindPayment(a.State, typed)
 	if err != nil {
 		return nil, err
 	}
-	return act(kind, ledger.AnswerBody{ID: p.ID, Note: text.Line(note)}), nil
+	return singleStatement(kind, ledger.AnswerBody{ID: p.ID, Note: text.Line(note)}), nil
 }
 
 // Reverse gives back a payment that this member received, or part of it.
@@ -206,7 +206,7 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	if err := a.Offline(p.Unit, back); err != nil {
 		return nil, err
 	}
-	return act(ledger.KindTransfer, ledger.TransferBody{
+	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
 		To: p.From, Unit: p.Unit, Amount: back, Note: text.Line(w.Note), Reverses: p.ID,
 	}), nil
 }
@@ -233,7 +233,7 @@ func (w AcceptAlways) Statements(a *Author) ([]Statement, error) {
 		clause.From = append(clause.From, m.ID)
 	}
 	clause.From = record.SortIDs(clause.From)
-	return act(ledger.KindRule, ledger.RuleBody{Accepts: append(a.ruleWithout(u.Code), clause)}), nil
+	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: append(a.ruleWithout(u.Code), clause)}), nil
 }
 
 // AcceptByHand ends what this member's standing rule says of a unit.
@@ -243,13 +243,13 @@ type AcceptByHand struct {
 
 func (w AcceptByHand) Statements(a *Author) ([]Statement, error) {
 	if w.Unit == "" {
-		return act(ledger.KindRule, ledger.RuleBody{Accepts: []ledger.Accept{}}), nil
+		return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: []ledger.Accept{}}), nil
 	}
 	u, err := desk.FindUnit(a.State, w.Unit)
 	if err != nil {
 		return nil, err
 	}
-	return act(ledger.KindRule, ledger.RuleBody{Accepts: a.ruleWithout(u.Code)}), nil
+	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: a.ruleWithout(u.Code)}), nil
 }
 
 // ruleWithout is this member's standing rule without what it says of a unit.
@@ -289,18 +289,18 @@ func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
 		}
 	}
 	if a.Me.Holds(member.Treasurer) {
-		if err := w.doubtful(a, p.ID, budget, n); err != nil {
+		if err := w.checkIntended(a, p.ID, budget, n); err != nil {
 			return nil, err
 		}
 	}
-	return act(ledger.KindInstalment, ledger.InstalmentBody{
+	return singleStatement(ledger.KindInstalment, ledger.InstalmentBody{
 		Proposal: p.ID, Line: w.Line, Number: budget.Made + 1, Amount: n, Note: text.Line(w.Note),
 	}), nil
 }
 
 // doubtful says why a payment that the rules allow may not be meant. Wages that are paid twice
 // in a day are a mistake; those of the first of each month are seldom as far apart as the line says.
-func (w PayInstalment) doubtful(a *Author, proposal record.ID, b ledger.Budget, n int64) error {
+func (w PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Budget, n int64) error {
 	if apart := time.Duration(b.Line.PeriodDays) * 24 * time.Hour; apart > 0 && !b.Begun() && !w.Early {
 		if last := a.lastPaid(proposal, b.Line); a.Now.Sub(last) < apart/2 {
 			return reason.New("instalment/just-paid", last, b.Line.PeriodDays)
@@ -309,7 +309,7 @@ func (w PayInstalment) doubtful(a *Author, proposal record.ID, b ledger.Budget, 
 	if w.Overdraw {
 		return nil
 	}
-	return a.overdrawn(b.Line.Unit, n)
+	return a.checkOverdraft(b.Line.Unit, n)
 }
 
 // lastPaid is when the treasury last paid something of a proposal to the payee of a line.
@@ -323,7 +323,7 @@ func (a *Author) lastPaid(proposal record.ID, line ledger.BudgetLine) (last time
 }
 
 // overdrawn says that a payment takes the treasury below zero, or further below.
-func (a *Author) overdrawn(code string, n int64) error {
+func (a *Author) checkOverdraft(code string, n int64) error {
 	has := a.State.Ledger.Account(ledger.Treasury(a.State.People, code)).Balance
 	if n <= has {
 		return nil

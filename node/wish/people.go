@@ -22,12 +22,12 @@ func (w Admit) Statements(a *Author) ([]Statement, error) {
 		c, err := a.FindCard(w.Who)
 		return []Statement{{Kind: member.KindIntroduce, Body: c.Bytes}}, err
 	}
-	card, err := w.card(a)
+	card, err := w.findCard(a)
 	if err != nil {
 		return nil, err
 	}
 	s := a.admission(card)
-	if why := desk.Doubts(a.State, card); why != nil && !w.Sure && a.permit(s) == nil {
+	if why := desk.Doubts(a.State, card); why != nil && !w.Sure && a.checkStatement(s) == nil {
 		return nil, reason.New("newcomer/doubted", why, card.Device)
 	}
 	return []Statement{s}, nil
@@ -35,17 +35,17 @@ func (w Admit) Statements(a *Author) ([]Statement, error) {
 
 // card returns the card that is meant. Four words are those of a card at the door, and nobody's name. Nobody stands in
 // for another of their name who cannot be admitted.
-func (w Admit) card(a *Author) (member.Card, error) {
+func (w Admit) findCard(a *Author) (member.Card, error) {
 	if _, byWords := keys.ParseCardWords(w.Who); byWords {
 		c, err := a.FindCard(w.Who)
 		return c.Card, err
 	}
-	return desk.OneCard(w.Who, a.waiting(), func(c member.Card) member.Card { return c })
+	return desk.OneCard(w.Who, a.pendingCards(), func(c member.Card) member.Card { return c })
 }
 
 // waiting returns one card of each device that waits at this door, or was carried to the co-op: the carried one of a
 // device only where that at the door cannot be admitted.
-func (a *Author) waiting() (all []member.Card) {
+func (a *Author) pendingCards() (all []member.Card) {
 	for _, c := range a.AtDoor() {
 		all = append(all, c.Card)
 	}
@@ -53,7 +53,7 @@ func (a *Author) waiting() (all []member.Card) {
 		i := slices.IndexFunc(all, func(c member.Card) bool { return c.Device == w.Card.Device })
 		if i < 0 {
 			all = append(all, w.Card)
-		} else if a.permit(a.admission(all[i])) != nil {
+		} else if a.checkStatement(a.admission(all[i])) != nil {
 			all[i] = w.Card
 		}
 	}
@@ -76,7 +76,7 @@ func (w Rename) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	s := Statement{Kind: member.KindRename, Body: member.NewRename(name)}
-	if why := desk.Resembles(a.State, a.Me, name); why != nil && !w.Sure && a.permit(s) == nil {
+	if why := desk.Resembles(a.State, a.Me, name); why != nil && !w.Sure && a.checkStatement(s) == nil {
 		return nil, reason.New("rename/doubted", why)
 	}
 	return []Statement{s}, nil

@@ -47,7 +47,7 @@ func (a *Author) Permitted(w Wish) ([]Statement, error) {
 		return nil, err
 	}
 	for _, s := range statements {
-		if err := a.permit(s); err != nil {
+		if err := a.checkStatement(s); err != nil {
 			return nil, err
 		}
 	}
@@ -55,7 +55,7 @@ func (a *Author) Permitted(w Wish) ([]Statement, error) {
 }
 
 // permit says why a statement could not be signed, or would have no effect.
-func (a *Author) permit(s Statement) error {
+func (a *Author) checkStatement(s Statement) error {
 	if n := len(s.Body); n > record.MaxBodyLen {
 		return reason.New("record/too-long", n, record.MaxBodyLen)
 	}
@@ -74,12 +74,12 @@ func (a *Author) permit(s Statement) error {
 		if err != nil {
 			return err
 		}
-		return a.permitEdit(e)
+		return a.checkEdit(e)
 	}
 	return a.Coop.Try(a.Device, s.Kind, s.Body)
 }
 
-func (a *Author) permitEdit(e document.Edit) error {
+func (a *Author) checkEdit(e document.Edit) error {
 	err := a.Coop.Library().CheckEdit(a.Device, a.Owner(), e)
 	if reason.Is(err, "field/of-another") {
 		v, _ := a.Coop.Library().Value(e.Doc)
@@ -90,12 +90,12 @@ func (a *Author) permitEdit(e document.Edit) error {
 	return err
 }
 
-func act(kind string, body any) []Statement {
+func singleStatement(kind string, body any) []Statement {
 	return []Statement{{Kind: kind, Body: record.Marshal(body)}}
 }
 
 // edit changes a document.
-func (a *Author) edit(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Statement, error) {
+func (a *Author) editDocument(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Statement, error) {
 	v, ok := a.Coop.Library().Value(doc)
 	if !ok {
 		return nil, reason.New("document/none", doc.Short())
@@ -107,12 +107,12 @@ func (a *Author) edit(doc record.ID, ops func(document.Value) ([]document.Op, er
 	if list = a.Coop.Library().Typed(doc, list); len(list) == 0 {
 		return nil, reason.New("document/nothing-changed")
 	}
-	return []Statement{a.change(doc, list)}, nil
+	return []Statement{a.editStatement(doc, list)}, nil
 }
 
 // change is an edit of a listing or a comment. Where a body may still come that changes it too, it names the version
 // that it was made on: else it would mean something else then.
-func (a *Author) change(doc record.ID, ops []document.Op) Statement {
+func (a *Author) editStatement(doc record.ID, ops []document.Op) Statement {
 	e := document.Edit{Doc: doc, Ops: ops}
 	if version := a.Coop.Library().Version(doc); a.Coop.HollowOf(a.Owner()) && len(version) <= record.MaxParents {
 		e.Base = version
@@ -120,12 +120,12 @@ func (a *Author) change(doc record.ID, ops []document.Op) Statement {
 	return Statement{Kind: document.KindEdit, Body: e.Encode()}
 }
 
-func create(schema string, ops []document.Op) []Statement {
+func createDocument(schema string, ops []document.Op) []Statement {
 	return []Statement{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
 }
 
 // trustClock says why nothing can be done now that this computer's clock decides.
-func (a *Author) trustClock() error {
+func (a *Author) checkClock() error {
 	if a.ClockBlocked {
 		return a.Clock
 	}
