@@ -9,10 +9,10 @@ import (
 	"coop/crdt/record"
 )
 
-// Apply gives one act to the state. It returns the proposals that are to be judged
-// for it, right there, one after the other. An error is the reason of a
-// Problem; then nothing has changed. The author must be somebody for whom the
-// record's device may act, and awake.
+// Apply applies one operation. It returns the proposals that the caller must pass to
+// [State.Judge] next, in order. On an error the operation is rejected and the state is
+// unchanged. The caller must ensure that the record's device may act for by, and must
+// have marked by as active.
 func (s *State) Apply(people *member.State, by member.Member, r *record.Record) (judge []record.ID, err error) {
 	switch r.Kind {
 	case KindOpen:
@@ -127,9 +127,10 @@ func (s *State) cast(by member.Member, r *record.Record) ([]record.ID, error) {
 	return []record.ID{p.ID}, nil
 }
 
-// close is not judged by when it stands: the tellers' clocks are all the time
-// there is. One who comes after the rest is no Problem. Nor is what it names besides
-// proposals that it can close: its author saw another order.
+// close records that a teller considers the deadline passed. It does not check the
+// time, because the tellers' clocks are the only time there is. Closing a proposal that
+// is already decided is not an error. Nor is naming proposals that cannot be closed,
+// provided that one can be: the teller may have seen a different order.
 func (s *State) close(people *member.State, r *record.Record) (judge []record.ID, err error) {
 	var b CloseBody
 	if err := decodeBody(r, &b); err != nil {
@@ -155,7 +156,7 @@ func (s *State) close(people *member.State, r *record.Record) (judge []record.ID
 	return judge, nil
 }
 
-// Closable says why a device cannot write that the time of a proposal is over.
+// Closable returns an error unless device is a teller that has not yet closed p.
 func (p Proposal) Closable(people *member.State, device record.Key) error {
 	switch {
 	case !slices.Contains(people.Tellers, device):
@@ -166,8 +167,7 @@ func (p Proposal) Closable(people *member.State, device record.Key) error {
 	return nil
 }
 
-// closed reports whether more than half of those who are tellers now have
-// written that the time of a proposal is over.
+// isClosed reports whether more than half of the current tellers have closed p.
 func (p Proposal) isClosed(people *member.State) bool {
 	n := 0
 	for _, device := range people.Tellers {
@@ -178,14 +178,14 @@ func (p Proposal) isClosed(people *member.State) bool {
 	return 2*n > len(people.Tellers)
 }
 
-// Judge decides an open proposal if what stands at this place in the order decides
-// it, and reports whether it passed by that: then its effects are to take place
-// right there, before another is judged. It is to be asked after a vote and a
-// vote/close, and for all Undecided ones after who votes or who keeps the minutes
-// has changed; departed are those who left or were expelled by the act at this place.
+// Judge decides an open proposal if the state at this point in the log decides it, and
+// reports whether it has just passed. If so, the caller must apply its effects before
+// judging another proposal. The argument at is the current operation, and departed
+// lists the people who left or were expelled by it.
 //
-// It costs a look-up for each of the departed, and only where enough of the
-// electorate have voted, or the time is over, a walk over the people and the voters.
+// Call Judge after each vote and each close, and for all of [State.Undecided] after the
+// members or the tellers change. It costs one lookup per departed person. It visits all
+// people and voters only if the first count is decisive or voting is closed.
 func (s *State) Judge(people *member.State, id, at record.ID, departed []record.ID) (p Proposal, passed bool) {
 	p, _ = s.Proposals.Get(id)
 	if p.Status != StatusOpen {
@@ -208,7 +208,7 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	return p, p.Status == StatusPassed
 }
 
-// part notes who of an electorate left or was expelled without having voted.
+// markDeparted adds to p.Gone the voters who left or were expelled without voting.
 func (s *State) markDeparted(people *member.State, p *Proposal, departed []record.ID) {
 	for _, id := range departed {
 		m, _ := people.Members.Get(id)
@@ -219,7 +219,7 @@ func (s *State) markDeparted(people *member.State, p *Proposal, departed []recor
 	}
 }
 
-// there returns what counts of a proposal at this place in the order.
+// countMembers returns the input of p's second count for the given membership.
 func (s *State) countMembers(people *member.State, p Proposal) There {
 	members := Electorate(people, p.Effects)
 	t := There{Members: len(members)}
@@ -238,7 +238,7 @@ func (s *State) countMembers(people *member.State, p Proposal) There {
 	return t
 }
 
-// put stores a proposal that was open.
+// storeOpen stores a proposal that was open, and updates the indexes if it has ended.
 func (s *State) storeOpen(p Proposal) {
 	s.Proposals.Put(p.ID, p)
 	if p.Status != StatusOpen {
@@ -248,8 +248,8 @@ func (s *State) storeOpen(p Proposal) {
 	}
 }
 
-// EffectFailed keeps why an effect, counted from 0, of a proposal that passed
-// did not take place.
+// EffectFailed records why an effect of a passed proposal could not be applied. Effects
+// are numbered from 0. It panics if the proposal has not passed or has no such effect.
 func (s *State) EffectFailed(id record.ID, effect int, why error) {
 	p, ok := s.Proposals.Get(id)
 	if !ok || effect >= len(p.Failed) {
@@ -260,7 +260,7 @@ func (s *State) EffectFailed(id record.ID, effect int, why error) {
 	s.Proposals.Put(id, p)
 }
 
-// named returns the proposal that a NameBody names.
+// findNamed returns the proposal that the record's [NameBody] refers to.
 func (s *State) findNamed(r *record.Record) (Proposal, error) {
 	var b NameBody
 	if err := decodeBody(r, &b); err != nil {

@@ -11,37 +11,38 @@ import (
 	"coop/crdt/text"
 )
 
-// The kinds of acts by which a co-op decides.
+// The record kinds of this package, each with its body and who may write it.
 const (
 	KindOpen     = "proposal/open"     // OpenBody, by a member
 	KindWithdraw = "proposal/withdraw" // NameBody, by the proposal's author
-	KindCast     = "vote/cast"         // CastBody, by any device of somebody of the electorate
+	KindCast     = "vote/cast"         // CastBody, by any device of a voter
 	KindClose    = "vote/close"        // CloseBody, by a teller's device
 )
 
-// Option is what a vote says.
+// Option is a voter's answer.
 type Option string
 
-// The options.
+// The answers that a vote can give.
 const (
 	Yes     Option = "yes"
 	No      Option = "no"
 	Abstain Option = "abstain"
 )
 
-// OpenBody opens a proposal.
+// OpenBody is the body of a [KindOpen] record.
 type OpenBody struct {
-	_          struct{}    `cbor:",toarray"`
-	Doc        record.ID   // the document with its text; zero: the title says it all
-	Version    []record.ID // the records that name the version, sorted; empty if and only if Doc is zero
+	_   struct{}  `cbor:",toarray"`
+	Doc record.ID // the document that holds the text, or zero if there is none
+	// the records that identify Doc's version, sorted; empty if and only if Doc is zero
+	Version    []record.ID
 	Title      string
 	Rule       Rule
 	Effects    []Effect
-	Electorate [32]byte // member.Roll of the Electorate that the author saw
-	ClosesAt   int64    // unix milliseconds
+	Electorate [32]byte // the [member.Roll] hash of the electorate that the author saw
+	ClosesAt   int64    // the deadline in Unix milliseconds
 }
 
-// CastBody votes.
+// CastBody is the body of a [KindCast] record.
 type CastBody struct {
 	_        struct{} `cbor:",toarray"`
 	Proposal record.ID
@@ -49,22 +50,23 @@ type CastBody struct {
 	Reason   string
 }
 
-// NameBody withdraws a proposal.
+// NameBody is the body of a [KindWithdraw] record.
 type NameBody struct {
 	_        struct{} `cbor:",toarray"`
 	Proposal record.ID
 }
 
-// CloseBody says that the time of proposals is over.
+// CloseBody is the body of a [KindClose] record, by which a teller states that the
+// deadlines of proposals have passed.
 type CloseBody struct {
 	_         struct{}    `cbor:",toarray"`
 	Proposals []record.ID // sorted, 1 to MaxClosed
 }
 
-// body is one of the above.
+// body is a record body that can validate itself without any state.
 type body interface{ check() error }
 
-// read decodes the body of a record and holds the rules that need no state.
+// decodeBody decodes the body of r into b and validates it.
 func decodeBody(r *record.Record, b body) error {
 	if err := record.Unmarshal(r.Body, b); err != nil {
 		return reason.New("act/unreadable", r.Kind, err)
@@ -108,15 +110,16 @@ func (b *CloseBody) check() error {
 	return nil
 }
 
-// checkText refuses a text that is too short or too long, by this code.
+// checkText returns an error with the given code unless s has between low and high
+// characters.
 func checkText(code, s string, low, high int) error {
 	if !utf8.ValidString(s) {
-		return errors.New("not UTF-8") // which no way to type a text gives
+		return errors.New("not UTF-8") // user input never gets here, so it needs no code
 	}
 	return checkNumber(code, int64(utf8.RuneCountInString(s)), int64(low), int64(high))
 }
 
-// CheckTitle says why a text cannot be the title of a proposal, or nil.
+// CheckTitle returns an error if title is not a valid title for a proposal.
 func CheckTitle(title string) error {
 	if err := checkText("proposal/title-length", title, 1, MaxTitleLen); err != nil {
 		return err
@@ -127,15 +130,15 @@ func CheckTitle(title string) error {
 	return nil
 }
 
-// Open returns the body of the record by which a member opens a proposal, with
-// the hash of its electorate as people has it. It errs where the form is wrong;
-// State.Apply judges the rest.
+// Open encodes b for a proposal opened by the member by, filling in the hash of the
+// electorate from people. It checks only that b is well formed; [State.Apply] checks
+// the rest.
 func Open(people *member.State, by record.ID, b OpenBody) ([]byte, error) {
 	if err := b.check(); err != nil {
 		return nil, err
 	}
 	people = people.Clone()
-	people.Wake(by) // as opening it will
+	people.Wake(by) // opening a proposal makes an inactive author active
 	b.Electorate = member.Roll(Electorate(people, b.Effects))
 	return record.Marshal(b), nil
 }

@@ -50,8 +50,8 @@ func TestCloseRefused(t *testing.T) {
 	wants(t, w.close(0, many[1:]...), "") // governance is among them
 }
 
-// TestCloseNamesMany: what a teller's record names besides, of which it saw another
-// order, does not void the rest.
+// TestCloseNamesMany checks that a close still counts if it also names proposals that
+// cannot be closed, as happens when the teller saw a different order.
 func TestCloseNamesMany(t *testing.T) {
 	w := newWorld(t, 5, 3)
 	a, b, c := w.open(0, proposal.Ordinary), w.open(0, proposal.Governance), w.open(0, proposal.Constitutional, bylaw)

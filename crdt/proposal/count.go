@@ -6,10 +6,10 @@ import (
 	"coop/crdt/tally"
 )
 
-// dayLen is a day in milliseconds.
+// millisPerDay is the length of a day in milliseconds.
 const millisPerDay = 24 * 60 * 60 * 1000
 
-// Silent is how many of the electorate have not voted and still may.
+// Silent returns the number of voters who have not voted and still may.
 func (p Proposal) Silent() int { return len(p.Voters) - len(p.Gone) - p.Count.Cast() }
 
 // Result counts the votes against the electorate that was frozen when the
@@ -24,17 +24,17 @@ func (p Proposal) ResultAmong(t There) tally.Result {
 	return p.Rule.Count(t.Count, t.Members, len(p.Voters)-len(t.Away)-t.Count.Cast(), t.Quorum)
 }
 
-// ready reports whether the frozen electorate has passed the proposal. Effects
-// with a notice period pass only once voting is closed.
+// electoratePassed reports whether the first count has passed. Effects with a notice
+// period pass only once voting is closed.
 func (p Proposal) electoratePassed(closed bool) bool {
 	return p.Result().Passes(closed) && (closed || Patience(p.Effects) == 0)
 }
 
-// hopeless reports whether a proposal that has not passed never will: voting is
+// cannotPass reports whether a proposal that has not passed never will: voting is
 // closed, or it would fail even if all outstanding voters voted yes.
 func (p Proposal) cannotPass(closed bool) bool { return closed || !p.Result().Possible }
 
-// awaits reports whether the proposal stays open whatever the current membership is.
+// staysOpen reports whether the proposal stays open whatever the current membership is.
 func (p Proposal) staysOpen(closed bool) bool {
 	return !p.electoratePassed(closed) && !p.cannotPass(closed)
 }
@@ -50,7 +50,7 @@ func (p Proposal) verdict(t There, closed bool) Status {
 	return StatusOpen
 }
 
-// add counts a vote n more times.
+// add adds n votes for o. A negative n removes votes.
 func (c *Count) add(o Option, n int) {
 	switch o {
 	case Yes:
@@ -62,27 +62,27 @@ func (c *Count) add(o Option, n int) {
 	}
 }
 
-// Voter is what one person of the electorate voted.
+// Voter is the voting history of one person in the electorate.
 type Voter struct {
 	Member record.ID
-	Vote   Vote   // that counts; Option is "" if they have not voted in time
-	Former []Vote // that they replaced, in order
-	Late   []Vote // in order
-	Gone   bool   // they left or were expelled without having voted
+	Vote   Vote   // the vote that counts; its Option is "" if none was cast in time
+	Former []Vote // the votes that were replaced, in log order
+	Late   []Vote // the votes cast after the decision, in log order
+	Gone   bool   // whether they left or were expelled without voting
 }
 
-// Tally is a proposal with all its votes by name.
+// Tally is a proposal with every voter's votes. For the totals, see [Proposal.Result].
 type Tally struct {
 	Proposal    Proposal
-	Needed      int     // yes for governance and constitutional, else 0
-	Turnout     int     // votes for a poll's quorum, else 0
-	There       There   // what counts where it was decided, or if it is open where people are as asked
-	Voters      []Voter // one for each of the electorate, in its order
-	CouldChange bool    // with the late votes, each person's last, it would have come out otherwise
+	Needed      int     // the yes votes required, or 0 for a poll
+	Turnout     int     // the votes required for a poll's quorum, or 0
+	There       There   // the second count: at the decision, or now if it is open
+	Voters      []Voter // one entry per person, in the order of the electorate
+	CouldChange bool    // whether each person's last late vote would have changed the outcome
 }
 
-// Tally returns a proposal with all its votes, as people are now, and whether there
-// is one.
+// Tally returns the proposal id with all its votes, and whether it exists. For an open
+// proposal, people is the membership of the second count.
 func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	p, ok := s.Proposals.Get(id)
 	if !ok {
@@ -125,7 +125,7 @@ func (p Proposal) voterSummary(voter record.ID, b Ballot) Voter {
 	return l
 }
 
-// replace counts v instead of the vote of a ballot that counts so far, if any.
+// replace counts v in place of the vote in b that has counted so far, if any.
 func (c *Count) replace(b Ballot, v Vote) {
 	if old, ok := b.last(false); ok {
 		c.add(old.Option, -1)
@@ -133,7 +133,8 @@ func (c *Count) replace(b Ballot, v Vote) {
 	c.add(v.Option, 1)
 }
 
-// Voted returns the vote of a person that counts, and whether there is one.
+// Voted returns the vote of voter that counts on the proposal id, and whether there is
+// one.
 func (s *State) Voted(id, voter record.ID) (Vote, bool) {
 	b, _ := s.Ballots.Get(BallotKey{Proposal: id, Voter: voter})
 	return b.last(false)

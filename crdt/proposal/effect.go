@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// Effect is something that a proposal changes where it passes. What a kind does
-// not use is zero: each says in its file what it uses.
+// Effect is a change that a proposal makes when it passes. The constant of each kind,
+// such as [EffectBudget], says which fields it uses. All other fields must be zero.
 type Effect struct {
 	_        struct{} `cbor:",toarray"`
 	Kind     string
@@ -21,7 +21,7 @@ type Effect struct {
 	Name     string
 	Text     string
 	Unit     string
-	Amount   int64 // minor units; of a clause, what the clause counts in
+	Amount   int64 // minor units, the value of a clause, or a version of the rules
 	Parts    uint32
 	Days     uint32
 	On       bool
@@ -32,29 +32,35 @@ type Effect struct {
 	Doc      record.ID
 }
 
-// kind is all there is to know about a kind of effect.
+// effectSpec defines one kind of effect.
 type effectSpec struct {
-	rule           Rule  // that it needs
-	excludesTarget bool  // it is against Member: they do not vote on it, so it is the only effect of its proposal
-	noticeDays     int64 // that people have to prevent it: it passes only when closed, and is closed no sooner
+	rule Rule // the rule that a proposal with this effect needs
+	// whether Effect.Member may not vote on it. Such an effect must be the only one of its proposal
+	excludesTarget bool
+	// the days that its target has to prevent it. If this is not 0, the proposal passes only at the
+	// close, and tellers close it no sooner
+	noticeDays int64
 
-	// uses returns an effect with nothing but what the kind uses, and form holds the form
-	// of that; nil: any is good. names holds that whom and what it names is there, where
-	// the proposal is opened; nil: it names nothing.
+	// usedFields returns a copy with only the fields that this kind uses. It is required.
 	usedFields func(Effect) Effect
-	checkForm  func(Effect) error
-	checkRefs  func(*member.State, Effect) error
+	// checkForm validates those fields without any state. If it is nil, all values are valid.
+	checkForm func(Effect) error
+	// checkRefs checks, when the proposal is opened, that what the effect refers to exists. It may be
+	// nil.
+	checkRefs func(*member.State, Effect) error
 
-	// act lets it take place, or says why it cannot. says returns what it does, for people.
-	apply    func(Subjects, Proposal, Effect) error
+	// apply makes the change, or returns an error and leaves the state as it was.
+	apply func(Subjects, Proposal, Effect) error
+	// describe returns the message that tells users what the effect does.
 	describe func(*ledger.State, Effect) *reason.Reason
 
-	// brings returns whose keys it brings to a co-op; nil: nobody's.
+	// introduces returns the keys that the effect adds to the co-op. It is nil if there are none.
 	introduces func(coop record.ID, e Effect) []history.Introduction
 }
 
-// kinds has a row for each kind of effect there is. A new kind is a file like the others,
-// its row here, and its words in ui/words.
+// effectSpecs lists every kind of effect. A new kind needs its own file, a row here, a
+// row in the table of package wish, and the sentence for its describe function in
+// ui/words.
 var effectSpecs = map[string]effectSpec{
 	EffectMembers:     membersEffect,
 	EffectOffice:      officeEffect,
@@ -72,18 +78,18 @@ var effectSpecs = map[string]effectSpec{
 	EffectTellers:     tellersEffect,
 }
 
-// Subjects is what effects change.
+// Subjects is the state that effects can change.
 type Subjects struct {
 	People *member.State
 	Ledger *ledger.State
-	Depart func(record.ID)               // settles what somebody who was put out leaves behind
-	Erase  func(doc, by record.ID) error // a listing or a comment, by a proposal
+	Depart func(record.ID)               // settles the affairs of someone who was removed
+	Erase  func(doc, by record.ID) error // erases a listing or comment on behalf of a proposal
 }
 
-// Act lets an effect of a decision take place, or says why it cannot.
+// Act applies an effect of the passed proposal p, or returns why it cannot be applied.
 func (e Effect) Act(on Subjects, p Proposal) error { return effectSpecs[e.Kind].apply(on, p, e) }
 
-// Says returns what an effect does, for people.
+// Says returns the message that tells users what the effect does.
 func (e Effect) Says(l *ledger.State) *reason.Reason {
 	k, known := effectSpecs[e.Kind]
 	if !known {
@@ -92,8 +98,8 @@ func (e Effect) Says(l *ledger.State) *reason.Reason {
 	return k.describe(l, e)
 }
 
-// checkEffects holds what needs no state: the form of all effects of a
-// proposal, and that its rule is the one they need.
+// checkEffects validates a proposal's effects without any state, and checks that rule
+// may decide them.
 func checkEffects(effects []Effect, rule Rule) error {
 	if len(effects) > MaxEffects {
 		return reason.New("proposal/many-effects", len(effects), MaxEffects)
@@ -128,8 +134,8 @@ func (e Effect) check(rule Rule) error {
 	return k.checkForm(e)
 }
 
-// checkNames holds that whom and what effects name is there. Whether they can take
-// place is judged where the proposal passes.
+// checkEffectRefs checks that the people and things that the effects refer to exist.
+// Whether an effect can be applied is checked only when the proposal passes.
 func checkEffectRefs(people *member.State, effects []Effect) error {
 	for i, e := range effects {
 		names := effectSpecs[e.Kind].checkRefs
@@ -145,7 +151,8 @@ func checkEffectRefs(people *member.State, effects []Effect) error {
 
 func (e Effect) excludesTarget() bool { return effectSpecs[e.Kind].excludesTarget }
 
-// Patience is how many days people have to prevent what these effects would do to them.
+// Patience returns the longest notice period among the effects, in days. It is the time
+// that an effect's target has to prevent it.
 func Patience(effects []Effect) (days int64) {
 	for _, e := range effects {
 		days = max(days, effectSpecs[e.Kind].noticeDays)
@@ -153,8 +160,8 @@ func Patience(effects []Effect) (days int64) {
 	return days
 }
 
-// Introduces returns what a record that opens a proposal introduces, for
-// history: the keys of people who are to be recovered.
+// Introduces returns the keys that a [KindOpen] record introduces to the history, which
+// are the new keys of members being recovered.
 func Introduces(r *record.Record) []history.Introduction {
 	var b OpenBody
 	if decodeBody(r, &b) != nil {
@@ -169,11 +176,11 @@ func Introduces(r *record.Record) []history.Introduction {
 	return all
 }
 
-// The rest is what several kinds use.
+// Helpers that several kinds of effect share.
 
 func onlyMember(e Effect) Effect { return Effect{Member: e.Member} }
 
-// namesMember holds that Member is in the co-op.
+// checkMemberExists checks that e.Member is in the co-op.
 func checkMemberExists(people *member.State, e Effect) error { return checkPresent(people, e.Member) }
 
 func checkPresent(people *member.State, ids ...record.ID) error {
@@ -185,7 +192,7 @@ func checkPresent(people *member.State, ids ...record.ID) error {
 	return nil
 }
 
-// namesAccount holds that Member has an account in Unit.
+// checkAccountExists checks that e.Member has an account in e.Unit.
 func checkAccountExists(people *member.State, e Effect) error {
 	if _, ok := people.Unit(e.Unit); !ok {
 		return reason.New("unit/unknown", e.Unit)
@@ -193,10 +200,10 @@ func checkAccountExists(people *member.State, e Effect) error {
 	return checkPresent(people, e.Member)
 }
 
-// amount is Amount with its unit.
+// amount returns e.Amount in e.Unit as a message argument.
 func (e Effect) amount() reason.Amount { return reason.Amount{N: e.Amount, Unit: e.Unit} }
 
-// checkNumber refuses a number that is too small or too great, by this code.
+// checkNumber returns an error with the given code unless low <= n <= high.
 func checkNumber(code string, n, low, high int64) error {
 	if n < low || n > high {
 		return reason.New(code, n, low, high)

@@ -5,7 +5,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectArchive makes the associate Member an archive.
+// EffectArchive turns the guest Member into an archive, which stores and serves records
+// but neither votes nor trades.
 const EffectArchive = "archive"
 
 var archiveEffect = effectSpec{
@@ -14,7 +15,7 @@ var archiveEffect = effectSpec{
 	checkRefs:  checkMemberExists,
 	apply: func(on Subjects, _ Proposal, e Effect) error {
 		for _, u := range on.People.Units {
-			// Nobody could ever pay that out, or be asked for it.
+			// An archive cannot pay or be charged, so a balance would be stuck forever.
 			a := on.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: e.Member})
 			if a.Balance != 0 || a.Reserved != 0 {
 				return reason.New("archive/has-money", e.Member)

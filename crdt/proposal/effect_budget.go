@@ -5,8 +5,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectBudget lets the treasury pay Member Amount of Unit for Text, in Parts (0: as
-// needed), one every Days.
+// EffectBudget allows the treasury to pay Member up to Amount of Unit for the purpose
+// Text. It is paid in Parts instalments, Days apart, or as needed if Parts is 0.
 const EffectBudget = "budget"
 
 var budgetEffect = effectSpec{

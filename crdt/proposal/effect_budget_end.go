@@ -5,7 +5,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectBudgetEnd ends the budget line Line of Proposal: nothing more is paid of it.
+// EffectBudgetEnd stops further payments from budget line Line of Proposal.
 const EffectBudgetEnd = "budget-end"
 
 var budgetEndEffect = effectSpec{

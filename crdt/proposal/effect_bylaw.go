@@ -6,7 +6,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectBylaw sets the clause Name to Amount, or to Text.
+// EffectBylaw sets the clause Name of the bylaws to the number Amount or the text Text.
 const EffectBylaw = "bylaw"
 
 var bylawEffect = effectSpec{

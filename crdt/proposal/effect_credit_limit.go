@@ -5,7 +5,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectCreditLimit lets the account of Member go Amount of Unit below zero.
+// EffectCreditLimit sets the credit limit of Member to Amount of Unit.
 const EffectCreditLimit = "credit-limit"
 
 var creditLimitEffect = effectSpec{

@@ -5,7 +5,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectErase erases Doc, a listing or a comment, whoever wrote it.
+// EffectErase erases the listing or comment Doc, regardless of its author.
 const EffectErase = "erase"
 
 var eraseEffect = effectSpec{

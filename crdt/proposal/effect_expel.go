@@ -5,7 +5,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectExpel puts Member out.
+// EffectExpel expels Member from the co-op.
 const EffectExpel = "expel"
 
 var expelEffect = effectSpec{

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// EffectMembers makes members of Members, who are associates.
+// EffectMembers makes the guests in Members full members.
 const EffectMembers = "members"
 
 var membersEffect = effectSpec{

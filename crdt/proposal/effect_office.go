@@ -8,7 +8,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectOffice gives Member the office Name, or takes it if not On.
+// EffectOffice assigns the role Name to Member if On is set, and otherwise removes it.
 const EffectOffice = "office"
 
 var officeEffect = effectSpec{

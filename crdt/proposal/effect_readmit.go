@@ -6,7 +6,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectReadmit lets Member, who was expelled, come back as who left does.
+// EffectReadmit lifts the expulsion of Member, who may then rejoin like anyone who
+// left.
 const EffectReadmit = "readmit"
 
 var readmitEffect = effectSpec{

@@ -8,7 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// EffectRecover lets Member, who lost their keys, go on with those of Card.
+// EffectRecover replaces the lost keys of Member with those in the recovery request
+// Card.
 const EffectRecover = "recover"
 
 var recoverEffect = effectSpec{

@@ -5,7 +5,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectRest takes Member, silent for long, out of electorates until they act again.
+// EffectRest marks Member inactive, which leaves them out of electorates until they act
+// again.
 const EffectRest = "rest"
 
 var restEffect = effectSpec{

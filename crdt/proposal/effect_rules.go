@@ -5,7 +5,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// EffectRules has later acts judged by version Amount of the rules.
+// EffectRules switches the co-op to version Amount of the rules for all later
+// operations.
 const EffectRules = "rules"
 
 var rulesEffect = effectSpec{

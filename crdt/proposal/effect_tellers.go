@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// EffectTellers makes the devices Keys the tellers, in this order.
+// EffectTellers makes the devices in Keys the tellers (validators), in that order.
 const EffectTellers = "tellers"
 
 var tellersEffect = effectSpec{

@@ -9,9 +9,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestBothEnds: it takes enough of the electorate where a proposal was opened, and
-// enough of those who are members where it would pass. Of five members some votes are
-// cast, then members come and go, then others vote.
+// TestBothEnds checks that a proposal must pass both counts. In each case some of five
+// members vote, the membership changes, and then others vote.
 func TestBothEnds(t *testing.T) {
 	const (
 		g = proposal.Governance
@@ -73,8 +72,9 @@ func TestBothEnds(t *testing.T) {
 	}
 }
 
-// TestWhatLaterMembersMake: somebody who came later makes it harder, has no vote, and
-// once they are gone counts no more; whoever wakes counts again, with their vote.
+// TestWhatLaterMembersMake checks that a newcomer raises the second threshold without
+// having a vote, until they leave. A member who becomes active again counts again, with
+// their vote.
 func TestWhatLaterMembersMake(t *testing.T) {
 	w := newWorld(t, 3, 1)
 	id := w.open(0, proposal.Governance)
@@ -102,8 +102,8 @@ func TestWhatLaterMembersMake(t *testing.T) {
 	}
 }
 
-// TestExpelledCountsAtNoEnd: who is to be expelled is not among those of whom it takes
-// enough, also if they became a member after it was opened.
+// TestExpelledCountsAtNoEnd checks that the target of an expulsion is in neither count,
+// even if they became a member after it was opened.
 func TestExpelledCountsAtNoEnd(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	id := w.open(0, proposal.Governance, proposal.Effect{Kind: proposal.EffectExpel, Member: who(5)})
@@ -116,8 +116,8 @@ func TestExpelledCountsAtNoEnd(t *testing.T) {
 	}
 }
 
-// TestWhoCameBack: somebody who left without a vote counts as one who will stay silent,
-// also if they are a member once more. Who had voted may change it then.
+// TestWhoCameBack checks that a voter who left without voting cannot vote after
+// rejoining, whereas one who had voted may change the vote.
 func TestWhoCameBack(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	id := w.open(0, proposal.Governance)
@@ -134,7 +134,8 @@ func TestWhoCameBack(t *testing.T) {
 	}
 }
 
-// TestJudgingCostsWhatIsOpen: what is decided or withdrawn is not looked at again.
+// TestJudgingCostsWhatIsOpen checks that decided and withdrawn proposals are not judged
+// again.
 func TestJudgingCostsWhatIsOpen(t *testing.T) {
 	w := newWorld(t, 5, 1)
 	var open []record.ID

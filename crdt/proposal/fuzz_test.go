@@ -9,8 +9,8 @@ import (
 	"coop/crdt/record"
 )
 
-// FuzzApply gives foreign bytes to every kind: no panic, a Problem changes
-// nothing, and what is accepted is the one encoding of what it says.
+// FuzzApply applies arbitrary bodies of every kind. Nothing may panic, a rejected
+// operation must change nothing, and an accepted body must be canonically encoded.
 func FuzzApply(f *testing.F) {
 	w := newWorld(f, 5, 3)
 	governance, poll := w.open(0, proposal.Governance), w.open(0, proposal.Ordinary)

@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// world is a co-op of n members and one associate, with the proposals it made.
-// Member i has one device; the first members' devices are tellers.
+// world is a co-op of n members and one guest, with its proposals. Each member has one
+// device, and the first members' devices are the tellers.
 type world struct {
 	t      testing.TB
 	people *member.State
@@ -28,7 +28,7 @@ func device(i int) record.Key { return record.Key{byte(i >> 8), byte(i), 2} }
 // coop is the id of the co-op.
 var coop = record.ID{9}
 
-// stranger is an id that nobody has.
+// stranger is an id that belongs to nobody.
 var stranger = record.ID{0xff, 0xff}
 
 func newWorld(t testing.TB, members, tellers int) *world {
@@ -57,7 +57,7 @@ func (w *world) setStatus(i int, status member.Status) {
 	w.people.Recount()
 }
 
-// clone returns a world that goes on by itself.
+// clone returns an independent copy.
 func (w *world) clone(t testing.TB) *world {
 	c := *w
 	c.t, c.people, c.s = t, w.people.Clone(), w.s.Clone()
@@ -97,7 +97,7 @@ func (w *world) bytes() []byte {
 	return b.Bytes()
 }
 
-// open opens a proposal that must be fine.
+// open opens a proposal and fails the test if it is rejected.
 func (w *world) open(by int, rule proposal.Rule, effects ...proposal.Effect) record.ID {
 	w.t.Helper()
 	id, err := w.tryOpen(by, body(rule, effects...))
@@ -183,7 +183,7 @@ func (w *world) is(id record.ID, want proposal.Status) {
 	}
 }
 
-// wants checks an error against a part of it, a code or with its arguments; "" for none.
+// wants checks that an error contains the given code or arguments. "" expects no error.
 func wants(t testing.TB, err error, want string) {
 	t.Helper()
 	if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Ids of a world of five: members 0 to 4, associate 5.
+// The ids in a world of five: members 0 to 4, and guest 5.
 var (
 	makeMember = proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{who(5)}}
 	office     = proposal.Effect{Kind: proposal.EffectOffice, Member: who(1), Name: member.Treasurer, On: true}
@@ -26,7 +26,7 @@ var (
 
 func key(b byte) *record.Private { return record.NewPrivate([32]byte{b}) }
 
-// recoveryCard is what somebody whose keys are lost signs with new ones.
+// recoveryCard returns a recovery request signed with new keys.
 func recoveryCard(who, coop record.ID) []byte {
 	c, err := member.NewRecoveryCard(member.CardTerms{Coop: coop, Recovers: who, Name: "MB", DeviceName: "laptop"}, key(1), key(2))
 	if err != nil {

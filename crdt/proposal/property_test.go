@@ -17,7 +17,7 @@ var (
 	options = []proposal.Option{proposal.Yes, proposal.No, proposal.Abstain}
 )
 
-// model is what a proposal should say, kept in the simplest way.
+// model is a naive reference implementation of a proposal.
 type model struct {
 	rule   proposal.Rule
 	voters []int
@@ -29,7 +29,7 @@ type model struct {
 	members int
 }
 
-// now counts the members, and the votes of those of the electorate who are.
+// now returns the second count: the current members and their votes.
 func (m *model) now(w *world) (c proposal.Count, members int) {
 	there := &model{votes: map[int]proposal.Option{}}
 	for i := range w.people.Members.Len() {
@@ -112,8 +112,8 @@ func TestRandomActsKeepTheRules(t *testing.T) {
 	})
 }
 
-// checkAgainst holds that a proposal counts as the model does, and is decided
-// only as its rule allows.
+// checkAgainst checks that a proposal has the model's counts and was decided only as
+// its rule allows.
 func checkAgainst(rt *rapid.T, w *world, id record.ID, m *model) {
 	p, n := w.get(id), len(m.voters)
 	c := m.count()
@@ -176,8 +176,8 @@ func TestWhatPassedIsReturnedOnce(t *testing.T) {
 	})
 }
 
-// TestOrderOfOthersDoesNotMatter: the acts on one proposal come to the same
-// however the acts on another stand between them.
+// TestOrderOfOthersDoesNotMatter checks that interleaving the operations of another
+// proposal does not change the outcome.
 func TestOrderOfOthersDoesNotMatter(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		base := newWorld(t, 6, 3)
@@ -217,7 +217,8 @@ func TestOrderOfOthersDoesNotMatter(t *testing.T) {
 	})
 }
 
-// TestOrderOfVotersDoesNotMatter: one vote each comes to the same in any order.
+// TestOrderOfVotersDoesNotMatter checks that one vote per person gives the same outcome
+// in any order.
 func TestOrderOfVotersDoesNotMatter(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
 		n := rapid.IntRange(1, 10).Draw(rt, "members")

@@ -1,47 +1,3 @@
-// Package proposal is how a co-op decides: proposals, votes, and what makes a
-// proposal pass.
-//
-// A proposal names the exact version of its text and what it would change, its
-// effects. Who may vote is settled where it is opened: its electorate is the
-// members there (without who is to be expelled), and the author signs a hash of
-// those they saw. Every rule counts against that frozen list:
-//
-//   - Governance passes when more than half of the electorate says yes,
-//     constitutional when at least two thirds do: at once, wherever that is
-//     reached.
-//   - Ordinary is a poll: it passes if enough of the electorate took part (the
-//     quorum of the bylaws; abstaining is taking part) and more said yes than
-//     no, when it is closed, or before that when those who have not voted cannot
-//     change what it comes to. A poll that lets silent members rest can pass only
-//     when closed, however many say yes.
-//
-// That is one end. The other is where the proposal would pass: there it takes as
-// many of those who are members by then, and only the votes of the electorate who
-// still are members count. So what an old electorate left lying does not rule the
-// people of today, and who came later makes it harder to pass, without a vote.
-//
-// Every proposal has a time, and is closed when more than half of the tellers have
-// written that it is over by their clocks. What does not pass by then is rejected. It
-// is rejected before that as soon as it cannot pass where it was opened, as the
-// votes stand: the other end may still change.
-//
-// A vote replaces the voter's earlier one while the proposal is open. "As the
-// votes stand" leaves out that people may change their minds: a proposal that
-// everyone voted on is decided.
-//
-// Somebody of the electorate who left or was expelled since keeps their place in
-// it: the number of yes that is needed where it was opened stays what it was. The
-// vote they cast stands there; if they cast none they count as one who will stay
-// silent, never as a yes. Somebody who rests may vote, and is a member by that.
-//
-// An expulsion is the only effect of its proposal, so that leaving its target
-// out of the electorate decides nothing else, and a few cannot put out the many
-// by naming them all at once. A member can be expelled only where at least
-// member.MinRemain others decide; an associate, who has no vote to lose, by any.
-//
-// Nothing here reads a clock or the graph: acts are judged where they stand in
-// the order. Votes are named and kept for ever, also those that were replaced
-// or came late.
 package proposal
 
 import (
@@ -55,28 +11,29 @@ import (
 	"coop/crdt/table"
 )
 
-// Limits of proposals. They are constants of the protocol.
+// Limits of proposals. They are constants of the protocol, so changing one changes
+// which operations are valid.
 const (
-	MaxTitleLen  = 120  // characters; it is one line in lists
-	MaxReasonLen = 1000 // characters; more belongs into a comment
-	MaxVersion   = 32   // records that name a version of a text: as many as may be written side by side
-	MaxEffects   = 20   // of one proposal: more than that nobody can weigh in one vote
+	MaxTitleLen  = 120  // characters in a title, which lists show on one line
+	MaxReasonLen = 1000 // characters in a vote's reason; longer text belongs in a comment
+	MaxVersion   = 32   // records in a text's version: as many as can be concurrent
+	MaxEffects   = 20   // effects per proposal; voters cannot weigh more in one vote
 	MaxMembers   = 100  // people named by one effect
-	MaxCardLen   = 2048 // bytes of a recovered person's card: a few keys and signatures
-	MaxAmount    = 1e12 // minor units, of limits and budget lines, as in the ledger
-	MaxParts     = 1200 // instalments of a budget line: a hundred years of months
+	MaxCardLen   = 2048 // bytes in a recovery request, which holds a few keys and signatures
+	MaxAmount    = 1e12 // minor units in a credit limit or budget, as in the ledger
+	MaxParts     = 1200 // instalments per budget: monthly for a hundred years
 	MaxPeriod    = 366  // days between two instalments
-	MaxVotes     = 100  // votes of one person on one proposal, with those they changed: the rest is a flood
-	MaxOpen      = 1000 // open proposals of one author, so that nobody can bury the others'
-	MaxClosed    = 1000 // proposals that one record closes
-	MaxDays      = 365  // how long tellers leave a proposal open at the most, after they first held it
-	RestDays     = 30   // how long silent members have to stir before they may be set resting
+	MaxVotes     = 100  // votes per person and proposal, including replaced ones; limits floods
+	MaxOpen      = 1000 // open proposals per author, so that nobody can bury other proposals
+	MaxClosed    = 1000 // proposals that one record can close
+	MaxDays      = 365  // days after which a teller closes any proposal that it holds
+	RestDays     = 30   // days that a member has to act before being marked inactive
 )
 
-// Status says how far a proposal has come.
+// Status is the stage that a proposal has reached.
 type Status string
 
-// The statuses. All but the first are final.
+// The statuses of a proposal. All but [StatusOpen] are final.
 const (
 	StatusOpen      Status = "open"
 	StatusPassed    Status = "passed"
@@ -84,52 +41,54 @@ const (
 	StatusWithdrawn Status = "withdrawn"
 )
 
-// Proposal is one proposal. Its slices must not be changed.
+// Proposal is the state of one proposal. Its slices are shared and must not be
+// modified.
 type Proposal struct {
 	_          struct{} `cbor:",toarray"`
 	ID         record.ID
 	Author     record.ID
-	Doc        record.ID   // the document with its text; zero: the title says it all
-	Version    []record.ID // the records of the document that name the version
+	Doc        record.ID   // the document that holds its text, or zero if it has none
+	Version    []record.ID // the records that identify the version of Doc being voted on
 	Title      string
 	Rule       Rule
 	Effects    []Effect
-	Electorate [32]byte    // member.Roll of Voters
+	Electorate [32]byte    // the [member.Roll] hash of Voters
 	Voters     []record.ID // who could vote when it was opened, sorted
-	Quorum     int64       // hundredths of the electorate that must take part in a poll, 0 for the other rules
-	Opened     int64       // unix milliseconds, as the author's clock said
-	ClosesAt   int64       // unix milliseconds
-	// how many acts people had written when it was opened: who is set resting wrote none since
+	Quorum     int64       // the quorum in percent when it was opened; 0 unless it is a poll
+	Opened     int64       // Unix milliseconds by the author's clock
+	ClosesAt   int64       // the deadline in Unix milliseconds
+	// the co-op's count of operations when it was opened. A member who has acted since then cannot be
+	// marked inactive by it
 	Since   uint64
-	Status  Status          //
-	Decided record.ID       // the act by which it was no longer open; zero while it is
-	Count   Count           // of the votes that were in time
-	Gone    []record.ID     // of Voters, who left or was expelled without having voted, sorted
-	Closers []record.Key    // devices of tellers that wrote that its time is over, in order
-	There   There           // once it passed or was rejected: what counted there; zero before
-	Failed  []reason.Reason // once it passed, for each effect why it did not take place; zero: it did
+	Status  Status          // its current stage
+	Decided record.ID       // the operation that ended it, or zero while it is open
+	Count   Count           // the votes cast in time
+	Gone    []record.ID     // voters who left or were expelled without voting, sorted
+	Closers []record.Key    // the teller devices that have closed it, in log order
+	There   There           // the second count at the decision; zero unless passed or rejected
+	Failed  []reason.Reason // once it has passed, why each effect failed; zero where it applied
 }
 
-// There is what counts of a proposal at one place in the order: who is a member
-// there, and of their votes those that may be counted.
+// There is the input of a proposal's second count: the membership at one point in the
+// log, and the votes of those members. See [Proposal.ResultAmong].
 type There struct {
 	_       struct{}    `cbor:",toarray"`
-	Members int         // without who is to be expelled
-	Quorum  int64       // of the bylaws there; 0 unless it is a poll
-	Count   Count       // of the votes of the electorate who are members there
-	Away    []record.ID // of Voters, who are no members there, sorted
+	Members int         // the number of members, except anyone to be expelled
+	Quorum  int64       // the quorum in percent at that point; 0 unless it is a poll
+	Count   Count       // the votes of the voters who are members at that point
+	Away    []record.ID // the voters who are not members at that point, sorted
 }
 
-// Count counts votes, each voter's last one that was in time.
+// Count totals each voter's last vote that was cast in time.
 type Count struct {
 	_                struct{} `cbor:",toarray"`
 	Yes, No, Abstain int
 }
 
-// Cast is how many of the electorate took part.
+// Cast returns the number of people who voted, including those who abstained.
 func (c Count) Cast() int { return c.Yes + c.No + c.Abstain }
 
-// BallotKey names all that one voter voted on one proposal.
+// BallotKey identifies the [Ballot] of one voter on one proposal.
 type BallotKey struct {
 	_        struct{} `cbor:",toarray"`
 	Proposal record.ID
@@ -141,24 +100,25 @@ func (k BallotKey) Compare(o BallotKey) int {
 	return cmp.Or(k.Proposal.Compare(o.Proposal), k.Voter.Compare(o.Voter))
 }
 
-// Vote is what one record said.
+// Vote is the content of one [KindCast] record.
 type Vote struct {
 	_      struct{} `cbor:",toarray"`
 	ID     record.ID
 	Option Option
 	Reason string
-	Time   int64 // unix milliseconds, as the voter's clock said
-	Late   bool  // the proposal was decided already
+	Time   int64 // Unix milliseconds by the voter's clock
+	Late   bool  // whether the proposal had already been decided
 }
 
-// Ballot is all that one person voted on one proposal, in order. It is never
-// changed in place.
+// Ballot holds all votes of one person on one proposal, in log order. It is never
+// modified in place.
 type Ballot struct {
 	_     struct{} `cbor:",toarray"`
 	Votes []Vote
 }
 
-// last returns the last vote that is late, or that is not.
+// last returns the last late vote if late is true, and otherwise the last vote cast in
+// time.
 func (b Ballot) last(late bool) (Vote, bool) {
 	for _, v := range slices.Backward(b.Votes) {
 		if v.Late == late {
@@ -168,12 +128,12 @@ func (b Ballot) last(late bool) (Vote, bool) {
 	return Vote{}, false
 }
 
-// State is what was proposed and voted at one place in the order.
+// State holds all proposals and votes at one point in the log.
 type State struct {
 	Proposals table.Table[record.ID, Proposal]
 	Ballots   table.Table[BallotKey, Ballot]
-	Open      table.Table[record.ID, uint64] // how many proposals of an author are open
-	// the proposals that are open: a walk over them costs nothing for those that are not
+	Open      table.Table[record.ID, uint64] // the number of open proposals by author
+	// the set of open proposals, so that visiting them does not scan the decided ones
 	Undecided table.Table[record.ID, bool]
 }
 
@@ -188,25 +148,27 @@ func New() *State {
 	return s
 }
 
-// Clone returns a copy in constant time; a change to one is not seen in the other.
+// Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
 	table.Part(c.tables())
 	return &c
 }
 
-// WriteTo writes the state for the digest and for caches: equal states write
-// equal bytes.
+// WriteTo serializes the state for digests and caches. Equal states produce equal
+// bytes.
 func (s *State) WriteTo(w io.Writer) (int64, error) { return table.Write(w, s.tables()) }
 
-// Read fills an empty state from what WriteTo wrote and returns the bytes
-// behind it. An error means that the cache is damaged and must be thrown away. For the owner see table.Table.Read.
+// Read fills an empty state from the output of [State.WriteTo] and returns the
+// remaining bytes. An error means that the cache is damaged and must be discarded. For
+// owner, see [table.Table.Read].
 func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 	return table.Read(b, owner, s.tables())
 }
 
-// Electorate returns who may vote on a proposal with these effects if it is
-// opened now, sorted: the members, without who is to be expelled. It must not be changed.
+// Electorate returns, sorted, who could vote on a proposal with these effects if it
+// were opened now: all members except anyone whom it would expel. The caller must not
+// modify the result.
 func Electorate(people *member.State, effects []Effect) []record.ID {
 	voters := people.Voters()
 	for _, e := range effects {
@@ -217,10 +179,10 @@ func Electorate(people *member.State, effects []Effect) []record.ID {
 	return voters
 }
 
-// MayClose says why a teller's device should not write vote/close now, or
-// nil. It is no rule of the fold, which reads no clock: tellers' nodes ask it
-// before they write. Times are unix milliseconds by the node's own clock: now,
-// and when it first held the proposal.
+// MayClose returns an error if device should not write a [KindClose] record yet. It is
+// not a rule of the state machine, which reads no clock; a teller's node calls it
+// before writing. Both times are Unix milliseconds by that node's clock, and held is
+// when the node first held the proposal.
 func (p Proposal) MayClose(people *member.State, device record.Key, held, now int64) error {
 	if err := p.Closable(people, device); err != nil {
 		return err
@@ -234,14 +196,15 @@ func (p Proposal) MayClose(people *member.State, device record.Key, held, now in
 	return nil
 }
 
-// TimeOver reports whether the time that its author gave an open proposal is over by
-// the clock of whoever looks. Tellers have to close it: see Over for when they do.
+// TimeOver reports whether p is open and its deadline has passed at now. It stays open
+// until the tellers close it; see [Proposal.Over].
 func (p Proposal) TimeOver(now int64) bool { return p.Status == StatusOpen && now >= p.ClosesAt }
 
-// Over returns when the time of a proposal is over for a teller who first held it
-// then, in unix milliseconds: when its author says, but no sooner than the shortest
-// time of the bylaws after that, RestDays where somebody may be set resting, and no
-// later than MaxDays. So no author dates a proposal back, or lets it lie for years.
+// Over returns when a teller that first held p at held should close it, in Unix
+// milliseconds. That is the author's deadline, but no sooner after held than the
+// bylaws' shortest period or the effects' notice period ([Patience]), and no later than
+// [MaxDays] after held. An author can therefore neither backdate a proposal nor keep it
+// open for years.
 func (p Proposal) Over(people *member.State, held int64) int64 {
 	least := max(Patience(p.Effects), people.Bylaws.Number(member.ShortestDays))
 	return min(max(p.ClosesAt, held+least*millisPerDay), held+MaxDays*millisPerDay)

@@ -11,7 +11,7 @@ import (
 	"coop/crdt/record"
 )
 
-// paper is a history of two members' devices with a library of proposals.
+// paper is a history written by two members' devices, with a library of proposal texts.
 type paper struct {
 	t       *testing.T
 	keys    [2]*record.Private
@@ -38,8 +38,8 @@ func newPaper(t *testing.T) *paper {
 	return p
 }
 
-// write lets a device write a record that has all before it in its past, and
-// returns it and what the library says of it.
+// write appends a record that depends on all earlier ones, and returns it with the
+// library's verdict.
 func (p *paper) write(by int, kind string, body []byte) (*record.Record, error) {
 	p.t.Helper()
 	h := record.Header{Seq: 1, Depth: 1, Kind: kind}

@@ -46,7 +46,7 @@ func TestTurnout(t *testing.T) {
 	}
 }
 
-// needed is Needed by its definition in words.
+// needed computes Needed directly from its definition.
 func needed(rule proposal.Rule, n int) int {
 	for yes := range n + 1 {
 		if rule == proposal.Governance && 2*yes > n || rule == proposal.Constitutional && 3*yes >= 2*n {
@@ -89,7 +89,8 @@ func TestPassesAndFallsAtOnce(t *testing.T) {
 	}
 }
 
-// oracle says what a poll of all these votes comes to, by the words of the rule.
+// oracle returns the outcome of a poll with these votes, directly from the rule's
+// definition.
 func oracle(votes string, quorum int64) proposal.Status {
 	yes, no, cast := strings.Count(votes, "y"), strings.Count(votes, "n"), len(votes)-strings.Count(votes, "-")
 	if int64(100*cast) >= quorum*int64(len(votes)) && yes > no {
@@ -98,7 +99,7 @@ func oracle(votes string, quorum int64) proposal.Status {
 	return proposal.StatusRejected
 }
 
-// sequences returns all strings of n of the letters.
+// sequences returns all strings of length n over the letters.
 func sequences(letters string, n int) []string {
 	all := []string{""}
 	for range n {
@@ -128,8 +129,8 @@ func TestPoll(t *testing.T) {
 	}
 }
 
-// checkPoll casts votes one by one and holds that the poll is decided exactly
-// when whatever the rest do it comes to the same, and to that.
+// checkPoll casts votes one at a time. It checks that the poll is decided exactly when
+// the remaining votes cannot change the outcome, and that the outcome is right.
 func checkPoll(t *testing.T, base *world, id record.ID, votes string, quorum int64) {
 	t.Helper()
 	w, n := base.clone(t), len(votes)
@@ -163,7 +164,7 @@ func checkPoll(t *testing.T, base *world, id record.ID, votes string, quorum int
 	}
 }
 
-// fill puts letters in place of the dashes.
+// fill replaces the dashes with letters.
 func fill(votes, letters string) string {
 	var b strings.Builder
 	for _, c := range votes {

@@ -12,15 +12,18 @@ import (
 	"coop/node/desk"
 )
 
-// OpenProposal opens a proposal, with a new text, or with a draft as it now stands.
+// OpenProposal opens a proposal for voting, with a new text, the current version of a
+// draft, or no text.
 type OpenProposal struct {
-	Title   string   `json:"title"`
-	Text    string   `json:"text,omitempty"`
-	Draft   string   `json:"draft,omitempty"`   // begun with DraftProposal, in place of Text and, if "", Title
-	Effects []string `json:"effects,omitempty"` // each as effect.go reads it
-	Rule    string   `json:"rule,omitempty"`    // "": the one that asks for the fewest votes
-	Days    int      `json:"days,omitempty"`    // it stays open so long; 0: as the bylaws say
-	// further effects, each given as named fields; they follow those in "effects"
+	Title string `json:"title"`           // one line; defaults to the title of the draft
+	Text  string `json:"text,omitempty"`  // a new text, in Markdown
+	Draft string `json:"draft,omitempty"` // the id of a draft to vote on instead of a new text
+	// what it changes, each as KIND:DETAILS, such as "office:Bo,treasurer"
+	Effects []string `json:"effects,omitempty"`
+	// ordinary, governance or constitutional; defaults to the least that its effects need
+	Rule string `json:"rule,omitempty"`
+	Days int    `json:"days,omitempty"` // the voting period; 0 uses the default of the bylaws
+	// further effects, each given as named fields. They follow the effects given as text
 	Changes []Change `json:"changes,omitempty"`
 }
 
@@ -40,18 +43,18 @@ func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
 	opening[0].Naming = func(text record.ID) []byte {
 		with := d
 		with.Doc, with.Version = text, []record.ID{text}
-		body, _ := proposal.Open(a.State.People, a.Me.ID, with) // it is good without the text
+		body, _ := proposal.Open(a.State.People, a.Me.ID, with) // already validated without the text
 		return body
 	}
 	return append(draft, opening...), err
 }
 
-// Terms are what the proposal would say now, but for a new text.
+// Terms returns the body that w would sign now, except that a new text is left out.
 func (w OpenProposal) Terms(d *desk.Desk) (proposal.OpenBody, error) {
 	return w.terms(&Author{Desk: d})
 }
 
-// terms reads all but a new text.
+// terms resolves everything in w except a new text.
 func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 	d = proposal.OpenBody{Title: text.Line(w.Title), Rule: proposal.Rule(w.Rule)}
 	if w.Draft != "" {
@@ -95,7 +98,7 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 	return d, err
 }
 
-// settled says why nobody can vote on a text as it stands: people changed the same words of it apart.
+// checkNoConflicts refuses a draft in which concurrent edits changed the same words.
 func (a *Author) checkNoConflicts(text record.ID) error {
 	passages, err := a.Coop.Library().Passages(text, nil, "text")
 	for _, p := range passages {
@@ -111,8 +114,8 @@ func (a *Author) openStatement(d proposal.OpenBody) ([]Statement, error) {
 	return []Statement{{Kind: proposal.KindOpen, Body: body}}, err
 }
 
-// openDays is how long a proposal stays open: as its author types, or else as the bylaws say,
-// and never shorter or longer than tellers leave it open.
+// openDays returns the voting period in days: typed, or the bylaws' default if typed is
+// 0. It refuses a period that the tellers would not honour.
 func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, error) {
 	patience, usual := proposal.Patience(d.Effects), people.Bylaws.Number(member.ProposalDays)
 	if d.Rule.Poll() {
@@ -130,8 +133,8 @@ func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, erro
 	return int64(typed), nil
 }
 
-// inVain refuses effects that could not take place as things stand: people should not vote on
-// them in vain.
+// checkEffectsApply refuses effects that would fail in the current state, to spare
+// members a pointless vote.
 func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 	for i, why := range a.Coop.TryEffects(effects) {
 		if why == nil {
@@ -154,11 +157,11 @@ func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 	return nil
 }
 
-// Vote votes on a proposal, or changes this member's vote.
+// Vote casts this member's vote on a proposal, replacing any earlier one.
 type Vote struct {
-	Proposal string `json:"proposal"`
-	Option   string `json:"option"` // yes, no or abstain
-	Reason   string `json:"reason,omitempty"`
+	Proposal string `json:"proposal"`         // the id of the proposal, or a prefix of it
+	Option   string `json:"option"`           // yes, no or abstain
+	Reason   string `json:"reason,omitempty"` // an explanation that all members can read
 }
 
 func (w Vote) Statements(a *Author) ([]Statement, error) {
@@ -177,7 +180,8 @@ func (w Vote) Statements(a *Author) ([]Statement, error) {
 	return singleStatement(proposal.KindCast, cast), nil
 }
 
-// CloseProposal says, for a teller, that a proposal's time is over.
+// CloseProposal records that a proposal's deadline has passed. Only a teller can give
+// this command, and voting closes once more than half of the tellers have.
 type CloseProposal struct {
 	Proposal string `json:"proposal"`
 }
@@ -196,7 +200,8 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	return singleStatement(proposal.KindClose, proposal.CloseBody{Proposals: []record.ID{p.ID}}), nil
 }
 
-// WithdrawProposal takes back a proposal of this member that is still open.
+// WithdrawProposal withdraws one of this member's open proposals, if nobody else has
+// voted on it.
 type WithdrawProposal struct {
 	Proposal string `json:"proposal"`
 }
@@ -209,7 +214,7 @@ func (w WithdrawProposal) Statements(a *Author) ([]Statement, error) {
 	return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
 }
 
-// DraftProposal begins a text that all members may write along, to be proposed later.
+// DraftProposal creates a draft that all members can edit before it is proposed.
 type DraftProposal struct {
 	Title string `json:"title"`
 	Text  string `json:"text"`
@@ -217,22 +222,24 @@ type DraftProposal struct {
 
 func (w DraftProposal) Statements(*Author) ([]Statement, error) {
 	title := text.Line(w.Title)
-	if err := proposal.CheckTitle(title); err != nil { // it is opened under this title, and cannot be changed
+	if err := proposal.CheckTitle(title); err != nil { // the proposal will use this title
 		return nil, err
 	}
 	made := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText(title, w.Text)}
 	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
 }
 
-// EditText changes the text of a draft or of a proposal. What was opened for votes stays the
-// version it was.
+// EditText changes the text of a draft or proposal. A vote in progress stays on the
+// version that it was opened with.
 type EditText struct {
-	Draft string `json:"draft"`          // its id, or the proposal's
-	Text  string `json:"text,omitempty"` // what it shall say
-	// the version into which Text was typed, as an answer has it: what others wrote since then stays, and
-	// where they changed the same words, both do. None: Text takes the place of all that is there
+	Draft string `json:"draft"`          // the id of the draft or of its proposal
+	Text  string `json:"text,omitempty"` // the complete new text
+	// the version that the new text was based on, as a response gave it. Other people's later edits
+	// are kept, and where they changed the same words both wordings are kept. If it is empty, the new
+	// text replaces the current one
 	Base []record.ID `json:"base,omitempty"`
-	// in place of Text: the id of an edit. The text says again what it said when that was made
+	// the id of an edit. If set, the text is restored to its state at that edit, instead of being set
+	// to a new text
 	Restore string `json:"restore,omitempty"`
 }
 
@@ -254,7 +261,7 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 	case len(e.Ops) == 0:
 		return nil, reason.New("document/nothing-changed")
 	}
-	if err := library.CheckEdit(a.Device, a.Owner(), e); err != nil { // as a whole, before it is parted
+	if err := library.CheckEdit(a.Device, a.Owner(), e); err != nil { // check the whole edit before splitting it
 		return nil, err
 	}
 	for _, part := range e.Parts() {
@@ -263,7 +270,7 @@ func (w EditText) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-// saidAt returns what a text said when somebody made an edit of it.
+// textAtEdit returns the text of a draft as it was at the given edit.
 func (a *Author) textAtEdit(text record.ID, edit string) (string, error) {
 	id, err := a.FindRecord(edit)
 	if err != nil {

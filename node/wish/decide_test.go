@@ -111,7 +111,8 @@ func TestDecide(t *testing.T) {
 	}
 }
 
-// TestWagesTwice: a treasurer who says it again pays the next month's wages, but only if that is meant.
+// TestWagesTwice checks that repeating an instalment pays the next one only if the
+// treasurer confirms it.
 func TestWagesTwice(t *testing.T) {
 	ana, _ := willow(t, "Bo")
 	pay := wish.PayInstalment{Proposal: ana.decides("budget:Bo,60 hour,wages,3,30").String(), Overdraw: true}
@@ -126,8 +127,8 @@ func TestWagesTwice(t *testing.T) {
 	ana.does(pay) // the rest of what was begun
 }
 
-// TestLongText: a text may have more characters than fit a record where each takes several bytes. Then
-// nothing is signed, and it is written in steps.
+// TestLongText checks that a text whose characters are within the limit but whose bytes
+// do not fit one record is refused, and can be written in steps.
 func TestLongText(t *testing.T) {
 	_, ana := found(t)
 	text := strings.Repeat("\u3042", 15_000) // 45 kB, without a space
@@ -137,7 +138,8 @@ func TestLongText(t *testing.T) {
 	ana.does(wish.EditText{Draft: draft.String(), Text: text + text})
 }
 
-// TestWrittenMeanwhile: who changes an older version of a text takes nothing away that others wrote since.
+// TestWrittenMeanwhile checks that editing an older version of a text keeps other
+// people's later edits.
 func TestWrittenMeanwhile(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
@@ -169,7 +171,8 @@ func TestWrittenMeanwhile(t *testing.T) {
 	}
 }
 
-// TestChangedApart: nobody votes on a text of which two people changed the same words apart, until somebody settles it.
+// TestChangedApart checks that a draft with conflicting edits cannot be proposed until
+// they are resolved.
 func TestChangedApart(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
@@ -185,7 +188,7 @@ func TestChangedApart(t *testing.T) {
 	}
 }
 
-// TestBudgetEnd: of several budget lines that one decision made, one must be named.
+// TestBudgetEnd checks that the line must be named if a proposal approved several.
 func TestBudgetEnd(t *testing.T) {
 	ana, _ := willow(t, "Bo")
 	one := ana.decides("budget:Bo,10 hour,the roof").String()
@@ -202,8 +205,8 @@ func TestBudgetEnd(t *testing.T) {
 	ana.does(wish.PayInstalment{Proposal: two, Overdraw: true})
 }
 
-// TestClose: a teller closes a proposal whose time is over, and nobody else does; its author takes
-// back one that is open.
+// TestClose checks that only a teller closes a proposal, only after its deadline, and
+// that its author can withdraw it while it is open.
 func TestClose(t *testing.T) {
 	ana, others := willow(t, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
@@ -231,8 +234,7 @@ func TestClose(t *testing.T) {
 	}
 }
 
-// TestDraftTitle: the title of a draft, which nobody can change, is one under which it can be
-// opened.
+// TestDraftTitle checks that a draft's title must be valid as the title of a proposal.
 func TestDraftTitle(t *testing.T) {
 	_, ana := found(t)
 	draft := func(title string) wish.DraftProposal { return wish.DraftProposal{Title: title, Text: "Monday"} }
@@ -248,8 +250,8 @@ func TestDraftTitle(t *testing.T) {
 	}
 }
 
-// TestRest: who is silent for a month can be set resting, is then in no electorate, and is a member
-// again with the first act.
+// TestRest checks that a member who is silent for a month can be marked inactive, is
+// then left out of electorates, and becomes active with their next operation.
 func TestRest(t *testing.T) {
 	ana, others := willow(t, "Bo", "Chi")
 	chi := others[1]

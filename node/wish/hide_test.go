@@ -7,7 +7,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestHide: a moderator hides from all what others wrote, says why, and shows it again.
+// TestHide checks that a moderator can hide other people's content with a reason, and
+// show it again.
 func TestHide(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]

@@ -14,24 +14,29 @@ import (
 	"coop/node/desk"
 )
 
-// Import makes listings of a file: all of them, or none. A row that names a listing of the
-// same list, by its code or by title and unit, changes it instead.
+// Import creates listings from a file, either all of them or none. A row that matches a
+// listing in the same price list, by code or by title and unit, updates that listing
+// instead.
 type Import struct {
-	File      []byte            `json:"file"`
-	Unit      string            `json:"unit,omitempty"`       // of prices that name none
-	Decimals  string            `json:"decimals,omitempty"`   // "point", "comma", or "" as the file shows itself
-	Columns   map[string]string `json:"columns,omitempty"`    // names of further columns by what they are about
-	List      string            `json:"list,omitempty"`       // the name of the list; "": as its rows say
-	CloseGone bool              `json:"close_gone,omitempty"` // close what is in the list no more
+	File []byte `json:"file"`
+	Unit string `json:"unit,omitempty"` // the unit of prices that name none
+	// "point" or "comma"; empty detects it from the file
+	Decimals string `json:"decimals,omitempty"`
+	// additional column names, by the field that they hold
+	Columns map[string]string `json:"columns,omitempty"`
+	// the name of the price list; empty uses each row's own
+	List string `json:"list,omitempty"`
+	// close listings that the price list no longer has
+	CloseGone bool `json:"close_gone,omitempty"`
 }
 
-// Imported is what an import does, or would do.
+// Imported summarizes what an import does or would do.
 type Imported struct {
 	Table                    listing.Table
-	New, Changed, Same, Gone []string         // titles
-	Twice                    []*reason.Reason // rows that name what another names
-	Units                    map[string]int   // how many prices are in which unit
-	Foreign                  []string         // units of prices that the co-op does not count in
+	New, Changed, Same, Gone []string         // the titles of the listings in each category
+	Twice                    []*reason.Reason // a warning for each duplicate row
+	Units                    map[string]int   // the number of prices in each unit
+	Foreign                  []string         // units in prices that the co-op does not use
 }
 
 func (w Import) Statements(a *Author) ([]Statement, error) {
@@ -39,8 +44,8 @@ func (w Import) Statements(a *Author) ([]Statement, error) {
 	return all, err
 }
 
-// Plan returns the statements, and what they come to in words. Where rows cannot be read,
-// they are in the table.
+// Plan returns the statements of the import and its summary. If rows cannot be parsed,
+// the summary's table holds their errors.
 func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	o, err := w.options(a.State)
 	if err != nil {
@@ -72,7 +77,8 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	return all, out, nil
 }
 
-// take adds what a row comes to: a listing, a change of one, or nothing.
+// importRow appends to all the statement that creates or updates the row's listing, if
+// one is needed.
 func (a *Author) importRow(row listing.Row, known *ownListings, all []Statement, out *Imported) ([]Statement, error) {
 	l, ok := known.claim(row.Draft)
 	if !ok {
@@ -97,11 +103,12 @@ func (a *Author) importRow(row listing.Row, known *ownListings, all []Statement,
 	return append(all, a.editStatement(l.ID, ops)), nil
 }
 
-// distinct leaves out the rows that say word for word what one above says, and tells of those
-// that name the same with other words: shops list what comes in two qualities so, and people
-// who copy a row and forget the old one.
+// dropDuplicateRows removes rows that repeat an earlier row exactly. It keeps rows that
+// name the same item with different details and warns about them: a shop may list two
+// grades of one item, but someone may also have copied a row and forgotten the
+// original.
 func dropDuplicateRows(rows []listing.Row) (out []listing.Row, twice []*reason.Reason) {
-	said, named := map[string]int{}, map[string]int{} // the first row with such words, and with such a name
+	said, named := map[string]int{}, map[string]int{} // the first row number by content, and by name
 	for _, row := range rows {
 		keys := listing.Keys(row.Draft)
 		words, name := fmt.Sprintf("%#v", row.Draft), fmt.Sprintf("%q %q", row.Code, keys[len(keys)-1])
@@ -119,7 +126,7 @@ func dropDuplicateRows(rows []listing.Row) (out []listing.Row, twice []*reason.R
 	return out, twice
 }
 
-// options are how the file is read in a co-op with its units.
+// options returns the options for parsing the file with the co-op's units.
 func (w Import) options(s *coop.State) (o listing.TableOptions, err error) {
 	units := desk.Units(s)
 	o = listing.TableOptions{Reader: listing.Reader{Unit: w.Unit, Units: units}, Columns: w.Columns, List: w.List}
@@ -138,7 +145,7 @@ func (w Import) options(s *coop.State) (o listing.TableOptions, err error) {
 	return o, nil
 }
 
-// count counts in which units the prices are.
+// countUnits fills in Units and Foreign.
 func (out *Imported) countUnits(s *coop.State) {
 	out.Units = map[string]int{}
 	for _, row := range out.Table.Rows {
@@ -154,8 +161,8 @@ func (out *Imported) countUnits(s *coop.State) {
 	slices.Sort(out.Foreign)
 }
 
-// ownListings are the listings that this computer can change, by what rows of a file name
-// them by.
+// ownListings indexes the listings that this computer can edit by the keys that rows
+// are matched on.
 type ownListings struct {
 	byKey   map[string][]listing.Listing
 	claimed map[record.ID]bool
@@ -174,7 +181,8 @@ func (a *Author) ownListings() *ownListings {
 	return own
 }
 
-// take returns the listing that a row names, each once: an open one before a closed one.
+// claim returns the listing that d matches, preferring an open one. Each listing is
+// returned at most once.
 func (own *ownListings) claim(d listing.Draft) (best listing.Listing, ok bool) {
 	for _, key := range listing.Keys(d) {
 		for _, l := range own.byKey[key] {
@@ -193,7 +201,7 @@ func (own *ownListings) claim(d listing.Draft) (best listing.Listing, ok bool) {
 	return best, false
 }
 
-// gone are the open listings of the lists of a file that no row of it named.
+// unclaimed returns the open listings in the file's price lists that no row matched.
 func (own *ownListings) unclaimed(rows []listing.Row) (gone []listing.Listing) {
 	lists := map[string]bool{}
 	for _, row := range rows {
@@ -212,8 +220,8 @@ func (own *ownListings) unclaimed(rows []listing.Row) (gone []listing.Listing) {
 	return gone
 }
 
-// BringListings makes those of the listings that this member does not have already, word for
-// word, open or closed: so it may be wished again.
+// BringListings creates each listing unless this member already has an identical one,
+// open or closed. Repeating the command is therefore safe.
 type BringListings struct {
 	Listings []Listing `json:"listings"`
 }
@@ -243,7 +251,7 @@ func (w BringListings) Statements(a *Author) (all []Statement, err error) {
 	return all, nil
 }
 
-// wording is all that a listing says but whether it is open.
+// contentKey returns a key that is equal for listings that differ only in status.
 func contentKey(d listing.Draft) string {
 	d.Status = listing.Open
 	return fmt.Sprintf("%#v", d)

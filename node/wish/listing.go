@@ -15,23 +15,26 @@ import (
 	"coop/node/desk"
 )
 
-// Listing is what a person says of an offer or a need. What is not given stays as it is.
+// Listing holds the fields of an offer or a need. Fields that are omitted stay
+// unchanged.
 type Listing struct {
-	Kind     *string   `json:"kind,omitempty"`
+	Kind     *string   `json:"kind,omitempty"` // offer or need
 	Title    *string   `json:"title,omitempty"`
 	Text     *string   `json:"text,omitempty"`
 	Category *string   `json:"category,omitempty"`
 	Tags     *[]string `json:"tags,omitempty"`
-	Price    *string   `json:"price,omitempty"`
-	Quantity *string   `json:"quantity,omitempty"`
-	Place    *string   `json:"place,omitempty"`
-	Code     *string   `json:"code,omitempty"`    // by which its price list names it
-	List     *string   `json:"list,omitempty"`    // the price list it is of
-	Expires  *int64    `json:"expires,omitempty"` // unix milliseconds, 0: never
-	Photos   *[]string `json:"photos,omitempty"`  // all it has, in their order, by the names that adding them gave
+	// an amount, "gift", "swap" or free text. An amount needs a unit if the co-op has several
+	Price    *string `json:"price,omitempty"`
+	Quantity *string `json:"quantity,omitempty"`
+	Place    *string `json:"place,omitempty"`
+	Code     *string `json:"code,omitempty"`    // its item code in a price list
+	List     *string `json:"list,omitempty"`    // the name of its price list
+	Expires  *int64  `json:"expires,omitempty"` // Unix milliseconds, or 0 for never
+	// all its photos in order, by the names returned when they were added
+	Photos *[]string `json:"photos,omitempty"`
 }
 
-// onto changes those fields of a listing that were given.
+// applyTo returns d with the fields that l gives.
 func (l Listing) applyTo(d listing.Draft) listing.Draft {
 	setIfGiven(&d.Title, l.Title)
 	setIfGiven(&d.Text, l.Text)
@@ -49,7 +52,8 @@ func (l Listing) applyTo(d listing.Draft) listing.Draft {
 	return d
 }
 
-// says reports whether a field of a listing's document was given: those here are called alike.
+// hasField reports whether l gives the document field of that name. It relies on the
+// struct's fields having the same names as the document's.
 func (l Listing) hasField(field string) bool {
 	v := reflect.ValueOf(l).FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, field) })
 	return v.IsValid() && !v.IsNil()
@@ -61,7 +65,7 @@ func setIfGiven[T any](field *T, given *T) {
 	}
 }
 
-// AddListing makes a listing.
+// AddListing publishes an offer or a need.
 type AddListing struct{ Listing }
 
 func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
@@ -75,7 +79,8 @@ func (w AddListing) Statements(a *Author) (_ []Statement, err error) {
 	return a.createListing(d)
 }
 
-// list makes a listing whose price was read.
+// createListing returns the statement that creates d, whose price must already be
+// normalized.
 func (a *Author) createListing(d listing.Draft) ([]Statement, error) {
 	if err := a.checkExpiry(d, listing.Draft{}); err != nil {
 		return nil, err
@@ -84,8 +89,8 @@ func (a *Author) createListing(d listing.Draft) ([]Statement, error) {
 	return createDocument(listing.SchemaName, ops), err
 }
 
-// price reads a price as a person types it: a sign or a code of money stands for the unit of
-// the co-op that it plainly means.
+// readPrice parses a typed price and returns its stored form. A currency sign or code
+// stands for the co-op's unit that it clearly means.
 func (a *Author) readPrice(typed string) (string, error) {
 	p, err := listing.ParseTypedPrice(typed, desk.Units(a.State))
 	if err != nil {
@@ -94,8 +99,8 @@ func (a *Author) readPrice(typed string) (string, error) {
 	return p.String(), nil
 }
 
-// photos returns those that were named, or else those that were there. A new one must be on this computer: others
-// could never get it.
+// readPhotos parses names, or returns were if names is nil. A new photo must be stored
+// on this computer, because otherwise nobody could ever fetch it.
 func (a *Author) readPhotos(names *[]string, were []listing.Photo) (all []listing.Photo, err error) {
 	if names == nil {
 		return were, nil
@@ -113,7 +118,8 @@ func (a *Author) readPhotos(names *[]string, were []listing.Photo) (all []listin
 	return all, nil
 }
 
-// mayEnd says why a listing cannot have the end that it is given.
+// checkExpiry refuses a new expiry time that is in the past, or any new one while the
+// clock is in doubt.
 func (a *Author) checkExpiry(is, was listing.Draft) error {
 	if is.Expires == 0 || is.Expires == was.Expires {
 		return nil
@@ -127,15 +133,16 @@ func (a *Author) checkExpiry(is, was listing.Draft) error {
 	return nil
 }
 
-// EditListing changes a listing of this member.
+// EditListing changes one of this member's listings.
 type EditListing struct {
 	ID string `json:"id"`
 	Listing
-	// in place of Listing: the id of an edit. The listing says again what it said when that was made. Its photos, its
-	// end and whether it is open stay
+	// the id of an edit. If set, the listing is restored to its state at that edit, except for its
+	// photos, expiry and status, and other fields of this command are ignored
 	Restore string `json:"restore,omitempty"`
-	// the version that this person saw, as an answer has it. What they left as it was then stays as it is now. Where
-	// others changed meanwhile what they change, or anything where they restore a version, nothing is done
+	// the version that the user saw, as a response gave it. Fields that the user did not change keep
+	// their current values. The command is refused if a field that the user changed has been changed
+	// since or, when restoring, if anything has
 	Base []record.ID `json:"base,omitempty"`
 }
 
@@ -171,7 +178,8 @@ func (w EditListing) Statements(a *Author) ([]Statement, error) {
 	})
 }
 
-// listingAt returns what a listing said when somebody made an edit of it, but for what only counts at its time.
+// listingAt returns a listing's fields at the given edit, without the expiry and
+// photos, which mattered only at that time.
 func (a *Author) listingAt(id record.ID, edit string, base []record.ID) (l Listing, err error) {
 	library := a.Coop.Library()
 	if len(base) > 0 && !slices.Equal(record.SortIDs(slices.Clone(base)), library.Version(id)) {
@@ -186,7 +194,8 @@ func (a *Author) listingAt(id record.ID, edit string, base []record.ID) (l Listi
 	return l, err
 }
 
-// changed leaves out of what is said of a listing what it said already in the version that somebody saw.
+// keepChangedFields drops from says the fields that equal their value in the version
+// saw. It refuses a field that someone else has since changed to a different value.
 func (a *Author) keepChangedFields(l listing.Listing, says Listing, saw []record.ID) (Listing, error) {
 	if says.Price != nil {
 		price, err := a.readPrice(*says.Price)
@@ -213,13 +222,14 @@ func (a *Author) keepChangedFields(l listing.Listing, says Listing, saw []record
 	return says, err
 }
 
-// same reports whether two fields of a Listing say the same.
+// sameField reports whether two fields of a [Listing] are equal. Nil and empty slices
+// are equal.
 func sameField(a, b reflect.Value) bool {
 	a, b = a.Elem(), b.Elem()
 	return a.Kind() == reflect.Slice && a.Len()+b.Len() == 0 || reflect.DeepEqual(a.Interface(), b.Interface())
 }
 
-// saidIn returns all that a listing said in a version.
+// listingInVersion returns all fields of a listing in the given version.
 func (a *Author) listingInVersion(id record.ID, version []record.ID) (Listing, error) {
 	v, err := a.Coop.Library().ValueAt(id, version)
 	if err != nil {
@@ -235,8 +245,9 @@ func (a *Author) listingInVersion(id record.ID, version []record.ID) (Listing, e
 		Photos: &photos}, err
 }
 
-// settles returns what writes again those fields of a listing that are said, although they say it
-// already, because two computers had changed them apart.
+// resolveConflicts returns operations that rewrite the current value of each
+// conflicting field that said selects. Writing the value again resolves a conflict
+// between concurrent edits.
 func (a *Author) resolveConflicts(
 	l listing.Listing, v document.Value, said func(field string) bool,
 ) (ops []document.Op) {
@@ -248,7 +259,7 @@ func (a *Author) resolveConflicts(
 	return ops
 }
 
-// CloseListing closes a listing of this member.
+// CloseListing closes one of this member's listings.
 type CloseListing struct {
 	ID string `json:"id"`
 }
@@ -257,7 +268,7 @@ func (w CloseListing) Statements(a *Author) ([]Statement, error) {
 	return a.setStatus(w.ID, listing.Close)
 }
 
-// ReopenListing opens a closed listing of this member again.
+// ReopenListing reopens one of this member's closed listings.
 type ReopenListing struct {
 	ID string `json:"id"`
 }
@@ -289,7 +300,7 @@ func (a *Author) editListing(
 	return a.editDocument(l.ID, func(v document.Value) ([]document.Op, error) { return ops(v, l) })
 }
 
-// Comment says something about a listing or a proposal.
+// Comment posts a comment on a listing or a proposal.
 type Comment struct {
 	About string `json:"about"`
 	Text  string `json:"text"`
@@ -304,7 +315,7 @@ func (w Comment) Statements(a *Author) ([]Statement, error) {
 	return createDocument(listing.CommentSchemaName, ops), err
 }
 
-// EditComment gives a comment of this member another text.
+// EditComment replaces the text of one of this member's comments.
 type EditComment struct {
 	ID   string `json:"id"`
 	Text string `json:"text"`
@@ -314,7 +325,7 @@ func (w EditComment) Statements(a *Author) ([]Statement, error) {
 	return a.editComment(w.ID, func(v document.Value) ([]document.Op, error) { return listing.EditComment(v, w.Text) })
 }
 
-// WithdrawComment takes back what this member said.
+// WithdrawComment withdraws one of this member's comments.
 type WithdrawComment struct {
 	ID string `json:"id"`
 }
@@ -331,7 +342,8 @@ func (a *Author) editComment(typed string, ops func(document.Value) ([]document.
 	return a.editDocument(c.ID, ops)
 }
 
-// Hide hides a listing or a comment from all, for a moderator.
+// Hide hides a listing or comment from everyone. Only a moderator can give this
+// command.
 type Hide struct {
 	ID  string `json:"id"`
 	Why string `json:"why"`
@@ -341,7 +353,7 @@ func (w Hide) Statements(a *Author) ([]Statement, error) {
 	return a.moderate(coop.KindHide, w.ID, w.Why)
 }
 
-// Show shows again what was hidden from all.
+// Show makes a hidden listing or comment visible again.
 type Show struct {
 	ID  string `json:"id"`
 	Why string `json:"why,omitempty"`
@@ -356,7 +368,8 @@ func (a *Author) moderate(kind, typed, why string) ([]Statement, error) {
 	return singleStatement(kind, coop.HideBody{Doc: id, Why: text.Line(why)}), err
 }
 
-// Erase erases a listing or a comment of this member from all computers, for good.
+// Erase permanently erases one of this member's listings or comments from all
+// computers.
 type Erase struct {
 	ID string `json:"id"`
 }

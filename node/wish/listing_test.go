@@ -13,7 +13,7 @@ import (
 	"coop/node/wish"
 )
 
-// offer is a listing with what people mostly say.
+// offer returns a listing with the usual fields.
 func offer(title, price string) wish.Listing {
 	kind := string(listing.Offer)
 	return wish.Listing{Kind: &kind, Title: &title, Price: &price}
@@ -45,7 +45,7 @@ func TestListings(t *testing.T) {
 	bo.refused(wish.Comment{About: typed}, "field/wrong", "comment/empty")
 }
 
-// TestListingEnds: a listing ends later than now, by a clock that is trusted.
+// TestListingEnds checks that an expiry must be in the future by a trusted clock.
 func TestListingEnds(t *testing.T) {
 	w, ana := found(t)
 	soup := func(ends time.Time) wish.AddListing {
@@ -86,8 +86,8 @@ func TestBringListings(t *testing.T) {
 	bring(1, eggs)
 }
 
-// TestImport: a row that names a listing of before changes it, one that says the same does nothing,
-// and what a list names no more is closed where that is wished.
+// TestImport checks that a matching row updates its listing, an identical row does
+// nothing, and missing listings are closed only on request.
 func TestImport(t *testing.T) {
 	_, ana := found(t)
 	take := func(w wish.Import, want wish.Imported, records int) {
@@ -132,7 +132,7 @@ func TestImport(t *testing.T) {
 	}
 }
 
-// TestBadImport: of a file with one bad row nothing is taken.
+// TestBadImport checks that one bad row stops the whole import.
 func TestBadImport(t *testing.T) {
 	_, ana := found(t)
 	for _, test := range []struct {
@@ -152,7 +152,7 @@ func TestBadImport(t *testing.T) {
 	}
 }
 
-// TestOwnComments: people change and withdraw what they said, and nothing that others did.
+// TestOwnComments checks that members can edit and withdraw only their own comments.
 func TestOwnComments(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")
@@ -178,8 +178,8 @@ func TestOwnComments(t *testing.T) {
 	bo.refused(wish.WithdrawComment{ID: id.String()}, "comment/withdrawn")
 }
 
-// TestSettle: what two computers of somebody changed apart is settled by saying it again, also where
-// the listing shows that already.
+// TestSettle checks that restating a field resolves a conflict between two computers,
+// even if the listing already shows that value.
 func TestSettle(t *testing.T) {
 	w, ana := found(t)
 	phone := ana.another("phone")
@@ -221,7 +221,8 @@ func TestSettle(t *testing.T) {
 	}
 }
 
-// TestImportApart: a file in which both stand that two computers wrote, as an export has it, settles nothing.
+// TestImportApart checks that importing an export that contains both sides of a
+// conflict does not resolve it.
 func TestImportApart(t *testing.T) {
 	w, ana := found(t)
 	phone := ana.another("phone")
@@ -251,8 +252,8 @@ func TestImportApart(t *testing.T) {
 	}
 }
 
-// TestBringBack: a listing says again what it said once, unless it changed since its owner looked. What only counted
-// then stays as it is now.
+// TestBringBack checks that restoring a version keeps the fields that depend on time,
+// and is refused if the listing has changed since its owner saw it.
 func TestBringBack(t *testing.T) {
 	w, ana := found(t)
 	bo, first := w.join(ana, "Bo"), offer("Apples", "2 hour")

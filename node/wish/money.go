@@ -16,7 +16,9 @@ import (
 	"coop/node/desk"
 )
 
-// taken takes an amount apart. The co-op's own nouns for a unit are as good as its code.
+// splitAmount splits typed into its parts and returns the code of the co-op's unit that
+// it names, if any. The co-op's own nouns name a unit too, and a duration names its
+// unit of time.
 func splitAmount(s *coop.State, typed string) (parts amount.Parts, code string) {
 	knows := func(word string) bool { return desk.UnitCalled(s, word) != "" || amount.IsMoney(word) }
 	parts, ok, _ := amount.Take(typed, knows)
@@ -29,15 +31,16 @@ func splitAmount(s *coop.State, typed string) (parts amount.Parts, code string) 
 	return parts, code
 }
 
-// namedUnit is the code of the unit that an amount names, or the word where the co-op has
-// none such; "" where it names none.
+// namedUnit returns the code of the unit that typed names. It returns the word itself
+// if the co-op has no such unit, and "" if typed names none.
 func namedUnit(s *coop.State, typed string) string {
 	parts, code := splitAmount(s, typed)
 	return cmp.Or(code, parts.Unit)
 }
 
-// ReadAmount reads an amount in the unit of a code, or where that is "", in the unit that the
-// amount itself names, or else in the co-op's first.
+// ReadAmount parses an amount and returns its unit and its value in minor units. The
+// unit is the one given by code. If code is empty, it is the unit that typed names, or
+// else the co-op's first unit.
 func ReadAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
 	if u, err = desk.FindUnit(s, cmp.Or(code, namedUnit(s, typed))); err != nil {
 		return u, 0, err
@@ -49,8 +52,8 @@ func ReadAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err 
 	return u, n, err
 }
 
-// PlainAmount reads an amount in the unit of a code, and writes it so that it can stand in an effect: with its unit,
-// and without any comma. The error says why it is no amount of that unit.
+// PlainAmount parses an amount as [ReadAmount] does, and formats it with its unit and
+// without commas for the text syntax of effects.
 //
 // Deprecated: Give the amount and its unit as separate fields of a [Change].
 func PlainAmount(s *coop.State, typed, code string) (string, error) {
@@ -58,7 +61,7 @@ func PlainAmount(s *coop.State, typed, code string) (string, error) {
 	return amount.Plain(ledger.FormatAmount(n, u)) + " " + u.Code, err
 }
 
-// readPositiveAmount is ReadAmount for an amount that cannot be nothing.
+// readPositiveAmount is like [ReadAmount] but refuses zero.
 func readPositiveAmount(s *coop.State, typed, code string) (u member.Unit, n int64, err error) {
 	if u, n, err = ReadAmount(s, typed, code); err == nil && n == 0 {
 		err = reason.New("amount/nothing", typed)
@@ -66,7 +69,7 @@ func readPositiveAmount(s *coop.State, typed, code string) (u member.Unit, n int
 	return u, n, err
 }
 
-// payment is what a payment and a request say.
+// payment holds the resolved fields that [Pay] and [Request] share.
 type payment struct {
 	who    record.ID
 	unit   string
@@ -89,14 +92,15 @@ func (a *Author) readPayment(who, typed, code, about string) (p payment, err err
 	return p, err
 }
 
-// Pay pays somebody. It keeps to the offline limit of the bylaws, by which a member holds back
-// what the minutes have not confirmed.
+// Pay sends a payment to a member or the treasury. It respects the offline limit of the
+// bylaws, which caps a member's unconfirmed payments.
 type Pay struct {
-	Who    string `json:"who"`            // a name, the beginning of an id, or "treasury"
-	Amount string `json:"amount"`         // decimal, in the unit
-	Unit   string `json:"unit,omitempty"` // "": as the amount says, or the co-op's first
-	For    string `json:"for,omitempty"`  // a listing or a proposal; "": none
-	Note   string `json:"note,omitempty"`
+	Who    string `json:"who"`    // the recipient: a name, an id prefix or "treasury"
+	Amount string `json:"amount"` // such as "12.50", "12,50 euro" or "90 min"
+	// defaults to the unit named in the amount, or else the co-op's first
+	Unit string `json:"unit,omitempty"`
+	For  string `json:"for,omitempty"`  // the id of a related listing or proposal
+	Note string `json:"note,omitempty"` // a note for the recipient
 }
 
 func (w Pay) Statements(a *Author) ([]Statement, error) {
@@ -112,13 +116,14 @@ func (w Pay) Statements(a *Author) ([]Statement, error) {
 	}), nil
 }
 
-// Request asks somebody for a payment.
+// Request asks someone for a payment.
 type Request struct {
-	Who    string `json:"who"`
-	Amount string `json:"amount"`
-	Unit   string `json:"unit,omitempty"`
-	For    string `json:"for,omitempty"`
-	Note   string `json:"note,omitempty"`
+	Who    string `json:"who"`    // the payer: a name, an id prefix or "treasury"
+	Amount string `json:"amount"` // such as "12.50", "12,50 euro" or "90 min"
+	// defaults to the unit named in the amount, or else the co-op's first
+	Unit string `json:"unit,omitempty"`
+	For  string `json:"for,omitempty"`  // the id of a related listing or proposal
+	Note string `json:"note,omitempty"` // a note for the payer
 }
 
 func (w Request) Statements(a *Author) ([]Statement, error) {
@@ -131,7 +136,7 @@ func (w Request) Statements(a *Author) ([]Statement, error) {
 	}), nil
 }
 
-// Accept accepts a payment, or pays what a request asks for.
+// Accept accepts an incoming payment, or pays a request.
 type Accept struct {
 	Payment string `json:"payment"`
 	Note    string `json:"note,omitempty"`
@@ -154,7 +159,7 @@ func (w Accept) Statements(a *Author) ([]Statement, error) {
 	}), nil
 }
 
-// Decline declines a payment or a request.
+// Decline declines an incoming payment or request.
 type Decline struct {
 	Payment string `json:"payment"`
 	Note    string `json:"note,omitempty"`
@@ -164,7 +169,7 @@ func (w Decline) Statements(a *Author) ([]Statement, error) {
 	return a.answerPayment(ledger.KindDecline, w.Payment, w.Note)
 }
 
-// Cancel takes back a payment or a request that nobody has answered.
+// Cancel cancels this member's payment or request while it is unanswered.
 type Cancel struct {
 	Payment string `json:"payment"`
 	Note    string `json:"note,omitempty"`
@@ -182,10 +187,10 @@ func (a *Author) answerPayment(kind, typed, note string) ([]Statement, error) {
 	return singleStatement(kind, ledger.AnswerBody{ID: p.ID, Note: text.Line(note)}), nil
 }
 
-// Reverse gives back a payment that this member received, or part of it.
+// Reverse refunds all or part of a payment that this member received.
 type Reverse struct {
 	Payment string `json:"payment"`
-	Amount  string `json:"amount,omitempty"` // "": what is left of it
+	Amount  string `json:"amount,omitempty"` // defaults to everything not yet refunded
 	Note    string `json:"note,omitempty"`
 }
 
@@ -194,7 +199,7 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	back := p.Amount // too much where nothing is left, which the rules say best
+	back := p.Amount // if nothing is left, the ledger refuses this with the best message
 	if left := a.State.Ledger.Reversible(p); left > 0 {
 		back = left
 	}
@@ -211,12 +216,12 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	}), nil
 }
 
-// AcceptAlways adds to this member's standing rule: payments of up to Max are accepted by
-// themselves. What the rule says of other units stays.
+// AcceptAlways turns on auto-accept for payments up to an amount in one unit. The
+// settings for other units are kept.
 type AcceptAlways struct {
-	Max  string   `json:"max"`
+	Max  string   `json:"max"` // the largest payment to accept automatically
 	Unit string   `json:"unit,omitempty"`
-	From []string `json:"from,omitempty"` // names; none: from anybody
+	From []string `json:"from,omitempty"` // the payers it applies to; empty means everyone
 }
 
 func (w AcceptAlways) Statements(a *Author) ([]Statement, error) {
@@ -236,9 +241,9 @@ func (w AcceptAlways) Statements(a *Author) ([]Statement, error) {
 	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: append(a.ruleWithout(u.Code), clause)}), nil
 }
 
-// AcceptByHand ends what this member's standing rule says of a unit.
+// AcceptByHand turns off auto-accept.
 type AcceptByHand struct {
-	Unit string `json:"unit,omitempty"` // "": of all
+	Unit string `json:"unit,omitempty"` // the unit to turn it off for; empty means all
 }
 
 func (w AcceptByHand) Statements(a *Author) ([]Statement, error) {
@@ -252,20 +257,22 @@ func (w AcceptByHand) Statements(a *Author) ([]Statement, error) {
 	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: a.ruleWithout(u.Code)}), nil
 }
 
-// ruleWithout is this member's standing rule without what it says of a unit.
+// ruleWithout returns this member's auto-accept settings for all units but the given
+// one.
 func (a *Author) ruleWithout(unit string) []ledger.Accept {
 	clauses, _ := a.State.Ledger.Rules.Get(a.Me.ID)
 	return slices.DeleteFunc(slices.Clone(clauses), func(c ledger.Accept) bool { return c.Unit == unit })
 }
 
-// PayInstalment pays the next part of a budget line out of the treasury, for a treasurer.
+// PayInstalment pays the next instalment of a budget line from the treasury. Only a
+// treasurer can give this command.
 type PayInstalment struct {
-	Proposal string `json:"proposal"`         // that made the line
-	Line     uint32 `json:"line,omitempty"`   // of it, from 0
-	Amount   string `json:"amount,omitempty"` // "": what is due
+	Proposal string `json:"proposal"`         // the proposal that approved the budget
+	Line     uint32 `json:"line,omitempty"`   // the budget line in that proposal, from 0
+	Amount   string `json:"amount,omitempty"` // defaults to the amount that is due
 	Note     string `json:"note,omitempty"`
-	Overdraw bool   `json:"overdraw,omitempty"` // the treasury may owe it
-	Early    bool   `json:"early,omitempty"`    // although the last part was paid just now
+	Overdraw bool   `json:"overdraw,omitempty"` // pay even if the treasury goes below zero
+	Early    bool   `json:"early,omitempty"`    // pay even if the last instalment was recent
 }
 
 func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
@@ -298,8 +305,9 @@ func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
 	}), nil
 }
 
-// doubtful says why a payment that the rules allow may not be meant. Wages that are paid twice
-// in a day are a mistake; those of the first of each month are seldom as far apart as the line says.
+// checkIntended refuses a payment that the rules allow but that is probably a mistake,
+// such as wages paid twice in a day. It requires only half the interval, because
+// monthly payments are rarely exactly the stated number of days apart.
 func (w PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Budget, n int64) error {
 	if apart := time.Duration(b.Line.PeriodDays) * 24 * time.Hour; apart > 0 && !b.Begun() && !w.Early {
 		if last := a.lastPaid(proposal, b.Line); a.Now.Sub(last) < apart/2 {
@@ -312,7 +320,8 @@ func (w PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Bud
 	return a.checkOverdraft(b.Line.Unit, n)
 }
 
-// lastPaid is when the treasury last paid something of a proposal to the payee of a line.
+// lastPaid returns when the treasury last paid the line's payee under the proposal, or
+// the zero time.
 func (a *Author) lastPaid(proposal record.ID, line ledger.BudgetLine) (last time.Time) {
 	for _, p := range a.State.Ledger.Statement(ledger.AccountKey{Unit: line.Unit, Owner: line.Payee}, 0) {
 		if p.From == a.State.People.Coop && p.For == proposal {
@@ -322,7 +331,7 @@ func (a *Author) lastPaid(proposal record.ID, line ledger.BudgetLine) (last time
 	return last
 }
 
-// overdrawn says that a payment takes the treasury below zero, or further below.
+// checkOverdraft refuses a payment of n that would leave the treasury below zero.
 func (a *Author) checkOverdraft(code string, n int64) error {
 	has := a.State.Ledger.Account(ledger.Treasury(a.State.People, code)).Balance
 	if n <= has {

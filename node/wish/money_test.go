@@ -9,7 +9,7 @@ import (
 	"coop/node/wish"
 )
 
-// hours is what somebody has, in hundredths.
+// hours returns a balance in hundredths of an hour.
 func (p *person) hours() int64 {
 	return p.state().Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: p.id()}).Balance
 }
@@ -37,7 +37,8 @@ func TestBadPayments(t *testing.T) {
 	}
 }
 
-// TestNothingIsNoAmount: whoever gives away, gives back or grants nothing reads so in their own words.
+// TestNothingIsNoAmount checks that a zero payment, refund or budget is refused with an
+// error that quotes the input.
 func TestNothingIsNoAmount(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	gift := others[0].does(wish.Pay{Who: "Ana", Amount: "5"}).String()
@@ -93,8 +94,8 @@ func TestMoney(t *testing.T) {
 	cleo.refused(wish.Reverse{Payment: declined}, "reversal/not-accepted", "declined")
 }
 
-// TestStandingRule: what the rule says of one unit ends by itself or with all, and what it says of
-// another stays.
+// TestStandingRule checks that auto-accept can be turned off for one unit, keeping the
+// others, or for all.
 func TestStandingRule(t *testing.T) {
 	_, others := willow(t, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
@@ -129,8 +130,8 @@ func TestStandingRule(t *testing.T) {
 	rule()
 }
 
-// TestOfflineLimit: who does not reach enough tellers pays only so much before the minutes confirm
-// it.
+// TestOfflineLimit checks that unconfirmed payments are capped while too few tellers
+// are reachable.
 func TestOfflineLimit(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
@@ -153,8 +154,7 @@ func TestOfflineLimit(t *testing.T) {
 	bo.refused(pay("0.01"), "ledger/short", "1 hour, 0 hour")
 }
 
-// TestOfflineRequest: what is paid because somebody asked for it keeps to the offline limit as any
-// payment does.
+// TestOfflineRequest checks that paying a request respects the offline limit.
 func TestOfflineRequest(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
@@ -164,8 +164,7 @@ func TestOfflineRequest(t *testing.T) {
 	bo.does(wish.Accept{Payment: little.String()})
 }
 
-// TestOfflineReverse: what is given back keeps to the offline limit as any payment does, whole or
-// in part.
+// TestOfflineReverse checks that full and partial refunds respect the offline limit.
 func TestOfflineReverse(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]

@@ -10,11 +10,12 @@ import (
 	"coop/node/keys"
 )
 
-// Admit admits a newcomer at the door, or, where this member is no sponsor, carries the card
-// to the co-op so that a sponsor can.
+// Admit approves a join request. If this member is not a membership admin (sponsor), it
+// forwards the request to the co-op so that one can.
 type Admit struct {
-	Who  string `json:"who"`           // the four words of the card, a name, or the beginning of the card's id
-	Sure bool   `json:"yes,omitempty"` // although they could be taken for somebody else, or were here before
+	Who string `json:"who"` // the request's verification code, name or id prefix
+	// approve even if the name resembles another, or the person was here before
+	Sure bool `json:"yes,omitempty"`
 }
 
 func (w Admit) Statements(a *Author) ([]Statement, error) {
@@ -33,8 +34,10 @@ func (w Admit) Statements(a *Author) ([]Statement, error) {
 	return []Statement{s}, nil
 }
 
-// card returns the card that is meant. Four words are those of a card at the door, and nobody's name. Nobody stands in
-// for another of their name who cannot be admitted.
+// findCard returns the join request that w.Who identifies. A verification code is
+// matched only against requests received directly, and is never taken for a name. A
+// name that several requests share is ambiguous even if only one of them could be
+// approved.
 func (w Admit) findCard(a *Author) (member.Card, error) {
 	if _, byWords := keys.ParseCardWords(w.Who); byWords {
 		c, err := a.FindCard(w.Who)
@@ -43,8 +46,9 @@ func (w Admit) findCard(a *Author) (member.Card, error) {
 	return desk.OneCard(w.Who, a.pendingCards(), func(c member.Card) member.Card { return c })
 }
 
-// waiting returns one card of each device that waits at this door, or was carried to the co-op: the carried one of a
-// device only where that at the door cannot be admitted.
+// pendingCards returns one join request per device, whether received directly or
+// forwarded. A forwarded request replaces a direct one only if the direct one cannot be
+// approved.
 func (a *Author) pendingCards() (all []member.Card) {
 	for _, c := range a.AtDoor() {
 		all = append(all, c.Card)
@@ -64,10 +68,10 @@ func (a *Author) admission(c member.Card) Statement {
 	return Statement{Kind: member.KindAdmit, Body: member.Admit(c, a.Key)}
 }
 
-// Rename gives this member another name.
+// Rename changes this member's name.
 type Rename struct {
 	Name string `json:"name"`
-	Sure bool   `json:"yes,omitempty"` // although they could be taken for somebody else
+	Sure bool   `json:"yes,omitempty"` // accept a name that resembles someone else's
 }
 
 func (w Rename) Statements(a *Author) ([]Statement, error) {
@@ -82,9 +86,9 @@ func (w Rename) Statements(a *Author) ([]Statement, error) {
 	return []Statement{s}, nil
 }
 
-// Leave takes this member out of the co-op.
+// Leave ends this member's membership.
 type Leave struct {
-	Coop string `json:"name"` // its name, by which they show that they mean it
+	Coop string `json:"name"` // the co-op's name, as confirmation
 }
 
 func (w Leave) Statements(a *Author) ([]Statement, error) {
@@ -98,9 +102,9 @@ func (w Leave) Statements(a *Author) ([]Statement, error) {
 	return []Statement{{Kind: member.KindLeave}}, nil
 }
 
-// TakeBackInvite takes back an invite that is not used up.
+// TakeBackInvite revokes an invitation that can still be used.
 type TakeBackInvite struct {
-	Invite string `json:"invite"` // its code, or the beginning of its key
+	Invite string `json:"invite"` // the invitation code, or a prefix of its key
 }
 
 func (w TakeBackInvite) Statements(a *Author) ([]Statement, error) {
@@ -111,12 +115,13 @@ func (w TakeBackInvite) Statements(a *Author) ([]Statement, error) {
 	return []Statement{{Kind: member.KindUninvite, Body: member.NewUninvite(i.Key)}}, nil
 }
 
-// RevokeDevice takes one of this member's devices out.
+// RevokeDevice permanently removes one of this member's computers from the co-op.
 type RevokeDevice struct {
-	Device string `json:"device"`
-	SeatTo string `json:"seat_to,omitempty"` // which other one gets its teller's seat in the same act; "": it has none
-	Words  string `json:"words,omitempty"`   // as for PassSeat
-	Here   bool   `json:"here,omitempty"`    // yes, even if it is this very computer
+	Device string `json:"device"` // the computer's name, or a prefix of its key
+	// the computer that takes over as teller; required if and only if the removed one is a teller
+	SeatTo string `json:"seat_to,omitempty"`
+	Words  string `json:"words,omitempty"` // the recovery phrase, if needed to transfer the teller's seat
+	Here   bool   `json:"here,omitempty"`  // confirms removing the computer that gives the command
 }
 
 func (w RevokeDevice) Statements(a *Author) ([]Statement, error) {
@@ -138,11 +143,11 @@ func (w RevokeDevice) Statements(a *Author) ([]Statement, error) {
 	return []Statement{{Kind: member.KindRevoke, Body: member.NewRevoke(from.Key)}}, nil
 }
 
-// PassSeat lets another of this member's devices keep the minutes in place of the one that
-// does.
+// PassSeat transfers this member's seat as a teller to another of their computers.
 type PassSeat struct {
-	To    string `json:"to"`
-	Words string `json:"words,omitempty"` // the 24 words; "": this computer has the seat, or the words
+	To string `json:"to"` // the computer's name, or a prefix of its key
+	// the recovery phrase; not needed if this computer has the seat or stores the phrase
+	Words string `json:"words,omitempty"`
 }
 
 func (w PassSeat) Statements(a *Author) ([]Statement, error) {
@@ -168,10 +173,11 @@ func (a *Author) passSeat(from record.Key, to, words string, revoke bool) ([]Sta
 	return []Statement{{Kind: member.KindSeatPass, Body: a.State.People.NewSeatPass(from, next.Key, revoke, root)}}, nil
 }
 
-// NameSpare says which 24 words follow this member's, should those be stolen or lost.
+// NameSpare registers a spare recovery phrase that can replace the current one if that
+// is lost or stolen.
 type NameSpare struct {
-	Spare string `json:"spare"`           // as they stand on paper; no computer keeps them
-	Words string `json:"words,omitempty"` // the present ones; "": they are on this computer
+	Spare string `json:"spare"`           // the spare phrase, which no computer stores
+	Words string `json:"words,omitempty"` // the current phrase; not needed if this computer stores it
 }
 
 func (w NameSpare) Statements(a *Author) ([]Statement, error) {
@@ -187,8 +193,8 @@ func (w NameSpare) Statements(a *Author) ([]Statement, error) {
 	return []Statement{{Kind: member.KindSpare, Body: body}}, nil
 }
 
-// Root returns the root key of this member, of the words that were typed or of those on this
-// computer.
+// Root derives this member's root key from the recovery phrase words, or from the
+// stored phrase if words is empty. It refuses someone else's phrase.
 func (a *Author) Root(words string) (*record.Private, error) {
 	if words == "" {
 		words = a.Words

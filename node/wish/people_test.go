@@ -9,8 +9,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestAlike: of two computers that are called alike, each is typed by its key, in what is advised
-// too.
+// TestAlike checks that two computers with the same name are identified by their keys,
+// in hints too.
 func TestAlike(t *testing.T) {
 	_, ana := found(t)
 	ana.another("phone")
@@ -37,13 +37,13 @@ func TestAlike(t *testing.T) {
 	ana.refused(seat("car"), "device/none", "car")
 	ana.does(seat(keys[2].Short()))
 
-	// A name is free again where the other computer is out.
+	// Removing the other computer makes the name unambiguous again.
 	ana.does(wish.RevokeDevice{Device: keys[1].Short(), SeatTo: "laptop"})
 	typed("laptop", keys[1].Short(), "phone")
 }
 
-// TestForkedSeat: of two computers that are called alike, one of which forked, the other is meant
-// where one is to keep the minutes, and either where one is to be taken out.
+// TestForkedSeat checks a name shared by two computers, one of which equivocated. It
+// means the other when choosing a teller, and is ambiguous when removing a computer.
 func TestForkedSeat(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
@@ -58,7 +58,7 @@ func TestForkedSeat(t *testing.T) {
 	bo.refused(wish.RevokeDevice{Device: "phone"}, "device/several", "phone, 2, ")
 }
 
-// TestSeat: who speaks for another computer of theirs needs the 24 words.
+// TestSeat checks that acting for another of one's computers needs the recovery phrase.
 func TestSeat(t *testing.T) {
 	_, ana := found(t)
 	phone := ana.another("phone")
@@ -91,7 +91,8 @@ func TestSeat(t *testing.T) {
 	}
 }
 
-// TestLeave: who leaves types the name of the co-op, and has passed on the minutes.
+// TestLeave checks that leaving needs the co-op's name as confirmation, and that a
+// teller must be replaced first.
 func TestLeave(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	ana.refused(wish.Leave{Coop: "Willow"}, "leave/name", "Willow Street")
@@ -103,8 +104,9 @@ func TestLeave(t *testing.T) {
 	}
 }
 
-// TestAdmit: who is no sponsor carries a card, by which a sponsor admits. Nobody who was carried stands in for another of
-// the name at the door, and four words are never taken for a name.
+// TestAdmit checks that an ordinary member forwards a join request and a sponsor
+// approves it. A forwarded request never stands in for a direct one with the same name,
+// and a verification code is never taken for a name.
 func TestAdmit(t *testing.T) {
 	ana, others := willow(t, "Bo")
 	bo := others[0]
@@ -134,8 +136,8 @@ func TestAdmit(t *testing.T) {
 	ana.does(wish.Admit{Who: "bo", Sure: true})
 }
 
-// TestRename: the new name stands everywhere, and the old one means nobody unasked: neither who had
-// it, nor somebody who comes by it later.
+// TestRename checks that the new name is used everywhere, and that the old one does not
+// silently resolve to its former or a later holder.
 func TestRename(t *testing.T) {
 	w, ana := found(t)
 	bo := w.join(ana, "Bo")

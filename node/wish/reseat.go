@@ -11,35 +11,37 @@ import (
 	"coop/crdt/record"
 )
 
-// reseatMagic is the first line of the file that members pass around until enough of them have
-// signed a re-seating.
+// reseatMagic is the first line of the file that members pass around to collect
+// signatures for a re-seating.
 const reseatMagic = "coop/1 reseat\n"
 
-// Reseat is a re-seating that members are signing.
+// Reseat is the progress of a re-seating: a forced change of the tellers (validators)
+// that members sign when the current tellers are unreachable.
 type Reseat struct {
-	File    []byte // to hand on
-	Tellers []record.Key
-	Signed  []record.ID // members whose signature counts
-	Missing []record.ID // members who have not signed yet
-	Needs   int
-	ID      record.ID // of the record, once enough had signed; zero: not yet
+	File    []byte       // the file to pass to the next signer
+	Tellers []record.Key // the devices of the new tellers
+	Signed  []record.ID  // the members who have signed validly
+	Missing []record.ID  // the members who have not signed yet
+	Needs   int          // the number of signatures required
+	ID      record.ID    // the id of the record, or zero until enough have signed
 }
 
-// Reseating is what is wanted of a re-seating.
+// Reseating is a command that starts, signs or inspects a re-seating.
 type Reseating interface {
 	Terms(*Author) (member.Reseat, error)
-	Signs() (sign, again bool) // again: although this node signed others
+	Signs() (sign, again bool) // again: even if this node has signed a different one
 }
 
-// ReplaceTellers makes a re-seating with other tellers. While those of now can be reached they
-// are to be changed by a decision.
+// ReplaceTellers starts a forced change of the tellers. While the current tellers are
+// reachable, use a proposal instead.
 type ReplaceTellers struct {
-	Tellers []string `json:"tellers"`         // NAME or NAME/COMPUTER
-	Force   bool     `json:"force,omitempty"` // although the tellers can be reached
-	Again   bool     `json:"again,omitempty"` // although this node signed others, which will never be finished
+	Tellers []string `json:"tellers"`         // the new tellers, each NAME or NAME/COMPUTER
+	Force   bool     `json:"force,omitempty"` // proceed even if the tellers are reachable
+	// proceed even if this node has signed a different change, which will never be completed
+	Again bool `json:"again,omitempty"`
 }
 
-// Terms returns what is to be signed.
+// Terms returns the re-seating to sign.
 func (w ReplaceTellers) Terms(a *Author) (member.Reseat, error) {
 	if !w.Force && a.Reachable() {
 		return member.Reseat{}, reason.New("reseat/not-needed")
@@ -48,18 +50,18 @@ func (w ReplaceTellers) Terms(a *Author) (member.Reseat, error) {
 	return member.Reseat{After: a.State.Last, Replaces: a.State.Reseated, Tellers: keys}, err
 }
 
-// Signs is always so.
+// Signs reports that starting a re-seating always signs it.
 func (w ReplaceTellers) Signs() (sign, again bool) { return true, w.Again }
 
-// SignReseat adds this person's signature to a re-seating that somebody handed on. As soon as
-// enough have signed, the record is written.
+// SignReseat adds this member's signature to a forced change of the tellers. The record
+// is written as soon as enough members have signed.
 type SignReseat struct {
-	File  []byte `json:"file"`
-	Again bool   `json:"again,omitempty"`
-	Look  bool   `json:"look,omitempty"` // say what it says, and sign nothing
+	File  []byte `json:"file"`            // the file from the previous signer
+	Again bool   `json:"again,omitempty"` // proceed even if this node has signed a different change
+	Look  bool   `json:"look,omitempty"`  // only describe the change, without signing
 }
 
-// Terms returns what is to be signed.
+// Terms returns the re-seating in w.File.
 func (w SignReseat) Terms(*Author) (r member.Reseat, err error) {
 	body, ok := bytes.CutPrefix(w.File, []byte(reseatMagic))
 	if ok {
@@ -73,11 +75,11 @@ func (w SignReseat) Terms(*Author) (r member.Reseat, err error) {
 	return r, nil
 }
 
-// Signs is so unless its person only looks.
+// Signs reports that the command signs unless w.Look is set.
 func (w SignReseat) Signs() (sign, again bool) { return !w.Look, w.Again }
 
-// CheckReseat says why nobody should sign a re-seating as this node sees it: it would take back
-// what is final, or could not count.
+// CheckReseat returns an error if r should not be signed, because by this node's state
+// it would undo committed operations or could not take effect.
 func (a *Author) CheckReseat(r member.Reseat) error {
 	s := a.State
 	done := func(o coop.Reseating) bool {
@@ -99,8 +101,9 @@ func (a *Author) CheckReseat(r member.Reseat) error {
 	return s.Minuted.People.CheckTellers(r.Tellers)
 }
 
-// ReseatKey returns the key with which this computer signs for its person: its own, or the root
-// where the computer came while nothing got into the minutes.
+// ReseatKey returns the key with which this computer signs a re-seating. That is its
+// device key, or the root key if the computer was added after the log stopped being
+// committed.
 func (a *Author) ReseatKey() (*record.Private, error) {
 	people := a.State.Minuted.People
 	switch {
@@ -114,7 +117,7 @@ func (a *Author) ReseatKey() (*record.Private, error) {
 	return a.Root("")
 }
 
-// ReseatOf says how far the signing of a re-seating has come.
+// ReseatOf returns the progress of collecting signatures for r.
 func (a *Author) ReseatOf(r member.Reseat) Reseat {
 	people := a.State.Minuted.People
 	file := append([]byte(reseatMagic), base64.StdEncoding.EncodeToString(r.Encode())...)

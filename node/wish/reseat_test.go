@@ -11,7 +11,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestReplaceTellers: others take the place of tellers who cannot be reached, by what members sign and hand on.
+// TestReplaceTellers checks that members replace unreachable tellers by signing a file
+// in turn.
 func TestReplaceTellers(t *testing.T) {
 	ana, others := willow(t, "Bo", "Chi")
 	bo, chi := others[0], others[1]

@@ -20,8 +20,8 @@ import (
 
 const day = 24 * time.Hour
 
-// town is a co-op in memory, whose computers all hold the same records. A wish is judged and
-// signed there as a node does it, without a disk or a network.
+// town is an in-memory co-op whose computers all hold the same records. It checks and
+// signs commands as a node does, without a disk or a network.
 type town struct {
 	t     *testing.T
 	coop  *coop.Coop
@@ -32,7 +32,7 @@ type town struct {
 	keys  byte
 }
 
-// person is somebody at one of their computers.
+// person is a member at one of their computers.
 type person struct {
 	*town
 	name  string
@@ -44,8 +44,7 @@ type person struct {
 	doubt *reason.Reason // of this computer's clock
 }
 
-// found returns the town of a co-op that counts in hours and euros. Ana, who founded it, keeps
-// the minutes.
+// found returns a co-op that uses hours and euros. Its founder Ana is the only teller.
 func found(t *testing.T) (w *town, ana *person) {
 	t.Helper()
 	return foundWith(t, "hour", "euro")
@@ -73,7 +72,7 @@ func foundWith(t *testing.T, codes ...string) (w *town, ana *person) {
 	return w, ana
 }
 
-// willow returns the town of Ana and of others, who are members too.
+// willow returns Ana and the other named people, all members of one co-op.
 func willow(t *testing.T, others ...string) (ana *person, rest []*person) {
 	t.Helper()
 	w, ana := found(t)
@@ -84,7 +83,7 @@ func willow(t *testing.T, others ...string) (ana *person, rest []*person) {
 	return ana, rest
 }
 
-// newKey is another at each call, the same in every run.
+// newKey returns the next key of a deterministic sequence.
 func (w *town) newKey() *record.Private {
 	w.keys++
 	return record.NewPrivate([32]byte{w.keys})
@@ -97,7 +96,7 @@ func (w *town) person(name string) *person {
 	return p
 }
 
-// join has a sponsor admit somebody, who comes as an associate.
+// join has a sponsor admit a new guest.
 func (w *town) join(sponsor *person, name string) *person {
 	w.t.Helper()
 	p, card := w.newcomer(sponsor, name)
@@ -106,7 +105,7 @@ func (w *town) join(sponsor *person, name string) *person {
 	return p
 }
 
-// newcomer returns somebody whom a sponsor invited, and their card.
+// newcomer returns an invited person and their join request.
 func (w *town) newcomer(sponsor *person, name string) (*person, member.Card) {
 	w.t.Helper()
 	p, invite := w.person(name), w.newKey()
@@ -119,13 +118,13 @@ func (w *town) newcomer(sponsor *person, name string) (*person, member.Card) {
 	return p, card
 }
 
-// sees has a card shown at somebody's door.
+// sees delivers a join request to p's computer.
 func (p *person) sees(c member.Card) {
 	words := func() string { return desk.WordsOf(c.Encode()) }
 	p.cards = append(p.cards, desk.Card{Card: c, Bytes: c.Encode(), Seen: p.now, Words: words})
 }
 
-// another returns a further computer of somebody, on which their words are not.
+// another returns another computer of p, without the recovery phrase.
 func (p *person) another(name string) *person {
 	p.t.Helper()
 	o := &person{town: p.town, name: p.name, key: p.newKey(), root: p.root}
@@ -152,7 +151,7 @@ func (w *town) add(h record.Header, body []byte, key *record.Private) record.ID 
 	return r.ID
 }
 
-// sign writes a record on top of all others, whether it has an effect or not.
+// sign appends a record that depends on all others, without checking it.
 func (p *person) sign(kind string, body []byte) record.ID {
 	p.t.Helper()
 	return p.add(p.header(kind), body, p.key)
@@ -176,7 +175,7 @@ func (p *person) header(kind string) record.Header {
 	return head
 }
 
-// minute has the tellers ack until nothing waits.
+// minute has the tellers acknowledge records until all are committed.
 func (w *town) minute() {
 	for waits := true; waits && !w.still; {
 		waits = false
@@ -192,7 +191,7 @@ func (w *town) minute() {
 	}
 }
 
-// desk is what the node of this computer knows.
+// desk returns the read view of p's node.
 func (p *person) desk() *desk.Desk {
 	d := &desk.Desk{
 		Coop: p.coop, State: p.coop.State(), Device: p.key.Public(), Now: p.now, Since: p.now.Add(-time.Hour), Cards: p.cards,
@@ -207,12 +206,12 @@ func (p *person) desk() *desk.Desk {
 	return d
 }
 
-// state is what everybody sees.
+// state returns the state that all computers share.
 func (w *town) state() *coop.State { return w.coop.State() }
 
 func (p *person) id() record.ID { return p.desk().Me.ID }
 
-// author is who writes on this computer.
+// author returns the Author for p's computer.
 func (p *person) author() *wish.Author {
 	h := p.coop.History()
 	held := func(id record.ID) int64 {
@@ -222,7 +221,7 @@ func (p *person) author() *wish.Author {
 	return &wish.Author{Desk: p.desk(), Key: p.key, Words: p.words, Held: held}
 }
 
-// wishes signs what a wish needs, or says why not.
+// wishes signs the statements of a command, or returns why it is refused.
 func (p *person) wishes(w wish.Wish) (ids []record.ID, err error) {
 	p.t.Helper()
 	statements, err := p.author().Permitted(w)
@@ -244,7 +243,7 @@ func (p *person) wishes(w wish.Wish) (ids []record.ID, err error) {
 	return ids, nil
 }
 
-// does has somebody do what they want, and returns the last record that came of it.
+// does runs a command that must succeed, and returns the id of its last record.
 func (p *person) does(w wish.Wish) record.ID {
 	p.t.Helper()
 	ids, err := p.wishes(w)
@@ -254,8 +253,8 @@ func (p *person) does(w wish.Wish) record.ID {
 	return ids[len(ids)-1]
 }
 
-// refused fails the test unless a wish is refused with a code, and for what it says behind that:
-// the arguments as the log shows them. Nothing may be signed.
+// refused checks that a command is refused with the code, that the error's log form
+// contains each of says, and that nothing was signed.
 func (p *person) refused(w wish.Wish, code string, says ...string) {
 	p.t.Helper()
 	before := len(p.held)
@@ -274,7 +273,7 @@ func (p *person) refused(w wish.Wish, code string, says ...string) {
 	}
 }
 
-// decides has somebody propose effects, and all others vote yes.
+// decides has p propose the effects and all others vote yes.
 func (p *person) decides(effects ...string) record.ID {
 	p.t.Helper()
 	id := p.does(wish.OpenProposal{Title: "Let us", Effects: effects})

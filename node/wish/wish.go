@@ -1,11 +1,3 @@
-// Package wish is what a member can want, each as one value: whether it was typed in a
-// terminal, sent as JSON or filled into a form. A wish becomes statements to be signed, or is
-// refused, by a function of what the node knows at that moment (package desk). It does no
-// input and output.
-//
-// A wish names people, listings and payments as people do, by a name or the beginning of an
-// id, and amounts as people write them. A new wish is a type here with Statements, and a line
-// in the table of ui/api.
 package wish
 
 import (
@@ -15,32 +7,32 @@ import (
 	"coop/node/desk"
 )
 
-// Wish is something that a member wants done. An error is the reason why not: then nothing
-// is signed.
+// Wish is a command. Its Statements method returns the records to sign, or an error
+// that says why the command is refused.
 type Wish interface {
 	Statements(*Author) ([]Statement, error)
 }
 
-// Author is who wants something: what their node knows, and what they can sign with.
+// Author is the member who gives a command, with their node's read view and their keys.
 type Author struct {
 	*desk.Desk
-	Key   *record.Private       // of this device
-	Words string                // the 24 words of the member's root key; "": they are not on this computer
-	Held  func(record.ID) int64 // since when this device has held a record, in unix milliseconds
+	Key   *record.Private       // this device's signing key
+	Words string                // the recovery phrase, or "" if it is not stored here
+	Held  func(record.ID) int64 // returns when this device first held a record, in Unix milliseconds
 }
 
-// Statement is a record to be signed.
+// Statement is the kind and body of a record that is yet to be signed.
 type Statement struct {
 	Kind string
 	Body []byte
 
-	// Naming makes the body of a statement that names the one before it, whose id is known
-	// once that is signed. Until then the body is judged without the name: zeros.
+	// Naming, if set, builds the final body from the id of the preceding statement, which is known
+	// only once that is signed. Until then Body stands in for it, with a zero id.
 	Naming func(before record.ID) []byte
 }
 
-// Permitted returns the statements of a wish, if the rules allow each of them: what would have no
-// effect is never signed.
+// Permitted returns the statements of w if the rules allow every one of them, so that a
+// record that would be rejected is never signed.
 func (a *Author) Permitted(w Wish) ([]Statement, error) {
 	statements, err := w.Statements(a)
 	if err != nil {
@@ -54,7 +46,7 @@ func (a *Author) Permitted(w Wish) ([]Statement, error) {
 	return statements, nil
 }
 
-// permit says why a statement could not be signed, or would have no effect.
+// checkStatement returns an error if s cannot be signed or would be rejected.
 func (a *Author) checkStatement(s Statement) error {
 	if n := len(s.Body); n > record.MaxBodyLen {
 		return reason.New("record/too-long", n, record.MaxBodyLen)
@@ -94,7 +86,8 @@ func singleStatement(kind string, body any) []Statement {
 	return []Statement{{Kind: kind, Body: record.Marshal(body)}}
 }
 
-// edit changes a document.
+// editDocument returns the statement that applies the result of ops to a document. It
+// refuses an edit that changes nothing.
 func (a *Author) editDocument(doc record.ID, ops func(document.Value) ([]document.Op, error)) ([]Statement, error) {
 	v, ok := a.Coop.Library().Value(doc)
 	if !ok {
@@ -110,8 +103,9 @@ func (a *Author) editDocument(doc record.ID, ops func(document.Value) ([]documen
 	return []Statement{a.editStatement(doc, list)}, nil
 }
 
-// change is an edit of a listing or a comment. Where a body may still come that changes it too, it names the version
-// that it was made on: else it would mean something else then.
+// editStatement returns an edit of a listing or comment. If the bodies of some of the
+// owner's records are still missing, the edit names its base version, because its
+// meaning could otherwise change when they arrive.
 func (a *Author) editStatement(doc record.ID, ops []document.Op) Statement {
 	e := document.Edit{Doc: doc, Ops: ops}
 	if version := a.Coop.Library().Version(doc); a.Coop.HollowOf(a.Owner()) && len(version) <= record.MaxParents {
@@ -124,7 +118,8 @@ func createDocument(schema string, ops []document.Op) []Statement {
 	return []Statement{{Kind: document.KindCreate, Body: document.Create{Schema: schema, Ops: ops}.Encode()}}
 }
 
-// trustClock says why nothing can be done now that this computer's clock decides.
+// checkClock returns an error while this computer's clock is too doubtful to base a
+// decision on.
 func (a *Author) checkClock() error {
 	if a.ClockBlocked {
 		return a.Clock

@@ -16,35 +16,36 @@ import (
 )
 
 type (
-	// BylawsA has the rules that the co-op can change by decision, and what it counts in.
+	// BylawsA holds the bylaws, which proposals can change, and the co-op's units.
 	BylawsA struct {
 		Clauses []Clause `json:"clauses"`
 		Units   []Unit   `json:"units"`
 	}
 
-	// Clause is one of the rules.
+	// Clause is one setting of the bylaws.
 	Clause struct {
-		Name    string `json:"name"` // as a proposal names it: quorum, credit-limit/hour …
+		Name    string `json:"name"` // such as "quorum" or "credit-limit/hour"
 		Value   string `json:"value"`
 		Default string `json:"default"`
-		In      string `json:"in,omitempty"` // what it counts: percent, days, or a unit; nothing of a text
-		// how many nouns it has at the most, where it says what one and several of a thing are called
+		In      string `json:"in,omitempty"` // "percent", "days" or a unit's code; empty for a text
+		// for a clause that names something, the most forms it takes: singular, plural and perhaps a
+		// short form
 		Nouns int `json:"nouns,omitempty"`
-		// that gave it its value; none: the founders, or nobody, so it is the default
+		// the proposal that set the value; absent if it is the default or was set at the founding
 		Decision *Decision `json:"decision,omitempty"`
 	}
 
-	// Unit is something that the co-op counts in.
+	// Unit is a currency or other unit of account.
 	Unit struct {
 		Code     string `json:"code"`
 		Decimals int    `json:"decimals"`
 	}
 
-	// Decision is a proposal that something came by.
+	// Decision refers to the proposal that made a change.
 	Decision struct {
 		ID    record.ID `json:"id"`
 		Title string    `json:"title"`
-		Waits *Said     `json:"waits,omitempty"` // what it waits for until it is final
+		Waits *Said     `json:"waits,omitempty"` // what its confirmation is waiting for
 	}
 )
 
@@ -83,7 +84,7 @@ func (v *View) clause(c member.Clause, name, in string) Clause {
 	return out
 }
 
-// decision names a decision by which something came; nil for none.
+// decision returns a reference to the proposal id, or nil if there is none.
 func (v *View) decision(id record.ID) *Decision {
 	p, ok := v.State.Proposals.Proposals.Get(id)
 	if !ok {

@@ -18,139 +18,145 @@ import (
 )
 
 type (
-	// Proposal is what the co-op decides, or decided.
+	// Proposal is a proposal with the state of its vote.
 	Proposal struct {
-		ID         record.ID  `json:"id"`
-		Title      string     `json:"title"`
+		ID    record.ID `json:"id"`
+		Title string    `json:"title"`
+		// the version being voted on; only when one proposal is requested
 		Text       string     `json:"text,omitempty"`
 		TextUnread *Said      `json:"text_unread,omitempty"` // why its text cannot be shown
 		TextID     *record.ID `json:"text_id,omitempty"`
-		Rule       string     `json:"rule"`
-		Status     string     `json:"status"`
+		Rule       string     `json:"rule"`   // ordinary, governance or constitutional
+		Status     string     `json:"status"` // open, passed, rejected or withdrawn
 		Author     Who        `json:"author"`
 		Effects    []Effect   `json:"effects"`
 		Opened     time.Time  `json:"opened"`
 		ClosesAt   *time.Time `json:"closes_at"`
-		DecidedBy  *record.ID `json:"decided_by,omitempty"` // the record that ended it
-		Decided    *time.Time `json:"decided,omitempty"`    // by the clock of who signed what decided it
-		// nobody waited for its time to be over: those who had not voted could not change it any more
+		DecidedBy  *record.ID `json:"decided_by,omitempty"` // the record that ended the vote
+		// when it ended, by the clock of that record's author
+		Decided *time.Time `json:"decided,omitempty"`
+		// whether a vote ended it before the deadline, because the remaining votes could not change
+		// the outcome
 		Early bool `json:"early,omitempty"`
-		// open, and its time is over by this computer's clock: the tellers have to close it
+		// whether it is past its deadline by this computer's clock and waiting for the tellers to
+		// close it
 		Over bool `json:"over,omitempty"`
-		// how many count where it passes, or would pass now, whoever could vote when it was opened
+		// the number of members in the second count: at the decision, or now if it is open
 		Members    int    `json:"members"`
-		YesOfThem  int    `json:"yes_of_members"` // how many of them said yes
-		Electorate int    `json:"electorate"`
-		Needed     int    `json:"needed"`            // yes, to pass; 0 for a poll
-		Turnout    int    `json:"turnout,omitempty"` // votes that a poll needs
+		YesOfThem  int    `json:"yes_of_members"`    // how many of those members voted yes
+		Electorate int    `json:"electorate"`        // how many people could vote when it was opened
+		Needed     int    `json:"needed"`            // the yes votes required, or 0 for a poll
+		Turnout    int    `json:"turnout,omitempty"` // the votes required for a poll's quorum
 		Yes        int    `json:"yes"`
-		YesMinuted int    `json:"yes_minuted"` // of them, how many are in the minutes
+		YesMinuted int    `json:"yes_minuted"` // how many yes votes are confirmed
 		No         int    `json:"no"`
 		Abstain    int    `json:"abstain"`
 		Votes      []Vote `json:"votes,omitempty"`
-		Silent     []Who  `json:"silent,omitempty"` // who has not voted yet
-		Minuted    bool   `json:"minuted"`          // where it stands is final
-		Waits      *Said  `json:"waits,omitempty"`
-		// tellers whom it would put out, although they were re-seated since it was opened
+		Silent     []Who  `json:"silent,omitempty"` // the people who have not voted, except those who left
+		Minuted    bool   `json:"minuted"`          // whether its status is confirmed
+		Waits      *Said  `json:"waits,omitempty"`  // what confirmation is waiting for
+		// tellers whom it would remove although a forced change appointed them after it was opened
 		Unseats  []Who     `json:"unseats,omitempty"`
 		Comments []Comment `json:"comments,omitempty"`
-		// of who wrote more than 100 the latest are among them, and these are not
+		// how many comments are left out; only each author's latest 100 are included
 		MoreComments int    `json:"more_comments,omitempty"`
-		Mine         *Mine  `json:"mine,omitempty"` // none where nobody looks at it
+		Mine         *Mine  `json:"mine,omitempty"` // absent if the node has no member
 		Result       Result `json:"result"`         // the count of its votes
 	}
 
-	// Mine is what a proposal is to this node's person.
+	// Mine is the relation of this node's member to a proposal.
 	Mine struct {
-		Vote   string `json:"vote,omitempty"` // what they voted in time
+		Vote   string `json:"vote,omitempty"` // their vote, if they cast one in time
 		Reason string `json:"reason,omitempty"`
-		Asked  bool   `json:"asked"` // it is open, and waits for their vote
-		// where one proposal is asked for: why they cannot vote, and what else they can do
+		Asked  bool   `json:"asked"` // whether it is open and waiting for their vote
+		// why they cannot vote. This field and the following are set only when one proposal is
+		// requested
 		NoVote   *Said `json:"no_vote,omitempty"`
-		Withdraw bool  `json:"withdraw,omitempty"`
-		Close    bool  `json:"close,omitempty"` // say, as a teller, that its time is over
+		Withdraw bool  `json:"withdraw,omitempty"` // whether they can withdraw it
+		Close    bool  `json:"close,omitempty"`    // whether they can close voting as a teller
 	}
 
-	// Opening is what a proposal would be that is not opened yet.
+	// Opening is the preview of a proposal that has not been opened.
 	Opening struct {
 		Effects  []Effect  `json:"effects"`
 		Rule     string    `json:"rule"`
 		Voters   []Who     `json:"voters"`
-		Needed   int       `json:"needed"`            // yes of them, to pass; 0 for a poll
-		Turnout  int       `json:"turnout,omitempty"` // votes that a poll needs
+		Needed   int       `json:"needed"`            // the yes votes required, or 0 for a poll
+		Turnout  int       `json:"turnout,omitempty"` // the votes required for a poll's quorum
 		ClosesAt time.Time `json:"closes_at"`
 		Result   Result    `json:"result"` // the count before any vote is cast
 	}
 
-	// Effect is what a proposal does when it passes.
+	// Effect is a change that a proposal makes when it passes.
 	Effect struct {
-		Kind   string       `json:"kind"`
-		Does   *Said        `json:"does"`
-		Who    []Who        `json:"who,omitempty"`
-		Keys   []record.Key `json:"keys,omitempty"`   // computers that are to keep the minutes, one of each of Who
-		Name   string       `json:"name,omitempty"`   // of an office, or a clause of the bylaws
-		On     bool         `json:"on,omitempty"`     // the office is given, not taken
-		Amount string       `json:"amount,omitempty"` // of a unit, or the number of a clause
+		Kind string `json:"kind"`
+		Does *Said  `json:"does"`          // a sentence that describes the change
+		Who  []Who  `json:"who,omitempty"` // the people it concerns
+		// the new tellers' computers, one for each person concerned
+		Keys   []record.Key `json:"keys,omitempty"`
+		Name   string       `json:"name,omitempty"`   // the name of a role or of a clause of the bylaws
+		On     bool         `json:"on,omitempty"`     // whether the role is assigned rather than removed
+		Amount string       `json:"amount,omitempty"` // an amount of the unit, or a clause's numeric value
 		Unit   string       `json:"unit,omitempty"`
-		Parts  uint32       `json:"parts,omitempty"` // in which a budget is paid
-		Days   uint32       `json:"days,omitempty"`  // between them
+		Parts  uint32       `json:"parts,omitempty"` // the number of instalments of a budget
+		Days   uint32       `json:"days,omitempty"`  // the days between instalments
 		Text   string       `json:"text,omitempty"`
-		Of     *Decision    `json:"of,omitempty"`     // whose budget line ends
-		Doc    *record.ID   `json:"doc,omitempty"`    // the listing or comment that is erased, if there is one
-		Erases string       `json:"erases,omitempty"` // whose that is and how it begins, while it is here
-		// of a card that somebody gets new keys by, where one proposal was asked for
+		Of     *Decision    `json:"of,omitempty"`     // the proposal whose budget line ends
+		Doc    *record.ID   `json:"doc,omitempty"`    // the listing or comment to erase, if it exists
+		Erases string       `json:"erases,omitempty"` // its author and first words, until it is erased
+		// the verification code of a recovery request; only when one proposal is requested
 		Words  string `json:"words,omitempty"`
-		Failed *Said  `json:"failed,omitempty"` // why it did not take place
+		Failed *Said  `json:"failed,omitempty"` // why the change could not be applied
 	}
 
-	// Vote is one vote of a member.
+	// Vote is one vote by a member.
 	Vote struct {
 		ID       record.ID `json:"id"`
 		Member   Who       `json:"member"`
 		Option   string    `json:"option"`
 		Reason   string    `json:"reason,omitempty"`
 		Time     time.Time `json:"time"`
-		Late     bool      `json:"late,omitempty"`
-		Replaced bool      `json:"replaced,omitempty"` // by a later vote of theirs
+		Late     bool      `json:"late,omitempty"`     // whether it came after the decision and does not count
+		Replaced bool      `json:"replaced,omitempty"` // whether the member voted again afterwards
 		Waits    *Said     `json:"waits,omitempty"`
 	}
 
-	// Draft is a text that all may write along.
+	// Draft is a text that all members can edit. Only its id, title and owner appear in lists.
 	Draft struct {
-		ID    record.ID `json:"id"`
-		Title string    `json:"title"`
-		Text  string    `json:"text,omitempty"` // where it alone is asked for
-		Owner Who       `json:"owner"`
-		// where it alone is asked for: the version it has now, and what was changed in it in two ways
-		// at the same time. The text has both, until somebody writes there
-		Version []record.ID `json:"version,omitempty"`
-		Apart   []Apart     `json:"apart,omitempty"`
-		// where it alone is asked for: what was opened last with it, and not withdrawn
+		ID      record.ID   `json:"id"`
+		Title   string      `json:"title"`
+		Text    string      `json:"text,omitempty"` // the current text
+		Owner   Who         `json:"owner"`
+		Version []record.ID `json:"version,omitempty"` // the records that identify the current version
+		// passages with conflicting edits. The text contains both wordings until someone edits the
+		// passage
+		Apart []Apart `json:"apart,omitempty"`
+		// the latest proposal that uses it and was not withdrawn
 		Proposal *Decision `json:"proposal,omitempty"`
 	}
 )
 
 type (
-	// ProposalsQ asks for proposals, those opened last first.
+	// ProposalsQ requests a page of proposals, newest first.
 	ProposalsQ struct {
-		Status string `json:"status,omitempty"` // open, passed, rejected …; "": all
-		Search string `json:"search,omitempty"` // words that all stand in its title or text
-		About  string `json:"about,omitempty"`  // only what does something with this person: a name, or an id
+		Status string `json:"status,omitempty"` // open, passed, rejected or withdrawn; empty means all
+		Search string `json:"search,omitempty"` // words that must all occur in the title or text
+		About  string `json:"about,omitempty"`  // a name or id of a person whom an effect must concern
 		Page
 	}
-	// ProposalsA is an answer.
+	// ProposalsA is a page of proposals.
 	ProposalsA struct {
 		Proposals []Proposal `json:"proposals"`
 		Next      string     `json:"next,omitempty"`
 	}
-	// OpeningQ asks what a proposal would be.
+	// OpeningQ requests the preview of a proposal.
 	OpeningQ struct {
-		Effects []string `json:"effects,omitempty"` // as a proposal is opened with them
-		Days    int      `json:"days,omitempty"`    // 0: as the bylaws say
+		Effects []string `json:"effects,omitempty"` // each as KIND:DETAILS, as when opening a proposal
+		Days    int      `json:"days,omitempty"`    // the voting period; 0 uses the default of the bylaws
 	}
-	// DraftsQ asks for drafts.
+	// DraftsQ requests a page of drafts that have not been proposed.
 	DraftsQ struct{ Page }
-	// DraftsA is an answer.
+	// DraftsA is a page of drafts.
 	DraftsA struct {
 		Drafts []Draft `json:"drafts"`
 		Next   string  `json:"next,omitempty"`
@@ -197,7 +203,7 @@ func (v *View) proposals(q ProposalsQ) (out ProposalsA, err error) {
 	return out, nil
 }
 
-// concerns reports whether a proposal does something with a person, or one of their computers.
+// concerns reports whether an effect of p targets m or one of m's computers.
 func concerns(p proposal.Proposal, m member.Member) bool {
 	return slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
 		return e.Member == m.ID || slices.Contains(e.Members, m.ID) ||
@@ -205,8 +211,8 @@ func concerns(p proposal.Proposal, m member.Member) bool {
 	})
 }
 
-// proposed returns for each text the proposal that was opened last with it. One that was withdrawn is none: else
-// anybody could take another's draft out of the list.
+// proposed returns the latest proposal that uses each text. It ignores withdrawn
+// proposals, because anyone could otherwise remove someone else's draft from the list.
 func (v *View) proposed() map[record.ID]proposal.Proposal {
 	last := map[record.ID]proposal.Proposal{}
 	for _, p := range v.State.Proposals.Proposals.All() {
@@ -217,7 +223,7 @@ func (v *View) proposed() map[record.ID]proposal.Proposal {
 	return last
 }
 
-// drafts answers with the texts that were not proposed.
+// drafts returns a page of the texts that have not been proposed.
 func (v *View) drafts(q DraftsQ) (out DraftsA, err error) {
 	byID := func(a, b proposal.Text) int { return a.ID.Compare(b.ID) }
 	find := func(typed string) (proposal.Text, error) { return desk.FindText(v.State, typed) }
@@ -236,7 +242,7 @@ func (v *View) drafts(q DraftsQ) (out DraftsA, err error) {
 	return out, nil
 }
 
-// draftOf answers with a text as it now stands, also by the id of its proposal.
+// draftOf returns the current version of a draft, given its id or that of its proposal.
 func (v *View) draftOf(q IDQ) (Draft, error) {
 	t, err := desk.FindText(v.State, q.ID)
 	if err != nil {
@@ -263,7 +269,7 @@ func (v *View) proposalOf(q IDQ) (Proposal, error) {
 	return out, nil
 }
 
-// fillMine says what this node's person can do about an open proposal.
+// fillMine sets what this node's member can do about an open proposal.
 func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	vote := record.Marshal(proposal.CastBody{Proposal: p.ID, Option: proposal.Abstain})
 	if why := v.Coop.Try(v.Device, proposal.KindCast, vote); why != nil {
@@ -303,7 +309,8 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 	return out, nil
 }
 
-// whole is a proposal with its text and its votes. The words of each card in it take some 10 ms.
+// whole returns p with its text and votes. Each verification code in it takes about 10
+// ms to derive.
 func (v *View) whole(p proposal.Proposal) Proposal {
 	out := v.proposal(p)
 	text, unread := desk.TextOf(v.Coop, p)
@@ -362,7 +369,8 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	return out
 }
 
-// mineOf is what a proposal is to this node's person; nil where there is none.
+// mineOf returns the relation of this node's member to p, or nil if the node has no
+// member.
 func (v *View) mineOf(p proposal.Proposal) *Mine {
 	if v.Me.ID == (record.ID{}) {
 		return nil
@@ -376,7 +384,7 @@ func (v *View) mineOf(p proposal.Proposal) *Mine {
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
 	for _, voter := range p.Voters {
 		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
-		if !voted && !slices.Contains(p.Gone, voter) { // nobody waits for who is out
+		if !voted && !slices.Contains(p.Gone, voter) { // those who left cannot vote
 			out.Silent = append(out.Silent, v.who(voter))
 		}
 		for i, vote := range ballot.Votes {
@@ -390,7 +398,7 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
 	}
 }
 
-// effect says what a proposal changes.
+// effect converts an effect for a response.
 func (v *View) effect(e proposal.Effect) Effect {
 	out := Effect{Kind: e.Kind, Does: v.say(e.Says(v.State.Ledger)), Keys: e.Keys, Name: e.Name, On: e.On,
 		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: v.decision(e.Proposal)}

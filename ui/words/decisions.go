@@ -1,7 +1,7 @@
 package words
 
-// decisions is what crdt/proposal and crdt/coop say of proposals, votes, tellers and the order of acts,
-// and crdt/history of records.
+// decisions holds the messages of packages proposal, coop and history about proposals,
+// votes, tellers and records.
 var decisions = Table{
 	"effect/card-size":       {Text: "the card has {0 byte bytes}, not {1} to {2}", Status: Usage},
 	"effect/days":            {Text: "{0 day days} lie between two instalments, not {1} to {2}", Status: Usage},

@@ -1,6 +1,7 @@
 package words
 
-// tallies has the messages about vote counts and effects.
+// tallies holds the messages about vote counts, and the text of the effects' menu,
+// forms and help.
 var tallies = Table{
 	"tally/share":          {Text: "To pass, it needs yes votes from {0} of all members."},
 	"tally/more-than-half": {Text: "more than half"},

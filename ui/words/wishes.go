@@ -1,6 +1,6 @@
 package words
 
-// wishes is what node/wish says of what a person wants.
+// wishes holds the messages of package wish.
 var wishes = Table{
 	"amount/comma-or-list": {Text: "{0q} is unclear: it may be one amount, or two things",
 		Hint: "with a point it is an amount, {1}, and with a unit too, {0} UNIT", Status: Usage},
