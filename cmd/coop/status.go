@@ -11,10 +11,16 @@ import (
 
 func statusCmd(t *terminal) *cobra.Command {
 	var q api.StatusQ
+	var dismiss api.DismissQ
 	c := &cobra.Command{
 		Use: "status", Short: "Who you are, how the node is, and what waits for you",
 		GroupID: "node", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
+			if c.Flags().Changed("dismiss") {
+				if _, err := ask(t, c.Context(), api.DismissTaskR, dismiss); err != nil {
+					return err
+				}
+			}
 			s, err := ask(t, c.Context(), api.StatusR, q)
 			if err != nil {
 				return err
@@ -23,6 +29,7 @@ func statusCmd(t *terminal) *cobra.Command {
 		},
 	}
 	c.Flags().BoolVar(&q.Full, "full", false, "also what engineers compare between computers: records, digest, tellers")
+	c.Flags().StringVar(&dismiss.Key, "dismiss", "", "first dismiss the task with this `key`, on this computer")
 	return c
 }
 
@@ -48,6 +55,7 @@ func (t *terminal) status(s api.Status) {
 			t.fields("next", wrong.Hint)
 		}
 	}
+	t.warn(s.OtherVersion)
 	if !s.Joined {
 		t.outside(s)
 		return
@@ -75,15 +83,16 @@ func (t *terminal) status(s api.Status) {
 	for _, d := range s.Delayed {
 		t.fields("delayed", said(d.Why))
 	}
-	t.todo(s)
+	t.printTasks(s)
+	few(t, "gone", s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
+		t.fields("gone", fmt.Sprintf("%s, owing %s", d.Who.Name, amountsOf(d.Owes)))
+	})
 	if s.News > 0 {
 		t.fields("news", fmt.Sprintf("%d new   coop news", s.News))
 	}
 	t.fields("advice", said(s.Advice))
-	if s.Trouble > 0 {
-		wentWrong := fmt.Sprintf("%s went wrong or %s cheated", count(s.Trouble, "thing"),
-			oneOr(s.Trouble, "was", "were"))
-		t.fields("trouble", wentWrong+"   coop trouble")
+	if n := s.Attention; n > 0 {
+		t.fields("trouble", fmt.Sprintf("%s %s attention   coop trouble", count(n, "problem"), oneOr(n, "needs", "need")))
 	}
 	for _, r := range s.Reseatings {
 		if len(r.Took) > 0 {
@@ -107,6 +116,11 @@ func (t *terminal) outside(s api.Status) {
 		fmt.Fprintln(t.out, line(s.Coop.Name))
 		t.fields("computer", s.DeviceName, "you", "nobody with this computer any more; what it holds can still be read",
 			"shut out", said(s.ShutOut))
+		if s.Former != nil {
+			for _, b := range s.Former.Balances {
+				t.fields("balance", fmt.Sprintf("%s (final)   coop ledger statement --unit %s", b.Sum, b.Unit))
+			}
+		}
 		return
 	}
 	if left := receiving(s); left != "" && s.Broken == nil {
@@ -141,36 +155,6 @@ func (t *terminal) provisional(s api.Status) {
 	t.fields("waiting", waiting)
 }
 
-// todo shows what waits for this person, each with the command that does it.
-func (t *terminal) todo(s api.Status) {
-	few(t, "vote", s.ToVote, s.More.Vote, "coop proposal list", func(p api.Proposal) {
-		id := p.ID.Short()
-		if p.Over {
-			t.fields("over", fmt.Sprintf("%s  %s   %s", id, p.Title, timeOver))
-			return
-		}
-		t.fields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s yes|no|abstain", id, p.Title), "careful", unseats(p))
-	})
-	few(t, "confirm", s.ToConfirm, s.More.Confirm, "coop ledger", t.toConfirm)
-	few(t, "admit", s.ToAdmit, s.More.Admit, "coop member waiting", func(n api.Newcomer) { t.fields("admit", asks(n)) })
-	few(t, "settle", s.ToSettle, s.More.Settle, "coop listing list --mine", func(l api.Listing) {
-		t.fields("settle", fmt.Sprintf("%s  %s   changed in two ways: coop listing show %[1]s", l.ID.Short(), l.Title))
-	})
-	few(t, "gone", s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
-		t.fields("gone", fmt.Sprintf("%s, owing %s", d.Who.Name, amountsOf(d.Owes)))
-	})
-}
-
-// asks says what a newcomer wants, and the command that does it. Whose keys are lost is known
-// only by the words of the card.
-func asks(n api.Newcomer) string {
-	text := n.Asks.Text
-	if n.Of != nil {
-		text += fmt.Sprintf(": %q", n.Words)
-	}
-	return strings.TrimSpace(text + "   " + n.Asks.Hint)
-}
-
 // amountsOf writes amounts of several units: "2.00 hour and 4.50 euro".
 func amountsOf(all []api.Amount) string {
 	out := make([]string, len(all))
@@ -178,17 +162,6 @@ func amountsOf(all []api.Amount) string {
 		out[i] = a.Amount + " " + a.Unit
 	}
 	return strings.Join(out, " and ")
-}
-
-// toConfirm shows a payment to take, or a request to pay: never as if one were the other.
-func (t *terminal) toConfirm(p api.Payment) {
-	id, sum := p.ID.Short(), p.Sum
-	if p.Asked {
-		t.fields("pay?", fmt.Sprintf("%s asks for %s%s   coop accept %s pays it, coop decline %[4]s",
-			p.To.Name, sum, noted(p.Note), id))
-		return
-	}
-	t.fields("confirm", fmt.Sprintf("%s from %s%s   coop accept %s", sum, p.From.Name, noted(p.Note), id))
 }
 
 // full shows what engineers compare between computers, if it was asked for.

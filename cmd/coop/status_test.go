@@ -12,9 +12,10 @@ import (
 // TestManyCards: cards at the door fill no more than a few lines of status, however
 // many there are, and it says how many.
 func TestManyCards(t *testing.T) {
-	s := api.Status{Joined: true, Me: &api.Who{Name: "Ana"}, More: api.More{Admit: 40}}
+	s := api.Status{Joined: true, Me: &api.Who{Name: "Ana"}, MoreTasks: map[string]int{"admit": 40}}
 	for i := range 160 {
-		s.ToAdmit = append(s.ToAdmit, api.Newcomer{Asks: &api.Said{Text: fmt.Sprintf("somebody says to be P%d", i)}})
+		what := &api.Said{Text: fmt.Sprintf("somebody says to be P%d", i)}
+		s.Tasks = append(s.Tasks, api.Task{Kind: "admit", What: what, Newcomer: &api.Newcomer{}})
 	}
 	var out bytes.Buffer
 	(&terminal{out: &out, err: &out, home: t.TempDir()}).status(s)
@@ -45,5 +46,16 @@ func TestJoining(t *testing.T) {
 	bo.status(api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
 	if want := "joining: receiving, 45203 records left; there is nothing for you to do\n"; out.String() != want {
 		t.Errorf("the status says\n%s", &out)
+	}
+}
+
+// TestUnknownTaskKind checks that a kind of task without a format of its own is printed with its sentence.
+func TestUnknownTaskKind(t *testing.T) {
+	bo := api.Who{Name: "Bo"}
+	task := api.Task{Kind: "new-kind", What: &api.Said{Text: "call Bo"}, People: []api.Who{bo}}
+	var out bytes.Buffer
+	(&terminal{out: &out, err: &out, home: t.TempDir()}).printTasks(api.Status{Tasks: []api.Task{task}})
+	if want := "  to do      call Bo   coop member show " + bo.ID.Short() + "\n"; out.String() != want {
+		t.Errorf("got %q, want %q", &out, want)
 	}
 }

@@ -109,11 +109,14 @@ type (
 		Hidden   bool   `json:"hidden,omitempty"` // also what is hidden
 		Newest   bool   `json:"newest,omitempty"` // the latest first
 		Page
+		Sort string `json:"sort,omitempty"` // title (the default), newest or price; it overrides Newest
 	}
 	// ListingsA is an answer.
 	ListingsA struct {
 		Listings []Listing `json:"listings"`
 		Next     string    `json:"next,omitempty"`
+
+		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
 	// CommentsQ asks for all that was said about a listing or a proposal, the earliest first.
 	CommentsQ struct {
@@ -168,92 +171,6 @@ type (
 		ShutOut   *Said          `json:"shut_out,omitempty"`
 	}
 )
-
-// shelved walks all listings behind the one that is named, or from the first on.
-func (v *View) shelved(newest bool, after string) (iter.Seq[record.ID], error) {
-	from := listing.Place{Shelf: listing.ByTitle}
-	tomorrow := listing.MadeAt(v.Now.Add(aheadMost).UnixMilli()) // see sortable
-	if newest {
-		from = tomorrow
-	}
-	if after != "" {
-		l, err := desk.FindListing(v.State, after)
-		if err != nil {
-			return nil, err
-		}
-		from, _ = listing.NewSorter().Place(from.Shelf, &l, v.at(l.ID))
-	}
-	ahead := func(p listing.Place) bool { return newest && p.Compare(tomorrow) < 0 }
-	return func(yield func(record.ID) bool) {
-		rest := from
-		if !ahead(from) {
-			for p := range v.State.Catalog.Behind(from) {
-				if !yield(p.ID) {
-					return
-				}
-			}
-			rest = listing.Place{Shelf: from.Shelf}
-		}
-		for p := range v.State.Catalog.Behind(rest) {
-			if !ahead(p) || !yield(p.ID) {
-				return
-			}
-		}
-	}, nil
-}
-
-// among walks those of some listings that have the words and the category that are asked for. To read all in the order
-// of their table takes half as long as to look each up.
-func (v *View) among(ids iter.Seq[record.ID], q ListingsQ) iter.Seq[record.ID] {
-	if q.Search == "" && q.Category == "" {
-		return ids
-	}
-	found := listing.NewQuery(q.Search, q.Category).Among(v.State.Listings.All())
-	return func(yield func(record.ID) bool) {
-		for id := range ids {
-			if len(found) == 0 || found[id] && !yield(id) {
-				return
-			}
-			delete(found, id)
-		}
-	}
-}
-
-func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
-	owner := record.ID{}
-	if q.Owner != "" {
-		m, err := desk.FindMember(v.State, q.Owner)
-		if err != nil {
-			return out, err
-		}
-		owner = m.ID
-	}
-	ids, err := v.shelved(q.Newest, q.After)
-	if err != nil {
-		return out, err
-	}
-	most, err := q.rows()
-	if err != nil {
-		return out, err
-	}
-	out.Listings = []Listing{}
-	for id := range v.among(ids, q) {
-		l, _ := v.State.Listings.Get(id)
-		over := l.Over(v.Now.UnixMilli())
-		switch {
-		case !q.Hidden && v.unseen(l.ID, l.Owner):
-		case over && !q.All && !q.Over, q.Over && !over:
-		case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !v.mine(l.Owner):
-		case owner != (record.ID{}) && !v.isOf(l.Owner, owner), q.Tag != "" && !slices.Contains(l.Tags, q.Tag):
-		case len(out.Listings) == most:
-			out.Next = out.Listings[most-1].ID.String()
-			return out, nil
-		default:
-			out.Listings = append(out.Listings, v.listing(l))
-		}
-	}
-	return out, nil
-}
 
 // Nearest returns what somebody may have meant by words that nothing has: such as stand in the titles, places and tags
 // of listings, and with all in the names of people and the titles of proposals. "": nothing is near.

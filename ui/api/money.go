@@ -37,6 +37,7 @@ type (
 		Answer     string      `json:"answer,omitempty"` // what was said on accepting, declining or cancelling it
 		Minuted    bool        `json:"minuted"`
 		Waits      *Said       `json:"waits,omitempty"`
+		Purpose    string      `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 	}
 
 	// Balance is what an account has in one unit.
@@ -69,6 +70,7 @@ type (
 		Parts    uint32    `json:"parts,omitempty"`
 		Days     uint32    `json:"days,omitempty"`  // between them
 		Ended    bool      `json:"ended,omitempty"` // by a decision: no more is paid
+		Purpose  string    `json:"purpose"`         // what the expense is for
 	}
 
 	// Rule is a clause of a standing rule: what is accepted by itself.
@@ -268,6 +270,7 @@ func (v *View) budget(key ledger.BudgetKey, b ledger.Budget) Budget {
 		Proposal: key.Proposal, Line: key.Line, For: p.Title, To: v.who(b.Line.Payee), Unit: b.Line.Unit,
 		Total: amount(b.Line.Total), Paid: amount(b.Paid), Left: amount(b.Left()), Next: amount(b.Next()),
 		Part: b.Part(), Parts: b.Line.Instalments, Days: b.Line.PeriodDays, Ended: b.Ended,
+		Purpose: v.BudgetPurpose(key),
 	}
 }
 
@@ -324,7 +327,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		ID: p.ID, Asked: p.Asked, From: v.who(p.From), To: v.who(p.To), Amount: v.amount(p.Amount, p.Unit),
 		Unit: p.Unit, Sum: v.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
 		Status: p.Status.String(), For: idOf(p.For),
-		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer,
+		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: v.PaymentPurpose(p),
 	}
 	if left := v.State.Ledger.Reversible(p); left > 0 {
 		out.Left = v.amount(left, p.Unit)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"cmp"
+	"context"
 	"slices"
 	"time"
 
@@ -98,6 +99,8 @@ type (
 		Members []Member       `json:"members"`
 		Next    string         `json:"next,omitempty"`
 		Of      map[string]int `json:"of"` // how many people there are of each standing, whatever was asked for
+
+		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
 	// WhoQ asks for one person.
 	WhoQ struct {
@@ -112,6 +115,15 @@ type (
 		Newcomers []Newcomer `json:"newcomers"`
 		Hidden    int        `json:"hidden,omitempty"`  // more cards that ask for the recovery of somebody
 		Carried   []Newcomer `json:"carried,omitempty"` // who waits at another member's node
+	}
+	// RefuseQ refuses a join request on this computer.
+	RefuseQ struct {
+		Who string `json:"who"` // the request's verification code, the name in it, or a prefix of its ID
+	}
+	// RefuseA identifies the join request that was refused.
+	RefuseA struct {
+		ID   record.Key `json:"id"`
+		Name string     `json:"name"`
 	}
 	// InvitesQ asks for invites.
 	InvitesQ struct {
@@ -130,7 +142,7 @@ func (v *View) members(q MembersQ) (out MembersA, err error) {
 	if err != nil {
 		return out, err
 	}
-	out.Of = map[string]int{}
+	out.Of, out.Incomplete = map[string]int{}, v.SearchWarning(q.Search)
 	query := listing.NewQuery(q.Search, "")
 	offer := func(m member.Member, standing string) {
 		out.Of[standing]++
@@ -248,14 +260,9 @@ func (v *View) newcomers(Nothing) (NewcomersA, error) {
 
 // carried are some of the newcomers who wait at the doors of members that are no sponsors, and not here.
 func (v *View) carried() (all []Newcomer) {
-	var away []member.Carried
-	for _, w := range v.State.People.Carried.All() {
-		here := func(c desk.Card) bool { return c.Card.Device == w.Card.Device }
-		if !slices.ContainsFunc(v.Cards, here) {
-			away = append(away, w)
-		}
+	for _, w := range v.Forwarded() {
+		all = append(all, v.carriedCard(w))
 	}
-	all, _ = few(inTurn(away, func(w member.Carried) record.ID { return w.By }), v.carriedCard)
 	return all
 }
 
@@ -286,6 +293,11 @@ func (v *View) card(c desk.Card) Newcomer {
 		out.Doubts = append(out.Doubts, v.say(why))
 	}
 	return out
+}
+
+func (s *Server) refuse(ctx context.Context, q RefuseQ) (RefuseA, error) {
+	card, err := s.node.Refuse(ctx, q.Who)
+	return RefuseA{ID: card.Device, Name: card.Name}, err
 }
 
 func (v *View) invites(q InvitesQ) (out InvitesA, err error) {

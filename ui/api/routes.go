@@ -38,8 +38,10 @@ var (
 	TellersR = Route[Nothing, TellersA]{Path: "tellers", Does: "who keeps the minutes", read: (*View).tellersA}
 
 	ListingsR = Route[ListingsQ, ListingsA]{Path: "listings", Does: "offers and needs", read: (*View).listings}
-	ListingR  = Route[IDQ, Listing]{Path: "listing", Does: "one of them, with its comments", read: (*View).listingOf}
-	CommentR  = Route[IDQ, Comment]{Path: "comment", Does: "one comment, also one that is hidden",
+	FacetsR   = Route[ListingsQ, FacetsA]{Path: "listing-facets", Does: "count listings by category and by owner",
+		read: (*View).facets}
+	ListingR = Route[IDQ, Listing]{Path: "listing", Does: "one of them, with its comments", read: (*View).listingOf}
+	CommentR = Route[IDQ, Comment]{Path: "comment", Does: "one comment, also one that is hidden",
 		read: (*View).commentOf}
 	ErasureR = Route[IDQ, ErasureA]{Path: "erasure", Does: "whether a listing or a comment is erased, and what stays",
 		read: (*View).erasure}
@@ -89,6 +91,10 @@ var (
 	SeeR  = Route[SeeQ, Nothing]{Path: "see", Acts: true, Does: "say that one has seen the news, on this computer"}
 	HearR = Route[HearQ, Nothing]{Path: "hear", Acts: true,
 		Does: "hear more or less of a listing or a proposal, on this computer"}
+	DismissTaskR = Route[DismissQ, Nothing]{Path: "dismiss-task", Acts: true, Guarded: true,
+		Does: "dismiss a task or the checklist on this computer"}
+	RefuseR = Route[RefuseQ, RefuseA]{Path: "refuse", Acts: true, Guarded: true,
+		Does: "refuse a join request on this computer"}
 	ImportR = Route[ImportQ, ImportA]{Path: "import", Acts: true, Does: "make listings of a file"}
 	DoctorR = Route[Nothing, DoctorA]{Path: "doctor", Acts: true, Does: "look whether all is well with this node"}
 	SyncR   = Route[SyncQ, SyncA]{Path: "sync", Acts: true, Does: "ask peers for news now"}
@@ -158,6 +164,7 @@ func (s *Server) routes() []served {
 		reads(s, TellersR),
 
 		reads(s, ListingsR),
+		reads(s, FacetsR),
 		reads(s, ListingR),
 		reads(s, CommentR),
 		reads(s, ErasureR),
@@ -201,6 +208,8 @@ func (s *Server) routes() []served {
 		calls(s, HearR, func(ctx context.Context, q HearQ) (Nothing, error) {
 			return Nothing{}, s.node.Hear(ctx, q.ID, q.How)
 		}),
+		calls(s, DismissTaskR, s.dismissTask),
+		calls(s, RefuseR, s.refuse),
 		calls(s, ImportR, s.importListings),
 		calls(s, DoctorR, s.doctor),
 		calls(s, SyncR, s.sync),

@@ -49,11 +49,15 @@ type (
 		Balance string    `json:"balance"` // after it
 		Note    string    `json:"note,omitempty"`
 		Minuted bool      `json:"minuted"`
+		Purpose string    `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 	}
 )
 
 func (v *View) statement(q StatementQ) (out StatementA, err error) {
 	who := v.Me.ID
+	if former, ok := v.FormerMember(); ok {
+		who = former.ID
+	}
 	if q.Who != "" || who == (record.ID{}) { // this computer may be nobody's
 		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
 			return out, err
@@ -188,7 +192,7 @@ func (v *View) movements(
 		last = dayOf(at)
 		all = append(all, Movement{
 			Number: number, ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(e.Change, k.Unit),
-			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: i < minuted,
+			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: i < minuted, Purpose: v.PaymentPurpose(p),
 		})
 	}
 	return all, 0

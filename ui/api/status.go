@@ -1,19 +1,17 @@
 package api
 
 import (
-	"cmp"
 	"context"
 	"encoding/hex"
 	"slices"
 	"time"
 
-	"coop/crdt/ledger"
 	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node"
 	"coop/node/desk"
+	"coop/sync/replica"
 )
 
 type (
@@ -64,6 +62,20 @@ type (
 		Delayed    []Delayed   `json:"delayed,omitempty"` // a few of those who bring more than is taken at once
 		Locked     bool        `json:"locked,omitempty"`  // see KeysA
 		Full       *Full       `json:"full,omitempty"`
+
+		Tasks        []Task         `json:"tasks"`                   // what the user is asked to do, grouped by kind
+		MoreTasks    map[string]int `json:"more_tasks"`              // by kind, the number of tasks that are left out
+		Checklist    *Checklist     `json:"checklist,omitempty"`     // the first steps, until they are done or dismissed
+		Former       *FinalAccount  `json:"former,omitempty"`        // set if the user has left or was expelled
+		Attention    int            `json:"attention"`               // number of problems that are not harmless
+		OtherVersion *Said          `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+	}
+
+	// FinalAccount is the account of a user who is no longer in the co-op, as far as this computer knows it.
+	FinalAccount struct {
+		Who      Who       `json:"who"`
+		Standing string    `json:"standing"` // left or expelled
+		Balances []Balance `json:"balances"` // one for each unit
 	}
 
 	// Delayed is somebody whose records wait at this node.
@@ -161,7 +173,8 @@ type (
 		Heard  *Said    `json:"heard,omitempty"`  // of how many others something was heard lately
 		Kept   []Kept   `json:"kept"`             // own records that nobody else is known to hold, the latest first
 
-		Behind []Behind `json:"behind"` // at most 100, those first that were heard last
+		Behind       []Behind `json:"behind"`                  // at most 100, those first that were heard last
+		OtherVersion *Said    `json:"other_version,omitempty"` // set if a peer runs an incompatible version
 	}
 	// Behind is a computer of the co-op that is not known to hold all that this one holds.
 	Behind struct {
@@ -188,6 +201,8 @@ type (
 	SyncA struct {
 		Peers int `json:"peers"`
 		Equal int `json:"equal"` // of them, how many hold the same records
+
+		OtherVersion *Said `json:"other_version,omitempty"` // set if a peer runs an incompatible version
 	}
 	// WordsA has the 24 words of this person's root key.
 	WordsA struct {
@@ -238,6 +253,7 @@ func (v *View) status(q StatusQ) (Status, error) {
 		Broken: v.say(v.Broken), Clock: v.say(v.Clock), Waits: v.say(v.Waits), ShutOut: v.say(v.ShutOut),
 		Peers: v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
 		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
+		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.otherVersion(),
 	}
 	for _, e := range v.Events {
 		out.Events = append(out.Events, Event{e.Time.UTC(), v.say(e.What), e.Trouble})
@@ -262,6 +278,8 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 		me := v.who(v.Me.ID)
 		out.Me, out.Standing, out.Offices = &me, v.Me.Status.String(), list(v.Me.Offices)
 		out.Balances = v.balances(v.Me.ID)
+	} else if m, ok := v.FormerMember(); ok {
+		out.Former = &FinalAccount{Who: v.who(m.ID), Standing: m.Status.String(), Balances: v.balances(m.ID)}
 	}
 	if len(s.Pending) > 0 {
 		out.Waiting = v.waits(s.Pending[0])
@@ -269,28 +287,11 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	out.Advice, out.Stuck, out.OutOfReach = v.say(v.Advice()), v.say(v.Stuck()), v.say(v.OutOfReach())
 	out.Reseatings, out.Heard = v.reseatings(), v.say(v.HeardOf())
 	v.fillLimits(out)
-	todo, gone := v.Todo(), v.gone()
-	slices.SortFunc(todo.Vote, func(a, b *proposal.Proposal) int {
-		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
-	})
-	todo.Vote = inTurn(todo.Vote, func(p *proposal.Proposal) record.ID { return p.Author })
-	todo.Confirm = inTurn(todo.Confirm, func(p ledger.Payment) record.ID {
-		if p.Asked {
-			return p.To
-		}
-		return p.From
-	})
-	out.ToVote, out.More.Vote = few(todo.Vote, func(p *proposal.Proposal) Proposal { return v.proposal(*p) })
-	out.ToConfirm, out.More.Confirm = few(todo.Confirm, v.payment)
-	out.ToAdmit, out.More.Admit = few(todo.Admit, v.card)
-	out.More.Admit += todo.Hidden
-	if v.Me.Holds(member.Sponsor) {
-		out.ToAdmit = append(out.ToAdmit, v.carried()...)
-	}
-	out.ToSettle, out.More.Settle = few(v.Unsettled(), func(l desk.Unsettled) Listing { return v.listing(l.Listing) })
-	out.Gone, out.More.Gone = few(gone, func(d Debt) Debt { return d })
+	v.fillTasks(out)
+	out.Checklist = v.checklist()
+	out.Gone, out.More.Gone = few(v.gone(), func(d Debt) Debt { return d })
 	troubles, of := v.Troubles()
-	out.Trouble, out.Costly = of, costly(troubles)
+	out.Trouble, out.Costly, out.Attention = of, costly(troubles), of-countHarmless(troubles)
 	_, out.News = v.Desk.News()
 	kept := v.Desk.Kept()
 	out.Kept, out.Backup = len(kept), v.say(v.BackupDue(kept))
@@ -307,37 +308,38 @@ func (v *View) fillLimits(out *Status) {
 	for _, why := range v.Limits() {
 		out.Limits = append(out.Limits, v.say(why))
 	}
-	for _, d := range v.Delays[:min(len(v.Delays), fewMost)] {
+	for _, d := range v.Delays[:min(len(v.Delays), maxPerKind)] {
 		out.Delayed = append(out.Delayed, Delayed{v.who(d.Person), v.say(d.Why())})
 	}
 }
 
-// fewMost is how many things of one kind a status names. Somebody who was put out can show any
+// maxPerKind is how many things of one kind a status names. Somebody who was put out can show any
 // number of cards, and people open any number of proposals.
-const fewMost = 10
+const maxPerKind = 10
 
 // few returns the first of a kind as an answer shows them, and how many there are besides.
 func few[T, A any](all []T, show func(T) A) (shown []A, more int) {
 	shown = []A{}
-	for _, one := range all[:min(len(all), fewMost)] {
+	for _, one := range all[:min(len(all), maxPerKind)] {
 		shown = append(shown, show(one))
 	}
 	return shown, len(all) - len(shown)
 }
 
-// inTurn puts first one thing of each person, then the second of each, and so on: whoever wants much of
-// somebody does not bury what others want.
-func inTurn[T any](all []T, of func(T) record.ID) []T {
-	var turns [][]T
-	had := map[record.ID]int{}
-	for _, one := range all {
-		turn := had[of(one)]
-		if had[of(one)]++; turn == len(turns) {
-			turns = append(turns, nil)
+// versionWarningFor is how long a version mismatch is reported. Peers are redialled at least every ten minutes, so
+// the warning stays for as long as the mismatch does.
+const versionWarningFor = 15 * time.Minute
+
+// otherVersion returns the latest recent warning about a peer with an incompatible version, or nil.
+func (v *View) otherVersion() *Said {
+	var latest desk.Event
+	for _, e := range v.Events {
+		why := replica.VersionMismatch(e.What)
+		if why != nil && v.Now.Sub(e.Time) <= versionWarningFor && !e.Time.Before(latest.Time) {
+			latest = desk.Event{Time: e.Time, What: why}
 		}
-		turns[turn] = append(turns[turn], one)
 	}
-	return slices.Concat(turns...)
+	return v.say(latest.What)
 }
 
 // gone are those who left or were expelled, owing.
@@ -407,6 +409,7 @@ func (v *View) tellers() []Teller {
 
 func (v *View) peersA(Nothing) (PeersA, error) {
 	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs()), Relays: v.Relays(), Kept: []Kept{}, Behind: []Behind{}}
+	out.OtherVersion = v.otherVersion()
 	if v.State == nil || !v.Known {
 		return out, nil
 	}
@@ -444,6 +447,7 @@ func (s *Server) sync(ctx context.Context, q SyncQ) (out SyncA, err error) {
 		return out, err
 	}
 	err = s.node.Read(ctx, func(d *desk.Desk) {
+		out.OtherVersion = s.viewOf(d).otherVersion()
 		for _, p := range d.Peers {
 			if p.Live {
 				out.Peers++

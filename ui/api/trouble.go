@@ -16,6 +16,8 @@ type (
 		Total    int       `json:"total"`  // more than are listed, if there are too many
 		Costly   int       `json:"costly"` // of those that are, how many cost somebody something
 		Peers    []Event   `json:"peers"`  // what peers did to this node since it started
+
+		Attention int `json:"attention"` // Total without the harmless ones
 	}
 
 	// Trouble is one of them.
@@ -37,6 +39,8 @@ type (
 		Others []Signed `json:"others,omitempty"`
 		// of a document that Automerge reads otherwise, where one trouble was asked for
 		Fields []Mismatch `json:"fields,omitempty"`
+
+		Harmless bool `json:"harmless,omitempty"` // whether it only lost a race, so that no action is needed
 	}
 
 	// Mismatch is a field of a document that says something here, and something else in Automerge.
@@ -69,6 +73,7 @@ type (
 func (v *View) troubles(Nothing) (TroublesA, error) {
 	found, of := v.Troubles()
 	out := TroublesA{Troubles: []Trouble{}, Total: of, Costly: costly(found), Peers: []Event{}}
+	out.Attention = of - countHarmless(found)
 	for _, t := range found {
 		out.Troubles = append(out.Troubles, v.trouble(t))
 	}
@@ -84,6 +89,16 @@ func (v *View) troubles(Nothing) (TroublesA, error) {
 func costly(all []desk.Trouble) (n int) {
 	for _, t := range all {
 		if t.Costs {
+			n++
+		}
+	}
+	return n
+}
+
+// countHarmless counts the reports that need no action.
+func countHarmless(all []desk.Trouble) (n int) {
+	for _, t := range all {
+		if t.Harmless {
 			n++
 		}
 	}
@@ -114,7 +129,7 @@ func (v *View) troubleOf(q IDQ) (Trouble, error) {
 
 func (v *View) trouble(t desk.Trouble) Trouble {
 	out := Trouble{ID: t.ID, Kind: string(t.Kind), Time: t.Time.UTC(), Minuted: t.Minuted, Reason: v.problem(t.Reason),
-		More: t.More}
+		More: t.More, Harmless: t.Harmless}
 	if t.Device != (record.Key{}) { // else it is nobody's doing
 		out.Member, out.Device = v.ownerOf(t.Device)
 	}

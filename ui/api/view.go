@@ -21,17 +21,28 @@ type View struct {
 	speaker words.Speaker
 	stepsOf ledger.AccountKey // see entries
 	steps   []step
+
+	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
+	titleSpeakers map[*words.Language]words.Speaker // cache of [View.titleSpeaker]
 }
 
 // ViewOf looks at a desk, and says reasons with the speaker. It holds for as long as the desk does.
 func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
-	v := &View{Desk: d, speaker: speaker}
+	v := &View{Desk: d, speaker: speaker, language: speaker.Language}
 	if d.State != nil {
 		v.Nouns = nounsOf(d.State.People)
 		speaker.Language = speaker.Language.Calling(v.Nouns)
 		v.labels = desk.NewLabels(d.State)
 		v.labels.Word = speaker.Language.Sentence
 		v.speaker = speaking(d, v.labels, speaker)
+		v.titleSpeakers = map[*words.Language]words.Speaker{}
+		signedName := v.speaker.Name
+		v.speaker.Name = func(id record.ID) string {
+			if p, ok := d.State.Proposals.Proposals.Get(id); ok {
+				return speaker.Language.Say(`"{0}"`, v.DisplayTitle(p))
+			}
+			return signedName(id)
+		}
 	}
 	return v
 }

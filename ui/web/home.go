@@ -20,7 +20,10 @@ type homeD struct {
 }
 
 // homeActs are the actions of the forms on Home.
-var homeActs = acts{"accept": accept, "decline": decline, "admit": admit, "allow": allow}
+var homeActs = acts{
+	"accept": accept, "decline": decline, "admit": admit, "allow": allow,
+	"dismiss": dismissTask, "propose-guests": proposeGuests,
+}
 
 func home(v *api.View, r *visit) (out shown, err error) {
 	var d homeD

@@ -24,6 +24,8 @@ var news = Table{
 		Hint: "check your current tasks, because this one may be done already", Status: NotFound},
 	"task/several": {Text: "{1} tasks have an ID that starts with {0q}", Hint: "type more of the ID", Status: NotFound},
 
+	"listings/sort": {Text: "listings cannot be sorted by {0q}", Hint: "the sort orders are {1}", Status: Usage},
+
 	"search/incomplete": {Text: "this computer is still receiving changes, so some results may be missing"},
 
 	"hear/how":  {Text: "{0q} is none of {1}", Status: Usage},

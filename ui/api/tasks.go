@@ -1,0 +1,163 @@
+package api
+
+import (
+	"context"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+type (
+	// Task is something that the user is asked to do. The fields after Dismiss are its subject, and only those that
+	// apply are set. New kinds may be added: a client that does not know one can show What.
+	Task struct {
+		Kind    string     `json:"kind"`              // such as vote, confirm, admit, settle or pay-expense
+		What    *Said      `json:"what"`              // the task in one sentence
+		Dismiss *record.ID `json:"dismiss,omitempty"` // the key for dismiss-task; absent if it must be answered
+
+		Proposal *Proposal `json:"proposal,omitempty"` // the proposal to vote on
+		Payment  *Payment  `json:"payment,omitempty"`  // the payment or request to answer
+		Newcomer *Newcomer `json:"newcomer,omitempty"` // the join or recovery request to answer
+		Listing  *Listing  `json:"listing,omitempty"`  // the listing with conflicting edits
+		Budget   *Budget   `json:"budget,omitempty"`   // the approved expense to pay
+		Device   *Device   `json:"device,omitempty"`   // the user's device that may be lost
+		People   []Who     `json:"people,omitempty"`   // the people whom the task concerns
+		Amounts  []Amount  `json:"amounts,omitempty"`  // the amount to pay, or a balance that is negative if owed
+	}
+
+	// Checklist holds the first steps in a new co-op.
+	Checklist struct {
+		Steps   []Step    `json:"steps"`   // in order, including those that are done
+		Dismiss record.ID `json:"dismiss"` // the key with which dismiss-task hides the checklist
+	}
+
+	// Step is one item of the checklist.
+	Step struct {
+		Name    string `json:"name"` // invite, members, tellers, phrase or post
+		Done    bool   `json:"done"`
+		Blocked bool   `json:"blocked,omitempty"` // whether an earlier step has to bring in more people first
+	}
+
+	// DismissQ dismisses a task or the checklist on this computer.
+	DismissQ struct {
+		Key string `json:"key"` // the dismiss key or a prefix of it
+	}
+)
+
+// fillTasks sets the task list of a status, and the older per-kind fields that repeat parts of it.
+func (v *View) fillTasks(out *Status) {
+	for _, list := range v.Tasks() {
+		more := list.Hidden
+		for i, t := range list.Tasks {
+			if i >= maxPerKind && t.Carried == nil { // a crowd at this node must not hide forwarded requests
+				more++
+				continue
+			}
+			out.Tasks = append(out.Tasks, v.task(list.Kind, t))
+		}
+		if more > 0 {
+			out.MoreTasks[string(list.Kind)] = more
+		}
+	}
+	for _, t := range out.Tasks {
+		switch desk.TaskKind(t.Kind) {
+		case desk.TaskVote:
+			out.ToVote, out.More.Vote = append(out.ToVote, *t.Proposal), out.MoreTasks[t.Kind]
+		case desk.TaskConfirm:
+			out.ToConfirm, out.More.Confirm = append(out.ToConfirm, *t.Payment), out.MoreTasks[t.Kind]
+		case desk.TaskAdmit:
+			out.ToAdmit, out.More.Admit = append(out.ToAdmit, *t.Newcomer), out.MoreTasks[t.Kind]
+		case desk.TaskSettle:
+			out.ToSettle, out.More.Settle = append(out.ToSettle, *t.Listing), out.MoreTasks[t.Kind]
+		}
+	}
+}
+
+func (v *View) task(kind desk.TaskKind, t desk.Task) Task {
+	out := Task{Kind: string(kind), What: v.say(t.What), Dismiss: idOf(t.Dismiss)}
+	if t.Proposal != nil {
+		out.Proposal = new(v.proposal(*t.Proposal))
+	}
+	if t.Payment != nil {
+		out.Payment = new(v.payment(*t.Payment))
+	}
+	if t.Card != nil {
+		out.Newcomer = new(v.card(*t.Card))
+	}
+	if t.Carried != nil {
+		out.Newcomer = new(v.carriedCard(*t.Carried))
+	}
+	if t.Listing != nil {
+		out.Listing = new(v.listing(*t.Listing))
+	}
+	if t.Budget != nil {
+		b, _ := v.State.Ledger.Budgets.Get(*t.Budget)
+		out.Budget = new(v.budget(*t.Budget, b))
+	}
+	if t.Device != (record.Key{}) {
+		out.Device = new(v.device(t.Device))
+	}
+	if t.People != nil {
+		out.People = v.whos(t.People)
+	}
+	for _, a := range t.Amounts {
+		out.Amounts = append(out.Amounts, v.amountOf(a.N, a.Unit))
+	}
+	return out
+}
+
+// TaskGroup holds the tasks of one kind in a [Status].
+type TaskGroup struct {
+	Kind  desk.TaskKind
+	Tasks []Task
+	More  int // number of further tasks of this kind that the status leaves out
+}
+
+// TaskGroups returns the tasks by kind, in display order.
+func (s Status) TaskGroups() (groups []TaskGroup) {
+	for _, t := range s.Tasks {
+		if kind := desk.TaskKind(t.Kind); len(groups) == 0 || groups[len(groups)-1].Kind != kind {
+			groups = append(groups, TaskGroup{Kind: kind, More: s.MoreTasks[t.Kind]})
+		}
+		last := &groups[len(groups)-1]
+		last.Tasks = append(last.Tasks, t)
+	}
+	return groups
+}
+
+// TaskCount returns the number of tasks, including those that the status leaves out.
+func (s Status) TaskCount() int {
+	n := len(s.Tasks)
+	for _, more := range s.MoreTasks {
+		n += more
+	}
+	return n
+}
+
+// MembersProposal returns the command that proposes guests as members, with an automatic title. Each guest is given
+// by name or ID.
+func (v *View) MembersProposal(guests []string) (wish.OpenProposal, error) {
+	w := wish.OpenProposal{Effects: []string{proposal.EffectMembers + ":" + strings.Join(guests, ",")}}
+	terms, err := w.Terms(v.Desk)
+	w.Title = v.AutomaticTitle(terms.Effects)
+	return w, err
+}
+
+func (v *View) checklist() *Checklist {
+	list := v.Desk.Checklist()
+	if list.Steps == nil {
+		return nil
+	}
+	out := &Checklist{Dismiss: list.Dismiss}
+	for _, s := range list.Steps {
+		out.Steps = append(out.Steps, Step(s))
+	}
+	return out
+}
+
+func (s *Server) dismissTask(ctx context.Context, q DismissQ) (Nothing, error) {
+	return Nothing{}, s.node.Dismiss(ctx, q.Key)
+}

@@ -1,0 +1,111 @@
+package api
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/ui/words"
+)
+
+// AutomaticTitle returns the title for a proposal whose author typed none: a description of its effects in the
+// view's language. [View.DisplayTitle] recognizes such titles.
+func (v *View) AutomaticTitle(effects []proposal.Effect) string {
+	return v.describeEffects(v.language, effects)
+}
+
+// DisplayTitle returns the title to show for a proposal. An automatic title that was signed in another language is
+// made again in the view's language. Any other title is returned as signed.
+//
+// A proposal does not record that its title is automatic, so a title counts as automatic if it describes exactly
+// the proposal's effects. It no longer does after someone whom it names has changed their name.
+func (v *View) DisplayTitle(p proposal.Proposal) string {
+	if len(p.Effects) == 0 {
+		return p.Title
+	}
+	if v.language.Tag != words.English.Tag && v.isCommandLineTitle(p) {
+		return v.AutomaticTitle(p.Effects)
+	}
+	for _, language := range words.Languages() {
+		if language.Tag != v.language.Tag && sameTitle(p.Title, v.describeEffects(language, p.Effects)) {
+			return v.AutomaticTitle(p.Effects)
+		}
+	}
+	return p.Title
+}
+
+// describeEffects joins the descriptions of effects into one line that fits a title.
+func (v *View) describeEffects(language *words.Language, effects []proposal.Effect) string {
+	speaker := v.titleSpeaker(language)
+	var parts []string
+	for _, e := range effects {
+		parts = append(parts, strings.TrimRight(speaker.Text(*e.Says(v.State.Ledger)), "."))
+	}
+	title := text.Line(strings.Join(parts, "; "))
+	if first, size := utf8.DecodeRuneInString(title); size > 0 {
+		title = string(unicode.ToUpper(first)) + title[size:]
+	}
+	if utf8.RuneCountInString(title) > proposal.MaxTitleLen {
+		title = text.Begin(title, proposal.MaxTitleLen-1)
+	}
+	return title
+}
+
+// titleSpeaker returns a speaker whose text is the same for every reader of a language. It never says "your
+// laptop", and it quotes other proposals by their signed titles.
+func (v *View) titleSpeaker(language *words.Language) words.Speaker {
+	speaker, ok := v.titleSpeakers[language]
+	if ok {
+		return speaker
+	}
+	called := language.Calling(v.Nouns)
+	labels := *v.labels
+	labels.Word = called.Sentence
+	speaker = speaking(v.Desk, &labels, words.Speaker{Language: called})
+	speaker.Device = func(key record.Key) string {
+		device, _ := v.State.People.Devices.Get(key)
+		return labels.Name(device.Member)
+	}
+	v.titleSpeakers[language] = speaker
+	return speaker
+}
+
+// sameTitle compares two titles without regard to case or a final full stop.
+func sameTitle(a, b string) bool {
+	return strings.EqualFold(strings.TrimRight(a, "."), strings.TrimRight(b, "."))
+}
+
+// isCommandLineTitle reports whether p has one of the fixed English titles that the command line signs or suggests
+// for its effects.
+func (v *View) isCommandLineTitle(p proposal.Proposal) bool {
+	last := p.Effects[len(p.Effects)-1]
+	switch {
+	case last.Kind == proposal.EffectRecover:
+		return p.Title == "New keys"
+	case len(p.Effects) > 1:
+		return false
+	case last.Kind == proposal.EffectTellers:
+		return p.Title == "Who keeps the minutes"
+	case last.Kind == proposal.EffectArchive:
+		return p.Title == "Archive"
+	case last.Kind != proposal.EffectMembers:
+		return false
+	}
+	var names []string
+	for _, id := range last.Members {
+		names = append(names, desk.NameOf(v.State, id))
+	}
+	if len(names) == 1 {
+		return p.Title == fmt.Sprintf("Make %s a member", names[0])
+	}
+	listed, hasPrefix := strings.CutPrefix(p.Title, "Make ")
+	listed, hasSuffix := strings.CutSuffix(listed, " members")
+	slices.Sort(names)
+	return hasPrefix && hasSuffix && slices.Equal(names, slices.Sorted(strings.SplitSeq(listed, ", ")))
+}
