@@ -3,25 +3,29 @@ package api
 import (
 	"coop/crdt/ledger"
 	"coop/node/desk"
+	"coop/node/wish"
 )
 
 type (
-	// PreviewQ asks what would come of a payment, or of a request for one. Whether the rules allow it a
-	// try of the wish says.
+	// PreviewQ asks what a payment or a payment request would do to the user's account. It does not check whether
+	// the rules allow it: for that, send the command with the try parameter.
 	PreviewQ struct {
-		Who    string `json:"who,omitempty"` // a name, the beginning of an id, or "treasury"
+		Who    string `json:"who,omitempty"` // the other party: a name, an ID prefix, or "treasury"
 		Amount string `json:"amount,omitempty"`
-		Unit   string `json:"unit,omitempty"` // "": the co-op's first
-		Asked  bool   `json:"asked,omitempty"`
+		Unit   string `json:"unit,omitempty"`  // default: the unit that the amount names, or the co-op's first
+		Asked  bool   `json:"asked,omitempty"` // whether it is a request instead of a payment
 	}
-	// PreviewA is an answer.
+	// PreviewA shows the user's account before and after a payment or a request.
 	PreviewA struct {
 		Who    Who     `json:"who"`
 		Amount string  `json:"amount"`
 		Unit   string  `json:"unit"`
-		Now    Balance `json:"now"`              // of one's own account
-		Then   Balance `json:"then"`             // the same once it is paid
-		Agreed bool    `json:"agreed,omitempty"` // it needs no answer: the payee accepts such payments beforehand
+		Now    Balance `json:"now"`              // the account now; its reserved amount is for pending payments
+		Then   Balance `json:"then"`             // the same, with this payment alone applied to the balance
+		Agreed bool    `json:"agreed,omitempty"` // whether the payee accepts the payment automatically
+
+		Projected string   `json:"projected"`           // the balance after this and the user's pending payments
+		Duplicate *Payment `json:"duplicate,omitempty"` // an identical one that is unanswered or less than a day old
 	}
 )
 
@@ -30,23 +34,24 @@ func (v *View) preview(q PreviewQ) (out PreviewA, err error) {
 	if err != nil {
 		return out, err
 	}
-	unit, err := desk.FindUnit(v.State, q.Unit)
-	if err != nil {
-		return out, err
-	}
-	n, err := ledger.ParseAmount(q.Amount, unit)
+	unit, n, err := wish.ReadAmount(v.State, q.Amount, q.Unit)
 	if err != nil {
 		return out, err
 	}
 	mine := ledger.AccountKey{Unit: unit.Code, Owner: v.Me.ID}
-	p := ledger.Payment{From: v.Me.ID, To: who, Unit: unit.Code, Amount: n}
 	out = PreviewA{Who: v.who(who), Amount: ledger.FormatAmount(n, unit), Unit: unit.Code, Now: v.balance(mine, unit)}
-	out.Then = out.Now
+	p, change := ledger.Payment{From: v.Me.ID, To: who, Unit: unit.Code, Amount: n}, -n
 	if q.Asked {
-		n = -n
+		p.Asked, p.From, p.To, change = true, who, v.Me.ID, n
 	} else {
 		out.Agreed = v.State.Ledger.Agreed(v.State.People, p)
 	}
-	out.Then.Balance = ledger.FormatAmount(v.State.Ledger.Account(mine).Balance-n, unit)
+	account := v.State.Ledger.Account(mine)
+	out.Then = out.Now
+	out.Then.Balance = ledger.FormatAmount(account.Balance+change, unit)
+	out.Projected = ledger.FormatAmount(account.Balance-account.Reserved+change, unit)
+	if earlier, ok := v.DuplicatePayment(p); ok {
+		out.Duplicate = new(v.payment(earlier))
+	}
 	return out, nil
 }
