@@ -116,7 +116,7 @@ func want[W wish.Wish](name, does string) Wish {
 	return Wish{Name: name, Does: does, Type: reflect.TypeFor[W](), read: func(b []byte) (wish.Wish, error) {
 		var w W
 		err := strictly(b, &w)
-		return w, err
+		return WithLanguageChecks(w), err
 	}}
 }
 
