@@ -20,7 +20,7 @@ func ReadClause(typed string) (s member.Setting, err error) {
 		return s, reason.New("effect/bylaw", typed)
 	}
 	s.Name = clause
-	number, _, err := amount.Read(value, amount.Unknown)
+	number, err := amount.ReadForScale(value, amount.Unknown, 0)
 	if unclear := (*amount.Unclear)(nil); errors.As(err, &unclear) {
 		return s, err
 	}
