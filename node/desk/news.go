@@ -33,6 +33,13 @@ const (
 	// newsLook is how many records are looked through for news, the latest: what is older is no news.
 	newsLook = 2000
 
+	// Document records of one device beyond its latest maxDocumentsPerDevice are taken for a bulk import. They do
+	// not count towards newsLook, so that an import cannot push out older notifications. At most maxBulkRecords of
+	// them are read, and at most maxScannedRecords records are passed in all.
+	maxDocumentsPerDevice = 200
+	maxBulkRecords        = 1800
+	maxScannedRecords     = 50_000
+
 	// newsMost is how much one answer tells.
 	newsMost = 100
 
@@ -187,8 +194,20 @@ func (d *Desk) lately() Lately {
 			r.decided[p.Decided] = append(r.decided[p.Decided], p.ID)
 		}
 	}
-	for ref := h.Len() - 1; ref > max(int(came), h.Len()-newsLook); ref-- {
-		r.read(history.Ref(ref))
+	documents, ordinary, bulk := map[record.Key]int{}, 0, 0
+	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsLook; i-- {
+		ref := history.Ref(i)
+		at := h.At(ref)
+		if document.Creates(at.Kind) || document.Edits(at.Kind) {
+			if documents[at.Device]++; documents[at.Device] > maxDocumentsPerDevice {
+				if bulk++; bulk <= maxBulkRecords {
+					r.read(ref)
+				}
+				continue
+			}
+		}
+		ordinary++
+		r.read(ref)
 	}
 	out.news = r.news
 	return out
