@@ -155,18 +155,18 @@ var advised = Table{
 	"device/pass-seat": {Text: "coop device revoke {0.} --seat-to {1.}"},
 
 	"teller/connected":        {Text: "{0} is connected"},
-	"teller/has-it-connected": {Text: "{0} has it"},
-	"teller/has-it-reached":   {Text: "{0} has it and can be reached through others"},
-	"teller/has-it-wrote":     {Text: "{0} has it and last wrote {1}"},
+	"teller/has-it-connected": {Text: "{0} has received it but not confirmed it yet"},
+	"teller/has-it-reached":   {Text: "{0} has received it but not confirmed it yet (online through others)"},
+	"teller/has-it-wrote":     {Text: "{0} has received it but not confirmed it yet (last active {1})"},
 	"teller/reached":          {Text: "{0} can be reached through others"},
 	"teller/silent":           {Text: "{0} has written nothing yet"},
 	"teller/wrote":            {Text: "{0} last wrote {1}"},
 
-	"waits/all":   {Text: "waits for all of: {0}"},
-	"waits/here":  {Text: "waits for this computer, which alone keeps the minutes"},
-	"waits/only":  {Text: "waits for the only teller: {0}"},
-	"waits/other": {Text: "waits for the other teller: {0}"},
-	"waits/some":  {Text: "waits for {1} of: {0}"},
+	"waits/all":   {Text: "waits for confirmation from each of: {0}"},
+	"waits/here":  {Text: "waits for this computer to confirm it"},
+	"waits/only":  {Text: "waits for automatic confirmation: {0}"},
+	"waits/other": {Text: "waits for automatic confirmation from one more computer: {0}"},
+	"waits/some":  {Text: "waits for confirmation from {1} of: {0}"},
 
 	"payment/offline": {Text: "{0} ({1})"},
 
