@@ -32,6 +32,9 @@ func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
 	case coop.TroubleGone, coop.TroubleVoid:
 		means = reason.New(kind+"-means", t.Reason)
 	}
+	if t.Kind == coop.TroubleVoid && t.Harmless {
+		what, do = reason.New("trouble/harmless", t.Person), reason.New("trouble/harmless-do")
+	}
 	counts := t.Kind == coop.TroubleFork || t.Kind == coop.TroubleSpent || t.Kind == coop.TroubleInvite
 	if counts && !t.Minuted {
 		means = reason.New("trouble/not-minuted", means)

@@ -45,6 +45,9 @@ func TestTrouble(t *testing.T) {
 		if len(out.Troubles) != 1 || out.Total != 1 || ask(t, s, api.StatusR, api.StatusQ{}).Trouble != 1 {
 			t.Fatalf("got %+v", out)
 		}
+		if status := ask(t, s, api.StatusR, api.StatusQ{}); status.Trouble != 1 || status.Attention != 0 {
+			t.Errorf("a late vote counts as %d problems, of which %d need attention", status.Trouble, status.Attention)
+		}
 		got := ask(t, s, api.TroubleR, api.IDQ{ID: late[:8]})
 		if got.Kind != "late" || got.Member.Name != "Bo" || got.Device != "laptop" || got.What == nil || got.Means == nil || got.Do == nil || !got.Minuted || len(got.Evidence) != 1 {
 			t.Fatalf("got %+v", got)

@@ -269,10 +269,13 @@ var told = Table{
 		"that comes later in the minutes counts."},
 	"trouble/votes-do": {Text: "{0} can say which they mean, by voting again while the proposal is open."},
 
-	"trouble/late": {Text: "{0} voted after the decision, and could not know of it"},
-	"trouble/late-means": {Text: "What decided was not on their computer when they voted. The vote is shown as late " +
-		"and does not count."},
-	"trouble/late-do": {Text: "Nothing; should it have made a difference, propose anew."},
+	"trouble/late": {Text: "{0} voted after the decision was made"},
+	"trouble/late-means": {Text: "The proposal was already decided when this vote arrived, so it is shown as late " +
+		"and is not counted. Nobody did anything wrong."},
+	"trouble/late-do": {Text: "No action is needed."},
+
+	"trouble/harmless":    {Text: "an action by {0} was no longer needed"},
+	"trouble/harmless-do": {Text: "No action is needed."},
 
 	"trouble/gone":       {Text: "{1} went on writing after it was put out"},
 	"trouble/gone-means": {Text: "What it wrote has no effect, whatever date it bears: {0}."},
