@@ -54,7 +54,8 @@ func TestReached(t *testing.T) {
 	street.Meet(bo, chi)
 	nodetest.AwaitSame(ana, bo, chi) // Chi has a fresh record of the teller's, which does not know what Chi wrote
 	sees("Ana is not known to be there", false, 1000)
-	chi.Refuses(pay("10.01"), "payment/offline", "tellers/out-of-reach")
+	nodetest.Refuse(t, nodetest.Ask(chi, func(d *desk.Desk) error { return d.Offline("hour", 1001) }),
+		"payment/offline", "tellers/out-of-reach")
 	chi.Does(pay("6"))
 	nodetest.AwaitSame(ana, bo, chi)
 	throughBo()

@@ -1,0 +1,335 @@
+package api_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// tasksOf returns the user's tasks of one kind.
+func tasksOf(t *testing.T, s *served, kind desk.TaskKind) []api.Task {
+	t.Helper()
+	all := ask(t, s, api.StatusR, api.StatusQ{}).Tasks
+	return slices.DeleteFunc(all, func(task api.Task) bool { return task.Kind != string(kind) })
+}
+
+// wantTasks checks the sentences of the user's tasks of one kind, and returns the tasks.
+func wantTasks(t *testing.T, s *served, kind desk.TaskKind, want ...string) []api.Task {
+	t.Helper()
+	tasks := tasksOf(t, s, kind)
+	var got []string
+	for _, task := range tasks {
+		got = append(got, task.What.Text)
+	}
+	if !slices.EqualFunc(got, want, strings.HasPrefix) {
+		t.Fatalf("%s has the %s tasks %q, want %q", s.Name, kind, got, want)
+	}
+	return tasks
+}
+
+func dismiss(t *testing.T, s *served, task api.Task) {
+	t.Helper()
+	ask(t, s, api.DismissTaskR, api.DismissQ{Key: task.Dismiss.Short()})
+}
+
+// TestTasksRepeatOlderFields checks that the task list and the per-kind fields agree, also beyond the limit per kind.
+func TestTasksRepeatOlderFields(t *testing.T) {
+	ana, bo := village(t)
+	for i := range 12 {
+		ana.do(t, wish.OpenProposal{Title: fmt.Sprint("Poll ", i)})
+	}
+	ana.do(t, wish.Request{Who: "Bo", Amount: "2"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	s := ask(t, bo, api.StatusR, api.StatusQ{})
+	groups := s.TaskGroups()
+	if len(groups) != 2 || len(s.ToVote) != 10 || s.More.Vote != 2 || groups[0].More != 2 || s.TaskCount() != 13 {
+		t.Fatalf("got the groups %+v, %d to vote on and %+v more", groups, len(s.ToVote), s.More)
+	}
+	for i, task := range groups[0].Tasks {
+		if !reflect.DeepEqual(*task.Proposal, s.ToVote[i]) || task.Dismiss != nil {
+			t.Errorf("task %d is %+v, want an undismissible vote on %+v", i, task, s.ToVote[i])
+		}
+	}
+	if task := wantTasks(t, bo, desk.TaskConfirm, "Ana requested 2.00")[0]; task.Payment.ID != s.ToConfirm[0].ID {
+		t.Errorf("got the payment %+v", task.Payment)
+	}
+	for _, key := range []string{"", "aaaa", s.ToVote[0].ID.String()} {
+		_, err := api.Ask(t.Context(), bo.client, api.DismissTaskR, api.DismissQ{Key: key})
+		if statusOf(t, err) != words.NotFound {
+			t.Errorf("dismissing %q: got %v", key, err)
+		}
+	}
+}
+
+// TestFinalBalance checks that the treasurer learns what a leaver owes, and that the leaver can read her account.
+func TestFinalBalance(t *testing.T) {
+	_, founder, others := nodetest.Willow(t, true, "Bo", "Chi")
+	ana, bo, chi := serve(t, founder), serve(t, others[0]), serve(t, others[1])
+	chi.do(t, wish.Pay{Who: "treasury", Amount: "34.40", Unit: "euro"})
+	nodetest.AwaitSame(ana.House, bo.House, chi.House)
+	chi.do(t, wish.Leave{Coop: ana.See().State.People.Name})
+	for _, s := range []*served{ana, bo} {
+		s.Await("Chi has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 2 })
+	}
+	wantTasks(t, bo, desk.TaskFinalBalance)
+	task := wantTasks(t, ana, desk.TaskFinalBalance, "Chi is no longer in the co-op and still owes 34.40")[0]
+	if task.Amounts[0] != (api.Amount{Amount: "-34.40", Unit: "euro"}) {
+		t.Errorf("got the amounts %v", task.Amounts)
+	}
+	former := ask(t, chi, api.StatusR, api.StatusQ{}).Former
+	if former == nil || former.Standing != "left" || former.Balances[1].Balance != "-34.40" {
+		t.Errorf("Chi's final account is %+v", former)
+	}
+	if got := ask(t, chi, api.StatementR, api.StatementQ{Unit: "euro"}); got.After != "-34.40" || len(got.Movements) != 1 {
+		t.Errorf("Chi's statement is %+v", got)
+	}
+	dismiss(t, ana, task)
+	wantTasks(t, ana, desk.TaskFinalBalance)
+}
+
+// TestExpenseTasks checks that a treasurer is asked for each payment when it is due, and that payments name their
+// purpose even if one proposal has two lines for the same payee.
+func TestExpenseTasks(t *testing.T) {
+	ana, bo := village(t)
+	nodetest.Decide([]string{"budget:Bo,8 euro,Rent,2,30", "budget:Bo,3 euro,Paint,0,0"}, ana.House, bo.House)
+	wantTasks(t, bo, desk.TaskPayExpense)
+	const paint, rent = `pay 3.00 euro to Bo for the approved expense "Paint"`, `pay 4.00 euro to Bo`
+	for _, task := range wantTasks(t, ana, desk.TaskPayExpense, rent, paint) {
+		b := task.Budget
+		ana.do(t, wish.PayInstalment{Proposal: b.Proposal.String(), Line: b.Line, Overdraw: true})
+	}
+	wantTasks(t, ana, desk.TaskPayExpense)
+	rows := ask(t, ana, api.StatementR, api.StatementQ{Who: "treasury", Unit: "euro"}).Movements
+	if len(rows) != 2 || rows[0].Purpose != "Rent" || rows[1].Purpose != "Paint" {
+		t.Fatalf("the treasury's rows are %+v", rows)
+	}
+	if p := ask(t, ana, api.PaymentR, api.IDQ{ID: rows[1].ID.String()}); p.Purpose != "Paint" {
+		t.Errorf("got the payment %+v", p)
+	}
+	ana.Sleep(31 * 24 * time.Hour)
+	wantTasks(t, ana, desk.TaskPayExpense, rent)
+}
+
+// checklistOf writes the user's checklist with + after each step that is done and - after each that is blocked.
+func checklistOf(t *testing.T, s *served) string {
+	t.Helper()
+	list := ask(t, s, api.StatusR, api.StatusQ{}).Checklist
+	if list == nil {
+		return ""
+	}
+	var steps []string
+	for _, step := range list.Steps {
+		steps = append(steps, step.Name+map[bool]string{true: "+"}[step.Done]+map[bool]string{true: "-"}[step.Blocked])
+	}
+	return strings.Join(steps, " ")
+}
+
+// TestFirstHour follows a founder through the checklist and the task that proposes the guests.
+func TestFirstHour(t *testing.T) {
+	wantSteps := func(s *served, want string) {
+		t.Helper()
+		if got := checklistOf(t, s); got != want {
+			t.Errorf("%s has the checklist %q, want %q", s.Name, got, want)
+		}
+	}
+	wantSteps(serve(t, nodetest.Found(t, nodetest.NewStreet(), "Dee")), "invite members- tellers- phrase post")
+
+	_, founder, others := nodetest.Willow(t, false, "Bo", "Chi")
+	ana, bo, chi := serve(t, founder), serve(t, others[0]), serve(t, others[1])
+	wantSteps(ana, "invite+ members tellers- phrase post")
+	wantSteps(bo, "phrase post")
+	wantTasks(t, bo, desk.TaskProposeMembers)
+	guests := wantTasks(t, ana, desk.TaskProposeMembers, "propose membership for ")[0].People
+	id := ana.do(t, viewIn(ana, words.Window, func(v *api.View) wish.OpenProposal {
+		w, err := v.MembersProposal([]string{guests[0].ID.String(), guests[1].ID.String()})
+		if err != nil {
+			t.Error(err)
+		}
+		return w
+	}))
+	wantTasks(t, ana, desk.TaskProposeMembers)
+	ana.do(t, wish.Vote{Proposal: id, Option: "yes"})
+	nodetest.AwaitSame(ana.House, bo.House, chi.House)
+	wantSteps(ana, "invite+ members+ tellers phrase post")
+
+	nodetest.Decide([]string{"tellers:Ana,Bo,Chi"}, ana.House, bo.House, chi.House)
+	ana.Offers("Bread")
+	wantSteps(ana, "invite+ members+ tellers+ phrase post+")
+	ask(t, ana, api.ForgetWordsR, api.ForgetWordsQ{})
+	wantSteps(ana, "")
+	key := ask(t, bo, api.StatusR, api.StatusQ{}).Checklist.Dismiss
+	ask(t, bo, api.DismissTaskR, api.DismissQ{Key: key.String()})
+	wantSteps(bo, "")
+}
+
+// TestLostDeviceTask checks that a restored computer asks about the old one until it is removed or kept.
+func TestLostDeviceTask(t *testing.T) {
+	street, founder, others := nodetest.Willow(t, true, "Bo")
+	wantTasks(t, serve(t, others[0]), desk.TaskRemoveDevice)
+	backup, phrase := others[0].Backup(), others[0].Phrase()
+	others[0].Close()
+	const question = "your laptop can still act in your name"
+
+	keeper := nodetest.Restore(t, street, backup, phrase, "desk")
+	street.Meet(founder, keeper)
+	keeper.Await("joined", nodetest.Joined)
+	s := serve(t, keeper)
+	dismiss(t, s, wantTasks(t, s, desk.TaskRemoveDevice, question)[0])
+	keeper.Close()
+	keeper.Reopen()
+	wantTasks(t, serve(t, keeper), desk.TaskRemoveDevice)
+
+	remover := nodetest.Restore(t, street, backup, phrase, "tablet")
+	remover.Await("joined", nodetest.Joined)
+	s = serve(t, remover)
+	s.do(t, wish.RevokeDevice{Device: wantTasks(t, s, desk.TaskRemoveDevice, question)[0].Device.Key.String()})
+	wantTasks(t, s, desk.TaskRemoveDevice)
+}
+
+// viewIn returns the result of f for a reader of a language.
+func viewIn[T any](s *served, language *words.Language, f func(*api.View) T) T {
+	return nodetest.Ask(s.House, func(d *desk.Desk) T { return f(api.ViewOf(d, words.Speaker{Language: language})) })
+}
+
+// TestDisplayTitle checks that automatic titles follow the reader's language and that typed titles stay.
+func TestDisplayTitle(t *testing.T) {
+	_, founder, _ := nodetest.Willow(t, false, "Bo")
+	ana, english, german := serve(t, founder), words.Window, words.Languages()[1]
+	automatic := func(language *words.Language) string {
+		return viewIn(ana, language, func(v *api.View) string {
+			w, _ := v.MembersProposal([]string{"Bo"})
+			return w.Title
+		})
+	}
+	en, de := automatic(english), automatic(german)
+	if en == de || !strings.Contains(de, "Bo") {
+		t.Fatalf("the automatic titles are %q and %q", en, de)
+	}
+	for signed, want := range map[string][2]string{
+		en: {en, de}, de: {en, de},
+		"Make Bo a member":  {"Make Bo a member", de},
+		"Make Chi a member": {"Make Chi a member", "Make Chi a member"},
+		"Welcome, Bo":       {"Welcome, Bo", "Welcome, Bo"},
+	} {
+		id := ana.do(t, wish.OpenProposal{Title: signed, Effects: []string{"members:Bo"}})
+		for i, language := range []*words.Language{english, german} {
+			got := viewIn(ana, language, func(v *api.View) string {
+				p, _ := desk.FindProposal(v.State, id)
+				return v.DisplayTitle(p)
+			})
+			if got != want[i] {
+				t.Errorf("%q is shown in %s as %q, want %q", signed, language.Name, got, want[i])
+			}
+		}
+	}
+}
+
+// TestPreviewOfRepeatedPayment checks that a preview counts pending payments and reports an identical one.
+func TestPreviewOfRepeatedPayment(t *testing.T) {
+	ana, bo := village(t)
+	preview := func(q api.PreviewQ, projected, duplicate string) {
+		t.Helper()
+		got, found := ask(t, ana, api.PreviewR, q), ""
+		if got.Duplicate != nil {
+			found = got.Duplicate.ID.String()
+		}
+		if got.Projected != projected || found != duplicate {
+			t.Errorf("%+v: got %s and the duplicate %q, want %s and %q", q, got.Projected, found, projected, duplicate)
+		}
+	}
+	same := api.PreviewQ{Who: "Bo", Amount: "4"}
+	preview(same, "-4.00", "")
+	ana.do(t, wish.Cancel{Payment: ana.do(t, wish.Pay{Who: "Bo", Amount: "4"})})
+	preview(same, "-4.00", "")
+	paid := ana.do(t, wish.Pay{Who: "Bo", Amount: "4"})
+	preview(same, "-8.00", paid)
+	preview(api.PreviewQ{Who: "Bo", Amount: "5"}, "-9.00", "")
+	preview(api.PreviewQ{Who: "Bo", Amount: "4", Unit: "euro"}, "-4.00", "")
+	request := api.PreviewQ{Who: "Bo", Amount: "4", Asked: true}
+	preview(request, "0.00", "")
+	asked := ana.do(t, wish.Request{Who: "Bo", Amount: "4"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	bo.do(t, wish.Accept{Payment: paid})
+	nodetest.AwaitSame(ana.House, bo.House)
+	preview(same, "-8.00", paid)
+	ana.Sleep(25 * time.Hour)
+	preview(same, "-8.00", "")
+	preview(request, "0.00", asked)
+}
+
+// TestDuplicateProposal checks that only an open proposal with the same effects, or a poll with the same title,
+// counts as a duplicate.
+func TestDuplicateProposal(t *testing.T) {
+	ana, _ := village(t)
+	found := func(title string, effects ...string) string {
+		return nodetest.Ask(ana.House, func(d *desk.Desk) string {
+			terms, _ := wish.OpenProposal{Effects: effects}.Terms(d)
+			if p := d.DuplicateProposal(title, terms.Effects); p != nil {
+				return p.ID.String()
+			}
+			return ""
+		})
+	}
+	poll := ana.do(t, wish.OpenProposal{Title: "Picnic"})
+	office := ana.do(t, wish.OpenProposal{Title: "Books", Effects: []string{"office:Bo,treasurer"}})
+	got := []string{found("picnic"), found("Books"), found("Other", "office:Bo,treasurer"), found("", "office:Bo,sponsor")}
+	if want := []string{poll, "", office, ""}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	ana.do(t, wish.WithdrawProposal{Proposal: poll})
+	if id := found("Picnic"); id != "" {
+		t.Errorf("a withdrawn proposal is a duplicate: %s", id)
+	}
+}
+
+// TestPayThroughThirdNode checks that an idle node pings the teller before it applies the offline limit.
+func TestPayThroughThirdNode(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := others[0], serve(t, others[1])
+	chi.Sleep(3 * time.Minute)
+	street.Part(chi.House)
+	large := wish.Pay{Who: "Bo", Amount: "20"}
+	records := chi.See().State.Records
+	chi.Refuses(large, "payment/offline")
+	if now := chi.See().State.Records; now != records {
+		t.Errorf("a node without peers wrote %d records", now-records)
+	}
+	street.Meet(bo, chi.House)
+	nodetest.AwaitSame(ana, bo, chi.House)
+	if nodetest.Ask(chi.House, (*desk.Desk).Reachable) {
+		t.Fatal("the teller counts as reachable before the ping")
+	}
+	ctx := api.WithOnce(t.Context(), "one key")
+	first, err := chi.client.Do(ctx, large)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if again, err := chi.client.Do(ctx, large); err != nil || again.ID != first.ID {
+		t.Errorf("repeating the request made %s after %s, error %v", again.ID, first.ID, err)
+	}
+}
+
+// TestSweepNewsAfterImport checks that an import larger than the notification window leaves older notifications.
+func TestSweepNewsAfterImport(t *testing.T) {
+	ana, bo := village(t)
+	ana.do(t, wish.Pay{Who: "Bo", Amount: "1"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	rows := make([]wish.Listing, 2100)
+	for i := range rows {
+		rows[i] = wish.Listing{Kind: new("offer"), Title: new(fmt.Sprint("Rice ", i))}
+	}
+	bo.Does(wish.BringListings{Listings: rows})
+	news := ask(t, bo, api.NewsR, none).News
+	if !slices.ContainsFunc(news, func(n api.News) bool { return n.What.Code == "news/pays" }) {
+		t.Errorf("the payment is missing from %+v", news)
+	}
+}
