@@ -92,7 +92,7 @@ func (t *terminal) status(s api.Status) {
 	}
 	t.fields("advice", said(s.Advice))
 	if n := s.Attention; n > 0 {
-		t.fields("trouble", fmt.Sprintf("%s %s attention   coop trouble", count(n, "problem"), oneOr(n, "needs", "need")))
+		t.fields("trouble", count(n, "problem")+oneOr(n, " needs", " need")+" attention   coop trouble")
 	}
 	for _, r := range s.Reseatings {
 		if len(r.Took) > 0 {

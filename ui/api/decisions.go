@@ -62,6 +62,8 @@ type (
 		MoreComments int    `json:"more_comments,omitempty"`
 		Mine         *Mine  `json:"mine,omitempty"` // absent if the node has no member
 		Result       Result `json:"result"`         // the count of its votes
+
+		DisplayTitle string `json:"display_title"` // Title, translated if it is automatic
 	}
 
 	// Mine is the relation of this node's member to a proposal.
@@ -85,6 +87,8 @@ type (
 		Turnout  int       `json:"turnout,omitempty"` // the votes required for a poll's quorum
 		ClosesAt time.Time `json:"closes_at"`
 		Result   Result    `json:"result"` // the count before any vote is cast
+
+		Duplicate *Decision `json:"duplicate,omitempty"` // an identical open proposal
 	}
 
 	// Effect is a change that a proposal makes when it passes.
@@ -148,6 +152,8 @@ type (
 	ProposalsA struct {
 		Proposals []Proposal `json:"proposals"`
 		Next      string     `json:"next,omitempty"`
+
+		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
 	// OpeningQ requests the preview of a proposal.
 	OpeningQ struct {
@@ -181,6 +187,7 @@ func (v *View) proposals(q ProposalsQ) (out ProposalsA, err error) {
 		}
 	}
 	query := listing.NewQuery(q.Search, "")
+	out.Incomplete = v.SearchWarning(q.Search)
 	offer := func(p *proposal.Proposal) {
 		text, _ := v.State.Texts.Get(p.Doc)
 		if query.Finds(p.Title, text.Text) && (q.About == "" || concerns(*p, about)) {
@@ -301,6 +308,9 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(d.ClosesAt).UTC(),
 		Needed: count.Support.Needed, Turnout: count.Turnout.Needed, Result: v.result(d.Rule.Method(), count, count),
 	}
+	if same := v.DuplicateProposal(d.Title, d.Effects); same != nil {
+		out.Duplicate = &Decision{ID: same.ID, Title: v.DisplayTitle(*same)}
+	}
 	for _, e := range d.Effects {
 		shown := v.effect(e)
 		shown.Words = wordsOf(e)
@@ -336,6 +346,7 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: v.who(p.Author),
 		TextID: idOf(p.Doc), Effects: []Effect{}, Opened: time.UnixMilli(p.Opened).UTC(), ClosesAt: timeOf(p.ClosesAt),
 		Over: p.TimeOver(v.Now.UnixMilli()), Yes: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
+		DisplayTitle: v.DisplayTitle(p),
 	}
 	t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
 	out.Members, out.YesOfThem = t.There.Members, t.There.Count.Yes

@@ -63,12 +63,13 @@ type (
 		Locked     bool        `json:"locked,omitempty"`  // see KeysA
 		Full       *Full       `json:"full,omitempty"`
 
-		Tasks        []Task         `json:"tasks"`                   // what the user is asked to do, grouped by kind
-		MoreTasks    map[string]int `json:"more_tasks"`              // by kind, the number of tasks that are left out
-		Checklist    *Checklist     `json:"checklist,omitempty"`     // the first steps, until they are done or dismissed
-		Former       *FinalAccount  `json:"former,omitempty"`        // set if the user has left or was expelled
-		Attention    int            `json:"attention"`               // number of problems that are not harmless
-		OtherVersion *Said          `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+		Tasks     []Task         `json:"tasks"`      // what the user is asked to do, grouped by kind
+		MoreTasks map[string]int `json:"more_tasks"` // by kind, the number of tasks that are left out
+
+		Checklist    *Checklist    `json:"checklist,omitempty"`     // the first steps, until they are done or dismissed
+		Former       *FinalAccount `json:"former,omitempty"`        // set if the user has left or was expelled
+		Attention    int           `json:"attention"`               // number of problems that are not harmless
+		OtherVersion *Said         `json:"other_version,omitempty"` // set if a peer is incompatible
 	}
 
 	// FinalAccount is the account of a user who is no longer in the co-op, as far as this computer knows it.

@@ -223,8 +223,8 @@ func TestDisplayTitle(t *testing.T) {
 		id := ana.do(t, wish.OpenProposal{Title: signed, Effects: []string{"members:Bo"}})
 		for i, language := range []*words.Language{english, german} {
 			got := viewIn(ana, language, func(v *api.View) string {
-				p, _ := desk.FindProposal(v.State, id)
-				return v.DisplayTitle(p)
+				p, _ := api.ProposalR.Answer(v, api.IDQ{ID: id})
+				return p.DisplayTitle
 			})
 			if got != want[i] {
 				t.Errorf("%q is shown in %s as %q, want %q", signed, language.Name, got, want[i])
@@ -271,10 +271,13 @@ func TestPreviewOfRepeatedPayment(t *testing.T) {
 func TestDuplicateProposal(t *testing.T) {
 	ana, _ := village(t)
 	found := func(title string, effects ...string) string {
-		return nodetest.Ask(ana.House, func(d *desk.Desk) string {
-			terms, _ := wish.OpenProposal{Effects: effects}.Terms(d)
-			if p := d.DuplicateProposal(title, terms.Effects); p != nil {
-				return p.ID.String()
+		return viewIn(ana, words.English, func(v *api.View) string {
+			opening, err := v.Opening(wish.OpenProposal{Title: title, Effects: effects})
+			if err != nil {
+				t.Error(err)
+			}
+			if opening.Duplicate != nil {
+				return opening.Duplicate.ID.String()
 			}
 			return ""
 		})
