@@ -1,6 +1,12 @@
-// Package courier writes what a node holds into bundles for a person to carry, and reads those of
-// others, beside the node's loop: a gigabyte takes long, and the loop gives or takes a message of it at
-// a time. Who can open a bundle is decided here.
+// Package courier syncs a node without a network. It writes and reads sync files (bundles), and
+// decides who can decrypt them.
+//
+// [Courier.Write] and [Courier.Read] run outside the node's event loop and enter it for one message
+// at a time, because a large file takes a long time. A note ([Courier.Have]) is a short text that
+// tells the writer what the reader already holds. A parcel ([Courier.Exchange]) is a small sync
+// file that the web UI shows as QR codes.
+//
+// No record is exported before it is durable, and a file is trusted no more than a peer.
 package courier
 
 import (
@@ -24,36 +30,38 @@ import (
 	"coop/sync/wire"
 )
 
-// Courier is what bundles need of a node.
+// Courier holds the parts of a node that sync files need. Replica and Names may be used only inside
+// Do or Ask.
 type Courier struct {
-	Do      func(context.Context, func() error) error // runs something in the loop; what it did is durable then
-	Ask     func(context.Context, func()) error       // the same for what only reads, also on a full disk
-	Stored  func() int                                // how many records are
+	Do      func(context.Context, func() error) error // runs a function in the loop and waits until its changes are durable
+	Ask     func(context.Context, func()) error       // runs a read-only function in the loop, even if the disk is full
+	Stored  func() int                                // returns the number of durable records
 	Replica *replica.Replica
 	Photos  *photos.Photos
-	Names   func() *photos.Names // of the moment; it is called in the loop
+	Names   func() *photos.Names // returns which photos the current state refers to
 	Home    *keys.Home
 	Now     func() time.Time
 }
 
-// Order says what a bundle is to hold, and for whom it is.
+// Order says what a sync file contains and who can decrypt it.
 type Order struct {
-	brief bool // it goes into a parcel
+	brief bool // whether the file is for a parcel, where space is short
 
-	For        record.ID     // a member; zero: whoever is in the co-op
-	Readers    [][]record.ID // what each reader holds, see replica.Export; nil: nothing is known
-	Since      time.Time     // its readers hold what was written before; zero: nothing is known
-	Photos     bool          // those of listings that are new or changed in it, as far as they are here
-	Passphrase string        // "": it opens for the devices of those for whom it is
+	For        record.ID     // the recipient, or zero for everyone in the co-op
+	Readers    [][]record.ID // what each reader holds, or nil; see [replica.Replica.Export]
+	Since      time.Time     // if set, the readers hold everything written before this time
+	Photos     bool          // include the available photos of new or changed listings
+	Passphrase string        // if set, encrypt with this and not to the recipients' devices
 }
 
-// look runs in the loop what only reads there.
+// look runs a read-only function in the event loop.
 func (c Courier) look(ctx context.Context, f func() error) (err error) {
 	asked := c.Ask(ctx, func() { err = f() })
 	return cmp.Or(asked, err)
 }
 
-// Write writes a bundle. Begin is told how many records will be in it, before anything is written.
+// Write writes an encrypted sync file. It calls begin with the number of records before it writes
+// anything.
 func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(records int)) error {
 	var e *replica.Export
 	var devices []record.Key
@@ -80,7 +88,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	if err != nil {
 		return err
 	}
-	if stored := c.Stored(); stored < held { // an own record that is handed on, and lost here, forks the device
+	if stored := c.Stored(); stored < held { // exporting an own record that is then lost here would fork the device
 		return reason.New("node/stopped-writing", reason.New("store/lacks", stored, held))
 	}
 	begin(e.Left())
@@ -100,7 +108,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	return sealed.Close()
 }
 
-// messages are those of a bundle, with photos between the records and the end.
+// messages yields the messages of a sync file, with any photos between the records and the end.
 func (c Courier) messages(ctx context.Context, e *replica.Export, withPhotos bool) iter.Seq2[wire.Message, error] {
 	return func(yield func(wire.Message, error) bool) {
 		listings := map[record.ID]bool{}
@@ -121,7 +129,7 @@ func (c Courier) messages(ctx context.Context, e *replica.Export, withPhotos boo
 	}
 }
 
-// noteListings notes which documents records make or change.
+// noteListings adds to all the documents that rs create or change.
 func noteListings(all map[record.ID]bool, rs []*record.Record) {
 	for _, r := range rs {
 		if document.Erasable(r.Kind) {
@@ -131,7 +139,8 @@ func noteListings(all map[record.ID]bool, rs []*record.Record) {
 	}
 }
 
-// photosOf yields the photos of listings that are here, piece by piece; false: no more is wanted.
+// photosOf yields the pieces of the locally available photos of listings. It returns false if
+// iteration must stop.
 func (c Courier) photosOf(ctx context.Context, listings map[record.ID]bool, yield func(wire.Message, error) bool) bool {
 	var photos []record.ID
 	err := c.look(ctx, func() error {
@@ -172,16 +181,17 @@ func (c Courier) seal(to io.Writer, passphrase string, devices []record.Key) (io
 	return bundle.Seal(to, append(devices, c.Home.Device().Public()))
 }
 
-// doorKey opens the card of a newcomer for the co-op: all who were ever in it have it. What
-// it opens is what a newcomer says at any door.
+// joinKey returns the key to which a newcomer encrypts its join request. It is derived from the
+// network secret, so everyone who was ever in the co-op has it. It protects only what a newcomer
+// would send in any handshake.
 func (c Courier) doorKey() *record.Private {
 	network := c.Home.Secrets().Network
 	return record.NewPrivate(record.DomainBundle.Hash(network[:]))
 }
 
-// devices returns the devices of a member that may read what is written now, this one left out; with zero
-// those of all. Who is put out by what is not in the minutes yet is left out already. A newcomer knows no
-// device, but the key of the door.
+// recipients returns the other devices of the member of, or of everyone if of is zero. It leaves
+// out a device whose removal is still pending. A newcomer knows no devices, so its only recipient
+// is the join key.
 func (c Courier) devices(of record.ID) (all []record.Key, err error) {
 	if !c.Replica.Joined() {
 		return []record.Key{c.doorKey().Public()}, nil
@@ -198,9 +208,9 @@ func (c Courier) devices(of record.ID) (all []record.Key, err error) {
 	return all, nil
 }
 
-// fitting returns as many devices as a bundle can be for, beside this one. Where there are more, members come before
-// guests, the first computer of each before the second of anybody, and who was admitted first before the others: so
-// nobody ends the bundles of all by adding computers or guests.
+// limitRecipients cuts devices to the number that a file allows besides this device. Members come
+// before guests, everyone's first device before anyone's second, and earlier admissions before
+// later ones. So nobody can crowd others out by adding devices or guests.
 func (c Courier) fitting(devices []record.Key) []record.Key {
 	const most = bundle.ReadersMost - 1
 	if len(devices) <= most {
@@ -227,7 +237,8 @@ func (c Courier) fitting(devices []record.Key) []record.Key {
 	return devices[:most]
 }
 
-// wrote returns for each device its last record: it holds what that has in its past.
+// lastRecords returns each device's latest record. The device is known to hold that record and its
+// ancestors.
 func (c Courier) wrote(devices []record.Key) (held [][]record.ID) {
 	h := c.Replica.Coop().History()
 	for _, device := range devices {
@@ -240,8 +251,9 @@ func (c Courier) wrote(devices []record.Key) (held [][]record.ID) {
 	return held
 }
 
-// before returns the tips of all that was written before a time, and goes on from nothing later: a computer
-// whose clock is years behind says nothing of what it had seen.
+// tipsBefore returns the tips of the records that were written before at and have no later
+// ancestor. The second condition is needed because a computer whose clock is years behind puts
+// early times on recent records.
 func before(h *history.History, at time.Time) []record.ID {
 	early, tips := make([]bool, h.Len()), map[int32]history.Ref{}
 	for ref := range history.Ref(h.Len()) {

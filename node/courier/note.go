@@ -12,9 +12,10 @@ import (
 	"coop/sync/wire"
 )
 
-// A note says what a computer holds, for a person to hand over: the records without a child. They are a few, for who
-// writes goes on from all that was there. It is a bundle's first message in letters and digits, so a QR code has room
-// for some 80 of them.
+// notePrefix starts a note and carries its version. A note lists the heads that a computer holds,
+// as text that a person can pass on. There are few heads, because each record builds on all that
+// its author had. The rest of the note is a [wire.Bundle] message in base32, so a QR code has room
+// for about 80 heads.
 const noteBegins = "have1"
 
 // formatVersion is the version of the formats of notes and parcels.
@@ -22,7 +23,7 @@ const formatVersion = 1
 
 var letters = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
-// Have returns the co-op, and a note of what this node holds.
+// Have returns the co-op's id and a note that describes what this node holds.
 func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err error) {
 	var heads []record.ID
 	err = c.look(ctx, func() error {
@@ -35,13 +36,14 @@ func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err err
 	return c.Home.Secrets().Coop, c.Note(heads), err
 }
 
-// Note returns the note of who holds some records with their past.
+// Note returns the note for a computer that holds these records and their ancestors.
 func (c Courier) Note(held []record.ID) string {
 	held = record.SortIDs(append([]record.ID{}, held[:min(len(held), wire.MaxTips)]...))
 	return noteBegins + letters.EncodeToString(wire.Encode(wire.Bundle{Coop: c.Home.Secrets().Coop, Assumes: held}))
 }
 
-// ReadNote returns what a note says; of none, that nothing is held.
+// ReadNote returns the records that a note lists. It ignores case and white space. An empty note
+// lists no records.
 func (c Courier) ReadNote(note string) ([]record.ID, error) {
 	note = strings.ToLower(strings.Join(strings.Fields(note), ""))
 	if note == "" {

@@ -11,31 +11,35 @@ import (
 )
 
 const (
-	// smallMost bounds the bundle in a parcel, in bytes: a camera reads that in about half a minute.
+	// maxParcelBundle is the size limit, in bytes, of the sync file in a parcel. A camera reads
+	// that much in about half a minute.
 	smallMost = 10 << 10
 
-	headsMost = 32 // that a parcel names
+	headsMost = 32 // heads listed in a parcel
 )
 
-// parcel is what one screen shows to the camera of another computer. The two take turns, and each answers with what
-// the other lacks.
+// parcel is what one screen shows to another computer's camera. The two computers take turns, and
+// each answers with the records that the other lacks.
+//
+// This is version 1, which starts with a byte string. Every later version must start with its
+// version number.
 type parcel struct {
 	_      struct{} `cbor:",toarray"`
 	Coop   record.ID
-	From   record.ID   // the member for whom the answer is to be sealed
-	Holds  []record.ID // see landmarks
-	Bundle []byte      // empty: it only asks
+	From   record.ID   // the member to whom the reply is encrypted
+	Holds  []record.ID // records that the sender holds; see landmarks
+	Bundle []byte      // a sync file, or empty if the parcel is only a request
 }
 
-// Turn is what came of a parcel.
+// Turn is the result of [Courier.Exchange].
 type Turn struct {
-	Taken  int    // records
-	Gives  int    // records in the answer
-	Answer []byte // a parcel; nil: both hold the same
-	Why    error  // not all that came was taken, or the answer cannot give what the other lacks; it still asks
+	Taken  int    // number of records accepted
+	Gives  int    // number of records in Answer
+	Answer []byte // the parcel to show next, or nil if both computers are in sync
+	Why    error  // why records could not be accepted or sent; Answer is then only a request
 }
 
-// Parcel returns the first parcel, which only says what this node holds.
+// Parcel returns the first parcel of an exchange, which only says what this node holds.
 func (c Courier) Parcel(ctx context.Context) ([]byte, error) { return c.parcel(ctx, []byte{}) }
 
 func (c Courier) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
@@ -51,8 +55,9 @@ func (c Courier) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
 	return record.Marshal(p), err
 }
 
-// landmarks are the heads, and earlier records at distances that double. Two who both wrote while apart know none of
-// each other's heads, and by those alone would each send everything.
+// landmarks returns the heads, and earlier records at doubling distances. Two nodes that both wrote
+// while partitioned know none of each other's heads, and with heads alone each would send
+// everything.
 func landmarks(h *history.History) (ids []record.ID) {
 	heads := h.Heads()
 	for _, ref := range heads[:min(len(heads), headsMost)] {
@@ -64,7 +69,7 @@ func landmarks(h *history.History) (ids []record.ID) {
 	return ids
 }
 
-// Exchange takes what is in the parcel of another computer, and answers it.
+// Exchange imports another computer's parcel and prepares the reply.
 func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	if version, ok := wire.LeadingVersion(b); ok && version > formatVersion {
 		return t, reason.New("pictures/version", version, formatVersion)
@@ -82,7 +87,7 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 			return t, err
 		}
 	}
-	if t.Taken = came.Records; came.Why != nil { // to go on would bring the same again
+	if t.Taken = came.Records; came.Why != nil { // continuing would only bring the same records again
 		t.Why = came.Why
 		t.Answer, err = c.Parcel(ctx)
 		return t, err
@@ -100,7 +105,7 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 	return t, err
 }
 
-// holds reports whether all of some records are here.
+// holds reports whether this node has all of the records.
 func (c Courier) holds(ctx context.Context, ids []record.ID) bool {
 	here := 0
 	err := c.Ask(ctx, func() {
@@ -113,7 +118,7 @@ func (c Courier) holds(ctx context.Context, ids []record.ID) bool {
 	return err == nil && here == len(ids)
 }
 
-// small is a bundle that fits a parcel.
+// parcelBuffer collects a sync file, and fails once it is too large for a parcel.
 type small []byte
 
 func (s *small) Write(b []byte) (int, error) {

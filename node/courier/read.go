@@ -15,19 +15,20 @@ import (
 	"coop/sync/wire"
 )
 
-// Came is what came of a bundle.
+// Came is the result of reading a sync file.
 type Came struct {
-	Records int            // taken from it; of a look, those that are not here
-	Known   int            // that were here already
-	Photos  int            // kept
-	Kinds   map[string]int // of the records that were not here
-	Latest  time.Time      // when the last of all was written, by its author's clock
-	Holds   []record.ID    // what its writer held, with its past
-	Said    bool           // the writer said that
-	Why     *reason.Reason // it broke off: what came before is taken; nil: it is whole
+	Records int            // number of records accepted, or in a preview, number that are new
+	Known   int            // number of records that were already here
+	Photos  int            // number of photos stored, or in a preview, number in the file
+	Kinds   map[string]int // number of new records, by kind
+	Latest  time.Time      // the latest record time, by its author's clock
+	Holds   []record.ID    // records that the file's writer held, with their ancestors
+	Said    bool           // whether Holds was read from the file
+	Why     *reason.Reason // why the file was not fully accepted, or nil; earlier records are kept
 }
 
-// Read takes what is in a bundle, or only looks. An error means that nothing can come of it.
+// Read imports a sync file, or only previews it if look is true. An error means that the file is
+// unusable or the node failed. A file that is usable in part is reported through [Came.Why].
 func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, look bool) (*Came, error) {
 	opened, err := bundle.Open(from, passphrase, c.Home.Device(), c.doorKey())
 	if err != nil {
@@ -51,7 +52,7 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 			err = u.message(ctx, m)
 		}
 	}
-	closed := c.Do(context.WithoutCancel(ctx), u.close) // who went away leaves nothing open here
+	closed := c.Do(context.WithoutCancel(ctx), u.close) // release the import even if the caller has gone
 	switch why := (*reason.Reason)(nil); {
 	case closed != nil:
 		return nil, closed
@@ -66,14 +67,14 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	return &u.came, nil
 }
 
-// unpacking is a bundle that is being read.
+// fileImport is the state of one call to [Courier.Read].
 type unpacking struct {
 	Courier
 	into *replica.Import
 	look bool
 	came Came
-	keep func(photo []byte) (bool, error) // nil: none came yet
-	part []byte                           // of the photo that is coming
+	keep func(photo []byte) (bool, error) // stores a photo; nil before the first piece
+	part []byte                           // the pieces so far of the current photo
 }
 
 func (u *unpacking) message(ctx context.Context, m wire.Message) error {
@@ -100,7 +101,7 @@ func (u *unpacking) close() error {
 	return err
 }
 
-// count notes what records say at first sight.
+// count adds unverified statistics about rs to the result.
 func (u *unpacking) count(rs []*record.Record) {
 	for _, r := range rs {
 		if at := time.UnixMilli(r.Time); at.After(u.came.Latest) {
@@ -117,7 +118,8 @@ func (u *unpacking) count(rs []*record.Record) {
 	}
 }
 
-// piece puts photos together. Their records came before them, so it is known by now who names them.
+// piece assembles and stores photos. Records precede photos in a file, so by now it is known which
+// listings refer to them.
 func (u *unpacking) piece(ctx context.Context, m wire.Piece) error {
 	if u.look {
 		if m.At == 0 {
@@ -137,7 +139,7 @@ func (u *unpacking) piece(ctx context.Context, m wire.Piece) error {
 		}
 	}
 	if m.At == 0 {
-		u.part = nil // of another that did not come whole
+		u.part = nil // discard any incomplete photo
 	}
 	if int(m.At)*blob.PieceLen != len(u.part) {
 		return nil
@@ -145,7 +147,7 @@ func (u *unpacking) piece(ctx context.Context, m wire.Piece) error {
 	if u.part = append(u.part, m.Bytes...); int(m.At) < len(m.Of)-1 {
 		return nil
 	}
-	if kept, err := u.keep(u.part); kept && err == nil { // one that is no photo spoils no file
+	if kept, err := u.keep(u.part); kept && err == nil { // an invalid photo does not fail the file
 		u.came.Photos++
 	}
 	return nil

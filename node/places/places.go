@@ -1,5 +1,9 @@
-// Package places is what a node does about where nodes can be reached: it says where it is, passes on what others say,
-// and keeps it for the next start.
+// Package places keeps track of where a node and its peers can be reached. It connects three parts:
+// the network, which knows this node's addresses and dials peers; the replica, which exchanges
+// signed address lists; and the data directory, which keeps them for the next start.
+//
+// The addresses of removed devices are forgotten everywhere. A failure to store addresses is only
+// logged, because peers send them again.
 package places
 
 import (
@@ -15,43 +19,43 @@ import (
 )
 
 const (
-	// addrsEvery is how often the node looks where it can be reached, at most.
+	// checkInterval is the minimum time between two checks of this node's addresses.
 	addrsEvery = 2 * time.Second
 
-	// addrsSoon is the same while it is nowhere.
+	// retryInterval replaces checkInterval while the node has no address.
 	addrsSoon = 100 * time.Millisecond
 
-	// addrsKept is how often the home is written because others are somewhere else, at
-	// most: what a crash takes back, peers bring again.
+	// saveInterval is the minimum time between two writes of peers' addresses. Peers resend
+	// whatever a crash loses.
 	addrsKept = 10 * time.Second
 )
 
-// Network finds peers.
+// Network is what [Places] needs from the transport.
 type Network interface {
-	Addrs() []string                         // under which this node can be reached, the most useful first
-	Relays() []string                        // addresses of those that pass calls on to this node
-	LastRelays() []string                    // the same; while there are none, of those that did
-	PassedOn([]wire.AddrTerms)               // where other nodes say that they are: to call them
-	Addr(id replica.SessionID) string        // where a peer is, with its identity
-	PeerAddrs(id replica.SessionID) []string // under which a peer can be reached
-	Forget(addrs []string)                   // whoever is there is a stranger, and called no more
+	Addrs() []string                         // this node's addresses, most useful first
+	Relays() []string                        // addresses of the relays that now serve this node
+	LastRelays() []string                    // like Relays, but falls back to earlier relays
+	PassedOn([]wire.AddrTerms)               // sets the forwarded addresses to dial
+	Addr(id replica.SessionID) string        // a session's remote address, with the peer id
+	PeerAddrs(id replica.SessionID) []string // the addresses on which a session's peer listens
+	Forget(addrs []string)                   // stops dialling and recognizing these peers
 }
 
-// Places belongs to the node's loop.
+// Places manages the addresses of one node. Only the node's event loop may use it.
 type Places struct {
 	Home     *keys.Home
 	Replica  *replica.Replica
 	Log      *slog.Logger
-	Unlisted bool // nobody is told where this node is but who is connected to it
+	Unlisted bool // whether to publish no address; connected peers still see it
 
-	network Network   // nil while there is none
-	looked  time.Time // when it last looked where this node is
-	judged  uint64    // the fold as it was when it last looked who is out
-	wrote   time.Time // when it last wrote the home
-	moved   bool      // others are somewhere else since
+	network Network   // nil until Attach
+	looked  time.Time // when this node's addresses were last checked
+	judged  uint64    // the state's change counter when removed devices were last forgotten
+	wrote   time.Time // when peers' addresses were last saved
+	moved   bool      // whether peers' addresses have changed since then
 }
 
-// Attach gives it a network, and the replica the addresses that the home kept.
+// Attach sets the network and loads the saved address lists into the replica.
 func (p *Places) Attach(network Network, now time.Time) {
 	p.network = network
 	p.learn(now)
@@ -68,15 +72,15 @@ func (p *Places) learn(now time.Time) {
 	p.Replica.LearnAddrs(now, lists)
 }
 
-// SeeTo looks where this node can be reached, and keeps where others can, each if
-// it was not done a short while ago; then it returns for how long that is to wait.
+// SeeTo publishes this node's addresses and saves those of peers. Both are rate-limited. If either
+// had to be put off, it returns how long to wait before calling again.
 func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 	if p.network == nil {
 		return 0, false
 	}
 	if left = pauseLeft(p.looked, now, addrsEvery); left == 0 {
 		all := p.network.Addrs()
-		if p.looked = now; len(all) == 0 { // most often it does not listen yet
+		if p.looked = now; len(all) == 0 { // usually the network is not listening yet
 			p.looked = now.Add(addrsSoon - addrsEvery)
 		}
 		p.say(now, all)
@@ -94,8 +98,8 @@ func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 	return left, left > 0
 }
 
-// pauseLeft returns how long it is until something may be done again; by a clock that
-// was set back since, it may.
+// pauseLeft returns how much of the pause after last remains. If the clock was set back, the pause
+// is over.
 func pauseLeft(last, now time.Time, pause time.Duration) time.Duration {
 	if since := now.Sub(last); 0 <= since && since < pause {
 		return pause - since
@@ -103,9 +107,9 @@ func pauseLeft(last, now time.Time, pause time.Duration) time.Duration {
 	return 0
 }
 
-// say tells the replica where this node is, if it is anywhere: who was on a
-// network is there again when others hear of it. Addresses with a zone hold for this
-// computer only.
+// publish gives the replica this node's addresses. An empty list does not replace the last one,
+// because a node that is offline will probably return to the same network. Addresses with an IPv6
+// zone are left out, since they are valid on this computer only.
 func (p *Places) say(now time.Time, all []string) {
 	var own []string
 	for _, a := range all {
@@ -120,7 +124,8 @@ func (p *Places) say(now time.Time, all []string) {
 	}
 }
 
-// ForInvite returns where a newcomer finds this node, and relays that lead to it: few, so that they fit a QR code.
+// ForInvite returns the addresses to put in an invite: this node's and those of its relays. The
+// list is short enough for a QR code.
 func (p *Places) ForInvite() []string {
 	if p.network == nil {
 		return nil
@@ -131,7 +136,8 @@ func (p *Places) ForInvite() []string {
 	return append(own[:min(len(own), wire.MaxAddrs-len(relays))], relays...)
 }
 
-// Use has the network call those of whom peers said where they are.
+// Use passes the replica's address lists to the network for dialling. Call it when they have
+// changed.
 func (p *Places) Use() {
 	p.moved = true
 	var others []wire.AddrTerms
@@ -143,7 +149,7 @@ func (p *Places) Use() {
 	p.network.PassedOn(others)
 }
 
-// Keep has the home keep what is known, so that a start finds everybody.
+// Keep saves the address lists if they have changed, so that the next start can find every peer.
 func (p *Places) Keep() {
 	if !p.moved {
 		return
@@ -158,8 +164,8 @@ func (p *Places) Keep() {
 	}
 }
 
-// Remember keeps the addresses of a peer, to find it again, if it and this node let each other in.
-// Once this node is in, the code with which it came leads to nobody it needs any more.
+// Remember saves the addresses of a live session's peer. Once this node has joined and has such an
+// address, it no longer needs its invite code, and deletes it.
 func (p *Places) Remember(id replica.SessionID) {
 	peer := p.peer(id)
 	if p.network == nil || !peer.Live {
@@ -175,7 +181,7 @@ func (p *Places) Remember(id replica.SessionID) {
 	}
 }
 
-// peer describes a session; zeros where it is over.
+// peer describes a session, or returns the zero value if it has ended.
 func (p *Places) peer(id replica.SessionID) replica.Peer {
 	peers := p.Replica.Peers()
 	i := slices.IndexFunc(peers, func(s replica.Peer) bool { return s.Session == id })
@@ -185,8 +191,8 @@ func (p *Places) peer(id replica.SessionID) replica.Peer {
 	return peers[i]
 }
 
-// forget has nobody called any more whose device was put out: they would learn where members are
-// for ever.
+// forgetRemoved stops dialling devices that were removed. Otherwise they would keep learning where
+// members are.
 func (p *Places) forget() {
 	now := p.Replica.Coop().Changed()
 	if now == p.judged {
@@ -195,14 +201,14 @@ func (p *Places) forget() {
 	gone, err := p.Home.ForgetPeers(p.Replica.IsOut)
 	if err != nil {
 		p.Log.Warn("addresses of who was put out are not forgotten", "error", err)
-		return // the next look tries again
+		return // the next check retries
 	}
 	p.judged = now
 	p.network.Forget(gone)
 }
 
-// Closed makes a stranger of a peer on whom this node closed its door, if its device was put out.
-// It may never have said where it can be reached.
+// Closed is called after this node has ended a session. If the peer's device was removed, the
+// network forgets the peer, even one that never published an address.
 func (p *Places) Closed(id replica.SessionID, device record.Key) {
 	if p.network != nil && p.Replica.IsOut(device) {
 		p.forget()

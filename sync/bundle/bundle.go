@@ -1,22 +1,3 @@
-// Package bundle drives package replica into and out of a file: what one node
-// would send another over the network, for a person to carry.
-//
-// A bundle is the bytes of an answer to a pull, in the frames of package wire:
-//
-//	bundle             the co-op, and what the records go on from
-//	pull               what the writer holds: so the reader knows what it lacks
-//	lack               and which of that it holds without a body
-//	vouch              the card of a newcomer, who has no records to give
-//	records …          parents first, as they would be sent
-//	piece …            of photos
-//	end                digest of the writer's frontier
-//
-// Nothing follows the end. A reader needs nothing of the writer: each record
-// carries its signature, and is taken by the rules of a pull. So it does no harm
-// to read a bundle twice, or one that was cut off, or that somebody tampered
-// with: what came before the damage stays, and another try goes on from there.
-//
-// Around a bundle is a seal, see Seal: it opens for those whom it is for alone.
 package bundle
 
 import (
@@ -28,8 +9,8 @@ import (
 	"coop/sync/wire"
 )
 
-// Write writes the messages of a bundle that next returns, until there is none, and
-// returns how many records are among them. It holds one message at a time in memory.
+// Write writes the messages that next returns, until it returns nil, and reports the number of
+// records among them. It holds one message in memory at a time.
 func Write(w io.Writer, next func() (wire.Message, error)) (records int, err error) {
 	codec, err := wire.NewCodec()
 	if err != nil {
@@ -49,27 +30,29 @@ func Write(w io.Writer, next func() (wire.Message, error)) (records int, err err
 	}
 }
 
-// Reader reads a bundle, one frame at a time. It checks each record's encoding
-// and signature, which may be slow: use it outside the node's loop.
+// Reader reads the plaintext of a sync file one frame at a time. It verifies each record, which can
+// be slow, so use it outside the node's event loop.
 type Reader struct {
 	from  io.Reader
 	codec *wire.Codec
 	head  wire.Bundle
-	done  error // what Next returns from now on
+	done  error // once set, the result of every call to Next
 }
 
 const (
-	// Cut is the code of a bundle that ends before its end. What it held was good.
+	// Cut is the reason code for a truncated sync file. The messages before the cut are valid.
 	Cut = "bundle/cut"
 
-	// None is the code of a file that is no bundle, or only how one begins.
+	// None is the reason code for a file that is not a sync file, or has only the first bytes of
+	// one.
 	None = "bundle/none"
 
-	// Foreign is the code of a bundle that holds what belongs in none.
+	// Foreign is the reason code for a sync file with a message that does not belong in one.
 	Foreign = "bundle/foreign"
 )
 
-// NewReader reads the beginning of a bundle.
+// NewReader reads the first message of a sync file. from is the plaintext that [Open] returns. The
+// error has the code [None] or [OtherVersion].
 func NewReader(from io.Reader) (*Reader, error) {
 	codec, err := wire.NewCodec()
 	if err != nil {
@@ -91,15 +74,15 @@ func NewReader(from io.Reader) (*Reader, error) {
 	return r, nil
 }
 
-// Head says what the bundle is of, and what it assumes.
+// Head returns the first message, which names the co-op and the records that the file depends on.
 func (r *Reader) Head() wire.Bundle { return r.head }
 
-// inside are the messages between the head of a bundle and its end.
+// bodyMessages is the set of messages that may follow the first.
 var inside = wire.Expect(wire.Pull{}, wire.Lack{}, wire.Vouch{}, wire.Records{}, wire.Piece{}, wire.End{})
 
-// Next returns the next message, at last the End, and behind that io.EOF.
-// The code Cut says that the bundle breaks off, any other that it is damaged; in both
-// cases nothing more comes.
+// Next returns the next message. The last one is a [wire.End], and after it Next returns [io.EOF].
+// An error with the code [Cut] means that the file is truncated. Any other error means that it is
+// damaged or has records of a newer version. Every error is final.
 func (r *Reader) Next() (wire.Message, error) {
 	if r.done != nil {
 		return nil, r.done
@@ -127,7 +110,7 @@ func (r *Reader) Next() (wire.Message, error) {
 	return nil, r.done
 }
 
-// nothingMore returns io.EOF where the file ends.
+// checkEOF returns [io.EOF] if the file ends here, and otherwise a reason.
 func (r *Reader) nothingMore() error {
 	switch _, err := io.ReadFull(r.from, make([]byte, 1)); err {
 	case nil:

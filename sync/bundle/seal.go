@@ -14,24 +14,25 @@ import (
 	"coop/crdt/record"
 )
 
-// The codes of what does not open.
+// Reason codes for a file that [Open] cannot decrypt.
 const (
-	NotForUs        = "bundle/not-for-us"       // no key that was tried opens it
-	NeedsPassphrase = "bundle/needs-passphrase" // it opens with words, and none were said
-	OtherPassphrase = "bundle/other-passphrase" // not with those that were said
+	NotForUs        = "bundle/not-for-us"       // none of the keys is a recipient
+	NeedsPassphrase = "bundle/needs-passphrase" // the file needs a passphrase, and none was given
+	OtherPassphrase = "bundle/other-passphrase" // the passphrase is wrong
 )
 
 const (
-	// ReadersMost is how many devices a bundle can be for; a file of age has room for no more.
+	// ReadersMost is the maximum number of recipient devices, which is the limit of the age header.
 	ReadersMost = 1024
 
-	// workMost bounds what a foreign file may have a passphrase cost: a quarter of a gigabyte of memory.
+	// maxWorkFactor is the scrypt work factor that is written, and the highest that is read. It
+	// limits the memory that someone else's file can demand to 256 MiB.
 	workMost = 18
 )
 
-// Seal returns what encrypts all that is written to it for some devices, in the format of age
-// (age-encryption.org/v1): for ReadersMost at most. It must be closed. Each device is a recipient as a key
-// of ssh is: so the key with which it signs opens what is for it, and whoever is put out is one no more.
+// Seal returns a writer that encrypts to at most [ReadersMost] devices, in the age format
+// (age-encryption.org/v1). The caller must close it. Each device is an ssh-ed25519 recipient, so
+// its signing key also decrypts, and removing a device needs no other change of keys.
 func Seal(to io.Writer, readers []record.Key) (io.WriteCloser, error) {
 	var recipients []age.Recipient
 	for _, device := range readers {
@@ -51,7 +52,7 @@ func Seal(to io.Writer, readers []record.Key) (io.WriteCloser, error) {
 	return age.Encrypt(to, recipients...)
 }
 
-// SealWith is Seal for whoever knows a passphrase.
+// SealWith is like [Seal], but encrypts with a passphrase.
 func SealWith(to io.Writer, passphrase string) (io.WriteCloser, error) {
 	r, err := age.NewScryptRecipient(passphrase)
 	if err != nil {
@@ -61,7 +62,9 @@ func SealWith(to io.Writer, passphrase string) (io.WriteCloser, error) {
 	return age.Encrypt(to, r)
 }
 
-// Open returns what was sealed for one of some keys or, if one is given, with a passphrase.
+// Open returns the plaintext of a file that was sealed for one of keys or, if passphrase is not
+// empty, with that passphrase. Errors have the code [None], [OtherVersion], [NotForUs],
+// [NeedsPassphrase] or [OtherPassphrase].
 func Open(from io.Reader, passphrase string, keys ...*record.Private) (io.Reader, error) {
 	own, err := identities(passphrase, keys)
 	if err != nil {
@@ -86,7 +89,7 @@ func Open(from io.Reader, passphrase string, keys ...*record.Private) (io.Reader
 	return nil, reason.New(OtherPassphrase)
 }
 
-// watched notes whether a file was read to its end.
+// eofWatcher records whether its reader has reached the end.
 type watched struct {
 	io.Reader
 	over bool
@@ -98,8 +101,8 @@ func (w *watched) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// whole says of what does not open that it was cut off, where it is the end of its file: a part of the last piece
-// looks like a damaged one.
+// truncationReader reports a decryption error at the end of the file as [io.ErrUnexpectedEOF]. To
+// age, a truncated last chunk looks like a damaged one.
 type whole struct {
 	io.Reader
 	from *watched

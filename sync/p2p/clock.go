@@ -12,12 +12,13 @@ import (
 	"coop/crdt/reason"
 )
 
-// nextWay is how long a better way to a peer is tried alone, unless it fails sooner.
+// dialStagger is the head start of each class of addresses over the next, unless it fails sooner.
 const nextWay = 250 * time.Millisecond
 
-// inOrder ranks the ways to a peer. Nearby TCP comes first: QUIC's handshake checks certificates against the clock, and
-// fails where two clocks differ by an hour; with TCP the two can at least tell each other what time it is. Over the
-// internet QUIC does: so a relay sees the port at which a hole can be punched. Circuits come last.
+// inOrder ranks a peer's addresses for dialling. On the local network TCP comes first. QUIC's
+// handshake checks certificates against the clock and fails if two clocks differ by an hour,
+// whereas over TCP the nodes can at least compare their clocks. Over the internet QUIC comes first,
+// so that a relay sees the port to use for hole punching. Relay circuits come last.
 func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 	var ranks [3][]ma.Multiaddr
 	for _, a := range addrs {
@@ -41,15 +42,14 @@ func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 	return ranked
 }
 
-// clocksDiffer reports whether a call failed because the peer's certificate is not
-// valid by this machine's clock. It begins an hour before the peer's program did. That
-// is all that can be known of a peer that is not heard: libp2p keeps no more of it than
-// the text.
+// clocksDiffer reports whether a dial failed because the peer's certificate is not valid by the
+// local clock. A certificate is valid from an hour before the peer's program started. Nothing more
+// can be learned about such a peer, and libp2p keeps only the text of the error.
 func clocksDiffer(err error) bool {
 	return err != nil && strings.Contains(err.Error(), x509.CertificateInvalidError{Reason: x509.Expired}.Error())
 }
 
-// unreached says why a call came to nothing.
+// dialError returns the reason to show for a failed dial.
 func unreached(addr string, err error) error {
 	if clocksDiffer(err) {
 		return reason.New("peer/clock", addr)

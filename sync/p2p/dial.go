@@ -17,55 +17,55 @@ import (
 )
 
 const (
-	dialFirst   = time.Second      // between two tries of a peer, growing
-	dialNear    = 5 * time.Second  // the most for who is on this link: a switch comes back unannounced
-	dialFar     = time.Minute      // and for others
-	dialTold    = 10 * time.Minute // and for those of whom only others said where they are
+	dialFirst   = time.Second      // first pause between two dials of a peer; doubles each time
+	dialNear    = 5 * time.Second  // longest pause for a local peer; a switch can return without notice
+	dialFar     = time.Minute      // longest pause for other peers
+	dialTold    = 10 * time.Minute // longest pause for peers known only from forwarded addresses
 	dialTimeout = 5 * time.Second
 
-	friendsAtOnce   = 32 // dials of remembered peers under way
-	toldAtOnce      = 16 // and of peers of whom others said where they are: a member may say anything
-	strangersAtOnce = 16 // and of peers that were only announced: anybody can announce
+	friendsAtOnce   = 32 // concurrent dials of remembered peers
+	toldAtOnce      = 16 // concurrent dials of forwarded addresses, which a member can invent
+	strangersAtOnce = 16 // concurrent dials of mDNS announcements, which anyone can send
 
-	// enoughPeers is how many peers are enough not to call those any more of whom only
-	// others said where they are: each costs memory, and a mesh is held together by fewer.
+	// enoughPeers is the number of connected peers from which forwarded addresses are no longer
+	// dialled. Each peer costs memory, and fewer are enough to keep the mesh connected.
 	enoughPeers = 32
 
-	knownMost = callsPerPeer / 2 // addresses at which a remembered peer is called; the rest is for what is said of it
+	knownMost = callsPerPeer / 2 // remembered addresses dialled per peer; leaves room for forwarded ones
 
-	movesMost = 3 // new addresses of a friend that end a pause, until it is met: a member can make them up
+	movesMost = 3 // address changes that may cut a pause short before the peer is met again
 
-	findsMost      = 256 // peers announced on the local network that are remembered
-	findsPerSource = 16  // and those that one address announced: a computer with a few homes
-	findTries      = 6   // dials of one that never let us in, until it is forgotten: a minute
+	findsMost      = 256 // peers discovered by mDNS that are remembered
+	findsPerSource = 16  // of those, from one source address; a computer may run several nodes
+	findTries      = 6   // dials before such a peer is forgotten, unless met; about a minute
 
-	steady = 5 * time.Second        // a connection that lasted so long was a good one
-	yield  = 200 * time.Millisecond // the one of two that does not open the stream lets the other one call first
+	steady = 5 * time.Second        // a connection that lasted this long was healthy
+	yield  = 200 * time.Millisecond // head start for the side that opens the stream
 )
 
-// callee is a peer that is called whenever it is not connected.
+// callee is a peer that is dialled whenever it is not connected.
 type callee struct {
-	found  []ma.Multiaddr // as it was announced on this link, the newest first
-	source netip.Addr     // who announced it first
-	kept   bool           // its addresses are remembered
-	told   bool           // others said where it is
-	met    bool           // it and this node let each other in
-	failed int            // dials in a row that led to nothing
-	moves  int            // pauses that ended because it was said to be elsewhere, since it was last met
+	found  []ma.Multiaddr // addresses announced by mDNS, newest first
+	source netip.Addr     // the source of the first announcement
+	kept   bool           // whether its addresses are remembered
+	told   bool           // whether peers have forwarded its addresses
+	met    bool           // whether both sides have said welcome
+	failed int            // number of consecutive unsuccessful dials
+	moves  int            // pauses cut short by address changes since it was last met
 	pause  time.Duration
-	begun  time.Time // the last dial
-	stop   func()    // ends it
-	next   time.Time // no dial before
-	busy   bool      // a dial is under way
+	begun  time.Time // start of the last dial
+	stop   func()    // cancels that dial
+	next   time.Time // earliest time of the next dial
+	busy   bool      // whether a dial is in progress
 }
 
-// bond is why a peer is called.
+// bond says how a peer is known, which decides how eagerly it is dialled.
 type bond int
 
 const (
-	friendly bond = iota // it and this node let each other in, or its addresses are remembered
-	told                 // others said where it is
-	strange              // it is nothing but an announcement
+	friendly bond = iota // met since the start, or remembered
+	told                 // known from forwarded addresses
+	strange              // known only from an mDNS announcement
 )
 
 func (c *callee) bond() bond {
@@ -78,8 +78,8 @@ func (c *callee) bond() bond {
 	return strange
 }
 
-// keepDialling calls the peers that are not connected, each with growing pauses, and
-// all at the same time: one that does not answer holds up nobody.
+// keepDialling dials disconnected peers with exponential backoff until the network stops. Dials are
+// concurrent, so an unresponsive peer delays no other.
 func (n *Net) keepDialling() {
 	for {
 		again := time.NewTimer(n.dialAll())
@@ -95,18 +95,17 @@ func (n *Net) keepDialling() {
 	}
 }
 
-// dialAll dials whom it is time to dial, and returns for how long there is nothing
-// to do.
+// dialAll starts the dials that are due, and returns the time until the next one.
 func (n *Net) dialAll() time.Duration {
 	links := n.linksNow()
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	known := n.known() // now, or who is forgotten meanwhile would be called once more
+	known := n.known() // under the lock, or a peer forgotten meanwhile would be dialled again
 	for _, all := range []map[peer.ID][]ma.Multiaddr{known, n.told} {
 		for p := range all {
 			if n.callees[p] == nil {
 				n.callees[p] = &callee{}
-				if known[p] == nil || n.cfg.MDNS && near(known[p], links) { // else it has not just heard of this node
+				if known[p] == nil || n.cfg.MDNS && near(known[p], links) { // it may be about to dial this node
 					n.callees[p].next = n.soon(p)
 				}
 			}
@@ -120,7 +119,7 @@ func (n *Net) dialAll() time.Duration {
 		}
 	}
 	wait := dialNear
-	for p, c := range n.callees { // in any order: a flood of finds puts nobody last for ever
+	for p, c := range n.callees { // random order, so that a flood of announcements starves nobody
 		addrs, b := slices.Concat(c.found, known[p], n.told[p]), c.bond()
 		due := time.Until(later(c.next, n.closed[p].until))
 		switch {
@@ -144,7 +143,7 @@ func later(a, b time.Time) time.Time {
 	return b
 }
 
-// near reports whether one of the addresses is on a link of this machine.
+// near reports whether any of the addresses is in a subnet of one of the links.
 func near(addrs []ma.Multiaddr, links []link) bool {
 	return slices.ContainsFunc(addrs, func(a ma.Multiaddr) bool {
 		ip, err := manet.ToIP(a)
@@ -156,7 +155,7 @@ func near(addrs []ma.Multiaddr, links []link) bool {
 	})
 }
 
-// most is how long the pauses between calls of such a peer grow.
+// maxPause returns the longest pause between dials of such a peer.
 func (b bond) most(near bool) time.Duration {
 	switch {
 	case b == told:
@@ -167,7 +166,7 @@ func (b bond) most(near bool) time.Duration {
 	return dialFar
 }
 
-// dial calls a peer beside the loop. The caller holds n.mu.
+// dial dials a peer in the background. The caller holds n.mu.
 func (n *Net) dial(p peer.ID, c *callee, addrs []ma.Multiaddr, b bond, near bool) {
 	parent := n.dialling
 	ctx, cancel := context.WithTimeout(parent, dialTimeout)
@@ -179,7 +178,7 @@ func (n *Net) dial(p peer.ID, c *callee, addrs []ma.Multiaddr, b bond, near bool
 		defer cancel()
 		n.forgetBackoff(p)
 		if b != friendly {
-			// Not what it said of itself when it was connected: that may be anywhere.
+			// Drop the addresses that the peer reported itself, which could point anywhere.
 			n.host.Peerstore().ClearAddrs(p)
 		}
 		err := n.host.Connect(ctx, peer.AddrInfo{ID: p, Addrs: addrs})
@@ -199,7 +198,8 @@ func (n *Net) dial(p peer.ID, c *callee, addrs []ma.Multiaddr, b bond, near bool
 	})
 }
 
-// tried notes how a dial ended. Who only takes calls gains nothing by it.
+// noteResult updates the backoff after a dial. Only a friendly peer resets it by accepting the
+// connection.
 func (c *callee) tried(connected bool, b bond, near bool) {
 	if b == friendly && connected {
 		c.failed, c.pause, c.next = 0, 0, time.Time{}
@@ -210,8 +210,8 @@ func (c *callee) tried(connected bool, b bond, near bool) {
 	c.next = c.begun.Add(c.pause)
 }
 
-// PassedOn has the peers called, too, of which others said where they are: these and
-// no others that were said before.
+// PassedOn sets the addresses that other nodes have forwarded, replacing the previous set. The
+// network dials these peers too.
 func (n *Net) PassedOn(all []wire.AddrTerms) {
 	said := map[peer.ID][]ma.Multiaddr{}
 	for _, t := range all {
@@ -239,7 +239,8 @@ func (n *Net) PassedOn(all []wire.AddrTerms) {
 	n.wakeDialling()
 }
 
-// moved has a peer called again that is elsewhere now, but not twice in a second. A call of where it was ends.
+// moved schedules a prompt dial of a peer that has a new address, at most once a second. It cancels
+// a dial of the old address.
 func (c *callee) moved() {
 	if c.moves++; c.moves > movesMost {
 		return
@@ -249,8 +250,9 @@ func (c *callee) moved() {
 	}
 }
 
-// Forget makes strangers of the peers at these addresses, which end in their ids: they were put out.
-// Nobody calls them any more, and a call that is under way ends.
+// Forget treats the peers at addrs as strangers from now on, because they were removed from the
+// co-op. Each address must end in a peer id. The peers are no longer dialled, and dials in progress
+// are cancelled.
 func (n *Net) Forget(addrs []string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -271,9 +273,8 @@ func (n *Net) Forget(addrs []string) {
 	}
 }
 
-// mayBeTold reports whether an address that somebody passed on is called: by the ways
-// that nodes listen on, and on this very computer only by a node that listens nowhere
-// else.
+// mayBeTold reports whether a forwarded address may be dialled. It must be plain unicast TCP or
+// QUIC. A loopback address is allowed only if this node listens on nothing but loopback.
 func (n *Net) mayBeTold(a ma.Multiaddr) bool {
 	if !isPlain(a) {
 		return false
@@ -286,14 +287,13 @@ func (n *Net) mayBeTold(a ma.Multiaddr) bool {
 	return !ip.IsLoopback() || len(n.listen) > 0 && !slices.ContainsFunc(n.listen, far)
 }
 
-// forgetBackoff has libp2p dial a peer although it did so in vain a short while ago:
-// when to call is decided here.
+// forgetBackoff clears libp2p's dial backoff for a peer, because this package decides when to dial.
 func (n *Net) forgetBackoff(p peer.ID) {
 	n.host.swarm.Backoff().Clear(p)
 }
 
-// soon is when to call a peer that may call at this moment as well: two connections
-// at once cost both more than they bring.
+// soon returns when to dial a peer that may be dialling this node too. One side waits briefly,
+// because two simultaneous connections are wasteful.
 func (n *Net) soon(p peer.ID) time.Time {
 	if n.host.ID() > p {
 		return time.Now().Add(yield)
@@ -303,7 +303,7 @@ func (n *Net) soon(p peer.ID) time.Time {
 
 func (n *Net) wakeDialling() { wake(n.redial) }
 
-// wake leaves a token in a channel that holds one.
+// wake signals a channel of capacity one without blocking.
 func wake(c chan struct{}) {
 	select {
 	case c <- struct{}{}:
@@ -311,8 +311,8 @@ func wake(c chan struct{}) {
 	}
 }
 
-// hurry has everybody called at once. Anew, also who is being called: it was by a
-// way that is no more.
+// redialAll resets the backoff of all peers. With anew, it also restarts the dials in progress,
+// whose route may be gone.
 func (n *Net) hurry(anew bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -326,7 +326,7 @@ func (n *Net) hurry(anew bool) {
 	n.wakeDialling()
 }
 
-// meet notes that a peer and this node let each other in.
+// meet records that a peer and this node have welcomed each other.
 func (n *Net) meet(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -335,8 +335,8 @@ func (n *Net) meet(p peer.ID) {
 	}
 }
 
-// lost deals with the end of a connection: a peer that was there for a while is
-// called again at once.
+// lost handles a closed connection. If it was the peer's last and had been healthy, the peer is
+// dialled again at once.
 func (n *Net) lost(c network.Conn) {
 	p := c.RemotePeer()
 	n.mu.Lock()
@@ -355,8 +355,8 @@ func (n *Net) lost(c network.Conn) {
 	n.ask()
 }
 
-// heard takes an announcement: a peer, and where on this link it is. One that is
-// there is called at once, but not twice in a second.
+// noteAnnouncement handles a peer's mDNS announcement. A new or known peer is dialled promptly, but
+// at most once a second.
 func (n *Net) heard(p peer.ID, addrs []ma.Multiaddr, source netip.Addr) {
 	if p == n.host.ID() || len(addrs) == 0 {
 		return
@@ -382,8 +382,8 @@ func (n *Net) heard(p peer.ID, addrs []ma.Multiaddr, source netip.Addr) {
 	n.wakeDialling()
 }
 
-// roomForFind makes room for one more peer announced by source, if it may have more:
-// the find that was called most often in vain goes. The caller holds n.mu.
+// roomForFind reports whether source may announce another peer. If the table is full, it evicts the
+// announced peer with the most failed dials. The caller holds n.mu.
 func (n *Net) roomForFind(source netip.Addr) bool {
 	var idle []peer.ID
 	all, same := 0, 0
@@ -423,18 +423,19 @@ func (n *Net) known() map[peer.ID][]ma.Multiaddr {
 	return known
 }
 
-// resting reports whether a peer's door was closed a short while ago.
+// inBackoff reports whether a peer's backoff after a refused session is still running.
 func (n *Net) resting(p peer.ID) bool { return n.rests(p) > 0 }
 
-// rests returns for how long a peer whose door was closed is left alone.
+// backoffLeft returns how much of a peer's backoff remains.
 func (n *Net) rests(p peer.ID) time.Duration {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return time.Until(n.closed[p].until)
 }
 
-// Dial connects to an address a person typed: a multiaddr that ends in the
-// peer's id.
+// Dial connects to an address that the user typed, a multiaddr that ends in a peer id. It then
+// waits briefly for the peer's hello, and fails if the peer uses another version of the protocol
+// (see [replica.CheckVersion]).
 func (n *Net) Dial(ctx context.Context, addr string) error {
 	info, err := peer.AddrInfoFromString(addr)
 	if err != nil {

@@ -14,11 +14,11 @@ import (
 	"coop/crdt/reason"
 )
 
-// answersMax is how long the answer to a question by multicast can take: both wait for their turn.
+// mdnsAnswerTimeout is how long an mDNS answer can take, given that both sides are rate-limited.
 const answersMax = askFirst + tellGap + time.Second
 
-// Examine says what keeps other computers from reaching or finding this node; nil: nothing is seen to. It takes up to
-// three seconds where it has to ask the local network.
+// Examine returns what prevents other computers from reaching or discovering this node, or nil if
+// it finds nothing. It takes up to three seconds if it has to query the local network.
 func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	if why := n.Unreachable(); why.Code != "" {
 		return &why
@@ -37,8 +37,8 @@ func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	return nil
 }
 
-// unannounced counts the peers on a link of this machine whose announcement never came. Silence alone does not tell a
-// network that filters multicast from one on which nobody is.
+// unannounced counts the connected peers on a local link whose mDNS announcement never arrived.
+// Silence alone cannot distinguish a network that filters multicast from an empty one.
 func (n *Net) unannounced() (count int) {
 	links := n.multicast()
 	n.mu.Lock()
@@ -54,7 +54,8 @@ func (n *Net) unannounced() (count int) {
 
 const inUseOnWindows = syscall.Errno(10048) // WSAEADDRINUSE
 
-// Taken says which of the addresses another program listens on; nil: none. They are written as in Config.Listen.
+// Taken returns a reason if one of the addresses is invalid or in use by another program, and
+// otherwise nil. The addresses have the format of [Config.Listen].
 func Taken(listen []string) *reason.Reason {
 	addrs, err := listenAddrs(listen)
 	if err != nil {

@@ -22,8 +22,8 @@ import (
 	"coop/sync/wire"
 )
 
-// startGossip joins the co-op's topic. Its name is an HMAC of the network
-// secret, and only welcome peers hear even that.
+// startGossip joins the co-op's topic. Its name is an HMAC under the network secret, and only
+// welcomed peers see even that.
 func (n *Net) startGossip() error {
 	var err error
 	name := topicName(n.cfg.Secret)
@@ -48,7 +48,7 @@ func (n *Net) startGossip() error {
 	if n.topic, err = n.gossip.Join(name); err != nil {
 		return fmt.Errorf("gossip: %w", err)
 	}
-	// The validator hands records to the node; nothing is left to be read.
+	// The validator delivers records to the handler, so no subscription needs to be read.
 	if n.unrelay, err = n.topic.Relay(); err != nil {
 		return fmt.Errorf("gossip: %w", err)
 	}
@@ -66,15 +66,15 @@ func messageID(m *pb.Message) string {
 	return string(id[:])
 }
 
-// Publish gossips records of this node.
+// Publish gossips this node's own records.
 func (n *Net) Publish(rs []*record.Record) {
 	if err := n.topic.Publish(n.ctx, wire.EncodeGossip(rs, n.marks()...)); err != nil && n.ctx.Err() == nil {
 		n.cfg.Log.Debug("publish", "error", err)
 	}
 }
 
-// marks returns those of this node and of the peers with which it gossips. Where all are connected, gossipsub by itself
-// has each of them send every message to each other.
+// marks returns the marks of this node and of its gossip peers. They let receivers skip forwarding.
+// Without them, in a full mesh, gossipsub has every node send every message to every other.
 func (n *Net) marks() []wire.Mark {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -87,12 +87,13 @@ func (n *Net) marks() []wire.Mark {
 	return all
 }
 
-// reachesMore reports whether this node has a peer that is none of these.
+// reachesMore reports whether this node has a gossip peer that is not in reached.
 func (n *Net) reachesMore(reached []wire.Mark) bool {
 	return slices.ContainsFunc(n.marks(), func(m wire.Mark) bool { return !slices.Contains(reached, m) })
 }
 
-// validate judges a gossip message. It runs in the order of arrival.
+// validate delivers a gossip message to the handler and decides whether to forward it. It runs in
+// order of arrival.
 func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsub.ValidationResult {
 	if from == n.host.ID() {
 		return pubsub.ValidationAccept
@@ -124,8 +125,7 @@ func (n *Net) validate(_ context.Context, from peer.ID, m *pubsub.Message) pubsu
 	return pubsub.ValidationIgnore
 }
 
-// strangers is the blacklist of gossip: everybody whom the replica has not
-// welcomed.
+// strangers is the gossip blacklist: every peer that the replica has not welcomed.
 type strangers struct{ n *Net }
 
 func (strangers) Add(peer.ID) bool { return false }
@@ -134,7 +134,7 @@ func (b strangers) Contains(p peer.ID) bool {
 	return p != b.n.host.ID() && p != "" && !b.n.welcomed(p)
 }
 
-// welcomed reports whether the replica let a peer in.
+// welcomed reports whether the replica has accepted a peer.
 func (n *Net) welcomed(p peer.ID) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -142,13 +142,12 @@ func (n *Net) welcomed(p peer.ID) bool {
 	return ok && s.gossips
 }
 
-// subscriptionsMost bounds the subscriptions in one message. There is one topic.
+// maxSubscriptions bounds the subscriptions in one RPC. An honest peer has one.
 const subscriptionsMost = 8
 
 var errStranger = errors.New("nobody let this peer in")
 
-// inspect refuses all that comes from somebody who was sent away meanwhile, before
-// any of it is noted.
+// inspect rejects an RPC from a peer that is no longer welcome, before gossipsub records any of it.
 func (n *Net) inspect(from peer.ID, _ *pubsub.RPC) error {
 	if (strangers{n}).Contains(from) {
 		return errStranger
@@ -156,14 +155,14 @@ func (n *Net) inspect(from peer.ID, _ *pubsub.RPC) error {
 	return nil
 }
 
-// guarded is a host on which strangers cannot open the streams of a protocol: nothing
-// that they send is read. Nor does it open one to who keeps this node waiting.
+// guarded is a host that resets strangers' streams without reading them. It also opens no stream to
+// a peer that has not welcomed this node.
 type guarded struct {
 	host.Host
 	n *Net
 }
 
-// SetStreamHandler is that of host.Host, for the streams of who is let in.
+// SetStreamHandler implements [host.Host]. handle gets only the streams of welcomed peers.
 func (g guarded) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
 	g.Host.SetStreamHandler(id, func(s network.Stream) {
 		switch {
@@ -176,8 +175,8 @@ func (g guarded) SetStreamHandler(id protocol.ID, handle network.StreamHandler) 
 	})
 }
 
-// NewStream is that of host.Host. It first waits until the peer lets this node in: at a
-// closed door gossip would try again at once, and be thrown out for it.
+// NewStream implements [host.Host]. It first waits for the peer's welcome. Otherwise gossipsub
+// would retry a refused stream at once, and the peer would disconnect for too many streams.
 func (g guarded) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
 	for {
 		g.n.mu.Lock()
@@ -190,18 +189,18 @@ func (g guarded) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 		select {
 		case <-s.letIn:
 			return g.Host.NewStream(ctx, p, ids...)
-		case <-s.closing: // another session may have taken its place
+		case <-s.closing: // a new session may have replaced this one
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
 	}
 }
 
-// counter counts the bytes of frames read, and knows whether reading failed.
+// countingReader counts the bytes read from a stream and keeps the last error.
 type counter struct {
 	r     io.Reader
 	n     *atomic.Int64
-	err   error // of the last read
+	err   error // the error of the last read
 	heard func()
 }
 

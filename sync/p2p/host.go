@@ -30,21 +30,23 @@ import (
 	"github.com/quic-go/quic-go"
 )
 
-// leanHost is a host of libp2p with TCP and QUIC alone. libp2p.New would link WebRTC, WebSocket, WebTransport and a
-// framework that injects them, whatever its options say. It has no connection manager: one that trims would trim
-// members. The gate bounds who is not in, and who is in stays.
+// leanHost is a libp2p host with only TCP and QUIC. It is assembled by hand because libp2p.New
+// links WebRTC, WebSocket, WebTransport and a dependency injection framework, whatever its options
+// say. It has no connection manager, which would disconnect members. The gate limits strangers
+// instead.
 type leanHost struct {
 	*basichost.BasicHost
 	key       crypto.PrivKey
 	gate      connmgr.ConnectionGater
 	swarm     *swarm.Swarm
-	upgrader  transport.Upgrader // makes connections of sockets and circuits
+	upgrader  transport.Upgrader // secures and multiplexes sockets and relay circuits
 	announced []ma.Multiaddr
-	parts     []io.Closer // in the order in which they were made
+	parts     []io.Closer // what Close closes, in order of creation
 }
 
-// newHost returns a host that listens nowhere yet, with the transport key of a seed. It closes the limits when it ends.
-// The gate may be nil. Announced addresses are told to anybody.
+// newHost returns a host that is not listening yet, with the transport key derived from seed.
+// Closing the host closes limits. gate may be nil. The announced addresses are disclosed to every
+// peer.
 func newHost(
 	seed [32]byte, limits network.ResourceManager, gate connmgr.ConnectionGater, announced ...ma.Multiaddr,
 ) (*leanHost, error) {
@@ -93,18 +95,19 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	h.BasicHost, err = basichost.NewHost(h.swarm,
 		&basichost.HostOpts{EventBus: bus, UserAgent: "coop", AddrsFactory: h.forAnybody})
 	if err == nil {
-		h.parts = []io.Closer{sockets, h.BasicHost} // which closes the others
+		h.parts = []io.Closer{sockets, h.BasicHost} // BasicHost closes the other parts
 	}
 	return err
 }
 
-// forAnybody returns what libp2p tells whoever connects, also through a relay. An address of the internet says where
-// somebody lives: members hear it once they are let in.
+// forAnybody returns the addresses that libp2p discloses to every peer, including strangers and
+// peers behind a relay. A public address reveals where someone lives, so members learn it only
+// after the handshake.
 func (h *leanHost) forAnybody(listens []ma.Multiaddr) []ma.Multiaddr {
 	return slices.Concat(h.announced, ma.FilterAddrs(listens, manet.IsPrivateAddr))
 }
 
-// Close ends all connections, and then closes the sockets.
+// Close closes all connections and then the sockets.
 func (h *leanHost) Close() (err error) {
 	for _, part := range slices.Backward(h.parts) {
 		err = errors.Join(err, part.Close())
@@ -113,7 +116,7 @@ func (h *leanHost) Close() (err error) {
 	return err
 }
 
-// addTCP adds TCP with Noise: TLS, which QUIC cannot do without, looks at the clock.
+// addTCP adds TCP with Noise. Unlike TLS, which QUIC requires, Noise does not depend on the clock.
 func (h *leanHost) addTCP() error {
 	mux := *yamux.DefaultTransport
 	mux.KeepAliveInterval, mux.MeasureRTTInterval = probeIdle, probeRTT
@@ -129,8 +132,8 @@ func (h *leanHost) addTCP() error {
 	if err != nil {
 		return err
 	}
-	// Without reuse two nodes cannot share a TCP port and take each other's peers. QUIC shares none;
-	// it dials from the socket it listens on, and would leave one behind for each call if it did not.
+	// With port reuse, two nodes could share a TCP port and get each other's peers. QUIC keeps its
+	// socket reuse: it shares no port, and would otherwise leave a socket behind for each dial.
 	t, err := tcp.NewTCPTransport(h.upgrader, h.swarm.ResourceManager(), nil, tcp.DisableReuseport())
 	if err != nil {
 		return err
@@ -138,8 +141,8 @@ func (h *leanHost) addTCP() error {
 	return h.swarm.AddTransport(t)
 }
 
-// addQUIC adds QUIC with a shorter patience: its own would show a killed node as connected for up to 45 seconds. Of the
-// two ends of a connection the less patient decides for both.
+// addQUIC adds QUIC with a short idle timeout. With the default, a killed node appears connected
+// for up to 45 seconds. The shorter timeout of the two ends applies to both.
 func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
 	sockets.ClientConfig().MaxIdleTimeout = silentMax
 	t, err := libp2pquic.NewTransport(h.key, sockets, nil, h.gate, h.swarm.ResourceManager())
@@ -149,9 +152,9 @@ func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
 	return h.swarm.AddTransport(t)
 }
 
-// newSockets returns what holds QUIC's sockets. A handshake counts against the limits from its first packet on. The
-// keys follow from the seed, so that a node that starts anew can tell peers that their old connections are over
-// (RFC 9000, 10.3).
+// newSockets returns the manager of QUIC's sockets. A handshake counts against limits from its
+// first packet. The keys are derived from seed, so that a restarted node can reset its peers' old
+// connections (RFC 9000, 10.3).
 func newSockets(seed [32]byte, limits network.ResourceManager) (*quicreuse.ConnManager, error) {
 	keys, err := hkdf.Key(sha256.New, seed[:], nil, "coop/quic", 64)
 	if err != nil {

@@ -14,15 +14,15 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// What libp2p may use at most. The numbers do not depend on the machine: a co-op of 200
-// with two computers each, and all places of strangers, fit into them anywhere.
+// Resource limits for libp2p. They do not depend on the machine. They fit a co-op of 200 people
+// with two computers each, plus all slots for strangers.
 const (
 	connsMost       = 1024
-	handshakesMost  = 256 // under way; TCP's are strangers' places, so this is for those that just lost theirs
-	quicShakesMost  = 64  // of them over QUIC, where the oldest cannot make room
-	connsPerPeer    = 8   // that it opens
-	callsPerPeer    = 32  // of its addresses that are tried at once
-	streamsPerPeer  = 16  // each way: a session, gossip, what libp2p asks
+	handshakesMost  = 256 // in progress; TCP handshakes use strangers' slots, so this covers evicted ones
+	quicShakesMost  = 64  // of those, over QUIC, where the oldest cannot be evicted
+	connsPerPeer    = 8   // inbound
+	callsPerPeer    = 32  // addresses of one peer that are dialled at once
+	streamsPerPeer  = 16  // in each direction, for the session, gossip and libp2p's protocols
 	streamsMost     = connsMost * streamsPerPeer
 	bytesMost       = 1 << 30
 	bytesHandshakes = 64 << 20
@@ -37,14 +37,15 @@ const (
 	bytesPerPeer        = 2*(2*streamsPerPeer*initialStreamWindow) + 1<<20
 )
 
-// allowCalls sets what libp2p has no option for. A call of QUIC to where nobody is takes seconds, and counts as a
-// connection meanwhile. With libp2p's 8 of each, the old addresses of a laptop that was in many networks kept its new
-// one from being tried, and its own calls from being taken.
+// raiseDialLimit sets a limit for which libp2p has no option. A QUIC dial to a dead address takes
+// seconds and counts as a connection meanwhile. With libp2p's default of 8, the old addresses of a
+// laptop that has been on many networks would block both the dial of its new address and its own
+// dials.
 var allowCalls = sync.OnceFunc(func() { swarm.DefaultPerPeerRateLimit = callsPerPeer })
 
-// newLimits returns the resource manager of a host. There is no limit for an address,
-// neither of connections nor of their rate: a whole co-op may sit behind one router,
-// and a stranger beside it. Strangers have places of their own (strangers.go).
+// newLimits returns a host's resource manager. It sets no limit per IP address on connections or
+// their rate, because a whole co-op may share one router with a stranger. Strangers are limited
+// separately, in strangers.go.
 func newLimits() (network.ResourceManager, error) {
 	allowCalls()
 	limits := rcmgr.PartialLimitConfig{
@@ -73,19 +74,19 @@ func newLimits() (network.ResourceManager, error) {
 	return &manager{ResourceManager: m}, nil
 }
 
-// manager is libp2p's resource manager with a limit of its own for QUIC handshakes.
+// manager is libp2p's resource manager with an extra limit on QUIC handshakes.
 type manager struct {
 	network.ResourceManager
 	shakes atomic.Int64
 }
 
-// VerifySourceAddress lets nobody begin a QUIC handshake from an address that is not
-// theirs: it takes one more round trip.
+// VerifySourceAddress requires address validation for every QUIC handshake. That prevents spoofed
+// source addresses, at the cost of one round trip.
 func (*manager) VerifySourceAddress(net.Addr) bool { return true }
 
 var errShakes = errors.New("too many QUIC handshakes under way")
 
-// OpenConnection is the resource manager's. All but incoming QUIC it passes on.
+// OpenConnection implements [network.ResourceManager], and counts inbound QUIC handshakes.
 func (m *manager) OpenConnection(
 	dir network.Direction, usesFD bool, a ma.Multiaddr,
 ) (network.ConnManagementScope, error) {
@@ -106,13 +107,14 @@ func (m *manager) OpenConnection(
 	return &shake{scope, over}, nil
 }
 
-// shake is a QUIC connection, whose handshake is over once its peer is known.
+// handshakeScope is the scope of an inbound QUIC connection. Its handshake is over once the peer is
+// known.
 type shake struct {
 	network.ConnManagementScope
 	over func()
 }
 
-// SetPeer and Done are those of network.ConnManagementScope.
+// SetPeer and Done implement [network.ConnManagementScope].
 func (s *shake) SetPeer(p peer.ID) error {
 	s.over()
 	return s.ConnManagementScope.SetPeer(p)

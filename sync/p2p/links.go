@@ -18,21 +18,20 @@ import (
 )
 
 const (
-	linksEvery  = 2 * time.Second        // how often interfaces are looked at where the system tells nothing
-	linksSettle = 20 * time.Millisecond  // one change comes as several events
-	linksPause  = 250 * time.Millisecond // between two changes that are acted on
+	linksEvery  = 2 * time.Second        // polling interval for interfaces
+	linksSettle = 20 * time.Millisecond  // delay that merges the several events of one change
+	linksPause  = 250 * time.Millisecond // minimum time between reactions to changes
 )
 
-// link is an interface of this machine that is up.
+// link is a local network interface that is up.
 type link struct {
 	index int
 	name  string
 	flags net.Flags
-	nets  []netip.Prefix // its addresses, each with the length of its subnet
+	nets  []netip.Prefix // its addresses, each with its prefix length
 }
 
-// readLinks returns the interfaces that are up, as they are now: libp2p would
-// answer what it saw up to a minute ago.
+// readLinks returns the interfaces that are up now. libp2p's own list can be a minute old.
 func readLinks() ([]link, error) {
 	all, err := net.Interfaces()
 	if err != nil {
@@ -62,24 +61,25 @@ func sameLink(a, b link) bool {
 	return a.index == b.index && a.name == b.name && a.flags == b.flags && slices.Equal(a.nets, b.nets)
 }
 
-// has reports whether ip is an address of this machine's there.
+// has reports whether ip is one of the link's own addresses.
 func (l link) has(ip netip.Addr) bool {
 	return slices.ContainsFunc(l.nets, func(p netip.Prefix) bool { return p.Addr() == ip })
 }
 
-// reaches reports whether ip is in a subnet of the link's: without any router.
+// reaches reports whether ip is in one of the link's subnets, and so needs no router.
 func (l link) reaches(ip netip.Addr) bool {
 	return slices.ContainsFunc(l.nets, func(p netip.Prefix) bool { return p.Masked().Contains(ip) })
 }
 
-// linksNow returns the interfaces as they were seen last.
+// linksNow returns the interfaces as last read.
 func (n *Net) linksNow() []link {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return slices.Clone(n.links)
 }
 
-// keepWatching looks at the interfaces whenever they may have changed, and at gossip now and then.
+// keepWatching rereads the interfaces whenever they may have changed, and periodically repairs
+// gossip.
 func (n *Net) keepWatching() {
 	events := n.watchLinks()
 	tick := time.NewTicker(linksEvery)
@@ -108,9 +108,9 @@ func sleep(ctx context.Context, d time.Duration) {
 	}
 }
 
-// lookAtLinks goes on with the interfaces as they are now, and reports whether
-// anything changed. Told is that the system said so: a new IPv6 address can be used
-// only a second after it is seen, and then looks the same.
+// refreshLinks rereads the interfaces, and reports whether it reacted to a change. told means that
+// the system signalled one. That counts even if the list looks the same, because a new IPv6 address
+// becomes usable only a second after it appears.
 func (n *Net) lookAtLinks(told bool) bool {
 	links, err := readLinks()
 	if err != nil {
@@ -133,8 +133,8 @@ func (n *Net) lookAtLinks(told bool) bool {
 	return true
 }
 
-// closeGone closes the connections of addresses that this machine no longer has:
-// nothing else would notice for as long as nothing is said on them.
+// closeGone closes connections whose local address no longer exists. An idle connection would not
+// notice otherwise.
 func (n *Net) closeGone(links []link) {
 	for _, c := range n.host.Network().Conns() {
 		n.mu.Lock()
@@ -146,7 +146,7 @@ func (n *Net) closeGone(links []link) {
 	}
 }
 
-// noteLocal keeps at which address of this machine a connection ends.
+// noteLocal records a connection's local address.
 func (n *Net) noteLocal(c network.Conn) {
 	ip, ok := localIP(c)
 	n.mu.Lock()
@@ -156,8 +156,8 @@ func (n *Net) noteLocal(c network.Conn) {
 	}
 }
 
-// localIP returns the address from which this machine speaks on a connection. QUIC
-// speaks from all of them; then it is the one that the way to the peer begins at.
+// localIP returns a connection's local address. A QUIC socket is bound to all addresses, so for
+// QUIC it is the source address of the route to the peer.
 func localIP(c network.Conn) (netip.Addr, bool) {
 	ip, err := manet.ToIP(c.LocalMultiaddr())
 	if err == nil && !ip.IsUnspecified() {
@@ -171,8 +171,7 @@ func localIP(c network.Conn) (netip.Addr, bool) {
 	return sourceFor(remote.String())
 }
 
-// sourceFor returns the address with which this machine would speak to a host. It
-// sends nothing.
+// sourceFor returns the source address of the route to a host. It sends no packet.
 func sourceFor(host string) (netip.Addr, bool) {
 	c, err := net.Dial("udp", net.JoinHostPort(host, "9"))
 	if err != nil {
@@ -183,16 +182,15 @@ func sourceFor(host string) (netip.Addr, bool) {
 	return a.Addr().Unmap(), err == nil
 }
 
-// The ranks of a link, the best first: which of them others are likely to reach.
+// Ranks of a link by how likely peers are to reach it, best first.
 const (
-	rankRouted  = iota // the way out of this network leads over it
-	rankPlain          // it has a cable or a radio
-	rankVirtual        // a bridge of this machine's containers, a tunnel: who is on the other side is not who joins
-	rankDown           // nothing is plugged in
+	rankRouted  = iota // carries the default route
+	rankPlain          // wired or wireless
+	rankVirtual        // a container bridge or a tunnel, where newcomers are unlikely to be
+	rankDown           // has no carrier
 )
 
-// virtual are how the interfaces are called that containers, virtual machines and
-// tunnels make.
+// virtual lists the name prefixes of interfaces for containers, virtual machines and tunnels.
 var virtual = []string{
 	"docker", "br-", "veth", "virbr", "vmnet", "vboxnet", "podman", "cni", "flannel", "cali", "lxc", "lxd", "incus",
 	"tun", "tap", "utun", "wg", "ppp", "tailscale", "zt", "bridge1",
@@ -211,8 +209,8 @@ func (l link) rank(routed []netip.Addr) int {
 	return rankPlain
 }
 
-// routed returns the addresses with which this machine speaks to the world, asked by
-// addresses that are kept for documentation.
+// routed returns the source addresses of the default routes. It finds them by looking up routes to
+// addresses that are reserved for documentation.
 func routed() []netip.Addr {
 	var ips []netip.Addr
 	for _, world := range []string{"192.0.2.1", "2001:db8::1"} {
@@ -223,10 +221,10 @@ func routed() []netip.Addr {
 	return ips
 }
 
-// place is an address of this node, and how much it is worth to others.
+// place is one of this node's addresses, with its sort keys.
 type place struct {
 	rank int
-	kind int // of the way: first TCP, then QUIC, so that every address has a place before any has two
+	kind int // TCP sorts before QUIC, so that every IP address appears once before any repeats
 	ip   netip.Addr
 	addr ma.Multiaddr
 }
@@ -236,7 +234,7 @@ func (p place) compare(q place) int {
 		bytes.Compare(p.addr.Bytes(), q.addr.Bytes()))
 }
 
-// placesOn returns where this node listens on a link.
+// placesOn returns this node's listen addresses on a link.
 func (n *Net) placesOn(l link, routed []netip.Addr) []place {
 	var places []place
 	for _, listen := range n.host.Network().ListenAddresses() {
@@ -267,9 +265,9 @@ func (n *Net) placesOn(l link, routed []netip.Addr) []place {
 
 func isLinkLocal6(ip netip.Addr) bool { return ip.Is6() && ip.IsLinkLocalUnicast() }
 
-// places returns where this node listens, the most useful first, in three parts:
-// for others; only with a zone, which nobody else's computer knows; only for this
-// computer.
+// places returns this node's listen addresses, most useful first, in three groups: those that other
+// computers can use, link-local IPv6 addresses whose zone is meaningful only here, and loopback
+// addresses.
 func (n *Net) places() (far, zoned, near []place) {
 	out := routed()
 	for _, l := range n.linksNow() {
@@ -290,10 +288,9 @@ func (n *Net) places() (far, zoned, near []place) {
 	return far, zoned, near
 }
 
-// Addrs returns the addresses under which this node can be reached now, each with
-// its peer id, the most useful first. Addresses of IPv6 that hold on one cable only
-// are named where there are no others, and those of this computer where there are
-// not even these.
+// Addrs returns this node's current addresses with its peer id, most useful first. Link-local IPv6
+// addresses are included only if there are no better ones, and loopback addresses only if there are
+// no others at all.
 func (n *Net) Addrs() []string {
 	far, zoned, near := n.places()
 	if far == nil {
@@ -312,7 +309,7 @@ func (n *Net) Addrs() []string {
 	return addrs
 }
 
-// Unreachable says why no other computer can reach this node; nothing if one can.
+// Unreachable returns why no other computer can reach this node, or the zero reason if one can.
 func (n *Net) Unreachable() (why reason.Reason) {
 	far, zoned, _ := n.places()
 	own := slices.ContainsFunc(n.linksNow(),

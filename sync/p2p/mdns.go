@@ -19,27 +19,27 @@ import (
 	"golang.org/x/net/ipv6"
 )
 
-// Multicast DNS (RFC 6762), as far as nodes need it to find each other: a question
-// for the service, and an answer that names one's addresses on the link where it is
-// said. All that comes is a stranger's.
+// This file implements as much of multicast DNS (RFC 6762) as nodes need to find each other: a
+// query for the service, and a response with the node's addresses on that link. All input is
+// untrusted.
 const (
-	// mdnsName is the same for every co-op: a name of its own would tell the
-	// local network who belongs to which.
+	// mdnsName is the same for every co-op. A name per co-op would reveal to the local network who
+	// belongs to which.
 	mdnsName = "_coop-p2p._udp.local."
 	mdnsPort = 5353
-	mdnsAddr = "dnsaddr=" // what begins an address in an answer, as with libp2p
-	mdnsTTL  = 120        // seconds; finds are kept for as long as they can be reached
+	mdnsAddr = "dnsaddr=" // prefix of an address in a TXT record, as in libp2p
+	mdnsTTL  = 120        // seconds; this package keeps a discovered peer while it is reachable
 
-	askFirst = time.Second // between two questions, growing
+	askFirst = time.Second // first pause between two queries; doubles each time
 	askMax   = time.Minute
-	tellGap  = time.Second // between two answers, and between the two that nobody asked for
+	tellGap  = time.Second // minimum time between two responses, solicited or not
 
 	packetMax      = 9000 // RFC 6762, 17
-	recordsMax     = 32   // looked at in one packet
-	packetsRate    = 1000 // looked at in a second: a network has other things to announce
-	findsRate      = 128  // announcements looked at in a second
-	findsRateOfOne = 16   // and from one address
-	tellBytes      = 1100 // of addresses in an answer, so that it fits a frame of Ethernet
+	recordsMax     = 32   // records examined per packet
+	packetsRate    = 1000 // packets examined per second; other services use mDNS too
+	findsRate      = 128  // announcements examined per second
+	findsRateOfOne = 16   // of those, from one source address
+	tellBytes      = 1100 // bytes of addresses in a response, so that it fits an Ethernet frame
 )
 
 var (
@@ -47,17 +47,17 @@ var (
 	group6 = &net.UDPAddr{IP: net.ParseIP("ff02::fb"), Port: mdnsPort}
 )
 
-// mdns speaks and hears on all links.
+// mdns sends and receives on all multicast links.
 type mdns struct {
 	n     *Net
-	name  string // of this run of the node
+	name  string // random instance name for this run
 	v4    *ipv4.PacketConn
 	v6    *ipv6.PacketConn
-	asked chan struct{} // holds one: somebody asks who is there
+	asked chan struct{} // signals that a query has arrived
 	rate  rate          // guarded by Net.mu
 }
 
-// rate counts what came within a second.
+// rate counts the packets and announcements of the current second.
 type rate struct {
 	second  int64
 	packets int
@@ -65,8 +65,8 @@ type rate struct {
 	of      map[netip.Addr]int
 }
 
-// keepDiscovering announces this node on the local network and looks for others:
-// when it starts, whenever the interfaces change or a peer is lost, and now and then.
+// keepDiscovering announces this node and queries for others until the network stops. It does so at
+// the start, when interfaces change, when a peer is lost, and periodically.
 func (n *Net) keepDiscovering() {
 	var random [8]byte
 	rand.Read(random[:])
@@ -75,11 +75,11 @@ func (n *Net) keepDiscovering() {
 	n.pace(m.asked, func() { m.open(); m.send(question) }, func() { m.open(); m.send(m.answer) })
 }
 
-// pace has this node ask and tell whenever it is time to, until the network stops. There
-// is something in others when somebody else asks.
+// pace calls ask and tell whenever a query or a response is due, until the network stops. A signal
+// on others means that another node has sent a query.
 func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
-	var asked, told time.Time              // the last time
-	pause, tells, due := askFirst, 1, true // told twice: at first somebody may not be ready to hear
+	var asked, told time.Time              // times of the last query and response
+	pause, tells, due := askFirst, 1, true // announce twice, in case a listener is not ready yet
 	nextAsk, nextTell := time.NewTimer(0), time.NewTimer(0)
 	for {
 		select {
@@ -98,7 +98,7 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 			nextAsk.Reset(pause)
 			pause = min(2*pause, askMax)
 		case <-others:
-			if !due { // of many who hear the question, not all answer at once
+			if !due { // add jitter, so that nodes do not all respond at once
 				due = true
 				nextTell.Reset(max(time.Until(told.Add(tellGap)), 20*time.Millisecond+mrand.N(100*time.Millisecond)))
 			}
@@ -113,12 +113,12 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 	}
 }
 
-// tell has this node announced anew, and ask has others asked.
+// announce schedules an mDNS announcement, and query schedules an mDNS query.
 func (n *Net) tell() { wake(n.moved) }
 func (n *Net) ask()  { wake(n.asks) }
 
-// open opens what is not open, and listens on the links of now, the most useful first:
-// a system lets one socket listen on some only.
+// open opens any socket that is not open yet, and joins the group on the current links. The most
+// useful links come first, because systems limit the memberships of one socket.
 func (m *mdns) open() {
 	if m.v4 == nil {
 		if c := multicastSocket("udp4", net.IPv4(224, 0, 0, 0)); c != nil {
@@ -139,7 +139,7 @@ func (m *mdns) open() {
 	for _, l := range m.n.multicast() {
 		i := &net.Interface{Index: l.index}
 		if m.v4 != nil {
-			_ = m.v4.JoinGroup(i, group4) // most often it has
+			_ = m.v4.JoinGroup(i, group4) // fails harmlessly if already joined
 		}
 		if m.v6 != nil {
 			_ = m.v6.JoinGroup(i, group6)
@@ -147,8 +147,8 @@ func (m *mdns) open() {
 	}
 }
 
-// multicastSocket shares the port with other programs of this machine; nil where the
-// protocol is off.
+// multicastSocket opens the mDNS port, shared with other programs. It returns nil if that fails, as
+// when the IP version is disabled.
 func multicastSocket(network string, ip net.IP) *net.UDPConn {
 	c, err := net.ListenUDP(network, &net.UDPAddr{IP: ip, Port: mdnsPort})
 	if err != nil {
@@ -166,8 +166,7 @@ func (m *mdns) close() {
 	}
 }
 
-// multicast returns the links on which nodes look for each other, the most useful
-// first.
+// multicast returns the links that mDNS uses, most useful first.
 func (n *Net) multicast() []link {
 	links := slices.DeleteFunc(n.linksNow(),
 		func(l link) bool { return l.flags&net.FlagMulticast == 0 || l.flags&net.FlagLoopback != 0 })
@@ -176,7 +175,7 @@ func (n *Net) multicast() []link {
 	return links
 }
 
-// send says something on every link; build may have nothing to say on one.
+// send sends the packet that build returns on each link. A nil packet skips the link.
 func (m *mdns) send(build func(link) []byte) {
 	for _, l := range m.n.multicast() {
 		b := build(l)
@@ -210,7 +209,7 @@ func (m *mdns) read6(b []byte) (size, index int, from net.Addr, err error) {
 	return size, index, from, err
 }
 
-// read takes packets until the socket is closed.
+// read handles packets until the network stops.
 func (m *mdns) read(from func([]byte) (int, int, net.Addr, error)) {
 	buf := make([]byte, packetMax+1)
 	for m.n.ctx.Err() == nil {
@@ -225,7 +224,7 @@ func (m *mdns) read(from func([]byte) (int, int, net.Addr, error)) {
 	}
 }
 
-// hear takes a packet that came in over the link with this index from a source.
+// handlePacket handles a packet from source that arrived on the interface with this index.
 func (m *mdns) hear(packet []byte, index int, source netip.Addr) {
 	l, ok := m.n.linkOf(index, source)
 	if !ok || !m.allow((*rate).packet) {
@@ -246,7 +245,8 @@ func (m *mdns) hear(packet []byte, index int, source netip.Addr) {
 	}
 }
 
-// find takes an announcement. It is counted before it is read: reading is what costs.
+// handleAnnouncement handles one announcement. It applies the rate limit first, because parsing is
+// the expensive part.
 func (m *mdns) find(texts []string, l link, source netip.Addr) {
 	if !m.allow(func(r *rate) bool { return r.find(source) }) {
 		return
@@ -256,7 +256,7 @@ func (m *mdns) find(texts []string, l link, source netip.Addr) {
 	}
 }
 
-// allow asks the rate of this second.
+// allow applies a check to the counters of the current second.
 func (m *mdns) allow(what func(*rate) bool) bool {
 	m.n.mu.Lock()
 	defer m.n.mu.Unlock()
@@ -264,20 +264,20 @@ func (m *mdns) allow(what func(*rate) bool) bool {
 	return what(&m.rate)
 }
 
-// begin counts anew in another second.
+// begin resets the counters when a new second starts.
 func (r *rate) begin(second int64) {
 	if second != r.second {
 		*r = rate{second: second, of: map[netip.Addr]int{}}
 	}
 }
 
-// packet reports whether one more packet is looked at.
+// packet counts a packet and reports whether it is within the limit.
 func (r *rate) packet() bool {
 	r.packets++
 	return r.packets <= packetsRate
 }
 
-// find reports whether one more announcement of a source is taken.
+// find counts an announcement and reports whether it is within the limits.
 func (r *rate) find(source netip.Addr) bool {
 	if r.finds == findsRate || r.of[source] == findsRateOfOne {
 		return false
@@ -287,7 +287,7 @@ func (r *rate) find(source netip.Addr) bool {
 	return true
 }
 
-// linkOf returns the link a packet came over, if its source is on it.
+// linkOf returns the link on which a packet arrived, provided that its source is on that link.
 func (n *Net) linkOf(index int, source netip.Addr) (link, bool) {
 	for _, l := range n.linksNow() {
 		if (index == 0 || l.index == index) && (isLinkLocal6(source) || l.reaches(source)) {
@@ -297,7 +297,7 @@ func (n *Net) linkOf(index int, source netip.Addr) (link, bool) {
 	return link{}, false
 }
 
-// isAsked reports whether somebody asks for nodes.
+// isAsked reports whether a query asks for this service.
 func isAsked(p *dnsmessage.Parser) bool {
 	for range recordsMax {
 		q, err := p.Question()
@@ -313,8 +313,8 @@ func isAsked(p *dnsmessage.Parser) bool {
 
 func isName(n dnsmessage.Name, s string) bool { return strings.EqualFold(n.String(), s) }
 
-// answers returns the texts of nodes in an answer: libraries' responders put them
-// into any section behind the questions.
+// answers returns the TXT strings of each node in a response. It searches all three sections,
+// because mDNS libraries differ in where they put them.
 func answers(p *dnsmessage.Parser) (texts [][]string) {
 	sections := []struct {
 		head func() (dnsmessage.ResourceHeader, error)
@@ -347,10 +347,9 @@ func answers(p *dnsmessage.Parser) (texts [][]string) {
 	return texts
 }
 
-// onLink returns the peer that an answer's texts name, and those of its addresses
-// that are in a subnet of the link it came over: a stranger shall not make this node
-// call anybody whom the stranger could not call from where it is. Nothing else that
-// libp2p could dial is taken, such as names.
+// onLink returns the peer that TXT strings name, and those of its addresses that are in a subnet of
+// the link. A stranger must not be able to make this node dial hosts that the stranger could not
+// reach itself. Other address types, such as DNS names, are ignored.
 func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
 	for _, text := range texts[:min(len(texts), addrsPerPeer)] {
 		text, ok := strings.CutPrefix(text, mdnsAddr)
@@ -372,7 +371,7 @@ func onLink(texts []string, l link) (p peer.ID, addrs []ma.Multiaddr) {
 	return p, addrs
 }
 
-// isPlain reports whether an address is of the two ways that nodes listen on.
+// isPlain reports whether an address is an IP address with TCP or QUIC, and nothing else.
 func isPlain(a ma.Multiaddr) bool {
 	var codes []int
 	for _, c := range a {
@@ -397,7 +396,7 @@ var (
 	inet        = dnsmessage.ClassINET
 )
 
-// question asks who is there.
+// question returns the query packet.
 func question(link) []byte {
 	m := dnsmessage.Message{Questions: []dnsmessage.Question{{Name: serviceName, Type: dnsmessage.TypePTR,
 		Class: inet}}}
@@ -405,7 +404,7 @@ func question(link) []byte {
 	return b
 }
 
-// answer says where this node listens on a link, nil where it does not.
+// answer returns the response packet for a link, or nil if this node does not listen there.
 func (m *mdns) answer(l link) []byte {
 	var texts []string
 	size := 0

@@ -1,15 +1,18 @@
-// Package p2p carries a replica's sessions over libp2p: streams over TCP and
-// QUIC, gossipsub for new records, and discovery by mDNS, by remembered
-// addresses and by addresses a person types. Members' relays carry those who cannot
-// reach each other. It is the only package that knows libp2p; what is said and
-// what it means is not its business.
+// Package p2p runs a replica's sessions over libp2p. It uses streams over TCP and QUIC for
+// sessions, and gossipsub for new records. It finds peers through mDNS, remembered or forwarded
+// addresses, and addresses that the user types. Members' relays connect nodes that cannot reach
+// each other directly. This is the only package that imports libp2p, and it leaves the meaning of
+// messages to package replica.
 //
-// A stranger on the same network can see that a node runs this program, and
-// nothing of the co-op: mDNS uses one generic name, and gossip is spoken only
-// with peers whom the replica has welcomed.
+// Create a [Net] with [New], call [Net.Start], and finish with [Net.Stop]. Incoming messages go to
+// a [Handler]. A slow handler slows its peers down, so their messages do not pile up.
 //
-// Of two connected nodes the one with the smaller peer id opens the stream, so
-// there is one session whoever dialled.
+// A stranger on the same network can see that a node runs Coop, but learns nothing about the co-op.
+// mDNS uses one service name for all co-ops, and gossip is exchanged only with peers that the
+// replica has welcomed.
+//
+// Of two connected nodes, the one with the smaller peer id opens the stream. So there is one
+// session, whichever of them dialled.
 package p2p
 
 import (
@@ -44,47 +47,45 @@ import (
 const (
 	protocolID = "/coop/sync/1"
 
-	addrsPerPeer = 8 // remembered of one peer: what a machine with a few interfaces has
+	addrsPerPeer = 8 // addresses kept per peer; enough for a machine with a few interfaces
 
-	writeMax = time.Minute // for one frame; a peer slower than that is gone
+	writeMax = time.Minute // for one frame; a slower peer counts as gone
 
-	// silentMax is how long nothing may come over a connection before it is
-	// given up. Nobody says over QUIC that a process was killed: until then its node
-	// is shown as connected. A live peer answers before, by a small packet.
+	// idleTimeout is how long a connection may be silent before it is closed. QUIC gives no notice
+	// when a process is killed, so the peer appears connected until then. A live peer sends a
+	// keep-alive sooner.
 	silentMax = 15 * time.Second
 )
 
-// Handler is what a node does with what comes in. Its methods may be called
-// from several goroutines.
+// Handler receives what arrives from peers. Its methods may be called concurrently.
 type Handler interface {
-	// Connected, Expects, Message, Garbage, Disconnected and Next are those of
-	// replica.Replica. Message returns once it is handled, so that a slow node
-	// slows its peers down instead of piling up what they send.
+	// The next six methods correspond to those of [replica.Replica]. Message must block until the
+	// message is handled, which applies backpressure to the peer.
 	Connected(id replica.SessionID, transport []byte, dialer bool)
 	Expects(id replica.SessionID) wire.Expected
 	Message(id replica.SessionID, m wire.Message)
 	Garbage(id replica.SessionID, err error)
 	Disconnected(id replica.SessionID)
 	Next(id replica.SessionID) (wire.Message, bool)
-	// Gossip reports whether to pass records on; an error rejects them.
+	// Gossip handles gossiped records and reports whether to forward them. An error rejects them.
 	Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err error)
 }
 
-// Config is what New needs.
+// Config holds the arguments of [New].
 type Config struct {
-	Seed    [32]byte // of the transport key
-	Secret  [32]byte // the network secret; names the gossip topic
+	Seed    [32]byte // seed of the transport key
+	Secret  [32]byte // the network secret, from which the gossip topic is derived
 	Handler Handler
-	Listen  []string        // host:port or multiaddrs
-	MDNS    bool            // announce and look for peers on the local network
-	Addrs   func() []string // addresses to keep trying: full multiaddrs with a peer id, or host:port
+	Listen  []string        // host:port pairs or multiaddrs to listen on
+	MDNS    bool            // whether to announce and discover peers on the local network
+	Addrs   func() []string // returns remembered addresses to dial, as multiaddrs with a peer id
 	Log     *slog.Logger
 
-	Relay    bool     // carry circuits between members who cannot reach each other
-	Announce []string // host:port at which a router passes calls on to this node
+	Relay    bool     // whether to relay between members who cannot reach each other
+	Announce []string // host:port pairs that a router forwards to this node
 }
 
-// Net is a running network. Stop ends it.
+// Net is a node's network. Its methods are safe for concurrent use.
 type Net struct {
 	cfg     Config
 	ctx     context.Context
@@ -92,7 +93,7 @@ type Net struct {
 	running sync.WaitGroup
 	host    *leanHost
 	punches *holepunch.Service
-	newWays *bucket.Limiter // of relays that end all pauses: a member can come and go as one
+	newWays *bucket.Limiter // limits redials after a new relay appears, which a member can repeat
 	listen  []ma.Multiaddr
 	gossip  *pubsub.PubSub
 	topic   *pubsub.Topic
@@ -101,44 +102,45 @@ type Net struct {
 	nextID  atomic.Uint64
 	made    time.Time
 
-	// Sent and Received count the bytes of frames, without the transport's own.
+	// Sent and Received count the bytes of frames, excluding transport overhead.
 	Sent, Received atomic.Int64
 
 	connections connections
 
 	relayMu sync.Mutex
-	relay   *relay.Relay // nil: this node is none; guarded by relayMu
+	relay   *relay.Relay // nil unless this node is a relay; guarded by relayMu
 
 	mu       sync.Mutex
 	sessions map[replica.SessionID]*session
 	byPeer   map[peer.ID]*session
 	closed   map[peer.ID]refusal
-	pauses   map[peer.ID]*time.Timer // before a stream to a connected peer is tried again
-	met      map[peer.ID]bool        // was let in since the start
-	knownIDs map[string]bool         // ids of remembered peers, as they were at knownAt
+	pauses   map[peer.ID]*time.Timer // timers for reopening the stream to a connected peer
+	met      map[peer.ID]bool        // peers that were welcomed since the start
+	knownIDs map[string]bool         // cached ids of remembered peers, read at knownAt
 	knownAt  time.Time
 	versions map[network.Conn]uint64 // protocol version in the last hello on each connection
 
-	// Who is called, and what is known of this machine's links. Guarded by mu.
+	// State for dialling, and this machine's interfaces. Guarded by mu.
 	callees      map[peer.ID]*callee
-	told         map[peer.ID][]ma.Multiaddr // see PassedOn
-	lastRelays   []lastRelay                // see LastRelays
+	told         map[peer.ID][]ma.Multiaddr // forwarded addresses; see [Net.PassedOn]
+	lastRelays   []lastRelay                // see [Net.LastRelays]
 	links        []link
-	local        map[network.Conn]netip.Addr // this machine's end of connections
-	dialling     context.Context             // of the calls that are under way
+	local        map[network.Conn]netip.Addr // the local address of each connection
+	dialling     context.Context             // parent of the dials in progress
 	stopDialling context.CancelFunc
 
-	redial, moved, asks chan struct{} // each holds one: look whom to call; announce this node; ask for others
+	redial, moved, asks chan struct{} // wake-ups: check whom to dial, announce by mDNS, query by mDNS
 }
 
-// refusal remembers that a session with a peer ended by a closed door.
+// backoff is the pause after a session that either side refused.
 type refusal struct {
 	until time.Time
 	pause time.Duration
 }
 
-// New returns a network that does nothing until Start: the node can be told of
-// it before anybody connects. Errors are of what a person typed. Stop ends it.
+// New returns a network that does nothing until [Net.Start], so that the node can be given it
+// before any peer connects. Errors are mostly about addresses in cfg. The caller must call
+// [Net.Stop].
 func New(ctx context.Context, cfg Config) (*Net, error) {
 	gologshim.SetDefaultHandler(quiet{cfg.Log.Handler()})
 	n := &Net{
@@ -169,8 +171,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 	return n, nil
 }
 
-// Start listens, and begins to look for peers. Errors name the address that
-// cannot be listened on.
+// Start listens and starts looking for peers. An error names the address that could not be used.
 func (n *Net) Start() error {
 	n.host.SetStreamHandler(protocolID, n.accept)
 	n.host.Network().Notify(&network.NotifyBundle{
@@ -178,7 +179,7 @@ func (n *Net) Start() error {
 		DisconnectedF: func(_ network.Network, c network.Conn) { n.left(c); n.lost(c) },
 	})
 	for _, a := range n.listen {
-		// One by one: of several, libp2p is content with any.
+		// One at a time, because libp2p reports success if any of several addresses works.
 		if err := n.host.Network().Listen(a); err != nil {
 			return reason.New("network/cannot-listen", a.String(), err)
 		}
@@ -191,7 +192,7 @@ func (n *Net) Start() error {
 	return nil
 }
 
-// spawn runs f until it returns; Stop waits for it.
+// spawn runs f in a goroutine that [Net.Stop] waits for.
 func (n *Net) spawn(f func()) {
 	n.running.Add(1)
 	go func() {
@@ -216,7 +217,7 @@ func (n *Net) startHost() error {
 	return err
 }
 
-// Stop closes all and waits for every goroutine of the network.
+// Stop closes all connections and waits for the network's goroutines to finish.
 func (n *Net) Stop() {
 	n.cancel()
 	if n.unrelay != nil {
@@ -239,10 +240,10 @@ func (n *Net) Stop() {
 	n.running.Wait()
 }
 
-// withID is an address as people and invites hand it on.
+// withID formats an address with its peer id, as users and invites pass it on.
 func withID(a ma.Multiaddr, p peer.ID) string { return a.String() + "/p2p/" + p.String() }
 
-// Addr returns where a session's peer is, "" if it is gone.
+// Addr returns the remote address of a session, with the peer id, or "" if the session has ended.
 func (n *Net) Addr(id replica.SessionID) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -253,8 +254,7 @@ func (n *Net) Addr(id replica.SessionID) string {
 	return s.addr
 }
 
-// PeerAddrs returns where a session's peer says that it listens, each with its
-// peer id.
+// PeerAddrs returns the addresses on which a session's peer listens, each with the peer id.
 func (n *Net) PeerAddrs(id replica.SessionID) []string {
 	n.mu.Lock()
 	s, ok := n.sessions[id]
@@ -271,11 +271,11 @@ func (n *Net) PeerAddrs(id replica.SessionID) []string {
 	return addrs[:min(len(addrs), addrsPerPeer)]
 }
 
-// listensAt returns where a session's peer can be called without a relay.
+// listensAt returns the addresses at which a session's peer can be dialled directly.
 func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
 	if c := s.stream.Conn(); c.Stat().Direction == network.DirOutbound || !isTCP(c.RemoteMultiaddr()) {
-		// Where it is right now comes first: a young connection's peer has not told more. A
-		// peer that called over TCP did so from a port on which nobody listens.
+		// The current address comes first, because a new peer has not reported any others yet. It
+		// is useless for inbound TCP, which comes from an ephemeral port.
 		all = append(all, c.RemoteMultiaddr())
 	}
 	said := n.host.Peerstore().Addrs(s.peer)
@@ -287,8 +287,8 @@ func isTCP(a ma.Multiaddr) bool {
 	return err == nil
 }
 
-// listenAddrs turns what a person may type into addresses to listen on: a
-// multiaddr as it is, host:port as TCP and QUIC.
+// listenAddrs parses listen addresses. A multiaddr is used as it is, and host:port stands for both
+// TCP and QUIC.
 func listenAddrs(listen []string) ([]ma.Multiaddr, error) {
 	var addrs []ma.Multiaddr
 	for _, l := range listen {
@@ -305,7 +305,7 @@ func listenAddrs(listen []string) ([]ma.Multiaddr, error) {
 	return addrs, nil
 }
 
-// announcedAddrs returns the TCP and the QUIC address of each host:port. A name stays a name.
+// announcedAddrs returns the TCP and QUIC address of each host:port. Host names are not resolved.
 func announcedAddrs(typed []string) (addrs []ma.Multiaddr, err error) {
 	for _, s := range typed {
 		host, port, _ := net.SplitHostPort(s)
@@ -344,15 +344,15 @@ func hostPort(s string) ([]ma.Multiaddr, error) {
 	return []ma.Multiaddr{a, q.Encapsulate(ma.StringCast("/quic-v1"))}, nil
 }
 
-// quiet lets through only what libp2p holds to be an error: its warnings are
-// about peers, of whom the replica reports.
+// quiet is a log handler that passes on only libp2p's errors. Its warnings are about peers, which
+// the replica reports on.
 type quiet struct{ slog.Handler }
 
 func (q quiet) Enabled(ctx context.Context, level slog.Level) bool {
 	return level >= slog.LevelError && q.Handler.Enabled(ctx, level)
 }
 
-// WithAttrs and WithGroup keep the handlers that libp2p derives as quiet.
+// WithAttrs and WithGroup apply the same filter to derived handlers.
 func (q quiet) WithAttrs(attrs []slog.Attr) slog.Handler { return quiet{q.Handler.WithAttrs(attrs)} }
 
 func (q quiet) WithGroup(name string) slog.Handler { return quiet{q.Handler.WithGroup(name)} }

@@ -7,25 +7,27 @@ import (
 	"github.com/libp2p/go-yamux/v5"
 )
 
-// A connection over TCP can be dead without a word. To ask every few seconds would keep a laptop's radio awake. So a
-// peer is asked when something depends on it, and else rarely. QUIC asks by itself: see silentMax.
+// A TCP connection can die silently. Pinging every few seconds would keep a laptop's radio awake,
+// so a peer is pinged when something depends on it, and otherwise rarely. QUIC has its own
+// keep-alive; see idleTimeout.
 const (
-	probeAfter = 5 * time.Second // of silence; with the 10 s that yamux waits for an answer, that is silentMax
+	probeAfter = 5 * time.Second // of silence; with yamux's 10 s ping timeout this equals idleTimeout
 	probeIdle  = 2 * time.Minute
-	probeRTT   = 10 * time.Minute // by the round trip yamux sizes its windows
+	probeRTT   = 10 * time.Minute // between the round-trip measurements by which yamux sizes its windows
 )
 
-// probe is when a session's peer was last heard and last doubted, and whether it is being asked.
+// probe is a session's liveness state: when the peer was last heard, when a check was last
+// requested, and whether one is in progress.
 type probe struct {
 	heard, doubted atomic.Int64 // see Net.now
 	asking         atomic.Bool
 }
 
-// now returns nanoseconds that only grow.
+// now returns monotonic nanoseconds since the network was created.
 func (n *Net) now() int64 { return int64(time.Since(n.made)) }
 
-// Probe ends the connections whose peers have been silent and do not answer now. That takes silentMax; it
-// returns at once.
+// Probe checks all sessions, and closes the connections of peers that stay silent and do not answer
+// a ping. It returns at once; the check takes up to 15 seconds.
 func (n *Net) Probe() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -34,8 +36,8 @@ func (n *Net) Probe() {
 	}
 }
 
-// doubt ends a session's connection, unless the peer is heard soon or answers then. One that still sends a long message
-// cannot answer.
+// checkAlive closes a session's connection unless the peer is heard soon or answers a ping. Any
+// data counts, because a peer that is sending a long message cannot answer the ping.
 func (n *Net) doubt(s *session) {
 	if s.doubted.Store(n.now()); s.asking.Swap(true) {
 		return

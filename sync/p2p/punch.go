@@ -14,15 +14,16 @@ import (
 )
 
 const (
-	punchMax   = 2 * time.Second // for each of libp2p's three tries
-	punchFirst = 5 * time.Second // before they are made again, growing
+	punchMax   = 2 * time.Second // timeout of each of libp2p's three attempts
+	punchFirst = 5 * time.Second // first pause between rounds of attempts; grows each time
 	punchLast  = time.Hour
 
-	seenAs = "coop/seen-as" // in the peer store: from where a peer sees this node call
+	seenAs = "coop/seen-as" // peer store key for this node's address as a peer observes it
 )
 
-// startPunching lets two that a relay connects call each other at the same moment, so that each router takes the call
-// for an answer (libp2p's DCUtR).
+// startPunching enables hole punching (libp2p's DCUtR). Two nodes that are connected through a
+// relay dial each other at the same moment, so that each router treats the incoming packets as
+// replies.
 func (n *Net) startPunching() error {
 	identified, err := n.host.EventBus().Subscribe(new(event.EvtPeerIdentificationCompleted))
 	if err != nil {
@@ -32,10 +33,11 @@ func (n *Net) startPunching() error {
 	n.spawn(func() {
 		for e := range identified.Out() {
 			e := e.(event.EvtPeerIdentificationCompleted)
-			_ = n.host.Peerstore().Put(e.Peer, seenAs, e.ObservedAddr) // memory does not fail
+			_ = n.host.Peerstore().Put(e.Peer, seenAs, e.ObservedAddr) // the in-memory store cannot fail
 		}
 	})
-	// The service would poll for an address before it begins. FilterLocal has the real ones when they are needed.
+	// The service polls until it has an address, so give it a placeholder. FilterLocal supplies the
+	// real addresses when they are needed.
 	atOnce := func() []ma.Multiaddr { return []ma.Multiaddr{circuit} }
 	p := puncher{guarded{n.host, n}}
 	n.punches, err = holepunch.NewService(p, n.host.IDService(), atOnce,
@@ -46,7 +48,8 @@ func (n *Net) startPunching() error {
 	return err
 }
 
-// punch tries for a direct connection as long as a session runs through a relay. Who was called begins.
+// punch keeps trying for a direct connection while a session runs through a relay. The side that
+// accepted the connection initiates.
 func (n *Net) punch(s *session) {
 	if s.stream.Conn().Stat().Direction != network.DirInbound || !s.reaches(s.letIn) {
 		return
@@ -63,7 +66,7 @@ func (n *Net) punch(s *session) {
 	}
 }
 
-// leaveCircuits ends the circuits with a peer, once its session runs on a direct connection.
+// leaveCircuits closes the relayed connections to a peer once its session uses a direct one.
 func (n *Net) leaveCircuits(direct network.Conn) {
 	for _, c := range n.host.Network().ConnsToPeer(direct.RemotePeer()) {
 		if relayed(c) && !relayed(direct) {
@@ -72,23 +75,25 @@ func (n *Net) leaveCircuits(direct network.Conn) {
 	}
 }
 
-// puncher is the host as hole punching sees it. Who was not let in learns no address by it, and is not called.
+// puncher is the host as the hole punching service sees it. Peers that were not welcomed learn no
+// addresses through it and are not dialled.
 type puncher struct{ guarded }
 
-// Connect is that of host.Host.
+// Connect implements host.Host.
 func (p puncher) Connect(ctx context.Context, to peer.AddrInfo) error {
 	if !p.n.welcomed(to.ID) {
 		return errStranger
 	}
 	if len(to.Addrs) == 0 {
-		// libp2p begins with a plain call. A router that saw it would give the hole another port.
+		// Skip libp2p's initial direct dial. A router that saw it would map the hole to another
+		// port.
 		return network.ErrNoRemoteAddrs
 	}
-	p.Peerstore().ClearAddrs(to.ID) // but those that FilterRemote passed
+	p.Peerstore().ClearAddrs(to.ID) // dial only the addresses that passed FilterRemote
 	return p.Host.Connect(ctx, to)
 }
 
-// NewStream is that of host.Host.
+// NewStream implements host.Host.
 func (p puncher) NewStream(ctx context.Context, to peer.ID, ids ...protocol.ID) (network.Stream, error) {
 	if !p.n.welcomed(to) {
 		return nil, errStranger
@@ -96,8 +101,9 @@ func (p puncher) NewStream(ctx context.Context, to peer.ID, ids ...protocol.ID) 
 	return p.guarded.NewStream(ctx, to, ids...)
 }
 
-// FilterLocal is that of holepunch.AddrFilter: where relays see this node, then where it listens. Holes are punched
-// with QUIC, which calls from the port it listens on.
+// FilterLocal implements [holepunch.AddrFilter]. It returns this node's addresses as relays observe
+// them, followed by its listen addresses. Hole punching uses QUIC, which dials from its listening
+// port.
 func (p puncher) FilterLocal(peer.ID, []ma.Multiaddr) []ma.Multiaddr {
 	var own, seen []ma.Multiaddr
 	far, _, near := p.n.places()
@@ -112,7 +118,7 @@ func (p puncher) FilterLocal(peer.ID, []ma.Multiaddr) []ma.Multiaddr {
 		kept, _ := p.Peerstore().Get(s.peer, seenAs)
 		switch a, _ := kept.(ma.Multiaddr); {
 		case !isPlain(a) || len(own) == 0:
-		case isTCP(a): // most routers keep the number of a port
+		case isTCP(a): // guess the QUIC address, since most routers preserve the port
 			seen = append(seen, slices.Concat(a[:1], own[0][1:]))
 		default:
 			seen = append(seen, a)
@@ -121,7 +127,8 @@ func (p puncher) FilterLocal(peer.ID, []ma.Multiaddr) []ma.Multiaddr {
 	return append(seen, own[:min(len(own), addrsPerPeer)]...)
 }
 
-// FilterRemote is that of holepunch.AddrFilter. A member may say anything.
+// FilterRemote implements [holepunch.AddrFilter]. It restricts the peer's addresses, which are not
+// trusted.
 func (p puncher) FilterRemote(_ peer.ID, addrs []ma.Multiaddr) []ma.Multiaddr {
 	addrs = ma.FilterAddrs(addrs, p.n.mayBeTold)
 	return addrs[:min(len(addrs), addrsPerPeer)]

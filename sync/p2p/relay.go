@@ -21,20 +21,22 @@ import (
 )
 
 const (
-	// Members and newcomers cannot take each other's circuits. Both fit into streamsPerPeer beside the session and
-	// gossip. A mesh is held together by fewer, and a circuit ends when its two ends reach each other.
-	circuitsPerPeer   = 8 // beyond which it gets none with a member
-	newcomersCircuits = 4 // of all together, and half as many of one
+	// Members and newcomers have separate circuit limits, so neither can starve the other. Both fit
+	// into streamsPerPeer next to the session and gossip. A mesh needs fewer, and a circuit closes
+	// once its ends connect directly.
+	circuitsPerPeer   = 8 // a peer with this many gets no further circuit with a member
+	newcomersCircuits = 4 // for all newcomers together; each may have half
 
-	circuitsAtOnce = 2 // that this node asks for
-	relaysAtOnce   = 2 // that one call tries, and that an invite names
+	circuitsAtOnce = 2 // concurrent circuit requests by this node
+	relaysAtOnce   = 2 // relays tried per dial, and named in an invite
 
-	// A circuit carries so many bytes for so long, unless the relay has let in who asked for it. That is enough to
-	// show a card and to be answered.
+	// Limits on the circuit of a peer that the relay has not welcomed. They are enough to present a
+	// join request and get the answer.
 	newcomerBytes = 256 << 10
 	newcomerMax   = 2 * time.Minute
 
-	// reservedMax is for ever: a reservation ends with its connection, whatever clocks say.
+	// reservationTTL is effectively unlimited. A reservation ends with its connection, regardless
+	// of clocks.
 	reservedMax = 100 * 365 * 24 * time.Hour
 )
 
@@ -46,7 +48,7 @@ func isCircuit(a ma.Multiaddr) bool {
 
 func relayed(c network.ConnMultiaddrs) bool { return isCircuit(c.RemoteMultiaddr()) }
 
-// startCircuits lets this node call and be called through relays, and be one if it shall.
+// startCircuits enables connections through relays, and starts the relay service if configured.
 func (n *Net) startCircuits() error {
 	c, err := client.New(carrier{n.host, n}, n.host.upgrader)
 	if err != nil {
@@ -64,7 +66,8 @@ func (n *Net) startCircuits() error {
 }
 
 func (n *Net) newRelay(on host.Host) (*relay.Relay, error) {
-	// Without a limit: libp2p keeps gossip off a circuit that has any. See carried for newcomers.
+	// No limit is set, because libp2p does not run gossip over a limited circuit. newcomerStream
+	// limits newcomers instead.
 	return relay.New(carrier{on, n}, relay.WithACL(carrier{on, n}), relay.WithResources(relay.Resources{
 		ReservationTTL: reservedMax, MaxCircuits: circuitsPerPeer + newcomersCircuits, BufferSize: 16 << 10,
 		MaxReservations: connsMost, MaxReservationsPerIP: connsMost,
@@ -78,8 +81,8 @@ func (n *Net) Relaying() bool {
 	return n.relay != nil
 }
 
-// SetRelay makes this node a relay, or ends that. A change hangs up on everybody: so circuits end, and peers, who look
-// for a relay when a session begins, look again.
+// SetRelay turns the relay service on or off. A change closes all connections. That ends the
+// circuits, and makes peers check again for a relay, which they do when a session starts.
 func (n *Net) SetRelay(on bool) error {
 	changed, err := n.switchRelay(on)
 	if changed {
@@ -105,13 +108,14 @@ func (n *Net) switchRelay(on bool) (changed bool, err error) {
 	return err == nil, err
 }
 
-// inTurn asks for few circuits at a time: all that are called at once would take the streams that a relay allows.
+// throttledClient limits concurrent circuit requests. Dialling all peers at once would use up the
+// streams that a relay allows.
 type inTurn struct {
 	*client.Client
 	turns chan struct{}
 }
 
-// Dial is that of transport.Transport.
+// Dial implements [transport.Transport].
 func (t inTurn) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.CapableConn, error) {
 	select {
 	case t.turns <- struct{}{}:
@@ -122,13 +126,14 @@ func (t inTurn) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.
 	}
 }
 
-// carrier is the host as circuits see it, at their ends and in the middle.
+// carrier is the host as the relay service and the relay client see it.
 type carrier struct {
 	host.Host
 	n *Net
 }
 
-// SetStreamHandler is that of host.Host. A newcomer may ask for a circuit; all else is for who was let in.
+// SetStreamHandler implements [host.Host]. A waiting newcomer may request a circuit. Everything
+// else requires a welcomed peer.
 func (c carrier) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
 	c.Host.SetStreamHandler(id, func(s network.Stream) {
 		switch p := s.Conn().RemotePeer(); {
@@ -142,7 +147,8 @@ func (c carrier) SetStreamHandler(id protocol.ID, handle network.StreamHandler) 
 	})
 }
 
-// NewStream is that of host.Host. It calls nobody: an old address may name a relay that was put out.
+// NewStream implements [host.Host]. It never dials, because an old address may name a relay that
+// was removed from the co-op.
 func (c carrier) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
 	if !c.n.welcomed(p) {
 		return nil, errStranger
@@ -150,10 +156,11 @@ func (c carrier) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 	return c.Host.NewStream(network.WithNoDial(ctx, "circuit"), p, ids...)
 }
 
-// AllowReserve is that of relay.ACLFilter.
+// AllowReserve implements [relay.ACLFilter].
 func (c carrier) AllowReserve(p peer.ID, _ ma.Multiaddr) bool { return c.n.welcomed(p) }
 
-// AllowConnect is that of relay.ACLFilter. SetStreamHandler has judged one end, and NewStream will the other.
+// AllowConnect implements [relay.ACLFilter]. It checks only the circuit limits: SetStreamHandler
+// has authorized the source, and NewStream will authorize the destination.
 func (c carrier) AllowConnect(from peer.ID, _ ma.Multiaddr, to peer.ID) bool {
 	if c.n.welcomed(from) {
 		return c.carries(from) <= circuitsPerPeer && c.carries(to) < circuitsPerPeer
@@ -167,7 +174,7 @@ func (c carrier) AllowConnect(from peer.ID, _ ma.Multiaddr, to peer.ID) bool {
 	return all <= newcomersCircuits && c.carries(from) <= newcomersCircuits/2
 }
 
-// carries counts the circuits of a peer, with those that it is asking for.
+// carries counts a peer's circuits, including those that it is requesting.
 func (c carrier) carries(p peer.ID) (n int) {
 	for _, conn := range c.Network().ConnsToPeer(p) {
 		for _, s := range conn.GetStreams() {
@@ -179,7 +186,8 @@ func (c carrier) carries(p peer.ID) (n int) {
 	return n
 }
 
-// waiting reports whether a peer proved the network secret, showed a card, and waits at this door.
+// waiting reports whether a peer has proved the network secret, has presented a join request, and
+// was told to wait.
 func (n *Net) waiting(p peer.ID) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -187,12 +195,13 @@ func (n *Net) waiting(p peer.ID) bool {
 	return ok && s.waits
 }
 
-// carried is the stream of a newcomer's circuit. The two ends say something every few seconds, or end it themselves.
+// newcomerStream limits the bytes and duration of a newcomer's circuit. It needs no timer, because
+// the two ends either send something every few seconds or close the circuit.
 type carried struct {
 	network.Stream
 	n     *Net
 	until time.Time
-	bytes atomic.Int64 // both ways
+	bytes atomic.Int64 // in both directions
 }
 
 func (n *Net) carry(s network.Stream) *carried {
@@ -213,10 +222,11 @@ func (c *carried) spend(bytes int, err error) (int, error) {
 	return bytes, err
 }
 
-// relayTries is how often a peer is asked to be a relay. One that has just started may not say yet that it is one.
+// relayTries is how often a peer is asked for a reservation. A peer that has just started may not
+// advertise its relay service yet.
 const relayTries = 3
 
-// useRelay calls others through a peer that this node let in, if that is a relay, and has it pass calls on.
+// useRelay reserves a slot with a welcomed peer, if it is a relay, and uses it for dialling.
 func (n *Net) useRelay(s *session) {
 	if !s.reaches(n.host.IDService().IdentifyWait(s.stream.Conn())) {
 		return
@@ -256,7 +266,7 @@ func (n *Net) tryRelay(s *session) bool {
 	return true
 }
 
-// callThrough notes a relay. Who could not be reached may be now.
+// callThrough marks a peer as a relay and redials the peers that may now be reachable.
 func (n *Net) callThrough(s *session) {
 	n.mu.Lock()
 	s.relays = true
@@ -266,8 +276,8 @@ func (n *Net) callThrough(s *session) {
 	}
 }
 
-// relays returns some sessions with relays, by chance: one that carries nobody keeps nobody apart for long. The caller
-// holds n.mu.
+// relays returns a random sample of the sessions with relays, so that one broken relay does not
+// separate peers for long. The caller holds n.mu.
 func (n *Net) relays() (some []*session) {
 	for _, s := range n.byPeer {
 		if s.relays && s.allowed && len(some) < relaysAtOnce {
@@ -277,7 +287,7 @@ func (n *Net) relays() (some []*session) {
 	return some
 }
 
-// circuits returns the ways to anybody through relays. The caller holds n.mu.
+// circuits returns relay addresses through which any peer may be dialled. The caller holds n.mu.
 func (n *Net) circuits() (ways []ma.Multiaddr) {
 	for _, s := range n.relays() {
 		ways = append(ways, ma.StringCast("/p2p/"+s.peer.String()).Encapsulate(circuit))
@@ -285,7 +295,8 @@ func (n *Net) circuits() (ways []ma.Multiaddr) {
 	return ways
 }
 
-// Relays returns at most four addresses of relays that pass calls on to this node, each with its peer id.
+// Relays returns up to four addresses, with peer ids, of relays through which this node can be
+// reached.
 func (n *Net) Relays() (addrs []string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -295,10 +306,11 @@ func (n *Net) Relays() (addrs []string) {
 	return addrs
 }
 
-// relayAt returns the best address of TCP and of QUIC of a relay, each with its peer id. The caller holds n.mu.
+// relayAt returns a relay's best TCP address and best QUIC address, with its peer id. The caller
+// holds n.mu.
 func (n *Net) relayAt(s *session) (addrs []string) {
 	all := slices.Concat(n.listensAt(s), n.told[s.peer])
-	plain := ma.FilterAddrs(all, isPlain) // a member may say anything, and an invite must stay one
+	plain := ma.FilterAddrs(all, isPlain) // the addresses are untrusted and must be valid in an invite
 	all = slices.Concat(ma.FilterAddrs(all, hasName), ma.FilterAddrs(plain, manet.IsPublicAddr), plain)
 	for _, tcp := range []bool{true, false} {
 		if i := slices.IndexFunc(all, func(a ma.Multiaddr) bool { return isTCP(a) == tcp }); i >= 0 {
@@ -308,14 +320,14 @@ func (n *Net) relayAt(s *session) (addrs []string) {
 	return addrs
 }
 
-// lastRelay is a peer that passed calls on to this node, and where it was then.
+// lastRelay is a peer that gave this node a reservation, with its addresses at that time.
 type lastRelay struct {
 	peer  peer.ID
 	addrs []string
 }
 
-// LastRelays is Relays, but where there are none it returns those of before, since the start. An invite lasts for days,
-// and must not depend on the second in which it is made.
+// LastRelays is like [Net.Relays], but falls back to relays used earlier in this run. An invite is
+// valid for days, and must not depend on the moment at which it is made.
 func (n *Net) LastRelays() []string {
 	addrs := n.Relays()
 	if addrs != nil {
@@ -325,14 +337,14 @@ func (n *Net) LastRelays() []string {
 	defer n.mu.Unlock()
 	known := n.known()
 	for _, r := range n.lastRelays {
-		if known[r.peer] != nil || n.told[r.peer] != nil { // who is put out is neither
+		if known[r.peer] != nil || n.told[r.peer] != nil { // a removed relay is in neither
 			addrs = append(addrs, r.addrs...)
 		}
 	}
 	return addrs
 }
 
-// noteRelay keeps for LastRelays whether a peer gave this node a reservation.
+// noteRelay records for [Net.LastRelays] whether a peer gave this node a reservation.
 func (n *Net) noteRelay(s *session, gave bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -343,7 +355,7 @@ func (n *Net) noteRelay(s *session, gave bool) {
 	n.lastRelays = all[max(0, len(all)-relaysAtOnce):]
 }
 
-// hasName reports whether an address has a name in the DNS, which lasts where numbers change.
+// hasName reports whether an address uses a DNS name, which outlasts changes of IP address.
 func hasName(a ma.Multiaddr) bool { return named.MatchString(a.String()) }
 
 var named = regexp.MustCompile(`^/dns/[A-Za-z0-9.-]+/(tcp/\d+|udp/\d+/quic-v1)$`)

@@ -16,24 +16,26 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// When a session moves to another connection, gossipsub can lose the peer for good. It forgets the peer's subscription
-// with its own stream, though the peer's goes on and will not say it again; and it does not retry a stream that could
-// not be opened. This file mends both.
+// When a session moves to another connection, gossipsub can lose the peer for good, in two ways. It
+// forgets the peer's subscription when its own stream ends, although the peer's stream continues
+// and will not repeat it. And it does not retry a stream that it could not open. This file works
+// around both.
 
-// reminding is a host that says its subscription again to whoever opens a stream of gossip anew.
+// resubscribingHost is a host that repeats its subscription to each peer that opens a new gossip
+// stream.
 type reminding struct {
 	guarded
-	subscription []byte   // as a frame
-	streams      sync.Map // by peer.ID, the *shared on which this node speaks
+	subscription []byte   // the subscription, as a length-prefixed frame
+	streams      sync.Map // the outbound *sharedStream for each peer.ID
 }
 
 func newReminding(n *Net, topic string) *reminding {
 	rpc := &pb.RPC{Subscriptions: []*pb.RPC_SubOpts{{Subscribe: new(true), Topicid: &topic}}}
-	b, _ := proto.Marshal(rpc) // no field of it can be wrong
+	b, _ := proto.Marshal(rpc) // marshalling this message cannot fail
 	return &reminding{guarded: guarded{n.host, n}, subscription: protowire.AppendBytes(nil, b)}
 }
 
-// NewStream is that of host.Host.
+// NewStream implements host.Host.
 func (r *reminding) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
 	s, err := r.guarded.NewStream(ctx, p, ids...)
 	if err != nil {
@@ -44,7 +46,7 @@ func (r *reminding) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID
 	return out, nil
 }
 
-// SetStreamHandler is that of host.Host.
+// SetStreamHandler implements host.Host.
 func (r *reminding) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
 	r.guarded.SetStreamHandler(id, func(s network.Stream) {
 		if out, ok := r.streams.Load(s.Conn().RemotePeer()); ok {
@@ -54,7 +56,8 @@ func (r *reminding) SetStreamHandler(id protocol.ID, handle network.StreamHandle
 	})
 }
 
-// shared is a stream with two writers. Gossipsub writes a frame at a time, and resets every stream in the end.
+// sharedStream is an outbound gossip stream with two writers. That is safe because gossipsub writes
+// one whole frame at a time. gossipsub eventually resets every stream, which unregisters it.
 type shared struct {
 	network.Stream
 	of      *reminding
@@ -67,7 +70,7 @@ func (s *shared) Write(b []byte) (int, error) {
 	return s.Stream.Write(b)
 }
 
-// Reset is that of network.Stream.
+// Reset implements [network.Stream].
 func (s *shared) Reset() error {
 	s.of.streams.CompareAndDelete(s.Conn().RemotePeer(), s)
 	return s.Stream.Reset()
@@ -76,13 +79,13 @@ func (s *shared) Reset() error {
 func (s *shared) remind() {
 	late := time.AfterFunc(writeMax, func() { _ = s.Reset() })
 	defer late.Stop()
-	_ = s.SetWriteDeadline(time.Time{}) // that of the last frame may be over
+	_ = s.SetWriteDeadline(time.Time{}) // the deadline of the last frame may have passed
 	if _, err := s.Write(s.of.subscription); err != nil {
 		_ = s.Reset()
 	}
 }
 
-// mendGossip offers gossip the peers again that it should have and has not.
+// repairGossip offers gossipsub the live peers that it has lost.
 func (n *Net) mendGossip() {
 	has := n.gossip.ListPeers("")
 	var lacks []peer.ID

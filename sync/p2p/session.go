@@ -17,37 +17,36 @@ import (
 )
 
 const (
-	crossMax    = time.Second     // between two connections of nodes that dial each other at once
-	byeMax      = 2 * time.Second // for a closed door's reason to arrive
-	drainMost   = 1 << 20         // bytes that are read unseen meanwhile: what was on its way
-	pauseFirst  = 5 * time.Second // before a peer that closed its door, or got ours, is tried again
+	crossMax    = time.Second     // dials in both directions within this time count as simultaneous
+	byeMax      = 2 * time.Second // how long to wait for a peer to read our bye
+	drainMost   = 1 << 20         // bytes in flight that are read and discarded meanwhile
+	pauseFirst  = 5 * time.Second // first backoff after a refused session
 	pauseMax    = 10 * time.Minute
-	refusalsMax = 1024 // closed doors that are remembered: anybody can make one by knocking
+	refusalsMax = 1024 // backoffs remembered; any stranger can cause one
 )
 
-// session is one stream with one peer: a goroutine that reads and one that
-// writes.
+// session is the stream to one peer. It has one goroutine for reading and one for writing.
 type session struct {
 	id      replica.SessionID
 	peer    peer.ID
-	mark    wire.Mark // of peer
-	addr    string    // of peer, with its id
+	mark    wire.Mark // the peer's identifier in gossip
+	addr    string    // the remote address, with the peer id
 	stream  network.Stream
-	wake    chan struct{} // holds one: something to write, or to close
-	closing chan struct{} // closed when nothing more may be said
-	allowed bool          // we welcomed the peer. Guarded by Net.mu
-	gossips bool          // gossip with it: it is allowed, or the session before this one was. Guarded by Net.mu
-	waits   bool          // we asked the peer to wait at the door. Guarded by Net.mu
-	inside  bool          // one of the two was so, at some time, here or in the session before. Guarded by Net.mu
-	over    bool          // closing is closed. Guarded by Net.mu
-	live    bool          // the peer welcomed us. Guarded by Net.mu
+	wake    chan struct{} // signals the writer that there is a message
+	closing chan struct{} // closed when the session starts to end
+	allowed bool          // whether this node has welcomed the peer; guarded by Net.mu
+	gossips bool          // whether allowed holds here or held in the replaced session; guarded by Net.mu
+	waits   bool          // whether this node told the peer to wait; guarded by Net.mu
+	inside  bool          // whether allowed or waits ever held, here or in the replaced one; guarded by Net.mu
+	over    bool          // whether closing is closed; guarded by Net.mu
+	live    bool          // whether the peer has welcomed this node; guarded by Net.mu
 	letIn   chan struct{} // closed when live is set
-	letWait chan struct{} // holds one: the peer asked us to wait
-	relays  bool          // the peer carries our calls. Guarded by Net.mu
+	letWait chan struct{} // signals that the peer told this node to wait
+	relays  bool          // whether the peer is a relay for this node; guarded by Net.mu
 	probe
 }
 
-// reaches waits for something, and reports whether the session lasted until then.
+// await waits for done, and returns false if the session ends first.
 func (s *session) reaches(done <-chan struct{}) bool {
 	select {
 	case <-done:
@@ -57,9 +56,8 @@ func (s *session) reaches(done <-chan struct{}) bool {
 	}
 }
 
-// connected deals with a new connection. A peer dials only when it has none, so
-// those it had before are dead, though nothing has told us yet: it was killed,
-// or its cable was cut.
+// connected handles a new connection. A peer dials only when it has no connection, so its earlier
+// ones are dead even if nothing has reported that yet, as after a crash or a pulled cable.
 func (n *Net) connected(c network.Conn) {
 	n.arrived(c)
 	p, anew := c.RemotePeer(), false
@@ -67,10 +65,10 @@ func (n *Net) connected(c network.Conn) {
 		switch {
 		case old == c:
 		case relayed(old) && !relayed(c):
-			anew = true // the session moves
+			anew = true // move the session to the direct connection
 		case c.Stat().Direction != network.DirInbound:
 		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < crossMax:
-			anew = true // they crossed, or the peer started again at once: the new one lives for sure
+			anew = true // simultaneous dials or a quick restart: only the new one is surely alive
 		default:
 			_ = old.Close()
 		}
@@ -79,8 +77,8 @@ func (n *Net) connected(c network.Conn) {
 	n.open(p, anew)
 }
 
-// open opens the stream to a connected peer, if it is this side's to open;
-// anew, also where there seems to be one.
+// open opens the session stream to a connected peer, if that is this side's role. With anew, it
+// does so even if a session seems to exist.
 func (n *Net) open(p peer.ID, anew bool) {
 	if n.host.ID() > p {
 		return
@@ -103,9 +101,8 @@ func (n *Net) open(p peer.ID, anew bool) {
 	})
 }
 
-// newStream opens a stream on the newest connection with a peer, a direct one first. libp2p would
-// choose, and of a computer that was switched off without a word the older
-// connection lives on for a while.
+// newStream opens a stream on the newest connection to a peer, preferring direct ones. libp2p's own
+// choice could be an older connection to a computer that was switched off.
 func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 	conns := n.host.Network().ConnsToPeer(p)
 	if len(conns) == 0 {
@@ -138,7 +135,7 @@ func (n *Net) newStream(p peer.ID) (network.Stream, error) {
 	return s, nil
 }
 
-// accept takes a stream that the peer opened.
+// accept handles a session stream that the peer opened.
 func (n *Net) accept(stream network.Stream) {
 	if !n.mayOpen(stream) {
 		return
@@ -150,8 +147,8 @@ func (n *Net) accept(stream network.Stream) {
 	n.spawn(func() { n.begin(stream, false) })
 }
 
-// begin runs a session until its stream ends. A newer stream of the same peer
-// replaces an older one: the peer knows better which of them is dead.
+// runSession runs a session until its stream ends. A newer stream from the same peer replaces an
+// older one, because the peer knows better which is dead.
 func (n *Net) begin(stream network.Stream, dialer bool) {
 	s := &session{
 		id: replica.SessionID(n.nextID.Add(1)), peer: stream.Conn().RemotePeer(), stream: stream,
@@ -161,8 +158,8 @@ func (n *Net) begin(stream network.Stream, dialer bool) {
 	s.addr = withID(stream.Conn().RemoteMultiaddr(), s.peer)
 	n.mu.Lock()
 	if old, ok := n.byPeer[s.peer]; ok {
-		// It is the same peer: what it says of the topic meanwhile must not be lost, and the
-		// connection has no end of its own unless this session gives it one.
+		// Carry over the state. The peer's topic subscriptions must not be lost in between, and the
+		// connection has no timeout unless this session restores it.
 		s.gossips, s.inside = old.gossips, old.inside
 		_ = old.stream.Reset()
 	}
@@ -198,18 +195,17 @@ func (n *Net) end(s *session) {
 	if replaced || n.host.Network().Connectedness(s.peer) != network.Connected {
 		return
 	}
-	// Of two connections only that of the session may be over: the other one has none yet.
+	// If there were two connections, the surviving one has no session yet.
 	if !live && !s.stream.Conn().IsClosed() && !n.resting(s.peer) {
-		n.shut(s.peer) // it did not come to a welcome: the pause grows
+		n.shut(s.peer) // the peer never said welcome, so back off
 	}
 	n.reopen(s.peer)
 }
 
-// reopen begins anew, after a pause, with a peer that is still connected: the
-// session ended because one of the two could not go on.
+// reopen schedules a new session with a peer that is still connected after its session ended.
 func (n *Net) reopen(p peer.ID) {
 	if n.host.ID() > p {
-		return // it is the peer's to open
+		return // the peer opens the stream
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -218,7 +214,7 @@ func (n *Net) reopen(p peer.ID) {
 	}
 }
 
-// resume ends a pause, unless a door closed meanwhile.
+// resume opens the scheduled session, unless a backoff has started in the meantime.
 func (n *Net) resume(p peer.ID) {
 	n.mu.Lock()
 	delete(n.pauses, p)
@@ -232,7 +228,7 @@ func (n *Net) resume(p peer.ID) {
 	}
 }
 
-// read hands every message to the node, which takes its time.
+// read passes each message to the handler and waits until it has been handled.
 func (n *Net) read(s *session) {
 	codec, err := wire.NewCodec()
 	if err != nil {
@@ -240,7 +236,7 @@ func (n *Net) read(s *session) {
 		return
 	}
 	in := &counter{r: s.stream, n: &n.Received, heard: func() { s.heard.Store(n.now()) }}
-	var taking sync.WaitGroup // records: the next are read and verified meanwhile, on another core
+	var taking sync.WaitGroup // handles one batch of records while the next is read and verified
 	for {
 		m, err := codec.ReadFrame(in, func() wire.Expected { taking.Wait(); return n.cfg.Handler.Expects(s.id) })
 		taking.Wait()
@@ -255,7 +251,7 @@ func (n *Net) read(s *session) {
 			if !in.quietEnd(err) {
 				n.cfg.Handler.Garbage(s.id, err)
 				n.Close(s.id)
-				_, _ = io.CopyN(io.Discard, s.stream, drainMost) // until the peer has read why
+				_, _ = io.CopyN(io.Discard, s.stream, drainMost) // until the peer has read the bye
 			}
 			return
 		}
@@ -271,14 +267,13 @@ func (n *Net) read(s *session) {
 	}
 }
 
-// quietEnd reports whether what ended the reading of messages is that the stream
-// ended, in whatever way, and not a broken message.
+// streamEnded reports whether err was caused by the end of the stream, for whatever reason, and not
+// by a malformed message.
 func (c *counter) quietEnd(err error) bool {
 	return c.err != nil && (errors.Is(err, c.err) || errors.Is(err, io.ErrUnexpectedEOF))
 }
 
-// write sends what the replica has to say, one message after the other, as
-// fast as the peer takes them.
+// write sends the handler's messages one at a time, as fast as the peer reads them.
 func (n *Net) write(s *session) {
 	codec, err := wire.NewCodec()
 	if err != nil {
@@ -310,7 +305,7 @@ func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
 		n.allow(s)
 	case wire.Wait:
 		n.letWait(s)
-	case wire.Pull, wire.Hint, wire.Clock: // a hint follows each write. Behind a cut TCP tries ever more rarely
+	case wire.Pull, wire.Hint, wire.Clock: // a hint follows each write; on a dead link TCP only retries ever more slowly
 		n.doubt(s)
 	}
 	sent, err := codec.WriteFrame(s.stream, m)
@@ -321,8 +316,8 @@ func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
 	return err
 }
 
-// lastWords sends what is left, which may be a reason, and waits a little for
-// the peer to have read it.
+// flushAndClose sends the remaining messages, which may include a bye, and gives the peer a short
+// time to read them.
 func (n *Net) lastWords(codec *wire.Codec, s *session) {
 	for m, ok := n.cfg.Handler.Next(s.id); ok; m, ok = n.cfg.Handler.Next(s.id) {
 		if n.writeOne(codec, s, m) != nil {
@@ -333,7 +328,7 @@ func (n *Net) lastWords(codec *wire.Codec, s *session) {
 	_ = s.stream.SetReadDeadline(time.Now().Add(byeMax))
 }
 
-// Ready says that the replica has something to say on a session.
+// Ready tells the network that [Handler.Next] has a message for a session.
 func (n *Net) Ready(id replica.SessionID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -345,8 +340,8 @@ func (n *Net) Ready(id replica.SessionID) {
 	}
 }
 
-// Close ends a session once what the replica still has to say is said. Gossip
-// ends at once.
+// Close ends a session after its remaining messages have been sent. Gossip with the peer stops at
+// once.
 func (n *Net) Close(id replica.SessionID) {
 	n.mu.Lock()
 	s, ok := n.sessions[id]
@@ -358,15 +353,14 @@ func (n *Net) Close(id replica.SessionID) {
 	last := n.byPeer[s.peer] == s
 	n.mu.Unlock()
 	if last {
-		// Gossip asks of a peer only when it is new: it must be told that this
-		// one is no longer welcome.
+		// gossipsub consults the blacklist only for new peers, so it must be told explicitly.
 		n.gossip.BlacklistPeer(s.peer)
 	}
 	close(s.closing)
 }
 
-// allow lets a peer into gossip, just before it hears that it is welcome: it may
-// begin to gossip as soon as it has heard that.
+// allow admits a peer to gossip. It runs just before the welcome is sent, because the peer may
+// start to gossip as soon as it reads that.
 func (n *Net) allow(s *session) {
 	n.mu.Lock()
 	s.allowed, s.gossips = !s.over, !s.over
@@ -393,7 +387,7 @@ func (n *Net) allow(s *session) {
 	}
 }
 
-// letWait keeps the connection of a peer that has to wait: somebody may let it in.
+// letWait keeps the connection of a newcomer that was told to wait for approval.
 func (n *Net) letWait(s *session) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -403,7 +397,7 @@ func (n *Net) letWait(s *session) {
 	}
 }
 
-// live notes that the peer welcomed us.
+// markLive records that the peer has welcomed this node.
 func (n *Net) live(s *session) {
 	n.mu.Lock()
 	delete(n.closed, s.peer)
@@ -418,15 +412,14 @@ func (n *Net) live(s *session) {
 	}
 }
 
-// gossipWith tells gossip of a peer that both sides welcomed: it was kept from
-// it until now.
+// gossipWith starts gossip with a peer once both sides have said welcome.
 func (n *Net) gossipWith(s *session) {
 	n.meet(s.peer)
 	n.leaveCircuits(s.stream.Conn())
 	n.offerGossip(s.peer)
 }
 
-// shut remembers a closed door, so that it is not knocked at without pause.
+// backOff starts or doubles the pause before a new session with a peer.
 func (n *Net) shut(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -20,65 +20,66 @@ import (
 )
 
 const (
-	// strangerMax is how long a connection lives without a welcome: enough for two
-	// tries of a hello, which may take 10 s.
+	// strangerTimeout is how long a connection may last without a welcome. It allows a second try
+	// of a handshake, which may take 10 seconds.
 	strangerMax = 15 * time.Second
 
-	// placesMost bounds the connections that strangers made, and apart from them those of
-	// people who wait to be let in. Who comes when all are taken is let in: the oldest
-	// goes of those from the address that has most.
+	// maxSlots bounds the inbound connections of strangers and, separately, those of waiting
+	// newcomers. A new connection always gets a slot. If none is free, the oldest connection from
+	// the address with the most slots is closed.
 	placesMost = 64
 
-	// A connection may open so many streams at once, and then one a second.
+	// A connection may open streamsAtOnce streams in a burst, and then one per streamsEvery.
 	streamsAtOnce = 4
 	streamsEvery  = time.Second
 
-	metMost    = 1024            // peers that were welcomed since the start and are known again
-	knownEvery = 5 * time.Second // how often the remembered addresses are read for it
+	metMost    = 1024            // welcomed peers that are recognized when they reconnect
+	knownEvery = 5 * time.Second // how often the cache of remembered peer ids is refreshed
 )
 
-// rank says whose place a connection takes.
+// rank is the class of slot that a connection occupies.
 type rank int
 
 const (
-	stranger rank = iota // it came in, and nobody knows who it is
-	newcomer             // it proved that it knows the network secret, and waits at the door
-	friend               // remembered, or let in before, or dialled by this node: places are not counted
+	stranger rank = iota // inbound, from an unknown peer
+	newcomer             // has proved the network secret and awaits approval
+	friend               // remembered, welcomed before, or dialled by this node; not limited
 )
 
-// connection is one from its first byte on: at first a socket, then what libp2p
-// makes of it.
+// connection tracks one connection from its first byte: first as a socket, and then as a libp2p
+// connection.
 type connection struct {
 	conn    io.Closer
-	peer    peer.ID // "" before the handshake
+	peer    peer.ID // empty before the transport handshake
 	from    netip.Prefix
 	rank    rank
 	number  uint64
-	end     *time.Timer // closes it, unless somebody is let in meanwhile
+	end     *time.Timer // closes the connection unless the peer is welcomed first
 	streams *bucket.Limiter
 }
 
-// connections are all there are.
+// connections is the table of all connections.
 type connections struct {
 	mu    sync.Mutex
-	all   map[string]*connection // see ends
+	all   map[string]*connection // keyed by connKey
 	count uint64
 }
 
-// ends names a connection. No two live ones of TCP have the same ends. Circuits through one relay have, and so have
-// calls of QUIC that cross: it calls from the port it listens on.
+// connKey identifies a connection. The two addresses are unique for a live TCP connection. They are
+// not for circuits through one relay, nor for simultaneous QUIC dials, which use the listening
+// port.
 func ends(c network.ConnMultiaddrs) string {
 	if ready, ok := c.(network.Conn); ok && relayed(ready) {
 		return ready.ID()
 	}
 	var inner *quic.Conn
 	if outer, ok := c.(interface{ As(any) bool }); ok && outer.As(&inner) {
-		return fmt.Sprintf("%p", inner) // who holds the name holds the connection, so no other gets that address
+		return fmt.Sprintf("%p", inner) // the table keeps the connection alive, so the pointer is not reused
 	}
 	return c.LocalMultiaddr().String() + " " + c.RemoteMultiaddr().String()
 }
 
-// origin is the address whose share of the places a connection takes.
+// origin returns the prefix to which a connection's slot is attributed.
 func origin(a ma.Multiaddr) netip.Prefix {
 	ip, err := manet.ToIP(a)
 	if err != nil {
@@ -88,14 +89,14 @@ func origin(a ma.Multiaddr) netip.Prefix {
 	addr = addr.Unmap()
 	bits := 32
 	if addr.Is6() {
-		bits = 56 // one home or office
+		bits = 56 // one household or office
 	}
 	p, _ := addr.Prefix(bits)
 	return p
 }
 
-// put notes a connection under its ends, or what has become of it. It returns the
-// connections that have to go for it.
+// put adds a connection to the table, or updates it after a later stage of its handshake. It
+// returns the connections that must be closed to make room.
 func (ls *connections) put(
 	c network.ConnMultiaddrs, conn io.Closer, r rank, p peer.ID,
 ) (l *connection, out []io.Closer) {
@@ -105,7 +106,7 @@ func (ls *connections) put(
 	l = ls.all[key]
 	if l != nil && l.peer != "" {
 		l.end.Stop()
-		out, l = append(out, l.conn), nil // the same ends: it is dead, and nobody has noticed
+		out, l = append(out, l.conn), nil // same key, so the old connection is dead but unnoticed
 	}
 	if l == nil {
 		ls.count++
@@ -118,8 +119,7 @@ func (ls *connections) put(
 	return l, append(out, ls.makeRoom(r)...)
 }
 
-// makeRoom takes a place from somebody if too many are taken, and returns who has
-// to go.
+// makeRoom evicts a connection if rank r has too many, and returns it for closing.
 func (ls *connections) makeRoom(r rank) []io.Closer {
 	var held []string
 	share := map[netip.Prefix]int{}
@@ -142,7 +142,7 @@ func (ls *connections) makeRoom(r rank) []io.Closer {
 	return []io.Closer{l.conn}
 }
 
-// drop ends a connection on which nobody was let in in time.
+// drop closes a connection whose peer was not welcomed in time.
 func (ls *connections) drop(key string, l *connection) {
 	ls.mu.Lock()
 	held := ls.all[key] == l
@@ -156,7 +156,7 @@ func (ls *connections) drop(key string, l *connection) {
 	}
 }
 
-// gone forgets a connection that is over.
+// remove deletes a closed connection from the table.
 func (ls *connections) gone(c network.Conn) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
@@ -166,7 +166,7 @@ func (ls *connections) gone(c network.Conn) {
 	}
 }
 
-// mayOpen reports whether a connection may open one more stream.
+// mayOpen reports whether a connection is within its rate limit for new streams.
 func (ls *connections) mayOpen(c network.Conn) bool {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
@@ -174,8 +174,8 @@ func (ls *connections) mayOpen(c network.Conn) bool {
 	return l != nil && l.streams.Allow()
 }
 
-// settle gives the connections of a peer another rank. With waits, they end if nobody
-// is let in on them.
+// settle raises a peer's connections to at least rank r. If waits is true it restarts their
+// timeout, and otherwise it stops it. It returns the connections to close.
 func (ls *connections) settle(p peer.ID, r rank, waits bool) (out []io.Closer) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
@@ -192,7 +192,7 @@ func (ls *connections) settle(p peer.ID, r rank, waits bool) (out []io.Closer) {
 	return ls.makeRoom(r)
 }
 
-// estrange gives the connections of a peer that was known the places of strangers.
+// demote moves a peer's connections to strangers' slots, and returns the connections to close.
 func (ls *connections) estrange(p peer.ID) (out []io.Closer) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
@@ -213,15 +213,15 @@ func (ls *connections) stop() {
 	}
 }
 
-// makeWay closes connections that have to go for others.
+// closeEvicted closes connections in the background.
 func (n *Net) makeWay(out []io.Closer) {
 	for _, c := range out {
 		n.spawn(func() { _ = c.Close() })
 	}
 }
 
-// mayOpen reports whether a stream that a peer opened may go on. Who opens more than any
-// node does is thrown out.
+// mayOpen reports whether an inbound stream may proceed. A peer that opens streams faster than any
+// honest node is disconnected.
 func (n *Net) mayOpen(stream network.Stream) bool {
 	if n.connections.mayOpen(stream.Conn()) {
 		return true
@@ -231,18 +231,18 @@ func (n *Net) mayOpen(stream network.Stream) bool {
 	return false
 }
 
-// gate tells a Net of incoming connections from their first byte on.
+// gate reports inbound connections to a [Net] from their first byte.
 type gate struct{ n *Net }
 
-// socket returns what ends a connection during its handshake. A circuit takes no place yet: it is one of the few
-// streams that its relay may open.
+// socket returns the means to close a connection during its handshake. A circuit occupies no slot
+// at that stage, because it is one of the few streams that its relay may open.
 func socket(c network.ConnMultiaddrs) (io.Closer, bool) {
 	conn, ok := c.(io.Closer)
 	return conn, ok && !relayed(c)
 }
 
-// InterceptAccept, InterceptSecured and the others are those of
-// connmgr.ConnectionGater. They let everybody in: by who it is, others go.
+// InterceptAccept and the other methods of gate implement connmgr.ConnectionGater. They refuse
+// nobody: the table makes room by evicting other connections.
 func (g gate) InterceptAccept(c network.ConnMultiaddrs) bool {
 	if conn, ok := socket(c); ok {
 		_, out := g.n.connections.put(c, conn, stranger, "")
@@ -264,7 +264,7 @@ func (gate) InterceptAddrDial(peer.ID, ma.Multiaddr) bool { return true }
 
 func (gate) InterceptUpgraded(network.Conn) (bool, control.DisconnectReason) { return true, 0 }
 
-// arrived notes a connection that is ready for streams.
+// arrived records a connection that has completed its transport handshake.
 func (n *Net) arrived(c network.Conn) {
 	p, r := c.RemotePeer(), friend
 	if c.Stat().Direction == network.DirInbound && !n.knows(p) {
@@ -277,11 +277,12 @@ func (n *Net) arrived(c network.Conn) {
 	in := ok && (s.allowed || s.waits)
 	n.mu.Unlock()
 	if in {
-		l.end.Stop() // one of several connections with somebody who was let in
+		l.end.Stop() // an additional connection of an accepted or waiting peer
 	}
 }
 
-// left forgets a connection, and with the last one of a peer when to call it.
+// left removes a closed connection. If it was the peer's last, it cancels any scheduled reopening
+// of the session.
 func (n *Net) left(c network.Conn) {
 	n.connections.gone(c)
 	n.mu.Lock()
@@ -293,8 +294,8 @@ func (n *Net) left(c network.Conn) {
 	}
 }
 
-// knows reports whether a peer is remembered, was let in since the start, or is one
-// of whom others said where it is.
+// knows reports whether a peer is remembered, was welcomed since the start, or has forwarded
+// addresses.
 func (n *Net) knows(p peer.ID) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// watchLinks says on the channel that interfaces or their addresses changed; nil
-// where the system does not tell.
+// watchLinks returns a channel that signals changes to interfaces or their addresses, or nil if
+// netlink is not available.
 func (n *Net) watchLinks() <-chan struct{} {
 	fd, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_RAW|unix.SOCK_CLOEXEC|unix.SOCK_NONBLOCK, unix.NETLINK_ROUTE)
 	if err != nil {
@@ -26,7 +26,7 @@ func (n *Net) watchLinks() <-chan struct{} {
 	n.spawn(func() {
 		buf := make([]byte, 1<<16)
 		for {
-			// Too much at once for the system to keep is an event as well.
+			// ENOBUFS means that events were lost, which is a change too.
 			if _, err := socket.Read(buf); err != nil && !errors.Is(err, unix.ENOBUFS) {
 				return
 			}

@@ -2,6 +2,5 @@
 
 package p2p
 
-// watchLinks is nil: this system does not tell of changes in a way that we know, so
-// interfaces are looked at.
+// watchLinks returns nil on systems without netlink, where interfaces are only polled.
 func (n *Net) watchLinks() <-chan struct{} { return nil }

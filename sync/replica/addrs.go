@@ -11,41 +11,41 @@ import (
 )
 
 const (
-	// addrsPause is how long what is new waits to be passed on together with more: who
-	// makes up new addresses all the time costs the others little.
+	// addrsPause is how long new address lists are collected before they are forwarded. Batching
+	// keeps a node that changes its list constantly from costing the others much.
 	addrsPause = time.Second
 
-	addrsMost  = 512           // devices whose addresses are kept: those of a large co-op
-	addrsOfOne = 8             // and of one person's devices: nobody takes the place of many
-	addrsHeard = 4 * addrsMost // lists that a peer may send between two times of passing on
-	addrsEarly = wire.MaxLists // of a peer, lists of devices that may come to stand
+	addrsMost  = 512           // devices whose lists are kept; enough for a large co-op
+	addrsOfOne = 8             // of those, devices of one person, so that nobody crowds out others
+	addrsHeard = 4 * addrsMost // lists that a peer may send between two forwarding rounds
+	addrsEarly = wire.MaxLists // lists held per peer for devices that are not yet authorized
 
-	// contradictMost is how often this node says anew where it is because others have
-	// heard something later: a home that was put back does so once, and of two copies of
-	// a home each would for ever.
+	// maxCorrections bounds how often this node republishes its list because peers have a later
+	// one. A restored data directory needs one correction. Two copies of one data directory would
+	// correct each other forever.
 	contradictMost = 8
 )
 
-// addrs is where the nodes of the co-op can be reached, by their devices.
+// addrs is the address book: the latest signed address list of each device.
 type addrs struct {
 	known        map[record.Key]addrList
-	ofOne        map[record.ID]int // how many of them are of a person's devices
-	count        uint64            // lists that were kept so far
-	passed       uint64            // up to which of them peers are told
-	changed      bool              // what is known, since the driver was told
+	ofOne        map[record.ID]int // number of known lists, by the device's owner
+	count        uint64            // serial number of the latest list
+	passed       uint64            // serial number up to which lists are released for forwarding
+	changed      bool              // whether known has changed since the driver was last told
 	contradicted int
-	at           time.Time // when addresses are passed on; zero: nothing is to be done
+	at           time.Time // time of the next forwarding round, or zero if none is due
 }
 
 type addrList struct {
 	wire.AddrList
-	number uint64    // as addrs.count had it
-	from   SessionID // who brought it; zero: nobody, it is this node's or was kept
+	number uint64    // the serial number assigned when the list was stored
+	from   SessionID // the session that delivered it, or zero for an own or restored list
 }
 
-// SetAddrs says where this node can be reached, as multiaddrs without its id, the most
-// useful first; none: it does not say. If that is something else than before it gets
-// the next counter, and peers are told.
+// SetAddrs sets this node's addresses, as multiaddrs without the peer id, most useful first. An
+// empty list publishes no address. If the list has changed, it is signed with the next counter and
+// sent to peers.
 func (r *Replica) SetAddrs(now time.Time, list []string) {
 	if r.cfg.TransportKey == nil || r.coopID() == (record.ID{}) || r.IsOut(r.cfg.Device) {
 		return
@@ -84,8 +84,8 @@ func (r *Replica) addrsDue(now time.Time) {
 	}
 }
 
-// LearnAddrs takes lists that this node kept, as Addrs returned them: also where its store
-// was lost, and it does not know any more whose they are.
+// LearnAddrs restores lists that [Replica.Addrs] returned in an earlier run. It also accepts lists
+// of unknown devices, so that a node that has lost its store can find its peers.
 func (r *Replica) LearnAddrs(now time.Time, lists []wire.AddrList) {
 	for _, l := range lists[:min(len(lists), addrsMost)] {
 		if r.cfg.TransportKey != nil && l.Terms.Coop == r.coopID() && !r.IsOut(l.Terms.Device) {
@@ -94,7 +94,7 @@ func (r *Replica) LearnAddrs(now time.Time, lists []wire.AddrList) {
 	}
 }
 
-// Addrs returns all lists that are known, this node's own too, in a fixed order.
+// Addrs returns all known address lists, including this node's, ordered by device.
 func (r *Replica) Addrs() (all []wire.AddrList) {
 	for _, device := range slices.SortedFunc(maps.Keys(r.addrs.known), record.Key.Compare) {
 		all = append(all, r.addrs.known[device].AddrList)
@@ -102,20 +102,20 @@ func (r *Replica) Addrs() (all []wire.AddrList) {
 	return all
 }
 
-// handleAddrs takes lists that a peer passes on.
+// handleAddrs handles address lists that a peer forwards.
 func (r *Replica) handleAddrs(now time.Time, s *session, m wire.Addrs) {
 	if r.cfg.TransportKey == nil {
 		return
 	}
 	s.lists += len(m.Lists)
-	r.addrsDue(now) // then it may send more
+	r.addrsDue(now) // the next round resets the peer's count
 	for _, l := range m.Lists {
 		r.takeAddrs(now, s, l)
 	}
 }
 
-// takeAddrs takes a list if it is newer than what is known, of a device that stands,
-// and so is who brings it. If they may come to stand it waits.
+// takeAddrs stores a list if it is newer than the known one and both its device and the sender are
+// authorized. If either may yet become authorized, the list is held back.
 func (r *Replica) takeAddrs(now time.Time, s *session, l wire.AddrList) {
 	t := l.Terms
 	old, known := r.addrs.known[t.Device]
@@ -134,8 +134,9 @@ func (r *Replica) takeAddrs(now time.Time, s *session, l wire.AddrList) {
 	}
 }
 
-// contradict says anew where this node is, where others have heard something else that
-// is as late or later: its home was put back, or a crash took back what it said last.
+// correctOwnAddrs republishes this node's list when a peer has a different one with the same or a
+// higher counter. That happens after the data directory is restored, or after a crash loses the
+// last update.
 func (r *Replica) contradict(now time.Time, own addrList, heard wire.AddrTerms) {
 	same := heard.Counter == own.Terms.Counter && slices.Equal(heard.Addrs, own.Terms.Addrs)
 	if same || r.addrs.contradicted == contradictMost {
@@ -149,7 +150,7 @@ func (r *Replica) roomForAddrs(device record.Key) bool {
 	return len(r.addrs.known) < addrsMost && r.addrs.ofOne[r.personOf(device)] < addrsOfOne
 }
 
-// personOf is whose device it is by all that is held; zeros if nobody's.
+// personOf returns the owner of a device according to all records held, or zero if it has none.
 func (r *Replica) personOf(device record.Key) record.ID {
 	if r.coop.History().Len() == 0 {
 		return record.ID{}
@@ -162,20 +163,20 @@ func (r *Replica) stands(device record.Key) bool {
 	return r.coop.History().Len() > 0 && r.coop.Stands(device)
 }
 
-// IsOut reports whether a device was let in once and stands no longer.
+// IsOut reports whether a device was once admitted and is no longer authorized.
 func (r *Replica) IsOut(device record.Key) bool {
 	return r.coop.Introduced(device) && !r.stands(device)
 }
 
-// reviewAddrs has what is known, and what waits, judged anew: the fold moved.
+// reviewAddrs schedules a forwarding round after a state change, which re-evaluates all lists.
 func (r *Replica) reviewAddrs(now time.Time) {
 	if r.cfg.TransportKey != nil {
 		r.addrsDue(now)
 	}
 }
 
-// passAddrs forgets who is out, takes what waited and may be taken now, and has all
-// peers told what is new.
+// forwardAddrs runs a forwarding round if one is due. It drops the lists of removed devices,
+// retries the lists that were held back, and wakes the sessions that have lists to send.
 func (r *Replica) passAddrs(now time.Time) {
 	a := &r.addrs
 	if a.at.IsZero() || !due(a.at, now, addrsPause) {
@@ -207,10 +208,9 @@ func (r *Replica) passAddrs(now time.Time) {
 	}
 }
 
-// nextAddrs returns what a peer is to be told of the addresses that were passed on. It
-// is told nothing before it holds what this node does, for it takes only what is of
-// devices that it knows. What its own device said is told too: its home may have been
-// put back since.
+// nextAddrs returns the next batch of address lists for a peer. Nothing is sent before a complete
+// pull response, because the peer accepts only lists of devices that it knows. The peer's own list
+// is included, in case its data directory was restored.
 func (r *Replica) nextAddrs(s *session) (wire.Message, bool) {
 	if s.stage != stageLive || !s.ended || s.addrs >= r.addrs.passed || !r.joined || !r.stands(r.cfg.Device) ||
 		!r.stands(s.device) {

@@ -11,47 +11,54 @@ import (
 	"coop/crdt/record"
 )
 
-// What one party brings is taken at a rate. That delays, and is never a verdict. Package model has this in small.
+// The records of each party are rate-limited by a token bucket, its allowance. The limit only
+// delays records and never rejects them. Package model has a small model of these rules.
 const (
-	// Burst is how much of one party is taken at once, in bytes. A record counts 1 KiB at least, and some more: see
-	// coop.Toll. A price list of 10,000 rows passes, with 2 KiB of text in each.
+	// Burst is the default size of a party's quota, in bytes. A record costs at least 1 KiB, and
+	// some cost extra (see [coop.Toll]). The quota admits a price list of 10,000 rows with 2 KiB of
+	// text each.
 	Burst = 24 << 20
 
-	// Refill is how long it takes until a whole burst has come back: a small record every 11 seconds.
+	// Refill is the default time in which an empty quota fills again. It allows one small record
+	// every 11 seconds.
 	Refill = 3 * 24 * time.Hour
 
-	// forOthers is how many bursts a party has for what others wrote: who met four liars is not held with them.
+	// burstsForOthers is the size, in bursts, of a party's quota for records that it vouches for.
+	// An honest node that has met four flooders is not delayed along with them.
 	forOthers = 4
 
-	// forksAtOnce is how many records in excess a party can vouch for by itself in a Refill. With none, a thief could
-	// show the owner of a device one branch and all others four, and nobody would take the owner's records again.
+	// forksAtOnce is how many excess fork records a party may vouch for by itself per [Refill]. If
+	// it were zero, a thief could show one branch to a device's owner and four to everyone else,
+	// and nobody would accept the owner's records again.
 	forksAtOnce = 4
 
-	// allowedFor is how long it lasts that more is allowed.
+	// allowedFor is how long the extra quota from [Replica.Allow] lasts.
 	allowedFor = 24 * time.Hour
 )
 
-// account is an allowance of a party.
+// account identifies one token bucket of a party.
 type account struct {
 	coop.Party
 	purpose purpose
 }
 
+// purpose says which records a bucket pays for.
 type purpose uint8
 
 const (
+	// the party's own records
 	wrote   purpose = iota
-	vouched         // for what others wrote
-	forked          // for what its own forks have in excess, see coop.Toll
+	vouched         // records of others that the party vouches for
+	forked          // excess records in the party's own forks; see [coop.Toll]
 )
 
-// allowances are token buckets.
+// allowances holds the token buckets of all parties.
 type allowances struct {
 	burst   int64
 	refill  time.Duration
-	spent   map[account]int64 // bytes; below zero where more was allowed
-	at      time.Time         // up to when they were refilled
-	allowed time.Time         // when more was last allowed
+	spent   map[account]int64 // bytes used; negative after [Replica.Allow]
+	at      time.Time         // time of the last refill
+	allowed time.Time         // time of the last [Replica.Allow]
 }
 
 func (as *allowances) most(a account) int64 {
@@ -61,7 +68,7 @@ func (as *allowances) most(a account) int64 {
 	return as.burst
 }
 
-// pass gives back what time has earned. A clock that goes back earns nothing.
+// replenish refills the buckets for the time that has passed. A clock that moves back adds nothing.
 func (as *allowances) pass(now time.Time) {
 	passed := min(now.Sub(as.at), as.refill)
 	if passed.Abs() < pullEvery {
@@ -77,27 +84,29 @@ func (as *allowances) pass(now time.Time) {
 	}
 }
 
-// voucher is a device that stands, and has a record in the past of one of its own.
+// voucher is an authorized device that wrote a record or one of its descendants.
 type voucher struct {
 	claim coop.Claim
 	party coop.Party
 	trust int
 }
 
-// voucherOf returns nil where a record may not be taken for itself.
+// voucherOf returns the author of a record as its voucher, or nil if the record is not acceptable
+// by itself.
 func (r *Replica) voucherOf(claim coop.Claim) *voucher {
 	if !r.coop.Takes(claim) {
 		return nil
 	}
 	party := r.coop.Party(claim)
 	v := &voucher{claim, party, r.coop.Trust(party, claim.Device)}
-	if claim.Device == r.cfg.Device { // the store was lost
+	if claim.Device == r.cfg.Device { // an own record from a peer: the store was lost
 		v.trust = coop.Trusted
 	}
 	return v
 }
 
-// vouchers are the most trusted of different parties; of equals, those that were added last. Nil: no more.
+// vouchers holds the most trusted vouchers of distinct parties, in descending order of trust. Among
+// equals, the one added last comes first. Unused entries are nil.
 type vouchers [3]*voucher
 
 func (vs *vouchers) add(v *voucher) {
@@ -114,19 +123,20 @@ func (vs *vouchers) add(v *voucher) {
 	}
 }
 
-// verdict says whether a record is taken now, and at whose cost.
+// verdict says whether a record is accepted now, and which bucket pays for it.
 type verdict struct {
-	vouched bool // somebody stands for it: it is taken sooner or later
+	vouched bool // whether someone vouches for it, so that it will be accepted eventually
 	now     bool
-	payer   account // zero: nobody
+	payer   account // zero if the record is free
 }
 
-// weigh finds who pays for a record: nobody where enough trust it, else its author, else who vouches for it.
+// choosePayer decides who pays for a record. It is free if its vouchers are trusted enough.
+// Otherwise its author pays, and failing that one of its vouchers.
 func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict) {
 	self := r.voucherOf(claim)
 	var all vouchers
 	for _, v := range slices.Backward(by[:]) {
-		if v != nil && v.claim.Device != claim.Device && r.coop.Takes(v.claim) { // what came since may have put it out
+		if v != nil && v.claim.Device != claim.Device && r.coop.Takes(v.claim) { // newer records may have revoked it
 			all.add(v)
 		}
 	}
@@ -146,7 +156,7 @@ func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict
 			continue
 		}
 		a := account{v.party, vouched}
-		// A sponsor is somebody else than a newcomer, though both are one person's party.
+		// A sponsor and their newcomers share a person, but count as different authors.
 		if v.party == author || self == nil && v.party.Person == author.Person && !author.Newcomers {
 			if a.purpose = wrote; excess {
 				a.purpose = forked
@@ -159,7 +169,7 @@ func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict
 	return verdict{vouched: true}
 }
 
-// charge admits a record at somebody's cost.
+// charge admits a record and debits payer for it.
 func (r *Replica) charge(payer account, rec *record.Record, toll coop.Toll) (fresh bool, err error) {
 	h := r.coop.History()
 	before := h.ClockBytes()
@@ -173,7 +183,8 @@ func (r *Replica) charge(payer account, rec *record.Record, toll coop.Toll) (fre
 	return fresh, err
 }
 
-// takeAlone takes a record that came by gossip, if it may be taken for itself now. A pull brings the others.
+// takeGossiped accepts a gossiped record if it is acceptable by itself and within quota. Other
+// records arrive later in a pull.
 func (r *Replica) takeAlone(rec *record.Record) error {
 	toll := r.coop.Toll(rec)
 	v := r.weigh(coop.ClaimOf(rec), vouchers{}, toll.Excess)
@@ -190,25 +201,25 @@ func (r *Replica) takeAlone(rec *record.Record) error {
 	return err
 }
 
-// Delay is how many records wait because somebody brought more than their allowance.
+// Delay describes records that are waiting because a person has exceeded their quota.
 type Delay struct {
 	Person  record.ID
 	Records int
-	InFile  bool // and at no peer
+	InFile  bool // whether the records are only in a sync file, and not staged from a peer
 }
 
-// leftInFile is what was delayed of the last bundle of which anything was.
+// leftInFile describes the delayed records of the last sync file that had any.
 type leftInFile struct {
 	Delays []Delay
 	Heads  []record.ID
 }
 
-// Delays returns whose records wait now.
+// Delays returns the people whose records are being delayed.
 func (r *Replica) Delays() []Delay {
 	most := map[record.ID]int{}
 	note := func(delayed map[record.ID]int) {
 		for person, n := range delayed {
-			most[person] = max(most[person], n) // peers bring the same
+			most[person] = max(most[person], n) // several peers may offer the same records
 		}
 	}
 	for _, s := range r.sessions {
@@ -235,7 +246,8 @@ func delays(of map[record.ID]int) (all []Delay) {
 	return all
 }
 
-// Allow lets a person bring as much more as may wait of them, within a day, and more branches with it.
+// Allow grants a person extra quota for one day, as large as the staging limit. It also covers
+// excess fork records. Their delayed records are accepted at once.
 func (r *Replica) Allow(person record.ID) {
 	r.allowances.allowed = r.allowances.at
 	for _, newcomers := range []bool{false, true} {
@@ -248,7 +260,7 @@ func (r *Replica) Allow(person record.ID) {
 	}
 }
 
-// takeDelayed takes of what waits as much as is allowed by now.
+// takeDelayed accepts as many delayed records as the quotas now allow.
 func (r *Replica) takeDelayed() {
 	for _, id := range r.sessionIDs() {
 		if s := r.sessions[id]; s.staging != nil && !s.pulling {
@@ -261,9 +273,10 @@ func (r *Replica) takeDelayed() {
 	}
 }
 
-// keptAllowances is what outlasts a start of the node. Else each start, and each command without a node, gave a burst.
+// keptAllowances is the stored form of the quotas. Without it, every restart and every command that
+// runs without a node would grant a new burst.
 type keptAllowances struct {
-	At, Allowed int64 // unix milliseconds
+	At, Allowed int64 // Unix milliseconds
 	Spent       []keptAccount
 	Left        leftInFile
 }
@@ -274,7 +287,7 @@ type keptAccount struct {
 	Bytes   int64
 }
 
-// Allowances returns them as bytes, for ResumeAllowances.
+// Allowances encodes the quotas for [Replica.ResumeAllowances].
 func (r *Replica) Allowances() []byte {
 	k := keptAllowances{At: r.allowances.at.UnixMilli(), Allowed: r.allowances.allowed.UnixMilli(), Left: r.leftInFile}
 	for a, spent := range r.allowances.spent {
@@ -283,7 +296,8 @@ func (r *Replica) Allowances() []byte {
 	return record.Marshal(k)
 }
 
-// ResumeAllowances goes on with those of an earlier run. Without any that can be read, all are full.
+// ResumeAllowances restores the quotas of an earlier run. If b cannot be decoded, all quotas start
+// full.
 func (r *Replica) ResumeAllowances(now time.Time, b []byte) {
 	var k keptAllowances
 	if record.Unmarshal(b, &k) == nil {

@@ -8,11 +8,13 @@ import (
 	"coop/crdt/history"
 )
 
-// receiptPause is the least between two receipts of an archive. At this pace a device's slots last twenty years.
+// receiptPause is the minimum time between two receipts of an archive. At this rate, a device's
+// sequence numbers last twenty years.
 const receiptPause = 10 * time.Minute
 
-// planReceipt has an archive say, by an ack, that it holds what people wrote: also who never meets it learns that. Acks
-// get no receipt, or two archives would never be silent.
+// planReceipt schedules a receipt if this device is an archive and holds records that it has not
+// acknowledged. The receipt tells members who never connect to the archive that it has their
+// records. Acknowledgements get no receipt, or two archives would acknowledge each other forever.
 func (r *Replica) planReceipt() {
 	if r.duty.owesReceipt || !r.coop.People().IsArchive(r.cfg.Device) {
 		return
@@ -22,6 +24,7 @@ func (r *Replica) planReceipt() {
 		func(ref history.Ref) bool { return h.At(ref).Kind != coop.KindAck })
 }
 
+// writeReceipt writes the scheduled receipt once the pause is over.
 func (r *Replica) receipt(now time.Time) {
 	if r.duty.owesReceipt && due(r.duty.nextReceipt, now, receiptPause) {
 		r.duty.owesReceipt, r.duty.nextReceipt = false, now.Add(receiptPause)

@@ -11,61 +11,62 @@ import (
 )
 
 const (
-	// pieceMax is how long a peer is given for a piece before others are asked for that blob too.
+	// pieceTimeout is how long a peer has to deliver a piece before other peers are asked for the
+	// same blob.
 	pieceMax = 10 * time.Second
 
-	// A peer that lacks what is wanted may get it itself: it is asked again, later each time.
+	// A peer that lacks a blob may get it later, so it is asked again with exponential backoff.
 	lackFirst = 2 * time.Second
 	lackMost  = 10 * time.Minute
 
-	// unkeptMost is how many blobs may have come with which the driver is not done: then no more is asked for.
+	// maxUnkept is how many received blobs may await [Replica.Kept] before requests stop.
 	unkeptMost = 4
 
-	// begunMost is how many blobs are held in memory of which not all pieces came.
+	// maxPartialBlobs is how many incomplete blobs are held in memory.
 	begunMost = 16
 
-	// SoughtMost is how many blobs are sought at a time.
+	// SoughtMost is the maximum number of blobs that are sought at a time.
 	SoughtMost = 4096
 )
 
-// Sought is a blob that this node lacks.
+// Sought is a blob that this node wants to fetch.
 type Sought struct {
 	ID     record.ID
-	Pieces int // how many it may have; one with more is not taken
+	Pieces int // the maximum number of pieces; a larger blob is not fetched
 }
 
-// Blob is one that came, and is what its name says.
+// Blob is a received blob whose contents match its id.
 type Blob struct {
 	ID    record.ID
-	Bytes []byte // nil: it has more pieces than it may have
+	Bytes []byte // nil if the blob has more pieces than [Sought] allowed
 }
 
-// blobs are what this node lacks of what its records name.
+// blobs tracks the blobs that this node is fetching.
 type blobs struct {
-	sought []Sought             // the most wanted first
-	lacks  map[record.ID]int    // those that did not come yet, and how many pieces each may have
-	begun  map[record.ID][]byte // what came of those that have several pieces
-	unkept int                  // how many came with which the driver is not done
+	sought []Sought             // most wanted first
+	lacks  map[record.ID]int    // the maximum number of pieces of each blob that is still missing
+	begun  map[record.ID][]byte // the pieces received so far of incomplete blobs
+	unkept int                  // number of received blobs that await Kept
 }
 
-// fetching is what a session's peer asks for, and what it is asked for.
+// blobTransfer is the state of blob requests in one session, in both directions.
 type fetching struct {
-	asks *wire.Want // by the peer, not answered yet
+	asks *wire.Want // the peer's unanswered request
 
-	asked []record.ID // of the peer, not answered yet; nil: nothing
-	at    uint64      // which piece
-	late  time.Time   // from when on others are asked for the same
+	asked []record.ID // the blobs in this node's unanswered request, or nil
+	at    uint64      // the index of the requested piece
+	late  time.Time   // when other peers may be asked for the same blob
 
-	next    int                // how far in blobs.sought the peer was asked
-	left    []record.ID        // those before that which it was not asked for, or did not speak of
-	window  int                // how many are named at once
-	without map[record.ID]bool // what it lacks
-	pause   time.Duration      // before it is asked for that again
-	again   time.Time          // when it is; zero: it lacks nothing
+	next    int                // index in blobs.sought of the next blob to request
+	left    []record.ID        // earlier blobs that were skipped or that the peer did not answer for
+	window  int                // number of blobs to list in the next request
+	without map[record.ID]bool // blobs that the peer does not have
+	pause   time.Duration      // current backoff before asking for those again
+	again   time.Time          // end of the backoff, or zero if the peer lacks nothing
 }
 
-// Seek says which blobs this node lacks, the most wanted first, and no more than SoughtMost. Whoever may have them
-// is asked for one after the other.
+// Seek sets the blobs to fetch, most wanted first. Only the first [SoughtMost] count. Each eligible
+// peer is asked for them one at a time.
 func (r *Replica) Seek(sought []Sought) {
 	b := &r.blobs
 	b.sought = sought[:min(len(sought), SoughtMost)]
@@ -87,20 +88,20 @@ func (r *Replica) seekAnew() {
 	}
 }
 
-// Kept says that the driver is done with a blob that Take returned.
+// Kept reports that the driver has finished with one blob from [Output.Blobs].
 func (r *Replica) Kept() { r.blobs.unkept-- }
 
-// trades reports whether blobs are exchanged with a peer: each let the other in, and both devices stand.
+// exchangesBlobs reports whether the session is live and both devices are authorized.
 func (r *Replica) trades(s *session) bool {
 	return s.stage == stageLive && r.joined && r.stands(s.device) && r.stands(r.cfg.Device)
 }
 
-// askForBlobs asks each peer that has answered for another blob.
+// askForBlobs sends a request to each eligible peer that has none outstanding.
 func (r *Replica) askForBlobs(now time.Time) {
 	if len(r.blobs.lacks) == 0 || r.blobs.unkept >= unkeptMost {
 		return
 	}
-	sent := map[record.ID]bool{} // for which somebody was asked a moment ago
+	sent := map[record.ID]bool{} // blobs with a recent outstanding request
 	for _, s := range r.sessions {
 		if f := &s.fetching; f.asked != nil && !due(f.late, now, pieceMax) {
 			sent[f.asked[0]] = true
@@ -119,8 +120,8 @@ func (r *Replica) askForBlobs(now time.Time) {
 	}
 }
 
-// choose finds what a peer is asked for: one blob, or more as long as it has none of them. One of which a part
-// came is asked for alone.
+// choose picks the blobs for the next request: one at first, and more while the peer keeps having
+// none of them. An incomplete blob is requested alone.
 func (f *fetching) choose(b *blobs, sent map[record.ID]bool) {
 	f.window, f.at = max(f.window, 1), 0
 	var left []record.ID
@@ -152,7 +153,7 @@ func (f *fetching) choose(b *blobs, sent map[record.ID]bool) {
 	f.left = left
 }
 
-// handlePiece takes a piece that was asked for.
+// handlePiece handles the response to a blob request.
 func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 	f := &s.fetching
 	asked := f.asked
@@ -167,13 +168,13 @@ func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 		return errors.New("peer sends a piece that nobody asked for")
 	}
 	f.lacks(now, asked[:i])
-	f.left = append(slices.Clone(asked[i:]), f.left...) // of this one there may be more pieces
+	f.left = append(slices.Clone(asked[i:]), f.left...) // this blob may have more pieces
 	f.window, f.pause = 1, 0
 	r.takePiece(m)
 	return nil
 }
 
-// lacks notes what a peer lacks, until it is asked again.
+// noteMissing records blobs that the peer does not have, and starts the backoff.
 func (f *fetching) lacks(now time.Time, ids []record.ID) {
 	if len(ids) > 0 && f.without == nil {
 		f.without = map[record.ID]bool{}
@@ -185,7 +186,8 @@ func (f *fetching) lacks(now time.Time, ids []record.ID) {
 	}
 }
 
-// takePiece adds a piece to what came of its blob, if that is wanted still and nobody was quicker.
+// takePiece appends a piece to its blob, unless the blob is no longer wanted or another peer
+// delivered the piece first.
 func (r *Replica) takePiece(m wire.Piece) {
 	b := &r.blobs
 	most, lacking := b.lacks[m.Blob]
@@ -206,7 +208,8 @@ func (r *Replica) takePiece(m wire.Piece) {
 	r.out.Blobs = append(r.out.Blobs, came)
 }
 
-// begin keeps the first pieces of a blob. Where there are too many such, one of them is fetched anew.
+// keepPartial stores an incomplete blob. If there are too many, one is discarded and fetched again
+// later.
 func (r *Replica) begin(part Blob) {
 	b := &r.blobs
 	if b.begun == nil {
@@ -223,17 +226,18 @@ func (r *Replica) begin(part Blob) {
 	b.begun[part.ID] = part.Bytes
 }
 
-// handleWant notes what a peer asks for. Whose device does not stand here gets nothing.
+// handleWant queues a peer's blob request. An unauthorized device gets an empty response.
 func (r *Replica) handleWant(s *session, m wire.Want) {
 	if !r.trades(s) {
-		m = wire.Want{} // answered as any other, so that nothing piles up
+		m = wire.Want{} // still answered, so that requests do not pile up
 	}
 	s.fetching.asks = &m
 	r.out.Ready = append(r.out.Ready, s.id)
 }
 
-// Wanted returns what a session's peer asks for, once: the driver has the bytes, and answers with a Piece. It asks
-// when Next has nothing to say, so that records never wait for blobs.
+// Wanted returns and clears the pending blob request of a session's peer. The driver, which has the
+// data, responds with a [wire.Piece]. It calls Wanted only when [Replica.Next] has no message, so
+// that records never wait for blobs.
 func (r *Replica) Wanted(id SessionID) (m wire.Want, ok bool) {
 	s, ok := r.sessions[id]
 	if !ok || s.stage != stageLive || s.fetching.asks == nil {
@@ -243,7 +247,7 @@ func (r *Replica) Wanted(id SessionID) (m wire.Want, ok bool) {
 	return m, true
 }
 
-// seekAgain has those asked again who lacked something a while ago.
+// seekAgain ends expired backoffs, so that those peers are asked again.
 func (r *Replica) seekAgain(now time.Time) {
 	for _, s := range r.sessions {
 		if f := &s.fetching; !f.again.IsZero() && due(f.again, now, lackMost) {
@@ -252,7 +256,7 @@ func (r *Replica) seekAgain(now time.Time) {
 	}
 }
 
-// nextSeek is when a peer is asked again, or others for what it does not send; zero: not before there is news.
+// nextSeek returns when the next backoff or piece timeout expires, or zero if none is pending.
 func (r *Replica) nextSeek(now time.Time) (next time.Time) {
 	if len(r.blobs.lacks) == 0 {
 		return next

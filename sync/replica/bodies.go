@@ -10,27 +10,28 @@ import (
 	"coop/sync/wire"
 )
 
-// A hollow record is taken like any other: the act that erased it comes behind it. But nobody's word counts that there
-// is such an act. So each peer at which other records are hollow than here is asked for all bodies that are lacking, in
-// one round of questions.
+// A header-only (hollow) record is accepted like any other, because the operation that erased it
+// arrives after it. But a peer's word is no proof that such an operation exists. So whenever a
+// peer's set of header-only records differs from this node's, the node asks it for all missing
+// bodies, in a series of requests called a round.
 
-// Behind a round a peer is not asked for roundPause for each roundWork records that were named or judged anew, or KiB
-// that were. So what a member can make others do by hollow records is little in each second, and a few bodies come at
-// once.
+// After a round, requests to the peer's owner pause for roundPause per roundWork units of work. A
+// unit is a record that was requested or re-evaluated, or a KiB that was re-evaluated. This bounds
+// the rate of work that header-only records can cause, while a few bodies still arrive at once.
 const (
 	roundWork  = 256
 	roundPause = 5 * time.Second
 	roundMost  = time.Hour
 )
 
-// filling is which bodies a session's peer asks for, and is asked for.
+// bodyTransfer is the state of body requests in one session, in both directions.
 type filling struct {
-	asks *wire.Lack // by the peer, not answered yet
+	asks *wire.Lack // the peer's unanswered request
 
-	theirs *[32]byte   // digest of what is hollow there; nil: it did not say yet
-	ours   [32]byte    // that of ours when the last round began; zero: the peer has spoken since
-	left   []record.ID // of this round; the first wire.MaxLack of them are asked for now
-	work   int         // what this round has cost
+	theirs *[32]byte   // digest of the peer's header-only records, or nil if not yet known
+	ours   [32]byte    // this node's digest at the start of the last round; zeroed by each pull
+	left   []record.ID // ids left in this round; the first wire.MaxLack are being requested
+	work   int         // units of work that this round has cost
 }
 
 func (f *filling) ended(m wire.End) { f.theirs, f.ours = &m.Hollow, [32]byte{} }
@@ -47,7 +48,7 @@ func (s *session) expectsOfBodies() (e wire.Expected) {
 	return e
 }
 
-// askForBodies begins a round with each peer that may have some.
+// askForBodies starts a round with each peer that may have missing bodies.
 func (r *Replica) askForBodies(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
@@ -62,7 +63,7 @@ func (r *Replica) askForBodies(now time.Time) {
 	}
 }
 
-// rested reports whether the pause behind the last round with a peer's person is over.
+// roundPauseOver reports whether the pause after the last round with the peer's owner has ended.
 func (r *Replica) rested(now time.Time, s *session) bool {
 	return due(r.nextRound[r.sender(s.device)], now, roundMost)
 }
@@ -74,8 +75,8 @@ func (r *Replica) askOn(s *session) {
 	}
 }
 
-// handleBodies takes what came, and goes on with the round. Only a full message may leave some out: bodies that drip
-// would have a document judged anew for each.
+// handleBodies applies received bodies and continues the round. Only a full message may leave ids
+// unanswered. Otherwise a peer could trickle bodies and have a document re-evaluated for each one.
 func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
 	f, size := &s.filling, 0
 	for _, rec := range m.Records {
@@ -86,7 +87,7 @@ func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
 	}
 	f.left = f.left[len(f.asked())-int(m.Left):]
 	judged := r.coop.Fill(m.Records)
-	if f.work += judged; judged > len(m.Records)+roundWork { // the rest waits for the pause
+	if f.work += judged; judged > len(m.Records)+roundWork { // the rest must wait for the pause
 		f.left = nil
 	}
 	if pause := min(time.Duration(f.work/roundWork)*roundPause, roundMost); pause > 0 {
@@ -96,10 +97,10 @@ func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
 	return nil
 }
 
-// sentLen is what a record takes of wire.RecordsLen.
+// sentLen returns the number of bytes that a record counts against [wire.RecordsLen].
 func sentLen(r *record.Record) int { return len(r.Raw) + len(r.Body) + len(r.Sig) }
 
-// handleLack notes what a peer asks for. A newcomer gives nothing, as in a pull.
+// handleLack queues a peer's request for bodies. As in a pull, a newcomer sends nothing.
 func (r *Replica) handleLack(s *session, m wire.Lack) {
 	if !r.joined {
 		m.IDs = nil
@@ -108,7 +109,7 @@ func (r *Replica) handleLack(s *session, m wire.Lack) {
 	r.out.Ready = append(r.out.Ready, s.id)
 }
 
-// nextBodies answers what a peer asked for; nil: nothing.
+// nextBodies returns the response to the peer's request for bodies, or nil if there is no request.
 func (r *Replica) nextBodies(s *session) wire.Message {
 	if s.filling.asks == nil || s.stage != stageLive {
 		return nil
@@ -125,7 +126,8 @@ func (r *Replica) nextBodies(s *session) wire.Message {
 	return wire.Bodies{Records: rs, Left: uint64(len(ids))}
 }
 
-// lackInBundle is what a bundle says of the bodies that its writer lacks: where not all fit, others each time.
+// lackInBundle returns the message that lists this node's missing bodies in a sync file. If they do
+// not all fit, each file lists a random sample.
 func (r *Replica) lackInBundle() []wire.Message {
 	ids := r.coop.Lacking()
 	if len(ids) == 0 {
@@ -135,8 +137,9 @@ func (r *Replica) lackInBundle() []wire.Message {
 	return []wire.Message{wire.Lack{IDs: ids[:min(len(ids), wire.MaxLack)]}}
 }
 
-// heldWhole returns records that the writer of a bundle holds, in whose past it lacks no body that is here. A bundle
-// that goes on from them brings those bodies.
+// heldWhole returns records that a file's writer holds and whose ancestors include no body that the
+// writer lacks and this node has. A reply that starts from those records therefore delivers such
+// bodies.
 func (r *Replica) heldWhole(tips, lacks []record.ID) []record.ID {
 	known, _ := r.known(lacks)
 	if known = slices.DeleteFunc(known, r.coop.Hollow); len(known) == 0 {

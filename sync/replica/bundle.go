@@ -11,20 +11,20 @@ import (
 	"coop/sync/wire"
 )
 
-// Export is a bundle on its way out: what peers that hold certain records would be
-// sent, for a file. It holds what it says at the moment it began; what is admitted
-// later is not in it.
+// Export produces the messages of a sync file (bundle). It is a snapshot: records that are admitted
+// after [Replica.Export] returns are not included.
 type Export struct {
 	r     *Replica
-	first []wire.Message // not handed out yet
+	first []wire.Message // messages that precede the records and have yet to be returned
 	s     session
 }
 
-// Export begins a bundle of all that one of its readers lacks. Each reader is said by
-// some records that it holds, with their past; without readers it is a bundle of
-// everything. Records that this node does not know count for nothing: it cannot tell what
-// their authors had seen. A newcomer does not know yet whether what it holds is the
-// co-op: it gives no records, but its card.
+// Export starts a sync file with every record that at least one reader lacks. Each reader is
+// described by some records that it holds, together with their ancestors. With no readers, the file
+// has all records. Ids that this node does not know are ignored, because their ancestors are
+// unknown too.
+//
+// A newcomer cannot yet tell whether its records are the co-op's, so it exports only its card.
 func (r *Replica) Export(readers ...[]record.ID) *Export {
 	h := r.coop.History()
 	own := wire.Pull{Digest: h.Digest(), Tips: r.ids(r.deepestFirst(h.Heads()), wire.MaxTips)}
@@ -42,7 +42,7 @@ func (r *Replica) Export(readers ...[]record.ID) *Export {
 		s: session{answer: true, serving: lacking, told: own.Digest}}
 }
 
-// lacking returns the records that one of some readers does not hold, parents first.
+// lacking returns the records that at least one reader lacks, in topological order.
 func (r *Replica) lacking(readers [][]record.ID) (refs []history.Ref) {
 	h := r.coop.History()
 	if len(readers) == 0 {
@@ -56,7 +56,7 @@ func (r *Replica) lacking(readers [][]record.ID) (refs []history.Ref) {
 	return slices.Compact(refs)
 }
 
-// below returns what some records go on from: the parents that are not among them.
+// externalParents returns the parents of refs that are not in refs, which must be sorted.
 func (r *Replica) below(refs []history.Ref) (parents []history.Ref) {
 	for _, ref := range refs {
 		v := r.coop.History().At(ref)
@@ -70,16 +70,16 @@ func (r *Replica) below(refs []history.Ref) (parents []history.Ref) {
 	return slices.Compact(parents)
 }
 
-// Brief names no bodies that are lacking, for where there is little room.
+// Brief omits the list of missing bodies, to save space. Call it before [Export.Next].
 func (e *Export) Brief() {
 	e.first = slices.DeleteFunc(e.first, func(m wire.Message) bool { _, lack := m.(wire.Lack); return lack })
 }
 
-// Left returns how many records are still to come.
+// Left returns the number of records that have yet to be exported.
 func (e *Export) Left() int { return len(e.s.serving) }
 
-// Next returns the next message of the bundle, at last End. After that it returns nil. An
-// error means that this node cannot read its own store.
+// Next returns the next message of the file. The last one is a [wire.End], and after it Next
+// returns nil. An error means that this node cannot read its store.
 func (e *Export) Next() (wire.Message, error) {
 	if len(e.first) > 0 {
 		m := e.first[0]
@@ -89,23 +89,24 @@ func (e *Export) Next() (wire.Message, error) {
 	return e.r.nextRecords(&e.s)
 }
 
-// Import is a bundle on its way in. Its records are taken as those of a pull
-// are, and as durable: what was taken before it broke off stays, and to import
-// it again goes on from there.
+// Import consumes the messages of a sync file (bundle). Records are accepted by the same rules as
+// in a pull, and become durable in the same way. If the file breaks off, the accepted records stay,
+// and importing it again continues from there.
 type Import struct {
 	r    *Replica
-	s    *session // of nobody: it is not among the sessions
+	s    *session // a pseudo-session that is not in r.sessions
 	head wire.Bundle
 
-	bodies  []*record.Record // of records that are hollow here
-	size    int              // of those, in bytes
+	bodies  []*record.Record // received bodies of records that are header-only here
+	size    int              // total size of bodies, in bytes
 	delayed *reason.Reason
-	knocked bool        // it had the card of a newcomer
-	own     *wire.Pull  // what its writer held
-	lacks   []record.ID // of that, without a body
+	knocked bool        // whether the file has had a join request
+	own     *wire.Pull  // the writer's frontier, once it has been read
+	lacks   []record.ID // records that the writer holds header-only
 }
 
-// Import begins to take a bundle. An error means that it is of no use here.
+// Import starts importing the sync file that begins with head. It fails if the file belongs to
+// another co-op.
 func (r *Replica) Import(head wire.Bundle) (*Import, error) {
 	if id := r.coopID(); head.Coop != id {
 		return nil, reason.New("bundle/other-coop")
@@ -114,10 +115,10 @@ func (r *Replica) Import(head wire.Bundle) (*Import, error) {
 		staging: newStaging(r.cfg.Stage, r.cfg.StagedMost, &shared{}, r.coop.Changed())}, head: head}, nil
 }
 
-// BundleGap is the code of a bundle whose reader lacks what it goes on from.
+// BundleGap is the reason code for a sync file that depends on records that this node lacks.
 const BundleGap = "bundle/gap"
 
-// Message takes the next message of the bundle. With an End, or an error, the import is over.
+// Message handles the next message of the file. A [wire.End] or an error finishes the import.
 func (i *Import) Message(now time.Time, m wire.Message) error {
 	err := i.message(now, m)
 	if err == nil {
@@ -152,7 +153,8 @@ func (i *Import) message(now time.Time, m wire.Message) error {
 	return wire.ErrUnexpected
 }
 
-// fillLen is how many bytes of late bodies are taken together: each time their documents are judged anew.
+// bodyBatchBytes is the size of a batch of late bodies. They are applied in batches because each
+// batch re-evaluates the documents that it touches.
 const fillLen = 16 << 20
 
 func (i *Import) gather(rs []*record.Record) {
@@ -171,8 +173,9 @@ func (i *Import) fill() {
 	i.bodies, i.size = nil, 0
 }
 
-// Close ends an import: of a bundle that broke off too, what may be taken by now is taken. It is no
-// pull from a peer, who would know what this device wrote last.
+// Close finishes the import and accepts any staged records that have become acceptable, even if the
+// file was truncated. It emits no [EventPulled]: unlike a peer, a file cannot confirm what this
+// device wrote last.
 func (i *Import) Close() error {
 	if !i.s.pulling {
 		return nil
@@ -195,14 +198,15 @@ func (i *Import) end() {
 	i.r.endPull(i.s)
 }
 
-// Delayed says, once the import is over, that somebody brought more than their allowance; or nil.
+// Delayed returns the reason why some records stayed in the file because of a quota, or nil. It is
+// valid once the import has finished.
 func (i *Import) Delayed() *reason.Reason { return i.delayed }
 
-// Taken returns how many records were taken so far.
+// Taken returns the number of records accepted so far.
 func (i *Import) Taken() int { return i.s.got }
 
-// Holds returns records that the writer held, with their past; false where the bundle did
-// not say so yet.
+// Holds returns records that the file's writer held, together with their ancestors. It returns
+// false if that part of the file has not been read.
 func (i *Import) Holds() ([]record.ID, bool) {
 	if i.own == nil {
 		return nil, false
@@ -210,8 +214,8 @@ func (i *Import) Holds() ([]record.ID, bool) {
 	return i.r.heldWhole(i.own.Tips, i.lacks), true
 }
 
-// knock does with the card of a newcomer what is done with one that is shown at the door.
-// There is one in a bundle: whoever made it could else fill the door.
+// handleCard treats a join request in a file like one in a handshake. A file may have only one, or
+// its writer could fill the list of pending requests.
 func (i *Import) knock(now time.Time, shown []byte) error {
 	if i.knocked {
 		return wire.ErrUnexpected
@@ -228,7 +232,7 @@ func (i *Import) knock(now time.Time, shown []byte) error {
 	return err
 }
 
-// deviceOf returns whose card this is, as it says; zero where it cannot be read.
+// deviceOf returns the device that a card claims to be for, or zero if the card is malformed.
 func deviceOf(shown []byte) record.Key {
 	if request, err := member.ParseDeviceRequest(shown); err == nil {
 		return request.Device

@@ -7,15 +7,14 @@ import (
 	"coop/sync/wire"
 )
 
-// clockEvery is how often peers are told the time of this node's clock: somebody may
-// have set it right while a session goes on, on either side.
+// clockEvery is how often this node reports its time to peers. Either side's clock may be corrected
+// during a session.
 const clockEvery = 5 * time.Minute
 
-// clock is a time as it is told, in unix milliseconds.
+// wireTime returns now in Unix milliseconds, clamped to the range that messages allow.
 func clock(now time.Time) int64 { return min(max(now.UnixMilli(), 0), record.MaxTime) }
 
-// compare notes by how much a peer's clock is ahead of this node's, where it says
-// its time.
+// noteClock records the offset of the peer's clock if m carries its time.
 func (s *session) compare(now time.Time, m wire.Message) {
 	switch m := m.(type) {
 	case wire.Hello:
@@ -25,7 +24,7 @@ func (s *session) compare(now time.Time, m wire.Message) {
 	}
 }
 
-// tellTime says to all who are let in what this node's clock says.
+// sendTime reports this node's time to all live peers when that is due.
 func (r *Replica) tellTime(now time.Time) {
 	if !due(r.duty.clockAt, now, clockEvery) {
 		return
@@ -38,14 +37,14 @@ func (r *Replica) tellTime(now time.Time) {
 	}
 }
 
-// due reports whether it is time for what is done every so often. A time further off
-// than that is by a clock that was set back since: it would not come for long.
+// due reports whether a task with the period every, scheduled for at, should run. A time more than
+// one period ahead means that the clock was set back, so it counts as due.
 func due(at, now time.Time, every time.Duration) bool {
 	return !now.Before(at) || at.Sub(now) > every
 }
 
-// DoubtClock has this node keep from what its clock decides, or lets it: to close
-// polls, and to let in by itself whose code has an end.
+// DoubtClock sets whether the local clock appears to be wrong. While it does, the replica neither
+// closes proposals nor automatically admits newcomers whose invite has an expiry.
 func (r *Replica) DoubtClock(doubt bool) {
 	if r.duty.doubt != doubt {
 		r.duty.doubt, r.duty.planned = doubt, 0

@@ -10,47 +10,49 @@ import (
 	"coop/sync/wire"
 )
 
-// The codes of what a node says when it closes its door, see PROTOCOL.md 17.3. Both sides
-// read the same, so no code says who is meant by "this".
+// Reason codes with which a node ends a session (PROTOCOL.md 17.3). Both sides display the same
+// sentence, so none of them may refer to "this" computer.
 const (
-	DoorLate        = "door/late"         // nothing was said in time
-	DoorAnew        = "door/anew"         // the device came back by a newer session
-	DoorBroken      = "door/broken"       // why: what was said breaks the protocol
-	DoorTooNew      = "door/too-new"      // a record of a newer version came
-	DoorUnsigned    = "door/unsigned"     // the device did not sign for the connection
-	DoorUnknown     = "door/unknown"      // nobody known vouches for the device
-	DoorUnknownCode = "door/unknown-code" // nobody here knows what the newcomer's card is about
-	DoorOtherCode   = "door/other-code"   // who was to let a newcomer in does not know that either
-	DoorNotIn       = "door/not-in"       // who is asked how it came to the co-op has been put out
-	// why: the device or its person was put out; of a fork both records come along
+	DoorLate        = "door/late"         // the peer timed out
+	DoorAnew        = "door/anew"         // a newer session of the same device replaced this one
+	DoorBroken      = "door/broken"       // protocol violation; argument: what was wrong
+	DoorTooNew      = "door/too-new"      // a record of a newer version arrived
+	DoorUnsigned    = "door/unsigned"     // the device's signature over the transport key is invalid
+	DoorUnknown     = "door/unknown"      // no known device or root key certifies the device
+	DoorUnknownCode = "door/unknown-code" // the key that the newcomer's card refers to is unknown
+	DoorOtherCode   = "door/other-code"   // the peer could not prove that it knows the card's key
+	DoorNotIn       = "door/not-in"       // the device that was asked for credentials is no longer authorized
+	// DoorOut means that the device or its owner was removed. The argument says why. After an
+	// equivocation, the bye also carries both records.
 	DoorOut       = "door/out"
-	DoorDevice    = "door/device"     // why: the person may not add this device
-	DoorCard      = "door/card"       // why: the card cannot be read
-	DoorOtherCard = "door/other-card" // the card is another device's, or for another co-op
-	DoorInvite    = "door/invite"     // why: the invite, or who has it, cannot be let in
-	DoorAwaited   = "door/awaited"    // a name: it is that of somebody who is awaited with other keys
-	DoorNobody    = "door/nobody"     // whose keys are lost is not in the co-op
-	DoorFlood     = "door/flood"      // MiB: more came of what may not be taken
+	DoorDevice    = "door/device"     // the owner may not add this device; argument: why
+	DoorCard      = "door/card"       // the card is malformed; argument: why
+	DoorOtherCard = "door/other-card" // the card is for another device or another co-op
+	DoorInvite    = "door/invite"     // the invite does not admit this person; argument: why
+	DoorAwaited   = "door/awaited"    // the name is reserved for someone with other keys; argument: the name
+	DoorNobody    = "door/nobody"     // the person to be recovered is not in the co-op
+	DoorFlood     = "door/flood"      // unacceptable records exceeded the staging limit; argument: MiB
 	DoorRefused   = "door/refused"    // the user refused the join request
-	DoorUnread    = "door/unread"     // this node cannot read its own records
+	DoorUnread    = "door/unread"     // the sender cannot read its own store
 )
 
-// The codes of why a stranger is sent away, who is told nothing.
+// Reason codes for ending a session before the peer has proved anything. They are reported locally
+// and never sent.
 const (
-	PeerVersion = "peer/version" // that of the peer, that of this node
+	PeerVersion = "peer/version" // the peer's protocol is newer: its version, this node's version
 	PeerOlder   = "peer/older"   // the peer's protocol is older: its version, this node's version
 	PeerSecret  = "peer/secret"  // the peer does not know the network secret
 )
 
-// The codes of what a newcomer waits for.
+// Reason codes for what a newcomer is waiting for.
 const (
-	WaitGiver    = "wait/giver"    // for the node that made the code
-	WaitSponsor  = "wait/sponsor"  // for a sponsor
-	WaitByHand   = "wait/by-hand"  // a name: for a sponsor, who is to say whether it is another of that name
-	WaitDecision = "wait/decision" // for the members, who give new keys
+	WaitGiver    = "wait/giver"    // the node that made the device code
+	WaitSponsor  = "wait/sponsor"  // a membership admin (sponsor)
+	WaitByHand   = "wait/by-hand"  // an admin's check of a similar name; argument: the name
+	WaitDecision = "wait/decision" // the members' vote on replacing lost keys
 )
 
-// saidAtDoor is the reason for which a door is closed. What is none breaks the protocol.
+// byeReason returns the reason in why. An error without a reason counts as a protocol violation.
 func saidAtDoor(why error) *reason.Reason {
 	if r := (*reason.Reason)(nil); errors.As(why, &r) {
 		return r
@@ -58,14 +60,15 @@ func saidAtDoor(why error) *reason.Reason {
 	return reason.New(DoorBroken, why)
 }
 
-// openly is a reason as it is said to a peer, who may have no state to look anything up in,
-// or may be a stranger: for people and devices it has their names, and no ids.
+// forPeer prepares a reason for sending. It replaces the ids of people and devices with their
+// names, because the peer may have no state in which to look them up, or may be a stranger. A
+// reason that is too large for a message is sent as truncated text.
 func (r *Replica) openly(why *reason.Reason) reason.Reason {
 	out := reason.Reason{Code: why.Code, Args: r.named(why.Args)}
 	if wire.Sayable(out) {
 		return out
 	}
-	const around = 16 // bytes of the encoding
+	const around = 16 // bytes of CBOR around the text
 	text := out.Error()
 	return *reason.New(reason.CodeOther, strings.ToValidUTF8(text[:min(len(text), wire.MaxReasonLen-around)], ""))
 }

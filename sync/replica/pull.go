@@ -11,9 +11,8 @@ import (
 	"coop/sync/wire"
 )
 
-// Pull asks a peer for what it has and this node has not. While it is being
-// answered, or the peer is not asked after a flood, another is remembered and
-// sent after that.
+// Pull requests the records that a peer has and this node lacks. If a pull is outstanding, or pulls
+// from that peer are paused after a flood, the request is sent afterwards.
 func (r *Replica) Pull(id SessionID) { r.pull(id) }
 
 func (r *Replica) pull(id SessionID) {
@@ -35,11 +34,13 @@ func (r *Replica) pull(id SessionID) {
 	r.send(s, wire.Pull{Digest: s.told, Tips: r.tipsFor(s)})
 }
 
-// recentTips is how many tips a pull names besides the heads. A peer who knows those has most others in their past, and
-// probes for the rest: so no number of chains makes each pull long for ever.
+// recentTips is how many tips a pull lists besides the heads. Most other tips are ancestors of
+// these, and the peer probes for the rest. So the size of a pull does not grow with the number of
+// chains that ever existed.
 const recentTips = 128
 
-// tipsFor returns what a peer need not send, with its past: what is held, and what waits of that peer.
+// tipsFor returns the records that a peer need not send, together with their ancestors: those that
+// this node holds, and those that it has staged from that peer.
 func (r *Replica) tipsFor(s *session) []record.ID {
 	h := r.coop.History()
 	tips := h.Tips()
@@ -50,15 +51,16 @@ func (r *Replica) tipsFor(s *session) []record.ID {
 	return ids[:min(len(ids), wire.MaxTips)]
 }
 
-// deepestFirst orders tips so that the first, where not all can be named, have most in
-// their past: what is not in the past of a named one is sent again with each pull.
+// deepestFirst sorts tips by descending depth. If the list must be cut, the tips with the most
+// ancestors remain. That matters because every record that is not an ancestor of a listed tip is
+// sent again in each pull.
 func (r *Replica) deepestFirst(tips []history.Ref) []history.Ref {
 	h := r.coop.History()
 	slices.SortStableFunc(tips, func(a, b history.Ref) int { return cmp.Compare(h.At(b).Depth, h.At(a).Depth) })
 	return tips
 }
 
-// limitAnswers gives the peers that were just asked their time to answer.
+// setPullDeadlines starts the timeout of each pull that was sent since the last call.
 func (r *Replica) limitAnswers(now time.Time) {
 	for _, s := range r.sessions {
 		if s.pulling && s.deadline.IsZero() {
@@ -76,7 +78,7 @@ func (r *Replica) ids(refs []history.Ref, most int) []record.ID {
 	return ids
 }
 
-// known returns the places of those records this node holds.
+// known returns the refs of those ids that this node holds, and whether it holds all of them.
 func (r *Replica) known(ids []record.ID) (known []history.Ref, all bool) {
 	all = true
 	for _, id := range ids {
@@ -89,8 +91,8 @@ func (r *Replica) known(ids []record.ID) (known []history.Ref, all bool) {
 	return known, all
 }
 
-// handlePull begins to answer. If the peer holds records this node does not,
-// it may also hold more of what this node would send: ask first.
+// handlePull starts the response to a pull. If the peer lists unknown tips, it may already have
+// some of the records that would be sent, so this node probes first.
 func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	h := r.coop.History()
 	s.digest, s.delays = m.Digest, false
@@ -100,7 +102,7 @@ func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	}
 	known, all := r.known(m.Tips)
 	if !all && s.settled != [2][32]byte{h.Digest(), m.Digest} {
-		r.pull(s.id) // the peer has news too
+		r.pull(s.id) // the peer has new records too
 	}
 	if !r.joined {
 		r.serve(s, nil)
@@ -108,7 +110,7 @@ func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	}
 	if all {
 		r.serve(s, h.Beyond(known))
-		s.delays = len(s.serving) == 0 // it has been sent all, knows nothing else, and holds less
+		s.delays = len(s.serving) == 0 // it lacks nothing and has nothing extra, yet its digest differs
 		return nil
 	}
 	s.probed = r.probe(h.Beyond(known))
@@ -121,8 +123,8 @@ func (r *Replica) handlePull(s *session, m wire.Pull) error {
 	return nil
 }
 
-// probe picks, of the devices with records to send, those 0, 1, 2, 4 …
-// places behind the last.
+// probe samples the records in beyond. From each chain it picks those 0, 1, 2, 4 … steps behind the
+// tip.
 func (r *Replica) probe(beyond []history.Ref) []record.ID {
 	h := r.coop.History()
 	in := make(map[history.Ref]bool, len(beyond))
@@ -133,7 +135,7 @@ func (r *Replica) probe(beyond []history.Ref) []record.ID {
 	for _, tip := range h.Tips() {
 		for back, n := tip, uint64(1); back != history.None && in[back]; back, n = h.Back(tip, n), 2*n {
 			ids = append(ids, h.ID(back))
-			delete(in, back) // branches of a device have what is before them in common
+			delete(in, back) // branches of one device share their earlier records
 		}
 	}
 	return ids[:min(len(ids), wire.MaxProbe)]
@@ -167,7 +169,7 @@ func (r *Replica) serve(s *session, refs []history.Ref) {
 	r.out.Ready = append(r.out.Ready, s.id)
 }
 
-// handleEnd closes a pull.
+// handleEnd completes this node's pull.
 func (r *Replica) handleEnd(s *session, m wire.End) error {
 	if err := r.rejudge(s); err != nil {
 		return err
@@ -185,9 +187,8 @@ func (r *Replica) handleEnd(s *session, m wire.End) error {
 	return nil
 }
 
-// hint tells the peers that do not know it what this node now holds: what came
-// by a pull was not gossiped to them by this node, and people like to see that
-// all hold the same.
+// hint sends the current digest to each live peer that has not heard it. Pulled records are not
+// gossiped, so this is how peers learn of them. It also lets users see that all nodes are in sync.
 func (r *Replica) hint() {
 	digest := r.coop.History().Digest()
 	for _, id := range r.sessionIDs() {
@@ -198,18 +199,17 @@ func (r *Replica) hint() {
 	}
 }
 
-// checkJoined lets a newcomer begin to show and serve once it holds what its
-// invite names.
+// checkJoined marks a newcomer as joined once it holds everything that its invite names.
 func (r *Replica) checkJoined() {
 	if r.joined {
 		return
 	}
-	r.coop.Changed() // lets the minutes catch up, also with what was there from the start
+	r.coop.Changed() // brings the committed log up to date, including records loaded at start
 	if !r.cfg.Joined(r.coop) {
 		return
 	}
 	r.joined = true
-	clear(r.allowances.spent) // all that ever happened came at once
+	clear(r.allowances.spent) // the initial sync brought the whole history at once
 	for _, id := range r.sessionIDs() {
 		r.pull(id)
 	}

@@ -1,38 +1,3 @@
-// Package replica is one node's part in a co-op without its input and output:
-// what it asks its peers, what it sends them, which records it takes, and what
-// an honest node writes by itself, and when. It reads no clock, opens no socket
-// and no file; time comes with every call and what is to be done comes out of
-// Take. The node drives it over the network, the simulator by a seed.
-//
-// # A session
-//
-// With each peer there is one session at a time, on one stream:
-//
-//	hello, proof    both prove that they know the co-op's network secret: an
-//	                HMAC over both nonces and both ends. A stranger learns nothing.
-//	show            each names its device, with the device's signature over the
-//	                transport key the connection proves.
-//	ask, vouch      who does not know the other's device asks how it came to the
-//	                co-op: by these certificates, or a newcomer by a card.
-//	welcome         each lets the other in, or says what it waits for, or closes.
-//	pull …          then either may pull at any time: "send me what you have
-//	                beyond these tips".
-//
-// A pull is answered with records, parents first, and end. Where the answering
-// node cannot tell how much of a device's chain the other has, it first asks:
-// probe names its own records 1, 2, 4 … places behind its tips, have says which
-// of them are known. A hint tells a peer that there is news.
-//
-// # What is taken
-//
-// A record from a peer is taken (held, folded, served) if its device stands, or
-// it is the founding record, or it is a device card of a person who is in the
-// co-op, or a record that may be taken came along and has it in its past. All
-// else waits in a staging area, outside memory, and is dropped with the end of the
-// pull. After a flood the peer is asked again later each time, and may stage more.
-// What one person brings is taken at a rate: the rest stays staged while its peer is there.
-// A node that holds records of a device that does not stand, and that nobody's
-// standing device has in its past, covers them with an ack of its own.
 package replica
 
 import (
@@ -51,110 +16,114 @@ import (
 	"coop/sync/wire"
 )
 
-// SessionID names a session. The driver chooses it and never uses it twice.
+// SessionID identifies a session. The driver assigns it and never reuses it.
 type SessionID uint64
 
-// Config is what a replica is made from.
+// Config holds the arguments of [New].
 type Config struct {
 	Coop *coop.Coop
-	// the co-op that this node is of, or wants to join; also while it holds nothing
+	// CoopID is the co-op that this node belongs to or wants to join. It is known even while the
+	// node holds no records.
 	CoopID    record.ID
-	Load      func(history.Ref) (*record.Record, error) // a stored record, with its body
-	Key       *record.Private                           // the device's key; nil while it is locked: nothing is written
-	Forked    bool                                      // a peer proved that the device forked: nothing is ever written
-	Transport []byte                                    // this node's own transport identity, as its peers see it
+	Load      func(history.Ref) (*record.Record, error) // reads a stored record with its body
+	Key       *record.Private                           // the device key, or nil while it is locked
+	Forked    bool                                      // whether the device equivocated and must not sign
+	Transport []byte                                    // this node's transport identity, as peers see it
 	Secret    [32]byte                                  // the network secret
-	// what a newcomer shows: a join or recovery card, a device request, or a device card of its
-	// own; nil otherwise
+	// Card is what a newcomer presents in the handshake: a join or recovery request, a device
+	// request, or its own device card. It is nil on other nodes.
 	Card   []byte
-	Agent  string     // shown to peers, such as "coop 0.1.0"
-	Device record.Key // the public part of Key, known also while it is locked
-	// the device's signature over Transport, see wire.TransportClaim
+	Agent  string     // the program's name for peers, such as "coop 0.1.0"
+	Device record.Key // the public half of Key, known even while Key is nil
+	// ShowSig is the device's signature over Transport. See [wire.TransportClaim].
 	ShowSig record.Sig
-	// whether a newcomer has all its invite names; nil if it is none
+	// Joined reports whether a newcomer has received everything that its invite names. It is nil on
+	// other nodes.
 	Joined func(*coop.Coop) bool
 	// Refused reports whether this node's user has refused a join or recovery request. Such a
 	// request ends the session with [DoorRefused] and causes no [EventCard]. It may be nil.
 	Refused func(member.Card) bool
-	// for nonces and pauses; seeded from the system, or by a simulator
+	// Random supplies nonces and jitter. The driver seeds it from the system or from a simulation.
 	Random *rand.Rand
 
-	Stage      func() (Area, error) // an empty area for what a pull stages; nil: in memory
-	StagedMost int64                // what the pulls from one person may stage, in bytes; 0: StagedMost
-	Burst      int64                // 0: Burst
-	Refill     time.Duration        // 0: Refill
+	Stage      func() (Area, error) // opens an empty staging area; nil stages in memory
+	StagedMost int64                // staging limit per person, in bytes; 0 means [StagedMost]
+	Burst      int64                // size of a person's quota, in bytes; 0 means [Burst]
+	Refill     time.Duration        // time to refill an empty quota; 0 means [Refill]
 
-	TransportKey *record.Private // whose identity Transport is; nil: this node takes no part in passing addresses on
+	TransportKey *record.Private // TransportKey is the private key behind Transport. If it is nil, the node neither publishes nor forwards address lists.
 }
 
-// Output is what a replica wants done, in this order.
+// Output is the work that [Replica.Take] hands to the driver, which must do it in the order of the
+// fields.
 type Output struct {
-	Store  []*record.Record   // must be durable before anything below happens; in order of admission
-	Gossip [][]*record.Record // own records to publish
-	Ready  []SessionID        // sessions for which Next has something
-	Close  []SessionID        // sessions to close once Next has nothing more
-	Events []Event            // what a person or a log should be told
-	Addrs  bool               // other addresses are known than before: see Replica.Addrs
-	Blobs  []Blob             // that came; the driver calls Kept for each when it is done with it
+	Store  []*record.Record   // records to store durably before anything else, in order of admission
+	Gossip [][]*record.Record // this node's own records, to publish
+	Ready  []SessionID        // sessions for which [Replica.Next] has a message
+	Close  []SessionID        // sessions to close once [Replica.Next] has no more messages
+	Events []Event            // things to report to the user or the log
+	Addrs  bool               // whether [Replica.Addrs] has changed
+	Blobs  []Blob             // received blobs; the driver calls [Replica.Kept] after handling each
 }
 
-// EventKind says what an Event is about.
+// EventKind is the type of an [Event].
 type EventKind int
 
 // The kinds of events.
 const (
-	EventDoorClosed EventKind = iota + 1 // a peer was sent away, or sent us away
-	EventWaiting                         // we are a newcomer and a peer asks us to wait
-	EventWelcome                         // a peer let us in
-	EventCard                            // a newcomer showed a card that this node does not admit by itself
+	EventDoorClosed EventKind = iota + 1 // this node or the peer ended the session with a reason
+	EventWaiting                         // a peer told this node, a newcomer, to wait
+	EventWelcome                         // a peer accepted this node
+	EventCard                            // a join request needs the user's decision
 	EventPulled                          // a pull is complete
-	EventDropped                         // records of devices that do not stand were not taken
+	EventDropped                         // records of unauthorized devices were dropped
 	EventTooNew                          // a peer sent records of a newer version
-	EventDuty                            // this node could not write what it owes
-	EventGap                             // a peer answered a pull with records whose past it left out
-	EventGarbage                         // a peer sent what is no message, or a record nobody may take
-	// a peer proved that this device signed two records in one slot: it signs no more
+	EventDuty                            // an automatic record could not be written
+	EventGap                             // a peer sent records without their ancestors
+	EventGarbage                         // a peer sent a malformed message or an invalid record
+	// EventForked means that a peer proved that this device signed two records with one sequence
+	// number. The device signs nothing more.
 	EventForked
-	EventCopied  // a peer had a record of this device that this node did not sign: it is locked
-	EventDelayed // somebody brought more than their allowance: see Delays
+	EventCopied  // a peer had a record of this device that was signed elsewhere; the key is now locked
+	EventDelayed // a person's records exceed their quota; see [Replica.Delays]
 )
 
-// Event is something a person or a log should be told.
+// Event is something to report to the user or the log.
 type Event struct {
 	Kind    EventKind
 	Session SessionID
 	Device  record.Key
-	Count   int               // of records, where that says something
-	Card    []byte            // with EventCard
-	Theirs  bool              // with EventDoorClosed: it is the peer's door
-	Proof   [2]*record.Record // with EventForked: both, hollow
-	Reason  reason.Reason     // why, where more is to say than the kind does
+	Count   int               // the number of records concerned, if any
+	Card    []byte            // for EventCard, the encoded request
+	Theirs  bool              // for EventDoorClosed, whether the peer ended the session
+	Proof   [2]*record.Record // for EventForked, the two conflicting records, header-only
+	Reason  reason.Reason     // details, if Kind does not say everything
 }
 
-// Replica is the state machine. One goroutine uses it.
+// Replica is the sync state machine of one node. It is not safe for concurrent use.
 type Replica struct {
 	cfg      Config
 	coop     *coop.Coop
 	sessions map[SessionID]*session
 	orphans  *history.Orphans
 	out      Output
-	unstored []*record.Record // admitted, not yet handed out by Take
-	stored   int              // records handed out by Take or there from the start
+	unstored []*record.Record // records admitted since the last Take
+	stored   int              // number of records that the driver has stored or was told to store
 	duty     duty
 	addrs    addrs
 	blobs    blobs
-	floods   map[record.ID]*flood  // by the person of the peer
-	shared   map[record.ID]*shared // by the person of peers that answer a pull now
+	floods   map[record.ID]*flood  // recent floods, by the person who owns the peer
+	shared   map[record.ID]*shared // staging in use, by the person who owns the peer
 	joined   bool
-	ownCard  *member.DeviceCard // that this device came with, if it adds itself; else nil
+	ownCard  *member.DeviceCard // the card with which this device adds itself, or nil
 
 	allowances allowances
 	leftInFile leftInFile
-	nextRound  map[record.ID]time.Time // by person: before it their nodes are not asked for bodies
+	nextRound  map[record.ID]time.Time // by person, the earliest time to ask their nodes for bodies again
 }
 
-// New returns a replica of what the co-op holds. If that is nothing, the node
-// is a newcomer, and cfg.Card and cfg.Joined say how it gets in.
+// New returns a replica for the records in cfg.Coop. If there are none, the node is a newcomer, and
+// cfg.Card and cfg.Joined say how it joins.
 func New(cfg Config) *Replica {
 	if cfg.Stage == nil {
 		cfg.Stage = func() (Area, error) { return &memory{}, nil }
@@ -177,20 +146,20 @@ func New(cfg Config) *Replica {
 	return r
 }
 
-// Coop returns the co-op as this node holds it.
+// Coop returns this node's records and state.
 func (r *Replica) Coop() *coop.Coop { return r.coop }
 
-// Joined reports whether this node shows and serves what it holds: always, but
-// for a newcomer that does not yet hold what its invite names.
+// Joined reports whether this node may display and serve its records. It is false only for a
+// newcomer that has not yet received everything that its invite names.
 func (r *Replica) Joined() bool { return r.joined }
 
-// Unlock gives the replica its device's key; nil takes it away.
+// Unlock gives the replica the device key. A nil key locks it again.
 func (r *Replica) Unlock(key *record.Private) { r.cfg.Key = key }
 
-// signs reports whether this node can sign now.
+// canSign reports whether this node may sign records now.
 func (r *Replica) signs() bool { return r.cfg.Key != nil && !r.cfg.Forked }
 
-// Load returns an admitted record with its body.
+// Load returns an admitted record with its body, whether or not it has been stored yet.
 func (r *Replica) Load(ref history.Ref) (*record.Record, error) {
 	if i := int(ref) - r.stored; i >= 0 {
 		return r.unstored[i], nil
@@ -198,12 +167,12 @@ func (r *Replica) Load(ref history.Ref) (*record.Record, error) {
 	return r.cfg.Load(ref)
 }
 
-// Take returns what is to be done since the last Take. It first lets the fold
-// catch up and sees to what this node owes the co-op.
+// Take returns the work that has accumulated since the last call. Before that, it applies new
+// records to the state and writes any automatic records that are due.
 func (r *Replica) Take(now time.Time) Output {
 	r.settle(now)
 	for r.coop.Changed() != r.duty.seen {
-		r.settle(now) // what this node wrote by itself is news too, and may be a reason to write
+		r.settle(now) // an automatic record changes the state, which may make another one due
 	}
 	r.askForBlobs(now)
 	r.askForBodies(now)
@@ -214,15 +183,18 @@ func (r *Replica) Take(now time.Time) Output {
 	return out
 }
 
-// Found makes the first record of a new co-op.
+// Found admits the founding record of a new co-op.
 func (r *Replica) Found(founding *record.Record) error {
 	_, err := r.admit(founding)
 	return err
 }
 
-// Write signs and admits a record of this node's own device, with all it holds in its
-// past: where there are more heads than a record can name, acks come before it. It is
-// durable once what the next Take returns is stored; only then may it be acknowledged.
+// Write signs and admits a record of this device. Every record that the node holds becomes an
+// ancestor of it. If there are more heads than one record can name, acknowledgements are written
+// first.
+//
+// The record is durable once the driver has stored the output of the next [Replica.Take]. The
+// caller must not report success before that.
 func (r *Replica) Write(now time.Time, kind string, body []byte) (*record.Record, error) {
 	for len(r.otherHeads()) > record.MaxParents && !r.addsItself() {
 		if _, err := r.sign(now, coop.KindAck, nil); err != nil {
@@ -232,7 +204,7 @@ func (r *Replica) Write(now time.Time, kind string, body []byte) (*record.Record
 	return r.sign(now, kind, body)
 }
 
-// sign signs and admits the next record of this node's own device.
+// sign signs and admits the next record of this device, and queues it for gossip.
 func (r *Replica) sign(now time.Time, kind string, body []byte) (*record.Record, error) {
 	h, err := r.header(now, kind)
 	if err != nil {
@@ -249,14 +221,15 @@ func (r *Replica) sign(now time.Time, kind string, body []byte) (*record.Record,
 	return rec, nil
 }
 
-// The codes of why this device cannot write, beside that of member.Forked.
+// Reason codes for why this device cannot write. See also [member.Forked].
 const (
-	Locked    = "device/locked" // its key is not there to sign with
+	Locked = "device/locked" // the device key is not available
+	// the node is a newcomer that is not yet in sync
 	NotJoined = "device/not-joined"
-	NotIn     = "device/not-in" // why: it is no part of the co-op
+	NotIn     = "device/not-in" // the device is not authorized; the argument says why
 )
 
-// header returns the header of the next record of this device.
+// nextHeader returns the header of this device's next record, or the reason why it cannot write.
 func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
 	h := r.coop.History()
 	switch {
@@ -287,9 +260,9 @@ func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
 	return head, nil
 }
 
-// parents returns the heads that the next record names beside prev, the deepest ones
-// if it cannot name all. A first record has what introduces its device, or the root that
-// signed its card, in its past in any case.
+// chooseParents returns the heads that the next record names besides prev. If there are too many,
+// it picks the deepest. For a device's first record it always includes a descendant of the record
+// that introduced the device or the root key that signed its card.
 func (r *Replica) parents(prev history.Ref) []history.Ref {
 	h, heads := r.coop.History(), r.otherHeads()
 	if len(heads) <= record.MaxParents {
@@ -307,14 +280,14 @@ func (r *Replica) parents(prev history.Ref) []history.Ref {
 	return heads[:record.MaxParents]
 }
 
-// otherHeads returns the heads that are not of this device.
+// otherHeads returns the heads that other devices wrote.
 func (r *Replica) otherHeads() []history.Ref {
 	h := r.coop.History()
 	return slices.DeleteFunc(h.Heads(), func(p history.Ref) bool { return h.At(p).Device == r.cfg.Device })
 }
 
-// admit adds a record this node takes. The fold may read it back at once, so it
-// stands where Load finds it before it is added.
+// admit adds a record to the history and reports whether it is new. The state machine may read the
+// record back during Add, so it is made visible to [Replica.Load] first.
 func (r *Replica) admit(rec *record.Record) (fresh bool, err error) {
 	if id := r.coopID(); id != (record.ID{}) && rec.CoopID() != id {
 		return false, &history.Refused{Rule: "A3", Why: reason.New("record/other-coop", rec.CoopID(), id)}
@@ -327,9 +300,9 @@ func (r *Replica) admit(rec *record.Record) (fresh bool, err error) {
 	return fresh, err
 }
 
-// Gossip judges records that a welcome peer published and takes those it may.
-// Err says that the message breaks the protocol and must not be passed on;
-// pass is false where it should not be passed on for now, or has nothing new.
+// Gossip handles records that a welcomed peer published, and accepts those that it may. A non-nil
+// error means that the message breaks the protocol and must not be forwarded. pass is false if the
+// message has nothing new or should not be forwarded yet.
 func (r *Replica) Gossip(now time.Time, from SessionID, rs []*record.Record) (pass bool, err error) {
 	pass = true
 	had := r.coop.History().Len()
@@ -360,7 +333,8 @@ func (r *Replica) gossiped(now time.Time, from SessionID, rec *record.Record) er
 	return r.takeAlone(rec)
 }
 
-// Tick lets time pass: it closes sessions that are late and does what is due.
+// Tick advances the time. It ends sessions that have timed out and does the periodic work that is
+// due.
 func (r *Replica) Tick(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		if s := r.sessions[id]; !s.deadline.IsZero() && !now.Before(s.deadline) {
@@ -383,8 +357,7 @@ func (r *Replica) Tick(now time.Time) {
 	}
 }
 
-// sessionIDs returns the sessions in a fixed order, so that a simulation
-// repeats itself.
+// sessionIDs returns the session ids in ascending order, which keeps simulations deterministic.
 func (r *Replica) sessionIDs() []SessionID {
 	ids := make([]SessionID, 0, len(r.sessions))
 	for id := range r.sessions {
@@ -394,8 +367,9 @@ func (r *Replica) sessionIDs() []SessionID {
 	return ids
 }
 
-// pullFromSomebody asks a peer chosen at random. One that said that it holds the same says so when it has news: it is
-// asked only every pullQuiet, for bodies that came to it late.
+// pullFromRandomPeer pulls from one live peer, chosen at random. A peer that reported the same
+// digest sends a hint when it has more, so it is eligible only once per quietPullInterval. That
+// pull finds bodies that reached the peer late.
 func (r *Replica) pullFromSomebody(now time.Time) {
 	var live []SessionID
 	for _, id := range r.sessionIDs() {
@@ -410,7 +384,7 @@ func (r *Replica) pullFromSomebody(now time.Time) {
 	}
 }
 
-// Peers describes the sessions, in the order in which they began.
+// Peers describes the current sessions, oldest first.
 func (r *Replica) Peers() []Peer {
 	var peers []Peer
 	for _, id := range r.sessionIDs() {
@@ -424,30 +398,30 @@ func (r *Replica) Peers() []Peer {
 	return peers
 }
 
-// Peer is what is known of a session.
+// Peer describes one session.
 type Peer struct {
 	Session   SessionID
 	Transport []byte
-	Device    record.Key // zero until it showed itself
+	Device    record.Key // zero until the peer has identified its device
 	Agent     string
-	Live      bool          // both sides said welcome
-	Heard     time.Time     // when it last said anything
-	Equal     bool          // by what it last said, it holds the same records
-	Delays    bool          // by its last pull, it delays some of what this node sent
-	Left      uint64        // records it is still sending us
-	Waits     reason.Reason // what it makes us wait for
-	Timed     bool          // it said what its clock says
-	Ahead     int64         // by how many milliseconds its clock is ahead of this node's
+	Live      bool          // whether both sides have said welcome
+	Heard     time.Time     // when the peer's last message arrived
+	Equal     bool          // whether the peer's last digest equals this node's
+	Delays    bool          // whether its last pull shows that it is delaying records from this node
+	Left      uint64        // number of records that the peer has yet to send in the current pull
+	Waits     reason.Reason // why the peer is making this node wait, if it is
+	Timed     bool          // whether the peer has reported its time
+	Ahead     int64         // how far the peer's clock is ahead of this node's, in milliseconds
 }
 
-// Welcome reports whether a session's peer was let in: only then is its gossip
-// listened to.
+// Welcome reports whether this node has accepted the session's peer. The driver must ignore gossip
+// from other peers.
 func (r *Replica) Welcome(id SessionID) bool {
 	s, ok := r.sessions[id]
 	return ok && s.welcomed && s.stage >= stageDoor
 }
 
-// send queues a message on a session.
+// send queues a message for a session's peer.
 func (r *Replica) send(s *session, m wire.Message) {
 	s.outbox = append(s.outbox, m)
 	r.out.Ready = append(r.out.Ready, s.id)

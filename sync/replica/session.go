@@ -16,23 +16,26 @@ import (
 )
 
 const (
-	helloMax  = 10 * time.Second // for hello, proof and show together
-	answerMax = time.Minute      // for the next part of the answer to a pull
-	pullEvery = time.Minute      // how often a peer chosen at random is asked for news
+	helloMax  = 10 * time.Second // for hello, proof and show together, and again for vouch
+	answerMax = time.Minute      // for each message of a pull response
+	pullEvery = time.Minute      // between pulls from a random peer
+	// between pulls from a peer that has the same digest
 	pullQuiet = 10 * time.Minute
 )
 
+// stage is the progress of a session's handshake. The value -1 marks a closed session whose last
+// messages have yet to be sent.
 type stage int
 
 const (
-	stageHello stage = iota // wants the peer's hello
-	stageProof              // wants its proof
-	stageShow               // wants its show
-	stageDoor               // one of the two is not let in yet
-	stageLive               // both may pull
+	stageHello stage = iota // waiting for the peer's hello
+	stageProof              // waiting for the peer's proof
+	stageShow               // waiting for the peer's show
+	stageDoor               // at least one side has not yet said welcome
+	stageLive               // both sides may pull
 )
 
-// session is what is known of one peer while it is connected.
+// session is the protocol state for one connected peer.
 type session struct {
 	id        SessionID
 	dialer    bool
@@ -40,57 +43,56 @@ type session struct {
 	stage     stage
 	nonce     [32]byte
 	theirs    [32]byte
-	deadline  time.Time // zero: nothing is waited for
+	deadline  time.Time // when the session times out, or zero if nothing is awaited
 	heard     time.Time
 
-	ahead int64 // of this node's clock the peer's was, in milliseconds, when it last said its time
-	timed bool  // it has said it
+	ahead int64 // how far the peer's clock was ahead at its last report, in milliseconds
+	timed bool  // whether the peer has reported its time
 
-	ended bool            // it was sent all that this node holds, once
-	addrs uint64          // up to which of the addresses that are passed on it was told
-	lists int             // of addresses, that it sent since some were last passed on
-	early []wire.AddrList // of devices that do not stand here yet
+	ended bool            // whether a complete pull response has been sent to the peer
+	addrs uint64          // serial number of the last address list sent to the peer
+	lists int             // number of address lists received since the last forwarding round
+	early []wire.AddrList // received lists of devices that are not authorized here yet
 
 	device   record.Key
 	agent    string
-	code     [8]byte // how the key begins that a newcomer's card is about
-	asking   bool    // it is asked how its device came to the co-op
-	asks     bool    // it asks that of us
-	vouched  bool    // it was told
-	card     []byte  // a newcomer's
+	code     [8]byte // prefix of the key that a newcomer's card refers to
+	asking   bool    // whether this node awaits the peer's vouch
+	asks     bool    // whether the peer has asked for this node's credentials
+	vouched  bool    // whether this node has sent its certificates
+	card     []byte  // the peer's join request, if it is a newcomer
 	waits    reason.Reason
-	welcomed bool // we let it in
-	welcome  bool // it let us in
+	welcomed bool // whether this node has accepted the peer
+	welcome  bool // whether the peer has accepted this node
 
 	outbox  []wire.Message
-	bye     *wire.Bye     // the last word, once the door is closed
-	serving []history.Ref // what is still to be sent of the answer to its pull
-	answer  bool          // an answer is being sent
-	asked   *wire.Pull    // its pull, while we wait for have
-	probed  []record.ID   // what we asked about
-	pulling bool          // our pull is being answered
-	began   time.Time     // when the peer was asked
-	have    bool          // its question about our pull was answered
-	again   bool          // pull once more when it is done
-	got     int           // records taken in this pull
-	left    uint64        // as the peer counts
-	staging *staging      // records of this pull that may not be taken yet, or that are delayed
-	digest  [32]byte      // of its frontier, as it last said
-	told    [32]byte      // of ours, as we last said
+	bye     *wire.Bye     // the final message, once the session is closed
+	serving []history.Ref // records of the pull response that have yet to be sent
+	answer  bool          // whether a pull response is being sent
+	asked   *wire.Pull    // the peer's pull, while this node awaits its have
+	probed  []record.ID   // the ids in this node's outstanding probe
+	pulling bool          // whether this node's pull is outstanding
+	began   time.Time     // when this node sent its last pull
+	have    bool          // whether this node has answered a probe for its current pull
+	again   bool          // whether to pull again after the current pull or pause
+	got     int           // number of records accepted in the current pull
+	left    uint64        // number of records still to come, according to the peer
+	staging *staging      // received records that are not yet acceptable or are delayed
+	digest  [32]byte      // the frontier digest that the peer last reported
+	told    [32]byte      // the frontier digest that this node last reported
 
-	delays bool // see Peer
+	delays bool // see [Peer.Delays]
 
 	fetching fetching
 	filling  filling
 
-	// settled is the digest of ours, and the peer's, when our last pull was over. As
-	// long as both are the same another brings nothing: what the peer holds and we do
-	// not, we may not take.
+	// settled holds this node's digest and the peer's at the end of the last pull. While neither
+	// changes, another pull is useless: any records that only the peer has are not acceptable here.
 	settled [2][32]byte
 }
 
-// Connected begins a session with a peer whose transport identity the
-// connection has proved.
+// Connected starts a session. transport is the peer's identity as authenticated by the connection,
+// and dialer says whether this node opened the stream.
 func (r *Replica) Connected(now time.Time, id SessionID, transport []byte, dialer bool) {
 	s := &session{id: id, dialer: dialer, transport: transport, deadline: now.Add(helloMax), heard: now}
 	for i := 0; i < len(s.nonce); i += 8 {
@@ -100,7 +102,7 @@ func (r *Replica) Connected(now time.Time, id SessionID, transport []byte, diale
 	r.send(s, wire.Hello{Version: wire.Version, Nonce: s.nonce, Time: clock(now)})
 }
 
-// Disconnected ends a session whose stream is gone.
+// Disconnected removes a session whose stream has ended.
 func (r *Replica) Disconnected(id SessionID) {
 	if s, ok := r.sessions[id]; ok {
 		r.forget(s)
@@ -112,14 +114,14 @@ func (r *Replica) forget(s *session) {
 	delete(r.sessions, s.id)
 }
 
-// bye closes the door on a peer.
+// bye ends a session and abandons any pull response in progress.
 func (r *Replica) bye(s *session, why error) {
 	s.answer, s.serving = false, nil
 	r.part(s, why)
 }
 
-// part closes the door on a peer once what is being sent in answer to its pull is
-// sent.
+// byeAfterResponse ends a session once the pull response in progress has been sent. A peer that has
+// not reached the end of the show step is not told why.
 func (r *Replica) part(s *session, why error) {
 	r.endPull(s)
 	said := saidAtDoor(why)
@@ -135,8 +137,8 @@ func (r *Replica) part(s *session, why error) {
 
 func (r *Replica) event(e Event) { r.out.Events = append(r.out.Events, e) }
 
-// Next returns the next message for a session's peer. The driver asks when the
-// one before has left, so a slow peer holds up nobody else.
+// Next returns the next message for a session's peer, if there is one. The driver calls it after
+// the previous message has been sent, so a slow peer delays no other.
 func (r *Replica) Next(id SessionID) (wire.Message, bool) {
 	s, ok := r.sessions[id]
 	if !ok {
@@ -167,7 +169,7 @@ func (r *Replica) Next(id SessionID) (wire.Message, bool) {
 	return m, m != nil
 }
 
-// nextRecords goes on with the answer to a pull; it returns nil behind its end.
+// nextRecords returns the next message of a pull response, or nil if none is in progress.
 func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 	if !s.answer {
 		return nil, nil
@@ -185,13 +187,12 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 	}
 	if len(rs) == 0 {
 		s.answer, s.serving, s.ended = false, nil, true
-		return wire.End{Digest: s.told, Hollow: r.coop.HollowDigest()}, nil // not what came since: that is news
+		return wire.End{Digest: s.told, Hollow: r.coop.HollowDigest()}, nil // the digest at the start; later records are not included
 	}
 	return wire.Records{Records: rs, Left: uint64(len(s.serving))}, nil
 }
 
-// Message handles what a peer said. A peer that breaks the protocol is sent
-// away; nothing it says is an error of this node.
+// Message handles a message from a peer. If the message breaks the protocol, the session ends.
 func (r *Replica) Message(now time.Time, id SessionID, m wire.Message) {
 	s, ok := r.sessions[id]
 	if !ok || s.stage == -1 {
@@ -208,13 +209,13 @@ func (r *Replica) Message(now time.Time, id SessionID, m wire.Message) {
 	}
 }
 
-// Expects returns what a session's peer may say now. The driver asks before it reads
-// a message, so that nobody makes it decode, or verify, what is not wanted.
+// Expects returns the kinds of message that a session's peer may send now. The driver checks this
+// before it reads a frame, so that a peer cannot make it decode or verify unwanted data.
 func (r *Replica) Expects(id SessionID) wire.Expected {
 	if s, ok := r.sessions[id]; ok && s.stage != -1 {
 		return s.expects()
 	}
-	// What a peer says before our bye reaches it must not cut off the bye.
+	// Messages that cross our bye must not cause a read error, which could cut off the bye.
 	return wire.Expect(wire.Welcome{}, wire.Wait{}, wire.Bye{})
 }
 
@@ -232,8 +233,8 @@ func (s *session) expects() wire.Expected {
 	return 0
 }
 
-// expectsInside is what may come behind the show: answers only where something was
-// asked.
+// expectsAfterShow returns the messages that are valid after the show step. A response is valid
+// only while its request is outstanding.
 func (s *session) expectsInside() wire.Expected {
 	e := wire.Expect(wire.Welcome{}, wire.Wait{}, wire.Bye{})
 	if !s.asks {
@@ -264,14 +265,14 @@ func (s *session) expectsInside() wire.Expected {
 		e |= wire.Expect(wire.Piece{})
 	}
 	if s.pulling && !s.have {
-		e |= wire.Expect(wire.Probe{}) // a second question, and a third … would pile up answers nobody reads
+		e |= wire.Expect(wire.Probe{}) // only one per pull, or unread responses would pile up
 	}
 	return e | s.expectsOfBodies()
 }
 
-// putOut closes the door on a peer that was let in and stands no longer. What it
-// pulls it still gets: that is how its person comes to see why, where no reason
-// of a few words says it.
+// dismiss ends the session of a welcomed peer whose device is no longer authorized. The peer still
+// gets the response to its current pull, because those records explain more to its user than a
+// short reason can.
 func (r *Replica) putOut(s *session) {
 	if s.asked != nil {
 		known, _ := r.known(s.asked.Tips)
@@ -280,8 +281,8 @@ func (r *Replica) putOut(s *session) {
 	r.part(s, r.whyOut(s.device))
 }
 
-// Garbage tells the replica that a peer sent what is no message, or a record
-// that no version of this program may take.
+// Garbage reports that a frame from a session's peer could not be decoded, and ends the session. A
+// hello or a record of another version is reported as such and not as misbehaviour.
 func (r *Replica) Garbage(id SessionID, err error) {
 	s, ok := r.sessions[id]
 	if !ok || s.stage == -1 {
@@ -384,8 +385,8 @@ func (r *Replica) handleProof(s *session, m wire.Proof) error {
 	return nil
 }
 
-// mac is what the dialer, or the other side, sends to prove that it knows a key,
-// for this connection only: the network secret, or the key of a newcomer's code.
+// mac returns the proof that one side knows key, which is the network secret or the key of a
+// newcomer's card. byDialer selects the side. The proof is valid for this session only.
 func (r *Replica) mac(s *session, key [32]byte, byDialer bool) (mac [32]byte) {
 	own, peer := sha256.Sum256(r.cfg.Transport), sha256.Sum256(s.transport)
 	parts := [][]byte{s.nonce[:], own[:], s.theirs[:], peer[:]}
@@ -399,8 +400,8 @@ func (r *Replica) mac(s *session, key [32]byte, byDialer bool) (mac [32]byte) {
 	return [32]byte(h.Sum(nil))
 }
 
-// show says which device this node is. Nothing else is said yet: the peer may be
-// somebody who was put out, or has a code that is used up.
+// show returns the message that identifies this node's device. It reveals nothing else, because the
+// peer may have been expelled or may hold a used-up invite.
 func (r *Replica) show() wire.Show {
 	show := wire.Show{Device: r.cfg.Device, Sig: r.cfg.ShowSig, Agent: r.cfg.Agent}
 	if !r.coop.Stands(r.cfg.Device) {
@@ -410,9 +411,9 @@ func (r *Replica) show() wire.Show {
 	return show
 }
 
-// cardKey is the key that a newcomer's card is about, which those know who may let
-// its device in: that of the invite, or the root key or the id of whoever comes
-// with another computer. Zeros without a card.
+// cardKey returns the key that a newcomer's card refers to, which is known to everyone who could
+// admit the device. That is the invite key, the member id for a recovery, or the root key for an
+// additional device. It returns zeros if card is none of these.
 func cardKey(card []byte) [32]byte {
 	if c, err := member.ParseCard(card); err == nil {
 		if c.Recovers != (record.ID{}) {
@@ -426,8 +427,8 @@ func cardKey(card []byte) [32]byte {
 	return [32]byte{}
 }
 
-// ask asks a peer whose device nobody here knows how it came to the co-op. To a
-// newcomer it proves that this node knows what their code or their card is about.
+// ask requests credentials from a peer whose device is unknown. If the peer is a newcomer, the
+// request proves that this node knows the key that its card refers to.
 func (r *Replica) ask(now time.Time, s *session) error {
 	var ask wire.Ask
 	if s.code != ([8]byte{}) {
@@ -442,14 +443,14 @@ func (r *Replica) ask(now time.Time, s *session) error {
 	return nil
 }
 
-// handleAsk answers a peer that does not know this node's device. A card has names in it:
-// a newcomer shows it to who proved to know what it is about.
+// handleAsk answers a peer that does not know this node's device. A card contains names, so a
+// newcomer sends it only to a peer that has proved that it knows the card's key.
 func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 	s.asks = true
 	if r.answerAsk(s); s.vouched {
 		return nil
 	}
-	if m.MAC == ([32]byte{}) { // it stood when it showed itself: the next show has the code of its card
+	if m.MAC == ([32]byte{}) { // our show had no code, as the device was authorized then; the next will
 		return reason.New(DoorNotIn)
 	}
 	mac := r.mac(s, cardKey(r.cfg.Card), !s.dialer)
@@ -460,7 +461,7 @@ func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 	return nil
 }
 
-// answerAsk tells a peer that asked how this node's device came to the co-op, once it did.
+// answerAsk sends this device's certificates if the peer has asked for them and they exist by now.
 func (r *Replica) answerAsk(s *session) {
 	if s.asks && !s.vouched && (r.ownCard != nil || r.coop.Stands(r.cfg.Device)) {
 		s.vouched = true
@@ -468,8 +469,9 @@ func (r *Replica) answerAsk(s *session) {
 	}
 }
 
-// certificates returns that of this node's device, that of who signed it, and so on: back
-// to the founders, whom everybody knows, or as far as may be said.
+// certificates returns the certificate chain of this device: its own certificate, that of its
+// signer, and so on. The chain ends at a founder, whom every node knows, or after [wire.MaxVouch]
+// certificates.
 func (r *Replica) certificates() (all []record.Certificate) {
 	h := r.coop.History()
 	ref, ok := h.IntroducedBy(r.cfg.Device)
@@ -494,7 +496,7 @@ func (r *Replica) certificates() (all []record.Certificate) {
 	return all
 }
 
-// forkedError is the reason for a closed door that comes with its proof.
+// forkedError is a reason for ending a session that carries proof of equivocation.
 type forkedError struct {
 	*reason.Reason
 	evidence [][]byte
@@ -510,9 +512,9 @@ func evidence(why error) [][]byte {
 	return nil
 }
 
-// accused looks at the evidence with which a peer closed the door. If it proves
-// that this node's own device forked, here or where a copy of its key is, nothing
-// is signed here any more: it would have no effect.
+// checkForkEvidence examines the evidence in a peer's bye. If it proves that this device
+// equivocated, here or on a copy of its key, the node stops signing, because its records would have
+// no effect.
 func (r *Replica) accused(s *session, evidence [][]byte) {
 	if len(evidence) != 2 || r.cfg.Forked {
 		return
@@ -532,7 +534,7 @@ func (r *Replica) accused(s *session, evidence [][]byte) {
 	r.event(Event{Kind: EventForked, Session: s.id, Device: s.device, Proof: proof})
 }
 
-// handleShow decides whether the peer may come in.
+// handleShow accepts the peer, rejects it, or asks it for credentials.
 func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	claim := wire.TransportClaim(r.coopID(), s.transport)
 	if m.Device.Check() != nil || !m.Device.Verify(record.DomainTransport, claim, m.Sig) {
@@ -540,7 +542,8 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	}
 	s.device, s.agent, s.code = m.Device, m.Agent, m.Code
 	if r.coop.History().Len() == 0 {
-		// A newcomer holds nothing to judge by: whoever knows the network secret may give.
+		// A newcomer has no records by which to judge, so it accepts anyone who knows the network
+		// secret.
 		r.letIn(s)
 		return nil
 	}
@@ -554,12 +557,12 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	return r.ask(now, s)
 }
 
-// handleVouch decides whether a device that was not known may come in.
+// handleVouch decides whether to accept an unknown device, given its certificates or its card.
 func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 	first := s.card == nil && len(m.Card) > 0
-	s.asking, s.deadline = first, time.Time{} // who is let in elsewhere says so by another vouch, behind the card
+	s.asking, s.deadline = first, time.Time{} // a newcomer that is admitted elsewhere sends a second vouch
 	if s.welcomed {
-		return nil // its device came to stand meanwhile
+		return nil // the device became authorized in the meantime
 	}
 	err := r.judge(s.device, m.Certificates)
 	if err == nil {
@@ -576,8 +579,8 @@ func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 	return r.newcomer(now, s)
 }
 
-// Check verifies beforehand what the replica will ask about a message, outside the
-// loop that has the replica: good signatures are remembered.
+// Check verifies the signatures in m ahead of [Replica.Message]. Valid signatures are cached, so
+// calling Check outside the driver's loop keeps that work off the loop.
 func Check(m wire.Message) {
 	vouch, ok := m.(wire.Vouch)
 	if !ok {
@@ -591,7 +594,7 @@ func Check(m wire.Message) {
 	}
 }
 
-// coopID is the co-op this node belongs to or wants to join; zeros before it is
+// coopID returns the co-op that this node belongs to or wants to join, or zero before one is
 // founded.
 func (r *Replica) coopID() record.ID {
 	if id := r.coop.History().Coop(); id != (record.ID{}) {
@@ -600,8 +603,9 @@ func (r *Replica) coopID() record.ID {
 	return r.cfg.CoopID
 }
 
-// judge says why a device may not come in, or nil. The certificates lead back from it one
-// by one, each about who signed the one before, to somebody this node knows.
+// checkCertificates returns nil if a certificate chain links device to an authorized device or to a
+// root key that may add it. Otherwise it returns the reason for rejecting the device. Each
+// certificate must be about the signer of the one before it.
 func (r *Replica) judge(device record.Key, vouch []record.Certificate) error {
 	var unknown error = reason.New(DoorUnknown)
 	by, root := device, record.ID{}
@@ -610,7 +614,7 @@ func (r *Replica) judge(device record.Key, vouch []record.Certificate) error {
 			break
 		}
 		by, root = c.By, member.MemberID(c.Coop, c.By)
-		if root == c.Owner { // their own root key signed it
+		if root == c.Owner { // signed by the owner's root key
 			known, why := r.mayAdd(by, c.Device)
 			if known {
 				return why
@@ -628,8 +632,8 @@ func (r *Replica) judge(device record.Key, vouch []record.Certificate) error {
 	return unknown
 }
 
-// mayAdd says why a device that its person's root key certified may not come in, or nil;
-// and whether this node knows the person.
+// checkRootCertified returns nil if a device that was certified by root may connect, and otherwise
+// the reason. known reports whether this node knows the owner of root.
 func (r *Replica) mayAdd(root, device record.Key) (known bool, why error) {
 	if r.coop.MayAdd(root, device) {
 		return true, nil
@@ -644,8 +648,8 @@ func (r *Replica) mayAdd(root, device record.Key) (known bool, why error) {
 	return known, reason.New(DoorDevice, why)
 }
 
-// whyOut says why a device that does not stand never will, nil if it is only
-// unknown.
+// whyOut returns the reason why an unauthorized device can never become authorized, or nil if the
+// device is merely unknown.
 func (r *Replica) whyOut(device record.Key) error {
 	if a, b, ok := r.coop.History().Fork(device); ok {
 		return r.forked(device, a, b)
@@ -666,8 +670,8 @@ func (r *Replica) forked(device record.Key, a, b history.Ref) error {
 	return e
 }
 
-// letIn says welcome. A device has one session: the newest, for of an older one it
-// may not know that it is dead.
+// acceptPeer says welcome and ends any other session of the same device. The newest session wins,
+// because an older one may be dead without this node knowing.
 func (r *Replica) letIn(s *session) {
 	for _, id := range r.sessionIDs() {
 		if old := r.sessions[id]; old != s && old.welcomed && old.stage != -1 && old.device == s.device {
@@ -679,7 +683,7 @@ func (r *Replica) letIn(s *session) {
 	r.open(s)
 }
 
-// open begins to pull once both sides said welcome.
+// goLive starts the first pull once both sides have said welcome.
 func (r *Replica) open(s *session) {
 	if s.welcomed && s.welcome && s.stage == stageDoor {
 		s.stage = stageLive

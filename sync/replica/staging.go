@@ -12,34 +12,33 @@ import (
 	"coop/crdt/record"
 )
 
-// StagedMost is how much the streams of one person may stage unless the person says otherwise,
-// in bytes: far more than any honest peer has of records that do not stand.
+// StagedMost is the default limit, in bytes, on the records staged from one person's devices. It is
+// far more than an honest peer has of unauthorized records.
 const StagedMost = 256 << 20
 
 const (
-	stagedFirst = 32 << 20 // what the first streams of a peer may stage, in bytes
-	stagedMin   = 1 << 10  // what a record counts at least: its place in the index, in memory, counts too
-	floodMin    = 1 << 20  // a stream that dropped less was no flood, and no reason to wait, in bytes
+	stagedFirst = 32 << 20 // staging limit before any flood, in bytes
+	stagedMin   = 1 << 10  // minimum cost of a record, in bytes, which covers its index entry in memory
+	floodMin    = 1 << 20  // a pull that staged fewer bytes is not a flood and causes no pause
 
-	slowMax  = 10 * time.Minute // a pull may take so long, and a second more for each slowRate bytes that came
-	slowRate = 2 << 10          // an honest message of 160 KiB comes within a minute
+	slowMax  = 10 * time.Minute // time limit of a pull, plus one second per minPullRate bytes received
+	slowRate = 2 << 10          // bytes per second; at this rate a full message takes about a minute
 
-	floodPauseFirst = 10 * time.Second // before a peer is pulled from after a flood; doubled each time
+	floodPauseFirst = 10 * time.Second // pause before the next pull after a flood; doubles each time
 	floodPauseMax   = 10 * time.Minute
-	floodKept       = 24 * time.Hour // without another flood it is forgotten
-	floodsMost      = 1024           // people whose floods are remembered
+	floodKept       = 24 * time.Hour // a flood is forgotten after this long without another
+	floodsMost      = 1024           // number of people whose floods are remembered
 )
 
-// Area keeps the bytes of what one pull stages, and forgets them when it is
-// closed: a file of the node, or memory. It may refuse to write, for want of
-// room.
+// Area is scratch storage for the records that one pull stages, usually a temporary file. Close
+// discards the contents. WriteAt may fail when there is no space.
 type Area interface {
 	io.WriterAt
 	io.ReaderAt
 	io.Closer
 }
 
-// memory is an area for those who have no disk.
+// memoryArea is an [Area] in memory.
 type memory struct{ b []byte }
 
 func (m *memory) WriteAt(b []byte, at int64) (int, error) {
@@ -51,50 +50,51 @@ func (m *memory) ReadAt(b []byte, at int64) (int, error) { return copy(b, m.b[at
 
 func (m *memory) Close() error { return nil }
 
-// staging holds, for one pull or while some are delayed, records that may not be taken yet,
-// in the order in which they came. In memory is only where each is.
+// staging holds received records that cannot be accepted yet, in order of arrival. It lasts for one
+// pull, or for as long as some of its records are delayed. The encoded records are in an [Area],
+// and only an index stays in memory.
 type staging struct {
 	open    func() (Area, error)
-	area    Area // nil: nothing was staged yet
+	area    Area // nil until the first record is written
 	limit   int64
 	shared  *shared
-	used    int64 // of the limit, by this stream
-	brought int64 // what came in all, as the limit counts
-	end     int64 // of what is in the area
+	used    int64 // this staging's share of the limit, in bytes
+	brought int64 // total cost of the records received in this pull
+	end     int64 // offset of the next write to area
 	all     []staged
 	byID    map[record.ID]int
-	delayed map[record.ID]int    // how many wait for the allowance of each person
-	told    bool                 // that some do
-	forced  int                  // sweeps of this pull for want of room
-	judged  uint64               // the fold by which all that is staged was judged last
-	came    int                  // records that came since
-	lost    error                // why some could not be staged: the disk has no room
-	dropped int                  // those, and what needs them
-	full    bool                 // the peer sent more than the limit
-	seen    map[[8]byte]struct{} // how the ids begin of all that came, staged or not
+	delayed map[record.ID]int    // number of records waiting for each person's quota
+	told    bool                 // whether the delay has been reported
+	forced  int                  // number of full sweeps in this pull that tried to free space
+	judged  uint64               // the state's change counter at the last full sweep
+	came    int                  // number of records staged since the last full sweep
+	lost    error                // the error that prevented staging, such as a full disk
+	dropped int                  // number of records that were not staged or depend on one that was not
+	full    bool                 // whether the peer exceeded the limit
+	seen    map[[8]byte]struct{} // id prefixes of all records received in this pull
 }
 
-// staged is one record: where it is, and all that it takes to judge it again.
+// staged is the index entry of a staged record. It has all that is needed to re-evaluate the record
+// without reading it.
 type staged struct {
 	id      record.ID
 	claim   coop.Claim
-	toll    coop.Toll      // as it was when the record was last read
-	parents []int          // places of those that were staged, with prev
-	behind  *record.ID     // the person for whose allowance it waits; nil: nobody's
-	record  *record.Record // until its message is over; then it is in the area
+	toll    coop.Toll      // as computed when the record was last read
+	parents []int          // indexes of the staged parents, including prev
+	behind  *record.ID     // the person whose quota the record waits for, or nil
+	record  *record.Record // set until the record is written to the area
 	at      int64
 	length  int
 	waits   bool
 }
 
-// shared is what all streams of one person's devices have staged now: their limit is
-// one.
+// stagingUsage is the staging space in use by all devices of one person, who share one limit.
 type shared struct {
 	used    int64
 	streams int
 }
 
-// sharedBy returns what a new stream of a person shares with others of theirs.
+// usageOf returns a person's staging usage, and counts one more stream in it.
 func (r *Replica) sharedBy(person record.ID) *shared {
 	sh := r.shared[person]
 	if sh == nil {
@@ -105,7 +105,7 @@ func (r *Replica) sharedBy(person record.ID) *shared {
 	return sh
 }
 
-// sender returns whose a peer's device is; the device itself, where nobody is known.
+// sender returns the owner of a peer's device, or the device key itself if the owner is unknown.
 func (r *Replica) sender(device record.Key) record.ID {
 	return cmp.Or(r.personOf(device), record.ID(device))
 }
@@ -115,7 +115,7 @@ func newStaging(open func() (Area, error), limit int64, sh *shared, judged uint6
 		delayed: map[record.ID]int{}, seen: map[[8]byte]struct{}{}}
 }
 
-// again reports whether a record came in this pull before, and remembers it.
+// markSeen notes that a record arrived in this pull, and reports whether it had arrived before.
 func (st *staging) again(id record.ID) bool {
 	begins := [8]byte(id[:8])
 	_, ok := st.seen[begins]
@@ -123,7 +123,7 @@ func (st *staging) again(id record.ID) bool {
 	return ok
 }
 
-// count returns how many records were lost, or wait for which nobody vouches.
+// countDropped returns the number of records that were lost or that nobody vouches for.
 func (st *staging) count() int {
 	n := len(st.byID) + st.dropped
 	for _, delayed := range st.delayed {
@@ -132,13 +132,13 @@ func (st *staging) count() int {
 	return max(n, st.dropped)
 }
 
-// begin is told of each pull.
+// begin resets the counters for a new pull.
 func (st *staging) begin() {
 	st.brought, st.forced = 0, 0
 	clear(st.seen)
 }
 
-// add stages a record in memory.
+// add stages a record in memory, unless it is staged already.
 func (st *staging) add(r *record.Record) {
 	if _, ok := st.byID[r.ID]; !ok {
 		st.came++
@@ -157,8 +157,9 @@ func (st *staging) put(e staged) *staged {
 	return &st.all[len(st.all)-1]
 }
 
-// sweepFrom returns from where on records are judged with a message, which begins at first and has a size. All are,
-// where that costs little beside what came, or may make room.
+// sweepFrom returns the index from which to evaluate records after a message whose records start at
+// first and cost size. It returns 0, for a full sweep, if that is cheap relative to what has
+// arrived or may free space that is needed.
 func (st *staging) sweepFrom(first int, size int64) int {
 	switch {
 	case len(st.all) <= st.came*sweepShare:
@@ -170,7 +171,9 @@ func (st *staging) sweepFrom(first int, size int64) int {
 	return 0
 }
 
-// spill writes what is left of a message into the area. An error ends the stream; that there is no room does not.
+// spill moves the records of the last message that are still waiting from memory to the area. It
+// returns an error, which ends the pull, if they exceed the limit. If a write fails, the records
+// are only dropped.
 func (st *staging) spill(first int) error {
 	var left []staged
 	for _, e := range st.all[first:] {
@@ -204,17 +207,18 @@ func (st *staging) spill(first int) error {
 	return nil
 }
 
-// fits reports whether so much may be staged beside what is.
+// fits reports whether size more bytes are within the limit.
 func (st *staging) fits(size int64) bool { return st.shared.used+size <= st.limit }
 
-// uses counts what is staged more; below zero: less.
+// addUsage adds n bytes, which may be negative, to the space in use.
 func (st *staging) uses(n int64) {
 	st.used += n
 	st.shared.used += n
 }
 
-// until is when a pull ends if nothing more comes. What comes gives time, but no more
-// than it takes at a slow pace: a peer that drips holds nothing here for long.
+// pullDeadline returns when the pull times out if nothing more arrives. Each message extends the
+// deadline, but only as far as minPullRate allows, so a peer that trickles data cannot hold
+// resources for long.
 func (s *session) until(now time.Time) time.Time {
 	most := s.began.Add(slowMax + time.Duration(s.staging.brought/slowRate)*time.Second)
 	if next := now.Add(answerMax); next.Before(most) {
@@ -223,14 +227,14 @@ func (s *session) until(now time.Time) time.Time {
 	return most
 }
 
-// cost is how much of the limit a record takes: what it takes of the area, or
-// more. A body counts that may come later.
+// cost returns the number of bytes that a record counts against limits. That is at least its size
+// in the area, and it includes a body that may arrive later.
 func cost(r *record.Record) int64 {
 	const envelope = 16 // CBOR around header, signature and body
 	return int64(max(len(r.Raw)+len(r.Sig)+int(r.BodyLen)+envelope, stagedMin))
 }
 
-// restart uses the area from its beginning: nothing waits in it.
+// restart reuses the area from its start. No record may be waiting in it.
 func (st *staging) restart() {
 	if st.lost == nil {
 		st.uses(-st.used)
@@ -248,7 +252,7 @@ func (st *staging) write(b []byte) (err error) {
 	return err
 }
 
-// read returns a staged record. Nothing but its id is believed of what was read.
+// read returns a staged record. Data read from the area is trusted only if its id matches.
 func (st *staging) read(e *staged) (*record.Record, error) {
 	if e.record != nil {
 		return e.record, nil
@@ -273,7 +277,7 @@ func (st *staging) remove(e *staged) {
 	delete(st.byID, e.id)
 }
 
-// heads returns the records that wait and that no other of them names, the latest first.
+// heads returns the waiting records that are not a parent of another staged record, newest first.
 func (st *staging) heads() (ids []record.ID) {
 	named := make([]bool, len(st.all))
 	for i := len(st.all) - 1; i >= 0; i-- {
@@ -287,27 +291,27 @@ func (st *staging) heads() (ids []record.ID) {
 	return ids
 }
 
-// close forgets what is staged.
+// close discards the staged records and releases their share of the limit.
 func (st *staging) close() {
 	st.shared.used -= st.used
 	st.shared.streams--
 	if st.area != nil {
-		_ = st.area.Close() // what is in it is wanted no more
+		_ = st.area.Close() // the contents are no longer needed
 	}
 }
 
-// flood is what is remembered of a person whose devices sent much that could not be
-// taken.
+// flood is the backoff state for a person whose devices sent many unacceptable records.
 type flood struct {
-	limit int64         // what their streams may stage together
-	pause time.Duration // the last
-	until time.Time     // before which nothing is pulled from them; zero: pull
-	last  time.Time
+	limit int64         // staging limit for all of the person's devices together
+	pause time.Duration // length of the latest pause
+	until time.Time     // end of the current pause, or zero if there is none
+	// time of the latest flood
+	last time.Time
 
-	delayed map[record.ID]int // of what was dropped, until the pause is over: see staging
+	delayed map[record.ID]int // staging.delayed of the dropped records, kept until the pause ends
 }
 
-// limitOf returns what the streams of a person's devices may stage together.
+// limitOf returns the staging limit for all of a person's devices together.
 func (r *Replica) limitOf(person record.ID) int64 {
 	if f := r.floods[person]; f != nil {
 		return f.limit
@@ -315,15 +319,14 @@ func (r *Replica) limitOf(person record.ID) int64 {
 	return min(stagedFirst, r.cfg.StagedMost)
 }
 
-// pausing reports whether a person's devices are not pulled from now.
+// isPaused reports whether pulls from a person's devices are paused.
 func (r *Replica) pausing(person record.ID) bool {
 	f := r.floods[person]
 	return f != nil && !f.until.IsZero()
 }
 
-// endPull ends a pull, or the reading of a bundle. What it staged is dropped, the person is told, and
-// after a flood the next stream of the peer's person comes later, and may stage more if
-// this one had to end.
+// endPull ends a pull or an import. It drops the staged records and reports that. After a flood it
+// pauses pulls from the peer's owner, and doubles their staging limit if the pull exceeded it.
 func (r *Replica) endPull(s *session) {
 	st := s.staging
 	if st == nil {
@@ -333,13 +336,13 @@ func (r *Replica) endPull(s *session) {
 	s.staging = nil
 	st.close()
 	maps.DeleteFunc(r.shared, func(_ record.ID, sh *shared) bool { return sh.streams == 0 })
-	r.checkJoined() // also where no end was heard: what came may be all
+	r.checkJoined() // even without an end message, everything needed may have arrived
 	n := st.count()
 	if n == 0 {
 		return
 	}
 	e := Event{Kind: EventDropped, Session: s.id, Device: s.device, Count: n}
-	if st.used >= floodMin && s.device != (record.Key{}) { // a bundle is nobody's
+	if st.used >= floodMin && s.device != (record.Key{}) { // a sync file has no sender to pause
 		f := r.flooded(r.sender(s.device), s.heard)
 		if f.delayed = st.delayed; st.full {
 			f.limit = min(2*f.limit, r.cfg.StagedMost)
@@ -350,12 +353,12 @@ func (r *Replica) endPull(s *session) {
 	case st.lost != nil:
 		e.Reason = *reason.New("staging/no-room", st.lost)
 	case st.full && len(st.delayed) > 0:
-		return // who wrote it was named: the peer may only have passed it on
+		return // the author was reported already, and the peer may only have forwarded the records
 	}
 	r.event(e)
 }
 
-// flooded remembers a flood, and for how long it is a reason to wait.
+// noteFlood records a flood and starts the next, longer pause.
 func (r *Replica) flooded(person record.ID, now time.Time) *flood {
 	f := r.floods[person]
 	if f != nil && now.Sub(f.last) >= floodKept {
@@ -374,8 +377,7 @@ func (r *Replica) flooded(person record.ID, now time.Time) *flood {
 	return f
 }
 
-// forgetFloods forgets the floods of long ago and, so that there is room for
-// another, the earliest.
+// forgetFloods removes expired floods, and also the oldest one to make room for another.
 func (r *Replica) forgetFloods(now time.Time) {
 	var earliest record.ID
 	for d, f := range r.floods {
@@ -388,7 +390,7 @@ func (r *Replica) forgetFloods(now time.Time) {
 	maps.DeleteFunc(r.floods, func(_ record.ID, f *flood) bool { return now.Sub(f.last) >= floodKept })
 }
 
-// endPauses pulls again from those whose pause is over.
+// endPauses ends the pauses that have expired and sends the pulls that they held up.
 func (r *Replica) endPauses(now time.Time) {
 	over := false
 	for _, f := range r.floods {

@@ -12,14 +12,15 @@ import (
 )
 
 const (
-	// sweepShare is how many staged records may be judged anew for each record that came.
+	// sweepShare is how many staged records may be re-evaluated for each record received.
 	sweepShare = 16
 
-	// rejudgeMost is how often what is staged is judged anew at the end of a stream, and in one for want of room.
+	// maxFullSweeps bounds the extra passes over all staged records: those at the end of a pull,
+	// and those during a pull that try to free space.
 	rejudgeMost = 8
 )
 
-// handleRecords takes what may be taken and stages the rest.
+// handleRecords accepts the records that are acceptable now and stages the rest.
 func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error {
 	if len(m.Records) == 0 {
 		return wire.ErrUnexpected
@@ -30,7 +31,7 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 	for _, rec := range m.Records {
 		if !st.again(rec.ID) {
 			st.brought += cost(rec)
-			s.deadline = s.until(now) // what came in this pull before gives no more time
+			s.deadline = s.until(now) // a repeated record does not extend the deadline
 		}
 		if _, held := r.coop.History().Find(rec.ID); !held {
 			st.add(rec)
@@ -40,7 +41,7 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 	from := st.sweepFrom(first, size)
 	err := r.sweep(s, from)
 	if err == nil && len(st.byID) > 0 && st.judged != r.coop.Changed() {
-		err = r.sweep(s, from) // somebody was admitted, and what they wrote is there
+		err = r.sweep(s, from) // someone was just admitted, and their records may be staged
 	}
 	if err != nil {
 		return err
@@ -48,8 +49,9 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 	return st.spill(first)
 }
 
-// rejudge takes what became takeable since it was staged. Each time may cost a fold of all that is not minuted. What
-// would need more comes with the next stream.
+// sweepAll accepts staged records that have become acceptable. Each pass may reapply all
+// uncommitted records, so the number of passes is bounded. Anything that needs more arrives again
+// in the next pull.
 func (r *Replica) rejudge(s *session) (err error) {
 	for range rejudgeMost {
 		if st := s.staging; err == nil && len(st.byID) > 0 && (st.came > 0 || st.judged != r.coop.Changed()) {
@@ -59,7 +61,8 @@ func (r *Replica) rejudge(s *session) (err error) {
 	return err
 }
 
-// sweep judges what is staged from a place on. Backwards it finds who vouches for each record, forwards it takes.
+// sweep evaluates the staged records from index from on. A backward pass finds who vouches for each
+// record, and a forward pass accepts them.
 func (r *Replica) sweep(s *session, from int) error {
 	st := s.staging
 	if changed := r.coop.Changed(); from == 0 {
@@ -81,7 +84,7 @@ func (r *Replica) sweep(s *session, from int) error {
 	return nil
 }
 
-// vouchersOf returns who vouches for each staged record from a place on.
+// vouchersOf returns the vouchers of each staged record from index from on.
 func (r *Replica) vouchersOf(st *staging, from int) []vouchers {
 	all, known := make([]vouchers, len(st.all)-from), map[record.Key]*voucher{}
 	for i := len(all) - 1; i >= 0; i-- {
@@ -106,14 +109,15 @@ func (r *Replica) vouchersOf(st *staging, from int) []vouchers {
 	return all
 }
 
-// takeStaged takes a record if its past is there and somebody pays for it. Else it notes for whom the record waits.
+// takeStaged accepts a staged record if its ancestors are present and a quota covers it. Otherwise
+// it notes whose quota the record is waiting for.
 func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 	st := s.staging
 	if i := slices.IndexFunc(e.parents, func(p int) bool { return st.all[p].waits }); i >= 0 {
 		e.behind = st.all[e.parents[i]].behind
 		return nil
 	}
-	if _, held := r.coop.History().Find(e.id); held { // another peer brought it
+	if _, held := r.coop.History().Find(e.id); held { // another peer delivered it
 		st.remove(e)
 		return nil
 	}
@@ -138,12 +142,12 @@ func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 	return r.taken(s, rec, fresh, err)
 }
 
-// taken sees to what came of admitting a record of a stream.
+// finishAdmit handles the result of admitting a record from a pull or a file.
 func (r *Replica) taken(s *session, rec *record.Record, fresh bool, err error) error {
 	_, missing := errors.AsType[*history.Missing](err)
 	switch {
 	case missing && s.staging.lost != nil:
-		s.staging.dropped++ // the peer sent its past, for which there was no room
+		s.staging.dropped++ // the peer did send the ancestors, but they could not be staged
 		return nil
 	case missing:
 		r.event(Event{Kind: EventGap, Session: s.id, Device: s.device, Reason: *reason.Of(err)})
@@ -158,18 +162,18 @@ func (r *Replica) taken(s *session, rec *record.Record, fresh bool, err error) e
 	return nil
 }
 
-// keepDelayed ends a pull. What it staged stays only if some of it is delayed.
+// keepDelayed finishes a pull. The staging area is kept only if it has delayed records.
 func (r *Replica) keepDelayed(s *session) {
 	if st := s.staging; len(st.delayed) == 0 || st.lost != nil {
 		r.endPull(s)
 		return
 	}
 	r.checkJoined()
-	s.again = s.again || !s.staging.told // by that pull the peer sees it too
+	s.again = s.again || !s.staging.told // the extra pull shows the peer that records are delayed
 	r.tellDelayed(s)
 }
 
-// tellDelayed tells this node's person whose records wait, once for what a peer has staged.
+// reportDelayed emits an [EventDelayed], at most once per staging area.
 func (r *Replica) tellDelayed(s *session) {
 	if st := s.staging; !st.told && len(st.delayed) > 0 {
 		st.told = true
@@ -178,7 +182,7 @@ func (r *Replica) tellDelayed(s *session) {
 	}
 }
 
-// Why says it to people.
+// Why describes the delay for the user.
 func (d Delay) Why() *reason.Reason {
 	if d.InFile {
 		return reason.New("bundle/delayed", d.Person, d.Records)

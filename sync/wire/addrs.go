@@ -10,39 +10,38 @@ import (
 	"coop/crdt/record"
 )
 
-// Limits of the addresses that are passed on.
+// Limits on address lists.
 const (
-	MaxLists   = 64  // of one message
-	MaxAddrs   = 8   // of one node
-	MaxAddrLen = 128 // bytes of one, without the peer's id
+	MaxLists   = 64  // lists in one message
+	MaxAddrs   = 8   // addresses in one list
+	MaxAddrLen = 128 // bytes of one address, excluding the peer id
 
-	// maxListLen is what the fields of an encoded list come to, rounded up.
+	// maxListLen is the maximum length of an encoded list, rounded up.
 	maxListLen = MaxAddrs*(MaxAddrLen+2) + 384
 )
 
-// AddrTerms is where a node can be reached, as it says itself. Of two lists of one
-// device that with the higher counter holds: clocks need not agree for that.
+// AddrTerms is a node's statement of where it can be reached. Of two lists from one device, the one
+// with the higher counter wins, so clocks need not agree.
 type AddrTerms struct {
 	_         struct{} `cbor:",toarray"`
 	Coop      record.ID
 	Device    record.Key
-	Transport []byte // the identity of its transport key, see TransportIdentity
+	Transport []byte // the node's transport identity; see [TransportIdentity]
 	Counter   uint64
-	Addrs     []string // multiaddrs without the peer's id; none: it does not say
+	Addrs     []string // multiaddrs without the peer id; empty if the node is unlisted
 }
 
-// AddrList is AddrTerms with the proof that the device's own node says so: the device
-// signed once for the transport key, and that signs each list. So a node whose device
-// is locked can say where it is.
+// AddrList is [AddrTerms] with proof that they come from the device's own node. The device signs
+// the transport key once, and the transport key signs each list. So a node can publish its
+// addresses while its device key is locked.
 type AddrList struct {
 	_     struct{} `cbor:",toarray"`
 	Terms AddrTerms
-	Claim record.Sig // of the device, over TransportClaim
-	Sig   record.Sig // of the transport key, over the terms
+	Claim record.Sig // the device's signature over [TransportClaim]
+	Sig   record.Sig // the transport key's signature over Terms
 }
 
-// Addrs passes lists on, each of another device. They were checked when the message
-// was decoded.
+// Addrs forwards address lists, at most one per device. [Decode] has verified their signatures.
 type Addrs struct{ Lists []AddrList }
 
 type encodedAddrs struct {
@@ -52,14 +51,15 @@ type encodedAddrs struct {
 
 func (Addrs) number() byte { return 17 }
 
-// identityHead is what stands before the key in the identity of an Ed25519 key: it is
-// libp2p's, which has the key in it.
+// identityPrefix precedes the key in the libp2p peer id of an Ed25519 key. Such an id contains the
+// key itself and not a hash of it.
 var identityHead = []byte{0x00, 0x24, 0x08, 0x01, 0x12, 0x20}
 
-// TransportIdentity is what a connection proves of a node with this transport key.
+// TransportIdentity returns the identity that a connection authenticates for a node with this
+// transport key: its libp2p peer id, as bytes.
 func TransportIdentity(key record.Key) []byte { return slices.Concat(identityHead, key[:]) }
 
-// transportKey is the key whose identity it is.
+// transportKey is the inverse of [TransportIdentity].
 func transportKey(identity []byte) (key record.Key, ok bool) {
 	b, ok := bytes.CutPrefix(identity, identityHead)
 	if !ok || len(b) != len(key) {
@@ -68,21 +68,23 @@ func transportKey(identity []byte) (key record.Key, ok bool) {
 	return record.Key(b), true
 }
 
-// TransportClaim is what a device signs, in record.DomainTransport, to say that
-// a transport key speaks for it.
+// TransportClaim returns the bytes that a device signs, in [record.DomainTransport], to let a
+// transport key act for it.
 func TransportClaim(coopID record.ID, transport []byte) []byte {
 	return slices.Concat(coopID[:], transport)
 }
 
-// SignAddrs signs terms with the transport key. Claim is the device's.
+// SignAddrs signs terms with the transport key. claim is the device's signature over
+// [TransportClaim].
 func SignAddrs(terms AddrTerms, claim record.Sig, transport *record.Private) AddrList {
 	return AddrList{Terms: terms, Claim: claim, Sig: transport.Sign(record.DomainAddrs, record.Marshal(terms))}
 }
 
-// Encode returns the one encoding of a list.
+// Encode returns the canonical encoding of the list.
 func (l AddrList) Encode() []byte { return record.Marshal(l) }
 
-// DecodeAddrs reads a list and checks all that can be said without knowing the co-op.
+// DecodeAddrs decodes a list and verifies its signatures. The caller must still check that the
+// device belongs to the co-op.
 func DecodeAddrs(b []byte) (l AddrList, err error) {
 	if l, err = readList(b); err == nil {
 		err = l.verify()
@@ -90,7 +92,7 @@ func DecodeAddrs(b []byte) (l AddrList, err error) {
 	return l, err
 }
 
-// readList reads a list without looking at its signatures.
+// readList decodes a list without verifying its signatures.
 func readList(b []byte) (l AddrList, err error) {
 	if len(b) > maxListLen {
 		return l, fmt.Errorf("addresses: %w", errTooMuch)
@@ -121,8 +123,8 @@ func (l AddrList) verify() error {
 	return nil
 }
 
-// IsAddr reports whether a text may stand among the addresses of a list. What it
-// means is for the network to say.
+// IsAddr reports whether a string is allowed in an address list: printable ASCII that starts with a
+// slash and is not too long. It does not parse the multiaddr.
 func IsAddr(a string) bool {
 	odd := func(c rune) bool { return c <= ' ' || c > '~' }
 	return 0 < len(a) && len(a) <= MaxAddrLen && a[0] == '/' && strings.IndexFunc(a, odd) < 0

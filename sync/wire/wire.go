@@ -1,33 +1,3 @@
-// Package wire is what two nodes say to each other on a stream: the messages
-// and their one encoding.
-//
-// A message is one byte, its number below, and a CBOR array in the deterministic
-// encoding of package record. A frame is a length of four bytes, big-endian, which
-// counts what follows it; a byte that says how the array is packed (0 plain, 1
-// zstd); the number; and the packed array. So who reads knows from six bytes what
-// comes, and whether it wants to hear that now, before it holds or unpacks any.
-//
-//	1 hello    version, nonce, time           first, from both sides
-//	2 proof    mac                            knowledge of the network secret, bound to both nonces and both ends
-//	3 show     device, sig, code, agent       who I am: a device, and of a newcomer how its code begins
-//	4 welcome                                 go on: you may pull
-//	5 wait     reason                         you are a newcomer whom nobody has admitted yet; stay if you like
-//	6 bye      reason, evidence               the door closes, and why; evidence is two records in one slot
-//	7 pull     digest, tips                   send me what you have beyond these
-//	8 probe    ids                            which of these do you have?
-//	9 have     ids                            these
-//	10 records records, left                  answer to pull, parents first; left is how many are still to come
-//	11 end     digest, hollow                 the answer to pull is complete; digests of frontier and hollow records
-//	12 hint    digest                         I have news; pull if your digest differs
-//	13 bundle  coop, assumes                  begins a file, see package bundle; it is never said on a stream
-//	14 ask     mac                            I do not know your device: how did it come to the co-op?
-//	15 vouch   card, vouch                    by this card, or by these records
-//	16 clock   time                           what my clock says now, now and then
-//	17 addrs   lists                          where nodes can be reached, as each says and signed itself
-//	18 want    blobs, at                      that piece of the first of these that you have
-//	19 piece   blob, at, of, bytes            this one; or nothing: none of them is here
-//	20 lack    ids                            I hold these hollow: send me those whose body you have
-//	21 bodies  records, left                  these; at so many of the last ids I did not look
 package wire
 
 import (
@@ -45,34 +15,36 @@ import (
 	"coop/crdt/record"
 )
 
-// Limits of what a peer can make this node hold.
+// Limits on what a peer can make this node hold in memory.
 const (
-	MaxFrameLen   = 256 << 10 // bytes of a frame as sent, without its length
-	MaxMessageLen = 512 << 10 // bytes of a message unpacked
-	// of a pull or a bundle; a node that holds more names only so many and may be sent records it
-	// has
-	MaxTips      = 4096
-	MaxLack      = 4096
+	MaxFrameLen   = 256 << 10 // bytes of a frame as sent, excluding the length field
+	MaxMessageLen = 512 << 10 // bytes of a message after decompression
+	// MaxTips is the number of tips in a pull or a sync file. A node with more tips lists only this
+	// many, and may be sent records that it already has.
+	MaxTips = 4096
+	// ids in a [Lack]
+	MaxLack = 4096
+	// ids in a [Probe] or a [Have]
 	MaxProbe     = 4096
 	MaxCardLen   = 1 << 10 // bytes of a newcomer's card
-	MaxVouch     = 16      // certificates: so many admissions and devices in a row may be unheard of
-	MaxReasonLen = 400     // bytes of a reason as it is encoded
-	MaxAgentLen  = 64      // bytes
-	MaxWant      = 256     // blobs that are asked for at once, of which one comes
+	MaxVouch     = 16      // certificates in a [Vouch], and so the longest chain of unknown devices
+	MaxReasonLen = 400     // bytes of an encoded reason
+	MaxAgentLen  = 64      // bytes of [Show.Agent]
+	MaxWant      = 256     // blobs listed in a [Want]
 
-	// RecordsLen is how many bytes of records a sender puts into one message.
+	// RecordsLen is the number of record bytes at which a sender considers a message full.
 	RecordsLen = 160 << 10
 
-	// packFrom is the length from which packing is worth its cost.
+	// minCompressLen is the message length from which compression is worth its cost.
 	packFrom = 256
 
-	// maxReasonDepth is how deep reasons and lists may lie in a reason: who says it in
-	// words may say what is in it twice at each step.
+	// maxReasonDepth bounds the nesting of reasons and lists in a reason. A sentence may use an
+	// argument twice, so the text can double in length with each level.
 	maxReasonDepth = 4
 )
 
-// longest holds, by its number, how many bytes a message may have, its number
-// counted: what the limits of its fields come to, rounded up.
+// maxLens is the maximum length of each message, indexed by its number and including that byte.
+// Each value is the sum of the limits on the message's fields, rounded up.
 var longest = [...]int{
 	1: 64, 2: 64, 3: 256, 4: 2, 5: 512, 6: 8 << 10,
 	7: idsLen, 8: idsLen, 9: idsLen, 10: MaxMessageLen, 11: 80, 12: 64, 13: idsLen, 14: 64, 15: MaxCardLen + 4<<10,
@@ -80,13 +52,13 @@ var longest = [...]int{
 	20: idsLen, 21: MaxMessageLen,
 }
 
-// idsLen is the room for the most ids that a message names.
+// idsLen is the maximum length of a message that lists record ids.
 const idsLen = MaxTips*34 + 128
 
-// Expected is a set of kinds of messages: those that may come now.
+// Expected is a set of message types, used to say which may arrive now.
 type Expected uint32
 
-// Expect returns the set of the kinds of some messages.
+// Expect returns the set of the types of ms.
 func Expect(ms ...Message) (e Expected) {
 	for _, m := range ms {
 		e |= 1 << m.number()
@@ -94,113 +66,130 @@ func Expect(ms ...Message) (e Expected) {
 	return e
 }
 
-// ErrUnexpected says that a message came which must not come now. It was neither
-// read nor unpacked.
+// ErrUnexpected is returned for a message of a type that is not valid now. [Codec.ReadFrame]
+// neither reads nor decompresses such a message.
 var ErrUnexpected = errors.New("that message was not expected now")
 
 // helloNumber is the message number of [Hello] in every version of the protocol.
 const helloNumber = 1
 
-// Message is one of the message types of this package.
+// Message is implemented by the message types of this package.
 type Message interface{ number() byte }
 
-// The messages. Their fields are described in the package comment.
+// The messages of the handshake, of pulls and of sync files.
 type (
+	// Hello is the first message from each side.
 	Hello struct {
 		_       struct{} `cbor:",toarray"`
 		Version uint64
 		Nonce   [32]byte
-		Time    int64 // unix milliseconds by the sender's clock, 0 to record.MaxTime
+		Time    int64 // the sender's clock in Unix milliseconds, 0 to record.MaxTime
 	}
+	// Proof shows that the sender knows the network secret. The MAC covers both nonces and both
+	// transport identities.
 	Proof struct {
 		_   struct{} `cbor:",toarray"`
 		MAC [32]byte
 	}
+	// Show identifies the sender's device. Sig is the device's signature over [TransportClaim].
 	Show struct {
 		_      struct{} `cbor:",toarray"`
 		Device record.Key
 		Sig    record.Sig
-		Code   [8]byte // how the key begins that a newcomer's code or card is about; zeros: it is none
+		Code   [8]byte // prefix of the key that a newcomer's card refers to, or zeros
 		Agent  string
 	}
+	// Welcome accepts the peer.
 	Welcome struct {
 		_ struct{} `cbor:",toarray"`
 	}
+	// Wait tells a newcomer why it has not been admitted yet. The session stays open.
 	Wait struct {
 		_      struct{} `cbor:",toarray"`
 		Reason reason.Reason
 	}
+	// Bye ends a session. If the reason is an equivocation, Evidence has the two encoded records.
 	Bye struct {
 		_        struct{} `cbor:",toarray"`
 		Reason   reason.Reason
 		Evidence [][]byte
 	}
+	// Pull requests all records that are not among Tips or their ancestors. Digest is that of the
+	// sender's frontier.
 	Pull struct {
 		_      struct{} `cbor:",toarray"`
 		Digest [32]byte
 		Tips   []record.ID
 	}
+	// Probe asks the sender of a [Pull] which of these records it has.
 	Probe struct {
 		_   struct{} `cbor:",toarray"`
 		IDs []record.ID
 	}
+	// Have answers a [Probe].
 	Have struct {
 		_   struct{} `cbor:",toarray"`
 		IDs []record.ID
 	}
-	// Records carries records whose encoding and signatures were checked when
-	// the message was decoded.
+	// Records is part of the response to a [Pull]. Left is the number of records still to come.
+	// [Decode] has checked the encoding and signature of each record.
 	Records struct {
 		Records []*record.Record
 		Left    uint64
 	}
+	// End completes the response to a [Pull]. It has the digests of the sender's frontier and of
+	// its header-only (hollow) records.
 	End struct {
 		_      struct{} `cbor:",toarray"`
 		Digest [32]byte
 		Hollow [32]byte
 	}
+	// Hint announces the sender's frontier digest. A peer whose digest differs should pull.
 	Hint struct {
 		_      struct{} `cbor:",toarray"`
 		Digest [32]byte
 	}
+	// Bundle is the first message of a sync file.
 	Bundle struct {
 		_       struct{} `cbor:",toarray"`
 		Coop    record.ID
-		Assumes []record.ID // what its reader must hold, with all that is in their past
+		Assumes []record.ID // records that the reader must already hold, with their ancestors
 	}
+	// Ask requests the credentials of a device that the sender does not know.
 	Ask struct {
 		_   struct{} `cbor:",toarray"`
-		MAC [32]byte // proof that the asker knows the key of Show.Code; zeros where that is zero
+		MAC [32]byte // proves knowledge of the key behind Show.Code; zeros if that is zero
 	}
-	// Vouch says how a device came, or wants to come, to the co-op.
+	// Vouch answers an [Ask] with a join request or a certificate chain.
 	Vouch struct {
 		_            struct{}             `cbor:",toarray"`
-		Card         []byte               // of a newcomer; else empty
-		Certificates []record.Certificate // of the device, of who signed that, and so on
+		Card         []byte               // a newcomer's signed join request, or empty
+		Certificates []record.Certificate // the device's certificate, then its signer's, and so on
 	}
 )
 
-// Want asks for a piece of the first of some blobs that the peer has.
+// Want requests a piece of the first listed blob that the peer has.
 type Want struct {
 	_     struct{} `cbor:",toarray"`
 	Blobs []record.ID
-	At    uint64 // which piece; behind the first only where one blob is asked for
+	At    uint64 // index of the piece; must be 0 unless exactly one blob is listed
 }
 
-// Piece answers Want. It was compared with the name of its blob when it was decoded. The zero value says
-// that none of them is there.
+// Piece answers a [Want]. [Decode] has verified it against the id of its blob. The zero value means
+// that the peer has none of the blobs.
 type Piece struct{ blob.Piece }
 
-// Lack asks for the bodies of records that are held hollow.
+// Lack requests the bodies of records that the sender holds header-only.
 type Lack struct {
 	_   struct{} `cbor:",toarray"`
 	IDs []record.ID
 }
 
-// Bodies answers Lack, with whole records.
+// Bodies answers a [Lack] with complete records. Left is the number of ids at the end of the
+// request that the sender did not consider.
 type Bodies Records
 
-// Clock repeats the time of Hello.
+// Clock reports the sender's time, as [Hello] does.
 type Clock struct {
 	_    struct{} `cbor:",toarray"`
 	Time int64
@@ -235,7 +224,7 @@ func (Bodies) number() byte  { return 21 }
 
 var errTooMuch = errors.New("more than the protocol allows, or the same twice")
 
-// Encode returns the one encoding of a message.
+// Encode returns the canonical encoding of a message.
 func Encode(m Message) []byte {
 	body := any(m)
 	switch m := m.(type) {
@@ -259,8 +248,9 @@ func encodeAll(rs []*record.Record) [][]byte {
 	return out
 }
 
-// Decode reads a message. Records in it are decoded and their signatures
-// checked, so it may be slow: call it outside the node's loop.
+// Decode decodes a message and checks its limits. It verifies the signatures of any records, which
+// can be slow, so call it outside the node's event loop. A hello of another version is returned as
+// a [Hello] if it has that layout, and as a [VersionError] otherwise.
 func Decode(b []byte) (Message, error) {
 	if len(b) == 0 {
 		return nil, errors.New("message is empty")
@@ -316,7 +306,8 @@ func Decode(b []byte) (Message, error) {
 	panic("wire: a message without a decoder")
 }
 
-// fitting checks the number and the length of a message, its number counted.
+// checkLen checks that a message number is known and that the length n, which includes the number,
+// is within its limit.
 func fitting(number byte, n int) error {
 	if number == 0 || int(number) >= len(longest) {
 		return fmt.Errorf("message number %d is unknown", number)
@@ -327,7 +318,7 @@ func fitting(number byte, n int) error {
 	return nil
 }
 
-// Sayable reports whether a reason is short and simple enough for a message.
+// Sayable reports whether a reason is short and shallow enough to be sent in a message.
 func Sayable(r reason.Reason) bool {
 	return len(record.Marshal(r)) <= MaxReasonLen && shallow(r.Args, maxReasonDepth)
 }
@@ -356,8 +347,8 @@ func fewIDs(ids []record.ID, most int) bool {
 	return len(ids) <= most && noneTwice(ids, func(id record.ID) record.ID { return id })
 }
 
-// noneTwice reports whether nothing is said twice in one message. No honest node does
-// that, and it packs to nothing: so a few bytes could ask for much work.
+// distinct reports whether all keys are different. No honest node repeats an item, and repetitions
+// compress so well that a few bytes could cause a lot of work.
 func noneTwice[T any, K comparable](all []T, key func(T) K) bool {
 	seen := make(map[K]bool, len(all))
 	for _, one := range all {
@@ -366,12 +357,12 @@ func noneTwice[T any, K comparable](all []T, key func(T) K) bool {
 	return len(seen) == len(all)
 }
 
-// fits reports whether there is something that can be answered.
+// fits reports whether the request is well-formed.
 func (m Want) fits() bool {
 	return len(m.Blobs) > 0 && (m.At == 0 || len(m.Blobs) == 1 && m.At < blob.MaxPieces)
 }
 
-// None reports whether the peer has nothing of what it was asked for.
+// None reports whether the peer has none of the requested blobs.
 func (m Piece) None() bool {
 	return m.Blob == record.ID{} && m.At == 0 && len(m.Of) == 0 && len(m.Bytes) == 0
 }
@@ -399,8 +390,8 @@ func decodeRecords[M Records | Bodies](b []byte) (Message, error) {
 	return any(M{Records: rs, Left: e.Left}).(Message), nil
 }
 
-// OpenRecords decodes encoded records and checks their signatures. It refuses
-// all if one is bad, or there twice.
+// OpenRecords decodes records and verifies their signatures. It fails if any record is invalid or
+// repeated.
 func OpenRecords(encoded [][]byte) ([]*record.Record, error) {
 	rs := make([]*record.Record, len(encoded))
 	for i, b := range encoded {
@@ -419,10 +410,11 @@ func OpenRecords(encoded [][]byte) ([]*record.Record, error) {
 	return rs, nil
 }
 
-// Mark stands for a node in gossip: the first bytes of the hash of its transport identity.
+// Mark is a short identifier of a node in gossip: the first four bytes of the SHA-256 hash of its
+// transport identity.
 type Mark uint32
 
-// MarkOf returns that of a transport identity.
+// MarkOf returns the mark of a transport identity.
 func MarkOf(transport []byte) Mark {
 	sum := sha256.Sum256(transport)
 	return Mark(binary.BigEndian.Uint32(sum[:]))
@@ -434,8 +426,9 @@ type gossip struct {
 	Reached []Mark
 }
 
-// EncodeGossip returns the gossip message that carries these records. It names the first MaxReached of the nodes that
-// have it from its publisher: nobody need pass it on to them.
+// EncodeGossip returns the gossip message that carries rs. reached lists the nodes that get the
+// message directly from its publisher, so that nobody needs to forward it to them. Only the first
+// [MaxReached] are included.
 func EncodeGossip(rs []*record.Record, reached ...Mark) []byte {
 	return record.Marshal(gossip{Records: encodeAll(rs), Reached: reached[:min(len(reached), MaxReached)]})
 }
@@ -446,11 +439,11 @@ const (
 	MaxReached   = 128      // marks
 	MaxGossipLen = 96 << 10 // bytes
 
-	// GossipRoom is how much of MaxGossipLen is left for records in any case, in bytes.
+	// GossipRoom is the number of bytes of [MaxGossipLen] that are always available for records.
 	GossipRoom = MaxGossipLen - 5*MaxReached - 8
 )
 
-// DecodeGossip reads a gossip message and checks its records' signatures.
+// DecodeGossip decodes a gossip message and verifies the signatures of its records.
 func DecodeGossip(b []byte) (rs []*record.Record, reached []Mark, err error) {
 	if len(b) > MaxGossipLen {
 		return nil, nil, fmt.Errorf("gossip is %d bytes, more than %d", len(b), MaxGossipLen)
@@ -472,21 +465,20 @@ func openGossip(encoded [][]byte) ([]*record.Record, error) {
 	}
 	rs, err := OpenRecords(encoded)
 	if slices.ContainsFunc(rs, func(r *record.Record) bool { return r.Hollow }) {
-		return nil, errors.New("gossip has a record without its body") // what is new is not erased yet
+		return nil, errors.New("gossip has a record without its body") // a new record cannot have been erased yet
 	}
 	return rs, err
 }
 
-// Codec packs and unpacks frames. Its methods may be called by one goroutine
-// for reading and another for writing.
+// Codec reads and writes frames. One goroutine may read while another writes.
 type Codec struct {
-	Unasked Expected // what ReadFrame reads without asking
+	Unasked Expected // message types that ReadFrame accepts without calling expects
 
 	packer   *zstd.Encoder
 	unpacker *zstd.Decoder
 }
 
-// NewCodec returns a codec, or an error if the machine has no memory for one.
+// NewCodec returns a new codec. It fails only if zstd cannot be initialized.
 func NewCodec() (*Codec, error) {
 	packer, err := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderLevel(zstd.SpeedFastest),
 		zstd.WithLowerEncoderMem(true))
@@ -501,7 +493,8 @@ func NewCodec() (*Codec, error) {
 	return &Codec{packer: packer, unpacker: unpacker}, nil
 }
 
-// WriteFrame writes one message and returns the bytes it took.
+// WriteFrame writes one message and returns the number of bytes written. It panics if the message
+// exceeds its size limit, which is a bug in the caller.
 func (c *Codec) WriteFrame(w io.Writer, m Message) (int, error) {
 	message := Encode(m)
 	if len(message) > longest[m.number()] {
@@ -525,9 +518,9 @@ func (c *Codec) WriteFrame(w io.Writer, m Message) (int, error) {
 	return w.Write(frame)
 }
 
-// ReadFrame reads one message. Once it knows from the first bytes what comes, it asks
-// expects whether that may come now: if not, or if it is longer than such a message
-// can be, no more is read. Whatever is wrong, the stream is of no further use.
+// ReadFrame reads one message. After the first six bytes it checks the length and calls expects to
+// learn whether the type is valid now. If either check fails, it reads no further. After any error
+// the stream is unusable.
 func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error) {
 	var head [6]byte
 	if _, err := io.ReadFull(r, head[:4]); err != nil {
@@ -544,7 +537,7 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 	if packed > 1 {
 		return nil, fmt.Errorf("frame is packed in way %d, which is unknown", packed)
 	}
-	// Packed, a message is never longer than plain.
+	// Compression is used only if it makes a message shorter, so the same limit applies.
 	if err := fitting(number, n-1); err != nil {
 		if number != helloNumber || n-1 > maxAnyHelloLen { // a later version's hello may be longer than ours
 			return nil, err
@@ -567,8 +560,8 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 	return Decode(message)
 }
 
-// unpack returns a message whose array came packed. It asks for no more memory than
-// the array says that it takes, nor than such a message may have.
+// decompress returns message with its array decompressed. It allocates no more than the declared
+// size, which must be within the limit for the message type.
 func (c *Codec) unpack(message []byte) ([]byte, error) {
 	var head zstd.Header
 	if err := head.Decode(message[1:]); err != nil {
