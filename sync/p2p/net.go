@@ -106,6 +106,7 @@ type Net struct {
 	Sent, Received atomic.Int64
 
 	connections connections
+	versionLog  bucket.Sometimes // limits warnings about other versions, which any stranger can cause
 
 	relayMu sync.Mutex
 	relay   *relay.Relay // nil unless this node is a relay; guarded by relayMu
@@ -150,6 +151,7 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 		met: map[peer.ID]bool{}, callees: map[peer.ID]*callee{}, local: map[network.Conn]netip.Addr{},
 		redial: make(chan struct{}, 1), moved: make(chan struct{}, 1), asks: make(chan struct{}, 1),
 		newWays: bucket.NewLimiter(bucket.Every(dialTold), movesMost), versions: map[network.Conn]uint64{},
+		versionLog: bucket.Sometimes{Interval: time.Minute},
 	}
 	var err error
 	if n.links, err = readLinks(); err != nil {

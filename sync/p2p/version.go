@@ -26,6 +26,12 @@ func (n *Net) noteVersion(s *session, m wire.Message, err error) {
 	if !ok {
 		return
 	}
+	if hello.Version != wire.Version {
+		n.versionLog.Do(func() {
+			n.cfg.Log.Warn("a peer runs another version of Coop; update the older of the two",
+				"peer", s.addr, "peer_protocol", hello.Version, "own_protocol", wire.Version)
+		})
+	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if c := s.stream.Conn(); !c.IsClosed() {
