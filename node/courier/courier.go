@@ -33,7 +33,7 @@ import (
 // Courier holds the parts of a node that sync files need. Replica and Names may be used only inside
 // Do or Ask.
 type Courier struct {
-	Do      func(context.Context, func() error) error // runs a function in the loop and waits until its changes are durable
+	Do      func(context.Context, func() error) error // runs a function in the loop; returns once it is durable
 	Ask     func(context.Context, func()) error       // runs a read-only function in the loop, even if the disk is full
 	Stored  func() int                                // returns the number of durable records
 	Replica *replica.Replica
@@ -68,17 +68,17 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	var held int
 	err := c.look(ctx, func() (err error) {
 		held = c.Replica.Coop().History().Len()
-		if devices, err = c.devices(o.For); err != nil {
+		if devices, err = c.recipients(o.For); err != nil {
 			return err
 		}
 		if o.Passphrase == "" {
-			devices = c.fitting(devices)
+			devices = c.limitRecipients(devices)
 		}
 		switch {
 		case !o.Since.IsZero():
-			o.Readers = [][]record.ID{before(c.Replica.Coop().History(), o.Since)}
+			o.Readers = [][]record.ID{tipsBefore(c.Replica.Coop().History(), o.Since)}
 		case o.For != record.ID{} && o.Readers == nil:
-			o.Readers = c.wrote(devices)
+			o.Readers = c.lastRecords(devices)
 		}
 		if e = c.Replica.Export(o.Readers...); o.brief {
 			e.Brief()
@@ -184,7 +184,7 @@ func (c Courier) seal(to io.Writer, passphrase string, devices []record.Key) (io
 // joinKey returns the key to which a newcomer encrypts its join request. It is derived from the
 // network secret, so everyone who was ever in the co-op has it. It protects only what a newcomer
 // would send in any handshake.
-func (c Courier) doorKey() *record.Private {
+func (c Courier) joinKey() *record.Private {
 	network := c.Home.Secrets().Network
 	return record.NewPrivate(record.DomainBundle.Hash(network[:]))
 }
@@ -192,9 +192,9 @@ func (c Courier) doorKey() *record.Private {
 // recipients returns the other devices of the member of, or of everyone if of is zero. It leaves
 // out a device whose removal is still pending. A newcomer knows no devices, so its only recipient
 // is the join key.
-func (c Courier) devices(of record.ID) (all []record.Key, err error) {
+func (c Courier) recipients(of record.ID) (all []record.Key, err error) {
 	if !c.Replica.Joined() {
-		return []record.Key{c.doorKey().Public()}, nil
+		return []record.Key{c.joinKey().Public()}, nil
 	}
 	co, own := c.Replica.Coop(), c.Home.Device().Public()
 	for key, d := range co.People().Devices.All() {
@@ -211,7 +211,7 @@ func (c Courier) devices(of record.ID) (all []record.Key, err error) {
 // limitRecipients cuts devices to the number that a file allows besides this device. Members come
 // before guests, everyone's first device before anyone's second, and earlier admissions before
 // later ones. So nobody can crowd others out by adding devices or guests.
-func (c Courier) fitting(devices []record.Key) []record.Key {
+func (c Courier) limitRecipients(devices []record.Key) []record.Key {
 	const most = bundle.ReadersMost - 1
 	if len(devices) <= most {
 		return devices
@@ -239,7 +239,7 @@ func (c Courier) fitting(devices []record.Key) []record.Key {
 
 // lastRecords returns each device's latest record. The device is known to hold that record and its
 // ancestors.
-func (c Courier) wrote(devices []record.Key) (held [][]record.ID) {
+func (c Courier) lastRecords(devices []record.Key) (held [][]record.ID) {
 	h := c.Replica.Coop().History()
 	for _, device := range devices {
 		ids := []record.ID{}
@@ -254,7 +254,7 @@ func (c Courier) wrote(devices []record.Key) (held [][]record.ID) {
 // tipsBefore returns the tips of the records that were written before at and have no later
 // ancestor. The second condition is needed because a computer whose clock is years behind puts
 // early times on recent records.
-func before(h *history.History, at time.Time) []record.ID {
+func tipsBefore(h *history.History, at time.Time) []record.ID {
 	early, tips := make([]bool, h.Len()), map[int32]history.Ref{}
 	for ref := range history.Ref(h.Len()) {
 		v := h.At(ref)

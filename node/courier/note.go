@@ -16,12 +16,12 @@ import (
 // as text that a person can pass on. There are few heads, because each record builds on all that
 // its author had. The rest of the note is a [wire.Bundle] message in base32, so a QR code has room
 // for about 80 heads.
-const noteBegins = "have1"
+const notePrefix = "have1"
 
 // formatVersion is the version of the formats of notes and parcels.
 const formatVersion = 1
 
-var letters = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
+var noteEncoding = base32.NewEncoding("abcdefghijklmnopqrstuvwxyz234567").WithPadding(base32.NoPadding)
 
 // Have returns the co-op's id and a note that describes what this node holds.
 func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err error) {
@@ -39,7 +39,8 @@ func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err err
 // Note returns the note for a computer that holds these records and their ancestors.
 func (c Courier) Note(held []record.ID) string {
 	held = record.SortIDs(append([]record.ID{}, held[:min(len(held), wire.MaxTips)]...))
-	return noteBegins + letters.EncodeToString(wire.Encode(wire.Bundle{Coop: c.Home.Secrets().Coop, Assumes: held}))
+	head := wire.Bundle{Coop: c.Home.Secrets().Coop, Assumes: held}
+	return notePrefix + noteEncoding.EncodeToString(wire.Encode(head))
 }
 
 // ReadNote returns the records that a note lists. It ignores case and white space. An empty note
@@ -52,8 +53,8 @@ func (c Courier) ReadNote(note string) ([]record.ID, error) {
 	if version, ok := noteVersion(note); ok && version > formatVersion {
 		return nil, reason.New("bundle/note-version", version, formatVersion)
 	}
-	typed, begins := strings.CutPrefix(note, noteBegins)
-	b, err := letters.DecodeString(typed)
+	typed, begins := strings.CutPrefix(note, notePrefix)
+	b, err := noteEncoding.DecodeString(typed)
 	if err != nil || !begins {
 		return nil, reason.New("bundle/note")
 	}

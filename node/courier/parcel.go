@@ -13,9 +13,9 @@ import (
 const (
 	// maxParcelBundle is the size limit, in bytes, of the sync file in a parcel. A camera reads
 	// that much in about half a minute.
-	smallMost = 10 << 10
+	maxParcelBundle = 10 << 10
 
-	headsMost = 32 // heads listed in a parcel
+	maxParcelHeads = 32 // heads listed in a parcel
 )
 
 // parcel is what one screen shows to another computer's camera. The two computers take turns, and
@@ -60,7 +60,7 @@ func (c Courier) parcel(ctx context.Context, bundle []byte) ([]byte, error) {
 // everything.
 func landmarks(h *history.History) (ids []record.ID) {
 	heads := h.Heads()
-	for _, ref := range heads[:min(len(heads), headsMost)] {
+	for _, ref := range heads[:min(len(heads), maxParcelHeads)] {
 		ids = append(ids, h.ID(ref))
 	}
 	for back := 2; back <= h.Len(); back *= 2 {
@@ -92,11 +92,11 @@ func (c Courier) Exchange(ctx context.Context, b []byte) (t Turn, err error) {
 		t.Answer, err = c.Parcel(ctx)
 		return t, err
 	}
-	var news small
+	var news parcelBuffer
 	t.Why = c.Write(ctx, &news, Order{For: p.From, Readers: [][]record.ID{p.Holds}, brief: true},
 		func(n int) { t.Gives = n })
 	if t.Why != nil || t.Gives == 0 {
-		t.Gives, news = 0, small{}
+		t.Gives, news = 0, parcelBuffer{}
 	}
 	if t.Why == nil && t.Gives == 0 && c.holds(ctx, p.Holds) {
 		return t, nil
@@ -119,10 +119,10 @@ func (c Courier) holds(ctx context.Context, ids []record.ID) bool {
 }
 
 // parcelBuffer collects a sync file, and fails once it is too large for a parcel.
-type small []byte
+type parcelBuffer []byte
 
-func (s *small) Write(b []byte) (int, error) {
-	if len(*s)+len(b) > smallMost {
+func (s *parcelBuffer) Write(b []byte) (int, error) {
+	if len(*s)+len(b) > maxParcelBundle {
 		return 0, reason.New("pictures/too-much")
 	}
 	*s = append(*s, b...)

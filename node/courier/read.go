@@ -30,7 +30,7 @@ type Came struct {
 // Read imports a sync file, or only previews it if look is true. An error means that the file is
 // unusable or the node failed. A file that is usable in part is reported through [Came.Why].
 func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, look bool) (*Came, error) {
-	opened, err := bundle.Open(from, passphrase, c.Home.Device(), c.doorKey())
+	opened, err := bundle.Open(from, passphrase, c.Home.Device(), c.joinKey())
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +38,7 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 	if err != nil {
 		return nil, err
 	}
-	u := unpacking{Courier: c, look: look, came: Came{Kinds: map[string]int{}}}
+	u := fileImport{Courier: c, look: look, came: Came{Kinds: map[string]int{}}}
 	err = c.Do(ctx, func() (err error) {
 		u.into, err = c.Replica.Import(r.Head())
 		return err
@@ -68,7 +68,7 @@ func (c Courier) Read(ctx context.Context, from io.Reader, passphrase string, lo
 }
 
 // fileImport is the state of one call to [Courier.Read].
-type unpacking struct {
+type fileImport struct {
 	Courier
 	into *replica.Import
 	look bool
@@ -77,7 +77,7 @@ type unpacking struct {
 	part []byte                           // the pieces so far of the current photo
 }
 
-func (u *unpacking) message(ctx context.Context, m wire.Message) error {
+func (u *fileImport) message(ctx context.Context, m wire.Message) error {
 	if piece, ok := m.(wire.Piece); ok {
 		return u.piece(ctx, piece)
 	}
@@ -92,7 +92,7 @@ func (u *unpacking) message(ctx context.Context, m wire.Message) error {
 	})
 }
 
-func (u *unpacking) close() error {
+func (u *fileImport) close() error {
 	err := u.into.Close()
 	u.came.Holds, u.came.Said = u.into.Holds()
 	if !u.look {
@@ -102,7 +102,7 @@ func (u *unpacking) close() error {
 }
 
 // count adds unverified statistics about rs to the result.
-func (u *unpacking) count(rs []*record.Record) {
+func (u *fileImport) count(rs []*record.Record) {
 	for _, r := range rs {
 		if at := time.UnixMilli(r.Time); at.After(u.came.Latest) {
 			u.came.Latest = at
@@ -120,7 +120,7 @@ func (u *unpacking) count(rs []*record.Record) {
 
 // piece assembles and stores photos. Records precede photos in a file, so by now it is known which
 // listings refer to them.
-func (u *unpacking) piece(ctx context.Context, m wire.Piece) error {
+func (u *fileImport) piece(ctx context.Context, m wire.Piece) error {
 	if u.look {
 		if m.At == 0 {
 			u.came.Photos++

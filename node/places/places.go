@@ -20,14 +20,14 @@ import (
 
 const (
 	// checkInterval is the minimum time between two checks of this node's addresses.
-	addrsEvery = 2 * time.Second
+	checkInterval = 2 * time.Second
 
 	// retryInterval replaces checkInterval while the node has no address.
-	addrsSoon = 100 * time.Millisecond
+	retryInterval = 100 * time.Millisecond
 
 	// saveInterval is the minimum time between two writes of peers' addresses. Peers resend
 	// whatever a crash loses.
-	addrsKept = 10 * time.Second
+	saveInterval = 10 * time.Second
 )
 
 // Network is what [Places] needs from the transport.
@@ -48,21 +48,21 @@ type Places struct {
 	Log      *slog.Logger
 	Unlisted bool // whether to publish no address; connected peers still see it
 
-	network Network   // nil until Attach
-	looked  time.Time // when this node's addresses were last checked
-	judged  uint64    // the state's change counter when removed devices were last forgotten
-	wrote   time.Time // when peers' addresses were last saved
-	moved   bool      // whether peers' addresses have changed since then
+	network   Network   // nil until Attach
+	checkedAt time.Time // when this node's addresses were last checked
+	forgotAt  uint64    // the state's change counter when removed devices were last forgotten
+	savedAt   time.Time // when peers' addresses were last saved
+	dirty     bool      // whether peers' addresses have changed since then
 }
 
 // Attach sets the network and loads the saved address lists into the replica.
 func (p *Places) Attach(network Network, now time.Time) {
 	p.network = network
-	p.learn(now)
-	p.forget()
+	p.loadSaved(now)
+	p.forgetRemoved()
 }
 
-func (p *Places) learn(now time.Time) {
+func (p *Places) loadSaved(now time.Time) {
 	var lists []wire.AddrList
 	for _, b := range p.Home.Addresses() {
 		if l, err := wire.DecodeAddrs(b); err == nil {
@@ -78,18 +78,18 @@ func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 	if p.network == nil {
 		return 0, false
 	}
-	if left = pauseLeft(p.looked, now, addrsEvery); left == 0 {
+	if left = pauseLeft(p.checkedAt, now, checkInterval); left == 0 {
 		all := p.network.Addrs()
-		if p.looked = now; len(all) == 0 { // usually the network is not listening yet
-			p.looked = now.Add(addrsSoon - addrsEvery)
+		if p.checkedAt = now; len(all) == 0 { // usually the network is not listening yet
+			p.checkedAt = now.Add(retryInterval - checkInterval)
 		}
-		p.say(now, all)
-		p.forget()
+		p.publish(now, all)
+		p.forgetRemoved()
 	}
-	if p.moved {
-		keep := pauseLeft(p.wrote, now, addrsKept)
+	if p.dirty {
+		keep := pauseLeft(p.savedAt, now, saveInterval)
 		if keep == 0 {
-			p.wrote = now
+			p.savedAt = now
 			p.Keep()
 		} else if left == 0 || keep < left {
 			left = keep
@@ -110,7 +110,7 @@ func pauseLeft(last, now time.Time, pause time.Duration) time.Duration {
 // publish gives the replica this node's addresses. An empty list does not replace the last one,
 // because a node that is offline will probably return to the same network. Addresses with an IPv6
 // zone are left out, since they are valid on this computer only.
-func (p *Places) say(now time.Time, all []string) {
+func (p *Places) publish(now time.Time, all []string) {
 	var own []string
 	for _, a := range all {
 		if a, _, _ = strings.Cut(a, "/p2p/"); !strings.HasPrefix(a, "/ip6zone/") {
@@ -139,7 +139,7 @@ func (p *Places) ForInvite() []string {
 // Use passes the replica's address lists to the network for dialling. Call it when they have
 // changed.
 func (p *Places) Use() {
-	p.moved = true
+	p.dirty = true
 	var others []wire.AddrTerms
 	for _, l := range p.Replica.Addrs() {
 		if l.Terms.Device != p.Home.Device().Public() {
@@ -151,10 +151,10 @@ func (p *Places) Use() {
 
 // Keep saves the address lists if they have changed, so that the next start can find every peer.
 func (p *Places) Keep() {
-	if !p.moved {
+	if !p.dirty {
 		return
 	}
-	p.moved = false
+	p.dirty = false
 	var lists [][]byte
 	for _, l := range p.Replica.Addrs() {
 		lists = append(lists, l.Encode())
@@ -193,9 +193,9 @@ func (p *Places) peer(id replica.SessionID) replica.Peer {
 
 // forgetRemoved stops dialling devices that were removed. Otherwise they would keep learning where
 // members are.
-func (p *Places) forget() {
+func (p *Places) forgetRemoved() {
 	now := p.Replica.Coop().Changed()
-	if now == p.judged {
+	if now == p.forgotAt {
 		return
 	}
 	gone, err := p.Home.ForgetPeers(p.Replica.IsOut)
@@ -203,7 +203,7 @@ func (p *Places) forget() {
 		p.Log.Warn("addresses of who was put out are not forgotten", "error", err)
 		return // the next check retries
 	}
-	p.judged = now
+	p.forgotAt = now
 	p.network.Forget(gone)
 }
 
@@ -211,7 +211,7 @@ func (p *Places) forget() {
 // network forgets the peer, even one that never published an address.
 func (p *Places) Closed(id replica.SessionID, device record.Key) {
 	if p.network != nil && p.Replica.IsOut(device) {
-		p.forget()
+		p.forgetRemoved()
 		p.network.Forget([]string{p.network.Addr(id)})
 	}
 }

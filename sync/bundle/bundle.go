@@ -78,7 +78,7 @@ func NewReader(from io.Reader) (*Reader, error) {
 func (r *Reader) Head() wire.Bundle { return r.head }
 
 // bodyMessages is the set of messages that may follow the first.
-var inside = wire.Expect(wire.Pull{}, wire.Lack{}, wire.Vouch{}, wire.Records{}, wire.Piece{}, wire.End{})
+var bodyMessages = wire.Expect(wire.Pull{}, wire.Lack{}, wire.Vouch{}, wire.Records{}, wire.Piece{}, wire.End{})
 
 // Next returns the next message. The last one is a [wire.End], and after it Next returns [io.EOF].
 // An error with the code [Cut] means that the file is truncated. Any other error means that it is
@@ -87,10 +87,10 @@ func (r *Reader) Next() (wire.Message, error) {
 	if r.done != nil {
 		return nil, r.done
 	}
-	m, err := r.codec.ReadFrame(r.from, func() wire.Expected { return inside })
+	m, err := r.codec.ReadFrame(r.from, func() wire.Expected { return bodyMessages })
 	switch m.(type) {
 	case wire.End:
-		if r.done = r.nothingMore(); r.done == io.EOF {
+		if r.done = r.checkEOF(); r.done == io.EOF {
 			return m, nil
 		}
 	default:
@@ -111,7 +111,7 @@ func (r *Reader) Next() (wire.Message, error) {
 }
 
 // checkEOF returns [io.EOF] if the file ends here, and otherwise a reason.
-func (r *Reader) nothingMore() error {
+func (r *Reader) checkEOF() error {
 	switch _, err := io.ReadFull(r.from, make([]byte, 1)); err {
 	case nil:
 		return reason.New("bundle/longer")

@@ -27,7 +27,7 @@ const (
 
 	// maxWorkFactor is the scrypt work factor that is written, and the highest that is read. It
 	// limits the memory that someone else's file can demand to 256 MiB.
-	workMost = 18
+	maxWorkFactor = 18
 )
 
 // Seal returns a writer that encrypts to at most [ReadersMost] devices, in the age format
@@ -58,7 +58,7 @@ func SealWith(to io.Writer, passphrase string) (io.WriteCloser, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.SetWorkFactor(workMost)
+	r.SetWorkFactor(maxWorkFactor)
 	return age.Encrypt(to, r)
 }
 
@@ -70,7 +70,7 @@ func Open(from io.Reader, passphrase string, keys ...*record.Private) (io.Reader
 	if err != nil {
 		return nil, err
 	}
-	cut := &watched{Reader: from}
+	cut := &eofWatcher{Reader: from}
 	declared := &versionReader{version: Version}
 	opened, err := age.Decrypt(cut, append([]age.Identity{declared}, own...)...)
 	var none *age.NoIdentityMatchError
@@ -78,7 +78,7 @@ func Open(from io.Reader, passphrase string, keys ...*record.Private) (io.Reader
 	case declared.version != Version && (err == nil || errors.As(err, &none)): // not if the header's MAC is wrong
 		return nil, versionError(declared.version)
 	case err == nil:
-		return whole{opened, cut}, nil
+		return truncationReader{opened, cut}, nil
 	case !errors.As(err, &none):
 		return nil, reason.New(None)
 	case !slices.Equal(none.StanzaTypes, []string{"scrypt"}):
@@ -90,27 +90,27 @@ func Open(from io.Reader, passphrase string, keys ...*record.Private) (io.Reader
 }
 
 // eofWatcher records whether its reader has reached the end.
-type watched struct {
+type eofWatcher struct {
 	io.Reader
-	over bool
+	sawEOF bool
 }
 
-func (w *watched) Read(b []byte) (int, error) {
+func (w *eofWatcher) Read(b []byte) (int, error) {
 	n, err := w.Reader.Read(b)
-	w.over = w.over || err == io.EOF
+	w.sawEOF = w.sawEOF || err == io.EOF
 	return n, err
 }
 
 // truncationReader reports a decryption error at the end of the file as [io.ErrUnexpectedEOF]. To
 // age, a truncated last chunk looks like a damaged one.
-type whole struct {
+type truncationReader struct {
 	io.Reader
-	from *watched
+	from *eofWatcher
 }
 
-func (w whole) Read(b []byte) (int, error) {
+func (w truncationReader) Read(b []byte) (int, error) {
 	n, err := w.Reader.Read(b)
-	if err != nil && err != io.EOF && w.from.over {
+	if err != nil && err != io.EOF && w.from.sawEOF {
 		err = io.ErrUnexpectedEOF
 	}
 	return n, err
@@ -132,6 +132,6 @@ func identities(passphrase string, keys []*record.Private) (all []age.Identity, 
 	if err != nil {
 		return nil, err
 	}
-	said.SetMaxWorkFactor(workMost)
+	said.SetMaxWorkFactor(maxWorkFactor)
 	return append(all, said), nil
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // dialStagger is the head start of each class of addresses over the next, unless it fails sooner.
-const nextWay = 250 * time.Millisecond
+const dialStagger = 250 * time.Millisecond
 
 // inOrder ranks a peer's addresses for dialling. On the local network TCP comes first. QUIC's
 // handshake checks certificates against the clock and fails if two clocks differ by an hour,
@@ -36,7 +36,7 @@ func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 			ranked = append(ranked, network.AddrDelay{Addr: a, Delay: delay})
 		}
 		if same != nil {
-			delay += nextWay
+			delay += dialStagger
 		}
 	}
 	return ranked
@@ -50,7 +50,7 @@ func clocksDiffer(err error) bool {
 }
 
 // dialError returns the reason to show for a failed dial.
-func unreached(addr string, err error) error {
+func dialError(addr string, err error) error {
 	if clocksDiffer(err) {
 		return reason.New("peer/clock", addr)
 	}

@@ -35,20 +35,20 @@ func TestPlaces(t *testing.T) {
 	put(from("10.0.0.1", 1), friend, "Ana")
 	put(from("10.0.0.1", 2), newcomer, "Dan")
 	put(from("10.0.0.2", 1), stranger, "")
-	for i := range 3 * placesMost {
+	for i := range 3 * maxSlots {
 		out := put(from("10.0.0.1", 100+i), stranger, "")
-		oldest := 100 + i - (placesMost - 1)
+		oldest := 100 + i - (maxSlots - 1)
 		switch {
 		case oldest < 100 && len(out) != 0:
 			t.Fatalf("the stranger %d takes a place that nobody needs", i)
-		case oldest >= 100 && (len(out) != 1 || ends(out[0].(wired)) != ends(from("10.0.0.1", oldest))):
+		case oldest >= 100 && (len(out) != 1 || connKey(out[0].(wired)) != connKey(from("10.0.0.1", oldest))):
 			t.Fatalf("for the stranger %d goes %v", i, out)
 		}
 	}
-	if got, want := len(ls.all), placesMost+2; got != want {
+	if got, want := len(ls.all), maxSlots+2; got != want {
 		t.Errorf("%d connections, want %d", got, want)
 	}
-	if got := put(from("10.0.0.1", 2), stranger, ""); len(got) == 0 || ends(got[0].(wired)) != ends(from("10.0.0.1", 2)) {
+	if got := put(from("10.0.0.1", 2), stranger, ""); len(got) == 0 || connKey(got[0].(wired)) != connKey(from("10.0.0.1", 2)) {
 		t.Errorf("a dead connection with the same ends stays: %v", got)
 	}
 }
@@ -191,14 +191,14 @@ func TestHandshakes(t *testing.T) {
 	var open []network.ConnManagementScope
 	for {
 		c, err := m.OpenConnection(network.DirInbound, false, at)
-		if errors.Is(err, errShakes) {
+		if errors.Is(err, errTooManyHandshakes) {
 			break
 		}
-		if open = append(open, c); err != nil || len(open) > quicShakesMost {
+		if open = append(open, c); err != nil || len(open) > maxQUICHandshakes {
 			t.Fatalf("%d handshakes, %v", len(open), err)
 		}
 	}
-	for range placesMost {
+	for range maxSlots {
 		c, err := m.OpenConnection(network.DirInbound, true, ma.StringCast("/ip4/192.0.2.7/tcp/4001"))
 		if err != nil {
 			t.Fatalf("TCP: %v", err)
@@ -244,7 +244,7 @@ func TestSettle(t *testing.T) {
 func TestTCPFirst(t *testing.T) {
 	udp, tcp := ma.StringCast("/ip4/192.0.2.7/udp/4001/quic-v1"), ma.StringCast("/ip4/192.0.2.7/tcp/4001")
 	got := inOrder([]ma.Multiaddr{udp, tcp})
-	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != nextWay {
+	if len(got) != 2 || !got[0].Addr.Equal(tcp) || got[0].Delay != 0 || got[1].Delay != dialStagger {
 		t.Errorf("both: %v", got)
 	}
 	if got := inOrder([]ma.Multiaddr{udp}); len(got) != 1 || got[0].Delay > 0 {

@@ -31,11 +31,11 @@ const (
 	// dialled. Each peer costs memory, and fewer are enough to keep the mesh connected.
 	enoughPeers = 32
 
-	knownMost = callsPerPeer / 2 // remembered addresses dialled per peer; leaves room for forwarded ones
+	maxKnownAddrs = dialsPerPeer / 2 // remembered addresses dialled per peer; leaves room for forwarded ones
 
-	movesMost = 3 // address changes that may cut a pause short before the peer is met again
+	maxMoves = 3 // address changes that may cut a pause short before the peer is met again
 
-	findsMost      = 256 // peers discovered by mDNS that are remembered
+	maxFinds       = 256 // peers discovered by mDNS that are remembered
 	findsPerSource = 16  // of those, from one source address; a computer may run several nodes
 	findTries      = 6   // dials before such a peer is forgotten, unless met; about a minute
 
@@ -121,7 +121,7 @@ func (n *Net) dialAll() time.Duration {
 	wait := dialNear
 	for p, c := range n.callees { // random order, so that a flood of announcements starves nobody
 		addrs, b := slices.Concat(c.found, known[p], n.told[p]), c.bond()
-		due := time.Until(later(c.next, n.closed[p].until))
+		due := time.Until(later(c.next, n.backoffs[p].until))
 		switch {
 		case c.busy || n.host.Network().Connectedness(p) == network.Connected:
 		case len(addrs) == 0 || b == strange && c.failed >= findTries:
@@ -156,7 +156,7 @@ func near(addrs []ma.Multiaddr, links []link) bool {
 }
 
 // maxPause returns the longest pause between dials of such a peer.
-func (b bond) most(near bool) time.Duration {
+func (b bond) maxPause(near bool) time.Duration {
 	switch {
 	case b == told:
 		return dialTold
@@ -186,13 +186,13 @@ func (n *Net) dial(p peer.ID, c *callee, addrs []ma.Multiaddr, b bond, near bool
 			n.cfg.Log.Debug("cannot reach", "peer", p, "error", err)
 		}
 		if clocksDiffer(err) {
-			n.cfg.Log.Warn("cannot reach", "why", unreached(p.String(), err))
+			n.cfg.Log.Warn("cannot reach", "why", dialError(p.String(), err))
 		}
 		n.mu.Lock()
 		defer n.mu.Unlock()
 		c.busy = false
 		if parent.Err() == nil {
-			c.tried(err == nil, b, near)
+			c.noteResult(err == nil, b, near)
 		}
 		n.wakeDialling()
 	})
@@ -200,13 +200,13 @@ func (n *Net) dial(p peer.ID, c *callee, addrs []ma.Multiaddr, b bond, near bool
 
 // noteResult updates the backoff after a dial. Only a friendly peer resets it by accepting the
 // connection.
-func (c *callee) tried(connected bool, b bond, near bool) {
+func (c *callee) noteResult(connected bool, b bond, near bool) {
 	if b == friendly && connected {
 		c.failed, c.pause, c.next = 0, 0, time.Time{}
 		return
 	}
 	c.failed++
-	c.pause = min(max(2*c.pause, dialFirst), b.most(near))
+	c.pause = min(max(2*c.pause, dialFirst), b.maxPause(near))
 	c.next = c.begun.Add(c.pause)
 }
 
@@ -242,7 +242,7 @@ func (n *Net) PassedOn(all []wire.AddrTerms) {
 // moved schedules a prompt dial of a peer that has a new address, at most once a second. It cancels
 // a dial of the old address.
 func (c *callee) moved() {
-	if c.moves++; c.moves > movesMost {
+	if c.moves++; c.moves > maxMoves {
 		return
 	}
 	if c.pause, c.next = 0, c.begun.Add(dialFirst); c.busy {
@@ -269,7 +269,7 @@ func (n *Net) Forget(addrs []string) {
 		delete(n.met, info.ID)
 		delete(n.knownIDs, info.ID.String())
 		n.host.Peerstore().ClearAddrs(info.ID)
-		n.makeWay(n.connections.estrange(info.ID))
+		n.closeEvicted(n.connections.demote(info.ID))
 	}
 }
 
@@ -313,7 +313,7 @@ func wake(c chan struct{}) {
 
 // redialAll resets the backoff of all peers. With anew, it also restarts the dials in progress,
 // whose route may be gone.
-func (n *Net) hurry(anew bool) {
+func (n *Net) redialAll(anew bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if anew {
@@ -352,12 +352,12 @@ func (n *Net) lost(c network.Conn) {
 		e.next = time.Now().Add(dialFirst)
 	}
 	n.wakeDialling()
-	n.ask()
+	n.query()
 }
 
 // noteAnnouncement handles a peer's mDNS announcement. A new or known peer is dialled promptly, but
 // at most once a second.
-func (n *Net) heard(p peer.ID, addrs []ma.Multiaddr, source netip.Addr) {
+func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Addr) {
 	if p == n.host.ID() || len(addrs) == 0 {
 		return
 	}
@@ -398,10 +398,10 @@ func (n *Net) roomForFind(source netip.Addr) bool {
 			idle = append(idle, p)
 		}
 	}
-	if same >= findsPerSource || all >= findsMost && idle == nil {
+	if same >= findsPerSource || all >= maxFinds && idle == nil {
 		return false
 	}
-	if all >= findsMost {
+	if all >= maxFinds {
 		delete(n.callees, slices.MaxFunc(idle,
 			func(a, b peer.ID) int { return cmp.Compare(n.callees[a].failed, n.callees[b].failed) }))
 	}
@@ -417,20 +417,20 @@ func (n *Net) known() map[peer.ID][]ma.Multiaddr {
 			n.cfg.Log.Debug("remembered address", "address", s, "error", err)
 		} else if info.ID != n.host.ID() {
 			all := append(known[info.ID], info.Addrs...)
-			known[info.ID] = all[max(0, len(all)-knownMost):]
+			known[info.ID] = all[max(0, len(all)-maxKnownAddrs):]
 		}
 	}
 	return known
 }
 
 // inBackoff reports whether a peer's backoff after a refused session is still running.
-func (n *Net) resting(p peer.ID) bool { return n.rests(p) > 0 }
+func (n *Net) inBackoff(p peer.ID) bool { return n.backoffLeft(p) > 0 }
 
 // backoffLeft returns how much of a peer's backoff remains.
-func (n *Net) rests(p peer.ID) time.Duration {
+func (n *Net) backoffLeft(p peer.ID) time.Duration {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	return time.Until(n.closed[p].until)
+	return time.Until(n.backoffs[p].until)
 }
 
 // Dial connects to an address that the user typed, a multiaddr that ends in a peer id. It then
@@ -445,7 +445,7 @@ func (n *Net) Dial(ctx context.Context, addr string) error {
 	defer cancel()
 	n.forgetBackoff(info.ID)
 	if err := n.host.Connect(ctx, *info); err != nil {
-		return unreached(addr, err)
+		return dialError(addr, err)
 	}
 	return n.checkVersion(ctx, info.ID)
 }

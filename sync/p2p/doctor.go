@@ -15,7 +15,7 @@ import (
 )
 
 // mdnsAnswerTimeout is how long an mDNS answer can take, given that both sides are rate-limited.
-const answersMax = askFirst + tellGap + time.Second
+const mdnsAnswerTimeout = askFirst + tellGap + time.Second
 
 // Examine returns what prevents other computers from reaching or discovering this node, or nil if
 // it finds nothing. It takes up to three seconds if it has to query the local network.
@@ -29,8 +29,8 @@ func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	if !n.cfg.MDNS || n.unannounced() == 0 {
 		return nil
 	}
-	n.ask()
-	sleep(ctx, answersMax)
+	n.query()
+	sleep(ctx, mdnsAnswerTimeout)
 	if silent := n.unannounced(); silent > 0 {
 		return reason.New("network/no-multicast", silent)
 	}

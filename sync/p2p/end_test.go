@@ -22,13 +22,13 @@ func TestQuietEnd(t *testing.T) {
 			sent  []byte
 			quiet bool
 		}{{nil, true}, {half, true}, {broken, false}} {
-			in := &counter{heard: func() {}, r: io.MultiReader(bytes.NewReader(c.sent), iotest.ErrReader(end)), n: new(atomic.Int64)}
+			in := &countingReader{heard: func() {}, r: io.MultiReader(bytes.NewReader(c.sent), iotest.ErrReader(end)), n: new(atomic.Int64)}
 			codec, err := wire.NewCodec()
 			if err != nil {
 				t.Fatal(err)
 			}
 			_, err = codec.ReadFrame(in, func() wire.Expected { return wire.Expect(wire.Welcome{}) })
-			if got := in.quietEnd(err); got != c.quiet {
+			if got := in.streamEnded(err); got != c.quiet {
 				t.Errorf("after %d bytes and %v: quiet %v: %v", len(c.sent), end, got, err)
 			}
 		}

@@ -27,7 +27,7 @@ import (
 func (n *Net) startGossip() error {
 	var err error
 	name := topicName(n.cfg.Secret)
-	n.gossip, err = pubsub.NewGossipSub(n.ctx, newReminding(n, name),
+	n.gossip, err = pubsub.NewGossipSub(n.ctx, newResubscribingHost(n, name),
 		pubsub.WithMessageSignaturePolicy(pubsub.StrictNoSign),
 		pubsub.WithNoAuthor(),
 		pubsub.WithMessageIdFn(messageID),
@@ -35,7 +35,7 @@ func (n *Net) startGossip() error {
 		pubsub.WithBlacklist(strangers{n}),
 		pubsub.WithAppSpecificRpcInspector(n.inspect),
 		pubsub.WithSubscriptionFilter(pubsub.WrapLimitSubscriptionFilter(pubsub.NewAllowlistSubscriptionFilter(name),
-			subscriptionsMost)),
+			maxSubscriptions)),
 		pubsub.WithFloodPublish(true), // see marks
 		pubsub.WithPeerOutboundQueueSize(1024),
 	)
@@ -143,7 +143,7 @@ func (n *Net) welcomed(p peer.ID) bool {
 }
 
 // maxSubscriptions bounds the subscriptions in one RPC. An honest peer has one.
-const subscriptionsMost = 8
+const maxSubscriptions = 8
 
 var errStranger = errors.New("nobody let this peer in")
 
@@ -197,14 +197,14 @@ func (g guarded) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 }
 
 // countingReader counts the bytes read from a stream and keeps the last error.
-type counter struct {
+type countingReader struct {
 	r     io.Reader
 	n     *atomic.Int64
 	err   error // the error of the last read
 	heard func()
 }
 
-func (c *counter) Read(b []byte) (int, error) {
+func (c *countingReader) Read(b []byte) (int, error) {
 	k, err := c.r.Read(b)
 	c.n.Add(int64(k))
 	if c.err = err; k > 0 {

@@ -46,7 +46,7 @@ func TestGossipWaits(t *testing.T) {
 				t.Fatal("it knocks")
 			}
 			if letIn {
-				n.live(second)
+				n.markLive(second)
 			} else {
 				second.over = true
 				close(second.closing)

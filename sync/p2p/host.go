@@ -144,7 +144,7 @@ func (h *leanHost) addTCP() error {
 // addQUIC adds QUIC with a short idle timeout. With the default, a killed node appears connected
 // for up to 45 seconds. The shorter timeout of the two ends applies to both.
 func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
-	sockets.ClientConfig().MaxIdleTimeout = silentMax
+	sockets.ClientConfig().MaxIdleTimeout = idleTimeout
 	t, err := libp2pquic.NewTransport(h.key, sockets, nil, h.gate, h.swarm.ResourceManager())
 	if err != nil {
 		return err

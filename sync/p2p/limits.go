@@ -17,15 +17,15 @@ import (
 // Resource limits for libp2p. They do not depend on the machine. They fit a co-op of 200 people
 // with two computers each, plus all slots for strangers.
 const (
-	connsMost       = 1024
-	handshakesMost  = 256 // in progress; TCP handshakes use strangers' slots, so this covers evicted ones
-	quicShakesMost  = 64  // of those, over QUIC, where the oldest cannot be evicted
-	connsPerPeer    = 8   // inbound
-	callsPerPeer    = 32  // addresses of one peer that are dialled at once
-	streamsPerPeer  = 16  // in each direction, for the session, gossip and libp2p's protocols
-	streamsMost     = connsMost * streamsPerPeer
-	bytesMost       = 1 << 30
-	bytesHandshakes = 64 << 20
+	maxConns          = 1024
+	maxHandshakes     = 256 // in progress; TCP handshakes use strangers' slots, so this covers evicted ones
+	maxQUICHandshakes = 64  // of those, over QUIC, where the oldest cannot be evicted
+	connsPerPeer      = 8   // inbound
+	dialsPerPeer      = 32  // addresses of one peer that are dialled at once
+	streamsPerPeer    = 16  // in each direction, for the session, gossip and libp2p's protocols
+	maxStreams        = maxConns * streamsPerPeer
+	maxMemory         = 1 << 30
+	bytesHandshakes   = 64 << 20
 )
 
 // bytesPerPeer bounds the memory that is reserved for one peer's stream windows. yamux ends the
@@ -41,26 +41,26 @@ const (
 // seconds and counts as a connection meanwhile. With libp2p's default of 8, the old addresses of a
 // laptop that has been on many networks would block both the dial of its new address and its own
 // dials.
-var allowCalls = sync.OnceFunc(func() { swarm.DefaultPerPeerRateLimit = callsPerPeer })
+var raiseDialLimit = sync.OnceFunc(func() { swarm.DefaultPerPeerRateLimit = dialsPerPeer })
 
 // newLimits returns a host's resource manager. It sets no limit per IP address on connections or
 // their rate, because a whole co-op may share one router with a stranger. Strangers are limited
 // separately, in strangers.go.
 func newLimits() (network.ResourceManager, error) {
-	allowCalls()
+	raiseDialLimit()
 	limits := rcmgr.PartialLimitConfig{
 		System: rcmgr.ResourceLimits{
-			Conns: connsMost, ConnsInbound: connsMost, ConnsOutbound: connsMost, FD: connsMost,
-			Streams: 2 * streamsMost, StreamsInbound: streamsMost, StreamsOutbound: streamsMost, Memory: bytesMost,
+			Conns: maxConns, ConnsInbound: maxConns, ConnsOutbound: maxConns, FD: maxConns,
+			Streams: 2 * maxStreams, StreamsInbound: maxStreams, StreamsOutbound: maxStreams, Memory: maxMemory,
 		},
 		Transient: rcmgr.ResourceLimits{
-			Conns: 2 * handshakesMost, ConnsInbound: handshakesMost, ConnsOutbound: handshakesMost,
-			FD: 2 * handshakesMost, Streams: 2 * streamsMost, StreamsInbound: streamsMost, StreamsOutbound: streamsMost,
+			Conns: 2 * maxHandshakes, ConnsInbound: maxHandshakes, ConnsOutbound: maxHandshakes,
+			FD: 2 * maxHandshakes, Streams: 2 * maxStreams, StreamsInbound: maxStreams, StreamsOutbound: maxStreams,
 			Memory: bytesHandshakes,
 		},
 		PeerDefault: rcmgr.ResourceLimits{
-			Conns: connsPerPeer + callsPerPeer, ConnsInbound: connsPerPeer, ConnsOutbound: callsPerPeer,
-			FD:      connsPerPeer + callsPerPeer,
+			Conns: connsPerPeer + dialsPerPeer, ConnsInbound: connsPerPeer, ConnsOutbound: dialsPerPeer,
+			FD:      connsPerPeer + dialsPerPeer,
 			Streams: 2 * streamsPerPeer, StreamsInbound: streamsPerPeer, StreamsOutbound: streamsPerPeer,
 			Memory: bytesPerPeer,
 		},
@@ -77,50 +77,50 @@ func newLimits() (network.ResourceManager, error) {
 // manager is libp2p's resource manager with an extra limit on QUIC handshakes.
 type manager struct {
 	network.ResourceManager
-	shakes atomic.Int64
+	handshakes atomic.Int64
 }
 
 // VerifySourceAddress requires address validation for every QUIC handshake. That prevents spoofed
 // source addresses, at the cost of one round trip.
 func (*manager) VerifySourceAddress(net.Addr) bool { return true }
 
-var errShakes = errors.New("too many QUIC handshakes under way")
+var errTooManyHandshakes = errors.New("too many QUIC handshakes under way")
 
 // OpenConnection implements [network.ResourceManager], and counts inbound QUIC handshakes.
 func (m *manager) OpenConnection(
 	dir network.Direction, usesFD bool, a ma.Multiaddr,
 ) (network.ConnManagementScope, error) {
 	quic := dir == network.DirInbound && !usesFD
-	if quic && m.shakes.Add(1) > quicShakesMost {
-		m.shakes.Add(-1)
-		return nil, errShakes
+	if quic && m.handshakes.Add(1) > maxQUICHandshakes {
+		m.handshakes.Add(-1)
+		return nil, errTooManyHandshakes
 	}
 	scope, err := m.ResourceManager.OpenConnection(dir, usesFD, a)
 	if !quic {
 		return scope, err
 	}
-	over := sync.OnceFunc(func() { m.shakes.Add(-1) })
+	over := sync.OnceFunc(func() { m.handshakes.Add(-1) })
 	if err != nil {
 		over()
 		return nil, err
 	}
-	return &shake{scope, over}, nil
+	return &handshakeScope{scope, over}, nil
 }
 
 // handshakeScope is the scope of an inbound QUIC connection. Its handshake is over once the peer is
 // known.
-type shake struct {
+type handshakeScope struct {
 	network.ConnManagementScope
 	over func()
 }
 
 // SetPeer and Done implement [network.ConnManagementScope].
-func (s *shake) SetPeer(p peer.ID) error {
+func (s *handshakeScope) SetPeer(p peer.ID) error {
 	s.over()
 	return s.ConnManagementScope.SetPeer(p)
 }
 
-func (s *shake) Done() {
+func (s *handshakeScope) Done() {
 	s.over()
 	s.ConnManagementScope.Done()
 }

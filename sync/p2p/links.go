@@ -90,12 +90,12 @@ func (n *Net) keepWatching() {
 		case <-n.ctx.Done():
 			return
 		case <-tick.C:
-			n.mendGossip()
+			n.repairGossip()
 		case <-events:
 			told = true
 			sleep(n.ctx, linksSettle)
 		}
-		if n.lookAtLinks(told) {
+		if n.refreshLinks(told) {
 			sleep(n.ctx, linksPause)
 		}
 	}
@@ -111,7 +111,7 @@ func sleep(ctx context.Context, d time.Duration) {
 // refreshLinks rereads the interfaces, and reports whether it reacted to a change. told means that
 // the system signalled one. That counts even if the list looks the same, because a new IPv6 address
 // becomes usable only a second after it appears.
-func (n *Net) lookAtLinks(told bool) bool {
+func (n *Net) refreshLinks(told bool) bool {
 	links, err := readLinks()
 	if err != nil {
 		n.cfg.Log.Debug("interfaces", "error", err)
@@ -128,8 +128,8 @@ func (n *Net) lookAtLinks(told bool) bool {
 		n.closeGone(links)
 	}
 	n.Probe()
-	n.hurry(changed)
-	n.tell()
+	n.redialAll(changed)
+	n.announce()
 	return true
 }
 

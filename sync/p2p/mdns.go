@@ -30,16 +30,16 @@ const (
 	mdnsAddr = "dnsaddr=" // prefix of an address in a TXT record, as in libp2p
 	mdnsTTL  = 120        // seconds; this package keeps a discovered peer while it is reachable
 
-	askFirst = time.Second // first pause between two queries; doubles each time
-	askMax   = time.Minute
-	tellGap  = time.Second // minimum time between two responses, solicited or not
+	askFirst      = time.Second // first pause between two queries; doubles each time
+	maxQueryPause = time.Minute
+	tellGap       = time.Second // minimum time between two responses, solicited or not
 
-	packetMax      = 9000 // RFC 6762, 17
-	recordsMax     = 32   // records examined per packet
-	packetsRate    = 1000 // packets examined per second; other services use mDNS too
-	findsRate      = 128  // announcements examined per second
-	findsRateOfOne = 16   // of those, from one source address
-	tellBytes      = 1100 // bytes of addresses in a response, so that it fits an Ethernet frame
+	maxPacketLen     = 9000 // RFC 6762, 17
+	maxPacketRecords = 32   // records examined per packet
+	packetsRate      = 1000 // packets examined per second; other services use mDNS too
+	findsRate        = 128  // announcements examined per second
+	findsRateOfOne   = 16   // of those, from one source address
+	tellBytes        = 1100 // bytes of addresses in a response, so that it fits an Ethernet frame
 )
 
 var (
@@ -96,7 +96,7 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 			ask()
 			asked = time.Now()
 			nextAsk.Reset(pause)
-			pause = min(2*pause, askMax)
+			pause = min(2*pause, maxQueryPause)
 		case <-others:
 			if !due { // add jitter, so that nodes do not all respond at once
 				due = true
@@ -114,8 +114,8 @@ func (n *Net) pace(others <-chan struct{}, ask, tell func()) {
 }
 
 // announce schedules an mDNS announcement, and query schedules an mDNS query.
-func (n *Net) tell() { wake(n.moved) }
-func (n *Net) ask()  { wake(n.asks) }
+func (n *Net) announce() { wake(n.moved) }
+func (n *Net) query()    { wake(n.asks) }
 
 // open opens any socket that is not open yet, and joins the group on the current links. The most
 // useful links come first, because systems limit the memberships of one socket.
@@ -211,21 +211,21 @@ func (m *mdns) read6(b []byte) (size, index int, from net.Addr, err error) {
 
 // read handles packets until the network stops.
 func (m *mdns) read(from func([]byte) (int, int, net.Addr, error)) {
-	buf := make([]byte, packetMax+1)
+	buf := make([]byte, maxPacketLen+1)
 	for m.n.ctx.Err() == nil {
 		size, index, source, err := from(buf)
 		if err != nil {
 			sleep(m.n.ctx, tellGap)
 			continue
 		}
-		if a, ok := source.(*net.UDPAddr); ok && size <= packetMax {
-			m.hear(buf[:size], index, a.AddrPort().Addr().WithZone("").Unmap())
+		if a, ok := source.(*net.UDPAddr); ok && size <= maxPacketLen {
+			m.handlePacket(buf[:size], index, a.AddrPort().Addr().WithZone("").Unmap())
 		}
 	}
 }
 
 // handlePacket handles a packet from source that arrived on the interface with this index.
-func (m *mdns) hear(packet []byte, index int, source netip.Addr) {
+func (m *mdns) handlePacket(packet []byte, index int, source netip.Addr) {
 	l, ok := m.n.linkOf(index, source)
 	if !ok || !m.allow((*rate).packet) {
 		return
@@ -240,19 +240,19 @@ func (m *mdns) hear(packet []byte, index int, source netip.Addr) {
 		}
 	case p.SkipAllQuestions() == nil:
 		for _, texts := range answers(&p) {
-			m.find(texts, l, source)
+			m.handleAnnouncement(texts, l, source)
 		}
 	}
 }
 
 // handleAnnouncement handles one announcement. It applies the rate limit first, because parsing is
 // the expensive part.
-func (m *mdns) find(texts []string, l link, source netip.Addr) {
+func (m *mdns) handleAnnouncement(texts []string, l link, source netip.Addr) {
 	if !m.allow(func(r *rate) bool { return r.find(source) }) {
 		return
 	}
 	if id, addrs := onLink(texts, l); id != "" {
-		m.n.heard(id, addrs, source)
+		m.n.noteAnnouncement(id, addrs, source)
 	}
 }
 
@@ -299,7 +299,7 @@ func (n *Net) linkOf(index int, source netip.Addr) (link, bool) {
 
 // isAsked reports whether a query asks for this service.
 func isAsked(p *dnsmessage.Parser) bool {
-	for range recordsMax {
+	for range maxPacketRecords {
 		q, err := p.Question()
 		if err != nil {
 			return false
@@ -320,7 +320,7 @@ func answers(p *dnsmessage.Parser) (texts [][]string) {
 		head func() (dnsmessage.ResourceHeader, error)
 		skip func() error
 	}{{p.AnswerHeader, p.SkipAnswer}, {p.AuthorityHeader, p.SkipAuthority}, {p.AdditionalHeader, p.SkipAdditional}}
-	left := recordsMax
+	left := maxPacketRecords
 	for _, s := range sections {
 		for {
 			h, err := s.head()

@@ -147,9 +147,9 @@ func TestAnnouncementFlood(t *testing.T) {
 			texts = append(texts, fmt.Sprintf("%s/ip6/fd77::%x/tcp/%d/p2p/%s", mdnsAddr, 1+(i+j)%65000, 1024+i, ids[i%len(ids)]))
 		}
 		m.rate.second-- // another second begins
-		m.hear(announcement(t, fmt.Sprint("x", i), texts...), wire0.index, source)
+		m.handlePacket(announcement(t, fmt.Sprint("x", i), texts...), wire0.index, source)
 		finds, addrs, _ := held()
-		if finds > findsMost || addrs > finds*addrsPerPeer || i < flood/2 && finds > findsPerSource {
+		if finds > maxFinds || addrs > finds*addrsPerPeer || i < flood/2 && finds > findsPerSource {
 			t.Fatalf("after %d: %d finds with %d addresses are held", i+1, finds, addrs)
 		}
 	}
@@ -161,7 +161,7 @@ func TestAnnouncementFlood(t *testing.T) {
 	n.dialAll()
 	finds, addrs, called := held()
 	t.Logf("of %d: %d finds with %d addresses are held", flood, finds, addrs)
-	if finds != findsMost {
+	if finds != maxFinds {
 		t.Errorf("%d finds are held: the flood was none", finds)
 	}
 	if called != strangersAtOnce+1 {
@@ -209,9 +209,9 @@ func TestNonsenseIsCounted(t *testing.T) {
 		m := &mdns{n: n}
 		clear(n.callees)
 		for range findsRateOfOne {
-			m.hear(nonsense, wire0.index, source)
+			m.handlePacket(nonsense, wire0.index, source)
 		}
-		m.hear(good, wire0.index, source)
+		m.handlePacket(good, wire0.index, source)
 	}
 	if got := len(n.callees); got > 0 {
 		t.Errorf("%d peers are remembered of one who announced enough", got)
@@ -300,9 +300,9 @@ func TestStrangerIsForgotten(t *testing.T) {
 	stranger, friend := &callee{begun: now}, &callee{begun: now, met: true}
 	var pauses []time.Duration
 	for range findTries {
-		stranger.tried(true, strange, true)
+		stranger.noteResult(true, strange, true)
 		pauses = append(pauses, stranger.pause)
-		friend.tried(false, friendly, true)
+		friend.noteResult(false, friendly, true)
 	}
 	if want := []time.Duration{1e9, 2e9, 4e9, 8e9, 16e9, 32e9}; !slices.Equal(pauses, want) || stranger.failed != findTries {
 		t.Errorf("a stranger is called after %v, want %v", pauses, want)
@@ -310,7 +310,7 @@ func TestStrangerIsForgotten(t *testing.T) {
 	if friend.pause != dialNear {
 		t.Errorf("a friend on this link is called every %v", friend.pause)
 	}
-	if friend.tried(true, friendly, true); friend.failed != 0 || friend.pause != 0 {
+	if friend.noteResult(true, friendly, true); friend.failed != 0 || friend.pause != 0 {
 		t.Error("a friend who was reached keeps the pause")
 	}
 }

@@ -49,12 +49,12 @@ const (
 
 	addrsPerPeer = 8 // addresses kept per peer; enough for a machine with a few interfaces
 
-	writeMax = time.Minute // for one frame; a slower peer counts as gone
+	writeTimeout = time.Minute // for one frame; a slower peer counts as gone
 
 	// idleTimeout is how long a connection may be silent before it is closed. QUIC gives no notice
 	// when a process is killed, so the peer appears connected until then. A live peer sends a
 	// keep-alive sooner.
-	silentMax = 15 * time.Second
+	idleTimeout = 15 * time.Second
 )
 
 // Handler receives what arrives from peers. Its methods may be called concurrently.
@@ -87,20 +87,20 @@ type Config struct {
 
 // Net is a node's network. Its methods are safe for concurrent use.
 type Net struct {
-	cfg     Config
-	ctx     context.Context
-	cancel  context.CancelFunc
-	running sync.WaitGroup
-	host    *leanHost
-	punches *holepunch.Service
-	newWays *bucket.Limiter // limits redials after a new relay appears, which a member can repeat
-	listen  []ma.Multiaddr
-	gossip  *pubsub.PubSub
-	topic   *pubsub.Topic
-	unrelay pubsub.RelayCancelFunc
-	opened  event.Emitter
-	nextID  atomic.Uint64
-	made    time.Time
+	cfg          Config
+	ctx          context.Context
+	cancel       context.CancelFunc
+	running      sync.WaitGroup
+	host         *leanHost
+	punches      *holepunch.Service
+	relayRedials *bucket.Limiter // limits redials after a new relay appears, which a member can repeat
+	listen       []ma.Multiaddr
+	gossip       *pubsub.PubSub
+	topic        *pubsub.Topic
+	unrelay      pubsub.RelayCancelFunc
+	opened       event.Emitter
+	nextID       atomic.Uint64
+	made         time.Time
 
 	// Sent and Received count the bytes of frames, excluding transport overhead.
 	Sent, Received atomic.Int64
@@ -114,7 +114,7 @@ type Net struct {
 	mu       sync.Mutex
 	sessions map[replica.SessionID]*session
 	byPeer   map[peer.ID]*session
-	closed   map[peer.ID]refusal
+	backoffs map[peer.ID]backoff
 	pauses   map[peer.ID]*time.Timer // timers for reopening the stream to a connected peer
 	met      map[peer.ID]bool        // peers that were welcomed since the start
 	knownIDs map[string]bool         // cached ids of remembered peers, read at knownAt
@@ -134,7 +134,7 @@ type Net struct {
 }
 
 // backoff is the pause after a session that either side refused.
-type refusal struct {
+type backoff struct {
 	until time.Time
 	pause time.Duration
 }
@@ -147,10 +147,10 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 	n := &Net{
 		cfg: cfg, made: time.Now(), sessions: map[replica.SessionID]*session{}, byPeer: map[peer.ID]*session{},
 		connections: connections{all: map[string]*connection{}},
-		closed:      map[peer.ID]refusal{}, pauses: map[peer.ID]*time.Timer{},
+		backoffs:    map[peer.ID]backoff{}, pauses: map[peer.ID]*time.Timer{},
 		met: map[peer.ID]bool{}, callees: map[peer.ID]*callee{}, local: map[network.Conn]netip.Addr{},
 		redial: make(chan struct{}, 1), moved: make(chan struct{}, 1), asks: make(chan struct{}, 1),
-		newWays: bucket.NewLimiter(bucket.Every(dialTold), movesMost), versions: map[network.Conn]uint64{},
+		relayRedials: bucket.NewLimiter(bucket.Every(dialTold), maxMoves), versions: map[network.Conn]uint64{},
 		versionLog: bucket.Sometimes{Interval: time.Minute},
 	}
 	var err error

@@ -32,13 +32,13 @@ func (n *Net) Probe() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for _, s := range n.byPeer {
-		n.doubt(s)
+		n.checkAlive(s)
 	}
 }
 
 // checkAlive closes a session's connection unless the peer is heard soon or answers a ping. Any
 // data counts, because a peer that is sending a long message cannot answer the ping.
-func (n *Net) doubt(s *session) {
+func (n *Net) checkAlive(s *session) {
 	if s.doubted.Store(n.now()); s.asking.Swap(true) {
 		return
 	}
@@ -51,7 +51,7 @@ func (n *Net) doubt(s *session) {
 			}
 		}
 		if s.asking.Store(false); s.doubted.Load() > asked && !c.IsClosed() {
-			n.doubt(s)
+			n.checkAlive(s)
 		}
 	})
 }

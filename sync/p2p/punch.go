@@ -14,9 +14,9 @@ import (
 )
 
 const (
-	punchMax   = 2 * time.Second // timeout of each of libp2p's three attempts
-	punchFirst = 5 * time.Second // first pause between rounds of attempts; grows each time
-	punchLast  = time.Hour
+	punchTimeout = 2 * time.Second // timeout of each of libp2p's three attempts
+	punchFirst   = 5 * time.Second // first pause between rounds of attempts; grows each time
+	punchLast    = time.Hour
 
 	seenAs = "coop/seen-as" // peer store key for this node's address as a peer observes it
 )
@@ -41,7 +41,7 @@ func (n *Net) startPunching() error {
 	atOnce := func() []ma.Multiaddr { return []ma.Multiaddr{circuit} }
 	p := puncher{guarded{n.host, n}}
 	n.punches, err = holepunch.NewService(p, n.host.IDService(), atOnce,
-		holepunch.WithAddrFilter(p), holepunch.DirectDialTimeout(punchMax))
+		holepunch.WithAddrFilter(p), holepunch.DirectDialTimeout(punchTimeout))
 	if err == nil {
 		n.host.parts = append(n.host.parts, n.punches)
 	}
@@ -51,7 +51,7 @@ func (n *Net) startPunching() error {
 // punch keeps trying for a direct connection while a session runs through a relay. The side that
 // accepted the connection initiates.
 func (n *Net) punch(s *session) {
-	if s.stream.Conn().Stat().Direction != network.DirInbound || !s.reaches(s.letIn) {
+	if s.stream.Conn().Stat().Direction != network.DirInbound || !s.await(s.letIn) {
 		return
 	}
 	for pause := punchFirst; ; pause = min(4*pause, punchLast) {

@@ -32,12 +32,12 @@ const (
 
 	// Limits on the circuit of a peer that the relay has not welcomed. They are enough to present a
 	// join request and get the answer.
-	newcomerBytes = 256 << 10
-	newcomerMax   = 2 * time.Minute
+	newcomerBytes   = 256 << 10
+	newcomerTimeout = 2 * time.Minute
 
 	// reservationTTL is effectively unlimited. A reservation ends with its connection, regardless
 	// of clocks.
-	reservedMax = 100 * 365 * 24 * time.Hour
+	reservationTTL = 100 * 365 * 24 * time.Hour
 )
 
 var circuit = ma.StringCast("/p2p-circuit")
@@ -54,7 +54,7 @@ func (n *Net) startCircuits() error {
 	if err != nil {
 		return err
 	}
-	if err := n.host.swarm.AddTransport(inTurn{c, make(chan struct{}, circuitsAtOnce)}); err != nil {
+	if err := n.host.swarm.AddTransport(throttledClient{c, make(chan struct{}, circuitsAtOnce)}); err != nil {
 		return err
 	}
 	c.Start()
@@ -69,8 +69,8 @@ func (n *Net) newRelay(on host.Host) (*relay.Relay, error) {
 	// No limit is set, because libp2p does not run gossip over a limited circuit. newcomerStream
 	// limits newcomers instead.
 	return relay.New(carrier{on, n}, relay.WithACL(carrier{on, n}), relay.WithResources(relay.Resources{
-		ReservationTTL: reservedMax, MaxCircuits: circuitsPerPeer + newcomersCircuits, BufferSize: 16 << 10,
-		MaxReservations: connsMost, MaxReservationsPerIP: connsMost,
+		ReservationTTL: reservationTTL, MaxCircuits: circuitsPerPeer + newcomersCircuits, BufferSize: 16 << 10,
+		MaxReservations: maxConns, MaxReservationsPerIP: maxConns,
 	}))
 }
 
@@ -110,13 +110,13 @@ func (n *Net) switchRelay(on bool) (changed bool, err error) {
 
 // throttledClient limits concurrent circuit requests. Dialling all peers at once would use up the
 // streams that a relay allows.
-type inTurn struct {
+type throttledClient struct {
 	*client.Client
 	turns chan struct{}
 }
 
 // Dial implements [transport.Transport].
-func (t inTurn) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.CapableConn, error) {
+func (t throttledClient) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (transport.CapableConn, error) {
 	select {
 	case t.turns <- struct{}{}:
 		defer func() { <-t.turns }()
@@ -197,24 +197,24 @@ func (n *Net) waiting(p peer.ID) bool {
 
 // newcomerStream limits the bytes and duration of a newcomer's circuit. It needs no timer, because
 // the two ends either send something every few seconds or close the circuit.
-type carried struct {
+type newcomerStream struct {
 	network.Stream
 	n     *Net
 	until time.Time
 	bytes atomic.Int64 // in both directions
 }
 
-func (n *Net) carry(s network.Stream) *carried {
-	return &carried{Stream: s, n: n, until: time.Now().Add(newcomerMax)}
+func (n *Net) carry(s network.Stream) *newcomerStream {
+	return &newcomerStream{Stream: s, n: n, until: time.Now().Add(newcomerTimeout)}
 }
 
 var errSpent = errors.New("the circuit of a newcomer is spent")
 
-func (c *carried) Read(b []byte) (int, error) { return c.spend(c.Stream.Read(b)) }
+func (c *newcomerStream) Read(b []byte) (int, error) { return c.spend(c.Stream.Read(b)) }
 
-func (c *carried) Write(b []byte) (int, error) { return c.spend(c.Stream.Write(b)) }
+func (c *newcomerStream) Write(b []byte) (int, error) { return c.spend(c.Stream.Write(b)) }
 
-func (c *carried) spend(bytes int, err error) (int, error) {
+func (c *newcomerStream) spend(bytes int, err error) (int, error) {
 	spent := c.bytes.Add(int64(bytes)) > newcomerBytes || time.Now().After(c.until)
 	if spent && !c.n.welcomed(c.Conn().RemotePeer()) {
 		return 0, errSpent
@@ -228,7 +228,7 @@ const relayTries = 3
 
 // useRelay reserves a slot with a welcomed peer, if it is a relay, and uses it for dialling.
 func (n *Net) useRelay(s *session) {
-	if !s.reaches(n.host.IDService().IdentifyWait(s.stream.Conn())) {
+	if !s.await(n.host.IDService().IdentifyWait(s.stream.Conn())) {
 		return
 	}
 	for try := 1; !n.tryRelay(s); try++ {
@@ -254,7 +254,7 @@ func (n *Net) tryRelay(s *session) bool {
 	case <-s.letIn:
 	case <-s.closing:
 	}
-	if !s.reaches(s.letIn) {
+	if !s.await(s.letIn) {
 		return false
 	}
 	if _, err := client.Reserve(n.ctx, carrier{n.host, n}, peer.AddrInfo{ID: s.peer}); err != nil {
@@ -271,8 +271,8 @@ func (n *Net) callThrough(s *session) {
 	n.mu.Lock()
 	s.relays = true
 	n.mu.Unlock()
-	if n.newWays.Allow() {
-		n.hurry(true)
+	if n.relayRedials.Allow() {
+		n.redialAll(true)
 	}
 }
 

@@ -23,34 +23,34 @@ import (
 
 // resubscribingHost is a host that repeats its subscription to each peer that opens a new gossip
 // stream.
-type reminding struct {
+type resubscribingHost struct {
 	guarded
 	subscription []byte   // the subscription, as a length-prefixed frame
 	streams      sync.Map // the outbound *sharedStream for each peer.ID
 }
 
-func newReminding(n *Net, topic string) *reminding {
+func newResubscribingHost(n *Net, topic string) *resubscribingHost {
 	rpc := &pb.RPC{Subscriptions: []*pb.RPC_SubOpts{{Subscribe: new(true), Topicid: &topic}}}
 	b, _ := proto.Marshal(rpc) // marshalling this message cannot fail
-	return &reminding{guarded: guarded{n.host, n}, subscription: protowire.AppendBytes(nil, b)}
+	return &resubscribingHost{guarded: guarded{n.host, n}, subscription: protowire.AppendBytes(nil, b)}
 }
 
 // NewStream implements host.Host.
-func (r *reminding) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
+func (r *resubscribingHost) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (network.Stream, error) {
 	s, err := r.guarded.NewStream(ctx, p, ids...)
 	if err != nil {
 		return nil, err
 	}
-	out := &shared{Stream: s, of: r}
+	out := &sharedStream{Stream: s, of: r}
 	r.streams.Store(p, out)
 	return out, nil
 }
 
 // SetStreamHandler implements host.Host.
-func (r *reminding) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
+func (r *resubscribingHost) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
 	r.guarded.SetStreamHandler(id, func(s network.Stream) {
 		if out, ok := r.streams.Load(s.Conn().RemotePeer()); ok {
-			r.n.spawn(out.(*shared).remind)
+			r.n.spawn(out.(*sharedStream).remind)
 		}
 		handle(s)
 	})
@@ -58,26 +58,26 @@ func (r *reminding) SetStreamHandler(id protocol.ID, handle network.StreamHandle
 
 // sharedStream is an outbound gossip stream with two writers. That is safe because gossipsub writes
 // one whole frame at a time. gossipsub eventually resets every stream, which unregisters it.
-type shared struct {
+type sharedStream struct {
 	network.Stream
-	of      *reminding
+	of      *resubscribingHost
 	writing sync.Mutex
 }
 
-func (s *shared) Write(b []byte) (int, error) {
+func (s *sharedStream) Write(b []byte) (int, error) {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	return s.Stream.Write(b)
 }
 
 // Reset implements [network.Stream].
-func (s *shared) Reset() error {
+func (s *sharedStream) Reset() error {
 	s.of.streams.CompareAndDelete(s.Conn().RemotePeer(), s)
 	return s.Stream.Reset()
 }
 
-func (s *shared) remind() {
-	late := time.AfterFunc(writeMax, func() { _ = s.Reset() })
+func (s *sharedStream) remind() {
+	late := time.AfterFunc(writeTimeout, func() { _ = s.Reset() })
 	defer late.Stop()
 	_ = s.SetWriteDeadline(time.Time{}) // the deadline of the last frame may have passed
 	if _, err := s.Write(s.of.subscription); err != nil {
@@ -86,7 +86,7 @@ func (s *shared) remind() {
 }
 
 // repairGossip offers gossipsub the live peers that it has lost.
-func (n *Net) mendGossip() {
+func (n *Net) repairGossip() {
 	has := n.gossip.ListPeers("")
 	var lacks []peer.ID
 	n.mu.Lock()

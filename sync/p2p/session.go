@@ -17,12 +17,12 @@ import (
 )
 
 const (
-	crossMax    = time.Second     // dials in both directions within this time count as simultaneous
-	byeMax      = 2 * time.Second // how long to wait for a peer to read our bye
-	drainMost   = 1 << 20         // bytes in flight that are read and discarded meanwhile
-	pauseFirst  = 5 * time.Second // first backoff after a refused session
-	pauseMax    = 10 * time.Minute
-	refusalsMax = 1024 // backoffs remembered; any stranger can cause one
+	simultaneousDial = time.Second     // dials in both directions within this time count as simultaneous
+	byeTimeout       = 2 * time.Second // how long to wait for a peer to read our bye
+	maxDrainBytes    = 1 << 20         // bytes in flight that are read and discarded meanwhile
+	firstBackoff     = 5 * time.Second // first backoff after a refused session
+	maxBackoff       = 10 * time.Minute
+	maxBackoffs      = 1024 // backoffs remembered; any stranger can cause one
 )
 
 // session is the stream to one peer. It has one goroutine for reading and one for writing.
@@ -47,7 +47,7 @@ type session struct {
 }
 
 // await waits for done, and returns false if the session ends first.
-func (s *session) reaches(done <-chan struct{}) bool {
+func (s *session) await(done <-chan struct{}) bool {
 	select {
 	case <-done:
 		return true
@@ -67,7 +67,7 @@ func (n *Net) connected(c network.Conn) {
 		case relayed(old) && !relayed(c):
 			anew = true // move the session to the direct connection
 		case c.Stat().Direction != network.DirInbound:
-		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < crossMax:
+		case old.Stat().Direction == network.DirOutbound && c.Stat().Opened.Sub(old.Stat().Opened) < simultaneousDial:
 			anew = true // simultaneous dials or a quick restart: only the new one is surely alive
 		default:
 			_ = old.Close()
@@ -97,7 +97,7 @@ func (n *Net) open(p peer.ID, anew bool) {
 			n.reopen(p)
 			return
 		}
-		n.begin(stream, true)
+		n.runSession(stream, true)
 	})
 }
 
@@ -144,12 +144,12 @@ func (n *Net) accept(stream network.Stream) {
 		_ = stream.Reset()
 		return
 	}
-	n.spawn(func() { n.begin(stream, false) })
+	n.spawn(func() { n.runSession(stream, false) })
 }
 
 // runSession runs a session until its stream ends. A newer stream from the same peer replaces an
 // older one, because the peer knows better which is dead.
-func (n *Net) begin(stream network.Stream, dialer bool) {
+func (n *Net) runSession(stream network.Stream, dialer bool) {
 	s := &session{
 		id: replica.SessionID(n.nextID.Add(1)), peer: stream.Conn().RemotePeer(), stream: stream,
 		wake: make(chan struct{}, 1), closing: make(chan struct{}), letIn: make(chan struct{}),
@@ -185,7 +185,7 @@ func (n *Net) end(s *session) {
 	if !replaced {
 		delete(n.byPeer, s.peer)
 		if s.inside {
-			n.makeWay(n.connections.settle(s.peer, stranger, true))
+			n.closeEvicted(n.connections.settle(s.peer, stranger, true))
 		}
 	}
 	live := s.live
@@ -196,8 +196,8 @@ func (n *Net) end(s *session) {
 		return
 	}
 	// If there were two connections, the surviving one has no session yet.
-	if !live && !s.stream.Conn().IsClosed() && !n.resting(s.peer) {
-		n.shut(s.peer) // the peer never said welcome, so back off
+	if !live && !s.stream.Conn().IsClosed() && !n.inBackoff(s.peer) {
+		n.backOff(s.peer) // the peer never said welcome, so back off
 	}
 	n.reopen(s.peer)
 }
@@ -210,7 +210,7 @@ func (n *Net) reopen(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.pauses[p] == nil && n.ctx.Err() == nil {
-		n.pauses[p] = time.AfterFunc(max(dialFirst, time.Until(n.closed[p].until)), func() { n.resume(p) })
+		n.pauses[p] = time.AfterFunc(max(dialFirst, time.Until(n.backoffs[p].until)), func() { n.resume(p) })
 	}
 }
 
@@ -221,7 +221,7 @@ func (n *Net) resume(p peer.ID) {
 	n.mu.Unlock()
 	switch {
 	case n.ctx.Err() != nil || n.host.Network().Connectedness(p) != network.Connected:
-	case n.resting(p):
+	case n.inBackoff(p):
 		n.reopen(p)
 	default:
 		n.open(p, false)
@@ -235,7 +235,7 @@ func (n *Net) read(s *session) {
 		n.cfg.Log.Error("no codec", "error", err)
 		return
 	}
-	in := &counter{r: s.stream, n: &n.Received, heard: func() { s.heard.Store(n.now()) }}
+	in := &countingReader{r: s.stream, n: &n.Received, heard: func() { s.heard.Store(n.now()) }}
 	var taking sync.WaitGroup // handles one batch of records while the next is read and verified
 	for {
 		m, err := codec.ReadFrame(in, func() wire.Expected { taking.Wait(); return n.cfg.Handler.Expects(s.id) })
@@ -248,28 +248,28 @@ func (n *Net) read(s *session) {
 		}
 		codec.Unasked = 0
 		if err != nil {
-			if !in.quietEnd(err) {
+			if !in.streamEnded(err) {
 				n.cfg.Handler.Garbage(s.id, err)
 				n.Close(s.id)
-				_, _ = io.CopyN(io.Discard, s.stream, drainMost) // until the peer has read the bye
+				_, _ = io.CopyN(io.Discard, s.stream, maxDrainBytes) // until the peer has read the bye
 			}
 			return
 		}
 		n.cfg.Handler.Message(s.id, m)
 		switch m.(type) {
 		case wire.Welcome:
-			n.live(s)
+			n.markLive(s)
 		case wire.Wait:
 			wake(s.letWait)
 		case wire.Bye:
-			n.shut(s.peer)
+			n.backOff(s.peer)
 		}
 	}
 }
 
 // streamEnded reports whether err was caused by the end of the stream, for whatever reason, and not
 // by a malformed message.
-func (c *counter) quietEnd(err error) bool {
+func (c *countingReader) streamEnded(err error) bool {
 	return c.err != nil && (errors.Is(err, c.err) || errors.Is(err, io.ErrUnexpectedEOF))
 }
 
@@ -290,14 +290,14 @@ func (n *Net) write(s *session) {
 		select {
 		case <-s.wake:
 		case <-s.closing:
-			n.lastWords(codec, s)
+			n.flushAndClose(codec, s)
 			return
 		}
 	}
 }
 
 func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
-	if err := s.stream.SetWriteDeadline(time.Now().Add(writeMax)); err != nil {
+	if err := s.stream.SetWriteDeadline(time.Now().Add(writeTimeout)); err != nil {
 		return err
 	}
 	switch m.(type) {
@@ -305,27 +305,28 @@ func (n *Net) writeOne(codec *wire.Codec, s *session, m wire.Message) error {
 		n.allow(s)
 	case wire.Wait:
 		n.letWait(s)
-	case wire.Pull, wire.Hint, wire.Clock: // a hint follows each write; on a dead link TCP only retries ever more slowly
-		n.doubt(s)
+	case wire.Pull, wire.Hint, wire.Clock:
+		// A hint follows each write. On a dead link, TCP would only retry ever more slowly.
+		n.checkAlive(s)
 	}
 	sent, err := codec.WriteFrame(s.stream, m)
 	n.Sent.Add(int64(sent))
 	if _, ok := m.(wire.Bye); ok {
-		n.shut(s.peer)
+		n.backOff(s.peer)
 	}
 	return err
 }
 
 // flushAndClose sends the remaining messages, which may include a bye, and gives the peer a short
 // time to read them.
-func (n *Net) lastWords(codec *wire.Codec, s *session) {
+func (n *Net) flushAndClose(codec *wire.Codec, s *session) {
 	for m, ok := n.cfg.Handler.Next(s.id); ok; m, ok = n.cfg.Handler.Next(s.id) {
 		if n.writeOne(codec, s, m) != nil {
 			break
 		}
 	}
 	_ = s.stream.CloseWrite()
-	_ = s.stream.SetReadDeadline(time.Now().Add(byeMax))
+	_ = s.stream.SetReadDeadline(time.Now().Add(byeTimeout))
 }
 
 // Ready tells the network that [Handler.Next] has a message for a session.
@@ -368,7 +369,7 @@ func (n *Net) allow(s *session) {
 	if s.allowed {
 		s.inside = true
 		for old := range n.met {
-			if len(n.met) < metMost {
+			if len(n.met) < maxMet {
 				break
 			}
 			delete(n.met, old)
@@ -393,14 +394,14 @@ func (n *Net) letWait(s *session) {
 	defer n.mu.Unlock()
 	if s.waits = !s.over; s.waits {
 		s.inside = true
-		n.makeWay(n.connections.settle(s.peer, newcomer, false))
+		n.closeEvicted(n.connections.settle(s.peer, newcomer, false))
 	}
 }
 
 // markLive records that the peer has welcomed this node.
-func (n *Net) live(s *session) {
+func (n *Net) markLive(s *session) {
 	n.mu.Lock()
-	delete(n.closed, s.peer)
+	delete(n.backoffs, s.peer)
 	if !s.live {
 		s.live = true
 		close(s.letIn)
@@ -420,15 +421,15 @@ func (n *Net) gossipWith(s *session) {
 }
 
 // backOff starts or doubles the pause before a new session with a peer.
-func (n *Net) shut(p peer.ID) {
+func (n *Net) backOff(p peer.ID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	pause := min(max(2*n.closed[p].pause, pauseFirst), pauseMax)
-	for old := range n.closed {
-		if len(n.closed) < refusalsMax {
+	pause := min(max(2*n.backoffs[p].pause, firstBackoff), maxBackoff)
+	for old := range n.backoffs {
+		if len(n.backoffs) < maxBackoffs {
 			break
 		}
-		delete(n.closed, old)
+		delete(n.backoffs, old)
 	}
-	n.closed[p] = refusal{until: time.Now().Add(pause), pause: pause}
+	n.backoffs[p] = backoff{until: time.Now().Add(pause), pause: pause}
 }

@@ -10,19 +10,19 @@ import (
 // let this node in.
 func TestShut(t *testing.T) {
 	const bo = peer.ID("Bo")
-	n := &Net{closed: map[peer.ID]refusal{}}
-	for pause := pauseFirst; pause < 4*pauseMax; pause *= 2 {
-		n.shut(bo)
-		if got, want := n.closed[bo].pause, min(pause, pauseMax); got != want || !n.resting(bo) {
-			t.Errorf("the pause is %v, want %v; resting: %v", got, want, n.resting(bo))
+	n := &Net{backoffs: map[peer.ID]backoff{}}
+	for pause := firstBackoff; pause < 4*maxBackoff; pause *= 2 {
+		n.backOff(bo)
+		if got, want := n.backoffs[bo].pause, min(pause, maxBackoff); got != want || !n.inBackoff(bo) {
+			t.Errorf("the pause is %v, want %v; resting: %v", got, want, n.inBackoff(bo))
 		}
 	}
-	n.live(&session{peer: bo, letIn: make(chan struct{})})
-	if n.resting(bo) {
+	n.markLive(&session{peer: bo, letIn: make(chan struct{})})
+	if n.inBackoff(bo) {
 		t.Error("who let this node in is left alone")
 	}
-	n.shut(bo)
-	if got := n.closed[bo].pause; got != pauseFirst {
-		t.Errorf("after a welcome the pause is %v, want %v", got, pauseFirst)
+	n.backOff(bo)
+	if got := n.backoffs[bo].pause; got != firstBackoff {
+		t.Errorf("after a welcome the pause is %v, want %v", got, firstBackoff)
 	}
 }

@@ -22,18 +22,18 @@ import (
 const (
 	// strangerTimeout is how long a connection may last without a welcome. It allows a second try
 	// of a handshake, which may take 10 seconds.
-	strangerMax = 15 * time.Second
+	strangerTimeout = 15 * time.Second
 
 	// maxSlots bounds the inbound connections of strangers and, separately, those of waiting
 	// newcomers. A new connection always gets a slot. If none is free, the oldest connection from
 	// the address with the most slots is closed.
-	placesMost = 64
+	maxSlots = 64
 
 	// A connection may open streamsAtOnce streams in a burst, and then one per streamsEvery.
 	streamsAtOnce = 4
 	streamsEvery  = time.Second
 
-	metMost    = 1024            // welcomed peers that are recognized when they reconnect
+	maxMet     = 1024            // welcomed peers that are recognized when they reconnect
 	knownEvery = 5 * time.Second // how often the cache of remembered peer ids is refreshed
 )
 
@@ -68,7 +68,7 @@ type connections struct {
 // connKey identifies a connection. The two addresses are unique for a live TCP connection. They are
 // not for circuits through one relay, nor for simultaneous QUIC dials, which use the listening
 // port.
-func ends(c network.ConnMultiaddrs) string {
+func connKey(c network.ConnMultiaddrs) string {
 	if ready, ok := c.(network.Conn); ok && relayed(ready) {
 		return ready.ID()
 	}
@@ -102,7 +102,7 @@ func (ls *connections) put(
 ) (l *connection, out []io.Closer) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
-	key := ends(c)
+	key := connKey(c)
 	l = ls.all[key]
 	if l != nil && l.peer != "" {
 		l.end.Stop()
@@ -112,7 +112,7 @@ func (ls *connections) put(
 		ls.count++
 		l = &connection{from: origin(c.RemoteMultiaddr()), number: ls.count,
 			streams: bucket.NewLimiter(bucket.Every(streamsEvery), streamsAtOnce)}
-		l.end = time.AfterFunc(strangerMax, func() { ls.drop(key, l) })
+		l.end = time.AfterFunc(strangerTimeout, func() { ls.drop(key, l) })
 		ls.all[key] = l
 	}
 	l.conn, l.peer, l.rank = conn, p, r
@@ -129,7 +129,7 @@ func (ls *connections) makeRoom(r rank) []io.Closer {
 			share[l.from]++
 		}
 	}
-	if r == friend || len(held) <= placesMost {
+	if r == friend || len(held) <= maxSlots {
 		return nil
 	}
 	key := slices.MinFunc(held, func(a, b string) int {
@@ -157,12 +157,12 @@ func (ls *connections) drop(key string, l *connection) {
 }
 
 // remove deletes a closed connection from the table.
-func (ls *connections) gone(c network.Conn) {
+func (ls *connections) remove(c network.Conn) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
-	if l := ls.all[ends(c)]; l != nil && l.conn == io.Closer(c) {
+	if l := ls.all[connKey(c)]; l != nil && l.conn == io.Closer(c) {
 		l.end.Stop()
-		delete(ls.all, ends(c))
+		delete(ls.all, connKey(c))
 	}
 }
 
@@ -170,7 +170,7 @@ func (ls *connections) gone(c network.Conn) {
 func (ls *connections) mayOpen(c network.Conn) bool {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
-	l := ls.all[ends(c)]
+	l := ls.all[connKey(c)]
 	return l != nil && l.streams.Allow()
 }
 
@@ -184,7 +184,7 @@ func (ls *connections) settle(p peer.ID, r rank, waits bool) (out []io.Closer) {
 			continue
 		}
 		if l.rank = max(l.rank, r); waits {
-			l.end.Reset(strangerMax)
+			l.end.Reset(strangerTimeout)
 		} else {
 			l.end.Stop()
 		}
@@ -193,7 +193,7 @@ func (ls *connections) settle(p peer.ID, r rank, waits bool) (out []io.Closer) {
 }
 
 // demote moves a peer's connections to strangers' slots, and returns the connections to close.
-func (ls *connections) estrange(p peer.ID) (out []io.Closer) {
+func (ls *connections) demote(p peer.ID) (out []io.Closer) {
 	ls.mu.Lock()
 	defer ls.mu.Unlock()
 	for _, l := range ls.all {
@@ -214,7 +214,7 @@ func (ls *connections) stop() {
 }
 
 // closeEvicted closes connections in the background.
-func (n *Net) makeWay(out []io.Closer) {
+func (n *Net) closeEvicted(out []io.Closer) {
 	for _, c := range out {
 		n.spawn(func() { _ = c.Close() })
 	}
@@ -227,7 +227,7 @@ func (n *Net) mayOpen(stream network.Stream) bool {
 		return true
 	}
 	_ = stream.Reset()
-	n.makeWay([]io.Closer{stream.Conn()})
+	n.closeEvicted([]io.Closer{stream.Conn()})
 	return false
 }
 
@@ -246,7 +246,7 @@ func socket(c network.ConnMultiaddrs) (io.Closer, bool) {
 func (g gate) InterceptAccept(c network.ConnMultiaddrs) bool {
 	if conn, ok := socket(c); ok {
 		_, out := g.n.connections.put(c, conn, stranger, "")
-		g.n.makeWay(out)
+		g.n.closeEvicted(out)
 	}
 	return true
 }
@@ -271,7 +271,7 @@ func (n *Net) arrived(c network.Conn) {
 		r = stranger
 	}
 	l, out := n.connections.put(c, c, r, p)
-	n.makeWay(out)
+	n.closeEvicted(out)
 	n.mu.Lock()
 	s, ok := n.byPeer[p]
 	in := ok && (s.allowed || s.waits)
@@ -284,7 +284,7 @@ func (n *Net) arrived(c network.Conn) {
 // left removes a closed connection. If it was the peer's last, it cancels any scheduled reopening
 // of the session.
 func (n *Net) left(c network.Conn) {
-	n.connections.gone(c)
+	n.connections.remove(c)
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if pause, ok := n.pauses[c.RemotePeer()]; ok &&

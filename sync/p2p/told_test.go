@@ -109,7 +109,7 @@ func TestToldAreCapped(t *testing.T) {
 	c := &callee{told: true, begun: time.Now()}
 	var last time.Duration
 	for range 20 {
-		c.tried(true, c.bond(), true) // it takes the call, and lets nobody in
+		c.noteResult(true, c.bond(), true) // it takes the call, and lets nobody in
 		last = c.pause
 	}
 	if last != dialTold {
@@ -196,7 +196,7 @@ func TestFriendMoved(t *testing.T) {
 	if tell("/ip4/192.0.2.2/tcp/1"); friend.next != now.Add(dialFirst) || other.next != late {
 		t.Errorf("the friend is called in %v, the other in %v", friend.next.Sub(now), other.next.Sub(now))
 	}
-	for port := range movesMost {
+	for port := range maxMoves {
 		friend.next = late
 		tell(fmt.Sprint("/ip4/192.0.2.3/tcp/", 1+port))
 	}

@@ -15,26 +15,26 @@ const (
 	// keeps a node that changes its list constantly from costing the others much.
 	addrsPause = time.Second
 
-	addrsMost  = 512           // devices whose lists are kept; enough for a large co-op
-	addrsOfOne = 8             // of those, devices of one person, so that nobody crowds out others
-	addrsHeard = 4 * addrsMost // lists that a peer may send between two forwarding rounds
-	addrsEarly = wire.MaxLists // lists held per peer for devices that are not yet authorized
+	maxAddrLists      = 512              // devices whose lists are kept; enough for a large co-op
+	maxListsPerPerson = 8                // of those, devices of one person, so that nobody crowds out others
+	maxListsPerRound  = 4 * maxAddrLists // lists that a peer may send between two forwarding rounds
+	maxEarlyLists     = wire.MaxLists    // lists held per peer for devices that are not yet authorized
 
 	// maxCorrections bounds how often this node republishes its list because peers have a later
 	// one. A restored data directory needs one correction. Two copies of one data directory would
 	// correct each other forever.
-	contradictMost = 8
+	maxCorrections = 8
 )
 
 // addrs is the address book: the latest signed address list of each device.
 type addrs struct {
-	known        map[record.Key]addrList
-	ofOne        map[record.ID]int // number of known lists, by the device's owner
-	count        uint64            // serial number of the latest list
-	passed       uint64            // serial number up to which lists are released for forwarding
-	changed      bool              // whether known has changed since the driver was last told
-	contradicted int
-	at           time.Time // time of the next forwarding round, or zero if none is due
+	known       map[record.Key]addrList
+	perPerson   map[record.ID]int // number of known lists, by the device's owner
+	count       uint64            // serial number of the latest list
+	passed      uint64            // serial number up to which lists are released for forwarding
+	changed     bool              // whether known has changed since the driver was last told
+	corrections int
+	at          time.Time // time of the next forwarding round, or zero if none is due
 }
 
 type addrList struct {
@@ -58,10 +58,10 @@ func (r *Replica) SetAddrs(now time.Time, list []string) {
 	if said && slices.Equal(own.Terms.Addrs, list) || !said && len(list) == 0 {
 		return
 	}
-	r.sayAddrs(now, list, own.Terms.Counter+1)
+	r.publishAddrs(now, list, own.Terms.Counter+1)
 }
 
-func (r *Replica) sayAddrs(now time.Time, list []string, counter uint64) {
+func (r *Replica) publishAddrs(now time.Time, list []string, counter uint64) {
 	terms := wire.AddrTerms{Coop: r.coopID(), Device: r.cfg.Device, Transport: r.cfg.Transport, Counter: counter,
 		Addrs: list}
 	r.keepAddrs(now, wire.SignAddrs(terms, r.cfg.ShowSig, r.cfg.TransportKey), 0)
@@ -70,7 +70,7 @@ func (r *Replica) sayAddrs(now time.Time, list []string, counter uint64) {
 func (r *Replica) keepAddrs(now time.Time, l wire.AddrList, from SessionID) {
 	a := &r.addrs
 	if _, known := a.known[l.Terms.Device]; !known {
-		a.ofOne[r.personOf(l.Terms.Device)]++
+		a.perPerson[r.personOf(l.Terms.Device)]++
 	}
 	a.count++
 	a.known[l.Terms.Device] = addrList{l, a.count, from}
@@ -87,7 +87,7 @@ func (r *Replica) addrsDue(now time.Time) {
 // LearnAddrs restores lists that [Replica.Addrs] returned in an earlier run. It also accepts lists
 // of unknown devices, so that a node that has lost its store can find its peers.
 func (r *Replica) LearnAddrs(now time.Time, lists []wire.AddrList) {
-	for _, l := range lists[:min(len(lists), addrsMost)] {
+	for _, l := range lists[:min(len(lists), maxAddrLists)] {
 		if r.cfg.TransportKey != nil && l.Terms.Coop == r.coopID() && !r.IsOut(l.Terms.Device) {
 			r.keepAddrs(now, l, 0)
 		}
@@ -122,11 +122,11 @@ func (r *Replica) takeAddrs(now time.Time, s *session, l wire.AddrList) {
 	switch {
 	case t.Coop != r.coopID() || known && t.Counter < old.Terms.Counter:
 	case t.Device == r.cfg.Device:
-		r.contradict(now, old, t)
+		r.correctOwnAddrs(now, old, t)
 	case known && t.Counter == old.Terms.Counter:
 	case r.IsOut(t.Device):
 	case !r.stands(t.Device) || !r.stands(s.device):
-		if len(s.early) < addrsEarly {
+		if len(s.early) < maxEarlyLists {
 			s.early = append(s.early, l)
 		}
 	case known || r.roomForAddrs(t.Device):
@@ -137,17 +137,17 @@ func (r *Replica) takeAddrs(now time.Time, s *session, l wire.AddrList) {
 // correctOwnAddrs republishes this node's list when a peer has a different one with the same or a
 // higher counter. That happens after the data directory is restored, or after a crash loses the
 // last update.
-func (r *Replica) contradict(now time.Time, own addrList, heard wire.AddrTerms) {
+func (r *Replica) correctOwnAddrs(now time.Time, own addrList, heard wire.AddrTerms) {
 	same := heard.Counter == own.Terms.Counter && slices.Equal(heard.Addrs, own.Terms.Addrs)
-	if same || r.addrs.contradicted == contradictMost {
+	if same || r.addrs.corrections == maxCorrections {
 		return
 	}
-	r.addrs.contradicted++
-	r.sayAddrs(now, own.Terms.Addrs, heard.Counter+1)
+	r.addrs.corrections++
+	r.publishAddrs(now, own.Terms.Addrs, heard.Counter+1)
 }
 
 func (r *Replica) roomForAddrs(device record.Key) bool {
-	return len(r.addrs.known) < addrsMost && r.addrs.ofOne[r.personOf(device)] < addrsOfOne
+	return len(r.addrs.known) < maxAddrLists && r.addrs.perPerson[r.personOf(device)] < maxListsPerPerson
 }
 
 // personOf returns the owner of a device according to all records held, or zero if it has none.
@@ -177,19 +177,19 @@ func (r *Replica) reviewAddrs(now time.Time) {
 
 // forwardAddrs runs a forwarding round if one is due. It drops the lists of removed devices,
 // retries the lists that were held back, and wakes the sessions that have lists to send.
-func (r *Replica) passAddrs(now time.Time) {
+func (r *Replica) forwardAddrs(now time.Time) {
 	a := &r.addrs
 	if a.at.IsZero() || !due(a.at, now, addrsPause) {
 		return
 	}
-	clear(a.ofOne)
+	clear(a.perPerson)
 	for device := range a.known {
 		if r.IsOut(device) {
 			delete(a.known, device)
 			a.changed = true
 			continue
 		}
-		a.ofOne[r.personOf(device)]++
+		a.perPerson[r.personOf(device)]++
 	}
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
@@ -212,7 +212,7 @@ func (r *Replica) passAddrs(now time.Time) {
 // pull response, because the peer accepts only lists of devices that it knows. The peer's own list
 // is included, in case its data directory was restored.
 func (r *Replica) nextAddrs(s *session) (wire.Message, bool) {
-	if s.stage != stageLive || !s.ended || s.addrs >= r.addrs.passed || !r.joined || !r.stands(r.cfg.Device) ||
+	if s.stage != stageLive || !s.responded || s.addrs >= r.addrs.passed || !r.joined || !r.stands(r.cfg.Device) ||
 		!r.stands(s.device) {
 		return nil, false
 	}

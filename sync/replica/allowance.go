@@ -25,7 +25,7 @@ const (
 
 	// burstsForOthers is the size, in bursts, of a party's quota for records that it vouches for.
 	// An honest node that has met four flooders is not delayed along with them.
-	forOthers = 4
+	burstsForOthers = 4
 
 	// forksAtOnce is how many excess fork records a party may vouch for by itself per [Refill]. If
 	// it were zero, a thief could show one branch to a device's owner and four to everyone else,
@@ -61,15 +61,15 @@ type allowances struct {
 	allowed time.Time         // time of the last [Replica.Allow]
 }
 
-func (as *allowances) most(a account) int64 {
+func (as *allowances) capacity(a account) int64 {
 	if a.purpose == vouched {
-		return forOthers * as.burst
+		return burstsForOthers * as.burst
 	}
 	return as.burst
 }
 
 // replenish refills the buckets for the time that has passed. A clock that moves back adds nothing.
-func (as *allowances) pass(now time.Time) {
+func (as *allowances) replenish(now time.Time) {
 	passed := min(now.Sub(as.at), as.refill)
 	if passed.Abs() < pullEvery {
 		return
@@ -77,7 +77,7 @@ func (as *allowances) pass(now time.Time) {
 	as.at = now
 	for a, spent := range as.spent {
 		if spent > 0 && passed > 0 {
-			as.spent[a] = max(0, spent-int64(float64(as.most(a))*passed.Seconds()/as.refill.Seconds()))
+			as.spent[a] = max(0, spent-int64(float64(as.capacity(a))*passed.Seconds()/as.refill.Seconds()))
 		} else if spent == 0 || spent < 0 && now.Sub(as.allowed) > allowedFor {
 			delete(as.spent, a)
 		}
@@ -132,7 +132,7 @@ type verdict struct {
 
 // choosePayer decides who pays for a record. It is free if its vouchers are trusted enough.
 // Otherwise its author pays, and failing that one of its vouchers.
-func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict) {
+func (r *Replica) choosePayer(claim coop.Claim, by vouchers, excess bool) (out verdict) {
 	self := r.voucherOf(claim)
 	var all vouchers
 	for _, v := range slices.Backward(by[:]) {
@@ -162,7 +162,7 @@ func (r *Replica) weigh(claim coop.Claim, by vouchers, excess bool) (out verdict
 				a.purpose = forked
 			}
 		}
-		if r.allowances.spent[a] < r.allowances.most(a) {
+		if r.allowances.spent[a] < r.allowances.capacity(a) {
 			return verdict{true, true, a}
 		}
 	}
@@ -185,9 +185,9 @@ func (r *Replica) charge(payer account, rec *record.Record, toll coop.Toll) (fre
 
 // takeGossiped accepts a gossiped record if it is acceptable by itself and within quota. Other
 // records arrive later in a pull.
-func (r *Replica) takeAlone(rec *record.Record) error {
+func (r *Replica) takeGossiped(rec *record.Record) error {
 	toll := r.coop.Toll(rec)
-	v := r.weigh(coop.ClaimOf(rec), vouchers{}, toll.Excess)
+	v := r.choosePayer(coop.ClaimOf(rec), vouchers{}, toll.Excess)
 	if !v.now {
 		return errNotTaken
 	}
@@ -196,7 +196,7 @@ func (r *Replica) takeAlone(rec *record.Record) error {
 		r.orphans.Put(rec, missing.IDs[0])
 	}
 	if fresh {
-		r.heard(rec)
+		r.noteReceived(rec)
 	}
 	return err
 }
@@ -306,5 +306,5 @@ func (r *Replica) ResumeAllowances(now time.Time, b []byte) {
 			r.allowances.spent[account{a.Party, a.Purpose}] = a.Bytes
 		}
 	}
-	r.allowances.pass(now)
+	r.allowances.replenish(now)
 }

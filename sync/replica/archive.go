@@ -25,7 +25,7 @@ func (r *Replica) planReceipt() {
 }
 
 // writeReceipt writes the scheduled receipt once the pause is over.
-func (r *Replica) receipt(now time.Time) {
+func (r *Replica) writeReceipt(now time.Time) {
 	if r.duty.owesReceipt && due(r.duty.nextReceipt, now, receiptPause) {
 		r.duty.owesReceipt, r.duty.nextReceipt = false, now.Add(receiptPause)
 		r.writeDuty(now, coop.KindAck, nil)

@@ -13,17 +13,17 @@ import (
 const (
 	// pieceTimeout is how long a peer has to deliver a piece before other peers are asked for the
 	// same blob.
-	pieceMax = 10 * time.Second
+	pieceTimeout = 10 * time.Second
 
 	// A peer that lacks a blob may get it later, so it is asked again with exponential backoff.
-	lackFirst = 2 * time.Second
-	lackMost  = 10 * time.Minute
+	firstBlobPause = 2 * time.Second
+	maxBlobPause   = 10 * time.Minute
 
 	// maxUnkept is how many received blobs may await [Replica.Kept] before requests stop.
-	unkeptMost = 4
+	maxUnkept = 4
 
 	// maxPartialBlobs is how many incomplete blobs are held in memory.
-	begunMost = 16
+	maxPartialBlobs = 16
 
 	// SoughtMost is the maximum number of blobs that are sought at a time.
 	SoughtMost = 4096
@@ -43,14 +43,14 @@ type Blob struct {
 
 // blobs tracks the blobs that this node is fetching.
 type blobs struct {
-	sought []Sought             // most wanted first
-	lacks  map[record.ID]int    // the maximum number of pieces of each blob that is still missing
-	begun  map[record.ID][]byte // the pieces received so far of incomplete blobs
-	unkept int                  // number of received blobs that await Kept
+	sought  []Sought             // most wanted first
+	lacks   map[record.ID]int    // the maximum number of pieces of each blob that is still missing
+	partial map[record.ID][]byte // the pieces received so far of incomplete blobs
+	unkept  int                  // number of received blobs that await Kept
 }
 
 // blobTransfer is the state of blob requests in one session, in both directions.
-type fetching struct {
+type blobTransfer struct {
 	asks *wire.Want // the peer's unanswered request
 
 	asked []record.ID // the blobs in this node's unanswered request, or nil
@@ -74,9 +74,9 @@ func (r *Replica) Seek(sought []Sought) {
 	for _, s := range b.sought {
 		b.lacks[s.ID] = s.Pieces
 	}
-	for id := range b.begun {
+	for id := range b.partial {
 		if _, wanted := b.lacks[id]; !wanted {
-			delete(b.begun, id)
+			delete(b.partial, id)
 		}
 	}
 	r.seekAnew()
@@ -92,29 +92,29 @@ func (r *Replica) seekAnew() {
 func (r *Replica) Kept() { r.blobs.unkept-- }
 
 // exchangesBlobs reports whether the session is live and both devices are authorized.
-func (r *Replica) trades(s *session) bool {
+func (r *Replica) exchangesBlobs(s *session) bool {
 	return s.stage == stageLive && r.joined && r.stands(s.device) && r.stands(r.cfg.Device)
 }
 
 // askForBlobs sends a request to each eligible peer that has none outstanding.
 func (r *Replica) askForBlobs(now time.Time) {
-	if len(r.blobs.lacks) == 0 || r.blobs.unkept >= unkeptMost {
+	if len(r.blobs.lacks) == 0 || r.blobs.unkept >= maxUnkept {
 		return
 	}
 	sent := map[record.ID]bool{} // blobs with a recent outstanding request
 	for _, s := range r.sessions {
-		if f := &s.fetching; f.asked != nil && !due(f.late, now, pieceMax) {
+		if f := &s.fetching; f.asked != nil && !due(f.late, now, pieceTimeout) {
 			sent[f.asked[0]] = true
 		}
 	}
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		f := &s.fetching
-		if f.asked != nil || !r.trades(s) {
+		if f.asked != nil || !r.exchangesBlobs(s) {
 			continue
 		}
 		if f.choose(&r.blobs, sent); f.asked != nil {
-			f.late, sent[f.asked[0]] = now.Add(pieceMax), true
+			f.late, sent[f.asked[0]] = now.Add(pieceTimeout), true
 			r.send(s, wire.Want{Blobs: f.asked, At: f.at})
 		}
 	}
@@ -122,12 +122,12 @@ func (r *Replica) askForBlobs(now time.Time) {
 
 // choose picks the blobs for the next request: one at first, and more while the peer keeps having
 // none of them. An incomplete blob is requested alone.
-func (f *fetching) choose(b *blobs, sent map[record.ID]bool) {
+func (f *blobTransfer) choose(b *blobs, sent map[record.ID]bool) {
 	f.window, f.at = max(f.window, 1), 0
 	var left []record.ID
 	take := func(id record.ID) (more bool) {
 		_, lacking := b.lacks[id]
-		begun := len(b.begun[id])
+		begun := len(b.partial[id])
 		switch {
 		case !lacking || f.without[id] || slices.Contains(f.asked, id):
 			return true
@@ -159,7 +159,7 @@ func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 	asked := f.asked
 	f.asked, f.late = nil, time.Time{}
 	if m.None() {
-		f.lacks(now, asked)
+		f.noteMissing(now, asked)
 		f.window = min(8*f.window, wire.MaxWant)
 		return nil
 	}
@@ -167,7 +167,7 @@ func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 	if i < 0 || m.At != f.at {
 		return errors.New("peer sends a piece that nobody asked for")
 	}
-	f.lacks(now, asked[:i])
+	f.noteMissing(now, asked[:i])
 	f.left = append(slices.Clone(asked[i:]), f.left...) // this blob may have more pieces
 	f.window, f.pause = 1, 0
 	r.takePiece(m)
@@ -175,10 +175,10 @@ func (r *Replica) handlePiece(now time.Time, s *session, m wire.Piece) error {
 }
 
 // noteMissing records blobs that the peer does not have, and starts the backoff.
-func (f *fetching) lacks(now time.Time, ids []record.ID) {
+func (f *blobTransfer) noteMissing(now time.Time, ids []record.ID) {
 	if len(ids) > 0 && f.without == nil {
 		f.without = map[record.ID]bool{}
-		f.pause = min(max(2*f.pause, lackFirst), lackMost)
+		f.pause = min(max(2*f.pause, firstBlobPause), maxBlobPause)
 		f.again = now.Add(f.pause)
 	}
 	for _, id := range ids {
@@ -191,18 +191,18 @@ func (f *fetching) lacks(now time.Time, ids []record.ID) {
 func (r *Replica) takePiece(m wire.Piece) {
 	b := &r.blobs
 	most, lacking := b.lacks[m.Blob]
-	if !lacking || int(m.At)*blob.PieceLen != len(b.begun[m.Blob]) {
+	if !lacking || int(m.At)*blob.PieceLen != len(b.partial[m.Blob]) {
 		return
 	}
 	came := Blob{ID: m.Blob}
 	if len(m.Of) <= most {
-		came.Bytes = append(b.begun[m.Blob], m.Bytes...)
+		came.Bytes = append(b.partial[m.Blob], m.Bytes...)
 		if int(m.At) < len(m.Of)-1 {
-			r.begin(came)
+			r.keepPartial(came)
 			return
 		}
 	}
-	delete(b.begun, m.Blob)
+	delete(b.partial, m.Blob)
 	delete(b.lacks, m.Blob)
 	b.unkept++
 	r.out.Blobs = append(r.out.Blobs, came)
@@ -210,25 +210,25 @@ func (r *Replica) takePiece(m wire.Piece) {
 
 // keepPartial stores an incomplete blob. If there are too many, one is discarded and fetched again
 // later.
-func (r *Replica) begin(part Blob) {
+func (r *Replica) keepPartial(part Blob) {
 	b := &r.blobs
-	if b.begun == nil {
-		b.begun = map[record.ID][]byte{}
+	if b.partial == nil {
+		b.partial = map[record.ID][]byte{}
 	}
-	if _, known := b.begun[part.ID]; !known && len(b.begun) == begunMost {
-		ids := make([]record.ID, 0, begunMost)
-		for id := range b.begun {
+	if _, known := b.partial[part.ID]; !known && len(b.partial) == maxPartialBlobs {
+		ids := make([]record.ID, 0, maxPartialBlobs)
+		for id := range b.partial {
 			ids = append(ids, id)
 		}
-		delete(b.begun, slices.MinFunc(ids, record.ID.Compare))
+		delete(b.partial, slices.MinFunc(ids, record.ID.Compare))
 		r.seekAnew()
 	}
-	b.begun[part.ID] = part.Bytes
+	b.partial[part.ID] = part.Bytes
 }
 
 // handleWant queues a peer's blob request. An unauthorized device gets an empty response.
 func (r *Replica) handleWant(s *session, m wire.Want) {
-	if !r.trades(s) {
+	if !r.exchangesBlobs(s) {
 		m = wire.Want{} // still answered, so that requests do not pile up
 	}
 	s.fetching.asks = &m
@@ -250,7 +250,7 @@ func (r *Replica) Wanted(id SessionID) (m wire.Want, ok bool) {
 // seekAgain ends expired backoffs, so that those peers are asked again.
 func (r *Replica) seekAgain(now time.Time) {
 	for _, s := range r.sessions {
-		if f := &s.fetching; !f.again.IsZero() && due(f.again, now, lackMost) {
+		if f := &s.fetching; !f.again.IsZero() && due(f.again, now, maxBlobPause) {
 			f.without, f.again, f.window, f.next, f.left = nil, time.Time{}, 1, 0, nil
 		}
 	}

@@ -19,13 +19,13 @@ import (
 // unit is a record that was requested or re-evaluated, or a KiB that was re-evaluated. This bounds
 // the rate of work that header-only records can cause, while a few bodies still arrive at once.
 const (
-	roundWork  = 256
-	roundPause = 5 * time.Second
-	roundMost  = time.Hour
+	roundWork     = 256
+	roundPause    = 5 * time.Second
+	maxRoundPause = time.Hour
 )
 
 // bodyTransfer is the state of body requests in one session, in both directions.
-type filling struct {
+type bodyTransfer struct {
 	asks *wire.Lack // the peer's unanswered request
 
 	theirs *[32]byte   // digest of the peer's header-only records, or nil if not yet known
@@ -34,9 +34,9 @@ type filling struct {
 	work   int         // units of work that this round has cost
 }
 
-func (f *filling) ended(m wire.End) { f.theirs, f.ours = &m.Hollow, [32]byte{} }
+func (f *bodyTransfer) ended(m wire.End) { f.theirs, f.ours = &m.Hollow, [32]byte{} }
 
-func (f *filling) asked() []record.ID { return f.left[:min(len(f.left), wire.MaxLack)] }
+func (f *bodyTransfer) asked() []record.ID { return f.left[:min(len(f.left), wire.MaxLack)] }
 
 func (s *session) expectsOfBodies() (e wire.Expected) {
 	if s.stage == stageLive && s.filling.asks == nil {
@@ -53,22 +53,22 @@ func (r *Replica) askForBodies(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		f := &s.filling
-		if s.stage != stageLive || s.pulling || f.theirs == nil || len(f.left) > 0 || !r.rested(now, s) {
+		if s.stage != stageLive || s.pulling || f.theirs == nil || len(f.left) > 0 || !r.roundPauseOver(now, s) {
 			continue
 		}
 		if ours := r.coop.HollowDigest(); ours != *f.theirs && ours != f.ours {
 			f.ours, f.left, f.work = ours, r.coop.Lacking(), 0
-			r.askOn(s)
+			r.requestBodies(s)
 		}
 	}
 }
 
 // roundPauseOver reports whether the pause after the last round with the peer's owner has ended.
-func (r *Replica) rested(now time.Time, s *session) bool {
-	return due(r.nextRound[r.sender(s.device)], now, roundMost)
+func (r *Replica) roundPauseOver(now time.Time, s *session) bool {
+	return due(r.nextRound[r.sender(s.device)], now, maxRoundPause)
 }
 
-func (r *Replica) askOn(s *session) {
+func (r *Replica) requestBodies(s *session) {
 	if ids := s.filling.asked(); len(ids) > 0 {
 		s.filling.work += len(ids)
 		r.send(s, wire.Lack{IDs: ids})
@@ -90,10 +90,10 @@ func (r *Replica) handleBodies(now time.Time, s *session, m wire.Bodies) error {
 	if f.work += judged; judged > len(m.Records)+roundWork { // the rest must wait for the pause
 		f.left = nil
 	}
-	if pause := min(time.Duration(f.work/roundWork)*roundPause, roundMost); pause > 0 {
+	if pause := min(time.Duration(f.work/roundWork)*roundPause, maxRoundPause); pause > 0 {
 		r.nextRound[r.sender(s.device)] = now.Add(pause)
 	}
-	r.askOn(s)
+	r.requestBodies(s)
 	return nil
 }
 
@@ -145,5 +145,5 @@ func (r *Replica) heldWhole(tips, lacks []record.ID) []record.ID {
 	if known = slices.DeleteFunc(known, r.coop.Hollow); len(known) == 0 {
 		return tips
 	}
-	return r.ids(r.below([]history.Ref{slices.Min(known)}), wire.MaxTips)
+	return r.ids(r.externalParents([]history.Ref{slices.Min(known)}), wire.MaxTips)
 }

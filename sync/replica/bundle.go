@@ -30,16 +30,16 @@ func (r *Replica) Export(readers ...[]record.ID) *Export {
 	own := wire.Pull{Digest: h.Digest(), Tips: r.ids(r.deepestFirst(h.Heads()), wire.MaxTips)}
 	head := wire.Bundle{Coop: r.coopID(), Assumes: []record.ID{}}
 	if !r.joined {
-		e := &Export{r: r, first: []wire.Message{head, own}, s: session{answer: true, told: own.Digest}}
+		e := &Export{r: r, first: []wire.Message{head, own}, s: session{responding: true, ownDigest: own.Digest}}
 		if len(r.cfg.Card) > 0 {
 			e.first = append(e.first, wire.Vouch{Card: r.cfg.Card, Certificates: []record.Certificate{}})
 		}
 		return e
 	}
 	lacking := r.lacking(readers)
-	head.Assumes = record.SortIDs(r.ids(r.below(lacking), wire.MaxTips))
+	head.Assumes = record.SortIDs(r.ids(r.externalParents(lacking), wire.MaxTips))
 	return &Export{r: r, first: append([]wire.Message{head, own}, r.lackInBundle()...),
-		s: session{answer: true, serving: lacking, told: own.Digest}}
+		s: session{responding: true, serving: lacking, ownDigest: own.Digest}}
 }
 
 // lacking returns the records that at least one reader lacks, in topological order.
@@ -57,7 +57,7 @@ func (r *Replica) lacking(readers [][]record.ID) (refs []history.Ref) {
 }
 
 // externalParents returns the parents of refs that are not in refs, which must be sorted.
-func (r *Replica) below(refs []history.Ref) (parents []history.Ref) {
+func (r *Replica) externalParents(refs []history.Ref) (parents []history.Ref) {
 	for _, ref := range refs {
 		v := r.coop.History().At(ref)
 		for _, p := range append([]history.Ref{v.Prev}, v.Parents...) {
@@ -97,12 +97,12 @@ type Import struct {
 	s    *session // a pseudo-session that is not in r.sessions
 	head wire.Bundle
 
-	bodies  []*record.Record // received bodies of records that are header-only here
-	size    int              // total size of bodies, in bytes
-	delayed *reason.Reason
-	knocked bool        // whether the file has had a join request
-	own     *wire.Pull  // the writer's frontier, once it has been read
-	lacks   []record.ID // records that the writer holds header-only
+	bodies         []*record.Record // received bodies of records that are header-only here
+	size           int              // total size of bodies, in bytes
+	delayed        *reason.Reason
+	hadCard        bool        // whether the file has had a join request
+	writerFrontier *wire.Pull  // the writer's frontier, once it has been read
+	lacks          []record.ID // records that the writer holds header-only
 }
 
 // Import starts importing the sync file that begins with head. It fails if the file belongs to
@@ -112,7 +112,7 @@ func (r *Replica) Import(head wire.Bundle) (*Import, error) {
 		return nil, reason.New("bundle/other-coop")
 	}
 	return &Import{r: r, s: &session{pulling: true,
-		staging: newStaging(r.cfg.Stage, r.cfg.StagedMost, &shared{}, r.coop.Changed())}, head: head}, nil
+		staging: newStaging(r.cfg.Stage, r.cfg.StagedMost, &stagingUsage{}, r.coop.Changed())}, head: head}, nil
 }
 
 // BundleGap is the reason code for a sync file that depends on records that this node lacks.
@@ -137,10 +137,10 @@ func (i *Import) message(now time.Time, m wire.Message) error {
 	}
 	switch m := m.(type) {
 	case wire.Pull:
-		i.own = &m
+		i.writerFrontier = &m
 		return nil
 	case wire.Vouch:
-		return i.knock(now, m.Card)
+		return i.handleCard(now, m.Card)
 	case wire.Lack:
 		i.lacks = m.IDs
 		return nil
@@ -155,7 +155,7 @@ func (i *Import) message(now time.Time, m wire.Message) error {
 
 // bodyBatchBytes is the size of a batch of late bodies. They are applied in batches because each
 // batch re-evaluates the documents that it touches.
-const fillLen = 16 << 20
+const bodyBatchBytes = 16 << 20
 
 func (i *Import) gather(rs []*record.Record) {
 	for _, r := range rs {
@@ -163,7 +163,7 @@ func (i *Import) gather(rs []*record.Record) {
 			i.bodies, i.size = append(i.bodies, r), i.size+sentLen(r)
 		}
 	}
-	if i.size >= fillLen {
+	if i.size >= bodyBatchBytes {
 		i.fill()
 	}
 }
@@ -180,7 +180,7 @@ func (i *Import) Close() error {
 	if !i.s.pulling {
 		return nil
 	}
-	err := i.r.rejudge(i.s)
+	err := i.r.sweepAll(i.s)
 	i.end()
 	return err
 }
@@ -193,7 +193,7 @@ func (i *Import) end() {
 		for k := range all {
 			all[k].InFile = true
 		}
-		i.r.leftInFile, i.delayed, st.told = leftInFile{all, st.heads()}, all[0].Why(), true
+		i.r.leftInFile, i.delayed, st.delayReported = leftInFile{all, st.heads()}, all[0].Why(), true
 	}
 	i.r.endPull(i.s)
 }
@@ -203,24 +203,24 @@ func (i *Import) end() {
 func (i *Import) Delayed() *reason.Reason { return i.delayed }
 
 // Taken returns the number of records accepted so far.
-func (i *Import) Taken() int { return i.s.got }
+func (i *Import) Taken() int { return i.s.accepted }
 
 // Holds returns records that the file's writer held, together with their ancestors. It returns
 // false if that part of the file has not been read.
 func (i *Import) Holds() ([]record.ID, bool) {
-	if i.own == nil {
+	if i.writerFrontier == nil {
 		return nil, false
 	}
-	return i.r.heldWhole(i.own.Tips, i.lacks), true
+	return i.r.heldWhole(i.writerFrontier.Tips, i.lacks), true
 }
 
 // handleCard treats a join request in a file like one in a handshake. A file may have only one, or
 // its writer could fill the list of pending requests.
-func (i *Import) knock(now time.Time, shown []byte) error {
-	if i.knocked {
+func (i *Import) handleCard(now time.Time, shown []byte) error {
+	if i.hadCard {
 		return wire.ErrUnexpected
 	}
-	i.knocked = true
+	i.hadCard = true
 	device := deviceOf(shown)
 	if !i.r.joined || i.r.coop.Introduced(device) || i.r.refused(shown) {
 		return nil

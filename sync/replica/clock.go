@@ -12,27 +12,27 @@ import (
 const clockEvery = 5 * time.Minute
 
 // wireTime returns now in Unix milliseconds, clamped to the range that messages allow.
-func clock(now time.Time) int64 { return min(max(now.UnixMilli(), 0), record.MaxTime) }
+func wireTime(now time.Time) int64 { return min(max(now.UnixMilli(), 0), record.MaxTime) }
 
 // noteClock records the offset of the peer's clock if m carries its time.
-func (s *session) compare(now time.Time, m wire.Message) {
+func (s *session) noteClock(now time.Time, m wire.Message) {
 	switch m := m.(type) {
 	case wire.Hello:
-		s.ahead, s.timed = m.Time-clock(now), true
+		s.ahead, s.timed = m.Time-wireTime(now), true
 	case wire.Clock:
-		s.ahead, s.timed = m.Time-clock(now), true
+		s.ahead, s.timed = m.Time-wireTime(now), true
 	}
 }
 
 // sendTime reports this node's time to all live peers when that is due.
-func (r *Replica) tellTime(now time.Time) {
+func (r *Replica) sendTime(now time.Time) {
 	if !due(r.duty.clockAt, now, clockEvery) {
 		return
 	}
 	r.duty.clockAt = now.Add(clockEvery)
 	for _, id := range r.sessionIDs() {
 		if s := r.sessions[id]; s.stage == stageLive {
-			r.send(s, wire.Clock{Time: clock(now)})
+			r.send(s, wire.Clock{Time: wireTime(now)})
 		}
 	}
 }

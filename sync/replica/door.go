@@ -53,7 +53,7 @@ const (
 )
 
 // byeReason returns the reason in why. An error without a reason counts as a protocol violation.
-func saidAtDoor(why error) *reason.Reason {
+func byeReason(why error) *reason.Reason {
 	if r := (*reason.Reason)(nil); errors.As(why, &r) {
 		return r
 	}
@@ -63,8 +63,8 @@ func saidAtDoor(why error) *reason.Reason {
 // forPeer prepares a reason for sending. It replaces the ids of people and devices with their
 // names, because the peer may have no state in which to look them up, or may be a stranger. A
 // reason that is too large for a message is sent as truncated text.
-func (r *Replica) openly(why *reason.Reason) reason.Reason {
-	out := reason.Reason{Code: why.Code, Args: r.named(why.Args)}
+func (r *Replica) forPeer(why *reason.Reason) reason.Reason {
+	out := reason.Reason{Code: why.Code, Args: r.withNames(why.Args)}
 	if wire.Sayable(out) {
 		return out
 	}
@@ -73,7 +73,7 @@ func (r *Replica) openly(why *reason.Reason) reason.Reason {
 	return *reason.New(reason.CodeOther, strings.ToValidUTF8(text[:min(len(text), wire.MaxReasonLen-around)], ""))
 }
 
-func (r *Replica) named(args []reason.Arg) []reason.Arg {
+func (r *Replica) withNames(args []reason.Arg) []reason.Arg {
 	out := make([]reason.Arg, len(args))
 	for i, a := range args {
 		switch a.Kind {
@@ -83,9 +83,9 @@ func (r *Replica) named(args []reason.Arg) []reason.Arg {
 			a = reason.Arg{Kind: reason.KindText, Value: []byte(r.nameOfDevice(a.Key()))}
 		case reason.KindReason:
 			in := a.Reason()
-			a.Value = record.Marshal(reason.Reason{Code: in.Code, Args: r.named(in.Args)})
+			a.Value = record.Marshal(reason.Reason{Code: in.Code, Args: r.withNames(in.Args)})
 		case reason.KindList:
-			a.Value = record.Marshal(r.named(a.List()))
+			a.Value = record.Marshal(r.withNames(a.List()))
 		}
 		out[i] = a
 	}

@@ -12,20 +12,20 @@ import (
 	"coop/sync/wire"
 )
 
-// coverMax bounds the random delay before a node covers records, that is,
+// maxCoverDelay bounds the random delay before a node covers records, that is,
 // acknowledges them so that other nodes accept them (PROTOCOL.md 7). The first
 // acknowledgement usually makes those of the other nodes unnecessary.
-const coverMax = 2 * time.Second
+const maxCoverDelay = 2 * time.Second
 
-// closePause is the minimum interval between writes of due records. A member who
+// duePause is the minimum interval between writes of due records. A member who
 // opens a thousand proposals with staggered deadlines then costs each teller
 // only a few records.
-const closePause = 10 * time.Minute
+const duePause = 10 * time.Minute
 
-// closeLook is the minimum interval between checks for due records that are
+// dueCheckInterval is the minimum interval between checks for due records that are
 // triggered only by a state change. A check visits every open proposal, and
 // deadlines are days apart.
-const closeLook = time.Second
+const dueCheckInterval = time.Second
 
 // hintAfter is the delay between a state change and announcing the new frontier
 // digest to peers. Gossip and pulls have settled by then, so the announcement
@@ -35,7 +35,7 @@ const hintAfter = time.Second
 // duty holds the timers for the records and messages that a node sends
 // automatically.
 type duty struct {
-	seen        uint64    // coop.Changed when settle last ran
+	seen        uint64    // coop.Changed when runDuties last ran
 	planned     uint64    // coop.Changed when the timers were last planned
 	coverAt     time.Time // when to cover records, or zero if none need it
 	ackAt       time.Time // when to write a teller's ack, or zero if none is due
@@ -53,27 +53,27 @@ type duty struct {
 	pings       pings     // received pings, see [Replica.Ping]
 }
 
-// heard is called for every record accepted from a peer, and accepts the orphans
+// noteReceived is called for every record accepted from a peer, and accepts the orphans
 // that were waiting for it, recursively.
 //
 // A record of this node's own device can only come from a copy of its key. The
 // node then stops signing, because a fork would exclude both copies.
-func (r *Replica) heard(rec *record.Record) {
+func (r *Replica) noteReceived(rec *record.Record) {
 	r.duty.pings.note(rec)
-	if rec.Device == r.cfg.Device && r.signs() {
+	if rec.Device == r.cfg.Device && r.canSign() {
 		r.cfg.Key = nil
 		r.event(Event{Kind: EventCopied, Device: rec.Device})
 	}
 	for _, next := range r.orphans.Ready(rec.ID) {
-		_ = r.takeAlone(next) // on failure, a later pull fetches it again
+		_ = r.takeGossiped(next) // on failure, a later pull fetches it again
 	}
 }
 
-// settle performs the node's automatic work. It welcomes newcomers who have been
+// runDuties performs the node's automatic work. It welcomes newcomers who have been
 // admitted, disconnects removed devices, and writes the acknowledgements and
 // deadline records that are due.
-func (r *Replica) settle(now time.Time) {
-	r.limitAnswers(now)
+func (r *Replica) runDuties(now time.Time) {
+	r.setPullDeadlines(now)
 	if r.coop.History().Len() == 0 {
 		return
 	}
@@ -82,13 +82,13 @@ func (r *Replica) settle(now time.Time) {
 		if r.duty.hintAt.IsZero() {
 			r.duty.hintAt = now.Add(hintAfter)
 		}
-		r.reviewDoors()
+		r.reviewSessions()
 		r.reviewAddrs(now)
 	}
-	if r.signs() && r.joined && r.addsItself() {
+	if r.canSign() && r.joined && r.mayAddOwnDevice() {
 		r.writeDuty(now, member.KindDeviceAdd, r.cfg.Card)
 	}
-	if !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device) || r.coop.Outdated() != nil {
+	if !r.canSign() || !r.joined || !r.coop.Stands(r.cfg.Device) || r.coop.Outdated() != nil {
 		// The node cannot write. Clear the timers, or NextTick would keep
 		// returning a time in the past.
 		r.duty.planned, r.duty.coverAt, r.duty.ackAt, r.duty.closeAt = 0, time.Time{}, time.Time{}, time.Time{}
@@ -103,7 +103,7 @@ func (r *Replica) settle(now time.Time) {
 		r.planClose(now)
 	}
 	r.cover(now)
-	r.receipt(now)
+	r.writeReceipt(now)
 	if r.duty.doubt {
 		r.duty.closeAt = time.Time{}
 	} else {
@@ -148,14 +148,14 @@ func (r *Replica) NextTick(now time.Time) time.Time {
 // while one is scheduled, because there may be many such records.
 func (r *Replica) planCover(now time.Time) {
 	if r.duty.coverAt.IsZero() && len(r.coop.Uncovered(r.cfg.Device)) > 0 {
-		r.duty.coverAt = now.Add(time.Duration(r.cfg.Random.Int64N(int64(coverMax))))
+		r.duty.coverAt = now.Add(time.Duration(r.cfg.Random.Int64N(int64(maxCoverDelay))))
 	}
 }
 
 // cover writes the scheduled ack, unless another node's has made it unnecessary.
 // One ack is enough, because it descends from every record that this node holds.
 func (r *Replica) cover(now time.Time) {
-	if r.duty.coverAt.IsZero() || !due(r.duty.coverAt, now, coverMax) {
+	if r.duty.coverAt.IsZero() || !due(r.duty.coverAt, now, maxCoverDelay) {
 		return
 	}
 	if r.duty.coverAt = (time.Time{}); len(r.coop.Uncovered(r.cfg.Device)) > 0 {
@@ -180,11 +180,11 @@ func (r *Replica) ack(now time.Time) {
 	}
 }
 
-// planClose schedules a check for due records, no sooner than closeLook after the
+// planClose schedules a check for due records, no sooner than dueCheckInterval after the
 // previous one.
 func (r *Replica) planClose(now time.Time) {
-	at := r.duty.looked.Add(closeLook)
-	if due(at, now, closeLook) {
+	at := r.duty.looked.Add(dueCheckInterval)
+	if due(at, now, dueCheckInterval) {
 		at = now
 	}
 	if r.duty.closeAt.IsZero() || at.Before(r.duty.closeAt) {
@@ -193,13 +193,13 @@ func (r *Replica) planClose(now time.Time) {
 }
 
 // closeOver writes the records that [coop.Coop.Due] reports, at most once per
-// closePause, and schedules the next check.
+// duePause, and schedules the next check.
 func (r *Replica) closeOver(now time.Time) {
 	if r.duty.closeAt.IsZero() || now.Before(r.duty.closeAt) {
 		return
 	}
 	over, next := r.coop.Due(r.cfg.Device, now)
-	if again := r.duty.closed.Add(closePause); len(over) > 0 && !due(again, now, closePause) {
+	if again := r.duty.closed.Add(duePause); len(over) > 0 && !due(again, now, duePause) {
 		over, next = nil, again
 	}
 	r.duty.closeAt, r.duty.looked = next, now
@@ -226,16 +226,16 @@ func (r *Replica) writeDuty(now time.Time, kind string, body []byte) {
 	}
 }
 
-// newcomer welcomes a device that presents a join request, or keeps it waiting.
-func (r *Replica) newcomer(now time.Time, s *session) error {
+// handleNewcomer welcomes a device that presents a join request, or keeps it waiting.
+func (r *Replica) handleNewcomer(now time.Time, s *session) error {
 	in, waits, err := r.judgeCard(now, s.device, s.card)
 	switch {
 	case err != nil:
 		return err
 	case in:
-		r.letIn(s)
+		r.acceptPeer(s)
 	default:
-		r.wait(s, waits)
+		r.keepWaiting(s, waits)
 	}
 	return nil
 }
@@ -263,7 +263,7 @@ func (r *Replica) judgeCard(now time.Time, device record.Key, shown []byte) (in 
 		// opening balance that may be theirs.
 		return false, nil, reason.New(DoorAwaited, a.Name)
 	}
-	if r.admitByItself(now, card) {
+	if r.autoAdmit(now, card) {
 		return true, nil, nil
 	}
 	if card.Recovers != (record.ID{}) {
@@ -303,21 +303,21 @@ func Namesakes(people *member.State, card member.Card) (all []member.Member) {
 	return all
 }
 
-// addsItself reports whether this node's device still has to be added to its
+// mayAddOwnDevice reports whether this node's device still has to be added to its
 // member, and its own device card allows that.
-func (r *Replica) addsItself() bool {
+func (r *Replica) mayAddOwnDevice() bool {
 	return r.ownCard != nil && !r.coop.Introduced(r.cfg.Device) && r.coop.History().TipsOf(r.cfg.Device) == nil &&
 		r.coop.MayAdd(r.ownCard.Root, r.ownCard.Device)
 }
 
-// wait keeps a newcomer in the handshake and notifies this node's user.
-func (r *Replica) wait(s *session, why *reason.Reason) {
+// keepWaiting keeps a newcomer in the handshake and notifies this node's user.
+func (r *Replica) keepWaiting(s *session, why *reason.Reason) {
 	r.event(Event{Kind: EventCard, Session: s.id, Device: s.device, Card: s.card})
-	r.send(s, wire.Wait{Reason: r.openly(why)})
+	r.send(s, wire.Wait{Reason: r.forPeer(why)})
 }
 
-// admits reports whether this node may admit a join request without asking its user.
-func (r *Replica) admits(now time.Time, card member.Card) bool {
+// mayAutoAdmit reports whether this node may admit a join request without asking its user.
+func (r *Replica) mayAutoAdmit(now time.Time, card member.Card) bool {
 	people := r.coop.People()
 	me, err := people.Author(r.cfg.Device)
 	if err != nil {
@@ -335,7 +335,7 @@ func (r *Replica) admits(now time.Time, card member.Card) bool {
 
 // admitWaiting retries automatic admission for waiting newcomers. The first
 // attempt may have failed because the node was locked or lacked records.
-// reviewDoors then welcomes them.
+// reviewSessions then welcomes them.
 func (r *Replica) admitWaiting(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
@@ -343,20 +343,20 @@ func (r *Replica) admitWaiting(now time.Time) {
 			continue
 		}
 		if card, err := member.ParseCard(s.card); err == nil {
-			r.admitByItself(now, card)
+			r.autoAdmit(now, card)
 		}
 	}
 }
 
-// admitByItself writes the admission or key rotation for a request that needs no
+// autoAdmit writes the admission or key rotation for a request that needs no
 // approval, and reports whether the request's device is authorized as a result.
-func (r *Replica) admitByItself(now time.Time, card member.Card) bool {
+func (r *Replica) autoAdmit(now time.Time, card member.Card) bool {
 	switch {
-	case !r.signs() || !r.joined || !r.coop.Stands(r.cfg.Device):
+	case !r.canSign() || !r.joined || !r.coop.Stands(r.cfg.Device):
 		return false
-	case r.admits(now, card):
+	case r.mayAutoAdmit(now, card):
 		r.writeDuty(now, member.KindAdmit, member.Admit(card, r.cfg.Key))
-	case r.rotates(card):
+	case r.mayRotate(card):
 		r.writeDuty(now, member.KindRotate, card.Encode())
 	default:
 		return false
@@ -364,24 +364,24 @@ func (r *Replica) admitByItself(now time.Time, card member.Card) bool {
 	return r.coop.Stands(card.Device)
 }
 
-// rotates reports whether a recovery request is signed by the member's spare root
+// mayRotate reports whether a recovery request is signed by the member's spare root
 // key and would take effect. It verifies no signature for any other request.
-func (r *Replica) rotates(card member.Card) bool {
+func (r *Replica) mayRotate(card member.Card) bool {
 	m, _ := r.coop.People().Members.Get(card.Recovers)
 	return m.Spare == card.Member() && r.coop.Try(r.cfg.Device, member.KindRotate, card.Encode()) == nil
 }
 
-// reviewDoors welcomes waiting newcomers who have been admitted, and disconnects
+// reviewSessions welcomes waiting newcomers who have been admitted, and disconnects
 // devices that were removed after their handshake.
-func (r *Replica) reviewDoors() {
+func (r *Replica) reviewSessions() {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		r.answerAsk(s) // the device may have been admitted by another node
 		switch {
 		case s.stage == stageDoor && !s.welcomed && r.coop.Stands(s.device):
-			r.letIn(s)
+			r.acceptPeer(s)
 		case s.stage >= stageDoor && s.welcomed && r.IsOut(s.device):
-			r.putOut(s)
+			r.dismiss(s)
 		}
 	}
 }

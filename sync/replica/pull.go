@@ -21,17 +21,17 @@ func (r *Replica) pull(id SessionID) {
 		return
 	}
 	person := r.sender(s.device)
-	if s.pulling || r.pausing(person) {
-		s.again = true
+	if s.pulling || r.isPaused(person) {
+		s.pullAgain = true
 		return
 	}
-	s.pulling, s.have, s.again, s.got = true, false, false, 0
+	s.pulling, s.probeAnswered, s.pullAgain, s.accepted = true, false, false, 0
 	if s.staging == nil {
-		s.staging = newStaging(r.cfg.Stage, r.limitOf(person), r.sharedBy(person), r.coop.Changed())
+		s.staging = newStaging(r.cfg.Stage, r.limitOf(person), r.usageOf(person), r.coop.Changed())
 	}
 	s.staging.begin()
-	s.told = r.coop.History().Digest()
-	r.send(s, wire.Pull{Digest: s.told, Tips: r.tipsFor(s)})
+	s.ownDigest = r.coop.History().Digest()
+	r.send(s, wire.Pull{Digest: s.ownDigest, Tips: r.tipsFor(s)})
 }
 
 // recentTips is how many tips a pull lists besides the heads. Most other tips are ancestors of
@@ -61,10 +61,10 @@ func (r *Replica) deepestFirst(tips []history.Ref) []history.Ref {
 }
 
 // setPullDeadlines starts the timeout of each pull that was sent since the last call.
-func (r *Replica) limitAnswers(now time.Time) {
+func (r *Replica) setPullDeadlines(now time.Time) {
 	for _, s := range r.sessions {
 		if s.pulling && s.deadline.IsZero() {
-			s.began, s.deadline = now, now.Add(answerMax)
+			s.pullStarted, s.deadline = now, now.Add(pullTimeout)
 		}
 	}
 }
@@ -118,7 +118,7 @@ func (r *Replica) handlePull(s *session, m wire.Pull) error {
 		r.serve(s, nil)
 		return nil
 	}
-	s.asked = &m
+	s.pendingPull = &m
 	r.send(s, wire.Probe{IDs: s.probed})
 	return nil
 }
@@ -142,7 +142,7 @@ func (r *Replica) probe(beyond []history.Ref) []record.ID {
 }
 
 func (r *Replica) handleProbe(s *session, m wire.Probe) error {
-	s.have = true
+	s.probeAnswered = true
 	known, _ := r.known(m.IDs)
 	r.send(s, wire.Have{IDs: r.ids(known, len(known))})
 	return nil
@@ -158,30 +158,30 @@ func (r *Replica) handleHave(s *session, m wire.Have) error {
 			return errors.New("peer has what it was not asked for")
 		}
 	}
-	known, _ := r.known(append(m.IDs, s.asked.Tips...))
-	s.asked, s.probed = nil, nil
+	known, _ := r.known(append(m.IDs, s.pendingPull.Tips...))
+	s.pendingPull, s.probed = nil, nil
 	r.serve(s, r.coop.History().Beyond(known))
 	return nil
 }
 
 func (r *Replica) serve(s *session, refs []history.Ref) {
-	s.answer, s.serving, s.told = true, refs, r.coop.History().Digest()
+	s.responding, s.serving, s.ownDigest = true, refs, r.coop.History().Digest()
 	r.out.Ready = append(r.out.Ready, s.id)
 }
 
 // handleEnd completes this node's pull.
 func (r *Replica) handleEnd(s *session, m wire.End) error {
-	if err := r.rejudge(s); err != nil {
+	if err := r.sweepAll(s); err != nil {
 		return err
 	}
 	r.keepDelayed(s)
 	s.pulling, s.deadline, s.left, s.digest = false, time.Time{}, 0, m.Digest
 	s.settled = [2][32]byte{r.coop.History().Digest(), m.Digest}
-	r.event(Event{Kind: EventPulled, Session: s.id, Device: s.device, Count: s.got})
-	if s.got > 0 {
+	r.event(Event{Kind: EventPulled, Session: s.id, Device: s.device, Count: s.accepted})
+	if s.accepted > 0 {
 		r.hint()
 	}
-	if s.again {
+	if s.pullAgain {
 		r.pull(s.id)
 	}
 	return nil
@@ -192,8 +192,8 @@ func (r *Replica) handleEnd(s *session, m wire.End) error {
 func (r *Replica) hint() {
 	digest := r.coop.History().Digest()
 	for _, id := range r.sessionIDs() {
-		if s := r.sessions[id]; s.stage == stageLive && s.told != digest {
-			s.told = digest
+		if s := r.sessions[id]; s.stage == stageLive && s.ownDigest != digest {
+			s.ownDigest = digest
 			r.send(s, wire.Hint{Digest: digest})
 		}
 	}

@@ -51,7 +51,9 @@ type Config struct {
 	Burst      int64                // size of a person's quota, in bytes; 0 means [Burst]
 	Refill     time.Duration        // time to refill an empty quota; 0 means [Refill]
 
-	TransportKey *record.Private // TransportKey is the private key behind Transport. If it is nil, the node neither publishes nor forwards address lists.
+	// TransportKey is the private key behind Transport. If it is nil, the node neither publishes
+	// nor forwards address lists.
+	TransportKey *record.Private
 }
 
 // Output is the work that [Replica.Take] hands to the driver, which must do it in the order of the
@@ -102,20 +104,20 @@ type Event struct {
 
 // Replica is the sync state machine of one node. It is not safe for concurrent use.
 type Replica struct {
-	cfg      Config
-	coop     *coop.Coop
-	sessions map[SessionID]*session
-	orphans  *history.Orphans
-	out      Output
-	unstored []*record.Record // records admitted since the last Take
-	stored   int              // number of records that the driver has stored or was told to store
-	duty     duty
-	addrs    addrs
-	blobs    blobs
-	floods   map[record.ID]*flood  // recent floods, by the person who owns the peer
-	shared   map[record.ID]*shared // staging in use, by the person who owns the peer
-	joined   bool
-	ownCard  *member.DeviceCard // the card with which this device adds itself, or nil
+	cfg          Config
+	coop         *coop.Coop
+	sessions     map[SessionID]*session
+	orphans      *history.Orphans
+	out          Output
+	unstored     []*record.Record // records admitted since the last Take
+	stored       int              // number of records that the driver has stored or was told to store
+	duty         duty
+	addrs        addrs
+	blobs        blobs
+	floods       map[record.ID]*flood        // recent floods, by the person who owns the peer
+	stagingUsage map[record.ID]*stagingUsage // staging in use, by the person who owns the peer
+	joined       bool
+	ownCard      *member.DeviceCard // the card with which this device adds itself, or nil
 
 	allowances allowances
 	leftInFile leftInFile
@@ -126,15 +128,15 @@ type Replica struct {
 // cfg.Card and cfg.Joined say how it joins.
 func New(cfg Config) *Replica {
 	if cfg.Stage == nil {
-		cfg.Stage = func() (Area, error) { return &memory{}, nil }
+		cfg.Stage = func() (Area, error) { return &memoryArea{}, nil }
 	}
 	if cfg.StagedMost == 0 {
 		cfg.StagedMost = StagedMost
 	}
 	r := &Replica{
 		cfg: cfg, coop: cfg.Coop, sessions: map[SessionID]*session{}, orphans: history.NewOrphans(),
-		floods: map[record.ID]*flood{}, shared: map[record.ID]*shared{}, stored: cfg.Coop.History().Len(),
-		joined: cfg.Joined == nil, addrs: addrs{known: map[record.Key]addrList{}, ofOne: map[record.ID]int{}},
+		floods: map[record.ID]*flood{}, stagingUsage: map[record.ID]*stagingUsage{}, stored: cfg.Coop.History().Len(),
+		joined: cfg.Joined == nil, addrs: addrs{known: map[record.Key]addrList{}, perPerson: map[record.ID]int{}},
 		allowances: allowances{burst: cmp.Or(cfg.Burst, Burst), refill: cmp.Or(cfg.Refill, Refill),
 			spent: map[account]int64{}},
 		nextRound: map[record.ID]time.Time{},
@@ -157,7 +159,7 @@ func (r *Replica) Joined() bool { return r.joined }
 func (r *Replica) Unlock(key *record.Private) { r.cfg.Key = key }
 
 // canSign reports whether this node may sign records now.
-func (r *Replica) signs() bool { return r.cfg.Key != nil && !r.cfg.Forked }
+func (r *Replica) canSign() bool { return r.cfg.Key != nil && !r.cfg.Forked }
 
 // Load returns an admitted record with its body, whether or not it has been stored yet.
 func (r *Replica) Load(ref history.Ref) (*record.Record, error) {
@@ -170,9 +172,9 @@ func (r *Replica) Load(ref history.Ref) (*record.Record, error) {
 // Take returns the work that has accumulated since the last call. Before that, it applies new
 // records to the state and writes any automatic records that are due.
 func (r *Replica) Take(now time.Time) Output {
-	r.settle(now)
+	r.runDuties(now)
 	for r.coop.Changed() != r.duty.seen {
-		r.settle(now) // an automatic record changes the state, which may make another one due
+		r.runDuties(now) // an automatic record changes the state, which may make another one due
 	}
 	r.askForBlobs(now)
 	r.askForBodies(now)
@@ -196,7 +198,7 @@ func (r *Replica) Found(founding *record.Record) error {
 // The record is durable once the driver has stored the output of the next [Replica.Take]. The
 // caller must not report success before that.
 func (r *Replica) Write(now time.Time, kind string, body []byte) (*record.Record, error) {
-	for len(r.otherHeads()) > record.MaxParents && !r.addsItself() {
+	for len(r.otherHeads()) > record.MaxParents && !r.mayAddOwnDevice() {
 		if _, err := r.sign(now, coop.KindAck, nil); err != nil {
 			return nil, err
 		}
@@ -206,7 +208,7 @@ func (r *Replica) Write(now time.Time, kind string, body []byte) (*record.Record
 
 // sign signs and admits the next record of this device, and queues it for gossip.
 func (r *Replica) sign(now time.Time, kind string, body []byte) (*record.Record, error) {
-	h, err := r.header(now, kind)
+	h, err := r.nextHeader(now, kind)
 	if err != nil {
 		return nil, err
 	}
@@ -230,7 +232,7 @@ const (
 )
 
 // nextHeader returns the header of this device's next record, or the reason why it cannot write.
-func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
+func (r *Replica) nextHeader(now time.Time, kind string) (record.Header, error) {
 	h := r.coop.History()
 	switch {
 	case r.cfg.Forked:
@@ -241,7 +243,7 @@ func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
 		return record.Header{}, r.coop.Outdated()
 	case !r.joined:
 		return record.Header{}, reason.New(NotJoined)
-	case !r.coop.Stands(r.cfg.Device) && !r.addsItself():
+	case !r.coop.Stands(r.cfg.Device) && !r.mayAddOwnDevice():
 		return record.Header{}, reason.New(NotIn, r.coop.WhyNot(r.cfg.Device))
 	}
 	head := record.Header{Coop: h.Coop(), Seq: 1, Kind: kind, Time: now.UnixMilli()}
@@ -251,7 +253,7 @@ func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
 		at := h.At(prev)
 		head.Seq, head.Prev, head.Depth = at.Seq+1, at.ID, at.Depth
 	}
-	for _, p := range r.parents(prev) {
+	for _, p := range r.chooseParents(prev) {
 		head.Parents = append(head.Parents, h.ID(p))
 		head.Depth = max(head.Depth, h.At(p).Depth)
 	}
@@ -263,7 +265,7 @@ func (r *Replica) header(now time.Time, kind string) (record.Header, error) {
 // chooseParents returns the heads that the next record names besides prev. If there are too many,
 // it picks the deepest. For a device's first record it always includes a descendant of the record
 // that introduced the device or the root key that signed its card.
-func (r *Replica) parents(prev history.Ref) []history.Ref {
+func (r *Replica) chooseParents(prev history.Ref) []history.Ref {
 	h, heads := r.coop.History(), r.otherHeads()
 	if len(heads) <= record.MaxParents {
 		return heads
@@ -330,7 +332,7 @@ func (r *Replica) gossiped(now time.Time, from SessionID, rec *record.Record) er
 		r.pull(from)
 		return errNotTaken
 	}
-	return r.takeAlone(rec)
+	return r.takeGossiped(rec)
 }
 
 // Tick advances the time. It ends sessions that have timed out and does the periodic work that is
@@ -341,10 +343,10 @@ func (r *Replica) Tick(now time.Time) {
 			r.bye(s, reason.New(DoorLate))
 		}
 	}
-	r.allowances.pass(now)
+	r.allowances.replenish(now)
 	r.endPauses(now)
-	r.tellTime(now)
-	r.passAddrs(now)
+	r.sendTime(now)
+	r.forwardAddrs(now)
 	r.seekAgain(now)
 	if at := r.duty.hintAt; !at.IsZero() && !now.Before(at) {
 		r.duty.hintAt = time.Time{}
@@ -353,7 +355,7 @@ func (r *Replica) Tick(now time.Time) {
 	if due(r.duty.nextPull, now, pullEvery) {
 		r.duty.nextPull = now.Add(pullEvery)
 		r.takeDelayed()
-		r.pullFromSomebody(now)
+		r.pullFromRandomPeer(now)
 	}
 }
 
@@ -370,11 +372,12 @@ func (r *Replica) sessionIDs() []SessionID {
 // pullFromRandomPeer pulls from one live peer, chosen at random. A peer that reported the same
 // digest sends a hint when it has more, so it is eligible only once per quietPullInterval. That
 // pull finds bodies that reached the peer late.
-func (r *Replica) pullFromSomebody(now time.Time) {
+func (r *Replica) pullFromRandomPeer(now time.Time) {
 	var live []SessionID
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
-		quiet := s.digest == r.coop.History().Digest() && !due(s.began.Add(pullQuiet), now, pullQuiet)
+		quiet := s.digest == r.coop.History().Digest() &&
+			!due(s.pullStarted.Add(quietPullInterval), now, quietPullInterval)
 		if s.stage == stageLive && !quiet {
 			live = append(live, id)
 		}

@@ -16,11 +16,11 @@ import (
 )
 
 const (
-	helloMax  = 10 * time.Second // for hello, proof and show together, and again for vouch
-	answerMax = time.Minute      // for each message of a pull response
-	pullEvery = time.Minute      // between pulls from a random peer
+	handshakeTimeout = 10 * time.Second // for hello, proof and show together, and again for vouch
+	pullTimeout      = time.Minute      // for each message of a pull response
+	pullEvery        = time.Minute      // between pulls from a random peer
 	// between pulls from a peer that has the same digest
-	pullQuiet = 10 * time.Minute
+	quietPullInterval = 10 * time.Minute
 )
 
 // stage is the progress of a session's handshake. The value -1 marks a closed session whose last
@@ -42,49 +42,49 @@ type session struct {
 	transport []byte
 	stage     stage
 	nonce     [32]byte
-	theirs    [32]byte
+	peerNonce [32]byte
 	deadline  time.Time // when the session times out, or zero if nothing is awaited
 	heard     time.Time
 
 	ahead int64 // how far the peer's clock was ahead at its last report, in milliseconds
 	timed bool  // whether the peer has reported its time
 
-	ended bool            // whether a complete pull response has been sent to the peer
-	addrs uint64          // serial number of the last address list sent to the peer
-	lists int             // number of address lists received since the last forwarding round
-	early []wire.AddrList // received lists of devices that are not authorized here yet
+	responded bool            // whether a complete pull response has been sent to the peer
+	addrs     uint64          // serial number of the last address list sent to the peer
+	lists     int             // number of address lists received since the last forwarding round
+	early     []wire.AddrList // received lists of devices that are not authorized here yet
 
-	device   record.Key
-	agent    string
-	code     [8]byte // prefix of the key that a newcomer's card refers to
-	asking   bool    // whether this node awaits the peer's vouch
-	asks     bool    // whether the peer has asked for this node's credentials
-	vouched  bool    // whether this node has sent its certificates
-	card     []byte  // the peer's join request, if it is a newcomer
-	waits    reason.Reason
-	welcomed bool // whether this node has accepted the peer
-	welcome  bool // whether the peer has accepted this node
+	device       record.Key
+	agent        string
+	code         [8]byte // prefix of the key that a newcomer's card refers to
+	awaitsVouch  bool    // whether this node awaits the peer's vouch
+	peerAsked    bool    // whether the peer has asked for this node's credentials
+	vouched      bool    // whether this node has sent its certificates
+	card         []byte  // the peer's join request, if it is a newcomer
+	waits        reason.Reason
+	welcomed     bool // whether this node has accepted the peer
+	peerWelcomed bool // whether the peer has accepted this node
 
-	outbox  []wire.Message
-	bye     *wire.Bye     // the final message, once the session is closed
-	serving []history.Ref // records of the pull response that have yet to be sent
-	answer  bool          // whether a pull response is being sent
-	asked   *wire.Pull    // the peer's pull, while this node awaits its have
-	probed  []record.ID   // the ids in this node's outstanding probe
-	pulling bool          // whether this node's pull is outstanding
-	began   time.Time     // when this node sent its last pull
-	have    bool          // whether this node has answered a probe for its current pull
-	again   bool          // whether to pull again after the current pull or pause
-	got     int           // number of records accepted in the current pull
-	left    uint64        // number of records still to come, according to the peer
-	staging *staging      // received records that are not yet acceptable or are delayed
-	digest  [32]byte      // the frontier digest that the peer last reported
-	told    [32]byte      // the frontier digest that this node last reported
+	outbox        []wire.Message
+	bye           *wire.Bye     // the final message, once the session is closed
+	serving       []history.Ref // records of the pull response that have yet to be sent
+	responding    bool          // whether a pull response is being sent
+	pendingPull   *wire.Pull    // the peer's pull, while this node awaits its have
+	probed        []record.ID   // the ids in this node's outstanding probe
+	pulling       bool          // whether this node's pull is outstanding
+	pullStarted   time.Time     // when this node sent its last pull
+	probeAnswered bool          // whether this node has answered a probe for its current pull
+	pullAgain     bool          // whether to pull again after the current pull or pause
+	accepted      int           // number of records accepted in the current pull
+	left          uint64        // number of records still to come, according to the peer
+	staging       *staging      // received records that are not yet acceptable or are delayed
+	digest        [32]byte      // the frontier digest that the peer last reported
+	ownDigest     [32]byte      // the frontier digest that this node last reported
 
 	delays bool // see [Peer.Delays]
 
-	fetching fetching
-	filling  filling
+	fetching blobTransfer
+	filling  bodyTransfer
 
 	// settled holds this node's digest and the peer's at the end of the last pull. While neither
 	// changes, another pull is useless: any records that only the peer has are not acceptable here.
@@ -94,12 +94,12 @@ type session struct {
 // Connected starts a session. transport is the peer's identity as authenticated by the connection,
 // and dialer says whether this node opened the stream.
 func (r *Replica) Connected(now time.Time, id SessionID, transport []byte, dialer bool) {
-	s := &session{id: id, dialer: dialer, transport: transport, deadline: now.Add(helloMax), heard: now}
+	s := &session{id: id, dialer: dialer, transport: transport, deadline: now.Add(handshakeTimeout), heard: now}
 	for i := 0; i < len(s.nonce); i += 8 {
 		binary.LittleEndian.PutUint64(s.nonce[i:], r.cfg.Random.Uint64())
 	}
 	r.sessions[id] = s
-	r.send(s, wire.Hello{Version: wire.Version, Nonce: s.nonce, Time: clock(now)})
+	r.send(s, wire.Hello{Version: wire.Version, Nonce: s.nonce, Time: wireTime(now)})
 }
 
 // Disconnected removes a session whose stream has ended.
@@ -116,17 +116,17 @@ func (r *Replica) forget(s *session) {
 
 // bye ends a session and abandons any pull response in progress.
 func (r *Replica) bye(s *session, why error) {
-	s.answer, s.serving = false, nil
-	r.part(s, why)
+	s.responding, s.serving = false, nil
+	r.byeAfterResponse(s, why)
 }
 
 // byeAfterResponse ends a session once the pull response in progress has been sent. A peer that has
 // not reached the end of the show step is not told why.
-func (r *Replica) part(s *session, why error) {
+func (r *Replica) byeAfterResponse(s *session, why error) {
 	r.endPull(s)
-	said := saidAtDoor(why)
+	said := byeReason(why)
 	if s.stage > stageShow || s.stage == stageShow && s.welcomed {
-		s.bye = &wire.Bye{Reason: r.openly(said), Evidence: evidence(why)}
+		s.bye = &wire.Bye{Reason: r.forPeer(said), Evidence: evidence(why)}
 	}
 	r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Reason: *said})
 	r.out.Ready = append(r.out.Ready, s.id)
@@ -171,7 +171,7 @@ func (r *Replica) Next(id SessionID) (wire.Message, bool) {
 
 // nextRecords returns the next message of a pull response, or nil if none is in progress.
 func (r *Replica) nextRecords(s *session) (wire.Message, error) {
-	if !s.answer {
+	if !s.responding {
 		return nil, nil
 	}
 	var rs []*record.Record
@@ -186,8 +186,9 @@ func (r *Replica) nextRecords(s *session) (wire.Message, error) {
 		s.serving = s.serving[1:]
 	}
 	if len(rs) == 0 {
-		s.answer, s.serving, s.ended = false, nil, true
-		return wire.End{Digest: s.told, Hollow: r.coop.HollowDigest()}, nil // the digest at the start; later records are not included
+		s.responding, s.serving, s.responded = false, nil, true
+		// The digest is the one from the start, because later records are not in this response.
+		return wire.End{Digest: s.ownDigest, Hollow: r.coop.HollowDigest()}, nil
 	}
 	return wire.Records{Records: rs, Left: uint64(len(s.serving))}, nil
 }
@@ -203,7 +204,7 @@ func (r *Replica) Message(now time.Time, id SessionID, m wire.Message) {
 		r.bye(s, wire.ErrUnexpected)
 		return
 	}
-	s.compare(now, m)
+	s.noteClock(now, m)
 	if err := r.handle(now, s, m); err != nil {
 		r.bye(s, err)
 	}
@@ -228,28 +229,28 @@ func (s *session) expects() wire.Expected {
 	case stageShow:
 		return wire.Expect(wire.Show{})
 	case stageDoor, stageLive:
-		return s.expectsInside()
+		return s.expectsAfterShow()
 	}
 	return 0
 }
 
 // expectsAfterShow returns the messages that are valid after the show step. A response is valid
 // only while its request is outstanding.
-func (s *session) expectsInside() wire.Expected {
+func (s *session) expectsAfterShow() wire.Expected {
 	e := wire.Expect(wire.Welcome{}, wire.Wait{}, wire.Bye{})
-	if !s.asks {
+	if !s.peerAsked {
 		e |= wire.Expect(wire.Ask{})
 	}
-	if s.asking {
+	if s.awaitsVouch {
 		e |= wire.Expect(wire.Vouch{})
 	}
 	if s.welcomed {
 		e |= wire.Expect(wire.Hint{}, wire.Clock{})
 	}
-	if s.welcomed && s.lists < addrsHeard {
+	if s.welcomed && s.lists < maxListsPerRound {
 		e |= wire.Expect(wire.Addrs{})
 	}
-	if s.welcomed && !s.answer && s.asked == nil {
+	if s.welcomed && !s.responding && s.pendingPull == nil {
 		e |= wire.Expect(wire.Pull{})
 	}
 	if len(s.probed) > 0 {
@@ -264,7 +265,7 @@ func (s *session) expectsInside() wire.Expected {
 	if s.fetching.asked != nil {
 		e |= wire.Expect(wire.Piece{})
 	}
-	if s.pulling && !s.have {
+	if s.pulling && !s.probeAnswered {
 		e |= wire.Expect(wire.Probe{}) // only one per pull, or unread responses would pile up
 	}
 	return e | s.expectsOfBodies()
@@ -273,12 +274,12 @@ func (s *session) expectsInside() wire.Expected {
 // dismiss ends the session of a welcomed peer whose device is no longer authorized. The peer still
 // gets the response to its current pull, because those records explain more to its user than a
 // short reason can.
-func (r *Replica) putOut(s *session) {
-	if s.asked != nil {
-		known, _ := r.known(s.asked.Tips)
+func (r *Replica) dismiss(s *session) {
+	if s.pendingPull != nil {
+		known, _ := r.known(s.pendingPull.Tips)
 		r.serve(s, r.coop.History().Beyond(known))
 	}
-	r.part(s, r.whyOut(s.device))
+	r.byeAfterResponse(s, r.whyOut(s.device))
 }
 
 // Garbage reports that a frame from a session's peer could not be decoded, and ends the session. A
@@ -310,9 +311,9 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 		s.stage, s.deadline = stageDoor, time.Time{}
 		return r.handleShow(now, s, m)
 	case wire.Welcome:
-		s.welcome, s.waits = true, reason.Reason{}
+		s.peerWelcomed, s.waits = true, reason.Reason{}
 		r.event(Event{Kind: EventWelcome, Session: s.id, Device: s.device})
-		r.open(s)
+		r.goLive(s)
 		return nil
 	case wire.Ask:
 		return r.handleAsk(s, m)
@@ -325,8 +326,8 @@ func (r *Replica) handle(now time.Time, s *session, m wire.Message) error {
 	case wire.Bye:
 		r.endPull(s)
 		r.event(Event{Kind: EventDoorClosed, Session: s.id, Device: s.device, Theirs: true, Reason: m.Reason})
-		r.accused(s, m.Evidence)
-		s.stage, s.answer = -1, false
+		r.checkForkEvidence(s, m.Evidence)
+		s.stage, s.responding = -1, false
 		r.out.Close = append(r.out.Close, s.id)
 		return nil
 	case wire.Pull:
@@ -371,7 +372,7 @@ func (r *Replica) handleHello(s *session, m wire.Hello) error {
 	if err := CheckVersion(m.Version); err != nil {
 		return err
 	}
-	s.theirs, s.stage = m.Nonce, stageProof
+	s.peerNonce, s.stage = m.Nonce, stageProof
 	r.send(s, wire.Proof{MAC: r.mac(s, r.cfg.Secret, s.dialer)})
 	return nil
 }
@@ -389,9 +390,9 @@ func (r *Replica) handleProof(s *session, m wire.Proof) error {
 // newcomer's card. byDialer selects the side. The proof is valid for this session only.
 func (r *Replica) mac(s *session, key [32]byte, byDialer bool) (mac [32]byte) {
 	own, peer := sha256.Sum256(r.cfg.Transport), sha256.Sum256(s.transport)
-	parts := [][]byte{s.nonce[:], own[:], s.theirs[:], peer[:]}
+	parts := [][]byte{s.nonce[:], own[:], s.peerNonce[:], peer[:]}
 	if byDialer != s.dialer {
-		parts = [][]byte{s.theirs[:], peer[:], s.nonce[:], own[:]}
+		parts = [][]byte{s.peerNonce[:], peer[:], s.nonce[:], own[:]}
 	}
 	h := hmac.New(sha256.New, key[:])
 	h.Write([]byte(record.DomainHello))
@@ -438,7 +439,7 @@ func (r *Replica) ask(now time.Time, s *session) error {
 		}
 		ask.MAC = r.mac(s, key, s.dialer)
 	}
-	s.asking, s.deadline = true, now.Add(helloMax)
+	s.awaitsVouch, s.deadline = true, now.Add(handshakeTimeout)
 	r.send(s, ask)
 	return nil
 }
@@ -446,7 +447,7 @@ func (r *Replica) ask(now time.Time, s *session) error {
 // handleAsk answers a peer that does not know this node's device. A card contains names, so a
 // newcomer sends it only to a peer that has proved that it knows the card's key.
 func (r *Replica) handleAsk(s *session, m wire.Ask) error {
-	s.asks = true
+	s.peerAsked = true
 	if r.answerAsk(s); s.vouched {
 		return nil
 	}
@@ -463,7 +464,7 @@ func (r *Replica) handleAsk(s *session, m wire.Ask) error {
 
 // answerAsk sends this device's certificates if the peer has asked for them and they exist by now.
 func (r *Replica) answerAsk(s *session) {
-	if s.asks && !s.vouched && (r.ownCard != nil || r.coop.Stands(r.cfg.Device)) {
+	if s.peerAsked && !s.vouched && (r.ownCard != nil || r.coop.Stands(r.cfg.Device)) {
 		s.vouched = true
 		r.send(s, wire.Vouch{Certificates: r.certificates()})
 	}
@@ -515,7 +516,7 @@ func evidence(why error) [][]byte {
 // checkForkEvidence examines the evidence in a peer's bye. If it proves that this device
 // equivocated, here or on a copy of its key, the node stops signing, because its records would have
 // no effect.
-func (r *Replica) accused(s *session, evidence [][]byte) {
+func (r *Replica) checkForkEvidence(s *session, evidence [][]byte) {
 	if len(evidence) != 2 || r.cfg.Forked {
 		return
 	}
@@ -544,11 +545,11 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 	if r.coop.History().Len() == 0 {
 		// A newcomer has no records by which to judge, so it accepts anyone who knows the network
 		// secret.
-		r.letIn(s)
+		r.acceptPeer(s)
 		return nil
 	}
 	if r.coop.Stands(m.Device) {
-		r.letIn(s)
+		r.acceptPeer(s)
 		return nil
 	}
 	if why := r.whyOut(m.Device); why != nil {
@@ -560,13 +561,13 @@ func (r *Replica) handleShow(now time.Time, s *session, m wire.Show) error {
 // handleVouch decides whether to accept an unknown device, given its certificates or its card.
 func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 	first := s.card == nil && len(m.Card) > 0
-	s.asking, s.deadline = first, time.Time{} // a newcomer that is admitted elsewhere sends a second vouch
+	s.awaitsVouch, s.deadline = first, time.Time{} // a newcomer that is admitted elsewhere sends a second vouch
 	if s.welcomed {
 		return nil // the device became authorized in the meantime
 	}
-	err := r.judge(s.device, m.Certificates)
+	err := r.checkCertificates(s.device, m.Certificates)
 	if err == nil {
-		r.letIn(s)
+		r.acceptPeer(s)
 		return nil
 	}
 	if !first || r.coop.Introduced(s.device) {
@@ -576,7 +577,7 @@ func (r *Replica) handleVouch(now time.Time, s *session, m wire.Vouch) error {
 		return reason.New(DoorRefused)
 	}
 	s.card = m.Card
-	return r.newcomer(now, s)
+	return r.handleNewcomer(now, s)
 }
 
 // Check verifies the signatures in m ahead of [Replica.Message]. Valid signatures are cached, so
@@ -606,7 +607,7 @@ func (r *Replica) coopID() record.ID {
 // checkCertificates returns nil if a certificate chain links device to an authorized device or to a
 // root key that may add it. Otherwise it returns the reason for rejecting the device. Each
 // certificate must be about the signer of the one before it.
-func (r *Replica) judge(device record.Key, vouch []record.Certificate) error {
+func (r *Replica) checkCertificates(device record.Key, vouch []record.Certificate) error {
 	var unknown error = reason.New(DoorUnknown)
 	by, root := device, record.ID{}
 	for _, c := range vouch {
@@ -615,7 +616,7 @@ func (r *Replica) judge(device record.Key, vouch []record.Certificate) error {
 		}
 		by, root = c.By, member.MemberID(c.Coop, c.By)
 		if root == c.Owner { // signed by the owner's root key
-			known, why := r.mayAdd(by, c.Device)
+			known, why := r.checkRootCertified(by, c.Device)
 			if known {
 				return why
 			}
@@ -634,7 +635,7 @@ func (r *Replica) judge(device record.Key, vouch []record.Certificate) error {
 
 // checkRootCertified returns nil if a device that was certified by root may connect, and otherwise
 // the reason. known reports whether this node knows the owner of root.
-func (r *Replica) mayAdd(root, device record.Key) (known bool, why error) {
+func (r *Replica) checkRootCertified(root, device record.Key) (known bool, why error) {
 	if r.coop.MayAdd(root, device) {
 		return true, nil
 	}
@@ -672,7 +673,7 @@ func (r *Replica) forked(device record.Key, a, b history.Ref) error {
 
 // acceptPeer says welcome and ends any other session of the same device. The newest session wins,
 // because an older one may be dead without this node knowing.
-func (r *Replica) letIn(s *session) {
+func (r *Replica) acceptPeer(s *session) {
 	for _, id := range r.sessionIDs() {
 		if old := r.sessions[id]; old != s && old.welcomed && old.stage != -1 && old.device == s.device {
 			r.bye(old, reason.New(DoorAnew))
@@ -680,12 +681,12 @@ func (r *Replica) letIn(s *session) {
 	}
 	s.welcomed = true
 	r.send(s, wire.Welcome{})
-	r.open(s)
+	r.goLive(s)
 }
 
 // goLive starts the first pull once both sides have said welcome.
-func (r *Replica) open(s *session) {
-	if s.welcomed && s.welcome && s.stage == stageDoor {
+func (r *Replica) goLive(s *session) {
+	if s.welcomed && s.peerWelcomed && s.stage == stageDoor {
 		s.stage = stageLive
 		r.pull(s.id)
 	}

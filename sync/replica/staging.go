@@ -17,17 +17,17 @@ import (
 const StagedMost = 256 << 20
 
 const (
-	stagedFirst = 32 << 20 // staging limit before any flood, in bytes
-	stagedMin   = 1 << 10  // minimum cost of a record, in bytes, which covers its index entry in memory
-	floodMin    = 1 << 20  // a pull that staged fewer bytes is not a flood and causes no pause
+	initialStagingLimit = 32 << 20 // staging limit before any flood, in bytes
+	minRecordCost       = 1 << 10  // minimum cost of a record, in bytes, which covers its index entry in memory
+	minFloodBytes       = 1 << 20  // a pull that staged fewer bytes is not a flood and causes no pause
 
-	slowMax  = 10 * time.Minute // time limit of a pull, plus one second per minPullRate bytes received
-	slowRate = 2 << 10          // bytes per second; at this rate a full message takes about a minute
+	maxPullDuration = 10 * time.Minute // time limit of a pull, plus one second per minPullRate bytes received
+	minPullRate     = 2 << 10          // bytes per second; at this rate a full message takes about a minute
 
 	floodPauseFirst = 10 * time.Second // pause before the next pull after a flood; doubles each time
-	floodPauseMax   = 10 * time.Minute
-	floodKept       = 24 * time.Hour // a flood is forgotten after this long without another
-	floodsMost      = 1024           // number of people whose floods are remembered
+	maxFloodPause   = 10 * time.Minute
+	floodExpiry     = 24 * time.Hour // a flood is forgotten after this long without another
+	maxFloods       = 1024           // number of people whose floods are remembered
 )
 
 // Area is scratch storage for the records that one pull stages, usually a temporary file. Close
@@ -39,39 +39,39 @@ type Area interface {
 }
 
 // memoryArea is an [Area] in memory.
-type memory struct{ b []byte }
+type memoryArea struct{ b []byte }
 
-func (m *memory) WriteAt(b []byte, at int64) (int, error) {
+func (m *memoryArea) WriteAt(b []byte, at int64) (int, error) {
 	m.b = append(m.b[:at], b...)
 	return len(b), nil
 }
 
-func (m *memory) ReadAt(b []byte, at int64) (int, error) { return copy(b, m.b[at:]), nil }
+func (m *memoryArea) ReadAt(b []byte, at int64) (int, error) { return copy(b, m.b[at:]), nil }
 
-func (m *memory) Close() error { return nil }
+func (m *memoryArea) Close() error { return nil }
 
 // staging holds received records that cannot be accepted yet, in order of arrival. It lasts for one
 // pull, or for as long as some of its records are delayed. The encoded records are in an [Area],
 // and only an index stays in memory.
 type staging struct {
-	open    func() (Area, error)
-	area    Area // nil until the first record is written
-	limit   int64
-	shared  *shared
-	used    int64 // this staging's share of the limit, in bytes
-	brought int64 // total cost of the records received in this pull
-	end     int64 // offset of the next write to area
-	all     []staged
-	byID    map[record.ID]int
-	delayed map[record.ID]int    // number of records waiting for each person's quota
-	told    bool                 // whether the delay has been reported
-	forced  int                  // number of full sweeps in this pull that tried to free space
-	judged  uint64               // the state's change counter at the last full sweep
-	came    int                  // number of records staged since the last full sweep
-	lost    error                // the error that prevented staging, such as a full disk
-	dropped int                  // number of records that were not staged or depend on one that was not
-	full    bool                 // whether the peer exceeded the limit
-	seen    map[[8]byte]struct{} // id prefixes of all records received in this pull
+	open            func() (Area, error)
+	area            Area // nil until the first record is written
+	limit           int64
+	usage           *stagingUsage
+	used            int64 // this staging's share of the limit, in bytes
+	received        int64 // total cost of the records received in this pull
+	end             int64 // offset of the next write to area
+	all             []staged
+	byID            map[record.ID]int
+	delayed         map[record.ID]int    // number of records waiting for each person's quota
+	delayReported   bool                 // whether the delay has been reported
+	forced          int                  // number of full sweeps in this pull that tried to free space
+	sweptAt         uint64               // the state's change counter at the last full sweep
+	addedSinceSweep int                  // number of records staged since the last full sweep
+	writeErr        error                // the error that prevented staging, such as a full disk
+	dropped         int                  // number of records that were not staged or depend on one that was not
+	full            bool                 // whether the peer exceeded the limit
+	seen            map[[8]byte]struct{} // id prefixes of all records received in this pull
 }
 
 // staged is the index entry of a staged record. It has all that is needed to re-evaluate the record
@@ -89,17 +89,17 @@ type staged struct {
 }
 
 // stagingUsage is the staging space in use by all devices of one person, who share one limit.
-type shared struct {
+type stagingUsage struct {
 	used    int64
 	streams int
 }
 
 // usageOf returns a person's staging usage, and counts one more stream in it.
-func (r *Replica) sharedBy(person record.ID) *shared {
-	sh := r.shared[person]
+func (r *Replica) usageOf(person record.ID) *stagingUsage {
+	sh := r.stagingUsage[person]
 	if sh == nil {
-		sh = &shared{}
-		r.shared[person] = sh
+		sh = &stagingUsage{}
+		r.stagingUsage[person] = sh
 	}
 	sh.streams++
 	return sh
@@ -110,13 +110,13 @@ func (r *Replica) sender(device record.Key) record.ID {
 	return cmp.Or(r.personOf(device), record.ID(device))
 }
 
-func newStaging(open func() (Area, error), limit int64, sh *shared, judged uint64) *staging {
-	return &staging{open: open, limit: limit, shared: sh, judged: judged, byID: map[record.ID]int{},
+func newStaging(open func() (Area, error), limit int64, sh *stagingUsage, judged uint64) *staging {
+	return &staging{open: open, limit: limit, usage: sh, sweptAt: judged, byID: map[record.ID]int{},
 		delayed: map[record.ID]int{}, seen: map[[8]byte]struct{}{}}
 }
 
 // markSeen notes that a record arrived in this pull, and reports whether it had arrived before.
-func (st *staging) again(id record.ID) bool {
+func (st *staging) markSeen(id record.ID) bool {
 	begins := [8]byte(id[:8])
 	_, ok := st.seen[begins]
 	st.seen[begins] = struct{}{}
@@ -124,7 +124,7 @@ func (st *staging) again(id record.ID) bool {
 }
 
 // countDropped returns the number of records that were lost or that nobody vouches for.
-func (st *staging) count() int {
+func (st *staging) countDropped() int {
 	n := len(st.byID) + st.dropped
 	for _, delayed := range st.delayed {
 		n -= delayed
@@ -134,14 +134,14 @@ func (st *staging) count() int {
 
 // begin resets the counters for a new pull.
 func (st *staging) begin() {
-	st.brought, st.forced = 0, 0
+	st.received, st.forced = 0, 0
 	clear(st.seen)
 }
 
 // add stages a record in memory, unless it is staged already.
 func (st *staging) add(r *record.Record) {
 	if _, ok := st.byID[r.ID]; !ok {
-		st.came++
+		st.addedSinceSweep++
 		st.put(staged{id: r.ID, claim: coop.ClaimOf(r), record: r, waits: true})
 	}
 }
@@ -162,8 +162,8 @@ func (st *staging) put(e staged) *staged {
 // arrived or may free space that is needed.
 func (st *staging) sweepFrom(first int, size int64) int {
 	switch {
-	case len(st.all) <= st.came*sweepShare:
-	case !st.fits(size) && st.forced < rejudgeMost:
+	case len(st.all) <= st.addedSinceSweep*sweepShare:
+	case !st.fits(size) && st.forced < maxFullSweeps:
 		st.forced++
 	default:
 		return first
@@ -192,12 +192,12 @@ func (st *staging) spill(first int) error {
 			st.dropped++
 			return reason.New(DoorFlood, st.limit>>20)
 		}
-		st.uses(cost(e.record))
+		st.addUsage(cost(e.record))
 		b := e.record.Encode()
-		if st.lost == nil {
-			st.lost = st.write(b)
+		if st.writeErr == nil {
+			st.writeErr = st.write(b)
 		}
-		if st.lost != nil {
+		if st.writeErr != nil {
 			st.dropped++
 			continue
 		}
@@ -208,20 +208,20 @@ func (st *staging) spill(first int) error {
 }
 
 // fits reports whether size more bytes are within the limit.
-func (st *staging) fits(size int64) bool { return st.shared.used+size <= st.limit }
+func (st *staging) fits(size int64) bool { return st.usage.used+size <= st.limit }
 
 // addUsage adds n bytes, which may be negative, to the space in use.
-func (st *staging) uses(n int64) {
+func (st *staging) addUsage(n int64) {
 	st.used += n
-	st.shared.used += n
+	st.usage.used += n
 }
 
 // pullDeadline returns when the pull times out if nothing more arrives. Each message extends the
 // deadline, but only as far as minPullRate allows, so a peer that trickles data cannot hold
 // resources for long.
-func (s *session) until(now time.Time) time.Time {
-	most := s.began.Add(slowMax + time.Duration(s.staging.brought/slowRate)*time.Second)
-	if next := now.Add(answerMax); next.Before(most) {
+func (s *session) pullDeadline(now time.Time) time.Time {
+	most := s.pullStarted.Add(maxPullDuration + time.Duration(s.staging.received/minPullRate)*time.Second)
+	if next := now.Add(pullTimeout); next.Before(most) {
 		return next
 	}
 	return most
@@ -231,13 +231,13 @@ func (s *session) until(now time.Time) time.Time {
 // in the area, and it includes a body that may arrive later.
 func cost(r *record.Record) int64 {
 	const envelope = 16 // CBOR around header, signature and body
-	return int64(max(len(r.Raw)+len(r.Sig)+int(r.BodyLen)+envelope, stagedMin))
+	return int64(max(len(r.Raw)+len(r.Sig)+int(r.BodyLen)+envelope, minRecordCost))
 }
 
 // restart reuses the area from its start. No record may be waiting in it.
 func (st *staging) restart() {
-	if st.lost == nil {
-		st.uses(-st.used)
+	if st.writeErr == nil {
+		st.addUsage(-st.used)
 	}
 	st.end, st.all = 0, nil
 }
@@ -293,8 +293,8 @@ func (st *staging) heads() (ids []record.ID) {
 
 // close discards the staged records and releases their share of the limit.
 func (st *staging) close() {
-	st.shared.used -= st.used
-	st.shared.streams--
+	st.usage.used -= st.used
+	st.usage.streams--
 	if st.area != nil {
 		_ = st.area.Close() // the contents are no longer needed
 	}
@@ -316,11 +316,11 @@ func (r *Replica) limitOf(person record.ID) int64 {
 	if f := r.floods[person]; f != nil {
 		return f.limit
 	}
-	return min(stagedFirst, r.cfg.StagedMost)
+	return min(initialStagingLimit, r.cfg.StagedMost)
 }
 
 // isPaused reports whether pulls from a person's devices are paused.
-func (r *Replica) pausing(person record.ID) bool {
+func (r *Replica) isPaused(person record.ID) bool {
 	f := r.floods[person]
 	return f != nil && !f.until.IsZero()
 }
@@ -332,26 +332,26 @@ func (r *Replica) endPull(s *session) {
 	if st == nil {
 		return
 	}
-	r.tellDelayed(s)
+	r.reportDelayed(s)
 	s.staging = nil
 	st.close()
-	maps.DeleteFunc(r.shared, func(_ record.ID, sh *shared) bool { return sh.streams == 0 })
+	maps.DeleteFunc(r.stagingUsage, func(_ record.ID, sh *stagingUsage) bool { return sh.streams == 0 })
 	r.checkJoined() // even without an end message, everything needed may have arrived
-	n := st.count()
+	n := st.countDropped()
 	if n == 0 {
 		return
 	}
 	e := Event{Kind: EventDropped, Session: s.id, Device: s.device, Count: n}
-	if st.used >= floodMin && s.device != (record.Key{}) { // a sync file has no sender to pause
-		f := r.flooded(r.sender(s.device), s.heard)
+	if st.used >= minFloodBytes && s.device != (record.Key{}) { // a sync file has no sender to pause
+		f := r.noteFlood(r.sender(s.device), s.heard)
 		if f.delayed = st.delayed; st.full {
 			f.limit = min(2*f.limit, r.cfg.StagedMost)
 		}
 		e.Reason = *reason.New("staging/pause", int64(f.pause/time.Second), f.limit>>20)
 	}
 	switch {
-	case st.lost != nil:
-		e.Reason = *reason.New("staging/no-room", st.lost)
+	case st.writeErr != nil:
+		e.Reason = *reason.New("staging/no-room", st.writeErr)
 	case st.full && len(st.delayed) > 0:
 		return // the author was reported already, and the peer may only have forwarded the records
 	}
@@ -359,20 +359,20 @@ func (r *Replica) endPull(s *session) {
 }
 
 // noteFlood records a flood and starts the next, longer pause.
-func (r *Replica) flooded(person record.ID, now time.Time) *flood {
+func (r *Replica) noteFlood(person record.ID, now time.Time) *flood {
 	f := r.floods[person]
-	if f != nil && now.Sub(f.last) >= floodKept {
+	if f != nil && now.Sub(f.last) >= floodExpiry {
 		delete(r.floods, person)
 		f = nil
 	}
 	if f == nil {
-		if len(r.floods) == floodsMost {
+		if len(r.floods) == maxFloods {
 			r.forgetFloods(now)
 		}
 		f = &flood{limit: r.limitOf(person)}
 		r.floods[person] = f
 	}
-	f.pause = min(max(2*f.pause, floodPauseFirst), floodPauseMax)
+	f.pause = min(max(2*f.pause, floodPauseFirst), maxFloodPause)
 	f.until, f.last = now.Add(f.pause), now
 	return f
 }
@@ -387,7 +387,7 @@ func (r *Replica) forgetFloods(now time.Time) {
 		}
 	}
 	delete(r.floods, earliest)
-	maps.DeleteFunc(r.floods, func(_ record.ID, f *flood) bool { return now.Sub(f.last) >= floodKept })
+	maps.DeleteFunc(r.floods, func(_ record.ID, f *flood) bool { return now.Sub(f.last) >= floodExpiry })
 }
 
 // endPauses ends the pauses that have expired and sends the pulls that they held up.
@@ -402,7 +402,7 @@ func (r *Replica) endPauses(now time.Time) {
 		return
 	}
 	for _, id := range r.sessionIDs() {
-		if s := r.sessions[id]; s.again && !s.pulling {
+		if s := r.sessions[id]; s.pullAgain && !s.pulling {
 			r.pull(id)
 		}
 	}

@@ -17,7 +17,7 @@ const (
 
 	// maxFullSweeps bounds the extra passes over all staged records: those at the end of a pull,
 	// and those during a pull that try to free space.
-	rejudgeMost = 8
+	maxFullSweeps = 8
 )
 
 // handleRecords accepts the records that are acceptable now and stages the rest.
@@ -29,9 +29,9 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 	first, size := len(st.all), int64(0)
 	s.left = m.Left
 	for _, rec := range m.Records {
-		if !st.again(rec.ID) {
-			st.brought += cost(rec)
-			s.deadline = s.until(now) // a repeated record does not extend the deadline
+		if !st.markSeen(rec.ID) {
+			st.received += cost(rec)
+			s.deadline = s.pullDeadline(now) // a repeated record does not extend the deadline
 		}
 		if _, held := r.coop.History().Find(rec.ID); !held {
 			st.add(rec)
@@ -40,7 +40,7 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 	}
 	from := st.sweepFrom(first, size)
 	err := r.sweep(s, from)
-	if err == nil && len(st.byID) > 0 && st.judged != r.coop.Changed() {
+	if err == nil && len(st.byID) > 0 && st.sweptAt != r.coop.Changed() {
 		err = r.sweep(s, from) // someone was just admitted, and their records may be staged
 	}
 	if err != nil {
@@ -52,9 +52,10 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 // sweepAll accepts staged records that have become acceptable. Each pass may reapply all
 // uncommitted records, so the number of passes is bounded. Anything that needs more arrives again
 // in the next pull.
-func (r *Replica) rejudge(s *session) (err error) {
-	for range rejudgeMost {
-		if st := s.staging; err == nil && len(st.byID) > 0 && (st.came > 0 || st.judged != r.coop.Changed()) {
+func (r *Replica) sweepAll(s *session) (err error) {
+	for range maxFullSweeps {
+		st := s.staging
+		if err == nil && len(st.byID) > 0 && (st.addedSinceSweep > 0 || st.sweptAt != r.coop.Changed()) {
 			err = r.sweep(s, 0)
 		}
 	}
@@ -66,7 +67,7 @@ func (r *Replica) rejudge(s *session) (err error) {
 func (r *Replica) sweep(s *session, from int) error {
 	st := s.staging
 	if changed := r.coop.Changed(); from == 0 {
-		st.judged, st.came = changed, 0
+		st.sweptAt, st.addedSinceSweep = changed, 0
 		clear(st.delayed)
 	}
 	for i, by := range r.vouchersOf(st, from) {
@@ -121,7 +122,7 @@ func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 		st.remove(e)
 		return nil
 	}
-	v := r.weigh(e.claim, by, e.toll.Excess)
+	v := r.choosePayer(e.claim, by, e.toll.Excess)
 	if e.behind = nil; !v.now {
 		if v.vouched {
 			e.behind = new(r.coop.Party(e.claim).Person)
@@ -139,14 +140,14 @@ func (r *Replica) takeStaged(s *session, e *staged, by vouchers) error {
 	}
 	st.remove(e)
 	fresh, err := r.charge(v.payer, rec, e.toll)
-	return r.taken(s, rec, fresh, err)
+	return r.finishAdmit(s, rec, fresh, err)
 }
 
 // finishAdmit handles the result of admitting a record from a pull or a file.
-func (r *Replica) taken(s *session, rec *record.Record, fresh bool, err error) error {
+func (r *Replica) finishAdmit(s *session, rec *record.Record, fresh bool, err error) error {
 	_, missing := errors.AsType[*history.Missing](err)
 	switch {
-	case missing && s.staging.lost != nil:
+	case missing && s.staging.writeErr != nil:
 		s.staging.dropped++ // the peer did send the ancestors, but they could not be staged
 		return nil
 	case missing:
@@ -156,27 +157,27 @@ func (r *Replica) taken(s *session, rec *record.Record, fresh bool, err error) e
 		return reason.New("record/not-taken", rec.ID, err)
 	}
 	if fresh {
-		s.got++
-		r.heard(rec)
+		s.accepted++
+		r.noteReceived(rec)
 	}
 	return nil
 }
 
 // keepDelayed finishes a pull. The staging area is kept only if it has delayed records.
 func (r *Replica) keepDelayed(s *session) {
-	if st := s.staging; len(st.delayed) == 0 || st.lost != nil {
+	if st := s.staging; len(st.delayed) == 0 || st.writeErr != nil {
 		r.endPull(s)
 		return
 	}
 	r.checkJoined()
-	s.again = s.again || !s.staging.told // the extra pull shows the peer that records are delayed
-	r.tellDelayed(s)
+	s.pullAgain = s.pullAgain || !s.staging.delayReported // the extra pull shows the peer that records are delayed
+	r.reportDelayed(s)
 }
 
 // reportDelayed emits an [EventDelayed], at most once per staging area.
-func (r *Replica) tellDelayed(s *session) {
-	if st := s.staging; !st.told && len(st.delayed) > 0 {
-		st.told = true
+func (r *Replica) reportDelayed(s *session) {
+	if st := s.staging; !st.delayReported && len(st.delayed) > 0 {
+		st.delayReported = true
 		most := delays(st.delayed)[0]
 		r.event(Event{Kind: EventDelayed, Session: s.id, Device: s.device, Count: most.Records, Reason: *most.Why()})
 	}

@@ -53,15 +53,15 @@ func (Addrs) number() byte { return 17 }
 
 // identityPrefix precedes the key in the libp2p peer id of an Ed25519 key. Such an id contains the
 // key itself and not a hash of it.
-var identityHead = []byte{0x00, 0x24, 0x08, 0x01, 0x12, 0x20}
+var identityPrefix = []byte{0x00, 0x24, 0x08, 0x01, 0x12, 0x20}
 
 // TransportIdentity returns the identity that a connection authenticates for a node with this
 // transport key: its libp2p peer id, as bytes.
-func TransportIdentity(key record.Key) []byte { return slices.Concat(identityHead, key[:]) }
+func TransportIdentity(key record.Key) []byte { return slices.Concat(identityPrefix, key[:]) }
 
 // transportKey is the inverse of [TransportIdentity].
 func transportKey(identity []byte) (key record.Key, ok bool) {
-	b, ok := bytes.CutPrefix(identity, identityHead)
+	b, ok := bytes.CutPrefix(identity, identityPrefix)
 	if !ok || len(b) != len(key) {
 		return key, false
 	}
@@ -100,7 +100,7 @@ func readList(b []byte) (l AddrList, err error) {
 	if err := record.Unmarshal(b, &l); err != nil {
 		return l, fmt.Errorf("addresses: %w", err)
 	}
-	if len(l.Terms.Addrs) > MaxAddrs || !noneTwice(l.Terms.Addrs, strings.Clone) {
+	if len(l.Terms.Addrs) > MaxAddrs || !distinct(l.Terms.Addrs, strings.Clone) {
 		return l, fmt.Errorf("addresses: %w", errTooMuch)
 	}
 	if slices.ContainsFunc(l.Terms.Addrs, func(a string) bool { return !IsAddr(a) }) {
@@ -153,7 +153,7 @@ func decodeAddrs(b []byte) (Message, error) {
 			return nil, fmt.Errorf("message 17: %w", err)
 		}
 	}
-	if !noneTwice(m.Lists, func(l AddrList) record.Key { return l.Terms.Device }) {
+	if !distinct(m.Lists, func(l AddrList) record.Key { return l.Terms.Device }) {
 		return nil, fmt.Errorf("message 17: %w", errTooMuch)
 	}
 	for _, l := range m.Lists {

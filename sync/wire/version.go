@@ -51,7 +51,7 @@ func helloVersion(array []byte) (version uint64, ok bool) {
 // another version is reported as a [VersionError] and not as malformed.
 func decodeHello(b []byte) (m Message, err error) {
 	version, known := helloVersion(b[1:])
-	if err = fitting(helloNumber, len(b)); err == nil {
+	if err = checkLen(helloNumber, len(b)); err == nil {
 		m, err = decode(b, func(m Hello) bool { return isTime(m.Time) })
 	}
 	if err != nil && known && version != Version {

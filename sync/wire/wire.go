@@ -36,7 +36,7 @@ const (
 	RecordsLen = 160 << 10
 
 	// minCompressLen is the message length from which compression is worth its cost.
-	packFrom = 256
+	minCompressLen = 256
 
 	// maxReasonDepth bounds the nesting of reasons and lists in a reason. A sentence may use an
 	// argument twice, so the text can double in length with each level.
@@ -45,7 +45,7 @@ const (
 
 // maxLens is the maximum length of each message, indexed by its number and including that byte.
 // Each value is the sum of the limits on the message's fields, rounded up.
-var longest = [...]int{
+var maxLens = [...]int{
 	1: 64, 2: 64, 3: 256, 4: 2, 5: 512, 6: 8 << 10,
 	7: idsLen, 8: idsLen, 9: idsLen, 10: MaxMessageLen, 11: 80, 12: 64, 13: idsLen, 14: 64, 15: MaxCardLen + 4<<10,
 	16: 64, 17: MaxLists*(maxListLen+4) + 16, 18: MaxWant*34 + 16, 19: blob.PieceLen + blob.MaxPieces*34 + 64,
@@ -258,7 +258,7 @@ func Decode(b []byte) (Message, error) {
 	if b[0] == helloNumber {
 		return decodeHello(b)
 	}
-	if err := fitting(b[0], len(b)); err != nil {
+	if err := checkLen(b[0], len(b)); err != nil {
 		return nil, err
 	}
 	switch b[0] {
@@ -273,11 +273,11 @@ func Decode(b []byte) (Message, error) {
 	case 6:
 		return decode(b, func(m Bye) bool { return Sayable(m.Reason) && len(m.Evidence) <= 2 })
 	case 7:
-		return decode(b, func(m Pull) bool { return fewIDs(m.Tips, MaxTips) })
+		return decode(b, func(m Pull) bool { return validIDs(m.Tips, MaxTips) })
 	case 8:
-		return decode(b, func(m Probe) bool { return fewIDs(m.IDs, MaxProbe) })
+		return decode(b, func(m Probe) bool { return validIDs(m.IDs, MaxProbe) })
 	case 9:
-		return decode(b, func(m Have) bool { return fewIDs(m.IDs, MaxProbe) })
+		return decode(b, func(m Have) bool { return validIDs(m.IDs, MaxProbe) })
 	case 10:
 		return decodeRecords[Records](b)
 	case 11:
@@ -285,7 +285,7 @@ func Decode(b []byte) (Message, error) {
 	case 12:
 		return decode[Hint](b, nil)
 	case 13:
-		return decode(b, func(m Bundle) bool { return fewIDs(m.Assumes, MaxTips) })
+		return decode(b, func(m Bundle) bool { return validIDs(m.Assumes, MaxTips) })
 	case 14:
 		return decode[Ask](b, nil)
 	case 15:
@@ -295,11 +295,11 @@ func Decode(b []byte) (Message, error) {
 	case 17:
 		return decodeAddrs(b)
 	case 18:
-		return decode(b, func(m Want) bool { return fewIDs(m.Blobs, MaxWant) && m.fits() })
+		return decode(b, func(m Want) bool { return validIDs(m.Blobs, MaxWant) && m.fits() })
 	case 19:
 		return decodePiece(b)
 	case 20:
-		return decode(b, func(m Lack) bool { return fewIDs(m.IDs, MaxLack) })
+		return decode(b, func(m Lack) bool { return validIDs(m.IDs, MaxLack) })
 	case 21:
 		return decodeRecords[Bodies](b)
 	}
@@ -308,12 +308,12 @@ func Decode(b []byte) (Message, error) {
 
 // checkLen checks that a message number is known and that the length n, which includes the number,
 // is within its limit.
-func fitting(number byte, n int) error {
-	if number == 0 || int(number) >= len(longest) {
+func checkLen(number byte, n int) error {
+	if number == 0 || int(number) >= len(maxLens) {
 		return fmt.Errorf("message number %d is unknown", number)
 	}
-	if n > longest[number] {
-		return fmt.Errorf("message %d is %d bytes, more than %d", number, n, longest[number])
+	if n > maxLens[number] {
+		return fmt.Errorf("message %d is %d bytes, more than %d", number, n, maxLens[number])
 	}
 	return nil
 }
@@ -343,13 +343,13 @@ func decode[M Message](b []byte, fits func(M) bool) (Message, error) {
 	return m, nil
 }
 
-func fewIDs(ids []record.ID, most int) bool {
-	return len(ids) <= most && noneTwice(ids, func(id record.ID) record.ID { return id })
+func validIDs(ids []record.ID, most int) bool {
+	return len(ids) <= most && distinct(ids, func(id record.ID) record.ID { return id })
 }
 
 // distinct reports whether all keys are different. No honest node repeats an item, and repetitions
 // compress so well that a few bytes could cause a lot of work.
-func noneTwice[T any, K comparable](all []T, key func(T) K) bool {
+func distinct[T any, K comparable](all []T, key func(T) K) bool {
 	seen := make(map[K]bool, len(all))
 	for _, one := range all {
 		seen[key(one)] = true
@@ -401,7 +401,7 @@ func OpenRecords(encoded [][]byte) ([]*record.Record, error) {
 		}
 		rs[i] = r
 	}
-	if !noneTwice(rs, func(r *record.Record) record.ID { return r.ID }) {
+	if !distinct(rs, func(r *record.Record) record.ID { return r.ID }) {
 		return nil, errTooMuch
 	}
 	if bad := record.VerifyAll(rs); bad != nil {
@@ -474,8 +474,8 @@ func openGossip(encoded [][]byte) ([]*record.Record, error) {
 type Codec struct {
 	Unasked Expected // message types that ReadFrame accepts without calling expects
 
-	packer   *zstd.Encoder
-	unpacker *zstd.Decoder
+	encoder *zstd.Encoder
+	decoder *zstd.Decoder
 }
 
 // NewCodec returns a new codec. It fails only if zstd cannot be initialized.
@@ -490,19 +490,19 @@ func NewCodec() (*Codec, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Codec{packer: packer, unpacker: unpacker}, nil
+	return &Codec{encoder: packer, decoder: unpacker}, nil
 }
 
 // WriteFrame writes one message and returns the number of bytes written. It panics if the message
 // exceeds its size limit, which is a bug in the caller.
 func (c *Codec) WriteFrame(w io.Writer, m Message) (int, error) {
 	message := Encode(m)
-	if len(message) > longest[m.number()] {
+	if len(message) > maxLens[m.number()] {
 		panic(fmt.Sprintf("wire: a message %d of %d bytes", m.number(), len(message)))
 	}
 	frame := append(make([]byte, 0, len(message)+5), 0, 0, 0, 0, 0, m.number())
-	if len(message) >= packFrom {
-		if frame = c.packer.EncodeAll(message[1:], frame); len(frame)-5 < len(message) {
+	if len(message) >= minCompressLen {
+		if frame = c.encoder.EncodeAll(message[1:], frame); len(frame)-5 < len(message) {
 			frame[4] = 1
 		} else {
 			frame = frame[:6]
@@ -538,7 +538,7 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 		return nil, fmt.Errorf("frame is packed in way %d, which is unknown", packed)
 	}
 	// Compression is used only if it makes a message shorter, so the same limit applies.
-	if err := fitting(number, n-1); err != nil {
+	if err := checkLen(number, n-1); err != nil {
 		if number != helloNumber || n-1 > maxAnyHelloLen { // a later version's hello may be longer than ours
 			return nil, err
 		}
@@ -553,7 +553,7 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 	}
 	if packed == 1 {
 		var err error
-		if message, err = c.unpack(message); err != nil {
+		if message, err = c.decompress(message); err != nil {
 			return nil, fmt.Errorf("frame: %w", err)
 		}
 	}
@@ -562,16 +562,16 @@ func (c *Codec) ReadFrame(r io.Reader, expects func() Expected) (Message, error)
 
 // decompress returns message with its array decompressed. It allocates no more than the declared
 // size, which must be within the limit for the message type.
-func (c *Codec) unpack(message []byte) ([]byte, error) {
+func (c *Codec) decompress(message []byte) ([]byte, error) {
 	var head zstd.Header
 	if err := head.Decode(message[1:]); err != nil {
 		return nil, err
 	}
-	if longest[message[0]] <= packFrom {
+	if maxLens[message[0]] <= minCompressLen {
 		return nil, errors.New("so short a message is never packed")
 	}
-	if !head.HasFCS || head.FrameContentSize >= uint64(longest[message[0]]) {
+	if !head.HasFCS || head.FrameContentSize >= uint64(maxLens[message[0]]) {
 		return nil, errors.New("it does not say its length, or is longer than it may be")
 	}
-	return c.unpacker.DecodeAll(message[1:], append(make([]byte, 0, head.FrameContentSize+1), message[0]))
+	return c.decoder.DecodeAll(message[1:], append(make([]byte, 0, head.FrameContentSize+1), message[0]))
 }
