@@ -20,10 +20,10 @@ import (
 	"coop/sync/bundle"
 )
 
-// TestMain holds that what the tests closed leaves no goroutine behind.
+// TestMain checks that the tests leak no goroutines.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m, goleak.Cleanup(nodetest.RunDir())) }
 
-// writes returns a bundle, and how many records are in it.
+// writes returns a sync file and its number of records.
 func writes(t *testing.T, h *nodetest.House, o courier.Order) (file []byte, records int) {
 	t.Helper()
 	var b bytes.Buffer
@@ -47,7 +47,8 @@ func offers(h *nodetest.House, title string) record.ID {
 	return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title}})
 }
 
-// TestWhoReads: a bundle opens for those for whom it is, and nobody who was put out before.
+// TestWhoReads checks that a sync file opens for its recipients, and not for anyone removed before
+// it was written.
 func TestWhoReads(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
 	bo, chi, dee := others[0], others[1], others[2]
@@ -75,8 +76,8 @@ func TestWhoReads(t *testing.T) {
 	}
 }
 
-// TestManyReaders: where there are more computers than a bundle can be for, nobody keeps another out by adding some,
-// nor a member or an older guest by adding guests.
+// TestManyReaders checks that with too many recipients, extra devices displace nobody else, and new
+// guests displace neither members nor earlier guests.
 func TestManyReaders(t *testing.T) {
 	const many = 1100
 	var keys []*record.Private
@@ -120,7 +121,8 @@ func TestManyReaders(t *testing.T) {
 	}
 }
 
-// TestWhatIsLeftOut: what a reader is known to hold is not written, and what one of several lacks is.
+// TestWhatIsLeftOut checks that a file omits what its reader is known to hold, and includes what
+// any of several readers lacks.
 func TestWhatIsLeftOut(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -156,8 +158,8 @@ func TestWhatIsLeftOut(t *testing.T) {
 	}
 }
 
-// TestSince: what was written before a day is left out, unless it goes on from what came later: then only the clock
-// of its author is behind.
+// TestSince checks that records from before a date are omitted, unless they have a later ancestor,
+// which shows that their author's clock is behind.
 func TestSince(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -172,7 +174,8 @@ func TestSince(t *testing.T) {
 	}
 }
 
-// TestPhotosCarried: photos come along when they are asked for, both sizes, and only of what is new.
+// TestPhotosCarried checks that photos are included on request, in both sizes, and only for new
+// listings.
 func TestPhotosCarried(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -194,7 +197,7 @@ func TestPhotosCarried(t *testing.T) {
 	}
 }
 
-// TestLook takes nothing.
+// TestLook checks that a preview imports nothing.
 func TestLook(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -210,7 +213,7 @@ func TestLook(t *testing.T) {
 	}
 }
 
-// TestReaderLeaves: who goes away while a bundle is read leaves nothing of it open.
+// TestReaderLeaves checks that a cancelled import leaves nothing open.
 func TestReaderLeaves(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	file, _ := writes(t, ana, courier.Order{})
@@ -233,7 +236,7 @@ func TestReaderLeaves(t *testing.T) {
 	}
 }
 
-// TestNoRoom: a computer that can store nothing more still gives others what it has.
+// TestNoRoom checks that a node with a full disk can still write a sync file.
 func TestNoRoom(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	offer, title := "offer", "Bread"

@@ -24,7 +24,7 @@ import (
 
 var now = time.Unix(1_800_000_000, 0)
 
-// node is a computer without a network.
+// node is a replica without a network.
 type node struct {
 	t    testing.TB
 	disk []*record.Record
@@ -38,7 +38,7 @@ func key(what string) *record.Private {
 	return record.NewPrivate([32]byte([]byte(fmt.Sprintf("%-32s", what))))
 }
 
-// founders returns the nodes of the two who founded a co-op.
+// founders returns the nodes of a co-op's two founders.
 func founders(t testing.TB, name string) (a, b *node) {
 	t.Helper()
 	terms := member.Founding{Name: name, Units: []member.Unit{{Code: "hour", Scale: 2}}}
@@ -111,7 +111,7 @@ func (n *node) tips() (ids []record.ID) {
 	return ids
 }
 
-// bundle writes one of what the node holds beyond some tips.
+// bundle returns a sync file with the node's records beyond the given tips.
 func (n *node) bundle(assumed ...record.ID) []byte {
 	n.t.Helper()
 	e := n.r.Export(assumed)
@@ -123,7 +123,7 @@ func (n *node) bundle(assumed ...record.ID) []byte {
 	return b.Bytes()
 }
 
-// read imports a bundle as a node does, message by message.
+// read imports a sync file one message at a time, as a node does.
 func (n *node) read(b []byte) (taken int, err error) {
 	r, err := bundle.NewReader(bytes.NewReader(b))
 	if err != nil {
@@ -176,8 +176,8 @@ func TestCarried(t *testing.T) {
 	b.wantAsMany(a)
 }
 
-// TestCutOff holds that a bundle may break off anywhere: what came before
-// stays, and a whole copy brings the rest.
+// TestCutOff truncates a sync file. The earlier records are kept, and a complete copy brings the
+// rest.
 func TestCutOff(t *testing.T) {
 	a, _ := founders(t, "Willow Street")
 	a.offer(400)
@@ -195,8 +195,8 @@ func TestCutOff(t *testing.T) {
 	}
 }
 
-// TestDamaged holds that no changed byte is taken for something else. (That no
-// byte of a record can be changed is tested where records are.)
+// TestDamaged checks that a changed byte is never read as other valid data. Package record tests
+// that for the bytes of a record.
 func TestDamaged(t *testing.T) {
 	a, _ := founders(t, "Willow Street")
 	a.offer(2)
@@ -243,8 +243,8 @@ func TestOfNoUse(t *testing.T) {
 	}
 }
 
-// TestNobodyIsMet holds that a file is nobody who answers: what waits for others to say what this device
-// signed last goes on waiting.
+// TestNobodyIsMet checks that an import does not count as a pull. A node that is waiting for peers
+// to confirm its last record keeps waiting.
 func TestNobodyIsMet(t *testing.T) {
 	a, b := founders(t, "Willow Street")
 	a.offer(1)
@@ -256,7 +256,7 @@ func TestNobodyIsMet(t *testing.T) {
 	}
 }
 
-// TestOneCard holds that a bundle cannot fill the door.
+// TestOneCard checks that a sync file may have only one join request.
 func TestOneCard(t *testing.T) {
 	newcomer := newNode(t, "cleo", func(*coop.Coop) bool { return false })
 	i, err := newcomer.r.Import(wire.Bundle{})
@@ -270,8 +270,8 @@ func TestOneCard(t *testing.T) {
 	}
 }
 
-// TestTakenAsFromAPull holds that who brings a file is trusted no more than a
-// peer: records of a device that does not stand are not taken.
+// TestTakenAsFromAPull checks that records of an unauthorized device are not accepted from a file
+// either.
 func TestTakenAsFromAPull(t *testing.T) {
 	a, b := founders(t, "Willow Street")
 	founding := a.disk[0].ID
@@ -322,8 +322,7 @@ func TestTakenAsFromAPull(t *testing.T) {
 	}
 }
 
-// FuzzReader holds that foreign bytes neither stop the reader nor are read
-// without an end.
+// FuzzReader checks that no input makes the reader panic or loop.
 func FuzzReader(f *testing.F) {
 	a, _ := founders(f, "Willow Street")
 	a.offer(2)

@@ -30,7 +30,7 @@ func sealed(t *testing.T, to io.WriteCloser, err error, text string) {
 	}
 }
 
-// TestSealed holds that a bundle opens for those for whom it was written, and for nobody else.
+// TestSealed checks that a sync file opens for its recipients and for nobody else.
 func TestSealed(t *testing.T) {
 	var forTwo, forFriends bytes.Buffer
 	to, err := bundle.Seal(&forTwo, []record.Key{key("ada").Public(), key("bo").Public()})
@@ -70,7 +70,7 @@ func TestSealed(t *testing.T) {
 	}
 }
 
-// TestUnreadEnd: of a file whose end cannot be read people hear that it is damaged.
+// TestUnreadEnd checks that a read error at the end of a file is reported as damage.
 func TestUnreadEnd(t *testing.T) {
 	var file bytes.Buffer
 	messages := []wire.Message{wire.Bundle{Assumes: []record.ID{}}, wire.End{}, nil}
@@ -90,7 +90,7 @@ func TestUnreadEnd(t *testing.T) {
 	}
 }
 
-// TestLongInLittleMemory: a bundle of any length is written and read a message at a time.
+// TestLongInLittleMemory checks that a long sync file is written and read one message at a time.
 func TestLongInLittleMemory(t *testing.T) {
 	const messages, most = 1000, 24 << 20 // 64 MB, and bytes of memory
 	noise := make([]byte, blob.PieceLen)

@@ -17,8 +17,8 @@ import (
 	"coop/crdt/reason"
 )
 
-// TestClocksDiffer calls, over QUIC, a peer whose clock is two hours ahead, and one who
-// is not there: only of the first it says that the clocks may differ.
+// TestClocksDiffer dials, over QUIC, a peer whose clock is two hours ahead and a peer that is
+// absent. Only the first error may blame the clocks.
 func TestClocksDiffer(t *testing.T) {
 	bo := start(t, "Bo")
 	for _, c := range []struct {

@@ -23,8 +23,8 @@ func from(ip string, port int) wired {
 	return wired{ma.StringCast("/ip4/10.0.0.9/tcp/4001"), ma.StringCast(fmt.Sprintf("/ip4/%s/tcp/%d", ip, port))}
 }
 
-// TestPlaces: when all places of strangers are taken, the oldest of those from the address
-// with most goes. Others, people who wait, and those who are known keep theirs.
+// TestPlaces checks that when strangers' slots are full, the oldest connection from the busiest
+// address is evicted. Other strangers, waiting newcomers and known peers stay.
 func TestPlaces(t *testing.T) {
 	ls := connections{all: map[string]*connection{}}
 	defer ls.stop()
@@ -53,7 +53,7 @@ func TestPlaces(t *testing.T) {
 	}
 }
 
-// TestCrossingQUIC: two calls that cross have the same ends, and neither is taken for dead.
+// TestCrossingQUIC checks that simultaneous dials, which have the same addresses, are both kept.
 func TestCrossingQUIC(t *testing.T) {
 	var hosts [2]*leanHost
 	for i := range hosts {
@@ -95,7 +95,7 @@ func TestCrossingQUIC(t *testing.T) {
 	}
 }
 
-// TestOrigin: an address is what one home or office has.
+// TestOrigin checks that addresses are grouped by household or office.
 func TestOrigin(t *testing.T) {
 	for addr, want := range map[string]string{
 		"/ip4/192.0.2.7/tcp/1":             "192.0.2.7/32",
@@ -110,8 +110,8 @@ func TestOrigin(t *testing.T) {
 	}
 }
 
-// TestRoomForAll: a co-op of 200 people with two computers each behind one router gets in,
-// all at once, and a stranger there does not use up what they may: on any machine.
+// TestRoomForAll connects 200 people with two computers each from one address at once. A stranger
+// at that address must not use up their resources.
 func TestRoomForAll(t *testing.T) {
 	m, err := newLimits()
 	if err != nil {
@@ -154,7 +154,7 @@ func TestRoomForAll(t *testing.T) {
 	}
 }
 
-// TestOnePeer: what one peer may have is bounded.
+// TestOnePeer checks the resource limits for one peer.
 func TestOnePeer(t *testing.T) {
 	m, err := newLimits()
 	if err != nil {
@@ -179,8 +179,7 @@ func TestOnePeer(t *testing.T) {
 	}
 }
 
-// TestHandshakes: QUIC handshakes that do not come to their end are few, and take no place
-// from TCP.
+// TestHandshakes checks that unfinished QUIC handshakes are bounded and take no slots from TCP.
 func TestHandshakes(t *testing.T) {
 	m, err := newLimits()
 	if err != nil {
@@ -224,8 +223,8 @@ func TestHandshakes(t *testing.T) {
 	}
 }
 
-// TestSettle: whose session ended has a while to come back, and who never was let in gets
-// no longer time by sessions.
+// TestSettle checks that a peer has time to return after its session ends, and that new sessions do
+// not extend the time of a peer that was never welcomed.
 func TestSettle(t *testing.T) {
 	ls := connections{all: map[string]*connection{}}
 	defer ls.stop()
@@ -256,7 +255,7 @@ func TestTCPFirst(t *testing.T) {
 	}
 }
 
-// TestForAnybody: who connects, be it through a relay, is told no address of the internet but one that is meant for it.
+// TestForAnybody checks that strangers learn no public address except those announced on purpose.
 func TestForAnybody(t *testing.T) {
 	announced, _ := announcedAddrs([]string{"coop.example.org:4001"})
 	h := leanHost{announced: announced}

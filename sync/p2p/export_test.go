@@ -10,7 +10,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 )
 
-// BareHost returns a host on loopback without any limit or gate: that of an attacker.
+// BareHost returns a host on loopback with no limits and no gate, to play a misbehaving peer.
 func BareHost(seed [32]byte) (host.Host, error) {
 	h, err := newHost(seed, &network.NullResourceManager{}, nil)
 	if err != nil {
@@ -19,10 +19,10 @@ func BareHost(seed [32]byte) (host.Host, error) {
 	return h, h.Network().Listen(ma.StringCast("/ip4/127.0.0.1/tcp/0"))
 }
 
-// AddCircuits lets such a host call through relays.
+// AddCircuits lets a [BareHost] dial through relays.
 func AddCircuits(h host.Host) error { return client.AddTransport(h, h.(*leanHost).upgrader) }
 
-// Host returns what a member has who changes the program.
+// Host returns the libp2p host, which a member with a modified program would control.
 func (n *Net) Host() host.Host { return n.host }
 
 // Gossips reports whether a peer is in this node's gossip.
@@ -33,11 +33,11 @@ func (n *Net) WouldCarry(from, to peer.ID) bool {
 	return carrier{n.host, n}.AllowConnect(from, nil, to)
 }
 
-// RelayOn makes this node a relay on a host that its keeper has tampered with.
+// RelayOn runs this node's relay service on a modified host.
 func (n *Net) RelayOn(h host.Host) (err error) {
 	n.relay, err = n.newRelay(h)
 	return err
 }
 
-// PassesOn reports whether this node would pass on what another publishes now.
+// PassesOn reports whether this node would forward gossip that another publishes now.
 func (n *Net) PassesOn(of *Net) bool { return n.reachesMore(of.marks()) }

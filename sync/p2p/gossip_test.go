@@ -25,8 +25,8 @@ func (k *knocks) NewStream(context.Context, peer.ID, ...protocol.ID) (network.St
 	return nil, nil
 }
 
-// TestGossipWaits: gossip does not knock at a door while this node waits there, and opens
-// its stream once it is let in, over whichever session.
+// TestGossipWaits checks that gossip opens no stream until the peer has welcomed this node, in this
+// session or a later one.
 func TestGossipWaits(t *testing.T) {
 	const bo = peer.ID("Bo")
 	for _, letIn := range []bool{true, false} {

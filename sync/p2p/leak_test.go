@@ -6,5 +6,5 @@ import (
 	"go.uber.org/goleak"
 )
 
-// TestMain holds that what the tests closed leaves no goroutine behind.
+// TestMain checks that the tests leak no goroutines.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -30,7 +30,7 @@ func listening(t *testing.T, links ...link) *Net {
 	return n
 }
 
-// hosts returns the beginnings of addresses: /ip4/… and tcp or udp.
+// hosts returns the IP address and transport of each address.
 func hosts(addrs []string) (hosts []string) {
 	for _, a := range addrs {
 		parts := strings.Split(a, "/")
@@ -39,8 +39,8 @@ func hosts(addrs []string) (hosts []string) {
 	return hosts
 }
 
-// TestUsefulAddressesFirst: of many addresses those come first at which others are
-// likely to reach this computer, and every address has a place before one has two.
+// TestUsefulAddressesFirst checks that the addresses that peers are most likely to reach come
+// first, and that every IP address appears once before any repeats.
 func TestUsefulAddressesFirst(t *testing.T) {
 	lo := linkNamed(1, "lo", net.FlagLoopback, "127.0.0.1/8", "::1/128")
 	n := listening(t, lo,
@@ -67,7 +67,7 @@ func TestUsefulAddressesFirst(t *testing.T) {
 	}
 }
 
-// TestNobodyCanReach: where no other computer can reach a node, it says so, and why.
+// TestNobodyCanReach checks that an unreachable node reports why.
 func TestNobodyCanReach(t *testing.T) {
 	lo := linkNamed(1, "lo", net.FlagLoopback, "127.0.0.1/8")
 	n := listening(t, lo)

@@ -21,12 +21,12 @@ import (
 	"coop/sync/wire"
 )
 
-// wire0 is a link as a home network has it.
+// wire0 is a typical link of a home network.
 var wire0 = link{index: 7, name: "wire0", flags: net.FlagUp | net.FlagRunning | net.FlagMulticast, nets: []netip.Prefix{
 	netip.MustParsePrefix("192.168.1.20/24"), netip.MustParsePrefix("fd77::20/64"), netip.MustParsePrefix("fe80::20/64"),
 }}
 
-// quietNet is a network that listens nowhere and has these links.
+// quietNet returns a network that has these links and does not listen.
 func quietNet(t *testing.T, links ...link) *Net {
 	t.Helper()
 	n, err := New(context.Background(), Config{
@@ -46,8 +46,8 @@ func peerID(t *testing.T, i int) string {
 	return peer.ID(wire.TransportIdentity(key.Public())).String()
 }
 
-// TestFindsAreOnThisLink has announcements name addresses; a node dials only those that
-// are in a subnet of the link that they came over, as nodes listen on them.
+// TestFindsAreOnThisLink checks that an announced address is dialled only if it is plain TCP or
+// QUIC in a subnet of the link on which it arrived.
 func TestFindsAreOnThisLink(t *testing.T) {
 	id, other := peerID(t, 1), peerID(t, 2)
 	for _, c := range []struct {
@@ -91,7 +91,7 @@ func TestFindsAreOnThisLink(t *testing.T) {
 	}
 }
 
-// announcement is what a node, or a stranger, says of itself.
+// announcement returns an mDNS response that announces a peer.
 func announcement(t *testing.T, name string, texts ...string) []byte {
 	t.Helper()
 	n, err := dnsmessage.NewName(name + "." + mdnsName)
@@ -108,10 +108,9 @@ func announcement(t *testing.T, name string, texts ...string) []byte {
 	return b
 }
 
-// TestAnnouncementFlood has strangers announce thousands of peers, from one address and
-// then from every address of the link, slowly enough for all to be taken. It counts what
-// is remembered, and how many are called at once; who is remembered for good does not
-// wait for them.
+// TestAnnouncementFlood announces thousands of peers within the rate limit, first from one address
+// and then from every address of the link. It bounds how many are remembered and dialled at once,
+// and checks that remembered peers do not wait for them.
 func TestAnnouncementFlood(t *testing.T) {
 	const flood = 5000
 	friend := "/ip6/fd77::5/tcp/4001/p2p/" + peerID(t, 5000)
@@ -169,8 +168,7 @@ func TestAnnouncementFlood(t *testing.T) {
 	}
 }
 
-// TestAnnouncementRate has a flood come within a second: no more is taken of it than a
-// network has nodes, and no more of one address than a computer has homes.
+// TestAnnouncementRate checks the limits per second on announcements, overall and per address.
 func TestAnnouncementRate(t *testing.T) {
 	var r rate
 	for second := range int64(3) {
@@ -197,8 +195,8 @@ func TestAnnouncementRate(t *testing.T) {
 	}
 }
 
-// TestNonsenseIsCounted: announcements that name nobody on this link are costly to read
-// as well. So no more of them are read within a second than of others.
+// TestNonsenseIsCounted checks that useless announcements count against the rate limit, because
+// they are as costly to parse.
 func TestNonsenseIsCounted(t *testing.T) {
 	n := quietNet(t, wire0)
 	source := netip.MustParseAddr("192.168.1.66")
@@ -218,7 +216,7 @@ func TestNonsenseIsCounted(t *testing.T) {
 	}
 }
 
-// TestSourceIsOnTheLink: what came over a router is not heard.
+// TestSourceIsOnTheLink checks that packets from outside the link are ignored.
 func TestSourceIsOnTheLink(t *testing.T) {
 	n := quietNet(t, wire0)
 	for source, want := range map[string]bool{
@@ -233,8 +231,8 @@ func TestSourceIsOnTheLink(t *testing.T) {
 	}
 }
 
-// TestAnswer: an announcement fits a frame, and says where the node listens on the link
-// where it is said, and nothing of other links.
+// TestAnswer checks that a response fits an Ethernet frame and has only the addresses on its own
+// link.
 func TestAnswer(t *testing.T) {
 	n := quietNet(t, wire0)
 	if err := n.host.Network().Listen(ma.StringCast("/ip4/127.0.0.1/tcp/0")); err != nil {
@@ -267,8 +265,8 @@ func TestAnswer(t *testing.T) {
 	}
 }
 
-// TestAnswersArePaced has somebody ask a thousand times a second for a minute: a node answers
-// all of that once a second, and is neither louder nor silent.
+// TestAnswersArePaced sends a thousand queries a second for a minute. The node responds once a
+// second, no more and no less.
 func TestAnswersArePaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
@@ -292,9 +290,8 @@ func TestAnswersArePaced(t *testing.T) {
 	})
 }
 
-// TestStrangerIsForgotten holds that who never lets us in is called a few times, though
-// it takes every call, and that one who did is called at once, with pauses that stay
-// short.
+// TestStrangerIsForgotten checks that a peer that accepts connections but never says welcome is
+// dialled only a few times, and that a peer that did is dialled promptly with short pauses.
 func TestStrangerIsForgotten(t *testing.T) {
 	now := time.Now()
 	stranger, friend := &callee{begun: now}, &callee{begun: now, met: true}

@@ -67,7 +67,7 @@ var founding = func() *record.Record {
 
 var secret = seedOf("network")
 
-// node drives a real replica over the network, with its disk in memory.
+// node drives a real replica over the network, with its store in memory.
 type node struct {
 	t       *testing.T
 	key     *record.Private
@@ -90,7 +90,7 @@ type node struct {
 	events []replica.Event
 }
 
-// options are what a test changes.
+// options are the settings that a test may change.
 type options struct {
 	listen string
 	relay  bool
@@ -174,13 +174,13 @@ func (n *node) tick(ctx context.Context) {
 	}
 }
 
-// do is one input.
+// do handles one input.
 func (n *node) do(f func()) {
 	n.turns.Add(1)
 	n.turn(f)
 }
 
-// turn does something: what it stores is there before anybody is told.
+// turn runs f and then carries out the replica's output, storing before it sends.
 func (n *node) turn(f func()) {
 	n.mu.Lock()
 	f()
@@ -249,7 +249,7 @@ func (n *node) holds(r *record.Record) bool {
 	return slices.ContainsFunc(n.disk, func(held *record.Record) bool { return held.ID == r.ID })
 }
 
-// live returns the sessions whose both sides said welcome.
+// live returns the sessions in which both sides have said welcome.
 func (n *node) live() (ids []replica.SessionID) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -289,8 +289,8 @@ func (n *node) dial(to *node) {
 	until(n.t, "the nodes meet", func() bool { return len(n.live()) > 0 && len(to.live()) > 0 })
 }
 
-// TestPeerAddrs: of a peer that called, or was called, that is remembered where it listens,
-// not the port from which it happened to call.
+// TestPeerAddrs checks that a peer's listen addresses are remembered, and not its ephemeral source
+// port, whichever side dialled.
 func TestPeerAddrs(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana"), start(t, "Bo")
@@ -308,8 +308,7 @@ func TestPeerAddrs(t *testing.T) {
 
 var listens = map[string]string{"tcp": "/ip4/127.0.0.1/tcp/0", "quic-v1": "/ip4/127.0.0.1/udp/0/quic-v1"}
 
-// TestMeet lets two nodes find each other by an address that somebody typed, or
-// that they remember, and tell each other the news.
+// TestMeet connects two nodes by a typed or a remembered address, and has them sync.
 func TestMeet(t *testing.T) {
 	for transport, listen := range listens {
 		for _, remembered := range []bool{false, true} {
@@ -346,8 +345,8 @@ func TestMeet(t *testing.T) {
 	}
 }
 
-// cable forwards what one peer sends to a QUIC address, and what comes back, until
-// it is cut. It returns the address at which it begins.
+// cable forwards packets between one peer and a QUIC address until it is cut. It returns the
+// address to dial.
 func cable(t *testing.T, addr string) (from string, cut func()) {
 	t.Helper()
 	to := strings.Split(addr, "/")[4]
@@ -373,9 +372,8 @@ func cable(t *testing.T, addr string) (from string, cut func()) {
 	return strings.Replace(addr, "/udp/"+to, "/udp/"+port, 1), cut
 }
 
-// TestGoneWithoutAWord: over QUIC nobody says that a process was killed or a cable
-// was cut. Both sides notice within half a minute, and a connection on which
-// nothing is said for longer than that lives.
+// TestGoneWithoutAWord checks that both sides notice a silently dead QUIC connection within half a
+// minute, and that an idle connection outlives that time.
 func TestGoneWithoutAWord(t *testing.T) {
 	t.Parallel()
 	on := func(o *options) { o.listen = listens["quic-v1"] }
@@ -397,7 +395,7 @@ func TestGoneWithoutAWord(t *testing.T) {
 	}
 }
 
-// TestBothDial has two nodes know each other: they keep to one session.
+// TestBothDial checks that two nodes that dial each other end up with one session.
 func TestBothDial(t *testing.T) {
 	ana, bo := start(t, "Ana"), start(t, "Bo")
 	done := make(chan error)
@@ -473,8 +471,8 @@ func portOf(t *testing.T, addrs string) string {
 	return ""
 }
 
-// stranger is a libp2p host that is no node. Opens says whether it is its turn
-// to open the stream with a peer.
+// stranger returns a libp2p host that is not a node. opens says whether it has the role of opening
+// the stream.
 func stranger(t *testing.T, with *node, opens bool) host.Host {
 	t.Helper()
 	other := must(peer.IDFromBytes(wire.TransportIdentity(record.NewPrivate(with.seed).Public())))
@@ -499,8 +497,8 @@ func connect(t *testing.T, h host.Host, to *node) peer.ID {
 	return info.ID
 }
 
-// TestBadStreams has a peer send what is no message, too much, or nothing more:
-// its stream is closed, and the node goes on.
+// TestBadStreams has a peer send malformed data, too much data or nothing. Its stream is closed,
+// and the node keeps working.
 func TestBadStreams(t *testing.T) {
 	frame := func(lenBytes uint32, rest ...byte) []byte {
 		return append(binary.BigEndian.AppendUint32(nil, lenBytes), rest...)
@@ -569,7 +567,7 @@ func TestBadStreams(t *testing.T) {
 	}
 }
 
-// TestStreamOutOfTurn has a peer open a stream that is the other's to open.
+// TestStreamOutOfTurn has the wrong side open the session stream.
 func TestStreamOutOfTurn(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, false)
@@ -592,7 +590,7 @@ func topicName() string {
 	return base32.StdEncoding.EncodeToString(h.Sum(nil))
 }
 
-// joinGossip lets a host of the test's own join the co-op's topic.
+// joinGossip subscribes a test host to the co-op's topic.
 func joinGossip(t *testing.T, h host.Host) *pubsub.Topic {
 	t.Helper()
 	id := func(m *pb.Message) string { sum := sha256.Sum256(m.GetData()); return string(sum[:]) }
@@ -600,7 +598,8 @@ func joinGossip(t *testing.T, h host.Host) *pubsub.Topic {
 	return must(ps.Join(topicName()))
 }
 
-// modest opens one stream to each peer. Gossip would try again and again, and be thrown out for it.
+// modest is a host that opens one stream per peer. gossipsub would keep retrying and be
+// disconnected for it.
 type modest struct {
 	host.Host
 	opened sync.Map
@@ -613,8 +612,8 @@ func (m *modest) NewStream(ctx context.Context, p peer.ID, ids ...protocol.ID) (
 	return m.Host.NewStream(ctx, p, ids...)
 }
 
-// TestGossipOfStrangers has a peer in the gossip that knows even the topic's
-// name, and whom nobody has welcomed: it hears nothing, and nobody hears it.
+// TestGossipOfStrangers checks that a peer that knows the topic but was not welcomed can neither
+// receive nor send gossip.
 func TestGossipOfStrangers(t *testing.T) {
 	ctx := t.Context()
 	ana, bo := start(t, "Ana"), start(t, "Bo")
@@ -672,7 +671,7 @@ func TestGossipOfStrangers(t *testing.T) {
 	}
 }
 
-// copyOf is the replica of a member's device on a host of the test's own.
+// copyOf returns a replica of a member's device for a test host.
 func copyOf(t *testing.T, name string, h host.Host) *replica.Replica {
 	t.Helper()
 	key, transport := keyOf(name), []byte(h.ID())
@@ -691,8 +690,8 @@ func copyOf(t *testing.T, name string, h host.Host) *replica.Replica {
 	return r
 }
 
-// double is a member's device on a host of the test's own, which hears all that
-// it is sent, whatever its replica thinks of it.
+// double runs a member's device on a test host, which sees everything sent to it regardless of its
+// replica.
 func double(t *testing.T, name string, h host.Host, to *node) network.Stream {
 	t.Helper()
 	r := copyOf(t, name, h)
@@ -710,8 +709,7 @@ func double(t *testing.T, name string, h host.Host, to *node) network.Stream {
 	return s
 }
 
-// TestGossipEnds has the door close on a peer that was in: from then on it hears
-// no gossip, even if it stays connected.
+// TestGossipEnds checks that gossip stops when a session ends, even if the peer stays connected.
 func TestGossipEnds(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
@@ -759,7 +757,7 @@ func TestGossipEnds(t *testing.T) {
 	until(t, "the connection ends", s.Conn().IsClosed)
 }
 
-// TestWrongSecret has a node call that has another network secret.
+// TestWrongSecret connects a node that has another network secret.
 func TestWrongSecret(t *testing.T) {
 	ana := start(t, "Ana")
 	bo := start(t, "Bo", func(o *options) { o.secret = seedOf("guessed") })
@@ -777,7 +775,7 @@ func TestWrongSecret(t *testing.T) {
 	}
 }
 
-// newcomer starts a node that comes with a code which nobody has heard of yet.
+// newcomer starts a node with an invite that no other node knows yet.
 func newcomer(t *testing.T, to *node) (dan *node, code member.Invite) {
 	t.Helper()
 	code = member.Invite{Coop: founding.ID, Seed: seedOf("code")}
@@ -785,8 +783,8 @@ func newcomer(t *testing.T, to *node) (dan *node, code member.Invite) {
 	return start(t, "Dan", func(o *options) { o.card, o.addrs = card.Encode(), to.net.Addrs() }), code
 }
 
-// TestTriedAgain has a door close for a reason that passes: the newcomer calls
-// again by itself, and gets in.
+// TestTriedAgain checks that a newcomer that was rejected for a temporary reason retries and gets
+// in.
 func TestTriedAgain(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
@@ -799,7 +797,7 @@ func TestTriedAgain(t *testing.T) {
 	until(t, "the newcomer is let in", func() bool { return len(dan.live()) == 1 && dan.holds(founding) })
 }
 
-// TestStop holds that nothing runs on once a network is stopped.
+// TestStop checks that nothing keeps running after a network is stopped.
 func TestStop(t *testing.T) {
 	round := func() {
 		t.Run("round", func(t *testing.T) {
@@ -820,7 +818,8 @@ func TestStop(t *testing.T) {
 	}
 }
 
-// TestOldAddresses: a laptop was in many networks. Where it was keeps nobody from reaching it, and it from nobody.
+// TestOldAddresses checks that a laptop's many old addresses block neither dials to it nor its own
+// dials.
 func TestOldAddresses(t *testing.T) {
 	t.Parallel()
 	for _, called := range []bool{false, true} {
@@ -850,7 +849,8 @@ func TestOldAddresses(t *testing.T) {
 	}
 }
 
-// TestGossipIsPassedOn: to who is not connected with its author, and only then.
+// TestGossipIsPassedOn checks that gossip is forwarded only if a peer is not connected to its
+// author.
 func TestGossipIsPassedOn(t *testing.T) {
 	t.Parallel()
 	ana, bo, chi := start(t, "Ana"), start(t, "Bo"), start(t, "Chi")

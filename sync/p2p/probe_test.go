@@ -8,7 +8,8 @@ import (
 	"time"
 )
 
-// tcpCable forwards one connection to a TCP address and counts its bytes. Once it is cut, it swallows them.
+// tcpCable forwards one connection to a TCP address and counts its bytes. Once cut, it discards
+// them.
 type tcpCable struct {
 	addr   string
 	passed atomic.Int64
@@ -39,8 +40,8 @@ func (c *tcpCable) forward(from, to net.Conn) {
 	}
 }
 
-// TestProbe: nothing goes over an idle connection for a while. Who writes or looks notices that it was cut, and keeps one
-// that is only silent.
+// TestProbe checks that an idle connection carries no traffic for a while, and that a write or a
+// probe closes a dead connection but keeps a silent one.
 func TestProbe(t *testing.T) {
 	t.Parallel()
 	on := func(o *options) { o.listen = listens["tcp"] }

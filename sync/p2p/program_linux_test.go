@@ -20,7 +20,7 @@ import (
 	"coop/sync/wire"
 )
 
-// program is the real one, and the folder of its homes.
+// program is the built program and the folder with its data directories.
 type program struct {
 	t   *testing.T
 	dir string
@@ -43,14 +43,14 @@ func (p program) run(home string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// uses returns how many files a process has open, and the most memory that it ever had, in MiB.
+// uses returns a process's number of open files and its peak memory in MiB.
 func uses(pid int) (files, mib int) {
 	_, most, _ := strings.Cut(string(must(os.ReadFile(fmt.Sprint("/proc/", pid, "/status")))), "VmHWM:")
 	must(fmt.Sscan(most, &mib))
 	return len(must(os.ReadDir(fmt.Sprint("/proc/", pid, "/fd")))), mib >> 10
 }
 
-// throw says the same on ever more streams of a protocol, until the connection ends or it has said it so many times.
+// throw sends data on new streams of a protocol, until the connection ends or the count is reached.
 func throw(t *testing.T, c transport.CapableConn, protocol string, times int, says func(int) []byte) {
 	for i := range times {
 		s, err := c.OpenStream(t.Context())
@@ -66,8 +66,8 @@ func throw(t *testing.T, c transport.CapableConn, protocol string, times int, sa
 	t.Errorf("a stranger opened %d streams of %s, and is still there", times, protocol)
 }
 
-// TestProgramBesieged has strangers try on the real program what the other tests try on this package: streams without
-// end, subscriptions, bombs before hello, idle connections. Its files and its memory stay bounded, and a newcomer gets in.
+// TestProgramBesieged floods the real program with streams, subscriptions, compression bombs and
+// idle connections. Its open files and memory stay bounded, and a newcomer can still join.
 func TestProgramBesieged(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds the program")

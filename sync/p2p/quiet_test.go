@@ -6,8 +6,7 @@ import (
 	"testing"
 )
 
-// TestQuiet: what libp2p warns of does not reach people, nor by a logger that it
-// derives from the one it was given.
+// TestQuiet checks that libp2p's warnings are suppressed, also in derived loggers.
 func TestQuiet(t *testing.T) {
 	var out bytes.Buffer
 	log := slog.New(quiet{slog.NewTextHandler(&out, nil)})

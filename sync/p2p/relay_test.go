@@ -29,10 +29,10 @@ func relaying(o *options) { o.relay = true }
 
 func (n *node) peerID() peer.ID { return n.net.Host().ID() }
 
-// hidden is where a node is for who cannot reach it.
+// hidden is an address at which a node cannot be reached.
 func (n *node) hidden() string { return "/ip4/127.0.0.1/tcp/1/p2p/" + n.peerID().String() }
 
-// wayTo returns by which address a node is in session with another; "": it is not.
+// wayTo returns the address of a node's session with another, or "" if there is none.
 func (n *node) wayTo(to *node) string {
 	for _, id := range n.live() {
 		if a := n.net.Addr(id); strings.HasSuffix(a, to.peerID().String()) {
@@ -42,7 +42,7 @@ func (n *node) wayTo(to *node) string {
 	return ""
 }
 
-// behind starts a node that a relay passes calls on to.
+// behind starts a node that is reachable through a relay.
 func behind(t *testing.T, relay *node, name string, change ...func(*options)) *node {
 	n := start(t, name, change...)
 	n.dial(relay)
@@ -55,7 +55,8 @@ func callThrough(ctx context.Context, h host.Host, relay, to *node) error {
 	return h.Connect(ctx, peer.AddrInfo{ID: to.peerID(), Addrs: []ma.Multiaddr{way}})
 }
 
-// TestRelayed: two that cannot reach each other have a session and gossip through a relay, without a limit.
+// TestRelayed checks that two nodes that cannot reach each other get a session and gossip through a
+// relay, without a limit.
 func TestRelayed(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
@@ -94,7 +95,8 @@ func pour(t *testing.T, from, to *node, size int64) int64 {
 	}
 }
 
-// TestSessionMoves: session and gossip leave the relay for a hole, and go on without it. Either may open the stream.
+// TestSessionMoves checks that the session and gossip move to a punched direct connection and
+// survive the loss of the relay, whichever side opens the stream.
 func TestSessionMoves(t *testing.T) {
 	t.Parallel()
 	quic := func(o *options) { o.listen = "127.0.0.1:0" }
@@ -118,7 +120,7 @@ func TestSessionMoves(t *testing.T) {
 	}
 }
 
-// TestRelayThatLies: what a relay says of its addresses gets into invites only if it is one.
+// TestRelayThatLies checks that only valid addresses of a relay get into invites.
 func TestRelayThatLies(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
@@ -131,7 +133,8 @@ func TestRelayThatLies(t *testing.T) {
 	}
 }
 
-// TestLastRelays: invites name a relay that is away, but none that is back as no relay, or is forgotten: as who is put out is.
+// TestLastRelays checks that invites name an absent relay, but not one that has stopped relaying or
+// was removed.
 func TestLastRelays(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)
@@ -152,7 +155,7 @@ func TestLastRelays(t *testing.T) {
 	})
 }
 
-// TestRelayIsOff: nobody carries calls unasked.
+// TestRelayIsOff checks that relaying is off by default.
 func TestRelayIsOff(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana"), start(t, "Bo")
@@ -162,7 +165,8 @@ func TestRelayIsOff(t *testing.T) {
 	}
 }
 
-// TestRelaySwitch: peers notice that a running node becomes a relay, and what it carries ends when it is one no more.
+// TestRelaySwitch checks that peers notice when a running node becomes a relay, and that its
+// circuits end when it stops.
 func TestRelaySwitch(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
@@ -180,7 +184,8 @@ func TestRelaySwitch(t *testing.T) {
 	}
 }
 
-// tap is a host that keeps every byte of the circuits that it carries, after its own encryption is taken off.
+// tap is a host that records the bytes of the circuits that it relays, after removing its own layer
+// of encryption.
 type tap struct {
 	host.Host
 	mu   sync.Mutex
@@ -213,7 +218,8 @@ func (s tapped) Write(b []byte) (int, error) {
 	return s.Stream.Write(b)
 }
 
-// TestRelayCapture: a newcomer shows his card and is let in through a relay, and what that carries shows nothing of it.
+// TestRelayCapture admits a newcomer through a relay, and checks that the relay sees nothing of the
+// exchange.
 func TestRelayCapture(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
@@ -255,7 +261,7 @@ func TestRelayOfStrangers(t *testing.T) {
 	}
 }
 
-// invitedThrough starts a newcomer whom a node invited that only a relay reaches.
+// invitedThrough starts a newcomer whose sponsor is reachable only through a relay.
 func invitedThrough(t *testing.T, relay, sponsor *node, name string, asks bool) *node {
 	code := member.Invite{Coop: founding.ID, Seed: seedOf("code " + name)}
 	invite := sponsor.write(member.KindInvite, member.NewInvite(code.Key().Public(), 1, 0, asks))
@@ -267,7 +273,8 @@ func invitedThrough(t *testing.T, relay, sponsor *node, name string, asks bool) 
 	})
 }
 
-// TestRelayOfNewcomers: who shows a card reaches their sponsor, by a circuit that carries little until they are in.
+// TestRelayOfNewcomers checks that a newcomer reaches its sponsor through a circuit that is limited
+// until admission.
 func TestRelayOfNewcomers(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana", relaying)

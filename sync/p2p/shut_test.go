@@ -6,8 +6,8 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 )
 
-// TestShut: the pause before a closed door grows, up to a limit, until a peer has
-// let this node in.
+// TestShut checks that the backoff after a refused session grows to a limit, until the peer says
+// welcome.
 func TestShut(t *testing.T) {
 	const bo = peer.ID("Bo")
 	n := &Net{backoffs: map[peer.ID]backoff{}}

@@ -33,7 +33,7 @@ import (
 	"coop/sync/wire"
 )
 
-// What a stranger costs, as PROTOCOL 17.8 says it.
+// The limits on strangers in PROTOCOL.md 17.8.
 const (
 	places        = 64 // connections
 	streamsAtOnce = 4
@@ -44,7 +44,7 @@ const (
 	turnsOut    = 20
 )
 
-// idle connects to a node as somebody new, and does no more.
+// idle connects to a node under a new identity and sends nothing.
 func idle(t *testing.T, to string) transport.CapableConn {
 	t.Helper()
 	key, _, err := crypto.GenerateEd25519Key(rand.Reader)
@@ -80,8 +80,8 @@ func held() int {
 	return int(m.HeapAlloc)
 }
 
-// TestManyStreams has a stranger open streams without end: few become sessions, it is
-// thrown out, and nothing is left of it, no goroutine that sleeps out a pause.
+// TestManyStreams has a stranger open streams without pause. Few become sessions, the stranger is
+// disconnected, and no state or goroutine remains.
 func TestManyStreams(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
@@ -106,8 +106,7 @@ func TestManyStreams(t *testing.T) {
 	until(t, "no goroutine is left of it", func() bool { return runtime.NumGoroutine() <= goroutines })
 }
 
-// TestSubscriptions has a stranger subscribe to a hundred thousand topics: nothing of it
-// is read.
+// TestSubscriptions checks that a stranger's hundred thousand subscriptions are not read.
 func TestSubscriptions(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
@@ -129,7 +128,7 @@ func TestSubscriptions(t *testing.T) {
 	}
 }
 
-// TestSubscriptionsOfMember: nor does a node note what topics a member has beside the one.
+// TestSubscriptionsOfMember checks that a member's subscriptions to other topics are not recorded.
 func TestSubscriptionsOfMember(t *testing.T) {
 	ana := start(t, "Ana")
 	h := stranger(t, ana, true)
@@ -151,7 +150,7 @@ func TestSubscriptionsOfMember(t *testing.T) {
 	}
 }
 
-// subscriptions is a message of gossip that subscribes to topics.
+// subscriptions returns a gossip RPC that subscribes to topics.
 func subscriptions(which, n int) []byte {
 	var rpc pb.RPC
 	for i := range n {
@@ -163,8 +162,8 @@ func subscriptions(which, n int) []byte {
 	return append(binary.AppendUvarint(nil, uint64(len(b))), b...)
 }
 
-// TestBombs has a stranger send, in place of hello and of proof, what is costly to read,
-// unpack or verify: six bytes of it are read, and the loop is not told of any.
+// TestBombs has a stranger send data that is costly to read, decompress or verify in place of its
+// hello or proof. Only six bytes are read, and none of it reaches the event loop.
 func TestBombs(t *testing.T) {
 	forged := must(record.New(record.Header{Seq: 1, Depth: 1, Kind: "note"}, []byte("x"), keyOf("Mallory")))
 	many := slices.Repeat([]*record.Record{forged}, 2007)
@@ -203,9 +202,8 @@ func TestBombs(t *testing.T) {
 	}
 }
 
-// TestIdle has strangers connect and say nothing, some from their first byte on: no
-// more than have places stay, a member who is not remembered gets in all the same, and
-// after a while they are gone. The member stays.
+// TestIdle has strangers connect and stay silent, some from the first byte. Their number is
+// bounded, a member who is not remembered still gets in, and later only the member remains.
 func TestIdle(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
@@ -237,7 +235,7 @@ func TestIdle(t *testing.T) {
 	}
 }
 
-// TestNoLonger has a stranger say hello again and again: it has no more time by it.
+// TestNoLonger checks that repeated hellos do not extend a stranger's time.
 func TestNoLonger(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
@@ -254,8 +252,8 @@ func TestNoLonger(t *testing.T) {
 	})
 }
 
-// TestNewSessionSaysNothing: who was let in, and begins another session that comes to
-// nothing, does not keep the connection by the first.
+// TestNewSessionSaysNothing checks that an earlier welcome does not keep a connection open when a
+// later session fails.
 func TestNewSessionSaysNothing(t *testing.T) {
 	t.Parallel()
 	ana := start(t, "Ana")
@@ -268,8 +266,7 @@ func TestNewSessionSaysNothing(t *testing.T) {
 	until(t, "the connection ends", s.Conn().IsClosed)
 }
 
-// TestNoAnswer has a stranger knock without pause: connections come and go, and a member
-// from the same address gets in.
+// TestNoAnswer has a stranger reconnect without pause. A member at the same address still gets in.
 func TestNoAnswer(t *testing.T) {
 	t.Parallel()
 	ana, stop := start(t, "Ana"), make(chan struct{})
@@ -293,7 +290,7 @@ func TestNoAnswer(t *testing.T) {
 	<-done
 }
 
-// TestWaits: a newcomer who waits at the door is not thrown out with the strangers.
+// TestWaits checks that a waiting newcomer is not disconnected with the strangers.
 func TestWaits(t *testing.T) {
 	t.Parallel()
 	chi, ana := start(t, "Chi"), start(t, "Ana")
@@ -313,8 +310,7 @@ func TestWaits(t *testing.T) {
 	}
 }
 
-// TestOverTCP: of two addresses, that over TCP is taken, whose handshake does not look
-// at the clock.
+// TestOverTCP checks that TCP, whose handshake ignores the clock, is preferred to QUIC.
 func TestOverTCP(t *testing.T) {
 	ana := start(t, "Ana", func(o *options) { o.listen = "127.0.0.1:0" })
 	bo := start(t, "Bo", func(o *options) { o.addrs = ana.net.Addrs() })
@@ -345,9 +341,8 @@ func tcpOf(t *testing.T, n *node) string {
 	return ""
 }
 
-// TestExpelledKnocks has a device that was put out connect again and again without pause: each time
-// it costs a few short messages and turns of the loop, nothing is left of it, and a member comes in
-// as before.
+// TestExpelledKnocks has a removed device reconnect without pause. Each attempt costs a few short
+// messages and loop passes, leaves nothing behind, and keeps no member out.
 func TestExpelledKnocks(t *testing.T) {
 	ana := start(t, "Ana")
 	var fork []*record.Record // the dearest way to be out: the door closes with the proof

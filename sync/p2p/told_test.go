@@ -16,15 +16,15 @@ import (
 	"coop/sync/wire"
 )
 
-// said is what the node of a number says of itself.
+// said returns the address terms of a numbered node.
 func said(i int, addrs ...string) wire.AddrTerms {
 	key := record.NewPrivate([32]byte{2, byte(i), byte(i >> 8)})
 	return wire.AddrTerms{Transport: wire.TransportIdentity(key.Public()), Addrs: addrs}
 }
 
-// TestToldAddrs: of the addresses that others say, those are called that a node can
-// listen on: no names, no relays, nothing on this computer, on this cable only, or for
-// many; none of this node's own. What is said later is in place of it.
+// TestToldAddrs checks which forwarded addresses are dialled. DNS names, relays, loopback,
+// link-local and multicast addresses and this node's own are not. A later list replaces an earlier
+// one.
 func TestToldAddrs(t *testing.T) {
 	n := quietNet(t, wire0)
 	n.stopDialling()
@@ -76,8 +76,8 @@ func decoded(t *testing.T, id string) peer.ID {
 	return p
 }
 
-// TestToldAreCapped: of hundreds of nodes of which others said where they are few are
-// called at once, ever less often, and they leave room for friends.
+// TestToldAreCapped checks that hundreds of forwarded peers are dialled a few at a time, with
+// backoff, and leave room for known peers.
 func TestToldAreCapped(t *testing.T) {
 	friend := "/ip4/192.0.2.9/tcp/4001/p2p/" + peerID(t, 5000)
 	n := quietNet(t, wire0)
@@ -129,8 +129,8 @@ func TestToldAreCapped(t *testing.T) {
 	}
 }
 
-// TestForget: who was put out is called no more, a call under way ends, and they are a
-// stranger: unless they are remembered again.
+// TestForget checks that a removed peer is no longer dialled, that a dial in progress ends, and
+// that the peer is a stranger until it is remembered again.
 func TestForget(t *testing.T) {
 	silent, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -180,8 +180,8 @@ func TestForget(t *testing.T) {
 	}
 }
 
-// TestFriendMoved: a friend whom nobody reached for long is called soon when others say that it is elsewhere. Who never
-// let this node in gains no call by that.
+// TestFriendMoved checks that a long-absent known peer is dialled promptly at a new forwarded
+// address, and that a peer that never said welcome is not.
 func TestFriendMoved(t *testing.T) {
 	n := quietNet(t, wire0)
 	tell := func(addr string) { n.PassedOn([]wire.AddrTerms{said(1, addr), said(2, addr)}) }

@@ -13,13 +13,13 @@ import (
 	"coop/sync/wire"
 )
 
-// moves has a node say that it is somewhere.
+// moves sets a node's addresses.
 func (n *node) moves(addrs ...string) {
 	n.r.SetAddrs(n.now(), addrs)
 	n.commit()
 }
 
-// told returns where a node thinks that somebody is, "" if it does not know.
+// told returns the addresses that a node has for another, or "" if it has none.
 func (n *node) told(device record.Key) string {
 	for _, l := range n.r.Addrs() {
 		if l.Terms.Device == device {
@@ -36,14 +36,14 @@ func (n *node) wantTold(what string, who *node, want string) {
 	}
 }
 
-// list is what the node of a device says of itself, whoever has the keys.
+// list returns a signed address list for a device.
 func (w *world) list(device *record.Private, transport string, counter uint64, addrs ...string) wire.AddrList {
 	key := keyOf(transport)
 	terms := wire.AddrTerms{Coop: w.coop, Device: device.Public(), Transport: wire.TransportIdentity(key.Public()), Counter: counter, Addrs: addrs}
 	return wire.SignAddrs(terms, device.Sign(record.DomainTransport, wire.TransportClaim(w.coop, terms.Transport)), key)
 }
 
-// tells returns the lists that a node told a peer of the test's.
+// tells returns the address lists that a node sent to a scripted peer.
 func (p *peer) tells() (lists []wire.AddrList) {
 	for _, m := range p.heard {
 		if a, ok := m.(wire.Addrs); ok {
@@ -53,19 +53,19 @@ func (p *peer) tells() (lists []wire.AddrList) {
 	return lists
 }
 
-// asks pulls and takes the answer: then the node thinks that the peer holds all.
+// asks completes a pull, after which the node considers the peer to be in sync.
 func (p *peer) asks() *peer {
 	p.say(wire.Pull{})
 	return p
 }
 
-// waits lets time pass for the node, and takes what it says.
+// waits advances the node's time and collects its messages.
 func (p *peer) waits(d time.Duration) {
 	p.to.w.pass(d)
 	p.listen()
 }
 
-// inOne is a co-op whose four nodes are connected to the first one only.
+// inOne returns a co-op of four nodes in a star around the first.
 func inOne(t *testing.T) (w *world, ana, bo, chi, dora *node, links []*link) {
 	w = newWorld(t, "Ana", "Bo", "Chi", "Dora")
 	for i, n := range w.nodes {
@@ -78,8 +78,8 @@ func inOne(t *testing.T) (w *world, ana, bo, chi, dora *node, links []*link) {
 	return w, w.nodes[0], w.nodes[1], w.nodes[2], w.nodes[3], links
 }
 
-// TestAddrsPassedOn: who is connected to one node only comes to know where all are, also
-// where somebody moves, and each says it no more often than something is new.
+// TestAddrsPassedOn checks that addresses and their changes spread through one central node, and
+// that a list is sent only when it is new.
 func TestAddrsPassedOn(t *testing.T) {
 	w, _, bo, chi, dora, links := inOne(t)
 	for _, n := range w.nodes {
@@ -120,8 +120,8 @@ func TestAddrsPassedOn(t *testing.T) {
 	dora.wantTold("news of the day", bo, "/ip4/10.0.0.7/tcp/1")
 }
 
-// TestAddrsNotReplayed: what a device said before does not come back, whoever brings it;
-// and a home that was put back is found all the same.
+// TestAddrsNotReplayed checks that an old list never replaces a newer one, and that a restored data
+// directory can still publish its addresses.
 func TestAddrsNotReplayed(t *testing.T) {
 	w, ana, bo, chi, dora, links := inOne(t)
 	old := w.list(dora.key, "transport Dora", 1, "/ip4/10.0.0.3/tcp/1")
@@ -156,8 +156,8 @@ func TestAddrsNotReplayed(t *testing.T) {
 	ana.wantTold("a home that was put back by one", chi, "/ip4/10.0.0.7/tcp/1")
 }
 
-// TestAddrsOfCopies: two homes with one key, each of which says where it is, do not
-// answer each other for ever.
+// TestAddrsOfCopies checks that two data directories with one key do not correct each other
+// forever.
 func TestAddrsOfCopies(t *testing.T) {
 	w, _, bo, _, dora, links := inOne(t)
 	links[0].close()
@@ -182,7 +182,8 @@ func TestAddrsOfCopies(t *testing.T) {
 	}
 }
 
-// TestAddrsWithoutStore: who lost the store keeps where all are, to be let in again by any.
+// TestAddrsWithoutStore checks that a node that lost its store keeps all addresses, so that it can
+// reconnect to any peer.
 func TestAddrsWithoutStore(t *testing.T) {
 	w := newWorld(t, "Ana")
 	lost := w.newNode("Bo")
@@ -199,8 +200,8 @@ func TestAddrsWithoutStore(t *testing.T) {
 	}
 }
 
-// TestAddrsAreForMembers: a device that does not stand is told nothing and its word is
-// not taken; who is put out is forgotten.
+// TestAddrsAreForMembers checks that lists are neither sent to nor accepted from an unauthorized
+// device, and that a removed device is forgotten.
 func TestAddrsAreForMembers(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -263,8 +264,8 @@ func TestAddrsAreForMembers(t *testing.T) {
 	ana.wantTold("put out, brought by another", bo, "")
 }
 
-// TestAddrsFlood: a member with any number of devices, who makes up addresses all the
-// time, takes the place of nobody; what is passed on of it, and what waits, is bounded.
+// TestAddrsFlood checks that a member with many devices and ever-changing addresses displaces
+// nobody, and that forwarded and held-back lists are bounded.
 func TestAddrsFlood(t *testing.T) {
 	w, ana, bo, _, dora, links := inOne(t)
 	var phones []*record.Private

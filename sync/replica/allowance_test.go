@@ -17,13 +17,13 @@ import (
 	"coop/sync/wire"
 )
 
-// forksAtOnce is how many records in excess their own person vouches for.
+// forksAtOnce is how many excess fork records their own author may vouch for.
 const forksAtOnce = 4
 
-// smallBurst is so many small records.
+// smallBurst is the quota in these tests, in small records.
 const smallBurst = 100
 
-// apart returns three members who are tellers and two guests. All have written, hold the same, and are not connected.
+// apart returns three tellers and two guests. All have written, are in sync, and are disconnected.
 func apart(t *testing.T, burst int64) (w *world, ana, bo, chi, eve, fay *node) {
 	w = newWorld(t, "Ana", "Bo", "Chi")
 	ana, bo, chi = w.nodes[0], w.nodes[1], w.nodes[2]
@@ -96,7 +96,8 @@ func TestAllowanceOfGossip(t *testing.T) {
 	wantSame(t, ana, eve)
 }
 
-// Who names what a liar wrote is not held with the liar. But one person cannot vouch for everything: they may be the liar.
+// A node that acknowledges a flooder's records is not delayed with them. But one person cannot
+// vouch without limit, since they may be the flooder.
 func TestVouching(t *testing.T) {
 	w, ana, bo, chi, eve, fay := apart(t, smallBurst<<10)
 	vouches := func(n, from *node) {
@@ -125,7 +126,7 @@ func TestVouching(t *testing.T) {
 	wantSame(t, ana, chi)
 }
 
-// What the only teller has is final.
+// Records that the only teller has are committed.
 func TestOnlyTellerIsNotDelayed(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana, bo := w.nodes[0], w.join(w.nodes[0], "Bo")
@@ -146,7 +147,7 @@ func TestPriceListPasses(t *testing.T) {
 	ana.wantListings(10_000, 10_000)
 }
 
-// brings hands a node records as a bundle does.
+// brings imports records into a node as a sync file would.
 func (n *node) brings(rs []*record.Record) {
 	n.w.t.Helper()
 	in := must(n.r.Import(wire.Bundle{Coop: n.w.coop}))
@@ -166,7 +167,7 @@ func (n *node) floods(name string, count int) []*record.Record {
 	return f.Write(n.coop, n.root, n.key, flood.Size{Records: count, Bytes: 1 << 30})
 }
 
-// What costs more than its bytes weighs more.
+// A record that causes extra work costs more than its size.
 func TestWeights(t *testing.T) {
 	for name, most := range map[string]int{"ghosts": 200, "own cards": 16, "used invite": 64, "re-seatings": 1} {
 		_, _, _, _, eve, fay := apart(t, 1<<20)
@@ -180,7 +181,7 @@ func TestWeights(t *testing.T) {
 	}
 }
 
-// Two nodes were given different branches, as many as each takes. They cover them, and hold the same.
+// Two nodes get different branches, as many as each accepts. They acknowledge them and converge.
 func TestBranches(t *testing.T) {
 	w, ana, bo, _, eve, fay := apart(t, 0)
 	rs := eve.floods("forks", 22)
@@ -201,7 +202,7 @@ func TestBranches(t *testing.T) {
 	wantSame(t, ana, fay)
 }
 
-// That its own person has a fork in their past is no cover.
+// An acknowledgement by a fork's own author does not cover it.
 func TestForkIsCoveredByAnother(t *testing.T) {
 	w, ana, bo, _, eve, _ := apart(t, 0)
 	rs := eve.floods("forks", 4)
@@ -263,7 +264,8 @@ func (w *world) hangUp() {
 	}
 }
 
-// A thief shows the owner of a device one branch, and all others more. They still take what the owner writes.
+// A thief shows one branch to a device's owner and more to everyone else. They still accept the
+// owner's records.
 func TestForkCutsNoOwnerOff(t *testing.T) {
 	w, ana, bo, chi, eve, fay := apart(t, 0)
 	stolen := keyOf("stolen")
@@ -284,7 +286,7 @@ func TestForkCutsNoOwnerOff(t *testing.T) {
 	wantSame(t, w.nodes...)
 }
 
-// So does a newcomer, with as much as she may bring: her sponsor does not wait for that.
+// A newcomer does the same with her whole quota, and her sponsor is not delayed by it.
 func TestForkCutsNoSponsorOff(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -307,7 +309,8 @@ func TestForkCutsNoSponsorOff(t *testing.T) {
 	}
 }
 
-// Bo has the words that Chi had before. A card that they sign does not make his device hers, and him two members.
+// Bo has Chi's former recovery phrase. A card signed with it does not make his device hers, so he
+// does not count as two members.
 func TestOldWordsVouchForNothing(t *testing.T) {
 	w, ana, bo, chi, _, _ := apart(t, 1<<20)
 	spare, both := keyOf("spare"), keyOf("both")
@@ -330,7 +333,8 @@ func TestOldWordsVouchForNothing(t *testing.T) {
 	ana.wantListings(1, 1024)
 }
 
-// Who is named for a delay can be allowed, also where they stand no more and somebody else pays.
+// A person named in a delay can be granted more quota, even if they are no longer authorized and
+// someone else pays.
 func TestAllowWhoDoesNotStand(t *testing.T) {
 	w, ana, _, _, eve, fay := apart(t, smallBurst<<10)
 	eve.lists(1000)
@@ -348,7 +352,8 @@ func TestAllowWhoDoesNotStand(t *testing.T) {
 	ana.wantListings(1000, 1000)
 }
 
-// More is delayed than may wait. Whose it is can still be read while the peer is not asked, and the peer is not accused.
+// More records are delayed than can be staged. Their author is still reported during the pause, and
+// the peer is not blamed.
 func TestDelayOutlastsStaging(t *testing.T) {
 	w, ana, _, _, eve, _ := apart(t, smallBurst<<10)
 	ana.startWith(func(c *replica.Config) { c.Burst, c.StagedMost = smallBurst<<10, 2<<20 })

@@ -12,7 +12,7 @@ import (
 	"coop/sync/wire"
 )
 
-// learns reports whether a peer heard something in clear.
+// learns reports whether a peer received something in plaintext.
 func (p *peer) learns(what []byte) bool {
 	for _, m := range p.heard {
 		if bytes.Contains(wire.Encode(m), what) {
@@ -22,9 +22,9 @@ func (p *peer) learns(what []byte) bool {
 	return false
 }
 
-// TestNamesAreForMembers: who was put out, or has a code that was used, knows the
-// network secret. They hear no name and no root key of who came later, whether they
-// call a member or a newcomer calls them. Why a door is closed has no ids.
+// TestNamesAreForMembers checks that a peer with only the network secret, such as an expelled
+// member or the holder of a used invite, learns no name or root key of later members, whichever
+// side dials. The reason in a bye has no ids.
 func TestNamesAreForMembers(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -73,8 +73,8 @@ func TestNamesAreForMembers(t *testing.T) {
 	}
 }
 
-// TestVouchBombAtTheDoor: who knows nothing but the network secret sends a vouch as
-// long as may be, which leads nowhere; what nobody asked for is not looked at.
+// TestVouchBombAtTheDoor sends a useless certificate chain of maximum length from a peer that knows
+// only the network secret. An unsolicited vouch must not be processed.
 func TestVouchBombAtTheDoor(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -95,7 +95,7 @@ func TestVouchBombAtTheDoor(t *testing.T) {
 	}
 }
 
-// stream answers a pull with records, and ends it.
+// stream answers a pull with records and an end message.
 func (p *peer) stream(t *testing.T, rs []*record.Record) {
 	t.Helper()
 	for len(rs) > 0 && !p.closed {
@@ -113,8 +113,8 @@ func (p *peer) stream(t *testing.T, rs []*record.Record) {
 	}
 }
 
-// cards returns the first records of many devices that come by a card of one
-// person's root, each for itself.
+// cards returns the first records of many devices, each of which adds itself with a card signed by
+// one person's root key.
 func (w *world) cards(of *node, name string, n int, last *record.Record) (rs []*record.Record) {
 	for i := range n {
 		key := keyOf(fmt.Sprint(name, i))
@@ -124,9 +124,9 @@ func (w *world) cards(of *node, name string, n int, last *record.Record) (rs []*
 	return rs
 }
 
-// TestCardsOfOne: an admitted person sends a thousand cards of their own, while the
-// minutes stand still. As many are taken as a person may have devices, and the fold
-// costs what came, once a message: not all that is pending for each.
+// TestCardsOfOne has one person send a thousand device cards while nothing is committed. Only the
+// allowed number is accepted, and the cost of applying them is proportional to each message, not to
+// everything pending.
 func TestCardsOfOne(t *testing.T) {
 	w := newWorld(t, "Ana", "Ben", "Cleo")
 	ana := w.nodes[0]
@@ -148,10 +148,10 @@ func TestCardsOfOne(t *testing.T) {
 	}
 }
 
-// TestCardsOfOneMeet: two nodes that took as many cards of one person as they may,
-// and not the same ones, come to hold the same. Neither is a teller, whose acks would
-// bring them anyway, and helpers of hers cover those that do not stand: so it takes
-// the rule that all cards of one root are covered where there are so many.
+// TestCardsOfOneMeet checks that two nodes converge after each has accepted a different maximal set
+// of one person's cards. Neither is a teller, whose acks would spread the cards anyway, and her
+// accomplices acknowledge the unauthorized ones. So it depends on the rule that all cards of such a
+// root are covered.
 func TestCardsOfOneMeet(t *testing.T) {
 	v := newVillage(t, 3)
 	eve := v.others[0]
@@ -173,8 +173,7 @@ func TestCardsOfOneMeet(t *testing.T) {
 	wantSame(t, v.bo, v.cy)
 }
 
-// TestRepeatsGiveNoTime: a peer that says what it has said before does not hold its
-// pull open, nor what it staged.
+// TestRepeatsGiveNoTime checks that repeated records keep neither a pull nor its staging area open.
 func TestRepeatsGiveNoTime(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -190,11 +189,11 @@ func TestRepeatsGiveNoTime(t *testing.T) {
 	}
 }
 
-// garbage is a record that nobody takes, of this size in all.
+// garbage returns an unacceptable record of the given total size.
 func garbage(c *chain, size int) *record.Record { return c.next("note", make([]byte, size-200)) }
 
-// TestStagingOfOnePerson: what all devices of one person stage at a time is what one
-// may, and a flood by one of them is a reason to wait with all.
+// TestStagingOfOnePerson checks that one person's devices share a staging limit, and that a flood
+// from one of them pauses all.
 func TestStagingOfOnePerson(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	phones := []*peer{s.p}
@@ -250,8 +249,8 @@ func TestStagingOfOnePerson(t *testing.T) {
 	}
 }
 
-// TestDrip: a peer that brings one new record a minute does not hold a pull open, nor
-// what it staged; one on a slow link that brings what it can does.
+// TestDrip checks that one new record a minute does not keep a pull open, while a steady slow link
+// does.
 func TestDrip(t *testing.T) {
 	for name, c := range map[string]struct {
 		size int
@@ -276,7 +275,7 @@ func TestDrip(t *testing.T) {
 	}
 }
 
-// TestOneSession: a device has one session with a node, and so stages what one may.
+// TestOneSession checks that a device has one session per node, and so one staging area.
 func TestOneSession(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]

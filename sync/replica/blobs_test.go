@@ -16,14 +16,14 @@ import (
 	"coop/sync/wire"
 )
 
-// bytesOf are n bytes that are like no others.
+// bytesOf returns n bytes of unique content.
 func bytesOf(what string, n int) []byte {
 	b := make([]byte, n)
 	rand.NewChaCha8(seedOf(what)).Read(b)
 	return b
 }
 
-// has puts blobs on a node's disk, and returns how others seek them.
+// has stores blobs on a node and returns them as another node would seek them.
 func (n *node) has(all ...[]byte) (sought []replica.Sought) {
 	if n.blobs == nil {
 		n.blobs = map[record.ID][]byte{}
@@ -35,7 +35,7 @@ func (n *node) has(all ...[]byte) (sought []replica.Sought) {
 	return sought
 }
 
-// keep puts what came on the disk.
+// keep stores received blobs.
 func (n *node) keep() {
 	for len(n.came) > 0 && !n.slow {
 		n.has(n.came[0].Bytes)
@@ -45,7 +45,7 @@ func (n *node) keep() {
 	}
 }
 
-// give answers what a peer asks for, as the real node does.
+// give answers a peer's blob request, as the real node does.
 func (n *node) give(id replica.SessionID) (wire.Message, bool) {
 	want, ok := n.r.Wanted(id)
 	for _, name := range want.Blobs {
@@ -62,7 +62,7 @@ func (n *node) seek(sought []replica.Sought) {
 	n.commit()
 }
 
-// silent sends nothing of what it has.
+// silent makes a node ignore blob requests.
 func silent(uint64) bool { return true }
 
 func holds(t *testing.T, n *node, all ...[]byte) {
@@ -74,7 +74,7 @@ func holds(t *testing.T, n *node, all ...[]byte) {
 	}
 }
 
-// asked is how many blobs a side was asked for, and in how many messages.
+// asked returns how many blobs were requested from one side, and in how many messages.
 func (l *link) asked(by int) (blobs, messages int) {
 	for _, m := range l.said[by] {
 		if w, ok := m.(wire.Want); ok {
@@ -84,7 +84,7 @@ func (l *link) asked(by int) (blobs, messages int) {
 	return blobs, messages
 }
 
-// TestBlobs: what a node seeks comes from whoever has it, in pieces.
+// TestBlobs checks that sought blobs arrive in pieces from any peer that has them.
 func TestBlobs(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -97,7 +97,8 @@ func TestBlobs(t *testing.T) {
 	}
 }
 
-// TestPeerGoesInTheMiddle: another gives the rest of a blob, and not what came before.
+// TestPeerGoesInTheMiddle checks that another peer sends only the missing pieces of an interrupted
+// blob.
 func TestPeerGoesInTheMiddle(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -124,7 +125,7 @@ func TestPeerGoesInTheMiddle(t *testing.T) {
 	}
 }
 
-// TestSilentPeer: who does not send what it was asked for holds up nobody: others are asked.
+// TestSilentPeer checks that other peers are asked when one does not respond.
 func TestSilentPeer(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -142,8 +143,8 @@ func TestSilentPeer(t *testing.T) {
 	holds(t, bo, b)
 }
 
-// TestLacking: a peer that has little is asked for all that is wanted in a few messages, and again later: by then
-// it may have it.
+// TestLacking checks that a peer with few blobs is asked for all of them in a few messages, and is
+// asked again later.
 func TestLacking(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -173,8 +174,8 @@ func TestLacking(t *testing.T) {
 	}
 }
 
-// TestSoughtWhileAsked: listings change what is sought while a peer looks for some of it. It is asked for nothing twice
-// in one message, for which it would close the door.
+// TestSoughtWhileAsked changes the sought blobs while a request is outstanding. No request may list
+// a blob twice, which would end the session.
 func TestSoughtWhileAsked(t *testing.T) {
 	var all [][]byte
 	for i := range 4 {
@@ -202,7 +203,7 @@ func TestSoughtWhileAsked(t *testing.T) {
 	}
 }
 
-// TestUnhad: what nobody has is asked for ever less often.
+// TestUnhad checks the backoff for a blob that no peer has.
 func TestUnhad(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	l := w.dial(w.nodes[0], w.nodes[1])
@@ -213,7 +214,7 @@ func TestUnhad(t *testing.T) {
 	}
 }
 
-// TestUnaskedPiece: nobody can make a node keep what it did not ask for, though it may seek it.
+// TestUnaskedPiece checks that an unrequested piece is not kept, even if its blob is sought.
 func TestUnaskedPiece(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -245,7 +246,7 @@ func TestUnaskedPiece(t *testing.T) {
 	}
 }
 
-// TestLongBlob: one with more pieces than it may have is given up after the first.
+// TestLongBlob checks that a blob with too many pieces is abandoned after the first.
 func TestLongBlob(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -259,7 +260,7 @@ func TestLongBlob(t *testing.T) {
 	}
 }
 
-// TestSlowDisk: no more comes than the driver is done with.
+// TestSlowDisk checks that fetching waits for the driver.
 func TestSlowDisk(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -279,7 +280,8 @@ func TestSlowDisk(t *testing.T) {
 	holds(t, bo, all...)
 }
 
-// TestBegunBlobs: a peer that begins many blobs and ends none takes little memory, and others give them whole.
+// TestBegunBlobs checks that many unfinished blobs from one peer use little memory, and that other
+// peers still deliver them.
 func TestBegunBlobs(t *testing.T) {
 	w := newWorld(t, "ana", "bo", "chiara")
 	ana, bo, chiara := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -301,8 +303,8 @@ func TestBegunBlobs(t *testing.T) {
 	holds(t, bo, all...)
 }
 
-// TestBlobsAreForMembers: a peer whose device does not stand here gets none, though it was let in, and is asked for
-// none.
+// TestBlobsAreForMembers checks that no blobs are exchanged with a welcomed but unauthorized
+// device.
 func TestBlobsAreForMembers(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -331,7 +333,7 @@ func TestBlobsAreForMembers(t *testing.T) {
 	}
 }
 
-// TestRecordsFirst: whoever wants records and photos gets all records first.
+// TestRecordsFirst checks that records are sent before photos.
 func TestRecordsFirst(t *testing.T) {
 	w := newWorld(t, "ana", "bo")
 	ana, bo := w.nodes[0], w.nodes[1]

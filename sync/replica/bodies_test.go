@@ -10,7 +10,8 @@ import (
 	"coop/sync/wire"
 )
 
-// cheated returns who wrote more than a message holds, and another who was brought all that hollow.
+// cheated returns a node that wrote more than fits in one message, and another that received all of
+// it header-only.
 func cheated(t *testing.T) (w *world, ada, bo *node) {
 	w = newWorld(t, "ada", "bo")
 	ada, bo = w.nodes[0], w.nodes[1]
@@ -36,7 +37,7 @@ func TestBodiesAreAskedFor(t *testing.T) {
 	}
 }
 
-// TestBodiesByStick: the answer to a bundle has the bodies that its writer lacks.
+// TestBodiesByStick checks that the reply to a sync file has the bodies that its writer lacks.
 func TestBodiesByStick(t *testing.T) {
 	_, ada, bo := cheated(t)
 	carry := func(from, to *node, held ...[]record.ID) []record.ID {
@@ -55,15 +56,15 @@ func TestBodiesByStick(t *testing.T) {
 	}
 }
 
-// asks reports whether a node asks for bodies when a pull ends so.
+// asks reports whether a node requests bodies after a pull with this ending.
 func (s *stage) asks(end wire.End) bool {
 	s.ana.r.Pull(s.p.id)
 	s.p.listen()
 	return strings.Contains(strings.ToLower(kinds(s.p.say(end))), "lack")
 }
 
-// TestBodiesCostLittle: who lacks the same is not asked, nobody is asked for many again at once, and bodies may not
-// drip.
+// TestBodiesCostLittle checks that a peer that lacks the same bodies is not asked, that a large
+// round causes a pause, and that bodies may not be trickled.
 func TestBodiesCostLittle(t *testing.T) {
 	s := newStage(t)
 	c := s.chi.chain()
@@ -95,8 +96,8 @@ func TestBodiesCostLittle(t *testing.T) {
 	}
 }
 
-// The bodies of a bundle have their document judged anew once, in however many messages they come. Where there is
-// little room a bundle names few that are lacking.
+// The bodies in a sync file cause one re-evaluation of their document, however many messages they
+// take. Where space is short, a file lists few missing bodies.
 func TestBodiesInBundles(t *testing.T) {
 	s := newStage(t)
 	c := s.chi.chain()

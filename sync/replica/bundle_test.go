@@ -7,8 +7,7 @@ import (
 	"coop/sync/wire"
 )
 
-// TestImportIsOver holds that after an error, and after its end, nothing more
-// is taken of a bundle.
+// TestImportIsOver checks that an import accepts nothing after an error or after its end.
 func TestImportIsOver(t *testing.T) {
 	w := newWorld(t, "ada", "bo")
 	ada, bo := w.nodes[0], w.nodes[1]

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// TestClock: peers know by how much each other's clocks are ahead, from the beginning
-// and, some minutes later, also where one was set anew meanwhile.
+// TestClock checks that peers know their clock offset from the start, and notice a correction
+// within minutes.
 func TestClock(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]

@@ -9,9 +9,8 @@ import (
 	"coop/sync/replica"
 )
 
-// TestCopied: a record of this very device that a peer brings was signed by a copy of its
-// key. From then on this node signs nothing, acks neither, and says so once; what others
-// wrote it takes as ever.
+// TestCopied has a peer deliver a record that a copy of this device's key signed. The node then
+// signs nothing, not even acks, reports that once, and still accepts others' records.
 func TestCopied(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]

@@ -19,8 +19,8 @@ import (
 	"coop/sync/wire"
 )
 
-// TestStranger has somebody call who does not know the network secret: the door
-// closes before anything of the co-op is said.
+// TestStranger checks that a peer without the network secret is disconnected before it learns
+// anything about the co-op.
 func TestStranger(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -44,7 +44,7 @@ func TestStranger(t *testing.T) {
 	}
 }
 
-// TestDoorCodes: other programs find in the protocol what is said at a door.
+// TestDoorCodes checks that PROTOCOL.md lists every reason code of the handshake.
 func TestDoorCodes(t *testing.T) {
 	source, protocol := must(os.ReadFile("door.go")), must(os.ReadFile("../../PROTOCOL.md"))
 	codes := regexp.MustCompile(`"((?:door|wait)/[a-z-]+)"`).FindAllSubmatch(source, -1)
@@ -58,8 +58,8 @@ func TestDoorCodes(t *testing.T) {
 	}
 }
 
-// TestProof forges what proves the network secret: it is good for one
-// connection, in one direction.
+// TestProof checks that a proof of the network secret is valid for one connection and one direction
+// only.
 func TestProof(t *testing.T) {
 	other := seedOf("other")
 	for _, c := range []struct {
@@ -118,8 +118,7 @@ func TestHelloOfAnotherVersion(t *testing.T) {
 	}
 }
 
-// TestShow has peers who know the network secret and are not, or cannot prove to
-// be, of the co-op.
+// TestShow tries peers that know the network secret but are not in the co-op, or cannot prove it.
 func TestShow(t *testing.T) {
 	ana := keyOf("device Ana")
 	for _, c := range []struct {
@@ -166,8 +165,8 @@ func TestShow(t *testing.T) {
 	}
 }
 
-// checkDoor holds that a peer was let in, or sent away with a reason and
-// nothing else.
+// checkDoor checks that a peer was welcomed, or was sent a bye with the wanted reason and nothing
+// else.
 func checkDoor(t *testing.T, p *peer, want string) {
 	t.Helper()
 	if want == "" {
@@ -184,7 +183,7 @@ func checkDoor(t *testing.T, p *peer, want string) {
 	}
 }
 
-// vouchOf is what a node says to a stranger who asks how its device came to the co-op.
+// vouchOf returns the vouch that a node sends to a peer that does not know its device.
 func (w *world) vouchOf(n *node) []record.Certificate {
 	w.t.Helper()
 	p := w.call(n, "who asks", true).greet()
@@ -199,8 +198,8 @@ func (w *world) vouchOf(n *node) []record.Certificate {
 	return nil
 }
 
-// TestVouch has a device call of which the node has not heard, nor of who admitted its
-// person, with the certificates that lead to somebody it knows.
+// TestVouch connects a device that the node does not know, whose sponsor is unknown too, with a
+// certificate chain that ends at a known device.
 func TestVouch(t *testing.T) {
 	setUp := func(t *testing.T) (w *world, ana, bo *node, phone *node) {
 		w = newWorld(t, "Ana")
@@ -268,8 +267,7 @@ func TestVouch(t *testing.T) {
 	})
 }
 
-// TestOnlyLink: two who were let in on two sides of a partition, and know nothing of each
-// other, are the only link between the sides.
+// TestOnlyLink joins two sides of a partition through two newcomers that do not know each other.
 func TestOnlyLink(t *testing.T) {
 	w := newWorld(t, "Ana", "Ben")
 	ana, ben := w.nodes[0], w.nodes[1]
@@ -279,8 +277,8 @@ func TestOnlyLink(t *testing.T) {
 	wantSame(t, ana, ben, bo, chi)
 }
 
-// TestCardAndCertificates: a newcomer answers with the card, and is let in elsewhere before that
-// arrives: the certificates come behind it, to a node that has let the device in by then.
+// TestCardAndCertificates admits a newcomer elsewhere while its card is in flight. Its certificates
+// then reach a node that has already welcomed it.
 func TestCardAndCertificates(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -302,7 +300,7 @@ func TestCardAndCertificates(t *testing.T) {
 	}
 }
 
-// TestVouchByRemoved has somebody who was put out vouch for a stranger.
+// TestVouchByRemoved has a removed member certify a stranger.
 func TestVouchByRemoved(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -316,7 +314,7 @@ func TestVouchByRemoved(t *testing.T) {
 	checkDoor(t, p, "door/out(member/left(Bo))")
 }
 
-// removals are the ways in which Bo's first device, or Bo, is put out.
+// removals lists the ways to remove Bo or his first device.
 var removals = []struct {
 	name, want string
 	remove     func(w *world, ana, bo *node)
@@ -332,7 +330,7 @@ var removals = []struct {
 	}},
 }
 
-// TestRemoved has a node call whose device the minutes put out.
+// TestRemoved connects a device whose removal is committed.
 func TestRemoved(t *testing.T) {
 	for _, c := range removals {
 		t.Run(c.name, func(t *testing.T) {
@@ -365,8 +363,8 @@ func TestRemoved(t *testing.T) {
 	}
 }
 
-// TestRemovedWhileAsked has a peer ask a node how it came to the co-op, which hears
-// after its show that it is out: it came with no code that the peer should know.
+// TestRemovedWhileAsked has a node learn of its own removal between its show and the peer's ask.
+// Its show had no code that the peer could be expected to know.
 func TestRemovedWhileAsked(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -385,8 +383,7 @@ func TestRemovedWhileAsked(t *testing.T) {
 	}
 }
 
-// TestRemovedNotMinuted has a node call that was put out by what no teller has
-// confirmed: that counts for nothing at the door.
+// TestRemovedNotMinuted checks that an uncommitted removal does not affect the handshake.
 func TestRemovedNotMinuted(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -410,8 +407,7 @@ func TestRemovedNotMinuted(t *testing.T) {
 	}
 }
 
-// TestForked has a device call that signed two records in one slot: it is shown
-// both.
+// TestForked checks that a device that equivocated is sent both records.
 func TestForked(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -454,8 +450,8 @@ func TestForked(t *testing.T) {
 	}
 }
 
-// TestAccused: a node signs nothing more once it was shown two records of its own
-// device in one slot. Less than that proves nothing.
+// TestAccused checks that a node stops signing on proof that its device equivocated, and on nothing
+// less.
 func TestAccused(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -500,9 +496,8 @@ func TestAccused(t *testing.T) {
 	}
 }
 
-// TestPutOutWhilePulling: who is put out while its pull is answered gets the
-// answer. So both copies of a home come to hold both records, and see who signed
-// what.
+// TestPutOutWhilePulling checks that a device removed during a pull still gets the response. So
+// both copies of a data directory get both records and can see who signed what.
 func TestPutOutWhilePulling(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -525,7 +520,7 @@ func TestPutOutWhilePulling(t *testing.T) {
 	}
 }
 
-// TestByeEndsAnswer: who says bye is sent no more of the answer to its pull.
+// TestByeEndsAnswer checks that a peer's bye stops the response to its pull.
 func TestByeEndsAnswer(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -537,7 +532,7 @@ func TestByeEndsAnswer(t *testing.T) {
 	}
 }
 
-// TestAdmitted has a newcomer come in at the node of whoever invited it.
+// TestAdmitted has a newcomer join at the node of the member who invited it.
 func TestAdmitted(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -561,7 +556,7 @@ func TestAdmitted(t *testing.T) {
 	}
 }
 
-// TestInvites has newcomers with codes that are not good, or not good here.
+// TestInvites tries invites that are invalid, or that this node may not admit.
 func TestInvites(t *testing.T) {
 	for _, c := range []struct {
 		name    string
@@ -633,9 +628,8 @@ func TestInvites(t *testing.T) {
 	}
 }
 
-// TestNamesakeWaits: whoever comes with the name of somebody in the co-op, in
-// whatever case, or a name that looks like it, is not let in before the sponsor was
-// asked, also if that one has left; nor is who left. They are told so.
+// TestNamesakeWaits checks that a newcomer needs approval, and is told so, if its name equals or
+// resembles that of a current or former member, or if it is a former member.
 func TestNamesakeWaits(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -672,7 +666,7 @@ func TestNamesakeWaits(t *testing.T) {
 	}
 }
 
-// TestCardOfAnother has somebody show a card that somebody else signed.
+// TestCardOfAnother presents a card that another device signed.
 func TestCardOfAnother(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -685,7 +679,7 @@ func TestCardOfAnother(t *testing.T) {
 	}
 }
 
-// TestInviteAsks: who comes with an invite that asks waits for a person, at the node that made it too.
+// TestInviteAsks checks that an invite that requires approval does so at its issuer's node too.
 func TestInviteAsks(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -705,8 +699,7 @@ func TestInviteAsks(t *testing.T) {
 	}
 }
 
-// TestWaiting has a newcomer come to a node of a member who did not invite it,
-// and wait there until it is admitted elsewhere.
+// TestWaiting has a newcomer wait at a node that did not invite it, until it is admitted elsewhere.
 func TestWaiting(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -742,8 +735,8 @@ func TestWaiting(t *testing.T) {
 	wantSame(t, ana, bo, chi)
 }
 
-// TestNewcomerKeepsApart cuts a newcomer's first pull in two: until it has all
-// its invite names it serves, shows and writes nothing.
+// TestNewcomerKeepsApart interrupts a newcomer's first pull. Until it has everything that its
+// invite names, it serves, displays and writes nothing.
 func TestNewcomerKeepsApart(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -818,8 +811,7 @@ func TestNewcomerKeepsApart(t *testing.T) {
 	})
 }
 
-// TestJoinedAfterRestart: who has joined has joined, also where the fold begins
-// anew and nobody is there.
+// TestJoinedAfterRestart checks that a node is still joined after a restart without peers.
 func TestJoinedAfterRestart(t *testing.T) {
 	w := newWorld(t, "Ana")
 	bo := w.join(w.nodes[0], "Bo")
@@ -830,8 +822,7 @@ func TestJoinedAfterRestart(t *testing.T) {
 	bo.write("doc/create", offer())
 }
 
-// TestWrongPast has a newcomer meet nodes that do not hold what its invite
-// names: it never joins.
+// TestWrongPast checks that a newcomer never joins through nodes that lack what its invite names.
 func TestWrongPast(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -848,8 +839,7 @@ func TestWrongPast(t *testing.T) {
 	}
 }
 
-// TestWrongCoop has a newcomer meet a node that knows the network secret and
-// gives it another co-op.
+// TestWrongCoop has a node that knows the network secret send a newcomer another co-op.
 func TestWrongCoop(t *testing.T) {
 	w := newWorld(t, "Ana")
 	bo := w.newcomer("Bo", w.nodes[0].invite("code", 1, 0))
@@ -863,7 +853,7 @@ func TestWrongCoop(t *testing.T) {
 	}
 }
 
-// TestDeviceRequest has a member's further computer call.
+// TestDeviceRequest connects a member's additional device.
 func TestDeviceRequest(t *testing.T) {
 	setUp := func(t *testing.T) (w *world, ana, phone *node, i member.Invite) {
 		w = newWorld(t, "Ana")
@@ -899,7 +889,7 @@ func TestDeviceRequest(t *testing.T) {
 	})
 }
 
-// TestAdmitWhenUnlocked: the issuer's node is locked when the newcomer comes.
+// TestAdmitWhenUnlocked has a newcomer arrive while the issuer's node is locked.
 func TestAdmitWhenUnlocked(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]

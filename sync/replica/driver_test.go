@@ -20,8 +20,8 @@ import (
 	"coop/sync/wire"
 )
 
-// world is a few real replicas, driven by hand: there is no network, messages
-// arrive at once, and time passes only where a test says so.
+// world drives a few real replicas without a network. Messages arrive at once, and time passes only
+// when a test advances it.
 type world struct {
 	t        *testing.T
 	now      time.Time
@@ -33,7 +33,7 @@ type world struct {
 	gossip   bool // what nodes publish reaches those they are connected with
 }
 
-// node is a computer: a replica, and the disk it asks for.
+// node is a replica with an in-memory store.
 type node struct {
 	w         *world
 	name      string
@@ -80,7 +80,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// newWorld founds a co-op: each of the names has a node, and is a teller.
+// newWorld founds a co-op in which each name has a node and is a teller.
 func newWorld(t *testing.T, names ...string) *world {
 	w := &world{t: t, now: time.Unix(1_800_000_000, 0), secret: seedOf("network")}
 	founding := foundingRecord("Willow Street", names...)
@@ -144,7 +144,7 @@ func (n *node) config() replica.Config {
 	return cfg
 }
 
-// start turns the computer on, with what is on its disk.
+// start starts the node from its stored records.
 func (n *node) start() { n.startWith(func(*replica.Config) {}) }
 
 func (n *node) startWith(change func(*replica.Config)) {
@@ -167,7 +167,7 @@ func (n *node) startWith(change func(*replica.Config)) {
 	n.commit()
 }
 
-// commit does what the replica wants done.
+// commit carries out the replica's output.
 func (n *node) commit() {
 	out := n.r.Take(n.now())
 	n.disk = append(n.disk, out.Store...)
@@ -190,8 +190,7 @@ func (n *node) commit() {
 	}
 }
 
-// publish brings records to the nodes somebody is connected with, who pass on
-// what is new to them.
+// publish gossips records to a node's peers, which forward those that are new to them.
 func (w *world) publish(from *node, rs []*record.Record) {
 	for _, l := range w.links {
 		for i, n := range l.ends {
@@ -209,7 +208,7 @@ func (w *world) publish(from *node, rs []*record.Record) {
 	}
 }
 
-// dial connects two nodes and lets them say all they have to say.
+// dial connects two nodes and runs them until they are silent.
 func (w *world) dial(a, b *node) *link {
 	l := w.open(a, b)
 	w.run()
@@ -238,8 +237,8 @@ func (l *link) close() {
 	}
 }
 
-// pump takes from a node all it has to say now. Like the real node it asks only
-// those who said that they are ready: a replica that waits to be asked is caught.
+// pump collects a node's outgoing messages. Like the real node, it asks only sessions that were
+// reported ready, which catches a missing wake-up.
 func (l *link) pump(side int) {
 	n := l.ends[side]
 	for n.ready[l.id] {
@@ -256,8 +255,8 @@ func (l *link) pump(side int) {
 	}
 }
 
-// flight lets all that was said arrive, once. It reports whether that was
-// anything. Two flights are a round trip.
+// flight delivers all queued messages once, and reports whether there were any. Two flights are a
+// round trip.
 func (w *world) flight() bool {
 	for _, l := range w.links {
 		for side := range l.ends {
@@ -299,10 +298,10 @@ func (l *link) deliver(from int, m wire.Message) {
 	to.commit()
 }
 
-// overWire is a message as its receiver decodes it.
+// overWire encodes and decodes a message.
 func overWire(m wire.Message) wire.Message { return must(wire.Decode(wire.Encode(m))) }
 
-// run lets nodes talk until all are silent, and returns the flights it took.
+// run delivers messages until all nodes are silent, and returns the number of flights.
 func (w *world) run() (flights int) {
 	w.t.Helper()
 	for w.flight() {
@@ -313,7 +312,7 @@ func (w *world) run() (flights int) {
 	return flights
 }
 
-// pass lets time pass: replicas tick when they want to.
+// pass advances time and ticks each replica when it asks for that.
 func (w *world) pass(d time.Duration) {
 	w.t.Helper()
 	end := w.now.Add(d)
@@ -345,7 +344,7 @@ func (w *world) pass(d time.Duration) {
 	}
 }
 
-// write lets a node's person do something that the rules allow.
+// write signs a record that the rules allow.
 func (n *node) write(kind string, body []byte) *record.Record {
 	n.w.t.Helper()
 	if kind != coop.KindAck {
@@ -366,7 +365,7 @@ func (n *node) writeAny(kind string, body []byte) *record.Record {
 	return r
 }
 
-// invite makes a code and its record.
+// invite creates an invite and writes its record.
 func (n *node) invite(code string, uses uint32, expires int64) member.Invite {
 	n.w.t.Helper()
 	i := member.Invite{Coop: n.w.coop, Seed: seedOf(code), Secret: n.w.secret, Expires: expires}
@@ -375,7 +374,7 @@ func (n *node) invite(code string, uses uint32, expires int64) member.Invite {
 	return i
 }
 
-// newcomer is the node of somebody who has a code.
+// newcomer returns a node that wants to join with an invite.
 func (w *world) newcomer(name string, i member.Invite) *node {
 	n := w.newNode(name)
 	n.card, n.leader = cardOf(n, i).Encode(), i.Leader
@@ -387,12 +386,12 @@ func cardOf(n *node, i member.Invite) member.Card {
 	return must(member.NewCard(member.CardTerms{Coop: i.Coop, Name: n.name, DeviceName: "laptop"}, i.Key(), n.root, n.key))
 }
 
-// admission is what a device writes to admit who showed a card.
+// admission returns the body of the record that admits a card.
 func admission(card []byte, by *record.Private) []byte {
 	return member.Admit(must(member.ParseCard(card)), by)
 }
 
-// join brings somebody in, through a node whose person may admit.
+// join admits a new person through a node that may admit.
 func (w *world) join(by *node, name string) *node {
 	w.t.Helper()
 	n := w.newcomer(name, by.invite("code for "+name, 1, 0))
@@ -403,7 +402,7 @@ func (w *world) join(by *node, name string) *node {
 	return n
 }
 
-// decide makes and passes a proposal; all voters' nodes are connected.
+// decide opens and passes a proposal. The voters' nodes must be connected.
 func (w *world) decide(by *node, effect proposal.Effect, voters ...*node) {
 	w.t.Helper()
 	b := proposal.OpenBody{Version: []record.ID{}, Title: "Let us", Effects: []proposal.Effect{effect}, ClosesAt: by.now().UnixMilli()}
@@ -419,7 +418,7 @@ func (w *world) decide(by *node, effect proposal.Effect, voters ...*node) {
 	}
 }
 
-// heard returns the reasons of a node's events of one kind.
+// heard returns the reasons in a node's events of one kind.
 func (n *node) heard(kind replica.EventKind) (why []string) {
 	for _, e := range n.events {
 		if e.Kind == kind {
@@ -443,7 +442,7 @@ func (n *node) count(kind string) (count int) {
 	return count
 }
 
-// kinds names messages, without what is in them.
+// kinds returns the type names of messages.
 func kinds(ms []wire.Message) string {
 	var names []string
 	for _, m := range ms {
@@ -462,8 +461,7 @@ func wantSame(t *testing.T, nodes ...*node) {
 	}
 }
 
-// peer is the other end of a session, played by the test itself: it can say
-// anything, at any time.
+// peer is the scripted far end of a session. It can send anything at any time.
 type peer struct {
 	to        *node
 	id        replica.SessionID
@@ -475,7 +473,7 @@ type peer struct {
 	closed    bool           // the node closed the session
 }
 
-// call connects a peer to a node and takes its hello.
+// call connects a scripted peer to a node and reads the node's hello.
 func (w *world) call(to *node, name string, dialer bool) *peer {
 	w.sessions++
 	p := &peer{to: to, id: w.sessions, transport: []byte("transport " + name), dialer: dialer, nonce: seedOf("nonce " + name)}
@@ -488,13 +486,13 @@ func (w *world) call(to *node, name string, dialer bool) *peer {
 	return p
 }
 
-// say sends a message and returns what the node answers.
+// say sends a message and returns the node's responses.
 func (p *peer) say(m wire.Message) []wire.Message {
 	p.to.r.Message(p.to.now(), p.id, overWire(m))
 	return p.listen()
 }
 
-// listen takes all that the node has to say now.
+// listen returns the node's pending messages.
 func (p *peer) listen() []wire.Message {
 	var ms []wire.Message
 	n := p.to
@@ -510,7 +508,7 @@ func (p *peer) listen() []wire.Message {
 	return ms
 }
 
-// mac is the proof as PROTOCOL.md 17.2 has it, from one end to the other.
+// mac computes the proof independently, as PROTOCOL.md 17.2 specifies it.
 func mac(secret [32]byte, opener bool, nonce [32]byte, own []byte, theirs [32]byte, other []byte) [32]byte {
 	role := byte(2)
 	if opener {
@@ -526,21 +524,21 @@ func (p *peer) mac() [32]byte {
 	return mac(p.to.w.secret, p.dialer, p.nonce, p.transport, p.theirs, p.to.transport)
 }
 
-// greet says hello and proves the network secret.
+// greet sends the hello and the proof of the network secret.
 func (p *peer) greet() *peer {
 	p.say(wire.Hello{Version: wire.Version, Nonce: p.nonce})
 	p.say(wire.Proof{MAC: p.mac()})
 	return p
 }
 
-// shows returns what a device shows on this connection.
+// shows returns a device's show message for this connection.
 func (p *peer) shows(key *record.Private) wire.Show {
 	sig := key.Sign(record.DomainTransport, wire.TransportClaim(p.to.w.coop, p.transport))
 	return wire.Show{Device: key.Public(), Sig: sig}
 }
 
-// showsCard shows a device that comes with a card about a key, and the card once
-// the node has proved that it knows that key.
+// showsCard identifies a newcomer's device, and sends its card once the node has proved that it
+// knows the card's key.
 func (p *peer) showsCard(key *record.Private, about [32]byte, card []byte) {
 	s := p.shows(key)
 	s.Code = [8]byte(about[:8])
@@ -555,8 +553,7 @@ func (p *peer) showsCard(key *record.Private, about [32]byte, card []byte) {
 	}
 }
 
-// enter comes in as the device of somebody whom the node lets in, and answers
-// its first pull with nothing.
+// enter completes the handshake as an authorized device, up to the node's first pull.
 func (p *peer) enter(key *record.Private) *peer {
 	p.to.w.t.Helper()
 	p.greet().say(p.shows(key))
@@ -567,10 +564,10 @@ func (p *peer) enter(key *record.Private) *peer {
 	return p
 }
 
-// reason returns the reason of the bye the node said, "" if it said none.
+// reason returns the reason in the node's bye, or "" if it sent none.
 func (p *peer) reason() string { return p.bye().Reason.Error() }
 
-// bye returns the bye the node said, an empty one if it said none.
+// bye returns the node's bye, or the zero value if it sent none.
 func (p *peer) bye() (bye wire.Bye) {
 	for _, m := range p.heard {
 		if b, ok := m.(wire.Bye); ok {
@@ -580,14 +577,14 @@ func (p *peer) bye() (bye wire.Bye) {
 	return bye
 }
 
-// chain signs records for a device by hand, as no honest node would have to.
+// chain signs a device's records directly, without the checks of a replica.
 type chain struct {
 	w    *world
 	key  *record.Private
 	prev *record.Record
 }
 
-// chain goes on where a node's device is.
+// chain continues from the latest record of a node's device.
 func (n *node) chain() *chain {
 	c := &chain{w: n.w, key: n.key}
 	for _, r := range n.disk {
@@ -598,7 +595,7 @@ func (n *node) chain() *chain {
 	return c
 }
 
-// next signs a record with these parents and moves on.
+// next signs the chain's next record with these parents.
 func (c *chain) next(kind string, body []byte, parents ...*record.Record) *record.Record {
 	h := record.Header{Coop: c.w.coop, Seq: 1, Kind: kind, Time: c.w.now.UnixMilli()}
 	if c.prev != nil {

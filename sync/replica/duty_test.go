@@ -15,11 +15,11 @@ import (
 	"coop/sync/replica"
 )
 
-// coverMax is the longest a node waits before it covers.
+// coverMax is the longest delay before a node covers records.
 const coverMax = 2 * time.Second
 
-// uncovered makes a co-op in which Chi and Dan hold what Bo wrote before he
-// left, and Ana's minutes, which put him out, know nothing of it.
+// uncovered returns a co-op in which Chi and Dan hold records that Bo wrote before he left, and Ana
+// has committed his departure without them.
 func uncovered(t *testing.T) (w *world, ana, chi, dan *node, last *record.Record) {
 	t.Helper()
 	w = newWorld(t, "Ana")
@@ -47,8 +47,8 @@ func uncovered(t *testing.T) (w *world, ana, chi, dan *node, last *record.Record
 	return w, ana, chi, dan, last
 }
 
-// TestCover has two nodes hold what nobody may take any more for itself: one of
-// them covers it after a while, which spares the other.
+// TestCover has two nodes hold records that are no longer acceptable by themselves. One of them
+// covers the records, and the other then need not.
 func TestCover(t *testing.T) {
 	w, ana, chi, dan, last := uncovered(t)
 	w.gossip = true
@@ -79,7 +79,7 @@ func TestCover(t *testing.T) {
 	wantSame(t, ana, chi, dan)
 }
 
-// TestCoverAlone has one node cover by itself, at some time within the pause.
+// TestCoverAlone checks that a single node covers within the maximum delay.
 func TestCoverAlone(t *testing.T) {
 	w, ana, chi, _, last := uncovered(t)
 	l := w.dial(ana, chi)
@@ -96,7 +96,7 @@ func TestCoverAlone(t *testing.T) {
 	}
 }
 
-// TestCoverWhenUnlocked has a locked node hold it: it covers once it is unlocked.
+// TestCoverWhenUnlocked checks that a locked node covers once it is unlocked.
 func TestCoverWhenUnlocked(t *testing.T) {
 	w, ana, chi, _, last := uncovered(t)
 	chi.startWith(func(cfg *replica.Config) { cfg.Key = nil })
@@ -121,8 +121,8 @@ func offer() []byte {
 	return document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
 }
 
-// TestAckOnlyForActs has others write contents and acks, which are no reason for
-// a teller to write, and then an act.
+// TestAckOnlyForActs checks that a teller acknowledges ordered operations, but not document edits
+// or acks.
 func TestAckOnlyForActs(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -151,7 +151,7 @@ func TestAckOnlyForActs(t *testing.T) {
 	}
 }
 
-// mesh connects all of them.
+// mesh connects all nodes to each other.
 func (w *world) mesh(nodes ...*node) {
 	for i, a := range nodes {
 		for _, b := range nodes[:i] {
@@ -160,8 +160,8 @@ func (w *world) mesh(nodes ...*node) {
 	}
 }
 
-// TestPauses has seven tellers of whom the first are away: the others wait for
-// each of them before they go on without, 8 times as long for each wave.
+// TestPauses has seven tellers, of whom the first are offline. The others wait for each of them in
+// turn, eight times as long in each wave.
 func TestPauses(t *testing.T) {
 	const first = 40 * time.Millisecond
 	// With two away all others are needed. The author's act was a block of the
@@ -209,7 +209,7 @@ func TestPauses(t *testing.T) {
 	}
 }
 
-// TestStandstill has too few tellers there: who is writes once and is silent.
+// TestStandstill checks that without a quorum each online teller writes once and then stays silent.
 func TestStandstill(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
@@ -226,8 +226,7 @@ func TestStandstill(t *testing.T) {
 	}
 }
 
-// TestClosePolls has tellers close a poll when its time is over by their own
-// clocks.
+// TestClosePolls checks that tellers close a proposal when its deadline passes on their own clocks.
 func TestClosePolls(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
@@ -269,9 +268,8 @@ func TestClosePolls(t *testing.T) {
 	wantSame(t, ana, bo, chi, dan)
 }
 
-// TestShortestTime: tellers leave a poll open for a day after they held it, whatever
-// its author says, and close all that are over then in one record each, by their own
-// clocks.
+// TestShortestTime checks that tellers leave a proposal open for a day after they received it,
+// whatever its author says. Each then closes all expired proposals in one record.
 func TestShortestTime(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
@@ -310,8 +308,7 @@ func TestShortestTime(t *testing.T) {
 	wantSame(t, ana, bo, chi)
 }
 
-// TestClosePause: who lets polls end one by one costs each teller a record in ten
-// minutes.
+// TestClosePause checks that staggered deadlines cost each teller one record per ten minutes.
 func TestClosePause(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	w.gossip = true
@@ -334,8 +331,8 @@ func TestClosePause(t *testing.T) {
 	wantSame(t, ana, bo, chi)
 }
 
-// TestClosePauseBySetClock: a clock that ran ahead when polls were closed, and was set
-// right since, does not keep a teller from closing the next for as long as it was wrong.
+// TestClosePauseBySetClock checks that correcting a clock that was ahead does not delay the next
+// closing by the size of the error.
 func TestClosePauseBySetClock(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -351,8 +348,8 @@ func TestClosePauseBySetClock(t *testing.T) {
 	}
 }
 
-// TestDutyIsNews: what a node writes by itself, when its time has come, is told
-// to its peers like anything else, also where gossip does not bring it.
+// TestDutyIsNews checks that automatic records are announced to peers even if gossip does not
+// deliver them.
 func TestDutyIsNews(t *testing.T) {
 	for seed := range 12 {
 		w, ana, chi, _, last := uncovered(t)

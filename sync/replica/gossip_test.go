@@ -14,15 +14,15 @@ import (
 	"coop/sync/wire"
 )
 
-// hear lets Ana's node hear gossip from the peer.
+// hear delivers gossip from the scripted peer to Ana's node.
 func (s *stage) hear(rs ...*record.Record) (pass bool, err error) {
 	pass, err = s.ana.r.Gossip(s.ana.now(), s.p.id, rs)
 	s.ana.commit()
 	return pass, err
 }
 
-// TestGossipJudged holds what is passed on, what is ignored and what is
-// rejected, which makes pubsub think ill of the sender.
+// TestGossipJudged checks which gossip is forwarded, ignored or rejected. A rejection counts
+// against the sender in pubsub.
 func TestGossipJudged(t *testing.T) {
 	for _, c := range []struct {
 		name    string
@@ -81,8 +81,8 @@ func TestGossipJudged(t *testing.T) {
 	}
 }
 
-// TestGossipBadSignature has a record pass over the wire whose signature is bad:
-// the whole message is refused, and its id is not remembered as bad.
+// TestGossipBadSignature checks that one bad signature rejects the whole message, and that the
+// record's id is not remembered as bad.
 func TestGossipBadSignature(t *testing.T) {
 	s := newStage(t)
 	good := s.chi.chain().next("note", nil, s.head())
@@ -100,8 +100,8 @@ func TestGossipBadSignature(t *testing.T) {
 	}
 }
 
-// TestGossipTooEarly brings a chain of records in every order: what lacks its
-// past waits and is taken with it.
+// TestGossipTooEarly delivers a chain of records in every order. A record waits for its ancestors
+// and is accepted with them.
 func TestGossipTooEarly(t *testing.T) {
 	for seed := range uint64(20) {
 		s := newStage(t)
@@ -128,8 +128,8 @@ func TestGossipTooEarly(t *testing.T) {
 	}
 }
 
-// TestGossipAsksForPast has gossip bring a record without its past: the sender
-// is asked for it, once the pull that goes on is done.
+// TestGossipAsksForPast checks that a gossiped record with missing ancestors causes a pull from the
+// sender, after the current one.
 func TestGossipAsksForPast(t *testing.T) {
 	s := newStage(t)
 	s.p.say(wire.End{Digest: s.ana.coop.History().Digest()}) // no pull goes on
@@ -148,8 +148,8 @@ func TestGossipAsksForPast(t *testing.T) {
 	}
 }
 
-// TestGossipWaitsAndIsJudgedAgain has a record wait for its past, and its author
-// be put out before that comes: somebody covers the past, and not the record.
+// TestGossipWaitsAndIsJudgedAgain removes a record's author while the record waits for its
+// ancestors. Someone covers the ancestors, but not the record.
 func TestGossipWaitsAndIsJudgedAgain(t *testing.T) {
 	s := newStage(t)
 	dan := s.join(s.ana, "Dan")
@@ -168,7 +168,7 @@ func TestGossipWaitsAndIsJudgedAgain(t *testing.T) {
 	}
 }
 
-// TestGossipOfStrangers holds whose gossip the node's driver may hand on.
+// TestGossipOfStrangers checks from which peers the driver may accept gossip.
 func TestGossipOfStrangers(t *testing.T) {
 	w := newWorld(t, "Bo", "Ana")
 	bo := w.nodes[0]
@@ -200,8 +200,7 @@ func TestGossipOfStrangers(t *testing.T) {
 	welcome(&peer{id: 999}, false, "nobody")
 }
 
-// TestGossipSpreads lets three nodes in a row hear what one writes, with no
-// pull.
+// TestGossipSpreads checks that a record reaches three nodes in a line without a pull.
 func TestGossipSpreads(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -223,8 +222,7 @@ func TestGossipSpreads(t *testing.T) {
 	}
 }
 
-// TestOwnRecordsPublished holds that what a node writes is stored before it is
-// published, and that it is published once.
+// TestOwnRecordsPublished checks that a node's own record is stored first and then published once.
 func TestOwnRecordsPublished(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]

@@ -15,8 +15,7 @@ import (
 	"coop/sync/wire"
 )
 
-// village is a co-op of one teller, two more members and many others. Nobody is
-// connected.
+// village is a co-op of one teller, two more members and many other people, all disconnected.
 type village struct {
 	*world
 	ana, bo, cy *node
@@ -45,8 +44,7 @@ func newVillage(t *testing.T, others int) village {
 	return v
 }
 
-// speak has each of the others write apart, the first so many records, the next one
-// more, and so on.
+// speak has the other people write concurrently, each one record more than the one before.
 func (v village) speak(first int) (rs []*record.Record) {
 	for i, o := range v.others {
 		c := &chain{w: v.world, key: o.key}
@@ -58,7 +56,7 @@ func (v village) speak(first int) (rs []*record.Record) {
 	return rs
 }
 
-// hears gives a node records of others.
+// hears delivers others' records to a node.
 func (n *node) hears(rs ...*record.Record) {
 	n.w.t.Helper()
 	if pass, err := n.r.Gossip(n.now(), 0, rs); !pass || err != nil {
@@ -67,9 +65,9 @@ func (n *node) hears(rs ...*record.Record) {
 	n.commit()
 }
 
-// TestAnswersInPast has somebody vote whose node holds more heads than a record can
-// name, all deeper than the proposal: all it holds is in the past of the vote, so the
-// proposal comes before it for everybody.
+// TestAnswersInPast votes on a node with more heads than a record can name, all deeper than the
+// proposal. Every held record becomes an ancestor of the vote, so the proposal precedes it on all
+// nodes.
 func TestAnswersInPast(t *testing.T) {
 	v := newVillage(t, 3*record.MaxParents)
 	b := proposal.OpenBody{Version: []record.ID{}, Title: "Let us", Effects: []proposal.Effect{}, ClosesAt: v.now.UnixMilli()}
@@ -101,7 +99,7 @@ func TestAnswersInPast(t *testing.T) {
 	}
 }
 
-// TestDeepestHeads: of more heads than a record can name the first names the deepest.
+// TestDeepestHeads checks that with too many heads, the first record names the deepest.
 func TestDeepestHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	rs := v.speak(2)
@@ -127,8 +125,8 @@ func TestDeepestHeads(t *testing.T) {
 	}
 }
 
-// TestDeepestTips: a pull, which can name so many tips, names the deepest first: of a
-// person who made thousands of devices, the last that others wrote on top is enough.
+// TestDeepestTips checks that a pull lists the deepest tips first. For a person with thousands of
+// devices, the latest record that others wrote on top is enough.
 func TestDeepestTips(t *testing.T) {
 	v := newVillage(t, 20)
 	v.bo.hears(v.speak(1)...)
@@ -153,8 +151,8 @@ func TestDeepestTips(t *testing.T) {
 	t.Fatal("Bo did not pull")
 }
 
-// TestFirstRecordAmongHeads: a device that was just admitted, apart from many who wrote
-// more, can write.
+// TestFirstRecordAmongHeads checks that a newly admitted device can write despite many deeper
+// concurrent heads.
 func TestFirstRecordAmongHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	dan := v.join(v.ana, "Dan")
@@ -165,8 +163,8 @@ func TestFirstRecordAmongHeads(t *testing.T) {
 	}
 }
 
-// TestAddsItselfAmongHeads: a device with a card of its own adds itself by its first
-// record, whatever it holds: it can write no ack before.
+// TestAddsItselfAmongHeads checks that a device with its own card adds itself in its first record,
+// however many heads there are. It cannot write an ack before that.
 func TestAddsItselfAmongHeads(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	v.bo.hears(v.speak(2)...)
@@ -181,8 +179,8 @@ func TestAddsItselfAmongHeads(t *testing.T) {
 	}
 }
 
-// TestAddsItselfAmongStrangers: that also where none of the deepest heads has the
-// person's admission in its past: who writes apart with many computers keeps nobody out.
+// TestAddsItselfAmongStrangers checks the same when none of the deepest heads descends from the
+// person's admission. Many concurrent devices must not lock anyone out.
 func TestAddsItselfAmongStrangers(t *testing.T) {
 	v := newVillage(t, record.MaxParents+3)
 	dan := v.join(v.ana, "Dan")
@@ -200,7 +198,8 @@ func TestAddsItselfAmongStrangers(t *testing.T) {
 	}
 }
 
-// TestHeldSince: what a node has held since when, its own chain tells, not who wrote it.
+// TestHeldSince checks that a record's holding time comes from the node's own chain and not from
+// its author.
 func TestHeldSince(t *testing.T) {
 	v := newVillage(t, 1)
 	said := v.bo.writeAny("note", nil)

@@ -11,8 +11,8 @@ import (
 	"coop/sync/wire"
 )
 
-// returning is the node of somebody who has an invite and their root key, and
-// none of their computers.
+// returning returns the node of a person who has an invite and their root key, but none of their
+// devices.
 func (w *world) returning(who *node, name string) *node {
 	n := w.newNode(name)
 	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: w.coop, Name: name}, who.root, n.key))
@@ -21,8 +21,8 @@ func (w *world) returning(who *node, name string) *node {
 	return n
 }
 
-// TestOwnCard: a device with a card of its own is let in, adds itself once, and
-// is let in by those who have not heard of it.
+// TestOwnCard checks that a device with its own card is welcomed, adds itself once, and is welcomed
+// by nodes that have not heard of it.
 func TestOwnCard(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Chi")
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
@@ -50,7 +50,8 @@ func TestOwnCard(t *testing.T) {
 	}
 }
 
-// TestOwnCardRefused: the door stays closed where the record would not be taken.
+// TestOwnCardRefused checks that the handshake fails whenever the card's record would not be
+// accepted.
 func TestOwnCardRefused(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -91,19 +92,19 @@ func TestOwnCardRefused(t *testing.T) {
 	})
 }
 
-// certify says whose a device is.
+// certify assigns a device to its owner.
 func certify(by *record.Private, owner *node, device *record.Private) record.Certificate {
 	return by.Certify(record.CertificateTerms{Coop: owner.w.coop, Owner: owner.member(), Device: device.Public()})
 }
 
-// recovery is the card of somebody who lost all keys, with new ones.
+// recovery returns the recovery request, with new keys, of a person who lost all keys.
 func (w *world) recovery(of *node, device string) member.Card {
 	terms := member.CardTerms{Coop: w.coop, Recovers: of.member(), Name: of.name, DeviceName: device}
 	return must(member.NewRecoveryCard(terms, keyOf(device+" root of "+of.name), keyOf(device+" device of "+of.name)))
 }
 
-// TestRecoveryCard: who lost all keys waits, and is told what to say; for
-// somebody who is gone the door stays closed.
+// TestRecoveryCard checks that a recovery request waits and is told why, and that one for a
+// departed member is rejected.
 func TestRecoveryCard(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]

@@ -18,11 +18,10 @@ import (
 	"coop/sync/wire"
 )
 
-// maxRoundTrips bounds a pull: it does not grow with what is to be sent.
+// maxRoundTrips bounds the round trips of a pull, however many records it has.
 const maxRoundTrips = 6
 
-// sent counts the records that went over a link, by side, from a place in what
-// was said.
+// sent counts the records that each side sent over a link, from a given position on.
 func (l *link) sent(side int) (count int) {
 	for _, m := range l.said[side] {
 		if rs, ok := m.(wire.Records); ok {
@@ -49,7 +48,7 @@ func TestPullOfNothing(t *testing.T) {
 	}
 }
 
-// TestQuietPulls: two who hold the same ask each other every ten minutes, and no oftener.
+// TestQuietPulls checks that two nodes with equal records pull only every ten minutes.
 func TestQuietPulls(t *testing.T) {
 	w := newWorld(t, "Ana")
 	w.join(w.nodes[0], "Bo")
@@ -66,8 +65,7 @@ func TestQuietPulls(t *testing.T) {
 	}
 }
 
-// TestPull lets two nodes meet who hold a history together and something of
-// their own.
+// TestPull connects two nodes that share a history and each have more.
 func TestPull(t *testing.T) {
 	// After a probe a sender may send twice what is missing, and a few more.
 	most := func(missing int) int { return min(2*missing, missing+700) + min(missing, 2) }
@@ -121,7 +119,7 @@ func TestPull(t *testing.T) {
 	}
 }
 
-// TestFirstPull has newcomers fetch all there is: the round trips do not grow.
+// TestFirstPull checks that the round trips of an initial sync do not grow with the history.
 func TestFirstPull(t *testing.T) {
 	for _, n := range []int{10, 1000} {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
@@ -141,8 +139,8 @@ func TestFirstPull(t *testing.T) {
 	}
 }
 
-// stage is a co-op with Ana's node, and a peer that Ana's node pulls from: the
-// test, as Chi. Bo has left, so nothing new of Bo may be taken for itself.
+// stage is a co-op with Ana's node and a scripted peer, Chi, that it pulls from. Bo has left, so
+// his new records are not acceptable by themselves.
 type stage struct {
 	*world
 	ana, bo, chi *node
@@ -171,7 +169,7 @@ func newStage(t *testing.T) *stage {
 	return s
 }
 
-// head is the last record Ana's node holds.
+// head returns the latest record on Ana's node.
 func (s *stage) head() *record.Record { return s.ana.disk[len(s.ana.disk)-1] }
 
 func (s *stage) count(kind replica.EventKind) (count int) {
@@ -199,7 +197,7 @@ func TestDuplicates(t *testing.T) {
 	}
 }
 
-// TestBrokenStreams has a peer answer a pull with what no honest peer sends.
+// TestBrokenStreams answers a pull in ways that no honest peer does.
 func TestBrokenStreams(t *testing.T) {
 	for _, c := range []struct {
 		name   string
@@ -258,7 +256,7 @@ func TestBrokenStreams(t *testing.T) {
 	}
 }
 
-// TestHollow has a peer send an act without its body: the door closes.
+// TestHollow checks that an ordered operation without its body ends the session.
 func TestHollow(t *testing.T) {
 	s := newStage(t)
 	a := s.chi.chain().next("note", []byte("body"), s.head())
@@ -268,7 +266,7 @@ func TestHollow(t *testing.T) {
 	}
 }
 
-// TestLongReason: a reason that is too long for a bye is said as far as it fits.
+// TestLongReason checks that a reason too long for a bye is truncated.
 func TestLongReason(t *testing.T) {
 	s := newStage(t)
 	s.ana.r.Garbage(s.p.id, errors.New(strings.Repeat("é", wire.MaxReasonLen)))
@@ -296,7 +294,7 @@ func TestTooNew(t *testing.T) {
 	}
 }
 
-// TestStaged has a member's node pass on what somebody wrote after leaving.
+// TestStaged has a member's node forward records that someone wrote after leaving.
 func TestStaged(t *testing.T) {
 	t.Run("nobody answers for it", func(t *testing.T) {
 		s := newStage(t)
@@ -363,10 +361,8 @@ func TestStaged(t *testing.T) {
 	})
 }
 
-// TestStagedUntilAdmitted has the records of a newcomer come before Ana's node
-// may take them: the admission is by a sponsor of whom it hears in the same pull.
-// TestJudgedAgain: what a newcomer wrote waits while their admission has no
-// effect, and is taken in the same pull when the invite comes, by which it has.
+// TestJudgedAgain checks that a newcomer's records stay staged while the admission has no effect,
+// and are accepted in the same pull once the invite arrives.
 func TestJudgedAgain(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo", "Cleo")
 	ana, bo, cleo := w.nodes[0], &chain{w: w, key: keyOf("device Bo")}, &chain{w: w, key: keyOf("device Cleo")}
@@ -389,6 +385,8 @@ func TestJudgedAgain(t *testing.T) {
 	}
 }
 
+// TestStagedUntilAdmitted sends a newcomer's records before they are acceptable. The sponsor who
+// admitted the newcomer becomes known in the same pull.
 func TestStagedUntilAdmitted(t *testing.T) {
 	s := newStage(t)
 	dan := s.newNode("Dan")
@@ -407,8 +405,7 @@ func TestStagedUntilAdmitted(t *testing.T) {
 	}
 }
 
-// TestUnexpected says every message at every stage of a session: what does not
-// belong there closes the door.
+// TestUnexpected sends every message at every stage of a session. An invalid one ends the session.
 func TestUnexpected(t *testing.T) {
 	messages := map[string]func(p *peer) wire.Message{
 		"hello":   func(p *peer) wire.Message { return wire.Hello{Version: wire.Version, Nonce: p.nonce} },
@@ -481,7 +478,7 @@ func TestUnexpected(t *testing.T) {
 	}
 }
 
-// TestHaveMore has a peer claim to have what it was not asked about.
+// TestHaveMore has a peer claim records that were not probed.
 func TestHaveMore(t *testing.T) {
 	w := newWorld(t, "Bo", "Ana")
 	p := w.call(w.nodes[0], "x", true).enter(keyOf("device Ana"))
@@ -492,7 +489,7 @@ func TestHaveMore(t *testing.T) {
 	}
 }
 
-// TestLateHello has a peer take its time before it has shown itself.
+// TestLateHello has a peer stall during the handshake.
 func TestLateHello(t *testing.T) {
 	const helloMax = 10 * time.Second
 	for _, c := range []struct {
@@ -531,7 +528,7 @@ func TestLateHello(t *testing.T) {
 	}
 }
 
-// TestLateAnswer has a peer not answer a pull, or not go on with it.
+// TestLateAnswer has a peer stall before or during a pull response.
 func TestLateAnswer(t *testing.T) {
 	const answerMax = time.Minute
 	for _, c := range []struct {
@@ -575,9 +572,8 @@ func TestLateAnswer(t *testing.T) {
 	})
 }
 
-// TestNewsWhileAnswering: what a node comes to hold while it answers a pull is not
-// in the answer, and its peer hears of it all the same, without waiting for the
-// pull of the minute.
+// TestNewsWhileAnswering checks that records that arrive during a pull response are not part of it,
+// and that the peer hears of them before its next periodic pull.
 func TestNewsWhileAnswering(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
@@ -595,9 +591,8 @@ func TestNewsWhileAnswering(t *testing.T) {
 	}
 }
 
-// TestPullsEnd has two nodes hold what the other may not take, and which they
-// cannot cover, for they are locked: each hears in the other's pull that there is
-// news, and does not ask for it again and again. Unlocked they cover it.
+// TestPullsEnd gives two locked nodes records that the other may not accept. Each pull shows a
+// difference, but they must not pull forever. Once unlocked, they cover the records.
 func TestPullsEnd(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -635,9 +630,9 @@ func TestPullsEnd(t *testing.T) {
 	wantSame(t, ana, bo)
 }
 
-// TestNewcomerHearsPull: what its invite names comes to a newcomer's peer while
-// that answers the newcomer's first pull. The peer tells of it in a pull of its
-// own, which the newcomer may not answer, but hears.
+// TestNewcomerHearsPull delivers the records that an invite names to the newcomer's peer during the
+// first pull. The peer's own pull reveals them, and the newcomer reacts even though it may not
+// serve that pull.
 func TestNewcomerHearsPull(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -671,8 +666,7 @@ func TestNewcomerHearsPull(t *testing.T) {
 	wantSame(t, ana, bo, phone)
 }
 
-// TestNewcomersPullInVain: two newcomers who both wait for what their invites name
-// do not ask each other without end.
+// TestNewcomersPullInVain checks that two waiting newcomers do not pull from each other forever.
 func TestNewcomersPullInVain(t *testing.T) {
 	w := newWorld(t, "Ana", "Chi")
 	ana, chi := w.nodes[0], w.nodes[1]
@@ -690,8 +684,8 @@ func TestNewcomersPullInVain(t *testing.T) {
 	}
 }
 
-// TestJoinsWithoutEnd: a newcomer that holds all its invite names has joined,
-// although it heard no end.
+// TestJoinsWithoutEnd checks that a newcomer joins once it has what its invite names, even without
+// an end message.
 func TestJoinsWithoutEnd(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]

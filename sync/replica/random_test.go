@@ -22,8 +22,8 @@ var (
 	randomFirst = flag.Uint64("first", 1, "the first seed of TestRandomWorlds")
 )
 
-// random is a co-op in which at random people meet and part, write, leave, put
-// each other out, come in, lock their nodes, and use copies of their homes.
+// random is a co-op in which people randomly connect, disconnect, write, leave, expel each other,
+// join, lock their nodes and run copies of their data directories.
 type random struct {
 	*world
 	*rand.Rand
@@ -33,9 +33,8 @@ type random struct {
 	did    map[string]int
 }
 
-// TestRandomWorlds holds what taking and covering is for: however it went, nodes
-// that meet come to hold the same, and from those who were put out nothing more
-// comes in.
+// TestRandomWorlds checks the purpose of the rules for accepting and covering: connected nodes
+// always converge, and nothing more is accepted from removed people.
 func TestRandomWorlds(t *testing.T) {
 	did := map[string]int{}
 	for seed := *randomFirst; seed < *randomFirst+uint64(*randomSeeds); seed++ {
@@ -112,7 +111,7 @@ func (w *random) step() {
 	}
 }
 
-// meet connects two nodes, for a moment or for longer.
+// meet connects two nodes, briefly or for longer.
 func (w *random) meet(a, b *node) {
 	if a == b || slices.ContainsFunc(w.links, func(l *link) bool { return l.up && slices.Contains(l.ends[:], a) && slices.Contains(l.ends[:], b) }) {
 		return
@@ -127,7 +126,7 @@ func (w *random) meet(a, b *node) {
 	w.run()
 }
 
-// restart turns a computer off and on, maybe without its person to unlock it.
+// restart restarts a node, and may leave it locked.
 func (w *random) restart(n *node, locked bool) {
 	for _, l := range w.links {
 		if slices.Contains(l.ends[:], n) {
@@ -147,7 +146,8 @@ func (w *random) lock(n *node) {
 	w.restart(n, !w.locked[n])
 }
 
-// copy lets a home be used twice. Two or three tellers bear absence, but no lies.
+// copy runs a second copy of a data directory. Two or three tellers tolerate absence, but not
+// equivocation.
 func (w *random) copy(n *node) {
 	if !w.inside(n) || w.twins[n] || slices.Contains(n.coop.People().Tellers, n.device()) {
 		return
@@ -161,7 +161,7 @@ func (w *random) copy(n *node) {
 	twin.writeAny("note", []byte("there"))
 }
 
-// invited lets somebody come in, through one of the founders' nodes.
+// invited admits a person through one of the founders' nodes.
 func (w *random) invited() {
 	by := w.nodes[0]
 	if len(w.nodes) > 8 || !w.inside(by) {
@@ -201,7 +201,7 @@ func (w *random) write(n *node) {
 	}
 }
 
-// heal unlocks and connects all, and gives them some time.
+// heal unlocks and connects all nodes, and lets time pass.
 func (w *random) heal() {
 	w.t.Helper()
 	for _, n := range w.nodes {
@@ -244,7 +244,7 @@ func (w *random) heal() {
 	}
 }
 
-// flood has somebody who stands offer what those who were put out go on writing.
+// flood has an authorized peer offer the records that removed people keep writing.
 func (w *random) flood() {
 	ana := w.nodes[0]
 	for _, out := range w.nodes {

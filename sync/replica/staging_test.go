@@ -23,7 +23,7 @@ const (
 	floodPauseMax   = 10 * time.Minute
 )
 
-// area is where a pull stages, and counts how it is used.
+// area is a staging area that counts its uses.
 type area struct {
 	*areas
 	b []byte
@@ -64,7 +64,7 @@ func (a *area) Close() error {
 	return nil
 }
 
-// newAreaStage is a stage whose node stages in areas that count, with this limit.
+// newAreaStage returns a stage whose node uses counting areas and the given limit.
 func newAreaStage(t *testing.T, most int64) (*stage, *areas) {
 	s, a := newStage(t), &areas{}
 	s.ana.startWith(func(cfg *replica.Config) { cfg.Stage, cfg.StagedMost = a.stage, most })
@@ -72,14 +72,14 @@ func newAreaStage(t *testing.T, most int64) (*stage, *areas) {
 	return s, a
 }
 
-// again lets Chi's peer come in anew.
+// again reconnects Chi's peer.
 func (s *stage) again() *peer {
 	s.ana.events = nil
 	return s.call(s.ana, "Chi", true).enter(s.chi.key)
 }
 
-// floods has the peer answer with so many bytes of Bo's. It ends the answer if
-// it is not sent away before.
+// floods has the peer respond with the given number of bytes of Bo's records, and then an end
+// unless it was disconnected.
 func (s *stage) floods(bytes int) {
 	for sum := 0; sum < bytes && !s.p.closed; {
 		r := s.bos.next("note", make([]byte, record.MaxBodyLen-100))
@@ -92,7 +92,7 @@ func (s *stage) floods(bytes int) {
 	}
 }
 
-// asked reports whether the node pulls from the peer, after so long.
+// asked reports whether the node pulls from the peer after the given time.
 func (s *stage) asked(after time.Duration) bool {
 	s.pass(after)
 	before := len(s.p.heard)
@@ -100,9 +100,8 @@ func (s *stage) asked(after time.Duration) bool {
 	return strings.Contains(kinds(s.p.heard[before:]), "pull")
 }
 
-// TestFlood has a member's node offer more than may be staged, again and again:
-// it is sent away, is asked later each time, and may stage twice as much, as far
-// as the person lets it.
+// TestFlood has a member's node exceed the staging limit repeatedly. Each time it is disconnected,
+// the pause grows, and its limit doubles up to the configured maximum.
 func TestFlood(t *testing.T) {
 	const most = 80 << 20
 	s, a := newAreaStage(t, most)
@@ -142,9 +141,9 @@ func TestFlood(t *testing.T) {
 	}
 }
 
-// TestSmallFlood: what fits is dropped without a word to the peer. Little is no
-// reason to wait, much is, also where the stream breaks off before its end; the
-// pauses have an end, and a day without a flood makes up for those before.
+// TestSmallFlood checks that records within the limit are dropped without telling the peer. A few
+// cause no pause and many do, even if the response breaks off. Pauses are bounded, and reset after
+// a day without a flood.
 func TestSmallFlood(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	s.floods(floodMin - 200_000)
@@ -180,9 +179,9 @@ func TestSmallFlood(t *testing.T) {
 	}
 }
 
-// TestHonestFlood has an honest node hold much of somebody whom it let write
-// before it heard that they were put out. Ana's node, which had put them out,
-// gets all of it in the end, for Chi's node covers it.
+// TestHonestFlood has an honest node hold many records that it accepted before it learned of their
+// author's removal. Ana's node, which made the removal, gets them all in the end because Chi's node
+// covers them.
 func TestHonestFlood(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
@@ -207,8 +206,7 @@ func TestHonestFlood(t *testing.T) {
 	wantSame(t, ana, chi)
 }
 
-// TestStagedAfterTaken: what was staged and could be taken after all does not
-// count any more.
+// TestStagedAfterTaken checks that accepted records no longer count against the staging limit.
 func TestStagedAfterTaken(t *testing.T) {
 	s, a := newAreaStage(t, 1<<20)
 	chi := s.chi.chain()
@@ -230,8 +228,8 @@ func TestStagedAfterTaken(t *testing.T) {
 	}
 }
 
-// TestStagingWithoutRoom has a disk with no room for what must wait: it is
-// dropped, and so is what needs it; the rest is taken.
+// TestStagingWithoutRoom checks that on a full disk, records that must wait are dropped with their
+// descendants, and the rest is accepted.
 func TestStagingWithoutRoom(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	a.full = errors.New("disk is full")
@@ -258,8 +256,8 @@ func TestStagingWithoutRoom(t *testing.T) {
 	}
 }
 
-// TestStagedCardThenPerson has the card of a new device, and more of the device,
-// come before Ana's node knows the person: it takes both once it does.
+// TestStagedCardThenPerson sends a device's card and records before its owner is known. Both are
+// accepted once the owner is.
 func TestStagedCardThenPerson(t *testing.T) {
 	s, _ := newAreaStage(t, 0)
 	dan := s.newNode("Dan")
@@ -282,9 +280,8 @@ func TestStagedCardThenPerson(t *testing.T) {
 	}
 }
 
-// TestWorkOfFlood has a member's node offer many device cards that nobody may
-// take, and now and then something good: judging them again and again must not
-// keep Ana's node from its work, and reads none of them again.
+// TestWorkOfFlood mixes many unacceptable device cards with a few good records. Re-evaluating the
+// cards must take bounded work and must not reread them.
 func TestWorkOfFlood(t *testing.T) {
 	s, a := newAreaStage(t, 0)
 	const messages, each = 40, 50

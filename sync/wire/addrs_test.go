@@ -13,8 +13,7 @@ import (
 	"coop/sync/wire"
 )
 
-// where is what a node says of itself, for device n of a co-op; change is what it says
-// otherwise.
+// where returns the signed address list of device n, after change has modified it.
 func where(n byte, change func(*wire.AddrTerms)) wire.AddrList {
 	device, transport := record.NewPrivate([32]byte{1, n}), record.NewPrivate([32]byte{2, n})
 	terms := wire.AddrTerms{
@@ -30,8 +29,7 @@ func passedOn(lists ...wire.AddrList) (wire.Message, error) {
 	return wire.Decode(wire.Encode(wire.Addrs{Lists: lists}))
 }
 
-// TestAddrs: addresses are taken as they were signed, by the transport key for which the
-// device signed, and within bounds.
+// TestAddrs checks that a list is accepted only with both signatures and within the limits.
 func TestAddrs(t *testing.T) {
 	good := where(1, asItIs)
 	if m, err := passedOn(good, where(2, asItIs)); err != nil || !reflect.DeepEqual(m.(wire.Addrs).Lists[0], good) {
@@ -79,8 +77,8 @@ func TestAddrs(t *testing.T) {
 	}
 }
 
-// TestManyAddrs: a message has lists of so many devices and no more, and each device
-// once; the longest fits.
+// TestManyAddrs checks the number of lists in a message, that no device repeats, and that the
+// longest message fits.
 func TestManyAddrs(t *testing.T) {
 	var lists []wire.AddrList
 	for n := range byte(wire.MaxLists + 1) {
@@ -105,8 +103,7 @@ func TestManyAddrs(t *testing.T) {
 	}
 }
 
-// TestAddrsVectors holds that lists are signed and encoded as the vectors have it, byte
-// by byte.
+// TestAddrsVectors compares signed lists with the test vectors, byte for byte.
 func TestAddrsVectors(t *testing.T) {
 	b, err := os.ReadFile("../../testdata/vectors/addrs.json")
 	if err != nil {

@@ -66,7 +66,7 @@ func messages(t testing.TB) []wire.Message {
 	}
 }
 
-// piece is the first of a blob of n bytes that do not pack.
+// piece returns the first piece of an incompressible blob of n bytes.
 func piece(n int) wire.Piece {
 	b := make([]byte, n)
 	rand.NewChaCha8([32]byte{}).Read(b)
@@ -160,7 +160,7 @@ func TestBadFrames(t *testing.T) {
 	}
 }
 
-// reader counts the bytes that are asked of it.
+// reader counts the bytes read from it.
 type reader struct {
 	*bytes.Reader
 	read int
@@ -172,8 +172,8 @@ func (r *reader) Read(b []byte) (int, error) {
 	return n, err
 }
 
-// TestNotReadOn: what must not come now, or is longer than such a message can be, is
-// refused by its first six bytes. Of a packed one no more is unpacked than it may have.
+// TestNotReadOn checks that an unexpected or oversized message is refused after six bytes, and that
+// decompression stops at the message's limit.
 func TestNotReadOn(t *testing.T) {
 	codec, err := wire.NewCodec()
 	if err != nil {
@@ -206,8 +206,8 @@ func TestNotReadOn(t *testing.T) {
 	}
 }
 
-// TestTwice: what is there twice is refused before a signature is verified. One
-// record two thousand times packs into a few hundred bytes.
+// TestTwice checks that repeated items are refused before any signature is verified. Two thousand
+// copies of a record compress to a few hundred bytes.
 func TestTwice(t *testing.T) {
 	forged := *chain(t, 1)[1]
 	forged.Sig[0] ^= 1
@@ -228,7 +228,7 @@ func TestTwice(t *testing.T) {
 	}
 }
 
-// TestLongest: the longest message of each kind fits, and is read back.
+// TestLongest checks that the longest message of each type can be written and read.
 func TestLongest(t *testing.T) {
 	codec, err := wire.NewCodec()
 	if err != nil {
@@ -287,7 +287,7 @@ func TestLimits(t *testing.T) {
 	}
 }
 
-// TestWrongPiece: what is no part of the blob that it names is refused when it is decoded.
+// TestWrongPiece checks that a piece that does not belong to its blob fails to decode.
 func TestWrongPiece(t *testing.T) {
 	wrong := piece(1000)
 	wrong.Bytes[5] ^= 1
@@ -400,7 +400,7 @@ func packed(t testing.TB, b []byte) []byte {
 	return w.EncodeAll(b, nil)
 }
 
-// allocated returns how many bytes f asked for.
+// allocated returns the number of bytes that f allocates.
 func allocated(f func()) uint64 {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
@@ -409,8 +409,8 @@ func allocated(f func()) uint64 {
 	return after.TotalAlloc - before.TotalAlloc
 }
 
-// FuzzDecodeGossip: what is accepted is the one encoding of few records, and
-// nothing that a gossip message can hold takes much memory.
+// FuzzDecodeGossip checks that an accepted message is canonical and has few records, and that no
+// input takes much memory.
 func FuzzDecodeGossip(f *testing.F) {
 	rs := chain(f, 3)
 	f.Add(wire.EncodeGossip(rs[:1]))
