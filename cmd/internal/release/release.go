@@ -50,11 +50,31 @@ func Extract(commit, dir string) error {
 // Program returns the path of the coop program of a commit. It builds the
 // program on first use and keeps it in bin/releases.
 func Program(commit string) (string, error) {
+	return build(commit, "coop-"+commit, func(string) error { return nil })
+}
+
+// BackdatedProgram is like [Program], but the program's clock is 40 days slow.
+// It lets a test open a proposal whose deadline has passed by today.
+func BackdatedProgram(commit string) (string, error) {
+	return build(commit, "coop-"+commit+"-backdated", func(dir string) error {
+		const clock, slow = "now: time.Now,", "now: func() time.Time { return time.Now().AddDate(0, 0, -40) },"
+		files, _ := filepath.Glob(filepath.Join(dir, "cmd", "coop", "*.go"))
+		for _, file := range files {
+			if b, _ := os.ReadFile(file); bytes.Contains(b, []byte(clock)) && !strings.HasSuffix(file, "_test.go") {
+				return os.WriteFile(file, bytes.ReplaceAll(b, []byte(clock), []byte(slow)), 0o644)
+			}
+		}
+		return fmt.Errorf("cmd/coop of %s does not contain %q", commit, clock)
+	})
+}
+
+// build compiles a commit's source, after edit has changed it, into bin/releases/name.
+func build(commit, name string, edit func(dir string) error) (string, error) {
 	root, err := Root()
 	if err != nil {
 		return "", err
 	}
-	program := filepath.Join(root, "bin", "releases", "coop-"+commit)
+	program := filepath.Join(root, "bin", "releases", name)
 	if _, err := os.Stat(program); err == nil {
 		return program, nil
 	}
@@ -64,6 +84,9 @@ func Program(commit string) (string, error) {
 	}
 	defer os.RemoveAll(dir)
 	if err := Extract(commit, dir); err != nil {
+		return "", err
+	}
+	if err := edit(dir); err != nil {
 		return "", err
 	}
 	// Several test binaries may build at once, so the program appears atomically.

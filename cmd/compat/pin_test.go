@@ -1,0 +1,193 @@
+package compat
+
+import (
+	"archive/zip"
+	"bytes"
+	"encoding/json"
+	"flag"
+	"io"
+	"net/http"
+	"net/http/cookiejar"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/cmd/internal/release"
+	"coop/crdt/coop"
+)
+
+var pin = flag.String("pin", "", "add the fixture of this `commit`")
+
+const (
+	fixtureDir  = "../../testdata/releases"
+	fixtureFile = "coop.zip"
+	// indexFile lists the pinned releases, oldest first, each with the SHA-256 of its fixture.
+	indexFile = fixtureDir + "/pinned.txt"
+)
+
+// A manifest is what a fixture records about its release.
+type manifest struct {
+	Calls    []call
+	Pages    map[string]int               // HTTP status by path
+	Commands map[string]map[string]string // by command, the type of each flag
+	Codes    map[string]string            // status by reason code
+	Photo    string                       // id of the listing that has a photo
+}
+
+// TestPin adds the fixture of the release named by -pin.
+func TestPin(t *testing.T) {
+	if *pin == "" {
+		t.Skip("run by make pin")
+	}
+	path := filepath.Join(fixtureDir, *pin, fixtureFile)
+	if _, err := os.Stat(path); err == nil {
+		t.Fatalf("%s exists, and fixtures are never replaced", path)
+	}
+	program := releasedProgram(t, *pin)
+	backdated, err := release.BackdatedProgram(*pin)
+	check(t, err)
+	s := tell(newLab(t, only(program)), backdated)
+	for _, home := range append(slices.Clone(finalHomes), "files") {
+		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
+	}
+
+	// Record from an unpacked copy, which is what later programs will see.
+	l := unpack(t, archive(t, s.path("fixture")), program)
+	m := manifest{Commands: listCommands(l), Codes: listCodes(t, *pin), Photo: s.photo}
+	for _, q := range s.queries() {
+		m.Calls = append(m.Calls, l.try(q[0], q[1:]...), l.try(q[0], append(q[1:], "--json")...))
+	}
+	m.Pages = visitPages(l, s.pages())
+	b, err := json.MarshalIndent(m, "", " ")
+	check(t, err)
+	s.save("fixture/manifest.json", string(b))
+
+	fixture := archive(t, s.path("fixture"))
+	check(t, os.MkdirAll(filepath.Dir(path), 0o755))
+	check(t, os.WriteFile(path, fixture, 0o644))
+	index, _ := os.ReadFile(indexFile) // missing for the first release
+	check(t, os.WriteFile(indexFile, append(index, *pin+" "+checksum(fixture)+"\n"...), 0o644))
+}
+
+// queries returns the commands whose answers are recorded, each preceded by its data folder.
+func (s *story) queries() (all [][]string) {
+	add := func(home string, commands ...string) {
+		for _, c := range commands {
+			all = append(all, append([]string{home}, strings.Fields(c)...))
+		}
+	}
+	for _, home := range finalHomes {
+		add(home, "status --full", "device list", "ledger", "listing list --all --hidden", "member list", "proposal list")
+	}
+	add("ana", "bylaws", "tellers", "trouble", "log", "member register", "member waiting", "invite list --all", "keys show",
+		"ledger payments", "ledger statement treasury --unit euro", "listing list --search äpfel", "comment list "+s.photo,
+		"history "+s.photo, "verify files/decision", "verify files/ledger", "verify files/record", "verify files/all/evidence",
+		"backup verify files/backup --words files/words", "past list")
+	add("bo", "ledger statement --unit hour", "ledger payments --status pending", "bundle read files/sync --preview")
+	add("cleo", "accept --rules")
+	for _, name := range []string{"Ana", "Bo", "Cleo", "Dee", "Eli", "Fay", "Shop"} {
+		add("bo", "member show "+name, "ledger show "+name)
+	}
+	for _, id := range s.listings {
+		add("bo", "listing show "+id)
+	}
+	for _, id := range s.drafts {
+		add("bo", "proposal show "+id, "history "+id, "history "+id+" --words")
+	}
+	for _, id := range s.proposals {
+		add("bo", "proposal show "+id)
+	}
+	kinds := map[string]bool{}
+	for entry := range strings.Lines(s.do("ana", "log")) {
+		columns := strings.Split(entry, "\t")
+		if id, kind := columns[0], columns[4]; !kinds[kind] {
+			kinds[kind] = true
+			add("ana", "log show "+id)
+		}
+	}
+	for _, kind := range coop.Kinds() {
+		if !kinds[kind] {
+			s.t.Fatalf("the story writes no record of the kind %s: extend it", kind)
+		}
+	}
+	// One failure for each exit status that needs no network.
+	add("ana", "device trust --yes", "pay Bo 1 --dry-run", "pay Bo", "pay Bo much", "member show Nobody", "down", "vote "+s.proposals[0]+" yes",
+		"verify files/photo.jpg", "export ledger files/ledger")
+	add("nowhere", "status")
+	return all
+}
+
+// pages returns the address of each page of the web UI.
+func (s *story) pages() []string {
+	offer, draft, proposal, payment := s.photo, s.drafts[0], s.proposals[1], s.payments[0]
+	return append(strings.Fields(`/ /news /offers /offers/new /decisions /decisions/new /drafts/new /bylaws /money /money/euro
+		/money/pay /money/ask /money/statement /money/unpaid /treasury /words /words/check /words/spare /wait /people
+		/people/register /invites /computer /computer/guard /computer/lost /remove /sync /sync/others /trouble /find /homes
+		/welcome /found /join /restore /computer/past /sync/stick /sync/pictures`),
+		"/offers/"+offer, "/offers/"+offer+"/edit", "/offers/"+offer+"/history", "/erase/"+offer, "/drafts/"+draft,
+		"/drafts/"+draft+"/history", "/decisions/"+proposal, "/decisions/"+proposal+"/proof", "/payments/"+payment,
+		"/records/"+payment, "/records/"+payment+"/proof", "/people/"+s.field("me.id", "bo", "status"))
+}
+
+// visitPages opens pages as Ana and returns their HTTP statuses.
+func visitPages(l *lab, paths []string) map[string]int {
+	l.start("ana")
+	defer l.down("ana")
+	browser, origin := l.browser("ana")
+	statuses := map[string]int{}
+	for _, path := range paths {
+		resp, err := browser.Get(origin + path)
+		check(l.t, err)
+		_, _ = io.Copy(io.Discard, resp.Body)
+		resp.Body.Close()
+		statuses[path] = resp.StatusCode
+	}
+	return statuses
+}
+
+// browser returns a client that is signed in to the web UI of a running node.
+func (l *lab) browser(home string) (client *http.Client, origin string) {
+	opened := l.try(home, "open", "--no-browser")
+	link := regexp.MustCompile(`(http://127\.0\.0\.1:\d+)/\S*`).FindStringSubmatch(opened.Stdout + opened.Stderr)
+	if link == nil {
+		l.t.Fatalf("%s printed no address: %s%s", opened, opened.Stdout, opened.Stderr)
+	}
+	jar, err := cookiejar.New(nil)
+	check(l.t, err)
+	client = &http.Client{Jar: jar, Timeout: maxWait}
+	resp, err := client.Get(link[0])
+	check(l.t, err)
+	resp.Body.Close()
+	return client, link[1]
+}
+
+// listCodes returns the status of every reason code of a release.
+func listCodes(t *testing.T, commit string) (codes map[string]string) {
+	dir := t.TempDir()
+	check(t, release.Extract(commit, dir))
+	check(t, os.WriteFile(filepath.Join(dir, "codes.go"), []byte(`package main
+import ("encoding/json"; "os"; "coop/ui/words")
+func main() {
+	codes := map[string]words.Status{}
+	for code, entry := range words.English.Says { codes[code] = entry.Status }
+	json.NewEncoder(os.Stdout).Encode(codes)
+}`), 0o644))
+	c := exec.Command("go", "run", "codes.go")
+	c.Dir, c.Stderr = dir, os.Stderr
+	out, err := c.Output()
+	check(t, err)
+	check(t, json.Unmarshal(out, &codes))
+	return codes
+}
+
+func archive(t *testing.T, dir string) []byte {
+	var b bytes.Buffer
+	w := zip.NewWriter(&b)
+	check(t, w.AddFS(os.DirFS(dir)))
+	check(t, w.Close())
+	return b.Bytes()
+}

@@ -1,0 +1,245 @@
+package compat
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"coop/cmd/internal/release"
+	"coop/node/nodetest/machine"
+)
+
+// maxWait bounds every command, and every wait for nodes to sync.
+const maxWait = 90 * time.Second
+
+// loopback keeps a node's traffic on this computer.
+var loopback = []string{"--listen", "127.0.0.1:0", "--no-mdns"}
+
+var buildDir string
+
+func TestMain(m *testing.M) {
+	var err error
+	if buildDir, err = os.MkdirTemp("", "compat"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(buildDir)
+	m.Run()
+}
+
+var buildCurrent = sync.OnceValues(func() ([]byte, error) {
+	return exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", buildDir, "coop/cmd/coop").CombinedOutput()
+})
+
+// currentProgram returns the path of the program built from the working tree.
+func currentProgram(t *testing.T) string {
+	t.Helper()
+	if out, err := buildCurrent(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	return filepath.Join(buildDir, "coop")
+}
+
+func releasedProgram(t *testing.T, commit string) string {
+	t.Helper()
+	program, err := release.Program(commit)
+	needHistory(t, err)
+	return program
+}
+
+func needHistory(t *testing.T, err error) {
+	t.Helper()
+	if errors.Is(err, release.ErrNoHistory) {
+		machine.Lacks(t, "%v", err)
+	}
+	check(t, err)
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// A lab runs programs on the data folders in one temporary directory.
+type lab struct {
+	t       *testing.T
+	dir     string
+	program func(home string) string
+	running map[string]*exec.Cmd
+}
+
+func newLab(t *testing.T, program func(home string) string) *lab {
+	dir, err := os.MkdirTemp("", "lab") // t.TempDir can be too long for a socket's path
+	check(t, err)
+	l := &lab{t, dir, program, map[string]*exec.Cmd{}}
+	t.Cleanup(func() {
+		for home := range l.running {
+			l.down(home)
+		}
+		os.RemoveAll(dir)
+	})
+	check(t, os.Mkdir(l.path("user"), 0o700))
+	return l
+}
+
+// only runs the same program on every data folder.
+func only(program string) func(string) string { return func(string) string { return program } }
+
+func (l *lab) path(name string) string { return filepath.Join(l.dir, name) }
+
+func (l *lab) command(ctx context.Context, home string, args ...string) *exec.Cmd {
+	c := exec.CommandContext(ctx, l.program(home), args...)
+	c.Dir = l.dir
+	c.Env = []string{
+		"COOP_HOME=" + home, "HOME=" + l.path("user"), "XDG_RUNTIME_DIR=" + l.path("user"), "TZ=UTC", "LC_ALL=C",
+		"PATH=" + os.Getenv("PATH"),
+	}
+	return c
+}
+
+// A call is one run of the program, and its result.
+type call struct {
+	Home           string
+	Args           []string
+	Status         int
+	Stdout, Stderr string
+}
+
+func (c call) String() string { return c.Home + ": coop " + strings.Join(c.Args, " ") }
+
+// try runs a command, which may fail.
+func (l *lab) try(home string, args ...string) call {
+	l.t.Helper()
+	ctx, cancel := context.WithTimeout(context.Background(), maxWait)
+	defer cancel()
+	var stdout, stderr bytes.Buffer
+	c := l.command(ctx, home, args...)
+	c.Stdout, c.Stderr = &stdout, &stderr
+	if err := c.Run(); c.ProcessState == nil {
+		l.t.Fatal(err)
+	}
+	return call{home, args, c.ProcessState.ExitCode(), stdout.String(), stderr.String()}
+}
+
+// do runs a command that must succeed, and returns its output.
+func (l *lab) do(home string, args ...string) string {
+	l.t.Helper()
+	c := l.try(home, args...)
+	if c.Status != 0 {
+		l.t.Fatalf("%s: exit status %d\n%s", c, c.Status, c.Stderr)
+	}
+	return strings.TrimSpace(c.Stdout)
+}
+
+// field runs a command with --json and returns one field of the answer, such
+// as "addrs.0". It returns "" if the command fails or the field is missing.
+func (l *lab) field(path, home string, args ...string) string {
+	l.t.Helper()
+	return lookup(l.try(home, append(args, "--json")...).Stdout, path)
+}
+
+func lookup(answer, path string) string {
+	var v any
+	_ = json.Unmarshal([]byte(answer), &v) // no JSON, no field
+	for name := range strings.SplitSeq(path, ".") {
+		if i, err := strconv.Atoi(name); err != nil {
+			object, _ := v.(map[string]any)
+			v = object[name]
+		} else if list, _ := v.([]any); i < len(list) {
+			v = list[i]
+		} else {
+			v = nil
+		}
+	}
+	if v == nil {
+		return ""
+	}
+	return fmt.Sprint(v)
+}
+
+// up starts a node and connects it to those that are running.
+func (l *lab) up(home string, flags ...string) {
+	l.t.Helper()
+	l.start(home, flags...)
+	for other := range l.running {
+		if other != home {
+			l.connect(home, other)
+		}
+	}
+}
+
+// connect dials a peer. It does not check the result, because a node that has
+// not been admitted yet is turned away.
+func (l *lab) connect(home, other string) {
+	l.try(home, "sync", l.field("addrs.0", other, "status"), "--timeout", "5s")
+}
+
+func (l *lab) start(home string, flags ...string) {
+	l.t.Helper()
+	c := l.command(context.Background(), home, append(append([]string{"up", "--no-browser"}, loopback...), flags...)...)
+	var stderr bytes.Buffer
+	c.Stderr = &stderr
+	out, err := c.StdoutPipe()
+	check(l.t, err)
+	check(l.t, c.Start())
+	l.running[home] = c
+	if line, _ := bufio.NewReader(out).ReadString('\n'); !strings.HasPrefix(line, "ready") {
+		l.down(home)
+		l.t.Fatalf("%s did not start: %q\n%s", home, line, &stderr)
+	}
+}
+
+func (l *lab) down(homes ...string) {
+	for _, home := range homes {
+		c := l.running[home]
+		delete(l.running, home)
+		_ = c.Process.Signal(syscall.SIGTERM) // it may have exited
+		kill := time.AfterFunc(maxWait, func() { _ = c.Process.Kill() })
+		_ = c.Wait()
+		if !kill.Stop() {
+			l.t.Errorf("%s did not stop", home)
+		}
+	}
+}
+
+func (l *lab) await(what string, done func() bool) {
+	l.t.Helper()
+	for end, pause := time.Now().Add(maxWait), 20*time.Millisecond; !done(); pause = min(2*pause, time.Second/2) {
+		if time.Now().After(end) {
+			for home := range l.running {
+				l.t.Log(home, l.try(home, "status", "--full").Stdout)
+			}
+			l.t.Fatalf("timed out waiting until %s", what)
+		}
+		time.Sleep(pause)
+	}
+}
+
+// settle waits until all running nodes have the same state, with nothing pending.
+func (l *lab) settle() {
+	l.t.Helper()
+	l.await("the nodes agree", func() bool {
+		digests := map[string]bool{}
+		for home := range l.running {
+			status := l.try(home, "status", "--full", "--json").Stdout
+			digests[lookup(status, "full.digest")] = true
+			if lookup(status, "provisional") != "0" || len(digests) > 1 {
+				return false
+			}
+		}
+		return !digests[""]
+	})
+}

@@ -1,0 +1,149 @@
+package compat
+
+import (
+	"bytes"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestSameAnswers asks every recorded question again.
+func TestSameAnswers(t *testing.T) {
+	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+		for _, was := range m.Calls {
+			compareCall(t, was, l.try(was.Home, was.Args...))
+		}
+	})
+}
+
+// TestSameAnswersWithoutCaches makes the program rebuild its state from the
+// signed records. A cache would hide a change in how they are read.
+func TestSameAnswersWithoutCaches(t *testing.T) {
+	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+		check(t, os.RemoveAll(l.path("ana/store/cache")))
+		for _, was := range m.Calls {
+			if was.Home == "ana" && wantsJSON(was) {
+				compareCall(t, was, l.try(was.Home, was.Args...))
+			}
+		}
+	})
+}
+
+func wantsJSON(c call) bool { return slices.Contains(c.Args, "--json") }
+
+func compareCall(t *testing.T, was, is call) {
+	t.Helper()
+	var changes []string
+	switch {
+	case is.Status != was.Status:
+		t.Errorf("%s: exit status was %d and is now %d\n%s", was, was.Status, is.Status, is.Stderr)
+	case wantsJSON(was) && was.Status != 0:
+		changes = lost("", decodeAll(t, was.Stderr), decodeAll(t, is.Stderr), mayDiffer)
+	case wantsJSON(was):
+		changes = lost("", decodeAll(t, was.Stdout), decodeAll(t, is.Stdout), mayDiffer)
+	case strings.Contains(was.Stdout, "\t"): // other output is prose
+		changes = lostCells(was, is)
+	}
+	for _, change := range changes {
+		t.Errorf("%s: %s", was, change)
+	}
+}
+
+// mayDiffer reports whether a field is a sentence for people, or depends on the day on which it is read.
+func mayDiffer(object map[string]any, path, name string) bool {
+	_, isMessage := object["code"]
+	switch name {
+	case "text", "hint":
+		return isMessage
+	case "time":
+		return path == "[0]" && object["people"] != nil // the time of a status
+	}
+	return slices.Contains([]string{"heard", "out_of_reach", "news", "events", "over"}, name)
+}
+
+// proseColumns lists the piped columns that hold a message, by command.
+var proseColumns = map[string][]int{"log": {6}, "trouble": {3, 4}}
+
+// lostCells compares piped tables. Rows may gain columns at the end.
+func lostCells(was, is call) []string {
+	var old, current []any
+	for row := range strings.Lines(was.Stdout) {
+		old = append(old, cells(row, proseColumns[was.Args[0]]))
+	}
+	for row := range strings.Lines(is.Stdout) {
+		current = append(current, cells(row, proseColumns[was.Args[0]]))
+	}
+	return lost("row", old, current, func(map[string]any, string, string) bool { return false })
+}
+
+// cells returns a row as an object with the keys "A", "B" and so on. Of a
+// message it keeps only whether there is one.
+func cells(row string, prose []int) map[string]any {
+	all := map[string]any{}
+	for i, cell := range strings.Split(strings.TrimSuffix(row, "\n"), "\t") {
+		if all[string(rune('A'+i))] = cell; slices.Contains(prose, i) {
+			all[string(rune('A'+i))] = cell != ""
+		}
+	}
+	return all
+}
+
+func TestPagesRemain(t *testing.T) {
+	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+		for path, status := range visitPages(l, slices.Collect(maps.Keys(m.Pages))) {
+			if status != m.Pages[path] {
+				t.Errorf("%s answered %d and now answers %d", path, m.Pages[path], status)
+			}
+		}
+	})
+}
+
+// TestFilesOpen uses the photo, the backup, the sync file and the exports of each release.
+func TestFilesOpen(t *testing.T) {
+	forEachFixture(t, func(t *testing.T, l *lab, m manifest) {
+		l.do("restored", "backup", "restore", "files/backup", "--words", "files/words", "--device", "another")
+		if was, is := l.do("ana", "ledger", "payments"), l.do("restored", "ledger", "payments"); is != was {
+			t.Errorf("the restored backup has other payments:\n%s\n\nwant:\n%s", is, was)
+		}
+		for _, home := range []string{"ana", "restored"} {
+			l.do(home, "export", "photo", m.Photo, home+".jpg")
+			if !bytes.Equal(readFile(t, l.path(home+".jpg")), readFile(t, l.path("files/photo.jpg"))) {
+				t.Errorf("%s has another photo", home)
+			}
+		}
+		l.do("bo", "bundle", "read", "files/sync")
+		if !strings.Contains(l.do("bo", "listing", "list"), carriedTitle) {
+			t.Error("the sync file did not bring its listing")
+		}
+		l.do("other", "found", "--name", "Garden", "--as", "Gil")
+		l.do("other", "past", "import", "files/all")
+		if !strings.Contains(l.do("other", "past", "show", "Willow Street"), "wheel fixed") {
+			t.Error("the imported history lacks a payment")
+		}
+		l.do("ana", "export", "listings", "listings.csv")
+		if was, is := readFile(t, l.path("files/listings.csv")), readFile(t, l.path("listings.csv")); !bytes.HasSuffix(is, was) {
+			t.Errorf("the listings export is now:\n%s\nwant:\n%s", is, was)
+		}
+	})
+}
+
+// TestCoopGoesOn starts the nodes of each fixture, and posts, pays and decides.
+func TestCoopGoesOn(t *testing.T) {
+	forEachFixture(t, func(t *testing.T, l *lab, _ manifest) {
+		s := &story{lab: l}
+		for _, home := range []string{"ana", "bo", "cleo", "dee3"} {
+			s.do(home, "device", "trust", "--yes")
+			s.up(home)
+			s.do(home, "clock", "ok")
+		}
+		s.list("bo", "--offer", "--title", "Plums")
+		s.pass("More credit", "credit-limit:Bo,60 hour")
+		payment := s.do("bo", "pay", "Cleo", "4", "--unit", "hour", "--note", "after the update")
+		s.settle()
+		if got := s.do("dee3", "ledger", "payments", "--status", "accepted"); !strings.Contains(got, payment) {
+			t.Errorf("the payment was not accepted automatically:\n%s", got)
+		}
+	})
+}
