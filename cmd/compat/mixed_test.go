@@ -1,0 +1,47 @@
+package compat
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Splitting the data folders like this makes each program admit, vote with, pay
+// and read the sync file of the other.
+var firstHalf = []string{"ana", "cleo", "dee2", "bo2", "fay"}
+
+// TestMixedVersions runs a co-op that the latest release founded, in which half
+// of the computers run the current program.
+func TestMixedVersions(t *testing.T) {
+	t.Parallel()
+	all := pinnedReleases(t)
+	runMixed(t, releasedProgram(t, all[len(all)-1]), currentProgram(t))
+}
+
+// TestSweepMixedVersions swaps the two halves, for every pinned release.
+func TestSweepMixedVersions(t *testing.T) {
+	t.Parallel()
+	for _, commit := range pinnedReleases(t) {
+		t.Run(commit, func(t *testing.T) { runMixed(t, currentProgram(t), releasedProgram(t, commit)) })
+	}
+}
+
+func runMixed(t *testing.T, first, second string) {
+	s := tell(newLab(t, func(home string) string {
+		if slices.Contains(firstHalf, home) {
+			return first
+		}
+		return second
+	}), "")
+	// The story has already compared the state digests after every step.
+	for _, query := range [][]string{{"ledger"}, {"proposal", "list"}, {"member", "list"}} {
+		if a, b := s.do("ana", query...), s.do("bo", query...); a != b {
+			t.Errorf("coop %s differs:\n%s\n\n%s", query, a, b)
+		}
+	}
+	s.do("bo", "bundle", "read", "files/sync")
+	if !strings.Contains(s.do("bo", "listing", "list"), carriedTitle) {
+		t.Error("the sync file did not bring its listing")
+	}
+	s.do("bo", "verify", "files/ledger")
+}
