@@ -196,7 +196,7 @@ func browse(t *testing.T) context.Context {
 	if err != nil {
 		machine.Lacks(t, "there is no chromium: install chromium")
 	}
-	all, end := chromedp.NewExecAllocator(t.Context(), chromedp.ExecPath(path), chromedp.Headless, chromedp.NoSandbox,
+	all, end := chromedp.NewExecAllocator(t.Context(), chromedp.ExecPath(path), chromedp.Headless,
 		chromedp.DisableGPU, chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))
 	t.Cleanup(end)

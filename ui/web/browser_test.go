@@ -17,15 +17,15 @@ import (
 	"coop/node/wish"
 )
 
-// chromium starts a browser that reaches nothing but this computer, or skips a test where there is
-// none.
+// chromium starts a browser that can only reach this computer, or skips the test if none is
+// installed. chromedp turns the sandbox off only when it runs as root.
 func chromium(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Context {
 	t.Helper()
 	path, err := exec.LookPath("chromium")
 	if err != nil {
 		machine.Lacks(t, "no chromium: the pages are tested without a browser alone")
 	}
-	all, end := chromedp.NewExecAllocator(context.Background(), append(more, chromedp.ExecPath(path), chromedp.Headless, chromedp.NoSandbox,
+	all, end := chromedp.NewExecAllocator(context.Background(), append(more, chromedp.ExecPath(path), chromedp.Headless,
 		chromedp.DisableGPU, chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"))...)
 	t.Cleanup(end)

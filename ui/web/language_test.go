@@ -8,7 +8,6 @@ import (
 	"maps"
 	"net/http"
 	"net/http/cookiejar"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -310,8 +309,7 @@ func TestNoEnglishAtFirst(t *testing.T) {
 	w := web.New([32]byte{2}, slog.New(slog.DiscardHandler))
 	w.Speak(bracketed(t))
 	w.Begin(nil)
-	server := httptest.NewServer(w.Handler())
-	t.Cleanup(server.Close)
+	server := listen(t, w.Handler())
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)

@@ -1,8 +1,10 @@
 package web_test
 
 import (
+	"context"
 	"io"
 	"log/slog"
+	"net"
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
@@ -45,11 +47,7 @@ func stand(t testing.TB, speaks ...*words.Language) *person {
 		p.window.Speak(l)
 	}
 	p.window.Begin(nil)
-	server := httptest.NewServer(p.window.Handler())
-	t.Cleanup(func() {
-		server.CloseClientConnections() // a page that follows what others do stays
-		server.Close()
-	})
+	server := listen(t, p.window.Handler())
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
@@ -57,6 +55,22 @@ func stand(t testing.TB, speaks ...*words.Language) *person {
 	p.at, p.browser = server.URL, &http.Client{Jar: jar}
 	p.get(p.window.Ticket())
 	return p
+}
+
+// listen serves a handler until the test ends. It cancels all requests first,
+// as the real program does. Close waits for them, and an open browser would
+// otherwise reconnect its event stream and block it forever.
+func listen(t testing.TB, h http.Handler) *httptest.Server {
+	requests, cancel := context.WithCancel(context.Background())
+	server := httptest.NewUnstartedServer(h)
+	server.Config.BaseContext = func(net.Listener) context.Context { return requests }
+	server.Start()
+	t.Cleanup(func() {
+		cancel()
+		server.CloseClientConnections()
+		server.Close()
+	})
+	return server
 }
 
 // get opens a page, which must be there.
