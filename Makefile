@@ -1,8 +1,9 @@
-# Coop. What you need: Go 1.26 and a C compiler. Everything else these targets
-# need is fetched by the Go tool, pinned in go.sum and tools/go.sum.
+# Building Coop needs Go 1.26 and a C compiler. The Go tool fetches everything
+# else, at the versions pinned in go.sum and tools/go.sum.
 
 GO      ?= go
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
+PREFIX  ?= /usr/local
 SEEDS   ?= 200
 FIRST   ?= 1
 FUZZ    ?= 20s
@@ -17,75 +18,110 @@ SYSTEMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 FORMATS ?= deb rpm
 EXACT   ?= true
 OUT     ?= bin/release
+VULNDB  ?= https://vuln.go.dev
 
-# Many tests wait for a timeout of the product, so more run at once than there are cores. lint has vetted.
-TEST = $(GO) test -vet=off -parallel 4 -timeout 20m
+# Many tests wait for timeouts, so more run at once than there are cores. The lint target runs vet.
+# Linking without debug information is much faster, and stack traces do not need it.
+TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 20m
 
-# These ask thousands of questions one after the other: the race detector would watch one goroutine for minutes.
-SWEEPS = Anything|Floods|Language|ManyTroubles
+# The slowest packages start first.
+PACKAGES = -p 4 ./cmd/coop ./cmd/compat ./ui/web ./sync/p2p ./...
 
-# Compiler and tests are faster with more memory.
-lint race test: export GOGC = 400
+# Long tests, which "make sweep" runs instead of "make test". Name new ones TestSweep….
+SWEEPS = ^Test(Sweep.*|Pages|HostileRecords|Anything.*|FloodsCanBeRead|AnotherLanguage|Seeds|PlantedBug|WithoutC|Costs|Harm|DamagedHomes|DemoJSON|OlderAmongNewer|WayBack|TwoHalves|GoesOnFromCaches)$$
 
-.PHONY: help build run demo test quick check lint race small sim fuzz mutate bench assets screenshots axe release clean
+# Under the race detector, these would watch a single goroutine for minutes.
+SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
+
+# The compiler and the tests are faster with a larger heap.
+bin/coop lint race test sweep: export GOGC = 400
+
+.PHONY: help build run demo install uninstall test sweep quick check lint race small vuln pin sim fuzz mutate bench \
+	assets screenshots axe release clean
 
 build: bin/coop ## build the program
 
-help: ## what there is
-	@sed -nE 's/^([a-z]+):.*## (.*)/\1\t\2/p' Makefile | awk -F'\t' '{printf "make %-8s %s\n", $$1, $$2}'
+help: ## list the targets
+	@sed -nE 's/^([a-z]+):.*## (.*)/\1\t\2/p' Makefile | awk -F'\t' '{printf "make %-12s %s\n", $$1, $$2}'
 
-# Without -trimpath, with which all that the tests have compiled would be compiled again.
+# -trimpath is left out so that the program and the tests share compiled packages.
 bin/coop: FORCE
-	@command -v gcc >/dev/null || command -v cc >/dev/null || { echo "coop needs a C compiler (Debian: apt-get install gcc libc6-dev)"; exit 1; }
-	@test -e bin/coop || echo "compiling: on a machine that never did this it takes some minutes"
+	@command -v gcc >/dev/null || command -v cc >/dev/null || { echo "Coop needs a C compiler (Debian: apt-get install gcc libc6-dev)"; exit 1; }
+	@test -e bin/coop || echo "Compiling. The first build takes a few minutes."
 	$(GO) build -ldflags "-X main.version=$(VERSION)" -o bin/coop ./cmd/coop
 
 FORCE:
 
-run: build ## build, and open the window: pages in your browser; it runs until Ctrl-C
+run: build ## build Coop and open it in your browser; stop it with Ctrl-C
 	./bin/coop
 
-demo: build ## three people found a co-op on three computers, here, in under a minute
+demo: build ## watch three people run a co-op on this computer
 	./bin/coop demo
 
-test: ## all tests of the project, the longest first
-	$(TEST) -p 3 ./cmd/coop ./ui/web ./sync/p2p ./...
+# Under sudo, install the program that "make build" made: root may have no Go.
+install: $(if $(SUDO_USER),,build) ## install the program, manual page, completions and menu entry in PREFIX
+	PREFIX='$(PREFIX)' DESTDIR='$(DESTDIR)' tools/install.sh install
 
-quick: ## what one runs before every commit: under a minute where little has changed
+uninstall: ## remove what install added; your co-op's data stays
+	PREFIX='$(PREFIX)' DESTDIR='$(DESTDIR)' tools/install.sh uninstall
+
+test: ## run the tests, except for the long sweeps
+	$(TEST) -skip '$(SWEEPS)' $(PACKAGES)
+
+sweep: ## run the long tests: every page in a browser, simulations, crashes, floods
+	$(TEST) -run '$(SWEEPS)' -p 3 $$(grep -rlE "^func $$(echo '$(SWEEPS)' | tr -d '^$$')\(" --include='*_test.go' cmd ui sync node crdt | \
+		sed 's|^|./|; s|/[^/]*$$||' | uniq)
+
+quick: ## format, vet and the fast tests; run this before each commit
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || { echo "run gofmt -w on the files above"; exit 1; }
 	$(GO) vet ./...
-	$(TEST) -short $(QUICK)
+	$(TEST) -short -skip '$(SWEEPS)' $(QUICK)
 
-check: lint small race test ## all that CI runs; the test runner's summary comes last
+check: lint small race sweep test ## everything that CI runs
 
 lint:
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || { echo "run gofmt -w on the files above"; exit 1; }
 	$(GO) vet ./...
 	$(GO) tool -modfile=tools/go.mod staticcheck ./...
 
-race: ## the packages with goroutines, under the race detector
-	$(TEST) -race -short -skip '$(SWEEPS)' -p 3 ./sync/p2p ./node ./ui/api ./crdt/table ./node/album ./node/photos
+race: ## test the concurrent packages under the race detector
+	$(TEST) -race -short -skip '$(SEQUENTIAL)' -p 3 ./sync/p2p ./node ./ui/api ./crdt/table ./node/album ./node/photos
 	$(TEST) -race -short -run 'Live|Notices|Stick' ./ui/web
 
-small: ## every other target that is named anywhere, in small, each with an end
+small: ## run every other target once, on a small workload
 	timeout 10 $(MAKE) help
 	timeout 300 $(MAKE) quick QUICK=./crdt/blob
 	timeout 300 $(MAKE) build
 	timeout 120 sh -c 'export COOP_HOME=$$(mktemp -d); $(MAKE) run | { grep -m 1 "http://127.0.0.1:" && ./bin/coop down; }'
 	timeout 120 $(MAKE) demo
+	timeout 120 sh -ec 'd=$$(mktemp -d); $(MAKE) install DESTDIR=$$d; $$d$(PREFIX)/bin/coop --version; $(MAKE) uninstall DESTDIR=$$d; ! find $$d -type f | grep .'
+	timeout 300 sh -c '$(MAKE) vuln VULNDB=file:///no-such-database 2>&1 | grep "Nothing was checked"'
+	timeout 300 sh -c '$(MAKE) pin RELEASE=c589dc5 2>&1 | grep "never replaced"'
 	timeout 120 $(MAKE) sim SEEDS=2
 	timeout 240 $(MAKE) bench BENCH='-small -runs 2'
-	timeout 240 $(MAKE) mutate RULES='a key of small order'
+	timeout 240 $(MAKE) mutate RULES='^crdt/blob '
 	timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
 	timeout 240 $(MAKE) release SYSTEMS=linux/$$($(GO) env GOARCH) FORMATS= EXACT=false OUT=bin/small
 	timeout 120 $(MAKE) assets ASSETS=-check
-	timeout 240 $(MAKE) screenshots PAGES=TestPages/photos
+	timeout 240 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
 	timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
 
-sim: ## SEEDS simulated co-ops of 30 days each, from the seed FIRST on
+VULNCHECK = $(GO) tool -modfile=tools/go.mod govulncheck -db '$(VULNDB)'
+
+vuln: ## check the dependencies for known vulnerabilities; needs the internet
+	@$(GO) tool -modfile=tools/go.mod -n govulncheck >/dev/null
+	@$(VULNCHECK) -version 2>/dev/null | grep -q 'DB updated' || \
+		{ echo "Cannot reach the vulnerability database at $(VULNDB). Nothing was checked."; exit 1; }
+	$(VULNCHECK) ./...
+
+pin: ## add the compatibility fixture of the commit RELEASE
+	@test -n "$(RELEASE)" || { echo "Name the commit: make pin RELEASE=c589dc5"; exit 1; }
+	$(TEST) ./cmd/compat -run '^TestPin$$' -count 1 -pin $(RELEASE)
+
+sim: ## simulate SEEDS co-ops for 30 days each, starting at seed FIRST
 	$(TEST) ./sync/simnet -run Seeds -seeds $(SEEDS) -first $(FIRST) -days 30 -timeout 60m
 
-fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make test` runs what each begins with
+fuzz: ## run each fuzz test in the folder BELOW for the duration FUZZ
 	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \
 		for name in $$(sed -nE 's/^func (Fuzz[A-Za-z0-9_]*).*/\1/p' $$f); do \
 			echo "== $$name in $$(dirname $$f)"; \
@@ -96,24 +132,24 @@ fuzz: ## every decoder of foreign bytes in the folder BELOW, FUZZ each; `make te
 mutate: ## break each rule that matches RULES and check that a test fails; writes bin/mutations.md
 	$(GO) run ./cmd/mutate -rules '$(RULES)'
 
-bench: ## one JSON line a measurement, bin/growth.svg, then what long texts cost; BENCH=-small shows only that each works
+bench: ## run the benchmarks and draw bin/growth.svg; BENCH=-small is a smoke test
 	mkdir -p bin
 	$(GO) run ./cmd/bench -plot bin/growth.svg $(BENCH)
 	$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
 		$(if $(findstring small,$(BENCH)),-short -benchtime 1x,-benchtime 3x)
 
-assets: ## fetch anew what pages need and others made: fonts, icons, htmx; ASSETS=-check only compares
+assets: ## download the fonts, icons and htmx; ASSETS=-check only verifies them
 	$(GO) run ./ui/web/fetch $(ASSETS)
 
-screenshots: ## pictures of every page into SHOTS, in both themes and three widths; those that documents show are made anew
+screenshots: ## save a picture of every page in SHOTS, and update those in the docs
 	mkdir -p $(SHOTS)
 	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads en -shots $(abspath $(SHOTS))
 	@for f in docs/pictures/*.png; do if [ -f $(SHOTS)/$${f##*/} ]; then cp $(SHOTS)/$${f##*/} $$f; fi; done
 
-axe: ## look at every page with axe-core in the languages of READS: both themes, three widths, 200 % zoom
+axe: ## audit every page with axe-core in the languages READS, in both themes and at four sizes
 	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
 
-release: ## packages for SYSTEMS into OUT, for Linux also in FORMATS; EXACT=false is quicker, larger, and not reproducible
+release: build ## package Coop for SYSTEMS in OUT; EXACT=false is faster but not reproducible
 	GO='$(GO)' VERSION='$(VERSION)' SYSTEMS='$(SYSTEMS)' FORMATS='$(FORMATS)' EXACT=$(EXACT) OUT='$(abspath $(OUT))' tools/release/release.sh
 
 clean:

@@ -96,6 +96,7 @@ release() {
 		fi
 		cp cmd/coop/coop.desktop "$here/coop.service" "$dir"
 		cp ui/web/static/favicon.svg "$dir/coop.svg"
+		bin/coop man | gzip -9n >"$dir/coop.1.gz"
 		;;
 	darwin)
 		need zip zip

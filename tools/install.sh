@@ -1,0 +1,54 @@
+#!/bin/sh
+# Installs or uninstalls bin/coop and its supporting files below $DESTDIR$PREFIX.
+# "make install" and "make uninstall" run it from the repository's root.
+set -eu
+umask 022
+root=${DESTDIR:-}$PREFIX
+
+case $PREFIX in
+/*) ;;
+*) echo "PREFIX must be an absolute path, such as $HOME/.local" >&2; exit 1 ;;
+esac
+
+# Prints the menu entry with the program's full path, quoted if necessary as the
+# Desktop Entry Specification requires.
+menu_entry() {
+	program=$PREFIX/bin/coop
+	case $program in
+	*[!A-Za-z0-9_./+-]*) program=\"$(printf %s "$program" | sed 's/\\/\\\\\\\\/g; s/["`$]/\\\\&/g; s/%/%%/g')\" ;;
+	esac
+	grep -v '^Exec=' cmd/coop/coop.desktop
+	printf 'Exec=%s %%u\n' "$program"
+}
+
+# install MODE PATH COMMAND… saves a command's output. The rename lets it replace a running program.
+install() {
+	mode=$1 file=$root/$2
+	shift 2
+	mkdir -p "${file%/*}"
+	"$@" >"$file.new"
+	chmod "$mode" "$file.new"
+	mv -f "$file.new" "$file"
+}
+
+uninstall() { rm -f "$root/$2"; }
+
+case $1 in
+install) [ -x bin/coop ] || { echo 'Run "make build" first.' >&2; exit 1; } ;;
+uninstall) ;;
+*) echo "usage: $0 install|uninstall" >&2; exit 2 ;;
+esac
+
+export LC_ALL=C # install the English manual whatever the locale
+"$1" 755 bin/coop cat bin/coop
+"$1" 644 share/man/man1/coop.1 bin/coop man
+"$1" 644 share/bash-completion/completions/coop bin/coop completion bash
+"$1" 644 share/zsh/site-functions/_coop bin/coop completion zsh
+"$1" 644 share/fish/vendor_completions.d/coop.fish bin/coop completion fish
+"$1" 644 share/applications/coop.desktop menu_entry
+"$1" 644 share/icons/hicolor/scalable/apps/coop.svg cat ui/web/static/favicon.svg
+
+# Refresh an existing cache, so that the desktop opens coop: links. Packagers do this themselves.
+if [ -z "${DESTDIR:-}" ] && [ -e "$root/share/applications/mimeinfo.cache" ]; then
+	update-desktop-database -q "$root/share/applications" || true
+fi
