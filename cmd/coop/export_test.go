@@ -13,7 +13,6 @@ var (
 	ExitCodesText = exitCodesText
 	KeptBy        = keptBy
 	ForkedBy      = forkedBy
-	MembersTitle  = membersTitle
 	Isolated      = isolated
 	Typed         = typed
 )

@@ -4,11 +4,9 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
-	"coop/crdt/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -164,37 +162,15 @@ func memberProposeCmd(t *terminal) *cobra.Command {
 	}
 }
 
-// propose opens the proposal that makes members of people. It names them by their ids: names
-// may have commas.
-func (t *terminal) propose(ctx context.Context, typed []string) error {
+// propose opens a proposal to make people members.
+func (t *terminal) propose(ctx context.Context, people []string) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
-		var called, ids []string
-		for _, who := range typed {
-			m, err := api.Ask(ctx, c, api.MemberR, api.WhoQ{Who: who})
-			if err != nil {
-				return err
-			}
-			called, ids = append(called, m.Name), append(ids, m.ID.String())
-		}
-		effect := proposal.EffectMembers + ":" + strings.Join(ids, ",")
-		m, err := c.Do(ctx, wish.OpenProposal{Title: membersTitle(called), Effects: []string{effect}})
+		m, err := c.ProposeMembers(ctx, people)
 		if err != nil {
 			return err
 		}
 		return t.made(m, "proposed", voteOnIt)
 	})
-}
-
-// membersTitle names as many as a title has room for.
-func membersTitle(names []string) string {
-	if len(names) == 1 {
-		return "Make " + names[0] + " a member"
-	}
-	title := "Make " + strings.Join(names, ", ") + " members"
-	for left := len(names) - 1; utf8.RuneCountInString(title) > proposal.MaxTitleLen; left-- {
-		title = fmt.Sprintf("Make %s and %d more members", strings.Join(names[:left], ", "), len(names)-left)
-	}
-	return title
 }
 
 func memberWaitingCmd(t *terminal) *cobra.Command {
