@@ -259,11 +259,29 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 		return resp, nil
 	}
 	defer resp.Body.Close()
+	// A current node reports even an unknown route as JSON. One that has only /v1 does not.
+	if resp.StatusCode == http.StatusNotFound && resp.Header.Get("Content-Type") != "application/json" {
+		return nil, errOlderVersion
+	}
 	var e struct{ Error Error }
 	if json.NewDecoder(resp.Body).Decode(&e) != nil || e.Error.Status == "" {
 		return nil, reason.New("answer/status", resp.Status)
 	}
 	return nil, &e.Error
+}
+
+// errOlderVersion means that the node serves only version 1 of the API.
+var errOlderVersion = AsError(reason.New("node/older-version"))
+
+// Stop asks the node to stop, and returns without waiting for it. Unlike other
+// calls it also works with a node that serves only version 1 of the API, which
+// must be stopped before its data can be upgraded.
+func (c *Client) Stop(ctx context.Context) error {
+	_, err := Ask(ctx, c, DownR, Nothing{})
+	if errors.Is(err, errOlderVersion) {
+		return c.call(ctx, http.MethodPost, "/v1/down", nil, new(Nothing))
+	}
+	return err
 }
 
 // nobodyAnswers is what a question becomes that reached no node.
