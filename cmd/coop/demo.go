@@ -105,7 +105,8 @@ func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.out, "\n"+format+
 
 func (d *demo) command(home string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(d.ctx, d.program, append([]string{"--home", filepath.Join(d.dir, home)}, args...)...)
-	c.Env = append(os.Environ(), "COOP_LOG=", "XDG_RUNTIME_DIR="+d.dir) // what homes keep in memory goes too
+	// What homes keep in memory goes into d.dir too, and the demo reads current JSON.
+	c.Env = append(os.Environ(), "COOP_LOG=", "COOP_API=", "XDG_RUNTIME_DIR="+d.dir)
 	return c
 }
 

@@ -173,7 +173,7 @@ func (t *terminal) follow(ctx context.Context, after int) error {
 	}
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
 		return api.Follow(ctx, c, api.FollowR, api.FollowQ{After: after}, func(e api.LogEntry) error {
-			return t.answer(e, func() { fmt.Fprintln(t.out, tabbed(t.logRow(e))) })
+			return t.answer(e, func() { fmt.Fprintln(t.out, t.pipedRow(t.logRow(e))) })
 		})
 	})
 }
@@ -242,14 +242,14 @@ func downCmd(t *terminal) *cobra.Command {
 			if !t.running() {
 				return notRunning()
 			}
-			out, err := ask(t, c.Context(), api.DownR, api.Nothing{})
+			err := t.talk(c.Context(), func(ctx context.Context, c *api.Client) error { return c.Stop(ctx) })
 			if err == nil {
 				err = t.awaitDown(c.Context())
 			}
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.note("✓ stopped") })
+			return t.answer(api.Nothing{}, func() { t.note("✓ stopped") })
 		},
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"coop/node/keys"
 	"coop/sync/p2p"
 	"coop/ui/api"
+	"coop/ui/apiv1"
 	"coop/ui/words"
 )
 
@@ -86,7 +87,7 @@ func (t *terminal) serve(ctx context.Context, dir string, f network, during func
 	if err != nil {
 		return err
 	}
-	defer answerCalls(listener, handler)()
+	defer answerCalls(listener, apiv1.Handler(handler))()
 	return during(s)
 }
 

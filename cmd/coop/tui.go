@@ -73,6 +73,7 @@ type terminal struct {
 	quiet    bool
 	once     string // word by which what is posted counts once; "": each command counts
 	now      func() time.Time
+	v1       *v1Mode // nil unless COOP_API is 1
 
 	leave     atomic.Pointer[func()] // ends the program while somebody is asked for something; nil: nobody is
 	unwritten error                  // why an answer did not reach standard output, if it did not
@@ -156,6 +157,10 @@ var exits = map[words.Status]int{
 // fail prints an error and returns the exit status.
 func (t *terminal) fail(err error) int {
 	e := api.AsError(err)
+	if t.json && t.v1 != nil {
+		t.v1.fail(e, exits[e.Status])
+		return exits[e.Status]
+	}
 	if t.json {
 		_ = t.encode(t.err, map[string]*api.Error{"error": e})
 		return exits[e.Status]
@@ -193,6 +198,9 @@ func (t *terminal) note(format string, args ...any) {
 
 // answer prints the answer to a command: as JSON, or as show does.
 func (t *terminal) answer(v any, show func()) error {
+	if t.json && t.v1 != nil {
+		return t.v1.answer(v)
+	}
 	if t.json {
 		return t.encode(t.out, v)
 	}
@@ -301,7 +309,7 @@ func (t *terminal) table(head []string, rows [][]string) {
 	}
 	if !t.tty {
 		for _, r := range rows {
-			fmt.Fprintln(t.out, tabbed(r))
+			fmt.Fprintln(t.out, t.pipedRow(r))
 		}
 		return
 	}
