@@ -119,11 +119,11 @@ func (s *step) run(r *record.Record) error {
 	return reason.New("act/unknown", r.Kind)
 }
 
-func (s *step) books(by member.Member, r *record.Record) error {
+func (s *step) applyLedger(by member.Member, r *record.Record) error {
 	return s.Ledger.Apply(s.People, by, r)
 }
 
-func (s *step) decisions(by member.Member, r *record.Record) error {
+func (s *step) applyProposal(by member.Member, r *record.Record) error {
 	ids, err := s.Proposals.Apply(s.People, by, r)
 	for _, id := range ids {
 		s.judge(id)
@@ -131,7 +131,7 @@ func (s *step) decisions(by member.Member, r *record.Record) error {
 	return err
 }
 
-func (s *step) people(by member.Member, r *record.Record) error {
+func (s *step) applyMember(by member.Member, r *record.Record) error {
 	if err := s.People.Apply(by, r); err != nil {
 		return err
 	}

@@ -13,11 +13,11 @@ import (
 // has them all folded anew: those of one party take a few milliseconds.
 const (
 	MaxProvisional = 512 // what the acts of one party may weigh: 512 votes, or 256 payments
-	weightLen      = 128 // an act weighs 1, and 1 more for so many bytes of its body
+	bytesPerWeight = 128 // an act weighs 1, and 1 more for so many bytes of its body
 )
 
 // checkpointEvery is how many acts are between two checkpoints at least.
-const checkpointEvery = 32
+const checkpointInterval = 32
 
 // backlog is what waits for the minutes, and what that makes of the co-op. It has acts, and all records of devices
 // that forked: other records change nothing, wherever they stand.
@@ -60,7 +60,7 @@ func (p checkpoint) clone() checkpoint {
 }
 
 // pendAnew finds out anew what is not minuted.
-func (c *Coop) pendAnew() {
+func (c *Coop) rebuildBacklog() {
 	c.backlog = backlog{queues: map[Party]*queue{}, deferred: table.New[record.ID, bool](), valid: -1,
 		checkpoint: c.checkpoint}
 	c.parties = parties{}
@@ -68,32 +68,32 @@ func (c *Coop) pendAnew() {
 	c.course.records = c.h.Len() - len(beyond)
 	slices.SortFunc(beyond, c.compare)
 	for _, ref := range beyond {
-		c.pend(ref)
+		c.enqueue(ref)
 	}
 }
 
 // pendAdded is pend for the record that was added last. If it shows that its device forked, the slots count of all
 // that the device wrote.
-func (c *Coop) pendAdded(ref history.Ref) {
-	c.pend(ref)
+func (c *Coop) enqueueAdded(ref history.Ref) {
+	c.enqueue(ref)
 	device := c.h.At(ref).Device
 	if _, second, _ := c.h.Fork(device); second != ref {
 		return
 	}
 	for at := c.h.TipsOf(device)[0]; at != history.None && !c.minutes.Minuted(at); at = c.h.At(at).Prev {
 		if !isAct(c.h.At(at).Kind) {
-			c.pend(at)
+			c.enqueue(at)
 		}
 	}
 }
 
 // pend puts a record that is not minuted where it belongs in the provisional order, or behind the limit of its party.
-func (c *Coop) pend(ref history.Ref) {
+func (c *Coop) enqueue(ref history.Ref) {
 	n, weight := c.h.At(ref), 1
 	switch {
 	case isAct(n.Kind):
 		c.acts++
-		weight += n.BodyLen/weightLen + kinds[n.Kind].weight
+		weight += n.BodyLen/bytesPerWeight + kinds[n.Kind].weight
 	case !c.forked(n.Device):
 		return
 	}
@@ -104,27 +104,27 @@ func (c *Coop) pend(ref history.Ref) {
 		c.queues[party] = q
 	}
 	if q.weight >= MaxProvisional && c.h.Before(q.last().ref, ref) {
-		c.putOff(q, ref)
+		c.deferRecord(q, ref)
 		return
 	}
-	w, at := &waiting{ref: ref, weight: weight}, c.placeIn(c.order, ref)
+	w, at := &waiting{ref: ref, weight: weight}, c.searchOrder(c.order, ref)
 	c.order, c.valid = slices.Insert(c.order, at, w), min(c.valid, at)
-	q.folded, q.weight = slices.Insert(q.folded, c.placeIn(q.folded, ref), w), q.weight+weight
+	q.folded, q.weight = slices.Insert(q.folded, c.searchOrder(q.folded, ref), w), q.weight+weight
 	for last := q.last(); q.weight-last.weight >= MaxProvisional; last = q.last() {
-		at = c.placeIn(c.order, last.ref)
+		at = c.searchOrder(c.order, last.ref)
 		c.order, q.folded, q.weight = slices.Delete(c.order, at, at+1), q.folded[:len(q.folded)-1], q.weight-last.weight
-		c.putOff(q, last.ref)
+		c.deferRecord(q, last.ref)
 	}
 }
 
 func (q *queue) last() *waiting { return q.folded[len(q.folded)-1] }
 
-func (c *Coop) placeIn(list []*waiting, ref history.Ref) int {
+func (c *Coop) searchOrder(list []*waiting, ref history.Ref) int {
 	at, _ := slices.BinarySearchFunc(list, ref, func(w *waiting, ref history.Ref) int { return c.compare(w.ref, ref) })
 	return at
 }
 
-func (c *Coop) putOff(q *queue, ref history.Ref) {
+func (c *Coop) deferRecord(q *queue, ref history.Ref) {
 	q.rest = append(q.rest, ref)
 	if n := c.h.At(ref); isAct(n.Kind) {
 		c.deferred.Put(n.ID, true)
@@ -133,7 +133,7 @@ func (c *Coop) putOff(q *queue, ref history.Ref) {
 
 // unpend takes out what the minutes have by now. Queues of which they have nothing stay as they are, but those of
 // newcomers where somebody came.
-func (c *Coop) unpend(came bool) {
+func (c *Coop) dequeueCommitted(came bool) {
 	var again []history.Ref
 	minuted := func(w *waiting) bool { return c.minutes.Minuted(w.ref) }
 	for party, q := range c.queues {
@@ -154,7 +154,7 @@ func (c *Coop) unpend(came bool) {
 			c.deferred.Delete(n.ID)
 		}
 		if !c.minutes.Minuted(ref) {
-			c.pend(ref)
+			c.enqueue(ref)
 		}
 	}
 }
@@ -169,8 +169,8 @@ func (c *Coop) foldPending() {
 		}
 	}
 	for ; c.layered < len(c.order); c.layered++ {
-		if c.layered%checkpointEvery == 0 && !c.farBack(c.checkpoint) {
-			c.earlier = append(slices.DeleteFunc(c.earlier, c.farBack), c.checkpoint)
+		if c.layered%checkpointInterval == 0 && !c.isExpendable(c.checkpoint) {
+			c.earlier = append(slices.DeleteFunc(c.earlier, c.isExpendable), c.checkpoint)
 			c.checkpoint = c.checkpoint.clone()
 			c.work.Copies++
 		}
@@ -181,7 +181,7 @@ func (c *Coop) foldPending() {
 
 // farBack reports whether a checkpoint is not worth its memory. One at a multiple of 2^k stays for 2^(k+1) records: so
 // there are log n, and going back costs a few times the way. The minutes themselves always stay.
-func (c *Coop) farBack(p checkpoint) bool {
+func (c *Coop) isExpendable(p checkpoint) bool {
 	return p.layered > 0 && len(c.order)-p.layered > 2*(p.layered&-p.layered)
 }
 

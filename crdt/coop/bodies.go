@@ -78,7 +78,7 @@ func (c *Coop) HollowOf(owner record.ID) bool {
 
 // mayCountYet reports whether a problem may come of a body that is not here. Then it is held against nobody: whoever
 // passed the records on can have left that out.
-func (c *Coop) mayCountYet(p Problem) bool {
+func (c *Coop) awaitsBody(p Problem) bool {
 	return p.Kind == document.KindEdit && c.HollowOf(c.h.At(c.find(p.Record)).Owner)
 }
 
@@ -123,16 +123,16 @@ func (c Contents) fitsBodies(h *history.History, records int) bool {
 }
 
 // drop takes the body from a record that stands in no document.
-func (c *Coop) drop(ref history.Ref) {
+func (c *Coop) dropBody(ref history.Ref) {
 	if !c.Hollow(ref) {
-		c.unstored[ref] = c.folding(ref).Erase()
+		c.unstored[ref] = c.loadCurrent(ref).Erase()
 		c.noteHollow(ref, true)
 	}
 }
 
 // unfold takes a listing or a comment out of the contents. It returns the records that made it or name it, also those
 // that do not count; none if there is no such document.
-func (c *Coop) unfold(doc record.ID) []history.Ref {
+func (c *Coop) removeDocument(doc record.ID) []history.Ref {
 	made, held := c.h.Find(doc)
 	if !held || c.h.At(made).Kind != document.KindCreate {
 		return nil
@@ -172,7 +172,7 @@ func (c *Coop) Fill(rs []*record.Record) (judged int) {
 		}
 	}
 	for doc := range docs {
-		refs = append(refs, c.unfold(doc)...)
+		refs = append(refs, c.removeDocument(doc)...)
 	}
 	slices.Sort(refs)
 	refs = slices.Compact(refs)

@@ -62,7 +62,7 @@ func (c *Coop) foldContent(ref history.Ref) {
 	case reason.Is(err, "document/hollow"):
 		c.noteHollow(ref, true)
 	case document.Erasable(n.Kind) && c.contents.Erased.Has(doc):
-		c.drop(ref) // an edit of somebody who had not heard of that
+		c.dropBody(ref) // an edit of somebody who had not heard of that
 	case err != nil:
 		if n.Kind == document.KindEdit {
 			c.contents.void.Put(entry{Under: doc, Record: n.ID}, true)
@@ -71,7 +71,7 @@ func (c *Coop) foldContent(ref history.Ref) {
 		c.contents.Problems.Put(n.ID, p)
 		c.noteVoid(ref, true)
 	case document.Creates(n.Kind):
-		c.show(doc)
+		c.showDocument(doc)
 	default:
 		c.edited[doc] = true
 	}
@@ -82,13 +82,13 @@ func (c *Coop) foldContent(ref history.Ref) {
 func (c *Coop) showEdited() {
 	for _, doc := range record.SortIDs(slices.Collect(maps.Keys(c.edited))) {
 		c.unlist(doc)
-		c.show(doc)
+		c.showDocument(doc)
 	}
 	clear(c.edited)
 }
 
 // show puts what a document says into its row. A listing must have none.
-func (c *Coop) show(doc record.ID) {
+func (c *Coop) showDocument(doc record.ID) {
 	v, ok := c.library.Value(doc)
 	if !ok {
 		return

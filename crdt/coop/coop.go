@@ -68,12 +68,12 @@ type Coop struct {
 }
 
 // New returns an empty co-op. The first record added must found it.
-func New(load Source) *Coop { return new(Coop).on(history.New(admission), load) }
+func New(load Source) *Coop { return new(Coop).reset(history.New(admission), load) }
 
 var admission = history.Rules{Introduces: Introduces, Content: document.Erasable}
 
 // on makes this a co-op that has folded nothing of a history. Its counts go on.
-func (c *Coop) on(h *history.History, load Source) *Coop {
+func (c *Coop) reset(h *history.History, load Source) *Coop {
 	*c = Coop{
 		changed: c.changed, work: c.Work(),
 		bodies:   bodies{source: load, unstored: map[history.Ref]*record.Record{}},
@@ -93,12 +93,12 @@ func schemas() []document.Schema {
 }
 
 func (c *Coop) body(ref history.Ref) ([]byte, bool) {
-	r := c.folding(ref)
+	r := c.loadCurrent(ref)
 	return r.Body, !r.Hollow
 }
 
 // folding is load for a record that may be the one that is being added.
-func (c *Coop) folding(ref history.Ref) *record.Record {
+func (c *Coop) loadCurrent(ref history.Ref) *record.Record {
 	if c.adding != nil && ref == c.addingAs {
 		return c.adding
 	}
@@ -140,11 +140,11 @@ func (c *Coop) found(r *record.Record) (history.Ref, bool, error) {
 	if err != nil {
 		return ref, fresh, err
 	}
-	return ref, true, c.begin(r, nil)
+	return ref, true, c.initActs(r, nil)
 }
 
 // founded returns what the founding record makes of the co-op.
-func founded(r *record.Record) (*Acts, error) {
+func foundingActs(r *record.Record) (*Acts, error) {
 	people, err := member.Found(r)
 	if err != nil {
 		return nil, err
@@ -158,19 +158,19 @@ func founded(r *record.Record) (*Acts, error) {
 
 // begin makes the state of the founding record, which the history holds. Anchors
 // are those this node stored: what they decided is not decided anew.
-func (c *Coop) begin(r *record.Record, anchors []record.ID) error {
-	acts, err := founded(r)
+func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
+	acts, err := foundingActs(r)
 	if err != nil {
 		return err
 	}
-	c.keepStored(anchors)
+	c.indexAnchors(anchors)
 	m := minutes.New(c.h, acts.People.Tellers, c.anchors[record.ID{}]...)
-	c.holdStored(m, record.ID{})
+	c.restoreHold(m, record.ID{})
 	m.Add(history.Ref(c.h.Len() - 1))
 	c.course = newCourse(m, acts)
 	c.courses = []*course{c.course}
 	c.layer = c.minuted
-	c.pendAnew()
+	c.rebuildBacklog()
 	c.staleMinutes, c.staleLayer = true, true
 	return nil
 }
@@ -180,21 +180,21 @@ func (c *Coop) fold(ref history.Ref) {
 	for _, l := range c.courses {
 		l.minutes.Add(ref)
 	}
-	c.note(ref)
+	c.noteReseat(ref)
 	c.noteCard(c.adding)
 	c.foldContent(ref)
-	c.pendAdded(ref)
+	c.enqueueAdded(ref)
 	c.staleMinutes, c.staleLayer = true, true
 	if c.adding.Kind == member.KindReseat && slices.Contains(c.stored, c.adding.ID) {
-		c.beginAnew()
+		c.reapplyActs()
 	}
 }
 
 // beginAnew folds all acts again. A store that is being filled again may lack a stored anchor at a start, and only the
 // record tells that this is a re-seating: until then the minutes took it for a change of tellers, and waited for it.
-func (c *Coop) beginAnew() {
+func (c *Coop) reapplyActs() {
 	c.erasures = -1 // the contents follow them all
-	if err := c.begin(c.load(0), c.stored); err != nil {
+	if err := c.initActs(c.load(0), c.stored); err != nil {
 		panic("coop: the founding record was admitted and founds nothing: " + err.Error())
 	}
 }
@@ -232,9 +232,9 @@ func (c *Coop) settleMinutes() {
 	persons := c.minuted.People.Persons.Len()
 	switch moved, anew := c.settleCourses(); {
 	case anew:
-		c.pendAnew()
+		c.rebuildBacklog()
 	case moved:
-		c.unpend(persons != c.minuted.People.Persons.Len())
+		c.dequeueCommitted(persons != c.minuted.People.Persons.Len())
 	}
 }
 

@@ -82,8 +82,8 @@ func (c *Coop) settleErased(anew bool) {
 	c.erasures, c.minuted.erased = count, nil
 	follow := func(doc, by record.ID) {
 		if !before.Has(doc) {
-			for _, ref := range c.unfold(doc) {
-				c.drop(ref)
+			for _, ref := range c.removeDocument(doc) {
+				c.dropBody(ref)
 			}
 		}
 		c.contents.Erased.Put(doc, by)

@@ -39,7 +39,7 @@ func fieldsOf(all []Field, name string, v reflect.Value) []Field {
 		value = nil
 	case kind == reflect.Slice && v.Type().Elem().Kind() != reflect.Uint8:
 		for i := range v.Len() {
-			all = fieldsOf(all, within(name, fmt.Sprint(i+1)), v.Index(i))
+			all = fieldsOf(all, joinPath(name, fmt.Sprint(i+1)), v.Index(i))
 		}
 		return all
 	case kind == reflect.Array && !names:
@@ -55,16 +55,16 @@ func partsOf(all []Field, name string, v reflect.Value) []Field {
 		case part.Anonymous: // its parts are encoded as if they stood here
 			all = partsOf(all, name, v.Field(i))
 		default:
-			all = fieldsOf(all, within(name, written(part.Name)), v.Field(i))
+			all = fieldsOf(all, joinPath(name, protocolName(part.Name)), v.Field(i))
 		}
 	}
 	return all
 }
 
-func within(name, part string) string { return strings.TrimPrefix(name+"/"+part, "/") }
+func joinPath(name, part string) string { return strings.TrimPrefix(name+"/"+part, "/") }
 
 // written is how PROTOCOL.md writes the name of a field.
-func written(name string) string {
+func protocolName(name string) string {
 	if name == strings.ToUpper(name) {
 		return strings.ToLower(name)
 	}

@@ -21,7 +21,7 @@ func (a *Acts) page(last record.ID, minuted int) document.Page {
 	for _, id := range a.Ledger.Numbers.All() {
 		p, _ := a.Ledger.Payments.Get(id)
 		page = append(page, document.Line{Names: id, Actor: document.Actor(id), Puts: []document.Puts{
-			{In: inPage(p), Ops: a.made(p)},
+			{In: inPage(p), Ops: a.fixedOps(p)},
 		}})
 	}
 	return append(page, a.lastLine(last, minuted))
@@ -30,7 +30,7 @@ func (a *Acts) page(last record.ID, minuted int) document.Page {
 func inPage(p ledger.Payment) []string { return []string{"payments", p.ID.String()} }
 
 // made is what a payment or request says for ever.
-func (a *Acts) made(p ledger.Payment) []document.Op {
+func (a *Acts) fixedOps(p ledger.Payment) []document.Op {
 	ops := []document.Op{
 		document.PutInt("number", int64(p.Number)), document.PutBool("request", p.Asked),
 		document.Put("from", p.From.String()), document.Put("to", p.To.String()), document.Put("by", p.By.String()),
@@ -40,16 +40,16 @@ func (a *Acts) made(p ledger.Payment) []document.Op {
 	if p.Note != "" {
 		ops = append(ops, document.Put("note", p.Note))
 	}
-	ops = named(ops, "for", p.For)
-	ops = named(ops, "reverses", p.Reverses)
+	ops = appendID(ops, "for", p.For)
+	ops = appendID(ops, "reverses", p.Reverses)
 	if !p.Asked { // of a request it comes with the answer
-		ops = named(ops, "pays", p.Request)
+		ops = appendID(ops, "pays", p.Request)
 	}
 	return ops
 }
 
 // named puts the id of something, if there is one.
-func named(ops []document.Op, field string, id record.ID) []document.Op {
+func appendID(ops []document.Op, field string, id record.ID) []document.Op {
 	if id == (record.ID{}) {
 		return ops
 	}
@@ -84,19 +84,19 @@ func (a *Acts) lastLine(last record.ID, minuted int) document.Line {
 	}
 	for _, id := range a.Ledger.Numbers.All() {
 		p, _ := a.Ledger.Payments.Get(id)
-		line.Puts = append(line.Puts, document.Puts{In: inPage(p), Ops: became(p)})
+		line.Puts = append(line.Puts, document.Puts{In: inPage(p), Ops: outcomeOps(p)})
 	}
 	return line
 }
 
 // became is what became of a payment or request.
-func became(p ledger.Payment) []document.Op {
+func outcomeOps(p ledger.Payment) []document.Op {
 	ops := []document.Op{document.Put("status", p.Status.String())}
 	if p.Answer != "" {
 		ops = append(ops, document.Put("answer", p.Answer))
 	}
 	if p.Asked {
-		ops = named(ops, "paid", p.Request)
+		ops = appendID(ops, "paid", p.Request)
 	}
 	return ops
 }

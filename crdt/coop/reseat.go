@@ -124,7 +124,7 @@ func (c *Coop) mayReseat(prev history.Ref) error {
 }
 
 // note remembers a record if it is a re-seating that may count.
-func (c *Coop) note(ref history.Ref) {
+func (c *Coop) noteReseat(ref history.Ref) {
 	n := c.h.At(ref)
 	if n.Kind != member.KindReseat {
 		return
@@ -149,9 +149,9 @@ func (c *Coop) settleCourses() (moved, anew bool) {
 		l := c.courses[i]
 		m, taken := c.settleCourse(l)
 		moved, anew = moved || m, anew || taken
-		next := c.follow(l)
+		next := c.chooseReseat(l)
 		if above := c.courses[i+1:]; next != nil && len(above) > 0 && above[0].by == next {
-			c.noteTaken(above[0])
+			c.noteReverted(above[0])
 			continue
 		}
 		c.courses = c.courses[:i+1]
@@ -159,7 +159,7 @@ func (c *Coop) settleCourses() (moved, anew bool) {
 			l.minutes.Hold(history.None, 0)
 			i-- // what that held back may count now
 		} else if next != nil {
-			c.courses = append(c.courses, c.begun(l, next))
+			c.courses = append(c.courses, c.startCourse(l, next))
 		}
 	}
 	for i, l := range c.courses[1:] {
@@ -222,19 +222,19 @@ func (c *Coop) find(id record.ID) history.Ref {
 // follow returns the re-seating that goes on from a course, or nil: of those that
 // count, and are no late copy, the one with the smallest id. They are judged anew when the course moved
 // or there is one more.
-func (c *Coop) follow(l *course) (chosen *reseat) {
+func (c *Coop) chooseReseat(l *course) (chosen *reseat) {
 	rs := c.reseats[l.id()]
 	if l.judged != l.minutes.Last() || l.judgedBy != l.minutes.Counted() || l.judgedAll != len(rs) {
 		l.judged, l.judgedBy, l.judgedAll = l.minutes.Last(), l.minutes.Counted(), len(rs)
 		for _, r := range rs {
-			r.why = c.judge(l, r)
+			r.why = c.checkReseat(l, r)
 		}
 	}
 	counting := slices.DeleteFunc(slices.Clone(rs), func(r *reseat) bool { return r.why != nil })
 	for i, r := range slices.Backward(counting) {
 		r.copied = slices.ContainsFunc(counting[i+1:], func(o *reseat) bool { return o.began && o.same(r) })
 		if !r.copied {
-			r.began, chosen = c.takenUp(r, counting[:i]), r
+			r.began, chosen = c.isAdopted(r, counting[:i]), r
 		}
 	}
 	return chosen
@@ -246,7 +246,7 @@ func (r *reseat) same(o *reseat) bool {
 
 // takenUp reports whether enough tellers of a re-seating saw it before any of some others with the same terms. Anybody
 // can write its signatures again, until the id is smaller: that must not take back what those tellers made final.
-func (c *Coop) takenUp(r *reseat, smaller []*reseat) bool {
+func (c *Coop) isAdopted(r *reseat, smaller []*reseat) bool {
 	sawFirst := func(tip history.Ref) bool {
 		first := c.h.FirstWith(r.ref, tip)
 		return first != history.None &&
@@ -262,14 +262,14 @@ func (c *Coop) takenUp(r *reseat, smaller []*reseat) bool {
 }
 
 // judge says why a re-seating does not count on a course, or nil.
-func (c *Coop) judge(l *course, r *reseat) error {
+func (c *Coop) checkReseat(l *course, r *reseat) error {
 	if after, ok := c.h.Find(r.After); !ok || !c.h.InPast(after, r.ref) {
 		return reason.New("reseat/leader-unseen", r.After)
 	}
 	if l.by != nil && !c.h.InPast(l.by.ref, r.ref) {
 		return reason.New("reseat/replaced-unseen", r.Replaces)
 	}
-	return c.judgeTerms(l, r)
+	return c.checkReseatTerms(l, r)
 }
 
 // judgeTerms is judge without the place of the record, or for one that is not written.
@@ -277,7 +277,7 @@ func (c *Coop) judge(l *course, r *reseat) error {
 // for all at its beginning. The end is what was final for who had not heard of the
 // record: else old tellers who have, and go on, would void it when the co-op has grown.
 // What is costly comes last: it takes so many members to get there.
-func (c *Coop) judgeTerms(l *course, r *reseat) error {
+func (c *Coop) checkReseatTerms(l *course, r *reseat) error {
 	r.signers, r.judgedAt = nil, nil
 	after := c.find(r.After)
 	if _, ok := l.minutes.Place(after); !ok {
@@ -295,7 +295,7 @@ func (c *Coop) judgeTerms(l *course, r *reseat) error {
 	}
 	good := 0
 	for _, s := range r.Sigs {
-		if l.minuted.People.Had(s.Member, s.Key) && c.signed(r, s) {
+		if l.minuted.People.Had(s.Member, s.Key) && c.verifyConsent(r, s) {
 			good++
 		}
 	}
@@ -305,7 +305,7 @@ func (c *Coop) judgeTerms(l *course, r *reseat) error {
 	r.judgedAt = append(r.judgedAt, end)
 	now := c.stateAt(l, end).People
 	for _, s := range r.Sigs {
-		if now.Consents(s.Member, s.Key) && c.signed(r, s) {
+		if now.Consents(s.Member, s.Key) && c.verifyConsent(r, s) {
 			r.signers = append(r.signers, s.Member)
 		}
 	}
@@ -327,7 +327,7 @@ func (c *Coop) judgeTerms(l *course, r *reseat) error {
 }
 
 // signed reports whether a consent is good. It is verified once.
-func (c *Coop) signed(r *reseat, s member.Consent) bool {
+func (c *Coop) verifyConsent(r *reseat, s member.Consent) bool {
 	good, ok := r.good[s.Member]
 	if !ok {
 		good = r.Verify(c.h.Coop(), s)
@@ -337,18 +337,18 @@ func (c *Coop) signed(r *reseat, s member.Consent) bool {
 }
 
 // begun returns the course that a re-seating begins.
-func (c *Coop) begun(below *course, r *reseat) *course {
+func (c *Coop) startCourse(below *course, r *reseat) *course {
 	m := minutes.Reseat(below.minutes, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
-	c.holdStored(m, r.id)
-	l := newCourse(m, c.reseated(below, r))
+	c.restoreHold(m, r.id)
+	l := newCourse(m, c.reseatedActs(below, r))
 	l.by, l.below = r, below
-	c.noteTaken(l)
+	c.noteReverted(l)
 	return l
 }
 
 // reseated returns what the acts have made of the co-op where a re-seating goes
 // on, with its tellers seated.
-func (c *Coop) reseated(below *course, r *reseat) *Acts {
+func (c *Coop) reseatedActs(below *course, r *reseat) *Acts {
 	s := c.stateAt(below, c.find(r.After)).clone().step(c.h, r.id)
 	s.People.Reseat(r.id, r.Tellers)
 	s.review()
@@ -364,7 +364,7 @@ func (c *Coop) stateAt(l *course, leader history.Ref) *Acts {
 	if a, ok := l.asOf[leader]; ok {
 		return a
 	}
-	again := c.again(l)
+	again := c.restartCourse(l)
 	for again.minutes.Last() != leader && c.foldNext(again) {
 	}
 	l.asOf[leader] = again.minuted
@@ -372,25 +372,25 @@ func (c *Coop) stateAt(l *course, leader history.Ref) *Acts {
 }
 
 // again returns a course with nothing folded yet.
-func (c *Coop) again(l *course) *course {
-	begins, err := founded(c.load(0))
+func (c *Coop) restartCourse(l *course) *course {
+	begins, err := foundingActs(c.load(0))
 	if err != nil {
 		panic("coop: the founding record was admitted and founds nothing: " + err.Error())
 	}
 	if l.by != nil {
-		begins = c.reseated(l.below, l.by)
+		begins = c.reseatedActs(l.below, l.by)
 	}
 	return newCourse(l.minutes.Again(), begins)
 }
 
 // keepStored takes the anchors that Anchors returned earlier apart: which belong
 // to which course, and which leaders the re-seatings among them hold.
-func (c *Coop) keepStored(anchors []record.ID) {
+func (c *Coop) indexAnchors(anchors []record.ID) {
 	clear(c.anchors)
 	var by record.ID
 	for _, id := range anchors {
-		if r := c.reseat(id); r != nil {
-			for by = id; r != nil; r = c.reseat(r.Replaces) {
+		if r := c.findReseat(id); r != nil {
+			for by = id; r != nil; r = c.findReseat(r.Replaces) {
 				c.holds[r.Replaces] = r.After
 			}
 		} else {
@@ -401,14 +401,14 @@ func (c *Coop) keepStored(anchors []record.ID) {
 
 // holdStored lets fresh minutes hold what they held when their anchors were
 // stored.
-func (c *Coop) holdStored(m *minutes.Minutes, course record.ID) {
+func (c *Coop) restoreHold(m *minutes.Minutes, course record.ID) {
 	if after, ok := c.h.Find(c.holds[course]); ok {
 		m.Hold(after, len(c.anchors[course]))
 	}
 }
 
 // reseat returns a re-seating that is held, or nil.
-func (c *Coop) reseat(id record.ID) *reseat {
+func (c *Coop) findReseat(id record.ID) *reseat {
 	for _, rs := range c.reseats {
 		for _, r := range rs {
 			if r.id == id {
@@ -421,7 +421,7 @@ func (c *Coop) reseat(id record.ID) *reseat {
 
 // noteTaken finds the acts behind where a course goes on that were final below for somebody who had not heard of its
 // re-seating. Old tellers who have go on acking, and what that brings in was final for nobody. It costs what is new.
-func (c *Coop) noteTaken(l *course) {
+func (c *Coop) noteReverted(l *course) {
 	below, after := l.below.minutes, c.find(l.by.After)
 	last := below.LastWithout(after, l.by.ref)
 	if _, stands := below.Place(l.tookTo); !stands || !c.h.InPast(l.tookTo, last) {
@@ -448,7 +448,7 @@ func (c *Coop) Place(ref history.Ref) int {
 // Precedes reports whether one record comes before another in the order of acts: that of the
 // minutes, then the provisional one.
 func (c *Coop) Precedes(a, b history.Ref) bool {
-	if at, other := c.turn(a), c.turn(b); at != other {
+	if at, other := c.effectiveBatch(a), c.effectiveBatch(b); at != other {
 		return at < other
 	}
 	return c.h.Before(a, b)
@@ -456,7 +456,7 @@ func (c *Coop) Precedes(a, b history.Ref) bool {
 
 // turn is the batch with which a record takes effect. A re-seating does behind the leader that
 // it goes on from, before all else: it counts as a batch, whichever its record is in.
-func (c *Coop) turn(ref history.Ref) int {
+func (c *Coop) effectiveBatch(ref history.Ref) int {
 	for _, l := range c.courses[1:] {
 		if l.by.ref == ref {
 			return c.Place(c.find(l.by.After)) + 1
@@ -513,7 +513,7 @@ func (c *Coop) tryReseat(device record.Key, body []byte) error {
 	case terms.Replaces != c.course.id():
 		return reason.New("reseat/other-counts", c.course.id())
 	}
-	return c.judgeTerms(c.course, &reseat{Reseat: terms, good: map[record.ID]bool{}})
+	return c.checkReseatTerms(c.course, &reseat{Reseat: terms, good: map[record.ID]bool{}})
 }
 
 func (r Reseating) compare(id record.ID) int { return r.Record.Compare(id) }

@@ -179,7 +179,7 @@ func (c *Coop) Restore(s Stored) (restored int, err error) {
 }
 
 func (c *Coop) restore(s Stored) (restored int, err error) {
-	c.on(s.graph(), s.Load)
+	c.reset(s.graph(), s.Load)
 	load, anchors, graphed := s.Load, s.Anchors, c.h.Len()
 	for ref := graphed; ref < s.Records && !s.lacksMany(graphed); ref++ {
 		if _, _, err := c.h.Admit(load(history.Ref(ref))); err != nil {
@@ -196,12 +196,12 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 		c.noteCard(load(ref))
 	}
 	for _, ref := range c.h.OfKind(member.KindReseat) {
-		c.note(ref)
+		c.noteReseat(ref)
 	}
 	if restored, err = c.resume(s.Fold, s.Owner, anchors); s.lacksMany(restored) {
 		return restored, ErrMany
 	} else if err != nil {
-		if err := c.begin(load(0), anchors); err != nil {
+		if err := c.initActs(load(0), anchors); err != nil {
 			return 0, err
 		}
 	}
@@ -233,7 +233,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	if len(anchors) > len(known) || !slices.Equal(anchors, known[:len(anchors)]) {
 		return 0, errors.New("snapshot from before an anchor was stored")
 	}
-	late := func(id record.ID) bool { r := c.reseat(id); return r != nil && uint64(r.ref) >= head.Records }
+	late := func(id record.ID) bool { r := c.findReseat(id); return r != nil && uint64(r.ref) >= head.Records }
 	if slices.ContainsFunc(known, late) { // see beginAnew
 		return 0, errors.New("snapshot that took a re-seating for a change of tellers")
 	}
@@ -248,7 +248,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	}
 	c.courses, c.course, c.contents, c.library = courses, courses[len(courses)-1], contents, library
 	c.layer = c.minuted
-	c.pendAnew()
+	c.rebuildBacklog()
 	return int(head.Records), nil
 }
 
@@ -266,7 +266,7 @@ func (c *Coop) readCourses(by []record.ID, b []byte, owner any) (courses []*cour
 		if l, b, err = readCourse(m, b, owner); err != nil {
 			return nil, nil, err
 		}
-		if l.by, l.below = c.reseat(by[i]), below; l.by == nil && by[i] != (record.ID{}) {
+		if l.by, l.below = c.findReseat(by[i]), below; l.by == nil && by[i] != (record.ID{}) {
 			return nil, nil, errors.New("snapshot of a re-seating that is not held")
 		}
 		courses, below = append(courses, l), l

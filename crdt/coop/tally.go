@@ -36,12 +36,12 @@ type tally struct {
 	Evidence []record.ID // what stands against the first
 }
 
-func one(id record.ID, costs bool, evidence ...record.ID) tally {
+func singleTally(id record.ID, costs bool, evidence ...record.ID) tally {
 	return tally{Count: 1, Costs: costs, Latest: []record.ID{id}, Evidence: evidence}
 }
 
 // count adds records to those of a subject.
-func (c *Coop) count(all tallies, of subject, more tally) {
+func (c *Coop) addTally(all tallies, of subject, more tally) {
 	t, _ := all.Get(of)
 	t.Count, t.Costs = t.Count+more.Count, t.Costs || more.Costs
 	for _, id := range more.Latest {
@@ -112,22 +112,22 @@ func (c *Coop) noteOutcome(a *Acts, w *waiting, why error) {
 	case why != nil:
 		p := Problem{Record: n.ID, Kind: n.Kind, Device: n.Device, Reason: reason.Agreed(why)}
 		a.Problems.Put(n.ID, p)
-		kind, t = c.ofProblem(a, p, w.record)
+		kind, t = c.classifyProblem(a, p, w.record)
 	case n.Kind == proposal.KindCast:
-		kind, t = c.ofVote(a, w.record)
+		kind, t = c.classifyVote(a, w.record)
 	}
 	switch kind {
 	case "":
 	case TroubleFork:
-		c.count(a.tallies, subject{Kind: kind, Of: record.ID(n.Device)}, t)
+		c.addTally(a.tallies, subject{Kind: kind, Of: record.ID(n.Device)}, t)
 	default:
-		c.count(a.tallies, subject{Kind: kind, Of: c.person(a, n.ID)}, t)
+		c.addTally(a.tallies, subject{Kind: kind, Of: c.person(a, n.ID)}, t)
 	}
 }
 
 // ofProblem sorts a record without effect by why that is so. A payment that has no effect leaves somebody unpaid,
 // unless what it was for is paid already.
-func (c *Coop) ofProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tally) {
+func (c *Coop) classifyProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tally) {
 	d, unpaid := a.People.Slots(p.Device), p.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
 	_, out := a.People.Author(p.Device)
 	switch {
@@ -136,28 +136,28 @@ func (c *Coop) ofProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tal
 	case d.Second == p.Record: // it is the fork itself
 		return "", tally{}
 	case d.Forked:
-		return TroubleFork, one(p.Record, true)
+		return TroubleFork, singleTally(p.Record, true)
 	case out != nil && d.Member != record.ID{}:
-		return TroubleGone, one(p.Record, unpaid)
+		return TroubleGone, singleTally(p.Record, unpaid)
 	case p.Kind == member.KindAdmit && p.Reason.Code == member.UsedUp:
-		return TroubleInvite, one(p.Record, true)
+		return TroubleInvite, singleTally(p.Record, true)
 	case p.Kind == ledger.KindTransfer && p.Reason.Code == ledger.Short:
-		if others := c.spentApart(a, d.Member, r); others != nil {
-			return TroubleSpent, one(p.Record, true, others...)
+		if others := c.concurrentPayments(a, d.Member, r); others != nil {
+			return TroubleSpent, singleTally(p.Record, true, others...)
 		}
 	}
-	return TroubleVoid, one(p.Record, unpaid)
+	return TroubleVoid, singleTally(p.Record, unpaid)
 }
 
 // knew reports whether a record has another in its past.
-func (c *Coop) knew(id, other record.ID) bool { return c.h.InPast(c.find(other), c.find(id)) }
+func (c *Coop) hasAncestor(id, other record.ID) bool { return c.h.InPast(c.find(other), c.find(id)) }
 
 // spentApart returns payments that left too little for one: of the same person, in the same unit, and unknown to it.
-func (c *Coop) spentApart(a *Acts, payer record.ID, r *record.Record) (others []record.ID) {
+func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (others []record.ID) {
 	var b ledger.TransferBody
 	_ = record.Unmarshal(r.Body, &b) // the ledger has read it
 	for id := range a.Ledger.Spent(ledger.AccountKey{Unit: b.Unit, Owner: payer}) {
-		if !c.knew(r.ID, id) {
+		if !c.hasAncestor(r.ID, id) {
 			if others = append(others, id); len(others) == MaxEvidence-1 {
 				break
 			}
@@ -168,7 +168,7 @@ func (c *Coop) spentApart(a *Acts, payer record.ID, r *record.Record) (others []
 
 // ofVote finds out whether a vote came late without its author's fault, or cannot be meant together with one of theirs
 // before it. Who votes when the time is over by their own clock was told so.
-func (c *Coop) ofVote(a *Acts, r *record.Record) (TroubleKind, tally) {
+func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 	var cast proposal.CastBody
 	_ = record.Unmarshal(r.Body, &cast) // it was counted
 	b, _ := a.Proposals.Ballots.Get(proposal.BallotKey{Proposal: cast.Proposal, Voter: c.person(a, r.ID)})
@@ -177,13 +177,13 @@ func (c *Coop) ofVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 		p, _ := a.Proposals.Proposals.Get(cast.Proposal)
 		first := !slices.ContainsFunc(earlier, func(o proposal.Vote) bool { return o.Late })
 		if first && v.Time < p.ClosesAt && !c.knewDecided(a, p, v.ID) {
-			return TroubleLate, one(v.ID, false)
+			return TroubleLate, singleTally(v.ID, false)
 		}
 		return "", tally{}
 	}
 	for _, o := range slices.Backward(earlier) {
-		if o.Option != v.Option && !c.knew(v.ID, o.ID) {
-			return TroubleVotes, one(o.ID, false, v.ID)
+		if o.Option != v.Option && !c.hasAncestor(v.ID, o.ID) {
+			return TroubleVotes, singleTally(o.ID, false, v.ID)
 		}
 	}
 	return "", tally{}
@@ -192,13 +192,13 @@ func (c *Coop) ofVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 // knewDecided reports whether a vote has in its past what decided its proposal: the
 // act by which it was decided, and all votes that count.
 func (c *Coop) knewDecided(a *Acts, p proposal.Proposal, vote record.ID) bool {
-	knew := c.knew(vote, p.Decided)
+	knew := c.hasAncestor(vote, p.Decided)
 	for k := range a.Proposals.Ballots.From(proposal.BallotKey{Proposal: p.ID}) {
 		if !knew || k.Proposal != p.ID {
 			break
 		}
 		v, voted := a.Proposals.Voted(p.ID, k.Voter)
-		knew = !voted || c.knew(vote, v.ID)
+		knew = !voted || c.hasAncestor(vote, v.ID)
 	}
 	return knew
 }

@@ -65,18 +65,18 @@ func (c *Coop) Troubles() (found []Trouble, of int) {
 		return nil, 0
 	}
 	if c.settle(); c.shown.troubles == nil {
-		c.shown.troubles = c.lookForTrouble()
+		c.shown.troubles = c.collectTroubles()
 	}
 	all := c.shown.troubles
 	return all[:min(len(all), MaxTroubles)], len(all)
 }
 
 // lookForTrouble returns all troubles there are, and no nil.
-func (c *Coop) lookForTrouble() []Trouble {
+func (c *Coop) collectTroubles() []Trouble {
 	all := c.layer.tallies.Clone()
 	for _, t := range c.contentTallies() {
-		if p, _ := c.contents.Problems.Get(t.Latest[0]); !c.mayCountYet(p) {
-			c.count(all, subject{Kind: TroubleVoid, Of: c.person(c.layer, t.Latest[0])}, t)
+		if p, _ := c.contents.Problems.Get(t.Latest[0]); !c.awaitsBody(p) {
+			c.addTally(all, subject{Kind: TroubleVoid, Of: c.person(c.layer, t.Latest[0])}, t)
 		}
 	}
 	found := append(c.forks(all), c.forkedTellers()...)
@@ -148,7 +148,7 @@ func isSuperseded(p Problem) bool {
 func (c *Coop) forks(all tallies) (found []Trouble) {
 	var each []tally
 	for _, device := range c.h.Forked() {
-		first, second := c.slot(device)
+		first, second := c.forkPair(device)
 		t, _ := all.Get(subject{Kind: TroubleFork, Of: record.ID(device)})
 		each = append(each, tally{Count: t.Count + 1, Costs: true, Latest: append([]record.ID{second}, t.Latest...),
 			Evidence: []record.ID{first}})
@@ -173,7 +173,7 @@ func (c *Coop) forks(all tallies) (found []Trouble) {
 
 // slot returns the two records by which the fold found out that a device forked, the one that counts first. While
 // they are deferred it returns those of the lowest slot.
-func (c *Coop) slot(device record.Key) (first, second record.ID) {
+func (c *Coop) forkPair(device record.Key) (first, second record.ID) {
 	d := c.layer.People.Slots(device)
 	if !d.Forked {
 		a, b := c.h.FirstFork(device)
@@ -191,7 +191,7 @@ func (c *Coop) forkedTellers() []Trouble {
 	}
 	var evidence []record.ID
 	for _, device := range forked[:min(len(forked), MaxEvidence/2)] {
-		first, second := c.slot(device)
+		first, second := c.forkPair(device)
 		evidence = append(evidence, first, second)
 	}
 	return []Trouble{{ID: evidence[0], Kind: TroubleTellers, Device: forked[0], Person: c.person(c.layer, evidence[0]),

@@ -296,7 +296,7 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 // device the minutes introduced, has in its past. Of a forked device that must be another person's: see Toll.
 func (c *Coop) Uncovered(own record.Key) []history.Ref {
 	c.settle()
-	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool { return !c.Stands(d) || c.crowded(d) })
+	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool { return !c.Stands(d) || c.exceedsCardLimit(d) })
 	asked := map[record.ID]bool{}
 	for _, device := range c.h.Forked() {
 		if by := c.Party(OfDevice(device)).Person; !asked[by] && len(bare) == 0 {
@@ -319,7 +319,7 @@ func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) b
 
 // crowded reports whether a device came by a card of its own that is not in the
 // minutes yet, of a root of which this node holds as many as it takes.
-func (c *Coop) crowded(device record.Key) bool {
+func (c *Coop) exceedsCardLimit(device record.Key) bool {
 	root, own := c.cardOf[device]
 	return own && c.cards[root] >= member.MaxDevices && !c.minuted.People.Devices.Has(device)
 }

@@ -23,10 +23,10 @@ type place struct {
 	ref    Ref
 }
 
-func beginning(id record.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
+func idPrefix(id record.ID) uint32 { return binary.BigEndian.Uint32(id[:]) }
 
 func (h *History) comparePlace(p place, id record.ID) int {
-	if order := cmp.Compare(p.begins, beginning(id)); order != 0 {
+	if order := cmp.Compare(p.begins, idPrefix(id)); order != 0 {
 		return order
 	}
 	return h.ID(p.ref).Compare(id)
@@ -107,7 +107,7 @@ func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
 func (h *History) allPlaces() []place {
 	all := slices.Grow(slices.Clone(h.places), len(h.byID))
 	for id, ref := range h.byID {
-		all = append(all, place{beginning(id), ref})
+		all = append(all, place{idPrefix(id), ref})
 	}
 	slices.SortFunc(all, func(a, b place) int {
 		if a.begins != b.begins {
@@ -161,20 +161,20 @@ func Open(rules Rules, b []byte) (*History, error) {
 }
 
 // whole returns the clock of a record that keeps all of it.
-func (h *History) whole(ref Ref) clock {
+func (h *History) fullClock(ref Ref) clock {
 	if n := h.vertex(ref); n.top != 0 {
-		return clock{h.thaw(n.top, int(n.high)), int(n.high)}
+		return clock{h.loadSpan(n.top, int(n.high)), int(n.high)}
 	}
 	return h.clocks[ref]
 }
 
 // thaw returns a span of the cache, always the same: joins tell by that where two clocks are equal.
-func (h *History) thaw(no uint32, high int) *span {
+func (h *History) loadSpan(no uint32, high int) *span {
 	s := h.thawed[no]
 	if s == nil && no != 0 {
 		k := h.spans[no]
 		if s = (&span{seq: k[0]}); high > 0 {
-			*s = span{halves: [2]*span{h.thaw(k[0], high-1), h.thaw(k[1], high-1)}}
+			*s = span{halves: [2]*span{h.loadSpan(k[0], high-1), h.loadSpan(k[1], high-1)}}
 		}
 		h.thawed[no] = s
 	}
@@ -182,7 +182,7 @@ func (h *History) thaw(no uint32, high int) *span {
 }
 
 // wholeAt is whole(ref).at(branch), and takes no memory.
-func (h *History) wholeAt(ref Ref, branch int32) uint32 {
+func (h *History) fullClockAt(ref Ref, branch int32) uint32 {
 	n := h.vertex(ref)
 	if n.top == 0 {
 		return h.clocks[ref].at(branch)

@@ -67,8 +67,8 @@ type joiner struct {
 }
 
 const (
-	joinLong  = 32 // steps
-	joinsMost = 4096
+	minCachedJoinSteps = 32 // steps
+	maxCachedJoins     = 4096
 )
 
 // join returns a clock that has seen what either has. It looks only where they differ.
@@ -94,7 +94,7 @@ func (j *joiner) spans(s, o *span, high int) *span {
 			return s
 		}
 		return o
-	case 1<<high < joinLong:
+	case 1<<high < minCachedJoinSteps:
 		return j.halves(s, o, high)
 	}
 	both := [2]*span{s, o}
@@ -103,8 +103,8 @@ func (j *joiner) spans(s, o *span, high int) *span {
 	}
 	before := j.steps
 	out := j.halves(s, o, high)
-	if j.steps-before >= joinLong {
-		if j.known == nil || len(j.known) == joinsMost {
+	if j.steps-before >= minCachedJoinSteps {
+		if j.known == nil || len(j.known) == maxCachedJoins {
 			j.known = map[[2]*span]*span{}
 		}
 		j.known[both] = out

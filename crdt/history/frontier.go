@@ -66,7 +66,7 @@ func (h *History) Uncovered(covers func(tip Ref) bool) (bare []Ref) {
 		switch {
 		case h.has(covered, tip):
 		case covers(tip):
-			covered = h.seeing(covered, tip)
+			covered = h.joinClocks(covered, tip)
 		default:
 			bare = append(bare, tip)
 		}
@@ -87,7 +87,7 @@ func (h *History) Forked() []record.Key { return h.forked }
 // in the order in which they were admitted, parents first. It costs what it
 // returns, and a look at each branch.
 func (h *History) Beyond(known []Ref) []Ref {
-	seen := h.seeing(clock{}, known...)
+	seen := h.joinClocks(clock{}, known...)
 	var out []Ref
 	for no, b := range h.branches {
 		if to := seen.at(int32(no)); to < b.from {

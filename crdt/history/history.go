@@ -44,9 +44,9 @@ func (r Ref) Compare(o Ref) int { return cmp.Compare(r, o) }
 const None Ref = -1
 
 const (
-	wholeEvery  = 16 // bounds how many records a look-up of what was seen walks over
-	seenMost    = 16 // entries: a record that has seen more anew keeps its whole clock, which shares them
-	rebuiltMost = 1024
+	fullClockInterval = 16 // bounds how many records a look-up of what was seen walks over
+	maxDeltaEntries   = 16 // entries: a record that has seen more anew keeps its whole clock, which shares them
+	maxRebuiltClocks  = 1024
 )
 
 // Introduction is what one record says about who a device belongs to.
@@ -360,7 +360,7 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 		id: r.ID, seq: uint32(r.Seq), depth: uint32(r.Depth), kind: h.kind(r.Kind), bodyLen: uint32(r.BodyLen),
 		prev: prev, parents: h.parents.Add(parents...), time: r.Time,
 	}
-	seen := h.look(&n)
+	seen := h.computeClock(&n)
 	no := h.branchFor(r, prev, owner)
 	n.branch, seen = no, seen.with(no, n.seq)
 	if n.hops == 0 {
@@ -386,7 +386,7 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 }
 
 // look returns what a new record has seen, without itself, and notes in it what its base has not.
-func (h *History) look(n *vertex) clock {
+func (h *History) computeClock(n *vertex) clock {
 	n.base = n.prev
 	for _, p := range h.parents.Of(n.parents) {
 		if n.base == None || h.vertex(p).depth > h.vertex(n.base).depth {
@@ -397,9 +397,9 @@ func (h *History) look(n *vertex) clock {
 		return clock{}
 	}
 	before := h.clockOf(n.base)
-	seen := h.seeing(h.seeing(before, n.prev), h.parents.Of(n.parents)...)
-	if hops := h.vertex(n.base).hops + 1; hops < wholeEvery {
-		if more := seen.since(before, seenMost); len(more) <= seenMost {
+	seen := h.joinClocks(h.joinClocks(before, n.prev), h.parents.Of(n.parents)...)
+	if hops := h.vertex(n.base).hops + 1; hops < fullClockInterval {
+		if more := seen.since(before, maxDeltaEntries); len(more) <= maxDeltaEntries {
 			n.hops, n.seen = hops, h.entries.Add(more...)
 		}
 	}
@@ -407,7 +407,7 @@ func (h *History) look(n *vertex) clock {
 }
 
 // seeing returns a clock that has seen these records too. None is no record.
-func (h *History) seeing(c clock, refs ...Ref) clock {
+func (h *History) joinClocks(c clock, refs ...Ref) clock {
 	for _, ref := range refs {
 		if ref != None && !h.has(c, ref) {
 			c = h.join(c, h.clockOf(ref))
@@ -426,10 +426,10 @@ func (h *History) introduce(r *record.Record, ref Ref) {
 		if !h.counts(in, []Ref{ref}) {
 			continue
 		}
-		if in.Device != (record.Key{}) && !h.repeats(h.devices[in.Device], ref, nil) {
+		if in.Device != (record.Key{}) && !h.hasEarlierClaim(h.devices[in.Device], ref, nil) {
 			h.devices[in.Device] = append(h.devices[in.Device], claim{ref, in.Member})
 		}
-		if in.Root != (record.Key{}) && !h.repeats(h.roots[in.Root], ref, &in.Member) {
+		if in.Root != (record.Key{}) && !h.hasEarlierClaim(h.roots[in.Root], ref, &in.Member) {
 			h.roots[in.Root] = append(h.roots[in.Root], claim{ref, in.Member})
 		}
 	}
@@ -437,7 +437,7 @@ func (h *History) introduce(r *record.Record, ref Ref) {
 
 // repeats reports whether a record has one of these claims in its past, for a member or for anybody. Its own then
 // tells nothing to who has seen it: so a branch has one claim to a key.
-func (h *History) repeats(claims []claim, ref Ref, member *record.ID) bool {
+func (h *History) hasEarlierClaim(claims []claim, ref Ref, member *record.ID) bool {
 	return slices.ContainsFunc(claims, func(c claim) bool {
 		return (member == nil || c.member == *member) && h.InPast(c.ref, ref)
 	})
@@ -481,7 +481,7 @@ func (h *History) clockOf(ref Ref) clock {
 		return b.clock
 	}
 	if n.hops == 0 {
-		return h.whole(ref)
+		return h.fullClock(ref)
 	}
 	c, known := h.rebuilt[ref]
 	if known {
@@ -491,7 +491,7 @@ func (h *History) clockOf(ref Ref) clock {
 	for _, e := range h.entries.Of(n.seen) {
 		c = c.with(e.branch, max(e.seq, c.at(e.branch)))
 	}
-	if h.made += uint64((1 + int(n.seen.Len)) * (1 + c.high)); len(h.rebuilt) == rebuiltMost {
+	if h.made += uint64((1 + int(n.seen.Len)) * (1 + c.high)); len(h.rebuilt) == maxRebuiltClocks {
 		clear(h.rebuilt)
 	}
 	h.rebuilt[ref] = c
@@ -513,7 +513,7 @@ func (h *History) seen(f Ref, no int32) uint32 {
 			return n.seq
 		}
 		if n.hops == 0 {
-			return h.wholeAt(at, no)
+			return h.fullClockAt(at, no)
 		}
 		for _, e := range h.entries.Of(n.seen) {
 			if e.branch == no {
@@ -535,7 +535,7 @@ func (h *History) Seen(ref Ref, branch int32) uint64 { return uint64(h.seen(ref,
 
 // Gained returns the branches of which a record has seen more than one in its past; None has seen nothing.
 func (h *History) Gained(earlier, ref Ref) (branches []int32) {
-	for _, e := range h.clockOf(ref).since(h.seeing(clock{}, earlier), len(h.branches)) {
+	for _, e := range h.clockOf(ref).since(h.joinClocks(clock{}, earlier), len(h.branches)) {
 		branches = append(branches, e.branch)
 	}
 	return branches

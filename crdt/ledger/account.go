@@ -106,14 +106,14 @@ func (s *State) Statement(k AccountKey, from uint64) iter.Seq2[Entry, Payment] {
 }
 
 // spentLook is at how many entries Spent looks, and at how much that is pending.
-const spentLook = 32
+const maxSpentScan = 32
 
 // Spent walks some payments that an account made lately or has reserved. It costs little, however many there are.
 func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 	return func(yield func(record.ID) bool) {
 		looked := 0
 		for at := range s.PendingOf.From(PendingKey{Member: k.Owner}) {
-			if looked++; at.Member != k.Owner || looked > spentLook {
+			if looked++; at.Member != k.Owner || looked > maxSpentScan {
 				break
 			}
 			if p, _ := s.Payments.Get(at.ID); !p.Asked && p.payer() == k && !yield(p.ID) {
@@ -122,7 +122,7 @@ func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 		}
 		looked = 0
 		for at, e := range s.Entries.Down(EntryKey{Account: k, Number: math.MaxUint64}) {
-			if looked++; at.Account != k || looked > spentLook || e.Change < 0 && !yield(e.Payment) {
+			if looked++; at.Account != k || looked > maxSpentScan || e.Change < 0 && !yield(e.Payment) {
 				return
 			}
 		}
@@ -204,14 +204,14 @@ func OfflineLeft(people *member.State, unit string, provisional int64) int64 {
 // CheckZero panics if the balances of a unit do not add up to zero or an
 // account has reserved less than nothing: then this program is wrong.
 func (s *State) CheckZero() {
-	if err := s.addUp(); err != nil {
+	if err := s.checkSums(); err != nil {
 		panic("ledger: " + err.Error())
 	}
 }
 
 // addUp is CheckZero as an error. Its sums have 128 bits: no sum of balances
 // can wrap around to zero.
-func (s *State) addUp() error {
+func (s *State) checkSums() error {
 	unit, high, low := "", uint64(0), uint64(0)
 	for k, a := range s.Accounts.All() {
 		if a.Reserved < 0 {

@@ -41,15 +41,15 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 
 func (a act) transfer() error {
 	var b TransferBody
-	if err := read(a.r, &b); err != nil {
+	if err := decodeBody(a.r, &b); err != nil {
 		return err
 	}
-	p := a.payment(b.Unit, b.Amount, b.Note)
+	p := a.newPayment(b.Unit, b.Amount, b.Note)
 	p.From, p.To, p.For, p.Request, p.Reverses = a.by.ID, b.To, b.For, b.Request, b.Reverses
 	if err := a.checkLinks(p); err != nil { // before: who tries to reverse their own payment is told whose it is to do
 		return err
 	}
-	if err := a.checkOther(p.To, p.Unit); err != nil {
+	if err := a.checkCounterparty(p.To, p.Unit); err != nil {
 		return err
 	}
 	if a.Agreed(a.people, p) {
@@ -67,15 +67,15 @@ func (a act) transfer() error {
 
 func (a act) request() error {
 	var b RequestBody
-	if err := read(a.r, &b); err != nil {
+	if err := decodeBody(a.r, &b); err != nil {
 		return err
 	}
-	p := a.payment(b.Unit, b.Amount, b.Note)
+	p := a.newPayment(b.Unit, b.Amount, b.Note)
 	p.Asked, p.From, p.To, p.For = true, b.From, a.by.ID, b.For
 	if p.From == a.people.Coop {
 		return reason.New("treasury/undecided")
 	}
-	if err := a.checkOther(p.From, p.Unit); err != nil {
+	if err := a.checkCounterparty(p.From, p.Unit); err != nil {
 		return err
 	}
 	if err := a.checkPendingLimit(); err != nil {
@@ -86,7 +86,7 @@ func (a act) request() error {
 }
 
 // payment is what is common to all that this act may begin.
-func (a act) payment(unit string, amount int64, note string) Payment {
+func (a act) newPayment(unit string, amount int64, note string) Payment {
 	return Payment{
 		ID: a.r.ID, Number: a.nextNumber(), By: a.by.ID, Unit: unit, Amount: amount, Note: note,
 		Time: a.r.Time, Status: StatusPending,
@@ -94,7 +94,7 @@ func (a act) payment(unit string, amount int64, note string) Payment {
 }
 
 // checkOther holds with whom and in which unit somebody may deal.
-func (a act) checkOther(other record.ID, unit string) error {
+func (a act) checkCounterparty(other record.ID, unit string) error {
 	if err := checkUnit(a.people, unit); err != nil {
 		return err
 	}
@@ -189,7 +189,7 @@ func (a act) pay(posting Posting) error {
 	if p.Request != (record.ID{}) {
 		q, _ := a.Payments.Get(p.Request)
 		q.Request = p.ID
-		a.end(q, StatusAccepted, "")
+		a.closePending(q, StatusAccepted, "")
 	}
 	if p.Reverses != (record.ID{}) {
 		returned, _ := a.Returned.Get(p.Reverses)
@@ -200,7 +200,7 @@ func (a act) pay(posting Posting) error {
 
 func (a act) rule() error {
 	var b RuleBody
-	if err := read(a.r, &b); err != nil {
+	if err := decodeBody(a.r, &b); err != nil {
 		return err
 	}
 	for _, c := range b.Accepts {
@@ -215,7 +215,7 @@ func (a act) rule() error {
 // answer accepts, declines or cancels what is pending.
 func (a act) answer() error {
 	var b AnswerBody
-	if err := read(a.r, &b); err != nil {
+	if err := decodeBody(a.r, &b); err != nil {
 		return err
 	}
 	p, ok := a.Payments.Get(b.ID)
@@ -230,11 +230,11 @@ func (a act) answer() error {
 	case a.r.Kind == KindCancel && !begun:
 		return reason.New("payment/other-cancels", p.By, p.ID)
 	case a.r.Kind == KindDecline && p.Asked && begun, a.r.Kind == KindCancel:
-		a.end(p, StatusCancelled, b.Note)
+		a.closePending(p, StatusCancelled, b.Note)
 	case !asked:
 		return reason.New("payment/other-answers", p.Answerer(), p.ID)
 	case a.r.Kind == KindDecline:
-		a.end(p, StatusDeclined, b.Note)
+		a.closePending(p, StatusDeclined, b.Note)
 	default:
 		p.Answer = b.Note
 		return a.pay(Posting{Payment: p, Reserved: p.Amount})
@@ -251,7 +251,7 @@ func (a act) answer() error {
 func (s *State) Depart(people *member.State, who record.ID) {
 	for _, p := range s.Pending(who) {
 		if p.Asked || p.To == who {
-			s.end(p, StatusDeclined, "")
+			s.closePending(p, StatusDeclined, "")
 		}
 	}
 	s.Rules.Delete(who)
@@ -280,7 +280,7 @@ func (s *State) Pending(who record.ID) []Payment {
 }
 
 // keep stores a payment, or what became of it.
-func (s *State) keep(p Payment) {
+func (s *State) putPayment(p Payment) {
 	s.Payments.Put(p.ID, p)
 	s.Numbers.Put(p.Number, p.ID)
 }
@@ -299,7 +299,7 @@ func (a act) checkPendingLimit() error {
 func (s *State) addPending(p Payment) {
 	n, _ := s.Begun.Get(p.By)
 	s.Begun.Put(p.By, n+1)
-	s.keep(p)
+	s.putPayment(p)
 	s.PendingOf.Put(PendingKey{Member: p.From, ID: p.ID}, p.From == p.By)
 	s.PendingOf.Put(PendingKey{Member: p.To, ID: p.ID}, p.To == p.By)
 }
@@ -314,9 +314,9 @@ func (s *State) removePending(p Payment) {
 
 // end gives a pending payment or request its final status without moving money,
 // and releases a payment's reservation.
-func (s *State) end(p Payment, status Status, answer string) {
+func (s *State) closePending(p Payment, status Status, answer string) {
 	p.Status, p.Answer = status, answer
-	s.keep(p)
+	s.putPayment(p)
 	s.removePending(p)
 	if !p.Asked {
 		s.Release(p.payer(), p.Amount)

@@ -78,7 +78,7 @@ type InstalmentBody struct {
 type body interface{ check() error }
 
 // read decodes the body of a record and holds the rules that need no state.
-func read(r *record.Record, b body) error {
+func decodeBody(r *record.Record, b body) error {
 	if err := record.Unmarshal(r.Body, b); err != nil {
 		return reason.New("act/unreadable", r.Kind, err)
 	}

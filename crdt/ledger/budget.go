@@ -122,7 +122,7 @@ func (s *State) EndBudget(k BudgetKey) error {
 // co-op decided, and whoever does not want it can reverse it.
 func (a act) instalment() error {
 	var b InstalmentBody
-	if err := read(a.r, &b); err != nil {
+	if err := decodeBody(a.r, &b); err != nil {
 		return err
 	}
 	if !a.by.Holds(member.Treasurer) {
@@ -140,7 +140,7 @@ func (a act) instalment() error {
 	if err := checkPerson(a.people, line.Payee); err != nil {
 		return err
 	}
-	p := a.payment(line.Unit, b.Amount, b.Note)
+	p := a.newPayment(line.Unit, b.Amount, b.Note)
 	p.From, p.To, p.For = a.people.Coop, line.Payee, b.Proposal
 	if err := a.pay(Posting{Payment: p, Overdraw: true}); err != nil {
 		return err

@@ -204,5 +204,5 @@ func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 	if rest, err = table.Read(b, owner, s.tables()); err != nil {
 		return nil, err
 	}
-	return rest, s.addUp()
+	return rest, s.checkSums()
 }

@@ -81,7 +81,7 @@ func (s *State) Post(people *member.State, posting Posting) error {
 		p.Number = pending.Number
 		s.removePending(pending)
 	}
-	s.keep(p)
+	s.putPayment(p)
 	s.addEntry(p.payer(), p.ID, -p.Amount, posting.Time)
 	s.addEntry(p.payee(), p.ID, p.Amount, posting.Time)
 	return nil

@@ -52,18 +52,18 @@ type branch struct {
 
 // epoch counts the blocks of one list of tellers.
 type epoch struct {
-	h        *history.History
-	before   *epoch // nil for epoch 0 and for that of a re-seating
-	anchor   history.Ref
-	from     history.Ref // the leader of the last batch before: the anchor, but for a re-seating
-	tellers  []record.Key
-	f, q     int
-	lenWave  int
-	branches []*branch
-	numbered map[int32]*branch
-	top      rounds
-	waves    map[int]wave // see in
-	kept     keptWaves
+	h          *history.History
+	before     *epoch // nil for epoch 0 and for that of a re-seating
+	anchor     history.Ref
+	from       history.Ref // the leader of the last batch before: the anchor, but for a re-seating
+	tellers    []record.Key
+	f, q       int
+	waveRounds int
+	branches   []*branch
+	numbered   map[int32]*branch
+	top        rounds
+	waves      map[int]wave // see in
+	kept       keptWaves
 
 	until  record.ID     // the stored anchor of the next epoch, which alone decides; zero: none
 	hold   history.Ref   // a leader to which what decides must go back; None: it need not
@@ -86,21 +86,21 @@ func newEpoch(h *history.History, anchor history.Ref, tellers []record.Key) *epo
 	e.q = Quorum(m)
 	switch {
 	case m == 1:
-		e.lenWave = 1
+		e.waveRounds = 1
 	case e.f == 0:
-		e.lenWave = 2
+		e.waveRounds = 2
 	default:
-		e.lenWave = 3
+		e.waveRounds = 3
 	}
 	return e
 }
 
-func (e *epoch) wave(round int) int { return (round - 1) / e.lenWave }
+func (e *epoch) wave(round int) int { return (round - 1) / e.waveRounds }
 
 func (e *epoch) leaderSeat(wave int) int { return wave % len(e.tellers) }
 
 // lenWaves returns how many waves have begun.
-func (e *epoch) lenWaves() int { return (int(slices.Max(e.top[:])) + e.lenWave - 1) / e.lenWave }
+func (e *epoch) numWaves() int { return (int(slices.Max(e.top[:])) + e.waveRounds - 1) / e.waveRounds }
 
 // block returns the block that a record is, or nil. None is no record.
 func (e *epoch) block(ref history.Ref) *block {
@@ -128,13 +128,13 @@ func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	if prev != nil {
 		b.before, b.top = prev.round, prev.top
 	}
-	fresh := e.look(b, n.Prev)
+	fresh := e.scanAncestors(b, n.Prev)
 	b.round = e.nextRound(b.top)
 	b.top[seat] = int32(b.round)
 	b.leads = e.leads(b)
-	e.place(b, n.Seq)
+	e.appendBlock(b, n.Seq)
 	if b.leads {
-		fresh = append(fresh, e.lead(b))
+		fresh = append(fresh, e.addLeader(b))
 	}
 	e.approve(b, fresh)
 	e.support(b, prev)
@@ -153,9 +153,9 @@ func (e *epoch) begun(ref history.Ref) bool {
 	if anchor == nil {
 		return false
 	}
-	for wave := anchor.wave; wave < e.before.lenWaves(); wave++ {
-		for _, l := range e.before.in(wave).approved {
-			if l.final && e.before.enough(l.supports, ref) && e.before.goesBack(l, anchor) {
+	for wave := anchor.wave; wave < e.before.numWaves(); wave++ {
+		for _, l := range e.before.leadersIn(wave).approved {
+			if l.final && e.before.hasQuorum(l.supports, ref) && e.before.goesBack(l, anchor) {
 				return true
 			}
 		}
@@ -169,14 +169,14 @@ func (e *epoch) leaderOf(ref history.Ref) *leader {
 	if b == nil || !b.leads {
 		return nil
 	}
-	all := e.in(e.wave(b.round)).leaders
+	all := e.leadersIn(e.wave(b.round)).leaders
 	at, _ := slices.BinarySearchFunc(all, ref, func(l *leader, ref history.Ref) int { return l.ref.Compare(ref) })
 	return all[at]
 }
 
 // look finds out which rounds b has in its past, and returns the leaders there that
 // prev does not have, if that is a block.
-func (e *epoch) look(b *block, prev history.Ref) (fresh []*leader) {
+func (e *epoch) scanAncestors(b *block, prev history.Ref) (fresh []*leader) {
 	if b.before == 0 {
 		prev = history.None
 	}
@@ -219,19 +219,19 @@ func (e *epoch) nextRound(seen rounds) int {
 // leads reports whether b is a leader block.
 func (e *epoch) leads(b *block) bool {
 	wave := e.wave(b.round)
-	return b.seat == e.leaderSeat(wave) && b.before <= wave*e.lenWave
+	return b.seat == e.leaderSeat(wave) && b.before <= wave*e.waveRounds
 }
 
 // lead counts a leader block.
-func (e *epoch) lead(b *block) *leader {
+func (e *epoch) addLeader(b *block) *leader {
 	l := &leader{ref: b.ref, wave: e.wave(b.round)}
-	e.waves[l.wave] = e.with(e.in(l.wave), l)
+	e.waves[l.wave] = e.withLeader(e.leadersIn(l.wave), l)
 	e.elect(l) // a stored anchor need not be final
 	return l
 }
 
 // with returns a wave that has one more leader.
-func (e *epoch) with(w wave, l *leader) wave {
+func (e *epoch) withLeader(w wave, l *leader) wave {
 	if w.leaders = append(w.leaders, l); e.f == 0 {
 		w.approved = w.leaders
 	} else if l.approvals.tellers >= e.q {
@@ -241,7 +241,7 @@ func (e *epoch) with(w wave, l *leader) wave {
 }
 
 // place puts b at the end of its branch.
-func (e *epoch) place(b *block, seq uint64) {
+func (e *epoch) appendBlock(b *block, seq uint64) {
 	no := e.h.Branch(b.ref)
 	br := e.numbered[no]
 	if br == nil {
@@ -261,15 +261,15 @@ func (e *epoch) approve(b *block, fresh []*leader) {
 	slices.SortStableFunc(fresh, func(a, b *leader) int { return a.wave - b.wave })
 	for i, l := range fresh {
 		rivals := fresh[max(i-1, 0):min(i+2, len(fresh))]
-		if b.before > l.wave*e.lenWave { // else prev has seen no leader of that wave
-			rivals = e.in(l.wave).leaders
+		if b.before > l.wave*e.waveRounds { // else prev has seen no leader of that wave
+			rivals = e.leadersIn(l.wave).leaders
 		}
 		rival := func(r *leader) bool { return r != l && r.wave == l.wave && e.h.InPast(r.ref, b.ref) }
-		if e.enough(l.approvals, b.ref) || slices.ContainsFunc(rivals, rival) {
+		if e.hasQuorum(l.approvals, b.ref) || slices.ContainsFunc(rivals, rival) {
 			continue
 		}
 		if l.approvals.add(witness{b.ref, int32(b.seat)}) && l.approvals.tellers == e.q {
-			w := e.in(l.wave)
+			w := e.leadersIn(l.wave)
 			e.waves[l.wave] = wave{w.leaders, append(w.approved, l)}
 		}
 	}
@@ -277,15 +277,15 @@ func (e *epoch) approve(b *block, fresh []*leader) {
 
 // ratifies reports whether a block ratifies l.
 func (e *epoch) ratifies(ref history.Ref, l *leader) bool {
-	return e.h.InPast(l.ref, ref) && (e.f == 0 || e.enough(l.approvals, ref))
+	return e.h.InPast(l.ref, ref) && (e.f == 0 || e.hasQuorum(l.approvals, ref))
 }
 
 // support notes what b supports: its prev had not passed the wave. As with approvals, what adds nothing to its past
 // is not kept.
 func (e *epoch) support(b, prev *block) {
-	for wave := b.before / e.lenWave; wave <= e.wave(b.round); wave++ {
-		for _, l := range e.in(wave).approved {
-			if e.enough(l.supports, b.ref) || !e.ratifies(b.ref, l) || prev != nil && e.ratifies(prev.ref, l) {
+	for wave := b.before / e.waveRounds; wave <= e.wave(b.round); wave++ {
+		for _, l := range e.leadersIn(wave).approved {
+			if e.hasQuorum(l.supports, b.ref) || !e.ratifies(b.ref, l) || prev != nil && e.ratifies(prev.ref, l) {
 				continue
 			}
 			l.supports.add(witness{b.ref, int32(b.seat)})
@@ -296,6 +296,6 @@ func (e *epoch) support(b, prev *block) {
 }
 
 // enough reports whether blocks of q tellers are in the past of ref.
-func (e *epoch) enough(w witnesses, ref history.Ref) bool {
+func (e *epoch) hasQuorum(w witnesses, ref history.Ref) bool {
 	return w.reach(e.q, func(b witness) bool { return e.h.InPast(b.ref, ref) })
 }

@@ -140,7 +140,7 @@ type Minutes struct {
 // panics unless there are 1 to MaxTellers different tellers.
 func New(h *history.History, tellers []record.Key, anchors ...record.ID) *Minutes {
 	m := empty(h, anchors)
-	m.open(0, tellers)
+	m.openEpoch(0, tellers)
 	return m
 }
 
@@ -154,7 +154,7 @@ func empty(h *history.History, anchors []record.ID) *Minutes {
 }
 
 // open begins an epoch without counting its blocks.
-func (m *Minutes) open(anchor history.Ref, tellers []record.Key) *epoch {
+func (m *Minutes) openEpoch(anchor history.Ref, tellers []record.Key) *epoch {
 	if err := checkTellers(tellers); err != nil {
 		panic("minutes: " + err.Error())
 	}
@@ -224,7 +224,7 @@ func (m *Minutes) Seat(tellers []record.Key) {
 	if n := len(m.epochs) - 1; n < len(m.anchors) && m.anchors[n] != m.h.ID(anchor) {
 		m.anchors = m.anchors[:n] // we were told wrong: the fold of these very batches says so
 	}
-	e := m.open(anchor, tellers)
+	e := m.openEpoch(anchor, tellers)
 	var refs []history.Ref
 	for _, t := range tellers {
 		refs = append(refs, m.h.Wrote(t, anchor+1, m.added)...)
@@ -240,12 +240,12 @@ func (m *Minutes) Seat(tellers []record.Key) {
 func (m *Minutes) Next() (Batch, bool) {
 	e := m.top()
 	e.plan()
-	if len(e.ahead) == 0 || m.decided().brokenOff() {
+	if len(e.ahead) == 0 || m.revisableEpoch().isReverted() {
 		return Batch{}, false
 	}
 	l := e.ahead[0]
 	b := Batch{Leader: l.ref, Records: m.between(m.Last(), l.ref), Opens: len(e.handed) == 0}
-	e.hand(l)
+	e.markDelivered(l)
 	m.stored = len(m.epochs) - 1
 	m.batches++
 	return b, true
@@ -277,7 +277,7 @@ func (m *Minutes) between(from, to history.Ref) []history.Ref {
 }
 
 // decided returns the epoch that may still be decided anew.
-func (m *Minutes) decided() *epoch { return m.epochs[m.stored] }
+func (m *Minutes) revisableEpoch() *epoch { return m.epochs[m.stored] }
 
 // TakenBack reports whether what was handed out does not stand any more, which
 // takes more than f forking tellers: then it returns how many of the batches
@@ -285,8 +285,8 @@ func (m *Minutes) decided() *epoch { return m.epochs[m.stored] }
 // and seats taken after them are void. To fold again from before the batch that
 // Opens, call Rewind next.
 func (m *Minutes) TakenBack() (to int, ok bool) {
-	e := m.decided()
-	if !e.brokenOff() {
+	e := m.revisableEpoch()
+	if !e.isReverted() {
 		return 0, false
 	}
 	m.forget(e.stay)
@@ -297,12 +297,12 @@ func (m *Minutes) TakenBack() (to int, ok bool) {
 // with it.
 func (m *Minutes) Rewind() {
 	m.forget(0)
-	m.decided().planned = false
+	m.revisableEpoch().planned = false
 }
 
 // forget un-hands the batches of the decided epoch but the first n.
 func (m *Minutes) forget(n int) {
-	e := m.decided()
+	e := m.revisableEpoch()
 	m.epochs = m.epochs[:m.stored+1]
 	m.batches -= len(e.handed) - n
 	for _, ref := range e.handed[n:] {
@@ -335,18 +335,18 @@ func (m *Minutes) Counted() int { return m.counted }
 // Epochs returns all epochs so far. That of the last may still be taken back
 // while it has no batch.
 func (m *Minutes) Epochs() []Epoch {
-	return append(slices.Clone(m.base), m.own()...)
+	return append(slices.Clone(m.base), m.ownEpochs()...)
 }
 
-func (m *Minutes) own() []Epoch {
+func (m *Minutes) ownEpochs() []Epoch {
 	var epochs []Epoch
 	for _, e := range m.epochs {
-		epochs = append(epochs, e.told())
+		epochs = append(epochs, e.describe())
 	}
 	return epochs
 }
 
-func (e *epoch) told() Epoch {
+func (e *epoch) describe() Epoch {
 	return Epoch{Anchor: e.h.ID(e.anchor), Tellers: slices.Clone(e.tellers)}
 }
 

@@ -12,7 +12,7 @@ import (
 const (
 	pauseFirst  = 40 * time.Millisecond // a few times a hop on a local network
 	pauseFactor = 8                     // fast enough that no rhythm of meetings keeps up with it
-	pauseMax    = 24 * time.Hour        // people who meet at all are back then
+	maxPause    = 24 * time.Hour        // people who meet at all are back then
 )
 
 // Progress tells people what a record that is not minuted waits for.
@@ -64,7 +64,7 @@ func (m *Minutes) Due(device record.Key) (Turn, bool) {
 
 // pause returns how long a teller waits for the leader of a wave.
 func (e *epoch) pause(wave, seat int) time.Duration {
-	if e.leaderSeat(wave) == seat || len(e.in(wave).leaders) > 0 {
+	if e.leaderSeat(wave) == seat || len(e.leadersIn(wave).leaders) > 0 {
 		return 0
 	}
 	waves := wave
@@ -72,10 +72,10 @@ func (e *epoch) pause(wave, seat int) time.Duration {
 		waves -= e.last.wave + 1
 	}
 	pause := pauseFirst
-	for ; waves > 0 && pause < pauseMax; waves-- {
+	for ; waves > 0 && pause < maxPause; waves-- {
 		pause *= pauseFactor
 	}
-	return min(pause, pauseMax)
+	return min(pause, maxPause)
 }
 
 // InBatch returns the number of the batch a record is in, counted as Batches

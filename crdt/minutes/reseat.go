@@ -14,7 +14,7 @@ import (
 func Reseat(below *Minutes, after, by history.Ref, tellers []record.Key, anchors ...record.ID) *Minutes {
 	m := empty(below.h, anchors)
 	m.base, m.batches = below.upTo(after)
-	m.open(by, tellers).from = after
+	m.openEpoch(by, tellers).from = after
 	m.Add(below.added - 1)
 	return m
 }
@@ -28,7 +28,7 @@ func (m *Minutes) Again() *Minutes {
 		again.batches -= len(m.epochs[k].handed)
 	}
 	first := m.epochs[0]
-	again.open(first.anchor, first.tellers).from = first.from
+	again.openEpoch(first.anchor, first.tellers).from = first.from
 	again.Add(m.added - 1)
 	return again
 }
@@ -108,7 +108,7 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	}
 	epochs, batches = slices.Clone(m.base), m.batches+1
 	if in < 0 && m.base == nil {
-		epochs = []Epoch{m.epochs[0].told()}
+		epochs = []Epoch{m.epochs[0].describe()}
 	}
 	for k, e := range m.epochs {
 		for _, l := range m.epochs[k].handed {
@@ -117,7 +117,7 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 			}
 		}
 		if k <= in {
-			epochs = append(epochs, e.told())
+			epochs = append(epochs, e.describe())
 		}
 	}
 	return epochs, batches
@@ -142,7 +142,7 @@ func (m *Minutes) Hold(leader history.Ref, epoch int) (changed bool) {
 			if k == epoch {
 				e.hold = leader
 			}
-			e.electAnew()
+			e.reelect()
 		}
 	}
 	return true

@@ -16,7 +16,7 @@ func (e *epoch) elect(l *leader) {
 		}
 		return
 	}
-	if l.final && l != e.last && e.holds(l) &&
+	if l.final && l != e.last && e.respectsHold(l) &&
 		(e.last == nil || l.wave > e.last.wave || l.wave == e.last.wave && e.smaller(l, e.last)) {
 		e.last, e.planned = l, false
 	}
@@ -24,7 +24,7 @@ func (e *epoch) elect(l *leader) {
 
 // holds reports whether a leader may decide: it goes back to the one that a
 // re-seating goes on from, if there is such.
-func (e *epoch) holds(l *leader) bool {
+func (e *epoch) respectsHold(l *leader) bool {
 	if e.hold == history.None {
 		return true
 	}
@@ -35,13 +35,13 @@ func (e *epoch) holds(l *leader) bool {
 }
 
 // electAnew lets all leaders decide that may now.
-func (e *epoch) electAnew() {
+func (e *epoch) reelect() {
 	if e.until != (record.ID{}) {
 		return
 	}
 	e.last, e.planned = nil, false
-	for wave := range e.lenWaves() {
-		for _, l := range e.in(wave).leaders {
+	for wave := range e.numWaves() {
+		for _, l := range e.leadersIn(wave).leaders {
 			e.elect(l)
 		}
 	}
@@ -67,14 +67,14 @@ func (e *epoch) plan() {
 }
 
 // hand notes that the batch of l, the first ahead, is handed out.
-func (e *epoch) hand(l *leader) {
+func (e *epoch) markDelivered(l *leader) {
 	e.handed = append(e.handed, l.ref)
 	l.place = len(e.handed)
 	e.ahead, e.stay = e.ahead[1:], l.place
 }
 
 // brokenOff reports whether something that was handed out is not committed.
-func (e *epoch) brokenOff() bool {
+func (e *epoch) isReverted() bool {
 	e.plan()
 	return e.stay < len(e.handed)
 }
@@ -83,7 +83,7 @@ func (e *epoch) brokenOff() bool {
 // that has one, or nil. It depends on the past of l alone and is judged once.
 func (e *epoch) predecessor(l *leader) *leader {
 	for wave := l.wave - 1; wave >= 0 && !l.judged && l.pred == nil; wave-- {
-		for _, c := range e.in(wave).approved {
+		for _, c := range e.leadersIn(wave).approved {
 			if e.ratifies(l.ref, c) && (l.pred == nil || e.smaller(c, l.pred)) {
 				l.pred = c
 			}

@@ -55,7 +55,7 @@ func (k *keptWaves) add(ref history.Ref, wave int, approvals, supports []witness
 }
 
 // in returns the leaders of a wave. Those of a cache are made when somebody first asks.
-func (e *epoch) in(no int) wave {
+func (e *epoch) leadersIn(no int) wave {
 	w, made := e.waves[no]
 	all := e.kept.leaders
 	if made || len(all) == 0 || no > int(all[len(all)-1].wave) {
@@ -66,13 +66,13 @@ func (e *epoch) in(no int) wave {
 		if int(k.wave) != no {
 			break
 		}
-		w = e.with(w, e.thaw(k))
+		w = e.withLeader(w, e.loadLeader(k))
 	}
 	e.waves[no] = w
 	return w
 }
 
-func (e *epoch) thaw(k keptLeader) *leader {
+func (e *epoch) loadLeader(k keptLeader) *leader {
 	l := &leader{ref: k.ref, wave: int(k.wave)}
 	for _, b := range e.kept.witnesses.Of(k.approvals) {
 		l.approvals.add(b)
@@ -122,7 +122,7 @@ func (e *epoch) save(w io.Writer) {
 // keepWaves returns all leaders for a cache, and makes none that only a cache had.
 func (e *epoch) keepWaves() (all keptWaves) {
 	old := e.kept
-	for no := range e.lenWaves() {
+	for no := range e.numWaves() {
 		w, made := e.waves[no]
 		for _, l := range w.leaders {
 			all.add(l.ref, no, l.approvals.blocks, l.supports.blocks)
@@ -156,7 +156,7 @@ func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 		if err := checkTellers(k.Tellers); err != nil {
 			return nil, nil, fmt.Errorf("cache of the minutes: %w", err)
 		}
-		if b = m.open(k.Anchor, k.Tellers).resume(k, b); b == nil {
+		if b = m.openEpoch(k.Anchor, k.Tellers).resume(k, b); b == nil {
 			return nil, nil, errCache
 		}
 	}
