@@ -13,17 +13,19 @@ import (
 	"coop/crdt/table"
 )
 
-// Acts is what the acts have made of the co-op at one place in their order.
+// Acts is the state that results from applying the acts (ordered operations) up to
+// one position in their order.
 type Acts struct {
 	People    *member.State
 	Proposals *proposal.State
 	Ledger    *ledger.State
-	Hidden    table.Table[record.ID, Hiding]    // by the document
-	Erasures  table.Table[record.ID, record.ID] // by the document: the act or the proposal that erases it
-	Problems  table.Table[record.ID, Problem]
+	Hidden    table.Table[record.ID, Hiding]    // hidden documents, by document ID
+	Erasures  table.Table[record.ID, record.ID] // for each erased document, the act or proposal that erased it
+	// Problems holds the rejected acts, by record ID.
+	Problems table.Table[record.ID, Problem]
 
 	tallies tallies
-	erased  []record.ID // those of Erasures that came since settleErased, or since this was cloned
+	erased  []record.ID // keys added to Erasures since the last settleErased or clone
 }
 
 func newActs(people *member.State, books *ledger.State) *Acts {
@@ -44,7 +46,7 @@ func (a *Acts) clone() *Acts {
 	return &c
 }
 
-// part is what of a state is written as a whole.
+// part is a component of the state that serializes itself.
 type part interface {
 	io.WriterTo
 	Read(b []byte, owner any) (rest []byte, err error)
@@ -60,22 +62,23 @@ func (a *Acts) writeTo(w io.Writer) {
 	}
 }
 
-// removed reports whether a device is somebody's and was put out.
+// removed reports whether a device belongs to a member and is no longer
+// authorized.
 func (a *Acts) removed(device record.Key) bool {
 	return a.People.Devices.Has(device) && !a.People.Stands(device)
 }
 
-// step is one act being applied.
+// step is the context in which one act is applied.
 type step struct {
 	*Acts
 	h        *history.History
 	at       record.ID
-	asked    mandate     // as of the last time all open proposals were judged
-	departed []record.ID // who left or was expelled by the act
+	asked    mandate     // the mandate when the open proposals were last counted
+	departed []record.ID // members who left or were expelled during this act
 }
 
-// mandate tells when open proposals are to be judged again: who votes has changed, or
-// who keeps the minutes.
+// mandate identifies the current electorate and set of tellers. When it changes,
+// the open proposals must be counted again.
 type mandate struct{ turnover, seating uint64 }
 
 func (a *Acts) mandate() mandate { return mandate{a.People.Turnover, a.People.Seating} }
@@ -84,8 +87,9 @@ func (a *Acts) step(h *history.History, at record.ID) *step {
 	return &step{Acts: a, h: h, at: at, asked: a.mandate()}
 }
 
-// apply gives one record to the state machine. It reports whether somebody's devices were put out. What is no act
-// only counts its device's slots, so its body is not loaded.
+// apply applies one record to a and reports whether it removed any device. A
+// record that is not an act only advances its device's sequence number, so its
+// body is not loaded.
 func (c *Coop) apply(a *Acts, w *waiting) (removed bool) {
 	c.work.Folded++
 	n, before := c.h.At(w.ref), a.People.Removals
@@ -100,13 +104,13 @@ func (c *Coop) apply(a *Acts, w *waiting) (removed bool) {
 	} else if err == nil && n.Kind == member.KindReseat {
 		_, err = c.readReseat(w.ref)
 	}
-	if !a.People.Lenient { // nobody is shown that
+	if !a.People.Lenient { // the lenient state is never shown
 		c.noteOutcome(a, w, err)
 	}
 	return a.People.Removals != before
 }
 
-// run gives an act to its subject and lets what it decides take effect.
+// run checks the author of an act and dispatches it through the kinds table.
 func (s *step) run(r *record.Record) error {
 	by, err := s.People.AuthorOf(r)
 	if err := cmp.Or(member.CheckRules(s.People.Rules), err, by.MayWrite(r.Kind)); err != nil {
@@ -141,16 +145,17 @@ func (s *step) applyMember(by member.Member, r *record.Record) error {
 	return nil
 }
 
-// judge judges one open proposal, and lets it take effect if it passes.
+// judge counts one open proposal and executes it if it passes.
 func (s *step) judge(id record.ID) {
 	if p, passed := s.Proposals.Judge(s.People, id, s.at, s.departed); passed {
 		s.execute(p)
 	}
 }
 
-// review judges all open proposals again, by id, if the mandate has changed, until it
-// changes no more: once for an act and once for each decision, whatever it has of
-// effects. What is not open any more costs nothing. It returns how many were judged.
+// review recounts the open proposals, in ID order, until the mandate stops
+// changing. That takes at most one pass for the act and one for each decision,
+// however many effects it has. Decided proposals cost nothing. It returns the
+// number of recounts.
 func (s *step) review() (judged uint64) {
 	for s.asked != s.mandate() {
 		s.asked = s.mandate()
@@ -162,14 +167,14 @@ func (s *step) review() (judged uint64) {
 	return judged
 }
 
-// depart settles what somebody who is no longer there leaves behind.
+// depart settles the pending business of a member who left or was expelled.
 func (s *step) depart(who record.ID) {
 	s.Ledger.Depart(s.People, who)
 	s.departed = append(s.departed, who)
 }
 
-// execute lets the effects of a decision take place, in their order. One that
-// cannot does not stop the others: why is kept with the proposal.
+// execute applies the effects of a passed proposal in order. A failed effect does
+// not stop the others; its reason is stored with the proposal.
 func (s *step) execute(p proposal.Proposal) {
 	s.People.Decides(p.ID)
 	for i, e := range p.Effects {
@@ -183,14 +188,15 @@ func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
 	return e.Act(proposal.Subjects{People: s.People, Ledger: s.Ledger, Depart: s.depart, Erase: s.erase}, p)
 }
 
-// Try says why an act of this device would be a Problem now, or nil. Nothing
-// is changed: a node asks before it signs.
+// Try returns the reason why an act by this device would be rejected now, or nil.
+// It changes nothing. A node calls it before signing.
 func (c *Coop) Try(device record.Key, kind string, body []byte) error {
 	c.settle()
 	if kind == member.KindReseat {
 		return c.tryReseat(device, body)
 	}
-	// A thief must not keep somebody from putting the stolen device out.
+	// A thief must not be able to block the removal of a stolen device by filling
+	// its owner's backlog.
 	if err := c.Backlogged(device); err != nil && kind != member.KindRevoke && kind != member.KindSeatPass {
 		return err
 	}
@@ -198,8 +204,8 @@ func (c *Coop) Try(device record.Key, kind string, body []byte) error {
 	return trial.run(&record.Record{Header: record.Header{Coop: c.h.Coop(), Device: device, Kind: kind}, Body: body})
 }
 
-// TryEffects says of each of these effects why it could not take place if they
-// were all decided now, nil where it could. Nothing is changed.
+// TryEffects returns, for each effect, the reason why it would fail if all were
+// decided now, or nil. It changes nothing.
 func (c *Coop) TryEffects(effects []proposal.Effect) []error {
 	c.settle()
 	trial := c.layer.clone().step(c.h, record.ID{})

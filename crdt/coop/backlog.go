@@ -9,47 +9,52 @@ import (
 	"coop/crdt/table"
 )
 
-// Limits of what is folded beyond the minutes. They are constants of the protocol. A record that sorts before such acts
-// has them all folded anew: those of one party take a few milliseconds.
+// Limits on the uncommitted acts that are applied provisionally (PROTOCOL.md 9.7).
+// They are protocol constants. A record that sorts earlier forces all later acts
+// to be reapplied, and the limit keeps that to a few milliseconds per [Party].
 const (
-	MaxProvisional = 512 // what the acts of one party may weigh: 512 votes, or 256 payments
-	bytesPerWeight = 128 // an act weighs 1, and 1 more for so many bytes of its body
+	MaxProvisional = 512 // total weight of one party's acts: 512 votes, or 256 payments
+	bytesPerWeight = 128 // an act weighs 1, plus 1 per this many bytes of body
 )
 
-// checkpointEvery is how many acts are between two checkpoints at least.
+// checkpointInterval is the minimum number of acts between checkpoints.
 const checkpointInterval = 32
 
-// backlog is what waits for the minutes, and what that makes of the co-op. It has acts, and all records of devices
-// that forked: other records change nothing, wherever they stand.
+// backlog holds the uncommitted records and the provisional state that results
+// from them. It contains acts, and all records of forked devices. No other record
+// affects the state, whatever its position.
 type backlog struct {
 	queues   map[Party]*queue
-	order    []*waiting                   // what is folded of all queues, by Before
-	deferred table.Table[record.ID, bool] // the acts that are not
-	acts     int                          // folded or not
+	order    []*waiting                   // the applied records of all queues, sorted by History.Before
+	deferred table.Table[record.ID, bool] // acts beyond their party's limit, which are not applied
+	acts     int                          // number of uncommitted acts, including deferred ones
 
-	checkpoint              // as far as order was folded
-	earlier    []checkpoint // the further back, the fewer
-	valid      int          // how much of order is as it was then; -1: the minutes have moved
+	checkpoint              // the state after the applied prefix of order
+	earlier    []checkpoint // older checkpoints, sparser further back
+	valid      int          // length of the prefix of order that is unchanged, or -1 if the log advanced
 }
 
-// queue is what waits of one party.
+// queue holds one party's uncommitted records.
 type queue struct {
-	folded []*waiting // the first, by Before: those before the last weigh less than MaxProvisional
-	weight int        // of folded
-	rest   []history.Ref
+	folded []*waiting // the earliest records; all but the last weigh less than MaxProvisional together
+	weight int        // total weight of folded
+	// rest holds the deferred records.
+	rest []history.Ref
 }
 
+// waiting is an uncommitted record in the provisional order.
 type waiting struct {
 	ref    history.Ref
 	weight int
-	record *record.Record // once it was loaded
+	record *record.Record // nil until it is loaded
 }
 
-// checkpoint is the state behind the minutes and so many records.
+// checkpoint is the committed state plus the first layered records of the
+// provisional order.
 type checkpoint struct {
 	layered int
 	layer   *Acts
-	lenient *Acts // the same without removals; nil when there are none
+	lenient *Acts // like layer, but ignoring removals; nil if there are none
 }
 
 func (p checkpoint) clone() checkpoint {
@@ -59,7 +64,7 @@ func (p checkpoint) clone() checkpoint {
 	return p
 }
 
-// pendAnew finds out anew what is not minuted.
+// rebuildBacklog recomputes the backlog from the history and the committed log.
 func (c *Coop) rebuildBacklog() {
 	c.backlog = backlog{queues: map[Party]*queue{}, deferred: table.New[record.ID, bool](), valid: -1,
 		checkpoint: c.checkpoint}
@@ -72,8 +77,9 @@ func (c *Coop) rebuildBacklog() {
 	}
 }
 
-// pendAdded is pend for the record that was added last. If it shows that its device forked, the slots count of all
-// that the device wrote.
+// enqueueAdded enqueues the newest record. If that reveals a fork, it also
+// enqueues the device's other uncommitted records, because their sequence numbers
+// now matter.
 func (c *Coop) enqueueAdded(ref history.Ref) {
 	c.enqueue(ref)
 	device := c.h.At(ref).Device
@@ -87,7 +93,8 @@ func (c *Coop) enqueueAdded(ref history.Ref) {
 	}
 }
 
-// pend puts a record that is not minuted where it belongs in the provisional order, or behind the limit of its party.
+// enqueue inserts an uncommitted record into the provisional order, or defers it
+// if its party is over the limit.
 func (c *Coop) enqueue(ref history.Ref) {
 	n, weight := c.h.At(ref), 1
 	switch {
@@ -131,8 +138,9 @@ func (c *Coop) deferRecord(q *queue, ref history.Ref) {
 	}
 }
 
-// unpend takes out what the minutes have by now. Queues of which they have nothing stay as they are, but those of
-// newcomers where somebody came.
+// dequeueCommitted removes the newly committed records. It rebuilds only the
+// queues that had such records and, if came reports new members, the queues of
+// newcomers, whose party may have changed.
 func (c *Coop) dequeueCommitted(came bool) {
 	var again []history.Ref
 	minuted := func(w *waiting) bool { return c.minutes.Minuted(w.ref) }
@@ -159,7 +167,8 @@ func (c *Coop) dequeueCommitted(came bool) {
 	}
 }
 
-// foldPending brings the provisional layer up to date, from the last checkpoint before what has changed.
+// foldPending updates the provisional state, starting from the last checkpoint
+// before the first change.
 func (c *Coop) foldPending() {
 	if c.valid < c.layered {
 		c.earlier = slices.DeleteFunc(c.earlier, func(p checkpoint) bool { return p.layered > c.valid })
@@ -179,13 +188,16 @@ func (c *Coop) foldPending() {
 	c.valid = c.layered
 }
 
-// farBack reports whether a checkpoint is not worth its memory. One at a multiple of 2^k stays for 2^(k+1) records: so
-// there are log n, and going back costs a few times the way. The minutes themselves always stay.
+// isExpendable reports whether a checkpoint is too old to be worth its memory. One
+// at a multiple of 2^k is kept for 2^(k+1) records. That leaves O(log n)
+// checkpoints, and makes rewinding cost a small multiple of the distance. The
+// committed state is always kept.
 func (c *Coop) isExpendable(p checkpoint) bool {
 	return p.layered > 0 && len(c.order)-p.layered > 2*(p.layered&-p.layered)
 }
 
-// foldWaiting applies the last of some records to the layer.
+// foldWaiting applies the last record of upTo to the provisional state. The first
+// removal of a device starts the lenient state, by replaying all of upTo.
 func (c *Coop) foldWaiting(upTo []*waiting) {
 	todo := upTo[len(upTo)-1:]
 	if removed := c.apply(c.layer, todo[0]); c.lenient == nil {
@@ -201,7 +213,8 @@ func (c *Coop) foldWaiting(upTo []*waiting) {
 	}
 }
 
-// Backlogged says that a further act of a device would not be folded before it is minuted, or nil.
+// Backlogged returns an error if another act by the device would be deferred until
+// it is committed. See [MaxProvisional].
 func (c *Coop) Backlogged(device record.Key) error {
 	c.settle()
 	party := c.Party(OfDevice(device))

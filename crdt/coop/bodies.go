@@ -11,12 +11,13 @@ import (
 	"coop/crdt/table"
 )
 
-// bodies are records as the fold has them. That of a listing or a comment can lose its body, or get it late, and the
-// store hears of that afterwards.
+// bodies overlays the store with pending changes to record bodies. The body of a
+// listing or comment can be erased, or arrive after its header, and the store
+// learns of that later through StoreBodies.
 type bodies struct {
 	source   Source
 	unstored map[history.Ref]*record.Record
-	digest   *[32]byte // see HollowDigest; nil: to be computed
+	digest   *[32]byte // cached HollowDigest, or nil
 }
 
 func (b *bodies) load(ref history.Ref) *record.Record {
@@ -26,11 +27,12 @@ func (b *bodies) load(ref history.Ref) *record.Record {
 	return b.source(ref)
 }
 
-// BodiesChanged reports whether StoreBodies has something to do.
+// BodiesChanged reports whether [Coop.StoreBodies] has anything to store.
 func (b *bodies) BodiesChanged() bool { return len(b.unstored) > 0 }
 
-// StoreBodies hands the records whose body came or went since the last time to a function, if there are any. Once that
-// has succeeded, Source must return them so.
+// StoreBodies calls store with the records that gained or lost their body since
+// the last successful call, if there are any. Once store succeeds, the [Source]
+// must return them in that form.
 func (b *bodies) StoreBodies(store func(map[history.Ref]*record.Record) error) error {
 	if !b.BodiesChanged() {
 		return nil
@@ -42,7 +44,7 @@ func (b *bodies) StoreBodies(store func(map[history.Ref]*record.Record) error) e
 	return err
 }
 
-// index is a set of records, each under an id by which they are looked for.
+// index is a set of records, grouped by an owner or document ID.
 type index = table.Table[entry, bool]
 
 type entry struct {
@@ -65,10 +67,12 @@ func (c *Coop) noteHollow(ref history.Ref, hollow bool) {
 	}
 }
 
-// Hollow reports whether a record is without its body now. The history only knows how it came.
+// Hollow reports whether a record is currently header-only. In contrast,
+// [history.History.Hollow] reports how records arrived.
 func (c *Coop) Hollow(ref history.Ref) bool { return c.contents.hollow.Has(byOwner(c.h.At(ref))) }
 
-// HollowOf reports whether some record of an owner is hollow. It may be an edit of any document of theirs.
+// HollowOf reports whether any record of the owner is header-only. Such a record
+// may be an edit of any of their documents.
 func (c *Coop) HollowOf(owner record.ID) bool {
 	for e := range c.contents.hollow.From(entry{Under: owner}) {
 		return e.Under == owner
@@ -76,13 +80,15 @@ func (c *Coop) HollowOf(owner record.ID) bool {
 	return false
 }
 
-// mayCountYet reports whether a problem may come of a body that is not here. Then it is held against nobody: whoever
-// passed the records on can have left that out.
+// awaitsBody reports whether a problem may be caused by a missing body. It is then
+// not held against the author, because a relaying node may have withheld that
+// body.
 func (c *Coop) awaitsBody(p Problem) bool {
 	return p.Kind == document.KindEdit && c.HollowOf(c.h.At(c.find(p.Record)).Owner)
 }
 
-// HollowDigest is equal on nodes where the same records are hollow, and zero where none is.
+// HollowDigest returns a hash of the set of header-only records, or zero if there
+// are none. Peers compare it to find out whether to exchange bodies.
 func (c *Coop) HollowDigest() [32]byte {
 	if c.contents.hollow.Len() == 0 {
 		return [32]byte{}
@@ -98,8 +104,8 @@ func (c *Coop) HollowDigest() [32]byte {
 	return *c.digest
 }
 
-// Lacking returns the hollow records that are not known to be erased. Erased edits are among them: only its body says
-// which document an edit changes.
+// Lacking returns the header-only records that are not known to be erased. They
+// include erased edits, because only an edit's body names its document.
 func (c *Coop) Lacking() (ids []record.ID) {
 	for e := range c.contents.hollow.All() {
 		if !c.contents.Erased.Has(e.Record) {
@@ -109,7 +115,8 @@ func (c *Coop) Lacking() (ids []record.ID) {
 	return ids
 }
 
-// fitsBodies reports whether the same of the first records are hollow here as in a history that was just read.
+// fitsBodies reports whether c and a freshly loaded history agree on which of the
+// first records are header-only.
 func (c Contents) fitsBodies(h *history.History, records int) bool {
 	count := 0
 	for _, ref := range h.Hollow() {
@@ -122,7 +129,7 @@ func (c Contents) fitsBodies(h *history.History, records int) bool {
 	return count == c.hollow.Len()
 }
 
-// drop takes the body from a record that stands in no document.
+// dropBody erases the body of a record that is not part of any document.
 func (c *Coop) dropBody(ref history.Ref) {
 	if !c.Hollow(ref) {
 		c.unstored[ref] = c.loadCurrent(ref).Erase()
@@ -130,8 +137,9 @@ func (c *Coop) dropBody(ref history.Ref) {
 	}
 }
 
-// unfold takes a listing or a comment out of the contents. It returns the records that made it or name it, also those
-// that do not count; none if there is no such document.
+// removeDocument removes a listing or comment from the contents. It returns the
+// records that create or edit it, including rejected edits, or nil if there is no
+// such document.
 func (c *Coop) removeDocument(doc record.ID) []history.Ref {
 	made, held := c.h.Find(doc)
 	if !held || c.h.At(made).Kind != document.KindCreate {
@@ -155,8 +163,9 @@ func (c *Coop) removeDocument(doc record.ID) []history.Ref {
 	return refs
 }
 
-// Fill takes the bodies of those of some records that are held hollow and are not erased. Their documents are judged
-// anew: a later edit may count only now. It returns what that cost: how many records were judged, and how many KiB.
+// Fill supplies the bodies of header-only records, ignoring erased ones. It
+// revalidates their documents, because a later edit may only now be valid. It
+// returns the cost, as the number of records validated plus their size in KiB.
 func (c *Coop) Fill(rs []*record.Record) (judged int) {
 	var refs []history.Ref
 	docs := map[record.ID]bool{}
@@ -168,7 +177,7 @@ func (c *Coop) Fill(rs []*record.Record) (judged int) {
 		if doc, _ := document.Of(r); !c.contents.Erased.Has(doc) {
 			c.unstored[ref], docs[doc], refs = r, true, append(refs, ref)
 			c.noteHollow(ref, false)
-			c.staleLayer = true // so that Changed tells of it
+			c.staleLayer = true // so that Changed reports it
 		}
 	}
 	for doc := range docs {

@@ -15,22 +15,24 @@ import (
 	"coop/crdt/table"
 )
 
-// Contents is what the documents say, one row a document.
+// Contents holds the current value of every document, with one row per document.
 type Contents struct {
 	Listings table.Table[record.ID, listing.Listing]
 	Comments table.Table[record.ID, listing.Comment]
 	Texts    table.Table[record.ID, proposal.Text]
+	// Problems holds the rejected document records, by record ID.
 	Problems table.Table[record.ID, Problem]
-	Erased   table.Table[record.ID, record.ID] // those of Acts.Erasures that are final
-	Catalog  listing.Catalog                   // of Listings
+	Erased   table.Table[record.ID, record.ID] // the entries of [Acts.Erasures] that are final
+	Catalog  listing.Catalog                   // sorted indexes over Listings
 
-	hollow index // records without a body, by their owner
-	void   index // edits that can be erased and do not count, by the document that they name
+	hollow index // header-only records, by owner
+	void   index // rejected erasable edits, by the document that they name
 }
 
 func (c *Contents) tables() []table.Any { return append(c.agreed(), &c.Catalog.Table) }
 
-// agreed are the tables that are the same on all nodes, whatever libraries these were built with.
+// agreed returns the tables that are identical on all nodes. The catalog is left
+// out because its order depends on a library's collation.
 func (c *Contents) agreed() []table.Any {
 	return []table.Any{&c.Listings, &c.Comments, &c.Texts, &c.Problems, &c.Erased, &c.hollow, &c.void}
 }
@@ -51,7 +53,7 @@ func (c Contents) writeTo(w io.Writer) {
 	}
 }
 
-// foldContent gives a record to the documents, if it is a content.
+// foldContent applies a record to its document. It ignores other kinds of record.
 func (c *Coop) foldContent(ref history.Ref) {
 	n := c.h.At(ref)
 	if !isContent(n.Kind) {
@@ -62,7 +64,7 @@ func (c *Coop) foldContent(ref history.Ref) {
 	case reason.Is(err, "document/hollow"):
 		c.noteHollow(ref, true)
 	case document.Erasable(n.Kind) && c.contents.Erased.Has(doc):
-		c.dropBody(ref) // an edit of somebody who had not heard of that
+		c.dropBody(ref) // the author had not seen the erasure yet
 	case err != nil:
 		if n.Kind == document.KindEdit {
 			c.contents.void.Put(entry{Under: doc, Record: n.ID}, true)
@@ -77,8 +79,8 @@ func (c *Coop) foldContent(ref history.Ref) {
 	}
 }
 
-// showEdited shows anew what was edited since. To read a long text costs as much as a thousand edits of it, so it is
-// read once for all that came together.
+// showEdited recomputes the rows of edited documents. Reading a long text costs as
+// much as a thousand edits, so it is done once per group of edits.
 func (c *Coop) showEdited() {
 	for _, doc := range record.SortIDs(slices.Collect(maps.Keys(c.edited))) {
 		c.unlist(doc)
@@ -87,7 +89,8 @@ func (c *Coop) showEdited() {
 	clear(c.edited)
 }
 
-// show puts what a document says into its row. A listing must have none.
+// showDocument stores a document's current value in its row. A listing must be
+// unlisted first.
 func (c *Coop) showDocument(doc record.ID) {
 	v, ok := c.library.Value(doc)
 	if !ok {
@@ -107,7 +110,7 @@ func (c *Coop) showDocument(doc record.ID) {
 	}
 }
 
-// unlist takes a listing out, if there is one.
+// unlist removes a listing and its catalog entries, if it exists.
 func (c *Coop) unlist(doc record.ID) {
 	if l, ok := c.contents.Listings.Get(doc); ok {
 		c.contents.Listings.Delete(doc)
@@ -121,7 +124,8 @@ func (c *Coop) places(l *listing.Listing) []listing.Place {
 	return c.sorter.Places(l, c.h.At(c.find(l.ID)).Time)
 }
 
-// Shelf walks the listings of one.
+// Shelf iterates over the listings in one section of the catalog, in catalog
+// order.
 func (c Contents) Shelf(on listing.Shelf) iter.Seq[listing.Listing] {
 	return func(yield func(listing.Listing) bool) {
 		for p := range c.Catalog.Behind(listing.Place{Shelf: on}) {

@@ -1,16 +1,3 @@
-// Package coop folds the history of one co-op into its state: what people see.
-//
-// Contents (listings, comments, texts) need no order: each is recomputed from
-// its own records when one of them arrives. Acts (joining, deciding, paying)
-// are applied one after the other: first those in the minutes, which are
-// final; then, on a copy, those that are not minuted yet, in a provisional
-// order. The state is a function of the set of records and bodies held and of
-// nothing else, so two nodes that hold the same records show the same state.
-//
-// The fold never fails. A record without effect leaves a Problem that says why.
-//
-// Here is also what crosses the subjects: a decision that passes takes effect
-// where it passes, on members, offices, limits and budgets.
 package coop
 
 import (
@@ -27,52 +14,55 @@ import (
 	"coop/crdt/record"
 )
 
-// Source returns an admitted record with its body. It is this program's own
-// store: a record that was admitted is there, or the program cannot go on.
+// Source returns an admitted record with its body from the node's own store. It
+// has no error result: the program cannot continue if an admitted record is lost.
 type Source func(history.Ref) *record.Record
 
-// Coop is one co-op as this node holds it. One goroutine uses it; the states
-// it hands out may be read by others.
+// Coop is one node's copy of a co-op: its records and the state derived from them.
+// Create one with [New] or [Restore]. It is not safe for concurrent use, but other
+// goroutines may read the snapshots that [Coop.State] returns.
 type Coop struct {
 	bodies
 	h        *history.History
 	library  *document.Library
 	contents Contents
 	sorter   *listing.Sorter
-	edited   map[record.ID]bool // documents whose rows in contents are older than their last edit
-	erasures int                // how many the courses had when contents last followed them
+	edited   map[record.ID]bool // documents edited since their rows in contents were computed
+	erasures int                // number of final erasures at the last settleErased
 
+	// Branches of the committed log. There is only one until a re-seating.
 	courses   []*course
-	*course                                // the last of courses
-	reseats   map[record.ID][]*reseat      // that are held, by what they replace; sorted by id
-	reseatsBy map[record.Key][]history.Ref // the same, by device
-	stored    []record.ID                  // the anchors with which it was restored
-	anchors   map[record.ID][]record.ID    // the same, by the re-seating after which they come
-	holds     map[record.ID]record.ID      // what is held behind such a one
+	*course                                // the current branch, which is the last of courses
+	reseats   map[record.ID][]*reseat      // re-seatings by the one that they replace, sorted by ID
+	reseatsBy map[record.Key][]history.Ref // re-seatings by author device
+	stored    []record.ID                  // the anchors passed to Restore
+	anchors   map[record.ID][]record.ID    // the stored anchors, by the re-seating that starts their branch
+	holds     map[record.ID]record.ID      // the leader pinned on each branch; see restoreHold
 
 	backlog
 	parties parties
-	changed uint64 // counts what moved the fold
+	changed uint64 // see Changed
 	work    Work
 	shown   shown
 
 	heldProposals map[heldKey]time.Time // caches HeldSince for the open proposals
 
-	cardOf map[record.Key]record.Key // devices that came by a card of their own, to the root that signed it
-	cards  map[record.Key]int        // how many came so, by root
+	cardOf map[record.Key]record.Key // for each self-added device, the root key that signed its card
+	cards  map[record.Key]int        // number of self-added devices per root key
 
-	staleMinutes, staleLayer bool // something was added that they do not reflect
+	staleMinutes, staleLayer bool // whether the committed and the provisional state lag behind h
 
-	adding   *record.Record // being folded: Source does not have it yet
+	adding   *record.Record // the record that Add is applying, which Source does not have yet
 	addingAs history.Ref
 }
 
-// New returns an empty co-op. The first record added must found it.
+// New returns an empty co-op. The first record added must be a founding record.
 func New(load Source) *Coop { return new(Coop).reset(history.New(admission), load) }
 
 var admission = history.Rules{Introduces: Introduces, Content: document.Erasable}
 
-// on makes this a co-op that has folded nothing of a history. Its counts go on.
+// reset makes c a co-op over h with no records applied. Its counters keep their
+// values.
 func (c *Coop) reset(h *history.History, load Source) *Coop {
 	*c = Coop{
 		changed: c.changed, work: c.Work(),
@@ -87,7 +77,7 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 	return c
 }
 
-// schemas returns all. A cached fold names them by their places here.
+// schemas returns all document schemas. Snapshots refer to them by index.
 func schemas() []document.Schema {
 	return []document.Schema{listing.Schema(), listing.CommentSchema(), proposal.TextSchema()}
 }
@@ -97,7 +87,7 @@ func (c *Coop) body(ref history.Ref) ([]byte, bool) {
 	return r.Body, !r.Hollow
 }
 
-// folding is load for a record that may be the one that is being added.
+// loadCurrent is like load, but also finds the record that is being added.
 func (c *Coop) loadCurrent(ref history.Ref) *record.Record {
 	if c.adding != nil && ref == c.addingAs {
 		return c.adding
@@ -105,20 +95,25 @@ func (c *Coop) loadCurrent(ref history.Ref) *record.Record {
 	return c.load(ref)
 }
 
-// Record returns a record that is held, with its body.
+// Record returns an admitted record, with its body unless it is [Coop.Hollow].
 func (c *Coop) Record(ref history.Ref) *record.Record { return c.load(ref) }
 
-// History returns the graph of the records. It must only be read.
+// History returns the record graph. The caller must not modify it.
 func (c *Coop) History() *history.History { return c.h }
 
-// Minutes returns the order of acts. It must only be read, by the goroutine of the co-op.
+// Minutes returns the committed log. The caller must not modify it, and may use it
+// only on the co-op's goroutine.
 func (c *Coop) Minutes() *minutes.Minutes { return c.minutes }
 
-// Library returns the documents. It must only be read.
+// Library returns the documents. The caller must not modify them.
 func (c *Coop) Library() *document.Library { return c.library }
 
-// Add admits a record and folds it. Errors are those of history.Admit; the
-// record must be where Source finds it as soon as Add has returned.
+// Add admits a record to the graph and schedules it for the state machine. It
+// returns the record's local index and whether it was new. The errors are those of
+// [history.History.Admit]; a record that only breaks a rule of the state machine
+// is admitted and becomes a [Problem].
+//
+// The [Source] must return the record from the moment Add returns.
 func (c *Coop) Add(r *record.Record) (ref history.Ref, fresh bool, err error) {
 	if c.h.Len() == 0 && r.Founding() {
 		return c.found(r)
@@ -143,7 +138,7 @@ func (c *Coop) found(r *record.Record) (history.Ref, bool, error) {
 	return ref, true, c.initActs(r, nil)
 }
 
-// founded returns what the founding record makes of the co-op.
+// foundingActs returns the initial state that a founding record defines.
 func foundingActs(r *record.Record) (*Acts, error) {
 	people, err := member.Found(r)
 	if err != nil {
@@ -156,8 +151,9 @@ func foundingActs(r *record.Record) (*Acts, error) {
 	return newActs(people, ledger.Found(r.ID, terms)), nil
 }
 
-// begin makes the state of the founding record, which the history holds. Anchors
-// are those this node stored: what they decided is not decided anew.
+// initActs starts the state machine from the founding record, which must be in the
+// history. The anchors are those that this node stored earlier; the log up to them
+// is not decided again.
 func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 	acts, err := foundingActs(r)
 	if err != nil {
@@ -175,7 +171,7 @@ func (c *Coop) initActs(r *record.Record, anchors []record.ID) error {
 	return nil
 }
 
-// fold gives one more record to the contents or the acts.
+// fold passes a newly admitted record to the log, the documents and the backlog.
 func (c *Coop) fold(ref history.Ref) {
 	for _, l := range c.courses {
 		l.minutes.Add(ref)
@@ -190,10 +186,14 @@ func (c *Coop) fold(ref history.Ref) {
 	}
 }
 
-// beginAnew folds all acts again. A store that is being filled again may lack a stored anchor at a start, and only the
-// record tells that this is a re-seating: until then the minutes took it for a change of tellers, and waited for it.
+// reapplyActs discards the state of acts and starts again from the founding
+// record.
+//
+// A store that is being refilled may lack the record of a stored anchor. Only that
+// record shows that the anchor is a re-seating. Until it arrives, the log takes it
+// for an ordinary change of tellers and waits for it.
 func (c *Coop) reapplyActs() {
-	c.erasures = -1 // the contents follow them all
+	c.erasures = -1 // makes settleErased process all erasures again
 	if err := c.initActs(c.load(0), c.stored); err != nil {
 		panic("coop: the founding record was admitted and founds nothing: " + err.Error())
 	}
@@ -209,7 +209,8 @@ func (c *Coop) compare(a, b history.Ref) int {
 	return 1
 }
 
-// settle lets the fold catch up with what was added.
+// settle brings the committed and provisional states up to date with the records
+// added so far.
 func (c *Coop) settle() {
 	if !c.staleLayer {
 		return
@@ -222,8 +223,9 @@ func (c *Coop) settle() {
 	c.layer.Ledger.CheckZero()
 }
 
-// settleMinutes lets only the minutes catch up. It costs what was minuted,
-// where the provisional layer may have to be folded anew from its start.
+// settleMinutes updates only the committed state. Its cost is proportional to the
+// newly committed records, whereas settle may have to reapply every provisional
+// act.
 func (c *Coop) settleMinutes() {
 	if !c.staleMinutes {
 		return
@@ -238,17 +240,18 @@ func (c *Coop) settleMinutes() {
 	}
 }
 
-// Work is what a co-op has cost since it was made, in counts that no machine changes. Tests hold by it what a peer
-// can make a node do.
+// Work counts the operations that a co-op has performed since it was created. The
+// counts do not depend on the machine, so tests use them to bound the work that a
+// peer can cause.
 type Work struct {
-	Folded uint64 // records that were applied to a state
-	Copies uint64 // of a state, by the fold
-	Judged uint64 // proposals that were judged again
-	Steps  uint64 // see history.History.Steps
-	Edits  uint64 // that were run on a replayed document
+	Folded uint64 // records applied to a state
+	Copies uint64 // copies of a state made by the state machine
+	Judged uint64 // recounts of open proposals
+	Steps  uint64 // see [history.History.Steps]
+	Edits  uint64 // edits run while replaying documents
 }
 
-// Work returns what the co-op has cost so far.
+// Work returns the current counts.
 func (c *Coop) Work() Work {
 	w := c.work
 	if c.h != nil {

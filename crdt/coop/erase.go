@@ -9,16 +9,19 @@ import (
 	"coop/crdt/table"
 )
 
-// KindErase is the kind of the act by which somebody erases a listing or a comment of their own.
+// KindErase is the act by which members erase their own listing or comment
+// (PROTOCOL.md 10.7).
 const KindErase = "doc/erase"
 
-// EraseBody names a document. It gives no reason: that would stay.
+// EraseBody is the body of [KindErase]. It has no field for a reason, because that
+// could never be erased.
 type EraseBody struct {
 	_   struct{} `cbor:",toarray"`
 	Doc record.ID
 }
 
-// eraseOwn erases a document that the author of the act made, with whatever keys they had then.
+// eraseOwn erases a document that the act's author created, under any of their
+// past keys.
 func (s *step) eraseOwn(by member.Member, r *record.Record) error {
 	var b EraseBody
 	if err := record.Unmarshal(r.Body, &b); err != nil {
@@ -34,7 +37,8 @@ func (s *step) eraseOwn(by member.Member, r *record.Record) error {
 	return s.erase(b.Doc, r.ID)
 }
 
-// erase notes that an act or a proposal erases a document. No body goes before that is in the minutes.
+// erase records that an act or proposal erases a document. Bodies are dropped only
+// once that is committed.
 func (s *step) erase(doc, by record.ID) error {
 	_, err := s.erasable(doc, by)
 	if err == nil {
@@ -44,8 +48,9 @@ func (s *step) erase(doc, by record.ID) error {
 	return err
 }
 
-// erasable returns the record that made a document, if another may erase it. It reads nothing but a header in the past
-// of that other, so the verdict is the same where the body is gone. What is only tried has all in its past.
+// erasable returns the record that created doc, if the record by may erase it. It
+// reads only a header among the ancestors of by, so nodes without the body reach
+// the same verdict. An unsigned trial act counts as having seen everything.
 func (s *step) erasable(doc, by record.ID) (made history.Vertex, err error) {
 	ref, held := s.h.Find(doc)
 	at, signed := s.h.Find(by)
@@ -61,9 +66,10 @@ func (s *step) erasable(doc, by record.ID) (made history.Vertex, err error) {
 	return made, nil
 }
 
-// finalActs returns the acts of each course as far as their erasures hold: of the last course its minutes, of one
-// below what was final for somebody who had not heard of the re-seating. Their bodies are gone, whatever comes of the
-// acts in the new order.
+// finalActs returns the states whose erasures are final. For the current branch of
+// the log, that is the committed state. For each earlier branch, it is what was
+// committed for a node that had not seen the re-seating. Such a node has dropped
+// the bodies, whatever becomes of the acts in the new order.
 func (c *Coop) finalActs() (all []*Acts) {
 	for _, l := range c.courses[1:] {
 		all = append(all, c.stateAt(l.below, l.below.minutes.LastWithout(c.find(l.by.After), l.by.ref)))
@@ -71,7 +77,8 @@ func (c *Coop) finalActs() (all []*Acts) {
 	return append(all, c.minuted)
 }
 
-// settleErased lets the contents follow the erasures that are final. Anew says that the minutes did more than grow.
+// settleErased applies the final erasures to the contents. The caller sets anew if
+// the committed log changed other than by growing.
 func (c *Coop) settleErased(anew bool) {
 	final, count := c.finalActs(), 0
 	for _, a := range final {

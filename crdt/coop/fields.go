@@ -8,15 +8,17 @@ import (
 	"coop/crdt/record"
 )
 
-// Field is something that a record says, as it was signed: amounts in minor units, times in unix milliseconds.
+// Field is one value in a record's body, as signed. Amounts are in minor units and
+// times in Unix milliseconds.
 type Field struct {
-	Name string // as PROTOCOL.md has it; of what stands in a list, with its place from 1 on: "accepts/1/max"
-	// a record.ID or record.Key, other bytes, a text, a number or a truth; nil where nothing is named or listed
+	Name string // its path in PROTOCOL.md's terms, with indexes from 1: "accepts/1/max"
+	// Value is a [record.ID], [record.Key], byte slice, string, integer or bool.
+	// It is nil for a zero ID or key, or an empty list.
 	Value any
 }
 
-// Fields returns all that the body of a record says, in its order. There are none where it has no body, or one that
-// this version cannot read.
+// Fields flattens a record's body into its fields, in order. It returns nil if
+// there is no body or this version cannot decode it.
 func Fields(r *record.Record) []Field {
 	of := kinds[r.Kind].body
 	if of == nil {
@@ -31,7 +33,7 @@ func Fields(r *record.Record) []Field {
 
 func fieldsOf(all []Field, name string, v reflect.Value) []Field {
 	value := v.Interface()
-	_, names := value.(interface{ Short() string }) // an id or a key
+	_, names := value.(interface{ Short() string }) // whether it is an ID or a key
 	switch kind := v.Kind(); {
 	case kind == reflect.Struct:
 		return partsOf(all, name, v)
@@ -52,7 +54,7 @@ func partsOf(all []Field, name string, v reflect.Value) []Field {
 	for i := range v.NumField() {
 		switch part := v.Type().Field(i); {
 		case part.Name == "_":
-		case part.Anonymous: // its parts are encoded as if they stood here
+		case part.Anonymous: // embedded fields are encoded inline
 			all = partsOf(all, name, v.Field(i))
 		default:
 			all = fieldsOf(all, joinPath(name, protocolName(part.Name)), v.Field(i))
@@ -63,7 +65,7 @@ func partsOf(all []Field, name string, v reflect.Value) []Field {
 
 func joinPath(name, part string) string { return strings.TrimPrefix(name+"/"+part, "/") }
 
-// written is how PROTOCOL.md writes the name of a field.
+// protocolName converts a Go field name to its spelling in PROTOCOL.md.
 func protocolName(name string) string {
 	if name == strings.ToUpper(name) {
 		return strings.ToLower(name)

@@ -7,24 +7,25 @@ import (
 	"coop/crdt/text"
 )
 
-// The kinds of acts about what all see of documents. Their bodies are a HideBody.
+// The acts by which a moderator hides a document from everyone or shows it again
+// (PROTOCOL.md 10.5). Both have a [HideBody].
 const (
 	KindHide = "doc/hide"
 	KindShow = "doc/show"
 )
 
-// MaxWhyLen is how long the reason for hiding something may be, in bytes: a line or two.
+// MaxWhyLen is the maximum length of [HideBody.Why], in bytes.
 const MaxWhyLen = 500
 
-// HideBody names a document, and says why it is hidden or shown again.
+// HideBody names a document and the reason for hiding or showing it.
 type HideBody struct {
 	_   struct{} `cbor:",toarray"`
 	Doc record.ID
 	Why string
 }
 
-// Hiding says who hid a document from all. Nothing of it is deleted: lists leave it out, and who
-// asks for it sees it.
+// Hiding records which moderator hid a document, by which act, and why. The
+// document is left out of lists, but can still be opened directly.
 type Hiding struct {
 	_   struct{} `cbor:",toarray"`
 	By  record.ID
@@ -32,8 +33,8 @@ type Hiding struct {
 	Why string
 }
 
-// moderate hides a document, or shows it again. It does not look at the document, which may come
-// later: no act reads a content.
+// moderate applies [KindHide] and [KindShow]. It does not look at the document,
+// which may arrive later; acts never depend on a document's content.
 func (a *Acts) moderate(by member.Member, r *record.Record) error {
 	var b HideBody
 	if err := record.Unmarshal(r.Body, &b); err != nil {

@@ -12,39 +12,41 @@ import (
 	"coop/crdt/record"
 )
 
-// KindAck is the kind of a record that says only what its author has seen.
+// KindAck is the kind of an acknowledgement. It has no body and only states,
+// through its parents, which records its author has seen.
 const KindAck = "ack"
 
-// place is where records of a kind take effect.
+// place says how records of a kind take effect.
 type place uint8
 
 const (
-	inOrder place = iota // an act; so is what this version does not know
-	apart                // an act outside the order: a re-seating goes on where the order stands still
-	content              // no act: what documents are made of
-	nowhere              // no act either: it only says what its author has seen
+	inOrder place = iota // an act, applied in log order; the default for unknown kinds
+	apart                // an act outside the log order: a re-seating, which resumes a stalled log
+	content              // a document edit, merged in any order
+	nowhere              // an acknowledgement, which has no effect of its own
 )
 
-// kind is all there is to know about a kind of record.
+// kind describes one kind of record.
 type kind struct {
 	place place
-	body  any // a value of the type that its body has; nil: it has none
+	body  any // a value of the body's type, or nil if there is no body
 
-	weight int // beyond that of its bytes, see MaxProvisional: a signature is checked each time that it is folded
+	weight int // extra weight towards MaxProvisional, for a signature verified on each replay
 
-	// act lets it take effect, or says why it has none; nil unless it is inOrder.
+	// act applies a record, or returns why it is rejected. It is nil unless place
+	// is inOrder.
 	act func(*step, member.Member, *record.Record) error
 
-	// introduces returns whose keys it brings, for the graph, which reads its body for that;
-	// nil: nobody's.
+	// introduces returns the keys that a record introduces, which the graph needs
+	// for admission. It is nil for kinds that introduce none.
 	introduces func(*record.Record) []history.Introduction
 }
 
-// Kinds returns the names of all kinds of record there are, sorted.
+// Kinds returns the names of all known record kinds, sorted.
 func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// kinds has a row for each kind of record there is. A new act of a subject is a row here, and a
-// case of that subject.
+// kinds has one row per record kind. A new act needs a row here and a case in its
+// subject's Apply method.
 var kinds = map[string]kind{
 	KindAck:                 {place: nowhere},
 	document.KindCreate:     {place: content, body: document.Create{}},
@@ -83,13 +85,15 @@ var kinds = map[string]kind{
 	ledger.KindInstalment: {act: (*step).applyLedger, body: ledger.InstalmentBody{}},
 }
 
-// isAct reports whether records of a kind change what is agreed, in the order or apart from it.
+// isAct reports whether records of a kind are acts, including re-seatings and
+// unknown kinds.
 func isAct(kind string) bool { return kinds[kind].place <= apart }
 
-// isContent reports whether records of a kind make or change a document.
+// isContent reports whether records of a kind create or edit a document.
 func isContent(kind string) bool { return kinds[kind].place == content }
 
-// Introduces returns whose keys a record brings, having checked the signatures of its cards.
+// Introduces returns the keys that a record introduces, after verifying the
+// signatures on its cards. It implements [history.Rules.Introduces].
 func Introduces(r *record.Record) []history.Introduction {
 	if of := kinds[r.Kind].introduces; of != nil {
 		return of(r)

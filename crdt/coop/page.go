@@ -8,12 +8,15 @@ import (
 	"coop/crdt/record"
 )
 
-// Page returns the ledger for other programs to read, by the minutes alone: so all who hold the same minutes have the
-// same page. Each payment has a line with what never changes of it, in the order of the co-op. What does change is in
-// the last line: so an older page merges into a later one, and the later one is what then shows.
+// Page returns the committed ledger as an Automerge document for other programs
+// (PROTOCOL.md 14.8). Nodes with the same committed log produce the same page.
+//
+// Each payment has one line with its immutable fields, in ledger order. All
+// mutable fields are in the last line. Merging an older page with a newer one
+// therefore yields the newer one's values.
 func (s *State) Page() document.Page { return s.Minuted.page(s.Last, s.Order) }
 
-// page is Page of so many minuted records, the last of a teller among them being last.
+// page builds [State.Page] for a log of minuted records whose last leader is last.
 func (a *Acts) page(last record.ID, minuted int) document.Page {
 	coop := a.People.Coop
 	begin := []document.Op{document.Put("@schema", "ledger"), document.Put("coop", coop.String())}
@@ -29,7 +32,7 @@ func (a *Acts) page(last record.ID, minuted int) document.Page {
 
 func inPage(p ledger.Payment) []string { return []string{"payments", p.ID.String()} }
 
-// made is what a payment or request says for ever.
+// fixedOps returns the fields of a payment or request that never change.
 func (a *Acts) fixedOps(p ledger.Payment) []document.Op {
 	ops := []document.Op{
 		document.PutInt("number", int64(p.Number)), document.PutBool("request", p.Asked),
@@ -42,13 +45,13 @@ func (a *Acts) fixedOps(p ledger.Payment) []document.Op {
 	}
 	ops = appendID(ops, "for", p.For)
 	ops = appendID(ops, "reverses", p.Reverses)
-	if !p.Asked { // of a request it comes with the answer
+	if !p.Asked { // for a request, this field is set when it is paid
 		ops = appendID(ops, "pays", p.Request)
 	}
 	return ops
 }
 
-// named puts the id of something, if there is one.
+// appendID appends an op that sets field to id, unless id is zero.
 func appendID(ops []document.Op, field string, id record.ID) []document.Op {
 	if id == (record.ID{}) {
 		return ops
@@ -61,8 +64,8 @@ func (a *Acts) decimals(n int64, unit string) string {
 	return ledger.FormatAmount(n, u)
 }
 
-// lastLine says what changes: the minutes that the page is of, what people are called and have, and what became of each
-// payment. That of later minutes has the greater actor.
+// lastLine returns the mutable fields: the log position, names, balances and
+// payment outcomes. A longer log gives it a greater actor ID, so it wins a merge.
 func (a *Acts) lastLine(last record.ID, minuted int) document.Line {
 	line := document.Line{Names: last, Actor: document.Actor(last), Puts: []document.Puts{{Ops: []document.Op{
 		document.Put("name", a.People.Name), document.Put("minutes", last.String()),
@@ -89,7 +92,7 @@ func (a *Acts) lastLine(last record.ID, minuted int) document.Line {
 	return line
 }
 
-// became is what became of a payment or request.
+// outcomeOps returns the mutable fields of a payment or request.
 func outcomeOps(p ledger.Payment) []document.Op {
 	ops := []document.Op{document.Put("status", p.Status.String())}
 	if p.Answer != "" {

@@ -9,20 +9,24 @@ import (
 	"coop/crdt/record"
 )
 
-// Party is against whose limits a record counts. Anybody can introduce people who do not exist. So a party is a person
-// whom the minutes know; or all those together whom such a one brought, directly or not, and whom the minutes do not.
+// Party identifies whose quotas a record is charged to (PROTOCOL.md 7.1). Anyone
+// can introduce invented people, so only a person in the committed log is a party
+// of their own. All uncommitted people whom that person introduced, directly or
+// not, share a second party with Newcomers set.
 type Party struct {
 	Person    record.ID
 	Newcomers bool
 }
 
-// parties remembers those of branches, as long as the minutes know the same people.
+// parties caches the party of each history branch. It is valid while the number of
+// committed persons stays the same.
 type parties struct {
 	persons int
 	of      map[int32]Party
 }
 
-// partyOf returns the party of a record that is held. It depends on the record's past and the minutes alone.
+// partyOf returns the party of an admitted record. It depends only on the record's
+// ancestors and the committed log.
 func (c *Coop) partyOf(ref history.Ref) Party {
 	persons := c.minuted.People.Persons
 	if c.parties.persons != persons.Len() {
@@ -40,12 +44,13 @@ func (c *Coop) partyOf(ref history.Ref) Party {
 
 func (c *Coop) broughtBy(ref history.Ref) Party { return Party{c.partyOf(ref).Person, true} }
 
-// Party returns the party of a record that need not be held; zero if nobody introduced its device.
+// Party returns the party of a record that need not be admitted yet, or zero if no
+// record introduces its device.
 func (c *Coop) Party(cl Claim) Party {
 	if c.h.Len() == 0 {
 		return Party{}
 	}
-	byCard := cl.card != nil && !c.introduced(cl.Device) // else it is taken whoever signed that
+	byCard := cl.card != nil && !c.introduced(cl.Device) // a known device is accepted whoever signed its card
 	for _, a := range []*Acts{c.minuted, c.layer, cmp.Or(c.lenient, c.layer)} {
 		d, ok := a.People.Devices.Get(cl.Device)
 		if byCard {
@@ -68,14 +73,18 @@ func (c *Coop) Party(cl Claim) Party {
 	return c.broughtBy(by)
 }
 
-// Trusted is how much Trust it takes together for records to be taken at no cost to anybody.
+// Trusted is the total [Coop.Trust] at which records are accepted without being
+// charged to any quota.
 const Trusted = 2
 
-// Trust returns what the word of a party counts, by one of its devices that stands: 1 of a full member, whom nobody
-// can make alone; Trusted of the only teller, each of whose records is final; else 0.
+// Trust returns the weight of an acknowledgement by an authorized device of party
+// p. A full member counts 1, because nobody can create one alone. A sole teller
+// counts [Trusted], because each of its records is committed at once. Anyone else
+// counts 0.
 func (c *Coop) Trust(p Party, device record.Key) int {
 	if c.h.Len() == 0 {
 		return Trusted // of the founding record
+		// only the founding record can arrive
 	}
 	people := c.minuted.People
 	if len(people.Tellers) == 1 && people.Tellers[0] == device {
@@ -87,23 +96,25 @@ func (c *Coop) Trust(p Party, device record.Key) int {
 	return 0
 }
 
-// MaxBranches is for how many branches of a device its own person can vouch: a home that was copied makes two.
+// MaxBranches is the number of a device's chain branches that its own member can
+// vouch for. A copied data directory causes two.
 const MaxBranches = 4
 
-// What a record weighs besides its bytes, where it costs every node more than those. They are rules of nodes.
+// Extra weights, in bytes, of records that cost every node more than their size.
+// They are node policy, not rules of the state machine.
 const (
-	branchWeight = 64 << 10 // some questions look at each branch
-	personWeight = 16 << 10 // and at each person
-	reseatWeight = 1 << 20  // each is looked at whenever a teller writes
+	branchWeight = 64 << 10 // some queries visit every branch
+	personWeight = 16 << 10 // some queries visit every person
+	reseatWeight = 1 << 20  // every re-seating is rechecked whenever a teller writes
 )
 
-// Toll is what it takes for a record to be taken.
+// Toll is the extra cost of accepting a record from a peer.
 type Toll struct {
-	Weight int64 // beyond the record's length, in bytes
-	Excess bool  // it has by a fork what one chain may not have: its own person can vouch for very few such
+	Weight int64 // bytes charged in addition to the record's length
+	Excess bool  // a fork takes it beyond one chain's limits; its member can vouch for very few of these
 }
 
-// Toll returns that of a record whose past is held.
+// Toll returns the toll of a record whose ancestors are all admitted.
 func (c *Coop) Toll(r *record.Record) (t Toll) {
 	branches, another := c.h.Branches(r.Device, r.Prev)
 	if another {
@@ -117,7 +128,7 @@ func (c *Coop) Toll(r *record.Record) (t Toll) {
 	case member.KindReseat:
 		t.Weight += reseatWeight
 	case proposal.KindOpen:
-		t.Weight += int64(len(record.ID{}) * len(c.minuted.People.Voters())) // it keeps its electorate
+		t.Weight += int64(len(record.ID{}) * len(c.minuted.People.Voters())) // a proposal stores its electorate
 	}
 	return t
 }

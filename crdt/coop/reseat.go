@@ -12,53 +12,54 @@ import (
 	"coop/crdt/table"
 )
 
-// course is one course of the minutes, and what the acts in it have made of the
-// co-op. The first of Coop.courses is what the tellers' records say by themselves.
-// Each further one goes on from the one below with a re-seating. The last is what
-// people see.
+// course is one branch of the committed log, with the state that its acts produce.
+// The first of Coop.courses follows from the tellers' records alone. Each later
+// one branches off the previous one at a re-seating, which is a forced change of
+// tellers (PROTOCOL.md 9.8). The last is the current one.
 type course struct {
 	minutes *minutes.Minutes
-	minuted *Acts // after the last batch
-	opening *Acts // as it was when the open epoch began, to go back to
-	records int   // that are minuted; it is right for the last course
+	minuted *Acts // the state after the last batch
+	opening *Acts // the state at the start of the open epoch, for rollback
+	records int   // number of committed records; accurate only for the current branch
 
-	by     *reseat // that began it; nil: the founding did
+	by     *reseat // the re-seating that started this branch, or nil for the first
 	below  *course
-	took   []record.ID // acts that were final on the course below, behind where this one goes on,
-	tookTo history.Ref // up to this leader
+	took   []record.ID // acts that were committed on the branch below after the branch point
+	tookTo history.Ref // the last leader that took covers
 
-	asOf      map[history.Ref]*Acts         // behind committed leaders, as far as somebody asked
-	voters    table.Table[history.Ref, int] // how many members there are behind each leader that changed it
-	judged    history.Ref                   // the last leader when the re-seatings of this course were judged,
-	judgedBy  int                           // how many records of tellers were counted,
-	judgedAll int                           // and how many re-seatings there were
+	asOf      map[history.Ref]*Acts         // cached states after earlier leaders
+	voters    table.Table[history.Ref, int] // the number of voters after each leader that changed it
+	judged    history.Ref                   // the last leader when this branch's re-seatings were last checked
+	judgedBy  int                           // minutes.Counted at that check
+	judgedAll int                           // number of re-seatings at that check
 }
 
-// reseat is a re-seating that is held.
+// reseat is an admitted re-seating and the result of checking it.
 type reseat struct {
 	member.Reseat
 	ref      history.Ref
 	id       record.ID
 	device   record.Key
-	good     map[record.ID]bool // verdicts on its signatures, as far as they mattered
-	signers  []record.ID        // who count
-	why      error              // it does not count on the course it was judged on; nil: it does
-	judgedAt []history.Ref      // the leaders behind which it took the state to judge it
-	began    bool               // see takenUp
-	copied   bool               // one with its terms and a greater id has begun
+	good     map[record.ID]bool // cached signature verdicts, by member
+	signers  []record.ID        // members whose signatures count
+	why      error              // why it is invalid on the branch that it replaces, or nil
+	judgedAt []history.Ref      // leaders whose states were needed to check it
+	began    bool               // cached result of isAdopted
+	copied   bool               // whether one with the same terms and a greater ID was adopted
 }
 
-// Reseating is a re-seating for people.
+// Reseating describes a forced change of tellers, which members sign when the
+// committed log has stalled, and its outcome.
 type Reseating struct {
 	_        struct{} `cbor:",toarray"`
 	Record   record.ID
-	Device   record.Key // whose record it is
-	After    record.ID  // the leader behind which the minutes go on
-	Replaces record.ID  // an earlier re-seating; zero: none
+	Device   record.Key // the device that wrote the record
+	After    record.ID  // the last leader that stays committed
+	Replaces record.ID  // the re-seating that it replaces, or zero
 	Tellers  []record.Key
-	Signers  []record.ID   // members whose signature counts, sorted
-	Reason   reason.Reason // why it does not count; zero: the minutes go on from it
-	Took     []record.ID   // acts that were in the minutes, were taken out by it, and are ordered anew
+	Signers  []record.ID   // members whose signatures count, sorted
+	Reason   reason.Reason // why it has no effect, or zero if the log continues from it
+	Took     []record.ID   // committed acts that it reverted, which are ordered again
 }
 
 func newCourse(m *minutes.Minutes, begins *Acts) *course {
@@ -68,16 +69,17 @@ func newCourse(m *minutes.Minutes, begins *Acts) *course {
 	return l
 }
 
-// countVoters notes how many members there are behind the last leader. What it noted of leaders that were taken back
-// may stay: each that follows is compared with it.
+// countVoters records the number of voters after the last leader, if it changed.
+// Entries for reverted leaders may remain, because each later leader is compared
+// with them.
 func (l *course) countVoters() {
 	if last, n := l.minutes.Last(), len(l.minuted.People.Voters()); l.voters.Len() == 0 || l.votersAt(last) != n {
 		l.voters.Put(last, n)
 	}
 }
 
-// votersAt returns how many members there were behind one of its leaders. Each has those before in its past, and so a
-// later place.
+// votersAt returns the number of voters after one of the branch's leaders. A
+// leader descends from all earlier ones, so their Refs ascend.
 func (l *course) votersAt(leader history.Ref) int {
 	for _, n := range l.voters.Down(leader) {
 		return n
@@ -85,7 +87,8 @@ func (l *course) votersAt(leader history.Ref) int {
 	return 0
 }
 
-// id names a course by the re-seating that began it; zero: the founding did.
+// id returns the ID of the re-seating that started the branch, or zero for the
+// first.
 func (l *course) id() (id record.ID) {
 	if l.by != nil {
 		id = l.by.id
@@ -93,11 +96,13 @@ func (l *course) id() (id record.ID) {
 	return id
 }
 
-// MaxReseats is how many re-seatings of one chain are looked at. Each is judged anew whenever a teller writes, and a
-// co-op needs one in years. It is a constant of the protocol.
+// MaxReseats is the number of re-seatings that count on one device's chain. Each
+// is rechecked whenever a teller writes, and a co-op needs one every few years at
+// most. It is a protocol constant.
 const MaxReseats = 4
 
-// readReseat returns what a re-seating says, or why it never counts. That depends on its past alone.
+// readReseat decodes a re-seating, or returns why it can never count. The result
+// depends only on the record and its ancestors.
 func (c *Coop) readReseat(ref history.Ref) (member.Reseat, error) {
 	if err := c.mayReseat(c.h.At(ref).Prev); err != nil {
 		return member.Reseat{}, err
@@ -106,7 +111,8 @@ func (c *Coop) readReseat(ref history.Ref) (member.Reseat, error) {
 	return member.ParseReseat(body)
 }
 
-// mayReseat says that a chain has all its re-seatings up to a record, or nil.
+// mayReseat returns an error if the chain ending at prev already has [MaxReseats]
+// re-seatings.
 func (c *Coop) mayReseat(prev history.Ref) error {
 	if prev == history.None {
 		return nil
@@ -123,7 +129,7 @@ func (c *Coop) mayReseat(prev history.Ref) error {
 	return nil
 }
 
-// note remembers a record if it is a re-seating that may count.
+// noteReseat indexes a record if it is a well-formed re-seating.
 func (c *Coop) noteReseat(ref history.Ref) {
 	n := c.h.At(ref)
 	if n.Kind != member.KindReseat {
@@ -140,9 +146,10 @@ func (c *Coop) noteReseat(ref history.Ref) {
 	c.reseats[r.Replaces] = slices.Insert(rs, at, r)
 }
 
-// settleCourses lets every course catch up, from the lowest: where one moved, the
-// re-seating that goes on from it may be another, and with it all courses above.
-// It reports whether the minutes moved, and whether they did more than grow.
+// settleCourses updates every branch of the log, starting with the first. When a
+// branch advances, a different re-seating may win on it, which replaces all later
+// branches. It reports whether the log advanced, and whether it changed other than
+// by growing.
 func (c *Coop) settleCourses() (moved, anew bool) {
 	top := c.course
 	for i := 0; i < len(c.courses); i++ {
@@ -157,7 +164,7 @@ func (c *Coop) settleCourses() (moved, anew bool) {
 		c.courses = c.courses[:i+1]
 		if held := l.minutes.Held(); held != history.None && (next == nil || c.find(next.After) != held) {
 			l.minutes.Hold(history.None, 0)
-			i-- // what that held back may count now
+			i-- // leaders that the pin excluded may now commit
 		} else if next != nil {
 			c.courses = append(c.courses, c.startCourse(l, next))
 		}
@@ -174,8 +181,9 @@ func (c *Coop) settleCourses() (moved, anew bool) {
 	return moved, anew || c.course != top
 }
 
-// settleCourse folds what a course has new, and anew what does not stand any more:
-// then more tellers lied than the order can bear, and what they signed proves it.
+// settleCourse applies a branch's new batches. If batches were reverted, it first
+// rolls back to the start of the epoch. That happens only when more tellers
+// equivocate than the log tolerates, and their signed records prove it.
 func (c *Coop) settleCourse(l *course) (moved, taken bool) {
 	to, taken := l.minutes.TakenBack()
 	if taken {
@@ -193,7 +201,8 @@ func (c *Coop) settleCourse(l *course) (moved, taken bool) {
 	return moved, taken
 }
 
-// foldNext applies the next batch of a course.
+// foldNext applies a branch's next committed batch and reports whether there was
+// one.
 func (c *Coop) foldNext(l *course) bool {
 	b, ok := l.minutes.Next()
 	if !ok {
@@ -219,9 +228,9 @@ func (c *Coop) find(id record.ID) history.Ref {
 	return ref
 }
 
-// follow returns the re-seating that goes on from a course, or nil: of those that
-// count, and are no late copy, the one with the smallest id. They are judged anew when the course moved
-// or there is one more.
+// chooseReseat returns the re-seating that continues a branch, or nil. That is the
+// valid one with the smallest ID, ignoring late copies of an adopted one. They are
+// rechecked whenever the branch advances or another arrives.
 func (c *Coop) chooseReseat(l *course) (chosen *reseat) {
 	rs := c.reseats[l.id()]
 	if l.judged != l.minutes.Last() || l.judgedBy != l.minutes.Counted() || l.judgedAll != len(rs) {
@@ -244,8 +253,9 @@ func (r *reseat) same(o *reseat) bool {
 	return r.After == o.After && slices.Equal(r.Tellers, o.Tellers)
 }
 
-// takenUp reports whether enough tellers of a re-seating saw it before any of some others with the same terms. Anybody
-// can write its signatures again, until the id is smaller: that must not take back what those tellers made final.
+// isAdopted reports whether a quorum of r's tellers saw r before any re-seating in
+// smaller with the same terms. Anyone can republish its signatures until the
+// record gets a smaller ID, and that must not revert what those tellers committed.
 func (c *Coop) isAdopted(r *reseat, smaller []*reseat) bool {
 	sawFirst := func(tip history.Ref) bool {
 		first := c.h.FirstWith(r.ref, tip)
@@ -261,7 +271,7 @@ func (c *Coop) isAdopted(r *reseat, smaller []*reseat) bool {
 	return n >= minutes.Quorum(len(r.Tellers))
 }
 
-// judge says why a re-seating does not count on a course, or nil.
+// checkReseat returns why a re-seating is invalid on a branch, or nil.
 func (c *Coop) checkReseat(l *course, r *reseat) error {
 	if after, ok := c.h.Find(r.After); !ok || !c.h.InPast(after, r.ref) {
 		return reason.New("reseat/leader-unseen", r.After)
@@ -272,11 +282,17 @@ func (c *Coop) checkReseat(l *course, r *reseat) error {
 	return c.checkReseatTerms(l, r)
 }
 
-// judgeTerms is judge without the place of the record, or for one that is not written.
-// That the members at the end of the course must have signed keeps out who could speak
-// for all at its beginning. The end is what was final for who had not heard of the
-// record: else old tellers who have, and go on, would void it when the co-op has grown.
-// What is costly comes last: it takes so many members to get there.
+// checkReseatTerms checks a re-seating's signatures and tellers, but not its
+// ancestors, so it also works for one that is not written yet.
+//
+// Enough members must have signed both at the branch point and at the end of the
+// branch. The second condition stops those who once made up the whole co-op from
+// taking it over. The end is what was committed without knowledge of the
+// re-seating. Otherwise the old tellers could void it by carrying on until the
+// co-op has grown.
+//
+// Loading old states is expensive, so it happens only after enough signatures have
+// been verified.
 func (c *Coop) checkReseatTerms(l *course, r *reseat) error {
 	r.signers, r.judgedAt = nil, nil
 	after := c.find(r.After)
@@ -326,7 +342,8 @@ func (c *Coop) checkReseatTerms(l *course, r *reseat) error {
 	return then.CheckTellers(r.Tellers)
 }
 
-// signed reports whether a consent is good. It is verified once.
+// verifyConsent verifies one member's signature on a re-seating and caches the
+// verdict.
 func (c *Coop) verifyConsent(r *reseat, s member.Consent) bool {
 	good, ok := r.good[s.Member]
 	if !ok {
@@ -336,7 +353,7 @@ func (c *Coop) verifyConsent(r *reseat, s member.Consent) bool {
 	return good
 }
 
-// begun returns the course that a re-seating begins.
+// startCourse returns the branch that a re-seating starts.
 func (c *Coop) startCourse(below *course, r *reseat) *course {
 	m := minutes.Reseat(below.minutes, c.find(r.After), r.ref, r.Tellers, c.anchors[r.id]...)
 	c.restoreHold(m, r.id)
@@ -346,8 +363,8 @@ func (c *Coop) startCourse(below *course, r *reseat) *course {
 	return l
 }
 
-// reseated returns what the acts have made of the co-op where a re-seating goes
-// on, with its tellers seated.
+// reseatedActs returns the state at a re-seating's branch point, with its tellers
+// in place.
 func (c *Coop) reseatedActs(below *course, r *reseat) *Acts {
 	s := c.stateAt(below, c.find(r.After)).clone().step(c.h, r.id)
 	s.People.Reseat(r.id, r.Tellers)
@@ -355,8 +372,8 @@ func (c *Coop) reseatedActs(below *course, r *reseat) *Acts {
 	return s.Acts
 }
 
-// stateAt returns what the acts have made of the co-op on a course up to one of
-// its leaders, or up to where it begins. It must not be changed.
+// stateAt returns a branch's state after one of its leaders, or at its start. The
+// caller must not modify it.
 func (c *Coop) stateAt(l *course, leader history.Ref) *Acts {
 	if leader == l.minutes.Last() {
 		return l.minuted
@@ -371,7 +388,7 @@ func (c *Coop) stateAt(l *course, leader history.Ref) *Acts {
 	return again.minuted
 }
 
-// again returns a course with nothing folded yet.
+// restartCourse returns a copy of a branch with no batches applied.
 func (c *Coop) restartCourse(l *course) *course {
 	begins, err := foundingActs(c.load(0))
 	if err != nil {
@@ -383,8 +400,8 @@ func (c *Coop) restartCourse(l *course) *course {
 	return newCourse(l.minutes.Again(), begins)
 }
 
-// keepStored takes the anchors that Anchors returned earlier apart: which belong
-// to which course, and which leaders the re-seatings among them hold.
+// indexAnchors sorts the anchors from [minutes.Minutes.Anchors] by branch, and
+// notes which leaders the re-seatings among them pin.
 func (c *Coop) indexAnchors(anchors []record.ID) {
 	clear(c.anchors)
 	var by record.ID
@@ -399,15 +416,15 @@ func (c *Coop) indexAnchors(anchors []record.ID) {
 	}
 }
 
-// holdStored lets fresh minutes hold what they held when their anchors were
-// stored.
+// restoreHold pins the leader that was pinned when the branch's anchors were
+// stored. See [minutes.Minutes.Hold].
 func (c *Coop) restoreHold(m *minutes.Minutes, course record.ID) {
 	if after, ok := c.h.Find(c.holds[course]); ok {
 		m.Hold(after, len(c.anchors[course]))
 	}
 }
 
-// reseat returns a re-seating that is held, or nil.
+// findReseat returns the re-seating with this ID, or nil.
 func (c *Coop) findReseat(id record.ID) *reseat {
 	for _, rs := range c.reseats {
 		for _, r := range rs {
@@ -419,8 +436,10 @@ func (c *Coop) findReseat(id record.ID) *reseat {
 	return nil
 }
 
-// noteTaken finds the acts behind where a course goes on that were final below for somebody who had not heard of its
-// re-seating. Old tellers who have go on acking, and what that brings in was final for nobody. It costs what is new.
+// noteReverted updates l.took with the acts that a node could have seen committed
+// on the branch below without knowing of the re-seating. What the old tellers
+// commit after seeing it was never final for anyone. The cost is proportional to
+// the new batches.
 func (c *Coop) noteReverted(l *course) {
 	below, after := l.below.minutes, c.find(l.by.After)
 	last := below.LastWithout(after, l.by.ref)
@@ -435,8 +454,9 @@ func (c *Coop) noteReverted(l *course) {
 	l.tookTo = last
 }
 
-// Place returns the number of the batch of the minutes a record is in, counted
-// from 1, a re-seating as one; 0 if it is not minuted or founded the co-op.
+// Place returns the number of the committed batch that contains a record. Batches
+// count from 1, and a re-seating counts as one. It returns 0 for an uncommitted
+// record and for the founding record.
 func (c *Coop) Place(ref history.Ref) int {
 	l := c.course
 	for l.by != nil && c.h.InPast(ref, c.find(l.by.After)) {
@@ -445,8 +465,8 @@ func (c *Coop) Place(ref history.Ref) int {
 	return l.minutes.InBatch(ref)
 }
 
-// Precedes reports whether one record comes before another in the order of acts: that of the
-// minutes, then the provisional one.
+// Precedes reports whether a is applied before b: by the committed log first, then
+// by the provisional order.
 func (c *Coop) Precedes(a, b history.Ref) bool {
 	if at, other := c.effectiveBatch(a), c.effectiveBatch(b); at != other {
 		return at < other
@@ -454,8 +474,9 @@ func (c *Coop) Precedes(a, b history.Ref) bool {
 	return c.h.Before(a, b)
 }
 
-// turn is the batch with which a record takes effect. A re-seating does behind the leader that
-// it goes on from, before all else: it counts as a batch, whichever its record is in.
+// effectiveBatch returns the batch in which a record takes effect. A re-seating
+// forms its own batch directly after its branch point, whichever batch contains
+// its record.
 func (c *Coop) effectiveBatch(ref history.Ref) int {
 	for _, l := range c.courses[1:] {
 		if l.by.ref == ref {
@@ -468,7 +489,7 @@ func (c *Coop) effectiveBatch(ref history.Ref) int {
 	return c.Place(ref)
 }
 
-// reseatings returns the re-seatings that are held, for people, sorted by id.
+// reseatings describes all well-formed re-seatings, sorted by ID.
 func (c *Coop) reseatings() (all []Reseating) {
 	for _, rs := range c.reseats {
 		for _, r := range rs {
@@ -497,7 +518,8 @@ func (c *Coop) reseating(r *reseat) Reseating {
 	return out
 }
 
-// tryReseat says why a re-seating would not count if this node wrote it now.
+// tryReseat returns why a re-seating would be invalid if the device wrote it now,
+// or nil.
 func (c *Coop) tryReseat(device record.Key, body []byte) error {
 	for _, tip := range c.h.TipsOf(device) {
 		if err := c.mayReseat(tip); err != nil {

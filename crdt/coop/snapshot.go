@@ -19,23 +19,25 @@ import (
 	"coop/crdt/table"
 )
 
-// snapshotVersion changes whenever the form or the meaning of a snapshot does, also of what lies in it as in
-// memory: one of another version is folded anew.
+// snapshotVersion must be raised whenever the format or meaning of a snapshot
+// changes, including the memory layout of its columns. A snapshot of another
+// version is discarded and rebuilt.
 const snapshotVersion = 21
 
-// snapshotHead is what stands before the tables of a snapshot.
+// snapshotHead precedes the tables of a snapshot.
 type snapshotHead struct {
 	_       struct{} `cbor:",toarray"`
 	Version uint64
-	Rules   int64       // that the program had: it judged no act by later ones
-	Sorted  string      // by which its catalog is
-	Records uint64      // how many records it covers
-	Some    []record.ID // of them, see sample
-	Courses []record.ID // the re-seating that began each; zero: the founding did
+	Rules   int64       // the writer's rules version; it rejected all acts under later rules
+	Sorted  string      // the collation of the catalog
+	Records uint64      // number of records covered
+	Some    []record.ID // a sample of their IDs; see sample
+	Courses []record.ID // the re-seating that started each branch of the log, or zero for the first
 }
 
-// SaveFold writes the fold for a cache: what Restore needs to go on without folding everything again. It is no ground
-// state and may be lost. Errors of w are for its owner to notice.
+// SaveFold writes a snapshot of the state machine, so that [Restore] need not
+// apply every record again. It is only a cache and may be lost. The caller must
+// check w for errors.
 func (c *Coop) SaveFold(w io.Writer) {
 	c.settle()
 	c.showEdited()
@@ -46,7 +48,7 @@ func (c *Coop) SaveFold(w io.Writer) {
 	}
 	column.Write(w, record.Marshal(head))
 	for _, l := range c.courses {
-		l.minutes.Save(w) // before all that has any length
+		l.minutes.Save(w) // first, because the tables after it break the alignment
 	}
 	w = table.Cache{Writer: w}
 	for _, l := range c.courses {
@@ -56,8 +58,9 @@ func (c *Coop) SaveFold(w io.Writer) {
 	c.library.WriteTo(w)
 }
 
-// saveCourse writes the states of a course, and all that its re-seatings are judged by: else each start would fold the
-// course again from its beginning.
+// saveCourse writes a branch's states, including the older ones against which its
+// re-seatings are checked. Without those, every start would replay the whole
+// branch.
 func (c *Coop) saveCourse(w io.Writer, l *course) {
 	var earlier []history.Ref
 	for _, r := range c.reseats[l.id()] {
@@ -95,7 +98,8 @@ func readCourse(m *minutes.Minutes, b []byte, owner any) (l *course, rest []byte
 	return l, b, err
 }
 
-// SaveGraph is SaveFold for the history: with that, Restore need not read every record.
+// SaveGraph writes a snapshot of the history, so that [Restore] need not read
+// every record. See [Coop.SaveFold].
 func (c *Coop) SaveGraph(w io.Writer) {
 	c.settle()
 	var hollow []history.Ref
@@ -106,35 +110,40 @@ func (c *Coop) SaveGraph(w io.Writer) {
 	c.h.Save(w, hollow)
 }
 
-// graphHead begins a cached graph: a program with other kinds of record may admit otherwise. It has 8 bytes.
+// graphHead returns the 8-byte prefix of a cached graph. It has the rules version,
+// because a program that knows other record kinds may admit different records.
 func graphHead() []byte {
 	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, snapshotVersion), uint32(member.Rules))
 }
 
-// Stored is what a node keeps of a co-op.
+// Stored is the persistent data from which [Restore] rebuilds a co-op.
 type Stored struct {
 	Load    Source
-	Records int         // how many there are
-	Anchors []record.ID // that Minutes().Anchors() returned before; they are ground state, and kept apart from caches
+	Records int         // number of stored records
+	Anchors []record.ID // from [minutes.Minutes.Anchors]; unlike a cache, they must never be lost
 
-	// Either cache may be absent or old. Whoever stores them answers for it that they are whole and of these records,
-	// and never change: much of them is read where it lies, when it is needed. Each begins at a multiple of 8 in
-	// memory. The graph must be dropped before a stored body comes or goes.
+	// Graph and Fold are the caches from [Coop.SaveGraph] and [Coop.SaveFold].
+	// Either may be absent or stale. The caller guarantees that they are intact,
+	// belong to these records, are 8-byte aligned and never change, because they
+	// are read lazily and in place. Graph must be deleted before a stored record
+	// gains or loses its body.
 	Graph, Fold []byte
 
-	// Owner stands for the memory of the caches; it may be nil. Once another Restore has succeeded, only states that
-	// were handed out read them, and these hold on to it.
+	// Owner represents the caches' memory and may be nil. After a later successful
+	// Restore, only earlier snapshots of the state read that memory, and they keep
+	// Owner reachable.
 	Owner any
 
-	Most int // records that may be admitted or folded anew, all in the heap; 0: any number
+	Most int // maximum number of records to replay, all on the heap, or 0 for no limit
 }
 
-// ErrMany says that the caches lack more records than Stored.Most.
+// ErrMany reports that the caches lack more records than [Stored.Most].
 var ErrMany = errors.New("the caches lack too many records")
 
 func (s Stored) lacksMany(covered int) bool { return s.Most > 0 && s.Records-covered > s.Most }
 
-// graph returns the history of the cache if some of its records are those of the store, else an empty one.
+// graph returns the cached history if a sample of its records matches the store,
+// and otherwise an empty one.
 func (s Stored) graph() *history.History {
 	cache, ours := bytes.CutPrefix(s.Graph, graphHead())
 	h, err := history.Open(admission, cache)
@@ -145,8 +154,9 @@ func (s Stored) graph() *history.History {
 	return h
 }
 
-// sample returns the ids of some of the first records: the last, and ever fewer back to the founding record. Caches
-// name records by their places, which mean nothing beside others.
+// sample returns the IDs of the last of the first records and of exponentially
+// fewer before it, back to the founding record. Caches refer to records by index,
+// so they are valid only for the same records in the same order.
 func sample(records int, id func(history.Ref) record.ID) (ids []record.ID) {
 	for back := 1; back < 2*records; back *= 2 {
 		ids = append(ids, id(history.Ref(max(0, records-back))))
@@ -154,18 +164,20 @@ func sample(records int, id func(history.Ref) record.ID) (ids []record.ID) {
 	return ids
 }
 
-// Restore rebuilds a co-op. What the caches lack, or all where they are seen not to fit, is admitted and folded anew.
-// Restored are as many records as both cover, also with ErrMany. Another error is that of a record which cannot be
-// admitted.
+// Restore rebuilds a co-op from its store. It replays the records that the caches
+// lack, or all records if the caches do not match. It returns how many records
+// both caches cover, even with [ErrMany]. Any other error means that a stored
+// record cannot be admitted.
 func Restore(s Stored) (c *Coop, restored int, err error) {
 	c = &Coop{}
 	restored, err = c.Restore(s)
 	return c, restored, err
 }
 
-// Restore has a co-op of which all is stored go on as after a start: what its caches have then takes no heap. Places of
-// records stay valid, and so do states that it handed out; its history, minutes and library do not, nor do lists
-// that these returned. Where it fails, also by a panic of Load, the co-op is as it was.
+// Restore reloads a fully stored co-op in place, so that the data covered by its
+// caches no longer occupies the heap. Refs and earlier results of [Coop.State]
+// stay valid. The history, log and library do not, nor do slices obtained from
+// them. On failure, including a panic in Load, c is unchanged.
 func (c *Coop) Restore(s Stored) (restored int, err error) {
 	was, done := *c, false
 	defer func() {
@@ -212,8 +224,9 @@ func (c *Coop) restore(s Stored) (restored int, err error) {
 	return min(restored, graphed), nil
 }
 
-// resume takes the fold from a snapshot. One that does not know all stored anchors
-// is of no use: what those decided would be decided anew.
+// resume loads the state machine from a snapshot. It rejects a snapshot that
+// predates a stored anchor, which would let the log before that anchor be decided
+// again.
 func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, err error) {
 	var head snapshotHead
 	if err = record.Unmarshal(column.Read[byte](&b), &head); err != nil {
@@ -234,7 +247,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 		return 0, errors.New("snapshot from before an anchor was stored")
 	}
 	late := func(id record.ID) bool { r := c.findReseat(id); return r != nil && uint64(r.ref) >= head.Records }
-	if slices.ContainsFunc(known, late) { // see beginAnew
+	if slices.ContainsFunc(known, late) { // see reapplyActs
 		return 0, errors.New("snapshot that took a re-seating for a change of tellers")
 	}
 	if b, err = table.Read(b, owner, contents.tables()); err != nil {
@@ -252,7 +265,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 	return int(head.Records), nil
 }
 
-// readCourses reads those that some re-seatings began.
+// readCourses reads the branches of the log that the given re-seatings started.
 func (c *Coop) readCourses(by []record.ID, b []byte, owner any) (courses []*course, rest []byte, err error) {
 	orders := make([]*minutes.Minutes, len(by))
 	for i := range orders {

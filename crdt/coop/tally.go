@@ -13,34 +13,37 @@ import (
 	"coop/crdt/table"
 )
 
-// tallies are what troubles are made of. Each record is counted where it is folded, so nobody walks over all problems
-// and votes. No rule reads them.
+// tallies summarizes the records from which troubles are built. Each record is
+// counted when it is applied, so reporting need not scan all problems and votes.
+// No rule reads the tallies, but they are part of the state digest.
 type tallies = table.Table[subject, tally]
 
+// subject is the key by which troubles are grouped.
 type subject struct {
 	_    struct{} `cbor:",toarray"`
 	Kind TroubleKind
-	Of   record.ID // a person; of a fork the device
+	Of   record.ID // the person, or the device for TroubleFork
 }
 
 func (s subject) Compare(o subject) int {
 	return cmp.Or(cmp.Compare(s.Kind, o.Kind), s.Of.Compare(o.Of))
 }
 
-// tally is some records of one subject. It does not depend on the order in which they were counted.
+// tally summarizes the records of one subject. It does not depend on the order in
+// which they were added.
 type tally struct {
 	_        struct{} `cbor:",toarray"`
 	Count    int
 	Costs    bool
-	Latest   []record.ID // by Before, the latest first: one more than MaxEvidence
-	Evidence []record.ID // what stands against the first
+	Latest   []record.ID // up to MaxEvidence+1 records, latest first by History.Before
+	Evidence []record.ID // the records that conflict with Latest[0]
 }
 
 func singleTally(id record.ID, costs bool, evidence ...record.ID) tally {
 	return tally{Count: 1, Costs: costs, Latest: []record.ID{id}, Evidence: evidence}
 }
 
-// count adds records to those of a subject.
+// addTally merges more into the tally of a subject.
 func (c *Coop) addTally(all tallies, of subject, more tally) {
 	t, _ := all.Get(of)
 	t.Count, t.Costs = t.Count+more.Count, t.Costs || more.Costs
@@ -60,8 +63,8 @@ func (c *Coop) addTally(all tallies, of subject, more tally) {
 
 func (c *Coop) latestFirst(a, b record.ID) int { return c.compare(c.find(b), c.find(a)) }
 
-// person returns who is answerable for a record: the person of its device, or of the
-// root that signed the card of a device which did not come to be theirs.
+// person returns who is responsible for a record: the owner of its device or, if
+// adding the device failed, the owner of the root key that signed its card.
 func (c *Coop) person(a *Acts, id record.ID) record.ID {
 	n := c.h.At(c.find(id))
 	if d, ok := a.People.Devices.Get(n.Device); ok {
@@ -71,7 +74,8 @@ func (c *Coop) person(a *Acts, id record.ID) record.ID {
 	return who
 }
 
-// contentTallies returns the problems of contents of each owner, in no order.
+// contentTallies returns one tally of rejected document records per owner, in no
+// particular order.
 func (c *Coop) contentTallies() (all []tally) {
 	if c.shown.void == nil {
 		c.shown.void = map[record.ID][]history.Ref{}
@@ -91,7 +95,7 @@ func (c *Coop) contentTallies() (all []tally) {
 	return all
 }
 
-// noteVoid notes that a content has a problem, or has it no more.
+// noteVoid adds a document record to the index of rejected ones, or removes it.
 func (c *Coop) noteVoid(ref history.Ref, void bool) {
 	all, owner := c.shown.void, c.h.At(ref).Owner
 	switch at, was := slices.BinarySearchFunc(all[owner], ref, c.compare); {
@@ -103,7 +107,8 @@ func (c *Coop) noteVoid(ref history.Ref, void bool) {
 	}
 }
 
-// noteOutcome keeps why a record that was just applied has no effect, if that is so, and counts what is trouble.
+// noteOutcome stores the problem of a record that was just rejected, and tallies
+// any trouble that the record shows.
 func (c *Coop) noteOutcome(a *Acts, w *waiting, why error) {
 	n := c.h.At(w.ref)
 	var kind TroubleKind
@@ -125,15 +130,16 @@ func (c *Coop) noteOutcome(a *Acts, w *waiting, why error) {
 	}
 }
 
-// ofProblem sorts a record without effect by why that is so. A payment that has no effect leaves somebody unpaid,
-// unless what it was for is paid already.
+// classifyProblem returns the kind of trouble that a rejected record shows, or ""
+// for none. A rejected payment has a cost, because it leaves someone unpaid,
+// unless its request was already paid.
 func (c *Coop) classifyProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tally) {
 	d, unpaid := a.People.Slots(p.Device), p.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
 	_, out := a.People.Author(p.Device)
 	switch {
-	case p.Reason.Code == member.NewerRules: // that is this program's lack, and nobody's doing
+	case p.Reason.Code == member.NewerRules: // this program is outdated; the author did nothing wrong
 		return "", tally{}
-	case d.Second == p.Record: // it is the fork itself
+	case d.Second == p.Record: // the fork itself is reported by forks
 		return "", tally{}
 	case d.Forked:
 		return TroubleFork, singleTally(p.Record, true)
@@ -149,13 +155,14 @@ func (c *Coop) classifyProblem(a *Acts, p Problem, r *record.Record) (TroubleKin
 	return TroubleVoid, singleTally(p.Record, unpaid)
 }
 
-// knew reports whether a record has another in its past.
+// hasAncestor reports whether other is in the causal history of id.
 func (c *Coop) hasAncestor(id, other record.ID) bool { return c.h.InPast(c.find(other), c.find(id)) }
 
-// spentApart returns payments that left too little for one: of the same person, in the same unit, and unknown to it.
+// concurrentPayments returns payments that may have used up the funds for r: those
+// by the same payer, in the same unit, that r's author had not seen.
 func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (others []record.ID) {
 	var b ledger.TransferBody
-	_ = record.Unmarshal(r.Body, &b) // the ledger has read it
+	_ = record.Unmarshal(r.Body, &b) // the ledger has already decoded it
 	for id := range a.Ledger.Spent(ledger.AccountKey{Unit: b.Unit, Owner: payer}) {
 		if !c.hasAncestor(r.ID, id) {
 			if others = append(others, id); len(others) == MaxEvidence-1 {
@@ -166,11 +173,13 @@ func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (o
 	return others
 }
 
-// ofVote finds out whether a vote came late without its author's fault, or cannot be meant together with one of theirs
-// before it. Who votes when the time is over by their own clock was told so.
+// classifyVote detects a vote that arrived after a decision of which its author
+// could not know, or that contradicts a concurrent vote by the same member. A vote
+// cast after the deadline by its author's own clock is not reported, because the
+// author was warned.
 func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 	var cast proposal.CastBody
-	_ = record.Unmarshal(r.Body, &cast) // it was counted
+	_ = record.Unmarshal(r.Body, &cast) // the proposal package has already decoded it
 	b, _ := a.Proposals.Ballots.Get(proposal.BallotKey{Proposal: cast.Proposal, Voter: c.person(a, r.ID)})
 	v, earlier := b.Votes[len(b.Votes)-1], b.Votes[max(0, len(b.Votes)-MaxEvidence):len(b.Votes)-1]
 	if v.Late {
@@ -189,8 +198,8 @@ func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 	return "", tally{}
 }
 
-// knewDecided reports whether a vote has in its past what decided its proposal: the
-// act by which it was decided, and all votes that count.
+// knewDecided reports whether a vote descends from everything that decided its
+// proposal: the deciding act and all counted votes.
 func (c *Coop) knewDecided(a *Acts, p proposal.Proposal, vote record.ID) bool {
 	knew := c.hasAncestor(vote, p.Decided)
 	for k := range a.Proposals.Ballots.From(proposal.BallotKey{Proposal: p.ID}) {

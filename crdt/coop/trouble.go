@@ -10,43 +10,45 @@ import (
 	"coop/crdt/record"
 )
 
-// TroubleKind says what went wrong by somebody's doing.
+// TroubleKind classifies a [Trouble].
 type TroubleKind string
 
 // The kinds of trouble.
 const (
-	TroubleTellers TroubleKind = "tellers" // more tellers forked than the minutes bear
-	TroubleFork    TroubleKind = "fork"    // a device signed two records in one slot
-	TroubleSpent   TroubleKind = "spent"   // a payment for which another, made elsewhere, left too little
-	TroubleInvite  TroubleKind = "invite"  // somebody was admitted by an invite that was used up elsewhere
-	TroubleVotes   TroubleKind = "votes"   // one person's votes on one proposal that know nothing of each other
-	TroubleLate    TroubleKind = "late"    // a vote after a decision that its author could not know of
-	TroubleGone    TroubleKind = "gone"    // acts of a device or person that was put out
-	TroubleVoid    TroubleKind = "void"    // another record without effect
+	TroubleTellers TroubleKind = "tellers" // more tellers equivocated than the log tolerates
+	TroubleFork    TroubleKind = "fork"    // a device signed two records with one sequence number
+	TroubleSpent   TroubleKind = "spent"   // a concurrent payment left too little for this one
+	TroubleInvite  TroubleKind = "invite"  // an admission used an invitation that was concurrently used up
+	TroubleVotes   TroubleKind = "votes"   // a member cast different votes concurrently on one proposal
+	TroubleLate    TroubleKind = "late"    // a vote arrived after a decision that its author had not seen
+	TroubleGone    TroubleKind = "gone"    // a removed device or member wrote acts
+	TroubleVoid    TroubleKind = "void"    // a record was rejected for any other reason
 )
 
-// Limits of what is shown, so that no flood hides it.
+// Limits on reports, so that a flood cannot hide the important ones.
 const (
-	MaxTroubles = 1000 // the latest
-	MaxEvidence = 10   // records of one trouble, and others like it that are named
+	MaxTroubles = 1000 // troubles returned by [Coop.Troubles]
+	MaxEvidence = 10   // length of [Trouble.Evidence] and of [Trouble.Others]
 )
 
-// Trouble is something that was cheated, or that people who could not know of each
-// other did, with the records that show it. What one person did of one kind is one
-// trouble, that of the latest record, and so is what nobody's devices did; but each
-// forked device of a person is one for itself. It is derived from what is held.
+// Trouble reports misbehaviour, or a conflict between members who could not see
+// each other's records, together with the records that prove it. It is derived
+// from the admitted records.
+//
+// Records are grouped by kind and person, and the latest represents the group.
+// Devices without an owner count as one person. Each forked device of a member is
+// reported separately.
 type Trouble struct {
-	ID       record.ID // a record that made it trouble; it is one of Evidence
+	ID       record.ID // the record that caused the report; it is in Evidence
 	Kind     TroubleKind
 	Device   record.Key
-	Person   record.ID     // whose device it is; zero: nobody's
-	Evidence []record.ID   // what counts, if anything does, stands before ID
-	More     int           // further records of this kind and person, or without effect because of the fork
-	Others   []record.ID   // some of them
-	Reason   reason.Reason // the fold's; zero where nothing is without effect
-	Tellers  []record.Key  // TroubleTellers: who forked
-	// somebody lost something by it, or can: money, the way in, or a computer. The others are no more than
-	// to be known: a late vote
+	Person   record.ID     // the device's owner, or zero if it has none
+	Evidence []record.ID   // the records involved; any that took effect precede ID
+	More     int           // number of further records in the group, or rejected because of the fork
+	Others   []record.ID   // the latest of those further records
+	Reason   reason.Reason // why the record was rejected, or zero if it was not
+	Tellers  []record.Key  // for TroubleTellers, the tellers that equivocated
+	// Costs reports that someone lost or may lose money, an admission or a device.
 	Costs bool
 
 	// Harmless reports that the records only arrived too late to matter, as
@@ -57,9 +59,9 @@ type Trouble struct {
 	Harmless bool
 }
 
-// Troubles returns what was cheated or went wrong, the latest first: at most
-// MaxTroubles, and how many there are. They must not be changed. It costs the
-// troubles there are, not their records, once for each change of the fold.
+// Troubles returns up to [MaxTroubles] troubles, latest first, and the total
+// number. The caller must not modify them. They are computed once per state
+// change, at a cost proportional to the number of troubles rather than records.
 func (c *Coop) Troubles() (found []Trouble, of int) {
 	if c.h.Len() == 0 {
 		return nil, 0
@@ -71,7 +73,8 @@ func (c *Coop) Troubles() (found []Trouble, of int) {
 	return all[:min(len(all), MaxTroubles)], len(all)
 }
 
-// lookForTrouble returns all troubles there are, and no nil.
+// collectTroubles returns all troubles. The result is never nil, so that an empty
+// one can be cached.
 func (c *Coop) collectTroubles() []Trouble {
 	all := c.layer.tallies.Clone()
 	for _, t := range c.contentTallies() {
@@ -92,7 +95,8 @@ func (c *Coop) collectTroubles() []Trouble {
 	return append([]Trouble{}, found...)
 }
 
-// rank puts first what endangers what is final.
+// rank is higher for a trouble that endangers the committed log, which sorts
+// first.
 func (t Trouble) rank() int {
 	if t.Kind == TroubleTellers {
 		return 1
@@ -100,7 +104,7 @@ func (t Trouble) rank() int {
 	return 0
 }
 
-// trouble shows a tally by its first record.
+// trouble builds the report for a tally from its latest record.
 func (c *Coop) trouble(kind TroubleKind, t tally) Trouble {
 	id := t.Latest[0]
 	p, void := c.layer.Problems.Get(id)
@@ -144,7 +148,8 @@ func isSuperseded(p Problem) bool {
 	return false
 }
 
-// forks returns a trouble for each device of a person that signed two records in one slot, and one for all others.
+// forks returns one trouble per forked device of a member, and one for all forked
+// devices without an owner.
 func (c *Coop) forks(all tallies) (found []Trouble) {
 	var each []tally
 	for _, device := range c.h.Forked() {
@@ -171,8 +176,9 @@ func (c *Coop) forks(all tallies) (found []Trouble) {
 	return found
 }
 
-// slot returns the two records by which the fold found out that a device forked, the one that counts first. While
-// they are deferred it returns those of the lowest slot.
+// forkPair returns the two records by which the state machine detected a device's
+// fork, with the effective one first. While they are deferred, it returns the pair
+// with the lowest sequence number.
 func (c *Coop) forkPair(device record.Key) (first, second record.ID) {
 	d := c.layer.People.Slots(device)
 	if !d.Forked {
@@ -182,7 +188,8 @@ func (c *Coop) forkPair(device record.Key) (first, second record.ID) {
 	return c.h.ID(c.h.Back(c.find(d.Last), d.LastSeq-c.h.At(c.find(d.Second)).Seq)), d.Second
 }
 
-// forkedTellers returns a trouble if more tellers forked than the minutes bear.
+// forkedTellers returns a trouble if more tellers equivocated than the log
+// tolerates.
 func (c *Coop) forkedTellers() []Trouble {
 	tellers := c.minuted.People.Tellers
 	forked := slices.DeleteFunc(slices.Clone(tellers), func(device record.Key) bool { return !c.forked(device) })
@@ -198,7 +205,8 @@ func (c *Coop) forkedTellers() []Trouble {
 		Evidence: evidence, Tellers: forked, Costs: true}}
 }
 
-// admittedBy returns admissions that used the invite of another one.
+// admittedBy returns the admissions that used the same invitation as the admission
+// id.
 func (c *Coop) admittedBy(id record.ID) (others []record.ID) {
 	a, _ := member.ParseAdmission(c.load(c.find(id)))
 	for _, m := range c.layer.People.Members.All() {

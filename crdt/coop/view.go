@@ -13,7 +13,7 @@ import (
 	"coop/crdt/table"
 )
 
-// Problem says why a record, or part of it, has no effect.
+// Problem records why a record, or part of it, was rejected by the state machine.
 type Problem struct {
 	_      struct{} `cbor:",toarray"`
 	Record record.ID
@@ -22,34 +22,36 @@ type Problem struct {
 	Reason reason.Reason
 }
 
-// State is what people see: a copy that stays as it is while the co-op goes on.
+// State is an immutable snapshot of a co-op. Its embedded [Acts] include
+// provisional acts; Minuted has only the confirmed ones.
 type State struct {
-	Acts                                  // with what is not in the minutes yet
-	Contents                              // as of all records held
-	Minuted  *Acts                        // by the minutes alone
-	Pending  []record.ID                  // acts that are not in the minutes and are folded, in the provisional order
-	Deferred table.Table[record.ID, bool] // those that are not folded either, see MaxProvisional
-	Epochs   []record.ID                  // the anchors, from the founding record on
-	Last     record.ID                    // the last leader of the minutes
-	Records  int                          // how many records are held
-	Order    int                          // how many of them are in the minutes
-	Frontier [32]byte                     // digest of the frontier: equal where the same records are held
-	Heads    []record.ID                  // records without a child
+	Acts                                  // the committed and provisional acts
+	Contents                              // the documents, from all admitted records
+	Minuted  *Acts                        // the committed acts only
+	Pending  []record.ID                  // the provisional acts, in the order applied
+	Deferred table.Table[record.ID, bool] // uncommitted acts that are not applied; see [MaxProvisional]
+	Epochs   []record.ID                  // the anchor of each epoch, starting with the founding record
+	Last     record.ID                    // the last committed leader
+	Records  int                          // number of admitted records
+	Order    int                          // number of committed records
+	Frontier [32]byte                     // digest of the frontier, equal on nodes with the same records
+	Heads    []record.ID                  // records without children
 
-	Reseated   record.ID   // the re-seating that the minutes go on from; zero: none
-	Reseatings []Reseating // all that may count, sorted by id
+	Reseated   record.ID   // the re-seating from which the log continues, or zero
+	Reseatings []Reseating // all well-formed re-seatings, sorted by ID
 
 	pending map[record.ID]bool
 }
 
-// shown is what readers were given, kept until it changes; nil: nobody asked since.
+// shown caches results for readers. A field is nil until it is requested.
 type shown struct {
-	state    *State // without its tables
+	state    *State // the state without its tables; reset on every change
 	troubles []Trouble
-	void     map[record.ID][]history.Ref // contents with a problem by owner, by Before; once there it is kept up
+	void     map[record.ID][]history.Ref // rejected document records by owner, sorted; updated incrementally
 }
 
-// State returns the state as of all records added so far. Its lists must not be changed.
+// State returns a snapshot that reflects all records added so far. The caller must
+// not modify its slices.
 func (c *Coop) State() *State {
 	c.settle()
 	c.showEdited()
@@ -62,7 +64,7 @@ func (c *Coop) State() *State {
 	return &s
 }
 
-// Provisional returns how many acts are not in the minutes, folded or not.
+// Provisional returns the number of uncommitted acts, including deferred ones.
 func (s *State) Provisional() int { return len(s.Pending) + s.Deferred.Len() }
 
 // outline returns the state without its tables.
@@ -87,13 +89,14 @@ func (c *Coop) outline() *State {
 	return s
 }
 
-// InMinutes reports whether a payment, vote or other act is final.
+// InMinutes reports whether an admitted act, such as a payment or a vote, is
+// committed and therefore confirmed.
 func (s *State) InMinutes(id record.ID) bool {
 	return !s.pending[id] && !s.Deferred.Has(id)
 }
 
-// Digest is a hash over everything in the state. It is equal on two nodes that
-// hold the same records.
+// Digest returns a hash of the whole state (PROTOCOL.md 15). It is equal on nodes
+// that hold the same records and bodies.
 func (s *State) Digest() [32]byte {
 	h := sha256.New()
 	h.Write([]byte(record.DomainState))
@@ -108,33 +111,35 @@ func (s *State) Digest() [32]byte {
 	return [32]byte(h.Sum(nil))
 }
 
-// write is WriteTo into a hash or a buffer, which cannot fail.
+// write calls t.WriteTo for a writer that cannot fail, such as a hash.
 func write(w io.Writer, t io.WriterTo) {
 	if _, err := t.WriteTo(w); err != nil {
 		panic("coop: " + err.Error())
 	}
 }
 
-// Changed counts the times the fold moved: it says whether a state is stale.
+// Changed returns a counter that rises whenever the state may have changed.
+// Compare two results to detect a stale snapshot.
 func (c *Coop) Changed() uint64 {
 	c.settle()
 	return c.changed
 }
 
-// Provisional returns how many acts are not in the minutes yet.
+// Provisional returns the number of uncommitted acts, including deferred ones.
 func (c *Coop) Provisional() int {
 	c.settle()
 	return c.acts
 }
 
-// People returns who is in the co-op, with what is not minuted yet. It must
-// only be read, and not kept.
+// People returns the membership state, including provisional acts. The caller must
+// not modify or retain it.
 func (c *Coop) People() *member.State {
 	c.settle()
 	return c.layer.People
 }
 
-// Outdated says that the minutes go on by rules which this program lacks, or nil.
+// Outdated returns an error if the committed log has adopted a rules version that
+// this program does not implement.
 func (c *Coop) Outdated() error {
 	if c.h.Len() == 0 {
 		return nil
@@ -143,7 +148,7 @@ func (c *Coop) Outdated() error {
 	return member.CheckRules(c.minuted.People.Rules)
 }
 
-// OpenProposals returns the proposals that are open, by id.
+// OpenProposals returns the open proposals, sorted by ID.
 func (c *Coop) OpenProposals() []proposal.Proposal {
 	c.settle()
 	var open []proposal.Proposal
@@ -154,10 +159,10 @@ func (c *Coop) OpenProposals() []proposal.Proposal {
 	return open
 }
 
-// Introduced reports whether a device belongs to somebody of the co-op: the
-// minutes introduced it, or the acts not minuted yet do, leaving out removals.
-// Of the latter those that were added last may be left out where the rest
-// suffices, as if they came later.
+// Introduced reports whether a device belongs to someone in the co-op, by
+// committed or provisional acts. Provisional removals are ignored. If the device
+// is already known, the newest provisional acts are not applied first, as if they
+// had arrived later.
 func (c *Coop) Introduced(device record.Key) bool {
 	if c.h.Len() == 0 {
 		return false
@@ -170,10 +175,10 @@ func (c *Coop) Introduced(device record.Key) bool {
 	return c.introduced(device)
 }
 
-// catchUp lets the provisional layer catch up where that costs no more than what
-// came since. A stream of records is judged one by one, and each could move the
-// whole layer: so it is folded anew once for all that came together, when somebody
-// asks Changed. Until then what is judged is judged as if the last ones came later.
+// catchUp updates the provisional state only if no earlier act must be reapplied.
+// Records from a peer are checked one by one, and each could reorder the whole
+// backlog. The replay is therefore left to the next call of Changed, once for the
+// whole group. Until then, checks behave as if the newest records had not arrived.
 func (c *Coop) catchUp() {
 	c.settleMinutes()
 	if c.valid >= c.layered || c.changed == 0 {
@@ -186,13 +191,15 @@ func (c *Coop) introduced(device record.Key) bool {
 		c.lenient.People.Devices.Has(device)
 }
 
-// Stands reports whether this node takes what a device writes: it is
-// introduced, the minutes did not remove it, and no fork of it is held.
+// Stands reports whether a device is authorized, which means that this node
+// accepts its records. It must be [Coop.Introduced], not removed by the committed
+// log, and not known to have forked. See PROTOCOL.md 7.
 func (c *Coop) Stands(device record.Key) bool {
 	return c.Introduced(device) && !c.minuted.removed(device) && !c.forked(device)
 }
 
-// StandsByMinutes reports whether a device stands and the minutes introduced it.
+// StandsByMinutes reports whether a device is authorized and its introduction is
+// committed.
 func (c *Coop) StandsByMinutes(device record.Key) bool {
 	return c.Stands(device) && c.minuted.People.Devices.Has(device)
 }
@@ -202,7 +209,8 @@ func (c *Coop) forked(device record.Key) bool {
 	return ok
 }
 
-// WhyNot says why a device does not stand, or nil.
+// WhyNot returns why a device has forked or may not act in the committed state, or
+// nil.
 func (c *Coop) WhyNot(device record.Key) error {
 	if c.forked(device) {
 		return member.Forked(device)
@@ -211,16 +219,16 @@ func (c *Coop) WhyNot(device record.Key) error {
 	return err
 }
 
-// Claim is what decides whether a record may be taken for itself. It depends on
-// the record alone, so that a record need not be read again to be judged again.
+// Claim holds the facts that [Coop.Takes] needs about a record. It depends only on
+// the record, so a waiting record can be rechecked without reading it again.
 type Claim struct {
 	Device   record.Key
 	founding bool
-	card     *history.Introduction // what a device's own card, its first record, says of it
+	card     *history.Introduction // set if the record is a device's first and carries its own card
 }
 
-// ClaimOf returns a record's claim. It checks the signatures of its card, if it
-// has one.
+// ClaimOf returns a record's claim, verifying the signatures on its device card if
+// it has one.
 func ClaimOf(r *record.Record) Claim {
 	claim := Claim{Device: r.Device, founding: r.Founding()}
 	if r.Kind != member.KindDeviceAdd || r.Seq != 1 {
@@ -235,17 +243,18 @@ func ClaimOf(r *record.Record) Claim {
 	return claim
 }
 
-// OfDevice is the claim of a record that is no card.
+// OfDevice returns the claim of an ordinary record by a device.
 func OfDevice(device record.Key) Claim { return Claim{Device: device} }
 
-// Card reports whether the record is the own card of a new device.
+// Card reports whether the record is one by which a new device adds itself.
 func (cl Claim) Card() bool { return cl.card != nil }
 
-// Takes reports whether a record may be taken from a peer for itself: its
-// device stands, or it is the founding record, or it is a device's own card
-// and the person is in the co-op.
-// It may judge by a fold that lacks what was added since Changed was asked: what it refuses then
-// is to be asked again after that.
+// Takes reports whether a record may be accepted from a peer in its own right,
+// rather than as an ancestor of another. That holds for the founding record, for a
+// record of an authorized device, and for the card of a member's new device.
+//
+// Takes may ignore records added since the last call of [Coop.Changed]. The caller
+// must retry a refused record after calling that.
 func (c *Coop) Takes(cl Claim) bool {
 	if cl.founding {
 		return true
@@ -260,18 +269,20 @@ func (c *Coop) Takes(cl Claim) bool {
 	return cl.card != nil && c.mayAdd(cl.Device, cl.card.Member, cl.card.SignedBy)
 }
 
-// MayAdd reports whether a device may come to the co-op by a certificate of this root,
-// before anybody holds the record that adds it: see mayAdd.
+// MayAdd reports whether a device card signed by this root key would be accepted.
+// The record that adds the device need not exist yet.
 func (c *Coop) MayAdd(root, device record.Key) bool {
 	c.settle()
 	return c.mayAdd(device, member.MemberID(c.h.Coop(), root), root)
 }
 
-// mayAdd reports whether a device card signed by this root may be taken: no fork
-// of the device is held, the minutes removed neither it nor its person, who is
-// introduced, has this root there, and room for a device, and no more cards of the
-// root are held than a person may have devices. So many is a flood: what is beyond
-// is taken where a device that stands has it in its past, see Uncovered.
+// mayAdd reports whether to accept a device card signed by root. The device must
+// not have forked or been removed by the committed log. The person must be
+// introduced, not removed by that log, use this root key, and have room for a
+// device.
+//
+// More than [member.MaxDevices] cards from one root are a flood. Further ones are
+// accepted only as ancestors of an authorized device's record; see Uncovered.
 func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool {
 	if c.forked(device) || c.minuted.removed(device) {
 		return false
@@ -291,9 +302,11 @@ func (c *Coop) mayAdd(device record.Key, person record.ID, root record.Key) bool
 	return false
 }
 
-// Uncovered returns the tips that others may never take unless this node writes on top of them. Those are the tips of
-// devices that do not stand, or came by one of too many cards, which no record of the device own, or of a standing
-// device the minutes introduced, has in its past. Of a forked device that must be another person's: see Toll.
+// Uncovered returns the tips that other nodes may never accept unless the device
+// own acknowledges (covers) them. They belong to devices that are unauthorized or
+// exceed the card limit, and have not been acknowledged by own or by a device that
+// [Coop.StandsByMinutes]. A forked device must be covered by a different person;
+// see [Toll].
 func (c *Coop) Uncovered(own record.Key) []history.Ref {
 	c.settle()
 	bare := c.uncovered(own, record.ID{}, func(d record.Key) bool { return !c.Stands(d) || c.exceedsCardLimit(d) })
@@ -308,7 +321,8 @@ func (c *Coop) Uncovered(own record.Key) []history.Ref {
 	return bare
 }
 
-// uncovered returns the tips of some devices that nobody covers, leaving out what one person does.
+// uncovered returns the unacknowledged tips of the devices selected by needs.
+// Acknowledgements by the person but do not count.
 func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) bool) []history.Ref {
 	bare := c.h.Uncovered(func(tip history.Ref) bool {
 		device := c.h.At(tip).Device
@@ -317,15 +331,14 @@ func (c *Coop) uncovered(own record.Key, but record.ID, needs func(record.Key) b
 	return slices.DeleteFunc(bare, func(tip history.Ref) bool { return !needs(c.h.At(tip).Device) })
 }
 
-// crowded reports whether a device came by a card of its own that is not in the
-// minutes yet, of a root of which this node holds as many as it takes.
+// exceedsCardLimit reports whether a device added itself, is not committed yet,
+// and has a root key that reached the card limit on this node.
 func (c *Coop) exceedsCardLimit(device record.Key) bool {
 	root, own := c.cardOf[device]
 	return own && c.cards[root] >= member.MaxDevices && !c.minuted.People.Devices.Has(device)
 }
 
-// noteCard counts the devices that came by a card of their own, by the root that
-// signed it.
+// noteCard counts self-added devices by the root key that signed their card.
 func (c *Coop) noteCard(r *record.Record) {
 	claim := ClaimOf(r)
 	if _, known := c.cardOf[r.Device]; known || claim.card == nil {
@@ -335,7 +348,7 @@ func (c *Coop) noteCard(r *record.Record) {
 	c.cards[claim.card.SignedBy]++
 }
 
-// Problem returns why a record has no effect; false if it has.
+// Problem returns why a record was rejected, or false if it was not.
 func (s *State) Problem(id record.ID) (Problem, bool) {
 	if p, ok := s.Acts.Problems.Get(id); ok {
 		return p, true
@@ -350,8 +363,8 @@ func (s *State) Problem(id record.ID) (Problem, bool) {
 	return Problem{}, false
 }
 
-// Problems returns the problems of acts and contents, and why re-seatings do not
-// count, by record.
+// Problems returns all rejected acts, document records and re-seatings, by record
+// ID.
 func (s *State) Problems() table.Table[record.ID, Problem] {
 	all := s.Acts.Problems.Clone()
 	for id, p := range s.Contents.Problems.All() {

@@ -14,10 +14,11 @@ import (
 	"coop/crdt/record"
 )
 
-// cacheVersion changes whenever the form or the meaning of a cache does.
+// cacheVersion must be raised whenever the format or meaning of a cache changes.
 const cacheVersion = 1
 
-// place finds a record of a cache by its id. The first bytes of that spare most looks at the records.
+// place is an entry of the cached index by ID. It holds the ID's first bytes, so
+// most comparisons need not touch the vertex.
 type place struct {
 	begins uint32
 	ref    Ref
@@ -32,7 +33,8 @@ func (h *History) comparePlace(p place, id record.ID) int {
 	return h.ID(p.ref).Compare(id)
 }
 
-// keptSpan is a span in a cache: the numbers of its halves, or its seq. Number 0 is no span.
+// keptSpan is a span in a cache: the indexes of its halves or, for a leaf, its
+// sequence number. Index 0 means nil.
 type keptSpan [2]uint32
 
 type keptBranch struct {
@@ -47,8 +49,9 @@ type keptClaim struct {
 	claim
 }
 
-// Save writes the history for a cache of this machine, with the records that are hollow by now. Errors of w are for
-// its owner to notice.
+// Save writes a cache of the history for [Open], recording hollow as the records
+// that are now header-only. The format is specific to this machine. The caller
+// must check w for errors.
 func (h *History) Save(w io.Writer, hollow []Ref) {
 	vertices, spans := h.keepClocks()
 	var branches []keptBranch
@@ -71,8 +74,8 @@ func (h *History) Save(w io.Writer, hollow []Ref) {
 	column.Write(w, []byte(strings.Join(h.kinds, " ")))
 }
 
-// keepClocks returns the vertices that were added with the numbers of their clocks, and the spans of all clocks. What
-// two clocks share in memory they share there.
+// keepClocks returns the added vertices with their clocks' span indexes, and the
+// spans of all clocks. Spans that are shared in memory stay shared.
 func (h *History) keepClocks() ([]vertex, column.List[keptSpan]) {
 	spans, numbers := column.List[keptSpan]{Kept: h.spans}, map[*span]uint32{nil: 0}
 	if spans.Len() == 0 {
@@ -127,9 +130,12 @@ func keepClaims(of map[record.Key][]claim) (all []keptClaim) {
 	return all
 }
 
-// Open returns the history that Save wrote. It costs a look at each branch, and none at any record: they are read
-// where they lie. So a checksum must have shown the bytes whole, and they must not change while the history is used.
-// They must begin at a multiple of 8 in memory. An error says that the cache is of no use.
+// Open loads a history written by [History.Save]. An error means that the cache
+// must be discarded.
+//
+// Records are read in place, so loading costs one step per branch. The caller must
+// have verified by checksum that b is intact. It must be 8-byte aligned and must
+// not change while the history is in use.
 func Open(rules Rules, b []byte) (*History, error) {
 	h := New(rules)
 	version := column.Read[uint32](&b)
@@ -160,7 +166,7 @@ func Open(rules Rules, b []byte) (*History, error) {
 	return h, nil
 }
 
-// whole returns the clock of a record that keeps all of it.
+// fullClock returns the clock of a record that stores a full one.
 func (h *History) fullClock(ref Ref) clock {
 	if n := h.vertex(ref); n.top != 0 {
 		return clock{h.loadSpan(n.top, int(n.high)), int(n.high)}
@@ -168,7 +174,8 @@ func (h *History) fullClock(ref Ref) clock {
 	return h.clocks[ref]
 }
 
-// thaw returns a span of the cache, always the same: joins tell by that where two clocks are equal.
+// loadSpan returns a span from the cache. It always returns the same pointer for
+// an index, because joins detect equal subtrees by identity.
 func (h *History) loadSpan(no uint32, high int) *span {
 	s := h.thawed[no]
 	if s == nil && no != 0 {
@@ -181,7 +188,7 @@ func (h *History) loadSpan(no uint32, high int) *span {
 	return s
 }
 
-// wholeAt is whole(ref).at(branch), and takes no memory.
+// fullClockAt is fullClock(ref).at(branch) without allocating.
 func (h *History) fullClockAt(ref Ref, branch int32) uint32 {
 	n := h.vertex(ref)
 	if n.top == 0 {

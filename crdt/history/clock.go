@@ -1,20 +1,20 @@
 package history
 
-// clock says up to which seq a record has seen each branch. It never changes. It is a binary tree
-// over the numbers of branches, and a later clock shares with an earlier one what is equal in both:
-// a record costs what it has seen anew, not the number of branches there are.
+// clock is an immutable vector clock: the highest sequence number seen on each
+// branch. It is a persistent binary tree over branch numbers. Clocks share equal
+// subtrees, so a record's clock costs memory only for the branches that advanced.
 type clock struct {
 	top  *span
-	high int // of the tree: it has room for 1 << high branches
+	high int // the tree's height; it has room for 1<<high branches
 }
 
-// span is what was seen of a run of branches.
+// span is a subtree of a clock, covering a range of branches.
 type span struct {
-	halves [2]*span // nil: nothing was seen there
-	seq    uint32   // of a run of one
+	halves [2]*span // nil if nothing in that half was seen
+	seq    uint32   // the sequence number, in a leaf
 }
 
-// at returns how far a branch was seen; 0: not at all.
+// at returns the highest sequence number seen on a branch, or 0.
 func (c clock) at(branch int32) uint32 {
 	if branch>>c.high != 0 {
 		return 0
@@ -29,7 +29,7 @@ func (c clock) at(branch int32) uint32 {
 	return s.seq
 }
 
-// with returns a clock that has seen a branch up to seq, and all else as c has.
+// with returns a copy of c with one branch set to seq.
 func (c clock) with(branch int32, seq uint32) clock {
 	for branch>>c.high != 0 {
 		c = c.higher()
@@ -59,19 +59,20 @@ func (c clock) higher() clock {
 	return clock{&span{halves: [2]*span{c.top}}, c.high + 1}
 }
 
-// joiner joins clocks. It remembers the joins that took long: two large clocks that share nothing can be named
-// together again and again.
+// joiner merges clocks. It caches expensive joins, because records can repeatedly
+// name two large clocks that share nothing.
 type joiner struct {
 	known       map[[2]*span]*span
-	steps, made uint64 // spans that were looked at, and that were made
+	steps, made uint64 // numbers of spans visited and allocated
 }
 
 const (
-	minCachedJoinSteps = 32 // steps
+	minCachedJoinSteps = 32 // cheaper joins are not cached
 	maxCachedJoins     = 4096
 )
 
-// join returns a clock that has seen what either has. It looks only where they differ.
+// join returns the componentwise maximum of two clocks. It visits only the
+// subtrees that differ.
 func (j *joiner) join(c, o clock) clock {
 	for c.high < o.high {
 		c = c.higher()
@@ -124,7 +125,8 @@ func (j *joiner) halves(s, o *span, high int) *span {
 	return &span{halves: halves}
 }
 
-// since returns where c has seen more than an earlier clock, by branch. It stops behind most of them.
+// since returns the entries in which c is ahead of earlier, sorted by branch. It
+// stops once it has found more than most.
 func (c clock) since(earlier clock, most int) (moved []entry) {
 	for earlier.high < c.high {
 		earlier = earlier.higher()

@@ -8,7 +8,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Heads returns the records that have no child, sorted by id.
+// Heads returns the records without children, sorted by ID.
 func (h *History) Heads() []Ref {
 	h.sortHeads()
 	return slices.Clone(h.sorted)
@@ -26,8 +26,8 @@ func (h *History) sortHeads() {
 	h.digest = record.DomainFrontier.Hash(ids)
 }
 
-// Tips returns the last record of every device's chain, of every branch of it
-// where a device forked, the latest first: together they are the frontier.
+// Tips returns the last record of every branch, most recently admitted first.
+// Together they form the frontier (PROTOCOL.md 8).
 func (h *History) Tips() []Ref {
 	tips := make([]Ref, len(h.branches))
 	for i, b := range h.branches {
@@ -38,7 +38,7 @@ func (h *History) Tips() []Ref {
 	return tips
 }
 
-// TipsOf returns the last records of a device: none if it wrote nothing,
+// TipsOf returns a device's last records: none if it has written nothing, and
 // several if it forked.
 func (h *History) TipsOf(device record.Key) []Ref {
 	var tips []Ref
@@ -48,15 +48,16 @@ func (h *History) TipsOf(device record.Key) []Ref {
 	return tips
 }
 
-// Digest is SHA-256 over the sorted ids of all heads: two histories with equal
+// Digest returns a SHA-256 hash of the sorted head IDs. Histories with equal
 // digests hold the same records.
 func (h *History) Digest() [32]byte {
 	h.sortHeads()
 	return h.digest
 }
 
-// Uncovered returns the tips that are in the past of no tip for which covers is true. It asks about no tip that is
-// covered already. Where all heads cover, it costs nothing for the other tips.
+// Uncovered returns the tips that are not in the causal history of a tip for which
+// covers is true. It skips tips that are already covered, and looks only at the
+// heads if covers is true for all of them.
 func (h *History) Uncovered(covers func(tip Ref) bool) (bare []Ref) {
 	if !slices.ContainsFunc(h.Heads(), func(head Ref) bool { return !covers(head) }) {
 		return nil
@@ -74,18 +75,19 @@ func (h *History) Uncovered(covers func(tip Ref) bool) (bare []Ref) {
 	return bare
 }
 
-// Branches returns how many branches a device has, and whether a record behind prev would begin another.
+// Branches returns a device's number of branches, and whether a record that
+// follows prev would start another.
 func (h *History) Branches(device record.Key, prev record.ID) (n int, another bool) {
 	ref, ok := h.Find(prev)
 	return len(h.byDevice[device]), !ok || h.branches[h.vertex(ref).branch].tip() != ref
 }
 
-// Forked returns the devices that forked. It must not be changed.
+// Forked returns the devices that equivocated. The caller must not modify the
+// slice.
 func (h *History) Forked() []record.Key { return h.forked }
 
-// Beyond returns the records that are in the past of none of the known ones,
-// in the order in which they were admitted, parents first. It costs what it
-// returns, and a look at each branch.
+// Beyond returns the records outside the causal history of known, in order of
+// admission, so parents come first. It costs one step per result and per branch.
 func (h *History) Beyond(known []Ref) []Ref {
 	seen := h.joinClocks(clock{}, known...)
 	var out []Ref
@@ -100,7 +102,7 @@ func (h *History) Beyond(known []Ref) []Ref {
 	return out
 }
 
-// Back returns the record n places before ref on its device's chain, or None.
+// Back returns the record n positions before ref on its device's chain, or [None].
 func (h *History) Back(ref Ref, n uint64) Ref {
 	for ref != None {
 		node := h.vertex(ref)
@@ -114,7 +116,8 @@ func (h *History) Back(ref Ref, n uint64) Ref {
 	return None
 }
 
-// FirstWith returns the first record of the chain up to tip that has ref in its past, or None.
+// FirstWith returns the first record on the chain ending at tip that has ref in
+// its causal history, or [None].
 func (h *History) FirstWith(ref, tip Ref) Ref {
 	with := sort.Search(int(h.vertex(tip).seq), func(k int) bool { return !h.InPast(ref, h.Back(tip, uint64(k))) })
 	if with == 0 {
@@ -123,20 +126,23 @@ func (h *History) FirstWith(ref, tip Ref) Ref {
 	return h.Back(tip, uint64(with-1))
 }
 
-// Fork returns two records that a device wrote into one slot, if it ever did:
-// the proof that it, or a thief of its key, lied.
+// Fork returns two records that a device signed with the same sequence number, if
+// there are any. They prove that the device, or a copy of its key, equivocated.
 func (h *History) Fork(device record.Key) (a, b Ref, ok bool) {
 	branches := h.byDevice[device]
 	if len(branches) < 2 {
 		return None, None, false
 	}
-	// The first branch begins at seq 1; the second leaves it, or begins there too.
+	// The first branch starts at sequence number 1. The second splits from it, or
+	// starts at 1 too.
 	first, second := h.branches[branches[0]], h.branches[branches[1]]
 	return first.refs[second.from-first.from], second.refs[0], true
 }
 
-// FirstFork returns the first two records, by Before, in the lowest slot that a forked device wrote twice. Unlike Fork
-// it is the same on all nodes that hold the same, and costs a look at each branch.
+// FirstFork returns the first two records, by [History.Before], with the lowest
+// sequence number that a forked device used twice. Unlike [History.Fork], it gives
+// the same result on all nodes with the same records, and visits each of the
+// device's branches.
 func (h *History) FirstFork(device record.Key) (a, b Ref) {
 	all, slot := h.byDevice[device], uint32(record.MaxSeq)
 	for _, no := range all[1:] {
@@ -155,11 +161,11 @@ func (h *History) FirstFork(device record.Key) (a, b Ref) {
 	return a, b
 }
 
-// IntroducedBy returns the first record, by (depth, id), that introduces the
-// device, or None and false.
+// IntroducedBy returns the first record, by [History.Before], that introduces a
+// device, or [None] and false.
 func (h *History) IntroducedBy(device record.Key) (Ref, bool) { return h.first(h.devices[device]) }
 
-// RootIntroducedBy is IntroducedBy for a root key.
+// RootIntroducedBy is like [History.IntroducedBy] for a root key.
 func (h *History) RootIntroducedBy(root record.Key) (Ref, bool) { return h.first(h.roots[root]) }
 
 func (h *History) first(claims []claim) (Ref, bool) {
@@ -172,7 +178,7 @@ func (h *History) first(claims []claim) (Ref, bool) {
 	return best, best != None
 }
 
-// Wrote returns the records of a device from one place in the order of admission up to before another, by branch.
+// Wrote returns a device's records with from <= Ref < to, grouped by branch.
 func (h *History) Wrote(device record.Key, from, to Ref) (refs []Ref) {
 	for _, no := range h.byDevice[device] {
 		all := h.branches[no].refs
@@ -183,7 +189,8 @@ func (h *History) Wrote(device record.Key, from, to Ref) (refs []Ref) {
 	return refs
 }
 
-// OfKind returns the records of a kind, in the order of admission. Where there is one, it costs a look at each record.
+// OfKind returns the records of a kind, in order of admission. If there are any,
+// it scans all records.
 func (h *History) OfKind(name string) (refs []Ref) {
 	no, known := h.kindNo[name]
 	for ref := Ref(0); known && int(ref) < h.Len(); ref++ {

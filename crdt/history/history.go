@@ -1,25 +1,3 @@
-// Package history is the graph of a co-op's records: which are admitted, what
-// each has in its past, where devices forked, and what lies beyond a frontier.
-//
-// Admission is structure only. It is a pure function of a record and its past,
-// so its verdict is the same on every node and for ever; whether what a record
-// says has any effect is judged elsewhere. The rules are A1 to A8:
-//
-//	A1  sizes; the body is present and matches, only what can be erased may be hollow
-//	A2  strict encoding, seal 0; another version is too new, not refused
-//	A3  the record is of our co-op, or is its founding record
-//	A4  the device's key and signature are valid
-//	A5  seq, prev and parents are well-formed
-//	A6  prev and parents are admitted
-//	A7  prev is by the same device with seq − 1, and depth is right
-//	A8  the device's first record has the device's introduction in its past, or
-//	    is itself a device card signed by a root that its past introduces
-//
-// A1 (sizes), A2 and A5 need nothing but the record: package record holds them.
-//
-// "Is e in the past of f" takes constant time. Each branch of a device's chain
-// has a number; a record keeps, against the deepest that it names, which branches it has seen
-// further, and every wholeEvery records its whole clock. A fork starts a branch.
 package history
 
 import (
@@ -33,60 +11,64 @@ import (
 	"coop/crdt/record"
 )
 
-// Ref is the place of a record in the order in which this node admitted it,
-// counted from 0. It means nothing to any other node.
+// Ref is a record's index in this node's order of admission, from 0. It has no
+// meaning on other nodes.
 type Ref int32
 
-// Compare orders records as they were admitted.
+// Compare orders Refs by admission.
 func (r Ref) Compare(o Ref) int { return cmp.Compare(r, o) }
 
-// None is no record.
+// None is the Ref of no record.
 const None Ref = -1
 
 const (
-	fullClockInterval = 16 // bounds how many records a look-up of what was seen walks over
-	maxDeltaEntries   = 16 // entries: a record that has seen more anew keeps its whole clock, which shares them
-	maxRebuiltClocks  = 1024
+	fullClockInterval = 16 // bounds the records that an ancestry query visits
+	maxDeltaEntries   = 16 // a record with a larger delta stores a full clock, which shares memory
+	// size of the cache of reconstructed clocks
+	maxRebuiltClocks = 1024
 )
 
-// Introduction is what one record says about who a device belongs to.
+// Introduction is a record's statement that a device or root key belongs to a
+// member.
 type Introduction struct {
 	Member   record.ID
-	Device   record.Key // the device introduced; zero: none
-	Root     record.Key // the root key introduced; zero: none
-	SignedBy record.Key // if not zero, it counts only where the record's past introduces this root for Member
+	Device   record.Key // the device introduced, or zero
+	Root     record.Key // the root key introduced, or zero
+	SignedBy record.Key // if set, valid only if the record's ancestors introduce this root key for Member
 }
 
-// Rules is what a history needs to be told about kinds.
+// Rules supplies the knowledge of record kinds that admission needs.
 type Rules struct {
-	// Introduces returns what a record introduces, having checked the
-	// signatures of its cards. It must depend on the record alone.
+	// Introduces returns a record's introductions, after verifying the signatures
+	// on its cards. It must depend only on the record.
 	Introduces func(*record.Record) []Introduction
-	// Content reports whether records of a kind may be hollow.
+	// Content reports whether records of a kind may be header-only.
 	Content func(kind string) bool
 }
 
-// Vertex is what a history tells of one record.
+// Vertex is the metadata of an admitted record.
 type Vertex struct {
 	ID      record.ID
 	Device  record.Key
-	Owner   record.ID // the member the device belongs to, as the device's first record had it in its past
+	Owner   record.ID // the device's member, according to the ancestors of its first record
 	Seq     uint64
 	Depth   uint64
 	Kind    string
 	Prev    Ref
-	Parents []Ref // must not be changed
-	Time    int64 // unix milliseconds, as the author's clock said
-	BodyLen int   // bytes, as the header says
+	Parents []Ref // must not be modified
+	Time    int64 // Unix milliseconds, by the author's clock
+	BodyLen int   // length in bytes, from the header
 }
 
-// entry says how far a branch has been seen: up to the record with this seq.
+// entry is one component of a vector clock: the highest sequence number seen on a
+// branch.
 type entry struct {
 	branch int32
 	seq    uint32
 }
 
-// vertex has no pointers, so that the collector never looks at it, and a cache can have it as it is.
+// vertex is the stored form of a [Vertex]. It has no pointers, so the garbage
+// collector skips it and a cache can be used in place.
 type vertex struct {
 	id      record.ID
 	time    int64
@@ -95,13 +77,13 @@ type vertex struct {
 	depth   uint32
 	kind    uint32
 	bodyLen uint32
-	base    Ref // the deepest of prev and parents
+	base    Ref // the deepest of prev and the parents
 	prev    Ref
 	parents column.Run
-	seen    column.Run // of entries: what base has not; sorted by branch; without the record's own branch
-	top     uint32     // the span of a whole clock, where that lies in a cache; else 0
-	high    uint8      // of that clock
-	hops    uint8      // from base to base, to a record that keeps its whole clock
+	seen    column.Run // the clock's delta against base, in entries, by branch; omits its own branch
+	top     uint32     // the root span of a cached full clock, or 0
+	high    uint8      // the height of that clock
+	hops    uint8      // number of base links to a record with a full clock
 	_       [6]byte
 }
 
@@ -109,13 +91,14 @@ type vertex struct {
 type branch struct {
 	device record.Key
 	owner  claim
-	from   uint32 // seq of the first record
+	from   uint32 // sequence number of the first record
 	refs   []Ref
-	clock  clock // of the last record, unless that lies in a cache
+	clock  clock // the clock of the last record, unless that came from a cache
 }
 
 func (b *branch) tip() Ref { return b.refs[len(b.refs)-1] }
 
+// claim is an introduction of a key for a member, and the record that made it.
 type claim struct {
 	ref    Ref
 	member record.ID
@@ -130,8 +113,8 @@ type History struct {
 	entries  column.List[entry]
 	hollow   []Ref
 	byID     map[record.ID]Ref
-	clocks   map[Ref]clock // of records that are whole
-	rebuilt  map[Ref]clock // of some others: all that name one of them share it
+	clocks   map[Ref]clock // the full clocks, for records with hops == 0
+	rebuilt  map[Ref]clock // cached clocks of other records, shared by their children
 	branches []*branch
 	byDevice map[record.Key][]int32
 	heads    map[Ref]struct{}
@@ -140,38 +123,38 @@ type History struct {
 	kinds    []string
 	kindNo   map[string]uint32
 	forked   []record.Key
-	sorted   []Ref    // the heads by id; nil: nobody asked since they changed
-	digest   [32]byte // of sorted
+	sorted   []Ref    // the heads sorted by ID, or nil if stale
+	digest   [32]byte // the hash of sorted
 	joiner
 
-	// These are for the records of a cache what byID and clocks are for the others.
-	places []place // by id
+	// The counterparts of byID and clocks for records loaded from a cache.
+	places []place // sorted by ID
 	spans  []keptSpan
 	thawed map[uint32]*span
 }
 
-// Refused says that a record can never be admitted, by which rule and why. Only a broken
-// or hostile program makes such a one.
+// Refused is the error for a record that can never be admitted. Only a faulty or
+// hostile program writes such a record.
 type Refused struct {
 	Rule string // "A1" to "A8"
-	Why  error  // for people a reason; what tells only an engineer something need be none
+	Why  error  // a reason code if users should see it, otherwise a plain error
 }
 
 func (e *Refused) Error() string { return e.Unwrap().Error() }
 
-// Unwrap returns the reason for people.
+// Unwrap returns the error as a reason code.
 func (e *Refused) Unwrap() error { return reason.New("record/refused", e.Rule, e.Why) }
 
-// Missing says that a record cannot be judged before others are there.
+// Missing is the error for a record whose parents must be admitted first.
 type Missing struct{ IDs []record.ID }
 
 func (e *Missing) Error() string { return e.Unwrap().Error() }
 
-// Unwrap returns the reason for people.
+// Unwrap returns the error as a reason code.
 func (e *Missing) Unwrap() error { return reason.New("record/missing", len(e.IDs), e.IDs[0]) }
 
-// New returns an empty history. The first record it admits must be a founding
-// record; it decides which co-op this is.
+// New returns an empty history. The first record admitted must be a founding
+// record, which determines the co-op.
 func New(rules Rules) *History {
 	return &History{
 		rules:    rules,
@@ -187,7 +170,7 @@ func New(rules Rules) *History {
 	}
 }
 
-// Coop returns the id of the founding record, zeros while there is none.
+// Coop returns the ID of the founding record, or zero if the history is empty.
 func (h *History) Coop() record.ID { return h.coop }
 
 // Len returns the number of admitted records.
@@ -195,10 +178,11 @@ func (h *History) Len() int { return h.vertices.Len() }
 
 func (h *History) vertex(ref Ref) *vertex { return h.vertices.At(int(ref)) }
 
-// Hollow returns the records that came without their body. It must not be changed.
+// Hollow returns the records that arrived header-only. The caller must not modify
+// the slice.
 func (h *History) Hollow() []Ref { return h.hollow }
 
-// Find returns the place of a record, or None and false.
+// Find returns the Ref of an admitted record, or [None] and false.
 func (h *History) Find(id record.ID) (Ref, bool) {
 	if ref, ok := h.byID[id]; ok {
 		return ref, true
@@ -209,10 +193,10 @@ func (h *History) Find(id record.ID) (Ref, bool) {
 	return None, false
 }
 
-// ID returns the id of an admitted record.
+// ID returns the ID of an admitted record.
 func (h *History) ID(ref Ref) record.ID { return h.vertex(ref).id }
 
-// At returns what is known of an admitted record.
+// At returns the metadata of an admitted record.
 func (h *History) At(ref Ref) Vertex {
 	n := h.vertex(ref)
 	b := h.branches[n.branch]
@@ -222,9 +206,9 @@ func (h *History) At(ref Ref) Vertex {
 	}
 }
 
-// Admit judges a record and, if no rule speaks against it, adds it. It returns
-// the record's place and whether it is new. Errors are *Refused, *Missing, or
-// wrap record.ErrTooNew; after an error the history is as it was.
+// Admit checks a record against the admission rules and adds it. It returns the
+// record's Ref and whether it is new. An error is a [*Refused] or a [*Missing], or
+// wraps [record.ErrTooNew], and leaves the history unchanged.
 func (h *History) Admit(r *record.Record) (ref Ref, fresh bool, err error) {
 	if ref, ok := h.Find(r.ID); ok {
 		return ref, false, nil
@@ -246,8 +230,8 @@ func (h *History) Admit(r *record.Record) (ref Ref, fresh bool, err error) {
 	return h.add(r, prev, parents, owner), true, nil
 }
 
-// checkAlone holds A1, A3 and A4. What is only missing its past comes last: a
-// record that waits has a good signature.
+// checkAlone checks A1, A3 and A4. Missing ancestors are reported last, so that
+// only validly signed records are kept waiting.
 func (h *History) checkAlone(r *record.Record) error {
 	if r.Hollow && !h.rules.Content(r.Kind) {
 		return &Refused{"A1", fmt.Errorf("a %s without its body", r.Kind)}
@@ -269,7 +253,7 @@ func (h *History) checkAlone(r *record.Record) error {
 	return nil
 }
 
-// resolve holds A6.
+// resolve checks A6 and returns the Refs of prev and the parents.
 func (h *History) resolve(r *record.Record) (prev Ref, parents []Ref, err error) {
 	var missing []record.ID
 	find := func(id record.ID) Ref {
@@ -292,7 +276,7 @@ func (h *History) resolve(r *record.Record) (prev Ref, parents []Ref, err error)
 	return prev, parents, nil
 }
 
-// checkPlace holds A7.
+// checkPlace checks A7.
 func (h *History) checkPlace(r *record.Record, prev Ref, parents []Ref) error {
 	depth := uint32(0)
 	for _, p := range parents {
@@ -314,7 +298,7 @@ func (h *History) checkPlace(r *record.Record, prev Ref, parents []Ref) error {
 	return nil
 }
 
-// owner holds A8 and returns the member the device belongs to, with the record that says so.
+// owner checks A8 and returns the claim that assigns the device to a member.
 func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (claim, error) {
 	if prev != None {
 		return h.branches[h.vertex(prev).branch].owner, nil
@@ -332,8 +316,8 @@ func (h *History) owner(r *record.Record, prev Ref, parents []Ref) (claim, error
 	return claim{}, &Refused{"A8", reason.New("record/stranger", r.Device)}
 }
 
-// firstClaim returns, of the claims in the past of any of the records, the
-// first by (depth, id).
+// firstClaim returns the earliest claim, by depth and ID, among the ancestors of
+// the records in past.
 func (h *History) firstClaim(claims []claim, past []Ref) (best claim, ok bool) {
 	for _, c := range claims {
 		seen := slices.ContainsFunc(past, func(p Ref) bool { return h.InPast(c.ref, p) })
@@ -344,7 +328,8 @@ func (h *History) firstClaim(claims []claim, past []Ref) (best claim, ok bool) {
 	return best, ok
 }
 
-// counts reports whether an introduction counts in a record with this past.
+// counts reports whether an introduction is valid in a record that descends from
+// past.
 func (h *History) counts(in Introduction, past []Ref) bool {
 	if in.SignedBy == (record.Key{}) {
 		return true
@@ -385,7 +370,8 @@ func (h *History) add(r *record.Record, prev Ref, parents []Ref, owner claim) Re
 	return ref
 }
 
-// look returns what a new record has seen, without itself, and notes in it what its base has not.
+// computeClock returns the clock of a new record's ancestors. It also sets n.base,
+// and stores the delta against it in n unless n needs a full clock.
 func (h *History) computeClock(n *vertex) clock {
 	n.base = n.prev
 	for _, p := range h.parents.Of(n.parents) {
@@ -406,7 +392,7 @@ func (h *History) computeClock(n *vertex) clock {
 	return seen
 }
 
-// seeing returns a clock that has seen these records too. None is no record.
+// joinClocks returns c joined with the clocks of refs, ignoring None.
 func (h *History) joinClocks(c clock, refs ...Ref) clock {
 	for _, ref := range refs {
 		if ref != None && !h.has(c, ref) {
@@ -420,7 +406,7 @@ func (h *History) has(c clock, ref Ref) bool {
 	return c.at(h.vertex(ref).branch) >= h.vertex(ref).seq
 }
 
-// introduce remembers what a record that was just added introduces.
+// introduce indexes the valid introductions of a newly added record.
 func (h *History) introduce(r *record.Record, ref Ref) {
 	for _, in := range h.rules.Introduces(r) {
 		if !h.counts(in, []Ref{ref}) {
@@ -435,16 +421,17 @@ func (h *History) introduce(r *record.Record, ref Ref) {
 	}
 }
 
-// repeats reports whether a record has one of these claims in its past, for a member or for anybody. Its own then
-// tells nothing to who has seen it: so a branch has one claim to a key.
+// hasEarlierClaim reports whether ref descends from one of the claims, for the
+// given member or, if that is nil, for any. A claim by ref would then add nothing
+// for its descendants, so each branch stores at most one claim per key.
 func (h *History) hasEarlierClaim(claims []claim, ref Ref, member *record.ID) bool {
 	return slices.ContainsFunc(claims, func(c claim) bool {
 		return (member == nil || c.member == *member) && h.InPast(c.ref, ref)
 	})
 }
 
-// branchFor returns the branch a record goes on, a new one if it forks or is
-// its device's first.
+// branchFor returns the branch that a record extends. It starts a new one for a
+// fork or a device's first record.
 func (h *History) branchFor(r *record.Record, prev Ref, owner claim) int32 {
 	if prev != None {
 		no := h.vertex(prev).branch
@@ -474,7 +461,7 @@ func (h *History) kind(name string) uint32 {
 	return no
 }
 
-// clockOf returns what a record has seen, itself too.
+// clockOf returns the vector clock of a record, including the record itself.
 func (h *History) clockOf(ref Ref) clock {
 	n := h.vertex(ref)
 	if b := h.branches[n.branch]; b.tip() == ref && b.clock.top != nil {
@@ -498,13 +485,13 @@ func (h *History) clockOf(ref Ref) clock {
 	return c
 }
 
-// InPast reports whether e is in the past of f. A record is in its own past.
+// InPast reports whether e is f or an ancestor of f. It takes constant time.
 func (h *History) InPast(e, f Ref) bool {
 	n := h.vertex(e)
 	return e <= f && h.seen(f, n.branch) >= n.seq
 }
 
-// seen returns how far the record f has seen a branch.
+// seen returns the highest sequence number of a branch in f's causal history.
 func (h *History) seen(f Ref, no int32) uint32 {
 	h.steps++
 	for at := f; at != None; at = h.vertex(at).base {
@@ -524,16 +511,19 @@ func (h *History) seen(f Ref, no int32) uint32 {
 	return 0
 }
 
-// Branch returns the number of the unforked run of its device's records that a record stands in.
+// Branch returns the number of the branch that contains a record. A branch is an
+// unforked run of one device's records.
 func (h *History) Branch(ref Ref) int32 { return h.vertex(ref).branch }
 
-// Introducer returns the record in the past of another by which that has its Owner.
+// Introducer returns the ancestor that established a record's [Vertex.Owner].
 func (h *History) Introducer(ref Ref) Ref { return h.branches[h.vertex(ref).branch].owner.ref }
 
-// Seen returns how far a record has seen a branch: up to which seq. 0: not at all.
+// Seen returns the highest sequence number of a branch in a record's causal
+// history, or 0 if there is none.
 func (h *History) Seen(ref Ref, branch int32) uint64 { return uint64(h.seen(ref, branch)) }
 
-// Gained returns the branches of which a record has seen more than one in its past; None has seen nothing.
+// Gained returns the branches on which ref has seen more than its ancestor
+// earlier, which may be [None].
 func (h *History) Gained(earlier, ref Ref) (branches []int32) {
 	for _, e := range h.clockOf(ref).since(h.joinClocks(clock{}, earlier), len(h.branches)) {
 		branches = append(branches, e.branch)
@@ -541,14 +531,17 @@ func (h *History) Gained(earlier, ref Ref) (branches []int32) {
 	return branches
 }
 
-// Steps counts the looks into a record's past so far: what the graph has cost, whatever the machine.
+// Steps returns the number of ancestry lookups so far, a machine-independent
+// measure of the graph's cost.
 func (h *History) Steps() uint64 { return h.steps }
 
-// ClockBytes counts the memory that was taken for what records have seen. No index of a graph stays small for
-// every graph, so nodes charge this to who brought the records.
+// ClockBytes estimates the memory allocated for vector clocks so far. No ancestry
+// index stays small for every graph, so nodes charge this to the party that
+// supplied the records.
 func (h *History) ClockBytes() int64 { return int64(h.made) * 24 }
 
-// Before orders records by (depth, id), which puts a record behind its past.
+// Before orders records by depth, then ID. The order is the same on all nodes and
+// puts every record after its ancestors.
 func (h *History) Before(a, b Ref) bool {
 	x, y := h.vertex(a), h.vertex(b)
 	if x.depth != y.depth {

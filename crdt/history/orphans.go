@@ -2,17 +2,17 @@ package history
 
 import "coop/crdt/record"
 
-// Limits of Orphans: it holds what gossip brought too early, and may
-// lose it, because a pull brings it again.
+// Limits of [Orphans]. Dropping a record is safe, because a later pull fetches it
+// again.
 const (
 	MaxOrphans     = 1024
 	MaxOrphanBytes = 8 << 20
 )
 
-// Orphans keeps records whose past is not there yet.
+// Orphans buffers records that arrived by gossip before their parents.
 type Orphans struct {
 	byMissing map[record.ID][]*record.Record
-	order     []record.ID // ids waited for, oldest first
+	order     []record.ID // the missing IDs, oldest first
 	count     int
 	lenBytes  int
 }
@@ -20,11 +20,11 @@ type Orphans struct {
 // NewOrphans returns an empty buffer.
 func NewOrphans() *Orphans { return &Orphans{byMissing: map[record.ID][]*record.Record{}} }
 
-// Len returns the number of records that wait.
+// Len returns the number of buffered records.
 func (w *Orphans) Len() int { return w.count }
 
-// Put keeps a record until the missing one is there. When the buffer is full,
-// all that wait for the id that was missed first are dropped together.
+// Put buffers a record until the missing one arrives. While the buffer is over a
+// limit, it drops all records that wait for the oldest missing ID.
 func (w *Orphans) Put(r *record.Record, missing record.ID) {
 	for _, other := range w.byMissing[missing] {
 		if other.ID == r.ID {
@@ -42,7 +42,7 @@ func (w *Orphans) Put(r *record.Record, missing record.ID) {
 	}
 }
 
-// Ready takes out and returns the records that waited for id.
+// Ready removes and returns the records that were waiting for id.
 func (w *Orphans) Ready(id record.ID) []*record.Record {
 	rs, ok := w.byMissing[id]
 	if !ok {

@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// maxBalance bounds balances on both sides of zero, in minor units, so that no
-// sum of a balance, a limit and a reserve leaves an int64.
+// maxBalance bounds the magnitude of a balance, in minor units, so that the sum of
+// a balance, a limit and a reservation fits an int64.
 const maxBalance = 1 << 62
 
 // Treasury returns the key of the co-op's own account.
@@ -20,9 +20,9 @@ func Treasury(people *member.State, unit string) AccountKey {
 	return AccountKey{Unit: unit, Owner: people.Coop}
 }
 
-// Found returns the ledger a co-op begins with: each person of the opening has
-// their balances, also before they come, and the treasury has what makes each
-// unit add up to zero.
+// Found returns a co-op's initial ledger. Each person in the founding record gets
+// their opening balances, even before they join. The treasury gets the amount that
+// makes each unit sum to zero.
 func Found(coop record.ID, f member.Founding) *State {
 	s := New()
 	begin := func(unit string, owner record.ID, balance int64) {
@@ -41,16 +41,17 @@ func Found(coop record.ID, f member.Founding) *State {
 	return s
 }
 
-// Account returns an account, which is zero if it was never used.
+// Account returns an account, or the zero value if it was never used.
 func (s *State) Account(k AccountKey) Account {
 	a, _ := s.Accounts.Get(k)
 	return a
 }
 
-// Limit returns how far below zero an account may go by its owner's own acts,
-// in minor units: what a decision gave this account, else 0 for an associate
-// and what the bylaws say now for a member. It is 0 for the treasury, which
-// pays by budget lines alone, and for who is gone.
+// Limit returns an account's credit limit in minor units: how far below zero its
+// owner may take it. That is the personal limit set by a decision, if any.
+// Otherwise it is 0 for a guest and the bylaws' current limit for a full member.
+// It is 0 for former members and for the treasury, which pays only from budget
+// lines.
 func (s *State) Limit(people *member.State, k AccountKey) int64 {
 	m, ok := people.Members.Get(k.Owner)
 	if !ok || m.Gone() {
@@ -65,16 +66,16 @@ func (s *State) Limit(people *member.State, k AccountKey) int64 {
 	return people.CreditLimit(k.Unit)
 }
 
-// Available returns what the owner of an account can pay now, in minor units.
-// It is below zero where a limit was lowered under what was used.
+// Available returns the balance plus the credit limit, less reservations. It is
+// negative if the limit was lowered below the credit in use.
 func (s *State) Available(people *member.State, k AccountKey) int64 {
 	a := s.Account(k)
 	return mustAdd(a.Balance, mustAdd(s.Limit(people, k), -a.Reserved))
 }
 
-// SetLimit gives an account a limit of its own, 0 to MaxAmount minor units, as
-// a decision says. A limit under what is used already undoes nothing: the owner
-// pays again once they are above it.
+// SetLimit sets a personal credit limit of 0 to [MaxAmount] minor units, as the
+// effect of a decision. A limit below the credit in use reverses nothing; it only
+// blocks payments until the balance recovers.
 func (s *State) SetLimit(people *member.State, who record.ID, unit string, limit int64) error {
 	if limit < 0 || limit > MaxAmount {
 		return reason.New("amount/out-of-range", limit, 0, int64(MaxAmount))
@@ -92,8 +93,8 @@ func (s *State) SetLimit(people *member.State, who record.ID, unit string, limit
 	return nil
 }
 
-// Statement walks the entries of an account in order, from the one with a
-// number on, each with its payment.
+// Statement iterates over an account's entries and their payments, starting at
+// entry number from.
 func (s *State) Statement(k AccountKey, from uint64) iter.Seq2[Entry, Payment] {
 	return func(yield func(Entry, Payment) bool) {
 		for at, e := range s.Entries.From(EntryKey{Account: k, Number: from}) {
@@ -105,10 +106,12 @@ func (s *State) Statement(k AccountKey, from uint64) iter.Seq2[Entry, Payment] {
 	}
 }
 
-// spentLook is at how many entries Spent looks, and at how much that is pending.
+// maxSpentScan limits how many pending payments, and how many entries, Spent
+// examines.
 const maxSpentScan = 32
 
-// Spent walks some payments that an account made lately or has reserved. It costs little, however many there are.
+// Spent iterates over some of an account's pending and recent outgoing payments.
+// Its cost is bounded, however many there are.
 func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 	return func(yield func(record.ID) bool) {
 		looked := 0
@@ -129,8 +132,8 @@ func (s *State) Spent(k AccountKey) iter.Seq[record.ID] {
 	}
 }
 
-// Latest walks all payments and requests from the last one that is not after a number, back to
-// the first.
+// Latest iterates backwards over payments and requests, starting with the highest
+// number that is at most from.
 func (s *State) Latest(from Number) iter.Seq[Payment] {
 	return func(yield func(Payment) bool) {
 		for _, id := range s.Numbers.Down(from) {
@@ -141,8 +144,8 @@ func (s *State) Latest(from Number) iter.Seq[Payment] {
 	}
 }
 
-// Reversals returns the payments that gave back p, or a part of it. It costs those that are
-// later than p, if there are any.
+// Reversals returns the accepted payments that refunded all or part of p. If there
+// are any, it scans every payment after p.
 func (s *State) Reversals(p Payment) (ids []record.ID) {
 	if !s.Returned.Has(p.ID) {
 		return nil
@@ -155,9 +158,9 @@ func (s *State) Reversals(p Payment) (ids []record.ID) {
 	return ids
 }
 
-// Provisional returns how much a member has paid or reserved in a unit by
-// payments that are in s and not in the minutes, in minor units. The ledger s
-// must have grown out of minuted.
+// Provisional returns how many minor units a member has paid or reserved by
+// payments that are in s but not in minuted, the committed ledger from which s
+// derives.
 func (s *State) Provisional(minuted *State, who record.ID, unit string) int64 {
 	k, sum := AccountKey{Unit: unit, Owner: who}, int64(0)
 	count := func(p Payment) {
@@ -179,11 +182,12 @@ func (s *State) Provisional(minuted *State, who record.ID, unit string) int64 {
 	return sum
 }
 
-// Offline says why a member should not pay an amount now although the ledger
-// would let them: with what they have paid already and the minutes do not hold
-// (provisional, minor units) it is more than the bylaws allow. Nodes ask this
-// before they write a payment whose way into the minutes is not open; it is no
-// rule of the fold.
+// Offline returns an error if a payment would take a member's unconfirmed spending
+// above the bylaws' offline limit. The argument provisional comes from
+// [State.Provisional].
+//
+// A node checks this before it signs a payment that cannot be confirmed yet. It is
+// not a rule of the state machine.
 func Offline(people *member.State, who record.ID, unit string, amount, provisional int64) error {
 	if err := checkUnit(people, unit); err != nil {
 		return err
@@ -195,22 +199,22 @@ func Offline(people *member.State, who record.ID, unit string, amount, provision
 		in(provisional, unit))
 }
 
-// OfflineLeft is how much of a unit the bylaws let a member pay now beyond what the
-// minutes do not hold of theirs already (provisional), in minor units; never below 0.
+// OfflineLeft returns how much of the offline limit remains after the provisional
+// amount, in minor units. It is never negative.
 func OfflineLeft(people *member.State, unit string, provisional int64) int64 {
 	return max(0, people.OfflineLimit(unit)-provisional)
 }
 
-// CheckZero panics if the balances of a unit do not add up to zero or an
-// account has reserved less than nothing: then this program is wrong.
+// CheckZero panics if a unit's balances do not sum to zero or a reservation is
+// negative. Either indicates a bug in this program.
 func (s *State) CheckZero() {
 	if err := s.checkSums(); err != nil {
 		panic("ledger: " + err.Error())
 	}
 }
 
-// addUp is CheckZero as an error. Its sums have 128 bits: no sum of balances
-// can wrap around to zero.
+// checkSums is CheckZero with an error result. It sums in 128 bits, so that an
+// overflow cannot produce zero.
 func (s *State) checkSums() error {
 	unit, high, low := "", uint64(0), uint64(0)
 	for k, a := range s.Accounts.All() {
@@ -231,13 +235,14 @@ func (s *State) checkSums() error {
 	return nil
 }
 
-// add returns the sum of two numbers, unless it does not fit.
+// add returns a+b and whether it fits an int64.
 func add(a, b int64) (sum int64, ok bool) {
 	sum = a + b
 	return sum, (sum > a) == (b > 0)
 }
 
-// mustAdd is add where the rules keep the sum far from the edge.
+// mustAdd returns a+b and panics on overflow. It is for sums that the rules keep
+// in range.
 func mustAdd(a, b int64) int64 {
 	sum, ok := add(a, b)
 	if !ok {

@@ -15,8 +15,8 @@ func ParseAmount(text string, u member.Unit) (int64, error) {
 	return amount.Parse(text, u.Code, int(u.Scale), MaxAmount)
 }
 
-// FormatAmount writes minor units with all decimals of the unit: 1250 of a unit
-// with two is "12.50". ParseAmount reads what it writes, unless it is below zero.
+// FormatAmount formats minor units with all of the unit's decimals: 1250 with two
+// decimals is "12.50". [ParseAmount] accepts the result unless it is negative.
 func FormatAmount(n int64, u member.Unit) string {
 	abs, sign := uint64(n), ""
 	if n < 0 {
@@ -33,5 +33,5 @@ func FormatAmount(n int64, u member.Unit) string {
 	return sign + digits[:at] + "." + digits[at:]
 }
 
-// in is an amount to be said.
+// in returns an amount as an argument for a reason.
 func in(n int64, unit string) reason.Amount { return reason.Amount{N: n, Unit: unit} }

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// act is one act at its place in the order.
+// act is the context in which one ledger record is applied.
 type act struct {
 	*State
 	people *member.State
@@ -17,8 +17,9 @@ type act struct {
 	r      *record.Record
 }
 
-// Apply carries out one act of the ledger, written by a member who may act. An
-// error is the reason of the Problem; the state is then as it was before.
+// Apply applies one ledger record. The caller has checked that its device may act
+// for the member by. An error is the reason for rejecting the record, and leaves
+// the state unchanged.
 func (s *State) Apply(people *member.State, by member.Member, r *record.Record) error {
 	a := act{s, people, by, r}
 	if by.Gone() {
@@ -46,7 +47,7 @@ func (a act) transfer() error {
 	}
 	p := a.newPayment(b.Unit, b.Amount, b.Note)
 	p.From, p.To, p.For, p.Request, p.Reverses = a.by.ID, b.To, b.For, b.Request, b.Reverses
-	if err := a.checkLinks(p); err != nil { // before: who tries to reverse their own payment is told whose it is to do
+	if err := a.checkLinks(p); err != nil { // first, so that reversing one's own payment gets a specific reason
 		return err
 	}
 	if err := a.checkCounterparty(p.To, p.Unit); err != nil {
@@ -85,7 +86,7 @@ func (a act) request() error {
 	return nil
 }
 
-// payment is what is common to all that this act may begin.
+// newPayment returns a pending payment with the fields that every kind shares.
 func (a act) newPayment(unit string, amount int64, note string) Payment {
 	return Payment{
 		ID: a.r.ID, Number: a.nextNumber(), By: a.by.ID, Unit: unit, Amount: amount, Note: note,
@@ -93,7 +94,8 @@ func (a act) newPayment(unit string, amount int64, note string) Payment {
 	}
 }
 
-// checkOther holds with whom and in which unit somebody may deal.
+// checkCounterparty checks the unit, and that other is the treasury or another
+// current member.
 func (a act) checkCounterparty(other record.ID, unit string) error {
 	if err := checkUnit(a.people, unit); err != nil {
 		return err
@@ -107,8 +109,8 @@ func (a act) checkCounterparty(other record.ID, unit string) error {
 	return checkPerson(a.people, other)
 }
 
-// checkLinks holds what a transfer must be to pay a request or to reverse a
-// payment.
+// checkLinks checks a transfer against the request that it pays or the payment
+// that it reverses.
 func (a act) checkLinks(p Payment) error {
 	if p.Request != (record.ID{}) {
 		return a.checkPays(p)
@@ -150,8 +152,8 @@ func (a act) checkReverses(p Payment) error {
 	return nil
 }
 
-// Reversible returns how much of a payment its payee may still give back by
-// reversals, in minor units: 0 unless it was accepted.
+// Reversible returns how many minor units of a payment its payee may still refund.
+// It is 0 unless the payment was accepted.
 func (s *State) Reversible(p Payment) int64 {
 	if p.Asked || p.Status != StatusAccepted {
 		return 0
@@ -160,13 +162,15 @@ func (s *State) Reversible(p Payment) int64 {
 	return p.Amount - returned
 }
 
-// Short is the code of a payment for which its payer has too little.
+// Short is the reason code for insufficient funds.
 const Short = "ledger/short"
 
-// PaidBefore is the code of a payment whose request was paid by another.
+// PaidBefore is the reason code for paying a request that is already paid.
 const PaidBefore = "payment/request-paid"
 
-// Agreed reports whether the payee has accepted a transfer beforehand.
+// Agreed reports whether a transfer is accepted automatically: it goes to the
+// treasury, pays a request, reverses a payment, or matches the payee's auto-accept
+// rule.
 func (s *State) Agreed(people *member.State, p Payment) bool {
 	if p.To == people.Coop || p.Request != (record.ID{}) || p.Reverses != (record.ID{}) {
 		return true
@@ -212,7 +216,7 @@ func (a act) rule() error {
 	return nil
 }
 
-// answer accepts, declines or cancels what is pending.
+// answer accepts, declines or cancels a pending payment or request.
 func (a act) answer() error {
 	var b AnswerBody
 	if err := decodeBody(a.r, &b); err != nil {
@@ -242,12 +246,11 @@ func (a act) answer() error {
 	return nil
 }
 
-// Depart settles what is pending with somebody at the place in the order where
-// they leave or are expelled: payments to them and requests from and to them
-// are declined, and their standing rule and the limits that decisions gave them
-// end: should they come back, they come without. Payments
-// from them stay: they were signed and reserved in time, so that the payees may
-// still accept them.
+// Depart settles the affairs of a member who leaves or is expelled (PROTOCOL.md
+// 14.7). Payments to them and requests in either direction are declined. Their
+// auto-accept rule and personal limits end, and stay ended if they rejoin.
+// Payments from them remain pending, because they were signed and reserved in
+// time.
 func (s *State) Depart(people *member.State, who record.ID) {
 	for _, p := range s.Pending(who) {
 		if p.Asked || p.To == who {
@@ -264,8 +267,8 @@ func (s *State) Depart(people *member.State, who record.ID) {
 	}
 }
 
-// Pending returns the payments and requests from and to a member that wait for
-// an answer, oldest first.
+// Pending returns the unanswered payments and requests from and to a member,
+// oldest first.
 func (s *State) Pending(who record.ID) []Payment {
 	var ps []Payment
 	for k := range s.PendingOf.From(PendingKey{Member: who}) {
@@ -279,7 +282,7 @@ func (s *State) Pending(who record.ID) []Payment {
 	return ps
 }
 
-// keep stores a payment, or what became of it.
+// putPayment stores a new or updated payment.
 func (s *State) putPayment(p Payment) {
 	s.Payments.Put(p.ID, p)
 	s.Numbers.Put(p.Number, p.ID)
@@ -312,8 +315,8 @@ func (s *State) removePending(p Payment) {
 	s.Begun.Put(p.By, n-1)
 }
 
-// end gives a pending payment or request its final status without moving money,
-// and releases a payment's reservation.
+// closePending gives a pending payment or request its final status without moving
+// money, and releases a payment's reservation.
 func (s *State) closePending(p Payment, status Status, answer string) {
 	p.Status, p.Answer = status, answer
 	s.putPayment(p)
@@ -330,7 +333,7 @@ func checkUnit(people *member.State, code string) error {
 	return nil
 }
 
-// checkPerson holds that somebody is in the co-op.
+// checkPerson returns an error unless id is a current member or guest.
 func checkPerson(people *member.State, id record.ID) error {
 	m, ok := people.Members.Get(id)
 	switch {

@@ -7,77 +7,78 @@ import (
 	"coop/crdt/record"
 )
 
-// The kinds of acts of the ledger. Each is signed by any device of its author.
+// The ledger's record kinds, with their bodies and authors. Any of the author's
+// devices may sign.
 const (
-	KindTransfer   = "ledger/transfer"   // TransferBody, by the payer
-	KindAccept     = "ledger/accept"     // AnswerBody, by the payee
-	KindDecline    = "ledger/decline"    // AnswerBody, by the payee; of a request, by either
-	KindCancel     = "ledger/cancel"     // AnswerBody, by who began the payment or the request
-	KindRequest    = "ledger/request"    // RequestBody, by who wants to be paid
-	KindRule       = "ledger/rule"       // RuleBody, by the payee
-	KindInstalment = "ledger/instalment" // InstalmentBody, by a treasurer
+	KindTransfer   = "ledger/transfer"   // [TransferBody], by the payer
+	KindAccept     = "ledger/accept"     // [AnswerBody], by the payee
+	KindDecline    = "ledger/decline"    // [AnswerBody], by the payee, or by either side of a request
+	KindCancel     = "ledger/cancel"     // [AnswerBody], by the author of the payment or request
+	KindRequest    = "ledger/request"    // [RequestBody], by the payee
+	KindRule       = "ledger/rule"       // [RuleBody], by the payee
+	KindInstalment = "ledger/instalment" // [InstalmentBody], by a treasurer
 )
 
-// TransferBody pays somebody.
+// TransferBody is the body of a payment from the record's author.
 type TransferBody struct {
 	_        struct{}  `cbor:",toarray"`
 	To       record.ID // a member, or the co-op for its treasury
 	Unit     string
 	Amount   int64 // minor units, 1 to MaxAmount
 	Note     string
-	For      record.ID // a listing or a proposal; zero: none
-	Request  record.ID // which this pays: the same people, unit and amount; zero: none
-	Reverses record.ID // the payment this gives back, or part of it; zero: none
+	For      record.ID // the listing or proposal that it relates to, or zero
+	Request  record.ID // the request that it pays, with the same parties, unit and amount, or zero
+	Reverses record.ID // the payment that it refunds in whole or part, or zero
 }
 
-// RequestBody asks somebody for a payment.
+// RequestBody is the body of a request for payment to the record's author.
 type RequestBody struct {
 	_      struct{}  `cbor:",toarray"`
-	From   record.ID // who is to pay
+	From   record.ID // the member who is asked to pay
 	Unit   string
 	Amount int64 // minor units, 1 to MaxAmount
 	Note   string
-	For    record.ID // a listing or a proposal; zero: none
+	For    record.ID // the listing or proposal that it relates to, or zero
 }
 
-// AnswerBody accepts, declines or cancels a payment or a request.
+// AnswerBody is the body that accepts, declines or cancels a payment or request.
 type AnswerBody struct {
 	_    struct{} `cbor:",toarray"`
 	ID   record.ID
 	Note string
 }
 
-// RuleBody says which payments its author accepts beforehand. It replaces what
-// they said before; without clauses they accept each payment by hand.
+// RuleBody is the body that sets its author's auto-accept rule, replacing any
+// earlier one. An empty list turns auto-accept off.
 type RuleBody struct {
 	_       struct{} `cbor:",toarray"`
 	Accepts []Accept
 }
 
-// Accept is a clause of a standing rule.
+// Accept is one clause of an auto-accept rule.
 type Accept struct {
 	_    struct{}    `cbor:",toarray"`
-	From []record.ID // sorted; empty: anyone
+	From []record.ID // the payers, sorted, or empty for anyone
 	Unit string
-	Max  int64 // minor units of one payment, 1 to MaxAmount
+	Max  int64 // largest single payment, 1 to MaxAmount minor units
 }
 
-// InstalmentBody pays part of a budget line out of the treasury. It names its
-// number, so that of two treasurers who pay the same one while apart only the
-// first does.
+// InstalmentBody is the body of a treasury payment from a budget line. It names
+// the instalment's number, so that only the first takes effect if two treasurers
+// pay it concurrently.
 type InstalmentBody struct {
 	_        struct{} `cbor:",toarray"`
 	Proposal record.ID
-	Line     uint32 // of the proposal: 0, 1, 2 …
-	Number   uint32 // of the line: 1, 2, 3 …
+	Line     uint32 // index of the proposal's budget line, from 0
+	Number   uint32 // number of the payment on that line, from 1
 	Amount   int64  // minor units, 1 to MaxAmount
 	Note     string
 }
 
-// body is one of the above.
+// body is implemented by the record bodies above.
 type body interface{ check() error }
 
-// read decodes the body of a record and holds the rules that need no state.
+// decodeBody decodes a record's body and checks the rules that need no state.
 func decodeBody(r *record.Record, b body) error {
 	if err := record.Unmarshal(r.Body, b); err != nil {
 		return reason.New("act/unreadable", r.Kind, err)

@@ -8,23 +8,23 @@ import (
 	"coop/crdt/record"
 )
 
-// BudgetLine is a budget line as a decision makes it: leave for the treasury to pay
-// somebody so much. With it the treasury may go so much further below zero: the
-// co-op owes what it decided to spend and does not have.
+// BudgetLine is a decision's authorization for the treasury to pay someone up to a
+// total. The treasury may go negative to do so: the co-op then owes what it
+// decided to spend.
 type BudgetLine struct {
 	_           struct{} `cbor:",toarray"`
 	Payee       record.ID
 	Unit        string
 	Total       int64  // minor units, 1 to MaxAmount
-	Instalments uint32 // the total comes in so many parts, each paid by itself; 0: as it is needed
-	PeriodDays  uint32 // how far apart they are meant to be; shown, and held by no rule: the fold reads no clock
+	Instalments uint32 // number of equal parts, each paid separately, or 0 to pay as needed
+	PeriodDays  uint32 // intended interval between parts; not enforced, as the rules read no clock
 }
 
-// BudgetKey names a line of a decision.
+// BudgetKey identifies one budget line of a proposal.
 type BudgetKey struct {
 	_        struct{} `cbor:",toarray"`
 	Proposal record.ID
-	Line     uint32 // 0, 1, 2 … in the order in which they were added
+	Line     uint32 // index from 0, in the order in which the lines were added
 }
 
 // Compare orders lines by proposal, then by line.
@@ -32,17 +32,17 @@ func (k BudgetKey) Compare(o BudgetKey) int {
 	return cmp.Or(k.Proposal.Compare(o.Proposal), cmp.Compare(k.Line, o.Line))
 }
 
-// Budget is a line and what was paid of it. What the payee gives back belongs
-// to the treasury and does not fill the line again.
+// Budget is a budget line and its payments so far. A refund goes to the treasury
+// and does not replenish the line.
 type Budget struct {
 	_     struct{} `cbor:",toarray"`
 	Line  BudgetLine
 	Paid  int64  // minor units
-	Made  uint32 // payments of it
-	Ended bool   // by a decision: nothing more is paid
+	Made  uint32 // number of payments made
+	Ended bool   // whether a decision ended the line
 }
 
-// Left is what may still be paid of the line, in minor units.
+// Left returns how many minor units may still be paid.
 func (b Budget) Left() int64 {
 	if b.Ended {
 		return 0
@@ -50,9 +50,9 @@ func (b Budget) Left() int64 {
 	return b.Line.Total - b.Paid
 }
 
-// Next is how much the next payment may be at most, in minor units: what is left,
-// or where the line comes in parts, what is left of the part that is begun. So no
-// payment takes two parts at once, and what is left can always be paid.
+// Next returns the maximum amount of the next payment, in minor units. That is the
+// rest of the current part, or [Budget.Left] for a line without parts. No payment
+// can span two parts, and the whole total can always be paid.
 func (b Budget) Next() int64 {
 	if left := b.Left(); b.Line.Instalments == 0 || left == 0 {
 		return left
@@ -60,17 +60,17 @@ func (b Budget) Next() int64 {
 	return b.upTo(b.Part()) - b.Paid
 }
 
-// Begun reports whether something of the part that comes next was paid already.
+// Begun reports whether the current part is partly paid.
 func (b Budget) Begun() bool { return b.Line.Instalments > 0 && b.Paid > b.upTo(b.Part()-1) }
 
-// upTo is how much so many parts are together.
+// upTo returns the total of the first parts, rounded up.
 func (b Budget) upTo(parts int64) int64 {
 	n := int64(b.Line.Instalments)
 	return (b.Line.Total*parts + n - 1) / n
 }
 
-// Part is which part of the line comes next, counted from 1; the last where all is
-// paid, 0 where it does not come in parts.
+// Part returns the number of the current part, counted from 1. It is the last part
+// if all are paid, and 0 for a line without parts.
 func (b Budget) Part() int64 {
 	n := int64(b.Line.Instalments)
 	if n == 0 {
@@ -79,7 +79,7 @@ func (b Budget) Part() int64 {
 	return min(b.Paid*n/b.Line.Total+1, n)
 }
 
-// AddBudget adds the next line of a proposal that was decided.
+// AddBudget adds the next budget line of a passed proposal.
 func (s *State) AddBudget(people *member.State, proposal record.ID, l BudgetLine) error {
 	if err := checkAmount(l.Total); err != nil {
 		return err
@@ -101,8 +101,8 @@ func (s *State) AddBudget(people *member.State, proposal record.ID, l BudgetLine
 	return nil
 }
 
-// EndBudget ends a line that a decision made, for good: what was paid of it stays
-// paid, and a new line takes a new decision.
+// EndBudget ends a budget line permanently. Earlier payments stay, and a new line
+// needs a new decision.
 func (s *State) EndBudget(k BudgetKey) error {
 	b, ok := s.Budgets.Get(k)
 	switch {
@@ -118,8 +118,8 @@ func (s *State) EndBudget(k BudgetKey) error {
 	return nil
 }
 
-// instalment pays a part of a budget line. The payee need not accept it: the
-// co-op decided, and whoever does not want it can reverse it.
+// instalment pays from a budget line. The payee need not accept, because the co-op
+// decided it and the payee can reverse it.
 func (a act) instalment() error {
 	var b InstalmentBody
 	if err := decodeBody(a.r, &b); err != nil {
@@ -150,7 +150,8 @@ func (a act) instalment() error {
 	return nil
 }
 
-// checkDue holds that an instalment is the next of its line and within it.
+// checkDue checks that an instalment has the line's next number and does not
+// exceed the current part.
 func (a act) checkDue(budget Budget, b InstalmentBody) error {
 	u := budget.Line.Unit
 	switch {

@@ -1,30 +1,3 @@
-// Package ledger is the mutual credit of a co-op: accounts, payments, requests,
-// credit limits and the treasury, in each unit the co-op counts in.
-//
-// Nothing is minted: every payment takes from one account what it gives to
-// another, so the balances of a unit always add up to zero. An account may go
-// below zero as far as its credit limit.
-//
-//   - A transfer is written by the payer and reserves its amount; the payee
-//     accepts or declines it, the payer may cancel it while it is pending. It is
-//     accepted at once where the payee has agreed beforehand: it pays a request of
-//     theirs, fits a standing rule of theirs, gives back what they had paid, or
-//     goes to the treasury.
-//   - A request asks somebody for a payment. Who asks may withdraw it, who is
-//     asked may decline it or pay exactly what it says, once.
-//   - A reversal is a transfer by the payee back to the payer. It names the
-//     payment, which stays as it is.
-//   - The treasury is the account of the co-op itself. Anyone may pay it. It
-//     pays nothing but instalments of budget lines, which only decisions make, and
-//     by them alone it goes further below zero than it began.
-//   - A co-op that succeeds another begins with the balances its founders signed.
-//     Somebody who has not come yet has theirs under the id they will have.
-//   - Somebody who left or was expelled neither pays nor is paid. What was on
-//     its way to them is declined; what they had reserved for others stays, and
-//     those others may still accept it.
-//
-// Each act is judged where it stands in the order, by the state there alone.
-// Amounts are whole minor units of at most MaxAmount; floats appear nowhere.
 package ledger
 
 import (
@@ -36,18 +9,19 @@ import (
 	"coop/crdt/table"
 )
 
-// Limits of the ledger. They are constants of the protocol.
+// The ledger's limits. They are protocol constants.
 const (
-	MaxAmount  = 1_000_000_000_000 // minor units: of a payment, a limit, a line; nine million of them fit an int64
-	MaxNoteLen = 500               // bytes; more belongs into a listing or a comment
-	// unanswered payments and requests of one author, so that nobody can bury another
+	MaxAmount  = 1_000_000_000_000 // minor units per payment, limit or line; nine million fit an int64
+	MaxNoteLen = 500               // bytes; longer text belongs in a listing or comment
+	// MaxWaiting limits one author's unanswered payments and requests, so that
+	// nobody can flood another member.
 	MaxWaiting     = 1000
-	MaxAccepts     = 32   // clauses of somebody's standing rule, looked through at every payment to them
-	MaxFrom        = 200  // people named in one clause
-	MaxInstalments = 1200 // of a budget line: a hundred years of months
+	MaxAccepts     = 32   // clauses per auto-accept rule, which every incoming payment scans
+	MaxFrom        = 200  // payers per clause
+	MaxInstalments = 1200 // parts per budget line: a hundred years of monthly payments
 )
 
-// AccountKey names an account: whose it is and what it counts in.
+// AccountKey identifies an account by unit and owner.
 type AccountKey struct {
 	_     struct{} `cbor:",toarray"`
 	Unit  string
@@ -59,17 +33,18 @@ func (k AccountKey) Compare(o AccountKey) int {
 	return cmp.Or(strings.Compare(k.Unit, o.Unit), k.Owner.Compare(o.Owner))
 }
 
-// Account is what somebody has in one unit. One that was never used is zero.
+// Account is one owner's position in one unit. An unused account is the zero
+// value.
 type Account struct {
 	_        struct{} `cbor:",toarray"`
 	Balance  int64    // minor units
-	Reserved int64    // of it for pending payments; never below zero
-	OwnLimit bool     // a decision gave this account a limit of its own,
-	Limit    int64    // namely this
-	Entries  uint64   // how many there are
+	Reserved int64    // minor units set aside by [State.Reserve]; never negative
+	OwnLimit bool     // whether a decision set a personal credit limit
+	Limit    int64    // the personal credit limit, if OwnLimit is set
+	Entries  uint64   // number of statement entries
 }
 
-// EntryKey names the entries of an account: 0, 1, 2 …
+// EntryKey identifies an account's entry. Numbers start at 0.
 type EntryKey struct {
 	_       struct{} `cbor:",toarray"`
 	Account AccountKey
@@ -81,27 +56,28 @@ func (k EntryKey) Compare(o EntryKey) int {
 	return cmp.Or(k.Account.Compare(o.Account), cmp.Compare(k.Number, o.Number))
 }
 
-// Entry is what an accepted payment did to one account. It never changes.
+// Entry is a statement line: the effect of one accepted payment on one account. It
+// never changes.
 type Entry struct {
 	_       struct{} `cbor:",toarray"`
 	Payment record.ID
 	Change  int64 // minor units
-	Balance int64 // after it
-	Time    int64 // unix milliseconds, by the clock of who signed what moved it: for people, no rule reads it
+	Balance int64 // the balance after the change
+	Time    int64 // Unix milliseconds, from the record that moved the money; for display only
 }
 
-// Status says how far a payment or a request has come.
+// Status is the stage of a payment or request.
 type Status uint8
 
-// The statuses. All but the first are final.
+// The statuses. All except [StatusPending] are final.
 const (
 	StatusPending   Status = iota + 1
 	StatusAccepted         // paid
-	StatusDeclined         // by whom it was for
-	StatusCancelled        // by who began it
+	StatusDeclined         // refused by the other side
+	StatusCancelled        // withdrawn by its author
 )
 
-// String returns the word for a status.
+// String returns the status as a lowercase word.
 func (s Status) String() string {
 	words := [...]string{"unknown", "pending", "accepted", "declined", "cancelled"}
 	if int(s) >= len(words) {
@@ -110,37 +86,37 @@ func (s Status) String() string {
 	return words[s]
 }
 
-// Number is the place of a payment in the order of the co-op: 0, 1, 2 …
+// Number is the position of a payment or request in the ledger, from 0.
 type Number uint64
 
 // Compare orders numbers.
 func (n Number) Compare(o Number) int { return cmp.Compare(n, o) }
 
-// Payment is a transfer, an instalment of the treasury, or a request for one.
-// Once it is not pending it never changes.
+// Payment is a transfer, a treasury instalment or a payment request. It changes
+// only while it is pending.
 type Payment struct {
 	_        struct{} `cbor:",toarray"`
 	ID       record.ID
 	Number   Number
-	Asked    bool      // a request: To asks From for it, and nothing moves or is reserved by it
-	By       record.ID // who signed it: the payer, who asks, or a treasurer
+	Asked    bool      // whether this is a request from To; a request moves and reserves nothing
+	By       record.ID // the author: the payer, the requester or a treasurer
 	From, To record.ID // members, or the co-op for its treasury
 	Unit     string
 	Amount   int64 // minor units
 	Note     string
-	For      record.ID // a listing or a proposal; zero: none
-	Request  record.ID // which it pays, or for an accepted request: the payment; zero: none
-	Reverses record.ID // the payment it gives back; zero: none
-	Time     int64     // unix milliseconds, as the author's clock said
+	For      record.ID // the listing or proposal that it relates to, or zero
+	Request  record.ID // the request that it pays or, on a paid request, the payment; otherwise zero
+	Reverses record.ID // the payment that it refunds, or zero
+	Time     int64     // Unix milliseconds, by the author's clock
 	Status   Status
-	Answer   string // what was said on accepting, declining or cancelling
+	Answer   string // the note given on accepting, declining or cancelling
 }
 
 func (p Payment) payer() AccountKey { return AccountKey{Unit: p.Unit, Owner: p.From} }
 func (p Payment) payee() AccountKey { return AccountKey{Unit: p.Unit, Owner: p.To} }
 
-// Answerer is who is to answer while it is pending: the payee, or who is asked
-// to pay.
+// Answerer returns who must answer a pending payment: the payee or, for a request,
+// the payer.
 func (p Payment) Answerer() record.ID {
 	if p.Asked {
 		return p.From
@@ -148,29 +124,31 @@ func (p Payment) Answerer() record.ID {
 	return p.To
 }
 
-// PendingKey names a pending payment or request from or to a member.
+// PendingKey identifies a pending payment or request from or to a member.
 type PendingKey struct {
 	_      struct{} `cbor:",toarray"`
 	Member record.ID
 	ID     record.ID
 }
 
-// Compare orders what waits by member, then by id.
+// Compare orders keys by member, then by ID.
 func (k PendingKey) Compare(o PendingKey) int {
 	return cmp.Or(k.Member.Compare(o.Member), k.ID.Compare(o.ID))
 }
 
-// State is the ledger at one place in the order.
+// State is the ledger at one position in the order of acts. Other packages must
+// change it only through its methods.
 type State struct {
 	Accounts  table.Table[AccountKey, Account]
 	Entries   table.Table[EntryKey, Entry]
 	Payments  table.Table[record.ID, Payment]
-	Numbers   table.Table[Number, record.ID] // payments in the order of the co-op
-	Returned  table.Table[record.ID, int64]  // minor units of a payment that came back by reversals
-	PendingOf table.Table[PendingKey, bool]  // what is pending, for both its people; true: this one began it
-	Begun     table.Table[record.ID, uint32] // how much of what is pending a member began
-	Rules     table.Table[record.ID, []Accept]
-	Budgets   table.Table[BudgetKey, Budget]
+	Numbers   table.Table[Number, record.ID] // payment IDs in ledger order
+	Returned  table.Table[record.ID, int64]  // minor units refunded, by original payment
+	PendingOf table.Table[PendingKey, bool]  // pending payments under both parties; true for the author
+	Begun     table.Table[record.ID, uint32] // number of pending payments and requests, by author
+	// Rules holds the auto-accept rules, by payee.
+	Rules   table.Table[record.ID, []Accept]
+	Budgets table.Table[BudgetKey, Budget]
 }
 
 func (s *State) tables() []table.Any {
@@ -186,20 +164,21 @@ func New() *State {
 	return s
 }
 
-// Clone returns a copy in constant time; a change to one is not seen in the other.
+// Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
 	table.Part(c.tables())
 	return &c
 }
 
-// WriteTo writes the ledger for the digest and for caches: equal ledgers write
+// WriteTo serializes the ledger for digests and caches. Equal ledgers produce
 // equal bytes.
 func (s *State) WriteTo(w io.Writer) (int64, error) { return table.Write(w, s.tables()) }
 
-// Read fills an empty ledger from what WriteTo wrote and returns the bytes
-// behind it. An error, also that a unit does not add up to zero, means that the
-// cache is damaged and must be thrown away. For the owner see table.Table.Read.
+// Read loads an empty ledger from the output of [State.WriteTo] and returns the
+// remaining bytes. An error, including a unit that does not sum to zero, means
+// that the cache is damaged and must be discarded. For owner, see
+// [table.Table.Read].
 func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 	if rest, err = table.Read(b, owner, s.tables()); err != nil {
 		return nil, err

@@ -8,74 +8,76 @@ import (
 	"coop/crdt/record"
 )
 
-// block is a block of one epoch. It has no pointers, so that a cache can have it as it is.
+// block is a teller's record within one epoch. It has no pointers, so that a cache
+// can be used in place.
 type block struct {
 	ref    history.Ref
-	leads  bool // it is a leader block
+	leads  bool // whether it is a leader block
 	_      [3]byte
 	seat   int
 	round  int
-	before int    // the round of prev
-	top    rounds // in its past, itself too
+	before int    // the round of the device's previous record
+	top    rounds // the highest rounds among its ancestors and itself
 }
 
-// rounds has the greatest round of some blocks of each teller, by seat; 0: there is none.
+// rounds holds the highest round of each teller, by seat, or 0 for none.
 type rounds [MaxTellers]int32
 
-// leader is a leader block. Of the blocks that approve or support it, the first
-// ones on each branch are kept: what has a later one in its past has those.
+// leader is a leader block. Only the first approving and supporting blocks of each
+// chain branch are kept, because any descendant of a later one also descends from
+// those.
 type leader struct {
 	ref       history.Ref
 	wave      int
 	approvals witnesses
 	supports  witnesses
 	final     bool
-	place     int // counted from 1 in what was handed out; 0: was not
+	place     int // position among the delivered leaders, from 1, or 0 if undelivered
 	judged    bool
-	pred      *leader // once judged
+	pred      *leader // the predecessor; valid once judged is set
 }
 
-// wave is the leader blocks of one wave, in the order of admission.
+// wave holds the leader blocks of one wave, in order of admission.
 type wave struct {
 	leaders  []*leader
-	approved []*leader // those that a block can ratify: one at most, unless more than f lie
+	approved []*leader // those that can be ratified: at most one, unless more than f tellers equivocate
 }
 
-// branch is an unforked run of one teller's blocks: of each record's past it
-// holds a first part, and its rounds never fall.
+// branch is an unforked run of one teller's blocks. The ancestors of any record
+// include a prefix of it, and its rounds never decrease.
 type branch struct {
-	no     int32  // in the history
-	from   uint64 // seq of the first block
+	no     int32  // the branch's number in the history
+	from   uint64 // sequence number of the first block
 	seat   int
 	blocks column.List[block]
 }
 
-// epoch counts the blocks of one list of tellers.
+// epoch tracks the blocks of one list of tellers.
 type epoch struct {
 	h          *history.History
-	before     *epoch // nil for epoch 0 and for that of a re-seating
+	before     *epoch // the previous epoch; nil for epoch 0 and after a re-seating
 	anchor     history.Ref
-	from       history.Ref // the leader of the last batch before: the anchor, but for a re-seating
+	from       history.Ref // the last leader before the epoch: the anchor, except after a re-seating
 	tellers    []record.Key
 	f, q       int
 	waveRounds int
 	branches   []*branch
 	numbered   map[int32]*branch
 	top        rounds
-	waves      map[int]wave // see in
+	waves      map[int]wave // read through leadersIn, which loads cached waves
 	kept       keptWaves
 
-	until  record.ID     // the stored anchor of the next epoch, which alone decides; zero: none
-	hold   history.Ref   // a leader to which what decides must go back; None: it need not
-	last   *leader       // the final leader that decides
-	handed []history.Ref // leaders, each behind the one before; it may lie in a cache
+	until  record.ID     // the next epoch's stored anchor, which overrides finality, or zero
+	hold   history.Ref   // a leader from which the deciding leader must descend, or None
+	last   *leader       // the deciding leader, from which the committed sequence follows
+	handed []history.Ref // the delivered leaders, in order; may point into a cache
 
-	planned bool      // the two below are up to date
-	stay    int       // how many of handed are committed
-	ahead   []*leader // committed after these, earliest first
+	planned bool      // whether stay and ahead are up to date
+	stay    int       // length of the prefix of handed that is still committed
+	ahead   []*leader // committed leaders after that prefix, earliest first
 }
 
-// Quorum returns how many of so many tellers are enough.
+// Quorum returns the quorum size q for m tellers.
 func Quorum(m int) int { return (m+(m-1)/3)/2 + 1 }
 
 func newEpoch(h *history.History, anchor history.Ref, tellers []record.Key) *epoch {
@@ -99,10 +101,10 @@ func (e *epoch) wave(round int) int { return (round - 1) / e.waveRounds }
 
 func (e *epoch) leaderSeat(wave int) int { return wave % len(e.tellers) }
 
-// lenWaves returns how many waves have begun.
+// numWaves returns the number of waves that have started.
 func (e *epoch) numWaves() int { return (int(slices.Max(e.top[:])) + e.waveRounds - 1) / e.waveRounds }
 
-// block returns the block that a record is, or nil. None is no record.
+// block returns the block for a record, or nil if it is not one or ref is None.
 func (e *epoch) block(ref history.Ref) *block {
 	if ref == history.None {
 		return nil
@@ -117,7 +119,8 @@ func (e *epoch) block(ref history.Ref) *block {
 	return nil
 }
 
-// add counts a record if it is a block. All blocks in its past were added.
+// add processes a record if it is a block of this epoch. All blocks among its
+// ancestors must have been added.
 func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	seat := slices.Index(e.tellers, n.Device)
 	prev := e.block(n.Prev)
@@ -140,8 +143,7 @@ func (e *epoch) add(ref history.Ref, n history.Vertex) {
 	e.support(b, prev)
 }
 
-// begun reports whether the past of a record shows that the epoch had begun
-// before it.
+// begun reports whether a record's ancestors prove that the epoch had started.
 func (e *epoch) begun(ref history.Ref) bool {
 	if ref <= e.anchor || !e.h.InPast(e.anchor, ref) {
 		return false
@@ -163,7 +165,7 @@ func (e *epoch) begun(ref history.Ref) bool {
 	return false
 }
 
-// leaderOf returns the leader block that a record is, or nil.
+// leaderOf returns the leader for a record, or nil if it is not a leader block.
 func (e *epoch) leaderOf(ref history.Ref) *leader {
 	b := e.block(ref)
 	if b == nil || !b.leads {
@@ -174,8 +176,8 @@ func (e *epoch) leaderOf(ref history.Ref) *leader {
 	return all[at]
 }
 
-// look finds out which rounds b has in its past, and returns the leaders there that
-// prev does not have, if that is a block.
+// scanAncestors updates b.top from b's ancestors. It returns the leaders among
+// them that prev had not seen, or all of them if prev is not a block.
 func (e *epoch) scanAncestors(b *block, prev history.Ref) (fresh []*leader) {
 	if b.before == 0 {
 		prev = history.None
@@ -192,7 +194,8 @@ func (e *epoch) scanAncestors(b *block, prev history.Ref) (fresh []*leader) {
 	return fresh
 }
 
-// gained returns the branches of which a record may have seen more than prev: all, where they are few.
+// gained returns the branches on which ref may have seen more than prev. If there
+// are few branches, it returns them all, which is cheaper than comparing.
 func (e *epoch) gained(prev, ref history.Ref) (some []*branch) {
 	if len(e.branches) <= MaxTellers {
 		return e.branches
@@ -205,12 +208,12 @@ func (e *epoch) gained(prev, ref history.Ref) (some []*branch) {
 	return some
 }
 
-// prefix returns how many of the blocks of a branch are in the past of ref.
+// prefix returns how many of a branch's blocks are ancestors of ref.
 func (e *epoch) prefix(br *branch, ref history.Ref) int {
 	return min(max(0, int(e.h.Seen(ref, br.no))-int(br.from)+1), br.blocks.Len())
 }
 
-// nextRound returns the round of a block with these rounds in its past.
+// nextRound returns the round of a block whose ancestors have the given rounds.
 func (e *epoch) nextRound(seen rounds) int {
 	slices.Sort(seen[:])
 	return int(seen[len(seen)-e.q]) + 1
@@ -222,7 +225,7 @@ func (e *epoch) leads(b *block) bool {
 	return b.seat == e.leaderSeat(wave) && b.before <= wave*e.waveRounds
 }
 
-// lead counts a leader block.
+// addLeader registers b as a leader block of its wave.
 func (e *epoch) addLeader(b *block) *leader {
 	l := &leader{ref: b.ref, wave: e.wave(b.round)}
 	e.waves[l.wave] = e.withLeader(e.leadersIn(l.wave), l)
@@ -230,7 +233,7 @@ func (e *epoch) addLeader(b *block) *leader {
 	return l
 }
 
-// with returns a wave that has one more leader.
+// withLeader returns w with l added.
 func (e *epoch) withLeader(w wave, l *leader) wave {
 	if w.leaders = append(w.leaders, l); e.f == 0 {
 		w.approved = w.leaders
@@ -240,7 +243,7 @@ func (e *epoch) withLeader(w wave, l *leader) wave {
 	return w
 }
 
-// place puts b at the end of its branch.
+// appendBlock appends b to its branch.
 func (e *epoch) appendBlock(b *block, seq uint64) {
 	no := e.h.Branch(b.ref)
 	br := e.numbered[no]
@@ -252,8 +255,9 @@ func (e *epoch) appendBlock(b *block, seq uint64) {
 	e.top[b.seat] = max(e.top[b.seat], int32(b.round))
 }
 
-// approve notes which of the leaders that b is the first of its branch to see it approves. Where its past has
-// enough approvals, so has all that sees b: its own is not kept.
+// approve records which of the fresh leaders b approves. They are the ones that b
+// is the first on its branch to see. If b's ancestors already hold a quorum of
+// approvals, so do those of all its descendants, and its own is not stored.
 func (e *epoch) approve(b *block, fresh []*leader) {
 	if e.f == 0 {
 		return
@@ -261,7 +265,7 @@ func (e *epoch) approve(b *block, fresh []*leader) {
 	slices.SortStableFunc(fresh, func(a, b *leader) int { return a.wave - b.wave })
 	for i, l := range fresh {
 		rivals := fresh[max(i-1, 0):min(i+2, len(fresh))]
-		if b.before > l.wave*e.waveRounds { // else prev has seen no leader of that wave
+		if b.before > l.wave*e.waveRounds { // otherwise prev has seen no leader of that wave
 			rivals = e.leadersIn(l.wave).leaders
 		}
 		rival := func(r *leader) bool { return r != l && r.wave == l.wave && e.h.InPast(r.ref, b.ref) }
@@ -280,8 +284,9 @@ func (e *epoch) ratifies(ref history.Ref, l *leader) bool {
 	return e.h.InPast(l.ref, ref) && (e.f == 0 || e.hasQuorum(l.approvals, ref))
 }
 
-// support notes what b supports: its prev had not passed the wave. As with approvals, what adds nothing to its past
-// is not kept.
+// support records the leaders that b supports, in the waves that prev had not
+// finished. As in approve, support that adds nothing to that of b's ancestors is
+// not stored.
 func (e *epoch) support(b, prev *block) {
 	for wave := b.before / e.waveRounds; wave <= e.wave(b.round); wave++ {
 		for _, l := range e.leadersIn(wave).approved {
@@ -295,7 +300,7 @@ func (e *epoch) support(b, prev *block) {
 	}
 }
 
-// enough reports whether blocks of q tellers are in the past of ref.
+// hasQuorum reports whether the ancestors of ref include witnesses from q tellers.
 func (e *epoch) hasQuorum(w witnesses, ref history.Ref) bool {
 	return w.reach(e.q, func(b witness) bool { return e.h.InPast(b.ref, ref) })
 }

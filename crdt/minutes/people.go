@@ -8,22 +8,21 @@ import (
 	"coop/crdt/record"
 )
 
-// How long a teller waits for the leader of a wave.
+// The backoff with which a teller waits for a wave's leader.
 const (
-	pauseFirst  = 40 * time.Millisecond // a few times a hop on a local network
-	pauseFactor = 8                     // fast enough that no rhythm of meetings keeps up with it
-	maxPause    = 24 * time.Hour        // people who meet at all are back then
+	pauseFirst  = 40 * time.Millisecond // a few hops on a local network
+	pauseFactor = 8                     // grows fast enough to outlast any periodic pattern of meetings
+	maxPause    = 24 * time.Hour        // tellers who meet at all have done so by then
 )
 
-// Progress tells people what a record that is not minuted waits for.
+// Progress describes how close an uncommitted record is to being committed.
 type Progress struct {
-	Needs  int          // how many tellers must have seen it, and each other
-	Of     int          // how many there are
-	SeenBy []record.Key // the tellers who wrote since they saw it, in the order of their seats
+	Needs  int          // the quorum: how many tellers must see it and each other's records
+	Of     int          // the number of tellers
+	SeenBy []record.Key // the tellers that have acknowledged it, in seat order
 }
 
-// Status returns what a record waits for. It is meant for records that are not
-// minuted.
+// Status returns the progress of an uncommitted record.
 func (m *Minutes) Status(ref history.Ref) Progress {
 	e := m.top()
 	var seen [MaxTellers]bool
@@ -41,15 +40,16 @@ func (m *Minutes) Status(ref history.Ref) Progress {
 	return w
 }
 
-// Turn is when a teller may write.
+// Turn says when a teller may write its next acknowledgement.
 type Turn struct {
-	Epoch, Wave int           // what its next block would be in
-	Wait        time.Duration // since it could first write in that wave of that epoch
+	Epoch, Wave int           // the epoch and wave of its next block
+	Wait        time.Duration // the delay from when it could first write in that wave
 }
 
-// Due tells when this device should write an ack, if it holds an act that is not
-// minuted: Wait after it was first due in the Turn's wave. It is false if the
-// device is no teller or an ack would have no higher round than its last block.
+// Due returns when a device that holds an uncommitted act should write an
+// acknowledgement (PROTOCOL.md 9.6). It returns false if the device is not a
+// teller, or if the acknowledgement would not reach a higher round than its last
+// block.
 func (m *Minutes) Due(device record.Key) (Turn, bool) {
 	e := m.top()
 	next := e.nextRound(e.top)
@@ -62,7 +62,7 @@ func (m *Minutes) Due(device record.Key) (Turn, bool) {
 	return Turn{}, false
 }
 
-// pause returns how long a teller waits for the leader of a wave.
+// pause returns how long the teller in a seat waits for a wave's leader.
 func (e *epoch) pause(wave, seat int) time.Duration {
 	if e.leaderSeat(wave) == seat || len(e.leadersIn(wave).leaders) > 0 {
 		return 0
@@ -78,9 +78,9 @@ func (e *epoch) pause(wave, seat int) time.Duration {
 	return min(pause, maxPause)
 }
 
-// InBatch returns the number of the batch a record is in, counted as Batches
-// does: the same on every node. It is 0 for what is in no batch of these
-// minutes, or before a re-seating that began them.
+// InBatch returns the number of the batch that contains a record, counted like
+// [Minutes.Batches] and equal on every node. It returns 0 if the record is
+// uncommitted or precedes the start of this log.
 func (m *Minutes) InBatch(ref history.Ref) int {
 	if m.h.InPast(ref, m.epochs[0].from) {
 		return 0
@@ -96,7 +96,8 @@ func (m *Minutes) InBatch(ref history.Ref) int {
 	return in
 }
 
-// firstWith returns the place of the first of some committed leaders that has a record in its past, or their number.
+// firstWith returns the index of the first leader that descends from ref, or
+// len(leaders) if none does.
 func (m *Minutes) firstWith(ref history.Ref, leaders []history.Ref) int {
 	return sort.Search(len(leaders), func(i int) bool { return m.h.InPast(ref, leaders[i]) })
 }

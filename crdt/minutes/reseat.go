@@ -7,10 +7,10 @@ import (
 	"coop/crdt/record"
 )
 
-// Reseat returns the minutes that go on from others behind one of their leaders,
-// which Place finds, with the epoch that a re-seating begins. All that was added
-// to the others is added. Anchors are those that were stored earlier of the
-// epochs after it. It panics unless there are 1 to MaxTellers different tellers.
+// Reseat returns the branch of the log that the re-seating by starts. It continues
+// from after, a leader of below that [Minutes.Place] must find, and has all
+// records added that below has. The anchors are those stored earlier for its later
+// epochs. It panics unless there are 1 to [MaxTellers] distinct tellers.
 func Reseat(below *Minutes, after, by history.Ref, tellers []record.Key, anchors ...record.ID) *Minutes {
 	m := empty(below.h, anchors)
 	m.base, m.batches = below.upTo(after)
@@ -19,8 +19,8 @@ func Reseat(below *Minutes, after, by history.Ref, tellers []record.Key, anchors
 	return m
 }
 
-// Again returns these minutes with no batch handed out yet, and the same anchors
-// stored.
+// Again returns a copy of the log with the same stored anchors and no batches
+// delivered.
 func (m *Minutes) Again() *Minutes {
 	again := empty(m.h, m.ownAnchors())
 	again.base, again.hold, again.holdIn, again.batches = m.base, m.hold, m.holdIn, m.batches
@@ -33,14 +33,15 @@ func (m *Minutes) Again() *Minutes {
 	return again
 }
 
-// Begun reports whether minutes that a re-seating began have, or had, a batch of
-// their own.
+// Begun reports whether a log started by a re-seating has ever had a batch of its
+// own.
 func (m *Minutes) Begun() bool {
 	return m.stored > 0 || len(m.anchors) > 0 || len(m.epochs[0].handed) > 0
 }
 
-// Between returns the records of the batches behind one leader up to another, in their order. Both were handed out, or
-// are where the minutes begin. It costs what it returns.
+// Between returns the records of the batches after leader from, up to and
+// including leader to, in log order. Each must be a delivered leader or the start
+// of the log. The cost is proportional to the result.
 func (m *Minutes) Between(from, to history.Ref) []history.Ref {
 	var batches [][]history.Ref
 	for to != from {
@@ -56,9 +57,9 @@ func (m *Minutes) Between(from, to history.Ref) []history.Ref {
 	return slices.Concat(batches...)
 }
 
-// LastWithout returns the last leader, from this one on, that was final also for those
-// who had not heard of a record. Once a leader has that in its past, so have all after
-// it: it costs little where those are many.
+// LastWithout returns the last leader, no earlier than the given one, that was
+// final even for a node that had not seen the record unheard. Leaders that descend
+// from that record form a suffix of the log, which is skipped by binary search.
 func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 	for k := len(m.epochs) - 1; k >= 0; k-- {
 		if m.h.InPast(unheard, m.epochs[k].anchor) {
@@ -78,15 +79,14 @@ func (m *Minutes) LastWithout(leader, unheard history.Ref) history.Ref {
 	return leader
 }
 
-// finalWithout reports whether a leader is final by those blocks alone that do not
-// have a record in their past.
+// finalWithout reports whether l is final when blocks that descend from unheard
+// are ignored.
 func (e *epoch) finalWithout(l *leader, unheard history.Ref) bool {
 	return l.supports.reach(e.q, func(b witness) bool { return !e.h.InPast(unheard, b.ref) })
 }
 
-// Place finds a leader among those of the batches that were handed out: in which
-// epoch, counted from the one in which these minutes begin. Their beginning is
-// before them all, -1.
+// Place returns the epoch of a delivered leader, counted from this log's first, or
+// -1 for the start of the log. It returns false for any other record.
 func (m *Minutes) Place(ref history.Ref) (epoch int, ok bool) {
 	if ref == m.epochs[0].from {
 		return -1, true
@@ -99,8 +99,8 @@ func (m *Minutes) Place(ref history.Ref) (epoch int, ok bool) {
 	return 0, false
 }
 
-// upTo returns the epochs up to the one in which a leader is, and how many
-// batches there are for one who goes on from it with a re-seating.
+// upTo returns the epochs up to that of the leader after, and the number of
+// batches with which a re-seating at that leader starts.
 func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	in, ok := m.Place(after)
 	if !ok {
@@ -123,10 +123,11 @@ func (m *Minutes) upTo(after history.Ref) (epochs []Epoch, batches int) {
 	return epochs, batches
 }
 
-// Hold lets only those leaders of an epoch decide that go back to this one, from
-// which a re-seating goes on; see Place. So old tellers can fork no more behind
-// its back. None holds nothing. It reports whether this is new: then something
-// may be taken back.
+// Hold pins the leader from which a re-seating continues, in the epoch that
+// [Minutes.Place] returned. Only leaders that go back to it may then decide that
+// epoch, so the old tellers cannot undo it by equivocating. [history.None] removes
+// the pin. Hold reports whether the pin changed, in which case batches may be
+// reverted.
 func (m *Minutes) Hold(leader history.Ref, epoch int) (changed bool) {
 	if epoch < 0 {
 		leader, epoch = history.None, 0
@@ -148,5 +149,5 @@ func (m *Minutes) Hold(leader history.Ref, epoch int) (changed bool) {
 	return true
 }
 
-// Held returns what Hold holds, or None.
+// Held returns the leader pinned by [Minutes.Hold], or [history.None].
 func (m *Minutes) Held() history.Ref { return m.hold }

@@ -7,8 +7,8 @@ import (
 	"coop/crdt/record"
 )
 
-// elect lets l decide the sequence if it is its turn: it is the stored anchor
-// of the next epoch or, where there is none, final and in the latest wave.
+// elect makes l the deciding leader if it is the next epoch's stored anchor or,
+// without such an anchor, the final leader of the latest wave.
 func (e *epoch) elect(l *leader) {
 	if e.until != (record.ID{}) {
 		if e.last == nil && e.h.ID(l.ref) == e.until {
@@ -22,8 +22,8 @@ func (e *epoch) elect(l *leader) {
 	}
 }
 
-// holds reports whether a leader may decide: it goes back to the one that a
-// re-seating goes on from, if there is such.
+// respectsHold reports whether l goes back to the pinned leader, or none is
+// pinned.
 func (e *epoch) respectsHold(l *leader) bool {
 	if e.hold == history.None {
 		return true
@@ -31,10 +31,10 @@ func (e *epoch) respectsHold(l *leader) bool {
 	if held := e.leaderOf(e.hold); held != nil {
 		return e.goesBack(l, held)
 	}
-	return e.h.InPast(e.hold, l.ref) // it leads no wave here: the epoch goes on from it
+	return e.h.InPast(e.hold, l.ref) // not a leader of this epoch, which starts from it
 }
 
-// electAnew lets all leaders decide that may now.
+// reelect chooses the deciding leader again from all leaders.
 func (e *epoch) reelect() {
 	if e.until != (record.ID{}) {
 		return
@@ -49,8 +49,8 @@ func (e *epoch) reelect() {
 
 func (e *epoch) smaller(a, b *leader) bool { return e.h.ID(a.ref).Compare(e.h.ID(b.ref)) < 0 }
 
-// plan goes back from the leader that decides to what was handed out. It is done
-// when somebody asks: many records may come in between.
+// plan follows predecessors from the deciding leader back to a delivered one. It
+// runs on demand, because many records may arrive between two reads.
 func (e *epoch) plan() {
 	if e.planned {
 		return
@@ -66,21 +66,22 @@ func (e *epoch) plan() {
 	}
 }
 
-// hand notes that the batch of l, the first ahead, is handed out.
+// markDelivered records that the batch of l, which must be e.ahead[0], was
+// delivered.
 func (e *epoch) markDelivered(l *leader) {
 	e.handed = append(e.handed, l.ref)
 	l.place = len(e.handed)
 	e.ahead, e.stay = e.ahead[1:], l.place
 }
 
-// brokenOff reports whether something that was handed out is not committed.
+// isReverted reports whether a delivered batch is no longer committed.
 func (e *epoch) isReverted() bool {
 	e.plan()
 	return e.stay < len(e.handed)
 }
 
-// predecessor returns the leader that l ratifies in the latest earlier wave
-// that has one, or nil. It depends on the past of l alone and is judged once.
+// predecessor returns the leader that l ratifies in the latest earlier wave that
+// has one, or nil. It depends only on l's ancestors, so it is cached.
 func (e *epoch) predecessor(l *leader) *leader {
 	for wave := l.wave - 1; wave >= 0 && !l.judged && l.pred == nil; wave-- {
 		for _, c := range e.leadersIn(wave).approved {
@@ -93,7 +94,8 @@ func (e *epoch) predecessor(l *leader) *leader {
 	return l.pred
 }
 
-// goesBack reports whether l is, or goes back to, an earlier leader.
+// goesBack reports whether earlier is l or is reached from it through
+// predecessors.
 func (e *epoch) goesBack(l, earlier *leader) bool {
 	for l != nil && l.wave > earlier.wave {
 		l = e.predecessor(l)

@@ -12,12 +12,13 @@ import (
 	"coop/crdt/record"
 )
 
-// snapshot is what a cache has of the minutes beside their epochs' lists. Records stand by their places in the history.
+// snapshot is the header of a cached log. The columns of each epoch follow it.
+// Records are identified by their Ref.
 type snapshot struct {
 	_       struct{} `cbor:",toarray"`
-	Base    []Epoch  // those before a re-seating; else none
+	Base    []Epoch  // the epochs before a re-seating, if any
 	Epochs  []keptEpoch
-	Anchors []record.ID // of the second of Epochs and later, as far as they are stored
+	Anchors []record.ID // the stored anchors of Epochs[1:]
 	Hold    history.Ref
 	HoldIn  int
 	Batches int
@@ -28,7 +29,7 @@ type keptEpoch struct {
 	_            struct{} `cbor:",toarray"`
 	Tellers      []record.Key
 	Anchor, From history.Ref
-	Last         history.Ref // the final leader that decides; None: there is none
+	Last         history.Ref // the deciding leader, or None
 	Top          rounds
 }
 
@@ -37,7 +38,8 @@ type keptBranch struct {
 	from             uint32
 }
 
-// keptWaves are the leaders that a cache had, by wave. Few are ever asked for again.
+// keptWaves holds the leaders from a cache, sorted by wave. Few are ever needed
+// again.
 type keptWaves struct {
 	leaders   []keptLeader
 	witnesses column.List[witness]
@@ -54,7 +56,8 @@ func (k *keptWaves) add(ref history.Ref, wave int, approvals, supports []witness
 	k.leaders = append(k.leaders, l)
 }
 
-// in returns the leaders of a wave. Those of a cache are made when somebody first asks.
+// leadersIn returns the leaders of a wave, loading them from the cache on first
+// use.
 func (e *epoch) leadersIn(no int) wave {
 	w, made := e.waves[no]
 	all := e.kept.leaders
@@ -87,7 +90,8 @@ func (e *epoch) loadLeader(k keptLeader) *leader {
 	return l
 }
 
-// Save writes the minutes for a cache of this machine. Errors of w are for its owner to notice.
+// Save writes a cache of the log for [Open]. The format is specific to this
+// machine. The caller must check w for errors.
 func (m *Minutes) Save(w io.Writer) {
 	s := snapshot{Base: m.base, Anchors: m.ownAnchors(), Hold: m.hold, HoldIn: m.holdIn, Batches: m.batches,
 		Added: m.added}
@@ -119,7 +123,8 @@ func (e *epoch) save(w io.Writer) {
 	column.Write(w, e.handed)
 }
 
-// keepWaves returns all leaders for a cache, and makes none that only a cache had.
+// keepWaves returns all leaders in cache form, without loading those that exist
+// only in the old cache.
 func (e *epoch) keepWaves() (all keptWaves) {
 	old := e.kept
 	for no := range e.numWaves() {
@@ -138,10 +143,13 @@ func (e *epoch) keepWaves() (all keptWaves) {
 
 var errCache = errors.New("cache of the minutes: it is cut off, or of another history or machine")
 
-// Open returns the minutes that Save wrote, with all records added that the history holds by now, and the bytes behind
-// them. It costs a look at each epoch and each teller's branch: blocks are read where they lie. So a checksum must have
-// shown the bytes whole and of this history, and they must not change while the minutes are used. They must begin at a
-// multiple of 8 in memory. After an error everything must be folded again.
+// Open loads a log written by [Minutes.Save], adds the records that h has gained
+// since, and returns the remaining bytes. After an error the caller must rebuild
+// the log.
+//
+// Blocks are read in place, so loading costs one step per epoch and teller branch.
+// The caller must have verified by checksum that b is intact and belongs to h. It
+// must be 8-byte aligned and must not change while the log is in use.
 func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 	var s snapshot
 	if record.Unmarshal(column.Read[byte](&b), &s) != nil || len(s.Epochs) == 0 || int(s.Added) > h.Len() {
@@ -164,7 +172,8 @@ func Open(h *history.History, b []byte) (m *Minutes, rest []byte, err error) {
 	return m, b, nil
 }
 
-// resume takes what save wrote, and returns the bytes behind it; nil if it is not there.
+// resume loads what save wrote and returns the remaining bytes, or nil if b is
+// truncated.
 func (e *epoch) resume(k keptEpoch, b []byte) []byte {
 	branches, blocks := column.Read[keptBranch](&b), column.Read[block](&b)
 	e.kept.leaders, e.kept.witnesses.Kept = column.Read[keptLeader](&b), column.Read[witness](&b)

@@ -7,21 +7,22 @@ import (
 	"coop/crdt/history"
 )
 
-// witnesses are blocks that approve a leader, or that support one. The first of each teller stand in front. Only who
-// forks has more, and those are looked at only where they can make the difference.
+// witnesses is a set of blocks that approve or support a leader. The first block
+// of each teller is at the front. Only equivocating tellers have more, and those
+// are examined only if they could complete a quorum.
 type witnesses struct {
 	blocks  []witness
 	tellers int
-	forked  uint16 // a bit for each seat that has more
+	forked  uint16 // one bit for each seat with more than one block
 }
 
-// witness is one of them.
+// witness is one approving or supporting block.
 type witness struct {
 	ref  history.Ref
 	seat int32
 }
 
-// add reports whether the block is the first of its teller.
+// add adds a block and reports whether it is its teller's first.
 func (w *witnesses) add(b witness) bool {
 	if slices.ContainsFunc(w.blocks[:w.tellers], func(o witness) bool { return o.seat == b.seat }) {
 		w.blocks, w.forked = append(w.blocks, b), w.forked|1<<b.seat
@@ -32,7 +33,7 @@ func (w *witnesses) add(b witness) bool {
 	return true
 }
 
-// reach reports whether q tellers have a block that counts.
+// reach reports whether q tellers have a block for which counts is true.
 func (w witnesses) reach(q int, counts func(witness) bool) bool {
 	var seats uint16
 	for i, b := range w.blocks {
