@@ -9,7 +9,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestArchive: a guest whom the members make an archive goes on standing, and does nothing but leave.
+// TestArchive checks that a guest who is made an archive stays authorized, but can
+// do nothing except leave.
 func TestArchive(t *testing.T) {
 	_, desks := found(t, "Ana")
 	ana := desks[0]
@@ -43,7 +44,8 @@ func said(err error) string {
 	return err.Error()
 }
 
-// TestNewerRules: behind a decision for rules that this program lacks it judges no act, and accuses nobody.
+// TestNewerRules checks that no act takes effect, and nobody is blamed, after the
+// co-op adopts rules that this program lacks.
 func TestNewerRules(t *testing.T) {
 	w, desks := found(t, "Ana")
 	ana := desks[0]
@@ -60,7 +62,8 @@ func TestNewerRules(t *testing.T) {
 	equal(t, "troubles", troubles, 0)
 }
 
-// TestSpare: a thief has Ana's computer and her words. With the spare ones she takes back her account and her seat.
+// TestSpare checks that Ana regains her account and her seat with her spare
+// recovery phrase, after a thief took her computer and her main phrase.
 func TestSpare(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	names := func(root, next string) []byte { return member.NewSpare(w.id, rootOf(root), rootOf(next).Public()) }

@@ -37,7 +37,7 @@ func TestBacklog(t *testing.T) {
 	equal(t, "deferred in the end", ana.c.State().Deferred.Len(), 0)
 }
 
-// People whom the minutes do not know share one limit, and their sponsor keeps hers.
+// Uncommitted newcomers share one backlog limit, separate from their sponsor's.
 func TestBacklogOfNewcomers(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben", "Cleo")
 	ana := ds[0]
@@ -50,7 +50,8 @@ func TestBacklogOfNewcomers(t *testing.T) {
 	equal(t, "deferred once she is in the minutes", fay.pull(ana).c.State().Deferred.Has(late), false)
 }
 
-// Whatever comes when, and wherever the layer is folded anew from, the state is that of folding all at once.
+// The state equals that of applying everything at once, for any order of arrival
+// and any checkpoint.
 func TestBacklogInAnyOrder(t *testing.T) {
 	for seed := range uint64(6) {
 		dice := rand.New(rand.NewPCG(seed, 0))
@@ -83,7 +84,8 @@ func TestBacklogInAnyOrder(t *testing.T) {
 	}
 }
 
-// A record that sorts before the last few has few folded anew, and what is no act none.
+// A record that sorts near the end replays few acts, and a record that is not an
+// act replays none.
 func TestCheckpoints(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := ds[0], ds[1].addDevice("phone"), ds[2]

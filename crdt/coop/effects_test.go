@@ -13,9 +13,8 @@ import (
 	"coop/crdt/record"
 )
 
-// village returns a co-op of which Ana is the only teller, with Ben, Cleo and
-// Dora as members and Eve as an associate. All acts are in the minutes, and all
-// desks hold all.
+// village returns a co-op with Ana as its only teller, Ben, Cleo and Dora as
+// members, and Eve as a guest. All acts are committed and all desks are in sync.
 func village(t *testing.T) (w *world, ana, ben, cleo, dora, eve *desk) {
 	t.Helper()
 	w, desks := found(t, "Ana")
@@ -26,7 +25,7 @@ func village(t *testing.T) (w *world, ana, ben, cleo, dora, eve *desk) {
 	return w, ana, ben, cleo, dora, eve
 }
 
-// TestEffects: what a decision says happens where it passes, and only there.
+// TestEffects checks that each effect applies exactly where its proposal passes.
 func TestEffects(t *testing.T) {
 	base, _, _, _, _, _ := village(t)
 	type desks struct{ ana, ben, cleo, dora, eve *desk }
@@ -237,15 +236,15 @@ func TestEffects(t *testing.T) {
 	}
 }
 
-// closing is the body by which a teller says that a poll's time is over.
+// closing returns the body by which a teller closes proposals.
 func closing(ids ...record.ID) []byte {
 	return record.Marshal(proposal.CloseBody{Proposals: record.SortIDs(ids)})
 }
 
 func withdrawal(id record.ID) []byte { return record.Marshal(proposal.NameBody{Proposal: id}) }
 
-// TestRestEffect: a silent member rests only once the tellers close the poll,
-// and votes again from their next act on.
+// TestRestEffect checks that a silent member becomes inactive only when the
+// tellers close the poll, and can vote again from their next act.
 func TestRestEffect(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	id := ana.decide([]*desk{ben, cleo}, proposal.Effect{Kind: proposal.EffectRest, Member: dora.id()})
@@ -266,8 +265,8 @@ func TestRestEffect(t *testing.T) {
 	equal(t, "electorate with Dora", len(dora.proposal(dora.open()).Voters), 4)
 }
 
-// TestRestOnlyTheSilent: a few of many set nobody resting who has acted since, by a
-// vote against it or any other act, and so are not left to decide alone.
+// TestRestOnlyTheSilent checks that a minority cannot mark members inactive who
+// have since voted or acted, and so cannot be left to decide alone.
 func TestRestOnlyTheSilent(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben", "Cleo", "Dora", "Eve", "Finn", "Gus")
 	ds[5].act(ledger.KindRule, record.Marshal(ledger.RuleBody{Accepts: []ledger.Accept{}})) // before: that is no reason
@@ -296,8 +295,8 @@ func TestRestOnlyTheSilent(t *testing.T) {
 	ds[0].everywhere()
 }
 
-// TestTellersEffect: other tellers keep the minutes from where the decision
-// passed in the minutes, and what they close passes there too.
+// TestTellersEffect checks that new tellers take over where the decision passed in
+// the log, and that their closes count from there.
 func TestTellersEffect(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	tellers := func(ds ...*desk) proposal.Effect {
@@ -325,8 +324,8 @@ func TestTellersEffect(t *testing.T) {
 	minute(ana, ben)
 	equal(t, "two of three tellers minute it", ana.c.State().InMinutes(paid), true)
 
-	// Ana and then, as one of fewer tellers, Ana alone: the poll closes with the
-	// decision by which her close is enough.
+	// Ana's close becomes sufficient when she is one of fewer tellers, so the poll
+	// closes with that decision.
 	sync(ana, ben, cleo, dora)
 	poll := ana.decide([]*desk{ben, cleo}, proposal.Effect{Kind: proposal.EffectRest, Member: dora.id()})
 	ana.act(proposal.KindClose, closing(poll))
@@ -347,8 +346,8 @@ func TestTellersEffect(t *testing.T) {
 	same(ana, &desk{w: w, name: "a refold", c: fold(t, shuffled(ana.held, 1))})
 }
 
-// TestEffectFails: an effect that cannot take place says why and stops no
-// other.
+// TestEffectFails checks that a failed effect records its reason and does not stop
+// the others.
 func TestEffectFails(t *testing.T) {
 	_, ana, ben, cleo, _, eve := village(t)
 	first := ana.open(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{eve.id()}})
@@ -371,13 +370,13 @@ func TestEffectFails(t *testing.T) {
 	equal(t, "Eve's limit", s.Ledger.Limit(s.People, ledger.AccountKey{Unit: "hour", Owner: eve.id()}), 7)
 	equal(t, "an effect that fails is a Problem of no record", s.Acts.Problems.Len(), 0)
 
-	// Teller and expelled at once: the seat stands in the way, and with it the vote.
+	// Expelling a teller fails because of the seat, and so does the vote.
 	expel := ben.pull(ana).decide([]*desk{cleo, eve.pull(ana)}, proposal.Effect{Kind: proposal.EffectExpel, Member: ana.id()})
 	refuse(t, ben.proposal(expel).Failed[0].Error(), "member/teller("+ana.id().Short())
 	equal(t, "Ana", ben.member(ana).Status, member.StatusMember)
 }
 
-// TestLeave: who leaves settles what others wait for, votes and payments.
+// TestLeave checks that leaving settles the member's pending votes and payments.
 func TestLeave(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	gift := ana.pay(dora.id(), 300)
@@ -396,7 +395,7 @@ func TestLeave(t *testing.T) {
 	same(cleo, ana.pull(cleo, dora))
 }
 
-// again returns the desk with which somebody comes back by an invite of d's.
+// again returns the desk of a former member who rejoins by an invitation from d.
 func (d *desk) again(who, computer string) *desk {
 	d.w.t.Helper()
 	d.w.names++
@@ -410,8 +409,8 @@ func (d *desk) again(who, computer string) *desk {
 	return d.w.desk(who, computer, d.held)
 }
 
-// TestComeBack: who left with a debt comes back to it, with a new device alone, and
-// without what they could do before. All who hold the same agree on that.
+// TestComeBack checks that a member who left with a debt returns to it, with only
+// the new device and no former privileges, and that all nodes agree.
 func TestComeBack(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	ana.decide([]*desk{ben, cleo}, proposal.Effect{Kind: proposal.EffectCreditLimit, Member: dora.id(), Unit: "hour", Amount: 20000})
@@ -447,8 +446,8 @@ func TestComeBack(t *testing.T) {
 	same(ana, ben, w.desk("Ana", "one who folds it all anew", ana.held))
 }
 
-// TestReadmit: who was expelled comes back if it is decided, and then somebody
-// admits them.
+// TestReadmit checks that an expelled member can return after a decision and a new
+// admission.
 func TestReadmit(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	readmit := proposal.Effect{Kind: proposal.EffectReadmit, Member: dora.id()}
@@ -468,7 +467,7 @@ func TestReadmit(t *testing.T) {
 	equal(t, "her old device", ana.c.People().Stands(dora.device()), false)
 }
 
-// peopleOf is who is in the co-op, as bytes.
+// peopleOf returns the serialized membership state.
 func peopleOf(s *coop.State) []byte {
 	var b bytes.Buffer
 	people := s.People.Clone()
@@ -483,8 +482,8 @@ func peopleOf(s *coop.State) []byte {
 	return b.Bytes()
 }
 
-// TestSeatPass: a poll that the new seats have closed is closed by the act that
-// seats them.
+// TestSeatPass checks that the act which seats new tellers also closes a poll that
+// they had already closed.
 func TestSeatPass(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]

@@ -21,7 +21,8 @@ func typing(doc record.ID, at int, s string) []byte {
 	return document.Edit{Doc: doc, Ops: []document.Op{document.Splice("text", at, 0, s)}}.Encode()
 }
 
-// has stores the bodies that came or went, and reports whether a word stands in the records or the cache.
+// has stores the changed bodies and reports whether a word occurs in the records
+// or the cache.
 func (d *desk) has(word string) bool {
 	cache := cached(d.c).Fold
 	d.c.StoreBodies(func(changed map[history.Ref]*record.Record) error {
@@ -33,7 +34,8 @@ func (d *desk) has(word string) bool {
 	return bytes.Contains(append(cache, d.c.Evidence("ledger")...), []byte(word))
 }
 
-// TestErase: all that was written into a listing goes with the minutes, also what did not count or came late.
+// TestErase checks that a committed erasure removes everything written to a
+// listing, including rejected and late edits.
 func TestErase(t *testing.T) {
 	_, ana, ben, _, dora, _ := village(t)
 	phone := dora.addDevice("phone")
@@ -64,7 +66,8 @@ func TestErase(t *testing.T) {
 	equal(t, "there after a crash", bytes.Contains(crashed.Evidence("ledger"), []byte("secret")), false)
 }
 
-// TestTextsLast: nobody erases the text of a proposal, sends it hollow, or writes it by records that could be.
+// TestTextsLast checks that a proposal's text cannot be erased, sent header-only,
+// or written with erasable records.
 func TestTextsLast(t *testing.T) {
 	_, ana, ben, cleo, _, _ := village(t)
 	body := document.Create{Schema: proposal.TextSchemaName, Ops: proposal.NewText("Rules", "Be kind.")}.Encode()
@@ -81,7 +84,8 @@ func TestTextsLast(t *testing.T) {
 	refuse(t, fmt.Sprint(err), "A1")
 }
 
-// TestEraseWithOtherKeys: a decision erases what anybody wrote, and who was recovered what their old device did.
+// TestEraseWithOtherKeys checks that a decision can erase anyone's document, and
+// that a recovered member can erase what their old device wrote.
 func TestEraseWithOtherKeys(t *testing.T) {
 	w, ana, ben, cleo, dora, _ := village(t)
 	spam, old := dora.offer("Pills"), dora.offer("Bread")
@@ -101,8 +105,9 @@ func TestEraseWithOtherKeys(t *testing.T) {
 	equal(t, "what her old device wrote", ana.has("Bread"), false)
 }
 
-// TestEraseOutlastsReseating: the act is taken back and has no effect in the new order. It stays erased, also for
-// who still gets the body.
+// TestEraseOutlastsReseating checks that a document stays erased when the act is
+// reverted and fails in the new order, even on a node that receives the body
+// later.
 func TestEraseOutlastsReseating(t *testing.T) {
 	w, ds := street(t)
 	ana, dora, eve, finn := ds[0], ds[3], ds[4], ds[5]
@@ -120,8 +125,8 @@ func TestEraseOutlastsReseating(t *testing.T) {
 	dora.everywhere()
 }
 
-// TestFill: whichever bodies come late, in whichever order, the state is that of who had them at once. Until then
-// nobody is blamed.
+// TestFill checks that late bodies, in any order, give the same state as timely
+// ones, and that nobody is blamed meanwhile.
 func TestFill(t *testing.T) {
 	w, ana, _, _, _, _ := village(t)
 	before := len(ana.held)
@@ -150,7 +155,7 @@ func TestFill(t *testing.T) {
 	}
 }
 
-// An edit that cannot be read names no document, whether its body comes at once or late.
+// An undecodable edit names no document, whether its body arrives at once or late.
 func TestUnreadableEditOfErased(t *testing.T) {
 	_, ana, ben, _, _, eve := village(t)
 	id := eve.offer("x")
@@ -175,7 +180,8 @@ func TestTroubleGoesWithErased(t *testing.T) {
 	equal(t, "further records, before and after", [2]int{before[0].More, after[0].More}, [2]int{1, 0})
 }
 
-// What a late body costs counts the bytes of its document, not only the records.
+// The cost of a late body includes the bytes of its document, not only the number
+// of records.
 func TestFillCountsBytes(t *testing.T) {
 	_, ana, _, _, dora, _ := village(t)
 	id := dora.offer("Eggs")

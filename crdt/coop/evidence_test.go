@@ -10,8 +10,8 @@ import (
 	"coop/crdt/ledger"
 )
 
-// TestAudit has an auditor come to the same state from the records alone, and
-// refuse them after any change.
+// TestAudit checks that an auditor reaches the same state from the records alone,
+// and rejects a modified file.
 func TestAudit(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]

@@ -2,7 +2,7 @@ package coop
 
 import "coop/crdt/record"
 
-// IsContent is for tests that write records of any kind.
+// IsContent exports isContent for tests that write records of any kind.
 var IsContent = isContent
 
 // Takeable is Takes for a whole record.

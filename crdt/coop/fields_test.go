@@ -18,7 +18,8 @@ func fieldsOf(kind string, body []byte) (all []string) {
 	return all
 }
 
-// TestFields: all that a record says is read, by the names of the protocol, also what stands in lists.
+// TestFields checks that every field of a body is listed under its protocol name,
+// including list elements.
 func TestFields(t *testing.T) {
 	bo := record.ID{1}
 	rule := ledger.RuleBody{Accepts: []ledger.Accept{{From: []record.ID{bo}, Unit: "hour", Max: 500}, {Unit: "euro", Max: 7}}}

@@ -13,8 +13,9 @@ import (
 	"coop/crdt/record"
 )
 
-// FuzzRestore gives any bytes as the tables of the cached fold: they are taken or thrown away, without a panic and
-// without much memory, and the co-op is there. The minutes before them are believed by the store's checksum alone.
+// FuzzRestore passes arbitrary bytes as the tables of a snapshot. Restore must use
+// or discard them without panicking or allocating much. The cached log before them
+// is protected only by the store's checksum.
 func FuzzRestore(f *testing.F) {
 	_, ds := found(f, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]

@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestHide: only who is a moderator where the act stands hides something from all, and shows it
-// again. Nothing of it goes.
+// TestHide checks that only a current moderator can hide a document or show it
+// again, and that nothing is deleted.
 func TestHide(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	moderates := func(d *desk, on bool) {
@@ -40,7 +40,7 @@ func TestHide(t *testing.T) {
 	}
 	refuse(t, dora.pull(ben).problem(dora.write(coop.KindShow, hide(""))), "hide/no-moderator")
 
-	// Who is no moderator any more hides nothing, and what they hid stays hidden.
+	// A former moderator can hide nothing, and what they hid stays hidden.
 	moderates(ana, false)
 	refuse(t, ana.problem(ana.write(coop.KindShow, hide(""))), "hide/no-moderator")
 	equal(t, "what she hid", hidden(ben.pull(ana)).Why, "spam")

@@ -19,8 +19,8 @@ import (
 	"coop/crdt/record"
 )
 
-// lived is a random life of a co-op: devices that write apart and meet now and
-// then, and ask no rule before they write.
+// lived is a random run of a co-op, in which devices write concurrently, sync
+// occasionally, and ignore the rules.
 type lived struct {
 	*world
 	*rand.Rand
@@ -35,8 +35,8 @@ type lived struct {
 	wrong   int            // acts that Try refused and that were written all the same
 }
 
-// live plays so many records on a few desks and returns all of them, parents
-// first.
+// live writes the given number of records on a few desks and returns them all,
+// parents first.
 func live(t testing.TB, seed uint64, records int) (l *lived, all []*record.Record) {
 	t.Helper()
 	var hours map[string]int64
@@ -66,7 +66,7 @@ func live(t testing.TB, seed uint64, records int) (l *lived, all []*record.Recor
 	return l, union(w.desks)
 }
 
-// union is all that desks hold, parents first.
+// union returns the records of all desks, parents first.
 func union(desks []*desk) []*record.Record {
 	all := slices.Clone(desks[0].held)
 	known := map[record.ID]bool{}
@@ -84,8 +84,8 @@ func union(desks []*desk) []*record.Record {
 	return all
 }
 
-// look holds what must be true of every desk at every time: the minutes up to a
-// batch mean the same to all, and no money was made.
+// look checks the invariants of a desk: all desks agree on the state after each
+// batch, and balances sum to zero.
 func (l *lived) look(d *desk) {
 	l.t.Helper()
 	s := d.c.State()
@@ -109,8 +109,7 @@ func pick[T any](l *lived, from []T) (v T) {
 	return v
 }
 
-// act writes something that makes sense or does not, and holds that Try had
-// said so.
+// act writes a valid or invalid act, and checks that Try predicted the outcome.
 func (l *lived) act(d *desk) {
 	l.t.Helper()
 	if !d.c.People().Devices.Has(d.device()) {
@@ -146,7 +145,7 @@ func (l *lived) act(d *desk) {
 	}
 }
 
-// try asks the rules, which a content or an ack has no need to.
+// try calls Try for acts. Content and acknowledgements need no check.
 func (l *lived) try(d *desk, kind string, body []byte) error {
 	if coop.IsContent(kind) || kind == coop.KindAck {
 		return nil
@@ -225,7 +224,7 @@ func (l *lived) poll(s *coop.State, me member.Member) record.ID {
 	return pick(l, l.ids)
 }
 
-// budget returns a decision that made a budget line, if there is one.
+// budget returns a decision that created a budget line, if there is one.
 func budget(s *coop.State) (id record.ID) {
 	for k := range s.Ledger.Budgets.All() {
 		id = k.Proposal
@@ -283,7 +282,7 @@ func (l *lived) propose(d *desk, s *coop.State, me member.Member) (string, []byt
 	return proposal.KindOpen, body
 }
 
-// people is what happens seldom to persons and devices.
+// people makes a rare change to members or devices.
 func (l *lived) people(d *desk, s *coop.State, me member.Member) (string, []byte) {
 	l.names++
 	name := fmt.Sprint("N", l.names)
@@ -320,8 +319,7 @@ func (l *lived) people(d *desk, s *coop.State, me member.Member) (string, []byte
 	return coop.KindAck, nil
 }
 
-// reseat puts others in the place of the tellers, with the consent of all
-// members but perhaps one.
+// reseat replaces the tellers, with the consent of all members or all but one.
 func (l *lived) reseat(d *desk, s *coop.State) (string, []byte) {
 	r := member.Reseat{After: pick(l, append(l.leaders[max(0, len(l.leaders)-5):], l.id, s.Last)), Tellers: []record.Key{d.device()}}
 	for _, other := range s.Reseatings {
@@ -337,7 +335,7 @@ func (l *lived) reseat(d *desk, s *coop.State) (string, []byte) {
 	return member.KindReseat, r.Encode()
 }
 
-// fork lets Eve, who is never made a teller, go on from a backup.
+// fork restores Eve, who is never a teller, from a backup.
 func (l *lived) fork(d *desk) {
 	if len(l.desks) > 9 || len(d.held) < 12 || d.who != "Eve" {
 		return
@@ -348,12 +346,12 @@ func (l *lived) fork(d *desk) {
 	}
 }
 
-// comes lets a newcomer begin with what a desk holds now.
+// comes starts a newcomer with a desk's current records.
 func (l *lived) comes(by *desk, who, name string) {
 	l.desk(who, name, by.held)
 }
 
-// shuffled returns records in another order in which they may be admitted.
+// shuffled returns the records in another admissible order.
 func shuffled(rs []*record.Record, seed uint64) []*record.Record {
 	random := rand.New(rand.NewPCG(seed, 2))
 	children, open := map[record.ID][]*record.Record{}, map[record.ID]int{}
@@ -383,11 +381,11 @@ func shuffled(rs []*record.Record, seed uint64) []*record.Record {
 	return out
 }
 
-// lives is how many random lives a property is tried on.
+// lives is the number of random runs per property.
 const lives = 16
 
-// TestConverge: the same records make the same state, whatever the order in
-// which they come, how often, and when somebody looks.
+// TestConverge checks that the same records give the same state, regardless of
+// order, duplicates and intermediate reads.
 func TestConverge(t *testing.T) {
 	var passed, failed, wrong, forks, epochs, minuted, reseated, took int
 	for seed := range uint64(lives) {
@@ -454,8 +452,8 @@ func TestConverge(t *testing.T) {
 	}
 }
 
-// cachedTables returns the cached fold without the blocks of its minutes. Which of those an earlier epoch has depends on
-// when an anchor was stored.
+// cachedTables returns a snapshot without the log's blocks, which depend on when
+// each anchor was stored.
 func cachedTables(t testing.TB, c *coop.Coop) []byte {
 	b := cached(c).Fold
 	head := slices.Clone(column.Read[byte](&b))
@@ -469,8 +467,8 @@ func cachedTables(t testing.TB, c *coop.Coop) []byte {
 	}
 }
 
-// TestRestore: going on from a snapshot taken at any time, from a damaged one
-// and from none comes to the same as never having stopped.
+// TestRestore checks that restoring from any snapshot, a damaged one or none gives
+// the same state as never stopping.
 func TestRestore(t *testing.T) {
 	for seed := range uint64(lives / 4) {
 		_, all := live(t, 100+seed, 120)
@@ -523,8 +521,8 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// TestRestoreOthers: a snapshot of another co-op, or of other records of this
-// one, is not gone on from.
+// TestRestoreOthers checks that a snapshot of another co-op, or of other records,
+// is discarded.
 func TestRestoreOthers(t *testing.T) {
 	_, all := live(t, 7, 80)
 	want := fold(t, all).State().Digest()
@@ -549,9 +547,9 @@ func TestRestoreOthers(t *testing.T) {
 	}
 }
 
-// TestRestoreBeforeAnchor: a snapshot from before an anchor was stored is folded
-// anew with the anchor. Gone on from, it would let old tellers' keys decide
-// again what the anchor decided.
+// TestRestoreBeforeAnchor checks that a snapshot older than a stored anchor is
+// discarded. Otherwise the old tellers' keys could decide the log before that
+// anchor again.
 func TestRestoreBeforeAnchor(t *testing.T) {
 	_, ds := street(t)
 	ana := ds[0]
@@ -569,7 +567,8 @@ func TestRestoreBeforeAnchor(t *testing.T) {
 	}
 }
 
-// TestRestoreReadsLittle: with both caches a start loads a few records, however many there are.
+// TestRestoreReadsLittle checks that a start with both caches loads only a few
+// records, however many exist.
 func TestRestoreReadsLittle(t *testing.T) {
 	_, ds := found(t, "Ana")
 	for i := range 1000 {
@@ -583,7 +582,8 @@ func TestRestoreReadsLittle(t *testing.T) {
 	}
 }
 
-// TestCatalog: it has each listing where it belongs, and nothing else, whatever was edited and erased.
+// TestCatalog checks that the catalog holds exactly the current listings, in
+// order, after edits and erasures.
 func TestCatalog(t *testing.T) {
 	_, ds := found(t, "Ana")
 	ana, ids := ds[0], map[string]record.ID{}

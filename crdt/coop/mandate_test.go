@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestOldProposalsDoNotRule: what a founder opened alone, and left lying, does not pass
-// by one yes once others are members.
+// TestOldProposalsDoNotRule checks that a proposal opened by a sole founder does
+// not pass with one vote once there are other members.
 func TestOldProposalsDoNotRule(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
@@ -50,7 +50,7 @@ func TestOldProposalsDoNotRule(t *testing.T) {
 	equal(t, "Ana's limit", s.Ledger.Limit(s.People, ledger.AccountKey{Unit: "hour", Owner: ana.id()}), s.People.CreditLimit("hour"))
 	equalSlices(t, "tellers", s.People.Tellers, keys)
 
-	// Tellers end them.
+	// The tellers close them.
 	var all []record.ID
 	for _, id := range old {
 		all = append(all, id)
@@ -66,8 +66,8 @@ func TestOldProposalsDoNotRule(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestOldExpulsion: two who could decide on an associate do not put out the member that
-// the person became, whether as many are left as it takes or not.
+// TestOldExpulsion checks that two members who could have expelled a guest cannot
+// expel that person after they became a member, however many members remain.
 func TestOldExpulsion(t *testing.T) {
 	for _, more := range []int{1, 5} {
 		t.Run(fmt.Sprint(more, " more members"), func(t *testing.T) {
@@ -100,9 +100,9 @@ func TestOldExpulsion(t *testing.T) {
 	}
 }
 
-// TestDecisionIsJudgedOnce: a decision that makes many members takes effect as a whole.
-// What else is open is judged by the members whom it made, also where it would pass by
-// the same act.
+// TestDecisionIsJudgedOnce checks that a decision which adds many members applies
+// as a whole. Other open proposals are counted against the resulting membership,
+// even if the same act would pass them.
 func TestDecisionIsJudgedOnce(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := ds[0], ds[1], ds[2]
@@ -120,7 +120,8 @@ func TestDecisionIsJudgedOnce(t *testing.T) {
 	for _, id := range both {
 		ana.vote(id, proposal.Yes)
 	}
-	// The first passes by this vote; the other has two of three by the next, and of seven.
+	// This vote passes the first. The next would give the other two of three
+	// votes, but there are now seven members.
 	ben.pull(ana)
 	ben.vote(both[0], proposal.Yes)
 	ben.vote(both[1], proposal.Yes)
@@ -133,8 +134,8 @@ func TestDecisionIsJudgedOnce(t *testing.T) {
 	cleo.everywhere()
 }
 
-// TestRestingIsJudged: an open proposal is judged by who is a member at each place: who
-// rests makes it pass if enough of those who stay have said yes.
+// TestRestingIsJudged checks that an open proposal passes when a member becomes
+// inactive, if enough of the others voted yes.
 func TestRestingIsJudged(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo", "Dora")
 	ana, ben, cleo, dora := ds[0], ds[1], ds[2], ds[3]
@@ -164,8 +165,8 @@ func TestRestingIsJudged(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestWhoRestsVotes: a resting member's vote wakes them and counts, though it is the
-// first that they do.
+// TestWhoRestsVotes checks that an inactive member's vote reactivates them and
+// counts, even as their first act.
 func TestWhoRestsVotes(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	asked := ana.open()
@@ -181,8 +182,8 @@ func TestWhoRestsVotes(t *testing.T) {
 	equal(t, "Dora after the vote", dora.member(dora).Status, member.StatusMember)
 }
 
-// TestSeatOfAnother: a teller who passes a seat to and fro does not void what another's
-// root signed about theirs.
+// TestSeatOfAnother checks that passing one seat back and forth does not
+// invalidate another member's signature for theirs.
 func TestSeatOfAnother(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo", "Dora")
 	ana, ben, cleo, dora := ds[0], ds[1], ds[2], ds[3]

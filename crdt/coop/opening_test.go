@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestOpening lets a co-op succeed another: who comes with their old root finds
-// their account, others do not, and nothing else touches it.
+// TestOpening checks a successor co-op: only a person with their old root key gets
+// their account, and nothing else touches it.
 func TestOpening(t *testing.T) {
 	w, ds := foundFrom(t, map[string]int64{"Ana": 700, "Bo": -2000, "Eve": 300}, "Ana")
 	ana := ds[0]
@@ -22,7 +22,7 @@ func TestOpening(t *testing.T) {
 	equal(t, "the treasury begins with", ana.balance(w.id), 1000)
 	equal(t, "voters", len(ana.c.State().People.Voters()), 1)
 
-	// Nobody can do anything with the account of somebody who has not come.
+	// The account of a person who has not joined yet cannot be used.
 	for _, body := range [][]byte{transfer(bo, 5), record.Marshal(ledger.TransferBody{To: bo, Unit: "euro", Amount: 5})} {
 		refuse(t, ana.problem(ana.write(ledger.KindTransfer, body)), "member/awaited("+bo.Short()+")")
 	}
@@ -47,7 +47,8 @@ func TestOpening(t *testing.T) {
 	equal(t, "Mal is", ana.member(mal).Status, member.StatusAssociate)
 	equal(t, "Mal has", ana.balance(mal.id()), 0)
 	equal(t, "awaited", ana.c.State().People.Awaited.Len(), 0)
-	// Limits count from the balance there is: 50 hours below zero, 20 of them used.
+	// The limit applies to the opening balance: 20 of the 50 hours of credit are
+	// used.
 	b.pull(ana)
 	refuse(t, b.problem(b.write(ledger.KindTransfer, transfer(ana.id(), 3001))), "ledger/short(3001 hour, 3000 hour, ")
 	b.act(ledger.KindTransfer, transfer(ana.id(), 3000))
@@ -60,8 +61,8 @@ func TestOpening(t *testing.T) {
 	equal(t, "the state folded anew", c.State().Digest(), ana.c.State().Digest())
 }
 
-// stolen is a join card with Bo's root by somebody who has an invite, and not the
-// root.
+// stolen returns a join request that names Bo's root key, by someone who has an
+// invitation but not that key.
 func (d *desk) stolen() []byte {
 	d.w.t.Helper()
 	terms := d.invited("Bo").CardTerms

@@ -14,8 +14,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestProvisional: what one of two tellers writes alone is shown and is not in
-// the minutes; once both have talked it is, and nothing provisional changes that.
+// TestProvisional checks that an act by one of two tellers is shown but
+// uncommitted, is committed after both sync, and is then unaffected by provisional
+// acts.
 func TestProvisional(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -55,8 +56,8 @@ func TestProvisional(t *testing.T) {
 	equal(t, "problems", s.Acts.Problems.Len(), 1)
 }
 
-// TestStateStays: a state that was handed out does not change when the co-op
-// goes on.
+// TestStateStays checks that a returned state does not change as the co-op
+// advances.
 func TestStateStays(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -74,8 +75,8 @@ func TestStateStays(t *testing.T) {
 	}
 }
 
-// TestOverspend: somebody who spends their whole limit from two devices that do
-// not see each other pays once.
+// TestOverspend checks that spending the whole limit on two partitioned devices
+// pays only once.
 func TestOverspend(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -113,7 +114,8 @@ func TestOverspend(t *testing.T) {
 	minute(ana, ben)
 	equal(t, "the payment that the minutes hold", check(ana), provisional)
 
-	// A side that the tellers are on wins, however many records the other wrote before.
+	// The partition with the tellers wins, however many records the other wrote
+	// first.
 	w, ds = found(t, "Ana")
 	ana = ds[0]
 	ben = ana.join("Ben")
@@ -134,7 +136,7 @@ func TestOverspend(t *testing.T) {
 	equal(t, "in the minutes", len(ana.c.State().Pending), 0)
 }
 
-// TestTry judges an act as the fold will, and changes nothing.
+// TestTry checks that Try agrees with the state machine and changes nothing.
 func TestTry(t *testing.T) {
 	w, ana, ben, cleo, _, eve := village(t)
 	poll := ana.open()
@@ -190,8 +192,8 @@ func TestTry(t *testing.T) {
 	}
 }
 
-// TestTakenBack: when more tellers lie than the order can bear, and their lies
-// meet, all who hold them agree again. What an earlier epoch decided stays.
+// TestTakenBack checks that nodes agree again once they hold the forks of more
+// than f tellers, and that earlier epochs stay committed.
 func TestTakenBack(t *testing.T) {
 	first := func(t *testing.T) (w *world, ana, ben, cleo *desk) {
 		w, ds := found(t, "Ana", "Ben")
@@ -247,7 +249,7 @@ func TestTakenBack(t *testing.T) {
 	}
 }
 
-// restart returns the desk as it goes on from a snapshot and what it stored.
+// restart returns the desk restored from its snapshot and store.
 func (d *desk) restart() *desk {
 	d.w.t.Helper()
 	again := &desk{w: d.w, who: d.who, name: d.name + " restarted", key: d.key, held: slices.Clone(d.held)}
@@ -261,8 +263,8 @@ func (d *desk) restart() *desk {
 	return again
 }
 
-// TestContents: contents appear as they come, by whoever was admitted, and need
-// no minutes.
+// TestContents checks that documents by any admitted member appear on arrival,
+// without being committed.
 func TestContents(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -299,8 +301,8 @@ func TestContents(t *testing.T) {
 	equal(t, "text written together", both.Text, "a1b2")
 }
 
-// TestPrecedes: of two acts the one comes first that was applied first, whichever is nearer to the
-// founding in the graph.
+// TestPrecedes checks that Precedes follows the order of application rather than
+// depth in the graph.
 func TestPrecedes(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	ben.pull(ana)
@@ -323,7 +325,7 @@ func TestPrecedes(t *testing.T) {
 	equal(t, "payments", paid.Len(), 5)
 }
 
-// TestDigest: nothing in a state can differ without its digest.
+// TestDigest checks that every part of the state affects the digest.
 func TestDigest(t *testing.T) {
 	_, ana, _, _, _, _ := village(t)
 	ana.offer("Apples")

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/ledger"
 )
 
-// op returns the last op of a page that puts a field into the map of a payment.
+// op returns the page's last op that sets a field of a payment.
 func op(p document.Page, payment, field string) (found document.Op) {
 	for _, line := range p {
 		for _, puts := range line.Puts {
@@ -23,8 +23,8 @@ func op(p document.Page, payment, field string) (found document.Op) {
 	return found
 }
 
-// TestPage holds that all who hold the same minutes have the same page of the ledger, whatever else they hold, and that
-// a page begins as an older one did.
+// TestPage checks that the ledger page depends only on the committed log, and that
+// a newer page starts like an older one.
 func TestPage(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]

@@ -16,8 +16,8 @@ import (
 	"coop/crdt/table"
 )
 
-// TestNonsense: whatever the body of an admitted record says, the fold goes on,
-// and what has no effect says why.
+// TestNonsense checks that the state machine survives any body, and gives a reason
+// for each rejected record.
 func TestNonsense(t *testing.T) {
 	_, ana, ben, cleo, dora, eve := village(t)
 	gift, poll := ana.pay(ben.id(), 100), ana.open()
@@ -65,7 +65,8 @@ func TestNonsense(t *testing.T) {
 				broken = append(broken, b, b[:random.IntN(len(b)+1)])
 			}
 			for _, b := range broken {
-				// What is no act of this version is judged by Try as by the fold.
+				// Try and the state machine agree on kinds that are not acts in
+				// this version.
 				var why error
 				if !coop.IsContent(kind) && kind != coop.KindAck {
 					why = by.c.Try(by.device(), kind, b)
@@ -90,8 +91,8 @@ func TestNonsense(t *testing.T) {
 	}
 }
 
-// agreed holds that the state has no text of a Go error in it: with another version of a library two nodes
-// that hold the same records would have other digests.
+// agreed checks that the state contains no Go error text, which would make digests
+// depend on library versions.
 func agreed(t *testing.T, s *coop.State) {
 	t.Helper()
 	texts := regexp.MustCompile(`(^|[^/a-z-])` + reason.CodeOther + `\b`)
@@ -109,8 +110,8 @@ func agreed(t *testing.T, s *coop.State) {
 	}
 }
 
-// TestUnknownKinds: what a later version writes is a Problem here that tells
-// people to update, and harms nobody.
+// TestUnknownKinds checks that a record from a later version is a harmless Problem
+// whose reason suggests updating.
 func TestUnknownKinds(t *testing.T) {
 	_, ana, _, _, _, _ := village(t)
 	people := peopleOf(ana.c.State())
@@ -127,7 +128,7 @@ func TestUnknownKinds(t *testing.T) {
 	equal(t, "an ack has none", ana.problem(ana.ack()), "")
 }
 
-// TestRefused: what is not admitted leaves no trace.
+// TestRefused checks that a record that is not admitted leaves no trace.
 func TestRefused(t *testing.T) {
 	w, ana, _, _, _, _ := village(t)
 	digest := ana.c.State().Digest()

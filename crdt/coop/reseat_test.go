@@ -15,8 +15,8 @@ import (
 	"coop/crdt/record"
 )
 
-// street is a co-op of six members of whom Ana, Ben and Cleo are the tellers.
-// All hold all and all is minuted.
+// street returns a co-op of six members with Ana, Ben and Cleo as tellers. All
+// desks are in sync and all acts are committed.
 func street(t testing.TB) (w *world, ds []*desk) {
 	t.Helper()
 	w, ds = found(t, "Ana", "Ben", "Cleo")
@@ -31,8 +31,7 @@ func street(t testing.TB) (w *world, ds []*desk) {
 	return w, w.desks
 }
 
-// plan is a re-seating that goes on from the last leader a desk knows, with these
-// tellers.
+// plan returns a re-seating with these tellers, from the desk's last leader.
 func (d *desk) plan(tellers ...*desk) member.Reseat {
 	r := member.Reseat{After: d.c.State().Last}
 	for _, t := range tellers {
@@ -41,7 +40,7 @@ func (d *desk) plan(tellers ...*desk) member.Reseat {
 	return r
 }
 
-// signedBy adds the consent of these people, by their roots.
+// signedBy adds these members' signatures, made with their root keys.
 func (w *world) signedBy(r member.Reseat, whom ...string) member.Reseat {
 	for _, who := range whom {
 		r = r.Signed(w.id, member.MemberID(w.id, rootOf(who).Public()), rootOf(who))
@@ -49,7 +48,7 @@ func (w *world) signedBy(r member.Reseat, whom ...string) member.Reseat {
 	return r
 }
 
-// reseating is what a desk says of a re-seating.
+// reseating returns a desk's description of a re-seating.
 func (d *desk) reseating(id record.ID) coop.Reseating {
 	d.w.t.Helper()
 	for _, r := range d.c.State().Reseatings {
@@ -61,8 +60,8 @@ func (d *desk) reseating(id record.ID) coop.Reseating {
 	return coop.Reseating{}
 }
 
-// everywhere holds that all orders of arrival, a restart, a restart without the
-// cache, and an auditor come to what a desk shows.
+// everywhere checks that a desk's state is reproduced by other orders of arrival,
+// by restarts with and without caches, and by an audit.
 func (d *desk) everywhere() {
 	t := d.w.t
 	t.Helper()
@@ -85,8 +84,8 @@ func (d *desk) everywhere() {
 	equal(t, "what an auditor finds", audited.State().Digest(), want.Digest())
 }
 
-// TestReseat: two of three tellers are gone, acts wait; four of six members put
-// others in their place, and all is minuted again, on every node.
+// TestReseat checks that four of six members can replace the tellers when two of
+// three are gone, and that every node then commits the waiting acts.
 func TestReseat(t *testing.T) {
 	w, ds := street(t)
 	ana, dora, eve, finn := ds[0], ds[3], ds[4], ds[5]
@@ -125,7 +124,7 @@ func TestReseat(t *testing.T) {
 	equal(t, "what it took back", len(got.Took), 0)
 	ana.everywhere()
 
-	// Ben comes back with what he had: it changes nothing.
+	// Ben returns with his old records, which changes nothing.
 	ben := ds[1]
 	late := ben.pay(w.id, 50)
 	sync(w.desks...)
@@ -134,7 +133,7 @@ func TestReseat(t *testing.T) {
 	equal(t, "what Ben did while he was away", ana.c.State().InMinutes(late), true)
 	ana.everywhere()
 
-	// From here on the tellers change by decision.
+	// From here on, the tellers change by ordinary decisions.
 	sync(w.desks...)
 	ana.decide([]*desk{ben, dora, eve, finn}, proposal.Effect{Kind: proposal.EffectTellers, Keys: []record.Key{ana.device()}})
 	sync(w.desks...)
@@ -149,7 +148,8 @@ func TestReseat(t *testing.T) {
 	ana.placed()
 }
 
-// startsWarm holds that a start with caches folds no course from the founding on, whatever re-seatings there are.
+// startsWarm checks that a start with caches replays no branch from the founding
+// record, whatever re-seatings exist.
 func (d *desk) startsWarm() {
 	t, s, founded := d.w.t, cached(d.c), false
 	t.Helper()
@@ -160,7 +160,8 @@ func (d *desk) startsWarm() {
 	}
 }
 
-// refilled holds that a node whose store was lost comes to what a desk shows, wherever it stops and starts meanwhile.
+// refilled checks that a node that lost its store reaches the desk's state,
+// wherever it restarts while refilling.
 func (d *desk) refilled() {
 	t, anchors := d.w.t, d.c.Minutes().Anchors()
 	t.Helper()
@@ -187,8 +188,8 @@ func (d *desk) refilled() {
 	}
 }
 
-// placed holds that every batch of the minutes has records, but that of a
-// re-seating, and that nothing comes after what descends from it.
+// placed checks that every batch except a re-seating's has records, and that no
+// record comes after its descendants.
 func (d *desk) placed() {
 	d.w.t.Helper()
 	h, batches, reseats := d.c.History(), map[int]bool{}, 0
@@ -213,8 +214,8 @@ func (d *desk) placed() {
 	equal(d.w.t, "batch of the last leader", d.c.Place(d.c.Minutes().Last()), d.c.Minutes().Batches())
 }
 
-// TestReseatTakesBack: a leader that was hidden when others were seated comes to
-// light; what it had made final is ordered anew, and people see which acts.
+// TestReseatTakesBack checks that when a leader unknown to a re-seating appears,
+// the acts that it committed are ordered again and reported.
 func TestReseatTakesBack(t *testing.T) {
 	w, ds := street(t)
 	ana, ben, dora, eve, finn := ds[0], ds[1], ds[3], ds[4], ds[5]
@@ -236,7 +237,8 @@ func TestReseatTakesBack(t *testing.T) {
 	equal(t, "final again", dora.c.State().InMinutes(paid), true)
 	equalSlices(t, "took back", dora.reseating(id).Took, []record.ID{paid})
 
-	// The old tellers go on acking: what comes behind that was final for nobody.
+	// The old tellers keep acknowledging, but those batches were never final for
+	// anyone.
 	ana.pay(w.id, 50)
 	for range 8 {
 		ana.pull(ben).ack()
@@ -248,8 +250,8 @@ func TestReseatTakesBack(t *testing.T) {
 	dora.everywhere()
 }
 
-// TestReseatConcurrent: of two that replace nothing the smaller id counts, and
-// one that replaces it stands above both, whatever comes first.
+// TestReseatConcurrent checks that the smaller ID wins between two re-seatings,
+// and that one which replaces the winner overrides both, in any order of arrival.
 func TestReseatConcurrent(t *testing.T) {
 	w, ds := street(t)
 	ana, ben, cleo, dora, eve, finn := ds[0], ds[1], ds[2], ds[3], ds[4], ds[5]
@@ -282,8 +284,8 @@ func TestReseatConcurrent(t *testing.T) {
 	equal(t, "the last anchor", slices.Contains(ana.c.Minutes().Anchors(), third), true)
 	ana.everywhere()
 
-	// One that begins where the first does, and replaces it: with it goes all that
-	// was minuted on it.
+	// This one has the same branch point as the first and replaces it, which
+	// reverts everything committed since.
 	anew := ana.plan(ana)
 	anew.After, anew.Replaces = r.After, one
 	above := ana.sign(member.KindReseat, w.signedBy(anew, "Ana", "Dora", "Eve", "Finn").Encode())
@@ -299,7 +301,8 @@ func TestReseatConcurrent(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestReseatVoid: each thing that a re-seating needs, left out once.
+// TestReseatVoid checks that a re-seating is invalid when any one requirement is
+// missing.
 func TestReseatVoid(t *testing.T) {
 	enough := []string{"Ana", "Dora", "Eve", "Finn"}
 	for _, test := range []struct {
@@ -409,9 +412,9 @@ func TestReseatVoid(t *testing.T) {
 	}
 }
 
-// TestReseatStays: a re-seating is not void because the co-op grows, or who signed it
-// leaves, in minutes that began with it, though the old tellers are back and bring all
-// that into the old ones as well.
+// TestReseatStays checks that a re-seating stays valid when the co-op later grows
+// or a signer leaves, even if the old tellers commit those acts on their branch
+// too.
 func TestReseatStays(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
@@ -441,7 +444,8 @@ func TestReseatStays(t *testing.T) {
 	same(ana, ana.restart())
 }
 
-// TestReseatResting: who rests is not counted and does not count.
+// TestReseatResting checks that inactive members count neither as voters nor as
+// signers.
 func TestReseatResting(t *testing.T) {
 	w, ds := street(t)
 	poll := ds[0].open(proposal.Effect{Kind: proposal.EffectRest, Member: ds[5].id()})
@@ -463,9 +467,9 @@ func TestReseatResting(t *testing.T) {
 	ds[4].everywhere()
 }
 
-// TestReseatOfTheFirstDay: who was all of the co-op on its first day cannot put
-// themselves in everybody's place, not with a device that was forgotten and has
-// seen nothing since, not after they left.
+// TestReseatOfTheFirstDay checks that the founders cannot take over the co-op
+// later, neither with a forgotten device that has seen nothing since, nor after
+// leaving.
 func TestReseatOfTheFirstDay(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]
@@ -500,8 +504,8 @@ func TestReseatOfTheFirstDay(t *testing.T) {
 	}
 }
 
-// TestReseatOfTheExpelled: whose membership or device ended behind where a
-// re-seating goes on has no say in it.
+// TestReseatOfTheExpelled checks that a member or device removed after the branch
+// point cannot sign a re-seating.
 func TestReseatOfTheExpelled(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
@@ -516,7 +520,7 @@ func TestReseatOfTheExpelled(t *testing.T) {
 	minute(ds[:3]...)
 	sync(w.desks[:5]...)
 
-	// Of the five who are left it takes four.
+	// Four of the remaining five must sign.
 	void := eve.write(member.KindReseat, w.signedBy(r, "Cleo", "Dora", "Eve", "Finn").Encode())
 	refuse(t, eve.problem(void), "reseat/few-signed(3, 4)")
 	void = eve.write(member.KindReseat, w.signedBy(r, "Ana", "Cleo", "Dora").Signed(w.id, eve.id(), phone.key).Encode())
@@ -527,8 +531,8 @@ func TestReseatOfTheExpelled(t *testing.T) {
 	eve.everywhere()
 }
 
-// TestReseatOfNewcomers: members who were made behind where it goes on count at
-// the end of the minutes and not there.
+// TestReseatOfNewcomers checks that members added after the branch point count at
+// the end of the log, but not at the branch point.
 func TestReseatOfNewcomers(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana := ds[0]
@@ -546,8 +550,8 @@ func TestReseatOfNewcomers(t *testing.T) {
 	gus.everywhere()
 }
 
-// TestReseatNeedsThoseOfThen: two thirds of the members of now, and too few of
-// those where it goes on.
+// TestReseatNeedsThoseOfThen checks that two thirds of the current members are not
+// enough without enough of those at the branch point.
 func TestReseatNeedsThoseOfThen(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana := ds[0]
@@ -566,9 +570,8 @@ func TestReseatNeedsThoseOfThen(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestReseatOfCaptured: the old tellers, whose keys somebody has, fork behind the
-// back of a re-seating. Who stored it holds on to it, also when all is computed
-// anew.
+// TestReseatOfCaptured checks that a node that stored a re-seating keeps it when
+// the old tellers' stolen keys fork the log, even after a full replay.
 func TestReseatOfCaptured(t *testing.T) {
 	w, ds := street(t)
 	_, thieves := w.clone(t)
@@ -582,7 +585,7 @@ func TestReseatOfCaptured(t *testing.T) {
 	equal(t, "it counts", eve.problem(id), "")
 	equal(t, "stored", slices.Contains(eve.c.Minutes().Anchors(), id), true)
 
-	// The thieves have many rounds in which nothing of this was ever seen.
+	// The thieves write many rounds without seeing the re-seating.
 	for range 12 {
 		thieves[0].pay(w.id, 1)
 		minute(thieves[:3]...)
@@ -602,7 +605,8 @@ func TestReseatOfCaptured(t *testing.T) {
 	}
 }
 
-// TestReseatUnseen: who has not seen a re-seating cannot replace it.
+// TestReseatUnseen checks that a re-seating cannot replace one that its author has
+// not seen.
 func TestReseatUnseen(t *testing.T) {
 	w, ds := street(t)
 	ana, eve := ds[0], ds[4]
@@ -618,8 +622,8 @@ func TestReseatUnseen(t *testing.T) {
 	ana.everywhere()
 }
 
-// TestReseatReviews: a poll that most of the new tellers have closed is decided
-// where they are seated.
+// TestReseatReviews checks that a re-seating decides a poll that most of its
+// tellers had already closed.
 func TestReseatReviews(t *testing.T) {
 	w, ds := street(t)
 	ana, eve := ds[0], ds[4]
@@ -637,8 +641,8 @@ func TestReseatReviews(t *testing.T) {
 	eve.everywhere()
 }
 
-// TestReseatInRegister: what is decided where new tellers are seated took place with their
-// re-seating, for who folded all since the start as for who went on from a snapshot.
+// TestReseatInRegister checks that decisions triggered by a re-seating are
+// attributed to it, after a full replay and after a restore.
 func TestReseatInRegister(t *testing.T) {
 	w, ds := street(t)
 	ana, eve, finn := ds[0], ds[4], ds[5]
@@ -657,7 +661,7 @@ func TestReseatInRegister(t *testing.T) {
 	equal(t, "the last row", last, member.Change{Member: finn.id(), Status: member.StatusResting, Act: id, Decision: rest})
 	same(eve, restarted.pull(eve))
 
-	// It has its place behind the leader that it goes on from, whatever is nearer to the founding.
+	// It sorts directly after its branch point, regardless of depth in the graph.
 	h := eve.c.History()
 	find := func(id record.ID) history.Ref { ref, _ := h.Find(id); return ref }
 	apart := ds[1].pay(ana.id(), 1)
@@ -672,7 +676,7 @@ func TestReseatInRegister(t *testing.T) {
 	eve.everywhere()
 }
 
-// Whoever writes the signatures of a re-seating again, with a smaller id, takes nothing back.
+// Republishing a re-seating's signatures under a smaller ID reverts nothing.
 func TestReseatCopied(t *testing.T) {
 	w, ds := street(t)
 	eve, liar := ds[4], ds[5]
@@ -704,8 +708,8 @@ func TestReseatsOfOneChain(t *testing.T) {
 	ds[5].pull(eve).act(member.KindReseat, body)
 }
 
-// The only teller was put out of office and goes on without a word of that: each of its records is final below. Each costs
-// the same.
+// A deposed sole teller keeps writing, and each record is committed on the old
+// branch. The cost per record must stay constant.
 func TestDeposedTellerCostsLittle(t *testing.T) {
 	w, ds := found(t, "Ana")
 	ana := ds[0]

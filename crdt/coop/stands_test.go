@@ -11,15 +11,15 @@ import (
 	"coop/crdt/record"
 )
 
-// standing is what a node says of a device.
+// standing is a node's verdict on a device's authorization.
 type standing struct{ introduced, stands, byMinutes bool }
 
 func (d *desk) standing(device record.Key) standing {
 	return standing{d.c.Introduced(device), d.c.Stands(device), d.c.StandsByMinutes(device)}
 }
 
-// TestStands: a device stands from its admission on, also while that is
-// provisional, until the minutes remove it.
+// TestStands checks that a device is authorized from its provisional admission
+// until its removal is committed.
 func TestStands(t *testing.T) {
 	_, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -55,8 +55,8 @@ func TestStands(t *testing.T) {
 	refuse(t, fmt.Sprint(ana.c.WhyNot(cleo.device())), "member/left(")
 }
 
-// TestLenient: a removal that is not minuted takes nothing away from those whom
-// the removed had introduced.
+// TestLenient checks that an uncommitted removal does not affect the people whom
+// the removed device introduced.
 func TestLenient(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -65,7 +65,7 @@ func TestLenient(t *testing.T) {
 	minute(ana, ben)
 	sync(w.desks...)
 
-	// Ben revokes his phone, which admits Cleo where nobody has heard of that.
+	// Ben revokes his phone, which concurrently admits Cleo.
 	ben.act(member.KindRevoke, member.NewRevoke(phone.device()))
 	for range 5 {
 		phone.ack() // so that the revocation comes first in the order
@@ -89,7 +89,7 @@ func admissionOf(t *testing.T, d, of *desk) record.ID {
 	return d.c.History().ID(ref)
 }
 
-// TestTakeable: what a node takes from a peer for itself.
+// TestTakeable checks which records a node accepts from a peer in their own right.
 func TestTakeable(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -105,7 +105,7 @@ func TestTakeable(t *testing.T) {
 	ana.pull(gone, cleo, twin, ben)
 	minute(ana, ben)
 
-	// card is the own card of a new device, written by itself.
+	// card returns the record by which a new device adds itself.
 	card := func(who, name string) *record.Record {
 		return w.desk(who, name, ana.held).sign(member.KindDeviceAdd, w.deviceCard(who, name))
 	}
@@ -154,7 +154,8 @@ func TestTakeable(t *testing.T) {
 	ana.add(other)
 	equal(t, "the own card of a device that forked", ana.c.Takeable(other), false)
 
-	// Who joined and left, neither of it minuted, may still add a device.
+	// A person whose joining and leaving are both uncommitted may still add a
+	// device.
 	brief := ana.join("Finn")
 	brief.act(member.KindLeave, nil)
 	ana.pull(brief)
@@ -172,8 +173,8 @@ func TestTakeable(t *testing.T) {
 	equal(t, "one device too many", ana.c.Takeable(card("Ben", "Ben's last device")), false)
 }
 
-// TestRecoveredCards: cards signed by the old root count no more once the
-// recovery is minuted, those of the new root as soon as it is known.
+// TestRecoveredCards checks that the old root key's cards stop counting when a
+// recovery is committed, and the new key's count as soon as it is known.
 func TestRecoveredCards(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	card, err := member.NewRecoveryCard(member.CardTerms{Coop: w.id, Recovers: cleo.id(), Name: "Cleo", DeviceName: "new"}, rootOf("Cleo again"), key("Cleo again"))
@@ -198,8 +199,8 @@ func TestRecoveredCards(t *testing.T) {
 	equal(t, "Cleo's devices", len(ana.member(cleo).Devices), 2)
 }
 
-// TestUncovered: records of a device that does not stand are bare until a
-// standing device that the minutes introduced has them in its past.
+// TestUncovered checks that an unauthorized device's records are uncovered until a
+// committed, authorized device acknowledges them.
 func TestUncovered(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben")
 	ana, ben := ds[0], ds[1]
@@ -254,8 +255,9 @@ func TestUncovered(t *testing.T) {
 	}
 }
 
-// TestFork: of two records in one slot the first in the order stands, both are
-// there to be shown, the device is out, and its person goes on with another.
+// TestFork checks that the first of two records with one sequence number takes
+// effect, both are kept as proof, the device is excluded, and its owner can use
+// another.
 func TestFork(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
@@ -301,8 +303,8 @@ func TestFork(t *testing.T) {
 	equal(t, "what the treasury has in the minutes", ana.c.State().Minuted.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: w.id}).Balance, won+1)
 }
 
-// TestForkAcrossMinutes: the branch that the minutes hold stands, even if the
-// other would be first by its depth.
+// TestForkAcrossMinutes checks that the committed side of a fork wins, even if the
+// other has less depth.
 func TestForkAcrossMinutes(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	twin := w.desk("Ben", "Ben", ben.held)
@@ -321,7 +323,8 @@ func TestForkAcrossMinutes(t *testing.T) {
 	equal(t, "what the treasury has", ana.balance(w.id), 100)
 }
 
-// TestTellerForks: a forked device keeps its seat until its root passes it.
+// TestTellerForks checks that a forked teller keeps its seat until its root key
+// passes it on.
 func TestTellerForks(t *testing.T) {
 	w, ds := found(t, "Ana", "Ben", "Cleo")
 	ana, ben, cleo := ds[0], ds[1], ds[2]

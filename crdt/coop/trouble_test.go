@@ -14,7 +14,7 @@ import (
 	"coop/crdt/record"
 )
 
-// trouble is what a test wants to see of a Trouble.
+// trouble holds the expected fields of a Trouble.
 type trouble struct {
 	kind     coop.TroubleKind
 	device   record.Key
@@ -23,7 +23,7 @@ type trouble struct {
 	more     int
 }
 
-// wantTrouble holds that all of the desks show this, and nothing else.
+// wantTrouble checks that every desk reports exactly these troubles.
 func wantTrouble(t *testing.T, want []trouble, desks ...*desk) {
 	t.Helper()
 	for _, d := range desks {
@@ -58,7 +58,8 @@ func TestTroubleFree(t *testing.T) {
 	}
 }
 
-// TestTroubleOfForks: everybody sees the same two records, and which counts.
+// TestTroubleOfForks checks that all nodes report the same two records, and the
+// same one as effective.
 func TestTroubleOfForks(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	twin, third := w.desk("Ben", "Ben", ben.held), w.desk("Ben", "Ben", ben.held)
@@ -78,8 +79,8 @@ func TestTroubleOfForks(t *testing.T) {
 	wantTrouble(t, []trouble{{kind: coop.TroubleFork, device: ben.device(), id: d.Second, evidence: []record.ID{first, d.Second}, more: more}}, ana, cleo)
 }
 
-// TestTroubleOfTellers: more forked tellers than the minutes bear are shown before
-// all else.
+// TestTroubleOfTellers checks that more than f equivocating tellers are reported
+// first.
 func TestTroubleOfTellers(t *testing.T) {
 	for _, c := range []struct {
 		tellers []string
@@ -106,8 +107,8 @@ func TestTroubleOfTellers(t *testing.T) {
 	}
 }
 
-// TestTroubleOfMoney: a payment for which another one left too little is shown
-// with that; one that was too large anyway is not.
+// TestTroubleOfMoney checks that a double spend is reported with the concurrent
+// payment, and a payment that was simply too large is not.
 func TestTroubleOfMoney(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
@@ -129,8 +130,8 @@ func TestTroubleOfMoney(t *testing.T) {
 	equal(t, "the small one", ana.problem(small), "")
 }
 
-// TestTroubleOfInvites: an admission by a used-up invite is shown with the one
-// that used it.
+// TestTroubleOfInvites checks that an admission by a used-up invitation is
+// reported with the one that used it.
 func TestTroubleOfInvites(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	ana.decide([]*desk{ben, cleo}, proposal.Effect{Kind: proposal.EffectOffice, Member: ben.id(), Name: member.Sponsor, On: true})
@@ -156,7 +157,8 @@ func TestTroubleOfInvites(t *testing.T) {
 	wantTrouble(t, []trouble{{kind: coop.TroubleInvite, device: device, id: void, evidence: []record.ID{counts, void}}}, ana, ben)
 }
 
-// TestTroubleOfVotes: one person's two votes that cannot both be meant.
+// TestTroubleOfVotes checks that one member's contradictory concurrent votes are
+// reported.
 func TestTroubleOfVotes(t *testing.T) {
 	_, ana, ben, cleo, dora, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
@@ -177,8 +179,8 @@ func TestTroubleOfVotes(t *testing.T) {
 	wantTrouble(t, want, ana, cleo)
 }
 
-// TestTroubleOfLateVotes: a vote after the decision is shown unless its author held
-// all that decided.
+// TestTroubleOfLateVotes checks that a late vote is reported unless its author had
+// seen everything that decided the proposal.
 func TestTroubleOfLateVotes(t *testing.T) {
 	for _, c := range []struct {
 		name        string
@@ -210,8 +212,8 @@ func TestTroubleOfLateVotes(t *testing.T) {
 	}
 }
 
-// TestTroubleOfTimeOver: who votes when the time is over by their own clock is no
-// trouble to anybody, though the tellers have closed it meanwhile.
+// TestTroubleOfTimeOver checks that a vote cast after the deadline by its author's
+// own clock is not reported.
 func TestTroubleOfTimeOver(t *testing.T) {
 	w, ana, _, _, dora, _ := village(t)
 	poll := ana.open()
@@ -231,8 +233,8 @@ func TestTroubleOfTimeOver(t *testing.T) {
 	equal(t, "shown as late", ana.proposal(poll).Count.Yes, 0)
 }
 
-// TestTroubleOfTheGone: what somebody writes after they were put out is one
-// trouble, however much it is.
+// TestTroubleOfTheGone checks that all records of a removed device form one
+// trouble.
 func TestTroubleOfTheGone(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	twin := w.desk("Ben", "Ben's phone", ben.pull(ben).held)
@@ -249,7 +251,8 @@ func TestTroubleOfTheGone(t *testing.T) {
 	wantTrouble(t, []trouble{{kind: coop.TroubleGone, device: twin.device(), id: last, evidence: []record.ID{last}, more: 2}}, ana)
 }
 
-// TestTroubleOfContents: an edit of what belongs to somebody else.
+// TestTroubleOfContents checks that an edit of another member's listing is
+// reported.
 func TestTroubleOfContents(t *testing.T) {
 	_, ana, ben, _, _, _ := village(t)
 	eggs := ana.offer("Eggs")
@@ -264,8 +267,8 @@ func TestTroubleOfContents(t *testing.T) {
 	}
 }
 
-// TestTroublesAreBounded: a flood of nonsense is one trouble of its author, with the
-// latest record, how many more there are, and some of them.
+// TestTroublesAreBounded checks that a flood of invalid records forms one trouble,
+// with the latest record, a count and a sample.
 func TestTroublesAreBounded(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
@@ -281,7 +284,8 @@ func TestTroublesAreBounded(t *testing.T) {
 	if g := got[1]; g.Person != ben.id() || g.ID != phone.held[len(phone.held)-1].ID || g.More != 39 || len(g.Others) != coop.MaxEvidence {
 		t.Errorf("of Ben: %+v", g)
 	}
-	// Devices that come by cards of one root without effect are of its person, whose devices they never were.
+	// Devices whose cards were rejected are attributed to the owner of the signing
+	// root key.
 	for i := range member.MaxDevices + 5 {
 		name := fmt.Sprint("card ", i)
 		d := w.desk("Ben", name, cleo.held)
@@ -294,8 +298,8 @@ func TestTroublesAreBounded(t *testing.T) {
 	}
 }
 
-// TestTroubleOfNobody: what forked devices of nobody did is one trouble, the same at
-// all who hold the same.
+// TestTroubleOfNobody checks that all forked devices without an owner form one
+// trouble, which is the same on every node.
 func TestTroubleOfNobody(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	i := member.Invite{Coop: w.id, Seed: [32]byte{9}} // made by nobody

@@ -18,10 +18,10 @@ import (
 	"coop/crdt/record"
 )
 
-// key derives a key from a name, the same in every run.
+// key derives a deterministic key from a name.
 func key(name string) *record.Private { return record.NewPrivate(sha256.Sum256([]byte(name))) }
 
-// world is a co-op, and what nobody but the test knows of it.
+// world is a test co-op, with its clock and all its devices.
 type world struct {
 	t     testing.TB
 	id    record.ID
@@ -30,7 +30,7 @@ type world struct {
 	desks []*desk
 }
 
-// desk is a device of somebody, with the records it holds.
+// desk is one member's device and the records that it holds.
 type desk struct {
 	w    *world
 	who  string
@@ -42,15 +42,14 @@ type desk struct {
 
 func rootOf(who string) *record.Private { return key(who + "'s root") }
 
-// found returns the world of a new co-op with the desks of its founders, who
-// are its tellers.
+// found returns a new co-op and the desks of its founders, who are its tellers.
 func found(t testing.TB, founders ...string) (*world, []*desk) {
 	t.Helper()
 	return foundFrom(t, nil, founders...)
 }
 
-// foundFrom is found for a co-op that succeeds another and takes along these
-// hours. All are members but Eve.
+// foundFrom is like found for a successor co-op with these opening balances.
+// Everyone except Eve is a full member.
 func foundFrom(t testing.TB, hours map[string]int64, founders ...string) (*world, []*desk) {
 	t.Helper()
 	f := member.Founding{
@@ -96,7 +95,8 @@ func (w *world) desk(who, name string, held []*record.Record) *desk {
 	return d
 }
 
-// clone returns a world that goes on by itself, with its desks in the same order.
+// clone returns an independent copy of the world, with its desks in the same
+// order.
 func (w *world) clone(t testing.TB) (*world, []*desk) {
 	c := &world{t: t, id: w.id, clock: w.clock, names: w.names}
 	for _, d := range w.desks {
@@ -109,7 +109,7 @@ func (d *desk) load(ref history.Ref) *record.Record { return d.held[ref] }
 
 func (d *desk) device() record.Key { return d.key.Public() }
 
-// id is that of the desk's person.
+// id returns the ID of the desk's member.
 func (d *desk) id() record.ID { return member.MemberID(d.w.id, rootOf(d.who).Public()) }
 
 // add admits a record.
@@ -124,7 +124,7 @@ func (d *desk) add(r *record.Record) {
 	}
 }
 
-// pull gives a desk all that others hold.
+// pull gives a desk all records of the others.
 func (d *desk) pull(from ...*desk) *desk {
 	d.w.t.Helper()
 	for _, f := range from {
@@ -135,7 +135,7 @@ func (d *desk) pull(from ...*desk) *desk {
 	return d
 }
 
-// sync lets desks tell each other all.
+// sync exchanges all records between the desks.
 func sync(desks ...*desk) {
 	for range 2 {
 		for _, d := range desks {
@@ -144,7 +144,7 @@ func sync(desks ...*desk) {
 	}
 }
 
-// sign signs a record on top of all that the desk holds.
+// sign signs a record that descends from all of the desk's records.
 func (d *desk) sign(kind string, body []byte) *record.Record {
 	d.w.t.Helper()
 	d.w.clock += 1000
@@ -171,7 +171,7 @@ func (d *desk) sign(kind string, body []byte) *record.Record {
 	return r
 }
 
-// write signs and admits a record, whether it has an effect or not.
+// write signs and admits a record, which may be rejected.
 func (d *desk) write(kind string, body []byte) record.ID {
 	d.w.t.Helper()
 	r := d.sign(kind, body)
@@ -179,7 +179,7 @@ func (d *desk) write(kind string, body []byte) record.ID {
 	return r.ID
 }
 
-// act writes an act that must have an effect.
+// act writes an act and fails the test if it is rejected.
 func (d *desk) act(kind string, body []byte) record.ID {
 	d.w.t.Helper()
 	id := d.write(kind, body)
@@ -189,7 +189,7 @@ func (d *desk) act(kind string, body []byte) record.ID {
 	return id
 }
 
-// problem is why a record has no effect, "" if it has.
+// problem returns why a record was rejected, or "".
 func (d *desk) problem(id record.ID) string {
 	p, _ := d.c.State().Problems().Get(id)
 	return p.Reason.Error()
@@ -197,7 +197,7 @@ func (d *desk) problem(id record.ID) string {
 
 func (d *desk) ack() record.ID { return d.write(coop.KindAck, nil) }
 
-// card is the join card of somebody with an invite that was just issued.
+// invited issues an invitation and returns a join request that uses it.
 func (d *desk) invited(who string) member.Card {
 	d.w.t.Helper()
 	d.w.names++
@@ -210,14 +210,14 @@ func (d *desk) invited(who string) member.Card {
 	return c
 }
 
-// join lets a desk invite and admit somebody, and returns their desk.
+// join invites and admits a person, and returns their desk.
 func (d *desk) join(who string) *desk {
 	d.w.t.Helper()
 	d.act(member.KindAdmit, member.Admit(d.invited(who), d.key))
 	return d.w.desk(who, who, d.held)
 }
 
-// deviceCard is the card of a further device of somebody.
+// deviceCard returns the card for a member's additional device.
 func (w *world) deviceCard(who, name string) []byte {
 	w.t.Helper()
 	c, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.id, Name: name}, rootOf(who), key(name))
@@ -227,7 +227,7 @@ func (w *world) deviceCard(who, name string) []byte {
 	return c.Encode()
 }
 
-// addDevice returns the desk of a further device of somebody.
+// addDevice adds another device of the desk's member and returns its desk.
 func (d *desk) addDevice(name string) *desk {
 	d.w.t.Helper()
 	d.act(member.KindDeviceAdd, d.w.deviceCard(d.who, name))
@@ -254,7 +254,7 @@ func (d *desk) vote(id record.ID, o proposal.Option) record.ID {
 	return d.act(proposal.KindCast, vote(id, o))
 }
 
-// decide lets a desk propose and all others vote yes, so that the first knows.
+// decide opens a proposal and collects yes votes on d until it is decided.
 func (d *desk) decide(others []*desk, effects ...proposal.Effect) record.ID {
 	d.w.t.Helper()
 	id := d.open(effects...)
@@ -284,7 +284,7 @@ func (d *desk) pay(to record.ID, amount int64) record.ID {
 	return d.act(ledger.KindTransfer, transfer(to, amount))
 }
 
-// offer makes a listing.
+// offer creates a listing.
 func (d *desk) offer(title string) record.ID {
 	d.w.t.Helper()
 	ops, err := listing.Draft{Kind: listing.Offer, Title: title}.Create()
@@ -303,7 +303,7 @@ func (d *desk) member(of *desk) member.Member {
 	return m
 }
 
-// minute lets tellers talk and ack until no act waits.
+// minute has the tellers sync and acknowledge until all acts are committed.
 func minute(tellers ...*desk) {
 	w := tellers[0].w
 	w.t.Helper()
@@ -319,7 +319,7 @@ func minute(tellers ...*desk) {
 	w.t.Fatalf("%d acts are not minuted although %d tellers talk", tellers[0].c.Provisional(), len(tellers))
 }
 
-// same holds that desks hold the same and show the same.
+// same checks that the desks have the same records and the same state.
 func same(desks ...*desk) {
 	t := desks[0].w.t
 	t.Helper()
@@ -335,7 +335,7 @@ func same(desks ...*desk) {
 	}
 }
 
-// problems writes all problems of a state.
+// problems formats all problems of a state.
 func problems(s *coop.State) string {
 	var b strings.Builder
 	for id, p := range s.Problems().All() {
@@ -344,7 +344,7 @@ func problems(s *coop.State) string {
 	return b.String()
 }
 
-// bytesOf is what acts made of the co-op, as bytes.
+// bytesOf serializes the state of the acts.
 func bytesOf(a *coop.Acts) []byte {
 	var b bytes.Buffer
 	a.People.WriteTo(&b)
@@ -354,7 +354,7 @@ func bytesOf(a *coop.Acts) []byte {
 	return b.Bytes()
 }
 
-// fold folds records that are held in this order from nothing.
+// fold returns a new co-op with these records added in order.
 func fold(t testing.TB, rs []*record.Record) *coop.Coop {
 	t.Helper()
 	c := coop.New(func(ref history.Ref) *record.Record { return rs[ref] })
@@ -366,8 +366,7 @@ func fold(t testing.TB, rs []*record.Record) *coop.Coop {
 	return c
 }
 
-// restore starts a co-op from a snapshot and the records of a store, which
-// gives bodies only where they are asked for.
+// restore rebuilds a co-op from caches and a store that loads records on demand.
 func restore(t testing.TB, rs []*record.Record, s coop.Stored, anchors []record.ID) (*coop.Coop, int) {
 	t.Helper()
 	s.Load, s.Records, s.Anchors = func(ref history.Ref) *record.Record { return rs[ref] }, len(rs), anchors
@@ -386,7 +385,7 @@ func cached(c *coop.Coop) coop.Stored {
 	return coop.Stored{Graph: graph.Bytes(), Fold: fold.Bytes()}
 }
 
-// noneFailed fails the test unless all effects of a decision took place.
+// noneFailed fails the test unless all effects of a decision succeeded.
 func noneFailed(t testing.TB, p proposal.Proposal) {
 	t.Helper()
 	for i, why := range p.Failed {
@@ -397,7 +396,7 @@ func noneFailed(t testing.TB, p proposal.Proposal) {
 	equal(t, "effects", len(p.Failed), len(p.Effects))
 }
 
-// refuse fails the test unless a reason has all of the words, which are codes or with their arguments.
+// refuse fails the test unless the formatted reason contains all of the words.
 func refuse(t testing.TB, reason string, words ...string) {
 	t.Helper()
 	for _, word := range words {

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/record"
 )
 
-// village is the world of the admission table.
+// village is the record graph for the admission table.
 //
 //	founding (device 0 of member 0, also introduces device 1 of member 1 and both roots)
 //	├─ a2 (device 0; introduces device 2 of member 2 and root 2) ─ a3
@@ -43,17 +43,17 @@ func newVillage(t *testing.T) *village {
 
 func list(rs ...*record.Record) []*record.Record { return rs }
 
-// next is an ordinary act of device 0.
+// next returns an ordinary act of device 0.
 func (v *village) next(intros ...intro) *record.Record { return v.act(keyOf(0), v.a3, nil, intros...) }
 
-// changed is an act of device 0 with something in its header changed.
+// changed returns an act of device 0 with a modified header.
 func (v *village) changed(change func(h *record.Header)) *record.Record {
 	h := v.header(act, v.a3, v.b2)
 	change(&h)
 	return v.sign(keyOf(0), h)
 }
 
-// card is a device card signed by a root.
+// card returns a device card signed by a root key.
 func card(member, dev, root int) intro {
 	return intro{Member: memberOf(member), Device: device(dev), SignedBy: rootOf(root)}
 }
@@ -206,7 +206,7 @@ func TestAdmit(t *testing.T) {
 	}
 }
 
-// decoded is r as it comes from a peer: not verified yet.
+// decoded returns r as it arrives from a peer, not yet verified.
 func decoded(r *record.Record) *record.Record {
 	d, err := record.Decode(r.Encode())
 	if err != nil {
@@ -215,8 +215,8 @@ func decoded(r *record.Record) *record.Record {
 	return d
 }
 
-// byKey introduces any 32 bytes as a device and returns a first record by it,
-// with the signature that a key of small order takes for every message.
+// byKey introduces arbitrary bytes as a device key and returns its first record,
+// with the signature that a small-order key accepts for every message.
 func (v *village) byKey(key record.Key) *record.Record {
 	in := v.next(intro{Member: memberOf(6), Device: key})
 	if _, _, err := v.h.Admit(in); err != nil {
@@ -273,7 +273,7 @@ func checkAdmit(t *testing.T, v *village, r *record.Record, want, says string) {
 	mustAdmit(t, v.h, v.act(keyOf(0), v.a3, list(v.b2))) // and life goes on
 }
 
-// TestAdmitFirst is about the record that begins a history.
+// TestAdmitFirst checks the admission of a history's first record.
 func TestAdmitFirst(t *testing.T) {
 	v := newVillage(t)
 	var w writer
@@ -344,7 +344,7 @@ func TestAdmitAgain(t *testing.T) {
 	}
 }
 
-// A bad signature must not stand in the way of the good one.
+// A copy with a bad signature must not block the valid record.
 func TestBadSignatureFirst(t *testing.T) {
 	v := newVillage(t)
 	good := v.next()
@@ -372,11 +372,11 @@ func TestMissing(t *testing.T) {
 	}
 }
 
-// TestOwner says to which member a device belongs.
+// TestOwner checks which member a device is assigned to.
 func TestOwner(t *testing.T) {
 	v := newVillage(t)
-	// Device 6 is claimed twice, at one depth: the smaller id wins where both
-	// are in the past. A deeper claim loses.
+	// Device 6 is claimed twice at one depth. The smaller ID wins where both
+	// claims are ancestors, and a deeper claim loses.
 	x := v.act(keyOf(0), v.a3, nil, intro{Member: memberOf(10), Device: device(6)})
 	y := v.act(keyOf(1), v.b2, nil, intro{Member: memberOf(11), Device: device(6)})
 	z := v.act(keyOf(1), y, nil, intro{Member: memberOf(12), Device: device(6)}, intro{Member: memberOf(13), Device: device(7)},
@@ -415,8 +415,8 @@ func TestOwner(t *testing.T) {
 	}
 }
 
-// TestIntroductionThatDoesNotCount holds that a card by a root that its record
-// did not know introduces nobody, whatever is admitted later.
+// TestIntroductionThatDoesNotCount checks that a card signed by a root key unknown
+// to its record introduces nobody, whatever is admitted later.
 func TestIntroductionThatDoesNotCount(t *testing.T) {
 	tests := []struct {
 		name string

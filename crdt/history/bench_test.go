@@ -11,11 +11,12 @@ import (
 	"coop/crdt/record"
 )
 
-// benchDevices write in turns, a few contents at a time, and mostly see each other.
+// benchDevices devices write in turn, a few records at a time, and usually see
+// each other's.
 const benchDevices = 100
 
-// town returns n records of benchDevices devices, taken on trust: signing is
-// not what is measured.
+// town returns n records by benchDevices devices. They are unsigned, because
+// signatures are not what is measured.
 func town(n int) []*record.Record {
 	w := &writer{}
 	var all []intro
@@ -44,7 +45,7 @@ func town(n int) []*record.Record {
 	return out[:n]
 }
 
-// unsigned makes a hollow content that a history takes on trust.
+// unsigned returns a header-only content record that is marked as verified.
 func (w *writer) unsigned(device record.Key, h record.Header) *record.Record {
 	w.nonce++
 	h.Version, h.Device, h.Time = record.Version, device, int64(w.nonce)
@@ -63,8 +64,8 @@ func admitAll(b testing.TB, h *history.History, rs []*record.Record) {
 	}
 }
 
-// TestCost holds that neither one more record nor a question about the past
-// costs more the more records there are. A walk would cost 100 times as much.
+// TestCost checks that admission and ancestry queries do not slow down as the
+// history grows. Walking the graph would cost 100 times as much.
 func TestCost(t *testing.T) {
 	w := &writer{}
 	first := w.found(keyOf(0), intro{Member: memberOf(0), Device: device(0)}, intro{Member: memberOf(1), Device: device(1)})
@@ -80,7 +81,7 @@ func TestCost(t *testing.T) {
 		return rs
 	}
 	const ask = 64
-	// measure returns the least time of 64 admissions and of 64 questions.
+	// measure returns the shortest times for 64 admissions and for 64 queries.
 	measure := func() (admit, past time.Duration) {
 		admit, past = time.Hour, time.Hour
 		for range 10 {
@@ -112,8 +113,9 @@ func TestCost(t *testing.T) {
 	}
 }
 
-// TestManyChains: a device more costs what it wrote, not the number of devices there are. An
-// associate can invent any number of them, and each may write one record that names all others.
+// TestManyChains checks that the cost of another device does not depend on the
+// number of devices. A guest can invent any number, each writing one record that
+// names all the others.
 func TestManyChains(t *testing.T) {
 	const devices, most = 4_000, 2_000 // bytes of memory a device; whole clocks would take 16,000
 	w := &writer{}
@@ -144,7 +146,7 @@ func TestManyChains(t *testing.T) {
 
 var sizes = []int{1_000, 100_000}
 
-// BenchmarkAdmit is the cost of one more record, without its signature.
+// BenchmarkAdmit measures one admission, excluding the signature check.
 func BenchmarkAdmit(b *testing.B) {
 	for _, n := range sizes {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
@@ -178,7 +180,7 @@ func BenchmarkInPast(b *testing.B) {
 	}
 }
 
-// BenchmarkDigest and BenchmarkBeyond are what a sync asks for each time.
+// BenchmarkDigest and BenchmarkBeyond measure the queries that every sync makes.
 func BenchmarkDigest(b *testing.B) {
 	h := newHistory()
 	admitAll(b, h, town(100_000))

@@ -14,7 +14,7 @@ import (
 	"coop/crdt/record"
 )
 
-// seedFlag repeats the run of a property test that failed.
+// seedFlag reruns a failed property test.
 var seedFlag = flag.Int64("seed", 0, "seed of the random tests; 0: another one each time")
 
 func newSeed(t testing.TB) int64 {
@@ -26,7 +26,8 @@ func newSeed(t testing.TB) int64 {
 	return seed
 }
 
-// The kinds of these tests: introductions stand in the body of any of them.
+// The record kinds of these tests. Any of them can carry introductions in its
+// body.
 const (
 	found   = "coop/found"
 	act     = "test/act"
@@ -81,19 +82,19 @@ func memberOf(n int) (id record.ID) {
 	return id
 }
 
-// rootOf needs no secret: nothing here is signed by a root.
+// rootOf returns a public key only, because no root key signs anything here.
 func rootOf(n int) (k record.Key) {
 	k[0], k[1] = 'r', byte(n+1)
 	return k
 }
 
-// writer makes records. Each gets another nonce, so no two are the same.
+// writer creates records, each with a distinct nonce.
 type writer struct {
 	coop  record.ID
 	nonce uint64
 }
 
-// header returns the header of a record behind prev (nil: none) and parents.
+// header returns the header of a record after prev, which may be nil, and parents.
 func (w *writer) header(kind string, prev *record.Record, parents ...*record.Record) record.Header {
 	h := record.Header{Coop: w.coop, Seq: 1, Kind: kind, Depth: 1}
 	if prev != nil {
@@ -119,7 +120,7 @@ func (w *writer) sign(key *record.Private, h record.Header, intros ...intro) *re
 	return r
 }
 
-// act signs an act behind prev and parents.
+// act signs an act after prev and parents.
 func (w *writer) act(key *record.Private, prev *record.Record, parents []*record.Record, intros ...intro) *record.Record {
 	return w.sign(key, w.header(act, prev, parents...), intros...)
 }
@@ -132,7 +133,7 @@ func (w *writer) found(key *record.Private, intros ...intro) *record.Record {
 	return r
 }
 
-// verdict names the outcome of Admit: "", "missing" or the rule that refuses.
+// verdict names the outcome of Admit: "", "missing" or the violated rule.
 func verdict(err error) string {
 	var refused *history.Refused
 	var missing *history.Missing
@@ -165,7 +166,7 @@ func mustFind(t testing.TB, h *history.History, r *record.Record) history.Ref {
 	return ref
 }
 
-// fingerprint is everything a history tells, for comparing it before and after.
+// fingerprint returns everything that a history reports, for comparisons.
 func fingerprint(h *history.History, devices ...record.Key) string {
 	var s strings.Builder
 	fmt.Fprintln(&s, h.Len(), h.Coop(), h.Heads(), h.Tips(), h.Digest(), h.Beyond(nil))

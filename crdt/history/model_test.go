@@ -11,8 +11,8 @@ import (
 	"coop/crdt/record"
 )
 
-// model is a history that keeps the whole past of every record as a set. It
-// says what package history must say.
+// model is a reference implementation that stores every record's ancestors as a
+// set.
 type model struct {
 	entries []*entry
 	byID    map[record.ID]*entry
@@ -52,7 +52,7 @@ func newModel() *model {
 	return &model{byID: map[record.ID]*entry{}, verdict: map[record.ID]string{}}
 }
 
-// admit judges a record by the rules, in their words.
+// admit applies the admission rules literally.
 func (m *model) admit(r *record.Record) string {
 	v := m.judge(r)
 	m.verdict[r.ID] = v
@@ -108,8 +108,9 @@ func (m *model) judge(r *record.Record) string {
 	return ""
 }
 
-// counts reports whether an introduction counts: it is signed by no root, or by
-// one that the past, or the same record before, introduces for that member.
+// counts reports whether an introduction is valid: it needs no root key, or its
+// root key was introduced for that member by an ancestor or earlier in the same
+// record.
 func (m *model) counts(in intro, past set, before []intro) bool {
 	if in.SignedBy == (record.Key{}) {
 		return true
@@ -123,7 +124,7 @@ func (m *model) counts(in intro, past set, before []intro) bool {
 	return slices.ContainsFunc(roots, func(c intro) bool { return c.Root == in.SignedBy && c.Member == in.Member })
 }
 
-// owner is the member to whom a device's first record belongs.
+// owner returns the member to whom a device's first record belongs.
 func (m *model) owner(r *record.Record, past set) (record.ID, bool) {
 	var first *entry
 	var owner record.ID
@@ -157,7 +158,7 @@ func before(a, b *record.Record) bool {
 	return a.ID.Compare(b.ID) < 0
 }
 
-// leaves returns the entries that no other one among those chosen names.
+// leaves returns the selected entries that no other selected entry names.
 func (m *model) leaves(names func(e *entry) []record.ID) []record.ID {
 	named := map[record.ID]bool{}
 	for _, e := range m.entries {
@@ -183,7 +184,7 @@ func (m *model) tips() []record.ID {
 	return m.leaves(func(e *entry) []record.ID { return []record.ID{e.record.Prev} })
 }
 
-// forked reports whether a device wrote two records into one slot.
+// forked reports whether a device used a sequence number twice.
 func (m *model) forked(device record.Key) bool {
 	slots := map[uint64]bool{}
 	for _, e := range m.entries {
@@ -198,7 +199,7 @@ func (m *model) forked(device record.Key) bool {
 	return false
 }
 
-// shape says how a random world behaves; chances are in percent.
+// shape holds the parameters of a random world. Probabilities are in percent.
 type shape struct {
 	name     string
 	devices  int
@@ -219,8 +220,8 @@ var shapes = []shape{
 	{"nonsense", 10, 400, 5, 3, 70, 45, 30},
 }
 
-// grower makes a random world: records good and bad, in an order in which the
-// good ones can be admitted.
+// grower generates valid and invalid records, in an order in which the valid ones
+// can be admitted.
 type grower struct {
 	writer
 	shape
@@ -284,8 +285,8 @@ func (g *grower) next() *record.Record {
 	return r
 }
 
-// author picks a device: mostly one that has written, else one that somebody
-// introduced, or any.
+// author picks a device: usually one that has written, otherwise an introduced one
+// or any.
 func (g *grower) author() *record.Private {
 	want := func(d record.Key) bool { return len(g.chain[d]) > 0 }
 	if g.chance(15) {
@@ -330,7 +331,7 @@ func (g *grower) parents(prev *record.Record) (out []*record.Record) {
 	return out
 }
 
-// intro introduces a device, a root, or both, by word or by a card.
+// intro introduces a device, a root key or both, directly or by a card.
 func (g *grower) intro(author *record.Private) intro {
 	in := intro{Member: memberOf(g.rng.Intn(5))}
 	if g.chance(80) {
@@ -348,7 +349,7 @@ func (g *grower) intro(author *record.Private) intro {
 	return in
 }
 
-// broken makes a record that breaks a rule, or nearly.
+// broken returns a record that breaks a rule, or nearly does.
 func (g *grower) broken(h record.Header, key *record.Private, intros []intro) *record.Record {
 	switch g.rng.Intn(7) {
 	case 0:
@@ -376,8 +377,8 @@ func (g *grower) broken(h record.Header, key *record.Private, intros []intro) *r
 	return g.sign(key, h, intros...)
 }
 
-// TestModel grows random worlds and holds the history against the model, in
-// the order in which the records were made and in others.
+// TestModel compares the history with the model on random worlds, in the order of
+// creation and in other orders.
 func TestModel(t *testing.T) {
 	seed := newSeed(t)
 	for i, s := range shapes {
@@ -396,8 +397,8 @@ func TestModel(t *testing.T) {
 	}
 }
 
-// TestSeesManyAtOnce has one record see more branches anew than a record keeps against its base. Random worlds do not
-// always have such a one.
+// TestSeesManyAtOnce checks a record whose clock delta exceeds maxDeltaEntries,
+// which random worlds do not always contain.
 func TestSeesManyAtOnce(t *testing.T) {
 	const others = 24
 	var intros []intro
@@ -415,8 +416,8 @@ func TestSeesManyAtOnce(t *testing.T) {
 	checkModel(t, shuffled(t, g), g)
 }
 
-// TestForksAtFullClocks forks a device just before, at and behind the places
-// where a record keeps its whole clock, forks the forks, and lets them meet.
+// TestForksAtFullClocks forks a device just before, at and after records with full
+// clocks, forks the forks, and merges them.
 func TestForksAtFullClocks(t *testing.T) {
 	other := intro{Member: memberOf(1), Device: keyOf(1).Public()}
 	g := begin(shape{name: "forks", devices: 2}, newSeed(t), other)
@@ -457,7 +458,7 @@ func TestForksAtFullClocks(t *testing.T) {
 	checkModel(t, shuffled(t, g), g)
 }
 
-// admitLikeModel admits a record and holds the verdict against the model's.
+// admitLikeModel admits a record and compares the verdict with the model's.
 func admitLikeModel(t *testing.T, h *history.History, g *grower, r *record.Record, closely bool) {
 	t.Helper()
 	length := h.Len()
@@ -486,8 +487,8 @@ func admitLikeModel(t *testing.T, h *history.History, g *grower, r *record.Recor
 	}
 }
 
-// shuffled admits all records of a world in another order: those that come too
-// early are offered again until nothing moves. Now and then it goes on from a cache.
+// shuffled admits a world's records in another order, retrying early ones until
+// none progresses. It occasionally reloads the history from a cache.
 func shuffled(t *testing.T, g *grower) *history.History {
 	t.Helper()
 	h := newHistory()
@@ -521,7 +522,7 @@ func shuffled(t *testing.T, g *grower) *history.History {
 	return h
 }
 
-// reopened returns a history as it goes on from its cache.
+// reopened returns the history as loaded from its cache.
 func reopened(t *testing.T, h *history.History) *history.History {
 	t.Helper()
 	var b bytes.Buffer
@@ -533,7 +534,7 @@ func reopened(t *testing.T, h *history.History) *history.History {
 	return h
 }
 
-// checkModel holds all that a history tells against the model.
+// checkModel compares every query of a history with the model.
 func checkModel(t *testing.T, h *history.History, g *grower) {
 	t.Helper()
 	m := g.m
@@ -637,7 +638,7 @@ func checkDevices(t *testing.T, h *history.History, g *grower) {
 	}
 }
 
-// checkBeyond asks what lies beyond nothing, everything and random records.
+// checkBeyond checks Beyond for no records, all records and random ones.
 func checkBeyond(t *testing.T, h *history.History, g *grower, refs []history.Ref) {
 	t.Helper()
 	known := [][]history.Ref{nil, h.Tips(), h.Heads(), {refs[0]}}
@@ -666,7 +667,7 @@ func checkBeyond(t *testing.T, h *history.History, g *grower, refs []history.Ref
 	}
 }
 
-// checkWorld holds that a world was worth it.
+// checkWorld checks that a world was varied enough to be a useful test.
 func checkWorld(t *testing.T, g *grower) {
 	t.Helper()
 	count := map[string]int{}

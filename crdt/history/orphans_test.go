@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// fake is a record that is good enough to wait: size bytes in all.
+// fake returns a record of size bytes that is only fit for buffering.
 func fake(n, size int) *record.Record {
 	r := &record.Record{Raw: make([]byte, size-64)}
 	binary.BigEndian.PutUint64(r.ID[:], uint64(n)+1)
@@ -66,8 +66,8 @@ func TestOrphans(t *testing.T) {
 	}
 }
 
-// TestOrphansFull fills the buffer by number and by size: what is asked for
-// longest goes first, the rest stays.
+// TestOrphansFull fills the buffer by count and by size, and checks that only the
+// oldest entries are dropped.
 func TestOrphansFull(t *testing.T) {
 	tests := []struct {
 		name  string
@@ -105,8 +105,8 @@ func TestOrphansFull(t *testing.T) {
 	}
 }
 
-// TestOrphansOrder holds that an id that is asked for again later, having been
-// answered, has its place by the later time.
+// TestOrphansOrder checks that an ID that is awaited again after arriving counts
+// as new.
 func TestOrphansOrder(t *testing.T) {
 	w := history.NewOrphans()
 	w.Put(fake(0, 100), missingID(0))
@@ -120,9 +120,8 @@ func TestOrphansOrder(t *testing.T) {
 	wantReady(t, w, missingID(0), 0)
 }
 
-// TestOrphansFlood sends far more than the buffer takes, for many ids and for
-// one: it stays within its limits, goes on working, and keeps no memory of
-// what passed through.
+// TestOrphansFlood checks that under a flood, for many IDs and for one, the buffer
+// stays within its limits, keeps working and retains no memory.
 func TestOrphansFlood(t *testing.T) {
 	tests := []struct {
 		name    string
@@ -153,7 +152,7 @@ func TestOrphansFlood(t *testing.T) {
 	}
 }
 
-// TestOrphansLeak puts in and takes out: nothing stays.
+// TestOrphansLeak checks that nothing remains after records are added and removed.
 func TestOrphansLeak(t *testing.T) {
 	w := history.NewOrphans()
 	before := heap()

@@ -136,8 +136,8 @@ func TestFormatAmount(t *testing.T) {
 	}
 }
 
-// FuzzParseAmount holds that what ParseAmount takes, FormatAmount writes so
-// that it reads the same; and the other way round for every amount there is.
+// FuzzParseAmount checks that ParseAmount and FormatAmount round-trip in both
+// directions.
 func FuzzParseAmount(f *testing.F) {
 	for _, s := range []string{"12", "12.5", "12,50", "1,234", "-1", "0.000001", "1e3", "1000000000000", "007", "١"} {
 		f.Add(s, uint8(2), int64(1250))

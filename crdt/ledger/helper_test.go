@@ -11,8 +11,7 @@ import (
 	"coop/crdt/record"
 )
 
-// The people and the co-op of the tests. By the bylaws' default a member's
-// limit is 50 whole units.
+// The test co-op and its people. The default credit limit is 50 whole units.
 var (
 	coop    = idOf("coop")
 	ana     = idOf("Ana") // a member and treasurer
@@ -29,7 +28,7 @@ var (
 
 func idOf(name string) record.ID { return record.DomainMember.Hash([]byte(name)) }
 
-// world is a co-op with a ledger and a way to write acts.
+// world is a co-op with a ledger.
 type world struct {
 	people *member.State
 	*ledger.State
@@ -69,7 +68,7 @@ func (w *world) act(by record.ID, kind string, body []byte) (record.ID, error) {
 	return r.ID, w.Apply(w.people, m, r)
 }
 
-// must is an act that has to succeed.
+// must applies an act that has to succeed.
 func (w *world) must(t testing.TB, by record.ID, kind string, body any) record.ID {
 	t.Helper()
 	id, err := w.act(by, kind, record.Marshal(body))
@@ -80,8 +79,8 @@ func (w *world) must(t testing.TB, by record.ID, kind string, body any) record.I
 	return id
 }
 
-// problem is an act that has to be a Problem which says what is wanted, see why, and
-// must change nothing.
+// problem applies an act that must be rejected, with a reason that starts with
+// want, and must change nothing.
 func (w *world) problem(t testing.TB, by record.ID, kind string, body any, want string) {
 	t.Helper()
 	before := bytesOf(w.State)
@@ -97,16 +96,16 @@ func (w *world) problem(t testing.TB, by record.ID, kind string, body any, want 
 	}
 }
 
-// why is how a reason is written in a log.
+// why formats a reason as logs do.
 func why(code string, args ...any) string { return reason.New(code, args...).Error() }
 
-// short is why somebody cannot pay an amount of euro cents.
+// short formats the reason for insufficient funds, in euro cents.
 func short(who record.ID, amount, available, balance, reserved, limit int64) string {
 	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: "euro"} }
 	return why(ledger.Short, in(amount), in(available), who, in(balance), in(reserved), in(limit))
 }
 
-// account holds the balance and the reserve of somebody in euro cents.
+// account checks a member's balance and reservation, in euro cents.
 func (w *world) account(t testing.TB, who record.ID, balance, reserved int64) {
 	t.Helper()
 	a := w.Account(ledger.AccountKey{Unit: "euro", Owner: who})
@@ -134,7 +133,7 @@ func cents(to record.ID, amount int64) ledger.TransferBody {
 	return ledger.TransferBody{To: to, Unit: "euro", Amount: amount}
 }
 
-// accepted is a payment that the payee has accepted.
+// accepted makes a payment and has the payee accept it.
 func (w *world) accepted(t testing.TB, from, to record.ID, amount int64) record.ID {
 	t.Helper()
 	id := w.must(t, from, ledger.KindTransfer, cents(to, amount))

@@ -200,7 +200,8 @@ func TestSetLimitErrors(t *testing.T) {
 	}
 }
 
-// A limit lowered under what is used undoes nothing and stops new payments.
+// Lowering a limit below the credit in use reverses nothing and blocks new
+// payments.
 func TestLimitLowered(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, bo, ana, 3000)
@@ -219,8 +220,8 @@ func TestLimitLowered(t *testing.T) {
 	w.must(t, bo, ledger.KindTransfer, cents(ana, 100))
 }
 
-// Bo spends his whole limit on both sides of a partition from two devices. In
-// whatever order the acts end up, the first stands and the second is a Problem.
+// Bo spends his whole limit on two partitioned devices. In either order, the first
+// payment takes effect and the second is rejected.
 func TestOverLimitAcrossPartition(t *testing.T) {
 	sides := []ledger.TransferBody{cents(ana, 5000), cents(chi, 5000)}
 	for first := range sides {
@@ -238,8 +239,8 @@ func TestOverLimitAcrossPartition(t *testing.T) {
 	}
 }
 
-// One payment accepted on one side and declined on the other: the first of the
-// two in the order counts.
+// If a payment is accepted and declined concurrently, the first answer in the
+// order wins.
 func TestAnswersAcrossPartition(t *testing.T) {
 	kinds := []string{ledger.KindAccept, ledger.KindDecline}
 	for first := range kinds {
@@ -374,8 +375,8 @@ func TestStandingRule(t *testing.T) {
 
 func sorted(ids ...record.ID) []record.ID { return record.SortIDs(ids) }
 
-// A rule counts where it stands: not for what was pending, and no longer once
-// it is replaced. It is the payee's, not the payer's, and lifts no limit.
+// An auto-accept rule applies only to payments made while it is in force. It is
+// the payee's rule, and it does not raise the payer's limit.
 func TestStandingRuleStands(t *testing.T) {
 	w := newWorld()
 	anyone := ledger.RuleBody{Accepts: []ledger.Accept{{Unit: "euro", Max: ledger.MaxAmount}}}
@@ -480,7 +481,7 @@ func TestReversalOfWhatWasNotPaid(t *testing.T) {
 	w.problem(t, ana, ledger.KindTransfer, back, why("reversal/not-accepted", id, "declined"))
 }
 
-// A reversal is a payment: it needs funds, and somebody to pay.
+// A reversal is a payment, so it needs funds and a current member as payee.
 func TestReversalIsAPayment(t *testing.T) {
 	w := newWorld()
 	w.accepted(t, bo, dan, 100)
@@ -533,7 +534,7 @@ func TestDepart(t *testing.T) {
 	}
 }
 
-// A node tries an act out before it signs it, when it has no id yet.
+// A node tries an act before signing it, when it has no ID yet.
 func TestTryWithoutID(t *testing.T) {
 	w := newWorld()
 	m, _ := w.people.Members.Get(bo)
@@ -643,7 +644,7 @@ func TestInstalment(t *testing.T) {
 	w.problem(t, ana, ledger.KindInstalment, pay(3, 1), "instalment/too-much(1 euro, 3, 0, 0 euro, 0 euro)")
 	w.account(t, coop, -10000, 0)
 
-	// What comes back is the treasury's and does not fill the line again.
+	// A refund goes to the treasury and does not replenish the line.
 	back := cents(coop, 4000)
 	back.Reverses = id
 	w.must(t, bo, ledger.KindTransfer, back)
@@ -651,8 +652,8 @@ func TestInstalment(t *testing.T) {
 	w.problem(t, ana, ledger.KindInstalment, pay(3, 1), "instalment/too-much(1 euro, 3, 0, 0 euro, 0 euro)")
 }
 
-// Two treasurers pay the same instalment while apart: the second is a Problem,
-// though the line would have room for it.
+// If two treasurers pay the same instalment concurrently, the second is rejected
+// even though the line has room.
 func TestTreasuryPaidTwice(t *testing.T) {
 	w := newWorld()
 	w.join(chi, "Chi", member.StatusMember, member.Treasurer)
@@ -685,8 +686,8 @@ func TestInstalmentsByPlan(t *testing.T) {
 	}
 }
 
-// However little is paid at a time, all of a line can be paid, and never more than
-// a part at once.
+// A line can be paid in full by payments of any size, but no payment may exceed
+// one part.
 func TestInstalmentsAlwaysGoOn(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		total := rapid.Int64Range(1, ledger.MaxAmount).Draw(t, "total")
@@ -716,8 +717,8 @@ func TestInstalmentToWhoIsGone(t *testing.T) {
 		why("member/gone", bo))
 }
 
-// TestBudgetEnds: a line ends by a decision, also that for somebody who is gone; then
-// nothing more is paid of it, and it ends once.
+// TestBudgetEnds checks that a decision ends a line once, even for a former
+// member, and that nothing more is paid from it.
 func TestBudgetEnds(t *testing.T) {
 	w := newWorld()
 	p := w.budget(t, ledger.BudgetLine{Payee: bo, Unit: "euro", Total: 100, Instalments: 4})
@@ -882,14 +883,15 @@ func TestProvisional(t *testing.T) {
 	}
 }
 
-// full makes an account hold almost as much as it can, and another as little.
+// full gives one account nearly the maximum balance and another nearly the
+// minimum.
 func (w *world) full(k, other ledger.AccountKey, balance int64) {
 	w.Accounts.Put(k, ledger.Account{Balance: balance})
 	w.Accounts.Put(other, ledger.Account{Balance: -balance})
 	w.CheckZero()
 }
 
-// No sequence of acts is known to get there, and if one did it were a Problem.
+// No known sequence of acts reaches this state. If one did, it would be rejected.
 func TestOverflow(t *testing.T) {
 	const most = 1 << 62
 	key := func(who record.ID) ledger.AccountKey { return ledger.AccountKey{Unit: "euro", Owner: who} }
@@ -968,7 +970,7 @@ func TestReadErrors(t *testing.T) {
 	}
 }
 
-// shortWriter takes so many writes.
+// shortWriter fails after a number of writes.
 type shortWriter int
 
 func (s *shortWriter) Write(b []byte) (int, error) {
@@ -996,8 +998,8 @@ func TestStatusString(t *testing.T) {
 	}
 }
 
-// Two who pay each other as often as they like have no more to give to a third
-// than their two limits.
+// Two members who pay each other repeatedly cannot give a third more than their
+// two limits.
 func TestPairMakesNoCredit(t *testing.T) {
 	w := newWorld()
 	w.become(dan, member.StatusMember)
@@ -1015,8 +1017,8 @@ func TestPairMakesNoCredit(t *testing.T) {
 	w.account(t, chi, 10000, 0)
 }
 
-// BenchmarkPayment pays and accepts in a ledger of 100,000 payments between two
-// accounts, on a fresh clone every time, as the provisional layer does.
+// BenchmarkPayment pays and accepts in a ledger with 100,000 payments between two
+// accounts. It clones the ledger each time, as the provisional state does.
 func BenchmarkPayment(b *testing.B) {
 	w := newWorld()
 	for range 50_000 {

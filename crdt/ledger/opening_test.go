@@ -8,8 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// TestFound holds what accounts begin with: those of the opening have theirs,
-// and the treasury makes each unit add up, also where it owes.
+// TestFound checks the opening balances, and that the treasury makes each unit sum
+// to zero even by going negative.
 func TestFound(t *testing.T) {
 	rootOf := func(name string) record.Key { return record.NewPrivate(idOf(name)).Public() }
 	idOf := func(name string) record.ID { return member.MemberID(coop, rootOf(name)) }

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 )
 
-// crowd is a world in which random people do random things, sensible or not.
+// crowd is a world in which random people perform valid and invalid acts.
 type crowd struct {
 	*world
 	ids   []record.ID // of every record, also of those that are Problems
@@ -33,7 +33,7 @@ var (
 	)
 )
 
-// pick returns a payment that fits, one time in ten anything or nothing.
+// pick returns a matching payment, or one time in ten any payment or none.
 func (c *crowd) pick(t *rapid.T, fits func(p ledger.Payment) bool) ledger.Payment {
 	ids := []record.ID{{}}
 	odd := rapid.IntRange(0, 9).Draw(t, "odd") == 0
@@ -50,7 +50,7 @@ func pending(p ledger.Payment) bool  { return p.Status == ledger.StatusPending }
 func asked(p ledger.Payment) bool    { return p.Asked && pending(p) }
 func accepted(p ledger.Payment) bool { return p.Status == ledger.StatusAccepted }
 
-// do applies an act and holds what every act must keep to.
+// do applies an act and checks the invariants of every act.
 func (c *crowd) do(t *rapid.T, by record.ID, kind string, body any) {
 	before := bytesOf(c.State)
 	id, err := c.act(by, kind, record.Marshal(body))
@@ -69,8 +69,8 @@ func (c *crowd) do(t *rapid.T, by record.ID, kind string, body any) {
 	}
 }
 
-// checkLimit holds that nobody goes below the limit by their own act. The limit
-// is computed apart from the ledger's own rule.
+// checkLimit checks that a transfer keeps its payer within the credit limit, which
+// it computes independently.
 func (c *crowd) checkLimit(t *rapid.T, by record.ID, b ledger.TransferBody) {
 	k := ledger.AccountKey{Unit: b.Unit, Owner: by}
 	a := c.Account(k)
@@ -97,7 +97,7 @@ func (c *crowd) transfer(t *rapid.T) {
 	})
 }
 
-// pays answers a request, mostly as it asks.
+// pays pays a request, usually with the requested terms.
 func (c *crowd) pays(t *rapid.T) {
 	q := c.pick(t, asked)
 	b := ledger.TransferBody{To: q.To, Unit: q.Unit, Amount: q.Amount, Request: q.ID}
@@ -157,7 +157,7 @@ func (c *crowd) instalment(t *rapid.T) {
 	c.do(t, by, ledger.KindInstalment, ledger.InstalmentBody{Proposal: proposal, Line: line, Number: number, Amount: amount})
 }
 
-// decide is what decisions do, with whatever they say.
+// decide applies a decision's effect with arbitrary arguments.
 func (c *crowd) decide(t *rapid.T) {
 	who, unit := anyOwner.Draw(t, "who"), anyUnit.Draw(t, "unit")
 	if rapid.Bool().Draw(t, "limit") {
@@ -176,7 +176,7 @@ func (c *crowd) grant(proposal record.ID, l ledger.BudgetLine) {
 	}
 }
 
-// turn changes what somebody is, now and then.
+// turn occasionally changes a member's status.
 func (c *crowd) turn(t *rapid.T) {
 	if rapid.IntRange(0, 7).Draw(t, "seldom") > 0 {
 		return
@@ -200,7 +200,7 @@ func (c *crowd) keep(*rapid.T) {
 	c.kept, c.bytes = append(c.kept, s), append(c.bytes, bytesOf(s))
 }
 
-// check computes everything anew from the payments alone.
+// check recomputes the ledger from its payments and compares.
 func (c *crowd) check(t *rapid.T) {
 	c.CheckZero()
 	accounts := map[ledger.AccountKey]ledger.Account{}
@@ -288,8 +288,8 @@ func (c *crowd) checkAccounts(t *rapid.T, want map[ledger.AccountKey]ledger.Acco
 	}
 }
 
-// checkBudgets holds that no line paid more than its total, and that a line
-// paid what its instalments did.
+// checkBudgets checks that each line's paid amount equals its instalments and is
+// within its total.
 func (c *crowd) checkBudgets(t *rapid.T) {
 	granted, paid := map[string]int64{}, map[record.ID]int64{}
 	for k, b := range c.Budgets.All() {
@@ -344,7 +344,7 @@ func TestRandomPeople(t *testing.T) {
 	})
 }
 
-// bodies are those of all kinds, to decode into.
+// bodies returns a value to decode into for each kind.
 func bodies() map[string]any {
 	return map[string]any{
 		ledger.KindTransfer: &ledger.TransferBody{}, ledger.KindAccept: &ledger.AnswerBody{}, ledger.KindDecline: &ledger.AnswerBody{},
@@ -353,8 +353,8 @@ func bodies() map[string]any {
 	}
 }
 
-// FuzzApply gives any bytes to an act of any kind: no panic, a Problem changes
-// nothing, and a body that was taken is in its one encoding.
+// FuzzApply applies arbitrary bodies of every kind. Nothing may panic, a rejected
+// act must change nothing, and an accepted body must be canonically encoded.
 func FuzzApply(f *testing.F) {
 	f.Add(ledger.KindTransfer, record.Marshal(cents(ana, 100)))
 	f.Add(ledger.KindTransfer, record.Marshal(ledger.TransferBody{To: coop, Unit: "bread", Amount: 1, Note: "x", For: ana}))

@@ -6,9 +6,8 @@ import (
 	"testing"
 )
 
-// views returns what different people might hold of a world under some rules:
-// for each leader that is final, little more than what makes it so, and the
-// pasts of a few records.
+// views returns subsets of a world that nodes might hold: a nearly minimal proof
+// for each final leader, and the ancestors of a few records.
 func (w *world) views(epochs []*seen, random int) []bitset {
 	rng := rand.New(rand.NewPCG(w.seed, 4))
 	views := []bitset{w.full()}
@@ -29,8 +28,8 @@ func (w *world) views(epochs []*seen, random int) []bitset {
 	return views
 }
 
-// disagree looks for two views of a world whose minutes do not continue each
-// other under some rules.
+// disagree searches for two views of a world with conflicting logs under the given
+// rules.
 func (w *world) disagree(r rules, random int) bool {
 	j := newJudge(w, nil, r)
 	longest, epochs := j.minutes(w.full())
@@ -46,7 +45,8 @@ func (w *world) disagree(r rules, random int) bool {
 	return false
 }
 
-// anyWorld, fourWorld, … make worlds in which at most f of each list lie.
+// anyWorld, fourWorld and the others make worlds in which at most f tellers of
+// each epoch equivocate.
 func anyWorld(seed uint64) *world { return newWorld(planOf(seed, false), seed) }
 
 func fewWorld(seed uint64) *world {
@@ -63,7 +63,7 @@ func seatsWorld(seed uint64) *world {
 	return newWorld(plan{tellers: m, devices: m + int(seed)%3, records: 40 + int(seed*7%100), changing: true}, seed)
 }
 
-// Under the rules as they are no two views of any world disagree.
+// Under the real rules, no two views of a world disagree.
 func TestNoViewsDisagree(t *testing.T) {
 	for name, of := range map[string]func(uint64) *world{"any": anyWorld, "few": fewWorld, "four": fourWorld, "seats": seatsWorld} {
 		for seed := range uint64(250) {
@@ -74,8 +74,9 @@ func TestNoViewsDisagree(t *testing.T) {
 	}
 }
 
-// Each part of the algorithm is needed: without it two views of some world, with
-// at most f liars, disagree. The search starts at a seed that is known to do.
+// Every part of the algorithm is needed: without it, two views of some world
+// disagree with at most f faulty tellers. The search starts at a seed known to
+// show this.
 func TestEachRuleIsNeeded(t *testing.T) {
 	for _, c := range []struct {
 		name  string
@@ -120,9 +121,9 @@ func TestEachRuleIsNeeded(t *testing.T) {
 	}
 }
 
-// These parts keep nobody from agreeing: a shorter wave only takes longer to be
-// final, and that the past of a block shows its anchor committed only makes what
-// follows provable from that past. But all must do the same.
+// These variations do not break agreement. A shorter wave only delays finality,
+// and requiring proof of the anchor only makes later batches provable from a
+// block's ancestors. But all nodes must use the same rules.
 func TestEachRuleMatters(t *testing.T) {
 	for _, c := range []struct {
 		name  string

@@ -12,17 +12,17 @@ import (
 	"coop/crdt/record"
 )
 
-// story is a small world whose records have names.
+// story is a small world with named records.
 type story struct {
 	w     *world
 	names []string
 	index map[string]int
 }
 
-// tell reads a story: names of records, each followed by what its author saw.
-// The first letter is the device (a founded the co-op with "0"); a record comes
-// after the last of its device, or after the one behind "<" ("<-": after none).
-// What follows "=" is the list of tellers that the record asks for.
+// tell parses a story: a list of record names, each followed by its parents. The
+// first letter is the device, and a wrote the founding record "0". A record
+// follows its device's last one, or the one after "<" ("<-" for none). The letters
+// after "=" are the tellers that the record elects. For example:
 //
 //	a1 b1:a1 a2<0:b1 c1:a2=bc
 func tell(tellers, text string) *story {
@@ -65,7 +65,7 @@ func tell(tellers, text string) *story {
 	return s
 }
 
-// told returns the batches as text, "a1[c1 a1]", their records as in the story.
+// told formats the batches with the story's names, as in "a1[c1 a1]".
 func (s *story) told(batches []batch) string {
 	var out []string
 	for _, b := range batches {
@@ -78,7 +78,7 @@ func (s *story) told(batches []batch) string {
 	return strings.Join(out, " ")
 }
 
-// four is a wave of four tellers with everything one hop apart: a leads.
+// four is one wave of four fully connected tellers, led by a.
 const four = "a1 b1:a1 c1:a1 d1:a1 a2:b1,c1,d1 b2:a1,c1,d1 c2:a1,b1,d1 "
 
 func TestCases(t *testing.T) {
@@ -137,8 +137,8 @@ func TestCases(t *testing.T) {
 	}
 }
 
-// greaterFirst signs a story and returns its records such that of two named ones the
-// one with the greater id is called first.
+// greaterFirst signs a story and returns its records, naming two of them so that
+// the first has the greater ID.
 func (s *story) greaterFirst(t *testing.T, a, b string) (records []*record.Record, first, second int) {
 	records = s.w.sign(t)
 	first, second = s.index[a], s.index[b]
@@ -148,8 +148,8 @@ func (s *story) greaterFirst(t *testing.T, a, b string) (records []*record.Recor
 	return records, first, second
 }
 
-// A single teller that forks has more liars than f: the smaller id wins, and
-// what it beats is taken back.
+// A sole teller that forks exceeds f. The smaller ID wins and the other batch is
+// reverted.
 func TestTakenBack(t *testing.T) {
 	s := tell("a", "a1 a2 a3<a1")
 	records, first, second := s.greaterFirst(t, "a2", "a3")
@@ -190,8 +190,8 @@ func (f *fold) leaders() []int {
 	return out
 }
 
-// An epoch may be taken back while none of its own batches was handed out; after
-// that its anchor is stored, and stands against anything.
+// An epoch can be reverted until it delivers a batch. Its anchor is then stored
+// and permanent.
 func TestStoredAnchor(t *testing.T) {
 	for _, stored := range []bool{false, true} {
 		s := tell("a", "a1 a2=b a3<a1=b b1:a2 b2<-:a3")
@@ -221,8 +221,8 @@ func TestStoredAnchor(t *testing.T) {
 	}
 }
 
-// An anchor that is known beforehand decides alone, and nothing is final before
-// it is there.
+// An anchor known in advance overrides finality, and nothing is committed until it
+// arrives.
 func TestKnownAnchor(t *testing.T) {
 	s := tell("a", "a1 a2=b a3<a1 a4 a5 b1:a2")
 	records := s.w.sign(t)
@@ -263,8 +263,8 @@ func TestKnownAnchor(t *testing.T) {
 	}
 }
 
-// While each leader in turn is away for its wave, nothing is committed, and the
-// others wait ever longer for the next, at most a day.
+// While each wave's leader is offline in turn, nothing is committed and the others
+// back off, up to a day.
 func TestPauseGrows(t *testing.T) {
 	w := &world{tellers: []int{0, 1, 2, 3}}
 	rng := rand.New(rand.NewPCG(1, 1))

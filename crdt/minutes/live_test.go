@@ -12,8 +12,8 @@ import (
 	"coop/crdt/record"
 )
 
-// computer is one member's node in a network that is made up: it folds the
-// minutes and, if its device is a teller, writes when it is due.
+// computer is a simulated node. It follows the log and, as a teller, writes when
+// due.
 type computer struct {
 	*fold
 	device  int
@@ -27,7 +27,7 @@ type computer struct {
 	records []*record.Record
 }
 
-// network moves records between computers with a delay.
+// network delivers records between computers with a delay.
 type network struct {
 	t         testing.TB
 	rng       *rand.Rand
@@ -54,7 +54,7 @@ func (n *network) after(wait time.Duration, do func()) {
 	n.queue = slices.Insert(n.queue, at, e)
 }
 
-// run lets time pass until nothing happens any more.
+// run advances time until nothing more happens.
 func (n *network) run() {
 	for len(n.queue) > 0 {
 		e := n.queue[0]
@@ -64,7 +64,7 @@ func (n *network) run() {
 	}
 }
 
-// newNetwork sets up a founded co-op: the founding record is everywhere.
+// newNetwork returns a network in which every computer has the founding record.
 func newNetwork(t testing.TB, tellers, members int, hop time.Duration, seed uint64) *network {
 	n := &network{t: t, hop: hop, rng: rand.New(rand.NewPCG(seed, 9))}
 	var list []int
@@ -90,7 +90,7 @@ func founding(t testing.TB, seed uint64) *record.Record {
 	return r
 }
 
-// take admits a record and whatever waited for it.
+// take admits a record and any that were waiting for it.
 func (c *computer) take(r *record.Record) {
 	_, fresh, err := c.h.Admit(r)
 	if err != nil {
@@ -116,7 +116,7 @@ func (c *computer) take(r *record.Record) {
 	}
 }
 
-// write makes a record that has seen everything this computer has.
+// write creates a record that descends from all of this computer's records.
 func (n *network) write(c *computer, kind string) *record.Record {
 	if n.records++; n.records > 5000 {
 		n.t.Fatal("they do not stop writing")
@@ -142,7 +142,7 @@ func (n *network) write(c *computer, kind string) *record.Record {
 	return r
 }
 
-// send writes a record and brings it to everybody who is there.
+// send writes a record and sends it to all online computers.
 func (n *network) send(c *computer, kind string) record.ID {
 	r := n.write(c, kind)
 	for _, other := range n.computers {
@@ -157,7 +157,7 @@ func (n *network) send(c *computer, kind string) record.ID {
 	return r.ID
 }
 
-// due reports whether a computer should write now, else when to ask again.
+// due reports whether a computer should write now, or else when to check again.
 func (n *network) due(c *computer) (now bool, wait time.Duration) {
 	turn, ok := c.m.Due(key(c.device))
 	if !ok || len(c.open) == 0 || !c.on {
@@ -182,7 +182,7 @@ func (n *network) consider(c *computer) {
 	}
 }
 
-// minutedBy reports whether everybody who is there has a record in the minutes.
+// minutedBy reports whether all online computers have committed a record.
 func (n *network) minutedBy(id record.ID) bool {
 	return !slices.ContainsFunc(n.computers, func(c *computer) bool {
 		ref, ok := c.h.Find(id)
@@ -190,7 +190,7 @@ func (n *network) minutedBy(id record.ID) bool {
 	})
 }
 
-// until lets time pass until a record is minuted everywhere.
+// until advances time until a record is committed everywhere.
 func (n *network) until(id record.ID) (took time.Duration, ok bool) {
 	start := n.now
 	for len(n.queue) > 0 && !n.minutedBy(id) {
@@ -202,8 +202,8 @@ func (n *network) until(id record.ID) (took time.Duration, ok bool) {
 	return n.now - start, n.minutedBy(id)
 }
 
-// On a local network an act is in everybody's minutes a few hops later, at the
-// price of about three small records of each teller, and then there is silence.
+// On a local network, an act is committed everywhere within a few hops, at about
+// three small records per teller. Then writing stops.
 func TestMinutedWithinHops(t *testing.T) {
 	for m := 1; m <= minutes.MaxTellers; m++ {
 		const hop = 10 * time.Millisecond
@@ -230,8 +230,8 @@ func TestMinutedWithinHops(t *testing.T) {
 	}
 }
 
-// With as many tellers away as the order bears, acts are still minuted, if not
-// at once.
+// With as many tellers offline as the quorum allows, acts are still committed,
+// after a delay.
 func TestMinutedWithTellersAway(t *testing.T) {
 	for seed := range uint64(60) {
 		m := 2 + int(seed)%(minutes.MaxTellers-1)
@@ -260,7 +260,7 @@ func TestMinutedWithTellersAway(t *testing.T) {
 	}
 }
 
-// With fewer than q tellers nothing is final, and they do not go on writing.
+// With fewer than q tellers, nothing is committed and they stop writing.
 func TestSilentWithoutQuorum(t *testing.T) {
 	for m := 2; m <= minutes.MaxTellers; m++ {
 		n := newNetwork(t, m, m+1, 5*time.Millisecond, 1)
@@ -279,7 +279,7 @@ func TestSilentWithoutQuorum(t *testing.T) {
 	}
 }
 
-// give hands all that one computer has to another, which writes if it is due.
+// give copies one computer's records to another, which writes if due.
 func (n *network) give(from, to *computer) {
 	for _, r := range from.records {
 		to.take(r)
@@ -289,8 +289,8 @@ func (n *network) give(from, to *computer) {
 	}
 }
 
-// Tellers who are never all together but meet two by two, or only send each
-// other sticks, agree in the end, in whatever rhythm.
+// Tellers that only meet in pairs, or exchange sync files, eventually commit in
+// any pattern of meetings.
 func TestMinutedByMeetings(t *testing.T) {
 	var worst time.Duration
 	for seed := range uint64(90) {
@@ -319,8 +319,8 @@ func TestMinutedByMeetings(t *testing.T) {
 	t.Logf("at most %v", worst)
 }
 
-// BenchmarkAdd measures what one more block costs after many: ten tellers write
-// one after the other and each has seen all. A batch is taken at every leader.
+// BenchmarkAdd measures the cost of one more block in a long log. Ten tellers
+// write in turn, each seeing everything, and every batch is delivered.
 func BenchmarkAdd(b *testing.B) {
 	for _, blocks := range []int{2000, 20000} {
 		b.Run(strconv.Itoa(blocks), func(b *testing.B) {

@@ -12,8 +12,7 @@ import (
 	"coop/crdt/record"
 )
 
-// fold is the smallest thing that can follow the minutes: its state is the list
-// of tellers.
+// fold is a minimal state machine whose only state is the list of tellers.
 type fold struct {
 	t       testing.TB
 	h       *history.History
@@ -34,7 +33,7 @@ func newFold(t testing.TB, tellers []int, anchors ...record.ID) *fold {
 	return f
 }
 
-// add admits a record and folds what becomes final by it.
+// add admits a record and applies the batches that it commits.
 func (f *fold) add(r *record.Record, index int) {
 	f.t.Helper()
 	ref, fresh, err := f.h.Admit(r)
@@ -85,7 +84,7 @@ func (f *fold) next() bool {
 	return true
 }
 
-// shuffled returns the records of a view in some order, parents first.
+// shuffled returns the records of a view in a random order, parents first.
 func (w *world) shuffled(view bitset, rng *rand.Rand) []int {
 	var out []int
 	done := newBitset(maxRecords)
@@ -103,7 +102,7 @@ func (w *world) shuffled(view bitset, rng *rand.Rand) []int {
 	return out
 }
 
-// plans are the worlds that the tests cycle through.
+// plans are the kinds of world that the tests cycle through.
 func planOf(seed uint64, tooMany bool) plan {
 	rng := rand.New(rand.NewPCG(seed, 2))
 	p := plan{tellers: 1 + rng.IntN(10), records: 20 + rng.IntN(150), changing: rng.IntN(2) == 0, tooMany: tooMany}
@@ -117,7 +116,7 @@ func planOf(seed uint64, tooMany bool) plan {
 	return p
 }
 
-// check compares everything with the specification, and returns its epochs.
+// check compares the log with the specification and returns its epochs.
 func (f *fold) check(w *world, view bitset, anchors []record.ID) []*seen {
 	f.t.Helper()
 	seed := w.seed
@@ -161,7 +160,7 @@ func (f *fold) check(w *world, view bitset, anchors []record.ID) []*seen {
 	return epochs
 }
 
-// checkPeople compares what is told to people and tellers with the specification.
+// checkPeople compares progress reports and tellers' turns with the specification.
 func (f *fold) checkPeople(e *seen, no int, view bitset) {
 	f.t.Helper()
 	for seat, d := range e.tellers {
@@ -182,8 +181,7 @@ func (f *fold) checkPeople(e *seen, no int, view bitset) {
 	}
 }
 
-// What is computed record by record is what the specification says of the set,
-// whatever the order of arrival.
+// The incremental result equals the specification's, for any order of arrival.
 func TestFollowsTheSpecification(t *testing.T) {
 	epochs, batches := 0, 0
 	for seed := range uint64(120) {
@@ -208,8 +206,8 @@ func TestFollowsTheSpecification(t *testing.T) {
 	t.Logf("%d epochs, %d batches", epochs, batches)
 }
 
-// With at most f liars in each list, what any two people hold gives sequences
-// of which one continues the other. Folding only at the end changes nothing.
+// With at most f faulty tellers per epoch, one of any two nodes' logs is a prefix
+// of the other. Delivering batches only at the end changes nothing.
 func TestViewsContinueEachOther(t *testing.T) {
 	for seed := range uint64(250) {
 		w := newWorld(planOf(seed+1000, false), seed+1000)
@@ -233,9 +231,8 @@ func TestViewsContinueEachOther(t *testing.T) {
 	}
 }
 
-// Whatever the number of liars, the minutes are a function of the set held and
-// the anchors stored; a node that computes everything anew with these anchors,
-// in another order, has the same.
+// With any number of faulty tellers, the log is a function of the records and the
+// stored anchors, whatever their order of arrival.
 func TestTooManyLiars(t *testing.T) {
 	takenBack, pinned := 0, 0
 	for seed := range uint64(250) {
@@ -267,14 +264,15 @@ func TestTooManyLiars(t *testing.T) {
 	}
 }
 
-// saved returns the cache of some minutes.
+// saved returns the cache of a log.
 func saved(m *minutes.Minutes) []byte {
 	var b bytes.Buffer
 	m.Save(&b)
 	return b.Bytes()
 }
 
-// reopened returns minutes as a start finds them. They must leave their cache as it is: it may be mapped.
+// reopened loads a log from its cache. The log must not write to the cache, which
+// may be memory-mapped.
 func reopened(t *testing.T, h *history.History, m *minutes.Minutes) *minutes.Minutes {
 	t.Helper()
 	cache := saved(m)
@@ -291,7 +289,7 @@ func reopened(t *testing.T, h *history.History, m *minutes.Minutes) *minutes.Min
 	return again
 }
 
-// says is all that minutes tell.
+// says returns everything that a log reports.
 func says(h *history.History, m *minutes.Minutes) string {
 	all := []any{m.Epochs(), m.Anchors(), m.Batches(), m.Last(), m.Held()}
 	for _, teller := range m.Epochs()[len(m.Epochs())-1].Tellers {
@@ -305,7 +303,8 @@ func says(h *history.History, m *minutes.Minutes) string {
 	return fmt.Sprint(all...)
 }
 
-// A node that starts from its cache, again and again, goes on as if it had never stopped.
+// A node that repeatedly restarts from its cache behaves as if it had never
+// stopped.
 func TestRestore(t *testing.T) {
 	takenBack := 0
 	for seed := range uint64(240) {
@@ -333,7 +332,7 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// Records that came behind the cache are counted when it is opened.
+// Open adds the records that arrived after the cache was written.
 func TestRestoreLate(t *testing.T) {
 	for seed := range uint64(60) {
 		w := newWorld(planOf(seed, seed%2 == 0), seed)
@@ -359,7 +358,7 @@ func TestRestoreLate(t *testing.T) {
 	}
 }
 
-// A start looks at as little with many blocks as with few.
+// The cost of Open does not depend on the number of blocks.
 func TestRestoreCosts(t *testing.T) {
 	w := newWorld(plan{tellers: 1, devices: 2, records: 150}, 1)
 	f := newFold(t, w.tellers)

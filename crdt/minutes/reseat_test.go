@@ -10,8 +10,8 @@ import (
 	"coop/crdt/minutes"
 )
 
-// reseat makes up a re-seating of a world: of its committed leaders some record
-// that has one in its past goes on from that, with other tellers.
+// reseat invents a re-seating: a record that branches off a committed leader among
+// its ancestors, with other tellers.
 func (w *world) reseat(j *judge) (r reseat, ok bool) {
 	rng := rand.New(rand.NewPCG(w.seed, 11))
 	batches, _ := j.minutes(w.full())
@@ -32,7 +32,7 @@ func (w *world) reseat(j *judge) (r reseat, ok bool) {
 	return r, ok && r.tellers != nil
 }
 
-// reseated returns a fold that goes on with a re-seating.
+// reseated returns a fold that continues from a re-seating.
 func (f *fold) reseated(w *world, r reseat) *fold {
 	after, _ := f.h.Find(w.recs[r.after].id)
 	by, _ := f.h.Find(w.recs[r.by].id)
@@ -75,7 +75,7 @@ func (f *fold) checkReseated(w *world, view bitset, r reseat) (epochs int) {
 	return len(own)
 }
 
-// checkSince compares what was final without each of some records.
+// checkSince checks LastWithout against the specification for some records.
 func (f *fold) checkSince(w *world, view bitset, r reseat, want []batch, own []*seen) {
 	f.t.Helper()
 	held := view.members()
@@ -113,8 +113,8 @@ func (f *fold) checkSince(w *world, view bitset, r reseat, want []batch, own []*
 	}
 }
 
-// What goes on from a re-seating is what the specification says, whether the
-// records came before or after it, and after a restart.
+// The log after a re-seating matches the specification, whether records arrive
+// before or after it, and after a restart.
 func TestReseatFollowsTheSpecification(t *testing.T) {
 	tried, epochs, batches := 0, 0, 0
 	for seed := range uint64(200) {
@@ -165,8 +165,8 @@ func TestReseatFollowsTheSpecification(t *testing.T) {
 	}
 }
 
-// Old tellers who fork behind the back of a re-seating take nothing from those
-// who hold on to where it goes on from.
+// Old tellers that fork without seeing a re-seating cannot revert the log of a
+// node that pins its branch point.
 func TestHold(t *testing.T) {
 	s := tell("a", "a1 a2 a3<a1 b1:a2")
 	records, first, second := s.greaterFirst(t, "a2", "a3")

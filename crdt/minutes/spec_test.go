@@ -8,8 +8,8 @@ import (
 	"coop/crdt/record"
 )
 
-// rules switches parts of the algorithm off or makes them wrong. The zero value
-// is the algorithm as the package comment states it.
+// rules disables or alters parts of the algorithm. The zero value is the algorithm
+// in the package comment.
 type rules struct {
 	fLess             int  // f is that much smaller than what may lie
 	qRound            int  // added to q where rounds are computed
@@ -38,8 +38,8 @@ type rules struct {
 	reseatFromAnchor  bool // what the re-seating has in its past is not ordered anew
 }
 
-// seen is one epoch of a world, counted word by word as the specification says,
-// for all records at once: what a block is depends on its past alone.
+// seen is a literal implementation of the specification for one epoch. It covers
+// all records at once, because a block's properties depend only on its ancestors.
 type seen struct {
 	w       *world
 	r       rules
@@ -81,7 +81,7 @@ func newSeen(w *world, r rules, tellers []int, anchor int, before *seen) *seen {
 	return s
 }
 
-// count goes on to count what the world has by now.
+// count processes the records that the world has gained.
 func (s *seen) count() *seen {
 	for ; s.n < len(s.w.recs); s.n++ {
 		s.isBlock = append(s.isBlock, s.judgeBlock(s.n))
@@ -99,8 +99,8 @@ func (s *seen) count() *seen {
 	return s
 }
 
-// judgeBlock: a record of a teller's device, other than the anchor, with the
-// anchor in its past, which shows that the anchor was committed.
+// judgeBlock decides whether a record is a block: a teller's record, other than
+// the anchor, whose ancestors prove that the anchor was committed.
 func (s *seen) judgeBlock(b int) bool {
 	r := &s.w.recs[b]
 	if !slices.Contains(s.tellers, r.device) || b == s.anchor {
@@ -201,7 +201,7 @@ func (s *seen) judgeApproval(b int) {
 	}
 }
 
-// enough reports whether blocks of ≥ q tellers in the past are in a set.
+// enough reports whether the set contains ancestors by at least q tellers.
 func (s *seen) enough(blocks, past bitset, q int, countBlocks bool) bool {
 	n := 0
 	for w := range s.tellers {
@@ -239,7 +239,7 @@ func (s *seen) judgeSupport(b int) {
 	}
 }
 
-// final reports whether l is final for one who holds view.
+// final reports whether l is final for a node that holds view.
 func (s *seen) final(l int, view bitset) bool {
 	return view.has(l) && s.enough(s.support[l], view, s.q+s.r.qFinal, s.r.blocksFinal)
 }
@@ -270,7 +270,7 @@ func (s *seen) predecessor(l int) int {
 	return best
 }
 
-// chain returns what l commits, the earliest first.
+// chain returns the leaders that l commits, earliest first.
 func (s *seen) chain(l int) []int {
 	var chain []int
 	for ; l >= 0; l = s.predecessor(l) {
@@ -280,7 +280,7 @@ func (s *seen) chain(l int) []int {
 	return chain
 }
 
-// committed returns the leaders committed for one who holds view.
+// committed returns the committed leaders for a node that holds view.
 func (s *seen) committed(view bitset) []int {
 	best := -1
 	for _, l := range s.leaders {
@@ -291,13 +291,13 @@ func (s *seen) committed(view bitset) []int {
 	return s.chain(best)
 }
 
-// batch of the reference.
+// batch is a batch of the reference implementation.
 type batch struct {
 	leader  int
 	records []int
 }
 
-// judge computes the minutes of views of one world.
+// judge computes the logs of views of one world.
 type judge struct {
 	w       *world
 	r       rules
@@ -317,7 +317,7 @@ func (j *judge) epoch(tellers []int, anchor int, before *seen) *seen {
 	return j.epochs[name].count()
 }
 
-// rises serves the maker of worlds.
+// rises is a helper for the world generator.
 func (j *judge) rises(device int, known bitset) bool {
 	s := j.epoch(j.w.tellers, 0, nil)
 	at := slices.Index(s.tellers, device)
@@ -330,21 +330,21 @@ func (j *judge) rises(device int, known bitset) bool {
 	return rho[len(rho)-s.q]+1 > author
 }
 
-// minutes returns the batches for one who holds view, and the epochs.
+// minutes returns the batches and epochs for a node that holds view.
 func (j *judge) minutes(view bitset) (batches []batch, epochs []*seen) {
 	done := newBitset(maxRecords)
 	done.set(0)
 	return j.goOn(view, j.epoch(j.w.tellers, 0, nil), done)
 }
 
-// reseat is a re-seating that counts: record by seats tellers behind leader
-// after.
+// reseat is a valid re-seating, in which the record by seats tellers after the
+// leader after.
 type reseat struct {
 	after, by int
 	tellers   []int
 }
 
-// reseated returns the batches where a re-seating counts, and its epochs.
+// reseated returns the batches and epochs of the log that a re-seating starts.
 func (j *judge) reseated(view bitset, r reseat) (batches []batch, epochs []*seen) {
 	natural, _ := j.minutes(view)
 	at := slices.IndexFunc(natural, func(b batch) bool { return b.leader == r.after })
@@ -359,8 +359,8 @@ func (j *judge) reseated(view bitset, r reseat) (batches []batch, epochs []*seen
 	return append(natural[:at+1], more...), epochs
 }
 
-// goOn returns the batches of an epoch and those after it that one who holds
-// view has beyond what is done.
+// goOn returns the batches in view of an epoch and its successors, excluding
+// records already done.
 func (j *judge) goOn(view bitset, e *seen, done bitset) (batches []batch, epochs []*seen) {
 	list := e.tellers
 	for {
@@ -402,8 +402,8 @@ func (j *judge) goOn(view bitset, e *seen, done bitset) (batches []batch, epochs
 	}
 }
 
-// turn returns the wave in which a teller who holds view would write, how long
-// it waits, and whether it writes at all.
+// turn returns the wave in which a teller that holds view would write, its delay,
+// and whether it writes at all.
 func (s *seen) turn(seat int, view bitset) (wave int, wait time.Duration, ok bool) {
 	rho := s.greatest(view)
 	sorted := slices.Sorted(slices.Values(rho))
@@ -423,7 +423,7 @@ func (s *seen) turn(seat int, view bitset) (wave int, wait time.Duration, ok boo
 	return wave, wait, next > rho[seat]
 }
 
-// seenBy returns the tellers who have a block in view with a record in its past.
+// seenBy returns the tellers with a block in view that descends from a record.
 func (s *seen) seenBy(record int, view bitset) []int {
 	var out []int
 	for w, d := range s.tellers {
@@ -434,7 +434,7 @@ func (s *seen) seenBy(record int, view bitset) []int {
 	return out
 }
 
-// continues reports whether one of two sequences continues the other.
+// continues reports whether one of two sequences is a prefix of the other.
 func continues(a, b []batch) bool {
 	for i := range min(len(a), len(b)) {
 		if a[i].leader != b[i].leader || !slices.Equal(a[i].records, b[i].records) {

@@ -37,11 +37,11 @@ func (s bitset) members() []int {
 	return out
 }
 
-// maxRecords bounds a world, so that all its sets are of one size.
+// maxRecords bounds a world, so that all its bitsets have one size.
 const maxRecords = 192
 
-// rec is a record of a world. Devices are small numbers; records stand in an
-// order in which each is behind its past.
+// rec is a record of a world. Devices are small integers, and every record comes
+// after its ancestors.
 type rec struct {
 	device  int
 	prev    int // -1: none
@@ -52,7 +52,7 @@ type rec struct {
 	past    bitset // with itself
 }
 
-// world is a made-up history: who wrote what after having seen what.
+// world is a synthetic record graph.
 type world struct {
 	seed    uint64
 	tellers []int // of epoch 0
@@ -67,7 +67,7 @@ func (w *world) before(a, b int) bool {
 	return w.recs[a].id.Compare(w.recs[b].id) < 0
 }
 
-// add writes a record of a device after prev, which has seen all of known.
+// add writes a device's record after prev, descending from all of known.
 func (w *world) add(device, prev int, known bitset, seats []int, rng *rand.Rand) int {
 	past, covered := known.clone(), newBitset(maxRecords)
 	if prev >= 0 {
@@ -103,7 +103,7 @@ func (w *world) full() bitset {
 	return s
 }
 
-// view returns what somebody might hold: the past of a few records.
+// view returns a subset that a node might hold: the ancestors of a few records.
 func (w *world) view(rng *rand.Rand) bitset {
 	s := newBitset(maxRecords)
 	s.set(0)
@@ -113,7 +113,7 @@ func (w *world) view(rng *rand.Rand) bitset {
 	return s
 }
 
-// plan is what kind of worlds to make.
+// plan holds the parameters for generating worlds.
 type plan struct {
 	tellers  int // how many in epoch 0
 	lying    int // how many devices fork; no list of tellers has more than liarsMax of them
@@ -125,8 +125,7 @@ type plan struct {
 
 func faults(m int) int { return (m - 1) / 3 }
 
-// persona is a device as some part of the world sees it: a forking device has
-// several.
+// persona is a device as part of the world sees it. A forking device has several.
 type persona struct {
 	device int
 	tip    int
@@ -135,7 +134,7 @@ type persona struct {
 	shown  int // what others may learn of it; behind tip while it withholds
 }
 
-// maker makes a world by letting personas learn and write at random.
+// maker generates a world by letting personas learn and write at random.
 type maker struct {
 	plan
 	w        *world
@@ -176,7 +175,7 @@ func newWorld(p plan, seed uint64) *world {
 	return m.w
 }
 
-// list makes a list of tellers with no more liars than may be.
+// list returns a list of tellers with no more faulty ones than allowed.
 func (m *maker) list(n int) []int {
 	var list []int
 	lying := 0
@@ -224,7 +223,7 @@ func (m *maker) step() {
 	}
 }
 
-// learnFrom lets known learn what p may see of another persona.
+// learnFrom adds to known what p may see of another persona.
 func (m *maker) learnFrom(known bitset, p, other *persona) {
 	if p.group != other.group && m.rng.Float64() >= m.leak {
 		return
@@ -238,7 +237,7 @@ func (m *maker) learnFrom(known bitset, p, other *persona) {
 	}
 }
 
-// fork makes another persona of a device, which goes on from an earlier record.
+// fork creates another persona of a device, continuing from an earlier record.
 func (m *maker) fork(p *persona) *persona {
 	back := p.tip
 	for n := m.rng.IntN(4); n >= 0 && back > 0; n-- {
@@ -256,8 +255,8 @@ func (m *maker) fork(p *persona) *persona {
 	return f
 }
 
-// rises reports whether a block of epoch 0 with this past has a higher round
-// than any block of its device in it.
+// rises reports whether a block of epoch 0 with these ancestors has a higher round
+// than its device's earlier blocks.
 func (m *maker) rises(p *persona, known bitset) bool {
 	if m.rounds == nil {
 		m.rounds = newJudge(m.w, nil, rules{})
@@ -265,7 +264,7 @@ func (m *maker) rises(p *persona, known bitset) bool {
 	return m.rounds.rises(p.device, known)
 }
 
-// device keys of all real records.
+// The device keys that sign the real records.
 var keys = func() []*record.Private {
 	var keys []*record.Private
 	for i := range 16 {
@@ -302,7 +301,7 @@ func newHistory() *history.History {
 	})
 }
 
-// sign turns the records of a world into real ones, whose ids the world takes over.
+// sign turns a world's records into signed ones and stores their IDs in the world.
 func (w *world) sign(t testing.TB) []*record.Record {
 	t.Helper()
 	var out []*record.Record
@@ -329,7 +328,7 @@ func (w *world) sign(t testing.TB) []*record.Record {
 	return out
 }
 
-// kindOf writes a list of tellers into the kind of a record.
+// kindOf encodes a list of tellers in a record kind.
 func kindOf(seats []int) string {
 	if seats == nil {
 		return "act"
@@ -341,7 +340,7 @@ func kindOf(seats []int) string {
 	return "seat/" + strings.Join(parts, "-")
 }
 
-// seatsOf reads what kindOf wrote.
+// seatsOf decodes the result of kindOf.
 func seatsOf(kind string) []int {
 	list, ok := strings.CutPrefix(kind, "seat/")
 	if !ok {
