@@ -77,11 +77,11 @@ func (d *desk) everywhere() {
 	d.refilled()
 	d.startsWarm()
 	equal(t, "snapshot from the stored anchors", bytes.Equal(cachedTables(t, bare), cachedTables(t, d.c)), true)
-	_, audited, err := coop.Audit(d.c.Evidence("ledger"))
+	report, err := coop.Examine(d.c.Evidence("ledger")) // some tests write malformed re-seatings
 	if err != nil {
 		t.Fatal(err)
 	}
-	equal(t, "what an auditor finds", audited.State().Digest(), want.Digest())
+	equal(t, "what an auditor finds", report.Coop.State().Digest(), want.Digest())
 }
 
 // TestReseat checks that four of six members can replace the tellers when two of

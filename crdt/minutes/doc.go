@@ -81,7 +81,7 @@
 // Delivered batches may be reverted as a result, but only back to the start of
 // the last epoch that delivered one. An epoch's anchor is stored with its first
 // batch. The log up to a stored anchor is that anchor's chain of predecessors
-// for ever, whatever else becomes final.
+// permanently, whatever else becomes final.
 //
 // # Re-seating
 //
