@@ -121,7 +121,7 @@ func (n *Net) query()    { wake(n.asks) }
 // useful links come first, because systems limit the memberships of one socket.
 func (m *mdns) open() {
 	if m.v4 == nil {
-		if c := multicastSocket("udp4", net.IPv4(224, 0, 0, 0)); c != nil {
+		if c := groupSocket4(group4); c != nil {
 			m.v4 = ipv4.NewPacketConn(c)
 			_ = m.v4.SetControlMessage(ipv4.FlagInterface, true)
 			_ = m.v4.SetMulticastTTL(255)
@@ -129,7 +129,7 @@ func (m *mdns) open() {
 		}
 	}
 	if m.v6 == nil {
-		if c := multicastSocket("udp6", net.ParseIP("ff02::")); c != nil {
+		if c := multicastSocket("udp6", &net.UDPAddr{IP: net.ParseIP("ff02::"), Port: mdnsPort}); c != nil {
 			m.v6 = ipv6.NewPacketConn(c)
 			_ = m.v6.SetControlMessage(ipv6.FlagInterface, true)
 			_ = m.v6.SetMulticastHopLimit(255)
@@ -147,10 +147,10 @@ func (m *mdns) open() {
 	}
 }
 
-// multicastSocket opens the mDNS port, shared with other programs. It returns nil if that fails, as
-// when the IP version is disabled.
-func multicastSocket(network string, ip net.IP) *net.UDPConn {
-	c, err := net.ListenUDP(network, &net.UDPAddr{IP: ip, Port: mdnsPort})
+// multicastSocket opens a group's port on all addresses, shared with other programs. It returns
+// nil if that fails, as when the IP version is disabled.
+func multicastSocket(network string, group *net.UDPAddr) net.PacketConn {
+	c, err := net.ListenUDP(network, group)
 	if err != nil {
 		return nil
 	}
