@@ -138,3 +138,10 @@ func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
 	passages, err := c.Library().Passages(p.Doc, p.Version, "text")
 	return document.Flat(passages), err
 }
+
+// AddedItself reports whether this computer came to its member by the 24 words, which somebody typed on it.
+func (d *Desk) AddedItself() bool {
+	h := d.Coop.History()
+	ref, held := h.IntroducedBy(d.Device)
+	return held && h.At(ref).Kind == member.KindDeviceAdd && h.At(ref).Device == d.Device
+}

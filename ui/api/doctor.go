@@ -4,9 +4,7 @@ import (
 	"context"
 	"time"
 
-	"coop/crdt/document"
 	"coop/crdt/reason"
-	"coop/crdt/record"
 	"coop/node/desk"
 )
 
@@ -151,45 +149,4 @@ func (s *Server) lookAtDocuments(ctx context.Context) (string, *reason.Reason) {
 		return CheckUnknown, reason.New("doctor/documents-unbuilt", unbuilt)
 	}
 	return CheckWell, reason.New("doctor/documents-same", compared)
-}
-
-// theLedger is what is typed in place of the id of a document.
-const theLedger = "ledger"
-
-// document exports a listing, or a text by its own id or its proposal's, with its whole history; or the ledger. What
-// Automerge does it does in another process.
-func (s *Server) document(ctx context.Context, q IDQ) (out DocumentA, err error) {
-	var steps document.Steps
-	var page document.Page
-	asked := s.node.Read(ctx, func(d *desk.Desk) {
-		switch {
-		case d.State == nil || !d.Known:
-			err = d.NotIn
-		case q.ID == theLedger:
-			page = d.State.Page()
-		default:
-			steps, err = stepsOf(d, q.ID)
-		}
-	})
-	switch {
-	case asked != nil:
-		return out, asked
-	case err != nil:
-		return out, err
-	case page != nil:
-		out.ID = page[0].Names
-		out.Automerge, err = s.node.Oracle.ExportPage(ctx, page)
-	default:
-		out.ID = steps.Doc
-		out.Automerge, err = s.node.Oracle.Export(ctx, steps)
-	}
-	return out, err
-}
-
-func stepsOf(d *desk.Desk, typed string) (steps document.Steps, err error) {
-	var id record.ID
-	if id, err = desk.FindDocument(d.State, typed); err == nil {
-		steps, err = d.Coop.Library().Steps(id)
-	}
-	return steps, err
 }

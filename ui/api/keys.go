@@ -19,6 +19,17 @@ type (
 	UnlockQ struct {
 		Passphrase string `json:"passphrase"`
 	}
+
+	// WordsA has the 24 words of this person's root key.
+	WordsA struct {
+		Words string `json:"words"`
+		Asked []int  `json:"asked"` // numbers of those by which somebody shows that all stand on paper
+	}
+
+	// ForgetWordsQ takes the 24 words off this computer.
+	ForgetWordsQ struct {
+		Paper string `json:"paper,omitempty"` // what is asked for, as it stands on paper; "": nobody is asked
+	}
 )
 
 func (v *View) keys(Nothing) (KeysA, error) {

@@ -2,7 +2,6 @@ package api
 
 import (
 	"cmp"
-	"context"
 	"slices"
 	"time"
 
@@ -56,33 +55,6 @@ type (
 		Here   bool       `json:"here"`   // it is this one
 		Act    *record.ID `json:"act"`    // by which it came
 	}
-
-	// Newcomer is who shows a card at this node's door.
-	Newcomer struct {
-		ID     record.Key `json:"id"` // of the card: the key of the computer that shows it
-		Name   string     `json:"name"`
-		Device string     `json:"device"`
-		Of     *Who       `json:"of,omitempty"` // whose keys are lost, by what the card says
-		Seen   time.Time  `json:"seen"`
-		// of the card, for people to compare by voice with what the other computer shows
-		Words string `json:"words"`
-		Asks  *Said  `json:"asks"` // what for, and what to do
-		// whom they could be taken for, or who they were
-		Doubts []*Said `json:"doubts,omitempty"`
-		By     *Who    `json:"by,omitempty"` // who carried the card to the sponsors, and saw its words
-	}
-
-	// Invite is an invite that the co-op knows.
-	Invite struct {
-		Key     record.Key `json:"key"`
-		By      Who        `json:"by"`
-		Uses    uint32     `json:"uses"`
-		Used    uint32     `json:"used"`
-		Expires *time.Time `json:"expires,omitempty"`
-		Asks    bool       `json:"asks,omitempty"` // a sponsor decides about everybody who comes with it
-		State   string     `json:"state"`          // "open", "used up", "taken back", "ended"
-		Minuted bool       `json:"minuted"`        // that it was made is final
-	}
 )
 
 type (
@@ -109,31 +81,6 @@ type (
 	// DevicesA is an answer.
 	DevicesA struct {
 		Devices []Device `json:"devices"`
-	}
-	// NewcomersA is an answer.
-	NewcomersA struct {
-		Newcomers []Newcomer `json:"newcomers"`
-		Hidden    int        `json:"hidden,omitempty"`  // more cards that ask for the recovery of somebody
-		Carried   []Newcomer `json:"carried,omitempty"` // who waits at another member's node
-	}
-	// RefuseQ refuses a join request on this computer.
-	RefuseQ struct {
-		Who string `json:"who"` // the request's verification code, the name in it, or a prefix of its ID
-	}
-	// RefuseA identifies the join request that was refused.
-	RefuseA struct {
-		ID   record.Key `json:"id"`
-		Name string     `json:"name"`
-	}
-	// InvitesQ asks for invites.
-	InvitesQ struct {
-		State string `json:"state,omitempty"` // open, used up …; "": whatever it is
-		Page
-	}
-	// InvitesA is an answer.
-	InvitesA struct {
-		Invites []Invite `json:"invites"`
-		Next    string   `json:"next,omitempty"`
 	}
 )
 
@@ -247,89 +194,3 @@ func (v *View) device(key record.Key) Device {
 }
 
 func (v *View) devices(Nothing) (DevicesA, error) { return DevicesA{v.member(v.Me).Devices}, nil }
-
-func (v *View) newcomers(Nothing) (NewcomersA, error) {
-	cards, hidden := desk.Shown(v.AtDoor())
-	out := NewcomersA{Newcomers: []Newcomer{}, Hidden: hidden}
-	for _, c := range cards {
-		out.Newcomers = append(out.Newcomers, v.card(c))
-	}
-	out.Carried = v.carried()
-	return out, nil
-}
-
-// carried are some of the newcomers who wait at the doors of members that are no sponsors, and not here.
-func (v *View) carried() (all []Newcomer) {
-	for _, w := range v.Forwarded() {
-		all = append(all, v.carriedCard(w))
-	}
-	return all
-}
-
-func (v *View) carriedCard(w member.Carried) Newcomer {
-	by, card := v.who(w.By), desk.Card{Card: w.Card}
-	out := Newcomer{
-		ID: w.Card.Device, Name: w.Card.Name, Device: w.Card.DeviceName,
-		Seen: time.UnixMilli(v.at(w.Record)).UTC(),
-		Asks: v.say(v.Wants(card)), By: &by,
-	}
-	for _, why := range desk.Doubts(v.State, w.Card) {
-		out.Doubts = append(out.Doubts, v.say(why))
-	}
-	return out
-}
-
-func (v *View) card(c desk.Card) Newcomer {
-	out := Newcomer{
-		ID: c.Card.Device, Name: c.Card.Name, Device: c.Card.DeviceName, Seen: c.Seen.UTC(), Words: c.Words(),
-		Asks: v.say(v.Wants(c)),
-	}
-	if c.Recovers() {
-		of := v.who(c.Card.Recovers)
-		out.Of = &of
-		return out
-	}
-	for _, why := range desk.Doubts(v.State, c.Card) {
-		out.Doubts = append(out.Doubts, v.say(why))
-	}
-	return out
-}
-
-func (s *Server) refuse(ctx context.Context, q RefuseQ) (RefuseA, error) {
-	card, err := s.node.Refuse(ctx, q.Who)
-	return RefuseA{ID: card.Device, Name: card.Name}, err
-}
-
-func (v *View) invites(q InvitesQ) (out InvitesA, err error) {
-	byKey := func(a, b member.Invitation) int { return a.Key.Compare(b.Key) }
-	page, err := pageOf(q.Page, byKey, func(typed string) (member.Invitation, error) {
-		return desk.FindInvite(v.State, typed)
-	})
-	if err != nil {
-		return out, err
-	}
-	for _, i := range v.State.People.Invites.All() {
-		if q.State == "" || q.State == v.inviteState(i) {
-			page.offer(i)
-		}
-	}
-	out.Invites, out.Next = shown(page, v.invite, func(row Invite) record.ID { return record.ID(row.Key) })
-	return out, nil
-}
-
-func (v *View) invite(i member.Invitation) Invite {
-	return Invite{Key: i.Key, By: v.who(i.By), Uses: i.Uses, Used: i.Used, Asks: i.Asks, Expires: timeOf(i.Expires),
-		State: v.inviteState(i), Minuted: v.State.Minuted.People.Invites.Has(i.Key)}
-}
-
-func (v *View) inviteState(i member.Invitation) string {
-	switch {
-	case i.Revoked:
-		return "taken back"
-	case i.Used >= i.Uses:
-		return "used up"
-	case i.Expires != 0 && i.Expires < v.Now.UnixMilli():
-		return "ended"
-	}
-	return "open"
-}

@@ -10,6 +10,14 @@ import (
 	"coop/node/desk"
 )
 
+type (
+	// RemoveQ asks to take the co-op off this computer. Who is in it stays in it.
+	RemoveQ struct {
+		Coop string `json:"name"`           // its name, by which a person shows that they mean it
+		Sure bool   `json:"sure,omitempty"` // also where that loses something, or the others something
+	}
+)
+
 // remove takes the home off this computer, unless something speaks against it.
 func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
 	var why error

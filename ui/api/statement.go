@@ -197,9 +197,3 @@ func (v *View) movements(
 	}
 	return all, 0
 }
-
-// dayOf is the day of a moment on this computer.
-func dayOf(at time.Time) period {
-	begins := time.Date(at.Year(), at.Month(), at.Day(), 0, 0, 0, 0, time.Local)
-	return period{from: begins.UnixMilli(), to: begins.AddDate(0, 0, 1).UnixMilli()}
-}

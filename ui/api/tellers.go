@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"time"
 
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -44,6 +45,16 @@ type (
 		Missing []Who      `json:"missing"` // who has not signed yet
 		Needs   int        `json:"needs"`
 		ShutOut *Said      `json:"shut_out,omitempty"`
+	}
+
+	// Teller is a computer that keeps the minutes.
+	Teller struct {
+		Member    Who        `json:"member"`
+		Device    string     `json:"device"`
+		Here      bool       `json:"here"` // this computer
+		Connected bool       `json:"connected"`
+		Reached   bool       `json:"reached"` // here, connected, or there by what it wrote a short while ago
+		Wrote     *time.Time `json:"wrote"`   // last, as its own clock said
 	}
 )
 
@@ -101,4 +112,18 @@ func (s *Server) reseat(ctx context.Context, q wish.Reseating) (out ReseatA, _ e
 		}
 	})
 	return out, err
+}
+
+// tellers are those of the minutes.
+func (v *View) tellers() []Teller {
+	out := []Teller{}
+	for _, t := range v.Tellers() {
+		at := Teller{Member: v.who(t.Device.Member), Device: t.Device.Name, Here: t.Here, Connected: t.Connected,
+			Reached: t.Reached}
+		if !t.Wrote.IsZero() {
+			at.Wrote = timeOf(t.Wrote.UnixMilli())
+		}
+		out = append(out, at)
+	}
+	return out
 }

@@ -1,0 +1,38 @@
+package desk
+
+import (
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Offline says why a payment should wait for the minutes. A node that reaches enough tellers
+// to confirm it soon is not offline.
+func (d *Desk) Offline(unit string, amount int64) error {
+	lack := d.OutOfReach()
+	if lack == nil {
+		return nil
+	}
+	if err := ledger.Offline(d.State.People, d.Me.ID, unit, amount, provisional(d.State, d.Me.ID, unit)); err != nil {
+		return reason.New("payment/offline", err, lack)
+	}
+	return nil
+}
+
+// CanPay returns what the owner of an account can pay now, in minor units: of this member no
+// more than the offline limit leaves, while too few tellers can be reached.
+func (d *Desk) CanPay(k ledger.AccountKey) int64 {
+	if k.Owner == d.Me.ID && d.Coop.Backlogged(d.Device) != nil {
+		return 0
+	}
+	most := d.State.Ledger.Available(d.State.People, k)
+	if k.Owner == d.Me.ID && !d.Reachable() {
+		most = min(most, ledger.OfflineLeft(d.State.People, k.Unit, provisional(d.State, k.Owner, k.Unit)))
+	}
+	return max(most, 0) // who owes more than their limit pays nothing
+}
+
+func provisional(s *coop.State, who record.ID, unit string) int64 {
+	return s.Ledger.Provisional(s.Minuted.Ledger, who, unit)
+}

@@ -1,0 +1,92 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// candidate is the device with which somebody could keep the minutes.
+type candidate struct {
+	key   record.Key
+	seat  int
+	there bool // see Desk.Reached
+	wrote time.Time
+}
+
+// compare puts first who is a teller, then who is there, then who wrote last.
+func (c candidate) compare(o candidate) int {
+	absent := func(c candidate) int { return map[bool]int{false: 1}[c.there] }
+	return cmp.Or(
+		cmp.Compare(c.seat, o.seat), cmp.Compare(absent(c), absent(o)), o.wrote.Compare(c.wrote), c.key.Compare(o.key),
+	)
+}
+
+// ChangeTellers says how to propose other tellers than somebody.
+func (d *Desk) ChangeTellers(but ...record.ID) *reason.Reason {
+	seats := d.Suggest(But(but...))
+	if seats == nil {
+		return reason.New("tellers/nobody-else")
+	}
+	return reason.New("tellers/propose", seats)
+}
+
+// Suggest returns who could be tellers, each with the best of those of their devices that
+// fit.
+func (d *Desk) Suggest(fits func(member.Device) bool) (keys []record.Key) {
+	lost := map[record.ID]bool{} // who, by a card at the door, has none of their devices
+	for _, c := range d.AtDoor() {
+		lost[c.Card.Recovers] = true
+	}
+	var all []candidate
+	for _, m := range d.State.People.Members.All() {
+		if own := d.candidates(m, lost[m.ID], fits); len(own) > 0 {
+			all = append(all, slices.MinFunc(own, candidate.compare))
+		}
+	}
+	slices.SortFunc(all, candidate.compare)
+	for _, c := range all[:min(len(all), max(tellersWanted, len(d.State.People.Tellers)))] {
+		keys = append(keys, c.key)
+	}
+	return keys
+}
+
+// But fits all devices but those of some people.
+func But(who ...record.ID) func(member.Device) bool {
+	return func(d member.Device) bool { return !slices.Contains(who, d.Member) }
+}
+
+// candidates returns the devices with which a member could keep the minutes: not those of
+// which nothing was heard for long, nor any that is not there while a card at the door says
+// that all are lost.
+func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) bool) (all []candidate) {
+	people := d.State.People
+	for _, key := range m.Devices {
+		device, _ := people.Devices.Get(key)
+		there := d.Reached(key)
+		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) || !d.heard(key) || lost && !there {
+			continue
+		}
+		c := candidate{key: key, seat: len(people.Tellers), there: there, wrote: d.Wrote(key)}
+		if i := slices.Index(people.Tellers, key); i >= 0 {
+			c.seat = i
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+// TellerDevice returns the device with which a member is or would be a teller: the one that
+// has a seat, or the first, among those that stand.
+func TellerDevice(people *member.State, m member.Member) (key record.Key, ok bool) {
+	for _, k := range m.Devices {
+		if people.Stands(k) && (!ok || slices.Contains(people.Tellers, k)) {
+			key, ok = k, true
+		}
+	}
+	return key, ok
+}

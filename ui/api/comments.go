@@ -1,0 +1,135 @@
+package api
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/listing"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// Comment is what somebody said about a listing or a proposal.
+	Comment struct {
+		ID        record.ID  `json:"id"`
+		Author    Who        `json:"author"`
+		Mine      bool       `json:"mine"`
+		Time      *time.Time `json:"time,omitempty"`      // by their clock
+		Edited    *time.Time `json:"edited,omitempty"`    // last, by their clock
+		EditedBy  *record.ID `json:"edited_by,omitempty"` // the record that did it
+		Withdrawn bool       `json:"withdrawn,omitempty"` // by its author: there is no text
+		Erasing   bool       `json:"erasing,omitempty"`   // it is erased once that is in the minutes
+		// there is no text among others, but where it alone is asked for
+		Hidden *Hidden `json:"hidden,omitempty"`
+		Text   string  `json:"text"`
+	}
+
+	// CommentsQ asks for all that was said about a listing or a proposal, the earliest first.
+	CommentsQ struct {
+		ID string `json:"id"`
+		Page
+	}
+
+	// CommentsA is an answer.
+	CommentsA struct {
+		Comments []Comment `json:"comments"`
+		Next     string    `json:"next,omitempty"`
+	}
+)
+
+// commentsOfOne is how many comments of one person about one thing are shown with it: the latest.
+// More are a flood, which would bury what others say.
+const commentsOfOne = 100
+
+// comments are those about a listing or a proposal, what answers another below it, and how many
+// are left out.
+func (v *View) comments(about record.ID) (out []Comment, more int) {
+	out = []Comment{}
+	refs := slices.SortedFunc(v.refsOfComments(about), v.earlier)
+	of := map[record.ID]int{}
+	for _, ref := range slices.Backward(refs) {
+		c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
+		if of[c.Owner]++; of[c.Owner] > commentsOfOne {
+			more++
+			continue
+		}
+		out = append(out, v.commentAmong(ref))
+	}
+	slices.Reverse(out)
+	return out, more
+}
+
+// refsOfComments are the records that made the comments on something.
+func (v *View) refsOfComments(about record.ID) iter.Seq[history.Ref] {
+	return func(yield func(history.Ref) bool) {
+		for _, c := range v.State.Comments.All() {
+			if ref, held := v.Coop.History().Find(c.ID); held && c.About == about && !yield(ref) {
+				return
+			}
+		}
+	}
+}
+
+// earlier puts what answers another behind it.
+func (v *View) earlier(a, b history.Ref) int {
+	h := v.Coop.History()
+	return cmp.Or(cmp.Compare(h.At(a).Depth, h.At(b).Depth), h.ID(a).Compare(h.ID(b)))
+}
+
+// commentAmong is a comment as it stands among others: without its text where it is hidden.
+func (v *View) commentAmong(ref history.Ref) Comment {
+	c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
+	shown := v.comment(c)
+	if v.unseen(c.ID, c.Owner) {
+		shown.Text = ""
+	}
+	return shown
+}
+
+// commentsOn answers with all comments, also those of who wrote very many.
+func (v *View) commentsOn(q CommentsQ) (out CommentsA, err error) {
+	about, err := desk.FindAbout(v.State, q.ID)
+	if err != nil {
+		return out, err
+	}
+	page, err := pageOf(q.Page, v.earlier, func(typed string) (history.Ref, error) {
+		c, err := desk.FindComment(v.State, typed)
+		ref, _ := v.Coop.History().Find(c.ID)
+		return ref, err
+	})
+	if err != nil {
+		return out, err
+	}
+	for ref := range v.refsOfComments(about) {
+		page.offer(ref)
+	}
+	out.Comments, out.Next = shown(page, v.commentAmong, func(row Comment) record.ID { return row.ID })
+	return out, nil
+}
+
+func (v *View) commentOf(q IDQ) (Comment, error) {
+	c, err := desk.FindComment(v.State, q.ID)
+	if err != nil {
+		return Comment{}, err
+	}
+	return v.comment(c), nil
+}
+
+func (v *View) comment(c listing.Comment) Comment {
+	out := Comment{
+		ID: c.ID, Author: v.who(c.Owner), Mine: v.mine(c.Owner), Time: timeOf(v.at(c.ID)),
+		Withdrawn: c.Withdrawn, Hidden: v.hidden(c.ID), Text: c.Text, Erasing: v.State.Erasures.Has(c.ID),
+	}
+	if last, edited := v.Coop.Library().Edited(c.ID); edited {
+		edit := v.Coop.History().At(last)
+		out.Edited, out.EditedBy = timeOf(edit.Time), &edit.ID
+		if !c.Withdrawn {
+			out.Text, _ = v.reads(c.ID)
+		}
+	}
+	return out
+}

@@ -1,0 +1,106 @@
+package api
+
+import (
+	"context"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node"
+	"coop/node/desk"
+)
+
+type (
+	// Invite is an invite that the co-op knows.
+	Invite struct {
+		Key     record.Key `json:"key"`
+		By      Who        `json:"by"`
+		Uses    uint32     `json:"uses"`
+		Used    uint32     `json:"used"`
+		Expires *time.Time `json:"expires,omitempty"`
+		Asks    bool       `json:"asks,omitempty"` // a sponsor decides about everybody who comes with it
+		State   string     `json:"state"`          // "open", "used up", "taken back", "ended"
+		Minuted bool       `json:"minuted"`        // that it was made is final
+	}
+
+	// InvitesQ asks for invites.
+	InvitesQ struct {
+		State string `json:"state,omitempty"` // open, used up …; "": whatever it is
+		Page
+	}
+
+	// InvitesA is an answer.
+	InvitesA struct {
+		Invites []Invite `json:"invites"`
+		Next    string   `json:"next,omitempty"`
+	}
+
+	// InviteQ asks for a code.
+	InviteQ struct {
+		Uses   int    `json:"uses,omitempty"`   // how many people may come by it, from 1
+		Hours  int    `json:"hours,omitempty"`  // 0: as the bylaws say
+		Asks   bool   `json:"asks,omitempty"`   // nobody comes in by it before a sponsor says so
+		Device bool   `json:"device,omitempty"` // for another computer of this person
+		Of     string `json:"of,omitempty"`     // for somebody whose keys are lost
+	}
+
+	// InviteA is a code.
+	InviteA struct {
+		ID      record.ID `json:"id"`
+		Code    string    `json:"code"`
+		Uses    int       `json:"uses"`
+		Expires time.Time `json:"expires"`
+		ShutOut *Said     `json:"shut_out,omitempty"`
+	}
+)
+
+func (v *View) invites(q InvitesQ) (out InvitesA, err error) {
+	byKey := func(a, b member.Invitation) int { return a.Key.Compare(b.Key) }
+	page, err := pageOf(q.Page, byKey, func(typed string) (member.Invitation, error) {
+		return desk.FindInvite(v.State, typed)
+	})
+	if err != nil {
+		return out, err
+	}
+	for _, i := range v.State.People.Invites.All() {
+		if q.State == "" || q.State == v.inviteState(i) {
+			page.offer(i)
+		}
+	}
+	out.Invites, out.Next = shown(page, v.invite, func(row Invite) record.ID { return record.ID(row.Key) })
+	return out, nil
+}
+
+func (v *View) invite(i member.Invitation) Invite {
+	return Invite{Key: i.Key, By: v.who(i.By), Uses: i.Uses, Used: i.Used, Asks: i.Asks, Expires: timeOf(i.Expires),
+		State: v.inviteState(i), Minuted: v.State.Minuted.People.Invites.Has(i.Key)}
+}
+
+func (v *View) inviteState(i member.Invitation) string {
+	switch {
+	case i.Revoked:
+		return "taken back"
+	case i.Used >= i.Uses:
+		return "used up"
+	case i.Expires != 0 && i.Expires < v.Now.UnixMilli():
+		return "ended"
+	}
+	return "open"
+}
+
+func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error) {
+	var made node.Invited
+	lasts := time.Duration(q.Hours) * time.Hour
+	switch {
+	case q.Of != "" || q.Device:
+		made, err = s.node.InviteOne(ctx, lasts, q.Of)
+	default:
+		made, err = s.node.Invite(ctx, q.Uses, lasts, q.Asks)
+	}
+	if err != nil {
+		return out, err
+	}
+	out = InviteA{ID: made.ID, Code: made.Code, Uses: made.Uses, Expires: made.Expires.UTC()}
+	err = s.node.Read(ctx, func(d *desk.Desk) { out.ShutOut = s.viewOf(d).say(d.ShutOut) })
+	return out, err
+}

@@ -1,0 +1,171 @@
+package api
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// Payment is a payment or a request for one.
+	Payment struct {
+		ID         record.ID   `json:"id"`
+		Asked      bool        `json:"request"`
+		From       Who         `json:"from"`
+		To         Who         `json:"to"`
+		Amount     string      `json:"amount"`
+		Unit       string      `json:"unit"`
+		Sum        string      `json:"sum"` // the amount with its unit, as people say it
+		Note       string      `json:"note,omitempty"`
+		For        *record.ID  `json:"for,omitempty"`         // a listing or a proposal
+		Pays       *record.ID  `json:"pays,omitempty"`        // the request that it pays
+		PaidBy     *record.ID  `json:"paid_by,omitempty"`     // the payment of a request
+		Reverses   *record.ID  `json:"reverses,omitempty"`    // the payment that it gives back, or a part of
+		ReversedBy []record.ID `json:"reversed_by,omitempty"` // payments that gave it back
+		Returned   string      `json:"returned,omitempty"`    // how much of it came back so
+		Left       string      `json:"left,omitempty"`        // how much of it can still be given back
+		Time       time.Time   `json:"time"`
+		Status     string      `json:"status"`
+		Answer     string      `json:"answer,omitempty"` // what was said on accepting, declining or cancelling it
+		Minuted    bool        `json:"minuted"`
+		Waits      *Said       `json:"waits,omitempty"`
+		Purpose    string      `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
+	}
+
+	// Rule is a clause of a standing rule: what is accepted by itself.
+	Rule struct {
+		Max  string `json:"max"`
+		Unit string `json:"unit"`
+		From []Who  `json:"from"` // empty: anybody
+	}
+
+	// PaymentsQ asks for payments and requests, the latest first.
+	PaymentsQ struct {
+		Who    string `json:"who,omitempty"`
+		Unit   string `json:"unit,omitempty"`
+		Status string `json:"status,omitempty"` // pending, accepted …
+		With   string `json:"with,omitempty"`   // only what also goes from or to this person, or the treasury
+		From   string `json:"from,omitempty"`   // a day, 2026-01-31: none before it, by the clock of who paid
+		To     string `json:"to,omitempty"`     // a day: none after it
+		Page
+	}
+
+	// PaymentsA is an answer.
+	PaymentsA struct {
+		Payments []Payment `json:"payments"`
+		Next     string    `json:"next,omitempty"`
+	}
+
+	// RulesA is an answer.
+	RulesA struct {
+		Rules []Rule `json:"rules"`
+	}
+)
+
+// latest puts first what was paid or asked last, in the order of acts.
+func latest(a, b ledger.Payment) int {
+	return cmp.Or(cmp.Compare(b.Number, a.Number), a.ID.Compare(b.ID))
+}
+
+func (v *View) payments(q PaymentsQ) (out PaymentsA, err error) {
+	who, fits, err := v.paymentsLike(q)
+	if err != nil {
+		return out, err
+	}
+	page, err := pageOf(q.Page, latest, func(typed string) (ledger.Payment, error) {
+		return desk.FindPayment(v.State, typed)
+	})
+	if err != nil {
+		return out, err
+	}
+	from := ledger.Number(math.MaxUint64)
+	if page.after != nil {
+		from = page.after.Number
+	}
+	all := v.State.Ledger.Latest(from)
+	if who != (record.ID{}) && q.Status == ledger.StatusPending.String() { // there is a table of these
+		waits := v.State.Ledger.Pending(who)
+		slices.Reverse(waits)
+		all = slices.Values(waits)
+	}
+	for p := range all {
+		if fits(p) {
+			page.offer(p)
+		}
+		if page.enough() {
+			break
+		}
+	}
+	out.Payments, out.Next = shown(page, v.payment, func(row Payment) record.ID { return row.ID })
+	return out, nil
+}
+
+// paymentsLike reads which payments are asked for, and whose; zero: anybody's.
+func (v *View) paymentsLike(q PaymentsQ) (who record.ID, fits func(ledger.Payment) bool, err error) {
+	if q.Who != "" {
+		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
+			return who, nil, err
+		}
+	}
+	var with record.ID
+	if q.With != "" {
+		if with, err = desk.FindAccount(v.State, q.With); err != nil {
+			return who, nil, err
+		}
+	}
+	during, err := periodOf(q.From, q.To)
+	return who, func(p ledger.Payment) bool {
+		return (q.With == "" || p.From == with || p.To == with) &&
+			(q.Who == "" || p.From == who || p.To == who) && (q.Unit == "" || q.Unit == p.Unit) &&
+			(q.Status == "" || q.Status == p.Status.String()) && during.has(p.Time)
+	}, err
+}
+
+func (v *View) paymentOf(q IDQ) (Payment, error) {
+	p, err := desk.FindPayment(v.State, q.ID)
+	if err != nil {
+		return Payment{}, err
+	}
+	out := v.payment(p)
+	out.ReversedBy = v.State.Ledger.Reversals(p)
+	return out, nil
+}
+
+func (v *View) payment(p ledger.Payment) Payment {
+	out := Payment{
+		ID: p.ID, Asked: p.Asked, From: v.who(p.From), To: v.who(p.To), Amount: v.amount(p.Amount, p.Unit),
+		Unit: p.Unit, Sum: v.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
+		Status: p.Status.String(), For: idOf(p.For),
+		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: v.PaymentPurpose(p),
+	}
+	if left := v.State.Ledger.Reversible(p); left > 0 {
+		out.Left = v.amount(left, p.Unit)
+	}
+	if p.Asked {
+		out.Pays, out.PaidBy = nil, out.Pays
+	}
+	if back, ok := v.State.Ledger.Returned.Get(p.ID); ok {
+		out.Returned = v.amount(back, p.Unit)
+	}
+	minuted, ok := v.State.Minuted.Ledger.Payments.Get(p.ID)
+	out.Minuted = ok && minuted.Status == p.Status
+	if !out.Minuted {
+		out.Waits = v.waits(p.ID)
+	}
+	return out
+}
+
+// rules answers with what this node's person accepts beforehand.
+func (v *View) rules(Nothing) (RulesA, error) {
+	out := RulesA{[]Rule{}}
+	clauses, _ := v.State.Ledger.Rules.Get(v.Me.ID)
+	for _, c := range clauses {
+		out.Rules = append(out.Rules, Rule{v.amount(c.Max, c.Unit), c.Unit, v.whos(c.From)})
+	}
+	return out, nil
+}

@@ -1,0 +1,159 @@
+package api
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/sync/replica"
+)
+
+type (
+	// Peer is a node that this one is connected to.
+	Peer struct {
+		Member    *Who      `json:"member,omitempty"` // whose it is, if somebody's of the co-op
+		Device    string    `json:"device"`
+		Addr      string    `json:"addr"`
+		Live      bool      `json:"live"`
+		Heard     time.Time `json:"heard"`
+		Equal     bool      `json:"equal"` // it holds the same records, by what it last said
+		Receiving uint64    `json:"receiving"`
+		Waits     *Said     `json:"waits,omitempty"`
+		Agent     string    `json:"agent"`
+	}
+
+	// PeersA is an answer.
+	PeersA struct {
+		Peers  []Peer   `json:"peers"`
+		Addrs  []string `json:"addrs"`            // under which this node can be reached
+		Relays []string `json:"relays,omitempty"` // addresses of some that pass calls on to it
+		Heard  *Said    `json:"heard,omitempty"`  // of how many others something was heard lately
+		Kept   []Kept   `json:"kept"`             // own records that nobody else is known to hold, the latest first
+
+		Behind       []Behind `json:"behind"`                  // at most 100, those first that were heard last
+		OtherVersion *Said    `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+	}
+
+	// Behind is a computer of the co-op that is not known to hold all that this one holds.
+	Behind struct {
+		Member Who        `json:"member"`
+		Device string     `json:"device"`
+		Heard  *time.Time `json:"heard,omitempty"` // last; none: never
+		Lacks  int        `json:"lacks"`           // so many records at most; 100: or more
+	}
+
+	// Kept is a record that is on this computer alone, as far as is known here.
+	Kept struct {
+		ID   record.ID `json:"id"`
+		Time time.Time `json:"time"`
+		Says *Said     `json:"says"`
+	}
+
+	// AllowQ lets somebody bring more than their allowance.
+	AllowQ struct {
+		Who string `json:"who"` // a name or an id
+	}
+
+	// SyncQ asks peers for news.
+	SyncQ struct {
+		Peer string `json:"peer"` // a name, an address, or "": all
+	}
+
+	// SyncA is an answer.
+	SyncA struct {
+		Peers int `json:"peers"`
+		Equal int `json:"equal"` // of them, how many hold the same records
+
+		OtherVersion *Said `json:"other_version,omitempty"` // set if a peer runs an incompatible version
+	}
+)
+
+func (v *View) peers() []Peer {
+	out := []Peer{}
+	for _, p := range v.Peers {
+		shown := Peer{
+			Addr: v.Where[p.Session], Live: p.Live, Heard: p.Heard.UTC(), Equal: p.Equal, Receiving: p.Left,
+			Agent: p.Agent,
+		}
+		if v.State != nil {
+			if d, ok := v.State.People.Devices.Get(p.Device); ok {
+				who := v.who(d.Member)
+				shown.Member, shown.Device = &who, d.Name
+			}
+		}
+		out = append(out, shown)
+	}
+	return out
+}
+
+func (v *View) peersA(Nothing) (PeersA, error) {
+	out := PeersA{Peers: v.peers(), Addrs: list(v.Addrs()), Relays: v.Relays(), Kept: []Kept{}, Behind: []Behind{}}
+	out.OtherVersion = v.otherVersion()
+	if v.State == nil || !v.Known {
+		return out, nil
+	}
+	out.Heard, out.Behind = v.say(v.HeardOf()), v.behind()
+	for _, s := range v.Signed(v.Desk.Kept()) {
+		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), v.say(v.Says(s.Record))})
+	}
+	return out, nil
+}
+
+const behindMost = 100
+
+func (v *View) behind() []Behind {
+	var others []member.Device
+	heard := map[record.Key]time.Time{}
+	for key, d := range v.State.People.Devices.All() {
+		if key != v.Device && v.State.People.Stands(key) {
+			others, heard[key] = append(others, d), v.HeardFrom(key)
+		}
+	}
+	slices.SortStableFunc(others, func(a, b member.Device) int { return heard[b.Key].Compare(heard[a.Key]) })
+	out := []Behind{}
+	for i := 0; i < len(others) && len(out) < behindMost; i++ {
+		d := others[i]
+		if lacks := v.Lacks(d.Key); lacks > 0 {
+			out = append(out, Behind{v.who(d.Member), d.Name, timeOf(max(0, heard[d.Key].UnixMilli())), lacks})
+		}
+	}
+	return out
+}
+
+// versionWarningFor is how long a version mismatch is reported. Peers are redialled at least every ten minutes, so
+// the warning stays for as long as the mismatch does.
+const versionWarningFor = 15 * time.Minute
+
+// otherVersion returns the latest recent warning about a peer with an incompatible version, or nil.
+func (v *View) otherVersion() *Said {
+	var latest desk.Event
+	for _, e := range v.Events {
+		why := replica.VersionMismatch(e.What)
+		if why != nil && v.Now.Sub(e.Time) <= versionWarningFor && !e.Time.Before(latest.Time) {
+			latest = desk.Event{Time: e.Time, What: why}
+		}
+	}
+	return v.say(latest.What)
+}
+
+// sync asks peers for news, and answers when they were heard.
+func (s *Server) sync(ctx context.Context, q SyncQ) (out SyncA, err error) {
+	if err = s.node.Sync(ctx, q.Peer); err != nil {
+		return out, err
+	}
+	err = s.node.Read(ctx, func(d *desk.Desk) {
+		out.OtherVersion = s.viewOf(d).otherVersion()
+		for _, p := range d.Peers {
+			if p.Live {
+				out.Peers++
+			}
+			if p.Live && p.Equal {
+				out.Equal++
+			}
+		}
+	})
+	return out, err
+}
