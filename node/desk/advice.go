@@ -18,7 +18,7 @@ func (d *Desk) Advice() *reason.Reason {
 	}
 	people := d.State.People
 	votes := slices.Contains(people.Voters(), d.Me.ID)
-	if gone := d.gone(); votes && len(d.State.Minuted.People.Tellers)-len(gone) < d.Needs() {
+	if gone := d.lostTellers(); votes && len(d.State.Minuted.People.Tellers)-len(gone) < d.Needs() {
 		return reason.New("minutes/stand-still", gone, d.replaceTellers(nil))
 	}
 	var out, silent, fine []record.Key
@@ -29,7 +29,7 @@ func (d *Desk) Advice() *reason.Reason {
 			return reason.New("teller/yours-is-out", key, d.SeatAdvice(key))
 		case !people.Stands(key):
 			out = append(out, key)
-		case d.silent(key):
+		case d.isSilent(key):
 			silent = append(silent, key)
 		default:
 			fine = append(fine, key)
@@ -42,7 +42,7 @@ func (d *Desk) Advice() *reason.Reason {
 		return d.Stuck()
 	}
 	switch {
-	case !votes || d.deciding():
+	case !votes || d.tellerVoteOpen():
 		return nil
 	case out != nil:
 		return reason.New("tellers/out", out, d.ChangeTellers())
@@ -57,9 +57,9 @@ func (d *Desk) Advice() *reason.Reason {
 }
 
 // gone are the devices with a seat by the minutes that can sign no more, or are silent.
-func (d *Desk) gone() (keys []record.Key) {
+func (d *Desk) lostTellers() (keys []record.Key) {
 	for _, key := range d.State.Minuted.People.Tellers {
-		if !d.State.People.Stands(key) || d.silent(key) {
+		if !d.State.People.Stands(key) || d.isSilent(key) {
 			keys = append(keys, key)
 		}
 	}
@@ -69,14 +69,16 @@ func (d *Desk) gone() (keys []record.Key) {
 // Stuck says what to do if those tellers should be gone for good who cannot be reached now,
 // where acts wait for them; nil where there is no need, or this member has no say in it.
 func (d *Desk) Stuck() *reason.Reason {
-	if !d.looked() || len(d.State.Pending) == 0 || d.Reachable() || !slices.Contains(d.State.People.Voters(), d.Me.ID) {
+	if !d.searchedForPeers() || len(d.State.Pending) == 0 || d.Reachable() || !slices.Contains(d.State.People.Voters(), d.Me.ID) {
 		return nil
 	}
-	return reason.New("minutes/out-of-reach", d.away(), d.replaceTellers(d.away()))
+	return reason.New("minutes/out-of-reach", d.unreachableTellers(), d.replaceTellers(d.unreachableTellers()))
 }
 
 // looked reports whether this node looked for its peers for long enough to say who cannot be reached.
-func (d *Desk) looked() bool { return !d.Since.IsZero() && d.Now.Sub(d.Since) >= findMax }
+func (d *Desk) searchedForPeers() bool {
+	return !d.Since.IsZero() && d.Now.Sub(d.Since) >= peerSearchTime
+}
 
 // Misses reports whether another computer of this member cannot be reached, and nothing becomes final without it. Its
 // seat cannot pass to another one: that would have to become final, too.
@@ -95,7 +97,7 @@ func (d *Desk) replaceTellers(away []record.Key) *reason.Reason {
 	minuted := d.State.Minuted.People
 	voters := minuted.Voters()
 	needs := member.ReseatNeeds(len(voters))
-	lost := d.lost(voters, away)
+	lost := d.unavailableMembers(voters, away)
 	if left := len(voters) - len(lost); left < needs {
 		return reason.New("reseat/too-few-left", needs, len(voters), lost, left)
 	}
@@ -110,11 +112,11 @@ func (d *Desk) replaceTellers(away []record.Key) *reason.Reason {
 
 // lost returns those who have no device that is known to be there: all are put out,
 // silent, or away.
-func (d *Desk) lost(who []record.ID, away []record.Key) (lost []record.ID) {
+func (d *Desk) unavailableMembers(who []record.ID, away []record.Key) (lost []record.ID) {
 	for _, id := range who {
 		m, _ := d.State.People.Members.Get(id)
 		there := func(key record.Key) bool {
-			return d.State.People.Stands(key) && d.heard(key) && !slices.Contains(away, key)
+			return d.State.People.Stands(key) && d.seemsActive(key) && !slices.Contains(away, key)
 		}
 		if !slices.ContainsFunc(m.Devices, there) {
 			lost = append(lost, id)
@@ -137,7 +139,7 @@ func (d *Desk) pendingSince() time.Time {
 
 // silent reports whether another device has written nothing for long, while tellers have, or
 // while an act waited for the minutes.
-func (d *Desk) silent(key record.Key) bool {
+func (d *Desk) isSilent(key record.Key) bool {
 	last := d.Wrote(key)
 	if key == d.Device || d.Now.Sub(last) <= silentAfter {
 		return false
@@ -152,12 +154,12 @@ func (d *Desk) silent(key record.Key) bool {
 
 // heard reports whether a device can be thought to be there: it wrote lately, or it is
 // reached and no teller, who would have written.
-func (d *Desk) heard(key record.Key) bool {
-	return !d.silent(key) || d.Reached(key) && !slices.Contains(d.State.People.Tellers, key)
+func (d *Desk) seemsActive(key record.Key) bool {
+	return !d.isSilent(key) || d.Reached(key) && !slices.Contains(d.State.People.Tellers, key)
 }
 
 // deciding reports whether a proposal for other tellers is open.
-func (d *Desk) deciding() bool {
+func (d *Desk) tellerVoteOpen() bool {
 	for _, p := range d.Open() {
 		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectTellers }) {
 			return true

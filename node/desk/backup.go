@@ -10,10 +10,10 @@ import (
 
 const (
 	// backupEvery is how old a backup may get before somebody is reminded of another.
-	backupEvery = 30 * 24 * time.Hour
+	backupInterval = 30 * 24 * time.Hour
 
 	// aloneFor is how long something may be on this computer alone without a word: most is with others by then.
-	aloneFor = 24 * time.Hour
+	maxUnsharedAge = 24 * time.Hour
 )
 
 // Backup is what is known of the last one that this computer made; zero: it made none.
@@ -28,13 +28,13 @@ type Backup struct {
 // late, lacks it. Kept is what Kept returns.
 func (d *Desk) BackupDue(kept []record.ID) *reason.Reason {
 	last := time.UnixMilli(d.Backup.Time)
-	if since := d.Now.Sub(last); 0 <= since && since < backupEvery { // by a clock that was ahead it says nothing
+	if since := d.Now.Sub(last); 0 <= since && since < backupInterval { // by a clock that was ahead it says nothing
 		return nil
 	}
 	h := d.Coop.History()
 	lost := slices.ContainsFunc(kept, func(id record.ID) bool {
 		ref, _ := h.Find(id)
-		return uint64(ref) >= d.Backup.Records && d.Now.Sub(time.UnixMilli(h.At(ref).Time)) >= aloneFor
+		return uint64(ref) >= d.Backup.Records && d.Now.Sub(time.UnixMilli(h.At(ref).Time)) >= maxUnsharedAge
 	})
 	switch {
 	case !lost:

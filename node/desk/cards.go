@@ -33,7 +33,7 @@ func (c Card) Earlier(o Card) int {
 }
 
 // cardsMost is how many newcomers with a code are remembered at the door.
-const cardsMost = 64
+const maxJoinCards = 64
 
 // DropCards forgets the cards for recoveries whose sessions are over, which take no code to show, and one of too many
 // others. That one came with the code that most have, such as one on a wall: so they push nobody out who has another.
@@ -53,7 +53,7 @@ func DropCards(cards map[record.Key]Card, peers []replica.Peer, in func(record.K
 			delete(cards, device)
 		}
 	}
-	if len(joins) <= cardsMost {
+	if len(joins) <= maxJoinCards {
 		return
 	}
 	waits := func(card Card) bool { return open[card.Session] && !in(card.Card.Device) }
@@ -95,7 +95,7 @@ func (d *Desk) AtDoor() []Card {
 }
 
 // recoveriesShown is how many cards for the recovery of one person are shown.
-const recoveriesShown = 4
+const maxRecoveriesShown = 4
 
 // Shown leaves out what is too much for one person, and says how many cards that are. Whoever
 // was put out can show any number, in any member's name, and hold a place with each; so the
@@ -104,7 +104,7 @@ func Shown(all []Card) (shown []Card, hidden int) {
 	of := map[record.ID]int{}
 	for _, c := range all {
 		if who := c.Card.Recovers; c.Recovers() {
-			if of[who]++; of[who] > recoveriesShown {
+			if of[who]++; of[who] > maxRecoveriesShown {
 				hidden++
 				continue
 			}

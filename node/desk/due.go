@@ -12,19 +12,19 @@ const (
 	day = 24 * time.Hour
 
 	// answerWithin is after what time somebody is reminded of a payment or request that waits for them.
-	answerWithin = 3 * day
+	answerReminderAfter = 3 * day
 
 	// renewWithin is how long before the end of an offer or need its owner is reminded.
-	renewWithin = 3 * day
+	renewReminderBefore = 3 * day
 )
 
 // due returns what presses: a vote that is missing, as long before it can be closed as the bylaws leave
 // everything open at the least; a payment or request that waits for an answer; an offer or need that ends, or
 // that two computers of its owner changed in two ways.
-func (d *Desk) due() (all []News) {
+func (d *Desk) reminders() (all []News) {
 	remind := func(from time.Time, n News) {
 		quiet := d.Hears(n.About) == Quiet
-		if n.Why = WhyDue; !quiet && !d.Now.Before(from) && len(all) < newsMost/2 {
+		if n.Why = WhyDue; !quiet && !d.Now.Before(from) && len(all) < maxNews/2 {
 			n.New = n.Place > d.Seen.Place || from.UnixMilli() > d.Seen.Time
 			all = append(all, n)
 		}
@@ -42,20 +42,20 @@ func (d *Desk) due() (all []News) {
 		if p.Asked {
 			other, code = p.To, "due/pay"
 		}
-		remind(made.Add(answerWithin), News{ID: p.ID, About: p.ID, Time: made, What: reason.New(code, other, sum)})
+		remind(made.Add(answerReminderAfter), News{ID: p.ID, About: p.ID, Time: made, What: reason.New(code, other, sum)})
 	}
-	for _, l := range d.recent().ending {
+	for _, l := range d.cachedNews().ending {
 		if ends := time.UnixMilli(l.Expires); ends.After(d.Now) {
-			remind(ends.Add(-renewWithin), News{ID: l.ID, About: l.ID, Until: ends,
+			remind(ends.Add(-renewReminderBefore), News{ID: l.ID, About: l.ID, Until: ends,
 				What: reason.New("due/renew", l.ID)})
 		}
 	}
 	unsettled := slices.DeleteFunc(d.Unsettled(), func(l Unsettled) bool { return d.Hears(l.ID) == Quiet })
-	for i, l := range unsettled[:min(len(unsettled), newsOfOne)] {
+	for i, l := range unsettled[:min(len(unsettled), maxNewsPerSource)] {
 		n := News{Place: int(l.Last) + 1, ID: l.ID, About: l.ID, Time: time.UnixMilli(d.Coop.History().At(l.Last).Time),
 			What: reason.New("due/settle", l.ID)}
-		if i == newsOfOne-1 {
-			n.More = len(unsettled) - newsOfOne
+		if i == maxNewsPerSource-1 {
+			n.More = len(unsettled) - maxNewsPerSource
 		}
 		remind(time.Time{}, n)
 	}

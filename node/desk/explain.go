@@ -24,11 +24,11 @@ func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
 		what = reason.New(kind, t.Tellers, len(t.Tellers), all)
 		means = reason.New(kind+"-means", all, (all-1)/3)
 	case coop.TroubleFork:
-		do = d.afterFork(t.Device)
+		do = d.forkAdvice(t.Device)
 	case TroubleAutomerge:
 		f := t.Fields[0]
 		what = reason.New(kind, t.ID, f.Field)
-		means = reason.New(kind+"-means", first(f.Here), first(f.There))
+		means = reason.New(kind+"-means", excerpt(f.Here), excerpt(f.There))
 	case coop.TroubleGone, coop.TroubleVoid:
 		means = reason.New(kind+"-means", t.Reason)
 	}
@@ -43,7 +43,7 @@ func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
 }
 
 // afterFork says what to do about a device that is out because it forked.
-func (d *Desk) afterFork(key record.Key) *reason.Reason {
+func (d *Desk) forkAdvice(key record.Key) *reason.Reason {
 	device, ok := d.State.People.Devices.Get(key)
 	switch {
 	case !ok:
@@ -66,13 +66,13 @@ func (d *Desk) Says(r *record.Record) *reason.Reason {
 	var says *reason.Reason
 	switch subject {
 	case "ledger":
-		says = saysOfMoney(r)
+		says = describeMoney(r)
 	case "proposal", "vote":
-		says = saysOfDecision(r)
+		says = describeDecision(r)
 	case "member", "device", "seat", "coop":
-		says = saysOfPeople(r)
+		says = describePeople(r)
 	case "doc", "text":
-		says = saysOfDocument(r)
+		says = describeDocument(r)
 	}
 	if says == nil {
 		return reason.New("record/unreadable", r.Kind)
@@ -80,40 +80,40 @@ func (d *Desk) Says(r *record.Record) *reason.Reason {
 	return says
 }
 
-func saysOfMoney(r *record.Record) *reason.Reason {
+func describeMoney(r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case ledger.KindTransfer:
 		var b ledger.TransferBody
 		if record.Unmarshal(r.Body, &b) == nil {
-			return noted("record/pays", b.Note, reason.Amount{N: b.Amount, Unit: b.Unit}, b.To)
+			return withNote("record/pays", b.Note, reason.Amount{N: b.Amount, Unit: b.Unit}, b.To)
 		}
 	case ledger.KindRequest:
 		var b ledger.RequestBody
 		if record.Unmarshal(r.Body, &b) == nil {
-			return noted("record/asks", b.Note, reason.Amount{N: b.Amount, Unit: b.Unit}, b.From)
+			return withNote("record/asks", b.Note, reason.Amount{N: b.Amount, Unit: b.Unit}, b.From)
 		}
 	case ledger.KindAccept, ledger.KindDecline, ledger.KindCancel:
 		var b ledger.AnswerBody
 		if record.Unmarshal(r.Body, &b) == nil {
 			_, verb, _ := strings.Cut(r.Kind, "/")
-			return noted("record/"+verb+"s", b.Note, b.ID)
+			return withNote("record/"+verb+"s", b.Note, b.ID)
 		}
 	case ledger.KindRule:
 		var b ledger.RuleBody
 		if record.Unmarshal(r.Body, &b) == nil {
-			return saysOfRule(b)
+			return describeRule(b)
 		}
 	case ledger.KindInstalment:
 		var b ledger.InstalmentBody
 		if record.Unmarshal(r.Body, &b) == nil {
-			return noted("record/instalment", b.Note, b.Number, b.Line, b.Proposal)
+			return withNote("record/instalment", b.Note, b.Number, b.Line, b.Proposal)
 		}
 	}
 	return nil
 }
 
 // saysOfRule says what is accepted beforehand.
-func saysOfRule(b ledger.RuleBody) *reason.Reason {
+func describeRule(b ledger.RuleBody) *reason.Reason {
 	var clauses []*reason.Reason
 	for _, c := range b.Accepts {
 		most := reason.Amount{N: c.Max, Unit: c.Unit}
@@ -130,14 +130,14 @@ func saysOfRule(b ledger.RuleBody) *reason.Reason {
 }
 
 // noted adds a note, where there is one, behind the arguments: the code ends in "-noted" then.
-func noted(code, note string, args ...any) *reason.Reason {
+func withNote(code, note string, args ...any) *reason.Reason {
 	if note == "" {
 		return reason.New(code, args...)
 	}
-	return reason.New(code+"-noted", append(args, first(note))...)
+	return reason.New(code+"-noted", append(args, excerpt(note))...)
 }
 
-func saysOfDecision(r *record.Record) *reason.Reason {
+func describeDecision(r *record.Record) *reason.Reason {
 	var open proposal.OpenBody
 	var cast proposal.CastBody
 	var name proposal.NameBody
@@ -146,7 +146,7 @@ func saysOfDecision(r *record.Record) *reason.Reason {
 	case r.Kind == proposal.KindOpen && record.Unmarshal(r.Body, &open) == nil:
 		return reason.New("record/proposes", open.Title)
 	case r.Kind == proposal.KindCast && record.Unmarshal(r.Body, &cast) == nil:
-		return noted("record/votes", cast.Reason, string(cast.Option), cast.Proposal)
+		return withNote("record/votes", cast.Reason, string(cast.Option), cast.Proposal)
 	case r.Kind == proposal.KindWithdraw && record.Unmarshal(r.Body, &name) == nil:
 		return reason.New("record/withdraws", name.Proposal)
 	case r.Kind == proposal.KindClose && record.Unmarshal(r.Body, &over) == nil:
@@ -155,7 +155,7 @@ func saysOfDecision(r *record.Record) *reason.Reason {
 	return nil
 }
 
-func saysOfPeople(r *record.Record) *reason.Reason {
+func describePeople(r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case coop.KindAck:
 		return reason.New("record/ack")
@@ -163,7 +163,7 @@ func saysOfPeople(r *record.Record) *reason.Reason {
 		return reason.New("record/leaves")
 	case member.KindFound:
 		if f, err := member.ParseFounding(r.Body); err == nil {
-			return saysOfFounding(f)
+			return describeFounding(f)
 		}
 	case member.KindRename:
 		if name, err := member.ParseRename(r); err == nil {
@@ -185,17 +185,17 @@ func saysOfPeople(r *record.Record) *reason.Reason {
 		}
 	case member.KindInvite:
 		if i, err := member.ParseInvitation(r); err == nil {
-			return saysOfInvite(i)
+			return describeInvite(i)
 		}
 	case member.KindUninvite:
 		if key, err := member.ParseRevoked(r); err == nil {
 			return reason.New("record/takes-invite-back", key)
 		}
 	}
-	return saysOfDevices(r)
+	return describeDevices(r)
 }
 
-func saysOfFounding(f member.Founding) *reason.Reason {
+func describeFounding(f member.Founding) *reason.Reason {
 	var founders []string
 	for _, p := range f.Founders {
 		founders = append(founders, p.Name)
@@ -203,7 +203,7 @@ func saysOfFounding(f member.Founding) *reason.Reason {
 	return reason.New("record/founds", f.Name, founders)
 }
 
-func saysOfInvite(i member.Invitation) *reason.Reason {
+func describeInvite(i member.Invitation) *reason.Reason {
 	says := reason.New("record/invites", i.Key, i.Uses)
 	if i.Expires != 0 {
 		says = reason.New("record/invites-until", i.Key, i.Uses, time.UnixMilli(i.Expires))
@@ -214,7 +214,7 @@ func saysOfInvite(i member.Invitation) *reason.Reason {
 	return says
 }
 
-func saysOfDevices(r *record.Record) *reason.Reason {
+func describeDevices(r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case member.KindDeviceAdd:
 		if card, err := member.ParseDeviceCard(r.Body); err == nil {
@@ -241,7 +241,7 @@ func saysOfDevices(r *record.Record) *reason.Reason {
 	return nil
 }
 
-func saysOfDocument(r *record.Record) *reason.Reason {
+func describeDocument(r *record.Record) *reason.Reason {
 	var erase coop.EraseBody
 	if r.Kind == coop.KindErase && record.Unmarshal(r.Body, &erase) == nil {
 		return reason.New("record/erases", erase.Doc)
@@ -251,29 +251,29 @@ func saysOfDocument(r *record.Record) *reason.Reason {
 		return reason.New("record/hides", hide.Doc, hide.Why)
 	}
 	if r.Kind == coop.KindShow && record.Unmarshal(r.Body, &hide) == nil {
-		return noted("record/shows", hide.Why, hide.Doc)
+		return withNote("record/shows", hide.Why, hide.Doc)
 	}
 	if c, err := document.DecodeCreate(r.Body); document.Creates(r.Kind) && err == nil {
-		return reason.New("record/writes", c.Schema, titled(c.Ops))
+		return reason.New("record/writes", c.Schema, titleInOps(c.Ops))
 	}
 	if e, err := document.DecodeEdit(r.Body); document.Edits(r.Kind) && err == nil {
-		return reason.New("record/changes", e.Doc, titled(e.Ops))
+		return reason.New("record/changes", e.Doc, titleInOps(e.Ops))
 	}
 	return nil
 }
 
 // titled returns the title, or else the beginning of a text, that ops write.
-func titled(ops []document.Op) string {
+func titleInOps(ops []document.Op) string {
 	for _, op := range ops {
 		if op.Text != "" && (op.Field == "title" || op.Field == "text") {
-			return first(op.Text)
+			return excerpt(op.Text)
 		}
 	}
 	return ""
 }
 
 // first returns the first characters of a text.
-func first(text string) string {
+func excerpt(text string) string {
 	const most = 60
 	if r := []rune(text); len(r) > most {
 		return string(r[:most]) + "…"

@@ -34,7 +34,7 @@ func findByID[V any](t table.Table[record.ID, V], what, typed string) (V, error)
 	if len(typed) < minPrefix {
 		return found, reason.New(what+"/short-id", typed, minPrefix)
 	}
-	id, n := beginning(t, typed)
+	id, n := findPrefix(t, typed)
 	switch n {
 	case 0:
 		return found, reason.New(what+"/none", typed)
@@ -50,8 +50,8 @@ func findEither[A, B any](
 	a table.Table[record.ID, A], b table.Table[record.ID, B], what, typed string,
 ) (record.ID, error) {
 	typed = strings.ToLower(strings.TrimSpace(typed))
-	first, n := beginning(a, typed)
-	second, m := beginning(b, typed)
+	first, n := findPrefix(a, typed)
+	second, m := findPrefix(b, typed)
 	switch {
 	case len(typed) < minPrefix || n+m == 0:
 		return record.ID{}, reason.New(what+"/none", typed)
@@ -64,8 +64,8 @@ func findEither[A, B any](
 }
 
 // beginning returns how many ids begin with typed, and one of them.
-func beginning[V any](t table.Table[record.ID, V], typed string) (found record.ID, n int) {
-	for id := range t.From(lowest(typed)) {
+func findPrefix[V any](t table.Table[record.ID, V], typed string) (found record.ID, n int) {
+	for id := range t.From(lowestWithPrefix(typed)) {
 		if !strings.HasPrefix(id.String(), typed) {
 			break
 		}
@@ -76,7 +76,7 @@ func beginning[V any](t table.Table[record.ID, V], typed string) (found record.I
 }
 
 // lowest is the least id that can begin so: all whose text begins with it stand behind it.
-func lowest(typed string) record.ID {
+func lowestWithPrefix(typed string) record.ID {
 	id, err := record.ParseID(typed + strings.Repeat("a", max(0, idLen-len(typed))))
 	if err != nil {
 		return record.ID{}
@@ -91,9 +91,9 @@ func lowest(typed string) record.ID {
 // are gone count by name only where nobody else has or had the name.
 func FindMember(s *coop.State, typed string) (member.Member, error) {
 	typed = strings.TrimSpace(typed)
-	found := called(s.People, typed)
+	found := membersNamed(s.People, typed)
 	for id, m := range s.People.Members.All() {
-		if beginsID(id, typed) && !slices.ContainsFunc(found, func(f member.Member) bool { return f.ID == id }) {
+		if hasIDPrefix(id, typed) && !slices.ContainsFunc(found, func(f member.Member) bool { return f.ID == id }) {
 			found = append(found, m)
 		}
 	}
@@ -102,20 +102,20 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 		if a, ok := findAwaited(s, typed); ok {
 			return member.Member{}, reason.New("member/awaited", a.Name)
 		}
-		if meant := resembling(s.People, typed); meant != nil {
+		if meant := similarlyNamed(s.People, typed); meant != nil {
 			return member.Member{}, reason.New("member/resembles", typed, meant)
 		}
 		return member.Member{}, reason.New("member/none", typed)
 	case 1:
-		if formerly(found[0], typed) {
+		if isFormerName(found[0], typed) {
 			return member.Member{}, reason.New("member/renamed", found[0].ID, typed)
 		}
 		return found[0], nil
 	}
 	var apart []*reason.Reason
-	for _, m := range found[:min(len(found), maxTold)] {
-		why := tellApart(s, m)
-		if formerly(m, typed) {
+	for _, m := range found[:min(len(found), maxNamesakes)] {
+		why := distinguish(s, m)
+		if isFormerName(m, typed) {
 			why = reason.New("member/apart-former", why, typed)
 		}
 		apart = append(apart, why)
@@ -124,10 +124,10 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 }
 
 // maxTold is how many people of one name are told apart in a message.
-const maxTold = 5
+const maxNamesakes = 5
 
 // called returns who has or had a name: who is there, or if nobody is, who is gone.
-func called(people *member.State, name string) (found []member.Member) {
+func membersNamed(people *member.State, name string) (found []member.Member) {
 	var gone []member.Member
 	for _, m := range people.Members.All() {
 		switch {
@@ -146,14 +146,14 @@ func called(people *member.State, name string) (found []member.Member) {
 
 // resembling returns those who are there and have a name that somebody may have meant by
 // another: one of its words, the beginning of one, or a name with a letter or two typed wrong.
-func resembling(people *member.State, typed string) (ids []record.ID) {
+func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 	typed = text.Fold(typed)
 	like := func(word string) bool {
-		return strings.HasPrefix(word, typed) || levenshtein.ComputeDistance(word, typed) <= mistyped(typed)
+		return strings.HasPrefix(word, typed) || levenshtein.ComputeDistance(word, typed) <= maxTypos(typed)
 	}
 	for id, m := range people.Members.All() {
 		name := text.Fold(m.Name)
-		if typed != "" && !m.Gone() && len(ids) < maxTold &&
+		if typed != "" && !m.Gone() && len(ids) < maxNamesakes &&
 			slices.ContainsFunc(append(strings.Fields(name), name), like) {
 			ids = append(ids, id)
 		}
@@ -162,12 +162,12 @@ func resembling(people *member.State, typed string) (ids []record.ID) {
 }
 
 // formerly reports whether a person who is meant is called otherwise by now.
-func formerly(m member.Member, typed string) bool {
-	return !text.Same(m.Name, typed) && !beginsID(m.ID, typed)
+func isFormerName(m member.Member, typed string) bool {
+	return !text.Same(m.Name, typed) && !hasIDPrefix(m.ID, typed)
 }
 
 // beginsID reports whether a person typed enough of an id, in whatever case.
-func beginsID(id record.ID, typed string) bool {
+func hasIDPrefix(id record.ID, typed string) bool {
 	return len(typed) >= minPrefix && strings.HasPrefix(id.String(), strings.ToLower(typed))
 }
 
@@ -307,13 +307,13 @@ func (d *Desk) FindAct(typed string) (record.ID, error) {
 // FindDevice returns the device of somebody that a name, or the beginning of a key, means;
 // one that is revoked means nothing any more.
 func FindDevice(people *member.State, m member.Member, typed string) (member.Device, error) {
-	return oneDevice(m, typed, devicesCalled(people, m, typed))
+	return oneDevice(m, typed, devicesNamed(people, m, typed))
 }
 
 // FindSeat is FindDevice for a device that is to keep the minutes: one that forked cannot, and
 // so is not meant.
 func FindSeat(people *member.State, m member.Member, typed string) (member.Device, error) {
-	found := devicesCalled(people, m, typed)
+	found := devicesNamed(people, m, typed)
 	found = slices.DeleteFunc(found, func(d member.Device) bool { return !people.Stands(d.Key) })
 	return oneDevice(m, typed, found)
 }
@@ -328,7 +328,7 @@ func oneDevice(m member.Member, typed string, found []member.Device) (member.Dev
 	return member.Device{}, reason.New("device/several", m.ID, typed, len(found), found[0].Key)
 }
 
-func devicesCalled(people *member.State, m member.Member, typed string) (found []member.Device) {
+func devicesNamed(people *member.State, m member.Member, typed string) (found []member.Device) {
 	for _, key := range m.Devices {
 		d, _ := people.Devices.Get(key)
 		begins := len(typed) >= minPrefix && strings.HasPrefix(key.String(), strings.ToLower(typed))

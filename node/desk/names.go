@@ -27,17 +27,17 @@ func NewLabels(s *coop.State) *Labels { return &Labels{state: s} }
 
 // Of returns what to call the owner of an account: as Name does, and that they left or were
 // expelled.
-func (l *Labels) Of(id record.ID) string { return l.marked(id, true) }
+func (l *Labels) Of(id record.ID) string { return l.label(id, true) }
 
 // Name returns what a sentence calls the owner of an account, which says itself if they are
 // gone: the name, and behind it in brackets the beginning of the id, of who has the name of
 // another, or one that looks like it or like the treasury's.
-func (l *Labels) Name(id record.ID) string { return l.marked(id, false) }
+func (l *Labels) Name(id record.ID) string { return l.label(id, false) }
 
-func (l *Labels) marked(id record.ID, gone bool) string {
+func (l *Labels) label(id record.ID, gone bool) string {
 	name := NameOf(l.state, id)
 	if id == l.state.People.Coop {
-		return l.word(name)
+		return l.translate(name)
 	}
 	m, ok := l.state.People.Person(id)
 	if !ok {
@@ -48,7 +48,7 @@ func (l *Labels) marked(id record.ID, gone bool) string {
 		marks = append(marks, m.ID.Short())
 	}
 	if gone && m.Gone() {
-		marks = append(marks, l.word(m.Status.String()))
+		marks = append(marks, l.translate(m.Status.String()))
 	}
 	if marks == nil {
 		return name
@@ -59,11 +59,11 @@ func (l *Labels) marked(id record.ID, gone bool) string {
 // likeTreasury reports whether a name can be taken for the treasury's, by who reads this language or
 // English.
 func (l *Labels) likeTreasury(name string) bool {
-	own := l.word(member.Treasury)
+	own := l.translate(member.Treasury)
 	return lookalike.Contains(name, member.Treasury) || own != member.Treasury && lookalike.Contains(name, own)
 }
 
-func (l *Labels) word(english string) string {
+func (l *Labels) translate(english string) string {
 	if l.Word == nil {
 		return english
 	}
@@ -115,17 +115,17 @@ func Typed(s *coop.State, id record.ID) string {
 	if found, err := FindMember(s, m.Name); err != nil || found.ID != m.ID {
 		return id.Short()
 	}
-	return typable(m.Name, id.Short())
+	return shellSafeName(m.Name, id.Short())
 }
 
 // TypedDevice is how a device is typed so that it alone of its person's is meant.
 func TypedDevice(people *member.State, key record.Key) string {
 	d, _ := people.Devices.Get(key)
 	m, _ := people.Members.Get(d.Member)
-	if found := devicesCalled(people, m, d.Name); len(found) != 1 || found[0].Key != key {
+	if found := devicesNamed(people, m, d.Name); len(found) != 1 || found[0].Key != key {
 		return key.Short()
 	}
-	return typable(d.Name, key.Short())
+	return shellSafeName(d.Name, key.Short())
 }
 
 // TypedSeat is how a device is typed that is to keep the minutes: its person, and itself
@@ -139,7 +139,7 @@ func TypedSeat(s *coop.State, key record.Key) string {
 	return Typed(s, m.ID) + "/" + TypedDevice(s.People, key)
 }
 
-func typable(name, id string) string {
+func shellSafeName(name, id string) string {
 	odd := func(c rune) bool { return c != '-' && !unicode.In(c, unicode.L, unicode.M, unicode.Nd) }
 	if strings.ContainsFunc(name, odd) || strings.HasPrefix(name, "-") {
 		return id
@@ -166,9 +166,9 @@ func Owes(s *coop.State, id record.ID) (debts []reason.Amount) {
 }
 
 // tellApart says of a person what others can tell them by who have the same name.
-func tellApart(s *coop.State, m member.Member) *reason.Reason {
+func distinguish(s *coop.State, m member.Member) *reason.Reason {
 	if m.Gone() {
-		return reason.New("member/apart-gone", m.ID, m.Name, howGone(s, m))
+		return reason.New("member/apart-gone", m.ID, m.Name, describeDeparture(s, m))
 	}
 	if m.SponsoredBy != (record.ID{}) {
 		return reason.New("member/apart", m.ID, m.Name, m.Status.String(), time.UnixMilli(m.Since), m.SponsoredBy)
@@ -177,7 +177,7 @@ func tellApart(s *coop.State, m member.Member) *reason.Reason {
 }
 
 // howGone says how somebody went, and what they left behind.
-func howGone(s *coop.State, m member.Member) *reason.Reason {
+func describeDeparture(s *coop.State, m member.Member) *reason.Reason {
 	code := "gone/left"
 	if m.Status == member.StatusExpelled {
 		code = "gone/expelled"
@@ -196,13 +196,13 @@ func Doubts(s *coop.State, c member.Card) (all []*reason.Reason) {
 		case m.ID == s.People.Coop:
 			all = append(all, reason.New("newcomer/like-treasury", c.Name))
 		case m.Root == c.Root:
-			all = append(all, reason.New("newcomer/was-here", c.Name, m.Name, howGone(s, m)))
+			all = append(all, reason.New("newcomer/was-here", c.Name, m.Name, describeDeparture(s, m)))
 		case m.Gone():
-			all = append(all, reason.New("newcomer/like-gone", m.Name, howGone(s, m), m.ID))
+			all = append(all, reason.New("newcomer/like-gone", m.Name, describeDeparture(s, m), m.ID))
 		case !lookalike.Alike(m.Name, c.Name):
-			all = append(all, reason.New("newcomer/like-former", m.Name, tellApart(s, m)))
+			all = append(all, reason.New("newcomer/like-former", m.Name, distinguish(s, m)))
 		default:
-			all = append(all, reason.New("newcomer/like-member", m.Name, tellApart(s, m)))
+			all = append(all, reason.New("newcomer/like-member", m.Name, distinguish(s, m)))
 		}
 	}
 	return all

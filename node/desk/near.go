@@ -13,25 +13,25 @@ import (
 // Near finds what somebody may have meant by the words of a search that found nothing: for each of them the word that
 // is most like it, of all that are read.
 type Near struct {
-	typed []string // without case and accents
-	best  []string // as it was read, or as it was typed
-	off   []int    // by how many letters the best one differs, or one more than may be
-	read  map[string]bool
+	typed    []string // without case and accents
+	best     []string // as it was read, or as it was typed
+	distance []int    // by how many letters the best one differs, or one more than may be
+	read     map[string]bool
 }
 
 // nearMost is how many words a search has at most for which others are looked for: each is compared with each that is
 // read.
-const nearMost = 8
+const maxSearchWords = 8
 
 // NewNear returns what nothing was read for yet.
 func NewNear(search string) *Near {
-	n, words := &Near{read: map[string]bool{}}, wordsOf(search)
-	if len(words) > nearMost {
+	n, words := &Near{read: map[string]bool{}}, splitWords(search)
+	if len(words) > maxSearchWords {
 		return n
 	}
 	for _, word := range words {
 		folded := listing.Fold(word)
-		n.typed, n.best, n.off = append(n.typed, folded), append(n.best, word), append(n.off, mistyped(folded)+1)
+		n.typed, n.best, n.distance = append(n.typed, folded), append(n.best, word), append(n.distance, maxTypos(folded)+1)
 	}
 	return n
 }
@@ -42,7 +42,7 @@ func (n *Near) Read(texts ...string) {
 		return
 	}
 	for _, text := range texts {
-		for _, word := range wordsOf(text) {
+		for _, word := range splitWords(text) {
 			if n.read[word] {
 				continue
 			}
@@ -56,10 +56,10 @@ func (n *Near) compare(word, folded string) {
 	for i, typed := range n.typed {
 		switch longer := len(folded) - len(typed); {
 		case strings.Contains(folded, typed): // a search finds it there
-			n.best[i], n.off[i] = typed, 0
-		case max(longer, -longer) <= 3*n.off[i]: // a letter has up to three bytes, where most do
-			if off := levenshtein.ComputeDistance(folded, typed); off < n.off[i] {
-				n.best[i], n.off[i] = word, off
+			n.best[i], n.distance[i] = typed, 0
+		case max(longer, -longer) <= 3*n.distance[i]: // a letter has up to three bytes, where most do
+			if off := levenshtein.ComputeDistance(folded, typed); off < n.distance[i] {
+				n.best[i], n.distance[i] = word, off
 			}
 		}
 	}
@@ -75,9 +75,9 @@ func (n *Near) Words() string {
 	return ""
 }
 
-func wordsOf(text string) []string {
+func splitWords(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 }
 
 // mistyped is how many letters may be wrong in a word for it to be taken for another.
-func mistyped(word string) int { return min(utf8.RuneCountInString(word)/3, 2) }
+func maxTypos(word string) int { return min(utf8.RuneCountInString(word)/3, 2) }

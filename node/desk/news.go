@@ -31,7 +31,7 @@ const (
 
 const (
 	// newsLook is how many records are looked through for news, the latest: what is older is no news.
-	newsLook = 2000
+	newsWindow = 2000
 
 	// Document records of one device beyond its latest maxDocumentsPerDevice are taken for a bulk import. They do
 	// not count towards newsLook, so that an import cannot push out older notifications. At most maxBulkRecords of
@@ -41,11 +41,11 @@ const (
 	maxScannedRecords     = 50_000
 
 	// newsMost is how much one answer tells.
-	newsMost = 100
+	maxNews = 100
 
 	// newsOfOne is how much of one kind by one person is told singly; what is beyond is a number. So who brings a
 	// price list hides nothing else.
-	newsOfOne = 3
+	maxNewsPerSource = 3
 )
 
 // News is something that happened, or that waits, and that this node's person is told of.
@@ -100,10 +100,10 @@ func (d *Desk) Hears(id record.ID) string {
 
 // Lately remembers what happened until the co-op changes: to find out takes a look at many records.
 type Lately struct {
-	changed uint64
-	news    []News
-	ending  []listing.Listing // of this node's person, open and with an end
-	apart   []Unsettled
+	changed   uint64
+	news      []News
+	ending    []listing.Listing // of this node's person, open and with an end
+	unsettled []Unsettled
 }
 
 // News returns what this node's person is told, first what waits and then the latest, and how much of it is
@@ -112,19 +112,19 @@ func (d *Desk) News() (all []News, fresh int) {
 	if d.Me.ID == (record.ID{}) {
 		return nil, 0
 	}
-	all = d.due()
+	all = d.reminders()
 	type heap struct {
 		code string
 		of   record.ID
 		new  bool
 	}
 	told := map[heap][]int{} // where in all
-	for _, n := range d.recent().news {
+	for _, n := range d.cachedNews().news {
 		if !d.wants(n) {
 			continue
 		}
 		n.New = n.Place > d.Seen.Place
-		h, most := heap{n.What.Code, n.by, n.New}, newsOfOne
+		h, most := heap{n.What.Code, n.by, n.New}, maxNewsPerSource
 		if n.What.Code == saidCode {
 			h.of, most = n.About, 1
 		}
@@ -132,7 +132,7 @@ func (d *Desk) News() (all []News, fresh int) {
 			all[at[most-1]].More++
 			continue
 		}
-		if len(all) < newsMost {
+		if len(all) < maxNews {
 			told[h] = append(told[h], len(all))
 			all = append(all, n)
 		}
@@ -159,25 +159,25 @@ func (d *Desk) wants(n News) bool {
 func (t Thread) compare(id record.ID) int { return t.ID.Compare(id) }
 
 // reader finds out what happened.
-type reader struct {
+type newsReader struct {
 	*Desk
-	news    []News
-	ended   map[record.ID]bool
-	decided map[record.ID][]record.ID // proposals, by the act that decided them
-	talks   map[record.ID]bool        // where this node's person said something; nil before it is asked
+	news      []News
+	ended     map[record.ID]bool
+	decided   map[record.ID][]record.ID // proposals, by the act that decided them
+	commented map[record.ID]bool        // where this node's person said something; nil before it is asked
 }
 
 // recent is what happened, looked for anew where the co-op changed.
-func (d *Desk) recent() *Lately {
+func (d *Desk) cachedNews() *Lately {
 	if d.Lately.changed != d.Coop.Changed() {
-		*d.Lately = d.lately()
+		*d.Lately = d.scanNews()
 	}
 	return d.Lately
 }
 
 // lately looks through the latest records, back to the one with which this computer came.
-func (d *Desk) lately() Lately {
-	out := Lately{changed: d.Coop.Changed(), apart: d.unsettled()}
+func (d *Desk) scanNews() Lately {
+	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled()}
 	for l := range d.State.Shelf(listing.Ending) {
 		if d.isMe(l.Owner) {
 			out.ending = append(out.ending, l)
@@ -188,14 +188,14 @@ func (d *Desk) lately() Lately {
 	if !in {
 		return out
 	}
-	r := &reader{Desk: d, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
+	r := &newsReader{Desk: d, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
 	for _, p := range d.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusOpen {
 			r.decided[p.Decided] = append(r.decided[p.Decided], p.ID)
 		}
 	}
 	documents, ordinary, bulk := map[record.Key]int{}, 0, 0
-	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsLook; i-- {
+	for i := h.Len() - 1; i > max(int(came), h.Len()-maxScannedRecords) && ordinary < newsWindow; i-- {
 		ref := history.Ref(i)
 		at := h.At(ref)
 		if document.Creates(at.Kind) || document.Edits(at.Kind) {
@@ -220,68 +220,68 @@ func (d *Desk) isMe(owner record.ID) bool {
 }
 
 // read finds out what one record did, as the co-op now stands.
-func (r *reader) read(ref history.Ref) {
+func (r *newsReader) read(ref history.Ref) {
 	at := r.Coop.History().At(ref)
 	author, _ := r.State.People.Person(at.Owner)
 	n := News{Place: int(ref) + 1, ID: at.ID, Time: time.UnixMilli(at.Time), by: author.ID}
 	for _, id := range r.decided[at.ID] { // whatever it was that decided it
-		r.end(n, id)
+		r.notifyOutcome(n, id)
 	}
 	switch at.Kind {
 	case proposal.KindCast, proposal.KindClose:
-		r.countedLate(n, at.Kind, ref)
+		r.readVote(n, at.Kind, ref)
 	case member.KindSpare, member.KindRotate:
-		r.rekeyed(n, ref)
+		r.readKeyChange(n, ref)
 	}
 	if author.ID == r.Me.ID {
 		return // they know
 	}
 	switch at.Kind {
 	case document.KindCreate:
-		r.written(n)
+		r.readDocument(n)
 	case proposal.KindOpen:
 		if p, ok := r.State.Proposals.Proposals.Get(at.ID); ok && p.Status == proposal.StatusOpen {
-			r.tell(n, WhyAll, p.ID, reason.New("news/proposes", n.by, p.ID))
+			r.notify(n, WhyAll, p.ID, reason.New("news/proposes", n.by, p.ID))
 		}
 	case member.KindAdmit:
-		r.admitted(n, ref)
+		r.readAdmission(n, ref)
 	case member.KindLeave:
 		if author.Status == member.StatusLeft {
-			r.tell(n, WhyAll, author.ID, reason.New("news/left", author.ID))
+			r.notify(n, WhyAll, author.ID, reason.New("news/left", author.ID))
 		}
 	case ledger.KindTransfer, ledger.KindRequest, ledger.KindInstalment:
-		r.paid(n)
+		r.readPayment(n)
 	case ledger.KindAccept, ledger.KindDecline:
-		r.answered(n, ref)
+		r.readAnswer(n, ref)
 	}
 }
 
-func (r *reader) tell(n News, why Why, about record.ID, what *reason.Reason) {
+func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reason) {
 	n.Why, n.About, n.What = why, about, what
 	r.news = append(r.news, n)
 }
 
 // rekeyed tells what may have been a thief's doing, also to whose computer signed it.
-func (r *reader) rekeyed(n News, ref history.Ref) {
+func (r *newsReader) readKeyChange(n News, ref history.Ref) {
 	if _, void := r.State.Problem(n.ID); void {
 		return
 	}
 	if card, err := member.ParseCard(r.Load(ref).Body); err == nil {
-		r.tell(n, WhyAll, card.Recovers, reason.New("news/rotated", card.Recovers))
+		r.notify(n, WhyAll, card.Recovers, reason.New("news/rotated", card.Recovers))
 	} else if n.by == r.Me.ID {
-		r.tell(n, WhyYours, r.Me.ID, reason.New("news/spare"))
+		r.notify(n, WhyYours, r.Me.ID, reason.New("news/spare"))
 	}
 }
 
 // countedLate tells the end of what a vote, or a teller, helped to decide who came here after others by
 // whom it was decided: in the order of acts it stands before them.
-func (r *reader) countedLate(n News, kind string, ref history.Ref) {
+func (r *newsReader) readVote(n News, kind string, ref history.Ref) {
 	var cast proposal.CastBody
 	var over proposal.CloseBody
 	body := r.Load(ref).Body
 	if kind == proposal.KindClose && record.Unmarshal(body, &over) == nil {
 		for _, id := range over.Proposals {
-			r.end(n, id)
+			r.notifyOutcome(n, id)
 		}
 		return
 	}
@@ -290,12 +290,12 @@ func (r *reader) countedLate(n News, kind string, ref history.Ref) {
 	}
 	b, _ := r.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: cast.Proposal, Voter: n.by})
 	if slices.ContainsFunc(b.Votes, func(v proposal.Vote) bool { return v.ID == n.ID && !v.Late }) {
-		r.end(n, cast.Proposal)
+		r.notifyOutcome(n, cast.Proposal)
 	}
 }
 
 // end tells how a proposal ended, once.
-func (r *reader) end(n News, id record.ID) {
+func (r *newsReader) notifyOutcome(n News, id record.ID) {
 	p, ok := r.State.Proposals.Proposals.Get(id)
 	if !ok || p.Status == proposal.StatusOpen || r.ended[id] {
 		return
@@ -310,19 +310,19 @@ func (r *reader) end(n News, id record.ID) {
 		why, code = WhyTreasurer, "news/may-pay"
 	}
 	n.by = p.Author
-	r.tell(n, why, id, reason.New(code, id))
+	r.notify(n, why, id, reason.New(code, id))
 }
 
 // saidCode is the code of a comment: those about one thing are told as one.
 const saidCode = "news/said"
 
-func (r *reader) written(n News) {
+func (r *newsReader) readDocument(n News) {
 	if l, ok := r.State.Listings.Get(n.ID); ok && !l.Over(r.Now.UnixMilli()) {
 		code := "news/offers"
 		if l.Kind == listing.Need {
 			code = "news/needs"
 		}
-		r.tell(n, WhyAll, l.ID, reason.New(code, n.by, l.ID))
+		r.notify(n, WhyAll, l.ID, reason.New(code, n.by, l.ID))
 	}
 	c, ok := r.State.Comments.Get(n.ID)
 	if !ok || c.Withdrawn {
@@ -336,16 +336,16 @@ func (r *reader) written(n News) {
 		return
 	case isListing && r.isMe(l.Owner), isProposal && p.Author == r.Me.ID:
 		why = WhyYours
-	case r.talked(c.About):
+	case r.hasCommented(c.About):
 		why = WhyCommented
 	}
-	r.tell(n, why, c.About, reason.New(saidCode, n.by, c.About))
+	r.notify(n, why, c.About, reason.New(saidCode, n.by, c.About))
 }
 
 // talked reports whether this node's person said something about a thing.
-func (r *reader) talked(about record.ID) bool {
-	if r.talks == nil {
-		r.talks = map[record.ID]bool{}
+func (r *newsReader) hasCommented(about record.ID) bool {
+	if r.commented == nil {
+		r.commented = map[record.ID]bool{}
 		mine := map[record.ID]bool{}
 		for _, c := range r.State.Comments.All() {
 			me, known := mine[c.Owner]
@@ -354,25 +354,25 @@ func (r *reader) talked(about record.ID) bool {
 				mine[c.Owner] = me
 			}
 			if me && !c.Withdrawn {
-				r.talks[c.About] = true
+				r.commented[c.About] = true
 			}
 		}
 	}
-	return r.talks[about]
+	return r.commented[about]
 }
 
-func (r *reader) admitted(n News, ref history.Ref) {
+func (r *newsReader) readAdmission(n News, ref history.Ref) {
 	a, err := member.ParseAdmission(r.Load(ref))
 	if err != nil {
 		return
 	}
 	if m, ok := r.State.People.Person(a.Card.Member()); ok && m.Admitted == n.ID {
-		r.tell(n, WhyAll, m.ID, reason.New("news/came", m.ID, n.by))
+		r.notify(n, WhyAll, m.ID, reason.New("news/came", m.ID, n.by))
 	}
 }
 
 // paid tells of a payment or a request to this node's person, and treasurers of what came into the treasury.
-func (r *reader) paid(n News) {
+func (r *newsReader) readPayment(n News) {
 	p, ok := r.State.Ledger.Payments.Get(n.ID)
 	if !ok || p.Status == ledger.StatusCancelled || p.Status == ledger.StatusDeclined {
 		return
@@ -380,16 +380,16 @@ func (r *reader) paid(n News) {
 	sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 	switch {
 	case p.Asked && p.From == r.Me.ID && p.Status == ledger.StatusPending:
-		r.tell(n, WhyAccount, p.ID, reason.New("news/asks", p.To, sum))
+		r.notify(n, WhyAccount, p.ID, reason.New("news/asks", p.To, sum))
 	case !p.Asked && p.To == r.Me.ID:
-		r.tell(n, WhyAccount, p.ID, reason.New("news/pays", p.From, sum))
+		r.notify(n, WhyAccount, p.ID, reason.New("news/pays", p.From, sum))
 	case !p.Asked && p.To == r.State.People.Coop && r.Me.Holds(member.Treasurer):
-		r.tell(n, WhyTreasurer, p.ID, reason.New("news/pays-in", p.From, sum))
+		r.notify(n, WhyTreasurer, p.ID, reason.New("news/pays-in", p.From, sum))
 	}
 }
 
 // answered tells what became of a payment or request that this node's person began.
-func (r *reader) answered(n News, ref history.Ref) {
+func (r *newsReader) readAnswer(n News, ref history.Ref) {
 	var b ledger.AnswerBody
 	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
 		return
@@ -401,11 +401,11 @@ func (r *reader) answered(n News, ref history.Ref) {
 	sum := reason.Amount{N: p.Amount, Unit: p.Unit}
 	switch {
 	case p.Status == ledger.StatusAccepted:
-		r.tell(n, WhyAccount, p.ID, reason.New("news/accepted", n.by, sum))
+		r.notify(n, WhyAccount, p.ID, reason.New("news/accepted", n.by, sum))
 	case p.Status == ledger.StatusDeclined && p.Asked:
-		r.tell(n, WhyAccount, p.ID, reason.New("news/declined-request", n.by, sum))
+		r.notify(n, WhyAccount, p.ID, reason.New("news/declined-request", n.by, sum))
 	case p.Status == ledger.StatusDeclined:
-		r.tell(n, WhyAccount, p.ID, reason.New("news/declined", n.by, sum))
+		r.notify(n, WhyAccount, p.ID, reason.New("news/declined", n.by, sum))
 	}
 }
 

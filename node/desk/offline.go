@@ -14,7 +14,7 @@ func (d *Desk) Offline(unit string, amount int64) error {
 	if lack == nil {
 		return nil
 	}
-	if err := ledger.Offline(d.State.People, d.Me.ID, unit, amount, provisional(d.State, d.Me.ID, unit)); err != nil {
+	if err := ledger.Offline(d.State.People, d.Me.ID, unit, amount, unconfirmedSpending(d.State, d.Me.ID, unit)); err != nil {
 		return reason.New("payment/offline", err, lack)
 	}
 	return nil
@@ -28,11 +28,11 @@ func (d *Desk) CanPay(k ledger.AccountKey) int64 {
 	}
 	most := d.State.Ledger.Available(d.State.People, k)
 	if k.Owner == d.Me.ID && !d.Reachable() {
-		most = min(most, ledger.OfflineLeft(d.State.People, k.Unit, provisional(d.State, k.Owner, k.Unit)))
+		most = min(most, ledger.OfflineLeft(d.State.People, k.Unit, unconfirmedSpending(d.State, k.Owner, k.Unit)))
 	}
 	return max(most, 0) // who owes more than their limit pays nothing
 }
 
-func provisional(s *coop.State, who record.ID, unit string) int64 {
+func unconfirmedSpending(s *coop.State, who record.ID, unit string) int64 {
 	return s.Ledger.Provisional(s.Minuted.Ledger, who, unit)
 }

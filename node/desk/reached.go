@@ -16,7 +16,7 @@ import (
 
 // reachedFor is how long a record of this device shows that a teller can be reached who has
 // written on top of it: time for the next payment, and little to be cut off in.
-const reachedFor = 2 * time.Minute
+const reachableFor = 2 * time.Minute
 
 // Reachable reports whether enough tellers can be reached to bring an act into the minutes.
 func (d *Desk) Reachable() bool {
@@ -40,25 +40,25 @@ func (d *Desk) Reached(device record.Key) bool {
 	if !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
 		return false // nobody is there through whom a way could go
 	}
-	mine, wrote := d.wroteLately(d.Parted[device])
+	mine, wrote := d.firstRecentRecord(d.Parted[device])
 	h := d.Coop.History()
 	return wrote && slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(mine, tip) })
 }
 
 // wroteLately returns the first record that this device wrote a short while ago, and after
 // another time.
-func (d *Desk) wroteLately(after time.Time) (first history.Ref, ok bool) {
+func (d *Desk) firstRecentRecord(after time.Time) (first history.Ref, ok bool) {
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
 	if len(tips) != 1 {
 		return first, false
 	}
-	longest := min(reachedFor, d.Now.Sub(after))
+	longest := min(reachableFor, d.Now.Sub(after))
 	age := func(back int) time.Duration {
 		return d.Now.Sub(time.UnixMilli(h.At(h.Back(tips[0], uint64(back))).Time))
 	}
 	older := sort.Search(int(h.At(tips[0]).Seq), func(back int) bool { return age(back) > longest })
-	if older == 0 || age(older-1) < -reachedFor {
+	if older == 0 || age(older-1) < -reachableFor {
 		return first, false // nothing lately, or by another clock
 	}
 	return h.Back(tips[0], uint64(older-1)), true
@@ -110,7 +110,7 @@ func (d *Desk) Apart() time.Time {
 }
 
 // keptMost is how many records Kept names.
-const keptMost = 99
+const maxKept = 99
 
 // Kept returns what this computer's person signed that no other computer is known to hold, the latest
 // first. It costs all devices of the co-op.
@@ -127,7 +127,7 @@ func (d *Desk) Kept() (ids []record.ID) {
 			alone = sort.Search(alone, func(n int) bool { return d.Holds(key, back(n)) })
 		}
 	}
-	for n := 0; n < alone && len(ids) < keptMost; n++ {
+	for n := 0; n < alone && len(ids) < maxKept; n++ {
 		// Who keeps the minutes writes these without their person.
 		if at := h.At(back(n)); at.Kind != coop.KindAck && at.Kind != proposal.KindClose {
 			ids = append(ids, at.ID)
@@ -169,7 +169,7 @@ func (d *Desk) ReachOf(id record.ID) (r Reach) {
 }
 
 // lately is how long ago somebody counts as heard from when people ask who is silent.
-const lately = 24 * time.Hour
+const heardWithin = 24 * time.Hour
 
 // Heard is when something was last heard of somebody here: now, while a device of theirs is
 // connected; else when one of them parted, or wrote by its own clock. Zero: never.
@@ -197,7 +197,7 @@ func (d *Desk) HeardOf() *reason.Reason {
 		if m.Gone() || m.Status == member.StatusArchive || m.ID == d.Me.ID {
 			continue
 		}
-		if others++; d.Now.Sub(d.Heard(m)).Abs() <= lately {
+		if others++; d.Now.Sub(d.Heard(m)).Abs() <= heardWithin {
 			heard++
 		}
 	}
@@ -215,10 +215,10 @@ func (d *Desk) OutOfReach() *reason.Reason {
 	if d.Reachable() {
 		return nil
 	}
-	return reason.New("tellers/out-of-reach", d.away())
+	return reason.New("tellers/out-of-reach", d.unreachableTellers())
 }
 
 // away are the devices with a teller's seat that cannot be reached.
-func (d *Desk) away() []record.Key {
+func (d *Desk) unreachableTellers() []record.Key {
 	return slices.DeleteFunc(slices.Clone(d.State.Minuted.People.Tellers), d.Reached)
 }

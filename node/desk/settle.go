@@ -16,16 +16,16 @@ type Unsettled struct {
 }
 
 // Unsettled returns them, those that came last first.
-func (d *Desk) Unsettled() []Unsettled { return slices.Clone(d.recent().apart) }
+func (d *Desk) Unsettled() []Unsettled { return slices.Clone(d.cachedNews().unsettled) }
 
-func (d *Desk) unsettled() (all []Unsettled) {
+func (d *Desk) findUnsettled() (all []Unsettled) {
 	library := d.Coop.Library()
 	for _, id := range library.AllBranched() {
 		l, isListing := d.State.Listings.Get(id)
 		if !isListing || !d.isMe(l.Owner) || l.Over(d.Now.UnixMilli()) {
 			continue
 		}
-		if edits := changedApart(library, l); len(edits) > 0 {
+		if edits := conflictingEdits(library, l); len(edits) > 0 {
 			all = append(all, Unsettled{l, slices.Max(edits)})
 		}
 	}
@@ -34,7 +34,7 @@ func (d *Desk) unsettled() (all []Unsettled) {
 }
 
 // changedApart returns the edits that changed a listing in two ways.
-func changedApart(library *document.Library, l listing.Listing) (edits []history.Ref) {
+func conflictingEdits(library *document.Library, l listing.Listing) (edits []history.Ref) {
 	for _, c := range library.Conflicts(l.ID) {
 		for _, put := range c.Changes {
 			edits = append(edits, put.Edit)

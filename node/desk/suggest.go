@@ -12,15 +12,15 @@ import (
 
 // candidate is the device with which somebody could keep the minutes.
 type candidate struct {
-	key   record.Key
-	seat  int
-	there bool // see Desk.Reached
-	wrote time.Time
+	key       record.Key
+	seat      int
+	reachable bool // see Desk.Reached
+	wrote     time.Time
 }
 
 // compare puts first who is a teller, then who is there, then who wrote last.
 func (c candidate) compare(o candidate) int {
-	absent := func(c candidate) int { return map[bool]int{false: 1}[c.there] }
+	absent := func(c candidate) int { return map[bool]int{false: 1}[c.reachable] }
 	return cmp.Or(
 		cmp.Compare(c.seat, o.seat), cmp.Compare(absent(c), absent(o)), o.wrote.Compare(c.wrote), c.key.Compare(o.key),
 	)
@@ -68,10 +68,10 @@ func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) b
 	for _, key := range m.Devices {
 		device, _ := people.Devices.Get(key)
 		there := d.Reached(key)
-		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) || !d.heard(key) || lost && !there {
+		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) || !d.seemsActive(key) || lost && !there {
 			continue
 		}
-		c := candidate{key: key, seat: len(people.Tellers), there: there, wrote: d.Wrote(key)}
+		c := candidate{key: key, seat: len(people.Tellers), reachable: there, wrote: d.Wrote(key)}
 		if i := slices.Index(people.Tellers, key); i >= 0 {
 			c.seat = i
 		}

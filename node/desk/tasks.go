@@ -99,7 +99,7 @@ const maxDismissed = 1024
 // typed. The caller stores the result. Dismissing a task twice is not an error.
 func (d *Desk) WithDismissed(typed string) ([]record.ID, error) {
 	typed = strings.TrimSpace(typed)
-	matches := func(key record.ID) bool { return key != (record.ID{}) && beginsID(key, typed) }
+	matches := func(key record.ID) bool { return key != (record.ID{}) && hasIDPrefix(key, typed) }
 	keys := []record.ID{d.Checklist().Dismiss}
 	for _, list := range d.Tasks() {
 		for _, t := range list.Tasks {

@@ -26,7 +26,7 @@ const (
 
 	// findMax is how long a node that was just started looks for its peers before it says
 	// that they cannot be reached.
-	findMax = 10 * time.Second
+	peerSearchTime = 10 * time.Second
 )
 
 // Teller is a device that has a teller's seat by the minutes.
@@ -72,7 +72,7 @@ func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
 			needs--
 			continue
 		}
-		others = append(others, t.says(slices.Contains(w.SeenBy, t.Device.Key)))
+		others = append(others, t.describe(slices.Contains(w.SeenBy, t.Device.Key)))
 	}
 	waits := waitsFor(needs, w.Of, others)
 	if d.State.Deferred.Has(id) {
@@ -98,7 +98,7 @@ func waitsFor(needs, tellers int, others []*reason.Reason) *reason.Reason {
 }
 
 // says whether a teller has seen something, and where they are.
-func (t Teller) says(seen bool) *reason.Reason {
+func (t Teller) describe(seen bool) *reason.Reason {
 	code := "teller/"
 	if seen {
 		code = "teller/has-it-"

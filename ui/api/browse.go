@@ -56,7 +56,7 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 		return out, err
 	}
 	wanted := func(l *listing.Listing) bool {
-		return v.passesFilters(l, &q) && (q.Owner == "" || v.isOf(l.Owner, owner))
+		return v.passesFilters(l, &q) && (q.Owner == "" || v.isOwnedBy(l.Owner, owner))
 	}
 	var ids iter.Seq[record.ID]
 	switch q.Sort {
@@ -109,7 +109,7 @@ func (v *View) findOwner(typed string) (record.ID, error) {
 func (v *View) passesFilters(l *listing.Listing, q *ListingsQ) bool {
 	over := l.Over(v.Now.UnixMilli())
 	switch {
-	case !q.Hidden && v.unseen(l.ID, l.Owner):
+	case !q.Hidden && v.isHidden(l.ID, l.Owner):
 	case over && !q.All && !q.Over, q.Over && !over:
 	case q.Kind != "" && q.Kind != string(l.Kind), q.Mine && !v.mine(l.Owner):
 	case q.Tag != "" && !slices.Contains(l.Tags, q.Tag):
@@ -123,7 +123,7 @@ func (v *View) passesFilters(l *listing.Listing, q *ListingsQ) bool {
 // dated in the future come last, as in [View.sortable].
 func (v *View) catalogOrder(newest bool, after string) (iter.Seq[record.ID], error) {
 	from := listing.Place{Shelf: listing.ByTitle}
-	tomorrow := listing.MadeAt(v.Now.Add(aheadMost).UnixMilli())
+	tomorrow := listing.MadeAt(v.Now.Add(maxTimeAhead).UnixMilli())
 	if newest {
 		from = tomorrow
 	}
@@ -132,7 +132,7 @@ func (v *View) catalogOrder(newest bool, after string) (iter.Seq[record.ID], err
 		if err != nil {
 			return nil, err
 		}
-		from, _ = listing.NewSorter().Place(from.Shelf, &l, v.at(l.ID))
+		from, _ = listing.NewSorter().Place(from.Shelf, &l, v.recordTime(l.ID))
 	}
 	ahead := func(p listing.Place) bool { return newest && p.Compare(tomorrow) < 0 }
 	return func(yield func(record.ID) bool) {
@@ -231,7 +231,7 @@ func (v *View) facets(q ListingsQ) (out FacetsA, err error) {
 		if !search.Match(l) || !v.passesFilters(&l, &q) {
 			continue
 		}
-		inCategory, ofOwner := category.Match(l), q.Owner == "" || v.isOf(l.Owner, owner)
+		inCategory, ofOwner := category.Match(l), q.Owner == "" || v.isOwnedBy(l.Owner, owner)
 		if ofOwner && l.Category != "" {
 			bySpelling[l.Category]++
 		}

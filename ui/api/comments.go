@@ -43,21 +43,21 @@ type (
 
 // commentsOfOne is how many comments of one person about one thing are shown with it: the latest.
 // More are a flood, which would bury what others say.
-const commentsOfOne = 100
+const maxCommentsPerAuthor = 100
 
 // comments are those about a listing or a proposal, what answers another below it, and how many
 // are left out.
 func (v *View) comments(about record.ID) (out []Comment, more int) {
 	out = []Comment{}
-	refs := slices.SortedFunc(v.refsOfComments(about), v.earlier)
+	refs := slices.SortedFunc(v.refsOfComments(about), v.causalOrder)
 	of := map[record.ID]int{}
 	for _, ref := range slices.Backward(refs) {
 		c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
-		if of[c.Owner]++; of[c.Owner] > commentsOfOne {
+		if of[c.Owner]++; of[c.Owner] > maxCommentsPerAuthor {
 			more++
 			continue
 		}
-		out = append(out, v.commentAmong(ref))
+		out = append(out, v.commentInThread(ref))
 	}
 	slices.Reverse(out)
 	return out, more
@@ -75,16 +75,16 @@ func (v *View) refsOfComments(about record.ID) iter.Seq[history.Ref] {
 }
 
 // earlier puts what answers another behind it.
-func (v *View) earlier(a, b history.Ref) int {
+func (v *View) causalOrder(a, b history.Ref) int {
 	h := v.Coop.History()
 	return cmp.Or(cmp.Compare(h.At(a).Depth, h.At(b).Depth), h.ID(a).Compare(h.ID(b)))
 }
 
 // commentAmong is a comment as it stands among others: without its text where it is hidden.
-func (v *View) commentAmong(ref history.Ref) Comment {
+func (v *View) commentInThread(ref history.Ref) Comment {
 	c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
 	shown := v.comment(c)
-	if v.unseen(c.ID, c.Owner) {
+	if v.isHidden(c.ID, c.Owner) {
 		shown.Text = ""
 	}
 	return shown
@@ -96,7 +96,7 @@ func (v *View) commentsOn(q CommentsQ) (out CommentsA, err error) {
 	if err != nil {
 		return out, err
 	}
-	page, err := pageOf(q.Page, v.earlier, func(typed string) (history.Ref, error) {
+	page, err := pageOf(q.Page, v.causalOrder, func(typed string) (history.Ref, error) {
 		c, err := desk.FindComment(v.State, typed)
 		ref, _ := v.Coop.History().Find(c.ID)
 		return ref, err
@@ -107,7 +107,7 @@ func (v *View) commentsOn(q CommentsQ) (out CommentsA, err error) {
 	for ref := range v.refsOfComments(about) {
 		page.offer(ref)
 	}
-	out.Comments, out.Next = shown(page, v.commentAmong, func(row Comment) record.ID { return row.ID })
+	out.Comments, out.Next = shown(page, v.commentInThread, func(row Comment) record.ID { return row.ID })
 	return out, nil
 }
 
@@ -121,7 +121,7 @@ func (v *View) commentOf(q IDQ) (Comment, error) {
 
 func (v *View) comment(c listing.Comment) Comment {
 	out := Comment{
-		ID: c.ID, Author: v.who(c.Owner), Mine: v.mine(c.Owner), Time: timeOf(v.at(c.ID)),
+		ID: c.ID, Author: v.who(c.Owner), Mine: v.mine(c.Owner), Time: timeOf(v.recordTime(c.ID)),
 		Withdrawn: c.Withdrawn, Hidden: v.hidden(c.ID), Text: c.Text, Erasing: v.State.Erasures.Has(c.ID),
 	}
 	if last, edited := v.Coop.Library().Edited(c.ID); edited {

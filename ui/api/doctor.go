@@ -30,18 +30,18 @@ const (
 )
 
 // examination looks into one thing.
-type examination func(*Server, context.Context) (state string, says *reason.Reason)
+type checkFunc func(*Server, context.Context) (state string, says *reason.Reason)
 
 // checks are what a doctor looks into, in this order.
 var checks = []struct {
 	name string
-	look examination
+	look checkFunc
 }{
-	{"documents", (*Server).lookAtDocuments},
-	{"home", atDesk(lookAtHome)},
-	{"network", (*Server).lookAtNetwork},
-	{"others", atDesk(lookAtOthers)},
-	{"clock", atDesk(lookAtClock)},
+	{"documents", (*Server).checkDocuments},
+	{"home", checkInView(checkSigning)},
+	{"network", (*Server).checkNetwork},
+	{"others", checkInView(checkPeers)},
+	{"clock", checkInView(checkClock)},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {
@@ -53,7 +53,7 @@ func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error)
 }
 
 // atDesk is an examination that needs nothing but what the node knows.
-func atDesk(look func(*desk.Desk) (string, *reason.Reason)) examination {
+func checkInView(look func(*desk.Desk) (string, *reason.Reason)) checkFunc {
 	return func(s *Server, ctx context.Context) (state string, says *reason.Reason) {
 		if err := s.node.Read(ctx, func(d *desk.Desk) { state, says = look(d) }); err != nil {
 			return CheckUnknown, reason.Of(err)
@@ -62,7 +62,7 @@ func atDesk(look func(*desk.Desk) (string, *reason.Reason)) examination {
 	}
 }
 
-func (s *Server) lookAtNetwork(ctx context.Context) (string, *reason.Reason) {
+func (s *Server) checkNetwork(ctx context.Context) (string, *reason.Reason) {
 	why := reason.New("network/off")
 	if s.process.Examine != nil {
 		why = s.process.Examine(ctx)
@@ -74,7 +74,7 @@ func (s *Server) lookAtNetwork(ctx context.Context) (string, *reason.Reason) {
 }
 
 // lookAtHome says what keeps this computer from signing, or what it signs from becoming final.
-func lookAtHome(d *desk.Desk) (string, *reason.Reason) {
+func checkSigning(d *desk.Desk) (string, *reason.Reason) {
 	switch {
 	case d.Broken != nil:
 		return CheckIll, d.Broken
@@ -86,7 +86,7 @@ func lookAtHome(d *desk.Desk) (string, *reason.Reason) {
 	return CheckWell, reason.New("doctor/signs")
 }
 
-func lookAtOthers(d *desk.Desk) (string, *reason.Reason) {
+func checkPeers(d *desk.Desk) (string, *reason.Reason) {
 	live := 0
 	for _, p := range d.Peers {
 		if p.Live {
@@ -105,10 +105,10 @@ func lookAtOthers(d *desk.Desk) (string, *reason.Reason) {
 }
 
 // clockApart is by how much two clocks may differ before a doctor speaks of it.
-const clockApart = 5 * time.Minute
+const maxClockSkew = 5 * time.Minute
 
 // lookAtClock also speaks of a single clock that differs, by which a node does not doubt its own.
-func lookAtClock(d *desk.Desk) (string, *reason.Reason) {
+func checkClock(d *desk.Desk) (string, *reason.Reason) {
 	if d.Clock != nil {
 		return CheckIll, d.Clock
 	}
@@ -117,7 +117,7 @@ func lookAtClock(d *desk.Desk) (string, *reason.Reason) {
 		if !p.Live || !p.Timed {
 			continue
 		}
-		if apart := max(p.Ahead, -p.Ahead); apart > clockApart.Milliseconds() {
+		if apart := max(p.Ahead, -p.Ahead); apart > maxClockSkew.Milliseconds() {
 			return CheckIll, reason.New("doctor/clock-apart", p.Device, apart/time.Minute.Milliseconds())
 		}
 		compared++
@@ -129,7 +129,7 @@ func lookAtClock(d *desk.Desk) (string, *reason.Reason) {
 }
 
 // lookAtDocuments compares those that changed since the last time with Automerge.
-func (s *Server) lookAtDocuments(ctx context.Context) (string, *reason.Reason) {
+func (s *Server) checkDocuments(ctx context.Context) (string, *reason.Reason) {
 	compared, err := s.node.Oracle.Look(ctx)
 	if err != nil {
 		return CheckUnknown, reason.Of(err)

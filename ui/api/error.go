@@ -58,7 +58,7 @@ func ErrorIn(err error, speaker words.Speaker) *Error {
 		why = reason.Of(node.ErrClosed)
 	}
 	said := speaker.Say(*why)
-	return &Error{Status: said.Status, Said: *answered(speaker, why, said)}
+	return &Error{Status: said.Status, Said: *newSaid(speaker, why, said)}
 }
 
 // say puts a reason into an answer; nil where there is none.
@@ -66,11 +66,11 @@ func say(speaker words.Speaker, why *reason.Reason) *Said {
 	if why == nil || why.Zero() {
 		return nil
 	}
-	return answered(speaker, why, speaker.Say(*why))
+	return newSaid(speaker, why, speaker.Say(*why))
 }
 
 // answered puts a reason that was said into an answer.
-func answered(speaker words.Speaker, why *reason.Reason, said words.Said) *Said {
+func newSaid(speaker words.Speaker, why *reason.Reason, said words.Said) *Said {
 	out := &Said{Code: why.Code, Text: said.Text, Hint: said.Hint}
 	for _, a := range why.Args {
 		out.Args = append(out.Args, argOf(speaker, a))

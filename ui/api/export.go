@@ -17,7 +17,7 @@ type (
 )
 
 // theLedger is what is typed in place of the id of a document.
-const theLedger = "ledger"
+const ledgerDocument = "ledger"
 
 // document exports a listing, or a text by its own id or its proposal's, with its whole history; or the ledger. What
 // Automerge does it does in another process.
@@ -28,7 +28,7 @@ func (s *Server) document(ctx context.Context, q IDQ) (out DocumentA, err error)
 		switch {
 		case d.State == nil || !d.Known:
 			err = d.NotIn
-		case q.ID == theLedger:
+		case q.ID == ledgerDocument:
 			page = d.State.Page()
 		default:
 			steps, err = stepsOf(d, q.ID)

@@ -78,7 +78,7 @@ func (v *View) history(q HistoryQ) (HistoryA, error) {
 		return out, err
 	}
 	all := v.Coop.Library().History(id)
-	q.Limit = min(q.Limit, pageUsual) // what the author of each saw is a whole text
+	q.Limit = min(q.Limit, defaultPageSize) // what the author of each saw is a whole text
 	order := cmp.Compare[int]
 	if q.Newest {
 		order = func(a, b int) int { return cmp.Compare(b, a) }
@@ -120,7 +120,7 @@ func (v *View) text(q TextQ) (out TextA, err error) {
 	if err != nil {
 		return out, err
 	}
-	is, at, err := v.saidAt(id, q.At)
+	is, at, err := v.contentAt(id, q.At)
 	if err != nil {
 		return out, err
 	}
@@ -141,7 +141,7 @@ func (v *View) text(q TextQ) (out TextA, err error) {
 	if q.Since == "" {
 		return out, nil
 	}
-	was, _, err := v.saidAt(id, q.Since)
+	was, _, err := v.contentAt(id, q.Since)
 	if err == nil {
 		out.Changes = changes(append(is.value.Since(was.value), document.Between(was.text, is.text)...))
 	}
@@ -149,13 +149,13 @@ func (v *View) text(q TextQ) (out TextA, err error) {
 }
 
 // said is what a document says in a version.
-type said struct {
+type documentContent struct {
 	value document.Value
 	text  string // as people read it
 }
 
 // saidAt returns what a document said as an edit left it, and that version; of none: what it says now.
-func (v *View) saidAt(id record.ID, edit string) (is said, at []record.ID, err error) {
+func (v *View) contentAt(id record.ID, edit string) (is documentContent, at []record.ID, err error) {
 	if edit != "" {
 		named, err := v.FindRecord(edit)
 		if err != nil {
@@ -185,7 +185,7 @@ func (v *View) revision(r document.Revision) Revision {
 func changes(all []document.Difference) []Change {
 	out := make([]Change, len(all))
 	for i, d := range all {
-		out[i] = Change{d.Field, written(d.Field, d.Was), written(d.Field, d.Is), d.Before, d.After}
+		out[i] = Change{d.Field, formatFieldValue(d.Field, d.Was), formatFieldValue(d.Field, d.Is), d.Before, d.After}
 	}
 	return out
 }
@@ -198,7 +198,7 @@ func (v *View) edit(ref history.Ref) Edit {
 }
 
 // written is what stands in a field of a document, as an answer has it: a time as all times are.
-func written(field, value string) string {
+func formatFieldValue(field, value string) string {
 	ms, err := strconv.ParseInt(value, 10, 64)
 	if field != "expires" || err != nil || ms < 0 || ms > record.MaxTime {
 		return value

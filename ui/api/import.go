@@ -38,34 +38,34 @@ type (
 )
 
 // planned is an import that keeps what it comes to.
-type planned struct {
+type plannedImport struct {
 	wish.Import
 	out wish.Imported
 }
 
-func (p *planned) Statements(a *wish.Author) (all []wish.Statement, err error) {
+func (p *plannedImport) Statements(a *wish.Author) (all []wish.Statement, err error) {
 	all, p.out, err = p.Plan(a)
 	return all, err
 }
 
 // importListings makes listings of a file, or says what that would do.
 func (s *Server) importListings(ctx context.Context, q ImportQ) (out ImportA, err error) {
-	p := &planned{Import: q.Import}
+	p := &plannedImport{Import: q.Import}
 	if !q.Look {
 		_, err = s.node.Do(ctx, p, func(d *desk.Desk, ids []record.ID, refused error) {
 			if refused == nil {
-				out = s.viewOf(d).imported(p.out, ids)
+				out = s.viewOf(d).importResult(p.out, ids)
 			}
 		})
 		return out, err
 	}
 	if err = s.node.Try(ctx, p); err == nil {
-		err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).imported(p.out, nil) })
+		err = s.node.Read(ctx, func(d *desk.Desk) { out = s.viewOf(d).importResult(p.out, nil) })
 	}
 	return out, err
 }
 
-func (v *View) imported(i wish.Imported, ids []record.ID) ImportA {
+func (v *View) importResult(i wish.Imported, ids []record.ID) ImportA {
 	out := ImportA{
 		IDs: ids, New: list(i.New), Changed: list(i.Changed), Same: len(i.Same), Gone: list(i.Gone), First: []string{},
 		Units: i.Units, Foreign: i.Foreign, Encoding: i.Table.Encoding, Separator: i.Table.Separator,

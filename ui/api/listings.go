@@ -97,7 +97,7 @@ type (
 func (v *View) Nearest(search string, all bool) string {
 	near := desk.NewNear(search)
 	for _, l := range v.State.Listings.All() {
-		if !v.unseen(l.ID, l.Owner) {
+		if !v.isHidden(l.ID, l.Owner) {
 			near.Read(l.Title, l.Category, l.Place)
 			near.Read(l.Tags...)
 		}
@@ -114,7 +114,7 @@ func (v *View) Nearest(search string, all bool) string {
 }
 
 // isOf reports whether a content's owner, as history knows them, is a person.
-func (v *View) isOf(owner, who record.ID) bool {
+func (v *View) isOwnedBy(owner, who record.ID) bool {
 	m, ok := v.State.People.Person(owner)
 	return ok && m.ID == who
 }
@@ -146,7 +146,7 @@ func (v *View) reads(doc record.ID) (text string, all []Apart) {
 	for _, c := range v.Coop.Library().Conflicts(doc) {
 		apart := Apart{Field: c.Field}
 		for _, put := range c.Changes {
-			apart.Values = append(apart.Values, Put{written(c.Field, put.Value()), v.edit(put.Edit)})
+			apart.Values = append(apart.Values, Put{formatFieldValue(c.Field, put.Value()), v.edit(put.Edit)})
 		}
 		all = append(all, apart)
 	}
@@ -158,7 +158,7 @@ func (v *View) listing(l listing.Listing) Listing {
 		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: l.Over(v.Now.UnixMilli()),
 		Title: l.Title, Text: l.Text, Category: l.Category,
 		Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity, Place: l.Place, Code: l.Code, List: l.List,
-		Made: timeOf(v.at(l.ID)), Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Mine: v.mine(l.Owner),
+		Made: timeOf(v.recordTime(l.ID)), Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Mine: v.mine(l.Owner),
 		Hidden: v.hidden(l.ID), Photos: v.photos(l.Photos), Erasing: v.State.Erasures.Has(l.ID),
 	}
 	if v.Coop.Library().Branched(l.ID) {
@@ -177,20 +177,20 @@ func (v *View) hidden(id record.ID) *Hidden {
 	out := &Hidden{Here: here, Why: from.Why}
 	if all {
 		by := v.who(from.By)
-		out.By, out.Time, out.Act = &by, timeOf(v.at(from.Act)), new(from.Act)
+		out.By, out.Time, out.Act = &by, timeOf(v.recordTime(from.Act)), new(from.Act)
 	}
 	return out
 }
 
 // unseen reports whether something is left out where nobody asked for what is hidden. What was hidden
 // from all its author still sees, with who hid it and why.
-func (v *View) unseen(id, owner record.ID) bool {
+func (v *View) isHidden(id, owner record.ID) bool {
 	h := v.hidden(id)
 	return h != nil && (h.Here || !v.mine(owner))
 }
 
 // at is when a record was written, by its author's clock; 0 of what is not held.
-func (v *View) at(id record.ID) int64 {
+func (v *View) recordTime(id record.ID) int64 {
 	h := v.Coop.History()
 	if ref, ok := h.Find(id); ok {
 		return h.At(ref).Time

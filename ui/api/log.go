@@ -65,7 +65,7 @@ type (
 )
 
 func (v *View) log(q LogQ) (LogA, error) {
-	most := rowsOf(q.Limit)
+	most := pageSize(q.Limit)
 	out := LogA{Entries: []LogEntry{}}
 	for _, e := range v.Log(q.After, most) {
 		out.Entries = append(out.Entries, v.entry(e))
@@ -128,10 +128,10 @@ func (v *View) field(f coop.Field) Field {
 }
 
 // told is how far somebody who follows the log has been told of it.
-type told struct {
-	after int   // the place of the last record they know
-	open  []int // the places up to there of what is not in the minutes
-	begun bool
+type logCursor struct {
+	after       int   // the place of the last record they know
+	unconfirmed []int // the places up to there of what is not in the minutes
+	begun       bool
 }
 
 // follow sends records as they come, and each again once it is in the minutes.
@@ -140,11 +140,11 @@ func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) er
 	if err != nil {
 		return err
 	}
-	for t := (told{after: q.After}); ; {
+	for t := (logCursor{after: q.After}); ; {
 		var rows []LogEntry
 		err := s.node.Read(ctx, func(d *desk.Desk) {
 			if d.State != nil && d.Known {
-				rows = s.viewOf(d).untold(&t)
+				rows = s.viewOf(d).unsentEntries(&t)
 			}
 		})
 		if err == nil {
@@ -165,15 +165,15 @@ func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) er
 }
 
 // untold is what to tell now, up to a page of it.
-func (v *View) untold(t *told) (rows []LogEntry) {
+func (v *View) unsentEntries(t *logCursor) (rows []LogEntry) {
 	final := func(place int) bool { return v.Coop.Minutes().Minuted(history.Ref(place - 1)) }
 	for place := 1; !t.begun && place <= min(t.after, v.Coop.History().Len()); place++ {
 		if !final(place) {
-			t.open = append(t.open, place)
+			t.unconfirmed = append(t.unconfirmed, place)
 		}
 	}
 	t.begun = true
-	t.open = slices.DeleteFunc(t.open, func(place int) bool {
+	t.unconfirmed = slices.DeleteFunc(t.unconfirmed, func(place int) bool {
 		if len(rows) == PageMost || !final(place) {
 			return false
 		}
@@ -183,7 +183,7 @@ func (v *View) untold(t *told) (rows []LogEntry) {
 	for _, e := range v.Log(t.after, PageMost-len(rows)) {
 		rows, t.after = append(rows, v.entry(e)), e.Place
 		if !e.Minuted {
-			t.open = append(t.open, e.Place)
+			t.unconfirmed = append(t.unconfirmed, e.Place)
 		}
 	}
 	return rows

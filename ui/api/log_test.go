@@ -26,11 +26,11 @@ func TestUntold(t *testing.T) {
 	street.Part(bo)
 	id := bo.Does(wish.Request{Who: "Ana", Amount: "1"})
 	held := bo.See().State.Records
-	before, since := &told{after: held - 1}, &told{after: held}
-	hears := func(when string, of *told, want ...bool) {
+	before, since := &logCursor{after: held - 1}, &logCursor{after: held}
+	hears := func(when string, of *logCursor, want ...bool) {
 		t.Helper()
 		minuted := nodetest.Ask(bo, func(d *desk.Desk) (minuted []bool) {
-			for _, e := range ViewOf(d, plain).untold(of) {
+			for _, e := range ViewOf(d, plain).unsentEntries(of) {
 				if e.ID == id {
 					minuted = append(minuted, e.Minuted)
 				}

@@ -86,7 +86,7 @@ func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 		}
 		return out, err
 	}
-	page, err := pageOf(q.Page, v.byAccount, func(typed string) (record.ID, error) {
+	page, err := pageOf(q.Page, v.compareAccounts, func(typed string) (record.ID, error) {
 		return desk.FindAccount(v.State, typed)
 	})
 	if err != nil {
@@ -113,7 +113,7 @@ func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 }
 
 // byAccount puts people first, then who is awaited, and the treasury last.
-func (v *View) byAccount(a, b record.ID) int {
+func (v *View) compareAccounts(a, b record.ID) int {
 	place := func(id record.ID) int {
 		switch {
 		case id == v.State.People.Coop:
@@ -195,12 +195,12 @@ func (v *View) balance(key ledger.AccountKey, u member.Unit) Balance {
 		Limit:     ledger.FormatAmount(v.State.Ledger.Limit(v.State.People, key), u),
 		Available: ledger.FormatAmount(v.CanPay(key), u),
 		Awaited:   v.State.People.Awaited.Has(key.Owner),
-		Moved:     v.moved(key),
+		Moved:     v.lastMovement(key),
 	}
 }
 
 // moved is when an account was moved last; nil: never.
-func (v *View) moved(k ledger.AccountKey) *time.Time {
+func (v *View) lastMovement(k ledger.AccountKey) *time.Time {
 	last, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: v.State.Ledger.Account(k).Entries - 1})
 	return timeOf(last.Time)
 }

@@ -66,7 +66,7 @@ func (v *View) carriedCard(w member.Carried) Newcomer {
 	by, card := v.who(w.By), desk.Card{Card: w.Card}
 	out := Newcomer{
 		ID: w.Card.Device, Name: w.Card.Name, Device: w.Card.DeviceName,
-		Seen: time.UnixMilli(v.at(w.Record)).UTC(),
+		Seen: time.UnixMilli(v.recordTime(w.Record)).UTC(),
 		Asks: v.say(v.Wants(card)), By: &by,
 	}
 	for _, why := range desk.Doubts(v.State, w.Card) {

@@ -16,12 +16,12 @@ type Page struct {
 // PageMost is how many rows a page has at most.
 const PageMost = 1000
 
-const pageUsual = 100
+const defaultPageSize = 100
 
 // rowsOf is how many rows a page has that somebody asks for.
-func rowsOf(limit int) int {
+func pageSize(limit int) int {
 	if limit <= 0 {
-		return pageUsual
+		return defaultPageSize
 	}
 	return min(limit, PageMost)
 }
@@ -31,13 +31,13 @@ func (q Page) rows() (int, error) {
 	if q.Limit < 0 {
 		return 0, reason.New("request/number", "limit", q.Limit)
 	}
-	return rowsOf(q.Limit), nil
+	return pageSize(q.Limit), nil
 }
 
 // pager keeps, of all rows that are offered, those of one page. It costs a look at each row, and
 // no more memory than two pages.
 type pager[T any] struct {
-	most  int
+	size  int
 	after *T // the last row of the page before; nil: from the beginning
 	cmp   func(a, b T) int
 	rows  []T
@@ -47,7 +47,7 @@ type pager[T any] struct {
 // pageOf begins a page. Find returns the row that an id means.
 func pageOf[T any](q Page, order func(a, b T) int, find func(typed string) (T, error)) (*pager[T], error) {
 	most, err := q.rows()
-	p := &pager[T]{most: most, cmp: order}
+	p := &pager[T]{size: most, cmp: order}
 	if err != nil || q.After == "" {
 		return p, err
 	}
@@ -60,28 +60,28 @@ func (p *pager[T]) offer(row T) {
 	if p.after != nil && p.cmp(row, *p.after) <= 0 {
 		return
 	}
-	if p.full && p.cmp(row, p.rows[p.most]) >= 0 {
+	if p.full && p.cmp(row, p.rows[p.size]) >= 0 {
 		return
 	}
-	if p.rows = append(p.rows, row); len(p.rows) > 2*(p.most+1) {
+	if p.rows = append(p.rows, row); len(p.rows) > 2*(p.size+1) {
 		p.cut()
 	}
 }
 
 // enough reports whether rows that are offered in their order fill the page.
-func (p *pager[T]) enough() bool { return len(p.rows) > p.most }
+func (p *pager[T]) enough() bool { return len(p.rows) > p.size }
 
 // cut sorts what is kept, and leaves one row more than the page has, if there is one.
 func (p *pager[T]) cut() {
 	slices.SortFunc(p.rows, p.cmp)
-	p.rows = p.rows[:min(len(p.rows), p.most+1)]
-	p.full = len(p.rows) > p.most
+	p.rows = p.rows[:min(len(p.rows), p.size+1)]
+	p.full = len(p.rows) > p.size
 }
 
 // done returns the rows, and whether more follow.
 func (p *pager[T]) done() (rows []T, more bool) {
 	p.cut()
-	return p.rows[:min(len(p.rows), p.most)], len(p.rows) > p.most
+	return p.rows[:min(len(p.rows), p.size)], len(p.rows) > p.size
 }
 
 // shown returns the rows of a page as an answer has them, and the id behind which the next page

@@ -68,16 +68,16 @@ type (
 )
 
 // latest puts first what was paid or asked last, in the order of acts.
-func latest(a, b ledger.Payment) int {
+func newestPaymentFirst(a, b ledger.Payment) int {
 	return cmp.Or(cmp.Compare(b.Number, a.Number), a.ID.Compare(b.ID))
 }
 
 func (v *View) payments(q PaymentsQ) (out PaymentsA, err error) {
-	who, fits, err := v.paymentsLike(q)
+	who, fits, err := v.paymentFilter(q)
 	if err != nil {
 		return out, err
 	}
-	page, err := pageOf(q.Page, latest, func(typed string) (ledger.Payment, error) {
+	page, err := pageOf(q.Page, newestPaymentFirst, func(typed string) (ledger.Payment, error) {
 		return desk.FindPayment(v.State, typed)
 	})
 	if err != nil {
@@ -106,7 +106,7 @@ func (v *View) payments(q PaymentsQ) (out PaymentsA, err error) {
 }
 
 // paymentsLike reads which payments are asked for, and whose; zero: anybody's.
-func (v *View) paymentsLike(q PaymentsQ) (who record.ID, fits func(ledger.Payment) bool, err error) {
+func (v *View) paymentFilter(q PaymentsQ) (who record.ID, fits func(ledger.Payment) bool, err error) {
 	if q.Who != "" {
 		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
 			return who, nil, err

@@ -95,16 +95,16 @@ func (v *View) peersA(Nothing) (PeersA, error) {
 	if v.State == nil || !v.Known {
 		return out, nil
 	}
-	out.Heard, out.Behind = v.say(v.HeardOf()), v.behind()
+	out.Heard, out.Behind = v.say(v.HeardOf()), v.devicesBehind()
 	for _, s := range v.Signed(v.Desk.Kept()) {
 		out.Kept = append(out.Kept, Kept{s.ID, time.UnixMilli(s.Record.Time).UTC(), v.say(v.Says(s.Record))})
 	}
 	return out, nil
 }
 
-const behindMost = 100
+const maxBehind = 100
 
-func (v *View) behind() []Behind {
+func (v *View) devicesBehind() []Behind {
 	var others []member.Device
 	heard := map[record.Key]time.Time{}
 	for key, d := range v.State.People.Devices.All() {
@@ -114,7 +114,7 @@ func (v *View) behind() []Behind {
 	}
 	slices.SortStableFunc(others, func(a, b member.Device) int { return heard[b.Key].Compare(heard[a.Key]) })
 	out := []Behind{}
-	for i := 0; i < len(others) && len(out) < behindMost; i++ {
+	for i := 0; i < len(others) && len(out) < maxBehind; i++ {
 		d := others[i]
 		if lacks := v.Lacks(d.Key); lacks > 0 {
 			out = append(out, Behind{v.who(d.Member), d.Name, timeOf(max(0, heard[d.Key].UnixMilli())), lacks})

@@ -130,7 +130,7 @@ func (v *View) memberOf(q WhoQ) (Member, error) {
 	for _, c := range v.State.People.Register.All() {
 		if c.Member == m.ID {
 			out.Became = append(out.Became,
-				Became{c.Status.String(), timeOf(v.at(c.Act)), c.Act, v.decision(c.Decision)})
+				Became{c.Status.String(), timeOf(v.recordTime(c.Act)), c.Act, v.decision(c.Decision)})
 		}
 	}
 	return out, nil

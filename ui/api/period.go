@@ -15,16 +15,16 @@ func (p period) has(at int64) bool { return at >= p.from && at < p.to }
 
 // periodOf reads the first and the last day of a period; "": it has no such end.
 func periodOf(from, to string) (p period, err error) {
-	if p.from, err = day(from, 0, math.MinInt64); err != nil {
+	if p.from, err = parseDay(from, 0, math.MinInt64); err != nil {
 		return p, err
 	}
-	p.to, err = day(to, 1, math.MaxInt64)
+	p.to, err = parseDay(to, 1, math.MaxInt64)
 	return p, err
 }
 
 // day reads a day, and returns when it begins, or days later, in unix milliseconds; otherwise
 // where none was typed.
-func day(typed string, later int, otherwise int64) (int64, error) {
+func parseDay(typed string, later int, otherwise int64) (int64, error) {
 	if typed == "" {
 		return otherwise, nil
 	}

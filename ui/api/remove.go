@@ -21,7 +21,7 @@ type (
 // remove takes the home off this computer, unless something speaks against it.
 func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
 	var why error
-	asked := s.node.Read(ctx, func(d *desk.Desk) { why = s.viewOf(d).mayRemove(q) })
+	asked := s.node.Read(ctx, func(d *desk.Desk) { why = s.viewOf(d).checkRemoval(q) })
 	if err := errors.Join(asked, why); err != nil {
 		return Nothing{}, err
 	}
@@ -30,7 +30,7 @@ func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
 }
 
 // mayRemove says what a person must know before a home is removed. At the door there is nothing to lose.
-func (v *View) mayRemove(q RemoveQ) error {
+func (v *View) checkRemoval(q RemoveQ) error {
 	if v.State == nil || !v.Known || !v.Joined {
 		return nil
 	}

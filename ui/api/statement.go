@@ -185,7 +185,7 @@ func (v *View) movements(
 		if with != (record.ID{}) && with != other {
 			continue
 		}
-		if len(all) == rowsOf(q.Limit) {
+		if len(all) == pageSize(q.Limit) {
 			return all, all[len(all)-1].Number
 		}
 		at := time.UnixMilli(e.Time)

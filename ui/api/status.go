@@ -168,9 +168,9 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	v.fillLimits(out)
 	v.fillTasks(out)
 	out.Checklist = v.checklist()
-	out.Gone, out.More.Gone = few(v.gone(), func(d Debt) Debt { return d })
+	out.Gone, out.More.Gone = firstFew(v.debtsOfFormerMembers(), func(d Debt) Debt { return d })
 	troubles, of := v.Troubles()
-	out.Trouble, out.Costly, out.Attention = of, costly(troubles), of-countHarmless(troubles)
+	out.Trouble, out.Costly, out.Attention = of, countCostly(troubles), of-countHarmless(troubles)
 	_, out.News = v.Desk.News()
 	kept := v.Desk.Kept()
 	out.Kept, out.Backup = len(kept), v.say(v.BackupDue(kept))
@@ -197,7 +197,7 @@ func (v *View) fillLimits(out *Status) {
 const maxPerKind = 10
 
 // few returns the first of a kind as an answer shows them, and how many there are besides.
-func few[T, A any](all []T, show func(T) A) (shown []A, more int) {
+func firstFew[T, A any](all []T, show func(T) A) (shown []A, more int) {
 	shown = []A{}
 	for _, one := range all[:min(len(all), maxPerKind)] {
 		shown = append(shown, show(one))
@@ -206,7 +206,7 @@ func few[T, A any](all []T, show func(T) A) (shown []A, more int) {
 }
 
 // gone are those who left or were expelled, owing.
-func (v *View) gone() (all []Debt) {
+func (v *View) debtsOfFormerMembers() (all []Debt) {
 	for _, m := range v.State.People.Members.All() {
 		if !m.Gone() {
 			continue

@@ -67,7 +67,7 @@ func (v *View) titleSpeaker(language *words.Language) words.Speaker {
 	called := language.Calling(v.Nouns)
 	labels := *v.labels
 	labels.Word = called.Sentence
-	speaker = speaking(v.Desk, &labels, words.Speaker{Language: called})
+	speaker = coopSpeaker(v.Desk, &labels, words.Speaker{Language: called})
 	speaker.Device = func(key record.Key) string {
 		device, _ := v.State.People.Devices.Get(key)
 		return labels.Name(device.Member)

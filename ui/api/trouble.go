@@ -72,7 +72,7 @@ type (
 
 func (v *View) troubles(Nothing) (TroublesA, error) {
 	found, of := v.Troubles()
-	out := TroublesA{Troubles: []Trouble{}, Total: of, Costly: costly(found), Peers: []Event{}}
+	out := TroublesA{Troubles: []Trouble{}, Total: of, Costly: countCostly(found), Peers: []Event{}}
 	out.Attention = of - countHarmless(found)
 	for _, t := range found {
 		out.Troubles = append(out.Troubles, v.trouble(t))
@@ -86,7 +86,7 @@ func (v *View) troubles(Nothing) (TroublesA, error) {
 }
 
 // costly counts the troubles by which somebody lost something.
-func costly(all []desk.Trouble) (n int) {
+func countCostly(all []desk.Trouble) (n int) {
 	for _, t := range all {
 		if t.Costs {
 			n++

@@ -33,7 +33,7 @@ func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 		speaker.Language = speaker.Language.Calling(v.Nouns)
 		v.labels = desk.NewLabels(d.State)
 		v.labels.Word = speaker.Language.Sentence
-		v.speaker = speaking(d, v.labels, speaker)
+		v.speaker = coopSpeaker(d, v.labels, speaker)
 		v.titleSpeakers = map[*words.Language]words.Speaker{}
 		signedName := v.speaker.Name
 		v.speaker.Name = func(id record.ID) string {
@@ -49,7 +49,7 @@ func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 func (s *Server) viewOf(d *desk.Desk) *View { return ViewOf(d, s.plain) }
 
 // speaking has a speaker use the names and units of the co-op.
-func speaking(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Speaker {
+func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Speaker {
 	s, language := d.State, out.Language
 	out.Now = d.Now
 	out.Name = func(id record.ID) string { return nameOf(s, labels, language, id) }
@@ -191,11 +191,11 @@ func (v *View) standing(who record.ID) string {
 }
 
 // aheadMost is how far a time may be ahead and still be one: else something would stay on top for ever.
-const aheadMost = 24 * time.Hour
+const maxTimeAhead = 24 * time.Hour
 
 // sortable is a time by which the latest come first.
 func (v *View) sortable(ms int64) int64 {
-	if ms > v.Now.Add(aheadMost).UnixMilli() {
+	if ms > v.Now.Add(maxTimeAhead).UnixMilli() {
 		return 0
 	}
 	return ms
