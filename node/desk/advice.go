@@ -10,8 +10,8 @@ import (
 	"coop/crdt/record"
 )
 
-// Advice says what should be done about the tellers; nil if nothing. It costs all members
-// and their devices.
+// Advice says what should be done about the tellers, or returns nil. Its cost is linear in the co-op's members and
+// devices.
 func (d *Desk) Advice() *reason.Reason {
 	if d.Me.ID == (record.ID{}) {
 		return nil
@@ -37,7 +37,7 @@ func (d *Desk) Advice() *reason.Reason {
 	}
 	if len(d.State.Pending) > 0 && !d.Reachable() {
 		if !d.Misses() && d.Now.Sub(d.pendingSince()) <= awayAfter {
-			return nil // a proposal would wait as well
+			return nil // a proposal could not be committed either
 		}
 		return d.Stuck()
 	}
@@ -56,7 +56,7 @@ func (d *Desk) Advice() *reason.Reason {
 	return reason.New("tellers/few", fine, d.ChangeTellers())
 }
 
-// gone are the devices with a seat by the minutes that can sign no more, or are silent.
+// lostTellers returns the committed teller devices that are no longer authorized or are silent.
 func (d *Desk) lostTellers() (keys []record.Key) {
 	for _, key := range d.State.Minuted.People.Tellers {
 		if !d.State.People.Stands(key) || d.isSilent(key) {
@@ -66,8 +66,8 @@ func (d *Desk) lostTellers() (keys []record.Key) {
 	return keys
 }
 
-// Stuck says what to do if those tellers should be gone for good who cannot be reached now,
-// where acts wait for them; nil where there is no need, or this member has no say in it.
+// Stuck says what to do in case the unreachable tellers are lost for good. It returns nil unless operations wait for
+// them and the user is a voter.
 func (d *Desk) Stuck() *reason.Reason {
 	if !d.searchedForPeers() || len(d.State.Pending) == 0 || d.Reachable() || !slices.Contains(d.State.People.Voters(), d.Me.ID) {
 		return nil
@@ -75,13 +75,13 @@ func (d *Desk) Stuck() *reason.Reason {
 	return reason.New("minutes/out-of-reach", d.unreachableTellers(), d.replaceTellers(d.unreachableTellers()))
 }
 
-// looked reports whether this node looked for its peers for long enough to say who cannot be reached.
+// searchedForPeers reports whether the node has been online long enough to call a peer unreachable.
 func (d *Desk) searchedForPeers() bool {
 	return !d.Since.IsZero() && d.Now.Sub(d.Since) >= peerSearchTime
 }
 
-// Misses reports whether another computer of this member cannot be reached, and nothing becomes final without it. Its
-// seat cannot pass to another one: that would have to become final, too.
+// Misses reports whether nothing can be committed without another device of the user's that is unreachable. Its seat
+// cannot be handed over, because that would have to be committed too.
 func (d *Desk) Misses() bool {
 	seats := d.State.Minuted.People.Tellers
 	return len(seats) <= d.Needs() && slices.ContainsFunc(seats, func(key record.Key) bool {
@@ -90,9 +90,8 @@ func (d *Desk) Misses() bool {
 	})
 }
 
-// replaceTellers says what to do about tellers who may be lost: put others in their place
-// or, where too few are left to sign that, go on with the co-op without it. Away are the
-// devices of tellers that cannot be reached.
+// replaceTellers says how to replace tellers that may be lost: by a forced change of tellers or, if too few voters are
+// left to sign one, by founding a successor co-op. The argument lists the unreachable teller devices.
 func (d *Desk) replaceTellers(away []record.Key) *reason.Reason {
 	minuted := d.State.Minuted.People
 	voters := minuted.Voters()
@@ -110,8 +109,7 @@ func (d *Desk) replaceTellers(away []record.Key) *reason.Reason {
 	return reason.New("reseat/sign-others", needs, len(voters), seats)
 }
 
-// lost returns those who have no device that is known to be there: all are put out,
-// silent, or away.
+// unavailableMembers returns the members in who whose devices are all unauthorized, silent or in away.
 func (d *Desk) unavailableMembers(who []record.ID, away []record.Key) (lost []record.ID) {
 	for _, id := range who {
 		m, _ := d.State.People.Members.Get(id)
@@ -125,8 +123,7 @@ func (d *Desk) unavailableMembers(who []record.ID, away []record.Key) (lost []re
 	return lost
 }
 
-// pendingSince is when the first act was signed that waits for the minutes, by its author's
-// clock; now, if none waits.
+// pendingSince returns the timestamp of the first uncommitted operation, or the current time if there is none.
 func (d *Desk) pendingSince() time.Time {
 	if len(d.State.Pending) > 0 {
 		h := d.Coop.History()
@@ -137,8 +134,8 @@ func (d *Desk) pendingSince() time.Time {
 	return d.Now
 }
 
-// silent reports whether another device has written nothing for long, while tellers have, or
-// while an act waited for the minutes.
+// isSilent reports whether another device wrote nothing for silentAfter while tellers did, or while an operation
+// waited.
 func (d *Desk) isSilent(key record.Key) bool {
 	last := d.Wrote(key)
 	if key == d.Device || d.Now.Sub(last) <= silentAfter {
@@ -152,13 +149,13 @@ func (d *Desk) isSilent(key record.Key) bool {
 	})
 }
 
-// heard reports whether a device can be thought to be there: it wrote lately, or it is
-// reached and no teller, who would have written.
+// seemsActive reports whether a device is not silent, or is reachable and not a teller. A working teller would have
+// written something.
 func (d *Desk) seemsActive(key record.Key) bool {
 	return !d.isSilent(key) || d.Reached(key) && !slices.Contains(d.State.People.Tellers, key)
 }
 
-// deciding reports whether a proposal for other tellers is open.
+// tellerVoteOpen reports whether a proposal to change the tellers is open.
 func (d *Desk) tellerVoteOpen() bool {
 	for _, p := range d.Open() {
 		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectTellers }) {
@@ -168,7 +165,7 @@ func (d *Desk) tellerVoteOpen() bool {
 	return false
 }
 
-// SeatAdvice says how to revoke a device of this member that has a teller's seat.
+// SeatAdvice says how to revoke a device of the user's that is a teller.
 func (d *Desk) SeatAdvice(from record.Key) *reason.Reason {
 	for _, key := range d.Me.Devices {
 		if key != from && d.State.People.Stands(key) {

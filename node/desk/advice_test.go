@@ -18,8 +18,7 @@ const day = 24 * time.Hour
 
 func advice(h *nodetest.House) *reason.Reason { return nodetest.Ask(h, (*desk.Desk).Advice) }
 
-// advised fails the test unless a house is given advice of a code that names these people: all lists
-// of it, in their order, with bars between.
+// advised checks that a node gives advice with a code and that it names these people, with "|" between its lists.
 func advised(t *testing.T, h *nodetest.House, code, people string) *reason.Reason {
 	t.Helper()
 	got := advice(h)
@@ -29,7 +28,7 @@ func advised(t *testing.T, h *nodetest.House, code, people string) *reason.Reaso
 	return got
 }
 
-// lists are the people whom the lists in a reason name, also those of reasons in it.
+// lists returns the people whom the lists in a reason and its nested reasons name.
 func lists(h *nodetest.House, args []reason.Arg) string {
 	var all []string
 	for _, a := range args {
@@ -42,7 +41,7 @@ func lists(h *nodetest.House, args []reason.Arg) string {
 	return strings.Join(all, "|")
 }
 
-// typed are the devices that a reason advises as tellers, as they are typed in a command.
+// typed returns the tellers that a reason suggests, as command-line arguments.
 func typed(h *nodetest.House, advice *reason.Reason, code string, list int) (seats []string) {
 	for _, a := range nodetest.Within(advice, code).Args[list].List() {
 		seats = append(seats, desk.TypedSeat(h.See().State, a.Key()))
@@ -50,8 +49,7 @@ func typed(h *nodetest.House, advice *reason.Reason, code string, list int) (sea
 	return seats
 }
 
-// TestAdvice: three members with one teller are told what to type, and what they are told to type
-// works.
+// TestAdvice checks that three members with one teller get advice, and that following it works.
 func TestAdvice(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora Ann")
 	bo, chi, dora := others[0], others[1], others[2]
@@ -122,8 +120,8 @@ func TestAdvice(t *testing.T) {
 	}
 }
 
-// TestNoProposalThatWaits: while something waits for the only teller nobody is told to propose others,
-// not even by a node that was just started: that would wait as well, and pass when nobody wants it.
+// TestNoProposalThatWaits checks that no change of tellers is advised while the only teller is away, even just after a
+// start. The proposal would wait too, and could pass when it is no longer wanted.
 func TestNoProposalThatWaits(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
@@ -135,12 +133,12 @@ func TestNoProposalThatWaits(t *testing.T) {
 	}
 }
 
-// numbers are those of "reseat/too-few-left": how many must sign, of how many, and how many can.
+// numbers returns the counts in "reseat/too-few-left": signatures needed, voters, and voters left.
 func numbers(few *reason.Reason) [3]int64 {
 	return [3]int64{few.Args[0].Number(), few.Args[1].Number(), few.Args[3].Number()}
 }
 
-// inOrder are the names of people in the order of their ids, in which voters stand.
+// inOrder returns names in the order of their IDs, which is the order of voters.
 func inOrder(h *nodetest.House, names ...string) string {
 	s := h.See().State
 	slices.SortFunc(names, func(a, b string) int {
@@ -151,14 +149,13 @@ func inOrder(h *nodetest.House, names ...string) string {
 	return strings.Join(names, " ")
 }
 
-// minuted has somebody pay, and waits until that is in the minutes.
+// minuted makes a payment and waits until it is committed.
 func minuted(h *nodetest.House, who string) {
 	paid := h.Does(wish.Pay{Who: who, Amount: "1"})
 	h.Await("in the minutes", func(d *desk.Desk) bool { return d.State.InMinutes(paid) })
 }
 
-// TestStandstill: where enough members are left to sign, they are told how many it takes and what to
-// type, and that works.
+// TestStandstill checks the advice for a forced change of tellers, and that following it works.
 func TestStandstill(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -188,8 +185,7 @@ func TestStandstill(t *testing.T) {
 	}
 }
 
-// TestSuggested: who is there is named before who only wrote later, nobody whose computers are said
-// to be lost, and as many as the text speaks of.
+// TestSuggested checks that reachable devices are suggested first, lost ones never, and as many as the advice says.
 func TestSuggested(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli")
 	bo, chi, dora, eli := others[0], others[1], others[2], others[3]
@@ -226,8 +222,8 @@ func TestSuggested(t *testing.T) {
 	suggested("tellers/few", "Ana Bo|Ana Bo Dora")
 }
 
-// TestSuggestedThroughOthers: who is there through others is named before who only wrote later, on
-// each computer.
+// TestSuggestedThroughOthers checks that every node prefers an indirectly reachable device to one that only wrote
+// later.
 func TestSuggestedThroughOthers(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli")
 	bo, chi := others[0], others[1]
@@ -253,8 +249,7 @@ func TestSuggestedThroughOthers(t *testing.T) {
 	}
 }
 
-// TestStuck: where too few tellers can be reached, people are told what they can do should those be
-// lost, and after a day without being asked.
+// TestStuck checks that advice about unreachable tellers is available at once and is shown unasked after a day.
 func TestStuck(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora", "Eli", "Fay")
 	bo, chi, houses := others[0], others[1], append([]*nodetest.House{ana}, others...)
@@ -304,8 +299,8 @@ func TestStuck(t *testing.T) {
 	silent("Chi is there")
 }
 
-// TestOwnComputerLost: who lost the computer that alone keeps the minutes is told of it, and not to
-// reach themselves.
+// TestOwnComputerLost checks that someone who lost the only teller device is told so, and not told to contact
+// themselves.
 func TestOwnComputerLost(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	table := nodetest.Return(t, street, others[0].RecoveryCode("Ana"), ana.Phrase(), "desk")
@@ -331,8 +326,8 @@ func keys(a reason.Arg) (all []record.Key) {
 	return all
 }
 
-// TestRecoverWhoAloneKeepsTheMinutes: without the computer that is lost nothing gets into the
-// minutes, so no proposal is advised that would wait for ever.
+// TestRecoverWhoAloneKeepsTheMinutes checks that no recovery proposal is advised if only the lost device could commit
+// it.
 func TestRecoverWhoAloneKeepsTheMinutes(t *testing.T) {
 	for _, tt := range []struct {
 		others []string
@@ -355,8 +350,8 @@ func TestRecoverWhoAloneKeepsTheMinutes(t *testing.T) {
 	}
 }
 
-// TestReseatNotInTheMinutes: a computer that came while the minutes stand still cannot keep them,
-// which is said by its name, and is not suggested.
+// TestReseatNotInTheMinutes checks that a device whose addition is not committed is neither suggested nor accepted as
+// a teller.
 func TestReseatNotInTheMinutes(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	bo, chi := others[0], others[1]
@@ -378,8 +373,7 @@ func TestReseatNotInTheMinutes(t *testing.T) {
 	}
 }
 
-// TestUnseats: who keeps the minutes by a re-seating would be put out by a proposal whose author knew
-// nothing of that, and that is said; of a later one it is not.
+// TestUnseats checks that only a proposal which predates a forced change of tellers is flagged for undoing it.
 func TestUnseats(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]

@@ -9,26 +9,26 @@ import (
 )
 
 const (
-	// backupEvery is how old a backup may get before somebody is reminded of another.
+	// backupInterval is how old a backup may get before the user is reminded to make another.
 	backupInterval = 30 * 24 * time.Hour
 
-	// aloneFor is how long something may be on this computer alone without a word: most is with others by then.
+	// maxUnsharedAge is how long a record may exist only on this device before that calls for a backup. Most records
+	// have synced by then.
 	maxUnsharedAge = 24 * time.Hour
 )
 
-// Backup is what is known of the last one that this computer made; zero: it made none.
+// Backup describes the last backup made on this device. It is zero if there was none.
 type Backup struct {
 	_       struct{} `cbor:",toarray"`
-	Time    int64    // unix milliseconds
-	Records uint64   // how many were in it: the first that came here
+	Time    int64    // Unix milliseconds
+	Records uint64   // number of records in it, which are the first in this node's order of arrival
 }
 
-// BackupDue reminds of a backup; nil where that is not worth a word. It is where something that this person signed
-// would be lost with this computer: by what is known here nobody else holds it, and the last backup, which is not of
-// late, lacks it. Kept is what Kept returns.
+// BackupDue returns a reminder to make a backup, or nil. It reminds only if the last backup is old and lacks a record
+// of the user's that no other device is known to hold. The argument is the result of [Desk.Kept].
 func (d *Desk) BackupDue(kept []record.ID) *reason.Reason {
 	last := time.UnixMilli(d.Backup.Time)
-	if since := d.Now.Sub(last); 0 <= since && since < backupInterval { // by a clock that was ahead it says nothing
+	if since := d.Now.Sub(last); 0 <= since && since < backupInterval { // a backup dated in the future does not count
 		return nil
 	}
 	h := d.Coop.History()

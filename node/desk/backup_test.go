@@ -8,8 +8,7 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestBackupDue: somebody is reminded of a backup where something would be lost with their computer, and not before it
-// had time to reach others.
+// TestBackupDue checks that a backup is advised only for records that could be lost and have had time to sync.
 func TestBackupDue(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/text"
 )
 
-// ReadClause reads CLAUSE=VALUE, as people type what they want to have in the bylaws.
+// ReadClause parses a bylaw setting typed as CLAUSE=VALUE. A value that is not a whole number is taken as text.
 func ReadClause(typed string) (s member.Setting, err error) {
 	clause, value, ok := strings.Cut(typed, "=")
 	if !ok {
@@ -33,15 +33,15 @@ func ReadClause(typed string) (s member.Setting, err error) {
 	return s, nil
 }
 
-// UnitCalled returns the code of the unit that a word means: its code, what it is commonly called, or one of
-// the nouns that the co-op has for it; "" where it means none.
+// UnitCalled returns the code of the unit that a word refers to, or "". The word may be the code, a common name of the
+// unit, or one of the co-op's own nouns for it.
 func UnitCalled(s *coop.State, word string) string {
 	if code := amount.Among(word, Units(s)); code != "" {
 		return code
 	}
 	for _, code := range Units(s) {
 		n, ok := s.People.Bylaws.Nouns(member.UnitNouns + "/" + code)
-		if ok && word != "" && slices.ContainsFunc([]string{n.One, n.Many, n.Short}, // a unit need not have a short one
+		if ok && word != "" && slices.ContainsFunc([]string{n.One, n.Many, n.Short}, // the short noun may be empty
 			func(noun string) bool { return text.Same(word, noun) }) {
 			return code
 		}

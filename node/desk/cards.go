@@ -14,30 +14,33 @@ import (
 	"coop/sync/replica"
 )
 
-// Card is a join or recovery card that a newcomer shows at this node's door.
+// Card is a signed join or recovery request that a device has presented to this node.
 type Card struct {
 	Card    member.Card
-	Bytes   []byte
-	Seen    time.Time
+	Bytes   []byte    // the request as it was signed
+	Seen    time.Time // when it was first presented
 	Session replica.SessionID
-	Root    record.Key    // of who is to be recovered, when the card was first seen
-	Words   func() string // see WordsOf; the first call takes some 10 ms
+	Root    record.Key    // for a recovery, the member's root key when the request was first seen
+	Words   func() string // returns the verification code, see [WordsOf]; the first call takes about 10 ms
 }
 
-// Recovers reports whether it is the card of somebody whose keys are lost.
+// Recovers reports whether c asks to recover the account of a member who lost their keys.
 func (c Card) Recovers() bool { return c.Card.Recovers != (record.ID{}) }
 
-// Earlier puts first who came first.
+// Earlier orders requests by arrival.
 func (c Card) Earlier(o Card) int {
 	return cmp.Or(c.Seen.Compare(o.Seen), cmp.Compare(c.Session, o.Session), c.Card.Device.Compare(o.Card.Device))
 }
 
-// cardsMost is how many newcomers with a code are remembered at the door.
+// maxJoinCards is how many join requests a node remembers.
 const maxJoinCards = 64
 
-// DropCards forgets the cards for recoveries whose sessions are over, which take no code to show, and one of too many
-// others. That one came with the code that most have, such as one on a wall: so they push nobody out who has another.
-// Of these go first who does not wait here any more, the earliest first, and then who came last.
+// DropCards bounds the requests that a node remembers. It drops recovery requests whose session has ended, because
+// anyone can present one without an invitation. The function in reports whether a device has been admitted.
+//
+// If there are too many join requests, it drops one from the invitation with the most requests, so that a public
+// invitation cannot crowd out the holders of others. Among those it prefers the oldest that is no longer waiting, and
+// otherwise the newest.
 func DropCards(cards map[record.Key]Card, peers []replica.Peer, in func(record.Key) bool) {
 	open, with := map[replica.SessionID]bool{}, map[record.Key]int{}
 	for _, p := range peers {
@@ -73,8 +76,8 @@ func DropCards(cards map[record.Key]Card, peers []replica.Peer, in func(record.K
 	delete(cards, first.Card.Device)
 }
 
-// WordsOf returns the four words of a join or recovery card, for people to compare by voice;
-// "" of any other. It takes some 10 ms.
+// WordsOf returns the four-word verification code of an encoded join or recovery request, which people compare by
+// voice. It returns "" for other input, and takes about 10 ms.
 func WordsOf(card []byte) string {
 	c, err := member.ParseCard(card)
 	if err != nil {
@@ -83,8 +86,8 @@ func WordsOf(card []byte) string {
 	return keys.CardWords(c.Root, c.Device)
 }
 
-// AtDoor returns the cards that still ask for something, the longest here first: none of
-// who is in, and none of who has other keys since.
+// AtDoor returns the pending join and recovery requests, oldest first. It leaves out devices that were admitted, and
+// recoveries of members whose root key has changed since.
 func (d *Desk) AtDoor() []Card {
 	cards := slices.DeleteFunc(slices.Clone(d.Cards), func(c Card) bool {
 		m, _ := d.State.People.Members.Get(c.Card.Recovers)
@@ -94,12 +97,12 @@ func (d *Desk) AtDoor() []Card {
 	return cards
 }
 
-// recoveriesShown is how many cards for the recovery of one person are shown.
+// maxRecoveriesShown is how many recovery requests for one member are shown.
 const maxRecoveriesShown = 4
 
-// Shown leaves out what is too much for one person, and says how many cards that are. Whoever
-// was put out can show any number, in any member's name, and hold a place with each; so the
-// true one need not be among those shown, and is found by its words.
+// Shown limits the recovery requests per member, and returns how many it left out. An expelled person can present any
+// number of them in any member's name, so the real one may be among those left out. [Desk.FindCard] still finds it by
+// its verification code.
 func Shown(all []Card) (shown []Card, hidden int) {
 	of := map[record.ID]int{}
 	for _, c := range all {
@@ -114,7 +117,7 @@ func Shown(all []Card) (shown []Card, hidden int) {
 	return shown, hidden
 }
 
-// Wants says what who shows a card wants, and what to do.
+// Wants describes a join or recovery request and how to answer it.
 func (d *Desk) Wants(c Card) *reason.Reason {
 	if !c.Recovers() {
 		if doubts := Doubts(d.State, c.Card); doubts != nil {
@@ -125,8 +128,8 @@ func (d *Desk) Wants(c Card) *reason.Reason {
 	return reason.New("newcomer/recovers", c.Card.Recovers, d.NewKeys(c.Card))
 }
 
-// NewKeys says how to propose the new keys of a card for somebody. Who keeps the minutes
-// gives up the seat in the same decision.
+// NewKeys says how to propose the recovery that c requests. If the member is a teller, the same proposal must name
+// other tellers.
 func (d *Desk) NewKeys(c member.Card) *reason.Reason {
 	people := d.State.People
 	if !people.IsTeller(c.Recovers) {
@@ -148,8 +151,7 @@ func (d *Desk) NewKeys(c member.Card) *reason.Reason {
 	return reason.New("recover/propose-seat", c.Recovers, c.Device, seats)
 }
 
-// FindCard returns the card of a newcomer at this node's door, by its words, by name or by
-// the beginning of its id.
+// FindCard returns the pending request that has a verification code, a name or an ID prefix.
 func (d *Desk) FindCard(typed string) (Card, error) {
 	all := d.AtDoor()
 	if words, ok := keys.ParseCardWords(typed); ok {
@@ -161,8 +163,8 @@ func (d *Desk) FindCard(typed string) (Card, error) {
 	return OneCard(typed, all, func(c Card) member.Card { return c.Card })
 }
 
-// OneCard returns the card that a name or the beginning of its id means. Two with one name
-// are told apart by the id.
+// OneCard returns the only element of cards whose request has a name or an ID prefix. If several match, the error
+// lists their IDs.
 func OneCard[T any](typed string, cards []T, card func(T) member.Card) (found T, err error) {
 	typed = strings.TrimSpace(typed)
 	var keys []record.Key

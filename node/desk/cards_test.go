@@ -10,8 +10,8 @@ import (
 	"coop/sync/replica"
 )
 
-// TestDropCards: whoever has a code that many have, such as one on a wall, pushes nobody out who waits at the door, nor who
-// left a card there with another code. Who was let in makes room first.
+// TestDropCards checks that a public invitation cannot crowd out other requests, and that admitted devices are dropped
+// first.
 func TestDropCards(t *testing.T) {
 	key := func(kind, n int) record.Key { return record.Key{byte(kind), byte(n)} }
 	wall, own, in := key(1, 1), key(1, 2), key(2, 3)

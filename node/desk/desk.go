@@ -1,7 +1,3 @@
-// Package desk is what one member's node knows at one moment, and what follows from it:
-// whom a name means, who can be reached, what an act waits for, what should be done about
-// the tellers. It does no input and output, so all of it is tested without a node. What it
-// says it says in reasons.
 package desk
 
 import (
@@ -19,30 +15,30 @@ import (
 	"coop/sync/replica"
 )
 
-// Desk is what a node knows at one moment. The node makes one for whoever asks or wants
-// something, in its loop; nothing of Coop may be kept for later, all else may.
+// Desk is a snapshot of what a node knows. The node builds one in its event loop for each query or command. Coop
+// belongs to that loop and must not be retained; the other fields may be.
 type Desk struct {
 	Coop   *coop.Coop
-	State  *coop.State   // of the same moment
-	Me     member.Member // zero while this computer is nobody's
-	Device record.Key    // of this computer
+	State  *coop.State   // the state of Coop at this moment; nil if the node holds no records
+	Me     member.Member // the user, or zero if this device may not act for anyone
+	Device record.Key    // this node's device key
 	Now    time.Time
 
 	Peers  []replica.Peer
 	Delays []replica.Delay
-	Where  map[replica.SessionID]string // at what address each is
-	Since  time.Time                    // when this node got its network; zero: it has none
-	Cards  []Card                       // at this node's door, see AtDoor
+	Where  map[replica.SessionID]string // the network address of each session
+	Since  time.Time                    // when the node was attached to a network, or zero if it has none
+	Cards  []Card                       // the join and recovery requests made at this node, see [Desk.AtDoor]
 
 	Others
 	Here
-	Lately *Lately                          // see News; the node keeps it from one desk to the next
-	Load   func(history.Ref) *record.Record // a record that is held, with its body
+	Lately *Lately                          // the cache of [Desk.News], which the node keeps between desks
+	Load   func(history.Ref) *record.Record // reads a stored record with its body
 
-	open []*proposal.Proposal // see Open; nil: nobody asked yet
+	open []*proposal.Proposal // the cache of [Desk.Open]
 }
 
-// Open returns the proposals that are not decided, by id. They are looked up once for a desk, and must not be changed.
+// Open returns the undecided proposals, sorted by ID. The result is cached and must not be modified.
 func (d *Desk) Open() []*proposal.Proposal {
 	if d.open == nil {
 		for id := range d.State.Proposals.Undecided.All() {
@@ -53,8 +49,8 @@ func (d *Desk) Open() []*proposal.Proposal {
 	return d.open
 }
 
-// Owner is under which id the history knows the person of this device: that of the member,
-// but for a device that came with a recovery.
+// Owner returns the ID under which the history records this device's owner. It is the member ID, unless the device was
+// added by a recovery.
 func (d *Desk) Owner() record.ID {
 	h := d.Coop.History()
 	if tips := h.TipsOf(d.Device); len(tips) > 0 {
@@ -63,16 +59,19 @@ func (d *Desk) Owner() record.ID {
 	return d.State.People.OwnerOf(d.Device)
 }
 
-// Todo is what waits for this member.
+// Todo holds the votes, payments and join requests that wait for the user.
+//
+// Deprecated: Use [Desk.Tasks], which has all kinds of tasks.
 type Todo struct {
-	Vote    []*proposal.Proposal // open, and they have not voted
-	Confirm []ledger.Payment     // to accept or to pay
-	Admit   []Card               // newcomers whom they may admit, and members to be recovered
-	Hidden  int                  // cards for recoveries that are not shown, since too many are for one person
+	Vote    []*proposal.Proposal // open proposals on which the user has not voted
+	Confirm []ledger.Payment     // payments to accept and requests to pay
+	Admit   []Card               // join and recovery requests that the user may answer
+	Hidden  int                  // number of recovery requests that are left out, see [Shown]
 }
 
-// Todo returns what waits for this member. It costs the proposals that are open, and what
-// this member has not answered.
+// Todo returns the votes, payments and join requests that wait for the user.
+//
+// Deprecated: Use [Desk.Tasks].
 func (d *Desk) Todo() (t Todo) {
 	if d.Me.ID == (record.ID{}) {
 		return t
@@ -103,8 +102,7 @@ func (d *Desk) Incomplete() *reason.Reason {
 	return nil
 }
 
-// Wrote is the time of the latest record of a device, as its own clock said; zero if there is
-// none.
+// Wrote returns the timestamp of a device's latest record by the device's own clock, or zero if there is none.
 func (d *Desk) Wrote(device record.Key) (at time.Time) {
 	h := d.Coop.History()
 	for _, tip := range h.TipsOf(device) {
@@ -115,7 +113,7 @@ func (d *Desk) Wrote(device record.Key) (at time.Time) {
 	return at
 }
 
-// inPast reports whether an act has a record in its past; false where either is not held.
+// inPast reports whether the record id is an ancestor of the record act. It is false if either is not stored.
 func (d *Desk) inPast(id, act record.ID) bool {
 	h := d.Coop.History()
 	a, has := h.Find(id)
@@ -123,8 +121,8 @@ func (d *Desk) inPast(id, act record.ID) bool {
 	return has && held && h.InPast(a, b)
 }
 
-// TextOf returns the exact text that a proposal was opened with, or why that cannot be
-// read: no rule keeps a member from opening one with a text that is not there.
+// TextOf returns the version of the text with which a proposal was opened. It returns an error if that version cannot
+// be read, because no rule stops a member from naming a text that does not exist.
 func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
 	if p.Doc == (record.ID{}) {
 		return "", nil
@@ -133,13 +131,14 @@ func TextOf(c *coop.Coop, p proposal.Proposal) (text string, unread error) {
 		return "", reason.New("version/empty")
 	}
 	if made, held := c.History().Find(p.Doc); held && document.Erasable(c.History().At(made).Kind) {
-		return "", reason.New("document/unknown", p.Doc) // nobody votes on what can be erased afterwards
+		return "", reason.New("document/unknown", p.Doc) // a text that is voted on must not be erasable
 	}
 	passages, err := c.Library().Passages(p.Doc, p.Version, "text")
 	return document.Flat(passages), err
 }
 
-// AddedItself reports whether this computer came to its member by the 24 words, which somebody typed on it.
+// AddedItself reports whether this device was set up with the recovery phrase, alone or with a backup, instead of
+// being approved from another device.
 func (d *Desk) AddedItself() bool {
 	h := d.Coop.History()
 	ref, held := h.IntroducedBy(d.Device)

@@ -11,16 +11,16 @@ import (
 const (
 	day = 24 * time.Hour
 
-	// answerWithin is after what time somebody is reminded of a payment or request that waits for them.
+	// answerReminderAfter is how long a payment or request may stay unanswered before the user is reminded.
 	answerReminderAfter = 3 * day
 
-	// renewWithin is how long before the end of an offer or need its owner is reminded.
+	// renewReminderBefore is how long before a listing expires its owner is reminded.
 	renewReminderBefore = 3 * day
 )
 
-// due returns what presses: a vote that is missing, as long before it can be closed as the bylaws leave
-// everything open at the least; a payment or request that waits for an answer; an offer or need that ends, or
-// that two computers of its owner changed in two ways.
+// reminders returns the notifications about things that are due: missing votes, unanswered payments and requests,
+// expiring listings, and listings with conflicting edits. A vote is due from the shortest voting period of the bylaws
+// before the proposal can be closed.
 func (d *Desk) reminders() (all []News) {
 	remind := func(from time.Time, n News) {
 		quiet := d.Hears(n.About) == Quiet

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Explain says what happened, what it means and what to do.
+// Explain describes a conflict or misbehaviour report: what happened, what it means, and what to do.
 func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
 	kind := "trouble/" + string(t.Kind)
 	what, do = reason.New(kind, t.Person, t.Device), reason.New(kind+"-do", t.Person)
@@ -42,7 +42,7 @@ func (d *Desk) Explain(t Trouble) (what, means, do *reason.Reason) {
 	return what, means, do
 }
 
-// afterFork says what to do about a device that is out because it forked.
+// forkAdvice says what to do about a device that was excluded for equivocation.
 func (d *Desk) forkAdvice(key record.Key) *reason.Reason {
 	device, ok := d.State.People.Devices.Get(key)
 	switch {
@@ -54,7 +54,7 @@ func (d *Desk) forkAdvice(key record.Key) *reason.Reason {
 	return reason.New("trouble/fork-do", device.Member, key)
 }
 
-// Says says what a record does, or wants to do.
+// Says describes what a record does or attempts to do.
 func (d *Desk) Says(r *record.Record) *reason.Reason {
 	if r.Hollow && d.State != nil && d.State.Erased.Has(r.ID) {
 		return reason.New("record/erased")
@@ -112,7 +112,7 @@ func describeMoney(r *record.Record) *reason.Reason {
 	return nil
 }
 
-// saysOfRule says what is accepted beforehand.
+// describeRule describes an auto-accept rule.
 func describeRule(b ledger.RuleBody) *reason.Reason {
 	var clauses []*reason.Reason
 	for _, c := range b.Accepts {
@@ -129,7 +129,8 @@ func describeRule(b ledger.RuleBody) *reason.Reason {
 	return reason.New("record/rule", clauses)
 }
 
-// noted adds a note, where there is one, behind the arguments: the code ends in "-noted" then.
+// withNote returns the reason with a code. If there is a note, it appends "-noted" to the code and an excerpt of the
+// note to the arguments.
 func withNote(code, note string, args ...any) *reason.Reason {
 	if note == "" {
 		return reason.New(code, args...)
@@ -262,7 +263,7 @@ func describeDocument(r *record.Record) *reason.Reason {
 	return nil
 }
 
-// titled returns the title, or else the beginning of a text, that ops write.
+// titleInOps returns an excerpt of the first title or text that ops write.
 func titleInOps(ops []document.Op) string {
 	for _, op := range ops {
 		if op.Text != "" && (op.Field == "title" || op.Field == "text") {
@@ -272,7 +273,7 @@ func titleInOps(ops []document.Op) string {
 	return ""
 }
 
-// first returns the first characters of a text.
+// excerpt shortens a text to 60 characters and an ellipsis.
 func excerpt(text string) string {
 	const most = 60
 	if r := []rune(text); len(r) > most {

@@ -11,7 +11,7 @@ import (
 	"coop/node/desk"
 )
 
-// pass is the body of an act that hands on a seat.
+// pass is the body of a record that hands over a teller's seat.
 type pass struct {
 	_        struct{} `cbor:",toarray"`
 	From, To record.Key
@@ -19,7 +19,7 @@ type pass struct {
 	RootSig  record.Sig
 }
 
-// TestSays: a record says whom and what it is about, and not only of which kind it is.
+// TestSays checks that the description of a record names its subject and not only its kind.
 func TestSays(t *testing.T) {
 	a, b, ana := record.NewPrivate([32]byte{1}).Public(), record.NewPrivate([32]byte{2}).Public(), record.ID{1}
 	end := time.UnixMilli(1_800_000_000_000)

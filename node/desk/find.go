@@ -19,15 +19,14 @@ import (
 	"coop/sync/replica"
 )
 
-// minPrefix is how much of an id a person must type: fewer characters would soon name two
-// things.
+// minPrefix is the shortest ID prefix that is accepted. Shorter ones would soon be ambiguous.
 const minPrefix = 4
 
-// idLen is how many characters an id has.
+// idLen is the length of an ID in text form.
 const idLen = 52
 
-// findByID returns the row whose id begins with what a person typed. What names the kind of
-// thing in the codes: each has words of its own, for each is shown elsewhere.
+// findByID returns the only row whose ID starts with typed. The argument what names the kind of row and is the first
+// part of the error codes, so that each kind can have its own hint.
 func findByID[V any](t table.Table[record.ID, V], what, typed string) (V, error) {
 	var found V
 	typed = strings.ToLower(strings.TrimSpace(typed))
@@ -45,7 +44,7 @@ func findByID[V any](t table.Table[record.ID, V], what, typed string) (V, error)
 	return found, reason.New(what+"/several", typed, n)
 }
 
-// findEither is findByID for two kinds of things that are named in the same place.
+// findEither is like [findByID] for an argument that may name a row of either of two tables.
 func findEither[A, B any](
 	a table.Table[record.ID, A], b table.Table[record.ID, B], what, typed string,
 ) (record.ID, error) {
@@ -63,7 +62,7 @@ func findEither[A, B any](
 	return second, nil
 }
 
-// beginning returns how many ids begin with typed, and one of them.
+// findPrefix returns the number of IDs that start with typed, and one of them.
 func findPrefix[V any](t table.Table[record.ID, V], typed string) (found record.ID, n int) {
 	for id := range t.From(lowestWithPrefix(typed)) {
 		if !strings.HasPrefix(id.String(), typed) {
@@ -75,7 +74,7 @@ func findPrefix[V any](t table.Table[record.ID, V], typed string) (found record.
 	return found, n
 }
 
-// lowest is the least id that can begin so: all whose text begins with it stand behind it.
+// lowestWithPrefix returns a lower bound of the IDs that start with typed.
 func lowestWithPrefix(typed string) record.ID {
 	id, err := record.ParseID(typed + strings.Repeat("a", max(0, idLen-len(typed))))
 	if err != nil {
@@ -84,11 +83,11 @@ func lowestWithPrefix(typed string) record.ID {
 	return id
 }
 
-// FindMember returns the person whom a name or the beginning of an id means. A whole id
-// means its owner. What is one person's name and begins another's id means neither, for
-// nobody shall get what was meant for the other; and so it is with a name that one has and another
-// had. Who alone had it is not taken for meant: the error says what they are called now. Those who
-// are gone count by name only where nobody else has or had the name.
+// FindMember returns the person who has a name or an ID prefix.
+//
+// It never guesses, because a payment must not reach the wrong person. It fails if typed is one person's name and
+// another's ID prefix or former name. If it is only a former name, the error gives the current one. Former members
+// match by name only if no current member does.
 func FindMember(s *coop.State, typed string) (member.Member, error) {
 	typed = strings.TrimSpace(typed)
 	found := membersNamed(s.People, typed)
@@ -123,10 +122,10 @@ func FindMember(s *coop.State, typed string) (member.Member, error) {
 	return member.Member{}, reason.New("member/several", typed, len(found), found[0].ID, apart)
 }
 
-// maxTold is how many people of one name are told apart in a message.
+// maxNamesakes is how many people an error message lists.
 const maxNamesakes = 5
 
-// called returns who has or had a name: who is there, or if nobody is, who is gone.
+// membersNamed returns the people who have or had a name. It returns former members only if there are no others.
 func membersNamed(people *member.State, name string) (found []member.Member) {
 	var gone []member.Member
 	for _, m := range people.Members.All() {
@@ -144,8 +143,8 @@ func membersNamed(people *member.State, name string) (found []member.Member) {
 	return found
 }
 
-// resembling returns those who are there and have a name that somebody may have meant by
-// another: one of its words, the beginning of one, or a name with a letter or two typed wrong.
+// similarlyNamed returns the current members whom typed may have meant: it is a prefix of their name or of one of its
+// words, or differs from one by a typo or two.
 func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 	typed = text.Fold(typed)
 	like := func(word string) bool {
@@ -161,17 +160,18 @@ func similarlyNamed(people *member.State, typed string) (ids []record.ID) {
 	return ids
 }
 
-// formerly reports whether a person who is meant is called otherwise by now.
+// isFormerName reports whether typed matched m only by a name that m no longer has.
 func isFormerName(m member.Member, typed string) bool {
 	return !text.Same(m.Name, typed) && !hasIDPrefix(m.ID, typed)
 }
 
-// beginsID reports whether a person typed enough of an id, in whatever case.
+// hasIDPrefix reports whether typed is a long enough prefix of id, ignoring case.
 func hasIDPrefix(id record.ID, typed string) bool {
 	return len(typed) >= minPrefix && strings.HasPrefix(id.String(), strings.ToLower(typed))
 }
 
-// FindAccount returns whose account a name or an id means: a person's or the co-op's.
+// FindAccount returns the owner of the account that a name or an ID prefix means: a person, someone who is awaited
+// from the preceding co-op, or the co-op itself for its treasury.
 func FindAccount(s *coop.State, typed string) (record.ID, error) {
 	if text.Same(strings.TrimSpace(typed), member.Treasury) || typed == s.People.Coop.String() {
 		return s.People.Coop, nil
@@ -183,8 +183,7 @@ func FindAccount(s *coop.State, typed string) (record.ID, error) {
 	return m.ID, err
 }
 
-// findAwaited returns the one person who has not come yet whom a name or the beginning of
-// an id means.
+// findAwaited returns the only awaited person who has a name or an ID prefix.
 func findAwaited(s *coop.State, typed string) (found member.Awaited, ok bool) {
 	n := 0
 	for _, a := range s.People.Awaited.All() {
@@ -200,7 +199,7 @@ func findAwaited(s *coop.State, typed string) (found member.Awaited, ok bool) {
 	return found, n == 1
 }
 
-// FindUnit returns the unit that a person means; "" is the co-op's first.
+// FindUnit returns the unit that a code or a noun means. The empty string means the co-op's first unit.
 func FindUnit(s *coop.State, code string) (member.Unit, error) {
 	if code == "" {
 		return s.People.Units[0], nil
@@ -212,24 +211,24 @@ func FindUnit(s *coop.State, code string) (member.Unit, error) {
 	return u, nil
 }
 
-// FindListing returns the listing whose id begins with what a person typed.
+// FindListing returns the listing that has an ID prefix.
 func FindListing(s *coop.State, typed string) (listing.Listing, error) {
 	l, err := findByID(s.Listings, "listing", typed)
 	return l, orErased(s, typed, err)
 }
 
-// FindComment returns the comment whose id begins with what a person typed.
+// FindComment returns the comment that has an ID prefix.
 func FindComment(s *coop.State, typed string) (listing.Comment, error) {
 	c, err := findByID(s.Comments, "comment", typed)
 	return c, orErased(s, typed, err)
 }
 
-// FindProposal returns the proposal whose id begins with what a person typed.
+// FindProposal returns the proposal that has an ID prefix.
 func FindProposal(s *coop.State, typed string) (proposal.Proposal, error) {
 	return findByID(s.Proposals.Proposals, "proposal", typed)
 }
 
-// FindText returns a text that all may write along, by its own id or its proposal's.
+// FindText returns a draft by a prefix of its own ID or of its proposal's.
 func FindText(s *coop.State, typed string) (proposal.Text, error) {
 	t, noDraft := findByID(s.Texts, "draft", typed)
 	p, noProposal := FindProposal(s, typed)
@@ -246,23 +245,24 @@ func FindText(s *coop.State, typed string) (proposal.Text, error) {
 	return t, nil
 }
 
-// FindPayment returns the payment or request whose id begins with what a person typed.
+// FindPayment returns the payment or request that has an ID prefix.
 func FindPayment(s *coop.State, typed string) (ledger.Payment, error) {
 	return findByID(s.Ledger.Payments, "payment", typed)
 }
 
-// FindAbout returns the listing or the proposal that a payment or comment is about.
+// FindAbout returns the ID of the listing or proposal that has an ID prefix. Payments and comments can refer to
+// either.
 func FindAbout(s *coop.State, typed string) (record.ID, error) {
 	return findEither(s.Listings, s.Proposals.Proposals, "about", typed)
 }
 
-// FindContent returns the listing or the comment that somebody wants hidden or shown.
+// FindContent returns the ID of the listing or comment that has an ID prefix.
 func FindContent(s *coop.State, typed string) (record.ID, error) {
 	id, err := findEither(s.Listings, s.Comments, "content", typed)
 	return id, orErased(s, typed, err)
 }
 
-// FindErasable returns the listing or the comment that somebody wants erased.
+// FindErasable is like [FindContent], but explains that drafts and proposals cannot be erased.
 func FindErasable(s *coop.State, typed string) (record.ID, error) {
 	id, err := FindContent(s, typed)
 	if _, none := findEither(s.Texts, s.Proposals.Proposals, "about", typed); err != nil && none == nil {
@@ -271,7 +271,7 @@ func FindErasable(s *coop.State, typed string) (record.ID, error) {
 	return id, err
 }
 
-// orErased says of something that was not found that it is erased, if it is.
+// orErased replaces a lookup error with "erase/gone" if typed names erased content.
 func orErased(s *coop.State, typed string, notFound error) error {
 	if notFound == nil {
 		return nil
@@ -282,7 +282,7 @@ func orErased(s *coop.State, typed string, notFound error) error {
 	return notFound
 }
 
-// FindDocument returns the listing or the text that an id means: see FindText.
+// FindDocument returns the ID of the listing or draft that typed means. See [FindText].
 func FindDocument(s *coop.State, typed string) (record.ID, error) {
 	if l, err := FindListing(s, typed); err == nil {
 		return l.ID, nil
@@ -294,8 +294,8 @@ func FindDocument(s *coop.State, typed string) (record.ID, error) {
 	return t.ID, noText
 }
 
-// FindAct returns the act that an id means: any record, and of a proposal that is over the one
-// that decided it.
+// FindAct returns the record that has an ID prefix. For a proposal that has ended, it returns the record that ended
+// it.
 func (d *Desk) FindAct(typed string) (record.ID, error) {
 	id, err := d.FindRecord(typed)
 	if p, ok := d.State.Proposals.Proposals.Get(id); ok && p.Status != proposal.StatusOpen {
@@ -304,14 +304,12 @@ func (d *Desk) FindAct(typed string) (record.ID, error) {
 	return id, err
 }
 
-// FindDevice returns the device of somebody that a name, or the beginning of a key, means;
-// one that is revoked means nothing any more.
+// FindDevice returns the device of m that has a name or a key prefix. Revoked devices do not match.
 func FindDevice(people *member.State, m member.Member, typed string) (member.Device, error) {
 	return oneDevice(m, typed, devicesNamed(people, m, typed))
 }
 
-// FindSeat is FindDevice for a device that is to keep the minutes: one that forked cannot, and
-// so is not meant.
+// FindSeat is like [FindDevice] for a device that is to become a teller, so excluded devices do not match either.
 func FindSeat(people *member.State, m member.Member, typed string) (member.Device, error) {
 	found := devicesNamed(people, m, typed)
 	found = slices.DeleteFunc(found, func(d member.Device) bool { return !people.Stands(d.Key) })
@@ -339,7 +337,7 @@ func devicesNamed(people *member.State, m member.Member, typed string) (found []
 	return found
 }
 
-// FindInvite returns the invite that a code, or the beginning of its key, means.
+// FindInvite returns the invitation that has a code or a key prefix.
 func FindInvite(s *coop.State, typed string) (member.Invitation, error) {
 	typed = strings.TrimSpace(typed)
 	if code, err := member.ParseInvite(typed); err == nil {
@@ -362,8 +360,7 @@ func FindInvite(s *coop.State, typed string) (member.Invitation, error) {
 	return member.Invitation{}, reason.New("invite/several", typed, len(found))
 }
 
-// PeersCalled returns the sessions with peers that a name of a person, or an address, means; with
-// "" all.
+// PeersCalled returns the sessions with a member's name or a network address. The empty string matches all.
 func (d *Desk) PeersCalled(typed string) (ids []replica.SessionID) {
 	for _, p := range d.Peers {
 		owner := ""

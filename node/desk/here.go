@@ -9,52 +9,52 @@ import (
 	"coop/crdt/record"
 )
 
-// Here is what is to be said of this computer, whatever it holds.
+// Here is the local state of a node, which is not derived from the co-op's records.
 type Here struct {
-	Joined bool             // this node shows and serves what it holds, and its person can write
-	Known  bool             // what is held can be shown: this node is in the co-op, or was
-	NotIn  *reason.Reason   // why this computer has no place in the co-op, where it has none
-	Broken *reason.Reason   // why nothing can be written now; nil: it can
-	Proof  []*record.Record // that this device signed two records in one slot, and so signs no more; nil: none
+	Joined bool             // whether the node was admitted, so that it syncs and the user can write
+	Known  bool             // whether its records may be shown, because it is or was in the co-op
+	NotIn  *reason.Reason   // the error to report while it is not admitted
+	Broken *reason.Reason   // why nothing can be written now, or nil
+	Proof  []*record.Record // two records that show that this device equivocated, or nil
 
-	Waits   *reason.Reason // what a newcomer waits for, as it was last told
-	ShutOut *reason.Reason // who closed the door on this node, and why; nil: nobody since it was let in
+	Waits   *reason.Reason // what the join request waits for, as a peer last reported
+	ShutOut *reason.Reason // which peer rejected this node since it was last admitted and why, or nil
 
-	Clock        *reason.Reason // what should be said about this computer's clock
-	ClockBlocked bool           // it may be wrong: nothing is done that it decides
+	Clock        *reason.Reason // a warning about the local clock, or nil
+	ClockBlocked bool           // whether actions that depend on the clock are suspended
 
-	Guard  string // of the keys, see keys.Latch
-	Locked bool
-	Words  bool            // the 24 words are on this computer
-	Card   func() string   // the four words of the card that it shows at doors; the first call takes some 10 ms
-	Addrs  func() []string // under which this node can be reached; the system is asked each time
-	Relays func() []string // addresses of those that pass calls on to it
+	Guard  string          // how the keys are protected, see [keys.Latch]
+	Locked bool            // whether a passphrase is needed before signing
+	Words  bool            // whether the recovery phrase is stored on this device
+	Card   func() string   // returns this device's verification code; the first call takes about 10 ms
+	Addrs  func() []string // returns this node's addresses, asking the system each time
+	Relays func() []string // returns the addresses of the relays that serve this node
 	Events []Event
-	Hidden []record.ID // listings and comments that are hidden on this computer alone, sorted
+	Hidden []record.ID // listings and comments hidden on this device only, sorted
 
-	Seen    Seen     // up to where this person has seen the news
-	Threads []Thread // of which they want to hear more or less than others do, sorted by id
+	Seen    Seen     // how far the user has read the notifications
+	Threads []Thread // the user's notification settings, sorted by ID
 
 	Refused   func(member.Card) bool // whether the user refused a join request; nil if none was refused
 	Dismissed []record.ID            // keys of the tasks that the user dismissed, oldest first
 
-	Backup   Backup               // the last that was made
-	HasPhoto func(record.ID) bool // whether the bytes of a photo are on this computer
-	Differ   []Differing          // what was found by comparing documents with Automerge
+	Backup   Backup               // the last backup
+	HasPhoto func(record.ID) bool // reports whether a photo is stored on this device
+	Differ   []Differing          // documents that failed the check against Automerge
 }
 
-// Event is something that happened at this node.
+// Event is an entry in the node's in-memory event log.
 type Event struct {
 	Time    time.Time
 	What    *reason.Reason
-	Trouble bool // a peer did what no honest one does, or brought too much
+	Trouble bool // whether a peer misbehaved or exceeded its quota
 }
 
-// Differing is a document of which Automerge says something else than this node shows. Without fields it is one that
-// Automerge could not build.
+// Differing is a document for which Automerge computes another value than this node. If Fields is empty, Automerge
+// could not build the document.
 type Differing struct {
 	_      struct{} `cbor:",toarray"`
 	Doc    record.ID
-	Time   int64 // when that was found, in unix milliseconds
+	Time   int64 // when the difference was found, in Unix milliseconds
 	Fields []document.Mismatch
 }

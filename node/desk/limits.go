@@ -11,7 +11,7 @@ import (
 	"coop/sync/replica"
 )
 
-// Limits says which limits this node's person has reached, each as it would refuse them.
+// Limits returns the limits that the user has reached, each as the error that it would cause.
 func (d *Desk) Limits() (all []*reason.Reason) {
 	if d.Me.ID == (record.ID{}) {
 		return nil

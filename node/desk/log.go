@@ -9,19 +9,19 @@ import (
 	"coop/crdt/record"
 )
 
-// Entry is one record, for the log of the co-op.
+// Entry summarizes one record for the log.
 type Entry struct {
-	Place   int // in this node's order of admission, counted from 1
+	Place   int // position in this node's order of arrival, starting at 1
 	ID      record.ID
 	Kind    string
-	Author  record.ID // who wrote it; zeros: nobody of the co-op
+	Author  record.ID // the member who wrote it, or zero if the device belongs to none
 	Device  record.Key
-	Time    time.Time // as the author's clock said
-	Minuted bool
-	Problem reason.Reason // why it has no effect; zero: it has
+	Time    time.Time     // by the author's clock
+	Minuted bool          // whether it is committed
+	Problem reason.Reason // why it was rejected, or zero
 }
 
-// Log returns up to most records after a place in this node's order of admission.
+// Log returns up to most records that follow a position in this node's order of arrival.
 func (d *Desk) Log(after, most int) (entries []Entry) {
 	h := d.Coop.History()
 	for i := max(after, 0); i < h.Len() && len(entries) < most; i++ {
@@ -41,8 +41,7 @@ func (d *Desk) Log(after, most int) (entries []Entry) {
 	return entries
 }
 
-// FindRecord returns the id of the record that begins with what a person typed. It costs a look
-// at every record, unless the whole id was typed.
+// FindRecord returns the ID of the record that has an ID prefix. It scans all records unless the whole ID is given.
 func (d *Desk) FindRecord(typed string) (record.ID, error) {
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	h := d.Coop.History()

@@ -14,24 +14,21 @@ import (
 	"coop/sync/replica"
 )
 
-// Labels say what people are called wherever they could be taken for somebody else, and who
-// of them is gone.
+// Labels gives people display names that cannot be mistaken for one another, and marks former members.
 type Labels struct {
-	Word  func(string) string // in the language of who reads, for what is no name; nil: as it stands
+	Word  func(string) string // translates words that are not names; nil leaves them in English
 	state *coop.State
-	alike lookalike.Names[member.Member] // nil until somebody is asked for
+	alike lookalike.Names[member.Member] // built on first use
 }
 
-// NewLabels returns the labels of the people in a state.
+// NewLabels returns the labels for the people in s.
 func NewLabels(s *coop.State) *Labels { return &Labels{state: s} }
 
-// Of returns what to call the owner of an account: as Name does, and that they left or were
-// expelled.
+// Of is like [Labels.Name], but also notes if the person left or was expelled.
 func (l *Labels) Of(id record.ID) string { return l.label(id, true) }
 
-// Name returns what a sentence calls the owner of an account, which says itself if they are
-// gone: the name, and behind it in brackets the beginning of the id, of who has the name of
-// another, or one that looks like it or like the treasury's.
+// Name returns the name of an account's owner, for a sentence. If the name equals or resembles another person's or the
+// treasury's, an ID prefix follows in brackets.
 func (l *Labels) Name(id record.ID) string { return l.label(id, false) }
 
 func (l *Labels) label(id record.ID, gone bool) string {
@@ -56,8 +53,7 @@ func (l *Labels) label(id record.ID, gone bool) string {
 	return name + " (" + strings.Join(marks, ", ") + ")"
 }
 
-// likeTreasury reports whether a name can be taken for the treasury's, by who reads this language or
-// English.
+// likeTreasury reports whether a name resembles the treasury's in English or in the reader's language.
 func (l *Labels) likeTreasury(name string) bool {
 	own := l.translate(member.Treasury)
 	return lookalike.Contains(name, member.Treasury) || own != member.Treasury && lookalike.Contains(name, own)
@@ -70,8 +66,8 @@ func (l *Labels) translate(english string) string {
 	return l.Word(english)
 }
 
-// Alike returns the other people who have or had a person's name, or one that looks like it, or are
-// awaited by such a name. Who is gone is mistaken for nobody who is there.
+// Alike returns the other people, including awaited ones, whose current or former name equals or resembles that of m.
+// Former members are left out unless m is one.
 func (l *Labels) Alike(m member.Member) (others []member.Member) {
 	if l.alike == nil {
 		l.alike = lookalike.Names[member.Member]{}
@@ -94,7 +90,7 @@ func (l *Labels) Alike(m member.Member) (others []member.Member) {
 	return others
 }
 
-// NameOf returns the name of the owner of an account.
+// NameOf returns the plain name of an account's owner.
 func NameOf(s *coop.State, id record.ID) string {
 	if id == s.People.Coop {
 		return member.Treasury
@@ -108,8 +104,8 @@ func NameOf(s *coop.State, id record.ID) string {
 	return id.Short()
 }
 
-// Typed is how somebody is typed so that they alone are meant: by name where that is
-// enough, and a shell reads nothing more in it.
+// Typed returns the command-line argument that identifies a person: their name if it is unambiguous and needs no
+// quoting, and otherwise an ID prefix.
 func Typed(s *coop.State, id record.ID) string {
 	m, _ := s.People.Members.Get(id)
 	if found, err := FindMember(s, m.Name); err != nil || found.ID != m.ID {
@@ -118,7 +114,7 @@ func Typed(s *coop.State, id record.ID) string {
 	return shellSafeName(m.Name, id.Short())
 }
 
-// TypedDevice is how a device is typed so that it alone of its person's is meant.
+// TypedDevice is like [Typed] for a device among those of its owner.
 func TypedDevice(people *member.State, key record.Key) string {
 	d, _ := people.Devices.Get(key)
 	m, _ := people.Members.Get(d.Member)
@@ -128,8 +124,8 @@ func TypedDevice(people *member.State, key record.Key) string {
 	return shellSafeName(d.Name, key.Short())
 }
 
-// TypedSeat is how a device is typed that is to keep the minutes: its person, and itself
-// where they have another that would be taken.
+// TypedSeat returns the command-line argument that proposes a device as a teller: its owner, followed by the device if
+// it is not the one that [TellerDevice] would choose.
 func TypedSeat(s *coop.State, key record.Key) string {
 	d, _ := s.People.Devices.Get(key)
 	m, _ := s.People.Members.Get(d.Member)
@@ -147,7 +143,7 @@ func shellSafeName(name, id string) string {
 	return name
 }
 
-// Units are the codes of the units that the co-op counts in.
+// Units returns the codes of the co-op's units.
 func Units(s *coop.State) (codes []string) {
 	for _, u := range s.People.Units {
 		codes = append(codes, u.Code)
@@ -155,7 +151,7 @@ func Units(s *coop.State) (codes []string) {
 	return codes
 }
 
-// Owes returns what somebody's accounts are below zero.
+// Owes returns the negative balances of an account's owner, as positive amounts.
 func Owes(s *coop.State, id record.ID) (debts []reason.Amount) {
 	for _, u := range s.People.Units {
 		if a := s.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}); a.Balance < 0 {
@@ -165,7 +161,7 @@ func Owes(s *coop.State, id record.ID) (debts []reason.Amount) {
 	return debts
 }
 
-// tellApart says of a person what others can tell them by who have the same name.
+// distinguish describes a person so that they can be told from others with the same name.
 func distinguish(s *coop.State, m member.Member) *reason.Reason {
 	if m.Gone() {
 		return reason.New("member/apart-gone", m.ID, m.Name, describeDeparture(s, m))
@@ -176,7 +172,7 @@ func distinguish(s *coop.State, m member.Member) *reason.Reason {
 	return reason.New("member/apart-founder", m.ID, m.Name, m.Status.String(), time.UnixMilli(m.Since))
 }
 
-// howGone says how somebody went, and what they left behind.
+// describeDeparture says whether a former member left or was expelled, and what they owe.
 func describeDeparture(s *coop.State, m member.Member) *reason.Reason {
 	code := "gone/left"
 	if m.Status == member.StatusExpelled {
@@ -188,8 +184,8 @@ func describeDeparture(s *coop.State, m member.Member) *reason.Reason {
 	return reason.New(code)
 }
 
-// Doubts says what a sponsor should know of who shows a join card: whom they could be taken
-// for, or who they were. None: they are new, and so is the name.
+// Doubts returns the warnings that a sponsor should see before approving a join request: whom the applicant could be
+// mistaken for, or who they used to be.
 func Doubts(s *coop.State, c member.Card) (all []*reason.Reason) {
 	for _, m := range replica.Namesakes(s.People, c) {
 		switch {
@@ -208,7 +204,7 @@ func Doubts(s *coop.State, c member.Card) (all []*reason.Reason) {
 	return all
 }
 
-// Resembles says whom people could take somebody for who took another name.
+// Resembles returns warnings about whom m could be mistaken for after taking a new name.
 func Resembles(s *coop.State, m member.Member, name string) (all []*reason.Reason) {
 	m.Name = name
 	for _, o := range NewLabels(s).Alike(m) {

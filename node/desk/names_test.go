@@ -13,7 +13,7 @@ import (
 	"coop/node/desk"
 )
 
-// stateOf returns a state with these people, who have the ids that are given.
+// stateOf returns a state with the given people and IDs.
 func stateOf(people ...member.Member) *coop.State {
 	s := &coop.State{Acts: coop.Acts{People: member.New()}}
 	for _, m := range people {
@@ -24,8 +24,7 @@ func stateOf(people ...member.Member) *coop.State {
 	return s
 }
 
-// TestFindMember: nobody gets what was meant for another. Ids are whole words of their
-// own; a name that begins an id means nobody until more of the id is typed.
+// TestFindMember checks that ambiguous input, such as a name that is also an ID prefix, matches nobody.
 func TestFindMember(t *testing.T) {
 	id := func(text string) record.ID {
 		id, err := record.ParseID(text + strings.Repeat("a", 52-len(text)))
@@ -72,7 +71,7 @@ func TestFindMember(t *testing.T) {
 	}
 }
 
-// TestTyped: a command has a name where a shell reads it as one word, in whatever script.
+// TestTyped checks that a name in any script is used as an argument only if a shell reads it as one word.
 func TestTyped(t *testing.T) {
 	for name, byName := range map[string]bool{
 		"Ana": true, "\u0939\u093f\u0928\u094d\u0926\u0940": true, "Ana Maria": false, "O'Hara": false,
@@ -84,7 +83,7 @@ func TestTyped(t *testing.T) {
 	}
 }
 
-// TestLabels: who could be taken for somebody else, or is gone, is marked.
+// TestLabels checks that lookalike names and former members are marked.
 func TestLabels(t *testing.T) {
 	people := []member.Member{
 		{ID: record.ID{1}, Name: "Ana", Status: member.StatusMember},

@@ -10,20 +10,20 @@ import (
 	"coop/crdt/listing"
 )
 
-// Near finds what somebody may have meant by the words of a search that found nothing: for each of them the word that
-// is most like it, of all that are read.
+// Near suggests a spelling for a search that found nothing. For each search word it keeps the closest word in the
+// texts passed to [Near.Read].
 type Near struct {
-	typed    []string // without case and accents
-	best     []string // as it was read, or as it was typed
-	distance []int    // by how many letters the best one differs, or one more than may be
-	read     map[string]bool
+	typed    []string        // the search words, without case and accents
+	best     []string        // the closest word so far, initially the typed one
+	distance []int           // its edit distance, initially one more than is allowed
+	read     map[string]bool // words that were already compared
 }
 
-// nearMost is how many words a search has at most for which others are looked for: each is compared with each that is
+// maxSearchWords is the longest search that gets a suggestion, because each of its words is compared with every word
 // read.
 const maxSearchWords = 8
 
-// NewNear returns what nothing was read for yet.
+// NewNear returns a Near for a search.
 func NewNear(search string) *Near {
 	n, words := &Near{read: map[string]bool{}}, splitWords(search)
 	if len(words) > maxSearchWords {
@@ -36,7 +36,7 @@ func NewNear(search string) *Near {
 	return n
 }
 
-// Read takes the words of texts into account. It costs little where it has read them before.
+// Read compares the words of texts with the search. Words that it has seen before are skipped.
 func (n *Near) Read(texts ...string) {
 	if len(n.typed) == 0 {
 		return
@@ -55,9 +55,9 @@ func (n *Near) Read(texts ...string) {
 func (n *Near) compare(word, folded string) {
 	for i, typed := range n.typed {
 		switch longer := len(folded) - len(typed); {
-		case strings.Contains(folded, typed): // a search finds it there
+		case strings.Contains(folded, typed): // the search already matches this word
 			n.best[i], n.distance[i] = typed, 0
-		case max(longer, -longer) <= 3*n.distance[i]: // a letter has up to three bytes, where most do
+		case max(longer, -longer) <= 3*n.distance[i]: // most letters take at most three bytes
 			if off := levenshtein.ComputeDistance(folded, typed); off < n.distance[i] {
 				n.best[i], n.distance[i] = word, off
 			}
@@ -65,7 +65,7 @@ func (n *Near) compare(word, folded string) {
 	}
 }
 
-// Words returns the search with the nearest words; "" where none is nearer than what was typed.
+// Words returns the corrected search, or "" if no word has a closer match.
 func (n *Near) Words() string {
 	for i, word := range n.best {
 		if listing.Fold(word) != n.typed[i] {
@@ -79,5 +79,5 @@ func splitWords(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return !unicode.In(r, unicode.L, unicode.M, unicode.N) })
 }
 
-// mistyped is how many letters may be wrong in a word for it to be taken for another.
+// maxTypos returns the largest edit distance at which word is taken for a misspelling.
 func maxTypos(word string) int { return min(utf8.RuneCountInString(word)/3, 2) }

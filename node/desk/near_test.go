@@ -6,7 +6,7 @@ import (
 	"coop/node/desk"
 )
 
-// TestNear: a search that found nothing is taken for the words that are most like it, and no others.
+// TestNear checks that only the closest words are suggested for a search.
 func TestNear(t *testing.T) {
 	for search, want := range map[string]string{
 		"bred":           "Bread",

@@ -15,79 +15,79 @@ import (
 	"coop/crdt/record"
 )
 
-// Why says for what reason somebody is told of something.
+// Why is the reason for which the user gets a notification.
 type Why string
 
-// The reasons, the most pressing first.
+// The reasons for a notification, most urgent first.
 const (
-	WhyDue       Why = "due"       // it waits for them, and not for ever
-	WhyAccount   Why = "account"   // it is their money
-	WhyYours     Why = "yours"     // it is about an offer, need or proposal of theirs
-	WhyCommented Why = "commented" // they said something there
-	WhyFollowed  Why = "followed"  // they want to hear all of it
+	WhyDue       Why = "due"       // something needs the user's answer soon
+	WhyAccount   Why = "account"   // it concerns the user's account
+	WhyYours     Why = "yours"     // it concerns the user's listing or proposal
+	WhyCommented Why = "commented" // the user commented on the subject
+	WhyFollowed  Why = "followed"  // the user follows the subject
 	WhyTreasurer Why = "treasurer"
-	WhyAll       Why = "everybody" // everybody is told
+	WhyAll       Why = "everybody" // everyone is notified
 )
 
 const (
-	// newsLook is how many records are looked through for news, the latest: what is older is no news.
+	// newsWindow is how many of the latest records are read for notifications.
 	newsWindow = 2000
 
-	// Document records of one device beyond its latest maxDocumentsPerDevice are taken for a bulk import. They do
-	// not count towards newsLook, so that an import cannot push out older notifications. At most maxBulkRecords of
-	// them are read, and at most maxScannedRecords records are passed in all.
+	// Document records of one device beyond its latest maxDocumentsPerDevice are taken for a bulk import. They do not
+	// count towards newsWindow, so that an import cannot push out older notifications. At most maxBulkRecords of them
+	// are read, and at most maxScannedRecords records are visited in all.
 	maxDocumentsPerDevice = 200
 	maxBulkRecords        = 1800
 	maxScannedRecords     = 50_000
 
-	// newsMost is how much one answer tells.
+	// maxNews bounds the result of [Desk.News].
 	maxNews = 100
 
-	// newsOfOne is how much of one kind by one person is told singly; what is beyond is a number. So who brings a
-	// price list hides nothing else.
+	// maxNewsPerSource is how many notifications of one kind from one person are listed. The rest are only counted, so
+	// that a price list hides nothing else.
 	maxNewsPerSource = 3
 )
 
-// News is something that happened, or that waits, and that this node's person is told of.
+// News is a notification about an event or a reminder.
 type News struct {
-	Place int       // in this node's order of admission, of the record by which it came; 0: by time alone
-	ID    record.ID // of that record; of what waits, its own
+	Place int       // position of its record in this node's order of arrival, or 0 if time alone caused it
+	ID    record.ID // the ID of that record; for a reminder, that of its subject
 	Why   Why
 	What  *reason.Reason
-	About record.ID // a listing, a proposal, a payment or a person
-	Time  time.Time // by its author's clock
-	Until time.Time // when what waits ends; zero: it does not
-	More  int       // others of the kind, about the same or by the same person
-	New   bool      // it came, or began to press, since this person last looked
+	About record.ID // the listing, proposal, payment or person that it concerns
+	Time  time.Time // by the author's clock
+	Until time.Time // the deadline of a reminder, or zero
+	More  int       // number of similar notifications that this one stands for
+	New   bool      // whether it arrived or became due since the user last looked
 
-	by record.ID // whose doing it is, for newsOfOne
+	by record.ID // who caused it, see maxNewsPerSource
 }
 
-// Seen is up to where this node's person has seen what happened.
+// Seen marks how far the user has read the notifications.
 type Seen struct {
 	_     struct{} `cbor:",toarray"`
-	Place int      // of the last record that was here then
-	Time  int64    // unix milliseconds
+	Place int      // position of the last record that the node held then
+	Time  int64    // Unix milliseconds
 }
 
-// Thread is a listing or a proposal of which this node's person wants to hear more than others do, or nothing.
+// Thread is the user's notification setting for one listing or proposal.
 type Thread struct {
 	_    struct{} `cbor:",toarray"`
 	ID   record.ID
-	Loud bool // all that is said there; else nothing
+	Loud bool // true to be notified of every comment, false to be notified of nothing
 }
 
-// How much somebody hears of a thread.
+// The notification levels of a thread.
 const (
-	Loud   = "loud"   // all that is said there
-	Normal = "normal" // what concerns them
+	Loud   = "loud"   // every comment
+	Normal = "normal" // only events that concern the user
 	Quiet  = "quiet"  // nothing
 )
 
-// Loudness lists them.
+// Loudness lists the notification levels.
 var Loudness = []string{Loud, Normal, Quiet}
 
-// Hears says how much this node's person hears of a thread.
+// Hears returns the user's notification level for a listing or a proposal.
 func (d *Desk) Hears(id record.ID) string {
 	switch at, tuned := slices.BinarySearchFunc(d.Threads, id, Thread.compare); {
 	case !tuned:
@@ -98,16 +98,16 @@ func (d *Desk) Hears(id record.ID) string {
 	return Quiet
 }
 
-// Lately remembers what happened until the co-op changes: to find out takes a look at many records.
+// Lately caches the notifications until the co-op changes, because finding them reads many records.
 type Lately struct {
-	changed   uint64
+	changed   uint64 // the value of [coop.Coop.Changed] for which the cache is valid
 	news      []News
-	ending    []listing.Listing // of this node's person, open and with an end
+	ending    []listing.Listing // the user's open listings that have an expiry date
 	unsettled []Unsettled
 }
 
-// News returns what this node's person is told, first what waits and then the latest, and how much of it is
-// new to them. Of syncing there is no news.
+// News returns the user's notifications and how many of them are new. Reminders come first, then events from the
+// latest back. Syncing causes no notifications.
 func (d *Desk) News() (all []News, fresh int) {
 	if d.Me.ID == (record.ID{}) {
 		return nil, 0
@@ -118,7 +118,7 @@ func (d *Desk) News() (all []News, fresh int) {
 		of   record.ID
 		new  bool
 	}
-	told := map[heap][]int{} // where in all
+	told := map[heap][]int{} // indexes into all
 	for _, n := range d.cachedNews().news {
 		if !d.wants(n) {
 			continue
@@ -145,7 +145,7 @@ func (d *Desk) News() (all []News, fresh int) {
 	return all, fresh
 }
 
-// wants reports whether this node's person wants to hear something, and may see it.
+// wants reports whether the subject of a notification is neither hidden nor muted.
 func (d *Desk) wants(n News) bool {
 	for _, id := range []record.ID{n.ID, n.About} {
 		if _, here := slices.BinarySearchFunc(d.Hidden, id, record.ID.Compare); here || d.State.Hidden.Has(id) {
@@ -158,16 +158,16 @@ func (d *Desk) wants(n News) bool {
 
 func (t Thread) compare(id record.ID) int { return t.ID.Compare(id) }
 
-// reader finds out what happened.
+// newsReader turns records into notifications.
 type newsReader struct {
 	*Desk
 	news      []News
-	ended     map[record.ID]bool
-	decided   map[record.ID][]record.ID // proposals, by the act that decided them
-	commented map[record.ID]bool        // where this node's person said something; nil before it is asked
+	ended     map[record.ID]bool        // proposals whose outcome was already reported
+	decided   map[record.ID][]record.ID // proposals by the record that decided them
+	commented map[record.ID]bool        // subjects on which the user commented; built on first use
 }
 
-// recent is what happened, looked for anew where the co-op changed.
+// cachedNews returns the cache, after refreshing it if the co-op has changed.
 func (d *Desk) cachedNews() *Lately {
 	if d.Lately.changed != d.Coop.Changed() {
 		*d.Lately = d.scanNews()
@@ -175,7 +175,7 @@ func (d *Desk) cachedNews() *Lately {
 	return d.Lately
 }
 
-// lately looks through the latest records, back to the one with which this computer came.
+// scanNews reads the latest records, but none older than the one that added this device.
 func (d *Desk) scanNews() Lately {
 	out := Lately{changed: d.Coop.Changed(), unsettled: d.findUnsettled()}
 	for l := range d.State.Shelf(listing.Ending) {
@@ -213,18 +213,18 @@ func (d *Desk) scanNews() Lately {
 	return out
 }
 
-// isMe reports whether history knows this node's person as the owner of something.
+// isMe reports whether an owner ID from the history is the user's.
 func (d *Desk) isMe(owner record.ID) bool {
 	m, ok := d.State.People.Person(owner)
 	return ok && m.ID == d.Me.ID
 }
 
-// read finds out what one record did, as the co-op now stands.
+// read adds the notifications for one record, judged by the current state.
 func (r *newsReader) read(ref history.Ref) {
 	at := r.Coop.History().At(ref)
 	author, _ := r.State.People.Person(at.Owner)
 	n := News{Place: int(ref) + 1, ID: at.ID, Time: time.UnixMilli(at.Time), by: author.ID}
-	for _, id := range r.decided[at.ID] { // whatever it was that decided it
+	for _, id := range r.decided[at.ID] { // any kind of record can decide a proposal
 		r.notifyOutcome(n, id)
 	}
 	switch at.Kind {
@@ -234,7 +234,7 @@ func (r *newsReader) read(ref history.Ref) {
 		r.readKeyChange(n, ref)
 	}
 	if author.ID == r.Me.ID {
-		return // they know
+		return // no notifications about the user's own actions
 	}
 	switch at.Kind {
 	case document.KindCreate:
@@ -261,7 +261,8 @@ func (r *newsReader) notify(n News, why Why, about record.ID, what *reason.Reaso
 	r.news = append(r.news, n)
 }
 
-// rekeyed tells what may have been a thief's doing, also to whose computer signed it.
+// readKeyChange reports a new spare phrase or a key rotation. It also notifies the owner of the signing device,
+// because a thief may have used it.
 func (r *newsReader) readKeyChange(n News, ref history.Ref) {
 	if _, void := r.State.Problem(n.ID); void {
 		return
@@ -273,8 +274,8 @@ func (r *newsReader) readKeyChange(n News, ref history.Ref) {
 	}
 }
 
-// countedLate tells the end of what a vote, or a teller, helped to decide who came here after others by
-// whom it was decided: in the order of acts it stands before them.
+// readVote reports the outcome of a proposal at a vote or a closing that helped to decide it. Such a record can arrive
+// after the deciding record although it is ordered before it.
 func (r *newsReader) readVote(n News, kind string, ref history.Ref) {
 	var cast proposal.CastBody
 	var over proposal.CloseBody
@@ -294,7 +295,7 @@ func (r *newsReader) readVote(n News, kind string, ref history.Ref) {
 	}
 }
 
-// end tells how a proposal ended, once.
+// notifyOutcome reports how a proposal ended, at most once.
 func (r *newsReader) notifyOutcome(n News, id record.ID) {
 	p, ok := r.State.Proposals.Proposals.Get(id)
 	if !ok || p.Status == proposal.StatusOpen || r.ended[id] {
@@ -313,7 +314,7 @@ func (r *newsReader) notifyOutcome(n News, id record.ID) {
 	r.notify(n, why, id, reason.New(code, id))
 }
 
-// saidCode is the code of a comment: those about one thing are told as one.
+// saidCode is the code of a notification about a comment. Comments on one subject are merged into one.
 const saidCode = "news/said"
 
 func (r *newsReader) readDocument(n News) {
@@ -342,7 +343,7 @@ func (r *newsReader) readDocument(n News) {
 	r.notify(n, why, c.About, reason.New(saidCode, n.by, c.About))
 }
 
-// talked reports whether this node's person said something about a thing.
+// hasCommented reports whether the user has commented on a listing or a proposal.
 func (r *newsReader) hasCommented(about record.ID) bool {
 	if r.commented == nil {
 		r.commented = map[record.ID]bool{}
@@ -371,7 +372,7 @@ func (r *newsReader) readAdmission(n News, ref history.Ref) {
 	}
 }
 
-// paid tells of a payment or a request to this node's person, and treasurers of what came into the treasury.
+// readPayment reports a payment or request to the user and, to a treasurer, a payment into the treasury.
 func (r *newsReader) readPayment(n News) {
 	p, ok := r.State.Ledger.Payments.Get(n.ID)
 	if !ok || p.Status == ledger.StatusCancelled || p.Status == ledger.StatusDeclined {
@@ -388,7 +389,7 @@ func (r *newsReader) readPayment(n News) {
 	}
 }
 
-// answered tells what became of a payment or request that this node's person began.
+// readAnswer reports the answer to a payment or request that the user made.
 func (r *newsReader) readAnswer(n News, ref history.Ref) {
 	var b ledger.AnswerBody
 	if record.Unmarshal(r.Load(ref).Body, &b) != nil {
@@ -409,7 +410,7 @@ func (r *newsReader) readAnswer(n News, ref history.Ref) {
 	}
 }
 
-// AboutWhat says what kind of thing has an id that news is about: listing, proposal, payment or member.
+// AboutWhat returns the type of a notification's subject: "listing", "proposal", "payment" or "member".
 func AboutWhat(s *coop.State, id record.ID) string {
 	switch {
 	case s.Listings.Has(id):

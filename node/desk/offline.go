@@ -7,8 +7,8 @@ import (
 	"coop/crdt/record"
 )
 
-// Offline says why a payment should wait for the minutes. A node that reaches enough tellers
-// to confirm it soon is not offline.
+// Offline returns an error if a payment would exceed the offline limit of the bylaws. The limit applies only while too
+// few tellers are reachable.
 func (d *Desk) Offline(unit string, amount int64) error {
 	lack := d.OutOfReach()
 	if lack == nil {
@@ -20,8 +20,8 @@ func (d *Desk) Offline(unit string, amount int64) error {
 	return nil
 }
 
-// CanPay returns what the owner of an account can pay now, in minor units: of this member no
-// more than the offline limit leaves, while too few tellers can be reached.
+// CanPay returns how much an account's owner can pay now, in minor units. For the user it also applies the offline
+// limit.
 func (d *Desk) CanPay(k ledger.AccountKey) int64 {
 	if k.Owner == d.Me.ID && d.Coop.Backlogged(d.Device) != nil {
 		return 0
@@ -30,7 +30,7 @@ func (d *Desk) CanPay(k ledger.AccountKey) int64 {
 	if k.Owner == d.Me.ID && !d.Reachable() {
 		most = min(most, ledger.OfflineLeft(d.State.People, k.Unit, unconfirmedSpending(d.State, k.Owner, k.Unit)))
 	}
-	return max(most, 0) // who owes more than their limit pays nothing
+	return max(most, 0) // the debt may exceed the credit limit
 }
 
 func unconfirmedSpending(s *coop.State, who record.ID, unit string) int64 {

@@ -11,22 +11,23 @@ import (
 	"coop/sync/replica"
 )
 
-// Others is what a node saw of other computers that their sessions do not tell any more. Of devices that nobody added
-// it has nothing.
+// Others is what a node remembers about other devices after their sessions end. It covers only devices that were added
+// to the co-op.
 type Others struct {
-	Parted map[record.Key]time.Time // when a session with a device last ended
-	Shared map[record.Key]int       // so many records, the first that came here, a device was seen to hold too
+	Parted map[record.Key]time.Time // when the last session with each device ended
+	// how many of this node's records, in order of arrival, each device was seen to hold
+	Shared map[record.Key]int
 }
 
-// Sighting is a row of Others, as it is kept from one run to the next.
+// Sighting is the stored form of one device's entries in [Others].
 type Sighting struct {
 	_      struct{} `cbor:",toarray"`
 	Device record.Key
-	Parted int64 // unix milliseconds
+	Parted int64 // Unix milliseconds
 	Shared int
 }
 
-// NewOthers returns what was seen in earlier runs.
+// NewOthers restores the result of [Others.Sightings] from an earlier run.
 func NewOthers(kept []Sighting) Others {
 	o := Others{map[record.Key]time.Time{}, map[record.Key]int{}}
 	for _, s := range kept {
@@ -35,7 +36,7 @@ func NewOthers(kept []Sighting) Others {
 	return o
 }
 
-// Sightings returns what is to be kept, once all sessions are over.
+// Sightings returns the entries to store. Call it after all sessions have ended.
 func (o Others) Sightings() (all []Sighting) {
 	for _, device := range slices.SortedFunc(maps.Keys(o.Parted), record.Key.Compare) {
 		all = append(all, Sighting{Device: device, Parted: o.Parted[device].UnixMilli(), Shared: o.Shared[device]})
@@ -43,15 +44,15 @@ func (o Others) Sightings() (all []Sighting) {
 	return all
 }
 
-// Part notes that a session with a device ended, or that one of the two closed the door on the other.
+// Part records that a session with a device ended or was rejected by either side.
 func (o Others) Part(c *coop.Coop, device record.Key, now time.Time) {
 	if c.History().Len() > 0 && c.People().Devices.Has(device) {
 		o.Parted[device] = now
 	}
 }
 
-// See notes how much peers hold of what this node holds. Once they are gone nothing tells, unless they write on top
-// of it.
+// See records which peers hold all of this node's records. After a peer disconnects, only its later records could show
+// that.
 func (o Others) See(c *coop.Coop, peers []replica.Peer) {
 	for _, p := range peers {
 		if p.Live && p.Equal && c.Introduced(p.Device) {
@@ -60,13 +61,13 @@ func (o Others) See(c *coop.Coop, peers []replica.Peer) {
 	}
 }
 
-// Clone returns a copy that stays as it is.
+// Clone returns an independent copy.
 func (o Others) Clone() Others { return Others{maps.Clone(o.Parted), maps.Clone(o.Shared)} }
 
-// LacksMost is how far Lacks counts.
+// LacksMost is the count at which [Desk.Lacks] stops.
 const LacksMost = 100
 
-// Lacks returns how many records a device is not known to hold, without acks, of the last thousand that came here.
+// Lacks returns how many of the latest thousand records, apart from acknowledgements, a device is not known to hold.
 func (d *Desk) Lacks(device record.Key) (n int) {
 	h := d.Coop.History()
 	for i := h.Len() - 1; i >= max(0, h.Len()-10*LacksMost) && n < LacksMost; i-- {

@@ -6,8 +6,8 @@ import (
 	"coop/crdt/record"
 )
 
-// Reaches reports whether what is held goes as far as the anchors that a home keeps. If it does
-// not the store was lost or put back.
+// Reaches reports whether held contains the last of the anchors stored in the data directory. If not, the store was
+// lost or rolled back.
 func Reaches(held *coop.Coop, anchors []record.ID) bool {
 	if held.History().Len() == 0 {
 		return false
@@ -19,8 +19,8 @@ func Reaches(held *coop.Coop, anchors []record.ID) bool {
 	return there
 }
 
-// Refilled reports whether a co-op is the one that a node was in, as far as it had come then:
-// somebody could show another past by the keys of former tellers.
+// Refilled reports whether held has the same history as the node had when it stored anchors. The check is needed
+// because the keys of former tellers could sign a different history.
 func Refilled(held *coop.Coop, anchors []record.ID) bool {
 	if held.History().Len() == 0 || len(anchors) == 0 {
 		return held.History().Len() > 0
@@ -28,8 +28,8 @@ func Refilled(held *coop.Coop, anchors []record.ID) bool {
 	return Holds(held, member.Invite{Leader: anchors[len(anchors)-1], Anchors: AnchorsHash(anchors)})
 }
 
-// Holds reports whether a co-op is the one an invite named, as far as it had come then: the same
-// anchors and the same final leader. Whoever shows a newcomer another past cannot show that.
+// Holds reports whether c has the history that an invitation names: the same anchors, and its leader committed. A
+// forged history cannot satisfy both.
 func Holds(c *coop.Coop, invite member.Invite) bool {
 	if c.History().Len() == 0 {
 		return false
@@ -47,7 +47,7 @@ func Holds(c *coop.Coop, invite member.Invite) bool {
 	return false
 }
 
-// AnchorsHash is what an invite says of the anchors that its issuer stored.
+// AnchorsHash returns the hash by which an invitation names its issuer's anchors.
 func AnchorsHash(anchors []record.ID) [32]byte {
 	return record.DomainAnchors.Hash(record.Marshal(anchors))
 }

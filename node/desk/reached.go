@@ -14,11 +14,12 @@ import (
 	"coop/sync/replica"
 )
 
-// reachedFor is how long a record of this device shows that a teller can be reached who has
-// written on top of it: time for the next payment, and little to be cut off in.
+// reachableFor is how long a record of this device shows that a teller who built on it is reachable. It is long enough
+// for the next payment, and short enough that a partition in between is unlikely.
 const reachableFor = 2 * time.Minute
 
-// Reachable reports whether enough tellers can be reached to bring an act into the minutes.
+// Reachable reports whether enough tellers are reachable to commit an operation. An idle node may have no evidence
+// about tellers to which it is not connected; see [Desk.PingDue].
 func (d *Desk) Reachable() bool {
 	here := 0
 	for _, key := range d.State.Minuted.People.Tellers {
@@ -29,24 +30,21 @@ func (d *Desk) Reachable() bool {
 	return here >= d.Needs()
 }
 
-// Reached reports whether a device is there: it is this computer, it is connected, or it has
-// written on top of what this device wrote a short while ago, through whomever that went.
-// When its record was written says nothing: only the clock of this computer is asked, about
-// this device's own records.
+// Reached reports whether a device is reachable: it is this one, it is connected, or it has built on a recent record
+// of this device. Only the timestamps of this device's own records are trusted.
 func (d *Desk) Reached(device record.Key) bool {
 	if device == d.Device || d.Connected(device) {
 		return true
 	}
 	if !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
-		return false // nobody is there through whom a way could go
+		return false // no peer could pass anything on
 	}
 	mine, wrote := d.firstRecentRecord(d.Parted[device])
 	h := d.Coop.History()
 	return wrote && slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(mine, tip) })
 }
 
-// wroteLately returns the first record that this device wrote a short while ago, and after
-// another time.
+// firstRecentRecord returns this device's oldest record that is newer than both reachableFor and after.
 func (d *Desk) firstRecentRecord(after time.Time) (first history.Ref, ok bool) {
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
@@ -59,7 +57,7 @@ func (d *Desk) firstRecentRecord(after time.Time) (first history.Ref, ok bool) {
 	}
 	older := sort.Search(int(h.At(tips[0]).Seq), func(back int) bool { return age(back) > longest })
 	if older == 0 || age(older-1) < -reachableFor {
-		return first, false // nothing lately, or by another clock
+		return first, false // no recent record, or the clock was set back
 	}
 	return h.Back(tips[0], uint64(older-1)), true
 }
@@ -81,21 +79,20 @@ func (d *Desk) PingDue() bool {
 	})
 }
 
-// Connected reports whether a device is connected to this node.
+// Connected reports whether this node has a live session with a device.
 func (d *Desk) Connected(device record.Key) bool {
 	return slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live && p.Device == device })
 }
 
-// Holds reports whether a device is known to hold a record: it is this one, it wrote on top of
-// the record, or it once said that it holds what this one held.
+// Holds reports whether a device is known to hold a record: it is this device, it built on the record, or it once
+// reported the same records as this node.
 func (d *Desk) Holds(device record.Key, ref history.Ref) bool {
 	h := d.Coop.History()
 	return device == d.Device || int(ref) < d.Shared[device] ||
 		slices.ContainsFunc(h.TipsOf(device), func(tip history.Ref) bool { return h.InPast(ref, tip) })
 }
 
-// Apart is since when no other computer is connected, as far as this node can tell; zero: one is, or this
-// node has no network.
+// Apart returns since when no peer has been connected. It returns zero if one is, or if the node has no network.
 func (d *Desk) Apart() time.Time {
 	if d.Since.IsZero() || slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
 		return time.Time{}
@@ -109,11 +106,11 @@ func (d *Desk) Apart() time.Time {
 	return last
 }
 
-// keptMost is how many records Kept names.
+// maxKept bounds the result of [Desk.Kept].
 const maxKept = 99
 
-// Kept returns what this computer's person signed that no other computer is known to hold, the latest
-// first. It costs all devices of the co-op.
+// Kept returns the records that the user signed on this device and that no other device is known to hold, latest
+// first. Its cost is linear in the co-op's devices.
 func (d *Desk) Kept() (ids []record.ID) {
 	h := d.Coop.History()
 	tips := h.TipsOf(d.Device)
@@ -128,7 +125,7 @@ func (d *Desk) Kept() (ids []record.ID) {
 		}
 	}
 	for n := 0; n < alone && len(ids) < maxKept; n++ {
-		// Who keeps the minutes writes these without their person.
+		// The node writes these kinds automatically.
 		if at := h.At(back(n)); at.Kind != coop.KindAck && at.Kind != proposal.KindClose {
 			ids = append(ids, at.ID)
 		}
@@ -136,14 +133,14 @@ func (d *Desk) Kept() (ids []record.ID) {
 	return ids
 }
 
-// Reach is how far a record has come, by what is known here.
+// Reach says who is known to hold a record.
 type Reach struct {
-	Held, Unknown []record.ID  // who is in the co-op and is known to hold it, and who is not
-	Archives      []record.ID  // that are known to hold it
-	Tellers       []record.Key // devices with a teller's seat that are known to hold it
+	Held, Unknown []record.ID  // current members and guests who are known to hold it, and the others
+	Archives      []record.ID  // archives that are known to hold it
+	Tellers       []record.Key // teller devices that are known to hold it
 }
 
-// ReachOf returns how far a record that is held has come.
+// ReachOf returns who is known to hold a stored record.
 func (d *Desk) ReachOf(id record.ID) (r Reach) {
 	ref, _ := d.Coop.History().Find(id)
 	holds := func(key record.Key) bool { return d.Holds(key, ref) }
@@ -168,14 +165,14 @@ func (d *Desk) ReachOf(id record.ID) (r Reach) {
 	return r
 }
 
-// lately is how long ago somebody counts as heard from when people ask who is silent.
+// heardWithin is the period in which [Desk.HeardOf] counts a person as active.
 const heardWithin = 24 * time.Hour
 
-// Heard is when something was last heard of somebody here: now, while a device of theirs is
-// connected; else when one of them parted, or wrote by its own clock. Zero: never.
+// Heard returns when a member was last heard from: now if one of their devices is connected, and otherwise the latest
+// disconnection or record timestamp. It returns zero if they never were.
 func (d *Desk) Heard(m member.Member) time.Time { return d.HeardFrom(m.Devices...) }
 
-// HeardFrom is Heard for some devices.
+// HeardFrom is like [Desk.Heard] for the given devices.
 func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
 	for _, key := range devices {
 		if key == d.Device || d.Connected(key) {
@@ -190,7 +187,7 @@ func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
 	return last
 }
 
-// HeardOf says of how many others something was heard lately; nil where there is nobody else.
+// HeardOf says how many other people were heard from in the last day. It returns nil if there are no others.
 func (d *Desk) HeardOf() *reason.Reason {
 	heard, others := 0, 0
 	for _, m := range d.State.People.Members.All() {
@@ -210,7 +207,7 @@ func (d *Desk) HeardOf() *reason.Reason {
 	return reason.New("people/heard", heard, others)
 }
 
-// OutOfReach says which tellers lack where too few can be reached; nil where enough are.
+// OutOfReach names the unreachable tellers if too few are reachable, and returns nil otherwise.
 func (d *Desk) OutOfReach() *reason.Reason {
 	if d.Reachable() {
 		return nil
@@ -218,7 +215,7 @@ func (d *Desk) OutOfReach() *reason.Reason {
 	return reason.New("tellers/out-of-reach", d.unreachableTellers())
 }
 
-// away are the devices with a teller's seat that cannot be reached.
+// unreachableTellers returns the committed teller devices that are not reachable.
 func (d *Desk) unreachableTellers() []record.Key {
 	return slices.DeleteFunc(slices.Clone(d.State.Minuted.People.Tellers), d.Reached)
 }

@@ -17,14 +17,13 @@ import (
 	"coop/sync/wire"
 )
 
-// offers is the wish to list something: a record like any other.
+// offers returns a command that posts a listing.
 func offers(title string) wish.AddListing {
 	kind := "offer"
 	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
 }
 
-// TestReached: a teller counts as reached who is connected, or who wrote on top of what this device
-// wrote lately, through others; what is said can be paid is what is let through.
+// TestReached checks when a teller counts as reachable, and that the amount shown as payable follows it.
 func TestReached(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -97,8 +96,8 @@ func TestReached(t *testing.T) {
 	sees("after a while", false, 1000)
 }
 
-// TestHeard: of somebody who is connected something is heard now; else it was when they parted or
-// wrote last, whichever is later.
+// TestHeard checks that a member was last heard now if connected, and otherwise at their latest record or
+// disconnection.
 func TestHeard(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
@@ -158,8 +157,7 @@ func TestHeard(t *testing.T) {
 	says(0, 2)
 }
 
-// TestReachOf: a record is known to be held by who wrote on top of it, and by who is connected and
-// holds the same.
+// TestReachOf checks that a record counts as held by devices that built on it or report the same records.
 func TestReachOf(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]

@@ -8,15 +8,15 @@ import (
 	"coop/crdt/record"
 )
 
-// Standing is what somebody was at some place in the order of acts.
+// Standing is a person's membership status at some point in the order of operations.
 type Standing struct {
-	member.Change           // by which they came to be that
-	Since         time.Time // of it, by the clock of who signed the act
-	Joined        time.Time // when they came, last if they came back
+	member.Change           // the change that led to it
+	Since         time.Time // the time of that change, by its signer's clock
+	Joined        time.Time // when they last joined
 }
 
-// Register returns the register of members as it was when an act had its effect; with zeros as
-// it is now. Final says that no other act can come before that any more.
+// Register returns the register of members just after the operation asOf, or the current one if asOf is zero. The
+// result is final if no further operation can be ordered before that point.
 func (d *Desk) Register(asOf record.ID) (people map[record.ID]Standing, final bool) {
 	rows, h := d.State.People.Register, d.Coop.History()
 	end := rows.Len()

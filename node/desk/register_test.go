@@ -11,7 +11,7 @@ import (
 	"coop/node/wish"
 )
 
-// registered is who was what, as of the act that an id means or with "" as of now.
+// registered returns the register as of an operation, or the current one for "".
 func registered(t *testing.T, h *nodetest.House, typed string) string {
 	t.Helper()
 	return nodetest.Ask(h, func(d *desk.Desk) string {
@@ -38,8 +38,7 @@ func registered(t *testing.T, h *nodetest.House, typed string) string {
 	})
 }
 
-// TestRegisterAsOf: the register as of an act has what came up to it in the order of acts, and says
-// whether that can change.
+// TestRegisterAsOf checks the register as of an operation, and whether it is reported as final.
 func TestRegisterAsOf(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]

@@ -8,14 +8,14 @@ import (
 	"coop/crdt/listing"
 )
 
-// Unsettled is an offer or need of this node's person that two of their computers changed in two ways at the same time.
-// It shows one of them until its owner says what counts. Nobody needs to say it of what is over.
+// Unsettled is an active listing of the user's with conflicting edits from two of their devices. It shows one of the
+// versions until the user chooses.
 type Unsettled struct {
 	listing.Listing
-	Last history.Ref // of those changes, the one that came here last
+	Last history.Ref // the conflicting edit that arrived last
 }
 
-// Unsettled returns them, those that came last first.
+// Unsettled returns the user's listings with conflicting edits, latest first.
 func (d *Desk) Unsettled() []Unsettled { return slices.Clone(d.cachedNews().unsettled) }
 
 func (d *Desk) findUnsettled() (all []Unsettled) {
@@ -33,14 +33,14 @@ func (d *Desk) findUnsettled() (all []Unsettled) {
 	return all
 }
 
-// changedApart returns the edits that changed a listing in two ways.
+// conflictingEdits returns the concurrent edits that conflict in a listing's fields or text.
 func conflictingEdits(library *document.Library, l listing.Listing) (edits []history.Ref) {
 	for _, c := range library.Conflicts(l.ID) {
 		for _, put := range c.Changes {
 			edits = append(edits, put.Edit)
 		}
 	}
-	passages, _ := library.Passages(l.ID, nil, "text") // there is such a document
+	passages, _ := library.Passages(l.ID, nil, "text") // cannot fail, because the listing exists
 	for _, p := range passages {
 		for _, side := range p.Sides {
 			edits = append(edits, side.Edits...)

@@ -10,15 +10,15 @@ import (
 	"coop/crdt/record"
 )
 
-// candidate is the device with which somebody could keep the minutes.
+// candidate is a device that could become a teller.
 type candidate struct {
 	key       record.Key
-	seat      int
-	reachable bool // see Desk.Reached
+	seat      int  // its index among the current tellers, or their number if it is not one
+	reachable bool // see [Desk.Reached]
 	wrote     time.Time
 }
 
-// compare puts first who is a teller, then who is there, then who wrote last.
+// compare puts current tellers first, then reachable devices, then those that wrote most recently.
 func (c candidate) compare(o candidate) int {
 	absent := func(c candidate) int { return map[bool]int{false: 1}[c.reachable] }
 	return cmp.Or(
@@ -26,7 +26,7 @@ func (c candidate) compare(o candidate) int {
 	)
 }
 
-// ChangeTellers says how to propose other tellers than somebody.
+// ChangeTellers says how to propose a set of tellers without the given people.
 func (d *Desk) ChangeTellers(but ...record.ID) *reason.Reason {
 	seats := d.Suggest(But(but...))
 	if seats == nil {
@@ -35,10 +35,9 @@ func (d *Desk) ChangeTellers(but ...record.ID) *reason.Reason {
 	return reason.New("tellers/propose", seats)
 }
 
-// Suggest returns who could be tellers, each with the best of those of their devices that
-// fit.
+// Suggest returns a set of tellers to propose, with at most one device per member among those that fit.
 func (d *Desk) Suggest(fits func(member.Device) bool) (keys []record.Key) {
-	lost := map[record.ID]bool{} // who, by a card at the door, has none of their devices
+	lost := map[record.ID]bool{} // members for whom a recovery request is pending
 	for _, c := range d.AtDoor() {
 		lost[c.Card.Recovers] = true
 	}
@@ -55,14 +54,13 @@ func (d *Desk) Suggest(fits func(member.Device) bool) (keys []record.Key) {
 	return keys
 }
 
-// But fits all devices but those of some people.
+// But returns a filter for [Desk.Suggest] that rejects the devices of the given people.
 func But(who ...record.ID) func(member.Device) bool {
 	return func(d member.Device) bool { return !slices.Contains(who, d.Member) }
 }
 
-// candidates returns the devices with which a member could keep the minutes: not those of
-// which nothing was heard for long, nor any that is not there while a card at the door says
-// that all are lost.
+// candidates returns a member's devices that could become tellers. It leaves out inactive devices and, if the member
+// is said to have lost their keys, unreachable ones.
 func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) bool) (all []candidate) {
 	people := d.State.People
 	for _, key := range m.Devices {
@@ -80,8 +78,7 @@ func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) b
 	return all
 }
 
-// TellerDevice returns the device with which a member is or would be a teller: the one that
-// has a seat, or the first, among those that stand.
+// TellerDevice returns the authorized device that is a member's teller, or otherwise their first authorized device.
 func TellerDevice(people *member.State, m member.Member) (key record.Key, ok bool) {
 	for _, k := range m.Devices {
 		if people.Stands(k) && (!ok || slices.Contains(people.Tellers, k)) {

@@ -12,33 +12,31 @@ import (
 )
 
 const (
-	// tellersWanted is how many tellers a co-op should have as soon as it has so many
-	// members: with three, one may be away or lost.
+	// tellersWanted is how many tellers a co-op should have once it has that many members. With three, one may be
+	// offline or lost.
 	tellersWanted = 3
 
-	// silentAfter is how long a teller may write nothing, while others do, before people are
-	// told.
+	// silentAfter is how long a teller may write nothing while others do before members are warned.
 	silentAfter = 30 * 24 * time.Hour
 
-	// awayAfter is how long an act may wait for tellers who cannot be reached before people
-	// are told by themselves: to be apart for hours is nothing to speak of.
+	// awayAfter is how long an operation may wait for unreachable tellers before members are warned. Partitions of a
+	// few hours are normal.
 	awayAfter = 24 * time.Hour
 
-	// findMax is how long a node that was just started looks for its peers before it says
-	// that they cannot be reached.
+	// peerSearchTime is how long a node searches for peers after starting before it calls them unreachable.
 	peerSearchTime = 10 * time.Second
 )
 
-// Teller is a device that has a teller's seat by the minutes.
+// Teller is a validator device according to the committed state.
 type Teller struct {
 	Device    member.Device
-	Here      bool // it is this computer
+	Here      bool // whether it is this device
 	Connected bool
-	Reached   bool      // see Desk.Reached
-	Wrote     time.Time // its latest record that is here, as its own clock said; zero: none is
+	Reached   bool      // see [Desk.Reached]
+	Wrote     time.Time // see [Desk.Wrote]
 }
 
-// Tellers returns those who have a seat by the minutes.
+// Tellers returns the tellers according to the committed state.
 func (d *Desk) Tellers() []Teller {
 	var all []Teller
 	for _, key := range d.State.Minuted.People.Tellers {
@@ -51,14 +49,13 @@ func (d *Desk) Tellers() []Teller {
 	return all
 }
 
-// Needs is how many tellers must talk to each other for an act to get into the minutes.
+// Needs returns the quorum: how many tellers must communicate to commit an operation.
 func (d *Desk) Needs() int {
 	m := d.Coop.Minutes()
 	return m.Status(m.Last()).Needs
 }
 
-// WaitsFor says what an act that is not in the minutes waits for; nil for one that is, and for
-// what is no record here.
+// WaitsFor says what an uncommitted operation waits for. It returns nil for a committed or unknown record.
 func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
 	ref, held := d.Coop.History().Find(id)
 	if !held || d.Coop.Minutes().Minuted(ref) {
@@ -81,8 +78,8 @@ func (d *Desk) WaitsFor(id record.ID) *reason.Reason {
 	return waits
 }
 
-// waitsFor says how many other tellers something needs, and where they are. This computer is
-// not among them: what it can do as a teller it does by itself.
+// waitsFor says how many other tellers are needed and where they are. This device is not among them, because it
+// confirms automatically.
 func waitsFor(needs, tellers int, others []*reason.Reason) *reason.Reason {
 	switch {
 	case needs == 0:
@@ -97,7 +94,7 @@ func waitsFor(needs, tellers int, others []*reason.Reason) *reason.Reason {
 	return reason.New("waits/some", others, needs)
 }
 
-// says whether a teller has seen something, and where they are.
+// describe says whether a teller has received an operation, and whether it is reachable.
 func (t Teller) describe(seen bool) *reason.Reason {
 	code := "teller/"
 	if seen {
@@ -114,8 +111,8 @@ func (t Teller) describe(seen bool) *reason.Reason {
 	return reason.New(code+"wrote", t.Device.Key, t.Wrote)
 }
 
-// Unseats returns those tellers whom an open proposal would put out of their seats although
-// a re-seating put them there that its author had not seen.
+// Unseats returns the tellers whom an open proposal would remove although they were installed by a forced change that
+// its author had not seen.
 func (d *Desk) Unseats(p proposal.Proposal) (who []record.ID) {
 	reseated := d.State.Reseated
 	if p.Status != proposal.StatusOpen || reseated == (record.ID{}) || d.inPast(reseated, p.ID) {
@@ -132,8 +129,7 @@ func (d *Desk) Unseats(p proposal.Proposal) (who []record.ID) {
 	return who
 }
 
-// Reseatings returns the re-seatings that count, in the order in which each went on from the one
-// before.
+// Reseatings returns the forced changes of tellers that took effect, each following the one that it replaced.
 func Reseatings(s *coop.State) []coop.Reseating {
 	var counts []coop.Reseating
 	var at record.ID

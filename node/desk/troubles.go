@@ -11,29 +11,27 @@ import (
 	"coop/crdt/record"
 )
 
-// Trouble is something that was cheated, or went wrong by somebody's doing, and since when, by
-// the clock of its author.
+// Trouble is a conflict or misbehaviour report, with the time of its record by the author's clock.
 type Trouble struct {
 	coop.Trouble
 	Time    time.Time
-	Minuted bool
-	Fields  []document.Mismatch // TroubleAutomerge: what it says otherwise
+	Minuted bool                // whether that record is committed
+	Fields  []document.Mismatch // for [TroubleAutomerge], the fields that differ
 }
 
-// TroubleAutomerge is that of a document which Automerge reads otherwise than this program: see Differing. No person
-// did it, and other nodes may not have looked.
+// TroubleAutomerge reports a document that Automerge reads differently, see [Differing]. It is nobody's fault, and
+// other nodes may not have checked.
 const TroubleAutomerge coop.TroubleKind = "automerge"
 
-// Signed is a record as its author signed it, and what became of it.
+// Signed is a signed record with its outcome.
 type Signed struct {
 	*record.Record
-	Held    bool          // false: a peer showed it, hollow, and this node does not hold it
-	Batch   int           // of the minutes, see coop.Place; 0: not in them yet
-	Problem reason.Reason // why it has no effect; zero: it has
+	Held    bool          // false if a peer only showed its header as proof
+	Batch   int           // its batch in the minutes, or 0 if it is not committed; see [coop.Coop.Place]
+	Problem reason.Reason // why it was rejected, or zero
 }
 
-// Troubles returns what was cheated or went wrong, the latest first, and how many there are,
-// should not all be shown.
+// Troubles returns the conflict and misbehaviour reports, latest first, and their total number, which may be larger.
 func (d *Desk) Troubles() (found []Trouble, of int) {
 	all, of := d.Coop.Troubles()
 	if own, ok := d.ownFork(); ok {
@@ -61,7 +59,7 @@ func (d *Desk) trouble(t coop.Trouble) Trouble {
 	return Trouble{Trouble: t, Time: time.UnixMilli(h.At(ref).Time), Minuted: d.Coop.Minutes().Minuted(ref)}
 }
 
-// FindTrouble returns one trouble, by the beginning of its id.
+// FindTrouble returns the report that names a record with an ID prefix.
 func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
 	typed = strings.ToLower(strings.TrimSpace(typed))
 	if len(typed) < minPrefix {
@@ -71,7 +69,7 @@ func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
 	meant := map[record.ID]bool{}
 	for _, t := range all {
 		for _, id := range append([]record.ID{t.ID}, t.Others...) {
-			// One record may be trouble in two ways: the first that is called by it tells of it, else the last.
+			// A record can appear in two reports. Prefer the first that has it as its ID, and otherwise the last.
 			if strings.HasPrefix(id.String(), typed) && found.ID != id {
 				found, meant[id] = t, true
 			}
@@ -86,7 +84,7 @@ func (d *Desk) FindTrouble(typed string) (found Trouble, err error) {
 	return found, reason.New("trouble/several", typed, len(meant))
 }
 
-// Signed reads the records that show a trouble.
+// Signed loads the evidence of a report. Each ID must be that of a stored record or of one in [Here.Proof].
 func (d *Desk) Signed(ids []record.ID) (all []Signed) {
 	for _, id := range ids {
 		ref, held := d.Coop.History().Find(id)
@@ -100,8 +98,8 @@ func (d *Desk) Signed(ids []record.ID) (all []Signed) {
 	return all
 }
 
-// ownFork is the trouble that the proof shows with which a peer closed the door on this
-// device. If both records are held it is among what the co-op knows.
+// ownFork returns a report for the proof of equivocation with which a peer rejected this device. If both records are
+// stored, the co-op's own reports already include it.
 func (d *Desk) ownFork() (coop.Trouble, bool) {
 	if _, _, held := d.Coop.History().Fork(d.Device); held || d.Proof == nil || d.State == nil {
 		return coop.Trouble{}, false

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// TestWaitsFor: what is said names how many others are needed, not how many keep the minutes.
+// TestWaitsFor checks that the message counts the other tellers that are needed, not all tellers.
 func TestWaitsFor(t *testing.T) {
 	others := func(n int) (all []*reason.Reason) {
 		for range n {
