@@ -17,8 +17,7 @@ import (
 	"coop/ui/words"
 )
 
-// TestAnythingCanBeRead: whatever members' devices may have put among the records,
-// every read of the interface answers, with JSON that any program can read.
+// TestAnythingCanBeRead checks that every query returns portable JSON, whatever records members have written.
 func TestAnythingCanBeRead(t *testing.T) {
 	reads, acted, done := routes(t), map[string]bool{}, map[string]bool{}
 	for _, seed := range []uint64{2, 4} {
@@ -67,7 +66,7 @@ func TestAnythingCanBeRead(t *testing.T) {
 	}
 }
 
-// TestFloodsCanBeRead: so it is after many records of each kind by somebody who holds every office.
+// TestFloodsCanBeRead checks the same after a member with every role has written many records of each kind.
 func TestFloodsCanBeRead(t *testing.T) {
 	const many = 60
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
@@ -86,8 +85,7 @@ func TestFloodsCanBeRead(t *testing.T) {
 	tells(t, ana)
 }
 
-// routes returns every question that changes nothing, so that none is left out; and some with more
-// than one field.
+// routes returns every read-only query, and some with several parameters.
 func routes(t *testing.T) []string {
 	reads := []string{
 		"history?id={id}", "listings?search=a", "payments?who=Ana", "accounts?who=treasury", "log?after=7", "status?full=1",
@@ -106,7 +104,7 @@ func routes(t *testing.T) []string {
 	return reads
 }
 
-// each asks a question about every record there is, and about what is none.
+// each runs a query for every record, and for IDs that do not exist.
 func each(path string, ids []record.ID) (paths []string) {
 	begin, _, about := strings.Cut(path, "{id}")
 	if !about {
@@ -118,8 +116,7 @@ func each(path string, ids []record.ID) (paths []string) {
 	return append(paths, api.Base+begin+url.QueryEscape("=Bo+a"), api.Base+begin+url.QueryEscape("\u202eevil\u202c"))
 }
 
-// readWell asks one question, which must be answered with sound JSON, if only with
-// that there is no such thing. It returns the status.
+// readWell runs one query, checks that the response or error is valid JSON, and returns its status.
 func readWell(t *testing.T, handler http.Handler, path string) int {
 	t.Helper()
 	w := httptest.NewRecorder()
@@ -140,7 +137,7 @@ func readWell(t *testing.T, handler http.Handler, path string) int {
 	return w.Code
 }
 
-// showsAll holds that everything that the co-op has can be looked at alone.
+// showsAll checks that every item in the co-op can be requested on its own.
 func showsAll(t *testing.T, handler http.Handler, s *coop.State) {
 	t.Helper()
 	var paths []string
@@ -163,8 +160,7 @@ func showsAll(t *testing.T, handler http.Handler, s *coop.State) {
 	}
 }
 
-// exact holds that every number is one that programs without 64-bit integers read as
-// it is written.
+// exact checks that every number survives a parser without 64-bit integers.
 func exact(t *testing.T, path string, v any) {
 	t.Helper()
 	switch v := v.(type) {
@@ -183,7 +179,7 @@ func exact(t *testing.T, path string, v any) {
 	}
 }
 
-// tells holds that the records told something: some of each subject had an effect.
+// tells checks that some records of each subject had an effect.
 func tells(t *testing.T, h *nodetest.House) {
 	t.Helper()
 	s := h.See().State

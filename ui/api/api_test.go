@@ -27,7 +27,7 @@ import (
 	"coop/ui/words"
 )
 
-// served is a node that answers on its socket.
+// served is a node that serves the API on a socket.
 type served struct {
 	*nodetest.House
 	socket string
@@ -35,7 +35,7 @@ type served struct {
 	downs  chan struct{}
 }
 
-// serve lets a house's node answer on a socket.
+// serve starts the API of a node on a socket.
 func serve(t *testing.T, h *nodetest.House) *served {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "coop") // t.TempDir has too long a path for a socket
@@ -59,7 +59,7 @@ func serve(t *testing.T, h *nodetest.House) *served {
 	return s
 }
 
-// village is Ana, who founded a co-op, and Bo, a member; both serve.
+// village returns the founder Ana and the member Bo, both serving the API.
 func village(t *testing.T) (ana, bo *served) {
 	t.Helper()
 	return villageOn(t, nodetest.NewStreet())
@@ -82,7 +82,7 @@ func villageOn(t *testing.T, street *nodetest.Street) (ana, bo *served) {
 	return ana, bo
 }
 
-// do wishes what must make something, and returns its id.
+// do runs a command that must create a record, and returns its ID.
 func (s *served) do(t *testing.T, w wish.Wish) string {
 	t.Helper()
 	m, err := s.client.Do(t.Context(), w)
@@ -95,7 +95,7 @@ func (s *served) do(t *testing.T, w wish.Wish) string {
 	return m.ID.String()
 }
 
-// ask asks what must be answered.
+// ask runs a query that must succeed.
 func ask[Q, A any](t *testing.T, s *served, r api.Route[Q, A], q Q) A {
 	t.Helper()
 	out, err := api.Ask(t.Context(), s.client, r, q)
@@ -105,10 +105,10 @@ func ask[Q, A any](t *testing.T, s *served, r api.Route[Q, A], q Q) A {
 	return out
 }
 
-// none is a question that asks nothing more.
+// none is the empty request.
 var none api.Nothing
 
-// statusOf returns the status of an error of the API, "" for none.
+// statusOf returns the status of an API error, or "" for nil.
 func statusOf(t *testing.T, err error) words.Status {
 	t.Helper()
 	var e *api.Error
@@ -171,8 +171,8 @@ func TestSocket(t *testing.T) {
 	}
 }
 
-// TestStopped: a node whose process is stopped accepts connections and answers
-// nothing; whoever asks is told so within seconds, also who follows it.
+// TestStopped checks that clients, including followers of the log, notice within seconds that a node's process is
+// suspended.
 func TestStopped(t *testing.T) {
 	socket := filepath.Join(filepath.Dir(serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")).socket), "stopped")
 	l, err := net.Listen("unix", socket)
@@ -198,8 +198,7 @@ func TestStopped(t *testing.T) {
 	}
 }
 
-// TestLongCall: a call that takes longer than a node has to say that it runs is
-// answered all the same.
+// TestLongCall checks that a call may take longer than the liveness timeout.
 func TestLongCall(t *testing.T) {
 	dir, err := os.MkdirTemp("", "coop")
 	if err != nil {
@@ -228,7 +227,7 @@ func TestLongCall(t *testing.T) {
 	}
 }
 
-// TestRoutes asks every question once, and wishes everything, and wants the answer of its kind.
+// TestRoutes calls every endpoint once and checks the response.
 func TestRoutes(t *testing.T) {
 	ana, bo := village(t)
 	same := func() { nodetest.AwaitSame(ana.House, bo.House) }
@@ -424,8 +423,7 @@ func TestRoutes(t *testing.T) {
 	bo.do(t, wish.Leave{Coop: "Willow Street"})
 }
 
-// TestMinutedBalance: what somebody pays while apart from who keeps the minutes changes their balance, and not yet
-// what is final.
+// TestMinutedBalance checks that a payment made without a teller changes the balance but not the committed balance.
 func TestMinutedBalance(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := serve(t, others[0])
@@ -445,8 +443,7 @@ func TestMinutedBalance(t *testing.T) {
 	}
 }
 
-// TestPages: the pages of a list have each row once, whatever the order, also where the last row
-// of a page has changed its place since.
+// TestPages checks that paging returns each row once in every order, even if the cursor's row has moved.
 func TestPages(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour"))
 	offer := "offer"
@@ -487,7 +484,7 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// TestHistory: the edits of a listing come page by page, each with what it changed.
+// TestHistory checks that a listing's edits are paged, each with its changes.
 func TestHistory(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	title := func(n int) wish.Listing {
@@ -527,7 +524,7 @@ func TestHistory(t *testing.T) {
 	}
 }
 
-// TestErrors: what goes wrong says so by the right status.
+// TestErrors checks the status of each kind of error.
 func TestErrors(t *testing.T) {
 	ana, bo := village(t)
 	offer, title := "offer", "Apples"
@@ -610,13 +607,13 @@ func TestErrors(t *testing.T) {
 	}
 }
 
-// answered is what every answer has.
+// answered holds the fields that every response has.
 type answered struct {
 	V     int
 	Error *api.Error
 }
 
-// raw asks without the client, and holds the form that every answer has.
+// raw sends a request without the client, and checks the envelope of the response.
 func raw(t *testing.T, s *served, method, path, in string) (status int, out answered) {
 	t.Helper()
 	r := httptest.NewRequestWithContext(t.Context(), method, path, strings.NewReader(in))
@@ -631,7 +628,7 @@ func raw(t *testing.T, s *served, method, path, in string) (status int, out answ
 	return w.Code, out
 }
 
-// TestForm holds by which status of HTTP things are answered.
+// TestForm checks the HTTP status codes.
 func TestForm(t *testing.T) {
 	ana, _ := village(t)
 	for _, test := range []struct {
@@ -655,7 +652,7 @@ func TestForm(t *testing.T) {
 	}
 }
 
-// TestNewcomer: who is not admitted yet is told to wait, and can still ask how things stand.
+// TestNewcomer checks that a node that is not admitted is told to wait and can still get its status.
 func TestNewcomer(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -707,7 +704,7 @@ func TestFollow(t *testing.T) {
 	}
 }
 
-// TestDirect gives the same answers without a socket.
+// TestDirect checks that the in-process client gives the same responses as the socket.
 func TestDirect(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	client := api.Direct(api.New(ana.Node, words.English, api.Process{}))
@@ -736,7 +733,7 @@ func TestDirect(t *testing.T) {
 	}
 }
 
-// TestDoctorOnClocks: the doctor names the one computer whose clock differs, by which no node doubts its own.
+// TestDoctorOnClocks checks that the health check names a single peer whose clock differs.
 func TestDoctorOnClocks(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	s := serve(t, ana)

@@ -9,15 +9,15 @@ import (
 )
 
 type (
-	// BackupQ asks for a backup of this home.
+	// BackupQ writes a backup of the data directory.
 	BackupQ struct {
-		File string `json:"file"` // the whole path of one that is not there yet
+		File string `json:"file"` // the absolute path of a new file
 	}
-	// BackupA says what is in a backup.
+	// BackupA describes a backup.
 	BackupA struct {
-		ID       record.ID `json:"id"`     // of the co-op
-		Name     string    `json:"name"`   // likewise
-		Person   string    `json:"person"` // whose it is
+		ID       record.ID `json:"id"`     // the co-op's ID
+		Name     string    `json:"name"`   // the co-op's name
+		Person   string    `json:"person"` // the name of its owner
 		Computer string    `json:"computer"`
 		Time     time.Time `json:"time"` // when it was made
 		Records  int       `json:"records"`
@@ -25,7 +25,7 @@ type (
 	}
 )
 
-// BackupOf says what is in a backup that was made or read.
+// BackupOf converts the summary of a backup for a response.
 func BackupOf(h backup.Held) BackupA {
 	return BackupA{
 		ID: h.Coop, Name: h.CoopName, Person: h.Person, Computer: h.Computer, Time: time.UnixMilli(h.Time).UTC(),

@@ -14,46 +14,46 @@ import (
 	"coop/node/desk"
 )
 
-// BundleQ says what a bundle is to hold, and for whom it is.
+// BundleQ selects the contents and the recipients of a sync file.
 type BundleQ struct {
-	For        string   `json:"for"`        // a member, by name or id; "": whoever is in the co-op
-	Have       []string `json:"have"`       // notes of the computers that will read it; "" of one that may have nothing
-	Since      string   `json:"since"`      // a day: its readers have what was written before
-	Photos     bool     `json:"photos"`     // with the photos of listings that are new or changed in it
-	Passphrase string   `json:"passphrase"` // opens it; "": the devices of those for whom it is do
+	For        string   `json:"for"`        // a member's name or ID prefix; empty for everyone in the co-op
+	Have       []string `json:"have"`       // the recipients' sync notes; an empty one stands for no records
+	Since      string   `json:"since"`      // a day before which the recipients have all records
+	Photos     bool     `json:"photos"`     // include the photos of new and changed listings
+	Passphrase string   `json:"passphrase"` // encrypt with this instead of the recipients' device keys
 }
 
-// ReadBundleQ says how a bundle is read.
+// ReadBundleQ holds the options for reading a sync file.
 type ReadBundleQ struct {
-	Passphrase string `json:"passphrase"` // of one that was written with it
-	Look       bool   `json:"look"`       // say what is in it, and take nothing
+	Passphrase string `json:"passphrase"` // needed if the file was written with one
+	Look       bool   `json:"look"`       // only report its contents
 }
 
-// ReadBundleA is what came of a bundle.
+// ReadBundleA reports what was read from a sync file.
 type ReadBundleA struct {
-	Records int            `json:"records"`          // taken from it; of a look, those that are not here
-	Known   int            `json:"known"`            // that were here already
-	Kinds   map[string]int `json:"kinds"`            // of the records that were not here
-	Photos  int            `json:"photos"`           // taken
-	Latest  *time.Time     `json:"latest,omitempty"` // when the last of its records was written
-	Holds   string         `json:"holds"`            // a note of what its writer had; "" where it does not say
-	Broken  *Said          `json:"broken,omitempty"` // why it was not read to its end: what came before is taken
+	Records int            `json:"records"`          // number of records that were new to this node
+	Known   int            `json:"known"`            // number of records that it already had
+	Kinds   map[string]int `json:"kinds"`            // number of new records by kind
+	Photos  int            `json:"photos"`           // number of photos stored
+	Latest  *time.Time     `json:"latest,omitempty"` // the timestamp of the file's latest record
+	Holds   string         `json:"holds"`            // the sync note of the file's writer, if it has one
+	Broken  *Said          `json:"broken,omitempty"` // why reading stopped early; the records before that are kept
 }
 
-// HaveA says what a computer has, for those who write bundles for it.
+// HaveA tells those who write sync files for this computer which records it has.
 type HaveA struct {
-	Note    string     `json:"note"`
+	Note    string     `json:"note"` // the sync note, to pass as have when writing a file
 	Records int        `json:"records"`
 	Coop    record.ID  `json:"coop"`
 	Device  record.Key `json:"device"`
-	Joined  bool       `json:"joined"` // this computer is in its co-op
-	Others  []Seat     `json:"others"` // the other computers that are
+	Joined  bool       `json:"joined"` // whether this computer is in the co-op
+	Others  []Seat     `json:"others"` // the co-op's other authorized computers
 }
 
-// BundleName is what the file of a device is called on a stick, such as coop-7xk2m3qa-p5w2n6ra.bundle.
+// BundleName returns the name of a device's sync file, such as coop-7xk2m3qa-p5w2n6ra.bundle.
 func BundleName(coop record.ID, device record.Key) string { return bundleName(coop, device.Short()) }
 
-// IsBundleOf reports whether a file is called as those of a co-op are.
+// IsBundleOf reports whether name has the form of a co-op's sync files. See [BundleName].
 func IsBundleOf(coop record.ID, name string) bool {
 	is, _ := path.Match(bundleName(coop, "*"), name) // the pattern is well formed
 	return is
@@ -113,7 +113,7 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 	return out, nil
 }
 
-// have answers also where this computer is not in yet: it begins with a bundle too.
+// have also works before the node is admitted, because joining can happen through sync files.
 func (s *Server) have(ctx context.Context, _ Nothing) (out HaveA, err error) {
 	out.Others = []Seat{}
 	asked := s.node.Read(ctx, func(d *desk.Desk) {

@@ -12,14 +12,14 @@ import (
 	"coop/ui/api"
 )
 
-// carry brings the card of a newcomer to the co-op, as any program of a member can.
+// carry forwards a join request, as any member's program can.
 type carry struct{ member.Card }
 
 func (w carry) Statements(*wish.Author) ([]wish.Statement, error) {
 	return []wish.Statement{{Kind: member.KindIntroduce, Body: w.Encode()}}, nil
 }
 
-// TestCardsCarriedByOne: who carries cards by the dozen hides nobody whom another member brings.
+// TestCardsCarriedByOne checks that many requests forwarded by one member do not hide those of another.
 func TestCardsCarriedByOne(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	var cards []member.Card

@@ -7,48 +7,48 @@ import (
 	"coop/node/wish"
 )
 
-// Wanted is the table of wishes: what each is called in its path, and in the reference.
+// Wanted lists the commands, each with its name in the path and its summary in the API reference.
 var Wanted = []Wish{
-	want[wish.Pay]("pay", "pay somebody, or the treasury"),
-	want[wish.Request]("request", "ask somebody for a payment"),
-	want[wish.Accept]("accept", "accept a payment, or pay what a request asks for"),
+	want[wish.Pay]("pay", "pay a person or the treasury"),
+	want[wish.Request]("request", "request a payment"),
+	want[wish.Accept]("accept", "accept a payment, or pay a request"),
 	want[wish.Decline]("decline", "decline a payment or a request"),
-	want[wish.Cancel]("cancel", "take back a payment or a request that nobody answered"),
-	want[wish.Reverse]("reverse", "give back a payment, or part of it"),
-	want[wish.AcceptAlways]("accept-always", "accept payments up to an amount by themselves"),
-	want[wish.AcceptByHand]("accept-by-hand", "end what is accepted by itself"),
-	want[wish.PayInstalment]("pay-instalment", "pay the next part of a budget line"),
+	want[wish.Cancel]("cancel", "cancel an unanswered payment or request"),
+	want[wish.Reverse]("reverse", "refund a payment in whole or in part"),
+	want[wish.AcceptAlways]("accept-always", "accept payments up to an amount automatically"),
+	want[wish.AcceptByHand]("accept-by-hand", "turn off auto-accept"),
+	want[wish.PayInstalment]("pay-instalment", "pay the next instalment of an approved expense"),
 
 	want[wish.OpenProposal]("open-proposal", "open a proposal"),
-	want[wish.WithdrawProposal]("withdraw-proposal", "take back one's own proposal"),
-	want[wish.CloseProposal]("close-proposal", "say, as a teller, that a proposal's time is over"),
-	want[wish.Vote]("vote", "vote, or change one's vote"),
-	want[wish.DraftProposal]("draft-proposal", "begin a text that all may write along"),
-	want[wish.EditText]("edit-text", "change a draft, or the text of a proposal"),
+	want[wish.WithdrawProposal]("withdraw-proposal", "withdraw the user's own proposal"),
+	want[wish.CloseProposal]("close-proposal", "close a proposal whose voting period is over, as a teller"),
+	want[wish.Vote]("vote", "cast or change a vote"),
+	want[wish.DraftProposal]("draft-proposal", "create a draft that everyone can edit"),
+	want[wish.EditText]("edit-text", "edit a draft or the text of a proposal"),
 
-	want[wish.AddListing]("add-listing", "offer or need something"),
-	want[wish.EditListing]("edit-listing", "change one's own listing"),
-	want[wish.CloseListing]("close-listing", "close one's own listing"),
-	want[wish.ReopenListing]("reopen-listing", "open it again"),
-	want[wish.BringListings]("bring-listings", "make those listings that one does not have already"),
-	want[wish.Comment]("comment", "say something about a listing or a proposal"),
-	want[wish.EditComment]("edit-comment", "change one's own comment"),
-	want[wish.WithdrawComment]("withdraw-comment", "take it back: its place stays, without the text"),
+	want[wish.AddListing]("add-listing", "post an offer or a need"),
+	want[wish.EditListing]("edit-listing", "edit the user's own listing"),
+	want[wish.CloseListing]("close-listing", "close the user's own listing"),
+	want[wish.ReopenListing]("reopen-listing", "reopen a closed listing"),
+	want[wish.BringListings]("bring-listings", "create those of the given listings that the user does not have"),
+	want[wish.Comment]("comment", "comment on a listing or a proposal"),
+	want[wish.EditComment]("edit-comment", "edit the user's own comment"),
+	want[wish.WithdrawComment]("withdraw-comment", "withdraw a comment, leaving a placeholder"),
 
-	want[wish.Erase]("erase", "erase a listing or a comment of yours from all computers, for good"),
-	want[wish.Hide]("hide", "hide a listing or a comment from all, as a moderator"),
-	want[wish.Show]("show", "show it again"),
+	want[wish.Erase]("erase", "permanently erase the user's own listing or comment from all computers"),
+	want[wish.Hide]("hide", "hide a listing or a comment for everyone, as a moderator"),
+	want[wish.Show]("show", "show a hidden listing or comment again, as a moderator"),
 
-	want[wish.Admit]("admit", "let in who waits at the door"),
-	want[wish.Rename]("rename", "take another name"),
+	want[wish.Admit]("admit", "approve or forward a join request"),
+	want[wish.Rename]("rename", "change the user's name"),
 	want[wish.Leave]("leave", "leave the co-op"),
-	want[wish.TakeBackInvite]("take-back-invite", "take back an invite"),
-	want[wish.RevokeDevice]("revoke-device", "take one of one's own computers out"),
-	want[wish.NameSpare]("name-spare", "say which 24 words follow one's own, should those be stolen"),
-	want[wish.PassSeat]("pass-seat", "let another computer of one's own keep the minutes"),
+	want[wish.TakeBackInvite]("take-back-invite", "revoke an invitation"),
+	want[wish.RevokeDevice]("revoke-device", "revoke one of the user's computers"),
+	want[wish.NameSpare]("name-spare", "register a spare recovery phrase in case the current one is stolen"),
+	want[wish.PassSeat]("pass-seat", "move the user's teller seat to another of their computers"),
 }
 
-// Wish is a row of that table.
+// Wish describes the endpoint of one command. See [Wanted].
 type Wish struct {
 	Name, Does string
 	Type       reflect.Type
@@ -56,17 +56,16 @@ type Wish struct {
 }
 
 type (
-	// Made answers every wish.
+	// Made is the response to every command.
 	Made struct {
-		ID      record.ID   `json:"id"`                // of the record that does it
-		IDs     []record.ID `json:"ids,omitempty"`     // of all records that came of it
-		Minuted bool        `json:"minuted"`           // it is final already
-		Waits   *Said       `json:"waits,omitempty"`   // what it waits for if it is not
-		Payment *Payment    `json:"payment,omitempty"` // which it made or answered
-		// whom it let in: who comes back is still who they were, whatever their card is called
-		Admitted *Who `json:"admitted,omitempty"`
-		// who closed the door on this node: nobody may come to hold what was written
-		ShutOut *Said `json:"shut_out,omitempty"`
+		ID      record.ID   `json:"id"`                // the record that carries out the command
+		IDs     []record.ID `json:"ids,omitempty"`     // all records that the command created
+		Minuted bool        `json:"minuted"`           // whether it is already committed
+		Waits   *Said       `json:"waits,omitempty"`   // what it waits for, if it is not committed
+		Payment *Payment    `json:"payment,omitempty"` // the payment that it made or answered
+		// the person admitted; a returning member keeps their earlier identity
+		Admitted *Who  `json:"admitted,omitempty"`
+		ShutOut  *Said `json:"shut_out,omitempty"` // set if a peer rejected this node, so the record may reach nobody
 	}
 )
 
@@ -78,7 +77,7 @@ func want[W wish.Wish](name, does string) Wish {
 	}}
 }
 
-// pathOf is where a wish is said.
+// pathOf returns the path to which a command is posted. It panics if the command is not in [Wanted].
 func pathOf(w wish.Wish) string {
 	for _, row := range Wanted {
 		if row.Type == reflect.TypeOf(w) {

@@ -13,40 +13,38 @@ import (
 )
 
 type (
-	// Comment is what somebody said about a listing or a proposal.
+	// Comment is a comment on a listing or a proposal.
 	Comment struct {
 		ID        record.ID  `json:"id"`
 		Author    Who        `json:"author"`
 		Mine      bool       `json:"mine"`
-		Time      *time.Time `json:"time,omitempty"`      // by their clock
-		Edited    *time.Time `json:"edited,omitempty"`    // last, by their clock
-		EditedBy  *record.ID `json:"edited_by,omitempty"` // the record that did it
-		Withdrawn bool       `json:"withdrawn,omitempty"` // by its author: there is no text
-		Erasing   bool       `json:"erasing,omitempty"`   // it is erased once that is in the minutes
-		// there is no text among others, but where it alone is asked for
-		Hidden *Hidden `json:"hidden,omitempty"`
-		Text   string  `json:"text"`
+		Time      *time.Time `json:"time,omitempty"`      // by the author's clock
+		Edited    *time.Time `json:"edited,omitempty"`    // the time of the last edit, by the author's clock
+		EditedBy  *record.ID `json:"edited_by,omitempty"` // the record of the last edit
+		Withdrawn bool       `json:"withdrawn,omitempty"` // whether its author withdrew it; the text is empty then
+		Erasing   bool       `json:"erasing,omitempty"`   // whether an erasure of it waits to be committed
+		Hidden    *Hidden    `json:"hidden,omitempty"`    // set if it is hidden; lists then leave out its text
+		Text      string     `json:"text"`
 	}
 
-	// CommentsQ asks for all that was said about a listing or a proposal, the earliest first.
+	// CommentsQ requests the comments on a listing or a proposal, earliest first.
 	CommentsQ struct {
 		ID string `json:"id"`
 		Page
 	}
 
-	// CommentsA is an answer.
+	// CommentsA is a page of comments.
 	CommentsA struct {
 		Comments []Comment `json:"comments"`
 		Next     string    `json:"next,omitempty"`
 	}
 )
 
-// commentsOfOne is how many comments of one person about one thing are shown with it: the latest.
-// More are a flood, which would bury what others say.
+// maxCommentsPerAuthor is how many of one person's latest comments are shown with their subject. More would bury the
+// comments of others.
 const maxCommentsPerAuthor = 100
 
-// comments are those about a listing or a proposal, what answers another below it, and how many
-// are left out.
+// comments returns the comments on a listing or a proposal in causal order, and how many are left out.
 func (v *View) comments(about record.ID) (out []Comment, more int) {
 	out = []Comment{}
 	refs := slices.SortedFunc(v.refsOfComments(about), v.causalOrder)
@@ -63,7 +61,7 @@ func (v *View) comments(about record.ID) (out []Comment, more int) {
 	return out, more
 }
 
-// refsOfComments are the records that made the comments on something.
+// refsOfComments iterates over the records that created the comments on a subject.
 func (v *View) refsOfComments(about record.ID) iter.Seq[history.Ref] {
 	return func(yield func(history.Ref) bool) {
 		for _, c := range v.State.Comments.All() {
@@ -74,13 +72,13 @@ func (v *View) refsOfComments(about record.ID) iter.Seq[history.Ref] {
 	}
 }
 
-// earlier puts what answers another behind it.
+// causalOrder orders records so that a reply follows the comment that its author had seen.
 func (v *View) causalOrder(a, b history.Ref) int {
 	h := v.Coop.History()
 	return cmp.Or(cmp.Compare(h.At(a).Depth, h.At(b).Depth), h.ID(a).Compare(h.ID(b)))
 }
 
-// commentAmong is a comment as it stands among others: without its text where it is hidden.
+// commentInThread converts a comment for a list, without its text if it is hidden.
 func (v *View) commentInThread(ref history.Ref) Comment {
 	c, _ := v.State.Comments.Get(v.Coop.History().ID(ref))
 	shown := v.comment(c)
@@ -90,7 +88,7 @@ func (v *View) commentInThread(ref history.Ref) Comment {
 	return shown
 }
 
-// commentsOn answers with all comments, also those of who wrote very many.
+// commentsOn returns a page of comments, without the limit per author.
 func (v *View) commentsOn(q CommentsQ) (out CommentsA, err error) {
 	about, err := desk.FindAbout(v.State, q.ID)
 	if err != nil {

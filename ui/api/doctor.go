@@ -9,30 +9,30 @@ import (
 )
 
 type (
-	// DoctorA is what was looked into just now.
+	// DoctorA holds the results of the health checks.
 	DoctorA struct {
 		Checks []Check `json:"checks"`
 	}
 
-	// Check is one thing that was looked into.
+	// Check is the result of one health check.
 	Check struct {
-		Name  string `json:"name"`  // documents, home, network, others, clock
-		State string `json:"state"` // well, ill; unknown: it could not be looked into
+		Name  string `json:"name"`  // such as documents, home, network, others or clock
+		State string `json:"state"` // well, ill, or unknown if it could not be checked
 		Says  *Said  `json:"says"`
 	}
 )
 
-// The states of a check.
+// The values of [Check.State].
 const (
 	CheckWell    = "well"
 	CheckIll     = "ill"
 	CheckUnknown = "unknown"
 )
 
-// examination looks into one thing.
+// checkFunc runs one health check.
 type checkFunc func(*Server, context.Context) (state string, says *reason.Reason)
 
-// checks are what a doctor looks into, in this order.
+// checks lists the health checks in the order in which they run.
 var checks = []struct {
 	name string
 	look checkFunc
@@ -52,7 +52,7 @@ func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error)
 	return out, ctx.Err()
 }
 
-// atDesk is an examination that needs nothing but what the node knows.
+// checkInView adapts a check that needs only the node's read view.
 func checkInView(look func(*desk.Desk) (string, *reason.Reason)) checkFunc {
 	return func(s *Server, ctx context.Context) (state string, says *reason.Reason) {
 		if err := s.node.Read(ctx, func(d *desk.Desk) { state, says = look(d) }); err != nil {
@@ -73,7 +73,7 @@ func (s *Server) checkNetwork(ctx context.Context) (string, *reason.Reason) {
 	return CheckWell, reason.New("doctor/reachable")
 }
 
-// lookAtHome says what keeps this computer from signing, or what it signs from becoming final.
+// checkSigning reports anything that keeps this device from signing, or its records from being committed.
 func checkSigning(d *desk.Desk) (string, *reason.Reason) {
 	switch {
 	case d.Broken != nil:
@@ -104,10 +104,11 @@ func checkPeers(d *desk.Desk) (string, *reason.Reason) {
 	return CheckUnknown, reason.New("doctor/nobody")
 }
 
-// clockApart is by how much two clocks may differ before a doctor speaks of it.
+// maxClockSkew is the largest difference between two clocks that passes the health check.
 const maxClockSkew = 5 * time.Minute
 
-// lookAtClock also speaks of a single clock that differs, by which a node does not doubt its own.
+// checkClock also reports a single peer whose clock differs, although one peer does not make the node distrust its own
+// clock.
 func checkClock(d *desk.Desk) (string, *reason.Reason) {
 	if d.Clock != nil {
 		return CheckIll, d.Clock
@@ -128,7 +129,7 @@ func checkClock(d *desk.Desk) (string, *reason.Reason) {
 	return CheckWell, reason.New("doctor/clock-same", compared)
 }
 
-// lookAtDocuments compares those that changed since the last time with Automerge.
+// checkDocuments compares the documents that changed since the last check with Automerge.
 func (s *Server) checkDocuments(ctx context.Context) (string, *reason.Reason) {
 	compared, err := s.node.Oracle.Look(ctx)
 	if err != nil {

@@ -6,16 +6,16 @@ import (
 	"coop/node/desk"
 )
 
-// ErasureA is a listing or a comment for somebody who thinks of erasing it, and how far that has come.
+// ErasureA describes a listing or a comment that is or could be erased.
 type ErasureA struct {
 	ID     record.ID  `json:"id"`
 	Author Who        `json:"author"`
-	Mine   bool       `json:"mine"` // else it takes a decision
+	Mine   bool       `json:"mine"` // whether it is the user's; erasing another's takes a decision
 	Title  string     `json:"title,omitempty"`
 	Text   string     `json:"text,omitempty"`
-	By     *record.ID `json:"by,omitempty"` // the act or the proposal that erases it
-	Erased bool       `json:"erased"`       // that is in the minutes, and it is gone from this computer
-	Stays  []*Said    `json:"stays"`        // what erasing does not reach
+	By     *record.ID `json:"by,omitempty"` // the record or proposal that erases it
+	Erased bool       `json:"erased"`       // whether the erasure is committed and done on this computer
+	Stays  []*Said    `json:"stays"`        // what an erasure does not remove
 }
 
 func (v *View) erasure(q IDQ) (out ErasureA, err error) {

@@ -12,18 +12,18 @@ import (
 	"coop/ui/words"
 )
 
-// Said is a reason as answers have it: for programs, and for people.
+// Said is a message: a code with arguments for programs, and text for people.
 type Said struct {
 	Code string `json:"code"`
-	Args []any  `json:"args,omitempty"` // strings, numbers, ids, an Amount; of a list a list; of a reason a Said
+	Args []any  `json:"args,omitempty"` // strings, numbers, IDs, amounts, lists or nested messages
 	Text string `json:"text"`
-	Hint string `json:"hint,omitempty"` // what to do
+	Hint string `json:"hint,omitempty"` // what to do next
 }
 
-// Same reports whether two answers say the same thing, in whatever words.
+// Same reports whether two messages have the same code and arguments, whatever their wording.
 func (s Said) Same(o Said) bool { return s.Code == o.Code && reflect.DeepEqual(s.Args, o.Args) }
 
-// Error is why a question or a wish was not answered.
+// Error is the response to a failed query or command.
 type Error struct {
 	Status words.Status `json:"status"`
 	Said
@@ -31,23 +31,23 @@ type Error struct {
 
 func (e *Error) Error() string { return e.Text }
 
-// httpStatus is what an error's status is in HTTP.
+// httpStatus maps the status of an error to HTTP.
 var httpStatus = map[words.Status]int{
 	words.Failed: http.StatusInternalServerError, words.Usage: http.StatusBadRequest,
 	words.NotFound: http.StatusNotFound, words.Unavailable: http.StatusServiceUnavailable,
 	words.Refused: http.StatusConflict, words.Pending: http.StatusGatewayTimeout,
 }
 
-// plain says reasons where neither a co-op nor a server is at hand.
+// plain words errors where there is no co-op and no server.
 var plain = words.Speaker{Language: words.English}
 
-// AsError is the one place where errors become what people and programs are told.
+// AsError converts any error to an API error, in English.
 func AsError(err error) *Error { return ErrorIn(err, plain) }
 
-// Error is AsError with the names and units of the co-op.
+// Error is like [AsError], with the view's language and the co-op's names and units.
 func (v *View) Error(err error) *Error { return ErrorIn(err, v.speaker) }
 
-// ErrorIn is AsError with a speaker of its own.
+// ErrorIn is like [AsError] with a given speaker. An error that wraps an [Error] yields that one.
 func ErrorIn(err error, speaker words.Speaker) *Error {
 	var known *Error
 	if errors.As(err, &known) {
@@ -61,7 +61,7 @@ func ErrorIn(err error, speaker words.Speaker) *Error {
 	return &Error{Status: said.Status, Said: *newSaid(speaker, why, said)}
 }
 
-// say puts a reason into an answer; nil where there is none.
+// say words a reason for a response. It returns nil for a nil or zero reason.
 func say(speaker words.Speaker, why *reason.Reason) *Said {
 	if why == nil || why.Zero() {
 		return nil
@@ -69,7 +69,7 @@ func say(speaker words.Speaker, why *reason.Reason) *Said {
 	return newSaid(speaker, why, speaker.Say(*why))
 }
 
-// answered puts a reason that was said into an answer.
+// newSaid combines a reason and its wording.
 func newSaid(speaker words.Speaker, why *reason.Reason, said words.Said) *Said {
 	out := &Said{Code: why.Code, Text: said.Text, Hint: said.Hint}
 	for _, a := range why.Args {
@@ -78,7 +78,7 @@ func newSaid(speaker words.Speaker, why *reason.Reason, said words.Said) *Said {
 	return out
 }
 
-// numberOf is a number as programs read it: a text, where many would read another number.
+// numberOf returns n as a number, or as a string if a JSON parser that uses floating point would round it.
 func numberOf(n int64) any {
 	if -1<<53 <= n && n <= 1<<53 {
 		return n
@@ -86,13 +86,13 @@ func numberOf(n int64) any {
 	return strconv.FormatInt(n, 10)
 }
 
-// argOf is an argument as programs read it.
+// argOf converts an argument of a reason for JSON.
 func argOf(speaker words.Speaker, a reason.Arg) any {
 	switch a.Kind {
 	case reason.KindNumber, reason.KindTime:
 		return numberOf(a.Number())
 	case reason.KindAmount:
-		if speaker.Decimals != nil { // else nobody here knows what a minor unit is
+		if speaker.Decimals != nil { // without a co-op the scale of the unit is unknown
 			return Amount{speaker.Decimals(a.Amount()), a.Amount().Unit}
 		}
 	case reason.KindID:

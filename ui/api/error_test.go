@@ -13,8 +13,7 @@ import (
 	"coop/ui/words"
 )
 
-// TestNonsenseOfAPeer: a peer says why it closes its door in a code and arguments. Whatever these
-// are, known code or not, it is shown and harms nothing.
+// TestNonsenseOfAPeer checks that any code and arguments in a peer's rejection can be shown safely.
 func TestNonsenseOfAPeer(t *testing.T) {
 	speaker := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Ana"), func(d *desk.Desk) words.Speaker {
 		return ViewOf(d, plain).speaker

@@ -9,18 +9,18 @@ import (
 )
 
 type (
-	// DocumentA is a listing, a text or the ledger as a standard Automerge file.
+	// DocumentA holds a listing, a draft or the ledger as a standard Automerge file.
 	DocumentA struct {
-		ID        record.ID `json:"id"` // that of the co-op for the ledger
+		ID        record.ID `json:"id"` // the document's ID, or the co-op's for the ledger
 		Automerge []byte    `json:"automerge"`
 	}
 )
 
-// theLedger is what is typed in place of the id of a document.
+// ledgerDocument is the ID argument that selects the ledger for export.
 const ledgerDocument = "ledger"
 
-// document exports a listing, or a text by its own id or its proposal's, with its whole history; or the ledger. What
-// Automerge does it does in another process.
+// document exports the ledger, or a listing or a draft with its whole history. A draft can be named by its proposal.
+// Automerge runs in a child process.
 func (s *Server) document(ctx context.Context, q IDQ) (out DocumentA, err error) {
 	var steps document.Steps
 	var page document.Page

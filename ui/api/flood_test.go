@@ -16,7 +16,7 @@ import (
 	"coop/ui/api"
 )
 
-// flood is many documents that one person makes at once.
+// flood is a command that creates many documents at once.
 type flood []document.Create
 
 func (f flood) Statements(*wish.Author) (all []wish.Statement, _ error) {
@@ -30,7 +30,7 @@ func (f flood) Statements(*wish.Author) (all []wish.Statement, _ error) {
 	return all, nil
 }
 
-// TestCommentFlood: who comments without end buries nobody else, and fills no answer.
+// TestCommentFlood checks that one person's many comments neither bury others nor fill a response.
 func TestCommentFlood(t *testing.T) {
 	ana, bo := village(t)
 	kind, title := "offer", "Bread"
@@ -65,7 +65,7 @@ func TestCommentFlood(t *testing.T) {
 	}
 }
 
-// pages asks for page after page, and returns what row says of each. It holds that no page has more than it may.
+// pages requests all pages, checks their size, and returns the result of row for each row.
 func pages[Q, A any](t *testing.T, p *served, r api.Route[Q, A], q Q, rows func(A) ([]string, string)) (all []string) {
 	t.Helper()
 	asked := reflect.ValueOf(&q).Elem()
@@ -81,8 +81,8 @@ func pages[Q, A any](t *testing.T, p *served, r api.Route[Q, A], q Q, rows func(
 	}
 }
 
-// TestSmallPages: accounts, budget lines and invites come in pages like all lists. A person's balances stay together,
-// and so do the lines of a proposal.
+// TestSmallPages checks paging of accounts, budget lines and invitations. A person's balances stay on one page, and so
+// do the lines of a proposal.
 func TestSmallPages(t *testing.T) {
 	ana, bo := village(t)
 	nodetest.Decide([]string{"budget:Bo,1 hour,tea", "budget:Bo,2 hour,cups"}, ana.House, bo.House)
@@ -125,7 +125,7 @@ func TestSmallPages(t *testing.T) {
 	}
 }
 
-// TestDraftFlood: a list of drafts comes in pages, without their texts.
+// TestDraftFlood checks that drafts are listed in pages and without their texts.
 func TestDraftFlood(t *testing.T) {
 	ana, _ := village(t)
 	var drafts flood
@@ -148,8 +148,8 @@ func TestDraftFlood(t *testing.T) {
 	}
 }
 
-// TestDraftWithdrawn: nobody takes another's draft out of the list, or off its way to a decision, by proposing it for a
-// moment.
+// TestDraftWithdrawn checks that proposing someone's draft and withdrawing the proposal leaves the draft listed and
+// usable.
 func TestDraftWithdrawn(t *testing.T) {
 	ana, bo := village(t)
 	draft := ana.do(t, wish.DraftProposal{Title: "House rules", Text: "We sweep."})
@@ -161,8 +161,8 @@ func TestDraftWithdrawn(t *testing.T) {
 	}
 }
 
-// TestNobodyBuriesOthers: a status names something of each person before more of one, and nothing
-// stays on top of a list by a clock that is ahead.
+// TestNobodyBuriesOthers checks that a status takes each person's items in turn, and that a future date does not stay
+// on top.
 func TestNobodyBuriesOthers(t *testing.T) {
 	ana, bo := village(t)
 	for i := range 11 {

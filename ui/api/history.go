@@ -14,60 +14,59 @@ import (
 )
 
 type (
-	// HistoryQ asks how a listing, or a text by its own id or its proposal's, came to say what it says.
+	// HistoryQ requests the edit history of a listing or a draft.
 	HistoryQ struct {
-		ID     string `json:"id"`
-		Newest bool   `json:"newest,omitempty"` // the latest first
+		ID     string `json:"id"`               // an ID prefix of the listing, the draft, or the draft's proposal
+		Newest bool   `json:"newest,omitempty"` // sort the latest first
 		Page
 	}
-	// HistoryA is an answer.
+	// HistoryA is a page of edits.
 	HistoryA struct {
 		Edits []Revision `json:"edits"`
 		Next  string     `json:"next,omitempty"`
 	}
 
-	// TextQ asks what a text says, and who wrote which words of it.
+	// TextQ requests a version of a listing or a draft, with the author of each part of its text.
 	TextQ struct {
-		ID    string `json:"id"`              // as HistoryQ has it
-		At    string `json:"at,omitempty"`    // an edit: as it left the text, or the listing; "": now
-		Since string `json:"since,omitempty"` // an edit: what is different from how it left that
+		ID    string `json:"id"`              // an ID prefix of the listing, the draft, or the draft's proposal
+		At    string `json:"at,omitempty"`    // the edit after which to show it; empty for the current version
+		Since string `json:"since,omitempty"` // an earlier edit to compare it with
 	}
-	// TextA is an answer.
+	// TextA is a version of a listing or a draft.
 	TextA struct {
 		Text    string      `json:"text"`
-		Version []record.ID `json:"version"` // which that is: for a wish that goes on from it
+		Version []record.ID `json:"version"` // identifies this version, for a command that edits it
 		Written []Written   `json:"written"`
-		Fields  []Change    `json:"fields,omitempty"`  // of a listing: what else it says
-		Changes []Change    `json:"changes,omitempty"` // since then
+		Fields  []Change    `json:"fields,omitempty"`  // the other fields of a listing
+		Changes []Change    `json:"changes,omitempty"` // the differences from the version named by since
 	}
-	// Written is a part of a text that one edit put in.
+	// Written is a part of a text, with the edit that inserted it.
 	Written struct {
 		Text string `json:"text"`
 		Edit
 	}
 
-	// Revision is one edit, and what it changed.
+	// Revision is an edit with its changes.
 	Revision struct {
 		Edit
 		Changes []Change `json:"changes"`
 	}
 
-	// Edit says who wrote something into a document, and when.
+	// Edit says who edited a document, and when.
 	Edit struct {
-		ID     record.ID  `json:"id"` // of the record
+		ID     record.ID  `json:"id"` // the record of the edit
 		Author *Who       `json:"author,omitempty"`
 		Device string     `json:"device"`
-		Time   *time.Time `json:"time,omitempty"` // by their clock
+		Time   *time.Time `json:"time,omitempty"` // by the author's clock
 	}
 
-	// Change is one place of a document before and after an edit: a field, an item of a list, or
-	// a part of a text.
+	// Change is a field, a list item or a passage before and after an edit.
 	Change struct {
 		Field  string `json:"field"`
-		Was    string `json:"was,omitempty"`    // "": nothing
-		Is     string `json:"is,omitempty"`     // "": nothing
-		Before string `json:"before,omitempty"` // of a text: what stands beside it, with … where there is more
-		After  string `json:"after,omitempty"`
+		Was    string `json:"was,omitempty"`    // the old value; empty if there was none
+		Is     string `json:"is,omitempty"`     // the new value; empty if it was removed
+		Before string `json:"before,omitempty"` // in a text, the context before it, shortened with an ellipsis
+		After  string `json:"after,omitempty"`  // in a text, the context after it
 	}
 )
 
@@ -78,7 +77,7 @@ func (v *View) history(q HistoryQ) (HistoryA, error) {
 		return out, err
 	}
 	all := v.Coop.Library().History(id)
-	q.Limit = min(q.Limit, defaultPageSize) // what the author of each saw is a whole text
+	q.Limit = min(q.Limit, defaultPageSize) // each revision needs a whole version of the text
 	order := cmp.Compare[int]
 	if q.Newest {
 		order = func(a, b int) int { return cmp.Compare(b, a) }
@@ -114,7 +113,7 @@ func (v *View) history(q HistoryQ) (HistoryA, error) {
 	return out, nil
 }
 
-// text says what a text said when an edit was made, or says now.
+// text returns a document's text after an edit, or its current text.
 func (v *View) text(q TextQ) (out TextA, err error) {
 	id, err := desk.FindDocument(v.State, q.ID)
 	if err != nil {
@@ -148,13 +147,14 @@ func (v *View) text(q TextQ) (out TextA, err error) {
 	return out, err
 }
 
-// said is what a document says in a version.
+// documentContent is one version of a document.
 type documentContent struct {
 	value document.Value
-	text  string // as people read it
+	text  string // the text as it is displayed
 }
 
-// saidAt returns what a document said as an edit left it, and that version; of none: what it says now.
+// contentAt returns a document's content and version after an edit. For an empty edit it returns the current content
+// and a nil version.
 func (v *View) contentAt(id record.ID, edit string) (is documentContent, at []record.ID, err error) {
 	if edit != "" {
 		named, err := v.FindRecord(edit)
@@ -181,7 +181,7 @@ func (v *View) revision(r document.Revision) Revision {
 	return Revision{Edit: v.edit(r.Edit), Changes: changes(r.Differences)}
 }
 
-// changes are differences as answers have them.
+// changes converts differences for a response.
 func changes(all []document.Difference) []Change {
 	out := make([]Change, len(all))
 	for i, d := range all {
@@ -197,7 +197,7 @@ func (v *View) edit(ref history.Ref) Edit {
 	return out
 }
 
-// written is what stands in a field of a document, as an answer has it: a time as all times are.
+// formatFieldValue formats a document field for a response. An expiry time becomes RFC 3339 like all other times.
 func formatFieldValue(field, value string) string {
 	ms, err := strconv.ParseInt(value, 10, 64)
 	if field != "expires" || err != nil || ms < 0 || ms > record.MaxTime {

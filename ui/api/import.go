@@ -10,34 +10,35 @@ import (
 )
 
 type (
-	// ImportQ asks for listings to be made of a file.
+	// ImportQ creates and updates listings from a price list.
 	ImportQ struct {
 		wish.Import
-		Look bool `json:"look,omitempty"` // say what would be done, and do nothing
+		Look bool `json:"look,omitempty"` // only preview the result
 	}
 
-	// ImportA answers what an import did, or would do.
+	// ImportA reports what an import did or would do.
 	ImportA struct {
-		IDs       []record.ID    `json:"ids,omitempty"` // of what was made, changed and closed
-		New       []string       `json:"new"`           // titles
-		Changed   []string       `json:"changed"`
-		Gone      []string       `json:"gone"`              // of the lists in the file, and in it no more
-		Same      int            `json:"same"`              // as they were
-		Units     map[string]int `json:"units"`             // how many prices are in which unit
-		Foreign   []string       `json:"foreign,omitempty"` // units that the co-op does not count in
+		IDs       []record.ID    `json:"ids,omitempty"`     // the records that it created
+		New       []string       `json:"new"`               // titles of new listings
+		Changed   []string       `json:"changed"`           // titles of changed listings
+		Gone      []string       `json:"gone"`              // titles of listings that are no longer in their price list
+		Same      int            `json:"same"`              // number of unchanged listings
+		Units     map[string]int `json:"units"`             // number of prices in each unit
+		Foreign   []string       `json:"foreign,omitempty"` // units that the co-op does not use
 		Encoding  string         `json:"encoding"`
 		Separator string         `json:"separator"`
-		Decimals  string         `json:"decimals"`        // point, comma, or unknown where the file has none
-		Shown     string         `json:"shown,omitempty"` // where it shows that
-		Unused    []string       `json:"unused,omitempty"`
-		Twice     []*Said        `json:"twice,omitempty"` // rows that name what another names
-		Sums      []*Said        `json:"sums,omitempty"`  // rows that were left out, since they add up others
-		First     []string       `json:"first"`           // rows, as they were read
-		ShutOut   *Said          `json:"shut_out,omitempty"`
+		// the decimal mark: point, comma, or unknown if the file has none
+		Decimals string   `json:"decimals"`
+		Shown    string   `json:"shown,omitempty"`  // the evidence for that decimal mark
+		Unused   []string `json:"unused,omitempty"` // columns that were ignored
+		Twice    []*Said  `json:"twice,omitempty"`  // rows that name the same product as another
+		Sums     []*Said  `json:"sums,omitempty"`   // rows that were skipped because they are totals
+		First    []string `json:"first"`            // the first rows, as they were read
+		ShutOut  *Said    `json:"shut_out,omitempty"`
 	}
 )
 
-// planned is an import that keeps what it comes to.
+// plannedImport is an import command that keeps its report.
 type plannedImport struct {
 	wish.Import
 	out wish.Imported
@@ -48,7 +49,7 @@ func (p *plannedImport) Statements(a *wish.Author) (all []wish.Statement, err er
 	return all, err
 }
 
-// importListings makes listings of a file, or says what that would do.
+// importListings imports a price list or previews the import.
 func (s *Server) importListings(ctx context.Context, q ImportQ) (out ImportA, err error) {
 	p := &plannedImport{Import: q.Import}
 	if !q.Look {

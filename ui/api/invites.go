@@ -11,40 +11,40 @@ import (
 )
 
 type (
-	// Invite is an invite that the co-op knows.
+	// Invite is an invitation.
 	Invite struct {
 		Key     record.Key `json:"key"`
 		By      Who        `json:"by"`
 		Uses    uint32     `json:"uses"`
 		Used    uint32     `json:"used"`
 		Expires *time.Time `json:"expires,omitempty"`
-		Asks    bool       `json:"asks,omitempty"` // a sponsor decides about everybody who comes with it
-		State   string     `json:"state"`          // "open", "used up", "taken back", "ended"
-		Minuted bool       `json:"minuted"`        // that it was made is final
+		Asks    bool       `json:"asks,omitempty"` // whether a sponsor must approve each join request
+		State   string     `json:"state"`          // "open", "used up", "taken back" or "ended"
+		Minuted bool       `json:"minuted"`        // whether its creation is committed
 	}
 
-	// InvitesQ asks for invites.
+	// InvitesQ filters invitations.
 	InvitesQ struct {
-		State string `json:"state,omitempty"` // open, used up …; "": whatever it is
+		State string `json:"state,omitempty"` // only those in this state, such as "open"
 		Page
 	}
 
-	// InvitesA is an answer.
+	// InvitesA is a page of invitations.
 	InvitesA struct {
 		Invites []Invite `json:"invites"`
 		Next    string   `json:"next,omitempty"`
 	}
 
-	// InviteQ asks for a code.
+	// InviteQ creates an invitation.
 	InviteQ struct {
-		Uses   int    `json:"uses,omitempty"`   // how many people may come by it, from 1
-		Hours  int    `json:"hours,omitempty"`  // 0: as the bylaws say
-		Asks   bool   `json:"asks,omitempty"`   // nobody comes in by it before a sponsor says so
-		Device bool   `json:"device,omitempty"` // for another computer of this person
-		Of     string `json:"of,omitempty"`     // for somebody whose keys are lost
+		Uses   int    `json:"uses,omitempty"`   // how many people may join with it, at least 1
+		Hours  int    `json:"hours,omitempty"`  // how long it is valid; 0 uses the default of the bylaws
+		Asks   bool   `json:"asks,omitempty"`   // whether a sponsor must approve each join request
+		Device bool   `json:"device,omitempty"` // make it for another computer of the user's
+		Of     string `json:"of,omitempty"`     // make it for this member, who has lost their keys
 	}
 
-	// InviteA is a code.
+	// InviteA holds a new invitation code.
 	InviteA struct {
 		ID      record.ID `json:"id"`
 		Code    string    `json:"code"`

@@ -3,32 +3,32 @@ package api
 import "context"
 
 type (
-	// KeysA says how the keys of this computer are kept.
+	// KeysA says how this computer's keys are protected.
 	KeysA struct {
 		Guard  string `json:"guard"`  // none, keyring or passphrase
-		Locked bool   `json:"locked"` // nothing is signed for the person before they say the passphrase
-		Spare  bool   `json:"spare"`  // the person has spare words
+		Locked bool   `json:"locked"` // whether the passphrase is needed before signing
+		Spare  bool   `json:"spare"`  // whether the user has a spare recovery phrase
 	}
-	// ProtectQ gives the keys another guard.
+	// ProtectQ changes how the keys are protected.
 	ProtectQ struct {
-		Guard      string `json:"guard"`
-		Passphrase string `json:"passphrase,omitempty"` // the new one, of 10 characters or more
-		Before     string `json:"before,omitempty"`     // the one they have, if any
+		Guard      string `json:"guard"`                // none, keyring or passphrase
+		Passphrase string `json:"passphrase,omitempty"` // the new passphrase, of at least 10 characters
+		Before     string `json:"before,omitempty"`     // the current passphrase, if any
 	}
-	// UnlockQ opens the keys until nothing was signed for 15 minutes.
+	// UnlockQ unlocks the keys until nothing has been signed for 15 minutes.
 	UnlockQ struct {
 		Passphrase string `json:"passphrase"`
 	}
 
-	// WordsA has the 24 words of this person's root key.
+	// WordsA holds the user's recovery phrase.
 	WordsA struct {
 		Words string `json:"words"`
-		Asked []int  `json:"asked"` // numbers of those by which somebody shows that all stand on paper
+		Asked []int  `json:"asked"` // positions of the words with which the user proves having a copy
 	}
 
-	// ForgetWordsQ takes the 24 words off this computer.
+	// ForgetWordsQ deletes the recovery phrase from this computer.
 	ForgetWordsQ struct {
-		Paper string `json:"paper,omitempty"` // what is asked for, as it stands on paper; "": nobody is asked
+		Paper string `json:"paper,omitempty"` // the requested words from the user's copy; empty skips the check
 	}
 )
 
@@ -36,7 +36,7 @@ func (v *View) keys(Nothing) (KeysA, error) {
 	return KeysA{Guard: v.Guard, Locked: v.Locked, Spare: idOf(v.Me.Spare) != nil}, nil
 }
 
-// pass refuses what is guarded while the keys are locked.
+// pass refuses a guarded request while the keys are locked.
 func (s *Server) pass(guarded bool) error {
 	if !guarded {
 		return nil

@@ -14,7 +14,7 @@ import (
 	"coop/ui/words"
 )
 
-// nonsense is a language that has the arguments of every sentence, and else one letter.
+// nonsense is a language whose sentences have only their arguments and one letter.
 func nonsense() *words.Language {
 	out := words.Table{}
 	for code, e := range words.English.Says {
@@ -29,8 +29,7 @@ func nonsense() *words.Language {
 	return &words.Language{Says: out}
 }
 
-// TestAnotherLanguage: whoever puts another language in reads no English any more, whatever the node
-// has to tell: all sentences come from the words.
+// TestAnotherLanguage checks that no response contains English when another language is chosen.
 func TestAnotherLanguage(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	ids := ana.Anything(4, 300)

@@ -16,7 +16,7 @@ type (
 		ID       record.ID  `json:"id"`
 		Kind     string     `json:"kind"` // offer or need
 		Status   string     `json:"status"`
-		Over     bool       `json:"over,omitempty"` // it is closed, or its last day has passed
+		Over     bool       `json:"over,omitempty"` // whether it is closed or has expired
 		Title    string     `json:"title"`
 		Text     string     `json:"text,omitempty"`
 		Category string     `json:"category,omitempty"`
@@ -24,76 +24,76 @@ type (
 		Price    string     `json:"price,omitempty"`
 		Quantity string     `json:"quantity,omitempty"`
 		Place    string     `json:"place,omitempty"`
-		Code     string     `json:"code,omitempty"` // by which its price list names it
-		List     string     `json:"list,omitempty"` // the price list it is of
+		Code     string     `json:"code,omitempty"` // the product code in its price list
+		List     string     `json:"list,omitempty"` // the name of its price list
 		Photos   []Photo    `json:"photos,omitempty"`
-		Made     *time.Time `json:"made,omitempty"` // by its author's clock
+		Made     *time.Time `json:"made,omitempty"` // when it was created, by its author's clock
 		Expires  *time.Time `json:"expires,omitempty"`
 		Owner    Who        `json:"owner"`
 		Mine     bool       `json:"mine"`
 		Hidden   *Hidden    `json:"hidden,omitempty"`
-		Erasing  bool       `json:"erasing,omitempty"` // it is erased once that is in the minutes
-		Apart    []Apart    `json:"apart,omitempty"`   // fields to settle
+		Erasing  bool       `json:"erasing,omitempty"` // whether an erasure of it waits to be committed
+		Apart    []Apart    `json:"apart,omitempty"`   // conflicting edits
 		Comments []Comment  `json:"comments,omitempty"`
-		// of who wrote more than 100 the latest are among them, and these are not
+		// comments left out because their author wrote more than 100
 		MoreComments int `json:"more_comments,omitempty"`
 	}
 
-	// Apart is a field, or a place of a text, that was changed in two ways at the same time. A field
-	// shows one of them, a text both, until somebody writes there again.
+	// Apart is a field or a passage with conflicting concurrent edits. Until it is edited again, a field shows one
+	// value and a text shows both.
 	Apart struct {
 		Field  string `json:"field"`
 		Values []Put  `json:"values"`
 	}
 
-	// Put is what somebody wrote into a field.
+	// Put is one of the conflicting values, with the edit that wrote it.
 	Put struct {
-		Value string `json:"value"` // "": nothing
+		Value string `json:"value"` // empty if the edit cleared it
 		Edit
 	}
 
-	// Hidden says who does not want a listing or a comment seen.
+	// Hidden says who hid a listing or a comment.
 	Hidden struct {
-		Here bool       `json:"here,omitempty"` // on this computer alone, whose person hid it
-		By   *Who       `json:"by,omitempty"`   // the moderator who hid it from all
-		Time *time.Time `json:"time,omitempty"` // when, by their clock
-		Act  *record.ID `json:"act,omitempty"`  // the record that did it
-		Why  string     `json:"why,omitempty"`
+		Here bool       `json:"here,omitempty"` // whether the user hid it on this computer
+		By   *Who       `json:"by,omitempty"`   // the moderator who hid it for everyone
+		Time *time.Time `json:"time,omitempty"` // when, by the moderator's clock
+		Act  *record.ID `json:"act,omitempty"`  // the moderator's record
+		Why  string     `json:"why,omitempty"`  // the moderator's reason
 	}
 )
 
 type (
-	// ListingsQ asks for listings, in the order of their titles.
+	// ListingsQ filters and sorts listings.
 	ListingsQ struct {
-		Search   string `json:"search,omitempty"` // words that all stand somewhere in it
-		Kind     string `json:"kind,omitempty"`
-		Category string `json:"category,omitempty"`
+		Search   string `json:"search,omitempty"`   // words that must all occur in it
+		Kind     string `json:"kind,omitempty"`     // offer or need
+		Category string `json:"category,omitempty"` // compared without case and accents
 		Tag      string `json:"tag,omitempty"`
-		Owner    string `json:"owner,omitempty"`
-		Mine     bool   `json:"mine,omitempty"`
-		All      bool   `json:"all,omitempty"`    // also what is closed or has ended
-		Over     bool   `json:"over,omitempty"`   // only that
-		Hidden   bool   `json:"hidden,omitempty"` // also what is hidden
-		Newest   bool   `json:"newest,omitempty"` // the latest first
+		Owner    string `json:"owner,omitempty"`  // a name or an ID prefix
+		Mine     bool   `json:"mine,omitempty"`   // only the user's
+		All      bool   `json:"all,omitempty"`    // include closed and expired listings
+		Over     bool   `json:"over,omitempty"`   // only closed and expired listings
+		Hidden   bool   `json:"hidden,omitempty"` // include hidden listings
+		Newest   bool   `json:"newest,omitempty"` // sort the latest first
 		Page
 		Sort string `json:"sort,omitempty"` // title (the default), newest or price; it overrides Newest
 	}
-	// ListingsA is an answer.
+	// ListingsA is a page of listings.
 	ListingsA struct {
 		Listings []Listing `json:"listings"`
 		Next     string    `json:"next,omitempty"`
 
 		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
-	// HideQ asks for a listing or a comment to be hidden on this computer.
+	// HideQ hides a listing or a comment on this computer.
 	HideQ struct {
 		ID   string `json:"id"`
-		Show bool   `json:"show,omitempty"` // show it again
+		Show bool   `json:"show,omitempty"` // show it again instead
 	}
 )
 
-// Nearest returns what somebody may have meant by words that nothing has: such as stand in the titles, places and tags
-// of listings, and with all in the names of people and the titles of proposals. "": nothing is near.
+// Nearest suggests a spelling for a search that found nothing, or returns "". It uses the titles, categories, places
+// and tags of listings and, if all is set, people's names and proposal titles.
 func (v *View) Nearest(search string, all bool) string {
 	near := desk.NewNear(search)
 	for _, l := range v.State.Listings.All() {
@@ -113,7 +113,7 @@ func (v *View) Nearest(search string, all bool) string {
 	return near.Words()
 }
 
-// isOf reports whether a content's owner, as history knows them, is a person.
+// isOwnedBy reports whether an owner ID from the history belongs to the member who.
 func (v *View) isOwnedBy(owner, who record.ID) bool {
 	m, ok := v.State.People.Person(owner)
 	return ok && m.ID == who
@@ -129,7 +129,7 @@ func (v *View) listingOf(q IDQ) (Listing, error) {
 	return out, nil
 }
 
-// reads is what people should read of a document's text now, and what was changed in it and in its fields apart.
+// reads returns a document's current text for display, and the conflicting edits in its text and fields.
 func (v *View) reads(doc record.ID) (text string, all []Apart) {
 	passages, _ := v.Coop.Library().Passages(doc, nil, "text")
 	for _, p := range passages {
@@ -167,7 +167,7 @@ func (v *View) listing(l listing.Listing) Listing {
 	return out
 }
 
-// hidden says who hid a listing or a comment; nil where nobody did.
+// hidden says who hid a listing or a comment. It returns nil if it is not hidden.
 func (v *View) hidden(id record.ID) *Hidden {
 	_, here := slices.BinarySearchFunc(v.Hidden, id, record.ID.Compare)
 	from, all := v.State.Hidden.Get(id)
@@ -182,14 +182,14 @@ func (v *View) hidden(id record.ID) *Hidden {
 	return out
 }
 
-// unseen reports whether something is left out where nobody asked for what is hidden. What was hidden
-// from all its author still sees, with who hid it and why.
+// isHidden reports whether lists leave out an item by default. Authors still see their own items that a moderator hid,
+// with the reason.
 func (v *View) isHidden(id, owner record.ID) bool {
 	h := v.hidden(id)
 	return h != nil && (h.Here || !v.mine(owner))
 }
 
-// at is when a record was written, by its author's clock; 0 of what is not held.
+// recordTime returns a record's timestamp by its author's clock, or 0 if it is not stored.
 func (v *View) recordTime(id record.ID) int64 {
 	h := v.Coop.History()
 	if ref, ok := h.Find(id); ok {

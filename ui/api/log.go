@@ -14,53 +14,53 @@ import (
 )
 
 type (
-	// LogQ asks for records.
+	// LogQ requests records in this node's order of arrival.
 	LogQ struct {
-		After int `json:"after,omitempty"` // the place of the last that is known
-		Limit int `json:"limit,omitempty"` // up to 1,000; 0: 100
+		After int `json:"after,omitempty"` // the position of the last known record
+		Limit int `json:"limit,omitempty"` // the most rows to return, up to 1,000; 0 means 100
 	}
-	// FollowQ asks for records as they come.
+	// FollowQ requests a stream of records as they arrive.
 	FollowQ struct {
-		After int `json:"after,omitempty"` // the place of the last that is known; 0: from the first on
+		After int `json:"after,omitempty"` // the position of the last known record; 0 starts at the first
 	}
-	// LogA is an answer.
+	// LogA is a page of the log.
 	LogA struct {
 		Entries []LogEntry `json:"entries"`
-		Next    int        `json:"next,omitempty"` // place to go on after; 0: there are no more
+		Next    int        `json:"next,omitempty"` // the after value for the next page; absent on the last
 	}
 
-	// RecordA is one record, and how far it has come by what is known here.
+	// RecordA is one record, and who is known to hold it.
 	RecordA struct {
 		Signed
-		Depth    uint64      `json:"depth"`              // of the longest way back to the first of all records
-		Previous *record.ID  `json:"previous,omitempty"` // the record before, by the same device
-		Parents  []record.ID `json:"parents"`            // what it builds on besides
-		Fields   []Field     `json:"fields"`             // all that its body says, in its order
+		Depth    uint64      `json:"depth"`              // the length of the longest path back to the founding record
+		Previous *record.ID  `json:"previous,omitempty"` // the same device's previous record
+		Parents  []record.ID `json:"parents"`            // its other direct ancestors
+		Fields   []Field     `json:"fields"`             // the fields of its body, in order
 
-		HeldBy   []Who `json:"held_by"`         // who wrote on top of it, or was seen to hold the same records
-		Unknown  []Who `json:"unknown"`         // the others who are in the co-op: they may hold it or not
-		Tellers  []Who `json:"tellers"`         // of those who keep the minutes, who is known to hold it
-		Archives []Who `json:"archives"`        // that are known to hold it
-		Waits    *Said `json:"waits,omitempty"` // what it waits for until it is in the minutes
+		HeldBy   []Who `json:"held_by"`         // people who built on it or reported the same records as this node
+		Unknown  []Who `json:"unknown"`         // the other people in the co-op
+		Tellers  []Who `json:"tellers"`         // the tellers who are known to hold it
+		Archives []Who `json:"archives"`        // the archives that are known to hold it
+		Waits    *Said `json:"waits,omitempty"` // what it waits for, if it is not committed
 	}
 
-	// Field is something that a record says.
+	// Field is one field of a record's body.
 	Field struct {
-		Name  string `json:"name"`  // as the protocol has it, with the place in a list: accepts/1/max
-		Value any    `json:"value"` // as it was signed: amounts in minor units, times in unix milliseconds
-		Text  string `json:"text"`  // likewise, but of an id or a key whom or what it names
+		Name  string `json:"name"`  // its name in the protocol, with list positions, such as accepts/1/max
+		Value any    `json:"value"` // the signed value; amounts are in minor units and times in Unix milliseconds
+		Text  string `json:"text"`  // the value for display, with IDs and keys replaced by names
 	}
 
-	// LogEntry is one record.
+	// LogEntry summarizes one record.
 	LogEntry struct {
-		Place   int       `json:"place"` // in this node's order of admission, counted from 1
+		Place   int       `json:"place"` // its position in this node's order of arrival, starting at 1
 		ID      record.ID `json:"id"`
 		Kind    string    `json:"kind"`
 		Author  *Who      `json:"author,omitempty"`
 		Device  string    `json:"device"`
-		Time    time.Time `json:"time"` // as the author's clock said
-		Minuted bool      `json:"minuted"`
-		Problem *Said     `json:"problem,omitempty"` // why it has no effect
+		Time    time.Time `json:"time"`              // by the author's clock
+		Minuted bool      `json:"minuted"`           // whether it is committed
+		Problem *Said     `json:"problem,omitempty"` // why it was rejected
 	}
 )
 
@@ -86,7 +86,7 @@ func (v *View) entry(e desk.Entry) LogEntry {
 	return shown
 }
 
-// recordOf answers with one record, whoever wrote it.
+// recordOf returns one record of any author.
 func (v *View) recordOf(q IDQ) (RecordA, error) {
 	id, err := v.FindRecord(q.ID)
 	if err != nil {
@@ -127,14 +127,14 @@ func (v *View) field(f coop.Field) Field {
 	return out
 }
 
-// told is how far somebody who follows the log has been told of it.
+// logCursor tracks what a follower of the log has been sent.
 type logCursor struct {
-	after       int   // the place of the last record they know
-	unconfirmed []int // the places up to there of what is not in the minutes
-	begun       bool
+	after       int   // the position of the last record that it knows
+	unconfirmed []int // positions up to after that were not committed when it was last told
+	begun       bool  // whether unconfirmed has been initialized
 }
 
-// follow sends records as they come, and each again once it is in the minutes.
+// follow sends each record when it arrives, and again when it is committed.
 func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) error) error {
 	news, err := s.node.Follow(ctx)
 	if err != nil {
@@ -164,7 +164,7 @@ func (s *Server) follow(ctx context.Context, q FollowQ, send func([]LogEntry) er
 	}
 }
 
-// untold is what to tell now, up to a page of it.
+// unsentEntries returns up to a page of entries for a follower and advances its cursor.
 func (v *View) unsentEntries(t *logCursor) (rows []LogEntry) {
 	final := func(place int) bool { return v.Coop.Minutes().Minuted(history.Ref(place - 1)) }
 	for place := 1; !t.begun && place <= min(t.after, v.Coop.History().Len()); place++ {

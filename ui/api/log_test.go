@@ -10,8 +10,7 @@ import (
 	"coop/node/wish"
 )
 
-// TestUntold: who follows the log hears of a record when it comes, and again once it is in the minutes; who comes back
-// later hears that too, of what they knew before.
+// TestUntold checks that a follower gets a record on arrival and again when it is committed, also after reconnecting.
 func TestUntold(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")

@@ -12,71 +12,72 @@ import (
 
 type (
 
-	// Balance is what an account has in one unit.
+	// Balance is the state of an account in one unit.
 	Balance struct {
-		Who       Who        `json:"who"`
-		Standing  string     `json:"standing,omitempty"` // member, left …; "" of the treasury and of who is awaited
+		Who Who `json:"who"`
+		// the owner's status; empty for the treasury and awaited people
+		Standing  string     `json:"standing,omitempty"`
 		Unit      string     `json:"unit"`
 		Balance   string     `json:"balance"`
-		Sum       string     `json:"sum"`     // the balance with its unit, as people say it
-		Minuted   string     `json:"minuted"` // the same by what is final
-		Reserved  string     `json:"reserved"`
-		Limit     string     `json:"limit"` // how far below zero it may go
-		Available string     `json:"available"`
-		Awaited   bool       `json:"awaited,omitempty"` // its owner has not come yet
-		Moved     *time.Time `json:"moved,omitempty"`   // when it was moved last, by the clock of who did; none: never
+		Sum       string     `json:"sum"`               // the balance with its unit, for display
+		Minuted   string     `json:"minuted"`           // the balance by committed operations only
+		Reserved  string     `json:"reserved"`          // the total of outgoing payments that await acceptance
+		Limit     string     `json:"limit"`             // the credit limit
+		Available string     `json:"available"`         // how much can be paid now
+		Awaited   bool       `json:"awaited,omitempty"` // whether the owner has yet to join from the preceding co-op
+		Moved     *time.Time `json:"moved,omitempty"`   // the last movement, by its author's clock; absent if none
 	}
 
-	// Budget is a budget line, and what was paid of it.
+	// Budget is a budget line: an approved expense, and how much of it has been paid.
 	Budget struct {
 		Proposal record.ID `json:"proposal"`
 		Line     uint32    `json:"line"`
-		For      string    `json:"for"` // title of the proposal
+		For      string    `json:"for"` // the title of the proposal
 		To       Who       `json:"to"`
 		Unit     string    `json:"unit"`
 		Total    string    `json:"total"`
 		Paid     string    `json:"paid"`
 		Left     string    `json:"left"`
-		Next     string    `json:"next"`           // so much may be paid at once
-		Part     int64     `json:"part,omitempty"` // which part comes next
-		Parts    uint32    `json:"parts,omitempty"`
-		Days     uint32    `json:"days,omitempty"`  // between them
-		Ended    bool      `json:"ended,omitempty"` // by a decision: no more is paid
+		Next     string    `json:"next"`            // the most that the next payment may be
+		Part     int64     `json:"part,omitempty"`  // the number of the next instalment
+		Parts    uint32    `json:"parts,omitempty"` // the number of instalments
+		Days     uint32    `json:"days,omitempty"`  // the days between instalments
+		Ended    bool      `json:"ended,omitempty"` // whether a decision has stopped further payments
 		Purpose  string    `json:"purpose"`         // what the expense is for
 	}
 )
 
 type (
-	// AccountQ asks for accounts.
+	// AccountQ requests balances.
 	AccountQ struct {
-		Who string `json:"who,omitempty"` // a name, the beginning of an id, or "treasury"; "": all
+		Who string `json:"who,omitempty"` // a name, an ID prefix, or "treasury"; empty for all accounts
 		Page
 	}
-	// AccountsA is an answer. A row of its pages is a person with a balance in each unit.
+	// AccountsA is a page of balances. The page limit counts owners, each with one balance per unit.
 	AccountsA struct {
 		Balances []Balance `json:"balances"`
-		Totals   []Total   `json:"totals,omitempty"` // of each unit, on the first page of all accounts
+		Totals   []Total   `json:"totals,omitempty"` // one per unit, on the first page of all accounts
 		Next     string    `json:"next,omitempty"`
 	}
-	// BudgetsQ asks for budget lines.
+	// BudgetsQ requests budget lines.
 	BudgetsQ struct {
-		Who string `json:"who,omitempty"` // to whom they are paid; "", or "treasury": all
+		Who string `json:"who,omitempty"` // the payee; empty or "treasury" for all
 		Page
 	}
-	// BudgetsA is an answer. A row of its pages is a proposal with its lines.
+	// BudgetsA is a page of budget lines. The page limit counts proposals, each with all its lines.
 	BudgetsA struct {
-		Budgets []Budget `json:"budgets"` // that the treasury may pay
+		Budgets []Budget `json:"budgets"`
 		Next    string   `json:"next,omitempty"`
 	}
-	// Total is what all accounts of a unit have together.
+	// Total sums all accounts in one unit.
 	Total struct {
 		Unit   string `json:"unit"`
-		Sum    string `json:"sum"`    // of all: zero, for what one owes another has
-		Around string `json:"around"` // of those above zero: so much is on its way around
+		Sum    string `json:"sum"`    // the sum of all balances, which is always zero
+		Around string `json:"around"` // the sum of the positive balances: the credit in circulation
 	}
 )
 
-// accounts answers with one person's account, or with all.
+// accounts returns the balances of one owner or a page of all.
 func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 	out.Balances = []Balance{}
 	if q.Who != "" {
@@ -112,7 +113,7 @@ func (v *View) accounts(q AccountQ) (out AccountsA, err error) {
 	return out, nil
 }
 
-// byAccount puts people first, then who is awaited, and the treasury last.
+// compareAccounts orders people first, then awaited people, then the treasury.
 func (v *View) compareAccounts(a, b record.ID) int {
 	place := func(id record.ID) int {
 		switch {
@@ -126,7 +127,7 @@ func (v *View) compareAccounts(a, b record.ID) int {
 	return cmp.Or(cmp.Compare(place(a), place(b)), a.Compare(b))
 }
 
-// budgets answers with budget lines, those of a proposal beside each other.
+// budgets returns a page of budget lines, grouped by proposal.
 func (v *View) budgets(q BudgetsQ) (out BudgetsA, err error) {
 	out.Budgets = []Budget{}
 	who := v.State.People.Coop
@@ -162,7 +163,7 @@ func (v *View) budgets(q BudgetsQ) (out BudgetsA, err error) {
 	return out, nil
 }
 
-// totals adds up the accounts of each unit.
+// totals sums the accounts of each unit.
 func (v *View) totals() (all []Total) {
 	for _, u := range v.State.People.Units {
 		sum, around := int64(0), int64(0)
@@ -199,7 +200,7 @@ func (v *View) balance(key ledger.AccountKey, u member.Unit) Balance {
 	}
 }
 
-// moved is when an account was moved last; nil: never.
+// lastMovement returns the time of an account's last entry, or nil.
 func (v *View) lastMovement(k ledger.AccountKey) *time.Time {
 	last, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: v.State.Ledger.Account(k).Entries - 1})
 	return timeOf(last.Time)

@@ -10,26 +10,25 @@ import (
 )
 
 type (
-	// Newcomer is who shows a card at this node's door.
+	// Newcomer is a pending join or recovery request.
 	Newcomer struct {
-		ID     record.Key `json:"id"` // of the card: the key of the computer that shows it
+		ID     record.Key `json:"id"` // the key of the requesting computer
 		Name   string     `json:"name"`
 		Device string     `json:"device"`
-		Of     *Who       `json:"of,omitempty"` // whose keys are lost, by what the card says
+		Of     *Who       `json:"of,omitempty"` // for a recovery, the member who is said to have lost their keys
 		Seen   time.Time  `json:"seen"`
-		// of the card, for people to compare by voice with what the other computer shows
-		Words string `json:"words"`
-		Asks  *Said  `json:"asks"` // what for, and what to do
-		// whom they could be taken for, or who they were
-		Doubts []*Said `json:"doubts,omitempty"`
-		By     *Who    `json:"by,omitempty"` // who carried the card to the sponsors, and saw its words
+		// the verification code, to compare by voice with the other computer's
+		Words  string  `json:"words"`
+		Asks   *Said   `json:"asks"`             // a description of the request, and how to answer it
+		Doubts []*Said `json:"doubts,omitempty"` // whom they could be mistaken for, or who they used to be
+		By     *Who    `json:"by,omitempty"`     // the member who verified the code and forwarded the request
 	}
 
-	// NewcomersA is an answer.
+	// NewcomersA lists the pending join and recovery requests.
 	NewcomersA struct {
-		Newcomers []Newcomer `json:"newcomers"`
-		Hidden    int        `json:"hidden,omitempty"`  // more cards that ask for the recovery of somebody
-		Carried   []Newcomer `json:"carried,omitempty"` // who waits at another member's node
+		Newcomers []Newcomer `json:"newcomers"`         // requests made at this node
+		Hidden    int        `json:"hidden,omitempty"`  // number of recovery requests that are left out
+		Carried   []Newcomer `json:"carried,omitempty"` // requests that other members forwarded
 	}
 
 	// RefuseQ refuses a join request on this computer.
@@ -54,7 +53,7 @@ func (v *View) newcomers(Nothing) (NewcomersA, error) {
 	return out, nil
 }
 
-// carried are some of the newcomers who wait at the doors of members that are no sponsors, and not here.
+// carried returns the join requests that other members forwarded. See [desk.Desk.Forwarded].
 func (v *View) carried() (all []Newcomer) {
 	for _, w := range v.Forwarded() {
 		all = append(all, v.carriedCard(w))

@@ -8,40 +8,38 @@ import (
 )
 
 type (
-	// NewsA is what this node's person is told: first what waits for them and not for ever, then what
-	// happened, the latest first.
+	// NewsA holds the user's notifications: reminders first, then events from the latest back.
 	NewsA struct {
-		Seen  *time.Time `json:"seen,omitempty"` // when they last said that they have seen it
-		New   int        `json:"new"`            // how much is new since then
-		Place int        `json:"place"`          // of the latest record that this tells of: see SeeQ
+		Seen  *time.Time `json:"seen,omitempty"` // when the user last marked them as read
+		New   int        `json:"new"`            // number of unread notifications
+		Place int        `json:"place"`          // the position to pass to the see endpoint
 		News  []News     `json:"news"`
 	}
 
-	// News is one thing.
+	// News is one notification.
 	News struct {
-		ID record.ID `json:"id"` // of the record by which it happened; of what waits, its own
-		// for what reason they are told: due, account, yours, commented, followed, treasurer or everybody
+		ID record.ID `json:"id"` // the record that caused it; for a reminder, its subject
+		// why the user gets it: due, account, yours, commented, followed, treasurer or everybody
 		Why   string     `json:"why"`
 		What  *Said      `json:"what"`
-		About record.ID  `json:"about"`
-		Of    string     `json:"of"` // what that is: listing, proposal, payment or member
+		About record.ID  `json:"about"` // the ID of its subject
+		Of    string     `json:"of"`    // the type of its subject: listing, proposal, payment or member
 		Time  *time.Time `json:"time,omitempty"`
-		Until *time.Time `json:"until,omitempty"` // when what waits ends
-		More  int        `json:"more,omitempty"`  // others like it, about the same or by the same person
-		New   bool       `json:"new"`
-		// how much they hear of a listing or a proposal: loud, normal or quiet
-		Hears string `json:"hears,omitempty"`
+		Until *time.Time `json:"until,omitempty"` // the deadline of a reminder
+		More  int        `json:"more,omitempty"`  // number of similar notifications that it stands for
+		New   bool       `json:"new"`             // whether it is unread
+		Hears string     `json:"hears,omitempty"` // the notification level for its subject: loud, normal or quiet
 	}
 
-	// SeeQ says that one has seen the news.
+	// SeeQ marks notifications as read.
 	SeeQ struct {
-		Place int `json:"place,omitempty"` // up to which, as the news had it; 0: all there is
+		Place int `json:"place,omitempty"` // the place field of the notifications that were shown; 0 for all
 	}
 
-	// HearQ asks to hear more or less of a listing or a proposal.
+	// HearQ sets the notification level for a listing or a proposal.
 	HearQ struct {
 		ID  string `json:"id"`
-		How string `json:"how"` // loud: all that is said there; quiet: nothing; normal: what concerns one
+		How string `json:"how"` // loud for every comment, quiet for nothing, or normal
 	}
 )
 

@@ -13,23 +13,22 @@ import (
 	"coop/node/once"
 )
 
-// OnceHeader names the header of a POST that makes it count once: 1 to
-// MaxOnceLen bytes. Sent again to the same path with the same, it is not done
-// again, and answered with what was made the first time.
+// OnceHeader is the header that carries the idempotency key of a POST, 1 to [MaxOnceLen] bytes long. A repeated
+// request with the same key and path is not executed again, and gets the result of the first.
 const OnceHeader = "Coop-Once"
 
-// MaxOnceLen bounds what that header says, in bytes.
+// MaxOnceLen is the longest idempotency key, in bytes.
 const MaxOnceLen = 64
 
 type onceKey struct{}
 
-// WithOnce returns a context whose posts carry a token. Without one each post
-// carries a random token of its own.
+// WithOnce returns a context whose POST requests carry an idempotency key. Without one, each request gets a random
+// key.
 func WithOnce(ctx context.Context, token string) context.Context {
 	return context.WithValue(ctx, onceKey{}, token)
 }
 
-// tokenOf returns the token of a context, or a new one.
+// tokenOf returns the idempotency key of a context, or a new one.
 func tokenOf(ctx context.Context) string {
 	if token, ok := ctx.Value(onceKey{}).(string); ok {
 		return token
@@ -37,14 +36,14 @@ func tokenOf(ctx context.Context) string {
 	return NewToken()
 }
 
-// NewToken returns a token that nobody used before.
+// NewToken returns a random idempotency key.
 func NewToken() string {
 	var b [16]byte
 	rand.Read(b[:]) // never fails
 	return hex.EncodeToString(b[:])
 }
 
-// once lets each POST that carries a token count once.
+// once attaches the idempotency key of a POST to its context, where the node finds it.
 func (s *Server) once(h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		token := r.Header.Get(OnceHeader)

@@ -14,8 +14,7 @@ import (
 	"coop/ui/words"
 )
 
-// What is said again with the same token is done once, and answered alike; also by
-// a node that was started anew.
+// A request repeated with the same key is executed once and gets the same response, also after a restart.
 func TestOnce(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour")
 	s := serve(t, h)
@@ -89,7 +88,7 @@ func TestOnce(t *testing.T) {
 	}
 }
 
-// Two clicks at the same time are one wish.
+// Two concurrent requests with the same key are executed once.
 func TestOnceAtOnce(t *testing.T) {
 	s := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour"))
 	ctx := api.WithOnce(context.Background(), "click")
@@ -114,7 +113,7 @@ func TestOnceAtOnce(t *testing.T) {
 	}
 }
 
-// keyOf returns the key by which people come in with a code.
+// keyOf returns the key of an invitation code.
 func keyOf(t *testing.T, code string) string {
 	t.Helper()
 	invite, err := member.ParseInvite(code)

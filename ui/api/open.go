@@ -7,14 +7,14 @@ import (
 )
 
 type (
-	// OpenQ asks for the window.
+	// OpenQ requests a link to the web UI.
 	OpenQ struct {
-		Invite string `json:"invite,omitempty"` // a code that it shows, where there is no co-op yet
+		Invite string `json:"invite,omitempty"` // an invitation code to show if there is no co-op yet
 	}
 
-	// OpenA says where the window opens.
+	// OpenA holds a link to the web UI.
 	OpenA struct {
-		Address string `json:"address"` // for one browser, once, in the next ten minutes
+		Address string `json:"address"` // valid once, for ten minutes
 	}
 )
 

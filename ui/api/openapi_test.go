@@ -2,6 +2,7 @@ package api_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"flag"
 	"go/ast"
@@ -20,10 +21,10 @@ import (
 
 var update = flag.Bool("update", false, "write the reference of the interface anew")
 
-// reference is the page that lists every question, every wish and every answer.
+// reference is the generated OpenAPI document.
 const reference = "../../docs/openapi.json"
 
-// TestReference holds that the reference is what the tables and types say. Write it anew with
+// TestReference checks that the reference matches the routes and types. Regenerate it with
 //
 //	go test ./ui/api -run Reference -update
 func TestReference(t *testing.T) {
@@ -46,7 +47,7 @@ func TestReference(t *testing.T) {
 
 type object = map[string]any
 
-// spec gathers the types that questions and answers have.
+// spec collects the schemas of requests and responses.
 type spec struct {
 	t       *testing.T
 	says    map[string]string // what comments say of types and fields: "wish.Pay", "wish.Pay.Who"
@@ -71,7 +72,7 @@ func newSpec(t *testing.T) *spec {
 	return s
 }
 
-// read notes what the source of a package says of types and their fields.
+// read collects the comments of a package's types and their fields.
 func (s *spec) read(pkg string, n ast.Node) bool {
 	decl, ok := n.(*ast.GenDecl)
 	if !ok || decl.Tok != token.TYPE {
@@ -88,7 +89,7 @@ func (s *spec) read(pkg string, n ast.Node) bool {
 		fields, ok := of.Type.(*ast.StructType)
 		for i := 0; ok && i < len(fields.Fields.List); i++ {
 			for _, field := range fields.Fields.List[i].Names {
-				s.says[name+"."+field.Name] = line(fields.Fields.List[i].Comment)
+				s.says[name+"."+field.Name] = line(cmp.Or(fields.Fields.List[i].Comment, fields.Fields.List[i].Doc))
 			}
 		}
 	}
@@ -100,20 +101,20 @@ func line(c *ast.CommentGroup) string { return strings.Join(strings.Fields(c.Tex
 func (s *spec) whole() object {
 	paths := object{}
 	for _, r := range api.Reference() {
-		answer, media := "the answer", "application/json"
+		answer, media := "the response", "application/json"
 		if r.Goes {
-			answer, media = "such an object a line, for as long as the client listens", "application/jsonl"
+			answer, media = "one object per line, for as long as the client listens", "application/jsonl"
 		}
 		file := object{"application/octet-stream": object{"schema": object{"type": "string", "format": "binary"}}}
 		content := object{}
 		if r.File && !r.Acts {
-			answer, content = "the file; the header "+api.RecordsHeader+" says how many records are in it", file
+			answer, content = "the file; the header "+api.RecordsHeader+" gives its number of records", file
 		} else {
 			content[media] = object{"schema": s.of(r.Answer)}
 		}
 		call := object{"summary": r.Does, "responses": object{
 			"200":     object{"description": answer, "content": content},
-			"default": object{"description": "why there is none", "content": object{"application/json": object{"schema": s.of(reflect.TypeFor[api.Error]())}}},
+			"default": object{"description": "an error", "content": object{"application/json": object{"schema": s.of(reflect.TypeFor[api.Error]())}}},
 		}}
 		if r.Acts && r.File {
 			call["requestBody"], call["parameters"] = object{"content": file}, s.parameters(r.Type)
@@ -155,7 +156,7 @@ func (s *spec) parameters(t reflect.Type) (all []object) {
 	return all
 }
 
-// of is the schema of a type; a struct is named, and described once.
+// of returns the schema of a type. A struct is described once and referred to by name.
 func (s *spec) of(t reflect.Type) object {
 	switch t {
 	case reflect.TypeFor[time.Time]():

@@ -7,18 +7,18 @@ import (
 	"coop/crdt/record"
 )
 
-// Page is a part of a list.
+// Page selects a part of a list.
 type Page struct {
-	After string `json:"after,omitempty"` // the id of the last row of the page before; "": from the beginning
-	Limit int    `json:"limit,omitempty"` // rows at most, up to 1,000; 0: 100
+	After string `json:"after,omitempty"` // the next field of the previous page; empty for the first page
+	Limit int    `json:"limit,omitempty"` // the most rows to return, up to 1,000; 0 means 100
 }
 
-// PageMost is how many rows a page has at most.
+// PageMost is the largest page size.
 const PageMost = 1000
 
 const defaultPageSize = 100
 
-// rowsOf is how many rows a page has that somebody asks for.
+// pageSize applies the default and the maximum to a requested page size.
 func pageSize(limit int) int {
 	if limit <= 0 {
 		return defaultPageSize
@@ -26,7 +26,7 @@ func pageSize(limit int) int {
 	return min(limit, PageMost)
 }
 
-// rows is rowsOf, where the limit can be one.
+// rows returns the page size, or an error for a negative limit.
 func (q Page) rows() (int, error) {
 	if q.Limit < 0 {
 		return 0, reason.New("request/number", "limit", q.Limit)
@@ -34,17 +34,17 @@ func (q Page) rows() (int, error) {
 	return pageSize(q.Limit), nil
 }
 
-// pager keeps, of all rows that are offered, those of one page. It costs a look at each row, and
-// no more memory than two pages.
+// pager selects one page from rows that are offered in any order. It visits each row once and keeps at most two pages
+// in memory.
 type pager[T any] struct {
 	size  int
-	after *T // the last row of the page before; nil: from the beginning
+	after *T // the last row of the previous page, or nil
 	cmp   func(a, b T) int
 	rows  []T
-	full  bool // the first most+1 rows are sorted: what comes after their last is on a later page
+	full  bool // whether the first size+1 rows are sorted, so that larger rows can be skipped
 }
 
-// pageOf begins a page. Find returns the row that an id means.
+// pageOf returns a pager for q. The function find resolves the cursor to its row.
 func pageOf[T any](q Page, order func(a, b T) int, find func(typed string) (T, error)) (*pager[T], error) {
 	most, err := q.rows()
 	p := &pager[T]{size: most, cmp: order}
@@ -68,24 +68,23 @@ func (p *pager[T]) offer(row T) {
 	}
 }
 
-// enough reports whether rows that are offered in their order fill the page.
+// enough reports whether the page is complete, provided that rows are offered in order.
 func (p *pager[T]) enough() bool { return len(p.rows) > p.size }
 
-// cut sorts what is kept, and leaves one row more than the page has, if there is one.
+// cut sorts the rows and keeps one more than the page holds, to show that there is a next page.
 func (p *pager[T]) cut() {
 	slices.SortFunc(p.rows, p.cmp)
 	p.rows = p.rows[:min(len(p.rows), p.size+1)]
 	p.full = len(p.rows) > p.size
 }
 
-// done returns the rows, and whether more follow.
+// done returns the rows of the page and whether more follow.
 func (p *pager[T]) done() (rows []T, more bool) {
 	p.cut()
 	return p.rows[:min(len(p.rows), p.size)], len(p.rows) > p.size
 }
 
-// shown returns the rows of a page as an answer has them, and the id behind which the next page
-// begins; "" if this is the last.
+// shown converts the rows of a page, and returns the cursor of the next page or "".
 func shown[T, A any](p *pager[T], show func(T) A, id func(A) record.ID) (all []A, next string) {
 	rows, more := p.done()
 	all = make([]A, len(rows))

@@ -12,7 +12,7 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestPages: page after page, every row comes once and in order, however they are offered.
+// TestPages checks that paging yields every row once and in order, however the rows are offered.
 func TestPages(t *testing.T) {
 	find := func(string) (last int, _ error) { return last, nil }
 	for _, n := range []int{0, 1, 9, 10, 11, 21, 22, 23, 1000} {
@@ -37,7 +37,7 @@ func TestPages(t *testing.T) {
 	}
 }
 
-// TestPageEndsWithWhoIsAwaited: the next page begins behind them as behind anybody.
+// TestPageEndsWithWhoIsAwaited checks that an awaited person works as a cursor.
 func TestPageEndsWithWhoIsAwaited(t *testing.T) {
 	got := nodetest.Ask(nodetest.Found(t, nodetest.NewStreet(), "Zoe"), func(d *desk.Desk) (names []string) {
 		state := *d.State

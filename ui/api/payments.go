@@ -12,62 +12,62 @@ import (
 )
 
 type (
-	// Payment is a payment or a request for one.
+	// Payment is a payment or a payment request.
 	Payment struct {
 		ID         record.ID   `json:"id"`
-		Asked      bool        `json:"request"`
+		Asked      bool        `json:"request"` // whether it is a request
 		From       Who         `json:"from"`
 		To         Who         `json:"to"`
 		Amount     string      `json:"amount"`
 		Unit       string      `json:"unit"`
-		Sum        string      `json:"sum"` // the amount with its unit, as people say it
+		Sum        string      `json:"sum"` // the amount with its unit, for display
 		Note       string      `json:"note,omitempty"`
-		For        *record.ID  `json:"for,omitempty"`         // a listing or a proposal
-		Pays       *record.ID  `json:"pays,omitempty"`        // the request that it pays
-		PaidBy     *record.ID  `json:"paid_by,omitempty"`     // the payment of a request
-		Reverses   *record.ID  `json:"reverses,omitempty"`    // the payment that it gives back, or a part of
-		ReversedBy []record.ID `json:"reversed_by,omitempty"` // payments that gave it back
-		Returned   string      `json:"returned,omitempty"`    // how much of it came back so
-		Left       string      `json:"left,omitempty"`        // how much of it can still be given back
+		For        *record.ID  `json:"for,omitempty"`         // the listing or proposal that it is for
+		Pays       *record.ID  `json:"pays,omitempty"`        // the request that this payment settles
+		PaidBy     *record.ID  `json:"paid_by,omitempty"`     // the payment that settled this request
+		Reverses   *record.ID  `json:"reverses,omitempty"`    // the payment that this one refunds, in whole or in part
+		ReversedBy []record.ID `json:"reversed_by,omitempty"` // the refunds of this payment
+		Returned   string      `json:"returned,omitempty"`    // how much has been refunded
+		Left       string      `json:"left,omitempty"`        // how much can still be refunded
 		Time       time.Time   `json:"time"`
 		Status     string      `json:"status"`
-		Answer     string      `json:"answer,omitempty"` // what was said on accepting, declining or cancelling it
-		Minuted    bool        `json:"minuted"`
-		Waits      *Said       `json:"waits,omitempty"`
+		Answer     string      `json:"answer,omitempty"`  // the note given when it was accepted, declined or cancelled
+		Minuted    bool        `json:"minuted"`           // whether its status is committed
+		Waits      *Said       `json:"waits,omitempty"`   // what it waits for, if it is not committed
 		Purpose    string      `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 	}
 
-	// Rule is a clause of a standing rule: what is accepted by itself.
+	// Rule is one clause of the user's auto-accept rule.
 	Rule struct {
 		Max  string `json:"max"`
 		Unit string `json:"unit"`
-		From []Who  `json:"from"` // empty: anybody
+		From []Who  `json:"from"` // the payers whom it covers; empty for everyone
 	}
 
-	// PaymentsQ asks for payments and requests, the latest first.
+	// PaymentsQ requests payments and payment requests, latest first.
 	PaymentsQ struct {
 		Who    string `json:"who,omitempty"`
 		Unit   string `json:"unit,omitempty"`
-		Status string `json:"status,omitempty"` // pending, accepted …
-		With   string `json:"with,omitempty"`   // only what also goes from or to this person, or the treasury
-		From   string `json:"from,omitempty"`   // a day, 2026-01-31: none before it, by the clock of who paid
-		To     string `json:"to,omitempty"`     // a day: none after it
+		Status string `json:"status,omitempty"` // such as pending or accepted
+		With   string `json:"with,omitempty"`   // only those with this person or the treasury as a party
+		From   string `json:"from,omitempty"`   // the first day, such as 2026-01-31, by the author's clock
+		To     string `json:"to,omitempty"`     // the last day
 		Page
 	}
 
-	// PaymentsA is an answer.
+	// PaymentsA is a page of payments and payment requests.
 	PaymentsA struct {
 		Payments []Payment `json:"payments"`
 		Next     string    `json:"next,omitempty"`
 	}
 
-	// RulesA is an answer.
+	// RulesA holds the user's auto-accept rule.
 	RulesA struct {
 		Rules []Rule `json:"rules"`
 	}
 )
 
-// latest puts first what was paid or asked last, in the order of acts.
+// newestPaymentFirst orders payments against the order of operations.
 func newestPaymentFirst(a, b ledger.Payment) int {
 	return cmp.Or(cmp.Compare(b.Number, a.Number), a.ID.Compare(b.ID))
 }
@@ -88,7 +88,7 @@ func (v *View) payments(q PaymentsQ) (out PaymentsA, err error) {
 		from = page.after.Number
 	}
 	all := v.State.Ledger.Latest(from)
-	if who != (record.ID{}) && q.Status == ledger.StatusPending.String() { // there is a table of these
+	if who != (record.ID{}) && q.Status == ledger.StatusPending.String() { // these have an index
 		waits := v.State.Ledger.Pending(who)
 		slices.Reverse(waits)
 		all = slices.Values(waits)
@@ -105,7 +105,7 @@ func (v *View) payments(q PaymentsQ) (out PaymentsA, err error) {
 	return out, nil
 }
 
-// paymentsLike reads which payments are asked for, and whose; zero: anybody's.
+// paymentFilter parses the filters of q. It returns the account that q names, or zero, and a predicate.
 func (v *View) paymentFilter(q PaymentsQ) (who record.ID, fits func(ledger.Payment) bool, err error) {
 	if q.Who != "" {
 		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
@@ -160,7 +160,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 	return out
 }
 
-// rules answers with what this node's person accepts beforehand.
+// rules returns the user's auto-accept rule.
 func (v *View) rules(Nothing) (RulesA, error) {
 	out := RulesA{[]Rule{}}
 	clauses, _ := v.State.Ledger.Rules.Get(v.Me.ID)

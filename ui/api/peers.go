@@ -12,60 +12,60 @@ import (
 )
 
 type (
-	// Peer is a node that this one is connected to.
+	// Peer is a node that is connected to this one.
 	Peer struct {
-		Member    *Who      `json:"member,omitempty"` // whose it is, if somebody's of the co-op
+		Member    *Who      `json:"member,omitempty"` // its owner, if it belongs to the co-op
 		Device    string    `json:"device"`
 		Addr      string    `json:"addr"`
-		Live      bool      `json:"live"`
-		Heard     time.Time `json:"heard"`
-		Equal     bool      `json:"equal"` // it holds the same records, by what it last said
-		Receiving uint64    `json:"receiving"`
+		Live      bool      `json:"live"`      // whether both sides have accepted the session
+		Heard     time.Time `json:"heard"`     // when it last sent anything
+		Equal     bool      `json:"equal"`     // whether it last reported the same records as this node
+		Receiving uint64    `json:"receiving"` // number of records that it is still sending
 		Waits     *Said     `json:"waits,omitempty"`
 		Agent     string    `json:"agent"`
 	}
 
-	// PeersA is an answer.
+	// PeersA describes this node's connections and how far other computers have synced.
 	PeersA struct {
 		Peers  []Peer   `json:"peers"`
-		Addrs  []string `json:"addrs"`            // under which this node can be reached
-		Relays []string `json:"relays,omitempty"` // addresses of some that pass calls on to it
-		Heard  *Said    `json:"heard,omitempty"`  // of how many others something was heard lately
-		Kept   []Kept   `json:"kept"`             // own records that nobody else is known to hold, the latest first
+		Addrs  []string `json:"addrs"`            // this node's addresses
+		Relays []string `json:"relays,omitempty"` // addresses of relays that serve this node
+		Heard  *Said    `json:"heard,omitempty"`  // how many other people were heard from lately
+		Kept   []Kept   `json:"kept"`             // own records that no other computer is known to hold, latest first
 
-		Behind       []Behind `json:"behind"`                  // at most 100, those first that were heard last
+		Behind       []Behind `json:"behind"`                  // at most 100 computers, most recently heard first
 		OtherVersion *Said    `json:"other_version,omitempty"` // set if a peer runs an incompatible version
 	}
 
-	// Behind is a computer of the co-op that is not known to hold all that this one holds.
+	// Behind is a computer of the co-op that is not known to hold all of this node's records.
 	Behind struct {
 		Member Who        `json:"member"`
 		Device string     `json:"device"`
-		Heard  *time.Time `json:"heard,omitempty"` // last; none: never
-		Lacks  int        `json:"lacks"`           // so many records at most; 100: or more
+		Heard  *time.Time `json:"heard,omitempty"` // when it was last heard from; absent if never
+		Lacks  int        `json:"lacks"`           // how many records it may lack; 100 means 100 or more
 	}
 
-	// Kept is a record that is on this computer alone, as far as is known here.
+	// Kept is a record that no other computer is known to hold.
 	Kept struct {
 		ID   record.ID `json:"id"`
 		Time time.Time `json:"time"`
 		Says *Said     `json:"says"`
 	}
 
-	// AllowQ lets somebody bring more than their allowance.
+	// AllowQ accepts a person's rate-limited records now.
 	AllowQ struct {
-		Who string `json:"who"` // a name or an id
+		Who string `json:"who"` // a name or an ID prefix
 	}
 
-	// SyncQ asks peers for news.
+	// SyncQ asks peers for changes.
 	SyncQ struct {
-		Peer string `json:"peer"` // a name, an address, or "": all
+		Peer string `json:"peer"` // a member's name or an address; empty for all peers
 	}
 
-	// SyncA is an answer.
+	// SyncA counts the peers after a sync.
 	SyncA struct {
 		Peers int `json:"peers"`
-		Equal int `json:"equal"` // of them, how many hold the same records
+		Equal int `json:"equal"` // how many of them hold the same records
 
 		OtherVersion *Said `json:"other_version,omitempty"` // set if a peer runs an incompatible version
 	}
@@ -139,7 +139,7 @@ func (v *View) otherVersion() *Said {
 	return v.say(latest.What)
 }
 
-// sync asks peers for news, and answers when they were heard.
+// sync pulls from peers and then counts them.
 func (s *Server) sync(ctx context.Context, q SyncQ) (out SyncA, err error) {
 	if err = s.node.Sync(ctx, q.Peer); err != nil {
 		return out, err

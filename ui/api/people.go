@@ -13,72 +13,73 @@ import (
 )
 
 type (
-	// Member is somebody who is, or was, in the co-op, or is awaited.
+	// Member is a current or former participant of the co-op, or one who is awaited from its predecessor.
 	Member struct {
 		ID       record.ID  `json:"id"`
 		Name     string     `json:"name"`
-		Standing string     `json:"standing"` // member, associate …; awaited: of the co-op before, and has not come yet
-		Minuted  bool       `json:"minuted"`  // the standing is final
-		Offices  []string   `json:"offices"`
-		Teller   bool       `json:"teller"` // one of their computers keeps the minutes
+		Standing string     `json:"standing"` // member, associate, resting, archive, left, expelled or awaited
+		Minuted  bool       `json:"minuted"`  // whether that status is committed
+		Offices  []string   `json:"offices"`  // their roles
+		Teller   bool       `json:"teller"`   // whether one of their computers is a teller
 		Devices  []Device   `json:"devices"`
-		Sponsor  *Who       `json:"sponsor,omitempty"`
-		Since    *time.Time `json:"since,omitempty"`  // by the clock of who let them in, last if they came back
-		Heard    *time.Time `json:"heard,omitempty"`  // last, here: now, while one of their computers is connected
-		Former   []Former   `json:"former,omitempty"` // what they were called before, the last name last
-		Alike    []Who      `json:"alike,omitempty"`  // others who have or had the name, or one that looks like it
-		Owes     []Amount   `json:"owes,omitempty"`   // of who is gone: what their accounts are below zero
-		Became   []Became   `json:"became,omitempty"` // where they alone are asked for: what they were, in that order
+		Sponsor  *Who       `json:"sponsor,omitempty"` // who admitted them
+		Since    *time.Time `json:"since,omitempty"`   // when they last joined, by their sponsor's clock
+		Heard    *time.Time `json:"heard,omitempty"`   // when this node last heard from them; now if they are connected
+		Former   []Former   `json:"former,omitempty"`  // their former names, oldest first
+		Alike    []Who      `json:"alike,omitempty"`   // others whose current or former name resembles theirs
+		Owes     []Amount   `json:"owes,omitempty"`    // the debts of a former member
+		// their status changes in order; only in a single-member response
+		Became []Became `json:"became,omitempty"`
 	}
 
-	// Became is what somebody came to be, and how that is known.
+	// Became is a change of a person's membership status.
 	Became struct {
 		Standing string     `json:"standing"`
-		Time     *time.Time `json:"time"` // by the clock of who signed the act
-		Act      record.ID  `json:"act"`
-		Decision *Decision  `json:"decision,omitempty"` // that made it so; none: the act itself did
+		Time     *time.Time `json:"time"`               // by the signer's clock
+		Act      record.ID  `json:"act"`                // the record that made the change
+		Decision *Decision  `json:"decision,omitempty"` // the decision behind it, if any
 	}
 
-	// Former is a name that somebody had.
+	// Former is a name that a person used to have.
 	Former struct {
 		Name  string     `json:"name"`
-		Until *time.Time `json:"until,omitempty"` // by the clock of who signed the act
-		Act   record.ID  `json:"act"`             // by which it ended
+		Until *time.Time `json:"until,omitempty"` // by the signer's clock
+		Act   record.ID  `json:"act"`             // the record that changed the name
 	}
 
-	// Device is a computer of a member.
+	// Device is a member's computer.
 	Device struct {
 		Name   string     `json:"name"`
 		Key    record.Key `json:"key"`
-		State  string     `json:"state"`  // "in use", "revoked", "forked"
-		Teller bool       `json:"teller"` // it keeps the minutes
-		Here   bool       `json:"here"`   // it is this one
-		Act    *record.ID `json:"act"`    // by which it came
+		State  string     `json:"state"`  // "in use", "revoked" or "forked"
+		Teller bool       `json:"teller"` // whether it is a teller
+		Here   bool       `json:"here"`   // whether it is this computer
+		Act    *record.ID `json:"act"`    // the record that added it
 	}
 )
 
 type (
-	// MembersQ asks for people.
+	// MembersQ filters people. They are sorted by name.
 	MembersQ struct {
-		Gone     bool   `json:"gone,omitempty"`     // those too who left or were expelled
-		Standing string `json:"standing,omitempty"` // only those of this standing; "": whatever it is
-		Office   string `json:"office,omitempty"`   // only those who hold it
-		Search   string `json:"search,omitempty"`   // words that all stand in a name that they have or had
+		Gone     bool   `json:"gone,omitempty"`     // include people who left or were expelled
+		Standing string `json:"standing,omitempty"` // only people with this status
+		Office   string `json:"office,omitempty"`   // only people with this role
+		Search   string `json:"search,omitempty"`   // words that must all occur in their current or former names
 		Page
 	}
-	// MembersA is an answer.
+	// MembersA is a page of people.
 	MembersA struct {
 		Members []Member       `json:"members"`
 		Next    string         `json:"next,omitempty"`
-		Of      map[string]int `json:"of"` // how many people there are of each standing, whatever was asked for
+		Of      map[string]int `json:"of"` // number of people with each status, regardless of the filters
 
 		Incomplete *Said `json:"incomplete,omitempty"` // set if a search may miss records that are still arriving
 	}
-	// WhoQ asks for one person.
+	// WhoQ requests one person.
 	WhoQ struct {
-		Who string `json:"who"` // a name, or the beginning of an id
+		Who string `json:"who"` // a name or an ID prefix
 	}
-	// DevicesA is an answer.
+	// DevicesA lists the user's computers.
 	DevicesA struct {
 		Devices []Device `json:"devices"`
 	}
@@ -108,15 +109,15 @@ func (v *View) members(q MembersQ) (out MembersA, err error) {
 	return out, nil
 }
 
-// awaited is the standing of who was in the co-op before this one, and has not come yet.
+// awaited is the status of a member of the preceding co-op who has not joined this one yet.
 const awaited = "awaited"
 
-// pageOfPeople begins a page of people by name.
+// pageOfPeople returns a pager that sorts people by name.
 func (v *View) pageOfPeople(q Page) (*pager[member.Member], error) {
 	byName := words.Order()
 	order := func(a, b member.Member) int { return cmp.Or(byName(a.Name, b.Name), a.ID.Compare(b.ID)) }
 	return pageOf(q, order, func(typed string) (member.Member, error) {
-		id, err := desk.FindAccount(v.State, typed) // which may be that of somebody awaited
+		id, err := desk.FindAccount(v.State, typed) // this also finds awaited people
 		return member.Member{ID: id, Name: desk.NameOf(v.State, id)}, err
 	})
 }

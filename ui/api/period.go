@@ -8,12 +8,12 @@ import (
 	"coop/crdt/reason"
 )
 
-// period is a time from one moment on until before another, in unix milliseconds.
+// period is a half-open interval in Unix milliseconds.
 type period struct{ from, to int64 }
 
 func (p period) has(at int64) bool { return at >= p.from && at < p.to }
 
-// periodOf reads the first and the last day of a period; "": it has no such end.
+// periodOf parses the first and last day of a period. An empty string leaves that end open.
 func periodOf(from, to string) (p period, err error) {
 	if p.from, err = parseDay(from, 0, math.MinInt64); err != nil {
 		return p, err
@@ -22,8 +22,8 @@ func periodOf(from, to string) (p period, err error) {
 	return p, err
 }
 
-// day reads a day, and returns when it begins, or days later, in unix milliseconds; otherwise
-// where none was typed.
+// parseDay returns the start of the local day that is later days after typed, in Unix milliseconds. It returns
+// otherwise if typed is empty.
 func parseDay(typed string, later int, otherwise int64) (int64, error) {
 	if typed == "" {
 		return otherwise, nil
@@ -35,7 +35,7 @@ func parseDay(typed string, later int, otherwise int64) (int64, error) {
 	return at.AddDate(0, 0, later).UnixMilli(), nil
 }
 
-// dayOf is the day of a moment on this computer.
+// dayOf returns the local day that contains at.
 func dayOf(at time.Time) period {
 	begins := time.Date(at.Year(), at.Month(), at.Day(), 0, 0, 0, 0, time.Local)
 	return period{from: begins.UnixMilli(), to: begins.AddDate(0, 0, 1).UnixMilli()}

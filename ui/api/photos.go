@@ -10,23 +10,23 @@ import (
 )
 
 type (
-	// Photo is a picture of a listing, in two sizes.
+	// Photo is a picture in a listing, in two sizes.
 	Photo struct {
-		Name      string    `json:"name"`       // by which a wish names it
-		Small     record.ID `json:"small"`      // for lists: a JPEG of up to 480 pixels
-		Large     record.ID `json:"large"`      // one of up to 1,280
-		Width     int       `json:"width"`      // of the large one
-		Height    int       `json:"height"`     // likewise
-		SmallHere bool      `json:"small_here"` // it is on this computer; else it comes when one is there that has it
-		LargeHere bool      `json:"large_here"`
+		Name      string    `json:"name"`       // the name to use in commands
+		Small     record.ID `json:"small"`      // a JPEG of up to 480 pixels, for lists
+		Large     record.ID `json:"large"`      // a JPEG of up to 1,280 pixels
+		Width     int       `json:"width"`      // of the large size, in pixels
+		Height    int       `json:"height"`     // of the large size, in pixels
+		SmallHere bool      `json:"small_here"` // whether the small size is on this computer yet
+		LargeHere bool      `json:"large_here"` // whether the large size is on this computer yet
 	}
 
-	// AddPhotoQ asks for a photo to be made of a picture, for a listing to name.
+	// AddPhotoQ uploads a picture that a listing can then use as a photo.
 	AddPhotoQ struct {
 		Picture []byte `json:"picture"` // JPEG, PNG, GIF or WebP, up to 15 MB
 	}
 
-	// PhotoA is a rendition of a photo.
+	// PhotoA holds one size of a photo.
 	PhotoA struct {
 		JPEG []byte `json:"jpeg"`
 	}
@@ -39,13 +39,13 @@ func (v *View) photos(all []listing.Photo) (out []Photo) {
 	return out
 }
 
-// Photo shows a photo.
+// Photo converts a photo for a response.
 func (v *View) Photo(p listing.Photo) Photo {
 	return Photo{Name: p.String(), Small: p.Small, Large: p.Large, Width: p.Width, Height: p.Height,
 		SmallHere: v.HasPhoto(p.Small), LargeHere: v.HasPhoto(p.Large)}
 }
 
-// addPhoto makes a photo of a picture.
+// addPhoto stores a picture as a photo.
 func (s *Server) addPhoto(ctx context.Context, q AddPhotoQ) (out Photo, err error) {
 	p, err := s.node.AddPhoto(q.Picture)
 	if err != nil {
@@ -55,7 +55,7 @@ func (s *Server) addPhoto(ctx context.Context, q AddPhotoQ) (out Photo, err erro
 	return out, err
 }
 
-// photo returns a rendition of a photo, by its own name.
+// photo returns one size of a photo by the ID of that size.
 func (s *Server) photo(_ context.Context, q IDQ) (out PhotoA, err error) {
 	id, err := record.ParseID(q.ID)
 	if err != nil {

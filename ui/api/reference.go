@@ -5,19 +5,19 @@ import (
 	"strings"
 )
 
-// Asked is a question of the interface, for its reference.
+// Asked describes one endpoint for the API reference.
 type Asked struct {
-	Path   string // behind Base
-	Does   string
-	Acts   bool     // it is a POST
-	Goes   bool     // the answer goes on: a row a line
-	File   bool     // what is sent is a file, of a POST; else the answer is
-	Fields []string // of the question
-	Type   reflect.Type
-	Answer reflect.Type
+	Path   string       // relative to [Base]
+	Does   string       // its summary
+	Acts   bool         // whether it is a POST
+	Goes   bool         // whether the response is a stream with one value per line
+	File   bool         // whether the request of a POST, or else the response, is a file
+	Fields []string     // the JSON names of the request's fields
+	Type   reflect.Type // the request type
+	Answer reflect.Type // the response type
 }
 
-// Reference lists every question and every wish, as the tables have them.
+// Reference lists all endpoints, including commands.
 func Reference() (all []Asked) {
 	for _, r := range new(Server).routes() {
 		q := reflect.TypeOf(r.question)
@@ -31,7 +31,7 @@ func Reference() (all []Asked) {
 	return all
 }
 
-// fieldsOf are the names of the fields of a question, those that it embeds too.
+// fieldsOf returns the JSON names of a struct's fields, including embedded fields.
 func fieldsOf(t reflect.Type) (names []string) {
 	for i := range t.NumField() {
 		f := t.Field(i)

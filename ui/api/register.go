@@ -9,31 +9,29 @@ import (
 )
 
 type (
-	// RegisterQ asks for the register of members.
+	// RegisterQ requests the register of members.
 	RegisterQ struct {
-		// the beginning of the id of a decision or another record: once that had its effect; "":
-		// now
+		// an ID prefix of a decision or a record, to get the register just after it; empty for now
 		AsOf string `json:"as_of,omitempty"`
 		Page
 	}
-	// RegisterA is an answer.
+	// RegisterA is a page of the register of members.
 	RegisterA struct {
 		People []Registered `json:"people"`
-		AsOf   *record.ID   `json:"as_of,omitempty"` // the act; of a proposal the one that decided it
-		Time   time.Time    `json:"time"`            // of that, by its author's clock; or now
-		Final  bool         `json:"final"`           // no act can come that would change this
+		AsOf   *record.ID   `json:"as_of,omitempty"` // the record; for a proposal, the one that decided it
+		Time   time.Time    `json:"time"`            // the time of that record by its author's clock, or now
+		Final  bool         `json:"final"`           // whether no further operation can change the result
 		Next   string       `json:"next,omitempty"`
 	}
 
-	// Registered is what somebody was then.
+	// Registered is a person's entry in the register.
 	Registered struct {
 		ID       record.ID `json:"id"`
-		Name     string    `json:"name"`     // as it is now
-		Standing string    `json:"standing"` // member, associate, resting, left, expelled
-		// last, if they came back; all times are by the clock of who signed the act
-		Joined   time.Time `json:"joined"`
-		Since    time.Time `json:"since"` // of the standing
-		Act      record.ID `json:"act"`   // with which it began
+		Name     string    `json:"name"`     // their current name
+		Standing string    `json:"standing"` // member, associate, resting, left or expelled
+		Joined   time.Time `json:"joined"`   // when they last joined, by the signer's clock
+		Since    time.Time `json:"since"`    // when they got this status, by the signer's clock
+		Act      record.ID `json:"act"`      // the record that gave them this status
 		Decision *Decision `json:"decision,omitempty"`
 	}
 )

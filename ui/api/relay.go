@@ -6,7 +6,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// RelayQ makes this node a relay, now and at each start, or ends that.
+// RelayQ turns relaying on or off, now and for later starts.
 type RelayQ struct {
 	On bool `json:"on"`
 }

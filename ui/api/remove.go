@@ -11,14 +11,14 @@ import (
 )
 
 type (
-	// RemoveQ asks to take the co-op off this computer. Who is in it stays in it.
+	// RemoveQ removes the co-op from this computer. The user's membership does not end.
 	RemoveQ struct {
-		Coop string `json:"name"`           // its name, by which a person shows that they mean it
-		Sure bool   `json:"sure,omitempty"` // also where that loses something, or the others something
+		Coop string `json:"name"`           // the co-op's name, as confirmation
+		Sure bool   `json:"sure,omitempty"` // proceed even if data or a teller would be lost
 	}
 )
 
-// remove takes the home off this computer, unless something speaks against it.
+// remove deletes the data directory if [View.checkRemoval] allows it.
 func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
 	var why error
 	asked := s.node.Read(ctx, func(d *desk.Desk) { why = s.viewOf(d).checkRemoval(q) })
@@ -29,7 +29,8 @@ func (s *Server) remove(ctx context.Context, q RemoveQ) (Nothing, error) {
 	return Nothing{}, nil
 }
 
-// mayRemove says what a person must know before a home is removed. At the door there is nothing to lose.
+// checkRemoval returns what the user must confirm before the data directory is deleted. A node that is not admitted
+// has nothing to lose.
 func (v *View) checkRemoval(q RemoveQ) error {
 	if v.State == nil || !v.Known || !v.Joined {
 		return nil
@@ -50,7 +51,7 @@ func (v *View) checkRemoval(q RemoveQ) error {
 	return nil
 }
 
-// OnlyHere reports whether nobody else is in the co-op, and this is the only computer that has it.
+// OnlyHere reports whether the user is the co-op's only participant and this is their only authorized device.
 func (v *View) OnlyHere() bool {
 	for _, m := range v.State.People.Members.All() {
 		if m.ID != v.Me.ID && !m.Gone() {

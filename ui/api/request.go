@@ -10,7 +10,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// strictly reads JSON that has no field which the question does not know.
+// strictly decodes JSON and rejects unknown fields. Empty input leaves into unchanged.
 func strictly(b []byte, into any) error {
 	if len(b) == 0 {
 		return nil
@@ -23,8 +23,7 @@ func strictly(b []byte, into any) error {
 	return nil
 }
 
-// queryOf writes the fields of a question, which are strings, whole numbers, truths and lists
-// of strings, into the query of a path.
+// queryOf encodes a request as a query string. Its fields must be strings, integers, booleans or string slices.
 func queryOf(question any) string {
 	q := url.Values{}
 	eachField(reflect.ValueOf(question), func(name string, v reflect.Value) error {
@@ -44,7 +43,7 @@ func queryOf(question any) string {
 	return q.Encode()
 }
 
-// readQuery reads them back. What no field has is refused, and so is a number that is none.
+// readQuery is the inverse of [queryOf]. It rejects unknown parameters and malformed numbers.
 func readQuery(q url.Values, question any) error {
 	err := eachField(reflect.ValueOf(question).Elem(), func(name string, v reflect.Value) error {
 		given, ok := q[name]
@@ -72,7 +71,7 @@ func readQuery(q url.Values, question any) error {
 	return err
 }
 
-// eachField goes over the fields of a question, those that it embeds too.
+// eachField calls do with the JSON name and value of each field of a struct, including embedded fields.
 func eachField(v reflect.Value, do func(name string, field reflect.Value) error) error {
 	for i := range v.NumField() {
 		field := v.Type().Field(i)

@@ -6,29 +6,29 @@ import (
 	"coop/crdt/reason"
 )
 
-// Route is one question of the interface. Server and client are both made from it, so the
-// compiler checks that they mean the same.
+// Route describes one endpoint with the request type Q and the response type A. Both server and client are built from
+// it, so the compiler checks that they agree.
 type Route[Q, A any] struct {
-	Path    string // behind Base
-	Does    string // for the reference
-	Acts    bool   // it changes something on this computer: a POST; else a GET, with Q in the query
-	Outside bool   // it is answered also where no co-op is known, or the person was never in it
-	Guarded bool   // it is refused while the keys are locked, as every wish is
+	Path    string // relative to [Base]
+	Does    string // the summary in the API reference
+	Acts    bool   // whether it changes local state and so is a POST; a GET has Q in its query string
+	Outside bool   // whether it also works before the node is admitted to a co-op
+	Guarded bool   // whether it is refused while the keys are locked, like every command
 
-	read func(*View, Q) (A, error) // what answers it, where the desk suffices
+	read func(*View, Q) (A, error) // the handler, for a route that only reads a [View]
 }
 
 type (
-	// Nothing is asked, or answered.
+	// Nothing is an empty request or response.
 	Nothing struct{}
 
-	// IDQ asks for one thing.
+	// IDQ requests one item.
 	IDQ struct {
-		ID string `json:"id"` // the beginning of its id
+		ID string `json:"id"` // its ID or a prefix of it
 	}
 )
 
-// Answer answers a question by what the node knows at one moment. Only for those that a View answers.
+// Answer runs a query against a view, without HTTP. It must be called only on routes that a [View] answers.
 func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	if !r.Outside && (v.State == nil || !v.Known) {
 		return out, v.NotIn
@@ -39,26 +39,26 @@ func (r Route[Q, A]) Answer(v *View, q Q) (out A, err error) {
 	return r.read(v, q)
 }
 
-// Stream is a question whose answer goes on for as long as somebody listens: a row a line.
+// Stream describes an endpoint that sends one JSON value per line for as long as the client listens.
 type Stream[Q, A any] struct {
-	Path string // behind Base
-	Does string // for the reference
+	Path string // relative to [Base]
+	Does string // the summary in the API reference
 }
 
-// Given is a question whose answer is a file, as long as it takes.
+// Given describes an endpoint whose response is a file. It has no time limit.
 type Given[Q any] struct {
-	Path    string       // behind Base
-	Does    string       // for the reference
-	Guarded func(Q) bool // see Route
+	Path    string       // relative to [Base]
+	Does    string       // the summary in the API reference
+	Guarded func(Q) bool // reports whether a request is refused while the keys are locked
 }
 
-// Taken is a route that takes a file, as long as it takes, with Q in the query.
+// Taken describes an endpoint whose request body is a file, with Q in the query string. It has no time limit.
 type Taken[Q, A any] struct {
-	Path string // behind Base
-	Does string // for the reference
+	Path string // relative to [Base]
+	Does string // the summary in the API reference
 }
 
-// Base is what every path begins with.
+// Base is the prefix of every path.
 const Base = "/v2/"
 
 func (r Route[Q, A]) method() string {

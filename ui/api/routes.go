@@ -7,143 +7,151 @@ import (
 	"coop/node/wish"
 )
 
-// The questions of the interface.
+// The endpoints other than commands. See [Wanted] for those.
 var (
-	StatusR = Route[StatusQ, Status]{Path: "status", Does: "who one is, how the node is, and what waits",
+	StatusR = Route[StatusQ, Status]{Path: "status", Does: "get the user, the node's condition and the user's tasks",
 		Outside: true, read: (*View).status}
-	PeersR = Route[Nothing, PeersA]{Path: "peers", Does: "whom this node is connected to",
+	PeersR = Route[Nothing, PeersA]{Path: "peers", Does: "list the connected peers and the computers that are behind",
 		Outside: true, read: (*View).peersA}
-	NewsR = Route[Nothing, NewsA]{Path: "news", Does: "what happened since somebody last looked, and what waits",
+	NewsR = Route[Nothing, NewsA]{Path: "news", Does: "list the user's notifications",
 		read: (*View).news}
-	LogR = Route[LogQ, LogA]{Path: "log", Does: "all records, in the order in which they came here",
+	LogR = Route[LogQ, LogA]{Path: "log", Does: "list records in order of arrival",
 		read: (*View).log}
 	FollowR = Stream[FollowQ, LogEntry]{Path: "log/follow",
-		Does: "records as they come here, and each again once it is in the minutes, so final"}
-	RecordR = Route[IDQ, RecordA]{Path: "record", Does: "one record, decoded and raw, and who holds it",
+		Does: "stream records as they arrive, and again when they are committed"}
+	RecordR = Route[IDQ, RecordA]{Path: "record", Does: "get one record, decoded and raw, and who holds it",
 		read: (*View).recordOf}
-	TroubleR = Route[IDQ, Trouble]{Path: "trouble", Does: "one trouble, with the signed records that show it",
+	TroubleR = Route[IDQ, Trouble]{Path: "trouble", Does: "get one problem report with its signed evidence",
 		read: (*View).troubleOf}
-	TroubleL = Route[Nothing, TroublesA]{Path: "troubles", Does: "what was cheated, or went wrong by somebody's doing",
+	TroubleL = Route[Nothing, TroublesA]{Path: "troubles", Does: "list reports of conflicts and misbehaviour",
 		read: (*View).troubles}
 
-	MembersR  = Route[MembersQ, MembersA]{Path: "members", Does: "the people of the co-op", read: (*View).members}
-	MemberR   = Route[WhoQ, Member]{Path: "member", Does: "one of them", read: (*View).memberOf}
+	MembersR = Route[MembersQ, MembersA]{Path: "members", Does: "list the people in the co-op",
+		read: (*View).members}
+	MemberR   = Route[WhoQ, Member]{Path: "member", Does: "get one person", read: (*View).memberOf}
 	RegisterR = Route[RegisterQ, RegisterA]{Path: "register",
-		Does: "who was what in the co-op, as of a decision or now", read: (*View).register}
-	DevicesR   = Route[Nothing, DevicesA]{Path: "devices", Does: "one's own computers", read: (*View).devices}
-	NewcomersR = Route[Nothing, NewcomersA]{Path: "newcomers", Does: "who waits at this node's door",
+		Does: "get the register of members, now or as of a decision", read: (*View).register}
+	DevicesR   = Route[Nothing, DevicesA]{Path: "devices", Does: "list the user's computers", read: (*View).devices}
+	NewcomersR = Route[Nothing, NewcomersA]{Path: "newcomers", Does: "list pending join and recovery requests",
 		read: (*View).newcomers}
-	InvitesR = Route[InvitesQ, InvitesA]{Path: "invites", Does: "the invites that the co-op knows",
+	InvitesR = Route[InvitesQ, InvitesA]{Path: "invites", Does: "list invitations",
 		read: (*View).invites}
-	TellersR = Route[Nothing, TellersA]{Path: "tellers", Does: "who keeps the minutes", read: (*View).tellersA}
+	TellersR = Route[Nothing, TellersA]{Path: "tellers", Does: "list the tellers, which confirm payments and votes",
+		read: (*View).tellersA}
 
-	ListingsR = Route[ListingsQ, ListingsA]{Path: "listings", Does: "offers and needs", read: (*View).listings}
+	ListingsR = Route[ListingsQ, ListingsA]{Path: "listings", Does: "list offers and needs", read: (*View).listings}
 	FacetsR   = Route[ListingsQ, FacetsA]{Path: "listing-facets", Does: "count listings by category and by owner",
 		read: (*View).facets}
-	ListingR = Route[IDQ, Listing]{Path: "listing", Does: "one of them, with its comments", read: (*View).listingOf}
-	CommentR = Route[IDQ, Comment]{Path: "comment", Does: "one comment, also one that is hidden",
+	ListingR = Route[IDQ, Listing]{Path: "listing", Does: "get one listing with its comments",
+		read: (*View).listingOf}
+	CommentR = Route[IDQ, Comment]{Path: "comment", Does: "get one comment, even if it is hidden",
 		read: (*View).commentOf}
-	ErasureR = Route[IDQ, ErasureA]{Path: "erasure", Does: "whether a listing or a comment is erased, and what stays",
+	ErasureR = Route[IDQ, ErasureA]{Path: "erasure", Does: "get the erasure status of a listing or a comment",
 		read: (*View).erasure}
-	CommentsR = Route[CommentsQ, CommentsA]{Path: "comments", Does: "all comments on a listing or a proposal",
+	CommentsR = Route[CommentsQ, CommentsA]{Path: "comments", Does: "list the comments on a listing or a proposal",
 		read: (*View).commentsOn}
 	AddPhotoR = Route[AddPhotoQ, Photo]{Path: "add-photo", Acts: true,
-		Does: "make a photo of a picture, without what the camera wrote into it, for a listing to name"}
-	PhotoR   = Route[IDQ, PhotoA]{Path: "photo", Does: "a photo, by the name of one of its sizes"}
-	HistoryR = Route[HistoryQ, HistoryA]{Path: "history", Does: "who changed what when in a listing or a text",
+		Does: "store a picture as a photo for a listing, without its metadata"}
+	PhotoR   = Route[IDQ, PhotoA]{Path: "photo", Does: "get one size of a photo"}
+	HistoryR = Route[HistoryQ, HistoryA]{Path: "history", Does: "list the edits of a listing or a draft",
 		read: (*View).history}
-	TextR = Route[TextQ, TextA]{Path: "text", Does: "what a text says or said, and who wrote which words of it",
+	TextR = Route[TextQ, TextA]{Path: "text",
+		Does: "get a version of a listing or a draft, with the author of each part",
 		read: (*View).text}
 	DocumentR = Route[IDQ, DocumentA]{Path: "document",
-		Does: "a listing or a text as a standard Automerge file; with the id \"ledger\" the ledger, by the minutes"}
+		Does: "export a listing, a draft or (with the ID \"ledger\") the committed ledger to Automerge"}
 
-	ProposalsR = Route[ProposalsQ, ProposalsA]{Path: "proposals", Does: "what the co-op decides, or decided",
+	ProposalsR = Route[ProposalsQ, ProposalsA]{Path: "proposals", Does: "list proposals",
 		read: (*View).proposals}
-	ProposalR = Route[IDQ, Proposal]{Path: "proposal", Does: "one proposal, with its text, votes and comments",
+	ProposalR = Route[IDQ, Proposal]{Path: "proposal", Does: "get one proposal with its text, votes and comments",
 		read: (*View).proposalOf}
 	OpeningR = Route[OpeningQ, Opening]{Path: "opening",
-		Does: "what a proposal would be that is not opened yet: who could vote on it, and how many must say yes",
+		Does: "preview a proposal: its effects, its voters and the votes that it needs",
 		read: (*View).opening}
-	BylawsR = Route[Nothing, BylawsA]{Path: "bylaws", Does: "the rules that the co-op decides on, and its units",
+	BylawsR = Route[Nothing, BylawsA]{Path: "bylaws", Does: "get the bylaws and the units",
 		read: (*View).bylaws}
-	DraftsR = Route[DraftsQ, DraftsA]{Path: "drafts", Does: "texts that were not proposed yet",
+	DraftsR = Route[DraftsQ, DraftsA]{Path: "drafts", Does: "list drafts that have not been proposed",
 		read: (*View).drafts}
-	DraftR = Route[IDQ, Draft]{Path: "draft", Does: "one text as it now stands", read: (*View).draftOf}
+	DraftR = Route[IDQ, Draft]{Path: "draft", Does: "get the current version of a draft", read: (*View).draftOf}
 
-	AccountsR = Route[AccountQ, AccountsA]{Path: "accounts", Does: "balances", read: (*View).accounts}
-	BudgetsR  = Route[BudgetsQ, BudgetsA]{Path: "budgets", Does: "what the treasury may pay, and has paid of it",
+	AccountsR = Route[AccountQ, AccountsA]{Path: "accounts", Does: "list balances", read: (*View).accounts}
+	BudgetsR  = Route[BudgetsQ, BudgetsA]{Path: "budgets",
+		Does: "list approved expenses and how much of each is paid",
 		read: (*View).budgets}
-	PaymentsR  = Route[PaymentsQ, PaymentsA]{Path: "payments", Does: "payments and requests", read: (*View).payments}
-	PaymentR   = Route[IDQ, Payment]{Path: "payment", Does: "one of them", read: (*View).paymentOf}
+	PaymentsR = Route[PaymentsQ, PaymentsA]{Path: "payments", Does: "list payments and payment requests",
+		read: (*View).payments}
+	PaymentR   = Route[IDQ, Payment]{Path: "payment", Does: "get one payment or request", read: (*View).paymentOf}
 	StatementR = Route[StatementQ, StatementA]{Path: "statement",
-		Does: "what moved an account in some time, and its balance after each", read: (*View).statement}
+		Does: "get the statement of an account", read: (*View).statement}
 	PreviewR = Route[PreviewQ, PreviewA]{Path: "preview",
-		Does: "what a payment or a request would do to one's account", read: (*View).preview}
-	RulesR    = Route[Nothing, RulesA]{Path: "rules", Does: "what one accepts by itself", read: (*View).rules}
+		Does: "preview the effect of a payment or a request on the user's account", read: (*View).preview}
+	RulesR    = Route[Nothing, RulesA]{Path: "rules", Does: "get the user's auto-accept rule", read: (*View).rules}
 	EvidenceR = Route[EvidenceQ, EvidenceA]{Path: "evidence", Guarded: true,
-		Does: "a file with which others check a decision, a record or the books", read: (*View).evidence}
+		Does: "export a file with which others can verify a decision, a record or the ledger", read: (*View).evidence}
 
-	WordsR  = Route[Nothing, WordsA]{Path: "words", Does: "one's 24 words, if they are on this computer"}
+	WordsR  = Route[Nothing, WordsA]{Path: "words", Does: "get the recovery phrase, if it is on this computer"}
 	InviteR = Route[InviteQ, InviteA]{Path: "invite", Acts: true, Guarded: true,
-		Does: "make a code with which somebody joins"}
+		Does: "create an invitation code"}
 	HideR = Route[HideQ, Nothing]{Path: "hide", Acts: true,
-		Does: "hide a listing or a comment on this computer alone"}
-	SeeR  = Route[SeeQ, Nothing]{Path: "see", Acts: true, Does: "say that one has seen the news, on this computer"}
+		Does: "hide a listing or a comment on this computer"}
+	SeeR  = Route[SeeQ, Nothing]{Path: "see", Acts: true, Does: "mark notifications as read on this computer"}
 	HearR = Route[HearQ, Nothing]{Path: "hear", Acts: true,
-		Does: "hear more or less of a listing or a proposal, on this computer"}
+		Does: "set the notification level for a listing or a proposal on this computer"}
 	DismissTaskR = Route[DismissQ, Nothing]{Path: "dismiss-task", Acts: true, Guarded: true,
 		Does: "dismiss a task or the checklist on this computer"}
 	RefuseR = Route[RefuseQ, RefuseA]{Path: "refuse", Acts: true, Guarded: true,
 		Does: "refuse a join request on this computer"}
-	ImportR = Route[ImportQ, ImportA]{Path: "import", Acts: true, Does: "make listings of a file"}
-	DoctorR = Route[Nothing, DoctorA]{Path: "doctor", Acts: true, Does: "look whether all is well with this node"}
-	SyncR   = Route[SyncQ, SyncA]{Path: "sync", Acts: true, Does: "ask peers for news now"}
+	ImportR = Route[ImportQ, ImportA]{Path: "import", Acts: true, Does: "import listings from a price list"}
+	DoctorR = Route[Nothing, DoctorA]{Path: "doctor", Acts: true, Does: "run the health checks"}
+	SyncR   = Route[SyncQ, SyncA]{Path: "sync", Acts: true, Does: "ask peers for changes now"}
 	RelayR  = Route[RelayQ, Nothing]{Path: "relay", Acts: true, Guarded: true,
-		Does: "carry calls between members behind routers, or end that"}
+		Does: "turn relaying for members behind routers on or off"}
 
 	HaveR = Route[Nothing, HaveA]{Path: "have",
-		Does: "a note of what this computer has, for who writes a bundle for it"}
-	// Without a passphrase it opens only for the co-op, as a backup does only for its person: a timer may write both.
+		Does: "get this computer's sync note, for the writer of a sync file"}
+	// Without a passphrase only the co-op's devices can open the file, so a scheduled job may write one while the keys
+	// are locked, as it may a backup.
 	BundleR = Given[BundleQ]{Path: "bundle", Guarded: func(q BundleQ) bool { return q.Passphrase != "" },
-		Does: "records in an encrypted file, for a person to carry to other computers of the co-op"}
-	ReadBundleR = Taken[ReadBundleQ, ReadBundleA]{Path: "read-bundle", Does: "take what is in such a file"}
+		Does: "write records to an encrypted sync file"}
+	ReadBundleR = Taken[ReadBundleQ, ReadBundleA]{Path: "read-bundle", Does: "read a sync file"}
 
 	ImportPastR = Taken[Nothing, past.Label]{Path: "import-past",
-		Does: "check the evidence of another co-op, and keep it on this computer as history"}
-	PastsR      = Route[Nothing, PastsA]{Path: "pasts", Does: "the other co-ops whose history is on this computer"}
-	PastR       = Route[IDQ, PastA]{Path: "past", Does: "one of them as a whole, by its name or id, checked anew"}
+		Does: "verify another co-op's evidence and keep it as imported history"}
+	PastsR      = Route[Nothing, PastsA]{Path: "pasts", Does: "list the imported histories"}
+	PastR       = Route[IDQ, PastA]{Path: "past", Does: "get and verify one imported history, by name or ID"}
 	RemovePastR = Route[IDQ, past.Label]{Path: "remove-past", Acts: true, Guarded: true,
-		Does: "take one off this computer"}
+		Does: "delete an imported history"}
 
 	ReplaceTellersR = Route[wish.ReplaceTellers, ReseatA]{Path: "replace-tellers", Acts: true,
-		Does: "sign others into the place of lost tellers"}
+		Does: "start a forced change of lost tellers"}
 	SignReseatR = Route[wish.SignReseat, ReseatA]{Path: "sign-reseat", Acts: true,
-		Does: "sign along, or look at what is to be signed"}
+		Does: "inspect or sign a forced change of tellers"}
 
-	KeysR = Route[Nothing, KeysA]{Path: "keys", Does: "how one's keys are kept on this computer",
+	KeysR = Route[Nothing, KeysA]{Path: "keys", Does: "get how the keys are protected",
 		Outside: true, read: (*View).keys}
-	ProtectR = Route[ProtectQ, Nothing]{Path: "protect", Acts: true, Does: "encrypt one's keys on this disk"}
-	LockR    = Route[Nothing, Nothing]{Path: "lock", Acts: true, Does: "refuse wishes until the passphrase is said"}
-	UnlockR  = Route[UnlockQ, Nothing]{Path: "unlock", Acts: true, Does: "say the passphrase"}
+	ProtectR = Route[ProtectQ, Nothing]{Path: "protect", Acts: true, Does: "change how the keys are protected"}
+	LockR    = Route[Nothing, Nothing]{Path: "lock", Acts: true,
+		Does: "refuse commands until the passphrase is entered"}
+	UnlockR = Route[UnlockQ, Nothing]{Path: "unlock", Acts: true, Does: "unlock the keys with the passphrase"}
 
 	ForgetWordsR = Route[ForgetWordsQ, Nothing]{Path: "forget-words", Acts: true, Guarded: true,
-		Does: "take the 24 words off this computer"}
+		Does: "delete the recovery phrase from this computer"}
 	TrustHomeR = Route[Nothing, Nothing]{Path: "trust-home", Acts: true, Guarded: true,
-		Does: "say that this is the only copy of this home"}
+		Does: "confirm that this is the only copy of the data directory"}
 	ClockOKR = Route[Nothing, Nothing]{Path: "clock-ok", Acts: true, Guarded: true,
-		Does: "say that this computer's clock is right"}
+		Does: "confirm that this computer's clock is right"}
 	AllowR = Route[AllowQ, Nothing]{Path: "allow", Acts: true, Guarded: true,
-		Does: "take what waits of somebody who brought more than is taken at once"}
+		Does: "accept a person's rate-limited records now"}
 	BackupR = Route[BackupQ, BackupA]{Path: "backup", Acts: true,
-		Does: "write all that must not be lost into a file that only one's 24 words open"}
+		Does: "write a backup that only the recovery phrase opens"}
 	RemoveR = Route[RemoveQ, Nothing]{Path: "remove", Acts: true, Guarded: true,
-		Does: "stop the node, and take the co-op and one's keys off this computer"}
-	OpenR  = Route[OpenQ, OpenA]{Path: "open", Acts: true, Does: "let a browser of this computer into the window"}
+		Does: "stop the node and delete the co-op and the keys from this computer"}
+	OpenR  = Route[OpenQ, OpenA]{Path: "open", Acts: true, Does: "get a one-time link to the web UI"}
 	DownR  = Route[Nothing, Nothing]{Path: "down", Acts: true, Does: "stop the node"}
-	AliveR = Route[Nothing, Nothing]{Path: "alive", Does: "nothing: it answers as soon as the process runs"}
+	AliveR = Route[Nothing, Nothing]{Path: "alive", Does: "check that the process is running"}
 )
 
-// routes says who answers each.
+// routes pairs each endpoint with its handler.
 func (s *Server) routes() []served {
 	return append(s.without(),
 		reads(s, StatusR),
@@ -240,7 +248,7 @@ func (s *Server) routes() []served {
 	)
 }
 
-// without are the routes that need no node.
+// without returns the endpoints that work without a node.
 func (s *Server) without() []served {
 	return []served{
 		calls(s, OpenR, s.open),
@@ -252,6 +260,7 @@ func (s *Server) without() []served {
 	}
 }
 
+// done adapts a function to an endpoint with an empty request and response.
 func done(f func(context.Context) error) func(context.Context, Nothing) (Nothing, error) {
 	return func(ctx context.Context, _ Nothing) (Nothing, error) { return Nothing{}, f(ctx) }
 }

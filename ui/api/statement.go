@@ -11,44 +11,45 @@ import (
 )
 
 type (
-	// StatementQ asks what moved an account.
+	// StatementQ requests the statement of an account.
 	StatementQ struct {
-		Who    string `json:"who,omitempty"`    // a name, the beginning of an id, or "treasury"; "": oneself
-		Unit   string `json:"unit,omitempty"`   // "": the co-op's first
-		From   string `json:"from,omitempty"`   // a day, 2026-01-31: nothing before it
-		To     string `json:"to,omitempty"`     // a day: nothing after it
-		With   string `json:"with,omitempty"`   // only what moved it from or to this person, or the treasury
-		Latest bool   `json:"latest,omitempty"` // the latest first
-		Daily  bool   `json:"daily,omitempty"`  // of each day the last movement alone, the latest day first
-		After  int    `json:"after,omitempty"`  // the number of the last movement that is known
-		Limit  int    `json:"limit,omitempty"`  // up to 1,000; 0: 100
+		// a name, an ID prefix, or "treasury"; empty for the user, even after leaving
+		Who    string `json:"who,omitempty"`
+		Unit   string `json:"unit,omitempty"`   // default: the co-op's first unit
+		From   string `json:"from,omitempty"`   // the first day, such as 2026-01-31
+		To     string `json:"to,omitempty"`     // the last day
+		With   string `json:"with,omitempty"`   // only movements with this person or the treasury
+		Latest bool   `json:"latest,omitempty"` // sort the latest first
+		Daily  bool   `json:"daily,omitempty"`  // only the last movement of each day, latest day first
+		After  int    `json:"after,omitempty"`  // the next field of the previous page
+		Limit  int    `json:"limit,omitempty"`  // the most rows to return, up to 1,000; 0 means 100
 	}
-	// StatementA is an answer: an account over some time.
+	// StatementA is a page of an account's statement for a period.
 	StatementA struct {
 		Who       Who        `json:"who"`
 		Unit      string     `json:"unit"`
-		Before    string     `json:"before"`    // the balance when the time begins, by what is final
-		After     string     `json:"after"`     // the balance when it ends
-		Final     string     `json:"final"`     // likewise, by what is final
-		In        string     `json:"in"`        // what came in meanwhile, of what is final
-		Out       string     `json:"out"`       // and what went out
-		Movements []Movement `json:"movements"` // what is not final yet stands in all that end after it
-		Pending   []Payment  `json:"pending"`   // what waits for an answer now, whenever signed: on the first page
+		Before    string     `json:"before"`    // the committed opening balance
+		After     string     `json:"after"`     // the closing balance
+		Final     string     `json:"final"`     // the committed closing balance
+		In        string     `json:"in"`        // the total of committed credits
+		Out       string     `json:"out"`       // the total of committed debits
+		Movements []Movement `json:"movements"` // includes uncommitted ones from before the period
+		Pending   []Payment  `json:"pending"`   // all unanswered payments and requests; first page only
 		Next      int        `json:"next,omitempty"`
-		// of how many others something was heard lately: what they wrote since may not be in it
+		// how many other people were heard from lately; their newer records may be missing
 		Heard *Said `json:"heard,omitempty"`
 	}
 
-	// Movement is what one payment did to the account.
+	// Movement is the effect of one payment on an account.
 	Movement struct {
-		Number  int       `json:"number"` // in the order of acts, from 1
-		ID      record.ID `json:"id"`     // of the payment
-		Time    time.Time `json:"time"`   // when it was paid or accepted, by the clock of who did that
-		Other   Who       `json:"other"`  // who paid or was paid
+		Number  int       `json:"number"` // its position among the account's movements, starting at 1
+		ID      record.ID `json:"id"`     // the payment
+		Time    time.Time `json:"time"`   // when it was paid or accepted, by the signer's clock
+		Other   Who       `json:"other"`  // the other party
 		Change  string    `json:"change"`
-		Balance string    `json:"balance"` // after it
+		Balance string    `json:"balance"` // the balance afterwards
 		Note    string    `json:"note,omitempty"`
-		Minuted bool      `json:"minuted"`
+		Minuted bool      `json:"minuted"`           // whether it is committed
 		Purpose string    `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 	}
 )
@@ -58,7 +59,7 @@ func (v *View) statement(q StatementQ) (out StatementA, err error) {
 	if former, ok := v.FormerMember(); ok {
 		who = former.ID
 	}
-	if q.Who != "" || who == (record.ID{}) { // this computer may be nobody's
+	if q.Who != "" || who == (record.ID{}) { // this computer may have no user
 		if who, err = desk.FindAccount(v.State, q.Who); err != nil {
 			return out, err
 		}
@@ -96,11 +97,10 @@ func (v *View) statement(q StatementQ) (out StatementA, err error) {
 	return out, nil
 }
 
-// sums are the balances of an account when a period begins and when it ends, and what moved it between,
-// in minor units.
+// sums holds the opening and closing balance of a period and its committed credits and debits, in minor units.
 type sums struct{ before, after, in, out int64 }
 
-// sums adds up a period. Clocks differ, so its acts need not stand in one piece.
+// sums totals a period. Clocks differ, so its entries need not be contiguous.
 func (v *View) sums(k ledger.AccountKey, during period) (s sums) {
 	now := v.State.Ledger.Account(k).Balance
 	s.before, s.after = now, now
@@ -121,17 +121,17 @@ func (v *View) sums(k ledger.AccountKey, during period) (s sums) {
 	return s
 }
 
-// shows reports whether an entry stands in the statement of a period. What is not final yet stands in each from its
-// own on: else its sum would be called final.
+// shows reports whether an entry belongs in the statement of p. An uncommitted entry also appears in every later
+// period, because it must not become part of a committed opening balance.
 func (p period) shows(e step, final bool) bool {
 	return p.has(e.Time) || !final && e.Time < p.from
 }
 
-// step is what sums need of an entry: its change in minor units, and its time in unix milliseconds.
+// step is the part of a ledger entry that sums need: its change in minor units and its time in Unix milliseconds.
 type step struct{ Change, Time int64 }
 
-// entries walks what moved an account by number, from 0 on, or from the last one back. A page walks the same account
-// several times, and a slice is much faster than a table: so the view keeps that of the last account.
+// entries iterates over an account's entries with their indexes, forwards or backwards. A page needs several passes
+// and a slice is much faster than the table, so the view caches the last account's entries.
 func (v *View) entries(k ledger.AccountKey, back bool) iter.Seq2[int, step] {
 	if v.stepsOf != k {
 		v.stepsOf, v.steps = k, make([]step, 0, v.State.Ledger.Account(k).Entries)
@@ -148,9 +148,9 @@ func (v *View) entries(k ledger.AccountKey, back bool) iter.Seq2[int, step] {
 	return slices.All(v.steps)
 }
 
-// movements returns a page of what moved an account in a period, by payments with one other account or,
-// where that is zero, with any, and the number to go on after; 0 if this is the last page. Entries
-// that are not shown are only counted: an account may have a hundred thousand.
+// movements returns a page of an account's movements in a period, and the cursor of the next page or 0. If with is not
+// zero, only movements with that account are listed. Other entries are summed without being loaded, because an account
+// may have a hundred thousand.
 func (v *View) movements(
 	k ledger.AccountKey, during period, s sums, with record.ID, q StatementQ,
 ) (all []Movement, next int) {
@@ -158,7 +158,7 @@ func (v *View) movements(
 	if back {
 		balance = s.after
 	}
-	all, last := []Movement{}, period{} // the day of the last of them
+	all, last := []Movement{}, period{} // last is the day of the last movement listed
 	for i, e := range v.entries(k, back) {
 		if !during.shows(e, i < minuted) {
 			continue
@@ -171,7 +171,7 @@ func (v *View) movements(
 			after = balance
 		}
 		if q.After != 0 && back != (number < q.After) || number == q.After {
-			continue // it was on a page before
+			continue // it was on an earlier page
 		}
 		if q.Daily && last.has(e.Time) {
 			continue

@@ -12,8 +12,7 @@ import (
 	"coop/ui/words"
 )
 
-// brief is a statement in short: the balance before, each movement with the balance after it, the
-// balance after.
+// brief summarizes a statement: the opening balance, each movement with its balance, and the closing balance.
 func brief(s api.StatementA) string {
 	all := []string{s.Before}
 	for _, m := range s.Movements {
@@ -22,8 +21,8 @@ func brief(s api.StatementA) string {
 	return strings.Join(append(all, s.After), ", ")
 }
 
-// TestStatement: a payment counts on the day on which it was paid or accepted, whatever clocks say
-// of the order; and what a period ends with the next begins with.
+// TestStatement checks that a payment counts on the day it was paid or accepted, and that each period opens with the
+// previous one's closing balance.
 func TestStatement(t *testing.T) {
 	const day = 24 * time.Hour
 	ana, bo := village(t)
@@ -99,7 +98,7 @@ func TestStatement(t *testing.T) {
 	}
 }
 
-// TestBylaws: each clause has its value, and the decision that set it, as long as one did.
+// TestBylaws checks that each clause has its value and the decision that set it, if any.
 func TestBylaws(t *testing.T) {
 	ana := serve(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro"))
 	id := ana.do(t, wish.OpenProposal{Title: "More credit", Effects: []string{"bylaw:credit-limit/euro=80", "bylaw:purpose=to share"}})
@@ -136,7 +135,7 @@ member-nouns= , else `
 	}
 }
 
-// TestPreview: who pays sees beforehand where that leaves them, and whether it needs an answer.
+// TestPreview checks that a preview shows the resulting balance and whether the payment needs acceptance.
 func TestPreview(t *testing.T) {
 	ana, bo := village(t)
 	bo.do(t, wish.AcceptAlways{Max: "2", Unit: "hour"})
@@ -157,8 +156,8 @@ func TestPreview(t *testing.T) {
 	}
 }
 
-// TestStatementOfPencil: what was paid before a time, and is not final yet, stands in its statement, and not in what is
-// final of it.
+// TestStatementOfPencil checks that an uncommitted payment from before a period is listed in its statement but not in
+// its committed totals.
 func TestStatementOfPencil(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := serve(t, others[0])

@@ -8,53 +8,54 @@ import (
 )
 
 type (
-	// Status is who one is, how the node is, and what waits.
+	// Status describes the user, the node, and what needs attention.
 	Status struct {
-		Coop       Who        `json:"coop"` // its id and name; empty while nothing is known of it
-		Succeeds   *record.ID `json:"succeeds,omitempty"`
-		Me         *Who       `json:"me,omitempty"` // this node's person; none while not admitted
-		Standing   string     `json:"standing,omitempty"`
-		Offices    []string   `json:"offices,omitempty"`
-		Device     record.Key `json:"device"` // this computer's key
+		// the co-op's ID and name; empty until the node has its records
+		Coop       Who        `json:"coop"`
+		Succeeds   *record.ID `json:"succeeds,omitempty"` // the co-op from which this one continues
+		Me         *Who       `json:"me,omitempty"`       // the user; absent unless this computer may act for one
+		Standing   string     `json:"standing,omitempty"` // the user's membership status
+		Offices    []string   `json:"offices,omitempty"`  // the user's roles
+		Device     record.Key `json:"device"`             // this computer's public key
 		DeviceName string     `json:"device_name,omitempty"`
-		Joined     bool       `json:"joined"`
-		Waits      *Said      `json:"waits,omitempty"`    // what a newcomer waits for
-		ShutOut    *Said      `json:"shut_out,omitempty"` // who closed the door on this node, and why
-		// of the card that this computer shows, until it is let in
-		CardWords   string `json:"card_words,omitempty"`
-		Broken      *Said  `json:"broken,omitempty"` // why nothing can be written now
-		Clock       *Said  `json:"clock,omitempty"`  // what should be said about this computer's clock
-		Records     int    `json:"records"`
-		Minuted     int    `json:"minuted"`           // records in the minutes
-		Provisional int    `json:"provisional"`       // acts that are not
-		Waiting     *Said  `json:"waiting,omitempty"` // what the first of them waits for
-		Advice      *Said  `json:"advice,omitempty"`  // what should be done about the tellers
-		Backup      *Said  `json:"backup,omitempty"`  // why a backup should be made
-		// what to do should those be gone for good who cannot be reached
-		Stuck      *Said       `json:"stuck,omitempty"`
-		OutOfReach *Said       `json:"out_of_reach,omitempty"` // which tellers lack where too few can be reached
-		Reseatings []Reseating `json:"reseatings,omitempty"`   // by which other tellers were put in place
-		Peers      []Peer      `json:"peers"`
-		Heard      *Said       `json:"heard,omitempty"` // of how many others something was heard lately
-		Alone      *time.Time  `json:"alone,omitempty"` // since when no peer is connected, if none is
-		Kept       int         `json:"kept,omitempty"`  // own records that no other computer is known to hold, up to 99
-		Trouble    int         `json:"trouble"`         // how much was cheated or went wrong
-		Costly     int         `json:"costly"`          // of it, how much costs somebody something
-		News       int         `json:"news"`            // how much is new, see NewsA
-		ToVote     []Proposal  `json:"to_vote"`         // those that end first
-		ToConfirm  []Payment   `json:"to_confirm"`
-		ToAdmit    []Newcomer  `json:"to_admit"`
-		ToSettle   []Listing   `json:"to_settle"` // their own, that two of their computers changed in two ways
-		Gone       []Debt      `json:"gone"`      // who left or was expelled, owing
-		More       More        `json:"more"`
-		Balances   []Balance   `json:"balances"`
-		Addrs      []string    `json:"addrs"`
-		Words      bool        `json:"words"` // the 24 words are on this computer
-		Events     []Event     `json:"events"`
-		Limits     []*Said     `json:"limits,omitempty"`  // that this person has reached
-		Delayed    []Delayed   `json:"delayed,omitempty"` // a few of those who bring more than is taken at once
-		Locked     bool        `json:"locked,omitempty"`  // see KeysA
-		Full       *Full       `json:"full,omitempty"`
+		Joined     bool       `json:"joined"`             // whether this computer is in the co-op
+		Waits      *Said      `json:"waits,omitempty"`    // what this computer's join request waits for
+		ShutOut    *Said      `json:"shut_out,omitempty"` // which peer rejected this node, and why
+		// this computer's verification code, until it is admitted
+		CardWords   string      `json:"card_words,omitempty"`
+		Broken      *Said       `json:"broken,omitempty"`       // why nothing can be written now
+		Clock       *Said       `json:"clock,omitempty"`        // a warning about this computer's clock
+		Records     int         `json:"records"`                // number of stored records
+		Minuted     int         `json:"minuted"`                // number of committed records
+		Provisional int         `json:"provisional"`            // number of operations that are not committed
+		Waiting     *Said       `json:"waiting,omitempty"`      // what the first uncommitted operation waits for
+		Advice      *Said       `json:"advice,omitempty"`       // what should be done about the tellers
+		Backup      *Said       `json:"backup,omitempty"`       // why a backup should be made
+		Stuck       *Said       `json:"stuck,omitempty"`        // what to do if the unreachable tellers are lost
+		OutOfReach  *Said       `json:"out_of_reach,omitempty"` // the unreachable tellers, if too few are left
+		Reseatings  []Reseating `json:"reseatings,omitempty"`   // forced changes of the tellers
+		Peers       []Peer      `json:"peers"`
+		Heard       *Said       `json:"heard,omitempty"` // how many other people were heard from lately
+		Alone       *time.Time  `json:"alone,omitempty"` // since when no peer has been connected
+		// own records that no other computer is known to hold, up to 99
+		Kept      int        `json:"kept,omitempty"`
+		Trouble   int        `json:"trouble"`    // number of problem reports
+		Costly    int        `json:"costly"`     // number of those in which someone lost something
+		News      int        `json:"news"`       // number of unread notifications
+		ToVote    []Proposal `json:"to_vote"`    // the subjects of the vote tasks
+		ToConfirm []Payment  `json:"to_confirm"` // the subjects of the confirm tasks
+		ToAdmit   []Newcomer `json:"to_admit"`   // the subjects of the admit tasks
+		ToSettle  []Listing  `json:"to_settle"`  // the subjects of the settle tasks
+		Gone      []Debt     `json:"gone"`       // former members with debts
+		More      More       `json:"more"`       // how many items these five lists leave out
+		Balances  []Balance  `json:"balances"`   // the user's balance in each unit
+		Addrs     []string   `json:"addrs"`      // this node's addresses
+		Words     bool       `json:"words"`      // whether the recovery phrase is on this computer
+		Events    []Event    `json:"events"`
+		Limits    []*Said    `json:"limits,omitempty"`  // the limits that the user has reached
+		Delayed   []Delayed  `json:"delayed,omitempty"` // up to ten people whose records are rate-limited
+		Locked    bool       `json:"locked,omitempty"`  // whether the passphrase is needed before signing
+		Full      *Full      `json:"full,omitempty"`    // diagnostics, if they were requested
 
 		Tasks     []Task         `json:"tasks"`      // what the user is asked to do, grouped by kind
 		MoreTasks map[string]int `json:"more_tasks"` // by kind, the number of tasks that are left out
@@ -72,13 +73,13 @@ type (
 		Balances []Balance `json:"balances"` // one for each unit
 	}
 
-	// Delayed is somebody whose records wait at this node.
+	// Delayed is a person whose records this node is rate-limiting.
 	Delayed struct {
 		Who Who   `json:"who"`
 		Why *Said `json:"why"`
 	}
 
-	// More is how many there are besides those that the lists of a status name: each names a few.
+	// More counts the items that the lists of a status leave out. Each list has about ten at most.
 	More struct {
 		Vote    int `json:"vote,omitempty"`
 		Confirm int `json:"confirm,omitempty"`
@@ -87,31 +88,31 @@ type (
 		Gone    int `json:"gone,omitempty"`
 	}
 
-	// Full is what engineers compare between nodes.
+	// Full holds the diagnostics that are compared between nodes.
 	Full struct {
-		Heads    []record.ID `json:"heads"`
-		Digest   string      `json:"digest"` // of the state: equal where the same records are held
+		Heads    []record.ID `json:"heads"`  // the records without successors
+		Digest   string      `json:"digest"` // hash of the state; equal on nodes with the same records
 		Tellers  []Teller    `json:"tellers"`
 		Problems []Problem   `json:"problems"`
 	}
 
-	// Event is something that happened at this node.
+	// Event is an entry in the node's event log since it started.
 	Event struct {
 		Time    time.Time `json:"time"`
 		What    *Said     `json:"what"`
-		Trouble bool      `json:"trouble,omitempty"` // a peer did what no honest one does, or brought too much
+		Trouble bool      `json:"trouble,omitempty"` // whether a peer misbehaved or exceeded its quota
 	}
 
-	// Problem is a record without effect.
+	// Problem is a record that was rejected and has no effect.
 	Problem struct {
 		Record record.ID `json:"record"`
 		Kind   string    `json:"kind"`
 		Author Who       `json:"author"`
 		Reason *Said     `json:"reason"`
-		More   int       `json:"more,omitempty"` // further ones of this author and kind
+		More   int       `json:"more,omitempty"` // number of further ones with the same author and kind
 	}
 
-	// Debt is what somebody who is gone left behind.
+	// Debt is what a former member owes.
 	Debt struct {
 		Who  Who      `json:"who"`
 		Owes []Amount `json:"owes"`
@@ -119,13 +120,13 @@ type (
 )
 
 type (
-	// StatusQ asks how things are.
+	// StatusQ requests the status.
 	StatusQ struct {
-		Full bool `json:"full,omitempty"` // also what engineers compare; it costs all that the co-op has
+		Full bool `json:"full,omitempty"` // include diagnostics, which reads the whole state
 	}
 )
 
-// status answers whatever this computer knows.
+// status works in every state of the node, including before it is admitted.
 func (v *View) status(q StatusQ) (Status, error) {
 	out := Status{
 		Device: v.Device, Joined: v.Joined && v.Me.ID != (record.ID{}), Addrs: list(v.Addrs()), Words: v.Words,
@@ -192,11 +193,11 @@ func (v *View) fillLimits(out *Status) {
 	}
 }
 
-// maxPerKind is how many things of one kind a status names. Somebody who was put out can show any
-// number of cards, and people open any number of proposals.
+// maxPerKind is how many items of one kind a status lists. An expelled person can present any number of requests, and
+// members can open very many proposals.
 const maxPerKind = 10
 
-// few returns the first of a kind as an answer shows them, and how many there are besides.
+// firstFew converts the first maxPerKind items and returns how many are left.
 func firstFew[T, A any](all []T, show func(T) A) (shown []A, more int) {
 	shown = []A{}
 	for _, one := range all[:min(len(all), maxPerKind)] {
@@ -205,7 +206,7 @@ func firstFew[T, A any](all []T, show func(T) A) (shown []A, more int) {
 	return shown, len(all) - len(shown)
 }
 
-// gone are those who left or were expelled, owing.
+// debtsOfFormerMembers returns the people who left or were expelled with a negative balance.
 func (v *View) debtsOfFormerMembers() (all []Debt) {
 	for _, m := range v.State.People.Members.All() {
 		if !m.Gone() {
@@ -218,7 +219,7 @@ func (v *View) debtsOfFormerMembers() (all []Debt) {
 	return all
 }
 
-// problems lists the records without effect, those of one author and kind as one.
+// problems lists the rejected records, merging those with the same author and kind.
 func (v *View) problems() []Problem {
 	type line struct {
 		author record.ID

@@ -10,51 +10,51 @@ import (
 )
 
 type (
-	// TellersA says who keeps the minutes.
+	// TellersA describes the tellers.
 	TellersA struct {
 		Tellers     []Teller    `json:"tellers"`
-		Needs       int         `json:"needs"`       // how many of them must talk to each other
-		Provisional int         `json:"provisional"` // acts that are not in the minutes
-		Advice      *Said       `json:"advice,omitempty"`
-		Reseatings  []Reseating `json:"reseatings"` // that count, in their order
+		Needs       int         `json:"needs"`            // how many of them must communicate to commit an operation
+		Provisional int         `json:"provisional"`      // number of operations that are not committed
+		Advice      *Said       `json:"advice,omitempty"` // what should be done about the tellers
+		Reseatings  []Reseating `json:"reseatings"`       // the forced changes that took effect, in order
 	}
 
-	// Reseating put other tellers in place.
+	// Reseating is a forced change of the tellers, signed by members.
 	Reseating struct {
 		ID      record.ID   `json:"id"`
 		Author  Who         `json:"author"`
 		Tellers []Seat      `json:"tellers"`
 		Signed  []Who       `json:"signed"`
-		After   record.ID   `json:"after"` // the leader from which the minutes went on
-		Took    []record.ID `json:"took"`  // acts that had been final and were put into the order anew
+		After   record.ID   `json:"after"` // the committed leader record from which the log continued
+		Took    []record.ID `json:"took"`  // operations that had been committed and were ordered again
 	}
 
-	// Seat is a device and whose it is: one that keeps the minutes, is to, or forked.
+	// Seat identifies a device and its owner.
 	Seat struct {
 		Member Who        `json:"member"`
 		Device string     `json:"device"`
 		Key    record.Key `json:"key"`
 	}
 
-	// ReseatA is a re-seating that members are signing.
+	// ReseatA is a forced change of the tellers for which signatures are being collected.
 	ReseatA struct {
-		ID      *record.ID `json:"id,omitempty"` // of the record, once enough had signed: these are the tellers
-		File    []byte     `json:"file"`         // to hand on
+		ID      *record.ID `json:"id,omitempty"` // its record, once enough members have signed
+		File    []byte     `json:"file"`         // the file to pass to the next signer
 		Tellers []Seat     `json:"tellers"`
 		Signed  []Who      `json:"signed"`
-		Missing []Who      `json:"missing"` // who has not signed yet
-		Needs   int        `json:"needs"`
+		Missing []Who      `json:"missing"` // the voters who have not signed
+		Needs   int        `json:"needs"`   // how many signatures are needed
 		ShutOut *Said      `json:"shut_out,omitempty"`
 	}
 
-	// Teller is a computer that keeps the minutes.
+	// Teller is a computer that confirms operations by committing them to the log, the minutes.
 	Teller struct {
 		Member    Who        `json:"member"`
 		Device    string     `json:"device"`
-		Here      bool       `json:"here"` // this computer
+		Here      bool       `json:"here"` // whether it is this computer
 		Connected bool       `json:"connected"`
-		Reached   bool       `json:"reached"` // here, connected, or there by what it wrote a short while ago
-		Wrote     *time.Time `json:"wrote"`   // last, as its own clock said
+		Reached   bool       `json:"reached"` // whether it is here, connected, or known to be reachable through others
+		Wrote     *time.Time `json:"wrote"`   // the time of its latest record, by its own clock
 	}
 )
 
@@ -66,7 +66,7 @@ func (v *View) tellersA(Nothing) (TellersA, error) {
 	return TellersA{v.tellers(), v.Needs(), v.State.Provisional(), v.say(advice), v.reseatings()}, nil
 }
 
-// reseatings are those that count, in their order.
+// reseatings returns the forced changes of tellers that took effect, in order.
 func (v *View) reseatings() []Reseating {
 	out := []Reseating{}
 	for _, r := range desk.Reseatings(v.State) {
@@ -114,7 +114,7 @@ func (s *Server) reseat(ctx context.Context, q wish.Reseating) (out ReseatA, _ e
 	return out, err
 }
 
-// tellers are those of the minutes.
+// tellers returns the tellers according to the committed state.
 func (v *View) tellers() []Teller {
 	out := []Teller{}
 	for _, t := range v.Tellers() {

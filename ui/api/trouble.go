@@ -10,48 +10,47 @@ import (
 )
 
 type (
-	// TroublesA lists what was cheated, or went wrong by somebody's doing, the latest first.
+	// TroublesA lists the reports of conflicts and misbehaviour, latest first.
 	TroublesA struct {
 		Troubles []Trouble `json:"troubles"`
-		Total    int       `json:"total"`  // more than are listed, if there are too many
-		Costly   int       `json:"costly"` // of those that are, how many cost somebody something
-		Peers    []Event   `json:"peers"`  // what peers did to this node since it started
+		Total    int       `json:"total"`  // their number, including any that are not listed
+		Costly   int       `json:"costly"` // number of listed ones in which someone lost something
+		Peers    []Event   `json:"peers"`  // misbehaviour of peers since this node started
 
 		Attention int `json:"attention"` // Total without the harmless ones
 	}
 
-	// Trouble is one of them.
+	// Trouble is a report of a conflict or misbehaviour.
 	Trouble struct {
 		ID      record.ID `json:"id"`
 		Kind    string    `json:"kind"`
-		Member  *Who      `json:"member,omitempty"` // whose doing it is; none: nobody's of the co-op
-		Device  string    `json:"device"`           // "": it is the doing of a program
+		Member  *Who      `json:"member,omitempty"` // who caused it; absent if no participant did
+		Device  string    `json:"device"`           // the name of their computer; empty for a software fault
 		Time    time.Time `json:"time"`             // by the author's clock
-		Minuted bool      `json:"minuted"`
-		What    *Said     `json:"what"`
-		Means   *Said     `json:"means"`
-		Do      *Said     `json:"do"`
-		Reason  *Said     `json:"reason,omitempty"` // why it has no effect
-		// further records of this kind and person, or without effect because of the fork
+		Minuted bool      `json:"minuted"`          // whether its record is committed
+		What    *Said     `json:"what"`             // what happened
+		Means   *Said     `json:"means"`            // what it means
+		Do      *Said     `json:"do"`               // what to do about it
+		Reason  *Said     `json:"reason,omitempty"` // why its record was rejected
+		// number of further records of this kind and person, or voided by the same fork
 		More     int      `json:"more"`
-		Evidence []Signed `json:"evidence,omitempty"`
-		// the latest of those further ones, where one trouble was asked for
-		Others []Signed `json:"others,omitempty"`
-		// of a document that Automerge reads otherwise, where one trouble was asked for
-		Fields []Mismatch `json:"fields,omitempty"`
+		Evidence []Signed `json:"evidence,omitempty"` // the records that prove it; only in a single-report response
+		// the latest of the further records; only in a single-report response
+		Others []Signed   `json:"others,omitempty"`
+		Fields []Mismatch `json:"fields,omitempty"` // where Automerge disagrees; only in a single-report response
 
 		Harmless bool `json:"harmless,omitempty"` // whether it only lost a race, so that no action is needed
 	}
 
-	// Mismatch is a field of a document that says something here, and something else in Automerge.
+	// Mismatch is a document field for which this node and Automerge compute different values.
 	Mismatch struct {
 		Field     string `json:"field"`
-		Here      string `json:"here"` // long texts near the first character that differs
+		Here      string `json:"here"` // this node's value; of a long text, the part near the first difference
 		Automerge string `json:"automerge"`
 	}
 
-	// Signed is a record as it was signed. Anybody can check it: the signature is that of Key over
-	// "coop/1 record\0" and the header, which has the SHA-256 of the body.
+	// Signed is a record as it was signed. Anyone can verify it: the signature is made with Key over "coop/1 record\0"
+	// followed by the header, which contains the SHA-256 of the body.
 	Signed struct {
 		ID        record.ID  `json:"id"`
 		Kind      string     `json:"kind"`
@@ -60,8 +59,8 @@ type (
 		Key       record.Key `json:"key"`
 		Seq       uint64     `json:"seq"`
 		Time      time.Time  `json:"time"`
-		Held      bool       `json:"held"`  // false: a peer showed it to this node, without its body, as proof
-		Batch     int        `json:"batch"` // of the minutes; 0: not in them yet
+		Held      bool       `json:"held"`  // false if a peer only showed its header as proof
+		Batch     int        `json:"batch"` // its batch in the minutes, or 0 if it is not committed
 		Says      *Said      `json:"says"`
 		Problem   *Said      `json:"problem,omitempty"`
 		Header    []byte     `json:"header"`
@@ -85,7 +84,7 @@ func (v *View) troubles(Nothing) (TroublesA, error) {
 	return out, nil
 }
 
-// costly counts the troubles by which somebody lost something.
+// countCostly counts the reports in which someone lost something.
 func countCostly(all []desk.Trouble) (n int) {
 	for _, t := range all {
 		if t.Costs {
@@ -114,7 +113,7 @@ func (v *View) troubleOf(q IDQ) (Trouble, error) {
 	for _, s := range v.Signed(t.Evidence) {
 		e := v.signed(s)
 		if t.Kind == coop.TroubleLate {
-			e.Problem = v.say(reason.New("trouble/after-decision")) // the rules allow it, and it does not count
+			e.Problem = v.say(reason.New("trouble/after-decision")) // it is valid, but not counted
 		}
 		out.Evidence = append(out.Evidence, e)
 	}
@@ -130,11 +129,11 @@ func (v *View) troubleOf(q IDQ) (Trouble, error) {
 func (v *View) trouble(t desk.Trouble) Trouble {
 	out := Trouble{ID: t.ID, Kind: string(t.Kind), Time: t.Time.UTC(), Minuted: t.Minuted, Reason: v.problem(t.Reason),
 		More: t.More, Harmless: t.Harmless}
-	if t.Device != (record.Key{}) { // else it is nobody's doing
+	if t.Device != (record.Key{}) { // a software fault has no device
 		out.Member, out.Device = v.ownerOf(t.Device)
 	}
 	if t.Person != (record.ID{}) {
-		who := v.who(t.Person) // also of a computer that did not come to be theirs
+		who := v.who(t.Person) // also if the device was never added for them
 		out.Member = &who
 	}
 	what, means, do := v.Explain(t)
@@ -142,7 +141,7 @@ func (v *View) trouble(t desk.Trouble) Trouble {
 	return out
 }
 
-// ownerOf returns whose a device is, and its name.
+// ownerOf returns a device's owner and name. For an unknown device it returns nil and a key prefix.
 func (v *View) ownerOf(key record.Key) (*Who, string) {
 	d, ok := v.State.People.Devices.Get(key)
 	if !ok {

@@ -15,8 +15,7 @@ import (
 	"coop/ui/api"
 )
 
-// TestTrouble has somebody vote after the decision, of which they cannot know: both
-// see it, with the record as it was signed, so that anybody can check the signature.
+// TestTrouble checks that both members see a late vote, with a record whose signature anyone can verify.
 func TestTrouble(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana, bo := villageOn(t, street)
@@ -66,8 +65,8 @@ func TestTrouble(t *testing.T) {
 	}
 }
 
-// TestManyTroubles: a hundred records without effect are a line for each kind and person
-// (a forked computer is one for itself), and are all counted; each line can be shown, by the id of any that it names.
+// TestManyTroubles checks that rejected records are merged by kind and person or forked device, that all are counted,
+// and that a report can be found by any of its records.
 func TestManyTroubles(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	h.Anything(1, 100)

@@ -12,20 +12,20 @@ import (
 	"coop/ui/words"
 )
 
-// View is what a node knows at one moment, as answers show it.
+// View builds API responses from one snapshot of the node. See [desk.Desk].
 type View struct {
 	*desk.Desk
-	Nouns   map[string]words.Nouns // what the co-op calls its units, and what it has: see words.Language
+	Nouns   map[string]words.Nouns // the co-op's own nouns for its units and concepts, see [words.Language.Calling]
 	labels  *desk.Labels
 	speaker words.Speaker
-	stepsOf ledger.AccountKey // see entries
+	stepsOf ledger.AccountKey // the account whose entries are cached, see [View.entries]
 	steps   []step
 
 	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
 	titleSpeakers map[*words.Language]words.Speaker // cache of [View.titleSpeaker]
 }
 
-// ViewOf looks at a desk, and says reasons with the speaker. It holds for as long as the desk does.
+// ViewOf returns a view of d that words messages with speaker. It is valid for as long as d is.
 func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 	v := &View{Desk: d, speaker: speaker, language: speaker.Language}
 	if d.State != nil {
@@ -48,7 +48,7 @@ func ViewOf(d *desk.Desk, speaker words.Speaker) *View {
 
 func (s *Server) viewOf(d *desk.Desk) *View { return ViewOf(d, s.plain) }
 
-// speaking has a speaker use the names and units of the co-op.
+// coopSpeaker returns a speaker that uses the co-op's names and units.
 func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Speaker {
 	s, language := d.State, out.Language
 	out.Now = d.Now
@@ -72,7 +72,7 @@ func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Spe
 	return out
 }
 
-// nounsOf are the nouns of the bylaws.
+// nounsOf returns the nouns that the bylaws define.
 func nounsOf(people *member.State) map[string]words.Nouns {
 	all := map[string]words.Nouns{}
 	note := func(thing, clause string) {
@@ -89,7 +89,7 @@ func nounsOf(people *member.State) map[string]words.Nouns {
 	return all
 }
 
-// nameOf is what a sentence calls who or what has an id.
+// nameOf returns the name of a person, or the quoted title of a proposal or a listing.
 func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id record.ID) string {
 	if p, ok := s.Proposals.Proposals.Get(id); ok {
 		return language.Say(`"{0}"`, p.Title)
@@ -100,8 +100,8 @@ func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id rec
 	return labels.Name(id)
 }
 
-// deviceName is what a sentence calls a device: by its person, "your desk" of this one, and
-// "Bo's desk" where Bo has several.
+// deviceName returns how a sentence names a device: "your desk" for one of the user's, "Bo's desk" if Bo has several,
+// and otherwise "Bo".
 func deviceName(d *desk.Desk, labels *desk.Labels, language *words.Language, key record.Key) string {
 	device, ok := d.State.People.Devices.Get(key)
 	if !ok {
@@ -117,13 +117,13 @@ func deviceName(d *desk.Desk, labels *desk.Labels, language *words.Language, key
 	return labels.Name(m.ID)
 }
 
-// say puts a reason into an answer; nil where there is none.
+// say words a reason for a response. It returns nil for a nil or zero reason.
 func (v *View) say(why *reason.Reason) *Said { return say(v.speaker, why) }
 
-// problem says why a record has no effect; nil if it has.
+// problem words why a record was rejected. It returns nil if it was not.
 func (v *View) problem(why reason.Reason) *Said { return v.say(&why) }
 
-// waits says what an act waits for that is not in the minutes; nil if it is.
+// waits says what an operation waits for. It returns nil if it is committed.
 func (v *View) waits(id record.ID) *Said {
 	if v.State.InMinutes(id) {
 		return nil
@@ -131,17 +131,16 @@ func (v *View) waits(id record.ID) *Said {
 	return v.say(v.WaitsFor(id))
 }
 
-// name returns what people call somebody, or the treasury: see desk.Labels.
+// name returns the display name of a person or the treasury. See [desk.Labels].
 func (v *View) name(id record.ID) string { return v.labels.Of(id) }
 
-// Who is somebody, or the treasury, in an answer: nobody is told apart by a name alone.
+// Who identifies a person or the treasury. Names are not unique, so programs must use the ID.
 type Who struct {
 	ID   record.ID `json:"id"`
-	Name string    `json:"name"` // for people, marked where it could mislead
+	Name string    `json:"name"` // for display, with a mark where it could be mistaken
 }
 
-// who names somebody by the id of a member, or by that under which the history knows what they wrote: after a recovery
-// that is another.
+// who accepts a member ID or an owner ID from the history. The two differ after a recovery.
 func (v *View) who(id record.ID) Who {
 	if m, ok := v.State.People.Person(id); ok {
 		id = m.ID
@@ -157,7 +156,7 @@ func (v *View) whos(ids []record.ID) []Who {
 	return out
 }
 
-// Amount is a number of a unit, in decimals.
+// Amount is a decimal amount in a unit.
 type Amount struct {
 	Amount string `json:"amount"`
 	Unit   string `json:"unit"`
@@ -168,21 +167,20 @@ func (v *View) amount(n int64, unit string) string {
 	return ledger.FormatAmount(n, u)
 }
 
-// sum is an amount as people say it, with the unit.
+// sum formats an amount with its unit, for display.
 func (v *View) sum(n int64, unit string) string {
 	return v.speaker.Amount(reason.Amount{N: n, Unit: unit})
 }
 
 func (v *View) amountOf(n int64, unit string) Amount { return Amount{v.amount(n, unit), unit} }
 
-// mine reports whether a content's owner is this node's person.
+// mine reports whether an owner ID from the history is the user's.
 func (v *View) mine(owner record.ID) bool {
 	m, ok := v.State.People.Person(owner)
 	return ok && m.ID == v.Me.ID
 }
 
-// standing returns the word for the status of the owner of an account; "" of the treasury and
-// of who is awaited.
+// standing returns the membership status of an account's owner, or "" for the treasury and awaited people.
 func (v *View) standing(who record.ID) string {
 	if m, ok := v.State.People.Members.Get(who); ok {
 		return m.Status.String()
@@ -190,10 +188,11 @@ func (v *View) standing(who record.ID) string {
 	return ""
 }
 
-// aheadMost is how far a time may be ahead and still be one: else something would stay on top for ever.
+// maxTimeAhead is how far in the future a timestamp may be and still count for sorting. Without it a false date would
+// stay on top for ever.
 const maxTimeAhead = 24 * time.Hour
 
-// sortable is a time by which the latest come first.
+// sortable returns the key for sorting by time: ms, or 0 if it is too far in the future.
 func (v *View) sortable(ms int64) int64 {
 	if ms > v.Now.Add(maxTimeAhead).UnixMilli() {
 		return 0
@@ -201,7 +200,7 @@ func (v *View) sortable(ms int64) int64 {
 	return ms
 }
 
-// timeOf is a time in an answer; nil for none.
+// timeOf converts Unix milliseconds for a response. It returns nil for 0.
 func timeOf(ms int64) *time.Time {
 	if ms == 0 {
 		return nil
@@ -210,7 +209,7 @@ func timeOf(ms int64) *time.Time {
 	return &t
 }
 
-// list makes an empty list of none, so that JSON has [] and not null.
+// list replaces a nil slice with an empty one, so that JSON has [] and not null.
 func list[T any](l []T) []T {
 	if l == nil {
 		return []T{}

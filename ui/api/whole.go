@@ -2,8 +2,8 @@ package api
 
 import "reflect"
 
-// Whole asks for all pages of a list, and returns them as one answer. The question has fields After and Limit, the
-// answer lists and Next.
+// Whole requests all pages of a list and merges them into one response. Q must have the fields After and Limit, and A
+// the field Next.
 func Whole[Q, A any](q Q, ask func(Q) (A, error)) (all A, err error) {
 	asked, out := reflect.ValueOf(&q).Elem(), reflect.ValueOf(&all).Elem()
 	asked.FieldByName("Limit").SetInt(PageMost)
@@ -21,13 +21,13 @@ func Whole[Q, A any](q Q, ask func(Q) (A, error)) (all A, err error) {
 	}
 }
 
-// Whole is all pages of a list that a View answers, for who needs more of it than one shows.
+// Whole returns all pages of a list from a view. See [Whole].
 func (r Route[Q, A]) Whole(v *View, q Q) (A, error) {
 	return Whole(q, func(q Q) (A, error) { return r.Answer(v, q) })
 }
 
-// appendLists adds the lists of a page to those of the answer before it. An empty list stays a
-// list; all else is as the last page says.
+// appendLists appends the slices of a page to those of to, and overwrites its other fields. An empty slice does not
+// become nil.
 func appendLists(to, page reflect.Value) {
 	for i := range to.NumField() {
 		if f := to.Field(i); f.Kind() == reflect.Slice && !f.IsNil() {
