@@ -69,7 +69,8 @@ func (d *Desk) lostTellers() (keys []record.Key) {
 // Stuck says what to do in case the unreachable tellers are lost for good. It returns nil unless operations wait for
 // them and the user is a voter.
 func (d *Desk) Stuck() *reason.Reason {
-	if !d.searchedForPeers() || len(d.State.Pending) == 0 || d.Reachable() || !slices.Contains(d.State.People.Voters(), d.Me.ID) {
+	votes := slices.Contains(d.State.People.Voters(), d.Me.ID)
+	if !d.searchedForPeers() || len(d.State.Pending) == 0 || d.Reachable() || !votes {
 		return nil
 	}
 	return reason.New("minutes/out-of-reach", d.unreachableTellers(), d.replaceTellers(d.unreachableTellers()))

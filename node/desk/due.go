@@ -42,7 +42,8 @@ func (d *Desk) reminders() (all []News) {
 		if p.Asked {
 			other, code = p.To, "due/pay"
 		}
-		remind(made.Add(answerReminderAfter), News{ID: p.ID, About: p.ID, Time: made, What: reason.New(code, other, sum)})
+		remind(made.Add(answerReminderAfter), News{ID: p.ID, About: p.ID, Time: made,
+			What: reason.New(code, other, sum)})
 	}
 	for _, l := range d.cachedNews().ending {
 		if ends := time.UnixMilli(l.Expires); ends.After(d.Now) {

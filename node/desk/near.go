@@ -31,7 +31,8 @@ func NewNear(search string) *Near {
 	}
 	for _, word := range words {
 		folded := listing.Fold(word)
-		n.typed, n.best, n.distance = append(n.typed, folded), append(n.best, word), append(n.distance, maxTypos(folded)+1)
+		n.typed, n.best = append(n.typed, folded), append(n.best, word)
+		n.distance = append(n.distance, maxTypos(folded)+1)
 	}
 	return n
 }

@@ -14,7 +14,8 @@ func (d *Desk) Offline(unit string, amount int64) error {
 	if lack == nil {
 		return nil
 	}
-	if err := ledger.Offline(d.State.People, d.Me.ID, unit, amount, unconfirmedSpending(d.State, d.Me.ID, unit)); err != nil {
+	spent := unconfirmedSpending(d.State, d.Me.ID, unit)
+	if err := ledger.Offline(d.State.People, d.Me.ID, unit, amount, spent); err != nil {
 		return reason.New("payment/offline", err, lack)
 	}
 	return nil

@@ -66,7 +66,8 @@ func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) b
 	for _, key := range m.Devices {
 		device, _ := people.Devices.Get(key)
 		there := d.Reached(key)
-		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) || !d.seemsActive(key) || lost && !there {
+		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) ||
+			!d.seemsActive(key) || lost && !there {
 			continue
 		}
 		c := candidate{key: key, seat: len(people.Tellers), reachable: there, wrote: d.Wrote(key)}
