@@ -283,3 +283,15 @@ func TestRest(t *testing.T) {
 	status(member.StatusMember)
 	electorate(3)
 }
+
+// TestTwoLinesForOnePayee checks that paying one budget line does not make another
+// line of the same proposal look recently paid.
+func TestTwoLinesForOnePayee(t *testing.T) {
+	ana, _ := willow(t, "Bo")
+	id := ana.decides("budget:Bo,60 hour,wages,3,30", "budget:Bo,30 hour,rent,3,30").String()
+	for line := range uint32(2) {
+		pay := wish.PayInstalment{Proposal: id, Line: line, Overdraw: true}
+		ana.does(pay)
+		ana.refused(pay, "instalment/just-paid", "30")
+	}
+}

@@ -310,7 +310,8 @@ func (w PayInstalment) Statements(a *Author) ([]Statement, error) {
 // monthly payments are rarely exactly the stated number of days apart.
 func (w PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Budget, n int64) error {
 	if apart := time.Duration(b.Line.PeriodDays) * 24 * time.Hour; apart > 0 && !b.Begun() && !w.Early {
-		if last := a.lastPaid(proposal, b.Line); a.Now.Sub(last) < apart/2 {
+		key := ledger.BudgetKey{Proposal: proposal, Line: w.Line}
+		if last := a.lastPaid(key, b.Line); a.Now.Sub(last) < apart/2 {
 			return reason.New("instalment/just-paid", last, b.Line.PeriodDays)
 		}
 	}
@@ -320,11 +321,13 @@ func (w PayInstalment) checkIntended(a *Author, proposal record.ID, b ledger.Bud
 	return a.checkOverdraft(b.Line.Unit, n)
 }
 
-// lastPaid returns when the treasury last paid the line's payee under the proposal, or
-// the zero time.
-func (a *Author) lastPaid(proposal record.ID, line ledger.BudgetLine) (last time.Time) {
+// lastPaid returns when the treasury last paid from a budget line, or the zero time.
+func (a *Author) lastPaid(key ledger.BudgetKey, line ledger.BudgetLine) (last time.Time) {
 	for _, p := range a.State.Ledger.Statement(ledger.AccountKey{Unit: line.Unit, Owner: line.Payee}, 0) {
-		if p.From == a.State.People.Coop && p.For == proposal {
+		if p.For != key.Proposal {
+			continue
+		}
+		if from, ok := a.BudgetLineOf(p); ok && from == key {
 			last = time.UnixMilli(p.Time)
 		}
 	}
