@@ -254,5 +254,7 @@ func (w BringListings) Statements(a *Author) (all []Statement, err error) {
 // contentKey returns a key that is equal for listings that differ only in status.
 func contentKey(d listing.Draft) string {
 	d.Status = listing.Open
+	// A nil slice and an empty one print differently, and a cache may return either.
+	d.Tags, d.Photos = append([]string{}, d.Tags...), append([]listing.Photo{}, d.Photos...)
 	return fmt.Sprintf("%#v", d)
 }

@@ -279,3 +279,15 @@ func TestBringBack(t *testing.T) {
 	back.Restore = ana.coop.History().Coop().String()
 	ana.refused(back, "version/no-edit")
 }
+
+// TestBringListingsWithEmptyTags checks that no tags and an empty list of tags are the same.
+func TestBringListingsWithEmptyTags(t *testing.T) {
+	_, ana := found(t)
+	eggs := wish.Listing{Kind: new("offer"), Title: new("Eggs")}
+	ana.does(wish.AddListing{Listing: eggs})
+	for _, eggs.Tags = range []*[]string{nil, {}} {
+		if ids, err := ana.wishes(wish.BringListings{Listings: []wish.Listing{eggs}}); err != nil || len(ids) != 0 {
+			t.Errorf("tags %v: wrote %d records, %v", eggs.Tags, len(ids), err)
+		}
+	}
+}
