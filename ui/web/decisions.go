@@ -122,7 +122,7 @@ func decision(v *api.View, r *visit) (shown, error) {
 		d.Since = changes(document.Between(p.Text, now.Text))
 	}
 	d.Known, err = api.RecordR.Answer(v, api.IDQ{ID: p.ID.String()})
-	return shown{file: "decision", title: "{0}", of: p.Title, data: d,
+	return shown{file: "decision", title: "{0}", of: p.DisplayTitle, data: d,
 		live: "state effects tally ended comments known"}, err
 }
 

@@ -388,3 +388,20 @@ func TestDepartedVoter(t *testing.T) {
 		t.Errorf("the chart shows %d outstanding voters, want 4", n)
 	}
 }
+
+// TestSuggestedTitle checks that a suggested title is shown in each reader's
+// language, and that the preview warns of an identical open proposal.
+func TestSuggestedTitle(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
+	a := sit(t, ana)
+	const form = "/decisions/new?what=expel"
+	preview := a.post(form, "who", ana.Whom("Bo"), "do", "look")
+	hush(t, preview, "already open")
+	_, title, _ := strings.Cut(preview, `form="opening" value="`)
+	title, _, _ = strings.Cut(title, `"`)
+	at := path(a.post(form, "who", ana.Whom("Bo"), "title", title, "do", "open"))
+	says(t, a.post(form, "who", ana.Whom("Bo"), "do", "look"), "The same proposal is already open: "+title)
+	a.post("/language", "language", "de")
+	hush(t, a.get(at), title)
+	hush(t, a.get("/decisions"), title)
+}

@@ -6,11 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
-	"coop/crdt/text"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -193,7 +190,7 @@ func lookAtDecision(v *visit) (string, error) {
 	if err != nil {
 		return again, err
 	}
-	title, err := v.describeEffects(w)
+	title, err := v.automaticTitle(w)
 	if err != nil {
 		return again, err
 	}
@@ -207,25 +204,13 @@ func lookAtDecision(v *visit) (string, error) {
 // titleSuggested is the value of visit.made after a title was generated.
 const titleSuggested = "title suggested"
 
-// describeEffects returns a title that says what w changes, or "" for a poll.
-func (v *visit) describeEffects(w wish.OpenProposal) (title string, err error) {
+// automaticTitle returns a title that says what w changes, or "" for a poll.
+func (v *visit) automaticTitle(w wish.OpenProposal) (title string, err error) {
 	err = v.see(func(at *api.View) error {
-		page := v.s.calling(v.voice, at.Nouns).template("decision-new")
-		opening, err := at.Opening(w)
-		var does []string
-		for _, e := range opening.Effects {
-			var b strings.Builder
-			if err := page.ExecuteTemplate(&b, "does", e); err != nil {
-				return err
-			}
-			does = append(does, strings.TrimRight(text.Line(unmarked(b.String())), "."))
-		}
-		title = strings.Join(does, "; ")
+		terms, err := w.Terms(at.Desk)
+		title = at.AutomaticTitle(terms.Effects)
 		return err
 	})
-	if utf8.RuneCountInString(title) > proposal.MaxTitleLen {
-		title = text.Begin(title, proposal.MaxTitleLen-1)
-	}
 	return title, err
 }
 
