@@ -194,6 +194,7 @@ func (w *town) minute() {
 // desk returns the read view of p's node.
 func (p *person) desk() *desk.Desk {
 	d := &desk.Desk{
+		Load: func(ref history.Ref) *record.Record { return p.held[ref] },
 		Coop: p.coop, State: p.coop.State(), Device: p.key.Public(), Now: p.now, Since: p.now.Add(-time.Hour), Cards: p.cards,
 		Here: desk.Here{Joined: true, Known: true, Words: p.words != "", Clock: p.doubt, ClockBlocked: p.doubt != nil},
 	}
