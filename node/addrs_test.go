@@ -13,9 +13,9 @@ import (
 	"coop/node/wish"
 )
 
-// TestPassedOn: who is connected to one other only comes to know where all are, also
-// after a start at which nobody is there and with a file that was damaged; and forgets
-// it of who has left.
+// TestPassedOn checks that a node with a single peer learns the addresses of all
+// nodes, recovers them after a restart with a damaged file, and forgets those of
+// a member who has left.
 func TestPassedOn(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")
@@ -49,7 +49,8 @@ func TestPassedOn(t *testing.T) {
 	bo.Reopen()
 	knows(bo, dora, "/street/Dora")
 
-	// Who does not want to be passed on is forgotten, and hears of the others.
+	// An unlisted node is forgotten by the others, but still learns their
+	// addresses.
 	dora.Unlisted = true
 	dora.Reopen()
 	street.Meet(ana, dora)
@@ -74,8 +75,9 @@ func TestPassedOn(t *testing.T) {
 	knows(bo, ana, "/street/Ana")
 }
 
-// TestExpelledIsForgotten: whoever was put out is called no more, also who invited all others and
-// whose computer was off meanwhile. They come back to a closed door, and stay forgotten.
+// TestExpelledIsForgotten checks that an expelled member is no longer dialed,
+// even one who invited everyone and was offline at the time. When that member
+// returns, they are rejected and stay forgotten.
 func TestExpelledIsForgotten(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	nodetest.Decide([]string{"tellers:Bo,Chi,Dora"}, append(others, ana)...)
@@ -110,8 +112,8 @@ func TestExpelledIsForgotten(t *testing.T) {
 	others[0].Await("its network forgets who knocks", func(*desk.Desk) bool { return len(others[0].Forgot()) > 0 })
 }
 
-// TestWaitingIsNotRemembered: a newcomer says welcome to whoever opens, and is not called for
-// that.
+// TestWaitingIsNotRemembered checks that a joining node's address is not
+// remembered merely because it welcomes any peer that accepts it.
 func TestWaitingIsNotRemembered(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour")

@@ -9,7 +9,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestReceipts: archives sign for what people write, seldom, and not for each other's receipts.
+// TestReceipts checks that archives acknowledge members' records at long
+// intervals, and do not acknowledge each other's receipts.
 func TestReceipts(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, false, "Shop", "Attic")
 	shop, attic := rest[0], rest[1]

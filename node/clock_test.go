@@ -23,7 +23,8 @@ import (
 
 const day = 24 * time.Hour
 
-// wrong awaits that a node doubts its clock and says why, by a code, or with "" that it does not.
+// wrong waits until a node doubts its clock with the given reason code, or
+// trusts it if the code is empty.
 func wrong(t *testing.T, h *nodetest.House, code string) {
 	t.Helper()
 	h.Await("what it says of its clock: "+code, func(d *desk.Desk) bool {
@@ -31,15 +32,15 @@ func wrong(t *testing.T, h *nodetest.House, code string) {
 	})
 }
 
-// until is the wish to list something that ends.
+// until returns a command that posts a listing with an expiry date.
 func until(ends time.Time) wish.AddListing {
 	l, at := offers("Soup"), ends.UnixMilli()
 	l.Expires = &at
 	return l
 }
 
-// TestClock: a teller whose clock may be wrong closes no poll and gives nothing an
-// end, until the clocks agree or its person says that it is right.
+// TestClock checks that a teller with a suspect clock closes no vote and sets no
+// expiry, until the clocks agree or the user confirms it.
 func TestClock(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	poll := ana.Does(wish.OpenProposal{Title: "Apples or pears", Days: 20})
@@ -98,8 +99,8 @@ func TestClock(t *testing.T) {
 	ana.Refuses(until(ana.Now().Add(-time.Hour)), "listing/ended")
 }
 
-// TestOneLiarsClock: the clock of one person stops nobody, and is shown where only one
-// or two others are there.
+// TestOneLiarsClock checks that one person's clock blocks nobody, and causes a
+// warning only if just one or two peers are connected.
 func TestOneLiarsClock(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	bo := others[0]
@@ -117,8 +118,8 @@ func TestOneLiarsClock(t *testing.T) {
 	wrong(t, bo, "clock/others-differ")
 }
 
-// TestClocksOfAssociates: a sponsor lets in as many associates as they like, so the
-// clocks of many stop no member.
+// TestClocksOfAssociates checks that guests' clocks cannot block a member, since
+// a sponsor can admit any number of guests.
 func TestClocksOfAssociates(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi", "Dora")
 	for _, h := range others {
@@ -135,7 +136,7 @@ func TestClocksOfAssociates(t *testing.T) {
 	ana.Code(0)
 }
 
-// TestClockBeforeAll: a clock that was never set says so.
+// TestClockBeforeAll checks that a clock that was never set is reported.
 func TestClockBeforeAll(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
@@ -149,8 +150,8 @@ func TestClockBeforeAll(t *testing.T) {
 	wrong(t, ana, "")
 }
 
-// TestClockIsKeptAtTimes: what others' clocks are ahead by a little more or less is not
-// written to the disk each time they say it.
+// TestClockIsKeptAtTimes checks that small changes in the peers' offset do not
+// cause a write each time.
 func TestClockIsKeptAtTimes(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	nodetest.AwaitSame(append(others, ana)...)
@@ -172,8 +173,8 @@ func TestClockIsKeptAtTimes(t *testing.T) {
 	}
 }
 
-// TestClockOfANewcomer: somebody at the door, who knows nobody, hears that their clock
-// differs from that of the computer they stand at.
+// TestClockOfANewcomer checks that a joining node, which knows no members, warns
+// when its clock differs from its peer's.
 func TestClockOfANewcomer(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -187,7 +188,7 @@ func TestClockOfANewcomer(t *testing.T) {
 	}
 }
 
-// warnings is a log of which the warnings are kept.
+// warnings is a log handler that collects warnings.
 type warnings struct {
 	slog.Handler
 	all *[]string
@@ -198,8 +199,8 @@ func (w warnings) Handle(_ context.Context, r slog.Record) error {
 	return nil
 }
 
-// TestClockOnAFullDisk: on a disk that cannot be written the clock is compared and not
-// kept, and all can be read as ever.
+// TestClockOnAFullDisk checks that on an unwritable disk the clock is still
+// checked, its state is not saved, and reads keep working.
 func TestClockOnAFullDisk(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()

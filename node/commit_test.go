@@ -20,7 +20,7 @@ import (
 	"coop/sync/wire"
 )
 
-// slowDisk holds each sync of a house's records until it is told to go on.
+// slowDisk blocks each sync of a house's records until it is released.
 type slowDisk struct{ reached, open chan struct{} }
 
 func slow(h *nodetest.House) *slowDisk {
@@ -30,7 +30,8 @@ func slow(h *nodetest.House) *slowDisk {
 	return d
 }
 
-// stream returns Bo, who is about to get Ana's listings, and the messages that bring them one by one.
+// stream returns Bo, who is about to receive Ana's listings, and one message for
+// each of them.
 func stream(t *testing.T, listings int) (bo *nodetest.House, all []wire.Records) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -55,8 +56,9 @@ func stream(t *testing.T, listings int) (bo *nodetest.House, all []wire.Records)
 	return bo, all
 }
 
-// TestFoldsWhileSyncing: the next records of a stream are folded while the last are synced. Who looks meanwhile can
-// read both, and is answered when both are stored.
+// TestFoldsWhileSyncing checks that the next records of a pull are applied while
+// the previous ones are written. A query sees both, and returns when both are
+// durable.
 func TestFoldsWhileSyncing(t *testing.T) {
 	bo, all := stream(t, 2)
 	disk, stored := slow(bo), bo.Store.Count()
@@ -94,7 +96,8 @@ func TestFoldsWhileSyncing(t *testing.T) {
 	calls.Wait()
 }
 
-// TestHandsOnWhatIsStored: a bundle has no own record that a crash can take back, and a refusal does not rest on one.
+// TestHandsOnWhatIsStored checks that neither a bundle nor a rejection depends
+// on a record of this device that a crash could take back.
 func TestHandsOnWhatIsStored(t *testing.T) {
 	bo, all := stream(t, 1)
 	disk := slow(bo)
@@ -123,7 +126,8 @@ func TestHandsOnWhatIsStored(t *testing.T) {
 	calls.Wait()
 }
 
-// TestBrokenWhileSyncing: a sync that fails beside the loop stops the node from writing, like any other.
+// TestBrokenWhileSyncing checks that a failed write in the background stops the
+// node from writing, like any other.
 func TestBrokenWhileSyncing(t *testing.T) {
 	bo, all := stream(t, 1)
 	if err := bo.Store.Close(); err != nil {
@@ -149,7 +153,8 @@ func TestBrokenWhileSyncing(t *testing.T) {
 	bo.Home.Close()
 }
 
-// TestGoesOnFromCaches: a node that has got much caches it once it is quiet, lets go of it, and is the same.
+// TestGoesOnFromCaches checks that a node that has received many records caches
+// them when idle, frees them from the heap, and keeps the same state.
 func TestGoesOnFromCaches(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it signs 20,000 records")

@@ -15,7 +15,7 @@ import (
 
 const marker = "Quince-Lane-17"
 
-// awaitGone waits until no file of a running node has the marker.
+// awaitGone waits until no file of a running node contains the marker text.
 func awaitGone(t *testing.T, h *nodetest.House) {
 	t.Helper()
 	for end := time.Now().Add(20 * time.Second); h.FilesWith([]byte(marker)) != nil; time.Sleep(20 * time.Millisecond) {
@@ -25,7 +25,8 @@ func awaitGone(t *testing.T, h *nodetest.House) {
 	}
 }
 
-// TestErase: what is erased stands in no file: of its author, of who was away, or of a home made of a later backup.
+// TestErase checks that erased content remains in no file: not on the author's
+// node, on a node that was offline, or on one restored from a later backup.
 func TestErase(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, white := others[0], nodetest.Picture(color.White)
@@ -57,7 +58,8 @@ func TestErase(t *testing.T) {
 	ana.AwaitPhotos(true, photos[2].Small, photos[2].Large)
 }
 
-// TestEditBesideHollow: while a body of its author may still come, an edit names the version that it was made on.
+// TestEditBesideHollow checks that an edit names its base version while a body
+// by the same author may still arrive.
 func TestEditBesideHollow(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	gone, _ := ana.Offers("Bread")
@@ -74,7 +76,8 @@ func TestEditBesideHollow(t *testing.T) {
 	}
 }
 
-// TestListingIsNoText: a proposal that names what can be erased has no text.
+// TestListingIsNoText checks that a proposal that refers to an erasable document
+// has no text.
 func TestListingIsNoText(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	id, _ := ana.Offers("Bread")
@@ -84,7 +87,9 @@ func TestListingIsNoText(t *testing.T) {
 	}), "document/unknown")
 }
 
-// TestEraseOthersPhoto: who names a photo of an earlier version of somebody's listing, and erases that, takes nothing from them.
+// TestEraseOthersPhoto checks that a member cannot delete another's photo by
+// referring to it in a listing and erasing that, even if only an earlier version
+// uses the photo.
 func TestEraseOthersPhoto(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]

@@ -8,8 +8,8 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestHide: what a person hides on their computer stays hidden when the node starts again, and
-// there is an end to it.
+// TestHide checks that hidden items stay hidden after a restart, and that their
+// number is limited.
 func TestHide(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	pills, eggs := ana.Does(offers("Pills")), ana.Does(offers("Eggs"))

@@ -18,11 +18,11 @@ import (
 	"coop/node/store"
 )
 
-// homeDir is the folder of a house's home.
+// homeDir returns a house's data directory.
 func homeDir(h *nodetest.House) string { return filepath.Dir(h.Home.StoreDir()) }
 
-// rollBack puts the disk of a house that is closed back to a backup of its home: the
-// files stay those they were, only what is in them is old.
+// rollBack restores the contents of a closed house's files from a backup in
+// place, as a rollback of the disk does.
 func rollBack(t *testing.T, h *nodetest.House, backup string) {
 	t.Helper()
 	putBack(t, h.Home.StoreDir(), filepath.Join(backup, "store"))
@@ -34,7 +34,7 @@ func rollBack(t *testing.T, h *nodetest.House, backup string) {
 	}
 }
 
-// startAnew forgets what does not outlive the run of a machine.
+// startAnew simulates a reboot by discarding the marker witnesses.
 func startAnew(t *testing.T) {
 	t.Helper()
 	if err := os.RemoveAll(filepath.Join(os.Getenv("XDG_RUNTIME_DIR"), "coop")); err != nil {
@@ -42,8 +42,8 @@ func startAnew(t *testing.T) {
 	}
 }
 
-// TestStoreLost: whoever lost the store gets it back from the others, the founder
-// too, and a home that keeps anchors waits for them; nothing is signed before.
+// TestStoreLost checks that a lost store is refilled from peers, even the
+// founder's. A node with saved anchors waits for them and signs nothing before.
 func TestStoreLost(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -81,8 +81,8 @@ func TestStoreLost(t *testing.T) {
 	}
 }
 
-// TestRolledBack: a disk that is put back with all that is on it is noticed while the
-// machine runs on, and after a start once a peer was asked.
+// TestRolledBack checks that a rollback of the whole disk is detected at once
+// without a reboot, and after a reboot when a peer has been asked.
 func TestRolledBack(t *testing.T) {
 	for _, anew := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Bo")
@@ -113,8 +113,8 @@ func TestRolledBack(t *testing.T) {
 	}
 }
 
-// TestAloneAfterStart: after the machine was started anew a device signs once a peer
-// was asked, or none can be reached, and knows it at its next start.
+// TestAloneAfterStart checks that after a reboot a device signs once a peer has
+// been asked or none can be reached, and remembers that at its next start.
 func TestAloneAfterStart(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
@@ -142,8 +142,8 @@ func TestAloneAfterStart(t *testing.T) {
 	}
 }
 
-// TestSignsNotYet: a device that may sign again and cannot note it, for a reason of the
-// disk, tries again now and then, and keeps no processor busy.
+// TestSignsNotYet checks that a device that cannot write its marker retries at
+// intervals, without a busy loop.
 func TestSignsNotYet(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
@@ -182,9 +182,9 @@ func TestSignsNotYet(t *testing.T) {
 	}
 }
 
-// TestMoved: a home that was copied is not trusted because a peer has nothing newer,
-// only by its person; and of two that are used, the one that hears of the other signs
-// nothing more.
+// TestMoved checks that only the user, and not a peer with nothing newer, can
+// make a copied data directory trusted. Of two copies in use, the one that
+// learns of the other stops signing.
 func TestMoved(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
@@ -201,7 +201,7 @@ func TestMoved(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, bo)
 
-	// The original, on another machine, has never heard of the copy.
+	// The original, on another machine, knows nothing of the copy.
 	bo.Close()
 	startAnew(t)
 	bo.At(original)
@@ -219,8 +219,8 @@ func TestMoved(t *testing.T) {
 	}
 }
 
-// TestTwoHomes: of two homes of one device on one machine, the one that did not sign
-// last is not trusted.
+// TestTwoHomes checks that of two copies on one machine, the one that did not
+// sign last is distrusted.
 func TestTwoHomes(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
@@ -237,7 +237,7 @@ func TestTwoHomes(t *testing.T) {
 	ana.Refuses(offers("Pears"), "home/moved") // no peer can clear that
 }
 
-// TestTwoCoops: a home with the secrets of one co-op and the records of another says so.
+// TestTwoCoops checks that secrets and records of different co-ops are reported.
 func TestTwoCoops(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana, bo := nodetest.Found(t, street, "Ana"), nodetest.Found(t, street, "Bo")

@@ -14,7 +14,8 @@ import (
 	"coop/sync/replica"
 )
 
-// TestSeat: a teller's seat goes from one computer to another, and with it the minutes.
+// TestSeat checks that a teller's seat moves from one device to another, which
+// then keeps the minutes.
 func TestSeat(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -33,7 +34,8 @@ func TestSeat(t *testing.T) {
 	ana.Does(wish.PassSeat{To: "laptop"})
 	teller(ana, "laptop")
 
-	// The laptop is lost, and with it the only words on a computer.
+	// The laptop is lost, and with it the only stored copy of the recovery
+	// phrase.
 	street.Part(ana)
 	id := phone.Does(wish.RevokeDevice{Device: "laptop", SeatTo: "phone", Words: ana.Phrase()})
 	waitsFor := func() *reason.Reason {
@@ -45,7 +47,8 @@ func TestSeat(t *testing.T) {
 		t.Errorf("a seat passed by another computer: got %v, want %v", got, want)
 	}
 
-	// It is found again: it minutes what it hears, its own end included.
+	// The laptop is found and commits what it receives, including its own
+	// revocation.
 	street.Meet(ana, phone)
 	teller(phone, "phone")
 	if got := waitsFor(); got != nil {
@@ -53,8 +56,9 @@ func TestSeat(t *testing.T) {
 	}
 }
 
-// TestReseatByWords: who came back with the 24 words after the minutes stood still signs by them for
-// other tellers, and not without them; nobody signs two that cannot both count.
+// TestReseatByWords checks that a member who returned after the minutes stalled
+// needs the recovery phrase to sign a forced change of tellers, and that nobody
+// signs two conflicting changes.
 func TestReseatByWords(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	bo, chi, dora := others[0], others[1], others[2]
@@ -101,8 +105,9 @@ func TestReseatByWords(t *testing.T) {
 	bo.Await("the minutes go on", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 && d.State.Reseated == r.ID })
 }
 
-// TestRecoveryCards: of the cards that ask for one person's new keys a few are shown, and are gone
-// with their sessions. The true one, which came last, is found by its words; nobody else has them.
+// TestRecoveryCards checks that only a few recovery requests per member are
+// shown, and that they end with their sessions. The genuine one, which came
+// last, is found by its unique verification code.
 func TestRecoveryCards(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	others[0].Close()
@@ -144,7 +149,8 @@ func TestRecoveryCards(t *testing.T) {
 	ana.Refuses(open, "card/no-such-words", last.Card())
 }
 
-// TestRecover: who lost everything makes new keys, and is let in where the members decided on them.
+// TestRecover checks that a member who has lost everything creates new keys, and
+// is accepted once the members have voted for them.
 func TestRecover(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -177,7 +183,7 @@ func TestRecover(t *testing.T) {
 	nodetest.AwaitSame(ana, chi, table)
 	table.Does(wish.Pay{Who: "Ana", Amount: "1"})
 
-	// Who keeps the minutes gives up the seat in the same decision.
+	// A teller gives up the seat in the same proposal.
 	tablet := nodetest.Join(t, street, chi.RecoveryCode("Ana"), "Ana's tablet")
 	street.Meet(chi, tablet)
 	card = chi.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 }).AtDoor()[0]

@@ -30,7 +30,7 @@ func must[T any](t *testing.T) func(T, error) T {
 	}
 }
 
-// offers is the wish to list something: a record like any other.
+// offers returns a command that posts a listing, for tests that need any record.
 func offers(title string) wish.AddListing {
 	kind := "offer"
 	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
@@ -59,7 +59,7 @@ func TestJoin(t *testing.T) {
 	_, err := bo.Invite(t.Context(), 1, 0, false)
 	nodetest.Refuse(t, err, "member/no-sponsor")
 
-	// The code was for one.
+	// The invitation was for one person.
 	cleo := nodetest.Join(t, street, code.Code, "Cleo")
 	street.Meet(ana, cleo)
 	cleo.Await("the door is closed on who comes second", func(d *desk.Desk) bool {
@@ -77,7 +77,8 @@ func TestJoin(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 }
 
-// TestWords: without the 24 words no other computer is let in, and they come back to no computer.
+// TestWords checks that a node without the recovery phrase cannot add a device,
+// and that the phrase is never stored again.
 func TestWords(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	if words := must[keys.Phrase](t)(ana.Latch.Words()); words.String() != ana.Phrase() || !ana.See().Words {
@@ -95,7 +96,8 @@ func TestWords(t *testing.T) {
 	}
 }
 
-// TestDo: of a wish that needs several records all are written or none, and to try one writes none.
+// TestDo checks that a command with several records writes all or none, and that
+// Try writes none.
 func TestDo(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	open := wish.OpenProposal{Title: "A roof", Text: "It rains."}
@@ -124,8 +126,8 @@ func TestDo(t *testing.T) {
 	}
 }
 
-// TestJoinFromManyBridges: a code holds the first addresses of a computer that has more than it has room for, and
-// somebody joins by it.
+// TestJoinFromManyBridges checks that an invitation from a node with too many
+// addresses holds the first ones, and works.
 func TestJoinFromManyBridges(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -144,8 +146,8 @@ func TestJoinFromManyBridges(t *testing.T) {
 	bo.Await("joined", nodetest.Joined)
 }
 
-// TestJoinOfAnotherPast: a newcomer who is let in, and is shown another past than the invite names,
-// does not join.
+// TestJoinOfAnotherPast checks that an admitted node does not join if the
+// history it receives differs from the one that its invitation pins.
 func TestJoinOfAnotherPast(t *testing.T) {
 	for name, change := range map[string]func(*member.Invite){
 		"other anchors":  func(i *member.Invite) { i.Anchors[0] ^= 1 },
@@ -161,7 +163,7 @@ func TestJoinOfAnotherPast(t *testing.T) {
 			bo.Await("all that Ana has", func(d *desk.Desk) bool {
 				return d.State != nil && d.Me.ID != record.ID{} && len(d.Peers) == 1 && d.Peers[0].Equal
 			})
-			// What comes by a second pull comes after the end of the first.
+			// A second pull delivers only after the first has ended.
 			ana.Does(offers("Apples"))
 			if d := bo.Await("the listing", func(d *desk.Desk) bool { return d.State.Listings.Len() == 1 }); d.Joined {
 				t.Error("Bo joined")
@@ -170,11 +172,11 @@ func TestJoinOfAnotherPast(t *testing.T) {
 	}
 }
 
-// waits reports whether a newcomer was told what to wait for.
+// waits reports whether a joining node has been told what it is waiting for.
 func waits(d *desk.Desk) bool { return d.Waits != nil }
 
-// TestTwoDoors: who waits at one door is not shut out because another is closed, where the invite is
-// not known yet.
+// TestTwoDoors checks that a request pending at one peer is not reported as
+// rejected because another peer does not know the invitation yet.
 func TestTwoDoors(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Chi")
 	street.Part(others[0])
@@ -202,7 +204,7 @@ func TestFurtherDevice(t *testing.T) {
 	nodetest.AwaitSame(ana, phone)
 	phone.Does(offers("Apples"))
 
-	// The code was struck off with its use.
+	// The invitation is used up.
 	other := nodetest.Join(t, street, code, "tablet")
 	street.Meet(ana, other)
 	other.Await("a reason to wait", waits)
@@ -210,7 +212,7 @@ func TestFurtherDevice(t *testing.T) {
 		t.Error("a code let in two computers")
 	}
 
-	// And it has an end.
+	// A device invitation also expires.
 	late := nodetest.Join(t, street, ana.DeviceCode(time.Hour), "clock")
 	ana.Sleep(61 * time.Minute)
 	street.Meet(ana, late)
@@ -224,7 +226,8 @@ func TestFurtherDevice(t *testing.T) {
 	phone.Refuses(offers("Pears"), "device/out", "revoked")
 }
 
-// TestRestart: what was there is there again, from the cache or without it.
+// TestRestart checks that the state is the same after a restart, with or without
+// the caches.
 func TestRestart(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Does(wish.Pay{Who: "Bo", Amount: "1"})
@@ -253,7 +256,7 @@ func TestRestart(t *testing.T) {
 		}
 		ana.Reopen()
 	}
-	// A cache that was changed shows that the start believes it.
+	// A modified cache proves that the start uses it.
 	cache(func(s *store.Store) {
 		b := s.Cache("fold")
 		if !bytes.Contains(b, []byte("Willow Street")) {
@@ -287,7 +290,7 @@ func TestRestart(t *testing.T) {
 	}
 }
 
-// spy is a network that looks whether what a node says is on its disk.
+// spy is a network that checks whether what a node sends is on its disk.
 type spy struct {
 	node.Network
 	t     *testing.T
@@ -315,7 +318,7 @@ func (s *spy) Publish(rs []*record.Record) {
 	}
 }
 
-// held reports whether a house's disk holds a record.
+// held reports whether a record is in a house's store.
 func held(h *nodetest.House, id record.ID) bool {
 	for pos := h.Store.Count() - 1; pos >= 0; pos-- {
 		if r, err := h.Store.Record(pos); err == nil && r.ID == id {
@@ -325,7 +328,7 @@ func held(h *nodetest.House, id record.ID) bool {
 	return false
 }
 
-// TestDurable: a record is on the disk before anybody is told of it.
+// TestDurable checks that a record is on the disk before anyone learns of it.
 func TestDurable(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	s := &spy{t: t, h: ana, heard: make(chan record.ID, 100)}
@@ -346,8 +349,8 @@ func TestDurable(t *testing.T) {
 	}
 }
 
-// TestBroken: what cannot be stored is not acknowledged, not published, and
-// stops the node from writing, but not from showing.
+// TestBroken checks that a record that cannot be stored is neither acknowledged
+// nor published, and that the node then stops writing but still answers queries.
 func TestBroken(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	s := &spy{t: t, h: ana, heard: make(chan record.ID, 100)}
@@ -379,7 +382,8 @@ func TestBroken(t *testing.T) {
 	ana.Home.Close()
 }
 
-// TestClosed: a node that is closed says so, and a caller that gave up is let go.
+// TestClosed checks that a closed node returns an error, and that a cancelled
+// call returns.
 func TestClosed(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ctx, cancel := context.WithCancel(t.Context())
@@ -398,7 +402,7 @@ func TestClosed(t *testing.T) {
 	}
 }
 
-// TestLog follows what comes and what is written.
+// TestLog checks that a follower is signalled for received and written records.
 func TestLog(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	ctx, cancel := context.WithCancel(t.Context())
@@ -430,7 +434,7 @@ func TestLog(t *testing.T) {
 	}
 }
 
-// TestSync asks for news, and leaves out who should be left out.
+// TestSync checks that Sync pulls from the requested peers only.
 func TestSync(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]

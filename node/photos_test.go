@@ -22,8 +22,8 @@ var (
 	blue = nodetest.Picture(color.RGBA{0, 0, 200, 255})
 )
 
-// TestPhotos: others get the small photos by themselves, and the large ones that they look at; from whoever has
-// them.
+// TestPhotos checks that thumbnails are fetched automatically and large
+// renditions when viewed, from any peer that has them.
 func TestPhotos(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
@@ -41,7 +41,7 @@ func TestPhotos(t *testing.T) {
 		t.Errorf("Bo sees %d bytes of %d, %v", len(there), len(here), err)
 	}
 
-	// Ana is gone. Chiara gets them from Bo.
+	// Ana is offline, so Chiara gets them from Bo.
 	ana.Close()
 	street.Meet(bo, chiara)
 	chiara.AwaitPhotos(true, photos[0].Small, photos[1].Small)
@@ -51,7 +51,8 @@ func TestPhotos(t *testing.T) {
 	chiara.AwaitPhotos(true, photos[0].Large, photos[1].Small)
 }
 
-// TestPhotosNobodyNames are deleted, but never those of this person.
+// TestPhotosNobodyNames checks that unreferenced photos are deleted, except the
+// user's own.
 func TestPhotosNobodyNames(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -79,7 +80,8 @@ func TestPhotosNobodyNames(t *testing.T) {
 	ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
 }
 
-// TestPhotosQuota: of others no more is kept than there is room for: the large ones that came first go.
+// TestPhotosQuota checks that other members' photos stay within the quota, and
+// that the oldest large renditions are evicted first.
 func TestPhotosQuota(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -104,8 +106,8 @@ func TestPhotosQuota(t *testing.T) {
 	bo.AwaitPhotos(true, photos[0].Small, photos[1].Small, photos[1].Large, own[0].Small, own[0].Large)
 }
 
-// TestNoPhotos: what a member names that is no photo, or has more in it than a picture, comes to nobody's eyes, and is
-// asked for once.
+// TestNoPhotos checks that a blob that is not a bare photo is never shown, and
+// is requested only once.
 func TestNoPhotos(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -135,7 +137,8 @@ func TestNoPhotos(t *testing.T) {
 	bo.AwaitPhotos(false, ids...)
 }
 
-// TestUnknownPhoto: nobody names what is not on their computer, for nobody could get it.
+// TestUnknownPhoto checks that a listing cannot refer to a photo that its
+// author's device lacks, since nobody could fetch it.
 func TestUnknownPhoto(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	offer, title := "offer", "Bread"
@@ -148,7 +151,8 @@ func TestUnknownPhoto(t *testing.T) {
 		"field/wrong", "photo/not-added")
 }
 
-// TestPhotosOnAnotherComputer: all photos of somebody come to their other computers, the large ones too.
+// TestPhotosOnAnotherComputer checks that a member's other devices fetch all of
+// that member's photos, including the large renditions.
 func TestPhotosOnAnotherComputer(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")

@@ -13,7 +13,7 @@ import (
 	"coop/node/wish"
 )
 
-// told is what is new to somebody: for what reason, and what.
+// told lists a user's unseen notifications, each with its reason and subject.
 func told(h *nodetest.House) []string {
 	return nodetest.Ask(h, func(d *desk.Desk) (new []string) {
 		all, _ := d.News()
@@ -30,7 +30,7 @@ func told(h *nodetest.House) []string {
 	})
 }
 
-// tells fails the test unless exactly this is new to somebody.
+// tells fails the test unless a user has exactly these unseen notifications.
 func tells(t *testing.T, h *nodetest.House, want ...string) {
 	t.Helper()
 	if got := told(h); !slices.Equal(got, want) {
@@ -38,7 +38,7 @@ func tells(t *testing.T, h *nodetest.House, want ...string) {
 	}
 }
 
-// looks has people say that they have seen everything.
+// looks marks everything as seen for the given users.
 func looks(t *testing.T, all ...*nodetest.House) {
 	t.Helper()
 	for _, h := range all {
@@ -48,7 +48,8 @@ func looks(t *testing.T, all ...*nodetest.House) {
 	}
 }
 
-// TestNews: everybody is told what others did, for a reason of their own, and once.
+// TestNews checks that each user is notified once of others' actions, with the
+// reason that applies to them.
 func TestNews(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -106,8 +107,8 @@ func TestNews(t *testing.T) {
 	tells(t, ana, "everybody news/offers", "everybody news/offers", "everybody news/offers +2")
 }
 
-// TestNewsOfWhatWasDecidedElsewhere: a decision is news also where the vote that came last stands before
-// those that were seen already.
+// TestNewsOfWhatWasDecidedElsewhere checks that a decision is notified even if
+// its last vote is ordered before records that were already seen.
 func TestNewsOfWhatWasDecidedElsewhere(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -135,8 +136,9 @@ func TestNewsOfWhatWasDecidedElsewhere(t *testing.T) {
 	tells(t, ana, "everybody news/passed")
 }
 
-// TestToldToSettle: whoever changed an offer in two ways, on two computers that had not met, is told once they did, and
-// until they say what counts.
+// TestToldToSettle checks that an author who made conflicting edits on two
+// partitioned devices is notified after they sync, until the conflict is
+// resolved.
 func TestToldToSettle(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
@@ -175,7 +177,8 @@ func TestToldToSettle(t *testing.T) {
 	}
 }
 
-// TestReminders: what waits for somebody presses when its time comes, once.
+// TestReminders checks that a pending task causes one reminder when it becomes
+// urgent.
 func TestReminders(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]

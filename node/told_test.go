@@ -20,11 +20,11 @@ import (
 	"coop/sync/wire"
 )
 
-// hand is the session of two nodes whose messages the test carries.
+// hand is the ID of a session whose messages the test delivers itself.
 const hand = replica.SessionID(1 << 60)
 
-// carry connects two nodes by hand and carries what they say to each other until
-// both are silent. What pass returns nil for does not arrive.
+// carry connects two nodes and delivers their messages until both are silent. It
+// drops a message for which pass returns nil.
 func carry(a, b *nodetest.House, pass func(wire.Message) wire.Message) {
 	ends := []*nodetest.House{a, b}
 	for i, h := range ends {
@@ -44,7 +44,7 @@ func carry(a, b *nodetest.House, pass func(wire.Message) wire.Message) {
 	}
 }
 
-// gate is a network that holds the node's loop where it publishes.
+// gate is a network that blocks the node's loop in Publish.
 type gate struct {
 	node.Network
 	reached, open chan struct{}
@@ -62,9 +62,9 @@ func (g *gate) Probe()                               {}
 func (g *gate) PassedOn([]wire.AddrTerms)            {}
 func (g *gate) Forget([]string)                      {}
 
-// TestToldWhenDurable: a newcomer at the door is admitted, by a record that cannot
-// be stored. They hear nothing of it, also where their session asks before that is
-// known.
+// TestToldWhenDurable checks that an applicant does not learn of an admission
+// whose record cannot be stored, even if its session asks for messages before
+// the write has failed.
 func TestToldWhenDurable(t *testing.T) {
 	for _, works := range []bool{true, false} {
 		street := nodetest.NewStreet()
@@ -88,7 +88,7 @@ func TestToldWhenDurable(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		// While the loop stands still, these queue up, to be handled in one go.
+		// These queue up while the loop is blocked, and then share one batch.
 		var said atomic.Int64
 		var queue sync.WaitGroup
 		next := func() {
@@ -129,16 +129,17 @@ func TestToldWhenDurable(t *testing.T) {
 	}
 }
 
-// queued lets other goroutines run until they wait. Where they do not, a broken
-// rule may go unnoticed, and nothing else.
+// queued yields until other goroutines are blocked. If they are not, the only
+// harm is that a bug may go unnoticed.
 func queued() {
 	for range 50_000 {
 		runtime.Gosched()
 	}
 }
 
-// TestJoinedWhenItStands: a newcomer who is let in, and holds all that the invite
-// names, has not joined before they hold what makes their device stand.
+// TestJoinedWhenItStands checks that an accepted node that holds everything its
+// invitation pins has still not joined until it holds the record that authorizes
+// its device.
 func TestJoinedWhenItStands(t *testing.T) {
 	for _, admitted := range []bool{true, false} {
 		street := nodetest.NewStreet()
@@ -162,8 +163,8 @@ func TestJoinedWhenItStands(t *testing.T) {
 	}
 }
 
-// TestMarkerOfATeller: a teller's device whose marker speaks against it writes no
-// ack either.
+// TestMarkerOfATeller checks that a teller whose signing is suspended writes no
+// acknowledgements either.
 func TestMarkerOfATeller(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -183,7 +184,8 @@ func TestMarkerOfATeller(t *testing.T) {
 	ana.Await("it has noticed the other copy", broken("home/copy-signed"))
 	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "1"})
 	ana.Await("the payment", func(*desk.Desk) bool { return held(ana, paid) })
-	// The only teller waits for nobody: an ack would be stored with the payment.
+	// A sole teller waits for nobody, so an acknowledgement would be stored with
+	// the payment.
 	last := must[*record.Record](t)(ana.Store.Record(ana.Store.Count() - 1))
 	if last.Kind == coop.KindAck || ana.See().State.InMinutes(paid) {
 		t.Errorf("a device that may not sign wrote %s", last.Kind)

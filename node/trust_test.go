@@ -13,8 +13,8 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestWrongInvite: a newcomer whose invite names another past than it is given
-// does not join, although it was admitted and holds all there is.
+// TestWrongInvite checks that a node does not join if its invitation pins
+// another history, although it was admitted and holds all records.
 func TestWrongInvite(t *testing.T) {
 	for name, change := range map[string]func(*member.Invite){
 		"another leader":  func(i *member.Invite) { i.Leader = record.ID{1} },
@@ -49,8 +49,8 @@ func TestWrongInvite(t *testing.T) {
 	}
 }
 
-// TestStaysJoined: who has joined is a member's node, also if what its invite
-// names were not in the minutes any more.
+// TestStaysJoined checks that a node stays joined even if the entries that its
+// invitation pins leave the minutes.
 func TestStaysJoined(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -71,14 +71,14 @@ func TestStaysJoined(t *testing.T) {
 	}
 }
 
-// pears writes something and returns why that could not be.
+// pears writes a record and returns the error.
 func pears(t *testing.T, h *nodetest.House) error {
 	t.Helper()
 	_, err := h.Do(t.Context(), offers("Pears"))
 	return err
 }
 
-// putBack replaces what is in a folder of a house that is closed.
+// putBack replaces the contents of a closed house's directory.
 func putBack(t *testing.T, dir, backup string) {
 	t.Helper()
 	if err := errors.Join(os.RemoveAll(dir), os.CopyFS(dir, os.DirFS(backup))); err != nil {
@@ -95,8 +95,8 @@ func putBack(t *testing.T, dir, backup string) {
 	}
 }
 
-// signsBehind makes a backup of a folder of a house, has the house sign something
-// that another comes to hold, and closes it.
+// signsBehind backs up a house's directory, makes the house sign a record that
+// another one receives, and closes it.
 func signsBehind(t *testing.T, street *nodetest.Street, h, other *nodetest.House, dir, backup string) {
 	t.Helper()
 	h.Close()
@@ -110,9 +110,9 @@ func signsBehind(t *testing.T, street *nodetest.Street, h, other *nodetest.House
 	h.Close()
 }
 
-// TestMarker: a store that was put back from a backup signs nothing before a peer
-// has brought what the device had signed since; a whole home that was put back,
-// where that was more than its own marker knows, does once its person says so.
+// TestMarker checks that a restored store signs nothing until a peer has
+// returned the device's later records. A restored data directory whose marker is
+// also behind needs the user's confirmation.
 func TestMarker(t *testing.T) {
 	for _, whole := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Bo")
@@ -157,8 +157,8 @@ func TestMarker(t *testing.T) {
 	}
 }
 
-// TestMarkerLags: a marker that a power cut took the last of names at the next
-// start again what the store holds, so that a store put back later is noticed.
+// TestMarkerLags checks that a marker that lags after a power failure catches up
+// at the next start, so that a later rollback of the store is detected.
 func TestMarkerLags(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	path := filepath.Join(filepath.Dir(ana.Home.StoreDir()), "marker")
@@ -180,7 +180,7 @@ func TestMarkerLags(t *testing.T) {
 	}
 }
 
-// TestAnchors: with the first batch of an epoch the home keeps its anchor.
+// TestAnchors checks that an epoch's anchor is saved with its first batch.
 func TestAnchors(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
@@ -192,8 +192,8 @@ func TestAnchors(t *testing.T) {
 	}
 }
 
-// TestGossipOfAStranger: what a peer publishes that was not let in is not taken,
-// whoever wrote it.
+// TestGossipOfAStranger checks that gossip from a peer that has not been
+// accepted is ignored, whoever wrote the records.
 func TestGossipOfAStranger(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
@@ -209,9 +209,9 @@ func TestGossipOfAStranger(t *testing.T) {
 	}
 }
 
-// TestForkShown: a copy of a home that was used beside another learns at a closed
-// door that its device forked, shows that, signs nothing more, and knows it at the
-// next start.
+// TestForkShown checks that a copy used beside another learns from a rejection
+// that its device equivocated, reports that, stops signing, and remembers it
+// after a restart.
 func TestForkShown(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
@@ -261,7 +261,7 @@ func TestForkShown(t *testing.T) {
 		bo.Reopen()
 	}
 
-	// The proof is in the home: it is there without the store, which has nothing that it is about.
+	// The proof is in the data directory, so it survives without the store.
 	bo.Close()
 	if err := os.RemoveAll(bo.Home.StoreDir()); err != nil {
 		t.Fatal(err)
@@ -272,7 +272,7 @@ func TestForkShown(t *testing.T) {
 	}
 }
 
-// troubles are what a house's node shows of cheating.
+// troubles returns the misbehaviour reports of a house's node.
 func troubles(h *nodetest.House) []desk.Trouble {
 	return nodetest.Ask(h, func(d *desk.Desk) []desk.Trouble {
 		found, _ := d.Troubles()
@@ -280,13 +280,14 @@ func troubles(h *nodetest.House) []desk.Trouble {
 	})
 }
 
-// broken reports of a node whether it cannot write for a reason.
+// broken returns a condition that holds when a node cannot write for the given
+// reason.
 func broken(code string) func(*desk.Desk) bool {
 	return func(d *desk.Desk) bool { return d.Broken != nil && d.Broken.Code == code }
 }
 
-// TestCodeKept: where nothing can be signed, a code for another computer is not
-// struck off: it is good once the home is trusted.
+// TestCodeKept checks that a device invitation is not used up while signing is
+// suspended, and works once the data directory is trusted.
 func TestCodeKept(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")

@@ -10,8 +10,9 @@ import (
 	"coop/sync/wire"
 )
 
-// TestVouchBesideTheLoop: certificates are verified by who reads them from the network and not in the loop, so that a
-// stranger with many of them keeps nobody waiting.
+// TestVouchBesideTheLoop checks that certificates are verified on the network's
+// goroutine and not in the loop, so that a stranger who sends many delays
+// nobody.
 func TestVouchBesideTheLoop(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var vouch wire.Vouch

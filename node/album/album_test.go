@@ -21,7 +21,8 @@ func open(t *testing.T, dir string) *album.Album {
 	return a
 }
 
-// TestKept: what was added and what came is there after a start, each once, and can be deleted.
+// TestKept checks that added and received photos survive a restart, are stored
+// once, and can be deleted.
 func TestKept(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "photos")
 	a := open(t, dir)
@@ -54,7 +55,8 @@ func TestKept(t *testing.T) {
 	}
 }
 
-// TestDamaged: a file that a crash left half written is no photo, and one that was changed is never shown.
+// TestDamaged checks that a half-written file is ignored and a modified one is
+// never returned.
 func TestDamaged(t *testing.T) {
 	dir := t.TempDir()
 	a := open(t, dir)
@@ -83,7 +85,8 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-// TestReadWhileAdded: a photo that came from others and is added here at that moment can be read all the while.
+// TestReadWhileAdded checks that a received photo stays readable while the user
+// adds the same one.
 func TestReadWhileAdded(t *testing.T) {
 	a := open(t, t.TempDir())
 	for n := range 200 {

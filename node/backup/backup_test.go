@@ -27,7 +27,7 @@ func read(b []byte, root *record.Private) (backup.Held, error) {
 	return backup.Read(bytes.NewReader(b), root, backup.Into{})
 }
 
-// TestDamaged: no byte of a backup can be changed or left out without a word.
+// TestDamaged checks that changing or omitting any byte of a backup is detected.
 func TestDamaged(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Offers("Soup")
@@ -52,8 +52,8 @@ func TestDamaged(t *testing.T) {
 	}
 }
 
-// TestForeign: all in a co-op know its people's root keys, and can encrypt to them. Only a backup that a computer of the
-// person signed is theirs.
+// TestForeign checks that a backup must be signed by one of the user's devices,
+// since every member can encrypt to the user's root key.
 func TestForeign(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	root := rootOf(t, ana)
@@ -84,7 +84,8 @@ func TestForeign(t *testing.T) {
 	nodetest.Refuse(t, err, backup.OtherVersion)
 }
 
-// TestFile: a backup is there as a whole or not at all, and nothing is written over another.
+// TestFile checks that a backup file appears complete or not at all, and never
+// overwrites another.
 func TestFile(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	dir := t.TempDir()

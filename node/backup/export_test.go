@@ -7,7 +7,8 @@ import (
 	"coop/crdt/record"
 )
 
-// Reseal writes the parts of a backup anew, as another version or for somebody else, after what edit makes of the first.
+// Reseal rewrites a backup with another version or recipient, after applying
+// edit to its first part.
 func Reseal(b []byte, from *record.Private, to record.Key, as string, edit func(*Home)) ([]byte, error) {
 	r, err := open(bytes.NewReader(b), from)
 	if err != nil {
@@ -34,5 +35,5 @@ func Reseal(b []byte, from *record.Private, to record.Key, as string, edit func(
 	return out.Bytes(), err
 }
 
-// Version is that which is written.
+// Version is the version that backups are written in.
 const Version = version

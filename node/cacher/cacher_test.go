@@ -23,7 +23,8 @@ import (
 	"coop/node/wish"
 )
 
-// past is a co-op of some steps, with a change of tellers near its end.
+// past is a co-op that spans several cache steps, with a change of tellers near
+// its end.
 type past struct {
 	*nodetest.House // closed
 	records         []*record.Record
@@ -70,7 +71,7 @@ func (p past) read(t *testing.T) past {
 
 func (p past) load(ref history.Ref) *record.Record { return p.records[ref] }
 
-// cacher returns that of a new store with the first records.
+// cacher returns a Cacher for a new store that holds the first records.
 func (p past) cacher(t *testing.T, records int) (c *cacher.Cacher, dir string) {
 	home, err := keys.Open(p.Home.Dir())
 	check(t, err)
@@ -91,7 +92,8 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// TestStartInSteps: a start without caches has never more than a step in the heap, and comes to the same.
+// TestStartInSteps checks that a start without caches keeps at most one step in
+// the heap, and reaches the same state.
 func TestStartInSteps(t *testing.T) {
 	p := lived(t, "")
 	c, _ := p.cacher(t, len(p.records))
@@ -112,7 +114,8 @@ func TestStartInSteps(t *testing.T) {
 	}
 }
 
-// TestStartGoesOn: a start goes on from the steps of one that was cut short.
+// TestStartGoesOn checks that a start resumes from the steps of an interrupted
+// one.
 func TestStartGoesOn(t *testing.T) {
 	p := lived(t, "")
 	c, _ := p.cacher(t, len(p.records))
@@ -137,7 +140,8 @@ func TestStartGoesOn(t *testing.T) {
 	}
 }
 
-// TestStepsEnd: steps cache nothing that the home does not bear out, and a start does without them.
+// TestStepsEnd checks that steps cache nothing that contradicts the data
+// directory, and that the start then completes without them.
 func TestStepsEnd(t *testing.T) {
 	for name, change := range map[string]func(*testing.T, past, *cacher.Cacher, string){
 		"an anchor that was not stored": func(t *testing.T, _ past, c *cacher.Cacher, _ string) {
@@ -172,7 +176,8 @@ func TestStepsEnd(t *testing.T) {
 	}
 }
 
-// stream has a co-op get all records without a pause, and returns the states that it had when it went on from caches.
+// stream adds all records without a pause, and returns the state after each
+// switch to new caches.
 func (p past) stream(t *testing.T, c *cacher.Cacher) (states []*coop.State) {
 	for _, r := range p.records {
 		_, _, err := c.Coop.Add(r)
@@ -192,8 +197,9 @@ func (p past) stream(t *testing.T, c *cacher.Cacher) (states []*coop.State) {
 	return states
 }
 
-// TestStream: a node that is never quiet lets go of each step. The home knows an anchor that comes late, as one does whose
-// store was lost.
+// TestStream checks that a node that is never idle still frees each step. Its
+// data directory knows an anchor that arrives late, as after the loss of the
+// store.
 func TestStream(t *testing.T) {
 	p := lived(t, "")
 	c, _ := p.cacher(t, 0)
@@ -205,7 +211,8 @@ func TestStream(t *testing.T) {
 	}
 }
 
-// TestOldCaches: a cache that was replaced is there for as long as a state reads it, and no longer.
+// TestOldCaches checks that a replaced cache stays mapped exactly as long as a
+// state refers to it.
 func TestOldCaches(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("it reads /proc")

@@ -1,6 +1,6 @@
 package cacher
 
-// Step is how many records the heap may have in these tests.
+// Step is the number of records that the heap may hold in these tests.
 const Step = 100
 
 func init() { minHeapLimit = Step }

@@ -10,8 +10,8 @@ import (
 	"coop/sync/replica"
 )
 
-// TestStrangersClock: a newcomer, who knows nobody yet, hears the clock of whoever has shown a device, and of nobody who
-// only said hello.
+// TestStrangersClock checks that a joining node considers the clocks of peers
+// that have identified their device, and not of those that only sent a hello.
 func TestStrangersClock(t *testing.T) {
 	newcomer := coop.New(func(history.Ref) *record.Record { return nil })
 	stranger := replica.Peer{Timed: true, Ahead: 3 * 3_600_000}

@@ -10,8 +10,8 @@ import (
 	"coop/node/keys"
 )
 
-// TestCardWords holds the words of cards to the vectors, which were made by another
-// program (Python's hashlib).
+// TestCardWords checks verification codes against vectors that were computed
+// independently with Python's hashlib.
 func TestCardWords(t *testing.T) {
 	var v struct {
 		Cards []struct{ Root, Device, Words string }

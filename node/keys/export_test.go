@@ -1,7 +1,7 @@
 package keys
 
-// The parts of a phrase, for the official vectors, which have other lengths
-// and a passphrase.
+// These are exported for the official vectors, which use other lengths and a
+// passphrase.
 var (
 	Encode = encode
 	Decode = decode

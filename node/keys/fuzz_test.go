@@ -13,7 +13,7 @@ import (
 	"coop/node/keys"
 )
 
-// put writes a file of a home.
+// put writes a file in a data directory.
 func put(t testing.TB, dir, name string, b []byte) {
 	t.Helper()
 	if err := os.WriteFile(filepath.Join(dir, name), b, 0o600); err != nil {
@@ -21,8 +21,8 @@ func put(t testing.TB, dir, name string, b []byte) {
 	}
 }
 
-// FuzzMarker: whatever the file holds, what is read from it is what was written
-// there, or nothing; and a new mark heals it.
+// FuzzMarker checks that a marker file yields either what it contains or
+// nothing, and that a new mark repairs it.
 func FuzzMarker(f *testing.F) {
 	dir := f.TempDir()
 	h := open(f, dir)
@@ -61,8 +61,8 @@ func FuzzMarker(f *testing.F) {
 	})
 }
 
-// FuzzSecrets: a home opens with secrets that are whole, or says that they are
-// damaged, and leaves the file as it is.
+// FuzzSecrets checks that a data directory opens only with complete secrets, and
+// that Open never changes the file.
 func FuzzSecrets(f *testing.F) {
 	whole, err := json.Marshal(secrets())
 	if err != nil {
@@ -87,8 +87,8 @@ func FuzzSecrets(f *testing.F) {
 	})
 }
 
-// FuzzPeers: addresses that peers told, and whatever the file held before, stay
-// few and short.
+// FuzzPeers checks that the saved addresses stay bounded, whatever peers send
+// and the file contained.
 func FuzzPeers(f *testing.F) {
 	device := record.NewPrivate([32]byte{1}).Public()
 	f.Add("/ip4/127.0.0.1/tcp/4001/p2p/x", fmt.Appendln(nil, "/ip4/10.0.0.1/tcp/1/p2p/y", device))

@@ -40,7 +40,7 @@ func secrets() keys.Secrets {
 	}
 }
 
-// filled returns the folder of a home that has a co-op and is closed.
+// filled returns a closed data directory that belongs to a co-op.
 func filled(t *testing.T) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
@@ -102,8 +102,9 @@ func TestSecrets(t *testing.T) {
 	}
 }
 
-// TestRefilled: what says that a home is being filled goes once it is, also after a crash. Else its records would be
-// deleted should its secrets ever be lost.
+// TestRefilled checks that the restore flag is removed from a complete
+// directory, even after a crash. Otherwise losing the secrets later would get
+// its records deleted.
 func TestRefilled(t *testing.T) {
 	dir := filled(t)
 	begun := filepath.Join(dir, "restoring")
@@ -116,8 +117,8 @@ func TestRefilled(t *testing.T) {
 	}
 }
 
-// TestWordsFromPaper: the words leave this computer for who reads the three from paper that are asked for, and nobody
-// else; four letters of each are enough.
+// TestWordsFromPaper checks that the recovery phrase is removed only if the
+// three requested words are right, and that four letters of each suffice.
 func TestWordsFromPaper(t *testing.T) {
 	h := open(t, t.TempDir())
 	phrase, err := keys.ParsePhrase(paper)
@@ -144,8 +145,8 @@ func TestWordsFromPaper(t *testing.T) {
 	}
 }
 
-// TestChangedAtOnce: of changes that are made at the same time none is lost. The port
-// is chosen while the node's loop may already keep something.
+// TestChangedAtOnce checks that no concurrent update of the secrets is lost. The
+// port is chosen while the node's loop may already be saving state.
 func TestChangedAtOnce(t *testing.T) {
 	h := open(t, t.TempDir())
 	if err := h.Create(secrets()); err != nil {
@@ -168,7 +169,8 @@ func TestChangedAtOnce(t *testing.T) {
 	}
 }
 
-// TestNotCreated: a home that could not be filled is empty, and can be filled later.
+// TestNotCreated checks that a failed Create leaves the directory empty and
+// usable.
 func TestNotCreated(t *testing.T) {
 	dir := t.TempDir()
 	h := open(t, dir)
@@ -227,7 +229,8 @@ func TestDamagedSecrets(t *testing.T) {
 	}
 }
 
-// TestOtherVersion: secrets that a newer program wrote are neither damaged nor read in part.
+// TestOtherVersion checks that secrets of a later version are neither reported
+// as damaged nor read in part.
 func TestOtherVersion(t *testing.T) {
 	dir := filled(t)
 	path := filepath.Join(dir, "secrets")
@@ -243,10 +246,11 @@ func TestOtherVersion(t *testing.T) {
 	}
 }
 
-// sealed adds to a text the line that says it is whole.
+// sealed appends the checksum line to b.
 func sealed(b []byte) []byte { return fmt.Appendf(bytes.Clone(b), "sha256 %x\n", sha256.Sum256(b)) }
 
-// TestMissingSecrets: a home whose secrets are gone is not taken for an empty one.
+// TestMissingSecrets checks that a directory that lost its secrets is not
+// mistaken for an empty one.
 func TestMissingSecrets(t *testing.T) {
 	dir := filled(t)
 	path := filepath.Join(dir, "secrets")
@@ -273,7 +277,8 @@ func TestMissingSecrets(t *testing.T) {
 	}
 }
 
-// TestForeign: what somebody else may have put into a home is neither read nor written.
+// TestForeign checks that files that another user may have planted are neither
+// read nor written.
 func TestForeign(t *testing.T) {
 	victim := filepath.Join(t.TempDir(), "victim.txt")
 	for name, prepare := range map[string]func(path string) error{
@@ -308,8 +313,8 @@ func TestForeign(t *testing.T) {
 	}
 }
 
-// TestFolder: others are kept out of the folder of a home, and nobody works in that of
-// somebody else.
+// TestFolder checks that Open restricts the directory to its owner, and refuses
+// another user's directory.
 func TestFolder(t *testing.T) {
 	dir := t.TempDir()
 	for _, mode := range []os.FileMode{0o777, 0o770, 0o755, 0o710} {
@@ -348,7 +353,8 @@ func TestExposed(t *testing.T) {
 	open(t, dir)
 }
 
-// TestMain lets the test binary hold a home as another process.
+// TestMain lets the test binary act as a second process that holds a data
+// directory.
 func TestMain(m *testing.M) {
 	if dir := os.Getenv("KEYS_CHILD"); dir != "" {
 		if _, err := keys.Open(dir); err != nil {
@@ -435,7 +441,8 @@ func TestPeers(t *testing.T) {
 	}
 }
 
-// To meet the same peers in turn writes nothing.
+// TestPeersMetAgain checks that seeing the same peers again does not rewrite the
+// file.
 func TestPeersMetAgain(t *testing.T) {
 	h, err := keys.Open(t.TempDir())
 	if err != nil {
@@ -452,7 +459,8 @@ func TestPeersMetAgain(t *testing.T) {
 	}
 }
 
-// The terminal asks for the passphrase first. A program that talks to the node need not.
+// TestGuardStays checks that changing the guard needs the old passphrase. The
+// CLI asks for it first, but another client of the node might not.
 func TestGuardStays(t *testing.T) {
 	h := open(t, filled(t))
 	defer h.Close()

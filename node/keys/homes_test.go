@@ -8,8 +8,8 @@ import (
 	"coop/node/keys"
 )
 
-// TestHomesBesideEachOther: homes of one folder are known without opening them, and a new one gets a folder of
-// its own.
+// TestHomesBesideEachOther checks that data directories can be listed without
+// opening them, and that a new one gets its own path.
 func TestHomesBesideEachOther(t *testing.T) {
 	folder := keys.Homes(t.TempDir())
 	if all := folder.All(); len(all) != 0 {
@@ -41,7 +41,8 @@ func TestHomesBesideEachOther(t *testing.T) {
 	}
 }
 
-// TestRemoveOnClose: a home that is removed takes its keys along and nothing else, and only who has it open can.
+// TestRemoveOnClose checks that removal deletes the keys and no unrelated files,
+// and needs the directory to be open.
 func TestRemoveOnClose(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "home")
 	h := open(t, dir)

@@ -12,7 +12,7 @@ import (
 
 func id(n int) record.ID { return record.ID{byte(n), byte(n >> 8), 1} }
 
-// upTo is a store that holds the device's first n records.
+// upTo simulates a store that holds the device's first n records.
 func upTo(n int) func(record.ID) bool {
 	return func(want record.ID) bool {
 		for i := range n {
@@ -31,7 +31,8 @@ func wantVerdict(t *testing.T, h *keys.Home, held int, want keys.Verdict) {
 	}
 }
 
-// markedAt returns the folder of a home, now closed, whose device signed so many records.
+// markedAt returns a closed data directory whose device has signed the given
+// number of records.
 func markedAt(t *testing.T, seq int) (dir string) {
 	t.Helper()
 	dir = filled(t)
@@ -66,7 +67,7 @@ func TestMarker(t *testing.T) {
 		h.Close()
 		h = open(t, dir)
 	}
-	// The records came back, the node goes on.
+	// The records are back, so the node continues.
 	if err := h.Mark(10, id(10)); err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +75,8 @@ func TestMarker(t *testing.T) {
 	wantVerdict(t, h, 9, keys.MarkerBehind)
 }
 
-// TestCopiedHome copies a home whole, marker included, as a backup does.
+// TestCopiedHome copies a whole data directory, including the marker, as a file
+// backup does.
 func TestCopiedHome(t *testing.T) {
 	dir, copied := markedAt(t, 9), t.TempDir()
 	for _, name := range []string{"secrets", "marker"} {
@@ -105,7 +107,8 @@ func TestCopiedHome(t *testing.T) {
 	wantVerdict(t, open(t, dir), 9, keys.MarkerMoved) // the copy signed since, on this machine
 }
 
-// TestRolledBack puts the marker back where it was, as a disk does that is put back.
+// TestRolledBack restores an old marker in place, as a rollback of the disk
+// does.
 func TestRolledBack(t *testing.T) {
 	dir := markedAt(t, 8)
 	path := filepath.Join(dir, "marker")
@@ -136,7 +139,7 @@ func TestRolledBack(t *testing.T) {
 	wantVerdict(t, h, 8, keys.MarkerOK)
 	h.Close()
 
-	// Nobody else's folder bears witness.
+	// A directory that other users can access is not used for the witness.
 	if err := os.Chmod(run, 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -145,8 +148,8 @@ func TestRolledBack(t *testing.T) {
 	os.RemoveAll(run)
 }
 
-// TestPutBack puts a home back where it was: the system gives the inode of the
-// old marker to the new one.
+// TestPutBack restores a data directory at its old path, where the new marker
+// may reuse the old one's inode.
 func TestPutBack(t *testing.T) {
 	dir := markedAt(t, 9)
 	for range 20 { // mostly the first does

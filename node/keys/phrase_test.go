@@ -39,7 +39,7 @@ func TestVectors(t *testing.T) {
 	}
 }
 
-// TestWordList holds the list to the one of BIP-39, byte for byte.
+// TestWordList checks that the word list is exactly that of BIP-39.
 func TestWordList(t *testing.T) {
 	b, err := os.ReadFile("words.txt")
 	if err != nil {
@@ -51,7 +51,7 @@ func TestWordList(t *testing.T) {
 	}
 }
 
-// paper is a phrase somebody has on paper; its root key must never change.
+// paper is a recovery phrase whose root key must never change.
 const paper = "meadow surge vanish primary odor grocery rubber mass shine dinner notable tag " +
 	"venue water purchase clarify book magic ribbon daughter menu eye ritual orchard"
 
@@ -132,8 +132,8 @@ func TestParsePhrase(t *testing.T) {
 	}
 }
 
-// TestEveryWordMatters changes each word of a phrase into the next of the list:
-// the checksum of 8 bits lets about one in 256 pass.
+// TestEveryWordMatters replaces each word of a phrase with the next in the list.
+// The 8-bit checksum lets about one in 256 pass.
 func TestEveryWordMatters(t *testing.T) {
 	list, _ := os.ReadFile("words.txt")
 	all := strings.Fields(string(list))

@@ -1,7 +1,7 @@
 package oracle
 
-// LookDaily is what is done every few minutes.
+// LookDaily runs the timer's check of whether a comparison is due.
 func (o *Oracle) LookDaily() { o.lookDaily() }
 
-// Bound is what the other process does first.
+// Bound applies the child process's resource limits.
 func Bound() error { return bound() }

@@ -21,8 +21,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestMain lets the test binary be the other process too: "honest" is that of the program, and "planted" one that
-// goes wrong where a title says so.
+// TestMain lets the test binary act as the child process: "honest" behaves like
+// the real one, and "planted" misbehaves when a title says so.
 func TestMain(m *testing.M) {
 	switch os.Getenv("ORACLE_CHILD") {
 	case "honest":
@@ -69,7 +69,7 @@ func planted() {
 
 var greedy []byte
 
-// child returns the test binary as the other process.
+// child returns a Program that runs the test binary.
 func child(t *testing.T, kind string) oracle.Program {
 	t.Setenv("ORACLE_CHILD", kind)
 	return oracle.Run(os.Args[0])
@@ -82,7 +82,7 @@ func look(t *testing.T, h *nodetest.House, want int) {
 	}
 }
 
-// troubles returns what a node says of documents that Automerge reads otherwise.
+// troubles returns a node's reports of documents that differ in Automerge.
 func troubles(t *testing.T, h *nodetest.House) (found []desk.Trouble) {
 	t.Helper()
 	if err := h.Read(t.Context(), func(d *desk.Desk) { found, _ = d.Troubles() }); err != nil {
@@ -95,8 +95,9 @@ func rename(h *nodetest.House, id record.ID, title string) {
 	h.Does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Title: &title}})
 }
 
-// TestLook holds that what Automerge says otherwise is a trouble that names the document and what both say, that
-// nothing which ends the other process hurts anything, and that a look costs what changed.
+// TestLook checks that a mismatch is reported with the document and both values,
+// that a crash of the child is harmless, and that a check compares only what
+// changed.
 func TestLook(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
@@ -138,7 +139,8 @@ func TestLook(t *testing.T) {
 	look(t, ana, 0)
 }
 
-// TestManyUnbuilt: documents that end the other process end the comparing of others neither.
+// TestManyUnbuilt checks that documents that crash the child do not stop the
+// comparison of others.
 func TestManyUnbuilt(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")
@@ -154,7 +156,8 @@ func TestManyUnbuilt(t *testing.T) {
 	}
 }
 
-// TestDaily holds that documents are compared once a day, whatever the clock does.
+// TestDaily checks that documents are compared once a day, however the clock
+// jumps.
 func TestDaily(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	starts := 0
@@ -177,7 +180,8 @@ func TestDaily(t *testing.T) {
 	}
 }
 
-// TestNoProcess holds that a node says so where it cannot look, and forgets nothing that it has to look at.
+// TestNoProcess checks that a failure to start the child is reported, and that
+// no document is skipped afterwards.
 func TestNoProcess(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	honest := ana.Automerge
@@ -209,7 +213,8 @@ func TestNoProcess(t *testing.T) {
 	look(t, ana, 1)
 }
 
-// TestExport holds that no file is written that says something else than people see, or that was not ended.
+// TestExport checks that no file is exported that is incomplete or differs from
+// what users see.
 func TestExport(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Automerge = child(t, "planted")

@@ -8,7 +8,7 @@ import (
 	"coop/sync/replica"
 )
 
-// Sought is what a node without any photos fetches for somebody.
+// Sought returns what a node without photos would fetch for the member me.
 func Sought(t *testing.T, s *coop.State, me record.ID) []replica.Sought {
 	t.Helper()
 	p, err := Open(t.TempDir(), 1<<30)
@@ -18,8 +18,8 @@ func Sought(t *testing.T, s *coop.State, me record.ID) []replica.Sought {
 	return p.choose((&Names{State: s, Me: me}).renditions(), true)
 }
 
-// SoughtAfter is what a node fetches once something else is named, after a peer gave what is no photo as it was named
-// before.
+// SoughtAfter returns what a node would fetch after it has rejected the blob
+// came, and then has changed the listings.
 func SoughtAfter(t *testing.T, s *coop.State, me record.ID, came replica.Blob, then func()) []replica.Sought {
 	t.Helper()
 	p, err := Open(t.TempDir(), 1<<30)

@@ -12,8 +12,8 @@ import (
 	"coop/sync/replica"
 )
 
-// TestPhotosOfOne: of a member who names photos by the thousand others fetch some, and everybody else's first ones come
-// before those.
+// TestPhotosOfOne checks that only some of one member's thousands of photos are
+// fetched, and that everyone else's first photos come before most of them.
 func TestPhotosOfOne(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara")
 	state := ana.See().State
@@ -55,8 +55,8 @@ func TestPhotosOfOne(t *testing.T) {
 	}
 }
 
-// TestNamedAsSmall: who names another's large photo as a small one, before the other's listing is here, does not keep
-// it from being fetched.
+// TestNamedAsSmall checks that a member cannot block another's large rendition
+// by referring to it as a thumbnail before the real listing arrives.
 func TestNamedAsSmall(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Mallory")
 	state := ana.See().State

@@ -21,7 +21,8 @@ import (
 	"coop/node/picture"
 )
 
-// drawn is a picture that is red at the upper left, and else blue below a green sky.
+// drawn returns an image that is red at the upper left, green at the top and
+// blue elsewhere.
 func drawn(w, h int) *image.RGBA {
 	p := image.NewRGBA(image.Rect(0, 0, w, h))
 	for y := range h {
@@ -52,7 +53,7 @@ func asJPEG(t testing.TB, p image.Image) []byte {
 	return encoded(t, func(b *bytes.Buffer) error { return jpeg.Encode(b, p, nil) })
 }
 
-// taken puts into a JPEG what a phone writes: how it was held, and where.
+// taken adds the orientation and location to a JPEG, as a phone does.
 func taken(b []byte, orientation uint16) []byte {
 	le := binary.LittleEndian
 	entry := func(tag, kind uint16, count, value uint32) []byte {
@@ -76,7 +77,7 @@ func taken(b []byte, orientation uint16) []byte {
 	return slices.Concat(b[:2], head, segment, b[2:])
 }
 
-// tags are what stands in a picture besides the picture.
+// tags returns an image's metadata.
 func tags(t *testing.T, b []byte) (names []string) {
 	t.Helper()
 	_, err := imagemeta.Decode(imagemeta.Options{
@@ -106,7 +107,7 @@ func made(t *testing.T, b []byte) picture.Photo {
 	return p
 }
 
-// at is what colour a photo has at a place, in tenths of its sides.
+// at returns a photo's colour at a position given in tenths of its sides.
 func at(t *testing.T, b []byte, x, y int) string {
 	t.Helper()
 	p, err := jpeg.Decode(bytes.NewReader(b))
@@ -123,7 +124,8 @@ func at(t *testing.T, b []byte, x, y int) string {
 	return "blue"
 }
 
-// TestNothingGoesAlong: where a picture was taken, and how, is not in the photo.
+// TestNothingGoesAlong checks that a photo contains none of the image's
+// metadata.
 func TestNothingGoesAlong(t *testing.T) {
 	b := taken(asJPEG(t, drawn(2000, 1500)), 1)
 	if got := tags(t, b); !slices.Contains(got, "GPSLatitude") {
@@ -143,7 +145,7 @@ func TestNothingGoesAlong(t *testing.T) {
 	}
 }
 
-// TestUpright: a photo stands upright, however the phone was held.
+// TestUpright checks that a photo is upright for every Exif orientation.
 func TestUpright(t *testing.T) {
 	corner := map[uint16][2]int{1: {1, 1}, 2: {9, 1}, 3: {9, 9}, 4: {1, 9}, 5: {1, 1}, 6: {9, 1}, 7: {9, 9}, 8: {1, 9}}
 	for as, c := range corner {
@@ -157,7 +159,8 @@ func TestUpright(t *testing.T) {
 	}
 }
 
-// TestFormats: what people have becomes a photo; what nobody else reads is refused, and said so.
+// TestFormats checks that common formats are converted, and that unsupported
+// ones get a specific error.
 func TestFormats(t *testing.T) {
 	clear := image.NewNRGBA(image.Rect(0, 0, 20, 4000)) // one sees through all of it
 	for what, b := range map[string][]byte{
@@ -183,7 +186,7 @@ func TestFormats(t *testing.T) {
 	}
 }
 
-// TestNoise: what no quality makes small still fits.
+// TestNoise checks that an incompressible image still fits the size limit.
 func TestNoise(t *testing.T) {
 	noise := image.NewRGBA(image.Rect(0, 0, 1280, 1280))
 	rand.NewChaCha8([32]byte{}).Read(noise.Pix)
@@ -191,7 +194,8 @@ func TestNoise(t *testing.T) {
 	t.Logf("noise takes %d and %d bytes", len(p.Small), len(p.Large))
 }
 
-// TestBombs: a few bytes that say they are a huge picture are refused before any memory is used.
+// TestBombs checks that a tiny file that declares huge dimensions is rejected
+// before memory is allocated.
 func TestBombs(t *testing.T) {
 	big := drawn(8, 8)
 	p := encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, big) })
@@ -214,7 +218,8 @@ func TestBombs(t *testing.T) {
 	}
 }
 
-// TestCheck: of a photo that came, nothing is shown but a picture.
+// TestCheck checks that a received photo is accepted only if it contains nothing
+// but an image.
 func TestCheck(t *testing.T) {
 	good := made(t, asJPEG(t, drawn(600, 400))).Large
 	comment := []byte{0xff, 0xfe, 0, 6, 'h', 'i', 'd', 'e'}
@@ -254,7 +259,8 @@ func FuzzMake(f *testing.F) {
 	})
 }
 
-// TestHugePicture: the largest picture that may be is read, in whatever way it was written.
+// TestHugePicture checks that the largest allowed image can be read in each
+// encoding.
 func TestHugePicture(t *testing.T) {
 	huge := image.NewPaletted(image.Rect(0, 0, 10_000, 5_000), color.Palette{color.White, color.Black})
 	if p := made(t, encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, huge) })); p.Width != 1280 || p.Height != 640 {

@@ -84,7 +84,7 @@ func BenchmarkOpen(b *testing.B) {
 	}
 }
 
-// BenchmarkRead reads 10,000 whole records, as one who serves a pull does.
+// BenchmarkRead reads 10,000 complete records, as serving a pull does.
 func BenchmarkRead(b *testing.B) {
 	rs := records(b, 10_000, 400)
 	s := open(b, b.TempDir())

@@ -12,10 +12,9 @@ import (
 	"testing"
 )
 
-// TestDamage cuts, changes and removes each file of a store, in the state that
-// a killed process leaves and in that of a closed one. Whatever happens, the
-// store says that it is damaged or holds all that was acknowledged; and what
-// was readable before is not deleted.
+// TestDamage truncates, modifies and removes each file of a store, both after a
+// kill and after a clean close. The store must either report damage or hold
+// every acknowledged record, and must delete nothing that was readable.
 func TestDamage(t *testing.T) {
 	const n = 150
 	killed, closed := t.TempDir(), t.TempDir()
@@ -119,7 +118,7 @@ func wantKept(t *testing.T, base, dir, damaged string) {
 	})
 }
 
-// TestOldRecords puts an older copy of the records under a newer count.
+// TestOldRecords combines an older copy of the records with a newer count.
 func TestOldRecords(t *testing.T) {
 	dir, old := t.TempDir(), t.TempDir()
 	s := open(t, dir)
@@ -133,7 +132,8 @@ func TestOldRecords(t *testing.T) {
 	copyTree(t, filepath.Join(old, "records"), filepath.Join(dir, "records"))
 	wantDamaged(t, dir, "store/lacks(10, 20)")
 
-	// A member who has nobody to fetch from goes on with what is there.
+	// A member who has no peer to fetch from continues with the remaining
+	// records.
 	os.Remove(filepath.Join(dir, "count"))
 	s = open(t, dir)
 	defer s.Close()
@@ -142,7 +142,8 @@ func TestOldRecords(t *testing.T) {
 	}
 }
 
-// TestNoManifest loses everything that tells that there were records, but them.
+// TestNoManifest removes every sign that there were records, except the records
+// themselves.
 func TestNoManifest(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -173,8 +174,8 @@ func TestHiddenGap(t *testing.T) {
 	wantDamaged(t, killed, "store/no-record(10, 30)")
 }
 
-// TestEmptyLogs opens what a process leaves that is killed between making a log
-// and sizing it.
+// TestEmptyLogs opens a store whose process was killed between creating a log
+// and setting its size.
 func TestEmptyLogs(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -190,8 +191,8 @@ func TestEmptyLogs(t *testing.T) {
 	}
 }
 
-// TestAsideStays goes on without the records that are lost: the tables that
-// hold them stay.
+// TestAsideStays checks that the tables with lost records are kept when the user
+// continues without them.
 func TestAsideStays(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -246,7 +247,7 @@ func walk(t testing.TB, dir string, fn func(rel, path string)) {
 	}
 }
 
-// copyTree copies a folder; the zeros at the end of a file become a hole.
+// copyTree copies a directory, and turns trailing zeros into holes.
 func copyTree(t testing.TB, from, to string) {
 	t.Helper()
 	walk(t, from, func(rel, path string) {

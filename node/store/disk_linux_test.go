@@ -39,9 +39,9 @@ func TestNoPermission(t *testing.T) {
 	}
 }
 
-// TestFull appends on a small disk of its own until it is full, then reads all
-// of it again beside something else that leaves no room to merge tables in; then
-// fills the rest.
+// TestFull appends to a small private disk until it is full, reads everything
+// back while another file leaves no space for compaction, and then fills the
+// rest.
 func TestFull(t *testing.T) {
 	exe, err := os.Executable()
 	if err != nil {
@@ -81,8 +81,8 @@ func TestFull(t *testing.T) {
 	}
 }
 
-// TestStageFull stages on a small disk of its own: it stops while there is room
-// left for records.
+// TestStageFull checks that staging on a small private disk stops while there is
+// still space for records.
 func TestStageFull(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=256m"); err != nil {
@@ -110,8 +110,8 @@ func TestStageFull(t *testing.T) {
 	appendAll(t, s, numberedUpTo(100), 10)
 }
 
-// TestKilledReader: the copy of a reader that was killed goes with the next reader; one
-// that is read, or was only begun, stays.
+// TestKilledReader checks that the next reader removes a killed reader's copy,
+// but not one that is in use or very new.
 func TestKilledReader(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "live")
 	open(t, dir).Close()
@@ -144,8 +144,8 @@ func TestKilledReader(t *testing.T) {
 	}
 }
 
-// TestFixed reads a store on a disk that is full, and on one that is read-only, in the
-// state that a closed store leaves and in that of a killed process.
+// TestFixed reads a store on a full disk and on a read-only one, both after a
+// clean close and after a kill.
 func TestFixed(t *testing.T) {
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "size=96m"); err != nil {

@@ -11,8 +11,9 @@ import (
 	"coop/node/store"
 )
 
-// TestScrub: bodies go from tables of each age and from the log, also where the program ended before the scrub. One
-// that came back meanwhile stays, as all others do.
+// TestScrub checks that erased bodies leave the log and tables of every age,
+// even if the process ended before the scrub. A body that came back meanwhile
+// stays, as do all others.
 func TestScrub(t *testing.T) {
 	dir := t.TempDir()
 	good := func(err error) {
@@ -59,7 +60,9 @@ func TestScrub(t *testing.T) {
 	}
 }
 
-// A cached graph says which records are hollow. After a crash nobody would notice that it is wrong.
+// TestReplaceDropsGraph checks that Replace deletes the cached graph. It records
+// which records are header-only, and after a crash nothing would reveal that it
+// is stale.
 func TestReplaceDropsGraph(t *testing.T) {
 	s := open(t, t.TempDir())
 	defer s.Close()

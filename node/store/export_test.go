@@ -1,4 +1,4 @@
 package store
 
-// Dir is where the store is, or its copy.
+// Dir returns the directory of the store, or of its copy.
 func (s *Store) Dir() string { return s.dir }

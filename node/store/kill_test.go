@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// TestKill kills a process that appends, again and again, at any instant, also
-// while it opens the store. What it was told is on the disk is there, in order,
-// with nothing between.
+// TestKill repeatedly kills an appending process at random instants, including
+// during Open. Every acknowledged record must be there, in order and without
+// gaps.
 func TestKill(t *testing.T) {
 	lives := 30
 	if testing.Short() {

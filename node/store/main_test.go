@@ -13,8 +13,8 @@ import (
 	"coop/node/store"
 )
 
-// TestMain lets the test binary be its own child: a process that can be killed,
-// or that Badger may end.
+// TestMain lets the test binary act as a child process, which can be killed or
+// which Badger may end.
 func TestMain(m *testing.M) {
 	switch os.Getenv("STORE_CHILD") {
 	case "append":
@@ -81,7 +81,7 @@ func fill(what string, pos, size int) []byte {
 	return bytes.Repeat(line, size/len(line)+1)[:size]
 }
 
-// check compares every record of s with what numbered says.
+// check compares every record of s with the output of numbered.
 func check(s *store.Store) error {
 	all := make([]int, s.Count())
 	for i := range all {
@@ -96,5 +96,5 @@ func check(s *store.Store) error {
 	})
 }
 
-// value writes a cache.
+// value returns a function that writes b to a cache.
 func value(b []byte) func(io.Writer) { return func(w io.Writer) { w.Write(b) } }

@@ -9,8 +9,9 @@ import (
 	"coop/crdt/record"
 )
 
-// TestSyncWritesLittle: a sync of one record writes a few pages, however far on in its log. A kernel whose pages do
-// not grow, and a folder in memory, pass in any case.
+// TestSyncWritesLittle checks that syncing one record writes only a few pages,
+// anywhere in the log. It passes trivially on a kernel whose pages do not grow,
+// and on a memory-backed directory.
 func TestSyncWritesLittle(t *testing.T) {
 	written := func() (n int) {
 		b, _ := os.ReadFile("/proc/self/io")

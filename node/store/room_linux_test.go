@@ -12,8 +12,8 @@ import (
 	"coop/node/nodetest/machine"
 )
 
-// TestNotMerged: on a disk with little room tables are not merged, which would end
-// the process.
+// TestNotMerged checks that tables are not compacted on a nearly full disk,
+// where that would crash the process.
 func TestNotMerged(t *testing.T) {
 	for _, bytes := range []uint64{openRoomBytes + 8<<20, beginRoomBytes + 32<<20} {
 		dir := t.TempDir()

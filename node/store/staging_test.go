@@ -6,8 +6,8 @@ import (
 	"testing"
 )
 
-// TestStage: what is staged has no name, so that it goes with the program; what
-// a crash left in the moment before that goes at the next start.
+// TestStage checks that a staging file has no name, and that one left by a crash
+// before the unlink is removed at the next start.
 func TestStage(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)

@@ -39,8 +39,8 @@ func appendAll(t testing.TB, s *store.Store, rs []*record.Record, batch int) {
 	}
 }
 
-// TestRecords writes more than two blocks of positions and more than a
-// transaction holds, on disk and in memory, and reads all again.
+// TestRecords writes more than two blocks and more than one transaction of
+// records, on disk and in memory, and reads them back.
 func TestRecords(t *testing.T) {
 	const n = 2500 // 14 MB
 	for _, where := range []string{"disk", "memory"} {
@@ -119,8 +119,8 @@ func TestReadSingly(t *testing.T) {
 	}
 }
 
-// TestSmallWithRecords: what came of a wish, and the token that keeps it from being done again, are there both or
-// neither.
+// TestSmallWithRecords checks that a command's records and its idempotency key
+// are stored atomically.
 func TestSmallWithRecords(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -221,8 +221,8 @@ func TestLocked(t *testing.T) {
 	open(t, dir).Close()
 }
 
-// TestAppendBroken: after a write that failed nothing is appended, for what of it is
-// on the disk is not known, until the store is opened again.
+// TestAppendBroken checks that a failed write, whose effect on the disk is
+// unknown, blocks appends until the store is reopened.
 func TestAppendBroken(t *testing.T) {
 	dir := t.TempDir()
 	s := open(t, dir)
@@ -244,7 +244,8 @@ func TestAppendBroken(t *testing.T) {
 	}
 }
 
-// TestCacheOfOtherRecords: the records were put back, and the caches were not.
+// TestCacheOfOtherRecords checks that caches are ignored when the records have
+// been rolled back without them.
 func TestCacheOfOtherRecords(t *testing.T) {
 	dirs := [2]string{t.TempDir(), t.TempDir()}
 	for _, dir := range dirs {

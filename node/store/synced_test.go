@@ -6,8 +6,8 @@ import (
 	"github.com/dgraph-io/badger/v4"
 )
 
-// TestSynced: TestKill cannot notice that nothing is synced, because the page
-// cache outlives a process that is killed. So this looks at what Badger is told.
+// TestSynced checks that Badger is told to sync. TestKill cannot notice a
+// missing sync, because the page cache outlives a killed process.
 func TestSynced(t *testing.T) {
 	if !desktopOptions(badger.DefaultOptions("")).SyncWrites {
 		t.Error("Append returns before records are on the disk")
