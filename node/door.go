@@ -53,7 +53,7 @@ func (n *Node) setHandshakeStatus(d handshakeStatus) {
 	}
 	n.handshake = d
 	if err := n.cfg.Store.SetSmall(handshakeStatusName, record.Marshal(d)); err != nil {
-		n.cfg.Log.Warn("what was said at the door is not kept", "error", err)
+		n.cfg.Log.Warn("cannot save the handshake status", "error", err)
 	}
 }
 

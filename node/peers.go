@@ -103,6 +103,6 @@ func saveSightings(o desk.Others, s *store.Store, log *slog.Logger) {
 		return
 	}
 	if err := s.SetSmall(sightingsName, record.Marshal(o.Sightings())); err != nil {
-		log.Warn("what others hold is not kept", "error", err)
+		log.Warn("cannot save the sync status of other devices", "error", err)
 	}
 }

@@ -57,7 +57,7 @@ func (n *Node) addDevice(req member.DeviceRequest) {
 			continue
 		}
 		if err := n.cfg.Home.DropDeviceInvite(inv.Key); err != nil {
-			n.cfg.Log.Error("device code not struck off", "error", err)
+			n.cfg.Log.Error("cannot mark the device invitation as used", "error", err)
 			return
 		}
 		if _, err := n.replica.Write(n.cfg.Now(), member.KindDeviceAdd, card.Encode()); err != nil {

@@ -215,7 +215,7 @@ func (c *Cacher) SaveAll() {
 func (c *Cacher) save() {
 	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
 	if c.saveFailed = err != nil; c.saveFailed {
-		c.Log.Warn("the fold could not be cached", "error", err)
+		c.Log.Warn("cannot cache the state", "error", err)
 	}
 	c.Covers = c.Coop.History().Len()
 }

@@ -95,7 +95,7 @@ func (e *Eraser) Scrub() {
 	}
 	began := time.Now()
 	if err := e.Store.Scrub(); err != nil {
-		e.Log.Error("what was erased is still on the disk", "error", err)
+		e.Log.Error("cannot remove erased content from the disk", "error", err)
 		e.notBefore = began.Add(retryAfter)
 		return
 	}

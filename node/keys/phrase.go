@@ -15,8 +15,7 @@ import (
 )
 
 // words.txt is the English list of BIP-39 (github.com/bitcoin/bips, MIT
-// licence), 2048 words in order, one a line. It was made, and can be made again,
-// with
+// licence), 2048 words in order, one per line. To regenerate it, run
 //
 //	npm pack bip39@3.1.0 && tar xzf bip39-3.1.0.tgz &&
 //	jq -r '.[]' package/src/wordlists/english.json > words.txt

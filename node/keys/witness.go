@@ -36,7 +36,7 @@ func runDir() string {
 func openWitness(device record.Key) (*witness, error) {
 	boot := bootID()
 	if boot == "" {
-		return nil, errors.New("this machine does not say when it was started")
+		return nil, errors.New("this system has no boot ID")
 	}
 	dir := runDir()
 	if err := os.Mkdir(dir, 0o700); err != nil && !errors.Is(err, os.ErrExist) {
@@ -47,7 +47,7 @@ func openWitness(device record.Key) (*witness, error) {
 		return nil, err
 	}
 	if owner, known := files.Owner(info); !info.IsDir() || known && owner != os.Geteuid() || files.Exposed(info) {
-		return nil, fmt.Errorf("%s is not this user's alone", dir)
+		return nil, fmt.Errorf("%s is not private to this user", dir)
 	}
 	name := sha256.Sum256(append([]byte("coop/witness "+boot), device[:]...))
 	f, err := openOwn(filepath.Join(dir, hex.EncodeToString(name[:16])), os.O_RDWR|os.O_CREATE)

@@ -129,7 +129,7 @@ func (o *Oracle) lookDaily() {
 		return
 	}
 	if _, err := o.Look(o.life); err != nil && o.life.Err() == nil {
-		o.cfg.Log.Warn("documents are not compared with Automerge", "error", err)
+		o.cfg.Log.Warn("cannot compare documents with Automerge", "error", err)
 	}
 }
 

@@ -59,7 +59,7 @@ func (t task) build() (b document.Built, err error) {
 		return t.Steps.Build()
 	}
 	if len(t.Page) == 0 {
-		return b, errors.New("nothing is asked for")
+		return b, errors.New("empty task")
 	}
 	b.File, err = t.Page.Build()
 	return b, err

@@ -66,7 +66,7 @@ func (p *Photos) processArrivals(n Loop) {
 	p.mu.Unlock()
 	for _, b := range came {
 		if err := p.keep(b); err != nil {
-			n.Log.Info("a photo is not kept", "name", b.ID, "error", err) // not a warning: there can be thousands
+			n.Log.Info("photo not stored", "name", b.ID, "error", err) // not a warning: there can be thousands
 		}
 		n.Ask(n.Kept)
 	}

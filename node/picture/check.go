@@ -16,7 +16,7 @@ func Check(b []byte, side int) error {
 		return err
 	}
 	if c.Width > side || c.Height > side {
-		return errors.New("photo: it is larger than it may be")
+		return errors.New("photo: dimensions exceed the limit")
 	}
 	if err := checkSegments(b); err != nil {
 		return err
@@ -35,7 +35,7 @@ const (
 	baseline     = 0xc0
 )
 
-var errExtraData = errors.New("photo: there is more in it than a picture")
+var errExtraData = errors.New("photo: contains data other than the image")
 
 // checkSegments verifies that a JPEG contains only its tables and one scan.
 func checkSegments(b []byte) error {

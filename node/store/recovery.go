@@ -134,7 +134,7 @@ func putAside(dir string, ways map[string]func(from, to string) error) error {
 func keepAside(dir string) {
 	err := os.Rename(filepath.Join(dir, openingDir), filepath.Join(dir, time.Now().Format(asideFormat)))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		slog.Error("store: keeping what was put aside", "error", err)
+		slog.Error("store: cannot preserve the files set aside", "error", err)
 	}
 }
 
@@ -176,6 +176,6 @@ func (s *Store) writeCount() {
 		return
 	}
 	if _, err := s.countFile.WriteAt(fmt.Appendf(nil, "%020d\n", s.Count()), 0); err != nil {
-		slog.Error("store: count", "error", err)
+		slog.Error("store: cannot write the record count", "error", err)
 	}
 }

@@ -132,7 +132,7 @@ func (v *Vigil) ReadFork() error {
 func (v *Vigil) Forked(proof [2]*record.Record) {
 	v.Fork, v.why = proof[:], nil
 	err := v.Home.Keep(func(k *keys.Kept) { k.Fork = [][]byte{proof[0].Encode(), proof[1].Encode()} })
-	v.warnUnsaved("the proof that this device forked", err)
+	v.warnUnsaved("the proof that this device equivocated", err)
 }
 
 // Begin compares the last record that this device signed with the store. If the
@@ -222,7 +222,7 @@ func (v *Vigil) Alone() { v.warnUnsaved("the marker", v.resume()) }
 // another copy of this device signed. Only [Vigil.Trust] resumes it.
 func (v *Vigil) Copied() {
 	v.othersSigned()
-	v.warnUnsaved("that this home was copied", v.saveCopied(true))
+	v.warnUnsaved("that the data directory was copied", v.saveCopied(true))
 }
 
 func (v *Vigil) othersSigned() {
@@ -282,6 +282,6 @@ func (v *Vigil) ownTips() []history.Ref { return v.Coop.History().TipsOf(v.Home.
 // warnUnsaved logs a failure to save what.
 func (v *Vigil) warnUnsaved(what string, err error) {
 	if err != nil {
-		v.Log.Warn(what+" is not kept", "error", err)
+		v.Log.Warn("cannot save "+what, "error", err)
 	}
 }
