@@ -18,28 +18,31 @@ import (
 	"coop/node/wish"
 )
 
-// Client talks to a node: over its socket, or in this process.
+// Client calls a node's API, over its socket ([Dial]) or within the process
+// ([Direct]). It is safe for concurrent use.
 type Client struct {
-	http  http.Client
-	watch bool   // the node is another process, which may be stopped
-	lock  string // the file that names that process
+	http     http.Client
+	watch    bool   // whether the node is another process, which could be suspended
+	lockFile string // path of the lock file that names the node's process
 }
 
 const (
-	// askEvery is how often a node that a call waits for is asked whether it is there.
-	askEvery = 5 * time.Second
+	// probeInterval is the time between liveness probes while a call is waiting.
+	probeInterval = 5 * time.Second
 
-	// aliveMax is how long it has to answer that. It needs nothing but to run.
-	aliveMax = 5 * time.Second
+	// probeTimeout limits one probe. Any running process answers at once, however
+	// busy its node is.
+	probeTimeout = 5 * time.Second
 )
 
-// stoppedError says that the process of the node does not run on.
-func (c *Client) stoppedError() error { return AsError(reason.New("node/stopped", c.lock)) }
+// suspendedError reports that the node's process exists but is not running.
+func (c *Client) suspendedError() error { return AsError(reason.New("node/stopped", c.lockFile)) }
 
-// Dial returns a client of the node that listens on a unix socket.
+// Dial returns a client for the node that listens on a Unix socket. It connects
+// on first use.
 func Dial(socket string) *Client {
 	var d net.Dialer
-	return &Client{watch: true, lock: filepath.Join(filepath.Dir(socket), "lock"),
+	return &Client{watch: true, lockFile: filepath.Join(filepath.Dir(socket), "lock"),
 		http: http.Client{Transport: &http.Transport{
 			DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
 				return d.DialContext(ctx, "unix", socket)
@@ -47,10 +50,11 @@ func Dial(socket string) *Client {
 		}}}
 }
 
-// watched returns a context that ends when the node does not run on, with that as
-// its cause, and what ends the watch. A call may take as long as it takes; a process
-// that is stopped answers nothing at all.
-func (c *Client) watched(ctx context.Context) (context.Context, func()) {
+// watchProcess returns a context that is canceled, with [Client.suspendedError]
+// as its cause, if the node's process stops answering probes. The caller must
+// call the returned function when done. Probing replaces a timeout, because a
+// call may legitimately take any length of time.
+func (c *Client) watchProcess(ctx context.Context) (context.Context, func()) {
 	if !c.watch {
 		return ctx, func() {}
 	}
@@ -61,10 +65,10 @@ func (c *Client) watched(ctx context.Context) (context.Context, func()) {
 		for c.alive(ctx) {
 			select {
 			case <-ctx.Done():
-			case <-time.After(askEvery):
+			case <-time.After(probeInterval):
 			}
 		}
-		cancel(c.stoppedError())
+		cancel(c.suspendedError())
 	}()
 	return ctx, func() {
 		cancel(context.Canceled)
@@ -73,10 +77,11 @@ func (c *Client) watched(ctx context.Context) (context.Context, func()) {
 	}
 }
 
-// alive reports whether the process of the node runs, as far as it can be known: one
-// that ended closes the connection, and the call says so itself.
+// alive probes the node, and reports false if the probe times out or ctx ends. A
+// connection error counts as alive: the process has exited, and the call itself
+// will report that.
 func (c *Client) alive(ctx context.Context) bool {
-	asked, cancel := context.WithTimeout(ctx, aliveMax)
+	asked, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	req, err := http.NewRequestWithContext(asked, http.MethodGet, "http://node"+Base+AliveR.Path, nil)
 	if err != nil {
@@ -89,19 +94,23 @@ func (c *Client) alive(ctx context.Context) bool {
 	return ctx.Err() == nil && asked.Err() == nil
 }
 
-// Direct returns a client of a handler in this process.
-func Direct(h http.Handler) *Client { return &Client{http: http.Client{Transport: direct{h}}} }
+// Direct returns a client that calls a handler in this process.
+func Direct(h http.Handler) *Client {
+	return &Client{http: http.Client{Transport: handlerTransport{h}}}
+}
 
-type direct struct{ h http.Handler }
+// handlerTransport is an [http.RoundTripper] that runs a handler in a goroutine
+// and streams its response through a pipe.
+type handlerTransport struct{ h http.Handler }
 
-func (d direct) RoundTrip(r *http.Request) (*http.Response, error) {
+func (d handlerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	reader, writer := io.Pipe()
-	w := &response{header: http.Header{}, body: writer, ready: make(chan int, 1)}
+	w := &pipeResponse{header: http.Header{}, body: writer, ready: make(chan int, 1)}
 	if r.Body == nil {
 		r.Body = http.NoBody
 	}
 	go func() {
-		defer func() { // of a file that breaks off
+		defer func() { // a download that fails midway aborts its handler
 			if p := recover(); p == http.ErrAbortHandler {
 				w.WriteHeader(http.StatusInternalServerError)
 				writer.CloseWithError(io.ErrUnexpectedEOF)
@@ -117,35 +126,35 @@ func (d direct) RoundTrip(r *http.Request) (*http.Response, error) {
 	case status := <-w.ready:
 		return &http.Response{StatusCode: status, Header: w.header, Body: reader, Request: r}, nil
 	case <-r.Context().Done():
-		reader.CloseWithError(r.Context().Err()) // or an answer that nobody wants would wait for ever
+		reader.CloseWithError(r.Context().Err()) // or the handler would block forever on its next write
 		return nil, r.Context().Err()
 	}
 }
 
-// response is what a handler writes to in this process.
-type response struct {
+// pipeResponse is the [http.ResponseWriter] of a [handlerTransport].
+type pipeResponse struct {
 	header http.Header
 	body   *io.PipeWriter
-	ready  chan int
-	sent   bool
+	ready  chan int // receives the status once
+	sent   bool     // whether the status has been sent
 }
 
-func (w *response) Header() http.Header { return w.header }
-func (w *response) Flush()              {}
+func (w *pipeResponse) Header() http.Header { return w.header }
+func (w *pipeResponse) Flush()              {}
 
-func (w *response) WriteHeader(status int) {
+func (w *pipeResponse) WriteHeader(status int) {
 	if !w.sent {
 		w.sent = true
 		w.ready <- status
 	}
 }
 
-func (w *response) Write(b []byte) (int, error) {
+func (w *pipeResponse) Write(b []byte) (int, error) {
 	w.WriteHeader(http.StatusOK)
 	return w.body.Write(b)
 }
 
-// Ask asks a question, and returns the answer.
+// Ask calls a route and returns its response.
 func Ask[Q, A any](ctx context.Context, c *Client, r Route[Q, A], q Q) (out A, err error) {
 	if !r.Acts {
 		err = c.call(ctx, http.MethodGet, Base+r.Path+"?"+queryOf(q), nil, &out)
@@ -159,9 +168,10 @@ func Ask[Q, A any](ctx context.Context, c *Client, r Route[Q, A], q Q) (out A, e
 	return out, err
 }
 
-// Fetch asks for a file, and returns how many records are in it once it is written whole.
+// Fetch downloads a file into to, and returns the number of records in it. After
+// an error the file may be incomplete.
 func Fetch[Q any](ctx context.Context, c *Client, r Given[Q], q Q, to io.Writer) (records int, err error) {
-	ctx, end := c.watched(ctx)
+	ctx, end := c.watchProcess(ctx)
 	defer end()
 	resp, err := c.open(ctx, http.MethodGet, Base+r.Path+"?"+queryOf(q), nil)
 	if err != nil {
@@ -175,24 +185,25 @@ func Fetch[Q any](ctx context.Context, c *Client, r Given[Q], q Q, to io.Writer)
 	return records, err
 }
 
-// Send sends a file, and returns the answer. It does no harm to send one twice.
+// Send uploads a file and returns the response. Uploads are idempotent, so they
+// carry no idempotency key.
 func Send[Q, A any](ctx context.Context, c *Client, r Taken[Q, A], q Q, file io.Reader) (out A, err error) {
 	err = c.call(WithOnce(ctx, ""), http.MethodPost, Base+r.Path+"?"+queryOf(q), file, &out)
 	return out, err
 }
 
-// Do does what somebody wants, and returns what came of it.
+// Do executes a command and returns its result.
 func (c *Client) Do(ctx context.Context, w wish.Wish) (out Made, err error) {
-	err = c.wish(ctx, w, "", &out)
+	err = c.postCommand(ctx, w, "", &out)
 	return out, err
 }
 
-// Try returns why a wish would be refused, or nil. Nothing is signed.
+// Try returns the error that a command would fail with, or nil. It signs nothing.
 func (c *Client) Try(ctx context.Context, w wish.Wish) error {
-	return c.wish(ctx, w, "?try=1", new(Made))
+	return c.postCommand(ctx, w, "?try=1", new(Made))
 }
 
-func (c *Client) wish(ctx context.Context, w wish.Wish, query string, out *Made) error {
+func (c *Client) postCommand(ctx context.Context, w wish.Wish, query string, out *Made) error {
 	b, err := json.Marshal(w)
 	if err != nil {
 		return err
@@ -200,8 +211,9 @@ func (c *Client) wish(ctx context.Context, w wish.Wish, query string, out *Made)
 	return c.call(ctx, http.MethodPost, pathOf(w)+query, bytes.NewReader(b), out)
 }
 
+// call sends a request and decodes the JSON response into out.
 func (c *Client) call(ctx context.Context, method, path string, body io.Reader, out any) error {
-	ctx, end := c.watched(ctx)
+	ctx, end := c.watchProcess(ctx)
 	defer end()
 	resp, err := c.open(ctx, method, path, body)
 	if err != nil {
@@ -214,14 +226,15 @@ func (c *Client) call(ctx context.Context, method, path string, body io.Reader, 
 		} else {
 			err = reason.New("answer/unreadable", err)
 		}
-		return unanswered(resp.Request, err)
+		return lostResponseError(resp.Request, err)
 	}
 	return nil
 }
 
-// unanswered is err, of a question whose answer was lost: of a wish nobody knows
-// then whether it was done.
-func unanswered(r *http.Request, err error) error {
+// lostResponseError returns the error for a request whose response was lost
+// because of err. A POST may have taken effect anyway, so unless the caller
+// canceled it, the error gives the idempotency key with which to retry.
+func lostResponseError(r *http.Request, err error) error {
 	var stopped *Error
 	if r.Method != http.MethodPost || r.Context().Err() != nil && !errors.As(err, &stopped) {
 		return err
@@ -233,6 +246,8 @@ func unanswered(r *http.Request, err error) error {
 	return AsError(reason.New("node/ended-unanswered", token))
 }
 
+// open sends a request, with an idempotency key if it is a POST. It returns the
+// response if the status is 200, and the caller must then close its body.
 func (c *Client) open(ctx context.Context, method, path string, body io.Reader) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, "http://node"+path, body)
 	if err != nil {
@@ -248,12 +263,12 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 	resp, err := c.http.Do(req)
 	if err != nil {
 		if ctx.Err() != nil {
-			return nil, unanswered(req, context.Cause(ctx))
+			return nil, lostResponseError(req, context.Cause(ctx))
 		}
 		if dial := (*net.OpError)(nil); !errors.As(err, &dial) || dial.Op != "dial" {
-			return nil, unanswered(req, nobodyAnswers)
+			return nil, lostResponseError(req, errNoNode)
 		}
-		return nil, nobodyAnswers
+		return nil, errNoNode
 	}
 	if resp.StatusCode == http.StatusOK {
 		return resp, nil
@@ -284,13 +299,13 @@ func (c *Client) Stop(ctx context.Context) error {
 	return err
 }
 
-// nobodyAnswers is what a question becomes that reached no node.
-var nobodyAnswers = AsError(reason.New("node/no-answer"))
+// errNoNode means that a request reached no node.
+var errNoNode = AsError(reason.New("node/no-answer"))
 
-// Follow asks a question whose answer goes on, and calls fn for each row until ctx ends, fn returns an error or the
-// node stops.
+// Follow opens a stream and calls fn for each row. It returns an error when ctx
+// ends, fn fails or the node stops.
 func Follow[Q, A any](ctx context.Context, c *Client, r Stream[Q, A], q Q, fn func(A) error) error {
-	ctx, end := c.watched(ctx)
+	ctx, end := c.watchProcess(ctx)
 	defer end()
 	resp, err := c.open(ctx, http.MethodGet, Base+r.Path+"?"+queryOf(q), nil)
 	if err != nil {

@@ -12,12 +12,12 @@ import (
 	"coop/node/files"
 )
 
-// Listen listens on a node's socket, in a folder that only its owner can open: so no
-// other user of the computer reaches the socket, not even before its own mode is set. A
-// socket that is left of a node that was killed is in nobody's use: the caller holds
-// the lock of the home.
+// Listen listens on a node's Unix socket. The socket's folder must be accessible
+// only to its owner, so that no other user can connect even before the socket's
+// own mode is set. The caller must hold the lock on the data directory: any
+// existing socket is then stale, and Listen replaces it.
 func Listen(socket string) (net.Listener, error) {
-	if err := makeWay(socket); err != nil {
+	if err := prepareSocketPath(socket); err != nil {
 		return nil, reason.New("socket/way", err)
 	}
 	l, err := net.Listen("unix", socket)
@@ -31,8 +31,9 @@ func Listen(socket string) (net.Listener, error) {
 	return l, nil
 }
 
-// makeWay removes the socket of a node that was killed, and nothing else.
-func makeWay(socket string) error {
+// prepareSocketPath checks that the folder is private and removes a stale
+// socket. It refuses to remove any other kind of file.
+func prepareSocketPath(socket string) error {
 	dir := filepath.Dir(socket)
 	info, err := os.Stat(dir)
 	if err != nil {

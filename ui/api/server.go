@@ -1,6 +1,11 @@
-// Package api is the local interface of a node: JSON over HTTP on a unix socket that only its
-// owner can open, and the Go client that the terminal uses. The tables of routes are in
-// route.go and routes.go; every answer carries the version of this interface in "v".
+// Package api is a node's local interface: JSON over HTTP on a Unix socket that
+// only the node's owner can open, and a Go client for it.
+//
+// Queries are declared as [Route] values and commands ("wishes") in [Wanted].
+// The server and the [Client] share these declarations, so the compiler checks
+// that they agree. [New] serves them; [Ask] and [Client.Do] call them. Every
+// response is an object whose field "v" holds [Version], and every failure is an
+// [Error].
 package api
 
 import (
@@ -23,35 +28,44 @@ import (
 	"coop/ui/words"
 )
 
-// Version is the number in the field "v" of every answer. It grows when a field changes its
-// meaning or goes away; fields may be added without notice.
+// Version is the value of the field "v" in every response. It increases when a
+// field is removed or changes its meaning. Fields may be added at any time.
 const Version = 2
 
-// bodyMost bounds what a request may carry, in bytes: a picture of 15 MB, written in JSON.
-const bodyMost = 21 << 20
+// maxRequestBytes limits a request body. It allows for a 15 MB picture in base64.
+const maxRequestBytes = 21 << 20
 
-// Server answers for a node.
+// Server serves the API of one node. See [New].
 type Server struct {
 	node    *node.Node
-	plain   words.Speaker // of the language that answers are in
+	plain   words.Speaker // renders messages without the co-op's names and units
 	process Process
 }
 
-// Process is what a node's process can do besides running it.
+// Process holds the operations that the API needs from the process that runs
+// the node.
 type Process struct {
-	Down func() // asks it to end; it must not wait
-	// returns an address that opens the window in a browser, once, and there shows an invite if one is given;
-	// nil: it has no window
-	Open   func(invite string) string
-	Remove func() // asks it to end, and to take the home off this computer then; it must not wait
-	// says what keeps other computers from this node, or nil; nil itself: nothing is known of a network
+	// Down asks the process to exit. It must not block.
+	Down func()
+	// Open returns a single-use address that opens the web UI, showing the
+	// invitation if one is given. It is nil if the process has no web UI.
+	Open func(invite string) string
+	// Remove asks the process to exit and then delete the data directory. It
+	// must not block.
+	Remove func()
+	// Examine returns why other computers cannot reach this node, or nil if they
+	// can. It is nil if nothing is known about the network.
 	Examine func(context.Context) *reason.Reason
 
-	Relaying func() bool         // nil: it has no network
-	SetRelay func(on bool) error // now, and at each start; likewise
+	// Relaying reports whether the node acts as a relay. It is nil if the process
+	// has no network.
+	Relaying func() bool
+	// SetRelay turns relaying on or off, now and after restarts. It is nil if the
+	// process has no network.
+	SetRelay func(on bool) error
 }
 
-// New returns the handler of a node's interface, which says reasons in the language.
+// New returns the handler for a node's API. Messages are in the given language.
 func New(n *node.Node, language *words.Language, process Process) http.Handler {
 	s := &Server{n, words.Speaker{Language: language}, process}
 	m := http.NewServeMux()
@@ -59,7 +73,7 @@ func New(n *node.Node, language *words.Language, process Process) http.Handler {
 		m.Handle(r.method+" "+Base+r.path, r.handler)
 	}
 	for _, w := range Wanted {
-		m.Handle(http.MethodPost+" "+Base+"do/"+w.Name, s.does(w))
+		m.Handle(http.MethodPost+" "+Base+"do/"+w.Name, s.commandHandler(w))
 	}
 	m.HandleFunc(Base, func(w http.ResponseWriter, r *http.Request) {
 		s.answer(w, nil, reason.New("request/route", r.Method, r.URL.Path))
@@ -67,7 +81,8 @@ func New(n *node.Node, language *words.Language, process Process) http.Handler {
 	return s.once(m)
 }
 
-// Begin returns the interface of a process in whose window a person founds or joins a co-op: there is no node yet.
+// Begin returns the handler for a process that has no node yet, because its user
+// is still creating or joining a co-op. Routes that need a node return an error.
 func Begin(language *words.Language, process Process) http.Handler {
 	s := &Server{nil, words.Speaker{Language: language}, process}
 	m := http.NewServeMux()
@@ -78,16 +93,17 @@ func Begin(language *words.Language, process Process) http.Handler {
 	return m
 }
 
-// served is a route with who answers it.
+// served is a route's handler, together with what the API reference says about it.
 type served struct {
 	method, path, does string
-	question, answer   any  // zero values, for the reference
-	goes               bool // on: the answer is a stream of rows
-	file               bool // is the answer; with an answer: is what is sent
+	question, answer   any  // zero values of the request and response types
+	goes               bool // whether the response is a stream of rows
+	file               bool // whether a file is transferred: downloaded if answer is nil, otherwise uploaded
 	handler            http.Handler
 }
 
-// reads serves a route by what the node knows, in one trip through its loop.
+// reads serves a query from one consistent view, in a single pass through the
+// node's event loop.
 func reads[Q, A any](s *Server, r Route[Q, A]) served {
 	return calls(s, r, func(ctx context.Context, q Q) (out A, err error) {
 		asked := s.node.Read(ctx, func(d *desk.Desk) {
@@ -100,14 +116,15 @@ func reads[Q, A any](s *Server, r Route[Q, A]) served {
 	})
 }
 
-// calls serves a route that does something else than to read or to wish.
+// calls serves a route with f. A guarded route is refused while the keys are
+// locked.
 func calls[Q, A any](s *Server, r Route[Q, A], f func(context.Context, Q) (A, error)) served {
 	var question Q
 	var answer A
 	return served{r.method(), r.Path, r.Does, question, answer, false, false,
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
-			err := s.question(w, req, r.Acts, &q)
+			err := s.decodeRequest(w, req, r.Acts, &q)
 			if err == nil {
 				err = s.pass(r.Guarded)
 			}
@@ -120,8 +137,9 @@ func calls[Q, A any](s *Server, r Route[Q, A], f func(context.Context, Q) (A, er
 		})}
 }
 
-// streams serves a question whose answer goes on. f sends rows as there are some, and ends where that fails: the
-// client is gone.
+// streams serves a query whose response has no end. f sends rows as they become
+// available, and must return when send fails because the client has gone. An
+// error is reported only if nothing has been sent yet.
 func streams[Q, A any](s *Server, r Stream[Q, A], f func(ctx context.Context, q Q, send func([]A) error) error) served {
 	var question Q
 	var answer A
@@ -129,7 +147,7 @@ func streams[Q, A any](s *Server, r Stream[Q, A], f func(ctx context.Context, q 
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
 			begun := false
-			err := s.question(w, req, false, &q)
+			err := s.decodeRequest(w, req, false, &q)
 			if err == nil {
 				err = f(req.Context(), q, func(rows []A) error {
 					if !begun {
@@ -146,10 +164,13 @@ func streams[Q, A any](s *Server, r Stream[Q, A], f func(ctx context.Context, q 
 		})}
 }
 
-// RecordsHeader says how many records are in a bundle.
+// RecordsHeader is the response header that gives the number of records in a
+// sync file.
 const RecordsHeader = "Coop-Records"
 
-// gives serves a file. f calls begin before it writes. Whoever reads a file that breaks off sees that it does.
+// gives serves a download. f must call begin before it writes. If f fails after
+// that, the connection is aborted, so the client cannot mistake a truncated file
+// for a complete one.
 func gives[Q any](
 	s *Server, r Given[Q], f func(ctx context.Context, q Q, to io.Writer, begin func(records int)) error,
 ) served {
@@ -158,7 +179,7 @@ func gives[Q any](
 		http.HandlerFunc(func(w http.ResponseWriter, req *http.Request) {
 			var q Q
 			begun := false
-			err := s.question(w, req, false, &q)
+			err := s.decodeRequest(w, req, false, &q)
 			if err == nil {
 				err = s.pass(r.Guarded(q))
 			}
@@ -178,7 +199,7 @@ func gives[Q any](
 		})}
 }
 
-// takes serves a route to which a file is sent.
+// takes serves an upload, with its parameters in the URL query.
 func takes[Q, A any](s *Server, r Taken[Q, A], f func(context.Context, Q, io.Reader) (A, error)) served {
 	var question Q
 	var answer A
@@ -190,15 +211,15 @@ func takes[Q, A any](s *Server, r Taken[Q, A], f func(context.Context, Q, io.Rea
 			if err == nil {
 				out, err = f(req.Context(), q, req.Body)
 			}
-			_, _ = io.Copy(io.Discard, req.Body) // who still sends would not hear the answer
+			_, _ = io.Copy(io.Discard, req.Body) // a client that is still sending would miss the response
 			s.answer(w, out, err)
 		})}
 }
 
-// sendRows writes rows, one a line, so that the client has them now.
+// sendRows writes one row per line and flushes them to the client.
 func sendRows[A any](w http.ResponseWriter, rows []A) error {
 	for _, row := range rows {
-		b, err := versioned(row)
+		b, err := marshalVersioned(row)
 		if err == nil {
 			_, err = w.Write(append(b, '\n'))
 		}
@@ -209,8 +230,9 @@ func sendRows[A any](w http.ResponseWriter, rows []A) error {
 	return http.NewResponseController(w).Flush()
 }
 
-// question reads what is asked: from the body of a POST, or from the query.
-func (s *Server) question(w http.ResponseWriter, r *http.Request, acts bool, into any) error {
+// decodeRequest reads a route's parameters from the body if the route is a POST
+// (acts), and from the URL query otherwise.
+func (s *Server) decodeRequest(w http.ResponseWriter, r *http.Request, acts bool, into any) error {
 	if !acts {
 		return readQuery(r.URL.Query(), into)
 	}
@@ -221,17 +243,18 @@ func (s *Server) question(w http.ResponseWriter, r *http.Request, acts bool, int
 	return strictly(b, into)
 }
 
+// body reads a request body of at most maxRequestBytes.
 func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, bodyMost))
+	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxRequestBytes))
 	if err != nil {
 		return nil, reason.New("request/unreadable", err)
 	}
 	return b, nil
 }
 
-// does serves a wish: the answer is what came of it. With ?try=1 nothing is signed, and the
-// answer is empty where nothing speaks against it.
-func (s *Server) does(row Wish) http.Handler {
+// commandHandler serves a command and responds with a [Made]. With ?try=1 it only
+// validates the command: nothing is signed, and success is an empty response.
+func (s *Server) commandHandler(row Wish) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		b, err := body(w, r)
 		if err != nil {
@@ -251,7 +274,8 @@ func (s *Server) does(row Wish) http.Handler {
 	})
 }
 
-// do does a wish, and looks at what came of it in the same trip through the node's loop.
+// do executes a command and describes the result in the same pass through the
+// node's event loop, so no other change can come between them.
 func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 	var said error
 	_, err = s.node.Do(ctx, w, func(d *desk.Desk, ids []record.ID, refused error) {
@@ -264,29 +288,29 @@ func (s *Server) do(ctx context.Context, w wish.Wish) (out Made, err error) {
 	return out, cmp.Or(said, err)
 }
 
-// answer writes out, or err where there is one. The answer is encoded before the status is
-// written: what cannot be encoded is an error of its own, and no empty answer.
+// answer writes out, or err if it is not nil. It encodes before it writes the
+// status, so an encoding failure becomes an error response, not an empty 200.
 func (s *Server) answer(w http.ResponseWriter, out any, err error) {
 	status := http.StatusOK
 	b := []byte{}
 	if err == nil {
-		b, err = versioned(out)
+		b, err = marshalVersioned(out)
 	}
 	if err != nil {
-		e := (*Error)(nil) // said already where the node was looked at
+		e := (*Error)(nil) // already rendered if it arose while reading the node
 		if !errors.As(err, &e) {
 			e = ErrorIn(err, s.speaker())
 		}
 		status = httpStatus[e.Status]
-		b, _ = versioned(map[string]*Error{"error": e}) // which can always be encoded
+		b, _ = marshalVersioned(map[string]*Error{"error": e}) // an Error always encodes
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.WriteHeader(status)
-	_, _ = w.Write(append(b, '\n')) // a reader that went away is no error of this node
+	_, _ = w.Write(append(b, '\n')) // fails only if the client has gone
 }
 
-// versioned encodes an answer, an object, with the version before its fields.
-func versioned(out any) ([]byte, error) {
+// marshalVersioned encodes a response, which must be an object, with "v" first.
+func marshalVersioned(out any) ([]byte, error) {
 	b, err := json.Marshal(out)
 	if err != nil {
 		return nil, reason.New("answer/unencodable", err)
@@ -294,7 +318,7 @@ func versioned(out any) ([]byte, error) {
 	return Versioned(b), nil
 }
 
-// Versioned puts the version of this interface before the fields of an object in JSON.
+// Versioned inserts the field "v" at the start of an encoded JSON object.
 func Versioned(object []byte) []byte {
 	begin := []byte(`{"v":2`)
 	if len(object) > 2 {
@@ -303,7 +327,8 @@ func Versioned(object []byte) []byte {
 	return append(begin, object[1:]...)
 }
 
-// speaker says reasons with the names and units of the co-op, as far as one is known.
+// speaker returns a message renderer that uses the co-op's names and units, if
+// the node knows its co-op.
 func (s *Server) speaker() (out words.Speaker) {
 	out = s.plain
 	if s.node == nil {
@@ -317,7 +342,7 @@ func (s *Server) speaker() (out words.Speaker) {
 	return out
 }
 
-// made says what came of a wish.
+// made describes the result of a command that wrote the given records.
 func (v *View) made(ids []record.ID) Made {
 	out := Made{IDs: ids, ShutOut: say(v.speaker, v.ShutOut)}
 	if len(ids) == 0 {
@@ -326,7 +351,7 @@ func (v *View) made(ids []record.ID) Made {
 	out.ID = ids[len(ids)-1]
 	out.Waits = v.waits(out.ID)
 	out.Minuted = out.Waits == nil
-	if p, ok := v.paidBy(out.ID); ok {
+	if p, ok := v.paymentOfRecord(out.ID); ok {
 		paid := v.payment(p)
 		out.Payment = &paid
 	}
@@ -334,7 +359,8 @@ func (v *View) made(ids []record.ID) Made {
 	return out
 }
 
-// admittedBy returns whom an act let in; nil: nobody.
+// admittedBy returns the person whom a record admitted, or nil if it is not a
+// valid admission.
 func (v *View) admittedBy(act record.ID) *Who {
 	ref, held := v.Coop.History().Find(act)
 	if !held || v.Coop.History().At(ref).Kind != member.KindAdmit {
@@ -352,8 +378,8 @@ func (v *View) admittedBy(act record.ID) *Who {
 	return &who
 }
 
-// paidBy returns the payment or request that an act makes, or answers.
-func (v *View) paidBy(act record.ID) (ledger.Payment, bool) {
+// paymentOfRecord returns the payment or request that a record creates or answers.
+func (v *View) paymentOfRecord(act record.ID) (ledger.Payment, bool) {
 	if p, ok := v.State.Ledger.Payments.Get(act); ok {
 		return p, true
 	}
