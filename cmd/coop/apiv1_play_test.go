@@ -79,7 +79,8 @@ func (p *v1Player) play(requests bool) (all []v1Exchange) {
 		}
 		if text, ok := strings.CutPrefix(step, "await "); ok {
 			p.await(step, func() bool {
-				return strings.Contains(p.request(home, "GET /v1/status").Out+p.request(home, "GET /v1/members").Out, text)
+				state := p.request(home, "GET /v1/status").Out + p.request(home, "GET /v1/members").Out
+				return strings.Contains(state, text)
 			})
 		} else if step != "" && step != "-" {
 			x := p.step(home, step)

@@ -93,7 +93,7 @@ func TestAPIV1Coverage(t *testing.T) {
 		t.Errorf("%d routes are served, and version 1 has 52", len(unused))
 	}
 	for command := range strings.SplitSeq(v1Commands, ",") {
-		unused["coop "+command] = command != "demo" // TestDemo takes too long to repeat
+		unused["coop "+command] = command != "demo" // too slow to play here
 	}
 	for _, x := range readV1Recording(t, "requests") {
 		if f := strings.Fields(x.Step); strings.Contains(x.Step, " /v1/") {
