@@ -18,7 +18,7 @@ const (
 	maxParcelHeads = 32 // heads listed in a parcel
 )
 
-// parcel is what one screen shows to another computer's camera. The two computers take turns, and
+// parcel is a message that a screen shows to another computer's camera. The two computers take turns, and
 // each answers with the records that the other lacks.
 //
 // This is version 1, which starts with a byte string. Every later version must start with its

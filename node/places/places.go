@@ -30,7 +30,7 @@ const (
 	saveInterval = 10 * time.Second
 )
 
-// Network is what [Places] needs from the transport.
+// Network is the part of the transport that [Places] uses.
 type Network interface {
 	Addrs() []string                         // this node's addresses, most useful first
 	Relays() []string                        // addresses of the relays that now serve this node

@@ -311,12 +311,12 @@ func wake(c chan struct{}) {
 	}
 }
 
-// redialAll resets the backoff of all peers. With anew, it also restarts the dials in progress,
+// redialAll resets the backoff of all peers. If restart is true, it also restarts the dials in progress,
 // whose route may be gone.
-func (n *Net) redialAll(anew bool) {
+func (n *Net) redialAll(restart bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if anew {
+	if restart {
 		n.stopDialling()
 		n.dialling, n.stopDialling = context.WithCancel(n.ctx)
 	}
