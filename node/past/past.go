@@ -20,6 +20,9 @@ import (
 // Shelf is the folder. Each co-op has two files in it, named by its id: its evidence, and its label.
 type Shelf string
 
+// ShelfIn returns the shelf of the data folder dir, which need not be open.
+func ShelfIn(dir string) Shelf { return Shelf(filepath.Join(dir, "past")) }
+
 // Label is what a list says of a co-op, so that it need not check all records of each.
 type Label struct {
 	ID      record.ID `json:"id"`

@@ -13,7 +13,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node/desk"
 	"coop/node/keys"
 )
@@ -57,10 +56,16 @@ func found(
 	home *keys.Home, append func(*record.Record) error, terms member.Founding, phrase keys.Phrase,
 	as, computer string, now time.Time,
 ) (words string, err error) {
+	if as, err = member.TidyName(as); err != nil {
+		return "", err
+	}
+	if terms.Name, err = member.TidyCoopName(terms.Name); err != nil {
+		return "", err
+	}
 	device, root := record.NewPrivate(random32()), phrase.Root()
 	terms.Nonce = random32()
 	terms.Founders = []member.Founder{{
-		Name: text.NFC(as), Root: root.Public(), Device: device.Public(), DeviceName: deviceName(computer),
+		Name: as, Root: root.Public(), Device: device.Public(), DeviceName: deviceName(computer),
 	}}
 	body, err := member.NewFounding(terms, []member.FounderSig{terms.Sign(root, device)})
 	if err != nil {
@@ -80,7 +85,7 @@ func found(
 	if err := append(r); err != nil {
 		return "", errors.Join(err, home.Discard())
 	}
-	_ = home.Call(text.NFC(as), terms.Name) // a home without a name is known by its folder
+	_ = home.Call(as, terms.Name) // a home without a name is known by its folder
 	if terms.Succeeds.Coop != (record.ID{}) {
 		_ = home.CallAnew()
 	}

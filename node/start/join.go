@@ -7,7 +7,6 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node"
 	"coop/node/desk"
 	"coop/node/keys"
@@ -79,7 +78,13 @@ func readCode(code string, now time.Time) (member.Invite, error) {
 // newCard signs the card with which a device comes to the co-op, and returns the words of its
 // person; "" where they are on another computer.
 func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte, words string, err error) {
-	in.As = text.NFC(in.As)
+	tidy := member.TidyName
+	if in.Words != "" || invite.ForDevice() {
+		tidy = member.TidyDeviceName
+	}
+	if in.As, err = tidy(in.As); err != nil {
+		return nil, "", err
+	}
 	switch {
 	case in.Words != "":
 		return ownCard(invite, in, key)

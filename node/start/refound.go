@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
@@ -14,22 +15,30 @@ import (
 	"coop/crdt/record"
 	"coop/node"
 	"coop/node/album"
+	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/store"
 )
 
-// Old is the co-op of a home of this computer, from which its person goes on to the one that
-// succeeds it. Nothing but caches is written there.
+// Old is a predecessor co-op, as a data folder on this computer has it. The
+// folder's person continues from it into the successor.
 type Old struct {
 	State *coop.State
-	Me    member.Member
-	Album *album.Album // its photos
-	Home  *keys.Home   // closed by now: for keys.Home.GuardLike
-	words string       // "": not in the home
+	Me    member.Member // the folder's person
+	Album *album.Album  // the folder's photos; nil in format 0
+	Home  *keys.Home    // the closed folder, for [keys.Home.GuardLike]; nil in format 0
+
+	words    string               // the recovery phrase, or empty if the folder lacks it
+	device   member.Device        // the folder's device
+	port     int                  // the port that a format-0 node listened on
+	awaited  []member.Opening     // people of an earlier succession who have not joined
+	texts    map[record.ID]string // the texts of open proposals
+	evidence []byte               // all records, as an export
+	latest   time.Time            // when the last committed record was signed
 }
 
-// ReadOld reads the co-op of an open home, on which no node runs. The person must still be in
-// it.
+// ReadOld reads the co-op of an open data folder on which no node runs. It writes
+// only caches. It fails unless the folder's person is still in the co-op.
 func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
 	d, err := node.Look(home, s, now)
 	if err != nil {
@@ -39,23 +48,55 @@ func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
 	if err != nil {
 		return nil, err
 	}
-	old := &Old{words: home.Secrets().Words, Album: photos, Home: home}
-	if d.Known {
-		old.State = d.State
-		device, _ := old.State.People.Devices.Get(d.Device)
-		old.Me, _ = old.State.People.Members.Get(device.Member)
-	}
 	switch {
-	case old.Me.ID == record.ID{}:
+	case !d.Known:
 		return nil, reason.New("refound/never-admitted")
 	case d.Coop.Outdated() != nil: // its balances are old ones
 		return nil, d.Coop.Outdated()
-	case old.Me.Status == member.StatusArchive:
-		return nil, reason.New("member/archive", old.Me.Name)
-	case old.Me.Gone():
-		return nil, reason.New("refound/gone", old.Me.Name, old.State.People.Name)
 	}
-	return old, nil
+	old := &Old{State: d.State, words: home.Secrets().Words, Album: photos, Home: home}
+	if err := old.identify(d.Device); err != nil {
+		return nil, err
+	}
+	old.texts = old.openProposalTexts(func(p proposal.Proposal) (string, error) { return desk.TextOf(d.Coop, p) })
+	old.evidence, old.latest = d.Coop.Evidence(evidenceSubject), lastCommit(d.State, d.Coop.History())
+	return old, old.findAwaited(d.Load(0))
+}
+
+// identify finds the owner of the folder's device, who must be able to continue.
+func (o *Old) identify(device record.Key) error {
+	o.device, _ = o.State.People.Devices.Get(device)
+	o.Me, _ = o.State.People.Members.Get(o.device.Member)
+	switch {
+	case o.Me.ID == record.ID{}:
+		return reason.New("refound/never-admitted")
+	case o.Me.Status == member.StatusArchive:
+		return reason.New("member/archive", o.Me.Name)
+	case o.Me.Gone():
+		return reason.New("refound/gone", o.Me.Name, o.State.People.Name)
+	}
+	return nil
+}
+
+// findAwaited notes who has an opening balance in the predecessor but never
+// joined it. Only its founding record has their root keys.
+func (o *Old) findAwaited(founding *record.Record) error {
+	var body member.FoundBody
+	if err := record.Unmarshal(founding.Body, &body); err != nil {
+		return err
+	}
+	for _, p := range body.Terms.Opening {
+		if o.State.People.Awaited.Has(member.MemberID(founding.ID, p.Root)) {
+			p.Name = repairName(p.Name, member.TidyName, "Member")
+			o.awaited = append(o.awaited, p)
+		}
+	}
+	return nil
+}
+
+func lastCommit(s *coop.State, h *history.History) time.Time {
+	ref, _ := h.Find(s.Last)
+	return time.UnixMilli(h.At(ref).Time).UTC()
 }
 
 // HasWords reports whether the 24 words are in the old home; else they must be typed.
@@ -85,6 +126,7 @@ func (o *Old) Terms() (member.Founding, error) {
 		}),
 		Succeeds: member.Succession{Coop: people.Coop, Frontier: o.State.Frontier},
 	}
+	f.Opening = slices.Clone(o.awaited) // their accounts cannot have changed
 	for _, m := range people.Members.All() {
 		if m.Gone() || m.Status == member.StatusArchive {
 			continue

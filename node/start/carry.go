@@ -1,0 +1,63 @@
+package start
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/carry"
+	"coop/node/keys"
+	"coop/node/past"
+)
+
+// evidenceSubject is what the stored history of a predecessor shows when it is verified.
+const evidenceSubject = "ledger"
+
+// openProposalTexts returns the texts that the open proposals put to the vote.
+// A text that cannot be read is left empty; the history says why.
+func (o *Old) openProposalTexts(read func(proposal.Proposal) (string, error)) map[record.ID]string {
+	texts := map[record.ID]string{}
+	for id, p := range o.State.Proposals.Proposals.All() {
+		if p.Status == proposal.StatusOpen {
+			texts[id], _ = read(p)
+		}
+	}
+	return texts
+}
+
+// CarryInto stores the predecessor's history in home, along with the histories
+// that the old data folder had imported, and a [carry.Plan] for everything that
+// the founding record does not hold. The home must have its keys for the
+// successor. The title begins the titles of the proposals that restore earlier
+// decisions. Listings with photos are left to the caller.
+func (o *Old) CarryInto(home *keys.Home, title string, now time.Time) error {
+	shelf := past.Shelf(home.PastDir())
+	if err := o.keepHistory(shelf); err != nil {
+		return err
+	}
+	from := carry.Source{
+		State: o.State, Me: o.Me.ID, Text: func(p proposal.Proposal) string { return o.texts[p.ID] },
+		Listings: slices.DeleteFunc(o.Drafts(now), func(d listing.Draft) bool { return len(d.Photos) > 0 }),
+	}
+	return carry.NewPlan(from, home.Secrets().Coop, title).Save(shelf)
+}
+
+func (o *Old) keepHistory(shelf past.Shelf) error {
+	if o.Home != nil {
+		earlier := past.Shelf(o.Home.PastDir())
+		for _, label := range earlier.All() {
+			evidence, err := earlier.Evidence(label.ID)
+			if err == nil {
+				err = shelf.Keep(label, evidence)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	}
+	people := o.State.People
+	return shelf.Keep(past.Label{ID: people.Coop, Name: people.Name, Records: o.State.Records, Latest: o.latest},
+		o.evidence)
+}
