@@ -11,6 +11,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/format0"
 	"coop/ui/words"
 )
 
@@ -47,6 +48,11 @@ type Audited struct {
 	Budgets    []Budget    `json:"budgets,omitempty"`
 	Payments   []Payment   `json:"payments,omitempty"`
 	Record     *Signed     `json:"record,omitempty"` // it may not be in the minutes, as it says
+
+	Format0 bool `json:"format0,omitempty"` // the file is from release 3a2c32c and was checked by its rules
+	// Incomplete says why the results may be wrong. If it is set, the check has failed.
+	Incomplete *Said       `json:"incomplete,omitempty"`
+	Unreadable []record.ID `json:"unreadable,omitempty"` // confirmed records that this version cannot read
 }
 
 const (
@@ -75,14 +81,57 @@ func (v *View) evidence(q EvidenceQ) (EvidenceA, error) {
 	return EvidenceA{v.Coop.Evidence(about)}, nil
 }
 
-// Audit checks a file of evidence and returns what it shows. It needs no node
-// and trusts nobody. The error says what does not hold.
+// Audit is [Examine] for callers that need a complete result. It also fails if a
+// confirmed record cannot be read.
 func Audit(file []byte) (Audited, error) {
-	about, c, err := coop.Audit(file)
+	out, err := Examine(file)
+	if err == nil {
+		err = out.Failure()
+	}
 	if err != nil {
 		return Audited{}, err
 	}
-	return finalView(c, plain).audit(about)
+	return out, nil
+}
+
+// Examine checks an export of any release by the rules of that release, and
+// returns what it shows. It needs no node. Callers must check [Audited.Failure].
+func Examine(file []byte) (Audited, error) {
+	if format0.IsEvidence(file) {
+		about, v, err := examineFormat0(file, plain)
+		if err != nil {
+			return Audited{}, err
+		}
+		return v.audit(about)
+	}
+	report, err := coop.Examine(file)
+	if err != nil {
+		return Audited{}, err
+	}
+	return finalView(report.Coop, plain).auditReport(report, report.Subject)
+}
+
+// Failure returns [Audited.Incomplete] as an error, or nil if the results are complete.
+func (a Audited) Failure() error {
+	if a.Incomplete == nil {
+		return nil
+	}
+	return &Error{Said: *a.Incomplete, Status: words.Refused}
+}
+
+func (v *View) auditReport(report coop.Report, about string) (Audited, error) {
+	out, err := v.audit(about)
+	if report.Incomplete == nil {
+		return out, err
+	}
+	if err != nil { // what was asked for may be among the unreadable records
+		return out, report.Incomplete
+	}
+	out.Incomplete = v.say(reason.Of(report.Incomplete))
+	for _, p := range report.Unreadable {
+		out.Unreadable = append(out.Unreadable, p.Record)
+	}
+	return out, nil
 }
 
 // finalView looks at what is in the minutes of a co-op that no node runs.
@@ -94,21 +143,32 @@ func finalView(c *coop.Coop, speaker words.Speaker) *View {
 	return ViewOf(d, speaker)
 }
 
-func (v *View) audit(about string) (out Audited, err error) {
-	c, s := v.Coop, v.State
-	out = Audited{
+// auditHead returns what every export shows, whatever its subject.
+func (v *View) auditHead(h *history.History) Audited {
+	s := v.State
+	out := Audited{
 		Coop: s.People.Coop, Name: s.People.Name, Records: s.Records, Minuted: s.Order, Leader: s.Last,
-		Latest: lastWrote(s, c.History()),
+		Latest: lastWrote(s, h), Reseatings: v.reseatings(), Forked: v.forkedDevices(h),
 	}
-	out.Reseatings = v.reseatings()
 	for _, key := range s.People.Tellers {
 		out.Tellers = append(out.Tellers, v.seat(key).Member)
 	}
 	out.MayLie = (len(out.Tellers) - 1) / 3
-	if last, ok := c.History().Find(s.Last); ok {
-		out.LeaderBy = v.seat(c.History().At(last).Device).Member
+	if last, ok := h.Find(s.Last); ok {
+		out.LeaderBy = v.seat(h.At(last).Device).Member
 	}
-	out.Forked = v.forkedDevices(c.History())
+	return out
+}
+
+func (v *View) auditBooks(out *Audited) {
+	all, _ := Whole(AccountQ{}, v.accounts) // these fail only for an unknown name, and none is given
+	lines, _ := Whole(BudgetsQ{}, v.budgets)
+	out.Accounts, out.Budgets, out.Payments = &all, lines.Budgets, v.allPayments()
+}
+
+func (v *View) audit(about string) (out Audited, err error) {
+	c, s := v.Coop, v.State
+	out = v.auditHead(c.History())
 	if id, ok := strings.CutPrefix(about, aboutRecord); ok {
 		out.Record, err = auditedRecord(c, id)
 		return out, err
@@ -116,9 +176,7 @@ func (v *View) audit(about string) (out Audited, err error) {
 	id, decision := strings.CutPrefix(about, aboutDecision)
 	switch {
 	case about == aboutLedger:
-		all, _ := Whole(AccountQ{}, v.accounts) // which finds what it asked for itself
-		lines, _ := Whole(BudgetsQ{}, v.budgets)
-		out.Accounts, out.Budgets, out.Payments = &all, lines.Budgets, v.allPayments()
+		v.auditBooks(&out)
 		return out, nil
 	case !decision:
 		return Audited{}, reason.New("evidence/of-what", about)

@@ -6,6 +6,8 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/format0"
 	"coop/node/past"
 )
 
@@ -20,6 +22,7 @@ type (
 		People    []Member   `json:"people"`
 		Proposals []Proposal `json:"proposals"`
 		Listings  []Listing  `json:"listings"`
+		Drafts    []Draft    `json:"drafts"` // texts that were never put to a vote
 	}
 )
 
@@ -45,16 +48,29 @@ func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l p
 		return l, reason.New("past/own")
 	}
 	l = past.Label{ID: p.Books.Coop, Name: p.Books.Name, Records: p.Books.Records, Latest: p.Books.Latest}
-	return l, s.node.Past.Keep(l, file)
+	if err := s.node.Past.Keep(l, file); err != nil {
+		return l, err
+	}
+	return l, p.Books.Failure() // what can be read is kept all the same
 }
 
 // pastIn checks a file of evidence, whatever that was written to show, and returns all that it says.
 func (s *Server) pastIn(file []byte) (out PastA, err error) {
-	_, c, err := coop.Audit(file)
-	if err != nil {
+	if format0.IsEvidence(file) {
+		_, v, err := examineFormat0(file, s.plain)
+		if err != nil {
+			return out, reason.New("past/unsound", err)
+		}
+		return v.past()
+	}
+	report, err := coop.Examine(file)
+	switch {
+	case reason.Is(err, "evidence/other-version"):
+		return out, err
+	case err != nil:
 		return out, reason.New("past/unsound", err)
 	}
-	v := finalView(c, s.plain)
+	v := finalView(report.Coop, s.plain)
 	people, _ := Whole(MembersQ{Gone: true}, v.members) // none of these looks for anything that could lack
 	proposals, _ := Whole(ProposalsQ{}, v.proposals)
 	listings, _ := Whole(ListingsQ{All: true}, v.listings)
@@ -62,8 +78,26 @@ func (s *Server) pastIn(file []byte) (out PastA, err error) {
 	for i, p := range out.Proposals {
 		out.Proposals[i], _ = v.proposalOf(IDQ{ID: p.ID.String()})
 	}
-	out.Books, err = v.audit(aboutLedger)
+	for i, l := range out.Listings {
+		out.Listings[i].Comments, out.Listings[i].MoreComments = v.comments(l.ID)
+	}
+	out.Drafts = v.pastDrafts()
+	out.Books, err = v.auditReport(report, aboutLedger)
 	return out, err
+}
+
+// pastDrafts returns the texts that no proposal names, in full.
+func (v *View) pastDrafts() []Draft {
+	drafts, proposed := []Draft{}, map[record.ID]bool{}
+	for _, p := range v.State.Proposals.Proposals.All() {
+		proposed[p.Doc] = true
+	}
+	for id, t := range v.State.Texts.All() {
+		if !proposed[id] {
+			drafts = append(drafts, Draft{ID: id, Title: t.Title, Text: t.Text, Owner: v.who(t.Owner)})
+		}
+	}
+	return drafts
 }
 
 func (s *Server) pasts(context.Context, Nothing) (PastsA, error) {

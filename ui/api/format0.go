@@ -1,0 +1,137 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/format0"
+	"coop/ui/words"
+)
+
+// format0View shows the committed state of a format-0 export. Its View has an
+// empty state machine, so it is used only for what the state alone can tell.
+// Outcomes come from the old rules.
+type format0View struct {
+	*View
+	old      *format0.Coop
+	comments map[record.ID][]Comment // by what they are about, in the order written
+}
+
+func examineFormat0(file []byte, speaker words.Speaker) (subject string, v format0View, err error) {
+	if subject, v.old, err = format0.Examine(file); err != nil {
+		return "", v, err
+	}
+	s := *v.old.State
+	s.Acts, s.Pending = *s.Minuted, nil
+	v.View, v.comments = ViewOf(&desk.Desk{Coop: coop.New(nil), State: &s}, speaker), map[record.ID][]Comment{}
+	ordered := slices.SortedFunc(slices.Values(v.old.Records), func(a, b *record.Record) int {
+		return cmp.Or(cmp.Compare(a.Depth, b.Depth), a.ID.Compare(b.ID))
+	})
+	for _, r := range ordered {
+		if c, ok := s.Comments.Get(r.ID); ok {
+			v.comments[c.About] = append(v.comments[c.About],
+				Comment{ID: c.ID, Author: v.who(c.Owner), Time: timeOf(r.Time), Text: c.Text})
+		}
+	}
+	return subject, v, nil
+}
+
+func (v format0View) audit(about string) (Audited, error) {
+	out := v.auditHead(v.old.History)
+	out.Format0 = true
+	if unread := v.old.Unreadable; unread != nil {
+		ref, _ := v.old.History.Find(unread[0])
+		why := reason.New("evidence/unreadable", len(unread), unread[0], v.old.Records[ref].Kind)
+		out.Unreadable, out.Incomplete = unread, v.say(why)
+	}
+	id, decision := strings.CutPrefix(about, aboutDecision)
+	switch {
+	case about == aboutLedger:
+		v.auditBooks(&out)
+		return out, nil
+	case !decision:
+		return Audited{}, reason.New("evidence/of-what", about)
+	}
+	p, err := desk.FindProposal(v.State, id)
+	if err != nil {
+		return Audited{}, reason.New("evidence/no-decision")
+	}
+	out.Proposal = new(v.proposal(p))
+	return out, nil
+}
+
+func (v format0View) past() (out PastA, err error) {
+	out = PastA{People: []Member{}, Proposals: []Proposal{}, Listings: []Listing{}, Drafts: v.pastDrafts()}
+	people := v.State.People
+	for _, m := range people.Members.All() {
+		out.People = append(out.People, Member{
+			ID: m.ID, Name: m.Name, Standing: m.Status.String(), Minuted: true, Offices: list(m.Offices),
+			Teller: people.IsTeller(m.ID), Devices: []Device{}, Since: timeOf(m.Since),
+		})
+	}
+	for _, p := range v.State.Proposals.Proposals.All() {
+		out.Proposals = append(out.Proposals, v.proposal(p))
+	}
+	for _, l := range v.State.Listings.All() {
+		out.Listings = append(out.Listings, v.listing(l))
+	}
+	byName := words.Order()
+	slices.SortStableFunc(out.People, func(a, b Member) int { return byName(a.Name, b.Name) })
+	slices.SortStableFunc(out.Proposals, func(a, b Proposal) int { return b.Opened.Compare(a.Opened) })
+	slices.SortStableFunc(out.Listings, func(a, b Listing) int { return byName(a.Title, b.Title) })
+	out.Books, err = v.audit(aboutLedger)
+	return out, err
+}
+
+func (v format0View) listing(l listing.Listing) Listing {
+	return Listing{
+		ID: l.ID, Kind: string(l.Kind), Status: string(l.Status), Over: l.Status == listing.Closed, Title: l.Title,
+		Text: l.Text, Category: l.Category, Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity,
+		Place: l.Place, Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Comments: v.comments[l.ID],
+	}
+}
+
+func (v format0View) proposal(p proposal.Proposal) Proposal {
+	out := Proposal{
+		ID: p.ID, Title: p.Title, Rule: string(p.Rule), Status: string(p.Status), Author: v.who(p.Author),
+		TextID: idOf(p.Doc), Effects: []Effect{}, Opened: time.UnixMilli(p.Opened).UTC(), ClosesAt: timeOf(p.ClosesAt),
+		DecidedBy: idOf(p.Decided), Electorate: len(p.Voters), Members: len(p.Voters), Minuted: true,
+		Yes: p.Count.Yes, YesMinuted: p.Count.Yes, YesOfThem: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
+		Comments: v.comments[p.ID],
+	}
+	out.Needed, out.Turnout = format0.Thresholds(p)
+	out.Result = v.result(p.Rule.Method(), p.Result(), p.Result()) // the thresholds are the same in both formats
+	text, err := v.old.Text(p)
+	if out.Text = text; err != nil {
+		out.TextUnread = v.say(reason.Of(err))
+	}
+	for i, e := range p.Effects {
+		shown := v.effect(e)
+		if i < len(p.Failed) && !p.Failed[i].Zero() {
+			shown.Failed = v.say(&p.Failed[i])
+		}
+		out.Effects = append(out.Effects, shown)
+	}
+	for _, voter := range p.Voters {
+		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
+		if !voted {
+			out.Silent = append(out.Silent, v.who(voter))
+		}
+		for i, vote := range ballot.Votes {
+			replaces := func(next proposal.Vote) bool { return next.Late == vote.Late }
+			out.Votes = append(out.Votes, Vote{
+				ID: vote.ID, Member: v.who(voter), Option: string(vote.Option), Reason: vote.Reason, Late: vote.Late,
+				Time: time.UnixMilli(vote.Time).UTC(), Replaced: slices.ContainsFunc(ballot.Votes[i+1:], replaces),
+			})
+		}
+	}
+	return out
+}
