@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/crdt/listing"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -178,11 +179,14 @@ if more of them lied than the answer says may have.`,
 			if err != nil {
 				return usage("%v", err)
 			}
-			out, err := api.Audit(file)
+			out, err := api.Examine(file)
+			if reason.Is(err, "evidence/other-version") || reason.Is(err, "evidence/unreadable") {
+				return err
+			}
 			if err != nil {
 				return failure(words.Refused, "", "this file proves nothing: %s", said(&api.AsError(err).Said))
 			}
-			return t.answer(out, func() { t.verified(out) })
+			return cmp.Or(t.answer(out, func() { t.verified(out) }), out.Failure())
 		},
 	}
 }
@@ -247,7 +251,12 @@ func (t *terminal) audited(a api.Audited) {
 }
 
 func (t *terminal) verified(a api.Audited) {
-	t.audited(a)
+	if t.audited(a); a.Incomplete != nil {
+		return
+	}
+	if a.Format0 {
+		t.note("  this file is from the first release of Coop, and was checked by that release's rules")
+	}
 	t.note("✓ the records in this file are signed as they say, and all of this was computed from them alone")
 	t.note("  next: is it your co-op? Its id must be the co-op in: coop status --full. " +
 		"It may be an old file: what came after it is not in it")

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"fmt"
 	"log/slog"
 	"net"
 	"os"
@@ -12,16 +13,34 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node"
+	"coop/node/format0"
 	"coop/node/keys"
 	"coop/node/oracle"
+	"coop/node/start"
 	"coop/node/store"
 	"coop/sync/p2p"
 	"coop/ui/api"
 	"coop/ui/words"
 )
 
-// homeDir is the folder of this co-op on this computer.
+// homeDir returns the data folder to use. That is the upgrade of the named folder
+// if it has one. A folder that still needs an upgrade is returned with an error.
 func (t *terminal) homeDir() (string, error) {
+	dir, err := t.namedDir()
+	if err != nil {
+		return "", err
+	}
+	if dir = start.CurrentDir(dir); !format0.IsFolder(dir) {
+		return dir, nil
+	}
+	if err = reason.New(keys.OldFormat, dir); t.home != "" {
+		err = hinted(err, "run `coop --home "+dir+" upgrade`")
+	}
+	return dir, err
+}
+
+// namedDir returns the data folder that the flags or the environment name, or the default one.
+func (t *terminal) namedDir() (string, error) {
 	if t.home != "" {
 		return t.home, nil
 	}
@@ -38,8 +57,18 @@ func (t *terminal) takeFree() error {
 		return nil
 	}
 	folder, err := t.homes()
-	t.home = folder.Free()
+	t.home = freeDir(folder)
 	return err
+}
+
+// freeDir returns a data folder without a co-op. The name of a folder that was
+// upgraded and then deleted is not free, because it still leads to the upgrade.
+func freeDir(folder keys.Homes) string {
+	dir := folder.Free()
+	for n := 2; start.CurrentDir(dir) != dir || keys.Taken(dir) || start.IsUnfinished(dir); n++ {
+		dir = filepath.Join(string(folder), fmt.Sprintf("home-%d", n))
+	}
+	return dir
 }
 
 // homes is the folder in which this user's homes are, unless another is named.
@@ -60,10 +89,14 @@ func (t *terminal) userFolder(variable, otherwise string) (string, error) {
 	return filepath.Join(user, otherwise), nil
 }
 
-// running reports whether a node of this home listens on its socket.
+// running reports whether a command that needs a running node should try to connect.
 func (t *terminal) running() bool {
 	dir, err := t.homeDir()
-	return err == nil && runs(dir)
+	if err != nil {
+		// The command goes on to connect, and fails with the offer to upgrade.
+		return format0.IsFolder(dir)
+	}
+	return runs(dir)
 }
 
 func runs(dir string) bool {
@@ -164,6 +197,9 @@ func notFixed(_ string, why error) (*store.Store, error) { return nil, why }
 func (t *terminal) openParts(dir string, fixed fixing) (p parts, err error) {
 	if _, err := os.Stat(dir); err != nil {
 		return p, noCoop(dir)
+	}
+	if start.IsUnfinished(dir) {
+		return p, reason.New("upgrade/unfinished", dir)
 	}
 	if p.home, err = t.openHome(dir); err != nil {
 		return p, err

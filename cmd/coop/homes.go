@@ -15,7 +15,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/crdt/reason"
+	"coop/node/format0"
 	"coop/node/keys"
+	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/web"
 	"coop/ui/words"
@@ -50,28 +52,31 @@ func (t *terminal) withNeighbours(ctx context.Context, f network, live func(*nei
 // begins says which home opens without a question; "": the person chooses.
 func (n *neighbours) begins() (string, error) {
 	if n.t.home != "" || n.t.getenv("COOP_HOME") != "" {
-		return n.t.homeDir()
+		dir, err := n.t.namedDir()
+		return start.CurrentDir(dir), err
 	}
 	folder, err := n.t.homes()
 	if err != nil || n.t.link != "" {
-		return folder.Free(), err
+		return freeDir(folder), err
 	}
 	switch taken := n.taken(); len(taken) {
 	case 0:
-		return folder.Free(), nil
+		return freeDir(folder), nil
 	case 1:
 		return taken[0].Dir, nil
 	}
 	return "", nil
 }
 
-// taken are the homes that have a co-op.
+// taken returns the data folders that have a co-op, without those that were upgraded.
 func (n *neighbours) taken() []keys.Neighbour {
 	folder, err := n.t.homes()
 	if err != nil {
 		return nil // and then there is no such folder
 	}
-	return slices.DeleteFunc(folder.All(), func(h keys.Neighbour) bool { return h.Empty })
+	return slices.DeleteFunc(folder.All(), func(h keys.Neighbour) bool {
+		return h.Empty || start.IsUnfinished(h.Dir) || start.CurrentDir(h.Dir) != h.Dir
+	})
 }
 
 // open returns an address that lets a browser into the window of a home, and starts its node if none runs.
@@ -88,7 +93,7 @@ func (n *neighbours) open(ctx context.Context, dir, passphrase string) (string, 
 	t.guardedBy, t.unasked = passphrase, true
 	t.shows = func(a string) { address <- a }
 	f := network{noMDNS: n.f.noMDNS} // two nodes cannot listen at one address
-	if n.all || dir == n.t.home {
+	if n.all || n.t.home != "" && dir == start.CurrentDir(n.t.home) {
 		f = n.f
 	}
 	n.lives.Go(func() { ended <- t.liveIn(n.ctx, dir, f) })
@@ -222,6 +227,11 @@ func (c computer) Homes() (all []web.Home) {
 	for _, dir := range slices.Sorted(maps.Keys(failed)) {
 		all = append(all, web.Home{Dir: dir, Name: filepath.Base(dir), Why: failed[dir]})
 	}
+	for i := range all {
+		if format0.IsFolder(all[i].Dir) {
+			describeUpgrade(&all[i])
+		}
+	}
 	return all
 }
 
@@ -233,7 +243,7 @@ func (c computer) Open(ctx context.Context, home, passphrase string) (string, er
 		if err != nil {
 			return "", err
 		}
-		home = folder.Free()
+		home = freeDir(folder)
 	case !slices.ContainsFunc(c.Homes(), known):
 		return "", reason.New("home/gone")
 	}
@@ -298,11 +308,12 @@ func (t *terminal) pickHome(called string) error {
 
 // listed is a home among others, for programs.
 type listed struct {
-	Home   string `json:"home"`
-	Person string `json:"person"`
-	Coop   string `json:"coop"`
-	Runs   bool   `json:"runs"`
-	Anew   bool   `json:"anew"` // its co-op goes on from another
+	Home         string `json:"home"`
+	Person       string `json:"person"`
+	Coop         string `json:"coop"`
+	Runs         bool   `json:"runs"`
+	Anew         bool   `json:"anew"` // its co-op goes on from another
+	NeedsUpgrade bool   `json:"needs_upgrade,omitempty"`
 }
 
 func (t *terminal) listHomes() error {
@@ -315,7 +326,11 @@ func (t *terminal) listHomes() error {
 		if runs(h.Dir) {
 			state = "runs"
 		}
-		out.Homes = append(out.Homes, listed{h.Dir, h.Window.Person, h.Window.Coop, state != "", h.Window.Anew})
+		isOld := format0.IsFolder(h.Dir)
+		out.Homes = append(out.Homes, listed{h.Dir, h.Window.Person, h.Window.Coop, state != "", h.Window.Anew, isOld})
+		if isOld {
+			state = "needs coop upgrade"
+		}
 		if h.Window.Anew {
 			h.Window.Coop += " (begun anew)"
 		}

@@ -110,7 +110,7 @@ Join one:   coop join - --as Bo`,
 		&cobra.Group{ID: "node", Title: "This node:"},
 	)
 	root.AddCommand(
-		foundCmd(t), upCmd(t), openCmd(t), joinCmd(t), inviteCmd(t),
+		foundCmd(t), upCmd(t), openCmd(t), joinCmd(t), inviteCmd(t), upgradeCmd(t),
 		memberCmd(t), deviceCmd(t), wordsCmd(t), keysCmd(t),
 		listingCmd(t), commentCmd(t), historyCmd(t), hideCmd(t), unhideCmd(t), eraseCmd(t),
 		payCmd(t), requestCmd(t), acceptCmd(t), declineCmd(t), cancelCmd(t), ledgerCmd(t),

@@ -90,7 +90,20 @@ func (t *terminal) past(p api.PastA) {
 	for _, decision := range p.Proposals {
 		fmt.Fprintln(t.out)
 		t.proposal(decision)
+		t.comments(decision.ID, decision.Comments, 0)
+	}
+	for _, d := range p.Drafts {
+		fmt.Fprintf(t.out, "\ndraft: %s\n", line(d.Title))
+		t.fields("by", d.Owner.Name)
+		t.text(d.Text)
 	}
 	fmt.Fprintln(t.out)
 	t.listings(p.Listings)
+	for _, l := range p.Listings {
+		if l.Text != "" || len(l.Comments) > 0 {
+			fmt.Fprintln(t.out)
+			t.listing(l)
+		}
+	}
+	t.warn(p.Books.Incomplete)
 }

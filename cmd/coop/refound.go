@@ -15,7 +15,9 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/carry"
 	"coop/node/desk"
+	"coop/node/format0"
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
@@ -31,6 +33,9 @@ func fromFlag(c *cobra.Command, from *string, does string) {
 
 // readOld reads the co-op of another home of this computer.
 func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) {
+	if format0.IsFolder(dir) {
+		return start.ReadFormat0(dir)
+	}
 	if _, err := os.Stat(dir); err != nil {
 		return nil, failure(words.NotFound, "name the folder of the old co-op, which `coop up` prints behind \"ready\"",
 			"there is no home %s", dir)
@@ -88,8 +93,13 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 		return err
 	}
 	err = t.begin(ctx, func(home *keys.Home, s *store.Store) (string, error) {
-		home.GuardLike(old.Home)
-		return "", start.Refound(home, first(s), old, in, words, t.now())
+		if old.Home != nil {
+			home.GuardLike(old.Home)
+		}
+		if err := start.Refound(home, first(s), old, in, words, t.now()); err != nil {
+			return "", err
+		}
+		return "", old.CarryInto(home, restoreTitle, t.now())
 	}, "the co-op is founded anew; your 24 words stay the same")
 	if err != nil {
 		return err
@@ -98,6 +108,11 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 		return err
 	}
 	dir, err := t.homeDir()
+	if err != nil {
+		return err
+	}
+	left, err := t.carryOffline(ctx, dir)
+	t.showUncarried(describeUncarried(left))
 	t.next(strings.NewReplacer("HERE", "coop --home "+dir), []string{
 		"HERE up", "for each of the others: HERE invite; they say: coop join - --from THEIR-OLD-HOME",
 	})
@@ -117,12 +132,13 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 		if !home.Empty() {
 			return "", start.JoinAgain(home, s, in, t.now())
 		}
-		if old != nil {
+		if old != nil && old.Home != nil {
 			home.GuardLike(old.Home)
 		}
 		words, err := start.Join(home, in, t.now())
 		if err == nil && old != nil {
 			_ = home.CallAnew() // else its folder tells it from the old one
+			err = old.CarryInto(home, restoreTitle, t.now())
 		}
 		return words, err
 	}, "this computer has its keys")
@@ -132,15 +148,13 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 func (t *terminal) bring(ctx context.Context, old *start.Old) (api.Made, error) {
 	w := wish.BringListings{Listings: []wish.Listing{}}
 	for _, d := range old.Drafts(t.now()) {
-		kind := string(d.Kind)
 		photos, err := t.bringPhotos(ctx, old, d.Photos)
 		if err != nil {
 			return api.Made{}, err
 		}
-		w.Listings = append(w.Listings, wish.Listing{
-			Kind: &kind, Title: &d.Title, Text: &d.Text, Category: &d.Category, Tags: &d.Tags, Price: &d.Price,
-			Quantity: &d.Quantity, Place: &d.Place, Code: &d.Code, List: &d.List, Expires: &d.Expires, Photos: &photos,
-		})
+		fields := carry.ListingFields(d)
+		fields.Photos = &photos
+		w.Listings = append(w.Listings, fields)
 	}
 	return t.do(ctx, w)
 }
@@ -224,7 +238,14 @@ func (t *terminal) arrived(s *served, old *start.Old, from string) error {
 	default:
 		t.note("! your old home holds other records than the founders': that may be why")
 	}
-	return t.bringListings(s.stopped, old, from)
+	if err := t.bringListings(s.stopped, old, from); err != nil {
+		return err
+	}
+	left, err := s.carryOnline()
+	t.showUncarried(describeUncarried(slices.DeleteFunc(left, func(item carry.Item) bool {
+		return item.Kind == carry.KindBalance || item.Kind == carry.KindCoop // reported above
+	})))
+	return err
 }
 
 // recognised tells somebody who came with words of an old co-op where they belong to nobody in
@@ -253,8 +274,8 @@ type succession struct {
 	Provisional int         `json:"provisional"` // acts among them that are not in the minutes, and count
 	People      []successor `json:"people"`
 	Treasury    successor   `json:"treasury"`
-	Gone        []successor `json:"gone"` // whose accounts the treasury takes
-	LeftOut     leftOut     `json:"left_out"`
+	Gone        []successor `json:"gone"`     // whose accounts the treasury takes
+	LeftOut     leftOut     `json:"left_out"` // of the founding record; these follow as people join
 }
 
 type successor struct {
@@ -367,5 +388,5 @@ func (t *terminal) preview(p succession) {
 			left += count(l.n, l.of) + ", "
 		}
 	}
-	t.note("  left out: %scomments and drafts; listings come with their owners", left)
+	t.note("  carried over as people join: %slistings and drafts; the history stays readable with coop past", left)
 }

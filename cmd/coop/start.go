@@ -13,6 +13,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node"
+	"coop/node/carry"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
@@ -33,8 +34,10 @@ func foundCmd(t *terminal) *cobra.Command {
 If too many tellers of your co-op are gone for good, found a new one with --from and
 the old home. Unless --home names another, it gets a free folder, which coop home list shows.
 It takes along name, purpose, units, bylaws, and all people with their balances, as the old
-home shows them; you keep your 24 words. Without --yes it only shows what the new co-op would
-begin with. The others join with an invite and --from. The old home stays as it is.`,
+home shows them; you keep your 24 words. Roles, limits, budgets, pending payments, drafts and
+open proposals follow as people join, and the history stays readable with coop past.
+Without --yes it only shows what the new co-op would begin with.
+The others join with an invite and --from. The old home stays as it is.`,
 		Example: `coop found --name "Willow Street" --as Ana --unit hour --unit euro
 coop found --from OLD-HOME --yes`,
 		RunE: func(c *cobra.Command, _ []string) error {
@@ -48,6 +51,9 @@ coop found --from OLD-HOME --yes`,
 				return usage("--yes is for a co-op that goes on from another: say --from OLD-HOME")
 			case in.Name == "" || in.As == "":
 				return usage("say how the co-op is called, with --name, and you, with --as")
+			}
+			if err := checkUnitNouns(in); err != nil {
+				return err
 			}
 			return t.begin(c.Context(), func(home *keys.Home, s *store.Store) (string, error) {
 				return start.Found(home, first(s), in, t.now())
@@ -66,6 +72,22 @@ coop found --from OLD-HOME --yes`,
 	fs.StringArrayVar(&in.Bylaws, "bylaw", nil,
 		"CLAUSE=VALUE where a rule shall begin otherwise than `coop bylaws` shows; may be given many times")
 	return c
+}
+
+// checkUnitNouns rejects bylaws that give two units the same name.
+func checkUnitNouns(in start.FoundAs) error {
+	var codes []string
+	for _, unit := range in.Units {
+		code, _, _ := strings.Cut(unit, ":")
+		codes = append(codes, code)
+	}
+	for _, typed := range in.Bylaws {
+		clause, nouns, _ := strings.Cut(typed, "=")
+		if err := api.CheckUnitNouns(clause, nouns, codes); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // first appends the record with which a co-op begins.
@@ -339,6 +361,11 @@ func (t *terminal) watch(s *served) error {
 		if err == nil && takesPart { // both may have another name since
 			if err := s.home.Call(person, coop); err != nil {
 				t.logger().Warn("the home keeps its old name", "error", err)
+			}
+		}
+		if err == nil && takesPart {
+			if _, err := carry.Step(s.stopped, s.node); err != nil && s.stopped.Err() == nil {
+				t.logger().Warn("carrying over from the previous co-op failed", "error", err)
 			}
 		}
 		if err == nil && !(takesPart && said == nil) { // else there is nothing to say, and the status costs more

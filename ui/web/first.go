@@ -42,7 +42,7 @@ func foundCoop(v *visit) (string, error) {
 		code := strings.ToLower(own)
 		units = append(units, code)
 		clause, nouns := member.UnitNouns+"/"+code, own+","+cmp.Or(v.typed("several"), own)
-		if err := v.s.taken(clause, nouns, units); err != nil {
+		if err := api.CheckUnitNouns(clause, nouns, units); err != nil {
 			return "", err
 		}
 		laws = append(laws, clause+"="+nouns)

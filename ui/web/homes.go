@@ -32,6 +32,8 @@ type Home struct {
 	Anew   bool  // its co-op goes on from another
 	Here   bool  // it is that of this window
 	Why    error // why it could not be opened
+
+	Upgrade *Upgrade // set if the folder must be upgraded before it can be opened
 }
 
 // Habits are what the program does without being asked.
@@ -87,11 +89,16 @@ func openHome(v *visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return v.forwardTo(address), nil
+}
+
+// forwardTo answers with a page that sends the browser on to another port.
+func (v *visit) forwardTo(address string) string {
 	v.w.Header().Set("Refresh", "0; url="+address)
 	f := v.frame(v.language.Say("One moment"), api.Status{})
 	f.D = address
 	v.s.write(v.w, http.StatusOK, "next", f)
-	return gone, nil
+	return gone
 }
 
 // removal says what it means to take a co-op off this computer.

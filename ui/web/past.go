@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"coop/crdt/reason"
+	"coop/node/carry"
+	"coop/node/past"
 	"coop/ui/api"
 )
 
@@ -16,11 +18,19 @@ type pastD struct {
 	More int // rows that are left out
 }
 
+// pastsPage lists the imported histories, and what a succession has not carried over yet.
+type pastsPage struct {
+	Coops   []past.Label
+	Waiting []carry.Item
+}
+
 func pasts(_ *api.View, r *visit) (shown, error) {
 	if d, ok := r.made.(pastD); ok {
 		return shown{file: "past", title: "The history of {0}", of: d.Books.Name, data: d}, nil
 	}
-	return shown{file: "pasts", title: "The history of other co-ops", data: r.inside.node.Past.All()}, nil
+	shelf := r.inside.node.Past
+	waiting, err := carry.Remaining(shelf)
+	return shown{file: "pasts", title: "The history of other co-ops", data: pastsPage{shelf.All(), waiting}}, err
 }
 
 // readPast is an act because checking every signature takes too long for the node's loop, in which pages are made.
@@ -33,7 +43,7 @@ func readPast(v *visit) (string, error) {
 		return p.Asked || p.Status != "accepted"
 	})
 	slices.Reverse(p.Books.Payments)
-	more := fitPage(&p.Books.Payments) + fitPage(&p.Proposals) + fitPage(&p.Listings)
+	more := fitPage(&p.Books.Payments) + fitPage(&p.Proposals) + fitPage(&p.Listings) + fitPage(&p.Drafts)
 	v.made = pastD{p, more}
 	return again, nil
 }

@@ -23,7 +23,7 @@ import (
 // table has every page: its path, who shows it, and what can be done on it, by the name of the
 // button that was pressed.
 var table = []page{
-	{"/", home, acts{"accept": accept, "decline": decline, "admit": admit, "allow": allow}},
+	{"/", home, homeActs},
 
 	{"/news", news, acts{"seen": sawNews, "hear": hear}},
 
@@ -95,7 +95,7 @@ var first = []page{
 
 // always has the pages that are there with a co-op and without one.
 var always = []page{
-	{"/homes", homes, acts{"open": openHome}},
+	{"/homes", homes, acts{"open": openHome, "upgrade": upgradeHome}},
 }
 
 // page is one address.

@@ -1,0 +1,231 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/carry"
+	"coop/node/format0"
+	"coop/node/keys"
+	"coop/node/past"
+	"coop/node/start"
+	"coop/node/store"
+	"coop/ui/api"
+	"coop/ui/web"
+)
+
+const upgradeLong = `Upgrades a data folder from the first release of Coop. The old folder is not changed. The
+new one is created next to it, with .v1 added to its name, and all commands find it.
+
+One member upgrades first, without a code; the command tells everyone else who that is.
+That member then runs coop up and coop invite. The others upgrade with the invitation
+code. With - the code is read from standard input, or you are asked for it.
+
+People, balances, bylaws, roles, credit limits, budgets, tellers, listings, drafts, pending
+payments and open proposals are carried over, each as soon as the people involved have
+upgraded. Your computer repeats your own pending payments and votes, and approves the
+proposals that restore exactly what was decided before. Earlier decisions, comments and
+payments remain readable with coop past show.
+
+It is safe to interrupt. Run it again to continue, or to see what is still waiting.`
+
+// upgrading holds the flags of `coop upgrade`.
+type upgrading struct {
+	network
+	force bool
+	words string
+	wait  time.Duration
+}
+
+// upgraded is the result of `coop upgrade`.
+type upgraded struct {
+	Upgraded bool        `json:"upgraded"` // false if the folder needed no upgrade
+	Home     string      `json:"home"`
+	OldHome  string      `json:"old_home,omitempty"`
+	Founded  bool        `json:"founded"` // this run created the upgraded co-op
+	Waiting  []uncarried `json:"waiting"`
+}
+
+func upgradeCmd(t *terminal) *cobra.Command {
+	var u upgrading
+	c := &cobra.Command{
+		Use: "upgrade [-|CODE]", Short: "Upgrade a data folder from the first release of Coop", Long: upgradeLong,
+		GroupID: "start", Args: args(cobra.MaximumNArgs(1)),
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			code := ""
+			if len(a) == 1 {
+				if code, err = t.codeFrom(a[0]); err != nil {
+					return err
+				}
+			}
+			return t.upgrade(c.Context(), u, code)
+		},
+	}
+	u.bind(t, c)
+	c.Flags().BoolVar(&u.force, "first", false, "upgrade first in place of the member who normally would")
+	c.Flags().StringVar(&u.words, "words", "-",
+		"file with your recovery phrase, if the old folder no longer has it; - asks, or reads standard input")
+	c.Flags().DurationVar(&u.wait, "wait", 0, "with a code: how long to wait for approval (default: until interrupted)")
+	return c
+}
+
+func (t *terminal) upgrade(ctx context.Context, u upgrading, code string) error {
+	dir, err := t.namedDir()
+	if err != nil {
+		return err
+	}
+	out := upgraded{Home: start.CurrentDir(dir)}
+	if out.Home == dir && format0.IsFolder(dir) {
+		if err := t.fillUpgrade(dir, u, code); err != nil {
+			return err
+		}
+		out.Home, out.Founded, code = start.CurrentDir(dir), code == "", ""
+	}
+	if out.Upgraded = out.Home != dir; out.Upgraded {
+		out.OldHome = dir
+	}
+	left, err := t.continueUpgrade(ctx, out.Home, u, code)
+	if err != nil {
+		return err
+	}
+	out.Waiting = describeUncarried(left)
+	return t.answer(out, func() { t.showUpgraded(out) })
+}
+
+// fillUpgrade creates the upgraded folder. It asks for the recovery phrase only
+// when nothing else stands in the way.
+func (t *terminal) fillUpgrade(dir string, u upgrading, code string) error {
+	old, err := readForUpgrade(dir)
+	if err != nil {
+		return err
+	}
+	in := start.UpgradeAs{Code: code, Force: u.force, Title: restoreTitle}
+	if err := old.CheckUpgrade(in, t.now()); err != nil {
+		return err
+	}
+	if old.NeedsWords(code) {
+		t.note("  this data folder does not have your recovery phrase, which the upgrade needs")
+		if in.Words, err = t.wordsFrom(u.words); err != nil {
+			return err
+		}
+	}
+	return start.Upgrade(dir, old, in, t.now())
+}
+
+// readForUpgrade reads a format-0 folder, and explains what to do if its person is not a member.
+func readForUpgrade(dir string) (*start.Old, error) {
+	old, err := start.ReadFormat0(dir)
+	if reason.Is(err, "refound/never-admitted") || reason.Is(err, "refound/gone") {
+		err = reason.New("upgrade/not-member", dir)
+	}
+	return old, err
+}
+
+// continueUpgrade joins the successor if that is still to do, and carries over
+// what it can. A code replaces the one with which the folder has tried to join.
+func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgrading, code string) ([]carry.Item, error) {
+	if !keys.Taken(dir) {
+		return nil, noCoop(dir)
+	}
+	status, err := ask(t, ctx, api.StatusR, api.StatusQ{})
+	if err != nil {
+		return nil, err
+	}
+	if code != "" {
+		if err := t.useAnotherCode(ctx, dir, status, code); err != nil {
+			return nil, err
+		}
+	}
+	switch {
+	case runs(dir):
+		return carry.Remaining(past.ShelfIn(dir))
+	case status.Joined:
+		return t.carryOffline(ctx, dir)
+	}
+	var left []carry.Item
+	err = t.serve(ctx, dir, u.network, func(s *served) (err error) {
+		if err = t.awaitAdmission(s, u.wait); err == nil {
+			left, err = s.carryOnline()
+		}
+		return err
+	})
+	return left, err
+}
+
+func (t *terminal) useAnotherCode(ctx context.Context, dir string, status api.Status, code string) error {
+	if status.Joined {
+		invite, err := member.ParseInvite(code)
+		if err == nil && invite.Coop != status.Coop.ID {
+			err = reason.New("upgrade/two-successors")
+		}
+		return err
+	}
+	home, err := t.openInTurn(ctx, dir)
+	if err != nil {
+		return err
+	}
+	defer home.Close()
+	_, err = fillHome(home, func(home *keys.Home, s *store.Store) (string, error) {
+		return "", start.JoinAgain(home, s, start.JoinAs{Code: code}, t.now())
+	})
+	return err
+}
+
+func (t *terminal) showUpgraded(out upgraded) {
+	if t.quiet {
+		fmt.Fprintln(t.out, out.Home)
+	}
+	if out.Upgraded {
+		t.note("✓ upgraded: your data is now in %s, and %s is unchanged", out.Home, out.OldHome)
+		t.note("  to read earlier decisions, comments and payments: coop past list")
+	} else {
+		t.note("✓ %s needs no upgrade", out.Home)
+	}
+	if len(out.Waiting) > 0 {
+		t.note("  not carried over yet; Coop continues with these while it runs:")
+		t.showUncarried(out.Waiting)
+	}
+	if out.Founded {
+		t.next(strings.NewReplacer(), []string{
+			"coop up", "in another terminal, for each other member: coop invite",
+			"they run coop upgrade - and paste their code",
+		})
+	}
+}
+
+// describeUpgrade fills in what the list of co-ops shows of a format-0 folder.
+func describeUpgrade(h *web.Home) {
+	old, err := readForUpgrade(h.Dir)
+	if h.Why = err; err != nil {
+		return
+	}
+	h.Person, h.Coop, h.Upgrade = old.Me.Name, old.State.People.Name, &web.Upgrade{NeedsWords: !old.HasWords()}
+	h.Upgrade.First, h.Upgrade.Computer, h.Upgrade.Here = old.FirstToUpgrade()
+}
+
+// Upgrade implements [web.Upgrader].
+func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (string, error) {
+	if !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir && h.Upgrade != nil }) {
+		return "", reason.New("home/gone")
+	}
+	old, err := readForUpgrade(dir)
+	if in.Title = restoreTitle; err == nil {
+		err = start.Upgrade(dir, old, in, c.t.now())
+	}
+	if err != nil {
+		return "", err
+	}
+	c.fails(dir, nil)
+	address, err := c.open(ctx, start.CurrentDir(dir), "")
+	if err == nil {
+		c.opened()
+	}
+	return address, err
+}
