@@ -1,5 +1,9 @@
-// Package past keeps the signed records of other co-ops in a home, as history to be read. They lie in files beside the
-// store: no fold, peer or bundle sees them, so they change no balance and no vote.
+// Package past stores imported history: the signed records of other co-ops, such
+// as a predecessor, kept for reading.
+//
+// The records are in files outside the store. The state machine, peers and sync
+// files never see them, so they cannot affect a balance or a vote. This package
+// does not verify them; callers do so before [Shelf.Keep] and after [Shelf.Evidence].
 package past
 
 import (
@@ -17,18 +21,19 @@ import (
 	"coop/node/files"
 )
 
-// Shelf is the folder. Each co-op has two files in it, named by its id: its evidence, and its label.
+// Shelf is the directory that holds imported history. Each co-op has two files,
+// named after its ID: the exported records and a [Label].
 type Shelf string
 
 // ShelfIn returns the shelf of the data folder dir, which need not be open.
 func ShelfIn(dir string) Shelf { return Shelf(filepath.Join(dir, "past")) }
 
-// Label is what a list says of a co-op, so that it need not check all records of each.
+// Label summarizes an imported co-op, so that listing it needs no verification.
 type Label struct {
 	ID      record.ID `json:"id"`
 	Name    string    `json:"name"`
 	Records int       `json:"records"`
-	Latest  time.Time `json:"latest"` // when its tellers last wrote
+	Latest  time.Time `json:"latest"` // when its tellers (validators) last signed a record
 }
 
 const (
@@ -40,7 +45,7 @@ func (s Shelf) path(id record.ID, ending string) string {
 	return filepath.Join(string(s), id.String()+ending)
 }
 
-// All returns the labels that can be read. To import a file again mends one that cannot.
+// All returns the labels that can be read. Importing a file again repairs a damaged label.
 func (s Shelf) All() []Label {
 	all, folder := []Label{}, os.DirFS(string(s))
 	names, _ := fs.Glob(folder, "*"+labelFile) // the pattern is well formed
@@ -53,7 +58,7 @@ func (s Shelf) All() []Label {
 	return all
 }
 
-// Find returns the one co-op that has a name, or an id that begins so.
+// Find returns the co-op with the given name or ID prefix. It fails unless exactly one matches.
 func (s Shelf) Find(typed string) (Label, error) {
 	found := slices.DeleteFunc(s.All(), func(l Label) bool {
 		return typed == "" || !strings.EqualFold(l.Name, typed) && !strings.HasPrefix(l.ID.String(), typed)
@@ -64,7 +69,8 @@ func (s Shelf) Find(typed string) (Label, error) {
 	return found[0], nil
 }
 
-// Keep keeps evidence that was checked. It takes the place of what was kept of that co-op, unless that had more.
+// Keep stores a verified export. It replaces an earlier export of the same co-op,
+// and fails if that one has more records.
 func (s Shelf) Keep(l Label, evidence []byte) error {
 	if kept, err := s.Find(l.ID.String()); err == nil && kept.Records > l.Records {
 		return reason.New("past/older")
@@ -85,7 +91,7 @@ func (s Shelf) Keep(l Label, evidence []byte) error {
 	return nil
 }
 
-// Evidence returns what was kept, to be checked anew.
+// Evidence returns the stored export of a co-op. The caller must verify it again.
 func (s Shelf) Evidence(id record.ID) ([]byte, error) {
 	b, err := os.ReadFile(s.path(id, evidenceFile))
 	if err != nil {
@@ -94,7 +100,8 @@ func (s Shelf) Evidence(id record.ID) ([]byte, error) {
 	return b, nil
 }
 
-// Remove takes a co-op off the shelf; its label last, so that no crash leaves records that nobody can find.
+// Remove deletes a co-op's history. The label goes last, so that a crash cannot
+// leave records that are no longer listed.
 func (s Shelf) Remove(id record.ID) error {
 	for _, ending := range []string{evidenceFile, labelFile} {
 		if err := os.RemoveAll(s.path(id, ending)); err != nil {

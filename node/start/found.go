@@ -1,5 +1,9 @@
-// Package start makes homes: of who founds a co-op, joins one, comes back to one, puts a backup
-// back, or goes on from one that stands still. No node runs on the home meanwhile.
+// Package start initializes data folders. [Found] creates a co-op, [Join] and
+// [JoinAgain] prepare to join one, [Restore] unpacks a backup, [Refound] creates
+// the successor of an [Old] co-op, and [Upgrade] does so for a format-0 folder.
+//
+// No node may run on a folder while it is being initialized. None of these
+// functions copies a device key, so two folders never sign as the same device.
 package start
 
 import (
@@ -17,24 +21,24 @@ import (
 	"coop/node/keys"
 )
 
-// FoundAs is what a person types to found a co-op.
+// FoundAs is the user's input for creating a co-op.
 type FoundAs struct {
 	Name    string
 	As      string
-	Device  string // the name of this computer; "": its host name
+	Device  string // this computer's name; empty means its host name
 	Purpose string
-	Units   []string // such as "hour", or "euro:2" with its decimals; none: hour
-	Bylaws  []string // where they differ from the defaults: CLAUSE=VALUE, such as "quorum=40"
+	Units   []string // such as "hour", or "euro:2" with the number of decimals; empty means hour
+	Bylaws  []string // clauses that differ from the defaults, as CLAUSE=VALUE, such as "quorum=40"
 }
 
-// random32 returns 32 bytes nobody can guess.
+// random32 returns 32 cryptographically random bytes.
 func random32() (b [32]byte) {
 	rand.Read(b[:]) // never fails
 	return b
 }
 
-// Found makes a co-op in an empty home: its keys, and the founding record as the first of the
-// home's store. It returns the 24 words of the root key.
+// Found creates a co-op in an empty data folder. It writes the keys, passes the
+// founding record to append, and returns the founder's recovery phrase.
 func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now time.Time) (words string, err error) {
 	units, err := parseUnits(in.Units)
 	if err != nil {
@@ -51,7 +55,7 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 	return found(home, append, terms, keys.NewPhrase(), in.As, in.Device, now)
 }
 
-// found makes a co-op on terms to which it adds the founder, who has this phrase.
+// found signs terms with the owner of phrase as the only founder, and fills the folder.
 func found(
 	home *keys.Home, append func(*record.Record) error, terms member.Founding, phrase keys.Phrase,
 	as, computer string, now time.Time,
@@ -85,14 +89,14 @@ func found(
 	if err := append(r); err != nil {
 		return "", errors.Join(err, home.Discard())
 	}
-	_ = home.Call(as, terms.Name) // a home without a name is known by its folder
+	_ = home.Call(as, terms.Name) // on failure, lists show the folder's name instead
 	if terms.Succeeds.Coop != (record.ID{}) {
 		_ = home.CallAnew()
 	}
 	return phrase.String(), nil
 }
 
-// parseUnits reads "hour" or "euro:2", the number being decimals: 2 unless said otherwise.
+// parseUnits parses units such as "hour" or "euro:2". The number of decimals defaults to 2.
 func parseUnits(typed []string) (units []member.Unit, err error) {
 	if len(typed) == 0 {
 		typed = []string{"hour"}

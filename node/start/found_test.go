@@ -22,7 +22,7 @@ func TestFound(t *testing.T) {
 	}
 }
 
-// TestBadUnits: a co-op counts in words, with a number of decimals.
+// TestBadUnits checks that malformed unit codes and decimals are rejected.
 func TestBadUnits(t *testing.T) {
 	home := must[*keys.Home](t)(keys.Open(t.TempDir()))
 	defer home.Close()

@@ -13,18 +13,18 @@ import (
 	"coop/node/store"
 )
 
-// JoinAs is what a person types to join.
+// JoinAs is the user's input for joining a co-op.
 type JoinAs struct {
 	Code   string
-	As     string // their name; of a code for another computer of theirs, or with Words, that of the computer
-	Device string // the name of this computer; "": its host name
-	Words  string // of somebody who is in the co-op and has no other computer; "" otherwise
-	Kept   string // words that a newcomer has already: if the co-op awaits them, their account is theirs
-	Spare  string // the spare words of who is in the co-op, with a code that was made for them
+	As     string // the person's name; with a device code or with Words, the computer's name
+	Device string // this computer's name; empty means its host name
+	Words  string // the recovery phrase of a member who adds this computer without another one
+	Kept   string // a newcomer's existing recovery phrase, which claims an account from a predecessor
+	Spare  string // a member's spare recovery phrase, for use with a recovery code
 }
 
-// Join prepares an empty home to join with an invite: its keys and the card it will show. It
-// returns the words of a new root key; who has words already, or another computer, gets none.
+// Join prepares an empty data folder to join by invitation. It writes the keys and
+// the signed join request (card). It returns the recovery phrase if it created one.
 func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 	if in.As == "" {
 		return "", reason.New("join/no-name")
@@ -53,20 +53,20 @@ func Join(home *keys.Home, in JoinAs, now time.Time) (words string, err error) {
 		return "", err
 	}
 	if in.Words != "" || in.Kept != "" {
-		words = "" // they have them
+		words = "" // the user supplied the phrase
 	}
 	called := in.As
 	if invite.ForDevice() || in.Words != "" {
-		called = "" // that is the computer
+		called = "" // As names the computer, not the person
 	}
-	_ = home.Call(called, invite.CoopName) // a home without a name is known by its folder
+	_ = home.Call(called, invite.CoopName) // on failure, lists show the folder's name instead
 	return words, nil
 }
 
-// NewWords returns 24 words that nobody has.
+// NewWords returns a new random recovery phrase.
 func NewWords() string { return keys.NewPhrase().String() }
 
-// readCode reads a code that holds at this time.
+// readCode parses an invitation code and rejects it if it has expired.
 func readCode(code string, now time.Time) (member.Invite, error) {
 	invite, err := member.ParseInvite(code)
 	if err == nil && invite.Expires != 0 && now.UnixMilli() > invite.Expires {
@@ -75,8 +75,8 @@ func readCode(code string, now time.Time) (member.Invite, error) {
 	return invite, err
 }
 
-// newCard signs the card with which a device comes to the co-op, and returns the words of its
-// person; "" where they are on another computer.
+// newCard signs the join request for the device key. It also returns the person's
+// recovery phrase, which is empty if another of their computers holds it.
 func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte, words string, err error) {
 	tidy := member.TidyName
 	if in.Words != "" || invite.ForDevice() {
@@ -87,7 +87,7 @@ func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte,
 	}
 	switch {
 	case in.Words != "":
-		return ownCard(invite, in, key)
+		return signDeviceCard(invite, in, key)
 	case invite.ForDevice():
 		req, err := member.NewDeviceRequest(invite, in.As, key)
 		return req.Encode(), "", err
@@ -110,9 +110,9 @@ func newCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte,
 	return c.Encode(), phrase.String(), err
 }
 
-// ownCard signs the card with which a computer adds itself, by the words of its person. They
-// stay on it, as on a first computer.
-func ownCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte, words string, err error) {
+// signDeviceCard signs the request by which a computer adds itself with its owner's
+// recovery phrase. The phrase is returned for storing, as on a first computer.
+func signDeviceCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte, words string, err error) {
 	phrase, err := keys.ParsePhrase(in.Words)
 	if err != nil {
 		return nil, "", err
@@ -125,16 +125,17 @@ func ownCard(invite member.Invite, in JoinAs, key *record.Private) (card []byte,
 	return c.Encode(), phrase.String(), err
 }
 
-// JoinAgain gives a home that nobody let in yet another code of its co-op. The keys stay:
-// should somebody have admitted them by the first code after all, it is the same person who
-// comes, and no words are lost.
+// JoinAgain gives another invitation code to a data folder that has not been
+// admitted. The keys stay the same, so if the first code succeeds after all, only
+// one person joins and their recovery phrase remains valid. In the folder of a
+// former member, it prepares their return.
 func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	before, err := node.InviteOf(home)
 	if err != nil {
 		return err
 	}
 	if before == nil {
-		return comeBack(home, s, in, now)
+		return rejoin(home, s, in, now)
 	}
 	invite, err := readCode(in.Code, now)
 	switch {
@@ -145,7 +146,7 @@ func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error 
 	case before.Coop != invite.Coop:
 		return reason.New("join/other-coop", before.CoopName, invite.CoopName)
 	}
-	if in, err = asBefore(home.Secrets(), in); err != nil {
+	if in, err = completeFromCard(home.Secrets(), in); err != nil {
 		return err
 	}
 	if in.Words == "" && (before.ForDevice() != invite.ForDevice() || before.ForRecovery() != invite.ForRecovery()) {
@@ -161,12 +162,12 @@ func JoinAgain(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error 
 	if err := home.TakeCode(invite.String(), invite.Secret, card); err != nil {
 		return err
 	}
-	return node.ForgetDoor(s) // what was said there was about the other code
+	return node.ForgetDoor(s) // the stored responses were about the previous code
 }
 
-// comeBack gives the home of somebody who left, or was expelled, another device and another
-// card, of the same person: what it had signs no more. What it holds stays.
-func comeBack(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
+// rejoin gives the folder of someone who left or was expelled a new device key and
+// join request for the same person. The old key signs no more. The records stay.
+func rejoin(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	d, err := node.Look(home, s, now)
 	if err != nil {
 		return err
@@ -176,7 +177,7 @@ func comeBack(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	}
 	device, _ := d.State.People.Devices.Get(d.Device)
 	me, _ := d.State.People.Members.Get(device.Member)
-	if err := mayComeBack(home, d, me, in); err != nil {
+	if err := checkRejoin(home, d, me, in); err != nil {
 		return err
 	}
 	people := d.State.People
@@ -217,10 +218,10 @@ func comeBack(home *keys.Home, s *store.Store, in JoinAs, now time.Time) error {
 	return node.ForgetDoor(s)
 }
 
-// mayComeBack says why the person of this home has no need of another device, or cannot have
-// it here, or nil. Who is put out is told so at the door, and gets no record of it: so whoever
-// types the words may come that a door was closed on.
-func mayComeBack(home *keys.Home, d *desk.Desk, me member.Member, in JoinAs) error {
+// checkRejoin returns an error if the folder's person need not or cannot rejoin from
+// it. An expelled person receives no record of the expulsion, only a refused
+// handshake. So a refused folder may rejoin if the user types the recovery phrase.
+func checkRejoin(home *keys.Home, d *desk.Desk, me member.Member, in JoinAs) error {
 	minuted, _ := d.State.Minuted.People.Members.Get(me.ID)
 	_, out := d.State.People.Author(d.Device)
 	switch {
@@ -233,14 +234,14 @@ func mayComeBack(home *keys.Home, d *desk.Desk, me member.Member, in JoinAs) err
 	case d.ShutOut == nil:
 		return home.Taken()
 	case in.Kept == "":
-		return reason.New("join/shut-out", d.ShutOut.Args[1].Reason()) // whose door it was nobody can look up here
+		return reason.New("join/shut-out", d.ShutOut.Args[1].Reason()) // this folder cannot look up who refused
 	}
 	return nil
 }
 
-// asBefore completes what is typed with another code by the card that the home has. Its person
-// stays the same, so other words are refused.
-func asBefore(secrets keys.Secrets, in JoinAs) (JoinAs, error) {
+// completeFromCard fills in missing input from the folder's existing join request.
+// The person must stay the same, so a different recovery phrase is an error.
+func completeFromCard(secrets keys.Secrets, in JoinAs) (JoinAs, error) {
 	words := cmp.Or(in.Words, in.Kept, in.Spare, secrets.Words)
 	in.Words, in.Kept = "", ""
 	var root record.Key

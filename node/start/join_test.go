@@ -16,11 +16,11 @@ import (
 
 func timeOf(year int) time.Time { return time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC) }
 
-// waits reports whether a newcomer was told what to wait for.
+// waits reports whether a peer has told the newcomer why admission is pending.
 func waits(d *desk.Desk) bool { return d.Waits != nil }
 
-// TestJoinLate: a code that has ended is admitted by nobody by itself, and not even tried where the
-// newcomer's clock says so.
+// TestJoinLate checks that no node admits automatically with an expired code, and that a
+// newcomer whose clock shows the expiry does not try it.
 func TestJoinLate(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -42,8 +42,8 @@ func TestJoinLate(t *testing.T) {
 	nodetest.Refuse(t, err, "join/no-name")
 }
 
-// TestJoinAgain: who was not let in takes another code and keeps keys, words and name. Was the first
-// code good after all, it is one person who comes.
+// TestJoinAgain checks that a newcomer keeps their keys, recovery phrase and name with a second
+// code, so that only one person joins even if the first code works too.
 func TestJoinAgain(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -85,8 +85,7 @@ func TestJoinAgain(t *testing.T) {
 	nodetest.Refuse(t, ana.JoinAgain(invited.Code), keys.HasCoop)
 }
 
-// TestJoinAgainAsAnother: keys that were shown for one person are shown for no other, and none of one
-// co-op for another.
+// TestJoinAgainAsAnother checks that a folder's keys cannot be reused for another person or co-op.
 func TestJoinAgainAsAnother(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, false, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -104,8 +103,8 @@ func TestJoinAgainAsAnother(t *testing.T) {
 	}
 }
 
-// TestJoinAgainBeforeASponsor: who must wait for a sponsor with the second code as well is admitted by
-// that, also where the first card was seen or carried before.
+// TestJoinAgainBeforeASponsor checks that manual approval uses the second code, even if the first
+// join request was already seen or forwarded.
 func TestJoinAgainBeforeASponsor(t *testing.T) {
 	for _, carried := range []bool{false, true} {
 		street, ana, others := nodetest.Willow(t, false, "Chi")
@@ -144,8 +143,7 @@ func TestJoinAgainBeforeASponsor(t *testing.T) {
 	}
 }
 
-// TestReturn: who has only their 24 words comes back with a computer that adds itself, and can do with
-// it what the first could.
+// TestReturn checks that a member with only their recovery phrase can add a fully working computer.
 func TestReturn(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
@@ -161,7 +159,7 @@ func TestReturn(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, table)
 
-	// Chi has not heard of the desk.
+	// Chi does not know the new computer yet.
 	street.Part(table)
 	table.Reopen()
 	street.Meet(table, chi)
@@ -173,7 +171,7 @@ func TestReturn(t *testing.T) {
 		t.Errorf("%d cards wait at the door", n)
 	}
 
-	// Words of nobody, and of another than the code is for.
+	// A phrase that belongs to no one, and one that does not match the code.
 	_, err := start.Join(table.Home, start.JoinAs{Code: code, As: "x", Words: "one two"}, ana.Now())
 	nodetest.Refuse(t, err, "phrase/length", "24, 2")
 	_, err = start.Join(table.Home, start.JoinAs{Code: ana.DeviceCode(0), As: "x", Words: words}, ana.Now())
@@ -183,8 +181,8 @@ func TestReturn(t *testing.T) {
 	stranger.Await("a closed door", func(d *desk.Desk) bool { return nodetest.Says(d.ShutOut, replica.DoorUnknownCode) })
 }
 
-// TestComeBack: who left owing comes back to the same account with the 24 words, if a sponsor who was
-// told so admits them.
+// TestComeBack checks that someone who left in debt returns to the same account once a membership
+// admin has been told so and approves.
 func TestComeBack(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -215,8 +213,8 @@ func TestComeBack(t *testing.T) {
 	}
 }
 
-// TestBackInThisHome: who left comes back in the home they had, as another device of the same person,
-// once others know that they left; meanwhile they can read what they could before.
+// TestBackInThisHome checks that a former member can rejoin from their old folder as a new device
+// once the others know of the departure, and can read their records meanwhile.
 func TestBackInThisHome(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]

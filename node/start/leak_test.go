@@ -8,5 +8,5 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestMain holds that what the tests closed leaves no goroutine behind.
+// TestMain checks that the tests leak no goroutines.
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m, goleak.Cleanup(nodetest.RunDir())) }

@@ -51,7 +51,7 @@ func ReadOld(home *keys.Home, s *store.Store, now time.Time) (*Old, error) {
 	switch {
 	case !d.Known:
 		return nil, reason.New("refound/never-admitted")
-	case d.Coop.Outdated() != nil: // its balances are old ones
+	case d.Coop.Outdated() != nil: // this version cannot compute the current balances
 		return nil, d.Coop.Outdated()
 	}
 	old := &Old{State: d.State, words: home.Secrets().Words, Album: photos, Home: home}
@@ -99,10 +99,11 @@ func lastCommit(s *coop.State, h *history.History) time.Time {
 	return time.UnixMilli(h.At(ref).Time).UTC()
 }
 
-// HasWords reports whether the 24 words are in the old home; else they must be typed.
+// HasWords reports whether the old folder has the recovery phrase. If not, the user must type it.
 func (o *Old) HasWords() bool { return o.words != "" }
 
-// Words returns the 24 words of the person: those of the home, else those typed.
+// Words returns the person's recovery phrase, from the old folder or else from
+// typed. It fails if the phrase belongs to someone else.
 func (o *Old) Words(typed string) (string, error) {
 	p, err := keys.ParsePhrase(cmp.Or(o.words, typed))
 	if err != nil {
@@ -114,8 +115,8 @@ func (o *Old) Words(typed string) (string, error) {
 	return p.String(), nil
 }
 
-// Terms returns what a co-op that succeeds this one begins with: its name, purpose, units and
-// bylaws, and all people who are in it with their balances, as this home shows them.
+// Terms returns the successor's founding terms, without founders: the name, purpose,
+// units and bylaws, and all current people with their balances, pending operations included.
 func (o *Old) Terms() (member.Founding, error) {
 	people := o.State.People
 	f := member.Founding{
@@ -145,8 +146,9 @@ func (o *Old) Terms() (member.Founding, error) {
 	return f, nil
 }
 
-// Refound makes, in an empty home, the co-op that succeeds the old one. The founder keeps
-// their 24 words. What is not given of in stays as it was; the units do.
+// Refound creates the successor of old in an empty data folder. The founder keeps
+// the recovery phrase words. Empty fields of in keep their old values, and its units
+// and bylaws are ignored. Call [Old.CarryInto] afterwards.
 func Refound(
 	home *keys.Home, append func(*record.Record) error, old *Old, in FoundAs, words string, now time.Time,
 ) error {
@@ -163,16 +165,17 @@ func Refound(
 	return err
 }
 
-// LeftOut counts what of a co-op is not taken along.
+// LeftOut counts what a successor's founding record cannot hold. [Old.CarryInto]
+// arranges for these to follow as people join.
 type LeftOut struct {
-	Unanswered int // payments and requests
-	Open       int // proposals
-	Budgets    int // lines that are not paid out
-	Limits     int // accounts with a limit of their own
-	Offices    int // of others than the founder
+	Unanswered int // pending payments and requests
+	Open       int // open proposals
+	Budgets    int // budget lines with money left
+	Limits     int // accounts with a personal credit limit
+	Offices    int // roles of people other than the founder
 }
 
-// LeftOut returns what is not taken along.
+// LeftOut counts what the founding record of the successor omits.
 func (o *Old) LeftOut() (n LeftOut) {
 	for _, p := range o.State.Ledger.Payments.All() {
 		if p.Status == ledger.StatusPending {
@@ -202,7 +205,7 @@ func (o *Old) LeftOut() (n LeftOut) {
 	return n
 }
 
-// Drafts returns the person's listings that hold at a time, as they would type them again.
+// Drafts returns the person's listings that are open at the given time.
 func (o *Old) Drafts(now time.Time) (drafts []listing.Draft) {
 	for _, l := range o.State.Listings.All() {
 		owner, _ := o.State.People.Person(l.Owner)
@@ -213,8 +216,8 @@ func (o *Old) Drafts(now time.Time) (drafts []listing.Draft) {
 	return drafts
 }
 
-// Differs says where the opening of a co-op is other than this home would have it, a reason a
-// person; nothing if both say the same.
+// Differs compares a successor's opening with what this folder would have produced.
+// It returns one reason for each person who differs.
 func (o *Old) Differs(f member.Founding) (all []*reason.Reason, err error) {
 	if f.Succeeds.Coop != o.State.People.Coop {
 		return []*reason.Reason{reason.New("refound/no-successor", f.Name, o.State.People.Name)}, nil
@@ -223,7 +226,7 @@ func (o *Old) Differs(f member.Founding) (all []*reason.Reason, err error) {
 	if err != nil {
 		return nil, err
 	}
-	here, there := opened(f), opened(want)
+	here, there := describeOpening(f), describeOpening(want)
 	for _, p := range append(f.Opening, want.Opening...) {
 		a, b := here[p.Root], there[p.Root]
 		switch {
@@ -241,8 +244,8 @@ func (o *Old) Differs(f member.Founding) (all []*reason.Reason, err error) {
 	return all, nil
 }
 
-// opened says what each person of an opening has: "member, 4.50 euro".
-func opened(f member.Founding) map[record.Key]string {
+// describeOpening returns each person's status and balances, such as "member, 4.50 euro".
+func describeOpening(f member.Founding) map[record.Key]string {
 	all := map[record.Key]string{}
 	for _, p := range f.Opening {
 		text := member.StatusAssociate.String()

@@ -27,7 +27,7 @@ func must[T any](t *testing.T) func(T, error) T {
 	}
 }
 
-// readOld reads the co-op of somebody whose node is stopped for good.
+// readOld stops a node and reads its co-op as a predecessor.
 func readOld(t *testing.T, h *nodetest.House) (*start.Old, error) {
 	t.Helper()
 	h.Close()
@@ -38,8 +38,8 @@ func readOld(t *testing.T, h *nodetest.House) (*start.Old, error) {
 	return start.ReadOld(home, s, h.Now())
 }
 
-// TestOldTerms holds what a successor takes along, and that whoever has the old home sees every
-// difference from that.
+// TestOldTerms checks the successor's founding terms, and that an old folder reports every
+// deviation from them.
 func TestOldTerms(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Cleo")
 	bo, cleo := others[0], others[1]
@@ -114,7 +114,7 @@ func differences(t *testing.T, old *start.Old) {
 		func(f *member.Founding) { f.Succeeds.Coop = record.ID{} })
 }
 
-// TestNothingGoesOn: from the home of who has left, or was never let in, no co-op goes on.
+// TestNothingGoesOn checks that a former member or an unadmitted newcomer cannot found a successor.
 func TestNothingGoesOn(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	others[0].Does(wish.Leave{Coop: "Willow Street"})

@@ -14,15 +14,16 @@ import (
 	"coop/node/store"
 )
 
-// Restore fills an empty home with a backup. It becomes another computer of the same person, which adds itself to the
-// co-op by their 24 words: the one of which the backup was made may go on, and no two ever sign in one place. Until all
-// of the backup was read and found whole the home stays empty, also after a crash.
+// Restore unpacks a backup into an empty data folder. The folder becomes a new device
+// of the same person and adds itself with their recovery phrase. The original computer
+// can therefore keep running without equivocation. The folder counts as empty until
+// the whole backup has been verified, even after a crash.
 func Restore(home *keys.Home, from io.Reader, words, computer string) (held backup.Held, err error) {
 	phrase, err := keys.ParsePhrase(words)
 	if err != nil {
 		return held, err
 	}
-	if err := vacant(home); err != nil {
+	if err := checkVacant(home); err != nil {
 		return held, err
 	}
 	err = home.Refill(func() (keys.Secrets, error) {
@@ -41,15 +42,16 @@ func Restore(home *keys.Home, from io.Reader, words, computer string) (held back
 	if err != nil {
 		return held, err
 	}
-	// Without these it only takes longer to find the others, and the home is known by its folder.
+	// These may fail: peers are then found more slowly, and lists show the folder's name.
 	_ = home.RememberPeers(held.Peers)
 	_ = home.SetAddresses(held.Addresses)
 	_ = home.Call(held.Person, held.CoopName)
 	return held, nil
 }
 
-// vacant says why a home without secrets may not be filled: it has records all the same, and those of no backup.
-func vacant(home *keys.Home) error {
+// checkVacant returns an error if the folder has secrets, or has records that do not
+// come from an interrupted restore.
+func checkVacant(home *keys.Home) error {
 	if !home.Empty() {
 		return home.Taken()
 	}
@@ -67,7 +69,7 @@ func vacant(home *keys.Home) error {
 	return nil
 }
 
-// unpack puts what is in a backup into a home, but for its secrets.
+// unpack writes a backup's records, settings and photos into the folder.
 func unpack(home *keys.Home, from io.Reader, root *record.Private) (held backup.Held, err error) {
 	s, err := store.Open(home.StoreDir())
 	if err != nil {

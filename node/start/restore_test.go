@@ -16,8 +16,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestRestore: what is put back is another computer of its person. The old one goes on beside it, both sign, and nobody
-// sees a lie.
+// TestRestore checks that a restored folder is a new device, and that it and the original can both
+// sign without equivocation.
 func TestRestore(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -59,7 +59,7 @@ func TestRestore(t *testing.T) {
 	}
 }
 
-// TestRestoreRefused: a home stays as it was where a backup cannot be put back, and takes a good one then.
+// TestRestoreRefused checks that a failed restore leaves the folder ready for another attempt.
 func TestRestoreRefused(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Offers("Soup", nodetest.Picture(color.White))
