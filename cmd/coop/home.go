@@ -33,10 +33,11 @@ func (t *terminal) homeDir() (string, error) {
 	if dir = start.CurrentDir(dir); !format0.IsFolder(dir) {
 		return dir, nil
 	}
-	if err = reason.New(keys.OldFormat, dir); t.home != "" {
-		err = hinted(err, "run `coop --home "+dir+" upgrade`")
+	command := "coop upgrade"
+	if t.home != "" {
+		command += " --home " + dir
 	}
-	return dir, err
+	return dir, hinted(reason.New(keys.OldFormat, dir), "run `"+command+"`")
 }
 
 // namedDir returns the data folder that the flags or the environment name, or the default one.

@@ -107,7 +107,10 @@ func (t *terminal) fillUpgrade(dir string, u upgrading, code string) error {
 		return err
 	}
 	in := start.UpgradeAs{Code: code, Force: u.force, Title: restoreTitle}
-	if err := old.CheckUpgrade(in, t.now()); err != nil {
+	if err := old.CheckUpgrade(in, t.now()); reason.Is(err, "upgrade/not-first") {
+		return hinted(err, "ask them for an invitation code, then run `coop upgrade -`. If that computer is no "+
+			"longer available, agree on one member who runs `coop upgrade --first`")
+	} else if err != nil {
 		return err
 	}
 	if old.NeedsWords(code) {
@@ -163,7 +166,8 @@ func (t *terminal) useAnotherCode(ctx context.Context, dir string, status api.St
 	if status.Joined {
 		invite, err := member.ParseInvite(code)
 		if err == nil && invite.Coop != status.Coop.ID {
-			err = reason.New("upgrade/two-successors")
+			err = hinted(reason.New("upgrade/two-successors"), "if two members both upgraded first, agree on one. "+
+				"The other runs `coop home remove`, and then upgrades again with a code")
 		}
 		return err
 	}

@@ -27,8 +27,8 @@ var upgrade = Table{
 	},
 	"upgrade/not-first": {
 		Text: "{0} upgrades first, on the computer {1q}, so that the co-op does not split in two",
-		Hint: "ask {0} for an invitation code, then run `coop upgrade -`. If that computer is no longer available, " +
-			"agree on one member who runs `coop upgrade --first`",
+		Hint: "ask {0} for an invitation code. If that computer is no longer available, agree on one member who " +
+			"upgrades first",
 	},
 	"upgrade/not-member": {
 		Text: "the data folder {0} does not belong to a current member, so there is nothing to upgrade",
@@ -54,12 +54,12 @@ var upgrade = Table{
 	},
 	"upgrade/two-successors": {
 		Text: "this data folder is already up to date, and that code is for a different co-op",
-		Hint: "if two members both upgraded first, agree on one. The other runs `coop home remove` and then " +
+		Hint: "if two members both upgraded first, agree on one. The other removes the new data folder and " +
 			"upgrades again with a code",
 	},
 	"upgrade/unfinished": {
 		Text:   "the upgrade into {0} did not finish",
-		Hint:   "run `coop upgrade` on the old data folder again",
+		Hint:   "upgrade the old data folder again",
 		Status: Failed,
 	},
 	"upgrade/unwritten": {
