@@ -34,7 +34,7 @@ func runMixed(t *testing.T, first, second string) {
 		return second
 	}), "")
 	// The story has already compared the state digests after every step.
-	for _, query := range [][]string{{"ledger"}, {"proposal", "list"}, {"member", "list"}} {
+	for _, query := range [][]string{{"ledger", "show", "Cleo"}, {"ledger", "show", "treasury"}, {"ledger", "payments"}, {"proposal", "list"}} {
 		if a, b := s.do("ana", query...), s.do("bo", query...); a != b {
 			t.Errorf("coop %s differs:\n%s\n\n%s", query, a, b)
 		}

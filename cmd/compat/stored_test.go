@@ -39,6 +39,7 @@ func compareCall(t *testing.T, was, is call) {
 	switch {
 	case is.Status != was.Status:
 		t.Errorf("%s: exit status was %d and is now %d\n%s", was, was.Status, is.Status, is.Stderr)
+	case was.Args[0] == "vote": // signs a new record, with a new id, every time
 	case wantsJSON(was) && was.Status != 0:
 		changes = lost("", decodeAll(t, was.Stderr), decodeAll(t, is.Stderr), mayDiffer)
 	case wantsJSON(was):
@@ -63,29 +64,27 @@ func mayDiffer(object map[string]any, path, name string) bool {
 	return slices.Contains([]string{"heard", "out_of_reach", "news", "events", "over"}, name)
 }
 
-// proseColumns lists the piped columns that hold a message, by command.
-var proseColumns = map[string][]int{"log": {6}, "trouble": {3, 4}}
+// looseColumns lists, by command, the piped columns that hold a message or the
+// time at which a member was last heard from.
+var looseColumns = map[string][]int{"log": {6}, "trouble": {4}, "member list": {5}}
 
 // lostCells compares piped tables. Rows may gain columns at the end.
 func lostCells(was, is call) []string {
-	var old, current []any
-	for row := range strings.Lines(was.Stdout) {
-		old = append(old, cells(row, proseColumns[was.Args[0]]))
-	}
-	for row := range strings.Lines(is.Stdout) {
-		current = append(current, cells(row, proseColumns[was.Args[0]]))
-	}
-	return lost("row", old, current, func(map[string]any, string, string) bool { return false })
+	loose := looseColumns[strings.Join(was.Args, " ")]
+	return lost("row", rows(was.Stdout, loose), rows(is.Stdout, loose), func(map[string]any, string, string) bool { return false })
 }
 
-// cells returns a row as an object with the keys "A", "B" and so on. Of a
-// message it keeps only whether there is one.
-func cells(row string, prose []int) map[string]any {
-	all := map[string]any{}
-	for i, cell := range strings.Split(strings.TrimSuffix(row, "\n"), "\t") {
-		if all[string(rune('A'+i))] = cell; slices.Contains(prose, i) {
-			all[string(rune('A'+i))] = cell != ""
+// rows returns each row of a table as an object with the keys "A", "B" and so
+// on. Of a loose column it keeps only whether the cell is filled.
+func rows(table string, loose []int) (all []any) {
+	for line := range strings.Lines(table) {
+		row := map[string]any{}
+		for i, cell := range strings.Split(strings.TrimSuffix(line, "\n"), "\t") {
+			if row[string(rune('A'+i))] = cell; slices.Contains(loose, i) {
+				row[string(rune('A'+i))] = cell != ""
+			}
 		}
+		all = append(all, row)
 	}
 	return all
 }
