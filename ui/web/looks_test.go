@@ -10,10 +10,8 @@ import (
 	"image/color"
 	"image/draw"
 	"image/png"
-	"log/slog"
 	"maps"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -44,6 +42,7 @@ var sights = []struct {
 }{
 	{"everyday", everydayPages}, {"first", firstPages}, {"decisions", decisionPages}, {"money", moneyPages},
 	{"history", historyPages}, {"photos", photoPages}, {"homes", homePages}, {"trouble", troublePages},
+	{"offers", offerPages}, {"people", peoplePages}, {"settings", settingsPages},
 }
 
 // looked is what was looked at: the paths of the window's table, and its templates.
@@ -272,71 +271,14 @@ func small(b []byte) ([]byte, error) {
 	return file.Bytes(), err
 }
 
-// decisionPages looks at the pages of what is decided.
-func decisionPages(t *testing.T, ctx context.Context) {
-	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza", "Emre", "Fatou", "Grzegorz")
-	all := append(others, ana)
-	a := sit(t, ana)
-	text := "On Thursdays we carry forty crates from the depot to eleven doors, and one bike makes the trip four times." +
-		"\n\n- It lives in the shed behind the depot.\n- On other days anybody can borrow it."
-	bike := others[5].Does(wish.OpenProposal{Title: "A second cargo bike for the Thursday round", Text: text,
-		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
-	flour := others[0].Does(wish.OpenProposal{Title: "Flour from the mill in Oss, once a month",
-		Effects: []string{"budget:Bo,60 euro,flour"}})
-	others[1].Does(wish.OpenProposal{Title: "Open the depot on Wednesdays too"})
-	draft := others[2].Does(wish.DraftProposal{Title: "House rules for the shed", Text: "Close the door.\n\nLight off at ten."})
-	nodetest.AwaitSame(all...)
-	others[0].Does(wish.Vote{Proposal: bike.String(), Option: "yes", Reason: "The round is three hours of my Thursday."})
-	others[3].Does(wish.Vote{Proposal: bike.String(), Option: "no", Reason: "480 euro is a quarter of what we have."})
-	others[4].Does(wish.Vote{Proposal: bike.String(), Option: "yes"})
-	others[2].Does(wish.Vote{Proposal: bike.String(), Option: "abstain"})
-	others[3].Does(wish.Comment{About: bike.String(), Text: "Has anybody asked what a month of rent would be?"})
-	for i, h := range all {
-		h.Does(wish.Vote{Proposal: flour.String(), Option: []string{"yes", "no", "yes", "yes"}[i%4]})
-	}
-	others[0].Does(wish.EditText{Draft: draft.String(), Text: "Close the door behind you.\n\nLight off at ten."})
-	bell := ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String()
-	ana.Does(wish.WithdrawProposal{Proposal: bell})
-	nodetest.AwaitSame(all...)
-	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()))
-	looks(t, ctx, a, map[string]string{
-		"decisions": "/decisions", "decision": "/decisions/" + bike.String(), "passed": "/decisions/" + flour.String(),
-		"decision-new": "/decisions/new", "budget": "/decisions/new?what=budget", "tellers": "/decisions/new?what=tellers",
-		"office": "/decisions/new?what=office", "draft": "/drafts/" + draft.String(), "draft-new": "/drafts/new",
-		"bylaws": "/bylaws", "bylaw": "/decisions/new?what=bylaw",
-		"nouns":     "/decisions/new?what=bylaw&clause=unit-nouns/hour",
-		"withdrawn": "/decisions/" + bell, "poll": "/decisions/new?what=poll", "members": "/decisions/new?what=members",
-		"rest": "/decisions/new?what=rest", "expel": "/decisions/new?what=expel", "readmit": "/decisions/new?what=readmit",
-		"credit-limit": "/decisions/new?what=credit-limit", "budget-end": "/decisions/new?what=budget-end",
-		"decision-refused": "/decisions/new?what=rest with do=look", "decision-look": "/decisions/new?what=rest with do=look&who=" + id(ana),
-		"draft-look": "/decisions/new?what=poll with do=look&title=x&draft=" + draft.String(),
-	})
+// everyday is a co-op with some listings, a proposal and a payment, seen in Ana's browser.
+type everyday struct {
+	ana              *person
+	bo               *nodetest.House
+	bread, mine, jam string // paths of Bo's listing and Ana's, and the id of a closed one
 }
 
-// firstPages looks at the pages of who is in no co-op yet.
-func firstPages(t *testing.T, ctx context.Context) {
-	p := stand(t)
-	run(t, ctx, chromedp.Navigate(p.at+p.window.Ticket()))
-	looks(t, ctx, p, map[string]string{"welcome": "/welcome", "found": "/found", "join": "/join", "back": "/join?back=1",
-		"restore": "/restore", "join-refused": "/join with do=look&code=coop1", "found-refused": "/found with name=x&unit=hour&own=Hours"})
-	street, ana, _ := nodetest.Willow(t, true)
-	invite, err := ana.Invite(t.Context(), 1, 0, true) // nobody lets him in
-	if err != nil {
-		t.Fatal(err)
-	}
-	looks(t, ctx, p, map[string]string{"join-name": "/join with do=look&code=" + invite.Code})
-	bo := nodetest.Join(t, street, invite.Code, "Bo")
-	street.Meet(ana, bo)
-	b := sit(t, bo)
-	run(t, ctx, chromedp.Navigate(b.at+b.window.Ticket()))
-	looks(t, ctx, b, map[string]string{"wait": "/wait", "wait-stick": "/sync/stick"})
-	other := httptest.NewServer(web.New([32]byte{2}, slog.New(slog.DiscardHandler)).Handler())
-	t.Cleanup(other.Close)
-	looks(t, ctx, &person{at: other.URL}, map[string]string{"closed": "/"})
-}
-
-// everydayPages looks at the pages of every day.
-func everydayPages(t *testing.T, ctx context.Context) {
+func newEveryday(t *testing.T, ctx context.Context) everyday {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, b := sit(t, ana), sit(t, others[0])
 	bread := path(b.post("/offers/new", "kind", "offer", "title", "Stone-oven bread, baked on Fridays", "price", "3.30 euro/piece",
@@ -356,18 +298,9 @@ func everydayPages(t *testing.T, ctx context.Context) {
 	ana.Does(wish.CloseListing{ID: jam})
 	nodetest.AwaitSame(append(others, ana)...)
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()))
-	looks(t, ctx, a, map[string]string{
-		"home": "/", "offers": "/offers", "offer": bread, "offer-edit": mine + "/edit", "offer-new": "/offers/new",
-		"erase": strings.Replace(mine, "offers", "erase", 1), "erase-other": strings.Replace(bread, "offers", "erase", 1),
-		"words": "/words", "people": "/people",
-		"person": "/people/" + id(others[0]), "register": "/people/register", "invites": "/invites",
-		"computer": "/computer", "news": "/news", "sync": "/sync", "stick": "/sync/stick", "trouble": "/trouble", "find": "/find?q=b",
-		"pictures": "/sync/pictures with do=", "pasts": "/computer/past",
-		"past":        "/computer/past with do=read&id=" + hidden(a.imports(200, otherBooks(t)), "id"),
-		"words-check": "/words/check", "words-wrong": "/words/check with word=no", "me": "/people/" + id(ana), "ended": "/offers/" + jam,
-		"offers-ended": "/offers?which=over", "offers-nearest": "/offers?q=bred", "offers-none": "/offers?q=zebra",
-		"offer-refused": "/offers/new with kind=offer&title=Jam&price=3,", "find-nothing": "/find", "find-none": "/find?q=zebra",
-		"find-nearest": "/find?q=chiaro", "lost": "/nowhere", "no-offer": "/offers/" + strings.Repeat("a", 52),
-		"declined": "/money/unpaid", "euro": "/money/euro",
-	})
+	return everyday{a, others[0], bread, mine, jam}
+}
+
+func everydayPages(t *testing.T, ctx context.Context) {
+	looks(t, ctx, newEveryday(t, ctx).ana, map[string]string{"home": "/", "news": "/news", "lost": "/nowhere"})
 }

@@ -17,7 +17,7 @@ import (
 	"coop/ui/api"
 )
 
-//go:embed static
+//go:embed static styles
 var files embed.FS
 
 // asset is a file that pages need.
@@ -32,15 +32,19 @@ type asset struct {
 var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 	all = map[string]asset{}
 	sum := sha256.New()
+	add := func(name string, b []byte) {
+		sum.Write([]byte(name))
+		sum.Write(b)
+		small := sync.OnceValue(func() []byte { return compressed(b) })
+		all[strings.TrimPrefix(name, "static/")] = asset{mime.TypeByExtension(path.Ext(name)), b, small}
+	}
+	add("style.css", styleSheet())
 	err := fs.WalkDir(files, "static", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
 		}
 		b, err := files.ReadFile(name)
-		sum.Write([]byte(name))
-		sum.Write(b)
-		small := sync.OnceValue(func() []byte { return compressed(b) })
-		all[strings.TrimPrefix(name, "static/")] = asset{mime.TypeByExtension(path.Ext(name)), b, small}
+		add(name, b)
 		return err
 	})
 	if err != nil {
@@ -48,6 +52,17 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 	}
 	return all, static + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 })
+
+// styleSheet joins the files in styles in the order of their names, so that a
+// page needs only one request.
+func styleSheet() (css []byte) {
+	names, _ := fs.Glob(files, "styles/*.css")
+	for _, name := range names {
+		b, _ := files.ReadFile(name) // embedded, so reading cannot fail
+		css = append(css, b...)
+	}
+	return css
+}
 
 const static = "/static/"
 

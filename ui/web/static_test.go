@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"net/http"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -44,7 +45,8 @@ func TestIcons(t *testing.T) {
 func TestNothingFromOutside(t *testing.T) {
 	outside := regexp.MustCompile(`(?:https?:)?//[a-z0-9.-]+\.[a-z]{2,}[^\s"'<>)]*`)
 	err := fs.WalkDir(os.DirFS("."), ".", func(path string, d fs.DirEntry, err error) error {
-		served := strings.HasPrefix(path, "static/") && !strings.HasSuffix(path, ".txt") || strings.HasPrefix(path, "pages/")
+		served := strings.HasPrefix(path, "static/") && !strings.HasSuffix(path, ".txt") || strings.HasPrefix(path, "pages/") ||
+			strings.HasPrefix(path, "styles/")
 		if err != nil || d.IsDir() || !served {
 			return err
 		}
@@ -66,9 +68,17 @@ func TestNothingFromOutside(t *testing.T) {
 func TestAssets(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.get("/"))
-	whole, err := os.ReadFile("static/style.css")
-	if err != nil || path == "" {
-		t.Fatalf("the page has no style sheet: %v", err)
+	var whole []byte
+	names, _ := filepath.Glob("styles/*.css")
+	for _, name := range names {
+		b, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		whole = append(whole, b...)
+	}
+	if whole == nil || path == "" {
+		t.Fatal("the page has no style sheet")
 	}
 	for accepts, want := range map[string]string{"gzip, br": "gzip", "identity": ""} {
 		req, err := http.NewRequest(http.MethodGet, ana.at+path, nil)

@@ -11,6 +11,7 @@ import (
 	"html/template"
 	"log/slog"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -20,83 +21,8 @@ import (
 	"coop/ui/words"
 )
 
-// table has every page: its path, who shows it, and what can be done on it, by the name of the
-// button that was pressed.
-var table = []page{
-	{"/", home, homeActs},
-
-	{"/news", news, acts{"seen": sawNews, "hear": hear}},
-
-	{"/offers", offers, nil},
-	{"/offers/new", newOffer, acts{"": addOffer}},
-	{"/offers/{id}", offer, withTalk(acts{"close": closeOffer, "reopen": reopenOffer, "renew": renewOffer})},
-	{"/offers/{id}/edit", editOffer, acts{"": saveOffer}},
-	{"/offers/{id}/history", versions, nil},
-	{"/offers/{id}/history/{edit}", version, acts{"": bringBack}},
-	{"/erase/{id}", erasure, acts{"": erase}},
-
-	{"/decisions", decisions, nil},
-	{"/decisions/new", newDecision, acts{"look": lookAtDecision, "change": change, "open": openDecision}},
-	{"/decisions/{id}", decision, withTalk(acts{"vote": vote, "withdraw": withdraw, "close": closeDecision})},
-	{"/decisions/{id}/proof", proof, acts{"stay": stay}},
-	{"/drafts/new", newDraft, acts{"": addDraft}},
-	{"/drafts/{id}", draft, acts{"": saveDraft}},
-	{"/drafts/{id}/history", versions, nil},
-	{"/drafts/{id}/history/{edit}", version, acts{"": bringBack}},
-	{"/bylaws", bylaws, nil},
-
-	{"/money", money, moneyActs},
-	{"/money/{unit}", money, moneyActs},
-	{"/money/pay", pay, payActs},
-	{"/money/ask", pay, payActs},
-	{"/money/statement", statement, nil},
-	{"/money/unpaid", unpaid, nil},
-	{"/payments/{id}", payment, acts{"accept": acceptThis, "decline": declineThis, "cancel": cancelThis,
-		"back": giveBack}},
-	{"/treasury", treasury, acts{"stay": stay}},
-	{"/treasury/pay", payPart, acts{"sign": signPart}},
-
-	{"/words", paper, acts{"stay": stay}},
-	{"/words/check", paperCheck, acts{"": forgetWords, "stay": stay}},
-	{"/words/spare", spare, acts{"": nameSpare}},
-	{"/wait", wait, nil},
-
-	{"/people", directory, acts{"admit": admit}},
-	{"/people/{id}", person, nil},
-	{"/people/register", register, nil},
-	{"/invites", invites, acts{"": invite, "back": takeBackInvite, "keep": keepCode, "poster": keepCode}},
-
-	{"/computer", computer, acts{"rename": rename, "out": takeOut, "seat": passSeat, "clock": clockOK,
-		"trust": trustHome, "backup": keepBackup, "leave": leave, "stop": stop, "habits": keepHabits, "keys": useKeys,
-		"theme": useTheme}},
-	{"/computer/guard", guardPage, acts{"": protect, "lock": lock}},
-	{"/computer/lost", lostComputer, acts{"out": takeOut, "seat": passSeat, "back": takeBackInvite}},
-	{pastPath, pasts, acts{"": importPast, "read": readPast, "remove": removePast}},
-	{"/remove", removal, acts{"": remove}},
-	{"/sync", syncPage, acts{"": askForNews, "relay": switchRelay}},
-	{stickPath, stick, acts{"": readNews, "save": saveNews, "admit": admit}},
-	{picturesPath, pictures, acts{"": firstParcel, "scan": scanPart, "take": takeParcel}},
-	{"/sync/others", reseat, acts{"replace": replaceTellers, "look": lookAtReseat, "sign": signReseat,
-		"keep": keepReseat}},
-	{"/trouble", troubles, nil},
-	{"/trouble/{id}", trouble, nil},
-	{"/records/{id}", signedRecord, nil},
-	{"/records/{id}/proof", recordProof, acts{"stay": stay}},
-	{"/find", find, nil},
-}
-
-// first has the pages of a home that has no co-op yet.
-var first = []page{
-	{"/welcome", welcome, nil},
-	{"/found", found, acts{"": foundCoop}},
-	{"/join", join, acts{"look": look, "scan": scanCode, "": joinCoop}},
-	{"/restore", restore, acts{"": putBack}},
-}
-
-// always has the pages that are there with a co-op and without one.
-var always = []page{
-	{"/homes", homes, acts{"open": openHome, "upgrade": upgradeHome}},
-}
+// table lists the pages of a co-op.
+var table = slices.Concat(homeRoutes, offersRoutes, decisionsRoutes, moneyRoutes, peopleRoutes, settingsRoutes)
 
 // page is one address.
 type page struct {

@@ -1,0 +1,20 @@
+package web_test
+
+import (
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// TestFind: one field finds people, offers and decisions.
+func TestFind(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Émile")
+	a := sit(t, ana)
+	a.post("/offers/new", "kind", "offer", "title", "Emil and the detectives")
+	others[0].Does(wish.OpenProposal{Title: "A key for Emile"})
+	nodetest.AwaitSame(ana, others[0])
+	says(t, a.get("/find?q=emil"), "People ÉÉmileMember", "Emil and the detectives", "A key for Emile")
+	says(t, a.get("/find?q=zebra"), "Nothing has all these words.")
+	says(t, a.get("/find"), "Find")
+}

@@ -1,0 +1,94 @@
+package web_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// TestOffer: somebody puts up an offer, another asks about it, and its owner changes it.
+func TestOffer(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	_ = street
+	a, b := sit(t, ana), sit(t, others[0])
+	page := a.post("/offers/new", "kind", "offer", "title", "Bread", "price", "3.30 euro", "text", "Every *Friday*.")
+	says(t, page, "Bread", "3.30 euro", "Every Friday.")
+	nodetest.AwaitSame(ana, others[0])
+	says(t, b.get("/offers"), "Bread", "Ana")
+}
+
+// TestEnded: what is closed, or over, stands among what has ended and nowhere else; but for its owner, who sees which it is.
+func TestEnded(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a, b := sit(t, ana), sit(t, others[0])
+	says(t, a.get("/offers?which=over"), "Nothing has ended yet.")
+	a.post("/offers/new", "kind", "offer", "title", "Plums", "expires", ana.Now().Format(time.DateOnly))
+	a.post(path(a.post("/offers/new", "kind", "offer", "title", "Honey")), "do", "close")
+	a.post("/offers/new", "kind", "offer", "title", "Bread")
+	nodetest.AwaitSame(ana, others[0])
+	for _, h := range []*nodetest.House{ana, others[0]} {
+		h.Sleep(48 * time.Hour)
+	}
+	silent(t, b.get("/offers"), "Plums", "Honey")
+	silent(t, b.get("/offers?which=over"), "Bread")
+	says(t, b.get("/offers?which=over&q=plum"), "Offer · ended Plums")
+	says(t, a.get("/offers?which=mine"), "Offer · ended Plums", "Offer · closed Honey", "Offer Bread")
+}
+
+// TestNearest: who mistypes what they look for sees what is nearest to it, and who finds nothing is told so.
+func TestNearest(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Chiara")
+	a := sit(t, ana)
+	a.post("/offers/new", "kind", "offer", "title", "Stone-oven Bread")
+	others[0].Does(wish.OpenProposal{Title: "A bicycle for the depot"})
+	nodetest.AwaitSame(ana, others[0])
+	says(t, a.get("/offers?q=bred"), "Nothing has all these words. Here is what has “Bread”:", "Stone-oven Bread")
+	silent(t, a.get("/offers?q=stone"), "Nothing has")
+	silent(t, a.get("/offers?q=bicicle"), "Here is what")
+	silent(t, a.get("/offers?q=bred&which=need"), "Here is what", "Stone-oven")
+	says(t, a.get("/find?q=bicicle"), "Here is what has “bicycle”:", "A bicycle for the depot")
+	says(t, a.get("/find?q=chiaro"), "Here is what has “Chiara”:", "People C")
+	silent(t, a.get("/find?q=zebra"), "Here is what")
+}
+
+// TestOlderForm: a form of an offer that is older than what it changes undoes nothing. What two changed stays as it
+// is, with the difference beside what was typed; and what nobody typed settles nothing.
+func TestOlderForm(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
+	street.Meet(ana, phone)
+	phone.Await("it is let in", nodetest.Joined)
+	a, b := sit(t, ana), sit(t, phone)
+	at := path(a.post("/offers/new", "kind", "offer", "title", "Bread", "price", "3 euro", "text", "Old"))
+	nodetest.AwaitSame(ana, phone)
+	older := hidden(a.get(at+"/edit"), "base")
+	b.post(at+"/edit", "base", older, "kind", "offer", "title", "Bread", "price", "4 euro", "text", "New")
+	nodetest.AwaitSame(ana, phone)
+	says(t, a.post(at+"/edit", "base", older, "kind", "offer", "title", "Rye", "price", "3 euro", "text", "Old"),
+		"Rye", "4 euro", "New")
+
+	page := a.posted(at+"/edit", http.StatusConflict, "base", older, "kind", "offer", "title", "Rye", "price", "5 euro",
+		"text", "Old")
+	says(t, page, "It was changed meanwhile", "3 euro", "4 euro")
+	if got := value(t, page, "price"); got != "5 euro" {
+		t.Errorf("what was typed is gone: the price is %q", got)
+	}
+	newer := hidden(page, "base")
+	says(t, a.post(at+"/edit", "base", newer, "kind", "offer", "title", "Rye", "price", "5 euro", "text", "New"), "5 euro")
+
+	nodetest.AwaitSame(ana, phone)
+	street.Part(phone)
+	for price, h := range map[string]*nodetest.House{"6 euro": ana, "7 euro": phone} {
+		h.Does(wish.EditListing{ID: strings.TrimPrefix(at, "/offers/"), Listing: wish.Listing{Price: &price}})
+	}
+	street.Meet(ana, phone)
+	nodetest.AwaitSame(ana, phone)
+	page = a.get(at + "/edit")
+	page = a.post(at+"/edit", "base", hidden(page, "base"), "kind", "offer", "title", "Barley",
+		"price", value(t, page, "price"), "text", "New")
+	says(t, page, "Barley", "6 euro", "7 euro")
+}

@@ -1,0 +1,12 @@
+package web
+
+// peopleRoutes lists the pages of the People section.
+var peopleRoutes = []page{
+	{"/wait", wait, nil},
+	{"/people", directory, acts{"admit": admit}},
+	{"/people/{id}", person, nil},
+	{"/people/register", register, nil},
+	{"/invites", invites, acts{"": invite, "back": takeBackInvite, "keep": keepCode, "poster": keepCode}},
+	{"/trouble", troubles, nil},
+	{"/trouble/{id}", trouble, nil},
+}
