@@ -4,7 +4,7 @@ package words
 var apiv1 = Table{
 	"node/older-version": {
 		Text:   "an older version of Coop is running for this data folder",
-		Hint:   "stop it with `coop down`, then run `coop upgrade`",
+		Hint:   "quit it, then open this version to upgrade your data",
 		Status: Unavailable,
 	},
 }
