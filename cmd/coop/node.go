@@ -47,6 +47,7 @@ func peersCmd(t *terminal) *cobra.Command {
 }
 
 func (t *terminal) peers(out api.PeersA) {
+	t.warn(out.OtherVersion)
 	var rows [][]string
 	for _, p := range out.Peers {
 		rows = append(rows, []string{nameOf(p.Member), line(p.Device), peerState(p), t.when(p.Heard), p.Addr})
@@ -206,6 +207,10 @@ func syncCmd(t *terminal) *cobra.Command {
 }
 
 func (t *terminal) synced(out api.SyncA) {
+	t.warn(out.OtherVersion)
+	if out.Peers == 0 && out.OtherVersion != nil {
+		return
+	}
 	if out.Peers == 0 {
 		t.note("! no peer is connected: is another computer of the co-op on, and on this network?")
 		t.note("  next: or by an address, as `coop peers` there shows it: coop sync ADDR")
