@@ -4,7 +4,7 @@ package words
 var formats = Table{
 	"home/old-format": {
 		Text:   "the data folder {0} is from an earlier version of Coop and needs an upgrade. Nothing was changed",
-		Hint:   "run `coop upgrade`",
+		Hint:   "open Coop and choose Upgrade co-op",
 		Status: Failed,
 	},
 	"store/other-version": {
