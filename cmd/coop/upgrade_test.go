@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"math/rand/v2"
+	"net/url"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -238,17 +239,52 @@ func TestUpgrade(t *testing.T) {
 	}
 }
 
+// forgetFormat0Words removes the recovery phrase from an old folder, and returns it.
+func (h harm) forgetFormat0Words(home string) string {
+	var secrets map[string]any
+	b, err := os.ReadFile(h.home(home + "/secrets"))
+	check(h.t, errors.Join(err, json.Unmarshal(b, &secrets)))
+	words := secrets["words"].(string)
+	secrets["words"] = ""
+	b, err = json.Marshal(secrets)
+	check(h.t, errors.Join(err, os.WriteFile(h.home(home+"/secrets"), b, 0o600)))
+	return words
+}
+
+// TestUpgradeInTheBrowser upgrades two members with the page's button. A folder of
+// Ana's that lacks the recovery phrase then follows as her second computer.
+func TestUpgradeInTheBrowser(t *testing.T) {
+	h, second := unpackFormat0(t), unpackFormat0(t)
+	press := func(home, offer, code string) *seat {
+		s := sitDown(t, h.home(home))
+		s.awaits("/", offer)
+		return s.next("/homes", url.Values{"do": {"upgrade"}, "home": {h.home(home)}, "code": {code}})
+	}
+	ana := press("ana", "You upgrade first", "")
+	ana.awaits("/offers", "Brown bread")
+	ana.awaits("/computer/past", "aiting for Bo to join")
+	history := ana.post("/computer/past", url.Values{"do": {"read"}, "id": {"Willow Street"}})
+	for _, want := range []string{"mine is broken", "Is there spelt too?", "wheel fixed", "Opening hours"} {
+		if !strings.Contains(history, want) {
+			t.Errorf("the history page lacks %q", want)
+		}
+	}
+	press("bo", "sends you an invitation code", h.coop("ana", "invite", "--quiet")).awaits("/offers", "Brown bread")
+	h.until("Bo is treasurer again", func() bool { return strings.Contains(h.coop("bo", "member", "show", "Bo"), "treasurer") })
+
+	second.forgetFormat0Words("ana")
+	second.coop("ana", append([]string{"upgrade", h.coop("ana", "device", "invite", "--quiet")}, onLoopback...)...)
+	if got := second.coop("ana", "listing", "list", "--mine"); strings.Count(got, "Brown bread") != 1 {
+		t.Errorf("the second computer lists:\n%s", got)
+	}
+	wantHistory(second, "ana")
+}
+
 // TestUpgradeGuards covers a missing recovery phrase, a folder in the way, a
 // running old program, and two members who both upgrade first.
 func TestUpgradeGuards(t *testing.T) {
 	h := unpackFormat0(t)
-	var secrets map[string]any
-	b, err := os.ReadFile(h.home("bo/secrets"))
-	check(t, errors.Join(err, json.Unmarshal(b, &secrets)))
-	check(t, os.WriteFile(h.home("words"), []byte(secrets["words"].(string)), 0o600))
-	secrets["words"] = ""
-	b, _ = json.Marshal(secrets)
-	check(t, os.WriteFile(h.home("bo/secrets"), b, 0o600))
+	check(t, os.WriteFile(h.home("words"), []byte(h.forgetFormat0Words("bo")), 0o600))
 	h.wantRefusal("usage", "bo", "upgrade", "--first")
 	h.coop("bo", "upgrade", "--first", "--words", h.home("words"))
 

@@ -30,6 +30,7 @@ func (s *shelf) Homes() []web.Home {
 		{Dir: "/a", Name: "a", Person: "Ana", Coop: "Willow Street", Here: true}, {Dir: "/b", Name: "b", Person: "Bo", Coop: "Brass Band"},
 		{Dir: "/old", Name: "old", Why: reason.New("secrets/other-version", "/old/secrets")},
 		{Dir: "/c", Name: "c", Person: "Chi", Coop: "Choir", Why: reason.New("keys/locked")},
+		{Dir: "/d", Name: "d", Person: "Dee", Coop: "Hill Farm", Upgrade: &web.Upgrade{First: "Eli", Computer: "desk", NeedsWords: true}},
 	}
 }
 
