@@ -24,13 +24,14 @@ import (
 )
 
 // homeDir returns the data folder to use. That is the upgrade of the named folder
-// if it has one. A folder that still needs an upgrade is returned with an error.
+// if it has one. A folder that still needs an upgrade is returned with an error,
+// unless the old program runs on it: that one can be reached, and stopped.
 func (t *terminal) homeDir() (string, error) {
 	dir, err := t.namedDir()
 	if err != nil {
 		return "", err
 	}
-	if dir = start.CurrentDir(dir); !format0.IsFolder(dir) {
+	if dir = start.CurrentDir(dir); !format0.IsFolder(dir) || runs(dir) {
 		return dir, nil
 	}
 	command := "coop upgrade"
