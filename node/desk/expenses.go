@@ -29,14 +29,14 @@ func (d *Desk) BudgetPurpose(key ledger.BudgetKey) string {
 // PaymentPurpose returns the purpose of the budget line from which the treasury made a payment, or "" for any other
 // payment.
 func (d *Desk) PaymentPurpose(p ledger.Payment) string {
-	if key, ok := d.budgetLineOf(p); ok {
+	if key, ok := d.BudgetLineOf(p); ok {
 		return d.BudgetPurpose(key)
 	}
 	return ""
 }
 
-// budgetLineOf returns the budget line from which a payment was made.
-func (d *Desk) budgetLineOf(p ledger.Payment) (key ledger.BudgetKey, ok bool) {
+// BudgetLineOf returns the budget line from which a payment was made.
+func (d *Desk) BudgetLineOf(p ledger.Payment) (key ledger.BudgetKey, ok bool) {
 	if p.From != d.State.People.Coop {
 		return key, false
 	}
@@ -69,7 +69,7 @@ func (d *Desk) instalmentDue(key ledger.BudgetKey, b ledger.Budget) bool {
 			continue
 		}
 		if p, _ := d.State.Ledger.Payments.Get(entry.Payment); p.For == key.Proposal {
-			if from, ok := d.budgetLineOf(p); ok && from == key {
+			if from, ok := d.BudgetLineOf(p); ok && from == key {
 				return p.Time <= periodStart
 			}
 		}
