@@ -1,4 +1,3 @@
-// This test holds that what the documents name is there and runs in `make check`.
 package coop_test
 
 import (
@@ -10,7 +9,7 @@ import (
 	"testing"
 )
 
-// makefile returns what each target needs, and the lines it runs.
+// makefile returns the prerequisites and the recipe of each target.
 func makefile(t *testing.T) (needs, runs map[string][]string) {
 	t.Helper()
 	b, err := os.ReadFile("Makefile")
@@ -30,11 +29,11 @@ func makefile(t *testing.T) (needs, runs map[string][]string) {
 	return needs, runs
 }
 
-// TestTargetsRun: every target of the Makefile, and so every one that a document
-// names, is run by `make check`, at least in small.
+// TestTargetsRun checks that "make check" runs every target, at least on a small
+// workload, and that every target that the docs name exists.
 func TestTargetsRun(t *testing.T) {
 	needs, runs := makefile(t)
-	ran := []string{"clean", "check"} // clean takes away what was built
+	ran := []string{"clean", "check"} // clean would delete the build
 	for todo := []string{"check"}; len(todo) > 0; todo = todo[1:] {
 		next := slices.Clone(needs[todo[0]])
 		for _, line := range runs[todo[0]] {
@@ -46,12 +45,12 @@ func TestTargetsRun(t *testing.T) {
 	}
 	for target := range needs {
 		if !slices.Contains(ran, target) {
-			t.Errorf("`make check` does not come to `make %s`", target)
+			t.Errorf("`make check` does not run `make %s`", target)
 		}
 	}
 	for _, line := range runs["small"] {
 		if !strings.HasPrefix(line, "timeout ") {
-			t.Errorf("%q has no end", line)
+			t.Errorf("%q has no timeout", line)
 		}
 	}
 	for _, doc := range documents(t) {
@@ -61,7 +60,7 @@ func TestTargetsRun(t *testing.T) {
 		}
 		for _, m := range regexp.MustCompile("(?:`|\n    |\n)make ([a-z]+)").FindAllStringSubmatch(string(b), -1) {
 			if _, there := needs[m[1]]; !there {
-				t.Errorf("%s names `make %s`, which is not there", doc, m[1])
+				t.Errorf("%s names `make %s`, which does not exist", doc, m[1])
 			}
 		}
 	}
@@ -78,4 +77,45 @@ func documents(t *testing.T) []string {
 		t.Fatal(err)
 	}
 	return append(top, below...)
+}
+
+var (
+	link    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
+	heading = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	code    = regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+)
+
+// TestLinksResolve checks the relative links in the docs, including their anchors.
+func TestLinksResolve(t *testing.T) {
+	for _, doc := range documents(t) {
+		b, err := os.ReadFile(doc)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, m := range link.FindAllStringSubmatch(code.ReplaceAllString(string(b), ""), -1) {
+			if strings.Contains(m[1], "://") {
+				continue
+			}
+			file, anchor, _ := strings.Cut(m[1], "#")
+			target := doc
+			if file != "" {
+				target = filepath.Join(filepath.Dir(doc), file)
+			}
+			if _, err := os.Stat(target); err != nil {
+				t.Errorf("%s links to %s, which does not exist", doc, m[1])
+			} else if anchor != "" && !slices.Contains(anchors(target), anchor) {
+				t.Errorf("%s links to %s, which has no such heading", doc, m[1])
+			}
+		}
+	}
+}
+
+// anchors returns the anchors that GitHub gives to the headings of a Markdown file.
+func anchors(file string) (all []string) {
+	b, _ := os.ReadFile(file) // a folder has no headings
+	punctuation := regexp.MustCompile(`[^\pL\pN _-]`)
+	for _, m := range heading.FindAllStringSubmatch(string(b), -1) {
+		all = append(all, strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
+	}
+	return all
 }

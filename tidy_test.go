@@ -1,6 +1,5 @@
-// This test holds the house: the arrows between packages as ARCHITECTURE.md
-// draws them, the one owner of each library, the purity of crdt, and that every
-// package says what it is for.
+// These tests check the structure that ARCHITECTURE.md describes: the direction
+// of imports, the single owner of each large library, and the purity of crdt.
 package coop_test
 
 import (
@@ -18,8 +17,8 @@ import (
 	"unicode/utf8"
 )
 
-// layers is the diagram: what each package of the product may import of its
-// own. Arrows go down only; what is not named is not allowed.
+// layers lists the packages of this module that each package may import. An
+// entry that ends in a slash allows everything below it.
 var layers = map[string][]string{
 	"crdt/record":    {},
 	"crdt/reason":    {"crdt/record"},
@@ -34,12 +33,13 @@ var layers = map[string][]string{
 	"crdt/amount":    {"crdt/reason"},
 	"crdt/blob":      {"crdt/record"},
 	"crdt/listing":   {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/proposal":  {"crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/proposal":  {"crdt/tally", "crdt/document", "crdt/history", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/tally":     {"crdt/reason"},
 	"crdt/ledger":    {"crdt/amount", "crdt/member", "crdt/reason", "crdt/record", "crdt/table"},
 	"crdt/coop": {
 		"crdt/column", "crdt/document", "crdt/history", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/minutes", "crdt/proposal", "crdt/reason", "crdt/record", "crdt/table",
 		"crdt/text",
-	}, // not crdt/lookalike, whose tables change with a library: no rule of the fold may ask it
+	}, // not crdt/lookalike: its tables change with a library, so no rule may depend on it
 	"sync/wire":             {"crdt/blob", "crdt/reason", "crdt/record"},
 	"sync/replica":          {"sync/wire", "crdt/"},
 	"sync/p2p":              {"sync/replica", "sync/wire", "crdt/reason", "crdt/record"},
@@ -47,7 +47,7 @@ var layers = map[string][]string{
 	"sync/model":            {},
 	"sync/flood":            {"crdt/"},
 	"sync/simnet":           {"sync/flood", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
-	"node/files":            {},
+	"node/files":            {"crdt/reason"},
 	"node/store":            {"node/files", "crdt/reason", "crdt/record"},
 	"node/album":            {"node/files", "crdt/blob", "crdt/reason", "crdt/record"},
 	"node/past":             {"node/files", "crdt/reason", "crdt/record"},
@@ -60,20 +60,24 @@ var layers = map[string][]string{
 	"node/keys":             {"node/files", "sync/bundle", "crdt/reason", "crdt/record", "crdt/text"},
 	"node/desk":             {"node/keys", "sync/replica", "crdt/"},
 	"node/wish":             {"node/desk", "node/keys", "crdt/"},
-	"node/clock":            {"sync/replica", "crdt/"},
+	"node/clock":            {"node/store", "sync/replica", "crdt/"},
 	"node/oracle":           {"node/desk", "node/store", "crdt/"},
 	"node/attention":        {"node/desk", "node/store", "crdt/"},
 	"node/once":             {"node/store", "crdt/"},
 	"node/vigil":            {"node/keys", "crdt/"},
 	"node/backup":           {"node/files", "node/album", "node/desk", "node/keys", "node/store", "sync/bundle", "crdt/"},
 	"node":                  {"node/attention", "node/backup", "node/cacher", "node/clock", "node/courier", "node/eraser", "node/desk", "node/once", "node/oracle", "node/past", "node/vigil", "node/wish", "node/store", "node/keys", "node/photos", "node/picture", "node/places", "sync/replica", "sync/wire", "crdt/"},
-	"node/start":            {"node", "node/album", "node/backup", "node/desk", "node/store", "node/keys", "crdt/"},
+	"node/carry":            {"node", "node/desk", "node/files", "node/past", "node/wish", "crdt/"},
+	"node/format0":          {"node/format0/internal/", "node/keys", "node/store", "crdt/"},
+	"node/start":            {"node/carry", "node/files", "node/format0", "node/past", "node", "node/album", "node/backup", "node/desk", "node/store", "node/keys", "crdt/"},
 	"node/nodetest":         {"node", "node/start", "node/desk", "node/oracle", "node/wish", "node/store", "node/keys", "sync/replica", "sync/wire", "crdt/"},
 	"node/nodetest/machine": {},
 	"ui/words":              {"crdt/reason", "crdt/record"},
-	"ui/api":                {"node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"ui/web":                {"ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
+	"ui/api":                {"node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
+	"ui/web":                {"node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/web/fetch":          {},
+	"ui/apiv1":              {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
+	"cmd/compat":            {},
 	"cmd/internal/release":  {},
 	"cmd/mutate":            {},
 	"cmd/bench": {
@@ -81,14 +85,21 @@ var layers = map[string][]string{
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
 	"cmd/coop": {
-		"ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
+		"node/carry", "node/format0", "node/past", "ui/apiv1", "ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
 		"node/files", "node/wish", "sync/p2p", "crdt/",
 	},
+
+	// The rules of format 0 are frozen, so they must not use the live rules.
+	"node/format0/internal/member":   {"crdt/history", "crdt/record", "crdt/table"},
+	"node/format0/internal/minutes":  {"crdt/history", "crdt/record"},
+	"node/format0/internal/ledger":   {"node/format0/internal/member", "crdt/record", "crdt/table"},
+	"node/format0/internal/proposal": {"node/format0/internal/member", "crdt/history", "crdt/record", "crdt/table"},
+	"node/format0/internal/fold":     {"node/format0/internal/", "crdt/history", "crdt/reason", "crdt/record", "crdt/table"},
 
 	"sync/p2p/noasn": {}, "node/store/notrace": {}, "node/store/notrace/attribute": {}, // see go.mod
 }
 
-// owners are the libraries that one package alone may import.
+// owners maps each large library to the only package that may import it.
 var owners = map[string]string{
 	"github.com/dgraph-io/badger":        "node/store",
 	"github.com/automerge/automerge-go":  "crdt/document",
@@ -116,8 +127,7 @@ var owners = map[string]string{
 	"github.com/makiuchi-d/gozxing":      "ui/web",
 }
 
-// impure is what nothing under crdt and nothing that the simulator repeats by
-// a seed may import.
+// impure lists the imports that deterministic packages must not have.
 var impure = []string{"os", "net", "log", "math/rand", "crypto/rand", "sync", "context", "runtime", "syscall", "io/ioutil", "path/filepath"}
 
 // readsClock are the functions of package time that read a clock or wait.
@@ -165,8 +175,7 @@ func imports(f file) []string {
 	return paths
 }
 
-// names reports whether one of the patterns names path: exactly, or as all
-// that is below it where the pattern ends in a slash.
+// names reports whether path equals a pattern, or is below one that ends in a slash.
 func names(patterns []string, path string) bool {
 	return slices.ContainsFunc(patterns, func(p string) bool {
 		return p == path || strings.HasSuffix(p, "/") && strings.HasPrefix(path, p)
@@ -177,12 +186,12 @@ func TestArrows(t *testing.T) {
 	for _, f := range parseAll(t) {
 		allowed, known := layers[f.dir]
 		if !known && f.dir != "." {
-			t.Errorf("%s: package %s is not in the diagram", f.path, f.dir)
+			t.Errorf("%s: package %s is missing from layers", f.path, f.dir)
 		}
 		for _, path := range imports(f) {
 			own, ours := strings.CutPrefix(path, "coop/")
 			if ours && !f.test && !names(allowed, own) {
-				t.Errorf("%s imports %s: the diagram has no such arrow", f.path, path)
+				t.Errorf("%s imports %s, which layers does not allow", f.path, path)
 			}
 		}
 	}
@@ -209,7 +218,7 @@ func TestPurity(t *testing.T) {
 		for _, path := range imports(f) {
 			seeded := path == "math/rand/v2" && !pure // a seeded source that the caller hands over
 			if !seeded && (slices.Contains(impure, path) || names([]string{"os/", "net/", "log/", "math/rand/", "sync/"}, path)) && !excepted(f, path) {
-				t.Errorf("%s imports %s: this package does no input and output", f.path, path)
+				t.Errorf("%s imports %s: this package must not do I/O", f.path, path)
 			}
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
@@ -226,8 +235,8 @@ func TestPurity(t *testing.T) {
 	}
 }
 
-// excepted are few imports: Automerge and tables have memory that Go's collector does not see, and readers of a table
-// share the rows that one of them decoded.
+// excepted reports whether a pure file may have an impure import. Automerge and tables manage
+// memory that the garbage collector cannot see, and readers of a table share decoded rows.
 func excepted(f file, path string) bool {
 	return slices.Contains(map[string][]string{"crdt/document/automerge.go": {"runtime"}, "crdt/table/cache.go": {"runtime", "sync/atomic"}}[filepath.ToSlash(f.path)], path)
 }
@@ -251,20 +260,20 @@ func TestPackageComments(t *testing.T) {
 	}
 	for dir, ok := range commented {
 		if !ok {
-			t.Errorf("package %s does not say what it is for", dir)
+			t.Errorf("package %s has no package comment", dir)
 		}
 	}
 	for _, name := range []string{"util", "common", "types", "models", "helpers"} {
 		for dir := range commented {
 			if filepath.Base(dir) == name {
-				t.Errorf("package %s is named after nothing", dir)
+				t.Errorf("package %s needs a more specific name", dir)
 			}
 		}
 	}
 }
 
-// TestWordsStandAbove: nothing below the interface names a command or a flag, for it does not know
-// which face a person looks at. Reasons are codes, and ui/words has their sentences.
+// TestWordsStandAbove checks that no package below the CLI names a command or a flag, because it
+// cannot know which interface the user has. Such packages return codes, which ui/words translates.
 func TestWordsStandAbove(t *testing.T) {
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop"$|--[a-z]`) // "update coop" too
 	for _, f := range parseAll(t) {
@@ -273,17 +282,17 @@ func TestWordsStandAbove(t *testing.T) {
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
 			if s, ok := n.(*ast.BasicLit); ok && s.Kind == token.STRING && typed.MatchString(s.Value) {
-				t.Errorf("%s: %s is for a terminal", f.path, s.Value)
+				t.Errorf("%s: %s names a command or flag", f.path, s.Value)
 			}
 			return true
 		})
 	}
 }
 
-// lineMost is how many characters a line of the product has at most; a tab counts as four.
-const lineMost = 120
+// maxLineWidth limits lines outside tests. A tab counts as four characters.
+const maxLineWidth = 120
 
-// tables is a file that a program wrote, where lines are long.
+// tables is a generated file with long lines.
 const tables = "crdt/text/tables.go"
 
 func TestLinesFitAPage(t *testing.T) {
@@ -296,8 +305,8 @@ func TestLinesFitAPage(t *testing.T) {
 			t.Fatal(err)
 		}
 		for i, line := range strings.Split(string(b), "\n") {
-			if n := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); n > lineMost {
-				t.Errorf("%s:%d has %d characters, more than %d", f.path, i+1, n, lineMost)
+			if n := utf8.RuneCountInString(strings.ReplaceAll(line, "\t", "    ")); n > maxLineWidth {
+				t.Errorf("%s:%d has %d characters, more than %d", f.path, i+1, n, maxLineWidth)
 			}
 		}
 	}
