@@ -27,15 +27,14 @@ func (v voice) funcs() template.FuncMap {
 		"names": v.names, "tally": v.tally, "tallyLarge": v.tallyLarge, "band": v.band,
 		"bar": v.bar, "wide": v.wideBar, "meter": v.meter, "strip": v.strip, "signed": v.signed,
 		"notFinal": v.notFinal, "clause": v.clause, "worth": v.worth, "rule": v.rule, "office": v.office,
-		"language": v.speaks, "date": v.date, "price": v.price, "field": v.field, "ways": v.ways,
+		"language": v.speaks, "date": v.date, "price": v.displayPrice, "field": v.field, "ways": v.ways,
+		"signedAmount": v.signedAmount, "amountText": v.amountText, "number": v.number, "input": v.input,
+		"priceInput": v.price, "day": v.day, "shortDay": v.shortDay,
 		"course": v.course, "out": out, "some": some,
 		"icon": icon, "asset": assetPath, "mono": mono, "link": link, "prose": prose,
 		"name": v.name, "plain": plain, "isolated": isolated, "brief": brief, "add": add, "sub": sub,
 	}
 }
-
-// date is a day in a layout of package time.
-func (v voice) date(layout string, at time.Time) string { return v.language.Time(layout, at.Local()) }
 
 // speaks is the language of a page.
 func (v voice) speaks() *words.Language { return v.language }
@@ -90,6 +89,8 @@ func (v voice) markup(arg any) template.HTML {
 		return v.name(*a)
 	case api.Amount:
 		return v.amount(a.Amount, a.Unit)
+	case int, int64, uint64:
+		return template.HTML(v.number(a))
 	case []api.Who:
 		return v.names(a)
 	}
@@ -150,12 +151,12 @@ func (v voice) field(name, value string) string {
 	case "kind", "status":
 		return v.term(value)
 	case "price":
-		return v.price(value)
+		return v.displayPrice(value)
 	case "photos":
 		return v.language.Say("a photo")
 	case "expires":
 		if day, err := time.Parse(time.RFC3339, value); err == nil {
-			return v.date("2 January 2006", day)
+			return v.day(day)
 		}
 		return v.language.Say("never")
 	}
@@ -191,12 +192,6 @@ func link(to, title string) template.HTML {
 		string(isolated(title)) + `</a>`)
 }
 
-// amount is a number of a unit, with a minus that is as wide as a digit.
-func (v voice) amount(n, unit string) template.HTML {
-	said := v.language.Amount(strings.Replace(n, "-", "−", 1), unit)
-	return template.HTML(`<span class="amount">` + template.HTMLEscapeString(said) + `</span>`)
-}
-
 // signed is what came in or went out of an account.
 func (v voice) signed(change string) template.HTML {
 	if !out(change) && some(change) {
@@ -205,19 +200,8 @@ func (v voice) signed(change string) template.HTML {
 	return template.HTML(template.HTMLEscapeString(v.minus(change)))
 }
 
-// out reports whether money went out.
-func out(change string) bool { return strings.HasPrefix(change, "-") }
-
-// some reports whether an amount is more than nothing.
-func some(amount string) bool { return strings.Trim(amount, "-0.") != "" }
-
 // minus is a number without its unit.
-func (v voice) minus(n string) string {
-	if strings.Trim(n, "-0.") == "" { // nothing is not below zero
-		return v.language.Number(strings.TrimPrefix(n, "-"))
-	}
-	return v.language.Number(strings.Replace(n, "-", "−", 1))
-}
+func (v voice) minus(n string) string { return v.number(n) }
 
 // icon is a drawing that says what words beside it say too.
 func icon(id string) template.HTML {
@@ -239,40 +223,4 @@ func mono(who api.Who, size string) template.HTML {
 	class := strings.Join(strings.Fields("mono "+size+" "+string(tints[int(who.ID[0])%len(tints)])), " ")
 	return template.HTML(`<span class="` + class + `" aria-hidden="true">` +
 		template.HTMLEscapeString(strings.ToUpper(string(first))) + `</span>`)
-}
-
-// when says a time from now.
-func (v voice) when(now time.Time, at any) template.HTML {
-	var t time.Time
-	switch a := at.(type) {
-	case time.Time:
-		t = a
-	case *time.Time:
-		if a != nil {
-			t = *a
-		}
-	}
-	if t.IsZero() {
-		return ""
-	}
-	t = t.Local()
-	now = now.Local()
-	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + v.spoken(now, t) + `</time>`)
-}
-
-func (v voice) spoken(now, t time.Time) string {
-	day := func(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
-	switch days := int(day(t).Sub(day(now)).Hours() / 24); {
-	case days == 0:
-		return v.language.Time("15:04", t)
-	case days == -1:
-		return v.language.Time("yesterday 15:04", t)
-	case days == 1:
-		return v.language.Time("tomorrow 15:04", t)
-	case -7 < days && days < 7:
-		return v.language.Time("Monday 15:04", t)
-	case t.Year() == now.Year():
-		return v.language.Time("2 January", t)
-	}
-	return v.language.Time("2 January 2006", t)
 }

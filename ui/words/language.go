@@ -13,7 +13,23 @@ type Language struct {
 	Name string // in the language itself
 	Says Table
 	own  map[string]Nouns // see Calling
+
+	base *Language // the language that [Language.Calling] copied, or nil
 }
+
+// ForPeople returns a language whose messages format amounts as [Language.FormatAmount] does. All languages do so
+// except [English], whose output programs rely on.
+func (l *Language) ForPeople() *Language {
+	if !l.keepsReleasedFormats() {
+		return l
+	}
+	formatted := *l
+	formatted.base = nil
+	return &formatted
+}
+
+// keepsReleasedFormats reports whether l is [English], with or without a co-op's nouns.
+func (l *Language) keepsReleasedFormats() bool { return l == English || l.base == English }
 
 // Sentence returns what a language has for a sentence of a page, with the same places in it.
 func (l *Language) Sentence(english string) string {
@@ -80,11 +96,17 @@ func (l *Language) Quote(text string) string {
 
 // Number is a number with decimals, as the language marks them.
 func (l *Language) Number(n string) string {
-	return strings.Replace(n, ".", strings.Trim(l.Sentence("0.5"), "05"), 1)
+	return strings.Replace(n, ".", l.locale().decimalMark, 1)
 }
 
-// Amount is a number of a unit: "1 hour", "2.50 hours".
-func (l *Language) Amount(n, unit string) string { return l.Number(n) + " " + l.Unit(n, unit) }
+// Amount formats an amount for a message. [English] writes a plain number and a noun, such as "2.50 hours". Other
+// languages use [Language.FormatAmount].
+func (l *Language) Amount(n, unit string) string {
+	if l.keepsReleasedFormats() {
+		return n + " " + l.Unit(n, unit)
+	}
+	return l.FormatAmount(n, unit)
+}
 
 // Time writes a time by a layout of package time. Another language may have another order, and has
 // names of its own for days and months.

@@ -1,6 +1,7 @@
 package words
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -18,7 +19,7 @@ func (l *Language) Calling(own map[string]Nouns) *Language {
 		return l
 	}
 	called := *l
-	called.own = own
+	called.own, called.base = own, cmp.Or(l.base, l)
 	return &called
 }
 
@@ -48,11 +49,11 @@ func (l *Language) Unit(n, unit string) string {
 	own, ok := l.own[unit]
 	_, said := l.Says["{0} "+unit]
 	switch {
-	case ok && isOne(n):
+	case ok && l.isSingular(n):
 		return own.One
 	case ok:
 		return own.Many
-	case !said && !isOne(n):
+	case !said && !l.isSingular(n):
 		unit = l.several(unit)
 	}
 	return strings.TrimSpace(l.Say("{0} "+unit, ""))
@@ -89,12 +90,6 @@ func (l *Language) Called(unit string) []string {
 func (l *Language) OwnUnits() []string {
 	codes := slices.Sorted(maps.Keys(l.own))
 	return slices.DeleteFunc(codes, func(code string) bool { return capital(code) == code })
-}
-
-// isOne reports whether a number, with a point before its decimals, is one.
-func isOne(n string) bool {
-	whole, decimals, _ := strings.Cut(strings.TrimLeft(n, "-−"), ".")
-	return whole == "1" && strings.Trim(decimals, "0") == ""
 }
 
 // several is what English calls several of a unit whose co-op does not say. Codes of money, and euro, have no

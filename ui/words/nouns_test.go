@@ -15,13 +15,17 @@ func TestNouns(t *testing.T) {
 		language              *words.Language
 		unit, one, many, head string
 	}{
-		{words.Window, "hour", "1.00 hour", "2.50 hours", "hours"}, {words.Window, "euro", "1.00 euro", "2.50 euro", "euro"},
-		{words.Window, "berry", "1.00 berry", "2.50 berries", "berries"}, {words.Window, "relay", "1.00 relay", "2.50 relays", "relays"},
-		{words.Window, "batch", "1.00 batch", "2.50 batches", "batches"}, {words.Window, "usd", "1.00 usd", "2.50 usd", "usd"},
-		{words.Window, "h2o4", "1.00 h2o4", "2.50 h2o4", "h2o4"},
-		{german, "hour", "1,00 h", "2,50 h", "Stunden"}, {german, "loaf", "1,00 loaf", "2,50 loaf", "loaf"},
-		{german.Calling(own), "loaf", "1,00 loaf", "2,50 loaves", "loaves"},
-		{words.Window.Calling(own), "hour", "1.00 Stunde", "2.50 Stunden", "Stunden"},
+		{words.English, "hour", "1.00 hour", "2.50 hours", "hours"}, {words.English, "euro", "1.00 euro", "2.50 euro", "euro"},
+		{words.English, "berry", "1.00 berry", "2.50 berries", "berries"}, {words.English, "relay", "1.00 relay", "2.50 relays", "relays"},
+		{words.English, "batch", "1.00 batch", "2.50 batches", "batches"}, {words.English, "usd", "1.00 usd", "2.50 usd", "usd"},
+		{words.English, "h2o4", "1.00 h2o4", "2.50 h2o4", "h2o4"},
+		{words.English.Calling(own), "hour", "1.00 Stunde", "2.50 Stunden", "Stunden"},
+		{words.English.Calling(own), "euro", "1.00 euro", "2.50 euro", "euro"},
+		{words.English.ForPeople().Calling(own), "euro", "€1.00", "€2.50", "euro"},
+		{words.Window, "hour", "1 h", "2 h 30 min", "hours"},
+		{german, "hour", "1 h", "2 h 30 min", "Stunden"}, {german, "loaf", "1,00 loaf", "2,50 loaf", "loaf"},
+		{german.Calling(own), "loaf", "1,00 loaves", "2,50 loaves", "loaves"},
+		{words.Window.Calling(own), "hour", "1.00 Stunden", "2.50 Stunden", "Stunden"},
 	} {
 		l := test.language
 		if one, many, head := l.Amount("1.00", test.unit), l.Amount("2.50", test.unit), l.Units(test.unit); one != test.one ||
@@ -29,7 +33,7 @@ func TestNouns(t *testing.T) {
 			t.Errorf("%s in %s: %q, %q, %q", test.unit, l.Name, one, many, head)
 		}
 	}
-	if got := words.Window.Amount("-1.00", "hour") + words.Window.Amount("11.00", "hour"); got != "-1.00 hour11.00 hours" {
+	if got := words.English.Amount("-1.00", "hour") + words.English.Amount("11.00", "hour"); got != "-1.00 hour11.00 hours" {
 		t.Errorf("got %q", got)
 	}
 	l := words.Window.Calling(own)

@@ -19,7 +19,6 @@ package words
 
 import (
 	"cmp"
-	"fmt"
 	"strconv"
 	"strings"
 	"time"
@@ -122,7 +121,11 @@ func (s Speaker) place(place string, args []reason.Arg) string {
 		if args[i].Number() == 1 {
 			many = one
 		}
-		return fmt.Sprintf("%d %s", args[i].Number(), many)
+		count := strconv.FormatInt(args[i].Number(), 10)
+		if !s.Language.keepsReleasedFormats() {
+			count = s.Language.FormatNumber(count)
+		}
+		return count + " " + many
 	}
 	return s.marked(args[i], number[len(digits):])
 }

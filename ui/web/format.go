@@ -1,0 +1,100 @@
+package web
+
+import (
+	"fmt"
+	"html/template"
+	"strings"
+	"time"
+
+	"coop/crdt/listing"
+)
+
+// Pages print numbers, amounts and dates only through the functions in this file, so that each has one format.
+// Numbers are the API's decimal strings.
+
+// amountText formats an amount with its unit, such as "€1,234.50" or "1 h 30 min".
+func (v voice) amountText(n, unit string) string { return v.language.FormatAmount(n, unit) }
+
+// amount is [voice.amountText] as markup that does not wrap.
+func (v voice) amount(n, unit string) template.HTML { return amountSpan(v.amountText(n, unit)) }
+
+// signedAmount is like [voice.amount], with a plus sign if money came in.
+func (v voice) signedAmount(n, unit string) template.HTML {
+	if !out(n) && some(n) {
+		return amountSpan("+" + v.amountText(n, unit))
+	}
+	return v.amount(n, unit)
+}
+
+func amountSpan(text string) template.HTML {
+	return template.HTML(`<span class="amount">` + template.HTMLEscapeString(text) + `</span>`)
+}
+
+// out reports whether an amount is negative.
+func out(n string) bool { return strings.HasPrefix(n, "-") }
+
+// some reports whether an amount is not zero.
+func some(n string) bool { return strings.Trim(n, "-0.") != "" }
+
+// number formats an integer or a decimal string with thousands separators.
+func (v voice) number(n any) string { return v.language.FormatNumber(fmt.Sprint(n)) }
+
+// input formats a number as the value of a form field.
+func (v voice) input(n string) string { return v.language.FormatInput(n) }
+
+// displayPrice formats the stored price of a listing for display. Form fields use [voice.price].
+func (v voice) displayPrice(stored string) string {
+	p, err := listing.ParsePrice(stored, "")
+	switch {
+	case err != nil || p.Kind == listing.PriceText:
+		return stored
+	case p.Kind == listing.PriceAmount || p.Kind == listing.PriceRange:
+		return v.language.FormatPrice(p.From, p.To, p.Unit, p.Per)
+	}
+	return v.price(stored)
+}
+
+// date formats a time in the local zone with a layout of package time. The layout is a translation key.
+func (v voice) date(layout string, at time.Time) string { return v.language.Time(layout, at.Local()) }
+
+// day formats a date in full.
+func (v voice) day(at time.Time) string { return v.date("2 January 2006", at) }
+
+// shortDay formats a date without its year, for narrow columns.
+func (v voice) shortDay(at time.Time) string { return v.date("2 Jan", at) }
+
+// when formats a time.Time or *time.Time relative to now. It returns "" for a nil or zero time.
+func (v voice) when(now time.Time, at any) template.HTML {
+	var t time.Time
+	switch a := at.(type) {
+	case time.Time:
+		t = a
+	case *time.Time:
+		if a != nil {
+			t = *a
+		}
+	}
+	if t.IsZero() {
+		return ""
+	}
+	t = t.Local()
+	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + v.spoken(now.Local(), t) + `</time>`)
+}
+
+// spoken formats t with less detail the further it is from now.
+func (v voice) spoken(now, t time.Time) string {
+	day := func(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
+	switch days := int(day(t).Sub(day(now)).Hours() / 24); {
+	case days == 0:
+		return v.language.Time("15:04", t)
+	case days == -1:
+		return v.language.Time("yesterday 15:04", t)
+	case days == 1:
+		return v.language.Time("tomorrow 15:04", t)
+	case -7 < days && days < 7:
+		return v.language.Time("Monday 15:04", t)
+	case t.Year() == now.Year():
+		return v.language.Time("2 January", t)
+	}
+	return v.language.Time("2 January 2006", t)
+}

@@ -1,0 +1,203 @@
+package words
+
+import (
+	"math/big"
+	"strconv"
+	"strings"
+	"sync"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/currency"
+	"golang.org/x/text/feature/plural"
+	"golang.org/x/text/language"
+	"golang.org/x/text/message"
+	"golang.org/x/text/number"
+
+	"coop/crdt/amount"
+)
+
+// minusSign is as wide as a digit, unlike a hyphen.
+const minusSign = "−"
+
+// locale holds what golang.org/x/text knows about a language.
+type locale struct {
+	tag         language.Tag
+	printer     *message.Printer
+	decimalMark string
+}
+
+// locales caches a *locale for each language tag.
+var locales sync.Map
+
+func (l *Language) locale() *locale {
+	if known, ok := locales.Load(l.Tag); ok {
+		return known.(*locale)
+	}
+	loc := &locale{tag: language.Make(l.Tag)}
+	loc.printer = message.NewPrinter(loc.tag)
+	loc.decimalMark = strings.TrimFunc(loc.printer.Sprint(number.Decimal(0, number.Scale(1))), unicode.IsDigit)
+	locales.Store(l.Tag, loc)
+	return loc
+}
+
+// decimal is an exact number, split into its sign and digits.
+type decimal struct {
+	sign     string // minusSign, or "" if the number is zero or positive
+	whole    uint64
+	fraction string // the digits after the point, including trailing zeros
+}
+
+// parseDecimal parses a number in the API's form, such as "-1234.50".
+func parseDecimal(n string) (d decimal, ok bool) {
+	digits, negative := strings.CutPrefix(strings.Replace(n, minusSign, "-", 1), "-")
+	whole, fraction, _ := strings.Cut(digits, ".")
+	value, err := strconv.ParseUint(whole, 10, 64)
+	if err != nil || strings.Trim(fraction, "0123456789") != "" {
+		return d, false
+	}
+	d = decimal{whole: value, fraction: fraction}
+	if negative && strings.Trim(digits, "0.") != "" {
+		d.sign = minusSign
+	}
+	return d, true
+}
+
+// minutes returns the fraction of d in sixtieths, and whether that is exact.
+func (d decimal) minutes() (n int64, exact bool) {
+	fraction, _ := new(big.Rat).SetString("0." + d.fraction + "0")
+	fraction.Mul(fraction, big.NewRat(60, 1))
+	return fraction.Num().Int64(), fraction.IsInt()
+}
+
+// digits formats d without its sign.
+func (l *Language) digits(d decimal) string {
+	loc := l.locale()
+	whole := loc.printer.Sprint(number.Decimal(d.whole))
+	if d.fraction == "" {
+		return whole
+	}
+	return whole + loc.decimalMark + d.fraction
+}
+
+// FormatNumber formats a decimal number such as "-1234.50" for display: "−1,234.50" in English and "−1.234,50" in
+// German. It keeps every digit. Text that is not a number is returned unchanged.
+func (l *Language) FormatNumber(n string) string {
+	d, ok := parseDecimal(n)
+	if !ok {
+		return n
+	}
+	return d.sign + l.digits(d)
+}
+
+// FormatInput formats a decimal number as the value of a form field. [amount.Parse] reads the result back exactly: it
+// has no thousands separators, and its decimals cannot be mistaken for thousands.
+func (l *Language) FormatInput(n string) string { return l.Number(amount.Plain(n)) }
+
+// FormatAmount formats a decimal number of a unit for display: "€1,234.50", "1.234,50 €", "1 h 30 min" or
+// "3 loaves". It never rounds, so hours that are not whole minutes stay decimal. The co-op's own nouns take
+// precedence over currency symbols and minutes; see [Language.Calling].
+func (l *Language) FormatAmount(n, unit string) string { return l.formatAmount(n, unit, l.Unit) }
+
+// formatAmount is [Language.FormatAmount] with a choice of noun, either [Language.Unit] or [Language.Short].
+func (l *Language) formatAmount(n, unit string, noun func(n, unit string) string) string {
+	d, ok := parseDecimal(n)
+	if !ok {
+		return n + " " + noun(n, unit)
+	}
+	if iso, ok := l.currencyOf(unit); ok {
+		return d.sign + l.withSymbol(l.digits(d), iso)
+	}
+	if l.countsHours(unit) {
+		return d.sign + l.hours(d)
+	}
+	return d.sign + l.digits(d) + " " + noun(n, unit)
+}
+
+// FormatPrice formats the price of a listing, such as "€2.50/kg" or "1 h–2 h". to is the upper end of a range and per
+// is the quantity that the price buys; both may be empty. Equal prices look the same however they were typed.
+func (l *Language) FormatPrice(from, to, unit, per string) string {
+	price := l.formatAmount(l.normalizePrice(from, unit), unit, l.Short)
+	if to != "" {
+		price += "–" + l.formatAmount(l.normalizePrice(to, unit), unit, l.Short)
+	}
+	if _, own := l.own[per]; own || per == "hour" {
+		per = l.Short("1", per)
+	}
+	if per != "" {
+		price += "/" + per
+	}
+	return price
+}
+
+// normalizePrice gives n the decimals that are usual for a currency, and otherwise removes trailing zeros.
+func (l *Language) normalizePrice(n, unit string) string {
+	whole, fraction, _ := strings.Cut(n, ".")
+	fraction = strings.TrimRight(fraction, "0")
+	if iso, ok := l.currencyOf(unit); ok {
+		scale, _ := currency.Standard.Rounding(iso)
+		fraction += strings.Repeat("0", max(0, scale-len(fraction)))
+	}
+	return strings.TrimSuffix(whole+"."+fraction, ".")
+}
+
+// currencyOf returns the currency that a unit stands for, unless the co-op has its own nouns for the unit. Only codes
+// that the amount parser knows count, because many ISO codes are also ordinary words, such as "cup" and "pen".
+func (l *Language) currencyOf(unit string) (iso currency.Unit, ok bool) {
+	if _, own := l.own[unit]; own || !amount.IsMoney(unit) {
+		return iso, false
+	}
+	if amount.Same(unit, "eur") {
+		return currency.EUR, true
+	}
+	iso, err := currency.ParseISO(unit)
+	return iso, err == nil
+}
+
+// withSymbol puts a currency's symbol where the language has it. In the pattern, ¤ stands for the symbol.
+func (l *Language) withSymbol(digits string, iso currency.Unit) string {
+	symbol := l.locale().printer.Sprint(currency.Symbol(iso))
+	before, after, _ := strings.Cut(l.Say("¤{0}", digits), "¤")
+	if last, _ := utf8.DecodeLastRuneInString(symbol); unicode.IsLetter(last) && strings.HasPrefix(after, digits) {
+		symbol += " " // "CHF 12.50"
+	}
+	return before + symbol + after
+}
+
+// countsHours reports whether amounts of unit are shown as hours and minutes.
+func (l *Language) countsHours(unit string) bool {
+	_, own := l.own[unit]
+	return !own && amount.IsHour(unit)
+}
+
+// hours formats d as a duration, without its sign.
+func (l *Language) hours(d decimal) string {
+	minutes, exact := d.minutes()
+	hours := l.digits(decimal{whole: d.whole})
+	switch {
+	case !exact:
+		return l.Say("{0} h", l.digits(d))
+	case minutes == 0:
+		return l.Say("{0} h", hours)
+	case d.whole == 0:
+		return l.Say("{0} min", strconv.FormatInt(minutes, 10))
+	}
+	return l.Say("{0} h {1} min", hours, strconv.FormatInt(minutes, 10))
+}
+
+// isSingular reports whether a noun after the decimal number n takes the singular.
+func (l *Language) isSingular(n string) bool {
+	d, ok := parseDecimal(n)
+	if !ok {
+		return false
+	}
+	if l.keepsReleasedFormats() {
+		return d.whole == 1 && strings.Trim(d.fraction, "0") == ""
+	}
+	whole := strconv.FormatUint(d.whole, 10)
+	digits := []byte(whole + d.fraction)
+	for i := range digits {
+		digits[i] -= '0'
+	}
+	return plural.Cardinal.MatchDigits(l.locale().tag, digits, len(whole), len(d.fraction)) == plural.One
+}
