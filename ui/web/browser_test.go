@@ -193,3 +193,15 @@ func run(t testing.TB, ctx context.Context, steps ...chromedp.Action[chromedp.Vo
 		t.Fatalf("%v; the page says:\n%s", err, page)
 	}
 }
+
+// evaluate runs a script in the open page and returns its value, awaiting it if it is a promise.
+func evaluate[T any](t testing.TB, ctx context.Context, script string) T {
+	t.Helper()
+	end, cancel := context.WithTimeout(ctx, 30*time.Second)
+	defer cancel()
+	value, err := chromedp.Run(end, chromedp.Evaluate[T](script, chromedp.EvalAwaitPromise))
+	if err != nil {
+		t.Fatalf("%.200s: %v", script, err)
+	}
+	return value
+}

@@ -36,13 +36,3 @@ func Paths() (all []string) {
 	}
 	return all
 }
-
-// Drawn returns the templates that pages were made of since it was last called.
-func Drawn() (files []string) {
-	sets.Range(func(_, s any) bool {
-		s.(*set).pages.Range(func(file, _ any) bool { files = append(files, file.(string)); return true })
-		return true
-	})
-	sets.Clear() // they are read again, and so noted
-	return files
-}

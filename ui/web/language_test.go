@@ -35,7 +35,7 @@ var terms = []string{
 	"title", "text", "kind", "price", "category", "quantity", "place", "expires", "tags", "status", "code", "list", "photos", "offer", "need",
 	"listing", "comment", "proposal", "members", "office", "rest", "expel", "readmit", "credit-limit", "budget", "budget-end", "erase",
 	"archive", "rules", "bylaw", "tellers", "recover", "sponsor", "treasurer", "moderator", "treasury", "gift", "swap", "one hour", "one euro",
-	"hour", "euro", "{0} hour", "{0} euro", "{0} and {1}", "0.5",
+	"hour", "euro", "{0} hour", "{0} euro", "{0} and {1}",
 }
 
 // sentences are all that pages say in English, with where they say it.
@@ -191,7 +191,7 @@ func ofGo(t *testing.T, path string, said map[string]string) {
 }
 
 // passedOn are places that say what another said to them, by file and function.
-var passedOn = map[string]bool{"say.go say": true, "say.go Time": true, "render.go Say": true}
+var passedOn = map[string]bool{"say.go say": true, "format.go Time": true, "render.go Say": true}
 
 // text is a text as it stands in the source, in one piece or several.
 func text(e ast.Expr) (string, bool) {
@@ -224,6 +224,7 @@ func TestTranslated(t *testing.T) {
 		t.Fatalf("only %d sentences were found", len(said))
 	}
 	for _, l := range words.Languages()[1:] {
+		checkOneTranslationPerKey(t, l.Tag)
 		for code, e := range words.Window.Says {
 			own, ok := l.Says[code]
 			if !ok {
@@ -241,6 +242,14 @@ func TestTranslated(t *testing.T) {
 			}
 		}
 		for key, e := range l.Says {
+			if code, forTerminal := strings.CutPrefix(key, "cli:"); forTerminal { // these may name commands
+				if english, ok := words.English.Says[code]; !ok {
+					t.Errorf("%s translates an unknown code: %s", l.Name, key)
+				} else if code != "effect/form" && !slices.Equal(places(e.Text), places(english.Text)) {
+					t.Errorf("%s: %s names other things: %s", l.Name, key, e.Text)
+				}
+				continue
+			}
 			if _, code := words.Window.Says[key]; !code && said[key] == "" {
 				t.Errorf("%s has words for what nobody says: %s", l.Name, key)
 			}
@@ -250,6 +259,34 @@ func TestTranslated(t *testing.T) {
 		}
 	}
 }
+
+// checkOneTranslationPerKey fails if the files of a language translate a key in different ways. Keys are global, so
+// one translation would silently replace the other.
+func checkOneTranslationPerKey(t *testing.T, tag string) {
+	t.Helper()
+	type source struct{ file, translation string }
+	first := map[string]source{}
+	files, _ := filepath.Glob("../words/" + tag + "/*.txt")
+	for _, file := range files {
+		if filepath.Base(file) == "all.txt" {
+			continue
+		}
+		b, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for entry := range strings.SplitSeq(translatorNote.ReplaceAllString(string(b), ""), "\n\n") {
+			key, translation, _ := strings.Cut(strings.TrimSpace(entry), "\n")
+			if other, ok := first[key]; !ok {
+				first[key] = source{file, translation}
+			} else if other.translation != translation {
+				t.Errorf("%q is %q in %s, but %q in %s", key, other.translation, other.file, translation, file)
+			}
+		}
+	}
+}
+
+var translatorNote = regexp.MustCompile(`(?m)^#.*\n`)
 
 var command = regexp.MustCompile("coop [a-z-]|--[a-z]|`")
 

@@ -15,8 +15,10 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -28,8 +30,10 @@ import (
 )
 
 var (
-	shots = flag.String("shots", "", "write pictures of the pages into this folder")
-	reads = flag.String("reads", "", "look at every page in each of these languages, such as en,de: in both themes, on all screens")
+	shots  = flag.String("shots", "", "write pictures of the pages into this folder")
+	reads  = flag.String("reads", "", "look at every page in each of these languages, such as en,de: in both themes, on all screens")
+	review = flag.String("review", "", "write each page in every language, and a contact sheet of it, into this folder")
+	only   = flag.String("only", "", "visit only the pages whose names match this regular expression")
 )
 
 // heaviest is how many bytes of HTML a page may have. Only the statement for paper may have more: see sheetPage.
@@ -55,7 +59,7 @@ func TestPages(t *testing.T) {
 	for _, s := range sights {
 		t.Run(s.name, func(t *testing.T) { s.look(t, ctx); ended++ })
 	}
-	if ended < len(sights) {
+	if ended < len(sights) || *only != "" {
 		return // some alone were asked for, or one broke off
 	}
 	for _, path := range web.Paths() {
@@ -108,14 +112,21 @@ func tastes() (all []taste) {
 func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string) {
 	t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(pages)) {
+		if wanted, err := regexp.MatchString(*only, name); err != nil {
+			t.Fatal(err)
+		} else if !wanted {
+			continue
+		}
+		if *review != "" {
+			reviewPage(t, ctx, p, name, pages[name])
+			continue
+		}
 		fresh := false
 		for _, as := range tastes() {
 			run(t, ctx, asksFor(as.language), themed(as.theme))
 			if pages[name] != "" {
-				for _, file := range opens(t, ctx, p, pages[name]) {
-					fresh = fresh || !looked.files[file]
-					looked.files[file] = true
-				}
+				opens(t, ctx, p, pages[name])
+				fresh = fresh || !looked.files[evaluate[string](t, ctx, templateOfPage)]
 			}
 			audited := len(as.always) // on further screens it must only fit
 			if fresh {
@@ -139,14 +150,15 @@ func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string
 	}
 }
 
-// opens has a browser open a page, and returns of which templates it was made.
-func opens(t testing.TB, ctx context.Context, p *person, page string) []string {
+// templateOfPage is a script that returns the name of the open page's template.
+const templateOfPage = `document.querySelector('meta[name=page]').content`
+
+// opens navigates to a page, and posts the form that follows " with ", if any.
+func opens(t testing.TB, ctx context.Context, p *person, page string) {
 	t.Helper()
 	path, form, posted := strings.Cut(page, " with ")
-	web.Drawn()
 	run(t, ctx, chromedp.Navigate(p.at+path))
 	if posted {
-		web.Drawn()
 		run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 			_, err := chromedp.Run(ctx, chromedp.Evaluate[bool](fmt.Sprintf(`(() => {
 				const form = document.createElement('form')
@@ -162,8 +174,11 @@ func opens(t testing.TB, ctx context.Context, p *person, page string) []string {
 			return err
 		}), chromedp.WaitVisible(chromedp.CSS("body:not(#before) main")))
 	}
-	return web.Drawn()
 }
+
+// cutTabs is a script that returns the labels of the tabs that are not shown whole.
+const cutTabs = `[...document.querySelectorAll('#nav .label')]
+	.filter(l => l.scrollWidth > l.clientWidth || l.getBoundingClientRect().right > innerWidth).map(l => l.textContent)`
 
 // wrong is what axe finds in a page.
 type wrong struct {
@@ -171,30 +186,33 @@ type wrong struct {
 	Nodes    []struct{ HTML string }
 }
 
+var axeSource = sync.OnceValues(func() ([]byte, error) { return os.ReadFile("testdata/axe.min.js") })
+
 // usable has axe look at the page that is open.
 func usable(t testing.TB, ctx context.Context, as string, wide int64, audit bool) {
 	t.Helper()
-	if there, _ := chromedp.Run(ctx, chromedp.Evaluate[bool]("'axe' in window")); !there {
-		axe, err := os.ReadFile("testdata/axe.min.js")
-		if err == nil {
-			_, err = chromedp.Run(ctx, chromedp.Evaluate[bool](string(axe)+"; true"))
-		}
+	if audit && !evaluate[bool](t, ctx, "'axe' in window") {
+		axe, err := axeSource()
 		if err != nil {
-			t.Fatalf("%s: %v", as, err)
+			t.Fatal(err)
 		}
+		evaluate[bool](t, ctx, string(axe)+"; true")
 	}
 	found, err := chromedp.Run(ctx, chromedp.Evaluate[struct {
 		Found        []wrong
 		Wide, Weighs int64
-		Path         string
+		Path, File   string
+		CutTabs      []string
 		Moves        bool
 	}](`(async () => {
 		const closed = document.querySelectorAll('details:not([open])');
 		closed.forEach(d => d.open = true);
-		const all = !`+fmt.Sprint(audit)+` ? {violations: []} : await axe.run({resultTypes: ['violations'], runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
+		const all = !`+fmt.Sprint(audit)+` ? {violations: []} : await axe.run({resultTypes: ['violations'], preload: false, selectors: false,
+			 runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice']});
 		const wide = document.documentElement.scrollWidth;
 		closed.forEach(d => d.open = false);
 		return {Wide: wide, Weighs: performance.getEntriesByType('navigation')[0].decodedBodySize, Path: location.pathname,
+			File: `+templateOfPage+`, CutTabs: `+cutTabs+`,
 			Moves: [...document.all].map(e => getComputedStyle(e)).some(s => s.transitionDuration != '0s' || s.animationName != 'none' || s.scrollBehavior == 'smooth'),
 			Found: all.violations.map(v => ({ID: v.id, Help: v.help, Nodes: v.nodes.map(n => ({HTML: n.html}))}))};
 	})()`, chromedp.EvalAwaitPromise))
@@ -202,6 +220,10 @@ func usable(t testing.TB, ctx context.Context, as string, wide int64, audit bool
 		t.Fatalf("%s: %v", as, err)
 	}
 	looked.paths[patternOf(found.Path)] = true
+	looked.files[found.File] = true
+	if len(found.CutTabs) > 0 {
+		t.Errorf("%s: tabs are cut off: %q", as, found.CutTabs)
+	}
 	for _, w := range found.Found {
 		t.Errorf("%s: %s: %s: %.300s", as, w.ID, w.Help, w.Nodes[0].HTML)
 	}
