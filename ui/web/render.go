@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"embed"
 	"html/template"
+	"io/fs"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -23,6 +24,7 @@ var pages embed.FS
 // frame is what every template gets.
 type frame struct {
 	Title  string
+	File   string // the name of the page's template
 	Path   string
 	Self   string   // the path, with what was asked for
 	Live   []string // ids of the regions that follow what others do
@@ -80,12 +82,15 @@ func (f frame) Tabs() []tab {
 		{"/decisions", "vote", f.say("Decisions"), len(s.ToVote) + s.More.Vote, f.say("to vote on")},
 		{"/money", "wallet", f.say("Money"), len(s.ToConfirm) + s.More.Confirm, f.say("to answer")},
 		{"/people", "users", f.say("People"), len(s.ToAdmit) + s.More.Admit, f.say("at the door")},
+		{"/settings", "settings", f.say("Settings"), 0, ""},
 	}
 }
 
 // elsewhere are pages that belong to a tab whose path theirs does not begin with.
 var elsewhere = map[string]string{
 	"drafts": "/decisions", "bylaws": "/decisions", "payments": "/money", "treasury": "/money",
+	"invites": "/people", "computer": "/settings", "sync": "/settings", "words": "/settings", "remove": "/settings",
+	"homes": "/settings", "past": "/settings",
 }
 
 // Here reports whether a tab leads to where one is.
@@ -106,13 +111,28 @@ type set struct {
 // template is a page in a language, with what all share.
 func (v voice) template(file string) *template.Template {
 	all, _ := sets.LoadOrStore(v.language, &set{shared: sync.OnceValue(func() *template.Template {
-		return template.Must(template.New("").Funcs(v.funcs()).ParseFS(pages, "pages/shared/*.html"))
+		return parseTemplates(template.New("").Funcs(v.funcs()), "pages/shared/*.html")
 	})})
 	in := all.(*set)
 	page, _ := in.pages.LoadOrStore(file, sync.OnceValue(func() *template.Template {
-		return template.Must(template.Must(in.shared().Clone()).ParseFS(pages, "pages/"+file+".html"))
+		return parseTemplates(template.Must(in.shared().Clone()), "pages/"+file+".html")
 	}))
 	return page.(func() *template.Template)()
+}
+
+// parseTemplates adds the files that match pattern to t. It strips their indentation, which would otherwise be sent
+// with every page. Line breaks stay, so that errors name the right line.
+func parseTemplates(t *template.Template, pattern string) *template.Template {
+	names, _ := fs.Glob(pages, pattern)
+	for _, name := range names {
+		source, _ := pages.ReadFile(name) // embedded, so reading cannot fail
+		var stripped strings.Builder
+		for line := range strings.Lines(string(source)) {
+			stripped.WriteString(strings.TrimLeft(line, " \t"))
+		}
+		template.Must(t.New(name).Parse(stripped.String()))
+	}
+	return t
 }
 
 // render writes a page.
@@ -158,6 +178,7 @@ func (v *visit) refuse(status api.Status, err *api.Error) {
 // write fills a template. A page that cannot be filled is an error of its own, and no half page.
 func (s *Server) write(w http.ResponseWriter, code int, file string, f frame) {
 	var page bytes.Buffer
+	f.File = file
 	err := f.template(file).ExecuteTemplate(&page, "page", f)
 	out := page.Bytes()
 	if err == nil && f.Err != nil {
