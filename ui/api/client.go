@@ -24,6 +24,7 @@ type Client struct {
 	http     http.Client
 	watch    bool   // whether the node is another process, which could be suspended
 	lockFile string // path of the lock file that names the node's process
+	language string // value of [LanguageHeader], or "" to send none
 }
 
 const (
@@ -252,6 +253,9 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 	req, err := http.NewRequestWithContext(ctx, method, "http://node"+path, body)
 	if err != nil {
 		return nil, err
+	}
+	if c.language != "" {
+		req.Header.Set(LanguageHeader, c.language)
 	}
 	if method == http.MethodPost {
 		token := tokenOf(ctx)

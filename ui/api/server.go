@@ -65,9 +65,16 @@ type Process struct {
 	SetRelay func(on bool) error
 }
 
-// New returns the handler for a node's API. Messages are in the given language.
+// New returns the handler for a node's API. Messages are in the given language,
+// unless a request has a [LanguageHeader].
 func New(n *node.Node, language *words.Language, process Process) http.Handler {
-	s := &Server{n, words.Speaker{Language: language}, process}
+	return byLanguage(language, func(l *words.Language) http.Handler {
+		return (&Server{n, words.Speaker{Language: l}, process}).handler()
+	})
+}
+
+// handler serves all routes and commands.
+func (s *Server) handler() http.Handler {
 	m := http.NewServeMux()
 	for _, r := range s.routes() {
 		m.Handle(r.method+" "+Base+r.path, r.handler)
@@ -84,7 +91,13 @@ func New(n *node.Node, language *words.Language, process Process) http.Handler {
 // Begin returns the handler for a process that has no node yet, because its user
 // is still creating or joining a co-op. Routes that need a node return an error.
 func Begin(language *words.Language, process Process) http.Handler {
-	s := &Server{nil, words.Speaker{Language: language}, process}
+	return byLanguage(language, func(l *words.Language) http.Handler {
+		return (&Server{nil, words.Speaker{Language: l}, process}).handlerWithoutNode()
+	})
+}
+
+// handlerWithoutNode serves the routes that need no node.
+func (s *Server) handlerWithoutNode() http.Handler {
 	m := http.NewServeMux()
 	for _, r := range s.without() {
 		m.Handle(r.method+" "+Base+r.path, r.handler)
