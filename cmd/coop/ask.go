@@ -55,7 +55,7 @@ func (t *terminal) tell(ctx context.Context, r api.Route[api.Nothing, api.Nothin
 	if err != nil {
 		return err
 	}
-	return t.answer(out, func() { t.note("✓ %s", did) })
+	return t.answer(out, func() { t.note("✓ %s", t.label(did)) })
 }
 
 // whole asks for a list that comes in pages, and returns all of it as if it were one.

@@ -24,7 +24,6 @@ var completions = []struct {
 
 // completes has commands offer what is there: the names of people, and ids with what they stand for.
 func (t *terminal) completes(root *cobra.Command) {
-	t.selectAPI(root) // like completion, it needs the finished command tree
 	for _, of := range completions {
 		for name := range strings.SplitSeq(of.commands, ", ") {
 			c, rest, err := root.Find(strings.Fields(name))

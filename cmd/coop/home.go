@@ -131,7 +131,7 @@ func (t *terminal) connect(ctx context.Context) (client *api.Client, done func()
 	})
 	switch {
 	case up || reason.Is(err, keys.InUse) && runs(dir): // it came meanwhile
-		return api.Dial(keys.Socket(dir)), func() {}, nil
+		return t.inLanguage(api.Dial(keys.Socket(dir))), func() {}, nil
 	case err != nil:
 		return nil, nil, err
 	}
@@ -141,7 +141,7 @@ func (t *terminal) connect(ctx context.Context) (client *api.Client, done func()
 			return cmp.Or(p2p.Taken(everywhere(p.home.Secrets().Port)), reason.New("network/off"))
 		},
 	}
-	return api.Direct(api.New(p.node, words.English, process)), p.close, nil
+	return t.inLanguage(api.Direct(api.New(p.node, words.English, process))), p.close, nil
 }
 
 // lockMax is how long a command waits for others that have the home open, each for a moment,

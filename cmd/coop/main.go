@@ -11,6 +11,7 @@ import (
 	"log"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"syscall"
@@ -21,12 +22,11 @@ import (
 	"coop/ui/words"
 )
 
-// version is set by the Makefile.
-var version = "unknown"
-
 func main() { os.Exit(run()) }
 
 func run() int {
+	info, _ := debug.ReadBuildInfo()
+	version = resolveVersion(version, info)
 	log.SetOutput(io.Discard)    // libraries that still use it speak of peers, of whom the node reports
 	cobra.MousetrapHelpText = "" // on Windows a double click opens the window
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -144,6 +144,8 @@ Join one:   coop join - --as Bo`,
 		knowsItsVerbs(c, (*cobra.Command).Help)
 	}
 	t.completes(root)
+	t.translateHelpOnDemand(root)
+	t.selectAPI(root)
 	return root
 }
 

@@ -35,7 +35,7 @@ func (t *terminal) hear(question string, secret bool) (string, error) {
 	}
 	t.leave.Store(&leave)
 	defer t.leave.Store(nil)
-	fmt.Fprint(t.err, question)
+	fmt.Fprint(t.err, t.label(question))
 	if !secret {
 		return bufio.NewReader(in).ReadString('\n') // a terminal gives a line at a time
 	}
@@ -65,10 +65,12 @@ var errNotAgreed = fmt.Errorf("nothing was done")
 // agree asks a person at a terminal; elsewhere --yes must have said it, or what would happen is refused.
 func (t *terminal) agree(question, otherwise string, inputIsTaken bool) error {
 	if inputIsTaken || t.json || t.quiet || !t.asksPerson() {
-		return hinted(usage("nothing was done: %s", otherwise), "if that is right, say it again with --yes")
+		return hinted(usage("nothing was done: %s", t.label(otherwise)),
+			"to continue, run the command again with --yes")
 	}
-	said, err := t.hear(question+" [y/N] ", false)
-	if err == nil && !slices.Contains([]string{"y", "yes"}, strings.ToLower(strings.TrimSpace(said))) {
+	said, err := t.hear(t.tr("%s [y/N] ", t.label(question)), false)
+	yes := strings.Fields("y yes " + t.tr("y yes"))
+	if err == nil && !slices.Contains(yes, strings.ToLower(strings.TrimSpace(said))) {
 		err = errNotAgreed
 	}
 	return err

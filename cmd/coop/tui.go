@@ -14,14 +14,12 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/dustin/go-humanize"
 	"github.com/mattn/go-isatty"
 	"golang.org/x/term"
 
 	"coop/crdt/text"
 	"coop/node/wish"
 	"coop/ui/api"
-	"coop/ui/words"
 )
 
 // The rules of the terminal, all here:
@@ -35,18 +33,6 @@ import (
 //   - --json answers every command, and every error, in the versioned JSON of package api.
 //   - An error is one line that says what is wrong and, where something can be
 //     done, one that says what. The exit status says which kind it is.
-
-// The exit statuses. Scripts depend on them; `coop help exit-codes` lists them.
-const (
-	exitOK          = 0
-	exitFailed      = 1
-	exitUsage       = 2
-	exitNotFound    = 3
-	exitUnavailable = 4
-	exitRefused     = 5
-	exitPending     = 8
-	exitInterrupted = 130
-)
 
 const exitCodesText = `0    done
 1    failed for a reason of this computer, such as a full disk
@@ -131,51 +117,6 @@ func (t *terminal) marked(said string) string {
 	return said
 }
 
-// failure is an error of the terminal itself, with what to do about it. Its code is that of
-// its kind: all that a script can do about it is to look at the status.
-func failure(status words.Status, hint, format string, args ...any) error {
-	said := api.Said{Code: "terminal/" + string(status), Text: fmt.Sprintf(format, args...), Hint: hint}
-	return &api.Error{Status: status, Said: said}
-}
-
-// usage is an error of what was typed.
-func usage(format string, args ...any) error { return failure(words.Usage, "", format, args...) }
-
-// hinted is an error with something else to do about it.
-func hinted(err error, hint string) error {
-	e := *api.AsError(err)
-	e.Hint = hint
-	return &e
-}
-
-// exits is what an error's status is to a shell.
-var exits = map[words.Status]int{
-	words.Failed: exitFailed, words.Usage: exitUsage, words.NotFound: exitNotFound,
-	words.Unavailable: exitUnavailable, words.Refused: exitRefused, words.Pending: exitPending,
-}
-
-// fail prints an error and returns the exit status.
-func (t *terminal) fail(err error) int {
-	e := api.AsError(err)
-	if t.json && t.v1 != nil {
-		t.v1.fail(e, exits[e.Status])
-		return exits[e.Status]
-	}
-	if t.json {
-		_ = t.encode(t.err, map[string]*api.Error{"error": e})
-		return exits[e.Status]
-	}
-	lines := strings.Split(strings.TrimSpace(e.Text), "\n")
-	for i, l := range lines {
-		lines[i] = line(l)
-	}
-	fmt.Fprintln(t.err, t.marked("✗ "+strings.Join(lines, "\n")))
-	if e.Hint != "" {
-		fmt.Fprintln(t.err, "  "+line(e.Hint))
-	}
-	return exits[e.Status]
-}
-
 // encode writes an answer, which is an object, as the local interface does: with the version
 // before its fields.
 func (t *terminal) encode(w io.Writer, v any) error {
@@ -192,7 +133,7 @@ func (t *terminal) encode(w io.Writer, v any) error {
 // note says something that is not the answer.
 func (t *terminal) note(format string, args ...any) {
 	if !t.json && !t.quiet {
-		fmt.Fprintln(t.err, t.marked(line(fmt.Sprintf(format, args...))))
+		fmt.Fprintln(t.err, t.marked(line(t.tr(format, args...))))
 	}
 }
 
@@ -240,11 +181,12 @@ func (t *terminal) made(m api.Made, done string, next ...string) error {
 		if t.quiet {
 			return
 		}
+		done = t.label(done)
 		if t.tty {
 			done += " " + m.ID.Short()
 		}
 		if m.Waits != nil {
-			done += "; not in the minutes yet: it " + m.Waits.Text
+			done = t.tr("%s (pending: %s)", done, m.Waits.Text)
 		}
 		fmt.Fprintln(t.err, t.marked("✓ "+line(done)))
 		t.next(strings.NewReplacer(" ID", " "+m.ID.Short()), next)
@@ -294,7 +236,7 @@ func names(all []api.Who) string {
 // next says what can be done now.
 func (t *terminal) next(names *strings.Replacer, steps []string) {
 	for _, s := range steps {
-		t.note("  next: %s", names.Replace(s))
+		t.note("  next: %s", names.Replace(t.label(s)))
 	}
 }
 
@@ -312,6 +254,10 @@ func (t *terminal) table(head []string, rows [][]string) {
 			fmt.Fprintln(t.out, t.pipedRow(r))
 		}
 		return
+	}
+	head = slices.Clone(head)
+	for i, heading := range head {
+		head[i] = t.label(heading)
 	}
 	w := tabwriter.NewWriter(t.out, 0, 0, 2, ' ', 0)
 	for _, r := range fitted(forPeople(append([][]string{head}, rows...)), t.width) {
@@ -386,25 +332,9 @@ func (t *terminal) id(full string) string {
 	return full
 }
 
-// when writes a time for people, or for programs.
-func (t *terminal) when(at time.Time) string {
-	if t.tty {
-		return humanize.RelTime(at, t.now(), "ago", "from now")
-	}
-	return at.UTC().Format(time.RFC3339)
-}
-
 // count writes how many there are of something.
 func count(n int, of string) string {
 	return fmt.Sprintf("%d %s", n, oneOr(n, of, of+"s"))
-}
-
-// oneOr returns the word for one thing, or that for another number of them.
-func oneOr(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
 }
 
 // line makes one line of what a member wrote: it must not move the cursor, nor turn

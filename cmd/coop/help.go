@@ -1,0 +1,58 @@
+package main
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"coop/cmd/coop/locale"
+)
+
+// helpPhrases are the English parts of cobra's usage template.
+var helpPhrases = []string{
+	msg("Usage:"), msg("Aliases:"), msg("Examples:"), msg("Available Commands:"), msg("Additional Commands:"),
+	msg("Global Flags:"), msg("Flags:"), msg("Additional help topics:"),
+	msg(`Use "{{.CommandPath}} [command] --help" for more information about a command.`),
+}
+
+// translateHelpOnDemand makes help appear in the command's language. The tree is
+// translated only when help is shown, so other commands do not pay for it.
+func (t *terminal) translateHelpOnDemand(root *cobra.Command) {
+	show := root.HelpFunc()
+	root.SetHelpFunc(func(c *cobra.Command, a []string) {
+		tag := t.languageTag()
+		c.InitDefaultHelpFlag()
+		translateTree(root, tag)
+		var pairs []string
+		for _, english := range helpPhrases {
+			pairs = append(pairs, english, locale.Translate(tag, english))
+		}
+		c.SetUsageTemplate(strings.NewReplacer(pairs...).Replace(c.UsageTemplate()))
+		var help strings.Builder
+		c.SetOut(&help)
+		show(c, a)
+		c.SetOut(t.out)
+		c.Print(strings.ReplaceAll(help.String(), "(default ", t.tr("(default "))) // written by pflag
+	})
+}
+
+// builtinFlags replaces the help of the flags that cobra adds.
+var builtinFlags = map[string]string{"help": msg("Show help for this command"), "version": msg("Show the version")}
+
+// translateTree translates the help of a command and of all commands below it.
+func translateTree(c *cobra.Command, tag string) {
+	c.Short, c.Long = locale.Translate(tag, c.Short), locale.TranslateHelp(tag, c.Long)
+	for _, group := range c.Groups() {
+		group.Title = locale.Translate(tag, group.Title)
+	}
+	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
+		if _, builtin := f.Annotations[cobra.FlagSetByCobraAnnotation]; builtin {
+			f.Usage = builtinFlags[f.Name]
+		}
+		f.Usage = locale.Translate(tag, f.Usage)
+	})
+	for _, sub := range c.Commands() {
+		translateTree(sub, tag)
+	}
+}

@@ -1,0 +1,25 @@
+package main
+
+import (
+	"runtime/debug"
+	"testing"
+)
+
+func TestResolveVersion(t *testing.T) {
+	commit := []debug.BuildSetting{{Key: "vcs.revision", Value: "c589dc5e134a95"}}
+	for _, c := range []struct {
+		linked, module string
+		settings       []debug.BuildSetting
+		want           string
+	}{
+		{"v1.2.0", "v1.1.0", commit, "v1.2.0"},
+		{"", "v0.0.0-20261226041509-c589dc5e134a", commit, "v0.0.0-20261226041509-c589dc5e134a"},
+		{"", "(devel)", commit, "c589dc5"},
+		{"", "(devel)", nil, "unknown"},
+	} {
+		info := &debug.BuildInfo{Main: debug.Module{Version: c.module}, Settings: c.settings}
+		if got := resolveVersion(c.linked, info); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
