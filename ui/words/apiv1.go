@@ -1,10 +1,10 @@
 package words
 
-// apiv1 has the messages about version 1 of the API.
-var apiv1 = Table{
+// apiMessages has the messages about version 1 of the API.
+var apiMessages = Table{
 	"node/older-version": {
 		Text:   "an older version of Coop is running for this data folder",
-		Hint:   "quit it, then open this version to upgrade your data",
+		Hint:   "stop it with `coop down`, then run `coop upgrade`",
 		Status: Unavailable,
 	},
 }

@@ -2,14 +2,39 @@ package words
 
 import "maps"
 
-// English is the language in which Coop was written: a table for each part of the program
-// that speaks.
-var English = &Language{Tag: "en", Name: "English", Says: joined(
-	general, people, money, decisions, listings, syncing, homes, found, advised, told, wishes, nodes, starts, news,
-	backups, upgrade, formats, protocols, audits, apiv1, tallies,
+// English has a message for every reason code, as the terminal shows it. [Window] and the translations derive from it.
+//
+// A message's text says what is wrong or what happened, and its hint says what to do. Both start in lower case and have
+// no final full stop, so that they can be embedded in other messages; the interfaces add capitals and punctuation.
+var English = &Language{Tag: "en", Name: "English", Says: mergeTables(
+	apiMessages,
+	auditMessages,
+	backupMessages,
+	decisionMessages,
+	deviceMessages,
+	documentMessages,
+	folderMessages,
+	formatMessages,
+	generalMessages,
+	importMessages,
+	joiningMessages,
+	listingMessages,
+	lookupMessages,
+	moneyMessages,
+	newsMessages,
+	nodeMessages,
+	peopleMessages,
+	problemMessages,
+	protocolMessages,
+	recordMessages,
+	syncMessages,
+	tallyMessages,
+	tellerMessages,
+	upgrade,
 )}
 
-func joined(tables ...Table) Table {
+// mergeTables returns a new table with the entries of all tables. For a repeated code, the last entry wins.
+func mergeTables(tables ...Table) Table {
 	all := Table{}
 	for _, t := range tables {
 		maps.Copy(all, t)
@@ -17,10 +42,16 @@ func joined(tables ...Table) Table {
 	return all
 }
 
-// general is what no part has to itself.
-var general = Table{
-	// What the system or a library says, in its own words: whoever reads it may pass it on to somebody who knows.
+// Hints that several tables share.
+const (
+	installLatest = "install the latest version of Coop on this computer"
+	updateCoop    = installLatest + ", then try again"
+)
+
+// generalMessages has the messages that belong to no subject.
+var generalMessages = Table{
+	// An error from the operating system or a library. It is quoted because it is not translated.
 	"other": {Text: "technical error {0q}", Status: Failed},
 
-	"protocol/broken": {Text: "it is not written as the protocol says"},
+	"protocol/broken": {Text: "the data is not in the expected format"},
 }

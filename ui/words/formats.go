@@ -1,15 +1,15 @@
 package words
 
-// formats has the messages about the versions of stored data, and about refused join requests.
-var formats = Table{
+// formatMessages has the messages about the versions of stored data, and about refused join requests.
+var formatMessages = Table{
 	"home/old-format": {
 		Text:   "the data folder {0} is from an earlier version of Coop and needs an upgrade. Nothing was changed",
-		Hint:   "open Coop and choose Upgrade co-op",
+		Hint:   "run `coop upgrade`",
 		Status: Failed,
 	},
 	"store/other-version": {
-		Text:   "a newer version of Coop wrote the records in {0}, and this one cannot read them. Nothing was changed",
-		Hint:   "install the latest version of Coop on this computer",
+		Text:   "the records in {0} are from a newer version of Coop and cannot be read. Nothing was changed",
+		Hint:   installLatest,
 		Status: Failed,
 	},
 	"door/refused": {

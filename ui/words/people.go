@@ -1,231 +1,104 @@
 package words
 
-// people is what crdt/member and crdt/text say of people, computers, invites and names.
-var people = Table{
-	"act/unknown":    {Text: "this version does not know what {0q} means", Hint: "update coop"},
-	"act/unreadable": {Text: "its body is not that of a {0}: {1}"},
-
-	"member/admitted-before": {Text: "{0} was admitted before, as {1}"},
-	"member/already":         {Text: "{0} is a member already"},
+// peopleMessages has the messages about members, roles and names.
+var peopleMessages = Table{
+	"member/admitted-before": {Text: "{0} has already joined as {1}"},
+	"member/already":         {Text: "{0} is already a member"},
+	"member/archive":         {Text: "{0} is an archive, which stores the co-op's records and cannot vote or trade"},
 	"member/associate": {
-		Text: "{0} is an associate, and only members hold offices or are tellers",
+		Text: "{0} is a guest, and only members can have a role or be a teller",
 		Hint: "make them a member first",
 	},
 	"member/expelled": {
 		Text: "{0} was expelled from the co-op",
-		Hint: "they can come back if the co-op decides to readmit them, and not before",
+		Hint: "they can only rejoin if the members vote to lift the expulsion",
 	},
 	"member/few-decided": {
-		Text: "{0} is a member now, {1} could decide on the expulsion, and it takes at least {2} to expel a member",
-		Hint: "propose it again",
+		Text: "{0} is now a member, and expelling a member needs at least {2} voters, but this proposal had {1}",
+		Hint: "make the proposal again",
 	},
-	"member/few-remain": {Text: "{1 member members} besides {0} can vote, and it takes at least {2} to expel one"},
-	"member/left":       {Text: "{0} has left the co-op", Hint: "to come back, ask for a new invite"},
-	"member/many-names": {Text: "{0} has had {1} other names, and can have no more"},
-	"member/name-kept":  {Text: "{0q} is the name already", Status: Usage},
+	"member/few-remain": {Text: "expelling {0} needs at least {2} other voting members, and the co-op has {1}"},
+	"member/left":       {Text: "{0} has left the co-op", Hint: "rejoining needs a new invitation"},
+	"member/many-names": {Text: "{0} has reached the limit of {1} name changes"},
+	"member/name-kept":  {Text: "your name is already {0q}", Status: Usage},
 	"member/name-taken": {
-		Text: "{0q} is, or was, the name of {1}",
-		Hint: "put something to it by which people can tell you apart, such as a second name",
-	},
-	"member/archive": {
-		Text: "{0} is an archive: it keeps what the co-op has, and neither votes nor trades",
-	},
-	"archive/no-guest": {
-		Text: "{0} cannot become an archive",
-		Hint: "let the computer join under a name of its own, and propose that one",
-	},
-	"archive/has-money": {
-		Text: "the account of {0} is not at zero, and an archive has none",
-		Hint: "settle it first",
-	},
-	"rules/newer": {
-		Text: "the co-op has decided on version {0} of the rules, and this program has version {1}. It shows " +
-			"people, decisions and money as they were before that, and writes nothing",
-		Hint:   "install the newest version of Coop on this computer",
-		Status: Failed,
-	},
-	"rules/lacking": {
-		Text: "that is about version {0} of the rules, and this program has version {1}",
-		Hint: "install the newest version of Coop on this computer",
-	},
-	"rules/not-later": {
-		Text: "the co-op goes by version {0} of the rules, and can only take a later one",
-	},
-	"spare/named-before": {
-		Text: "{0} has spare words already",
-		Hint: "others can be named once those were used, or the members gave new keys",
-	},
-	"spare/unsigned": {Text: "the 24 words of {0} did not sign for these spare words"},
-	"spare/in-use":   {Text: "these words are in use, or were", Hint: "take new ones as spare words"},
-	"spare/too-often": {
-		Text: "{0} has gone on with spare words {1} times",
-		Hint: "ask the members for new keys",
-	},
-	"spare/old-words": {
-		Text: "these are no spare words, for they are in use or were: take the co-op off this computer, and " +
-			"join with the other paper",
-	},
-	"spare/other": {Text: "these are not the spare words of {0}"},
-	"spare/other-code": {
-		Text:   "spare words need a code that was made for you",
-		Hint:   "ask any member to say: coop member recover YOU",
-		Status: Usage,
+		Text: "the name {0q} is or was used by {1}",
+		Hint: "add something to tell you apart, such as a last name",
 	},
 	"member/new-root": {
-		Text: "{0} was given new keys, so the 24 words of before are no longer theirs",
-		Hint: "use the 24 words that came with the new keys",
+		Text: "{0} has new keys, so their old recovery phrase no longer works",
+		Hint: "use the recovery phrase that came with the new keys",
 	},
-	"member/no-sponsor":   {Text: "{0} is not a sponsor", Hint: "only sponsors invite and admit: ask one"},
+	"member/no-sponsor": {
+		Text: "{0} is not a membership admin",
+		Hint: "ask a membership admin to invite or approve people",
+	},
 	"member/not-all":      {Text: "{0}"},
-	"member/not-expelled": {Text: "{0} was not expelled, so there is nothing to take back"},
-	"member/teller":       {Text: "{0} is a teller, and the co-op must decide on other tellers first"},
-	"member/unknown":      {Text: "nobody of the co-op has the id {0#}"},
+	"member/not-expelled": {Text: "{0} has not been expelled"},
+	"member/teller":       {Text: "{0} is a teller, so the co-op must choose other tellers first"},
+	"member/unknown":      {Text: "no one in the co-op has the ID {0#}"},
 
-	"office/held":     {Text: "{0} has the office {1} already"},
-	"office/not-held": {Text: "{0} does not have the office {1}"},
-	"office/unknown":  {Text: "there is no office {0q}: there are {1}"},
-
-	"rest/acted":    {Text: "{0} has acted since it was proposed, and only who is silent can be set resting"},
-	"rest/no-voter": {Text: "{0} does not vote now, and only who votes can be set resting"},
-
-	"device/added-before": {Text: "{1} has or had a computer with the key {0#}", Hint: "make a new key"},
-	"device/by-another": {Text: "{0} cannot add a computer of {1}: only computers of {1} can, and the new one " +
-		"itself"},
-	"device/forked": {
-		Text: "{0} signed two records under one number, so nobody can tell which to believe",
-		Hint: "go on with another computer",
+	"archive/has-money": {
+		Text: "{0} cannot become an archive until their balance is zero",
+		Hint: "settle the balance first",
 	},
-	"device/of-another": {Text: "{0} has no computer {1#}, and people can only dispose of their own"},
-	"device/revoked": {
-		Text: "{0} can sign nothing any more, since the computer was revoked",
-		Hint: "go on with another",
-	},
-	"device/revoked-before": {Text: "{0} was revoked before"},
-	"device/too-many":       {Text: "{0} has had {1} computers and can have no more"},
-	"device/unknown": {
-		Text: "nobody of the co-op has a computer with the key {0#}",
-		Hint: "it must be admitted first",
-	},
-	"device/unknown-root": {Text: "nobody of the co-op has the 24 words with which this computer comes (root key " +
-		"{0#})"},
-
-	"seat/by-another": {Text: "{0} passes its teller's seat itself, or the 24 words of its owner sign for it"},
-	"seat/kept": {
-		Text: "{0} keeps the minutes",
-		Hint: "let another of your computers take over in the same step: coop device revoke NAME --seat-to OTHER",
-	},
-	"seat/none":   {Text: "{0} does not keep the minutes"},
-	"seat/number": {Text: "a co-op has 1 to {1} tellers, not {0}"},
-	"seat/taken":  {Text: "{0} keeps the minutes already"},
-	"seat/too-often": {Text: "{0} took over the minutes {1} times, as often as one may",
-		Hint: "choose another computer"},
-	"seat/two": {Text: "{0} would have two of the tellers' seats"},
-	"seat/unsigned": {
-		Text: "the 24 words of its owner did not sign that {0} passes its teller's seat, or it got the seat anew since",
-		Hint: "sign it again",
+	"archive/no-guest": {
+		Text: "{0} cannot become an archive, because only a guest can",
+		Hint: "let the computer join as a guest under its own name, then propose that guest",
 	},
 
-	"card/of-another": {Text: "the card is not for the recovery of {0}", Hint: "ask them for a new one"},
-	"card/many-carried": {
-		Text: "you passed on the cards of {0} newcomers: with each further one the earliest is forgotten",
-		Hint: "ask somebody who may invite to let them in",
-	},
-	"card/other-agreement": {
-		Text: "{0} accepted another agreement than this co-op's",
-		Hint: "ask them to join again with a new code",
-	},
-	"card/other-coop": {Text: "the card of {0} is for another co-op"},
-	"card/recovers":   {Text: "the card of {0} recovers a member, which takes a proposal and no admission"},
-	"card/root-awaited": {
-		Text: "the new root key of {0} is that of somebody who is awaited, whose account would be lost",
-		Hint: "make a new one",
-	},
-	"card/root-had": {Text: "the new root key of {0} was somebody's before", Hint: "make a new one"},
+	"office/held":     {Text: "{0} is already a {1t}"},
+	"office/not-held": {Text: "{0} is not a {1t}"},
+	"office/unknown":  {Text: "there is no role {0q}. The roles are {1}"},
 
-	"invite/by-no-sponsor": {
-		Text: "the invite of {0} counts no more, because {1}, who issued it, is no sponsor now",
-		Hint: "ask a sponsor for a new one",
-	},
-	"invite/end":           {Text: "an invite cannot end before 1970 or after 9999"},
-	"invite/issued-before": {Text: "the invite {0#} was issued before", Hint: "make a new one"},
-	"invite/of-another": {
-		Text: "{0} neither issued the invite {1#} nor is a sponsor",
-		Hint: "ask a sponsor to revoke it",
-	},
-	"invite/revoked":        {Text: "the invite of {0} was revoked", Hint: "ask a sponsor for a new one"},
-	"invite/revoked-before": {Text: "the invite {0#} was revoked before"},
-	"invite/unknown":        {Text: "the co-op does not know the invite {0#}", Hint: "ask a sponsor for a new one"},
-	"invite/used-up": {
-		Text: "the invite of {0} was used up ({1} of {2} uses)",
-		Hint: "ask a sponsor for a new one",
-	},
+	"rest/acted":    {Text: "{0} has been active since the proposal was made, so they cannot be marked inactive"},
+	"rest/no-voter": {Text: "{0} is not a voting member, so they cannot be marked inactive"},
 
-	"code/character": {
-		Text:   "the invite code has a typo: character {0} is {1q}, but codes are made of a-z and 2-7",
-		Status: Usage,
-	},
-	"code/empty":   {Text: "the invite code is empty", Hint: "copy all of it, from {0} on", Status: Usage},
-	"code/no-code": {Text: "this is no invite code: a code begins with {0}", Status: Usage},
-	"code/other-version": {
-		Text:   "the invite code is of another version of coop",
-		Hint:   "update, or ask for a new code",
-		Status: Usage,
-	},
-	"code/too-long": {Text: "this is too long for an invite code", Hint: "copy the code alone", Status: Usage},
-	"code/typo": {
-		Text:   "the invite code was cut off or has a typo",
-		Hint:   "copy all of it",
-		Status: Usage,
-	},
-	"code/unusable": {Text: "the invite code cannot be used: {0}", Hint: "ask for a new one", Status: Usage},
+	"leave/name":   {Text: "to leave, type the name of the co-op: {0q}", Status: Usage},
+	"leave/teller": {Text: "you are a teller, so someone must replace you before you can leave", Hint: "{0}"},
 
-	// In these is what is wrong with the name.
-	"coop/name":   {Text: "the name of the co-op {0}", Status: Usage},
-	"device/name": {Text: "the name of the computer {0}", Status: Usage},
-	"member/name": {Text: "the name {0}", Status: Usage},
+	"people/heard":     {Text: "{0} of {1 other others} synced since yesterday"},
+	"people/heard-all": {Text: "everyone has synced since yesterday"},
 
-	"name/accents":     {Text: "{0q} has more than {1} accents on one letter", Hint: "take some out"},
-	"name/bare-accent": {Text: "{0q} has the accent {1} where there is nothing below it", Hint: "take it out"},
-	"name/bracket": {
-		Text: "{0q} cannot contain brackets",
-		Hint: "remove the brackets",
-	},
+	// Details that tell people with similar names apart. The gone/ messages follow a name or "who".
+	"gone/expelled":        {Text: "was expelled"},
+	"gone/expelled-owing":  {Text: "was expelled owing {0}"},
+	"gone/left":            {Text: "left"},
+	"gone/left-owing":      {Text: "left owing {0}"},
+	"member/apart":         {Text: "{0#}: {1}, {2t}, joined {3}, approved by {4}"},
+	"member/apart-former":  {Text: "{0}; formerly {1}"},
+	"member/apart-founder": {Text: "{0#}: {1}, {2t}, joined {3}"},
+	"member/apart-gone":    {Text: "{0#}: {1}, who {2}"},
+	"rename/doubted":       {Text: "{0;}", Hint: "to use that name anyway, add --yes"},
+	"rename/like-member":   {Text: "{0q} looks like the name of {1}"},
+
+	// Invalid names. The first three are completed by one of the name/ messages.
+	"coop/name":        {Text: "the co-op's name {0}", Status: Usage},
+	"device/name":      {Text: "the device name {0}", Status: Usage},
+	"member/name":      {Text: "the name {0}", Status: Usage},
+	"name/accents":     {Text: "{0q} has more than {1} accents on one letter", Hint: "remove some of them"},
+	"name/bare-accent": {Text: "{0q} has an accent ({1}) without a letter", Hint: "remove the accent"},
+	"name/bracket":     {Text: "{0q} cannot contain brackets", Hint: "remove the brackets"},
 	"name/character": {
-		Text: "{0q} has the character {1}, which no name may have",
-		Hint: "take letters, digits, punctuation and symbols of Unicode {2}",
+		Text: "{0q} contains a character that is not allowed ({1})",
+		Hint: "use letters, digits, punctuation or symbols (Unicode {2})",
 	},
-	"name/empty":       {Text: "is empty"},
-	"name/like-an-id":  {Text: "{0q} looks like an id", Hint: "put a space or a hyphen into it"},
-	"name/normal-form": {Text: "{0q} is not in normal form C of Unicode", Hint: "write {1q}"},
-	"name/other-form":  {Text: "{0q} has the character {1}, another form of {2q}", Hint: "write {2q}"},
+	"name/empty":       {Text: "cannot be empty"},
+	"name/like-an-id":  {Text: "{0q} looks like an ID", Hint: "add a space or a hyphen"},
+	"name/normal-form": {Text: "{0q} uses a non-standard encoding of its letters", Hint: "use {1q}"},
+	"name/other-form":  {Text: "{0q} contains {1}, a variant of {2q}", Hint: "use {2q} instead"},
 	"name/separator":   {Text: "{0q} cannot contain a comma, a slash or a colon"},
-	"name/spaces":      {Text: "{0q} begins or ends with a space, or has two in a row", Hint: "take the space out"},
-	"name/suggestion":  {Text: "{0}", Hint: "try {1q}"},
-	"name/too-long":    {Text: "has {0} bytes, more than {1}"},
-	"name/treasury":    {Text: "{0q} can be nobody's: the account of the co-op itself is known as {1}"},
-
-	"text/invisible": {Text: "{0q} has the invisible character {1}", Hint: "take it out", Status: Usage},
+	"name/spaces": {
+		Text: "{0q} has a space at the start or end, or two spaces in a row",
+		Hint: "remove the extra space",
+	},
+	"name/suggestion": {Text: "{0}", Hint: "try {1q}"},
+	"name/too-long":   {Text: "is too long ({0} bytes; the limit is {1})"},
+	"name/treasury":   {Text: "{0q} is reserved for the co-op's own account ({1t})"},
+	"text/invisible":  {Text: "{0q} contains an invisible character ({1})", Hint: "remove it", Status: Usage},
 	"text/one-line": {
-		Text:   "{0q} begins or ends with a space, or has a line break or a tab",
-		Hint:   "write it as one line",
+		Text:   "{0q} contains a line break or tab, or starts or ends with a space",
+		Hint:   "enter it on one line, without extra spaces",
 		Status: Usage,
 	},
-
-	"unit/code":    {Text: "the unit {0q} is not 1 to {1} of a-z, 0-9 and -, a letter first", Status: Usage},
-	"unit/scale":   {Text: "the unit {0} has {1} decimals, more than {2}", Status: Usage},
-	"unit/number":  {Text: "a co-op counts in 1 to {1} units, not {0}", Status: Usage},
-	"unit/twice":   {Text: "the unit {0} is there twice", Status: Usage},
-	"unit/unknown": {Text: "the co-op has no unit {0q}", Status: Usage},
-
-	"clause/for-all-units": {Text: "the clause {0} is one for all units", Hint: "leave out /{1}", Status: Usage},
-	"clause/for-one-unit": {Text: "the clause {0} is set for one unit", Hint: "write {0}/ and the unit",
-		Status: Usage},
-	"clause/is-number": {Text: "{0} takes a whole number, without a unit", Status: Usage},
-	"clause/is-text":   {Text: "{0} is a text, not a number", Status: Usage},
-	"clause/range":     {Text: "{0} is {1}, not {2} to {3}", Status: Usage},
-	"clause/too-long":  {Text: "{0} has {1} bytes, more than {2}", Status: Usage},
-	"clause/unknown":   {Text: "the bylaws have no clause {0q}", Status: Usage},
-
-	"opening/balance":  {Text: "{0} has {1}, which is further from zero than an account can begin"},
-	"opening/too-many": {Text: "a new co-op cannot take along {0} people: about {1} fit"},
 }

@@ -1,16 +1,14 @@
 package words
 
-const updateCoop = "install the latest version of Coop on this computer, then try again"
-
-// protocols has the messages about the versions of peers and sync files.
-var protocols = Table{
+// protocolMessages has the messages about the versions of peers and sync files.
+var protocolMessages = Table{
 	"peer/version": {
-		Text: "the other computer runs a newer version of Coop (sync protocol {0}; this computer uses {1}), " +
+		Text: "the other device runs a newer version of Coop (sync protocol {0}; this computer uses {1}), " +
 			"so the two cannot sync",
-		Hint: "if that computer belongs to your co-op, install the latest version of Coop here",
+		Hint: "if that device belongs to your co-op, install the latest version of Coop here",
 	},
 	"peer/older": {
-		Text: "the other computer runs an older version of Coop (sync protocol {0}; this computer uses {1}), " +
+		Text: "the other device runs an older version of Coop (sync protocol {0}; this computer uses {1}), " +
 			"so the two cannot sync",
 		Hint: "ask its owner to install the latest version of Coop, which offers to upgrade their data",
 	},
@@ -23,7 +21,7 @@ var protocols = Table{
 		Hint: updateCoop,
 	},
 	"bundle/note-version": {
-		Text: "this note was made by a newer version of Coop (format {0}; this computer reads format {1})",
+		Text: "this sync note was made by a newer version of Coop (format {0}; this computer reads format {1})",
 		Hint: updateCoop,
 	},
 	"pictures/version": {

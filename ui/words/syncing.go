@@ -1,184 +1,202 @@
 package words
 
-// syncing is what sync/ says of peers, doors and bundles. Both sides of a closed door read the
-// same sentence: there no computer is "this" one.
-var syncing = Table{
-	"door/anew":   {Text: "the same computer has connected anew"},
-	"door/broken": {Text: "what was said breaks the protocol ({0})"},
-	"door/card":   {Text: "the card cannot be read: {0}"},
-	"door/device": {Text: "{0}"},
-	"door/flood":  {Text: "more than {0} MiB of records came that may not be taken"},
-	"door/invite": {Text: "{0}"},
-	"door/late":   {Text: "no answer came in time"},
-	"door/nobody": {Text: "the person whose keys are lost is not in the co-op"},
-	"door/not-in": {
-		Text: "the computer that was asked how it came to the co-op is not, or no longer, part of it",
-	},
-	"door/other-card": {Text: "the card is for another co-op or another computer"},
-	"door/other-code": {Text: "a newcomer came with a code that the other computer does not know"},
-	"door/out":        {Text: "{0}"},
-	"door/too-new":    {Text: "a record came that is too new for the computer that closed the door"},
-	"door/unknown":    {Text: "the computer is not known to the co-op", Hint: "ask a member for an invite"},
-	"door/unknown-code": {
-		Text: "the co-op does not know this code, and nobody in it has these keys",
-		Hint: "ask a sponsor for a new invite",
-	},
-	"door/unread":   {Text: "the computer that closed the door cannot read its own records"},
-	"door/unsigned": {Text: "the computer did not sign for this connection"},
+// syncMessages has the messages about connections, networks and sync files.
+var syncMessages = Table{
+	"door/closed":   {Text: "refused the connection from {0}: {1}"},
+	"door/shut-out": {Text: "{0} refused the connection from this device: {1}"},
+
+	// Why a connection was refused. Both sides show the same message, so none of these says "this device".
+	"door/anew": {Text: "the same device has opened a newer connection"},
 	"door/awaited": {
-		Text: "{0} is awaited here with other keys, those of the co-op that this one goes on from",
-		Hint: "if that is you, join from an empty home with --from OLD-HOME or --old-words; if you are somebody " +
-			"else, " +
-			"with another name: coop join - --as NAME",
+		Text: "{0} is expected to join with their keys from the previous co-op",
+		Hint: "if that is you, join from an empty data folder with --from OLD-HOME or --old-words. Otherwise " +
+			"choose another name: coop join - --as NAME",
 	},
+	"door/broken":     {Text: "a message violated the sync protocol ({0})"},
+	"door/card":       {Text: "the join request cannot be read: {0}"},
+	"door/device":     {Text: "{0}"},
+	"door/flood":      {Text: "more than {0} MiB of records arrived that could not be accepted"},
+	"door/invite":     {Text: "{0}"},
+	"door/late":       {Text: "the connection timed out"},
+	"door/nobody":     {Text: "the person asking to restore their access is not in the co-op"},
+	"door/not-in":     {Text: "the device that was asked to identify itself does not have access to the co-op"},
+	"door/other-card": {Text: "the join request is for another co-op or device"},
+	"door/other-code": {Text: "the device that was contacted does not know the invitation code"},
+	"door/out":        {Text: "{0}"},
+	"door/too-new":    {Text: "the device that refused the connection needs a newer version of Coop to read a record"},
+	"door/unknown":    {Text: "the co-op does not recognize the device", Hint: "ask a member for an invitation"},
+	"door/unknown-code": {
+		Text: "the co-op does not recognize the invitation code or the device's keys",
+		Hint: askForInvitation,
+	},
+	"door/unread":   {Text: "the device that refused the connection cannot read its own records"},
+	"door/unsigned": {Text: "the device did not prove its identity"},
 
-	"wait/giver":   {Text: "the member who gave you the code must have their node running"},
-	"wait/sponsor": {Text: "a sponsor of the co-op must admit you"},
-	"wait/by-hand": {
-		Text: "a sponsor of the co-op must admit you by hand: there is or was somebody called {0}, or nearly so",
-		Hint: "tell your sponsor that it is you, or come with another name: coop join - --as NAME",
-	},
-	"wait/decision": {
-		Text: "the members must decide on your new keys",
-		Hint: "ask one of them to propose it, and tell all of them, by voice, the four words that this computer shows",
-	},
-
-	"device/locked":   {Text: "the key of this computer is locked", Hint: "unlock it to sign"},
-	"device/new-keys": {Text: "the computer cannot be added", Hint: "make new keys, in an empty home"},
-	"device/not-in":   {Text: "this computer is not, or no longer, part of the co-op: {0}"},
-	"device/not-joined": {
-		Text:   "this computer has not joined yet",
-		Hint:   "it can write, and give records away, once it is admitted",
-		Status: Pending,
-	},
-
-	"act/backlog": {
-		Text: "{0} things of yours are not final yet, and that is the limit: " +
-			"for now you cannot pay, answer payments, vote, propose or erase",
-		Hint: "meet those who keep the minutes, on a network or by a USB stick",
-	},
-	"waits/deferred": {Text: "{0}; until then it has no effect, for too much of its author waits before it"},
-	"bundle/delayed": {
-		Text: "{0} wrote more than a computer takes of one person at a time: {1 record records} stayed in the file",
-		Hint: "if you expect so much, say `coop member allow {0!}` and read it again",
-	},
-	"staging/delayed": {
-		Text: "{0} wrote more than a computer takes of one person at a time: {1 record records} will come in slowly",
-		Hint: "ask them what it is; then `coop member allow {0!}`, " +
-			"or `coop proposal open --title Flood --effect expel:{0!}`",
-	},
-	"staging/yours": {
-		Text: "{0} takes what comes from here only slowly, payments and votes too: " +
-			"it is more of one person than a computer takes at a time",
-		Hint: "nothing is lost; wait, or ask them to say `coop member allow` with your name",
-	},
-	"staging/no-room":  {Text: "they could not wait here: {0}"},
-	"staging/pause":    {Text: "it is not asked again for {0 second seconds}; then {1} MiB may wait"},
-	"staging/unread":   {Text: "what was put aside until it may be taken cannot be read: {0}", Status: Failed},
-	"record/not-taken": {Text: "the record {0#} cannot be taken: {1}"},
-
-	"peer/clock": {
-		Text:   "cannot reach {0}: by this computer's clock, what the other one proves itself with is not valid",
-		Hint:   "is the time right on both?",
-		Status: Pending,
-	},
-	"peer/secret":  {Text: "the other computer does not know the co-op's network secret"},
-	"peer/version": {Text: "the other computer speaks version {0} of the protocol, this one version {1}"},
-	"peer/silent":  {Text: "cannot reach {0}", Hint: "is the other computer on, and on this network?", Status: Pending},
-
+	// Other devices.
 	"address/no-peer": {
-		Text:   "{0q} does not say which node is meant",
-		Hint:   "an address ends in /p2p/ and the peer's id, as `coop peers` on that computer shows it",
+		Text:   "the address {0q} does not identify a device",
+		Hint:   "copy the whole address from `coop peers` on that device. It ends in /p2p/ and an ID",
 		Status: Usage,
 	},
 	"address/unclear": {
-		Text:   "{0q} is no address",
-		Hint:   "write host:port or a multiaddr such as /ip4/192.168.1.5/tcp/4001",
+		Text:   "{0q} is not a valid address",
+		Hint:   "use host:port, or an address such as /ip4/192.168.1.5/tcp/4001",
 		Status: Usage,
 	},
+	"peer/clock": {
+		Text:   "cannot connect to {0}: its certificate is not valid according to this computer's clock",
+		Hint:   "check the date and time on both devices",
+		Status: Pending,
+	},
+	"peer/device": {Text: "{0}"},
+	"peer/flood": {
+		Text: "{0} sent {1 record records} from devices that no member has vouched for, which were not accepted; " +
+			"{2}",
+	},
+	"peer/gap": {Text: "{0} sent records without the earlier ones that they depend on: {1}"},
+	"peer/garbage": {
+		Text: "{0} sent invalid or unexpected data, so it may be running faulty or different software ({1})",
+	},
+	"peer/newer": {
+		Text: "{0} uses a newer version of Coop, whose changes this version cannot read",
+		Hint: installLatest,
+	},
+	"peer/not-connected": {
+		Text:   "no device of {0q} is connected",
+		Hint:   "run `coop peers` to see who is online, or use the address that it shows on their device",
+		Status: NotFound,
+	},
+	"peer/not-let-in": {Text: "the other device was reached but refused the connection"},
+	"peer/secret":     {Text: "the other device does not have the co-op's network key"},
+	"peer/silent": {
+		Text:   "cannot reach {0}",
+		Hint:   "check that the other device is on and connected to this network",
+		Status: Pending,
+	},
+	"peer/somebody": {Text: "someone in the co-op"},
+	"peer/stranger": {Text: "an unknown device"},
+	"peer/unanswered-for": {
+		Text: "{0} sent {1 record records} from devices that no member has vouched for, which were not accepted",
+	},
+	"peer/unknown-device": {Text: "device {0#}"},
 
+	// Rate limits.
+	"bundle/delayed": {
+		Text: "{0} made more changes than the limit per person, so this computer has not imported " +
+			"{1 record records} from the file",
+		Hint: "if you expected this many, run `coop member allow {0!}` and import the file again",
+	},
+	"staging/delayed": {
+		Text: "{0} made more changes than the limit per person, so {1 record records} will arrive slowly",
+		Hint: "ask them why. To accept the changes now, run `coop member allow {0!}`. If it is abuse, run `coop " +
+			"proposal open --title Flood --effect expel:{0!}`",
+	},
+	"staging/no-room": {Text: "they could not be stored for later: {0}"},
+	"staging/pause": {
+		Text: "syncing with it is paused for {0 second seconds}, after which up to {1} MiB can be queued",
+	},
+	"staging/unread": {Text: "the queued records cannot be read: {0}", Status: Failed},
+	"staging/yours": {
+		Text: "{0} is accepting your changes slowly, including payments and votes, because they exceed the limit " +
+			"per person",
+		Hint: "nothing is lost. Wait, or ask them to run `coop member allow` with your name",
+	},
+
+	// The network, and the results of checking it.
 	"network/cannot-listen": {
 		Text:   "cannot listen on {0}: {1}",
-		Hint:   "is the port taken? choose another with --listen",
+		Hint:   "if the port is in use, choose another with --listen",
 		Status: Failed,
 	},
 	"network/no-link": {
-		Text: "this computer has an address, but no link to any network",
-		Hint: "plug the cable in, or switch the wireless on",
+		Text: "this computer has an address but is not connected to a network",
+		Hint: "plug in the network cable, or turn on Wi-Fi",
 	},
 	"network/no-multicast": {
-		Text: "no announcement comes from {0 computer computers} on this network: it filters multicast, or " +
-			"announcing is off there. Computers cannot find each other by themselves then",
-		Hint: "allow multicast and UDP port 5353 in router and firewall, or reach one computer by its address",
+		Text: "{0 device devices} on this network cannot be found automatically. The network blocks multicast, " +
+			"or discovery is turned off there",
+		Hint: "allow multicast and UDP port 5353 in the router and firewall, or connect to a device by its address",
 	},
-	"network/off": {Text: "Coop does not run on this computer, so it shares nothing", Hint: "start it with `coop up`"},
-	"network/port-taken": {
-		Text: "another program listens on {0}, where Coop would",
-		Hint: "end that program, or choose another port with `coop up --listen`",
-	},
-	"doctor/signs":       {Text: "this computer can sign"},
-	"doctor/not-looking": {Text: "nobody is looked for while Coop does not run"},
-	"doctor/reachable":   {Text: "this computer is on a network, and listens there"},
-	"doctor/connected":   {Text: "connected with {0 computer computers} of the co-op"},
-	"doctor/nobody": {
-		Text: "nobody of the co-op is reached: their computers are off or elsewhere, or this network hides them",
-		Hint: "if one runs here, reach it by the address that `coop peers` shows there: `coop sync ADDR`",
-	},
-	"doctor/clock-alone": {Text: "there is no other computer to compare the clock with"},
-	"doctor/clock-same":  {Text: "this clock agrees with that of {0 computer computers}"},
-	"doctor/clock-apart": {
-		Text: "this clock and that of {0} are {1 minute minutes} apart", Hint: "set the one that is wrong",
-	},
-	"network/none": {
-		Text: "no other computer can reach this node: this one is on no network; it is found as soon as it is",
-	},
+	"network/none": {Text: "other devices cannot reach this computer until it is connected to a network"},
 	"network/not-listening": {
-		Text: "no other computer can reach this node: it listens on none of this computer's addresses",
-		Hint: "see --listen",
+		Text: "other devices cannot reach this computer, because Coop is not listening on any of its addresses",
+		Hint: "check the --listen option",
+	},
+	"network/off": {
+		Text: "Coop is not running on this computer, so nothing is syncing",
+		Hint: "start it with `coop up`",
 	},
 	"network/one-cable": {
-		Text: "no other computer can reach this node: this one has no address but {0}, which others cannot call yet",
+		Text: "other devices cannot reach this computer, because its only address ({0}) is not supported",
 		Hint: "give it an IPv4 address",
 	},
+	"network/port-taken": {
+		Text: "another program is using Coop's address, {0}",
+		Hint: "close that program, or choose another port with `coop up --listen`",
+	},
+	"doctor/clock-alone": {Text: "no other device is online to compare clocks with"},
+	"doctor/clock-apart": {
+		Text: "this computer's clock differs from that of {0} by {1 minute minutes}",
+		Hint: "correct the one that is wrong",
+	},
+	"doctor/clock-same": {Text: "this computer's clock agrees with {0 device devices}"},
+	"doctor/connected":  {Text: "connected to {0 device devices} in the co-op"},
+	"doctor/nobody": {
+		Text: "no one else is online. Their devices are off or on another network, or this network blocks " +
+			"discovery",
+		Hint: "if a device is on this network, run `coop peers` there to get its address, then `coop sync ADDR` " +
+			"here",
+	},
+	"doctor/not-looking": {Text: "Coop is not running, so it is not looking for other devices"},
+	"doctor/reachable":   {Text: "this computer is on a network and accepts connections"},
+	"doctor/signs":       {Text: "this device can make changes"},
 
+	// Sync files and QR codes.
 	"bundle/cut": {
-		Text:   "the bundle was cut off before its end, and what came before is good",
-		Hint:   "a whole copy brings the rest",
+		Text:   "the sync file is incomplete, but the part that could be read is valid",
+		Hint:   "import a complete copy to get the rest",
 		Status: Failed,
 	},
 	"bundle/damaged": {
-		Text:   "the bundle is damaged, and what came before the damage is good: {0}",
-		Hint:   "a good copy brings the rest",
+		Text:   "the sync file is damaged, but the part before the damage is valid: {0}",
+		Hint:   "import an undamaged copy to get the rest",
 		Status: Failed,
 	},
-	"bundle/foreign": {Text: "the bundle is damaged: it holds what belongs in no bundle", Status: Failed},
+	"bundle/foreign": {Text: "the sync file is damaged: it contains unexpected data", Status: Failed},
 	"bundle/gap": {
-		Text:   "this bundle goes on from records that are not here: {0}",
-		Hint:   "read first what was written before it, or give its writer what `coop bundle have` says here",
+		Text: "the sync file depends on records that this computer has not received yet: {0}",
+		Hint: "import the earlier sync files first, or send the output of `coop bundle have` to whoever made " +
+			"this one",
 		Status: Pending,
 	},
-	"bundle/longer": {Text: "the bundle is damaged: something stands behind its end", Status: Failed},
+	"bundle/longer": {Text: "the sync file is damaged: it has extra data at the end", Status: Failed},
 	"bundle/needs-passphrase": {
-		Text: "this bundle opens with a passphrase", Hint: "say --passphrase", Status: Usage,
+		Text:   "this sync file is protected by a passphrase",
+		Hint:   "add --passphrase",
+		Status: Usage,
 	},
-	"bundle/no-device": {Text: "{0} has no computer in the co-op that could open it"},
-	"bundle/none":      {Text: "this is no bundle of a co-op's records, or only the first bytes of one", Status: Usage},
+	"bundle/no-device": {Text: "{0} has no device in the co-op that could open the sync file"},
+	"bundle/none":      {Text: "this is not a sync file, or almost all of it is missing", Status: Usage},
 	"bundle/not-for-us": {
-		Text: "this bundle does not open for this computer: it is another co-op's, or this computer was not in the " +
-			"co-op when it was written",
+		Text: "this device cannot open the sync file. It is for another co-op, or was made before this device " +
+			"joined",
 		Hint: "ask for a new one",
 	},
 	"bundle/note": {
-		Text:   "this is no note of what a computer has, or it was cut off",
-		Hint:   "`coop bundle have` says it, on the computer that will read the bundle",
+		Text:   "this is not a sync note, or it is incomplete",
+		Hint:   "run `coop bundle have` on the device that will import the sync file",
 		Status: Usage,
 	},
-	"bundle/other-coop":       {Text: "this bundle is of another co-op"},
-	"bundle/other-note":       {Text: "this note is of a computer of another co-op", Status: Usage},
-	"bundle/other-passphrase": {Text: "this is not the passphrase of the bundle", Status: Usage},
-
-	"pictures/foreign": {Text: "this picture has no news of a co-op",
-		Hint: "read what this same page shows on the other computer", Status: Usage},
-	"pictures/too-much": {Text: "the other computer lacks more than pictures can carry",
-		Hint: "give them a USB stick. Their news can still come here by pictures"},
+	"bundle/other-coop":       {Text: "this sync file is for another co-op"},
+	"bundle/other-note":       {Text: "this sync note is from a device in another co-op", Status: Usage},
+	"bundle/other-passphrase": {Text: "the passphrase for this sync file is incorrect", Status: Usage},
+	"pictures/foreign": {
+		Text:   "this QR code does not contain changes from a co-op",
+		Hint:   "scan the code that this page shows on the other device",
+		Status: Usage,
+	},
+	"pictures/too-much": {
+		Text: "the other device is missing too many changes to sync by QR code",
+		Hint: "use a USB drive instead. You can still receive its changes by QR code",
+	},
 }

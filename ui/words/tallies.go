@@ -1,8 +1,8 @@
 package words
 
-// tallies holds the messages about vote counts, and the text of the effects' menu,
+// tallyMessages has the messages about vote counts, and the text of the effects' menu,
 // forms and help.
-var tallies = Table{
+var tallyMessages = Table{
 	"tally/share":          {Text: "To pass, it needs yes votes from {0} of all members."},
 	"tally/more-than-half": {Text: "more than half"},
 	"tally/two-thirds":     {Text: "two thirds"},
@@ -36,7 +36,7 @@ var tallies = Table{
 	},
 	"propose/recover": {
 		Text: "Restore a member's access",
-		Hint: "For someone who lost their computers and their recovery phrase.",
+		Hint: "For someone who lost their devices and their recovery phrase.",
 	},
 	"propose/archive": {
 		Text: "Make a computer an archive",
@@ -101,19 +101,19 @@ var tallies = Table{
 	"form/remove":           {Text: "Remove the role"},
 	"form/card": {
 		Text: "Recovery request",
-		Hint: "Call them and ask them to read out the four words on their screen. Someone else could have used " +
-			"their name.",
+		Hint: "Call them and ask them to read out the verification code on their screen. Someone else " +
+			"could have used their name.",
 	},
 	"form/no-card": {
 		Text: "There are no recovery requests.",
-		Hint: "Send the member an invitation for returning members. Their request appears here once they use it.",
+		Hint: "Send the member a recovery invitation. Their request appears here once they use it.",
 	},
 	"form/replace-teller": {
-		Text: "The computer that {0} lost was confirming payments and votes. Choose a replacement as part of " +
+		Text: "The device that {0} lost was confirming payments and votes. Choose a replacement as part of " +
 			"this proposal.",
 	},
 	"form/seats": {
-		Text: "Computers that confirm payments and votes",
+		Text: "Devices that confirm payments and votes",
 		Hint: "Choose three or more that are often on, one per person. More than half of them must confirm each " +
 			"payment or vote.",
 	},

@@ -1,0 +1,96 @@
+package words
+
+// Hints that several messages share.
+const (
+	saveAsCSV = `save it as "CSV UTF-8" in Excel, or as "Text CSV" with the character set "Unicode (UTF-8)" ` +
+		"in LibreOffice"
+)
+
+// importMessages has the messages about importing listings from a file.
+var importMessages = Table{
+	// Summaries. Their argument lists everything that is wrong with the file.
+	"table/bad": {Text: "{0;}\nnothing was imported", Status: Usage},
+	"table/bad-decimals": {
+		Text:   "{0;}\nnothing was imported",
+		Hint:   "correct these amounts, or set the decimal separator with --decimals comma or --decimals point",
+		Status: Usage,
+	},
+	"table/bad-header": {
+		Text:   "{0;}\nnothing was imported",
+		Hint:   "correct the header row, or name the columns: --map title=COLUMN --map price=COLUMN",
+		Status: Usage,
+	},
+	"table/bad-rows": {
+		Text:   "{0;}\nnothing was imported",
+		Hint:   "correct these rows and import the file again",
+		Status: Usage,
+	},
+	"table/more-errors": {Text: "and {0} more", Status: Usage},
+	"table/no-unit": {
+		Text:   "{0;}\nnothing was imported",
+		Hint:   "set the currency, for example with --unit euro",
+		Status: Usage,
+	},
+
+	// The file as a whole.
+	"table/empty": {Text: "the file is empty", Hint: "the first row must contain the column names", Status: Usage},
+	"table/large": {Text: "the file is larger than {0} MiB", Hint: "split it into smaller files", Status: Usage},
+	"table/many-columns": {
+		Text:   "the file has {0} columns, and the limit is {1}",
+		Hint:   "delete some columns",
+		Status: Usage,
+	},
+	"table/many-rows": {
+		Text:   "the file has more than {0} rows",
+		Hint:   "split it into smaller files and import each as a separate list",
+		Status: Usage,
+	},
+	"table/not-csv": {Text: "this is a spreadsheet or print file, not a CSV file", Hint: saveAsCSV, Status: Usage},
+	"table/unknown-columns": {
+		Text: "the column names were not recognized",
+		Hint: "start the file with a header row, such as {0} for listings or " +
+			"supplier,name,category,price,unit,case_kg,origin,note for a price list",
+		Status: Usage,
+	},
+	"table/unknown-encoding": {Text: "the file's text encoding was not recognized", Hint: saveAsCSV, Status: Usage},
+	"decimals/mixed": {
+		Text:   "the file uses both decimal points ({0}) and decimal commas ({1})",
+		Hint:   "use one throughout, or choose the decimal separator",
+		Status: Usage,
+	},
+	"decimals/shown":  {Text: "{0} in row {1}"},
+	"import/decimals": {Text: "the decimal separator must be point or comma, not {0q}", Status: Usage},
+	"import/unit":     {Text: "the co-op uses {2}, not {0}", Hint: "use --unit {1}", Status: Usage},
+
+	// Columns, rows and cells.
+	"column/either": {
+		Text:   "both {0q} and {1q} could be the {2} column",
+		Hint:   "choose which one to use",
+		Status: Usage,
+	},
+	"column/missing":       {Text: "the column is missing", Hint: "add it", Status: Usage},
+	"column/twice":         {Text: "the column appears twice", Hint: "delete or rename one of them", Status: Usage},
+	"column/unknown":       {Text: "there is no column {0q}", Status: Usage},
+	"column/unknown-field": {Text: "{0q} is not a listing field", Hint: "use one of {1}", Status: Usage},
+	"import/cell":          {Text: "row {0}, column {1}: {2}", Status: Usage},
+	"import/formula":       {Text: "{0} is a spreadsheet formula error", Status: Usage},
+	"import/row":           {Text: "row {0}: {1}", Status: Usage},
+	"import/same-name":     {Text: "rows {0} and {1} are both called {2} and were imported as separate listings"},
+	"import/same-row":      {Text: "row {0} repeats row {1} and was skipped"},
+	"import/sum":           {Text: "row {0} ({1q}) is a total and was skipped"},
+	"row/long": {
+		Text:   "the row has {0} cells, but there are {1} columns",
+		Hint:   "put quotation marks around any cell that contains {2q}",
+		Status: Usage,
+	},
+	"row/quotes": {
+		Text:   "a quotation mark is unmatched in lines {0} to {1}",
+		Hint:   `put quotation marks around the cell, and double ("") any inside it`,
+		Status: Usage,
+	},
+	"row/short": {
+		Text:   "the row has {0} cells, but there are {1} columns",
+		Hint:   "add the missing cells, even if they are empty",
+		Status: Usage,
+	},
+}

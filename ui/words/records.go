@@ -1,0 +1,83 @@
+package words
+
+// recordMessages has the messages about what a record does, and why one is invalid.
+var recordMessages = Table{
+	// Descriptions for the audit trail. Each follows the name of the record's author.
+	"record/accepts":           {Text: "accepted payment {0#}"},
+	"record/accepts-noted":     {Text: "accepted payment {0#} ({1q})"},
+	"record/ack":               {Text: "acknowledged the records received so far"},
+	"record/adds-device":       {Text: "added the device {0q}"},
+	"record/admits":            {Text: "approved the join request from {0}", Hint: "coop member propose {1!}"},
+	"record/asks":              {Text: "requested {0} from {1}"},
+	"record/asks-noted":        {Text: "requested {0} from {1} ({2q})"},
+	"record/cancels":           {Text: "cancelled payment {0#}"},
+	"record/cancels-noted":     {Text: "cancelled payment {0#} ({1q})"},
+	"record/changes":           {Text: "edited {0} {1q}"},
+	"record/closes":            {Text: "closed voting on {0}"},
+	"record/declines":          {Text: "declined payment {0#}"},
+	"record/declines-noted":    {Text: "declined payment {0#} ({1q})"},
+	"record/erased":            {Text: "wrote something that has been erased"},
+	"record/erases":            {Text: "erased {0#}"},
+	"record/founds":            {Text: "created the co-op {0q} with {1}"},
+	"record/hides":             {Text: "hid {0} for everyone ({1q})"},
+	"record/hollow":            {Text: "signed a record of type {0} whose content is not on this computer"},
+	"record/instalment":        {Text: "paid instalment {0} of budget item {1} of {2} from the treasury"},
+	"record/instalment-noted":  {Text: "paid instalment {0} of budget item {1} of {2} from the treasury ({3q})"},
+	"record/introduces":        {Text: "forwarded the join request from {0}"},
+	"record/invites":           {Text: "created invitation {0#} for {1 person people}"},
+	"record/invites-asking":    {Text: "{0}; each join request needs approval"},
+	"record/invites-until":     {Text: "created invitation {0#} for {1 person people}, expiring {2}"},
+	"record/leaves":            {Text: "left the co-op"},
+	"record/names-spare":       {Text: "set a spare recovery phrase"},
+	"record/passes-seat":       {Text: "moved the teller role from {0} to {1}"},
+	"record/passes-seat-out":   {Text: "moved the teller role to {1} and removed {0}"},
+	"record/pays":              {Text: "sent {0} to {1}"},
+	"record/pays-noted":        {Text: "sent {0} to {1} ({2q})"},
+	"record/proposes":          {Text: "proposed {0q}"},
+	"record/renames":           {Text: "changed their name to {0q}"},
+	"record/reseats":           {Text: "replaced the tellers with {0} ({1 signature signatures})"},
+	"record/rotates":           {Text: "restored access for {0} with their spare recovery phrase"},
+	"record/rule":              {Text: "turned on auto-accept: {0}"},
+	"record/rule-for":          {Text: "up to {0} from {1}"},
+	"record/rule-for-all":      {Text: "up to {0} from anyone"},
+	"record/rule-none":         {Text: "turned off auto-accept"},
+	"record/shows":             {Text: "unhid {0}"},
+	"record/shows-noted":       {Text: "unhid {0} ({1q})"},
+	"record/takes-device-out":  {Text: "removed a device: {0}"},
+	"record/takes-invite-back": {Text: "revoked invitation {0#}"},
+	"record/unreadable":        {Text: "signed a record of type {0} that this version of Coop cannot read"},
+	"record/votes":             {Text: "voted {0} on {1}"},
+	"record/votes-noted":       {Text: "voted {0} on {1} ({2q})"},
+	"record/withdraws":         {Text: "withdrew {0}"},
+	"record/writes":            {Text: "wrote the {0} {1q}"},
+
+	// Invalid records.
+	"act/unknown":    {Text: "this version of Coop does not support records of type {0q}", Hint: installLatest},
+	"act/unreadable": {Text: "it is not a valid record of type {0}: {1}"},
+	"record/missing": {
+		Text: "it depends on {0 record records} that this computer does not have, starting with {1#}",
+	},
+	"record/not-taken":  {Text: "record {0#} was rejected: {1}"},
+	"record/other-coop": {Text: "it belongs to co-op {0#}, not to {1#}"},
+	"record/refused":    {Text: "{1} (protocol rule {0})"},
+	"record/stranger":   {Text: "the record is signed by device {0#}, which no earlier record has added"},
+	"record/too-long": {
+		Text:   "this is too long to save at once ({0} bytes; the limit is {1})",
+		Hint:   "save the first part, then edit it to add the rest",
+		Status: Usage,
+	},
+
+	// Invalid audit files.
+	"evidence/bad-record": {Text: "record {0} in the file is invalid: {1}"},
+	"evidence/cut-off":    {Text: "the file is incomplete or damaged"},
+	"evidence/empty":      {Text: "the file contains no records"},
+	"evidence/no-decision": {
+		Text: "the file does not show the decision as confirmed. It was exported too early, or records are missing",
+	},
+	"evidence/none": {Text: "this is not an audit file", Hint: "create one with `coop export`"},
+	"evidence/of-what": {
+		Text: "this version of Coop cannot check an audit file of type {0q}. The file is damaged or comes from a " +
+			"newer version",
+	},
+	"evidence/twice": {Text: "it appears twice"},
+}
