@@ -20,7 +20,7 @@ import (
 
 func main() {
 	match := flag.String("rules", ".", "only break rules whose test package and description match this `regexp`")
-	tests := flag.String("tests", "", "run the tests that match this `regexp` instead of the row's, and list those that fail")
+	tests := flag.String("tests", "", "run the tests that match this `regexp` instead, and list those that fail")
 	report := flag.String("report", "bin/mutations.md", "write the report to this `file`")
 	flag.Parse()
 	if err := mutate(*match, *tests, *report); err != nil {

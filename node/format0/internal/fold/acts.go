@@ -86,7 +86,7 @@ func (s *step) run(r *record.Record) error {
 		s.execute(passed)
 		return err
 	}
-	return fmt.Errorf("this version does not know what %q means; update coop", r.Kind)
+	return fmt.Errorf("this version does not know what %q means", r.Kind)
 }
 
 func (s *step) people(by member.Member, r *record.Record) error {

@@ -79,7 +79,7 @@ func (s *State) Apply(by Member, r *record.Record) error {
 	case KindSeatPass:
 		return s.seatPass(by, r)
 	}
-	return fmt.Errorf("this version does not know what %q means: update coop", r.Kind)
+	return fmt.Errorf("this version does not know what %q means", r.Kind)
 }
 
 func unmarshal(r *record.Record, body any) error {

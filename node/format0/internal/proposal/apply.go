@@ -26,7 +26,7 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	case KindClose:
 		return s.close(people, r)
 	}
-	return nil, fmt.Errorf("this version does not know what %q means; update coop", r.Kind)
+	return nil, fmt.Errorf("this version does not know what %q means", r.Kind)
 }
 
 func (s *State) open(people *member.State, by member.Member, r *record.Record) error {

@@ -152,7 +152,7 @@ func checkEffects(effects []Effect, rule Rule) error {
 func (e Effect) check(rule Rule) error {
 	n, known := natureOf(e.Kind)
 	if !known {
-		return errors.New("this version does not know it; update coop")
+		return errors.New("this version does not know it")
 	}
 	if rule != n.rule && (n.rule != Governance || rule != Constitutional) {
 		return fmt.Errorf("it needs a proposal that is %s, not %s", n.rule, rule)
