@@ -1,6 +1,7 @@
 package web
 
-// always has the pages that are there with a co-op and without one.
+// always lists the pages that work with or without a co-op.
 var always = []page{
 	{"/homes", homes, acts{"open": openHome, "upgrade": upgradeHome}},
+	sampleRoute,
 }
