@@ -10,7 +10,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/ui/api"
 )
 
@@ -152,13 +151,6 @@ func (f frame) Office(office string) template.HTML {
 		return f.say("keeps the talk kind")
 	}
 	return f.say("{0}", office)
-}
-
-// Namesake reports whether somebody else at the door has the name of this one.
-func (f frame) Namesake(n api.Newcomer) bool {
-	return slices.ContainsFunc(f.Status.ToAdmit, func(o api.Newcomer) bool {
-		return o.ID != n.ID && text.Same(o.Name, n.Name)
-	})
 }
 
 // Holds reports whether who looks has an office.

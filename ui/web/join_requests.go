@@ -1,0 +1,64 @@
+package web
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/text"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// The template "at-the-door" shows a join request. Every page that uses it must route the action "admit" to
+// approveRequest and "refuse" to refuseRequest.
+
+// joinRequests returns the requests made to this node, followed by those that other members forwarded. It also
+// returns the number of recovery requests that are left out.
+func joinRequests(v *api.View) (requests []api.Newcomer, hidden int, err error) {
+	a, err := api.NewcomersR.Answer(v, api.Nothing{})
+	return append(a.Newcomers, a.Carried...), a.Hidden, err
+}
+
+// approveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
+func approveRequest(v *visit) (string, error) {
+	w := wish.Admit{Who: v.typed("id"), Sure: v.typed("sure") != ""}
+	var name string
+	var isAdmin bool
+	err := v.see(func(view *api.View) error {
+		requests, _, err := joinRequests(view)
+		for _, request := range requests {
+			if request.ID.String() == w.Who {
+				name, isAdmin = request.Name, view.Me.Holds(member.Sponsor)
+			}
+		}
+		return err
+	})
+	if err == nil {
+		_, err = v.do(w)
+	}
+	switch {
+	case err != nil || name == "": // without a pending request, the form was sent twice
+	case isAdmin:
+		v.did(v.say("{0} has joined as a guest. To vote, guests must first be made members.", isolated(name)))
+	default:
+		v.did(v.say("The request from {0} was forwarded to the membership admins.", isolated(name)))
+	}
+	return "", err
+}
+
+// refuseRequest refuses a join or recovery request on this computer.
+func refuseRequest(v *visit) (string, error) {
+	refused, err := api.Ask(v.Context(), v.inside.client, api.RefuseR, api.RefuseQ{Who: v.typed("id")})
+	if err == nil {
+		v.did(v.say("You refused the request from {0}.", isolated(refused.Name)) + " " +
+			v.say("If an invitation has reached the wrong person, it can be revoked under People › Invitations."))
+	}
+	return "", err
+}
+
+// Namesake reports whether another applicant uses the same name as n.
+func (f frame) Namesake(n api.Newcomer) bool {
+	return slices.ContainsFunc(f.Status.ToAdmit, func(o api.Newcomer) bool {
+		return o.ID != n.ID && text.Same(o.Name, n.Name)
+	})
+}
