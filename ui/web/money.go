@@ -14,28 +14,28 @@ import (
 )
 
 // moneyD is an account of one's own in one unit.
-type moneyD struct {
+type moneyPage struct {
 	api.StatementA               // the payments on this page, the latest first
 	Now            api.Balance   // of that unit
 	ToAnswer       []api.Payment // in all units: what waits for this person
 	Unanswered     []api.Payment // and what they began, and nobody answered
-	Course         *course       // nil: nothing moved it lately, or something is looked for
+	Course         *balanceChart // nil: nothing moved it lately, or something is looked for
 	Rules          []api.Rule
 	Tellers        api.TellersA
 	People         []string
-	Sought         sought
+	Sought         paymentFilter
 	Older          string // the address of the next page; "": this is the last
 }
 
 // sought is what somebody looks for among payments.
-type sought struct{ With, From, To string }
+type paymentFilter struct{ With, From, To string }
 
 // Any reports whether they look for anything.
-func (s sought) Any() bool { return s != sought{} }
+func (s paymentFilter) Any() bool { return s != paymentFilter{} }
 
 const (
-	moneyPage    = 25 // payments on a page
-	courseMonths = 3  // that the drawing of an account shows
+	paymentsPerPage = 25 // payments on a page
+	courseMonths    = 3  // that the drawing of an account shows
 )
 
 var moneyActs = acts{"accept": accept, "decline": decline, "cancel": cancel, "always": acceptAlways,
@@ -43,9 +43,9 @@ var moneyActs = acts{"accept": accept, "decline": decline, "cancel": cancel, "al
 
 func money(v *api.View, r *visit) (out shown, err error) {
 	q := r.URL.Query()
-	d := moneyD{Sought: sought{strings.TrimSpace(q.Get("with")), q.Get("from"), q.Get("to")}}
+	d := moneyPage{Sought: paymentFilter{strings.TrimSpace(q.Get("with")), q.Get("from"), q.Get("to")}}
 	ask := api.StatementQ{Unit: r.PathValue("unit"), From: d.Sought.From, To: d.Sought.To, Latest: true,
-		Limit: moneyPage}
+		Limit: paymentsPerPage}
 	ask.After, _ = strconv.Atoi(q.Get("after")) // what is no number begins anew
 	if err = d.fill(v, ask.Unit); err != nil {
 		return out, err
@@ -68,14 +68,14 @@ func money(v *api.View, r *visit) (out shown, err error) {
 		d.Older = "?" + q.Encode()
 	}
 	if ask.After == 0 && !d.Sought.Any() {
-		d.Course, err = courseOf(v, d.Unit)
+		d.Course, err = newBalanceChart(v, d.Unit)
 	}
 	return shown{file: "money", title: "Money", data: d, live: "accounts account heard"}, err
 }
 
 // fill adds what does not hang on what somebody looks for. Without a unit it takes what moved last: that is
 // what people look for.
-func (d *moneyD) fill(v *api.View, unit string) error {
+func (d *moneyPage) fill(v *api.View, unit string) error {
 	me := v.Me.ID.String()
 	mine, err := api.AccountsR.Answer(v, api.AccountQ{Who: me})
 	if err != nil {
@@ -114,20 +114,20 @@ func (d *moneyD) fill(v *api.View, unit string) error {
 func later(a, b *time.Time) bool { return a != nil && (b == nil || a.After(*b)) }
 
 // unpaidD are payments and requests of which nothing came.
-type unpaidD struct {
+type unpaidPage struct {
 	api.PaymentsA
 	Which string // "declined" or "cancelled"
 	Older string
 }
 
 func unpaid(v *api.View, r *visit) (shown, error) {
-	d := unpaidD{Which: "declined"}
+	d := unpaidPage{Which: "declined"}
 	if r.URL.Query().Get("which") == "cancelled" {
 		d.Which = "cancelled"
 	}
 	var err error
 	d.PaymentsA, err = api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: d.Which,
-		Page: api.Page{After: r.URL.Query().Get("after"), Limit: moneyPage}})
+		Page: api.Page{After: r.URL.Query().Get("after"), Limit: paymentsPerPage}})
 	if d.Next != "" {
 		d.Older = "/money/unpaid?which=" + d.Which + "&after=" + d.Next
 	}

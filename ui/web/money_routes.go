@@ -9,7 +9,7 @@ var moneyRoutes = []page{
 	{"/money/statement", statement, nil},
 	{"/money/unpaid", unpaid, nil},
 	{"/payments/{id}", payment, acts{"accept": acceptThis, "decline": declineThis, "cancel": cancelThis,
-		"back": giveBack}},
+		"back": refundPayment}},
 	{"/treasury", treasury, acts{"stay": stay}},
-	{"/treasury/pay", payPart, acts{"sign": signPart}},
+	{"/treasury/pay", payExpense, acts{"sign": signExpense}},
 }

@@ -10,23 +10,23 @@ import (
 )
 
 // payD is the form of a payment, or of a request for one, and the look at it before it is signed.
-type payD struct {
+type payPage struct {
 	Asks             bool // for a payment
 	To, Amount, Unit string
 	For, Note        string // For is an id
 	People           []string
-	Things           []thing // for which somebody may pay
+	Things           []paymentSubject // for which somebody may pay
 	Lately           []api.Who
 	Price            string // of what it is for; "": none
 	Strange          bool   // that is in something that the co-op does not count in
 
 	Look    *api.PreviewA // nil: it is being filled in
-	About   *thing
+	About   *paymentSubject
 	Tellers api.TellersA
 }
 
 // thing is an offer, a need or a decision that money is about.
-type thing struct{ ID, Path, Title string }
+type paymentSubject struct{ ID, Path, Title string }
 
 const (
 	asking     = "/money/ask"
@@ -34,15 +34,15 @@ const (
 	latelyMost = 5  // people
 )
 
-var payActs = acts{"look": lookFirst, "change": changeIt, "sign": sign}
+var payActs = acts{"look": reviewPayment, "change": editPayment, "sign": sendPayment}
 
 func pay(v *api.View, r *visit) (out shown, err error) {
-	d := payD{Asks: r.URL.Path == asking, To: r.FormValue("to"), Amount: r.FormValue("amount"),
+	d := payPage{Asks: r.URL.Path == asking, To: r.FormValue("to"), Amount: r.FormValue("amount"),
 		Unit: r.FormValue("unit"), For: r.FormValue("for"), Note: r.FormValue("note")}
 	if who, err := account(v, d.To); err == nil {
 		d.To = who.Name // an id is for programs
 	}
-	if d.About, err = thingOf(v, d.For); err != nil {
+	if d.About, err = findPaymentSubject(v, d.For); err != nil {
 		return out, err
 	}
 	title := "Pay somebody"
@@ -61,7 +61,7 @@ func pay(v *api.View, r *visit) (out shown, err error) {
 }
 
 // look says what comes of it.
-func (d *payD) look(v *api.View) error {
+func (d *payPage) look(v *api.View) error {
 	who, err := account(v, d.To)
 	if err != nil {
 		return err
@@ -76,7 +76,7 @@ func (d *payD) look(v *api.View) error {
 }
 
 // propose fills in what the form has to choose from.
-func (d *payD) propose(v *api.View) (err error) {
+func (d *payPage) propose(v *api.View) (err error) {
 	if d.People, err = people(v); err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (d *payD) propose(v *api.View) (err error) {
 	}
 	for _, l := range found.Listings {
 		if l.ID.String() != d.For && l.Mine == d.Asks {
-			d.Things = append(d.Things, thing{ID: l.ID.String(), Title: l.Title})
+			d.Things = append(d.Things, paymentSubject{ID: l.ID.String(), Title: l.Title})
 		}
 	}
 	d.Lately, err = lately(v, d.Asks)
@@ -109,23 +109,23 @@ func lately(v *api.View, asks bool) (all []api.Who, err error) {
 }
 
 // thingOf returns what an id of an offer, a need or a decision means; nil for "".
-func thingOf(v *api.View, id string) (*thing, error) {
+func findPaymentSubject(v *api.View, id string) (*paymentSubject, error) {
 	if id == "" {
 		return nil, nil
 	}
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: id})
 	if err == nil {
-		return &thing{l.ID.String(), "/offers/" + l.ID.String(), l.Title}, nil
+		return &paymentSubject{l.ID.String(), "/offers/" + l.ID.String(), l.Title}, nil
 	}
 	p, noProposal := api.ProposalR.Answer(v, api.IDQ{ID: id})
 	if noProposal != nil {
 		return nil, err
 	}
-	return &thing{p.ID.String(), "/decisions/" + p.ID.String(), p.Title}, nil
+	return &paymentSubject{p.ID.String(), "/decisions/" + p.ID.String(), p.Title}, nil
 }
 
 // price fills in the price of one of an offer or need, where that is an amount of what the co-op counts in.
-func (d *payD) price(v *api.View) {
+func (d *payPage) price(v *api.View) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: d.For})
 	if err != nil {
 		return // it is about a decision
@@ -143,7 +143,7 @@ func (d *payD) price(v *api.View) {
 }
 
 // wanted is the payment or the request that a form asks for.
-func wanted(v *visit) (wish.Wish, error) {
+func paymentCommand(v *visit) (wish.Wish, error) {
 	w := wish.Pay{Who: v.typed("to"), Amount: v.typed("amount"), Unit: v.typed("unit"), For: v.typed("for"),
 		Note: v.typed("note")}
 	err := v.see(func(view *api.View) error {
@@ -158,8 +158,8 @@ func wanted(v *visit) (wish.Wish, error) {
 }
 
 // lookFirst shows a payment once more before it is signed, unless it would be refused.
-func lookFirst(v *visit) (string, error) {
-	w, err := wanted(v)
+func reviewPayment(v *visit) (string, error) {
+	w, err := paymentCommand(v)
 	if err != nil {
 		return "", err
 	}
@@ -167,10 +167,10 @@ func lookFirst(v *visit) (string, error) {
 }
 
 // changeIt goes back from that look to the form.
-func changeIt(*visit) (string, error) { return again, nil }
+func editPayment(*visit) (string, error) { return again, nil }
 
-func sign(v *visit) (string, error) {
-	w, err := wanted(v)
+func sendPayment(v *visit) (string, error) {
+	w, err := paymentCommand(v)
 	if err != nil {
 		return "", err
 	}
@@ -179,9 +179,9 @@ func sign(v *visit) (string, error) {
 }
 
 // paymentD is one payment or request.
-type paymentD struct {
+type paymentPage struct {
 	api.Payment
-	About   *thing
+	About   *paymentSubject
 	Answers bool          // it waits for this person
 	Begun   bool          // this person began it, and can take it back
 	Look    *api.PreviewA // where paying it leaves one: of a request that waits
@@ -189,7 +189,7 @@ type paymentD struct {
 }
 
 func payment(v *api.View, r *visit) (out shown, err error) {
-	var d paymentD
+	var d paymentPage
 	q := api.IDQ{ID: r.PathValue("id")}
 	if d.Payment, err = api.PaymentR.Answer(v, q); err != nil {
 		if signed, none := api.RecordR.Answer(v, q); none == nil && signed.Problem != nil {
@@ -198,7 +198,7 @@ func payment(v *api.View, r *visit) (out shown, err error) {
 		return out, err
 	}
 	if d.For != nil {
-		d.About, _ = thingOf(v, d.For.String()) // which this computer may not hold yet
+		d.About, _ = findPaymentSubject(v, d.For.String()) // which this computer may not hold yet
 	}
 	me := v.Me.ID
 	waits := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
@@ -216,12 +216,12 @@ func payment(v *api.View, r *visit) (out shown, err error) {
 }
 
 // Short reports whether it is a request for more than this person can pay now.
-func (d paymentD) Short() bool {
+func (d paymentPage) Short() bool {
 	return d.Look != nil && number(d.Amount) > number(d.Look.Now.Available)
 }
 
 // Mine reports whether it was this person who got a payment of which something can be given back.
-func (d paymentD) Mine(me *api.Who) bool { return d.Left != "" && me != nil && d.To.ID == me.ID }
+func (d paymentPage) Mine(me *api.Who) bool { return d.Left != "" && me != nil && d.To.ID == me.ID }
 
 func acceptThis(v *visit) (string, error) {
 	_, err := v.do(wish.Accept{Payment: v.PathValue("id")})
@@ -239,7 +239,7 @@ func cancelThis(v *visit) (string, error) {
 }
 
 // giveBack returns a payment that one got, or a part of it, by a payment of its own.
-func giveBack(v *visit) (string, error) {
+func refundPayment(v *visit) (string, error) {
 	made, err := v.do(wish.Reverse{Payment: v.PathValue("id"), Amount: v.typed("amount"), Note: v.typed("why")})
 	return "/payments/" + made.ID.String(), err
 }

@@ -17,10 +17,10 @@ import (
 // at most 60 kB of HTML.
 // The one for paper is whole, and as long as it gets: a sheet that breaks off, or sums up what it does not show,
 // proves nothing.
-const sheetPage = 120
+const statementRowsPerPage = 120
 
 // statementD is an account over some time, as a sheet to be printed.
-type statementD struct {
+type statementPage struct {
 	api.StatementA
 	Final, Pencil []api.Movement
 	Since, Until  time.Time // the first and the last day
@@ -55,10 +55,10 @@ func statement(v *api.View, r *visit) (out shown, err error) {
 	if ask.To == "" {
 		ask.To = first.AddDate(0, 1, -1).Format(time.DateOnly)
 	}
-	var d statementD
+	var d statementPage
 	if q.Get("save") == "" && q.Get("all") == "" {
 		ask.After, _ = strconv.Atoi(q.Get("after")) // what is no number begins anew
-		ask.Limit = sheetPage
+		ask.Limit = statementRowsPerPage
 		d.StatementA, err = api.StatementR.Answer(v, ask)
 	} else {
 		d.StatementA, err = wholeStatement(v, ask)
@@ -79,14 +79,14 @@ func statement(v *api.View, r *visit) (out shown, err error) {
 	}
 	err = d.fill(v)
 	out = shown{file: "statement", title: "Statement", data: d}
-	if len(d.Movements) <= sheetPage { // a longer one is for paper, and too dear to make again and again
+	if len(d.Movements) <= statementRowsPerPage { // a longer one is for paper, and too dear to make again and again
 		out.live = "sheet"
 	}
 	return out, err
 }
 
 // fill adds what a sheet says besides the payments.
-func (d *statementD) fill(v *api.View) error {
+func (d *statementPage) fill(v *api.View) error {
 	for _, m := range d.Movements {
 		if m.Minuted {
 			d.Final = append(d.Final, m)

@@ -12,7 +12,7 @@ import (
 )
 
 // treasuryD is the co-op's own account, what it promised, and all accounts.
-type treasuryD struct {
+type treasuryPage struct {
 	api.StatementA               // the last payments of the treasury in one unit
 	Has            []api.Balance // the treasury, in all units, that one first
 	Promised       []api.Budget
@@ -25,16 +25,16 @@ type treasuryD struct {
 }
 
 // treasuryPage is how many payments of the treasury stand on its page. The statement has all.
-const treasuryPage = 10
+const maxTreasuryRows = 10
 
 func treasury(v *api.View, r *visit) (out shown, err error) {
 	if r.URL.Query().Get("save") != "" {
 		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{})
 		return shown{save: &saved{"coop.books", books.Evidence}}, err
 	}
-	var d treasuryD
+	var d treasuryPage
 	d.StatementA, err = api.StatementR.Answer(v, api.StatementQ{Who: member.Treasury, Unit: r.URL.Query().Get("unit"),
-		Latest: true, Limit: treasuryPage})
+		Latest: true, Limit: maxTreasuryRows})
 	if err != nil {
 		return out, err
 	}
@@ -57,7 +57,7 @@ func treasury(v *api.View, r *visit) (out shown, err error) {
 }
 
 // sort puts the accounts of the co-op where the page shows them.
-func (d *treasuryD) sort(all api.AccountsA, lines []api.Budget) {
+func (d *treasuryPage) sort(all api.AccountsA, lines []api.Budget) {
 	for _, b := range all.Balances {
 		if b.Unit == d.Unit {
 			d.All = append(d.All, b)
@@ -103,13 +103,13 @@ func holders(v *api.View, office string) (all []api.Who, err error) {
 }
 
 // partD is the next payment of a budget line.
-type partD struct {
+type expensePage struct {
 	api.Budget
 	Has             api.Balance // the treasury
 	Early, Overdraw bool        // it was said that the payment is meant although something speaks against it
 }
 
-func payPart(v *api.View, r *visit) (out shown, err error) {
+func payExpense(v *api.View, r *visit) (out shown, err error) {
 	accounts, err := api.AccountsR.Answer(v, api.AccountQ{Who: member.Treasury})
 	if err != nil {
 		return out, err
@@ -125,7 +125,7 @@ func payPart(v *api.View, r *visit) (out shown, err error) {
 	if at < 0 {
 		return out, reason.New("proposal/none", r.FormValue("of"))
 	}
-	d := partD{Budget: lines.Budgets[at], Early: r.typed("early") != "", Overdraw: r.typed("overdraw") != ""}
+	d := expensePage{Budget: lines.Budgets[at], Early: r.typed("early") != "", Overdraw: r.typed("overdraw") != ""}
 	for _, b := range accounts.Balances {
 		if b.Unit == d.Unit {
 			d.Has = b
@@ -138,7 +138,7 @@ func payPart(v *api.View, r *visit) (out shown, err error) {
 	return shown{file: "treasury-pay", title: "Pay from the treasury", data: d}, nil
 }
 
-func signPart(v *visit) (string, error) {
+func signExpense(v *visit) (string, error) {
 	line, err := strconv.ParseUint(v.typed("line"), 10, 32)
 	if err != nil {
 		return "", reason.New("request/number", "line", v.typed("line"))

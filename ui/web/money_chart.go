@@ -13,7 +13,7 @@ import (
 )
 
 // course is how an account went over some time.
-type course struct {
+type balanceChart struct {
 	Unit          string
 	From, Until   time.Time
 	Before, Now   string
@@ -24,14 +24,14 @@ type course struct {
 }
 
 // courseOf returns how one's account went lately; nil where nothing moved it.
-func courseOf(v *api.View, unit string) (*course, error) {
+func newBalanceChart(v *api.View, unit string) (*balanceChart, error) {
 	from := v.Now.Local().AddDate(0, -courseMonths, 0)
 	s, err := api.StatementR.Answer(v, api.StatementQ{Unit: unit, From: from.Format(time.DateOnly), Daily: true})
 	if err != nil || len(s.Movements) == 0 {
 		return nil, err
 	}
 	slices.Reverse(s.Movements)
-	c := &course{Unit: s.Unit, From: from, Until: v.Now, Before: s.Before, Now: s.After, Steps: s.Movements}
+	c := &balanceChart{Unit: s.Unit, From: from, Until: v.Now, Before: s.Before, Now: s.After, Steps: s.Movements}
 	byBalance := func(a, b api.Movement) int { return cmp.Compare(number(a.Balance), number(b.Balance)) }
 	c.Least, c.Most = slices.MinFunc(c.Steps, byBalance), slices.MaxFunc(c.Steps, byBalance)
 	c.Pencil = !c.Steps[len(c.Steps)-1].Minuted
@@ -44,12 +44,12 @@ func courseOf(v *api.View, unit string) (*course, error) {
 const courseHigh, courseTall = 40, 98
 
 // y is where a balance stands in the drawing, from its top.
-func (c *course) y(balance string) float64 {
+func (c *balanceChart) y(balance string) float64 {
 	return 1 + (courseHigh-2)*(1-(number(balance)-c.least)/c.height)
 }
 
 // paths are the line of what is final, that of what is not, and where the first ends.
-func (c *course) paths() (ink, pencil string, ends float64) {
+func (c *balanceChart) paths() (ink, pencil string, ends float64) {
 	x, y := 0., c.y(c.Before)
 	ink = fmt.Sprintf("M0 %.2f", y)
 	line := &ink
@@ -71,7 +71,7 @@ func (c *course) paths() (ink, pencil string, ends float64) {
 }
 
 // course draws how an account went, as steps.
-func (v voice) course(c *course) template.HTML {
+func (v voice) course(c *balanceChart) template.HTML {
 	ink, pencil, ends := c.paths()
 	zero, begins := c.y("0"), v.date("2 January", c.From)
 	var b strings.Builder
