@@ -15,12 +15,13 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/nodetest/machine"
 	"coop/node/wish"
 )
 
-// silent checks that a page does not say something.
+// silent checks that a page contains none of the given texts.
 func silent(t testing.TB, page string, unwanted ...string) {
 	t.Helper()
 	for _, w := range unwanted {
@@ -30,7 +31,7 @@ func silent(t testing.TB, page string, unwanted ...string) {
 	}
 }
 
-// filled returns what a page has in a hidden field.
+// filled returns the value of a hidden field.
 func filled(t testing.TB, page, field string) string {
 	t.Helper()
 	found := regexp.MustCompile(`type="hidden" name="` + field + `" value="([^"]*)"`).FindStringSubmatch(page)
@@ -40,13 +41,13 @@ func filled(t testing.TB, page, field string) string {
 	return html.UnescapeString(found[1])
 }
 
-// TestPay: somebody pays from an offer, looks before they sign, and the other accepts.
+// TestPay follows a payment for an offer through review, acceptance and a partial refund.
 func TestPay(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
 	bread := strings.TrimPrefix(path(b.post("/offers/new", "kind", "offer", "title", "Bread", "price", "3.30 euro/piece")), "/offers/")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.get("/money"), "No payments yet. You can go to −50.")
+	says(t, a.get("/money"), "No transactions yet. Your credit limit is 50 h.")
 
 	from := "/money/pay?to=" + others[0].See().Me.ID.String() + "&for=" + bread
 	form := a.get(from)
@@ -56,66 +57,67 @@ func TestPay(t *testing.T) {
 		}
 	}
 	look := a.post("/money/pay", "to", "Bo", "amount", "6,6", "unit", "euro", "for", bread, "note", "Two <b>loaves</b>", "do", "look")
-	says(t, look, "6.60 euro to Bo", "Bread", "Two <b>loaves</b>", "from 0.00 euro to −6.60 euro", "has to accept it", "Sign and pay 6.60 euro")
-	says(t, a.get("/money"), "No payments yet.")
+	says(t, look, "You are about to send €6.60 to Bo.", "Bread", "Two <b>loaves</b>", "Your balance now€0.00",
+		"once paid −€6.60", "Bo has to accept the payment", "Send €6.60")
+	silent(t, look, "Check who should pay", "recently", "anyway")
+	says(t, a.get("/money"), "No transactions yet.")
 	sure := []string{"to", filled(t, look, "to"), "amount", filled(t, look, "amount"), "unit", filled(t, look, "unit"),
 		"for", filled(t, look, "for"), "note", filled(t, look, "note"), "once", filled(t, look, "once")}
 	if back := a.post("/money/pay", append(sure, "do", "change")...); !strings.Contains(back, `name="to" value="Bo"`) {
-		t.Errorf("who goes back does not find the name again:\n%s", back)
+		t.Errorf("the form has lost the recipient after Edit:\n%s", back)
 	}
 	paid := a.post("/money/pay", append(sure, "do", "sign")...)
-	says(t, paid, "You pay Bo 6.60 euro", "It waits until Bo accepts", "Take it back")
-	if again := a.post("/money/pay", append(sure, "do", "sign")...); path(again) != path(paid) {
-		t.Errorf("signed twice, it is paid twice: %s and %s", path(paid), path(again))
+	says(t, paid, "€6.60 sent to Bo, awaiting acceptance", "Not paid yet. Waiting for Bo to accept", "Cancel payment")
+	a.post("/money/pay", append(sure, "do", "sign")...)
+	if n := ana.See().State.Ledger.Payments.Len(); n != 1 {
+		t.Errorf("sending the form twice made %d payments", n)
 	}
 
 	nodetest.AwaitSame(ana, others[0])
 	waiting := b.get("/money/euro")
-	says(t, waiting, "Ana pays you 6.60 euro", "Accept")
-	says(t, b.post("/money/euro", "do", "accept", "id", strings.TrimPrefix(path(paid), "/payments/")), "Accepted: 6.60 euro from Ana.", "From Ana",
-		"+6.60")
+	says(t, waiting, "Ana sent you €6.60", "Accept")
+	says(t, b.post("/money/euro", "do", "accept", "id", strings.TrimPrefix(path(paid), "/payments/")),
+		"Payment from Ana", "+€6.60")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.get("/money/euro"), "To Bo", "−6.60", "Three months")
-	says(t, a.get("/money/euro?with=Bo"), "To Bo", "With Bo.")
-	says(t, a.get("/money/euro?from=2020-01-01&to=2020-01-31"), "No payments like this.")
-	says(t, b.post(path(paid), "do", "back", "amount", "0.6", "why", "It was 6"), "You paid Ana 0.60 euro", "an earlier payment")
-	says(t, b.get(path(paid)), "Given back", "0.60 euro")
+	says(t, a.get("/money/euro"), "Payment to Bo", "−€6.60", "Last three months")
+	says(t, a.get("/money/euro?with=Bo"), "Payment to Bo", "Only payments to or from Bo.")
+	says(t, a.get("/money/euro?from=2020-01-01&to=2020-01-31"), "No transactions match", "Start date: 1 January 2020.")
+	says(t, b.post(path(paid), "do", "back", "amount", "0.6", "why", "It was 6"), "€0.60", "RecipientAna", "View original payment")
+	says(t, b.get(path(paid)), "Refunded €0.60")
 }
 
-// TestPayTooMuch: what would be refused is said before anything is signed, and what was typed stays.
+// TestPayTooMuch checks that a payment that would fail is refused before the review, and that the input is kept.
 func TestPayTooMuch(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
 	page := a.posted("/money/pay", http.StatusConflict, "to", "Bo", "amount", "70", "unit", "hour", "note", "All of it", "do", "look")
-	says(t, page, "That did not work", "available")
+	says(t, page, "70 h", "available")
 	if !strings.Contains(page, `value="All of it"`) || !strings.Contains(page, `value="70"`) {
-		t.Errorf("what was typed is gone:\n%s", page)
+		t.Errorf("the input is gone:\n%s", page)
 	}
-	says(t, a.posted("/money/pay", http.StatusNotFound, "to", "Zoe", "amount", "1", "unit", "hour", "do", "look"), "nobody in the co-op is called")
-	says(t, a.posted("/money/pay", http.StatusBadRequest, "to", "Bo", "amount", "much", "unit", "hour", "do", "look"), "is not an amount")
+	says(t, a.posted("/money/pay", http.StatusNotFound, "to", "Zoe", "amount", "1", "unit", "hour", "do", "look"), "Zoe")
+	says(t, a.posted("/money/pay", http.StatusBadRequest, "to", "Bo", "amount", "much", "unit", "hour", "do", "look"), "much")
 }
 
-// TestStrangePrice: what costs something that the co-op does not count in is paid by what people agree on, and who
-// offers something sees prices in what it does.
+// TestStrangePrice checks that a price is filled in only if the co-op uses its currency.
 func TestStrangePrice(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	says(t, b.get("/offers/new"), "2 hours, 3 euro/piece, gift, or swap for eggs.")
 	pay := func(price string) string {
 		at := path(b.post("/offers/new", "kind", "offer", "title", "Bread", "price", price))
 		nodetest.AwaitSame(ana, others[0])
 		return a.get("/money/pay?to=" + id(others[0]) + "&for=" + strings.TrimPrefix(at, "/offers/"))
 	}
-	says(t, pay("5 dollar/piece"), "Its price: 5 dollars/piece. Willow Street does not count in that, so agree on what to pay.")
+	says(t, pay("5 dollar/piece"), "Listed price: 5 dollars/piece. Willow Street doesn’t use that currency")
 	page := pay("3 euro/piece")
-	says(t, page, "Its price: 3 euro/piece.")
-	hush(t, page, "does not count in that")
-	if !strings.Contains(page, `name="amount" inputmode="decimal" value="3"`) {
+	says(t, page, "Listed price: €3.00/piece.")
+	silent(t, page, "doesn’t use that currency")
+	if !strings.Contains(page, `name="amount" value="3"`) {
 		t.Errorf("the price is not filled in:\n%s", page)
 	}
 }
 
-// TestPayNamesakes: a page marks who can be taken for another, and the marked name means them alone.
+// TestPayNamesakes checks that the form marks confusable names, and that a marked name selects the right person.
 func TestPayNamesakes(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Rob")
 	a := sit(t, ana)
@@ -134,42 +136,43 @@ func TestPayNamesakes(t *testing.T) {
 	}
 }
 
-// TestAsk: a request is looked at before it is paid, or declined with a word; who asked can take it back.
+// TestAsk covers paying, declining and cancelling a payment request.
 func TestAsk(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	ask := func(amount string) string {
+	ask := func(amount, shown string) string {
 		look := b.post("/money/ask", "to", "Ana", "amount", amount, "unit", "hour", "note", "Wheel", "do", "look")
-		says(t, look, amount+" hours from Ana", "Sign and ask for "+amount+" hours")
+		says(t, look, "You are about to ask Ana to pay you "+shown, "Request "+shown)
 		page := b.post("/money/ask", "to", filled(t, look, "to"), "amount", amount, "unit", "hour", "note", "Wheel", "do", "sign")
-		says(t, page, "You asked Ana for "+amount+" hours")
+		says(t, page, "You requested "+shown+" from Ana", "Not paid yet.")
 		nodetest.AwaitSame(ana, others[0])
 		return path(page)
 	}
-	first := ask("1.50")
-	says(t, a.get("/"), "Bo asks you for 1.50 hours", "Look and pay")
-	says(t, a.get(first), "Bo asked you for 1.50 hours", "from 0.00 hours to −1.50 hours", "Sign and pay 1.50 hours")
-	says(t, a.post(first, "do", "accept"), "Paid.", "See the payment")
+	first := ask("1.50", "1 h 30 min")
+	says(t, a.get("/"), "Bo requested 1 h 30 min from you", "Review and pay")
+	says(t, a.get(first), "Bo requested 1 h 30 min from you", "once paid −1 h 30 min", "Send 1 h 30 min")
+	a.post(first, "do", "accept")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, b.get("/money"), "From Ana", "+1.50")
+	says(t, a.get(first), "Paid and confirmed.", "View payment")
+	says(t, b.get("/money"), "Payment from Ana", "+1 h 30 min")
 
-	second := ask("2.00")
-	says(t, a.post(second, "do", "decline", "why", "It squeaks"), "Declined: nothing was paid.", "It squeaks")
+	second := ask("2.00", "2 h")
+	says(t, a.post(second, "do", "decline", "why", "It squeaks"), "Declined. No money was moved.", "It squeaks")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get(second), "Declined", "It squeaks")
 
-	says(t, a.get("/money/unpaid"), "Bo asked Ana for 2.00 hours", "It squeaks")
+	says(t, a.get("/money/unpaid"), "Bo requested 2 h from you", "It squeaks")
 
-	says(t, a.get(ask("70.00")), "This is more than you can pay now: 48.50 hours.")
+	says(t, a.get(ask("70.00", "70 h")), "This is more than the 48 h 30 min you have available.")
 
-	third := ask("3.00")
-	says(t, b.get("/money"), "Nobody answered yet")
-	silent(t, b.post("/money", "do", "cancel", "id", strings.TrimPrefix(third, "/payments/")), "You asked Ana for 3.00 hours")
+	third := ask("3.00", "3 h")
+	says(t, b.get("/money"), "Waiting for others", "You requested 3 h from Ana")
+	silent(t, b.post("/money", "do", "cancel", "id", strings.TrimPrefix(third, "/payments/")), "You requested 3 h from Ana")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.get(third), "Taken back: nothing was paid.")
+	says(t, a.get(third), "Cancelled. No money was moved.")
 }
 
-// TestPayWhatWasTakenBack: who pays a request that was taken back meanwhile reads that nothing was paid.
+// TestPayWhatWasTakenBack pays a request that was cancelled concurrently, and checks that the payer is told.
 func TestPayWhatWasTakenBack(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	b := sit(t, others[0])
@@ -177,35 +180,37 @@ func TestPayWhatWasTakenBack(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	street.Part(ana)
 	page := b.post("/payments/"+asked, "do", "accept")
-	says(t, b.get("/money"), "To Ana", "Not final yet, waits for Ana")
-	paid := regexp.MustCompile(`href="(/payments/\w+)">See the payment`).FindStringSubmatch(page)[1]
+	says(t, b.get("/money"), "Payment to Ana", "Pending until confirmed by Ana")
+	paid := regexp.MustCompile(`href="(/payments/\w+)">View payment`).FindStringSubmatch(page)[1]
 	ana.Does(wish.Cancel{Payment: asked})
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
-	says(t, b.get(paid), "This has no effect", "Nothing was paid, because the request")
-	says(t, b.get("/payments/"+asked), "Taken back: nothing was paid.")
+	says(t, b.get(paid), "Payment failed", "No money was moved.", "has already been cancelled")
+	says(t, b.get("/payments/"+asked), "Cancelled. No money was moved.")
 }
 
-// TestAcceptedByItself: small payments need no answer where somebody said so.
+// TestAcceptedByItself turns auto-accept on and off.
 func TestAcceptedByItself(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a, b := sit(t, ana), sit(t, others[0])
-	says(t, b.get("/money"), "every payment to you waits until you accept it")
-	says(t, b.post("/money", "do", "always", "max", "5", "unit", "hour", "from", "Ana\nChi"), "up to 5.00 hours, from ")
+	says(t, b.get("/money"), "Auto-accept is off.")
+	says(t, b.post("/money", "do", "always", "max", "5", "unit", "hour", "from", "Ana\nChi"), "Payments of up to 5 h from ")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.post("/money/pay", "to", "Bo", "amount", "5", "unit", "hour", "do", "look"), "without an answer")
-	says(t, a.post("/money/pay", "to", "Bo", "amount", "5", "unit", "hour", "do", "sign"), "Paid.")
-	says(t, b.post("/money", "do", "by-hand", "unit", "hour"), "every payment to you waits until you accept it")
+	says(t, a.post("/money/pay", "to", "Bo", "amount", "5", "unit", "hour", "do", "look"), "accepted automatically")
+	paid := path(a.post("/money/pay", "to", "Bo", "amount", "5", "unit", "hour", "do", "sign"))
+	nodetest.AwaitSame(ana, others[0])
+	says(t, a.get(paid), "You paid Bo 5 h", "Paid and confirmed.")
+	says(t, b.post("/money", "do", "by-hand", "unit", "hour"), "Auto-accept is off.")
 }
 
-// TestStatementSheet: a statement has what is final and what is not, and goes into other programs.
+// TestStatementSheet checks a statement on screen, as CSV in two languages, and as a journal that hledger reads.
 func TestStatementSheet(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
 	ana.Does(wish.Pay{Who: "treasury", Amount: "2", Note: "=dues; \"half\""})
 	nodetest.AwaitSame(ana, others[0])
 	page := a.get("/money/statement?unit=hour")
-	says(t, page, "Statement in hour", "To treasury", "−2.00", "Limit: −50.00")
+	says(t, page, "Statement", "Willow Street · hours", "Payment to treasury", "−2 h", "Credit limit: 50 h.")
 	sheet := a.get("/money/statement?unit=hour&save=csv")
 	if !strings.Contains(sheet, `,treasury,-2.00,-2.00,hour,"'=dues; ""half""",true,`) {
 		t.Errorf("got the table\n%s", sheet)
@@ -235,7 +240,7 @@ func TestStatementSheet(t *testing.T) {
 	}
 }
 
-// TestLongStatement: a statement of many payments comes page by page on a screen, and whole for paper.
+// TestLongStatement checks that a long statement is paged on screen and complete for printing.
 func TestLongStatement(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := sit(t, ana)
@@ -243,45 +248,56 @@ func TestLongStatement(t *testing.T) {
 		ana.Does(wish.Pay{Who: "treasury", Amount: "0.25", Note: fmt.Sprintf("Number %d. %s", n+1, strings.Repeat("Soup. ", 10))})
 	}
 	first := a.get("/money/statement")
-	says(t, first, "Balance before", "Number 120.", "only a part")
-	silent(t, first, "Number 121.", "Sum")
+	says(t, first, "Opening balance", "Number 120.", "only some of")
+	silent(t, first, "Number 121.", "closing balance")
 	if len(first) > heaviest {
 		t.Errorf("a page has %d bytes", len(first))
 	}
 	next := regexp.MustCompile(`href="([^"]*after=[^"]*)"`).FindStringSubmatch(first)
 	last := a.get(html.UnescapeString(next[1]))
-	says(t, last, "Number 121.", "Number 130.", "−32.50", "Sum", "only a part")
-	silent(t, last, "Number 120.", "Balance before", "Later payments")
-	says(t, a.get("/money/statement?all=1"), "Balance before", "Number 1.", "Number 130.", "Sum", "All 130 payments of this time stand here")
+	says(t, last, "Number 121.", "Number 130.", "−32 h 30 min", "closing balance", "only some of")
+	silent(t, last, "Number 120.", "Opening balance", "Later payments")
+	says(t, a.get("/money/statement?all=1"), "Opening balance", "Number 1.", "Number 130.", "closing balance", "130 payments in this period.")
 }
 
-// TestTreasury: a treasurer pays what was decided, part by part, and is asked where that may not be meant.
+// TestTreasury pays an instalment of an approved expense, with a warning that the treasury goes below zero.
 func TestTreasury(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	says(t, a.get("/treasury"), "Nothing is promised.")
+	says(t, a.get("/treasury"), "No expenses are waiting to be paid.")
 	nodetest.Decide([]string{"budget:Bo,6 euro,mill,2,30"}, ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
 	page := a.get("/treasury?unit=euro")
-	says(t, page, "Let us", "6.00 left", "part 1 of 2", "Pay part 1: 3.00 euro", "add up to 0.00 euro")
-	silent(t, b.get("/treasury?unit=euro"), "Pay part 1")
+	says(t, page, "mill", "Let us", "€6.00 left to pay", "instalment 1 of 2", "Review and pay €3.00", "add up to €0.00")
+	silent(t, b.get("/treasury?unit=euro"), "Review and pay")
 	link := regexp.MustCompile(`/treasury/pay\?of=(\w+)&amp;line=0`).FindStringSubmatch(page)
-	says(t, a.get("/treasury/pay?of="+link[1]+"&line=0"), "next is part 1 of 2", "Sign and pay it")
+	says(t, a.get("/treasury/pay?of="+link[1]+"&line=0"), "Next: instalment 1 of 2", "doesn’t have enough to pay €3.00")
+	forOthers := b.get("/treasury/pay?of=" + link[1] + "&line=0")
+	says(t, forOthers, "Only a treasurer can pay")
+	silent(t, forOthers, "Pay from the treasury")
 	fields := []string{"do", "sign", "of", link[1], "line", "0", "amount", "3.00"}
 	doubt := a.posted("/treasury/pay?of="+link[1]+"&line=0", http.StatusConflict, fields...)
-	says(t, doubt, "the co-op would owe that", "all the same")
-	says(t, a.post("/treasury/pay", append(fields, "overdraw", filled(t, doubt, "overdraw"))...), "treasury paid Bo 3.00 euro")
+	says(t, doubt, "the co-op owes the shortfall", "Pay from the treasury anyway")
+	says(t, a.post("/treasury/pay", append(fields, "overdraw", filled(t, doubt, "overdraw"))...), "from treasury to Bo", "€3.00", "Approved expensemill")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, b.get("/treasury?unit=euro"), "−3.00 euro", "part 2 of 2", "To Bo")
+	says(t, b.get("/treasury?unit=euro"), "−€3.00", "instalment 2 of 2", "Payment to Bo", "Approved expense: mill")
 	id := regexp.MustCompile(`/money/statement\?who=(\w+)`).FindStringSubmatch(a.get("/treasury"))[1]
-	says(t, a.get("/money/statement?unit=euro&who="+id), "treasury · Willow Street", "To Bo", "−3.00")
-	says(t, a.post("/money/pay", "to", "treasury", "amount", "1", "unit", "hour", "do", "look"), "1.00 hour to treasury", "without an answer")
+	says(t, a.get("/money/statement?unit=euro&who="+id), "treasury · Willow Street", "Payment to Bo", "−€3.00",
+		"Approved expense: mill")
+	for format, want := range map[string]string{"csv": ",mill\n", "journal": ") mill\n"} {
+		if file := a.get("/money/statement?unit=euro&who=" + id + "&save=" + format); !strings.Contains(file, want) {
+			t.Errorf("the %s file lacks the purpose:\n%s", format, file)
+		}
+	}
+	again := a.posted("/treasury/pay?of="+link[1]+"&line=0", http.StatusConflict, append(fields, "overdraw", "1")...)
+	says(t, again, "The previous instalment was paid recently.")
+	says(t, a.post("/money/pay", "to", "treasury", "amount", "1", "unit", "hour", "do", "look"), "1 h to treasury", "accepted automatically")
 	if books := a.get("/treasury?save=books"); len(books) < 1000 {
 		t.Errorf("the books have %d bytes", len(books))
 	}
 }
 
-// TestMoneyOfAnything: whatever members' devices may have put among the records, each page is there.
+// TestMoneyOfAnything opens every money page of a co-op that holds random records.
 func TestMoneyOfAnything(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	ana.Anything(2, 1500)
@@ -299,7 +315,7 @@ func TestMoneyOfAnything(t *testing.T) {
 	}
 }
 
-// TestMoneyLive: a payment comes into an open page, and a page on which somebody looks for something stays so.
+// TestMoneyLive checks that new payments appear on an open page, and that a search stays in effect when they do.
 func TestMoneyLive(t *testing.T) {
 	ctx := chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
@@ -316,11 +332,11 @@ func TestMoneyLive(t *testing.T) {
 	}
 	run(t, ctx, chromedp.WaitVisible(`//td//*[contains(text(), "Soup for Bo")]`))
 	if found, err := chromedp.Run(ctx, chromedp.OuterHTML(chromedp.CSS("#account"))); err != nil || strings.Contains(found, "Soup for Chi") {
-		t.Errorf("who looks for payments with Bo sees those with Chi: %v\n%s", err, found)
+		t.Errorf("the search for Bo shows payments with Chi: %v\n%s", err, found)
 	}
 }
 
-// moneyPages looks at the pages of money.
+// moneyPages visits every page and state of the Money section for [TestPages].
 func moneyPages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo Lindqvist", "Chiara Ferrò", "Fatou Ndiaye")
 	a := sit(t, ana)
@@ -333,6 +349,7 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	nodetest.Decide([]string{"tellers:Ana,Bo Lindqvist,Chiara Ferrò", "budget:Bo Lindqvist,1200 euro,rent,6,30",
 		"budget:Fatou Ndiaye,400 hour,repairs"}, append([]*nodetest.House{ana}, others...)...)
 	all := append([]*nodetest.House{ana}, others...)
+	var received string // the last payment to Ana
 	for _, p := range []struct {
 		by     int
 		amount string
@@ -342,17 +359,20 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		for _, h := range all {
 			h.Sleep(11 * 24 * time.Hour)
 		}
-		street.Meet(all...) // who slept heard nobody meanwhile
+		street.Meet(all...) // sleeping drops connections
 		to := "Ana"
 		if p.by == 0 {
 			to = "Fatou Ndiaye"
 		}
-		all[p.by].Does(wish.Pay{Who: to, Amount: p.amount, Unit: "hour", Note: p.note})
+		received = all[p.by].Does(wish.Pay{Who: to, Amount: p.amount, Unit: "hour", Note: p.note}).String()
 		nodetest.AwaitSame(all...)
 	}
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "7.5", Unit: "hour", Note: "Wheel trued. The stand is back on your landing."})
 	ask := others[1].Does(wish.Request{Who: "Ana", Amount: "6.60", Unit: "euro", Note: "Two sunflower loaves, picked up by your son"})
 	ana.Does(wish.Pay{Who: "Chiara Ferrò", Amount: "3", Unit: "euro", Note: "Flour"})
+	need := others[0].Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"), Title: new("Carry flour upstairs")}})
+	nodetest.AwaitSame(all...)
+	ana.Does(wish.Pay{Who: "Bo Lindqvist", Amount: "1.30", Unit: "hour", Note: "Flour"})
 	declined := ana.Does(wish.Request{Who: "Chiara Ferrò", Amount: "1", Note: "Honey"}).String()
 	nodetest.AwaitSame(all...)
 	others[1].Does(wish.Decline{Payment: declined, Note: "That was a gift"})
@@ -366,6 +386,10 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		"pay-look": "/money/pay with to=treasury&amount=6.60&unit=hour&do=look", "pay-refused": "/money/pay with to=Bo+Lindqvist&amount=999&unit=hour&do=look",
 		"declined": "/money/unpaid", "declined-payment": "/payments/" + declined, "statement-empty": "/money/statement?from=2020-01-01&to=2020-01-31",
 		"statement-part": "/money/statement?after=1", "statement-paper": "/money/statement?all=1",
+		"pay-warnings": "/money/pay with to=Bo+Lindqvist&amount=1.30&unit=hour&do=look&for=" + need.String(),
+		"pay-reversed": "/money/pay?to=Bo+Lindqvist&for=" + need.String(),
+		"ask-look":     "/money/ask with to=Bo+Lindqvist&amount=90+min&unit=hour&do=look&for=" + need.String(),
+		"refund":       "/payments/" + received + " with do=back&amount=1.30&unit=hour",
 		"treasury-pay": html.UnescapeString(part), "find-payments": "/money?with=treasury",
 	})
 	street.Meet(all...)
@@ -377,7 +401,129 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	nodetest.AwaitSame(ana, others[1], others[2])
 	street.Meet(all...)
 	nodetest.AwaitSame(all...)
-	void := regexp.MustCompile(`href="(/payments/\w+)">See the payment`).FindStringSubmatch(paid)[1]
-	says(t, b.get(void), "This has no effect")
+	void := regexp.MustCompile(`href="(/payments/\w+)">View payment`).FindStringSubmatch(paid)[1]
+	says(t, b.get(void), "Payment failed")
 	looks(t, ctx, b, map[string]string{"payment-void": void})
+	leaveWillow(others[2], ana)
+	former := sit(t, others[2])
+	run(t, ctx, chromedp.Navigate(former.at+former.window.Ticket()))
+	looks(t, ctx, former, map[string]string{"statement-final": "/money/statement"})
+}
+
+// leaveWillow has h leave the co-op, and waits until both h and witness know that this is confirmed.
+func leaveWillow(h, witness *nodetest.House) {
+	who := h.See().Me.ID
+	h.Does(wish.Leave{Coop: "Willow Street"})
+	for _, house := range []*nodetest.House{witness, h} {
+		house.Await("the member has left", func(d *desk.Desk) bool {
+			m, _ := d.State.People.Members.Get(who)
+			return m.Gone()
+		})
+	}
+}
+
+// TestPaymentHeadlines checks that a payment is called paid only once it is, and that nobody is mistaken for a party.
+func TestPaymentHeadlines(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, all := others[0], append(others, ana)
+	a, b, c := sit(t, ana), sit(t, bo), sit(t, others[1])
+	pay := func(amount string) string {
+		return bo.Does(wish.Pay{Who: "Ana", Amount: amount, Unit: "euro"}).String()
+	}
+	open, accepted, declined, cancelled := pay("1"), pay("2"), pay("3"), pay("4")
+	request := bo.Does(wish.Request{Who: "Ana", Amount: "5", Unit: "euro"}).String()
+	bo.Does(wish.Cancel{Payment: cancelled})
+	nodetest.AwaitSame(all...)
+	ana.Does(wish.Accept{Payment: accepted})
+	ana.Does(wish.Decline{Payment: declined})
+	nodetest.AwaitSame(all...)
+	for id, want := range map[string][3]string{ // as Ana, Bo and Chi see it
+		open: {"Bo sent you €1.00, awaiting acceptance", "€1.00 sent to Ana, awaiting acceptance",
+			"€1.00 sent from Bo to Ana, awaiting acceptance"},
+		accepted:  {"Bo paid you €2.00", "You paid Ana €2.00", "Paid: €2.00 from Bo to Ana"},
+		declined:  {"Declined: €3.00 from Bo to Ana", "Declined: €3.00 from Bo to Ana", "Declined: €3.00 from Bo to Ana"},
+		cancelled: {"Cancelled: €4.00 from Bo to Ana", "Cancelled: €4.00 from Bo to Ana", "Cancelled: €4.00 from Bo to Ana"},
+		request:   {"Bo requested €5.00 from you", "You requested €5.00 from Ana", "Bo requested €5.00 from Ana"},
+	} {
+		for i, reader := range []*person{a, b, c} {
+			says(t, reader.get("/payments/"+id), want[i])
+		}
+	}
+	street.Part(bo)
+	unconfirmed := b.post("/money/pay", "to", "treasury", "amount", "1", "unit", "euro", "do", "sign")
+	says(t, unconfirmed, "€1.00 sent to treasury, awaiting confirmation", "Pending until confirmed by Ana")
+	silent(t, unconfirmed, "You paid")
+}
+
+// TestPayDirection checks the warning for each kind of listing, owner and direction, on the form and on the review.
+func TestPayDirection(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	a, bo := sit(t, ana), others[0]
+	post := func(h *nodetest.House, kind string) string {
+		return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: new(h.Name + " " + kind)}}).String()
+	}
+	boNeed, boOffer, myNeed, myOffer := post(bo, "need"), post(bo, "offer"), post(ana, "need"), post(ana, "offer")
+	nodetest.AwaitSame(append(others, ana)...)
+	for _, test := range []struct{ path, to, listing, warning string }{
+		{"/money/pay", "Bo", boNeed, "Here you would pay Bo instead."},
+		{"/money/ask", "Bo", boOffer, "Here you would ask Bo to pay you instead."},
+		{"/money/ask", "Bo", myNeed, "here you would receive money."},
+		{"/money/pay", "Bo", myOffer, "here you would pay."},
+		{"/money/ask", "Bo", boNeed, ""}, {"/money/pay", "Bo", boOffer, ""}, {"/money/pay", "Chi", boNeed, ""},
+		{"/money/pay", "Bo", myNeed, ""}, {"/money/ask", "Bo", myOffer, ""},
+	} {
+		form := a.get(test.path + "?to=" + test.to + "&for=" + test.listing)
+		review := a.post(test.path, "to", test.to, "for", test.listing, "amount", "1", "unit", "euro", "do", "look")
+		if test.warning == "" {
+			silent(t, form, "Check who should pay")
+			silent(t, review, "Check who should pay", "anyway")
+			continue
+		}
+		says(t, form, test.warning)
+		says(t, review, test.warning, "€1.00 anyway")
+	}
+	for link, filledIn := range map[string]bool{
+		"/money/pay?for=" + boOffer: true, "/money/ask?for=" + boNeed: true,
+		"/money/pay?for=" + boNeed: false, "/money/ask?for=" + boOffer: false,
+	} {
+		if got := strings.Contains(a.get(link), `name="to" value="Bo"`); got != filledIn {
+			t.Errorf("%s fills in the owner: %v", link, got)
+		}
+	}
+	says(t, a.get("/money/pay"), "Bo offer", "Ana need")
+	silent(t, a.get("/money/pay"), "Bo need", "Ana offer")
+	request := bo.Does(wish.Request{Who: "Ana", Amount: "1", For: boNeed}).String()
+	nodetest.AwaitSame(ana, bo)
+	says(t, a.get("/payments/"+request), "Here you would pay Bo instead.")
+}
+
+// TestHoursEcho checks that forms without a review show how "1.30" is read before they pay it.
+func TestHoursEcho(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	a := sit(t, ana)
+	nodetest.Decide([]string{"budget:Bo,2.5 hour,repairs"}, ana, others[0])
+	received := others[0].Does(wish.Pay{Who: "Ana", Amount: "2.5"}).String()
+	nodetest.AwaitSame(ana, others[0])
+	ana.Does(wish.Accept{Payment: received})
+	nodetest.AwaitSame(ana, others[0])
+	of := regexp.MustCompile(`/treasury/pay\?of=(\w+)`).FindStringSubmatch(a.get("/treasury"))[1]
+	for page, fields := range map[string][]string{
+		"/payments/" + received:              {"do", "back"},
+		"/treasury/pay?of=" + of + "&line=0": {"do", "sign", "of", of, "line", "0", "overdraw", "1"},
+	} {
+		form, before := a.get(page), ana.See().State.Ledger.Payments.Len()
+		if !strings.Contains(form, `name="amount" value="2:30"`) {
+			t.Errorf("%s is not prefilled with hours and minutes:\n%s", page, form)
+		}
+		fields = append(fields, "amount", "1.30", "unit", filled(t, form, "unit"))
+		echo := a.post(page, fields...)
+		says(t, echo, "“1.30” is read as 1 h 18 min.", "change the amount to 1:30")
+		if ana.See().State.Ledger.Payments.Len() != before {
+			t.Errorf("%s paid before it showed how the amount is read", page)
+		}
+		says(t, a.post(page, append(fields, "echoed", filled(t, echo, "echoed"))...), "1 h 18 min", "RecipientBo")
+		if ana.See().State.Ledger.Payments.Len() != before+1 {
+			t.Errorf("%s did not pay the confirmed amount", page)
+		}
+	}
 }

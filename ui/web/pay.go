@@ -1,134 +1,94 @@
 package web
 
 import (
+	"net/url"
 	"slices"
 	"strings"
 
 	"coop/crdt/listing"
+	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
 )
 
-// payD is the form of a payment, or of a request for one, and the look at it before it is signed.
-type payPage struct {
-	Asks             bool // for a payment
-	To, Amount, Unit string
-	For, Note        string // For is an id
-	People           []string
-	Things           []paymentSubject // for which somebody may pay
-	Lately           []api.Who
-	Price            string // of what it is for; "": none
-	Strange          bool   // that is in something that the co-op does not count in
+const (
+	maxPayFormListings = 60 // per kind of listing
+	maxRecentPayees    = 5
+)
 
-	Look    *api.PreviewA // nil: it is being filled in
-	About   *paymentSubject
+// payPage is the form for a payment or a payment request, and the review that follows it.
+type payPage struct {
+	IsRequest bool            // whether the user requests money instead of sending it
+	To        string          // the other party's name: the recipient of a payment, or the payer of a request
+	Amount    string          // as typed
+	Unit      string          // the currency's code
+	For       string          // the ID of Subject
+	Note      string          // as typed
+	Subject   *paymentSubject // the listing or proposal that it is for, or nil
+	Reversed  *api.Listing    // the subject's listing if the money would go the unusual way, or nil
+
+	// The form only.
+	People       []string         // the names to suggest
+	Subjects     []paymentSubject // the listings to choose from
+	Recent       []api.Who        // those whom the user last paid or, for a request, was last paid by
+	Price        string           // the listing's price, if any
+	ForeignPrice bool             // whether Price is in a currency that the co-op does not use
+
+	// The review only.
+	Preview *api.PreviewA
+	Echo    *hoursEcho // nil unless the currency counts hours
 	Tellers api.TellersA
 }
-
-// thing is an offer, a need or a decision that money is about.
-type paymentSubject struct{ ID, Path, Title string }
-
-const (
-	asking     = "/money/ask"
-	thingsMost = 60 // offers and needs that the form names
-	latelyMost = 5  // people
-)
 
 var payActs = acts{"look": reviewPayment, "change": editPayment, "sign": sendPayment}
 
 func pay(v *api.View, r *visit) (out shown, err error) {
-	d := payPage{Asks: r.URL.Path == asking, To: r.FormValue("to"), Amount: r.FormValue("amount"),
+	d := payPage{IsRequest: r.URL.Path == requestPaymentPath, To: r.FormValue("to"), Amount: r.FormValue("amount"),
 		Unit: r.FormValue("unit"), For: r.FormValue("for"), Note: r.FormValue("note")}
-	if who, err := account(v, d.To); err == nil {
-		d.To = who.Name // an id is for programs
-	}
-	if d.About, err = findPaymentSubject(v, d.For); err != nil {
+	if d.Subject, err = findPaymentSubject(v, d.For); err != nil {
 		return out, err
 	}
-	title := "Pay somebody"
-	if d.Asks {
-		title = "Ask for payment"
+	if d.Subject != nil {
+		d.For = d.Subject.ID // a link may have only a prefix
+		d.prefill(v, r)
 	}
-	if r.err == nil && r.PostFormValue("do") == "look" {
-		err = d.look(v)
-		return shown{file: "pay-look", title: title, data: d}, err
+	other, unknown := account(v, strings.TrimSpace(d.To))
+	if unknown == nil {
+		d.To = other.Name // links name people by ID
 	}
-	if d.About != nil {
-		d.price(v)
+	d.Reversed = d.Subject.reversedBy(d.parties(v.Me.ID, other.ID))
+	title := "Send payment"
+	if d.IsRequest {
+		title = "Request payment"
 	}
-	err = d.propose(v)
-	return shown{file: "pay", title: title, data: d}, err
+	if r.err != nil || r.PostFormValue("do") != "look" {
+		err = d.loadChoices(v)
+		return shown{file: "pay", title: title, data: d}, err
+	}
+	if unknown != nil {
+		return out, unknown
+	}
+	err = d.loadReview(v, other)
+	return shown{file: "pay-look", title: title, data: d}, err
 }
 
-// look says what comes of it.
-func (d *payPage) look(v *api.View) error {
-	who, err := account(v, d.To)
-	if err != nil {
-		return err
+// parties says which of the user and the other party would pay.
+func (d payPage) parties(me, other record.ID) (payer, payee record.ID) {
+	if d.IsRequest {
+		return other, me
 	}
-	p, err := api.PreviewR.Answer(v, api.PreviewQ{Who: who.ID.String(), Amount: d.Amount, Unit: d.Unit, Asked: d.Asks})
-	if err != nil {
-		return err
-	}
-	d.Look = &p
-	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
-	return err
+	return me, other
 }
 
-// propose fills in what the form has to choose from.
-func (d *payPage) propose(v *api.View) (err error) {
-	if d.People, err = people(v); err != nil {
-		return err
+// prefill takes the price from the subject, if it is a listing. On a fresh form it also fills in the amount and, if
+// the money goes the normal way for the listing, its owner.
+func (d *payPage) prefill(v *api.View, r *visit) {
+	l, fresh := d.Subject.Listing, r.PostForm.Get("do") == ""
+	if l == nil {
+		return
 	}
-	found, err := api.ListingsR.Answer(v, api.ListingsQ{Newest: true, Mine: d.Asks, Page: api.Page{Limit: thingsMost}})
-	if err != nil {
-		return err
-	}
-	if d.About != nil {
-		d.Things = append(d.Things, *d.About)
-	}
-	for _, l := range found.Listings {
-		if l.ID.String() != d.For && l.Mine == d.Asks {
-			d.Things = append(d.Things, paymentSubject{ID: l.ID.String(), Title: l.Title})
-		}
-	}
-	d.Lately, err = lately(v, d.Asks)
-	return err
-}
-
-// lately are those whom one paid last, or who paid one.
-func lately(v *api.View, asks bool) (all []api.Who, err error) {
-	s, err := api.StatementR.Answer(v, api.StatementQ{Latest: true})
-	for _, m := range s.Movements {
-		paid := strings.HasPrefix(m.Change, "-")
-		if paid != asks && len(all) < latelyMost && !slices.Contains(all, m.Other) {
-			all = append(all, m.Other)
-		}
-	}
-	return all, err
-}
-
-// thingOf returns what an id of an offer, a need or a decision means; nil for "".
-func findPaymentSubject(v *api.View, id string) (*paymentSubject, error) {
-	if id == "" {
-		return nil, nil
-	}
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: id})
-	if err == nil {
-		return &paymentSubject{l.ID.String(), "/offers/" + l.ID.String(), l.Title}, nil
-	}
-	p, noProposal := api.ProposalR.Answer(v, api.IDQ{ID: id})
-	if noProposal != nil {
-		return nil, err
-	}
-	return &paymentSubject{p.ID.String(), "/decisions/" + p.ID.String(), p.Title}, nil
-}
-
-// price fills in the price of one of an offer or need, where that is an amount of what the co-op counts in.
-func (d *payPage) price(v *api.View) {
-	l, err := api.ListingR.Answer(v, api.IDQ{ID: d.For})
-	if err != nil {
-		return // it is about a decision
+	if fresh && d.To == "" && !l.Mine && ownerPays(l) == d.IsRequest {
+		d.To = l.Owner.ID.String()
 	}
 	d.Price = l.Price
 	price, err := listing.ParsePrice(l.Price, "")
@@ -136,13 +96,97 @@ func (d *payPage) price(v *api.View) {
 		return
 	}
 	if _, known := v.State.People.Unit(price.Unit); !known {
-		d.Strange = true
-	} else if d.Amount == "" {
-		d.Amount, d.Unit = price.From, price.Unit
+		d.ForeignPrice = true
+	} else if fresh && d.Amount == "" {
+		d.Amount, d.Unit = r.AmountInput(price.From, price.Unit), price.Unit
 	}
 }
 
-// wanted is the payment or the request that a form asks for.
+// loadChoices fills in the people and listings that the form offers. It lists only the listings for which money
+// normally moves in the form's direction.
+func (d *payPage) loadChoices(v *api.View) (err error) {
+	if d.People, err = people(v); err != nil {
+		return err
+	}
+	if d.Subject != nil {
+		d.Subjects = append(d.Subjects, *d.Subject)
+	}
+	for _, q := range []api.ListingsQ{{Kind: "need", Mine: !d.IsRequest}, {Kind: "offer", Mine: d.IsRequest}} {
+		q.Newest, q.Limit = true, maxPayFormListings
+		found, err := api.ListingsR.Answer(v, q)
+		if err != nil {
+			return err
+		}
+		for _, l := range found.Listings {
+			if l.ID.String() != d.For && l.Mine == q.Mine {
+				d.Subjects = append(d.Subjects, paymentSubject{ID: l.ID.String(), Title: l.Title})
+			}
+		}
+	}
+	return d.loadRecent(v)
+}
+
+// loadRecent fills in Recent from the transactions in the form's currency.
+func (d *payPage) loadRecent(v *api.View) error {
+	q := api.StatementQ{Latest: true}
+	if _, known := v.State.People.Unit(d.Unit); known {
+		q.Unit = d.Unit
+	}
+	s, err := api.StatementR.Answer(v, q)
+	for _, m := range s.Movements {
+		if out(m.Change) != d.IsRequest && len(d.Recent) < maxRecentPayees && !slices.Contains(d.Recent, m.Other) {
+			d.Recent = append(d.Recent, m.Other)
+		}
+	}
+	return err
+}
+
+// loadReview fills in what the payment or request would do.
+func (d *payPage) loadReview(v *api.View, other api.Who) (err error) {
+	q := api.PreviewQ{Who: other.ID.String(), Amount: strings.TrimSpace(d.Amount), Unit: d.Unit, Asked: d.IsRequest}
+	if d.Preview, err = previewPayment(v, q); err != nil {
+		return err
+	}
+	d.Echo = echoHours(v, d.Amount, d.Unit)
+	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
+	return err
+}
+
+// previewPayment returns a preview whose account Then also counts the user's pending payments.
+func previewPayment(v *api.View, q api.PreviewQ) (*api.PreviewA, error) {
+	p, err := api.PreviewR.Answer(v, q)
+	p.Then.Balance = p.Projected
+	return &p, err
+}
+
+// Doubtful reports whether the review warns that the payment may be a mistake.
+func (d payPage) Doubtful() bool { return d.Reversed != nil || d.Preview.Duplicate != nil }
+
+// SendURL returns the address of the form for a payment with the same party, subject and currency.
+func (d payPage) SendURL() string { return d.formURL(sendPaymentPath, d.To) }
+
+// RequestURL is like [payPage.SendURL] for a payment request.
+func (d payPage) RequestURL() string { return d.formURL(requestPaymentPath, d.To) }
+
+// PartyURL returns the address of this form with another party filled in.
+func (d payPage) PartyURL(who api.Who) string {
+	if d.IsRequest {
+		return d.formURL(requestPaymentPath, who.ID.String())
+	}
+	return d.formURL(sendPaymentPath, who.ID.String())
+}
+
+func (d payPage) formURL(path, to string) string {
+	q := url.Values{}
+	for name, value := range map[string]string{"to": to, "for": d.For, "unit": d.Unit} {
+		if value != "" {
+			q.Set(name, value)
+		}
+	}
+	return (&url.URL{Path: path, RawQuery: q.Encode()}).String()
+}
+
+// paymentCommand returns the payment or the request that the posted form describes.
 func paymentCommand(v *visit) (wish.Wish, error) {
 	w := wish.Pay{Who: v.typed("to"), Amount: v.typed("amount"), Unit: v.typed("unit"), For: v.typed("for"),
 		Note: v.typed("note")}
@@ -151,13 +195,13 @@ func paymentCommand(v *visit) (wish.Wish, error) {
 		w.Who = who.ID.String()
 		return err
 	})
-	if v.URL.Path == asking {
+	if v.URL.Path == requestPaymentPath {
 		return wish.Request(w), err
 	}
 	return w, err
 }
 
-// lookFirst shows a payment once more before it is signed, unless it would be refused.
+// reviewPayment shows the review, or the form with an error if the payment would be refused. It signs nothing.
 func reviewPayment(v *visit) (string, error) {
 	w, err := paymentCommand(v)
 	if err != nil {
@@ -166,80 +210,15 @@ func reviewPayment(v *visit) (string, error) {
 	return again, v.inside.client.Try(v.Context(), w)
 }
 
-// changeIt goes back from that look to the form.
+// editPayment returns from the review to the form.
 func editPayment(*visit) (string, error) { return again, nil }
 
+// sendPayment signs the payment or the request, and leads to its page.
 func sendPayment(v *visit) (string, error) {
 	w, err := paymentCommand(v)
 	if err != nil {
 		return "", err
 	}
 	made, err := v.do(w)
-	return "/payments/" + made.ID.String(), err
-}
-
-// paymentD is one payment or request.
-type paymentPage struct {
-	api.Payment
-	About   *paymentSubject
-	Answers bool          // it waits for this person
-	Begun   bool          // this person began it, and can take it back
-	Look    *api.PreviewA // where paying it leaves one: of a request that waits
-	Tellers api.TellersA
-}
-
-func payment(v *api.View, r *visit) (out shown, err error) {
-	var d paymentPage
-	q := api.IDQ{ID: r.PathValue("id")}
-	if d.Payment, err = api.PaymentR.Answer(v, q); err != nil {
-		if signed, none := api.RecordR.Answer(v, q); none == nil && signed.Problem != nil {
-			return shown{file: "payment-void", title: "No effect", data: signed}, nil
-		}
-		return out, err
-	}
-	if d.For != nil {
-		d.About, _ = findPaymentSubject(v, d.For.String()) // which this computer may not hold yet
-	}
-	me := v.Me.ID
-	waits := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
-	d.Answers = waits && waitsFor(d.Payment, me)
-	d.Begun = waits && !d.Answers
-	if d.Answers && d.Asked {
-		p, err := api.PreviewR.Answer(v, api.PreviewQ{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit})
-		if err != nil {
-			return out, err
-		}
-		d.Look = &p
-	}
-	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
-	return shown{file: "payment", title: "Payment", data: d, live: "head payment"}, err
-}
-
-// Short reports whether it is a request for more than this person can pay now.
-func (d paymentPage) Short() bool {
-	return d.Look != nil && number(d.Amount) > number(d.Look.Now.Available)
-}
-
-// Mine reports whether it was this person who got a payment of which something can be given back.
-func (d paymentPage) Mine(me *api.Who) bool { return d.Left != "" && me != nil && d.To.ID == me.ID }
-
-func acceptThis(v *visit) (string, error) {
-	_, err := v.do(wish.Accept{Payment: v.PathValue("id")})
-	return "", err
-}
-
-func declineThis(v *visit) (string, error) {
-	_, err := v.do(wish.Decline{Payment: v.PathValue("id"), Note: v.typed("why")})
-	return "", err
-}
-
-func cancelThis(v *visit) (string, error) {
-	_, err := v.do(wish.Cancel{Payment: v.PathValue("id")})
-	return "", err
-}
-
-// giveBack returns a payment that one got, or a part of it, by a payment of its own.
-func refundPayment(v *visit) (string, error) {
-	made, err := v.do(wish.Reverse{Payment: v.PathValue("id"), Amount: v.typed("amount"), Note: v.typed("why")})
 	return "/payments/" + made.ID.String(), err
 }

@@ -30,7 +30,7 @@ func (v voice) funcs() template.FuncMap {
 		"language": v.speaks, "date": v.date, "price": v.displayPrice, "field": v.field, "ways": v.ways,
 		"signedAmount": v.signedAmount, "amountText": v.amountText, "number": v.number, "input": v.input,
 		"priceInput": v.price, "day": v.day, "shortDay": v.shortDay,
-		"course": v.course, "out": out, "some": some,
+		"out": out, "some": some,
 		"icon": icon, "asset": assetPath, "mono": mono, "link": link, "prose": prose,
 		"name": v.name, "plain": plain, "isolated": isolated, "brief": brief, "add": add, "sub": sub,
 	}

@@ -11,28 +11,29 @@ import (
 	"coop/ui/api"
 )
 
-// treasuryD is the co-op's own account, what it promised, and all accounts.
+// maxTreasuryRows limits the transactions on the treasury's page. Its statement has all of them.
+const maxTreasuryRows = 10
+
+// treasuryPage shows the co-op's own account, its approved expenses, and everyone's balance in one currency.
 type treasuryPage struct {
-	api.StatementA               // the last payments of the treasury in one unit
-	Has            []api.Balance // the treasury, in all units, that one first
-	Promised       []api.Budget
-	Done           []api.Budget // lines of which nothing is left
-	All            []api.Balance
+	api.StatementA               // the treasury's latest transactions
+	Account        api.Balance   // the treasury in the statement's currency
+	OtherAccounts  []api.Balance // the treasury in the other currencies
+	ToPay          []api.Budget  // budget items with something left to pay, in all currencies
+	Completed      []api.Budget  // budget items that are paid in full or were ended
+	All            []api.Balance // every account in the statement's currency, highest balance first
 	Total          api.Total
 	Tellers        api.TellersA
 	Treasurers     []api.Who
-	Signs          bool // this person is one of them
+	IsTreasurer    bool // whether the user is one of them
 }
-
-// treasuryPage is how many payments of the treasury stand on its page. The statement has all.
-const maxTreasuryRows = 10
 
 func treasury(v *api.View, r *visit) (out shown, err error) {
 	if r.URL.Query().Get("save") != "" {
 		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{})
 		return shown{save: &saved{"coop.books", books.Evidence}}, err
 	}
-	var d treasuryPage
+	d := treasuryPage{IsTreasurer: v.Me.Holds(member.Treasurer)}
 	d.StatementA, err = api.StatementR.Answer(v, api.StatementQ{Who: member.Treasury, Unit: r.URL.Query().Get("unit"),
 		Latest: true, Limit: maxTreasuryRows})
 	if err != nil {
@@ -42,22 +43,20 @@ func treasury(v *api.View, r *visit) (out shown, err error) {
 	if err != nil {
 		return out, err
 	}
-	lines, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
+	items, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
 	if err != nil {
 		return out, err
 	}
-	d.sort(accounts, lines.Budgets)
+	d.arrange(accounts, items.Budgets)
 	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
-	d.Treasurers, err = holders(v, member.Treasurer)
-	d.Signs = v.Me.Holds(member.Treasurer)
-	return shown{file: "treasury", title: "Treasury and all accounts", data: d,
-		live: "accounts treasury treasurers heard"}, err
+	d.Treasurers, err = listTreasurers(v)
+	return shown{file: "treasury", title: "Treasury", data: d, live: "accounts treasury treasurers heard"}, err
 }
 
-// sort puts the accounts of the co-op where the page shows them.
-func (d *treasuryPage) sort(all api.AccountsA, lines []api.Budget) {
+// arrange distributes the accounts and budget items among the page's sections.
+func (d *treasuryPage) arrange(all api.AccountsA, items []api.Budget) {
 	for _, b := range all.Balances {
 		if b.Unit == d.Unit {
 			d.All = append(d.All, b)
@@ -65,9 +64,9 @@ func (d *treasuryPage) sort(all api.AccountsA, lines []api.Budget) {
 		switch {
 		case b.Who.ID != d.Who.ID:
 		case b.Unit == d.Unit:
-			d.Has = slices.Insert(d.Has, 0, b)
+			d.Account = b
 		default:
-			d.Has = append(d.Has, b)
+			d.OtherAccounts = append(d.OtherAccounts, b)
 		}
 	}
 	slices.SortStableFunc(d.All, func(a, b api.Balance) int {
@@ -78,19 +77,24 @@ func (d *treasuryPage) sort(all api.AccountsA, lines []api.Budget) {
 			d.Total = t
 		}
 	}
-	for _, b := range lines {
+	for _, b := range items {
 		if number(b.Left) > 0 {
-			d.Promised = append(d.Promised, b)
+			d.ToPay = append(d.ToPay, b)
 		} else {
-			d.Done = append(d.Done, b)
+			d.Completed = append(d.Completed, b)
 		}
 	}
 }
 
-// holders are the people who have an office.
-func holders(v *api.View, office string) (all []api.Who, err error) {
+// Highest returns the highest of all balances.
+func (d treasuryPage) Highest() string { return d.All[0].Balance }
+
+// Lowest returns the lowest of all balances.
+func (d treasuryPage) Lowest() string { return d.All[len(d.All)-1].Balance }
+
+func listTreasurers(v *api.View) (all []api.Who, err error) {
 	for id, m := range v.State.People.Members.All() {
-		if m.Gone() || !m.Holds(office) {
+		if m.Gone() || !m.Holds(member.Treasurer) {
 			continue
 		}
 		who, err := account(v, id.String())
@@ -102,11 +106,15 @@ func holders(v *api.View, office string) (all []api.Who, err error) {
 	return all, nil
 }
 
-// partD is the next payment of a budget line.
+// expensePage is the form with which a treasurer pays a budget item. Early and Overdraw are set only while the page
+// shows the matching warning, so that the next submission overrides that check knowingly.
 type expensePage struct {
 	api.Budget
-	Has             api.Balance // the treasury
-	Early, Overdraw bool        // it was said that the payment is meant although something speaks against it
+	Treasury    api.Balance // the treasury in the item's currency
+	IsTreasurer bool        // whether the user may pay
+	Early       bool        // whether to pay although the previous instalment is recent
+	Overdraw    bool        // whether to pay although the treasury would go below zero
+	Echo        *hoursEcho  // how the posted amount was read, or nil
 }
 
 func payExpense(v *api.View, r *visit) (out shown, err error) {
@@ -114,34 +122,37 @@ func payExpense(v *api.View, r *visit) (out shown, err error) {
 	if err != nil {
 		return out, err
 	}
-	lines, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
+	items, err := api.BudgetsR.Whole(v, api.BudgetsQ{})
 	if err != nil {
 		return out, err
 	}
 	line, _ := strconv.Atoi(r.FormValue("line"))
-	at := slices.IndexFunc(lines.Budgets, func(b api.Budget) bool {
+	at := slices.IndexFunc(items.Budgets, func(b api.Budget) bool {
 		return b.Proposal.String() == r.FormValue("of") && b.Line == uint32(line)
 	})
 	if at < 0 {
 		return out, reason.New("proposal/none", r.FormValue("of"))
 	}
-	d := expensePage{Budget: lines.Budgets[at], Early: r.typed("early") != "", Overdraw: r.typed("overdraw") != ""}
+	d := expensePage{Budget: items.Budgets[at], IsTreasurer: v.Me.Holds(member.Treasurer)}
 	for _, b := range accounts.Balances {
 		if b.Unit == d.Unit {
-			d.Has = b
+			d.Treasury = b
 		}
 	}
-	if r.err != nil { // who reads why this may not be meant can say that it is
-		d.Early = d.Early || r.err.Code == "instalment/just-paid"
-		d.Overdraw = d.Overdraw || r.err.Code == "treasury/overdrawn"
-	}
-	return shown{file: "treasury-pay", title: "Pay from the treasury", data: d}, nil
+	d.Early = r.typed("early") != "" || r.err != nil && r.err.Code == "instalment/just-paid"
+	d.Overdraw = number(d.Next) > number(d.Treasury.Balance)
+	d.Echo = echoHours(v, r.typed("amount"), d.Unit)
+	return shown{file: "treasury-pay", title: "Pay an approved expense", data: d}, nil
 }
 
+// signExpense pays all or part of a budget item, and leads to the payment.
 func signExpense(v *visit) (string, error) {
 	line, err := strconv.ParseUint(v.typed("line"), 10, 32)
 	if err != nil {
 		return "", reason.New("request/number", "line", v.typed("line"))
+	}
+	if v.needsHoursEcho() {
+		return again, nil
 	}
 	made, err := v.do(wish.PayInstalment{Proposal: v.typed("of"), Line: uint32(line), Amount: v.typed("amount"),
 		Note: v.typed("note"), Early: v.typed("early") != "", Overdraw: v.typed("overdraw") != ""})

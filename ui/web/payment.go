@@ -1,0 +1,91 @@
+package web
+
+import (
+	"coop/crdt/record"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// paymentPage shows one payment or payment request.
+type paymentPage struct {
+	api.Payment
+	Subject   *paymentSubject // the listing or proposal that it is for, or nil
+	CanAnswer bool            // whether it awaits the user's answer
+	CanCancel bool            // whether the user made it and it is still unanswered
+	CanRefund bool            // whether the user received it and has not refunded all of it
+	Preview   *api.PreviewA   // the effect of paying it, if it is a request that the user can pay; otherwise nil
+	Reversed  *api.Listing    // the subject's listing if paying the request would go the unusual way, or nil
+	Echo      *hoursEcho      // how the amount of a posted refund was read, or nil
+	Tellers   api.TellersA
+}
+
+var paymentActs = acts{
+	"accept": acceptShown, "decline": declineShown, "cancel": cancelShown, "back": refundPayment,
+}
+
+func payment(v *api.View, r *visit) (out shown, err error) {
+	var d paymentPage
+	q := api.IDQ{ID: r.PathValue("id")}
+	if d.Payment, err = api.PaymentR.Answer(v, q); err != nil {
+		if rejected, recordErr := api.RecordR.Answer(v, q); recordErr == nil && rejected.Problem != nil {
+			return shown{file: "payment-void", title: "Payment failed", data: rejected}, nil
+		}
+		return out, err
+	}
+	if d.For != nil {
+		d.Subject, _ = findPaymentSubject(v, d.For.String()) // it may not have synced yet
+	}
+	me := v.Me.ID
+	open := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
+	d.CanAnswer = open && mustAnswer(d.Payment, me)
+	d.CanCancel = open && !d.CanAnswer
+	d.CanRefund = d.Left != "" && d.To.ID == me
+	d.Echo = echoHours(v, r.typed("amount"), d.Unit)
+	if d.CanAnswer && d.Asked {
+		d.Reversed = d.Subject.reversedBy(d.From.ID, d.To.ID)
+		d.Preview, err = previewPayment(v, api.PreviewQ{Who: d.To.ID.String(), Amount: d.Amount, Unit: d.Unit})
+		if err != nil {
+			return out, err
+		}
+	}
+	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
+	return shown{file: "payment", title: "Payment", data: d, live: "head payment"}, err
+}
+
+// mustAnswer reports whether who is the one to answer p: the payer of a request, or the recipient of a payment.
+func mustAnswer(p api.Payment, who record.ID) bool {
+	if p.Asked {
+		return p.From.ID == who
+	}
+	return p.To.ID == who
+}
+
+// ExceedsAvailable reports whether it is a request for more than the user can pay now.
+func (d paymentPage) ExceedsAvailable() bool {
+	return d.Preview != nil && number(d.Amount) > number(d.Preview.Now.Available)
+}
+
+// acceptShown accepts the page's payment, or pays its request.
+func acceptShown(v *visit) (string, error) {
+	_, err := v.do(wish.Accept{Payment: v.PathValue("id")})
+	return "", err
+}
+
+func declineShown(v *visit) (string, error) {
+	_, err := v.do(wish.Decline{Payment: v.PathValue("id"), Note: v.typed("why")})
+	return "", err
+}
+
+func cancelShown(v *visit) (string, error) {
+	_, err := v.do(wish.Cancel{Payment: v.PathValue("id")})
+	return "", err
+}
+
+// refundPayment returns all or part of a received payment with a new payment, and leads to that one.
+func refundPayment(v *visit) (string, error) {
+	if v.needsHoursEcho() {
+		return again, nil
+	}
+	made, err := v.do(wish.Reverse{Payment: v.PathValue("id"), Amount: v.typed("amount"), Note: v.typed("why")})
+	return "/payments/" + made.ID.String(), err
+}
