@@ -72,7 +72,7 @@ var layers = map[string][]string{
 	"node/start":            {"node/carry", "node/files", "node/format0", "node/past", "node", "node/album", "node/backup", "node/desk", "node/store", "node/keys", "crdt/"},
 	"node/nodetest":         {"node", "node/start", "node/desk", "node/oracle", "node/wish", "node/store", "node/keys", "sync/replica", "sync/wire", "crdt/"},
 	"node/nodetest/machine": {},
-	"ui/words":              {"crdt/reason", "crdt/record"},
+	"ui/words":              {"crdt/amount", "crdt/reason", "crdt/record"},
 	"ui/api":                {"node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
 	"ui/web":                {"node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/web/fetch":          {},

@@ -32,8 +32,9 @@ func (v *View) DisplayTitle(p proposal.Proposal) string {
 	if v.language.Tag != words.English.Tag && v.isCommandLineTitle(p) {
 		return v.AutomaticTitle(p.Effects)
 	}
-	for _, language := range words.Languages() {
-		if language.Tag != v.language.Tag && sameTitle(p.Title, v.describeEffects(language, p.Effects)) {
+	// The API's English differs from that of the pages in how it writes amounts.
+	for _, language := range append([]*words.Language{words.English}, words.Languages()...) {
+		if sameTitle(p.Title, v.describeEffects(language, p.Effects)) {
 			return v.AutomaticTitle(p.Effects)
 		}
 	}
