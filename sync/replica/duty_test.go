@@ -121,6 +121,25 @@ func offer() []byte {
 	return document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
 }
 
+// TestPingIsAnsweredOnceAMinute checks that pings cannot make a teller write without bound.
+func TestPingIsAnsweredOnceAMinute(t *testing.T) {
+	w := newWorld(t, "Ana")
+	ana := w.nodes[0]
+	bo := w.join(ana, "Bo")
+	for range 2 {
+		w.pass(time.Minute)
+		before := ana.count(coop.KindAck)
+		for range 10 {
+			bo.write(coop.KindAck, nil)
+			w.pass(time.Second)
+		}
+		wantSame(t, ana, bo)
+		if got := ana.count(coop.KindAck) - before; got != 1 {
+			t.Errorf("%d answers to ten pings in ten seconds, want 1", got)
+		}
+	}
+}
+
 // TestAckOnlyForActs checks that a teller acknowledges ordered operations, but not document edits
 // or acks.
 func TestAckOnlyForActs(t *testing.T) {
@@ -131,6 +150,8 @@ func TestAckOnlyForActs(t *testing.T) {
 	acks := func() int { return ana.count(coop.KindAck) }
 	before := acks()
 	bo.write(document.KindCreate, offer())
+	ana.write(document.KindCreate, offer()) // gives Bo something to acknowledge; an empty ack is a ping
+	w.pass(time.Minute)
 	bo.write(coop.KindAck, nil)
 	w.pass(time.Hour)
 	wantSame(t, ana, bo)
