@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -17,13 +16,14 @@ import (
 )
 
 func backupCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "backup", Short: "Keep all of this home in one file, and put it back", GroupID: "node"}
+	c := &cobra.Command{Use: "backup", Short: "Back up or restore your data", GroupID: "node"}
 	create := &cobra.Command{
-		Use: "create FILE", Short: "Write a backup into a new file", Args: args(cobra.ExactArgs(1)),
-		Long: `Writes all that this home holds into FILE, which must not exist: the records of the co-op,
-photos, and what you set on this computer. Nothing opens it but your 24 words, so it asks
-for nothing, and can be made by a timer. No key is in it. Keep it on another disk.`,
-		RunE: func(c *cobra.Command, a []string) error { return t.createBackup(c.Context(), a[0]) },
+		Use: "create FILE", Short: "Create a backup", Args: args(cobra.ExactArgs(1)),
+		Long: `Saves the co-op's records, photos and this computer's settings in a new encrypted file.
+Only your recovery phrase opens it, and it contains no keys. The command asks no questions,
+so you can run it on a schedule. Keep the file on another disk.`,
+		Example: "coop backup create /media/usb/willow.backup",
+		RunE:    func(c *cobra.Command, a []string) error { return t.createBackup(c.Context(), a[0]) },
 	}
 	c.AddCommand(create, verifyBackupCmd(t), restoreBackupCmd(t))
 	return c
@@ -39,20 +39,22 @@ func (t *terminal) createBackup(ctx context.Context, file string) error {
 		return err
 	}
 	return t.answer(out, func() {
-		t.note("✓ written to %s: %s", file, holds(out))
-		t.note("  your 24 words open it, and nothing else")
+		t.note("✓ backup saved to %s: %s", file, t.backupContents(out))
+		t.note("  you need your recovery phrase to restore it")
 	})
 }
 
-// holds counts what is in a backup.
-func holds(b api.BackupA) string { return count(b.Records, "record") + ", " + count(b.Photos, "photo") }
+// backupContents counts the records and photos in a backup.
+func (t *terminal) backupContents(b api.BackupA) string {
+	return t.countRecords(b.Records) + ", " + t.countPhotos(b.Photos)
+}
 
 func verifyBackupCmd(t *terminal) *cobra.Command {
 	var words string
 	c := &cobra.Command{
-		Use: "verify FILE", Short: "Read a backup to its end, and say what is in it", Args: args(cobra.ExactArgs(1)),
-		Long: `Reads a backup to its end, as putting it back would, and says whose it is, from when, and
-what is in it. Nothing is changed. It takes your 24 words, if they are not in this home.`,
+		Use: "verify FILE", Short: "Check a backup and show what it contains", Args: args(cobra.ExactArgs(1)),
+		Long: `Reads the whole backup and shows its owner, date and contents. Nothing is changed.
+Asks for your recovery phrase if it is not stored on this computer.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.openBackup(a[0], func(f *os.File) error {
 				phrase, here, err := t.backupWords(c.Context(), words)
@@ -61,7 +63,7 @@ what is in it. Nothing is changed. It takes your 24 words, if they are not in th
 				}
 				held, err := backup.Read(f, phrase.Root(), backup.Into{})
 				if here && reason.Is(err, backup.OtherWords) {
-					return hinted(err, "if it is of another co-op of yours, type the words of that one: --words -")
+					return hinted(err, "if the backup is from another of your co-ops, enter that phrase with --words -")
 				}
 				if err != nil {
 					return err
@@ -71,7 +73,7 @@ what is in it. Nothing is changed. It takes your 24 words, if they are not in th
 			})
 		},
 	}
-	wordsFlag(c, &words, "words")
+	wordsFlag(c, &words)
 	return c
 }
 
@@ -92,7 +94,7 @@ func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Ph
 			phrase, err = keys.ParsePhrase(out.Words)
 			return phrase, true, err
 		} else if api.AsError(err).Code == keys.Locked {
-			return phrase, false, hinted(err, "type the 24 words instead: --words -")
+			return phrase, false, hinted(err, "enter your recovery phrase instead, with --words -")
 		}
 		file = "-"
 	}
@@ -107,24 +109,24 @@ func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Ph
 // backup says what is in one.
 func (t *terminal) backup(b api.BackupA) {
 	fmt.Fprintln(t.out, line(b.Name))
-	t.fields("of", b.Person, "made", t.when(b.Time)+" on "+b.Computer, "holds", holds(b), "co-op", b.ID.String())
+	t.fields("owner", b.Person, "created", t.when(b.Time), "device", b.Computer, "contents", t.backupContents(b),
+		"co-op", b.ID.String())
 }
 
 func restoreBackupCmd(t *terminal) *cobra.Command {
 	var words, device string
 	c := &cobra.Command{
-		Use: "restore FILE", Short: "Put a backup back, as another computer of yours", Args: args(cobra.ExactArgs(1)),
-		Long: `Fills a home that has no co-op with a backup, by your 24 words. This computer comes to your
-co-op as another one of yours, and fetches what is newer as soon as it meets somebody. The
-one of which the backup was made may go on beside it. If that is lost, take it out:
-coop device revoke.`,
-		Example: "coop backup restore /media/stick/willow.backup",
+		Use: "restore FILE", Short: "Restore a backup", Args: args(cobra.ExactArgs(1)),
+		Long: `Restores a backup into an empty data folder, using your recovery phrase. This computer
+becomes a new device of yours and gets newer changes when it next syncs. The original
+device keeps working. If it is lost, remove it with "coop device revoke".`,
+		Example: "coop backup restore /media/usb/willow.backup",
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.openBackup(a[0], func(f *os.File) error { return t.restoreBackup(c.Context(), f, words, device) })
 		},
 	}
-	wordsFlag(c, &words, "words")
-	c.Flags().StringVar(&device, "device", "", "name of this computer (default: its host name)")
+	wordsFlag(c, &words)
+	deviceNameFlag(c, &device)
 	return c
 }
 
@@ -133,23 +135,29 @@ func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device 
 	if err != nil {
 		return err
 	}
-	// With this it is in the co-op: the node writes by itself that it is another computer of its person.
+	// Opening the node makes it write the record that adds this device.
 	people, err := ask(t, ctx, api.MembersR, api.MembersQ{})
 	if err != nil {
 		return err
 	}
-	out := api.BackupOf(held)
-	lost, do := "if your computer "+line(out.Computer)+" is lost: ", "coop device revoke "+line(out.Computer)
-	if len(people.Members) == 1 { // nobody is left who could have this computer keep the minutes
-		dir, err := t.homeDir()
-		if err != nil {
-			return err
-		}
-		do = "the co-op goes on anew, with coop found --from " + dir
+	status, err := ask(t, ctx, api.StatusR, api.StatusQ{})
+	if err != nil {
+		return err
 	}
+	dir, err := t.homeDir()
+	if err != nil {
+		return err
+	}
+	out := api.BackupOf(held)
 	return t.answer(out, func() {
-		t.note("✓ %s is back as it was %s: %s", out.Name, t.when(out.Time), holds(out))
-		t.next(strings.NewReplacer(), []string{"coop up", lost + do})
+		t.note("✓ restored %s (backed up %s): %s", out.Name, t.when(out.Time), t.backupContents(out))
+		t.note("  next: %s", "coop up")
+		if len(people.Members) == 1 { // no one else could make this computer a teller
+			t.note("  next: if your device %s is lost, continue in a new co-op: coop found --from %s",
+				out.Computer, dir)
+			return
+		}
+		t.offerDeviceRemoval(status)
 	})
 }
 

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/dustin/go-humanize"
 	"github.com/spf13/cobra"
 
 	"coop/ui/api"
@@ -18,11 +17,11 @@ import (
 )
 
 func bundleCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "bundle", Short: "Carry news between computers that share no network", GroupID: "node"}
+	c := &cobra.Command{Use: "bundle", Short: "Sync offline using a file", GroupID: "node"}
 	c.AddCommand(bundleSyncCmd(t), bundleWriteCmd(t), bundleReadCmd(t), &cobra.Command{
-		Use: "have", Short: "A short note of what this computer has, for who writes to you", Args: args(cobra.NoArgs),
-		Long: `Prints one line that says what this computer has. Whoever gets it, in a letter, by radio
-or as a QR code, writes a bundle of just what you lack: coop bundle write FILE --have NOTE`,
+		Use: "have", Short: "Print a sync note that describes what this computer has", Args: args(cobra.NoArgs),
+		Long: `Prints a one-line sync note. Send it to another member by any means. They can then create
+a sync file with only the changes you are missing: coop bundle write FILE --have NOTE`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.HaveR, api.Nothing{})
 			if err != nil {
@@ -37,38 +36,38 @@ or as a QR code, writes a bundle of just what you lack: coop bundle write FILE -
 func bundleSyncCmd(t *terminal) *cobra.Command {
 	var photos bool
 	c := &cobra.Command{
-		Use: "sync FOLDER", Short: "Exchange news by a USB stick, or any folder that is carried or shared",
+		Use: "sync FOLDER", Short: "Sync through a USB drive or a shared folder",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Takes from FOLDER what the other computers of the co-op left there, and leaves what one
-of them lacks. Run it wherever the stick comes by; nothing else is needed, and no network.
-Each computer keeps one file there, which opens for the computers of the co-op alone. The
-stick may be pulled out at any time: nothing is lost, and the next time goes on.
+		Long: `Reads the sync files that other devices left in FOLDER, then saves the changes they are
+missing. Run it on each computer in turn. Only the co-op's devices can open the files.
+If the drive is unplugged too early, nothing is lost: run the command again.
 
-Who has a code joins so too: coop join - --as YOU --wait 0s, then this.`,
-		Example: "coop bundle sync /media/ana/STICK",
+To join without a network, run "coop join - --as NAME --wait 0s" first.`,
+		Example: "coop bundle sync /media/usb",
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.talk(c.Context(), func(ctx context.Context, client *api.Client) error {
 				return t.syncFolder(ctx, client, a[0], photos)
 			})
 		},
 	}
-	c.Flags().BoolVar(&photos, "photos", false, "with the photos of listings that are new to the others")
+	c.Flags().BoolVar(&photos, "photos", false, "include the photos of new listings")
 	return c
 }
 
 // passphraseFlag is a word that opens a file, asked for or read from standard input: on the command line all
 // users of this computer could see it.
-func passphraseFlag(c *cobra.Command, asked *bool, what string) {
-	c.Flags().BoolVar(asked, "passphrase", false, what+"; asked for, or the next line of standard input")
+func passphraseFlag(c *cobra.Command, asked *bool) {
+	c.Flags().BoolVar(asked, "passphrase", false,
+		"use a passphrase instead of device keys (prompts, or reads a line of standard input)")
 }
 
 func (t *terminal) passphrase(asked bool) (string, error) {
 	if !asked {
 		return "", nil
 	}
-	typed, err := t.secretLine("The passphrase of the bundle. It is not shown: ")
+	typed, err := t.secretLine("Passphrase for the sync file (hidden): ")
 	if err == nil && typed == "" {
-		err = usage("there is no passphrase in standard input")
+		err = usage("no passphrase was entered")
 	}
 	return typed, err
 }
@@ -77,12 +76,13 @@ func bundleWriteCmd(t *terminal) *cobra.Command {
 	var q api.BundleQ
 	var passphrase bool
 	c := &cobra.Command{
-		Use: "write FILE", Short: "Write what this computer has into an encrypted file", Args: args(cobra.ExactArgs(1)),
-		Long: `Writes the records of the co-op into FILE, for others of the co-op to read with
-"coop bundle read FILE", however it gets to them. It opens for the computers that are in
-the co-op now, or for whoever knows a passphrase. All is in it, unless you say what its
-readers have already. FILE must not exist; - is standard output.`,
-		Example: "coop bundle write news.bundle --for Bo",
+		Use: "write FILE", Short: "Create a sync file", Args: args(cobra.ExactArgs(1)),
+		Long: `Saves the co-op's records in an encrypted file that others can import with
+"coop bundle read". Only the co-op's current devices can open it, unless you set a
+passphrase. It contains every record unless you use --for, --have or --since.
+
+` + newFileHelp,
+		Example: "coop bundle write changes.bundle --for Bo",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if q.Passphrase, err = t.passphrase(passphrase); err != nil {
 				return err
@@ -91,19 +91,18 @@ readers have already. FILE must not exist; - is standard output.`,
 		},
 	}
 	fs := c.Flags()
-	fs.StringVar(&q.For, "for", "", "a member: it opens for their computers, and has what they are not known to have")
-	fs.StringArrayVar(&q.Have, "have", nil,
-		"what `coop bundle have` says on the computer that will read it; may be given many times")
-	fs.StringVar(&q.Since, "since", "", "a day, such as 2027-01-31: its readers have all from before")
-	fs.BoolVar(&q.Photos, "photos", false, "with the photos of the listings in it")
-	passphraseFlag(c, &passphrase, "it opens with a passphrase, and for nobody else")
+	fs.StringVar(&q.For, "for", "", "only for this member's devices, with the changes they may be missing")
+	fs.StringArrayVar(&q.Have, "have", nil, `the recipient's sync note from "coop bundle have" (repeatable)`)
+	fs.StringVar(&q.Since, "since", "", "only changes since this date, such as 2027-01-31")
+	fs.BoolVar(&q.Photos, "photos", false, "include the photos of new listings")
+	passphraseFlag(c, &passphrase)
 	atMostOne(c, "have", "since")
 	return c
 }
 
 func (t *terminal) writeBundle(ctx context.Context, q api.BundleQ, path string) error {
 	var records int
-	p := t.progress("written", 0)
+	p := t.progress(0)
 	write := func(to io.Writer) error {
 		return t.talk(ctx, func(ctx context.Context, c *api.Client) (err error) {
 			records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
@@ -118,7 +117,7 @@ func (t *terminal) writeBundle(ctx context.Context, q api.BundleQ, path string) 
 	}
 	out := wroteBundle{path, records, p.bytes}
 	return t.answer(out, func() {
-		t.note("✓ %s, %s, written to %s", count(records, "record"), humanize.Bytes(uint64(p.bytes)), path)
+		t.note("✓ saved to %s: %s, %s", path, t.countRecords(records), t.size(p.bytes))
 	})
 }
 
@@ -132,10 +131,9 @@ type wroteBundle struct {
 func bundleReadCmd(t *terminal) *cobra.Command {
 	var look, passphrase bool
 	c := &cobra.Command{
-		Use: "read FILE…", Short: "Take what is in bundles of others", Args: args(cobra.MinimumNArgs(1)),
-		Long: `Takes the records of bundles that others of the co-op wrote, in any order. To read one
-twice changes nothing. Of one that is cut off or damaged, what came before is taken, and a
-whole copy brings the rest.`,
+		Use: "read FILE…", Short: "Import sync files", Args: args(cobra.MinimumNArgs(1)),
+		Long: `Imports sync files in any order. Importing a file twice is harmless. If a file is
+damaged, the part before the damage is imported, and an intact copy adds the rest.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			q := api.ReadBundleQ{Look: look}
 			var err error
@@ -147,8 +145,8 @@ whole copy brings the rest.`,
 			})
 		},
 	}
-	c.Flags().BoolVar(&look, "preview", false, "only say what is in them")
-	passphraseFlag(c, &passphrase, "they were written with a passphrase")
+	c.Flags().BoolVar(&look, "preview", false, "show what the files contain without importing them")
+	passphraseFlag(c, &passphrase)
 	return c
 }
 
@@ -218,7 +216,7 @@ func (t *terminal) readOne(ctx context.Context, c *api.Client, q api.ReadBundleQ
 	out.File = path
 	f, err := os.Open(path)
 	if err != nil {
-		out.Error = api.AsError(usage("%v", err))
+		out.Error = t.localize(usage("%v", err))
 		return out
 	}
 	defer f.Close()
@@ -226,9 +224,9 @@ func (t *terminal) readOne(ctx context.Context, c *api.Client, q api.ReadBundleQ
 	if info, err := f.Stat(); err == nil {
 		size = info.Size()
 	}
-	out.ReadBundleA, err = api.Send(ctx, c, api.ReadBundleR, q, io.TeeReader(f, t.progress("read", size)))
+	out.ReadBundleA, err = api.Send(ctx, c, api.ReadBundleR, q, io.TeeReader(f, t.progress(size)))
 	if err != nil {
-		out.Error = api.AsError(err)
+		out.Error = t.localize(err)
 	}
 	return out
 }
@@ -238,25 +236,23 @@ func (t *terminal) cameOf(f readFile, look bool) {
 	if f.Error != nil {
 		return
 	}
-	came := count(f.Records, "new record")
+	contents := t.tr(oneOr(f.Records, "%d new record", "%d new records"), f.Records)
 	if f.Photos > 0 {
-		came += " and " + count(f.Photos, "photo")
+		contents += ", " + t.countPhotos(f.Photos)
 	}
-	if look {
-		came += " to take"
+	if !look {
+		t.note("✓ %s: %s", f.File, contents)
+		return
 	}
-	t.note("✓ %s: %s", f.File, came)
-	if look {
-		for _, kind := range slices.Sorted(maps.Keys(f.Kinds)) {
-			fmt.Fprintln(t.out, tabbed([]string{kind, fmt.Sprint(f.Kinds[kind])}))
-		}
+	t.note("✓ %s: %s (preview, nothing imported)", f.File, contents)
+	for _, kind := range slices.Sorted(maps.Keys(f.Kinds)) {
+		fmt.Fprintln(t.out, tabbed([]string{kind, fmt.Sprint(f.Kinds[kind])}))
 	}
 }
 
 // howFar counts the bytes of a long file, and now and then says how many there were.
 type howFar struct {
 	t     *terminal
-	what  string
 	size  int64 // of the whole; 0: unknown
 	bytes int64
 	next  time.Time
@@ -265,8 +261,8 @@ type howFar struct {
 // progressEvery is how often somebody who waits hears how far it is.
 const progressEvery = 2 * time.Second
 
-func (t *terminal) progress(what string, size int64) *howFar {
-	return &howFar{t: t, what: what, size: size, next: time.Now().Add(progressEvery)}
+func (t *terminal) progress(size int64) *howFar {
+	return &howFar{t: t, size: size, next: time.Now().Add(progressEvery)}
 }
 
 func (c *howFar) Write(b []byte) (int, error) {
@@ -275,10 +271,10 @@ func (c *howFar) Write(b []byte) (int, error) {
 		return len(b), nil
 	}
 	c.next = time.Now().Add(progressEvery)
-	of := ""
 	if c.size > 0 {
-		of = " of " + humanize.Bytes(uint64(c.size))
+		c.t.note("  %s of %s", c.t.size(c.bytes), c.t.size(c.size))
+	} else {
+		c.t.note("  %s so far", c.t.size(c.bytes))
 	}
-	c.t.note("  %s%s %s", humanize.Bytes(uint64(c.bytes)), of, c.what)
 	return len(b), nil
 }

@@ -8,11 +8,12 @@ import (
 
 func bylawsCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "bylaws", Short: "The rules that the co-op decides on, and its units", GroupID: "decide",
+		Use: "bylaws", Short: "Show the co-op's bylaws and currencies", GroupID: "decide",
 		Args: args(cobra.NoArgs),
-		Long: `Shows every clause with its value, its default, and the decision that set it. What the
-founders set, and what nobody changed, has none. A clause is changed by a proposal:
-coop proposal open --effect bylaw:CLAUSE=VALUE.`,
+		Long: `Shows each bylaw with its value, its default and the decision that last changed it.
+Changing a bylaw requires a proposal.`,
+		Example: `coop bylaws
+coop proposal open --title "Raise the quorum" --effect bylaw:quorum=40`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.BylawsR, api.Nothing{})
 			if err != nil {
@@ -28,28 +29,38 @@ func (t *terminal) bylaws(out api.BylawsA) {
 	var waits waiting
 	for _, c := range out.Clauses {
 		id, title, waitsFor := t.decided(c.Decision, "")
-		rows = append(rows, []string{c.Name, counted(c.Value, c.In), counted(c.Default, c.In), id, title,
-			waits.cell(waitsFor)})
+		rows = append(rows, []string{
+			c.Name, t.bylawValue(c.Value, c.In), t.bylawValue(c.Default, c.In), id, title, waits.cell(waitsFor),
+		})
 	}
-	t.table([]string{"CLAUSE", "VALUE", "DEFAULT", "DECISION", "", forPrograms}, rows)
+	t.table([]string{"BYLAW", "VALUE", "DEFAULT", "DECISION", "", forPrograms}, rows)
 	t.waiting(waits)
 	if t.quiet {
 		return
 	}
 	for _, u := range out.Units {
-		t.fields("unit", u.Code+", "+count(u.Decimals, "decimal"))
+		decimals := t.tr(oneOr(u.Decimals, "%s, %d decimal", "%s, %d decimals"), u.Code, u.Decimals)
+		if t.tty {
+			t.fields("currency", decimals)
+		} else {
+			t.fields("unit", decimals) // part of the released piped output
+		}
 	}
 }
 
-// counted writes the value of a clause with what it counts.
-func counted(value, in string) string {
+// bylawValue formats the value of a bylaw with its unit of measure, if it has one.
+func (t *terminal) bylawValue(value, measure string) string {
 	switch {
-	case in == "":
+	case measure == "":
 		return line(value)
-	case in == "days" && value == "1":
-		return "1 day"
+	case measure == "days" && value == "1":
+		return t.tr("1 day")
+	case measure == "days":
+		return t.tr("%s days", value)
+	case measure == "percent":
+		return t.tr("%s percent", value)
 	}
-	return value + " " + in
+	return t.amount(value, measure)
 }
 
 // decided names the decision by which something came, with its title and what it waits for; where

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -15,7 +17,7 @@ import (
 
 func proposalCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "proposal", Short: "What is to be decided, and was", GroupID: "decide", Aliases: []string{"proposals"},
+		Use: "proposal", Short: "Create and view proposals", GroupID: "decide", Aliases: []string{"proposals"},
 	}
 	c.AddCommand(proposalOpenCmd(t), proposalListCmd(t), proposalShowCmd(t), proposalDraftCmd(t), proposalEditCmd(t),
 		proposalWithdrawCmd(t), proposalCloseCmd(t))
@@ -26,53 +28,55 @@ func proposalOpenCmd(t *terminal) *cobra.Command {
 	var w wish.OpenProposal
 	c := &cobra.Command{
 		Use:   "open --title T [--text T] [--effect E]… | open --draft ID",
-		Short: "Open a proposal for votes", Args: args(cobra.NoArgs),
-		Long: `Opens a proposal. Everyone who is a member now can vote on it. If it passes, its
-effects are applied automatically. A proposal without effects is a poll.
+		Short: "Start a vote on a proposal", Args: args(cobra.NoArgs),
+		Long:    proposalOpenHelp,
+		Example: `coop proposal open --title "Make Bo treasurer" --effect office:Bo,treasurer`,
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if w.Title == "" && w.Draft == "" {
+				return usage("give the proposal a title with --title")
+			}
+			if c.Flags().Changed("days") && w.Days == 0 {
+				return usage("--days must be at least 1")
+			}
+			if w.Text, err = t.textFrom(w.Text); err != nil {
+				return err
+			}
+			return t.make(c.Context(), w, "proposal opened", voteOnIt)
+		},
+	}
+	fs := c.Flags()
+	fs.StringVar(&w.Title, "title", "", "a short title")
+	fs.StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
+	fs.StringVar(&w.Draft, "draft", "", "start the vote on the draft with this ID")
+	fs.StringArrayVar(&w.Effects, "effect", nil, "a change to make if the proposal passes (repeatable)")
+	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the lowest rule allowed)")
+	fs.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	c.Long += "\n\n" + t.effectsHelp() + "\n\n" + t.tr(placeholderHelp)
+	return c
+}
+
+const proposalOpenHelp = `Opens a proposal. Everyone who is a member now can vote on it. If it passes, the changes
+given with --effect are applied automatically. A proposal without changes is a poll.
 
 Decisions about people, roles and money need yes votes from more than half of all
 members. Bylaws and tellers need two thirds. A poll passes if enough members vote
 and there are more yes than no votes.
 
-Effects:
-` + effectsHelp() + "\n\n" + placeholderHelp,
-		Example: `coop proposal open --title "Bo keeps the books" --effect office:Bo,treasurer`,
-		RunE: func(c *cobra.Command, _ []string) (err error) {
-			if w.Title == "" && w.Draft == "" {
-				return usage("a proposal needs a --title")
-			}
-			if c.Flags().Changed("days") && w.Days == 0 {
-				return usage("a proposal stays open for a day at least")
-			}
-			if w.Text, err = t.textFrom(w.Text); err != nil {
-				return err
-			}
-			return t.make(c.Context(), w, "opened", voteOnIt)
-		},
-	}
-	fs := c.Flags()
-	fs.StringVar(&w.Title, "title", "", "one line")
-	fs.StringVar(&w.Text, "text", "", "what is proposed and why, Markdown; - reads standard input")
-	fs.StringVar(&w.Draft, "draft", "", "id of a draft to open as it stands")
-	fs.StringArrayVar(&w.Effects, "effect", nil, "what it changes; may be given many times")
-	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the least its effects need)")
-	fs.IntVar(&w.Days, "days", 0, "a poll stays open so long (default: as the bylaws say)")
-	return c
-}
+Values for --effect:`
 
-// placeholderHelp explains the placeholders in [effectsHelp] that are not obvious.
+// placeholderHelp explains the placeholders in [terminal.effectsHelp] that are not obvious.
 const placeholderHelp = `NAME         a member; a teller may also be given as NAME/COMPUTER
-OFFICE       sponsor, treasurer or moderator; -OFFICE removes the role
-CARD         the verification code with hyphens, or an id from coop member waiting
+OFFICE       sponsor (membership admin), treasurer or moderator; -OFFICE removes the role
+CARD         the verification code with hyphens, or an ID from coop member waiting
 FOR          the purpose, which may contain commas
 PARTS,DAYS   pay in PARTS instalments, DAYS apart, instead of as needed
-LINE         which budget line, if PROPOSAL approved several
-CLAUSE       see coop bylaws; for example quorum=40 or credit-limit/hour=80`
+LINE         which budget item, if PROPOSAL approved several
+CLAUSE       a bylaw from coop bylaws; for example quorum=40 or credit-limit/hour=80`
 
 // effectsHelp lists the syntax of every effect, with its title and description.
-func effectsHelp() string {
+func (t *terminal) effectsHelp() string {
 	const column, width = 27, 90
-	speaker := words.Speaker{Language: words.English}
+	speaker := words.Speaker{Language: t.language()}
 	var lines []string
 	for _, kind := range wish.EffectKinds() {
 		lines = append(lines, kind.Syntax...)
@@ -81,7 +85,7 @@ func effectsHelp() string {
 		}
 		title := speaker.Say(*kind.Title)
 		for word := range strings.FieldsSeq(title.Text + ". " + title.Hint) {
-			if len(lines[len(lines)-1])+1+len(word) > width {
+			if utf8.RuneCountInString(lines[len(lines)-1]+" "+word) > width {
 				lines = append(lines, "")
 			}
 			last := &lines[len(lines)-1]
@@ -92,69 +96,70 @@ func effectsHelp() string {
 }
 
 // voteOnIt is what to do about a proposal that was just opened.
-const voteOnIt = "vote on it: coop vote ID yes|no|abstain"
+const voteOnIt = "cast your vote: coop vote ID yes|no|abstain"
 
 func proposalDraftCmd(t *terminal) *cobra.Command {
 	var w wish.DraftProposal
 	c := &cobra.Command{
-		Use: "draft --title T [--text T]", Short: "Begin a text that all members may write along",
+		Use: "draft --title T [--text T]", Short: "Create a draft that all members can edit",
 		Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if w.Title == "" {
-				return usage("a draft needs a --title")
+				return usage("give the draft a title with --title")
 			}
 			if w.Text, err = t.textFrom(w.Text); err != nil {
 				return err
 			}
-			return t.make(c.Context(), w, "drafted", "coop proposal edit ID --text …", "coop proposal open --draft ID")
+			return t.make(c.Context(), w, "draft created",
+				"coop proposal edit ID --text …", "coop proposal open --draft ID")
 		},
 	}
-	c.Flags().StringVar(&w.Title, "title", "", "one line")
-	c.Flags().StringVar(&w.Text, "text", "", "Markdown; - reads standard input")
+	c.Flags().StringVar(&w.Title, "title", "", "a short title")
+	c.Flags().StringVar(&w.Text, "text", "", "the text, in Markdown (- reads standard input)")
 	return c
 }
 
 func proposalEditCmd(t *terminal) *cobra.Command {
 	var w wish.EditText
 	c := &cobra.Command{
-		Use: "edit ID --text T", Short: "Change the text of a draft", Args: args(cobra.ExactArgs(1)),
+		Use: "edit ID --text T", Short: "Edit a draft", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			switch {
 			case c.Flags().Changed("text") == (w.Restore != ""):
-				return usage("say the new --text, where - reads standard input, or an edit to --restore")
+				return usage("use either --text with the new text or --restore with an earlier version")
 			case w.Restore == "":
 				if w.Text, err = t.textFrom(w.Text); err != nil {
 					return err
 				}
 			}
 			w.Draft = a[0]
-			return t.make(c.Context(), w, "changed")
+			return t.make(c.Context(), w, "draft updated")
 		},
 	}
-	c.Flags().StringVar(&w.Text, "text", "", "the whole new text; - reads standard input")
-	c.Flags().StringVar(&w.Restore, "restore", "", "an edit, as coop history shows it: say again what stood there then")
+	c.Flags().StringVar(&w.Text, "text", "", "the complete new text (- reads standard input)")
+	c.Flags().StringVar(&w.Restore, "restore", "", `restore the version with this ID from "coop history"`)
 	return c
 }
 
 func proposalWithdrawCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "withdraw ID", Short: "Take back a proposal of yours that nobody else voted on",
+		Use: "withdraw ID", Short: "Withdraw your proposal before anyone else votes",
 		Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.make(c.Context(), wish.WithdrawProposal{Proposal: a[0]}, "withdrawn")
+			return t.make(c.Context(), wish.WithdrawProposal{Proposal: a[0]}, "proposal withdrawn")
 		},
 	}
 }
 
 func proposalCloseCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "close ID", Short: "Say, as a teller, that a proposal's time is over", Args: args(cobra.ExactArgs(1)),
-		Long: `Says, as one who keeps the minutes, that the time of a proposal is over. It is closed, and
-the votes in the minutes count, as soon as more than half of the tellers say so. Their nodes
-do that by themselves while they run. To take back a proposal of yours: coop proposal withdraw.`,
+		Use: "close ID", Short: "Close voting after the deadline (tellers only)", Args: args(cobra.ExactArgs(1)),
+		Long: `Confirms, as a teller, that a proposal's deadline has passed. Voting closes once more than
+half of the tellers have done so. Their computers do this automatically while Coop is
+running. To cancel your own proposal, use "coop proposal withdraw".`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.make(c.Context(), wish.CloseProposal{Proposal: a[0]}, "you said that its time is over",
-				"it is closed once more than half of the tellers say so: coop proposal show "+a[0])
+			return t.make(c.Context(), wish.CloseProposal{Proposal: a[0]}, "you confirmed that the deadline has passed",
+				t.tr("voting closes once most tellers confirm it: coop proposal show %s", a[0]))
 		},
 	}
 }
@@ -168,7 +173,7 @@ type proposals struct {
 func proposalListCmd(t *terminal) *cobra.Command {
 	var status string
 	c := &cobra.Command{
-		Use: "list", Short: "Show proposals and drafts", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
+		Use: "list", Short: "List proposals and drafts", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := oneOf("status", status, "draft", "open", "passed", "rejected", "withdrawn"); err != nil {
 				return err
@@ -195,7 +200,7 @@ func proposalListCmd(t *terminal) *cobra.Command {
 			return t.answer(out, func() { t.proposals(out) })
 		},
 	}
-	c.Flags().StringVar(&status, "status", "", "only those that are draft, open, passed, rejected or withdrawn")
+	c.Flags().StringVar(&status, "status", "", "filter by status: draft, open, passed, rejected or withdrawn")
 	return c
 }
 
@@ -203,64 +208,91 @@ func (t *terminal) proposals(out proposals) {
 	var rows [][]string
 	var waits waiting
 	for _, p := range out.Proposals {
-		status, last := p.Status, waits.cell(p.Waits)
+		status, title, last := t.cell(p.Status), p.Title, waits.cell(p.Waits)
 		if p.Over {
-			status, last = t.over(p), timeOver
+			last = "time is over; the tellers have to close it" // a released cell, which terminals do not show
+		}
+		if t.tty {
+			title = displayTitle(p)
+			if p.Over {
+				status = t.tr("voting ended")
+			}
 		}
 		rows = append(rows, []string{
-			t.id(p.ID.String()), status, line(p.Title), p.Rule, t.votes(p), line(p.Author.Name), last,
+			t.id(p.ID.String()), status, line(title), p.Rule, t.votes(p), line(p.Author.Name), last,
 		})
 	}
 	for _, d := range out.Drafts {
-		rows = append(rows, []string{t.id(d.ID.String()), "draft", line(d.Title), "", "", line(d.Owner.Name), ""})
+		rows = append(rows, []string{
+			t.id(d.ID.String()), t.cell("draft"), line(d.Title), "", "", line(d.Owner.Name), "",
+		})
 	}
 	t.table([]string{"ID", "STATUS", "TITLE", forPrograms, "VOTES", "BY", forPrograms}, rows)
 	t.waiting(waits)
 }
 
-// timeOver is what to know of an open proposal whose time is over.
-const timeOver = "time is over; the tellers have to close it"
+// timeOver describes an open proposal whose deadline has passed.
+const timeOver = "the deadline has passed; waiting for the tellers to close voting"
 
-// over is the status of such a proposal in a list: on a terminal what else to know has no room.
-func (t *terminal) over(p api.Proposal) string {
-	if t.tty {
-		return "time over"
-	}
-	return p.Status
-}
+// displayTitle returns a proposal's title in the reader's language, if it is an automatic one.
+func displayTitle(p api.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title) }
 
-// votes summarizes a proposal's count for a list.
+// votes summarizes a proposal's count for a list. The piped form is a released format.
 func (t *terminal) votes(p api.Proposal) string {
-	if r := p.Result; t.tty {
-		return fmt.Sprintf("%d yes, %d no of %d", r.Option("yes").Votes, r.Option("no").Votes, r.Electorate)
-	}
-	return tally(p)
-}
-
-// tally describes a proposal's count in full.
-func tally(p api.Proposal) string {
 	r := p.Result
-	var totals []string
-	for _, o := range r.Options {
-		totals = append(totals, fmt.Sprintf("%d %s", o.Votes, line(o.Name)))
+	if t.tty {
+		return t.tr("%d yes, %d no of %d", r.Option("yes").Votes, r.Option("no").Votes, r.Electorate)
 	}
-	s := fmt.Sprintf("%s of %d", strings.Join(totals, ", "), r.Electorate)
+	s := fmt.Sprintf("%s of %d", t.optionTotals(p), r.Electorate)
 	if r.Support.Needed > 0 {
 		s += fmt.Sprintf(" (%d yes needed)", r.Support.Needed)
 	}
 	if r.Turnout.Missing > 0 {
 		s += fmt.Sprintf(" (%d must take part: %d too few)", r.Turnout.Needed, r.Turnout.Missing)
 	}
-	if now := r.Current; p.Status == "open" && r.Share != nil && now != nil && now.Members != r.Electorate {
+	if electorateChanged(p) {
 		s += fmt.Sprintf(", and %s of the %d members of today, of whom %d said yes",
-			r.Share.Text, now.Members, now.Support.Reached)
+			r.Share.Text, r.Current.Members, r.Current.Support.Reached)
 	}
 	return s
 }
 
+// tally describes a proposal's count and what it needs to pass.
+func (t *terminal) tally(p api.Proposal) string {
+	r := p.Result
+	parts := []string{t.optionTotals(p), t.tr("%d eligible", r.Electorate)}
+	if n := r.Support.Needed; n > 0 {
+		parts = append(parts, t.tr("%d yes needed", n))
+	}
+	if missing := r.Turnout.Missing; missing > 0 {
+		parts = append(parts, t.tr("%d short of the quorum of %d", missing, r.Turnout.Needed))
+	}
+	if electorateChanged(p) {
+		parts = append(parts, t.tr("also needs %s of the %d current members (%d yes so far)",
+			r.Share.Text, r.Current.Members, r.Current.Support.Reached))
+	}
+	return strings.Join(parts, "; ")
+}
+
+// optionTotals lists the votes for each option, as in "3 yes, 0 no, 1 abstain".
+func (t *terminal) optionTotals(p api.Proposal) string {
+	var totals []string
+	for _, o := range p.Result.Options {
+		totals = append(totals, fmt.Sprintf("%d %s", o.Votes, line(t.cell(o.Name))))
+	}
+	return strings.Join(totals, ", ")
+}
+
+// electorateChanged reports whether an open proposal also needs a share of the current members, because their
+// number has changed since it was opened.
+func electorateChanged(p api.Proposal) bool {
+	r := p.Result
+	return p.Status == "open" && r.Share != nil && r.Current != nil && r.Current.Members != r.Electorate
+}
+
 func proposalShowCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show one proposal with its votes", Args: args(cobra.ExactArgs(1)),
+		Use: "show ID", Short: "Show a proposal and its votes", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
 				q := api.IDQ{ID: a[0]}
@@ -282,70 +314,68 @@ func proposalShowCmd(t *terminal) *cobra.Command {
 }
 
 func (t *terminal) draft(d api.Draft) {
-	fmt.Fprintf(t.out, "draft: %s\n", line(d.Title))
+	fmt.Fprintf(t.out, "%s: %s\n", t.word("draft"), line(d.Title))
 	t.fields("by", d.Owner.Name, "id", d.ID.String())
 	for _, a := range d.Apart {
-		t.fields("apart", t.apart(a))
+		t.fields("conflict", t.apart(a))
 	}
 	t.text(d.Text)
 }
 
 // proposal prints a proposal with its votes.
 func (t *terminal) proposal(p api.Proposal) {
-	fmt.Fprintf(t.out, "%s\n", line(p.Title))
-	status := p.Status
+	fmt.Fprintln(t.out, line(displayTitle(p)))
+	status, confirmed := t.word(p.Status), said(p.Waits)
 	if p.Over {
-		status += ": " + timeOver
+		status += ": " + t.tr(timeOver)
 	}
-	t.fields("status", status, "rule", p.Rule, "votes", tally(p), "by", p.Author.Name, "opened", t.when(p.Opened),
-		"closes", t.whenSet(p.ClosesAt), "minutes", inMinutes(p), "id", p.ID.String())
+	if p.Minuted {
+		confirmed = t.tr("confirmed")
+	}
+	t.fields("status", status, "rule", t.word(p.Rule), "votes", t.tally(p), "by", p.Author.Name,
+		"opened", t.when(p.Opened), "closes", t.whenSet(p.ClosesAt), "record", confirmed, "id", p.ID.String())
 	for _, e := range p.Effects {
-		t.fields("effect", said(e.Does), "that is", e.Erases, "words", e.Words, "failed", said(e.Failed))
+		t.fields("change", said(e.Does), "erases", e.Erases, "code", e.Words, "failed", said(e.Failed))
 	}
-	t.fields("careful", unseats(p))
+	t.fields("warning", t.unseats(p))
 	t.text(p.Text)
 	if p.TextUnread != nil {
-		fmt.Fprintf(t.out, "! Its text cannot be shown (%s): ask its author before you vote\n", line(p.TextUnread.Text))
+		fmt.Fprintln(t.out, t.tr("! the text cannot be shown (%s). Ask its author before you vote",
+			line(p.TextUnread.Text)))
 	}
-	fmt.Fprintln(t.out, "\nVotes are named and stay visible to all members for ever.")
+	fmt.Fprintf(t.out, "\n%s\n", t.tr("Votes are not secret. All members can see them permanently."))
 	for _, v := range p.Votes {
 		t.ballot(v)
 	}
-	if len(p.Silent) > 0 {
-		did := "silent "
-		if p.Status == "open" {
-			did = "not yet"
-		}
-		fmt.Fprintf(t.out, "  %s  %s\n", did, names(p.Silent))
+	if p.Status == "open" {
+		t.fields("not yet", names(p.Silent))
+	} else {
+		t.fields("no vote", names(p.Silent))
 	}
 }
 
-// inMinutes says whether a proposal's status is final, or what that waits for.
-func inMinutes(p api.Proposal) string {
-	if p.Minuted {
-		return "in the minutes"
-	}
-	return said(p.Waits)
-}
-
+// ballot prints one member's vote.
 func (t *terminal) ballot(v api.Vote) {
-	counts := map[bool]string{true: " (late)"}[v.Late]
-	if v.Replaced {
-		counts = " (replaced)"
+	voter := line(v.Member.Name)
+	switch {
+	case v.Replaced:
+		voter = t.tr("%s (replaced)", voter)
+	case v.Late:
+		voter = t.tr("%s (late)", voter)
 	}
-	fmt.Fprintf(t.out, "  %-8s %s%s  %s\n", v.Option, line(v.Member.Name), counts, line(v.Reason))
+	fmt.Fprintf(t.out, "  %-*s %s  %s\n", t.labelWidth(), t.word(v.Option), voter, line(v.Reason))
 	if v.Waits != nil {
-		fmt.Fprintf(t.out, "           %s\n", line(v.Waits.Text))
+		t.fields("", v.Waits.Text)
 	}
 }
 
-// unseats warns of a proposal that would undo a re-seating; "" for any other.
-func unseats(p api.Proposal) string {
+// unseats returns a warning if the proposal would undo a teller replacement, and otherwise "".
+func (t *terminal) unseats(p api.Proposal) string {
 	if len(p.Unseats) == 0 {
 		return ""
 	}
-	return "it was opened before members signed others into the tellers' place, and would put out of their seats: " +
-		names(p.Unseats)
+	return t.tr("this proposal was opened before the tellers were replaced, and would remove these tellers: %s",
+		names(p.Unseats))
 }
 
 func voteCmd(t *terminal) *cobra.Command {
@@ -353,14 +383,15 @@ func voteCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "vote ID yes|no|abstain", Short: "Vote, or change your vote", GroupID: "decide",
 		Args: args(cobra.ExactArgs(2)),
-		Long: `Votes on a proposal. Your vote is signed by this computer, named, and visible to all
-members for ever. While the proposal is open, a new vote replaces your earlier one.`,
+		Long: `Votes on a proposal. Votes are not secret: all members can see yours permanently.
+You can change your vote while the proposal is open.`,
+		Example: `coop vote k3fabcde yes --reason "We need a new roof"`,
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Proposal, w.Option = a[0], option(a[1])
 			return t.vote(c.Context(), w)
 		},
 	}
-	c.Flags().StringVar(&w.Reason, "reason", "", "why, in a line or two")
+	c.Flags().StringVar(&w.Reason, "reason", "", "a short explanation of your vote")
 	return c
 }
 
@@ -381,7 +412,7 @@ func (t *terminal) vote(ctx context.Context, w wish.Vote) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
 		m, err := c.Do(ctx, w)
 		if err == nil {
-			err = t.made(m, "voted "+w.Option)
+			err = t.made(m, t.tr("vote recorded: %s", t.word(w.Option)))
 		}
 		if err != nil || t.quiet || t.json {
 			return err
@@ -400,16 +431,16 @@ func (t *terminal) afterVote(ctx context.Context, c *api.Client, id string) erro
 	if err != nil {
 		return err
 	}
-	t.note("  %s: %s", p.Status, tally(p))
+	t.note("  %s: %s", t.word(p.Status), t.tally(p))
 	if p.Over {
-		t.note("! %s: your vote comes after the end, and counts only if it reaches them before they do", timeOver)
+		t.note("! the deadline has passed. Your vote counts only if it reaches the tellers before they close voting")
 	}
-	if text := unseats(p); text != "" {
+	if text := t.unseats(p); text != "" {
 		t.note("! %s", text)
 	}
 	for _, v := range p.Votes {
 		if s.Me != nil && v.Member.ID == s.Me.ID && v.Late {
-			t.note("! it was decided before: your vote is shown as late and changes nothing")
+			t.note("! the proposal was already decided, so your vote is marked late and does not count")
 		}
 	}
 	return nil

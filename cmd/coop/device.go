@@ -7,16 +7,16 @@ import (
 )
 
 func deviceCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "device", Short: "Your computers", GroupID: "people", Aliases: []string{"devices"}}
+	c := &cobra.Command{Use: "device", Short: "Manage your devices", GroupID: "people", Aliases: []string{"devices"}}
 	invite := &cobra.Command{
-		Use: "invite", Short: "Make a code with which your other computer joins as you", Args: args(cobra.NoArgs),
+		Use: "invite", Short: "Create a code to add another device of yours", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
-			next := "on your other computer: coop join - --as NAME-OF-THE-COMPUTER, and then the code"
+			next := t.tr("on your other device, run this and paste the code: coop join - --as DEVICE-NAME")
 			return t.invite(c, api.InviteQ{Device: true}, next)
 		},
 	}
 	list := &cobra.Command{
-		Use: "list", Short: "Show your computers", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
+		Use: "list", Short: "List your devices", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.DevicesR, api.Nothing{})
 			if err != nil {
@@ -30,29 +30,35 @@ func deviceCmd(t *terminal) *cobra.Command {
 }
 
 func (t *terminal) devices(all []api.Device) {
-	keeps, here := map[bool]string{true: "keeps the minutes"}, map[bool]string{true: "this computer"}
 	var rows [][]string
 	for _, d := range all {
-		rows = append(rows, []string{line(d.Name), d.State, keeps[d.Teller], here[d.Here]})
+		teller, here := "", ""
+		if d.Teller {
+			teller = t.cell("keeps the minutes")
+		}
+		if d.Here {
+			here = t.tr("this computer")
+		}
+		rows = append(rows, []string{line(d.Name), t.cell(d.State), teller, here})
 	}
-	t.table([]string{"NAME", "STATE", "", ""}, rows)
+	t.table([]string{"NAME", "STATUS", "", ""}, rows)
 }
 
 func deviceTrustCmd(t *terminal) *cobra.Command {
 	var yes bool
 	c := &cobra.Command{
-		Use: "trust --yes", Short: "Sign again with a home that was copied or put back", Args: args(cobra.NoArgs),
-		Long: `A home that was copied, moved or put back from a backup signs nothing until another
-computer of the co-op has said what it knows. This says that you are sure: no other copy
-of the home has signed more, and none will. If one does, the computer is out for both.`,
+		Use: "trust --yes", Short: "Resume using a data folder that was copied or moved", Args: args(cobra.NoArgs),
+		Long: `If the data folder was copied, moved or replaced by an older copy, Coop stops signing
+changes. Use this command to confirm that no other copy is in use or ever will be. If two
+copies sign changes, the co-op blocks this device, including both copies.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !yes {
-				return usage("if another copy of this home is used too, the computer is out for both: " +
-					"say --yes if none is")
+				return hinted(usage("if another copy of this data folder is also used, both copies will be blocked"),
+					"if this is the only copy in use, add --yes")
 			}
-			return t.tell(c.Context(), api.TrustHomeR, "this computer signs")
+			return t.tell(c.Context(), api.TrustHomeR, "this computer can sign changes again")
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, "no other copy of this home is used")
+	c.Flags().BoolVar(&yes, "yes", false, "confirm that no other copy of this data folder is in use")
 	return c
 }

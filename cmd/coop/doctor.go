@@ -11,13 +11,12 @@ import (
 
 func doctorCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "doctor", Short: "Look whether all is well with this node", GroupID: "node", Args: args(cobra.NoArgs),
-		Long: `Says in words what is wrong, and what to do: no link to a network, a port that is taken, a
-network that filters multicast, nobody to reach, a clock that is off.
+		Use: "doctor", Short: "Check this installation for problems", GroupID: "node", Args: args(cobra.NoArgs),
+		Long: `Checks the network, the port, local discovery, connections to other members and the
+clock, and suggests a fix for each problem.
 
-It also compares what listings and texts say with what Automerge makes of the same records,
-as far as they changed since the last time. A node does that once a day, by another process
-whose end would harm nothing. The first time takes a while.`,
+It also checks changed listings and drafts for consistency, which Coop otherwise does once
+a day. The first check can take a while.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.DoctorR, api.Nothing{})
 			if err != nil {
@@ -31,7 +30,7 @@ whose end would harm nothing. The first time takes a while.`,
 func (t *terminal) checked(out api.DoctorA) {
 	marks := map[string]string{api.CheckWell: "✓", api.CheckIll: "✗", api.CheckUnknown: "?"}
 	for _, c := range out.Checks {
-		fmt.Fprintf(t.out, "%s %s: %s\n", marks[c.State], c.Name, line(c.Says.Text))
+		fmt.Fprintf(t.out, "%s %s: %s\n", marks[c.State], t.cell(c.Name), line(c.Says.Text))
 		if c.Says.Hint != "" {
 			t.note("  next: %s", c.Says.Hint)
 		}
@@ -43,7 +42,7 @@ const automergeCommand = "automerge"
 
 func automergeCmd() *cobra.Command {
 	return &cobra.Command{
-		Use: automergeCommand, Short: "Build documents for a node, which calls this itself", Hidden: true,
+		Use: automergeCommand, Short: "Run the consistency check (for internal use)", Hidden: true,
 		Args: args(cobra.NoArgs),
 		RunE: func(*cobra.Command, []string) error { return oracle.Main() },
 	}

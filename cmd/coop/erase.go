@@ -12,11 +12,12 @@ import (
 func eraseCmd(t *terminal) *cobra.Command {
 	var yes bool
 	c := &cobra.Command{
-		Use: "erase ID", Short: "Erase a listing or a comment of yours, for good", GroupID: "trade",
+		Use: "erase ID", Short: "Permanently erase your listing or comment", GroupID: "trade",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Erases a listing or a comment of yours, with all its versions and photos. Each computer takes it
-off its disk once it hears that this is in the minutes. Nobody can undo that. You are told first
-what stays. What others wrote is erased by a decision; texts of proposals never are.`,
+		Long: `Erases your listing or comment, with all its versions and photos. Every device deletes it
+once the erasure is confirmed. This cannot be undone. Coop first shows what will remain.
+
+Erasing someone else's content requires a proposal. Proposals themselves cannot be erased.`,
 		Example: `coop erase k3fabcde
 coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 		RunE: func(c *cobra.Command, a []string) error {
@@ -29,19 +30,19 @@ coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 			}
 			return t.makeSaying(c.Context(), wish.Erase{ID: e.ID.String()}, func(m api.Made) string {
 				if m.Waits != nil {
-					return "to be erased"
+					return t.word("to be erased")
 				}
-				return "erased"
+				return t.tr("erased")
 			})
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	c.Flags().BoolVar(&yes, "yes", false, "do not ask for confirmation")
 	return c
 }
 
 func (t *terminal) agreeToErase(e api.ErasureA, yes bool) error {
 	if !t.json && !t.quiet {
-		t.note("! of %.60q this stays:", line(cmp.Or(e.Title, e.Text, e.ID.Short())))
+		t.note("! after %.60q is erased, this will remain:", line(cmp.Or(e.Title, e.Text, e.ID.Short())))
 		for _, s := range e.Stays {
 			t.note("  - %s", s.Text)
 		}
@@ -49,5 +50,5 @@ func (t *terminal) agreeToErase(e api.ErasureA, yes bool) error {
 	if yes {
 		return nil
 	}
-	return t.agree("Erase it for good?", "erasing cannot be undone", false)
+	return t.agree("Erase it permanently?", "erasing cannot be undone", false)
 }

@@ -23,14 +23,15 @@ import (
 )
 
 func exportCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "export", Short: "Take things out of the co-op, in files", GroupID: "node"}
+	c := &cobra.Command{Use: "export", Short: "Export data to files", GroupID: "node"}
 	c.AddCommand(&cobra.Command{
-		Use: "document ID FILE", Short: "Write a listing, a text or the ledger as a standard Automerge file",
+		Use: "document ID FILE", Short: "Export a listing, a draft or the ledger as an Automerge file",
 		Args: args(cobra.ExactArgs(2)),
-		Long: `Writes the document with its whole history in Automerge's own format, which other
-programs open. ID is that of a listing, a draft or a proposal; or it is the word ledger,
-for all accounts and payments that are in the minutes: everybody with the same minutes
-writes the same file. FILE must not exist; - is standard output.`,
+		Long: `Exports a document and its history in the Automerge format, for use in other programs.
+ID identifies a listing, a draft or a proposal. Use the word "ledger" as the ID to export
+all confirmed accounts and payments; that file is identical on all synced devices.
+
+` + newFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			d, err := ask(t, c.Context(), api.DocumentR, api.IDQ{ID: a[0]})
 			if err != nil {
@@ -39,25 +40,26 @@ writes the same file. FILE must not exist; - is standard output.`,
 			return t.export(a[1], d.Automerge)
 		},
 	}, &cobra.Command{
-		Use: "listings FILE", Short: "Write your listings as a table for spreadsheets", Args: args(cobra.ExactArgs(1)),
-		Long: `Writes your listings as a CSV file, those that are closed too. Change it in a spreadsheet,
-and "coop listing import FILE" changes them here. What two of your computers changed in two
-ways stands in the last column, apart. FILE must not exist; - is standard output.`,
+		Use: "listings FILE", Short: "Export your listings as a CSV file", Args: args(cobra.ExactArgs(1)),
+		Long: `Exports your listings, including closed ones. Edit the file in a spreadsheet, then apply
+the changes with "coop listing import". The last column, "apart", shows conflicting edits.
+
+` + newFileHelp,
 		RunE: func(c *cobra.Command, a []string) error { return t.exportListings(c.Context(), a[0]) },
 	}, &cobra.Command{
-		Use: "decision ID FILE", Short: "Write what anybody needs to check a decision", Args: args(cobra.ExactArgs(2)),
+		Use: "decision ID FILE", Short: "Export an audit file for a decision", Args: args(cobra.ExactArgs(2)),
 		Long: exportEvidence,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{Decision: a[0]}, a[1])
 		},
 	}, &cobra.Command{
-		Use: "record ID FILE", Short: "Write what anybody needs to check a record", Args: args(cobra.ExactArgs(2)),
+		Use: "record ID FILE", Short: "Export an audit file for a record", Args: args(cobra.ExactArgs(2)),
 		Long: exportEvidence,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{Record: a[0]}, a[1])
 		},
 	}, &cobra.Command{
-		Use: "ledger FILE", Short: "Write what anybody needs to check the balances", Args: args(cobra.ExactArgs(1)),
+		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: args(cobra.ExactArgs(1)),
 		Long: exportEvidence,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{}, a[0])
@@ -66,9 +68,15 @@ ways stands in the last column, apart. FILE must not exist; - is standard output
 	return c
 }
 
-const exportEvidence = `Writes the signed records of the co-op into FILE. With it "coop verify FILE" comes to the
-same result on any computer, without a node and without trusting whoever wrote it. The
-file holds all that members see: give it to nobody who may not see that.`
+// Help paragraphs that several commands share.
+const (
+	newFileHelp     = "FILE must not exist yet. Use - for standard output."
+	privateFileHelp = "The export is not encrypted. Share it only with people allowed to see the co-op's records."
+	exportEvidence  = `Exports the co-op's signed records. Anyone can check the result with "coop verify FILE",
+without joining the co-op or trusting the person who exported it.
+
+` + privateFileHelp
+)
 
 func (t *terminal) exportEvidence(ctx context.Context, q api.EvidenceQ, path string) error {
 	e, err := ask(t, ctx, api.EvidenceR, q)
@@ -132,7 +140,7 @@ func (t *terminal) export(path string, b []byte) error {
 	if err := writeNew(path, b); err != nil {
 		return err
 	}
-	return t.answer(map[string]string{"file": path}, func() { t.note("✓ written to %s", path) })
+	return t.answer(map[string]string{"file": path}, func() { t.note("✓ saved to %s", path) })
 }
 
 // writeNew writes a file that must not exist: what a person has is never
@@ -148,7 +156,7 @@ func writeNew(path string, b []byte) error {
 func makeNew(path string, write func(io.Writer) error) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrExist) {
-		return usage("%s exists: choose another name", path)
+		return errExists(path)
 	}
 	if err != nil {
 		return err
@@ -165,15 +173,19 @@ func makeNew(path string, write func(io.Writer) error) error {
 	return err
 }
 
+// errExists returns the error for a path that would be overwritten.
+func errExists(path string) error { return usage("%s already exists. Choose another name", path) }
+
 func verifyCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "verify FILE", Short: "Check an exported decision, record or ledger, without a node",
+		Use: "verify FILE", Short: "Check an audit file",
 		GroupID: "node", Args: args(cobra.ExactArgs(1)),
-		Long: `Checks every signature in FILE, and works out anew from the records what is final, who
-could vote, how they voted and what everybody has. Compare the id of the co-op with one
-you know: a file about another co-op is as sound. Records that were left out cannot be
-seen: what is final then ends earlier. Nor can be seen what the tellers minuted elsewhere,
-if more of them lied than the answer says may have.`,
+		Long: `Checks every signature in an audit file and recalculates the votes and balances from its
+records. You do not need to be in the co-op.
+
+Compare the co-op ID with one you trust, because anyone can create a valid file for another
+co-op. The check cannot detect newer records that were left out, or a different history
+signed by more dishonest tellers than the report allows for.`,
 		RunE: func(_ *cobra.Command, a []string) error {
 			file, err := os.ReadFile(a[0])
 			if err != nil {
@@ -184,27 +196,27 @@ if more of them lied than the answer says may have.`,
 				return err
 			}
 			if err != nil {
-				return failure(words.Refused, "", "this file proves nothing: %s", said(&api.AsError(err).Said))
+				return failure(words.Refused, "", "this file could not be verified: %s", said(&t.localize(err).Said))
 			}
 			return cmp.Or(t.answer(out, func() { t.verified(out) }), out.Failure())
 		},
 	}
 }
 
-// keptBy says whose word it is that there are no other minutes than these.
-func keptBy(tellers []api.Who, mayLie int) string {
+// describeTellers names the tellers and says how many of them must be honest for an audit to hold.
+func (t *terminal) describeTellers(tellers []api.Who, mayLie int) string {
 	switch {
 	case len(tellers) == 1:
-		return tellers[0].Name + " alone, who could make another file as sound, with other balances: " +
-			"compare with what another member has"
+		return t.tr("only %s, who could create another valid file with different balances. "+
+			"Compare it with another member's export", tellers[0].Name)
 	case mayLie == 0:
-		return names(tellers) + ": this is so if none of them lied"
+		return t.tr("%s. The result holds if all of them are honest", names(tellers))
 	}
-	return fmt.Sprintf("%s: this is so if no more than %d of them lied", names(tellers), mayLie)
+	return t.tr("%s. The result holds if at most %d of them are dishonest", names(tellers), mayLie)
 }
 
 // forkedBy names computers, and of who has several how many they are: so nobody fills a screen.
-func forkedBy(all []api.Seat) string {
+func (t *terminal) forkedDevices(all []api.Seat) string {
 	var out []string
 	of := map[record.ID]int{}
 	for _, one := range all {
@@ -216,7 +228,7 @@ func forkedBy(all []api.Seat) string {
 		case 1:
 			out = append(out, one.Member.Name+"/"+one.Device)
 		default:
-			out = append(out, fmt.Sprintf("%s (%s)", one.Member.Name, count(n, "computer")))
+			out = append(out, t.tr("%s (%d devices)", one.Member.Name, n))
 		}
 		of[one.Member.ID] = 0
 	}
@@ -226,17 +238,15 @@ func forkedBy(all []api.Seat) string {
 func (t *terminal) audited(a api.Audited) {
 	fmt.Fprintf(t.out, "%s\n", line(a.Name))
 	t.fields("co-op", a.Coop.String(),
-		"records", fmt.Sprintf("%d, each signed by who it says; %d of them are in the minutes, so they are final",
-			a.Records, a.Minuted),
-		"latest", t.when(a.Latest)+", when those who keep the minutes last wrote: by the clock in the middle of theirs",
-		"ends with", a.Leader.String()+" of "+a.LeaderBy.Name+", the last record of a teller that is in the minutes. "+
-			"What was left out after it cannot be seen here",
-		"minutes kept by", keptBy(a.Tellers, a.MayLie))
+		"records", t.tr("%d with valid signatures, %d confirmed", a.Records, a.Minuted),
+		"as of", t.tr("%s, by the tellers' clocks", t.when(a.Latest)),
+		"ends with", t.tr("%s by %s. Later records are not in this file", a.Leader.String(), a.LeaderBy.Name),
+		"tellers", t.describeTellers(a.Tellers, a.MayLie))
 	if len(a.Forked) > 0 {
-		t.fields("not to be believed", forkedBy(a.Forked)+": signed two different records under the same number")
+		t.fields("warning", t.tr("these devices signed conflicting records: %s", t.forkedDevices(a.Forked)))
 	}
 	for _, r := range a.Reseatings {
-		fmt.Fprintf(t.out, "! %s\n", reseated(r))
+		fmt.Fprintf(t.out, "! %s\n", t.reseated(r))
 	}
 	fmt.Fprintln(t.out)
 	switch {
@@ -246,7 +256,7 @@ func (t *terminal) audited(a api.Audited) {
 		t.signedRecord(*a.Record)
 	default:
 		t.books(books{*a.Accounts, a.Budgets, a.Payments})
-		fmt.Fprintln(t.out, "\nThe balances of each unit add up to zero.")
+		fmt.Fprintf(t.out, "\n%s\n", t.tr("The balances in each currency add up to zero."))
 	}
 }
 
@@ -257,7 +267,6 @@ func (t *terminal) verified(a api.Audited) {
 	if a.Format0 {
 		t.note("  this file is from the first release of Coop, and was checked by that release's rules")
 	}
-	t.note("✓ the records in this file are signed as they say, and all of this was computed from them alone")
-	t.note("  next: is it your co-op? Its id must be the co-op in: coop status --full. " +
-		"It may be an old file: what came after it is not in it")
+	t.note("✓ all signatures are valid, and these results were calculated from the file alone")
+	t.note("  next: compare the co-op ID with `coop status --full`, and check that the file is recent enough")
 }

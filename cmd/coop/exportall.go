@@ -24,22 +24,22 @@ const evidenceFile = "evidence"
 
 func exportAllCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "all FOLDER", Short: "Write everything into a new folder, in open formats", Args: args(cobra.ExactArgs(1)),
-		Long: `Writes all that this computer holds of the co-op, for other programs:
+		Use: "all FOLDER", Short: "Export everything in open formats", Args: args(cobra.ExactArgs(1)),
+		Long: `Exports all of the co-op's data on this computer to a new folder. No keys are included.
+For a consistent snapshot, run "coop down" first.
 
-  *.jsonl       people, bylaws, listings, drafts, proposals with their votes, comments,
-                balances, payments and budgets: one JSON object a line, as --json has them
+  *.jsonl       people, bylaws, listings, drafts, proposals, comments, balances,
+                payments and budgets, as one JSON object per line
   *.csv         people, listings and payments, for spreadsheets
-  documents/    listings, texts and the ledger with their history, as Automerge files
-  photos/       those that are on this computer
-  evidence      all signed records, which "coop verify" checks and "coop past import" takes
+  documents/    listings, drafts and the ledger with their history, as Automerge files
+  photos/       the photos on this computer
+  evidence      the audit file, for "coop verify" and "coop past import"
 
-It has no key in it, and is not encrypted: give it to nobody who may not see all that members
-see. Stop the node first if all files shall be of one moment.`,
+` + privateFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
 				if err := os.Mkdir(a[0], 0o700); os.IsExist(err) {
-					return usage("%s exists: choose another name", a[0])
+					return errExists(a[0])
 				} else if err != nil {
 					return usage("%v", err)
 				}
@@ -55,14 +55,14 @@ see. Stop the node first if all files shall be of one moment.`,
 }
 
 func (t *terminal) exported(e exporting) {
-	t.note("✓ written to %s, not encrypted: it has all that members see", e.Folder)
-	t.note("  anybody can check it: coop verify %s", filepath.Join(e.Folder, evidenceFile))
+	t.note("✓ saved to %s. The export is not encrypted, so share it with care", e.Folder)
+	t.note("  to check it: coop verify %s", filepath.Join(e.Folder, evidenceFile))
 	if !document.HasAutomerge {
-		t.note("! without documents/: this program was built without Automerge")
+		t.note("! documents/ is missing because this build of Coop does not include Automerge")
 	}
 	if len(e.Lacks) > 0 {
-		t.note("! without %s that this computer lacks or cannot make, such as %s; --json names all",
-			count(len(e.Lacks), "file"), e.Lacks[0])
+		t.note("! files not available on this computer: %d, such as %s. Use --json to list them all",
+			len(e.Lacks), e.Lacks[0])
 	}
 }
 

@@ -61,18 +61,18 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 	}
 	for _, s := range now.Others {
 		if before.Joined && !slices.Contains(before.Others, s) {
-			t.note("✓ %s is in the co-op now, with %s", s.Member.Name, s.Device)
+			t.note("✓ %s has joined with the device %s", s.Member.Name, s.Device)
 		}
 	}
 	switch {
 	case !now.Joined:
-		t.note("✓ your card is there. You are not admitted yet")
-		t.note("  next: take it to who gave you the code, say the same there, and then here again")
+		t.note("✓ your join request is saved in the folder")
+		t.note("  next: take the drive to the person who invited you. Run this command there, then here again")
 		return
 	case !before.Joined:
-		t.note("✓ you are in the co-op")
+		t.note("✓ you have joined the co-op")
 	}
-	t.note("✓ %s left for others", count(out.Wrote.Records, "record"))
+	t.note("✓ saved for other devices: %s", t.countRecords(out.Wrote.Records))
 }
 
 // othersIn returns the files that other computers of a co-op left in a folder, and removes what this one did not
@@ -80,7 +80,7 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
-		return nil, hinted(usage("%v", err), "is the stick plugged in, and is this its folder?")
+		return nil, hinted(usage("%v", err), "check that the drive is plugged in and the folder name is correct")
 	}
 	for _, f := range entries {
 		path := filepath.Join(dir, f.Name())
@@ -99,7 +99,7 @@ func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 func (t *terminal) leaveBundle(
 	ctx context.Context, c *api.Client, q api.BundleQ, path string,
 ) (out wroteBundle, err error) {
-	p := t.progress("written", 0)
+	p := t.progress(0)
 	out.File = path
 	err = replaceWhole(path, func(to io.Writer) (err error) {
 		out.Records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
@@ -117,7 +117,7 @@ func replaceWhole(path string, write func(io.Writer) error) error {
 		return write(to)
 	})
 	if !begun {
-		return usage("%s cannot be written: %v", path, err)
+		return usage("cannot write %s: %v", path, err)
 	}
 	_ = files.SyncDir(filepath.Dir(path)) // some sticks cannot; then the old file may still be there
 	return err

@@ -13,11 +13,10 @@ func historyCmd(t *terminal) *cobra.Command {
 	var q api.TextQ
 	var words bool
 	c := &cobra.Command{
-		Use: "history ID", Short: "Show who changed what in a listing or a text", GroupID: "trade",
+		Use: "history ID", Short: "Show the edit history of a listing, a draft or a proposal", GroupID: "trade",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Shows every edit of a listing, or of a text by its own id or its proposal's, the first one first:
-what its author found there, and what they put in its place. --words shows instead who wrote which
-words of the text, --at how an edit left it, and --since what is different from how an edit left it.`,
+		Long: `Lists every edit, oldest first, with its author and the old and new values. Use the ID of
+an edit with --at to see that version, or with --since to see what has changed since.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			if words || q.At != "" || q.Since != "" {
 				q.ID = a[0]
@@ -34,9 +33,9 @@ words of the text, --at how an edit left it, and --since what is different from 
 			return t.answer(out, func() { t.history(out.Edits) })
 		},
 	}
-	c.Flags().BoolVar(&words, "words", false, "who wrote which words")
-	c.Flags().StringVar(&q.At, "at", "", "an edit: what it left there")
-	c.Flags().StringVar(&q.Since, "since", "", "an edit: what is different from what it left there")
+	c.Flags().BoolVar(&words, "words", false, "show who wrote each part of the text")
+	c.Flags().StringVar(&q.At, "at", "", "show the version after this edit")
+	c.Flags().StringVar(&q.Since, "since", "", "show the changes since this edit")
 	return c
 }
 

@@ -27,7 +27,7 @@ func (f *importFlags) readColumns() error {
 	for _, typed := range f.columns {
 		field, column, ok := strings.Cut(typed, "=")
 		if !ok {
-			return usage("%q is not FIELD=COLUMN, such as price=Preis", typed)
+			return usage("--map needs FIELD=COLUMN, such as price=Cost, not %q", typed)
 		}
 		f.Columns[field] = column
 	}
@@ -38,36 +38,30 @@ func listingImportCmd(t *terminal) *cobra.Command {
 	var f importFlags
 	var from string
 	c := &cobra.Command{
-		Use: "import FILE.csv|-", Short: "Make listings of a price list, or bring yours from an old co-op",
+		Use: "import FILE.csv|-", Short: "Import listings from a price list or a previous co-op",
 		Args: args(cobra.MaximumNArgs(1)),
-		Long: `Makes listings of the rows of a CSV file: all of them, or, where a row cannot be
-read, none, and says which rows and columns to mend. - reads standard input.
+		Long: `Creates a listing for each row of a CSV file (- reads standard input). If any row has an
+error, nothing is imported and Coop lists the rows to fix.
 
-One of the first rows names the columns, as shops and suppliers do in several
-languages: a title, a price, and maybe code, unit, per (how many of the unit the
-price is for), variant, category, supplier, case_kg, origin, note, quantity, kind,
-text, tags, place, expires, status, list, currency. Others are named with --map, as in
---map price=VK2. A price that names no unit of money is in
---unit.
+The file needs a header row with a title and a price column. Common names in several
+languages are recognised; use --map for others. Optional columns: code, unit, per (the
+quantity that the price is for), variant, category, supplier, case_kg, origin, note,
+quantity, kind, text, tags, place, expires, status, list and currency.
 
-How the file marks decimals is found out once, for all of it, and said. Where its
-amounts do not tell, say --decimals comma or --decimals point.
+A row updates an existing listing if both have the same list name and the same code, or
+the same title and unit. Coop asks before it changes existing listings. Listings that are
+missing from the file stay open unless you use --close-gone.
 
-A row that is here already, in a list of the same name (--list, or the supplier)
-and by its code or else its title and unit, changes that listing. What is here and in
-the list no more stays, unless --close-gone closes it. Before anything that is here is
-changed you are asked; --yes does it at once, --dry-run only says what would be done.
-
-With --from OLD-HOME it makes your open listings of the old co-op anew. Those that you
-have here already, word for word, are left out: it may be said again.`,
+With --from, your open listings are copied from a previous co-op. Listings that were
+already copied are skipped.`,
 		Example: "coop listing import mill.csv --unit euro --dry-run",
 		RunE: func(c *cobra.Command, a []string) error {
 			if from != "" && len(a) == 0 {
 				return t.importFrom(c.Context(), from)
 			}
 			if from != "" || len(a) == 0 {
-				return hinted(usage("name a file, or an old home with --from"),
-					"usage: coop listing import FILE.csv | --from OLD-HOME")
+				return hinted(usage("give either a file or a previous data folder with --from"),
+					"usage: %s", "coop listing import FILE.csv | --from OLD-FOLDER")
 			}
 			err := f.readColumns()
 			if err == nil {
@@ -79,16 +73,15 @@ have here already, word for word, are left out: it may be said again.`,
 			return t.importFile(c.Context(), f, a[0] == "-")
 		},
 	}
-	fromFlag(c, &from, "bring your listings")
+	fromFlag(c, &from)
 	fs := c.Flags()
-	fs.StringVar(&f.Unit, "unit", "", "what prices without a unit are in, such as euro")
-	fs.StringVar(&f.Decimals, "decimals", "",
-		"comma or point: what marks decimals in the file (default: as it shows itself)")
-	fs.StringVar(&f.List, "list", "", "name of the list (default: the supplier that a row names, or \"price list\")")
-	fs.StringArrayVar(&f.columns, "map", nil, "FIELD=COLUMN: what a column of another name is")
-	fs.BoolVar(&f.CloseGone, "close-gone", false, "close your listings of this list that are in it no more")
-	fs.BoolVar(&f.Look, "dry-run", false, "say what would be done, and do nothing")
-	fs.BoolVarP(&f.yes, "yes", "y", false, "change and close without asking")
+	fs.StringVar(&f.Unit, "unit", "", "currency of prices that do not name one, such as euro")
+	fs.StringVar(&f.Decimals, "decimals", "", "decimal separator: comma or point (default: detected from the file)")
+	fs.StringVar(&f.List, "list", "", `name of the list (default: the supplier column, or "price list")`)
+	fs.StringArrayVar(&f.columns, "map", nil, "read a field from a column, as FIELD=COLUMN (repeatable)")
+	fs.BoolVar(&f.CloseGone, "close-gone", false, "close your listings in this list that are missing from the file")
+	fs.BoolVar(&f.Look, "dry-run", false, "preview the import without changing anything")
+	fs.BoolVarP(&f.yes, "yes", "y", false, "do not ask for confirmation")
 	return c
 }
 
@@ -122,14 +115,14 @@ func (t *terminal) importFile(ctx context.Context, f importFlags, fromInput bool
 	if f.Look {
 		return t.answer(would, func() {
 			t.importPreview(would, f.CloseGone)
-			t.note("nothing was done: this was --dry-run")
+			t.note("nothing was imported (--dry-run)")
 		})
 	}
 	if !f.yes && (len(would.Changed) > 0 || f.CloseGone && len(would.Gone) > 0) {
 		if !t.json {
 			t.importPreview(would, f.CloseGone)
 		}
-		if err := t.agree("import it?", "listings that are here would be changed", fromInput); err != nil {
+		if err := t.agree("Import the file?", "the import would change existing listings", fromInput); err != nil {
 			return err
 		}
 	}
@@ -143,27 +136,30 @@ func (t *terminal) importFile(ctx context.Context, f importFlags, fromInput bool
 func (t *terminal) importDone(out api.ImportA, closeGone bool) {
 	t.importedIDs(out.IDs)
 	if len(out.New) == len(out.IDs) && out.Same+len(out.Gone) == 0 {
-		t.note("✓ %s imported", count(len(out.New), "listing"))
+		t.noteImported(len(out.New))
 	} else {
-		t.note("✓ %s", importSummary(out, closeGone))
+		t.note("✓ %s", t.importSummary(out, closeGone))
 	}
 	t.importNotes(out)
 	if len(out.Gone) > 0 && !closeGone {
-		t.note("  next: what is in the list no more stays open; to close it, say it again with --close-gone")
+		t.note("  next: to close the listings that are missing from the file, import it again with --close-gone")
 	}
 	t.shutOut(out.ShutOut)
 }
 
-func importSummary(out api.ImportA, closeGone bool) string {
-	gone := "gone"
-	if closeGone {
-		gone = "closed"
+func (t *terminal) noteImported(n int) {
+	t.note(oneOr(n, "✓ %d listing imported", "✓ %d listings imported"), n)
+}
+
+func (t *terminal) importSummary(out api.ImportA, closeGone bool) string {
+	added, changed, missing := len(out.New), len(out.Changed), len(out.Gone)
+	switch {
+	case len(out.IDs) > 0 && added+changed+missing == 0:
+		return t.tr("already imported with this --once key (listings: %d)", len(out.IDs))
+	case closeGone:
+		return t.tr("%d new, %d changed, %d closed, %d unchanged", added, changed, missing, out.Same)
 	}
-	if len(out.IDs) > 0 && len(out.New)+len(out.Changed)+len(out.Gone) == 0 {
-		return count(len(out.IDs), "listing") + " imported or changed before, when this --once was said first"
-	}
-	return fmt.Sprintf("%d new, %d changed, %d %s, %d as they were",
-		len(out.New), len(out.Changed), len(out.Gone), gone, out.Same)
+	return t.tr("%d new, %d changed, %d missing, %d unchanged", added, changed, missing, out.Same)
 }
 
 // titlesMost is how many titles of a kind a preview names.
@@ -171,21 +167,21 @@ const titlesMost = 5
 
 // importPreview says what an import would do.
 func (t *terminal) importPreview(out api.ImportA, closeGone bool) {
-	t.note("%s", importSummary(out, closeGone))
+	t.note("%s", t.importSummary(out, closeGone))
 	for _, list := range []struct {
 		what   string
 		titles []string
-	}{{"new", out.New}, {"changed", out.Changed}, {"gone", out.Gone}} {
+	}{{t.tr("new"), out.New}, {t.tr("changed"), out.Changed}, {t.tr("missing"), out.Gone}} {
 		if n := len(list.titles); n > 0 {
-			more := ""
+			titles := strings.Join(list.titles[:min(n, titlesMost)], ", ")
 			if n > titlesMost {
-				more = fmt.Sprintf(" and %d more", n-titlesMost)
+				titles = t.tr("%s, and %d more", titles, n-titlesMost)
 			}
-			t.note("  %-8s %s%s", list.what, strings.Join(list.titles[:min(n, titlesMost)], ", "), more)
+			t.note("  %-8s %s", list.what, titles)
 		}
 	}
 	for _, row := range out.First {
-		t.note("  read as  %s", row)
+		t.note("  %-8s %s", t.tr("read as"), row)
 	}
 	t.importNotes(out)
 }
@@ -193,23 +189,23 @@ func (t *terminal) importPreview(out api.ImportA, closeGone bool) {
 // importNotes says how the file was read, where that is not a matter of course.
 func (t *terminal) importNotes(out api.ImportA) {
 	if out.Shown != "" {
-		t.note("  the file marks decimals with a %s: %s", out.Decimals, out.Shown)
+		t.note("  detected the decimal separator (%s) from %s", t.word(out.Decimals), out.Shown)
 	}
 	if out.Encoding != "UTF-8" {
-		t.note("  the file was read as %s: look whether its accents are right", out.Encoding)
+		t.note("  the file was read as %s. Check that accented letters look right", out.Encoding)
 	}
 	rows := append(out.Sums, out.Twice...)
 	for _, row := range rows[:min(len(rows), titlesMost)] {
 		t.note("  %s", said(row))
 	}
 	if n := len(rows) - titlesMost; n > 0 {
-		t.note("  and %d more such rows", n)
+		t.note("  more rows like these: %d", n)
 	}
 	if len(out.Unused) > 0 {
-		t.note("  not used: %s", strings.Join(out.Unused, ", "))
+		t.note("  ignored columns: %s", strings.Join(out.Unused, ", "))
 	}
 	if len(out.Foreign) > 0 {
-		t.note("  ! the co-op does not count in %s: nobody can pay these prices here as they are",
+		t.note("! the co-op does not use %s, so these prices cannot be paid in Coop",
 			strings.Join(out.Foreign, ", "))
 	}
 }
@@ -227,7 +223,7 @@ func (t *terminal) importedIDs(ids []record.ID) {
 func (t *terminal) imported(out api.Made) error {
 	return t.answer(out, func() {
 		t.importedIDs(out.IDs)
-		t.note("✓ %s imported", count(len(out.IDs), "listing"))
+		t.noteImported(len(out.IDs))
 		t.shutOut(out.ShutOut)
 	})
 }

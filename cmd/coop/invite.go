@@ -14,23 +14,24 @@ func inviteCmd(t *terminal) *cobra.Command {
 	var q api.InviteQ
 	var expires string
 	c := &cobra.Command{
-		Use: "invite", Short: "Make a code with which somebody can join", GroupID: "start", Args: args(cobra.NoArgs),
-		Long: `Makes one code. Whoever has it can ask to join; this node admits them by itself as
-often as --uses says, while it runs. Give it on paper, by a message, as a file.
+		Use: "invite", Short: "Create an invitation code", GroupID: "start", Args: args(cobra.NoArgs),
+		Long: `Creates an invitation code, which you can send in a message or print. While Coop is running
+on this computer, it automatically approves anyone who uses the code, up to --uses people.
 
-With --ask nobody comes in before you or another sponsor says so: for a code that hangs
-on a wall.`,
+For a code that you post in public, use --ask. A membership admin must then approve each
+join request.`,
+		Example: "coop invite --uses 20 --expires 30d --ask",
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := readHours(expires, &q.Hours); err != nil {
 				return err
 			}
-			return t.invite(c, q, "on the other computer: coop join - --as NAME, and then the code")
+			return t.invite(c, q, t.tr("the person you invite runs this and pastes the code: coop join - --as NAME"))
 		},
 	}
 	c.Flags().IntVar(&q.Uses, "uses", 1, "how many people can join with it")
 	c.Flags().StringVar(&expires, "expires", "",
-		"how long it can be used, such as 7d or 12h (default: as the bylaws say)")
-	c.Flags().BoolVar(&q.Asks, "ask", false, "let nobody in who comes with it, before a sponsor says so")
+		"how long the code is valid, such as 7d or 12h (default: set by the bylaws)")
+	c.Flags().BoolVar(&q.Asks, "ask", false, "require approval for each join request")
 	c.AddCommand(inviteListCmd(t), inviteTakeBackCmd(t))
 	return c
 }
@@ -41,7 +42,7 @@ func readHours(text string, hours *int) error {
 	}
 	d, err := parseDuration(text)
 	if err != nil || d < time.Hour {
-		return usage("%q is not an hour or more: write 7d or 12h", text)
+		return usage("--expires must be at least one hour, such as 7d or 12h, not %q", text)
 	}
 	*hours = int(d / time.Hour)
 	return nil
@@ -49,9 +50,9 @@ func readHours(text string, hours *int) error {
 
 func (t *terminal) invite(c *cobra.Command, q api.InviteQ, next string) error {
 	if !t.running() {
-		t.note("! no node runs here: start `coop up` first, so that the code says where to find you")
+		t.note("! Coop is not running, so this code has no address for reaching you. Run `coop up` first")
 	}
-	return t.code(c, q, next+", while your `coop up` runs here")
+	return t.code(c, q, next)
 }
 
 // code asks the node for a code and prints it.
@@ -62,11 +63,13 @@ func (t *terminal) code(c *cobra.Command, q api.InviteQ, next ...string) error {
 	}
 	return t.answer(out, func() {
 		fmt.Fprintln(t.out, out.Code)
-		until := out.Expires.Local().Format("2 January 2006 15:04")
-		t.note("  until %s, for %s; whoever has the code can use it", until, count(out.Uses, "use"))
+		until := t.date(out.Expires) + " " + out.Expires.Local().Format("15:04")
+		t.note(oneOr(out.Uses, "  valid for %d use until %s. Anyone who has the code can use it",
+			"  valid for %d uses until %s. Anyone who has the code can use it"), out.Uses, until)
 		for _, n := range next {
 			t.note("  %s", n)
 		}
+		t.note("  keep `coop up` running here until the code has been used")
 		t.shutOut(out.ShutOut)
 	})
 }
@@ -74,7 +77,7 @@ func (t *terminal) code(c *cobra.Command, q api.InviteQ, next ...string) error {
 func inviteListCmd(t *terminal) *cobra.Command {
 	var all bool
 	c := &cobra.Command{
-		Use: "list", Short: "Show the invites that can still be used", Aliases: []string{"ls"},
+		Use: "list", Short: "List open invitations", Aliases: []string{"ls"},
 		Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			q := api.InvitesQ{State: "open"}
@@ -88,29 +91,31 @@ func inviteListCmd(t *terminal) *cobra.Command {
 			return t.answer(out, func() { t.invites(out.Invites) })
 		},
 	}
-	c.Flags().BoolVar(&all, "all", false, "also those that ended, are used up or were taken back")
+	c.Flags().BoolVar(&all, "all", false, "include expired, used and revoked invitations")
 	return c
 }
 
 func (t *terminal) invites(all []api.Invite) {
 	var rows [][]string
 	for _, i := range all {
-		used := fmt.Sprintf("%d of %d", i.Used, i.Uses)
-		rows = append(rows, []string{t.id(i.Key.String()), line(i.By.Name), used, t.whenSet(i.Expires), i.State})
+		rows = append(rows, []string{
+			t.id(i.Key.String()), line(i.By.Name), t.tr("%d of %d", i.Used, i.Uses), t.whenSet(i.Expires),
+			t.cell(i.State),
+		})
 	}
-	t.table([]string{"KEY", "BY", "USED", "ENDS", "STATE"}, rows)
+	t.table([]string{"KEY", "BY", "USED", "EXPIRES", "STATUS"}, rows)
 	if len(rows) > 0 {
-		t.note("  to end one now: coop invite take-back KEY")
+		t.note("  to revoke an invitation: coop invite revoke KEY")
 	}
 }
 
 func inviteTakeBackCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "take-back CODE|KEY", Short: "Let nobody in by an invite any more", Args: args(cobra.ExactArgs(1)),
-		Long: `Takes an invite back, by its code or by the beginning of its key, which "coop invite list"
-shows. Who came by it stays in.`,
+		Use: "take-back CODE|KEY", Short: "Revoke an invitation", Args: args(cobra.ExactArgs(1)),
+		Long: `Revokes an invitation, given its code or its key from "coop invite list". People who have
+already joined with it are not affected.`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.make(c.Context(), wish.TakeBackInvite{Invite: a[0]}, "taken back: nobody comes in by it any more")
+			return t.make(c.Context(), wish.TakeBackInvite{Invite: a[0]}, "invitation revoked")
 		},
 	}
 }

@@ -3,36 +3,34 @@ package main
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"coop/crdt/member"
 	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/words"
 )
 
-const joinLong = `Joins with a code, and waits until this computer is admitted. With - the code is read from
-standard input, or asked for: on the command line all users of this computer can see it.
-It can be stopped and gone on with at any time, by ` + "`coop join`" + ` without a code or by
-` + "`coop up`" + `. Is the code used up meanwhile, say ` + "`coop join`" + ` with another here: keys,
-words and name stay. If the code is for another computer of yours, --as is the name of the
-computer.
+const joinLong = `Asks to join a co-op and waits for approval. Use - to paste the code or read it from standard
+input, because other users of this computer can see a code on the command line. You can
+stop at any time and continue with "coop join" or "coop up". If the code stops working, run
+the command again with a new one; you keep your name and recovery phrase.
 
-If you are in the co-op and have none of your computers any more, ask any member
-for a code (coop member recover YOU) and join with your 24 words: --words -, and --as is
-the name of this computer. If somebody else has your words, say --spare-words - and your
-own name: the old words and all your computers are out then (coop words spare).
+To add a device, use a code from "coop device invite" and give the device's name with --as.
 
-If the co-op goes on from another that you were in, say --from and the old home: you keep
-your name and 24 words, so your account is yours; your open listings are brought along, and
-you are told where your old home says otherwise than the founder's. Without the old home,
-say --old-words -.
+If you have lost all your devices, ask any member to run "coop member recover" for you. Join
+with --words - and give this device's name with --as. If your recovery phrase was stolen,
+use --spare-words - and your own name instead. This disables the old phrase and devices.
 
-If you left, an invite brings you back, in the home that you left: your words, name and
-account are yours again. From another home, say --old-words -.`
+If the co-op replaces one that you were in, give the previous data folder with --from. You
+keep your name, account and open listings, and Coop reports any differences from your
+records. If you no longer have that folder, use --old-words -.
+
+To rejoin after leaving, use a new invitation in the same data folder, or use --old-words -
+in an empty one. You get your name and account back.`
 
 // joining is what is typed to join.
 type joining struct {
@@ -47,7 +45,8 @@ type joining struct {
 func joinCmd(t *terminal) *cobra.Command {
 	var j joining
 	c := &cobra.Command{
-		Use: "join -|CODE --as YOU", Short: "Join a co-op with a code somebody gave you",
+		Use: "join -|CODE --as YOU", Short: "Join a co-op with an invitation code",
+		Example: "coop join - --as Bo",
 		GroupID: "start", Args: args(cobra.MaximumNArgs(1)), Long: joinLong,
 		RunE: func(c *cobra.Command, a []string) error {
 			j.stays = j.wait == 0 && c.Flags().Changed("wait")
@@ -55,16 +54,16 @@ func joinCmd(t *terminal) *cobra.Command {
 		},
 	}
 	j.bind(t, c)
-	fromFlag(c, &j.from, "come with your account and listings")
-	c.Flags().StringVar(&j.in.As, "as", "", "your name, or that of this computer")
-	c.Flags().StringVar(&j.in.Device, "device", "", "name of this computer (default: its host name)")
-	wordsFlag(c, &j.words, "words")
-	wordsFlag(c, &j.oldWords, "old-words")
-	c.Flags().StringVar(&j.spareWords, "spare-words", "",
-		"file with your 24 spare words; - asks for them, or reads standard input")
+	fromFlag(c, &j.from)
+	c.Flags().StringVar(&j.in.As, "as", "", "your name, or this device's name when adding a device")
+	deviceNameFlag(c, &j.in.Device)
+	wordsFlag(c, &j.words)
+	c.Flags().StringVar(&j.oldWords, "old-words", "",
+		"file with your recovery phrase from the previous co-op or membership (- to type it)")
+	c.Flags().StringVar(&j.spareWords, "spare-words", "", "file with your spare recovery phrase (- to type it)")
 	atMostOne(c, "words", "old-words", "spare-words", "from")
 	c.Flags().DurationVar(&j.wait, "wait", 0,
-		"how long to wait; 0s: not at all, only get ready (default: until interrupted)")
+		"how long to wait for approval; 0s only prepares the request (default: no limit)")
 	return c
 }
 
@@ -88,7 +87,8 @@ func (t *terminal) join(ctx context.Context, j joining, code []string) error {
 		}
 	}
 	if j.stays {
-		return failure(words.Pending, "go on with coop join, or with coop up", "not admitted yet: nobody was asked")
+		return failure(words.Pending, "to send it, run `coop join` or `coop up`",
+			"your join request is ready but has not been sent")
 	}
 	return t.serve(ctx, dir, j.network, func(s *served) error {
 		err := t.awaitAdmission(s, j.wait)
@@ -96,10 +96,16 @@ func (t *terminal) join(ctx context.Context, j joining, code []string) error {
 		case err == nil && old != nil:
 			err = t.arrived(s, old, j.from)
 		case err == nil && j.in.Spare != "":
-			t.note("  your old words, computers and invites are out once this is in the minutes: coop status")
-			t.note("  next: look through coop ledger; make new spare words, and a new backup")
+			t.note("  your old phrase, devices and invitations stop working once this is confirmed: coop status")
+			t.note("  next: check `coop ledger`, then create a new spare recovery phrase and a new backup")
 		case err == nil && j.in.Kept != "":
 			err = t.recognised(s)
+		case err == nil:
+			// This does not depend on --words, because an interrupted join continues without that flag.
+			var status api.Status
+			if status, err = s.status(); err == nil {
+				t.offerDeviceRemoval(status)
+			}
 		}
 		return err
 	})
@@ -110,38 +116,66 @@ func (t *terminal) readJoining(j *joining, code string) (err error) {
 	if j.in.Code, err = t.codeFrom(code); err != nil {
 		return err
 	}
+	if _, err := member.ParseInvite(j.in.Code); err != nil && code == "-" &&
+		cmp.Or(j.words, j.spareWords, j.oldWords) == "-" {
+		return err // the search for a code has used up the lines with the phrase
+	}
 	if j.in.Words, err = t.wordsFrom(j.words); err != nil {
 		return err
 	}
-	if j.in.Spare, err = t.phraseFrom(j.spareWords, "spare words"); err != nil {
+	if j.in.Spare, err = t.phraseFrom(j.spareWords, sparePhrasePrompt); err != nil {
 		return err
 	}
 	j.in.Kept, err = t.wordsFrom(j.oldWords)
 	return err
 }
 
-// codeFrom returns the code that was typed; with "-" the next line of standard input.
-func (t *terminal) codeFrom(typed string) (string, error) {
-	if typed != "-" {
-		return typed, nil
+// Limits on reading a pasted message that contains an invitation code.
+const (
+	maxPastedLines = 200
+	maxPasteGap    = 200 * time.Millisecond // a line that takes longer was typed, not pasted
+)
+
+// codeFrom returns the invitation code in an argument, or in standard input if the argument is "-". It reads no
+// further than the line on which the code ends, so that a recovery phrase can follow.
+func (t *terminal) codeFrom(arg string) (string, error) {
+	if arg != "-" {
+		return start.FindCode(arg), nil
 	}
-	code, err := t.secretLine("Type or paste the code, on one line. It is not shown: ")
-	if err == nil && !t.asksPerson() && strings.TrimSpace(code) == "" {
-		err = usage("there is no code in standard input")
+	var pasted, code string
+	prompt := msg("Type or paste the code (hidden): ")
+	for range maxPastedLines {
+		asked := time.Now()
+		next, err := t.secretLine(prompt)
+		if err != nil {
+			return "", err
+		}
+		pasted += next + "\n"
+		code = start.FindCode(pasted)
+		if _, err := member.ParseInvite(code); err == nil {
+			break
+		}
+		if t.asksPerson() && next == "" && time.Since(asked) > maxPasteGap {
+			break
+		}
+		prompt = msg("No complete code yet. Paste the rest, or press Enter to stop: ")
 	}
-	return code, err
+	if !t.asksPerson() && strings.TrimSpace(code) == "" {
+		return "", usage("no invitation code was entered")
+	}
+	return code, nil
 }
 
-// anotherCode is what to do where the door was closed on a newcomer. It may have been for the
-// name or the keys: then the reason says what to do.
-const anotherCode = "if it is about the code: this home goes on with another, coop join -"
+// anotherCode is the hint for a refused join request. If the name or the keys were the cause, the refusal has its
+// own hint.
+const anotherCode = "if you get a new invitation code, continue with: coop join -"
 
-// sameWords says what the words of this computer's card are for; "" of none.
-func sameWords(words string) string {
-	if words == "" {
+// verificationCode explains the verification code of this computer's join request. It returns "" if there is none.
+func (t *terminal) verificationCode(code string) string {
+	if code == "" {
 		return ""
 	}
-	return fmt.Sprintf("%q; whoever lets you in sees the same four words: tell them by voice", words)
+	return t.tr("%q. Read these four words aloud to the person who approves your request", code)
 }
 
 // awaitAdmission tells what a newcomer waits for until it is let in.
@@ -159,22 +193,22 @@ func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 			return err
 		}
 		if status.Joined {
-			t.note("✓ you are in %s, as %s", status.Coop.Name, status.Standing)
-			t.next(strings.NewReplacer(), []string{"coop up"})
+			t.note("✓ you have joined %s (%s)", status.Coop.Name, t.word(status.Standing))
+			t.note("  next: %s", "coop up")
 			return nil
 		}
-		waits, hint := waitsFor(status)
+		waits, hint := t.waitsFor(status)
 		if waits != told {
 			t.note("  %s", waits)
 		}
 		if told = waits; status.Waits != nil && !compared && status.CardWords != "" {
 			compared = true
-			t.note("  card: %s", sameWords(status.CardWords))
+			t.note("  verification code: %s", t.verificationCode(status.CardWords))
 		}
 		select {
 		case <-tick.C:
 		case <-over:
-			return failure(words.Pending, hint, "not admitted yet; %s", told)
+			return failure(words.Pending, hint, "you have not joined yet: %s", told)
 		case <-s.stopped.Done():
 			return context.Canceled
 		}
@@ -182,23 +216,19 @@ func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 }
 
 // receiving says how much is still to come to a newcomer; "" if nothing is on its way.
-func receiving(s api.Status) string {
+func (t *terminal) receiving(s api.Status) string {
 	for _, p := range s.Peers {
 		if p.Receiving > 0 {
-			return fmt.Sprintf("receiving, %d records left", p.Receiving)
+			return t.tr("syncing, records left: %d", p.Receiving)
 		}
 	}
 	return ""
 }
 
 // waitsFor says what happens to a newcomer now, the last that happened at the node if anything did; and what to do.
-func waitsFor(s api.Status) (waits, hint string) {
-	waits = "waiting for somebody of the co-op on this network or at the addresses of the code. " +
-		"You can leave this open."
-	if s.Waits != nil {
-		waits = "waiting: " + said(s.Waits)
-	}
-	waits = cmp.Or(receiving(s), waits)
+func (t *terminal) waitsFor(s api.Status) (waits, hint string) {
+	waits = cmp.Or(t.receiving(s), said(s.Waits),
+		t.tr("waiting for someone in the co-op to come online. You can leave this running"))
 	if n := len(s.Events); n > 0 {
 		last := s.Events[n-1].What
 		if waits = said(last); s.ShutOut != nil && last.Same(*s.ShutOut) {

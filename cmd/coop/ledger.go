@@ -15,11 +15,11 @@ import (
 func ledgerCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		SuggestFor: []string{"balance", "balances", "account", "accounts"},
-		Use:        "ledger", Short: "Balances and payments", GroupID: "trade", Args: args(cobra.NoArgs),
+		Use:        "ledger", Short: "Show balances and payments", GroupID: "trade", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error { return t.showLedger(c.Context(), "") },
 	}
 	show := &cobra.Command{
-		Use: "show [WHO]", Short: "Show one account", Args: args(cobra.MaximumNArgs(1)),
+		Use: "show [WHO]", Short: "Show an account", Args: args(cobra.MaximumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.showLedger(c.Context(), strings.Join(a, ""))
 		},
@@ -31,7 +31,7 @@ func ledgerCmd(t *terminal) *cobra.Command {
 func paymentsCmd(t *terminal) *cobra.Command {
 	var q api.PaymentsQ
 	c := &cobra.Command{
-		Use: "payments [WHO]", Short: "Show payments and requests, the latest first", Args: args(cobra.MaximumNArgs(1)),
+		Use: "payments [WHO]", Short: "List payments and requests, newest first", Args: args(cobra.MaximumNArgs(1)),
 		Example: "coop ledger payments Bo --unit hour --status pending",
 		RunE: func(c *cobra.Command, a []string) error {
 			if err := oneOf("status", q.Status, "pending", "accepted", "declined", "cancelled"); err != nil {
@@ -45,22 +45,27 @@ func paymentsCmd(t *terminal) *cobra.Command {
 			return t.answer(out, func() { t.payments(out.Payments) })
 		},
 	}
-	c.Flags().StringVar(&q.Unit, "unit", "", "only in this unit")
-	c.Flags().StringVar(&q.Status, "status", "", "only those that are pending, accepted, declined or cancelled")
-	c.Flags().StringVar(&q.With, "with", "", "only what also goes from or to this person, or the treasury")
-	c.Flags().StringVar(&q.From, "from", "", "first day, such as 2027-01-31 (default: since it began)")
-	c.Flags().StringVar(&q.To, "to", "", "last day (default: until now)")
+	c.Flags().StringVar(&q.Unit, "unit", "", "filter by currency")
+	c.Flags().StringVar(&q.Status, "status", "", "filter by status: pending, accepted, declined or cancelled")
+	c.Flags().StringVar(&q.With, "with", "", `filter by the other party: a name or "treasury"`)
+	periodFlags(c, &q.From, &q.To)
 	return c
+}
+
+// periodFlags adds --from and --to, which select a range of days.
+func periodFlags(c *cobra.Command, from, to *string) {
+	c.Flags().StringVar(from, "from", "", "start date, such as 2027-01-31")
+	c.Flags().StringVar(to, "to", "", "end date, inclusive")
 }
 
 func statementCmd(t *terminal) *cobra.Command {
 	var q api.StatementQ
 	c := &cobra.Command{
-		Use: "statement [WHO]", Short: "What moved one account, and its balance after each payment",
+		Use: "statement [WHO]", Short: "Show an account statement",
 		Args: args(cobra.MaximumNArgs(1)),
-		Long: `Shows what moved your account, or that of WHO or the treasury, in one unit: with whom, the
-note, and the balance after it. A payment has the day on which it was paid or accepted, by the
-clock of who did that. What waits for an answer moved nothing yet, and stands below.`,
+		Long: `Shows the transactions of an account in one currency, with the balance after each. WHO is
+a name or "treasury" (default: you). A payment is dated when it was completed, by the clock
+of the person who completed it. Pending payments are listed separately.`,
 		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --to 2027-12-31 > 2027.tsv",
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Who = strings.Join(a, "")
@@ -71,9 +76,8 @@ clock of who did that. What waits for an answer moved nothing yet, and stands be
 			return t.answer(out, func() { t.statement(out, q.From) })
 		},
 	}
-	c.Flags().StringVar(&q.Unit, "unit", "", "of the account (default: the co-op's first)")
-	c.Flags().StringVar(&q.From, "from", "", "first day, such as 2027-01-31 (default: since it began)")
-	c.Flags().StringVar(&q.To, "to", "", "last day (default: until now)")
+	unitFlag(c, &q.Unit)
+	periodFlags(c, &q.From, &q.To)
 	return c
 }
 
@@ -81,18 +85,21 @@ clock of who did that. What waits for an answer moved nothing yet, and stands be
 func (t *terminal) statement(s api.StatementA, from string) {
 	var rows [][]string
 	if !t.quiet {
-		rows = append(rows, []string{"", from, line(s.Who.Name), "", s.Before, s.Unit, "balance before", ""})
+		rows = append(rows, []string{
+			"", from, t.accountName(s.Who), "", t.number(s.Before), t.unit(s.Unit), t.cell("balance before"), "",
+		})
 	}
 	for _, m := range s.Movements {
 		state := ""
 		if !m.Minuted {
-			state = "not in the minutes yet"
+			state = t.cell("not in the minutes yet")
 		}
 		rows = append(rows, []string{
-			t.id(m.ID.String()), t.when(m.Time), line(m.Other.Name), m.Change, m.Balance, s.Unit, line(m.Note), state,
+			t.id(m.ID.String()), t.when(m.Time), t.accountName(m.Other), t.number(m.Change), t.number(m.Balance),
+			t.unit(s.Unit), line(m.Note), state,
 		})
 	}
-	t.table([]string{"ID", "WHEN", "WITH", "CHANGE", "BALANCE", "UNIT", "NOTE", ""}, rows)
+	t.table([]string{"ID", "WHEN", "WITH", "AMOUNT", "BALANCE", "CURRENCY", "NOTE", ""}, rows)
 	if len(s.Pending) > 0 && !t.quiet {
 		fmt.Fprintln(t.out)
 		t.payments(s.Pending)
@@ -149,13 +156,16 @@ func (t *terminal) books(out books) {
 func (t *terminal) balances(all []api.Balance) {
 	var rows [][]string
 	for _, b := range all {
-		who := line(b.Who.Name)
+		who := t.accountName(b.Who)
 		if b.Awaited {
-			who += " (awaited)"
+			who += " (" + t.cell("awaited") + ")"
 		}
-		rows = append(rows, []string{who, b.Balance, b.Unit, b.Reserved, b.Limit, b.Available, b.Minuted})
+		rows = append(rows, []string{
+			who, t.number(b.Balance), t.unit(b.Unit), t.number(b.Reserved), t.number(b.Limit), t.number(b.Available),
+			t.number(b.Minuted),
+		})
 	}
-	t.table([]string{"ACCOUNT", "BALANCE", "UNIT", "RESERVED", "CREDIT LIMIT", "CAN PAY", "FINAL"}, rows)
+	t.table([]string{"ACCOUNT", "BALANCE", "CURRENCY", "RESERVED", "CREDIT LIMIT", "AVAILABLE", "CONFIRMED"}, rows)
 }
 
 // budgets prints what the treasury may pay, and what it has paid of it.
@@ -165,18 +175,18 @@ func (t *terminal) budgets(all []api.Budget) {
 		part := ""
 		switch {
 		case b.Ended:
-			part = "ended"
+			part = t.cell("ended")
 		case b.Parts > 0 && t.tty:
-			part = fmt.Sprintf("%d of %d", b.Part, b.Parts)
+			part = t.tr("%d of %d", b.Part, b.Parts)
 		case b.Parts > 0:
 			part = fmt.Sprintf("part %d of %d, %d days apart", b.Part, b.Parts, b.Days)
 		}
 		rows = append(rows, []string{
-			t.id(b.Proposal.String()), fmt.Sprint(b.Line), line(b.To.Name), b.Total + " " + b.Unit, b.Paid, b.Left,
-			b.Next, part, line(b.For),
+			t.id(b.Proposal.String()), fmt.Sprint(b.Line), line(b.To.Name), t.amount(b.Total, b.Unit),
+			t.number(b.Paid), t.number(b.Left), t.number(b.Next), part, line(b.For),
 		})
 	}
-	t.table([]string{"BUDGET OF", "LINE", "TO", "TOTAL", "PAID", "LEFT", "NEXT", "PARTS", "FOR"}, rows)
+	t.table([]string{"DECISION", "ITEM", "TO", "TOTAL", "PAID", "LEFT", "NEXT", "INSTALMENT", "PURPOSE"}, rows)
 }
 
 func (t *terminal) payments(all []api.Payment) {
@@ -184,25 +194,30 @@ func (t *terminal) payments(all []api.Payment) {
 	var waits waiting
 	for _, p := range all {
 		rows = append(rows, []string{
-			t.id(p.ID.String()), line(p.From.Name), line(p.To.Name), p.Amount + " " + p.Unit,
-			t.paymentStatus(p), t.when(p.Time),
-			line(p.Note), waits.cell(p.Waits),
+			t.id(p.ID.String()), t.accountName(p.From), t.accountName(p.To), t.amount(p.Amount, p.Unit),
+			t.paymentStatus(p), t.when(p.Time), line(p.Note), waits.cell(p.Waits),
 		})
 	}
 	t.table([]string{"ID", "FROM", "TO", "AMOUNT", "STATUS", "WHEN", "NOTE", forPrograms}, rows)
 	t.waiting(waits)
 }
 
+// paymentStatus returns the status cell of a payment. The piped forms are released formats.
 func (t *terminal) paymentStatus(p api.Payment) string {
+	status := t.cell(p.Status)
 	switch {
 	case p.Asked:
-		return "request " + p.Status
+		return t.tr("request %s", status)
+	case p.Reverses != nil && t.tty:
+		return t.tr("refund of %s", t.id(p.Reverses.String()))
 	case p.Reverses != nil:
-		return p.Status + ", gives back " + t.id(p.Reverses.String())
+		return status + ", gives back " + p.Reverses.String()
+	case p.Returned != "" && t.tty:
+		return t.tr("%s refunded", t.amount(p.Returned, p.Unit))
 	case p.Returned != "":
-		return p.Status + ", " + p.Returned + " given back"
+		return status + ", " + p.Returned + " given back"
 	}
-	return p.Status
+	return status
 }
 
 // waiting counts the rows of a list that are not final. Programs find in a cell of each what it
@@ -223,45 +238,44 @@ func (w *waiting) cell(why *api.Said) string {
 
 func (t *terminal) waiting(w waiting) {
 	if t.tty && w.rows > 0 {
-		t.note("  %d of them not in the minutes yet; the first %s", w.rows, w.first)
+		t.note("  not confirmed yet: %d (%s)", w.rows, w.first)
 	}
 }
 
 func reverseCmd(t *terminal) *cobra.Command {
 	var w wish.Reverse
 	c := &cobra.Command{
-		Use: "reverse ID", Short: "Give back a payment you received, or part of it", Args: args(cobra.ExactArgs(1)),
+		Use: "reverse ID", Short: "Refund a payment, in full or in part", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Payment = a[0]
 			return t.makeSaying(c.Context(), w, func(m api.Made) string {
-				return moved(m, func(p api.Payment) string { return "given back: " + p.Sum })
+				return t.moved(m, func(p api.Payment) string { return t.tr("refunded %s to %s", p.Sum, p.To.Name) })
 			})
 		},
 	}
-	c.Flags().StringVar(&w.Amount, "amount", "", "only so much of it")
-	c.Flags().StringVar(&w.Note, "note", "", "why")
+	c.Flags().StringVar(&w.Amount, "amount", "", "amount to refund (default: the full amount)")
+	noteFlag(c, &w.Note)
 	return c
 }
 
 func instalmentCmd(t *terminal) *cobra.Command {
 	var w wish.PayInstalment
 	c := &cobra.Command{
-		Use: "instalment PROPOSAL", Short: "Pay the next part of a budget line, as treasurer",
+		Use: "instalment PROPOSAL", Short: "Pay an approved expense from the treasury (treasurers only)",
 		Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Proposal = a[0]
 			return t.makeSaying(c.Context(), w, func(m api.Made) string {
-				return moved(m, func(p api.Payment) string {
-					return "paid from the treasury: " + p.Sum + " to " +
-						p.To.Name
+				return t.moved(m, func(p api.Payment) string {
+					return t.tr("paid %s to %s from the treasury", p.Sum, p.To.Name)
 				})
 			})
 		},
 	}
-	c.Flags().Uint32Var(&w.Line, "line", 0, "which budget line of the proposal, counted from 0")
-	c.Flags().StringVar(&w.Amount, "amount", "", "so much (default: all that may be paid next)")
-	c.Flags().BoolVar(&w.Early, "early", false, "although the last part was paid only now")
-	c.Flags().BoolVar(&w.Overdraw, "overdraw", false, "although the treasury has less: the co-op owes it then")
-	c.Flags().StringVar(&w.Note, "note", "", "what for")
+	c.Flags().Uint32Var(&w.Line, "line", 0, "number of the budget item, starting at 0")
+	c.Flags().StringVar(&w.Amount, "amount", "", "amount to pay (default: the next instalment in full)")
+	c.Flags().BoolVar(&w.Early, "early", false, "pay before the next instalment is due")
+	c.Flags().BoolVar(&w.Overdraw, "overdraw", false, "pay even if the treasury goes below zero")
+	noteFlag(c, &w.Note)
 	return c
 }

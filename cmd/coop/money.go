@@ -15,7 +15,7 @@ func payCmd(t *terminal) *cobra.Command {
 	var look bool
 	c := &cobra.Command{
 		SuggestFor: []string{"send", "transfer"},
-		Use:        "pay WHO AMOUNT [--unit UNIT]", Short: "Pay somebody, or the treasury",
+		Use:        "pay WHO AMOUNT [--unit UNIT]", Short: "Pay a person or the treasury",
 		GroupID: "trade", Args: args(cobra.ExactArgs(2)),
 		Example: `coop pay Bo 1.5 --unit hour --note "wheel fixed"`,
 		RunE: func(c *cobra.Command, a []string) error {
@@ -27,24 +27,41 @@ func payCmd(t *terminal) *cobra.Command {
 		},
 	}
 	paymentFlags(c, &w.Unit, &w.For, &w.Note)
-	c.Flags().BoolVar(&look, "dry-run", false, "only say whether it could be paid now")
+	c.Flags().BoolVar(&look, "dry-run", false, "check the payment and show your new balance without sending it")
 	return c
 }
 
 // paymentFlags are common to pay and request.
 func paymentFlags(c *cobra.Command, unit, about, note *string) {
-	c.Flags().StringVar(unit, "unit", "", "unit of the amount (default: the co-op's first)")
-	c.Flags().StringVar(about, "for", "", "id of the listing or proposal it is for")
-	c.Flags().StringVar(note, "note", "", "a line to whom it goes to")
+	unitFlag(c, unit)
+	c.Flags().StringVar(about, "for", "", "ID of the listing or proposal that the payment is for")
+	noteFlag(c, note)
 }
 
-// look says whether a payment could be made, and makes none.
+func unitFlag(c *cobra.Command, unit *string) {
+	c.Flags().StringVar(unit, "unit", "", "currency (default: the co-op's first currency)")
+}
+
+func noteFlag(c *cobra.Command, note *string) {
+	c.Flags().StringVar(note, "note", "", "note for the other person")
+}
+
+// look checks a payment without sending it. It shows the projected balance, and warns of a likely duplicate.
 func (t *terminal) look(ctx context.Context, w wish.Pay) error {
 	if err := t.try(ctx, w); err != nil {
 		return err
 	}
+	p, err := ask(t, ctx, api.PreviewR, api.PreviewQ{Who: w.Who, Amount: w.Amount, Unit: w.Unit})
+	if err != nil {
+		return err
+	}
 	return t.answer(api.Nothing{}, func() {
-		t.note("✓ you can pay %s %s now. Nothing was done: this was --dry-run", w.Who, w.Amount)
+		t.note("✓ you can pay %s to %s. Nothing was sent (--dry-run)", t.sum(p.Amount, p.Unit), t.accountName(p.Who))
+		t.note("  your balance after this and your pending payments: %s", t.sum(p.Projected, p.Unit))
+		if earlier := p.Duplicate; earlier != nil {
+			t.note("! possible duplicate: you already sent this amount to %s (%s, payment %s)",
+				t.accountName(p.Who), t.when(earlier.Time), earlier.ID.Short())
+		}
 	})
 }
 
@@ -54,33 +71,35 @@ func (t *terminal) pay(ctx context.Context, w wish.Pay) error {
 		return err
 	}
 	if p := m.Payment; p != nil && p.Status == "pending" {
-		return t.made(m, fmt.Sprintf("set aside %s for %s", p.Sum, p.To.Name),
-			"it is theirs once they accept it; to take it back until then: coop cancel ID")
+		return t.made(m, t.tr("sent %s to %s, awaiting acceptance", p.Sum, p.To.Name),
+			"you can cancel it until it is accepted: coop cancel ID")
 	}
-	// The treasury, or a standing rule, took it.
-	return t.made(m, moved(m, func(p api.Payment) string { return fmt.Sprintf("paid %s %s", p.To.Name, p.Sum) }))
+	// The treasury or an auto-accept rule accepted it at once.
+	return t.made(m, t.moved(m, func(p api.Payment) string {
+		return t.tr("paid %s to %s", p.Sum, t.accountName(p.To))
+	}))
 }
 
-// moved says what came of a wish about money. There is no payment where --once names one that
-// was made before and has no effect any more.
-func moved(m api.Made, did func(api.Payment) string) string {
+// moved describes the payment that a command made. There is none if --once repeats a command that has since been
+// rejected.
+func (t *terminal) moved(m api.Made, describe func(api.Payment) string) string {
 	if m.Payment == nil {
-		return "done before, and without effect since: coop trouble says why"
+		return t.tr("this was already submitted and has since been rejected. See `coop problems`")
 	}
-	return did(*m.Payment)
+	return describe(*m.Payment)
 }
 
 func requestCmd(t *terminal) *cobra.Command {
 	var w wish.Request
 	c := &cobra.Command{
-		Use: "request WHO AMOUNT [--unit UNIT]", Short: "Ask somebody for a payment",
+		Use: "request WHO AMOUNT [--unit UNIT]", Short: "Request a payment",
+		Example: `coop request Bo 4.50 --unit euro --note "bread"`,
 		GroupID: "trade", Args: args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Who, w.Amount = a[0], a[1]
 			return t.makeSaying(c.Context(), w, func(m api.Made) string {
-				return moved(m, func(p api.Payment) string {
-					return fmt.Sprintf("asked %s for %s", p.From.Name,
-						p.Sum)
+				return t.moved(m, func(p api.Payment) string {
+					return t.tr("requested %s from %s", p.Sum, p.From.Name)
 				})
 			})
 		},
@@ -101,7 +120,9 @@ func acceptCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "accept ID | accept --always MAX [--unit U] [--from NAME]… | " +
 			"accept --by-hand [--unit U] | accept --rules",
-		Short:   "Accept a payment, pay a request, or accept payments by themselves",
+		Short: "Accept a payment, pay a request, or set up auto-accept",
+		Example: `coop accept k3fabcde
+coop accept --always 20 --unit euro`,
 		GroupID: "trade", Args: args(cobra.MaximumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			switch {
@@ -109,29 +130,29 @@ func acceptCmd(t *terminal) *cobra.Command {
 				return t.showRules(c.Context())
 			case f.always && len(a) == 1:
 				w := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
-				return t.make(c.Context(), w, "from now on payments up to "+a[0]+" are accepted by themselves")
+				return t.make(c.Context(), w, t.tr("payments up to %s are now accepted automatically", a[0]))
 			case f.byHand && len(a) == 0:
 				return t.acceptByHand(c.Context(), f.unit)
 			case !f.always && !f.byHand && !f.rules && len(a) == 1:
-				return t.makeSaying(c.Context(), wish.Accept{Payment: a[0], Note: f.note}, accepted)
+				return t.makeSaying(c.Context(), wish.Accept{Payment: a[0], Note: f.note}, t.accepted)
 			}
 			return usage("usage: %s", usageLine(c))
 		},
 	}
-	c.Flags().BoolVar(&f.always, "always", false, "accept payments up to this amount by themselves")
-	c.Flags().BoolVar(&f.byHand, "by-hand", false, "end --always, in one unit or in all")
-	c.Flags().BoolVar(&f.rules, "rules", false, "show what is accepted by itself")
+	c.Flags().BoolVar(&f.always, "always", false, "automatically accept payments up to MAX")
+	c.Flags().BoolVar(&f.byHand, "by-hand", false, "turn off auto-accept, for one currency or for all")
+	c.Flags().BoolVar(&f.rules, "rules", false, "show your auto-accept settings")
 	atMostOne(c, "always", "by-hand", "rules")
-	c.Flags().StringVar(&f.unit, "unit", "", "unit of the amount (default: the co-op's first)")
-	c.Flags().StringArrayVar(&f.from, "from", nil, "only from this person")
-	c.Flags().StringVar(&f.note, "note", "", "a line to whom it came from")
+	unitFlag(c, &f.unit)
+	c.Flags().StringArrayVar(&f.from, "from", nil, "auto-accept only from this person (repeatable)")
+	noteFlag(c, &f.note)
 	return c
 }
 
 func (t *terminal) acceptByHand(ctx context.Context, unit string) error {
-	did := "every payment waits for you"
+	did := t.tr("auto-accept is off")
 	if unit != "" {
-		did = "every payment in " + unit + " waits for you"
+		did = t.tr("auto-accept is off for %s", unit)
 	}
 	return t.make(ctx, wish.AcceptByHand{Unit: unit}, did)
 }
@@ -145,26 +166,26 @@ func (t *terminal) showRules(ctx context.Context) error {
 	return t.answer(out, func() {
 		var rows [][]string
 		for _, r := range out.Rules {
-			from := "anyone"
+			from := t.tr("anyone")
 			if len(r.From) > 0 {
 				from = names(r.From)
 			}
-			rows = append(rows, []string{r.Max, r.Unit, from})
+			rows = append(rows, []string{t.number(r.Max), t.unit(r.Unit), from})
 		}
-		t.table([]string{"UP TO", "UNIT", "FROM"}, rows)
+		t.table([]string{"UP TO", "CURRENCY", "FROM"}, rows)
 		if len(rows) == 0 {
-			t.note("every payment waits for you")
+			t.note("auto-accept is off")
 		}
 	})
 }
 
 // accepted says whether a payment was taken or a request paid.
-func accepted(m api.Made) string {
-	return moved(m, func(p api.Payment) string {
+func (t *terminal) accepted(m api.Made) string {
+	return t.moved(m, func(p api.Payment) string {
 		if p.Pays != nil {
-			return fmt.Sprintf("paid %s to %s, who asked for it%s", p.Sum, p.To.Name, noted(p.Note))
+			return t.tr("paid %s to %s as requested", p.Sum, p.To.Name) + noted(p.Note)
 		}
-		return fmt.Sprintf("accepted %s from %s%s", p.Sum, p.From.Name, noted(p.Note))
+		return t.tr("accepted %s from %s", p.Sum, p.From.Name) + noted(p.Note)
 	})
 }
 
@@ -185,20 +206,20 @@ func declineCmd(t *terminal) *cobra.Command {
 			return t.make(c.Context(), w, "declined")
 		},
 	}
-	c.Flags().StringVar(&w.Note, "note", "", "why")
+	noteFlag(c, &w.Note)
 	return c
 }
 
 func cancelCmd(t *terminal) *cobra.Command {
 	var w wish.Cancel
 	c := &cobra.Command{
-		Use: "cancel ID", Short: "Take back a payment or request nobody has answered",
+		Use: "cancel ID", Short: "Cancel your pending payment or request",
 		GroupID: "trade", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Payment = a[0]
 			return t.make(c.Context(), w, "cancelled")
 		},
 	}
-	c.Flags().StringVar(&w.Note, "note", "", "why")
+	noteFlag(c, &w.Note)
 	return c
 }

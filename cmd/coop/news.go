@@ -1,8 +1,6 @@
 package main
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
 
 	"coop/ui/api"
@@ -11,12 +9,12 @@ import (
 func newsCmd(t *terminal) *cobra.Command {
 	var all, seen bool
 	c := &cobra.Command{
-		Use: "news [ID loud|normal|quiet]", Short: "What is new for you, and why you are told", GroupID: "node",
+		Use: "news [ID loud|normal|quiet]", Short: "Show your notifications", GroupID: "node",
 		Args: args(noneOrTwo),
-		Long: `Shows what others did since you last looked, and what waits for you and not for ever, each with the
-reason for which you are told. With --seen it is news no more. Of a listing or a proposal you can
-hear all that is said there (loud), nothing (quiet), or what concerns you, as of any other
-(normal). All this is kept on this computer, and nobody else learns of it.`,
+		Long: `Shows unread notifications and upcoming deadlines, each with the reason you received it.
+
+For one listing or proposal, choose "loud" to be notified of all activity, "quiet" to mute
+it, or "normal" for the default. These settings stay private on this computer.`,
 		Example: "coop news k3fabcde quiet",
 		RunE: func(c *cobra.Command, a []string) error {
 			if len(a) == 2 {
@@ -24,7 +22,7 @@ hear all that is said there (loud), nothing (quiet), or what concerns you, as of
 				if err != nil {
 					return err
 				}
-				return t.answer(out, func() { t.note("✓ %s is %s on this computer", a[0], a[1]) })
+				return t.answer(out, func() { t.note("✓ notifications for %s are set to %q", a[0], a[1]) })
 			}
 			out, err := ask(t, c.Context(), api.NewsR, api.Nothing{})
 			if err != nil {
@@ -38,8 +36,8 @@ hear all that is said there (loud), nothing (quiet), or what concerns you, as of
 			return t.answer(out, func() { t.news(out, all) })
 		},
 	}
-	c.Flags().BoolVar(&seen, "seen", false, "say that you have seen it")
-	c.Flags().BoolVar(&all, "all", false, "also what you have seen")
+	c.Flags().BoolVar(&seen, "seen", false, "mark all notifications as read")
+	c.Flags().BoolVar(&all, "all", false, "include notifications that you have read")
 	return c
 }
 
@@ -59,18 +57,20 @@ func (t *terminal) news(out api.NewsA, all bool) {
 		}
 		says, when := line(n.What.Text), ""
 		if n.More > 0 {
-			says += fmt.Sprintf(", and %d more", n.More)
+			says = t.tr("%s, and %d more", says, n.More)
 		}
-		if n.Until != nil {
+		if n.Until != nil && t.tty {
+			when = t.tr("due %s", t.when(*n.Until))
+		} else if n.Until != nil {
 			when = "until " + t.when(*n.Until)
 		} else if n.Time != nil {
 			when = t.when(*n.Time)
 		}
-		rows = append(rows, []string{t.id(n.About.String()), n.Why, says, when})
+		rows = append(rows, []string{t.id(n.About.String()), t.cell(n.Why), says, when})
 	}
 	if rows != nil {
-		t.table([]string{"ABOUT", "WHY", "WHAT", "WHEN"}, rows)
+		t.table([]string{"ID", "REASON", "NOTIFICATION", "WHEN"}, rows)
 	} else {
-		t.note("nothing is new")
+		t.note("no new notifications")
 	}
 }

@@ -12,20 +12,19 @@ import (
 )
 
 func pastCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "past", Short: "Keep the history of another co-op beside this one", GroupID: "node"}
+	c := &cobra.Command{Use: "past", Short: "Import and view the history of another co-op", GroupID: "node"}
 	c.AddCommand(&cobra.Command{
-		Use: "import FOLDER|FILE", Short: "Check the export of another co-op, and keep it to be read",
+		Use: "import FOLDER|FILE", Short: "Import the history of another co-op",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Takes the signed records from a folder of "coop export all", or a file of "coop export ledger",
-and checks them as "coop verify" does. They change no balance and no vote here. They stay
-on this computer, for the other members may never have been in that co-op, and are in no
-backup: keep the export.`,
+		Long: `Verifies and imports a folder from "coop export all" or a file from "coop export ledger".
+Imported history is read-only and does not affect balances or votes. It is not synced to
+other members or included in backups, so keep the original export.`,
 		RunE: func(c *cobra.Command, a []string) error { return t.importPast(c.Context(), a[0]) },
 	}, &cobra.Command{
-		Use: "list", Short: "List them", Args: args(cobra.NoArgs),
+		Use: "list", Short: "List imported histories", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error { return t.listPasts(c.Context()) },
 	}, &cobra.Command{
-		Use: "show NAME|ID", Short: "Show its people, decisions, listings and books", Args: args(cobra.ExactArgs(1)),
+		Use: "show NAME|ID", Short: "Show an imported history", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			out, err := ask(t, c.Context(), api.PastR, api.IDQ{ID: a[0]})
 			if err != nil {
@@ -34,13 +33,13 @@ backup: keep the export.`,
 			return t.answer(out, func() { t.past(out) })
 		},
 	}, &cobra.Command{
-		Use: "remove NAME|ID", Short: "Take it off this computer", Args: args(cobra.ExactArgs(1)),
+		Use: "remove NAME|ID", Short: "Remove an imported history", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			out, err := ask(t, c.Context(), api.RemovePastR, api.IDQ{ID: a[0]})
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.note("✓ the history of %s is off this computer", line(out.Name)) })
+			return t.answer(out, func() { t.note("✓ removed the imported history of %s", line(out.Name)) })
 		},
 	})
 	return c
@@ -52,7 +51,7 @@ func (t *terminal) importPast(ctx context.Context, path string) error {
 	}
 	file, err := os.Open(path)
 	if err != nil {
-		return hinted(usage("%v", err), "name a folder that `coop export all` wrote")
+		return hinted(usage("%v", err), "use a folder created by `coop export all`")
 	}
 	defer file.Close()
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
@@ -61,8 +60,8 @@ func (t *terminal) importPast(ctx context.Context, path string) error {
 			return err
 		}
 		return t.answer(out, func() {
-			t.note("✓ %s of %s checked, and kept on this computer", count(out.Records, "record"), line(out.Name))
-			t.note("  next: coop past show %s", out.ID.Short())
+			t.note("✓ verified and imported the history of %s: %s", line(out.Name), t.countRecords(out.Records))
+			t.note("  next: %s", "coop past show "+out.ID.Short())
 		})
 	})
 }
@@ -83,17 +82,17 @@ func (t *terminal) past(p api.PastA) {
 	t.audited(p.Books)
 	var rows [][]string
 	for _, m := range p.People {
-		rows = append(rows, []string{line(m.Name), m.Standing, t.whenSet(m.Since)})
+		rows = append(rows, []string{line(m.Name), t.cell(m.Standing), t.whenSet(m.Since)})
 	}
 	fmt.Fprintln(t.out)
-	t.table([]string{"WHO", "WAS", "SINCE"}, rows)
+	t.table([]string{"NAME", "STATUS", "SINCE"}, rows)
 	for _, decision := range p.Proposals {
 		fmt.Fprintln(t.out)
 		t.proposal(decision)
 		t.comments(decision.ID, decision.Comments, 0)
 	}
 	for _, d := range p.Drafts {
-		fmt.Fprintf(t.out, "\ndraft: %s\n", line(d.Title))
+		fmt.Fprintf(t.out, "\n%s: %s\n", t.word("draft"), line(d.Title))
 		t.fields("by", d.Owner.Name)
 		t.text(d.Text)
 	}

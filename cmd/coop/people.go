@@ -13,29 +13,30 @@ import (
 
 func memberCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "member", Short: "Who is in the co-op, and who waits to be", GroupID: "people",
+		Use: "member", Short: "Manage members and join requests", GroupID: "people",
 		Aliases: []string{"members"},
 	}
 	c.AddCommand(memberListCmd(t), memberShowCmd(t), memberRegisterCmd(t), memberProposeCmd(t), memberWaitingCmd(t),
-		memberAdmitCmd(t), memberRecoverCmd(t), memberRenameCmd(t), memberLeaveCmd(t), memberAllowCmd(t))
+		memberAdmitCmd(t), memberRefuseCmd(t), memberRecoverCmd(t), memberRenameCmd(t), memberLeaveCmd(t),
+		memberAllowCmd(t))
 	return c
 }
 
 func memberAllowCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "allow NAME", Short: "Take at once what waits of somebody who wrote very much",
+		Use: "allow NAME", Short: "Accept a member's rate-limited changes now",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `A computer takes only so much of one person at a time; the rest comes slowly, and
-` + "`coop status`" + ` names them. This takes it now. Ask them first what it is: all members
-come to keep it for ever.`,
+		Long: `Coop limits how quickly it accepts changes from one person, and "coop status" shows who is
+affected. This command raises the limit for a day. Ask the person what they are sending
+first, because every member will store it permanently.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			out, err := ask(t, c.Context(), api.AllowR, api.AllowQ{Who: a[0]})
 			if err != nil {
 				return err
 			}
 			return t.answer(out, func() {
-				t.note("✓ for a day this computer takes more of %s, and passes it on", a[0])
-				t.note("  if it came in a file, read that again")
+				t.note("✓ raised the limit for %s for one day", a[0])
+				t.note("  if the changes came in a sync file, import it again")
 			})
 		},
 	}
@@ -43,7 +44,7 @@ come to keep it for ever.`,
 
 func memberListCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "Show everybody", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
+		Use: "list", Short: "List everyone in the co-op", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := whole(t, c.Context(), api.MembersR, api.MembersQ{Gone: true})
 			if err != nil {
@@ -53,33 +54,56 @@ func memberListCmd(t *terminal) *cobra.Command {
 				var rows [][]string
 				for _, m := range out.Members {
 					rows = append(rows, []string{
-						t.id(m.ID.String()), line(m.Name), standing(m), offices(m), nameOf(m.Sponsor),
+						t.id(m.ID.String()), line(m.Name), t.standingCell(m), roles(m, t.cell), nameOf(m.Sponsor),
 						t.whenSet(m.Heard),
 					})
 				}
-				t.table([]string{"ID", "NAME", "STANDING", "OFFICES", "SPONSOR", "HEARD"}, rows)
+				t.table([]string{"ID", "NAME", "STATUS", "ROLES", "INVITED BY", "LAST SEEN"}, rows)
 			})
 		},
 	}
 }
 
-func offices(m api.Member) string {
-	all := m.Offices
+// roles lists a member's roles, each worded by [terminal.cell] or [terminal.word].
+func roles(m api.Member, word func(string) string) string {
+	var all []string
+	for _, role := range m.Offices {
+		all = append(all, word(role))
+	}
 	if m.Teller {
-		all = append(all, "teller")
+		all = append(all, word("teller"))
 	}
 	return strings.Join(all, ", ")
 }
 
-// standing is what somebody is, and what to know of them: what they were called last, whom
-// they could be taken for, and what they left behind.
-func standing(m api.Member) string {
+// standing describes a person's status, with their previous name, any debt they left, and people with similar names.
+func (t *terminal) standing(m api.Member) string {
+	parts := []string{t.word(m.Standing)}
+	if n := len(m.Former); n > 0 {
+		parts = append(parts, t.tr("formerly %s", m.Former[n-1].Name))
+	}
+	if len(m.Owes) > 0 {
+		parts = append(parts, t.tr("owes %s", t.sums(m.Owes)))
+	}
+	for _, other := range m.Alike {
+		parts = append(parts, t.tr("name similar to %s", other.ID.Short()))
+	}
+	return strings.Join(parts, ", ")
+}
+
+// standingCell is [terminal.standing] for a table. The piped form is a released format.
+func (t *terminal) standingCell(m api.Member) string {
+	if t.tty {
+		return t.standing(m)
+	}
 	text := m.Standing
 	if n := len(m.Former); n > 0 {
 		text += ", was " + m.Former[n-1].Name
 	}
-	if len(m.Owes) > 0 {
-		text += ", owing " + amountsOf(m.Owes)
+	separator := ", owing "
+	for _, debt := range m.Owes {
+		text += separator + t.amount(debt.Amount, debt.Unit)
+		separator = " and "
 	}
 	for _, other := range m.Alike {
 		text += ", not " + other.ID.Short() + " of like name"
@@ -89,7 +113,7 @@ func standing(m api.Member) string {
 
 func memberShowCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "show WHO", Short: "Show one person", Args: args(cobra.ExactArgs(1)),
+		Use: "show WHO", Short: "Show a person's details", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			m, err := ask(t, c.Context(), api.MemberR, api.WhoQ{Who: a[0]})
 			if err != nil {
@@ -97,14 +121,14 @@ func memberShowCmd(t *terminal) *cobra.Command {
 			}
 			return t.answer(m, func() {
 				fmt.Fprintln(t.out, line(m.Name))
-				t.fields("standing", standing(m), "since", t.whenSet(m.Since), "offices", offices(m), "sponsor",
-					nameOf(m.Sponsor),
-					"heard", t.whenSet(m.Heard), "id", m.ID.String())
+				t.fields("status", t.standing(m), "since", t.whenSet(m.Since), "roles", roles(m, t.word),
+					"invited by", nameOf(m.Sponsor), "last seen", t.whenSet(m.Heard), "id", m.ID.String())
 				for _, f := range m.Former {
-					t.fields("before", f.Name+", until "+t.whenSet(f.Until)+", by the act "+t.id(f.Act.String()))
+					t.fields("formerly", t.tr("%s (changed %s, record %s)",
+						f.Name, t.whenSet(f.Until), t.id(f.Act.String())))
 				}
 				for _, d := range m.Devices {
-					t.fields("computer", deviceText(d))
+					t.fields("device", t.deviceText(d))
 				}
 			})
 		},
@@ -113,11 +137,11 @@ func memberShowCmd(t *terminal) *cobra.Command {
 
 func memberRegisterCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "register [ID]", Short: "Who was what in the co-op, as of a decision or now",
+		Use: "register [ID]", Short: "Show the register of members, now or as of a decision",
 		Args: args(cobra.MaximumNArgs(1)),
-		Long: `Shows the register of members: who is a member, an associate or resting, who left or was
-expelled, since when, and by which decision or other act. With the ID of a decision, or of any
-record, it is as it was once that had its effect. All days are by the clocks of who signed.`,
+		Long: `Shows each person's status, when it began, and the decision or record that set it. Give
+the ID of a decision or any other record to see the register just after it took effect.
+Dates come from the clock of the device that signed each record.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			out, err := whole(t, c.Context(), api.RegisterR, api.RegisterQ{AsOf: strings.Join(a, "")})
 			if err != nil {
@@ -133,31 +157,31 @@ func (t *terminal) register(out api.RegisterA) {
 	for _, p := range out.People {
 		by, title, _ := t.decided(p.Decision, p.Act.String())
 		rows = append(rows, []string{
-			t.id(p.ID.String()), line(p.Name), p.Standing, t.when(p.Since), t.when(p.Joined), by, title,
+			t.id(p.ID.String()), line(p.Name), t.cell(p.Standing), t.when(p.Since), t.when(p.Joined), by, title,
 		})
 	}
-	t.table([]string{"ID", "NAME", "STANDING", "SINCE", "JOINED", "BY", ""}, rows)
+	t.table([]string{"ID", "NAME", "STATUS", "SINCE", "JOINED", "RECORD", ""}, rows)
 	if out.Final {
-		t.note("✓ as of %s; it is final", t.when(out.Time))
+		t.note("✓ confirmed (last change: %s)", t.when(out.Time))
 		return
 	}
-	t.note("! as of %s; not all of it is in the minutes yet, so it may change", t.when(out.Time))
+	t.note("! some entries are pending and may change (last change: %s)", t.when(out.Time))
 }
 
-func deviceText(d api.Device) string {
-	s := d.Name + ", " + d.State
+func (t *terminal) deviceText(d api.Device) string {
+	s := d.Name + ", " + t.word(d.State)
 	if d.Teller {
-		s += ", keeps the minutes"
+		s += ", " + t.word("teller")
 	}
 	if d.Here {
-		s += ", this computer"
+		s += ", " + t.tr("this computer")
 	}
 	return s
 }
 
 func memberProposeCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "propose NAME…", Short: "Propose that associates become members", Args: args(cobra.MinimumNArgs(1)),
+		Use: "propose NAME…", Short: "Propose guests for membership", Args: args(cobra.MinimumNArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error { return t.propose(c.Context(), a) },
 	}
 }
@@ -169,13 +193,13 @@ func (t *terminal) propose(ctx context.Context, people []string) error {
 		if err != nil {
 			return err
 		}
-		return t.made(m, "proposed", voteOnIt)
+		return t.made(m, "proposal opened", voteOnIt)
 	})
 }
 
 func memberWaitingCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "waiting", Short: "Show who asks this node to be let in", Args: args(cobra.NoArgs),
+		Use: "waiting", Short: "List join requests", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.NewcomersR, api.Nothing{})
 			if err != nil {
@@ -190,8 +214,8 @@ func (t *terminal) newcomers(out api.NewcomersA) {
 	var rows [][]string
 	for _, n := range out.Newcomers {
 		if t.tty && !t.quiet { // the words must not be cut
-			fmt.Fprintf(t.out, "%s, on %s\n", line(n.Name), line(n.Device))
-			t.fields("card", n.ID.Short(), "words", n.Words, "since", t.when(n.Seen), "asks", n.Asks.Text,
+			fmt.Fprintf(t.out, "%s (%s)\n", line(n.Name), line(n.Device))
+			t.fields("id", n.ID.Short(), "code", n.Words, "since", t.when(n.Seen), "details", n.Asks.Text,
 				"next", n.Asks.Hint)
 			continue
 		}
@@ -205,30 +229,51 @@ func (t *terminal) newcomers(out api.NewcomersA) {
 		t.table(nil, rows)
 	}
 	if len(out.Newcomers) > 0 {
-		t.note("  the words of each card stand on the screen that shows it: ask the person for them, by voice")
+		t.note("  before you approve, ask the person to read out the verification code on their screen")
 	}
 	if out.Hidden > 0 {
-		t.note("  and %s: whose words were told to you is found by them, --effect recover:NAME,ONE-TWO-THREE-FOUR",
-			count(out.Hidden, "more card"))
+		t.note("  requests not shown: %d. Select one by its verification code: "+
+			"--effect recover:NAME,ONE-TWO-THREE-FOUR", out.Hidden)
 	}
 }
 
 func memberAdmitCmd(t *terminal) *cobra.Command {
 	var w wish.Admit
 	c := &cobra.Command{
-		Use: "admit NAME|CARD", Short: "Admit somebody who waits, or carry their card to a sponsor",
+		Use: "admit NAME|REQUEST", Short: "Approve or forward a join request",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Admits somebody who waits, or carries their card to a sponsor. A card is named as
-"coop member waiting" shows it, or by its four words with hyphens between. Who has the name
-of somebody else, or nearly so, or was in the co-op before, is admitted with --yes: you know
-who it is.`,
+		Long: `Approves a join request. If you are not a membership admin, the request is forwarded to
+one. If the name matches or resembles that of a current or former member, check who is
+asking and add --yes.
+
+` + joinRequestHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Who = a[0]
 			return t.admit(c.Context(), w)
 		},
 	}
-	c.Flags().BoolVar(&w.Sure, "yes", false, "you know who it is, whatever the node says of the name")
+	c.Flags().BoolVar(&w.Sure, "yes", false, "confirm that you know who this is, despite the name")
 	return c
+}
+
+const joinRequestHelp = `Select the request by name, by its ID from "coop member waiting", or by its verification
+code with hyphens between the words.`
+
+func memberRefuseCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "refuse NAME|REQUEST", Short: "Decline a join request", Args: args(cobra.ExactArgs(1)),
+		Long: `Declines a join request on this computer. To stop further requests with the same code,
+revoke the invitation too.
+
+` + joinRequestHelp,
+		RunE: func(c *cobra.Command, a []string) error {
+			out, err := ask(t, c.Context(), api.RefuseR, api.RefuseQ{Who: a[0]})
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() { t.note("✓ declined the join request from %s", out.Name) })
+		},
+	}
 }
 
 // admit lets somebody in. Who is no sponsor only carries the card, and is told so.
@@ -239,72 +284,74 @@ func (t *terminal) admit(ctx context.Context, w wish.Admit) error {
 			return err
 		}
 		if m.Admitted == nil {
-			return t.made(m, "carried the card of "+w.Who+" to the sponsors, who can admit them")
+			return t.made(m, t.tr("forwarded the join request from %s to the membership admins", w.Who))
 		}
-		return t.made(m, "admitted "+m.Admitted.Name, "coop member propose "+m.Admitted.ID.Short())
+		return t.made(m, t.tr("%s has joined as a guest", m.Admitted.Name),
+			t.tr("to propose them for membership: coop member propose %s", m.Admitted.ID.Short()))
 	})
 }
 
 func memberRenameCmd(t *terminal) *cobra.Command {
 	var w wish.Rename
 	c := &cobra.Command{
-		Use: "rename NAME", Short: "Take another name", Args: args(cobra.ExactArgs(1)),
-		Long: `Takes another name, which stands from then on wherever people read of you. The name you
-have now stays with you for all to see, and who types it is told what you are called.`,
+		Use: "rename NAME", Short: "Change your name", Args: args(cobra.ExactArgs(1)),
+		Long: `Changes your name everywhere in the co-op. Your previous name stays visible in your
+details, and anyone who types it is told your new name.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Name = a[0]
-			return t.make(c.Context(), w, "you are called "+w.Name+" now")
+			return t.make(c.Context(), w, t.tr("your name is now %s", w.Name))
 		},
 	}
-	c.Flags().BoolVar(&w.Sure, "yes", false, "you want it although it looks like the name of somebody else")
+	c.Flags().BoolVar(&w.Sure, "yes", false, "use the name even if it resembles someone else's")
 	return c
 }
 
 func memberLeaveCmd(t *terminal) *cobra.Command {
 	var w wish.Leave
 	c := &cobra.Command{
-		Use: "leave --yes NAME-OF-THE-CO-OP", Short: "Leave the co-op", Args: args(cobra.NoArgs),
+		Use: "leave --yes CO-OP-NAME", Short: "Leave the co-op", Args: args(cobra.NoArgs),
+		Long: `Leaves the co-op. Settle your balance first, because you cannot make payments afterwards.
+With a new invitation and your recovery phrase, you can rejoin as a guest with the same
+account.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			s, err := ask(t, c.Context(), api.StatusR, api.StatusQ{})
 			if err != nil {
 				return err
 			}
 			if w.Coop == "" && s.Me != nil {
-				return usage("who leaves can come back only by an invite and with their 24 words, as an associate "+
-					"with the same account. Yours is at %s. To leave, name the co-op with --yes",
-					leftAt(s.Balances, "once you are gone"))
+				return hinted(usage("to rejoin later, you will need an invitation and your recovery phrase. %s",
+					t.finalBalance(s.Balances)), "to leave, add --yes %q", s.Coop.Name)
 			}
-			if err := t.make(c.Context(), w, "you left"); err != nil {
+			if err := t.make(c.Context(), w, "you have left the co-op"); err != nil {
 				return err
 			}
-			t.note("  your account is at %s", leftAt(s.Balances, "now"))
+			t.note("  %s", t.finalBalance(s.Balances))
 			return nil
 		},
 	}
-	c.Flags().StringVar(&w.Coop, "yes", "", "the name of the co-op, to show that you mean it")
+	c.Flags().StringVar(&w.Coop, "yes", "", "the co-op's name, to confirm")
 	return c
 }
 
-// leftAt says what the account of somebody who leaves is at: it stays so.
-func leftAt(balances []api.Balance, when string) string {
+// finalBalance describes the balance that stays on the account of someone who leaves.
+func (t *terminal) finalBalance(balances []api.Balance) string {
 	isZero := func(amount string) bool { return strings.Trim(amount, "0.") == "" }
 	var all []string
-	below := ""
+	owes := false
 	for _, b := range balances {
-		if isZero(b.Balance) && isZero(b.Reserved) {
-			continue
+		switch {
+		case !isZero(b.Reserved):
+			all = append(all, t.tr("%s (%s reserved for pending payments)", b.Sum, t.sum(b.Reserved, b.Unit)))
+		case !isZero(b.Balance):
+			all = append(all, b.Sum)
 		}
-		text := b.Sum
-		if !isZero(b.Reserved) {
-			text += " (less " + b.Reserved + " if what you paid is accepted)"
-		}
-		all = append(all, text)
-		if strings.HasPrefix(b.Balance, "-") {
-			below = ": what is below zero you owe the others"
-		}
+		owes = owes || strings.HasPrefix(b.Balance, "-")
 	}
-	if all == nil {
-		return "zero"
+	switch {
+	case all == nil:
+		return t.tr("Your balance is zero.")
+	case owes:
+		return t.tr("Your balance is %s. You owe the negative amount, and cannot settle it after leaving.", t.list(all))
 	}
-	return strings.Join(all, ", ") + ", and nobody can settle it " + when + below
+	return t.tr("Your balance is %s. You cannot spend it after leaving.", t.list(all))
 }

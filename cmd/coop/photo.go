@@ -30,7 +30,7 @@ func (t *terminal) addPhotos(ctx context.Context, names, files []string) (*[]str
 		}
 		p, err := ask(t, ctx, api.AddPhotoR, api.AddPhotoQ{Picture: b})
 		if err != nil {
-			e := *api.AsError(err)
+			e := *t.localize(err)
 			e.Text = path + ": " + e.Text
 			return nil, &e
 		}
@@ -55,7 +55,8 @@ func (t *terminal) changePhotos(c *cobra.Command, id, keep string, files []strin
 		for typed := range strings.FieldsFuncSeq(keep, func(r rune) bool { return r == ',' || r == ' ' }) {
 			n, err := strconv.Atoi(typed)
 			if err != nil || n < 1 || n > len(names) || slices.Contains(kept, names[n-1]) {
-				return nil, usage("%q is no photo of this listing, which has %d, or stands twice", typed, len(names))
+				return nil, usage("--keep-photos: %q is repeated or is not a photo number (photos in this listing: %d)",
+					typed, len(names))
 			}
 			kept = append(kept, names[n-1])
 		}
@@ -65,12 +66,12 @@ func (t *terminal) changePhotos(c *cobra.Command, id, keep string, files []strin
 }
 
 // photosOf says how large the photos of a listing are, and which are not on this computer.
-func photosOf(l api.Listing) string {
+func (t *terminal) photosOf(l api.Listing) string {
 	var all []string
 	for _, p := range l.Photos {
 		one := fmt.Sprintf("%d × %d", p.Width, p.Height)
 		if !p.LargeHere {
-			one += " (not on this computer)"
+			one = t.tr("%s (not downloaded yet)", one)
 		}
 		all = append(all, one)
 	}
@@ -80,15 +81,15 @@ func photosOf(l api.Listing) string {
 func exportPhotoCmd(t *terminal) *cobra.Command {
 	var number int
 	c := &cobra.Command{
-		Use: "photo ID FILE", Short: "Write a photo of a listing", Args: args(cobra.ExactArgs(2)),
-		Long: `Writes a photo of the listing ID as JPEG. FILE must not exist; - is standard output.`,
+		Use: "photo ID FILE", Short: "Export a listing's photo as a JPEG file", Args: args(cobra.ExactArgs(2)),
+		Long: "Export a listing's photo as a JPEG file\n\n" + newFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			l, err := ask(t, c.Context(), api.ListingR, api.IDQ{ID: a[0]})
 			if err != nil {
 				return err
 			}
 			if number < 1 || number > len(l.Photos) {
-				return api.AsError(reason.New("photo/number", number, len(l.Photos)))
+				return reason.New("photo/number", number, len(l.Photos))
 			}
 			p, err := ask(t, c.Context(), api.PhotoR, api.IDQ{ID: l.Photos[number-1].Large.String()})
 			if err != nil {
@@ -97,6 +98,6 @@ func exportPhotoCmd(t *terminal) *cobra.Command {
 			return t.export(a[1], p.JPEG)
 		},
 	}
-	c.Flags().IntVar(&number, "number", 1, "which of its photos")
+	c.Flags().IntVar(&number, "number", 1, "which photo to export")
 	return c
 }

@@ -8,19 +8,18 @@ import (
 
 func memberRecoverCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "recover WHO", Short: "Make a code for somebody who lost all computers", Args: args(cobra.ExactArgs(1)),
-		Long: `Makes a code for a member who has none of their computers any more. Who has the 24
-words joins with --words, and is in. Who has not joins without: their new computer makes
-new keys and shows a card at the doors of the co-op. The members decide whether it is
-them: they propose it with the card, which "coop member waiting" shows, and ask the
-person by voice for the four words of their card, which stand on both screens.`,
+		Use: "recover WHO", Short: "Create a recovery invitation for someone who lost all their devices",
+		Args: args(cobra.ExactArgs(1)),
+		Long: `Creates a code that restores a person's access. With their recovery phrase, they can join
+straight away. Without it, their new device sends a recovery request that the members must
+vote on. Find it with "coop member waiting", and ask the person to read out the
+verification code on their screen before you vote.`,
 		Example: "coop member recover Bo",
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.code(c, api.InviteQ{Of: a[0]},
-				"on their new computer, with their 24 words: coop join - --as NAME-OF-THE-COMPUTER --words -",
-				"without the words, which the members must decide: coop join - --as "+line(a[0]),
-				"both while your `coop up` runs here",
-				"if their words were stolen, with spare ones: coop join - --as "+line(a[0])+" --spare-words -")
+				t.tr("with their recovery phrase, they run: coop join - --as DEVICE-NAME --words -"),
+				t.tr("without it (the members must vote): coop join - --as %s", line(a[0])),
+				t.tr("if it was stolen and they have a spare phrase: coop join - --as %s --spare-words -", line(a[0])))
 		},
 	}
 }

@@ -27,8 +27,8 @@ import (
 )
 
 // fromFlag names the home of the old co-op, from which somebody goes on.
-func fromFlag(c *cobra.Command, from *string, does string) {
-	c.Flags().StringVar(from, "from", "", "home of the co-op that this one goes on from: "+does)
+func fromFlag(c *cobra.Command, from *string) {
+	c.Flags().StringVar(from, "from", "", "data folder of the previous co-op")
 }
 
 // readOld reads the co-op of another home of this computer.
@@ -37,12 +37,12 @@ func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) 
 		return start.ReadFormat0(dir)
 	}
 	if _, err := os.Stat(dir); err != nil {
-		return nil, failure(words.NotFound, "name the folder of the old co-op, which `coop up` prints behind \"ready\"",
-			"there is no home %s", dir)
+		return nil, failure(words.NotFound, "`coop home list` shows your data folders",
+			"the data folder %s does not exist", dir)
 	}
 	home, err := t.openInTurn(ctx, dir)
 	if reason.Is(err, keys.InUse) {
-		return nil, hinted(err, "the node of the old co-op must not run meanwhile: coop --home "+dir+" down")
+		return nil, hinted(err, "stop the previous co-op first: coop --home %s down", dir)
 	}
 	if err != nil {
 		return nil, err
@@ -68,7 +68,7 @@ func (t *terminal) keptWords(old *start.Old) (words string, err error) {
 		}
 	}
 	if old.Me.Spare != (record.ID{}) {
-		t.note("! your spare words do not come along: name them again there, with coop words spare --paper -")
+		t.note("! your spare recovery phrase is not carried over. Set it up again: coop words spare --paper -")
 	}
 	return old.Words(words)
 }
@@ -76,14 +76,14 @@ func (t *terminal) keptWords(old *start.Old) (words string, err error) {
 // refound founds the co-op that succeeds an old one, or shows what it would begin with.
 func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, yes bool) error {
 	if len(in.Units) > 0 {
-		return usage("the units of the old co-op stay: say --from without --unit")
+		return usage("--unit cannot be used with --from, because the new co-op keeps the previous currencies")
 	}
 	old, err := t.readOld(ctx, from)
 	if err != nil {
 		return err
 	}
 	if was := old.State.People.Name; in.Name != "" && in.Name != was {
-		t.note("! the new co-op is called %s, the old one %s: tell the others, who know it by its name", in.Name, was)
+		t.note("! the name changes from %s to %s. Tell the other members", was, in.Name)
 	}
 	if !yes {
 		return t.showSuccession(old, in.Name)
@@ -100,7 +100,7 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 			return "", err
 		}
 		return "", old.CarryInto(home, restoreTitle, t.now())
-	}, "the co-op is founded anew; your 24 words stay the same")
+	}, t.tr("created the new co-op. Your recovery phrase stays the same"))
 	if err != nil {
 		return err
 	}
@@ -113,9 +113,8 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 	}
 	left, err := t.carryOffline(ctx, dir)
 	t.showUncarried(describeUncarried(left))
-	t.next(strings.NewReplacer("HERE", "coop --home "+dir), []string{
-		"HERE up", "for each of the others: HERE invite; they say: coop join - --from THEIR-OLD-HOME",
-	})
+	t.note("  next: %s", "coop --home "+dir+" up")
+	t.note("  next: invite the others with `coop --home %s invite`. They run: coop join - --from OLD-FOLDER", dir)
 	return err
 }
 
@@ -141,7 +140,7 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 			err = old.CarryInto(home, restoreTitle, t.now())
 		}
 		return words, err
-	}, "this computer has its keys")
+	}, t.tr("created your join request"))
 }
 
 // bring makes the person's listings of the old co-op anew in this one.
@@ -194,11 +193,11 @@ func (t *terminal) importFrom(ctx context.Context, from string) error {
 func (t *terminal) bringListings(ctx context.Context, old *start.Old, from string) error {
 	out, err := t.bring(ctx, old)
 	if err != nil {
-		e := api.AsError(err)
-		return failure(e.Status, "bring them later: coop listing import --from "+from,
-			"this computer has its keys, but your listings were not brought: %s", said(&e.Said))
+		e := t.localize(err)
+		return hinted(failure(e.Status, "", "this computer is set up, but your listings could not be copied: %s",
+			said(&e.Said)), "to copy them later: coop listing import --from %s", from)
 	}
-	t.note("✓ %s of yours brought", count(len(out.IDs), "listing"))
+	t.noteImported(len(out.IDs))
 	return nil
 }
 
@@ -228,15 +227,15 @@ func (t *terminal) arrived(s *served, old *start.Old, from string) error {
 		return err
 	}
 	for _, why := range differs {
-		t.note("! %s", api.AsError(why).Text)
+		t.note("! %s", t.localize(why).Text)
 	}
 	switch {
 	case len(differs) == 0:
-		t.note("✓ everybody has here what your old home says")
+		t.note("✓ all opening balances match your previous data folder")
 	case f.Succeeds.Frontier == old.State.Frontier:
-		t.note("! your old home holds the same records as the founders': ask them why")
+		t.note("! you and the founder have the same records, so ask the founder about these differences")
 	default:
-		t.note("! your old home holds other records than the founders': that may be why")
+		t.note("! you and the founder have different records, which may explain these differences")
 	}
 	if err := t.bringListings(s.stopped, old, from); err != nil {
 		return err
@@ -259,10 +258,9 @@ func (t *terminal) recognised(s *served) error {
 	if slices.ContainsFunc(f.Opening, taken) {
 		return nil
 	}
-	t.note("! these 24 words belong to nobody whom %s took along from the old co-op: "+
-		"you are here as somebody new", f.Name)
-	t.note("  next: if you should be one of them, say coop member leave, " +
-		"and join from an empty home with the right words or --from OLD-HOME")
+	t.note("! this recovery phrase does not match anyone carried over to %s, so you have a new account", f.Name)
+	t.note("  next: to get your previous account, run `coop member leave`. " +
+		"Then join from an empty data folder with the right phrase or with --from")
 	return nil
 }
 
@@ -301,7 +299,8 @@ func (t *terminal) showSuccession(old *start.Old, name string) error {
 	if err := t.answer(p, func() { t.preview(p) }); err != nil {
 		return err
 	}
-	return hinted(usage("nothing is founded yet"), "if the new co-op shall begin so, say it again with --yes")
+	return hinted(usage("this is a preview. The co-op has not been created"),
+		"to create it, run the command again with --yes")
 }
 
 func preview(old *start.Old, name string) (out succession, err error) {
@@ -360,33 +359,33 @@ func amounts(units []member.Unit, balances []int64) []api.Amount {
 }
 
 func (t *terminal) preview(p succession) {
-	head, rows := []string{"NAME", "BEGINS AS"}, [][]string{}
+	head, rows := []string{msg("NAME"), msg("STATUS")}, [][]string{}
 	for _, s := range append(p.People, p.Treasury) {
-		row := []string{line(s.Name), s.Standing}
+		row := []string{t.accountName(api.Who{Name: s.Name}), t.cell(s.Standing)}
 		for _, b := range s.Balances {
-			row = append(row, b.Amount+" "+b.Unit)
+			row = append(row, t.amount(b.Amount, b.Unit))
 		}
 		rows = append(rows, row)
 	}
 	for _, b := range p.Treasury.Balances {
-		head = append(head, strings.ToUpper(b.Unit))
+		head = append(head, strings.ToUpper(t.unit(b.Unit)))
 	}
 	t.table(head, rows)
 	for _, s := range p.Gone {
-		t.note("  %s %s: their account goes to the treasury (%s)", s.Name, s.Standing, amountsOf(s.Balances))
+		t.note("  the treasury takes over the balance of %s (%s): %s", s.Name, t.word(s.Standing), t.sums(s.Balances))
 	}
-	t.note("  taken from the %s this home holds, %s among them that the minutes do not have",
-		count(p.Records, "record"), count(p.Provisional, "act"))
-	left := ""
-	for _, l := range []struct {
-		n  int
-		of string
-	}{{p.LeftOut.Unanswered, "unanswered payment"}, {p.LeftOut.Open, "open proposal"},
-		{p.LeftOut.Budgets, "budget line"},
-		{p.LeftOut.Limits, "own credit limit"}, {p.LeftOut.Offices, "office"}} {
-		if l.n > 0 {
-			left += count(l.n, l.of) + ", "
+	t.note("  based on %s in this data folder (pending changes included: %d)", t.countRecords(p.Records), p.Provisional)
+	var later []string
+	add := func(n int, one, many string) {
+		if n > 0 {
+			later = append(later, t.tr(oneOr(n, one, many), n))
 		}
 	}
-	t.note("  carried over as people join: %slistings and drafts; the history stays readable with coop past", left)
+	add(p.LeftOut.Unanswered, msg("%d pending payment"), msg("%d pending payments"))
+	add(p.LeftOut.Open, msg("%d open proposal"), msg("%d open proposals"))
+	add(p.LeftOut.Budgets, msg("%d budget item"), msg("%d budget items"))
+	add(p.LeftOut.Limits, msg("%d personal credit limit"), msg("%d personal credit limits"))
+	add(p.LeftOut.Offices, msg("%d role"), msg("%d roles"))
+	t.note("  carried over as people join: %s", strings.Join(append(later, t.tr("listings and drafts")), ", "))
+	t.note("  the history stays available with `coop past`")
 }

@@ -16,65 +16,74 @@ func deviceRevokeCmd(t *terminal) *cobra.Command {
 	var w wish.RevokeDevice
 	var words string
 	c := &cobra.Command{
-		Use: "revoke NAME [--seat-to OTHER] [--yes]", Short: "Take a lost or stolen computer out",
+		Use: "revoke NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Takes a computer of yours out: from there on nothing it signs counts. One that
-keeps the minutes passes its seat to another computer of yours in the same step.
-Where that seat is not this computer's own, it takes your 24 words, if they are
-not on this computer. The computer on which you type this is taken out only with
---yes.`,
+		Long: `Removes one of your devices. Anything it signs afterwards has no effect. This cannot be
+undone.
+
+If the device is a teller, use --seat-to to move that role to another of your devices.
+Unless you run the command on the teller itself, this requires your recovery phrase.`,
 		Example: "coop device revoke laptop --seat-to phone --words -",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if w.Words, err = t.wordsFrom(words); err != nil {
 				return err
 			}
 			w.Device = a[0]
-			done := "revoked " + w.Device
+			done := t.tr("removed %s", w.Device)
 			if w.SeatTo != "" {
-				done += "; " + w.SeatTo + " keeps the minutes"
+				done = t.tr("removed %s and made %s a teller", w.Device, w.SeatTo)
 			}
 			return t.make(c.Context(), w, done)
 		},
 	}
-	c.Flags().StringVar(&w.SeatTo, "seat-to", "", "the computer of yours that keeps the minutes from now on")
-	c.Flags().BoolVar(&w.Here, "yes", false, "you mean it, even if it is this very computer")
-	wordsFlag(c, &words, "words")
+	c.Flags().StringVar(&w.SeatTo, "seat-to", "", "your device that takes over as teller")
+	c.Flags().BoolVar(&w.Here, "yes", false, "confirm that you want to remove the computer you are using")
+	wordsFlag(c, &words)
 	return c
 }
 
 func deviceSeatCmd(t *terminal) *cobra.Command {
 	var words string
 	c := &cobra.Command{
-		Use: "seat NAME", Short: "Let another computer of yours keep the minutes", Args: args(cobra.ExactArgs(1)),
-		Long: `Passes your teller's seat to another computer of yours. The computer that has
-the seat can do so by itself; from another it takes your 24 words, if they are
-not on that one.`,
+		Use: "seat NAME", Short: "Move your teller role to another of your devices", Args: args(cobra.ExactArgs(1)),
+		Long: `Makes another of your devices confirm payments and votes instead of the current one.
+Unless you run the command on the teller itself, this requires your recovery phrase.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			phrase, err := t.wordsFrom(words)
 			if err != nil {
 				return err
 			}
-			return t.make(c.Context(), wish.PassSeat{To: a[0], Words: phrase}, a[0]+" keeps the minutes")
+			return t.make(c.Context(), wish.PassSeat{To: a[0], Words: phrase}, t.tr("made %s a teller", a[0]))
 		},
 	}
-	wordsFlag(c, &words, "words")
+	wordsFlag(c, &words)
 	return c
 }
 
-func wordsFlag(c *cobra.Command, words *string, name string) {
-	of := map[string]string{"old-words": " of before: of the co-op that this one goes on from, or that you left"}[name]
-	c.Flags().StringVar(words, name, "", "file with your 24 words"+of+"; - asks for them, or reads standard input")
+func deviceNameFlag(c *cobra.Command, name *string) {
+	c.Flags().StringVar(name, "device", "", "name for this device (default: its host name)")
 }
+
+// wordsFlag adds --words, whose value is meant for [terminal.wordsFrom].
+func wordsFlag(c *cobra.Command, file *string) {
+	c.Flags().StringVar(file, "words", "", "file with your recovery phrase (- to type it)")
+}
+
+// Prompts for [terminal.phraseFrom].
+var (
+	phrasePrompt      = msg("Enter the 24 words of your recovery phrase (hidden): ")
+	sparePhrasePrompt = msg("Enter the 24 words of your spare recovery phrase (hidden): ")
+)
 
 // wordsInPhrase is how many words are read from a person who types them.
 const wordsInPhrase = 24
 
 // wordsFrom reads the 24 words from a file, or with "-" from standard input: as
 // many lines as they take.
-func (t *terminal) wordsFrom(file string) (string, error) { return t.phraseFrom(file, "words") }
+func (t *terminal) wordsFrom(file string) (string, error) { return t.phraseFrom(file, phrasePrompt) }
 
 // phraseFrom is wordsFrom, and says which words it asks for.
-func (t *terminal) phraseFrom(file, which string) (string, error) {
+func (t *terminal) phraseFrom(file, prompt string) (string, error) {
 	if file == "" {
 		return "", nil
 	}
@@ -90,9 +99,7 @@ func (t *terminal) phraseFrom(file, which string) (string, error) {
 	lines := bufio.NewReader(io.LimitReader(in, 1<<16))
 	next := func() (string, error) { return lines.ReadString('\n') }
 	if file == "-" && t.asksPerson() {
-		next = func() (string, error) {
-			return t.hear("Type your 24 "+which+", in their order, on one line or more. They are not shown: ", true)
-		}
+		next = func() (string, error) { return t.hear(prompt, true) }
 	}
 	text, n := "", 0
 	for err := error(nil); n < wordsInPhrase && err == nil; {
@@ -101,8 +108,11 @@ func (t *terminal) phraseFrom(file, which string) (string, error) {
 		text += line + "\n"
 		n += len(strings.FieldsFunc(line, func(c rune) bool { return !unicode.IsLetter(c) }))
 	}
+	if n == 0 && file == "-" {
+		return "", usage("no recovery phrase was entered")
+	}
 	if n == 0 {
-		return "", usage("there are no words in %s", map[bool]string{true: "standard input", false: file}[file == "-"])
+		return "", usage("%s does not contain a recovery phrase", file)
 	}
 	return text, nil
 }

@@ -27,19 +27,17 @@ func foundCmd(t *terminal) *cobra.Command {
 	var from string
 	var yes bool
 	c := &cobra.Command{
-		Use: "found --name NAME --as YOU", Short: "Make a co-op, with you as its first member",
+		Use: "found --name NAME --as YOU", Short: "Create a co-op",
 		GroupID: "start", Args: args(cobra.NoArgs),
-		Long: `Makes a co-op, with you as its first member.
+		Long: `Creates a co-op with you as its first member, and shows your recovery phrase.
 
-If too many tellers of your co-op are gone for good, found a new one with --from and
-the old home. Unless --home names another, it gets a free folder, which coop home list shows.
-It takes along name, purpose, units, bylaws, and all people with their balances, as the old
-home shows them; you keep your 24 words. Roles, limits, budgets, pending payments, drafts and
-open proposals follow as people join, and the history stays readable with coop past.
-Without --yes it only shows what the new co-op would begin with.
-The others join with an invite and --from. The old home stays as it is.`,
-		Example: `coop found --name "Willow Street" --as Ana --unit hour --unit euro
-coop found --from OLD-HOME --yes`,
+If a co-op has permanently lost too many tellers and members, use --from to continue it as a
+new one. Its name, purpose, currencies, bylaws, people and balances are copied, and you keep
+your recovery phrase. Roles, limits, budgets, pending payments, drafts and open proposals
+follow as people join with "coop join --from". The previous data folder is not changed, and
+the new co-op gets its own. Without --yes, the command only shows a preview.`,
+		Example: `coop create --name "Willow Street" --as Ana --unit hour --unit euro
+coop create --from OLD-FOLDER --yes`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			switch {
 			case from != "":
@@ -48,29 +46,30 @@ coop found --from OLD-HOME --yes`,
 				}
 				return t.refound(c.Context(), in, from, yes)
 			case yes:
-				return usage("--yes is for a co-op that goes on from another: say --from OLD-HOME")
+				return usage("--yes can only be used with --from")
 			case in.Name == "" || in.As == "":
-				return usage("say how the co-op is called, with --name, and you, with --as")
+				return hinted(usage("give the co-op's name with --name and your name with --as"),
+					`for example: coop create --name "Willow Street" --as Ana`)
 			}
 			if err := checkUnitNouns(in); err != nil {
 				return err
 			}
 			return t.begin(c.Context(), func(home *keys.Home, s *store.Store) (string, error) {
 				return start.Found(home, first(s), in, t.now())
-			}, in.Name+" is founded", "coop up", "in another terminal: coop invite")
+			}, t.tr("created %s", in.Name), msg("start Coop with: coop up"),
+				msg("in another terminal, invite people with: coop invite"))
 		},
 	}
 	fs := c.Flags()
-	fs.StringVar(&in.Name, "name", "", "of the co-op; with --from, if it shall have another than the old one")
+	fs.StringVar(&in.Name, "name", "", "name of the co-op")
 	fs.StringVar(&in.As, "as", "", "your name")
-	fs.StringVar(&in.Device, "device", "", "name of this computer (default: its host name)")
+	deviceNameFlag(c, &in.Device)
 	fs.StringVar(&in.Purpose, "purpose", "", "what the co-op is for")
-	fromFlag(c, &from, "take along people and balances")
-	fs.BoolVar(&yes, "yes", false, "with --from: the new co-op shall begin as it was shown")
+	fromFlag(c, &from)
+	fs.BoolVar(&yes, "yes", false, "with --from, create the co-op shown in the preview")
 	fs.StringArrayVar(&in.Units, "unit", nil,
-		"what it counts in, such as hour or euro; may be given many times; hour:2 has two decimals (default: hour)")
-	fs.StringArrayVar(&in.Bylaws, "bylaw", nil,
-		"CLAUSE=VALUE where a rule shall begin otherwise than `coop bylaws` shows; may be given many times")
+		"a currency, such as hour, euro or apple:0 for no decimals (repeatable; default: hour)")
+	fs.StringArrayVar(&in.Bylaws, "bylaw", nil, "an initial bylaw, such as quorum=40 (repeatable)")
 	return c
 }
 
@@ -125,7 +124,7 @@ func (t *terminal) begin(
 			fmt.Fprintln(t.out, out.ID)
 			return
 		}
-		fmt.Fprintf(t.err, "✓ %s\n", did)
+		fmt.Fprintln(t.err, t.marked("✓ "+line(did)))
 		t.showWords(words)
 		t.next(strings.NewReplacer(), next)
 	})
@@ -151,16 +150,17 @@ func (t *terminal) showWords(words string) {
 	if words == "" {
 		return
 	}
-	fmt.Fprintln(t.err, "\n  Write these 24 words on paper. With them you add computers and come back if all are lost.")
-	fmt.Fprintln(t.err, "  Whoever has them is you.")
+	fmt.Fprintf(t.err, "\n  %s\n  %s\n\n",
+		t.tr("This is your recovery phrase. Write it on paper and keep it safe."),
+		t.tr("You need it if you lose your devices. Anyone who has it can act as you."))
 	fmt.Fprintf(t.out, "%s\n", words)
-	fmt.Fprintln(t.err, "\n  They also stay on this computer, for `coop words show`, until you say: coop words forget")
+	fmt.Fprintf(t.err, "\n  %s\n\n", t.tr("`coop words show` shows it again until you run `coop words forget`."))
 }
 
 func wordsCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "words", Short: "The 24 words of your root key", GroupID: "people"}
+	c := &cobra.Command{Use: "words", Short: "Manage your recovery phrase", GroupID: "people"}
 	c.AddCommand(&cobra.Command{
-		Use: "show", Short: "Show the words, to write them on paper", Args: args(cobra.NoArgs),
+		Use: "show", Short: "Show your recovery phrase", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.WordsR, api.Nothing{})
 			if err != nil {
@@ -175,39 +175,40 @@ func wordsCmd(t *terminal) *cobra.Command {
 func spareWordsCmd(t *terminal) *cobra.Command {
 	var paper, words string
 	c := &cobra.Command{
-		Use: "spare [--paper -]", Short: "Make spare words, for when yours are stolen", Args: args(cobra.NoArgs),
-		Long: `Shows 24 new words. Write them on paper, then type them in with --paper: from then on they
-are your spare words, and nobody can name others. No computer keeps them.
+		Use: "spare [--paper -]", Short: "Set up a spare recovery phrase in case yours is stolen",
+		Args: args(cobra.NoArgs),
+		Long: `Shows a new phrase. Write it on paper, then enter it with --paper to activate it. It is not
+stored on any device and cannot be replaced.
 
-Whoever joins with them (coop join - --spare-words -) is you, and your present words and
-computers are out. So keep that paper elsewhere than the other, and at least as well.`,
+Anyone who has the spare phrase can take over your account, which disables your current
+phrase and devices. Keep it safe, in a different place from your recovery phrase.`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if paper == "" {
 				out := api.WordsA{Words: start.NewWords(), Asked: []int{}}
 				return t.answer(out, func() {
 					fmt.Fprintln(t.out, out.Words)
-					t.note("  next: write them on paper, and type them in from there: coop words spare --paper -")
+					t.note("  next: write this phrase on paper, then activate it: coop words spare --paper -")
 				})
 			}
 			var w wish.NameSpare
-			if w.Spare, err = t.phraseFrom(paper, "spare words"); err != nil {
+			if w.Spare, err = t.phraseFrom(paper, sparePhrasePrompt); err != nil {
 				return err
 			}
 			if w.Words, err = t.wordsFrom(words); err != nil {
 				return err
 			}
-			return t.make(c.Context(), w, "these are your spare words")
+			return t.make(c.Context(), w, "spare recovery phrase activated")
 		},
 	}
-	c.Flags().StringVar(&paper, "paper", "", "file with the spare words; - asks for them, or reads standard input")
-	wordsFlag(c, &words, "words")
+	c.Flags().StringVar(&paper, "paper", "", "file with your spare recovery phrase (- to type it)")
+	wordsFlag(c, &words)
 	return c
 }
 
 func forgetWordsCmd(t *terminal) *cobra.Command {
 	var yes bool
 	c := &cobra.Command{
-		Use: "forget [--yes]", Short: "Take the words off this computer, once they are on paper",
+		Use: "forget [--yes]", Short: "Remove your recovery phrase from this computer after writing it down",
 		Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			var q api.ForgetWordsQ
@@ -220,10 +221,10 @@ func forgetWordsCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.note("✓ the words are no longer on this computer") })
+			return t.answer(out, func() { t.note("✓ removed your recovery phrase from this computer") })
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, "they are on paper: ask nothing")
+	c.Flags().BoolVar(&yes, "yes", false, "confirm that you have written it down")
 	return c
 }
 
@@ -234,11 +235,11 @@ func (t *terminal) askPaper(ctx context.Context) (paper string, err error) {
 		return "", err
 	}
 	if t.json || t.quiet || !t.asksPerson() {
-		return "", hinted(usage("without the paper nothing brings these words back"),
-			"if they are on paper, say it again with --yes")
+		return "", hinted(usage("once removed, your recovery phrase cannot be shown again"),
+			"if you have written it down, run the command again with --yes")
 	}
 	for _, n := range words.Asked {
-		word, err := t.hear(fmt.Sprintf("Word %d on your paper: ", n), false)
+		word, err := t.hear(t.tr("Word %d on your paper: ", n), false)
 		if err != nil {
 			return "", err
 		}

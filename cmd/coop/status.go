@@ -13,7 +13,7 @@ func statusCmd(t *terminal) *cobra.Command {
 	var q api.StatusQ
 	var dismiss api.DismissQ
 	c := &cobra.Command{
-		Use: "status", Short: "Who you are, how the node is, and what waits for you",
+		Use: "status", Short: "Show your balance, tasks and sync status",
 		GroupID: "node", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if c.Flags().Changed("dismiss") {
@@ -28,8 +28,8 @@ func statusCmd(t *terminal) *cobra.Command {
 			return t.answer(s, func() { t.status(s) })
 		},
 	}
-	c.Flags().BoolVar(&q.Full, "full", false, "also what engineers compare between computers: records, digest, tellers")
-	c.Flags().StringVar(&dismiss.Key, "dismiss", "", "first dismiss the task with this `key`, on this computer")
+	c.Flags().BoolVar(&q.Full, "full", false, "include technical details, for comparing devices")
+	c.Flags().StringVar(&dismiss.Key, "dismiss", "", "dismiss the task or checklist with this `key`")
 	return c
 }
 
@@ -44,7 +44,7 @@ func few[T any](t *terminal, kind string, all []T, besides int, others string, s
 		show(one)
 	}
 	if more := len(all) - most + besides; more > 0 {
-		t.fields(kind, fmt.Sprintf("%d more   %s", more, others))
+		t.fields(kind, strings.TrimSpace(t.tr("%d more", more)+"   "+others))
 	}
 }
 
@@ -61,21 +61,15 @@ func (t *terminal) status(s api.Status) {
 		return
 	}
 	fmt.Fprintln(t.out, line(s.Coop.Name))
-	t.fields("you", strings.Join(append([]string{s.Me.Name, s.Standing}, s.Offices...), ", "), "sync", t.syncWord(s))
+	you := []string{s.Me.Name, t.word(s.Standing)}
+	for _, role := range s.Offices {
+		you = append(you, t.word(role))
+	}
+	t.fields("you", strings.Join(you, ", "), "sync", t.syncWord(s))
 	if s.Standing == "resting" {
-		t.fields("resting", "you were silent, so proposals do not count you; "+
-			"your next vote, payment or proposal makes you vote again")
+		t.fields("inactive", t.tr("you do not count as a voter until you next vote, pay or open a proposal"))
 	}
-	for _, b := range s.Balances {
-		final := ""
-		if b.Minuted != b.Balance {
-			final = "; final is " + b.Minuted
-		}
-		t.fields("balance", b.Sum+", can pay "+b.Available+final)
-	}
-	if s.OutOfReach != nil && len(s.Balances) > 0 {
-		t.fields("offline", said(s.OutOfReach)+"; the bylaws limit what you can pay until then")
-	}
+	t.printOwnBalances(s)
 	t.provisional(s)
 	for _, limit := range s.Limits {
 		t.fields("limit", said(limit))
@@ -84,87 +78,99 @@ func (t *terminal) status(s api.Status) {
 		t.fields("delayed", said(d.Why))
 	}
 	t.printTasks(s)
-	few(t, "gone", s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
-		t.fields("gone", fmt.Sprintf("%s, owing %s", d.Who.Name, amountsOf(d.Owes)))
+	few(t, msg("debt"), s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
+		t.fields("debt", t.tr("%s owes %s", d.Who.Name, t.sums(d.Owes)))
 	})
+	t.printReminders(s)
+	t.full(s)
+	t.printChecklist(s.Checklist)
+}
+
+// printOwnBalances prints the user's balance in each currency, with the confirmed balance if that differs.
+func (t *terminal) printOwnBalances(s api.Status) {
+	for _, b := range s.Balances {
+		available := t.sum(b.Available, b.Unit)
+		if b.Minuted == b.Balance {
+			t.fields("balance", t.tr("%s (available: %s)", b.Sum, available))
+		} else {
+			t.fields("balance", t.tr("%s (available: %s; confirmed: %s)", b.Sum, available, t.sum(b.Minuted, b.Unit)))
+		}
+	}
+	if s.OutOfReach != nil && len(s.Balances) > 0 {
+		t.fields("offline", t.tr("the offline limit applies to your payments (%s)", said(s.OutOfReach)))
+	}
+}
+
+// printReminders prints what needs attention but is not a task.
+func (t *terminal) printReminders(s api.Status) {
 	if s.News > 0 {
-		t.fields("news", fmt.Sprintf("%d new   coop news", s.News))
+		t.fields("unread", t.tr(oneOr(s.News, "%d notification", "%d notifications"), s.News)+"   coop notifications")
 	}
 	t.fields("advice", said(s.Advice))
 	if n := s.Attention; n > 0 {
-		t.fields("trouble", count(n, "problem")+oneOr(n, " needs", " need")+" attention   coop trouble")
+		t.fields("problems", t.tr(oneOr(n, "%d needs attention", "%d need attention"), n)+"   coop problems")
 	}
 	for _, r := range s.Reseatings {
 		if len(r.Took) > 0 {
-			fmt.Fprintf(t.out, "! %s: coop tellers shows which\n", reseated(r))
+			fmt.Fprintf(t.out, "! %s   coop tellers\n", t.reseated(r))
 		}
 	}
-	if s.Words {
-		t.fields("words", "your 24 words are still on this computer: write them on paper (`coop words show`), "+
-			"then `coop words forget`")
+	if s.Words && !asksToSavePhrase(s.Checklist) {
+		t.fields("phrase", t.tr("your recovery phrase is still on this computer. "+
+			"Write it down (`coop words show`), then run `coop words forget`"))
 	}
 	if s.Locked {
-		t.fields("keys", "locked: coop keys unlock")
+		t.fields("keys", t.tr("locked")+"   coop keys unlock")
 	}
 	t.fields("backup", said(s.Backup))
-	t.full(s)
 }
 
-// outside is the status of a computer that nobody let in yet, or that was put out.
+// outside prints the status of a device that has not joined yet or is no longer in the co-op.
 func (t *terminal) outside(s api.Status) {
 	if s.DeviceName != "" {
 		fmt.Fprintln(t.out, line(s.Coop.Name))
-		t.fields("computer", s.DeviceName, "you", "nobody with this computer any more; what it holds can still be read",
-			"shut out", said(s.ShutOut))
+		t.fields("device", s.DeviceName, "you", t.tr("this device is no longer in the co-op. Its data is read-only"),
+			"refused", said(s.ShutOut))
 		if s.Former != nil {
 			for _, b := range s.Former.Balances {
-				t.fields("balance", fmt.Sprintf("%s (final)   coop ledger statement --unit %s", b.Sum, b.Unit))
+				t.fields("balance", t.tr("%s (final)", b.Sum)+"   coop ledger statement --unit "+b.Unit)
 			}
 		}
 		return
 	}
-	if left := receiving(s); left != "" && s.Broken == nil {
-		fmt.Fprintf(t.out, "joining: %s; there is nothing for you to do\n", left)
+	if left := t.receiving(s); left != "" && s.Broken == nil {
+		fmt.Fprintln(t.out, t.tr("joining (%s). No action is needed", left))
 		return
 	}
 	waits := said(s.Waits)
 	if s.Broken == nil {
-		fmt.Fprintln(t.out, "not admitted yet")
+		fmt.Fprintln(t.out, t.tr("you have not joined yet"))
 		if waits == "" && s.ShutOut == nil && len(s.Peers) == 0 {
-			waits = "somebody of the co-op; leave `coop up` running, or say `coop join` again"
+			waits = t.tr("no one in the co-op is online. Leave `coop up` running, or run `coop join` again")
 		}
 	}
-	t.fields("waits for", waits, "shut out", said(s.ShutOut), "card", sameWords(s.CardWords))
+	t.fields("waiting", waits, "refused", said(s.ShutOut), "code", t.verificationCode(s.CardWords))
 	if s.ShutOut != nil {
-		t.note("  %s", anotherCode)
+		t.note("  %s", t.tr(anotherCode))
 	}
 }
 
-// provisional says what waits for the tellers.
+// provisional prints how many changes await confirmation, and what the oldest is waiting for.
 func (t *terminal) provisional(s api.Status) {
 	if s.Provisional == 0 {
 		return
 	}
-	waiting := count(s.Provisional, "act") + " not in the minutes yet"
-	if s.Waiting != nil { // else they came into the minutes meanwhile
-		waiting += "; the first " + said(s.Waiting)
+	pending := t.tr(oneOr(s.Provisional, "%d change", "%d changes"), s.Provisional)
+	if s.Waiting != nil { // nil if they were confirmed while the status was being read
+		pending += " (" + said(s.Waiting) + ")"
 		if s.Stuck != nil {
-			waiting += "; should they be gone for good: coop tellers"
+			pending += "   " + t.tr("if the tellers are permanently unavailable: coop tellers")
 		}
 	}
-	t.fields("waiting", waiting)
+	t.fields("pending", pending)
 }
 
-// amountsOf writes amounts of several units: "2.00 hour and 4.50 euro".
-func amountsOf(all []api.Amount) string {
-	out := make([]string, len(all))
-	for i, a := range all {
-		out[i] = a.Amount + " " + a.Unit
-	}
-	return strings.Join(out, " and ")
-}
-
-// full shows what engineers compare between computers, if it was asked for.
+// full prints the technical details, if the status includes them.
 func (t *terminal) full(s api.Status) {
 	if s.Full == nil {
 		return
@@ -177,11 +183,11 @@ func (t *terminal) full(s api.Status) {
 	if s.Succeeds != nil {
 		succeeds = s.Succeeds.String()
 	}
-	t.fields("computer", s.DeviceName, "key", s.Device.String(), "co-op", s.Coop.ID.String(), "succeeds", succeeds,
-		"records", fmt.Sprintf("%d, of them %d in the minutes", s.Records, s.Minuted),
+	t.fields("device", s.DeviceName, "key", s.Device.String(), "co-op", s.Coop.ID.String(), "succeeds", succeeds,
+		"records", t.tr("%d (%d confirmed)", s.Records, s.Minuted),
 		"heads", strings.Join(heads, " "), "digest", s.Full.Digest, "people", said(s.Heard))
 	for _, one := range s.Full.Tellers {
-		t.fields("teller", fmt.Sprintf("%s (%s), last record: %s", one.Member.Name, one.Device, t.wrote(one)))
+		t.fields("teller", t.tr("%s (%s), last record: %s", one.Member.Name, one.Device, t.wrote(one, t.word)))
 	}
 }
 
@@ -199,19 +205,19 @@ func (t *terminal) syncWord(s api.Status) string {
 	}
 	switch {
 	case live == 0 && s.ShutOut != nil:
-		return "alone: " + said(s.ShutOut)
-	case live == 0 && s.Broken != nil && t.running(): // nothing is saved
-		return "alone: nobody reachable"
+		return t.tr("not connected: %s", said(s.ShutOut))
+	case live == 0 && s.Broken != nil && t.running(): // a broken node saves nothing, so promise nothing
+		return t.tr("no one else is online")
 	case live == 0 && s.Broken != nil:
-		return "no node runs here"
+		return t.tr("Coop is not running")
 	case live == 0 && !t.running():
-		return "no node runs here; what you do is saved, and shared when `coop up` runs"
+		return t.tr("Coop is not running. Your changes are saved and will sync when you run `coop up`")
 	case live == 0:
-		return "alone: nobody reachable; all you do is saved here and shared when somebody is"
+		return t.tr("no one else is online. Your changes are saved and will sync later")
 	case left > 0:
-		return fmt.Sprintf("syncing, %d records left", left)
+		return t.tr("syncing, records left: %d", left)
 	case equal == live:
-		return fmt.Sprintf("up to date with %s", count(live, "peer"))
+		return t.tr(oneOr(live, "up to date with %d device", "up to date with %d devices"), live)
 	}
-	return fmt.Sprintf("syncing with %d of %d peers", live-equal, live)
+	return t.tr("syncing with %d of %d devices", live-equal, live)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -12,30 +13,26 @@ import (
 // under the label "to do" as its sentence and the command that shows its subject.
 type taskFormat struct {
 	label   string
-	listAll string                    // the command that lists the tasks for which there is no room
-	command func(api.Task) string     // the command that does the task
-	print   func(*terminal, api.Task) // replaces the default line
+	listAll string                            // the command that lists the tasks for which there is no room
+	command func(api.Status, api.Task) string // the command that does the task
+	print   func(*terminal, api.Task)         // replaces the default line
 }
 
 var taskFormats = map[desk.TaskKind]taskFormat{
-	desk.TaskVote:    {label: "vote", listAll: "coop proposal list", print: (*terminal).printVoteTask},
-	desk.TaskConfirm: {label: "confirm", listAll: "coop ledger", print: (*terminal).printConfirmTask},
-	desk.TaskAdmit:   {label: "admit", listAll: "coop member waiting", print: (*terminal).printAdmitTask},
-	desk.TaskSettle:  {label: "settle", listAll: "coop listing list --mine", print: (*terminal).printSettleTask},
-	desk.TaskRemoveDevice: {label: "device", listAll: "coop device list", command: func(task api.Task) string {
-		command := "coop device revoke " + task.Device.Key.Short()
-		if task.Device.Teller {
-			command += " --seat-to THIS-COMPUTER"
-		}
-		return command
-	}},
-	desk.TaskPayExpense: {label: "to pay", command: func(task api.Task) string {
+	desk.TaskVote:    {label: msg("vote"), listAll: "coop proposal list", print: (*terminal).printVoteTask},
+	desk.TaskConfirm: {label: msg("accept"), listAll: "coop ledger", print: (*terminal).printConfirmTask},
+	desk.TaskAdmit:   {label: msg("approve"), listAll: "coop member waiting", print: (*terminal).printAdmitTask},
+	desk.TaskSettle: {
+		label: msg("conflict"), listAll: "coop listing list --mine", print: (*terminal).printSettleTask,
+	},
+	desk.TaskRemoveDevice: {label: msg("device"), listAll: "coop device list", command: removeDeviceCommand},
+	desk.TaskPayExpense: {label: msg("to pay"), command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger instalment %s --line %d", task.Budget.Proposal.Short(), task.Budget.Line)
 	}},
-	desk.TaskFinalBalance: {listAll: "coop ledger", command: func(task api.Task) string {
+	desk.TaskFinalBalance: {listAll: "coop ledger", command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger statement %s --unit %s", task.People[0].ID.Short(), task.Amounts[0].Unit)
 	}},
-	desk.TaskProposeMembers: {label: "guests", command: func(task api.Task) string {
+	desk.TaskProposeMembers: {label: msg("guests"), command: func(_ api.Status, task api.Task) string {
 		command := "coop member propose"
 		for _, guest := range task.People {
 			command += " " + guest.ID.Short()
@@ -44,12 +41,32 @@ var taskFormats = map[desk.TaskKind]taskFormat{
 	}},
 }
 
+// removeDeviceCommand returns the command that removes a task's device. If that device is a teller, the command
+// moves the role to this computer.
+func removeDeviceCommand(s api.Status, task api.Task) string {
+	command := "coop device remove " + task.Device.Key.Short()
+	if task.Device.Teller {
+		command += " --seat-to " + s.Device.Short()
+	}
+	return command
+}
+
+// offerDeviceRemoval ends a recovery by naming the user's earlier devices, each with the command that removes it.
+func (t *terminal) offerDeviceRemoval(s api.Status) {
+	for _, task := range s.Tasks {
+		if task.Kind == string(desk.TaskRemoveDevice) {
+			t.note("! %s", task.What.Text)
+			t.note("  next: %s", removeDeviceCommand(s, task))
+		}
+	}
+}
+
 // printTasks prints the user's tasks, each with the command that does it.
 func (t *terminal) printTasks(s api.Status) {
 	for _, group := range s.TaskGroups() {
 		format := taskFormats[group.Kind]
 		if format.label == "" {
-			format.label = "to do"
+			format.label = msg("to do")
 		}
 		if format.command == nil {
 			format.command = showSubjectCommand
@@ -59,17 +76,21 @@ func (t *terminal) printTasks(s api.Status) {
 				format.print(t, task)
 				return
 			}
-			text := task.What.Text + "   " + format.command(task)
+			text := task.What.Text + "   " + format.command(s, task)
 			if task.Dismiss != nil {
-				text += "   (to dismiss: coop status --dismiss " + task.Dismiss.Short() + ")"
+				text += "   (" + t.dismissHint(*task.Dismiss) + ")"
 			}
 			t.fields(format.label, strings.TrimSpace(text))
 		})
 	}
 }
 
+func (t *terminal) dismissHint(key record.ID) string {
+	return t.tr("to dismiss: coop status --dismiss %s", key.Short())
+}
+
 // showSubjectCommand returns the command that shows the subject of a task, or "" if there is none.
-func showSubjectCommand(task api.Task) string {
+func showSubjectCommand(_ api.Status, task api.Task) string {
 	switch {
 	case task.Proposal != nil:
 		return "coop proposal show " + task.Proposal.ID.Short()
@@ -84,21 +105,22 @@ func showSubjectCommand(task api.Task) string {
 func (t *terminal) printVoteTask(task api.Task) {
 	p, id := *task.Proposal, task.Proposal.ID.Short()
 	if p.Over {
-		t.fields("over", fmt.Sprintf("%s  %s   %s", id, p.Title, timeOver))
+		t.fields("vote", fmt.Sprintf("%s  %s   %s", id, displayTitle(p), t.tr(timeOver)))
 		return
 	}
-	t.fields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s yes|no|abstain", id, p.Title), "careful", unseats(p))
+	t.fields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s yes|no|abstain", id, displayTitle(p)),
+		"warning", t.unseats(p))
 }
 
 // printConfirmTask words a request differently from a payment, because accepting a request spends money.
 func (t *terminal) printConfirmTask(task api.Task) {
 	p, id := task.Payment, task.Payment.ID.Short()
 	if p.Asked {
-		t.fields("pay?", fmt.Sprintf("%s asks for %s%s   coop accept %s pays it, coop decline %[4]s",
-			p.To.Name, p.Sum, noted(p.Note), id))
+		t.fields("to pay", t.tr("%s requests %s", p.To.Name, p.Sum)+noted(p.Note)+"   "+
+			t.tr("to pay: coop accept %[1]s, to decline: coop decline %[1]s", id))
 		return
 	}
-	t.fields("confirm", fmt.Sprintf("%s from %s%s   coop accept %s", p.Sum, p.From.Name, noted(p.Note), id))
+	t.fields("accept", t.tr("%s from %s", p.Sum, p.From.Name)+noted(p.Note)+"   coop accept "+id)
 }
 
 // printAdmitTask adds the verification code to a recovery request, because nothing else identifies its sender.
@@ -107,10 +129,10 @@ func (t *terminal) printAdmitTask(task api.Task) {
 	if task.Newcomer.Of != nil {
 		text += fmt.Sprintf(": %q", task.Newcomer.Words)
 	}
-	t.fields("admit", strings.TrimSpace(text+"   "+task.What.Hint))
+	t.fields("approve", strings.TrimSpace(text+"   "+task.What.Hint))
 }
 
 func (t *terminal) printSettleTask(task api.Task) {
 	l := task.Listing
-	t.fields("settle", fmt.Sprintf("%s  %s   changed in two ways: coop listing show %[1]s", l.ID.Short(), l.Title))
+	t.fields("conflict", t.tr("%q has conflicting edits", l.Title)+"   coop listing show "+l.ID.Short())
 }

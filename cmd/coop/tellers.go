@@ -16,12 +16,14 @@ import (
 
 func tellersCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "tellers", Short: "Who keeps the minutes, and what to do when they are gone",
+		Use: "tellers", Short: "Show or replace the members who confirm payments and votes",
 		GroupID: "decide", Args: args(cobra.NoArgs),
-		Long: `Shows the tellers, when each last wrote something that is here, and the re-seatings
-there were. Tellers are changed by a proposal: coop proposal open --effect
-tellers:NAME,NAME. If so many are gone for good that nothing gets into the minutes, two
-thirds of the members put others in their place: coop tellers replace.`,
+		Long: `Tellers are the members whose computers confirm payments and votes. This command shows
+when each was last active, and any past replacements.
+
+Change the tellers with a proposal. If too many are permanently unavailable to confirm one,
+two thirds of the members can use "coop tellers replace".`,
+		Example: `coop proposal open --title "Choose tellers" --effect tellers:Ana,Bo,Chi`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.TellersR, api.Nothing{})
 			if err != nil {
@@ -45,10 +47,11 @@ func whereTeller(s api.Teller) string {
 	return ""
 }
 
-// wrote says when a teller last wrote.
-func (t *terminal) wrote(s api.Teller) string {
+// wrote returns the time of a teller's latest record. If there is none, it says so through [terminal.cell] or
+// [terminal.word].
+func (t *terminal) wrote(s api.Teller, word func(string) string) string {
 	if s.Wrote == nil {
-		return "nothing of theirs is here"
+		return word("nothing of theirs is here")
 	}
 	return t.when(*s.Wrote)
 }
@@ -56,19 +59,20 @@ func (t *terminal) wrote(s api.Teller) string {
 func (t *terminal) tellers(out api.TellersA) {
 	var rows [][]string
 	for _, s := range out.Tellers {
-		rows = append(rows, []string{line(s.Member.Name), line(s.Device), t.wrote(s), whereTeller(s)})
+		rows = append(rows, []string{line(s.Member.Name), line(s.Device), t.wrote(s, t.cell), t.cell(whereTeller(s))})
 	}
-	t.table([]string{"NAME", "COMPUTER", "LAST WROTE", ""}, rows)
-	needs := "nothing gets into the minutes without this computer"
+	t.table([]string{"NAME", "DEVICE", "LAST ACTIVE", ""}, rows)
 	if out.Needs > 1 {
-		needs = fmt.Sprintf("%d of them must be able to talk to each other", out.Needs)
+		t.note("  %d tellers must be online together to confirm changes", out.Needs)
+	} else {
+		t.note("  changes are confirmed only while this teller is online")
 	}
-	t.note("  %s; %s %s for the minutes", needs, count(out.Provisional, "act"), oneOr(out.Provisional, "waits", "wait"))
+	t.note("  pending changes: %d", out.Provisional)
 	if out.Advice != nil {
 		t.note("  advice: %s", said(out.Advice))
 	}
 	for _, r := range out.Reseatings {
-		t.note("! %s", reseated(r))
+		t.note("! %s", t.reseated(r))
 		for _, id := range r.Took {
 			t.note("    %s", t.id(id.String()))
 		}
@@ -76,11 +80,11 @@ func (t *terminal) tellers(out api.TellersA) {
 }
 
 // reseated says what a re-seating did.
-func reseated(r api.Reseating) string {
-	text := fmt.Sprintf("%s signed %s into the tellers' place", names(r.Signed), seats(r.Tellers))
-	if len(r.Took) > 0 {
-		text += fmt.Sprintf("; that took %s out of the minutes that had been final, to be ordered anew",
-			count(len(r.Took), "act"))
+func (t *terminal) reseated(r api.Reseating) string {
+	text := t.tr("the tellers were replaced with %s, signed by %s", seats(r.Tellers), names(r.Signed))
+	if n := len(r.Took); n > 0 {
+		text += ". " + t.tr(oneOr(n, "%d confirmed change had to be confirmed again",
+			"%d confirmed changes had to be confirmed again"), n)
 	}
 	return text
 }
@@ -94,45 +98,41 @@ func seats(ts []api.Seat) string {
 	return strings.Join(out, ", ")
 }
 
-const reseatMeans = `It takes two thirds of the members, and it cannot be undone but by another one. What is in
-the minutes stays; what waits is minuted by the new tellers. Should the old ones have
-brought more into the minutes than anybody here knows, that is taken back and ordered
-anew. So first try to reach them. Where more than a third of the members are lost, it cannot
-be done: those who are left found the co-op anew, coop found --from.`
+const reseatMeans = `A replacement needs two thirds of the members, and only another replacement can undo it.
+Try to reach the current tellers first: anything they confirmed that has not reached you
+becomes pending again, and its outcome may change. If more than a third of the members are
+unavailable, continue in a new co-op with "coop found --from".`
 
 func tellersReplaceCmd(t *terminal) *cobra.Command {
 	var yes bool
 	var in wish.ReplaceTellers
 	c := &cobra.Command{
-		Use: "replace FILE WHO… --yes", Short: "Put others in the tellers' place: make a file that the members sign",
+		Use: "replace FILE WHO… --yes", Short: "Start replacing tellers who are permanently unavailable",
 		Args: args(cobra.MinimumNArgs(2)),
-		Long: `Makes FILE, which says that these are the tellers from now on, and signs it. WHO is NAME or
-NAME/COMPUTER. Hand FILE from member to member, by a message or on a stick; each says
-coop tellers sign FILE. When enough have signed it is done by itself.
+		Long: `Creates and signs a file that names the new tellers. WHO is NAME or NAME/DEVICE. Pass the
+file from member to member, and have each run "coop tellers sign FILE". The replacement
+takes effect as soon as enough have signed.
 
 ` + reseatMeans,
 		RunE: func(c *cobra.Command, a []string) error {
 			in.Tellers = a[1:]
 			if !yes {
-				return usage("this puts %s in the place of the tellers, and you sign it: to do that, say --yes",
-					strings.Join(in.Tellers, ", "))
+				return hinted(usage("this signs a request to replace the tellers with %s", t.list(in.Tellers)),
+					"to continue, run the command again with --yes")
 			}
 			if _, err := os.Lstat(a[0]); err == nil {
-				return usage("%s exists: choose another name", a[0])
+				return errExists(a[0])
 			}
 			if !in.Force && !t.running() { // only a node that runs can look whether the tellers are there
 				return failure(words.Unavailable,
-					"start it with `coop up`, give it a minute to find them, and say this again; "+
-						"if you know that they are gone: --force",
-					"no node runs on this home, so it is not known whether the tellers can be reached")
+					"run `coop up`, wait a minute and try again. If you are sure they are gone, add --force",
+					"Coop is not running, so it cannot check whether the tellers are reachable")
 			}
 			return sign(t, c.Context(), a[0], api.ReplaceTellersR, in)
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, "you mean it, and sign it")
-	c.Flags().BoolVar(&in.Force, "force", false,
-		"although the tellers can be reached, or no node runs that could look: "+
-			"they are gone, or in the hands of others")
+	c.Flags().BoolVar(&yes, "yes", false, "sign the replacement")
+	c.Flags().BoolVar(&in.Force, "force", false, "do not check that the tellers are unreachable, as after a theft")
 	againFlag(c, &in.Again)
 	return c
 }
@@ -141,9 +141,9 @@ func tellersSignCmd(t *terminal) *cobra.Command {
 	var yes bool
 	var in wish.SignReseat
 	c := &cobra.Command{
-		Use: "sign FILE [--yes]", Short: "Sign others into the tellers' place", Args: args(cobra.ExactArgs(1)),
-		Long: `Shows what FILE says, and with --yes signs it and writes it back. When enough members have
-signed it is done by itself.
+		Use: "sign FILE [--yes]", Short: "Review or sign a teller replacement", Args: args(cobra.ExactArgs(1)),
+		Long: `Shows the replacement in FILE. With --yes, adds your signature to the file. The replacement
+takes effect as soon as enough members have signed.
 
 ` + reseatMeans,
 		RunE: func(c *cobra.Command, a []string) (err error) {
@@ -160,18 +160,18 @@ signed it is done by itself.
 			}
 			return t.answer(out, func() {
 				t.fields("tellers", seats(out.Tellers), "signed", names(out.Signed), "not yet", names(out.Missing),
-					"needs", fmt.Sprintf("%d members", out.Needs))
-				t.note("  to sign it, which cannot be taken back: coop tellers sign %s --yes", a[0])
+					"needs", t.tr(oneOr(out.Needs, "%d signature", "%d signatures"), out.Needs))
+				t.note("  a signature cannot be withdrawn. To sign: coop tellers sign %s --yes", a[0])
 			})
 		},
 	}
-	c.Flags().BoolVar(&yes, "yes", false, "sign it")
+	c.Flags().BoolVar(&yes, "yes", false, "sign the replacement")
 	againFlag(c, &in.Again)
 	return c
 }
 
 func againFlag(c *cobra.Command, again *bool) {
-	c.Flags().BoolVar(again, "again", false, "although this computer signed other tellers: nobody will finish that")
+	c.Flags().BoolVar(again, "again", false, "sign even though you signed another replacement, which was abandoned")
 }
 
 // sign has the node sign and writes what it signed to a file, whole, or says that it is done.
@@ -196,11 +196,10 @@ func sign[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, a
 // signed says how far a re-seating has come.
 func (t *terminal) signed(path string, out api.ReseatA) {
 	if out.ID != nil {
-		t.note("✓ enough have signed: the tellers are %s", seats(out.Tellers))
+		t.note("✓ enough members have signed. The tellers are now %s", seats(out.Tellers))
 		return
 	}
-	left := out.Needs - len(out.Signed)
-	t.note("✓ signed; %d of %d members have: %s", len(out.Signed), out.Needs, names(out.Signed))
-	t.note("  next: hand %s to %s of those who have not signed yet (%s), who %s: coop tellers sign %[1]s",
-		path, count(left, "member"), names(out.Missing), oneOr(left, "says", "say"))
+	t.note("✓ signed. Signatures so far: %d of %d (%s)", len(out.Signed), out.Needs, names(out.Signed))
+	t.note("  next: pass %s to someone who has not signed (%s). They run: coop tellers sign %[1]s",
+		path, names(out.Missing))
 }

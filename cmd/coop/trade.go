@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/coop/locale"
 	"coop/crdt/listing"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -18,7 +19,7 @@ import (
 
 func listingCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "listing", Short: "What members offer and need", GroupID: "trade", Aliases: []string{"listings"},
+		Use: "listing", Short: "Post and browse offers and requests", GroupID: "trade", Aliases: []string{"listings"},
 	}
 	c.AddCommand(listingAddCmd(t), listingListCmd(t), listingShowCmd(t), listingEditCmd(t), listingImportCmd(t),
 		listingCloseCmd(t), listingReopenCmd(t))
@@ -35,18 +36,17 @@ type listingFlags struct {
 
 func (f *listingFlags) bind(c *cobra.Command) {
 	fs := c.Flags()
-	fs.BoolVar(&f.offer, "offer", false, "you offer it")
-	fs.BoolVar(&f.need, "need", false, "you need it")
-	fs.StringVar(&f.title, "title", "", "one line")
-	fs.StringVar(&f.text, "text", "", "more about it, Markdown; - reads standard input")
-	fs.StringVar(&f.category, "category", "", "one word or two")
-	fs.StringVar(&f.tags, "tags", "", "words, with commas between them")
-	fs.StringVar(&f.price, "price", "", `"4.50 euro/kg", "2-3 hour", "gift", "swap for apples", or any words`)
-	fs.StringVar(&f.quantity, "quantity", "", "how much there is")
-	fs.StringVar(&f.place, "place", "", "where")
-	fs.StringVar(&f.expires, "expires", "", "30d, 12h, a date such as 2027-01-31, or never")
-	fs.StringArrayVar(&f.photos, "photo", nil, "a picture in a file, without where and when it was taken; "+
-		"may be given many times")
+	fs.BoolVar(&f.offer, "offer", false, "list something that you offer")
+	fs.BoolVar(&f.need, "need", false, "list something that you need")
+	fs.StringVar(&f.title, "title", "", "a short title")
+	fs.StringVar(&f.text, "text", "", "the text, in Markdown (- reads standard input)")
+	fs.StringVar(&f.category, "category", "", "a category, such as Bakery")
+	fs.StringVar(&f.tags, "tags", "", "tags, separated by commas")
+	fs.StringVar(&f.price, "price", "", `a price, such as "4.50 euro/kg", "2-3 hour", "gift" or "swap for apples"`)
+	fs.StringVar(&f.quantity, "quantity", "", "the quantity available")
+	fs.StringVar(&f.place, "place", "", "the location")
+	fs.StringVar(&f.expires, "expires", "", "when to hide the listing: 30d, 12h, 2027-01-31 or never")
+	fs.StringArrayVar(&f.photos, "photo", nil, "a photo file; its location and date are removed (repeatable)")
 }
 
 // read turns the flags that were given into what somebody says of a listing.
@@ -58,7 +58,7 @@ func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err 
 		return nil
 	}
 	if f.offer && f.need {
-		return l, usage("say --offer or --need, not both")
+		return l, usage("use either --offer or --need")
 	}
 	if c.Flags().Changed("text") {
 		if f.text, err = t.textFrom(f.text); err != nil {
@@ -107,11 +107,11 @@ func (t *terminal) expiry(s string) (int64, error) {
 	if day, ok := listing.ParseDay(s, time.Local); ok {
 		over := day.AddDate(0, 0, 1)
 		if over.Before(t.now()) {
-			return 0, usage("%s is over already", s)
+			return 0, usage("%s is in the past", s)
 		}
 		return over.UnixMilli(), nil
 	}
-	return 0, usage("%q is no time: write 30d, 12h, 2027-01-31 or never", s)
+	return 0, usage("--expires must be like 30d, 12h, 2027-01-31 or never, not %q", s)
 }
 
 // parseDuration reads Go's durations, and days.
@@ -120,13 +120,13 @@ func parseDuration(s string) (time.Duration, error) {
 	if days, ok := strings.CutSuffix(s, "d"); ok {
 		n, err := strconv.ParseUint(days, 10, 16)
 		if err != nil {
-			return 0, fmt.Errorf("%q is no number of days", days)
+			return 0, fmt.Errorf("%q is not a number of days", days)
 		}
 		hours = strconv.FormatUint(24*n, 10) + "h"
 	}
 	d, err := time.ParseDuration(hours)
 	if err == nil && d <= 0 {
-		err = fmt.Errorf("%s is no time from now", s)
+		err = fmt.Errorf("%s is not a positive duration", s)
 	}
 	return d, err
 }
@@ -134,12 +134,12 @@ func parseDuration(s string) (time.Duration, error) {
 func listingAddCmd(t *terminal) *cobra.Command {
 	var f listingFlags
 	c := &cobra.Command{
-		Use: "add --offer|--need --title T", Short: "Offer something, or say what you need",
+		Use: "add --offer|--need --title T", Short: "Post an offer or a request",
 		Example: `coop listing add --offer --title "Brown bread" --price "2.20 euro/piece" --category Bakery`,
 		Args:    args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !f.offer && !f.need {
-				return usage("say --offer or --need")
+				return usage("use either --offer or --need")
 			}
 			l, err := f.read(t, c)
 			if err == nil && len(f.photos) > 0 {
@@ -148,7 +148,7 @@ func listingAddCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.make(c.Context(), wish.AddListing{Listing: l}, "listed", "coop listing list --mine")
+			return t.make(c.Context(), wish.AddListing{Listing: l}, "listing published", "coop listing list --mine")
 		},
 	}
 	f.bind(c)
@@ -159,7 +159,8 @@ func listingEditCmd(t *terminal) *cobra.Command {
 	var f listingFlags
 	var keep, restore string
 	c := &cobra.Command{
-		Use: "edit ID", Short: "Change or renew a listing of yours", Args: args(cobra.ExactArgs(1)),
+		Use: "edit ID", Short: "Edit or renew your listing", Args: args(cobra.ExactArgs(1)),
+		Example: `coop listing edit k3fabcde --price "5 euro/kg" --expires 30d`,
 		RunE: func(c *cobra.Command, a []string) error {
 			l, err := f.read(t, c)
 			if err == nil && (len(f.photos) > 0 || c.Flags().Changed("keep-photos")) {
@@ -169,31 +170,31 @@ func listingEditCmd(t *terminal) *cobra.Command {
 				return err
 			}
 			if (l == wish.Listing{}) == (restore == "") {
-				return usage("say what to change, such as --price \"5 euro/kg\", or an edit to --restore")
+				return usage("give either the fields to change, such as --price, or an earlier version with --restore")
 			}
-			return t.make(c.Context(), wish.EditListing{ID: a[0], Listing: l, Restore: restore}, "changed")
+			return t.make(c.Context(), wish.EditListing{ID: a[0], Listing: l, Restore: restore}, "listing updated")
 		},
 	}
 	f.bind(c)
-	c.Flags().StringVar(&keep, "keep-photos", "", `which photos stay, in which order, such as "3,1"; "" is none`)
-	c.Flags().StringVar(&restore, "restore", "", "an edit, as coop history shows it: say again what it said then")
+	c.Flags().StringVar(&keep, "keep-photos", "", `the photos to keep, in order, such as "3,1" ("" removes all)`)
+	c.Flags().StringVar(&restore, "restore", "", `restore the version with this ID from "coop history"`)
 	return c
 }
 
 func listingCloseCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "close ID", Short: "Close a listing of yours", Args: args(cobra.ExactArgs(1)),
+		Use: "close ID", Short: "Close your listing", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.make(c.Context(), wish.CloseListing{ID: a[0]}, "closed")
+			return t.make(c.Context(), wish.CloseListing{ID: a[0]}, "listing closed")
 		},
 	}
 }
 
 func listingReopenCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "reopen ID", Short: "Open a closed listing of yours again", Args: args(cobra.ExactArgs(1)),
+		Use: "reopen ID", Short: "Reopen your closed listing", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.make(c.Context(), wish.ReopenListing{ID: a[0]}, "reopened")
+			return t.make(c.Context(), wish.ReopenListing{ID: a[0]}, "listing reopened")
 		},
 	}
 }
@@ -201,27 +202,36 @@ func listingReopenCmd(t *terminal) *cobra.Command {
 func listingListCmd(t *terminal) *cobra.Command {
 	var q api.ListingsQ
 	c := &cobra.Command{
-		Use: "list", Short: "Show the listings", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
+		Use: "list", Short: "Browse and search listings", Aliases: []string{"ls"}, Args: args(cobra.NoArgs),
+		Example: "coop listing list --search bread --sort price",
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := oneOf("kind", q.Kind, string(listing.Offer), string(listing.Need)); err != nil {
+				return err
+			}
+			if err := oneOf("sort", q.Sort, api.SortTitle, api.SortNewest, api.SortPrice); err != nil {
 				return err
 			}
 			out, err := whole(t, c.Context(), api.ListingsR, q)
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.listings(out.Listings) })
+			return t.answer(out, func() {
+				t.listings(out.Listings)
+				t.warn(out.Incomplete)
+			})
 		},
 	}
-	c.Flags().StringVar(&q.Search, "search", "", "words that must all be in it")
-	c.Flags().StringVar(&q.Kind, "kind", "", "only this kind: offer or need")
-	c.Flags().StringVar(&q.Category, "category", "", "only this category")
-	c.Flags().StringVar(&q.Tag, "tag", "", "only what has this tag")
-	c.Flags().StringVar(&q.Owner, "by", "", "only those of this person")
-	c.Flags().BoolVar(&q.Mine, "mine", false, "only yours")
-	c.Flags().BoolVar(&q.All, "all", false, "also those that are closed or over")
-	c.Flags().BoolVar(&q.Hidden, "hidden", false, "also those that are hidden")
-	c.Flags().BoolVar(&q.Newest, "newest", false, "the latest first, not by title")
+	c.Flags().StringVar(&q.Search, "search", "", "show listings that contain all of these words")
+	c.Flags().StringVar(&q.Kind, "kind", "", "filter by kind: offer or need")
+	c.Flags().StringVar(&q.Category, "category", "", "filter by category")
+	c.Flags().StringVar(&q.Tag, "tag", "", "filter by tag")
+	c.Flags().StringVar(&q.Owner, "by", "", "filter by author")
+	c.Flags().BoolVar(&q.Mine, "mine", false, "show only your listings")
+	c.Flags().BoolVar(&q.All, "all", false, "include closed and expired listings")
+	c.Flags().BoolVar(&q.Hidden, "hidden", false, "include hidden listings")
+	c.Flags().StringVar(&q.Sort, "sort", "", "sort by title, newest or price (default: title)")
+	c.Flags().BoolVar(&q.Newest, "newest", false, "same as --sort newest")
+	atMostOne(c, "sort", "newest")
 	return c
 }
 
@@ -229,39 +239,38 @@ func (t *terminal) listings(all []api.Listing) {
 	var rows [][]string
 	for _, l := range all {
 		rows = append(rows, []string{
-			t.id(l.ID.String()), l.Kind, line(l.Title), line(l.Price), line(l.Category), line(l.Owner.Name),
-			t.listingStatus(l),
+			t.id(l.ID.String()), t.cell(l.Kind), line(l.Title), line(t.price(l.Price)), line(l.Category),
+			line(l.Owner.Name), listingStatus(l, t.cell),
 		})
 	}
 	t.table([]string{"ID", "KIND", "TITLE", "PRICE", "CATEGORY", "BY", "STATUS"}, rows)
-	t.note("%s", count(len(rows), "listing"))
+	t.note(oneOr(len(rows), "%d listing", "%d listings"), len(rows))
 	if slices.ContainsFunc(all, func(l api.Listing) bool { return l.Apart != nil }) {
-		t.note("  next: what is apart was changed in two ways at the same time: coop listing show ID")
+		t.note("  next: to review conflicting edits: coop listing show ID")
 	}
 }
 
-// listingStatus says whether a listing is open, closed, or over by itself, that it is hidden, and that there is
-// something to settle in it.
-func (t *terminal) listingStatus(l api.Listing) string {
-	status := l.Status
-	if status == "open" && l.Over {
-		status = "over"
-	}
+// listingStatus describes the state of a listing, with each part worded by [terminal.cell] or [terminal.word].
+func listingStatus(l api.Listing, word func(string) string) string {
 	if l.Erasing {
-		return "to be erased"
+		return word("to be erased")
+	}
+	status := word(l.Status)
+	if l.Status == "open" && l.Over {
+		status = word("over")
 	}
 	if l.Hidden != nil {
-		status += ", hidden"
+		status += ", " + word("hidden")
 	}
 	if l.Apart != nil {
-		status += ", apart"
+		status += ", " + word("apart")
 	}
 	return status
 }
 
 func listingShowCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "show ID", Short: "Show one listing", Args: args(cobra.ExactArgs(1)),
+		Use: "show ID", Short: "Show a listing and its comments", Args: args(cobra.ExactArgs(1)),
 		RunE: func(c *cobra.Command, a []string) error {
 			l, err := ask(t, c.Context(), api.ListingR, api.IDQ{ID: a[0]})
 			if err != nil {
@@ -273,16 +282,16 @@ func listingShowCmd(t *terminal) *cobra.Command {
 }
 
 func (t *terminal) listing(l api.Listing) {
-	fmt.Fprintf(t.out, "%s: %s\n", l.Kind, line(l.Title))
-	t.fields("price", l.Price, "quantity", l.Quantity, "category", l.Category, "tags", strings.Join(l.Tags, ", "),
-		"place", l.Place, "photos", photosOf(l), "code", l.Code, "list", l.List, "by", l.Owner.Name,
-		"status", t.listingStatus(l), "hidden", t.hidden(l.Hidden), "expires", t.whenSet(l.Expires),
+	fmt.Fprintf(t.out, "%s: %s\n", t.word(l.Kind), line(l.Title))
+	t.fields("price", t.price(l.Price), "quantity", l.Quantity, "category", l.Category,
+		"tags", strings.Join(l.Tags, ", "), "place", l.Place, "photos", t.photosOf(l), "code", l.Code, "list", l.List,
+		"by", l.Owner.Name, "status", listingStatus(l, t.word), "", t.hidden(l.Hidden), "expires", t.whenSet(l.Expires),
 		"id", l.ID.String())
 	for _, a := range l.Apart {
-		t.fields("apart", t.apart(a))
+		t.fields("conflict", t.apart(a))
 	}
 	if l.Apart != nil {
-		t.note("  next: say what counts: coop listing edit, close or reopen")
+		t.note("  next: choose the version to keep with `coop listing edit`, `close` or `reopen`")
 	}
 	t.text(l.Text)
 	t.comments(l.ID, l.Comments, l.MoreComments)
@@ -296,18 +305,26 @@ func (t *terminal) apart(a api.Apart) string {
 		if v.Author != nil && v.Author.ID != a.Values[0].Author.ID || a.Field == "text" {
 			by = nameOf(v.Author)
 		}
-		values = append(values, fmt.Sprintf("%s (%s, %s)", cmp.Or(v.Value, "nothing"), by, t.whenSet(v.Time)))
+		values = append(values, fmt.Sprintf("%s (%s, %s)", cmp.Or(v.Value, t.tr("empty")), by, t.whenSet(v.Time)))
 	}
-	return a.Field + " became at the same time " + strings.Join(values, " and ")
+	return t.label(a.Field) + ": " + t.list(values)
 }
 
-// fields prints names and values, leaving out what is empty.
+// fields prints pairs of a label and a value, and skips empty values. It translates the labels.
 func (t *terminal) fields(pairs ...string) {
 	for i := 0; i < len(pairs); i += 2 {
 		if pairs[i+1] != "" {
-			fmt.Fprintf(t.out, "  %-10s %s\n", pairs[i], line(pairs[i+1]))
+			fmt.Fprintf(t.out, "  %-*s %s\n", t.labelWidth(), t.label(pairs[i]), line(pairs[i+1]))
 		}
 	}
+}
+
+// labelWidth returns the width of the label column in [terminal.fields]. Translated labels need more room.
+func (t *terminal) labelWidth() int {
+	if t.languageTag() == locale.English {
+		return 10
+	}
+	return 14
 }
 
 func (t *terminal) whenSet(at *time.Time) string {

@@ -11,13 +11,13 @@ import (
 
 func troubleCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "trouble", Short: "What was cheated or went wrong, by whom, and what it means",
+		Use: "trouble", Short: "List conflicts and rule violations",
 		GroupID: "node", Args: args(cobra.NoArgs),
-		Long: `Lists what was cheated, or done by people who could not know of each other: computers
-that signed two records under the same number, payments that another one left too little for,
-votes that contradict each other, invites used too often, acts of who was put out, texts
-that Automerge reads otherwise than this program, and what peers did to this node.
-` + "`coop trouble show ID`" + ` shows the signed records.`,
+		Long: `Lists problems such as devices that sent conflicting records, payments that exceeded a
+credit limit, contradictory votes, overused invitations and failed consistency checks. Many
+happen by accident when people work offline. Harmless ones are listed separately.
+
+For an explanation and the signed records, use "coop trouble show ID".`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out, err := ask(t, c.Context(), api.TroubleL, api.Nothing{})
 			if err != nil {
@@ -27,10 +27,10 @@ that Automerge reads otherwise than this program, and what peers did to this nod
 		},
 	}
 	c.AddCommand(&cobra.Command{
-		Use: "show ID", Short: "Show both signed records, what they say and what it means",
+		Use: "show ID", Short: "Explain a problem and show its signed records",
 		Args: args(cobra.ExactArgs(1)),
-		Long: `Shows one trouble with the signed records. With --json their headers, signatures and
-bodies are there too, in base64, so that anybody can check the signatures.`,
+		Long: `Shows what happened, what it means and what to do. With --json, the output includes the
+signed records in base64, so that anyone can check the signatures.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			out, err := ask(t, c.Context(), api.TroubleR, api.IDQ{ID: a[0]})
 			if err != nil {
@@ -42,46 +42,67 @@ bodies are there too, in base64, so that anybody can check the signatures.`,
 	return c
 }
 
+// troubles prints the reports. A terminal gets the harmless ones in a second table, and a pipe gets one list.
 func (t *terminal) troubles(out api.TroublesA) {
-	var rows [][]string
+	var listed, harmless []api.Trouble
 	for _, r := range out.Troubles {
+		if r.Harmless && t.forPerson() {
+			harmless = append(harmless, r)
+		} else {
+			listed = append(listed, r)
+		}
+	}
+	t.printTroubleTable(listed)
+	if len(harmless) > 0 {
+		if len(listed) > 0 {
+			fmt.Fprintln(t.out)
+		}
+		fmt.Fprintln(t.out, t.tr("Harmless (no action needed):"))
+		t.printTroubleTable(harmless)
+	}
+	if older := out.Total - len(out.Troubles); older > 0 {
+		t.note("  older reports not shown: %d", older)
+	}
+	for _, p := range out.Peers {
+		t.note("  on this computer, %s: %s", t.when(p.Time), said(p.What))
+	}
+	switch {
+	case len(listed) > 0:
+		t.note("  next: %s", "coop problems show "+t.id(listed[0].ID.String()))
+	case len(out.Peers) == 0 && out.Attention == 0:
+		t.note("✓ no problems need attention")
+	}
+}
+
+func (t *terminal) printTroubleTable(reports []api.Trouble) {
+	var rows [][]string
+	for _, r := range reports {
 		what := line(r.What.Text)
 		if r.More > 0 {
-			what += fmt.Sprintf(" (and %s like it)", count(r.More, "more record"))
+			what = t.tr(oneOr(r.More, "%s (and %d more record like it)", "%s (and %d more records like it)"),
+				what, r.More)
 		}
 		rows = append(rows, []string{t.id(r.ID.String()), r.Kind, t.when(r.Time), nameOf(r.Member), what})
 	}
 	if len(rows) > 0 {
-		t.table([]string{"ID", "KIND", "WHEN", "WHO", "WHAT"}, rows)
-	}
-	if out.Total > len(rows) {
-		t.note("  and %d older ones", out.Total-len(rows))
-	}
-	for _, p := range out.Peers {
-		t.note("  at this computer, %s: %s", t.when(p.Time), said(p.What))
-	}
-	switch {
-	case len(rows) > 0:
-		t.note("  next: coop trouble show %s", t.id(out.Troubles[0].ID.String()))
-	case len(out.Peers) == 0:
-		t.note("✓ no trouble")
+		t.table([]string{"ID", forPrograms, "WHEN", "WHO", "WHAT HAPPENED"}, rows)
 	}
 }
 
 func (t *terminal) trouble(r api.Trouble) {
 	fmt.Fprintln(t.out, line(r.What.Text))
 	if r.Device != "" {
-		t.fields("by", whose(r.Member, r.Device), "when", t.when(r.Time)+" by their clock")
+		t.fields("by", t.whose(r.Member, r.Device), "when", t.tr("%s, by that device's clock", t.when(r.Time)))
 	} else {
-		t.fields("found", t.when(r.Time))
+		t.fields("when", t.when(r.Time))
 	}
-	t.fields("means", r.Means.Text, "what to do", r.Do.Text)
+	t.fields("meaning", r.Means.Text, "what to do", r.Do.Text)
 	for _, f := range r.Fields {
-		fmt.Fprintf(t.out, "\n%s\n", f.Field)
-		t.fields("here", f.Here, "in Automerge", f.Automerge)
+		fmt.Fprintf(t.out, "\n%s\n", t.label(f.Field))
+		t.fields("shown", f.Here, "expected", f.Automerge)
 	}
 	if r.More > 0 {
-		t.fields("more", count(r.More, "further record")+" like it; the latest are below, the rest in: coop log")
+		t.fields("similar", t.tr("%s. The latest are below, and `coop log` lists all", t.countRecords(r.More)))
 	}
 	for _, s := range r.Evidence {
 		fmt.Fprintln(t.out)
@@ -89,39 +110,39 @@ func (t *terminal) trouble(r api.Trouble) {
 	}
 	for _, s := range r.Others {
 		fmt.Fprintf(t.out, "\n%s\n", s.ID)
-		t.fields("says", s.Says.Text, "effect", effectOf(s))
+		t.fields("action", s.Says.Text, "result", t.effectOf(s))
 	}
 }
 
-// whose names a computer: "Bo's desk".
-func whose(who *api.Who, device string) string {
+// whose names a device with its owner, as in "Bo (desk)".
+func (t *terminal) whose(who *api.Who, device string) string {
 	if who == nil {
-		return "the computer " + device + ", which is nobody's in the co-op"
+		return t.tr("unknown device %s", device)
 	}
-	return who.Name + "'s " + device
+	return who.Name + " (" + device + ")"
 }
 
-func effectOf(s api.Signed) string {
+// effectOf says whether the rules accepted a record.
+func (t *terminal) effectOf(s api.Signed) string {
 	if s.Problem != nil {
-		return "none: " + s.Problem.Text
+		return t.tr("rejected: %s", s.Problem.Text)
 	}
-	return "the rules allow it"
+	return t.tr("valid")
 }
 
-// signedRecord shows a record with what anybody needs to check it.
+// signedRecord prints a record with the key and the signature needed to check it.
 func (t *terminal) signedRecord(s api.Signed) {
-	stands, effect := "not in the minutes yet", effectOf(s)
+	status, result := t.word("pending"), t.effectOf(s)
 	switch {
 	case !s.Held:
-		stands, effect = "not here: a computer that closed the door on this one showed that it was signed",
-			"not known here"
+		status, result = t.tr("not stored here; another device showed proof that it was signed"), t.tr("unknown")
 	case s.Batch > 0:
-		stands = fmt.Sprintf("in the minutes, so it is final (batch %d)", s.Batch)
+		status = t.tr("confirmed (batch %d)", s.Batch)
 	}
 	fmt.Fprintln(t.out, s.ID)
-	t.fields("says", s.Says.Text,
-		"signed by", fmt.Sprintf("%s, as its record %d, at %s by its clock",
-			whose(s.Member, s.Device), s.Seq, t.when(s.Time)),
-		"stands", stands, "effect", effect,
+	t.fields("action", s.Says.Text,
+		"signed by", t.tr("%s, record no. %d, %s by that device's clock",
+			t.whose(s.Member, s.Device), s.Seq, t.when(s.Time)),
+		"status", status, "result", result,
 		"key", s.Key.String(), "signature", base64.StdEncoding.EncodeToString(s.Signature))
 }

@@ -1,0 +1,129 @@
+package main
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/dustin/go-humanize"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/ui/api"
+)
+
+// screenWords maps values of the API and of piped tables, which are released formats, to the words that people read.
+var screenWords = map[string]string{
+	// People and devices.
+	"associate":         msg("guest"),
+	"resting":           msg("inactive"),
+	"awaited":           msg("not joined yet"),
+	"founder":           msg("founder"),
+	"sponsor":           msg("membership admin"),
+	"teller":            msg("teller"),
+	"keeps the minutes": msg("teller"),
+	"in use":            msg("in use"),
+	"revoked":           msg("removed"),
+	"forked":            msg("blocked"),
+
+	// Tellers.
+	"here now":                  msg("online"),
+	"reached through others":    msg("reachable through others"),
+	"nothing of theirs is here": msg("no activity yet"),
+
+	// Invitations, listings and money.
+	"used up":                msg("used up"),
+	"taken back":             msg("revoked"),
+	"ended":                  msg("ended"),
+	"need":                   msg("request"),
+	"over":                   msg("expired"),
+	"hidden":                 msg("hidden"),
+	"apart":                  msg("conflicting edits"),
+	"to be erased":           msg("erasure pending"),
+	"comma":                  msg("comma"),
+	"point":                  msg("point"),
+	"balance before":         msg("opening balance"),
+	"not in the minutes yet": msg("pending"),
+
+	// Reasons for a notification.
+	"due":       msg("action needed"),
+	"account":   msg("your account"),
+	"yours":     msg("your post"),
+	"commented": msg("you commented"),
+	"followed":  msg("following"),
+	"everybody": msg("general"),
+}
+
+// word returns the on-screen word for a value of the API, for use in prose.
+func (t *terminal) word(value string) string {
+	if shown, ok := screenWords[value]; ok {
+		return t.tr(shown)
+	}
+	return t.term(value)
+}
+
+// cell is [terminal.word] for a table. A pipe gets the value unchanged.
+func (t *terminal) cell(value string) string {
+	if !t.tty || t.quiet {
+		return value
+	}
+	return t.word(value)
+}
+
+// unit returns the name of a currency for a table. A pipe gets its code.
+func (t *terminal) unit(code string) string {
+	if !t.forPerson() {
+		return code
+	}
+	return t.language().Units(code)
+}
+
+// sum formats an amount for prose. Unlike [terminal.amount], it uses the plural of the unit in a pipe too.
+func (t *terminal) sum(decimal, unit string) string {
+	if !t.forPerson() {
+		return t.language().Amount(decimal, unit)
+	}
+	return t.amount(decimal, unit)
+}
+
+// sums lists amounts in several currencies, for prose.
+func (t *terminal) sums(all []api.Amount) string {
+	out := make([]string, len(all))
+	for i, a := range all {
+		out[i] = t.sum(a.Amount, a.Unit)
+	}
+	return t.list(out)
+}
+
+// price formats the stored price of a listing. A pipe gets it unchanged.
+func (t *terminal) price(stored string) string {
+	p, err := listing.ParsePrice(stored, "")
+	switch {
+	case err != nil || !t.forPerson():
+		return stored
+	case p.Kind == listing.PriceAmount || p.Kind == listing.PriceRange:
+		return t.language().FormatPrice(p.From, p.To, p.Unit, p.Per)
+	case p.Kind == listing.PriceGift:
+		return t.tr("gift")
+	}
+	return stored
+}
+
+// accountName returns the name of an account's owner. Only the treasury's name is translated.
+func (t *terminal) accountName(owner api.Who) string {
+	if owner.Name == member.Treasury { // no person can have this name
+		return t.tr("treasury")
+	}
+	return line(owner.Name)
+}
+
+// size formats a number of bytes, as in "1.2 MB".
+func (t *terminal) size(bytes int64) string {
+	digits, unit, _ := strings.Cut(humanize.Bytes(uint64(bytes)), " ")
+	return t.number(digits) + " " + unit
+}
+
+func (t *terminal) countRecords(n int) string {
+	return t.tr(oneOr(n, "%s record", "%s records"), t.number(strconv.Itoa(n)))
+}
+
+func (t *terminal) countPhotos(n int) string { return t.tr(oneOr(n, "%d photo", "%d photos"), n) }

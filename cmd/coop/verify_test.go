@@ -1,0 +1,7 @@
+package main
+
+// The English descriptions that TestKeptBy and TestForkedBy check.
+var (
+	keptBy   = (&terminal{}).describeTellers
+	forkedBy = (&terminal{}).forkedDevices
+)
