@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/sync/replica"
 )
@@ -14,7 +15,7 @@ import (
 func TestCopied(t *testing.T) {
 	w := newWorld(t, "Ana", "Bo")
 	ana, bo := w.nodes[0], w.nodes[1]
-	copied := ana.chain().next(coop.KindAck, nil)
+	copied := ana.chain().next(document.KindCreate, offer())
 	if len(ana.heard(replica.EventCopied)) > 0 {
 		t.Fatal("before anything came")
 	}
