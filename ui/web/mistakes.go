@@ -23,7 +23,7 @@ var fieldsOf = map[string][]string{
 	"backup": {"backup"}, "budget": {"line"}, "bundle": {"bundle"}, "card": {"card"}, "clause": {"value"},
 	"code": {"code"}, "comment": {"text", "new"}, "coop/name": {"name"}, "date": {"expires"},
 	"device/name": {"as"}, "effect/budget-purpose": {"for"}, "effect/days": {"apart"}, "effect/parts": {"parts"},
-	"effect/unsaid": {"who", "seat", "card", "line", "value"}, "hide": {"why"}, "invite/uses": {"uses"},
+	"hide": {"why"}, "invite/uses": {"uses"},
 	"join/no-name": {"as"}, "leave/name": {"coop"}, "ledger/short": {"amount"}, "listing/ended": {"expires"},
 	"member/name": {"as", "name"}, "member/none": {"to", "who", "with"},
 	"member/several": {"to", "who", "with"}, "note": {"note"}, "nouns": {"value", "several", "own"},
@@ -36,7 +36,7 @@ var fieldsOf = map[string][]string{
 }
 
 // naming are the codes whose first argument is the name of the field.
-var naming = []string{"field/wrong", "request/number"}
+var naming = []string{"field/wrong", "request/number", "effect/unsaid", "effect/one-value", "effect/choice-gone"}
 
 // Mistakes are what is wrong in a form that was refused, each by itself.
 func (f frame) Mistakes() (all []api.Said) {
