@@ -29,8 +29,8 @@ var security = map[string]string{
 		"font-src 'self'; connect-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; " +
 		"frame-ancestors 'none'",
 	"X-Content-Type-Options":       "nosniff",
-	"X-Frame-Options":              "DENY", // for browsers that do not know frame-ancestors
-	"Referrer-Policy":              "no-referrer",
+	"X-Frame-Options":              "DENY",        // for browsers that do not know frame-ancestors
+	"Referrer-Policy":              "same-origin", // with no-referrer, older browsers post "Origin: null"
 	"Cross-Origin-Opener-Policy":   "same-origin",
 	"Cross-Origin-Resource-Policy": "same-origin",
 	"Permissions-Policy":           "camera=(self), microphone=(), geolocation=(), display-capture=(), usb=()",
@@ -40,14 +40,17 @@ var security = map[string]string{
 // guard lets in browsers of this computer that came with a ticket.
 func (s *Server) guard(pages http.Handler) http.Handler {
 	// What another site has a browser post is refused, whatever cookie comes along.
-	within := http.NewCrossOriginProtection().Handler(pages)
+	sameOrigin := http.NewCrossOriginProtection()
+	sameOrigin.SetDenyHandler(http.HandlerFunc(s.refuseForeignForm))
+	within := sameOrigin.Handler(pages)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		for name, value := range security {
 			w.Header().Set(name, value)
 		}
 		switch {
 		case !ofThisComputer(r):
-			http.Error(w, "This is not the address of this window.", http.StatusMisdirectedRequest)
+			http.Error(w, "Coop does not answer at this address. Open it from your applications menu.",
+				http.StatusMisdirectedRequest)
 		case r.URL.Path == openPath && r.Method == http.MethodGet:
 			s.open(w, r)
 		case !s.knows(r) && !isStatic(r):
@@ -159,6 +162,17 @@ func (s *Server) knows(r *http.Request) bool {
 // closed says how one gets in.
 func (s *Server) closed(w http.ResponseWriter, r *http.Request) {
 	s.write(w, http.StatusUnauthorized, "closed", frame{Title: "Coop", voice: s.voiceFor(r)})
+}
+
+// refuseForeignForm explains why a form from another origin was not accepted.
+func (s *Server) refuseForeignForm(w http.ResponseWriter, r *http.Request) {
+	v := s.voiceFor(r)
+	why := api.Said{
+		Text: v.language.Say("This form was not accepted"),
+		Hint: v.language.Say("It did not come from a Coop page, so nothing was changed. If you sent it yourself, " +
+			"open Coop and try again. If that fails, update your browser or turn off its privacy extensions."),
+	}
+	s.write(w, http.StatusForbidden, "refused", frame{Title: "Coop", voice: v, Err: &api.Error{Said: why}})
 }
 
 // lost says that there is no such page.

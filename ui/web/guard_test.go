@@ -18,6 +18,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
@@ -76,7 +77,7 @@ func TestStrangersToTheWindow(t *testing.T) {
 		}
 		for header, wants := range map[string][]string{
 			"Content-Security-Policy": {"default-src 'none'", "frame-ancestors 'none'"}, "X-Frame-Options": {"DENY"},
-			"X-Content-Type-Options": {"nosniff"}, "Referrer-Policy": {"no-referrer"},
+			"X-Content-Type-Options": {"nosniff"}, "Referrer-Policy": {"same-origin"},
 			"Permissions-Policy": {"camera=(self), microphone=()"},
 		} {
 			for _, want := range wants {
@@ -86,7 +87,9 @@ func TestStrangersToTheWindow(t *testing.T) {
 			}
 		}
 	}
-	says(t, ana.get("/offers"), "Nobody offers anything yet.")
+	if n := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.State.Listings.Len() }); n != 0 {
+		t.Errorf("strangers posted %d listings", n)
+	}
 }
 
 // TestTicketEnds: a one-time address that nobody opened lets nobody in ten minutes later.
@@ -105,7 +108,7 @@ func TestSentTwice(t *testing.T) {
 	for range 2 {
 		ana.post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
 	}
-	if n := strings.Count(ana.get("/offers"), "<h2>"); n != 1 {
+	if n := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.State.Listings.Len() }); n != 1 {
 		t.Errorf("there are %d offers", n)
 	}
 }
