@@ -22,7 +22,7 @@ func Unmarked(part string) string { return unmarked(part) }
 
 // SyncWord says how a computer stands with others, of which so much trouble was not shown yet.
 func SyncWord(s api.Status, trouble int) string {
-	w := frame{Status: s, trouble: trouble, voice: voice{words.Window}, now: time.Now()}.Sync()
+	w := frame{Status: s, newProblems: trouble, voice: voice{words.Window}, now: time.Now()}.Sync()
 	return string(w.Word) + " " + string(w.More)
 }
 

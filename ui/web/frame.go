@@ -3,71 +3,94 @@ package web
 import (
 	"fmt"
 	"html/template"
+	"math"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"coop/ui/api"
 )
 
-// syncing is how this computer stands with others, in one of five words.
-type syncing struct {
+// syncStatus is the indicator in the header of every page.
+type syncStatus struct {
 	Icon   string
-	Word   template.HTML
-	More   template.HTML
-	To     string // the page that says more
+	Word   template.HTML // the status in a few words
+	More   template.HTML // details, shown where there is room
+	To     string        // the page that explains it
 	Urgent bool
 }
 
-// Sync says the most urgent thing first.
-func (f frame) Sync() syncing {
-	s, live := f.Status, f.live()
-	kept := f.count("{0} not shared yet", "{0} not shared yet", s.Kept)
+// Sync returns the most urgent thing there is to say about this computer and its peers.
+func (f frame) Sync() syncStatus {
+	s, peers := f.Status, f.connectedPeers()
+	attention := func(to string, why template.HTML) syncStatus {
+		return syncStatus{"triangle-alert", f.say("Needs attention"), why, to, true}
+	}
+	offline := func(more template.HTML) syncStatus {
+		return syncStatus{"circle-dashed", f.say("No one else online"), more, "/sync", false}
+	}
+	syncing := syncStatus{Icon: "refresh-cw", Word: f.say("Syncing"), To: "/sync"}
 	switch {
 	case s.Broken != nil:
-		return syncing{"triangle-alert", f.say("Needs attention"), f.say("nothing can be written now"), "/computer",
-			true}
-	case f.trouble > 0:
-		return syncing{"triangle-alert", f.say("Needs attention"),
-			f.count("one new in trouble", "{0} new in trouble", f.trouble), "/trouble", true}
+		return attention("/computer", f.say("changes can’t be saved"))
+	case f.newProblems > 0:
+		return attention("/trouble", f.count("1 new problem", "{0} new problems", f.newProblems))
 	case s.ShutOut != nil:
-		return syncing{"triangle-alert", f.say("Needs attention"), f.say("somebody closed the door"), "/sync", true}
-	case live.all == 0 && s.Alone == nil:
-		return syncing{"circle-dashed", f.say("Alone"), f.say("kept here until somebody is near"), "/sync", false}
-	case live.all == 0 && s.Kept > 0:
-		return syncing{"circle-dashed", f.say("Alone"), f.say("since {0}, {1}", f.When(s.Alone), kept), "/sync", false}
-	case live.all == 0:
-		return syncing{"circle-dashed", f.say("Alone"), f.say("since {0}", f.When(s.Alone)), "/sync", false}
-	case live.left > 0:
-		return syncing{"refresh-cw", f.say("Syncing"), f.say("{0} left", live.left), "/sync", false}
+		return attention("/sync", f.say("another computer refused to sync"))
+	case peers.count == 0 && s.Kept > 0:
+		return offline(f.count("1 change is waiting to sync", "{0} changes are waiting to sync", s.Kept))
+	case peers.count == 0 && s.Alone == nil:
+		return offline(f.say("changes will sync later"))
+	case peers.count == 0:
+		return offline(f.say("since {0}", f.When(s.Alone)))
+	case peers.incoming > 0:
+		syncing.More = f.count("1 change left", "{0} changes left", int(min(peers.incoming, math.MaxInt32)))
+		return syncing
 	case s.Kept > 0:
-		return syncing{"laptop", f.say("Saved here, not shared yet"), f.say("{0}", s.Kept), "/sync", false}
-	case live.equal == 0 || s.Delayed != nil:
-		return syncing{"refresh-cw", f.say("Syncing"), "", "/sync", false}
+		unsynced := f.count("1 change", "{0} changes", s.Kept)
+		return syncStatus{"laptop", f.say("Waiting to sync"), unsynced, "/sync", false}
+	case peers.inSync == 0 || s.Delayed != nil:
+		return syncing
 	}
-	return syncing{"circle-check", f.say("Up to date"),
-		f.count("with one computer, {1}", "with {0} computers, {1}", live.equal, f.When(live.heard)), "/sync", false}
+	return syncStatus{"circle-check", f.say("Up to date"),
+		f.count("with 1 computer, {1}", "with {0} computers, {1}", peers.inSync, f.When(peers.heard)), "/sync", false}
 }
 
-// near are the computers that are connected.
-type near struct {
-	all, equal int
-	left       uint64    // records that still come from them
-	heard      time.Time // when the last of them was
+// peerSummary sums up the connected peers.
+type peerSummary struct {
+	count    int
+	inSync   int       // number of peers that have the same records as this node
+	incoming uint64    // number of records that are still to arrive from them
+	heard    time.Time // when the latest message from any of them arrived
 }
 
-func (f frame) live() (n near) {
+func (f frame) connectedPeers() (sum peerSummary) {
 	for _, p := range f.Status.Peers {
 		if !p.Live {
 			continue
 		}
-		if n.all++; p.Equal {
-			n.equal++
+		if sum.count++; p.Equal {
+			sum.inSync++
 		}
-		if n.left += p.Receiving; p.Heard.After(n.heard) {
-			n.heard = p.Heard
+		if sum.incoming += p.Receiving; p.Heard.After(sum.heard) {
+			sum.heard = p.Heard
 		}
 	}
-	return n
+	return sum
+}
+
+// Streams reports whether the page follows the node's event stream, for live updates or to notice that it stopped.
+func (f frame) Streams() bool { return f.Status.Joined || len(f.Live) > 0 }
+
+// Regions lists the elements that a live update replaces, in the syntax of hx-select-oob.
+func (f frame) Regions() string {
+	ids := f.Live
+	if f.Status.Joined {
+		ids = append([]string{"sync", "bell", "nav"}, ids...)
+	}
+	return "#" + strings.Join(ids, ":outerMorph,#") + ":outerMorph"
 }
 
 // Refused reports whether what was posted was refused with a code.
@@ -79,26 +102,27 @@ func (f frame) Typed(do, field string, value any) bool {
 	return f.form.Get("do") == do && do != "" && f.form.Get(field) == fmt.Sprint(value)
 }
 
-// Sentence is a reason that stands alone: words have it begin small, to go on from something.
-func (f frame) Sentence(text string) string {
+// Heading capitalizes a message. Messages start in lower case, so that they can be part of a sentence.
+func (f frame) Heading(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
-	if text = string(unicode.ToUpper(first)) + text[size:]; !strings.HasSuffix(text, ".") {
+	if size == 0 {
+		return ""
+	}
+	return string(unicode.ToUpper(first)) + text[size:]
+}
+
+// Sentence capitalizes a message and ends it with a full stop, unless it has its own final punctuation.
+func (f frame) Sentence(text string) string {
+	if last, size := utf8.DecodeLastRuneInString(text); size > 0 && !strings.ContainsRune(".?!", last) {
 		text += "."
 	}
-	return text
+	return f.Heading(text)
 }
 
 // With is the same frame with something else to say: for a part of a page.
 func (f frame) With(d any) frame {
 	f.D = d
 	return f
-}
-
-// Waits is how many things wait for this person.
-func (f frame) Waits() int {
-	s := f.Status
-	return len(s.ToVote) + s.More.Vote + len(s.ToConfirm) + s.More.Confirm + len(s.ToAdmit) + s.More.Admit +
-		len(s.ToSettle) + s.More.Settle
 }
 
 // Today is the day, written out.
@@ -113,7 +137,16 @@ func (f frame) Now() template.HTML {
 		f.date("2 January 2006, 15:04", f.now) + `</time>`)
 }
 
-// Votes reports whether the person is a member, and Archive whether there is no person.
-func (f frame) Votes() bool { return f.Status.Standing != "associate" && !f.Archive() }
+// IsGuest reports whether the user is a guest.
+func (f frame) IsGuest() bool { return f.Status.Standing == "associate" }
 
+// Archive reports whether this computer is an archive, which acts for no person.
 func (f frame) Archive() bool { return f.Status.Standing == "archive" }
+
+// Votes reports whether the user is a member, and so neither a guest nor an archive.
+func (f frame) Votes() bool { return !f.IsGuest() && !f.Archive() }
+
+// HasCredit reports whether the user's balance may go below zero in any unit.
+func (f frame) HasCredit() bool {
+	return slices.ContainsFunc(f.Status.Balances, func(b api.Balance) bool { return some(b.Limit) })
+}

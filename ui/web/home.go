@@ -9,24 +9,23 @@ import (
 	"coop/ui/api"
 )
 
-// homeD is what stands on the first page besides the status.
-type homeD struct {
-	Pending []api.Payment // of one's own, not in the minutes yet
+// dashboardPage is the data of Home, in addition to the status.
+type dashboardPage struct {
 	api.NewsA
-	First bool // this browser has not shown the page before
-	Alone bool // nobody else is here yet
-	Bare  bool // nor did anybody offer or need anything
-	Words bool // the 24 words are on this computer, and on no paper that is known of
+	Pending    []api.Payment // the user's payments that are not confirmed yet
+	FirstVisit bool          // whether this browser shows Home for the first time
+	Words      bool          // whether the recovery phrase is stored here and no other copy is known
 }
 
 // homeActs are the actions of the forms on Home.
 var homeActs = acts{
-	"accept": accept, "decline": decline, "admit": admit, "allow": allow,
+	"accept": accept, "decline": decline, "allow": allow,
+	"admit": approveRequest, "refuse": refuseRequest,
 	"dismiss": dismissTask, "propose-guests": proposeGuests,
 }
 
 func home(v *api.View, r *visit) (out shown, err error) {
-	var d homeD
+	var d dashboardPage
 	mine, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Page: api.Page{Limit: 20}})
 	if err != nil {
 		return out, err
@@ -36,11 +35,10 @@ func home(v *api.View, r *visit) (out shown, err error) {
 			d.Pending = append(d.Pending, p)
 		}
 	}
-	d.Alone, d.Bare = v.State.People.Members.Len() == 1, v.State.Listings.Len() == 0
 	d.Words = v.Words && !v.AddedItself()
-	d.NewsA, err = newest(v)
+	d.NewsA, err = latestNews(v)
 	if _, err := r.Cookie(r.s.cookie() + "-begun"); err != nil && r.Header.Get("HX-Request") == "" {
-		d.First = true
+		d.FirstVisit = true
 		http.SetCookie(r.w, r.s.kept(r.s.cookie()+"-begun", "1"))
 	}
 	return shown{file: "home", title: "Home", data: d, live: "hello waiting yours new"}, err
@@ -53,24 +51,29 @@ func accept(v *visit) (string, error) {
 	}
 	p, err := api.Ask(v.Context(), v.inside.client, api.PaymentR, api.IDQ{ID: id})
 	if err == nil {
-		v.did(v.s.called(v.voice).say("Accepted: {0} from {1}.", api.Amount{Amount: p.Amount, Unit: p.Unit}, p.From))
+		speaker, amount := v.s.called(v.voice), api.Amount{Amount: p.Amount, Unit: p.Unit}
+		if p.Asked {
+			v.did(speaker.say("You paid {0} to {1}.", amount, p.To))
+		} else {
+			v.did(speaker.say("You accepted {0} from {1}.", amount, p.From))
+		}
 	}
-	return "", nil // it is accepted, whether the page can say so or not
+	return "", nil // the payment is accepted even if it cannot be described
 }
 
 func decline(v *visit) (string, error) {
 	_, err := v.do(wish.Decline{Payment: v.typed("id")})
 	if err == nil {
-		v.did(v.say("Declined. Nothing is paid."))
+		v.did(v.say("Declined. No money was moved."))
 	}
 	return "", err
 }
 
-// admit lets somebody in, or tells those who may that they wait.
+// admit approves a join request, or forwards it if the user is not a membership admin.
 func admit(v *visit) (string, error) {
 	w := wish.Admit{Who: v.typed("id"), Sure: v.typed("sure") != ""}
 	var who api.Newcomer
-	var in bool // this member may let them in
+	var in bool // whether the user may approve the request
 	err := v.see(func(at *api.View) error {
 		door, err := api.NewcomersR.Answer(at, api.Nothing{})
 		for _, n := range append(door.Newcomers, door.Carried...) {
@@ -86,9 +89,10 @@ func admit(v *visit) (string, error) {
 	switch name := isolated(who.Name); {
 	case err != nil || who.ID == (record.Key{}): // a form that was sent twice
 	case in:
-		v.did(v.say("{0} is in, trades and talks at once, and votes when the members decide so.", name))
+		v.did(v.say("{0} has joined as a guest. Guests can post, comment and receive payments. "+
+			"They cannot vote, and they start without credit.", name))
 	default:
-		v.did(v.say("Those who let people in now know that {0} waits, and that the words match.", name))
+		v.did(v.say("The request from {0} was forwarded to the membership admins for approval.", name))
 	}
 	return "", err
 }

@@ -253,7 +253,7 @@ func TestTranslated(t *testing.T) {
 			if _, code := words.Window.Says[key]; !code && said[key] == "" {
 				t.Errorf("%s has words for what nobody says: %s", l.Name, key)
 			}
-			if command.MatchString(e.Text + e.Hint) {
+			if namesCommand.MatchString(e.Text + e.Hint) {
 				t.Errorf("%s names a command: %s %s", l.Name, e.Text, e.Hint)
 			}
 		}
@@ -288,7 +288,7 @@ func checkOneTranslationPerKey(t *testing.T, tag string) {
 
 var translatorNote = regexp.MustCompile(`(?m)^#.*\n`)
 
-var command = regexp.MustCompile("coop [a-z-]|--[a-z]|`")
+var namesCommand = regexp.MustCompile("coop [a-z-]|--[a-z]|`")
 
 // bracketed is a language that says everything in English, and in brackets.
 func bracketed(t *testing.T) *words.Language {
@@ -475,7 +475,7 @@ func TestLanguage(t *testing.T) {
 	if page := ask("de"); !strings.Contains(page, `<html lang="es">`) {
 		t.Error("what was chosen does not count")
 	}
-	says(t, ana.posted("/offers/new", http.StatusBadRequest, "kind", "offer", "title", "Pan", "price", "3,"), "No ha funcionado")
+	says(t, ana.posted("/offers/new", http.StatusBadRequest, "kind", "offer", "title", "Pan", "price", "3,"), "Hay un problema")
 	for _, back := range []string{"//evil.example", "http://evil.example", "/\t/evil.example", "%"} {
 		if page := ana.post("/language", "language", "de", "back", back); !strings.Contains(page, `<html lang="de">`) {
 			t.Errorf("%s leads away", back)

@@ -33,7 +33,7 @@ func TestDelayed(t *testing.T) {
 	bo.Await("that he is told", func(d *desk.Desk) bool { return d.Peers != nil && d.Peers[0].Delays })
 	says(t, b.get("/"), "takes what comes from here only slowly")
 	home := a.get("/")
-	says(t, home, "Bo wrote more", "Propose to put them out")
+	says(t, home, "Bo wrote more", "Propose expulsion")
 	says(t, a.post("/", "do", "allow", "who", hidden(home, "who")), "Allowed")
 	nodetest.AwaitSame(ana, bo)
 	if strings.Contains(a.get("/"), "wrote more") {

@@ -38,7 +38,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	out := http.NewResponseController(w)
 	fresh := time.NewTimer(settled)
 	defer fresh.Stop()
-	if r.FormValue("at") != in.held(r.Context()) { // something came while the page was on its way
+	if version, _ := in.version(r.Context()); r.FormValue("at") != version { // the page is already out of date
 		tell(w)
 	}
 	for {
@@ -58,7 +58,7 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 			case <-time.After(newsEvery):
 			}
 		}
-		if tell(w) != nil {
+		if _, stopped := in.version(r.Context()); stopped != nil || tell(w) != nil {
 			return
 		}
 	}
@@ -69,13 +69,14 @@ func tell(w http.ResponseWriter) error {
 	return err
 }
 
-// held is how many records the node holds, and how many of them are in the minutes, as a page writes it.
-func (in *inside) held(ctx context.Context) string {
-	records, minuted := 0, 0
-	_ = in.node.Read(ctx, func(d *desk.Desk) { // if the node stopped, the page asks again
+// version returns the numbers of stored and committed records, in the form that pages send. It fails if the node has
+// stopped.
+func (in *inside) version(ctx context.Context) (string, error) {
+	records, committed := 0, 0
+	err := in.node.Read(ctx, func(d *desk.Desk) {
 		if d.State != nil && d.Known {
-			records, minuted = d.State.Records, d.State.Order
+			records, committed = d.State.Records, d.State.Order
 		}
 	})
-	return fmt.Sprintf("%d-%d", records, minuted)
+	return fmt.Sprintf("%d-%d", records, committed), err
 }

@@ -100,6 +100,6 @@ func TestHowFresh(t *testing.T) {
 	for _, path := range []string{
 		"/", "/money", "/money/statement", "/treasury", "/decisions", "/decisions/" + poll, "/people/" + id(others[0]),
 	} {
-		says(t, a.get(path), "heard from 0 of 2")
+		says(t, a.get(path), "0 of 2 others synced")
 	}
 }

@@ -324,5 +324,16 @@ func newEveryday(t *testing.T, ctx context.Context) everyday {
 }
 
 func everydayPages(t *testing.T, ctx context.Context) {
-	looks(t, ctx, newEveryday(t, ctx).ana, map[string]string{"home": "/", "news": "/news", "lost": "/nowhere"})
+	ana := newEveryday(t, ctx).ana
+	ana.post("/offers/new", "once", "first", "kind", "offer", "title", "Plums")
+	looks(t, ctx, ana, map[string]string{
+		"home": "/", "news": "/news", "not-found": "/nowhere", "sent": "/offers/new with once=second&kind=offer&title=Plums",
+	})
+	for name, h := range map[string]*nodetest.House{
+		"home-founder": nodetest.Found(t, nodetest.NewStreet(), "Ana"), "home-tasks": withTasks(t),
+	} {
+		p := sit(t, h)
+		run(t, ctx, chromedp.Navigate(p.at+p.window.Ticket()))
+		looks(t, ctx, p, map[string]string{name: "/"})
+	}
 }

@@ -15,47 +15,46 @@ import (
 	"coop/ui/api"
 )
 
-// newsD is what somebody is told, together what they are told for one reason.
-type newsD struct {
+// newsPage is the data of the notifications page.
+type newsPage struct {
 	api.NewsA
-	Parts   []told
-	Earlier []api.News // what they have seen
+	Groups []newsGroup
 }
 
-// told is what somebody is told for one reason.
-type told struct {
-	Why  template.HTML
-	News []api.News
+// newsGroup holds the notifications under one heading.
+type newsGroup struct {
+	Heading template.HTML
+	News    []api.News
 }
 
+// news shows reminders and unread notifications by their cause, followed by those that were read.
 func news(v *api.View, r *visit) (shown, error) {
 	all, err := api.NewsR.Answer(v, api.Nothing{})
-	d := newsD{NewsA: all}
-	for _, why := range []struct {
-		code desk.Why
-		says template.HTML
-	}{
-		{desk.WhyDue, r.say("Do not forget")}, {desk.WhyAccount, r.say("Your account")},
-		{desk.WhyYours, r.say("About what is yours")}, {desk.WhyCommented, r.say("Where you said something")},
-		{desk.WhyFollowed, r.say("What you follow")}, {desk.WhyTreasurer, r.say("You are a treasurer")},
-		{desk.WhyAll, r.say("For everybody")},
-	} {
-		part := told{Why: why.says}
-		for _, n := range all.News {
-			if n.Why == string(why.code) && (n.New || why.code == desk.WhyDue) {
-				part.News = append(part.News, n)
-			}
-		}
-		if part.News != nil {
-			d.Parts = append(d.Parts, part)
-		}
-	}
+	d := newsPage{NewsA: all}
+	const read desk.Why = ""
+	byCause := map[desk.Why][]api.News{}
 	for _, n := range all.News {
-		if !n.New && n.Why != string(desk.WhyDue) {
-			d.Earlier = append(d.Earlier, n)
+		cause := desk.Why(n.Why)
+		if !n.New && cause != desk.WhyDue {
+			cause = read
+		}
+		byCause[cause] = append(byCause[cause], n)
+	}
+	for _, group := range []newsGroup{
+		{r.say("Ending soon"), byCause[desk.WhyDue]},
+		{r.say("Your account"), byCause[desk.WhyAccount]},
+		{r.say("Your posts"), byCause[desk.WhyYours]},
+		{r.say("Where you commented"), byCause[desk.WhyCommented]},
+		{r.say("What you follow"), byCause[desk.WhyFollowed]},
+		{r.say("For treasurers"), byCause[desk.WhyTreasurer]},
+		{r.say("For everyone"), byCause[desk.WhyAll]},
+		{r.say("Already read"), byCause[read]},
+	} {
+		if group.News != nil {
+			d.Groups = append(d.Groups, group)
 		}
 	}
-	return shown{file: "news", title: "News", data: d, live: "news"}, err
+	return shown{file: "news", title: "Notifications", data: d, live: "news"}, err
 }
 
 // NewsTo leads to what a piece of news is about.
@@ -127,9 +126,9 @@ func (s *Server) notices(w http.ResponseWriter, r *http.Request) {
 		if told = now; !more {
 			continue
 		}
-		says := v.language.Say("One thing is new.")
+		says := v.language.Say("1 unread notification")
 		if now > 1 {
-			says = v.language.Say("{0} things are new.", strconv.Itoa(now))
+			says = v.language.Say("{0} unread notifications", v.voice.number(now))
 		}
 		if _, err := fmt.Fprintf(w, "event: notice\ndata: %s\n\n", says); err != nil || out.Flush() != nil {
 			return
@@ -156,7 +155,7 @@ func (in *inside) fresh(ctx context.Context) (n int) {
 const newestMost = 5
 
 // newest is the top of the news, without what the first page has already: what waits for somebody.
-func newest(v *api.View) (api.NewsA, error) {
+func latestNews(v *api.View) (api.NewsA, error) {
 	waits, todo := map[record.ID]bool{}, v.Todo()
 	for _, p := range todo.Vote {
 		waits[p.ID] = true

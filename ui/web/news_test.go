@@ -25,20 +25,20 @@ func TestNews(t *testing.T) {
 	bo.Does(wish.Pay{Who: "Ana", Amount: "1.5", Unit: "hour"})
 	nodetest.AwaitSame(ana, bo)
 	page := a.get("/news")
-	says(t, page, "2 things are new.", "Your account Bo pays you 1.50 hours.", "For everybody Bo offers \"Bread\".")
-	if !strings.Contains(page, `href="`+bread+`"`) || !strings.Contains(page, `aria-label="News: 2 new"`) {
+	says(t, page, "2 unread notifications", "Your account Bo", "1 h 30 min", "For everyone Bo")
+	if !strings.Contains(page, `href="`+bread+`"`) || !strings.Contains(page, `aria-label="Notifications: 2 unread"`) {
 		t.Errorf("the page does not lead to %s", bread)
 	}
-	says(t, a.get("/"), "Bo offers \"Bread\".", "All news")
+	says(t, a.get("/"), "Bo offers \"Bread\".", "All notifications")
 	place := filled(t, page, "place")
 	b.post(bread, "do", "say", "text", "It is rye.")
 	nodetest.AwaitSame(ana, bo)
 	a.post("/news", "do", "hear", "id", strings.TrimPrefix(bread, "/offers/"), "how", "loud")
-	says(t, a.get("/news"), "3 things are new.", "What you follow Bo said something about \"Bread\".")
+	says(t, a.get("/news"), "3 unread notifications", "What you follow Bo commented on \"Bread\".")
 	page = a.post("/news", "do", "seen", "place", place) // which the comment was not on
-	says(t, page, "One thing is new.", "What you follow", "Earlier")
+	says(t, page, "1 unread notification", "What you follow", "Already read")
 	page = a.post("/news", "do", "seen", "place", filled(t, page, "place"))
-	says(t, page, "Nothing new since", "Earlier Bo said something")
+	says(t, page, "Nothing new since", "Already read Bo commented")
 	says(t, a.get("/"), "Nothing new since")
 	a.posted("/news", http.StatusBadRequest, "do", "seen", "place", "x")
 	a.posted("/news", http.StatusBadRequest, "do", "hear", "id", strings.TrimPrefix(bread, "/offers/"), "how", "")
@@ -46,9 +46,9 @@ func TestNews(t *testing.T) {
 	ends := ana.Now().Add(2 * 24 * time.Hour)
 	pears := path(a.post("/offers/new", "kind", "offer", "title", "Pears", "expires", ends.Format(time.DateOnly)))
 	page = a.get("/news")
-	says(t, page, "Do not forget \"Pears\" ends soon. Until", "Renew for 30 days")
+	says(t, page, "Ending soon", "\"Pears\"", "Ends: ", "Renew for 30 days")
 	a.post(pears, "do", "renew")
-	silent(t, a.get("/news"), "Do not forget")
+	silent(t, a.get("/news"), "Ending soon")
 }
 
 // TestNotices: a browser tells of news only after a click that asks for it, while nobody looks, and says how
@@ -79,7 +79,8 @@ func TestNotices(t *testing.T) {
 		self.EventSource = class extends EventSource {
 			constructor(at) { super(at); this.addEventListener('open', () => { self.listens ||= at === '/notices' }) }
 		}
-		Object.defineProperty(document, 'hidden', {get: () => true})
+		Object.defineProperty(document, 'hidden', {get: () => true, configurable: true})
+		document.dispatchEvent(new Event('visibilitychange'))
 		''`)
 	if got := told(`self.asked + ' ' + localStorage.getItem('notices')`); got != "0 null" {
 		t.Errorf("before anybody clicks: %s", got)
@@ -97,12 +98,13 @@ func TestNotices(t *testing.T) {
 		bo.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
 	}
 	nodetest.AwaitSame(ana, bo)
-	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "things are new.")]`))
 	await(`self.told.length > 0`)
-	if got := told(`self.told.join('|')`); got != "Coop: One thing is new." && !strings.HasSuffix(got, " things are new.") ||
+	if got := told(`self.told.join('|')`); got != "Coop: 1 unread notification" && !strings.HasSuffix(got, " unread notifications") ||
 		strings.Contains(got, "|") || strings.Contains(got, "Bread") {
 		t.Errorf("the browser tells %q", got)
 	}
+	told(`delete document.hidden, document.dispatchEvent(new Event('visibilitychange')), ''`)
+	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "3 unread notifications")]`)) // it catches up when shown again
 }
 
 // TestOwnNouns: what the co-op decides to call things stands on the pages of every language, and can be typed.

@@ -33,12 +33,16 @@ type frame struct {
 	Done   template.HTML // what was done on the page before; "": nothing to speak of
 	D      any           // what the page itself says
 
+	Keys        bool   // whether keyboard shortcuts are on
+	Theme       string // light or dark, or "" to follow the system
+	Sample      bool   // whether the page belongs to the sample co-op
+	ShowsResult bool   // whether the page is the result of a POST, which a GET would not show again
+
 	voice
-	form    url.Values
-	now     time.Time
-	Keys    bool   // single keys lead through the window
-	Theme   string // light or dark; "": as the system says
-	trouble int    // how much that costs somebody something this browser has not shown yet
+	form        url.Values // the posted form, or nil
+	token       formToken
+	now         time.Time
+	newProblems int // number of problems that need attention and that this browser has not shown
 }
 
 // Was returns what was typed into a field, or what stands there before anybody typed.
@@ -57,33 +61,31 @@ func (f frame) Has(field, value string, before any) bool {
 	return before == any(value)
 }
 
-// Once is the token by which a form counts once.
-func (f frame) Once() template.HTML {
-	return template.HTML(`<input type="hidden" name="once" value="` + api.NewToken() + `">`)
-}
-
 // When says a time as people do: "10:24", "yesterday 17:20", "Friday 9:00", "16 November".
 func (f frame) When(at any) template.HTML { return f.when(f.now, at) }
 
-// tab is one of the five words that lead through the window.
+// tab is an entry of the main navigation.
 type tab struct {
 	Path, Icon string
 	Word       template.HTML
-	Count      int
-	Of         template.HTML // what is counted, for who does not see the tab
+	Count      int // number of tasks
 }
 
-// Tabs are those words, with what waits behind each.
+// Tabs returns the main navigation.
 func (f frame) Tabs() []tab {
-	s := f.Status
-	return []tab{
-		{"/", "house", f.say("Home"), 0, ""},
-		{"/offers", "store", f.say("Offers"), len(s.ToSettle) + s.More.Settle, f.say("to settle")},
-		{"/decisions", "vote", f.say("Decisions"), len(s.ToVote) + s.More.Vote, f.say("to vote on")},
-		{"/money", "wallet", f.say("Money"), len(s.ToConfirm) + s.More.Confirm, f.say("to answer")},
-		{"/people", "users", f.say("People"), len(s.ToAdmit) + s.More.Admit, f.say("at the door")},
-		{"/settings", "settings", f.say("Settings"), 0, ""},
+	tabs := []tab{
+		{Path: "/", Icon: "house", Word: f.say("Home")},
+		{Path: "/offers", Icon: "store", Word: f.say("Offers")},
+		{Path: "/decisions", Icon: "vote", Word: f.say("Decisions")},
+		{Path: "/money", Icon: "wallet", Word: f.say("Money")},
+		{Path: "/people", Icon: "users", Word: f.say("People")},
+		{Path: "/settings", Icon: "settings", Word: f.say("Settings")},
 	}
+	counts := taskCounts(f.Status)
+	for i := range tabs {
+		tabs[i].Count = counts[tabs[i].Path]
+	}
+	return tabs
 }
 
 // elsewhere are pages that belong to a tab whose path theirs does not begin with.
@@ -140,7 +142,7 @@ func (v *visit) render(status api.Status, out shown) {
 	f := v.frame(v.language.Say(out.title, out.of), status)
 	f.Live, f.D = strings.Fields(out.live), out.data
 	code := http.StatusOK
-	f.trouble = status.Costly - v.seenTrouble()
+	f.newProblems = status.Attention - v.seenTrouble()
 	if v.Header.Get("HX-Request") == "" { // an open page that only asks what is new has said it already
 		if done := v.s.done.Swap(nil); done != nil {
 			f.Done = *done
@@ -158,6 +160,7 @@ func (v *visit) frame(title string, status api.Status) frame {
 	return frame{
 		Title: title, Path: v.URL.Path, Self: v.URL.RequestURI(), Status: status, Err: v.err,
 		voice: v.voice, form: v.PostForm, now: v.now, Keys: keys == nil || keys.Value != "off", Theme: v.theme(),
+		Sample: v.s.isSample(), token: v.formToken(), ShowsResult: v.usedToken && v.err == nil,
 	}
 }
 
@@ -186,7 +189,7 @@ func (s *Server) write(w http.ResponseWriter, code int, file string, f frame) {
 	}
 	if err != nil {
 		s.log.Error("page", "file", file, "error", err)
-		http.Error(w, "This page is broken. The others work.", http.StatusInternalServerError)
+		http.Error(w, "This page could not be shown. Go back and try another page.", http.StatusInternalServerError)
 		return
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")

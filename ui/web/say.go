@@ -31,7 +31,7 @@ func (v voice) funcs() template.FuncMap {
 		"signedAmount": v.signedAmount, "amountText": v.amountText, "number": v.number, "input": v.input,
 		"priceInput": v.price, "day": v.day, "shortDay": v.shortDay,
 		"out": out, "some": some,
-		"icon": icon, "asset": assetPath, "mono": mono, "link": link, "prose": prose,
+		"icon": icon, "command": command, "asset": assetPath, "mono": mono, "link": link, "prose": prose,
 		"name": v.name, "plain": plain, "isolated": isolated, "brief": brief, "add": add, "sub": sub,
 	}
 }
@@ -207,6 +207,11 @@ func (v voice) minus(n string) string { return v.number(n) }
 func icon(id string) template.HTML {
 	return template.HTML(`<svg class="i" aria-hidden="true"><use href="` + assetPath("icons.svg") + `#` + id +
 		`"/></svg>`)
+}
+
+// command marks up something to type in a terminal.
+func command(text string) template.HTML {
+	return template.HTML("<code>" + template.HTMLEscapeString(text) + "</code>")
 }
 
 func assetPath(file string) string {

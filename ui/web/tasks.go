@@ -1,8 +1,11 @@
 package web
 
 import (
+	"cmp"
 	"fmt"
 	"html/template"
+	"net/url"
+	"strings"
 
 	"coop/node/desk"
 	"coop/node/wish"
@@ -12,35 +15,30 @@ import (
 // taskSection is the part of Home that shows the tasks of one kind.
 type taskSection struct {
 	api.TaskGroup
-	ID       string // of its heading
+	ID       string // the HTML id of its heading
 	Heading  template.HTML
-	Summary  template.HTML // the line below the heading, if any
-	MorePath string        // the page that lists the tasks for which there is no room, if any
+	MorePath string // the page that lists the tasks for which there is no room, if any
 }
 
 // TaskSections returns the sections of Home. A kind of task without a case here gets the heading "To do".
 func (f frame) TaskSections() (sections []taskSection) {
 	for _, group := range f.Status.TaskGroups() {
-		s, n := taskSection{TaskGroup: group, ID: "task-" + string(group.Kind)}, len(group.Tasks)
+		s := taskSection{TaskGroup: group, ID: "task-" + string(group.Kind)}
 		switch group.Kind {
 		case desk.TaskVote:
-			s.ID, s.MorePath = "to-decide", "/decisions"
-			s.Heading, s.Summary = f.say("To decide"), f.count("one vote", "{0} votes", n)
+			s.ID, s.Heading, s.MorePath = "to-decide", f.say("To vote on"), "/decisions"
 		case desk.TaskConfirm:
-			s.ID, s.MorePath = "to-answer", "/money"
-			s.Heading, s.Summary = f.say("To answer"), f.count("one payment", "{0} payments", n)
+			s.ID, s.Heading, s.MorePath = "to-answer", f.say("Payments"), "/money"
 		case desk.TaskAdmit:
-			s.ID, s.MorePath = "at-the-door", "/people"
-			s.Heading, s.Summary = f.say("At the door"), f.count("one person", "{0} people", n)
+			s.ID, s.Heading, s.MorePath = "at-the-door", f.say("Asking to join"), "/people"
 		case desk.TaskSettle:
-			s.ID, s.MorePath = "to-settle", "/offers?which=mine"
-			s.Heading, s.Summary = f.say("To settle"), f.say("Changed in two ways at the same time")
+			s.ID, s.Heading, s.MorePath = "to-settle", f.say("Edit conflicts"), "/offers?which=mine"
 		case desk.TaskRemoveDevice:
-			s.Heading, s.MorePath = f.say("Lost a computer?"), "/computer"
+			s.Heading, s.MorePath = f.say("Lost a device?"), "/computer"
 		case desk.TaskPayExpense:
 			s.Heading, s.MorePath = f.say("To pay"), "/treasury"
 		case desk.TaskFinalBalance:
-			s.Heading, s.MorePath = f.say("Final balances"), "/people"
+			s.Heading, s.MorePath = f.say("Former members"), "/people"
 		case desk.TaskProposeMembers:
 			s.Heading = f.say("New guests")
 		default:
@@ -51,24 +49,76 @@ func (f frame) TaskSections() (sections []taskSection) {
 	return sections
 }
 
-// TaskLink returns the link to the page on which a task is done, or nil if it has no such subject.
-func (f frame) TaskLink(task api.Task) *next {
-	switch {
-	case task.Budget != nil:
-		path := fmt.Sprintf("/treasury/pay?of=%s&line=%d", task.Budget.Proposal, task.Budget.Line)
-		return &next{path, f.say("Review and pay")}
-	case task.Device != nil:
-		return &next{"/computer#computers-h", f.say("Remove computer…")}
-	case task.Proposal != nil:
-		return &next{"/decisions/" + task.Proposal.ID.String(), f.say("View details")}
-	case task.Payment != nil:
-		return &next{"/payments/" + task.Payment.ID.String(), f.say("View details")}
-	case task.Listing != nil:
-		return &next{"/offers/" + task.Listing.ID.String(), f.say("View details")}
-	case len(task.People) == 1:
-		return &next{"/people/" + task.People[0].ID.String(), f.say("View details")}
+// tabOfTask maps a kind of task to the tab that counts it. The other kinds are shown only on Home.
+var tabOfTask = map[desk.TaskKind]string{
+	desk.TaskSettle: "/offers", desk.TaskVote: "/decisions", desk.TaskConfirm: "/money",
+	desk.TaskPayExpense: "/money", desk.TaskAdmit: "/people",
+}
+
+// taskCounts returns the number of tasks by the path of their tab. Every task counts on exactly one tab.
+func taskCounts(status api.Status) map[string]int {
+	counts := map[string]int{}
+	for _, group := range status.TaskGroups() {
+		counts[cmp.Or(tabOfTask[group.Kind], "/")] += len(group.Tasks) + group.More
 	}
-	return nil
+	return counts
+}
+
+// taskCard is a task with its wording.
+type taskCard struct {
+	api.Task
+	Title, Text  template.HTML
+	Path         string        // the page on which the task is done, if any
+	Action       template.HTML // the label of the main button
+	DismissLabel template.HTML
+}
+
+// TaskCard words a task. A kind without a case here is shown as its message, with a link to its subject.
+func (f frame) TaskCard(task api.Task) taskCard {
+	c := taskCard{Task: task, DismissLabel: f.say("Dismiss")}
+	switch desk.TaskKind(task.Kind) {
+	case desk.TaskRemoveDevice:
+		c.Title = f.say("{0} can still act in your name", f.quote(task.Device.Name))
+		c.Text = f.say("If this device was lost or stolen, remove it so that no one can use it to pay or vote as you.")
+		c.Path, c.Action, c.DismissLabel = "/computer/lost", f.say("Remove device…"), f.say("I still have it")
+	case desk.TaskPayExpense:
+		c.Title = f.say("Pay {0} to {1}", task.Amounts[0], task.People[0])
+		c.Text = f.say("Approved expense: {0}", f.quote(task.Budget.Purpose))
+		c.Path = fmt.Sprintf("/treasury/pay?of=%s&line=%d", task.Budget.Proposal, task.Budget.Line)
+		c.Action = f.say("Review and pay")
+	case desk.TaskFinalBalance:
+		who, balance := task.People[0], task.Amounts[0]
+		c.Title = f.say("{0} still has a credit of {1}", who, balance)
+		if owed, owes := strings.CutPrefix(balance.Amount, "-"); owes {
+			c.Title = f.say("{0} still owes {1}", who, f.amount(owed, balance.Unit))
+		}
+		c.Text = f.say("They are no longer in the co-op. Contact them to agree how to settle the balance.")
+		c.Path = "/money/statement?" + url.Values{"who": {who.ID.String()}, "unit": {balance.Unit}}.Encode()
+		c.Action = f.say("View final statement")
+	case desk.TaskProposeMembers:
+		c.Title = f.say("Propose membership for {0}", task.People)
+		c.Text = f.say("Guests can post, comment and receive payments. They cannot vote, and they start without " +
+			"credit. The members decide in a vote.")
+		c.Action = f.say("Start the vote")
+	default:
+		c.Title, c.Path, c.Action = isolated(f.Sentence(task.What.Text)), subjectPath(task), f.say("View details")
+	}
+	return c
+}
+
+// subjectPath returns the page of a task's subject, or "" if it has none.
+func subjectPath(task api.Task) string {
+	switch {
+	case task.Proposal != nil:
+		return "/decisions/" + task.Proposal.ID.String()
+	case task.Payment != nil:
+		return "/payments/" + task.Payment.ID.String()
+	case task.Listing != nil:
+		return "/offers/" + task.Listing.ID.String()
+	case len(task.People) == 1:
+		return "/people/" + task.People[0].ID.String()
+	}
+	return ""
 }
 
 func dismissTask(v *visit) (string, error) {

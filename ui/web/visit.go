@@ -29,6 +29,10 @@ type visit struct {
 	made    any        // what an act made, for the page that is shown again
 	err     *api.Error // why what was posted was not done
 	now     time.Time  // as the node's clock says
+
+	signed    bool // whether the action signed a record with [visit.do]
+	usedToken bool // whether the form's token was given to the node
+	reviewing bool // whether the page asks the user to confirm the posted form
 }
 
 // show answers a GET, and a POST that was refused.
@@ -44,7 +48,7 @@ func (v *visit) show(p page) {
 			v.voice = v.s.calling(v.voice, view.Nouns)
 			v.now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
-			if !status.Joined && !slices.Contains(atDoor, p.path) {
+			if !mayOpen(status, p.path) {
 				out.to = "/wait" // who is not in yet sees nothing but the door
 				return
 			}
@@ -69,6 +73,12 @@ func (v *visit) show(p page) {
 	default:
 		v.render(status, out)
 	}
+}
+
+// mayOpen reports whether the user may see the page with a route's path. Someone who is not in the co-op sees only
+// the pages in [atDoor], and a former member also their final statement.
+func mayOpen(status api.Status, path string) bool {
+	return status.Joined || slices.Contains(atDoor, path) || status.Former != nil && path == "/money/statement"
 }
 
 // save has the browser keep a file.
@@ -147,7 +157,7 @@ func (v *visit) act(p page) {
 		v.show(p)
 		return
 	}
-	next, err := do(v)
+	next, err := v.runOnce(do)
 	if err != nil {
 		if v.err = v.wrong(err); v.err.Code == locked {
 			p.show = unlocking
@@ -162,10 +172,15 @@ func (v *visit) act(p page) {
 		v.show(p)
 		return
 	}
+	v.goOn(v.resolve(next))
+}
+
+// resolve turns what an action returned into an address. An empty string or a fragment means the current page.
+func (v *visit) resolve(next string) string {
 	if next == "" || strings.HasPrefix(next, "#") {
-		next = v.URL.Path + next
+		return v.URL.Path + next
 	}
-	v.goOn(next)
+	return next
 }
 
 // typed returns what a form says in a field, without spaces around it; "" where none was sent.
@@ -187,12 +202,18 @@ func lines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 // did has the next page say what was done.
 func (v *visit) did(what template.HTML) { v.s.done.Store(&what) }
 
-// do does what somebody wants. The same form, sent twice, does it once.
-func (v *visit) do(w wish.Wish) (api.Made, error) { return v.inside.client.Do(v.once(), w) }
+// do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
+// away, because the form must be remembered as sent if it was signed.
+func (v *visit) do(w wish.Wish) (api.Made, error) {
+	made, err := v.inside.client.Do(context.WithoutCancel(v.once()), w)
+	v.signed = v.signed || err == nil
+	return made, err
+}
 
 // once is the context of a call that counts once for a form.
 func (v *visit) once() context.Context {
 	if token := v.PostFormValue("once"); token != "" {
+		v.usedToken = true
 		return api.WithOnce(v.Context(), token)
 	}
 	return v.Context()

@@ -67,6 +67,7 @@ type Server struct {
 	computer  Computer          // nil: nothing is known of it
 	passing   bool              // what browsers keep of this window ends with them
 	tickets   tickets
+	sent      sentForms
 	inside    atomic.Pointer[map[voice]*inside] // nil while the home has no co-op
 	begin     atomic.Pointer[Beginner]
 	invite    atomic.Pointer[string] // a code that somebody opened as a link; nil: none
@@ -127,6 +128,7 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET "+manifestPath, s.manifest)
 	mux.HandleFunc("GET /events", s.events)
 	mux.HandleFunc("GET /notices", s.notices)
+	mux.HandleFunc("GET /sent", s.sentResult)
 	mux.HandleFunc("POST /language", s.choose)
 	mux.HandleFunc("GET "+static, serveStatic)
 	mux.HandleFunc("GET /photos/{id}", s.photo)

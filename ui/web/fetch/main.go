@@ -32,8 +32,7 @@ type pack struct {
 
 var packs = []pack{
 	{"htmx.org", "4.0.1", "oF7JgXhDW9UXCy/k1ZYFUQgzu/rm19ORWPSPNL91vPluB2PB9+MV55tyQdH/w7o2EAbTYUG5SDW1R60mdkdqGg==",
-		map[string]string{"dist/htmx.min.js": "htmx.min.js", "dist/ext/hx-sse.min.js": "hx-sse.min.js",
-			"LICENSE": "htmx.LICENSE.txt"}},
+		map[string]string{"dist/htmx.min.js": "htmx.min.js", "LICENSE": "htmx.LICENSE.txt"}},
 	{"@fontsource-variable/commissioner", "5.3.0",
 		"0IEvi8SO1slc5Pc9tA4OtA01I8UiCcEq/uh12oNjfHuABU9Lnz61l2V8o2cMPUUo3BAo5MbISVK2I/DSpBRw7Q==",
 		font("commissioner", "OFL-Commissioner.txt")},

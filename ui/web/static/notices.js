@@ -1,34 +1,50 @@
-// A browser says that something is new while nobody looks at this window: only after somebody asked for it with
-// a click, how much it is and not what, and once in ten seconds whatever number of pages is open.
-const box = document.getElementById('notices')
-const wants = () => self.Notification?.permission === 'granted' && localStorage.getItem('notices') === 'on'
-let source
+// Shows a desktop notification while no tab of Coop is visible, if the user has turned that on. It gives only the
+// number of new items. One tab, the holder of a lock, listens for all of them, so they share a single connection.
+const settings = document.getElementById('notices')
+const supported = self.Notification && navigator.locks
+const wanted = () => Notification.permission === 'granted' && localStorage.getItem('notices') === 'on'
+let listening // an AbortController while notifications are on
 
-const follow = () => {
-  source?.close()
-  source = wants() ? new EventSource('/notices') : null
-  source?.addEventListener('notice', event => {
-    if (!document.hidden || Date.now() - localStorage.getItem('noticed') < 10000) return
-    localStorage.setItem('noticed', Date.now())
-    new Notification('Coop', {body: event.data, tag: 'coop'})
+const notify = async event => {
+  const {held} = await navigator.locks.query()
+  const visible = !document.hidden || held.some(lock => lock.name === 'events') // see stream.js
+  if (!visible) new Notification('Coop', {body: event.data, tag: 'coop'})
+}
+
+const listen = () => {
+  listening?.abort()
+  if (!wanted()) return
+  const {signal} = listening = new AbortController()
+  navigator.locks.request('notices', {signal}, () => signal.aborted || new Promise(release => {
+    const source = new EventSource('/notices')
+    source.addEventListener('notice', notify)
+    source.addEventListener('error', () => {
+      if (source.readyState === EventSource.CLOSED) setTimeout(() => signal.aborted || listen(), 30000)
+    })
+    signal.addEventListener('abort', () => release(source.close()))
+  })).catch(() => {}) // notifications were turned off while this tab waited
+}
+
+const showSettings = () => {
+  for (const button of settings.querySelectorAll('button')) button.hidden = (button.value === 'on') === wanted()
+  settings.querySelector('.faint').hidden = Notification.permission !== 'denied'
+}
+
+if (supported) {
+  listen()
+  addEventListener('storage', event => { if (event.key === 'notices') listen() })
+  addEventListener('pagehide', () => listening?.abort())
+  addEventListener('pageshow', event => { if (event.persisted) listen() })
+}
+if (supported && settings) {
+  settings.hidden = false
+  showSettings()
+  settings.addEventListener('click', async event => {
+    const choice = event.target.closest('button')?.value
+    if (!choice) return
+    if (choice === 'on') await Notification.requestPermission()
+    localStorage.setItem('notices', choice)
+    listen()
+    showSettings()
   })
 }
-
-const show = () => {
-  for (const button of box.querySelectorAll('button')) button.hidden = (button.value === 'on') === wants()
-  box.querySelector('.faint').hidden = Notification.permission !== 'denied'
-}
-
-if (box && self.Notification) {
-  box.hidden = false
-  show()
-  box.addEventListener('click', async event => {
-    const wish = event.target.closest('button')?.value
-    if (!wish) return
-    if (wish === 'on') await Notification.requestPermission()
-    localStorage.setItem('notices', wish)
-    follow()
-    show()
-  })
-}
-follow()
