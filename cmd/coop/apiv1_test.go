@@ -203,7 +203,9 @@ func TestOlderNode(t *testing.T) {
 		stopped <- true
 		fmt.Fprintln(w, `{"v":1}`)
 	})
-	defer answerCalls(listener, mux)()
+	server := &http.Server{Handler: mux}
+	go server.Serve(listener)
+	defer server.Close()
 	for _, command := range []string{"piped status", "piped pay Bo 1"} {
 		x := p.command("ana", command)
 		if x.Status != exitUnavailable || !strings.Contains(x.Err, "older version") ||

@@ -19,7 +19,7 @@ func (t *terminal) talk(ctx context.Context, f func(context.Context, *api.Client
 	if t.once != "" {
 		ctx = api.WithOnce(ctx, t.once)
 	}
-	err = t.unlocked(ctx, client, func() error { return f(ctx, client) })
+	err = t.retryUnlocked(ctx, client, func() error { return f(ctx, client) })
 	if err != nil && api.AsError(err).Code == "node/older-version" {
 		return hinted(err, "stop it with `coop down`, then run `coop upgrade`")
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"coop/cmd/internal/host"
 	"coop/crdt/reason"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -100,9 +101,19 @@ func reasonOf(e *api.Error) error {
 	return reason.New(e.Code, e.Args...)
 }
 
+// withReleasedCode gives errors from the host and the desktop the code of a
+// [failure], which is the one that scripts know them by.
+func withReleasedCode(e *api.Error) *api.Error {
+	if e.Code != host.NoCoop && !strings.HasPrefix(e.Code, "desktop/") {
+		return e
+	}
+	said := api.Said{Code: "terminal/" + string(e.Status), Text: e.Text, Hint: e.Hint}
+	return &api.Error{Status: e.Status, Said: said}
+}
+
 // fail prints an error and returns the exit status.
 func (t *terminal) fail(err error) int {
-	e := t.localize(err)
+	e := withReleasedCode(t.localize(err))
 	switch {
 	case t.json && t.v1 != nil:
 		t.v1.fail(e, exits[e.Status])

@@ -12,35 +12,36 @@ import (
 	"coop/ui/api"
 )
 
-// guards says what each guard means.
-var guards = map[string]string{
-	keys.GuardNone:       "nothing guards your keys: whoever has this disk can sign as you",
-	keys.GuardKeyring:    "the keyring of this system guards your keys: they open when you log in",
-	keys.GuardPassphrase: "a passphrase guards your keys: they lock when you signed nothing for 15 minutes",
+// protections describes each way of protecting the keys.
+var protections = map[string]string{
+	keys.GuardNone:       msg("your keys are not protected: anyone with this disk can sign as you"),
+	keys.GuardKeyring:    msg("your keys are protected by the system keyring, and unlock when you log in"),
+	keys.GuardPassphrase: msg("your keys are protected by a passphrase, and lock after 15 minutes without signing"),
 }
 
-const protectLong = `Encrypts your keys, and the 24 words, on this disk. The co-op's records and photos stay as
-they are: for those, encrypt the disk.
+const protectLong = `Encrypts your keys and your recovery phrase on this disk. The co-op's records and photos are
+not encrypted; use disk encryption for those.
 
-keyring     the system keeps the key, and gives it to any program of yours once you log in
-passphrase  you are asked when the node starts, and when you signed nothing for 15 minutes.
-            A locked node goes on syncing and keeping the minutes, so its keys stay in its
-            memory. Where nobody can be asked, COOP_PASSPHRASE_FILE names a file with it
-none        they lie on the disk as they are
+keyring     The system stores the key, and gives it to any of your programs after you log in.
+passphrase  You are asked when Coop starts, and after 15 minutes without signing. While
+            locked, Coop keeps syncing and confirming, so the keys stay in memory. For
+            unattended use, set COOP_PASSPHRASE_FILE to a file that holds the passphrase.
+none        The keys are stored unencrypted.
 
-Write your 24 words on paper first: without the passphrase or the keyring, only they help.`
+Write down your recovery phrase first. It is the only way back in if you lose the passphrase
+or the keyring.`
 
 func keysCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "keys", Short: "How your keys are kept on this computer", GroupID: "people"}
+	c := &cobra.Command{Use: "keys", Short: "Protect your keys on this computer", GroupID: "people"}
 	c.AddCommand(&cobra.Command{
-		Use: "show", Short: "Say what guards them", Args: args(cobra.NoArgs),
+		Use: "show", Short: "Show how your keys are protected", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error { return t.showKeys(c.Context()) },
 	}, &cobra.Command{
-		Use: "protect keyring|passphrase|none", Short: "Encrypt them on this disk", Long: protectLong,
+		Use: "protect keyring|passphrase|none", Short: "Encrypt your keys on this disk", Long: protectLong,
 		Args: args(cobra.ExactArgs(1)), ValidArgs: []string{keys.GuardKeyring, keys.GuardPassphrase, keys.GuardNone},
 		RunE: func(c *cobra.Command, a []string) error { return t.protect(c.Context(), a[0]) },
 	}, &cobra.Command{
-		Use: "lock", Short: "Sign nothing for you until the passphrase is said", Args: args(cobra.NoArgs),
+		Use: "lock", Short: "Lock your keys until you enter the passphrase", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.running() {
 				return notRunning()
@@ -48,7 +49,7 @@ func keysCmd(t *terminal) *cobra.Command {
 			return t.tell(c.Context(), api.LockR, "locked")
 		},
 	}, &cobra.Command{
-		Use: "unlock", Short: "Say the passphrase to the node that runs", Args: args(cobra.NoArgs),
+		Use: "unlock", Short: "Unlock your keys while Coop is running", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.running() {
 				return notRunning()
@@ -70,21 +71,27 @@ func (t *terminal) showKeys(ctx context.Context) error {
 		return err
 	}
 	return t.answer(out, func() {
-		t.fields("guard", guards[out.Guard], "now", map[bool]string{true: "locked"}[out.Locked],
-			"spare", map[bool]string{true: "you have spare words", false: "none: coop words spare"}[out.Spare])
+		state, spare := "", t.tr("no spare recovery phrase; create one with `coop words spare`")
+		if out.Locked {
+			state = t.tr("locked")
+		}
+		if out.Spare {
+			spare = t.tr("you have a spare recovery phrase")
+		}
+		t.fields("protection", t.label(protections[out.Guard]), "status", state, "spare", spare)
 	})
 }
 
 func (t *terminal) protect(ctx context.Context, guard string) error {
-	if guards[guard] == "" {
-		return usage("keys are guarded by keyring, passphrase or none, not by %q", guard)
+	if protections[guard] == "" {
+		return usage("the protection must be keyring, passphrase or none, not %q", guard)
 	}
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
 		now, err := api.Ask(ctx, c, api.KeysR, api.Nothing{})
 		if err == nil && now.Guard == keys.GuardPassphrase {
 			err = t.unlock(ctx, c, true)
 		}
-		q := api.ProtectQ{Guard: guard, Before: t.guardedBy}
+		q := api.ProtectQ{Guard: guard, Before: t.knownPassphrase}
 		if err == nil && guard == keys.GuardPassphrase {
 			q.Passphrase, err = t.newPassphrase()
 		}
@@ -95,90 +102,97 @@ func (t *terminal) protect(ctx context.Context, guard string) error {
 			return err
 		}
 		return t.answer(api.Nothing{}, func() {
-			t.note("✓ %s", guards[guard])
+			t.note("✓ %s", t.label(protections[guard]))
 			if guard == keys.GuardPassphrase {
-				t.note("  without it nothing opens this home while no node runs: no start at login, no timer")
+				t.note("  Coop now needs the passphrase to start, so it cannot start at login or from a timer")
 			}
 			if guard != keys.GuardNone {
-				t.note("  next: see that your 24 words are on paper, for only they help if that is lost")
+				t.note("  next: write down your recovery phrase; it is the only way back in if you are locked out")
 			}
 		})
 	})
 }
 
-// newPassphrase asks a person twice, or reads a line.
+// newPassphrase asks the user twice, or reads one line from a pipe.
 func (t *terminal) newPassphrase() (string, error) {
 	first, err := t.secretLine("New passphrase: ")
 	if err != nil || !t.asksPerson() {
 		return first, err
 	}
-	second, err := t.hear("Once more: ", true)
+	second, err := t.hear("Repeat the passphrase: ", true)
 	if err == nil && first != second {
 		err = reason.New("keys/two-passphrases")
 	}
 	return first, err
 }
 
-// hearPassphrase gets the passphrase of the home, once for a command. Only a command that is about it reads it from a
-// pipe: that of others has something else in it.
-func (t *terminal) hearPassphrase(fromPipe bool) (err error) {
-	switch file := t.getenv("COOP_PASSPHRASE_FILE"); {
-	case t.guardedBy != "":
-	case file != "":
-		b, err := os.ReadFile(file)
-		if err != nil {
-			return usage("COOP_PASSPHRASE_FILE: %v", err)
-		}
-		t.guardedBy = strings.TrimRight(string(b), "\r\n")
-	case fromPipe || t.asksPerson() && !t.unasked:
-		t.guardedBy, err = t.secretLine("Passphrase: ")
-	default:
-		return reason.New(keys.Locked)
+// passphraseFromFile returns the passphrase in COOP_PASSPHRASE_FILE. It fails with
+// [keys.Locked] if the variable is not set.
+func (t *terminal) passphraseFromFile() (string, error) {
+	file := t.getenv("COOP_PASSPHRASE_FILE")
+	if file == "" {
+		return "", reason.New(keys.Locked)
 	}
-	return err
+	b, err := os.ReadFile(file)
+	if err != nil {
+		return "", usage("%s: %v", "COOP_PASSPHRASE_FILE", err)
+	}
+	return strings.TrimRight(string(b), "\r\n"), nil
 }
 
-// passphraseTries is how often a person is asked for it.
-const passphraseTries = 3
+// maxPassphraseTries is how often the user is asked for the passphrase.
+const maxPassphraseTries = 3
 
-// withPassphrase gets the passphrase and tries it. A person who mistyped it is asked again.
-func (t *terminal) withPassphrase(fromPipe bool, try func() error) error {
-	typed := t.guardedBy == "" && t.getenv("COOP_PASSPHRASE_FILE") == "" && t.asksPerson()
+// withPassphrase calls try with the folder's passphrase, which it obtains once per
+// command. A user who mistypes it is asked again. Only commands about the
+// passphrase set fromPipe, because the standard input of others holds their data.
+func (t *terminal) withPassphrase(fromPipe bool, try func(passphrase string) error) (err error) {
+	if t.knownPassphrase != "" {
+		return try(t.knownPassphrase)
+	}
+	if t.getenv("COOP_PASSPHRASE_FILE") != "" || !fromPipe && (t.noPrompt || !t.asksPerson()) {
+		if t.knownPassphrase, err = t.passphraseFromFile(); err != nil {
+			return err
+		}
+		return try(t.knownPassphrase)
+	}
 	for tries := 1; ; tries++ {
-		if err := t.hearPassphrase(fromPipe); err != nil {
+		if t.knownPassphrase, err = t.secretLine("Passphrase: "); err != nil {
 			return err
 		}
-		err := try()
-		if err == nil || !typed || tries == passphraseTries || api.AsError(err).Code != keys.OtherPassphrase {
+		err = try(t.knownPassphrase)
+		mistyped := err != nil && api.AsError(err).Code == keys.OtherPassphrase && t.asksPerson()
+		if !mistyped || tries == maxPassphraseTries {
 			return err
 		}
-		t.guardedBy = ""
-		t.note("! %s", api.AsError(err).Text)
+		t.note("! %v", err)
 	}
 }
 
-// openHome opens a home, with its passphrase if it wants one.
-func (t *terminal) openHome(dir string) (*keys.Home, error) {
-	home, err := keys.Open(dir)
-	if !reason.Is(err, keys.Locked) {
-		return home, err
-	}
-	err = t.withPassphrase(false, func() (err error) {
-		home, err = keys.OpenWith(dir, t.guardedBy)
+// unlocker is the [host.Unlocker] of the folder that the command is about.
+func (t *terminal) unlocker(try func(passphrase string) error) error {
+	return t.withPassphrase(false, try)
+}
+
+// unlockUnattended is the [host.Unlocker] of folders that start in the background.
+func (t *terminal) unlockUnattended(try func(passphrase string) error) error {
+	passphrase, err := t.passphraseFromFile()
+	if err != nil {
 		return err
-	})
-	return home, err
+	}
+	return try(passphrase)
 }
 
+// unlock gives the passphrase to a node.
 func (t *terminal) unlock(ctx context.Context, c *api.Client, fromPipe bool) error {
-	return t.withPassphrase(fromPipe, func() error {
-		_, err := api.Ask(ctx, c, api.UnlockR, api.UnlockQ{Passphrase: t.guardedBy})
+	return t.withPassphrase(fromPipe, func(passphrase string) error {
+		_, err := api.Ask(ctx, c, api.UnlockR, api.UnlockQ{Passphrase: passphrase})
 		return err
 	})
 }
 
-// unlocked does something, and once more with the passphrase where a lock refused it.
-func (t *terminal) unlocked(ctx context.Context, c *api.Client, do func() error) error {
+// retryUnlocked calls do. If the keys are locked, it unlocks them and calls it again.
+func (t *terminal) retryUnlocked(ctx context.Context, c *api.Client, do func() error) error {
 	if err := do(); err == nil || api.AsError(err).Code != keys.Locked {
 		return err
 	}

@@ -73,6 +73,15 @@ func oneOr(n int, one, many string) string {
 	return many
 }
 
+// pipedOr chooses the wording of a table cell. Piped tables are a stable format, so
+// they keep their words when those for people change.
+func (t *terminal) pipedOr(piped, forPeople string) string {
+	if t.tty {
+		return forPeople
+	}
+	return piped
+}
+
 // term translates a status, a role or a unit.
 func (t *terminal) term(word string) string { return t.language().Sentence(word) }
 

@@ -34,7 +34,7 @@ func run() int {
 	t := newTerminal(os.Stdin, os.Stdout, os.Stderr, os.Getenv)
 	context.AfterFunc(ctx, func() {
 		stop() // a second signal ends the program at once
-		if leave := t.leave.Load(); leave != nil {
+		if leave := t.abortPrompt.Load(); leave != nil {
 			(*leave)()
 		}
 	})
@@ -45,10 +45,10 @@ func run() int {
 func execute(ctx context.Context, t *terminal, args []string) int {
 	root := newRoot(t)
 	root.SetArgs(args)
-	t.unasked = len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
+	t.noPrompt = len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
 	err := root.ExecuteContext(ctx)
-	if err == nil && t.unwritten != nil {
-		err = failure(words.Failed, "", "the answer was not written whole: %v", t.unwritten)
+	if err == nil && t.writeErr != nil {
+		err = failure(words.Failed, "", "the answer was not written whole: %v", t.writeErr)
 	}
 	if err == nil {
 		return exitOK
@@ -98,7 +98,7 @@ Join one:   coop join - --as Bo`,
 	flags.StringVar(&t.home, "home", "",
 		"folder of this co-op on this computer (default: $COOP_HOME, else ~/.local/share/coop/default)")
 	called := flags.String("coop", "", "in place of --home: the name of a co-op on this computer, or PERSON/CO-OP")
-	root.PersistentPreRunE = func(*cobra.Command, []string) error { return t.pickHome(*called) }
+	root.PersistentPreRunE = func(*cobra.Command, []string) error { return t.selectCoop(*called) }
 	flags.BoolVar(&t.json, "json", false, "answer in JSON, versioned")
 	flags.BoolVar(&t.quiet, "quiet", false, "answer with ids only")
 	flags.StringVar(&t.once, "once", "", "any word: said again with the same word, a command is not done again")
@@ -122,7 +122,7 @@ Join one:   coop join - --as Bo`,
 	root.SetHelpCommand(helpCmd(root))
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()
-	knowsItsVerbs(root, func(c *cobra.Command) error { return t.live(c.Context(), f) })
+	knowsItsVerbs(root, func(c *cobra.Command) error { return t.runApp(c.Context(), f) })
 	verb := root.RunE
 	root.RunE = func(c *cobra.Command, a []string) (err error) {
 		switch {
@@ -131,9 +131,9 @@ Join one:   coop join - --as Bo`,
 			if err := hideLink(a[0]); err != nil {
 				return err
 			}
-			t.link, a = a[0], nil
+			t.openedInvite, a = a[0], nil
 		case a[0] == "-":
-			if t.link, err = t.codeFrom(a[0]); err != nil {
+			if t.openedInvite, err = t.codeFrom(a[0]); err != nil {
 				return err
 			}
 			a = nil
@@ -143,6 +143,7 @@ Join one:   coop join - --as Bo`,
 	for _, c := range root.Commands() {
 		knowsItsVerbs(c, (*cobra.Command).Help)
 	}
+	addAliases(root)
 	t.completes(root)
 	t.translateHelpOnDemand(root)
 	t.selectAPI(root)

@@ -11,6 +11,7 @@ import (
 
 	"coop/node/desk"
 	"coop/node/keys"
+	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -261,8 +262,8 @@ func downCmd(t *terminal) *cobra.Command {
 
 // awaitDown waits until the node that was asked to stop has let go of its home.
 func (t *terminal) awaitDown(ctx context.Context) error {
-	dir, err := t.homeDir()
-	for err == nil && keys.Busy(dir) {
+	dir, err := t.namedDir() // not homeDir, which refuses a folder that needs an upgrade
+	for dir = start.CurrentDir(dir); err == nil && keys.Busy(dir); {
 		time.Sleep(20 * time.Millisecond)
 		err = ctx.Err()
 	}

@@ -33,8 +33,8 @@ func (t *terminal) hear(question string, secret bool) (string, error) {
 		fmt.Fprintln(t.err)
 		os.Exit(exitInterrupted)
 	}
-	t.leave.Store(&leave)
-	defer t.leave.Store(nil)
+	t.abortPrompt.Store(&leave)
+	defer t.abortPrompt.Store(nil)
 	fmt.Fprint(t.err, t.label(question))
 	if !secret {
 		return bufio.NewReader(in).ReadString('\n') // a terminal gives a line at a time

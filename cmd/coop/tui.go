@@ -44,41 +44,37 @@ const exitCodesText = `0    done
 130  interrupted
 `
 
-// terminal is where a command reads and writes.
+// A terminal holds the streams, the environment and the common flags of one command.
 type terminal struct {
 	in       io.Reader
 	out, err io.Writer
 	getenv   func(string) string
-	tty      bool // out is a terminal
-	home     string
-	staging  int64 // MiB, see node.Config; 0: as the node does by itself
-	unlisted bool  // see node.Config
-	photos   int64 // MiB, see node.Config; 0: as the node does by itself
-	archive  bool  // the node is meant to be one
-	json     bool
-	quiet    bool
-	once     string // word by which what is posted counts once; "": each command counts
 	now      func() time.Time
-	v1       *v1Mode // nil unless COOP_API is 1
+	tty      bool // whether standard output is a terminal
+	width    int  // the width of that terminal, in characters
+	colours  bool // whether status marks on standard error are coloured
 
-	leave     atomic.Pointer[func()] // ends the program while somebody is asked for something; nil: nobody is
-	unwritten error                  // why an answer did not reach standard output, if it did not
-	colours   bool                   // of marks on standard error
-	width     int                    // of a line on standard output, in letters
+	home         string  // the data folder given by --home or --coop, or ""
+	json         bool    // --json
+	quiet        bool    // --quiet
+	once         string  // the idempotency key given by --once, or ""
+	noBrowser    bool    // --no-browser
+	unlisted     bool    // --unlisted
+	stagingMiB   int64   // --staging, or 0 for the node's default
+	photosMiB    int64   // --photos, or 0 for the node's default
+	openedInvite string  // the invitation that was opened as a link, or ""
+	v1           *v1Mode // nil unless COOP_API is 1
 
-	guardedBy string // the passphrase of the home, once it was said
-	unasked   bool   // nobody is asked for it here: a page does that, or a shell completes a word
+	knownPassphrase string // the data folder's passphrase, once it is known
+	noPrompt        bool   // whether asking for it is ruled out: a page will ask, or a shell is completing
 
-	window    *window     // of the node that this process runs; nil: there is none yet
-	beside    *neighbours // nil: this process runs no node
-	noBrowser bool
-	shows     func(address string) // has a person see the window
-	link      string               // an invite that was opened, for who has no co-op yet
+	abortPrompt atomic.Pointer[func()] // restores the terminal and exits; nil unless a prompt is waiting
+	writeErr    error                  // the first error in writing to standard output
 }
 
 func newTerminal(in io.Reader, out, errs io.Writer, getenv func(string) string) *terminal {
 	t := &terminal{in: in, getenv: getenv, now: time.Now, width: lineMost}
-	t.out, t.err, t.shows = answers{out, t}, errs, t.browse
+	t.out, t.err = answers{out, t}, errs
 	if f, ok := out.(*os.File); ok && isatty.IsTerminal(f.Fd()) {
 		t.tty, t.out = getenv("TERM") != "dumb", isolating{t.out}
 		if width, _, err := term.GetSize(int(f.Fd())); err == nil && width > 0 {
@@ -99,8 +95,8 @@ type answers struct {
 
 func (w answers) Write(p []byte) (int, error) {
 	n, err := w.Writer.Write(p)
-	if err != nil && w.of.unwritten == nil {
-		w.of.unwritten = err
+	if err != nil && w.of.writeErr == nil {
+		w.of.writeErr = err
 	}
 	return n, err
 }

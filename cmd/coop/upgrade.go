@@ -3,12 +3,12 @@ package main
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/internal/host"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/node/carry"
@@ -18,7 +18,6 @@ import (
 	"coop/node/start"
 	"coop/node/store"
 	"coop/ui/api"
-	"coop/ui/web"
 )
 
 const upgradeLong = `Upgrades a data folder from the first release of Coop. The old folder is not changed. The
@@ -69,10 +68,10 @@ func upgradeCmd(t *terminal) *cobra.Command {
 		},
 	}
 	u.bind(t, c)
-	c.Flags().BoolVar(&u.force, "first", false, "upgrade first in place of the member who normally would")
+	c.Flags().BoolVar(&u.force, "first", false, "Upgrade first in place of the member who normally would")
 	c.Flags().StringVar(&u.words, "words", "-",
-		"file with your recovery phrase, if the old folder no longer has it; - asks, or reads standard input")
-	c.Flags().DurationVar(&u.wait, "wait", 0, "with a code: how long to wait for approval (default: until interrupted)")
+		"File with your recovery phrase, if the old folder no longer has it; - asks, or reads standard input")
+	c.Flags().DurationVar(&u.wait, "wait", 0, "How long to wait for approval (default: until interrupted)")
 	return c
 }
 
@@ -102,7 +101,7 @@ func (t *terminal) upgrade(ctx context.Context, u upgrading, code string) error 
 // fillUpgrade creates the upgraded folder. It asks for the recovery phrase only
 // when nothing else stands in the way.
 func (t *terminal) fillUpgrade(dir string, u upgrading, code string) error {
-	old, err := readForUpgrade(dir)
+	old, err := host.ReadForUpgrade(dir)
 	if err != nil {
 		return err
 	}
@@ -122,20 +121,11 @@ func (t *terminal) fillUpgrade(dir string, u upgrading, code string) error {
 	return start.Upgrade(dir, old, in, t.now())
 }
 
-// readForUpgrade reads a format-0 folder, and explains what to do if its person is not a member.
-func readForUpgrade(dir string) (*start.Old, error) {
-	old, err := start.ReadFormat0(dir)
-	if reason.Is(err, "refound/never-admitted") || reason.Is(err, "refound/gone") {
-		err = reason.New("upgrade/not-member", dir)
-	}
-	return old, err
-}
-
 // continueUpgrade joins the successor if that is still to do, and carries over
 // what it can. A code replaces the one with which the folder has tried to join.
 func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgrading, code string) ([]carry.Item, error) {
 	if !keys.Taken(dir) {
-		return nil, noCoop(dir)
+		return nil, reason.New(host.NoCoop, dir)
 	}
 	status, err := ask(t, ctx, api.StatusR, api.StatusQ{})
 	if err != nil {
@@ -147,7 +137,7 @@ func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgrading,
 		}
 	}
 	switch {
-	case runs(dir):
+	case host.IsRunning(dir):
 		return carry.Remaining(past.ShelfIn(dir))
 	case status.Joined:
 		return t.carryOffline(ctx, dir)
@@ -155,7 +145,7 @@ func (t *terminal) continueUpgrade(ctx context.Context, dir string, u upgrading,
 	var left []carry.Item
 	err = t.serve(ctx, dir, u.network, func(s *served) (err error) {
 		if err = t.awaitAdmission(s, u.wait); err == nil {
-			left, err = s.carryOnline()
+			left, err = s.CarryOnline()
 		}
 		return err
 	})
@@ -176,7 +166,7 @@ func (t *terminal) useAnotherCode(ctx context.Context, dir string, status api.St
 		return err
 	}
 	defer home.Close()
-	_, err = fillHome(home, func(home *keys.Home, s *store.Store) (string, error) {
+	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
 		return "", start.JoinAgain(home, s, start.JoinAs{Code: code}, t.now())
 	})
 	return err
@@ -198,38 +188,8 @@ func (t *terminal) showUpgraded(out upgraded) {
 	}
 	if out.Founded {
 		t.next(strings.NewReplacer(), []string{
-			"coop up", "in another terminal, for each other member: coop invite",
-			"they run coop upgrade - and paste their code",
+			"coop up", msg("in another terminal, for each other member: coop invite"),
+			msg("they run coop upgrade - and paste their code"),
 		})
 	}
-}
-
-// describeUpgrade fills in what the list of co-ops shows of a format-0 folder.
-func describeUpgrade(h *web.Home) {
-	old, err := readForUpgrade(h.Dir)
-	if h.Why = err; err != nil {
-		return
-	}
-	h.Person, h.Coop, h.Upgrade = old.Me.Name, old.State.People.Name, &web.Upgrade{NeedsWords: !old.HasWords()}
-	h.Upgrade.First, h.Upgrade.Computer, h.Upgrade.Here = old.FirstToUpgrade()
-}
-
-// Upgrade implements [web.Upgrader].
-func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (string, error) {
-	if !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir && h.Upgrade != nil }) {
-		return "", reason.New("home/gone")
-	}
-	old, err := readForUpgrade(dir)
-	if in.Title = restoreTitle; err == nil {
-		err = start.Upgrade(dir, old, in, c.t.now())
-	}
-	if err != nil {
-		return "", err
-	}
-	c.fails(dir, nil)
-	address, err := c.open(ctx, start.CurrentDir(dir), "")
-	if err == nil {
-		c.opened()
-	}
-	return address, err
 }

@@ -1,0 +1,97 @@
+package main_test
+
+import (
+	"io"
+	"net/http"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+)
+
+// TestSample explores the sample co-op in the real program, from the welcome page and back.
+func TestSample(t *testing.T) {
+	dir, temp := shortDir(t), shortDir(t)
+	coop := beside(t, dir)
+	program := coop("--no-mdns", "--listen", "127.0.0.1:0")
+	program.Env = append(program.Env, "TMPDIR="+temp)
+	welcome := before(t, "", addressOf(t, program))
+	want := func(page string, texts ...string) {
+		t.Helper()
+		for _, text := range texts {
+			if !strings.Contains(page, text) {
+				t.Fatalf("the page lacks %q:\n%s", text, page)
+			}
+		}
+	}
+	samples := func() []string {
+		all, _ := filepath.Glob(filepath.Join(temp, "coop-sample-*"))
+		return all
+	}
+	open := url.Values{"do": {"open"}}
+	want(welcome.get("/"), "Explore a sample co-op")
+	alex := welcome.next("/sample", open)
+	for path, texts := range map[string][]string{
+		"/":          {"Hold a market", "€6.00"},
+		"/people":    {"Ana", "Bo", "Chi"},
+		"/offers":    {"Sourdough bread"},
+		"/money":     {"€1.50", "Bicycle repair"},
+		"/decisions": {"Hold a market"},
+	} {
+		want(alex.get(path), append(texts, "This is a sample co-op.")...)
+	}
+	if again := welcome.next("/sample", open); again.at != alex.at || len(samples()) != 1 {
+		t.Errorf("a second click made another sample: %q", samples())
+	}
+
+	find := func(path, pattern string) string {
+		t.Helper()
+		m := regexp.MustCompile(pattern).FindStringSubmatch(alex.get(path))
+		if m == nil {
+			t.Fatalf("%s has no %s:\n%s", path, pattern, alex.get(path))
+		}
+		return m[1]
+	}
+	proposal := find("/", `href="(/decisions/[0-9a-z]{20,})`)
+	want(alex.post(proposal, url.Values{"do": {"vote"}, "option": {"yes"}}), "Passed")
+	alex.post("/money", url.Values{"do": {"accept"}, "id": {find("/money", `name="id" value="([^"]+)"`)}})
+	want(alex.get("/money"), "€7.50")
+
+	resp, err := alex.browser.PostForm(alex.at+"/invites", url.Values{"uses": {"1"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	refusal, _ := io.ReadAll(resp.Body)
+	resp.Body.Close()
+	if want(string(refusal), "not available in the sample co-op"); resp.StatusCode != http.StatusConflict {
+		t.Errorf("an invitation: %s", resp.Status)
+	}
+	if out, err := coop("home", "list").Output(); err != nil || len(out) > 0 {
+		t.Errorf("the sample is among the co-ops: %s %v", out, err)
+	}
+	if sockets, _ := filepath.Glob(filepath.Join(samples()[0], "*", "*sock*")); len(sockets) > 0 {
+		t.Errorf("commands can reach the sample at %q", sockets)
+	}
+
+	back := alex.next("/sample", url.Values{"do": {"remove"}})
+	if want(back.get("/"), "Explore a sample co-op"); back.at != welcome.at {
+		t.Errorf("removing the sample leads to %s, not to %s", back.at, welcome.at)
+	}
+	for end := time.Now().Add(waitMax); len(samples()) > 0; time.Sleep(20 * time.Millisecond) {
+		if time.Now().After(end) {
+			t.Fatalf("%q is still there", samples())
+		}
+	}
+
+	welcome.post("/language", url.Values{"language": {"de"}, "back": {"/"}})
+	want(welcome.next("/sample", open).get("/offers"), "Sauerteigbrot")
+	_ = program.Process.Signal(syscall.SIGINT)
+	_ = program.Wait()
+	if left, _ := os.ReadDir(temp); len(left) > 0 {
+		t.Errorf("quitting leaves %v", left)
+	}
+}

@@ -1,0 +1,263 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/internal/host"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node"
+	"coop/node/keys"
+	"coop/node/start"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// network holds the flags of a command that goes online.
+type network struct{ host.Network }
+
+func (f *network) bind(t *terminal, c *cobra.Command) {
+	fs := c.Flags()
+	fs.StringArrayVar(&f.Listen, "listen", nil,
+		"Address to listen on, as host:port or a multiaddr; can be repeated (default: all, on a port chosen once)")
+	fs.BoolVar(&f.NoMDNS, "no-mdns", false, "Don't announce this computer or look for others on the local network")
+	fs.BoolVar(&f.Relay, "relay", false,
+		"Act as a relay for members behind routers (you can see who connects to whom, when, and how much they send)")
+	fs.StringArrayVar(&f.Announce, "announce", nil, "Public host:port that your router forwards to this computer")
+	fs.BoolVar(&t.unlisted, "unlisted", false, "Don't share this computer's address (direct peers still see it)")
+}
+
+const (
+	archivePhotosMiB = 16 << 10 // half of a typical memory card
+	maxQuotaMiB      = 1 << 20  // the limit of --staging and --photos
+)
+
+func upCmd(t *terminal) *cobra.Command {
+	var f network
+	var all, archive bool
+	c := &cobra.Command{
+		Use: "up", Short: "Run Coop until you stop it", GroupID: "start", Args: args(cobra.NoArgs),
+		Long: `Runs Coop in the foreground, where it syncs with the other members' computers and serves
+the other commands. It prints a line that begins with "ready" once it has started. Stop it
+with Ctrl-C or ` + "`coop down`" + `. Everything that a command reported as done is already saved.`,
+		RunE: func(c *cobra.Command, _ []string) error {
+			if archive && !c.Flags().Changed("photos") {
+				t.photosMiB = archivePhotosMiB
+			}
+			t.noBrowser = t.noBrowser || archive
+			const outOfRange = "%s must be between 1 and %d MiB, not %d"
+			if t.stagingMiB < 1 || t.stagingMiB > maxQuotaMiB {
+				return usage(outOfRange, "--staging", maxQuotaMiB, t.stagingMiB)
+			}
+			if t.photosMiB < 1 || t.photosMiB > maxQuotaMiB {
+				return usage(outOfRange, "--photos", maxQuotaMiB, t.photosMiB)
+			}
+			if !all {
+				return t.up(c.Context(), f, archive)
+			}
+			if err := t.checkFlagsForAll(c); err != nil {
+				return err
+			}
+			return t.upAll(c.Context(), f)
+		},
+	}
+	f.bind(t, c)
+	t.browserFlag(c)
+	c.Flags().BoolVar(&all, "all", false, "Run all co-ops on this computer in one process, without opening a browser")
+	c.Flags().Int64Var(&t.stagingMiB, "staging", node.StagedMost>>20,
+		"Disk space per person for records not yet accepted, in MiB")
+	c.Flags().Int64Var(&t.photosMiB, "photos", node.PhotosMost>>20, "Disk space for other people's photos, in MiB")
+	c.Flags().BoolVar(&archive, "archive", false,
+		"Run as an archive: open no browser, keep 16 GiB of photos, and warn until the members have approved it")
+	return c
+}
+
+// checkFlagsForAll rejects the flags of "coop up" that apply to a single folder.
+func (t *terminal) checkFlagsForAll(up *cobra.Command) error {
+	if t.home != "" || slices.ContainsFunc([]string{"listen", "announce", "archive"}, up.Flags().Changed) {
+		return hinted(usage("--all cannot be combined with --home, --coop, --listen, --announce or --archive"),
+			"start that co-op separately first; --all skips the ones that are already running")
+	}
+	return nil
+}
+
+// newGroup returns the group for a command that runs one data folder with the
+// flags f. Folders that the user opens later cannot listen on the same address.
+func (t *terminal) newGroup(ctx context.Context, f network) *host.Group {
+	return t.host().NewGroup(ctx, func(dir string) host.Network {
+		if t.home != "" && dir == start.CurrentDir(t.home) {
+			return f.Network
+		}
+		return host.Network{NoMDNS: f.NoMDNS}
+	}, t.unlockUnattended)
+}
+
+// up runs the data folder until it is stopped, and any that the user opens from it.
+func (t *terminal) up(ctx context.Context, f network, archive bool) error {
+	dir, err := t.homeDir()
+	if err != nil {
+		return err
+	}
+	g := t.newGroup(ctx, f)
+	defer g.Wait() // failures of other folders have been reported, and do not affect the exit status
+	i, err := g.Start(dir, f.Network, t.unlocker)
+	if err != nil {
+		return err
+	}
+	defer i.Close()
+	s := t.served(i)
+	if err := t.printReady(s, dir, archive); err != nil {
+		return err
+	}
+	t.maintain(s)
+	return nil
+}
+
+// upAll runs every data folder that is not running yet. One that cannot be opened
+// does not keep the others from running.
+func (t *terminal) upAll(ctx context.Context, f network) (err error) {
+	h := t.host()
+	g := h.NewGroup(ctx, func(string) host.Network { return f.Network }, t.unlockUnattended)
+	defer func() {
+		if failed := g.Wait(); err == nil {
+			err = failed
+		}
+	}()
+	ready := []isReady{}
+	for _, dir := range h.Dirs() {
+		if host.IsRunning(dir) {
+			t.note("  Coop is already running for %s", dir)
+		} else if one, err := t.startInGroup(ctx, g, dir); err != nil {
+			t.note("! Coop could not start for %s", dir)
+			t.warn(&t.localize(err).Said)
+		} else {
+			ready = append(ready, one)
+		}
+	}
+	if len(ready) == 0 {
+		return failure(words.Unavailable, "see: coop home list", "no co-op was started")
+	}
+	return t.answer(map[string][]isReady{"homes": ready}, func() {
+		for _, one := range ready {
+			fmt.Fprintf(t.out, "ready %s\n%s\n", one.Home, one.Window)
+		}
+	})
+}
+
+// startInGroup starts a folder in the background, and asks for its passphrase if it has one.
+func (t *terminal) startInGroup(ctx context.Context, g *host.Group, dir string) (out isReady, err error) {
+	out, t.knownPassphrase = isReady{Ready: true, Home: dir}, ""
+	open := func(passphrase string) (err error) {
+		out.Window, err = g.Open(ctx, dir, passphrase)
+		return err
+	}
+	if err = open(""); reason.Is(err, keys.Locked) && t.asksPerson() {
+		t.note("  %s is locked", dir)
+		err = t.unlocker(open)
+	}
+	if err != nil {
+		return out, err
+	}
+	peers, err := api.Ask(ctx, api.Dial(keys.Socket(dir)), api.PeersR, api.Nothing{})
+	out.Addrs = peers.Addrs
+	return out, err
+}
+
+// isReady is the result of "coop up": the node is running, and can be reached as described.
+type isReady struct {
+	Ready       bool      `json:"ready"`
+	Home        string    `json:"home"`
+	Addrs       []string  `json:"addrs"`
+	Window      string    `json:"window"`                // a single-use link into the web UI
+	Unreachable *api.Said `json:"unreachable,omitempty"` // why no other computer can reach the node
+}
+
+func (t *terminal) printReady(s *served, dir string, archive bool) error {
+	out := isReady{Ready: true, Home: dir, Addrs: s.Net.Addrs(), Window: s.Address()}
+	if why := s.Net.Unreachable(); !why.Zero() {
+		out.Unreachable = &t.localize(&why).Said
+	}
+	return t.answer(out, func() {
+		for _, a := range out.Addrs {
+			t.note("  listening on %s", a)
+		}
+		t.warn(out.Unreachable)
+		if status, err := s.status(); err == nil {
+			t.warn(status.Clock)
+			if archive && status.Joined && status.Standing != member.StatusArchive.String() {
+				t.note("! this computer is not an archive until the members have approved it")
+				t.note("  next: on a member's computer, run: coop proposal open --title Archive --effect archive:%s",
+					status.Me.ID.Short())
+			}
+		}
+		fmt.Fprintf(t.out, "ready %s\n", dir) // scripts wait for this word, so it is never translated
+		t.browse(out.Window)
+	})
+}
+
+// served is a node that this command runs, with a client in the command's language.
+type served struct {
+	*host.Instance
+	node    *node.Node
+	client  *api.Client
+	stopped context.Context // ends when the node is asked to stop
+}
+
+func (t *terminal) served(i *host.Instance) *served {
+	return &served{i, i.Node, t.inLanguage(i.Client()), i.Context()}
+}
+
+// serve runs a node for as long as during takes.
+func (t *terminal) serve(ctx context.Context, dir string, f network, during func(*served) error) error {
+	i, err := t.host().Start(ctx, dir, f.Network, t.unlocker)
+	if err != nil {
+		return err
+	}
+	defer i.Close()
+	return during(t.served(i))
+}
+
+func (s *served) status() (api.Status, error) {
+	return api.Ask(s.stopped, s.client, api.StatusR, api.StatusQ{})
+}
+
+// maintain runs until the node stops. It reports whatever keeps this computer from
+// taking part, and when that is over, so the user knows what they are waiting for.
+func (t *terminal) maintain(s *served) {
+	var reported *api.Said
+	s.Maintain(func(canSign bool) {
+		if canSign && reported == nil {
+			return // there is nothing to say, so save the cost of a status
+		}
+		status, err := s.status()
+		if err != nil {
+			return // the node is stopping
+		}
+		now := t.obstacle(status)
+		switch {
+		case now != nil && (reported == nil || !now.Same(*reported)):
+			t.warn(now)
+		case now == nil && reported != nil:
+			t.note("✓ this computer can now take part in %s (your status: %s)",
+				status.Coop.Name, t.word(status.Standing))
+		}
+		reported = now
+	})
+}
+
+// obstacle returns what keeps a computer from taking part, or nil.
+func (t *terminal) obstacle(s api.Status) *api.Said {
+	switch {
+	case s.Broken != nil:
+		return s.Broken
+	case s.Joined:
+		return nil
+	case s.ShutOut != nil:
+		return &api.Said{Code: s.ShutOut.Code, Args: s.ShutOut.Args, Text: s.ShutOut.Text, Hint: t.label(anotherCode)}
+	}
+	return &t.localize(reason.New("node/not-admitted")).Said
+}

@@ -1,0 +1,62 @@
+package host
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/node/carry"
+	"coop/node/start"
+	"coop/ui/api"
+)
+
+// RestoreTitle begins the titles of the proposals that repeat a predecessor's decisions.
+const RestoreTitle = "Carry over earlier decisions"
+
+// maxCarryWait limits how long [Instance.CarryOnline] waits for the founder's
+// proposals. Whatever is left continues in [Instance.Maintain].
+const maxCarryWait = 4 * maintenanceInterval
+
+// CarryOffline carries over from a predecessor what needs no other member, and
+// returns what is left. No node may be running on dir.
+func (h *Host) CarryOffline(ctx context.Context, dir string, unlock Unlocker) ([]carry.Item, error) {
+	f, err := h.open(ctx, dir, unlock)
+	if err != nil {
+		return nil, err
+	}
+	defer f.close()
+	return carry.Step(ctx, f.node)
+}
+
+// CarryOnline carries over what it can, and returns what is left. It returns once
+// no proposal is about to be opened and the peers have this node's records, or
+// after a few seconds.
+func (i *Instance) CarryOnline() ([]carry.Item, error) {
+	isImminent := func(item carry.Item) bool { return reason.Is(item.Why, carry.AwaitsAuthor) }
+	for end := time.Now().Add(maxCarryWait); ; {
+		left, err := carry.Step(i.ctx, i.Node)
+		if err != nil {
+			return nil, err
+		}
+		peers, err := api.Ask(i.ctx, i.Client(), api.SyncR, api.SyncQ{})
+		settled := peers.Equal == peers.Peers && !slices.ContainsFunc(left, isImminent)
+		if err != nil || settled || time.Now().After(end) {
+			return left, err
+		}
+		select {
+		case <-i.ctx.Done():
+			return nil, context.Canceled
+		case <-time.After(100 * time.Millisecond):
+		}
+	}
+}
+
+// ReadForUpgrade reads a format-0 folder. It fails if the folder's user is not in the co-op.
+func ReadForUpgrade(dir string) (*start.Old, error) {
+	old, err := start.ReadFormat0(dir)
+	if reason.Is(err, "refound/never-admitted") || reason.Is(err, "refound/gone") {
+		err = reason.New("upgrade/not-member", dir)
+	}
+	return old, err
+}

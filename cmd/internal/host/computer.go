@@ -1,0 +1,130 @@
+package host
+
+import (
+	"context"
+	"maps"
+	"path/filepath"
+	"slices"
+
+	"coop/cmd/internal/desktop"
+	"coop/crdt/reason"
+	"coop/node/format0"
+	"coop/node/start"
+	"coop/ui/web"
+)
+
+// A computer is a [Group] as the web UI of one data folder sees it. It implements
+// [web.Computer], [web.Upgrader] and [web.Sampler].
+type computer struct {
+	group  *Group
+	dir    string // the absolute path of that folder, or "" for the list of co-ops
+	onOpen func() // if not nil, is called when the user has opened a folder
+}
+
+// Homes returns the folders that have a co-op, and those that failed to open.
+func (c computer) Homes() (all []web.Home) {
+	c.group.mu.Lock()
+	failed := maps.Clone(c.group.openErrors)
+	c.group.mu.Unlock()
+	for _, h := range c.group.host.List() {
+		all = append(all, web.Home{Dir: h.Dir, Name: filepath.Base(h.Dir), Person: h.Window.Person,
+			Coop: h.Window.Coop, Anew: h.Window.Anew, Here: h.Dir == c.dir, Why: failed[h.Dir]})
+		delete(failed, h.Dir)
+	}
+	for _, dir := range slices.Sorted(maps.Keys(failed)) {
+		all = append(all, web.Home{Dir: dir, Name: filepath.Base(dir), Why: failed[dir]})
+	}
+	for i := range all {
+		if format0.IsFolder(all[i].Dir) {
+			describeUpgrade(&all[i])
+		}
+	}
+	return all
+}
+
+// describeUpgrade fills in what the list of co-ops shows of a format-0 folder.
+func describeUpgrade(h *web.Home) {
+	old, err := ReadForUpgrade(h.Dir)
+	if h.Why = err; err != nil {
+		return
+	}
+	h.Person, h.Coop, h.Upgrade = old.Me.Name, old.State.People.Name, &web.Upgrade{NeedsWords: !old.HasWords()}
+	h.Upgrade.First, h.Upgrade.Computer, h.Upgrade.Here = old.FirstToUpgrade()
+}
+
+// Open opens one of the listed folders, or a free one if dir is "". A browser
+// cannot open any other path.
+func (c computer) Open(ctx context.Context, dir, passphrase string) (address string, err error) {
+	if dir == "" {
+		dir, err = c.group.host.FreeDir()
+	} else if !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir }) {
+		err = reason.New("home/gone")
+	}
+	if err != nil {
+		return "", err
+	}
+	return c.open(ctx, dir, passphrase)
+}
+
+func (c computer) open(ctx context.Context, dir, passphrase string) (string, error) {
+	address, err := c.group.Open(ctx, dir, passphrase)
+	if err == nil && c.onOpen != nil {
+		c.onOpen()
+	}
+	return address, err
+}
+
+func (c computer) Upgrade(ctx context.Context, dir string, in start.UpgradeAs) (string, error) {
+	if !slices.ContainsFunc(c.Homes(), func(h web.Home) bool { return h.Dir == dir && h.Upgrade != nil }) {
+		return "", reason.New("home/gone")
+	}
+	old, err := ReadForUpgrade(dir)
+	if in.Title = RestoreTitle; err == nil {
+		err = start.Upgrade(dir, old, in, c.group.host.Now())
+	}
+	if err != nil {
+		return "", err
+	}
+	c.group.NoteOpenError(dir, nil)
+	return c.open(ctx, start.CurrentDir(dir), "")
+}
+
+func (c computer) Folder() string { return c.dir }
+
+// Habits returns the state of the menu entry and of the folder's login service.
+func (c computer) Habits() web.Habits {
+	session := c.group.host.Session
+	m, err := session.Menu()
+	h := web.Habits{Menu: err == nil && m.Installed(), May: desktop.HasServices(), NoMenu: !desktop.HasMenu}
+	if s, err := session.Service(c.dir); err == nil {
+		_, contested := session.Rival(s, c.group.host.Dirs())
+		h.Login, h.May = s.Installed(), h.May && contested == ""
+	}
+	return h
+}
+
+// Take installs or removes the menu entry and the login service, where they differ from want.
+func (c computer) Take(ctx context.Context, want web.Habits) error {
+	m, err := c.group.host.Session.Menu()
+	if err != nil {
+		return err
+	}
+	s, err := c.group.host.Session.Service(c.dir)
+	if err != nil {
+		return err
+	}
+	switch {
+	case want.Menu && !m.Installed():
+		err = m.Install(ctx)
+	case !want.Menu && m.Installed():
+		err = m.Remove()
+	}
+	switch {
+	case err != nil:
+	case want.Login && !s.Installed():
+		_, err = s.Install(ctx)
+	case !want.Login && s.Installed():
+		err = s.Remove(ctx, false)
+	}
+	return err
+}

@@ -1,0 +1,255 @@
+package host
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"slices"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node"
+	"coop/node/carry"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/sync/p2p"
+	"coop/ui/api"
+	"coop/ui/apiv1"
+	"coop/ui/web"
+	"coop/ui/words"
+)
+
+// Network says how a node takes part in the network.
+type Network struct {
+	Listen   []string // addresses to listen on; nil means all interfaces, on the folder's own port
+	Announce []string // public addresses that a router forwards to this computer
+	NoMDNS   bool     // whether to skip discovery on the local network
+	Relay    bool     // whether to act as a relay, even if the folder's settings do not say so
+}
+
+// An Instance is a running node with its network, its API socket and its web UI.
+// Its owner must call [Instance.Close].
+type Instance struct {
+	Node *node.Node
+	Net  *p2p.Net
+
+	host    *Host
+	home    *keys.Home
+	ui      *webUI
+	handler http.Handler
+	ctx     context.Context
+	cleanup []func() // run in reverse order by Close
+}
+
+// Start runs the node of a data folder. Its web UI shows no other folders; for
+// that, use a [Group].
+func (h *Host) Start(ctx context.Context, dir string, network Network, unlock Unlocker) (*Instance, error) {
+	return h.start(ctx, dir, network, unlock, func(home *keys.Home) (*webUI, error) { return h.serveUI(home, nil) })
+}
+
+// start is like Start, with the web UI that serveUI returns. The instance closes it.
+func (h *Host) start(
+	ctx context.Context, dir string, network Network, unlock Unlocker, serveUI func(*keys.Home) (*webUI, error),
+) (_ *Instance, err error) {
+	f, err := h.open(ctx, dir, unlock)
+	if err != nil {
+		return nil, err
+	}
+	ctx, stop := context.WithCancel(ctx)
+	i := &Instance{Node: f.node, host: h, home: f.home, ctx: ctx, cleanup: []func(){f.close, stop}}
+	defer func() {
+		if err != nil {
+			i.Close()
+		}
+	}()
+	if i.ui, err = serveUI(f.home); err != nil {
+		return nil, err
+	}
+	i.cleanup = append(i.cleanup, i.ui.close)
+	if err := i.startNetwork(network); err != nil {
+		return nil, err
+	}
+	process := api.Process{
+		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
+		Remove: func() {
+			h.removeOnClose(f.home)
+			stop()
+		},
+	}
+	i.handler = api.New(f.node, words.English, process)
+	i.ui.Attach(f.node, process)
+	listener, err := api.Listen(keys.Socket(dir))
+	if err != nil {
+		return nil, err
+	}
+	i.cleanup = append(i.cleanup, serveHTTP(listener, apiv1.Handler(i.handler)))
+	return i, nil
+}
+
+// Close stops the instance and releases its data folder.
+func (i *Instance) Close() {
+	for _, undo := range slices.Backward(i.cleanup) {
+		undo()
+	}
+}
+
+// Context returns a context that ends when the instance is asked to stop.
+func (i *Instance) Context() context.Context { return i.ctx }
+
+// Client returns a new client for the instance's API.
+func (i *Instance) Client() *api.Client { return api.Direct(i.handler) }
+
+// Address returns a link that lets one browser into the web UI.
+func (i *Instance) Address() string { return i.ui.address("") }
+
+func (i *Instance) startNetwork(n Network) (err error) {
+	if len(n.Listen) == 0 {
+		port, err := ownPort(i.home)
+		if err != nil {
+			return err
+		}
+		n.Listen = allInterfaces(port)
+	}
+	secrets := i.home.Secrets()
+	i.Net, err = p2p.New(i.ctx, p2p.Config{
+		Seed: secrets.Transport, Secret: secrets.Network, Handler: i.Node, Listen: n.Listen, MDNS: !n.NoMDNS,
+		Log: i.host.Log, Addrs: i.Node.KnownAddrs, Relay: n.Relay || secrets.Relay, Announce: n.Announce,
+	})
+	if err != nil {
+		return err
+	}
+	i.cleanup = append(i.cleanup, i.Net.Stop)
+	if err := i.Node.Attach(i.Net); err != nil {
+		return err
+	}
+	return i.Net.Start()
+}
+
+// setRelay turns relaying on or off, now and after restarts.
+func (i *Instance) setRelay(on bool) error {
+	if err := i.home.SetRelay(on); err != nil {
+		return err
+	}
+	return i.Net.SetRelay(on)
+}
+
+// ownPort returns the port of a data folder. It is chosen once and then kept,
+// because peers remember it.
+func ownPort(home *keys.Home) (int, error) {
+	if port := home.Secrets().Port; port != 0 {
+		return port, nil
+	}
+	l, err := net.Listen("tcp", ":0")
+	if err != nil {
+		return 0, err
+	}
+	l.Close()
+	port := l.Addr().(*net.TCPAddr).Port
+	return port, home.SetPort(port)
+}
+
+// allInterfaces returns the IPv4 and IPv6 wildcard addresses with a port.
+func allInterfaces(port int) []string {
+	return []string{fmt.Sprintf("0.0.0.0:%d", port), fmt.Sprintf("[::]:%d", port)}
+}
+
+// maintenanceInterval is the time between the passes of [Instance.Maintain].
+const maintenanceInterval = 2 * time.Second
+
+// Maintain does periodic work until the instance is asked to stop. It keeps the
+// names in the folder's label current, and carries over what is left from a
+// predecessor. After each pass it tells report, which may be nil, whether this
+// device can sign as a member of the co-op.
+func (i *Instance) Maintain(report func(canSign bool)) {
+	tick := time.NewTicker(maintenanceInterval)
+	defer tick.Stop()
+	for {
+		canSign, person, coop := false, "", ""
+		err := i.Node.Read(i.ctx, func(d *desk.Desk) {
+			if canSign = d.Broken == nil && d.Joined && d.Me.ID != (record.ID{}); canSign {
+				person, coop = d.Me.Name, d.State.People.Name
+			}
+		})
+		if err != nil {
+			return // the node is stopping
+		}
+		if canSign {
+			if err := i.home.Call(person, coop); err != nil {
+				i.host.Log.Warn("the data folder keeps its old label", "error", err)
+			}
+			if _, err := carry.Step(i.ctx, i.Node); err != nil && i.ctx.Err() == nil {
+				i.host.Log.Warn("carrying over from the previous co-op failed", "error", err)
+			}
+		}
+		if report != nil {
+			report(canSign)
+		}
+		select {
+		case <-tick.C:
+		case <-i.ctx.Done():
+			return
+		}
+	}
+}
+
+// A webUI serves pages to the browsers of this computer.
+type webUI struct {
+	*web.Server
+	hostPort string
+	close    func() // may be called more than once
+}
+
+// address returns a link that lets one browser in. A user without a co-op is shown
+// the invitation, if one is given.
+func (w *webUI) address(invite string) string { return "http://" + w.hostPort + w.TicketWith(invite) }
+
+// anyLoopbackPort is the address of a web UI that has no port of its own.
+const anyLoopbackPort = "127.0.0.1:0"
+
+// serveUI starts the web UI of a data folder. It uses the same port as last time
+// if that is free, because people keep bookmarks. The computer may be nil.
+func (h *Host) serveUI(home *keys.Home, c web.Computer) (*webUI, error) {
+	saved := home.Window()
+	l, err := web.Listen(fmt.Sprintf("127.0.0.1:%d", saved.Port))
+	if err != nil {
+		l, err = web.Listen(anyLoopbackPort)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if port := l.Addr().(*net.TCPAddr).Port; port != saved.Port {
+		saved.Port = port
+		if err := home.SetWindow(saved); err != nil {
+			l.Close()
+			return nil, err
+		}
+	}
+	return newWebUI(l, web.New(saved.Key, h.Log), c), nil
+}
+
+func newWebUI(l net.Listener, s *web.Server, c web.Computer) *webUI {
+	s.On(c)
+	return &webUI{s, l.Addr().String(), serveHTTP(l, s.Handler())}
+}
+
+// shutdownTimeout limits the wait for requests in progress when a server stops.
+const shutdownTimeout = 2 * time.Second
+
+// serveHTTP serves a handler until the returned function is called.
+func serveHTTP(listener net.Listener, handler http.Handler) (shutdown func()) {
+	requests, cancelRequests := context.WithCancel(context.Background())
+	server := &http.Server{
+		Handler: handler, ReadHeaderTimeout: 10 * time.Second,
+		BaseContext: func(net.Listener) context.Context { return requests },
+	}
+	server.RegisterOnShutdown(cancelRequests) // streams would otherwise never end
+	go server.Serve(listener)
+	return func() {
+		ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
+		defer cancel()
+		if server.Shutdown(ctx) != nil {
+			server.Close()
+		}
+	}
+}
