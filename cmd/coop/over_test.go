@@ -13,7 +13,7 @@ import (
 	"coop/node/wish"
 )
 
-// TestTooFewTookPart: of a poll that was closed because too few took part it is said how many were missing.
+// TestTooFewTookPart checks that a poll that missed its quorum shows how many votes were missing.
 func TestTooFewTookPart(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	id := ana.Does(wish.OpenProposal{Title: "Soup", Days: 1})
@@ -24,15 +24,15 @@ func TestTooFewTookPart(t *testing.T) {
 	})
 	home := filepath.Dir(ana.Home.StoreDir())
 	ana.Close()
-	const want = "0 yes, 0 no, 0 abstain of 1 (1 must take part: 1 too few)"
+	const want = "0 yes, 0 no, 0 abstain; 1 eligible; 1 short of the quorum of 1"
 	if out, errs, _ := coop.Execute(home, "proposal", "show", id.String()); !strings.Contains(out, want) ||
 		!strings.Contains(out, "rejected") {
 		t.Errorf("got\n%s%s\nwant %q", out, errs, want)
 	}
 }
 
-// TestTimeOver: from the end of a poll on, by this computer's clock, nobody is invited to
-// vote, nothing says that it passed, and who votes all the same is told what comes of it.
+// TestTimeOver checks a poll whose deadline has passed by the local clock: no command asks for a vote or says that
+// it passed, and a late voter is warned.
 func TestTimeOver(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
@@ -55,16 +55,16 @@ func TestTimeOver(t *testing.T) {
 	s.run("Bo", "bin/coop down")
 
 	later := func() time.Time { return time.Now().Add(25 * time.Hour) }
-	const over = "time is over; the tellers have to close it"
+	const over = "the deadline has passed; waiting for the tellers to close voting"
 	for _, c := range []struct {
 		args      []string
 		out, errs string
 	}{
-		{[]string{"status"}, "  over       " + id[:8] + "  Soup   " + over, ""},
+		{[]string{"status"}, "  vote       " + id[:8] + "  Soup   " + over, ""},
 		{[]string{"status", "--json"}, `"over":true`, ""},
-		{[]string{"proposal", "list"}, over, ""},
+		{[]string{"proposal", "list"}, "\ttime is over; the tellers have to close it\n", ""},
 		{[]string{"proposal", "show", id}, "  status     open: " + over, ""},
-		{[]string{"vote", id, "yes"}, "", "! " + over + ": your vote comes after the end, and counts only if it reaches them before they do"},
+		{[]string{"vote", id, "yes"}, "", "! the deadline has passed. Your vote counts only if it reaches the tellers"},
 	} {
 		out, errs, status := coop.ExecuteAt(later, home, c.args...)
 		if status != 0 || !strings.Contains(out, c.out) || !strings.Contains(errs, c.errs) {

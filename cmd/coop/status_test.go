@@ -9,8 +9,7 @@ import (
 	"coop/ui/api"
 )
 
-// TestManyCards: cards at the door fill no more than a few lines of status, however
-// many there are, and it says how many.
+// TestManyCards checks that any number of join requests takes only a few lines of the status, with a count of the rest.
 func TestManyCards(t *testing.T) {
 	s := api.Status{Joined: true, Me: &api.Who{Name: "Ana"}, MoreTasks: map[string]int{"admit": 40}}
 	for i := range 160 {
@@ -19,18 +18,18 @@ func TestManyCards(t *testing.T) {
 	}
 	var out bytes.Buffer
 	(&terminal{out: &out, err: &out, home: t.TempDir()}).status(s)
-	if n := strings.Count(out.String(), "\n  admit "); n != fewMost+1 || !strings.Contains(out.String(), "196 more   coop member waiting\n") {
+	if n := strings.Count(out.String(), "\n  approve "); n != fewMost+1 || !strings.Contains(out.String(), "196 more   coop member waiting\n") {
 		t.Errorf("%d lines about cards:\n%s", n, &out)
 	}
 }
 
-// TestWhatIsFinal: whoever looks at their balance while apart sees what of it may still change.
+// TestWhatIsFinal checks that the status and the ledger show the confirmed balance while payments are pending.
 func TestWhatIsFinal(t *testing.T) {
-	apart := api.Balance{Who: api.Who{Name: "Bo"}, Sum: "-3.00 hours", Balance: "-3.00", Minuted: "-1.00", Available: "47.00"}
+	apart := api.Balance{Who: api.Who{Name: "Bo"}, Unit: "hour", Sum: "-3.00 hours", Balance: "-3.00", Minuted: "-1.00", Available: "47.00"}
 	var out bytes.Buffer
 	bo := &terminal{out: &out, err: &out, home: t.TempDir()}
 	bo.status(api.Status{Joined: true, Me: &apart.Who, Balances: []api.Balance{apart}})
-	if !strings.Contains(out.String(), "balance    -3.00 hours, can pay 47.00; final is -1.00\n") {
+	if !strings.Contains(out.String(), "balance    -3.00 hours (available: 47.00 hours; confirmed: -1.00 hour)\n") {
 		t.Errorf("the status says\n%s", &out)
 	}
 	out.Reset()
@@ -39,12 +38,12 @@ func TestWhatIsFinal(t *testing.T) {
 	}
 }
 
-// TestJoining: who is being sent the records is not told to ask anybody.
+// TestJoining checks that a newcomer who is receiving records is not told to contact anyone.
 func TestJoining(t *testing.T) {
 	var out bytes.Buffer
 	bo := &terminal{out: &out, err: &out, home: t.TempDir()}
 	bo.status(api.Status{CardWords: "a b c d", Peers: []api.Peer{{Live: true, Receiving: 45203}}})
-	if want := "joining: receiving, 45203 records left; there is nothing for you to do\n"; out.String() != want {
+	if want := "joining (syncing, records left: 45203). No action is needed\n"; out.String() != want {
 		t.Errorf("the status says\n%s", &out)
 	}
 }
