@@ -7,22 +7,22 @@ import (
 	"coop/ui/api"
 )
 
-// keepBackup has the browser keep a backup, as it is made.
-func keepBackup(v *visit) (string, error) {
+// downloadBackup streams a new backup to the browser.
+func downloadBackup(v *visit) (string, error) {
 	to := &download{visit: v, name: "coop-" + v.now.Format(time.DateOnly) + ".backup"}
 	return to.ended(v.inside.node.Backups.Send(v.Context(), to))
 }
 
 func restore(*api.View, *visit) (shown, error) {
-	return shown{file: "restore", title: "Put a backup back"}, nil
+	return shown{file: "restore", title: "Restore a backup"}, nil
 }
 
-// putBack reads a backup as it is posted, behind the words that open it.
+// putBack restores a backup while it is being uploaded. The recovery phrase must precede the file in the form.
 func putBack(v *visit) (string, error) {
 	for file := range v.files.all {
 		err := (*v.s.begin.Load()).Restore(v.Context(), file, v.typed("words"))
 		if err == nil {
-			v.did(v.say("Your backup is back. What happened after it comes from the others, once they are near."))
+			v.did(v.say("Your backup has been restored. Later changes will arrive when another member is online."))
 		}
 		return "/", err
 	}

@@ -8,63 +8,80 @@ import (
 	"coop/ui/api"
 )
 
-// Computer is what the window asks of the program about the computer on which both run.
+// Computer gives the pages access to the machine that they run on: its other data folders and its startup settings.
 type Computer interface {
-	// Homes are those of this computer's user, each with its co-op.
+	// Homes returns the data folders of the operating system's user.
 	Homes() []Home
-	// Open returns an address that lets a browser into the window of a home, and starts what does not run. The home
-	// "" is one without a co-op, for somebody who begins.
+	// Open returns an address that signs a browser in to the pages of a data folder, starting its node if necessary.
+	// If home is "", it opens an empty folder in which to create or join a co-op.
 	Open(ctx context.Context, home, passphrase string) (address string, err error)
-	// Folder is that of the home of this window.
+	// Folder returns the data folder that this server shows.
 	Folder() string
-	// Habits are what this computer does by itself.
+	// Habits returns the startup settings.
 	Habits() Habits
-	// Take changes them.
+	// Take saves the startup settings.
 	Take(context.Context, Habits) error
 }
 
-// Home is a co-op on this computer, of one person.
+// Home describes a data folder, which holds one person's account in one co-op.
 type Home struct {
-	Dir    string // by which Open knows it
-	Name   string // for who has no better one
-	Person string // "": not known, as of a home that only an older program had open
-	Coop   string
-	Anew   bool  // its co-op goes on from another
-	Here   bool  // it is that of this window
-	Why    error // why it could not be opened
+	Dir    string // identifies the folder to [Computer.Open]
+	Name   string // the folder's name, shown if Person is empty
+	Person string // the account's owner; empty if only an older version has opened the folder
+	Coop   string // the co-op's name
+	Anew   bool   // whether the co-op is the successor of another
+	Here   bool   // whether this server shows the folder
+	Why    error  // why the folder could not be opened, or nil
 
 	Upgrade *Upgrade // set if the folder must be upgraded before it can be opened
 }
 
-// Habits are what the program does without being asked.
+// Habits are the startup settings of a [Computer].
 type Habits struct {
-	Menu  bool // it stands in the menu of the desktop, and opens links to invites
-	Login bool // its node runs whenever the person is logged in
-	May   bool // there is a way to have it run at login
+	Menu  bool // whether Coop is in the applications menu and opens invitation links
+	Login bool // whether the node starts when the user logs in
+	May   bool // whether starting at login is supported
 
-	NoMenu bool // the program cannot put itself into the menu here
+	NoMenu bool // whether adding Coop to the applications menu is unsupported
 }
 
-// On has the window know its computer. It is called before Handler serves anything.
+// On sets the server's [Computer]. It must be called before [Server.Handler] serves a request.
 func (s *Server) On(c Computer) { s.computer = c }
 
-// homesD are the homes beside this one.
-type homesD struct {
-	Homes  []Home
-	Inside bool // this window has a home of its own
-	May    bool // another can be opened
+// accountsPage is the data of the page that lists the accounts on this computer.
+type accountsPage struct {
+	Homes   []localAccount
+	Inside  bool // whether this server has a data folder to go back to
+	CanOpen bool // whether the server can open other folders
 }
 
-// homes shows who uses this computer. It is all that a window without a home has.
-func homes(_ *api.View, r *visit) (shown, error) {
-	d := homesD{Inside: r.inside != nil || r.s.begin.Load() != nil}
+// localAccount is a row of the [accountsPage].
+type localAccount struct {
+	Home
+	Locked  bool      // whether opening it takes a passphrase
+	Problem *api.Said // why it could not be opened, unless it only lacked a passphrase
+}
+
+// showAccounts lists the accounts on this computer. It is the only page of a server from [NewChoice].
+func showAccounts(_ *api.View, r *visit) (shown, error) {
+	d := accountsPage{Inside: r.inside != nil || r.s.begin.Load() != nil}
 	if c, err := r.computer(); err == nil {
-		d.Homes, d.May = c.Homes(), true
+		d.CanOpen = true
+		for _, home := range c.Homes() {
+			row := localAccount{Home: home}
+			if home.Why != nil {
+				why := r.wrong(home.Why)
+				if row.Locked = r.Locked(why); why.Code != locked {
+					row.Problem = &why.Said
+				}
+			}
+			d.Homes = append(d.Homes, row)
+		}
 	}
-	return shown{file: "homes", title: "Who uses this computer", data: d}, nil
+	return shown{file: "homes", title: "Choose an account", data: d}, nil
 }
 
-// computer is what the window knows of its computer, or why that is nothing.
+// computer returns the server's [Computer], or an error if it has none.
 func (v *visit) computer() (Computer, error) {
 	if v.s.computer == nil {
 		return nil, reason.New("window/none")
@@ -72,11 +89,10 @@ func (v *visit) computer() (Computer, error) {
 	return v.s.computer, nil
 }
 
-// Why is why a home could not be opened, in words.
+// Why returns err in the page's language.
 func (f frame) Why(err error) *api.Error { return f.wrong(err) }
 
-// openHome leads to the window of a home, which is at another port. A form may lead only to where it came from, so a
-// page goes on from there.
+// openHome sends the browser to the pages of another data folder.
 func openHome(v *visit) (string, error) {
 	c, err := v.computer()
 	if err != nil {
@@ -84,7 +100,7 @@ func openHome(v *visit) (string, error) {
 	}
 	address, err := c.Open(v.Context(), v.PostFormValue("home"), v.PostFormValue("passphrase"))
 	if err != nil && v.Locked(v.wrong(err)) {
-		return again, nil // the page says so beside that home
+		return again, nil // the page asks for the passphrase in that account's row
 	}
 	if err != nil {
 		return "", err
@@ -92,42 +108,12 @@ func openHome(v *visit) (string, error) {
 	return v.forwardTo(address), nil
 }
 
-// forwardTo answers with a page that sends the browser on to another port.
+// forwardTo answers with a page that sends the browser on to another port. A redirect would not work, because the
+// content security policy confines forms to their own origin.
 func (v *visit) forwardTo(address string) string {
 	v.w.Header().Set("Refresh", "0; url="+address)
 	f := v.frame(v.language.Say("One moment"), api.Status{})
 	f.D = address
 	v.s.write(v.w, http.StatusOK, "next", f)
 	return gone
-}
-
-// removal says what it means to take a co-op off this computer.
-func removal(v *api.View, r *visit) (out shown, err error) {
-	var d computerD
-	if s, _ := api.StatusR.Answer(v, api.StatusQ{}); s.Joined {
-		if d, err = computerOf(v); err != nil {
-			return out, err
-		}
-		d.OnlyHere = v.OnlyHere()
-	}
-	return shown{file: "remove", title: "Take it off this computer", data: d}, nil
-}
-
-func remove(v *visit) (string, error) {
-	q := api.RemoveQ{Coop: v.typed("coop"), Sure: v.typed("sure") != ""}
-	if _, err := api.Ask(v.once(), v.inside.client, api.RemoveR, q); err != nil {
-		return "", err
-	}
-	v.s.write(v.w, http.StatusOK, "removed", v.frame(v.language.Say("It is off this computer"), api.Status{}))
-	return gone, nil
-}
-
-func keepHabits(v *visit) (string, error) {
-	c, err := v.computer()
-	if err != nil {
-		return "", err
-	}
-	h := c.Habits()
-	h.Menu, h.Login = v.typed("menu") != "", v.typed("login") != ""
-	return "#habits", c.Take(v.Context(), h)
 }

@@ -19,7 +19,7 @@ import (
 	"coop/ui/web"
 )
 
-// shelf is a computer on which Ana and Bo have homes, and a third that cannot be opened.
+// shelf is a fake [web.Computer] with two working accounts, and one each that is too new, locked and due for upgrade.
 type shelf struct {
 	opened []string
 	habits web.Habits
@@ -51,11 +51,12 @@ func (s *shelf) Take(_ context.Context, h web.Habits) error {
 	return nil
 }
 
-// TestHomes: from a window others of the same computer are opened, and what this computer does by itself is set.
+// TestHomes checks opening other accounts and saving the startup settings.
 func TestHomes(t *testing.T) {
 	ana, on := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")), &shelf{habits: web.Habits{May: true}}
 	ana.window.On(on)
-	says(t, ana.get("/homes"), "Ana", "Willow Street · this window", "Bo", "Brass Band", "A newer version of Coop wrote /old/secrets")
+	says(t, ana.get("/homes"), "Ana", "Willow Street · current account", "Bo", "Brass Band", "newer version of Coop",
+		"Choir Passphrase", "Eli upgrades first", "Explore a sample co-op")
 	resp, err := ana.browser.PostForm(ana.at+"/homes", map[string][]string{"do": {"open"}, "home": {"/b"}})
 	if err != nil || resp.Header.Get("Refresh") != "0; url=http://127.0.0.1:1/open?key=1" {
 		t.Errorf("Bo's window does not open: %v %v", resp, err)
@@ -65,35 +66,34 @@ func TestHomes(t *testing.T) {
 	if len(on.opened) != 2 || on.opened[0] != "/b" || on.opened[1] != "" {
 		t.Errorf("%q were opened", on.opened)
 	}
-	says(t, ana.posted("/homes", http.StatusInternalServerError, "do", "open", "home", "/old"), "That did not work", "too new")
-	ana.post("/computer", "do", "habits", "menu", "1")
+	says(t, ana.posted("/homes", http.StatusInternalServerError, "do", "open", "home", "/old"), "too new")
+	says(t, ana.post("/computer", "do", "habits", "menu", "1"), "Your settings have been saved")
 	if !on.habits.Menu || on.habits.Login {
-		t.Errorf("it does by itself: %+v", on.habits)
+		t.Errorf("the startup settings are %+v", on.habits)
 	}
 }
 
-// TestRemove: who takes a co-op off a computer is told what is lost, and must name it.
+// TestRemove checks that removing a co-op warns of what is lost, and needs the co-op's name and a confirmation.
 func TestRemove(t *testing.T) {
 	street, _, others := nodetest.Willow(t, true, "Bo")
 	b, removed := sit(t, others[0]), false
 	b.window.Attach(others[0].Node, api.Process{Remove: func() { removed = true }})
 	street.Part(others[0])
 	b.post("/offers/new", "kind", "offer", "title", "Bread")
-	says(t, b.get("/remove"), "Take Willow Street off this computer", "One thing that you did is not shared yet",
-		"Your 24 words are still on this computer", "Offers and needs of yours1")
-	says(t, b.posted("/remove", http.StatusBadRequest, "coop", "Willow"), "type the name of the co-op")
-	says(t, b.posted("/remove", http.StatusConflict, "coop", "Willow Street"), "1 thing that you did here nobody else has yet")
+	says(t, b.get("/remove"), "Remove Willow Street from this computer", "1 change is saved only on this computer",
+		"Your recovery phrase will be deleted too", "Your listings1", "You have no other device")
+	says(t, b.posted("/remove", http.StatusBadRequest, "coop", "Willow"), "type its name")
+	says(t, b.posted("/remove", http.StatusConflict, "coop", "Willow Street"), "you would lose 1 change")
 	if removed {
-		t.Fatal("it was removed without a word")
+		t.Fatal("it was removed without confirmation")
 	}
-	says(t, b.post("/remove", "coop", "Willow Street", "sure", "1"), "It is off this computer")
+	says(t, b.post("/remove", "coop", "Willow Street", "sure", "1"), "Removed from this computer")
 	if !removed {
 		t.Error("it was not removed")
 	}
 }
 
-// TestManifest: a browser that keeps the window like a program asks for its name with the cookie, and nobody
-// gets it without.
+// TestManifest checks that the web app manifest names the co-op and needs the session cookie.
 func TestManifest(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	if page := ana.get("/"); !strings.Contains(page, `<link rel="manifest" href="/manifest.webmanifest" crossorigin="use-credentials">`) {
@@ -106,7 +106,7 @@ func TestManifest(t *testing.T) {
 	ana.read(resp, err, http.StatusUnauthorized)
 }
 
-// TestKeys: single keys lead through the window, but not while somebody types, nor where they are switched off.
+// TestKeys checks that keyboard shortcuts work, except in a text field or when they are turned off.
 func TestKeys(t *testing.T) {
 	ctx := chromium(t)
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
@@ -121,9 +121,8 @@ func TestKeys(t *testing.T) {
 	if err != nil || typed != "go?/n" {
 		t.Errorf("typed was %q, %v", typed, err)
 	}
-	run(t, ctx, chromedp.Evaluate[chromedp.Void](`document.activeElement.blur()`), chromedp.KeyEvent("?"), at("/computer"),
-		chromedp.Focus(chromedp.CSS(`button[value="keys"]`)), chromedp.KeyEvent("\r"), // a click may miss it: the page scrolls to it
-		chromedp.WaitVisible(`//button[contains(., "Switch these keys on")]`))
+	run(t, ctx, chromedp.Evaluate[chromedp.Void](`document.activeElement.blur()`), chromedp.KeyEvent("?"),
+		awaitPage("settings"), activate(`button[value="keys"]`), awaitText("Turn on shortcuts"))
 	if strings.Contains(ana.get("/"), "keys.js") != true {
 		t.Error("another browser has lost them too")
 	}
@@ -133,7 +132,7 @@ func TestKeys(t *testing.T) {
 	}
 }
 
-// camera starts a browser whose camera sees JPEGs, one after the other.
+// camera starts a browser whose fake camera plays frames, a sequence of JPEG images.
 func camera(t *testing.T, frames []byte) context.Context {
 	film := filepath.Join(t.TempDir(), "film.mjpeg")
 	if err := os.WriteFile(film, frames, 0o600); err != nil {
@@ -143,7 +142,7 @@ func camera(t *testing.T, frames []byte) context.Context {
 		chromedp.Flag("use-file-for-fake-video-capture", film))
 }
 
-// TestCamera: a camera that sees the picture of an invite reads it.
+// TestCamera checks that the camera reads an invitation's QR code.
 func TestCamera(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	_, drawn := invited(t, ana)
@@ -157,7 +156,7 @@ func TestCamera(t *testing.T) {
 		chromedp.WaitVisible(`//h1[contains(., "Join Willow Street")]`))
 }
 
-// homePages looks at the pages of several people on one computer.
+// homePages visits the pages for accounts, security and removal.
 func homePages(t *testing.T, ctx context.Context) {
 	bo := stand(t)
 	bo.window.On(&shelf{})
@@ -169,7 +168,7 @@ func homePages(t *testing.T, ctx context.Context) {
 	run(t, ctx, chromedp.Navigate(ana.at+ana.window.Ticket()))
 	looks(t, ctx, ana, map[string]string{"begun": "", "remove": "/remove", "this-computer": "/computer",
 		"leave-refused": "/computer with do=leave&coop=x", "remove-refused": "/remove with coop=x",
-		"guard": "/computer/guard", "lost": "/computer/lost", "spare": "/words/spare"})
+		"guard": "/computer/guard", "lost-no-device": "/computer/lost", "spare": "/words/spare"})
 	const passphrase = "plum ladder frost violin"
 	ana.post("/computer/guard", "guard", "passphrase", "new", passphrase, "again", passphrase)
 	ana.post("/computer/guard", "do", "lock")

@@ -2,7 +2,6 @@ package web
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"coop/crdt/reason"
@@ -11,18 +10,18 @@ import (
 	"coop/ui/api"
 )
 
-// unlockField carries the passphrase. Any form may have it.
+// unlockField is the form field for the passphrase. Any form may include it.
 const unlockField = "unlock"
 
-// locked is the code of what the lock refused.
+// locked is the reason code for an operation that needs the keys while they are locked.
 const locked = "keys/locked"
 
-// Locked reports whether only the passphrase was missing.
+// Locked reports whether err means that the passphrase is missing or wrong.
 func (voice) Locked(err *api.Error) bool {
 	return err != nil && (err.Code == locked || err.Code == "keys/other-passphrase")
 }
 
-// unlock opens the lock, if a form says the passphrase. That is no part of the form afterwards: no page says it back.
+// unlock unlocks the keys if the form includes a passphrase. It deletes that field, so that no page can echo it.
 func (v *visit) unlock() error {
 	said, ok := v.PostForm[unlockField]
 	if !ok || v.inside == nil {
@@ -33,69 +32,57 @@ func (v *visit) unlock() error {
 	return err
 }
 
-// unlocking stands in for a page that the lock refused. It posts all that was typed once more, with the passphrase.
+// unlocking replaces a page that needs the locked keys. Its form posts the same fields again, with the passphrase.
 func unlocking(_ *api.View, r *visit) (shown, error) {
 	typed := r.fields()
 	if len(typed) == 0 {
 		typed = append(typed, field{"do", "stay"})
 	}
-	return shown{file: "unlock", title: "Locked", data: typed}, nil
+	return shown{file: "unlock", title: "Coop is locked", data: typed}, nil
 }
 
-// stay is the act of who only wanted to see a page that is behind the lock.
+// stay is the action that returns to the requested page after unlocking.
 func stay(v *visit) (string, error) { return v.URL.RequestURI(), nil }
 
-func guardPage(v *api.View, _ *visit) (shown, error) {
+func showProtection(v *api.View, _ *visit) (shown, error) {
 	keys, err := api.KeysR.Answer(v, api.Nothing{})
-	return shown{file: "guard", title: "Guard your keys", data: keys}, err
+	return shown{file: "guard", title: "Account protection", data: keys}, err
 }
 
-func protect(v *visit) (string, error) {
+func saveProtection(v *visit) (string, error) {
 	q := api.ProtectQ{Guard: v.typed("guard"), Passphrase: v.PostFormValue("new"), Before: v.PostFormValue("before")}
 	if q.Passphrase != v.PostFormValue("again") {
 		return "", reason.New("keys/two-passphrases")
 	}
 	_, err := api.Ask(v.Context(), v.inside.client, api.ProtectR, q)
+	if err == nil {
+		v.did(v.say("Your settings have been saved."))
+	}
 	return "", err
 }
 
-func lock(v *visit) (string, error) {
+func lockKeys(v *visit) (string, error) {
 	_, err := api.Ask(v.Context(), v.inside.client, api.LockR, api.Nothing{})
 	return "", err
 }
 
-// spareD are words to be written down, then typed in. No computer keeps them meanwhile: the form carries them.
-type spareD struct {
-	Has   bool
-	Shown string
+// sparePhrasePage offers a new spare recovery phrase, which the user writes down and types back. The phrase travels
+// in the form, so the server never stores it.
+type sparePhrasePage struct {
+	Has   bool   // whether the user already has a spare phrase
+	Shown string // the phrase on offer
 }
 
-// Words are those that are shown.
-func (d spareD) Words() []string { return strings.Fields(d.Shown) }
+// Words returns the words of the phrase on offer.
+func (d sparePhrasePage) Words() []string { return strings.Fields(d.Shown) }
 
-func spare(v *api.View, r *visit) (shown, error) {
+func showSparePhrase(v *api.View, r *visit) (shown, error) {
 	keys, err := api.KeysR.Answer(v, api.Nothing{})
-	d := spareD{keys.Spare, cmp.Or(r.typed("shown"), start.NewWords())}
-	return shown{file: "words-spare", title: "Your spare words", data: d}, err
+	d := sparePhrasePage{keys.Spare, cmp.Or(r.typed("shown"), start.NewWords())}
+	return shown{file: "words-spare", title: "Spare recovery phrase", data: d}, err
 }
 
-func nameSpare(v *visit) (string, error) {
+func activateSparePhrase(v *visit) (string, error) {
 	_, err := v.do(wish.NameSpare{Spare: v.typed("spare"), Words: v.typed("words")})
 	return "", err
-}
-
-// lostD is all that is to be done about a computer that is gone.
-type lostD struct {
-	computerD
-	Invites []api.Invite // of this person, still open: their codes may be on it
-}
-
-func lostComputer(v *api.View, _ *visit) (out shown, err error) {
-	var d lostD
-	if d.computerD, err = computerOf(v); err != nil {
-		return out, err
-	}
-	open, err := api.InvitesR.Whole(v, api.InvitesQ{State: "open"})
-	d.Invites = slices.DeleteFunc(open.Invites, func(i api.Invite) bool { return i.By.ID != v.Me.ID })
-	return shown{file: "lost", title: "A computer is lost", data: d, live: "computers codes"}, err
 }

@@ -14,7 +14,7 @@ import (
 	"coop/node/wish"
 )
 
-// carried are the hidden fields of the page that asks for the passphrase.
+// carried returns the hidden fields of the unlock form, as alternating names and values.
 func carried(page string) (fields []string) {
 	_, page, _ = strings.Cut(page, "<main")
 	page, _, _ = strings.Cut(page, "</form>")
@@ -24,13 +24,14 @@ func carried(page string) (fields []string) {
 	return fields
 }
 
-// TestLocked: the window locks by itself, loses nothing that was typed, and never says the passphrase back.
+// TestLocked checks that the keys lock when idle, that unlocking keeps the form, and that no page echoes the
+// passphrase.
 func TestLocked(t *testing.T) {
 	const right = "plum ladder frost violin"
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := sit(t, ana)
-	says(t, a.get("/computer"), "whoever has this disk")
-	says(t, a.posted("/computer/guard", http.StatusBadRequest, "guard", "passphrase", "new", right, "again", "x"), "not the same")
+	says(t, a.get("/settings"), "Protection is off")
+	says(t, a.posted("/computer/guard", http.StatusBadRequest, "guard", "passphrase", "new", right, "again", "x"), "do not match")
 	says(t, a.post("/computer/guard", "guard", "passphrase", "new", right, "again", right), "Lock now")
 	for range 2 {
 		ana.Sleep(keys.LockAfter - time.Minute)
@@ -39,24 +40,27 @@ func TestLocked(t *testing.T) {
 
 	ana.Sleep(keys.LockAfter + time.Minute)
 	page := a.posted("/offers/new", http.StatusServiceUnavailable, "kind", "offer", "title", `Eggs & "ham"`)
-	ana.Sleep(-keys.LockAfter) // a clock that is set back opens nothing
+	ana.Sleep(-keys.LockAfter) // setting the clock back must not unlock
 	for _, at := range []string{"/words", "/words/check", "/treasury?save=1"} {
-		says(t, a.get(at), "Say your passphrase")
+		says(t, a.get(at), "Enter your passphrase")
 	}
 	page = a.posted("/offers/new", http.StatusBadRequest, append(carried(page), "unlock", right+"s")...)
-	if says(t, page, "not the passphrase"); strings.Contains(page, right) {
+	if says(t, page, "Coop is locked"); !strings.Contains(page, `id="errors"`) {
+		t.Error("the wrong passphrase was not reported")
+	}
+	if strings.Contains(page, right) {
 		t.Error("a page has the passphrase")
 	}
 	says(t, a.post("/offers/new", append(carried(page), "unlock", right)...), `Eggs & "ham"`)
 
 	a.post("/computer/guard", "do", "lock")
-	says(t, a.post("/words", append(carried(a.get("/words")), "unlock", right)...), "They are on paper")
+	says(t, a.post("/words", append(carried(a.get("/words")), "unlock", right)...), "I have written them down")
 	if !strings.HasPrefix(a.post("/treasury?save=1", "do", "stay"), "coop/1 evidence") {
 		t.Error("the file that was asked for does not come")
 	}
 }
 
-// TestLostComputer goes through the page from the top.
+// TestLostComputer follows the steps on the page for a lost device.
 func TestLostComputer(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
@@ -65,17 +69,18 @@ func TestLostComputer(t *testing.T) {
 	ana.Code(0)
 	a := sit(t, ana)
 	page := a.post("/computer/lost", "do", "out", "device", "phone")
-	says(t, a.post("/computer/lost", "do", "back", "invite", hidden(page, "invite")), "None of yours is open", "Make spare words")
+	says(t, a.post("/computer/lost", "do", "back", "invite", hidden(page, "invite")), "no open invitations",
+		"Create a spare phrase")
 
 	words := hidden(a.get("/words/spare"), "shown")
 	if page = a.posted("/words/spare", http.StatusBadRequest, "shown", words, "spare", words+" zoo"); hidden(page, "shown") != words {
-		t.Error("a mistake changed the words that are on paper by now")
+		t.Error("a typing mistake replaced the phrase that the user has written down")
 	}
-	says(t, a.post("/words/spare", "spare", words), "You have spare words")
-	says(t, a.get("/computer/lost"), "Make that code")
+	says(t, a.post("/words/spare", "spare", words), "You have a spare recovery phrase")
+	says(t, a.get("/computer/lost"), "Create recovery invitation")
 }
 
-// TestAfterSpareWords: what somebody writes with new keys is shown as theirs.
+// TestAfterSpareWords checks that what a member writes after switching to the spare phrase is attributed to them.
 func TestAfterSpareWords(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	spare, id := start.NewWords(), others[0].See().Me.ID

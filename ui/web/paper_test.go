@@ -15,8 +15,8 @@ import (
 	"coop/node/wish"
 )
 
-// TestPaper: what is meant for paper stands there whole, dark on white, on a sensible number of sheets, and without what
-// only a screen is for.
+// TestPaper checks that printable pages print whole, dark on white, on the expected number of sheets, and without
+// their controls.
 func TestPaper(t *testing.T) {
 	ctx := looking(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
@@ -37,9 +37,10 @@ func TestPaper(t *testing.T) {
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()), themed("light"))
 	opens := func(path string) { run(t, ctx, chromedp.Navigate(a.at+path)) }
 	opens("/money/statement")
-	printed(t, ctx, "statement", 2, "Statement in hours", "Ana", "Willow Street", "Balance\n", "Dues", "−11.00", "Up to entry", "Anybody can check")
+	printed(t, ctx, "statement", 2, "Statement", "Ana · Willow Street · hours", "Balance\n", "Dues", "−11 h",
+		"Audit reference")
 	opens("/words")
-	printed(t, ctx, "words", 1, append(strings.Fields(ana.Phrase()), "Ana", "Willow Street", "Whoever has them is you.")...)
+	printed(t, ctx, "words", 1, append(strings.Fields(ana.Phrase()), "Ana", "Willow Street", "Keep them secret")...)
 	opens("/people/register")
 	printed(t, ctx, "register", 1, "Register of members", "Willow Street", "As of", "Chiara", "This is final")
 	opens("/decisions/" + bike.String())
@@ -51,10 +52,10 @@ func TestPaper(t *testing.T) {
 	printed(t, ctx, "poster", 1, "Willow Street", "Get Coop from Ana", "For one person")
 }
 
-// A4 between its margins, in pixels of 1/96 inch.
+// The printable area of A4, in CSS pixels.
 const paperWide, paperHigh = 673, 978
 
-// printed prints the page that is open, and checks what stands on the paper.
+// printed prints the open page and checks the result.
 func printed(t *testing.T, ctx context.Context, what string, sheets int, says ...string) {
 	t.Helper()
 	run(t, ctx, chromedp.EmulateViewport(paperWide, paperHigh), emulates(emulation.SetEmulatedMediaParams{Media: "print",

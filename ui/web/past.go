@@ -9,13 +9,13 @@ import (
 	"coop/ui/api"
 )
 
-// pastPath is the page with the histories of other co-ops.
+// pastPath is the page for imported history.
 const pastPath = "/computer/past"
 
-// pastD is one of them, as far as it fits a page.
-type pastD struct {
+// pastPage is one imported history, cut to the size of a page.
+type pastPage struct {
 	api.PastA
-	More int // rows that are left out
+	More int // the number of rows left out
 }
 
 // pastsPage lists the imported histories, and what a succession has not carried over yet.
@@ -24,16 +24,17 @@ type pastsPage struct {
 	Waiting []carry.Item
 }
 
-func pasts(_ *api.View, r *visit) (shown, error) {
-	if d, ok := r.made.(pastD); ok {
-		return shown{file: "past", title: "The history of {0}", of: d.Books.Name, data: d}, nil
+func showImportedHistory(_ *api.View, r *visit) (shown, error) {
+	if d, ok := r.made.(pastPage); ok {
+		return shown{file: "past", title: "History of {0}", of: d.Books.Name, data: d}, nil
 	}
 	shelf := r.inside.node.Past
 	waiting, err := carry.Remaining(shelf)
-	return shown{file: "pasts", title: "The history of other co-ops", data: pastsPage{shelf.All(), waiting}}, err
+	return shown{file: "pasts", title: "Imported history", data: pastsPage{shelf.All(), waiting}}, err
 }
 
-// readPast is an act because checking every signature takes too long for the node's loop, in which pages are made.
+// readPast verifies and loads an imported history. It is an action because pages are built in the node's event loop,
+// and checking every signature would block that for too long.
 func readPast(v *visit) (string, error) {
 	p, err := api.Ask(v.Context(), v.inside.client, api.PastR, api.IDQ{ID: v.typed("id")})
 	if err != nil {
@@ -44,11 +45,11 @@ func readPast(v *visit) (string, error) {
 	})
 	slices.Reverse(p.Books.Payments)
 	more := fitPage(&p.Books.Payments) + fitPage(&p.Proposals) + fitPage(&p.Listings) + fitPage(&p.Drafts)
-	v.made = pastD{p, more}
+	v.made = pastPage{p, more}
 	return again, nil
 }
 
-// fitPage cuts a list, and returns how many rows it left out.
+// fitPage truncates rows to the size of a page and returns the number of rows removed.
 func fitPage[T any](rows *[]T) int {
 	more := max(0, len(*rows)-api.PageMost)
 	*rows = (*rows)[:len(*rows)-more]

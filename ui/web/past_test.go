@@ -12,7 +12,7 @@ import (
 	"coop/node/wish"
 )
 
-// otherBooks are the signed records of a co-op of its own.
+// otherBooks returns the audit file of a separate co-op.
 func otherBooks(t *testing.T) string {
 	chi := nodetest.Found(t, nodetest.NewStreet(), "Chi")
 	chi.Offers("Bread")
@@ -32,12 +32,12 @@ func (p *person) imports(status int, books string) string {
 	return p.read(resp, err, status)
 }
 
-// TestPast: what one co-op's page saves, another's keeps as history, unless it was changed.
+// TestPast checks importing, reading and deleting another co-op's history, and that a forged file is refused.
 func TestPast(t *testing.T) {
 	a, books := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana")), otherBooks(t)
-	says(t, a.imports(http.StatusConflict, strings.ReplaceAll(books, "Jam", "Ham")), "proves nothing")
+	hush(t, a.imports(http.StatusConflict, strings.ReplaceAll(books, "Jam", "Ham")), "View history")
 	id := hidden(a.imports(http.StatusOK, books), "id")
-	says(t, a.post("/computer/past", "do", "read", "id", id), "Chi", "Bread", "Roof", "Passed", "Jam")
+	says(t, a.post("/computer/past", "do", "read", "id", id), "Chi", "Bread", "Roof", "Passed", "Jam 2 h")
 	a.post("/computer/past", "do", "remove", "id", id)
 	a.posted("/computer/past", http.StatusNotFound, "do", "read", "id", id)
 }

@@ -12,28 +12,29 @@ import (
 	"coop/ui/api"
 )
 
-// picturesPath is the page on which small news go from one screen to the camera of another computer.
+// picturesPath is the page for syncing by QR code. Two computers take turns to show a small encrypted message, called
+// a parcel, which is split over several codes.
 const picturesPath = "/sync/pictures"
 
 const (
-	partBytes = 320 // so a code is 69 squares wide at most: coarse enough for the camera of a laptop
-	partsMost = 48  // the largest parcel has fewer
+	partBytes = 320 // keeps a code within 69 modules, which a laptop's camera can resolve
+	maxParts  = 48  // more than the largest parcel needs
 	partForm  = "COOP-PART1:%08X:%d/%d:%s"
 )
 
-// capitals are letters of which a QR code holds more than of others.
+// capitals encodes bytes in characters that a QR code stores compactly, in its alphanumeric mode.
 var capitals = base32.StdEncoding.WithPadding(base32.NoPadding)
 
-// part is what one picture has of a parcel.
+// part is the piece of a parcel that one QR code holds.
 type part struct {
-	sum     uint32 // of the parcel: it tells parcels apart, and proves nothing
-	at, of  int    // from 1
-	letters string
+	sum     uint32 // the parcel's CRC-32, which tells parcels apart but does not authenticate them
+	at, of  int    // the part's position, starting at 1, and the number of parts
+	letters string // the encoded bytes
 }
 
 func (p part) String() string { return fmt.Sprintf(partForm, p.sum, p.at, p.of, p.letters) }
 
-// parts are of one parcel, in their order.
+// parts holds parts of one parcel, sorted by position.
 type parts []part
 
 func partsOf(parcel []byte) (all parts) {
@@ -44,11 +45,12 @@ func partsOf(parcel []byte) (all parts) {
 	return all
 }
 
-// with adds what a picture says. A part of another parcel begins anew: the other screen has gone on.
+// with returns ps with the part in code added. A part of another parcel discards the earlier ones, because the other
+// computer has moved on.
 func (ps parts) with(code string) (parts, error) {
 	var p part
 	_, err := fmt.Sscanf(code, partForm, &p.sum, &p.at, &p.of, &p.letters)
-	if err != nil || p.at < 1 || p.at > p.of || p.of > partsMost || len(p.letters) > capitals.EncodedLen(partBytes) {
+	if err != nil || p.at < 1 || p.at > p.of || p.of > maxParts || len(p.letters) > capitals.EncodedLen(partBytes) {
 		return ps, reason.New("pictures/foreign")
 	}
 	ps = append(slices.DeleteFunc(ps, func(o part) bool { return o.sum != p.sum || o.of != p.of || o.at == p.at }), p)
@@ -56,9 +58,10 @@ func (ps parts) with(code string) (parts, error) {
 	return ps, nil
 }
 
-// Of is how many there are when none lacks. There must be one.
-func (ps parts) Of() int { return ps[0].of }
+// Total returns the number of parts of the whole parcel. ps must not be empty.
+func (ps parts) Total() int { return ps[0].of }
 
+// parcel joins the parts and verifies the checksum.
 func (ps parts) parcel() ([]byte, error) {
 	var letters strings.Builder
 	for _, p := range ps {
@@ -71,35 +74,36 @@ func (ps parts) parcel() ([]byte, error) {
 	return b, nil
 }
 
-// parts are those that were read so far. The form carries them, so the node keeps nothing between two pictures.
+// parts returns the parts scanned so far. They travel in the form, so the server keeps no state between scans.
 func (v *visit) parts() (all parts) {
 	for _, code := range v.PostForm["part"] {
-		all, _ = all.with(code) // scanPart has said what was none
+		all, _ = all.with(code) // scanPart has already reported an invalid code
 	}
 	return all
 }
 
-// picturesD is one turn of this computer.
-type picturesD struct {
-	Read         parts
-	Shown        []template.HTML
-	Taken, Gives int // records
-	Same         bool
-	Wrong        *api.Error // why it gives nothing
+// qrSyncPage is the data of this computer's turn.
+type qrSyncPage struct {
+	Read         parts           // the other computer's codes, as far as they have been scanned
+	Shown        []template.HTML // this computer's codes, as SVG
+	Taken, Gives int             // the number of records received, and of records in Shown
+	Same         bool            // whether both computers now have the same records
+	Wrong        *api.Error      // why this computer cannot send its records, or nil
 }
 
-func pictures(_ *api.View, r *visit) (shown, error) {
-	d, _ := r.made.(picturesD)
+func showQRSync(_ *api.View, r *visit) (shown, error) {
+	d, _ := r.made.(qrSyncPage)
 	d.Read = r.parts()
-	return shown{file: "pictures", title: "Share by pictures", data: d}, nil
+	return shown{file: "pictures", title: "Sync by QR code", data: d}, nil
 }
 
-func firstParcel(v *visit) (string, error) {
+// startQRSync shows the first parcel, which says what this computer has.
+func startQRSync(v *visit) (string, error) {
 	parcel, err := v.inside.node.Courier().Parcel(v.Context())
 	if err != nil {
 		return "", err
 	}
-	return v.showParcel(picturesD{}, parcel)
+	return v.showParcel(qrSyncPage{}, parcel)
 }
 
 func scanPart(v *visit) (string, error) {
@@ -111,7 +115,8 @@ func scanPart(v *visit) (string, error) {
 	return again, err
 }
 
-func takeParcel(v *visit) (string, error) {
+// importParcel imports the scanned parcel and shows the reply.
+func importParcel(v *visit) (string, error) {
 	parcel, err := v.parts().parcel()
 	v.PostForm.Del("part")
 	if err != nil {
@@ -121,16 +126,16 @@ func takeParcel(v *visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	d := picturesD{Taken: turn.Taken, Gives: turn.Gives, Same: turn.Answer == nil}
+	d := qrSyncPage{Taken: turn.Taken, Gives: turn.Gives, Same: turn.Answer == nil}
 	if turn.Why != nil {
 		d.Wrong = v.wrong(turn.Why)
 	}
 	return v.showParcel(d, turn.Answer)
 }
 
-func (v *visit) showParcel(d picturesD, parcel []byte) (string, error) {
+func (v *visit) showParcel(d qrSyncPage, parcel []byte) (string, error) {
 	for _, p := range partsOf(parcel) {
-		drawn, err := drawCode(p.String(), v.say("Picture {0} of {1}", p.at, p.of))
+		drawn, err := drawCode(p.String(), v.say("QR code {0} of {1}", p.at, p.of))
 		if err != nil {
 			return "", err
 		}

@@ -22,7 +22,7 @@ import (
 
 const pictures = "/sync/pictures"
 
-// filmed returns the codes that a page draws, each as a camera has it.
+// filmed returns the QR codes on a page as camera images.
 func filmed(page string) (all [][]byte) {
 	// Chromium's fake camera garbles JPEGs of pure black and white.
 	dark, light := image.NewUniform(color.Gray{70}), image.NewUniform(color.Gray{180})
@@ -42,7 +42,7 @@ func filmed(page string) (all [][]byte) {
 	return all
 }
 
-// watches has somebody read pictures one by one, and go on.
+// watches scans the images one by one and then imports the result.
 func (p *person) watches(status int, film [][]byte) string {
 	p.t.Helper()
 	var parts, form []string
@@ -56,7 +56,7 @@ func (p *person) watches(status int, film [][]byte) string {
 	return p.posted(pictures, status, append(form, "do", "take")...)
 }
 
-// noise is a text of about so many bytes that hardly compresses.
+// noise returns about the given number of bytes of text that hardly compresses.
 func noise(bytes int) (text string) {
 	for range bytes / 26 {
 		text += rand.Text()
@@ -64,7 +64,8 @@ func noise(bytes int) (text string) {
 	return text
 }
 
-// TestPictures: two who both wrote while apart come to the same, although all that they hold is too much for pictures.
+// TestPictures checks that two computers exchange their new changes by QR code, even if their whole history would not
+// fit.
 func TestPictures(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -82,21 +83,21 @@ func TestPictures(t *testing.T) {
 	paid := bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour", Note: "Cheese"})
 
 	film := filmed(b.watches(http.StatusOK, filmed(a.post(pictures))))
-	says(t, a.watches(http.StatusBadRequest, film[1:]), "no news of a co-op")
+	says(t, a.watches(http.StatusBadRequest, film[1:]), "does not contain changes from a co-op")
 	slices.Reverse(film)
 	page := a.watches(http.StatusOK, slices.Concat(old, film[:1], film))
 	says(t, a.get("/decisions/"+roof.String())+a.get("/payments/"+paid.String()), "Too dear", "Cheese")
-	says(t, b.watches(http.StatusOK, filmed(page)), "signed records came", "You are done")
+	says(t, b.watches(http.StatusOK, filmed(page)), "Imported", "You’re done")
 	says(t, b.get("/decisions"), "Rota")
 
 	chi := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Chi"))
 	says(t, chi.watches(http.StatusBadRequest, film), "another co-op")
-	says(t, a.shows(pictures, filmed(a.post("/invites"))[0], http.StatusBadRequest), "no news of a co-op")
+	says(t, a.shows(pictures, filmed(a.post("/invites"))[0], http.StatusBadRequest), "does not contain changes from a co-op")
 	ana.Does(wish.DraftProposal{Title: "More", Text: noise(20_000)})
-	says(t, a.watches(http.StatusOK, filmed(b.post(pictures))), "more than pictures can carry")
+	says(t, a.watches(http.StatusOK, filmed(b.post(pictures))), "too many changes to sync by QR code")
 }
 
-// TestFilm: a browser reads moving pictures by its camera, and shows its answer in the same way.
+// TestFilm checks that a browser scans a sequence of QR codes with its camera and shows its reply as another.
 func TestFilm(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	street.Part(others[0])
@@ -105,7 +106,7 @@ func TestFilm(t *testing.T) {
 	others[0].Offers("Eggs")
 	var film []byte
 	for _, picture := range filmed(b.watches(http.StatusOK, filmed(a.post(pictures)))) {
-		film = append(film, bytes.Repeat(picture, 10)...) // of 30 a second
+		film = append(film, bytes.Repeat(picture, 10)...) // the camera runs at 30 frames per second
 	}
 	run(t, camera(t, film), chromedp.Navigate(a.at+a.window.Ticket()), chromedp.Navigate(a.at+pictures),
 		chromedp.WaitVisible(chromedp.CSS("#camera")), chromedp.Focus(chromedp.CSS("#camera")), chromedp.KeyEvent(" "),

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -8,33 +9,33 @@ import (
 	"coop/ui/api"
 )
 
-// reseatD is how others are put in the place of who kept the minutes and is lost: members sign a text
-// that they hand on, until enough have.
-type reseatD struct {
-	Made   *api.ReseatA // that was made, signed or looked at; nil: none
-	Signed bool         // by who looks, just now
-	Advice *api.Said    // why it is needed; nil: it is not
-	People []api.Member // who could keep the minutes
-	should []string     // the computers that the advice names
-	Anew   string       // the folder from which the co-op can go on anew; "": it need not
+// replacementPage is the data of the page that replaces lost tellers. Members pass a text from one to the next, and
+// each adds a signature until there are enough.
+type replacementPage struct {
+	Made   *api.ReseatA // the replacement that was just started, signed or reviewed, or nil
+	Signed bool         // whether the user has just signed Made
+	Advice *api.Said    // why a replacement is needed, or nil if it is not
+	People []api.Member // the members who could become tellers
+	should []string     // the keys of the devices that Advice recommends
+	Anew   string       // the data folder to found a new co-op from, if too few members are left to sign
 }
 
-// Should reports whether the advice names somebody.
-func (d reseatD) Should(m api.Member) bool {
-	named := func(computer api.Device) bool { return slices.Contains(d.should, computer.Key.String()) }
+// Suggested reports whether the advice recommends one of m's devices.
+func (d replacementPage) Suggested(m api.Member) bool {
+	named := func(device api.Device) bool { return slices.Contains(d.should, device.Key.String()) }
 	return slices.ContainsFunc(m.Devices, named)
 }
 
-// Text is what is handed on.
-func (d reseatD) Text() string { return string(d.Made.File) }
+// Text returns the text to pass to the next member.
+func (d replacementPage) Text() string { return string(d.Made.File) }
 
-func reseat(v *api.View, r *visit) (out shown, err error) {
-	var d reseatD
+func showReplacement(v *api.View, r *visit) (out shown, err error) {
+	var d replacementPage
 	if made, ok := r.made.(api.ReseatA); ok {
 		d.Made, d.Signed = &made, r.typed("do") != "look"
 	}
 	if r.typed("do") == "keep" && r.reseatText() != "" {
-		return shown{save: &saved{"who-keeps-the-minutes.txt", []byte(r.reseatText())}}, nil
+		return shown{save: &saved{"teller-replacement.txt", []byte(r.reseatText())}}, nil
 	}
 	tellers, err := api.TellersR.Answer(v, api.Nothing{})
 	if err != nil {
@@ -50,27 +51,30 @@ func reseat(v *api.View, r *visit) (out shown, err error) {
 	}
 	members, err := api.MembersR.Answer(v, api.MembersQ{Standing: "member", Page: api.Page{Limit: api.PageMost}})
 	d.People = members.Members
-	return shown{file: "reseat", title: "Put others in their place", data: d}, err
+	return shown{file: "reseat", title: "Replace the tellers", data: d}, err
 }
 
-// reseatText is the text that somebody pasted. Browsers end its lines in their own way.
+// reseatText returns the pasted replacement, with the line endings that it had before the browser changed them.
 func (v *visit) reseatText() string { return strings.ReplaceAll(v.PostFormValue("text"), "\r\n", "\n") }
 
 func replaceTellers(v *visit) (string, error) {
 	w := wish.ReplaceTellers{Tellers: v.PostForm["who"], Again: v.typed("again") != ""}
-	return reseated(v, api.ReplaceTellersR, w)
+	return askReplacement(v.once(), v, api.ReplaceTellersR, w)
 }
 
-func lookAtReseat(v *visit) (string, error) {
-	return reseated(v, api.SignReseatR, wish.SignReseat{File: []byte(v.reseatText()), Look: true})
+// reviewReplacement uses no idempotency key, which stays free for the signature that follows.
+func reviewReplacement(v *visit) (string, error) {
+	return askReplacement(v.Context(), v, api.SignReseatR, wish.SignReseat{File: []byte(v.reseatText()), Look: true})
 }
 
-func signReseat(v *visit) (string, error) {
-	return reseated(v, api.SignReseatR, wish.SignReseat{File: []byte(v.reseatText()), Again: v.typed("again") != ""})
+func signReplacement(v *visit) (string, error) {
+	w := wish.SignReseat{File: []byte(v.reseatText()), Again: v.typed("again") != ""}
+	return askReplacement(v.once(), v, api.SignReseatR, w)
 }
 
-func reseated[Q any](v *visit, r api.Route[Q, api.ReseatA], q Q) (string, error) {
-	made, err := api.Ask(v.once(), v.inside.client, r, q)
+// askReplacement calls r and shows the resulting replacement on the same page.
+func askReplacement[Q any](ctx context.Context, v *visit, r api.Route[Q, api.ReseatA], q Q) (string, error) {
+	made, err := api.Ask(ctx, v.inside.client, r, q)
 	if err != nil {
 		return "", err
 	}
@@ -78,5 +82,5 @@ func reseated[Q any](v *visit, r api.Route[Q, api.ReseatA], q Q) (string, error)
 	return again, nil
 }
 
-// keepReseat saves the text as a file.
-func keepReseat(*visit) (string, error) { return again, nil }
+// downloadReplacement leaves the work to [showReplacement], which answers with the text as a file.
+func downloadReplacement(*visit) (string, error) { return again, nil }

@@ -1,20 +1,29 @@
 package web
 
+// settingsActions lists the forms of the Settings page.
+var settingsActions = acts{
+	"rename": saveName, "out": removeDevice, "seat": moveTellerRole, "clock": confirmClock, "trust": trustDataFolder,
+	"backup": downloadBackup, "leave": leaveCoop, "stop": stopNode, "habits": saveStartup, "keys": saveShortcuts,
+	"theme": saveTheme,
+}
+
 // settingsRoutes lists the pages of the Settings section.
 var settingsRoutes = []page{
+	{"/settings", showSettings, settingsActions},
+	{"/computer", showSettings, settingsActions}, // a second path for the same page
 	{"/words", paper, acts{"stay": stay}},
 	{"/words/check", paperCheck, acts{"": forgetWords, "stay": stay}},
-	{"/words/spare", spare, acts{"": nameSpare}},
-	{"/computer", computer, acts{"rename": rename, "out": takeOut, "seat": passSeat, "clock": clockOK,
-		"trust": trustHome, "backup": keepBackup, "leave": leave, "stop": stop, "habits": keepHabits, "keys": useKeys,
-		"theme": useTheme}},
-	{"/computer/guard", guardPage, acts{"": protect, "lock": lock}},
-	{"/computer/lost", lostComputer, acts{"out": takeOut, "seat": passSeat, "back": takeBackInvite}},
-	{pastPath, pasts, acts{"": importPast, "read": readPast, "remove": removePast}},
-	{"/remove", removal, acts{"": remove}},
-	{"/sync", syncPage, acts{"": askForNews, "relay": switchRelay}},
-	{stickPath, stick, acts{"": readNews, "save": saveNews, "admit": admit}},
-	{picturesPath, pictures, acts{"": firstParcel, "scan": scanPart, "take": takeParcel}},
-	{"/sync/others", reseat, acts{"replace": replaceTellers, "look": lookAtReseat, "sign": signReseat,
-		"keep": keepReseat}},
+	{"/words/spare", showSparePhrase, acts{"": activateSparePhrase}},
+	{"/computer/guard", showProtection, acts{"": saveProtection, "lock": lockKeys}},
+	{"/computer/lost", showLostDevice, acts{"out": removeDevice, "seat": moveTellerRole, "back": takeBackInvite}},
+	{pastPath, showImportedHistory, acts{"": importPast, "read": readPast, "remove": removePast}},
+	{"/remove", showRemoveCoop, acts{"": removeCoop}},
+	{"/sync", showSync, acts{"": syncNow, "relay": switchRelay}},
+	{stickPath, showDrive, acts{
+		"": importSyncFiles, "save": downloadSyncFile, "admit": approveRequest, "refuse": refuseRequest,
+	}},
+	{picturesPath, showQRSync, acts{"": startQRSync, "scan": scanPart, "take": importParcel}},
+	{"/sync/others", showReplacement, acts{
+		"replace": replaceTellers, "look": reviewReplacement, "sign": signReplacement, "keep": downloadReplacement,
+	}},
 }

@@ -11,14 +11,16 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/reason"
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/sync/replica"
 	"coop/ui/api"
 	"coop/ui/web"
 )
 
-// TestComputer: somebody takes another name, and takes a lost computer out.
+// TestComputer checks renaming and removing a device, through the Settings page's second path.
 func TestComputer(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	b := sit(t, others[0])
@@ -28,17 +30,22 @@ func TestComputer(t *testing.T) {
 	phone.Await("joined", nodetest.Joined)
 	nodetest.AwaitSame(ana, others[0], phone)
 	page := b.get("/computer")
-	says(t, page, "laptop", "phone", "Take it out for ever")
-	says(t, b.posted("/computer", http.StatusConflict, "do", "rename", "name", "Аnа"), "looks like the name of Ana",
-		"I want that name all the same")
-	says(t, b.post("/computer", "do", "rename", "name", "Bo Lindqvist"), "Bo Lindqvist")
-	b.post("/computer", "do", "out", "device", phone.See().Device.String())
+	says(t, page, "Settings", "laptop", "phone", "Remove phone permanently")
+	says(t, b.posted("/computer", http.StatusConflict, "do", "rename", "name", "Аnа"), "Ana", "Use this name anyway")
+	page = b.post("/computer", "do", "rename", "name", "Bo Lindqvist")
+	if says(t, page, "Your name has been saved"); !strings.Contains(page, `value="Bo Lindqvist"`) {
+		t.Error("the form does not show the new name")
+	}
+	page = b.post("/computer", "do", "out", "device", phone.See().Device.String())
+	says(t, page, "The device has been removed")
+	hush(t, page, "Remove phone permanently")
 	b.posted("/computer", http.StatusBadRequest, "do", "out", "device", others[0].See().Device.String())
 	nodetest.AwaitSame(ana, others[0])
-	says(t, sit(t, ana).get("/people/"+id(others[0])), "Bo Lindqvist", "Names before Bo", "phonetaken out")
+	says(t, sit(t, ana).get("/people/"+id(others[0])), "Bo Lindqvist", "phone Removed")
 }
 
-// TestSeat: who keeps the minutes lets another computer of theirs take over, and takes the first out.
+// TestSeat checks that the teller role moves between a member's devices, and that removing the teller needs a
+// successor.
 func TestSeat(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
@@ -47,18 +54,18 @@ func TestSeat(t *testing.T) {
 	nodetest.AwaitSame(ana, phone, others[0])
 	a := sit(t, ana)
 	key := phone.See().Device.String()
-	says(t, a.get("/computer"), "laptopkeeps the minutes", "Let it keep the minutes")
-	says(t, a.post("/computer", "do", "seat", "device", key), "phonekeeps the minutes")
+	says(t, a.get("/settings"), "laptop Confirms payments and votes", "Use as teller")
+	says(t, a.post("/settings", "do", "seat", "device", key), "phone Confirms payments and votes")
 	nodetest.AwaitSame(ana, phone, others[0])
-	says(t, a.posted("/computer", http.StatusConflict, "do", "out", "device", key), "must take over in the same step",
-		"Who keeps the minutes in its place")
+	says(t, a.posted("/settings", http.StatusConflict, "do", "out", "device", key), "must take over",
+		"Device that will confirm payments and votes instead")
 	a.post("/computer", "do", "out", "device", key, "seat", ana.See().Device.String())
 	ana.Await("that it is final", func(d *desk.Desk) bool { return len(d.State.Pending) == 0 })
-	says(t, a.get("/computer"), "phonetaken out", "laptopkeeps the minutes")
+	says(t, a.get("/settings"), "phone Removed", "laptop Confirms payments and votes")
 }
 
-// TestLostSeat: who comes back while the computer that alone keeps the minutes is lost is told so on the first page, and
-// is offered nothing that waits for that computer.
+// TestLostSeat checks that a member who has lost the only teller is told so, and is offered nothing that would need
+// that device.
 func TestLostSeat(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	backup, laptop := ana.Backup(), ana.See().Device.String()
@@ -66,20 +73,20 @@ func TestLostSeat(t *testing.T) {
 	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
 	street.Meet(others[0], desktop)
 	desktop.Await("Bo", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
-	desktop.Sleep(time.Minute) // so long it looked for the laptop
+	desktop.Sleep(time.Minute) // long enough to give up on the laptop
 	a := sit(t, desktop)
 	page := a.get("/")
-	says(t, page, "nothing becomes final", "2 of 2 members can sign", "Put others in their place")
-	hush(t, page, "Your 24 words are only on this computer", "Write your 24 words on paper")
+	says(t, page, "2 of the 2 members can sign", "Replace the tellers")
+	hush(t, page, "Your recovery phrase is only on this computer")
 	page = a.get("/computer")
-	says(t, page, "Nothing becomes final without it, and taking it out does not change that.")
-	hush(t, page, "Let it keep the minutes", "Who keeps the minutes in its place")
+	says(t, page, "can’t be confirmed without this device, and removing it won’t fix that.")
+	hush(t, page, "Use as teller", "Device that will confirm")
 	page = a.post("/computer", "do", "out", "device", laptop, "seat", value(t, page, "seat"))
-	says(t, page, "taken out", "Put others in their place")
-	hush(t, page, "Let it keep the minutes")
+	says(t, page, "Removed", "Replace the tellers")
+	hush(t, page, "Use as teller")
 }
 
-// TestAnew: who was alone with a computer that is lost is told how the co-op goes on, word by word.
+// TestAnew checks the instructions for a member who has lost the only teller and has no one to sign with.
 func TestAnew(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -87,27 +94,27 @@ func TestAnew(t *testing.T) {
 	ana.Close()
 	desktop := nodetest.Restore(t, street, backup, ana.Phrase(), "desk")
 	a := sit(t, desktop)
-	says(t, a.get("/computer"), "taking it out does not change that") // from the first moment on
+	says(t, a.get("/settings"), "removing it won’t fix that") // even before the search for it times out
 	desktop.Sleep(time.Minute)
 	a.window.On(&shelf{})
-	says(t, a.get("/"), "the co-op can only go on anew", "Go on anew")
-	says(t, a.get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' It shows", "First get the news")
+	says(t, a.get("/"), "Continue as a new co-op")
+	says(t, a.get("/sync/others"), "coop --home '/a' down", "coop found --from '/a' You will see", "First sync with")
 }
 
-// TestComeBack: with the code that any member can make, a page asks for the 24 words, and only who has none for a name.
+// TestComeBack checks that any member can create a recovery invitation, and that it asks for the recovery phrase.
 func TestComeBack(t *testing.T) {
 	_, _, others := nodetest.Willow(t, true, "Bo")
 	b := sit(t, others[0])
-	says(t, b.get("/invites"), "With this code they come back by their 24 words.")
+	says(t, b.get("/invites"), "recovery invitation")
 	page := b.post("/invites", "who", others[0].Whom("Ana"))
-	says(t, page, "For Ana to come back", "choose Come back, and type their 24 words")
+	says(t, page, "Recovery invitation for Ana", "choose “Restore access”")
 	for _, path := range []string{"/join", "/join?back=1"} {
 		asked := stand(t).post(path, "do", "look", "code", value(t, page, "code"))
-		says(t, asked, "What you call this computer", "Your 24 words", "I do not have the 24 words any more")
+		says(t, asked, "Name of this computer", "Recovery phrase", "I have lost my recovery phrase")
 	}
 }
 
-// TestCopy: a home that was copied signs nothing until its person says that it is the only one.
+// TestCopy checks that a copied data folder signs nothing until the user confirms that it is the only copy.
 func TestCopy(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	ana.Close()
@@ -134,16 +141,16 @@ func TestCopy(t *testing.T) {
 	a.post("/offers/new", "kind", "offer", "title", "Bread")
 }
 
-// TestLeave: who leaves sees what they leave, and says the co-op's name.
+// TestLeave checks that leaving shows what is still open and needs the co-op's name.
 func TestLeave(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	b, who := sit(t, others[0]), others[0].See().Me.ID
 	b.post("/offers/new", "kind", "offer", "title", "Bread")
-	says(t, b.get("/computer"), "Offers and needs of yours1", "Bread")
-	says(t, b.posted("/computer", http.StatusBadRequest, "do", "leave", "coop", "Willow"), "type the name of the co-op")
+	says(t, b.get("/settings"), "Your balance€0.00", "Your listings1", "Bread")
+	says(t, b.posted("/settings", http.StatusBadRequest, "do", "leave", "coop", "Willow"), "type the name of the co-op")
 	b.post("/computer", "do", "leave", "coop", "Willow Street")
 	awaitGone(ana, who)
-	says(t, sit(t, ana).get("/people/"+who.String()), "Has left")
+	says(t, sit(t, ana).get("/people/"+who.String()), "Left")
 	says(t, b.get("/"), "left the co-op")
 	for _, path := range []string{"/people", "/people/" + who.String(), "/people/register", "/invites", "/computer", "/sync",
 		"/sync/others", "/trouble", "/find?q=a"} {
@@ -151,24 +158,24 @@ func TestLeave(t *testing.T) {
 	}
 }
 
-// TestStop: the window says that it closes before it does.
+// TestStop checks that stopping Coop shows a last page.
 func TestStop(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	p := sit(t, ana)
 	down := false
 	p.window.Attach(ana.Node, api.Process{Down: func() { down = true }})
-	says(t, p.post("/computer", "do", "stop"), "Coop has stopped on this computer")
+	says(t, p.post("/computer", "do", "stop"), "Coop has stopped")
 	if !down {
-		t.Error("it has not")
+		t.Error("the node was not stopped")
 	}
 }
 
-// TestSync: the window says how this computer stands with others, the most urgent first.
+// TestSync checks the Sync page with a peer, without one, and after catching up.
 func TestSync(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	b := sit(t, others[0])
-	says(t, b.get("/sync"), "Up to date", "Ana", "the same as here", "Somebody else has all that you did.")
-	b.post("/sync")
+	says(t, b.get("/sync"), "Up to date", "Ana", "In sync", "None of your changes are waiting to sync.")
+	says(t, b.post("/sync"), "Sync started")
 	others[0].Does(wish.AddListing{Listing: listingCalled("Bread")})
 	others[0].Await("that Ana has the bread", func(d *desk.Desk) bool { return d.Peers[0].Equal })
 	street.Part(ana)
@@ -177,16 +184,16 @@ func TestSync(t *testing.T) {
 	b = sit(t, others[0])
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
 	page := b.get("/sync")
-	says(t, page, "Alone", "since", "1 not shared yet", "pays 1.00 hour to Ana", "Who keeps the minutes",
-		"One thing stands in pencil")
-	hush(t, page, "coop ", "teller")
-	hush(t, page, "Bread")
+	says(t, page, "No one else online", "1 change is saved only on this computer", "1 h to Ana",
+		"Tellers are the members whose computers confirm", "1 item is waiting for confirmation")
+	hush(t, page, "coop ", "minutes", "Bread")
+	hush(t, b.post("/sync"), "Sync started")
 	street.Meet(ana, others[0])
 	nodetest.AwaitSame(ana, others[0])
-	hush(t, b.get("/sync"), "pays")
+	hush(t, b.get("/sync"), "1 h to Ana")
 }
 
-// TestSyncWords: a computer stands with others in one of five words, of which the most urgent is said.
+// TestSyncWords checks that the sync indicator shows the most urgent status.
 func TestSyncWords(t *testing.T) {
 	since, wrong := time.Now(), &api.Said{Text: "x"}
 	peer := func(equal bool, left uint64) api.Peer {
@@ -198,16 +205,16 @@ func TestSyncWords(t *testing.T) {
 		trouble int
 		status  api.Status
 	}{
-		{"Needs attention nothing can be written now", 1, api.Status{Broken: wrong, ShutOut: wrong, Peers: busy.Peers}},
-		{"Needs attention 2 new in trouble", 2, busy},
-		{"Needs attention somebody closed the door", 0, api.Status{ShutOut: wrong, Alone: &since}},
-		{"Alone kept here until somebody is near", 0, api.Status{}},
-		{"Alone since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
-		{"Alone since", 0, api.Status{Alone: &since, Kept: 2}},
-		{"Syncing 3 left", 0, busy},
-		{"Saved here, not shared yet 2", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
+		{"Needs attention changes can’t be saved", 1, api.Status{Broken: wrong, ShutOut: wrong, Peers: busy.Peers}},
+		{"Needs attention 2 new problems", 2, busy},
+		{"Needs attention another computer refused to sync", 0, api.Status{ShutOut: wrong, Alone: &since}},
+		{"No one else online changes will sync later", 0, api.Status{}},
+		{"No one else online since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
+		{"No one else online 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
+		{"Syncing 3 changes left", 0, busy},
+		{"Waiting to sync 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
 		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},
-		{"Up to date with one computer", 0, api.Status{Peers: []api.Peer{peer(true, 0), peer(false, 0)}}},
+		{"Up to date with 1 computer", 0, api.Status{Peers: []api.Peer{peer(true, 0), peer(false, 0)}}},
 	} {
 		if got := web.SyncWord(c.status, c.trouble); !strings.HasPrefix(got, c.says) {
 			t.Errorf("it says %q, not %q", got, c.says)
@@ -215,25 +222,23 @@ func TestSyncWords(t *testing.T) {
 	}
 }
 
-// TestStandstill: the first page says when nothing becomes final because others are away, and what to do; and nothing
-// when all is well.
+// TestStandstill checks that Home warns when the tellers have been offline for days, and not before.
 func TestStandstill(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	b := sit(t, bo)
 	nodetest.Decide([]string{"tellers:Ana,Bo,Chiara"}, ana, bo, chiara)
-	hush(t, b.get("/"), "becomes final", "minutes stand still")
+	hush(t, b.get("/"), "ry to contact them")
 	street.Part(ana)
 	street.Part(chiara)
 	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
 	bo.Sleep(time.Hour)
-	hush(t, b.get("/"), "becomes final")
+	hush(t, b.get("/"), "ry to contact them")
 	bo.Sleep(2 * 24 * time.Hour)
-	says(t, b.get("/"), "Too few who keep the minutes can be reached from here, so nothing becomes final", "Try to reach them")
+	says(t, b.get("/"), "tellers", "Try to contact them")
 }
 
-// TestTheme: pages are light or dark as the system says, until somebody chooses. What is chosen stands in a page from its
-// beginning on.
+// TestTheme checks that a chosen theme is set before the style sheet loads, and that an unknown one is ignored.
 func TestTheme(t *testing.T) {
 	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for _, c := range [][2]string{{"dark", "dark"}, {"light", "light"}, {"pink", ""}, {"", ""}} {
@@ -241,33 +246,62 @@ func TestTheme(t *testing.T) {
 		head, _, _ := strings.Cut(a.get("/offers"), "<link")
 		if own := strings.Contains(head, "data-theme"); own != (c[1] != "") || own &&
 			(!strings.Contains(head, `data-theme="`+c[1]+`"`) || !strings.Contains(head, `name="color-scheme" content="`+c[1]+`"`)) {
-			t.Errorf("who chose %q gets %s", c[0], head)
+			t.Errorf("theme %q gives %s", c[0], head)
 		}
 	}
 }
 
-// TestReseat: who keeps the minutes is lost, and the others sign somebody else into the place.
+// TestReseat checks that members replace a lost teller by passing a text between their pages.
 func TestReseat(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
 	street.Part(ana)
 	b, c := sit(t, bo), sit(t, chiara)
 	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
-	for _, h := range []*nodetest.House{bo, chiara} { // a leap of the clock cuts who has not been let in yet
+	for _, h := range []*nodetest.House{bo, chiara} { // a jump of the clock would end unfinished handshakes
 		h.Await("the other", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
 	}
-	bo.Sleep(time.Minute) // so long it looked for Ana
-	says(t, b.get("/sync"), "Put others in their place")
+	bo.Sleep(time.Minute) // long enough to give up on Ana
+	says(t, b.get("/sync"), "Replace the tellers")
 	if n := strings.Count(b.get("/sync/others"), `" checked>`); n != 2 {
-		t.Errorf("the form has %d of the 2 chosen who are advised", n)
+		t.Errorf("%d of the 2 recommended members are preselected", n)
 	}
 	page := b.post("/sync/others", "do", "replace", "who", id(bo))
-	says(t, page, "You have signed", "1 of 2 have", "Not yet by")
+	says(t, page, "You have signed", "1 of 2 signatures", "Not yet signed by")
 	text := regexp.MustCompile(`(?s)<textarea class="vh"[^>]*>(.*?)</textarea>`).FindStringSubmatch(page)[1]
 	text = strings.ReplaceAll(html.UnescapeString(text), "\n", "\r\n") // as browsers send it
 	c.posted("/sync/others", http.StatusBadRequest, "do", "look", "text", "no such thing")
-	says(t, c.post("/sync/others", "do", "look", "text", text), "What you would sign", "Signed by Bo")
-	says(t, c.post("/sync/others", "do", "sign", "text", text), "It is done", "Bo")
+	says(t, c.post("/sync/others", "do", "look", "text", text, "once", "t"), "Review before signing", "Signed by Bo")
+	says(t, c.post("/sync/others", "do", "sign", "text", text, "once", "t"), "The tellers are now: B Bo")
 	nodetest.AwaitSame(bo, chiara)
-	says(t, b.get("/people"), "Keeps the minutesBo")
+	says(t, b.get("/sync"), "confirm payments and votes. B Bolaptop This computer")
+}
+
+// TestSyncOtherVersion checks that the Sync page reports a peer with an incompatible version, and who must update.
+func TestSyncOtherVersion(t *testing.T) {
+	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
+	hush(t, a.get("/sync"), "version of Coop")
+	says(t, a.window.SyncPageAfter(*reason.New(replica.PeerVersion, 2, 1)), "runs a newer version of Coop",
+		"install the latest version of Coop here")
+	says(t, a.window.SyncPageAfter(*reason.New(replica.PeerOlder, 0, 1)), "runs an older version of Coop",
+		"Ask its owner to install")
+}
+
+// TestLostDeviceSelected checks that the page for a lost device opens the form of the device that the link names,
+// and never offers to remove this computer.
+func TestLostDeviceSelected(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	var key string
+	for _, name := range []string{"phone", "tablet"} {
+		device := nodetest.Join(t, street, ana.DeviceCode(0), name)
+		street.Meet(ana, device)
+		device.Await("joined", nodetest.Joined)
+		key = device.See().Device.String()
+	}
+	page := sit(t, ana).get("/computer/lost?device=" + key)
+	says(t, page, "Remove phone permanently", "Remove tablet permanently")
+	hush(t, page, "Remove laptop")
+	if open := strings.Split(page, "<details open>"); len(open) != 2 || hidden(open[1], "device") != key {
+		t.Errorf("%d forms are open, want only the tablet's", len(open)-1)
+	}
 }

@@ -8,35 +8,35 @@ import (
 	"coop/ui/api"
 )
 
-// stickPath is the page on which news go into a file that somebody carries, and come out of those of others.
+// stickPath is the page for syncing by USB drive.
 const stickPath = "/sync/stick"
 
-// brought is what came of one file.
-type brought struct {
+// importedFile is the result of importing one sync file.
+type importedFile struct {
 	File            string
-	Records, Photos int
-	Latest          *time.Time
-	Wrong           *api.Said // why it was not read, or not to its end; nil: it was
+	Records, Photos int        // how many were new
+	Latest          *time.Time // the time of the file's latest record, or nil if it has none
+	Wrong           *api.Said  // why the file could not be read to its end, or nil
 }
 
-// stickD is what came of the files that were just read.
-type stickD []brought
+// importedFiles holds the results of one upload.
+type importedFiles []importedFile
 
-// Locked reports whether one of them wants a passphrase, or another one.
-func (d stickD) Locked() bool {
-	return slices.ContainsFunc(d, func(b brought) bool {
-		return within(b.Wrong, "bundle/needs-passphrase") != nil || within(b.Wrong, "bundle/other-passphrase") != nil
+// NeedsPassphrase reports whether a file failed because its passphrase was missing or wrong.
+func (d importedFiles) NeedsPassphrase() bool {
+	return slices.ContainsFunc(d, func(f importedFile) bool {
+		return within(f.Wrong, "bundle/needs-passphrase") != nil || within(f.Wrong, "bundle/other-passphrase") != nil
 	})
 }
 
-func stick(_ *api.View, r *visit) (shown, error) {
-	came, _ := r.made.(stickD)
-	return shown{file: "stick", title: "Share by a USB stick", data: came, live: "door"}, nil
+func showDrive(_ *api.View, r *visit) (shown, error) {
+	imported, _ := r.made.(importedFiles)
+	return shown{file: "stick", title: "Sync by USB drive", data: imported, live: "door"}, nil
 }
 
-// saveNews has the browser keep a bundle of all that is here. A page cannot look at the stick, so it knows nothing of
-// what the readers have.
-func saveNews(v *visit) (string, error) {
+// downloadSyncFile streams a sync file to the browser. The file has all records, because a page cannot inspect the
+// drive to see what its readers already have.
+func downloadSyncFile(v *visit) (string, error) {
 	have, err := api.Ask(v.Context(), v.inside.client, api.HaveR, api.Nothing{})
 	if err != nil {
 		return "", err
@@ -46,16 +46,16 @@ func saveNews(v *visit) (string, error) {
 	return to.ended(err)
 }
 
-// readNews reads bundles as they are posted. One that cannot be read keeps no other from it.
-func readNews(v *visit) (string, error) {
-	var all stickD
+// importSyncFiles imports sync files while they are being uploaded. A file that fails does not stop the others.
+func importSyncFiles(v *visit) (string, error) {
+	var all importedFiles
 	q := api.ReadBundleQ{Passphrase: v.PostForm.Get("passphrase")}
 	for file := range v.files.all {
 		came, err := api.Send(v.Context(), v.inside.client, api.ReadBundleR, q, file)
 		if err != nil {
 			came.Broken = &v.wrong(err).Said
 		}
-		all = append(all, brought{file.FileName(), came.Records, came.Photos, came.Latest, came.Broken})
+		all = append(all, importedFile{file.FileName(), came.Records, came.Photos, came.Latest, came.Broken})
 	}
 	if all == nil {
 		return "", reason.New("bundle/none")

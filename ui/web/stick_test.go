@@ -12,7 +12,7 @@ import (
 	"coop/node/nodetest"
 )
 
-// reads has somebody read the files of a stick.
+// reads uploads sync files.
 func (p *person) reads(status int, passphrase string, files ...string) string {
 	p.t.Helper()
 	var b bytes.Buffer
@@ -27,7 +27,7 @@ func (p *person) reads(status int, passphrase string, files ...string) string {
 	return p.read(resp, err, status)
 }
 
-// TestStick: two people who never share a network join, and trade, by files that their pages save and read.
+// TestStick checks that two people who never share a network can join and trade through sync files.
 func TestStick(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	invite, err := ana.Invite(t.Context(), 1, 0, true)
@@ -35,20 +35,20 @@ func TestStick(t *testing.T) {
 		t.Fatal(err)
 	}
 	a, b := sit(t, ana), sit(t, nodetest.Join(t, nodetest.NewStreet(), invite.Code, "Bo"))
-	says(t, b.get("/sync/stick"), "take it to who gave you the code", "which four words")
+	says(t, b.get("/sync/stick"), "take it to the person who invited you", "verification code")
 	door := a.reads(http.StatusOK, "", b.post("/sync/stick", "do", "save"))
 	says(t, door, "Bo wants to join")
-	says(t, a.post("/sync/stick", "do", "admit", "id", hidden(door, "id")), "Bo is in")
-	says(t, b.reads(http.StatusOK, "", a.post("/sync/stick", "do", "save")), "It brought", "Read what the others left")
+	says(t, a.post("/sync/stick", "do", "admit", "id", hidden(door, "id")), "Bo has joined")
+	says(t, b.reads(http.StatusOK, "", a.post("/sync/stick", "do", "save")), "Imported", "Import the other members’")
 
 	b.choose("/offers/new", http.StatusOK, [][]byte{nodetest.Picture(color.White)}, "kind", "offer", "title", "Cheese")
 	file := b.post("/sync/stick", "do", "save", "photos", "1")
 	says(t, a.reads(http.StatusOK, "", "a letter", file[:len(file)-1], file, file),
-		"0.bundle This is no bundle", "1.bundle Th", "2.bundle It brought", "came along", "3.bundle It has nothing new.")
+		"0.bundle This is not a sync file", "1.bundle Th", "2.bundle Imported", "photo", "3.bundle No new changes.")
 	if page := a.get("/offers"); len(images(page)) != 1 {
 		t.Errorf("the offer has not come with its photo: %s", seen(page))
 	}
-	says(t, a.reads(http.StatusBadRequest, ""), "no bundle")
+	says(t, a.reads(http.StatusBadRequest, ""), "not a sync file")
 
 	if testing.Short() {
 		return // scrypt is slow on purpose, and far slower under the race detector
@@ -57,6 +57,20 @@ func TestStick(t *testing.T) {
 	if err := b.Courier().Write(t.Context(), &locked, courier.Order{Passphrase: "goat"}, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
-	says(t, a.reads(http.StatusOK, "", locked.String()), "opens with a passphrase", "Passphrase")
-	says(t, a.reads(http.StatusOK, "goat", locked.String()), "It has nothing new.")
+	says(t, a.reads(http.StatusOK, "", locked.String()), "Passphrase for the file")
+	says(t, a.reads(http.StatusOK, "goat", locked.String()), "No new changes.")
+}
+
+// TestRefuseOnDrive checks that a join request that arrived in a sync file can be refused on the same page.
+func TestRefuseOnDrive(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	invite, err := ana.Invite(t.Context(), 1, 0, true)
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, b := sit(t, ana), sit(t, nodetest.Join(t, nodetest.NewStreet(), invite.Code, "Bo"))
+	page := a.reads(http.StatusOK, "", b.post("/sync/stick", "do", "save"))
+	page = a.post("/sync/stick", "do", "refuse", "id", hidden(page, "id"))
+	says(t, page, "You refused the request from Bo")
+	hush(t, page, "Bo wants to join")
 }

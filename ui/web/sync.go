@@ -11,31 +11,34 @@ import (
 	"coop/ui/api"
 )
 
-// syncD says with whom this computer shares what, who keeps the minutes, and what nobody else has yet.
-type syncD struct {
+// syncPage is the data of the Sync page: the peers, the tellers, and what has not synced yet.
+type syncPage struct {
 	api.PeersA
 	api.TellersA
-	Silent []api.Member // nothing was heard of them for a day, the longest first
-	More   int          // of them
-	Relay  bool         // this computer is one
-}
-
-// LacksMost is where counting stops.
-func (syncD) LacksMost() int { return desk.LacksMost }
-
-// next is a page on which something can be put right.
-type next struct {
-	Path string
-	Does template.HTML
+	Silent      []api.Member // people not heard from within silentAfter, longest silent first
+	SilentCount int          // the number of such people, including those that Silent leaves out
+	Relay       bool         // whether this computer acts as a relay
 }
 
 const (
 	silentAfter = 24 * time.Hour
-	silentMost  = 12
+	maxSyncRows = 12 // limits the lists of silent people and of unsynced changes
 )
 
-func syncPage(v *api.View, r *visit) (out shown, err error) {
-	d := syncD{Relay: r.inside.relaying != nil && r.inside.relaying()}
+// MaxCounted returns the number at which the node stops counting the changes that a device lacks.
+func (syncPage) MaxCounted() int { return desk.LacksMost }
+
+// LatestKept returns the most recent of the user's unsynced changes.
+func (d syncPage) LatestKept() []api.Kept { return d.Kept[:min(len(d.Kept), maxSyncRows)] }
+
+// next is a link to the page for a next step.
+type next struct {
+	Path string
+	Does template.HTML // the link's text
+}
+
+func showSync(v *api.View, r *visit) (out shown, err error) {
+	d := syncPage{Relay: r.inside.relaying != nil && r.inside.relaying()}
 	if d.PeersA, err = api.PeersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
@@ -49,11 +52,12 @@ func syncPage(v *api.View, r *visit) (out shown, err error) {
 		}
 	}
 	slices.SortStableFunc(d.Silent, func(a, b api.Member) int { return heardAt(a).Compare(heardAt(b)) })
-	d.More = max(0, len(d.Silent)-silentMost)
-	d.Silent = d.Silent[:len(d.Silent)-d.More]
-	return shown{file: "sync", title: "Sharing", data: d, live: "word peers minutes kept behind"}, err
+	d.SilentCount = len(d.Silent)
+	d.Silent = d.Silent[:min(len(d.Silent), maxSyncRows)]
+	return shown{file: "sync", title: "Sync", data: d, live: "word peers minutes kept behind"}, err
 }
 
+// heardAt returns when m was last heard from, or the zero time if never.
 func heardAt(m api.Member) (at time.Time) {
 	if m.Heard != nil {
 		at = *m.Heard
@@ -61,19 +65,19 @@ func heardAt(m api.Member) (at time.Time) {
 	return at
 }
 
-// WhereTo are the pages on which one does what an advice says.
+// WhereTo returns links to the pages on which the user can follow advice about the tellers.
 func (v voice) WhereTo(advice *api.Said) (all []next) {
 	for _, to := range []struct {
 		code string
 		next
 	}{
-		{"tellers/propose", next{"/decisions/new?what=tellers", v.say("Propose who keeps the minutes")}},
-		{"tellers/nobody-else", next{"/people", v.say("See who could be a member")}},
-		{"reseat/sign-others", next{"/sync/others", v.say("Put others in their place")}},
-		{"reseat/too-few-left", next{"/sync/others#anew", v.say("Go on anew")}},
-		{"reseat/reach-them", next{"/sync/others#anew", v.say("Go on anew")}},
-		{"device/pass-seat", next{"/computer", v.say("Let another of your computers take over")}},
-		{"device/no-other", next{"/invites", v.say("Add another computer of yours")}},
+		{"tellers/propose", next{"/decisions/new?what=tellers", v.say("Propose tellers")}},
+		{"tellers/nobody-else", next{"/people", v.say("See who could become a member")}},
+		{"reseat/sign-others", next{"/sync/others", v.say("Replace the tellers")}},
+		{"reseat/too-few-left", next{"/sync/others#anew", v.say("Continue as a new co-op")}},
+		{"reseat/reach-them", next{"/sync/others#anew", v.say("Continue as a new co-op")}},
+		{"device/pass-seat", next{"/settings#devices", v.say("Let another of your devices take over")}},
+		{"device/no-other", next{"/settings#devices", v.say("Add a device")}},
 	} {
 		if within(advice, to.code) != nil {
 			all = append(all, to.next)
@@ -82,7 +86,8 @@ func (v voice) WhereTo(advice *api.Said) (all []next) {
 	return all
 }
 
-// within returns the reason of a code: the one that is given, or one in it; nil: neither is.
+// within returns the first reason with the given code, searching said and the reasons among its arguments. It returns
+// nil if there is none.
 func within(said *api.Said, code string) *api.Said {
 	if said == nil || said.Code == code {
 		return said
@@ -97,7 +102,7 @@ func within(said *api.Said, code string) *api.Said {
 	return nil
 }
 
-// advised are the computers of which a reason says that they should keep the minutes: they are the last that it names.
+// advised returns the keys of the devices that said recommends as tellers, which are its last argument.
 func advised(said *api.Said) (keys []string) {
 	if said != nil && len(said.Args) > 0 {
 		_ = reread(said.Args[len(said.Args)-1], &keys)
@@ -105,12 +110,12 @@ func advised(said *api.Said) (keys []string) {
 	return keys
 }
 
-// Way says by which way another computer is reached, as its address shows.
-func (f frame) Way(addr string) template.HTML {
+// Route describes how a peer is connected, judging by its multiaddress. It returns "" if the address does not tell.
+func (f frame) Route(addr string) template.HTML {
 	parts := strings.Split(strings.TrimPrefix(addr, "/"), "/")
 	switch {
 	case slices.Contains(parts, "p2p-circuit"):
-		return f.say("through another computer")
+		return f.say("through a relay")
 	case len(parts) < 2:
 		return ""
 	}
@@ -119,17 +124,20 @@ func (f frame) Way(addr string) template.HTML {
 	case err != nil:
 		return ""
 	case ip.IsLoopback():
-		return f.say("on this very computer")
+		return f.say("on this computer")
 	case ip.IsPrivate(), ip.IsLinkLocalUnicast():
-		return f.say("on this network")
+		return f.say("on your local network")
 	}
 	return f.say("over the internet")
 }
 
-func askForNews(v *visit) (string, error) {
-	_, err := api.Ask(v.once(), v.inside.client, api.SyncR, api.SyncQ{Peer: v.typed("peer")})
-	if err == nil {
-		v.did(v.say("Asked. What is new comes in by itself."))
+// syncNow asks one peer, or all of them, for their changes. It claims success only if a peer is connected.
+func syncNow(v *visit) (string, error) {
+	synced, err := api.Ask(v.Context(), v.inside.client, api.SyncR, api.SyncQ{Peer: v.typed("peer")})
+	if err == nil && synced.Peers > 0 {
+		v.did(v.say("Sync started. New changes will appear automatically."))
+	} else if err == nil {
+		v.did(v.say("No one can be reached right now. Coop will keep trying."))
 	}
 	return "", err
 }
@@ -139,10 +147,11 @@ func switchRelay(v *visit) (string, error) {
 	return "#relay", err
 }
 
+// allow accepts a member's rate-limited changes now.
 func allow(v *visit) (string, error) {
 	_, err := api.Ask(v.Context(), v.inside.client, api.AllowR, api.AllowQ{Who: v.typed("who")})
 	if err == nil {
-		v.did(v.say("Allowed. If it came in a file, read that again."))
+		v.did(v.say("Their changes will now be accepted. If they came in a sync file, import it again."))
 	}
 	return "", err
 }
