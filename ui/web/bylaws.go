@@ -7,32 +7,41 @@ import (
 	"coop/ui/api"
 )
 
-// bylawsD are the rules of the co-op, those together that are about the same.
-type bylawsD struct {
-	api.BylawsA
-	Purpose             api.Clause
-	Deciding, Money, In []api.Clause
-	Nouns               []api.Clause // what things are called
+// bylawsPage shows the co-op's rules, grouped by subject.
+type bylawsPage struct {
+	Units   []api.Unit
+	Purpose api.Clause
+	Groups  []clauseGroup
 }
 
-func bylaws(v *api.View, _ *visit) (shown, error) {
+// clauseGroup is a section of the bylaws page.
+type clauseGroup struct {
+	Title   template.HTML
+	Clauses []api.Clause
+}
+
+func bylaws(v *api.View, r *visit) (shown, error) {
 	all, err := api.BylawsR.Answer(v, api.Nothing{})
-	d := bylawsD{BylawsA: all}
+	p := bylawsPage{Units: all.Units}
+	var voting, money, joining, nouns []api.Clause
 	for _, c := range all.Clauses {
 		switch {
 		case c.Name == "purpose":
-			d.Purpose = c
+			p.Purpose = c
 		case c.Nouns > 0:
-			d.Nouns = append(d.Nouns, c)
+			nouns = append(nouns, c)
 		case strings.Contains(c.Name, "/"):
-			d.Money = append(d.Money, c)
+			money = append(money, c)
 		case c.Name == "invite-days":
-			d.In = append(d.In, c)
+			joining = append(joining, c)
 		default:
-			d.Deciding = append(d.Deciding, c)
+			voting = append(voting, c)
 		}
 	}
-	return shown{file: "bylaws", title: "Bylaws", data: d, live: "bylaws"}, err
+	p.Groups = []clauseGroup{
+		{r.say("Voting"), voting}, {r.say("Money"), money}, {r.say("Joining"), joining}, {r.say("Custom names"), nouns},
+	}
+	return shown{file: "bylaws", title: "Bylaws", data: p, live: "bylaws"}, err
 }
 
 // taken refuses unit nouns that clash with a translation. See [api.CheckUnitNouns].
@@ -56,29 +65,29 @@ func (v voice) clause(name string) template.HTML {
 	name, unit, _ := strings.Cut(name, "/") // else the value says of which unit it is
 	switch name {
 	case "unit-nouns":
-		return v.say("What {0} are called", v.language.Units(unit))
+		return v.say("Name for {0}", v.language.Units(unit))
 	case "offer-nouns":
-		return v.say("What offers are called")
+		return v.say("Name for offers")
 	case "need-nouns":
-		return v.say("What needs are called")
+		return v.say("Name for requests")
 	case "member-nouns":
-		return v.say("What members are called")
+		return v.say("Name for members")
 	case "credit-limit":
-		return v.say("How far below zero a new member may go")
+		return v.say("Credit limit for new members")
 	case "offline-limit":
-		return v.say("How much one may pay before it is in the minutes")
+		return v.say("Offline limit for unconfirmed payments")
 	case "quorum":
-		return v.say("How many must take part in a poll")
+		return v.say("Minimum turnout for polls")
 	case "poll-days":
-		return v.say("How long a poll stays open")
+		return v.say("Voting period for polls")
 	case "proposal-days":
-		return v.say("How long any other proposal stays open")
+		return v.say("Voting period for other proposals")
 	case "shortest-days":
-		return v.say("How long everything stays open at the least")
+		return v.say("Shortest voting period")
 	case "invite-days":
-		return v.say("How long an invite can be used")
+		return v.say("Invitations expire after")
 	case "purpose":
-		return v.say("What the co-op is for")
+		return v.say("Purpose of the co-op")
 	}
 	return isolated(name)
 }
@@ -88,15 +97,15 @@ func (v voice) worth(name, value string) template.HTML {
 	_, unit, perUnit := strings.Cut(name, "/")
 	switch {
 	case strings.Contains(name, "-nouns") && (value == "" || value == "0"): // an effect has no text then
-		return v.say("as each language says it")
+		return v.say("Standard name")
 	case strings.Contains(name, "-nouns"):
 		return v.quote(value)
 	case perUnit:
 		return v.amount(value, unit)
 	case name == "quorum":
-		return v.say("{0} of 100", value)
+		return v.say("{0}% of members", value)
 	case strings.HasSuffix(name, "-days") && value == "1":
-		return v.say("one day")
+		return v.say("1 day")
 	case strings.HasSuffix(name, "-days"):
 		return v.say("{0} days", value)
 	}
@@ -111,7 +120,7 @@ func (v voice) office(name string) template.HTML {
 	case "moderator":
 		return v.say("moderator")
 	case "sponsor":
-		return v.say("sponsor")
+		return v.say("membership admin")
 	}
 	return isolated(name)
 }

@@ -2,9 +2,10 @@ package web
 
 import (
 	"slices"
+	"strings"
 	"time"
+	"unicode/utf8"
 
-	"coop/crdt/document"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -45,6 +46,9 @@ func decisions(v *api.View, r *visit) (shown, error) {
 	out.data = d
 	return out, err
 }
+
+// Statuses returns the statuses that have a tab.
+func (decisionsD) Statuses() []string { return []string{"open", "passed", "rejected", "withdrawn"} }
 
 // short fills the page that has something of everything.
 func (d *decisionsD) short(v *api.View) error {
@@ -94,10 +98,18 @@ type decisionD struct {
 	api.Proposal
 	Sides  []side
 	Late   []api.Vote
-	Former []api.Vote   // that their authors replaced
-	Since  []api.Change // what was written into the text since it was opened
+	Former []api.Vote // that their authors replaced
+	Since  []excerpt  // what was written into the text since it was opened
 	Known  api.RecordA
 	Quorum string
+}
+
+// A text within these limits is shown above the ballot. A longer one follows it, so that the ballot stays in view.
+const maxLeadRunes, maxLeadLines = 240, 4
+
+// HasLongText reports whether the text is shown below the ballot.
+func (d decisionD) HasLongText() bool {
+	return utf8.RuneCountInString(d.Text) > maxLeadRunes || strings.Count(d.Text, "\n") >= maxLeadLines
 }
 
 // side is who voted alike.
@@ -119,11 +131,11 @@ func decision(v *api.View, r *visit) (shown, error) {
 	d := decisionD{Proposal: p, Quorum: quorum(v)}
 	d.sort()
 	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
-		d.Since = changes(document.Between(p.Text, now.Text))
+		d.Since = compareTexts(p.Text, now.Text)
 	}
 	d.Known, err = api.RecordR.Answer(v, api.IDQ{ID: p.ID.String()})
 	return shown{file: "decision", title: "{0}", of: p.DisplayTitle, data: d,
-		live: "state effects tally ended comments known"}, err
+		live: "state effects tally ended votes comments known"}, err
 }
 
 // sort puts votes that are alike together, by name, and apart what does not count.

@@ -21,7 +21,7 @@ func decisionPages(t *testing.T, ctx context.Context) {
 		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
 	flour := others[0].Does(wish.OpenProposal{Title: "Flour from the mill in Oss, once a month",
 		Effects: []string{"budget:Bo,60 euro,flour"}})
-	others[1].Does(wish.OpenProposal{Title: "Open the depot on Wednesdays too"})
+	long := others[1].Does(wish.OpenProposal{Title: "Open the depot on Wednesdays too", Text: text + "\n\n" + text})
 	draft := others[2].Does(wish.DraftProposal{Title: "House rules for the shed", Text: "Close the door.\n\nLight off at ten."})
 	nodetest.AwaitSame(all...)
 	others[0].Does(wish.Vote{Proposal: bike.String(), Option: "yes", Reason: "The round is three hours of my Thursday."})
@@ -41,6 +41,7 @@ func decisionPages(t *testing.T, ctx context.Context) {
 		"decisions": "/decisions", "decision": "/decisions/" + bike.String(), "passed": "/decisions/" + flour.String(),
 		"decision-new": "/decisions/new", "budget": "/decisions/new?what=budget", "tellers": "/decisions/new?what=tellers",
 		"office": "/decisions/new?what=office", "draft": "/drafts/" + draft.String(), "draft-new": "/drafts/new",
+		"record": "/records/" + bike.String(), "decision-long": "/decisions/" + long.String(),
 		"bylaws": "/bylaws", "bylaw": "/decisions/new?what=bylaw",
 		"nouns":     "/decisions/new?what=bylaw&clause=unit-nouns/hour",
 		"withdrawn": "/decisions/" + bell, "poll": "/decisions/new?what=poll", "members": "/decisions/new?what=members",

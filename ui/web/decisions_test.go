@@ -25,28 +25,28 @@ func TestDecision(t *testing.T) {
 	typed := []string{"who", ana.Whom("Bo"), "amount", "480", "unit", "euro", "for", "a bike, used, 2", "parts", "3",
 		"apart", "30", "title", "A second bike", "text", "One bike is *slow*."}
 	says(t, a.post(form, append(typed, "do", "look")...), "Preview your proposal", "A second bike", "One bike is slow.",
-		"The treasury may pay Bo 480.00 euro for “a bike, used, 2”, in 3 parts, 30 days apart.",
+		"The treasury may pay Bo €480.00 for “a bike, used, 2”, in 3 instalments 30 days apart.",
 		"yes votes from more than half of all members. Yes votes needed: 2.", "3 people can vote:")
 	says(t, a.post(form, append(typed, "do", "change")...), "Recipient", "One bike is *slow*.")
 	page := a.post(form, append(typed, "do", "open")...)
-	says(t, page, "A second bike", "2 more yes and it passes.", "Your vote")
+	says(t, page, "A second bike", "2 more yes votes needed.", "Your vote")
 	nodetest.AwaitSame(append(others, ana)...)
 	at := path(page)
-	says(t, b.get("/decisions"), "Your vote is missing", "A second bike", "Needs 2 of 3 to say yes", "3 not yet", "2 yes needed")
+	says(t, b.get("/decisions"), "Waiting for your vote", "A second bike", "Yes votes so far: 0. Needed: 2 of 3.")
 	says(t, b.post(at, "do", "vote", "option", "yes", "reason", "It is <b>three</b> hours of my Thursday."),
-		"One more yes and it passes.", "It is <b>three</b> hours of my Thursday.")
+		"1 more yes vote needed.", "It is <b>three</b> hours of my Thursday.")
 	says(t, b.post(at, "do", "say", "text", "Where will it stand?"), "Where will it stand?")
 	nodetest.AwaitSame(append(others, ana)...)
 	says(t, a.get(at), "It is <b>three</b> hours of my Thursday.", "Where will it stand?")
 	a.post(at, "do", "vote", "option", "no")
-	says(t, a.get("/decisions"), "You said no. You can change it while this is open.")
+	says(t, a.get("/decisions"), "Your vote: No")
 	a.post(at, "do", "vote", "option", "yes")
 	nodetest.AwaitSame(append(others, ana)...)
 	others[1].Does(wish.Vote{Proposal: strings.TrimPrefix(at, "/decisions/"), Option: "no"})
 	nodetest.AwaitSame(append(others, ana)...)
 	for _, p := range []*person{a, b, c} {
-		says(t, p.get(at), "Passed", "What it changed", "One vote was replaced", "Came later, and do not count", "in entry")
-		says(t, p.get("/decisions?which=passed"), "A second bike", "2 of 3 said yes")
+		says(t, p.get(at), "Passed", "What changed", "1 vote was changed", "Late votes, not counted", "in log entry")
+		says(t, p.get("/decisions?which=passed"), "A second bike", "2 of 3 voted yes")
 	}
 	proof := a.get(at + "/proof")
 	if out, err := api.Audit([]byte(proof)); err != nil || out.Proposal == nil || out.Proposal.Yes != 2 {
@@ -64,17 +64,17 @@ func TestEachChange(t *testing.T) {
 		fields     []string
 	}{
 		{"poll", "This is a poll, so nothing changes automatically.", nil},
-		{"office", "Bo becomes treasurer.", []string{"who", bo, "office", "treasurer", "taken", ""}},
-		{"credit-limit", "Bo may go down to −80.50 hours.", []string{"who", bo, "amount", "80.5", "unit", "hour"}},
-		{"credit-limit", "Bo may go down to −80.50 hours.", []string{"who", bo, "amount", "80,5", "unit", "hour"}},
-		{"budget", "The treasury may pay Bo 12.50 euro for “2,5 kg of flour, 3, 4”, as it is needed.",
+		{"office", "Bo takes on the role of treasurer.", []string{"who", bo, "office", "treasurer", "taken", ""}},
+		{"credit-limit", "The credit limit for Bo is set to 80 h 30 min.", []string{"who", bo, "amount", "80.5", "unit", "hour"}},
+		{"credit-limit", "The credit limit for Bo is set to 80 h 30 min.", []string{"who", bo, "amount", "80,5", "unit", "hour"}},
+		{"budget", "The treasury may pay Bo up to €12.50 for “2,5 kg of flour, 3, 4”.",
 			[]string{"who", bo, "amount", "12,50", "unit", "euro", "for", "2,5 kg of flour, 3, 4"}},
-		{"budget", "The treasury may pay Bo 12.00 euro for “tea”, in 2 parts.",
+		{"budget", "The treasury may pay Bo €12.00 for “tea”, in 2 instalments.",
 			[]string{"who", bo, "amount", "12", "unit", "euro", "for", "tea", "parts", "2"}},
-		{"bylaw", "How many must take part in a poll: 40 of 100", []string{"clause", "quorum", "value", "40"}},
-		{"bylaw", "How long a poll stays open: one day", []string{"clause", "poll-days", "value", "1"}},
-		{"bylaw", "What the co-op is for: “Bread, and time for it.”", []string{"clause", "purpose", "value", "Bread, and time for it."}},
-		{"expel", "Bo is put out.", []string{"who", bo}},
+		{"bylaw", "Minimum turnout for polls: 40% of members", []string{"clause", "quorum", "value", "40"}},
+		{"bylaw", "Voting period for polls: 1 day", []string{"clause", "poll-days", "value", "1"}},
+		{"bylaw", "Purpose of the co-op: “Bread, and time for it.”", []string{"clause", "purpose", "value", "Bread, and time for it."}},
+		{"expel", "Bo is expelled from the co-op.", []string{"who", bo}},
 	} {
 		form := "/decisions/new?what=" + test.what
 		fields := append(test.fields, "title", "Let us")
@@ -92,17 +92,17 @@ func TestEachChange(t *testing.T) {
 func TestNobodyDecidesYet(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	says(t, a.get("/decisions"), "Nothing to decide. Begin with a text or a proposal.")
-	says(t, a.get("/decisions?which=passed"), "There is none.")
+	says(t, a.get("/decisions"), "No proposals here yet.")
+	says(t, a.get("/decisions?which=passed"), "No proposals here yet.")
 	form := "/decisions/new?what=members"
 	says(t, a.get(form), "People Bo")
 	says(t, a.posted(form, http.StatusBadRequest, "title", "Bo with us", "do", "look"), "a required field is empty")
 	page := a.post(form, "who", ana.Whom("Bo"), "title", "Bo with us", "days", "3", "do", "open")
-	says(t, page, "Bo becomes a member.", "One more yes and it passes.", "Take it back")
+	says(t, page, "Bo becomes a member.", "1 more yes vote needed.", "Withdraw proposal")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, b.get(path(page)), "Members vote. You are a guest, and become a member when they decide so.")
+	says(t, b.get(path(page)), "Only members can vote.")
 	says(t, b.get("/decisions/new"), "Only members can make proposals.")
-	says(t, a.post(path(page), "do", "withdraw"), "Taken back")
+	says(t, a.post(path(page), "do", "withdraw"), "Withdrawn")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get("/decisions?which=withdrawn"), "Bo with us")
 }
@@ -122,13 +122,13 @@ func TestEndedEarly(t *testing.T) {
 	}
 	poll := func() string { return ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String() }
 	bell := poll()
-	hush(t, vote(bell, "no", ana), "ended before its time")
-	says(t, vote(bell, "no", others[0]), "Not passed", "It could not pass any more, whatever the others had voted.")
-	says(t, vote(poll(), "yes", ana, others[0]), "Passed", "Enough said yes, and nobody else could change that any more.")
+	hush(t, vote(bell, "no", ana), "ended early")
+	says(t, vote(bell, "no", others[0]), "Not passed", "ended early because the proposal could no longer pass.")
+	says(t, vote(poll(), "yes", ana, others[0]), "Passed", "ended early because there were enough yes votes.")
 	bell = poll()
 	vote(bell, "abstain", ana)
 	vote(bell, "yes", others[0])
-	says(t, vote(bell, "no", others[1]), "Not passed", "Everybody has voted, so it ended before its time.")
+	says(t, vote(bell, "no", others[1]), "Not passed", "ended early because everyone had voted.")
 }
 
 // TestPencilVote: a vote that those who keep the minutes have not seen is said to be not final.
@@ -139,13 +139,13 @@ func TestPencilVote(t *testing.T) {
 	street.Part(others[0])
 	b := sit(t, others[0])
 	page := b.post("/decisions/"+id, "do", "vote", "option", "yes", "reason", "I never hear you.")
-	says(t, page, "1 yes, not final yet", "waits for", "Sign my new vote")
+	says(t, page, "Yes (pending) 1", "waits for", "Change vote")
 	if !strings.Contains(page, `value="yes" required checked`) || !strings.Contains(page, ">I never hear you.</textarea>") {
 		t.Error("the form does not say what was voted")
 	}
 	others[0].Sleep(8 * 24 * time.Hour)
-	says(t, b.get("/decisions/"+id), "Its time is over")
-	says(t, b.get("/decisions"), "its time is over")
+	says(t, b.get("/decisions/"+id), "Deadline passed")
+	says(t, b.get("/decisions"), "Deadline passed")
 }
 
 // TestRefusedProposal: what cannot be proposed is refused before it is opened, with all that was typed.
@@ -153,7 +153,7 @@ func TestRefusedProposal(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
 	page := a.posted("/decisions/new?what=expel", http.StatusConflict, "who", ana.Whom("Bo"), "title", "Bo goes", "do", "look")
-	says(t, page, "That did not work")
+	says(t, page, "There is a problem")
 	if !strings.Contains(page, `value="Bo goes"`) || !strings.Contains(page, `value="`+ana.Whom("Bo")+`" selected`) {
 		t.Errorf("what was typed is gone:\n%s", page)
 	}
@@ -167,11 +167,11 @@ func TestStopPaying(t *testing.T) {
 	a := sit(t, ana)
 	nodetest.Decide([]string{"budget:Bo,60 euro,flour"}, ana)
 	page := a.get("/decisions/new?what=budget-end")
-	says(t, page, "Let us", "For Bo: 60.00 euro of 60.00 euro left")
+	says(t, page, "Let us", "For Bo: €60.00 of €60.00 left")
 	_, line, _ := strings.Cut(page, `name="line" value="`)
 	line, _, _ = strings.Cut(line, `"`)
 	says(t, a.post("/decisions/new?what=budget-end", "line", line, "title", "No flour", "do", "look"),
-		"Nothing more is paid to Bo for Let us.")
+		"Payments to Bo from the budget Let us end.")
 }
 
 // TestWhoKeepsTheMinutes: people are chosen by their computers.
@@ -188,7 +188,7 @@ func TestWhoKeepsTheMinutes(t *testing.T) {
 			t.Errorf("not chosen: %q", rest[:20])
 		}
 	}
-	says(t, a.post(form, fields...), "Ana, Bo and Chiara keep the minutes from then on.", "two thirds of all members")
+	says(t, a.post(form, fields...), "Ana, Bo and Chiara become the tellers", "two thirds of all members")
 }
 
 // TestNewKeys: the card at the door leads to a proposal for whom it is about, with the words to compare.
@@ -211,7 +211,7 @@ func TestNewKeys(t *testing.T) {
 		t.Errorf("the card is not chosen: %s", rest[:40])
 	}
 	_, words, _ := strings.Cut(card, " ")
-	says(t, a.post(form, "card", card, "title", "New keys for Bo", "do", "open"), "Bo gets new keys", words)
+	says(t, a.post(form, "card", card, "title", "New keys for Bo", "do", "open"), "Bo regains access", words)
 }
 
 // TestNewKeysOfWhoKeepsTheMinutes: others take the seat in the same decision.
@@ -225,7 +225,7 @@ func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
 	ana.Await("the card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
 	const form = "/decisions/new?what=recover"
 	page := a.get(form)
-	says(t, page, "The computer that Bo lost was confirming payments and votes.")
+	says(t, page, "The device that Bo lost was confirming payments and votes.")
 	fields := []string{"title", "New keys for Bo", "do", "look"}
 	for _, part := range strings.Split(page, `<input `) {
 		name, rest, _ := strings.Cut(strings.TrimPrefix(part[strings.Index(part, "name=")+1:], `ame="`), `" value="`)
@@ -233,7 +233,7 @@ func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
 			fields = append(fields, name, value)
 		}
 	}
-	says(t, a.post(form, fields...), "Ana, Chiara and Dilnoza keep the minutes from then on.", "Bo gets new keys", "two thirds")
+	says(t, a.post(form, fields...), "Ana, Chiara and Dilnoza become the tellers", "Bo regains access", "two thirds")
 }
 
 // TestDraft: two people write in a text at the same time, and both find all of it.
@@ -242,17 +242,17 @@ func TestDraft(t *testing.T) {
 	a, b := sit(t, ana), sit(t, others[0])
 	page := a.post("/drafts/new", "title", "House rules", "text", "Close the door.\r\n\r\nLight off at ten.")
 	at := path(page)
-	says(t, page, "House rules", "Close the door.", "Propose it")
+	says(t, page, "House rules", "Close the door.", "Propose this draft")
 	nodetest.AwaitSame(ana, others[0])
 	base := hidden(page, "base")
 	b.post(at, "base", base, "text", "Close the door behind you.\r\n\r\nLight off at ten.")
 	nodetest.AwaitSame(ana, others[0])
 	page = a.post(at, "base", base, "text", "Close the door.\r\n\r\nLight off at eleven.")
-	says(t, page, "Others wrote in it meanwhile", "behind you", "Close the door behind you. Light off at eleven.")
+	says(t, page, "These edits by other people were kept too", "behind you", "Close the door behind you. Light off at eleven.")
 	nodetest.AwaitSame(ana, others[0])
 	page = b.get(at)
-	says(t, page, "Close the door behind you. Light off at eleven.", "Who wrote what", "Ana", "Bo")
-	if strings.Contains(seen(page), "meanwhile, and both") {
+	says(t, page, "Close the door behind you. Light off at eleven.", "Recent edits", "Ana", "Bo")
+	if strings.Contains(seen(page), "were kept too") {
 		t.Error("who only looks is told that something was saved")
 	}
 	says(t, a.get("/decisions"), "House rules")
@@ -264,11 +264,11 @@ func TestDraft(t *testing.T) {
 	page = a.post(form, "draft", id, "title", "House rules", "seen", base, "do", "open")
 	says(t, page, "someone edited the draft")
 	page = a.post(form, "draft", id, "title", "House rules", "seen", hidden(page, "seen"), "do", "open")
-	says(t, page, "Light off at eleven.", "Where it stands")
+	says(t, page, "Light off at eleven.", "Who voted")
 	nodetest.AwaitSame(ana, others[0])
 	base = hidden(b.get(at), "base")
-	says(t, b.post(at, "base", base, "text", now+"\n\nSweep."), "It was proposed", "Sweep.")
-	says(t, b.get(path(page)), "Changed since in one place", "Sweep.")
+	says(t, b.post(at, "base", base, "text", now+"\n\nSweep."), "Already proposed", "Sweep.")
+	says(t, b.get(path(page)), "The draft was edited after the vote started", "Sweep.")
 }
 
 // retitle gives a draft another title, as the program of its owner can.
@@ -296,7 +296,7 @@ func TestRetitled(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	page = a.post(form, append(typed, "seen", hidden(page, "seen"), "do", "open")...)
 	says(t, page, "someone edited the draft", "Bo is right")
-	says(t, a.post(form, append(typed, "seen", hidden(page, "seen"), "do", "open")...), "Bo is right", "Where it stands")
+	says(t, a.post(form, append(typed, "seen", hidden(page, "seen"), "do", "open")...), "Bo is right", "Who voted")
 }
 
 // hidden returns the value of a hidden field.
@@ -316,11 +316,11 @@ func TestWrittenApart(t *testing.T) {
 	b.post(at, "base", base, "text", "The fee is 15 euro.")
 	nodetest.AwaitSame(ana, others[0])
 	page = a.post(at, "base", base, "text", "The fee is 18 euro.")
-	says(t, page, "This was changed in two ways at the same time: text", "15 · Bo", "18 · Ana", "Others wrote in it meanwhile")
+	says(t, page, "Conflicting edits: text", "15 · Bo", "18 · Ana", "These edits by other people were kept too")
 	form, id := "/decisions/new?what=poll&draft="+strings.TrimPrefix(at, "/drafts/"), strings.TrimPrefix(at, "/drafts/")
-	says(t, a.posted(form, http.StatusBadRequest, "draft", id, "title", "Fee", "do", "look"), "the same words of this text were changed in two ways")
+	says(t, a.posted(form, http.StatusBadRequest, "draft", id, "title", "Fee", "do", "look"), "the draft has conflicting edits")
 	page = a.post(at, "base", hidden(page, "base"), "text", "The fee is 18 euro.")
-	if strings.Contains(seen(page), "in two ways") {
+	if strings.Contains(seen(page), "Conflicting edits") {
 		t.Error("what was settled is still apart")
 	}
 }
@@ -329,11 +329,11 @@ func TestWrittenApart(t *testing.T) {
 func TestBylaws(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	says(t, a.get("/bylaws"), "How many must take part in a poll30 of 100as every co-op begins", "euro with 2 decimals")
-	says(t, a.get("/decisions/new?what=bylaw&clause=quorum"), "Currently: 30 of 100")
+	says(t, a.get("/bylaws"), "Minimum turnout for polls 30% of members Default value", "2 decimal places")
+	says(t, a.get("/decisions/new?what=bylaw&clause=quorum"), "Currently: 30% of members")
 	nodetest.Decide([]string{"bylaw:quorum=40"}, ana)
 	nodetest.AwaitSame(ana, others[0])
-	says(t, b.get("/bylaws"), "40 of 100set by Let us")
+	says(t, b.get("/bylaws"), "40% of members Set by Let us")
 }
 
 // TestAmountsOfProposals: the forms of proposals read an amount as that of a payment does, and no part of one field
@@ -344,15 +344,15 @@ func TestAmountsOfProposals(t *testing.T) {
 	look := func(what string, status int, more ...string) string {
 		return a.posted("/decisions/new?what="+what, status, append(more, "do", "look", "who", id(ana), "unit", "euro", "for", "rent, light")...)
 	}
-	for typed, want := range map[string]string{"12,50 €": "12.50", "12,50 Euro": "12.50", "1 500,5 €": "1500.50", "1.500,50 €": "1500.50", "100 €": "100.00"} {
-		says(t, look("budget", http.StatusOK, "amount", typed), want+" euro for “rent, light”")
-		says(t, look("credit-limit", http.StatusOK, "amount", typed), "−"+want+" euro")
+	for typed, want := range map[string]string{"12,50 €": "12.50", "12,50 Euro": "12.50", "1 500,5 €": "1,500.50", "1.500,50 €": "1,500.50", "100 €": "100.00"} {
+		says(t, look("budget", http.StatusOK, "amount", typed), "€"+want+" for “rent, light”")
+		says(t, look("credit-limit", http.StatusOK, "amount", typed), "is set to €"+want)
 	}
 	for _, wrong := range [][]string{{"amount", "12,soup"}, {"amount", "12 hours"}, {"amount", "12", "parts", "three"}} {
 		look("budget", http.StatusBadRequest, wrong...)
 	}
 	ana.Refuses(wish.OpenProposal{Title: "Rent", Effects: []string{"budget:Ana,12,50 € euro,rent"}}, "amount/comma-or-list")
-	says(t, look("bylaw", http.StatusOK, "clause", "credit-limit/euro", "value", "2.500,00"), "2500")
+	says(t, look("bylaw", http.StatusOK, "clause", "credit-limit/euro", "value", "2.500,00"), "€2,500")
 	says(t, look("bylaw", http.StatusBadRequest, "clause", "credit-limit/euro", "value", "12,50"), "a whole number")
 	a.post("/language", "language", "de", "back", "/")
 	says(t, look("budget", http.StatusBadRequest, "amount", "1.250"), "1250 oder 1,250", "1,25, wenn")
@@ -381,11 +381,10 @@ func TestDepartedVoter(t *testing.T) {
 	ana.Await("the departure", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 5 })
 
 	page := sit(t, ana).get("/decisions/" + id)
-	says(t, page, "4 not yet", "1 left without voting", "Not yet4", "3 more yes and it passes.",
+	says(t, page, "Not voted 4 Left without voting 1", "3 more yes votes needed.",
 		"yes votes from 3 of today's 5 members. It has 1.")
-	const legendSymbols = 1
-	if n := strings.Count(page, `<circle class="sil"`) - legendSymbols; n != 4 || !strings.Contains(page, "Not voted: 4.") {
-		t.Errorf("the chart shows %d outstanding voters, want 4", n)
+	if !strings.Contains(page, `<rect class="sil" x="16.67%" width="66.67%"`) || !strings.Contains(page, "Not voted: 4.") {
+		t.Errorf("the bar does not show 4 of 6 voters as outstanding:\n%s", page)
 	}
 }
 

@@ -13,9 +13,9 @@ import (
 // draftD is a text that all write along.
 type draftD struct {
 	api.Draft
-	Typed, Base string       // what stands in the field, and the version it was made from
-	Meanwhile   []api.Change // what others wrote while this person typed
-	Versions    []revision   // a few, the latest first
+	Typed, Base string     // what stands in the field, and the version it was made from
+	Meanwhile   []excerpt  // what others wrote while this person typed
+	Versions    []revision // a few, the latest first
 }
 
 // versionsBeside is how many versions stand beside a text. All have a page.
@@ -33,15 +33,15 @@ func draft(v *api.View, r *visit) (shown, error) {
 	case r.err != nil: // nothing is saved, and nothing typed is lost
 		d.Typed, d.Base = typed, r.PostFormValue("base")
 	default:
-		d.Meanwhile = changes(document.Between(typed, now.Text))
+		d.Meanwhile = compareTexts(typed, now.Text)
 	}
 	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: id, Newest: true, Page: api.Page{Limit: versionsBeside}})
-	d.Versions = revisions(edits.Edits, "/drafts/"+now.ID.String(), "")
+	d.Versions = revisions(v, versioned{ID: now.ID, Page: "/drafts/" + now.ID.String()}, edits.Edits, "")
 	return shown{file: "draft", title: "{0}", of: now.Title, data: d, live: "head apart now history"}, err
 }
 
 func newDraft(*api.View, *visit) (shown, error) {
-	return shown{file: "draft-new", title: "Write a text together"}, nil
+	return shown{file: "draft-new", title: "New draft"}, nil
 }
 
 func addDraft(v *visit) (string, error) {

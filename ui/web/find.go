@@ -6,62 +6,64 @@ import (
 	"coop/ui/api"
 )
 
-// findD is what has all words that somebody looks for.
-type findD struct {
-	Search    string
-	Instead   string // words that were found in place of others, which nothing has; "": those that were typed
-	Offers    api.ListingsA
-	People    api.MembersA
-	Decisions api.ProposalsA
+// searchPage shows the people, listings and proposals that contain all words of a search.
+type searchPage struct {
+	Search     string
+	Corrected  string    // the spelling that was searched because the typed one found nothing
+	Incomplete *api.Said // set if records are still arriving
+	Offers     api.ListingsA
+	People     api.MembersA
+	Decisions  api.ProposalsA
 }
 
-// findMost is how many things of each kind are shown.
-const findMost = 12
+// maxResultsPerKind bounds each section of a [searchPage].
+const maxResultsPerKind = 12
 
 func find(v *api.View, r *visit) (out shown, err error) {
-	d := findD{Search: strings.TrimSpace(r.URL.Query().Get("q"))}
-	out = shown{file: "find", title: "Find", live: "sought found"}
-	if d.Search != "" {
-		out.title, out.of = "Find {0}", d.Search
-		d.Instead, err = seek(v, d.Search, true, func(words string) (bool, error) {
-			err := d.find(v, words)
-			return d.Any(), err
+	p := searchPage{Search: strings.TrimSpace(r.URL.Query().Get("q"))}
+	out = shown{file: "find", title: "Search", live: "sought found"}
+	if p.Search != "" {
+		out = shown{file: out.file, title: "Results for {0}", of: p.Search, live: out.live}
+		p.Incomplete = v.SearchWarning(p.Search)
+		p.Corrected, err = searchOrCorrect(v, p.Search, true, func(words string) (bool, error) {
+			err := p.search(v, words)
+			return p.HasResults(), err
 		})
 	}
-	out.data = d
+	out.data = p
 	return out, err
 }
 
-// seek looks for words and, where nothing has them, for the nearest that something has: in the names of people and
-// in decisions too, or in offers and needs alone. It returns those words, or "" where the first were found or nothing
-// is near.
-func seek(v *api.View, words string, all bool, find func(string) (any bool, err error)) (instead string, err error) {
-	if any, err := find(words); any || err != nil || words == "" {
+// searchOrCorrect calls search with words and, if that finds nothing, again with the closest known spelling. It
+// returns that spelling if it found something. Spellings come from listings and, if everywhere is set, also from
+// people and proposals.
+func searchOrCorrect(v *api.View, words string, everywhere bool, search func(string) (bool, error)) (string, error) {
+	if found, err := search(words); found || err != nil || words == "" {
 		return "", err
 	}
-	if instead = v.Nearest(words, all); instead == "" {
+	corrected := v.Nearest(words, everywhere)
+	if corrected == "" {
 		return "", nil
 	}
-	any, err := find(instead)
-	if !any {
-		instead = ""
+	if found, err := search(corrected); !found || err != nil {
+		return "", err
 	}
-	return instead, err
+	return corrected, nil
 }
 
-// Any reports whether anything was found.
-func (d findD) Any() bool {
-	return len(d.Offers.Listings)+len(d.People.Members)+len(d.Decisions.Proposals) > 0
+// HasResults reports whether anything was found.
+func (p searchPage) HasResults() bool {
+	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals) > 0
 }
 
-func (d *findD) find(v *api.View, words string) (err error) {
-	page := api.Page{Limit: findMost}
-	if d.Offers, err = api.ListingsR.Answer(v, api.ListingsQ{Search: words, Newest: true, Page: page}); err != nil {
+func (p *searchPage) search(v *api.View, words string) (err error) {
+	page := api.Page{Limit: maxResultsPerKind}
+	if p.Offers, err = api.ListingsR.Answer(v, api.ListingsQ{Search: words, Newest: true, Page: page}); err != nil {
 		return err
 	}
-	if d.People, err = api.MembersR.Answer(v, api.MembersQ{Search: words, Gone: true, Page: page}); err != nil {
+	if p.People, err = api.MembersR.Answer(v, api.MembersQ{Search: words, Gone: true, Page: page}); err != nil {
 		return err
 	}
-	d.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
+	p.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
 	return err
 }

@@ -14,7 +14,7 @@ func TestFind(t *testing.T) {
 	a.post("/offers/new", "kind", "offer", "title", "Emil and the detectives")
 	others[0].Does(wish.OpenProposal{Title: "A key for Emile"})
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.get("/find?q=emil"), "People ÉÉmileMember", "Emil and the detectives", "A key for Emile")
-	says(t, a.get("/find?q=zebra"), "Nothing has all these words.")
-	says(t, a.get("/find"), "Find")
+	says(t, a.get("/find?q=emil"), "People É Émile Member", "Emil and the detectives", "A key for Emile")
+	says(t, a.get("/find?q=zebra"), "No results.")
+	says(t, a.get("/find"), "Search for people, listings and decisions.")
 }

@@ -15,6 +15,7 @@ import (
 
 // versioned is an offer, a need or a text that all write along: what has versions.
 type versioned struct {
+	ID    record.ID
 	Page  string // its address
 	Title string
 	Offer bool // or a need
@@ -25,10 +26,10 @@ func versionedOf(v *api.View, r *visit) (versioned, error) {
 	id := api.IDQ{ID: r.PathValue("id")}
 	if ofOffer(r) {
 		l, err := api.ListingR.Answer(v, id)
-		return versioned{"/offers/" + l.ID.String(), l.Title, true, l.Mine}, err
+		return versioned{l.ID, "/offers/" + l.ID.String(), l.Title, true, l.Mine}, err
 	}
 	d, err := api.DraftR.Answer(v, id)
-	return versioned{"/drafts/" + d.ID.String(), d.Title, false, true}, err
+	return versioned{d.ID, "/drafts/" + d.ID.String(), d.Title, false, true}, err
 }
 
 func ofOffer(r *visit) bool { return strings.HasPrefix(r.URL.Path, "/offers/") }
@@ -58,7 +59,7 @@ func versions(v *api.View, r *visit) (shown, error) {
 	if err != nil {
 		return shown{}, err
 	}
-	d.Versions = revisions(edits.Edits, d.Page, d.With)
+	d.Versions = revisions(v, d.versioned, edits.Edits, d.With)
 	if edits.Next != "" {
 		q.Set("after", edits.Next)
 		d.Earlier = "?" + q.Encode()
@@ -70,14 +71,14 @@ func versions(v *api.View, r *visit) (shown, error) {
 		}
 		d.Passages, d.By = passages(now.Written)
 	}
-	return shown{file: "history", title: "Versions of {0}", of: d.Title, data: d, live: "head versions"}, nil
+	return shown{file: "history", title: "History of {0}", of: d.Title, data: d, live: "head versions"}, nil
 }
 
 // revision is an edit in a list: the first of what it changed, and how much that is.
 type revision struct {
 	api.Edit
 	To      string // the page of the version that it left
-	Changes []api.Change
+	Changes []excerpt
 	More    int // changes that are not among them
 	In, Out int // words of the text that it put in and took out
 }
@@ -87,9 +88,10 @@ const changesMost = 3
 
 // revisions are edits of what has a page. Those pages compare each version with another, or, with none, with what is
 // there now.
-func revisions(all []api.Revision, page, with string) (out []revision) {
+func revisions(v *api.View, doc versioned, all []api.Revision, with string) (out []revision) {
 	for _, e := range all {
-		r := revision{Edit: e.Edit, Changes: e.Changes, To: page + "/history/" + e.ID.String()}
+		r := revision{Edit: e.Edit, To: doc.Page + "/history/" + e.ID.String()}
+		r.Changes = excerptsOf(e.Changes, textAfter(v, doc.ID, e))
 		if with != "" {
 			r.To += "?with=" + url.QueryEscape(with)
 		}
@@ -98,14 +100,27 @@ func revisions(all []api.Revision, page, with string) (out []revision) {
 				r.In, r.Out = r.In+wordsOf(c.Is), r.Out+wordsOf(c.Was)
 			}
 		}
-		if r.More = len(e.Changes) - changesMost; r.More > 1 { // one more takes no more room than to say so
-			r.Changes = e.Changes[:changesMost]
+		if r.More = len(r.Changes) - changesMost; r.More > 1 { // one more takes no more room than to say so
+			r.Changes = r.Changes[:changesMost]
 		} else {
 			r.More = 0
 		}
 		out = append(out, r)
 	}
 	return out
+}
+
+// textAfter returns the text that an edit produced. It returns "" if no change of the edit has any context, because
+// rebuilding a version is expensive.
+func textAfter(v *api.View, doc record.ID, e api.Revision) string {
+	if !slices.ContainsFunc(e.Changes, func(c api.Change) bool { return c.Before+c.After != "" }) {
+		return ""
+	}
+	value, err := v.Coop.Library().ValueAt(doc, []record.ID{e.ID})
+	if err != nil {
+		return "" // the excerpts then use the context that the changes carry
+	}
+	return value.Text("text")
 }
 
 // wordsOf is how many words people count in a text.
@@ -148,11 +163,11 @@ type versionD struct {
 	With      *api.Signed // nil: now
 	Text      string
 	Said      []api.Change // of an offer or need: what else it said
-	Fields    []api.Change // that are different there
+	Fields    []excerpt    // that are different there
 	Pieces    []document.Piece
-	Base      string       // what it says now, as a form carries it
-	Latest    bool         // it says this now
-	Meanwhile []api.Change // what others wrote while this was brought back
+	Base      string    // what it says now, as a form carries it
+	Latest    bool      // it says this now
+	Meanwhile []excerpt // what others wrote while this was brought back
 }
 
 func version(v *api.View, r *visit) (out shown, err error) {
@@ -176,7 +191,7 @@ func version(v *api.View, r *visit) (out shown, err error) {
 	d.By, d.Text, d.Said = by.Signed, was.Text, was.Fields
 	d.Base, d.Latest = ids(now.Version), slices.Equal(now.Version, was.Version)
 	if r.PostForm != nil && r.err == nil {
-		d.Meanwhile = now.Changes
+		d.Meanwhile = compareTexts(was.Text, now.Text)
 	}
 	other := now
 	if with != "" {
@@ -189,11 +204,11 @@ func version(v *api.View, r *visit) (out shown, err error) {
 			return out, err
 		}
 	}
-	d.Fields = slices.DeleteFunc(other.Changes, func(c api.Change) bool { return c.Field == "text" })
+	d.Fields = excerptsOf(slices.DeleteFunc(other.Changes, func(c api.Change) bool { return c.Field == "text" }), "")
 	if was.Text != other.Text {
 		d.Pieces = document.Compare(was.Text, other.Text)
 	}
-	return shown{file: "version", title: "A version of {0}", of: d.Title, data: d}, nil
+	return shown{file: "version", title: "Version of {0}", of: d.Title, data: d}, nil
 }
 
 // bringBack has something say again what it said in a version. What others wrote since this person saw the page

@@ -32,18 +32,18 @@ func TestHistory(t *testing.T) {
 	nodetest.AwaitSame(ana, others[0])
 	b.post(at, "base", hidden(b.get(at), "base"), "text", "Close the red door.")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.get(at), "Words: 1 in, 0 out", "All versions, and who wrote which words")
+	says(t, a.get(at), "Words added: 1, removed: 0", "Edit history")
 
 	page = a.get(at + "/history")
-	says(t, page, "House rules", "Close the1 red2 door.1", "Words: 1 in, 0 out", "Words: 3 in, 0 out")
+	says(t, page, "House rules", "Close the1 red2 door.1", "Words added: 1, removed: 0", "Words added: 3, removed: 0")
 	all := versionsOf(page)
 	if len(all) != 2 {
 		t.Fatalf("the versions are %q", all)
 	}
 	latest, first := all[0], all[1]
-	says(t, a.get(latest), "Bo", "It is the latest.", "Close the red door.")
+	says(t, a.get(latest), "Bo", "Current version", "Close the red door.")
 	page = a.get(first)
-	says(t, page, "What is different now", "stands there only now", "As it was Close the door.", "Bring this version back")
+	says(t, page, "Differences", "Only in the current version", "This version Close the door.", "Restore this version")
 	if !strings.Contains(page, "Close the <ins>red </ins>door.") {
 		t.Errorf("no word is marked:\n%s", page)
 	}
@@ -55,10 +55,10 @@ func TestHistory(t *testing.T) {
 	base := hidden(page, "base")
 	b.post(at, "base", hidden(b.get(at), "base"), "text", "Close the red door. Sweep.")
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.post(first, "base", base), "Others wrote in it meanwhile", "Sweep.")
-	says(t, a.get(at), "As it stands Close the door. Sweep.")
+	says(t, a.post(first, "base", base), "These edits by other people were kept too", "Sweep.")
+	says(t, a.get(at), "Current version Close the door. Sweep.")
 	page = a.post(first, "base", hidden(a.get(first), "base"))
-	if says(t, page, "As it stands Close the door. Who"); path(page) != at {
+	if says(t, page, "Current version Close the door. Recent"); path(page) != at {
 		t.Errorf("it ends on %s", path(page))
 	}
 	a.posted(first, http.StatusBadRequest, "base", "x")
@@ -72,18 +72,18 @@ func TestOfferHistory(t *testing.T) {
 	a.post(at+"/edit", "kind", "offer", "title", "Rye bread", "price", "4 euro", "text", "Every Monday.")
 	nodetest.AwaitSame(ana, others[0])
 	page := b.get(at + "/history")
-	says(t, page, "price: 3 euro 4 euro", "title: Bread Rye bread", "Every FridayMonday.")
+	says(t, page, "price: €3.00 €4.00", "title: Bread Rye bread", "Every FridayMonday.")
 	all := versionsOf(page)
 	first := all[len(all)-1]
 	page = b.get(first)
-	says(t, page, "price3 euro", "Every Friday.")
-	if strings.Contains(seen(page), "Bring this version back") {
+	says(t, page, "price €3.00", "Every Friday.")
+	if strings.Contains(seen(page), "Restore this version") {
 		t.Error("anybody can change an offer")
 	}
 	base := hidden(a.get(first), "base")
 	a.post(at, "do", "close")
-	says(t, a.posted(first, http.StatusConflict, "base", base), "it was changed meanwhile")
-	says(t, a.post(first, "base", hidden(a.get(first), "base")), "Bread", "3 euro", "Every Friday.", "closed")
+	says(t, a.posted(first, http.StatusConflict, "base", base), "it was edited in the meantime")
+	says(t, a.post(first, "base", hidden(a.get(first), "base")), "Bread", "€3.00", "Every Friday.", "closed")
 }
 
 // TestChangedApart: lists and the offer itself say that two computers of its owner changed it in two ways.
@@ -102,15 +102,15 @@ func TestChangedApart(t *testing.T) {
 	}
 	street.Meet(ana, phone)
 	nodetest.AwaitSame(ana, phone)
-	says(t, a.get("/offers"), "Changed in two ways at the same time")
-	says(t, a.get(at), "This was changed in two ways at the same time: price", "4 euro · laptop · ", "5 euro · phone · ")
-	says(t, a.get("/"), "One thing waits for you, Ana", "To settle", "Bread", " euro / ", "Choose one")
-	says(t, a.get("/news"), "Do not forget", `"Bread" was changed in two ways at the same time, on two of your computers`)
+	says(t, a.get("/offers"), "Conflicting edits")
+	says(t, a.get(at), "Conflicting edits: price", "€4.00 · laptop · ", "€5.00 · phone · ")
+	says(t, a.get("/"), "You have 1 thing to do, Ana", "Edit conflicts", "Bread", ".00 / €", "Choose a version")
+	says(t, a.get("/news"), `"Bread" has conflicting edits from two of your devices`)
 	a.post(at+"/edit", "kind", "offer", "title", "Bread", "price", "5 euro")
-	if strings.Contains(seen(a.get("/offers")), "two ways") {
+	if strings.Contains(seen(a.get("/offers")), "Conflicting") {
 		t.Error("what was settled is still marked")
 	}
-	says(t, a.get("/"), "Nothing waits for you, Ana")
+	hush(t, a.get("/"), "thing to do", "Edit conflicts")
 }
 
 // historyPages looks at the pages of versions.

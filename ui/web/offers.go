@@ -3,72 +3,36 @@ package web
 import (
 	"net/url"
 	"strconv"
-	"strings"
 	"time"
 
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 )
-
-// offersD is a page of offers and needs, and what was asked for.
-type offersD struct {
-	api.ListingsA
-	Which, Search string
-	Instead       string // words that were found in place of others, which nothing has; "": those that were typed
-	More          string // the address of the next page; "": this is the last
-}
-
-// To is the address of those of another kind, with the same words.
-func (d offersD) To(which string) string {
-	q := url.Values{}
-	for name, value := range map[string]string{"q": d.Search, "which": which} {
-		if value != "" {
-			q.Set(name, value)
-		}
-	}
-	return strings.TrimSuffix("/offers?"+q.Encode(), "?")
-}
-
-// offersPage is how many stand on a page.
-const offersPage = 60
-
-func offers(v *api.View, r *visit) (shown, error) {
-	q := r.URL.Query()
-	d := offersD{Which: q.Get("which"), Search: strings.TrimSpace(q.Get("q"))}
-	ask := api.ListingsQ{Search: d.Search, Newest: d.Search == "",
-		Page: api.Page{After: q.Get("after"), Limit: offersPage}}
-	switch d.Which {
-	case "offer", "need":
-		ask.Kind = d.Which
-	case "mine":
-		ask.Mine, ask.All = true, true
-	case "over":
-		ask.Over = true
-	}
-	var err error
-	d.Instead, err = seek(v, d.Search, false, func(words string) (any bool, err error) {
-		ask.Search = words
-		d.ListingsA, err = api.ListingsR.Answer(v, ask)
-		return len(d.Listings) > 0, err
-	})
-	if err != nil {
-		return shown{}, err
-	}
-	if d.Next != "" {
-		q.Set("q", ask.Search)
-		q.Set("after", d.Next)
-		d.More = "/offers?" + q.Encode()
-	}
-	return shown{file: "offers", title: "Offers and needs", data: d, live: "which listings"}, nil
-}
 
 // offerPageD is an offer or a need, and which of its photos is shown large.
 type offerPageD struct {
 	api.Listing
 	Photo int
 }
+
+// PaymentLink returns the address of the payment form for the listing. Whoever does the work is paid: the owner of
+// an offer, or the helper on a request.
+func (p offerPageD) PaymentLink() string {
+	form, q := "/money/pay?", url.Values{"for": {p.ID.String()}}
+	if p.IsPayee() {
+		form = "/money/ask?"
+	}
+	if !p.Mine {
+		q.Set("to", p.Owner.ID.String())
+	}
+	return form + q.Encode()
+}
+
+// IsPayee reports whether the user is the one to be paid for the listing.
+func (p offerPageD) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
 
 func offer(v *api.View, r *visit) (shown, error) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
@@ -84,23 +48,24 @@ func offer(v *api.View, r *visit) (shown, error) {
 
 // offerD is what stands in the form of an offer or need before anybody types.
 type offerD struct {
-	Listing api.Listing
-	New     bool
-	Expires string // as a field for days has it
-	Photos  []api.Photo
+	Listing  api.Listing
+	New      bool
+	Expires  string // as a field for days has it
+	Photos   []api.Photo
+	Examples [2]string // prices in the co-op's units
 
-	Base      string       // the version that the form is made from
-	Meanwhile []api.Change // what others changed since an older one, from which this person went on
+	Base      string    // the version that the form is made from
+	Meanwhile []excerpt // what others changed since an older one, from which this person went on
 }
 
 func newOffer(v *api.View, r *visit) (shown, error) {
-	d := offerD{New: true, Photos: photosShown(v, r, nil)}
-	return shown{file: "offer-edit", title: "Offer or need something", data: d}, nil
+	d := offerD{New: true, Photos: photosShown(v, r, nil), Examples: r.priceExamples(desk.Units(v.State))}
+	return shown{file: "offer-edit", title: "Post an offer or request", data: d}, nil
 }
 
 func editOffer(v *api.View, r *visit) (shown, error) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := offerD{Listing: l, Photos: photosShown(v, r, l.Photos)}
+	d := offerD{Listing: l, Photos: photosShown(v, r, l.Photos), Examples: r.priceExamples(desk.Units(v.State))}
 	if l.Expires != nil {
 		d.Expires = l.Expires.Local().Format(time.DateOnly)
 	}
@@ -115,9 +80,10 @@ func editOffer(v *api.View, r *visit) (shown, error) {
 			return shown{}, wrong
 		}
 		now, _ := library.Value(l.ID)
-		d.Meanwhile = changes(now.Since(was))
+		d.Meanwhile = append(excerptsOf(changes(now.Since(was)), ""),
+			compareTexts(was.Text("text"), now.Text("text"))...)
 	}
-	return shown{file: "offer-edit", title: "Change {0}", of: l.Title, data: d}, err
+	return shown{file: "offer-edit", title: "Edit {0}", of: l.Title, data: d}, err
 }
 
 // listingOf reads the form of an offer or need.

@@ -4,6 +4,9 @@ import (
 	"context"
 	"strings"
 	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/wish"
 )
 
 func offerPages(t *testing.T, ctx context.Context) {
@@ -15,5 +18,13 @@ func offerPages(t *testing.T, ctx context.Context) {
 		"offers-ended": "/offers?which=over", "offers-nearest": "/offers?q=bred", "offers-none": "/offers?q=zebra",
 		"offer-refused": "/offers/new with kind=offer&title=Jam&price=3,", "find-nothing": "/find", "find-none": "/find?q=zebra",
 		"find-nearest": "/find?q=chiaro", "no-offer": "/offers/" + strings.Repeat("a", 52),
+	})
+	importPriceList(e.bo, 130)
+	need := e.ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"), Title: new("Help with the shelves"),
+		Category: new("Repairs"), Price: new("90 min"), Expires: new(e.ana.Now().AddDate(0, 1, 0).UnixMilli()),
+		Text: new("# Two shelves\n\n**Tools** are here.\n\n- drill\n- screws\n\nday|time\n---|--:\nMonday|10:00")}})
+	nodetest.AwaitSame(e.ana.House, e.bo)
+	looks(t, ctx, e.ana, map[string]string{
+		"offers-imported": "/offers", "offers-table": "/offers?view=lists&sort=price", "need-own": "/offers/" + need.String(),
 	})
 }

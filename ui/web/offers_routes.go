@@ -2,7 +2,7 @@ package web
 
 // offersRoutes lists the pages of the Offers section.
 var offersRoutes = []page{
-	{"/offers", offers, nil},
+	{"/offers", browseListings, nil},
 	{"/offers/new", newOffer, acts{"": addOffer}},
 	{"/offers/{id}", offer, withTalk(acts{"close": closeOffer, "reopen": reopenOffer, "renew": renewOffer})},
 	{"/offers/{id}/edit", editOffer, acts{"": saveOffer}},

@@ -16,7 +16,7 @@ func TestOffer(t *testing.T) {
 	_ = street
 	a, b := sit(t, ana), sit(t, others[0])
 	page := a.post("/offers/new", "kind", "offer", "title", "Bread", "price", "3.30 euro", "text", "Every *Friday*.")
-	says(t, page, "Bread", "3.30 euro", "Every Friday.")
+	says(t, page, "Bread", "€3.30", "Every Friday.")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get("/offers"), "Bread", "Ana")
 }
@@ -25,7 +25,7 @@ func TestOffer(t *testing.T) {
 func TestEnded(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	says(t, a.get("/offers?which=over"), "Nothing has ended yet.")
+	says(t, a.get("/offers?which=over"), "No listings have ended yet.")
 	a.post("/offers/new", "kind", "offer", "title", "Plums", "expires", ana.Now().Format(time.DateOnly))
 	a.post(path(a.post("/offers/new", "kind", "offer", "title", "Honey")), "do", "close")
 	a.post("/offers/new", "kind", "offer", "title", "Bread")
@@ -35,8 +35,8 @@ func TestEnded(t *testing.T) {
 	}
 	silent(t, b.get("/offers"), "Plums", "Honey")
 	silent(t, b.get("/offers?which=over"), "Bread")
-	says(t, b.get("/offers?which=over&q=plum"), "Offer · ended Plums")
-	says(t, a.get("/offers?which=mine"), "Offer · ended Plums", "Offer · closed Honey", "Offer Bread")
+	says(t, b.get("/offers?which=over&q=plum"), "Offer · Listing expired Plums")
+	says(t, a.get("/offers?which=mine"), "Offer · Listing expired Plums", "Offer · Listing closed Honey", "Offer Bread")
 }
 
 // TestNearest: who mistypes what they look for sees what is nearest to it, and who finds nothing is told so.
@@ -46,13 +46,13 @@ func TestNearest(t *testing.T) {
 	a.post("/offers/new", "kind", "offer", "title", "Stone-oven Bread")
 	others[0].Does(wish.OpenProposal{Title: "A bicycle for the depot"})
 	nodetest.AwaitSame(ana, others[0])
-	says(t, a.get("/offers?q=bred"), "Nothing has all these words. Here is what has “Bread”:", "Stone-oven Bread")
-	silent(t, a.get("/offers?q=stone"), "Nothing has")
-	silent(t, a.get("/offers?q=bicicle"), "Here is what")
-	silent(t, a.get("/offers?q=bred&which=need"), "Here is what", "Stone-oven")
-	says(t, a.get("/find?q=bicicle"), "Here is what has “bicycle”:", "A bicycle for the depot")
-	says(t, a.get("/find?q=chiaro"), "Here is what has “Chiara”:", "People C")
-	silent(t, a.get("/find?q=zebra"), "Here is what")
+	says(t, a.get("/offers?q=bred"), "No exact matches. Showing results for “Bread”.", "Stone-oven Bread")
+	silent(t, a.get("/offers?q=stone"), "No exact")
+	silent(t, a.get("/offers?q=bicicle"), "Showing results")
+	silent(t, a.get("/offers?q=bred&which=need"), "Showing results", "Stone-oven")
+	says(t, a.get("/find?q=bicicle"), "Showing results for “bicycle”.", "A bicycle for the depot")
+	says(t, a.get("/find?q=chiaro"), "Showing results for “Chiara”.", "People C")
+	silent(t, a.get("/find?q=zebra"), "Showing results")
 }
 
 // TestOlderForm: a form of an offer that is older than what it changes undoes nothing. What two changed stays as it
@@ -69,16 +69,16 @@ func TestOlderForm(t *testing.T) {
 	b.post(at+"/edit", "base", older, "kind", "offer", "title", "Bread", "price", "4 euro", "text", "New")
 	nodetest.AwaitSame(ana, phone)
 	says(t, a.post(at+"/edit", "base", older, "kind", "offer", "title", "Rye", "price", "3 euro", "text", "Old"),
-		"Rye", "4 euro", "New")
+		"Rye", "€4.00", "New")
 
 	page := a.posted(at+"/edit", http.StatusConflict, "base", older, "kind", "offer", "title", "Rye", "price", "5 euro",
 		"text", "Old")
-	says(t, page, "It was changed meanwhile", "3 euro", "4 euro")
+	says(t, page, "This listing changed while you were editing", "€3.00", "€4.00", "OldNew")
 	if got := value(t, page, "price"); got != "5 euro" {
 		t.Errorf("what was typed is gone: the price is %q", got)
 	}
 	newer := hidden(page, "base")
-	says(t, a.post(at+"/edit", "base", newer, "kind", "offer", "title", "Rye", "price", "5 euro", "text", "New"), "5 euro")
+	says(t, a.post(at+"/edit", "base", newer, "kind", "offer", "title", "Rye", "price", "5 euro", "text", "New"), "€5.00")
 
 	nodetest.AwaitSame(ana, phone)
 	street.Part(phone)
@@ -90,5 +90,5 @@ func TestOlderForm(t *testing.T) {
 	page = a.get(at + "/edit")
 	page = a.post(at+"/edit", "base", hidden(page, "base"), "kind", "offer", "title", "Barley",
 		"price", value(t, page, "price"), "text", "New")
-	says(t, page, "Barley", "6 euro", "7 euro")
+	says(t, page, "Barley", "€6.00", "€7.00")
 }

@@ -143,7 +143,7 @@ func TestWrongPicture(t *testing.T) {
 	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	good, heic := nodetest.Picture(color.White), []byte("\x00\x00\x00\x18ftypheic")
 	page := a.choose("/offers/new", http.StatusBadRequest, [][]byte{good, heic}, "kind", "offer", "title", "Bread")
-	says(t, page, "only some programs read", "save or export it as JPEG")
+	says(t, page, "unsupported format", "export it as JPEG")
 	if got := names(page); len(got) != 1 || len(images(page)) != 1 || !strings.Contains(page, `value="Bread"`) {
 		t.Errorf("of what was typed and chosen stays %v:\n%s", got, page)
 	}
@@ -172,7 +172,7 @@ func TestPhotoAway(t *testing.T) {
 	others[0].Await("the offer", func(d *desk.Desk) bool { return d.State.Listings.Has(id) })
 	for _, at := range []string{"/offers", "/offers/" + id.String()} {
 		page := b.get(at)
-		says(t, page, "This photo comes when the computer of Ana is here.")
+		says(t, page, "This photo will appear when Ana is online.")
 		if got := images(page); len(got) > 0 {
 			t.Errorf("%s shows %v", at, got)
 		}

@@ -33,6 +33,19 @@ func (v voice) price(kept string) string {
 	return decimals.ReplaceAllStringFunc(kept, v.language.Number)
 }
 
+// priceExamples returns two prices in the co-op's units, as they can be typed.
+func (v voice) priceExamples(units []string) [2]string {
+	first, last := units[0], units[len(units)-1]
+	examples := [2]string{v.price("2 " + first), v.price("3.50 " + last + "/kg")}
+	switch {
+	case last == "hour":
+		examples[1] = "90 min"
+	case len(units) == 1: // the only unit need not be typed
+		examples[0] = v.input("2.50")
+	}
+	return examples
+}
+
 // counted is a price with its unit, which is called by the last number before it.
 var counted = regexp.MustCompile(`^(?:[\d.]+-)?([\d.]+) ([a-z][a-z0-9-]*)`)
 

@@ -2,6 +2,7 @@ package web
 
 import (
 	"bytes"
+	"cmp"
 	entities "html"
 	"html/template"
 	"net/url"
@@ -9,32 +10,84 @@ import (
 	"strings"
 	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/microcosm-cc/bluemonday"
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
+
+	shorten "coop/crdt/text"
 )
 
-// markdown reads texts as most people write them: a line break is one, and an address leads there. People vote on what
-// they read, so nothing is left out: tags, comments and definitions of links, which it does not know, stand as typed.
-var markdown = goldmark.New(goldmark.WithExtensions(extension.Linkify, extension.Strikethrough),
+// markdown renders text as most people write it: line breaks are kept, and bare addresses become links. People vote
+// on what they read, so nothing may be left out. The parser therefore knows no HTML and no link definitions, and
+// shows them as typed.
+var markdown = goldmark.New(
+	goldmark.WithExtensions(extension.Linkify,
+		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))),
 	goldmark.WithParser(parser.NewParser(
 		parser.WithBlockParsers(
 			util.Prioritized(parser.NewSetextHeadingParser(), 1), util.Prioritized(parser.NewThematicBreakParser(), 2),
-			util.Prioritized(parser.NewListParser(), 3), util.Prioritized(parser.NewListItemParser(), 4),
-			util.Prioritized(parser.NewCodeBlockParser(), 5), util.Prioritized(parser.NewATXHeadingParser(), 6),
-			util.Prioritized(parser.NewFencedCodeBlockParser(), 7), util.Prioritized(parser.NewBlockquoteParser(), 8),
+			util.Prioritized(unlessSign{parser.NewListParser(), plusSign}, 3),
+			util.Prioritized(parser.NewListItemParser(), 4), util.Prioritized(parser.NewCodeBlockParser(), 5),
+			util.Prioritized(unlessSign{parser.NewATXHeadingParser(), numberSign}, 6),
+			util.Prioritized(parser.NewFencedCodeBlockParser(), 7),
+			util.Prioritized(unlessSign{parser.NewBlockquoteParser(), greaterSign}, 8),
 			util.Prioritized(parser.NewParagraphParser(), 9)),
 		parser.WithInlineParsers(
 			util.Prioritized(parser.NewCodeSpanParser(), 1), util.Prioritized(links{parser.NewLinkParser()}, 2),
-			util.Prioritized(parser.NewAutoLinkParser(), 3), util.Prioritized(parser.NewEmphasisParser(), 4)),
+			util.Prioritized(parser.NewAutoLinkParser(), 3),
+			util.Prioritized(outsideWords{parser.NewEmphasisParser()}, 4),
+			util.Prioritized(outsideWords{extension.NewStrikethroughParser()}, 5)),
 		parser.WithASTTransformers(util.Prioritized(whole{}, 1)))),
-	goldmark.WithRendererOptions(html.WithHardWraps()))
+	goldmark.WithRendererOptions(html.WithHardWraps(),
+		renderer.WithNodeRenderers(util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 500))))
+
+// These match a line whose first character is part of what it says, although Markdown would take it for markup.
+var (
+	plusSign    = regexp.MustCompile(`^ *\+`)                                      // "+ 20 euro for delivery"
+	numberSign  = regexp.MustCompile(`^ *#(\s*$| +\p{Ll}| +\d+(\s|$))`)            // "# of boxes", "# 4"
+	greaterSign = regexp.MustCompile(`^ *> *([=\p{Sc}]|[-−]?\d+([^\d.)]|\.\d|$))`) // "> 10 kg", but not "> 2. Ana"
+)
+
+// unlessSign is a block parser that leaves lines which match sign as text.
+type unlessSign struct {
+	parser.BlockParser
+	sign *regexp.Regexp
+}
+
+func (p unlessSign) Open(parent ast.Node, in text.Reader, c parser.Context) (ast.Node, parser.State) {
+	if line, _ := in.PeekLine(); p.sign.Match(line) {
+		return nil, parser.NoChildren
+	}
+	return p.BlockParser.Open(parent, in, c)
+}
+
+func (p unlessSign) Continue(n ast.Node, in text.Reader, c parser.Context) parser.State {
+	if line, _ := in.PeekLine(); n.Kind() == ast.KindBlockquote && p.sign.Match(line) {
+		return parser.Close
+	}
+	return p.BlockParser.Continue(n, in, c)
+}
+
+// outsideWords is an inline parser that leaves a single delimiter inside a word as text, as in "Kund*innen".
+type outsideWords struct{ parser.InlineParser }
+
+func (p outsideWords) Parse(parent ast.Node, in text.Reader, c parser.Context) ast.Node {
+	line, _ := in.PeekLine()
+	if next, _ := utf8.DecodeRune(line[1:]); isWordRune(in.PrecendingCharacter()) && isWordRune(next) {
+		return nil
+	}
+	return p.InlineParser.Parse(parent, in, c)
+}
+
+func isWordRune(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }
 
 // links reads links, and has each say where it leads: its own words may name another place. Pictures, links with a
 // title, and those that lead nowhere stand as typed: a page would leave out a part of them.
@@ -78,8 +131,18 @@ func leads(to *url.URL) bool {
 type whole struct{}
 
 func (whole) Transform(doc *ast.Document, in text.Reader, _ parser.Context) {
+	topLevel := 0                                                             // the level of the first heading
 	_ = ast.Walk(doc, func(n ast.Node, enters bool) (ast.WalkStatus, error) { // no step of it fails
 		switch n := n.(type) {
+		case *ast.Heading:
+			if enters { // the page has the only h1, and levels must not be skipped
+				topLevel = cmp.Or(topLevel, n.Level)
+				n.Level = 2 + min(max(n.Level-topLevel, 0), 1)
+			}
+		case *ast.List:
+			if n.Marker == '*' { // other lists show a dash, which may be a minus sign
+				n.SetAttributeString("class", "bullets")
+			}
 		case *ast.ListItem:
 			if number := numbered.Find(in.Source()[n.Pos():]); enters && number != nil {
 				begin(n, ast.NewString([]byte(string(number)+" ")))
@@ -113,6 +176,9 @@ func begin(item, words ast.Node) {
 var clean = sync.OnceValue(func() *bluemonday.Policy {
 	p := bluemonday.NewPolicy()
 	p.AllowElements("p", "br", "em", "strong", "del", "ul", "ol", "li", "blockquote", "code", "pre", "hr")
+	p.AllowElements("h2", "h3", "table", "thead", "tbody", "tr", "th", "td")
+	p.AllowAttrs("align").Matching(bluemonday.CellAlign).OnElements("th", "td")
+	p.AllowAttrs("class").Matching(regexp.MustCompile(`^bullets$`)).OnElements("ul")
 	p.AllowStandardURLs()
 	p.AllowURLSchemeWithCustomPolicy("http", leads)
 	p.AllowURLSchemeWithCustomPolicy("https", leads)
@@ -123,11 +189,42 @@ var clean = sync.OnceValue(func() *bluemonday.Policy {
 	return p
 })
 
-// nested is a line in more lists and quotes, one in the other, than anybody reads; linksMost is how many links a
-// text has at most. The parser takes time for either that grows with the square.
-var nested = regexp.MustCompile(`(?m)^(?:[ \t]*(?:[-+*>]|\d+[.)])){30}`)
+// The parser needs quadratic time for each of the things that these limits bound.
+const (
+	maxLinks        = 5000
+	maxEscapedPipes = 1000
+	maxTableColumns = 12
+	maxTableCells   = 20_000      // short rows are padded, so a table can be far larger than its source
+	maxInlinePairs  = 2000 * 2000 // the squared number of inline delimiters, summed over all paragraphs
+)
 
-const linksMost = 5000
+var (
+	deeplyNested   = regexp.MustCompile(`(?m)^(?:[ \t]*(?:[-+*>]|\d+[.)])){30}`)
+	tableDelimiter = regexp.MustCompile(`(?m)^[-:|> \t\r]*\|[-:| \t\r]*$`)
+)
+
+// isTooComplex reports whether rendering a text as Markdown could take long.
+func isTooComplex(source string) bool {
+	pairs, cells := 0, 0
+	for paragraph := range strings.SplitSeq(source, "\n\n") {
+		delimiters, columns := 0, 0
+		for _, delimiter := range []string{"*", "_", "~", "`", "[", "]", "<"} {
+			delimiters += strings.Count(paragraph, delimiter)
+		}
+		if strings.Contains(paragraph, "|") {
+			for _, row := range tableDelimiter.FindAllString(paragraph, -1) {
+				columns = max(columns, strings.Count(strings.Trim(row, "|> \t\r"), "|")+1)
+			}
+		}
+		pairs += delimiters * delimiters
+		cells += columns * strings.Count(paragraph, "\n")
+		if pairs > maxInlinePairs || columns > maxTableColumns || cells > maxTableCells {
+			return true
+		}
+	}
+	return strings.Count(source, "](") > maxLinks || strings.Count(source, `\|`) > maxEscapedPipes ||
+		deeplyNested.MatchString(source)
+}
 
 // prose is a text that somebody wrote, in Markdown. It stands as it was typed where it would take long, or where people
 // would read other letters or numbers than it has: 234 of 2*3*4.
@@ -138,9 +235,18 @@ func prose(says string) template.HTML {
 	return template.HTML("<p>" + strings.ReplaceAll(template.HTMLEscapeString(says), "\n", "<br>\n") + "</p>")
 }
 
+// maxSummarySource is how much of a text is rendered for its summary. It leaves room for markup.
+const maxSummarySource = 600
+
+// PlainSummary returns the beginning of a Markdown text without its markup, with one line for each block.
+func (frame) PlainSummary(source string) string {
+	plain := unmarked(string(prose(shorten.Begin(source, maxSummarySource))))
+	return brief(strings.Join(strings.FieldsFunc(plain, func(r rune) bool { return r == '\n' }), "\n"))
+}
+
 // marked returns a text in Markdown as a part of a page, unless that fails.
 func marked(says string) (page string, ok bool) {
-	if strings.Count(says, "](") > linksMost || nested.MatchString(says) {
+	if isTooComplex(says) {
 		return "", false
 	}
 	defer func() { _ = recover() }() // no comment shall take away the page on which people vote

@@ -8,7 +8,7 @@ import (
 
 func signedRecord(v *api.View, r *visit) (shown, error) {
 	d, err := api.RecordR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	return shown{file: "record", title: "A signed record", data: d, live: "reach"}, err
+	return shown{file: "record", title: "Signed record", data: d, live: "reach"}, err
 }
 
 // recordProof is a file with which anybody can check a record.

@@ -50,12 +50,12 @@ func TestKnown(t *testing.T) {
 			}
 		}
 	}
-	says(t, a.get("/people/"+id(bo)), "Bosse becomes treasurer.", "by decision: Bo pays")
+	says(t, a.get("/people/"+id(bo)), "Bosse takes on the role of treasurer.", "by decision: Bo pays")
 
 	page := a.get("/records/" + quiet)
-	says(t, page, "Save the proof")
+	says(t, page, "Download audit file")
 	out, err := api.Audit([]byte(a.get("/records/" + quiet + "/proof")))
-	if err != nil || out.Record == nil || out.Record.ID.String() != quiet || !strings.Contains(out.Record.Says.Text, "votes yes") {
+	if err != nil || out.Record == nil || out.Record.ID.String() != quiet || !strings.Contains(out.Record.Says.Text, "voted yes") {
 		t.Errorf("the proof of a vote shows %+v, %v", out.Record, err)
 	}
 }

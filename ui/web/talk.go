@@ -51,7 +51,7 @@ func hideHere(v *visit) (string, error) {
 // erasure shows what would be erased and what stays, and afterwards how far that has come.
 func erasure(v *api.View, r *visit) (shown, error) {
 	e, err := api.ErasureR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	return shown{file: "erase", title: "Erase for good", data: e, live: "erasure"}, err
+	return shown{file: "erase", title: "Erase permanently", data: e, live: "erasure"}, err
 }
 
 func erase(v *visit) (string, error) {

@@ -18,10 +18,10 @@ func TestTalk(t *testing.T) {
 	same := func() { nodetest.AwaitSame(ana, bo) }
 	bread := path(a.post("/offers/new", "kind", "offer", "title", "Bread"))
 	said := ana.Does(wish.Comment{About: strings.TrimPrefix(bread, "/offers/"), Text: "It is ray."}).String()
-	says(t, a.post(bread, "do", "reword", "id", said, "new", "It is rye."), "It is rye.", "changed")
+	says(t, a.post(bread, "do", "reword", "id", said, "new", "It is rye."), "It is rye.", "edited")
 	same()
 	page := b.get(bread)
-	if says(t, page, "It is rye.", "Only on this computer"); strings.Contains(seen(page), "Hide it from all") {
+	if says(t, page, "It is rye.", "Hide on this computer"); strings.Contains(seen(page), "Hide for everyone") {
 		t.Error("who is no moderator can hide it from all")
 	}
 	b.post(bread, "do", "hide-here", "id", said)
@@ -30,7 +30,7 @@ func TestTalk(t *testing.T) {
 	}
 	says(t, a.get(bread), "rye")
 	says(t, b.post(bread, "do", "show-here", "id", said), "It is rye.")
-	says(t, b.posted(bread, http.StatusConflict, "do", "hide", "id", said, "why", "rude"), "That did not work")
+	says(t, b.posted(bread, http.StatusConflict, "do", "hide", "id", said, "why", "rude"), "There is a problem")
 
 	office := ana.Does(wish.OpenProposal{Title: "Bo moderates", Effects: []string{"office:Bo,moderator"}})
 	for _, h := range []*nodetest.House{ana, bo} {
@@ -38,7 +38,7 @@ func TestTalk(t *testing.T) {
 		h.Does(wish.Vote{Proposal: office.String(), Option: "yes"})
 	}
 	same()
-	says(t, b.posted(bread, http.StatusBadRequest, "do", "hide", "id", said), "That did not work")
+	says(t, b.posted(bread, http.StatusBadRequest, "do", "hide", "id", said), "There is a problem")
 	b.post(bread, "do", "hide", "id", said, "why", "rude")
 	same()
 	if page := a.get(bread); strings.Contains(seen(page), "rye") {
@@ -46,7 +46,7 @@ func TestTalk(t *testing.T) {
 	}
 	b.post(bread, "do", "show", "id", said)
 	same()
-	says(t, a.post(bread, "do", "unsay", "id", said), "Taken back.")
+	says(t, a.post(bread, "do", "unsay", "id", said), "The author withdrew this comment.")
 }
 
 // TestErase: its author erases something after reading what stays. Others propose it, in words that do not repeat it.
@@ -58,19 +58,19 @@ func TestErase(t *testing.T) {
 	said := "/erase/" + bo.Does(wish.Comment{About: bread.String(), Text: "It is rye."}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
-	says(t, b.get(said), "It is rye.", "What stays", "Older backups")
-	says(t, b.post(said), "as soon as that is in the minutes")
+	says(t, b.get(said), "It is rye.", "What is not erased", "Older backups")
+	says(t, b.post(said), "as soon as the erasure is confirmed")
 	says(t, b.get("/offers/"+bread.String()), "Will be erased")
-	says(t, a.get(said), "Propose to erase it")
-	says(t, a.posted(said, http.StatusConflict), "let the members decide")
+	says(t, a.get(said), "Propose erasing it")
+	says(t, a.posted(said, http.StatusConflict), "you can only erase what you wrote")
 
 	page := a.post("/decisions/new?what=erase", "doc", bread.String(), "do", "look")
-	if says(t, page, "is erased for good"); strings.Contains(seen(page), "Bread") {
+	if says(t, page, "is erased permanently"); strings.Contains(seen(page), "Bread") {
 		t.Error("the proposal repeats what it erases")
 	}
 	street.Meet(ana, bo)
 	nodetest.Decide([]string{"erase:" + bread.String()}, ana, bo)
 	nodetest.AwaitSame(ana, bo)
-	says(t, b.get(said), "It is erased")
-	says(t, b.get("/records/"+bread.String()), "wrote something that is erased")
+	says(t, b.get(said), "This has been erased here.")
+	says(t, b.get("/records/"+bread.String()), "wrote something that has been erased")
 }

@@ -11,7 +11,6 @@ var English = &Language{Tag: "en", Name: "English", Says: mergeTables(
 	auditMessages,
 	backupMessages,
 	decisionMessages,
-	desktopMessages,
 	deviceMessages,
 	documentMessages,
 	folderMessages,
