@@ -7,37 +7,42 @@ import (
 	"strings"
 
 	"coop/crdt/member"
-	"coop/crdt/reason"
 	"coop/node/start"
 	"coop/ui/api"
 )
 
-// Beginner makes a co-op in an empty home, or joins one. Each returns once the node runs on it.
+// Beginner sets up an empty data folder by founding a co-op, asking to join one, or restoring a backup. Each method
+// returns once a node runs on the folder and has been passed to [Server.Attach].
 type Beginner interface {
 	Found(context.Context, start.FoundAs) error
 	Join(context.Context, start.JoinAs) error
 	Restore(ctx context.Context, backup io.Reader, words string) error
 }
 
-// Begin has the window show how one starts. It goes on with the node that Attach brings.
+// Begin makes the server show the welcome pages, whose forms call b, until [Server.Attach] gives it a node.
 func (s *Server) Begin(b Beginner) { s.begin.Store(&b) }
 
-// welcome shows how one begins. Its data is whether others have a co-op on this computer.
-func welcome(_ *api.View, r *visit) (shown, error) {
+// welcomePage is the data of the first page that a new user sees.
+type welcomePage struct {
+	HasOtherCoops bool // whether this computer has data folders that are in use
+}
+
+func showWelcome(_ *api.View, r *visit) (shown, error) {
 	c, err := r.computer()
-	return shown{file: "welcome", title: "Welcome to Coop", data: err == nil && len(c.Homes()) > 0}, nil
+	d := welcomePage{HasOtherCoops: err == nil && len(c.Homes()) > 0}
+	return shown{file: "welcome", title: "Welcome to Coop", data: d}, nil
 }
 
-func found(*api.View, *visit) (shown, error) {
-	return shown{file: "found", title: "Start a co-op", data: things}, nil
-}
+// nounClauses are the bylaws with which a co-op replaces the words for offers, requests and members.
+var nounClauses = []string{member.OfferNouns, member.NeedNouns, member.MemberNouns}
 
-// things are the clauses that say what a co-op calls what it has.
-var things = []string{member.OfferNouns, member.NeedNouns, member.MemberNouns}
+func showFoundForm(*api.View, *visit) (shown, error) {
+	return shown{file: "found", title: "Create a co-op", data: nounClauses}, nil
+}
 
 func foundCoop(v *visit) (string, error) {
 	units := v.PostForm["unit"]
-	var laws []string
+	var bylaws []string
 	if own := v.typed("own"); own != "" {
 		code := strings.ToLower(own)
 		units = append(units, code)
@@ -45,32 +50,35 @@ func foundCoop(v *visit) (string, error) {
 		if err := api.CheckUnitNouns(clause, nouns, units); err != nil {
 			return "", err
 		}
-		laws = append(laws, clause+"="+nouns)
+		bylaws = append(bylaws, clause+"="+nouns)
 	}
-	for _, clause := range things {
+	for _, clause := range nounClauses {
 		if nouns := v.typed(clause); nouns != "" {
-			laws = append(laws, clause+"="+nouns)
+			bylaws = append(bylaws, clause+"="+nouns)
 		}
 	}
 	err := (*v.s.begin.Load()).Found(v.Context(), start.FoundAs{
-		Name: v.typed("name"), As: v.typed("as"), Purpose: v.typed("purpose"), Units: units, Bylaws: laws,
+		Name: v.typed("name"), As: v.typed("as"), Purpose: v.typed("purpose"), Units: units, Bylaws: bylaws,
 	})
 	return "/", err
 }
 
-// joinD is what a code says of itself.
-type joinD struct {
+// joinPage is the data of the join form, which asks first for the code and then for what that kind of code needs.
+type joinPage struct {
 	Code   string
-	Invite *member.Invite // nil before one was typed that can be read
-	Back   bool           // for who was in already
+	Invite *member.Invite // nil until a valid code has been entered
+	Back   bool           // whether the user chose to restore access
 }
 
-// ByWords reports whether who comes with the code was in the co-op already, and shows it by their 24 words.
-func (d joinD) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
+// ByWords reports whether the user is in the co-op already and is asked for their recovery phrase.
+func (d joinPage) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
 
-func join(_ *api.View, r *visit) (shown, error) {
-	d := joinD{Code: r.typed("code"), Back: r.URL.Query().Get("back") != ""}
-	if link := r.s.invite.Swap(nil); link != nil && d.Code == "" { // shown once: whoever turns away from it is done
+// pastedCode returns the invitation code within the posted text.
+func (v *visit) pastedCode() string { return start.FindCode(v.typed("code")) }
+
+func showJoinForm(_ *api.View, r *visit) (shown, error) {
+	d := joinPage{Code: r.pastedCode(), Back: r.URL.Query().Get("back") != ""}
+	if link := r.s.invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
 		d.Code = *link
 	}
 	if d.Code != "" {
@@ -84,80 +92,52 @@ func join(_ *api.View, r *visit) (shown, error) {
 	return shown{file: "join", title: "Join a co-op", data: d}, nil
 }
 
-// look reads a code before anybody is asked for their name.
-func look(v *visit) (string, error) {
-	_, err := member.ParseInvite(v.typed("code"))
+// checkCode validates the code before the user is asked for anything else.
+func checkCode(v *visit) (string, error) {
+	_, err := member.ParseInvite(v.pastedCode())
 	return again, err
 }
 
-// scanCode reads the code in a picture, and goes on as if it had been typed.
+// scanCode reads a QR code from the posted image and continues as if its text had been pasted.
 func scanCode(v *visit) (string, error) {
 	code, err := codeIn(v.picture)
 	if err != nil {
 		return "", err
 	}
 	v.PostForm.Set("code", code)
-	return look(v)
+	return checkCode(v)
 }
 
 func joinCoop(v *visit) (string, error) {
 	err := (*v.s.begin.Load()).Join(v.Context(), start.JoinAs{
-		Code: v.typed("code"), As: v.typed("as"), Words: v.typed("words"), Kept: v.typed("kept"),
+		Code: v.pastedCode(), As: v.typed("as"), Words: v.typed("words"), Kept: v.typed("kept"),
 		Spare: v.typed("spare"),
 	})
 	return "/wait", err
 }
 
-// doorEvery is after how many seconds the page of who waits to be let in loads anew.
-const doorEvery = "10"
+// waitRefreshSeconds is how often the waiting page reloads, in case the browser has no scripts or no event stream.
+const waitRefreshSeconds = "10"
 
-// wait is where somebody stands whom nobody has let in yet.
-func wait(v *api.View, r *visit) (shown, error) {
-	if s, _ := api.StatusR.Answer(v, api.StatusQ{}); s.Joined {
+// waitPage is the data of the page for a computer that is not in the co-op, or no longer is.
+type waitPage struct {
+	CoopName string // according to the invitation
+	Refused  bool   // whether a member has refused the request
+}
+
+// showWaiting redirects to Home once the computer is admitted. After a recovery, Home offers to remove the lost device.
+func showWaiting(v *api.View, r *visit) (shown, error) {
+	status, _ := api.StatusR.Answer(v, api.StatusQ{})
+	if status.Joined {
 		return shown{to: "/"}, nil
 	}
-	r.w.Header().Set("Refresh", doorEvery) // for who has no JavaScript, or a browser that lost the news
-	return shown{file: "wait", title: "Waiting to be let in", data: r.inside.node.Knocks(), live: "door"}, nil
-}
-
-// paper shows the 24 words, to be written on paper.
-func paper(_ *api.View, r *visit) (shown, error) {
-	words, err := r.inside.node.Latch.Words()
-	if reason.Is(err, locked) {
-		return shown{}, err
+	if status.Former != nil {
+		return shown{file: "wait", title: "Final balance", data: waitPage{}, live: "door"}, nil
 	}
-	if err != nil {
-		return shown{to: "/"}, nil // they are not here any more
+	d := waitPage{CoopName: r.inside.node.Knocks()}
+	if shut := v.ShutOut; shut != nil && len(shut.Args) > 1 { // the arguments are the peer and its reason
+		d.Refused = shut.Args[1].Reason().Code == "door/refused"
 	}
-	return shown{file: "words", title: "Your 24 words", data: strings.Fields(words.String())}, nil
-}
-
-// paperCheck asks for some of the words, so that nobody takes them off this computer without having them.
-func paperCheck(_ *api.View, r *visit) (shown, error) {
-	words, err := r.inside.node.Latch.Words()
-	if reason.Is(err, locked) {
-		return shown{}, err
-	}
-	if err != nil {
-		return shown{to: "/"}, nil // they are not here any more
-	}
-	asked := map[int]string{} // by number, what was typed
-	for i, n := range words.Asked() {
-		if asked[n] = ""; i < len(r.PostForm["word"]) {
-			asked[n] = r.PostForm["word"][i]
-		}
-	}
-	return shown{file: "words-check", title: "Your 24 words", data: asked}, nil
-}
-
-func forgetWords(v *visit) (string, error) {
-	paper := strings.Join(v.PostForm["word"], " ")
-	if strings.TrimSpace(paper) == "" {
-		paper = "-" // nothing was written, which is not the same as that nobody asked
-	}
-	_, err := api.Ask(v.once(), v.inside.client, api.ForgetWordsR, api.ForgetWordsQ{Paper: paper})
-	if err == nil {
-		v.did(v.say("The 24 words are off this computer. Only your paper has them now: keep it well."))
-	}
-	return "/", err
+	r.w.Header().Set("Refresh", waitRefreshSeconds)
+	return shown{file: "wait", title: "Waiting to join", data: d, live: "door"}, nil
 }

@@ -19,38 +19,42 @@ import (
 	"coop/ui/api"
 )
 
-// invitesD are the invites that are out, and one that was just made.
-type invitesD struct {
-	Code     *codeD
-	Out      []api.Invite
-	Sponsors []api.Who
-	People   []api.Who // who can have lost their keys
+// invitationsPage is the data of the page that creates and lists invitations.
+type invitationsPage struct {
+	requestList
+	Code         *invitationCode // the invitation that was just created, or nil
+	Open         []api.Invite
+	Admins       []api.Who    // the people who may invite
+	Others       []api.Who    // the people for whom the user can create a recovery invitation
+	DefaultDays  int          // how long an invitation is valid according to the bylaws
+	MemberCredit []api.Amount // see memberCredit
 }
 
-// Program is where the program lies on this computer: others get it as a copy.
-func (invitesD) Program() (path string, err error) { return os.Executable() }
+// Program returns the path of the running executable, which others can copy.
+func (invitationsPage) Program() (path string, err error) { return os.Executable() }
 
-// System is what this computer must have in common with another on which a copy of the program runs.
-func (invitesD) System() string {
-	name := map[string]string{"linux": "Linux", "darwin": "macOS"}[runtime.GOOS]
+// System names the platform that a copy of the executable needs.
+func (invitationsPage) System() string {
+	name := map[string]string{"linux": "Linux", "darwin": "macOS", "windows": "Windows"}[runtime.GOOS]
 	return cmp.Or(name, runtime.GOOS) + " (" + runtime.GOARCH + ")"
 }
 
-// codeD is an invite as it is handed on. Whoever has the code can use it: it stands in no address, only
-// in the answer to the form that made it.
-type codeD struct {
+// invitationCode is an invitation ready to be handed on. The code is a secret, so it never appears in a URL. It is
+// only in the response to the form that created it, and to forms that post it back.
+type invitationCode struct {
 	member.Invite
-	Text    string // the code
-	Uses    int    // how many people can still come by it; 0: it is in no record
-	Picture template.HTML
-	Of      *api.Who // who lost their keys
+	Text     string
+	UsesLeft int           // 0 for device and recovery invitations, which have no record
+	Picture  template.HTML // the QR code
+	For      *api.Who      // the person whose device it adds or whose access it restores, or nil
+	Mine     bool          // whether that person is the user
 }
 
-// Until is when it ends.
-func (c codeD) Until() time.Time { return time.UnixMilli(c.Expires) }
+// Until returns when the invitation expires.
+func (c invitationCode) Until() time.Time { return time.UnixMilli(c.Expires) }
 
-// Fives is the code as people read it out.
-func (c codeD) Fives() string {
+// Grouped returns the code in groups of five characters, for reading aloud.
+func (c invitationCode) Grouped() string {
 	var b strings.Builder
 	for i := 0; i < len(c.Text); i += 5 {
 		b.WriteString(c.Text[i:min(i+5, len(c.Text))] + " ")
@@ -58,61 +62,67 @@ func (c codeD) Fives() string {
 	return strings.TrimSpace(b.String())
 }
 
-func invites(v *api.View, r *visit) (out shown, err error) {
-	var d invitesD
-	if code := r.typed("code"); code != "" && r.err == nil {
-		if d.Code, err = r.codeOf(v, code); err != nil {
+func showInvitations(v *api.View, r *visit) (out shown, err error) {
+	d := invitationsPage{DefaultDays: int(v.State.People.Bylaws.Number(member.InviteDays)), MemberCredit: memberCredit(v)}
+	if text := r.typed("code"); text != "" {
+		code, err := r.readInvitation(v, text)
+		if err != nil {
 			return out, err
 		}
 		switch r.typed("do") {
 		case "keep":
-			return shown{save: &saved{"coop-invite.txt", []byte(d.Code.Text + "\n")}}, nil
+			return shown{save: &saved{"coop-invite.txt", []byte(code.Text + "\n")}}, nil
 		case "poster":
-			return shown{file: "poster", title: "Poster", data: d.Code}, nil
+			return shown{file: "poster", title: "Poster", data: code}, nil
 		}
+		if code.For != nil || code.UsesLeft > 0 { // an approval may have used it up
+			d.Code = code
+		}
+	}
+	if d.requestList, err = joinRequests(v); err != nil {
+		return out, err
 	}
 	open, err := api.InvitesR.Whole(v, api.InvitesQ{State: "open"})
 	if err != nil {
 		return out, err
 	}
-	d.Out = open.Invites
-	sponsors, err := api.MembersR.Answer(v, api.MembersQ{Office: member.Sponsor})
+	d.Open = open.Invites
+	admins, err := api.MembersR.Answer(v, api.MembersQ{Office: member.Sponsor})
 	if err != nil {
 		return out, err
 	}
-	d.Sponsors = namedAll(sponsors.Members)
-	others, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: api.PageMost}})
-	for _, m := range others.Members {
-		if m.ID != v.Me.ID && m.Standing != "awaited" {
-			d.People = append(d.People, named(m))
+	d.Admins = namedAll(admins.Members)
+	everyone, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: api.PageMost}})
+	for _, m := range everyone.Members {
+		if m.ID != v.Me.ID && m.Standing != "awaited" && !isFormer(m) {
+			d.Others = append(d.Others, named(m))
 		}
 	}
-	return shown{file: "invites", title: "Invite somebody", data: d, live: "out"}, err
+	return shown{file: "invites", title: "Invitations", data: d, live: "door out"}, err
 }
 
-// codeOf reads a code that this node made.
-func (in voice) codeOf(v *api.View, code string) (*codeD, error) {
+// readInvitation parses a code that this node created and prepares it for display.
+func (v voice) readInvitation(view *api.View, code string) (*invitationCode, error) {
 	i, err := member.ParseInvite(code)
 	if err != nil {
 		return nil, err
 	}
-	d := &codeD{Invite: i, Text: i.String()}
-	if known, ok := v.State.People.Invites.Get(i.Key().Public()); ok {
-		d.Uses = int(known.Uses - known.Used)
+	d := &invitationCode{Invite: i, Text: i.String(), Mine: i.Member == view.Me.ID}
+	if known, ok := view.State.People.Invites.Get(i.Key().Public()); ok {
+		d.UsesLeft = int(known.Uses - known.Used)
 	}
 	if i.Member != (record.ID{}) {
-		who, err := api.MemberR.Answer(v, api.WhoQ{Who: i.Member.String()})
+		who, err := api.MemberR.Answer(view, api.WhoQ{Who: i.Member.String()})
 		if err != nil {
 			return nil, err
 		}
-		called := named(who)
-		d.Of = &called
+		d.For = new(named(who))
 	}
-	d.Picture, err = drawCode(d.Text, in.say("The invite as a picture to scan"))
+	d.Picture, err = drawCode(d.Text, v.say("QR code of the invitation"))
 	return d, err
 }
 
-// drawCode draws a code to be scanned. In capitals it is smaller, and means the same.
+// drawCode renders a case-insensitive code as a QR code in SVG. Upper case allows a denser encoding.
 func drawCode(code string, label template.HTML) (template.HTML, error) {
 	q, err := go_qr.EncodeText(strings.ToUpper(code), go_qr.Low)
 	if err != nil {
@@ -135,19 +145,19 @@ func drawCode(code string, label template.HTML) (template.HTML, error) {
 		q.Size(), q.Size(), label, path.String())), nil
 }
 
-// invite makes a code, and shows it in its own answer: see codeD.
-func invite(v *visit) (string, error) {
+// createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
+func createInvitation(v *visit) (string, error) {
 	q := api.InviteQ{Uses: 1, Device: v.typed("device") != "", Of: v.typed("who")}
 	if !q.Device && q.Of == "" {
 		var err error
-		if q.Uses, err = v.number("uses", 1); err != nil {
+		if q.Uses, err = v.typedCount("uses", 1); err != nil {
 			return "", err
 		}
-		days, err := v.number("days", 0)
+		days, err := v.typedCount("days", 0)
 		if err != nil {
 			return "", err
 		}
-		q.Hours, q.Asks = days*24, true // a person compares the four words
+		q.Hours, q.Asks = days*24, true // someone must compare the verification code
 	}
 	made, err := api.Ask(v.once(), v.inside.client, api.InviteR, q)
 	if err != nil {
@@ -157,32 +167,44 @@ func invite(v *visit) (string, error) {
 	return again, nil
 }
 
-// numberMost is the longest time, in days, or the most people that somebody types.
-const numberMost = 3650
+// maxTypedCount limits the number of days or people that can be entered for an invitation.
+const maxTypedCount = 3650
 
-// number reads a whole number above zero that somebody typed; without one it is otherwise.
-func (v *visit) number(field string, otherwise int) (int, error) {
+// typedCount parses a field as a positive integer. It returns fallback if the field is empty.
+func (v *visit) typedCount(field string, fallback int) (int, error) {
 	typed := v.typed(field)
 	if typed == "" {
-		return otherwise, nil
+		return fallback, nil
 	}
 	n, err := strconv.Atoi(typed)
-	if err != nil || n < 1 || n > numberMost {
+	if err != nil || n < 1 || n > maxTypedCount {
 		return 0, reason.New("request/number", field, typed)
 	}
 	return n, nil
 }
 
-// keepCode shows a code in another way, which its form brings along.
-func keepCode(*visit) (string, error) { return again, nil }
+// showCodeAgain lets [showInvitations] present the posted code as a file or a poster.
+func showCodeAgain(*visit) (string, error) { return again, nil }
 
+// keepingCode wraps an action so that a code posted with it stays on screen. A redirect would lose the code.
+func keepingCode(action func(*visit) (string, error)) func(*visit) (string, error) {
+	return func(v *visit) (string, error) {
+		next, err := action(v)
+		if v.typed("code") != "" {
+			next = again
+		}
+		return next, err
+	}
+}
+
+// takeBackInvite revokes an invitation.
 func takeBackInvite(v *visit) (string, error) {
 	_, err := v.do(wish.TakeBackInvite{Invite: v.typed("invite")})
 	if err == nil {
-		v.did(v.say("That invite is taken back. Nobody can come with it any more."))
+		v.did(v.say("Invitation revoked. It can no longer be used."))
 	}
 	return "", err
 }
 
-// Left is how many people can still come by an invite.
+// Left returns how many more people can join with an invitation.
 func (f frame) Left(i api.Invite) int { return int(i.Uses - i.Used) }

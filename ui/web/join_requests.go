@@ -12,11 +12,15 @@ import (
 // The template "at-the-door" shows a join request. Every page that uses it must route the action "admit" to
 // approveRequest and "refuse" to refuseRequest.
 
-// joinRequests returns the requests made to this node, followed by those that other members forwarded. It also
-// returns the number of recovery requests that are left out.
-func joinRequests(v *api.View) (requests []api.Newcomer, hidden int, err error) {
+// requestList is the data of the template "join-requests".
+type requestList struct {
+	Requests []api.Newcomer // those made to this node, followed by those that other members forwarded
+	Hidden   int            // number of recovery requests that are left out
+}
+
+func joinRequests(v *api.View) (requestList, error) {
 	a, err := api.NewcomersR.Answer(v, api.Nothing{})
-	return append(a.Newcomers, a.Carried...), a.Hidden, err
+	return requestList{append(a.Newcomers, a.Carried...), a.Hidden}, err
 }
 
 // approveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
@@ -25,8 +29,8 @@ func approveRequest(v *visit) (string, error) {
 	var name string
 	var isAdmin bool
 	err := v.see(func(view *api.View) error {
-		requests, _, err := joinRequests(view)
-		for _, request := range requests {
+		pending, err := joinRequests(view)
+		for _, request := range pending.Requests {
 			if request.ID.String() == w.Who {
 				name, isAdmin = request.Name, view.Me.Holds(member.Sponsor)
 			}
@@ -39,7 +43,8 @@ func approveRequest(v *visit) (string, error) {
 	switch {
 	case err != nil || name == "": // without a pending request, the form was sent twice
 	case isAdmin:
-		v.did(v.say("{0} has joined as a guest. To vote, guests must first be made members.", isolated(name)))
+		v.did(v.say("{0} has joined as a guest, and cannot vote or use credit until the members decide otherwise.",
+			isolated(name)))
 	default:
 		v.did(v.say("The request from {0} was forwarded to the membership admins.", isolated(name)))
 	}

@@ -2,11 +2,12 @@ package web
 
 // peopleRoutes lists the pages of the People section.
 var peopleRoutes = []page{
-	{"/wait", wait, nil},
-	{"/people", directory, acts{"admit": approveRequest, "refuse": refuseRequest}},
-	{"/people/{id}", person, nil},
-	{"/people/register", register, nil},
-	{"/invites", invites, acts{"": invite, "back": takeBackInvite, "keep": keepCode, "poster": keepCode}},
+	{"/wait", showWaiting, nil},
+	{"/people", showPeople, acts{"admit": approveRequest, "refuse": refuseRequest}},
+	{"/people/{id}", showPerson, nil},
+	{"/people/register", showRegister, nil},
+	{"/invites", showInvitations, acts{"": createInvitation, "back": takeBackInvite, "keep": showCodeAgain,
+		"poster": showCodeAgain, "admit": keepingCode(approveRequest), "refuse": keepingCode(refuseRequest)}},
 	{"/trouble", showProblems, nil},
 	{"/trouble/{id}", showProblem, nil},
 }

@@ -12,11 +12,11 @@ import (
 	"coop/node/picture"
 )
 
-// sides are how long a picture's longer side is made before a code is looked for, in pixels: small ones are quick, and
-// have less noise; a code that fills little of a picture is found in a large one.
-var sides = []int{800, 1600, 3200}
+// scanSizes are the lengths in pixels to which an image's longer side is reduced, in the order they are tried. Small
+// images are faster and have less noise. Large ones are needed for a code that fills little of the frame.
+var scanSizes = []int{800, 1600, 3200}
 
-// codeIn returns what a code in a picture says.
+// codeIn returns the text of the QR code in an image file.
 func codeIn(file []byte) (string, error) {
 	picture.One.Lock()
 	defer picture.One.Unlock()
@@ -24,18 +24,18 @@ func codeIn(file []byte) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	longer, before := max(whole.Bounds().Dx(), whole.Bounds().Dy()), 0
-	for _, side := range sides {
-		by := (longer + side - 1) / side
-		if by == before {
+	longer, previousFactor := max(whole.Bounds().Dx(), whole.Bounds().Dy()), 0
+	for _, size := range scanSizes {
+		factor := (longer + size - 1) / size
+		if factor == previousFactor {
 			continue
 		}
-		before = by
-		grey := greys(whole, by)
+		previousFactor = factor
+		grey := shrinkToGrey(whole, factor)
 		if text, ok := scan(grey); ok {
 			return text, nil
 		}
-		// The reader goes along rows, and misses about one in twenty codes that are held aslant. It finds them turned.
+		// The decoder searches row by row and misses about one in twenty tilted codes. Rotating finds those.
 		if text, ok := scan(turned(grey)); ok {
 			return text, nil
 		}
@@ -43,20 +43,20 @@ func codeIn(file []byte) (string, error) {
 	return "", reason.New("picture/no-code")
 }
 
-// cornersMost is how many things in a picture may look like the corner of a code: each three of them are compared.
-const cornersMost = 256
+// maxFinderPatterns limits the candidates for a code's corners, because the decoder compares every triple of them.
+const maxFinderPatterns = 256
 
-// scan looks for a code.
+// scan decodes a QR code in an image.
 func scan(drawn image.Image) (text string, found bool) {
 	defer func() {
-		if recover() != nil { // too many corners, or the library tripped over what somebody drew
+		if recover() != nil { // too many candidates, or the library panicked on malformed input
 			text, found = "", false
 		}
 	}()
-	corners := 0 // of all looks
+	corners := 0 // candidates over all attempts
 	count := gozxing.ResultPointCallback(func(gozxing.ResultPoint) {
-		if corners++; corners > cornersMost {
-			panic("web: this picture would take for ever")
+		if corners++; corners > maxFinderPatterns {
+			panic("web: too many finder patterns")
 		}
 	})
 	bits, err := gozxing.NewBinaryBitmapFromImage(drawn)
@@ -71,7 +71,7 @@ func scan(drawn image.Image) (text string, found bool) {
 			return code.GetText(), true
 		}
 	}
-	// About one code in sixty has a place that looks more like a corner than the corners do: this tries each three.
+	// About one code in sixty contains a pattern that outranks its real corners. This reader tries every triple.
 	codes, err := many.NewQRCodeMultiReader().DecodeMultiple(bits, harder)
 	if err != nil || len(codes) == 0 {
 		return "", false
@@ -79,7 +79,7 @@ func scan(drawn image.Image) (text string, found bool) {
 	return codes[0].GetText(), true
 }
 
-// turned is a picture on its side.
+// turned returns p rotated by a quarter turn.
 func turned(p *image.Gray) *image.Gray {
 	out := image.NewGray(image.Rect(0, 0, p.Rect.Dy(), p.Rect.Dx()))
 	for y := range p.Rect.Dy() {
@@ -90,9 +90,9 @@ func turned(p *image.Gray) *image.Gray {
 	return out
 }
 
-// greys makes a picture smaller, without colours, and from black to white: each pixel is the mean of a square of so
-// many by so many.
-func greys(whole image.Image, by int) *image.Gray {
+// shrinkToGrey converts an image to greyscale, averages each square of by × by pixels into one, and stretches the
+// contrast to the full range.
+func shrinkToGrey(whole image.Image, by int) *image.Gray {
 	from := whole.Bounds()
 	out := image.NewGray(image.Rect(0, 0, from.Dx()/by, from.Dy()/by))
 	black, white := 255, 0

@@ -1,9 +1,9 @@
 package web
 
-// first has the pages of a home that has no co-op yet.
+// first lists the pages of a data folder that has no co-op yet.
 var first = []page{
-	{"/welcome", welcome, nil},
-	{"/found", found, acts{"": foundCoop}},
-	{"/join", join, acts{"look": look, "scan": scanCode, "": joinCoop}},
+	{"/welcome", showWelcome, nil},
+	{"/found", showFoundForm, acts{"": foundCoop}},
+	{"/join", showJoinForm, acts{"look": checkCode, "scan": scanCode, "": joinCoop}},
 	{"/restore", restore, acts{"": putBack}},
 }

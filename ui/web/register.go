@@ -1,0 +1,29 @@
+package web
+
+import "coop/ui/api"
+
+// registerPage is the data of the printable register of members.
+type registerPage struct {
+	api.RegisterA
+	AsOf      string         // ID of the decision as of which the register is shown, or "" for now
+	Decisions []api.Proposal // the choices for AsOf
+}
+
+// showRegister shows the whole register on one page, because it is meant to be printed.
+func showRegister(v *api.View, r *visit) (out shown, err error) {
+	d := registerPage{AsOf: r.URL.Query().Get("of")}
+	for q := (api.RegisterQ{AsOf: d.AsOf, Page: api.Page{Limit: api.PageMost}}); ; {
+		a, err := api.RegisterR.Answer(v, q)
+		if err != nil {
+			return out, err
+		}
+		a.People = append(d.People, a.People...)
+		if d.RegisterA = a; a.Next == "" {
+			break
+		}
+		q.After = a.Next
+	}
+	passed, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "passed"})
+	d.Decisions = passed.Proposals
+	return shown{file: "register", title: "Register of members", data: d}, err
+}
