@@ -20,9 +20,11 @@ import (
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
 )
 
-// hush fails the test if a page says what it must not.
+// hush fails the test if a page's text contains any of the strings.
 func hush(t testing.TB, page string, not ...string) {
 	t.Helper()
 	for _, w := range not {
@@ -32,10 +34,10 @@ func hush(t testing.TB, page string, not ...string) {
 	}
 }
 
-// id is that of a house's person.
+// id returns the ID of a house's user.
 func id(h *nodetest.House) string { return h.See().Me.ID.String() }
 
-// awaitGone waits until somebody's leaving is known to another: who left hears no more.
+// awaitGone waits until h has confirmed that a person left. AwaitSame would hang, since a former member stops syncing.
 func awaitGone(h *nodetest.House, who record.ID) {
 	h.Await("that somebody left", func(d *desk.Desk) bool {
 		m, _ := d.State.People.Members.Get(who)
@@ -43,7 +45,7 @@ func awaitGone(h *nodetest.House, who record.ID) {
 	})
 }
 
-// value is what stands in a hidden field of a page.
+// value returns the value of the first field with the given name.
 func value(t testing.TB, page, field string) string {
 	t.Helper()
 	found := regexp.MustCompile(`name="` + field + `" value="([^"]*)"`).FindStringSubmatch(page)
@@ -53,11 +55,11 @@ func value(t testing.TB, page, field string) string {
 	return found[1]
 }
 
-// scan reads the picture of a code as a camera would.
+// scan rasterizes and decodes the QR code on an invitation page.
 func scan(t testing.TB, page string) string {
 	t.Helper()
 	const scale, quiet = 4, 4
-	size := regexp.MustCompile(`viewBox="0 0 (\d+) \d+" role="img" aria-label="The invite`).FindStringSubmatch(page)
+	size := regexp.MustCompile(`viewBox="0 0 (\d+) \d+" role="img" aria-label="QR code of the inv`).FindStringSubmatch(page)
 	if size == nil {
 		t.Fatal("there is no picture")
 	}
@@ -79,16 +81,16 @@ func scan(t testing.TB, page string) string {
 	return code
 }
 
-// TestInvite: somebody makes an invite, another knocks with it, and is let in.
+// TestInvite: an invitation is created, used, approved and revoked.
 func TestInvite(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
 	a := sit(t, ana)
-	says(t, a.get("/people"), "Only you so far. Invite somebody.")
-	says(t, a.get("/invites"), "No invite is out.")
+	says(t, a.get("/people"), "You are the only one here so far.")
+	says(t, a.get("/invites"), "There are no open invitations.", "Default: 14 days")
 	form := []string{"uses", "2", "days", "3", "once", "x1"}
 	page := a.post("/invites", form...)
-	says(t, page, "An invite for 2 people", "You2 of 2")
+	says(t, page, "Invitation for 2 people", "Uses left: 2 of 2 Created by you.")
 	code := value(t, page, "code")
 	if got := scan(t, page); strings.ToLower(got) != code {
 		t.Errorf("the picture says %s", got)
@@ -103,8 +105,9 @@ func TestInvite(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	says(t, page, "Coop must be on the other computer first", program)
-	says(t, a.post("/invites", "do", "poster", "code", code), "Willow Street", "For 2 people", "Get Coop from Ana, as a copy")
+	says(t, page, "It does not run on phones", program)
+	says(t, a.post("/invites", "do", "poster", "code", code), "Willow Street", "Valid for 2 people",
+		"Ask Ana for a copy")
 	if file := a.post("/invites", "do", "keep", "code", code); strings.TrimSpace(file) != code {
 		t.Errorf("the file says %q", file)
 	}
@@ -120,19 +123,19 @@ func TestInvite(t *testing.T) {
 	if id := value(t, door, "id"); id != bo.See().Device.String() {
 		t.Errorf("the button lets in %s, as somebody else can be called", id)
 	}
-	says(t, a.post("/people", "do", "admit", "id", value(t, door, "id")), "Bo is in, trades and talks at once")
-	hush(t, a.get("/people"), "Bo is in")
+	says(t, a.post("/people", "do", "admit", "id", value(t, door, "id")), "Bo has joined as a guest")
+	hush(t, a.get("/people"), "Bo has joined")
 	bo.Await("joined", nodetest.Joined)
 	nodetest.AwaitSame(ana, bo)
-	says(t, b.get("/people"), "Guests", "Boyou", "Lets people inAna")
-	says(t, a.get("/invites"), "You1 of 2")
+	says(t, b.get("/people"), "Guests", "BoYou", "Membership admin Ana")
+	says(t, a.get("/invites"), "Uses left: 1 of 2")
 
 	hush(t, a.post("/invites", "do", "back", "invite", value(t, a.get("/invites"), "invite")), "1 of 2")
-	says(t, b.posted("/invites", http.StatusConflict, "uses", "1"), "does not let people in")
+	says(t, b.posted("/invites", http.StatusConflict, "uses", "1"), "Only membership admins can invite people. Ask Ana.")
 	a.posted("/invites", http.StatusBadRequest, "uses", "many")
 }
 
-// TestNamesake: who could be taken for somebody else is let in only by who says so.
+// TestNamesake: an applicant whose name resembles a member's needs an explicit approval.
 func TestNamesake(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
@@ -140,17 +143,17 @@ func TestNamesake(t *testing.T) {
 	street.Meet(ana, second)
 	ana.Await("the other Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
 	page := a.get("/people")
-	says(t, page, "There is Bo already", "Let in all the same")
+	says(t, page, "Bo", "Approve anyway", "Refuse request")
 	card := value(t, page, "id")
-	says(t, a.posted("/people", http.StatusConflict, "do", "admit", "id", card), "let them in all the same")
+	says(t, a.posted("/people", http.StatusConflict, "do", "admit", "id", card), "anyway", "wants to join")
 	a.post("/people", "do", "admit", "id", card, "sure", "1")
 	second.Await("joined", nodetest.Joined)
 	street.Meet(ana, others[0], second)
 	nodetest.AwaitSame(ana, others[0], second)
-	says(t, a.get("/people/"+id(second)), "Not to be taken for Bo")
+	says(t, a.get("/people/"+id(second)), "Do not confuse this person with Bo")
 }
 
-// TestWordsOff: who has the 24 words on paper takes them off the computer, and is told that they are.
+// TestWordsOff: the recovery phrase is deleted only after the right answers, and the page says so once.
 func TestWordsOff(t *testing.T) {
 	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	paper := regexp.MustCompile(`<li>([a-z]+)</li>`).FindAllStringSubmatch(a.get("/words"), -1)
@@ -160,14 +163,16 @@ func TestWordsOff(t *testing.T) {
 		fields = append(fields, "word", paper[n-1][1])
 	}
 	wrong := append([]string{"word", "nothing"}, fields[2:]...)
-	hush(t, a.posted("/words/check", http.StatusConflict, wrong...), "are off this computer")
+	hush(t, a.posted("/words/check", http.StatusConflict, wrong...), "was deleted from this computer")
 	page := a.post("/words/check", fields...)
-	says(t, page, "The 24 words are off this computer.")
-	hush(t, page, "Write your 24 words on paper")
-	hush(t, a.get("/"), "are off this computer")
+	says(t, page, "Your recovery phrase was deleted from this computer.")
+	if strings.Contains(page, `href="/words"`) {
+		t.Error("Home still links to the deleted phrase")
+	}
+	hush(t, a.get("/"), "was deleted from this computer")
 }
 
-// TestSameNameAtTheDoor: of two who wait under one name each is known by the words on their screen.
+// TestSameNameAtTheDoor: two requests under one name each carry a warning.
 func TestSameNameAtTheDoor(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
@@ -179,7 +184,7 @@ func TestSameNameAtTheDoor(t *testing.T) {
 	street.Meet(ana, first)
 	ana.Await("Bo at the door", func(d *desk.Desk) bool { return len(d.Cards) == 1 })
 	a := sit(t, ana)
-	const namesake = "Somebody else at the door is called Bo too"
+	const namesake = "Another request also uses the name Bo"
 	hush(t, a.get("/people"), namesake)
 	second := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, first, second)
@@ -191,7 +196,7 @@ func TestSameNameAtTheDoor(t *testing.T) {
 	}
 }
 
-// TestPassedOn: who is no sponsor passes a newcomer on, and a sponsor lets them in.
+// TestPassedOn: an ordinary member forwards a request, and a membership admin approves it.
 func TestPassedOn(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -201,22 +206,22 @@ func TestPassedOn(t *testing.T) {
 	bo.Await("Chiara at the door", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
 	b := sit(t, bo)
 	page := b.get("/people")
-	says(t, page, "Chiara wants to join", "They match: pass on to who lets people in")
-	says(t, b.post("/people", "do", "admit", "id", value(t, page, "id")), "now know that Chiara waits")
+	says(t, page, "Chiara wants to join", "They match: forward to an admin")
+	says(t, b.post("/people", "do", "admit", "id", value(t, page, "id")), "The request from Chiara was forwarded")
 	street.Part(chiara)
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	a := sit(t, ana)
-	says(t, a.get("/"), "One thing waits for you", "Chiara wants to join")
+	says(t, a.get("/"), "Chiara wants to join")
 	page = a.get("/people")
-	says(t, page, "They wait at the computer of Bo")
+	says(t, page, "Bo checked their verification code")
 	a.post("/people", "do", "admit", "id", value(t, page, "id"))
 	nodetest.AwaitSame(ana, bo)
 	street.Meet(bo, chiara)
 	chiara.Await("joined", nodetest.Joined)
 }
 
-// TestPerson: a person's page says what they are, offer and paid, and leads to what can be decided.
+// TestPerson: a person's page shows their status, listings and payments, and links to proposals.
 func TestPerson(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo", "Chiara")
 	bo, chiara := others[0], others[1]
@@ -226,8 +231,9 @@ func TestPerson(t *testing.T) {
 	ana.Does(wish.Pay{Who: "Chiara", Amount: "2", Unit: "hour", Note: "Not for Bo."})
 	nodetest.AwaitSame(ana, bo, chiara)
 	page := a.get("/people/" + id(bo))
-	says(t, page, "Guest. Let in by Ana on", "0.00", "Bread", "You paid", "Wheel trued.", "Propose as a member", "laptop")
-	hush(t, page, "Not for Bo", "Propose an office")
+	says(t, page, "Guest Joined on", "approved by Ana", "No credit", "Bread", "From you to Bo", "Wheel trued.",
+		"1 h 30 min", "Propose as a member", "laptop")
+	hush(t, page, "Not for Bo", "Propose a role change")
 	if want := "/decisions/new?what=members&amp;who=" + id(bo); !strings.Contains(page, want) {
 		t.Errorf("the page does not lead to %s", want)
 	}
@@ -256,8 +262,8 @@ func TestRegister(t *testing.T) {
 	others[0].Does(wish.Leave{Coop: "Willow Street"})
 	awaitGone(ana, who)
 	a := sit(t, ana)
-	says(t, a.get("/people/register"), "AnaMember", "BoHas left")
-	says(t, a.get("/people/register?of="+first.String()), "BoMember", "Let us")
+	says(t, a.get("/people/register"), "Ana Member", "Bo Left the co-op")
+	says(t, a.get("/people/register?of="+first.String()), "Bo Member", "Let us")
 	says(t, a.get("/people?which=gone"), "Left", "Bo")
 	hush(t, a.get("/people"), "Bo")
 }
@@ -267,7 +273,7 @@ func listingCalled(title string) wish.Listing {
 	return wish.Listing{Kind: &kind, Title: &title}
 }
 
-// TestCostlyTrouble: what cost somebody something needs attention until somebody looked.
+// TestCostlyTrouble: every page warns of a costly problem until the user has opened the list.
 func TestCostlyTrouble(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo := others[0]
@@ -283,21 +289,23 @@ func TestCostlyTrouble(t *testing.T) {
 	phone.Does(wish.Pay{Who: "Chi", Amount: "8", Unit: "hour"})
 	street.Meet(ana, others[1], bo, phone)
 	nodetest.AwaitSame(ana, bo, phone)
-	if page := a.get("/people"); !strings.Contains(page, "one new in trouble") {
+	if page := a.get("/people"); !strings.Contains(page, `href="/trouble"`) {
 		t.Error("no page says that there is new trouble")
 	}
-	says(t, a.get("/trouble"), "Paid twice")
-	if page := a.get("/people"); strings.Contains(page, "in trouble") {
+	problems := a.get("/trouble")
+	says(t, problems, "Not enough credit")
+	hush(t, problems, "No problems need your attention.", "Arrived too late")
+	if page := a.get("/people"); strings.Contains(page, `href="/trouble"`) {
 		t.Error("it stays new")
 	}
 }
 
-// TestTrouble: what went wrong can be read, with its records.
+// TestTrouble: a late vote is listed as harmless, with its evidence.
 func TestTrouble(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
 	a := sit(t, ana)
-	says(t, a.get("/trouble"), "Nothing went wrong.")
+	says(t, a.get("/trouble"), "No problems need your attention.")
 	about := ana.Does(wish.OpenProposal{Title: "Bo keeps the books", Effects: []string{"office:Bo,treasurer"}}).String()
 	nodetest.AwaitSame(ana, bo)
 	street.Part(bo)
@@ -308,9 +316,11 @@ func TestTrouble(t *testing.T) {
 	if page := a.get("/people"); strings.Contains(page, "attention") {
 		t.Error("a late vote costs nobody anything, and needs attention")
 	}
-	says(t, a.get("/trouble"), "Voted too late", "Bo voted after the decision")
-	says(t, a.get("/trouble/"+late), "This one has no effect", "votes no on", "What to do", "the signed record")
-	says(t, a.get("/records/"+late), "Bo votes no on", "2 people have it", "vote/cast", late)
+	says(t, a.get("/trouble"), "No problems need your attention.",
+		"Arrived too late No action is needed. Bo voted after the decision")
+	hush(t, a.get("/trouble"), "cheat")
+	says(t, a.get("/trouble/"+late), "This record does not count", "Bo keeps the books", "What to do", "View signed record")
+	says(t, a.get("/records/"+late), "Bo keeps the books", "vote/cast", late)
 }
 
 var (
@@ -318,7 +328,7 @@ var (
 	labels = regexp.MustCompile(` (?:for|aria-labelledby|aria-describedby)="([^"]+)"`)
 )
 
-// labelled fails the test if a page has an id twice, or a label for what is not there.
+// labelled fails the test if a page has an id twice, or refers to an id that it lacks.
 func labelled(t testing.TB, page string) {
 	t.Helper()
 	there := map[string]bool{}
@@ -335,21 +345,26 @@ func labelled(t testing.TB, page string) {
 	}
 }
 
-// TestAnything: whatever somebody signs, there is a page for it.
+// TestAnything: the pages render whatever records members may sign.
 func TestAnything(t *testing.T) {
 	h := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	signed := h.Anything(4, 300)
 	h.Sleep(-2 * time.Hour)
 	p := sit(t, h)
-	says(t, p.get("/computer"), "This computer’s clock is right")
-	hush(t, p.post("/computer", "do", "clock"), "This computer’s clock is right")
+	const confirmClock = `value="clock"`
+	if !strings.Contains(p.get("/computer"), confirmClock) {
+		t.Error("the clock cannot be confirmed")
+	}
+	if strings.Contains(p.post("/computer", "do", "clock"), confirmClock) {
+		t.Error("the clock is still in doubt")
+	}
 	for _, path := range []string{"/people", "/people?which=gone", "/people/register", "/sync", "/find?q=x", "/computer",
 		"/invites", "/sync/others", "/trouble"} {
 		labelled(t, p.get(path))
 	}
 	for _, id := range signed {
 		held := nodetest.Ask(h, func(d *desk.Desk) bool { _, held := d.Coop.History().Find(id); return held })
-		if held { // others are those of people
+		if held { // the other IDs are people
 			p.get("/records/" + id.String())
 		}
 	}
@@ -363,7 +378,7 @@ func TestAnything(t *testing.T) {
 	}
 }
 
-// troublePages looks at pages on which something is the matter.
+// troublePages visits the pages that show problems, join requests and invitation codes.
 func troublePages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo Lindqvist", "Chiara Ferrò", "Grzegorz Wójcik", "Hà Nguyễn")
 	a, bo := sit(t, ana), others[0]
@@ -392,5 +407,57 @@ func troublePages(t *testing.T, ctx context.Context) {
 	looks(t, ctx, a, map[string]string{"alone": "/sync"})
 	looks(t, ctx, a, map[string]string{"reseat": "/sync/others"})
 	code := url.Values{"do": {"poster"}, "code": {hidden(a.post("/invites"), "code")}}
-	looks(t, ctx, a, map[string]string{"code": "/invites with ", "device-code": "/invites with device=1", "poster": "/invites with " + code.Encode()})
+	looks(t, ctx, a, map[string]string{"code": "/invites with ", "device-code": "/invites with device=1",
+		"recovery-code": "/invites with who=" + id(bo), "poster": "/invites with " + code.Encode()})
+}
+
+// TestOnlyWorkingInvitationForms: the invitation page offers no form that the user may not send.
+func TestOnlyWorkingInvitationForms(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	ana.Code(1)
+	nodetest.AwaitSame(ana, bo)
+	b := sit(t, bo)
+	page := b.get("/invites")
+	says(t, page, "Only membership admins can invite people. Ask Ana.", "Created by Ana.")
+	hush(t, page, "Create invitation", "Revoke invitation", "phone")
+	hush(t, b.get("/people"), "Invite people")
+	hush(t, b.post("/invites", "device", "1"), "Create invitation")
+
+	if _, err := api.Ask(t.Context(), api.Direct(api.New(bo.Node, words.English, api.Process{})), api.ForgetWordsR,
+		api.ForgetWordsQ{}); err != nil {
+		t.Fatal(err)
+	}
+	page = b.get("/invites")
+	if strings.Contains(page, `name="device"`) {
+		t.Error("a device invitation is offered, although it needs the recovery phrase on this computer")
+	}
+	says(t, b.post("/invites", "who", value(t, page, "who")), "Invitation for your other computer",
+		"You will also need your recovery phrase.")
+}
+
+// TestRefuseOtherRequests: forwarded requests and recovery requests can be refused too, each without the other.
+func TestRefuseOtherRequests(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, true, "Bo")
+	bo := others[0]
+	chiara := nodetest.Join(t, street, ana.Code(0), "Chiara")
+	street.Part(ana)
+	street.Meet(bo, chiara)
+	bo.Await("Chiara's request", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+	forwarded := chiara.See().Device.String()
+	sit(t, bo).post("/people", "do", "admit", "id", forwarded)
+	street.Part(chiara)
+	street.Meet(ana, bo)
+	nodetest.AwaitSame(ana, bo)
+	impostor := nodetest.Join(t, street, ana.RecoveryCode("Bo"), "Bo")
+	street.Meet(ana, impostor)
+	ana.Await("the recovery request", func(d *desk.Desk) bool { return len(d.Cards) > 0 })
+
+	a := sit(t, ana)
+	says(t, a.get("/people"), "Chiara wants to join", "Refuse request", "Bo asks to restore access")
+	page := a.post("/people", "do", "refuse", "id", forwarded)
+	says(t, page, "You refused the request from Chiara.", "Bo asks to restore access")
+	hush(t, page, "Chiara wants to join")
+	hush(t, a.post("/invites", "do", "refuse", "id", impostor.See().Device.String()), "Waiting to join")
+	a.posted("/people", http.StatusNotFound, "do", "refuse", "id", forwarded)
 }

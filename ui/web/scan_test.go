@@ -24,16 +24,16 @@ import (
 	"coop/node/nodetest"
 )
 
-// photo is how a code is photographed.
+// photo describes a simulated photograph of a QR code.
 type photo struct {
-	side        float64 // of one of its squares, in pixels
+	side        float64 // size of a module, in pixels
 	turned      float64 // radians
-	aslant      float64 // how much nearer one side is than the other
-	noise       float64 // of a pixel, in 255ths
+	aslant      float64 // strength of the perspective distortion
+	noise       float64 // standard deviation of a pixel, out of 255
 	dark, light float64
 }
 
-// taken is a picture of a code on a grey table.
+// taken renders the code on a grey background.
 func (p photo) taken(code *go_qr.QrCode, width, height int) image.Image {
 	random := rand.New(rand.NewPCG(1, 2))
 	out, size := image.NewRGBA(image.Rect(0, 0, width, height)), float64(code.Size())
@@ -63,7 +63,7 @@ func (p photo) taken(code *go_qr.QrCode, width, height int) image.Image {
 	return out
 }
 
-// shows sends a picture of a code, with the parts that were read before.
+// shows uploads an image of a code, along with the parts that were scanned before.
 func (p *person) shows(path string, picture []byte, status int, parts ...string) string {
 	p.t.Helper()
 	var body bytes.Buffer
@@ -82,7 +82,7 @@ func (p *person) shows(path string, picture []byte, status int, parts ...string)
 	return p.read(resp, err, status)
 }
 
-// invited makes an invite in somebody's window, and returns its code and its picture as the page draws it.
+// invited creates an invitation on p's page and returns its text and QR code.
 func invited(t *testing.T, p *person) (string, *go_qr.QrCode) {
 	t.Helper()
 	page := p.post("/invites", "uses", "3")
@@ -98,7 +98,7 @@ func invited(t *testing.T, p *person) (string, *go_qr.QrCode) {
 	return code[1], q
 }
 
-// TestPhotoOfAnInvite: who holds a camera to the picture of an invite need not type it.
+// TestPhotoOfAnInvite: an invitation is read from photographs of varying quality.
 func TestPhotoOfAnInvite(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	code, drawn := invited(t, ana)
@@ -129,7 +129,7 @@ func TestPhotoOfAnInvite(t *testing.T) {
 	}
 }
 
-// TestPhotoAslant: this code is read from this photo only once the picture is turned.
+// TestPhotoAslant: this code is found only after the image is rotated.
 func TestPhotoAslant(t *testing.T) {
 	text := strings.Repeat(fmt.Sprintf("%X", sha256.Sum256([]byte{14})), 6)[:335]
 	code, err := go_qr.EncodeText(text, go_qr.Low)
@@ -138,16 +138,16 @@ func TestPhotoAslant(t *testing.T) {
 	}
 	var file bytes.Buffer
 	_ = png.Encode(&file, photo{side: 12, turned: 0.2, aslant: 0.1, noise: 25, dark: 30, light: 220}.taken(code, 1100, 1100))
-	if page := stand(t).shows("/join", file.Bytes(), http.StatusBadRequest); !strings.Contains(page, text) { // it is no invite
+	if page := stand(t).shows("/join", file.Bytes(), http.StatusBadRequest); !strings.Contains(page, text) { // not an invitation
 		t.Errorf("the code is not read: %s", seen(page))
 	}
 }
 
-// falseCorners is a text whose code has a place inside that looks more like a corner than its corners do.
+// falseCorners is a text whose code contains a pattern that outranks its real corners.
 const falseCorners = "HTTPS://EXAMPLE.ORG/COOPERATIVE/F10127742E07A7705735572F823574B89AAF1CBE071935CB9E75E5CFEB817700" +
 	"CB484D1100A10AD5C32B59C3D6565211108AA9EF0611D7EC830C1B66F60E614D"
 
-// TestPictureWithoutAnInvite: whatever somebody chooses as a picture, they are told what is wrong with it.
+// TestPictureWithoutAnInvite: each kind of unusable image gets its own message.
 func TestPictureWithoutAnInvite(t *testing.T) {
 	bo := stand(t)
 	picture := func(what image.Image) []byte {
@@ -160,7 +160,7 @@ func TestPictureWithoutAnInvite(t *testing.T) {
 	other, _ := go_qr.EncodeText("https://example.org", go_qr.Low)
 	cornered, _ := go_qr.EncodeText(falseCorners, go_qr.Low)
 	huge := picture(image.NewGray(image.Rect(0, 0, 1, 1)))
-	copy(huge[16:], []byte{0, 0, 0xff, 0xff, 0, 0, 0xff, 0xff}) // so wide and high it says it is
+	copy(huge[16:], []byte{0, 0, 0xff, 0xff, 0, 0, 0xff, 0xff}) // the declared width and height
 	binary.BigEndian.PutUint32(huge[29:], crc32.ChecksumIEEE(huge[12:29]))
 	for says, file := range map[string][]byte{
 		"no invite code":                   picture(photo{side: 8, light: 255}.taken(cornered, 500, 500)),
@@ -176,8 +176,7 @@ func TestPictureWithoutAnInvite(t *testing.T) {
 	}
 }
 
-// TestPictureOfCorners: a picture that is full of corners of codes takes no longer than others. Compared with each other,
-// these would take hours.
+// TestPictureOfCorners: an image full of finder patterns is rejected. Comparing all of them would take hours.
 func TestPictureOfCorners(t *testing.T) {
 	full := image.NewGray(image.Rect(0, 0, 1600, 1600))
 	for i := range full.Pix {
@@ -195,7 +194,7 @@ func TestPictureOfCorners(t *testing.T) {
 	says(t, stand(t).shows("/join", file.Bytes(), http.StatusBadRequest), "no code was found in the picture")
 }
 
-// TestInviteAsALink: who opens a link to an invite sees what it is for, once, and nothing is done.
+// TestInviteAsALink: an invitation link fills in the join form once and submits nothing.
 func TestInviteAsALink(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	code, _ := invited(t, ana)
@@ -205,7 +204,7 @@ func TestInviteAsALink(t *testing.T) {
 	}
 	bo := stand(t)
 	says(t, bo.get(bo.window.TicketWith(i.Link())), "Join Willow Street", "Your name")
-	says(t, bo.get("/join"), "Join with a code")
+	says(t, bo.get("/join"), "Join a co-op")
 	resp, err := bo.browser.Get(bo.at + bo.window.TicketWith("coop:<script>alert(1)</script>"))
 	page := bo.read(resp, err, http.StatusBadRequest)
 	harmless(t, "a bad link", page)
