@@ -56,7 +56,7 @@ func awaitMainText(t *testing.T, ctx context.Context, texts ...string) {
 func refuseJoinRequest(t *testing.T, ctx context.Context) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
-	a := openInBrowser(t, ctx, ana)
+	a := signIn(t, ctx, ana)
 	code := value(t, a.post("/invites", "uses", "9"), "code")
 	var applicant *nodetest.House
 	for _, page := range []string{"/people", "/invites", "/", "/sync/stick"} {
@@ -72,7 +72,7 @@ func refuseJoinRequest(t *testing.T, ctx context.Context) {
 	if n := ana.See().State.People.Members.Len(); n != 1 {
 		t.Errorf("the co-op has %d people, want 1", n)
 	}
-	openInBrowser(t, ctx, applicant)
+	signIn(t, ctx, applicant)
 	awaitMainText(t, ctx, "Your request was refused")
 }
 
@@ -180,7 +180,7 @@ func leftOwing(t *testing.T) (ana, former *nodetest.House, formerID string) {
 
 func formerMemberBalance(t *testing.T, ctx context.Context) {
 	ana, former, formerID := leftOwing(t)
-	run(t, ctx, chromedp.Navigate(openInBrowser(t, ctx, ana).at+"/people/"+formerID))
+	run(t, ctx, chromedp.Navigate(signIn(t, ctx, ana).at+"/people/"+formerID))
 	awaitMainText(t, ctx, "Final balance", "−3 h 30 min", "Bo still owes this amount.")
 	if evaluate[bool](t, ctx, `[...document.querySelectorAll('main .box, main ul')].some(e => !e.innerText.trim())`) {
 		t.Error("the page has an empty box or list")
@@ -188,7 +188,7 @@ func formerMemberBalance(t *testing.T, ctx context.Context) {
 	pressLabelled(t, ctx, "View final statement")
 	awaitMainText(t, ctx, "Fence")
 
-	openInBrowser(t, ctx, former)
+	signIn(t, ctx, former)
 	awaitMainText(t, ctx, "You have left Willow Street", "You owe the co-op 3 h 30 min.")
 	pressLabelled(t, ctx, "statement")
 	awaitMainText(t, ctx, "Fence")
@@ -197,7 +197,7 @@ func formerMemberBalance(t *testing.T, ctx context.Context) {
 func invitationPageIsLive(t *testing.T, ctx context.Context) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana")
-	run(t, ctx, chromedp.Navigate(openInBrowser(t, ctx, ana).at+"/invites"), chromedp.SetValue(chromedp.CSS("#uses"), "2"))
+	run(t, ctx, chromedp.Navigate(signIn(t, ctx, ana).at+"/invites"), chromedp.SetValue(chromedp.CSS("#uses"), "2"))
 	pressLabelled(t, ctx, "Create invitation")
 	awaitMainText(t, ctx, "Invitation for 2 people")
 	const shownCode = `document.querySelector('#invitation [name=code]').value`
@@ -227,7 +227,7 @@ func invitationPageIsLive(t *testing.T, ctx context.Context) {
 func guestRights(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	bo := others[0]
-	b := openInBrowser(t, ctx, bo)
+	b := signIn(t, ctx, bo)
 	visit := func(page string, texts ...string) {
 		t.Helper()
 		run(t, ctx, chromedp.Navigate(b.at+page))
@@ -238,7 +238,7 @@ func guestRights(t *testing.T, ctx context.Context) {
 	for _, page := range []string{"/people", "/invites"} {
 		visit(page, spend, "start with a credit limit of 50 h")
 	}
-	says(t, stand(t).post("/join", "do", "look", "code", ana.Code(1)), spend)
+	says(t, stand(t).post("/join", "do", "look", "code", ana.Code(0)), spend)
 
 	nodetest.Decide([]string{"credit-limit:Bo,5 hour", "bylaw:credit-limit/hour,0", "bylaw:credit-limit/euro,0"}, ana)
 	nodetest.AwaitSame(ana, bo)
@@ -252,7 +252,7 @@ func TestNameSuggestion(t *testing.T) {
 	jo := newBeginner(t, street, ana)
 	for _, page := range []string{
 		jo.posted("/found", http.StatusBadRequest, "name", "Choir", "unit", "hour", "as", "Smith, Jo"),
-		jo.posted("/join", http.StatusBadRequest, "code", ana.Code(1), "as", "Smith, Jo"),
+		jo.posted("/join", http.StatusBadRequest, "code", ana.Code(0), "as", "Smith, Jo"),
 	} {
 		says(t, page, "cannot contain a comma", "Jo Smith")
 		if !strings.Contains(page, `<a id="wrong-0" href="#as">`) {
@@ -264,7 +264,7 @@ func TestNameSuggestion(t *testing.T) {
 // TestJoinWithPastedMessage: the code is found inside a quoted, wrapped message, in both steps of the form.
 func TestJoinWithPastedMessage(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
-	code := ana.Code(1)
+	code := ana.Code(0)
 	message := "Hi Jo, here it is:\n> \"" + code[:70] + "\n> " + code[70:] + "\".\nSee you on Friday"
 	jo := newBeginner(t, street, ana)
 	if got := value(t, jo.post("/join", "do", "look", "code", message), "code"); got != code {

@@ -4,8 +4,6 @@ import (
 	"context"
 	"testing"
 
-	"github.com/chromedp/chromedp"
-
 	"coop/node/nodetest"
 )
 
@@ -18,18 +16,10 @@ func peoplePages(t *testing.T, ctx context.Context) {
 	})
 
 	_, _, others := nodetest.Willow(t, false, "Bo")
-	guest := openInBrowser(t, ctx, others[0])
+	guest := signIn(t, ctx, others[0])
 	looks(t, ctx, guest, map[string]string{"invites-guest": "/invites", "people-guests": "/people"})
 
 	ana, former, formerID := leftOwing(t)
-	looks(t, ctx, openInBrowser(t, ctx, ana), map[string]string{"person-former": "/people/" + formerID})
-	looks(t, ctx, openInBrowser(t, ctx, former), map[string]string{"wait-former": "/wait"})
-}
-
-// openInBrowser serves a house's pages and opens them in the browser.
-func openInBrowser(t *testing.T, ctx context.Context, h *nodetest.House) *person {
-	t.Helper()
-	p := sit(t, h)
-	run(t, ctx, chromedp.Navigate(p.at+p.window.Ticket()))
-	return p
+	looks(t, ctx, signIn(t, ctx, ana), map[string]string{"person-former": "/people/" + formerID})
+	looks(t, ctx, signIn(t, ctx, former), map[string]string{"wait-former": "/wait"})
 }

@@ -415,7 +415,7 @@ func troublePages(t *testing.T, ctx context.Context) {
 func TestOnlyWorkingInvitationForms(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
-	ana.Code(1)
+	ana.Code(0)
 	nodetest.AwaitSame(ana, bo)
 	b := sit(t, bo)
 	page := b.get("/invites")

@@ -16,7 +16,7 @@ func paper(_ *api.View, r *visit) (shown, error) {
 	if err != nil {
 		return shown{to: "/"}, nil // the phrase is no longer on this computer
 	}
-	return shown{file: "words", title: "Recovery phrase", data: strings.Fields(words.String())}, nil
+	return shown{file: "words", title: "Your recovery phrase", data: strings.Fields(words.String())}, nil
 }
 
 // paperCheck asks for some words of the phrase, so that no one deletes it without having a copy.
@@ -34,7 +34,7 @@ func paperCheck(_ *api.View, r *visit) (shown, error) {
 			asked[n] = r.PostForm["word"][i]
 		}
 	}
-	return shown{file: "words-check", title: "Recovery phrase", data: asked}, nil
+	return shown{file: "words-check", title: "Your recovery phrase", data: asked}, nil
 }
 
 // forgetWords deletes the recovery phrase from this computer if the user's answers are right.

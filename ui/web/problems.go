@@ -17,7 +17,7 @@ type problemsPage struct {
 
 func showProblems(v *api.View, r *visit) (shown, error) {
 	reports, err := api.TroubleL.Answer(v, api.Nothing{})
-	r.seeTrouble(reports.Costly)
+	r.seeTrouble(reports.Attention)
 	d := problemsPage{Peers: reports.Peers}
 	for _, report := range reports.Troubles {
 		if report.Harmless {
@@ -34,11 +34,11 @@ func showProblem(v *api.View, r *visit) (shown, error) {
 	return shown{file: "trouble", title: "Problems", data: d, live: "trouble"}, err
 }
 
-// troubleCookie names the cookie that counts the costly problems that this browser has shown. Every page warns of
+// troubleCookie names the cookie that counts the serious problems that this browser has shown. Every page warns of
 // further ones until the user opens the list.
 func (s *Server) troubleCookie() string { return s.cookie() + "-trouble" }
 
-// seenTrouble returns the number of costly problems that this browser has shown.
+// seenTrouble returns the number of serious problems that this browser has shown.
 func (v *visit) seenTrouble() int {
 	c, err := v.Cookie(v.s.troubleCookie())
 	if err != nil {
@@ -48,7 +48,7 @@ func (v *visit) seenTrouble() int {
 	return n
 }
 
-// seeTrouble records that this browser has shown n costly problems.
+// seeTrouble records that this browser has shown n serious problems.
 func (v *visit) seeTrouble(n int) {
 	http.SetCookie(v.w, &http.Cookie{Name: v.s.troubleCookie(), Value: strconv.Itoa(n), Path: "/",
 		MaxAge: int(cookieLasts.Seconds()), HttpOnly: true, SameSite: http.SameSiteStrictMode})

@@ -163,12 +163,12 @@ func TestPictureWithoutAnInvite(t *testing.T) {
 	copy(huge[16:], []byte{0, 0, 0xff, 0xff, 0, 0, 0xff, 0xff}) // the declared width and height
 	binary.BigEndian.PutUint32(huge[29:], crc32.ChecksumIEEE(huge[12:29]))
 	for says, file := range map[string][]byte{
-		"no invite code":                   picture(photo{side: 8, light: 255}.taken(cornered, 500, 500)),
-		"no code was found in the picture": picture(image.NewGray(image.Rect(0, 0, 300, 200))),
-		"it is no picture":                 []byte("no picture"),
-		"this is no invite code":           picture(photo{side: 8, light: 255}.taken(other, 400, 400)),
-		"million in all":                   huge,
-		"has more than 15 MB":              make([]byte, 16<<20),
+		"not an invitation code":              picture(photo{side: 8, light: 255}.taken(cornered, 500, 500)),
+		"no QR code was found in the picture": picture(image.NewGray(image.Rect(0, 0, 300, 200))),
+		"the file is not a picture":           []byte("no picture"),
+		"that is not an invitation code":      picture(photo{side: 8, light: 255}.taken(other, 400, 400)),
+		"megapixels":                          huge,
+		"larger than 15 MB":                   make([]byte, 16<<20),
 	} {
 		if page := bo.shows("/join", file, http.StatusBadRequest); !strings.Contains(seen(page), says) {
 			t.Errorf("it does not say %q: %s", says, seen(page))
@@ -191,7 +191,7 @@ func TestPictureOfCorners(t *testing.T) {
 	if err := png.Encode(&file, full); err != nil {
 		t.Fatal(err)
 	}
-	says(t, stand(t).shows("/join", file.Bytes(), http.StatusBadRequest), "no code was found in the picture")
+	says(t, stand(t).shows("/join", file.Bytes(), http.StatusBadRequest), "no QR code was found in the picture")
 }
 
 // TestInviteAsALink: an invitation link fills in the join form once and submits nothing.
@@ -208,5 +208,5 @@ func TestInviteAsALink(t *testing.T) {
 	resp, err := bo.browser.Get(bo.at + bo.window.TicketWith("coop:<script>alert(1)</script>"))
 	page := bo.read(resp, err, http.StatusBadRequest)
 	harmless(t, "a bad link", page)
-	says(t, page, "this is no invite code")
+	says(t, page, "that is not an invitation code")
 }

@@ -26,7 +26,7 @@ func firstPages(t *testing.T, ctx context.Context) {
 		t.Fatal(err)
 	}
 	looks(t, ctx, p, map[string]string{"join-name": "/join with do=look&code=" + invite.Code,
-		"join-device": "/join with do=look&code=" + ana.DeviceCode(0),
+		"join-device":   "/join with do=look&code=" + ana.DeviceCode(0),
 		"join-recovery": "/join with do=look&code=" + ana.RecoveryCode("Ana")})
 	bo := nodetest.Join(t, street, invite.Code, "Bo")
 	street.Meet(ana, bo)
