@@ -63,7 +63,8 @@ func (c invitationCode) Grouped() string {
 }
 
 func showInvitations(v *api.View, r *visit) (out shown, err error) {
-	d := invitationsPage{DefaultDays: int(v.State.People.Bylaws.Number(member.InviteDays)), MemberCredit: memberCredit(v)}
+	days := v.State.People.Bylaws.Number(member.InviteDays)
+	d := invitationsPage{DefaultDays: int(days), MemberCredit: memberCredit(v)}
 	if text := r.typed("code"); text != "" {
 		code, err := r.readInvitation(v, text)
 		if err != nil {

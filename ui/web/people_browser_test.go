@@ -240,7 +240,7 @@ func guestRights(t *testing.T, ctx context.Context) {
 	}
 	says(t, stand(t).post("/join", "do", "look", "code", ana.Code(0)), spend)
 
-	nodetest.Decide([]string{"credit-limit:Bo,5 hour", "bylaw:credit-limit/hour,0", "bylaw:credit-limit/euro,0"}, ana)
+	nodetest.Decide([]string{"credit-limit:Bo,5 hour", "bylaw:credit-limit/hour=0", "bylaw:credit-limit/euro=0"}, ana)
 	nodetest.AwaitSame(ana, bo)
 	visit("/people/"+id(bo), "Credit limit: 5 h")
 	visit("/people", "they start without credit too")
