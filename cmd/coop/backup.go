@@ -30,7 +30,7 @@ so you can run it on a schedule. Keep the file on another disk.`,
 }
 
 func (t *terminal) createBackup(ctx context.Context, file string) error {
-	path, err := filepath.Abs(file) // the node may run in another folder
+	path, err := filepath.Abs(file) // the node may have a different working directory
 	if err != nil {
 		return err
 	}
@@ -77,7 +77,7 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 	return c
 }
 
-// openBackup opens a file that somebody says is a backup.
+// openBackup calls read with the open file. A file that cannot be opened is a usage error.
 func (t *terminal) openBackup(path string, read func(*os.File) error) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -87,7 +87,8 @@ func (t *terminal) openBackup(path string, read func(*os.File) error) error {
 	return read(f)
 }
 
-// backupWords returns the words that are typed, or those of this home, if it has them.
+// backupWords returns the recovery phrase for opening a backup. Without a file it uses the phrase in the data folder,
+// which it reports in here, and prompts only if there is none.
 func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
 	if file == "" {
 		if out, err := ask(t, ctx, api.WordsR, api.Nothing{}); err == nil {
@@ -106,7 +107,7 @@ func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Ph
 	return phrase, false, err
 }
 
-// backup says what is in one.
+// backup prints a backup's owner, date and contents.
 func (t *terminal) backup(b api.BackupA) {
 	fmt.Fprintln(t.out, line(b.Name))
 	t.fields("owner", b.Person, "created", t.when(b.Time), "device", b.Computer, "contents", t.backupContents(b),
@@ -161,7 +162,7 @@ func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device 
 	})
 }
 
-// refill puts a backup into this home.
+// refill restores a backup into the data folder, which must be empty.
 func (t *terminal) refill(ctx context.Context, f *os.File, words, device string) (held backup.Held, err error) {
 	dir, err := t.homeDir()
 	if err != nil {
@@ -173,7 +174,7 @@ func (t *terminal) refill(ctx context.Context, f *os.File, words, device string)
 	}
 	defer home.Close()
 	if !home.Empty() {
-		return held, home.Taken() // before somebody types 24 words
+		return held, home.Taken() // fail before the user types the recovery phrase
 	}
 	if words == "" {
 		words = "-"

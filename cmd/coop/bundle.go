@@ -54,8 +54,8 @@ To join without a network, run "coop join - --as NAME --wait 0s" first.`,
 	return c
 }
 
-// passphraseFlag is a word that opens a file, asked for or read from standard input: on the command line all
-// users of this computer could see it.
+// passphraseFlag adds --passphrase. The flag takes no value, because other users of the computer can see a command
+// line.
 func passphraseFlag(c *cobra.Command, asked *bool) {
 	c.Flags().BoolVar(asked, "passphrase", false,
 		"use a passphrase instead of device keys (prompts, or reads a line of standard input)")
@@ -121,7 +121,7 @@ func (t *terminal) writeBundle(ctx context.Context, q api.BundleQ, path string) 
 	})
 }
 
-// wroteBundle answers a command that wrote a bundle.
+// wroteBundle is the JSON response for a sync file that was written.
 type wroteBundle struct {
 	File    string `json:"file"`
 	Records int    `json:"records"`
@@ -150,16 +150,16 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 	return c
 }
 
-// readFile is what came of the bundle in a file.
+// readFile is the result of importing one sync file.
 type readFile struct {
 	File string `json:"file"`
 	api.ReadBundleA
-	Error *api.Error `json:"error,omitempty"` // nothing could come of it
+	Error *api.Error `json:"error,omitempty"` // set if nothing could be imported
 }
 
 func (t *terminal) readBundles(ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) error {
 	all := t.readAll(ctx, c, q, paths)
-	var first *api.Error // why one was not read whole; the others are said before
+	var first *api.Error // the error to return; later ones are printed as warnings
 	err := t.answer(map[string][]readFile{"bundles": all}, func() {
 		for _, f := range all {
 			t.cameOf(f, q.Look)
@@ -180,7 +180,7 @@ func (t *terminal) readBundles(ctx context.Context, c *api.Client, q api.ReadBun
 	return err
 }
 
-// failed says why a file was not read to its end; nil if it was.
+// failed returns why the file was not imported completely, or nil if it was.
 func (f readFile) failed() *api.Error {
 	if f.Broken != nil {
 		return &api.Error{Status: cmp.Or(words.English.Says[f.Broken.Code].Status, words.Refused), Said: *f.Broken}
@@ -188,7 +188,7 @@ func (f readFile) failed() *api.Error {
 	return f.Error
 }
 
-// readAll reads bundles. One that goes on from another is read again after it: they may be named in any order.
+// readAll imports sync files in any order. It retries a file with missing dependencies until no retry adds a record.
 func (t *terminal) readAll(ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) []readFile {
 	all := make([]readFile, len(paths))
 	for i, path := range paths {
@@ -209,7 +209,7 @@ func (t *terminal) readAll(ctx context.Context, c *api.Client, q api.ReadBundleQ
 	return all
 }
 
-// bundleGap is the code of a bundle that goes on from what is not here.
+// bundleGap is the error code for a sync file that depends on records that the node does not have.
 const bundleGap = "bundle/gap"
 
 func (t *terminal) readOne(ctx context.Context, c *api.Client, q api.ReadBundleQ, path string) (out readFile) {
@@ -231,7 +231,7 @@ func (t *terminal) readOne(ctx context.Context, c *api.Client, q api.ReadBundleQ
 	return out
 }
 
-// cameOf says what came of one file.
+// cameOf reports what was imported from one file, or what would be if look is set.
 func (t *terminal) cameOf(f readFile, look bool) {
 	if f.Error != nil {
 		return
@@ -250,15 +250,15 @@ func (t *terminal) cameOf(f readFile, look bool) {
 	}
 }
 
-// howFar counts the bytes of a long file, and now and then says how many there were.
+// howFar is an [io.Writer] that counts bytes and reports the count periodically.
 type howFar struct {
 	t     *terminal
-	size  int64 // of the whole; 0: unknown
+	size  int64 // the expected total, or 0 if it is unknown
 	bytes int64
 	next  time.Time
 }
 
-// progressEvery is how often somebody who waits hears how far it is.
+// progressEvery is the time between progress reports.
 const progressEvery = 2 * time.Second
 
 func (t *terminal) progress(size int64) *howFar {

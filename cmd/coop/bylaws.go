@@ -63,8 +63,8 @@ func (t *terminal) bylawValue(value, measure string) string {
 	return t.amount(value, measure)
 }
 
-// decided names the decision by which something came, with its title and what it waits for; where
-// it came by none, the act.
+// decided returns the ID and title of a decision, and what its confirmation is waiting for. If d is nil, it returns
+// only the ID of the record act.
 func (t *terminal) decided(d *api.Decision, act string) (id, title string, waits *api.Said) {
 	if d == nil {
 		return t.id(act), "", nil

@@ -12,7 +12,7 @@ import (
 	"coop/ui/api"
 )
 
-// comments prints those on a listing or a proposal.
+// comments prints the comments on a listing or a proposal, and says how many more there are.
 func (t *terminal) comments(about record.ID, cs []api.Comment, more int) {
 	for _, c := range cs {
 		fmt.Fprintln(t.out)
@@ -113,7 +113,7 @@ func commentShowCmd(t *terminal) *cobra.Command {
 	}
 }
 
-// hidden says who hid something, when and why; "" where nobody did.
+// hidden describes who hid something, when and why. It returns "" if h is nil.
 func (t *terminal) hidden(h *api.Hidden) string {
 	switch {
 	case h == nil:

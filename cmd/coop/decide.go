@@ -95,7 +95,7 @@ func (t *terminal) effectsHelp() string {
 	return strings.Join(lines, "\n")
 }
 
-// voteOnIt is what to do about a proposal that was just opened.
+// voteOnIt is the next step after opening a proposal.
 const voteOnIt = "cast your vote: coop vote ID yes|no|abstain"
 
 func proposalDraftCmd(t *terminal) *cobra.Command {
@@ -164,7 +164,7 @@ running. To cancel your own proposal, use "coop proposal withdraw".`,
 	}
 }
 
-// proposals are those of the co-op, with the drafts of others to come.
+// proposals is the JSON response of "proposal list".
 type proposals struct {
 	Proposals []api.Proposal `json:"proposals"`
 	Drafts    []api.Draft    `json:"drafts"`
@@ -395,11 +395,12 @@ You can change your vote while the proposal is open.`,
 	return c
 }
 
-// option returns what somebody votes who types it in any language of the window, or its first letter in English.
+// option maps a vote typed in any supported language, or its first letter in English, to the API's value. It returns
+// other input unchanged, for the node to reject.
 func option(typed string) string {
 	for said, option := range map[string]string{"Yes": "yes", "No": "no", "Abstain": "abstain"} {
 		for _, l := range words.Languages() {
-			own := strings.ReplaceAll(l.Sentence(said), "\u00ad", "") // where it may be parted
+			own := strings.ReplaceAll(l.Sentence(said), "\u00ad", "") // drop soft hyphens
 			if listing.Fold(typed) == listing.Fold(own) || strings.EqualFold(typed, option[:1]) {
 				return option
 			}
@@ -421,7 +422,7 @@ func (t *terminal) vote(ctx context.Context, w wish.Vote) error {
 	})
 }
 
-// afterVote says how a proposal stands that was just voted on.
+// afterVote prints a proposal's count after the user's vote, and warns if the vote may not count.
 func (t *terminal) afterVote(ctx context.Context, c *api.Client, id string) error {
 	p, err := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: id})
 	if err != nil {

@@ -37,7 +37,8 @@ func (t *terminal) checked(out api.DoctorA) {
 	}
 }
 
-// automergeCommand is how the program calls itself, to run Automerge where its end hurts nobody.
+// automergeCommand is the hidden command with which a node runs Automerge in a child process, so that a crash there
+// does not stop the node.
 const automergeCommand = "automerge"
 
 func automergeCmd() *cobra.Command {

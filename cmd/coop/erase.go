@@ -22,7 +22,7 @@ Erasing someone else's content requires a proposal. Proposals themselves cannot 
 coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 		RunE: func(c *cobra.Command, a []string) error {
 			e, err := ask(t, c.Context(), api.ErasureR, api.IDQ{ID: a[0]})
-			if err == nil && e.Mine && e.By == nil { // else the wish is refused, and says why
+			if err == nil && e.Mine && e.By == nil { // otherwise the node refuses, with its own reason
 				err = t.agreeToErase(e, yes)
 			}
 			if err != nil {

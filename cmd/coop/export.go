@@ -131,7 +131,7 @@ func draftOf(l api.Listing) listing.Draft {
 	return d
 }
 
-// export writes what was asked for to a new file, or to standard output.
+// export writes b to a new file, or to standard output if path is "-".
 func (t *terminal) export(path string, b []byte) error {
 	if path == "-" {
 		_, err := plain(t.out).Write(b)
@@ -143,8 +143,7 @@ func (t *terminal) export(path string, b []byte) error {
 	return t.answer(map[string]string{"file": path}, func() { t.note("✓ saved to %s", path) })
 }
 
-// writeNew writes a file that must not exist: what a person has is never
-// replaced.
+// writeNew writes b to a new file. It never overwrites an existing one.
 func writeNew(path string, b []byte) error {
 	return makeNew(path, func(to io.Writer) error {
 		_, err := to.Write(b)
@@ -152,7 +151,7 @@ func writeNew(path string, b []byte) error {
 	})
 }
 
-// makeNew is writeNew for what is written piece by piece.
+// makeNew is like [writeNew] for streamed content. It removes the file if writing fails.
 func makeNew(path string, write func(io.Writer) error) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrExist) {
@@ -162,7 +161,7 @@ func makeNew(path string, write func(io.Writer) error) error {
 		return err
 	}
 	if err = write(f); err == nil {
-		err = f.Sync() // it may be on a stick that is pulled out as soon as this is said to be done
+		err = f.Sync() // the user may unplug the drive as soon as the command ends
 	}
 	if closed := f.Close(); err == nil {
 		err = closed
@@ -215,7 +214,8 @@ func (t *terminal) describeTellers(tellers []api.Who, mayLie int) string {
 	return t.tr("%s. The result holds if at most %d of them are dishonest", names(tellers), mayLie)
 }
 
-// forkedBy names computers, and of who has several how many they are: so nobody fills a screen.
+// forkedDevices lists devices that equivocated. Several devices of one person are given as a count, so that no one
+// can flood the output.
 func (t *terminal) forkedDevices(all []api.Seat) string {
 	var out []string
 	of := map[record.ID]int{}
@@ -224,7 +224,7 @@ func (t *terminal) forkedDevices(all []api.Seat) string {
 	}
 	for _, one := range all {
 		switch n := of[one.Member.ID]; n {
-		case 0: // said before
+		case 0: // already listed
 		case 1:
 			out = append(out, one.Member.Name+"/"+one.Device)
 		default:

@@ -19,7 +19,7 @@ import (
 	"coop/ui/api"
 )
 
-// evidenceFile has the signed records of an export.
+// evidenceFile is the name of the audit file in a full export.
 const evidenceFile = "evidence"
 
 func exportAllCmd(t *terminal) *cobra.Command {
@@ -45,7 +45,7 @@ For a consistent snapshot, run "coop down" first.
 				}
 				e := exporting{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, done: map[record.ID]bool{}}
 				if e.all(); e.err != nil {
-					_ = os.RemoveAll(a[0]) // a part must not pass for the whole
+					_ = os.RemoveAll(a[0]) // a partial export must not be mistaken for a complete one
 					return e.err
 				}
 				return t.answer(e, func() { t.exported(e) })
@@ -66,20 +66,20 @@ func (t *terminal) exported(e exporting) {
 	}
 }
 
-// exporting writes a folder. After its first error it does nothing.
+// exporting writes a full export and is also its JSON response. After the first error its methods do nothing.
 type exporting struct {
 	Folder string   `json:"folder"`
-	Lacks  []string `json:"lacks"` // photos that are elsewhere, and documents that Automerge did not build
+	Lacks  []string `json:"lacks"` // photos that are not on this computer, and documents that could not be built
 
 	ctx      context.Context
 	client   *api.Client
-	done     map[record.ID]bool // photos: several listings may name one
+	done     map[record.ID]bool // photos already handled, since listings can share one
 	comments []api.Comment
 	err      error
 }
 
 func (e *exporting) all() {
-	e.file(evidenceFile, one(e, api.EvidenceR, api.EvidenceQ{}).Evidence) // first, for the lock may refuse it
+	e.file(evidenceFile, one(e, api.EvidenceR, api.EvidenceQ{}).Evidence) // first, because it fails if the keys are locked
 	e.people()
 	writeRows(e, "bylaws", one(e, api.BylawsR, api.Nothing{}).Clauses)
 	writeRows(e, "balances", every(e, api.AccountsR, api.AccountQ{}).Balances)
@@ -110,7 +110,7 @@ func (e *exporting) payments() {
 	writeRows(e, "payments", all)
 	rows := [][]string{{"time", "from", "to", "amount", "unit", "note", "status", "final", "id", "from_id", "to_id"}}
 	for _, p := range all {
-		if !p.Asked { // a request that was paid would count twice in a sum
+		if !p.Asked { // a paid request would be counted twice in a sum
 			rows = append(rows, []string{p.Time.Format(time.RFC3339), p.From.Name, p.To.Name, p.Amount, p.Unit, p.Note,
 				p.Status, strconv.FormatBool(p.Minuted), p.ID.String(), p.From.ID.String(), p.To.ID.String()})
 		}
@@ -118,14 +118,14 @@ func (e *exporting) payments() {
 	e.table("payments.csv", rows)
 }
 
-// table writes a CSV file in which no spreadsheet runs what people wrote.
+// table writes a CSV file. It escapes cells that a spreadsheet would evaluate as formulas.
 func (e *exporting) table(name string, rows [][]string) {
 	for _, row := range rows {
 		for i := range row {
 			row[i] = listing.Guard(row[i])
 		}
 	}
-	rows[0][0] = "\ufeff" + rows[0][0] // without that mark Excel does not read UTF-8
+	rows[0][0] = "\ufeff" + rows[0][0] // Excel needs the byte order mark to detect UTF-8
 	e.write(name, func(to io.Writer) error { return csv.NewWriter(to).WriteAll(rows) })
 }
 
@@ -179,7 +179,8 @@ func (e *exporting) photo(id record.ID) {
 	}
 }
 
-// ifThere writes a file, or notes that it lacks: no member's document keeps another from leaving with the rest.
+// ifThere writes a file, or records it as missing if err is set. One member's broken document must not prevent
+// another member from exporting everything else.
 func (e *exporting) ifThere(name string, b []byte, err error) {
 	if err != nil {
 		e.Lacks = append(e.Lacks, name)

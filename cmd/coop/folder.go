@@ -13,11 +13,11 @@ import (
 	"coop/ui/api"
 )
 
-// A folder that is carried has one file of each computer: see api.BundleName. Each writes its own alone, and as a
-// whole, so there is nothing that two could spoil for each other. A file says what its writer has; from all of them
-// follows what one of the others lacks.
+// A sync folder holds one file per device, named by [api.BundleName]. A device writes only its own file and replaces
+// it atomically, so devices cannot corrupt each other's data. Each file states which records its writer has, from
+// which the next writer works out what the others are missing.
 
-// syncedFolder answers a command that exchanged news by a folder.
+// syncedFolder is the JSON response of "bundle sync".
 type syncedFolder struct {
 	Read  []readFile  `json:"read"`
 	Wrote wroteBundle `json:"wrote"`
@@ -34,7 +34,7 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 		return err
 	}
 	out := syncedFolder{Read: t.readAll(ctx, c, api.ReadBundleQ{}, others)}
-	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // who is in may be news
+	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // the import may have added devices
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 	for _, f := range out.Read {
 		wrote := func(s api.Seat) bool { return api.BundleName(now.Coop, s.Key) == filepath.Base(f.File) }
 		if slices.ContainsFunc(now.Others, wrote) {
-			q.Have = append(q.Have, f.Holds) // of one that cannot be read: that it has nothing
+			q.Have = append(q.Have, f.Holds) // empty for an unreadable file, so its device gets everything
 		}
 	}
 	if out.Wrote, err = t.leaveBundle(ctx, c, q, own); err != nil {
@@ -51,7 +51,7 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 	return t.answer(out, func() { t.syncedFolder(before, now, out) })
 }
 
-// syncedFolder says what the stick brought and takes along.
+// syncedFolder reports what was imported, who has joined and what was saved for others.
 func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 	for _, f := range out.Read {
 		t.cameOf(f, false)
@@ -75,8 +75,7 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 	t.note("✓ saved for other devices: %s", t.countRecords(out.Wrote.Records))
 }
 
-// othersIn returns the files that other computers of a co-op left in a folder, and removes what this one did not
-// finish there.
+// othersIn returns the sync files of the co-op's other devices in dir. It deletes this device's unfinished files.
 func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
@@ -87,7 +86,7 @@ func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 		switch {
 		case strings.HasPrefix(f.Name(), files.Unfinished(own)):
 			_ = os.Remove(path)
-		case !f.Type().IsRegular(): // to read a pipe could take for ever
+		case !f.Type().IsRegular(): // reading a named pipe could block forever
 		case path != own && api.IsBundleOf(coop, f.Name()):
 			others = append(others, path)
 		}
@@ -95,7 +94,7 @@ func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	return others, nil
 }
 
-// leaveBundle writes the bundle of this computer anew.
+// leaveBundle replaces this device's sync file.
 func (t *terminal) leaveBundle(
 	ctx context.Context, c *api.Client, q api.BundleQ, path string,
 ) (out wroteBundle, err error) {
@@ -109,16 +108,17 @@ func (t *terminal) leaveBundle(
 	return out, err
 }
 
-// replaceWhole writes a file that is handed on: who pulls out the stick meanwhile has the old one or the new one.
+// replaceWhole replaces a file atomically, so that an unplugged drive holds either the old or the new version. It
+// calls write only if the file can be created.
 func replaceWhole(path string, write func(io.Writer) error) error {
 	begun := false
-	err := files.Replace(path, 0o644, func(to io.Writer) error { // another user reads it on another computer
+	err := files.Replace(path, 0o644, func(to io.Writer) error { // must be readable by other users
 		begun = true
 		return write(to)
 	})
 	if !begun {
 		return usage("cannot write %s: %v", path, err)
 	}
-	_ = files.SyncDir(filepath.Dir(path)) // some sticks cannot; then the old file may still be there
+	_ = files.SyncDir(filepath.Dir(path)) // unsupported on some drives, which may then keep the old version
 	return err
 }

@@ -39,7 +39,7 @@ an edit with --at to see that version, or with --since to see what has changed s
 	return c
 }
 
-// written prints a text, or who wrote which words of it, or what is different in it.
+// written prints a version of a document, or its authorship if words is set, or its changes if since is set.
 func (t *terminal) written(a api.TextA, words, since bool) {
 	switch {
 	case words:
@@ -64,8 +64,7 @@ func (t *terminal) written(a api.TextA, words, since bool) {
 	}
 }
 
-// history prints a row for each change, and on a terminal, where a row has no room for texts, some
-// lines for each edit.
+// history prints one row per change. On a terminal, where texts do not fit in a row, it prints a block per edit.
 func (t *terminal) history(edits []api.Revision) {
 	var rows [][]string
 	for _, e := range edits {
@@ -88,7 +87,7 @@ func (t *terminal) history(edits []api.Revision) {
 	}
 }
 
-// changed writes a change, of a text with what stands beside it.
+// changed formats a change as "old → new", with the surrounding text if there is any.
 func changed(c api.Change) string {
 	text := strings.TrimSpace(c.Was + " → " + c.Is)
 	if c.Before+c.After == "" {

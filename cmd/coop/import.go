@@ -14,14 +14,14 @@ import (
 	"coop/ui/api"
 )
 
-// importFlags say how a file of listings is taken.
+// importFlags holds the flags of "listing import".
 type importFlags struct {
 	api.ImportQ
-	columns []string // FIELD=COLUMN
+	columns []string // the values of --map, as FIELD=COLUMN
 	yes     bool
 }
 
-// readColumns reads what --map says.
+// readColumns parses the values of --map into f.Columns.
 func (f *importFlags) readColumns() error {
 	f.Columns = map[string]string{}
 	for _, typed := range f.columns {
@@ -85,8 +85,8 @@ already copied are skipped.`,
 	return c
 }
 
-// file reads a file, or standard input for "-"; of one that is larger than a price list
-// can be, enough that it is refused.
+// file reads a price list from a file, or from standard input if name is "-". It stops one byte past the size limit,
+// so that the node rejects an oversized file instead of importing part of it.
 func (t *terminal) file(name string) ([]byte, error) {
 	in := t.in
 	if name != "-" {
@@ -104,7 +104,7 @@ func (t *terminal) file(name string) ([]byte, error) {
 	return b, nil
 }
 
-// importFile shows what a file would change, and does it.
+// importFile imports a price list. It asks for confirmation if existing listings would change.
 func (t *terminal) importFile(ctx context.Context, f importFlags, fromInput bool) error {
 	look := f.ImportQ
 	look.Look = true
@@ -162,10 +162,10 @@ func (t *terminal) importSummary(out api.ImportA, closeGone bool) string {
 	return t.tr("%d new, %d changed, %d missing, %d unchanged", added, changed, missing, out.Same)
 }
 
-// titlesMost is how many titles of a kind a preview names.
+// titlesMost is how many titles or rows of each kind a preview lists.
 const titlesMost = 5
 
-// importPreview says what an import would do.
+// importPreview prints what an import would do.
 func (t *terminal) importPreview(out api.ImportA, closeGone bool) {
 	t.note("%s", t.importSummary(out, closeGone))
 	for _, list := range []struct {
@@ -186,7 +186,7 @@ func (t *terminal) importPreview(out api.ImportA, closeGone bool) {
 	t.importNotes(out)
 }
 
-// importNotes says how the file was read, where that is not a matter of course.
+// importNotes prints the guesses that were made in reading the file, and what was skipped.
 func (t *terminal) importNotes(out api.ImportA) {
 	if out.Shown != "" {
 		t.note("  detected the decimal separator (%s) from %s", t.word(out.Decimals), out.Shown)
@@ -210,7 +210,7 @@ func (t *terminal) importNotes(out api.ImportA) {
 	}
 }
 
-// importedIDs prints the ids of what was made, changed and closed, for programs.
+// importedIDs prints the IDs of the affected listings, unless a person is reading the output.
 func (t *terminal) importedIDs(ids []record.ID) {
 	if t.quiet || !t.tty {
 		for _, id := range ids {
@@ -219,7 +219,7 @@ func (t *terminal) importedIDs(ids []record.ID) {
 	}
 }
 
-// imported answers what brought listings from an old co-op.
+// imported prints the response of "listing import --from".
 func (t *terminal) imported(out api.Made) error {
 	return t.answer(out, func() {
 		t.importedIDs(out.IDs)

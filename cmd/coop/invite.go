@@ -55,7 +55,7 @@ func (t *terminal) invite(c *cobra.Command, q api.InviteQ, next string) error {
 	return t.code(c, q, next)
 }
 
-// code asks the node for a code and prints it.
+// code creates an invitation and prints its code, followed by the given instructions.
 func (t *terminal) code(c *cobra.Command, q api.InviteQ, next ...string) error {
 	out, err := ask(t, c.Context(), api.InviteR, q)
 	if err != nil {

@@ -32,14 +32,14 @@ records. If you no longer have that folder, use --old-words -.
 To rejoin after leaving, use a new invitation in the same data folder, or use --old-words -
 in an empty one. You get your name and account back.`
 
-// joining is what is typed to join.
+// joining holds the flags of "join".
 type joining struct {
 	network
 	in                    start.JoinAs
 	from, words, oldWords string
 	spareWords            string
-	wait                  time.Duration // 0: until interrupted
-	stays                 bool          // --wait 0s: only get ready
+	wait                  time.Duration // how long to wait for approval, or 0 for no limit
+	stays                 bool          // whether to prepare the request without sending it (--wait 0s)
 }
 
 func joinCmd(t *terminal) *cobra.Command {
@@ -111,7 +111,8 @@ func (t *terminal) join(ctx context.Context, j joining, code []string) error {
 	})
 }
 
-// readJoining reads what is asked for, or comes from files: the code first, then words.
+// readJoining reads the invitation code and then any recovery phrase, in the order in which they arrive on standard
+// input.
 func (t *terminal) readJoining(j *joining, code string) (err error) {
 	if j.in.Code, err = t.codeFrom(code); err != nil {
 		return err
@@ -178,7 +179,7 @@ func (t *terminal) verificationCode(code string) string {
 	return t.tr("%q. Read these four words aloud to the person who approves your request", code)
 }
 
-// awaitAdmission tells what a newcomer waits for until it is let in.
+// awaitAdmission reports progress until the device has joined. It gives up after wait, unless that is 0.
 func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 	var over <-chan time.Time
 	if wait > 0 {
@@ -209,13 +210,13 @@ func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 		case <-tick.C:
 		case <-over:
 			return failure(words.Pending, hint, "you have not joined yet: %s", told)
-		case <-s.stopped.Done():
+		case <-s.Context().Done():
 			return context.Canceled
 		}
 	}
 }
 
-// receiving says how much is still to come to a newcomer; "" if nothing is on its way.
+// receiving describes how many records are still to arrive. It returns "" if none are.
 func (t *terminal) receiving(s api.Status) string {
 	for _, p := range s.Peers {
 		if p.Receiving > 0 {
@@ -225,7 +226,8 @@ func (t *terminal) receiving(s api.Status) string {
 	return ""
 }
 
-// waitsFor says what happens to a newcomer now, the last that happened at the node if anything did; and what to do.
+// waitsFor describes the state of a join request, preferring the node's latest event. It returns a hint if the
+// request was refused.
 func (t *terminal) waitsFor(s api.Status) (waits, hint string) {
 	waits = cmp.Or(t.receiving(s), said(s.Waits),
 		t.tr("waiting for someone in the co-op to come online. You can leave this running"))

@@ -81,7 +81,7 @@ of the person who completed it. Pending payments are listed separately.`,
 	return c
 }
 
-// statement prints what moved an account, below a row with what it had before.
+// statement prints an opening balance, the transactions since then, and the pending payments.
 func (t *terminal) statement(s api.StatementA, from string) {
 	var rows [][]string
 	if !t.quiet {
@@ -106,14 +106,14 @@ func (t *terminal) statement(s api.StatementA, from string) {
 	}
 }
 
-// books are accounts with the payments that made them.
+// books is the JSON response of "ledger" and "ledger show".
 type books struct {
 	api.AccountsA
 	Budgets  []api.Budget  `json:"budgets"`
 	Payments []api.Payment `json:"payments"`
 }
 
-// showLedger shows the account of one person, or all.
+// showLedger prints one person's account, or all accounts if who is empty.
 func (t *terminal) showLedger(ctx context.Context, who string) error {
 	var out books
 	err := t.talk(ctx, func(ctx context.Context, c *api.Client) (err error) {
@@ -135,8 +135,7 @@ func (t *terminal) showLedger(ctx context.Context, who string) error {
 	return t.answer(out, func() { t.books(out) })
 }
 
-// books prints balances and payments; where only ids are wanted, those of the
-// payments.
+// books prints balances, budgets and payments. With --quiet it prints only the IDs of the payments.
 func (t *terminal) books(out books) {
 	if !t.quiet {
 		t.balances(out.Balances)
@@ -168,7 +167,7 @@ func (t *terminal) balances(all []api.Balance) {
 	t.table([]string{"ACCOUNT", "BALANCE", "CURRENCY", "RESERVED", "CREDIT LIMIT", "AVAILABLE", "CONFIRMED"}, rows)
 }
 
-// budgets prints what the treasury may pay, and what it has paid of it.
+// budgets prints the approved expenses and how much of each has been paid.
 func (t *terminal) budgets(all []api.Budget) {
 	var rows [][]string
 	for _, b := range all {
@@ -220,8 +219,8 @@ func (t *terminal) paymentStatus(p api.Payment) string {
 	return status
 }
 
-// waiting counts the rows of a list that are not final. Programs find in a cell of each what it
-// waits for; people are told once, below, for all wait for the same tellers.
+// waiting counts the unconfirmed rows of a table. A pipe gets the reason in a cell of each row. A terminal gets it
+// once, below the table, because all rows wait for the same tellers.
 type waiting struct {
 	rows  int
 	first string

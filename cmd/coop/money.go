@@ -31,7 +31,7 @@ func payCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// paymentFlags are common to pay and request.
+// paymentFlags adds the flags that "pay" and "request" share.
 func paymentFlags(c *cobra.Command, unit, about, note *string) {
 	unitFlag(c, unit)
 	c.Flags().StringVar(about, "for", "", "ID of the listing or proposal that the payment is for")
@@ -108,7 +108,7 @@ func requestCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// accepting is what is typed to accept payments: one, or all of a kind beforehand.
+// accepting holds the flags of "accept".
 type accepting struct {
 	always, byHand, rules bool
 	unit, note            string
@@ -157,7 +157,7 @@ func (t *terminal) acceptByHand(ctx context.Context, unit string) error {
 	return t.make(ctx, wish.AcceptByHand{Unit: unit}, did)
 }
 
-// showRules shows what is accepted by itself.
+// showRules prints the user's auto-accept rules.
 func (t *terminal) showRules(ctx context.Context) error {
 	out, err := ask(t, ctx, api.RulesR, api.Nothing{})
 	if err != nil {
@@ -179,7 +179,7 @@ func (t *terminal) showRules(ctx context.Context) error {
 	})
 }
 
-// accepted says whether a payment was taken or a request paid.
+// accepted describes the result of "accept", which either received a payment or paid a request.
 func (t *terminal) accepted(m api.Made) string {
 	return t.moved(m, func(p api.Payment) string {
 		if p.Pays != nil {
@@ -189,7 +189,7 @@ func (t *terminal) accepted(m api.Made) string {
 	})
 }
 
-// noted is what somebody wrote beside a payment, behind what is said of it.
+// noted formats a payment's note for the end of a sentence. It returns "" if there is none.
 func noted(note string) string {
 	if note == "" {
 		return ""

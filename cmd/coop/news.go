@@ -41,7 +41,7 @@ it, or "normal" for the default. These settings stay private on this computer.`,
 	return c
 }
 
-// noneOrTwo is the check of a command that shows something, or sets one thing to another.
+// noneOrTwo accepts either no arguments or exactly two.
 func noneOrTwo(c *cobra.Command, a []string) error {
 	if len(a) == 0 {
 		return nil

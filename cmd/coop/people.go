@@ -213,7 +213,7 @@ func memberWaitingCmd(t *terminal) *cobra.Command {
 func (t *terminal) newcomers(out api.NewcomersA) {
 	var rows [][]string
 	for _, n := range out.Newcomers {
-		if t.tty && !t.quiet { // the words must not be cut
+		if t.tty && !t.quiet { // a table could truncate the verification code
 			fmt.Fprintf(t.out, "%s (%s)\n", line(n.Name), line(n.Device))
 			t.fields("id", n.ID.Short(), "code", n.Words, "since", t.when(n.Seen), "details", n.Asks.Text,
 				"next", n.Asks.Hint)
@@ -276,7 +276,7 @@ revoke the invitation too.
 	}
 }
 
-// admit lets somebody in. Who is no sponsor only carries the card, and is told so.
+// admit approves a join request. If the user is not a membership admin, the node forwards the request instead.
 func (t *terminal) admit(ctx context.Context, w wish.Admit) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
 		m, err := c.Do(ctx, w)

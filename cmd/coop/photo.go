@@ -16,14 +16,14 @@ import (
 	"coop/ui/api"
 )
 
-// addPhotos adds the pictures of files, and returns the names of their photos behind others.
+// addPhotos stores picture files as photos, and returns names with the new photos' names appended.
 func (t *terminal) addPhotos(ctx context.Context, names, files []string) (*[]string, error) {
 	for _, path := range files {
 		f, err := os.Open(path)
 		if err != nil {
 			return nil, usage("%v", err)
 		}
-		b, err := io.ReadAll(io.LimitReader(f, node.PictureMost+1)) // one more is too large
+		b, err := io.ReadAll(io.LimitReader(f, node.PictureMost+1)) // the extra byte makes the node reject an oversized file
 		f.Close()
 		if err != nil {
 			return nil, usage("%v", err)
@@ -39,8 +39,8 @@ func (t *terminal) addPhotos(ctx context.Context, names, files []string) (*[]str
 	return &names, nil
 }
 
-// changePhotos returns the photos of a listing that stay, all unless some are named by their numbers, and new
-// ones behind them.
+// changePhotos returns a listing's new photos: the existing ones, or those selected by --keep-photos, followed by
+// the added files.
 func (t *terminal) changePhotos(c *cobra.Command, id, keep string, files []string) (*[]string, error) {
 	l, err := ask(t, c.Context(), api.ListingR, api.IDQ{ID: id})
 	if err != nil {
@@ -65,7 +65,7 @@ func (t *terminal) changePhotos(c *cobra.Command, id, keep string, files []strin
 	return t.addPhotos(c.Context(), names, files)
 }
 
-// photosOf says how large the photos of a listing are, and which are not on this computer.
+// photosOf lists the dimensions of a listing's photos, and marks those that are not on this computer.
 func (t *terminal) photosOf(l api.Listing) string {
 	var all []string
 	for _, p := range l.Photos {

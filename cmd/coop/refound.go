@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/internal/host"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
@@ -26,12 +27,12 @@ import (
 	"coop/ui/words"
 )
 
-// fromFlag names the home of the old co-op, from which somebody goes on.
+// fromFlag adds --from, which names the data folder of a predecessor co-op.
 func fromFlag(c *cobra.Command, from *string) {
 	c.Flags().StringVar(from, "from", "", "data folder of the previous co-op")
 }
 
-// readOld reads the co-op of another home of this computer.
+// readOld reads a predecessor co-op from its data folder. No node may be running on that folder.
 func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) {
 	if format0.IsFolder(dir) {
 		return start.ReadFormat0(dir)
@@ -51,7 +52,7 @@ func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) 
 	if home.Empty() {
 		return nil, failure(words.NotFound, "", "there is no co-op in %s", dir)
 	}
-	s, err := t.openStore(home, store.OpenFixed)
+	s, err := t.host().OpenStore(home)
 	if err != nil {
 		return nil, err
 	}
@@ -59,8 +60,8 @@ func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) 
 	return start.ReadOld(home, s, t.now())
 }
 
-// keptWords returns the 24 words somebody goes on with. Where the old home does not have them
-// they are typed.
+// keptWords returns the recovery phrase that the user keeps in the successor. It prompts for the phrase if the
+// predecessor's data folder no longer has it.
 func (t *terminal) keptWords(old *start.Old) (words string, err error) {
 	if !old.HasWords() {
 		if words, err = t.wordsFrom("-"); err != nil {
@@ -73,7 +74,7 @@ func (t *terminal) keptWords(old *start.Old) (words string, err error) {
 	return old.Words(words)
 }
 
-// refound founds the co-op that succeeds an old one, or shows what it would begin with.
+// refound creates the successor of the co-op in the data folder from. Unless yes is set, it only prints a preview.
 func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, yes bool) error {
 	if len(in.Units) > 0 {
 		return usage("--unit cannot be used with --from, because the new co-op keeps the previous currencies")
@@ -96,10 +97,10 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 		if old.Home != nil {
 			home.GuardLike(old.Home)
 		}
-		if err := start.Refound(home, first(s), old, in, words, t.now()); err != nil {
+		if err := start.Refound(home, host.AppendTo(s), old, in, words, t.now()); err != nil {
 			return "", err
 		}
-		return "", old.CarryInto(home, restoreTitle, t.now())
+		return "", old.CarryInto(home, host.RestoreTitle, t.now())
 	}, t.tr("created the new co-op. Your recovery phrase stays the same"))
 	if err != nil {
 		return err
@@ -118,8 +119,8 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 	return err
 }
 
-// enter fills the home of a newcomer with keys and a card, or gives one that waits another
-// code. Who comes from an old co-op keeps name and words.
+// enter creates the keys and the join request in an empty data folder, or gives an existing folder a new code. If
+// old is not nil, the user keeps the name and recovery phrase from that predecessor.
 func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
 	if old != nil {
 		in.As = cmp.Or(in.As, old.Me.Name)
@@ -136,14 +137,14 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 		}
 		words, err := start.Join(home, in, t.now())
 		if err == nil && old != nil {
-			_ = home.CallAnew() // else its folder tells it from the old one
-			err = old.CarryInto(home, restoreTitle, t.now())
+			_ = home.CallAnew() // on failure, lists tell the two co-ops apart by folder
+			err = old.CarryInto(home, host.RestoreTitle, t.now())
 		}
 		return words, err
 	}, t.tr("created your join request"))
 }
 
-// bring makes the person's listings of the old co-op anew in this one.
+// bring copies the user's open listings from a predecessor.
 func (t *terminal) bring(ctx context.Context, old *start.Old) (api.Made, error) {
 	w := wish.BringListings{Listings: []wish.Listing{}}
 	for _, d := range old.Drafts(t.now()) {
@@ -158,8 +159,8 @@ func (t *terminal) bring(ctx context.Context, old *start.Old) (api.Made, error) 
 	return t.do(ctx, w)
 }
 
-// bringPhotos adds the photos of an old home to this one, and returns what they are called here. What is not in
-// the old home stays behind.
+// bringPhotos copies photos from a predecessor and returns their new names. It skips those that were never
+// downloaded.
 func (t *terminal) bringPhotos(
 	ctx context.Context, old *start.Old, photos []listing.Photo,
 ) (names []string, err error) {
@@ -189,7 +190,7 @@ func (t *terminal) importFrom(ctx context.Context, from string) error {
 	return t.imported(out)
 }
 
-// bringListings is bring where it comes after what was asked for.
+// bringListings runs [terminal.bring] as the last step of founding or joining. Its error says how to retry.
 func (t *terminal) bringListings(ctx context.Context, old *start.Old, from string) error {
 	out, err := t.bring(ctx, old)
 	if err != nil {
@@ -201,22 +202,22 @@ func (t *terminal) bringListings(ctx context.Context, old *start.Old, from strin
 	return nil
 }
 
-// founding is what the founders of a co-op signed, with who is here.
+// founding is a co-op's founding record, with the IDs of the co-op and the user.
 type founding struct {
 	member.Founding
 	coop, me record.ID
 }
 
 func (s *served) founding() (f founding, err error) {
-	asked := s.node.Read(s.stopped, func(d *desk.Desk) {
+	asked := s.Node.Read(s.Context(), func(d *desk.Desk) {
 		f.coop, f.me = d.State.People.Coop, d.Me.ID
 		f.Founding, err = member.ParseFounding(d.Load(0).Body)
 	})
 	return f, errors.Join(asked, err)
 }
 
-// arrived tells somebody who was let in whether their co-op was taken along as they know it,
-// and brings their listings.
+// arrived finishes joining a successor. It reports where the founding record differs from the user's own copy of the
+// predecessor, and carries over the user's data.
 func (t *terminal) arrived(s *served, old *start.Old, from string) error {
 	f, err := s.founding()
 	if err != nil {
@@ -237,18 +238,18 @@ func (t *terminal) arrived(s *served, old *start.Old, from string) error {
 	default:
 		t.note("! you and the founder have different records, which may explain these differences")
 	}
-	if err := t.bringListings(s.stopped, old, from); err != nil {
+	if err := t.bringListings(s.Context(), old, from); err != nil {
 		return err
 	}
-	left, err := s.carryOnline()
+	left, err := s.CarryOnline()
 	t.showUncarried(describeUncarried(slices.DeleteFunc(left, func(item carry.Item) bool {
 		return item.Kind == carry.KindBalance || item.Kind == carry.KindCoop // reported above
 	})))
 	return err
 }
 
-// recognised tells somebody who came with words of an old co-op where they belong to nobody in
-// it. That can be known only inside: the founding record is there.
+// recognised warns if the user's previous recovery phrase matches no one in a successor's founding record. That
+// record is available only after joining.
 func (t *terminal) recognised(s *served) error {
 	f, err := s.founding()
 	if err != nil || f.Succeeds.Coop == (record.ID{}) {
@@ -264,16 +265,16 @@ func (t *terminal) recognised(s *served) error {
 	return nil
 }
 
-// succession is what a co-op that succeeds another would begin with.
+// succession is the preview of a successor co-op, and the JSON response of "found --from" without --yes.
 type succession struct {
 	Name        string      `json:"name"`
 	Succeeds    record.ID   `json:"succeeds"`
-	Records     int         `json:"records"`     // of the old co-op that this home holds
-	Provisional int         `json:"provisional"` // acts among them that are not in the minutes, and count
+	Records     int         `json:"records"`     // number of the predecessor's records in its data folder
+	Provisional int         `json:"provisional"` // number of uncommitted operations, which the balances include
 	People      []successor `json:"people"`
 	Treasury    successor   `json:"treasury"`
-	Gone        []successor `json:"gone"`     // whose accounts the treasury takes
-	LeftOut     leftOut     `json:"left_out"` // of the founding record; these follow as people join
+	Gone        []successor `json:"gone"`     // former members whose balances the treasury takes over
+	LeftOut     leftOut     `json:"left_out"` // not in the founding record, but carried over as people join
 }
 
 type successor struct {
@@ -283,14 +284,15 @@ type successor struct {
 }
 
 type leftOut struct {
-	Unanswered int `json:"unanswered"` // payments and requests
-	Open       int `json:"open"`       // proposals
-	Budgets    int `json:"budgets"`    // lines that are not paid out
-	Limits     int `json:"limits"`     // accounts with a limit of their own
-	Offices    int `json:"offices"`    // of others than the founder
+	Unanswered int `json:"unanswered"` // pending payments and requests
+	Open       int `json:"open"`       // open proposals
+	Budgets    int `json:"budgets"`    // budget items that are not fully paid
+	Limits     int `json:"limits"`     // personal credit limits
+	Offices    int `json:"offices"`    // roles of people other than the founder
 }
 
-// showSuccession shows what a co-op of this name, "" for the old one, would begin with.
+// showSuccession prints the preview of a successor and returns a usage error that asks for --yes. An empty name
+// keeps the predecessor's.
 func (t *terminal) showSuccession(old *start.Old, name string) error {
 	p, err := preview(old, name)
 	if err != nil {
@@ -334,7 +336,7 @@ func preview(old *start.Old, name string) (out succession, err error) {
 	return out, nil
 }
 
-// gone are those who are not taken along, and have something or owe it.
+// gone returns the former members whose balance is not zero.
 func gone(old *start.Old, units []member.Unit) []successor {
 	out := []successor{}
 	for id, m := range old.State.People.Members.All() {

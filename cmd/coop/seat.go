@@ -75,14 +75,14 @@ var (
 	sparePhrasePrompt = msg("Enter the 24 words of your spare recovery phrase (hidden): ")
 )
 
-// wordsInPhrase is how many words are read from a person who types them.
+// wordsInPhrase is the number of words in a recovery phrase.
 const wordsInPhrase = 24
 
-// wordsFrom reads the 24 words from a file, or with "-" from standard input: as
-// many lines as they take.
+// wordsFrom reads a recovery phrase from a file, or from standard input if file is "-". The phrase may span several
+// lines. It returns "" if file is empty.
 func (t *terminal) wordsFrom(file string) (string, error) { return t.phraseFrom(file, phrasePrompt) }
 
-// phraseFrom is wordsFrom, and says which words it asks for.
+// phraseFrom is like [terminal.wordsFrom] with a choice of prompt.
 func (t *terminal) phraseFrom(file, prompt string) (string, error) {
 	if file == "" {
 		return "", nil

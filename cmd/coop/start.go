@@ -3,11 +3,11 @@ package main
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/internal/host"
 	"coop/crdt/record"
 	"coop/node/keys"
 	"coop/node/start"
@@ -49,7 +49,7 @@ coop create --from OLD-FOLDER --yes`,
 				return err
 			}
 			return t.begin(c.Context(), func(home *keys.Home, s *store.Store) (string, error) {
-				return start.Found(home, first(s), in, t.now())
+				return start.Found(home, host.AppendTo(s), in, t.now())
 			}, t.tr("created %s", in.Name), msg("start Coop with: coop up"),
 				msg("in another terminal, invite people with: coop invite"))
 		},
@@ -83,21 +83,16 @@ func checkUnitNouns(in start.FoundAs) error {
 	return nil
 }
 
-// first appends the record with which a co-op begins.
-func first(s *store.Store) func(*record.Record) error {
-	return func(r *record.Record) error { return s.Append([]*record.Record{r}) }
-}
-
-// begun answers a command that filled a home.
+// begun is the JSON response of "found" and "join".
 type begun struct {
-	ID    record.ID `json:"id"`    // of the co-op
-	Words string    `json:"words"` // "": the person has them already
+	ID    record.ID `json:"id"`    // the co-op's ID
+	Words string    `json:"words"` // the new recovery phrase, or "" if the user already has one
 	Home  string    `json:"home"`
 }
 
-// begin fills a home that is empty, or never got into its co-op, and shows the 24 words, once.
+// begin initializes the data folder with fill, and prints the recovery phrase if a new one was created.
 func (t *terminal) begin(
-	ctx context.Context, fill filling, did string, next ...string,
+	ctx context.Context, fill host.Filler, did string, next ...string,
 ) error {
 	dir, err := t.homeDir()
 	if err != nil {
@@ -108,7 +103,7 @@ func (t *terminal) begin(
 		return err
 	}
 	defer home.Close()
-	words, err := fillHome(home, fill)
+	words, err := host.Fill(home, fill)
 	if err != nil {
 		return err
 	}
@@ -122,22 +117,6 @@ func (t *terminal) begin(
 		t.showWords(words)
 		t.next(strings.NewReplacer(), next)
 	})
-}
-
-// filling makes a co-op in a home, or prepares it to join one. It returns the 24 words of who has none
-// yet.
-type filling func(*keys.Home, *store.Store) (words string, err error)
-
-func fillHome(home *keys.Home, fill filling) (words string, err error) {
-	s, err := store.Open(home.StoreDir())
-	if err != nil {
-		return "", err
-	}
-	defer s.Close()
-	if home.Refilling() || home.Empty() && s.Count() > 0 {
-		return "", keys.Missing(filepath.Dir(home.StoreDir()))
-	}
-	return fill(home, s)
 }
 
 func (t *terminal) showWords(words string) {
@@ -222,7 +201,7 @@ func forgetWordsCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// askPaper has a person read some of the 24 words from their paper.
+// askPaper asks the user for some words of the written recovery phrase, and returns them for the node to check.
 func (t *terminal) askPaper(ctx context.Context) (paper string, err error) {
 	words, err := ask(t, ctx, api.WordsR, api.Nothing{})
 	if err != nil {

@@ -33,11 +33,12 @@ func statusCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// fewMost is how many things of one kind status shows, for it is to fit a screen: somebody who
-// was put out can show any number of cards.
+// fewMost limits the entries of one kind in the status, so that it fits a screen. An expelled member, for example,
+// can send any number of join requests.
 const fewMost = 4
 
-// few prints the first things of a kind, and where to find the others.
+// few prints the first entries of all under the label kind. If there are more, counting besides that are not in all,
+// it prints their number and the command others that lists them.
 func few[T any](t *terminal, kind string, all []T, besides int, others string, show func(T)) {
 	most := min(len(all), fewMost)
 	for _, one := range all[:most] {
@@ -191,7 +192,7 @@ func (t *terminal) full(s api.Status) {
 	}
 }
 
-// syncWord says how this node is, in one of a few words.
+// syncWord summarizes the node's connections and sync progress.
 func (t *terminal) syncWord(s api.Status) string {
 	live, equal, left := 0, 0, uint64(0)
 	for _, p := range s.Peers {

@@ -36,7 +36,7 @@ two thirds of the members can use "coop tellers replace".`,
 	return c
 }
 
-// whereTeller says whether a teller is there now.
+// whereTeller returns a teller's reachability as a released cell value, or "" if the teller is offline.
 func whereTeller(s api.Teller) string {
 	switch {
 	case s.Here || s.Connected:
@@ -79,7 +79,7 @@ func (t *terminal) tellers(out api.TellersA) {
 	}
 }
 
-// reseated says what a re-seating did.
+// reseated describes a teller replacement.
 func (t *terminal) reseated(r api.Reseating) string {
 	text := t.tr("the tellers were replaced with %s, signed by %s", seats(r.Tellers), names(r.Signed))
 	if n := len(r.Took); n > 0 {
@@ -89,7 +89,7 @@ func (t *terminal) reseated(r api.Reseating) string {
 	return text
 }
 
-// seats writes tellers for people.
+// seats lists tellers with their devices.
 func seats(ts []api.Seat) string {
 	var out []string
 	for _, s := range ts {
@@ -123,7 +123,7 @@ takes effect as soon as enough have signed.
 			if _, err := os.Lstat(a[0]); err == nil {
 				return errExists(a[0])
 			}
-			if !in.Force && !t.running() { // only a node that runs can look whether the tellers are there
+			if !in.Force && !t.running() { // only a running node can test reachability
 				return failure(words.Unavailable,
 					"run `coop up`, wait a minute and try again. If you are sure they are gone, add --force",
 					"Coop is not running, so it cannot check whether the tellers are reachable")
@@ -174,8 +174,8 @@ func againFlag(c *cobra.Command, again *bool) {
 	c.Flags().BoolVar(again, "again", false, "sign even though you signed another replacement, which was abandoned")
 }
 
-// sign has the node sign and writes what it signed to a file, whole, or says that it is done.
-// What cannot be written, and so not handed on, is not signed.
+// sign has the node sign a teller replacement, and writes the result to path atomically. It signs nothing if the file
+// cannot be created, because that signature could not be passed on.
 func sign[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatA], q Q) error {
 	var out api.ReseatA
 	err := replaceWhole(path, func(to io.Writer) (err error) {
@@ -193,7 +193,7 @@ func sign[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, a
 	})
 }
 
-// signed says how far a re-seating has come.
+// signed reports how many signatures a teller replacement has, or that it is complete.
 func (t *terminal) signed(path string, out api.ReseatA) {
 	if out.ID != nil {
 		t.note("✓ enough members have signed. The tellers are now %s", seats(out.Tellers))

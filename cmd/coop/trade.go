@@ -26,12 +26,12 @@ func listingCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// listingFlags are what a listing says; those that were given are sent.
+// listingFlags holds the flags that "listing add" and "listing edit" share.
 type listingFlags struct {
 	offer, need                                                  bool
 	title, text, category, tags, price, quantity, place, expires string
 
-	photos []string // files
+	photos []string // paths of picture files
 }
 
 func (f *listingFlags) bind(c *cobra.Command) {
@@ -49,7 +49,7 @@ func (f *listingFlags) bind(c *cobra.Command) {
 	fs.StringArrayVar(&f.photos, "photo", nil, "a photo file; its location and date are removed (repeatable)")
 }
 
-// read turns the flags that were given into what somebody says of a listing.
+// read returns the fields whose flags were given. The other fields are nil, so an edit leaves them unchanged.
 func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err error) {
 	given := func(name string, value *string) *string {
 		if c.Flags().Changed(name) {
@@ -87,7 +87,7 @@ func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err 
 	return l, nil
 }
 
-// textFrom returns a text, or what stands on standard input for "-".
+// textFrom returns text, or the content of standard input if text is "-".
 func (t *terminal) textFrom(text string) (string, error) {
 	if text != "-" {
 		return text, nil
@@ -96,7 +96,7 @@ func (t *terminal) textFrom(text string) (string, error) {
 	return string(b), err
 }
 
-// expiry reads when something is over, in unix milliseconds; 0 is never.
+// expiry parses --expires into Unix milliseconds, or 0 for "never". A date means the end of that local day.
 func (t *terminal) expiry(s string) (int64, error) {
 	if s == "never" {
 		return 0, nil
@@ -114,7 +114,7 @@ func (t *terminal) expiry(s string) (int64, error) {
 	return 0, usage("--expires must be like 30d, 12h, 2027-01-31 or never, not %q", s)
 }
 
-// parseDuration reads Go's durations, and days.
+// parseDuration parses a positive duration in the form of [time.ParseDuration], or a number of days such as "30d".
 func parseDuration(s string) (time.Duration, error) {
 	hours := s
 	if days, ok := strings.CutSuffix(s, "d"); ok {
@@ -297,7 +297,7 @@ func (t *terminal) listing(l api.Listing) {
 	t.comments(l.ID, l.Comments, l.MoreComments)
 }
 
-// apart says what two computers wrote into a field at the same time.
+// apart describes the conflicting values of a field, each with its source and time.
 func (t *terminal) apart(a api.Apart) string {
 	var values []string
 	for _, v := range a.Values {
@@ -334,7 +334,7 @@ func (t *terminal) whenSet(at *time.Time) string {
 	return t.when(*at)
 }
 
-// text prints what a member wrote, a line at a time.
+// text prints a member's text, indented and with control characters made harmless.
 func (t *terminal) text(s string) {
 	if s == "" {
 		return
