@@ -39,13 +39,13 @@ func (t *terminal) createBackup(ctx context.Context, file string) error {
 		return err
 	}
 	return t.answer(out, func() {
-		t.note("✓ backup saved to %s: %s", file, t.backupContents(out))
+		t.note("✓ backup saved to %s: %s", file, t.describeBackup(out))
 		t.note("  you need your recovery phrase to restore it")
 	})
 }
 
-// backupContents counts the records and photos in a backup.
-func (t *terminal) backupContents(b api.BackupA) string {
+// describeBackup counts the records and photos in a backup.
+func (t *terminal) describeBackup(b api.BackupA) string {
 	return t.countRecords(b.Records) + ", " + t.countPhotos(b.Photos)
 }
 
@@ -57,7 +57,7 @@ func verifyBackupCmd(t *terminal) *cobra.Command {
 Asks for your recovery phrase if it is not stored on this computer.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.openBackup(a[0], func(f *os.File) error {
-				phrase, here, err := t.backupWords(c.Context(), words)
+				phrase, here, err := t.backupPhrase(c.Context(), words)
 				if err != nil {
 					return err
 				}
@@ -69,7 +69,7 @@ Asks for your recovery phrase if it is not stored on this computer.`,
 					return err
 				}
 				out := api.BackupOf(held)
-				return t.answer(out, func() { t.backup(out) })
+				return t.answer(out, func() { t.printBackup(out) })
 			})
 		},
 	}
@@ -87,9 +87,9 @@ func (t *terminal) openBackup(path string, read func(*os.File) error) error {
 	return read(f)
 }
 
-// backupWords returns the recovery phrase for opening a backup. Without a file it uses the phrase in the data folder,
+// backupPhrase returns the recovery phrase for opening a backup. Without a file it uses the phrase in the data folder,
 // which it reports in here, and prompts only if there is none.
-func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
+func (t *terminal) backupPhrase(ctx context.Context, file string) (phrase keys.Phrase, here bool, err error) {
 	if file == "" {
 		if out, err := ask(t, ctx, api.WordsR, api.Nothing{}); err == nil {
 			phrase, err = keys.ParsePhrase(out.Words)
@@ -107,10 +107,10 @@ func (t *terminal) backupWords(ctx context.Context, file string) (phrase keys.Ph
 	return phrase, false, err
 }
 
-// backup prints a backup's owner, date and contents.
-func (t *terminal) backup(b api.BackupA) {
+// printBackup prints a backup's owner, date and contents.
+func (t *terminal) printBackup(b api.BackupA) {
 	fmt.Fprintln(t.out, line(b.Name))
-	t.fields("owner", b.Person, "created", t.when(b.Time), "device", b.Computer, "contents", t.backupContents(b),
+	t.fields("owner", b.Person, "created", t.when(b.Time), "device", b.Computer, "contents", t.describeBackup(b),
 		"co-op", b.ID.String())
 }
 
@@ -132,7 +132,7 @@ device keeps working. If it is lost, remove it with "coop device revoke".`,
 }
 
 func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device string) error {
-	held, err := t.refill(ctx, f, words, device)
+	held, err := t.restoreIntoHome(ctx, f, words, device)
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device 
 	}
 	out := api.BackupOf(held)
 	return t.answer(out, func() {
-		t.note("✓ restored %s (backed up %s): %s", out.Name, t.when(out.Time), t.backupContents(out))
+		t.note("✓ restored %s (backed up %s): %s", out.Name, t.when(out.Time), t.describeBackup(out))
 		t.note("  next: %s", "coop up")
 		if len(people.Members) == 1 { // no one else could make this computer a teller
 			t.note("  next: if your device %s is lost, continue in a new co-op: coop found --from %s",
@@ -162,8 +162,10 @@ func (t *terminal) restoreBackup(ctx context.Context, f *os.File, words, device 
 	})
 }
 
-// refill restores a backup into the data folder, which must be empty.
-func (t *terminal) refill(ctx context.Context, f *os.File, words, device string) (held backup.Held, err error) {
+// restoreIntoHome restores a backup into the data folder, which must be empty.
+func (t *terminal) restoreIntoHome(
+	ctx context.Context, f *os.File, words, device string,
+) (held backup.Held, err error) {
 	dir, err := t.homeDir()
 	if err != nil {
 		return held, err

@@ -61,7 +61,7 @@ func passphraseFlag(c *cobra.Command, asked *bool) {
 		"use a passphrase instead of device keys (prompts, or reads a line of standard input)")
 }
 
-func (t *terminal) passphrase(asked bool) (string, error) {
+func (t *terminal) readPassphrase(asked bool) (string, error) {
 	if !asked {
 		return "", nil
 	}
@@ -84,7 +84,7 @@ passphrase. It contains every record unless you use --for, --have or --since.
 ` + newFileHelp,
 		Example: "coop bundle write changes.bundle --for Bo",
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if q.Passphrase, err = t.passphrase(passphrase); err != nil {
+			if q.Passphrase, err = t.readPassphrase(passphrase); err != nil {
 				return err
 			}
 			return t.writeBundle(c.Context(), q, a[0])
@@ -102,7 +102,7 @@ passphrase. It contains every record unless you use --for, --have or --since.
 
 func (t *terminal) writeBundle(ctx context.Context, q api.BundleQ, path string) error {
 	var records int
-	p := t.progress(0)
+	p := t.newProgress(0)
 	write := func(to io.Writer) error {
 		return t.talk(ctx, func(ctx context.Context, c *api.Client) (err error) {
 			records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
@@ -112,17 +112,17 @@ func (t *terminal) writeBundle(ctx context.Context, q api.BundleQ, path string) 
 	if path == "-" {
 		return write(plain(t.out))
 	}
-	if err := makeNew(path, write); err != nil {
+	if err := streamNew(path, write); err != nil {
 		return err
 	}
-	out := wroteBundle{path, records, p.bytes}
+	out := writtenBundle{path, records, p.bytes}
 	return t.answer(out, func() {
 		t.note("✓ saved to %s: %s, %s", path, t.countRecords(records), t.size(p.bytes))
 	})
 }
 
-// wroteBundle is the JSON response for a sync file that was written.
-type wroteBundle struct {
+// writtenBundle is the JSON response for a sync file that was written.
+type writtenBundle struct {
 	File    string `json:"file"`
 	Records int    `json:"records"`
 	Bytes   int64  `json:"bytes"`
@@ -137,7 +137,7 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 		RunE: func(c *cobra.Command, a []string) error {
 			q := api.ReadBundleQ{Look: look}
 			var err error
-			if q.Passphrase, err = t.passphrase(passphrase); err != nil {
+			if q.Passphrase, err = t.readPassphrase(passphrase); err != nil {
 				return err
 			}
 			return t.talk(c.Context(), func(ctx context.Context, client *api.Client) error {
@@ -150,23 +150,23 @@ damaged, the part before the damage is imported, and an intact copy adds the res
 	return c
 }
 
-// readFile is the result of importing one sync file.
-type readFile struct {
+// importedBundle is the result of importing one sync file.
+type importedBundle struct {
 	File string `json:"file"`
 	api.ReadBundleA
 	Error *api.Error `json:"error,omitempty"` // set if nothing could be imported
 }
 
 func (t *terminal) readBundles(ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) error {
-	all := t.readAll(ctx, c, q, paths)
+	all := t.importBundles(ctx, c, q, paths)
 	var first *api.Error // the error to return; later ones are printed as warnings
-	err := t.answer(map[string][]readFile{"bundles": all}, func() {
+	err := t.answer(map[string][]importedBundle{"bundles": all}, func() {
 		for _, f := range all {
-			t.cameOf(f, q.Look)
+			t.reportBundle(f, q.Look)
 		}
 	})
 	for _, f := range all {
-		switch why := f.failed(); {
+		switch why := f.failure(); {
 		case why == nil:
 		case first == nil:
 			first = why
@@ -180,27 +180,30 @@ func (t *terminal) readBundles(ctx context.Context, c *api.Client, q api.ReadBun
 	return err
 }
 
-// failed returns why the file was not imported completely, or nil if it was.
-func (f readFile) failed() *api.Error {
+// failure returns why the file was not imported completely, or nil if it was.
+func (f importedBundle) failure() *api.Error {
 	if f.Broken != nil {
 		return &api.Error{Status: cmp.Or(words.English.Says[f.Broken.Code].Status, words.Refused), Said: *f.Broken}
 	}
 	return f.Error
 }
 
-// readAll imports sync files in any order. It retries a file with missing dependencies until no retry adds a record.
-func (t *terminal) readAll(ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string) []readFile {
-	all := make([]readFile, len(paths))
+// importBundles imports sync files in any order. It retries a file with missing dependencies until no retry adds a
+// record.
+func (t *terminal) importBundles(
+	ctx context.Context, c *api.Client, q api.ReadBundleQ, paths []string,
+) []importedBundle {
+	all := make([]importedBundle, len(paths))
 	for i, path := range paths {
-		all[i] = t.readOne(ctx, c, q, path)
+		all[i] = t.importBundle(ctx, c, q, path)
 	}
 	for again := !q.Look; again; {
 		again = false
 		for i, f := range all {
-			if f.Broken == nil || f.Broken.Code != bundleGap {
+			if f.Broken == nil || f.Broken.Code != codeBundleGap {
 				continue
 			}
-			next := t.readOne(ctx, c, q, f.File)
+			next := t.importBundle(ctx, c, q, f.File)
 			again = again || next.Records > 0
 			next.Records += f.Records
 			all[i] = next
@@ -209,10 +212,12 @@ func (t *terminal) readAll(ctx context.Context, c *api.Client, q api.ReadBundleQ
 	return all
 }
 
-// bundleGap is the error code for a sync file that depends on records that the node does not have.
-const bundleGap = "bundle/gap"
+// codeBundleGap is the error code for a sync file that depends on records that the node does not have.
+const codeBundleGap = "bundle/gap"
 
-func (t *terminal) readOne(ctx context.Context, c *api.Client, q api.ReadBundleQ, path string) (out readFile) {
+func (t *terminal) importBundle(
+	ctx context.Context, c *api.Client, q api.ReadBundleQ, path string,
+) (out importedBundle) {
 	out.File = path
 	f, err := os.Open(path)
 	if err != nil {
@@ -224,15 +229,15 @@ func (t *terminal) readOne(ctx context.Context, c *api.Client, q api.ReadBundleQ
 	if info, err := f.Stat(); err == nil {
 		size = info.Size()
 	}
-	out.ReadBundleA, err = api.Send(ctx, c, api.ReadBundleR, q, io.TeeReader(f, t.progress(size)))
+	out.ReadBundleA, err = api.Send(ctx, c, api.ReadBundleR, q, io.TeeReader(f, t.newProgress(size)))
 	if err != nil {
 		out.Error = t.localize(err)
 	}
 	return out
 }
 
-// cameOf reports what was imported from one file, or what would be if look is set.
-func (t *terminal) cameOf(f readFile, look bool) {
+// reportBundle reports what was imported from one file, or what would be if look is set.
+func (t *terminal) reportBundle(f importedBundle, look bool) {
 	if f.Error != nil {
 		return
 	}
@@ -250,27 +255,27 @@ func (t *terminal) cameOf(f readFile, look bool) {
 	}
 }
 
-// howFar is an [io.Writer] that counts bytes and reports the count periodically.
-type howFar struct {
+// progressWriter is an [io.Writer] that counts bytes and reports the count periodically.
+type progressWriter struct {
 	t     *terminal
 	size  int64 // the expected total, or 0 if it is unknown
 	bytes int64
 	next  time.Time
 }
 
-// progressEvery is the time between progress reports.
-const progressEvery = 2 * time.Second
+// progressInterval is the time between progress reports.
+const progressInterval = 2 * time.Second
 
-func (t *terminal) progress(size int64) *howFar {
-	return &howFar{t: t, size: size, next: time.Now().Add(progressEvery)}
+func (t *terminal) newProgress(size int64) *progressWriter {
+	return &progressWriter{t: t, size: size, next: time.Now().Add(progressInterval)}
 }
 
-func (c *howFar) Write(b []byte) (int, error) {
+func (c *progressWriter) Write(b []byte) (int, error) {
 	c.bytes += int64(len(b))
 	if time.Now().Before(c.next) {
 		return len(b), nil
 	}
-	c.next = time.Now().Add(progressEvery)
+	c.next = time.Now().Add(progressInterval)
 	if c.size > 0 {
 		c.t.note("  %s of %s", c.t.size(c.bytes), c.t.size(c.size))
 	} else {

@@ -19,22 +19,23 @@ coop proposal open --title "Raise the quorum" --effect bylaw:quorum=40`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.bylaws(out) })
+			return t.answer(out, func() { t.printBylaws(out) })
 		},
 	}
 }
 
-func (t *terminal) bylaws(out api.BylawsA) {
+func (t *terminal) printBylaws(out api.BylawsA) {
 	var rows [][]string
-	var waits waiting
+	var waits pendingRows
 	for _, c := range out.Clauses {
-		id, title, waitsFor := t.decided(c.Decision, "")
+		id, title, waitsFor := t.describeDecision(c.Decision, "")
 		rows = append(rows, []string{
-			c.Name, t.bylawValue(c.Value, c.In), t.bylawValue(c.Default, c.In), id, title, waits.cell(waitsFor),
+			c.Name, t.formatBylawValue(c.Value, c.In), t.formatBylawValue(c.Default, c.In),
+			id, title, waits.cell(waitsFor),
 		})
 	}
 	t.table([]string{"BYLAW", "VALUE", "DEFAULT", "DECISION", "", forPrograms}, rows)
-	t.waiting(waits)
+	t.printPendingSummary(waits)
 	if t.quiet {
 		return
 	}
@@ -48,8 +49,8 @@ func (t *terminal) bylaws(out api.BylawsA) {
 	}
 }
 
-// bylawValue formats the value of a bylaw with its unit of measure, if it has one.
-func (t *terminal) bylawValue(value, measure string) string {
+// formatBylawValue formats the value of a bylaw with its unit of measure, if it has one.
+func (t *terminal) formatBylawValue(value, measure string) string {
 	switch {
 	case measure == "":
 		return line(value)
@@ -63,9 +64,9 @@ func (t *terminal) bylawValue(value, measure string) string {
 	return t.amount(value, measure)
 }
 
-// decided returns the ID and title of a decision, and what its confirmation is waiting for. If d is nil, it returns
-// only the ID of the record act.
-func (t *terminal) decided(d *api.Decision, act string) (id, title string, waits *api.Said) {
+// describeDecision returns the ID and title of a decision, and what its confirmation is waiting for. If d is nil, it
+// returns only the ID of the record act.
+func (t *terminal) describeDecision(d *api.Decision, act string) (id, title string, waits *api.Said) {
 	if d == nil {
 		return t.id(act), "", nil
 	}

@@ -12,11 +12,11 @@ import (
 	"coop/ui/api"
 )
 
-// comments prints the comments on a listing or a proposal, and says how many more there are.
-func (t *terminal) comments(about record.ID, cs []api.Comment, more int) {
+// printComments prints the comments on a listing or a proposal, and says how many more there are.
+func (t *terminal) printComments(about record.ID, cs []api.Comment, more int) {
 	for _, c := range cs {
 		fmt.Fprintln(t.out)
-		t.comment(c)
+		t.printComment(c)
 	}
 	if more > 0 {
 		t.note(oneOr(more, "%d older comment is not shown", "%d older comments are not shown"), more)
@@ -24,7 +24,7 @@ func (t *terminal) comments(about record.ID, cs []api.Comment, more int) {
 	}
 }
 
-func (t *terminal) comment(c api.Comment) {
+func (t *terminal) printComment(c api.Comment) {
 	about := []string{t.id(c.ID.String())}
 	if c.Withdrawn {
 		about = append(about, t.tr("withdrawn by its author"))
@@ -35,10 +35,10 @@ func (t *terminal) comment(c api.Comment) {
 		about = append(about, t.word("to be erased"))
 	}
 	if c.Hidden != nil {
-		about = append(about, line(t.hidden(c.Hidden)))
+		about = append(about, line(t.describeHiding(c.Hidden)))
 	}
 	fmt.Fprintf(t.out, "%s (%s):", line(c.Author.Name), strings.Join(about, ", "))
-	t.text(cmp.Or(c.Text, "-"))
+	t.printText(cmp.Or(c.Text, "-"))
 }
 
 func commentCmd(t *terminal) *cobra.Command {
@@ -47,7 +47,7 @@ func commentCmd(t *terminal) *cobra.Command {
 		Example: `coop comment k3fabcde "Is this still available?"`,
 		GroupID: "trade", Args: args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
-			text, err := t.textFrom(a[1])
+			text, err := t.readText(a[1])
 			if err != nil {
 				return err
 			}
@@ -62,7 +62,7 @@ func commentEditCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
 		Use: "edit ID TEXT", Short: "Edit your comment", Args: args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
-			text, err := t.textFrom(a[1])
+			text, err := t.readText(a[1])
 			if err != nil {
 				return err
 			}
@@ -93,7 +93,7 @@ func commentListCmd(t *terminal) *cobra.Command {
 			}
 			return t.answer(out, func() {
 				for _, one := range out.Comments {
-					t.comment(one)
+					t.printComment(one)
 				}
 			})
 		},
@@ -108,13 +108,13 @@ func commentShowCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.comment(out) })
+			return t.answer(out, func() { t.printComment(out) })
 		},
 	}
 }
 
-// hidden describes who hid something, when and why. It returns "" if h is nil.
-func (t *terminal) hidden(h *api.Hidden) string {
+// describeHiding describes who hid something, when and why. It returns "" if h is nil.
+func (t *terminal) describeHiding(h *api.Hidden) string {
 	switch {
 	case h == nil:
 		return ""
@@ -139,7 +139,7 @@ Nothing is deleted. To see hidden items, use "coop listing list --hidden",
 				return t.make(c.Context(), w, "hidden for everyone",
 					t.tr("to undo this: coop unhide --for-all %s", w.ID))
 			}
-			return t.hideHere(c, api.HideQ{ID: w.ID}, t.tr("hidden on this computer"))
+			return t.hideLocally(c, api.HideQ{ID: w.ID}, t.tr("hidden on this computer"))
 		},
 	}
 	c.Flags().StringVar(&w.Why, "from-all", "", "hide it for everyone, with this reason (moderators only)")
@@ -154,14 +154,14 @@ func unhideCmd(t *terminal) *cobra.Command {
 			if all {
 				return t.make(c.Context(), wish.Show{ID: a[0]}, "visible to everyone again")
 			}
-			return t.hideHere(c, api.HideQ{ID: a[0], Show: true}, t.tr("visible on this computer again"))
+			return t.hideLocally(c, api.HideQ{ID: a[0], Show: true}, t.tr("visible on this computer again"))
 		},
 	}
 	c.Flags().BoolVar(&all, "for-all", false, "unhide it for everyone (moderators only)")
 	return c
 }
 
-func (t *terminal) hideHere(c *cobra.Command, q api.HideQ, did string) error {
+func (t *terminal) hideLocally(c *cobra.Command, q api.HideQ, did string) error {
 	out, err := ask(t, c.Context(), api.HideR, q)
 	if err != nil {
 		return err

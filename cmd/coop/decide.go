@@ -38,10 +38,10 @@ func proposalOpenCmd(t *terminal) *cobra.Command {
 			if c.Flags().Changed("days") && w.Days == 0 {
 				return usage("--days must be at least 1")
 			}
-			if w.Text, err = t.textFrom(w.Text); err != nil {
+			if w.Text, err = t.readText(w.Text); err != nil {
 				return err
 			}
-			return t.make(c.Context(), w, "proposal opened", voteOnIt)
+			return t.make(c.Context(), w, "proposal opened", voteHint)
 		},
 	}
 	fs := c.Flags()
@@ -95,8 +95,8 @@ func (t *terminal) effectsHelp() string {
 	return strings.Join(lines, "\n")
 }
 
-// voteOnIt is the next step after opening a proposal.
-const voteOnIt = "cast your vote: coop vote ID yes|no|abstain"
+// voteHint is the next step after opening a proposal.
+const voteHint = "cast your vote: coop vote ID yes|no|abstain"
 
 func proposalDraftCmd(t *terminal) *cobra.Command {
 	var w wish.DraftProposal
@@ -107,7 +107,7 @@ func proposalDraftCmd(t *terminal) *cobra.Command {
 			if w.Title == "" {
 				return usage("give the draft a title with --title")
 			}
-			if w.Text, err = t.textFrom(w.Text); err != nil {
+			if w.Text, err = t.readText(w.Text); err != nil {
 				return err
 			}
 			return t.make(c.Context(), w, "draft created",
@@ -128,7 +128,7 @@ func proposalEditCmd(t *terminal) *cobra.Command {
 			case c.Flags().Changed("text") == (w.Restore != ""):
 				return usage("use either --text with the new text or --restore with an earlier version")
 			case w.Restore == "":
-				if w.Text, err = t.textFrom(w.Text); err != nil {
+				if w.Text, err = t.readText(w.Text); err != nil {
 					return err
 				}
 			}
@@ -164,8 +164,8 @@ running. To cancel your own proposal, use "coop proposal withdraw".`,
 	}
 }
 
-// proposals is the JSON response of "proposal list".
-type proposals struct {
+// proposalList is the JSON response of "proposal list".
+type proposalList struct {
 	Proposals []api.Proposal `json:"proposals"`
 	Drafts    []api.Draft    `json:"drafts"`
 }
@@ -178,7 +178,7 @@ func proposalListCmd(t *terminal) *cobra.Command {
 			if err := oneOf("status", status, "draft", "open", "passed", "rejected", "withdrawn"); err != nil {
 				return err
 			}
-			out := proposals{[]api.Proposal{}, []api.Draft{}}
+			out := proposalList{[]api.Proposal{}, []api.Draft{}}
 			err := t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
 				if status != "draft" {
 					all, err := pages(ctx, c, api.ProposalsR, api.ProposalsQ{Status: status})
@@ -197,16 +197,16 @@ func proposalListCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.proposals(out) })
+			return t.answer(out, func() { t.printProposals(out) })
 		},
 	}
 	c.Flags().StringVar(&status, "status", "", "filter by status: draft, open, passed, rejected or withdrawn")
 	return c
 }
 
-func (t *terminal) proposals(out proposals) {
+func (t *terminal) printProposals(out proposalList) {
 	var rows [][]string
-	var waits waiting
+	var waits pendingRows
 	for _, p := range out.Proposals {
 		status, title, last := t.cell(p.Status), p.Title, waits.cell(p.Waits)
 		if p.Over {
@@ -219,7 +219,7 @@ func (t *terminal) proposals(out proposals) {
 			}
 		}
 		rows = append(rows, []string{
-			t.id(p.ID.String()), status, line(title), p.Rule, t.votes(p), line(p.Author.Name), last,
+			t.id(p.ID.String()), status, line(title), p.Rule, t.votesCell(p), line(p.Author.Name), last,
 		})
 	}
 	for _, d := range out.Drafts {
@@ -228,17 +228,17 @@ func (t *terminal) proposals(out proposals) {
 		})
 	}
 	t.table([]string{"ID", "STATUS", "TITLE", forPrograms, "VOTES", "BY", forPrograms}, rows)
-	t.waiting(waits)
+	t.printPendingSummary(waits)
 }
 
-// timeOver describes an open proposal whose deadline has passed.
-const timeOver = "the deadline has passed; waiting for the tellers to close voting"
+// deadlinePassed describes an open proposal whose deadline has passed.
+const deadlinePassed = "the deadline has passed; waiting for the tellers to close voting"
 
 // displayTitle returns a proposal's title in the reader's language, if it is an automatic one.
 func displayTitle(p api.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title) }
 
-// votes summarizes a proposal's count for a list. The piped form is a released format.
-func (t *terminal) votes(p api.Proposal) string {
+// votesCell summarizes a proposal's count for a list. The piped form is a released format.
+func (t *terminal) votesCell(p api.Proposal) string {
 	r := p.Result
 	if t.tty {
 		return t.tr("%d yes, %d no of %d", r.Option("yes").Votes, r.Option("no").Votes, r.Electorate)
@@ -257,8 +257,8 @@ func (t *terminal) votes(p api.Proposal) string {
 	return s
 }
 
-// tally describes a proposal's count and what it needs to pass.
-func (t *terminal) tally(p api.Proposal) string {
+// describeTally describes a proposal's count and what it needs to pass.
+func (t *terminal) describeTally(p api.Proposal) string {
 	r := p.Result
 	parts := []string{t.optionTotals(p), t.tr("%d eligible", r.Electorate)}
 	if n := r.Support.Needed; n > 0 {
@@ -299,53 +299,53 @@ func proposalShowCmd(t *terminal) *cobra.Command {
 				p, notProposal := api.Ask(ctx, c, api.ProposalR, q)
 				if notProposal == nil {
 					return t.answer(p, func() {
-						t.proposal(p)
-						t.comments(p.ID, p.Comments, p.MoreComments)
+						t.printProposal(p)
+						t.printComments(p.ID, p.Comments, p.MoreComments)
 					})
 				}
 				d, err := api.Ask(ctx, c, api.DraftR, q)
 				if err != nil {
 					return notProposal
 				}
-				return t.answer(d, func() { t.draft(d) })
+				return t.answer(d, func() { t.printDraft(d) })
 			})
 		},
 	}
 }
 
-func (t *terminal) draft(d api.Draft) {
+func (t *terminal) printDraft(d api.Draft) {
 	fmt.Fprintf(t.out, "%s: %s\n", t.word("draft"), line(d.Title))
 	t.fields("by", d.Owner.Name, "id", d.ID.String())
 	for _, a := range d.Apart {
-		t.fields("conflict", t.apart(a))
+		t.fields("conflict", t.describeConflict(a))
 	}
-	t.text(d.Text)
+	t.printText(d.Text)
 }
 
-// proposal prints a proposal with its votes.
-func (t *terminal) proposal(p api.Proposal) {
+// printProposal prints a proposal with its votes.
+func (t *terminal) printProposal(p api.Proposal) {
 	fmt.Fprintln(t.out, line(displayTitle(p)))
 	status, confirmed := t.word(p.Status), said(p.Waits)
 	if p.Over {
-		status += ": " + t.tr(timeOver)
+		status += ": " + t.tr(deadlinePassed)
 	}
 	if p.Minuted {
 		confirmed = t.tr("confirmed")
 	}
-	t.fields("status", status, "rule", t.word(p.Rule), "votes", t.tally(p), "by", p.Author.Name,
+	t.fields("status", status, "rule", t.word(p.Rule), "votes", t.describeTally(p), "by", p.Author.Name,
 		"opened", t.when(p.Opened), "closes", t.whenSet(p.ClosesAt), "record", confirmed, "id", p.ID.String())
 	for _, e := range p.Effects {
 		t.fields("change", said(e.Does), "erases", e.Erases, "code", e.Words, "failed", said(e.Failed))
 	}
-	t.fields("warning", t.unseats(p))
-	t.text(p.Text)
+	t.fields("warning", t.tellerRemovalWarning(p))
+	t.printText(p.Text)
 	if p.TextUnread != nil {
 		fmt.Fprintln(t.out, t.tr("! the text cannot be shown (%s). Ask its author before you vote",
 			line(p.TextUnread.Text)))
 	}
 	fmt.Fprintf(t.out, "\n%s\n", t.tr("Votes are not secret. All members can see them permanently."))
 	for _, v := range p.Votes {
-		t.ballot(v)
+		t.printVote(v)
 	}
 	if p.Status == "open" {
 		t.fields("not yet", names(p.Silent))
@@ -354,8 +354,8 @@ func (t *terminal) proposal(p api.Proposal) {
 	}
 }
 
-// ballot prints one member's vote.
-func (t *terminal) ballot(v api.Vote) {
+// printVote prints one member's vote.
+func (t *terminal) printVote(v api.Vote) {
 	voter := line(v.Member.Name)
 	switch {
 	case v.Replaced:
@@ -369,8 +369,8 @@ func (t *terminal) ballot(v api.Vote) {
 	}
 }
 
-// unseats returns a warning if the proposal would undo a teller replacement, and otherwise "".
-func (t *terminal) unseats(p api.Proposal) string {
+// tellerRemovalWarning returns a warning if the proposal would undo a teller replacement, and otherwise "".
+func (t *terminal) tellerRemovalWarning(p api.Proposal) string {
 	if len(p.Unseats) == 0 {
 		return ""
 	}
@@ -387,7 +387,7 @@ func voteCmd(t *terminal) *cobra.Command {
 You can change your vote while the proposal is open.`,
 		Example: `coop vote k3fabcde yes --reason "We need a new roof"`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Proposal, w.Option = a[0], option(a[1])
+			w.Proposal, w.Option = a[0], parseVoteOption(a[1])
 			return t.vote(c.Context(), w)
 		},
 	}
@@ -395,9 +395,9 @@ You can change your vote while the proposal is open.`,
 	return c
 }
 
-// option maps a vote typed in any supported language, or its first letter in English, to the API's value. It returns
-// other input unchanged, for the node to reject.
-func option(typed string) string {
+// parseVoteOption maps a vote typed in any supported language, or its first letter in English, to the API's value. It
+// returns other input unchanged, for the node to reject.
+func parseVoteOption(typed string) string {
 	for said, option := range map[string]string{"Yes": "yes", "No": "no", "Abstain": "abstain"} {
 		for _, l := range words.Languages() {
 			own := strings.ReplaceAll(l.Sentence(said), "\u00ad", "") // drop soft hyphens
@@ -418,12 +418,12 @@ func (t *terminal) vote(ctx context.Context, w wish.Vote) error {
 		if err != nil || t.quiet || t.json {
 			return err
 		}
-		return t.afterVote(ctx, c, w.Proposal)
+		return t.reportVoteResult(ctx, c, w.Proposal)
 	})
 }
 
-// afterVote prints a proposal's count after the user's vote, and warns if the vote may not count.
-func (t *terminal) afterVote(ctx context.Context, c *api.Client, id string) error {
+// reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
+func (t *terminal) reportVoteResult(ctx context.Context, c *api.Client, id string) error {
 	p, err := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: id})
 	if err != nil {
 		return err
@@ -432,11 +432,11 @@ func (t *terminal) afterVote(ctx context.Context, c *api.Client, id string) erro
 	if err != nil {
 		return err
 	}
-	t.note("  %s: %s", t.word(p.Status), t.tally(p))
+	t.note("  %s: %s", t.word(p.Status), t.describeTally(p))
 	if p.Over {
 		t.note("! the deadline has passed. Your vote counts only if it reaches the tellers before they close voting")
 	}
-	if text := t.unseats(p); text != "" {
+	if text := t.tellerRemovalWarning(p); text != "" {
 		t.note("! %s", text)
 	}
 	for _, v := range p.Votes {

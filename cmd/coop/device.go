@@ -22,14 +22,14 @@ func deviceCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.devices(out.Devices) })
+			return t.answer(out, func() { t.printDevices(out.Devices) })
 		},
 	}
 	c.AddCommand(invite, list, deviceRevokeCmd(t), deviceSeatCmd(t), deviceTrustCmd(t))
 	return c
 }
 
-func (t *terminal) devices(all []api.Device) {
+func (t *terminal) printDevices(all []api.Device) {
 	var rows [][]string
 	for _, d := range all {
 		teller, here := "", ""

@@ -22,12 +22,12 @@ a day. The first check can take a while.`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.checked(out) })
+			return t.answer(out, func() { t.printChecks(out) })
 		},
 	}
 }
 
-func (t *terminal) checked(out api.DoctorA) {
+func (t *terminal) printChecks(out api.DoctorA) {
 	marks := map[string]string{api.CheckWell: "✓", api.CheckIll: "✗", api.CheckUnknown: "?"}
 	for _, c := range out.Checks {
 		fmt.Fprintf(t.out, "%s %s: %s\n", marks[c.State], t.cell(c.Name), line(c.Says.Text))

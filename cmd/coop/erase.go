@@ -23,7 +23,7 @@ coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 		RunE: func(c *cobra.Command, a []string) error {
 			e, err := ask(t, c.Context(), api.ErasureR, api.IDQ{ID: a[0]})
 			if err == nil && e.Mine && e.By == nil { // otherwise the node refuses, with its own reason
-				err = t.agreeToErase(e, yes)
+				err = t.confirmErasure(e, yes)
 			}
 			if err != nil {
 				return err
@@ -40,7 +40,7 @@ coop proposal open --title "Erase an address" --effect erase:k3fabcde`,
 	return c
 }
 
-func (t *terminal) agreeToErase(e api.ErasureA, yes bool) error {
+func (t *terminal) confirmErasure(e api.ErasureA, yes bool) error {
 	if !t.json && !t.quiet {
 		t.note("! after %.60q is erased, this will remain:", line(cmp.Or(e.Title, e.Text, e.ID.Short())))
 		for _, s := range e.Stays {

@@ -48,19 +48,19 @@ the changes with "coop listing import". The last column, "apart", shows conflict
 		RunE: func(c *cobra.Command, a []string) error { return t.exportListings(c.Context(), a[0]) },
 	}, &cobra.Command{
 		Use: "decision ID FILE", Short: "Export an audit file for a decision", Args: args(cobra.ExactArgs(2)),
-		Long: exportEvidence,
+		Long: auditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{Decision: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "record ID FILE", Short: "Export an audit file for a record", Args: args(cobra.ExactArgs(2)),
-		Long: exportEvidence,
+		Long: auditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{Record: a[0]}, a[1])
 		},
 	}, &cobra.Command{
 		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: args(cobra.ExactArgs(1)),
-		Long: exportEvidence,
+		Long: auditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.exportEvidence(c.Context(), api.EvidenceQ{}, a[0])
 		},
@@ -72,7 +72,7 @@ the changes with "coop listing import". The last column, "apart", shows conflict
 const (
 	newFileHelp     = "FILE must not exist yet. Use - for standard output."
 	privateFileHelp = "The export is not encrypted. Share it only with people allowed to see the co-op's records."
-	exportEvidence  = `Exports the co-op's signed records. Anyone can check the result with "coop verify FILE",
+	auditFileHelp   = `Exports the co-op's signed records. Anyone can check the result with "coop verify FILE",
 without joining the co-op or trusting the person who exported it.
 
 ` + privateFileHelp
@@ -145,14 +145,14 @@ func (t *terminal) export(path string, b []byte) error {
 
 // writeNew writes b to a new file. It never overwrites an existing one.
 func writeNew(path string, b []byte) error {
-	return makeNew(path, func(to io.Writer) error {
+	return streamNew(path, func(to io.Writer) error {
 		_, err := to.Write(b)
 		return err
 	})
 }
 
-// makeNew is like [writeNew] for streamed content. It removes the file if writing fails.
-func makeNew(path string, write func(io.Writer) error) error {
+// streamNew is like [writeNew] for streamed content. It removes the file if writing fails.
+func streamNew(path string, write func(io.Writer) error) error {
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if errors.Is(err, fs.ErrExist) {
 		return errExists(path)
@@ -197,7 +197,7 @@ signed by more dishonest tellers than the report allows for.`,
 			if err != nil {
 				return failure(words.Refused, "", "this file could not be verified: %s", said(&t.localize(err).Said))
 			}
-			return cmp.Or(t.answer(out, func() { t.verified(out) }), out.Failure())
+			return cmp.Or(t.answer(out, func() { t.printVerification(out) }), out.Failure())
 		},
 	}
 }
@@ -235,7 +235,7 @@ func (t *terminal) forkedDevices(all []api.Seat) string {
 	return strings.Join(out, ", ")
 }
 
-func (t *terminal) audited(a api.Audited) {
+func (t *terminal) printAudit(a api.Audited) {
 	fmt.Fprintf(t.out, "%s\n", line(a.Name))
 	t.fields("co-op", a.Coop.String(),
 		"records", t.tr("%d with valid signatures, %d confirmed", a.Records, a.Minuted),
@@ -246,22 +246,22 @@ func (t *terminal) audited(a api.Audited) {
 		t.fields("warning", t.tr("these devices signed conflicting records: %s", t.forkedDevices(a.Forked)))
 	}
 	for _, r := range a.Reseatings {
-		fmt.Fprintf(t.out, "! %s\n", t.reseated(r))
+		fmt.Fprintf(t.out, "! %s\n", t.describeReplacement(r))
 	}
 	fmt.Fprintln(t.out)
 	switch {
 	case a.Proposal != nil:
-		t.proposal(*a.Proposal)
+		t.printProposal(*a.Proposal)
 	case a.Record != nil:
 		t.signedRecord(*a.Record)
 	default:
-		t.books(books{*a.Accounts, a.Budgets, a.Payments})
+		t.printBooks(books{*a.Accounts, a.Budgets, a.Payments})
 		fmt.Fprintf(t.out, "\n%s\n", t.tr("The balances in each currency add up to zero."))
 	}
 }
 
-func (t *terminal) verified(a api.Audited) {
-	if t.audited(a); a.Incomplete != nil {
+func (t *terminal) printVerification(a api.Audited) {
+	if t.printAudit(a); a.Incomplete != nil {
 		return
 	}
 	if a.Format0 {

@@ -43,18 +43,18 @@ For a consistent snapshot, run "coop down" first.
 				} else if err != nil {
 					return usage("%v", err)
 				}
-				e := exporting{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, done: map[record.ID]bool{}}
-				if e.all(); e.err != nil {
+				e := exporter{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, seenPhotos: map[record.ID]bool{}}
+				if e.writeAll(); e.err != nil {
 					_ = os.RemoveAll(a[0]) // a partial export must not be mistaken for a complete one
 					return e.err
 				}
-				return t.answer(e, func() { t.exported(e) })
+				return t.answer(e, func() { t.reportExport(e) })
 			})
 		},
 	}
 }
 
-func (t *terminal) exported(e exporting) {
+func (t *terminal) reportExport(e exporter) {
 	t.note("✓ saved to %s. The export is not encrypted, so share it with care", e.Folder)
 	t.note("  to check it: coop verify %s", filepath.Join(e.Folder, evidenceFile))
 	if !document.HasAutomerge {
@@ -66,33 +66,34 @@ func (t *terminal) exported(e exporting) {
 	}
 }
 
-// exporting writes a full export and is also its JSON response. After the first error its methods do nothing.
-type exporting struct {
+// exporter writes a full export and is also its JSON response. After the first error its methods do nothing.
+type exporter struct {
 	Folder string   `json:"folder"`
 	Lacks  []string `json:"lacks"` // photos that are not on this computer, and documents that could not be built
 
-	ctx      context.Context
-	client   *api.Client
-	done     map[record.ID]bool // photos already handled, since listings can share one
-	comments []api.Comment
-	err      error
+	ctx        context.Context
+	client     *api.Client
+	seenPhotos map[record.ID]bool // photos already handled, since listings can share one
+	comments   []api.Comment
+	err        error
 }
 
-func (e *exporting) all() {
-	e.file(evidenceFile, one(e, api.EvidenceR, api.EvidenceQ{}).Evidence) // first, because it fails if the keys are locked
-	e.people()
-	writeRows(e, "bylaws", one(e, api.BylawsR, api.Nothing{}).Clauses)
-	writeRows(e, "balances", every(e, api.AccountsR, api.AccountQ{}).Balances)
-	e.payments()
-	writeRows(e, "budgets", every(e, api.BudgetsR, api.BudgetsQ{}).Budgets)
-	e.listings()
-	e.decisions()
+func (e *exporter) writeAll() {
+	// This comes first because it fails if the keys are locked.
+	e.writeFile(evidenceFile, fetchOne(e, api.EvidenceR, api.EvidenceQ{}).Evidence)
+	e.writePeople()
+	writeRows(e, "bylaws", fetchOne(e, api.BylawsR, api.Nothing{}).Clauses)
+	writeRows(e, "balances", fetchAll(e, api.AccountsR, api.AccountQ{}).Balances)
+	e.writePayments()
+	writeRows(e, "budgets", fetchAll(e, api.BudgetsR, api.BudgetsQ{}).Budgets)
+	e.writeListings()
+	e.writeDecisions()
 	writeRows(e, "comments", e.comments)
-	e.document("ledger")
+	e.writeDocument("ledger")
 }
 
-func (e *exporting) people() {
-	all := every(e, api.MembersR, api.MembersQ{Gone: true}).Members
+func (e *exporter) writePeople() {
+	all := fetchAll(e, api.MembersR, api.MembersQ{Gone: true}).Members
 	writeRows(e, "people", all)
 	rows := [][]string{{"name", "standing", "offices", "since", "id"}}
 	for _, m := range all {
@@ -102,11 +103,11 @@ func (e *exporting) people() {
 		}
 		rows = append(rows, []string{m.Name, m.Standing, strings.Join(m.Offices, " "), since, m.ID.String()})
 	}
-	e.table("people.csv", rows)
+	e.writeCSV("people.csv", rows)
 }
 
-func (e *exporting) payments() {
-	all := every(e, api.PaymentsR, api.PaymentsQ{}).Payments
+func (e *exporter) writePayments() {
+	all := fetchAll(e, api.PaymentsR, api.PaymentsQ{}).Payments
 	writeRows(e, "payments", all)
 	rows := [][]string{{"time", "from", "to", "amount", "unit", "note", "status", "final", "id", "from_id", "to_id"}}
 	for _, p := range all {
@@ -115,11 +116,11 @@ func (e *exporting) payments() {
 				p.Status, strconv.FormatBool(p.Minuted), p.ID.String(), p.From.ID.String(), p.To.ID.String()})
 		}
 	}
-	e.table("payments.csv", rows)
+	e.writeCSV("payments.csv", rows)
 }
 
-// table writes a CSV file. It escapes cells that a spreadsheet would evaluate as formulas.
-func (e *exporting) table(name string, rows [][]string) {
+// writeCSV writes a CSV file. It escapes cells that a spreadsheet would evaluate as formulas.
+func (e *exporter) writeCSV(name string, rows [][]string) {
 	for _, row := range rows {
 		for i := range row {
 			row[i] = listing.Guard(row[i])
@@ -129,84 +130,84 @@ func (e *exporting) table(name string, rows [][]string) {
 	e.write(name, func(to io.Writer) error { return csv.NewWriter(to).WriteAll(rows) })
 }
 
-func (e *exporting) listings() {
-	all := every(e, api.ListingsR, api.ListingsQ{All: true, Hidden: true}).Listings
+func (e *exporter) writeListings() {
+	all := fetchAll(e, api.ListingsR, api.ListingsQ{All: true, Hidden: true}).Listings
 	writeRows(e, "listings", all)
 	e.write("listings.csv", func(to io.Writer) error { return listing.WriteCSV(to, draftsOf(all)) })
 	for _, l := range all {
-		e.talkAbout(l.ID)
-		e.document(l.ID.String())
+		e.collectComments(l.ID)
+		e.writeDocument(l.ID.String())
 		for _, p := range l.Photos {
-			e.photo(p.Small)
-			e.photo(p.Large)
+			e.writePhoto(p.Small)
+			e.writePhoto(p.Large)
 		}
 	}
 }
 
-func (e *exporting) decisions() {
-	proposals := every(e, api.ProposalsR, api.ProposalsQ{}).Proposals
+func (e *exporter) writeDecisions() {
+	proposals := fetchAll(e, api.ProposalsR, api.ProposalsQ{}).Proposals
 	for i, p := range proposals {
-		proposals[i] = one(e, api.ProposalR, api.IDQ{ID: p.ID.String()})
-		if e.talkAbout(p.ID); proposals[i].Text != "" {
-			e.document(p.ID.String())
+		proposals[i] = fetchOne(e, api.ProposalR, api.IDQ{ID: p.ID.String()})
+		if e.collectComments(p.ID); proposals[i].Text != "" {
+			e.writeDocument(p.ID.String())
 		}
 	}
 	writeRows(e, "proposals", proposals)
-	drafts := every(e, api.DraftsR, api.DraftsQ{}).Drafts
+	drafts := fetchAll(e, api.DraftsR, api.DraftsQ{}).Drafts
 	for i, d := range drafts {
-		drafts[i] = one(e, api.DraftR, api.IDQ{ID: d.ID.String()})
-		e.document(d.ID.String())
+		drafts[i] = fetchOne(e, api.DraftR, api.IDQ{ID: d.ID.String()})
+		e.writeDocument(d.ID.String())
 	}
 	writeRows(e, "drafts", drafts)
 }
 
-func (e *exporting) talkAbout(id record.ID) {
-	e.comments = append(e.comments, every(e, api.CommentsR, api.CommentsQ{ID: id.String()}).Comments...)
+func (e *exporter) collectComments(id record.ID) {
+	e.comments = append(e.comments, fetchAll(e, api.CommentsR, api.CommentsQ{ID: id.String()}).Comments...)
 }
 
-func (e *exporting) document(id string) {
+func (e *exporter) writeDocument(id string) {
 	if e.err == nil && document.HasAutomerge {
 		d, err := api.Ask(e.ctx, e.client, api.DocumentR, api.IDQ{ID: id})
-		e.ifThere("documents/"+id+".automerge", d.Automerge, err)
+		e.writeOrSkip("documents/"+id+".automerge", d.Automerge, err)
 	}
 }
 
-func (e *exporting) photo(id record.ID) {
-	if e.err == nil && !e.done[id] {
-		e.done[id] = true
+func (e *exporter) writePhoto(id record.ID) {
+	if e.err == nil && !e.seenPhotos[id] {
+		e.seenPhotos[id] = true
 		p, err := api.Ask(e.ctx, e.client, api.PhotoR, api.IDQ{ID: id.String()})
-		e.ifThere("photos/"+id.String()+".jpg", p.JPEG, err)
+		e.writeOrSkip("photos/"+id.String()+".jpg", p.JPEG, err)
 	}
 }
 
-// ifThere writes a file, or records it as missing if err is set. One member's broken document must not prevent
+// writeOrSkip writes a file, or records it as missing if err is set. One member's broken document must not prevent
 // another member from exporting everything else.
-func (e *exporting) ifThere(name string, b []byte, err error) {
+func (e *exporter) writeOrSkip(name string, b []byte, err error) {
 	if err != nil {
 		e.Lacks = append(e.Lacks, name)
 		return
 	}
-	e.file(name, b)
+	e.writeFile(name, b)
 }
 
-func (e *exporting) file(name string, b []byte) {
+func (e *exporter) writeFile(name string, b []byte) {
 	e.write(name, func(to io.Writer) error {
 		_, err := to.Write(b)
 		return err
 	})
 }
 
-func (e *exporting) write(name string, write func(io.Writer) error) {
+func (e *exporter) write(name string, write func(io.Writer) error) {
 	path := filepath.Join(e.Folder, name)
 	if e.err == nil {
 		e.err = os.MkdirAll(filepath.Dir(path), 0o700)
 	}
 	if e.err == nil {
-		e.err = makeNew(path, write)
+		e.err = streamNew(path, write)
 	}
 }
 
-func writeRows[T any](e *exporting, name string, rows []T) {
+func writeRows[T any](e *exporter, name string, rows []T) {
 	e.write(name+".jsonl", func(to io.Writer) error {
 		lines := json.NewEncoder(to)
 		for _, row := range rows {
@@ -218,14 +219,14 @@ func writeRows[T any](e *exporting, name string, rows []T) {
 	})
 }
 
-func one[Q, A any](e *exporting, r api.Route[Q, A], q Q) (out A) {
+func fetchOne[Q, A any](e *exporter, r api.Route[Q, A], q Q) (out A) {
 	if e.err == nil {
 		out, e.err = api.Ask(e.ctx, e.client, r, q)
 	}
 	return out
 }
 
-func every[Q, A any](e *exporting, r api.Route[Q, A], q Q) (out A) {
+func fetchAll[Q, A any](e *exporter, r api.Route[Q, A], q Q) (out A) {
 	if e.err == nil {
 		out, e.err = pages(e.ctx, e.client, r, q)
 	}

@@ -19,8 +19,8 @@ import (
 
 // syncedFolder is the JSON response of "bundle sync".
 type syncedFolder struct {
-	Read  []readFile  `json:"read"`
-	Wrote wroteBundle `json:"wrote"`
+	Read  []importedBundle `json:"read"`
+	Wrote writtenBundle    `json:"wrote"`
 }
 
 func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, photos bool) error {
@@ -29,11 +29,11 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 		return err
 	}
 	own := filepath.Join(dir, api.BundleName(before.Coop, before.Device))
-	others, err := othersIn(dir, own, before.Coop)
+	others, err := findOtherBundles(dir, own, before.Coop)
 	if err != nil {
 		return err
 	}
-	out := syncedFolder{Read: t.readAll(ctx, c, api.ReadBundleQ{}, others)}
+	out := syncedFolder{Read: t.importBundles(ctx, c, api.ReadBundleQ{}, others)}
 	now, err := api.Ask(ctx, c, api.HaveR, api.Nothing{}) // the import may have added devices
 	if err != nil {
 		return err
@@ -45,17 +45,17 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 			q.Have = append(q.Have, f.Holds) // empty for an unreadable file, so its device gets everything
 		}
 	}
-	if out.Wrote, err = t.leaveBundle(ctx, c, q, own); err != nil {
+	if out.Wrote, err = t.writeOwnBundle(ctx, c, q, own); err != nil {
 		return err
 	}
-	return t.answer(out, func() { t.syncedFolder(before, now, out) })
+	return t.answer(out, func() { t.reportFolderSync(before, now, out) })
 }
 
-// syncedFolder reports what was imported, who has joined and what was saved for others.
-func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
+// reportFolderSync reports what was imported, who has joined and what was saved for others.
+func (t *terminal) reportFolderSync(before, now api.HaveA, out syncedFolder) {
 	for _, f := range out.Read {
-		t.cameOf(f, false)
-		if why := f.failed(); why != nil {
+		t.reportBundle(f, false)
+		if why := f.failure(); why != nil {
 			t.note("! %s: %s", f.File, said(&why.Said))
 		}
 	}
@@ -75,8 +75,9 @@ func (t *terminal) syncedFolder(before, now api.HaveA, out syncedFolder) {
 	t.note("✓ saved for other devices: %s", t.countRecords(out.Wrote.Records))
 }
 
-// othersIn returns the sync files of the co-op's other devices in dir. It deletes this device's unfinished files.
-func othersIn(dir, own string, coop record.ID) (others []string, err error) {
+// findOtherBundles returns the sync files of the co-op's other devices in dir. It deletes this device's unfinished
+// files.
+func findOtherBundles(dir, own string, coop record.ID) (others []string, err error) {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return nil, hinted(usage("%v", err), "check that the drive is plugged in and the folder name is correct")
@@ -94,13 +95,13 @@ func othersIn(dir, own string, coop record.ID) (others []string, err error) {
 	return others, nil
 }
 
-// leaveBundle replaces this device's sync file.
-func (t *terminal) leaveBundle(
+// writeOwnBundle replaces this device's sync file.
+func (t *terminal) writeOwnBundle(
 	ctx context.Context, c *api.Client, q api.BundleQ, path string,
-) (out wroteBundle, err error) {
-	p := t.progress(0)
+) (out writtenBundle, err error) {
+	p := t.newProgress(0)
 	out.File = path
-	err = replaceWhole(path, func(to io.Writer) (err error) {
+	err = replaceAtomically(path, func(to io.Writer) (err error) {
 		out.Records, err = api.Fetch(ctx, c, api.BundleR, q, io.MultiWriter(to, p))
 		return err
 	})
@@ -108,9 +109,9 @@ func (t *terminal) leaveBundle(
 	return out, err
 }
 
-// replaceWhole replaces a file atomically, so that an unplugged drive holds either the old or the new version. It
+// replaceAtomically replaces a file atomically, so that an unplugged drive holds either the old or the new version. It
 // calls write only if the file can be created.
-func replaceWhole(path string, write func(io.Writer) error) error {
+func replaceAtomically(path string, write func(io.Writer) error) error {
 	begun := false
 	err := files.Replace(path, 0o644, func(to io.Writer) error { // must be readable by other users
 		begun = true

@@ -24,13 +24,13 @@ an edit with --at to see that version, or with --since to see what has changed s
 				if err != nil {
 					return err
 				}
-				return t.answer(out, func() { t.written(out, words, q.Since != "") })
+				return t.answer(out, func() { t.printVersion(out, words, q.Since != "") })
 			}
 			out, err := whole(t, c.Context(), api.HistoryR, api.HistoryQ{ID: a[0]})
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.history(out.Edits) })
+			return t.answer(out, func() { t.printHistory(out.Edits) })
 		},
 	}
 	c.Flags().BoolVar(&words, "words", false, "show who wrote each part of the text")
@@ -39,8 +39,8 @@ an edit with --at to see that version, or with --since to see what has changed s
 	return c
 }
 
-// written prints a version of a document, or its authorship if words is set, or its changes if since is set.
-func (t *terminal) written(a api.TextA, words, since bool) {
+// printVersion prints a version of a document, or its authorship if words is set, or its changes if since is set.
+func (t *terminal) printVersion(a api.TextA, words, since bool) {
 	switch {
 	case words:
 		var rows [][]string
@@ -51,21 +51,21 @@ func (t *terminal) written(a api.TextA, words, since bool) {
 	case since:
 		for _, c := range a.Changes {
 			if c.Field != "text" {
-				t.fields(c.Field, changed(c))
+				t.fields(c.Field, formatChange(c))
 			} else {
-				fmt.Fprintln(t.out, line(changed(c)))
+				fmt.Fprintln(t.out, line(formatChange(c)))
 			}
 		}
 	default:
 		for _, c := range a.Fields {
 			t.fields(c.Field, c.Is)
 		}
-		t.text(a.Text)
+		t.printText(a.Text)
 	}
 }
 
-// history prints one row per change. On a terminal, where texts do not fit in a row, it prints a block per edit.
-func (t *terminal) history(edits []api.Revision) {
+// printHistory prints one row per change. On a terminal, where texts do not fit in a row, it prints a block per edit.
+func (t *terminal) printHistory(edits []api.Revision) {
 	var rows [][]string
 	for _, e := range edits {
 		when, who, id := t.whenSet(e.Time), nameOf(e.Author), t.id(e.ID.String())
@@ -76,7 +76,7 @@ func (t *terminal) history(edits []api.Revision) {
 			switch {
 			case t.quiet && i > 0:
 			case t.tty && !t.quiet:
-				t.fields(c.Field, changed(c))
+				t.fields(c.Field, formatChange(c))
 			default:
 				rows = append(rows, []string{id, when, who, line(e.Device), c.Field, line(c.Was), line(c.Is)})
 			}
@@ -87,8 +87,8 @@ func (t *terminal) history(edits []api.Revision) {
 	}
 }
 
-// changed formats a change as "old → new", with the surrounding text if there is any.
-func changed(c api.Change) string {
+// formatChange formats a change as "old → new", with the surrounding text if there is any.
+func formatChange(c api.Change) string {
 	text := strings.TrimSpace(c.Was + " → " + c.Is)
 	if c.Before+c.After == "" {
 		return text

@@ -21,8 +21,8 @@ type importFlags struct {
 	yes     bool
 }
 
-// readColumns parses the values of --map into f.Columns.
-func (f *importFlags) readColumns() error {
+// parseColumns parses the values of --map into f.Columns.
+func (f *importFlags) parseColumns() error {
 	f.Columns = map[string]string{}
 	for _, typed := range f.columns {
 		field, column, ok := strings.Cut(typed, "=")
@@ -63,9 +63,9 @@ already copied are skipped.`,
 				return hinted(usage("give either a file or a previous data folder with --from"),
 					"usage: %s", "coop listing import FILE.csv | --from OLD-FOLDER")
 			}
-			err := f.readColumns()
+			err := f.parseColumns()
 			if err == nil {
-				f.File, err = t.file(a[0])
+				f.File, err = t.readPriceList(a[0])
 			}
 			if err != nil {
 				return err
@@ -85,9 +85,9 @@ already copied are skipped.`,
 	return c
 }
 
-// file reads a price list from a file, or from standard input if name is "-". It stops one byte past the size limit,
-// so that the node rejects an oversized file instead of importing part of it.
-func (t *terminal) file(name string) ([]byte, error) {
+// readPriceList reads a price list from a file, or from standard input if name is "-". It stops one byte past the size
+// limit, so that the node rejects an oversized file instead of importing part of it.
+func (t *terminal) readPriceList(name string) ([]byte, error) {
 	in := t.in
 	if name != "-" {
 		f, err := os.Open(name)
@@ -114,13 +114,13 @@ func (t *terminal) importFile(ctx context.Context, f importFlags, fromInput bool
 	}
 	if f.Look {
 		return t.answer(would, func() {
-			t.importPreview(would, f.CloseGone)
+			t.printImportPreview(would, f.CloseGone)
 			t.note("nothing was imported (--dry-run)")
 		})
 	}
 	if !f.yes && (len(would.Changed) > 0 || f.CloseGone && len(would.Gone) > 0) {
 		if !t.json {
-			t.importPreview(would, f.CloseGone)
+			t.printImportPreview(would, f.CloseGone)
 		}
 		if err := t.agree("Import the file?", "the import would change existing listings", fromInput); err != nil {
 			return err
@@ -130,17 +130,17 @@ func (t *terminal) importFile(ctx context.Context, f importFlags, fromInput bool
 	if err != nil {
 		return err
 	}
-	return t.answer(out, func() { t.importDone(out, f.CloseGone) })
+	return t.answer(out, func() { t.reportImport(out, f.CloseGone) })
 }
 
-func (t *terminal) importDone(out api.ImportA, closeGone bool) {
-	t.importedIDs(out.IDs)
+func (t *terminal) reportImport(out api.ImportA, closeGone bool) {
+	t.printImportedIDs(out.IDs)
 	if len(out.New) == len(out.IDs) && out.Same+len(out.Gone) == 0 {
 		t.noteImported(len(out.New))
 	} else {
 		t.note("✓ %s", t.importSummary(out, closeGone))
 	}
-	t.importNotes(out)
+	t.printImportNotes(out)
 	if len(out.Gone) > 0 && !closeGone {
 		t.note("  next: to close the listings that are missing from the file, import it again with --close-gone")
 	}
@@ -162,20 +162,20 @@ func (t *terminal) importSummary(out api.ImportA, closeGone bool) string {
 	return t.tr("%d new, %d changed, %d missing, %d unchanged", added, changed, missing, out.Same)
 }
 
-// titlesMost is how many titles or rows of each kind a preview lists.
-const titlesMost = 5
+// maxPreviewRows is how many titles or rows of each kind a preview lists.
+const maxPreviewRows = 5
 
-// importPreview prints what an import would do.
-func (t *terminal) importPreview(out api.ImportA, closeGone bool) {
+// printImportPreview prints what an import would do.
+func (t *terminal) printImportPreview(out api.ImportA, closeGone bool) {
 	t.note("%s", t.importSummary(out, closeGone))
 	for _, list := range []struct {
 		what   string
 		titles []string
 	}{{t.tr("new"), out.New}, {t.tr("changed"), out.Changed}, {t.tr("missing"), out.Gone}} {
 		if n := len(list.titles); n > 0 {
-			titles := strings.Join(list.titles[:min(n, titlesMost)], ", ")
-			if n > titlesMost {
-				titles = t.tr("%s, and %d more", titles, n-titlesMost)
+			titles := strings.Join(list.titles[:min(n, maxPreviewRows)], ", ")
+			if n > maxPreviewRows {
+				titles = t.tr("%s, and %d more", titles, n-maxPreviewRows)
 			}
 			t.note("  %-8s %s", list.what, titles)
 		}
@@ -183,11 +183,11 @@ func (t *terminal) importPreview(out api.ImportA, closeGone bool) {
 	for _, row := range out.First {
 		t.note("  %-8s %s", t.tr("read as"), row)
 	}
-	t.importNotes(out)
+	t.printImportNotes(out)
 }
 
-// importNotes prints the guesses that were made in reading the file, and what was skipped.
-func (t *terminal) importNotes(out api.ImportA) {
+// printImportNotes prints the guesses that were made in reading the file, and what was skipped.
+func (t *terminal) printImportNotes(out api.ImportA) {
 	if out.Shown != "" {
 		t.note("  detected the decimal separator (%s) from %s", t.word(out.Decimals), out.Shown)
 	}
@@ -195,10 +195,10 @@ func (t *terminal) importNotes(out api.ImportA) {
 		t.note("  the file was read as %s. Check that accented letters look right", out.Encoding)
 	}
 	rows := append(out.Sums, out.Twice...)
-	for _, row := range rows[:min(len(rows), titlesMost)] {
+	for _, row := range rows[:min(len(rows), maxPreviewRows)] {
 		t.note("  %s", said(row))
 	}
-	if n := len(rows) - titlesMost; n > 0 {
+	if n := len(rows) - maxPreviewRows; n > 0 {
 		t.note("  more rows like these: %d", n)
 	}
 	if len(out.Unused) > 0 {
@@ -210,8 +210,8 @@ func (t *terminal) importNotes(out api.ImportA) {
 	}
 }
 
-// importedIDs prints the IDs of the affected listings, unless a person is reading the output.
-func (t *terminal) importedIDs(ids []record.ID) {
+// printImportedIDs prints the IDs of the affected listings, unless a person is reading the output.
+func (t *terminal) printImportedIDs(ids []record.ID) {
 	if t.quiet || !t.tty {
 		for _, id := range ids {
 			fmt.Fprintln(t.out, id)
@@ -219,10 +219,10 @@ func (t *terminal) importedIDs(ids []record.ID) {
 	}
 }
 
-// imported prints the response of "listing import --from".
-func (t *terminal) imported(out api.Made) error {
+// reportCopiedListings prints the response of "listing import --from".
+func (t *terminal) reportCopiedListings(out api.Made) error {
 	return t.answer(out, func() {
-		t.importedIDs(out.IDs)
+		t.printImportedIDs(out.IDs)
 		t.noteImported(len(out.IDs))
 		t.shutOut(out.ShutOut)
 	})

@@ -22,7 +22,7 @@ For a code that you post in public, use --ask. A membership admin must then appr
 join request.`,
 		Example: "coop invite --uses 20 --expires 30d --ask",
 		RunE: func(c *cobra.Command, _ []string) error {
-			if err := readHours(expires, &q.Hours); err != nil {
+			if err := parseValidityHours(expires, &q.Hours); err != nil {
 				return err
 			}
 			return t.invite(c, q, t.tr("the person you invite runs this and pastes the code: coop join - --as NAME"))
@@ -36,7 +36,7 @@ join request.`,
 	return c
 }
 
-func readHours(text string, hours *int) error {
+func parseValidityHours(text string, hours *int) error {
 	if text == "" {
 		return nil
 	}
@@ -52,11 +52,11 @@ func (t *terminal) invite(c *cobra.Command, q api.InviteQ, next string) error {
 	if !t.running() {
 		t.note("! Coop is not running, so this code has no address for reaching you. Run `coop up` first")
 	}
-	return t.code(c, q, next)
+	return t.printInvitation(c, q, next)
 }
 
-// code creates an invitation and prints its code, followed by the given instructions.
-func (t *terminal) code(c *cobra.Command, q api.InviteQ, next ...string) error {
+// printInvitation creates an invitation and prints its code, followed by the given instructions.
+func (t *terminal) printInvitation(c *cobra.Command, q api.InviteQ, next ...string) error {
 	out, err := ask(t, c.Context(), api.InviteR, q)
 	if err != nil {
 		return err
@@ -88,14 +88,14 @@ func inviteListCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.invites(out.Invites) })
+			return t.answer(out, func() { t.printInvitations(out.Invites) })
 		},
 	}
 	c.Flags().BoolVar(&all, "all", false, "include expired, used and revoked invitations")
 	return c
 }
 
-func (t *terminal) invites(all []api.Invite) {
+func (t *terminal) printInvitations(all []api.Invite) {
 	var rows [][]string
 	for _, i := range all {
 		rows = append(rows, []string{

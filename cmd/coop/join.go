@@ -14,7 +14,7 @@ import (
 	"coop/ui/words"
 )
 
-const joinLong = `Asks to join a co-op and waits for approval. Use - to paste the code or read it from standard
+const joinHelp = `Asks to join a co-op and waits for approval. Use - to paste the code or read it from standard
 input, because other users of this computer can see a code on the command line. You can
 stop at any time and continue with "coop join" or "coop up". If the code stops working, run
 the command again with a new one; you keep your name and recovery phrase.
@@ -32,24 +32,24 @@ records. If you no longer have that folder, use --old-words -.
 To rejoin after leaving, use a new invitation in the same data folder, or use --old-words -
 in an empty one. You get your name and account back.`
 
-// joining holds the flags of "join".
-type joining struct {
+// joinFlags holds the flags of "join".
+type joinFlags struct {
 	network
 	in                    start.JoinAs
 	from, words, oldWords string
 	spareWords            string
 	wait                  time.Duration // how long to wait for approval, or 0 for no limit
-	stays                 bool          // whether to prepare the request without sending it (--wait 0s)
+	prepareOnly           bool          // whether to prepare the request without sending it (--wait 0s)
 }
 
 func joinCmd(t *terminal) *cobra.Command {
-	var j joining
+	var j joinFlags
 	c := &cobra.Command{
 		Use: "join -|CODE --as YOU", Short: "Join a co-op with an invitation code",
 		Example: "coop join - --as Bo",
-		GroupID: "start", Args: args(cobra.MaximumNArgs(1)), Long: joinLong,
+		GroupID: "start", Args: args(cobra.MaximumNArgs(1)), Long: joinHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			j.stays = j.wait == 0 && c.Flags().Changed("wait")
+			j.prepareOnly = j.wait == 0 && c.Flags().Changed("wait")
 			return t.join(c.Context(), j, a)
 		},
 	}
@@ -67,26 +67,26 @@ func joinCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-func (t *terminal) join(ctx context.Context, j joining, code []string) error {
+func (t *terminal) join(ctx context.Context, j joinFlags, code []string) error {
 	dir, err := t.homeDir()
 	if err != nil {
 		return err
 	}
 	var old *start.Old
 	if j.from != "" {
-		if old, err = t.readOld(ctx, j.from); err != nil {
+		if old, err = t.readPredecessor(ctx, j.from); err != nil {
 			return err
 		}
 	}
 	if len(code) == 1 {
-		if err := t.readJoining(&j, code[0]); err != nil {
+		if err := t.readJoinSecrets(&j, code[0]); err != nil {
 			return err
 		}
-		if err := t.enter(ctx, j.in, old); err != nil {
+		if err := t.prepareJoin(ctx, j.in, old); err != nil {
 			return err
 		}
 	}
-	if j.stays {
+	if j.prepareOnly {
 		return failure(words.Pending, "to send it, run `coop join` or `coop up`",
 			"your join request is ready but has not been sent")
 	}
@@ -94,12 +94,12 @@ func (t *terminal) join(ctx context.Context, j joining, code []string) error {
 		err := t.awaitAdmission(s, j.wait)
 		switch {
 		case err == nil && old != nil:
-			err = t.arrived(s, old, j.from)
+			err = t.finishSuccessorJoin(s, old, j.from)
 		case err == nil && j.in.Spare != "":
 			t.note("  your old phrase, devices and invitations stop working once this is confirmed: coop status")
 			t.note("  next: check `coop ledger`, then create a new spare recovery phrase and a new backup")
 		case err == nil && j.in.Kept != "":
-			err = t.recognised(s)
+			err = t.warnIfNotCarriedOver(s)
 		case err == nil:
 			// This does not depend on --words, because an interrupted join continues without that flag.
 			var status api.Status
@@ -111,9 +111,9 @@ func (t *terminal) join(ctx context.Context, j joining, code []string) error {
 	})
 }
 
-// readJoining reads the invitation code and then any recovery phrase, in the order in which they arrive on standard
+// readJoinSecrets reads the invitation code and then any recovery phrase, in the order in which they arrive on standard
 // input.
-func (t *terminal) readJoining(j *joining, code string) (err error) {
+func (t *terminal) readJoinSecrets(j *joinFlags, code string) (err error) {
 	if j.in.Code, err = t.codeFrom(code); err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (t *terminal) readJoining(j *joining, code string) (err error) {
 	if j.in.Words, err = t.wordsFrom(j.words); err != nil {
 		return err
 	}
-	if j.in.Spare, err = t.phraseFrom(j.spareWords, sparePhrasePrompt); err != nil {
+	if j.in.Spare, err = t.readPhrase(j.spareWords, sparePhrasePrompt); err != nil {
 		return err
 	}
 	j.in.Kept, err = t.wordsFrom(j.oldWords)
@@ -198,7 +198,7 @@ func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 			t.note("  next: %s", "coop up")
 			return nil
 		}
-		waits, hint := t.waitsFor(status)
+		waits, hint := t.describeJoinState(status)
 		if waits != told {
 			t.note("  %s", waits)
 		}
@@ -216,8 +216,8 @@ func (t *terminal) awaitAdmission(s *served, wait time.Duration) error {
 	}
 }
 
-// receiving describes how many records are still to arrive. It returns "" if none are.
-func (t *terminal) receiving(s api.Status) string {
+// describeDownload describes how many records are still to arrive. It returns "" if none are.
+func (t *terminal) describeDownload(s api.Status) string {
 	for _, p := range s.Peers {
 		if p.Receiving > 0 {
 			return t.tr("syncing, records left: %d", p.Receiving)
@@ -226,10 +226,10 @@ func (t *terminal) receiving(s api.Status) string {
 	return ""
 }
 
-// waitsFor describes the state of a join request, preferring the node's latest event. It returns a hint if the
+// describeJoinState describes the state of a join request, preferring the node's latest event. It returns a hint if the
 // request was refused.
-func (t *terminal) waitsFor(s api.Status) (waits, hint string) {
-	waits = cmp.Or(t.receiving(s), said(s.Waits),
+func (t *terminal) describeJoinState(s api.Status) (waits, hint string) {
+	waits = cmp.Or(t.describeDownload(s), said(s.Waits),
 		t.tr("waiting for someone in the co-op to come online. You can leave this running"))
 	if n := len(s.Events); n > 0 {
 		last := s.Events[n-1].What

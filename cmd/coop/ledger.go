@@ -42,7 +42,7 @@ func paymentsCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.payments(out.Payments) })
+			return t.answer(out, func() { t.printPayments(out.Payments) })
 		},
 	}
 	c.Flags().StringVar(&q.Unit, "unit", "", "filter by currency")
@@ -73,7 +73,7 @@ of the person who completed it. Pending payments are listed separately.`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.statement(out, q.From) })
+			return t.answer(out, func() { t.printStatement(out, q.From) })
 		},
 	}
 	unitFlag(c, &q.Unit)
@@ -81,8 +81,8 @@ of the person who completed it. Pending payments are listed separately.`,
 	return c
 }
 
-// statement prints an opening balance, the transactions since then, and the pending payments.
-func (t *terminal) statement(s api.StatementA, from string) {
+// printStatement prints an opening balance, the transactions since then, and the pending payments.
+func (t *terminal) printStatement(s api.StatementA, from string) {
 	var rows [][]string
 	if !t.quiet {
 		rows = append(rows, []string{
@@ -102,7 +102,7 @@ func (t *terminal) statement(s api.StatementA, from string) {
 	t.table([]string{"ID", "WHEN", "WITH", "AMOUNT", "BALANCE", "CURRENCY", "NOTE", ""}, rows)
 	if len(s.Pending) > 0 && !t.quiet {
 		fmt.Fprintln(t.out)
-		t.payments(s.Pending)
+		t.printPayments(s.Pending)
 	}
 }
 
@@ -132,27 +132,27 @@ func (t *terminal) showLedger(ctx context.Context, who string) error {
 	if err != nil {
 		return err
 	}
-	return t.answer(out, func() { t.books(out) })
+	return t.answer(out, func() { t.printBooks(out) })
 }
 
-// books prints balances, budgets and payments. With --quiet it prints only the IDs of the payments.
-func (t *terminal) books(out books) {
+// printBooks prints balances, budgets and payments. With --quiet it prints only the IDs of the payments.
+func (t *terminal) printBooks(out books) {
 	if !t.quiet {
-		t.balances(out.Balances)
+		t.printBalances(out.Balances)
 		if len(out.Budgets) > 0 {
 			fmt.Fprintln(t.out)
-			t.budgets(out.Budgets)
+			t.printBudgets(out.Budgets)
 		}
 		if len(out.Payments) > 0 {
 			fmt.Fprintln(t.out)
 		}
 	}
 	if len(out.Payments) > 0 {
-		t.payments(out.Payments)
+		t.printPayments(out.Payments)
 	}
 }
 
-func (t *terminal) balances(all []api.Balance) {
+func (t *terminal) printBalances(all []api.Balance) {
 	var rows [][]string
 	for _, b := range all {
 		who := t.accountName(b.Who)
@@ -167,8 +167,8 @@ func (t *terminal) balances(all []api.Balance) {
 	t.table([]string{"ACCOUNT", "BALANCE", "CURRENCY", "RESERVED", "CREDIT LIMIT", "AVAILABLE", "CONFIRMED"}, rows)
 }
 
-// budgets prints the approved expenses and how much of each has been paid.
-func (t *terminal) budgets(all []api.Budget) {
+// printBudgets prints the approved expenses and how much of each has been paid.
+func (t *terminal) printBudgets(all []api.Budget) {
 	var rows [][]string
 	for _, b := range all {
 		part := ""
@@ -188,9 +188,9 @@ func (t *terminal) budgets(all []api.Budget) {
 	t.table([]string{"DECISION", "ITEM", "TO", "TOTAL", "PAID", "LEFT", "NEXT", "INSTALMENT", "PURPOSE"}, rows)
 }
 
-func (t *terminal) payments(all []api.Payment) {
+func (t *terminal) printPayments(all []api.Payment) {
 	var rows [][]string
-	var waits waiting
+	var waits pendingRows
 	for _, p := range all {
 		rows = append(rows, []string{
 			t.id(p.ID.String()), t.accountName(p.From), t.accountName(p.To), t.amount(p.Amount, p.Unit),
@@ -198,7 +198,7 @@ func (t *terminal) payments(all []api.Payment) {
 		})
 	}
 	t.table([]string{"ID", "FROM", "TO", "AMOUNT", "STATUS", "WHEN", "NOTE", forPrograms}, rows)
-	t.waiting(waits)
+	t.printPendingSummary(waits)
 }
 
 // paymentStatus returns the status cell of a payment. The piped forms are released formats.
@@ -219,14 +219,14 @@ func (t *terminal) paymentStatus(p api.Payment) string {
 	return status
 }
 
-// waiting counts the unconfirmed rows of a table. A pipe gets the reason in a cell of each row. A terminal gets it
+// pendingRows counts the unconfirmed rows of a table. A pipe gets the reason in a cell of each row. A terminal gets it
 // once, below the table, because all rows wait for the same tellers.
-type waiting struct {
+type pendingRows struct {
 	rows  int
 	first string
 }
 
-func (w *waiting) cell(why *api.Said) string {
+func (w *pendingRows) cell(why *api.Said) string {
 	if why == nil {
 		return ""
 	}
@@ -235,7 +235,7 @@ func (w *waiting) cell(why *api.Said) string {
 	return line(why.Text)
 }
 
-func (t *terminal) waiting(w waiting) {
+func (t *terminal) printPendingSummary(w pendingRows) {
 	if t.tty && w.rows > 0 {
 		t.note("  not confirmed yet: %d (%s)", w.rows, w.first)
 	}
@@ -248,7 +248,9 @@ func reverseCmd(t *terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Payment = a[0]
 			return t.makeSaying(c.Context(), w, func(m api.Made) string {
-				return t.moved(m, func(p api.Payment) string { return t.tr("refunded %s to %s", p.Sum, p.To.Name) })
+				return t.describePayment(m, func(p api.Payment) string {
+					return t.tr("refunded %s to %s", p.Sum, p.To.Name)
+				})
 			})
 		},
 	}
@@ -265,7 +267,7 @@ func instalmentCmd(t *terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Proposal = a[0]
 			return t.makeSaying(c.Context(), w, func(m api.Made) string {
-				return t.moved(m, func(p api.Payment) string {
+				return t.describePayment(m, func(p api.Payment) string {
 					return t.tr("paid %s to %s from the treasury", p.Sum, p.To.Name)
 				})
 			})

@@ -21,7 +21,7 @@ func payCmd(t *terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Who, w.Amount = a[0], a[1]
 			if look {
-				return t.look(c.Context(), w)
+				return t.previewPayment(c.Context(), w)
 			}
 			return t.pay(c.Context(), w)
 		},
@@ -46,8 +46,8 @@ func noteFlag(c *cobra.Command, note *string) {
 	c.Flags().StringVar(note, "note", "", "note for the other person")
 }
 
-// look checks a payment without sending it. It shows the projected balance, and warns of a likely duplicate.
-func (t *terminal) look(ctx context.Context, w wish.Pay) error {
+// previewPayment checks a payment without sending it. It shows the projected balance, and warns of a likely duplicate.
+func (t *terminal) previewPayment(ctx context.Context, w wish.Pay) error {
 	if err := t.try(ctx, w); err != nil {
 		return err
 	}
@@ -75,14 +75,14 @@ func (t *terminal) pay(ctx context.Context, w wish.Pay) error {
 			"you can cancel it until it is accepted: coop cancel ID")
 	}
 	// The treasury or an auto-accept rule accepted it at once.
-	return t.made(m, t.moved(m, func(p api.Payment) string {
+	return t.made(m, t.describePayment(m, func(p api.Payment) string {
 		return t.tr("paid %s to %s", p.Sum, t.accountName(p.To))
 	}))
 }
 
-// moved describes the payment that a command made. There is none if --once repeats a command that has since been
-// rejected.
-func (t *terminal) moved(m api.Made, describe func(api.Payment) string) string {
+// describePayment describes the payment that a command made. There is none if --once repeats a command that has since
+// been rejected.
+func (t *terminal) describePayment(m api.Made, describe func(api.Payment) string) string {
 	if m.Payment == nil {
 		return t.tr("this was already submitted and has since been rejected. See `coop problems`")
 	}
@@ -98,7 +98,7 @@ func requestCmd(t *terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Who, w.Amount = a[0], a[1]
 			return t.makeSaying(c.Context(), w, func(m api.Made) string {
-				return t.moved(m, func(p api.Payment) string {
+				return t.describePayment(m, func(p api.Payment) string {
 					return t.tr("requested %s from %s", p.Sum, p.From.Name)
 				})
 			})
@@ -108,15 +108,15 @@ func requestCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// accepting holds the flags of "accept".
-type accepting struct {
+// acceptFlags holds the flags of "accept".
+type acceptFlags struct {
 	always, byHand, rules bool
 	unit, note            string
 	from                  []string
 }
 
 func acceptCmd(t *terminal) *cobra.Command {
-	var f accepting
+	var f acceptFlags
 	c := &cobra.Command{
 		Use: "accept ID | accept --always MAX [--unit U] [--from NAME]… | " +
 			"accept --by-hand [--unit U] | accept --rules",
@@ -127,14 +127,14 @@ coop accept --always 20 --unit euro`,
 		RunE: func(c *cobra.Command, a []string) error {
 			switch {
 			case f.rules && len(a) == 0:
-				return t.showRules(c.Context())
+				return t.showAutoAccept(c.Context())
 			case f.always && len(a) == 1:
 				w := wish.AcceptAlways{Max: a[0], Unit: f.unit, From: f.from}
 				return t.make(c.Context(), w, t.tr("payments up to %s are now accepted automatically", a[0]))
 			case f.byHand && len(a) == 0:
-				return t.acceptByHand(c.Context(), f.unit)
+				return t.disableAutoAccept(c.Context(), f.unit)
 			case !f.always && !f.byHand && !f.rules && len(a) == 1:
-				return t.makeSaying(c.Context(), wish.Accept{Payment: a[0], Note: f.note}, t.accepted)
+				return t.makeSaying(c.Context(), wish.Accept{Payment: a[0], Note: f.note}, t.describeAcceptance)
 			}
 			return usage("usage: %s", usageLine(c))
 		},
@@ -149,7 +149,7 @@ coop accept --always 20 --unit euro`,
 	return c
 }
 
-func (t *terminal) acceptByHand(ctx context.Context, unit string) error {
+func (t *terminal) disableAutoAccept(ctx context.Context, unit string) error {
 	did := t.tr("auto-accept is off")
 	if unit != "" {
 		did = t.tr("auto-accept is off for %s", unit)
@@ -157,8 +157,8 @@ func (t *terminal) acceptByHand(ctx context.Context, unit string) error {
 	return t.make(ctx, wish.AcceptByHand{Unit: unit}, did)
 }
 
-// showRules prints the user's auto-accept rules.
-func (t *terminal) showRules(ctx context.Context) error {
+// showAutoAccept prints the user's auto-accept rules.
+func (t *terminal) showAutoAccept(ctx context.Context) error {
 	out, err := ask(t, ctx, api.RulesR, api.Nothing{})
 	if err != nil {
 		return err
@@ -179,18 +179,18 @@ func (t *terminal) showRules(ctx context.Context) error {
 	})
 }
 
-// accepted describes the result of "accept", which either received a payment or paid a request.
-func (t *terminal) accepted(m api.Made) string {
-	return t.moved(m, func(p api.Payment) string {
+// describeAcceptance describes the result of "accept", which either received a payment or paid a request.
+func (t *terminal) describeAcceptance(m api.Made) string {
+	return t.describePayment(m, func(p api.Payment) string {
 		if p.Pays != nil {
-			return t.tr("paid %s to %s as requested", p.Sum, p.To.Name) + noted(p.Note)
+			return t.tr("paid %s to %s as requested", p.Sum, p.To.Name) + noteSuffix(p.Note)
 		}
-		return t.tr("accepted %s from %s", p.Sum, p.From.Name) + noted(p.Note)
+		return t.tr("accepted %s from %s", p.Sum, p.From.Name) + noteSuffix(p.Note)
 	})
 }
 
-// noted formats a payment's note for the end of a sentence. It returns "" if there is none.
-func noted(note string) string {
+// noteSuffix formats a payment's note for the end of a sentence. It returns "" if there is none.
+func noteSuffix(note string) string {
 	if note == "" {
 		return ""
 	}

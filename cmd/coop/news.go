@@ -33,7 +33,7 @@ it, or "normal" for the default. These settings stay private on this computer.`,
 					return err
 				}
 			}
-			return t.answer(out, func() { t.news(out, all) })
+			return t.answer(out, func() { t.printNotifications(out, all) })
 		},
 	}
 	c.Flags().BoolVar(&seen, "seen", false, "mark all notifications as read")
@@ -49,7 +49,7 @@ func noneOrTwo(c *cobra.Command, a []string) error {
 	return cobra.ExactArgs(2)(c, a)
 }
 
-func (t *terminal) news(out api.NewsA, all bool) {
+func (t *terminal) printNotifications(out api.NewsA, all bool) {
 	var rows [][]string
 	for _, n := range out.News {
 		if !n.New && !all && n.Why != "due" {

@@ -30,7 +30,7 @@ other members or included in backups, so keep the original export.`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.past(out) })
+			return t.answer(out, func() { t.printImportedHistory(out) })
 		},
 	}, &cobra.Command{
 		Use: "remove NAME|ID", Short: "Remove an imported history", Args: args(cobra.ExactArgs(1)),
@@ -78,8 +78,8 @@ func (t *terminal) listPasts(ctx context.Context) error {
 	return t.answer(out, func() { t.table([]string{"ID", "CO-OP", "RECORDS", "UNTIL"}, rows) })
 }
 
-func (t *terminal) past(p api.PastA) {
-	t.audited(p.Books)
+func (t *terminal) printImportedHistory(p api.PastA) {
+	t.printAudit(p.Books)
 	var rows [][]string
 	for _, m := range p.People {
 		rows = append(rows, []string{line(m.Name), t.cell(m.Standing), t.whenSet(m.Since)})
@@ -88,20 +88,20 @@ func (t *terminal) past(p api.PastA) {
 	t.table([]string{"NAME", "STATUS", "SINCE"}, rows)
 	for _, decision := range p.Proposals {
 		fmt.Fprintln(t.out)
-		t.proposal(decision)
-		t.comments(decision.ID, decision.Comments, 0)
+		t.printProposal(decision)
+		t.printComments(decision.ID, decision.Comments, 0)
 	}
 	for _, d := range p.Drafts {
 		fmt.Fprintf(t.out, "\n%s: %s\n", t.word("draft"), line(d.Title))
 		t.fields("by", d.Owner.Name)
-		t.text(d.Text)
+		t.printText(d.Text)
 	}
 	fmt.Fprintln(t.out)
-	t.listings(p.Listings)
+	t.printListings(p.Listings)
 	for _, l := range p.Listings {
 		if l.Text != "" || len(l.Comments) > 0 {
 			fmt.Fprintln(t.out)
-			t.listing(l)
+			t.printListing(l)
 		}
 	}
 	t.warn(p.Books.Incomplete)

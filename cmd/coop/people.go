@@ -76,8 +76,9 @@ func roles(m api.Member, word func(string) string) string {
 	return strings.Join(all, ", ")
 }
 
-// standing describes a person's status, with their previous name, any debt they left, and people with similar names.
-func (t *terminal) standing(m api.Member) string {
+// describeStanding describes a person's status, with their previous name, any debt they left, and people with similar
+// names.
+func (t *terminal) describeStanding(m api.Member) string {
 	parts := []string{t.word(m.Standing)}
 	if n := len(m.Former); n > 0 {
 		parts = append(parts, t.tr("formerly %s", m.Former[n-1].Name))
@@ -91,10 +92,10 @@ func (t *terminal) standing(m api.Member) string {
 	return strings.Join(parts, ", ")
 }
 
-// standingCell is [terminal.standing] for a table. The piped form is a released format.
+// standingCell is [terminal.describeStanding] for a table. The piped form is a released format.
 func (t *terminal) standingCell(m api.Member) string {
 	if t.tty {
-		return t.standing(m)
+		return t.describeStanding(m)
 	}
 	text := m.Standing
 	if n := len(m.Former); n > 0 {
@@ -121,14 +122,14 @@ func memberShowCmd(t *terminal) *cobra.Command {
 			}
 			return t.answer(m, func() {
 				fmt.Fprintln(t.out, line(m.Name))
-				t.fields("status", t.standing(m), "since", t.whenSet(m.Since), "roles", roles(m, t.word),
+				t.fields("status", t.describeStanding(m), "since", t.whenSet(m.Since), "roles", roles(m, t.word),
 					"invited by", nameOf(m.Sponsor), "last seen", t.whenSet(m.Heard), "id", m.ID.String())
 				for _, f := range m.Former {
 					t.fields("formerly", t.tr("%s (changed %s, record %s)",
 						f.Name, t.whenSet(f.Until), t.id(f.Act.String())))
 				}
 				for _, d := range m.Devices {
-					t.fields("device", t.deviceText(d))
+					t.fields("device", t.describeDevice(d))
 				}
 			})
 		},
@@ -147,15 +148,15 @@ Dates come from the clock of the device that signed each record.`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.register(out) })
+			return t.answer(out, func() { t.printRegister(out) })
 		},
 	}
 }
 
-func (t *terminal) register(out api.RegisterA) {
+func (t *terminal) printRegister(out api.RegisterA) {
 	var rows [][]string
 	for _, p := range out.People {
-		by, title, _ := t.decided(p.Decision, p.Act.String())
+		by, title, _ := t.describeDecision(p.Decision, p.Act.String())
 		rows = append(rows, []string{
 			t.id(p.ID.String()), line(p.Name), t.cell(p.Standing), t.when(p.Since), t.when(p.Joined), by, title,
 		})
@@ -168,7 +169,7 @@ func (t *terminal) register(out api.RegisterA) {
 	t.note("! some entries are pending and may change (last change: %s)", t.when(out.Time))
 }
 
-func (t *terminal) deviceText(d api.Device) string {
+func (t *terminal) describeDevice(d api.Device) string {
 	s := d.Name + ", " + t.word(d.State)
 	if d.Teller {
 		s += ", " + t.word("teller")
@@ -193,7 +194,7 @@ func (t *terminal) propose(ctx context.Context, people []string) error {
 		if err != nil {
 			return err
 		}
-		return t.made(m, "proposal opened", voteOnIt)
+		return t.made(m, "proposal opened", voteHint)
 	})
 }
 
@@ -205,12 +206,12 @@ func memberWaitingCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.newcomers(out) })
+			return t.answer(out, func() { t.printJoinRequests(out) })
 		},
 	}
 }
 
-func (t *terminal) newcomers(out api.NewcomersA) {
+func (t *terminal) printJoinRequests(out api.NewcomersA) {
 	var rows [][]string
 	for _, n := range out.Newcomers {
 		if t.tty && !t.quiet { // a table could truncate the verification code

@@ -23,7 +23,7 @@ func (t *terminal) addPhotos(ctx context.Context, names, files []string) (*[]str
 		if err != nil {
 			return nil, usage("%v", err)
 		}
-		b, err := io.ReadAll(io.LimitReader(f, node.PictureMost+1)) // the extra byte makes the node reject an oversized file
+		b, err := io.ReadAll(io.LimitReader(f, node.PictureMost+1)) // the node rejects anything longer
 		f.Close()
 		if err != nil {
 			return nil, usage("%v", err)
@@ -65,8 +65,8 @@ func (t *terminal) changePhotos(c *cobra.Command, id, keep string, files []strin
 	return t.addPhotos(c.Context(), names, files)
 }
 
-// photosOf lists the dimensions of a listing's photos, and marks those that are not on this computer.
-func (t *terminal) photosOf(l api.Listing) string {
+// describePhotos lists the dimensions of a listing's photos, and marks those that are not on this computer.
+func (t *terminal) describePhotos(l api.Listing) string {
 	var all []string
 	for _, p := range l.Photos {
 		one := fmt.Sprintf("%d × %d", p.Width, p.Height)

@@ -16,7 +16,7 @@ vote on. Find it with "coop member waiting", and ask the person to read out the
 verification code on their screen before you vote.`,
 		Example: "coop member recover Bo",
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.code(c, api.InviteQ{Of: a[0]},
+			return t.printInvitation(c, api.InviteQ{Of: a[0]},
 				t.tr("with their recovery phrase, they run: coop join - --as DEVICE-NAME --words -"),
 				t.tr("without it (the members must vote): coop join - --as %s", line(a[0])),
 				t.tr("if it was stolen and they have a spare phrase: coop join - --as %s --spare-words -", line(a[0])))

@@ -32,8 +32,8 @@ func fromFlag(c *cobra.Command, from *string) {
 	c.Flags().StringVar(from, "from", "", "data folder of the previous co-op")
 }
 
-// readOld reads a predecessor co-op from its data folder. No node may be running on that folder.
-func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) {
+// readPredecessor reads a predecessor co-op from its data folder. No node may be running on that folder.
+func (t *terminal) readPredecessor(ctx context.Context, dir string) (*start.Old, error) {
 	if format0.IsFolder(dir) {
 		return start.ReadFormat0(dir)
 	}
@@ -60,9 +60,9 @@ func (t *terminal) readOld(ctx context.Context, dir string) (*start.Old, error) 
 	return start.ReadOld(home, s, t.now())
 }
 
-// keptWords returns the recovery phrase that the user keeps in the successor. It prompts for the phrase if the
+// predecessorPhrase returns the recovery phrase that the user keeps in the successor. It prompts for the phrase if the
 // predecessor's data folder no longer has it.
-func (t *terminal) keptWords(old *start.Old) (words string, err error) {
+func (t *terminal) predecessorPhrase(old *start.Old) (words string, err error) {
 	if !old.HasWords() {
 		if words, err = t.wordsFrom("-"); err != nil {
 			return "", err
@@ -74,12 +74,13 @@ func (t *terminal) keptWords(old *start.Old) (words string, err error) {
 	return old.Words(words)
 }
 
-// refound creates the successor of the co-op in the data folder from. Unless yes is set, it only prints a preview.
-func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, yes bool) error {
+// foundSuccessor creates the successor of the co-op in the data folder from. Unless yes is set, it only prints a
+// preview.
+func (t *terminal) foundSuccessor(ctx context.Context, in start.FoundAs, from string, yes bool) error {
 	if len(in.Units) > 0 {
 		return usage("--unit cannot be used with --from, because the new co-op keeps the previous currencies")
 	}
-	old, err := t.readOld(ctx, from)
+	old, err := t.readPredecessor(ctx, from)
 	if err != nil {
 		return err
 	}
@@ -89,11 +90,11 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 	if !yes {
 		return t.showSuccession(old, in.Name)
 	}
-	words, err := t.keptWords(old)
+	words, err := t.predecessorPhrase(old)
 	if err != nil {
 		return err
 	}
-	err = t.begin(ctx, func(home *keys.Home, s *store.Store) (string, error) {
+	err = t.initHome(ctx, func(home *keys.Home, s *store.Store) (string, error) {
 		if old.Home != nil {
 			home.GuardLike(old.Home)
 		}
@@ -105,7 +106,7 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 	if err != nil {
 		return err
 	}
-	if err := t.bringListings(ctx, old, from); err != nil {
+	if err := t.copyListingsOrExplain(ctx, old, from); err != nil {
 		return err
 	}
 	dir, err := t.homeDir()
@@ -119,16 +120,16 @@ func (t *terminal) refound(ctx context.Context, in start.FoundAs, from string, y
 	return err
 }
 
-// enter creates the keys and the join request in an empty data folder, or gives an existing folder a new code. If
+// prepareJoin creates the keys and the join request in an empty data folder, or gives an existing folder a new code. If
 // old is not nil, the user keeps the name and recovery phrase from that predecessor.
-func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
+func (t *terminal) prepareJoin(ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
 	if old != nil {
 		in.As = cmp.Or(in.As, old.Me.Name)
-		if in.Kept, err = t.keptWords(old); err != nil {
+		if in.Kept, err = t.predecessorPhrase(old); err != nil {
 			return err
 		}
 	}
-	return t.begin(ctx, func(home *keys.Home, s *store.Store) (string, error) {
+	return t.initHome(ctx, func(home *keys.Home, s *store.Store) (string, error) {
 		if !home.Empty() {
 			return "", start.JoinAgain(home, s, in, t.now())
 		}
@@ -144,11 +145,11 @@ func (t *terminal) enter(ctx context.Context, in start.JoinAs, old *start.Old) (
 	}, t.tr("created your join request"))
 }
 
-// bring copies the user's open listings from a predecessor.
-func (t *terminal) bring(ctx context.Context, old *start.Old) (api.Made, error) {
+// copyListings copies the user's open listings from a predecessor.
+func (t *terminal) copyListings(ctx context.Context, old *start.Old) (api.Made, error) {
 	w := wish.BringListings{Listings: []wish.Listing{}}
 	for _, d := range old.Drafts(t.now()) {
-		photos, err := t.bringPhotos(ctx, old, d.Photos)
+		photos, err := t.copyPhotos(ctx, old, d.Photos)
 		if err != nil {
 			return api.Made{}, err
 		}
@@ -159,9 +160,9 @@ func (t *terminal) bring(ctx context.Context, old *start.Old) (api.Made, error) 
 	return t.do(ctx, w)
 }
 
-// bringPhotos copies photos from a predecessor and returns their new names. It skips those that were never
+// copyPhotos copies photos from a predecessor and returns their new names. It skips those that were never
 // downloaded.
-func (t *terminal) bringPhotos(
+func (t *terminal) copyPhotos(
 	ctx context.Context, old *start.Old, photos []listing.Photo,
 ) (names []string, err error) {
 	for _, p := range photos {
@@ -179,20 +180,21 @@ func (t *terminal) bringPhotos(
 }
 
 func (t *terminal) importFrom(ctx context.Context, from string) error {
-	old, err := t.readOld(ctx, from)
+	old, err := t.readPredecessor(ctx, from)
 	if err != nil {
 		return err
 	}
-	out, err := t.bring(ctx, old)
+	out, err := t.copyListings(ctx, old)
 	if err != nil {
 		return err
 	}
-	return t.imported(out)
+	return t.reportCopiedListings(out)
 }
 
-// bringListings runs [terminal.bring] as the last step of founding or joining. Its error says how to retry.
-func (t *terminal) bringListings(ctx context.Context, old *start.Old, from string) error {
-	out, err := t.bring(ctx, old)
+// copyListingsOrExplain runs [terminal.copyListings] as the last step of founding or joining. Its error says how to
+// retry.
+func (t *terminal) copyListingsOrExplain(ctx context.Context, old *start.Old, from string) error {
+	out, err := t.copyListings(ctx, old)
 	if err != nil {
 		e := t.localize(err)
 		return hinted(failure(e.Status, "", "this computer is set up, but your listings could not be copied: %s",
@@ -216,9 +218,9 @@ func (s *served) founding() (f founding, err error) {
 	return f, errors.Join(asked, err)
 }
 
-// arrived finishes joining a successor. It reports where the founding record differs from the user's own copy of the
+// finishSuccessorJoin reports where the founding record differs from the user's own copy of the
 // predecessor, and carries over the user's data.
-func (t *terminal) arrived(s *served, old *start.Old, from string) error {
+func (t *terminal) finishSuccessorJoin(s *served, old *start.Old, from string) error {
 	f, err := s.founding()
 	if err != nil {
 		return err
@@ -238,7 +240,7 @@ func (t *terminal) arrived(s *served, old *start.Old, from string) error {
 	default:
 		t.note("! you and the founder have different records, which may explain these differences")
 	}
-	if err := t.bringListings(s.Context(), old, from); err != nil {
+	if err := t.copyListingsOrExplain(s.Context(), old, from); err != nil {
 		return err
 	}
 	left, err := s.CarryOnline()
@@ -248,9 +250,9 @@ func (t *terminal) arrived(s *served, old *start.Old, from string) error {
 	return err
 }
 
-// recognised warns if the user's previous recovery phrase matches no one in a successor's founding record. That
-// record is available only after joining.
-func (t *terminal) recognised(s *served) error {
+// warnIfNotCarriedOver warns if the user's previous recovery phrase matches no one in a successor's founding record.
+// That record is available only after joining.
+func (t *terminal) warnIfNotCarriedOver(s *served) error {
 	f, err := s.founding()
 	if err != nil || f.Succeeds.Coop == (record.ID{}) {
 		return err
@@ -277,12 +279,14 @@ type succession struct {
 	LeftOut     leftOut     `json:"left_out"` // not in the founding record, but carried over as people join
 }
 
+// successor is an account in the preview of a successor co-op.
 type successor struct {
 	Name     string       `json:"name"`
 	Standing string       `json:"standing"`
 	Balances []api.Amount `json:"balances"`
 }
 
+// leftOut counts what the founding record of a successor cannot hold.
 type leftOut struct {
 	Unanswered int `json:"unanswered"` // pending payments and requests
 	Open       int `json:"open"`       // open proposals
@@ -294,18 +298,18 @@ type leftOut struct {
 // showSuccession prints the preview of a successor and returns a usage error that asks for --yes. An empty name
 // keeps the predecessor's.
 func (t *terminal) showSuccession(old *start.Old, name string) error {
-	p, err := preview(old, name)
+	p, err := previewSuccession(old, name)
 	if err != nil {
 		return err
 	}
-	if err := t.answer(p, func() { t.preview(p) }); err != nil {
+	if err := t.answer(p, func() { t.printSuccession(p) }); err != nil {
 		return err
 	}
 	return hinted(usage("this is a preview. The co-op has not been created"),
 		"to create it, run the command again with --yes")
 }
 
-func preview(old *start.Old, name string) (out succession, err error) {
+func previewSuccession(old *start.Old, name string) (out succession, err error) {
 	f, err := old.Terms()
 	if err != nil {
 		return out, err
@@ -313,7 +317,7 @@ func preview(old *start.Old, name string) (out succession, err error) {
 	s := old.State
 	out = succession{
 		Name: cmp.Or(name, f.Name), Succeeds: s.People.Coop, Records: s.Records, Provisional: len(s.Pending),
-		People: []successor{}, Gone: gone(old, f.Units), LeftOut: leftOut(old.LeftOut()),
+		People: []successor{}, Gone: formerAccounts(old, f.Units), LeftOut: leftOut(old.LeftOut()),
 	}
 	rest := make([]int64, len(f.Units))
 	for _, p := range f.Opening {
@@ -321,7 +325,7 @@ func preview(old *start.Old, name string) (out succession, err error) {
 		if p.Member {
 			standing = member.StatusMember
 		}
-		one := successor{p.Name, standing.String(), amounts(f.Units, p.Balances)}
+		one := successor{p.Name, standing.String(), formatAmounts(f.Units, p.Balances)}
 		if p.Root == old.Me.Root {
 			one.Standing = "founder"
 		}
@@ -332,12 +336,12 @@ func preview(old *start.Old, name string) (out succession, err error) {
 	}
 	byName := words.Order()
 	slices.SortStableFunc(out.People, func(a, b successor) int { return byName(a.Name, b.Name) })
-	out.Treasury = successor{member.Treasury, "", amounts(f.Units, rest)}
+	out.Treasury = successor{member.Treasury, "", formatAmounts(f.Units, rest)}
 	return out, nil
 }
 
-// gone returns the former members whose balance is not zero.
-func gone(old *start.Old, units []member.Unit) []successor {
+// formerAccounts returns the former members whose balance is not zero.
+func formerAccounts(old *start.Old, units []member.Unit) []successor {
 	out := []successor{}
 	for id, m := range old.State.People.Members.All() {
 		balances, some := make([]int64, len(units)), false
@@ -346,13 +350,13 @@ func gone(old *start.Old, units []member.Unit) []successor {
 			some = some || balances[i] != 0
 		}
 		if m.Gone() && some {
-			out = append(out, successor{m.Name, m.Status.String(), amounts(units, balances)})
+			out = append(out, successor{m.Name, m.Status.String(), formatAmounts(units, balances)})
 		}
 	}
 	return out
 }
 
-func amounts(units []member.Unit, balances []int64) []api.Amount {
+func formatAmounts(units []member.Unit, balances []int64) []api.Amount {
 	out := make([]api.Amount, len(units))
 	for i, u := range units {
 		out[i] = api.Amount{Amount: ledger.FormatAmount(balances[i], u), Unit: u.Code}
@@ -360,7 +364,7 @@ func amounts(units []member.Unit, balances []int64) []api.Amount {
 	return out
 }
 
-func (t *terminal) preview(p succession) {
+func (t *terminal) printSuccession(p succession) {
 	head, rows := []string{msg("NAME"), msg("STATUS")}, [][]string{}
 	for _, s := range append(p.People, p.Treasury) {
 		row := []string{t.accountName(api.Who{Name: s.Name}), t.cell(s.Standing)}

@@ -69,7 +69,7 @@ func wordsFlag(c *cobra.Command, file *string) {
 	c.Flags().StringVar(file, "words", "", "file with your recovery phrase (- to type it)")
 }
 
-// Prompts for [terminal.phraseFrom].
+// Prompts for [terminal.readPhrase].
 var (
 	phrasePrompt      = msg("Enter the 24 words of your recovery phrase (hidden): ")
 	sparePhrasePrompt = msg("Enter the 24 words of your spare recovery phrase (hidden): ")
@@ -80,10 +80,10 @@ const wordsInPhrase = 24
 
 // wordsFrom reads a recovery phrase from a file, or from standard input if file is "-". The phrase may span several
 // lines. It returns "" if file is empty.
-func (t *terminal) wordsFrom(file string) (string, error) { return t.phraseFrom(file, phrasePrompt) }
+func (t *terminal) wordsFrom(file string) (string, error) { return t.readPhrase(file, phrasePrompt) }
 
-// phraseFrom is like [terminal.wordsFrom] with a choice of prompt.
-func (t *terminal) phraseFrom(file, prompt string) (string, error) {
+// readPhrase is like [terminal.wordsFrom] with a choice of prompt.
+func (t *terminal) readPhrase(file, prompt string) (string, error) {
 	if file == "" {
 		return "", nil
 	}

@@ -38,7 +38,7 @@ coop create --from OLD-FOLDER --yes`,
 				if err := t.takeFree(); err != nil {
 					return err
 				}
-				return t.refound(c.Context(), in, from, yes)
+				return t.foundSuccessor(c.Context(), in, from, yes)
 			case yes:
 				return usage("--yes can only be used with --from")
 			case in.Name == "" || in.As == "":
@@ -48,7 +48,7 @@ coop create --from OLD-FOLDER --yes`,
 			if err := checkUnitNouns(in); err != nil {
 				return err
 			}
-			return t.begin(c.Context(), func(home *keys.Home, s *store.Store) (string, error) {
+			return t.initHome(c.Context(), func(home *keys.Home, s *store.Store) (string, error) {
 				return start.Found(home, host.AppendTo(s), in, t.now())
 			}, t.tr("created %s", in.Name), msg("start Coop with: coop up"),
 				msg("in another terminal, invite people with: coop invite"))
@@ -83,15 +83,15 @@ func checkUnitNouns(in start.FoundAs) error {
 	return nil
 }
 
-// begun is the JSON response of "found" and "join".
-type begun struct {
+// initializedHome is the JSON response of "found" and "join".
+type initializedHome struct {
 	ID    record.ID `json:"id"`    // the co-op's ID
 	Words string    `json:"words"` // the new recovery phrase, or "" if the user already has one
 	Home  string    `json:"home"`
 }
 
-// begin initializes the data folder with fill, and prints the recovery phrase if a new one was created.
-func (t *terminal) begin(
+// initHome initializes the data folder with fill, and prints the recovery phrase if a new one was created.
+func (t *terminal) initHome(
 	ctx context.Context, fill host.Filler, did string, next ...string,
 ) error {
 	dir, err := t.homeDir()
@@ -107,19 +107,19 @@ func (t *terminal) begin(
 	if err != nil {
 		return err
 	}
-	out := begun{home.Secrets().Coop, words, dir}
+	out := initializedHome{home.Secrets().Coop, words, dir}
 	return t.answer(out, func() {
 		if t.quiet {
 			fmt.Fprintln(t.out, out.ID)
 			return
 		}
 		fmt.Fprintln(t.err, t.marked("✓ "+line(did)))
-		t.showWords(words)
+		t.printNewPhrase(words)
 		t.next(strings.NewReplacer(), next)
 	})
 }
 
-func (t *terminal) showWords(words string) {
+func (t *terminal) printNewPhrase(words string) {
 	if words == "" {
 		return
 	}
@@ -164,7 +164,7 @@ phrase and devices. Keep it safe, in a different place from your recovery phrase
 				})
 			}
 			var w wish.NameSpare
-			if w.Spare, err = t.phraseFrom(paper, sparePhrasePrompt); err != nil {
+			if w.Spare, err = t.readPhrase(paper, sparePhrasePrompt); err != nil {
 				return err
 			}
 			if w.Words, err = t.wordsFrom(words); err != nil {
@@ -186,7 +186,7 @@ func forgetWordsCmd(t *terminal) *cobra.Command {
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			var q api.ForgetWordsQ
 			if !yes {
-				if q.Paper, err = t.askPaper(c.Context()); err != nil {
+				if q.Paper, err = t.askWrittenWords(c.Context()); err != nil {
 					return err
 				}
 			}
@@ -201,8 +201,8 @@ func forgetWordsCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// askPaper asks the user for some words of the written recovery phrase, and returns them for the node to check.
-func (t *terminal) askPaper(ctx context.Context) (paper string, err error) {
+// askWrittenWords asks the user for some words of the written recovery phrase, and returns them for the node to check.
+func (t *terminal) askWrittenWords(ctx context.Context) (paper string, err error) {
 	words, err := ask(t, ctx, api.WordsR, api.Nothing{})
 	if err != nil {
 		return "", err

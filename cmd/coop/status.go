@@ -25,7 +25,7 @@ func statusCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(s, func() { t.status(s) })
+			return t.answer(s, func() { t.printStatus(s) })
 		},
 	}
 	c.Flags().BoolVar(&q.Full, "full", false, "include technical details, for comparing devices")
@@ -33,13 +33,13 @@ func statusCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-// fewMost limits the entries of one kind in the status, so that it fits a screen. An expelled member, for example,
-// can send any number of join requests.
+// maxStatusEntries limits the entries of one kind in the status, so that it fits a screen. An expelled member, for
+// example, can send any number of join requests.
 const fewMost = 4
 
-// few prints the first entries of all under the label kind. If there are more, counting besides that are not in all,
-// it prints their number and the command others that lists them.
-func few[T any](t *terminal, kind string, all []T, besides int, others string, show func(T)) {
+// printLimited prints the first entries of all under the label kind. If there are more, counting besides that are not
+// in all, it prints their number and the command others that lists them.
+func printLimited[T any](t *terminal, kind string, all []T, besides int, others string, show func(T)) {
 	most := min(len(all), fewMost)
 	for _, one := range all[:most] {
 		show(one)
@@ -49,7 +49,7 @@ func few[T any](t *terminal, kind string, all []T, besides int, others string, s
 	}
 }
 
-func (t *terminal) status(s api.Status) {
+func (t *terminal) printStatus(s api.Status) {
 	for _, wrong := range []*api.Said{s.Clock, s.Broken} {
 		if wrong != nil {
 			fmt.Fprintf(t.out, "! %s\n", line(wrong.Text))
@@ -58,7 +58,7 @@ func (t *terminal) status(s api.Status) {
 	}
 	t.warn(s.OtherVersion)
 	if !s.Joined {
-		t.outside(s)
+		t.printOutsiderStatus(s)
 		return
 	}
 	fmt.Fprintln(t.out, line(s.Coop.Name))
@@ -66,12 +66,12 @@ func (t *terminal) status(s api.Status) {
 	for _, role := range s.Offices {
 		you = append(you, t.word(role))
 	}
-	t.fields("you", strings.Join(you, ", "), "sync", t.syncWord(s))
+	t.fields("you", strings.Join(you, ", "), "sync", t.describeSync(s))
 	if s.Standing == "resting" {
 		t.fields("inactive", t.tr("you do not count as a voter until you next vote, pay or open a proposal"))
 	}
 	t.printOwnBalances(s)
-	t.provisional(s)
+	t.printPending(s)
 	for _, limit := range s.Limits {
 		t.fields("limit", said(limit))
 	}
@@ -79,11 +79,11 @@ func (t *terminal) status(s api.Status) {
 		t.fields("delayed", said(d.Why))
 	}
 	t.printTasks(s)
-	few(t, msg("debt"), s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
+	printLimited(t, msg("debt"), s.Gone, s.More.Gone, "coop ledger", func(d api.Debt) {
 		t.fields("debt", t.tr("%s owes %s", d.Who.Name, t.sums(d.Owes)))
 	})
 	t.printReminders(s)
-	t.full(s)
+	t.printStatusDetails(s)
 	t.printChecklist(s.Checklist)
 }
 
@@ -113,7 +113,7 @@ func (t *terminal) printReminders(s api.Status) {
 	}
 	for _, r := range s.Reseatings {
 		if len(r.Took) > 0 {
-			fmt.Fprintf(t.out, "! %s   coop tellers\n", t.reseated(r))
+			fmt.Fprintf(t.out, "! %s   coop tellers\n", t.describeReplacement(r))
 		}
 	}
 	if s.Words && !asksToSavePhrase(s.Checklist) {
@@ -126,8 +126,8 @@ func (t *terminal) printReminders(s api.Status) {
 	t.fields("backup", said(s.Backup))
 }
 
-// outside prints the status of a device that has not joined yet or is no longer in the co-op.
-func (t *terminal) outside(s api.Status) {
+// printOutsiderStatus prints the status of a device that has not joined yet or is no longer in the co-op.
+func (t *terminal) printOutsiderStatus(s api.Status) {
 	if s.DeviceName != "" {
 		fmt.Fprintln(t.out, line(s.Coop.Name))
 		t.fields("device", s.DeviceName, "you", t.tr("this device is no longer in the co-op. Its data is read-only"),
@@ -139,7 +139,7 @@ func (t *terminal) outside(s api.Status) {
 		}
 		return
 	}
-	if left := t.receiving(s); left != "" && s.Broken == nil {
+	if left := t.describeDownload(s); left != "" && s.Broken == nil {
 		fmt.Fprintln(t.out, t.tr("joining (%s). No action is needed", left))
 		return
 	}
@@ -156,8 +156,8 @@ func (t *terminal) outside(s api.Status) {
 	}
 }
 
-// provisional prints how many changes await confirmation, and what the oldest is waiting for.
-func (t *terminal) provisional(s api.Status) {
+// printPending prints how many changes await confirmation, and what the oldest is waiting for.
+func (t *terminal) printPending(s api.Status) {
 	if s.Provisional == 0 {
 		return
 	}
@@ -171,8 +171,8 @@ func (t *terminal) provisional(s api.Status) {
 	t.fields("pending", pending)
 }
 
-// full prints the technical details, if the status includes them.
-func (t *terminal) full(s api.Status) {
+// printStatusDetails prints the technical details, if the status includes them.
+func (t *terminal) printStatusDetails(s api.Status) {
 	if s.Full == nil {
 		return
 	}
@@ -188,12 +188,12 @@ func (t *terminal) full(s api.Status) {
 		"records", t.tr("%d (%d confirmed)", s.Records, s.Minuted),
 		"heads", strings.Join(heads, " "), "digest", s.Full.Digest, "people", said(s.Heard))
 	for _, one := range s.Full.Tellers {
-		t.fields("teller", t.tr("%s (%s), last record: %s", one.Member.Name, one.Device, t.wrote(one, t.word)))
+		t.fields("teller", t.tr("%s (%s), last record: %s", one.Member.Name, one.Device, t.lastActive(one, t.word)))
 	}
 }
 
-// syncWord summarizes the node's connections and sync progress.
-func (t *terminal) syncWord(s api.Status) string {
+// describeSync summarizes the node's connections and sync progress.
+func (t *terminal) describeSync(s api.Status) string {
 	live, equal, left := 0, 0, uint64(0)
 	for _, p := range s.Peers {
 		if p.Live {

@@ -71,7 +71,7 @@ func (t *terminal) printTasks(s api.Status) {
 		if format.command == nil {
 			format.command = showSubjectCommand
 		}
-		few(t, format.label, group.Tasks, group.More, format.listAll, func(task api.Task) {
+		printLimited(t, format.label, group.Tasks, group.More, format.listAll, func(task api.Task) {
 			if format.print != nil {
 				format.print(t, task)
 				return
@@ -105,22 +105,22 @@ func showSubjectCommand(_ api.Status, task api.Task) string {
 func (t *terminal) printVoteTask(task api.Task) {
 	p, id := *task.Proposal, task.Proposal.ID.Short()
 	if p.Over {
-		t.fields("vote", fmt.Sprintf("%s  %s   %s", id, displayTitle(p), t.tr(timeOver)))
+		t.fields("vote", fmt.Sprintf("%s  %s   %s", id, displayTitle(p), t.tr(deadlinePassed)))
 		return
 	}
 	t.fields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s yes|no|abstain", id, displayTitle(p)),
-		"warning", t.unseats(p))
+		"warning", t.tellerRemovalWarning(p))
 }
 
 // printConfirmTask words a request differently from a payment, because accepting a request spends money.
 func (t *terminal) printConfirmTask(task api.Task) {
 	p, id := task.Payment, task.Payment.ID.Short()
 	if p.Asked {
-		t.fields("to pay", t.tr("%s requests %s", p.To.Name, p.Sum)+noted(p.Note)+"   "+
+		t.fields("to pay", t.tr("%s requests %s", p.To.Name, p.Sum)+noteSuffix(p.Note)+"   "+
 			t.tr("to pay: coop accept %[1]s, to decline: coop decline %[1]s", id))
 		return
 	}
-	t.fields("accept", t.tr("%s from %s", p.Sum, p.From.Name)+noted(p.Note)+"   coop accept "+id)
+	t.fields("accept", t.tr("%s from %s", p.Sum, p.From.Name)+noteSuffix(p.Note)+"   coop accept "+id)
 }
 
 // printAdmitTask adds the verification code to a recovery request, because nothing else identifies its sender.

@@ -29,15 +29,15 @@ two thirds of the members can use "coop tellers replace".`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.tellers(out) })
+			return t.answer(out, func() { t.printTellers(out) })
 		},
 	}
 	c.AddCommand(tellersReplaceCmd(t), tellersSignCmd(t))
 	return c
 }
 
-// whereTeller returns a teller's reachability as a released cell value, or "" if the teller is offline.
-func whereTeller(s api.Teller) string {
+// tellerReachability returns a teller's reachability as a released cell value, or "" if the teller is offline.
+func tellerReachability(s api.Teller) string {
 	switch {
 	case s.Here || s.Connected:
 		return "here now"
@@ -47,19 +47,21 @@ func whereTeller(s api.Teller) string {
 	return ""
 }
 
-// wrote returns the time of a teller's latest record. If there is none, it says so through [terminal.cell] or
+// lastActive returns the time of a teller's latest record. If there is none, it says so through [terminal.cell] or
 // [terminal.word].
-func (t *terminal) wrote(s api.Teller, word func(string) string) string {
+func (t *terminal) lastActive(s api.Teller, word func(string) string) string {
 	if s.Wrote == nil {
 		return word("nothing of theirs is here")
 	}
 	return t.when(*s.Wrote)
 }
 
-func (t *terminal) tellers(out api.TellersA) {
+func (t *terminal) printTellers(out api.TellersA) {
 	var rows [][]string
 	for _, s := range out.Tellers {
-		rows = append(rows, []string{line(s.Member.Name), line(s.Device), t.wrote(s, t.cell), t.cell(whereTeller(s))})
+		rows = append(rows, []string{
+			line(s.Member.Name), line(s.Device), t.lastActive(s, t.cell), t.cell(tellerReachability(s)),
+		})
 	}
 	t.table([]string{"NAME", "DEVICE", "LAST ACTIVE", ""}, rows)
 	if out.Needs > 1 {
@@ -72,16 +74,16 @@ func (t *terminal) tellers(out api.TellersA) {
 		t.note("  advice: %s", said(out.Advice))
 	}
 	for _, r := range out.Reseatings {
-		t.note("! %s", t.reseated(r))
+		t.note("! %s", t.describeReplacement(r))
 		for _, id := range r.Took {
 			t.note("    %s", t.id(id.String()))
 		}
 	}
 }
 
-// reseated describes a teller replacement.
-func (t *terminal) reseated(r api.Reseating) string {
-	text := t.tr("the tellers were replaced with %s, signed by %s", seats(r.Tellers), names(r.Signed))
+// describeReplacement describes a teller replacement.
+func (t *terminal) describeReplacement(r api.Reseating) string {
+	text := t.tr("the tellers were replaced with %s, signed by %s", formatTellers(r.Tellers), names(r.Signed))
 	if n := len(r.Took); n > 0 {
 		text += ". " + t.tr(oneOr(n, "%d confirmed change had to be confirmed again",
 			"%d confirmed changes had to be confirmed again"), n)
@@ -89,8 +91,8 @@ func (t *terminal) reseated(r api.Reseating) string {
 	return text
 }
 
-// seats lists tellers with their devices.
-func seats(ts []api.Seat) string {
+// formatTellers lists tellers with their devices.
+func formatTellers(ts []api.Seat) string {
 	var out []string
 	for _, s := range ts {
 		out = append(out, fmt.Sprintf("%s (%s)", line(s.Member.Name), line(s.Device)))
@@ -98,7 +100,7 @@ func seats(ts []api.Seat) string {
 	return strings.Join(out, ", ")
 }
 
-const reseatMeans = `A replacement needs two thirds of the members, and only another replacement can undo it.
+const replacementHelp = `A replacement needs two thirds of the members, and only another replacement can undo it.
 Try to reach the current tellers first: anything they confirmed that has not reached you
 becomes pending again, and its outcome may change. If more than a third of the members are
 unavailable, continue in a new co-op with "coop found --from".`
@@ -113,7 +115,7 @@ func tellersReplaceCmd(t *terminal) *cobra.Command {
 file from member to member, and have each run "coop tellers sign FILE". The replacement
 takes effect as soon as enough have signed.
 
-` + reseatMeans,
+` + replacementHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			in.Tellers = a[1:]
 			if !yes {
@@ -128,7 +130,7 @@ takes effect as soon as enough have signed.
 					"run `coop up`, wait a minute and try again. If you are sure they are gone, add --force",
 					"Coop is not running, so it cannot check whether the tellers are reachable")
 			}
-			return sign(t, c.Context(), a[0], api.ReplaceTellersR, in)
+			return signReplacement(t, c.Context(), a[0], api.ReplaceTellersR, in)
 		},
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "sign the replacement")
@@ -145,13 +147,13 @@ func tellersSignCmd(t *terminal) *cobra.Command {
 		Long: `Shows the replacement in FILE. With --yes, adds your signature to the file. The replacement
 takes effect as soon as enough members have signed.
 
-` + reseatMeans,
+` + replacementHelp,
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if in.File, err = os.ReadFile(a[0]); err != nil {
 				return usage("%v", err)
 			}
 			if yes {
-				return sign(t, c.Context(), a[0], api.SignReseatR, in)
+				return signReplacement(t, c.Context(), a[0], api.SignReseatR, in)
 			}
 			in.Look = true
 			out, err := ask(t, c.Context(), api.SignReseatR, in)
@@ -159,7 +161,8 @@ takes effect as soon as enough members have signed.
 				return err
 			}
 			return t.answer(out, func() {
-				t.fields("tellers", seats(out.Tellers), "signed", names(out.Signed), "not yet", names(out.Missing),
+				t.fields("tellers", formatTellers(out.Tellers), "signed", names(out.Signed),
+					"not yet", names(out.Missing),
 					"needs", t.tr(oneOr(out.Needs, "%d signature", "%d signatures"), out.Needs))
 				t.note("  a signature cannot be withdrawn. To sign: coop tellers sign %s --yes", a[0])
 			})
@@ -174,11 +177,11 @@ func againFlag(c *cobra.Command, again *bool) {
 	c.Flags().BoolVar(again, "again", false, "sign even though you signed another replacement, which was abandoned")
 }
 
-// sign has the node sign a teller replacement, and writes the result to path atomically. It signs nothing if the file
-// cannot be created, because that signature could not be passed on.
-func sign[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatA], q Q) error {
+// signReplacement has the node sign a teller replacement, and writes the result to path atomically. It signs nothing if
+// the file cannot be created, because that signature could not be passed on.
+func signReplacement[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, api.ReseatA], q Q) error {
 	var out api.ReseatA
-	err := replaceWhole(path, func(to io.Writer) (err error) {
+	err := replaceAtomically(path, func(to io.Writer) (err error) {
 		if out, err = ask(t, ctx, r, q); err == nil {
 			_, err = to.Write(out.File)
 		}
@@ -188,15 +191,15 @@ func sign[Q any](t *terminal, ctx context.Context, path string, r api.Route[Q, a
 		return err
 	}
 	return t.answer(out, func() {
-		t.signed(path, out)
+		t.reportSignatures(path, out)
 		t.shutOut(out.ShutOut)
 	})
 }
 
-// signed reports how many signatures a teller replacement has, or that it is complete.
-func (t *terminal) signed(path string, out api.ReseatA) {
+// reportSignatures reports how many signatures a teller replacement has, or that it is complete.
+func (t *terminal) reportSignatures(path string, out api.ReseatA) {
 	if out.ID != nil {
-		t.note("✓ enough members have signed. The tellers are now %s", seats(out.Tellers))
+		t.note("✓ enough members have signed. The tellers are now %s", formatTellers(out.Tellers))
 		return
 	}
 	t.note("✓ signed. Signatures so far: %d of %d (%s)", len(out.Signed), out.Needs, names(out.Signed))

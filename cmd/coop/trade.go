@@ -61,7 +61,7 @@ func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err 
 		return l, usage("use either --offer or --need")
 	}
 	if c.Flags().Changed("text") {
-		if f.text, err = t.textFrom(f.text); err != nil {
+		if f.text, err = t.readText(f.text); err != nil {
 			return l, err
 		}
 	}
@@ -78,7 +78,7 @@ func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err 
 		l.Kind = &kind
 	}
 	if c.Flags().Changed("expires") {
-		ms, err := t.expiry(f.expires)
+		ms, err := t.parseExpiry(f.expires)
 		if err != nil {
 			return l, err
 		}
@@ -87,8 +87,8 @@ func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err 
 	return l, nil
 }
 
-// textFrom returns text, or the content of standard input if text is "-".
-func (t *terminal) textFrom(text string) (string, error) {
+// readText returns text, or the content of standard input if text is "-".
+func (t *terminal) readText(text string) (string, error) {
 	if text != "-" {
 		return text, nil
 	}
@@ -96,8 +96,8 @@ func (t *terminal) textFrom(text string) (string, error) {
 	return string(b), err
 }
 
-// expiry parses --expires into Unix milliseconds, or 0 for "never". A date means the end of that local day.
-func (t *terminal) expiry(s string) (int64, error) {
+// parseExpiry parses --expires into Unix milliseconds, or 0 for "never". A date means the end of that local day.
+func (t *terminal) parseExpiry(s string) (int64, error) {
 	if s == "never" {
 		return 0, nil
 	}
@@ -216,7 +216,7 @@ func listingListCmd(t *terminal) *cobra.Command {
 				return err
 			}
 			return t.answer(out, func() {
-				t.listings(out.Listings)
+				t.printListings(out.Listings)
 				t.warn(out.Incomplete)
 			})
 		},
@@ -235,7 +235,7 @@ func listingListCmd(t *terminal) *cobra.Command {
 	return c
 }
 
-func (t *terminal) listings(all []api.Listing) {
+func (t *terminal) printListings(all []api.Listing) {
 	var rows [][]string
 	for _, l := range all {
 		rows = append(rows, []string{
@@ -276,29 +276,30 @@ func listingShowCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return t.answer(l, func() { t.listing(l) })
+			return t.answer(l, func() { t.printListing(l) })
 		},
 	}
 }
 
-func (t *terminal) listing(l api.Listing) {
+func (t *terminal) printListing(l api.Listing) {
 	fmt.Fprintf(t.out, "%s: %s\n", t.word(l.Kind), line(l.Title))
 	t.fields("price", t.price(l.Price), "quantity", l.Quantity, "category", l.Category,
-		"tags", strings.Join(l.Tags, ", "), "place", l.Place, "photos", t.photosOf(l), "code", l.Code, "list", l.List,
-		"by", l.Owner.Name, "status", listingStatus(l, t.word), "", t.hidden(l.Hidden), "expires", t.whenSet(l.Expires),
+		"tags", strings.Join(l.Tags, ", "), "place", l.Place, "photos", t.describePhotos(l),
+		"code", l.Code, "list", l.List, "by", l.Owner.Name, "status", listingStatus(l, t.word),
+		"", t.describeHiding(l.Hidden), "expires", t.whenSet(l.Expires),
 		"id", l.ID.String())
 	for _, a := range l.Apart {
-		t.fields("conflict", t.apart(a))
+		t.fields("conflict", t.describeConflict(a))
 	}
 	if l.Apart != nil {
 		t.note("  next: choose the version to keep with `coop listing edit`, `close` or `reopen`")
 	}
-	t.text(l.Text)
-	t.comments(l.ID, l.Comments, l.MoreComments)
+	t.printText(l.Text)
+	t.printComments(l.ID, l.Comments, l.MoreComments)
 }
 
-// apart describes the conflicting values of a field, each with its source and time.
-func (t *terminal) apart(a api.Apart) string {
+// describeConflict describes the conflicting values of a field, each with its source and time.
+func (t *terminal) describeConflict(a api.Apart) string {
 	var values []string
 	for _, v := range a.Values {
 		by := v.Device
@@ -334,8 +335,8 @@ func (t *terminal) whenSet(at *time.Time) string {
 	return t.when(*at)
 }
 
-// text prints a member's text, indented and with control characters made harmless.
-func (t *terminal) text(s string) {
+// printText prints a member's text, indented and with control characters made harmless.
+func (t *terminal) printText(s string) {
 	if s == "" {
 		return
 	}

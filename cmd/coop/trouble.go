@@ -23,7 +23,7 @@ For an explanation and the signed records, use "coop trouble show ID".`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.troubles(out) })
+			return t.answer(out, func() { t.printTroubles(out) })
 		},
 	}
 	c.AddCommand(&cobra.Command{
@@ -36,14 +36,14 @@ signed records in base64, so that anyone can check the signatures.`,
 			if err != nil {
 				return err
 			}
-			return t.answer(out, func() { t.trouble(out) })
+			return t.answer(out, func() { t.printTrouble(out) })
 		},
 	})
 	return c
 }
 
-// troubles prints the reports. A terminal gets the harmless ones in a second table, and a pipe gets one list.
-func (t *terminal) troubles(out api.TroublesA) {
+// printTroubles prints the reports. A terminal gets the harmless ones in a second table, and a pipe gets one list.
+func (t *terminal) printTroubles(out api.TroublesA) {
 	var listed, harmless []api.Trouble
 	for _, r := range out.Troubles {
 		if r.Harmless && t.forPerson() {
@@ -89,10 +89,11 @@ func (t *terminal) printTroubleTable(reports []api.Trouble) {
 	}
 }
 
-func (t *terminal) trouble(r api.Trouble) {
+func (t *terminal) printTrouble(r api.Trouble) {
 	fmt.Fprintln(t.out, line(r.What.Text))
 	if r.Device != "" {
-		t.fields("by", t.whose(r.Member, r.Device), "when", t.tr("%s, by that device's clock", t.when(r.Time)))
+		t.fields("by", t.deviceWithOwner(r.Member, r.Device),
+			"when", t.tr("%s, by that device's clock", t.when(r.Time)))
 	} else {
 		t.fields("when", t.when(r.Time))
 	}
@@ -110,20 +111,20 @@ func (t *terminal) trouble(r api.Trouble) {
 	}
 	for _, s := range r.Others {
 		fmt.Fprintf(t.out, "\n%s\n", s.ID)
-		t.fields("action", s.Says.Text, "result", t.effectOf(s))
+		t.fields("action", s.Says.Text, "result", t.describeOutcome(s))
 	}
 }
 
-// whose names a device with its owner, as in "Bo (desk)".
-func (t *terminal) whose(who *api.Who, device string) string {
+// deviceWithOwner names a device with its owner, as in "Bo (desk)".
+func (t *terminal) deviceWithOwner(who *api.Who, device string) string {
 	if who == nil {
 		return t.tr("unknown device %s", device)
 	}
 	return who.Name + " (" + device + ")"
 }
 
-// effectOf says whether the rules accepted a record.
-func (t *terminal) effectOf(s api.Signed) string {
+// describeOutcome says whether the rules accepted a record.
+func (t *terminal) describeOutcome(s api.Signed) string {
 	if s.Problem != nil {
 		return t.tr("rejected: %s", s.Problem.Text)
 	}
@@ -132,7 +133,7 @@ func (t *terminal) effectOf(s api.Signed) string {
 
 // signedRecord prints a record with the key and the signature needed to check it.
 func (t *terminal) signedRecord(s api.Signed) {
-	status, result := t.word("pending"), t.effectOf(s)
+	status, result := t.word("pending"), t.describeOutcome(s)
 	switch {
 	case !s.Held:
 		status, result = t.tr("not stored here; another device showed proof that it was signed"), t.tr("unknown")
@@ -142,7 +143,7 @@ func (t *terminal) signedRecord(s api.Signed) {
 	fmt.Fprintln(t.out, s.ID)
 	t.fields("action", s.Says.Text,
 		"signed by", t.tr("%s, record no. %d, %s by that device's clock",
-			t.whose(s.Member, s.Device), s.Seq, t.when(s.Time)),
+			t.deviceWithOwner(s.Member, s.Device), s.Seq, t.when(s.Time)),
 		"status", status, "result", result,
 		"key", s.Key.String(), "signature", base64.StdEncoding.EncodeToString(s.Signature))
 }
