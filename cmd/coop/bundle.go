@@ -8,7 +8,6 @@ import (
 	"maps"
 	"os"
 	"slices"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -253,33 +252,4 @@ func (t *terminal) reportBundle(f importedBundle, look bool) {
 	for _, kind := range slices.Sorted(maps.Keys(f.Kinds)) {
 		fmt.Fprintln(t.out, tabbed([]string{kind, fmt.Sprint(f.Kinds[kind])}))
 	}
-}
-
-// progressWriter is an [io.Writer] that counts bytes and reports the count periodically.
-type progressWriter struct {
-	t     *terminal
-	size  int64 // the expected total, or 0 if it is unknown
-	bytes int64
-	next  time.Time
-}
-
-// progressInterval is the time between progress reports.
-const progressInterval = 2 * time.Second
-
-func (t *terminal) newProgress(size int64) *progressWriter {
-	return &progressWriter{t: t, size: size, next: time.Now().Add(progressInterval)}
-}
-
-func (c *progressWriter) Write(b []byte) (int, error) {
-	c.bytes += int64(len(b))
-	if time.Now().Before(c.next) {
-		return len(b), nil
-	}
-	c.next = time.Now().Add(progressInterval)
-	if c.size > 0 {
-		c.t.note("  %s of %s", c.t.size(c.bytes), c.t.size(c.size))
-	} else {
-		c.t.note("  %s so far", c.t.size(c.bytes))
-	}
-	return len(b), nil
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"github.com/spf13/cobra"
 
+	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -61,4 +62,56 @@ copies sign changes, the co-op blocks this device, including both copies.`,
 	}
 	c.Flags().BoolVar(&yes, "yes", false, "confirm that no other copy of this data folder is in use")
 	return c
+}
+
+func deviceRevokeCmd(t *terminal) *cobra.Command {
+	var w wish.RevokeDevice
+	var words string
+	c := &cobra.Command{
+		Use: "revoke NAME [--seat-to OTHER] [--yes]", Short: "Remove a lost or stolen device",
+		Args: args(cobra.ExactArgs(1)),
+		Long: `Removes one of your devices. Anything it signs afterwards has no effect. This cannot be
+undone.
+
+If the device is a teller, use --seat-to to move that role to another of your devices.
+Unless you run the command on the teller itself, this requires your recovery phrase.`,
+		Example: "coop device revoke laptop --seat-to phone --words -",
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if w.Words, err = t.wordsFrom(words); err != nil {
+				return err
+			}
+			w.Device = a[0]
+			done := t.tr("removed %s", w.Device)
+			if w.SeatTo != "" {
+				done = t.tr("removed %s and made %s a teller", w.Device, w.SeatTo)
+			}
+			return t.make(c.Context(), w, done)
+		},
+	}
+	c.Flags().StringVar(&w.SeatTo, "seat-to", "", "your device that takes over as teller")
+	c.Flags().BoolVar(&w.Here, "yes", false, "confirm that you want to remove the computer you are using")
+	wordsFlag(c, &words)
+	return c
+}
+
+func deviceSeatCmd(t *terminal) *cobra.Command {
+	var words string
+	c := &cobra.Command{
+		Use: "seat NAME", Short: "Move your teller role to another of your devices", Args: args(cobra.ExactArgs(1)),
+		Long: `Makes another of your devices confirm payments and votes instead of the current one.
+Unless you run the command on the teller itself, this requires your recovery phrase.`,
+		RunE: func(c *cobra.Command, a []string) error {
+			phrase, err := t.wordsFrom(words)
+			if err != nil {
+				return err
+			}
+			return t.make(c.Context(), wish.PassSeat{To: a[0], Words: phrase}, t.tr("made %s a teller", a[0]))
+		},
+	}
+	wordsFlag(c, &words)
+	return c
+}
+
+func deviceNameFlag(c *cobra.Command, name *string) {
+	c.Flags().StringVar(name, "device", "", "name for this device (default: its host name)")
 }

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/dustin/go-humanize"
 
+	"coop/cmd/coop/locale"
 	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/ui/api"
@@ -127,3 +130,38 @@ func (t *terminal) countRecords(n int) string {
 }
 
 func (t *terminal) countPhotos(n int) string { return t.tr(oneOr(n, "%d photo", "%d photos"), n) }
+
+// fields prints pairs of a label and a value, and skips empty values. It translates the labels.
+func (t *terminal) fields(pairs ...string) {
+	for i := 0; i < len(pairs); i += 2 {
+		if pairs[i+1] != "" {
+			fmt.Fprintf(t.out, "  %-*s %s\n", t.labelWidth(), t.label(pairs[i]), line(pairs[i+1]))
+		}
+	}
+}
+
+// labelWidth returns the width of the label column in [terminal.fields]. Translated labels need more room.
+func (t *terminal) labelWidth() int {
+	if t.languageTag() == locale.English {
+		return 10
+	}
+	return 14
+}
+
+func (t *terminal) whenSet(at *time.Time) string {
+	if at == nil {
+		return ""
+	}
+	return t.when(*at)
+}
+
+// printText prints a member's text, indented and with control characters made harmless.
+func (t *terminal) printText(s string) {
+	if s == "" {
+		return
+	}
+	fmt.Fprintln(t.out)
+	for l := range strings.SplitSeq(strings.TrimRight(s, "\n"), "\n") {
+		fmt.Fprintln(t.out, "  "+line(l))
+	}
+}

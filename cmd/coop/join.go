@@ -8,8 +8,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/cmd/internal/host"
 	"coop/crdt/member"
+	"coop/node/keys"
 	"coop/node/start"
+	"coop/node/store"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -238,4 +241,29 @@ func (t *terminal) describeJoinState(s api.Status) (waits, hint string) {
 		}
 	}
 	return waits, hint
+}
+
+// prepareJoin creates the keys and the join request in an empty data folder, or gives an existing folder a new code. If
+// old is not nil, the user keeps the name and recovery phrase from that predecessor.
+func (t *terminal) prepareJoin(ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
+	if old != nil {
+		in.As = cmp.Or(in.As, old.Me.Name)
+		if in.Kept, err = t.predecessorPhrase(old); err != nil {
+			return err
+		}
+	}
+	return t.initHome(ctx, func(home *keys.Home, s *store.Store) (string, error) {
+		if !home.Empty() {
+			return "", start.JoinAgain(home, s, in, t.now())
+		}
+		if old != nil && old.Home != nil {
+			home.GuardLike(old.Home)
+		}
+		words, err := start.Join(home, in, t.now())
+		if err == nil && old != nil {
+			_ = home.CallAnew() // on failure, lists tell the two co-ops apart by folder
+			err = old.CarryInto(home, host.RestoreTitle, t.now())
+		}
+		return words, err
+	}, t.tr("created your join request"))
 }

@@ -108,18 +108,3 @@ func (t *terminal) writeOwnBundle(
 	out.Bytes = p.bytes
 	return out, err
 }
-
-// replaceAtomically replaces a file atomically, so that an unplugged drive holds either the old or the new version. It
-// calls write only if the file can be created.
-func replaceAtomically(path string, write func(io.Writer) error) error {
-	begun := false
-	err := files.Replace(path, 0o644, func(to io.Writer) error { // must be readable by other users
-		begun = true
-		return write(to)
-	})
-	if !begun {
-		return usage("cannot write %s: %v", path, err)
-	}
-	_ = files.SyncDir(filepath.Dir(path)) // unsupported on some drives, which may then keep the old version
-	return err
-}

@@ -12,7 +12,6 @@ import (
 	"coop/node/keys"
 	"coop/node/start"
 	"coop/node/store"
-	"coop/node/wish"
 	"coop/ui/api"
 )
 
@@ -117,106 +116,4 @@ func (t *terminal) initHome(
 		t.printNewPhrase(words)
 		t.next(strings.NewReplacer(), next)
 	})
-}
-
-func (t *terminal) printNewPhrase(words string) {
-	if words == "" {
-		return
-	}
-	fmt.Fprintf(t.err, "\n  %s\n  %s\n\n",
-		t.tr("This is your recovery phrase. Write it on paper and keep it safe."),
-		t.tr("You need it if you lose your devices. Anyone who has it can act as you."))
-	fmt.Fprintf(t.out, "%s\n", words)
-	fmt.Fprintf(t.err, "\n  %s\n\n", t.tr("`coop words show` shows it again until you run `coop words forget`."))
-}
-
-func wordsCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "words", Short: "Manage your recovery phrase", GroupID: "people"}
-	c.AddCommand(&cobra.Command{
-		Use: "show", Short: "Show your recovery phrase", Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) error {
-			out, err := ask(t, c.Context(), api.WordsR, api.Nothing{})
-			if err != nil {
-				return err
-			}
-			return t.answer(out, func() { fmt.Fprintln(t.out, out.Words) })
-		},
-	}, forgetWordsCmd(t), spareWordsCmd(t))
-	return c
-}
-
-func spareWordsCmd(t *terminal) *cobra.Command {
-	var paper, words string
-	c := &cobra.Command{
-		Use: "spare [--paper -]", Short: "Set up a spare recovery phrase in case yours is stolen",
-		Args: args(cobra.NoArgs),
-		Long: `Shows a new phrase. Write it on paper, then enter it with --paper to activate it. It is not
-stored on any device and cannot be replaced.
-
-Anyone who has the spare phrase can take over your account, which disables your current
-phrase and devices. Keep it safe, in a different place from your recovery phrase.`,
-		RunE: func(c *cobra.Command, _ []string) (err error) {
-			if paper == "" {
-				out := api.WordsA{Words: start.NewWords(), Asked: []int{}}
-				return t.answer(out, func() {
-					fmt.Fprintln(t.out, out.Words)
-					t.note("  next: write this phrase on paper, then activate it: coop words spare --paper -")
-				})
-			}
-			var w wish.NameSpare
-			if w.Spare, err = t.readPhrase(paper, sparePhrasePrompt); err != nil {
-				return err
-			}
-			if w.Words, err = t.wordsFrom(words); err != nil {
-				return err
-			}
-			return t.make(c.Context(), w, "spare recovery phrase activated")
-		},
-	}
-	c.Flags().StringVar(&paper, "paper", "", "file with your spare recovery phrase (- to type it)")
-	wordsFlag(c, &words)
-	return c
-}
-
-func forgetWordsCmd(t *terminal) *cobra.Command {
-	var yes bool
-	c := &cobra.Command{
-		Use: "forget [--yes]", Short: "Remove your recovery phrase from this computer after writing it down",
-		Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) (err error) {
-			var q api.ForgetWordsQ
-			if !yes {
-				if q.Paper, err = t.askWrittenWords(c.Context()); err != nil {
-					return err
-				}
-			}
-			out, err := ask(t, c.Context(), api.ForgetWordsR, q)
-			if err != nil {
-				return err
-			}
-			return t.answer(out, func() { t.note("✓ removed your recovery phrase from this computer") })
-		},
-	}
-	c.Flags().BoolVar(&yes, "yes", false, "confirm that you have written it down")
-	return c
-}
-
-// askWrittenWords asks the user for some words of the written recovery phrase, and returns them for the node to check.
-func (t *terminal) askWrittenWords(ctx context.Context) (paper string, err error) {
-	words, err := ask(t, ctx, api.WordsR, api.Nothing{})
-	if err != nil {
-		return "", err
-	}
-	if t.json || t.quiet || !t.asksPerson() {
-		return "", hinted(usage("once removed, your recovery phrase cannot be shown again"),
-			"if you have written it down, run the command again with --yes")
-	}
-	for _, n := range words.Asked {
-		word, err := t.hear(t.tr("Word %d on your paper: ", n), false)
-		if err != nil {
-			return "", err
-		}
-		paper += word + " "
-	}
-	return paper, nil
 }

@@ -1,17 +1,14 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"coop/cmd/internal/host"
-	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -118,31 +115,6 @@ func (t *terminal) foundSuccessor(ctx context.Context, in start.FoundAs, from st
 	t.note("  next: %s", "coop --home "+dir+" up")
 	t.note("  next: invite the others with `coop --home %s invite`. They run: coop join - --from OLD-FOLDER", dir)
 	return err
-}
-
-// prepareJoin creates the keys and the join request in an empty data folder, or gives an existing folder a new code. If
-// old is not nil, the user keeps the name and recovery phrase from that predecessor.
-func (t *terminal) prepareJoin(ctx context.Context, in start.JoinAs, old *start.Old) (err error) {
-	if old != nil {
-		in.As = cmp.Or(in.As, old.Me.Name)
-		if in.Kept, err = t.predecessorPhrase(old); err != nil {
-			return err
-		}
-	}
-	return t.initHome(ctx, func(home *keys.Home, s *store.Store) (string, error) {
-		if !home.Empty() {
-			return "", start.JoinAgain(home, s, in, t.now())
-		}
-		if old != nil && old.Home != nil {
-			home.GuardLike(old.Home)
-		}
-		words, err := start.Join(home, in, t.now())
-		if err == nil && old != nil {
-			_ = home.CallAnew() // on failure, lists tell the two co-ops apart by folder
-			err = old.CarryInto(home, host.RestoreTitle, t.now())
-		}
-		return words, err
-	}, t.tr("created your join request"))
 }
 
 // copyListings copies the user's open listings from a predecessor.
@@ -265,133 +237,4 @@ func (t *terminal) warnIfNotCarriedOver(s *served) error {
 	t.note("  next: to get your previous account, run `coop member leave`. " +
 		"Then join from an empty data folder with the right phrase or with --from")
 	return nil
-}
-
-// succession is the preview of a successor co-op, and the JSON response of "found --from" without --yes.
-type succession struct {
-	Name        string      `json:"name"`
-	Succeeds    record.ID   `json:"succeeds"`
-	Records     int         `json:"records"`     // number of the predecessor's records in its data folder
-	Provisional int         `json:"provisional"` // number of uncommitted operations, which the balances include
-	People      []successor `json:"people"`
-	Treasury    successor   `json:"treasury"`
-	Gone        []successor `json:"gone"`     // former members whose balances the treasury takes over
-	LeftOut     leftOut     `json:"left_out"` // not in the founding record, but carried over as people join
-}
-
-// successor is an account in the preview of a successor co-op.
-type successor struct {
-	Name     string       `json:"name"`
-	Standing string       `json:"standing"`
-	Balances []api.Amount `json:"balances"`
-}
-
-// leftOut counts what the founding record of a successor cannot hold.
-type leftOut struct {
-	Unanswered int `json:"unanswered"` // pending payments and requests
-	Open       int `json:"open"`       // open proposals
-	Budgets    int `json:"budgets"`    // budget items that are not fully paid
-	Limits     int `json:"limits"`     // personal credit limits
-	Offices    int `json:"offices"`    // roles of people other than the founder
-}
-
-// showSuccession prints the preview of a successor and returns a usage error that asks for --yes. An empty name
-// keeps the predecessor's.
-func (t *terminal) showSuccession(old *start.Old, name string) error {
-	p, err := previewSuccession(old, name)
-	if err != nil {
-		return err
-	}
-	if err := t.answer(p, func() { t.printSuccession(p) }); err != nil {
-		return err
-	}
-	return hinted(usage("this is a preview. The co-op has not been created"),
-		"to create it, run the command again with --yes")
-}
-
-func previewSuccession(old *start.Old, name string) (out succession, err error) {
-	f, err := old.Terms()
-	if err != nil {
-		return out, err
-	}
-	s := old.State
-	out = succession{
-		Name: cmp.Or(name, f.Name), Succeeds: s.People.Coop, Records: s.Records, Provisional: len(s.Pending),
-		People: []successor{}, Gone: formerAccounts(old, f.Units), LeftOut: leftOut(old.LeftOut()),
-	}
-	rest := make([]int64, len(f.Units))
-	for _, p := range f.Opening {
-		standing := member.StatusAssociate
-		if p.Member {
-			standing = member.StatusMember
-		}
-		one := successor{p.Name, standing.String(), formatAmounts(f.Units, p.Balances)}
-		if p.Root == old.Me.Root {
-			one.Standing = "founder"
-		}
-		out.People = append(out.People, one)
-		for i, n := range p.Balances {
-			rest[i] -= n
-		}
-	}
-	byName := words.Order()
-	slices.SortStableFunc(out.People, func(a, b successor) int { return byName(a.Name, b.Name) })
-	out.Treasury = successor{member.Treasury, "", formatAmounts(f.Units, rest)}
-	return out, nil
-}
-
-// formerAccounts returns the former members whose balance is not zero.
-func formerAccounts(old *start.Old, units []member.Unit) []successor {
-	out := []successor{}
-	for id, m := range old.State.People.Members.All() {
-		balances, some := make([]int64, len(units)), false
-		for i, u := range units {
-			balances[i] = old.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Balance
-			some = some || balances[i] != 0
-		}
-		if m.Gone() && some {
-			out = append(out, successor{m.Name, m.Status.String(), formatAmounts(units, balances)})
-		}
-	}
-	return out
-}
-
-func formatAmounts(units []member.Unit, balances []int64) []api.Amount {
-	out := make([]api.Amount, len(units))
-	for i, u := range units {
-		out[i] = api.Amount{Amount: ledger.FormatAmount(balances[i], u), Unit: u.Code}
-	}
-	return out
-}
-
-func (t *terminal) printSuccession(p succession) {
-	head, rows := []string{msg("NAME"), msg("STATUS")}, [][]string{}
-	for _, s := range append(p.People, p.Treasury) {
-		row := []string{t.accountName(api.Who{Name: s.Name}), t.cell(s.Standing)}
-		for _, b := range s.Balances {
-			row = append(row, t.amount(b.Amount, b.Unit))
-		}
-		rows = append(rows, row)
-	}
-	for _, b := range p.Treasury.Balances {
-		head = append(head, strings.ToUpper(t.unit(b.Unit)))
-	}
-	t.table(head, rows)
-	for _, s := range p.Gone {
-		t.note("  the treasury takes over the balance of %s (%s): %s", s.Name, t.word(s.Standing), t.sums(s.Balances))
-	}
-	t.note("  based on %s in this data folder (pending changes included: %d)", t.countRecords(p.Records), p.Provisional)
-	var later []string
-	add := func(n int, one, many string) {
-		if n > 0 {
-			later = append(later, t.tr(oneOr(n, one, many), n))
-		}
-	}
-	add(p.LeftOut.Unanswered, msg("%d pending payment"), msg("%d pending payments"))
-	add(p.LeftOut.Open, msg("%d open proposal"), msg("%d open proposals"))
-	add(p.LeftOut.Budgets, msg("%d budget item"), msg("%d budget items"))
-	add(p.LeftOut.Limits, msg("%d personal credit limit"), msg("%d personal credit limits"))
-	add(p.LeftOut.Offices, msg("%d role"), msg("%d roles"))
-	t.note("  carried over as people join: %s", strings.Join(append(later, t.tr("listings and drafts")), ", "))
-	t.note("  the history stays available with `coop past`")
 }

@@ -1,0 +1,172 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+	"unicode"
+
+	"github.com/spf13/cobra"
+
+	"coop/node/start"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func (t *terminal) printNewPhrase(words string) {
+	if words == "" {
+		return
+	}
+	fmt.Fprintf(t.err, "\n  %s\n  %s\n\n",
+		t.tr("This is your recovery phrase. Write it on paper and keep it safe."),
+		t.tr("You need it if you lose your devices. Anyone who has it can act as you."))
+	fmt.Fprintf(t.out, "%s\n", words)
+	fmt.Fprintf(t.err, "\n  %s\n\n", t.tr("`coop words show` shows it again until you run `coop words forget`."))
+}
+
+func wordsCmd(t *terminal) *cobra.Command {
+	c := &cobra.Command{Use: "words", Short: "Manage your recovery phrase", GroupID: "people"}
+	c.AddCommand(&cobra.Command{
+		Use: "show", Short: "Show your recovery phrase", Args: args(cobra.NoArgs),
+		RunE: func(c *cobra.Command, _ []string) error {
+			out, err := ask(t, c.Context(), api.WordsR, api.Nothing{})
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() { fmt.Fprintln(t.out, out.Words) })
+		},
+	}, forgetWordsCmd(t), spareWordsCmd(t))
+	return c
+}
+
+func spareWordsCmd(t *terminal) *cobra.Command {
+	var paper, words string
+	c := &cobra.Command{
+		Use: "spare [--paper -]", Short: "Set up a spare recovery phrase in case yours is stolen",
+		Args: args(cobra.NoArgs),
+		Long: `Shows a new phrase. Write it on paper, then enter it with --paper to activate it. It is not
+stored on any device and cannot be replaced.
+
+Anyone who has the spare phrase can take over your account, which disables your current
+phrase and devices. Keep it safe, in a different place from your recovery phrase.`,
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			if paper == "" {
+				out := api.WordsA{Words: start.NewWords(), Asked: []int{}}
+				return t.answer(out, func() {
+					fmt.Fprintln(t.out, out.Words)
+					t.note("  next: write this phrase on paper, then activate it: coop words spare --paper -")
+				})
+			}
+			var w wish.NameSpare
+			if w.Spare, err = t.readPhrase(paper, sparePhrasePrompt); err != nil {
+				return err
+			}
+			if w.Words, err = t.wordsFrom(words); err != nil {
+				return err
+			}
+			return t.make(c.Context(), w, "spare recovery phrase activated")
+		},
+	}
+	c.Flags().StringVar(&paper, "paper", "", "file with your spare recovery phrase (- to type it)")
+	wordsFlag(c, &words)
+	return c
+}
+
+func forgetWordsCmd(t *terminal) *cobra.Command {
+	var yes bool
+	c := &cobra.Command{
+		Use: "forget [--yes]", Short: "Remove your recovery phrase from this computer after writing it down",
+		Args: args(cobra.NoArgs),
+		RunE: func(c *cobra.Command, _ []string) (err error) {
+			var q api.ForgetWordsQ
+			if !yes {
+				if q.Paper, err = t.askWrittenWords(c.Context()); err != nil {
+					return err
+				}
+			}
+			out, err := ask(t, c.Context(), api.ForgetWordsR, q)
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() { t.note("✓ removed your recovery phrase from this computer") })
+		},
+	}
+	c.Flags().BoolVar(&yes, "yes", false, "confirm that you have written it down")
+	return c
+}
+
+// askWrittenWords asks the user for some words of the written recovery phrase, and returns them for the node to check.
+func (t *terminal) askWrittenWords(ctx context.Context) (paper string, err error) {
+	words, err := ask(t, ctx, api.WordsR, api.Nothing{})
+	if err != nil {
+		return "", err
+	}
+	if t.json || t.quiet || !t.asksPerson() {
+		return "", hinted(usage("once removed, your recovery phrase cannot be shown again"),
+			"if you have written it down, run the command again with --yes")
+	}
+	for _, n := range words.Asked {
+		word, err := t.hear(t.tr("Word %d on your paper: ", n), false)
+		if err != nil {
+			return "", err
+		}
+		paper += word + " "
+	}
+	return paper, nil
+}
+
+// wordsFlag adds --words, whose value is meant for [terminal.wordsFrom].
+func wordsFlag(c *cobra.Command, file *string) {
+	c.Flags().StringVar(file, "words", "", "file with your recovery phrase (- to type it)")
+}
+
+// Prompts for [terminal.readPhrase].
+var (
+	phrasePrompt      = msg("Enter the 24 words of your recovery phrase (hidden): ")
+	sparePhrasePrompt = msg("Enter the 24 words of your spare recovery phrase (hidden): ")
+)
+
+// wordsInPhrase is the number of words in a recovery phrase.
+const wordsInPhrase = 24
+
+// wordsFrom reads a recovery phrase from a file, or from standard input if file is "-". The phrase may span several
+// lines. It returns "" if file is empty.
+func (t *terminal) wordsFrom(file string) (string, error) { return t.readPhrase(file, phrasePrompt) }
+
+// readPhrase is like [terminal.wordsFrom] with a choice of prompt.
+func (t *terminal) readPhrase(file, prompt string) (string, error) {
+	if file == "" {
+		return "", nil
+	}
+	in := t.in
+	if file != "-" {
+		f, err := os.Open(file)
+		if err != nil {
+			return "", usage("%v", err)
+		}
+		defer f.Close()
+		in = f
+	}
+	lines := bufio.NewReader(io.LimitReader(in, 1<<16))
+	next := func() (string, error) { return lines.ReadString('\n') }
+	if file == "-" && t.asksPerson() {
+		next = func() (string, error) { return t.hear(prompt, true) }
+	}
+	text, n := "", 0
+	for err := error(nil); n < wordsInPhrase && err == nil; {
+		var line string
+		line, err = next()
+		text += line + "\n"
+		n += len(strings.FieldsFunc(line, func(c rune) bool { return !unicode.IsLetter(c) }))
+	}
+	if n == 0 && file == "-" {
+		return "", usage("no recovery phrase was entered")
+	}
+	if n == 0 {
+		return "", usage("%s does not contain a recovery phrase", file)
+	}
+	return text, nil
+}

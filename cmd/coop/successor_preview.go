@@ -1,0 +1,143 @@
+package main
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/start"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// succession is the preview of a successor co-op, and the JSON response of "found --from" without --yes.
+type succession struct {
+	Name        string      `json:"name"`
+	Succeeds    record.ID   `json:"succeeds"`
+	Records     int         `json:"records"`     // number of the predecessor's records in its data folder
+	Provisional int         `json:"provisional"` // number of uncommitted operations, which the balances include
+	People      []successor `json:"people"`
+	Treasury    successor   `json:"treasury"`
+	Gone        []successor `json:"gone"`     // former members whose balances the treasury takes over
+	LeftOut     leftOut     `json:"left_out"` // not in the founding record, but carried over as people join
+}
+
+// successor is an account in the preview of a successor co-op.
+type successor struct {
+	Name     string       `json:"name"`
+	Standing string       `json:"standing"`
+	Balances []api.Amount `json:"balances"`
+}
+
+// leftOut counts what the founding record of a successor cannot hold.
+type leftOut struct {
+	Unanswered int `json:"unanswered"` // pending payments and requests
+	Open       int `json:"open"`       // open proposals
+	Budgets    int `json:"budgets"`    // budget items that are not fully paid
+	Limits     int `json:"limits"`     // personal credit limits
+	Offices    int `json:"offices"`    // roles of people other than the founder
+}
+
+// showSuccession prints the preview of a successor and returns a usage error that asks for --yes. An empty name
+// keeps the predecessor's.
+func (t *terminal) showSuccession(old *start.Old, name string) error {
+	p, err := previewSuccession(old, name)
+	if err != nil {
+		return err
+	}
+	if err := t.answer(p, func() { t.printSuccession(p) }); err != nil {
+		return err
+	}
+	return hinted(usage("this is a preview. The co-op has not been created"),
+		"to create it, run the command again with --yes")
+}
+
+func previewSuccession(old *start.Old, name string) (out succession, err error) {
+	f, err := old.Terms()
+	if err != nil {
+		return out, err
+	}
+	s := old.State
+	out = succession{
+		Name: cmp.Or(name, f.Name), Succeeds: s.People.Coop, Records: s.Records, Provisional: len(s.Pending),
+		People: []successor{}, Gone: formerAccounts(old, f.Units), LeftOut: leftOut(old.LeftOut()),
+	}
+	rest := make([]int64, len(f.Units))
+	for _, p := range f.Opening {
+		standing := member.StatusAssociate
+		if p.Member {
+			standing = member.StatusMember
+		}
+		one := successor{p.Name, standing.String(), formatAmounts(f.Units, p.Balances)}
+		if p.Root == old.Me.Root {
+			one.Standing = "founder"
+		}
+		out.People = append(out.People, one)
+		for i, n := range p.Balances {
+			rest[i] -= n
+		}
+	}
+	byName := words.Order()
+	slices.SortStableFunc(out.People, func(a, b successor) int { return byName(a.Name, b.Name) })
+	out.Treasury = successor{member.Treasury, "", formatAmounts(f.Units, rest)}
+	return out, nil
+}
+
+// formerAccounts returns the former members whose balance is not zero.
+func formerAccounts(old *start.Old, units []member.Unit) []successor {
+	out := []successor{}
+	for id, m := range old.State.People.Members.All() {
+		balances, some := make([]int64, len(units)), false
+		for i, u := range units {
+			balances[i] = old.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Balance
+			some = some || balances[i] != 0
+		}
+		if m.Gone() && some {
+			out = append(out, successor{m.Name, m.Status.String(), formatAmounts(units, balances)})
+		}
+	}
+	return out
+}
+
+func formatAmounts(units []member.Unit, balances []int64) []api.Amount {
+	out := make([]api.Amount, len(units))
+	for i, u := range units {
+		out[i] = api.Amount{Amount: ledger.FormatAmount(balances[i], u), Unit: u.Code}
+	}
+	return out
+}
+
+func (t *terminal) printSuccession(p succession) {
+	head, rows := []string{msg("NAME"), msg("STATUS")}, [][]string{}
+	for _, s := range append(p.People, p.Treasury) {
+		row := []string{t.accountName(api.Who{Name: s.Name}), t.cell(s.Standing)}
+		for _, b := range s.Balances {
+			row = append(row, t.amount(b.Amount, b.Unit))
+		}
+		rows = append(rows, row)
+	}
+	for _, b := range p.Treasury.Balances {
+		head = append(head, strings.ToUpper(t.unit(b.Unit)))
+	}
+	t.table(head, rows)
+	for _, s := range p.Gone {
+		t.note("  the treasury takes over the balance of %s (%s): %s", s.Name, t.word(s.Standing), t.sums(s.Balances))
+	}
+	t.note("  based on %s in this data folder (pending changes included: %d)", t.countRecords(p.Records), p.Provisional)
+	var later []string
+	add := func(n int, one, many string) {
+		if n > 0 {
+			later = append(later, t.tr(oneOr(n, one, many), n))
+		}
+	}
+	add(p.LeftOut.Unanswered, msg("%d pending payment"), msg("%d pending payments"))
+	add(p.LeftOut.Open, msg("%d open proposal"), msg("%d open proposals"))
+	add(p.LeftOut.Budgets, msg("%d budget item"), msg("%d budget items"))
+	add(p.LeftOut.Limits, msg("%d personal credit limit"), msg("%d personal credit limits"))
+	add(p.LeftOut.Offices, msg("%d role"), msg("%d roles"))
+	t.note("  carried over as people join: %s", strings.Join(append(later, t.tr("listings and drafts")), ", "))
+	t.note("  the history stays available with `coop past`")
+}

@@ -1,0 +1,111 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+func verifyCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "verify FILE", Short: "Check an audit file",
+		GroupID: "node", Args: args(cobra.ExactArgs(1)),
+		Long: `Checks every signature in an audit file and recalculates the votes and balances from its
+records. You do not need to be in the co-op.
+
+Compare the co-op ID with one you trust, because anyone can create a valid file for another
+co-op. The check cannot detect newer records that were left out, or a different history
+signed by more dishonest tellers than the report allows for.`,
+		RunE: func(_ *cobra.Command, a []string) error {
+			file, err := os.ReadFile(a[0])
+			if err != nil {
+				return usage("%v", err)
+			}
+			out, err := api.Examine(file)
+			if reason.Is(err, "evidence/other-version") || reason.Is(err, "evidence/unreadable") {
+				return err
+			}
+			if err != nil {
+				return failure(words.Refused, "", "this file could not be verified: %s", said(&t.localize(err).Said))
+			}
+			return cmp.Or(t.answer(out, func() { t.printVerification(out) }), out.Failure())
+		},
+	}
+}
+
+// describeTellers names the tellers and says how many of them must be honest for an audit to hold.
+func (t *terminal) describeTellers(tellers []api.Who, mayLie int) string {
+	switch {
+	case len(tellers) == 1:
+		return t.tr("only %s, who could create another valid file with different balances. "+
+			"Compare it with another member's export", tellers[0].Name)
+	case mayLie == 0:
+		return t.tr("%s. The result holds if all of them are honest", names(tellers))
+	}
+	return t.tr("%s. The result holds if at most %d of them are dishonest", names(tellers), mayLie)
+}
+
+// forkedDevices lists devices that equivocated. Several devices of one person are given as a count, so that no one
+// can flood the output.
+func (t *terminal) forkedDevices(all []api.Seat) string {
+	var out []string
+	of := map[record.ID]int{}
+	for _, one := range all {
+		of[one.Member.ID]++
+	}
+	for _, one := range all {
+		switch n := of[one.Member.ID]; n {
+		case 0: // already listed
+		case 1:
+			out = append(out, one.Member.Name+"/"+one.Device)
+		default:
+			out = append(out, t.tr("%s (%d devices)", one.Member.Name, n))
+		}
+		of[one.Member.ID] = 0
+	}
+	return strings.Join(out, ", ")
+}
+
+func (t *terminal) printAudit(a api.Audited) {
+	fmt.Fprintf(t.out, "%s\n", line(a.Name))
+	t.fields("co-op", a.Coop.String(),
+		"records", t.tr("%d with valid signatures, %d confirmed", a.Records, a.Minuted),
+		"as of", t.tr("%s, by the tellers' clocks", t.when(a.Latest)),
+		"ends with", t.tr("%s by %s. Later records are not in this file", a.Leader.String(), a.LeaderBy.Name),
+		"tellers", t.describeTellers(a.Tellers, a.MayLie))
+	if len(a.Forked) > 0 {
+		t.fields("warning", t.tr("these devices signed conflicting records: %s", t.forkedDevices(a.Forked)))
+	}
+	for _, r := range a.Reseatings {
+		fmt.Fprintf(t.out, "! %s\n", t.describeReplacement(r))
+	}
+	fmt.Fprintln(t.out)
+	switch {
+	case a.Proposal != nil:
+		t.printProposal(*a.Proposal)
+	case a.Record != nil:
+		t.signedRecord(*a.Record)
+	default:
+		t.printBooks(books{*a.Accounts, a.Budgets, a.Payments})
+		fmt.Fprintf(t.out, "\n%s\n", t.tr("The balances in each currency add up to zero."))
+	}
+}
+
+func (t *terminal) printVerification(a api.Audited) {
+	if t.printAudit(a); a.Incomplete != nil {
+		return
+	}
+	if a.Format0 {
+		t.note("  this file is from the first release of Coop, and was checked by that release's rules")
+	}
+	t.note("✓ all signatures are valid, and these results were calculated from the file alone")
+	t.note("  next: compare the co-op ID with `coop status --full`, and check that the file is recent enough")
+}
