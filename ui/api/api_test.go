@@ -192,7 +192,7 @@ func TestStopped(t *testing.T) {
 			return api.Follow(ctx, c, api.FollowR, api.FollowQ{}, func(api.LogEntry) error { return nil })
 		},
 	} {
-		if err := ask(); statusOf(t, err) != words.Unavailable || !strings.Contains(err.Error(), "stopped") {
+		if err := ask(); statusOf(t, err) != words.Unavailable || !strings.Contains(err.Error(), "process is suspended") {
 			t.Errorf("%s: got %v", what, err)
 		}
 	}
@@ -262,7 +262,7 @@ func TestRoutes(t *testing.T) {
 	if len(r.People) != 1 || *r.AsOf != founded || r.People[0].Act != founded || r.People[0].Decision != nil || r.People[0].Since != r.Time {
 		t.Errorf("the register as of the founding: got %+v", r)
 	}
-	if h := status.Heard; h == nil || h.Text != "heard from everybody since yesterday" {
+	if h := status.Heard; h == nil || h.Text != "everyone has synced since yesterday" {
 		t.Errorf("who was heard: got %+v", h)
 	}
 	if d := ask(t, bo, api.DevicesR, none).Devices; len(d) != 1 || !d[0].Here || d[0].State != "in use" {
@@ -342,7 +342,7 @@ func TestRoutes(t *testing.T) {
 	same()
 	p := ask(t, bo, api.ProposalR, api.IDQ{ID: tea})
 	if p.Status != "passed" || p.Text != "Let us drink green tea." || len(p.Votes) != 2 || p.Yes != 2 || !p.Minuted ||
-		p.Effects[0].Does.Text != "the treasury may pay Bo 4.00 hours for tea" || p.Effects[0].Amount != "4.00" || p.Effects[0].Who[0].Name != "Bo" {
+		p.Effects[0].Does.Text != "approve a budget of 4.00 hours to pay Bo for tea" || p.Effects[0].Amount != "4.00" || p.Effects[0].Who[0].Name != "Bo" {
 		t.Errorf("proposal: got %+v", p)
 	}
 	if d := ask(t, bo, api.DraftR, api.IDQ{ID: tea}); d.ID.String() != draft {
@@ -397,7 +397,7 @@ func TestRoutes(t *testing.T) {
 	if log := ask(t, bo, api.LogR, api.LogQ{After: 1, Limit: 2}); len(log.Entries) != 2 || log.Entries[0].Place != 2 || log.Next != 3 {
 		t.Errorf("log: got %+v", log)
 	}
-	if r := ask(t, bo, api.RecordR, api.IDQ{ID: gift}); r.Says.Text != `pays 3.00 hours to Ana ("thanks")` ||
+	if r := ask(t, bo, api.RecordR, api.IDQ{ID: gift}); r.Says.Text != `sent 3.00 hours to Ana ("thanks")` ||
 		len(r.HeldBy) != 2 || len(r.Unknown) != 0 || len(r.Tellers) != 1 || r.Waits != nil {
 		t.Errorf("record: got %+v", r)
 	} else if to := r.Fields[0]; to.Name != "to" || to.Text != "Ana" || r.Depth < 2 || r.Previous == nil {
@@ -748,10 +748,10 @@ func TestDoctorOnClocks(t *testing.T) {
 			t.Errorf("the doctor says %s: %s, not %s", c.State, c.Says.Text, want)
 		}
 	}
-	says(1, "well: this clock agrees with that of 1 computer")
+	says(1, "well: this computer's clock agrees with 1 device")
 	street.Part(others[0])
-	says(0, "unknown: there is no other computer")
+	says(0, "unknown: no other device is online")
 	others[0].Sleep(20*time.Minute + 30*time.Second)
 	street.Meet(ana, others[0])
-	says(1, "ill: this clock and that of Bo are 20 minutes apart")
+	says(1, "ill: this computer's clock differs from that of Bo by 20 minutes")
 }

@@ -52,7 +52,7 @@ func TestTrouble(t *testing.T) {
 			t.Fatalf("got %+v", got)
 		}
 		e := got.Evidence[0]
-		if e.ID.String() != late || e.Batch == 0 || e.Problem.Code != "trouble/after-decision" || e.Says.Text != `votes no on "Bo keeps the books" ("Oh")` || !e.Time.Equal(got.Time) {
+		if e.ID.String() != late || e.Batch == 0 || e.Problem.Code != "trouble/after-decision" || e.Says.Text != `voted no on "Bo keeps the books" ("Oh")` || !e.Time.Equal(got.Time) {
 			t.Errorf("got %+v", e)
 		}
 		signed := append([]byte("coop/1 record\x00"), e.Header...)
