@@ -7,7 +7,7 @@ var deviceMessages = Table{
 		Hint: "set up the device again with a new key",
 	},
 	"device/by-another": {Text: "{0} cannot add a device for {1}. Only {1} can"},
-	"device/forked":     {Text: "{0} is blocked because it sent conflicting records", Hint: "use another device"},
+	"device/forked":     {Text: "{0} sent conflicting records, so the device is blocked", Hint: "use another device"},
 	"device/locked":     {Text: "this device is locked", Hint: "unlock it to make changes"},
 	"device/new-keys":   {Text: "this device cannot be added", Hint: "join again from an empty data folder"},
 	"device/not-added":  {Text: "your other device could not be added: {0}"},

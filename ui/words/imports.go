@@ -75,7 +75,7 @@ var importMessages = Table{
 	"import/cell":          {Text: "row {0}, column {1}: {2}", Status: Usage},
 	"import/formula":       {Text: "{0} is a spreadsheet formula error", Status: Usage},
 	"import/row":           {Text: "row {0}: {1}", Status: Usage},
-	"import/same-name":     {Text: "rows {0} and {1} are both called {2} and were imported as separate listings"},
+	"import/same-name":     {Text: "rows {0} and {1} are both called {2} and count as separate listings"},
 	"import/same-row":      {Text: "row {0} repeats row {1} and was skipped"},
 	"import/sum":           {Text: "row {0} ({1q}) is a total and was skipped"},
 	"row/long": {

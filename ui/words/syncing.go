@@ -9,7 +9,7 @@ var syncMessages = Table{
 	"door/anew": {Text: "the same device has opened a newer connection"},
 	"door/awaited": {
 		Text: "{0} is expected to join with their keys from the previous co-op",
-		Hint: "if that is you, join from an empty data folder with --from OLD-HOME or --old-words. Otherwise " +
+		Hint: "if that is you, join from an empty data folder with --from OLD-FOLDER or --old-words. Otherwise " +
 			"choose another name: coop join - --as NAME",
 	},
 	"door/broken":     {Text: "a message violated the sync protocol ({0})"},

@@ -117,7 +117,7 @@ var tellerMessages = Table{
 		Hint: "start a new one that replaces it",
 	},
 	"reseat/reach-them": {
-		Text: "try to contact them. If they will not return, continue as a new co-op: coop found --from OLD-HOME",
+		Text: "try to contact them. If they will not return, continue as a new co-op: coop found --from OLD-FOLDER",
 	},
 	"reseat/replaced-since": {
 		Text: "the tellers have been replaced since this was started",
@@ -142,7 +142,7 @@ var tellerMessages = Table{
 	"reseat/too-few-left": {
 		Text: "replacing the tellers needs signatures from {0} of the {1} members, and without {2} only {3} can " +
 			"sign. Try to contact them: they can sign on a new device with their recovery phrase. If they will not " +
-			"return, continue as a new co-op: coop found --from OLD-HOME",
+			"return, continue as a new co-op: coop found --from OLD-FOLDER",
 	},
 	"reseat/too-many": {
 		Text: "one device can complete up to {0} teller replacements",
