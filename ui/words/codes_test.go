@@ -19,11 +19,12 @@ import (
 	"coop/ui/words"
 )
 
-// built are the codes that no literal names: by the file, and the first argument of reason.New as it
-// stands there, all that can come of it.
+// built lists the codes that are computed at run time. The key is a file and the first argument of reason.New as it is
+// written there, and the value is every code that the expression can produce.
 var built = map[string][]string{
-	"crdt/coop/reseat.go code": {"reseat/few-signed", "reseat/few-signed-then"},
-	"crdt/member/state.go of":  {"coop/name", "member/name", "device/name"},
+	"cmd/coop/errors.go e.Code": {}, // rebuilds a reason that was created elsewhere
+	"crdt/coop/reseat.go code":  {"reseat/few-signed", "reseat/few-signed-then"},
+	"crdt/member/state.go of":   {"coop/name", "member/name", "device/name"},
 	"crdt/proposal/effect.go code": {
 		"amount/out-of-range", "effect/card-size", "effect/days", "effect/parts", "effect/people", "effect/text-length",
 		"proposal/title-length", "vote/reason-length",
@@ -50,20 +51,19 @@ var built = map[string][]string{
 	},
 }
 
-// found are the kinds of things that are found by the beginning of an id. What is said of who is
-// awaited nobody hears.
+// found lists the kinds of things that can be looked up by an ID prefix.
 var found = []string{"listing", "comment", "proposal", "draft", "payment"}
 
-// either are those with one word for two things.
+// either lists the lookups that match two kinds of things.
 var either = []string{"about", "content"}
 
-// notable are what records say that may have a note.
+// notable lists the record descriptions that have a variant with a note.
 var notable = []string{
 	"record/pays", "record/asks", "record/accepts", "record/declines", "record/cancels", "record/instalment",
 	"record/votes", "record/shows",
 }
 
-// troubles are those of coop.TroubleKind, and desk's own.
+// troubles lists the values of coop.TroubleKind, and the kind that package desk adds.
 var troubles = []string{
 	"trouble/tellers", "trouble/fork", "trouble/spent", "trouble/invite", "trouble/votes", "trouble/late",
 	"trouble/gone", "trouble/void", "trouble/automerge",
@@ -76,12 +76,12 @@ func with(all []string, end string) (codes []string) {
 	return codes
 }
 
-// source is the program as it is written, without its tests.
+// source is the parsed source of the program, without its tests.
 type source struct {
-	files  map[string]*ast.File // by path, from the top of the repository
-	texts  map[string]string    // the constants that are texts, each as "package.Name"
+	files  map[string]*ast.File // by path from the repository root
+	texts  map[string]string    // string constants, keyed by "package.Name"
 	lines  *token.FileSet
-	places map[string]bool // that built has to speak of
+	places map[string]bool // the keys of built that were found in the source
 }
 
 func read(t *testing.T) source {
@@ -133,15 +133,15 @@ func literal(e ast.Expr) (string, bool) {
 	return text, err == nil
 }
 
-// written is an expression as it stands in the source.
+// written returns the source text of an expression.
 func (s source) written(e ast.Expr) string {
 	var b bytes.Buffer
-	_ = printer.Fprint(&b, s.lines, e) // to memory
+	_ = printer.Fprint(&b, s.lines, e) // writing to a buffer cannot fail
 	return b.String()
 }
 
-// codes are those that can come of the first argument of a reason.New in a file; ok is false where
-// built does not say it.
+// codes returns the codes that the first argument of a reason.New call can produce. ok is false if the argument is
+// computed and is missing from built.
 func (s source) codes(path string, e ast.Expr) (codes []string, ok bool) {
 	if code, ok := literal(e); ok {
 		return []string{code}, true
@@ -159,9 +159,9 @@ func (s source) codes(path string, e ast.Expr) (codes []string, ok bool) {
 	return codes, ok
 }
 
-// TestAllIsSaid: each code of the program has words, and no words are for a code that is gone.
+// TestAllIsSaid checks that every reason code has a message, and that every message has a code that is in use.
 func TestAllIsSaid(t *testing.T) {
-	s, used := read(t), map[string]string{ // which makes them of what has no code
+	s, used := read(t), map[string]string{ // package reason uses these for errors without a code
 		reason.CodeOther: "crdt/reason", reason.CodeProtocol: "crdt/reason",
 	}
 	for _, path := range slices.Sorted(maps.Keys(s.files)) {
@@ -172,13 +172,13 @@ func TestAllIsSaid(t *testing.T) {
 			}
 			codes, ok := s.codes(path, call.Args[0])
 			if !ok {
-				t.Errorf("%s: built does not say what can come of %s", s.lines.Position(n.Pos()), s.written(call.Args[0]))
+				t.Errorf("%s: add the codes that %s can produce to built", s.lines.Position(n.Pos()), s.written(call.Args[0]))
 			}
 			for _, code := range codes {
 				if e, said := words.English.Says[code]; !said {
-					t.Errorf("%s: there are no words for %s", s.lines.Position(n.Pos()), code)
+					t.Errorf("%s: %s has no message", s.lines.Position(n.Pos()), code)
 				} else if most := places(e); len(codes) == 1 && most > len(call.Args)-1 {
-					t.Errorf("%s: the words for %s want %d arguments", s.lines.Position(n.Pos()), code, most)
+					t.Errorf("%s: the message for %s needs %d arguments", s.lines.Position(n.Pos()), code, most)
 				}
 				used[code] = path
 			}
@@ -187,17 +187,17 @@ func TestAllIsSaid(t *testing.T) {
 	}
 	for place := range built {
 		if !s.places[place] {
-			t.Errorf("built speaks of %s, which stands nowhere", place)
+			t.Errorf("built lists %s, which is not in the source", place)
 		}
 	}
 	for _, code := range slices.Sorted(maps.Keys(words.English.Says)) {
 		if used[code] == "" {
-			t.Errorf("there are words for %s, which nothing says", code)
+			t.Errorf("%s has a message but is never used", code)
 		}
 	}
 }
 
-// places is how many arguments the words of a code speak of.
+// places returns how many arguments a message needs.
 func places(e words.Entry) (most int) {
 	for _, place := range regexp.MustCompile(`\{(\d+)`).FindAllStringSubmatch(e.Text+e.Hint, -1) {
 		n, _ := strconv.Atoi(place[1])
