@@ -11,6 +11,7 @@ var English = &Language{Tag: "en", Name: "English", Says: mergeTables(
 	auditMessages,
 	backupMessages,
 	decisionMessages,
+	desktopMessages,
 	deviceMessages,
 	documentMessages,
 	folderMessages,

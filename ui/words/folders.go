@@ -28,7 +28,13 @@ var folderMessages = Table{
 		Status: Unavailable,
 	},
 	"home/invite-unreadable": {Text: "the invitation saved in this data folder cannot be read: {0}", Status: Failed},
-	"home/no-folder":         {Text: "{0} is not a folder", Status: Failed},
+	"home/no-coop": {
+		Text: "there is no co-op in {0}",
+		Hint: "create one with `coop create --name \"Willow Street\" --as Ana`, or join one with " +
+			"`coop join - --as Bo`",
+		Status: Unavailable,
+	},
+	"home/no-folder": {Text: "{0} is not a folder", Status: Failed},
 	"home/of-another": {
 		Text:   "the data folder is not private: {0} belongs to user {1}",
 		Hint:   "log in as that user, or use another --home",

@@ -76,6 +76,9 @@ var pageMessages = Table{
 
 // pageHints replaces the hints that name a command or a flag. An empty hint means that the page needs none.
 var pageHints = map[string]string{
+	// The desktop.
+	"desktop/no-user-folder": "",
+
 	// Versions.
 	"home/old-format":    "open Coop with this folder and confirm the upgrade",
 	"node/older-version": "close it, then open this version to upgrade your data",
@@ -189,6 +192,7 @@ var pageHints = map[string]string{
 	"home/in-use":   "close it, then try again",
 	"home/moved": "first keep Coop open while another member is online, to check whether a copy has " +
 		"been used. If you will never use another copy, confirm that this is the only one",
+	"home/no-coop":          "",
 	"home/nothing-to-trust": "keep Coop open while another member is online",
 	"home/of-another":       "log in as that user",
 	"home/put-back": "keep Coop open while another member is online. If no other device has the missing " +
