@@ -3,12 +3,14 @@ package web_test
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/chromedp/chromedp"
 
 	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/start"
+	"coop/node/wish"
 )
 
 // TestSettingsInBrowser follows the paths that members take to their settings.
@@ -16,6 +18,7 @@ func TestSettingsInBrowser(t *testing.T) {
 	ctx := chromium(t)
 	t.Run("every section is reachable from Home on a phone", func(t *testing.T) { reachSections(t, ctx) })
 	t.Run("recovery offers to remove the lost device", func(t *testing.T) { removeLostDevice(t, ctx) })
+	t.Run("a copied teller replacement can be pasted", func(t *testing.T) { copyReplacement(t, ctx) })
 }
 
 func reachSections(t *testing.T, ctx context.Context) {
@@ -61,4 +64,25 @@ func removeLostDevice(t *testing.T, ctx context.Context) {
 		activate(`button[value=out]`), awaitText("The device has been removed"))
 	ana.Await("the removal", func(d *desk.Desk) bool { return !d.State.People.Stands(laptop) })
 	hush(t, b.get("/"), "can still act in your name")
+}
+
+// withoutTeller returns Bo's node in a co-op of three whose only teller is gone.
+func withoutTeller(t *testing.T) *nodetest.House {
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	street.Part(ana)
+	bo := others[0]
+	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
+	bo.Await("Chiara", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
+	bo.Sleep(time.Minute) // long enough to give up on Ana
+	return bo
+}
+
+// copyReplacement selects the text on the page as a user would. Its line break is significant, and a browser
+// collapses it unless the element preserves white space.
+func copyReplacement(t *testing.T, ctx context.Context) {
+	b := signIn(t, ctx, withoutTeller(t))
+	run(t, ctx, chromedp.Navigate(b.at+"/sync/others"), activate(`button[value=replace]`), awaitText("You have signed"))
+	copied := evaluate[string](t, ctx,
+		`getSelection().selectAllChildren(document.querySelector('.codebox')), getSelection().toString()`)
+	says(t, b.post("/sync/others", "do", "look", "text", copied), "Signed by Bo")
 }

@@ -3,10 +3,7 @@ package web_test
 import (
 	"context"
 	"testing"
-	"time"
 
-	"coop/node/desk"
-	"coop/node/nodetest"
 	"coop/node/start"
 	"coop/node/wish"
 )
@@ -24,12 +21,7 @@ func settingsPages(t *testing.T, ctx context.Context) {
 	bo.Does(wish.NameSpare{Spare: start.NewWords(), Words: phrase})
 	looks(t, ctx, signIn(t, ctx, bo), map[string]string{"lost-device": "/computer/lost", "remove-shared": "/remove"})
 
-	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
-	street.Part(ana)
-	bo = others[0]
-	bo.Does(wish.Pay{Who: "Chiara", Amount: "1", Unit: "hour"})
-	bo.Await("Chiara", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
-	bo.Sleep(time.Minute) // long enough to give up on Ana
+	bo = withoutTeller(t)
 	looks(t, ctx, signIn(t, ctx, bo), map[string]string{
 		"replace-start": "/sync/others", "replace-waiting": "/sync/others with do=replace&who=" + id(bo),
 	})

@@ -146,11 +146,11 @@ func TestLeave(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	b, who := sit(t, others[0]), others[0].See().Me.ID
 	b.post("/offers/new", "kind", "offer", "title", "Bread")
-	says(t, b.get("/settings"), "Your balance€0.00", "Your listings1", "Bread")
+	says(t, b.get("/settings"), "Balance in hours0 h", "Your listings1", "Bread")
 	says(t, b.posted("/settings", http.StatusBadRequest, "do", "leave", "coop", "Willow"), "type the name of the co-op")
 	b.post("/computer", "do", "leave", "coop", "Willow Street")
 	awaitGone(ana, who)
-	says(t, sit(t, ana).get("/people/"+who.String()), "Left")
+	says(t, sit(t, ana).get("/people/"+who.String()), "Left the co-op")
 	says(t, b.get("/"), "left the co-op")
 	for _, path := range []string{"/people", "/people/" + who.String(), "/people/register", "/invites", "/computer", "/sync",
 		"/sync/others", "/trouble", "/find?q=a"} {
@@ -268,7 +268,7 @@ func TestReseat(t *testing.T) {
 	}
 	page := b.post("/sync/others", "do", "replace", "who", id(bo))
 	says(t, page, "You have signed", "1 of 2 signatures", "Not yet signed by")
-	text := regexp.MustCompile(`(?s)<textarea class="vh"[^>]*>(.*?)</textarea>`).FindStringSubmatch(page)[1]
+	text := regexp.MustCompile(`name="text" value="([^"]*)"`).FindStringSubmatch(page)[1]
 	text = strings.ReplaceAll(html.UnescapeString(text), "\n", "\r\n") // as browsers send it
 	c.posted("/sync/others", http.StatusBadRequest, "do", "look", "text", "no such thing")
 	says(t, c.post("/sync/others", "do", "look", "text", text, "once", "t"), "Review before signing", "Signed by Bo")
