@@ -42,14 +42,14 @@ func TestPaper(t *testing.T) {
 	opens("/words")
 	printed(t, ctx, "words", 1, append(strings.Fields(ana.Phrase()), "Ana", "Willow Street", "Keep them secret")...)
 	opens("/people/register")
-	printed(t, ctx, "register", 1, "Register of members", "Willow Street", "As of", "Chiara", "This is final")
+	printed(t, ctx, "register", 1, "Register of members", "Willow Street", "As of", "Chiara", "All entries are confirmed")
 	opens("/decisions/" + bike.String())
-	printed(t, ctx, "decision", 2, "A second cargo bike", "Passed", "It lives in the shed.", "The treasury may pay Bo 480.00 euro", "It is worth it.",
-		"Too dear.", "more than half", "opened in entry", "Willow Street", "Up to entry")
+	printed(t, ctx, "decision", 2, "A second cargo bike", "Passed", "It lives in the shed.", "€480.00",
+		"It is worth it.", "Too dear.", "more than half", "Audit trail", "Willow Street", "log entry")
 	opens("/invites")
 	run(t, ctx, chromedp.Click(chromedp.CSS("#make button")), chromedp.WaitVisible(chromedp.CSS(".qr")),
 		chromedp.Click(chromedp.CSS(`button[value="poster"]`)), chromedp.WaitVisible(chromedp.CSS(".poster")))
-	printed(t, ctx, "poster", 1, "Willow Street", "Get Coop from Ana", "For one person")
+	printed(t, ctx, "poster", 1, "Willow Street", "Ask Ana for a copy", "one person")
 }
 
 // The printable area of A4, in CSS pixels.
