@@ -201,7 +201,7 @@ func (m *v1Mode) accept(current runFunc) runFunc {
 				if err != nil {
 					return err
 				}
-				return m.t.made(made, "payments up to "+a[0]+" are now accepted automatically")
+				return m.t.made(made, m.t.tr("payments up to %s are now accepted automatically", a[0]))
 			}
 			out, err := apiv1.Accept(ctx, client, wish.Accept{Payment: a[0], Note: note})
 			if err != nil {

@@ -9,7 +9,8 @@ import (
 	"coop/ui/api"
 )
 
-// talk lets f talk to the node of this home. What f wants done counts once where --once says so.
+// talk calls f with a client for the node, applying --once. If f fails because the
+// keys are locked, it unlocks them and calls f again.
 func (t *terminal) talk(ctx context.Context, f func(context.Context, *api.Client) error) error {
 	client, done, err := t.connect(ctx)
 	if err != nil {
@@ -26,7 +27,7 @@ func (t *terminal) talk(ctx context.Context, f func(context.Context, *api.Client
 	return err
 }
 
-// ask asks the node of this home a question.
+// ask calls a route of the node.
 func ask[Q, A any](t *terminal, ctx context.Context, r api.Route[Q, A], q Q) (out A, err error) {
 	err = t.talk(ctx, func(ctx context.Context, c *api.Client) (err error) {
 		out, err = api.Ask(ctx, c, r, q)
@@ -35,7 +36,7 @@ func ask[Q, A any](t *terminal, ctx context.Context, r api.Route[Q, A], q Q) (ou
 	return out, err
 }
 
-// do has a wish done.
+// do executes a command.
 func (t *terminal) do(ctx context.Context, w wish.Wish) (out api.Made, err error) {
 	err = t.talk(ctx, func(ctx context.Context, c *api.Client) (err error) {
 		out, err = c.Do(ctx, w)
@@ -44,12 +45,12 @@ func (t *terminal) do(ctx context.Context, w wish.Wish) (out api.Made, err error
 	return out, err
 }
 
-// try says why a wish would be refused, or nil. Nothing is signed.
+// try returns the error that a command would fail with, or nil. It signs nothing.
 func (t *terminal) try(ctx context.Context, w wish.Wish) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error { return c.Try(ctx, w) })
 }
 
-// tell has the node do something that has no answer, and says that it is done.
+// tell calls a route that has no response, and prints a confirmation.
 func (t *terminal) tell(ctx context.Context, r api.Route[api.Nothing, api.Nothing], did string) error {
 	out, err := ask(t, ctx, r, api.Nothing{})
 	if err != nil {
@@ -58,7 +59,7 @@ func (t *terminal) tell(ctx context.Context, r api.Route[api.Nothing, api.Nothin
 	return t.answer(out, func() { t.note("✓ %s", t.label(did)) })
 }
 
-// whole asks for a list that comes in pages, and returns all of it as if it were one.
+// whole is like [ask] for a paged list, and returns all its pages as one.
 func whole[Q, A any](t *terminal, ctx context.Context, r api.Route[Q, A], q Q) (all A, err error) {
 	err = t.talk(ctx, func(ctx context.Context, c *api.Client) (err error) {
 		all, err = pages(ctx, c, r, q)
@@ -67,15 +68,15 @@ func whole[Q, A any](t *terminal, ctx context.Context, r api.Route[Q, A], q Q) (
 	return all, err
 }
 
-// pages goes over the pages of a list, see api.Whole.
+// pages is like [whole] with a given client. See [api.Whole].
 func pages[Q, A any](ctx context.Context, c *api.Client, r api.Route[Q, A], q Q) (A, error) {
 	return api.Whole(q, func(q Q) (A, error) { return api.Ask(ctx, c, r, q) })
 }
 
-// oneOf says what can be typed behind a flag, where something else was.
+// oneOf returns a usage error unless a flag's value is empty or among all.
 func oneOf(flag, typed string, all ...string) error {
 	if typed == "" || slices.Contains(all, typed) {
 		return nil
 	}
-	return usage("--%s is one of %s, not %q", flag, strings.Join(all, ", "), typed)
+	return usage("--%s must be one of %s, not %q", flag, strings.Join(all, ", "), typed)
 }

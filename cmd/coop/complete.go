@@ -10,7 +10,8 @@ import (
 	"coop/ui/api"
 )
 
-// completions says what can stand behind commands. The shell asks for it when somebody presses Tab.
+// completions lists the commands whose arguments the shell can complete, with the
+// function that returns the candidates.
 var completions = []struct {
 	commands string
 	all      func(*terminal, context.Context) ([]cobra.Completion, error)
@@ -22,19 +23,34 @@ var completions = []struct {
 	{"device revoke, device seat", computers},
 }
 
-// completes has commands offer what is there: the names of people, and ids with what they stand for.
-func (t *terminal) completes(root *cobra.Command) {
+// shellSetups says how each shell loads the completion script.
+var shellSetups = map[string]string{
+	"bash":       "source <(coop completion bash)",
+	"zsh":        "source <(coop completion zsh)",
+	"fish":       "coop completion fish | source",
+	"powershell": "coop completion powershell | Out-String | Invoke-Expression",
+}
+
+// addCompletionCmd adds cobra's completion command, with help that can be translated.
+func addCompletionCmd(root *cobra.Command) {
+	root.InitDefaultCompletionCmd()
+	c := mustFind(root, "completion")
+	c.Short, c.Long = msg("Print a script that completes commands in your shell"), ""
+	for _, shell := range c.Commands() {
+		shell.Short, shell.Example = msg("Print the completion script for this shell"), shellSetups[shell.Name()]
+		shell.Long = msg("Prints the completion script. Add the example below to your shell's startup file.")
+	}
+}
+
+// addCompletions makes commands complete names, and IDs with a description.
+func (t *terminal) addCompletions(root *cobra.Command) {
 	for _, of := range completions {
 		for name := range strings.SplitSeq(of.commands, ", ") {
-			c, rest, err := root.Find(strings.Fields(name))
-			if err != nil || len(rest) > 0 {
-				panic("there is no command " + name)
-			}
-			c.ValidArgsFunction = func(
+			mustFind(root, name).ValidArgsFunction = func(
 				c *cobra.Command, before []string, _ string,
 			) (all []cobra.Completion, _ cobra.ShellCompDirective) {
 				if len(before) == 0 || strings.Contains(c.Use, "…") {
-					all, _ = of.all(t, c.Context()) // a shell that completes shows no errors
+					all, _ = of.all(t, c.Context()) // a shell has no place to show an error
 				}
 				return all, cobra.ShellCompDirectiveNoFileComp
 			}

@@ -20,6 +20,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/ui/api"
+	"coop/ui/words"
 )
 
 // priceList is the price list of a small food co-op: facts from the sample data
@@ -28,22 +29,22 @@ import (
 //go:embed demo/price-list.csv
 var priceList []byte
 
-// demoMax bounds every wait of the demo.
-const demoMax = 20 * time.Second
+// maxDemoWait limits every wait of the demo.
+const maxDemoWait = 20 * time.Second
 
 func demoCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "demo", Short: "Watch three people found a co-op, here, in under a minute",
+		Use: "demo", Short: "Watch a one-minute demo of three people running a co-op",
 		GroupID: "start", Args: args(cobra.NoArgs),
-		Long: `Plays a story with four real nodes on this computer, in a folder that is deleted
-afterwards: three people found a co-op, trade and decide, are cut apart, go on alone,
-meet again, and hold the same state to the last byte.`,
+		Long: `Runs four real copies of Coop on this computer, in a temporary folder. Three people create
+a co-op, trade and vote. They lose their connection, keep working, reconnect, and end up
+with exactly the same data.`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			out := t.out
 			if t.json {
 				out = t.err
 			}
-			d, err := newDemo(c.Context(), out)
+			d, err := newDemo(c.Context(), t, out)
 			if err != nil {
 				return err
 			}
@@ -62,19 +63,21 @@ meet again, and hold the same state to the last byte.`,
 	}
 }
 
-// demoFailure unwinds the story where something did not go as told.
+// demoFailure is the panic value that ends the story when a step fails.
 type demoFailure struct{ error }
 
-// demo is the stage: homes in a temporary folder, and nodes that run.
+// A demo runs this program as several people, each with a data folder below dir. It
+// reads their output through pipes, so the commands and their output are in English.
 type demo struct {
 	ctx     context.Context
+	t       *terminal // translates the story
 	out     io.Writer
 	dir     string
 	program string
 	running map[string]*exec.Cmd
 }
 
-func newDemo(ctx context.Context, out io.Writer) (*demo, error) {
+func newDemo(ctx context.Context, t *terminal, out io.Writer) (*demo, error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, err
@@ -83,10 +86,10 @@ func newDemo(ctx context.Context, out io.Writer) (*demo, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &demo{ctx, out, dir, program, map[string]*exec.Cmd{}}, nil
+	return &demo{ctx, t, out, dir, program, map[string]*exec.Cmd{}}, nil
 }
 
-// end stops what runs and leaves nothing behind.
+// end stops all nodes and deletes the data folders.
 func (d *demo) end() {
 	for home := range d.running {
 		d.stop(home)
@@ -98,19 +101,23 @@ func (d *demo) fail(format string, args ...any) {
 	if d.ctx.Err() != nil {
 		panic(demoFailure{d.ctx.Err()})
 	}
-	panic(demoFailure{fmt.Errorf("the demo failed: "+format, args...)})
+	panic(demoFailure{failure(words.Failed, "", "the demo failed: %s", fmt.Sprintf(format, args...))})
 }
 
-func (d *demo) say(format string, args ...any) { fmt.Fprintf(d.out, "\n"+format+"\n", args...) }
+// narrate prints the next step of the story, after a blank line.
+func (d *demo) narrate(english string) { fmt.Fprintf(d.out, "\n%s\n", d.t.label(english)) }
+
+// remark prints a sentence within a step.
+func (d *demo) remark(english string) { fmt.Fprintf(d.out, "   %s\n", d.t.label(english)) }
 
 func (d *demo) command(home string, args ...string) *exec.Cmd {
 	c := exec.CommandContext(d.ctx, d.program, append([]string{"--home", filepath.Join(d.dir, home)}, args...)...)
-	// What homes keep in memory goes into d.dir too, and the demo reads current JSON.
+	// Runtime files go into d.dir too, and the demo reads current JSON.
 	c.Env = append(os.Environ(), "COOP_LOG=", "COOP_API=", "XDG_RUNTIME_DIR="+d.dir)
 	return c
 }
 
-// try runs a command of somebody and returns its two outputs.
+// try runs a person's command, and returns its standard output and standard error.
 func (d *demo) try(home string, args ...string) (out, errs string, err error) {
 	c := d.command(home, args...)
 	var o, e bytes.Buffer
@@ -119,7 +126,7 @@ func (d *demo) try(home string, args ...string) (out, errs string, err error) {
 	return strings.TrimSpace(o.String()), strings.TrimSpace(e.String()), err
 }
 
-// show prints a command as somebody types it.
+// show prints a command as it would be typed, with long arguments shortened.
 func (d *demo) show(home string, args []string) {
 	shown := make([]string, len(args))
 	for i, a := range args {
@@ -137,12 +144,12 @@ func (d *demo) show(home string, args []string) {
 	fmt.Fprintf(d.out, "  %s$ coop %s\n", home, strings.Join(shown, " "))
 }
 
-// run shows a command and what it answers, and returns what it printed.
+// run shows a command and its confirmation, and returns its standard output.
 func (d *demo) run(home string, args ...string) string {
 	d.show(home, args)
 	out, errs, err := d.try(home, args...)
 	if err != nil {
-		d.fail("%s could not: coop %s: %v\n%s", home, strings.Join(args, " "), err, errs)
+		d.fail("%s: coop %s: %v\n%s", home, strings.Join(args, " "), err, errs)
 	}
 	for l := range strings.SplitSeq(errs, "\n") {
 		if strings.HasPrefix(l, "✓") {
@@ -152,12 +159,12 @@ func (d *demo) run(home string, args ...string) string {
 	return out
 }
 
-// refused shows a command that the co-op does not let pass.
+// refused shows a command that must fail, and its error.
 func (d *demo) refused(home string, args ...string) {
 	d.show(home, args)
 	_, errs, err := d.try(home, args...)
 	if err == nil {
-		d.fail("%s could: coop %s", home, strings.Join(args, " "))
+		d.fail("%s: coop %s should have been refused", home, strings.Join(args, " "))
 	}
 	for l := range strings.SplitSeq(errs, "\n") {
 		if strings.HasPrefix(l, "✗") {
@@ -166,7 +173,7 @@ func (d *demo) refused(home string, args ...string) {
 	}
 }
 
-// read fills v with the JSON answer to a command.
+// read runs a command with --json, and decodes its result into v.
 func (d *demo) read(home string, v any, args ...string) {
 	out, errs, err := d.try(home, append(args, "--json")...)
 	if err == nil {
@@ -182,23 +189,22 @@ func (d *demo) status(home string) (s api.Status) {
 	return s
 }
 
-// until waits for something that the nodes do by themselves.
+// until polls done until it reports true.
 func (d *demo) until(what string, done func() bool) {
-	for end := time.Now().Add(demoMax); !done(); {
+	for end := time.Now().Add(maxDemoWait); !done(); {
 		if time.Now().After(end) || d.ctx.Err() != nil {
-			d.fail("%s did not happen within %s", what, demoMax)
+			d.fail("timed out after %s waiting for %s", maxDemoWait, what)
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
 }
 
-// up starts somebody's node on a port of loopback and waits until it is ready.
-// A node starts on another port each time: those that were cut apart do not
-// find each other by what they remember.
+// up starts a person's node on loopback, and waits until it is ready. It uses a new
+// port each time, so partitioned nodes cannot reconnect to remembered addresses.
 func (d *demo) up(home string) {
 	c := d.command(home, "up", "--listen", freePort(), "--no-mdns")
 	c.Stderr = &bytes.Buffer{}
-	c.Cancel = func() error { return end(c.Process) }
+	c.Cancel = func() error { return terminate(c.Process) }
 	out, err := c.StdoutPipe()
 	if err != nil {
 		d.fail("%v", err)
@@ -212,7 +218,7 @@ func (d *demo) up(home string) {
 	}
 }
 
-// freePort returns an address of loopback that nobody listens on.
+// freePort returns an unused loopback address.
 func freePort() string {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -222,30 +228,29 @@ func freePort() string {
 	return l.Addr().String()
 }
 
-// stop ends somebody's node as a person would.
+// stop shuts down a person's node, and waits for it.
 func (d *demo) stop(home string) {
 	c, ok := d.running[home]
 	if !ok {
 		return
 	}
 	delete(d.running, home)
-	// A process that is gone already cannot be told to go.
-	_ = end(c.Process)
+	_ = terminate(c.Process) // fails only if it has exited
 	_ = c.Wait()
 }
 
-// end asks a process to end. Windows cannot ask.
-func end(p *os.Process) error {
+// terminate asks a process to exit. On Windows, which has no SIGTERM, it kills it.
+func terminate(p *os.Process) error {
 	if p.Signal(syscall.SIGTERM) == nil {
 		return nil
 	}
 	return p.Kill()
 }
 
-// connect lets one node call another.
+// connect makes one node dial another.
 func (d *demo) connect(from, to string) {
 	d.run(from, "sync", d.status(to).Addrs[0])
-	d.until(from+" and "+to+" meeting", func() bool {
+	d.until(from+" and "+to+" to connect", func() bool {
 		return slices.ContainsFunc(d.status(from).Peers, func(p api.Peer) bool { return p.Live })
 	})
 }
@@ -264,16 +269,16 @@ func (d *demo) equal(homes ...string) string {
 	return digest
 }
 
-// join brings somebody in with a code.
+// join admits a person with an invitation code, and starts their node.
 func (d *demo) join(home, code, as string) {
-	d.run(home, "join", code, "--as", as, "--wait", demoMax.String(), "--listen", freePort(), "--no-mdns")
+	d.run(home, "join", code, "--as", as, "--wait", maxDemoWait.String(), "--listen", freePort(), "--no-mdns")
 	d.up(home)
 }
 
-// vote lets people vote yes, and waits until all know.
+// vote has people vote yes, and waits until the proposal has passed.
 func (d *demo) vote(id string, homes ...string) {
 	for _, h := range homes {
-		d.until(h+" hearing of the proposal", func() bool {
+		d.until(h+" to receive the proposal", func() bool {
 			_, _, err := d.try(h, "proposal", "show", id)
 			return err == nil
 		})
@@ -299,41 +304,41 @@ func (d *demo) balances(home string) {
 	}
 }
 
-// told is how the story ended.
-type told struct {
-	Nodes []toldNode `json:"nodes"`
+// demoResult is the demo's JSON result: the final state of each node.
+type demoResult struct {
+	Nodes []demoNode `json:"nodes"`
 }
 
-type toldNode struct {
+type demoNode struct {
 	Name    string `json:"name"`
 	Digest  string `json:"digest"`
 	Records int    `json:"records"`
 }
 
-// story is the demo, step by step.
-func (d *demo) story() told {
+// story plays the demo.
+func (d *demo) story() demoResult {
 	d.found()
 	d.trade()
 	text := d.decide()
-	d.apart(text)
-	return d.meet(text)
+	d.partition(text)
+	return d.reconnect(text)
 }
 
 func (d *demo) found() {
-	d.say("1. Ana founds a food co-op on her computer. There is no server.")
-	d.run("ana", "found", "--name", "Willow Street", "--as", "Ana", "--device", "laptop",
+	d.narrate(msg("1. Ana creates a food co-op on her computer. There is no server."))
+	d.run("ana", "create", "--name", "Willow Street", "--as", "Ana", "--device", "laptop",
 		"--unit", "hour", "--unit", "euro")
 	d.up("ana")
 
-	d.say("2. She invites Bo and Chi, each on a computer of their own.")
+	d.narrate(msg("2. She invites Bo and Chi, who each have their own computer."))
 	code := d.run("ana", "invite", "--uses", "2")
 	d.join("bo", code, "Bo")
 	d.join("chi", code, "Chi")
 
-	d.say("   The invite is used up. Somebody who finds the paper stands before a closed door.")
+	d.narrate(msg("   The invitation is now used up. Someone who finds the code cannot join."))
 	d.refused("mallory", "join", code, "--as", "Mallory", "--wait", "3s", "--listen", freePort(), "--no-mdns")
 
-	d.say("3. Bo and Chi are associates. A decision makes them members, and all three tellers, who keep the minutes.")
+	d.narrate(msg("3. A vote makes Bo and Chi members. All three become tellers, who confirm payments and votes."))
 	id := d.run("ana", "member", "propose", "Bo", "Chi")
 	d.vote(id, "ana")
 	d.equal("ana", "bo", "chi")
@@ -341,14 +346,14 @@ func (d *demo) found() {
 		"--effect", "tellers:Ana,Bo,Chi", "--effect", "bylaw:offline-limit/hour=50")
 	d.vote(id, "ana", "bo")
 
-	d.say("4. Bo adds his phone: a second computer, a key of its own, the same person.")
+	d.narrate(msg("4. Bo adds his phone as a second device, with its own key."))
 	code = d.run("bo", "device", "invite")
 	d.join("phone", code, "phone")
 	d.equal("ana", "bo", "chi", "phone")
 }
 
 func (d *demo) trade() {
-	d.say("5. Ana offers what the co-op's suppliers sell: a real price list, warts and all.")
+	d.narrate(msg("5. Ana imports a supplier's price list, and Bo posts a request."))
 	path := filepath.Join(d.dir, "price-list.csv")
 	if err := os.WriteFile(path, priceList, 0o600); err != nil {
 		d.fail("%v", err)
@@ -363,16 +368,16 @@ func (d *demo) trade() {
 		fmt.Fprintf(d.out, "      %-36s %-18s %s\n", l.Title, l.Price, l.Owner.Name)
 	}
 
-	d.say("6. Chi pays Bo for two hours of work. Bo accepts; the tellers put it into the minutes.")
+	d.narrate(msg("6. Chi pays Bo for two hours of work. Bo accepts, and the tellers confirm the payment."))
 	id := d.run("chi", "pay", "Bo", "2", "--note", "shelves")
-	d.until("Bo hearing of the payment", func() bool { return len(d.status("bo").ToConfirm) == 1 })
+	d.until("Bo to receive the payment", func() bool { return len(d.status("bo").ToConfirm) == 1 })
 	d.run("bo", "accept", id[:8])
 	d.equal("ana", "bo", "chi", "phone")
 	d.balances("ana")
 }
 
 func (d *demo) decide() (text string) {
-	d.say("7. They begin to write a text together.")
+	d.narrate(msg("7. They start a draft together."))
 	text = d.run("ana", "proposal", "draft", "--title", "Delivery days",
 		"--text", "We deliver bread.\nWe deliver vegetables.\nWe rest on Sunday.\n")
 	d.run("ana", "accept", "--always", "100")
@@ -380,8 +385,8 @@ func (d *demo) decide() (text string) {
 	return text
 }
 
-func (d *demo) apart(text string) {
-	d.say("8. The street loses its network. Ana and Bo's laptop are in one house, Chi and Bo's phone in another.")
+func (d *demo) partition(text string) {
+	d.narrate(msg("8. The network goes down. Ana and Bo's laptop are in one house, Chi and Bo's phone in another."))
 	for _, h := range []string{"ana", "bo", "chi", "phone"} {
 		d.stop(h)
 	}
@@ -391,10 +396,10 @@ func (d *demo) apart(text string) {
 	d.connect("bo", "ana")
 	d.connect("phone", "chi")
 
-	d.say("9. All go on working. All three change the same text, and listings of their own.")
+	d.narrate(msg("9. Everyone keeps working. All three edit the draft, and two post offers."))
 	d.run("ana", "proposal", "edit", text,
 		"--text", "We deliver bread on Monday.\nWe deliver vegetables.\nWe rest on Sunday.\n")
-	d.until("Bo reading Ana's change", func() bool {
+	d.until("Bo to receive Ana's edit", func() bool {
 		var t api.Draft
 		d.read("bo", &t, "proposal", "show", text)
 		return strings.Contains(t.Text, "Monday")
@@ -406,27 +411,27 @@ func (d *demo) apart(text string) {
 	d.run("ana", "listing", "add", "--offer", "--title", "Eggs from my hens", "--price", "3 euro/dozen")
 	d.run("chi", "listing", "add", "--offer", "--title", "Sewing lessons", "--price", "1 hour")
 
-	d.say("10. Bo and Chi pay Ana. And Bo spends his whole limit twice: here and, by his phone, there.")
+	d.narrate(msg("10. Chi pays Ana. Bo spends his whole credit limit twice, once from each device."))
 	d.run("chi", "pay", "Ana", "3", "--note", "eggs")
 	d.run("bo", "pay", "Ana", "52", "--note", "roof, from the laptop")
 	d.run("phone", "pay", "Chi", "50", "--note", "sewing machine, from the phone")
 	d.equal("ana", "bo")
-	fmt.Fprintln(d.out, "   In Ana's house two of three tellers meet: there it is in the minutes. In Chi's it waits:")
+	d.remark(msg("Ana's house has two of the three tellers, so it can confirm. In Chi's, payments are pending:"))
 	for _, p := range d.ledger("chi").Payments {
 		if !p.Minuted {
-			fmt.Fprintf(d.out, "      %s pays %s %s %s: %s\n", p.From.Name, p.To.Name, p.Amount, p.Unit, said(p.Waits))
+			fmt.Fprintf(d.out, "      %s → %s %s: %s\n", p.From.Name, p.To.Name, d.t.amount(p.Amount, p.Unit), said(p.Waits))
 		}
 	}
 }
 
-func (d *demo) meet(text string) told {
-	d.say("11. The houses meet again.")
+func (d *demo) reconnect(text string) demoResult {
+	d.narrate(msg("11. The network is back."))
 	d.connect("chi", "ana")
 	digest := d.equal("ana", "bo", "chi", "phone")
 
 	var t api.Draft
 	d.read("chi", &t, "proposal", "show", text)
-	fmt.Fprintln(d.out, "   No edit is lost:")
+	d.remark(msg("No edit is lost:"))
 	for l := range strings.SplitSeq(strings.TrimSpace(t.Text), "\n") {
 		fmt.Fprintf(d.out, "      %s\n", l)
 	}
@@ -436,28 +441,28 @@ func (d *demo) meet(text string) told {
 		}
 	}
 
-	fmt.Fprintln(d.out, "   Of the two payments that Bo could not both afford, one has no effect, "+
-		"and both sides see why:")
+	d.remark(msg("Bo could afford only one of his two payments. " +
+		"The other has no effect, and both sides see why:"))
 	for _, h := range []string{"ana", "chi"} {
 		problems := d.status(h).Full.Problems
 		if len(problems) != 1 || problems[0].Author.Name != "Bo" {
 			d.fail("%s sees %d problems, not one of Bo's", h, len(problems))
 		}
-		fmt.Fprintf(d.out, "      %s sees: %s\n", h, said(problems[0].Reason))
+		fmt.Fprintf(d.out, "      %s: %s\n", h, said(problems[0].Reason))
 	}
-	fmt.Fprintln(d.out, "   The balances add up to zero:")
+	d.remark(msg("The balances add up to zero:"))
 	d.balances("phone")
 
-	d.say("12. The digests of the whole state:")
-	end := told{}
+	d.narrate(msg("12. Each computer's checksum of all its data:"))
+	end := demoResult{}
 	for _, h := range []string{"ana", "bo", "chi", "phone"} {
 		s := d.status(h)
 		if s.Full.Digest != digest {
-			d.fail("%s has another state", h)
+			d.fail("%s has a different state", h)
 		}
-		fmt.Fprintf(d.out, "      %-6s %s  %d records\n", h, s.Full.Digest, s.Records)
-		end.Nodes = append(end.Nodes, toldNode{h, s.Full.Digest, s.Records})
+		fmt.Fprintf(d.out, "      %-6s %s  %s\n", h, s.Full.Digest, d.t.countRecords(s.Records))
+		end.Nodes = append(end.Nodes, demoNode{h, s.Full.Digest, s.Records})
 	}
-	d.say("The same to the last byte, and nobody's server was asked.")
+	d.narrate(msg("All four are identical, and no server was involved."))
 	return end
 }

@@ -7,16 +7,15 @@ import (
 	"golang.org/x/text/unicode/bidi"
 )
 
-// Between these two what is written from right to left turns nothing that stands beside
-// it: first strong isolate, and the end of it.
+// Right-to-left text between these two characters, FIRST STRONG ISOLATE and POP
+// DIRECTIONAL ISOLATE, does not reorder the text around it.
 const (
 	isolateBegin = "\u2068"
 	isolateEnd   = "\u2069"
 )
 
-// isolating is a terminal on which a name or title in Hebrew or Arabic letters stays in
-// its column and does not turn the amount or the command behind it. What a terminal
-// writes comes in whole lines or cells.
+// isolating is a writer that keeps a Hebrew or Arabic name in its column, and from
+// reordering the amount or command after it. Each write must be whole lines or cells.
 type isolating struct{ io.Writer }
 
 func (w isolating) Write(p []byte) (int, error) {
@@ -26,7 +25,7 @@ func (w isolating) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// plain returns the writer for what programs read: it gets every byte as it is.
+// plain returns w without isolation, for output that programs read.
 func plain(w io.Writer) io.Writer {
 	if i, ok := w.(isolating); ok {
 		return i.Writer
@@ -34,9 +33,9 @@ func plain(w io.Writer) io.Writer {
 	return w
 }
 
-// isolated puts each stretch of right-to-left letters between isolates. Other letters, a
-// gap and the end of a line end a stretch; what else stands between two such letters is
-// part of it.
+// isolated wraps each run of right-to-left letters in isolates. A left-to-right letter,
+// a column gap or a line break ends a run. Anything else between two such letters
+// belongs to it.
 func isolated(s string) string {
 	var b strings.Builder
 	done, begin, end := 0, -1, 0
@@ -54,7 +53,7 @@ func isolated(s string) string {
 				begin = at
 			}
 			end = at + size
-		case class == bidi.NSM && end == at && begin >= 0: // a mark on such a letter
+		case class == bidi.NSM && end == at && begin >= 0: // a combining mark on such a letter
 			end = at + size
 		case class == bidi.L, r == '\n', r == '\t', r == ' ' && strings.HasPrefix(s[at:], "  "):
 			flush()
@@ -64,7 +63,7 @@ func isolated(s string) string {
 	return b.String() + s[done:]
 }
 
-// typed returns arguments without the isolates that come along when a name is copied
+// typed removes from arguments the isolates that come along when a name is copied
 // from a terminal.
 func typed(args []string) []string {
 	marks := strings.NewReplacer(isolateBegin, "", isolateEnd, "")

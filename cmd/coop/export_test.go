@@ -30,7 +30,7 @@ func Said(text string) (note, failed string) {
 // OnTerminal returns a table as a terminal shows it, a line, and JSON there.
 func OnTerminal(head []string, rows [][]string) (table, fields, json string) {
 	var a, b, c bytes.Buffer
-	(&terminal{out: isolating{&a}, getenv: noEnv, tty: true, width: lineMost}).table(head, rows)
+	(&terminal{out: isolating{&a}, getenv: noEnv, tty: true, width: defaultWidth}).table(head, rows)
 	(&terminal{out: isolating{&b}, getenv: noEnv, tty: true}).fields("who", rows[0][0])
 	_ = (&terminal{out: isolating{&c}, tty: true, json: true}).answer(struct{ Who string }{rows[0][0]}, nil)
 	return a.String(), b.String(), c.String()

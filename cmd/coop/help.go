@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -8,6 +9,20 @@ import (
 
 	"coop/cmd/coop/locale"
 )
+
+// helpCmd replaces cobra's, which reports success for an unknown command.
+func helpCmd(root *cobra.Command) *cobra.Command {
+	return &cobra.Command{
+		Use: "help [COMMAND]", Short: "Show help for a command",
+		RunE: func(_ *cobra.Command, a []string) error {
+			c, rest, err := root.Find(a)
+			if err != nil || len(rest) > 0 {
+				return seeHelp(usage("there is no command %q", strings.Join(a, " ")), root)
+			}
+			return c.Help()
+		},
+	}
+}
 
 // helpPhrases are the English parts of cobra's usage template.
 var helpPhrases = []string{
@@ -23,6 +38,9 @@ func (t *terminal) translateHelpOnDemand(root *cobra.Command) {
 	root.SetHelpFunc(func(c *cobra.Command, a []string) {
 		tag := t.languageTag()
 		c.InitDefaultHelpFlag()
+		if f := root.Flags().Lookup("version"); f != nil { // other commands may have a flag of that name
+			f.Usage = msg("Show the version")
+		}
 		translateTree(root, tag)
 		var pairs []string
 		for _, english := range helpPhrases {
@@ -38,7 +56,9 @@ func (t *terminal) translateHelpOnDemand(root *cobra.Command) {
 }
 
 // builtinFlags replaces the help of the flags that cobra adds.
-var builtinFlags = map[string]string{"help": msg("Show help for this command"), "version": msg("Show the version")}
+var builtinFlags = map[string]string{
+	"help": msg("Show help for this command"), "no-descriptions": msg("Complete without descriptions"),
+}
 
 // translateTree translates the help of a command and of all commands below it.
 func translateTree(c *cobra.Command, tag string) {
@@ -47,10 +67,7 @@ func translateTree(c *cobra.Command, tag string) {
 		group.Title = locale.Translate(tag, group.Title)
 	}
 	c.LocalFlags().VisitAll(func(f *pflag.Flag) {
-		if _, builtin := f.Annotations[cobra.FlagSetByCobraAnnotation]; builtin {
-			f.Usage = builtinFlags[f.Name]
-		}
-		f.Usage = locale.Translate(tag, f.Usage)
+		f.Usage = locale.Translate(tag, cmp.Or(builtinFlags[f.Name], f.Usage))
 	})
 	for _, sub := range c.Commands() {
 		translateTree(sub, tag)

@@ -42,7 +42,7 @@ func (t *terminal) selectCoop(name string) error {
 		return nil
 	}
 	if t.home != "" {
-		return usage("%s cannot be used together", t.list([]string{"--coop", "--home"}))
+		return errCombined("--coop", "--home")
 	}
 	found := slices.DeleteFunc(t.host().List(), func(h keys.Neighbour) bool {
 		w := h.Window

@@ -12,8 +12,8 @@ import (
 	"coop/crdt/member"
 )
 
-// hideLink has this process run the program anew, with a link on standard input in place of the command line: that
-// one all users of the computer can read for as long as the window is there.
+// hideLink re-executes the program with an invitation link on standard input instead of
+// the command line, which all users can read for as long as the process runs.
 func hideLink(link string) error {
 	program, err := os.Executable()
 	if err != nil {
@@ -23,7 +23,7 @@ func hideLink(link string) error {
 	if err != nil {
 		return err
 	}
-	// Any pipe holds that much. Both ends are closed as the program begins, but for the copy.
+	// This fits any pipe buffer. Exec closes both ends, and leaves only the duplicate open.
 	if _, err := w.WriteString(link[:min(len(link), 2*member.MaxInviteLen)]); err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
 package main
 
-// hideLink does nothing: other users cannot read a command line here.
+// hideLink does nothing: on Windows, other users cannot read a command line.
 func hideLink(string) error { return nil }

@@ -1,7 +1,6 @@
-// Command coop is a co-op in a box: it runs one member's node and is how that
-// member talks to it from a terminal. This package is the only place where the
-// parts are wired together, and where flags, the environment and exit statuses
-// are known.
+// Command coop runs one member's node, and is that member's command-line interface
+// to it. Only this package knows about flags, environment variables and exit
+// statuses. Package host runs the node, and commands talk to it through package api.
 package main
 
 import (
@@ -27,15 +26,15 @@ func main() { os.Exit(run()) }
 func run() int {
 	info, _ := debug.ReadBuildInfo()
 	version = resolveVersion(version, info)
-	log.SetOutput(io.Discard)    // libraries that still use it speak of peers, of whom the node reports
-	cobra.MousetrapHelpText = "" // on Windows a double click opens the window
+	log.SetOutput(io.Discard)    // libraries use it for peer errors, which the node reports itself
+	cobra.MousetrapHelpText = "" // on Windows, a double click opens the web UI
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	t := newTerminal(os.Stdin, os.Stdout, os.Stderr, os.Getenv)
 	context.AfterFunc(ctx, func() {
 		stop() // a second signal ends the program at once
-		if leave := t.abortPrompt.Load(); leave != nil {
-			(*leave)()
+		if abort := t.abortPrompt.Load(); abort != nil {
+			(*abort)()
 		}
 	})
 	return execute(ctx, t, typed(os.Args[1:]))
@@ -48,7 +47,7 @@ func execute(ctx context.Context, t *terminal, args []string) int {
 	t.noPrompt = len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
 	err := root.ExecuteContext(ctx)
 	if err == nil && t.writeErr != nil {
-		err = failure(words.Failed, "", "the answer was not written whole: %v", t.writeErr)
+		err = failure(words.Failed, "", "the output could not be written: %v", t.writeErr)
 	}
 	if err == nil {
 		return exitOK
@@ -62,16 +61,16 @@ func execute(ctx context.Context, t *terminal, args []string) int {
 func newRoot(t *terminal) *cobra.Command {
 	root := &cobra.Command{
 		Use:   "coop",
-		Short: "A co-op in a box: listings, decisions and money on its members' own computers",
-		Long: `coop runs your co-op on its members' own computers, with no server.
+		Short: "Listings, decisions and money for a co-op, on its members' own computers",
+		Long: `Coop runs your co-op on its members' own computers, with no server.
 
-Without a command it opens the window: pages in your browser, on which you start a co-op
-or join one, and do everything from then on. All of it can be done in the terminal too:
+With no command, it opens Coop in your browser, where you can create or join a co-op and
+do everything else. You can also do it all in the terminal:
 
-Start one:  coop found --name "Willow Street" --as Ana
-Run it:     coop up
-Invite:     coop invite
-Join one:   coop join - --as Bo`,
+Create a co-op:  coop create --name "Willow Street" --as Ana
+Run it:          coop up
+Invite someone:  coop invite
+Join a co-op:    coop join - --as Bo`,
 		SilenceUsage:  true,
 		SilenceErrors: true,
 		Version:       version,
@@ -81,33 +80,21 @@ Join one:   coop join - --as Bo`,
 	t.browserFlag(root)
 	root.SetOut(t.out)
 	root.SetErr(t.err)
-	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
-		var unknown *pflag.NotExistError
-		if errors.As(err, &unknown) && strings.ContainsAny(unknown.GetSpecifiedName(), "0123456789") {
-			if typed := unknown.GetSpecifiedShortnames(); typed != "" {
-				err = usage("\"-%s\" is read as a flag: an amount is written without a minus, such as 12.50", typed)
-			}
-		}
-		var unread *pflag.InvalidValueError
-		if errors.As(err, &unread) {
-			err = usage("--%s cannot be %q", unread.GetFlag().Name, unread.GetValue())
-		}
-		return hinted(usage("%v", err), "see: "+c.CommandPath()+" --help")
-	})
+	root.SetFlagErrorFunc(explainFlagError)
 	flags := root.PersistentFlags()
 	flags.StringVar(&t.home, "home", "",
-		"folder of this co-op on this computer (default: $COOP_HOME, else ~/.local/share/coop/default)")
-	called := flags.String("coop", "", "in place of --home: the name of a co-op on this computer, or PERSON/CO-OP")
-	root.PersistentPreRunE = func(*cobra.Command, []string) error { return t.selectCoop(*called) }
-	flags.BoolVar(&t.json, "json", false, "answer in JSON, versioned")
-	flags.BoolVar(&t.quiet, "quiet", false, "answer with ids only")
-	flags.StringVar(&t.once, "once", "", "any word: said again with the same word, a command is not done again")
+		"Data folder of the co-op (default: $COOP_HOME, or ~/.local/share/coop/default)")
+	coopName := flags.String("coop", "", "Select a co-op by its name, or as PERSON/CO-OP, instead of --home")
+	root.PersistentPreRunE = func(*cobra.Command, []string) error { return t.selectCoop(*coopName) }
+	flags.BoolVar(&t.json, "json", false, "Print the result as JSON")
+	flags.BoolVar(&t.quiet, "quiet", false, "Print only IDs")
+	flags.StringVar(&t.once, "once", "", "A unique key; repeating the command with it has no effect")
 	root.AddGroup(
-		&cobra.Group{ID: "start", Title: "Begin:"},
+		&cobra.Group{ID: "start", Title: "Getting started:"},
 		&cobra.Group{ID: "people", Title: "People:"},
 		&cobra.Group{ID: "trade", Title: "Offers and money:"},
 		&cobra.Group{ID: "decide", Title: "Decisions:"},
-		&cobra.Group{ID: "node", Title: "This node:"},
+		&cobra.Group{ID: "node", Title: "This computer:"},
 	)
 	root.AddCommand(
 		foundCmd(t), upCmd(t), openCmd(t), joinCmd(t), inviteCmd(t), upgradeCmd(t),
@@ -117,17 +104,17 @@ Join one:   coop join - --as Bo`,
 		proposalCmd(t), voteCmd(t), bylawsCmd(t), tellersCmd(t),
 		statusCmd(t), newsCmd(t), clockCmd(t), logCmd(t), troubleCmd(t), doctorCmd(t), automergeCmd(),
 		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t), downCmd(t),
-		homeCmd(t), serviceCmd(t), menuCmd(t), demoCmd(t), manCmd(root), exitCodesCmd(),
+		homeCmd(t), serviceCmd(t), menuCmd(t), demoCmd(t), manCmd(t, root), exitCodesCmd(t),
 	)
 	root.SetHelpCommand(helpCmd(root))
 	root.InitDefaultHelpCmd()
-	root.InitDefaultCompletionCmd()
-	knowsItsVerbs(root, func(c *cobra.Command) error { return t.runApp(c.Context(), f) })
-	verb := root.RunE
+	addCompletionCmd(root)
+	rejectUnknownSubcommands(root, func(c *cobra.Command) error { return t.runApp(c.Context(), f) })
+	runAlone := root.RunE
 	root.RunE = func(c *cobra.Command, a []string) (err error) {
 		switch {
 		case len(a) != 1:
-		case strings.HasPrefix(strings.ToLower(a[0]), "coop:"): // a link that somebody opened
+		case strings.HasPrefix(strings.ToLower(a[0]), "coop:"): // an invitation link, passed by the desktop
 			if err := hideLink(a[0]); err != nil {
 				return err
 			}
@@ -138,24 +125,56 @@ Join one:   coop join - --as Bo`,
 			}
 			a = nil
 		}
-		return verb(c, a)
+		return runAlone(c, a)
 	}
 	for _, c := range root.Commands() {
-		knowsItsVerbs(c, (*cobra.Command).Help)
+		rejectUnknownSubcommands(c, (*cobra.Command).Help)
 	}
 	addAliases(root)
-	t.completes(root)
+	t.addCompletions(root)
 	t.translateHelpOnDemand(root)
 	t.selectAPI(root)
 	return root
 }
 
-// isGroup marks a command that does nothing but gather others.
+// seeHelp adds the hint that points to a command's help.
+func seeHelp(err error, c *cobra.Command) error {
+	return hinted(err, "see: %s --help", c.CommandPath())
+}
+
+// showUsage adds the hint that shows how a command is typed.
+func showUsage(err error, c *cobra.Command) error { return hinted(err, "usage: %s", usageLine(c)) }
+
+// explainFlagError rewords pflag's errors, which cannot be translated.
+func explainFlagError(c *cobra.Command, err error) error {
+	var unknown *pflag.NotExistError
+	var invalid *pflag.InvalidValueError
+	var missing *pflag.ValueRequiredError
+	switch {
+	case errors.As(err, &invalid):
+		err = usage("%q is not a valid value for --%s", invalid.GetValue(), invalid.GetFlag().Name)
+	case errors.As(err, &missing):
+		err = usage("--%s needs a value", missing.GetFlag().Name)
+	case !errors.As(err, &unknown):
+		err = usage("%v", err)
+	case unknown.GetSpecifiedShortnames() == "":
+		err = usage("unknown flag: --%s", unknown.GetSpecifiedName())
+	case strings.ContainsAny(unknown.GetSpecifiedName(), "0123456789"):
+		err = usage("\"-%s\" looks like a flag; write amounts without a minus sign, such as 12.50",
+			unknown.GetSpecifiedShortnames())
+	default:
+		err = usage("unknown flag: -%s", unknown.GetSpecifiedName())
+	}
+	return seeHelp(err, c)
+}
+
+// isGroup is the annotation of a command that only groups others.
 const isGroup = "group"
 
-// knowsItsVerbs makes an unknown verb of a command wrong usage; cobra would show
-// the help and report success. Without a verb it does what it does alone.
-func knowsItsVerbs(c *cobra.Command, alone func(*cobra.Command) error) {
+// rejectUnknownSubcommands makes an unknown subcommand of a group a usage error,
+// where cobra would show the help and report success. Without a subcommand, the
+// group runs alone.
+func rejectUnknownSubcommands(c *cobra.Command, alone func(*cobra.Command) error) {
 	if c.Runnable() || !c.HasSubCommands() {
 		return
 	}
@@ -164,69 +183,61 @@ func knowsItsVerbs(c *cobra.Command, alone func(*cobra.Command) error) {
 	c.SuggestionsMinimumDistance = 2
 	c.RunE = func(c *cobra.Command, a []string) error {
 		if len(a) > 0 {
-			hint := "see: " + c.CommandPath() + " --help"
-			if like := c.SuggestionsFor(a[0]); len(like) > 0 {
-				hint = "did you mean: " + c.CommandPath() + " " + like[0]
+			err := usage("unknown command %q for %q", a[0], c.CommandPath())
+			if meant := suggestCommand(c, a[0]); meant != "" {
+				return hinted(err, "did you mean: %s", meant)
 			}
-			if deeper := verbs(c, a[0]); len(deeper) == 1 {
-				hint = "did you mean: " + deeper[0].CommandPath()
-			}
-			return hinted(usage("unknown command %q for %q", a[0], c.CommandPath()), hint)
+			return seeHelp(err, c)
 		}
 		if asJSON, _ := c.Flags().GetBool("json"); asJSON && c.HasParent() {
-			return hinted(usage("%q alone answers nothing", c.CommandPath()), "see: "+c.CommandPath()+" --help")
+			return seeHelp(usage("%q needs a subcommand", c.CommandPath()), c)
 		}
 		return alone(c)
 	}
 }
 
-// verbs are the commands of that name below others: who types "leave" means "member leave".
-func verbs(c *cobra.Command, name string) (all []*cobra.Command) {
+// suggestCommand returns the command that the user probably meant by name, or "".
+// It prefers an exact match one level down: "leave" means "member leave".
+func suggestCommand(c *cobra.Command, name string) string {
+	var deeper []string
 	for _, group := range c.Commands() {
-		for _, verb := range group.Commands() {
-			if verb.Name() == name {
-				all = append(all, verb)
+		for _, sub := range group.Commands() {
+			if sub.Name() == name || sub.HasAlias(name) {
+				deeper = append(deeper, sub.CommandPath())
 			}
 		}
 	}
-	return all
-}
-
-// helpCmd replaces cobra's, which reports success for what there is not.
-func helpCmd(root *cobra.Command) *cobra.Command {
-	return &cobra.Command{
-		Use: "help [COMMAND]", Short: "What a command does",
-		RunE: func(_ *cobra.Command, a []string) error {
-			c, rest, err := root.Find(a)
-			if err != nil || len(rest) > 0 {
-				return hinted(usage("there is no command %q", strings.Join(a, " ")), "see: coop --help")
-			}
-			return c.Help()
-		},
+	if len(deeper) == 1 {
+		return deeper[0]
 	}
+	if similar := c.SuggestionsFor(name); len(similar) > 0 {
+		return c.CommandPath() + " " + similar[0]
+	}
+	return ""
 }
 
-// args wraps cobra's check of arguments so that a wrong number is wrong usage, and
-// says in plain words what is wrong with it.
+// args turns a failed check of the number of arguments into a usage error. It also
+// rejects empty arguments: an unset variable in a script must not come to mean
+// "everyone" or "the latest".
 func args(check cobra.PositionalArgs) cobra.PositionalArgs {
 	return func(c *cobra.Command, a []string) error {
-		if slices.Contains(a, "") { // a script's variable that is not set must not mean everybody, or the latest
-			return hinted(usage("something behind `%s` is empty", c.CommandPath()), "usage: "+usageLine(c))
+		if slices.Contains(a, "") {
+			return showUsage(usage("an argument of `%s` is empty", c.CommandPath()), c)
 		}
 		if check(c, a) == nil {
 			return nil
 		}
-		wrong := usage("something is missing after `%s`", strings.Join(append([]string{c.CommandPath()}, a...), " "))
+		err := usage("an argument is missing after `%s`", strings.Join(append([]string{c.CommandPath()}, a...), " "))
 		for fits := range a {
 			if check(c, a[:fits]) == nil {
-				wrong = usage("`%s` takes no %q here", c.CommandPath(), a[fits])
+				err = usage("unexpected argument %q for `%s`", a[fits], c.CommandPath())
 			}
 		}
-		return hinted(wrong, "usage: "+usageLine(c))
+		return showUsage(err, c)
 	}
 }
 
-// atMostOne makes it wrong usage to give several of these flags.
+// atMostOne makes it a usage error to give more than one of the flags.
 func atMostOne(c *cobra.Command, flags ...string) {
 	c.PreRunE = func(c *cobra.Command, _ []string) error {
 		var given []string
@@ -236,12 +247,15 @@ func atMostOne(c *cobra.Command, flags ...string) {
 			}
 		}
 		if len(given) > 1 {
-			return hinted(usage("%s do not go together: say one of them", strings.Join(given, " and ")),
-				"usage: "+usageLine(c))
+			return showUsage(errCombined(given[0], given[1]), c)
 		}
 		return nil
 	}
 }
 
-// usageLine is how a command is typed.
+func errCombined(flag, other string) error {
+	return usage("%s and %s cannot be used together", flag, other)
+}
+
+// usageLine returns how a command is typed.
 func usageLine(c *cobra.Command) string { return strings.TrimSuffix(c.UseLine(), " [flags]") }

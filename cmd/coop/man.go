@@ -1,72 +1,122 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"coop/cmd/coop/locale"
 )
 
-func exitCodesCmd() *cobra.Command {
+const exitCodesText = `0    success
+1    failure on this computer, such as a full disk
+2    invalid command, flag or input
+3    not found, or the name or ID is ambiguous
+4    Coop is not running, or the data folder is in use or unavailable
+5    refused by the co-op's rules
+8    pending: not approved yet, or no one could be reached in time
+130  interrupted
+`
+
+func exitCodesCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "exit-codes", Short: "What the exit statuses mean", Args: args(cobra.NoArgs),
-		Long: "The exit statuses:\n\n" + exitCodesText,
-		Run:  func(c *cobra.Command, _ []string) { fmt.Fprint(c.OutOrStdout(), exitCodesText) },
+		Use: "exit-codes", Short: "List the exit statuses", Args: args(cobra.NoArgs),
+		Long: "Exit statuses:\n\n" + exitCodesText,
+		Run:  func(*cobra.Command, []string) { fmt.Fprint(t.out, t.label(exitCodesText)) },
 	}
 }
 
-func manCmd(root *cobra.Command) *cobra.Command {
-	return &cobra.Command{
+func manCmd(t *terminal, root *cobra.Command) *cobra.Command {
+	var language string
+	c := &cobra.Command{
 		Use: "man", Short: "Print the manual page", Args: args(cobra.NoArgs),
-		RunE: func(c *cobra.Command, _ []string) error { return writeMan(c.OutOrStdout(), root) },
+		Example: "coop man --language de | man -l -",
+		RunE: func(*cobra.Command, []string) error {
+			if err := oneOf("language", language, locale.Tags...); err != nil {
+				return err
+			}
+			m := manual{language: cmp.Or(language, t.languageTag())}
+			translateTree(root, m.language)
+			m.write(root)
+			_, err := io.WriteString(t.out, m.String())
+			return err
+		},
+	}
+	c.Flags().StringVar(&language, "language", "", "Language of the manual: en, de or es")
+	return c
+}
+
+// environment describes the variables that the program reads.
+var environment = [][2]string{
+	{"COOP_HOME", msg("The data folder to use when neither --home nor --coop is given.")},
+	{"COOP_API", msg("Set to 1 for the JSON and piped output of the first release. The default is 2.")},
+	{"COOP_LOG", msg("Set to info or debug for more detail on standard error.")},
+	{"COOP_PASSPHRASE_FILE", msg("A file that holds the passphrase of your keys.")},
+	{"LANGUAGE, LC_ALL, LC_MESSAGES, LANG", msg("The language: English, German or Spanish. It applies only if " +
+		"standard output is a terminal, and not with --json or --quiet. Otherwise all text is in English.")},
+	{"NO_COLOR", msg("Turns off colours.")},
+}
+
+// A manual builds the manual page in the format of man(7).
+type manual struct {
+	strings.Builder
+	language string
+}
+
+func (m *manual) tr(english string) string { return locale.Translate(m.language, english) }
+
+func (m *manual) section(title, body string) { fmt.Fprintf(m, ".SH %s\n%s", title, body) }
+
+func (m *manual) item(term, description string) {
+	fmt.Fprintf(m, ".TP\n.B %s\n%s\n", roff(term), roff(description))
+}
+
+// write adds the whole page. The commands must already be translated.
+func (m *manual) write(root *cobra.Command) {
+	fmt.Fprintf(m, ".TH COOP 1 \"\" \"coop %s\" \"%s\"\n", roff(version), m.tr("User Commands"))
+	m.section(m.tr("NAME"), `coop \- `+roff(root.Short)+"\n")
+	m.section(m.tr("SYNOPSIS"), fmt.Sprintf(".B coop\n.I %s\n.RI [ %s ]\n", m.tr("command"), m.tr("arguments")))
+	m.section(m.tr("DESCRIPTION"), roffText(root.Long)+"\n")
+	m.section(m.tr("OPTIONS"), "")
+	m.writeFlags(root.PersistentFlags())
+	m.section(m.tr("COMMANDS"), "")
+	m.writeCommands(root)
+	m.section(m.tr("EXIT STATUS"), roffText(m.tr(exitCodesText))+"\n")
+	m.section(m.tr("ENVIRONMENT"), "")
+	for _, variable := range environment {
+		m.item(variable[0], m.tr(variable[1]))
 	}
 }
 
-// writeMan writes the manual of all commands in the language of man(7).
-func writeMan(out io.Writer, root *cobra.Command) error {
-	var b strings.Builder
-	fmt.Fprintf(&b, ".TH COOP 1 \"\" \"coop %s\" \"User Commands\"\n", roff(version))
-	fmt.Fprintf(&b, ".SH NAME\ncoop \\- %s\n.SH SYNOPSIS\n.B coop\n.I command\n.RI [ arguments ]\n", roff(root.Short))
-	fmt.Fprintf(&b, ".SH DESCRIPTION\n%s\n.SH OPTIONS\n", roffText(root.Long))
-	manFlags(&b, root.PersistentFlags())
-	b.WriteString(".SH COMMANDS\n")
-	manCommands(&b, root)
-	fmt.Fprintf(&b, ".SH EXIT STATUS\n%s\n", roffText(exitCodesText))
-	b.WriteString(".SH ENVIRONMENT\n.TP\n.B COOP_HOME\nfolder of the co-op on this computer\n" +
-		".TP\n.B COOP_LOG\n\"info\" or \"debug\": say more on standard error\n")
-	_, err := io.WriteString(out, b.String())
-	return err
-}
-
-func manCommands(b *strings.Builder, c *cobra.Command) {
+// writeCommands adds every command below c.
+func (m *manual) writeCommands(c *cobra.Command) {
 	for _, sub := range c.Commands() {
 		if !sub.IsAvailableCommand() {
 			continue
 		}
 		if _, group := sub.Annotations[isGroup]; sub.Runnable() && !group {
 			use, _, _ := strings.Cut(sub.UseLine(), " [flags]")
-			fmt.Fprintf(b, ".SS %s\n%s\n", roff(use), roffText(describe(sub)))
-			manFlags(b, sub.NonInheritedFlags())
+			fmt.Fprintf(m, ".SS %s\n%s\n", roff(use), roffText(cmp.Or(sub.Long, sub.Short+".")))
+			if len(sub.Aliases) > 0 {
+				fmt.Fprintf(m, ".PP\n%s %s\n", m.tr("Aliases:"), roff(strings.Join(sub.Aliases, ", ")))
+			}
+			if sub.Example != "" {
+				fmt.Fprintf(m, ".PP\n%s\n.nf\n%s\n.fi\n", m.tr("Examples:"), roffLines(sub.Example))
+			}
+			m.writeFlags(sub.NonInheritedFlags())
 		}
-		manCommands(b, sub)
+		m.writeCommands(sub)
 	}
 }
 
-// describe returns the long text of a command of ours. The ones that print
-// completions come with cobra and describe how shells are set up.
-func describe(c *cobra.Command) string {
-	if c.Long != "" && c.Parent().Name() != "completion" {
-		return c.Long
-	}
-	return c.Short + "."
-}
-
-func manFlags(b *strings.Builder, flags *pflag.FlagSet) {
+func (m *manual) writeFlags(flags *pflag.FlagSet) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		if f.Name != "help" {
-			fmt.Fprintf(b, ".TP\n.B \\-\\-%s\n%s\n", roff(f.Name), roff(f.Usage))
+			m.item("--"+f.Name, f.Usage)
 		}
 	})
 }
@@ -80,24 +130,22 @@ func roff(s string) string {
 	return s
 }
 
-// roffText escapes paragraphs. One in which columns are aligned by spaces keeps
-// its lines.
+// roffLines escapes each line of a text.
+func roffLines(s string) string {
+	lines := strings.Split(s, "\n")
+	for i, l := range lines {
+		lines[i] = roff(l)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// roffText escapes paragraphs. Those with columns aligned by spaces keep their line breaks.
 func roffText(s string) string {
-	var out []string
-	for i, p := range strings.Split(strings.Trim(s, "\n"), "\n\n") {
-		if i > 0 {
-			out = append(out, ".PP")
-		}
-		aligned := strings.Contains(p, "  ")
-		if aligned {
-			out = append(out, ".nf")
-		}
-		for l := range strings.SplitSeq(p, "\n") {
-			out = append(out, roff(l))
-		}
-		if aligned {
-			out = append(out, ".fi")
+	paragraphs := strings.Split(strings.Trim(s, "\n"), "\n\n")
+	for i, p := range paragraphs {
+		if paragraphs[i] = roffLines(p); strings.Contains(p, "  ") {
+			paragraphs[i] = ".nf\n" + paragraphs[i] + "\n.fi"
 		}
 	}
-	return strings.Join(out, "\n")
+	return strings.Join(paragraphs, "\n.PP\n")
 }

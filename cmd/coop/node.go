@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"strconv"
 	"strings"
 	"time"
 
@@ -17,14 +18,15 @@ import (
 )
 
 func clockCmd(t *terminal) *cobra.Command {
-	c := &cobra.Command{Use: "clock", Short: "This computer's clock, where others' say otherwise", GroupID: "node"}
+	c := &cobra.Command{Use: "clock", Short: "Check for clock differences", GroupID: "node"}
 	c.AddCommand(&cobra.Command{
-		Use: "ok", Short: "Say that this computer's clock is right", Args: args(cobra.NoArgs),
-		Long: `Says that this computer's clock is right although most others' differ by an hour or
-more, or it showed a later time before, or nothing for long. Until then, or until the
-clocks agree, the node closes no proposal and gives nothing an end: ` + "`coop status`" + `.`,
+		Use: "ok", Short: "Confirm that this computer's clock is correct", Args: args(cobra.NoArgs),
+		Long: `Coop doubts this computer's clock if most others differ from it by an hour or more, if it
+has gone backwards, or if it has jumped far ahead. It then closes no votes and sets no
+deadlines, and coop status shows a warning. This lasts until the clocks agree or you run
+this command.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return t.tell(c.Context(), api.ClockOKR, "this computer goes by its clock: "+t.when(t.now()))
+			return t.tell(c.Context(), api.ClockOKR, "this computer's clock is confirmed as correct")
 		},
 	})
 	return c
@@ -32,7 +34,7 @@ clocks agree, the node closes no proposal and gives nothing an end: ` + "`coop s
 
 func peersCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "peers", Short: "Whom this node is connected to, and its own addresses",
+		Use: "peers", Short: "List connected computers and this computer's addresses",
 		GroupID: "node", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.running() {
@@ -51,50 +53,50 @@ func (t *terminal) peers(out api.PeersA) {
 	t.warn(out.OtherVersion)
 	var rows [][]string
 	for _, p := range out.Peers {
-		rows = append(rows, []string{nameOf(p.Member), line(p.Device), peerState(p), t.when(p.Heard), p.Addr})
+		rows = append(rows, []string{nameOf(p.Member), line(p.Device), t.peerState(p), t.when(p.Heard), p.Addr})
 	}
-	t.table([]string{"WHO", "COMPUTER", "STATE", "HEARD", "WHERE"}, rows)
+	t.table([]string{"NAME", "DEVICE", "STATUS", "LAST SEEN", "ADDRESS"}, rows)
 	for _, b := range out.Behind {
-		heard, lacks := "never heard", count(b.Lacks, "record")
+		seen, missing := t.tr("never"), t.number(strconv.Itoa(b.Lacks))
 		if b.Heard != nil {
-			heard = "heard " + t.when(*b.Heard)
+			seen = t.when(*b.Heard)
 		}
 		if b.Lacks == desk.LacksMost {
-			lacks += " or more"
+			missing += "+"
 		}
-		t.note("  %s/%s may lack %s; %s", nameOf(&b.Member), line(b.Device), lacks, heard)
+		t.note("  %s/%s: changes not yet synced: %s; last seen: %s", nameOf(&b.Member), line(b.Device), missing, seen)
 	}
 	for _, a := range out.Addrs {
-		t.note("  reach this node at %s", a)
+		t.note("  this computer can be reached at %s", a)
 	}
 	for _, a := range out.Relays {
 		t.note("  or through the relay at %s", a)
 	}
 }
 
-func peerState(p api.Peer) string {
+func (t *terminal) peerState(p api.Peer) string {
 	switch {
 	case !p.Live:
-		return "at the door"
+		return t.pipedOr("at the door", t.tr("not admitted"))
 	case p.Receiving > 0:
-		return fmt.Sprintf("sending us %d records", p.Receiving)
+		return t.pipedOr(fmt.Sprintf("sending us %d records", p.Receiving), t.tr("syncing, %d left", p.Receiving))
 	case p.Equal:
-		return "the same records"
+		return t.pipedOr("the same records", t.tr("up to date"))
 	}
-	return "syncing"
+	return t.pipedOr("syncing", t.tr("syncing"))
 }
 
 func logCmd(t *terminal) *cobra.Command {
 	var follow bool
 	var after int
 	c := &cobra.Command{
-		Use: "log", Short: "All records, in the order in which they came here",
+		Use: "log", Short: "List all records in order of arrival",
 		GroupID: "node", Args: args(cobra.NoArgs),
-		Long: `Shows all records, in the order in which they came to this computer. With --follow it goes
-on with what comes; a record that was not in the minutes comes again once it is.`,
+		Long: `Lists all records in the order in which this computer received them. With --follow it
+keeps showing new ones, and shows a pending record again when it is confirmed.`,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if after < 0 {
-				return usage("--after is a place in the log, not %d", after)
+				return usage("--after must be a position in the log, not %d", after)
 			}
 			if follow {
 				return t.follow(c.Context(), after)
@@ -108,18 +110,18 @@ on with what comes; a record that was not in the minutes comes again once it is.
 				for _, e := range out.Entries {
 					rows = append(rows, t.logRow(e))
 				}
-				t.table([]string{"ID", "WHEN", "WHO", "COMPUTER", "WHAT", "", ""}, rows)
+				t.table([]string{"ID", "TIME", "NAME", "DEVICE", "KIND", "", ""}, rows)
 			})
 		},
 	}
-	c.Flags().BoolVarP(&follow, "follow", "f", false, "go on with what comes, until interrupted")
-	c.Flags().IntVar(&after, "after", 0, "only what came behind this place, which --json shows with each record")
+	c.Flags().BoolVarP(&follow, "follow", "f", false, "Keep showing new records until interrupted")
+	c.Flags().IntVar(&after, "after", 0, "Show only records after this position, which --json gives for each record")
 	c.AddCommand(&cobra.Command{
-		Use: "show ID", Short: "Show one record, and who is known to hold it", Args: args(cobra.ExactArgs(1)),
-		Long: `Shows one record as it was signed, and how far it has come. Somebody is known to hold it who
-wrote something on top of it, or whose computer was seen to hold the same records. Others
-may hold it too: they have not said so to this computer. At the end stands all that was signed in
-the words of the protocol, with amounts in minor units; what is empty is left out, but in --json.`,
+		Use: "show ID", Short: "Show a record and who is known to have it", Args: args(cobra.ExactArgs(1)),
+		Long: `Shows a record as it was signed, and who is known to have it. Someone is known to have a
+record if they wrote a later one that depends on it, or if their computer has reported it.
+Others may have it too. The signed fields come last, with their protocol names and with
+amounts in minor units. Empty fields appear only with --json.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			out, err := ask(t, c.Context(), api.RecordR, api.IDQ{ID: a[0]})
 			if err != nil {
@@ -131,13 +133,13 @@ the words of the protocol, with amounts in minor units; what is empty is left ou
 	return c
 }
 
-// record shows a record, and how far it has come.
+// record prints a record and how far it has spread.
 func (t *terminal) record(r api.RecordA) {
 	t.signedRecord(r.Signed)
 	held := len(r.HeldBy)
-	t.fields("held by", fmt.Sprintf("%d of %d people: %s", held, held+len(r.Unknown), names(r.HeldBy)),
-		"not known", names(r.Unknown), "tellers", cmp.Or(names(r.Tellers), "none is known to hold it"),
-		"archive", names(r.Archives), "minutes", said(r.Waits))
+	t.fields("held by", t.tr("%d of %d people: %s", held, held+len(r.Unknown), names(r.HeldBy)),
+		"unknown", names(r.Unknown), "tellers", cmp.Or(names(r.Tellers), t.tr("none is known to have it")),
+		"archive", names(r.Archives), "pending", said(r.Waits))
 	var parents []string
 	for _, id := range r.Parents {
 		parents = append(parents, t.id(id.String()))
@@ -157,12 +159,9 @@ func (t *terminal) record(r api.RecordA) {
 }
 
 func (t *terminal) logRow(e api.LogEntry) []string {
-	state := "not in the minutes yet"
+	state := t.pipedOr("not in the minutes yet", t.tr("pending"))
 	if e.Minuted {
-		state = "in the minutes"
-	}
-	if e.Minuted && t.tty {
-		state = "" // as nearly all are: so the table fits
+		state = t.pipedOr("in the minutes", "") // nearly all are, and the table needs the room
 	}
 	return []string{
 		t.id(e.ID.String()), t.when(e.Time), nameOf(e.Author), line(e.Device), e.Kind, state, line(said(e.Problem)),
@@ -182,11 +181,13 @@ func (t *terminal) follow(ctx context.Context, after int) error {
 
 func syncCmd(t *terminal) *cobra.Command {
 	var wait bool
-	var atMost time.Duration
+	var timeout time.Duration
 	c := &cobra.Command{
-		Use: "sync [PEER|ADDR]", Short: "Ask peers for news now", GroupID: "node", Args: args(cobra.MaximumNArgs(1)),
-		Long: `Asks all connected peers for news, or one: by a member's name, or by an address as
-` + "`coop peers`" + ` on that computer shows it. Nodes sync by themselves; this does it now.`,
+		Use: "sync [PEER|ADDR]", Short: "Sync with other computers now",
+		GroupID: "node", Args: args(cobra.MaximumNArgs(1)),
+		Long: `Coop syncs automatically; this command does it right now. It syncs with all connected
+computers, or with one. Give a member's name, or an address that coop peers shows on their
+computer.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			if !t.running() {
 				return notRunning()
@@ -195,15 +196,15 @@ func syncCmd(t *terminal) *cobra.Command {
 			if len(a) == 1 {
 				q.Peer = a[0]
 			}
-			out, err := t.syncOnce(c.Context(), q, wait, atMost)
+			out, err := t.syncOnce(c.Context(), q, wait, timeout)
 			if err != nil {
 				return err
 			}
 			return t.answer(out, func() { t.synced(out) })
 		},
 	}
-	c.Flags().BoolVar(&wait, "wait", false, "until at least one peer is there and all hold the same records")
-	c.Flags().DurationVar(&atMost, "timeout", time.Minute, "how long --wait waits")
+	c.Flags().BoolVar(&wait, "wait", false, "Wait until at least one computer is connected and all are up to date")
+	c.Flags().DurationVar(&timeout, "timeout", time.Minute, "Time limit for --wait")
 	return c
 }
 
@@ -213,25 +214,24 @@ func (t *terminal) synced(out api.SyncA) {
 		return
 	}
 	if out.Peers == 0 {
-		t.note("! no peer is connected: is another computer of the co-op on, and on this network?")
-		t.note("  next: or by an address, as `coop peers` there shows it: coop sync ADDR")
+		t.note("! no one else is online. Check that another member is running Coop on this network")
+		t.note("  next: or connect to an address that `coop peers` shows on their computer: coop sync ADDR")
 		return
 	}
-	t.note("✓ %s; with the same records as this node: %d", count(out.Peers, "peer"), out.Equal)
+	t.note("✓ computers connected: %d, up to date: %d", out.Peers, out.Equal)
 }
 
-// syncOnce asks for news, and with wait goes on until all are equal.
-func (t *terminal) syncOnce(ctx context.Context, q api.SyncQ, wait bool, atMost time.Duration) (api.SyncA, error) {
-	end := t.now().Add(atMost)
+// syncOnce asks peers for changes. With wait, it repeats until all have the same records.
+func (t *terminal) syncOnce(ctx context.Context, q api.SyncQ, wait bool, timeout time.Duration) (api.SyncA, error) {
+	end := t.now().Add(timeout)
 	for {
 		out, err := ask(t, ctx, api.SyncR, q)
 		if err != nil || !wait || out.Peers > 0 && out.Equal == out.Peers {
 			return out, err
 		}
 		if t.now().After(end) {
-			return out, failure(words.Pending, "is another computer of the co-op on, and on this network?",
-				"after %s this node is with %s, and %d of them hold the same records", atMost, count(out.Peers, "peer"),
-				out.Equal)
+			return out, failure(words.Pending, "check that another member is running Coop on this network",
+				"not in sync after %s (computers connected: %d, up to date: %d)", timeout, out.Peers, out.Equal)
 		}
 		select {
 		case <-ctx.Done():
@@ -243,7 +243,7 @@ func (t *terminal) syncOnce(ctx context.Context, q api.SyncQ, wait bool, atMost 
 
 func downCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "down", Short: "Stop the node of this home", GroupID: "node", Args: args(cobra.NoArgs),
+		Use: "down", Short: "Stop Coop for this data folder", GroupID: "node", Args: args(cobra.NoArgs),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if !t.running() {
 				return notRunning()
@@ -260,7 +260,7 @@ func downCmd(t *terminal) *cobra.Command {
 	}
 }
 
-// awaitDown waits until the node that was asked to stop has let go of its home.
+// awaitDown waits until a node that was asked to stop has released its data folder.
 func (t *terminal) awaitDown(ctx context.Context) error {
 	dir, err := t.namedDir() // not homeDir, which refuses a folder that needs an upgrade
 	for dir = start.CurrentDir(dir); err == nil && keys.Busy(dir); {

@@ -12,45 +12,47 @@ import (
 	"golang.org/x/term"
 
 	"coop/crdt/member"
+	"coop/ui/words"
 )
 
-// asksPerson reports whether somebody sits at standard input who can be asked.
+// asksPerson reports whether standard input is a terminal, so the user can be asked.
 func (t *terminal) asksPerson() bool {
 	in, ok := t.in.(*os.File)
 	return ok && isatty.IsTerminal(in.Fd())
 }
 
-// hear asks somebody for a line. A secret is not shown while it is typed. Ctrl-C ends the program meanwhile:
-// nothing is under way that could end well.
+// hear asks the user for a line, without echo if it is secret. Meanwhile Ctrl-C exits
+// at once, because the read cannot be cancelled and no work is in progress.
 func (t *terminal) hear(question string, secret bool) (string, error) {
 	in := t.in.(*os.File)
 	was, err := term.GetState(int(in.Fd()))
 	if err != nil {
 		return "", err
 	}
-	leave := func() {
-		_ = term.Restore(int(in.Fd()), was) // or what is typed next would not be shown
+	abort := func() {
+		_ = term.Restore(int(in.Fd()), was) // turns the echo back on
 		fmt.Fprintln(t.err)
 		os.Exit(exitInterrupted)
 	}
-	t.abortPrompt.Store(&leave)
+	t.abortPrompt.Store(&abort)
 	defer t.abortPrompt.Store(nil)
 	fmt.Fprint(t.err, t.label(question))
 	if !secret {
-		return bufio.NewReader(in).ReadString('\n') // a terminal gives a line at a time
+		return bufio.NewReader(in).ReadString('\n') // a terminal delivers one line per read
 	}
 	line, err := term.ReadPassword(int(in.Fd()))
 	fmt.Fprintln(t.err)
 	return string(line), err
 }
 
-// secretLine asks a person for a line, or returns the next one of standard input, of which the rest is left to others.
+// secretLine asks the user for a secret. From a pipe it reads one line, without
+// buffering, so the rest of the input stays available.
 func (t *terminal) secretLine(question string) (string, error) {
 	if t.asksPerson() {
 		return t.hear(question, true)
 	}
 	var typed []byte
-	for b := make([]byte, 1); len(typed) < 2*member.MaxInviteLen; { // what is longer is none of what is asked for
+	for b := make([]byte, 1); len(typed) < 2*member.MaxInviteLen; { // no valid secret is longer
 		if _, err := io.ReadFull(t.in, b); err != nil || b[0] == '\n' {
 			break
 		}
@@ -59,13 +61,14 @@ func (t *terminal) secretLine(question string) (string, error) {
 	return string(typed), nil
 }
 
-// errNotAgreed says that a person did not want what was asked.
-var errNotAgreed = fmt.Errorf("nothing was done")
+// errNotAgreed means that the user answered no.
+var errNotAgreed = failure(words.Failed, "", "cancelled; nothing was changed")
 
-// agree asks a person at a terminal; elsewhere --yes must have said it, or what would happen is refused.
+// agree asks the user to confirm. Where no one can be asked, it returns an error that
+// gives the reason in otherwise and points to --yes.
 func (t *terminal) agree(question, otherwise string, inputIsTaken bool) error {
 	if inputIsTaken || t.json || t.quiet || !t.asksPerson() {
-		return hinted(usage("nothing was done: %s", t.label(otherwise)),
+		return hinted(usage("nothing was changed: %s", t.label(otherwise)),
 			"to continue, run the command again with --yes")
 	}
 	said, err := t.hear(t.tr("%s [y/N] ", t.label(question)), false)

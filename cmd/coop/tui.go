@@ -7,12 +7,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 	"strings"
 	"sync/atomic"
-	"text/tabwriter"
 	"time"
-	"unicode/utf8"
 
 	"github.com/mattn/go-isatty"
 	"golang.org/x/term"
@@ -22,27 +19,17 @@ import (
 	"coop/ui/api"
 )
 
-// The rules of the terminal, all here:
+// All output follows these rules:
 //
-//   - What was asked for goes to standard output, everything else to standard
-//     error.
-//   - On a terminal lists are aligned tables with relative times; in a pipe they
-//     are tab-separated with whole ids and RFC 3339 times.
-//   - On a terminal letters that run from right to left turn nothing beside them, see
-//     isolating; a pipe, JSON and files get what was written, and nothing else.
-//   - --json answers every command, and every error, in the versioned JSON of package api.
-//   - An error is one line that says what is wrong and, where something can be
-//     done, one that says what. The exit status says which kind it is.
-
-const exitCodesText = `0    done
-1    failed for a reason of this computer, such as a full disk
-2    wrong usage, or what was typed cannot be read
-3    there is nothing of that name or id, or more than one thing
-4    the node is not running, or this home is locked by another program
-5    refused by the rules of the co-op
-8    still pending: not admitted yet, or nobody reached in time
-130  interrupted
-`
+//   - Results go to standard output, and everything else to standard error.
+//   - On a terminal, lists are aligned tables with relative times. In a pipe they
+//     are tab-separated, with full IDs and RFC 3339 times.
+//   - On a terminal, right-to-left text is isolated from its neighbours; see
+//     [isolating]. Pipes, JSON and files get text exactly as it was written.
+//   - Only a terminal gets the user's language; see [terminal.forPerson].
+//   - With --json, every result and every error is the versioned JSON of package api.
+//   - An error is one line that says what is wrong, and possibly one that says what
+//     to do. The exit status gives its kind.
 
 // A terminal holds the streams, the environment and the common flags of one command.
 type terminal struct {
@@ -73,8 +60,8 @@ type terminal struct {
 }
 
 func newTerminal(in io.Reader, out, errs io.Writer, getenv func(string) string) *terminal {
-	t := &terminal{in: in, getenv: getenv, now: time.Now, width: lineMost}
-	t.out, t.err = answers{out, t}, errs
+	t := &terminal{in: in, getenv: getenv, now: time.Now, width: defaultWidth}
+	t.out, t.err = checkedOutput{out, t}, errs
 	if f, ok := out.(*os.File); ok && isatty.IsTerminal(f.Fd()) {
 		t.tty, t.out = getenv("TERM") != "dumb", isolating{t.out}
 		if width, _, err := term.GetSize(int(f.Fd())); err == nil && width > 0 {
@@ -87,34 +74,33 @@ func newTerminal(in io.Reader, out, errs io.Writer, getenv func(string) string) 
 	return t
 }
 
-// answers is standard output: what does not get there is an error of the whole command.
-type answers struct {
+// checkedOutput is standard output. It records the first write error, which fails the command.
+type checkedOutput struct {
 	io.Writer
-	of *terminal
+	t *terminal
 }
 
-func (w answers) Write(p []byte) (int, error) {
+func (w checkedOutput) Write(p []byte) (int, error) {
 	n, err := w.Writer.Write(p)
-	if err != nil && w.of.writeErr == nil {
-		w.of.writeErr = err
+	if err != nil && w.t.writeErr == nil {
+		w.t.writeErr = err
 	}
 	return n, err
 }
 
-// marks begin a line that says how something went, and have its colour: green, red, yellow.
-var marks = map[string]string{"✓": "32", "✗": "31", "!": "33"}
+// markColours maps status marks to ANSI colours: green, red and yellow.
+var markColours = map[string]string{"✓": "32", "✗": "31", "!": "33"}
 
-// marked is a line of a person's screen. It says the same without its colour.
+// marked colours the status mark that begins a line, if colours are on.
 func (t *terminal) marked(said string) string {
 	mark, rest, _ := strings.Cut(said, " ")
-	if code := marks[mark]; code != "" && t.colours {
+	if code := markColours[mark]; code != "" && t.colours {
 		return "\x1b[" + code + "m" + mark + "\x1b[0m " + rest
 	}
 	return said
 }
 
-// encode writes an answer, which is an object, as the local interface does: with the version
-// before its fields.
+// encode writes an object as JSON, with the version first, as the API does.
 func (t *terminal) encode(w io.Writer, v any) error {
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -126,14 +112,14 @@ func (t *terminal) encode(w io.Writer, v any) error {
 	return err
 }
 
-// note says something that is not the answer.
+// note translates a remark and writes it to standard error, unless --json or --quiet is set.
 func (t *terminal) note(format string, args ...any) {
 	if !t.json && !t.quiet {
 		fmt.Fprintln(t.err, t.marked(line(t.tr(format, args...))))
 	}
 }
 
-// answer prints the answer to a command: as JSON, or as show does.
+// answer prints a command's result: v with --json, and otherwise whatever show prints.
 func (t *terminal) answer(v any, show func()) error {
 	if t.json && t.v1 != nil {
 		return t.v1.answer(v)
@@ -145,19 +131,19 @@ func (t *terminal) answer(v any, show func()) error {
 	return nil
 }
 
-// shutOut warns after what was written where somebody closed the door on this node.
+// shutOut warns, after a write, that a peer has rejected this node. It ignores nil.
 func (t *terminal) shutOut(why *api.Said) {
 	if why != nil {
-		t.note("! %s. What is written here may have no effect", why.Text)
+		t.note("! %s. Changes made on this computer may have no effect", why.Text)
 	}
 }
 
-// make has a wish done, and answers with the id of what came of it.
+// make executes a command and prints the result. See [terminal.made].
 func (t *terminal) make(ctx context.Context, w wish.Wish, did string, next ...string) error {
 	return t.makeSaying(ctx, w, func(api.Made) string { return did }, next...)
 }
 
-// makeSaying is make where what was done is said by what came of it.
+// makeSaying is like make, with a confirmation that depends on the result.
 func (t *terminal) makeSaying(
 	ctx context.Context, w wish.Wish, did func(api.Made) string, next ...string,
 ) error {
@@ -168,7 +154,8 @@ func (t *terminal) makeSaying(
 	return t.made(m, did(m), next...)
 }
 
-// made answers a command that made something.
+// made prints the ID of a new record, a confirmation and the next steps. In a step,
+// " ID" stands for the record's ID.
 func (t *terminal) made(m api.Made, done string, next ...string) error {
 	return t.answer(m, func() {
 		if t.quiet || !t.tty {
@@ -190,7 +177,7 @@ func (t *terminal) made(m api.Made, done string, next ...string) error {
 	})
 }
 
-// said writes a reason on one line, with what to do behind it; "" for none.
+// said returns a message and its hint on one line, or "" for nil.
 func said(s *api.Said) string {
 	switch {
 	case s == nil:
@@ -201,7 +188,7 @@ func said(s *api.Said) string {
 	return s.Text + ": " + s.Hint
 }
 
-// warn says a reason that nobody asked for, and what to do on a line of its own.
+// warn prints a message as a warning, with its hint on the next line. It ignores nil.
 func (t *terminal) warn(s *api.Said) {
 	if s == nil {
 		return
@@ -212,7 +199,7 @@ func (t *terminal) warn(s *api.Said) {
 	}
 }
 
-// nameOf is somebody's name; "" where it is nobody's of the co-op.
+// nameOf returns a person's name, or "" for nil.
 func nameOf(who *api.Who) string {
 	if who == nil {
 		return ""
@@ -220,7 +207,7 @@ func nameOf(who *api.Who) string {
 	return line(who.Name)
 }
 
-// names writes people for people.
+// names returns the names of people, separated by commas.
 func names(all []api.Who) string {
 	out := make([]string, len(all))
 	for i, who := range all {
@@ -229,98 +216,14 @@ func names(all []api.Who) string {
 	return line(strings.Join(out, ", "))
 }
 
-// next says what can be done now.
+// next prints the steps that the user can take now, with placeholders replaced.
 func (t *terminal) next(names *strings.Replacer, steps []string) {
 	for _, s := range steps {
 		t.note("  next: %s", names.Replace(t.label(s)))
 	}
 }
 
-// table prints rows under a heading. Quietly it prints their first column alone:
-// ids, or the names of what has none.
-func (t *terminal) table(head []string, rows [][]string) {
-	if t.quiet {
-		for _, r := range rows {
-			fmt.Fprintln(t.out, r[0])
-		}
-		return
-	}
-	if !t.tty {
-		for _, r := range rows {
-			fmt.Fprintln(t.out, t.pipedRow(r))
-		}
-		return
-	}
-	head = slices.Clone(head)
-	for i, heading := range head {
-		head[i] = t.label(heading)
-	}
-	w := tabwriter.NewWriter(t.out, 0, 0, 2, ' ', 0)
-	for _, r := range fitted(forPeople(append([][]string{head}, rows...)), t.width) {
-		fmt.Fprintln(w, strings.Join(r, "\t"))
-	}
-	w.Flush()
-}
-
-// forPrograms heads a column that a line on a terminal has no room for.
-const forPrograms = "-"
-
-// forPeople leaves out the columns that are for programs.
-func forPeople(rows [][]string) [][]string {
-	out := make([][]string, len(rows))
-	for i, r := range rows {
-		for at, cell := range r {
-			if rows[0][at] != forPrograms {
-				out[i] = append(out[i], cell)
-			}
-		}
-	}
-	return out
-}
-
-// lineMost is how long a line of a list is on a terminal that does not say how wide it is.
-const lineMost = 80
-
-// cellLeast is what is left of a cell at least: an id stays whole.
-const cellLeast = 8
-
-// fitted cuts the widest cells so that each row fits a line. What is cut there stands whole in
-// a pipe, and where one thing is shown.
-func fitted(rows [][]string, width int) [][]string {
-	most := make([]int, len(rows[0]))
-	total := -2 // between two columns are two spaces
-	for at := range most {
-		for _, r := range rows {
-			most[at] = max(most[at], utf8.RuneCountInString(r[at]))
-		}
-		total += most[at] + 2
-	}
-	for ; total > width && slices.Max(most) > cellLeast; total-- {
-		most[slices.Index(most, slices.Max(most))]--
-	}
-	for _, r := range rows {
-		for at, cell := range r {
-			if letters := []rune(cell); len(letters) > most[at] {
-				r[at] = string(letters[:most[at]-1]) + "…"
-			}
-		}
-	}
-	return rows
-}
-
-// tabbed is a row for programs: cells between tabs, in quotation marks where they
-// have one, as spreadsheets and hledger read it.
-func tabbed(row []string) string {
-	cells := slices.Clone(row)
-	for i, c := range cells {
-		if strings.ContainsAny(c, "\"\t") {
-			cells[i] = `"` + strings.ReplaceAll(c, `"`, `""`) + `"`
-		}
-	}
-	return strings.Join(cells, "\t")
-}
-
-// id shortens an id for people.
+// id shortens an ID on a terminal.
 func (t *terminal) id(full string) string {
 	if t.tty && !t.quiet && len(full) > 8 {
 		return full[:8]
@@ -328,11 +231,6 @@ func (t *terminal) id(full string) string {
 	return full
 }
 
-// count writes how many there are of something.
-func count(n int, of string) string {
-	return fmt.Sprintf("%d %s", n, oneOr(n, of, of+"s"))
-}
-
-// line makes one line of what a member wrote: it must not move the cursor, nor turn
-// what stands beside it. JSON has it as it was written.
+// line makes a member's text safe to print on one line: it cannot move the cursor or
+// reverse the text next to it.
 func line(s string) string { return text.Show(s) }
