@@ -151,9 +151,9 @@ func TestKeptBy(t *testing.T) {
 		mayLie  int
 		want    string
 	}{
-		{"Ana", 0, "Ana alone, who could make another file as sound, with other balances: compare with what another member has"},
-		{"Ana Bo Chi", 0, "Ana, Bo, Chi: this is so if none of them lied"},
-		{"Ana Bo Chi Dee", 1, "Ana, Bo, Chi, Dee: this is so if no more than 1 of them lied"},
+		{"Ana", 0, "only Ana, who could create another valid file with different balances. Compare it with another member's export"},
+		{"Ana Bo Chi", 0, "Ana, Bo, Chi. The result holds if all of them are honest"},
+		{"Ana Bo Chi Dee", 1, "Ana, Bo, Chi, Dee. The result holds if at most 1 of them are dishonest"},
 	} {
 		var tellers []api.Who
 		for name := range strings.FieldsSeq(c.tellers) {
@@ -170,7 +170,7 @@ func TestForkedBy(t *testing.T) {
 	eve, bo, other := api.Who{ID: record.ID{1}, Name: "Eve"}, api.Who{ID: record.ID{2}, Name: "Bo"}, api.Who{ID: record.ID{3}, Name: "Eve"}
 	got := coop.ForkedBy([]api.Seat{{Member: eve, Device: "a"}, {Member: bo, Device: "desk"}, {Member: eve, Device: "b"},
 		{Member: other, Device: "phone"}, {Member: eve, Device: "c"}})
-	if want := "Eve (3 computers), Bo/desk, Eve/phone"; got != want {
+	if want := "Eve (3 devices), Bo/desk, Eve/phone"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

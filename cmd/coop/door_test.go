@@ -210,7 +210,7 @@ func TestClosedDoor(t *testing.T) {
 	}
 	guess := invite
 	guess.Secret, guess.Seed = sha256.Sum256([]byte("guessed")), sha256.Sum256([]byte("made up"))
-	l.refused("stranger", pending, "does not know the co-op's network secret", "join", guess.String(), "--as", "Mallory", "--wait", "5s")
+	l.refused("stranger", pending, "does not have the co-op's network key", "join", guess.String(), "--as", "Mallory", "--wait", "5s")
 	l.holdsNothing("stranger", offer, need, ana, bo, "anvil-laptop")
 	l.refused("late", pending, "used up", "join", code, "--as", "Trudy", "--wait", "5s")
 	l.holdsNothing("late", offer, need, ana, bo, "anvil-laptop")

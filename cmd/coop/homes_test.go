@@ -358,7 +358,7 @@ func TestInTurn(t *testing.T) {
 		home.Close()
 	}()
 	h.up("a")
-	if _, errs, status := h.try("a", "up"); status != 4 || !regexp.MustCompile(`in use by process [0-9]+:`).MatchString(errs) {
+	if _, errs, status := h.try("a", "up"); status != 4 || !regexp.MustCompile(`already running .* \(process [0-9]+\)`).MatchString(errs) {
 		t.Errorf("beside a node that runs: exit status %d: %s", status, errs)
 	}
 	h.coop("a", "listing", "add", "--offer", "--title", "Eggs")

@@ -41,7 +41,7 @@ func screenOf(t *testing.T, args ...string) (c *exec.Cmd, typed io.Writer, seen 
 	defer screen.Close()
 	c = exec.Command(program(t), args...)
 	c.Stdin, c.Stdout, c.Stderr = screen, screen, screen
-	c.Env = append(os.Environ(), "TERM=xterm", "NO_COLOR=")
+	c.Env = append(os.Environ(), "TERM=xterm", "NO_COLOR=", "LC_ALL=C")
 	c.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
 	if err := c.Start(); err != nil {
 		t.Fatal(err)
@@ -83,6 +83,9 @@ func TestPrompt(t *testing.T) {
 	}
 	await("Type or paste the code")
 	fmt.Fprintln(typed, "coop1secret")
+	await("press Enter to stop") // a code may span several lines
+	time.Sleep(300 * time.Millisecond)
+	fmt.Fprintln(typed)
 	await("\x1b[31m✗\x1b[0m") // it is none
 	_ = c.Wait()
 	if strings.Contains(seen(), "secret") {

@@ -9,7 +9,7 @@ import (
 // accept and a proposal to vote on.
 func (b *sampleBuilder) play() {
 	alex := b.addPerson(b.host.founder(start.FoundAs{
-		Name: b.text("Sample co-op", "Beispiel-Kooperative", "Cooperativa de ejemplo"), As: "Alex",
+		Name: b.text("Sample co-op", "Beispiel-Genossenschaft", "Cooperativa de ejemplo"), As: "Alex",
 		Purpose: b.text("Neighbours who share food, tools and time",
 			"Nachbarschaft, die Lebensmittel, Werkzeug und Zeit teilt",
 			"Un barrio que comparte comida, herramientas y tiempo"),

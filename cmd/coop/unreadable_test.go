@@ -1,0 +1,60 @@
+package main_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"coop/crdt/record"
+	"coop/node/keys"
+	"coop/node/store"
+)
+
+// TestUnreadableExport checks that an audit file with a confirmed record of an
+// unknown kind passes neither verify nor past import.
+func TestUnreadableExport(t *testing.T) {
+	h := harm{t, shortDir(t), program(t)}
+	h.coop("a", "found", "--name", "Willow Street", "--as", "Ana")
+	h.coop("b", "found", "--name", "Elm Street", "--as", "Bo")
+	good, bad := filepath.Join(h.dir, "good"), filepath.Join(h.dir, "bad")
+	h.coop("a", "pay", "treasury", "1")
+	h.coop("a", "export", "ledger", good)
+	h.coop("b", "verify", good)
+
+	appendUnknownKind(t, h.home("a"))
+	h.coop("a", "pay", "treasury", "2")
+	h.coop("a", "export", "ledger", bad)
+	for _, command := range [][]string{{"verify", bad}, {"verify", bad, "--json"}, {"past", "import", bad}} {
+		if out, errs, status := h.try("b", command...); status == 0 || !strings.Contains(out+errs, "deal/open") {
+			t.Errorf("coop %q: exit status %d: %s%s", command, status, out, errs)
+		}
+	}
+	if list := h.coop("b", "past", "list", "--quiet"); list != "" {
+		t.Errorf("the history was imported: %s", list)
+	}
+}
+
+// appendUnknownKind signs a record as a newer version might, in a data folder whose
+// records are all its own.
+func appendUnknownKind(t *testing.T, dir string) {
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	home, err := keys.Open(dir)
+	must(err)
+	defer home.Close()
+	s, err := store.Open(home.StoreDir())
+	must(err)
+	defer s.Close()
+	last, err := s.Record(s.Count() - 1)
+	must(err)
+	r, err := record.New(record.Header{
+		Coop: home.Secrets().Coop, Seq: last.Seq + 1, Prev: last.ID, Depth: last.Depth + 1, Time: last.Time,
+		Kind: "deal/open",
+	}, nil, home.Device())
+	must(err)
+	must(s.Append([]*record.Record{r}))
+}
