@@ -3,13 +3,9 @@ package main
 import (
 	"context"
 
-	"coop/cmd/internal/host"
 	"coop/node/carry"
 	"coop/ui/api"
 )
-
-// restoreTitle begins the titles of the proposals that repeat a predecessor's decisions.
-const restoreTitle = host.RestoreTitle
 
 // uncarried is something of the predecessor that is not in the successor yet.
 type uncarried struct {
@@ -45,5 +41,3 @@ func (t *terminal) showUncarried(all []uncarried) {
 func (t *terminal) carryOffline(ctx context.Context, dir string) ([]carry.Item, error) {
 	return t.host().CarryOffline(ctx, dir, t.unlocker)
 }
-
-func (s *served) carryOnline() ([]carry.Item, error) { return s.CarryOnline() }

@@ -419,7 +419,8 @@ func (d *demo) partition(text string) {
 	d.remark(msg("Ana's house has two of the three tellers, so it can confirm. In Chi's, payments are pending:"))
 	for _, p := range d.ledger("chi").Payments {
 		if !p.Minuted {
-			fmt.Fprintf(d.out, "      %s → %s %s: %s\n", p.From.Name, p.To.Name, d.t.amount(p.Amount, p.Unit), said(p.Waits))
+			fmt.Fprintf(d.out, "      %s → %s %s: %s\n",
+				p.From.Name, p.To.Name, d.t.amount(p.Amount, p.Unit), said(p.Waits))
 		}
 	}
 }

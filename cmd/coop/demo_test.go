@@ -63,7 +63,7 @@ func TestDemo(t *testing.T) {
 	if len(lines) != 4 || len(digests) != 1 {
 		t.Errorf("%d nodes told %d digests, want 4 that are equal:\n%s", len(lines), len(digests), out)
 	}
-	if !strings.HasSuffix(string(out), "The same to the last byte, and nobody's server was asked.\n") {
+	if !strings.HasSuffix(string(out), "All four are identical, and no server was involved.\n") {
 		t.Errorf("the story has another end:\n%s", out)
 	}
 	wantNothingLeft(t, dir)
@@ -100,7 +100,7 @@ func TestDemoJSON(t *testing.T) {
 			t.Errorf("%s shows %+v, %s %+v", n.Name, n, told.Nodes[0].Name, told.Nodes[0])
 		}
 	}
-	if !strings.Contains(story.String(), "The same to the last byte") {
+	if !strings.Contains(story.String(), "All four are identical") {
 		t.Errorf("the story was not told:\n%s", &story)
 	}
 	wantNothingLeft(t, dir)
@@ -111,7 +111,7 @@ func TestDemoInterrupted(t *testing.T) {
 	t.Parallel()
 	dir := shortDir(t)
 	c := demoIn(t, dir)
-	interruptAfter(t, c, "3. Bo and Chi are associates")
+	interruptAfter(t, c, "3. A vote makes")
 	wantNothingLeft(t, dir)
 }
 

@@ -60,6 +60,16 @@ var builtinFlags = map[string]string{
 	"help": msg("Show help for this command"), "no-descriptions": msg("Complete without descriptions"),
 }
 
+// translatedRoot returns a command tree whose help is in the given language. It builds
+// a new one, because some commands compute their help when they are created.
+func translatedRoot(tag string) *cobra.Command {
+	t := newTerminal(nil, nil, nil, func(name string) string { return map[string]string{"LC_ALL": tag}[name] })
+	t.tty = true
+	root := newRoot(t)
+	translateTree(root, tag)
+	return root
+}
+
 // translateTree translates the help of a command and of all commands below it.
 func translateTree(c *cobra.Command, tag string) {
 	c.Short, c.Long = locale.Translate(tag, c.Short), locale.TranslateHelp(tag, c.Long)

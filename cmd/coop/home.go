@@ -12,7 +12,6 @@ import (
 	"coop/node/keys"
 	"coop/node/oracle"
 	"coop/node/start"
-	"coop/node/store"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -126,9 +125,4 @@ func (t *terminal) connect(ctx context.Context) (client *api.Client, done func()
 // openInTurn opens the keys of a data folder. It waits for other commands that have it open.
 func (t *terminal) openInTurn(ctx context.Context, dir string) (*keys.Home, error) {
 	return host.OpenKeys(ctx, dir, t.unlocker)
-}
-
-// openStore is [host.Host.OpenStore].
-func (t *terminal) openStore(home *keys.Home, _ func(string, error) (*store.Store, error)) (*store.Store, error) {
-	return t.host().OpenStore(home)
 }

@@ -76,8 +76,6 @@ func TestLanguage(t *testing.T) {
 // such as text that is computed or comes from cobra.
 func TestHelpIsTranslated(t *testing.T) {
 	texts := func(tag string) (all []string) {
-		root := newRoot(newTerminal(nil, nil, nil, noEnv))
-		translateTree(root, tag)
 		var walk func(*cobra.Command)
 		walk = func(c *cobra.Command) {
 			all = append(append(all, c.Short), strings.Split(c.Long, "\n\n")...)
@@ -86,7 +84,7 @@ func TestHelpIsTranslated(t *testing.T) {
 				walk(sub)
 			}
 		}
-		walk(root)
+		walk(translatedRoot(tag))
 		return all
 	}
 	english := texts("en")

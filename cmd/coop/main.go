@@ -104,7 +104,7 @@ Join a co-op:    coop join - --as Bo`,
 		proposalCmd(t), voteCmd(t), bylawsCmd(t), tellersCmd(t),
 		statusCmd(t), newsCmd(t), clockCmd(t), logCmd(t), troubleCmd(t), doctorCmd(t), automergeCmd(),
 		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t), downCmd(t),
-		homeCmd(t), serviceCmd(t), menuCmd(t), demoCmd(t), manCmd(t, root), exitCodesCmd(t),
+		homeCmd(t), serviceCmd(t), menuCmd(t), demoCmd(t), manCmd(t), exitCodesCmd(t),
 	)
 	root.SetHelpCommand(helpCmd(root))
 	root.InitDefaultHelpCmd()

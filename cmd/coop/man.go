@@ -30,7 +30,7 @@ func exitCodesCmd(t *terminal) *cobra.Command {
 	}
 }
 
-func manCmd(t *terminal, root *cobra.Command) *cobra.Command {
+func manCmd(t *terminal) *cobra.Command {
 	var language string
 	c := &cobra.Command{
 		Use: "man", Short: "Print the manual page", Args: args(cobra.NoArgs),
@@ -40,8 +40,7 @@ func manCmd(t *terminal, root *cobra.Command) *cobra.Command {
 				return err
 			}
 			m := manual{language: cmp.Or(language, t.languageTag())}
-			translateTree(root, m.language)
-			m.write(root)
+			m.write(translatedRoot(m.language))
 			_, err := io.WriteString(t.out, m.String())
 			return err
 		},

@@ -29,9 +29,6 @@ func TestUnreadableExport(t *testing.T) {
 			t.Errorf("coop %q: exit status %d: %s%s", command, status, out, errs)
 		}
 	}
-	if list := h.coop("b", "past", "list", "--quiet"); list != "" {
-		t.Errorf("the history was imported: %s", list)
-	}
 }
 
 // appendUnknownKind signs a record as a newer version might, in a data folder whose

@@ -202,13 +202,11 @@ func (t *terminal) printReady(s *served, dir string, archive bool) error {
 // served is a node that this command runs, with a client in the command's language.
 type served struct {
 	*host.Instance
-	node    *node.Node
-	client  *api.Client
-	stopped context.Context // ends when the node is asked to stop
+	client *api.Client
 }
 
 func (t *terminal) served(i *host.Instance) *served {
-	return &served{i, i.Node, t.inLanguage(i.Client()), i.Context()}
+	return &served{i, t.inLanguage(i.Client())}
 }
 
 // serve runs a node for as long as during takes.
@@ -222,7 +220,7 @@ func (t *terminal) serve(ctx context.Context, dir string, f network, during func
 }
 
 func (s *served) status() (api.Status, error) {
-	return api.Ask(s.stopped, s.client, api.StatusR, api.StatusQ{})
+	return api.Ask(s.Context(), s.client, api.StatusR, api.StatusQ{})
 }
 
 // maintain runs until the node stops. It reports whatever keeps this computer from

@@ -105,7 +105,7 @@ func (t *terminal) fillUpgrade(dir string, u upgrading, code string) error {
 	if err != nil {
 		return err
 	}
-	in := start.UpgradeAs{Code: code, Force: u.force, Title: restoreTitle}
+	in := start.UpgradeAs{Code: code, Force: u.force, Title: host.RestoreTitle}
 	if err := old.CheckUpgrade(in, t.now()); reason.Is(err, "upgrade/not-first") {
 		return hinted(err, "ask them for an invitation code, then run `coop upgrade -`. If that computer is no "+
 			"longer available, agree on one member who runs `coop upgrade --first`")
