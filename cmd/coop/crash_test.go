@@ -475,7 +475,7 @@ func (h harm) damage(home, file, how string, damage func([]byte) []byte, listing
 		h.t.Errorf("%s: %d of %d listings are shown, and nothing is said", what, strings.Count(out, "\n")+1, listings)
 	case status != 1 || !strings.Contains(errs, "damaged") || strings.Contains(errs, "goroutine"):
 		h.t.Errorf("%s: exit status %d, want 1 and what is damaged:\n%s", what, status, errs)
-	case !strings.Contains(errs, copied) || !strings.Contains(errs, "join from an empty home") && !strings.Contains(errs, "Nothing was deleted"):
+	case !strings.Contains(errs, copied) || !strings.Contains(errs, "join again as a new device") && !strings.Contains(errs, "Nothing was deleted"):
 		h.t.Errorf("%s: does not say where and what to do:\n%s", what, errs)
 	}
 	after := filesOf(h.t, copied)
@@ -530,7 +530,7 @@ func (h harm) full() {
 			a.Wait()
 		}
 		_, errs, status := h.try("a", "listing", "add", "--offer", "--title", "Lost")
-		if status != 1 || !strings.Contains(errs, "is full") || !strings.Contains(errs, "make room") {
+		if status != 1 || !strings.Contains(errs, "is full") || !strings.Contains(errs, "free up some space") {
 			h.t.Errorf("running %v: on a full disk: exit status %d: %s", running, status, errs)
 		}
 		if got := h.coop("a", "listing", "list", "--quiet"); got != kept {
@@ -646,7 +646,7 @@ func (h harm) copied() {
 	h.copyHome("c", "e")
 
 	h.up("c")
-	h.until("a peer was asked", func() bool { return saidOf(h.status("c").Broken, "knows of nothing that is not here") })
+	h.until("a peer was asked", func() bool { return saidOf(h.status("c").Broken, "has no newer changes") })
 	if _, errs, status := h.try("c", "listing", "add", "--offer", "--title", "Milk"); status != 1 {
 		h.t.Errorf("a copy writes because a peer has nothing newer: exit status %d: %s", status, errs)
 	}
@@ -671,7 +671,7 @@ func (h harm) copiedTwice() {
 	h.equal("c", "b")
 	h.until("the copy notices the other", func() bool {
 		_, errs, status := h.try("c", "listing", "add", "--offer", "--title", "Milk")
-		return status == 1 && strings.Contains(errs, "another copy of this home has signed")
+		return status == 1 && strings.Contains(errs, "another copy of this data folder has been used")
 	})
 	h.coop("c", "down")
 	h.oneChain("c")

@@ -164,7 +164,7 @@ func TestInterrupted(t *testing.T) {
 	}
 	run("found", "--name", "Willow Street", "--as", "Ana", "--quiet")
 	code := run("invite")
-	interruptAfter(t, coop("--home", filepath.Join(dir, "bo"), "join", code, "--as", "Bo", "--no-mdns", "--listen", "127.0.0.1:0"), "waiting for somebody")
+	interruptAfter(t, coop("--home", filepath.Join(dir, "bo"), "join", code, "--as", "Bo", "--no-mdns", "--listen", "127.0.0.1:0"), "waiting for someone")
 	node := coop("up", "--no-mdns", "--listen", "127.0.0.1:0")
 	if err := start(node); err != nil {
 		t.Fatal(err)

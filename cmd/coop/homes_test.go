@@ -218,7 +218,7 @@ func (h suffering) copied(sees string) {
 	h.replaceByCopy()
 	h.seen(sees)
 	h.way("up")
-	h.until("a peer was asked", func() bool { return saidOf(h.status(h.home).Broken, "knows of nothing that is not here") })
+	h.until("a peer was asked", func() bool { return saidOf(h.status(h.home).Broken, "has no newer changes") })
 	h.seen(sees)
 	h.way("device", "trust", "--yes")
 }

@@ -161,7 +161,7 @@ func TestFiltered(t *testing.T) {
 			t.Errorf("the doctor does not say %q:\n%s", want, says)
 		}
 	}
-	doctor(0, "✗ network: Coop does not run")
+	doctor(0, "✗ network: Coop is not running")
 	stops := []func(){l.up(0), l.up(1)}
 	l.until("two are connected", func() bool { return l.meshed(2) })
 	doctor(0, "✓ network")
@@ -178,20 +178,20 @@ func TestFiltered(t *testing.T) {
 			l.address(i, last)
 			stops = append(stops, l.up(i))
 		}
-		doctor(1, "? others: nobody of the co-op is reached")
+		doctor(1, "? others: no one else is online")
 		for i := 1; i < hosts; i++ {
 			l.coop(i, "sync", l.status(0).Addrs[0])
 		}
 		return func() bool { return l.meshed(hosts) }
 	})
 	l.until("the doctor names the filter", func() bool { // calls that crossed may still replace a session
-		return strings.Contains(l.coop(1, "doctor"), "✗ network: no announcement comes from 3 computers")
+		return strings.Contains(l.coop(1, "doctor"), "✗ network: 3 devices on this network cannot be found")
 	})
 
 	l.ip("-n", l.hub(), "link", "set", "port1", "down")
-	l.until("the cable is missed", func() bool { return strings.Contains(l.coop(1, "doctor"), "no link to any network") })
+	l.until("the cable is missed", func() bool { return strings.Contains(l.coop(1, "doctor"), "not connected to a network") })
 	port := strings.Split(l.status(2).Addrs[0], "/")[4]
 	l.coop(2, "down")
 	l.counting(2, ":"+port)
-	doctor(2, "✗ network: another program listens on 0.0.0.0:"+port)
+	doctor(2, "✗ network: another program is using Coop's address, 0.0.0.0:"+port)
 }

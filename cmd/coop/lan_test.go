@@ -281,7 +281,7 @@ func TestLocalNetwork(t *testing.T) {
 	l.up(0)
 	l.coop(1, "join", code, "--as", "Bo", "--wait", "60s")
 	l.up(1)
-	l.until("both hold the same", func() bool { return strings.Contains(l.coop(0, "status"), "up to date with 1 peer") })
+	l.until("both hold the same", func() bool { return strings.Contains(l.coop(0, "status"), "up to date with 1 device") })
 
 	l.ip("-n", l.host(0), "link", "set", "lan0", "down")
 	l.coop(1, "listing", "add", "--offer", "--title", "Eggs")

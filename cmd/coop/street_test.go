@@ -184,7 +184,7 @@ func TestOlderAmongNewer(t *testing.T) {
 	for _, who := range []string{"Bo", "Chi"} {
 		h.until(who+" is told of an act that is unknown", func() bool {
 			problems := h.status(who).Full.Problems
-			return len(problems) == 1 && saidOf(problems[0].Reason, "update coop")
+			return len(problems) == 1 && saidOf(problems[0].Reason, "install the latest version")
 		})
 	}
 	h.coop("Bo", "listing", "add", "--offer", "--title", "Flour", "--quiet")
@@ -197,7 +197,7 @@ func TestOlderAmongNewer(t *testing.T) {
 	before := h.status("Bo").Records
 	late := newer.coop("Ana", "listing", "add", "--offer", "--title", "From the future", "--quiet")
 	h.until("the old ones tell their people to update", func() bool {
-		told := func(e api.Event) bool { return saidOf(e.What, "newer version") && saidOf(e.What, "update coop") }
+		told := func(e api.Event) bool { return saidOf(e.What, "newer version") && saidOf(e.What, "install the latest version") }
 		return slices.ContainsFunc(h.status("Bo").Events, told) && slices.ContainsFunc(h.status("Chi").Events, told)
 	})
 	if got := h.status("Bo").Records; got < before {
@@ -242,12 +242,12 @@ func outdated(t *testing.T, program string) {
 	}
 	id := newer.coop("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:2", "--quiet")
 	newer.equal("Ana", "Bo")
-	refused("that is about version 2", "vote", id, "yes")
+	refused("this needs version 2", "vote", id, "yes")
 	newer.coop("Ana", "vote", id, "yes")
 	paid := newer.coop("Ana", "pay", "Bo", "1", "--quiet")
 	h.until("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
-	refused("has decided on version 2", "listing", "add", "--offer", "--title", "Eggs")
-	if s := h.status("Bo"); !saidOf(s.Broken, "newest version") || len(s.ToConfirm) > 0 || s.Trouble > 0 {
+	refused("has upgraded to version 2", "listing", "add", "--offer", "--title", "Eggs")
+	if s := h.status("Bo"); !saidOf(s.Broken, "install the latest version") || len(s.ToConfirm) > 0 || s.Trouble > 0 {
 		t.Errorf("the older program says %+v", s)
 	}
 	h.coop("Bo", "down")

@@ -134,7 +134,7 @@ func (s *seat) awaits(path, text string) string {
 func TestFirstSteps(t *testing.T) {
 	dir := shortDir(t)
 	ana := sitDown(t, filepath.Join(dir, "ana"))
-	if page := ana.get("/"); !strings.Contains(page, "Start a co-op") {
+	if page := ana.get("/"); !strings.Contains(page, "Create a co-op") {
 		t.Fatalf("no door: %s", page)
 	}
 	ana.post("/found", url.Values{"name": {"Willow Street"}, "as": {"Ana"}, "unit": {"hour"},
@@ -162,7 +162,7 @@ func TestFirstSteps(t *testing.T) {
 	}
 	id := regexp.MustCompile(`name="id" value="([^"]+)"`).FindStringSubmatch(door)
 	ana.post("/", url.Values{"do": {"admit"}, "id": {id[1]}})
-	bo.awaits("/", "Nothing waits for you")
+	bo.awaits("/people", "Ana")
 }
 
 // TestRelayPage: the switch holds for the next start too.
@@ -180,9 +180,9 @@ func TestRelayPage(t *testing.T) {
 	sits().post("/sync", url.Values{"do": {"relay"}, "on": {"1"}})
 	h.coop("a", "down")
 	ana := sits()
-	ana.awaits("/sync", "Stop passing calls on")
+	ana.awaits("/sync", "Stop acting as a relay")
 	ana.post("/sync", url.Values{"do": {"relay"}})
-	ana.awaits("/sync", "Pass calls on")
+	ana.awaits("/sync", "Act as a relay")
 }
 
 // TestKeptInTheBrowser: somebody saves a backup in a browser, and puts it back in another.
@@ -211,11 +211,11 @@ func TestKeptInTheBrowser(t *testing.T) {
 		page, _ := io.ReadAll(resp.Body)
 		return string(page)
 	}
-	if page := restore(string(words), kept[:len(kept)-1]); !strings.Contains(page, "its end is missing") {
+	if page := restore(string(words), kept[:len(kept)-1]); !strings.Contains(page, "damaged or incomplete") {
 		t.Errorf("half a backup: %s", page)
 	}
 	restore(string(words), kept)
-	again.awaits("/", "Nothing waits for you")
+	again.awaits("/", "all caught up")
 	if page := again.awaits("/computer", "This computer"); !strings.Contains(page, "Ana") {
 		t.Errorf("somebody else came back: %s", page)
 	}
@@ -246,7 +246,7 @@ func TestTwoPeople(t *testing.T) {
 	ana := before(t, "", addressOf(t, first))
 	ana.post("/found", url.Values{"name": {"Willow Street"}, "as": {"Ana"}, "unit": {"hour"}})
 	bo := ana.next("/homes", url.Values{"do": {"open"}, "home": {""}})
-	if page := bo.get("/"); !strings.Contains(page, "Start a co-op") {
+	if page := bo.get("/"); !strings.Contains(page, "Create a co-op") {
 		t.Fatalf("Bo cannot begin: %s", page)
 	}
 	bo.post("/found", url.Values{"name": {"Brass Band"}, "as": {"Bo"}, "unit": {"hour"}})
@@ -260,7 +260,7 @@ func TestTwoPeople(t *testing.T) {
 	_ = first.Wait()
 
 	who := before(t, "", addressOf(t, coop("--no-mdns")))
-	if page := who.get("/"); !strings.Contains(page, "Who are you?") {
+	if page := who.get("/"); !strings.Contains(page, "Choose an account") {
 		t.Fatalf("nobody is asked: %s", page)
 	}
 	bo = who.next("/homes", url.Values{"do": {"open"}, "home": {filepath.Join(dir, "coop", "home-2")}})
@@ -340,12 +340,12 @@ func TestOtherWindow(t *testing.T) {
 	s.visit(address.RequestURI())
 	s.sees("You can close this window at any time")
 	s.visit("/computer")
-	s.press("Who uses this computer")
-	s.press("Somebody else, or another co-op")
-	s.sees("Start a co-op", "Others have their co-op on this computer already")
-	s.press("Who uses this computer")
-	s.press("Open")
-	s.sees("Nothing waits for you, Ana")
+	s.press("Switch or add a co-op")
+	s.press("Add a co-op or person")
+	s.sees("Create a co-op", "This computer is already used for a co-op")
+	s.press("Open an existing co-op")
+	s.press("Open account")
+	s.sees("You’re all caught up, Ana")
 }
 
 // TestOpened: a node shows an address, which the desktop opens unless it is not to. Each address lets in one browser.
