@@ -20,8 +20,8 @@ import (
 	"coop/ui/api"
 )
 
-// TestAnythingIsShown: whatever members' devices may have put among the records, every
-// command that shows something shows it, and every file that is exported is sound.
+// TestAnythingIsShown fills a co-op with random admissible records, and checks that every show command
+// works and every exported file is valid.
 func TestAnythingIsShown(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	records := ana.Anything(7, 250)
@@ -32,7 +32,7 @@ func TestAnythingIsShown(t *testing.T) {
 		{"listing", "list"}, {"proposal", "list"}, {"ledger"}, {"ledger", "show", "treasury"}, {"tellers"},
 	}
 	show := func(most int, id string, commands ...string) {
-		if most < 4 { // of each subject some: the interface's own test asks for all
+		if most < 4 { // a few of each subject; package api tests them all
 			for _, c := range commands {
 				reads = append(reads, append(strings.Fields(c), id))
 			}
@@ -57,7 +57,7 @@ func TestAnythingIsShown(t *testing.T) {
 	for i := 0; i < len(records); i += 12 {
 		id := records[i]
 		if nodetest.Ask(ana, func(d *desk.Desk) bool { _, held := d.Coop.History().Find(id); return held }) {
-			reads = append(reads, []string{"log", "show", id.String()}) // the others are those of people
+			reads = append(reads, []string{"log", "show", id.String()}) // the other IDs are members
 		}
 	}
 	n = 0
@@ -86,8 +86,8 @@ func TestAnythingIsShown(t *testing.T) {
 	}
 }
 
-// exports are the commands that write a file, but for those that "coop verify" reads. Automerge takes a process of the
-// program's own.
+// exports lists the commands that write a file, except those that "coop verify" reads and those that
+// need an Automerge child process.
 func exports(s *coopstate.State) [][]string {
 	all := [][]string{{"export", "listings"}, {"bundle", "write"}}
 	if !build.Default.CgoEnabled {
@@ -102,7 +102,7 @@ func exports(s *coopstate.State) [][]string {
 	return all
 }
 
-// shown runs a command for people and for programs.
+// shown runs a command with and without --json.
 func shown(t *testing.T, home string, args []string) {
 	t.Helper()
 	out, errs, status := coop.Execute(home, args...)
@@ -113,7 +113,7 @@ func shown(t *testing.T, home string, args []string) {
 		t.Errorf("coop %s: prints a control character: %.80q", strings.Join(args, " "), (out + errs)[i:])
 	}
 	if args[0] == "export" {
-		return // the file is there now
+		return // the file exists now
 	}
 	out, _, _ = coop.Execute(home, append([]string{"--json"}, args...)...)
 	for d := json.NewDecoder(strings.NewReader(out)); d.More(); {
@@ -124,7 +124,7 @@ func shown(t *testing.T, home string, args []string) {
 	}
 }
 
-// TestWholeLists: a list that the interface gives in pages is shown whole, each row once.
+// TestWholeLists checks that a paged list is shown in full, with each row once.
 func TestWholeLists(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	var all wish.BringListings
@@ -144,7 +144,7 @@ func TestWholeLists(t *testing.T) {
 	}
 }
 
-// TestKeptBy: whoever reads a file that is sound is told whose word it is.
+// TestKeptBy checks that the result of verify says whose honesty it depends on.
 func TestKeptBy(t *testing.T) {
 	for _, c := range []struct {
 		tellers string
@@ -165,7 +165,7 @@ func TestKeptBy(t *testing.T) {
 	}
 }
 
-// TestForkedBy: whose computers forked is said once, however many they are; two people of one name are two.
+// TestForkedBy checks that each equivocating person is named once, and namesakes separately.
 func TestForkedBy(t *testing.T) {
 	eve, bo, other := api.Who{ID: record.ID{1}, Name: "Eve"}, api.Who{ID: record.ID{2}, Name: "Bo"}, api.Who{ID: record.ID{3}, Name: "Eve"}
 	got := coop.ForkedBy([]api.Seat{{Member: eve, Device: "a"}, {Member: bo, Device: "desk"}, {Member: eve, Device: "b"},

@@ -33,16 +33,16 @@ import (
 	"coop/ui/api"
 )
 
-// harm is where the tests below do harm to homes: a folder with a short path,
-// because a home holds a socket, and the program.
+// harm runs the program on data folders in one directory. Its path is short, because a data folder
+// holds a Unix socket.
 type harm struct {
 	t       *testing.T
 	dir     string
 	program string
 }
 
-// TestHarm does to a node what computers do: ends it at any instant, damages
-// its files, fills its disk, turns its clock, copies its home.
+// TestHarm kills a node at arbitrary moments, damages its files, fills its disk, changes its clock and
+// copies its data folder.
 func TestHarm(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
@@ -72,7 +72,7 @@ func TestHarm(t *testing.T) {
 
 func (h harm) home(name string) string { return filepath.Join(h.dir, name) }
 
-// try runs a command on a home and returns its outputs and exit status.
+// try runs a command on a data folder, and returns its outputs and exit status.
 func (h harm) try(home string, args ...string) (out, errs string, status int) {
 	h.t.Helper()
 	c := exec.Command(h.program, append([]string{"--home", h.home(home)}, args...)...)
@@ -82,7 +82,7 @@ func (h harm) try(home string, args ...string) (out, errs string, status int) {
 	return strings.TrimSpace(o.String()), strings.TrimSpace(e.String()), c.ProcessState.ExitCode()
 }
 
-// coop is try for what must succeed.
+// coop is like try for a command that must succeed.
 func (h harm) coop(home string, args ...string) string {
 	h.t.Helper()
 	out, errs, status := h.try(home, args...)
@@ -100,7 +100,7 @@ func (h harm) status(home string) (s api.Status) {
 	return s
 }
 
-// up runs a node on loopback until it is stopped, or killed, or the test ends.
+// up runs a node on loopback until it is stopped or the test ends.
 func (h harm) up(home string) *exec.Cmd {
 	h.t.Helper()
 	return h.upWith(home)
@@ -132,15 +132,14 @@ func (h harm) upWith(home string, flags ...string) *exec.Cmd {
 	return c
 }
 
-// saidOf reports whether something is said, and has these words in its text or its hint.
+// saidOf reports whether a message exists and has the words in its text or hint.
 func saidOf(why *api.Said, words string) bool {
 	return why != nil && strings.Contains(why.Text+" "+why.Hint, words)
 }
 
 func (h harm) client(home string) *api.Client { return api.Dial(keys.Socket(h.home(home))) }
 
-// until waits for something that nodes do by themselves. How fast they do it is for TestLocalNetwork
-// to say: here a busy machine may take its time.
+// until polls done with a generous timeout. TestLocalNetwork checks how long syncing takes.
 func (h harm) until(what string, done func() bool) {
 	h.t.Helper()
 	for end, pause := time.Now().Add(time.Minute), pauses(); !done(); pause() {
@@ -150,7 +149,7 @@ func (h harm) until(what string, done func() bool) {
 	}
 }
 
-// found makes a co-op of Ana with some listings, and stops.
+// found creates Ana's co-op with some listings, and leaves no node running.
 func (h harm) found(home string, listings int) {
 	h.t.Helper()
 	h.coop(home, "found", "--name", "Willow Street", "--as", "Ana")
@@ -167,7 +166,7 @@ func (h harm) found(home string, listings int) {
 	}
 }
 
-// pair is a co-op of Ana, on a, and Bo, on b, whose nodes both run.
+// pair creates a co-op with Ana in folder a and Bo in folder b, and runs both nodes.
 func (h harm) pair() (a, b *exec.Cmd) {
 	h.t.Helper()
 	h.found("a", 0)
@@ -176,14 +175,14 @@ func (h harm) pair() (a, b *exec.Cmd) {
 	b = h.up("b")
 	h.equal("a", "b")
 	at := h.status("b").Addrs[0]
-	h.until("a remembers where b is now", func() bool { // a takes another port at each start: b cannot find it
+	h.until("a remembers where b is now", func() bool { // a gets a new port at each start, so b cannot find it
 		known, _ := os.ReadFile(filepath.Join(h.home("a"), "peers"))
 		return strings.Contains(string(known), at)
 	})
 	return a, b
 }
 
-// TestTypedIsRemembered: an address that a person types is kept, also where its peer is connected already.
+// TestTypedIsRemembered checks that a typed address is saved even if its peer is already connected.
 func TestTypedIsRemembered(t *testing.T) {
 	t.Parallel()
 	h := harm{t, shortDir(t), program(t)}
@@ -216,14 +215,14 @@ func (h harm) equal(a, b string) {
 	})
 }
 
-// acked are the ids that a node acknowledged.
+// acked holds the IDs that a node acknowledged.
 type acked struct {
 	mu  sync.Mutex
 	ids []record.ID
 }
 
-// write makes listings, comments and invites, which are acts, as fast as the
-// node takes them, until it does not answer any more.
+// write creates listings, comments and invitations (which are ordered operations) as fast as possible,
+// until the node stops answering.
 func (k *acked) write(c *api.Client, worker int) {
 	ctx, about := context.Background(), record.ID{}
 	for i := 0; ; i++ {
@@ -253,7 +252,7 @@ func (k *acked) add(id record.ID) {
 	k.ids = append(k.ids, id)
 }
 
-// offer is the wish to offer something.
+// offer returns the command that posts an offer.
 func offer(title string) wish.AddListing {
 	kind := string(listing.Offer)
 	return wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}}
@@ -264,7 +263,7 @@ const (
 	writers = 4
 )
 
-// killed kills a node that writes at full speed, again and again.
+// killed repeatedly kills a node that is writing at full speed.
 func (h harm) killed() {
 	seed := uint64(time.Now().UnixNano())
 	h.t.Logf("seed %d", seed)
@@ -300,8 +299,8 @@ func (h harm) killed() {
 	h.oneChain("b")
 }
 
-// paidOnce kills a node in the middle of payments, and says each of them again
-// with its word until it is answered: each is made once.
+// paidOnce kills a node during payments, retries each with its idempotency key, and checks that each
+// was made once.
 func (h harm) paidOnce() {
 	h.found("a", 0)
 	paid, again := 0, 0
@@ -323,7 +322,7 @@ func (h harm) paidOnce() {
 		a.Wait()
 	}
 	h.up("a")
-	if err := pay(); err != nil { // the last one, which may have been done without an answer
+	if err := pay(); err != nil { // the last one, which may have succeeded without a response
 		h.t.Fatal(err)
 	}
 	paid++
@@ -333,7 +332,7 @@ func (h harm) paidOnce() {
 	h.t.Logf("%d payments, %d said again", paid, again)
 }
 
-// holds checks that a node holds what was acknowledged, and knows of nothing wrong.
+// holds checks that a node has everything it acknowledged, and reports no fault.
 func (h harm) holds(home string, k *acked) {
 	h.t.Helper()
 	var log api.LogA
@@ -363,8 +362,7 @@ func (h harm) holds(home string, k *acked) {
 	}
 }
 
-// oneChain checks that each device in a store wrote one record a slot, each
-// upon the one before.
+// oneChain checks that no device in a store has equivocated: each record follows the one before.
 func (h harm) oneChain(home string) {
 	h.t.Helper()
 	s, err := store.Open(filepath.Join(h.home(home), "store"))
@@ -397,7 +395,7 @@ func (h harm) oneChain(home string) {
 	}
 }
 
-// flip changes a bit in the middle, cut takes the second half away.
+// flip changes a bit in the middle of a file, and cut removes its second half.
 func flip(b []byte) []byte {
 	b[len(b)/2] ^= 4
 	return b
@@ -405,9 +403,8 @@ func flip(b []byte) []byte {
 
 func cut(b []byte) []byte { return b[:len(b)/2] }
 
-// damaged damages one file after the other of a home whose node was killed, and
-// of one that was stopped. The node either works and shows all, or says which
-// file is damaged, and deletes nothing.
+// damaged damages each file in turn, after a crash and after a clean stop. The node must either work
+// and show everything, or name the damaged file and delete nothing.
 func (h harm) damaged() {
 	const listings = 3000
 	h.found("stopped", listings)
@@ -429,8 +426,8 @@ func (h harm) damaged() {
 	}
 }
 
-// filesOf returns the files in a folder with something in them, by their paths
-// in it. Badger's lock and its value log, which has only a head, are no data.
+// filesOf returns the relative paths of the files that hold data. That excludes empty files, Badger's
+// lock, and its value log, which has only a header.
 func filesOf(t *testing.T, dir string) (files []string) {
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || !d.Type().IsRegular() {
@@ -449,7 +446,7 @@ func filesOf(t *testing.T, dir string) (files []string) {
 	return files
 }
 
-// damage damages a file in a copy of a home, and returns 1 if that was refused.
+// damage damages a file in a copy of a data folder. It returns 1 if the node refused to open it.
 func (h harm) damage(home, file, how string, damage func([]byte) []byte, listings int) int {
 	copied := h.copyHome(home, "x")
 	defer os.RemoveAll(copied)
@@ -460,7 +457,7 @@ func (h harm) damage(home, file, how string, damage func([]byte) []byte, listing
 	}
 	broken := damage(slices.Clone(whole))
 	if bytes.Equal(bytes.TrimRight(broken, "\x00"), bytes.TrimRight(whole, "\x00")) {
-		return 0 // zeros behind the end of a log
+		return 0 // zeros after the end of a log
 	}
 	if err := os.WriteFile(path, broken, 0o600); err != nil {
 		h.t.Fatal(err)
@@ -488,7 +485,7 @@ func (h harm) damage(home, file, how string, damage func([]byte) []byte, listing
 	return 1
 }
 
-// copyHome copies a home to another name.
+// copyHome copies a data folder to another name.
 func (h harm) copyHome(from, to string) string {
 	if out, err := exec.Command("cp", "-a", "--sparse=always", h.home(from), h.home(to)).CombinedOutput(); err != nil {
 		h.t.Fatalf("cp: %v %s", err, out)
@@ -496,7 +493,7 @@ func (h harm) copyHome(from, to string) string {
 	return h.home(to)
 }
 
-// full fills the disk below a running node, and makes room again.
+// full fills the disk under a running node, and then frees it.
 func (h harm) full() {
 	disk := h.home("d")
 	if err := os.Mkdir(disk, 0o700); err != nil {
@@ -520,7 +517,7 @@ func (h harm) full() {
 		h.t.Fatal(err)
 	}
 	spent := cpuTime(h.t, a)
-	time.Sleep(2 * time.Second) // in which what is due cannot be done: the node waits for room
+	time.Sleep(2 * time.Second) // meanwhile due writes fail, and the node waits for space
 	if spent = cpuTime(h.t, a) - spent; spent > 500*time.Millisecond {
 		h.t.Errorf("a node with a full disk worked %s in two seconds", spent)
 	}
@@ -556,7 +553,7 @@ func (h harm) full() {
 	h.oneChain("a")
 }
 
-// cpuTime returns how long a process has worked.
+// cpuTime returns the CPU time that a process has used.
 func cpuTime(t *testing.T, c *exec.Cmd) time.Duration {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", c.Process.Pid))
 	if err != nil {
@@ -570,7 +567,7 @@ func cpuTime(t *testing.T, c *exec.Cmd) time.Duration {
 	return time.Duration(user+system) * 10 * time.Millisecond
 }
 
-// clock turns the clock of a node years back and forth while it writes.
+// clock moves a node's clock years back and forth while it writes.
 func (h harm) clock() {
 	home, err := keys.Open(h.home("a"))
 	if err != nil {
@@ -599,7 +596,7 @@ func (h harm) clock() {
 		if err != nil {
 			h.t.Fatalf("a listing in %d: %v", at, err)
 		}
-		// What has an end is not written by a clock that cannot be right.
+		// Nothing with a deadline is signed while the clock is implausible.
 		doubted := at < 2026 || i == 4
 		_, err = n.Do(h.t.Context(), wish.OpenProposal{Title: fmt.Sprint("In ", at), Text: "Shall we?"})
 		if refused := err != nil && strings.HasPrefix(reason.Of(err).Code, "clock/"); err != nil && !refused || refused != doubted {
@@ -623,7 +620,7 @@ func (h harm) clock() {
 	}
 }
 
-// copied copies a home to where no other copy is used any more.
+// copied copies a data folder, and uses only the copy.
 func (h harm) copied() {
 	h.pair()
 	h.coop("a", "listing", "add", "--offer", "--title", "Eggs")
@@ -631,7 +628,7 @@ func (h harm) copied() {
 	h.coop("a", "down")
 	h.copyHome("a", "c")
 
-	for range 2 { // it stays so
+	for range 2 { // the refusal persists
 		_, errs, status := h.try("c", "listing", "add", "--offer", "--title", "Milk")
 		if status != 1 || !strings.Contains(errs, "was copied") || !strings.Contains(errs, "coop device trust") {
 			h.t.Fatalf("a copy wrote alone, or does not say why not: exit status %d: %s", status, errs)
@@ -658,7 +655,7 @@ func (h harm) copied() {
 	h.coop("e", "listing", "add", "--offer", "--title", "Flour")
 }
 
-// copiedTwice goes on with a home after a copy was made, and then with the copy.
+// copiedTwice uses a data folder after it was copied, and then the copy.
 func (h harm) copiedTwice() {
 	h.pair()
 	h.coop("a", "down")

@@ -26,14 +26,14 @@ func program(t *testing.T) string {
 	return path
 }
 
-// demoIn returns the demo, which may leave nothing in dir.
+// demoIn returns the demo command, with dir for its temporary files.
 func demoIn(t *testing.T, dir string, args ...string) *exec.Cmd {
 	c := exec.Command(program(t), append([]string{"demo"}, args...)...)
 	c.Env = append(os.Environ(), "TMPDIR="+dir, "XDG_RUNTIME_DIR="+dir, "HOME=/no-home")
 	return c
 }
 
-// wantNothingLeft fails where files or processes are left of a demo in dir.
+// wantNothingLeft fails if a demo left files or processes in dir.
 func wantNothingLeft(t *testing.T, dir string) {
 	t.Helper()
 	left, err := os.ReadDir(dir)
@@ -115,8 +115,7 @@ func TestDemoInterrupted(t *testing.T) {
 	wantNothingLeft(t, dir)
 }
 
-// interruptAfter starts a command, presses Ctrl-C when it has printed text, and
-// wants the exit status of an interrupted one.
+// interruptAfter starts a command, sends Ctrl-C once it has printed text, and expects exit status 130.
 func interruptAfter(t *testing.T, c *exec.Cmd, text string) {
 	t.Helper()
 	reader, writer := io.Pipe()
@@ -146,7 +145,7 @@ func interruptAfter(t *testing.T, c *exec.Cmd, text string) {
 	}
 }
 
-// TestInterrupted presses Ctrl-C on commands that go on until then.
+// TestInterrupted sends Ctrl-C to commands that run until interrupted.
 func TestInterrupted(t *testing.T) {
 	t.Parallel()
 	dir := shortDir(t)
@@ -174,8 +173,8 @@ func TestInterrupted(t *testing.T) {
 	interruptAfter(t, coop("log", "--follow", "--json"), "coop/found")
 }
 
-// TestSecondSignal takes a node's home away, as who pulls out a disk does. It
-// cannot save what it held then, and ends at a second signal.
+// TestSecondSignal removes a node's data folder, as if its disk were unplugged. The node then cannot
+// save its state, and must exit at a second signal.
 func TestSecondSignal(t *testing.T) {
 	t.Parallel()
 	home := filepath.Join(shortDir(t), "ana")

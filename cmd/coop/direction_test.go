@@ -7,9 +7,8 @@ import (
 	coop "coop/cmd/coop"
 )
 
-// TestDirection: on a terminal right-to-left letters are isolated, so that they turn
-// neither the column nor the command beside them; columns stay where they are, and what
-// programs read has no isolates.
+// TestDirection checks that a terminal isolates right-to-left text, so it reorders neither columns nor
+// commands, and that output for programs has no isolates.
 func TestDirection(t *testing.T) {
 	for given, want := range map[string]string{
 		"Ana  2.50 hour":            "Ana  2.50 hour",

@@ -25,8 +25,8 @@ import (
 	"coop/node/store"
 )
 
-// TestSaidInOneLine: the reason of a closed door is a peer's, who may be anybody that
-// ever had a code. It does not move the cursor.
+// TestSaidInOneLine checks that a peer's reason for a refusal cannot move the cursor. Anyone who ever
+// had an invitation can send one.
 func TestSaidInOneLine(t *testing.T) {
 	note, failed := coop.Said("closed: go\r\x1b[2Kaway\u009b1A")
 	if want := "closed: go [2Kaway1A\n"; note != "  "+want || failed != "✗ "+want {
@@ -37,8 +37,8 @@ func TestSaidInOneLine(t *testing.T) {
 	}
 }
 
-// sniff captures all that passes host 0's end of the cable until the test is
-// over. It returns what reads the capture so far.
+// sniff captures the traffic on host 0's link until the test ends. It returns a function that reads
+// the capture so far.
 func (l *lan) sniff() (read func() []byte) {
 	l.t.Helper()
 	if _, err := exec.LookPath("tcpdump"); err != nil {
@@ -68,10 +68,10 @@ func (l *lan) sniff() (read func() []byte) {
 	}
 }
 
-// ends is who sent a packet over TCP or UDP, and to whom.
+// ends holds the source and destination of a TCP or UDP packet.
 type ends struct{ from, to netip.AddrPort }
 
-// packets counts the packets of a capture by their ends.
+// packets counts the packets of a capture by source and destination.
 func packets(t *testing.T, capture []byte) map[ends]int {
 	t.Helper()
 	const file, packet = 24, 16
@@ -92,8 +92,8 @@ func packets(t *testing.T, capture []byte) map[ends]int {
 	return count
 }
 
-// endsOf reads the ends of an Ethernet frame: IPv4, or IPv6 without further
-// headers, with TCP or UDP in it. Two nodes of one network may use either.
+// endsOf parses an Ethernet frame with TCP or UDP over IPv4, or over IPv6 without extension headers.
+// Two nodes on one network may use either.
 func endsOf(frame []byte) (ends, bool) {
 	const ethernet, v4, v6, ports, tcp, udp = 14, 20, 40, 4, 6, 17
 	if len(frame) < ethernet+v4+ports {
@@ -120,8 +120,7 @@ func endsOf(frame []byte) (ends, bool) {
 	return ends{}, false
 }
 
-// refused runs a command on host 1 in a home of its own, which must end with an
-// exit status and say why.
+// refused runs a command on host 1 in its own data folder, and expects an exit status and a reason.
 func (l *lan) refused(home string, status int, why string, args ...string) {
 	l.t.Helper()
 	var errs bytes.Buffer
@@ -139,7 +138,7 @@ func (l *lan) refused(home string, status int, why string, args ...string) {
 	}
 }
 
-// holdsNothing looks into a home whose owner was never let in.
+// holdsNothing checks that the folder of someone who was never admitted has none of the co-op's data.
 func (l *lan) holdsNothing(home string, secrets ...string) {
 	l.t.Helper()
 	dir := filepath.Join(l.dir, home)
@@ -173,10 +172,9 @@ func (l *lan) holdsNothing(home string, secrets ...string) {
 	}
 }
 
-// TestClosedDoor listens on the cable between a co-op's nodes and two homes that
-// nobody let in: one knows where a node is and not the network secret, the other
-// has a code that somebody else used up. Neither gets anything, and who listens
-// reads nothing, neither of them nor of the members who do sync.
+// TestClosedDoor captures the traffic between a co-op and two outsiders. One knows an address but not
+// the network secret, and the other has a used invitation. Neither receives anything, and the capture
+// reveals nothing, even of the members who do sync.
 func TestClosedDoor(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// For the tests of the program as a whole.
+// These are exported for the tests in package main_test.
 var (
 	Run           = run
 	ExitCodesText = exitCodesText
@@ -19,7 +19,7 @@ var (
 
 func noEnv(string) string { return "" }
 
-// Said returns what is printed of a note and of an error.
+// Said returns how a text is printed as a note and as an error.
 func Said(text string) (note, failed string) {
 	var a, b bytes.Buffer
 	(&terminal{err: &a}).note("  %s", text)
@@ -27,7 +27,7 @@ func Said(text string) (note, failed string) {
 	return a.String(), b.String()
 }
 
-// OnTerminal returns a table as a terminal shows it, a line, and JSON there.
+// OnTerminal returns a table, a labelled field and JSON as a terminal shows them.
 func OnTerminal(head []string, rows [][]string) (table, fields, json string) {
 	var a, b, c bytes.Buffer
 	(&terminal{out: isolating{&a}, getenv: noEnv, tty: true, width: defaultWidth}).table(head, rows)
@@ -36,12 +36,12 @@ func OnTerminal(head []string, rows [][]string) (table, fields, json string) {
 	return a.String(), b.String(), c.String()
 }
 
-// Execute runs one command on a home, in this process, and returns what it printed.
+// Execute runs one command on a data folder, in this process, and returns its output.
 func Execute(home string, args ...string) (out, errs string, status int) {
 	return ExecuteAt(time.Now, home, args...)
 }
 
-// ExecuteAt is Execute on a computer whose clock is now.
+// ExecuteAt is like Execute with a given clock.
 func ExecuteAt(now func() time.Time, home string, args ...string) (out, errs string, status int) {
 	var o, e bytes.Buffer
 	t := newTerminal(strings.NewReader(""), &o, &e, func(name string) string {

@@ -16,23 +16,23 @@ import (
 	"coop/node/nodetest/machine"
 )
 
-// suffering is a home that suffers: of a co-op in which Ana founded, Bo is a member and
-// has a second computer, and Chi keeps the minutes with Ana. Eve's node runs on.
+// suffering is a data folder to be damaged. In its co-op, Ana is the founder, Bo has a second
+// computer, Ana and Chi are tellers, and Eve's node keeps running.
 type suffering struct {
 	harm
 	*settled
 	is, home, device, owner string
-	goes                    *[]string // the commands of the way on
+	goes                    *[]string // the recovery commands that were run
 }
 
-// settled is the co-op of the homes that suffer, which are all on one small disk.
+// settled is the co-op of the folders to be damaged, which share one small disk.
 type settled struct {
-	small bool              // false: this machine mounts none
-	words map[string]string // of Ana, Bo and Chi, by home
+	small bool              // whether that disk could be mounted
+	words map[string]string // the recovery phrases of Ana, Bo and Chi, by folder
 }
 
-// damages are the harms of the table in docs/cli.md: each is done, is seen as the
-// table says, and mended as it says.
+// damages maps each row of the table in docs/cli.md to a function that causes the damage, checks the
+// message and follows the recovery steps.
 var damages = map[string]func(h suffering, sees string){
 	"the folder `store` is lost":         suffering.storeLost,
 	"the folder `store` is an old one":   suffering.storeOld,
@@ -44,8 +44,8 @@ var damages = map[string]func(h suffering, sees string){
 	"the disk is read-only":              suffering.diskReadOnly,
 }
 
-// TestDamagedHomes does each harm of the table in docs/cli.md to a home of each kind,
-// wants what the table says one sees, and that all is back after the way on it names.
+// TestDamagedHomes applies each damage in the table in docs/cli.md to each kind of data folder. It
+// expects the documented message, and no loss after the documented recovery.
 func TestDamagedHomes(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
@@ -79,7 +79,7 @@ func TestDamagedHomes(t *testing.T) {
 	}
 }
 
-// wentAll wants that all commands of the way on were gone.
+// wentAll checks that every documented recovery command was run.
 func (h suffering) wentAll(way string) {
 	for _, m := range regexp.MustCompile("`coop ([^`A-Z]+)").FindAllStringSubmatch(way, -1) {
 		if !slices.ContainsFunc(*h.goes, func(c string) bool { return strings.HasPrefix(c+" ", strings.TrimSpace(m[1])+" ") }) {
@@ -88,7 +88,7 @@ func (h suffering) wentAll(way string) {
 	}
 }
 
-// settle makes the co-op. Of all nodes only Eve's runs then.
+// settle creates the co-op, and leaves only Eve's node running.
 func settle(t *testing.T) (harm, *settled) {
 	h, all := harm{t, shortDir(t), program(t)}, &settled{words: map[string]string{}}
 	if err := mountSmall(h.dir, "320m"); err == nil {
@@ -119,9 +119,9 @@ func settle(t *testing.T) (harm, *settled) {
 		}
 	}
 	h.until("two keep the minutes", func() bool { return strings.Count(h.coop("a", "tellers", "--json"), `"member"`) >= 2 })
-	h.coop("a", "invite", "--quiet") // an act for the new tellers
+	h.coop("a", "invite", "--quiet") // an operation for the new tellers to confirm
 	for _, home := range []string{"b", "c", "s", "a"} {
-		h.coop(home, "sync", h.status("e").Addrs[0]) // which each remembers
+		h.coop(home, "sync", h.status("e").Addrs[0]) // each remembers this address
 		h.equal(home, "e")
 	}
 	for _, home := range []string{"a", "b", "c", "s"} {
@@ -130,8 +130,7 @@ func settle(t *testing.T) (harm, *settled) {
 	return h, all
 }
 
-// suffers has the home write something that Eve comes to hold, suffer, and write again:
-// nothing may be lost.
+// suffers writes a listing that reaches Eve, causes the damage, and writes another. Both must survive.
 func (h suffering) suffers(harm func()) {
 	h.t.Helper()
 	h.up(h.home)
@@ -159,7 +158,7 @@ func (h suffering) suffers(harm func()) {
 	h.coop(h.home, "down")
 }
 
-// way goes a part of the way on.
+// way runs and records one recovery command.
 func (h suffering) way(args ...string) string {
 	h.t.Helper()
 	*h.goes = append(*h.goes, strings.Join(args, " "))
@@ -170,7 +169,7 @@ func (h suffering) way(args ...string) string {
 	return h.coop(h.home, args...)
 }
 
-// seen wants that people are told, and that nothing can be written.
+// seen checks that the user is told of the damage, and that writes are refused.
 func (h suffering) seen(what string) {
 	h.t.Helper()
 	out, errs, _ := h.try(h.home, "status")
@@ -187,7 +186,7 @@ func (h suffering) seen(what string) {
 
 func (h suffering) file(name string) string { return filepath.Join(h.harm.home(h.home), name) }
 
-// sh runs a command of the system.
+// sh runs a system command.
 func (h suffering) sh(args ...string) {
 	h.t.Helper()
 	if out, err := exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
@@ -235,7 +234,7 @@ func (h suffering) replaceByCopy() {
 	h.sh("mv", h.harm.home("copy"), h.harm.home(h.home))
 }
 
-// keepsSecrets keeps a copy of the secrets, and has them change since.
+// keepsSecrets copies the secrets file, and then changes the original.
 func (h suffering) keepsSecrets() (copied string) {
 	copied = h.harm.home("kept-secrets")
 	h.sh("cp", "-p", h.file("secrets"), copied)
@@ -278,7 +277,7 @@ func (h suffering) secretsLost(sees string) {
 	h.equal(h.home, "e")
 	h.coop(h.home, "down")
 
-	// There is no copy of them: another computer takes its place.
+	// Without a copy of the secrets, a new device replaces this one.
 	h.sh("mv", h.harm.home(h.home), h.harm.home(h.home+"-lost"))
 	*h.goes = append(*h.goes, "join - --as")
 	code := h.coop("e", "member", "recover", map[string]string{"a": "Ana", "b": "Bo", "c": "Chi"}[h.owner], "--quiet")
@@ -290,20 +289,20 @@ func (h suffering) secretsLost(sees string) {
 	}
 	h.way("up")
 	args := []string{"device", "revoke", h.device}
-	if h.home == h.owner && h.home != "b" { // it keeps the minutes
+	if h.home == h.owner && h.home != "b" { // it is a teller
 		args = append(args, "--seat-to", h.device+"-2")
 	}
 	h.way(args...)
 }
 
-// needsDisk skips where there is no small disk.
+// needsDisk skips the test if there is no small disk.
 func (h suffering) needsDisk() {
 	if !h.small {
 		machine.Lacks(h.t, "this machine mounts no small disk")
 	}
 }
 
-// onlyRead wants that all can be read, no node runs, and people are told why.
+// onlyRead checks that everything can be read, that no node starts, and that the user is told why.
 func (h suffering) onlyRead(sees string) {
 	h.t.Helper()
 	h.seen(sees)
@@ -344,8 +343,7 @@ func (h suffering) remount(readOnly bool) {
 	}
 }
 
-// TestInTurn: a node that is started while another command has its home open waits
-// for it.
+// TestInTurn checks that a starting node waits for a command that has its data folder open.
 func TestInTurn(t *testing.T) {
 	h := harm{t, shortDir(t), program(t)}
 	h.found("a", 0)

@@ -22,7 +22,7 @@ import (
 	"coop/sync/wire"
 )
 
-// in runs f on a host of the network: what it opens stays there.
+// in runs f in a host's network namespace. Sockets that it opens stay there.
 func (l *lan) in(i int, f func() error) {
 	l.t.Helper()
 	done := make(chan error)
@@ -43,7 +43,7 @@ func (l *lan) in(i int, f func() error) {
 	}
 }
 
-// counting listens on a host and counts who calls.
+// counting listens on a host, and counts incoming connections.
 func (l *lan) counting(i int, addr string) *atomic.Int64 {
 	l.t.Helper()
 	var calls atomic.Int64
@@ -64,7 +64,7 @@ func (l *lan) counting(i int, addr string) *atomic.Int64 {
 	return &calls
 }
 
-// announced is an announcement of a node with this number at an address.
+// announced returns the mDNS announcement of the numbered node at an address.
 func announced(t *testing.T, i uint64, addr string) []byte {
 	t.Helper()
 	seed := sha256.Sum256(binary.LittleEndian.AppendUint64(nil, i))
@@ -81,8 +81,7 @@ func announced(t *testing.T, i uint64, addr string) []byte {
 	return b
 }
 
-// memory returns how much a process holds in memory, in KiB, and how much time of a
-// processor it has had, in hundredths of a second.
+// memory returns a process's resident memory in KiB, and its CPU time in hundredths of a second.
 func memory(t *testing.T, pid int) (rss, ticks int) {
 	t.Helper()
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
@@ -104,9 +103,9 @@ func memory(t *testing.T, pid int) (rss, ticks int) {
 	return rss, user + system
 }
 
-// TestAnnouncedElsewhere has a stranger on the cable announce thousands of nodes that
-// are not: on the cable, at one place that counts its calls, and behind a router, where
-// nobody is called. A newcomer gets in all the same.
+// TestAnnouncedElsewhere has a stranger announce thousands of fake nodes: on the local link, at an
+// address that counts connections, and behind a router, which must not be dialled. A newcomer can
+// still join.
 func TestAnnouncedElsewhere(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
@@ -148,8 +147,8 @@ func TestAnnouncedElsewhere(t *testing.T) {
 	}
 }
 
-// TestFiltered: where the switch passes no multicast and every address has changed, computers stay apart. One typed
-// address for each brings all together, and the doctor says at each step what is wrong.
+// TestFiltered blocks multicast and changes every address, so the computers stay apart. One typed
+// address each reconnects them, and the doctor names the fault at each step.
 func TestFiltered(t *testing.T) {
 	t.Parallel()
 	const hosts = 4
@@ -184,7 +183,7 @@ func TestFiltered(t *testing.T) {
 		}
 		return func() bool { return l.meshed(hosts) }
 	})
-	l.until("the doctor names the filter", func() bool { // calls that crossed may still replace a session
+	l.until("the doctor names the filter", func() bool { // simultaneous dials may still replace a session
 		return strings.Contains(l.coop(1, "doctor"), "✗ network: 3 devices on this network cannot be found")
 	})
 

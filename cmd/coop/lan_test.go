@@ -23,20 +23,19 @@ import (
 	"coop/ui/api"
 )
 
-// lan is some hosts of the test's own, in network namespaces, at a switch, with no
-// way anywhere else.
+// lan is a set of hosts in network namespaces, joined by a switch and cut off from everything else.
 type lan struct {
 	t        *testing.T
 	program  string
 	dir      string
 	name     string
-	families []string // "v4", "v6": what hosts have addresses of
-	node     [8]int   // the process that is up on a host
+	families []string // the address families in use: "v4", "v6"
+	node     [8]int   // the node that runs on each host
 }
 
 var lans atomic.Int64
 
-// newLAN makes a network, or skips the test where this machine makes none.
+// newLAN creates a network, or skips the test if this machine cannot.
 func newLAN(t *testing.T, hosts int, families ...string) *lan {
 	t.Helper()
 	if os.Geteuid() != 0 {
@@ -45,7 +44,7 @@ func newLAN(t *testing.T, hosts int, families ...string) *lan {
 	if _, err := exec.LookPath("ip"); err != nil {
 		machine.Lacks(t, "there is no ip: install iproute2")
 	}
-	// The path of a home holds a socket, which must be short.
+	// A data folder holds a Unix socket, so its path must be short.
 	dir, err := os.MkdirTemp("", "lan")
 	if err != nil {
 		t.Fatal(err)
@@ -92,8 +91,7 @@ func (l *lan) ip(args ...string) {
 	}
 }
 
-// plug gives a host its cable and addresses that can be used at once, and unplug
-// takes both.
+// plug connects a host and gives it addresses that are usable at once. unplug undoes that.
 func (l *lan) plug(i int) {
 	l.t.Helper()
 	l.ip("-n", l.host(i), "link", "set", "lan0", "up")
@@ -122,7 +120,7 @@ func (l *lan) command(i int, args ...string) *exec.Cmd {
 	return exec.Command("ip", append([]string{"netns", "exec", l.host(i), l.program, "--home", l.home(i)}, args...)...)
 }
 
-// coop runs a command on a host and returns what it answers.
+// coop runs a command on a host, and returns its output.
 func (l *lan) coop(i int, args ...string) string {
 	l.t.Helper()
 	var errs bytes.Buffer
@@ -135,7 +133,7 @@ func (l *lan) coop(i int, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// up runs a node on a host until the test is over, or it is stopped.
+// up runs a node on a host until it is stopped or the test ends.
 func (l *lan) up(i int, flags ...string) (stop func()) {
 	l.t.Helper()
 	c := l.command(i, append([]string{"up"}, flags...)...)
@@ -158,8 +156,7 @@ func (l *lan) up(i int, flags ...string) (stop func()) {
 	return stop
 }
 
-// status asks a node over its socket: a process for each question would take the time
-// that is measured.
+// status queries a node over its socket. Starting a process would distort the measured times.
 func (l *lan) status(i int) api.Status {
 	l.t.Helper()
 	s, err := api.Ask(context.Background(), api.Dial(keys.Socket(l.home(i))), api.StatusR, api.StatusQ{})
@@ -169,7 +166,7 @@ func (l *lan) status(i int) api.Status {
 	return s
 }
 
-// live returns how many nodes a host is in a session with.
+// live returns the number of a host's established sessions.
 func (l *lan) live(i int) (live int) {
 	for _, p := range l.status(i).Peers {
 		if p.Live {
@@ -179,7 +176,7 @@ func (l *lan) live(i int) (live int) {
 	return live
 }
 
-// within returns how long it took until done, at most most.
+// within returns how long it took until done, up to a limit.
 func within(most time.Duration, done func() bool) (took time.Duration, ok bool) {
 	began := time.Now()
 	for {
@@ -198,9 +195,8 @@ func (l *lan) until(what string, done func() bool) {
 	}
 }
 
-// best holds that one of a few tries takes no longer than most, on a machine that has a
-// core for each who wants one; what a thread waits for a core is measured, and makes
-// the bound longer by as much.
+// best checks that one of a few tries meets a time limit. The limit assumes idle cores, and is
+// extended by the measured wait for one.
 func (l *lan) best(what string, tries int, most time.Duration, try func() (done func() bool)) {
 	l.t.Helper()
 	var all []string
@@ -219,7 +215,7 @@ func (l *lan) best(what string, tries int, most time.Duration, try func() (done 
 	l.t.Errorf("%s took %v, more than %v each time", what, all, most)
 }
 
-// slowdown returns how much longer work takes here now than if nobody else worked.
+// slowdown returns the factor by which other load slows work down right now.
 func slowdown() float64 {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
@@ -238,11 +234,11 @@ func slowdown() float64 {
 	}
 }
 
-// threadOnly has Getrusage of Linux speak of the thread that asks.
+// threadOnly makes Getrusage on Linux report on the calling thread.
 const threadOnly = 1
 
-// coopOf founds a co-op on host 0, has the others join at the same time, and returns
-// once all hold the same; its nodes are not running.
+// coopOf creates a co-op on host 0, has the others join concurrently, and returns when all are in
+// sync. No node is left running.
 func (l *lan) coopOf(hosts int) {
 	l.t.Helper()
 	l.coop(0, "found", "--name", "Willow Street", "--as", "P0")
@@ -269,8 +265,8 @@ func (l *lan) meshed(hosts int) bool {
 	return true
 }
 
-// TestLocalNetwork has two computers find each other on a cable with no
-// internet: the code carries no address. It cuts the cable and mends it.
+// TestLocalNetwork has two computers find each other without internet and without an address in the
+// invitation. It then disconnects and reconnects them.
 func TestLocalNetwork(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
@@ -292,10 +288,8 @@ func TestLocalNetwork(t *testing.T) {
 	l.until("the listing arrives once the cable is mended", func() bool { return strings.Contains(l.coop(0, "listing", "list"), "Eggs") })
 }
 
-// TestWayBack has computers on a local network find each other again, by IPv4, by
-// IPv6 and by both: after the cable was out, after the switch was off for so long that
-// every connection ended, and under another address. It holds how long that takes
-// from when it is possible.
+// TestWayBack checks how quickly computers reconnect over IPv4, IPv6 and both: after an unplugged
+// cable, after an outage that ended every connection, and at a new address.
 func TestWayBack(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
@@ -369,8 +363,8 @@ func TestWayBack(t *testing.T) {
 	})
 }
 
-// TestTwoHalves: eight computers vote and pay; the cable between two switches is pulled, and both halves go on; it is
-// plugged in, and all have one state.
+// TestTwoHalves partitions eight computers that vote and pay. Both halves continue, and converge when
+// they are reconnected.
 func TestTwoHalves(t *testing.T) {
 	t.Parallel()
 	const hosts = 8

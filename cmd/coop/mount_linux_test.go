@@ -2,12 +2,12 @@ package main_test
 
 import "syscall"
 
-// mountSmall mounts a disk of a size, such as 96m, in memory.
+// mountSmall mounts a tmpfs of a given size, such as 96m.
 func mountSmall(dir, size string) error { return syscall.Mount("tmpfs", dir, "tmpfs", 0, "size="+size) }
 
 func unmount(dir string) { _ = syscall.Unmount(dir, syscall.MNT_DETACH) }
 
-// remount has a disk of mountSmall be written no more, or again.
+// remount makes a disk from mountSmall read-only or writable.
 func remount(dir string, readOnly bool) error {
 	flags := uintptr(syscall.MS_REMOUNT)
 	if readOnly {

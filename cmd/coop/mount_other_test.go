@@ -4,7 +4,7 @@ package main_test
 
 import "errors"
 
-// Only Linux mounts a small disk in memory for a test.
+// Only Linux can mount a small tmpfs for a test.
 func mountSmall(string, string) error { return errors.ErrUnsupported }
 
 func unmount(string) {}

@@ -21,14 +21,13 @@ import (
 	"coop/node/wish"
 )
 
-// TestOthersReadLists: what is printed in a pipe is read by programs that know
-// nothing of us, whatever members write into notes and titles. hledger is one of
-// them: a co-op may keep its books with it.
+// TestOthersReadLists checks that other programs, such as hledger, can parse piped tables whatever
+// members write in notes and titles.
 func TestOthersReadLists(t *testing.T) {
 	notes := []string{
 		`one " inch`, `"quoted"`, `"`, `""`, `he said "yes"`, "a\ttab", "a\t\"both\"", "=1+1", `="x"`, "-2", "+3", "@SUM(A1)", "plain; with, marks",
 	}
-	want := slices.Clone(notes) // a tab is a space in a line
+	want := slices.Clone(notes) // a tab is shown as a space
 	for i, note := range want {
 		want[i] = strings.ReplaceAll(note, "\t", " ")
 	}
@@ -65,7 +64,7 @@ func TestOthersReadLists(t *testing.T) {
 	}
 }
 
-// printed is what a command prints in a pipe.
+// printed returns a command's piped output.
 func printed(t *testing.T, home string, args ...string) string {
 	t.Helper()
 	out, errs, status := coop.Execute(home, args...)
@@ -75,7 +74,7 @@ func printed(t *testing.T, home string, args ...string) string {
 	return out
 }
 
-// column returns the cells at a place, in order, of the rows of so many cells; 0: of all.
+// column returns one column of the rows that have a given number of cells, or of all rows for 0.
 func column(t *testing.T, table string, width, at int) (cells []string) {
 	t.Helper()
 	r := csv.NewReader(strings.NewReader(table))
@@ -93,7 +92,7 @@ func column(t *testing.T, table string, width, at int) (cells []string) {
 	return cells
 }
 
-// hledgerRules are those that docs/cli.md gives to who keeps the books of a co-op.
+// hledgerRules returns the import rules that docs/cli.md gives for hledger.
 func hledgerRules(t *testing.T) string {
 	t.Helper()
 	found := regexp.MustCompile("(?s)```hledger\n(.+?)```").FindStringSubmatch(read(t, "docs/cli.md"))
@@ -103,8 +102,8 @@ func hledgerRules(t *testing.T) string {
 	return found[1]
 }
 
-// TestBooks: with the rules of docs/cli.md hledger finds the balances that `coop
-// ledger` shows, whatever became of payments and requests.
+// TestBooks checks that hledger, with the rules in docs/cli.md, computes the balances of "coop ledger"
+// for payments and requests in every state.
 func TestBooks(t *testing.T) {
 	street := nodetest.NewStreet()
 	ana := nodetest.Found(t, street, "Ana", "hour", "euro")

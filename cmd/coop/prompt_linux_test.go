@@ -19,7 +19,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// screenOf runs the program in front of a terminal, and returns what somebody types into, and what they see.
+// screenOf runs the program on a pseudo-terminal. It returns the keyboard, and a function that reads
+// the screen.
 func screenOf(t *testing.T, args ...string) (c *exec.Cmd, typed io.Writer, seen func() string) {
 	t.Helper()
 	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
@@ -63,7 +64,7 @@ func screenOf(t *testing.T, args ...string) (c *exec.Cmd, typed io.Writer, seen 
 	return c, terminal, func() string { mu.Lock(); defer mu.Unlock(); return all.String() }
 }
 
-// awaits waits until a screen is as it should be.
+// awaits waits until the screen satisfies a condition.
 func awaits(t *testing.T, seen func() string, is func(string) bool) {
 	t.Helper()
 	for end := time.Now().Add(waitMax); !is(seen()); time.Sleep(10 * time.Millisecond) {
@@ -73,7 +74,7 @@ func awaits(t *testing.T, seen func() string, is func(string) bool) {
 	}
 }
 
-// TestPrompt: who is asked for something sees no secret on the screen, and is out with one Ctrl-C.
+// TestPrompt checks that secrets are not echoed, and that one Ctrl-C ends a prompt.
 func TestPrompt(t *testing.T) {
 	home := filepath.Join(shortDir(t), "ana")
 	c, typed, seen := screenOf(t, "--home", home, "join", "-", "--as", "Ana")
@@ -86,7 +87,7 @@ func TestPrompt(t *testing.T) {
 	await("press Enter to stop") // a code may span several lines
 	time.Sleep(300 * time.Millisecond)
 	fmt.Fprintln(typed)
-	await("\x1b[31m✗\x1b[0m") // it is none
+	await("\x1b[31m✗\x1b[0m") // the code is invalid
 	_ = c.Wait()
 	if strings.Contains(seen(), "secret") {
 		t.Errorf("the screen shows what was typed: %s", seen())
@@ -100,7 +101,7 @@ func TestPrompt(t *testing.T) {
 	}
 }
 
-// TestPaper: the 24 words leave a computer for who sits before it and reads from paper what is asked for.
+// TestPaper checks that the recovery phrase is deleted only if the user types the requested words.
 func TestPaper(t *testing.T) {
 	home := filepath.Join(shortDir(t), "ana")
 	words, err := exec.Command(program(t), "--home", home, "found", "--name", "Willow Street", "--as", "Ana").Output()
@@ -132,7 +133,7 @@ func TestPaper(t *testing.T) {
 	}
 }
 
-// TestTypo: a mistyped passphrase is asked for again.
+// TestTypo checks that a mistyped passphrase is asked for again.
 func TestTypo(t *testing.T) {
 	t.Parallel()
 	h := harm{t, shortDir(t), program(t)}
@@ -152,7 +153,7 @@ func TestTypo(t *testing.T) {
 	}
 }
 
-// TestWindowEndsWell: Ctrl-C is no failure of a window that runs until then.
+// TestWindowEndsWell checks that quitting the app with Ctrl-C counts as success.
 func TestWindowEndsWell(t *testing.T) {
 	c, typed, seen := screenOf(t, "--home", shortDir(t), "--no-browser")
 	awaits(t, seen, func(s string) bool { return strings.Contains(s, "http://") })

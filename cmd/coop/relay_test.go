@@ -12,7 +12,7 @@ import (
 	"coop/ui/api"
 )
 
-// router hides who is behind it, and drops what nobody there asked for.
+// router does NAT, and drops unsolicited packets.
 const router = `
 table ip router {
 	chain out { type nat hook postrouting priority 100; oifname lan0 masquerade %s; }
@@ -20,8 +20,8 @@ table ip router {
 	chain through { type filter hook forward priority 0; iifname lan0 ct state new drop; }
 }`
 
-// newInternet makes a world with no way out: host 0 has a public address, and hosts 1 and 2 are behind the routers 3
-// and 4. With "random" those are symmetric: each call leaves from another port.
+// newInternet creates an isolated internet. Host 0 has a public address, and hosts 1 and 2 are behind
+// routers 3 and 4. With "random" their NAT is symmetric.
 func newInternet(t *testing.T, ports string) *lan {
 	if _, err := exec.LookPath("nft"); err != nil {
 		machine.Lacks(t, "there is no nft: install nftables")
@@ -39,22 +39,22 @@ func newInternet(t *testing.T, ports string) *lan {
 		l.ip("-n", in, "addr", "add", subnet+"2/24", "dev", "lan0")
 		l.ip("-n", in, "link", "set", "lan0", "addrgenmode", "none", "up")
 		l.ip("-n", in, "route", "add", "default", "via", subnet+"1")
-		l.ip("-n", out, "route", "add", "default", "via", "11.0.0.1") // where a call of a private address is lost
+		l.ip("-n", out, "route", "add", "default", "via", "11.0.0.1") // drops packets for private addresses
 		l.ip("netns", "exec", out, "sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward")
 		l.ip("netns", "exec", out, "nft", fmt.Sprintf(router, ports))
 	}
 	return l
 }
 
-// with reports whether a host is in a session with somebody, through a relay or without one.
+// with reports whether a host has a session with a person, relayed or direct.
 func (l *lan) with(i int, name string, relayed bool) bool {
 	return slices.ContainsFunc(l.status(i).Peers, func(p api.Peer) bool {
 		return p.Live && p.Member.Name == name && strings.Contains(p.Addr, "p2p-circuit") == relayed
 	})
 }
 
-// TestBehindRouters: Cleo joins by Bo's code, each behind a router, through the relay of Ana. She was away when he
-// made the code. Where the routers allow it the two then talk without her.
+// TestBehindRouters has Cleo join with Bo's code through Ana's relay, which was offline when he made
+// the code. Both are behind NAT. If the routers allow it, they then connect directly.
 func TestBehindRouters(t *testing.T) {
 	t.Parallel()
 	for name, ports := range map[string]string{"usual": "", "symmetric": "random"} {

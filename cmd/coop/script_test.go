@@ -25,10 +25,10 @@ import (
 	"coop/node/nodetest"
 )
 
-// waitMax bounds every wait for what nodes do by themselves.
+// waitMax limits every wait for nodes to sync.
 const waitMax = 30 * time.Second
 
-// pauses sleeps longer each time: who asks by a process takes the core from what they wait for.
+// pauses returns a sleep with backoff, because polling by process competes for the CPU.
 func pauses() func() {
 	next := 40 * time.Millisecond
 	return func() {
@@ -37,14 +37,12 @@ func pauses() func() {
 	}
 }
 
-// TestMain makes of this test binary the program as well: "coop" in a script is
-// a process of its own.
+// TestMain lets the test binary also act as the program, so "coop" in a script is a real process.
 func TestMain(m *testing.M) {
 	testscript.Main(inRunDir{m}, map[string]func(){"coop": func() { os.Exit(coop.Run()) }})
 }
 
-// inRunDir has the homes of these tests keep in a folder of their own what must not
-// outlive the machine's run.
+// inRunDir gives the tests their own XDG_RUNTIME_DIR.
 type inRunDir struct{ testscript.TestingM }
 
 func (m inRunDir) Run() int {
@@ -80,7 +78,7 @@ func TestScripts(t *testing.T) {
 	testscript.Run(t, testscript.Params{
 		Dir:         "testdata/script",
 		WorkdirRoot: shortDir(t),
-		Deadline:    time.Now().Add(12 * time.Minute), // a command that waits for ever ends with a trace of its script
+		Deadline:    time.Now().Add(12 * time.Minute), // a hung command then fails with a trace of its script
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("COOP_HOME", filepath.Join(e.WorkDir, "ana"))
 			e.Setenv("XDG_RUNTIME_DIR", os.Getenv("XDG_RUNTIME_DIR"))
@@ -90,7 +88,7 @@ func TestScripts(t *testing.T) {
 		},
 		Condition: func(cond string) (bool, error) {
 			switch cond {
-			case "cgo": // the program has what was written in C
+			case "cgo": // whether the program includes Automerge
 				return build.Default.CgoEnabled, nil
 			case "ci": // nothing may be skipped
 				return os.Getenv("CI") != "", nil
@@ -112,8 +110,7 @@ func picture(ts *testscript.TestScript, neg bool, args []string) {
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), nodetest.Picture(color.RGBA{sum[0], sum[1], sum[2], 255}), 0o600))
 }
 
-// shortDir returns a folder for homes: the path of a node's socket must be
-// short.
+// shortDir returns a directory for data folders. The path of a Unix socket must be short.
 func shortDir(t *testing.T) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "coop")
@@ -261,14 +258,13 @@ func start(c *exec.Cmd) error {
 	return fmt.Errorf("the node is not ready: %q, %v\n%s", line, err, &errs)
 }
 
-// stop ends a node as a person would, and waits for it. One that is gone
-// already cannot be told to go.
+// stop shuts a node down and waits for it. It may have exited already.
 func stop(c *exec.Cmd) {
 	_ = c.Process.Signal(syscall.SIGTERM)
 	_ = c.Wait()
 }
 
-// willow founds a co-op of two members, whose nodes run and know each other.
+// willow creates a co-op with two members, whose nodes are running and connected.
 func willow(ts *testscript.TestScript, neg bool, args []string) {
 	do := func(args ...string) string {
 		if err := ts.Exec("coop", args...); err != nil {

@@ -14,7 +14,7 @@ import (
 	coop "coop/cmd/coop"
 )
 
-// valleys are computers that share no network, and a stick that goes from one to the other.
+// valleys are computers without a common network, which sync through a USB drive.
 type valleys struct {
 	t     *testing.T
 	dir   string
@@ -22,7 +22,7 @@ type valleys struct {
 	day   int
 }
 
-// newValleys has Ana found a co-op, and Bo join it by the stick.
+// newValleys has Ana create a co-op, and Bo join it through the drive.
 func newValleys(t *testing.T) *valleys {
 	v := &valleys{t: t, dir: shortDir(t)}
 	v.stick = filepath.Join(v.dir, "stick")
@@ -39,7 +39,7 @@ func newValleys(t *testing.T) *valleys {
 	return v
 }
 
-// try runs the program on somebody's computer, on that day.
+// try runs a command on a person's computer, on the simulated day.
 func (v *valleys) try(who string, args ...string) (out, errs string, status int) {
 	now := func() time.Time { return time.Now().Add(time.Duration(v.day) * 24 * time.Hour) }
 	return coop.ExecuteAt(now, filepath.Join(v.dir, who), args...)
@@ -54,13 +54,13 @@ func (v *valleys) run(who string, args ...string) string {
 	return strings.TrimSpace(out)
 }
 
-// sync puts the stick into somebody's computer.
+// sync syncs a person's computer with the drive.
 func (v *valleys) sync(who string) string {
 	v.t.Helper()
 	return v.run(who, "bundle", "sync", v.stick, "--json")
 }
 
-// field returns what a person's computer says of itself.
+// field returns a field of a person's status.
 func (v *valleys) field(who, path string) string {
 	v.t.Helper()
 	got, err := lookup(v.run(who, "status", "--full", "--json"), path)
@@ -76,8 +76,8 @@ func (v *valleys) file(who string) string {
 	return filepath.Join(v.stick, name)
 }
 
-// TestMonthByStick: two people whose computers never share a network trade and decide for a month, by one
-// stick that each has every other day.
+// TestMonthByStick has two people trade and decide for a month without a network. Each has the drive
+// every other day.
 func TestMonthByStick(t *testing.T) {
 	t.Parallel()
 	v := newValleys(t)
@@ -128,7 +128,7 @@ func TestMonthByStick(t *testing.T) {
 	}
 }
 
-// TestOtherThingsOnStick: what is no file is not read, whatever it is called: a pipe would never end.
+// TestOtherThingsOnStick checks that only regular files are read. Reading a FIFO would never end.
 func TestOtherThingsOnStick(t *testing.T) {
 	t.Parallel()
 	v := newValleys(t)
@@ -141,11 +141,11 @@ func TestOtherThingsOnStick(t *testing.T) {
 	}
 }
 
-// cuts is at how many places a file is cut.
+// cuts is the number of places at which a file is truncated.
 const cuts = 50
 
-// TestStickPulledOut: of a file that is cut at any place all before the cut is taken, and the next whole one
-// brings the rest; what was half written beside it harms nobody.
+// TestStickPulledOut checks that a truncated sync file yields everything before the cut, that the next
+// whole file brings the rest, and that half-written files do no harm.
 func TestStickPulledOut(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it starts the program a hundred times")
@@ -202,7 +202,7 @@ func TestStickPulledOut(t *testing.T) {
 	}
 }
 
-// noise returns some text that does not pack to nothing.
+// noise returns text that compresses badly.
 func noise(i int) (text string) {
 	for n := range 12 {
 		sum := sha256.Sum256([]byte(fmt.Sprint(i, n)))

@@ -13,8 +13,8 @@ import (
 	"testing"
 )
 
-// TestKnocks: somebody at the members' own address calls Ana's node dozens of times a
-// second. With her code Bo joins all the same, and his node meets hers.
+// TestKnocks floods Ana's node with connections from the members' own address. Bo can still join and
+// connect.
 func TestKnocks(t *testing.T) {
 	if os.Geteuid() != 0 {
 		machine.Lacks(t, "making network namespaces takes root")
@@ -52,7 +52,7 @@ func TestKnocks(t *testing.T) {
 		return bufio.NewReader(out)
 	}
 	run("ip", "link", "set", "lo", "up")
-	run("ip", "addr", "add", "10.0.0.1/32", "dev", "lo") // libp2p makes exceptions for loopback's own
+	run("ip", "addr", "add", "10.0.0.1/32", "dev", "lo") // libp2p exempts the standard loopback address
 	ana, bo := filepath.Join(dir, "ana"), filepath.Join(dir, "bo")
 	run(program, "--home", ana, "found", "--name", "Mill", "--as", "Ana", "--device", "a", "--unit", "hour:2", "--quiet")
 	if line, err := begin(program, "--home", ana, "up", "--listen", "/ip4/10.0.0.1/tcp/22020", "--no-mdns").ReadString('\n'); err != nil || !strings.HasPrefix(line, "ready") {
@@ -64,7 +64,7 @@ func TestKnocks(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	go io.Copy(io.Discard, knocks) // it goes on
+	go io.Copy(io.Discard, knocks) // the flood continues
 	code := run(program, "--home", ana, "invite", "--quiet")
 	run(program, "--home", bo, "join", code, "--as", "Bo", "--device", "b", "--listen", "/ip4/10.0.0.1/tcp/22021", "--no-mdns", "--wait", "60s")
 }

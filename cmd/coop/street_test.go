@@ -17,7 +17,7 @@ import (
 	"coop/ui/api"
 )
 
-// onStreet is a place for some nodes that run.
+// onStreet returns a directory for several running nodes.
 func onStreet(t *testing.T) harm {
 	t.Helper()
 	if testing.Short() {
@@ -26,15 +26,15 @@ func onStreet(t *testing.T) harm {
 	return harm{t, shortDir(t), program(t)}
 }
 
-// join lets somebody join the co-op of a home and runs their node.
+// join admits a person to the co-op of a data folder, and runs their node.
 func (h harm) join(at, home, who string) *exec.Cmd {
 	h.t.Helper()
 	h.coop(home, "join", h.coop(at, "invite"), "--as", who, "--listen", "127.0.0.1:0", "--no-mdns", "--wait", "20s")
 	return h.up(home)
 }
 
-// meet connects nodes at once, each with each: they pass on to each other where they
-// are, but that takes a moment, and a node takes another port at each start.
+// meet connects nodes to each other at once. They would find each other anyway, but that takes a
+// moment, because each start uses a new port.
 func (h harm) meet(home string, others ...string) {
 	h.t.Helper()
 	for _, other := range others {
@@ -44,7 +44,7 @@ func (h harm) meet(home string, others ...string) {
 	}
 }
 
-// writeBoth makes contents and acts until it is told to stop or the node is gone.
+// writeBoth writes document edits and ordered operations until it is stopped or the node has gone.
 func (k *acked) writeBoth(c *api.Client, whom string, enough context.Context) {
 	for i := 0; enough.Err() == nil; i++ {
 		var wanted wish.Wish = offer("Bread")
@@ -56,13 +56,12 @@ func (k *acked) writeBoth(c *api.Client, whom string, enough context.Context) {
 			return
 		}
 		k.add(made.ID)
-		time.Sleep(10 * time.Millisecond) // else it is the disk that is tested
+		time.Sleep(10 * time.Millisecond) // otherwise this would only test the disk
 	}
 }
 
-// TestFiveNodes kills nodes at random, and starts them again, while all write:
-// nothing that was acknowledged is lost, all come to hold the same, and no device
-// forks.
+// TestFiveNodes kills and restarts nodes at random while all write. Nothing acknowledged is lost, all
+// converge, and no device equivocates.
 func TestFiveNodes(t *testing.T) {
 	t.Parallel()
 	h := onStreet(t)
@@ -115,9 +114,8 @@ func TestFiveNodes(t *testing.T) {
 	}
 }
 
-// newerProgram builds the program as it may be one day: it reads what there is,
-// writes new documents in version 2 of the protocol, and withdraws proposals by a
-// kind of act that is not known today.
+// newerProgram builds a simulated future version. It reads today's records, writes new documents in
+// protocol version 2, and withdraws proposals with an unknown kind of record.
 func newerProgram(t *testing.T) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -129,7 +127,7 @@ func newerProgram(t *testing.T) string {
 			"case h.Version != Version:", "case h.Version != 1 && h.Version != Version:",
 		},
 		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
-		"crdt/member/rules.go":  {"const Rules = 1", "const Rules = 2"}, // so all is folded anew
+		"crdt/member/rules.go":  {"const Rules = 1", "const Rules = 2"}, // forces the state to be rebuilt
 	} {
 		source := read(t, file)
 		for i := 0; i < len(change); i += 2 {
@@ -161,9 +159,8 @@ func newerProgram(t *testing.T) string {
 	return path
 }
 
-// TestOlderAmongNewer: Ana runs a program that is newer than that of Bo and Chi.
-// They tell their people to update, lose nothing and go on; once they have, all
-// is there.
+// TestOlderAmongNewer runs a newer program for Ana than for Bo and Chi. Theirs ask for an update, keep
+// working and lose nothing. After the update they have everything.
 func TestOlderAmongNewer(t *testing.T) {
 	t.Parallel()
 	h := onStreet(t)
@@ -178,7 +175,7 @@ func TestOlderAmongNewer(t *testing.T) {
 	h.equal("Bo", "Chi")
 	newer.equal("Ana", "Bo")
 
-	// An act of a kind that the old program does not know is a problem, which says what to do.
+	// An operation of an unknown kind is rejected, with a hint to update.
 	id := newer.coop("Ana", "proposal", "open", "--title", "A picnic", "--quiet")
 	newer.coop("Ana", "proposal", "withdraw", id)
 	for _, who := range []string{"Bo", "Chi"} {
@@ -193,11 +190,13 @@ func TestOlderAmongNewer(t *testing.T) {
 		return a == b && b == c
 	})
 
-	// A record of a later version is not taken.
+	// A record of a later version is not accepted.
 	before := h.status("Bo").Records
 	late := newer.coop("Ana", "listing", "add", "--offer", "--title", "From the future", "--quiet")
 	h.until("the old ones tell their people to update", func() bool {
-		told := func(e api.Event) bool { return saidOf(e.What, "newer version") && saidOf(e.What, "install the latest version") }
+		told := func(e api.Event) bool {
+			return saidOf(e.What, "newer version") && saidOf(e.What, "install the latest version")
+		}
 		return slices.ContainsFunc(h.status("Bo").Events, told) && slices.ContainsFunc(h.status("Chi").Events, told)
 	})
 	if got := h.status("Bo").Records; got < before {
@@ -225,8 +224,8 @@ func TestOlderAmongNewer(t *testing.T) {
 	outdated(t, newer.program)
 }
 
-// outdated has another co-op decide on newer rules. Who lacks them cannot say yes; then reads, writes nothing, and says
-// so; and has lost nothing once they have updated.
+// outdated has another co-op adopt newer rules. An old program cannot vote for them, is read-only
+// afterwards and says so, and has lost nothing once it is updated.
 func outdated(t *testing.T, program string) {
 	h := onStreet(t)
 	newer := h
@@ -255,9 +254,8 @@ func outdated(t *testing.T, program string) {
 	newer.coop("Bo", "accept", paid)
 }
 
-// TestMesh: nodes of which each knows one neighbour only come to be connected each with
-// each, for addresses are passed on; so the co-op goes on when the one they all knew is
-// gone, also after a start. Who does not want to be passed on is found by nobody.
+// TestMesh checks that nodes that know one neighbour each become fully connected, so the co-op
+// survives the loss of that neighbour, also across restarts. An unlisted node is not found.
 func TestMesh(t *testing.T) {
 	t.Parallel()
 	h := onStreet(t)

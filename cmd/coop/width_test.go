@@ -8,8 +8,7 @@ import (
 	coop "coop/cmd/coop"
 )
 
-// TestListsFit: a list on a terminal fits 80 columns, whatever members wrote; ids stay whole,
-// for people type them.
+// TestListsFit checks that tables fit 80 columns whatever members wrote, and that IDs stay whole.
 func TestListsFit(t *testing.T) {
 	long := strings.Repeat("Über den Dächern ", 12)
 	for n := 1; n < 12; n++ {

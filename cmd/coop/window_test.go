@@ -22,7 +22,7 @@ import (
 	"time"
 )
 
-// seat is somebody who opened the window of the real program.
+// seat is a browser session with the web UI of the real program.
 type seat struct {
 	t       *testing.T
 	home    string
@@ -30,13 +30,13 @@ type seat struct {
 	browser http.Client
 }
 
-// opened runs `coop` as who never saw a terminal does, and returns the address that it shows.
+// opened runs "coop" without a command, and returns the address that it prints.
 func opened(t *testing.T, home string) *url.URL {
 	t.Helper()
 	return addressOf(t, exec.Command(program(t), "--home", home, "--listen", "127.0.0.1:0", "--no-mdns"))
 }
 
-// addressOf runs the program until the test ends, and returns the address that it shows.
+// addressOf runs the program until the test ends, and returns the address that it prints.
 func addressOf(t *testing.T, c *exec.Cmd) *url.URL {
 	t.Helper()
 	out, err := c.StdoutPipe()
@@ -60,21 +60,21 @@ func addressOf(t *testing.T, c *exec.Cmd) *url.URL {
 	return nil
 }
 
-// sitDown opens the window with a browser without JavaScript.
+// sitDown opens the web UI in a browser without JavaScript.
 func sitDown(t *testing.T, home string) *seat {
 	t.Helper()
 	return before(t, home, opened(t, home))
 }
 
-// before is somebody who opens an address.
+// before opens an address in a new browser session.
 func before(t *testing.T, home string, address *url.URL) *seat {
-	jar, _ := cookiejar.New(nil) // which never fails
+	jar, _ := cookiejar.New(nil) // never fails
 	s := &seat{t, home, "http://" + address.Host, http.Client{Jar: jar}}
 	s.get(address.RequestURI())
 	return s
 }
 
-// next opens the window to which a form leads, with the same browser.
+// next posts a form that leads to another web UI, and opens that in the same browser.
 func (s *seat) next(path string, fields url.Values) *seat {
 	s.t.Helper()
 	resp, err := s.browser.PostForm(s.at+path, fields)
@@ -115,7 +115,7 @@ func (s *seat) read(resp *http.Response, err error) string {
 	return string(b)
 }
 
-// awaits reloads a page until it says something, and returns it.
+// awaits reloads a page until it contains text, and returns it.
 func (s *seat) awaits(path, text string) string {
 	s.t.Helper()
 	for end := time.Now().Add(waitMax); ; time.Sleep(100 * time.Millisecond) {
@@ -129,8 +129,8 @@ func (s *seat) awaits(path, text string) string {
 	}
 }
 
-// TestFirstSteps: two people who never saw a terminal found a co-op and join it, each in a browser, and
-// compare the four words.
+// TestFirstSteps has two people create and join a co-op in their browsers, and compare the
+// verification code.
 func TestFirstSteps(t *testing.T) {
 	dir := shortDir(t)
 	ana := sitDown(t, filepath.Join(dir, "ana"))
@@ -165,7 +165,7 @@ func TestFirstSteps(t *testing.T) {
 	bo.awaits("/people", "Ana")
 }
 
-// TestRelayPage: the switch holds for the next start too.
+// TestRelayPage checks that the relay setting survives a restart.
 func TestRelayPage(t *testing.T) {
 	h := harm{t, shortDir(t), program(t)}
 	h.coop("a", "found", "--name", "Willow Street", "--as", "Ana")
@@ -185,7 +185,7 @@ func TestRelayPage(t *testing.T) {
 	ana.awaits("/sync", "Act as a relay")
 }
 
-// TestKeptInTheBrowser: somebody saves a backup in a browser, and puts it back in another.
+// TestKeptInTheBrowser saves a backup in one browser, and restores it in another.
 func TestKeptInTheBrowser(t *testing.T) {
 	dir := shortDir(t)
 	ana := sitDown(t, filepath.Join(dir, "ana"))
@@ -199,7 +199,7 @@ func TestKeptInTheBrowser(t *testing.T) {
 	restore := func(words, kept string) string {
 		var b bytes.Buffer
 		form := multipart.NewWriter(&b)
-		_ = form.WriteField("words", words) // to memory
+		_ = form.WriteField("words", words) // writing to memory cannot fail
 		file, _ := form.CreateFormFile("backup", "willow.backup")
 		_, _ = io.WriteString(file, kept)
 		form.Close()
@@ -221,7 +221,7 @@ func TestKeptInTheBrowser(t *testing.T) {
 	}
 }
 
-// beside returns how the program is run whose homes are beside each other in a folder.
+// beside returns a function that runs the program with dir as the user's data directory.
 func beside(t *testing.T, dir string) func(args ...string) *exec.Cmd {
 	return func(args ...string) *exec.Cmd {
 		c := exec.Command(program(t), args...)
@@ -230,7 +230,7 @@ func beside(t *testing.T, dir string) func(args ...string) *exec.Cmd {
 	}
 }
 
-// TestTwoPeople: two people use one computer, each with a co-op and a window, and one of them takes theirs off it.
+// TestTwoPeople has two people run a co-op each on one computer, and one remove theirs.
 func TestTwoPeople(t *testing.T) {
 	dir := shortDir(t)
 	coop := beside(t, dir)
@@ -278,7 +278,7 @@ func TestTwoPeople(t *testing.T) {
 	}
 }
 
-// TestOldProgram: who opens a home of a newer program is told in the browser what to do.
+// TestOldProgram checks that the browser explains a data folder from a newer version.
 func TestOldProgram(t *testing.T) {
 	home := filepath.Join(shortDir(t), "ana")
 	if out, err := exec.Command(program(t), "--home", home, "found", "--name", "X", "--as", "Ana").CombinedOutput(); err != nil {
@@ -298,7 +298,8 @@ func TestOldProgram(t *testing.T) {
 	}
 }
 
-// TestLink: an invite that is opened as a link waits for its person, also where somebody else has a co-op already.
+// TestLink checks that an invitation link opens the join page, even if the computer already has a
+// co-op.
 func TestLink(t *testing.T) {
 	dir := shortDir(t)
 	coop := beside(t, dir)
@@ -328,7 +329,8 @@ func TestLink(t *testing.T) {
 	}
 }
 
-// TestOtherWindow: a browser, with all its rules for forms and cookies, goes from one window to that of somebody else.
+// TestOtherWindow switches between two accounts in a real browser, with its rules for forms and
+// cookies.
 func TestOtherWindow(t *testing.T) {
 	dir := shortDir(t)
 	coop := beside(t, dir)
@@ -348,7 +350,8 @@ func TestOtherWindow(t *testing.T) {
 	s.sees("You’re all caught up, Ana")
 }
 
-// TestOpened: a node shows an address, which the desktop opens unless it is not to. Each address lets in one browser.
+// TestOpened checks that the address opens in the browser unless --no-browser is given, and works
+// once.
 func TestOpened(t *testing.T) {
 	dir := shortDir(t)
 	opened := filepath.Join(dir, "opened")
@@ -379,7 +382,7 @@ func TestOpened(t *testing.T) {
 	_ = quiet.Wait()
 	want := fmt.Sprintf("%s\n%s\n", addresses[2], addressOf(t, coop(up...)))
 	for end := time.Now().Add(waitMax); ; time.Sleep(20 * time.Millisecond) {
-		got, _ := os.ReadFile(opened) // none before the first is
+		got, _ := os.ReadFile(opened) // missing until the first address is opened
 		if string(got) == want {
 			return
 		}
