@@ -356,7 +356,7 @@ func (h harm) holds(home string, k *acked) {
 		h.t.Errorf("%s: problems %v, broken %v", home, s.Full.Problems, s.Broken)
 	}
 	for _, e := range s.Events {
-		if strings.Contains(e.What.Text, "slot") || strings.Contains(e.What.Text, "door") {
+		if strings.Contains(e.What.Code, "fork") || strings.HasPrefix(e.What.Code, "door/") {
 			h.t.Errorf("%s: %s", home, e.What.Text)
 		}
 	}

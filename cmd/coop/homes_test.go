@@ -173,7 +173,7 @@ func (h suffering) way(args ...string) string {
 func (h suffering) seen(what string) {
 	h.t.Helper()
 	out, errs, _ := h.try(h.home, "status")
-	if !strings.Contains(out+errs, what) || strings.Contains(out, "not admitted") {
+	if !strings.Contains(out+errs, what) || strings.Contains(out, "not joined yet") {
 		h.t.Errorf("coop status does not say %q: %s%s", what, out, errs)
 	}
 	if out, errs, _ := h.try(h.home, "doctor"); !strings.Contains(out+errs, what) {
