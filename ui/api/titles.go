@@ -92,7 +92,7 @@ func (v *View) isCommandLineTitle(p proposal.Proposal) bool {
 	case len(p.Effects) > 1:
 		return false
 	case last.Kind == proposal.EffectTellers:
-		return p.Title == "Who keeps the minutes"
+		return p.Title == "Choose tellers" || p.Title == "Who keeps the minutes"
 	case last.Kind == proposal.EffectArchive:
 		return p.Title == "Archive"
 	case last.Kind != proposal.EffectMembers:
