@@ -121,7 +121,8 @@ func openingFinalStatement(t *testing.T, ctx context.Context) {
 	street.Meet(ana, bo)
 	boID := bo.See().Me.ID.String()
 	leaveWillow(bo, ana)
-	for house, path := range map[*nodetest.House]string{bo: "/money/statement?who=", ana: "/money/statement?who=" + boID} {
+	for house, path := range map[*nodetest.House]string{bo: "/money/statement?who=",
+		ana: "/money/statement?who=" + boID} {
 		tab := openMoneyTab(t, ctx, house)
 		tab.open(path)
 		tab.shows("Final statement", "Bo (left) owes the co-op €34.40.", "Vegetable box")
@@ -193,7 +194,8 @@ func readingBalanceChart(t *testing.T, ctx context.Context) {
 	tab := openMoneyTab(t, ctx, ana)
 	run(t, ctx, chromedp.EmulateViewport(1280, 800))
 	tab.open("/money")
-	if bottom := evaluate[float64](t, ctx, `document.querySelector('.ledger tbody tr').getBoundingClientRect().bottom`); bottom > 800 {
+	bottom := evaluate[float64](t, ctx, `document.querySelector('.ledger tbody tr').getBoundingClientRect().bottom`)
+	if bottom > 800 {
 		t.Errorf("the first transaction ends below the fold, at %.0f px", bottom)
 	}
 	scale := evaluate[string](t, ctx, `[...document.querySelectorAll('.scale text')].map(e => e.textContent).join(' ')`)

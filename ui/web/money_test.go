@@ -45,7 +45,8 @@ func filled(t testing.TB, page, field string) string {
 func TestPay(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
-	bread := strings.TrimPrefix(path(b.post("/offers/new", "kind", "offer", "title", "Bread", "price", "3.30 euro/piece")), "/offers/")
+	bread := strings.TrimPrefix(path(b.post("/offers/new", "kind", "offer", "title", "Bread", "price",
+		"3.30 euro/piece")), "/offers/")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, a.get("/money"), "No transactions yet. Your credit limit is 50 h.")
 
@@ -56,7 +57,8 @@ func TestPay(t *testing.T) {
 			t.Errorf("the form does not have %s:\n%s", want, form)
 		}
 	}
-	look := a.post("/money/pay", "to", "Bo", "amount", "6,6", "unit", "euro", "for", bread, "note", "Two <b>loaves</b>", "do", "look")
+	look := a.post("/money/pay", "to", "Bo", "amount", "6,6", "unit", "euro", "for", bread, "note",
+		"Two <b>loaves</b>", "do", "look")
 	says(t, look, "You are about to send €6.60 to Bo.", "Bread", "Two <b>loaves</b>", "Your balance now€0.00",
 		"once paid −€6.60", "Bo has to accept the payment", "Send €6.60")
 	silent(t, look, "Check who should pay", "recently", "anyway")
@@ -82,7 +84,8 @@ func TestPay(t *testing.T) {
 	says(t, a.get("/money/euro"), "Payment to Bo", "−€6.60", "Last three months")
 	says(t, a.get("/money/euro?with=Bo"), "Payment to Bo", "Only payments to or from Bo.")
 	says(t, a.get("/money/euro?from=2020-01-01&to=2020-01-31"), "No transactions match", "Start date: 1 January 2020.")
-	says(t, b.post(path(paid), "do", "back", "amount", "0.6", "why", "It was 6"), "€0.60", "RecipientAna", "View original payment")
+	says(t, b.post(path(paid), "do", "back", "amount", "0.6", "why", "It was 6"), "€0.60", "RecipientAna",
+		"View original payment")
 	says(t, b.get(path(paid)), "Refunded €0.60")
 }
 
@@ -90,13 +93,16 @@ func TestPay(t *testing.T) {
 func TestPayTooMuch(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
-	page := a.posted("/money/pay", http.StatusConflict, "to", "Bo", "amount", "70", "unit", "hour", "note", "All of it", "do", "look")
+	page := a.posted("/money/pay", http.StatusConflict, "to", "Bo", "amount", "70", "unit", "hour", "note",
+		"All of it", "do", "look")
 	says(t, page, "70 h", "available")
 	if !strings.Contains(page, `value="All of it"`) || !strings.Contains(page, `value="70"`) {
 		t.Errorf("the input is gone:\n%s", page)
 	}
-	says(t, a.posted("/money/pay", http.StatusNotFound, "to", "Zoe", "amount", "1", "unit", "hour", "do", "look"), "Zoe")
-	says(t, a.posted("/money/pay", http.StatusBadRequest, "to", "Bo", "amount", "much", "unit", "hour", "do", "look"), "much")
+	says(t, a.posted("/money/pay", http.StatusNotFound, "to", "Zoe", "amount", "1", "unit", "hour", "do", "look"),
+		"Zoe")
+	says(t, a.posted("/money/pay", http.StatusBadRequest, "to", "Bo", "amount", "much", "unit", "hour", "do", "look"),
+		"much")
 }
 
 // TestStrangePrice checks that a price is filled in only if the co-op uses its currency.
@@ -143,7 +149,8 @@ func TestAsk(t *testing.T) {
 	ask := func(amount, shown string) string {
 		look := b.post("/money/ask", "to", "Ana", "amount", amount, "unit", "hour", "note", "Wheel", "do", "look")
 		says(t, look, "You are about to ask Ana to pay you "+shown, "Request "+shown)
-		page := b.post("/money/ask", "to", filled(t, look, "to"), "amount", amount, "unit", "hour", "note", "Wheel", "do", "sign")
+		page := b.post("/money/ask", "to", filled(t, look, "to"), "amount", amount, "unit", "hour", "note", "Wheel",
+			"do", "sign")
 		says(t, page, "You requested "+shown+" from Ana", "Not paid yet.")
 		nodetest.AwaitSame(ana, others[0])
 		return path(page)
@@ -167,7 +174,8 @@ func TestAsk(t *testing.T) {
 
 	third := ask("3.00", "3 h")
 	says(t, b.get("/money"), "Waiting for others", "You requested 3 h from Ana")
-	silent(t, b.post("/money", "do", "cancel", "id", strings.TrimPrefix(third, "/payments/")), "You requested 3 h from Ana")
+	silent(t, b.post("/money", "do", "cancel", "id", strings.TrimPrefix(third, "/payments/")),
+		"You requested 3 h from Ana")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, a.get(third), "Cancelled. No money was moved.")
 }
@@ -194,7 +202,8 @@ func TestAcceptedByItself(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	a, b := sit(t, ana), sit(t, others[0])
 	says(t, b.get("/money"), "Auto-accept is off.")
-	says(t, b.post("/money", "do", "always", "max", "5", "unit", "hour", "from", "Ana\nChi"), "Payments of up to 5 h from ")
+	says(t, b.post("/money", "do", "always", "max", "5", "unit", "hour", "from", "Ana\nChi"),
+		"Payments of up to 5 h from ")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, a.post("/money/pay", "to", "Bo", "amount", "5", "unit", "hour", "do", "look"), "accepted automatically")
 	paid := path(a.post("/money/pay", "to", "Bo", "amount", "5", "unit", "hour", "do", "sign"))
@@ -216,7 +225,8 @@ func TestStatementSheet(t *testing.T) {
 		t.Errorf("got the table\n%s", sheet)
 	}
 	a.post("/language", "language", "de", "back", "/")
-	if sheet = a.get("/money/statement?unit=hour&save=csv"); !strings.HasPrefix(sheet, "\ufeffday;") || !strings.Contains(sheet, ";-2,00;-2,00;") {
+	if sheet = a.get("/money/statement?unit=hour&save=csv"); !strings.HasPrefix(sheet, "\ufeffday;") ||
+		!strings.Contains(sheet, ";-2,00;-2,00;") {
 		t.Errorf("a German spreadsheet cannot read\n%s", sheet)
 	}
 	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Unit: "euro", Note: "x,=1+1,"})
@@ -235,7 +245,8 @@ func TestStatementSheet(t *testing.T) {
 	c := exec.Command(hledger, "-f", file, "balance", "-O", "csv")
 	c.Env = append(os.Environ(), "LC_ALL=C.UTF-8")
 	out, err := c.CombinedOutput()
-	if err != nil || !strings.Contains(string(out), `"members:Ana","-2.00 hour"`) || !strings.Contains(string(out), `"members:treasury","2.00 hour"`) {
+	if err != nil || !strings.Contains(string(out), `"members:Ana","-2.00 hour"`) ||
+		!strings.Contains(string(out), `"members:treasury","2.00 hour"`) {
 		t.Errorf("hledger: %v\n%s", err, out)
 	}
 }
@@ -245,7 +256,8 @@ func TestLongStatement(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a := sit(t, ana)
 	for n := range 130 {
-		ana.Does(wish.Pay{Who: "treasury", Amount: "0.25", Note: fmt.Sprintf("Number %d. %s", n+1, strings.Repeat("Soup. ", 10))})
+		ana.Does(wish.Pay{Who: "treasury", Amount: "0.25",
+			Note: fmt.Sprintf("Number %d. %s", n+1, strings.Repeat("Soup. ", 10))})
 	}
 	first := a.get("/money/statement")
 	says(t, first, "Opening balance", "Number 120.", "only some of")
@@ -257,7 +269,8 @@ func TestLongStatement(t *testing.T) {
 	last := a.get(html.UnescapeString(next[1]))
 	says(t, last, "Number 121.", "Number 130.", "−32 h 30 min", "closing balance", "only some of")
 	silent(t, last, "Number 120.", "Opening balance", "Later payments")
-	says(t, a.get("/money/statement?all=1"), "Opening balance", "Number 1.", "Number 130.", "closing balance", "130 payments in this period.")
+	says(t, a.get("/money/statement?all=1"), "Opening balance", "Number 1.", "Number 130.", "closing balance",
+		"130 payments in this period.")
 }
 
 // TestTreasury pays an instalment of an approved expense, with a warning that the treasury goes below zero.
@@ -278,7 +291,8 @@ func TestTreasury(t *testing.T) {
 	fields := []string{"do", "sign", "of", link[1], "line", "0", "amount", "3.00"}
 	doubt := a.posted("/treasury/pay?of="+link[1]+"&line=0", http.StatusConflict, fields...)
 	says(t, doubt, "the co-op owes the shortfall", "Pay from the treasury anyway")
-	says(t, a.post("/treasury/pay", append(fields, "overdraw", filled(t, doubt, "overdraw"))...), "from treasury to Bo", "€3.00", "Approved expensemill")
+	says(t, a.post("/treasury/pay", append(fields, "overdraw", filled(t, doubt, "overdraw"))...),
+		"from treasury to Bo", "€3.00", "Approved expensemill")
 	nodetest.AwaitSame(ana, others[0])
 	says(t, b.get("/treasury?unit=euro"), "−€3.00", "instalment 2 of 2", "Payment to Bo", "Approved expense: mill")
 	id := regexp.MustCompile(`/money/statement\?who=(\w+)`).FindStringSubmatch(a.get("/treasury"))[1]
@@ -291,7 +305,8 @@ func TestTreasury(t *testing.T) {
 	}
 	again := a.posted("/treasury/pay?of="+link[1]+"&line=0", http.StatusConflict, append(fields, "overdraw", "1")...)
 	says(t, again, "The previous instalment was paid recently.")
-	says(t, a.post("/money/pay", "to", "treasury", "amount", "1", "unit", "hour", "do", "look"), "1 h to treasury", "accepted automatically")
+	says(t, a.post("/money/pay", "to", "treasury", "amount", "1", "unit", "hour", "do", "look"), "1 h to treasury",
+		"accepted automatically")
 	if books := a.get("/treasury?save=books"); len(books) < 1000 {
 		t.Errorf("the books have %d bytes", len(books))
 	}
@@ -302,7 +317,8 @@ func TestMoneyOfAnything(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	ana.Anything(2, 1500)
 	a := sit(t, ana)
-	pages := []string{"/money", "/money/euro", "/money/pay", "/money/ask", "/money/unpaid", "/treasury", "/treasury?unit=euro",
+	pages := []string{"/money", "/money/euro", "/money/pay", "/money/ask", "/money/unpaid", "/treasury",
+		"/treasury?unit=euro",
 		"/money/statement?from=1970-01-02&to=2100-01-01", "/money/statement?who=treasury&from=1970-01-02&save=journal"}
 	for id := range ana.See().State.Ledger.Payments.All() {
 		pages = append(pages, "/payments/"+id.String())
@@ -322,7 +338,8 @@ func TestMoneyLive(t *testing.T) {
 	a := sit(t, ana)
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()), chromedp.Navigate(a.at+"/money"))
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "2", Note: "Wheel trued"})
-	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "Wheel trued")]`), chromedp.Click(chromedp.CSS(`button[value="accept"]`)),
+	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "Wheel trued")]`),
+		chromedp.Click(chromedp.CSS(`button[value="accept"]`)),
 		chromedp.WaitVisible(`//td//*[contains(text(), "Wheel trued")]`), chromedp.Navigate(a.at+"/money?with=Bo"))
 	for _, h := range []*nodetest.House{others[1], others[0]} {
 		ask := ana.Does(wish.Request{Who: h.Name, Amount: "1", Note: "Soup for " + h.Name})
@@ -331,7 +348,8 @@ func TestMoneyLive(t *testing.T) {
 		nodetest.AwaitSame(ana, others[0], others[1])
 	}
 	run(t, ctx, chromedp.WaitVisible(`//td//*[contains(text(), "Soup for Bo")]`))
-	if found, err := chromedp.Run(ctx, chromedp.OuterHTML(chromedp.CSS("#account"))); err != nil || strings.Contains(found, "Soup for Chi") {
+	if found, err := chromedp.Run(ctx, chromedp.OuterHTML(chromedp.CSS("#account"))); err != nil ||
+		strings.Contains(found, "Soup for Chi") {
 		t.Errorf("the search for Bo shows payments with Chi: %v\n%s", err, found)
 	}
 }
@@ -354,8 +372,10 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		by     int
 		amount string
 		note   string
-	}{{1, "3.25", "Saddle and two bells"}, {0, "2", "Soup for the market day"}, {2, "4.25", "New brake cables, both bikes"},
-		{0, "11", "Pruning the plum, and carting it off"}, {3, "4.5", "Repair stand, one weekend"}, {1, "3", "Three evenings of bookkeeping"}} {
+	}{{1, "3.25", "Saddle and two bells"}, {0, "2", "Soup for the market day"},
+		{2, "4.25", "New brake cables, both bikes"},
+		{0, "11", "Pruning the plum, and carting it off"}, {3, "4.5", "Repair stand, one weekend"}, {1, "3",
+			"Three evenings of bookkeeping"}} {
 		for _, h := range all {
 			h.Sleep(11 * 24 * time.Hour)
 		}
@@ -367,10 +387,13 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		received = all[p.by].Does(wish.Pay{Who: to, Amount: p.amount, Unit: "hour", Note: p.note}).String()
 		nodetest.AwaitSame(all...)
 	}
-	others[0].Does(wish.Pay{Who: "Ana", Amount: "7.5", Unit: "hour", Note: "Wheel trued. The stand is back on your landing."})
-	ask := others[1].Does(wish.Request{Who: "Ana", Amount: "6.60", Unit: "euro", Note: "Two sunflower loaves, picked up by your son"})
+	others[0].Does(wish.Pay{Who: "Ana", Amount: "7.5", Unit: "hour",
+		Note: "Wheel trued. The stand is back on your landing."})
+	ask := others[1].Does(wish.Request{Who: "Ana", Amount: "6.60", Unit: "euro",
+		Note: "Two sunflower loaves, picked up by your son"})
 	ana.Does(wish.Pay{Who: "Chiara Ferrò", Amount: "3", Unit: "euro", Note: "Flour"})
-	need := others[0].Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"), Title: new("Carry flour upstairs")}})
+	need := others[0].Does(wish.AddListing{Listing: wish.Listing{Kind: new("need"),
+		Title: new("Carry flour upstairs")}})
 	nodetest.AwaitSame(all...)
 	ana.Does(wish.Pay{Who: "Bo Lindqvist", Amount: "1.30", Unit: "hour", Note: "Flour"})
 	declined := ana.Does(wish.Request{Who: "Chiara Ferrò", Amount: "1", Note: "Honey"}).String()
@@ -381,11 +404,14 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	ana.Does(wish.Pay{Who: "Fatou Ndiaye", Amount: "3", Unit: "hour", Note: "Sewing the awning for the market stall"})
 	part := regexp.MustCompile(`/treasury/pay\?of=\w+&amp;line=\d`).FindString(a.get("/treasury?unit=euro"))
 	looks(t, ctx, a, map[string]string{
-		"money": "/money", "pay": "/money/pay?to=Bo+Lindqvist&amount=6.60", "ask": "/money/ask", "request": "/payments/" + ask.String(),
+		"money": "/money", "pay": "/money/pay?to=Bo+Lindqvist&amount=6.60", "ask": "/money/ask",
+		"request":   "/payments/" + ask.String(),
 		"statement": "/money/statement", "treasury": "/treasury?unit=euro",
-		"pay-look": "/money/pay with to=treasury&amount=6.60&unit=hour&do=look", "pay-refused": "/money/pay with to=Bo+Lindqvist&amount=999&unit=hour&do=look",
-		"declined": "/money/unpaid", "declined-payment": "/payments/" + declined, "statement-empty": "/money/statement?from=2020-01-01&to=2020-01-31",
-		"statement-part": "/money/statement?after=1", "statement-paper": "/money/statement?all=1",
+		"pay-look":    "/money/pay with to=treasury&amount=6.60&unit=hour&do=look",
+		"pay-refused": "/money/pay with to=Bo+Lindqvist&amount=999&unit=hour&do=look",
+		"declined":    "/money/unpaid", "declined-payment": "/payments/" + declined,
+		"statement-empty": "/money/statement?from=2020-01-01&to=2020-01-31",
+		"statement-part":  "/money/statement?after=1", "statement-paper": "/money/statement?all=1",
 		"pay-warnings": "/money/pay with to=Bo+Lindqvist&amount=1.30&unit=hour&do=look&for=" + need.String(),
 		"pay-reversed": "/money/pay?to=Bo+Lindqvist&for=" + need.String(),
 		"ask-look":     "/money/ask with to=Bo+Lindqvist&amount=90+min&unit=hour&do=look&for=" + need.String(),
@@ -440,10 +466,12 @@ func TestPaymentHeadlines(t *testing.T) {
 	for id, want := range map[string][3]string{ // as Ana, Bo and Chi see it
 		open: {"Bo sent you €1.00, awaiting acceptance", "€1.00 sent to Ana, awaiting acceptance",
 			"€1.00 sent from Bo to Ana, awaiting acceptance"},
-		accepted:  {"Bo paid you €2.00", "You paid Ana €2.00", "Paid: €2.00 from Bo to Ana"},
-		declined:  {"Declined: €3.00 from Bo to Ana", "Declined: €3.00 from Bo to Ana", "Declined: €3.00 from Bo to Ana"},
-		cancelled: {"Cancelled: €4.00 from Bo to Ana", "Cancelled: €4.00 from Bo to Ana", "Cancelled: €4.00 from Bo to Ana"},
-		request:   {"Bo requested €5.00 from you", "You requested €5.00 from Ana", "Bo requested €5.00 from Ana"},
+		accepted: {"Bo paid you €2.00", "You paid Ana €2.00", "Paid: €2.00 from Bo to Ana"},
+		declined: {"Declined: €3.00 from Bo to Ana", "Declined: €3.00 from Bo to Ana",
+			"Declined: €3.00 from Bo to Ana"},
+		cancelled: {"Cancelled: €4.00 from Bo to Ana", "Cancelled: €4.00 from Bo to Ana",
+			"Cancelled: €4.00 from Bo to Ana"},
+		request: {"Bo requested €5.00 from you", "You requested €5.00 from Ana", "Bo requested €5.00 from Ana"},
 	} {
 		for i, reader := range []*person{a, b, c} {
 			says(t, reader.get("/payments/"+id), want[i])
