@@ -62,7 +62,7 @@ func (m moneyTab) shows(want ...string) {
 	}
 }
 
-func TestMoneyInBrowser(t *testing.T) {
+func TestSweepMoneyInBrowser(t *testing.T) {
 	ctx := chromium(t)
 	for _, test := range []struct {
 		name string
@@ -121,15 +121,18 @@ func openingFinalStatement(t *testing.T, ctx context.Context) {
 	street.Meet(ana, bo)
 	boID := bo.See().Me.ID.String()
 	leaveWillow(bo, ana)
-	for house, path := range map[*nodetest.House]string{bo: "/money/statement?who=",
-		ana: "/money/statement?who=" + boID} {
-		tab := openMoneyTab(t, ctx, house)
-		tab.open(path)
-		tab.shows("Final statement", "Bo (left) owes the co-op €34.40.", "Vegetable box")
-		if file := tab.get(path + "&save=csv"); !strings.Contains(file, "-34.40") {
-			t.Errorf("the download lacks the payment:\n%s", file)
-		}
+	tab := openMoneyTab(t, ctx, bo)
+	tab.open("/")
+	tab.shows("You owe the co-op €34.40.")
+	tab.press(`//a[contains(., "View final statement")]`)
+	statement := []string{"Final statement", "Bo (left) owes the co-op €34.40.", "Vegetable box"}
+	tab.shows(statement...)
+	if file := tab.get("/money/statement?save=csv"); !strings.Contains(file, "-34.40") {
+		t.Errorf("the download lacks the payment:\n%s", file)
 	}
+	tab = openMoneyTab(t, ctx, ana)
+	tab.open("/money/statement?who=" + boID)
+	tab.shows(statement...)
 }
 
 func payingApprovedExpense(t *testing.T, ctx context.Context) {

@@ -481,6 +481,8 @@ func TestPaymentHeadlines(t *testing.T) {
 	unconfirmed := b.post("/money/pay", "to", "treasury", "amount", "1", "unit", "euro", "do", "sign")
 	says(t, unconfirmed, "€1.00 sent to treasury, awaiting confirmation", "Pending until confirmed by Ana")
 	silent(t, unconfirmed, "You paid")
+	says(t, b.post("/money/pay", "to", "Chi", "amount", "0.5", "unit", "euro", "do", "look"),
+		"Your balance now−€2.00 −€3.00 once pending", "Your pending payments−€1.00", "once paid −€4.50")
 }
 
 // TestPayDirection checks the warning for each kind of listing, owner and direction, on the form and on the review.

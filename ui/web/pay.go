@@ -162,6 +162,9 @@ func previewPayment(v *api.View, q api.PreviewQ) (*api.PreviewA, error) {
 // Doubtful reports whether the review warns that the payment may be a mistake.
 func (d payPage) Doubtful() bool { return d.Reversed != nil || d.Preview.Duplicate != nil }
 
+// TreasuryName returns what to type for the treasury in the page's language.
+func (d payPage) TreasuryName() string { return d.People[len(d.People)-1] }
+
 // SendURL returns the address of the form for a payment with the same party, subject and currency.
 func (d payPage) SendURL() string { return d.formURL(sendPaymentPath, d.To) }
 
