@@ -49,7 +49,7 @@ func (*Server) taken(clause, nouns string, units []string) error {
 	return api.CheckUnitNouns(clause, nouns, units)
 }
 
-// quorum is how many of a hundred must take part in a poll.
+// quorum returns the minimum turnout of polls, in percent.
 func quorum(v *api.View) string {
 	all, _ := api.BylawsR.Answer(v, api.Nothing{})
 	for _, c := range all.Clauses {
@@ -60,9 +60,9 @@ func quorum(v *api.View) string {
 	return ""
 }
 
-// clause says what a clause of the bylaws is about.
+// clause returns the label of a clause of the bylaws.
 func (v voice) clause(name string) template.HTML {
-	name, unit, _ := strings.Cut(name, "/") // else the value says of which unit it is
+	name, unit, _ := strings.Cut(name, "/") // the labels of limits omit the unit, which their values show
 	switch name {
 	case "unit-nouns":
 		return v.say("Name for {0}", v.language.Units(unit))
@@ -92,7 +92,7 @@ func (v voice) clause(name string) template.HTML {
 	return isolated(name)
 }
 
-// worth is the number of a clause with what it counts.
+// worth formats the value of a clause with its unit.
 func (v voice) worth(name, value string) template.HTML {
 	_, unit, perUnit := strings.Cut(name, "/")
 	switch {
@@ -112,7 +112,7 @@ func (v voice) worth(name, value string) template.HTML {
 	return v.quote(value)
 }
 
-// office is what somebody is who holds an office.
+// office returns the name of a role.
 func (v voice) office(name string) template.HTML {
 	switch name {
 	case "treasurer":

@@ -11,35 +11,35 @@ import (
 	"coop/ui/words"
 )
 
-// decisionsD is a page of what is decided, or was.
-type decisionsD struct {
-	Which   string         // status that was asked for; "": all in short
-	Missing []api.Proposal // open, and waiting for this person's vote
-	Open    []api.Proposal // the others
+// decisionsPage lists proposals and drafts.
+type decisionsPage struct {
+	Which   string         // the status to show, or empty for the overview
+	Missing []api.Proposal // open proposals that wait for the user's vote
+	Open    []api.Proposal // the other open proposals
 	Past    []api.Proposal
 	Drafts  []api.Draft
-	More    string // the address of the next page; "": this is the last
+	More    string // the address of the next page, if there is one
 	Quorum  string
 }
 
 const (
-	decisionsPage = 40 // of one state on a page
-	pastMost      = 8  // decisions of the last time, beside what is open
+	proposalsPerPage   = 40 // proposals on a page for one status
+	maxRecentDecisions = 8  // decided proposals in the overview
 )
 
 func decisions(v *api.View, r *visit) (shown, error) {
 	q := r.URL.Query()
-	d := decisionsD{Which: q.Get("which"), Quorum: quorum(v)}
+	d := decisionsPage{Which: q.Get("which"), Quorum: quorum(v)}
 	out := shown{file: "decisions", title: "Decisions", live: "decisions heard"}
 	var err error
 	if d.Which == "" {
-		err = d.short(v)
+		err = d.fillOverview(v)
 		out.data = d
 		return out, err
 	}
 	page, err := api.ProposalsR.Answer(v, api.ProposalsQ{Status: d.Which, About: q.Get("about"),
-		Page: api.Page{After: q.Get("after"), Limit: decisionsPage}})
-	if d.put(page.Proposals); page.Next != "" {
+		Page: api.Page{After: q.Get("after"), Limit: proposalsPerPage}})
+	if d.addProposals(page.Proposals); page.Next != "" {
 		q.Set("after", page.Next)
 		d.More = "/decisions?" + q.Encode()
 	}
@@ -48,32 +48,32 @@ func decisions(v *api.View, r *visit) (shown, error) {
 }
 
 // Statuses returns the statuses that have a tab.
-func (decisionsD) Statuses() []string { return []string{"open", "passed", "rejected", "withdrawn"} }
+func (decisionsPage) Statuses() []string { return []string{"open", "passed", "rejected", "withdrawn"} }
 
-// short fills the page that has something of everything.
-func (d *decisionsD) short(v *api.View) error {
+// fillOverview loads the open proposals, the latest decisions and the drafts.
+func (d *decisionsPage) fillOverview(v *api.View) error {
 	for _, ask := range []api.ProposalsQ{
-		{Status: "open", Page: api.Page{Limit: decisionsPage}},
-		{Status: "passed", Page: api.Page{Limit: pastMost}},
-		{Status: "rejected", Page: api.Page{Limit: pastMost}},
+		{Status: "open", Page: api.Page{Limit: proposalsPerPage}},
+		{Status: "passed", Page: api.Page{Limit: maxRecentDecisions}},
+		{Status: "rejected", Page: api.Page{Limit: maxRecentDecisions}},
 	} {
 		all, err := api.ProposalsR.Answer(v, ask)
 		if err != nil {
 			return err
 		}
-		if d.put(all.Proposals); ask.Status == "open" && all.Next != "" {
+		if d.addProposals(all.Proposals); ask.Status == "open" && all.Next != "" {
 			d.More = "/decisions?which=open&after=" + all.Next
 		}
 	}
 	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
-	d.Past = d.Past[:min(len(d.Past), pastMost)]
+	d.Past = d.Past[:min(len(d.Past), maxRecentDecisions)]
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
 	d.Drafts = drafts.Drafts
 	return err
 }
 
-// put sorts proposals into the parts of the page.
-func (d *decisionsD) put(all []api.Proposal) {
+// addProposals distributes proposals among the sections of the page.
+func (d *decisionsPage) addProposals(all []api.Proposal) {
 	for _, p := range all {
 		switch {
 		case p.Status != "open":
@@ -93,13 +93,13 @@ func decidedAt(p api.Proposal) time.Time {
 	return *p.Decided
 }
 
-// decisionD is one proposal, with its votes as people look for them.
-type decisionD struct {
+// decisionPage shows one proposal, with its votes grouped by option.
+type decisionPage struct {
 	api.Proposal
-	Sides  []side
+	Sides  []optionVotes
 	Late   []api.Vote
-	Former []api.Vote // that their authors replaced
-	Since  []excerpt  // what was written into the text since it was opened
+	Former []api.Vote // votes that were later changed
+	Since  []excerpt  // edits to the draft since the vote started
 	Known  api.RecordA
 	Quorum string
 }
@@ -108,19 +108,19 @@ type decisionD struct {
 const maxLeadRunes, maxLeadLines = 240, 4
 
 // HasLongText reports whether the text is shown below the ballot.
-func (d decisionD) HasLongText() bool {
+func (d decisionPage) HasLongText() bool {
 	return utf8.RuneCountInString(d.Text) > maxLeadRunes || strings.Count(d.Text, "\n") >= maxLeadLines
 }
 
-// side is who voted alike.
-type side struct {
+// optionVotes holds the counted votes for one option.
+type optionVotes struct {
 	Option string
-	Votes  []api.Vote // with a reason, or not final yet
+	Votes  []api.Vote // votes that have a reason or are pending
 	Quiet  []api.Vote // the others
 }
 
-// Len is how many they are.
-func (s side) Len() int { return len(s.Votes) + len(s.Quiet) }
+// Len returns the number of votes.
+func (s optionVotes) Len() int { return len(s.Votes) + len(s.Quiet) }
 
 func decision(v *api.View, r *visit) (shown, error) {
 	id := api.IDQ{ID: r.PathValue("id")}
@@ -128,8 +128,8 @@ func decision(v *api.View, r *visit) (shown, error) {
 	if err != nil {
 		return shown{}, err
 	}
-	d := decisionD{Proposal: p, Quorum: quorum(v)}
-	d.sort()
+	d := decisionPage{Proposal: p, Quorum: quorum(v)}
+	d.groupVotes()
 	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
 		d.Since = compareTexts(p.Text, now.Text)
 	}
@@ -138,16 +138,16 @@ func decision(v *api.View, r *visit) (shown, error) {
 		live: "state effects tally ended votes comments known"}, err
 }
 
-// sort puts votes that are alike together, by name, and apart what does not count.
-func (d *decisionD) sort() {
+// groupVotes groups the votes by option, sorted by name, and sets aside those that do not count.
+func (d *decisionPage) groupVotes() {
 	byName := words.Order()
 	slices.SortStableFunc(d.Votes, func(a, b api.Vote) int { return byName(a.Member.Name, b.Member.Name) })
 	slices.SortStableFunc(d.Silent, func(a, b api.Who) int { return byName(a.Name, b.Name) })
 	for _, o := range d.Result.Options {
-		d.Sides = append(d.Sides, side{Option: o.Name})
+		d.Sides = append(d.Sides, optionVotes{Option: o.Name})
 	}
 	for _, vote := range d.Votes {
-		at := &d.Sides[slices.IndexFunc(d.Sides, func(s side) bool { return s.Option == vote.Option })]
+		at := &d.Sides[slices.IndexFunc(d.Sides, func(s optionVotes) bool { return s.Option == vote.Option })]
 		switch {
 		case vote.Late:
 			d.Late = append(d.Late, vote)
@@ -177,7 +177,7 @@ func closeDecision(v *visit) (string, error) {
 	return "", err
 }
 
-// proof is a file with which anybody can count a decision again.
+// proof downloads the audit file with which anyone can recount a decision.
 func proof(v *api.View, r *visit) (shown, error) {
 	p, err := api.ProposalR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	if err != nil {
@@ -187,5 +187,5 @@ func proof(v *api.View, r *visit) (shown, error) {
 	return shown{save: &saved{"decision-" + p.ID.Short() + ".evidence", e.Evidence}}, err
 }
 
-// rule says what a proposal takes to pass.
+// rule describes the votes that a proposal needs to pass.
 func (voice) rule(r api.Result) string { return r.Summary.Text }

@@ -10,7 +10,7 @@ import (
 	"coop/node/wish"
 )
 
-// decisionPages looks at the pages of what is decided.
+// decisionPages visits the pages of proposals, drafts, bylaws and records.
 func decisionPages(t *testing.T, ctx context.Context) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza", "Emre", "Fatou", "Grzegorz")
 	all := append(others, ana)

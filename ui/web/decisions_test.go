@@ -14,8 +14,7 @@ import (
 	"coop/ui/api"
 )
 
-// TestDecision: a member proposes to spend money, looks at it, opens it, and the others see it, talk and
-// vote; then it has passed on every computer.
+// TestDecision follows a budget proposal from its preview through comments and votes until it has passed everywhere.
 func TestDecision(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, b, c := sit(t, ana), sit(t, others[0]), sit(t, others[1])
@@ -54,7 +53,7 @@ func TestDecision(t *testing.T) {
 	}
 }
 
-// TestEachChange: every change that can be chosen has a form which leads to a proposal that says it.
+// TestEachChange checks that each effect's form leads to a proposal that describes the effect.
 func TestEachChange(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a := sit(t, ana)
@@ -87,8 +86,7 @@ func TestEachChange(t *testing.T) {
 	}
 }
 
-// TestNobodyDecidesYet: who is alone is told how to begin, and somebody who is no member why they cannot
-// vote.
+// TestNobodyDecidesYet checks the empty lists, and that guests are told why they cannot vote.
 func TestNobodyDecidesYet(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -107,7 +105,7 @@ func TestNobodyDecidesYet(t *testing.T) {
 	says(t, b.get("/decisions?which=withdrawn"), "Bo with us")
 }
 
-// TestEndedEarly: a page says why a decision did not wait for its time to be over.
+// TestEndedEarly checks the explanations for a vote that ended before its deadline.
 func TestEndedEarly(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	all := append(others, ana)
@@ -131,7 +129,7 @@ func TestEndedEarly(t *testing.T) {
 	says(t, vote(bell, "no", others[1]), "Not passed", "ended early because everyone had voted.")
 }
 
-// TestPencilVote: a vote that those who keep the minutes have not seen is said to be not final.
+// TestPencilVote checks that an unconfirmed vote is shown as pending.
 func TestPencilVote(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	id := ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String()
@@ -148,7 +146,7 @@ func TestPencilVote(t *testing.T) {
 	says(t, b.get("/decisions"), "Deadline passed")
 }
 
-// TestRefusedProposal: what cannot be proposed is refused before it is opened, with all that was typed.
+// TestRefusedProposal checks that an invalid proposal is refused at the preview, and that the form keeps its values.
 func TestRefusedProposal(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
@@ -161,7 +159,7 @@ func TestRefusedProposal(t *testing.T) {
 		"for", "", "title", "Tea", "do", "look"), "a required field is empty")
 }
 
-// TestStopPaying: a budget line can be ended, by a choice of what is promised.
+// TestStopPaying checks that a budget can be chosen and ended.
 func TestStopPaying(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo")
 	a := sit(t, ana)
@@ -174,7 +172,7 @@ func TestStopPaying(t *testing.T) {
 		"Payments to Bo from the budget Let us end.")
 }
 
-// TestWhoKeepsTheMinutes: people are chosen by their computers.
+// TestWhoKeepsTheMinutes checks the form that chooses tellers.
 func TestWhoKeepsTheMinutes(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo", "Chiara")
 	a := sit(t, ana)
@@ -184,14 +182,14 @@ func TestWhoKeepsTheMinutes(t *testing.T) {
 	for _, seat := range strings.Split(page, `name="seat" value="`)[1:] {
 		value, rest, _ := strings.Cut(seat, `"`)
 		fields = append(fields, "seat", value)
-		if !strings.HasPrefix(rest, " checked") { // as the advice says, which leads here
+		if !strings.HasPrefix(rest, " checked") { // the recommended tellers are preselected
 			t.Errorf("not chosen: %q", rest[:20])
 		}
 	}
 	says(t, a.post(form, fields...), "Ana, Bo and Chiara become the tellers", "two thirds of all members")
 }
 
-// TestNewKeys: the card at the door leads to a proposal for whom it is about, with the words to compare.
+// TestNewKeys checks that a recovery request leads to a proposal that shows its verification code.
 func TestNewKeys(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a := sit(t, ana)
@@ -214,7 +212,7 @@ func TestNewKeys(t *testing.T) {
 	says(t, a.post(form, "card", card, "title", "New keys for Bo", "do", "open"), "Bo regains access", words)
 }
 
-// TestNewKeysOfWhoKeepsTheMinutes: others take the seat in the same decision.
+// TestNewKeysOfWhoKeepsTheMinutes checks that recovering a teller names replacements in the same proposal.
 func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
 	a := sit(t, ana)
@@ -236,7 +234,7 @@ func TestNewKeysOfWhoKeepsTheMinutes(t *testing.T) {
 	says(t, a.post(form, fields...), "Ana, Chiara and Dilnoza become the tellers", "Bo regains access", "two thirds")
 }
 
-// TestDraft: two people write in a text at the same time, and both find all of it.
+// TestDraft checks that concurrent edits to a draft are merged, and that a draft can be proposed.
 func TestDraft(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -271,7 +269,7 @@ func TestDraft(t *testing.T) {
 	says(t, b.get(path(page)), "The draft was edited after the vote started", "Sweep.")
 }
 
-// retitle gives a draft another title, as the program of its owner can.
+// retitle changes a draft's title, which the rules allow although no page does it.
 type retitle struct {
 	draft record.ID
 	title string
@@ -282,7 +280,7 @@ func (w retitle) Statements(*wish.Author) ([]wish.Statement, error) {
 	return []wish.Statement{{Kind: document.KindEditText, Body: e.Encode()}}, nil
 }
 
-// TestRetitled: nobody opens a proposal under a title that they did not see.
+// TestRetitled checks that nobody opens a proposal under a title that they did not see.
 func TestRetitled(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], sit(t, ana)
@@ -306,7 +304,7 @@ func hidden(page, name string) string {
 	return value
 }
 
-// TestWrittenApart: where two people changed the same words, the page names both, and nobody votes on it so.
+// TestWrittenApart checks that conflicting edits are shown with their authors and block a vote.
 func TestWrittenApart(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -325,7 +323,7 @@ func TestWrittenApart(t *testing.T) {
 	}
 }
 
-// TestBylaws: each clause says what set it, and leads to the form that changes it.
+// TestBylaws checks that each clause shows its origin and links to the form that changes it.
 func TestBylaws(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -336,8 +334,8 @@ func TestBylaws(t *testing.T) {
 	says(t, b.get("/bylaws"), "40% of members Set by Let us")
 }
 
-// TestAmountsOfProposals: the forms of proposals read an amount as that of a payment does, and no part of one field
-// lands in another.
+// TestAmountsOfProposals checks that proposal forms parse amounts as payments do, and that no input spills into
+// another field.
 func TestAmountsOfProposals(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
 	a := sit(t, ana)
@@ -358,7 +356,7 @@ func TestAmountsOfProposals(t *testing.T) {
 	says(t, look("budget", http.StatusBadRequest, "amount", "1.250"), "1250 oder 1,250", "1,25, wenn")
 }
 
-// TestLongDraft: a long text of wide characters can be saved, and a form that cannot be read leaves no empty one.
+// TestLongDraft checks that a long multibyte text can be saved, and that an unreadable form keeps its base version.
 func TestLongDraft(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	a, at := sit(t, ana), "/drafts/"+ana.Does(wish.DraftProposal{Title: "Rules", Text: "Sweep."}).String()

@@ -10,16 +10,16 @@ import (
 	"coop/ui/api"
 )
 
-// draftD is a text that all write along.
-type draftD struct {
+// draftPage shows and edits a draft.
+type draftPage struct {
 	api.Draft
-	Typed, Base string     // what stands in the field, and the version it was made from
-	Meanwhile   []excerpt  // what others wrote while this person typed
-	Versions    []revision // a few, the latest first
+	Typed, Base string     // the text in the editor, and the version that it edits
+	Meanwhile   []excerpt  // concurrent edits that were merged on saving
+	Versions    []revision // the latest edits, newest first
 }
 
-// versionsBeside is how many versions stand beside a text. All have a page.
-const versionsBeside = 5
+// maxRecentEdits is the number of edits on a draft's own page.
+const maxRecentEdits = 5
 
 func draft(v *api.View, r *visit) (shown, error) {
 	id := r.PathValue("id")
@@ -27,15 +27,15 @@ func draft(v *api.View, r *visit) (shown, error) {
 	if err != nil {
 		return shown{}, err
 	}
-	d := draftD{Draft: now, Typed: now.Text, Base: ids(now.Version)}
+	d := draftPage{Draft: now, Typed: now.Text, Base: ids(now.Version)}
 	switch typed := r.typed("text"); {
-	case !r.PostForm.Has("text"): // no form, or one that could not be read
-	case r.err != nil: // nothing is saved, and nothing typed is lost
+	case !r.PostForm.Has("text"): // no form was submitted, or it was unreadable
+	case r.err != nil: // saving failed, so keep what was typed
 		d.Typed, d.Base = typed, r.PostFormValue("base")
 	default:
 		d.Meanwhile = compareTexts(typed, now.Text)
 	}
-	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: id, Newest: true, Page: api.Page{Limit: versionsBeside}})
+	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: id, Newest: true, Page: api.Page{Limit: maxRecentEdits}})
 	d.Versions = revisions(v, versioned{ID: now.ID, Page: "/drafts/" + now.ID.String()}, edits.Edits, "")
 	return shown{file: "draft", title: "{0}", of: now.Title, data: d, live: "head apart now history"}, err
 }
@@ -49,8 +49,7 @@ func addDraft(v *visit) (string, error) {
 	return "/drafts/" + made.ID.String(), err
 }
 
-// saveDraft writes what was typed into the text, beside what others wrote meanwhile. Where they did, the
-// page shows it.
+// saveDraft merges the submitted text with any concurrent edits, and shows those if there are some.
 func saveDraft(v *visit) (string, error) {
 	id, typed := v.PathValue("id"), v.typed("text")
 	base, err := baseOf(v)
@@ -58,7 +57,7 @@ func saveDraft(v *visit) (string, error) {
 		return "", err
 	}
 	_, err = v.do(wish.EditText{Draft: id, Text: typed, Base: base})
-	if err = unlessSaid(err); err != nil {
+	if err = ignoreUnchanged(err); err != nil {
 		return "", err
 	}
 	now, err := api.Ask(v.Context(), v.inside.client, api.DraftR, api.IDQ{ID: id})
@@ -69,7 +68,7 @@ func saveDraft(v *visit) (string, error) {
 	return "", err
 }
 
-// baseOf is the version that a form was made from.
+// baseOf returns the version that the submitted form edits.
 func baseOf(v *visit) (base []record.ID, err error) {
 	for _, named := range strings.Fields(v.PostFormValue("base")) {
 		edit, err := record.ParseID(named)
@@ -81,15 +80,15 @@ func baseOf(v *visit) (base []record.ID, err error) {
 	return base, nil
 }
 
-// unlessSaid is why something was not written, but for that it stands there already: who saves that has it saved.
-func unlessSaid(err error) error {
+// ignoreUnchanged returns err, unless it says that there was nothing to save.
+func ignoreUnchanged(err error) error {
 	if err != nil && api.AsError(err).Code == "document/nothing-changed" {
 		return nil
 	}
 	return err
 }
 
-// ids are those of a version, as a form carries them.
+// ids formats a version as the value of a form field. See [baseOf].
 func ids(version []record.ID) string {
 	all := make([]string, len(version))
 	for i, id := range version {
@@ -98,7 +97,7 @@ func ids(version []record.ID) string {
 	return strings.Join(all, " ")
 }
 
-// changes are places of a text as answers have them.
+// changes converts differences to the type that the API uses.
 func changes(all []document.Difference) (out []api.Change) {
 	for _, d := range all {
 		out = append(out, api.Change(d))

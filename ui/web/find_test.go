@@ -7,7 +7,7 @@ import (
 	"coop/node/wish"
 )
 
-// TestFind: one field finds people, offers and decisions.
+// TestFind checks that one search finds people, listings and proposals.
 func TestFind(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Émile")
 	a := sit(t, ana)

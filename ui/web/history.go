@@ -13,18 +13,18 @@ import (
 	"coop/ui/api"
 )
 
-// versioned is an offer, a need or a text that all write along: what has versions.
+// versioned is a document with an edit history: a listing or a draft.
 type versioned struct {
 	ID    record.ID
-	Page  string // its address
+	Page  string // the address of its page
 	Title string
-	Offer bool // or a need
-	Mine  bool // this person may write in it
+	Offer bool // whether it is a listing
+	Mine  bool // whether the user may edit it
 }
 
 func versionedOf(v *api.View, r *visit) (versioned, error) {
 	id := api.IDQ{ID: r.PathValue("id")}
-	if ofOffer(r) {
+	if isListingPath(r) {
 		l, err := api.ListingR.Answer(v, id)
 		return versioned{l.ID, "/offers/" + l.ID.String(), l.Title, true, l.Mine}, err
 	}
@@ -32,30 +32,30 @@ func versionedOf(v *api.View, r *visit) (versioned, error) {
 	return versioned{d.ID, "/drafts/" + d.ID.String(), d.Title, false, true}, err
 }
 
-func ofOffer(r *visit) bool { return strings.HasPrefix(r.URL.Path, "/offers/") }
+func isListingPath(r *visit) bool { return strings.HasPrefix(r.URL.Path, "/offers/") }
 
-// historyD is how something came to say what it says.
-type historyD struct {
+// historyPage lists the edits of a document.
+type historyPage struct {
 	versioned
-	Versions []revision // the latest first
-	Earlier  string     // the address of those before them; "": there are none
-	With     string     // the version with which another is to be compared; "": none
-	Passages []passage  // who wrote which words, where all versions are shown
-	By       []api.Edit // in the order of their numbers
+	Versions []revision // newest first
+	Earlier  string     // the address of the next page, if there is one
+	With     string     // the version for which a comparison is being chosen, if any
+	Passages []passage  // the current text by author, on the first page only
+	By       []api.Edit // the edits that Passages refer to, by number
 }
 
-// versionsPage is how many versions stand on a page.
-const versionsPage = 30
+// versionsPerPage is the page size of a history.
+const versionsPerPage = 30
 
 func versions(v *api.View, r *visit) (shown, error) {
 	q := r.URL.Query()
-	d := historyD{With: q.Get("with")}
+	d := historyPage{With: q.Get("with")}
 	var err error
 	if d.versioned, err = versionedOf(v, r); err != nil {
 		return shown{}, err
 	}
 	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: r.PathValue("id"), Newest: true,
-		Page: api.Page{After: q.Get("after"), Limit: versionsPage}})
+		Page: api.Page{After: q.Get("after"), Limit: versionsPerPage}})
 	if err != nil {
 		return shown{}, err
 	}
@@ -74,20 +74,20 @@ func versions(v *api.View, r *visit) (shown, error) {
 	return shown{file: "history", title: "History of {0}", of: d.Title, data: d, live: "head versions"}, nil
 }
 
-// revision is an edit in a list: the first of what it changed, and how much that is.
+// revision is an edit as a history shows it.
 type revision struct {
 	api.Edit
-	To      string // the page of the version that it left
+	To      string // the address of the version that it produced
 	Changes []excerpt
-	More    int // changes that are not among them
-	In, Out int // words of the text that it put in and took out
+	More    int // the number of changes that are left out
+	In, Out int // the number of words added and removed
 }
 
-// changesMost is how many changes of an edit stand in a list. All are on the page of the version.
-const changesMost = 3
+// maxChangesShown bounds the excerpts of one edit in a history. The version's page shows all changes.
+const maxChangesShown = 3
 
-// revisions are edits of what has a page. Those pages compare each version with another, or, with none, with what is
-// there now.
+// revisions prepares edits for a history. Each links to a comparison with the version with, or with the current
+// version if that is empty.
 func revisions(v *api.View, doc versioned, all []api.Revision, with string) (out []revision) {
 	for _, e := range all {
 		r := revision{Edit: e.Edit, To: doc.Page + "/history/" + e.ID.String()}
@@ -97,11 +97,11 @@ func revisions(v *api.View, doc versioned, all []api.Revision, with string) (out
 		}
 		for _, c := range e.Changes {
 			if c.Field == "text" {
-				r.In, r.Out = r.In+wordsOf(c.Is), r.Out+wordsOf(c.Was)
+				r.In, r.Out = r.In+countWords(c.Is), r.Out+countWords(c.Was)
 			}
 		}
-		if r.More = len(r.Changes) - changesMost; r.More > 1 { // one more takes no more room than to say so
-			r.Changes = r.Changes[:changesMost]
+		if r.More = len(r.Changes) - maxChangesShown; r.More > 1 { // a single further change needs no more room than a note about it
+			r.Changes = r.Changes[:maxChangesShown]
 		} else {
 			r.More = 0
 		}
@@ -123,8 +123,8 @@ func textAfter(v *api.View, doc record.ID, e api.Revision) string {
 	return value.Text("text")
 }
 
-// wordsOf is how many words people count in a text.
-func wordsOf(s string) (n int) {
+// countWords counts the words of s, without punctuation.
+func countWords(s string) (n int) {
 	for _, w := range text.Words(s) {
 		if strings.ContainsFunc(w, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }) {
 			n++
@@ -133,10 +133,10 @@ func wordsOf(s string) (n int) {
 	return n
 }
 
-// passage is a part of a text, with the number of the edit that put it in.
+// passage is a part of a text, with the number of the edit that inserted it.
 type passage struct {
-	Text, Space string // the number stands before the spaces at its end
-	By          int    // 0: it is nothing but spaces
+	Text, Space string // the number is shown between the text and its trailing white space
+	By          int    // 0 if the passage is only white space
 }
 
 func passages(written []api.Written) (all []passage, by []api.Edit) {
@@ -156,23 +156,23 @@ func passages(written []api.Written) (all []passage, by []api.Edit) {
 	return all, by
 }
 
-// versionD is what something said once, beside what it says now or said in another version.
-type versionD struct {
+// versionPage shows one version of a document, compared with the current version or another one.
+type versionPage struct {
 	versioned
-	By        api.Signed  // who left it so, and when
-	With      *api.Signed // nil: now
+	By        api.Signed  // the edit that produced this version
+	With      *api.Signed // the edit to compare with, or nil for the current version
 	Text      string
-	Said      []api.Change // of an offer or need: what else it said
-	Fields    []excerpt    // that are different there
+	Said      []api.Change // the other fields of a listing
+	Fields    []excerpt    // the fields that differ in the other version
 	Pieces    []document.Piece
-	Base      string    // what it says now, as a form carries it
-	Latest    bool      // it says this now
-	Meanwhile []excerpt // what others wrote while this was brought back
+	Base      string    // the current version, as the value of a form field
+	Latest    bool      // whether this is the current version
+	Meanwhile []excerpt // concurrent edits that were kept when this version was restored
 }
 
 func version(v *api.View, r *visit) (out shown, err error) {
 	id, edit, with := r.PathValue("id"), r.PathValue("edit"), r.URL.Query().Get("with")
-	var d versionD
+	var d versionPage
 	if d.versioned, err = versionedOf(v, r); err != nil {
 		return out, err
 	}
@@ -211,20 +211,20 @@ func version(v *api.View, r *visit) (out shown, err error) {
 	return shown{file: "version", title: "Version of {0}", of: d.Title, data: d}, nil
 }
 
-// bringBack has something say again what it said in a version. What others wrote since this person saw the page
-// stays in a text, which is shown; an offer that changed meanwhile stays as it is.
-func bringBack(v *visit) (string, error) {
+// restoreVersion restores a version. In a draft, edits made since the page was loaded are kept and shown. For a
+// listing that changed in the meantime, it fails.
+func restoreVersion(v *visit) (string, error) {
 	id, edit := v.PathValue("id"), v.PathValue("edit")
 	base, err := baseOf(v)
 	if err != nil {
 		return "", err
 	}
-	if ofOffer(v) {
+	if isListingPath(v) {
 		_, err := v.do(wish.EditListing{ID: id, Restore: edit, Base: base})
-		return "/offers/" + id, unlessSaid(err)
+		return "/offers/" + id, ignoreUnchanged(err)
 	}
 	_, err = v.do(wish.EditText{Draft: id, Restore: edit, Base: base})
-	if err = unlessSaid(err); err != nil {
+	if err = ignoreUnchanged(err); err != nil {
 		return "", err
 	}
 	now, err := api.Ask(v.Context(), v.inside.client, api.TextR, api.TextQ{ID: id, Since: edit})

@@ -14,7 +14,7 @@ import (
 	"coop/node/wish"
 )
 
-// versionsOf are the addresses of the versions that a page names, in its order.
+// versionsOf returns the addresses of the versions that a page links to, in order.
 func versionsOf(page string) (all []string) {
 	for _, m := range regexp.MustCompile(`href="([^"]*/history/[a-z2-7]{52}[^"]*)"`).FindAllStringSubmatch(page, -1) {
 		all = append(all, m[1])
@@ -22,8 +22,8 @@ func versionsOf(page string) (all []string) {
 	return slices.Compact(all)
 }
 
-// TestHistory: who reads a text sees who wrote which words, what each version said and what is different now, and
-// brings one back. What another writes meanwhile stays.
+// TestHistory checks authorship, comparing and restoring versions of a draft, and that restoring keeps concurrent
+// edits.
 func TestHistory(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -64,7 +64,7 @@ func TestHistory(t *testing.T) {
 	a.posted(first, http.StatusBadRequest, "base", "x")
 }
 
-// TestOfferHistory: an offer says again what it said once, if its owner wants.
+// TestOfferHistory checks that only its owner can restore a version of a listing.
 func TestOfferHistory(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -86,7 +86,7 @@ func TestOfferHistory(t *testing.T) {
 	says(t, a.post(first, "base", hidden(a.get(first), "base")), "Bread", "€3.00", "Every Friday.", "closed")
 }
 
-// TestChangedApart: lists and the offer itself say that two computers of its owner changed it in two ways.
+// TestChangedApart checks that conflicting edits from two devices are shown until the owner resolves them.
 func TestChangedApart(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")
@@ -113,7 +113,7 @@ func TestChangedApart(t *testing.T) {
 	hush(t, a.get("/"), "thing to do", "Edit conflicts")
 }
 
-// historyPages looks at the pages of versions.
+// historyPages visits the pages of versions and conflicts.
 func historyPages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, all := sit(t, ana), append(others, ana)

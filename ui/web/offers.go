@@ -12,15 +12,15 @@ import (
 	"coop/ui/api"
 )
 
-// offerPageD is an offer or a need, and which of its photos is shown large.
-type offerPageD struct {
+// listingPage shows an offer or a request.
+type listingPage struct {
 	api.Listing
 	Photo int
 }
 
 // PaymentLink returns the address of the payment form for the listing. Whoever does the work is paid: the owner of
 // an offer, or the helper on a request.
-func (p offerPageD) PaymentLink() string {
+func (p listingPage) PaymentLink() string {
 	form, q := "/money/pay?", url.Values{"for": {p.ID.String()}}
 	if p.IsPayee() {
 		form = "/money/ask?"
@@ -32,11 +32,11 @@ func (p offerPageD) PaymentLink() string {
 }
 
 // IsPayee reports whether the user is the one to be paid for the listing.
-func (p offerPageD) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
+func (p listingPage) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
 
 func offer(v *api.View, r *visit) (shown, error) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := offerPageD{Listing: l}
+	d := listingPage{Listing: l}
 	if n, _ := strconv.Atoi(r.URL.Query().Get("photo")); 1 < n && n <= len(l.Photos) {
 		d.Photo = n - 1
 	}
@@ -46,26 +46,26 @@ func offer(v *api.View, r *visit) (shown, error) {
 	return shown{file: "offer", title: "{0}", of: l.Title, data: d, live: "head offer terms facts erase comments"}, err
 }
 
-// offerD is what stands in the form of an offer or need before anybody types.
-type offerD struct {
+// listingForm holds the initial values of the form that creates or edits a listing.
+type listingForm struct {
 	Listing  api.Listing
 	New      bool
-	Expires  string // as a field for days has it
+	Expires  string // the last day as YYYY-MM-DD, or empty
 	Photos   []api.Photo
 	Examples [2]string // prices in the co-op's units
 
-	Base      string    // the version that the form is made from
-	Meanwhile []excerpt // what others changed since an older one, from which this person went on
+	Base      string    // the version that the form edits
+	Meanwhile []excerpt // the changes made since the version that was submitted
 }
 
 func newOffer(v *api.View, r *visit) (shown, error) {
-	d := offerD{New: true, Photos: photosShown(v, r, nil), Examples: r.priceExamples(desk.Units(v.State))}
+	d := listingForm{New: true, Photos: photosForForm(v, r, nil), Examples: r.priceExamples(desk.Units(v.State))}
 	return shown{file: "offer-edit", title: "Post an offer or request", data: d}, nil
 }
 
 func editOffer(v *api.View, r *visit) (shown, error) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
-	d := offerD{Listing: l, Photos: photosShown(v, r, l.Photos), Examples: r.priceExamples(desk.Units(v.State))}
+	d := listingForm{Listing: l, Photos: photosForForm(v, r, l.Photos), Examples: r.priceExamples(desk.Units(v.State))}
 	if l.Expires != nil {
 		d.Expires = l.Expires.Local().Format(time.DateOnly)
 	}
@@ -86,8 +86,8 @@ func editOffer(v *api.View, r *visit) (shown, error) {
 	return shown{file: "offer-edit", title: "Edit {0}", of: l.Title, data: d}, err
 }
 
-// listingOf reads the form of an offer or need.
-func listingOf(v *visit) (l wish.Listing, err error) {
+// parseListingForm returns the listing that the submitted form describes.
+func parseListingForm(v *visit) (l wish.Listing, err error) {
 	price := v.s.called(v.voice).priceKept(v.typed("price"))
 	field := func(name string) *string {
 		typed := v.typed(name)
@@ -99,15 +99,15 @@ func listingOf(v *visit) (l wish.Listing, err error) {
 		if !ok {
 			return l, reason.New("request/day", typed)
 		}
-		ends = last.AddDate(0, 0, 1).Add(-time.Millisecond).UnixMilli() // the whole day
+		ends = last.AddDate(0, 0, 1).Add(-time.Millisecond).UnixMilli() // the end of that day
 	}
 	return wish.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
 		Category: field("category"), Quantity: field("quantity"), Place: field("place"), Expires: &ends,
-		Photos: photosOf(v)}, nil
+		Photos: photosToKeep(v)}, nil
 }
 
 func addOffer(v *visit) (string, error) {
-	l, err := listingOf(v)
+	l, err := parseListingForm(v)
 	if err != nil {
 		return "", err
 	}
@@ -116,7 +116,7 @@ func addOffer(v *visit) (string, error) {
 }
 
 func saveOffer(v *visit) (string, error) {
-	l, err := listingOf(v)
+	l, err := parseListingForm(v)
 	if err != nil {
 		return "", err
 	}
@@ -126,7 +126,7 @@ func saveOffer(v *visit) (string, error) {
 	}
 	id := v.PathValue("id")
 	_, err = v.do(wish.EditListing{ID: id, Listing: l, Base: base})
-	return "/offers/" + id, unlessSaid(err)
+	return "/offers/" + id, ignoreUnchanged(err)
 }
 
 func closeOffer(v *visit) (string, error) {
@@ -139,11 +139,11 @@ func reopenOffer(v *visit) (string, error) {
 	return "", err
 }
 
-// renewed is how much longer an offer stands that is renewed.
-const renewed = 30 * 24 * time.Hour
+// renewalPeriod is how long a listing stays up after it is renewed.
+const renewalPeriod = 30 * 24 * time.Hour
 
 func renewOffer(v *visit) (string, error) {
-	ends := v.s.now().Add(renewed).UnixMilli()
+	ends := v.s.now().Add(renewalPeriod).UnixMilli()
 	_, err := v.do(wish.EditListing{ID: v.PathValue("id"), Listing: wish.Listing{Expires: &ends}})
 	return "", err
 }

@@ -7,7 +7,7 @@ var offersRoutes = []page{
 	{"/offers/{id}", offer, withTalk(acts{"close": closeOffer, "reopen": reopenOffer, "renew": renewOffer})},
 	{"/offers/{id}/edit", editOffer, acts{"": saveOffer}},
 	{"/offers/{id}/history", versions, nil},
-	{"/offers/{id}/history/{edit}", version, acts{"": bringBack}},
+	{"/offers/{id}/history/{edit}", version, acts{"": restoreVersion}},
 	{"/erase/{id}", erasure, acts{"": erase}},
 	{"/find", find, nil},
 }

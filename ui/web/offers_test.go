@@ -10,7 +10,7 @@ import (
 	"coop/node/wish"
 )
 
-// TestOffer: somebody puts up an offer, another asks about it, and its owner changes it.
+// TestOffer checks that a posted offer is shown to its owner and to others.
 func TestOffer(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	_ = street
@@ -21,7 +21,7 @@ func TestOffer(t *testing.T) {
 	says(t, b.get("/offers"), "Bread", "Ana")
 }
 
-// TestEnded: what is closed, or over, stands among what has ended and nowhere else; but for its owner, who sees which it is.
+// TestEnded checks that closed and expired listings appear only under Ended, and among their owner's listings.
 func TestEnded(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -39,7 +39,7 @@ func TestEnded(t *testing.T) {
 	says(t, a.get("/offers?which=mine"), "Offer · Listing expired Plums", "Offer · Listing closed Honey", "Offer Bread")
 }
 
-// TestNearest: who mistypes what they look for sees what is nearest to it, and who finds nothing is told so.
+// TestNearest checks that a misspelled search shows the results for the closest spelling.
 func TestNearest(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Chiara")
 	a := sit(t, ana)
@@ -55,8 +55,8 @@ func TestNearest(t *testing.T) {
 	silent(t, a.get("/find?q=zebra"), "Showing results")
 }
 
-// TestOlderForm: a form of an offer that is older than what it changes undoes nothing. What two changed stays as it
-// is, with the difference beside what was typed; and what nobody typed settles nothing.
+// TestOlderForm checks that a stale form undoes no later edit. A conflict is refused and shown beside what was typed,
+// and an untouched field resolves no conflict.
 func TestOlderForm(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := nodetest.Join(t, street, ana.DeviceCode(0), "phone")

@@ -15,17 +15,17 @@ import (
 	"coop/ui/api"
 )
 
-// picturesMost bounds what a form may carry with pictures, in bytes.
-const picturesMost = formMost + listing.MaxPhotos*(node.PictureMost+1<<10)
+// maxPhotoFormBytes bounds the size of a form with pictures.
+const maxPhotoFormBytes = formMost + listing.MaxPhotos*(node.PictureMost+1<<10)
 
 var errTooLong = errors.New("the form is too long")
 
-// readParts reads a form with pictures. Each becomes a photo, one after the other, and its name stands in the field in
-// place of the picture. One that cannot be read is the error; all else that was typed is there.
+// readParts reads a multipart form. It stores each picture as a photo, one at a time, and puts the photo's name into
+// PostForm. If a picture is unreadable it returns that error, and PostForm still holds all other fields.
 func (v *visit) readParts() error {
 	long, takesLong := longFiles[v.URL.Path]
 	if !takesLong {
-		v.Body = http.MaxBytesReader(v.w, v.Body, picturesMost)
+		v.Body = http.MaxBytesReader(v.w, v.Body, maxPhotoFormBytes)
 	}
 	parts, err := v.MultipartReader()
 	if err != nil {
@@ -66,10 +66,10 @@ func (v *visit) readParts() error {
 	}
 }
 
-// addPhoto makes a photo of a picture that was posted, and returns its name. That of a code becomes no photo: it
-// is kept for the page that asked for it.
+// addPhoto stores an uploaded picture as a photo and returns its name. A picture of a QR code is not stored, but kept
+// in v.picture for the page that asked for it.
 func (v *visit) addPhoto(part *multipart.Part) (string, error) {
-	b, err := io.ReadAll(io.LimitReader(part, node.PictureMost+1)) // one more is too large
+	b, err := io.ReadAll(io.LimitReader(part, node.PictureMost+1)) // the extra byte reveals an oversized file
 	if err != nil {
 		return "", reason.New("request/unreadable", err)
 	}
@@ -84,8 +84,8 @@ func (v *visit) addPhoto(part *multipart.Part) (string, error) {
 	return p.String(), nil
 }
 
-// photo serves a photo. It was drawn or looked at on this computer, and its address names what is in it: so browsers
-// may keep it for ever.
+// photo serves a photo that this computer encoded or validated. The address is a hash of the content, so browsers may
+// cache it indefinitely.
 func (s *Server) photo(w http.ResponseWriter, r *http.Request) {
 	in := s.visited(w, r).inside
 	id, err := record.ParseID(r.PathValue("id"))
@@ -100,33 +100,34 @@ func (s *Server) photo(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "image/jpeg")
 	w.Header().Set("Cache-Control", "private, max-age=31536000, immutable")
-	_, _ = w.Write(b) // a reader that went away is no error of this node
+	_, _ = w.Write(b) // fails only if the browser disconnected
 }
 
-// photosTyped are those that a form has: those that were there and those that were just chosen.
-func photosTyped(v *visit) (names []string) {
+// submittedPhotos returns the names of the form's existing and newly uploaded photos.
+func submittedPhotos(v *visit) (names []string) {
 	return slices.DeleteFunc(slices.Clone(v.PostForm["photo"]), func(name string) bool { return name == "" })
 }
 
-// photosOf are those of a form that are to stay, in their order; nil where the form has none to choose.
-func photosOf(v *visit) *[]string {
+// photosToKeep returns the submitted photos that were not removed, the main one first. It returns nil if the form has
+// no photo field.
+func photosToKeep(v *visit) *[]string {
 	if v.PostForm["photo"] == nil {
 		return nil
 	}
 	out := func(name string) bool { return slices.Contains(v.PostForm["out"], name) }
-	names := slices.DeleteFunc(photosTyped(v), out)
+	names := slices.DeleteFunc(submittedPhotos(v), out)
 	if at := slices.Index(names, v.typed("first")); at > 0 {
 		names = slices.Insert(slices.Delete(names, at, at+1), 0, v.typed("first"))
 	}
 	return &names
 }
 
-// photosShown are those that stand in the form of an offer: those that were posted, else those it has.
-func photosShown(view *api.View, v *visit, has []api.Photo) (all []api.Photo) {
+// photosForForm returns the photos to show in a listing's form: the submitted ones, or else has.
+func photosForForm(view *api.View, v *visit, has []api.Photo) (all []api.Photo) {
 	if v.PostForm["photo"] == nil {
 		return has
 	}
-	for _, name := range photosTyped(v) {
+	for _, name := range submittedPhotos(v) {
 		if p, err := listing.ParsePhoto(name); err == nil {
 			all = append(all, view.Photo(p))
 		}

@@ -19,7 +19,7 @@ import (
 	"coop/node/nodetest"
 )
 
-// choose posts a form with pictures, as a browser without JavaScript does. Fields are name and value in turn.
+// choose submits a multipart form with pictures. Fields alternate between name and value.
 func (p *person) choose(path string, status int, pictures [][]byte, fields ...string) string {
 	p.t.Helper()
 	var b bytes.Buffer
@@ -32,7 +32,7 @@ func (p *person) choose(path string, status int, pictures [][]byte, fields ...st
 	for _, one := range append(pictures, nil) {
 		name := "picture"
 		if one == nil {
-			name = "" // a field for files in which none was chosen
+			name = "" // an empty file input
 		}
 		part, err := form.CreateFormFile("photo", name)
 		if err == nil {
@@ -52,7 +52,7 @@ var (
 	named   = regexp.MustCompile(`name="photo" value="([^"]*)"`)
 )
 
-// images are the addresses of the photos of a page.
+// images returns the addresses of the photos on a page.
 func images(page string) (all []string) {
 	for _, m := range picture.FindAllStringSubmatch(page, -1) {
 		all = append(all, m[1])
@@ -67,7 +67,7 @@ func names(page string) (all []string) {
 	return all
 }
 
-// TestPhotos: photos are chosen in the form of an offer, put in another order and taken out there, and others see them.
+// TestPhotos checks adding, reordering and removing photos, and that others receive them.
 func TestPhotos(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	a, b := sit(t, ana), sit(t, others[0])
@@ -97,7 +97,7 @@ func TestPhotos(t *testing.T) {
 		t.Errorf("a photo begins with %x", body[:min(len(body), 8)])
 	}
 
-	// Bo sees the small one at once, and the large one once he has looked at the page.
+	// Bo gets the thumbnail at once, and the large photo after opening the listing.
 	nodetest.AwaitSame(ana, others[0])
 	small := images(a.get("/offers"))
 	id := func(address string) string { return strings.TrimPrefix(address, "/photos/") }
@@ -113,7 +113,7 @@ func TestPhotos(t *testing.T) {
 		t.Errorf("then Bo sees %v, Ana %v", got, shown)
 	}
 
-	// The second comes first, and then the other one is taken out.
+	// Make the second photo the main one, then remove the first.
 	were := names(a.get(at + "/edit"))
 	form := []string{"kind", "offer", "title", "Bread", "photo", were[0], "photo", were[1]}
 	a.choose(at+"/edit", http.StatusOK, nil, append(form, "first", were[1])...)
@@ -138,7 +138,7 @@ func (p *person) awaitPhoto(name string) {
 	})
 }
 
-// TestWrongPicture: what is no picture is refused with what to do, and all else that was typed or chosen stays.
+// TestWrongPicture checks that an unreadable picture is refused with advice, and that the rest of the form is kept.
 func TestWrongPicture(t *testing.T) {
 	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	good, heic := nodetest.Picture(color.White), []byte("\x00\x00\x00\x18ftypheic")
@@ -154,7 +154,7 @@ func TestWrongPicture(t *testing.T) {
 	says(t, a.choose("/offers/new", http.StatusOK, nil, "kind", "offer", "title", "Bread", "photo", names(page)[0]), "Bread")
 }
 
-// TestPhotoAway: a photo that is not here has its place, and the page says when it comes.
+// TestPhotoAway checks the placeholder for a photo that has not arrived.
 func TestPhotoAway(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	b := sit(t, others[0])
@@ -179,8 +179,7 @@ func TestPhotoAway(t *testing.T) {
 	}
 }
 
-// photoPages looks at the pages that have photos: one that is here, one of which only the small size is, and one that is
-// not here.
+// photoPages visits listings whose photos are present or missing.
 func photoPages(t *testing.T, ctx context.Context) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bread, _ := ana.Offers("Stone-oven bread, baked on Fridays", nodetest.Picture(color.RGBA{150, 100, 50, 255}), nodetest.Picture(color.RGBA{90, 120, 60, 255}))

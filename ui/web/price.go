@@ -5,15 +5,15 @@ import (
 	"strings"
 )
 
-// Prices are kept in words that all share, see package listing: an amount with its unit, "gift", "swap for eggs",
-// or free text. Who reads and types another language has other words for these.
+// Prices are stored in a form that is the same in every language: an amount with a unit code, "gift", "swap for eggs",
+// or free text. See package listing. This file translates between that form and the price field.
 
 const swapFor = "swap for "
 
-// begun is what begins as an amount.
-var begun = regexp.MustCompile(`^\d`)
+// startsWithDigit matches a price that is an amount.
+var startsWithDigit = regexp.MustCompile(`^\d`)
 
-// price is the price of an offer or need as a page shows it.
+// price returns a stored price as the value of the price field. [voice.priceKept] is its inverse.
 func (v voice) price(kept string) string {
 	thing, swap := strings.CutPrefix(kept, swapFor)
 	switch {
@@ -21,10 +21,10 @@ func (v voice) price(kept string) string {
 		return v.language.Say("swap for {0}", thing)
 	case kept == "swap" || kept == "gift":
 		return v.language.Sentence(kept)
-	case !begun.MatchString(kept):
+	case !startsWithDigit.MatchString(kept):
 		return kept
 	}
-	if m := counted.FindStringSubmatch(kept); m != nil {
+	if m := amountAndUnit.FindStringSubmatch(kept); m != nil {
 		kept = strings.Replace(kept, m[2], v.language.Short(m[1], m[2]), 1)
 	}
 	for _, unit := range v.units() {
@@ -46,13 +46,13 @@ func (v voice) priceExamples(units []string) [2]string {
 	return examples
 }
 
-// counted is a price with its unit, which is called by the last number before it.
-var counted = regexp.MustCompile(`^(?:[\d.]+-)?([\d.]+) ([a-z][a-z0-9-]*)`)
+// amountAndUnit matches an amount or a range with its unit. The last number decides whether the unit is plural.
+var amountAndUnit = regexp.MustCompile(`^(?:[\d.]+-)?([\d.]+) ([a-z][a-z0-9-]*)`)
 
-// decimals is a number of a price that has some.
+// decimals matches a number with a decimal point.
 var decimals = regexp.MustCompile(`\d+\.\d+`)
 
-// priceKept is a price that somebody typed, in the words in which it is kept.
+// priceKept converts a typed price to the stored form.
 func (v voice) priceKept(typed string) string {
 	for _, word := range []string{"swap", "gift"} {
 		if strings.EqualFold(typed, v.language.Sentence(word)) {
@@ -63,7 +63,7 @@ func (v voice) priceKept(typed string) string {
 	if len(typed) > len(own) && strings.EqualFold(typed[:len(own)], own) {
 		return swapFor + typed[len(own):]
 	}
-	if !begun.MatchString(typed) {
+	if !startsWithDigit.MatchString(typed) {
 		return typed
 	}
 	for _, unit := range v.units() {
@@ -74,10 +74,10 @@ func (v voice) priceKept(typed string) string {
 	return typed
 }
 
-// units are those that this voice has nouns for.
+// units returns the codes of the units that have names in this voice.
 func (v voice) units() []string { return append(v.language.OwnUnits(), units...) }
 
-// replaceWord puts a word where another stands, in capitals or not.
+// replaceWord replaces each whole-word occurrence of word with other, ignoring case.
 func replaceWord(text, word, other string) string {
 	if word == other {
 		return text

@@ -184,8 +184,8 @@ func (v *visit) proposal() (w wish.OpenProposal, err error) {
 	return w, nil
 }
 
-// lookAtDecision shows the preview, unless the proposal would be refused.
-func lookAtDecision(v *visit) (string, error) {
+// previewProposal shows the preview, unless the proposal would be refused.
+func previewProposal(v *visit) (string, error) {
 	w, err := v.proposal()
 	if err != nil {
 		return again, err

@@ -45,7 +45,7 @@ var markdown = goldmark.New(
 			util.Prioritized(parser.NewAutoLinkParser(), 3),
 			util.Prioritized(outsideWords{parser.NewEmphasisParser()}, 4),
 			util.Prioritized(outsideWords{extension.NewStrikethroughParser()}, 5)),
-		parser.WithASTTransformers(util.Prioritized(whole{}, 1)))),
+		parser.WithASTTransformers(util.Prioritized(keepMeaning{}, 1)))),
 	goldmark.WithRendererOptions(html.WithHardWraps(),
 		renderer.WithNodeRenderers(util.Prioritized(extension.NewStrikethroughHTMLRenderer(), 500))))
 
@@ -89,8 +89,8 @@ func (p outsideWords) Parse(parent ast.Node, in text.Reader, c parser.Context) a
 
 func isWordRune(r rune) bool { return unicode.IsLetter(r) || unicode.IsNumber(r) }
 
-// links reads links, and has each say where it leads: its own words may name another place. Pictures, links with a
-// title, and those that lead nowhere stand as typed: a page would leave out a part of them.
+// links parses links and appends each one's address, because its label could name another site. Images, links with a
+// title and unsafe links stay as typed, since rendering would hide part of them.
 type links struct{ parser.InlineParser }
 
 func (l links) Parse(parent ast.Node, in text.Reader, c parser.Context) ast.Node {
@@ -101,7 +101,7 @@ func (l links) Parse(parent ast.Node, in text.Reader, c parser.Context) ast.Node
 	}
 	if isLink && link.Title == nil {
 		to, err := url.Parse(string(util.URLEscape(link.Destination, true)))
-		if err == nil && leads(to) {
+		if err == nil && isSafeLink(to) {
 			n.AppendChild(n, ast.NewString([]byte(" ("+string(link.Destination)+")")))
 			return n
 		}
@@ -110,14 +110,14 @@ func (l links) Parse(parent ast.Node, in text.Reader, c parser.Context) ast.Node
 	return ast.NewRawTextSegment(text.NewSegment(n.Pos(), end.Start))
 }
 
-// CloseBlock ends what the parser of links began.
+// CloseBlock implements [parser.CloseBlocker].
 func (l links) CloseBlock(parent ast.Node, in text.Reader, c parser.Context) {
 	l.InlineParser.(parser.CloseBlocker).CloseBlock(parent, in, c)
 }
 
-// leads reports whether a link leads to a site, a page of this window or an address of mail, and says so. Browsers also
-// go to a site by https:evil.example, ///evil.example and https://bank@evil.example, and to a page by http:/money.
-func leads(to *url.URL) bool {
+// isSafeLink reports whether a link plainly names a site, a page of the app or a mail address. Browsers also reach a
+// site through https:evil.example, ///evil.example and https://bank@evil.example, and a page through http:/money.
+func isSafeLink(to *url.URL) bool {
 	switch to.Scheme {
 	case "http", "https":
 		return to.Host != "" && to.User == nil
@@ -127,12 +127,13 @@ func leads(to *url.URL) bool {
 	return to.Scheme == "mailto" && to.Opaque != ""
 }
 
-// whole has a page show the numbers of a list as they were typed, and what stands behind a fence.
-type whole struct{}
+// keepMeaning adjusts the syntax tree so that list numbers, dashes and the text after a code fence stay visible, and
+// so that headings fit into the page.
+type keepMeaning struct{}
 
-func (whole) Transform(doc *ast.Document, in text.Reader, _ parser.Context) {
+func (keepMeaning) Transform(doc *ast.Document, in text.Reader, _ parser.Context) {
 	topLevel := 0                                                             // the level of the first heading
-	_ = ast.Walk(doc, func(n ast.Node, enters bool) (ast.WalkStatus, error) { // no step of it fails
+	_ = ast.Walk(doc, func(n ast.Node, enters bool) (ast.WalkStatus, error) { // the callback never fails
 		switch n := n.(type) {
 		case *ast.Heading:
 			if enters { // the page has the only h1, and levels must not be skipped
@@ -144,8 +145,8 @@ func (whole) Transform(doc *ast.Document, in text.Reader, _ parser.Context) {
 				n.SetAttributeString("class", "bullets")
 			}
 		case *ast.ListItem:
-			if number := numbered.Find(in.Source()[n.Pos():]); enters && number != nil {
-				begin(n, ast.NewString([]byte(string(number)+" ")))
+			if number := listNumber.Find(in.Source()[n.Pos():]); enters && number != nil {
+				prependToItem(n, ast.NewString([]byte(string(number)+" ")))
 			}
 		case *ast.FencedCodeBlock:
 			if enters && n.Info != nil {
@@ -160,19 +161,19 @@ func (whole) Transform(doc *ast.Document, in text.Reader, _ parser.Context) {
 	})
 }
 
-// numbered is how an item of a numbered list begins.
-var numbered = regexp.MustCompile(`^[ \t]*\d+[.)]`)
+// listNumber matches the marker of an item in a numbered list.
+var listNumber = regexp.MustCompile(`^[ \t]*\d+[.)]`)
 
-// begin puts words before the first line of an item.
-func begin(item, words ast.Node) {
+// prependToItem inserts words before the first line of a list item.
+func prependToItem(item, words ast.Node) {
 	if first := item.FirstChild(); first != nil && (first.Kind() == ast.KindTextBlock || ast.IsParagraph(first)) {
 		item = first
 	}
 	item.InsertBefore(item, item.FirstChild(), words)
 }
 
-// clean lets through what a text needs, and no picture or style: what a peer wrote asks nobody for
-// anything.
+// clean is the sanitizer for rendered text. It allows no images or styles, so a text cannot make the browser send a
+// request.
 var clean = sync.OnceValue(func() *bluemonday.Policy {
 	p := bluemonday.NewPolicy()
 	p.AllowElements("p", "br", "em", "strong", "del", "ul", "ol", "li", "blockquote", "code", "pre", "hr")
@@ -180,9 +181,9 @@ var clean = sync.OnceValue(func() *bluemonday.Policy {
 	p.AllowAttrs("align").Matching(bluemonday.CellAlign).OnElements("th", "td")
 	p.AllowAttrs("class").Matching(regexp.MustCompile(`^bullets$`)).OnElements("ul")
 	p.AllowStandardURLs()
-	p.AllowURLSchemeWithCustomPolicy("http", leads)
-	p.AllowURLSchemeWithCustomPolicy("https", leads)
-	p.AllowURLSchemeWithCustomPolicy("mailto", leads)
+	p.AllowURLSchemeWithCustomPolicy("http", isSafeLink)
+	p.AllowURLSchemeWithCustomPolicy("https", isSafeLink)
+	p.AllowURLSchemeWithCustomPolicy("mailto", isSafeLink)
 	p.AllowAttrs("href").OnElements("a")
 	p.RequireNoReferrerOnLinks(true)
 	p.AddTargetBlankToFullyQualifiedLinks(true) // with noopener
@@ -226,10 +227,10 @@ func isTooComplex(source string) bool {
 		deeplyNested.MatchString(source)
 }
 
-// prose is a text that somebody wrote, in Markdown. It stands as it was typed where it would take long, or where people
-// would read other letters or numbers than it has: 234 of 2*3*4.
+// prose renders a user's Markdown. It shows the text as typed if rendering would take long or would change its letters
+// or numbers, for example 2*3*4 to 234.
 func prose(says string) template.HTML {
-	if page, ok := marked(says); ok && gist(unmarked(page)) == gist(says) {
+	if page, ok := renderMarkdown(says); ok && gist(unmarked(page)) == gist(says) {
 		return template.HTML(page)
 	}
 	return template.HTML("<p>" + strings.ReplaceAll(template.HTMLEscapeString(says), "\n", "<br>\n") + "</p>")
@@ -244,18 +245,18 @@ func (frame) PlainSummary(source string) string {
 	return brief(strings.Join(strings.FieldsFunc(plain, func(r rune) bool { return r == '\n' }), "\n"))
 }
 
-// marked returns a text in Markdown as a part of a page, unless that fails.
-func marked(says string) (page string, ok bool) {
+// renderMarkdown returns sanitized HTML, or false if the text is too complex or the parser fails.
+func renderMarkdown(says string) (page string, ok bool) {
 	if isTooComplex(says) {
 		return "", false
 	}
-	defer func() { _ = recover() }() // no comment shall take away the page on which people vote
+	defer func() { _ = recover() }() // a parser panic must not take down the page on which people vote
 	var out bytes.Buffer
-	err := markdown.Convert([]byte(strings.ReplaceAll(says, "\t", "    ")), &out) // the parser miscounts behind tabs
+	err := markdown.Convert([]byte(strings.ReplaceAll(says, "\t", "    ")), &out) // the parser miscounts after tabs
 	return clean().Sanitize(out.String()), err == nil
 }
 
-// gist is the letters of a text and its numbers, each number with a space behind it.
+// gist reduces a text to its letters and numbers, with a space after each number.
 func gist(says string) string {
 	all, kept := []rune(" "+says+" "), strings.Builder{}
 	for i := 1; i < len(all); i++ {
@@ -272,8 +273,8 @@ func gist(says string) string {
 	return kept.String()
 }
 
-// tag is one of a page that this program wrote: what people wrote has no < or > there.
+// tag matches a tag in generated HTML, where all other angle brackets are escaped.
 var tag = regexp.MustCompile(`<[^>]*>`)
 
-// unmarked is a part of a page without its markup.
+// unmarked returns the text of a fragment of generated HTML.
 func unmarked(part string) string { return entities.UnescapeString(tag.ReplaceAllString(part, "")) }

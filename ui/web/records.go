@@ -11,7 +11,7 @@ func signedRecord(v *api.View, r *visit) (shown, error) {
 	return shown{file: "record", title: "Signed record", data: d, live: "reach"}, err
 }
 
-// recordProof is a file with which anybody can check a record.
+// recordProof downloads the audit file with which anyone can verify a record.
 func recordProof(v *api.View, r *visit) (shown, error) {
 	id, err := v.FindRecord(r.PathValue("id"))
 	if err != nil {
@@ -21,5 +21,5 @@ func recordProof(v *api.View, r *visit) (shown, error) {
 	return shown{save: &saved{"record-" + id.Short() + ".evidence", e.Evidence}}, err
 }
 
-// Hex is what is not text, as engineers compare it.
+// Hex formats bytes in hexadecimal.
 func (f frame) Hex(b []byte) string { return hex.EncodeToString(b) }

@@ -11,7 +11,7 @@ import (
 	"coop/ui/api"
 )
 
-// signed are the records to which a page leads.
+// signed returns the IDs of the records that a page links to.
 func signed(page string) (ids []string) {
 	for _, m := range regexp.MustCompile(`href="/records/([a-z2-7]{52})"`).FindAllStringSubmatch(page, -1) {
 		ids = append(ids, m[1])
@@ -19,7 +19,7 @@ func signed(page string) (ids []string) {
 	return ids
 }
 
-// TestKnown: what somebody did or became leads to the records that say so, and each of them can be checked from a file.
+// TestKnown checks that pages link to the records behind them, and that a record's audit file verifies.
 func TestKnown(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	all := append(others, ana)

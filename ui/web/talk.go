@@ -7,15 +7,14 @@ import (
 	"coop/ui/api"
 )
 
-// withTalk adds to what can be done on a page what can be done there with words that others read: to say something,
-// to change it, and to hide what should not be seen.
+// withTalk adds the actions for posting, editing and hiding comments to the actions of a page.
 func withTalk(own acts) acts {
 	maps.Copy(own, acts{"say": comment, "reword": reword, "unsay": unsay, "hide": hide, "show": unhide,
 		"hide-here": hideHere, "show-here": hideHere})
 	return own
 }
 
-// comment says something about the thing whose page it is.
+// comment posts a comment on the listing or proposal of the page.
 func comment(v *visit) (string, error) {
 	made, err := v.do(wish.Comment{About: v.PathValue("id"), Text: v.typed("text")})
 	return "#c-" + made.ID.String(), err
@@ -48,7 +47,7 @@ func hideHere(v *visit) (string, error) {
 	return "", err
 }
 
-// erasure shows what would be erased and what stays, and afterwards how far that has come.
+// erasure shows what an erasure removes and what it leaves, and later its progress.
 func erasure(v *api.View, r *visit) (shown, error) {
 	e, err := api.ErasureR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	return shown{file: "erase", title: "Erase permanently", data: e, live: "erasure"}, err

@@ -9,8 +9,7 @@ import (
 	"coop/node/wish"
 )
 
-// TestTalk: who said something changes it and takes it back, anybody hides what they do not want to see on their own
-// computer, and a moderator from all, who read why.
+// TestTalk checks editing and withdrawing a comment, hiding it on one computer, and hiding it as a moderator.
 func TestTalk(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -49,7 +48,8 @@ func TestTalk(t *testing.T) {
 	says(t, a.post(bread, "do", "unsay", "id", said), "The author withdrew this comment.")
 }
 
-// TestErase: its author erases something after reading what stays. Others propose it, in words that do not repeat it.
+// TestErase checks that authors can erase after reading what remains, and that a proposal to erase does not quote the
+// text.
 func TestErase(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
