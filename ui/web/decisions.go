@@ -105,7 +105,7 @@ type decisionPage struct {
 }
 
 // A text within these limits is shown above the ballot. A longer one follows it, so that the ballot stays in view.
-const maxLeadRunes, maxLeadLines = 240, 4
+const maxLeadRunes, maxLeadLines = 140, 3
 
 // HasLongText reports whether the text is shown below the ballot.
 func (d decisionPage) HasLongText() bool {

@@ -24,7 +24,7 @@ func (v voice) funcs() template.FuncMap {
 	return template.FuncMap{
 		"say": v.say, "count": v.count, "term": v.term, "unit": v.unit, "behind": v.behind,
 		"amount": v.amount, "minus": v.minus, "quote": v.quote,
-		"names": v.names, "tally": v.tally, "tallyLarge": v.tallyLarge, "band": v.band,
+		"names": v.names, "largeBand": v.largeBand, "band": v.band,
 		"wide": v.wideBar, "meter": v.meter, "strip": v.strip, "signed": v.signed,
 		"notFinal": v.notFinal, "clause": v.clause, "worth": v.worth, "rule": v.rule, "office": v.office,
 		"language": v.speaks, "date": v.date, "price": v.displayPrice, "field": v.field, "ways": v.ways,
