@@ -100,7 +100,7 @@ func revisions(v *api.View, doc versioned, all []api.Revision, with string) (out
 				r.In, r.Out = r.In+countWords(c.Is), r.Out+countWords(c.Was)
 			}
 		}
-		if r.More = len(r.Changes) - maxChangesShown; r.More > 1 { // a single further change needs no more room than a note about it
+		if r.More = len(r.Changes) - maxChangesShown; r.More > 1 { // a note about one more would save no room
 			r.Changes = r.Changes[:maxChangesShown]
 		} else {
 			r.More = 0
