@@ -212,7 +212,7 @@ func TestPassedOn(t *testing.T) {
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
 	a := sit(t, ana)
-	says(t, a.get("/"), "Chiara wants to join")
+	says(t, a.get("/"), "You have 1 thing to do", "Chiara wants to join")
 	page = a.get("/people")
 	says(t, page, "Bo checked their verification code")
 	a.post("/people", "do", "admit", "id", value(t, page, "id"))
@@ -319,8 +319,8 @@ func TestTrouble(t *testing.T) {
 	says(t, a.get("/trouble"), "No problems need your attention.",
 		"Arrived too late No action is needed. Bo voted after the decision")
 	hush(t, a.get("/trouble"), "cheat")
-	says(t, a.get("/trouble/"+late), "This record does not count", "Bo keeps the books", "What to do", "View signed record")
-	says(t, a.get("/records/"+late), "Bo keeps the books", "vote/cast", late)
+	says(t, a.get("/trouble/"+late), "This record does not count", "voted no on", "What to do", "View signed record")
+	says(t, a.get("/records/"+late), "voted no on", "Received by 2 people", "vote/cast", late)
 }
 
 var (
