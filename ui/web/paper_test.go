@@ -49,7 +49,7 @@ func TestPaper(t *testing.T) {
 	opens("/invites")
 	run(t, ctx, chromedp.Click(chromedp.CSS("#make button")), chromedp.WaitVisible(chromedp.CSS(".qr")),
 		chromedp.Click(chromedp.CSS(`button[value="poster"]`)), chromedp.WaitVisible(chromedp.CSS(".poster")))
-	printed(t, ctx, "poster", 1, "Willow Street", "Ask Ana for a copy", "one person")
+	printed(t, ctx, "poster", 1, "Willow Street", "Ask Ana for a copy", "Valid for 1 person")
 }
 
 // The printable area of A4, in CSS pixels.

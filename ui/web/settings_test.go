@@ -146,12 +146,12 @@ func TestLeave(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	b, who := sit(t, others[0]), others[0].See().Me.ID
 	b.post("/offers/new", "kind", "offer", "title", "Bread")
-	says(t, b.get("/settings"), "Balance in hours0 h", "Your listings1", "Bread")
+	says(t, b.get("/settings"), "Balance in hours 0 h", "Your listings1", "Bread")
 	says(t, b.posted("/settings", http.StatusBadRequest, "do", "leave", "coop", "Willow"), "type the name of the co-op")
 	b.post("/computer", "do", "leave", "coop", "Willow Street")
 	awaitGone(ana, who)
 	says(t, sit(t, ana).get("/people/"+who.String()), "Left the co-op")
-	says(t, b.get("/"), "left the co-op")
+	says(t, b.get("/"), "You have left Willow Street")
 	for _, path := range []string{"/people", "/people/" + who.String(), "/people/register", "/invites", "/computer", "/sync",
 		"/sync/others", "/trouble", "/find?q=a"} {
 		b.get(path)
