@@ -139,7 +139,7 @@ func TestFirstSteps(t *testing.T) {
 	}
 	ana.post("/found", url.Values{"name": {"Willow Street"}, "as": {"Ana"}, "unit": {"hour"},
 		"own": {"Loaf"}, "several": {"loaves"}, "offer-nouns": {"gift,gifts"}})
-	if page := ana.get("/bylaws"); !strings.Contains(page, "Loaf, loaves") || !strings.Contains(page, "<span>Gifts</span>") {
+	if page := ana.get("/bylaws"); !strings.Contains(page, "Loaf, loaves") || !strings.Contains(page, ">Gifts</span>") {
 		t.Errorf("the co-op has no words of its own: %s", page)
 	}
 	if _, sheet, _ := strings.Cut(ana.get("/words"), `class="paper"`); strings.Count(sheet, "<li>") != 24 {
@@ -215,7 +215,7 @@ func TestKeptInTheBrowser(t *testing.T) {
 		t.Errorf("half a backup: %s", page)
 	}
 	restore(string(words), kept)
-	again.awaits("/", "all caught up")
+	again.awaits("/", ", Ana")
 	if page := again.awaits("/computer", "This computer"); !strings.Contains(page, "Ana") {
 		t.Errorf("somebody else came back: %s", page)
 	}
@@ -347,7 +347,7 @@ func TestOtherWindow(t *testing.T) {
 	s.sees("Create a co-op", "This computer is already used for a co-op")
 	s.press("Open an existing co-op")
 	s.press("Open account")
-	s.sees("You’re all caught up, Ana")
+	s.sees("Welcome, Ana")
 }
 
 // TestOpened checks that the address opens in the browser unless --no-browser is given, and works
