@@ -198,7 +198,7 @@ func TestNewKeys(t *testing.T) {
 	street.Meet(ana, lost)
 	ana.Await("the card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
 	page := a.get("/")
-	says(t, page, "Bo asks for new keys")
+	says(t, page, "Bo asks to restore access")
 	_, link, _ := strings.Cut(page, `href="/decisions/new?what=recover`)
 	link, _, _ = strings.Cut(link, `"`)
 	form := "/decisions/new?what=recover" + strings.ReplaceAll(link, "&amp;", "&")
