@@ -47,6 +47,13 @@ var screenWords = map[string]string{
 	"balance before":         msg("opening balance"),
 	"not in the minutes yet": msg("pending"),
 
+	// Checks of "doctor".
+	"documents": msg("documents"),
+	"home":      msg("data folder"),
+	"network":   msg("network"),
+	"others":    msg("other devices"),
+	"clock":     msg("clock"),
+
 	// Reasons for a notification.
 	"due":       msg("action needed"),
 	"account":   msg("your account"),
