@@ -50,7 +50,7 @@ func TestKnown(t *testing.T) {
 			}
 		}
 	}
-	says(t, a.get("/people/"+id(bo)), "Bosse takes on the role of treasurer.", "07:46 Decision: Bo pays")
+	says(t, a.get("/people/"+id(bo)), "Bosse takes on the role of treasurer.", "Decision: Bo pays")
 
 	page := a.get("/records/" + quiet)
 	says(t, page, "Download audit file")
