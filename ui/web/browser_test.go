@@ -31,7 +31,7 @@ func chromium(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Contex
 	t.Cleanup(end)
 	ctx, cancel := chromedp.NewContext(all, chromedp.WithBrowserOption(chromedp.WithConsolef(t.Logf)))
 	t.Cleanup(cancel)
-	err = chromedp.Listen(ctx, func(ev any) { // which starts it, for as long as the test takes
+	err = chromedp.Listen(ctx, func(ev any) { // this starts the browser, which runs until the test ends
 		if ev, asks := ev.(*network.EventRequestWillBeSent); asks && !ours.MatchString(ev.Request.URL) {
 			t.Errorf("a page asks for %s", ev.Request.URL)
 		}
@@ -42,7 +42,7 @@ func chromium(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Contex
 	return ctx
 }
 
-// looking starts a browser that looks at many pages, unless time is short.
+// looking starts a browser for a slow test, which -short skips.
 func looking(t *testing.T) context.Context {
 	if testing.Short() {
 		t.Skip("short")
@@ -50,10 +50,10 @@ func looking(t *testing.T) context.Context {
 	return chromium(t)
 }
 
-// ours are the addresses that a page may ask for: none that leads off this computer.
+// ours matches the addresses that a page may request. None leaves this computer.
 var ours = regexp.MustCompile(`^(http://127\.0\.0\.1:|data:|blob:)`)
 
-// asksFor has a browser ask for pages in a language.
+// asksFor sets the browser's preferred language.
 func asksFor(language string) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 		_, err := chromedp.Call(ctx, network.SetExtraHTTPHeaders,
@@ -62,7 +62,7 @@ func asksFor(language string) chromedp.Action[chromedp.Void] {
 	})
 }
 
-// themed has a browser prefer light or dark pages.
+// themed makes the browser prefer a colour scheme and reduced motion.
 func themed(theme string) chromedp.Action[chromedp.Void] {
 	return emulates(emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{
 		{Name: "prefers-color-scheme", Value: theme}, {Name: "prefers-reduced-motion", Value: "reduce"}}})
@@ -75,8 +75,8 @@ func emulates(media emulation.SetEmulatedMediaParams) chromedp.Action[chromedp.V
 	})
 }
 
-// TestLive: what others do comes into an open page, and what somebody is typing stays. What comes in moves buttons, so
-// they are pressed by key.
+// TestLive checks that changes by others appear on an open page without discarding typed text. Updates move buttons, so
+// the test presses them with the keyboard.
 func TestLive(t *testing.T) {
 	ctx := chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
@@ -90,7 +90,7 @@ func TestLive(t *testing.T) {
 		chromedp.Focus(chromedp.CSS(`button[value="say"]`)), chromedp.KeyEvent(" "), chromedp.WaitVisible(`//*[contains(text(), "Is there rye?")]`))
 }
 
-// TestLiveUnderThePointer: nothing moves while somebody goes to a button.
+// TestLiveUnderThePointer checks that a page does not change while the pointer moves.
 func TestLiveUnderThePointer(t *testing.T) {
 	ctx := chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
@@ -112,7 +112,7 @@ func TestLiveUnderThePointer(t *testing.T) {
 	run(t, ctx, chromedp.Evaluate[chromedp.Void](`clearInterval(window.hand)`), chromedp.WaitVisible(`//*[contains(text(), "Two are left.")]`))
 }
 
-// TestLiveButtonTakesAPlace: who presses where the payment of Bo stood a moment ago does not decline that of Chiara.
+// TestLiveButtonTakesAPlace checks that a click aimed at one payment does not decline the one that took its place.
 func TestLiveButtonTakesAPlace(t *testing.T) {
 	ctx := chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
@@ -144,7 +144,7 @@ func TestLiveButtonTakesAPlace(t *testing.T) {
 	}
 }
 
-// TestSearchAsTyped: what is found follows what somebody types, and stays what it is when others bring something new.
+// TestSearchAsTyped checks that results follow the typed query, and that live updates keep that query.
 func TestSearchAsTyped(t *testing.T) {
 	ctx := chromium(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
@@ -165,7 +165,7 @@ func TestSearchAsTyped(t *testing.T) {
 	run(t, ctx, chromedp.Navigate(a.at+"/find"), chromedp.SendKeys(chromedp.CSS("#s"), "plu"), chromedp.WaitVisible(`//a[contains(., "More plums")]`))
 }
 
-// TestLiveVote: votes and comments of others come in while somebody writes why they vote as they do.
+// TestLiveVote checks that other people's votes and comments appear while the user types the reason for a vote.
 func TestLiveVote(t *testing.T) {
 	ctx := chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
@@ -182,7 +182,7 @@ func TestLiveVote(t *testing.T) {
 		chromedp.WaitVisible(`//blockquote/*[contains(text(), "He can count.")]`))
 }
 
-// run has a browser do something. What does not come about in time never will.
+// run performs steps in the browser. On failure or timeout it prints the page and ends the test.
 func run(t testing.TB, ctx context.Context, steps ...chromedp.Action[chromedp.Void]) {
 	t.Helper()
 	end, cancel := context.WithTimeout(ctx, 30*time.Second)

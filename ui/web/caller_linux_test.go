@@ -13,8 +13,8 @@ import (
 	"coop/ui/web"
 )
 
-// TestOtherUsers: another user of this computer does not reach the window, whatever address they saw, from whichever
-// address they call, and also if they hang up before the window looks whose call it is.
+// TestOtherUsers checks that another user of this computer cannot connect from any local address, even by closing the
+// connection before its owner is looked up.
 func TestOtherUsers(t *testing.T) {
 	if os.Getuid() != 0 {
 		machine.Lacks(t, "it takes root to be somebody else")
@@ -34,7 +34,7 @@ func TestOtherUsers(t *testing.T) {
 		defer other.Close()
 		if test.hangsUp {
 			other.Close()
-			time.Sleep(100 * time.Millisecond) // by then the system has forgotten whose it was
+			time.Sleep(100 * time.Millisecond) // by then the system no longer knows the owner
 		}
 		own := callAs(t, os.Getuid(), test.from, l.Addr())
 		defer own.Close()
@@ -49,10 +49,10 @@ func TestOtherUsers(t *testing.T) {
 	}
 }
 
-// callAs connects to a window as a program of a user does, from an address of this computer.
+// callAs connects from a local address as another user.
 func callAs(t *testing.T, user int, from string, to net.Addr) net.Conn {
 	t.Helper()
-	runtime.LockOSThread() // the system asks the thread whose socket it is
+	runtime.LockOSThread() // a socket belongs to the user of the thread that creates it
 	defer runtime.UnlockOSThread()
 	own, _ := unix.SetfsuidRetUid(user)
 	defer unix.SetfsuidRetUid(own)

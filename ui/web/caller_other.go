@@ -4,5 +4,5 @@ package web
 
 import "net"
 
-// callerOf knows nothing: this system does not tell whose a connection is.
+// callerOf reports that the owner of a connection is unknown on this system.
 func callerOf(net.Conn) (user int, known bool) { return 0, false }

@@ -5,27 +5,29 @@ import (
 	"net/http"
 )
 
-// longFiles are the fields for files that are as long as they are, by the path of their page. Each is the last of its
-// form: its act reads the files as they come, so none is held in memory.
+// longFiles maps the path of a page to its field for files of unlimited size. That field must be the last in its form,
+// because the action streams the files and holds none in memory.
 var longFiles = map[string]string{"/restore": "backup", stickPath: "bundle", pastPath: "evidence"}
 
-// uploads are long files that are being posted. The zero value has none.
+// uploads are large files that are still being posted. The zero value has none.
 type uploads struct {
 	first *multipart.Part
 	rest  *multipart.Reader
 }
 
-// all yields the files. It passes over what was not read of one: a browser that is still sending hears no answer.
+// all yields the files. It drains whatever the caller leaves unread, because a browser does not read the response
+// while it is still sending.
 func (u uploads) all(yield func(*multipart.Part) bool) {
 	wanted := true
-	for file := u.first; file != nil; file, _ = u.rest.NextPart() { // who read a file that broke off has said so
+	for file := u.first; file != nil; file, _ = u.rest.NextPart() { // the reader of a truncated file reports the error
 		if wanted && file.FileName() != "" {
 			wanted = yield(file)
 		}
 	}
 }
 
-// download is a file that begins with its first byte: until then a page can still say what is wrong.
+// download writes a file as the response. It sends the headers only with the first byte, so that an earlier error can
+// still be shown as a page.
 type download struct {
 	*visit
 	name  string
@@ -40,10 +42,10 @@ func (d *download) Write(b []byte) (int, error) {
 	return d.w.Write(b)
 }
 
-// ended is where an act goes on that wrote the file, or failed to.
+// ended returns the result of an action that wrote the file or failed to.
 func (d *download) ended(err error) (string, error) {
 	if err != nil && d.begun {
-		panic(http.ErrAbortHandler) // or the browser would take half a file for a whole one
+		panic(http.ErrAbortHandler) // otherwise the browser would take a partial file for a complete one
 	}
 	return gone, err
 }

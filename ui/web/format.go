@@ -78,11 +78,11 @@ func (v voice) when(now time.Time, at any) template.HTML {
 		return ""
 	}
 	t = t.Local()
-	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + v.spoken(now.Local(), t) + `</time>`)
+	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + v.relativeTime(now.Local(), t) + `</time>`)
 }
 
-// spoken formats t with less detail the further it is from now.
-func (v voice) spoken(now, t time.Time) string {
+// relativeTime formats t with less detail the further it is from now.
+func (v voice) relativeTime(now, t time.Time) string {
 	day := func(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
 	switch days := int(day(t).Sub(day(now)).Hours() / 24); {
 	case days == 0:

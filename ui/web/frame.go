@@ -93,11 +93,11 @@ func (f frame) Regions() string {
 	return "#" + strings.Join(ids, ":outerMorph,#") + ":outerMorph"
 }
 
-// Refused reports whether what was posted was refused with a code.
+// Refused reports whether the posted form was rejected with a code.
 func (f frame) Refused(code string) bool { return f.Err != nil && f.Err.Code == code }
 
-// Typed reports whether a form was posted by a button, with a value in one of its fields: it is shown
-// again as it was.
+// Typed reports whether the posted form had the action do and a value in one field. It identifies which of several
+// similar forms must show the user's input again.
 func (f frame) Typed(do, field string, value any) bool {
 	return f.form.Get("do") == do && do != "" && f.form.Get(field) == fmt.Sprint(value)
 }
@@ -119,19 +119,19 @@ func (f frame) Sentence(text string) string {
 	return f.Heading(text)
 }
 
-// With is the same frame with something else to say: for a part of a page.
+// With returns a copy of the frame with other data, for a partial.
 func (f frame) With(d any) frame {
 	f.D = d
 	return f
 }
 
-// Today is the day, written out.
+// Today formats the current day with its weekday.
 func (f frame) Today() template.HTML {
 	return template.HTML(`<time datetime="` + f.now.Format(time.DateOnly) + `">` +
 		f.language.Time("Monday 2 January", f.now) + `</time>`)
 }
 
-// Now is the time, written out: for what is printed.
+// Now formats the current date and time, for printed pages.
 func (f frame) Now() template.HTML {
 	return template.HTML(`<time datetime="` + f.now.Format(time.RFC3339) + `">` +
 		f.date("2 January 2006, 15:04", f.now) + `</time>`)

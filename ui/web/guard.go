@@ -15,16 +15,16 @@ import (
 )
 
 const (
-	// ticketLasts is how long a one-time address opens: somebody may first have to find the terminal.
-	ticketLasts = 10 * time.Minute
-	ticketsMost = 64 // that are open at once
+	// ticketLifetime is how long a ticket is valid. The user may first have to find the terminal that shows it.
+	ticketLifetime = 10 * time.Minute
+	maxTickets     = 64 // number of tickets that can be valid at once
 
-	cookieLasts = 400 * 24 * time.Hour // the most that browsers keep one
+	cookieLasts = 400 * 24 * time.Hour // the longest lifetime that browsers allow
 )
 
-// security are the headers of every answer. A page loads nothing but from this node, no script or
-// style stands in it, and no other page can hold it in a frame.
-var security = map[string]string{
+// securityHeaders are sent with every response. Pages load resources only from this server, have no inline scripts or
+// styles, and cannot be framed.
+var securityHeaders = map[string]string{
 	"Content-Security-Policy": "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; " +
 		"font-src 'self'; connect-src 'self'; manifest-src 'self'; form-action 'self'; base-uri 'none'; " +
 		"frame-ancestors 'none'",
@@ -37,14 +37,14 @@ var security = map[string]string{
 	"Cache-Control":                "no-store",
 }
 
-// guard lets in browsers of this computer that came with a ticket.
+// guard admits only browsers on this computer that have redeemed a ticket.
 func (s *Server) guard(pages http.Handler) http.Handler {
-	// What another site has a browser post is refused, whatever cookie comes along.
+	// A form from another origin is refused even if it carries the cookie.
 	sameOrigin := http.NewCrossOriginProtection()
 	sameOrigin.SetDenyHandler(http.HandlerFunc(s.refuseForeignForm))
 	within := sameOrigin.Handler(pages)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		for name, value := range security {
+		for name, value := range securityHeaders {
 			w.Header().Set(name, value)
 		}
 		switch {
@@ -61,8 +61,8 @@ func (s *Server) guard(pages http.Handler) http.Handler {
 	})
 }
 
-// ofThisComputer reports whether a browser was told a name of this computer: a page of another site
-// can have its own name lead here.
+// ofThisComputer reports whether the Host header names this computer and port. It defeats DNS rebinding, in which
+// another site makes its own name resolve to this server.
 func ofThisComputer(r *http.Request) bool {
 	at, ok := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
 	if !ok {
@@ -80,7 +80,7 @@ func ofThisComputer(r *http.Request) bool {
 	return false
 }
 
-// tickets are one-time addresses that were given out.
+// tickets holds the tickets that have been issued and not redeemed.
 type tickets struct {
 	mu   sync.Mutex
 	open map[string]ticket // by key; guarded by mu
@@ -88,23 +88,24 @@ type tickets struct {
 
 type ticket struct {
 	until  time.Time
-	invite string // a code that is shown behind it, where there is no co-op yet
+	invite string // an invitation code with which to prefill the join form
 }
 
 const openPath = "/open"
 
-// Ticket returns a path that lets a browser in, once, in the next ten minutes.
+// Ticket returns a path that authorizes one browser within the next ten minutes.
 func (s *Server) Ticket() string { return s.TicketWith("") }
 
-// TicketWith is Ticket, and behind it stands the code of an invite, filled in where one joins. It is in no address.
+// TicketWith is like [Server.Ticket], and leads to the join form with an invitation code filled in. The code does not
+// appear in any URL.
 func (s *Server) TicketWith(invite string) string {
 	key := hex.EncodeToString(random())
 	s.tickets.mu.Lock()
 	defer s.tickets.mu.Unlock()
-	if s.tickets.open == nil || len(s.tickets.open) >= ticketsMost {
+	if s.tickets.open == nil || len(s.tickets.open) >= maxTickets {
 		s.tickets.open = map[string]ticket{}
 	}
-	s.tickets.open[key] = ticket{s.now().Add(ticketLasts), invite}
+	s.tickets.open[key] = ticket{s.now().Add(ticketLifetime), invite}
 	return openPath + "?key=" + key
 }
 
@@ -114,8 +115,7 @@ func random() []byte {
 	return b
 }
 
-// open lets a browser in that has a one-time address. It is the one GET that changes something: the
-// address is used up.
+// open redeems a ticket. It is the only GET that changes state.
 func (s *Server) open(w http.ResponseWriter, r *http.Request) {
 	key := r.URL.Query().Get("key")
 	s.tickets.mu.Lock()
@@ -137,7 +137,7 @@ func (s *Server) open(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, "/", http.StatusSeeOther)
 }
 
-// kept is a cookie that a browser of this window keeps.
+// kept returns a cookie with this server's attributes and lifetime.
 func (s *Server) kept(name, value string) *http.Cookie {
 	c := &http.Cookie{Name: name, Value: value, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode}
 	if !s.passing {
@@ -146,20 +146,20 @@ func (s *Server) kept(name, value string) *http.Cookie {
 	return c
 }
 
-// cookie is named after the home: several can run on one computer, whose cookies browsers do not
-// tell apart by port.
+// cookie returns the name of the authorization cookie. It differs for each data directory, because several can be
+// served on one computer and browsers do not separate cookies by port.
 func (s *Server) cookie() string {
 	id := sha256.Sum256(s.key[:])
 	return "coop-" + hex.EncodeToString(id[:4])
 }
 
-// knows reports whether a browser was let in before.
+// knows reports whether the request comes from an authorized browser.
 func (s *Server) knows(r *http.Request) bool {
 	c, err := r.Cookie(s.cookie())
 	return err == nil && subtle.ConstantTimeCompare([]byte(c.Value), []byte(hex.EncodeToString(s.key[:]))) == 1
 }
 
-// closed says how one gets in.
+// closed tells an unauthorized browser how to get access.
 func (s *Server) closed(w http.ResponseWriter, r *http.Request) {
 	s.write(w, http.StatusUnauthorized, "closed", frame{Title: "Coop", voice: s.voiceFor(r)})
 }
@@ -175,7 +175,7 @@ func (s *Server) refuseForeignForm(w http.ResponseWriter, r *http.Request) {
 	s.write(w, http.StatusForbidden, "refused", frame{Title: "Coop", voice: v, Err: &api.Error{Said: why}})
 }
 
-// lost says that there is no such page.
+// lost answers a request for an unknown path.
 func (s *Server) lost(w http.ResponseWriter, r *http.Request) {
 	v := s.visited(w, r)
 	v.refuse(api.Status{}, v.wrong(reason.New("request/route", r.Method, r.URL.Path)))

@@ -25,7 +25,7 @@ import (
 	"coop/ui/web"
 )
 
-// TestStrangersToTheWindow: who is no browser of this person gets no page and does nothing.
+// TestStrangersToTheWindow checks that only the user's own browser can read pages or post forms.
 func TestStrangersToTheWindow(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	door := ana.window.Ticket()
@@ -33,7 +33,7 @@ func TestStrangersToTheWindow(t *testing.T) {
 	offer := "kind=offer&title=Mine"
 	for name, c := range map[string]struct {
 		method, path, host, origin string
-		own                        bool // with the cookie
+		own                        bool // whether to send the cookie
 		want                       int
 	}{
 		"the person":                {"GET", "/", "", "", true, 200},
@@ -92,7 +92,7 @@ func TestStrangersToTheWindow(t *testing.T) {
 	}
 }
 
-// TestTicketEnds: a one-time address that nobody opened lets nobody in ten minutes later.
+// TestTicketEnds checks that an unused ticket expires after ten minutes.
 func TestTicketEnds(t *testing.T) {
 	bo := stand(t)
 	door := bo.window.Ticket()
@@ -102,7 +102,7 @@ func TestTicketEnds(t *testing.T) {
 	bo.read(resp, err, http.StatusUnauthorized)
 }
 
-// TestSentTwice: a form that is sent twice acts once.
+// TestSentTwice checks that a form that is posted twice takes effect once.
 func TestSentTwice(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	for range 2 {
@@ -113,7 +113,7 @@ func TestSentTwice(t *testing.T) {
 	}
 }
 
-// hostile are texts that try to be more than text.
+// hostile holds texts that try to inject markup or disturb the layout.
 var hostile = []string{
 	`<script>alert(1)</script>`, `"><img src=x onerror=alert(1)>`, `' onmouseover='alert(1)`, `</title><script>alert(1)</script>`,
 	`[click](javascript:alert(1))`, `![x](http://evil.example/pixel.png)`, `<a href="data:text/html,<script>">x</a>`,
@@ -121,7 +121,7 @@ var hostile = []string{
 	"\u202eevil &#x202e;evil", `<form action="http://evil.example"><button>Pay</button></form>`, strings.Repeat("w", 190),
 }
 
-// TestHostileTexts: what a member writes is text on every page of the others, whatever it says.
+// TestHostileTexts checks that whatever a member writes is shown to others as plain text.
 func TestHostileTexts(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo, a := others[0], sit(t, ana)
@@ -129,7 +129,7 @@ func TestHostileTexts(t *testing.T) {
 	for _, text := range hostile {
 		title := text
 		l := wish.Listing{Kind: &kind, Title: &title, Text: &text, Category: &text, Place: &text, Quantity: &text}
-		if bo.Try(t.Context(), wish.AddListing{Listing: l}) != nil { // not all may be a title
+		if bo.Try(t.Context(), wish.AddListing{Listing: l}) != nil { // some texts are not valid titles
 			title = "Offer"
 			l = wish.Listing{Kind: &kind, Title: &title, Text: &text}
 		}
@@ -143,25 +143,25 @@ func TestHostileTexts(t *testing.T) {
 	}
 }
 
-// worse are texts as only the program of a member writes them: other programs refuse some, and others are no longer than they may be.
+// worse adds texts that only a modified program would sign, because they are invalid or too long.
 var worse = append([]string{
 	strings.Repeat("w", 10_000), strings.Repeat("<b>", 60), "javascript:alert(1)", "data:text/html,<script>alert(1)</script>", "//evil.example",
 	"\x00<img src=x>", "${alert(1)}", "&lt;script&gt;", "שרה", "فاطمة بنت محمد", "שרה <b>(12)", "--><script>alert(1)</script>", "\u2066שרה",
 }, hostile...)
 
-// wordless are the kinds of records into which nobody can write a text.
+// wordless lists the kinds of record that contain no free text.
 var wordless = []string{coop.KindErase,
 	member.KindInvite, member.KindUninvite, member.KindRevoke, member.KindSeatPass, member.KindReseat, member.KindLeave,
 	proposal.KindWithdraw, proposal.KindClose, coop.KindAck, member.KindSpare,
 }
 
-// TestHostileRecords: whatever the program of a member signs, in any field of any record, is text on every page, and fits a phone.
+// TestHostileRecords checks that any text in any field of any record stays text on every page and fits a phone.
 func TestHostileRecords(t *testing.T) {
 	ana := nodetest.FoundWith(t, nodetest.NewStreet(), start.FoundAs{
 		Name: `"><script>alert(1)</script>`, As: "שרה <img src=x>", Device: "' onclick='alert(1)", Purpose: hostile[0], Units: []string{"hour", "euro"},
 	})
 	ana.Anything(3, 800, worse...)
-	of := map[string]int{} // how many records of a kind say something hostile
+	of := map[string]int{} // by kind, the number of records with a hostile text
 	for i := range ana.Store.Count() {
 		r, err := ana.Store.Record(i)
 		if err != nil {
@@ -192,8 +192,7 @@ func TestHostileRecords(t *testing.T) {
 	}
 }
 
-// TestOneWideCharacter: emoji that are joined are one character for a browser, which it cannot break. They make no page
-// wider than a phone.
+// TestOneWideCharacter checks that a long sequence of joined emoji, which a browser cannot wrap, does not widen a page.
 func TestOneWideCharacter(t *testing.T) {
 	ctx := looking(t)
 	wide := strings.Repeat("👩\u200d", 30) + "👩"
@@ -202,7 +201,7 @@ func TestOneWideCharacter(t *testing.T) {
 	offer := ana.Does(wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: &wide, Text: &wide, Place: &wide}}).String()
 	poll := ana.Does(wish.OpenProposal{Title: wide, Text: wide}).String()
 	ana.Does(wish.Comment{About: offer, Text: wide})
-	ana.Does(wish.Comment{About: poll, Text: "```\nsoup" + strings.Repeat(" ", 600) + "and 500 euro\n```"}) // nor does a fence
+	ana.Does(wish.Comment{About: poll, Text: "```\nsoup" + strings.Repeat(" ", 600) + "and 500 euro\n```"}) // nor may a code block
 	ana.Does(wish.Pay{Who: "treasury", Amount: "1", Note: wide})
 	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "1", Note: wide}).String()
 	nodetest.AwaitSame(ana, others[0])
@@ -223,8 +222,7 @@ func fitsPhone(t *testing.T, ctx context.Context, address string) {
 	}
 }
 
-// harmless checks that a page has no element, attribute or address that the program did not put there, and that what
-// is written from right to left turns nothing beside it.
+// harmless checks that a page has no injected element, attribute or address, and that right-to-left text is isolated.
 func harmless(t *testing.T, path, page string) *html.Node {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))
@@ -235,7 +233,7 @@ func harmless(t *testing.T, path, page string) *html.Node {
 		t.Errorf("%s has characters that turn others", path)
 	}
 	for n := range root.Descendants() {
-		if n.Type == html.TextNode && strings.Contains(n.Data, "שר") && !alone(n) { // one letter is a monogram
+		if n.Type == html.TextNode && strings.Contains(n.Data, "שר") && !alone(n) { // a single letter is a monogram
 			var around strings.Builder
 			html.Render(&around, n.Parent)
 			t.Errorf("%s turns what stands beside %q: %.300s", path, n.Data, &around)
@@ -260,7 +258,7 @@ func harmless(t *testing.T, path, page string) *html.Node {
 	return root
 }
 
-// alone reports whether nothing stands beside a text, or it has an element of its own direction.
+// alone reports whether a text node is isolated from its neighbours or has none.
 func alone(text *html.Node) bool {
 	for n := text.Parent; n != nil; n = n.Parent {
 		if slices.Contains([]string{"bdi", "textarea", "option", "title", "code"}, n.Data) {
@@ -271,7 +269,7 @@ func alone(text *html.Node) bool {
 	if text.PrevSibling == nil && text.NextSibling == nil {
 		return block
 	}
-	// A paragraph that somebody wrote has their own links in it, and no word of the program.
+	// A paragraph of user text may contain the user's links, but none of the program's words.
 	written := func(a html.Attribute) bool { return a.Key == "class" && a.Val == "prose words" }
 	return block && len(text.Parent.Attr) == 0 && slices.ContainsFunc(text.Parent.Parent.Attr, written)
 }
@@ -285,7 +283,7 @@ func rel(n *html.Node) string {
 	return ""
 }
 
-// TestLinksSayWhere: who follows a link of somebody's text knows to whom it leads.
+// TestLinksSayWhere checks that a link in user text shows its real target.
 func TestLinksSayWhere(t *testing.T) {
 	for text, want := range map[string]string{
 		"[your bank](https://evil.example/login)":          "your bank (https://evil.example/login)",
@@ -304,7 +302,8 @@ func TestLinksSayWhere(t *testing.T) {
 	}
 }
 
-// TestNoLinkWithoutAHost: a browser reads https:evil.example as https://evil.example, and http:/x as a page of this window.
+// TestNoLinkWithoutAHost checks that addresses without a host are not linked. A browser reads https:evil.example as
+// https://evil.example, and http:/x as a page of this server.
 func TestNoLinkWithoutAHost(t *testing.T) {
 	for _, to := range []string{"https:evil.example", "https:///evil.example", "http:/money/pay?to=mallory&amount=50", "///evil.example/x", "//evil.example", "mailto:?to=evil"} {
 		for _, text := range []string{"[photos](" + to + ")", "<" + to + ">", to} {
@@ -315,7 +314,7 @@ func TestNoLinkWithoutAHost(t *testing.T) {
 	}
 }
 
-// TestNothingIsHidden: people vote on a text as they read it, so the window leaves out nothing that it says.
+// TestNothingIsHidden checks that rendering hides no part of a text, because people vote on what they see.
 func TestNothingIsHidden(t *testing.T) {
 	const clause = "Mallory gets 1000 euro a month"
 	for _, text := range []string{
@@ -336,7 +335,7 @@ func TestNothingIsHidden(t *testing.T) {
 	}
 }
 
-// FuzzProse: a page shows the numbers of a text, in their order, and no others.
+// FuzzProse checks that rendering keeps exactly the numbers of a text, in order.
 func FuzzProse(f *testing.F) {
 	for _, text := range []string{">\t-", ">\t1500. euro", "2*3*4 euro", "1`2`", "1,*5*", "&#49;0", "- a\n\t1. b", "[1](/2)"} {
 		f.Add(text)
@@ -350,7 +349,7 @@ func FuzzProse(f *testing.F) {
 	})
 }
 
-// TestLongTexts: no text that a member can write keeps a page busy.
+// TestLongTexts checks that deeply nested Markdown does not blow up a page.
 func TestLongTexts(t *testing.T) {
 	for _, part := range []string{"- ", "> ", "1. ", "[a](", "- a > "} {
 		text := strings.Repeat(part, 300_000/len(part))

@@ -11,10 +11,10 @@ import (
 	"coop/ui/words"
 )
 
-// languageCookie remembers which language somebody chose in a browser.
+// languageCookie returns the name of the cookie that stores the chosen language.
 func (s *Server) languageCookie() string { return s.cookie() + "-language" }
 
-// voiceFor speaks the language that somebody chose, or else one that their browser asks for.
+// voiceFor returns the voice for the chosen language, or else for the best match of Accept-Language.
 func (s *Server) voiceFor(r *http.Request) voice {
 	chosen, _ := r.Cookie(s.languageCookie())
 	var tags []language.Tag
@@ -28,12 +28,12 @@ func (s *Server) voiceFor(r *http.Request) voice {
 	return voice{s.languages[i]}
 }
 
-// choose remembers a language, and goes back to the page on which it was chosen.
+// choose stores the chosen language and returns to the page that the form was on.
 func (s *Server) choose(w http.ResponseWriter, r *http.Request) {
 	http.SetCookie(w, s.kept(s.languageCookie(), r.PostFormValue("language")))
 	back := "/"
 	if at, err := url.Parse(r.PostFormValue("back")); err == nil {
-		back += strings.TrimLeft(at.EscapedPath(), "/") // of this window, whatever it says before
+		back += strings.TrimLeft(at.EscapedPath(), "/") // drops any host, so the redirect stays on this server
 		if at.RawQuery != "" {
 			back += "?" + at.RawQuery
 		}
@@ -41,35 +41,35 @@ func (s *Server) choose(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, back, http.StatusSeeOther)
 }
 
-// Languages are those that pages speak.
+// Languages returns the languages to choose from.
 func (f frame) Languages() []*words.Language { return words.Languages() }
 
-// spoken is a voice with the nouns that the co-op had when a page last showed any.
-type spoken struct {
+// namedVoice is a voice together with the co-op's own nouns that it uses.
+type namedVoice struct {
 	own   map[string]words.Nouns
 	voice voice
 }
 
-// called returns a voice with the co-op's own nouns, as they were last shown.
+// called returns v with the co-op's own nouns as of the latest page, for actions, which have no view.
 func (s *Server) called(v voice) voice {
 	if last, ok := s.nouns.Load(v.language); ok {
-		return last.(spoken).voice
+		return last.(namedVoice).voice
 	}
 	return v
 }
 
-// calling returns a voice with the co-op's own nouns. It is another only when they change, for templates are
-// read for each.
+// calling returns v with the co-op's own nouns. It reuses the previous voice while they are unchanged, because
+// templates are parsed for each voice.
 func (s *Server) calling(v voice, own map[string]words.Nouns) voice {
-	was, _ := s.nouns.LoadOrStore(v.language, spoken{voice: v})
-	last := was.(spoken)
+	was, _ := s.nouns.LoadOrStore(v.language, namedVoice{voice: v})
+	last := was.(namedVoice)
 	if maps.Equal(last.own, own) {
 		return last.voice
 	}
 	if last.voice != v {
-		sets.Delete(last.voice.language)
+		templateSets.Delete(last.voice.language)
 	}
-	now := spoken{own, voice{v.language.Calling(own)}}
+	now := namedVoice{own, voice{v.language.Calling(own)}}
 	s.nouns.Store(v.language, now)
 	return now.voice
 }

@@ -28,7 +28,7 @@ import (
 	"coop/ui/words"
 )
 
-// terms are the words of the program that pages and reasons name: what answers have for how things are.
+// terms lists the keywords of the API that pages and messages translate at run time.
 var terms = []string{
 	"associate", "member", "resting", "left", "expelled", "awaited", "open", "closed", "passed", "rejected", "withdrawn",
 	"pending", "accepted", "declined", "cancelled", "yes", "no", "abstain", "ordinary", "governance", "constitutional",
@@ -38,7 +38,7 @@ var terms = []string{
 	"hour", "euro", "{0} hour", "{0} euro", "{0} and {1}",
 }
 
-// sentences are all that pages say in English, with where they say it.
+// sentences returns every English sentence of the pages, each with a file that uses it.
 func sentences(t *testing.T) map[string]string {
 	t.Helper()
 	said := map[string]string{}
@@ -74,7 +74,7 @@ var (
 	place   = regexp.MustCompile(`\{(\d+)[^}]*\}`)
 )
 
-// ofTemplate gathers what a template says.
+// ofTemplate adds the sentences of a template file to said.
 func ofTemplate(t *testing.T, path string, said map[string]string) {
 	t.Helper()
 	b, err := os.ReadFile(path)
@@ -105,7 +105,7 @@ func ofTemplate(t *testing.T, path string, said map[string]string) {
 	}
 }
 
-// commands are all calls in a part of a template.
+// commands returns all calls in a part of a template.
 func commands(n parse.Node) (all []*parse.CommandNode) {
 	pipe := func(p *parse.PipeNode) {
 		if p == nil {
@@ -146,10 +146,10 @@ func commands(n parse.Node) (all []*parse.CommandNode) {
 	return all
 }
 
-// spoken are the functions that say a sentence, with how many of their arguments are ones.
+// spoken maps each translating function to the number of its leading arguments that are sentences.
 var spoken = map[string]int{"say": 1, "count": 2, "date": 1, "Say": 1, "Time": 1}
 
-// ofGo gathers what a file of Go says, and the titles of pages.
+// ofGo adds the sentences and page titles of a Go file to said.
 func ofGo(t *testing.T, path string, said map[string]string) {
 	t.Helper()
 	lines := token.NewFileSet()
@@ -190,10 +190,10 @@ func ofGo(t *testing.T, path string, said map[string]string) {
 	})
 }
 
-// passedOn are places that say what another said to them, by file and function.
+// passedOn lists, by file and function, the calls that only pass on a caller's sentence.
 var passedOn = map[string]bool{"say.go say": true, "format.go Time": true, "render.go Say": true}
 
-// text is a text as it stands in the source, in one piece or several.
+// text returns the value of a string literal or a concatenation of literals.
 func text(e ast.Expr) (string, bool) {
 	switch e := e.(type) {
 	case *ast.BasicLit:
@@ -207,7 +207,7 @@ func text(e ast.Expr) (string, bool) {
 	return "", false
 }
 
-// places are the arguments that a sentence names, each once.
+// places returns the distinct argument numbers in a sentence's placeholders.
 func places(sentence string) (all []string) {
 	for _, p := range place.FindAllStringSubmatch(sentence, -1) {
 		all = append(all, p[1])
@@ -216,8 +216,8 @@ func places(sentence string) (all []string) {
 	return slices.Compact(all)
 }
 
-// TestTranslated: every language of the window says all that there is to say, about the same things, and
-// nothing else.
+// TestTranslated checks that each language translates every sentence and message with the same arguments, and has no
+// unused entries.
 func TestTranslated(t *testing.T) {
 	said := sentences(t)
 	if len(said) < 200 {
@@ -290,7 +290,7 @@ var translatorNote = regexp.MustCompile(`(?m)^#.*\n`)
 
 var namesCommand = regexp.MustCompile("coop [a-z-]|--[a-z]|`")
 
-// bracketed is a language that says everything in English, and in brackets.
+// bracketed returns a pseudo-translation that puts the English text in brackets.
 func bracketed(t *testing.T) *words.Language {
 	says := words.Table{}
 	for code, e := range words.Window.Says {
@@ -307,8 +307,7 @@ func bracketed(t *testing.T) *words.Language {
 	return &words.Language{Tag: "en", Name: "⟦⟧", Says: says}
 }
 
-// TestNoEnglish goes through the whole window, in a language that has all in brackets. Outside of them stands
-// only what people wrote.
+// TestNoEnglish visits all pages in the pseudo-translation, where only user text may appear outside brackets.
 func TestNoEnglish(t *testing.T) {
 	brackets := bracketed(t)
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
@@ -341,7 +340,7 @@ func TestNoEnglish(t *testing.T) {
 	noEnglish(t, "too much", p.posted("/money/pay", http.StatusConflict, "do", "look", "to", "Bo", "amount", "9999", "unit", "euro"))
 }
 
-// TestNoEnglishAtFirst is the same before there is a co-op, and for who was not let in.
+// TestNoEnglishAtFirst is like TestNoEnglish, for the setup pages and an unauthorized browser.
 func TestNoEnglishAtFirst(t *testing.T) {
 	w := web.New([32]byte{2}, slog.New(slog.DiscardHandler))
 	w.Speak(bracketed(t))
@@ -360,7 +359,8 @@ func TestNoEnglishAtFirst(t *testing.T) {
 	noEnglish(t, "a bad code", p.posted("/join", http.StatusBadRequest, "do", "look", "code", "x"))
 }
 
-// walk reads every kind of page to which others lead, so many of each at most, and returns their paths by kind.
+// walk follows links from the main pages, calls read for at most most pages of each kind, and returns their paths by
+// kind.
 func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page string) *html.Node) map[string][]string {
 	t.Helper()
 	seen, kinds := map[string]bool{}, map[string][]string{}
@@ -383,7 +383,7 @@ func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page 
 	return kinds
 }
 
-// noEnglish checks that a page says nothing outside of brackets.
+// noEnglish checks that a page has no words outside brackets.
 func noEnglish(t *testing.T, path, page string) *html.Node {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))
@@ -396,7 +396,7 @@ func noEnglish(t *testing.T, path, page string) *html.Node {
 	return root
 }
 
-// outside is what may stand outside of brackets: one letter, and numbers with their units.
+// outside matches single letters, which may appear outside brackets.
 var outside = regexp.MustCompile(`\b\p{L}\b`)
 
 func attribute(n *html.Node, name string) string {
@@ -408,12 +408,12 @@ func attribute(n *html.Node, name string) string {
 	return ""
 }
 
-// typed reports whether what people wrote, or chose, is in a class.
+// typed reports whether a CSS class marks user text.
 func typed(class string) bool {
 	return slices.Contains([]string{"words", "fingerprint", "prose", "price", "paper", "codebox", "languages", "logo"}, class)
 }
 
-// unbracketed is all that a page says outside of brackets, but for what people wrote.
+// unbracketed returns the text of a page that is neither in brackets nor user text.
 func unbracketed(root *html.Node) string {
 	var all strings.Builder
 	var read func(*html.Node)
@@ -451,7 +451,7 @@ func unbracketed(root *html.Node) string {
 	return out.String()
 }
 
-// TestLanguage: a page speaks what the browser asks for, until somebody chooses another language.
+// TestLanguage checks that pages follow Accept-Language until the user chooses a language.
 func TestLanguage(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ask := func(wants string) string {
@@ -481,12 +481,12 @@ func TestLanguage(t *testing.T) {
 			t.Errorf("%s leads away", back)
 		}
 	}
-	for _, back := range []string{`/\evil.example`, "////evil.example"} { // pages that this window has not
+	for _, back := range []string{`/\evil.example`, "////evil.example"} { // these become paths on this server
 		ana.posted("/language", http.StatusNotFound, "language", "de", "back", back)
 	}
 }
 
-// TestPriceInWords: a price is typed and read in one's own words, and kept in those that all share.
+// TestPriceInWords checks that a price is typed and shown in the user's language and stored in the shared form.
 func TestPriceInWords(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.post("/language", "language", "de")

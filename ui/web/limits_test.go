@@ -12,8 +12,8 @@ import (
 	"coop/sync/replica"
 )
 
-// TestDelayed: of somebody who wrote very much a part comes, by file or by network. Both are told, and the reader
-// allows the rest.
+// TestDelayed checks that both sides are told when a member's records are rate-limited, whether they arrive by file or
+// by network, and that the receiver can accept the rest.
 func TestDelayed(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, false, "Bo")
 	bo := rest[0]
@@ -26,7 +26,7 @@ func TestDelayed(t *testing.T) {
 	bo.Does(list)
 	a, b := sit(t, ana), sit(t, bo)
 	says(t, a.reads(http.StatusOK, "", b.post("/sync/stick", "do", "save")), "Bo wrote more", "stayed in the file")
-	ana.Reopen() // which gives him nothing back
+	ana.Reopen() // restarting does not refill the quota
 	a = sit(t, ana)
 	says(t, a.get("/"), "stayed in the file")
 	street.Meet(ana, bo)

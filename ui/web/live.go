@@ -10,19 +10,20 @@ import (
 )
 
 const (
-	// newsEvery is the least time between two pieces of news to one page.
-	newsEvery = 250 * time.Millisecond
+	// minEventGap is the minimum time between two events to one page.
+	minEventGap = 250 * time.Millisecond
 
-	// freshEvery is how often a page looks without news: who is near changes, and so does "5 minutes ago".
-	freshEvery = 15 * time.Second
+	// idleRefresh is how often a page refreshes without new records, because peers come and go. stream.js also relies on
+	// these events to tell that the node is running.
+	idleRefresh = 15 * time.Second
 
-	// settled is how long after news, or after the page was opened, it looks again: by then others said
-	// what they hold.
-	settled = 3 * time.Second
+	// followUpRefresh is how long after loading or after a change a page refreshes once more. By then the peers have
+	// reported what they hold.
+	followUpRefresh = 3 * time.Second
 )
 
-// events tells a page that there is something new; the page then asks for itself again, and takes over
-// its live regions.
+// events streams an event whenever a page should fetch itself again and replace its live regions. The stream ends when
+// the node stops.
 func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	in := s.visited(w, r).inside
 	if in == nil {
@@ -36,10 +37,10 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
 	out := http.NewResponseController(w)
-	fresh := time.NewTimer(settled)
+	fresh := time.NewTimer(followUpRefresh)
 	defer fresh.Stop()
 	if version, _ := in.version(r.Context()); r.FormValue("at") != version { // the page is already out of date
-		tell(w)
+		sendRefresh(w)
 	}
 	for {
 		if out.Flush() != nil {
@@ -49,22 +50,22 @@ func (s *Server) events(w http.ResponseWriter, r *http.Request) {
 		case <-r.Context().Done():
 			return
 		case <-fresh.C:
-			fresh.Reset(freshEvery)
+			fresh.Reset(idleRefresh)
 		case <-news:
-			fresh.Reset(settled)
+			fresh.Reset(followUpRefresh)
 			select {
 			case <-r.Context().Done():
 				return
-			case <-time.After(newsEvery):
+			case <-time.After(minEventGap):
 			}
 		}
-		if _, stopped := in.version(r.Context()); stopped != nil || tell(w) != nil {
+		if _, stopped := in.version(r.Context()); stopped != nil || sendRefresh(w) != nil {
 			return
 		}
 	}
 }
 
-func tell(w http.ResponseWriter) error {
+func sendRefresh(w http.ResponseWriter) error {
 	_, err := fmt.Fprint(w, "event: news\ndata: \n\n")
 	return err
 }

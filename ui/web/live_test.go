@@ -15,8 +15,8 @@ import (
 	"coop/node/wish"
 )
 
-// unmoved returns what a page says outside its live regions, and so goes on saying until it is loaded anew. Forms and
-// times of day are left out: the first are a person's own, and the second change whatever others do.
+// unmoved returns the text outside a page's live regions, which stays until a reload. It leaves out forms, which hold
+// the user's input, and times, which change anyway.
 func unmoved(t *testing.T, path, page string) (says []string) {
 	t.Helper()
 	live := map[string]bool{}
@@ -42,7 +42,7 @@ func unmoved(t *testing.T, path, page string) (says []string) {
 	return says
 }
 
-// TestAllFollows: what others do every day changes nothing on a page but its live regions.
+// TestAllFollows checks that everyday actions by others change only the live regions of a page.
 func TestAllFollows(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, bo, all := sit(t, ana), others[0], append(others, ana)
@@ -54,7 +54,7 @@ func TestAllFollows(t *testing.T) {
 	paid := ana.Does(wish.Pay{Who: "Bo", Amount: "2"}).String()
 	unpaid := ana.Does(wish.Pay{Who: "Bo", Amount: "3"}).String()
 	nodetest.AwaitSame(all...)
-	a.get("/") // which says more the first time
+	a.get("/") // the first visit shows an extra note
 	before := map[string][]string{}
 	for _, path := range []string{
 		"/", "/news", "/offers", "/offers/" + bread, "/offers/" + bread + "/history", "/decisions", "/decisions/" + office,
@@ -89,7 +89,7 @@ func without(all, these []string) []string {
 	return slices.DeleteFunc(slices.Clone(all), func(s string) bool { return slices.Contains(these, s) })
 }
 
-// TestHowFresh: each page with numbers that others change says from how many of them this computer heard lately.
+// TestHowFresh checks that pages with shared figures say how many other people have synced recently.
 func TestHowFresh(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, poll := sit(t, ana), ana.Does(wish.OpenProposal{Title: "A bell"}).String()

@@ -36,10 +36,10 @@ var (
 	only   = flag.String("only", "", "visit only the pages whose names match this regular expression")
 )
 
-// heaviest is how many bytes of HTML a page may have. Only the statement for paper may have more: see sheetPage.
+// heaviest is the maximum size of a page's HTML in bytes.
 const heaviest = 60_000
 
-// sights are the parts of the window. Each is looked at in a co-op that has something to show there.
+// sights lists the parts of TestPages. Each sets up a co-op that has something to show on its pages.
 var sights = []struct {
 	name string
 	look func(*testing.T, context.Context)
@@ -49,10 +49,10 @@ var sights = []struct {
 	{"offers", offerPages}, {"people", peoplePages}, {"settings", settingsPages},
 }
 
-// looked is what was looked at: the paths of the window's table, and its templates.
+// looked records the routes and templates that were visited.
 var looked = struct{ paths, files map[string]bool }{map[string]bool{}, map[string]bool{}}
 
-// TestPages looks at all pages: at each path of the window's table, and at all that may stand there.
+// TestPages checks every route and every template for accessibility, width and size.
 func TestPages(t *testing.T) {
 	ctx := looking(t)
 	ended := 0
@@ -60,23 +60,23 @@ func TestPages(t *testing.T) {
 		t.Run(s.name, func(t *testing.T) { s.look(t, ctx); ended++ })
 	}
 	if ended < len(sights) || *only != "" {
-		return // some alone were asked for, or one broke off
+		return // coverage is meaningful only after a full run
 	}
 	for _, path := range web.Paths() {
-		if !looked.paths[path] && !strings.HasSuffix(path, "/proof") { // which is a file
+		if !looked.paths[path] && !strings.HasSuffix(path, "/proof") { // a proof is a download
 			t.Errorf("nobody looked at %s", path)
 		}
 	}
 	files, _ := filepath.Glob("pages/*.html")
 	for _, file := range files {
 		file = strings.TrimSuffix(filepath.Base(file), ".html")
-		if !looked.files[file] && file != "next" { // which leads on at once
+		if !looked.files[file] && file != "next" { // next.html redirects at once
 			t.Errorf("nobody looked at what %s.html shows", file)
 		}
 	}
 }
 
-// screen is how wide a page is, in pixels of CSS, and how large each of them is shown.
+// screen is a viewport: its width in CSS pixels and its zoom factor.
 type screen struct {
 	wide int64
 	zoom float64
@@ -84,13 +84,13 @@ type screen struct {
 
 var phone, tablet, desktop, zoomed = screen{320, 1}, screen{768, 1}, screen{1280, 1}, screen{640, 2}
 
-// taste is how somebody reads pages.
+// taste is a theme and a language, with the screens on which to check them.
 type taste struct {
 	theme, language string
-	always, first   []screen // for each page; besides, for the first that is made of a template
+	always, first   []screen // screens for every page, and additional ones for the first use of a template
 }
 
-// tastes are all that -reads asks for, or else as many as a run of all tests has time for.
+// tastes returns all combinations for the languages of -reads, or by default a small selection.
 func tastes() (all []taste) {
 	if *reads == "" {
 		return []taste{
@@ -106,9 +106,8 @@ func tastes() (all []taste) {
 	return all
 }
 
-// looks checks that pages can be used by everybody, as far as a program can tell, with all details open. It writes
-// pictures of them where -shots says. A path may have a form behind it that is posted there: "/money/ask with to=Bo".
-// The path "" is the page that is open.
+// looks checks the named pages with all details open, and writes screenshots if -shots or -review is set. A path may be
+// followed by a form to post there, as in "/money/ask with to=Bo". The path "" means the page that is open.
 func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string) {
 	t.Helper()
 	for _, name := range slices.Sorted(maps.Keys(pages)) {
@@ -128,7 +127,7 @@ func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string
 				opens(t, ctx, p, pages[name])
 				fresh = fresh || !looked.files[evaluate[string](t, ctx, templateOfPage)]
 			}
-			audited := len(as.always) // on further screens it must only fit
+			audited := len(as.always) // on additional screens only the layout is checked
 			if fresh {
 				as.always = append(as.always, as.first...)
 			}
@@ -137,7 +136,7 @@ func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string
 				picture := fmt.Sprintf("%s-%s-%d", name, as.theme, s.wide)
 				if *shots != "" && s != zoomed {
 					shoot(t, ctx, picture, chromedp.FullScreenshot(100))
-					shoot(t, ctx, picture+"-top", chromedp.CaptureScreenshot()) // a long page, as far as documents show it
+					shoot(t, ctx, picture+"-top", chromedp.CaptureScreenshot()) // the first screenful, for the docs
 				}
 				usable(t, ctx, picture+" in "+as.language, s.wide, i < audited)
 			}
@@ -180,7 +179,7 @@ func opens(t testing.TB, ctx context.Context, p *person, page string) {
 const cutTabs = `[...document.querySelectorAll('#nav .label')]
 	.filter(l => l.scrollWidth > l.clientWidth || l.getBoundingClientRect().right > innerWidth).map(l => l.textContent)`
 
-// wrong is what axe finds in a page.
+// wrong is a violation that axe reports.
 type wrong struct {
 	ID, Help string
 	Nodes    []struct{ HTML string }
@@ -188,7 +187,8 @@ type wrong struct {
 
 var axeSource = sync.OnceValues(func() ([]byte, error) { return os.ReadFile("testdata/axe.min.js") })
 
-// usable has axe look at the page that is open.
+// usable checks that the open page fits its screen, is small enough and does not animate. If audit is set, it also runs
+// axe.
 func usable(t testing.TB, ctx context.Context, as string, wide int64, audit bool) {
 	t.Helper()
 	if audit && !evaluate[bool](t, ctx, "'axe' in window") {
@@ -238,7 +238,7 @@ func usable(t testing.TB, ctx context.Context, as string, wide int64, audit bool
 	}
 }
 
-// patternOf is the path of the window's table that a path is of; "" where there is none.
+// patternOf returns the route that matches a path, or "" if there is none.
 func patternOf(path string) string {
 	all := http.NewServeMux()
 	for _, pattern := range web.Paths() {
@@ -265,8 +265,7 @@ func shoot(t testing.TB, ctx context.Context, name string, picture chromedp.Acti
 	}
 }
 
-// small is a picture of a page with the 256 colours that most of it has: nobody sees that, and it takes a third of the
-// room.
+// small reduces a PNG to its 256 most frequent colours, which looks the same and is a third of the size.
 func small(b []byte) ([]byte, error) {
 	picture, err := png.Decode(bytes.NewReader(b))
 	if err != nil {

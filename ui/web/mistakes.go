@@ -13,11 +13,11 @@ import (
 	"coop/ui/api"
 )
 
-// A form that was refused is shown again with what is wrong on top of the page, which takes the focus. Each mistake
-// leads from there to its field, which says so too. All pages are marked here, so no template has to know.
+// A rejected form is shown again below a summary of its errors, which takes the focus. Each error links to its field,
+// and the field refers back to it. This file adds those links to the rendered page, so templates need not.
 
-// fieldsOf has the fields in which a mistake can be, by its code or what that begins with. Of several the first counts
-// that the form has; what is not here is in no field.
+// fieldsOf maps an error code, or its part before the slash, to the fields that can cause it. The first one that the
+// form has is marked. Other errors belong to no field.
 var fieldsOf = map[string][]string{
 	"about": {"for"}, "account": {"amount"}, "address": {"peer"}, "amount": {"amount", "max", "value"},
 	"backup": {"backup"}, "budget": {"line"}, "bundle": {"bundle"}, "card": {"card"}, "clause": {"value"},
@@ -35,16 +35,16 @@ var fieldsOf = map[string][]string{
 	"vote/option": {"option"}, "vote/reason-length": {"reason"}, "words": {"words", "kept"},
 }
 
-// naming are the codes whose first argument is the name of the field.
+// naming lists the error codes whose first argument is the name of the field.
 var naming = []string{"field/wrong", "request/number", "effect/unsaid", "effect/one-value", "effect/choice-gone"}
 
-// Mistakes are what is wrong in a form that was refused, each by itself.
+// Mistakes returns the individual errors of a rejected form.
 func (f frame) Mistakes() (all []api.Said) {
 	if f.Err == nil {
 		return nil
 	}
 	if f.Err.Code == "fields/wrong" && len(f.Err.Args) == 1 {
-		_ = reread(f.Err.Args[0], &all) // which is such a list
+		_ = reread(f.Err.Args[0], &all) // on failure, the combined error is shown
 	}
 	if len(all) == 0 {
 		all = []api.Said{f.Err.Said}
@@ -52,7 +52,7 @@ func (f frame) Mistakes() (all []api.Said) {
 	return all
 }
 
-// reread reads an argument of a reason: an answer may have come as JSON.
+// reread converts an argument of a message, which may have been decoded from JSON, to the type of into.
 func reread(arg, into any) error {
 	b, err := json.Marshal(arg)
 	if err != nil {
@@ -61,11 +61,11 @@ func reread(arg, into any) error {
 	return json.Unmarshal(b, into)
 }
 
-// wrongIn are the fields in which a mistake can be, the likeliest first.
+// wrongIn returns the fields that can have caused an error, most likely first.
 func wrongIn(why api.Said) (fields []string) {
-	if slices.Contains(naming, why.Code) && len(why.Args) > 0 { // a peer may say such a code without
+	if slices.Contains(naming, why.Code) && len(why.Args) > 0 { // a peer may send such a code without arguments
 		name, _ := why.Args[0].(string)
-		fields = append(fields, name, strings.TrimSuffix(name, "s")) // several photos come from one field
+		fields = append(fields, name, strings.TrimSuffix(name, "s")) // "photos" come from the field "photo"
 	}
 	family, _, _ := strings.Cut(why.Code, "/")
 	fields = append(append(fields, fieldsOf[why.Code]...), fieldsOf[family]...)
@@ -78,18 +78,18 @@ func wrongIn(why api.Said) (fields []string) {
 	return fields
 }
 
-// marked is a page with its mistakes and their fields leading to each other.
+// marked returns a rendered page with links between its errors and their fields.
 func (f frame) marked(page []byte) ([]byte, error) {
 	root, err := html.Parse(bytes.NewReader(page))
 	if err != nil {
 		return nil, err
 	}
-	fields := sent(root, f.form)
+	fields := postedFields(root, f.form)
 	for i, why := range f.Mistakes() {
 		id := "wrong-" + strconv.Itoa(i)
 		for _, name := range wrongIn(why) {
 			if field := fields[name]; field != nil {
-				lead(root, id, field)
+				linkMistake(root, id, field)
 				break
 			}
 		}
@@ -99,8 +99,8 @@ func (f frame) marked(page []byte) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// lead has a mistake lead to its field, and the field name the mistake. What hides the field is opened.
-func lead(root *html.Node, mistake string, field *html.Node) {
+// linkMistake links an error and its field to each other, and opens any <details> that hides the field.
+func linkMistake(root *html.Node, mistake string, field *html.Node) {
 	if of(field, "id") == "" {
 		put(field, "id", "at-"+mistake)
 	}
@@ -118,9 +118,9 @@ func lead(root *html.Node, mistake string, field *html.Node) {
 	}
 }
 
-// sent are the fields of the form that was posted, by name: of all forms on the page, that which says most of what was
-// sent without being asked, such as by its button.
-func sent(root *html.Node, posted url.Values) (fields map[string]*html.Node) {
+// postedFields returns the visible fields of the form that was posted, by name. That is the form on the page whose
+// buttons and hidden fields match most of the posted values.
+func postedFields(root *html.Node, posted url.Values) (fields map[string]*html.Node) {
 	best := -1
 	for form := range root.Descendants() {
 		if form.Data != "form" || of(form, "method") != "post" {
@@ -148,7 +148,7 @@ func sent(root *html.Node, posted url.Values) (fields map[string]*html.Node) {
 	return fields
 }
 
-// of is an attribute; "": it has none.
+// of returns the value of an attribute, or "" if it is absent.
 func of(n *html.Node, name string) string {
 	for _, a := range n.Attr {
 		if a.Key == name {

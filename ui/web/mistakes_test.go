@@ -17,8 +17,8 @@ import (
 	"coop/ui/words"
 )
 
-// pointed are the fields, by name, to which the mistakes on top of a page lead and that name them in turn. None may be
-// in what is closed.
+// pointed returns the names of the fields that are marked as invalid. It checks that an error links to each, and that
+// none is hidden in closed details.
 func pointed(t *testing.T, page string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))
@@ -44,7 +44,7 @@ func pointed(t *testing.T, page string) string {
 	return strings.Join(fields, " ")
 }
 
-// openings are the names of the attributes of an element.
+// openings returns the names of an element's attributes.
 func openings(n *html.Node) (names string) {
 	for _, a := range n.Attr {
 		names += a.Key + " "
@@ -52,7 +52,7 @@ func openings(n *html.Node) (names string) {
 	return names
 }
 
-// TestMistakes: each thing that is wrong in a form leads to the field in which it is.
+// TestMistakes checks that each error in a form links to its field.
 func TestMistakes(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
@@ -80,8 +80,8 @@ func TestMistakes(t *testing.T) {
 	}
 }
 
-// TestFormsLeaveTheirPlace: forms of pages to whose parts others lead say where they go. Without that a browser keeps the
-// part in the address, and shows it in place of what is wrong.
+// TestFormsLeaveTheirPlace checks that forms have an action on pages that are linked with a fragment. Otherwise the
+// browser keeps the fragment and scrolls past the errors.
 func TestFormsLeaveTheirPlace(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true, "Bo")
 	a := sit(t, ana)
@@ -101,15 +101,15 @@ func TestFormsLeaveTheirPlace(t *testing.T) {
 	}
 }
 
-// TestMistakesOfPeers: a peer may give a reason that says nothing of what it is about.
+// TestMistakesOfPeers checks that a message without arguments, which a peer may send, causes no panic.
 func TestMistakesOfPeers(t *testing.T) {
 	for code := range words.Window.Says {
 		web.WrongIn(api.Said{Code: code})
 	}
 }
 
-// TestMistakesComeFirst: a form that was refused has the focus on what is wrong, also where the address leads to another
-// part of the page and no script runs.
+// TestMistakesComeFirst checks that the errors of a rejected form get the focus, even with a fragment in the address
+// and without scripts.
 func TestMistakesComeFirst(t *testing.T) {
 	ctx := chromium(t)
 	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
@@ -118,7 +118,7 @@ func TestMistakesComeFirst(t *testing.T) {
 		run(t, ctx, chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
 			_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled,
 				emulation.SetScriptExecutionDisabledParams{Value: !scripts})
-			if err == nil { // a browser without a screen loses the focus of its window at times
+			if err == nil { // a headless browser sometimes loses the window's focus
 				_, err = chromedp.Call(ctx, emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 			}
 			return err

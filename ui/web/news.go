@@ -57,7 +57,7 @@ func news(v *api.View, r *visit) (shown, error) {
 	return shown{file: "news", title: "Notifications", data: d, live: "news"}, err
 }
 
-// NewsTo leads to what a piece of news is about.
+// NewsTo returns the address of a notification's subject.
 func (f frame) NewsTo(n api.News) string {
 	to := map[string]string{"listing": "/offers/", "proposal": "/decisions/", "payment": "/payments/",
 		"member": "/people/"}[n.Of] + n.About.String()
@@ -67,7 +67,7 @@ func (f frame) NewsTo(n api.News) string {
 	return to
 }
 
-// NewsIcon is a drawing for the kind of thing that a piece of news is about.
+// NewsIcon returns the icon for a notification's kind of subject.
 func (f frame) NewsIcon(n api.News) template.HTML {
 	if n.What.Code == "news/said" {
 		return icon("message-circle")
@@ -75,7 +75,7 @@ func (f frame) NewsIcon(n api.News) template.HTML {
 	return icon(map[string]string{"listing": "store", "proposal": "vote", "payment": "wallet", "member": "users"}[n.Of])
 }
 
-// sawNews notes that somebody has seen what stood on the page.
+// sawNews marks as read the notifications that the page showed.
 func sawNews(v *visit) (string, error) {
 	place, err := strconv.Atoi(v.typed("place"))
 	if err != nil {
@@ -85,22 +85,22 @@ func sawNews(v *visit) (string, error) {
 	return "", err
 }
 
-// hear has somebody hear more or less of a thing.
+// hear follows or mutes a subject.
 func hear(v *visit) (string, error) {
 	_, err := api.Ask(v.once(), v.inside.client, api.HearR, api.HearQ{ID: v.typed("id"), How: v.typed("how")})
 	return "", err
 }
 
 const (
-	// noticeEvery is the least time between two notices of a browser.
-	noticeEvery = 10 * time.Second
+	// minNoticeGap is the minimum time between two desktop notifications.
+	minNoticeGap = 10 * time.Second
 
-	// noticeLook is how often it is looked without news: what waits begins to press by itself.
-	noticeLook = 5 * time.Minute
+	// noticePoll is how often to check without new records, because reminders become due with time alone.
+	noticePoll = 5 * time.Minute
 )
 
-// notices tells a browser, which was asked to show them while nobody looks at a page, that there is something
-// new: how much, and nothing that a locked screen should not show.
+// notices streams desktop notifications. They give only the number of unread items, because a locked screen may show
+// them.
 func (s *Server) notices(w http.ResponseWriter, r *http.Request) {
 	v := s.visited(w, r)
 	if v.inside == nil {
@@ -114,14 +114,14 @@ func (s *Server) notices(w http.ResponseWriter, r *http.Request) {
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
 	out := http.NewResponseController(w)
-	for told := v.inside.fresh(r.Context()); out.Flush() == nil; {
+	for told := v.inside.unread(r.Context()); out.Flush() == nil; {
 		select {
 		case <-r.Context().Done():
 			return
 		case <-came:
-		case <-time.After(noticeLook):
+		case <-time.After(noticePoll):
 		}
-		now := v.inside.fresh(r.Context())
+		now := v.inside.unread(r.Context())
 		more := now > told
 		if told = now; !more {
 			continue
@@ -136,14 +136,14 @@ func (s *Server) notices(w http.ResponseWriter, r *http.Request) {
 		select {
 		case <-r.Context().Done():
 			return
-		case <-time.After(noticeEvery):
+		case <-time.After(minNoticeGap):
 		}
 	}
 }
 
-// fresh is how much is new to this node's person.
-func (in *inside) fresh(ctx context.Context) (n int) {
-	_ = in.node.Read(ctx, func(d *desk.Desk) { // if the node stopped, nothing comes any more
+// unread returns the number of unread notifications.
+func (in *inside) unread(ctx context.Context) (n int) {
+	_ = in.node.Read(ctx, func(d *desk.Desk) { // a stopped node has none
 		if d.State != nil && d.Known {
 			_, n = d.News()
 		}
@@ -151,10 +151,10 @@ func (in *inside) fresh(ctx context.Context) (n int) {
 	return n
 }
 
-// newestMost is how much of the news the first page has.
-const newestMost = 5
+// maxHomeNews is the number of notifications on Home.
+const maxHomeNews = 5
 
-// newest is the top of the news, without what the first page has already: what waits for somebody.
+// latestNews returns the newest notifications, except those about something that Home already shows as a task.
 func latestNews(v *api.View) (api.NewsA, error) {
 	waits, todo := map[record.ID]bool{}, v.Todo()
 	for _, p := range todo.Vote {
@@ -168,6 +168,6 @@ func latestNews(v *api.View) (api.NewsA, error) {
 	}
 	all, err := api.NewsR.Answer(v, api.Nothing{})
 	all.News = slices.DeleteFunc(all.News, func(n api.News) bool { return waits[n.About] })
-	all.News = all.News[:min(len(all.News), newestMost)]
+	all.News = all.News[:min(len(all.News), maxHomeNews)]
 	return all, err
 }

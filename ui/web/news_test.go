@@ -12,7 +12,7 @@ import (
 	"coop/node/wish"
 )
 
-// TestNews: a page says what happened and for what reason one is told, and everything once.
+// TestNews checks that each notification is shown once, under the reason for it.
 func TestNews(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	bo := others[0]
@@ -35,7 +35,7 @@ func TestNews(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	a.post("/news", "do", "hear", "id", strings.TrimPrefix(bread, "/offers/"), "how", "loud")
 	says(t, a.get("/news"), "3 unread notifications", "What you follow Bo commented on \"Bread\".")
-	page = a.post("/news", "do", "seen", "place", place) // which the comment was not on
+	page = a.post("/news", "do", "seen", "place", place) // that page did not show the comment yet
 	says(t, page, "1 unread notification", "What you follow", "Already read")
 	page = a.post("/news", "do", "seen", "place", filled(t, page, "place"))
 	says(t, page, "Nothing new since", "Already read Bo commented")
@@ -51,8 +51,8 @@ func TestNews(t *testing.T) {
 	silent(t, a.get("/news"), "Ending soon")
 }
 
-// TestNotices: a browser tells of news only after a click that asks for it, while nobody looks, and says how
-// much is new and not what.
+// TestNotices checks that desktop notifications need a click to turn on, appear while the tab is hidden, and give only
+// a count.
 func TestNotices(t *testing.T) {
 	ctx := chromium(t)
 	_, ana, others := nodetest.Willow(t, true, "Bo")
@@ -61,7 +61,7 @@ func TestNotices(t *testing.T) {
 		t.Fatal(err)
 	}
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()), chromedp.Navigate(a.at+"/news"))
-	// A browser without a screen shows no notices: this one keeps them, and says that nobody looks.
+	// A headless browser shows no notifications, so the script records them and pretends that the tab is hidden.
 	told := func(js string) string {
 		t.Helper()
 		out, err := chromedp.Run(ctx, chromedp.Evaluate[string](js))
@@ -92,7 +92,7 @@ func TestNotices(t *testing.T) {
 			time.Sleep(20 * time.Millisecond)
 		}
 	}
-	await(`self.listens`) // what came before that is not told
+	await(`self.listens`) // earlier changes would not be announced
 	kind, title := "offer", "Bread for nobody else to read"
 	for range 3 {
 		bo.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title}})
@@ -107,7 +107,7 @@ func TestNotices(t *testing.T) {
 	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "3 unread notifications")]`)) // it catches up when shown again
 }
 
-// TestOwnNouns: what the co-op decides to call things stands on the pages of every language, and can be typed.
+// TestOwnNouns checks that a co-op's own nouns are shown in every language and accepted as input.
 func TestOwnNouns(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo")
 	a := sit(t, ana)
@@ -138,7 +138,7 @@ func TestOwnNouns(t *testing.T) {
 	says(t, a.get("/offers"), "Offers", "Spelt 1.5 hours")
 }
 
-// TestTitle: who says no title has the program say what changes, in their language, and can change that.
+// TestTitle checks that a proposal without a title gets an editable suggestion in the user's language.
 func TestTitle(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo", "Chi")
 	a := sit(t, ana)

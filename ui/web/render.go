@@ -21,17 +21,17 @@ import (
 //go:embed pages
 var pages embed.FS
 
-// frame is what every template gets.
+// frame is the data of every template.
 type frame struct {
 	Title  string
 	File   string // the name of the page's template
 	Path   string
-	Self   string   // the path, with what was asked for
-	Live   []string // ids of the regions that follow what others do
+	Self   string   // the path and query of the request
+	Live   []string // ids of the elements that live updates replace
 	Status api.Status
-	Err    *api.Error    // why what was posted was not done
-	Done   template.HTML // what was done on the page before; "": nothing to speak of
-	D      any           // what the page itself says
+	Err    *api.Error    // why the posted form was rejected, or nil
+	Done   template.HTML // the confirmation of the previous action, if any
+	D      any           // the data of the page or partial
 
 	Keys        bool   // whether keyboard shortcuts are on
 	Theme       string // light or dark, or "" to follow the system
@@ -45,7 +45,7 @@ type frame struct {
 	newProblems int // number of problems that need attention and that this browser has not shown
 }
 
-// Was returns what was typed into a field, or what stands there before anybody typed.
+// Was returns the posted value of a field, or before if the field was not posted.
 func (f frame) Was(field string, before any) any {
 	if typed, ok := f.form[field]; ok {
 		return typed[0]
@@ -53,7 +53,7 @@ func (f frame) Was(field string, before any) any {
 	return before
 }
 
-// Has reports whether a choice was made, or stands there before anybody chose.
+// Has reports whether an option is selected: in the posted form if there is one, and otherwise if it equals before.
 func (f frame) Has(field, value string, before any) bool {
 	if f.form != nil {
 		return slices.Contains(f.form[field], value)
@@ -61,7 +61,7 @@ func (f frame) Has(field, value string, before any) bool {
 	return before == any(value)
 }
 
-// When says a time as people do: "10:24", "yesterday 17:20", "Friday 9:00", "16 November".
+// When formats a time relative to now: "10:24", "yesterday 17:20", "Friday 09:00" or "16 November".
 func (f frame) When(at any) template.HTML { return f.when(f.now, at) }
 
 // tab is an entry of the main navigation.
@@ -88,34 +88,35 @@ func (f frame) Tabs() []tab {
 	return tabs
 }
 
-// elsewhere are pages that belong to a tab whose path theirs does not begin with.
-var elsewhere = map[string]string{
+// tabOfSection maps the first segment of a path to its tab, where the two differ.
+var tabOfSection = map[string]string{
 	"drafts": "/decisions", "bylaws": "/decisions", "payments": "/money", "treasury": "/money",
 	"invites": "/people", "computer": "/settings", "sync": "/settings", "words": "/settings", "remove": "/settings",
 	"homes": "/settings", "past": "/settings",
 }
 
-// Here reports whether a tab leads to where one is.
+// Here reports whether the page belongs to a tab.
 func (f frame) Here(t tab) bool {
 	first, _, _ := strings.Cut(strings.TrimPrefix(f.Path, "/"), "/")
-	return t.Path == "/"+first || t.Path == elsewhere[first]
+	return t.Path == "/"+first || t.Path == tabOfSection[first]
 }
 
-// sets has the templates of each language, from when somebody first reads it.
-var sets sync.Map
+// templateSets caches a *templateSet for each language.
+var templateSets sync.Map
 
-// set is the pages in a language. A page is parsed when it is first shown: all of them would take a while.
-type set struct {
-	shared func() *template.Template // what all pages have in common
-	pages  sync.Map                  // by file, how one is parsed
+// templateSet holds the templates of one language. Parsing all pages would delay the first response, so each is parsed
+// on first use.
+type templateSet struct {
+	shared func() *template.Template // parses the shared templates once
+	pages  sync.Map                  // by file name, a function that parses the page once
 }
 
-// template is a page in a language, with what all share.
+// template returns the parsed templates of a page, including the shared ones.
 func (v voice) template(file string) *template.Template {
-	all, _ := sets.LoadOrStore(v.language, &set{shared: sync.OnceValue(func() *template.Template {
+	all, _ := templateSets.LoadOrStore(v.language, &templateSet{shared: sync.OnceValue(func() *template.Template {
 		return parseTemplates(template.New("").Funcs(v.funcs()), "pages/shared/*.html")
 	})})
-	in := all.(*set)
+	in := all.(*templateSet)
 	page, _ := in.pages.LoadOrStore(file, sync.OnceValue(func() *template.Template {
 		return parseTemplates(template.Must(in.shared().Clone()), "pages/"+file+".html")
 	}))
@@ -143,7 +144,7 @@ func (v *visit) render(status api.Status, out shown) {
 	f.Live, f.D = strings.Fields(out.live), out.data
 	code := http.StatusOK
 	f.newProblems = status.Attention - v.seenTrouble()
-	if v.Header.Get("HX-Request") == "" { // an open page that only asks what is new has said it already
+	if v.Header.Get("HX-Request") == "" { // a live update must not consume the next page's confirmation
 		if done := v.s.done.Swap(nil); done != nil {
 			f.Done = *done
 		}
@@ -154,7 +155,7 @@ func (v *visit) render(status api.Status, out shown) {
 	v.s.write(v.w, code, out.file, f)
 }
 
-// frame is what every page of this visit has.
+// frame returns the data that all pages of this request have in common.
 func (v *visit) frame(title string, status api.Status) frame {
 	keys, _ := v.Cookie(v.s.keysCookie())
 	return frame{
@@ -164,21 +165,21 @@ func (v *visit) frame(title string, status api.Status) frame {
 	}
 }
 
-// codes is what an error's status is in HTTP.
+// codes maps the status of an error to an HTTP status code.
 var codes = map[words.Status]int{
 	words.Failed: http.StatusInternalServerError, words.Usage: http.StatusBadRequest,
 	words.NotFound: http.StatusNotFound, words.Unavailable: http.StatusServiceUnavailable,
 	words.Refused: http.StatusConflict, words.Pending: http.StatusGatewayTimeout,
 }
 
-// refuse says why there is no page.
+// refuse shows an error in place of the page.
 func (v *visit) refuse(status api.Status, err *api.Error) {
 	v.err = err
 	f := v.frame("Coop", status)
 	v.s.write(v.w, codes[err.Status], "refused", f)
 }
 
-// write fills a template. A page that cannot be filled is an error of its own, and no half page.
+// write executes a page's template. It buffers the output, so that a failure does not send half a page.
 func (s *Server) write(w http.ResponseWriter, code int, file string, f frame) {
 	var page bytes.Buffer
 	f.File = file
@@ -194,11 +195,11 @@ func (s *Server) write(w http.ResponseWriter, code int, file string, f frame) {
 	}
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(code)
-	_, _ = w.Write(breakable(bytes.Map(visible, out))) // a reader that went away is no error of this node
+	_, _ = w.Write(breakable(bytes.Map(visible, out))) // a client that went away is not our error
 }
 
-// visible leaves out of a page the characters that turn or hide what stands beside them, whoever wrote them there.
-// Soft hyphens do neither, and our own words have some.
+// visible maps characters that could reorder or hide the text around them to -1, which removes them. It keeps soft
+// hyphens, which do neither and which translations use.
 func visible(r rune) rune {
 	if r > '~' && r != '\u00ad' && text.Lines(string(r)) == "" {
 		return -1
@@ -206,8 +207,8 @@ func visible(r rune) rune {
 	return r
 }
 
-// fourJoiners matches emoji that are joined by one joiner more than any has that Unicode recommends (UTS #51).
+// fourJoiners matches an emoji sequence with more zero-width joiners than any that Unicode recommends (UTS #51).
 var fourJoiners = regexp.MustCompile(`(\x{200d}(?:\pS[\p{Sk}\pM]*\x{200d}){2}\pS[\p{Sk}\pM]*)\x{200d}`)
 
-// breakable cuts long rows of joined emoji. A browser takes each for one character, and makes the page as wide.
+// breakable splits long sequences of joined emoji. A browser cannot wrap one, so it would widen the page.
 func breakable(page []byte) []byte { return fourJoiners.ReplaceAll(page, []byte("$1")) }

@@ -15,11 +15,11 @@ import (
 	"coop/ui/words"
 )
 
-// voice is how pages speak in a language.
+// voice renders text in one language.
 type voice struct{ language *words.Language }
 
-// funcs are what templates can say. Whatever people wrote comes out in <bdi>, so that letters which
-// run from right to left turn nothing beside them.
+// funcs returns the functions that templates can call. They wrap user text in <bdi>, so that right-to-left text cannot
+// reorder its surroundings.
 func (v voice) funcs() template.FuncMap {
 	return template.FuncMap{
 		"say": v.say, "count": v.count, "term": v.term, "unit": v.unit, "behind": v.behind,
@@ -36,11 +36,10 @@ func (v voice) funcs() template.FuncMap {
 	}
 }
 
-// speaks is the language of a page.
+// speaks returns the page's language.
 func (v voice) speaks() *words.Language { return v.language }
 
-// say fills a sentence: {0} is the first argument. A sentence in a template is in English, and is what a
-// translation goes by.
+// say translates an English sentence and replaces {0}, {1} and so on with args. See [voice.markup].
 func (v voice) say(sentence string, args ...any) template.HTML {
 	sentence = v.language.Sentence(sentence)
 	var b strings.Builder
@@ -58,7 +57,7 @@ func (v voice) say(sentence string, args ...any) template.HTML {
 	}
 }
 
-// count says a sentence about one thing, or about n: {0}.
+// count is like [voice.say], with a singular and a plural sentence. n is {0}, and args follow it.
 func (v voice) count(one, many string, n int, args ...any) template.HTML {
 	if n == 1 {
 		many = one
@@ -66,19 +65,20 @@ func (v voice) count(one, many string, n int, args ...any) template.HTML {
 	return v.say(many, append([]any{n}, args...)...)
 }
 
-// term is one of the words that answers have for how a thing is, and for what a person is.
+// term translates a status, role or other keyword of the API.
 func (v voice) term(word any) string { return v.language.Sentence(fmt.Sprint(word)) }
 
-// units are those that languages have words for. Others have nouns that people gave them.
+// units lists the units whose names are translated. Other units have the nouns that their co-op gave them.
 var units = []string{"hour", "euro"}
 
-// unit is what a unit is called that stands above numbers.
+// unit returns the name of a unit, for a heading or a choice.
 func (v voice) unit(code string) string { return v.language.Units(code) }
 
-// behind is what a unit is called behind a number.
+// behind returns the name of a unit as it follows the number n.
 func (v voice) behind(n, code string) string { return v.language.Unit(n, code) }
 
-// markup is an argument of a sentence as it stands in a page.
+// markup renders an argument of a sentence: people as links, amounts and numbers in their formats, and anything else
+// as escaped text.
 func (v voice) markup(arg any) template.HTML {
 	switch a := arg.(type) {
 	case template.HTML:
@@ -97,25 +97,25 @@ func (v voice) markup(arg any) template.HTML {
 	return template.HTML(template.HTMLEscapeString(fmt.Sprint(arg)))
 }
 
-// name leads to somebody, or to the treasury.
+// name links to a person or the treasury.
 func (v voice) name(who api.Who) template.HTML {
-	if who.Name == who.ID.Short() { // a record can name an id that is nobody's, and has no page
+	if who.Name == who.ID.Short() { // a record can name an unknown ID, which has no page
 		return isolated(who.Name)
 	}
 	to := "/people/" + who.ID.String()
-	if who.Name == v.language.Sentence(member.Treasury) { // people who are called so, or nearly, are marked
+	if who.Name == v.language.Sentence(member.Treasury) { // a person with this name would carry a mark
 		to = "/treasury"
 	}
 	return template.HTML(`<a class="name" href="` + to + `">` +
 		string(isolated(who.Name)) + `</a>`)
 }
 
-// plain is somebody's name where a link would stand in another.
+// plain renders a name without a link, for use inside another link.
 func plain(who api.Who) template.HTML {
 	return template.HTML(`<span class="name">` + string(isolated(who.Name)) + `</span>`)
 }
 
-// names are several people: "Ana, Bo and Chi".
+// names links to several people: "Ana, Bo and Chi".
 func (v voice) names(all []api.Who) (out template.HTML) {
 	for i, who := range all {
 		switch {
@@ -134,18 +134,18 @@ func isolated(text string) template.HTML {
 	return template.HTML("<bdi>" + template.HTMLEscapeString(text) + "</bdi>")
 }
 
-// quote is what somebody wrote on one line.
+// quote puts a line of user text in quotation marks.
 func (v voice) quote(text string) template.HTML {
 	return `<bdi class="words">` + v.say("“{0}”", text) + `</bdi>`
 }
 
-// briefMost is how many letters of a text stand on a card.
-const briefMost = 220
+// maxBriefLen is the number of characters of a text that a card shows.
+const maxBriefLen = 220
 
-// brief is how a text begins.
-func brief(s string) string { return text.Begin(s, briefMost) }
+// brief returns the beginning of a text.
+func brief(s string) string { return text.Begin(s, maxBriefLen) }
 
-// field is what stands in a field of an offer or a need, as answers about its history have it.
+// field formats the value of a listing's field, as the API gives it in histories and conflicts.
 func (v voice) field(name, value string) string {
 	switch name {
 	case "kind", "status":
@@ -163,7 +163,7 @@ func (v voice) field(name, value string) string {
 	return value
 }
 
-// ways are what a field was changed to, each once, as a list shows it: two computers may have said the same.
+// ways returns the distinct values of a field with conflicting edits. Two devices may have written the same one.
 func (v voice) ways(a api.Apart) (all []string) {
 	for _, put := range a.Values {
 		said := v.language.Say("nothing")
@@ -186,13 +186,13 @@ func add(all ...int) (sum int) {
 
 func sub(a, b int) int { return a - b }
 
-// link leads to a thing that people gave a title.
+// link renders a link whose text is a title that a user wrote.
 func link(to, title string) template.HTML {
 	return template.HTML(`<a class="words" href="` + template.HTMLEscapeString(to) + `">` +
 		string(isolated(title)) + `</a>`)
 }
 
-// signed is what came in or went out of an account.
+// signed formats a change of a balance without its unit.
 func (v voice) signed(change string) template.HTML {
 	if !out(change) && some(change) {
 		change = "+" + change
@@ -200,10 +200,10 @@ func (v voice) signed(change string) template.HTML {
 	return template.HTML(template.HTMLEscapeString(v.minus(change)))
 }
 
-// minus is a number without its unit.
+// minus formats a number without its unit.
 func (v voice) minus(n string) string { return v.number(n) }
 
-// icon is a drawing that says what words beside it say too.
+// icon renders a decorative icon. Screen readers skip it, so it must not replace a label.
 func icon(id string) template.HTML {
 	return template.HTML(`<svg class="i" aria-hidden="true"><use href="` + assetPath("icons.svg") + `#` + id +
 		`"/></svg>`)
@@ -219,10 +219,10 @@ func assetPath(file string) string {
 	return below + file
 }
 
-// tints tells people apart whose names begin alike.
+// tints holds the CSS classes of the monogram colours, which tell apart people with the same initial.
 const tints = " bcde"
 
-// mono is a person's sign: the first letter of the name on one of five colours. There are no faces.
+// mono renders a person's monogram: their initial on one of five colours.
 func mono(who api.Who, size string) template.HTML {
 	first, _ := utf8.DecodeRuneInString(who.Name)
 	class := strings.Join(strings.Fields("mono "+size+" "+string(tints[int(who.ID[0])%len(tints)])), " ")

@@ -20,15 +20,15 @@ import (
 //go:embed static styles
 var files embed.FS
 
-// asset is a file that pages need.
+// asset is a static file.
 type asset struct {
 	kind  string
 	whole []byte
-	small func() []byte // compressed, when a browser first wants it so; nil where that saves nothing
+	small func() []byte // compresses the file on first use; returns nil if that saves too little
 }
 
-// assets has all of them, and the path below which they are served. The path names what is in them,
-// so browsers may keep them for ever.
+// assets returns the static files and the path prefix under which they are served. The prefix contains a hash of the
+// files, so browsers may cache them for ever.
 var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 	all = map[string]asset{}
 	sum := sha256.New()
@@ -48,7 +48,7 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 		return err
 	})
 	if err != nil {
-		panic("web: " + err.Error()) // the files are in the program
+		panic("web: " + err.Error()) // the files are embedded
 	}
 	return all, static + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 })
@@ -69,7 +69,7 @@ const static = "/static/"
 func compressed(b []byte) []byte {
 	var out bytes.Buffer
 	z, _ := gzip.NewWriterLevel(&out, gzip.BestCompression)
-	_, _ = z.Write(b) // a buffer takes all
+	_, _ = z.Write(b) // writing to a buffer cannot fail
 	_ = z.Close()
 	if out.Len() > len(b)*9/10 {
 		return nil
@@ -77,7 +77,7 @@ func compressed(b []byte) []byte {
 	return out.Bytes()
 }
 
-// Icon is the program's sign, as a drawing in SVG.
+// Icon returns the application's icon as SVG.
 func Icon() string {
 	all, _ := assets()
 	return string(all["favicon.svg"].whole)
@@ -85,11 +85,11 @@ func Icon() string {
 
 const manifestPath = "/manifest.webmanifest"
 
-// manifest lets a browser keep the window like a program of its own, by the name of the co-op.
+// manifest serves the web app manifest, with which a browser can install the pages under the co-op's name.
 func (s *Server) manifest(w http.ResponseWriter, r *http.Request) {
 	v, name := s.visited(w, r), "Coop"
 	if v.inside != nil {
-		_ = v.see(func(view *api.View) error { // a node that stops has no name to tell
+		_ = v.see(func(view *api.View) error { // if the node has stopped, the default name stays
 			if status, _ := api.StatusR.Answer(view, api.StatusQ{}); status.Coop.Name != "" {
 				name = status.Coop.Name
 			}
@@ -97,7 +97,7 @@ func (s *Server) manifest(w http.ResponseWriter, r *http.Request) {
 		})
 	}
 	w.Header().Set("Content-Type", "application/manifest+json")
-	_ = json.NewEncoder(w).Encode(map[string]any{ // a reader that went away is no error of this node
+	_ = json.NewEncoder(w).Encode(map[string]any{ // a client that went away is not our error
 		"name": name, "short_name": name, "id": "/", "start_url": "/", "display": "standalone", "lang": v.language.Tag,
 		"background_color": "#f2f4ea", "theme_color": "#f2f4ea",
 		"icons": []map[string]string{{"src": assetPath("favicon.svg"), "sizes": "any", "type": "image/svg+xml"}},

@@ -15,7 +15,7 @@ import (
 	"coop/node/nodetest"
 )
 
-// TestIcons: every drawing that a page names is in the file of icons.
+// TestIcons checks that every icon that a page names is in the sprite.
 func TestIcons(t *testing.T) {
 	sprite, err := os.ReadFile("static/icons.svg")
 	if err != nil {
@@ -41,7 +41,7 @@ func TestIcons(t *testing.T) {
 	}
 }
 
-// TestNothingFromOutside: no file that a browser gets leads out of this computer.
+// TestNothingFromOutside checks that no served file refers to an external address.
 func TestNothingFromOutside(t *testing.T) {
 	outside := regexp.MustCompile(`(?:https?:)?//[a-z0-9.-]+\.[a-z]{2,}[^\s"'<>)]*`)
 	err := fs.WalkDir(os.DirFS("."), ".", func(path string, d fs.DirEntry, err error) error {
@@ -52,7 +52,7 @@ func TestNothingFromOutside(t *testing.T) {
 		}
 		b, err := os.ReadFile(path)
 		for _, address := range outside.FindAllString(string(b), -1) {
-			if !strings.HasPrefix(address, "http://www.w3.org/") { // the name of SVG
+			if !strings.HasPrefix(address, "http://www.w3.org/") { // the SVG namespace
 				t.Errorf("%s names %s", path, address)
 			}
 		}
@@ -63,8 +63,7 @@ func TestNothingFromOutside(t *testing.T) {
 	}
 }
 
-// TestAssets: what pages need comes compressed to who can read that, and may be kept for ever: the path says what is in
-// it.
+// TestAssets checks that static files are compressed on request and can be cached for ever under their hashed path.
 func TestAssets(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.get("/"))
@@ -85,7 +84,7 @@ func TestAssets(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		req.Header.Set("Accept-Encoding", accepts) // so that nobody but this test reads it
+		req.Header.Set("Accept-Encoding", accepts) // setting it turns off the client's own decompression
 		resp, err := ana.browser.Do(req)
 		if err != nil {
 			t.Fatal(err)
@@ -111,7 +110,7 @@ func TestAssets(t *testing.T) {
 	}
 }
 
-// TestWeights: the style has at most 50 kB, and all scripts of a page at most 20 kB as they are sent.
+// TestWeights checks that the style sheet is at most 50 kB, and a page's scripts at most 20 kB when compressed.
 func TestWeights(t *testing.T) {
 	a := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	style, scripts := 0, bytes.Buffer{}
@@ -121,7 +120,7 @@ func TestWeights(t *testing.T) {
 			continue
 		}
 		packed := gzip.NewWriter(&scripts)
-		packed.Write([]byte(a.get(m[1]))) // in memory
+		packed.Write([]byte(a.get(m[1]))) // writing to a buffer cannot fail
 		packed.Close()
 	}
 	t.Logf("style: %d bytes; scripts: %d bytes", style, scripts.Len())

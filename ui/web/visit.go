@@ -17,25 +17,25 @@ import (
 	"coop/ui/words"
 )
 
-// visit is one call of a page.
+// visit is one request for a page.
 type visit struct {
 	*http.Request
 	voice
 	w       http.ResponseWriter
 	s       *Server
 	inside  *inside
-	picture []byte     // of a code, that was posted
-	files   uploads    // that are being posted
-	made    any        // what an act made, for the page that is shown again
-	err     *api.Error // why what was posted was not done
-	now     time.Time  // as the node's clock says
+	picture []byte     // an uploaded picture of a QR code
+	files   uploads    // large files that are still being uploaded
+	made    any        // the result of an action that shows its page again
+	err     *api.Error // why the posted form was rejected, or nil
+	now     time.Time  // the time by the node's clock
 
 	signed    bool // whether the action signed a record with [visit.do]
 	usedToken bool // whether the form's token was given to the node
 	reviewing bool // whether the page asks the user to confirm the posted form
 }
 
-// show answers a GET, and a POST that was refused.
+// show renders a page. It answers a GET, or a POST that was rejected or needs review.
 func (v *visit) show(p page) {
 	var out shown
 	var status api.Status
@@ -49,7 +49,7 @@ func (v *visit) show(p page) {
 			v.now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
 			if !mayOpen(status, p.path) {
-				out.to = "/wait" // who is not in yet sees nothing but the door
+				out.to = "/wait"
 				return
 			}
 			if out, err = p.show(view, v); reason.Is(err, locked) {
@@ -81,19 +81,19 @@ func mayOpen(status api.Status, path string) bool {
 	return status.Joined || slices.Contains(atDoor, path) || status.Former != nil && path == "/money/statement"
 }
 
-// save has the browser keep a file.
+// save sends a file as a download.
 func (v *visit) save(f saved) {
 	v.keeps(f.name)
-	_, _ = v.w.Write(f.body) // a reader that went away is no error of this node
+	_, _ = v.w.Write(f.body) // a client that went away is not our error
 }
 
-// keeps says that what is written next is a file for the browser to keep.
+// keeps sets the headers of a download.
 func (v *visit) keeps(name string) {
 	v.w.Header().Set("Content-Type", "application/octet-stream")
 	v.w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": name}))
 }
 
-// see looks at what the node knows, for an act that needs it before it does a wish.
+// see calls at with a view of the node's state, for an action that must look something up first.
 func (v *visit) see(at func(*api.View) error) (err error) {
 	asked := v.inside.node.Read(v.Context(), func(d *desk.Desk) {
 		view := api.ViewOf(d, v.speaker())
@@ -107,7 +107,7 @@ func (v *visit) see(at func(*api.View) error) (err error) {
 	return err
 }
 
-// goOn sends the browser to another page: also one that only asked what is new.
+// goOn redirects the browser. A live update navigates the whole page.
 func (v *visit) goOn(to string) {
 	if v.Header.Get("HX-Request") != "" {
 		v.w.Header().Set("HX-Redirect", to)
@@ -116,17 +116,17 @@ func (v *visit) goOn(to string) {
 	http.Redirect(v.w, v.Request, to, http.StatusSeeOther)
 }
 
-// again is where an act goes on that only looked at what was typed: the same page, with all of it.
+// again is returned by an action to show the same page with the posted fields, for example as a review.
 const again = "."
 
-// gone is where an act goes on that wrote its own page, for there is no node any more that could.
+// gone is returned by an action that has written the response itself.
 const gone = "-"
 
-// formMost bounds what a form may carry, in bytes, without pictures. The longest text has 300,000 characters, and a
-// browser sends up to 12 bytes for each; what two wrote apart may be twice as long.
+// formMost is the maximum size of a form without its pictures, in bytes. The longest text has 300,000 characters, a
+// browser sends up to 12 bytes for each, and merging concurrent edits can double the length.
 const formMost = 8 << 20
 
-// read reads what was posted.
+// read parses the posted form.
 func (v *visit) read() error {
 	if kind, _, _ := mime.ParseMediaType(v.Header.Get("Content-Type")); kind == "multipart/form-data" {
 		return v.readParts()
@@ -138,8 +138,7 @@ func (v *visit) read() error {
 	return nil
 }
 
-// act does what a form asks for. What was refused is shown on the same page, with all that was
-// typed.
+// act runs the action that a form names. If that fails, it shows the page again with the error and the user's input.
 func (v *visit) act(p page) {
 	if err := v.read(); err != nil {
 		v.err = v.wrong(err)
@@ -183,10 +182,10 @@ func (v *visit) resolve(next string) string {
 	return next
 }
 
-// typed returns what a form says in a field, without spaces around it; "" where none was sent.
+// typed returns a posted field without surrounding space, or "" if it is absent.
 func (v *visit) typed(field string) string { return strings.TrimSpace(lines(v.PostForm.Get(field))) }
 
-// fields returns all that was posted, sorted by name, for a form that carries it on.
+// fields returns all posted fields sorted by name, for a form that passes them on.
 func (v *visit) fields() (all []field) {
 	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
 		for _, value := range v.PostForm[name] {
@@ -196,10 +195,10 @@ func (v *visit) fields() (all []field) {
 	return all
 }
 
-// lines has one character for the end of a line, where browsers send two.
+// lines converts the CRLF line endings that browsers send to LF.
 func lines(text string) string { return strings.ReplaceAll(text, "\r\n", "\n") }
 
-// did has the next page say what was done.
+// did shows a confirmation on the next page.
 func (v *visit) did(what template.HTML) { v.s.done.Store(&what) }
 
 // do executes a command, at most once for the posted form. It waits for the outcome even if the browser has gone
@@ -210,7 +209,7 @@ func (v *visit) do(w wish.Wish) (api.Made, error) {
 	return made, err
 }
 
-// once is the context of a call that counts once for a form.
+// once returns the request's context with the form's token as its idempotency key.
 func (v *visit) once() context.Context {
 	if token := v.PostFormValue("once"); token != "" {
 		v.usedToken = true
@@ -219,8 +218,8 @@ func (v *visit) once() context.Context {
 	return v.Context()
 }
 
-// wrong is an error as a page says it.
+// wrong words an error in the page's language.
 func (v voice) wrong(err error) *api.Error { return api.ErrorIn(err, v.speaker()) }
 
-// speaker says reasons where neither a co-op nor a view is at hand.
+// speaker words messages without a co-op's names and units.
 func (v voice) speaker() words.Speaker { return words.Speaker{Language: v.language} }

@@ -1,10 +1,12 @@
-// Package web is the window: the pages on which a member does everything that the co-op can do.
-// They speak to the same questions and wishes as the JSON of package api, and no rule of the
-// co-op lives here. The table of pages is below; a page and what can be done on it stand
-// together in the file of its subject, and how it looks in pages/.
+// Package web serves the pages on which members use a co-op. The pages issue the same queries and commands as the JSON
+// API of package api, and contain no rules of their own.
 //
-// Every page works without JavaScript: what is done is a form that is posted to the page on
-// which it stands. The scripts only bring in what others did meanwhile.
+// Each section lists its routes in a *_routes.go file. A route has one function that builds the page's data, and one
+// for each action of its forms. The templates are in pages/. English sentences in templates and code are also the keys
+// of their translations in package words.
+//
+// Every page works without JavaScript: an action is a form that is posted to the page that shows it, and is signed at
+// most once (see sent.go). Scripts add live updates and notices.
 package web
 
 import (
@@ -24,78 +26,80 @@ import (
 // table lists the pages of a co-op.
 var table = slices.Concat(homeRoutes, offersRoutes, decisionsRoutes, moneyRoutes, peopleRoutes, settingsRoutes)
 
-// page is one address.
+// page is a route: a path pattern, its content, and the actions of its forms.
 type page struct {
 	path string
 	show show
 	acts acts
 }
 
-// atDoor are the pages for who waits to be let in.
+// atDoor lists the pages that someone who is not in the co-op may open.
 var atDoor = []string{"/wait", "/words", "/words/check", "/homes", "/remove", stickPath}
 
-// show says what stands on a page. The view is nil on the first pages.
+// show builds a page. The view is nil while no node is attached.
 type show func(*api.View, *visit) (shown, error)
 
-// acts are what can be done on a page. Each returns where to go on; "": to the page itself.
+// acts maps the "do" field of a form to its action. An action returns the address to go to next: "" or a fragment for
+// the same page, or one of [again] and [gone].
 type acts map[string]func(*visit) (next string, err error)
 
-// shown is what a page says.
+// shown is the result of a [show] function.
 type shown struct {
-	file  string // in pages/, without its ending
-	title string // of the window, a sentence; with the name of the co-op
-	of    string // {0} in the title: what people called it
-	data  any    // for the template; nothing of the view may be kept in it
-	live  string // ids of the regions that follow what others do, with spaces between
-	to    string // another page instead; "": none
-	save  *saved // a file for the browser to keep instead
+	file  string // the template in pages/, without its extension
+	title string // the title, as a translation key; the co-op's name is appended
+	of    string // user text that replaces {0} in the title
+	data  any    // the template's data; it must not refer to the view, which expires first
+	live  string // space-separated ids of the elements that live updates replace
+	to    string // if not empty, an address to redirect to instead
+	save  *saved // if not nil, a file to download instead
 }
 
-// saved is a file that somebody takes along.
+// saved is a file to download.
 type saved struct {
 	name string
 	body []byte
 }
 
-// Server serves the window of one home.
+// Server serves the pages of one data directory.
 type Server struct {
-	key       [32]byte // of this home: what the cookie says
+	key       [32]byte // the secret in the cookie of an authorized browser
 	log       *slog.Logger
 	now       func() time.Time
-	languages []*words.Language // the first where a browser asks for none of them
-	nouns     sync.Map          // by the language, what the co-op calls things in it: see calling
-	computer  Computer          // nil: nothing is known of it
-	passing   bool              // what browsers keep of this window ends with them
+	languages []*words.Language // the available languages; the first is the default
+	nouns     sync.Map          // the co-op's own nouns by language, see [Server.calling]
+	computer  Computer          // the host's settings and data directories, or nil
+	passing   bool              // whether cookies last only for the browser session
 	tickets   tickets
 	sent      sentForms
-	inside    atomic.Pointer[map[voice]*inside] // nil while the home has no co-op
+	inside    atomic.Pointer[map[voice]*inside] // the node's backend for each language, or nil without a co-op
 	begin     atomic.Pointer[Beginner]
-	invite    atomic.Pointer[string] // a code that somebody opened as a link; nil: none
-	// what was just done, for the next page that is opened: often it has no other sign of it; nil: nothing
+	invite    atomic.Pointer[string] // an invitation code that was opened as a link, or nil
+	// done confirms the latest action on the next page, which often shows no other sign of it. It may be nil.
 	done atomic.Pointer[template.HTML]
 }
 
-// inside is what pages of a running node speak to, which answers in their language.
+// inside is the running node, with a client that answers in one language.
 type inside struct {
 	node     *node.Node
 	client   *api.Client
-	relaying func() bool // nil: it has no network
+	relaying func() bool // whether the node acts as a relay; nil if it has no network
 }
 
-// New returns the window of a home, which has a key that only this user's browsers get to know. It
-// shows nothing before Attach or Begin.
+// New returns a server for the data directory whose secret is key. Only browsers that redeem a [Server.Ticket] learn
+// the key. The server has no pages to show until [Server.Attach] or [Server.Begin] is called.
 func New(key [32]byte, log *slog.Logger) *Server {
 	return &Server{key: key, log: log, now: time.Now, languages: words.Languages()}
 }
 
-// NewChoice returns a window without a home, on which a person chooses one. Browsers forget it when they are closed.
+// NewChoice returns a server without a data directory, on which the user chooses one. Its cookies last only for the
+// browser session.
 func NewChoice(log *slog.Logger) *Server {
 	s := New([32]byte(append(random(), random()...)), log)
 	s.passing = true
 	return s
 }
 
-// Attach has the pages show a node that runs, in a process.
+// Attach makes the pages show a running node.
 func (s *Server) Attach(n *node.Node, process api.Process) {
 	all := map[voice]*inside{}
 	for _, l := range s.languages {
@@ -104,7 +108,7 @@ func (s *Server) Attach(n *node.Node, process api.Process) {
 	s.inside.Store(&all)
 }
 
-// visited is a call of a page.
+// visited starts handling a request.
 func (s *Server) visited(w http.ResponseWriter, r *http.Request) *visit {
 	v := &visit{Request: r, w: w, s: s, voice: s.voiceFor(r), now: s.now()}
 	if all := s.inside.Load(); all != nil {
@@ -113,7 +117,7 @@ func (s *Server) visited(w http.ResponseWriter, r *http.Request) *visit {
 	return v
 }
 
-// Handler serves the pages to browsers of this computer.
+// Handler returns the handler for all pages. It admits only authorized browsers on this computer.
 func (s *Server) Handler() http.Handler {
 	mux := http.NewServeMux()
 	for _, p := range table {
@@ -136,7 +140,7 @@ func (s *Server) Handler() http.Handler {
 	return s.guard(mux)
 }
 
-// within says where else to go who opens a page of a co-op without having one; "": nowhere.
+// within returns where to redirect a request for a page that needs a co-op, or "" if there is one.
 func (s *Server) within(v *visit) string {
 	switch {
 	case v.inside != nil:
@@ -147,7 +151,7 @@ func (s *Server) within(v *visit) string {
 	return "/welcome"
 }
 
-// outside says where else to go who opens a first page with a co-op, or without a home to begin in.
+// outside returns where to redirect a request for a setup page, or "" if the data directory still needs setting up.
 func (s *Server) outside(v *visit) string {
 	switch {
 	case v.inside != nil:
@@ -158,7 +162,7 @@ func (s *Server) outside(v *visit) string {
 	return ""
 }
 
-// serve puts a page into the mux, for who need not go elsewhere.
+// serve registers a route. Requests for which elsewhere returns an address are redirected there.
 func (s *Server) serve(mux *http.ServeMux, p page, elsewhere func(*visit) string) {
 	pattern := p.path
 	if pattern == "/" {

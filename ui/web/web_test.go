@@ -19,16 +19,16 @@ import (
 	"coop/ui/words"
 )
 
-// person is somebody with a node and a browser without JavaScript.
+// person is a user with a node and a browser without JavaScript.
 type person struct {
 	*nodetest.House
 	t       testing.TB
 	window  *web.Server
-	at      string // where the window is
+	at      string // the server's base URL
 	browser *http.Client
 }
 
-// sit puts somebody in front of the window of their node, which may speak one language alone.
+// sit serves the pages of a node and signs a browser in. If speaks is given, the server has only that language.
 func sit(t testing.TB, h *nodetest.House, speaks ...*words.Language) *person {
 	t.Helper()
 	p := stand(t, speaks...)
@@ -37,7 +37,7 @@ func sit(t testing.TB, h *nodetest.House, speaks ...*words.Language) *person {
 	return p
 }
 
-// stand puts somebody in front of the window of a program that has no node yet.
+// stand is like sit, for a server that has no node yet.
 func stand(t testing.TB, speaks ...*words.Language) *person {
 	t.Helper()
 	p := &person{t: t, window: web.New([32]byte{1}, slog.New(slog.DiscardHandler))}
@@ -71,21 +71,20 @@ func listen(t testing.TB, h http.Handler) *httptest.Server {
 	return server
 }
 
-// get opens a page, which must be there.
+// get fetches a page and requires status 200.
 func (p *person) get(path string) string {
 	p.t.Helper()
 	resp, err := p.browser.Get(p.at + path)
 	return p.read(resp, err, http.StatusOK)
 }
 
-// post fills in the form of a page, and returns the page on which that ends. Fields are name and value
-// in turn.
+// post submits a form and returns the page that it leads to. fields alternates names and values.
 func (p *person) post(path string, fields ...string) string {
 	p.t.Helper()
 	return p.posted(path, http.StatusOK, fields...)
 }
 
-// posted is post where another status is right.
+// posted is like post, and requires the given status.
 func (p *person) posted(path string, status int, fields ...string) string {
 	p.t.Helper()
 	form := url.Values{}
@@ -117,21 +116,21 @@ var (
 	spaces = regexp.MustCompile(`\s+`)
 )
 
-// seen is what a page says, without its markup.
+// seen returns the text of a page from <main> on, without markup.
 func seen(page string) string {
 	_, body, _ := strings.Cut(page, "<main")
 	plain := strings.NewReplacer("&#39;", "'", "&amp;", "&", "&#34;", `"`, "&lt;", "<", "&gt;", ">")
 	return plain.Replace(spaces.ReplaceAllString(markup.ReplaceAllString("<main"+body, ""), " "))
 }
 
-// path is where a page says that it is.
+// path returns the path that a page declares.
 func path(page string) string {
 	_, rest, _ := strings.Cut(page, `<meta name="path" content="`)
 	path, _, _ := strings.Cut(rest, `"`)
 	return path
 }
 
-// says checks what a page says.
+// says checks that a page contains each of the texts.
 func says(t testing.TB, page string, want ...string) {
 	t.Helper()
 	for _, w := range want {

@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// Language is how all is said in one language. English is in the program; another language is a
-// file, of which each part is known by a code, or by what English says there.
+// Language holds the messages and sentences of one language. English is written in Go. A translation is a folder of
+// text files, whose keys are message codes and English sentences.
 type Language struct {
-	Tag  string // as browsers call it
-	Name string // in the language itself
+	Tag  string // the BCP 47 tag
+	Name string // the language's name for itself
 	Says Table
-	own  map[string]Nouns // see Calling
+	own  map[string]Nouns // the co-op's own nouns, see [Language.Calling]
 
 	base *Language // the language that [Language.Calling] copied, or nil
 }
@@ -31,7 +31,7 @@ func (l *Language) ForPeople() *Language {
 // keepsReleasedFormats reports whether l is [English], with or without a co-op's nouns.
 func (l *Language) keepsReleasedFormats() bool { return l == English || l.base == English }
 
-// Sentence returns what a language has for a sentence of a page, with the same places in it.
+// Sentence translates an English sentence, keeping its placeholders. Without a translation it returns the sentence.
 func (l *Language) Sentence(english string) string {
 	if own := l.thing(english); own != "" {
 		return own
@@ -42,7 +42,7 @@ func (l *Language) Sentence(english string) string {
 	return english
 }
 
-// Say fills a sentence that has nothing but texts in it: {0} is the first.
+// Say translates a sentence and replaces {0}, {1} and so on with texts.
 func (l *Language) Say(english string, texts ...string) string {
 	return fill(l.Sentence(english), func(place string) string {
 		if i, err := strconv.Atoi(place); err == nil && i < len(texts) {
@@ -52,7 +52,7 @@ func (l *Language) Say(english string, texts ...string) string {
 	})
 }
 
-// fill puts into a sentence what stands for each of its places.
+// fill replaces each placeholder in braces with what of returns for its content.
 func fill(sentence string, of func(place string) string) string {
 	var b strings.Builder
 	for {
@@ -67,7 +67,7 @@ func fill(sentence string, of func(place string) string) string {
 	}
 }
 
-// List is "Ana, Bo and Chi".
+// List joins items, as in "Ana, Bo and Chi".
 func (l *Language) List(all []string) string {
 	if len(all) < 2 {
 		return strings.Join(all, "")
@@ -76,16 +76,16 @@ func (l *Language) List(all []string) string {
 	return l.Say(l.And(last), strings.Join(all[:len(all)-1], ", "), last)
 }
 
-// And returns the sentence that puts a last thing behind others.
+// And returns the pattern that joins the last item to a list. It is a key for [Language.Say].
 func (l *Language) And(last string) string {
 	sound := strings.ToLower(last)
 	if l.Tag == "es" && strings.HasPrefix(strings.TrimPrefix(sound, "h"), "i") && !strings.HasPrefix(sound, "hie") {
-		return "{0} e {1}" // Ana e Inés: "y" would not be heard
+		return "{0} e {1}" // "y" becomes "e" before the sound of i, as in "Ana e Inés"
 	}
 	return "{0} and {1}"
 }
 
-// Quote puts a text in quotes.
+// Quote puts text in the language's quotation marks, and escapes unprintable characters.
 func (l *Language) Quote(text string) string {
 	quoted := strconv.Quote(text)
 	if _, own := l.Says[`"{0}"`]; !own {
@@ -94,7 +94,8 @@ func (l *Language) Quote(text string) string {
 	return l.Say(`"{0}"`, strings.ReplaceAll(quoted[1:len(quoted)-1], `\"`, `"`))
 }
 
-// Number is a number with decimals, as the language marks them.
+// Number replaces the point in a decimal number with the language's decimal mark. It adds no thousands separators, so
+// the result can be typed back. For display, use [Language.FormatNumber].
 func (l *Language) Number(n string) string {
 	return strings.Replace(n, ".", l.locale().decimalMark, 1)
 }
@@ -108,8 +109,7 @@ func (l *Language) Amount(n, unit string) string {
 	return l.FormatAmount(n, unit)
 }
 
-// Time writes a time by a layout of package time. Another language may have another order, and has
-// names of its own for days and months.
+// Time formats a time with a layout of package time. It translates the layout and the names of days and months.
 func (l *Language) Time(layout string, at time.Time) string {
 	said := at.Format(l.Sentence(layout))
 	for _, name := range []string{at.Weekday().String(), at.Month().String()} {
@@ -118,7 +118,7 @@ func (l *Language) Time(layout string, at time.Time) string {
 	return said
 }
 
-// Day says when something was, as seen from now; with now zero, the date.
+// Day formats a time as part of a sentence, such as "today at 10:24". If now is zero, it gives the full date.
 func (l *Language) Day(at, now time.Time) string {
 	at, now = at.Local(), now.Local()
 	midnight := func(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }

@@ -9,11 +9,11 @@ import (
 	"unicode/utf8"
 )
 
-// Nouns are what a co-op calls something: one of it, several, and a unit in short, behind a number.
+// Nouns are a co-op's own words for something: the singular, the plural and, for a unit, an optional abbreviation.
 type Nouns struct{ One, Many, Short string }
 
-// Calling returns the language as a co-op speaks it that has nouns of its own: by the code of a unit, and for
-// what it has, "Offer", "Need" and "Member". All languages take them as they are.
+// Calling returns a copy of l that uses a co-op's own nouns. The keys of own are unit codes and the concepts "Offer",
+// "Need" and "Member". The nouns are used as they are in every language.
 func (l *Language) Calling(own map[string]Nouns) *Language {
 	if len(own) == 0 {
 		return l
@@ -23,8 +23,8 @@ func (l *Language) Calling(own map[string]Nouns) *Language {
 	return &called
 }
 
-// thing returns the co-op's own noun where a sentence is nothing but a noun: "offer", "Offer" or "Offers"; ""
-// where it has none.
+// thing returns the co-op's own noun if english is a bare concept such as "offer", "Offer" or "Offers", and otherwise
+// "".
 func (l *Language) thing(english string) string {
 	one := strings.TrimSuffix(english, "s")
 	own, ok := l.own[capital(one)]
@@ -44,7 +44,7 @@ func capital(noun string) string {
 	return string(unicode.ToUpper(first)) + noun[size:]
 }
 
-// Unit is what a unit is called behind a number.
+// Unit returns the name of a unit as it follows the decimal number n.
 func (l *Language) Unit(n, unit string) string {
 	own, ok := l.own[unit]
 	_, said := l.Says["{0} "+unit]
@@ -59,7 +59,7 @@ func (l *Language) Unit(n, unit string) string {
 	return strings.TrimSpace(l.Say("{0} "+unit, ""))
 }
 
-// Short is what a unit is called where there is little room.
+// Short is like [Language.Unit], but prefers the co-op's abbreviation.
 func (l *Language) Short(n, unit string) string {
 	if own := l.own[unit]; own.Short != "" {
 		return own.Short
@@ -67,7 +67,7 @@ func (l *Language) Short(n, unit string) string {
 	return l.Unit(n, unit)
 }
 
-// Units is what a unit is called that stands above numbers.
+// Units returns the name of a unit for a heading.
 func (l *Language) Units(unit string) string {
 	if own, ok := l.own[unit]; ok {
 		return own.Many
@@ -78,7 +78,7 @@ func (l *Language) Units(unit string) string {
 	return l.several(unit)
 }
 
-// Called returns all that a unit is called, as people type it.
+// Called returns every name that a user might type for a unit.
 func (l *Language) Called(unit string) []string {
 	own := l.own[unit]
 	all := []string{own.One, own.Many, own.Short, l.Unit("1", unit), l.Unit("2", unit), l.Units(unit),
@@ -86,16 +86,16 @@ func (l *Language) Called(unit string) []string {
 	return slices.DeleteFunc(all, func(noun string) bool { return noun == "" })
 }
 
-// OwnUnits are the codes of the units that a co-op has nouns for.
+// OwnUnits returns the codes of the units for which the co-op has its own nouns.
 func (l *Language) OwnUnits() []string {
 	codes := slices.Sorted(maps.Keys(l.own))
 	return slices.DeleteFunc(codes, func(code string) bool { return capital(code) == code })
 }
 
-// several is what English calls several of a unit whose co-op does not say. Codes of money, and euro, have no
-// plural; other languages have too many to guess.
+// several guesses the English plural of a unit. Currency codes and "euro" have none, and other languages are too
+// irregular to guess.
 func (l *Language) several(unit string) string {
-	const shortest = 4 // letters of a word: "eur" and "kg" are none
+	const shortest = 4 // shorter units, such as "eur" and "kg", are abbreviations
 	if l.Tag != "en" || len(unit) < shortest || unit == "euro" {
 		return unit
 	}

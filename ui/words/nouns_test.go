@@ -6,7 +6,7 @@ import (
 	"coop/ui/words"
 )
 
-// TestNouns: a unit is called as English has it, unless the co-op says how; then every language says that.
+// TestNouns checks the default names of units, and that a co-op's own nouns replace them in every language.
 func TestNouns(t *testing.T) {
 	german := words.Languages()[1]
 	own := map[string]words.Nouns{"loaf": {One: "loaf", Many: "loaves"}, "hour": {One: "Stunde", Many: "Stunden", Short: "Std."},

@@ -1,20 +1,20 @@
-// Package words says reasons to people: it is all that a translation replaces. Below the
-// interface there are codes and arguments, see crdt/reason; here is a sentence for each.
+// Package words turns the message codes of package reason into sentences, and formats amounts and dates, in English,
+// German and Spanish. Packages below the user interface return only codes and arguments.
 //
-// In a sentence {0} is the first argument, as is right for its kind: a name, an amount with
-// its unit, a day, a reason in its own words; a list is "Ana, Bo and Chi", and one of reasons has
-// nothing but commas. Behind the number may stand
+// In a message, {0} stands for the first argument, rendered according to its kind: a name, an amount with its unit, a
+// day, or a nested message. A list becomes "Ana, Bo and Chi", except that nested messages are joined by commas alone.
+// These modifiers may follow the number:
 //
-//	q    in quotes
-//	#    the beginning of an id or key
-//	!    as it is typed in a command, so that nobody else is meant; a computer as a teller's
-//	.    a computer as its owner types it, among their own
-//	,    a list with nothing but commas between, _ with spaces
-//	;    a list with a line for each, of reasons with what to do about it
-//	t    a word of the program, such as "declined", in the language
-//	n    a number with decimals, as the language marks them
+//	q    in quotation marks
+//	#    the short form of an ID or key
+//	!    as it must be typed in a command to be unambiguous; a device as a teller's
+//	.    a device as its owner types it
+//	,    a list joined by commas; _ joins it by spaces
+//	;    a list with one item per line, and each nested message with its hint
+//	t    a keyword such as "declined", translated
+//	n    a decimal number with the language's decimal mark
 //
-// and {0 day days} counts.
+// The form {0 day days} gives a number with its singular or plural noun.
 package words
 
 import (
@@ -27,54 +27,55 @@ import (
 	"coop/crdt/record"
 )
 
-// Status is what became of a wish, for programs. The terminal's exit status follows from it.
+// Status classifies an error for programs. It determines the CLI's exit status and the HTTP status code.
 type Status string
 
 // The statuses of an error.
 const (
-	Refused     Status = "refused"     // a rule speaks against it; nothing was signed
-	Usage       Status = "usage"       // what was typed cannot be read
-	NotFound    Status = "not-found"   // nothing, or more than one thing, is meant
-	Pending     Status = "pending"     // it waits for somebody
+	Refused     Status = "refused"     // a rule forbids it, and nothing was signed
+	Usage       Status = "usage"       // the input is malformed
+	NotFound    Status = "not-found"   // the input matches nothing, or several things
+	Pending     Status = "pending"     // it is waiting for someone else
 	Unavailable Status = "unavailable" // the node does not answer
-	Failed      Status = "failed"      // this computer could not
+	Failed      Status = "failed"      // something failed on this computer
 )
 
-// Entry is what a language says for a code.
+// Entry is the wording of a message code in one language.
 type Entry struct {
 	Text   string
-	Hint   string // what to do; "": what the reason in it says, if there is one
-	Status Status // of an error; "": Refused. English alone says it
+	Hint   string // what to do next; if empty, the hint of a nested message is used
+	Status Status // the status of an error, by default [Refused]; only the English entry's counts
 }
 
-// Table has an entry for every code.
+// Table maps message codes, and in a translation also English sentences, to their wording.
 type Table map[string]Entry
 
-// Speaker says reasons in a language about one co-op. Without the functions it shows ids.
+// Speaker words messages in one language, with the names and units of one co-op. If a function is nil, the raw
+// argument is shown.
 type Speaker struct {
 	Language *Language
-	Name     func(record.ID) string     // of the person, or the title of the thing, that has an id
-	Device   func(record.Key) string    // as in a sentence: "Bo", "Bo's desk", "your phone"
-	Typed    func(reason.Arg) string    // who or what is meant, as it is typed in a command
-	Own      func(record.Key) string    // a computer, as its owner types it
-	Amount   func(reason.Amount) string // with its unit
-	Decimals func(reason.Amount) string // without it, as programs read it
-	Now      time.Time                  // by which "today" is meant; zero: days are written out
+	Name     func(record.ID) string     // the name of a person, or the title of a listing or proposal
+	Device   func(record.Key) string    // a device in a sentence: "Bo", "Bo's desk" or "your phone"
+	Typed    func(reason.Arg) string    // an argument as it must be typed in a command
+	Own      func(record.Key) string    // a device as its owner types it
+	Amount   func(reason.Amount) string // an amount with its unit
+	Decimals func(reason.Amount) string // an amount as a plain decimal number, for programs
+	Now      time.Time                  // the reference for "today"; if zero, dates are given in full
 }
 
-// Said is a reason in words.
+// Said is a message in words.
 type Said struct {
 	Text   string
 	Hint   string
 	Status Status
 }
 
-// Say says a reason.
+// Say words a message with its hint and status.
 func (s Speaker) Say(r reason.Reason) Said {
 	return Said{Text: s.Text(r), Hint: s.hint(r), Status: cmp.Or(English.Says[r.Code].Status, Refused)}
 }
 
-// Text says a reason without what to do.
+// Text words a message without its hint.
 func (s Speaker) Text(r reason.Reason) string {
 	if r.Zero() {
 		return ""
@@ -82,7 +83,7 @@ func (s Speaker) Text(r reason.Reason) string {
 	return s.fill(s.entry(r).Text, r.Args)
 }
 
-// hint says what to do: where a reason leaves it open, what the reason in it says.
+// hint returns the hint of a message, or else that of its first nested message that has one.
 func (s Speaker) hint(r reason.Reason) string {
 	hint := s.fill(s.entry(r).Hint, r.Args)
 	for _, a := range r.Args {
@@ -93,8 +94,8 @@ func (s Speaker) hint(r reason.Reason) string {
 	return hint
 }
 
-// entry is what the language says for a code. One that this version does not know is a peer's,
-// and is shown as it is.
+// entry returns the wording of a message's code. An unknown code comes from a peer with another version, and is shown
+// raw.
 func (s Speaker) entry(r reason.Reason) Entry {
 	e, ok := s.Language.Says[r.Code]
 	if !ok {
@@ -103,12 +104,12 @@ func (s Speaker) entry(r reason.Reason) Entry {
 	return e
 }
 
-// fill puts the arguments into a sentence.
+// fill replaces the placeholders of a sentence with args.
 func (s Speaker) fill(sentence string, args []reason.Arg) string {
 	return fill(sentence, func(place string) string { return s.place(place, args) })
 }
 
-// place says the argument that a place in a sentence names.
+// place renders the argument that a placeholder refers to.
 func (s Speaker) place(place string, args []reason.Arg) string {
 	number, nouns, counts := strings.Cut(place, " ")
 	digits := strings.TrimRight(number, "q#!.,_;tn")
@@ -130,7 +131,7 @@ func (s Speaker) place(place string, args []reason.Arg) string {
 	return s.marked(args[i], number[len(digits):])
 }
 
-// marked says an argument as the marks behind its number want it.
+// marked renders an argument according to the modifiers of its placeholder.
 func (s Speaker) marked(a reason.Arg, marks string) string {
 	if a.Kind == reason.KindList {
 		var all []string
@@ -174,7 +175,7 @@ func (s Speaker) marked(a reason.Arg, marks string) string {
 	return s.Arg(a)
 }
 
-// short is the beginning of an id or key, as people type it.
+// short returns the short form of an ID or key.
 func short(a reason.Arg) string {
 	switch a.Kind {
 	case reason.KindKey:
@@ -185,7 +186,7 @@ func short(a reason.Arg) string {
 	return a.String()
 }
 
-// Arg says an argument as a sentence does.
+// Arg renders an argument as a placeholder without modifiers does.
 func (s Speaker) Arg(a reason.Arg) string {
 	switch a.Kind {
 	case reason.KindNumber:

@@ -1,6 +1,6 @@
-// Command fetch brings what the pages need and others made, out of npm packages of fixed versions, into
-// ui/web/static: fonts, icons, htmx. The files are committed, so nobody needs this to build the program.
-// With -check it writes nothing, and fails where they are not what the packages have.
+// Command fetch downloads the third-party fonts, icons and scripts in ui/web/static from pinned npm packages. The files
+// are committed, so building Coop does not need it. With -check it writes nothing, and fails if a file differs from its
+// package.
 package main
 
 import (
@@ -24,7 +24,7 @@ import (
 
 const registry = "https://registry.npmjs.org/"
 
-// pack is a package, and what is taken out of it: its name there, and in the folder.
+// pack is an npm package. files maps the names of the files to extract to their destinations.
 type pack struct {
 	name, version, sha512 string
 	files                 map[string]string
@@ -42,12 +42,12 @@ var packs = []pack{
 	{"lucide-static", "1.62.0",
 		"WBZA/m2PvkFpMGHDtsBck5P2A9G4ehLlYu4GwwICcmEm1BvYVgj00lCDxKRWLlbMlOibLaiwdQ88G5pHkSWgwA==",
 		lucide()},
-	{"axe-core", "4.14.1", // looks for what keeps people out; for tests alone
+	{"axe-core", "4.14.1", // checks accessibility, in tests only
 		"FHfa+lmNjQZfJz1q8wKqIDwC6DExcHt/pkjNQb09a3NPjCKg2rhu5qb2S4r76ASyFNNtuFooJpZe37OgudVGtQ==",
 		map[string]string{"axe.min.js": "../testdata/axe.min.js", "LICENSE": "../testdata/axe.LICENSE.txt"}},
 }
 
-// font takes the letters of five scripts.
+// font returns the files of a font in five character sets, and its licence.
 func font(name, licence string) map[string]string {
 	files := map[string]string{"LICENSE": "fonts/" + licence}
 	for _, script := range []string{"latin", "latin-ext", "vietnamese", "greek", "cyrillic"} {
@@ -56,7 +56,7 @@ func font(name, licence string) map[string]string {
 	return files
 }
 
-// icons are the drawings of Lucide that pages use.
+// icons lists the Lucide icons that pages use.
 var icons = strings.Fields(`
 house store vote wallet users bell search plus check x arrow-right arrow-left arrow-down-left arrow-up-right 
 chevron-right chevron-down pencil-line stamp clock map-pin image camera printer download usb wifi laptop 
@@ -65,7 +65,7 @@ lock eye file-text landmark settings circle-check circle-dashed refresh-cw repea
 undo-2 user-plus ellipsis signature scale house-plus calendar
 `)
 
-// mark is the program's own: four strokes, and a fifth that holds them together.
+// mark is Coop's logo: a tally of five.
 //
 //go:embed mark.svg
 var mark string
@@ -111,7 +111,7 @@ func run(into string, check bool) error {
 	return nil
 }
 
-// fetch adds what is taken out of a package.
+// fetch downloads and verifies a package, and adds its files to all.
 func (p pack) fetch(all map[string][]byte) error {
 	resp, err := http.Get(registry + p.name + "/-/" + path.Base(p.name) + "-" + p.version + ".tgz")
 	if err != nil {
@@ -156,7 +156,7 @@ var (
 	between = regexp.MustCompile(`>\s+<`)
 )
 
-// sprite puts the icons into one file, to which pages refer, with a finer stroke.
+// sprite combines the icons into one SVG file, with a thinner stroke.
 func sprite(all map[string][]byte) []byte {
 	out := bytes.NewBufferString("<svg xmlns=\"http://www.w3.org/2000/svg\">\n" +
 		"<!-- mark: ours. The rest: Lucide, ISC licence, lucide.dev; made by ui/web/fetch. -->\n" + mark)

@@ -1,9 +1,9 @@
-// Pictures follow each other in one place, fewer than three a second: faster ones can cause seizures (WCAG 2.3.1).
+// Shows a sequence of QR codes in one place, fewer than three a second: faster flashing can cause seizures (WCAG 2.3.1).
 const film = [...document.querySelector('#film').children], still = document.querySelector('#still')
 let round = []
 
 const next = () => {
-  // Each round has another order, or a camera that catches every second picture would miss the same ones for ever.
+  // Each round uses another order. Otherwise a camera that catches every second code would always miss the same ones.
   if (!round.length) round = [...film]
   const [now] = round.splice(Math.floor(Math.random() * round.length), 1)
   for (const picture of film) picture.hidden = picture !== now && still.getAttribute('aria-pressed') === 'false'

@@ -1,8 +1,8 @@
-// Single keys lead through the window, as /computer lists them. They open and point to things, and sign nothing. While
-// somebody types in a field they are letters.
+// Keyboard shortcuts, as listed in Settings. They only navigate and move the focus, and never sign anything. They are
+// off while the user types in a field.
 const places = {h: '/', o: '/offers', d: '/decisions', m: '/money', p: '/people', s: '/sync', c: '/computer'}
-const goesOn = 1500 // milliseconds in which a letter behind "g" counts
-let went = -goesOn
+const sequenceTimeout = 1500 // milliseconds to wait for the letter after "g"
+let sequenceStart = -sequenceTimeout
 
 const step = by => {
   const items = [...document.querySelectorAll('main :is(li h2, li h3, li, td) > a, main li .name')]
@@ -17,7 +17,7 @@ const keys = {
     field ? field.focus() : location.assign('/find')
   },
   '?': () => location.assign('/computer#keys'),
-  g: event => { went = event.timeStamp },
+  g: event => { sequenceStart = event.timeStamp },
   j: () => step(1),
   k: () => step(-1),
   n: () => document.querySelector('main a[href$="/new"], main a[href="/invites"]')?.click(),
@@ -26,8 +26,8 @@ const keys = {
 addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.isComposing ||
     event.target.closest?.('input, textarea, select, [contenteditable]')) return
-  const place = event.timeStamp - went < goesOn && places[event.key]
-  went = -goesOn
+  const place = event.timeStamp - sequenceStart < sequenceTimeout && places[event.key]
+  sequenceStart = -sequenceTimeout
   if (place) location.assign(place)
   else if (keys[event.key]) keys[event.key](event)
   else return
