@@ -1,7 +1,10 @@
 package web
 
 import (
+	"reflect"
+	"runtime"
 	"slices"
+	"strings"
 	"time"
 
 	"coop/ui/api"
@@ -33,6 +36,19 @@ func WrongIn(why api.Said) []string { return wrongIn(why) }
 func Paths() (all []string) {
 	for _, p := range slices.Concat(table, first, always) {
 		all = append(all, p.path)
+	}
+	return all
+}
+
+// Actions maps each action in the route tables, as its path and name, to the name of its function.
+func Actions() map[string]string {
+	all := map[string]string{}
+	for _, p := range slices.Concat(table, first, always) {
+		for name, action := range p.acts {
+			function := runtime.FuncForPC(reflect.ValueOf(action).Pointer()).Name()
+			function, _, _ = strings.Cut(strings.TrimPrefix(function, "coop/ui/web."), ".func")
+			all[p.path+" "+name] = function[strings.LastIndex(function, ".")+1:]
+		}
 	}
 	return all
 }

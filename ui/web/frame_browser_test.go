@@ -139,7 +139,7 @@ func testReloadedReview(t *testing.T, ctx context.Context) {
 		}
 		return err
 	}))
-	run(t, ctx, chromedp.WaitVisible(`//*[contains(text(), "ERR_CACHE_MISS")]`), // the browser's resubmission prompt
+	run(t, ctx, chromedp.WaitNotPresent(chromedp.CSS("main")), // the browser offers only to post the form again
 		chromedp.Reload(), awaitText("This form was already sent"), activate(`main a.btn`), awaitPage("payment"))
 	paying.wantSigned(t, p, 1)
 }
