@@ -11,6 +11,7 @@ import (
 	"mime"
 	"net/http"
 	"path"
+	"regexp"
 	"strings"
 	"sync"
 
@@ -53,16 +54,18 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 	return all, static + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 })
 
-// styleSheet joins the files in styles in the order of their names, so that a
-// page needs only one request.
+// styleSheet joins the files in styles in the order of their names, so that a page needs only one request. It leaves
+// out their comments and indentation.
 func styleSheet() (css []byte) {
 	names, _ := fs.Glob(files, "styles/*.css")
 	for _, name := range names {
 		b, _ := files.ReadFile(name) // embedded, so reading cannot fail
 		css = append(css, b...)
 	}
-	return css
+	return cssPadding.ReplaceAll(css, nil)
 }
+
+var cssPadding = regexp.MustCompile(`(?ms)/\*.*?\*/|^[ \t]+`)
 
 const static = "/static/"
 

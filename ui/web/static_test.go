@@ -67,16 +67,21 @@ func TestNothingFromOutside(t *testing.T) {
 func TestAssets(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.get("/"))
-	var whole []byte
+	whole := []byte(ana.get(path))
 	names, _ := filepath.Glob("styles/*.css")
 	for _, name := range names {
 		b, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
-		whole = append(whole, b...)
+		for line := range bytes.Lines(b) {
+			if rule := bytes.TrimSpace(line); bytes.Contains(rule, []byte("{")) && !bytes.Contains(rule, []byte("/*")) &&
+				!bytes.Contains(whole, rule) {
+				t.Errorf("the style sheet lacks a rule of %s: %s", name, rule)
+			}
+		}
 	}
-	if whole == nil || path == "" {
+	if names == nil || path == "" {
 		t.Fatal("the page has no style sheet")
 	}
 	for accepts, want := range map[string]string{"gzip, br": "gzip", "identity": ""} {
