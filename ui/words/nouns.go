@@ -27,7 +27,11 @@ func (l *Language) Calling(own map[string]Nouns) *Language {
 // "".
 func (l *Language) thing(english string) string {
 	one := strings.TrimSuffix(english, "s")
-	own, ok := l.own[capital(one)]
+	concept := capital(one)
+	if concept == "Request" { // the name of a need on screen
+		concept = "Need"
+	}
+	own, ok := l.own[concept]
 	switch {
 	case !ok:
 		return ""
