@@ -34,7 +34,7 @@ func (f frame) Sync() syncStatus {
 	syncing := syncStatus{Icon: "refresh-cw", Word: f.say("Syncing"), To: "/sync"}
 	switch {
 	case s.Broken != nil:
-		return attention("/computer", f.say("changes can’t be saved"))
+		return attention("/settings", f.say("changes can’t be saved"))
 	case f.newProblems > 0:
 		return attention("/trouble", f.count("1 new problem", "{0} new problems", f.newProblems))
 	case s.ShutOut != nil:

@@ -29,7 +29,7 @@ func TestNews(t *testing.T) {
 	if !strings.Contains(page, `href="`+bread+`"`) || !strings.Contains(page, `aria-label="Notifications: 2 unread"`) {
 		t.Errorf("the page does not lead to %s", bread)
 	}
-	says(t, a.get("/"), "Bo offers \"Bread\".", "All notifications")
+	says(t, a.get("/"), "Bo is offering \"Bread\".", "All notifications")
 	place := filled(t, page, "place")
 	b.post(bread, "do", "say", "text", "It is rye.")
 	nodetest.AwaitSame(ana, bo)

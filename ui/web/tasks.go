@@ -34,7 +34,7 @@ func (f frame) TaskSections() (sections []taskSection) {
 		case desk.TaskSettle:
 			s.ID, s.Heading, s.MorePath = "to-settle", f.say("Edit conflicts"), "/offers?which=mine"
 		case desk.TaskRemoveDevice:
-			s.Heading, s.MorePath = f.say("Lost a device?"), "/computer"
+			s.Heading, s.MorePath = f.say("Lost a device?"), "/computer/lost"
 		case desk.TaskPayExpense:
 			s.Heading, s.MorePath = f.say("To pay"), "/treasury"
 		case desk.TaskFinalBalance:
@@ -80,7 +80,8 @@ func (f frame) TaskCard(task api.Task) taskCard {
 	case desk.TaskRemoveDevice:
 		c.Title = f.say("{0} can still act in your name", f.quote(task.Device.Name))
 		c.Text = f.say("If this device was lost or stolen, remove it so that no one can use it to pay or vote as you.")
-		c.Path, c.Action, c.DismissLabel = "/computer/lost", f.say("Remove device…"), f.say("I still have it")
+		c.Path = "/computer/lost?device=" + task.Device.Key.String()
+		c.Action, c.DismissLabel = f.say("Remove device…"), f.say("I still have it")
 	case desk.TaskPayExpense:
 		c.Title = f.say("Pay {0} to {1}", task.Amounts[0], task.People[0])
 		c.Text = f.say("Approved expense: {0}", f.quote(task.Budget.Purpose))

@@ -1,6 +1,6 @@
 // Keyboard shortcuts, as listed in Settings. They only navigate and move the focus, and never sign anything. They are
 // off while the user types in a field.
-const places = {h: '/', o: '/offers', d: '/decisions', m: '/money', p: '/people', s: '/sync', c: '/computer'}
+const places = {h: '/', o: '/offers', d: '/decisions', m: '/money', p: '/people', s: '/sync', c: '/settings'}
 const sequenceTimeout = 1500 // milliseconds to wait for the letter after "g"
 let sequenceStart = -sequenceTimeout
 
@@ -16,7 +16,7 @@ const keys = {
     const field = [...document.querySelectorAll('main input[type=search], #q')].find(field => field.checkVisibility())
     field ? field.focus() : location.assign('/find')
   },
-  '?': () => location.assign('/computer#keys'),
+  '?': () => location.assign('/settings#keys'),
   g: event => { sequenceStart = event.timeStamp },
   j: () => step(1),
   k: () => step(-1),

@@ -1,10 +1,10 @@
-// Codes are read by the camera: this computer looks at what it sees, until it has an invite or all parts of a parcel.
+// Sends camera pictures to this computer's node until it has read an invitation or every part of a sync file.
 const button = document.querySelector('#camera'), parts = document.querySelector('#parts')
 const video = document.querySelector('#seen'), none = document.querySelector('#no-camera')
 
 if (navigator.mediaDevices) button.hidden = false
 
-// read puts what a picture says into the page. Once nothing lacks, it returns the button with which to go on.
+// read adds what a picture contains to the page. Once everything is there, it returns the button that continues.
 const read = async picture => {
   const data = new FormData(button.form)
   data.set('do', 'scan')
