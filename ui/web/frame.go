@@ -4,13 +4,10 @@ import (
 	"fmt"
 	"html/template"
 	"math"
-	"slices"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
-
-	"coop/ui/api"
 )
 
 // syncStatus is the indicator in the header of every page.
@@ -145,8 +142,3 @@ func (f frame) Archive() bool { return f.Status.Standing == "archive" }
 
 // Votes reports whether the user is a member, and so neither a guest nor an archive.
 func (f frame) Votes() bool { return !f.IsGuest() && !f.Archive() }
-
-// HasCredit reports whether the user's balance may go below zero in any unit.
-func (f frame) HasCredit() bool {
-	return slices.ContainsFunc(f.Status.Balances, func(b api.Balance) bool { return some(b.Limit) })
-}

@@ -3,8 +3,6 @@ package web
 import (
 	"net/http"
 
-	"coop/crdt/member"
-	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -24,6 +22,7 @@ var homeActs = acts{
 	"dismiss": dismissTask, "propose-guests": proposeGuests,
 }
 
+// home shows the user's tasks, pending payments, balances and latest notifications.
 func home(v *api.View, r *visit) (out shown, err error) {
 	var d dashboardPage
 	mine, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Page: api.Page{Limit: 20}})
@@ -44,6 +43,7 @@ func home(v *api.View, r *visit) (out shown, err error) {
 	return shown{file: "home", title: "Home", data: d, live: "hello waiting yours new"}, err
 }
 
+// accept accepts a payment, or pays a request, from a list.
 func accept(v *visit) (string, error) {
 	id := v.typed("id")
 	if _, err := v.do(wish.Accept{Payment: id}); err != nil {
@@ -61,38 +61,11 @@ func accept(v *visit) (string, error) {
 	return "", nil // the payment is accepted even if it cannot be described
 }
 
+// decline declines a payment or a request from a list.
 func decline(v *visit) (string, error) {
 	_, err := v.do(wish.Decline{Payment: v.typed("id")})
 	if err == nil {
 		v.did(v.say("Declined. No money was moved."))
-	}
-	return "", err
-}
-
-// admit approves a join request, or forwards it if the user is not a membership admin.
-func admit(v *visit) (string, error) {
-	w := wish.Admit{Who: v.typed("id"), Sure: v.typed("sure") != ""}
-	var who api.Newcomer
-	var in bool // whether the user may approve the request
-	err := v.see(func(at *api.View) error {
-		door, err := api.NewcomersR.Answer(at, api.Nothing{})
-		for _, n := range append(door.Newcomers, door.Carried...) {
-			if n.ID.String() == w.Who {
-				who, in = n, at.Me.Holds(member.Sponsor)
-			}
-		}
-		return err
-	})
-	if err == nil {
-		_, err = v.do(w)
-	}
-	switch name := isolated(who.Name); {
-	case err != nil || who.ID == (record.Key{}): // a form that was sent twice
-	case in:
-		v.did(v.say("{0} has joined as a guest. Guests can post, comment and receive payments. "+
-			"They cannot vote, and they start without credit.", name))
-	default:
-		v.did(v.say("The request from {0} was forwarded to the membership admins for approval.", name))
 	}
 	return "", err
 }

@@ -464,8 +464,8 @@ func TestLanguage(t *testing.T) {
 		return ana.read(resp, err, http.StatusOK)
 	}
 	for wants, says := range map[string][2]string{
-		"": {"en", "Nobody offers"}, "fr, de-AT;q=0.8, en;q=0.5": {"de", "Noch bietet niemand"}, "es-MX": {"es", "Aún no ofrece"},
-		"xx, !": {"en", "Nobody offers"},
+		"": {"en", "Settings"}, "fr, de-AT;q=0.8, en;q=0.5": {"de", "Einstellungen"}, "es-MX": {"es", "Ajustes"},
+		"xx, !": {"en", "Settings"},
 	} {
 		if page := ask(wants); !strings.Contains(page, `<html lang="`+says[0]+`">`) || !strings.Contains(page, says[1]) {
 			t.Errorf("who wants %q does not read %q", wants, says)
@@ -490,12 +490,14 @@ func TestLanguage(t *testing.T) {
 func TestPriceInWords(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.post("/language", "language", "de")
-	for typed, kept := range map[string]string{
-		"geschenkt": "gift", "Tausch gegen Eier": "swap for Eier", "1,5 h": "1.5 hour", "3,30 €/kg": "3.30 euro/kg",
-		"nach Absprache": "nach Absprache",
+	for _, price := range [][3]string{
+		{"geschenkt", "geschenkt", "gift"}, {"Tausch gegen Eier", "Tausch gegen Eier", "swap for Eier"},
+		{"1,5 h", "1 h 30 min", "1.5 hour"}, {"3,3 €/kg", "3,30 €/kg", "3.3 euro/kg"},
+		{"nach Absprache", "nach Absprache", "nach Absprache"},
 	} {
+		typed, shown, kept := price[0], price[1], price[2]
 		offer := path(ana.post("/offers/new", "kind", "offer", "title", "T", "price", typed))
-		says(t, ana.get(offer), typed)
+		says(t, ana.get(offer), shown)
 		l := nodetest.Ask(ana.House, func(d *desk.Desk) listing.Listing {
 			l, _ := desk.FindListing(d.State, offer[len("/offers/"):])
 			return l

@@ -112,20 +112,20 @@ func TestOwnNouns(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, false, "Bo")
 	a := sit(t, ana)
 	a.post("/offers/new", "kind", "offer", "title", "Rye", "price", "2 hours")
-	says(t, a.get("/offers"), "Offer Rye 2 hours")
+	says(t, a.get("/offers"), "Offer Rye 2 h")
 	says(t, a.get("/bylaws"), "What hours are called", "as each language says it")
 	const form = "/decisions/new?what=bylaw&clause="
 	says(t, a.get(form+"unit-nouns/hour"), "with commas between: hour, hours, h")
 	says(t, a.posted(form+"unit-nouns/hour", http.StatusBadRequest, "clause", "unit-nouns/hour", "value", "Stunde", "title", "X",
-		"do", "look"), "says how one and how several are called")
+		"do", "look"), "the singular, the plural")
 	says(t, a.posted(form+"unit-nouns/euro", http.StatusBadRequest, "clause", "unit-nouns/euro", "value", "Stunde, Stunden", "title", "X",
-		"do", "look"), "is what another unit is called, hour")
+		"do", "look"), "is already used for the currency hour")
 	says(t, stand(t).posted("/found", http.StatusBadRequest, "name", "Weide", "as", "Ana", "unit", "hour", "own", "Stunde", "several",
-		"Stunden"), "is what another unit is called, hour")
+		"Stunden"), "is already used for the currency hour")
 	page := a.post(form+"unit-nouns/hour", "clause", "unit-nouns/hour", "value", "Brotstunde,Brotstunden, Bh", "title", "", "do", "look")
-	says(t, page, "What hours are called: “Brotstunde, Brotstunden, Bh”")
-	if title := `value="What hours are called: “Brotstunde, Brotstunden, Bh”"`; !strings.Contains(page, title) {
-		t.Errorf("the title does not say what changes:\n%s", page)
+	says(t, page, "Brotstunde, Brotstunden, Bh")
+	if title := `value="Change the bylaw unit-nouns/hour to Brotstunde, Brotstunden, Bh"`; !strings.Contains(page, title) {
+		t.Errorf("the title does not say what changes:\n%s", seen(page))
 	}
 	nodetest.Decide([]string{"bylaw:unit-nouns/hour=Brotstunde,Brotstunden, Bh", "bylaw:offer-nouns=gift,gifts"}, ana)
 	says(t, a.get("/money"), "0.00 Brotstunden")
@@ -135,7 +135,7 @@ func TestOwnNouns(t *testing.T) {
 	says(t, a.get(path(a.post("/offers/new", "kind", "offer", "title", "Spelt", "price", "1,5 Brotstunden"))), "1,5 Bh")
 	a.post("/language", "language", "en")
 	nodetest.Decide([]string{"bylaw:unit-nouns/hour=", "bylaw:offer-nouns="}, ana)
-	says(t, a.get("/offers"), "Offers", "Spelt 1.5 hours")
+	says(t, a.get("/offers"), "Offers", "Spelt 1 h 30 min")
 }
 
 // TestTitle checks that a proposal without a title gets an editable suggestion in the user's language.
@@ -145,13 +145,13 @@ func TestTitle(t *testing.T) {
 	const form = "/decisions/new?what=members"
 	fields := []string{"who", ana.Whom("Bo"), "title", ""}
 	page := a.post(form, append(fields, "do", "look")...)
-	if !strings.Contains(page, `form="opening" value="Bo becomes a member"`) {
-		t.Errorf("no title is proposed:\n%s", page)
+	if !strings.Contains(page, `form="opening" value="Approve membership for Bo"`) {
+		t.Errorf("no title is proposed:\n%s", seen(page))
 	}
 	says(t, a.post(form, "who", ana.Whom("Bo"), "title", "Bo, of course", "do", "open"), "Bo, of course")
 	a.post("/language", "language", "de")
-	if page := a.post(form, append(fields, "do", "look")...); !strings.Contains(page, `value="Bo wird Mitglied"`) {
-		t.Errorf("no German title is proposed:\n%s", page)
+	if page := a.post(form, append(fields, "do", "look")...); !strings.Contains(page, `value="Die Mitgliedschaft von Bo beschließen"`) {
+		t.Errorf("no German title is proposed:\n%s", seen(page))
 	}
 	a.post("/language", "language", "en")
 	if page := a.post(form, append(fields, "do", "look")...); strings.Count(page, `name="title"`) != 1 {

@@ -22,10 +22,10 @@ type voice struct{ language *words.Language }
 // reorder its surroundings.
 func (v voice) funcs() template.FuncMap {
 	return template.FuncMap{
-		"say": v.say, "count": v.count, "term": v.term, "unit": v.unit, "behind": v.behind,
-		"amount": v.amount, "minus": v.minus, "quote": v.quote,
+		"say": v.say, "count": v.count, "term": v.term, "unit": v.unit,
+		"amount": v.amount, "quote": v.quote,
 		"names": v.names, "largeBand": v.largeBand, "band": v.band,
-		"wide": v.wideBar, "meter": v.meter, "strip": v.strip, "signed": v.signed,
+		"wide": v.wideBar, "meter": v.meter, "strip": v.strip,
 		"notFinal": v.notFinal, "clause": v.clause, "worth": v.worth, "rule": v.rule, "office": v.office,
 		"language": v.speaks, "date": v.date, "price": v.displayPrice, "field": v.field, "ways": v.ways,
 		"signedAmount": v.signedAmount, "amountText": v.amountText, "number": v.number, "input": v.input,
@@ -73,9 +73,6 @@ var units = []string{"hour", "euro"}
 
 // unit returns the name of a unit, for a heading or a choice.
 func (v voice) unit(code string) string { return v.language.Units(code) }
-
-// behind returns the name of a unit as it follows the number n.
-func (v voice) behind(n, code string) string { return v.language.Unit(n, code) }
 
 // markup renders an argument of a sentence: people as links, amounts and numbers in their formats, and anything else
 // as escaped text.
@@ -191,17 +188,6 @@ func link(to, title string) template.HTML {
 	return template.HTML(`<a class="words" href="` + template.HTMLEscapeString(to) + `">` +
 		string(isolated(title)) + `</a>`)
 }
-
-// signed formats a change of a balance without its unit.
-func (v voice) signed(change string) template.HTML {
-	if !out(change) && some(change) {
-		change = "+" + change
-	}
-	return template.HTML(template.HTMLEscapeString(v.minus(change)))
-}
-
-// minus formats a number without its unit.
-func (v voice) minus(n string) string { return v.number(n) }
 
 // icon renders a decorative icon. Screen readers skip it, so it must not replace a label.
 func icon(id string) template.HTML {
