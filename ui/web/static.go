@@ -55,17 +55,17 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 })
 
 // styleSheet joins the files in styles in the order of their names, so that a page needs only one request. It leaves
-// out their comments and indentation.
+// out their comments, their indentation and the spaces around punctuation.
 func styleSheet() (css []byte) {
 	names, _ := fs.Glob(files, "styles/*.css")
 	for _, name := range names {
 		b, _ := files.ReadFile(name) // embedded, so reading cannot fail
 		css = append(css, b...)
 	}
-	return cssPadding.ReplaceAll(css, nil)
+	return cssPadding.ReplaceAll(css, []byte("$1$2"))
 }
 
-var cssPadding = regexp.MustCompile(`(?ms)/\*.*?\*/|^[ \t]+`)
+var cssPadding = regexp.MustCompile(`(?ms)/\*.*?\*/|^[ \t]+| *([{};]) *|([:,]) +`)
 
 const static = "/static/"
 

@@ -68,6 +68,8 @@ func TestAssets(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	path := regexp.MustCompile(`/static/[0-9a-f]{16}/style\.css`).FindString(ana.get("/"))
 	whole := []byte(ana.get(path))
+	unspaced := func(css []byte) []byte { return bytes.Join(bytes.Fields(css), nil) }
+	served := unspaced(whole)
 	names, _ := filepath.Glob("styles/*.css")
 	for _, name := range names {
 		b, err := os.ReadFile(name)
@@ -75,8 +77,8 @@ func TestAssets(t *testing.T) {
 			t.Fatal(err)
 		}
 		for line := range bytes.Lines(b) {
-			if rule := bytes.TrimSpace(line); bytes.Contains(rule, []byte("{")) && !bytes.Contains(rule, []byte("/*")) &&
-				!bytes.Contains(whole, rule) {
+			if rule := unspaced(line); bytes.Contains(rule, []byte("{")) && !bytes.Contains(rule, []byte("/*")) &&
+				!bytes.Contains(served, rule) {
 				t.Errorf("the style sheet lacks a rule of %s: %s", name, rule)
 			}
 		}
