@@ -386,7 +386,7 @@ func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page 
 // noEnglish checks that a page has no words outside brackets.
 func noEnglish(t *testing.T, path, page string) *html.Node {
 	t.Helper()
-	root, err := html.Parse(strings.NewReader(page))
+	root, err := html.ParseWithOptions(strings.NewReader(page), html.ParseOptionEnableScripting(false)) // reads <noscript>
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -396,8 +396,8 @@ func noEnglish(t *testing.T, path, page string) *html.Node {
 	return root
 }
 
-// outside matches single letters, which may appear outside brackets.
-var outside = regexp.MustCompile(`\b\p{L}\b`)
+// outside matches what may appear outside brackets: the languages' own names, and single letters.
+var outside = regexp.MustCompile(`English\s+Deutsch\s+Español|\b\p{L}\b`)
 
 func attribute(n *html.Node, name string) string {
 	for _, a := range n.Attr {

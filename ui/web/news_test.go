@@ -113,7 +113,7 @@ func TestOwnNouns(t *testing.T) {
 	a := sit(t, ana)
 	a.post("/offers/new", "kind", "offer", "title", "Rye", "price", "2 hours")
 	says(t, a.get("/offers"), "Offer Rye 2 h")
-	says(t, a.get("/bylaws"), "What hours are called", "as each language says it")
+	says(t, a.get("/bylaws"), "Name for hours", "Standard name")
 	const form = "/decisions/new?what=bylaw&clause="
 	says(t, a.get(form+"unit-nouns/hour"), "with commas between: hour, hours, h")
 	says(t, a.posted(form+"unit-nouns/hour", http.StatusBadRequest, "clause", "unit-nouns/hour", "value", "Stunde", "title", "X",

@@ -249,7 +249,7 @@ func TestSweepEveryFormSignsOnce(t *testing.T) {
 		street.Meet(ana, h)
 		h.Await("joined", nodetest.Joined)
 		nodetest.AwaitSame(ana, h)
-		a.send("/computer/lost", device.do, "device", h.See().Device.String())
+		a.send("/settings", device.do, "device", h.See().Device.String())
 	}
 	nodetest.AwaitSame(all...)
 	formTrial{sit(t, others[2]), t, covered}.send("/computer", "leave", "coop", "Willow Street")
