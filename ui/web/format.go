@@ -78,7 +78,8 @@ func (v voice) when(now time.Time, at any) template.HTML {
 		return ""
 	}
 	t = t.Local()
-	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + v.relativeTime(now.Local(), t) + `</time>`)
+	text := v.relativeTime(now.Local(), t)
+	return template.HTML(`<time datetime="` + t.Format(time.RFC3339) + `">` + text + `</time>`)
 }
 
 // relativeTime formats t with less detail the further it is from now.

@@ -13,8 +13,8 @@ const (
 	// minEventGap is the minimum time between two events to one page.
 	minEventGap = 250 * time.Millisecond
 
-	// idleRefresh is how often a page refreshes without new records, because peers come and go. stream.js also relies on
-	// these events to tell that the node is running.
+	// idleRefresh is how often a page refreshes without new records, because peers come and go. stream.js also
+	// relies on these events to tell that the node is running.
 	idleRefresh = 15 * time.Second
 
 	// followUpRefresh is how long after loading or after a change a page refreshes once more. By then the peers have
