@@ -215,7 +215,7 @@ func TestKeptInTheBrowser(t *testing.T) {
 		t.Errorf("half a backup: %s", page)
 	}
 	restore(string(words), kept)
-	again.awaits("/", ", Ana")
+	again.awaits("/", "<bdi>Ana</bdi></h1>")
 	if page := again.awaits("/computer", "This computer"); !strings.Contains(page, "Ana") {
 		t.Errorf("somebody else came back: %s", page)
 	}
