@@ -93,7 +93,7 @@ var deviceMessages = Table{
 	},
 	"phrase/other": {
 		Text: "word {0} does not match your recovery phrase",
-		Hint: "compare your paper copy with the phrase shown here and correct it",
+		Hint: "view your recovery phrase again and correct your paper copy",
 	},
 	"phrase/word": {Text: "word {0}, {1q}, is not a recovery phrase word. Did you mean {2q}?", Status: Usage},
 	"phrase/wrong": {
