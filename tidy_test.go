@@ -78,13 +78,20 @@ var layers = map[string][]string{
 	"ui/web/fetch":          {},
 	"ui/apiv1":              {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
 	"cmd/compat":            {},
-	"cmd/internal/release":  {},
-	"cmd/mutate":            {},
+	"cmd/coop/locale":       {},
+	"cmd/internal/desktop":  {"node/keys", "crdt/reason"},
+	"cmd/internal/host": {
+		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
+		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
+	},
+	"cmd/internal/release": {},
+	"cmd/mutate":           {},
 	"cmd/bench": {
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
 	"cmd/coop": {
+		"cmd/coop/locale", "cmd/internal/desktop", "cmd/internal/host",
 		"node/carry", "node/format0", "node/past", "ui/apiv1", "ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
 		"node/files", "node/wish", "sync/p2p", "crdt/",
 	},
