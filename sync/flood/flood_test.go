@@ -14,8 +14,8 @@ func memory() (m runtime.MemStats) {
 	return m
 }
 
-// TestCosts holds what each flood costs a node that takes all of it, in counts that no machine changes. What no
-// counter sees shows in what is allocated.
+// TestCosts bounds the cost of each flood to a node that accepts all of it, using machine-independent counters.
+// Allocations reveal the work that no counter covers.
 func TestCosts(t *testing.T) {
 	const rounds = 24
 	for _, f := range flood.Floods {
@@ -35,7 +35,7 @@ func TestCosts(t *testing.T) {
 					"records folded": {got.Folded - w.Folded, most.Folded}, "copies": {got.Copies - w.Copies, most.Copies},
 					"proposals judged": {got.Judged - w.Judged, most.Judged}, "steps": {got.Steps - w.Steps, most.Steps},
 					"edits run": {got.Edits - w.Edits, most.Edits}, "bytes allocated": {now.TotalAlloc - m.TotalAlloc, allocated},
-					// besides: the table of headers, and what is bounded: the layer, caches
+					// The extra terms cover the header table and the bounded structures: the provisional layer and the caches.
 					"bytes of heap": {max(now.HeapAlloc, began.HeapAlloc) - began.HeapAlloc, 3*bytes + 200*n + 3<<20},
 				} {
 					if is[0] > is[1] {

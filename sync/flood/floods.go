@@ -13,15 +13,15 @@ import (
 	"coop/crdt/record"
 )
 
-// Flood is one way to make others work.
+// Flood is a named pattern of records that is meant to be expensive for other nodes to process.
 type Flood struct {
 	Name  string
 	write func(*liar)
 }
 
-// Floods are all that are known.
+// Floods lists all known floods.
 var Floods = []Flood{
-	// the graph
+	// the record graph
 	{"ghosts", ghosts},
 	{"woven ghosts", wovenGhosts},
 	{"old bases", oldBases},
@@ -32,16 +32,16 @@ var Floods = []Flood{
 	{"own cards", ownCards},
 	{"unseen roots", unseenRoots},
 	// documents
-	{"listings", each(document.KindCreate, func(_ *liar, i int) any { return Listing(i) })},
-	{"bad edits", each(document.KindEdit, func(_ *liar, i int) any { return i })},
+	{"listings", chainOf(document.KindCreate, func(_ *liar, i int) any { return Listing(i) })},
+	{"bad edits", chainOf(document.KindEdit, func(_ *liar, i int) any { return i })},
 	{"edits at an old head", oldEdits},
 	{"forked edits", forkedEdits},
 	{"erasures", erasures},
 	// people
-	{"invites", each(member.KindInvite, func(l *liar, _ int) any {
+	{"invites", chainOf(member.KindInvite, func(l *liar, _ int) any {
 		return member.InviteBody{Key: l.key().Public(), Uses: 1}
 	})},
-	{"introductions", each(member.KindIntroduce, func(l *liar, _ int) any { c, _ := l.card(l.root); return c })},
+	{"introductions", chainOf(member.KindIntroduce, func(l *liar, _ int) any { c, _ := l.card(l.root); return c })},
 	{"used invite", usedInvite},
 	{"renames", renames},
 	{"seat passes", seatPasses},
@@ -54,14 +54,16 @@ var Floods = []Flood{
 	// money
 	{"payments", payments},
 	{"requests", requests},
-	{"rules", each(ledger.KindRule, func(*liar, int) any { return ledger.RuleBody{} })},
+	{"rules", chainOf(ledger.KindRule, func(*liar, int) any { return ledger.RuleBody{} })},
 	// the rest
-	{"hidings", each(coop.KindHide, func(l *liar, _ int) any { return coop.HideBody{Doc: l.pen.Last.ID, Why: "no"} })},
+	{"hidings", chainOf(coop.KindHide, func(l *liar, _ int) any {
+		return coop.HideBody{Doc: l.pen.Last.ID, Why: "no"}
+	})},
 	{"nonsense", nonsense},
 }
 
-// each is a chain of records of one kind.
-func each(kind string, body func(l *liar, i int) any) func(*liar) {
+// chainOf returns a flood that is a single chain of records of one kind.
+func chainOf(kind string, body func(l *liar, i int) any) func(*liar) {
 	return func(l *liar) {
 		for i := range l.more {
 			l.write(kind, body(l, i))
@@ -71,32 +73,33 @@ func each(kind string, body func(l *liar, i int) any) func(*liar) {
 
 func number(i int) any { return i }
 
-// Listing returns the body of a row of a price list.
+// Listing returns the body of a record that creates the i-th listing of a price list.
 func Listing(i int) []byte {
 	ops := must(listing.Draft{Kind: listing.Offer, Title: fmt.Sprint("Article ", i)}.Create())
 	return document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
 }
 
-// ghosts are admitted by an invite that there is not. That is enough for a chain of their own.
+// ghosts admits fake people with an invitation that does not exist. That is enough to give each a chain of records.
 func ghosts(l *liar) {
 	for range l.more {
 		l.write(coop.KindAck, nil, l.ghost(l.root, coop.KindAck, nil).Last)
 	}
 }
 
-// wovenGhosts has two devices see every second ghost, and each further one see both: clocks that share nothing.
+// wovenGhosts produces vector clocks that share no structure: two devices each acknowledge every second fake person,
+// and each new fake person acknowledges both devices.
 func wovenGhosts(l *liar) {
-	sides := [2]*Pen{l.tablet(), l.tablet()}
+	sides := [2]*Pen{l.addDevice(), l.addDevice()}
 	var tips []*record.Record
 	for i := range l.more {
 		p := l.ghost(l.root, coop.KindAck, nil)
-		l.by(sides[i%2], coop.KindAck, nil, p.Last)
-		tips = append(tips, l.by(p, coop.KindAck, nil, sides[0].Last, sides[1].Last))
+		l.writeWith(sides[i%2], coop.KindAck, nil, p.Last)
+		tips = append(tips, l.writeWith(p, coop.KindAck, nil, sides[0].Last, sides[1].Last))
 	}
 	l.vouch(l.pen, tips)
 }
 
-// oldBases has many ghosts name one record whose clock is not kept as a whole.
+// oldBases makes many fake people name one parent whose vector clock is not stored in full.
 func oldBases(l *liar) {
 	var pens []*Pen
 	for len(pens) < min(150, l.left.Records/8+1) {
@@ -108,7 +111,7 @@ func oldBases(l *liar) {
 		l.write(coop.KindAck, nil)
 		var tips []*record.Record
 		for _, p := range pens {
-			tips = append(tips, l.by(p, coop.KindAck, nil, base))
+			tips = append(tips, l.writeWith(p, coop.KindAck, nil, base))
 		}
 		for some := range slices.Chunk(tips, 10) {
 			l.write(coop.KindAck, nil, some...)
@@ -119,34 +122,34 @@ func oldBases(l *liar) {
 func wideParents(l *liar) {
 	var pens []*Pen
 	for len(pens) < record.MaxParents {
-		pens = append(pens, l.tablet())
+		pens = append(pens, l.addDevice())
 	}
 	for i := range l.more {
-		l.by(pens[i%len(pens)], coop.KindAck, nil, l.wrote[len(l.wrote)-record.MaxParents:]...)
+		l.writeWith(pens[i%len(pens)], coop.KindAck, nil, l.wrote[len(l.wrote)-record.MaxParents:]...)
 	}
 }
 
 func deepThenShallow(l *liar) {
-	tablet := l.tablet()
+	tablet := l.addDevice()
 	for range l.half {
 		l.write(ledger.KindRule, ledger.RuleBody{})
 	}
 	for range l.more {
-		l.by(tablet, ledger.KindRule, ledger.RuleBody{})
+		l.writeWith(tablet, ledger.KindRule, ledger.RuleBody{})
 	}
 }
 
 func ownCards(l *liar) {
 	for range l.more {
 		p := &Pen{Key: l.key()}
-		l.by(p, member.KindDeviceAdd, l.deviceCard(p.Key), l.pen.Last)
+		l.writeWith(p, member.KindDeviceAdd, l.deviceCard(p.Key), l.pen.Last)
 	}
 	l.vouch(l.pen, l.wrote)
 }
 
-// unseenRoots introduces one root again and again, where the cards that it signed do not see it.
+// unseenRoots introduces one root key repeatedly, in records that are not ancestors of the device cards that it signs.
 func unseenRoots(l *liar) {
-	tablet, root := l.tablet(), l.key()
+	tablet, root := l.addDevice(), l.key()
 	terms := member.CardTerms{Coop: l.People.Coop, Name: "X", DeviceName: "y"}
 	card := must(member.NewCard(terms, l.root, root, l.key()))
 	admission := member.Admit(card, l.pen.Key)
@@ -155,7 +158,7 @@ func unseenRoots(l *liar) {
 	}
 	added := must(member.SignDeviceCard(member.DeviceTerms{Coop: l.People.Coop, Name: "y"}, root, l.key()))
 	for range l.more {
-		l.by(tablet, member.KindDeviceAdd, added)
+		l.writeWith(tablet, member.KindDeviceAdd, added)
 	}
 }
 
@@ -169,9 +172,9 @@ func typed(doc *record.Record, i int) any {
 
 func oldEdits(l *liar) {
 	doc := l.text()
-	pens := [2]*Pen{l.pen, l.tablet()}
+	pens := [2]*Pen{l.pen, l.addDevice()}
 	for i := range l.more {
-		l.by(pens[i%2], document.KindEditText, typed(doc, i))
+		l.writeWith(pens[i%2], document.KindEditText, typed(doc, i))
 	}
 }
 
@@ -194,7 +197,7 @@ func usedInvite(l *liar) {
 	}
 }
 
-// guests lets people in who do not exist. Each writes one act.
+// guests admits fake people, each of whom writes one operation of the given kind.
 func (l *liar) guests(kind string, body func(i int) any) {
 	var invite *record.Private
 	for i := range l.more {
@@ -209,12 +212,12 @@ func renames(l *liar) {
 	l.guests(member.KindRename, func(i int) any { return member.NewRename(fmt.Sprint("Guest ", i)) })
 }
 
-// poll returns one whose time is over at once.
+// poll returns the body of a proposal that expires at once.
 func (l *liar) poll() []byte {
 	return must(proposal.Open(l.People, l.me(), proposal.OpenBody{Title: "Now", Rule: proposal.Ordinary, ClosesAt: 1}))
 }
 
-// polls opens as many as one may, with half of the flood at most.
+// polls opens as many proposals as one member may, using at most half of the remaining budget.
 func (l *liar) polls() {
 	poll := l.poll()
 	for range min(proposal.MaxOpen, l.left.Records/2, l.left.Bytes/1000) {
@@ -227,12 +230,13 @@ func departures(l *liar) {
 	l.guests(member.KindLeave, func(int) any { return nil })
 }
 
-// seatPasses has all open proposals judged again with each.
+// seatPasses passes a teller's seat back and forth. Each pass forces all open proposals to be evaluated again.
 func seatPasses(l *liar) {
 	l.polls()
-	from, to := l.pen, l.tablet()
+	from, to := l.pen, l.addDevice()
 	for range l.more {
-		l.by(from, member.KindSeatPass, l.People.NewSeatPass(from.Key.Public(), to.Key.Public(), false, nil), to.Last)
+		l.writeWith(from, member.KindSeatPass,
+			l.People.NewSeatPass(from.Key.Public(), to.Key.Public(), false, nil), to.Last)
 		from, to = to, from
 	}
 }
@@ -256,7 +260,7 @@ func withdrawn(l *liar) {
 	}
 }
 
-// votes opens polls, and votes so many times on each.
+// votes opens polls and casts the given number of votes on each.
 func votes(l *liar, times int) {
 	poll, options := l.poll(), [2]proposal.Option{proposal.Yes, proposal.No}
 	var id record.ID
@@ -268,11 +272,11 @@ func votes(l *liar, times int) {
 	}
 }
 
-// payments are made on two devices apart. Every second one is more than there is.
+// payments pays concurrently from two devices. Every second payment exceeds the balance.
 func payments(l *liar) {
-	pens := [2]*Pen{l.pen, l.tablet()}
+	pens := [2]*Pen{l.pen, l.addDevice()}
 	for i := range l.more {
-		l.by(pens[i%2], ledger.KindTransfer,
+		l.writeWith(pens[i%2], ledger.KindTransfer,
 			ledger.TransferBody{To: l.People.Coop, Unit: l.People.Units[0].Code, Amount: 1 + int64(i%2)*1e9})
 	}
 }
@@ -285,7 +289,7 @@ func requests(l *liar) {
 	}
 }
 
-// nonsense has a body of one byte for each kind, and kinds that nobody knows.
+// nonsense writes a one-byte body for every known kind, and records of unknown kinds.
 func nonsense(l *liar) {
 	kinds := coop.Kinds()
 	for i := range l.more {

@@ -1,5 +1,9 @@
-// Package flood has what one person of a co-op can write to make the others work. Tests, the simulator and the bench
-// try each of Floods; the program does not have this package.
+// Package flood generates denial-of-service workloads: records that one member of a co-op can sign to make the other
+// nodes do a lot of work. Tests, the simulator and the benchmark use it to check that this work stays bounded. It is
+// not linked into the program.
+//
+// [Floods] lists the workloads and [Flood.Write] generates one. A [Village] is a ready-made co-op to apply it to. All
+// keys are derived from names, and any unexpected error panics.
 package flood
 
 import (
@@ -12,13 +16,13 @@ import (
 	"coop/crdt/record"
 )
 
-// Pen writes the chain of one device, whatever the rules say. A copy of it forks.
+// Pen signs the chain of one device without checking any rule. Writing with a copy of a Pen equivocates.
 type Pen struct {
 	Key  *record.Private
-	Last *record.Record // nil: it wrote nothing yet
+	Last *record.Record // the last record written, or nil
 }
 
-// Write signs the next record. The first one needs a parent.
+// Write signs and returns the next record of the chain. The first record needs at least one parent.
 func (p *Pen) Write(kind string, body []byte, parents ...*record.Record) *record.Record {
 	h := record.Header{Seq: 1, Kind: kind}
 	if p.Last != nil {
@@ -36,7 +40,7 @@ func (p *Pen) Write(kind string, body []byte, parents ...*record.Record) *record
 	return p.Last
 }
 
-// Key returns the key of a name, the same in every run.
+// Key derives a private key from a name. The same name always gives the same key.
 func Key(name ...any) *record.Private {
 	return record.NewPrivate(sha256.Sum256(fmt.Appendln(nil, name...)))
 }
@@ -48,21 +52,21 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// Size is how much a flood has. It ends soon after the first of the two is reached.
+// Size is the budget of a flood. The flood ends soon after it reaches either limit.
 type Size struct{ Records, Bytes int }
 
-// liar is who writes a flood.
+// liar is the Byzantine member who writes a flood.
 type liar struct {
 	*coop.State
 	pen   *Pen
-	first *record.Record // that the device wrote
+	first *record.Record // the device's first record
 	root  *record.Private
 	left  Size
 	wrote []*record.Record
 	keys  int
 }
 
-// Write returns a flood, parents first, by a device that has written something which the co-op holds.
+// Write generates the flood and returns its records, parents first. c must hold at least one record of device.
 func (f Flood) Write(c *coop.Coop, root, device *record.Private, size Size) []*record.Record {
 	h := c.History()
 	tip := h.TipsOf(device.Public())[0]
@@ -72,13 +76,13 @@ func (f Flood) Write(c *coop.Coop, root, device *record.Private, size Size) []*r
 	return l.wrote
 }
 
-// more counts from 0 while there is more to write.
+// more yields 0, 1, 2, … until the budget is used up.
 func (l *liar) more(yield func(int) bool) {
 	for i := 0; l.left.Records > 0 && l.left.Bytes > 0 && yield(i); i++ {
 	}
 }
 
-// half is more, for half of what is left.
+// half is like more, but uses only half of the remaining budget.
 func (l *liar) half(yield func(int) bool) {
 	rest := Size{l.left.Records / 2, l.left.Bytes / 2}
 	l.left = rest
@@ -86,8 +90,8 @@ func (l *liar) half(yield func(int) bool) {
 	l.left = rest
 }
 
-// by writes with a pen. A body that is not bytes is encoded.
-func (l *liar) by(p *Pen, kind string, body any, parents ...*record.Record) *record.Record {
+// writeWith signs a record with p and charges it to the budget. It encodes body unless that is already a []byte.
+func (l *liar) writeWith(p *Pen, kind string, body any, parents ...*record.Record) *record.Record {
 	b, encoded := body.([]byte)
 	if !encoded && body != nil {
 		b = record.Marshal(body)
@@ -98,19 +102,19 @@ func (l *liar) by(p *Pen, kind string, body any, parents ...*record.Record) *rec
 }
 
 func (l *liar) write(kind string, body any, parents ...*record.Record) *record.Record {
-	return l.by(l.pen, kind, body, parents...)
+	return l.writeWith(l.pen, kind, body, parents...)
 }
 
-// vouch names records, as many at a time as one can.
+// vouch acknowledges rs with as few records as the limit on parents allows.
 func (l *liar) vouch(p *Pen, rs []*record.Record) {
 	for some := range slices.Chunk(rs, record.MaxParents) {
-		l.by(p, coop.KindAck, nil, some...)
+		l.writeWith(p, coop.KindAck, nil, some...)
 	}
 }
 
 func (l *liar) me() record.ID { return member.MemberID(l.People.Coop, l.root.Public()) }
 
-// other returns somebody else, where there is one.
+// other returns the ID of another member, if there is one.
 func (l *liar) other() (id record.ID) {
 	for id = range l.People.Members.All() {
 		if id != l.me() {
@@ -129,10 +133,10 @@ func (l *liar) deviceCard(device *record.Private) member.DeviceCard {
 	return must(member.SignDeviceCard(member.DeviceTerms{Coop: l.People.Coop, Name: "tablet"}, l.root, device))
 }
 
-// tablet returns a further device.
-func (l *liar) tablet() *Pen {
+// addDevice adds another device of the liar and returns its pen.
+func (l *liar) addDevice() *Pen {
 	p := &Pen{Key: l.key()}
-	l.by(p, coop.KindAck, nil, l.write(member.KindDeviceAdd, l.deviceCard(p.Key)))
+	l.writeWith(p, coop.KindAck, nil, l.write(member.KindDeviceAdd, l.deviceCard(p.Key)))
 	return p
 }
 
@@ -142,7 +146,7 @@ func (l *liar) invite(uses uint32) *record.Private {
 	return key
 }
 
-// card returns the join card of somebody who does not exist, and their device.
+// card returns the join request of a fake person, and the pen of that person's device.
 func (l *liar) card(invite *record.Private) (member.Card, *Pen) {
 	p := &Pen{Key: l.key()}
 	terms := member.CardTerms{Coop: l.People.Coop, Name: fmt.Sprint("No. ", l.keys), DeviceName: "none",
@@ -150,19 +154,19 @@ func (l *liar) card(invite *record.Private) (member.Card, *Pen) {
 	return must(member.NewCard(terms, invite, l.key(), p.Key)), p
 }
 
-// ghost admits somebody who does not exist, who writes one record.
+// ghost admits a fake person, who then writes one record.
 func (l *liar) ghost(invite *record.Private, kind string, body any) *Pen {
 	card, p := l.card(invite)
-	l.by(p, kind, body, l.write(member.KindAdmit, member.Admit(card, l.pen.Key)))
+	l.writeWith(p, kind, body, l.write(member.KindAdmit, member.Admit(card, l.pen.Key)))
 	return p
 }
 
-// forks writes into one slot again and again. Another device vouches for all of it.
+// forks signs many records with the same sequence number. A second device acknowledges all of them.
 func (l *liar) forks(behind *record.Record, kind string, body func(i int) any) {
-	tablet := l.tablet()
+	tablet := l.addDevice()
 	var tips []*record.Record
 	for i := range l.more {
-		tips = append(tips, l.by(&Pen{l.pen.Key, behind}, kind, body(i), tablet.Last))
+		tips = append(tips, l.writeWith(&Pen{l.pen.Key, behind}, kind, body(i), tablet.Last))
 	}
 	l.vouch(tablet, tips)
 }

@@ -12,23 +12,24 @@ import (
 	"coop/crdt/record"
 )
 
-// Village is a co-op as one node holds it, which takes all that it is given: as where a second member vouches for a
-// flood. Its first four people founded it, hold all offices and are its tellers. The fourth lies.
+// Village is one node's copy of a test co-op. It accepts every record without applying quotas, as a node does when a
+// second member vouches for a flood. The first four members are the founders, hold all offices and are the tellers
+// (validators). The fourth writes the floods.
 type Village struct {
 	*coop.Coop
 	Held []*record.Record
-	Pens []*Pen // of each person
+	Pens []*Pen // one per member
 
-	owes bool // a cover: a node does not look again until it writes that
+	ackDue bool // an acknowledgement is due; a node does not check again until it has written it
 }
 
 const (
-	tellers = 4
-	lying   = 3
-	message = 256 // records that come together
+	tellers           = 4
+	liarIndex         = 3
+	recordsPerMessage = 256 // records per sync message
 )
 
-// NewVillage returns one of 5 to 1,000 members, whose tellers wrote so many rounds.
+// NewVillage returns a co-op of 5 to 1,000 members in which the tellers have written the given number of rounds.
 func NewVillage(members, rounds int) *Village {
 	v := &Village{}
 	v.Coop = coop.New(func(ref history.Ref) *record.Record { return v.Held[ref] })
@@ -49,8 +50,8 @@ func NewVillage(members, rounds int) *Village {
 	return v
 }
 
-// Enrol lets a sponsor admit the people with the numbers from and up to before to, at most 1,000, and propose that they
-// become members. It returns their pens.
+// Enrol has sponsor admit the people numbered from to to-1, at most 1,000, and propose them for membership. It passes
+// the records to write and returns the new people's pens.
 func Enrol(s *member.State, sponsor *record.Private, from, to int, write func(kind string, body []byte)) (pens []*Pen) {
 	write(member.KindInvite, member.NewInvite(Key("invite").Public(), member.MaxUses, 0, false))
 	var ids []record.ID
@@ -83,14 +84,14 @@ func (v *Village) found() {
 	v.Take(v.Pens[0].Last)
 }
 
-// Flood returns what the liar writes.
+// Flood returns the records of f as written by the fourth member. It does not add them; see [Village.Take].
 func (v *Village) Flood(f Flood, size Size) []*record.Record {
-	return f.Write(v.Coop, Key("root", lying), v.Pens[lying].Key, size)
+	return f.Write(v.Coop, Key("root", liarIndex), v.Pens[liarIndex].Key, size)
 }
 
-// Take adds records. After each message it asks what a node asks.
+// Take adds records in message-sized groups. After each group it makes the queries that a real node makes.
 func (v *Village) Take(rs ...*record.Record) {
-	for some := range slices.Chunk(rs, message) {
+	for some := range slices.Chunk(rs, recordsPerMessage) {
 		for _, r := range some {
 			v.Takes(coop.ClaimOf(r))
 			v.Held = append(v.Held, r)
@@ -99,14 +100,14 @@ func (v *Village) Take(rs ...*record.Record) {
 			}
 		}
 		own := v.Pens[0].Key.Public()
-		v.owes = v.owes || len(v.Uncovered(own)) > 0
+		v.ackDue = v.ackDue || len(v.Uncovered(own)) > 0
 		v.Provisional()
-		_ = v.StoreBodies(func(map[history.Ref]*record.Record) error { return nil }) // nobody reads what is erased
+		_ = v.StoreBodies(func(map[history.Ref]*record.Record) error { return nil }) // erased bodies are never read
 		v.Minutes().Due(own)
 	}
 }
 
-// Write lets somebody write on top of all that is held.
+// Write adds and returns a record by member number who that descends from all records held.
 func (v *Village) Write(who int, kind string, body []byte) *record.Record {
 	var heads []*record.Record
 	for _, ref := range v.History().Heads() {
@@ -115,13 +116,13 @@ func (v *Village) Write(who int, kind string, body []byte) *record.Record {
 	for ; len(heads) > record.MaxParents; heads = heads[record.MaxParents:] {
 		v.Take(v.Pens[who].Write(coop.KindAck, nil, heads[:record.MaxParents]...))
 	}
-	v.owes = false
+	v.ackDue = false
 	v.Take(v.Pens[who].Write(kind, body, heads...))
 	return v.Pens[who].Last
 }
 
-// Next takes the next honest act, and looks at the co-op. Its author has heard nothing since they last wrote: so it
-// sorts before all that waits for the minutes.
+// Next adds one honest payment and reads the state. The payer has received nothing since last writing, so the payment
+// sorts before all pending operations.
 func (v *Village) Next() {
 	pay := ledger.TransferBody{To: v.Held[0].ID, Unit: "hour", Amount: 1}
 	v.Take(v.Pens[1].Write(ledger.KindTransfer, record.Marshal(pay)))
@@ -129,12 +130,12 @@ func (v *Village) Next() {
 	v.Troubles()
 }
 
-// Minute lets the honest tellers write until no act waits.
+// Minute has the honest tellers write acknowledgements until every pending operation is committed.
 func (v *Village) Minute() {
 	for i := 0; v.Provisional() > 0; i++ {
 		if i == 1000 {
 			panic("flood: the minutes stand still")
 		}
-		v.Write(i%lying, coop.KindAck, nil)
+		v.Write(i%liarIndex, coop.KindAck, nil)
 	}
 }

@@ -1,6 +1,8 @@
-// Package model is PROTOCOL.md section 7 in small: which records a node takes, which it delays, and which it covers.
-// It shares no code with the program, and has no bytes, keys or messages. A change of those rules is tried here first,
-// in random worlds: sets become equal, no flood passes, nobody honest starves.
+// Package model is a small executable model of PROTOCOL.md section 7: which records a node accepts, which it delays,
+// and which it acknowledges. It shares no code with the program and has no bytes, keys or messages.
+//
+// Try a change to those rules here first. The tests run random worlds and check that nodes converge, that no flood
+// exceeds the quotas, and that no honest member starves. They also omit each rule in turn to show that it is needed.
 package model
 
 import (
@@ -9,19 +11,19 @@ import (
 	"slices"
 )
 
-// The limits, small enough that every world comes to them. All records weigh 1.
+// The limits are small enough for every world to reach them. Every record costs 1.
 const (
-	burst       = 12 // of an allowance; a day gives rate back
-	rate        = 4
-	forOthers   = 4 // bursts for which a person may vouch
+	burst       = 12 // size of a quota
+	rate        = 4  // refill per day
+	forOthers   = 4  // size of the quota for vouching for others, in bursts
 	maxBranches = 2
-	forksAtOnce = 1 // further branches for which their own person vouches in the time of a burst
-	maxFolded   = 3 // acts of one party beyond the minutes
-	members     = 4 // the first people; they and the guests are there from the beginning
+	forksAtOnce = 1 // extra branches of their own devices that a person may vouch for per burst
+	maxFolded   = 3 // pending operations of one party that are applied provisionally
+	members     = 4 // people numbered below this are members; the others below founded are guests
 	founded     = 6
 )
 
-// omitted is a rule that a world does without, to see that something needs it.
+// omitted names a rule that a world runs without, to show that the rule is needed.
 type omitted string
 
 const (
@@ -43,24 +45,24 @@ type record struct {
 	id, depth int
 	by        device
 	prev      *record
-	parents   []*record // with prev
-	past      *big.Int  // ids, its own too
+	parents   []*record // including prev
+	past      *big.Int  // bit set of the IDs of this record and its ancestors
 
-	admits, invite int // a person, 0: nobody; of the admissions by one invite the first counts
-	expels         int // a person; 0: nobody
+	admits, invite int // person admitted, or 0, and the invitation used; only its first use counts
+	expels         int // person expelled, or 0
 }
 
 func (r *record) has(o *record) bool { return r.past.Bit(o.id) == 1 }
 
-// batch is a piece of the minutes: who holds proof knows that the past of leader is final.
+// batch is a unit of the committed log. A node that holds proof knows that leader and its ancestors are committed.
 type batch struct{ leader, proof *record }
 
-// coop is what all nodes have in common.
+// coop is the data that all nodes of a world share.
 type coop struct {
 	without omitted
 	records []*record
 	batches []batch
-	sponsor map[int]int // of everybody whom a record admits
+	sponsor map[int]int // who admitted each person
 }
 
 func (c *coop) sign(r record, by device, prev *record, parents ...*record) *record {
@@ -127,13 +129,13 @@ func (n *node) add(r *record) {
 	n.fold()
 }
 
-// fold finds out who is in the co-op. Only the minutes put somebody out.
+// fold recomputes the membership from the operations held. An expulsion takes effect only once it is committed.
 func (n *node) fold() {
 	n.minuted, n.introduced, n.expelled = map[int]bool{}, map[int]bool{}, map[int]bool{}
 	for p := range founded {
 		n.minuted[p], n.introduced[p] = true, true
 	}
-	place := map[*record]uint{} // the greatest: not minuted
+	place := map[*record]uint{} // index of the committing batch; the maximum uint if pending
 	for _, r := range n.acts {
 		place[r] = uint(slices.IndexFunc(n.batches, func(b batch) bool { return n.held[b.proof] && b.leader.has(r) }))
 	}
@@ -170,7 +172,7 @@ func (n *node) stands(d device) bool {
 	return n.introduced[d.person] && !n.expelled[d.person] && !n.forked(d)
 }
 
-// pull takes of what a peer sends, parents first, all that may be taken now.
+// pull accepts every record of a peer's stream that the rules allow now. The stream lists parents first.
 func (n *node) pull(stream []*record) {
 	stream = slices.DeleteFunc(slices.Clone(stream), func(r *record) bool { return n.held[r] })
 	lacks := func(r *record) bool { return !n.held[r] }
@@ -184,7 +186,7 @@ func (n *node) pull(stream []*record) {
 	}
 }
 
-// vouchers returns who stands and has a record in their past, its author first.
+// vouchers returns the authorized parties that signed r or a descendant of r, starting with r's author.
 func (n *node) vouchers(r *record, stream []*record) (all []party) {
 	seen := map[device]bool{}
 	for _, v := range stream {
@@ -197,7 +199,7 @@ func (n *node) vouchers(r *record, stream []*record) (all []party) {
 	return all
 }
 
-// pay reports whether a record is taken, and charges whom it costs.
+// pay reports whether r is accepted, and charges the quota that pays for it.
 func (n *node) pay(r *record, vouchers []party) bool {
 	two := slices.DeleteFunc(slices.Clone(vouchers), func(v party) bool {
 		return (v.newcomers || v.person >= members) && n.without != anyTwo
@@ -217,7 +219,7 @@ func (n *node) pay(r *record, vouchers []party) bool {
 			a.purpose, cost = forked, burst/forksAtOnce
 		}
 		switch {
-		case a.purpose == forked && (n.without == noOwnForks || n.without == noForkCovers): // it would hide the lack
+		case a.purpose == forked && (n.without == noOwnForks || n.without == noForkCovers): // would mask the omission
 		case !own && n.stands(r.by) && n.without == noVouching:
 		case n.spent[a] < most || n.without == noRate:
 			n.spent[a] += cost
@@ -227,7 +229,7 @@ func (n *node) pay(r *record, vouchers []party) bool {
 	return false
 }
 
-// allow takes all that a peer holds and somebody vouches for: the node's person says so.
+// allow models the user overriding the quotas: it accepts all of the peer's records that someone vouches for.
 func (n *node) allow(from *node) {
 	for had := -1; had != len(n.order); clear(n.spent) {
 		had = len(n.order)
@@ -235,7 +237,7 @@ func (n *node) allow(from *node) {
 	}
 }
 
-// day lets a day pass.
+// day refills the quotas by one day's rate.
 func (n *node) day() {
 	for a, spent := range n.spent {
 		if n.without != noRefill {
@@ -244,7 +246,7 @@ func (n *node) day() {
 	}
 }
 
-// write signs a record on top of all that the node holds.
+// write signs a record that descends from all records that the node holds.
 func (n *node) write(r record) *record {
 	var prev *record
 	if own := n.tips[n.device]; len(own) > 0 {
@@ -261,7 +263,7 @@ func (n *node) frontier() (all []*record) {
 	return all
 }
 
-// cover writes an ack if the node holds something that others might never take.
+// cover writes an acknowledgement if the node holds a record that other nodes might otherwise never accept.
 func (n *node) cover() {
 	tips := n.frontier()
 	bare := func(t *record) bool {

@@ -10,14 +10,14 @@ import (
 
 var worlds = flag.Uint64("worlds", 200, "how many random worlds TestWorlds tries")
 
-// What must hold.
+// The errors for violated invariants.
 var (
 	errSets    = errors.New("sets do not become equal")
 	errFlood   = errors.New("a flood passes")
 	errStarves = errors.New("somebody honest waits with the liar")
 )
 
-// world has one liar, a member or a guest. People 0 and 1 keep the minutes whenever they meet.
+// world is a co-op with one liar, who is a member or a guest. People 0 and 1 commit a batch whenever they meet.
 type world struct {
 	*coop
 	*rand.Rand
@@ -26,7 +26,7 @@ type world struct {
 	locked  map[*node]bool
 	liar    int
 	people  int
-	devices int // of the liar
+	devices int // number of devices that the liar has used
 	err     error
 }
 
@@ -74,7 +74,7 @@ func (w *world) step(n *node) {
 		w.meet(newcomer, n)
 	case dice == 15 && n.device.person == 2:
 		n.write(record{expels: w.liar})
-	case dice == 16 && w.IntN(8) == 0: // the price lists of a year
+	case dice == 16 && w.IntN(8) == 0: // a year's worth of price lists
 		for range (2 + 2*forOthers) * burst {
 			n.write(record{})
 		}
@@ -85,8 +85,8 @@ func (w *world) step(n *node) {
 	}
 }
 
-// meet lets a node pull. What is final comes at once. So does what somebody honest wrote, with all
-// that it names, unless that is more than anybody can vouch for alone.
+// meet makes n pull from a peer. Committed records must be accepted at once. So must an honest record with all its
+// ancestors, unless that is more than one person can vouch for.
 func (w *world) meet(n, from *node) {
 	n.pull(from.order)
 	for _, b := range w.batches {
@@ -120,7 +120,7 @@ func (w *world) minute() {
 	}
 }
 
-// lie brings one node what the liar wrote for it alone, by a device that it never used.
+// lie sends one node records that the liar wrote for it alone, with a fresh device.
 func (w *world) lie(n *node) {
 	var stream []*record
 	chain := func(by device, count int, r record, parents ...*record) (last *record) {
@@ -135,25 +135,25 @@ func (w *world) lie(n *node) {
 	switch w.IntN(6) {
 	case 0:
 		chain(fresh(), 2*burst, record{})
-	case 1: // forks, for which another of its devices vouches
+	case 1: // equivocations, vouched for by another device of the liar
 		for range 1 + w.IntN(2*maxBranches) {
 			chain(forger, 1, record{})
 		}
 		chain(fresh(), 1, record{}, stream...)
-	case 2: // people who do not exist, each with a flood
+	case 2: // fake people, each with a flood
 		for range maxFolded {
 			w.people++
 			chain(device{person: w.people}, burst, record{}, chain(fresh(), 1, record{admits: w.people, invite: w.people}))
 		}
 		most = 2 * burst
-	case 3: // a flood for which one of those vouches
+	case 3: // a flood that a fake person vouches for
 		w.people++
 		admitted := chain(fresh(), 1, record{admits: w.people, invite: w.people})
 		chain(device{person: w.people}, 1, record{}, chain(fresh(), (3+forOthers)*burst, record{}, admitted))
 		most = (2 + forOthers) * burst
 	case 4:
 		chain(fresh(), 1, record{expels: 2})
-	case 5: // a device that was stolen from a member forks: each node is shown other branches
+	case 5: // a member's stolen device shows each node different branches
 		for range maxBranches {
 			if w.without == noForkCovers {
 				break // see pay
@@ -167,7 +167,7 @@ func (w *world) lie(n *node) {
 	}
 }
 
-// heal lets all meet once a day. Nobody writes but to cover, and the minutes stand still.
+// heal makes all nodes meet once a day. They write only acknowledgements, and nothing more is committed.
 func (w *world) heal() {
 	clear(w.locked)
 	for range len(w.records) + 5 {
@@ -197,7 +197,7 @@ func TestWorlds(t *testing.T) {
 	}
 }
 
-// Each rule is needed, and the worlds are wild enough to show it.
+// TestEachRuleIsNeeded checks that omitting any rule makes some random world violate an invariant.
 func TestEachRuleIsNeeded(t *testing.T) {
 	for rule, want := range map[omitted]error{
 		noRate: errFlood, anyTwo: errFlood, noForkLimit: errFlood, noParties: errFlood,

@@ -12,8 +12,8 @@ import (
 
 var digest = flag.String("digest", "", "the state in which TestWithoutC must end; none: that which the same test has without C")
 
-// TestWithoutC: without C documents pass their tests, and a co-op ends in the same state. TestOtherSystems holds
-// that the rest of the program needs none.
+// TestWithoutC checks that without cgo the document tests pass and a simulated co-op reaches the same state.
+// TestOtherSystems checks that the rest of the program builds without cgo.
 func TestWithoutC(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds packages anew")

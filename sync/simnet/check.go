@@ -18,10 +18,10 @@ import (
 	"coop/sync/replica"
 )
 
-// Rule is something that must hold.
+// Rule is an invariant that the simulator checks.
 type Rule string
 
-// The rules, each with what it says of honest nodes.
+// The invariants. They apply to honest nodes only.
 const (
 	RuleStates  Rule = "equal sets make equal states"
 	RuleSets    Rule = "nodes that meet come to hold the same, within so many contacts"
@@ -43,10 +43,10 @@ const (
 		"what it took back; all hold the proof"
 )
 
-// Broken is a rule that did not hold in a run.
+// Broken is the error for a violated [Rule].
 type Broken struct {
 	Rule  Rule
-	After time.Duration // virtual
+	After time.Duration // virtual time since the start
 	What  string
 }
 
@@ -54,24 +54,24 @@ func (b *Broken) Error() string {
 	return fmt.Sprintf("after %v, not true: %s: %s", b.After, b.Rule, b.What)
 }
 
-// checks is what must hold at every moment.
+// checks holds the observations needed to check invariants during a run.
 type checks struct {
 	changed map[*Node]uint64
 	starts  map[*Node]int
 	batches map[*Node]int
-	last    map[*Node]record.ID      // the leader of the last of them
-	leaders map[int]record.ID        // of each batch of the minutes
-	minuted map[int][32]byte         // what the minutes made of the co-op up to each batch
-	paid    map[record.ID]paid       // what the minutes of anybody say is paid
-	states  map[[2][32]byte][32]byte // digest of the state by those of the frontier and of what is hollow
-	acked   map[record.ID]*Node      // what people were told is safe
-	// of the devices introduced to a node when it was looked at last, whether they stood
+	last    map[*Node]record.ID      // leader of each node's last batch
+	leaders map[int]record.ID        // leader of each committed batch
+	minuted map[int][32]byte         // digest of the committed state after each batch
+	paid    map[record.ID]paid       // payments that any node has seen committed
+	states  map[[2][32]byte][32]byte // state digest, by digests of the frontier and of header-only records
+	acked   map[record.ID]*Node      // writes acknowledged to users as durable
+	// stood records, for each node, whether each device it knew was authorized at the previous check.
 	stood map[*Node]map[record.Key]bool
 }
 
-// paid is a payment that was minuted.
+// paid is a committed payment.
 type paid struct {
-	batches  int // how many batches the minutes had, at most
+	batches  int // the payment was committed in or before this batch
 	from, to record.ID
 	amount   int64
 }
@@ -84,7 +84,7 @@ func newChecks() checks {
 	}
 }
 
-// node looks at a node that has stored records and whose fold may have moved.
+// node checks the invariants of one node after it has stored records or its state may have changed.
 func (k *checks) node(n *Node, stored []*record.Record) {
 	if n.lie != nil || n.coop.History().Len() == 0 || k.starts[n] == n.starts && k.changed[n] == n.coop.Changed() {
 		return
@@ -93,11 +93,11 @@ func (k *checks) node(n *Node, stored []*record.Record) {
 	w, s := n.w, n.coop.State()
 	s.Ledger.CheckZero()
 	s.Minuted.Ledger.CheckZero()
-	k.order(n, s)
+	k.checkOrder(n, s)
 	if s.Frontier[0]%16 == 0 {
-		k.digest(n, s)
+		k.checkDigest(n, s)
 	}
-	k.flood(n, stored)
+	k.checkVouched(n, stored)
 	n.checkCost()
 	for _, other := range w.nodes {
 		if a, b, ok := n.coop.History().Fork(other.device()); ok && other.honest {
@@ -107,8 +107,8 @@ func (k *checks) node(n *Node, stored []*record.Record) {
 	}
 }
 
-// order holds that minutes only grow and say the same for all.
-func (k *checks) order(n *Node, s *coop.State) {
+// checkOrder checks that the minutes only grow and are the same on all nodes.
+func (k *checks) checkOrder(n *Node, s *coop.State) {
 	if k.last[n] == s.Last {
 		return
 	}
@@ -123,8 +123,8 @@ func (k *checks) order(n *Node, s *coop.State) {
 			leader.Short())
 	}
 	k.leaders[batches] = s.Last
-	// Looking at everything each time would take most of the run. What is left
-	// out is the same for all nodes, so that there is something to compare.
+	// Comparing after every batch would dominate the run time. All nodes sample the same batches, so that their
+	// results can be compared.
 	if batches%8 != 0 {
 		return
 	}
@@ -133,11 +133,11 @@ func (k *checks) order(n *Node, s *coop.State) {
 		n.w.differ(RuleMinutes, "%s: the minutes up to batch %d mean something else than for others", n.name, batches)
 	}
 	k.minuted[batches] = sum
-	k.payments(n, s, batches)
+	k.checkPayments(n, s, batches)
 }
 
-// payments holds that what the minutes say was paid stays paid.
-func (k *checks) payments(n *Node, s *coop.State, batches int) {
+// checkPayments checks that committed payments stay committed.
+func (k *checks) checkPayments(n *Node, s *coop.State, batches int) {
 	for id, p := range k.paid {
 		if p.batches > batches {
 			continue
@@ -157,8 +157,8 @@ func (k *checks) payments(n *Node, s *coop.State, batches int) {
 	}
 }
 
-// differ is fail for what more lying tellers than the order bears bring about, or
-// a re-seating by those who did not hold all that was in the minutes.
+// differ reports diverging minutes. That is a failure, except in worlds where it is expected: more tellers equivocate
+// than consensus tolerates, or members re-seat without holding all of the minutes. There it is counted for checkProof.
 func (w *World) differ(rule Rule, format string, args ...any) {
 	if !w.cfg.fourTellers() || w.cfg.Fault == BearTooMuch {
 		w.fail(rule, format, args...)
@@ -168,11 +168,10 @@ func (w *World) differ(rule Rule, format string, args ...any) {
 	w.Stats.Differed++
 }
 
-// flood holds that a node takes of a device that does not stand only what
-// somebody who stands has in their past. A device may have been put out by the
-// very records that came with its others, or what introduced it or put it out was
-// taken back by them; or the record of who vouches is itself delayed.
-func (k *checks) flood(n *Node, stored []*record.Record) {
+// checkVouched checks that a node accepts a record of an unauthorized device only if it is an ancestor of a record of
+// an authorized one. It allows for three races: the device was removed by records that arrived along with its own, such
+// records reverted its admission or removal, or the vouching record is itself rate-limited.
+func (k *checks) checkVouched(n *Node, stored []*record.Record) {
 	h := n.coop.History()
 	stood := func(device record.Key) bool {
 		before, known := k.stood[n][device]
@@ -200,8 +199,8 @@ func (k *checks) flood(n *Node, stored []*record.Record) {
 	}
 }
 
-// stoodWhenTaken folds anew what a node held when it took a record: an admission that
-// was provisional then may have lost its place by now, to what came in with the rest.
+// stoodWhenTaken reports whether r's device was authorized when the node accepted r, by replaying the disk up to r.
+// A provisional admission may since have been displaced by records that arrived with r.
 func stoodWhenTaken(n *Node, r *record.Record) bool {
 	before := n.disk[:slices.Index(n.disk, r)]
 	load := func(ref history.Ref) *record.Record { return before[ref] }
@@ -209,8 +208,8 @@ func stoodWhenTaken(n *Node, r *record.Record) bool {
 	return err == nil && c.Stands(r.Device)
 }
 
-// restored forgets what this disk lost that has come back old, but for what the
-// first node holds: of all others somebody may have left by now, or lose it too.
+// restored drops the expectations for records that a restored disk lost, unless the first node holds them. Any other
+// holder may have left the co-op, or may lose them too.
 func (k *checks) restored(n *Node, lost []*record.Record) {
 	safe := map[record.ID]bool{}
 	for _, r := range n.w.nodes[0].disk {
@@ -224,8 +223,7 @@ func (k *checks) restored(n *Node, lost []*record.Record) {
 	k.batches[n] = 0
 }
 
-// destroyed forgets what only computers that are gone saw in the minutes: nobody
-// who is left can have taken it back.
+// destroyed forgets the batches that only destroyed computers saw, since no surviving node can have reverted them.
 func (k *checks) destroyed(nodes []*Node) {
 	most := 0
 	for _, n := range nodes {
@@ -238,8 +236,8 @@ func (k *checks) destroyed(nodes []*Node) {
 	maps.DeleteFunc(k.paid, func(_ record.ID, p paid) bool { return p.batches > most })
 }
 
-// digest holds that the state is a function of the set of records and bodies.
-func (k *checks) digest(n *Node, s *coop.State) {
+// checkDigest checks that the state is a function of the set of records and bodies.
+func (k *checks) checkDigest(n *Node, s *coop.State) {
 	digest, held := s.Digest(), [2][32]byte{s.Frontier, n.coop.HollowDigest()}
 	if other, ok := k.states[held]; ok && other != digest {
 		n.w.fail(RuleStates, "%s: the same %d records make another state than elsewhere", n.name, s.Records)
@@ -257,14 +255,14 @@ func minutedSum(s *coop.State) [32]byte {
 	return sha256.Sum256(b.Bytes())
 }
 
-// complaint is an event that honest nodes must not give each other cause for.
-func (k *checks) complaint(n *Node, e replica.Event) {
+// checkComplaint fails if an honest peer caused a complaint that honest nodes must never cause.
+func (k *checks) checkComplaint(n *Node, e replica.Event) {
 	c := n.conns[e.Session]
 	if n.lie != nil || c == nil {
 		return
 	}
 	from := c.ends[1-c.side(n)]
-	// Of a flood that is delayed an honest peer can have more than may be staged.
+	// An honest peer may hold more of a rate-limited flood than fits in the staging area.
 	if from.lie != nil || e.Reason.Code == replica.DoorFlood && (!from.covers() || !n.covers() || n.w.cfg.Flooded) {
 		return
 	}
@@ -275,16 +273,16 @@ func (k *checks) complaint(n *Node, e replica.Event) {
 	}
 }
 
-// covers reports whether a node could cover what it said in the last minute. One
-// that could not, or is out, may say more than others may take.
+// covers reports whether the node was able to acknowledge everything that it sent in the last minute. A node that was
+// not, or that has been removed, may send more than its peers may accept.
 func (n *Node) covers() bool {
-	return n.whole() && !n.locked && !n.forked && n.w.now.Sub(n.mute) > time.Minute && n.coop.Stands(n.device())
+	return n.memoryValid() && !n.locked && !n.forked && n.w.now.Sub(n.unlockedAt) > time.Minute &&
+		n.coop.Stands(n.device())
 }
 
-// members returns the honest nodes whose device stands for the first node, and to which
-// a way of such nodes leads from it: in a street nobody finds who lives behind somebody
-// that was put out. One that does not sign is none, for it cannot cover what others may
-// not take; the way may lead over it.
+// members returns the honest nodes that the first node considers authorized and can reach through other such nodes.
+// In a line topology, nodes behind a removed member are unreachable. Locked nodes may lie on the path but are omitted,
+// because they cannot acknowledge records that others would otherwise refuse.
 func (w *World) members() []*Node {
 	way := []*Node{w.nodes[0]}
 	for i := 0; i < len(way); i++ {
@@ -302,14 +300,14 @@ func (w *World) members() []*Node {
 	return in
 }
 
-// agreed says what the nodes of the co-op still disagree about, or nil.
+// agreed returns an error describing a difference between the members' nodes, or nil if they have converged.
 func (w *World) agreed() error {
 	in := w.members()
 	first := w.nodes[0].coop.State()
 	var want [32]byte
 	for _, n := range in {
 		if w.cfg.Captured && n.up && !n.replica.Joined() {
-			continue // what its invite names was taken back: it needs another
+			continue // the batch that its invitation names was reverted, so it needs a new invitation
 		}
 		if !n.up || n.coop.History().Len() == 0 || !n.replica.Joined() {
 			return fmt.Errorf("node %d has not joined", n.no)
@@ -321,7 +319,7 @@ func (w *World) agreed() error {
 			return fmt.Errorf("nodes 0 and %d hold other bodies", n.no)
 		}
 		if want == ([32]byte{}) {
-			want = first.Digest() // which is dear
+			want = first.Digest() // expensive, so computed once
 		}
 		if n != w.nodes[0] && n.coop.State().Digest() != want {
 			w.fail(RuleStates, "nodes 0 and %d hold the same records and show another state", n.no)
@@ -330,9 +328,9 @@ func (w *World) agreed() error {
 	return nil
 }
 
-// minutedWhereTheyCan says which acts should be minuted and are not, or nil.
+// minutedWhereTheyCan returns an error if operations are still pending although they could have been committed.
 func (w *World) minutedWhereTheyCan() error {
-	if w.standStill() {
+	if w.tellersLost() {
 		return fmt.Errorf("the tellers are lost and nobody re-seated: %+v", w.nodes[0].coop.State().Reseatings)
 	}
 	epochs := w.nodes[0].coop.Minutes().Epochs()
@@ -349,7 +347,7 @@ func (w *World) minutedWhereTheyCan() error {
 	return nil
 }
 
-// finalChecks looks at what everyone agreed on.
+// finalChecks checks the converged state and fills in the statistics.
 func (w *World) finalChecks() {
 	if w.err != nil {
 		return
@@ -361,7 +359,7 @@ func (w *World) finalChecks() {
 	n.checkMandates(s)
 	in := w.members()
 	w.checkErased(in)
-	for id, by := range w.check.acked { // of a locked node they may not have come yet: nobody waits for it
+	for id, by := range w.check.acked { // skips locked nodes: convergence does not wait for their records
 		if _, ok := n.coop.History().Find(id); !ok && by.honest && slices.Contains(in, by) {
 			w.fail(RuleLost, "record %s of %s was acknowledged and is gone", id.Short(), by.name)
 		}
@@ -397,8 +395,8 @@ func (w *World) finalChecks() {
 	}
 }
 
-// checkProof holds that minutes differ only where more tellers forked than the
-// order bears, or a re-seating took something back, and that everybody can show it.
+// checkProof checks that the minutes diverged only if more tellers equivocated than consensus tolerates or a
+// re-seating reverted something, and that n holds the proof.
 func (w *World) checkProof(n *Node) {
 	if w.Stats.Differed == 0 {
 		return
@@ -422,13 +420,13 @@ func (w *World) checkProof(n *Node) {
 	w.fail(RuleProof, "the minutes differed %d times and in no epoch enough tellers forked", w.Stats.Differed)
 }
 
-// checkRefold holds that the order of arrival and the caches change nothing.
+// checkRefold checks that neither the order of arrival nor the use of caches affects the state.
 func (w *World) checkRefold(n *Node, want [32]byte) {
 	rs := shuffle(records(n.coop, n.load), w.dice)
 	load := func(ref history.Ref) *record.Record { return rs[ref] }
 	var anchors []record.ID
 	if w.cfg.Stolen {
-		anchors = n.coop.Minutes().Anchors() // without which the thief is believed
+		anchors = n.coop.Minutes().Anchors() // without them the thief's branch would be accepted
 	}
 	c, _, err := coop.Restore(coop.Stored{Load: load, Records: 1, Anchors: anchors})
 	if err != nil {
@@ -447,7 +445,7 @@ func (w *World) checkRefold(n *Node, want [32]byte) {
 		}
 	}
 	whole := func(c *coop.Coop) [32]byte {
-		if c.State(); w.cfg.Captured { // an erasure may have been final for a while: peers bring those bodies back
+		if c.State(); w.cfg.Captured { // an erasure may have been reverted; peers would resupply those bodies
 			c.Fill(rs)
 		}
 		return c.State().Digest()
@@ -463,7 +461,7 @@ func (w *World) checkRefold(n *Node, want [32]byte) {
 	}
 }
 
-// shuffle returns records in another order in which they may be admitted.
+// shuffle returns the records in a random topological order.
 func shuffle(rs []*record.Record, random dice) []*record.Record {
 	children, open := map[record.ID][]*record.Record{}, map[record.ID]int{}
 	var ready, out []*record.Record
@@ -492,15 +490,15 @@ func shuffle(rs []*record.Record, random dice) []*record.Record {
 	return out
 }
 
-// meshed says which member's node has not heard where another one is, or nil. Where each
-// knows the others by itself there is nothing to hear.
+// meshed returns an error if one member's node has not learned the address of another. It applies only with
+// Config.Street; in other worlds nodes need no address exchange.
 func (w *World) meshed() error {
 	if !w.cfg.Street {
 		return nil
 	}
 	for _, n := range w.members() {
 		for _, o := range w.members() {
-			if n != o && n.inside() && o.inside() && !n.finds(o) {
+			if n != o && n.inside() && o.inside() && !n.knowsAddressOf(o) {
 				return fmt.Errorf("%s has not heard that %s is at %s", n.name, o.name, o.place())
 			}
 		}

@@ -13,30 +13,30 @@ import (
 	"coop/sync/wire"
 )
 
-// In a flooded world allowances are so small that each flood comes to them, and come back while the network heals.
+// In a flooded world, quotas are small enough for every flood to exhaust them, and refill while the network heals.
 const (
-	floodLen   = 120 // records
-	floodsMost = 3
-	burst      = 48 << 10
-	refill     = time.Minute
+	floodLen  = 120 // records
+	maxFloods = 3
+	burst     = 48 << 10
+	refill    = time.Minute
 )
 
-// flooder attacks what the others pay, and what they decide.
+// flooder attacks the other nodes' resources with floods, and their decisions with stale proposals.
 var flooder = lie{name: "writes floods, and keeps old papers", p: 0.3, act: func(n *Node) {
 	switch w := n.w; {
 	case !n.inside() || n.last() == nil:
-	case n.flooded < min(w.round+1, floodsMost) && w.chance(0.3):
+	case n.flooded < min(w.round+1, maxFloods) && w.chance(0.3):
 		f := flood.Floods[(int(w.cfg.Seed/10)+n.flooded*w.round)%len(flood.Floods)]
 		w.trace("%s floods: %s", n.name, f.Name)
 		n.flooded++
-		for _, r := range f.Write(n.coop, n.person.root, n.key, flood.Size{Records: floodLen, Bytes: stagedMost}) {
-			_ = n.replica.Found(r) // which takes anything; the others pull it
+		for _, r := range f.Write(n.coop, n.person.root, n.key, flood.Size{Records: floodLen, Bytes: maxStagedBytes}) {
+			_ = n.replica.Found(r) // accepts any record; the other nodes then pull it
 		}
 		n.commit()
 	case w.round < 3:
-		n.lay(proposal.Governance, record.MaxTime)
+		n.openPaper(proposal.Governance, record.MaxTime)
 	default:
-		n.lay(proposal.Ordinary, 1)
+		n.openPaper(proposal.Ordinary, 1)
 		for _, p := range n.coop.OpenProposals() {
 			if p.Title == paper && p.Count.Yes < 2 && w.chance(0.5) {
 				n.write(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: p.ID, Option: proposal.Yes}))
@@ -47,26 +47,26 @@ var flooder = lie{name: "writes floods, and keeps old papers", p: 0.3, act: func
 
 const paper = "An old paper"
 
-// lay opens a proposal, to sleep for years or to be over at once.
-func (n *Node) lay(rule proposal.Rule, closesAt int64) {
+// openPaper opens a proposal that either stays open for years or expires at once, depending on closesAt.
+func (n *Node) openPaper(rule proposal.Rule, closesAt int64) {
 	me, _ := n.coop.People().Author(n.device())
 	body, _ := proposal.Open(n.coop.People(), me.ID, proposal.OpenBody{Title: paper, Rule: rule, ClosesAt: closesAt})
 	n.write(proposal.KindOpen, body)
 }
 
-// bill is what a node holds, and what that has cost it besides the work of its fold.
+// bill tracks what a node stores, and the costs that its state machine does not count itself.
 type bill struct {
 	records         int
-	honest, hostile uint64 // bytes
-	checked         uint64 // signatures of records that honest peers sent
+	honest, hostile uint64 // bytes stored, by kind of author
+	checked         uint64 // signatures verified on records from honest peers
 
 	unheld []*record.Record
-	owed   float64   // bytes of the flooder that were taken and that time has not paid for,
-	at     time.Time // as of then
+	owed   float64   // bytes accepted from the flooder that the refill rate has not yet covered
+	at     time.Time // when owed was last updated
 }
 
-// billed hands a message to the replica, and holds that it keeps to the rate where only one liar vouches.
-func (n *Node) billed(c *conn, m wire.Message) {
+// deliverMetered passes m to the replica. It checks that records for which only one liar vouches are rate-limited.
+func (n *Node) deliverMetered(c *conn, m wire.Message) {
 	if pull, ok := m.(wire.Pull); ok && n.w.cfg.Fault == PullAllAgain {
 		pull.Tips = nil
 		m = pull
@@ -75,7 +75,7 @@ func (n *Node) billed(c *conn, m wire.Message) {
 	had := h.Len()
 	n.replica.Message(n.clock(), c.id, m)
 	sent, _ := m.(wire.Records)
-	n.notTaken(sent.Records)
+	n.noteUnaccepted(sent.Records)
 	if from.lie == nil {
 		n.bill.checked += uint64(len(sent.Records))
 	}
@@ -91,13 +91,13 @@ func (n *Node) billed(c *conn, m wire.Message) {
 			b.owed += 1 << 10
 		}
 	}
-	if b.owed > 2*burst { // nodes give back once a minute
+	if b.owed > 2*burst { // quotas refill only once a minute
 		n.w.fail(RuleRate, "%s has taken %.0f KiB of %s beyond the rate", n.name, b.owed/1024, from.name)
 	}
 }
 
-// notTaken notes what a node was sent and does not hold.
-func (n *Node) notTaken(rs []*record.Record) {
+// noteUnaccepted remembers the records in rs that the node received but does not hold.
+func (n *Node) noteUnaccepted(rs []*record.Record) {
 	for _, r := range rs {
 		if _, held := n.coop.History().Find(r.ID); !held {
 			n.bill.unheld = append(n.bill.unheld, r)
@@ -105,7 +105,8 @@ func (n *Node) notTaken(rs []*record.Record) {
 	}
 }
 
-// vouched reports whether a record was sent of a device that stood, and not taken, which has another in its past.
+// vouched reports whether ref is an ancestor of a record that an authorized device signed and that the node received
+// but did not accept.
 func (n *Node) vouched(ref history.Ref, stood func(record.Key) bool) bool {
 	h, has := n.coop.History(), map[record.ID]bool{}
 	return slices.ContainsFunc(n.bill.unheld, func(r *record.Record) bool {
@@ -117,8 +118,8 @@ func (n *Node) vouched(ref history.Ref, stood func(record.Key) bool) bool {
 	})
 }
 
-// checkCost holds that a node's work is bounded by what it holds. The bounds are twice the most that was seen in
-// 2,000 worlds, or more. An honest kilobyte may cost more: it comes alone, and from all neighbours.
+// checkCost checks that a node's work is bounded by the bytes it stores. Each bound is at least twice the maximum seen
+// in 2,000 worlds. Honest data may cost more per KiB, because it arrives record by record and from every neighbour.
 func (n *Node) checkCost() {
 	b := &n.bill
 	for ; b.records < len(n.disk); b.records++ {
@@ -132,7 +133,7 @@ func (n *Node) checkCost() {
 	work := n.coop.Work()
 	for _, c := range []struct {
 		what                string
-		is, honest, hostile uint64 // the last two for each KiB
+		is, honest, hostile uint64 // measured value, and its bounds per KiB
 	}{
 		{"records folded", work.Folded, 120, 40},
 		{"copies of the state", work.Copies, 4, 1},
@@ -142,7 +143,7 @@ func (n *Node) checkCost() {
 		{"edits merged", work.Edits, 8, 8},
 		{"signatures checked", b.checked, 24, 16},
 	} {
-		const grace = 16 << 10 // bytes: at first few records bear all that is constant
+		const grace = 16 << 10 // bytes; covers fixed costs while there are few records
 		if most := (c.honest*(b.honest+grace) + c.hostile*b.hostile) >> 10; c.is > most {
 			n.w.fail(RuleCost, "%s: %d %s for %d honest and %d hostile bytes, more than %d", n.name, c.is, c.what,
 				b.honest, b.hostile, most)
@@ -150,7 +151,7 @@ func (n *Node) checkCost() {
 	}
 }
 
-// checkCloses holds that an honest teller closes no proposal on the day when it became known.
+// checkCloses checks that an honest teller closes no proposal within a day of its first appearance.
 func (n *Node) checkCloses(stored []*record.Record) {
 	w := n.w
 	for _, r := range stored {
@@ -170,8 +171,9 @@ func (n *Node) checkCloses(stored []*record.Record) {
 	}
 }
 
-// checkMandates holds that more than half of the members of its day said yes to each decision that is no poll. It
-// counts them by the register, and leaves out whoever changed with the very act, and one who may have been expelled.
+// checkMandates checks that every passed proposal other than a poll got yes votes from more than half of the members
+// at the time. It counts members by the register, omitting those whose status the deciding operation changed and the
+// target of an expulsion.
 func (n *Node) checkMandates(s *coop.State) {
 	h := n.coop.History()
 	for _, p := range s.Minuted.Proposals.Proposals.All() {
@@ -197,7 +199,8 @@ func (n *Node) checkMandates(s *coop.State) {
 	}
 }
 
-// allowAll has people take what is delayed. A liar who stays can bring each node another record a minute for hours.
+// allowAll makes every member accept all rate-limited records, as a user can. Otherwise a liar who remains a member
+// could feed each node one record a minute for hours.
 func (w *World) allowAll() {
 	for _, n := range w.members() {
 		if !n.up {

@@ -10,28 +10,27 @@ import (
 	"coop/sync/wire"
 )
 
-// file is a bundle that somebody carried to a computer.
+// file is a bundle that was carried to a computer on a USB drive.
 type file struct {
 	b       []byte
 	from    *Node
-	damaged bool // on the way
-	bare    bool // holds what its sender could not cover
+	damaged bool // corrupted in transit
+	bare    bool // may contain records that the sender could not acknowledge
 }
 
-// couriers lets a person fill a stick for somebody, now and then, and read those
-// that others brought.
-func (w *World) couriers(n *Node, d time.Duration) {
+// scheduleBundles occasionally schedules an export of a bundle, and schedules an import if one is waiting.
+func (w *World) scheduleBundles(n *Node, d time.Duration) {
 	if n.chance(0.04) {
-		w.after(n.between(0, d), func() { w.happen(n.name+" fills a stick", func() { n.fillStick() }) })
+		w.after(n.between(0, d), func() { w.happen(n.name+" fills a stick", func() { n.exportBundle() }) })
 	}
 	if len(n.mail) > 0 {
-		w.after(n.between(0, d), func() { w.happen(n.name+" reads a stick", func() { n.readStick() }) })
+		w.after(n.between(0, d), func() { w.happen(n.name+" reads a stick", func() { n.importBundle() }) })
 	}
 }
 
-// fillStick writes all a node holds, or what lacks on another computer as far as
-// its person noted some time ago, and carries it there.
-func (n *Node) fillStick() {
+// exportBundle writes a bundle for a random node and delivers it. The bundle contains either all records or those that
+// the recipient currently lacks.
+func (n *Node) exportBundle() {
 	to := n.w.nodes[n.w.IntN(len(n.w.nodes))]
 	if !n.up || to == n || to.coop == nil {
 		return
@@ -54,9 +53,8 @@ func (n *Node) fillStick() {
 	to.mail = append(to.mail, f)
 }
 
-// readStick reads the bundle that came first. What is wrong with it is known
-// when it is seen; what was good before that stays.
-func (n *Node) readStick() {
+// importBundle imports the oldest waiting bundle. Damage is detected when it is reached, and earlier records are kept.
+func (n *Node) importBundle() {
 	if !n.up || len(n.mail) == 0 {
 		return
 	}
@@ -64,10 +62,10 @@ func (n *Node) readStick() {
 	n.mail = n.mail[1:]
 	taken, err := n.take(bytes.NewReader(f.b))
 	n.w.Stats.Carried += taken
-	if err == nil || f.damaged || f.from.lie != nil || n.lie != nil { // a liar may not take what puts it out
+	if err == nil || f.damaged || f.from.lie != nil || n.lie != nil { // a liar may refuse its own removal
 		return
 	}
-	if answered := !f.bare && n.up && n.coop.Stands(f.from.device()); answered { // for all that is in it
+	if answered := !f.bare && n.up && n.coop.Stands(f.from.device()); answered { // the sender vouched for it all
 		n.w.fail(RuleSpeech, "%s cannot read the bundle of %s: %v", n.name, f.from.name, err)
 	}
 }
@@ -89,11 +87,11 @@ func (n *Node) take(from io.Reader) (taken int, err error) {
 		if err == nil {
 			err = i.Message(n.clock(), m)
 			sent, _ := m.(wire.Records)
-			n.notTaken(sent.Records)
+			n.noteUnaccepted(sent.Records)
 		}
 		n.commit()
 		if err != nil && n.misses(r.Head().Assumes) {
-			return i.Taken(), nil // it went on from what is not here: no wonder
+			return i.Taken(), nil // expected: the bundle depends on records that this node lacks
 		}
 		if err != nil {
 			return i.Taken(), err
@@ -102,7 +100,7 @@ func (n *Node) take(from io.Reader) (taken int, err error) {
 	return i.Taken(), nil
 }
 
-// misses reports whether the node does not hold one of some records.
+// misses reports whether the node lacks any of the given records.
 func (n *Node) misses(ids []record.ID) bool {
 	for _, id := range ids {
 		if _, held := n.coop.History().Find(id); !held {

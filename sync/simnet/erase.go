@@ -11,10 +11,10 @@ import (
 	"coop/sync/wire"
 )
 
-// RuleErased is what must hold of erasing.
+// RuleErased requires that erased bodies are on no disk, and that all nodes agree on which other bodies they hold.
 const RuleErased Rule = "what is erased is on no disk, and any other body on all or on none"
 
-// erase has somebody erase one of their listings.
+// erase makes a user erase one of their listings.
 func (w *World) erase(n *Node, s *coop.State, me member.Member) {
 	for id, l := range s.Listings.All() {
 		if l.Owner == me.ID && w.chance(0.5) {
@@ -24,7 +24,7 @@ func (w *World) erase(n *Node, s *coop.State, me member.Member) {
 	}
 }
 
-// storeBodies replaces records on the disk, which may share its memory with an older one.
+// storeBodies replaces records on the disk. It copies the slice first, because an older disk may share it.
 func (n *Node) storeBodies(changed map[history.Ref]*record.Record) error {
 	n.disk, n.caches.Graph = slices.Clone(n.disk), nil
 	for ref, r := range changed {
@@ -35,7 +35,7 @@ func (n *Node) storeBodies(changed map[history.Ref]*record.Record) error {
 	return nil
 }
 
-// feignErased sends all listings and comments as if they were erased, also where it is asked for their bodies.
+// feignErased strips the bodies of listings and comments from m as if they were erased, even if they were requested.
 func feignErased(m wire.Message) wire.Message {
 	switch m := m.(type) {
 	case wire.Bodies:
@@ -52,7 +52,7 @@ func feignErased(m wire.Message) wire.Message {
 	return m
 }
 
-// checkErased looks at the disks of nodes that agree.
+// checkErased checks [RuleErased] on the disks of converged nodes.
 func (w *World) checkErased(in []*Node) {
 	first := w.nodes[0].coop
 	erased := first.State().Erased

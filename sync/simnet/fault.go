@@ -1,10 +1,9 @@
 package simnet
 
-// Fault is a bug planted on purpose, to see that the simulator finds it, and by
-// which rule.
+// Fault is a deliberately injected bug. Tests use faults to check that the simulator reports the expected [Rule].
 type Fault string
 
-// The faults.
+// The faults that [Config] can inject.
 const (
 	NoFault          Fault = ""
 	ServeBeforeStore Fault = "what a node says leaves before what it holds is stored"

@@ -15,17 +15,17 @@ import (
 	"coop/sync/wire"
 )
 
-// lie is what a liar does otherwise than an honest node.
+// lie describes how a Byzantine node deviates from an honest one.
 type lie struct {
 	name  string
-	act   func(n *Node)                                      // what its person does, now and then
-	wire  func(n, to *Node, m wire.Message, b []byte) []byte // what leaves in place of a message, now and then
-	start func(n *Node)                                      // before its computer starts
-	p     float64                                            // how often it acts when its person could; 0: 0.15
+	act   func(n *Node)                                      // occasional action of the user
+	wire  func(n, to *Node, m wire.Message, b []byte) []byte // occasional replacement for an outgoing message
+	start func(n *Node)                                      // runs before the node starts
+	p     float64                                            // probability of act; 0 means 0.15
 }
 
-// lies are the liars. Those that fork are few enough among the tellers for the
-// order to bear them, but where a world is captured: see Config.
+// lies lists the Byzantine behaviours. Consensus tolerates the number of equivocating tellers, except with
+// Config.Captured.
 var lies = []lie{
 	// members
 	{name: "signs two records in one slot, for one side and the other", act: equivocate},
@@ -41,7 +41,7 @@ var lies = []lie{
 	{name: "writes what nobody knows", act: writeNonsense},
 	{name: "floods", act: spam},
 	{name: "edits at old heads", act: editOldHeads},
-	// tellers, where they have a seat
+	// tellers, if the liar is one
 	{name: "signs two acks in one slot", act: forkAcks, p: 0.4},
 	{name: "acks without what others wrote", act: censor},
 	{name: "closes polls early", act: closeEarly},
@@ -57,11 +57,11 @@ var lies = []lie{
 	{name: "sends what nobody may take, and more than may wait", wire: overfill},
 }
 
-// captor is how tellers lie who are too many for the order to bear: while the
-// honest ones are apart, they show each camp another branch, see captive.
+// captor is the behaviour of more Byzantine tellers than consensus tolerates. While the honest nodes are partitioned,
+// they show each camp a different branch. See captive.
 var captor = lie{name: "shows each camp another branch"}
 
-// captive lets the people of one camp meet the liars, who have a disk for each.
+// captive returns the nodes of one camp together with the liars, who keep a separate disk for each camp.
 func (w *World) captive(camp bool) (on []*Node) {
 	for _, n := range w.nodes {
 		if n.lie != nil && n.camp != camp {
@@ -75,16 +75,16 @@ func (w *World) captive(camp bool) (on []*Node) {
 	return on
 }
 
-// often is how often a liar acts, of the times it could.
-func (l *lie) often() float64 {
+// probability returns the chance that the liar acts when it has the opportunity.
+func (l *lie) probability() float64 {
 	if l.p > 0 {
 		return l.p
 	}
 	return 0.15
 }
 
-// beLiars picks who lies, and how.
-func (w *World) beLiars() {
+// assignLiars chooses the Byzantine nodes and their behaviours.
+func (w *World) assignLiars() {
 	if w.cfg.Captured {
 		for _, n := range w.nodes[1:3] {
 			n.lie, n.honest = &captor, false
@@ -96,7 +96,7 @@ func (w *World) beLiars() {
 		return
 	}
 	if w.cfg.Stolen {
-		w.beRobbed()
+		w.assignTheft()
 		return
 	}
 	for range min(w.cfg.Liars, len(w.nodes)-2) {
@@ -111,13 +111,13 @@ func (w *World) beLiar(n *Node, how int) {
 	w.trace("%s %s", n.name, n.lie.name)
 }
 
-// lying reports whether a device is a liar's.
+// lying reports whether the device belongs to a liar.
 func (w *World) lying(device record.Key) bool {
 	return slices.ContainsFunc(w.nodes, func(n *Node) bool { return n.device() == device && n.lie != nil })
 }
 
-// bearable leaves out of a list of tellers the liars it could not bear.
-func (w *World) bearable(tellers []record.Key) []record.Key {
+// limitLiars returns tellers without the liars that exceed what consensus tolerates.
+func (w *World) limitLiars(tellers []record.Key) []record.Key {
 	for {
 		f := (len(tellers) - 1) / 3
 		liars := 0
@@ -134,7 +134,7 @@ func (w *World) bearable(tellers []record.Key) []record.Key {
 	}
 }
 
-// forge signs a record whatever the rules say. Nobody gets it yet.
+// forge signs a record without checking any rule, and does not send it.
 func (n *Node) forge(prev *record.Record, kind string, body []byte, parents ...*record.Record) *record.Record {
 	h := record.Header{Coop: n.w.life.coop, Seq: prev.Seq + 1, Prev: prev.ID, Depth: prev.Depth, Kind: kind,
 		Time: n.clock().UnixMilli()}
@@ -156,8 +156,8 @@ func (n *Node) seal(h record.Header, body []byte, key *record.Private, parents .
 	return r
 }
 
-// last returns the last record this device wrote, by what its node holds; nil if
-// there is none, or the power went while it lied.
+// last returns the device's last record that its node holds. It returns nil if there is none, or if power failed
+// during the current attack.
 func (n *Node) last() *record.Record {
 	if !n.up {
 		return nil
@@ -168,7 +168,7 @@ func (n *Node) last() *record.Record {
 	return nil
 }
 
-// tell gives records to some of a node's neighbours.
+// tell sends records to the neighbours that to selects.
 func (n *Node) tell(to func(i int) bool, rs ...*record.Record) {
 	for i, l := range n.w.links {
 		if c := l.conn; c != nil && (l.ends[0] == n || l.ends[1] == n) && to(i) {
@@ -196,7 +196,7 @@ func equivocate(n *Node) {
 	n.fork(kind, bodies...)
 }
 
-// fork signs records in one slot: each neighbour gets another.
+// fork signs several records with the same sequence number and sends different ones to different neighbours.
 func (n *Node) fork(kind string, bodies ...[]byte) {
 	prev := n.last()
 	if prev == nil {
@@ -224,8 +224,7 @@ func newOffer(title string) []byte {
 	return document.Create{Schema: listing.SchemaName, Ops: ops}.Encode()
 }
 
-// swapDisks lets a computer have two disks, and start with the one or the
-// other: each goes on from where it was.
+// swapDisks gives a computer two disks and starts it from either one, so that their histories diverge.
 func swapDisks(n *Node) {
 	if len(n.disk) < 3 {
 		return
@@ -237,8 +236,8 @@ func swapDisks(n *Node) {
 	n.caches, n.anchors, n.marker, n.signed, n.synced = coop.Stored{}, nil, record.ID{}, 0, len(n.disk)
 }
 
-// backdate writes on top of nothing but its own last record, or one before:
-// whatever happened since, its own removal too, is not in the past of that.
+// backdate writes a record whose only parent is one of the device's own records. Later events, including the device's
+// removal, are therefore not among its ancestors.
 func backdate(n *Node) {
 	prev := n.last()
 	if prev == nil {
@@ -249,8 +248,8 @@ func backdate(n *Node) {
 	n.tellAll(n.seal(h, record.Marshal(ledger.TransferBody{To: n.w.life.coop, Unit: "hour", Amount: 100}), n.key))
 }
 
-// useForgottenDevice adds a device in the first days, which nobody hears of
-// again until it proposes, and votes, on top of what was then.
+// useForgottenDevice adds a device early on and leaves it dormant. Much later the device proposes and votes on top of
+// that old history.
 func useForgottenDevice(n *Node) {
 	device := n.w.key("forgotten" + n.name)
 	if n.forgotten == nil {
@@ -277,7 +276,7 @@ func useForgottenDevice(n *Node) {
 	open.Rule = proposal.RuleFor(open.Effects)
 	body, err := proposal.Open(n.then.People, me, open)
 	if err != nil {
-		body = record.Marshal(open) // it may not propose: it does
+		body = record.Marshal(open) // propose even without permission
 	}
 	last := n.forgotten[len(n.forgotten)-1]
 	h := record.Header{Coop: n.w.life.coop, Seq: uint64(len(n.forgotten)), Kind: proposal.KindOpen, Time: last.Time}
@@ -295,15 +294,14 @@ func useForgottenDevice(n *Node) {
 func voteTwice(n *Node) {
 	for id := range n.coop.State().Proposals.Proposals.All() {
 		if n.w.chance(0.5) {
-			n.anyway(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.Yes}))
-			n.anyway(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.No}))
+			n.writeUnchecked(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.Yes}))
+			n.writeUnchecked(proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.No}))
 			return
 		}
 	}
 }
 
-// spendTwice pays all it has to somebody, and in the same slot to others: each
-// neighbour sees another payment.
+// spendTwice pays the whole balance to different people under one sequence number, one payment per neighbour.
 func spendTwice(n *Node) {
 	var bodies [][]byte
 	for id := range n.coop.State().People.Members.All() {
@@ -312,24 +310,25 @@ func spendTwice(n *Node) {
 	n.fork(ledger.KindTransfer, bodies...)
 }
 
-// payInCircles takes whatever comes, and pays it on at once, more than there is.
+// payInCircles accepts incoming payments and immediately pays out more than it has.
 func payInCircles(n *Node) {
 	s := n.coop.State()
 	me := member.MemberID(n.w.life.coop, n.person.root.Public())
-	n.anyway(ledger.KindRule, record.Marshal(ledger.RuleBody{Accepts: []ledger.Accept{{From: []record.ID{},
+	n.writeUnchecked(ledger.KindRule, record.Marshal(ledger.RuleBody{Accepts: []ledger.Accept{{From: []record.ID{},
 		Unit: "hour", Max: 1_000_000}}}))
 	for _, p := range s.Ledger.Pending(me) {
-		n.anyway(ledger.KindAccept, record.Marshal(ledger.AnswerBody{ID: p.ID}))
+		n.writeUnchecked(ledger.KindAccept, record.Marshal(ledger.AnswerBody{ID: p.ID}))
 	}
 	for id := range s.People.Members.All() {
 		for _, amount := range []int64{5000, 5001, 1_000_000} {
-			n.anyway(ledger.KindTransfer, record.Marshal(ledger.TransferBody{To: id, Unit: "hour", Amount: amount}))
+			n.writeUnchecked(ledger.KindTransfer,
+				record.Marshal(ledger.TransferBody{To: id, Unit: "hour", Amount: amount}))
 		}
 	}
 }
 
-// anyway writes without asking the rules first.
-func (n *Node) anyway(kind string, body []byte) {
+// writeUnchecked writes a record without checking that the rules permit it.
+func (n *Node) writeUnchecked(kind string, body []byte) {
 	if _, err := n.replica.Write(n.clock(), kind, body); err != nil {
 		n.w.trace("%s cannot write %s: %v", n.name, kind, err)
 	}
@@ -337,9 +336,10 @@ func (n *Node) anyway(kind string, body []byte) {
 }
 
 func overspend(n *Node) {
-	n.anyway(ledger.KindTransfer, record.Marshal(ledger.TransferBody{To: n.w.life.coop, Unit: "hour",
+	n.writeUnchecked(ledger.KindTransfer, record.Marshal(ledger.TransferBody{To: n.w.life.coop, Unit: "hour",
 		Amount: 1_000_000}))
-	n.anyway(ledger.KindTransfer, record.Marshal(ledger.TransferBody{To: n.w.life.coop, Unit: "hour", Amount: -5}))
+	n.writeUnchecked(ledger.KindTransfer,
+		record.Marshal(ledger.TransferBody{To: n.w.life.coop, Unit: "hour", Amount: -5}))
 }
 
 func writeNonsense(n *Node) {
@@ -350,7 +350,7 @@ func writeNonsense(n *Node) {
 	for i := range body {
 		body[i] = byte(n.w.Uint32())
 	}
-	n.anyway(kinds[n.w.IntN(len(kinds))], body)
+	n.writeUnchecked(kinds[n.w.IntN(len(kinds))], body)
 }
 
 func spam(n *Node) {
@@ -370,7 +370,7 @@ func censor(n *Node) {
 	}
 }
 
-// forkAcks acks what it holds to some, and to others only itself.
+// forkAcks equivocates: some neighbours get an ack of everything that it holds, others an ack of its own chain only.
 func forkAcks(n *Node) {
 	prev := n.last()
 	if prev == nil || n.coop.Provisional() == 0 {
@@ -384,9 +384,9 @@ func forkAcks(n *Node) {
 	n.tell(func(i int) bool { return i%2 == 1 }, n.forge(prev, coop.KindAck, nil))
 }
 
-// stall lets a device sign nothing for a while, and then go on.
+// stall stops the device from signing for a while.
 func stall(n *Node) {
-	n.locked = true // its person does nothing either
+	n.locked = true // the user stops acting too
 	n.replica.Unlock(nil)
 	n.w.after(n.between(time.Second, time.Minute), func() {
 		if n.up && n.locked {
@@ -396,8 +396,7 @@ func stall(n *Node) {
 	})
 }
 
-// editOldHeads writes many edits of one text, each on top of its first version
-// and its own last record.
+// editOldHeads writes many edits of one text, each based only on the text's first version and the device's last record.
 func editOldHeads(n *Node) {
 	prev := n.last()
 	if prev == nil {
@@ -424,14 +423,14 @@ func closeEarly(n *Node) {
 		ids = append(ids, p.ID)
 	}
 	if len(ids) > 0 {
-		n.anyway(proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: ids}))
+		n.writeUnchecked(proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: ids}))
 	}
 }
 
 func inventPeople(n *Node) {
 	w := n.w
 	i := member.Invite{Coop: w.life.coop, Seed: w.seed(fmt.Sprint("invented", w.count))}
-	n.anyway(member.KindInvite, member.NewInvite(i.Key().Public(), 2, 0, false))
+	n.writeUnchecked(member.KindInvite, member.NewInvite(i.Key().Public(), 2, 0, false))
 	for k := range 3 {
 		root, device := w.key(fmt.Sprint("root", w.count, k)), w.key(fmt.Sprint("device", w.count, k))
 		card, err := member.NewCard(member.CardTerms{Coop: i.Coop, Name: fmt.Sprint("X", w.count, k),
@@ -439,12 +438,12 @@ func inventPeople(n *Node) {
 		if err != nil {
 			panic("simnet: " + err.Error())
 		}
-		n.anyway(member.KindAdmit, member.Admit(card, n.key))
+		n.writeUnchecked(member.KindAdmit, member.Admit(card, n.key))
 		n.propose(card.Member(), device)
 	}
 }
 
-// propose lets a device of somebody who was just admitted make them a member.
+// propose makes the device of a newly admitted person propose that person for membership.
 func (n *Node) propose(who record.ID, device *record.Private) {
 	by := n.last()
 	if by == nil {
@@ -460,8 +459,7 @@ func (n *Node) propose(who record.ID, device *record.Private) {
 	n.tellAll(n.seal(h, record.Marshal(proposal.CastBody{Proposal: opened.ID, Option: proposal.Yes}), device, opened))
 }
 
-// addDevice signs a device card with its root key and lets the new device write
-// as its own first record.
+// addDevice signs a device card with the root key, and has the new device publish it as its first record.
 func addDevice(n *Node) {
 	w := n.w
 	prev := n.last()
@@ -497,7 +495,7 @@ func sendGarbage(n, _ *Node, _ wire.Message, b []byte) []byte {
 	return b
 }
 
-// altered sends records after a change to one of them.
+// altered returns the encoding of m after change has tampered with one of its records.
 func altered(n *Node, m wire.Message, b []byte, change func(rs []*record.Record, i int) []*record.Record) []byte {
 	records, ok := m.(wire.Records)
 	if !ok {
@@ -560,7 +558,7 @@ func lieAboutTips(n, _ *Node, m wire.Message, b []byte) []byte {
 	return b
 }
 
-// sendStale tells a newcomer that what it was sent first is all there is.
+// sendStale tells a newcomer that the first records it received are all that exist.
 func sendStale(n, to *Node, m wire.Message, b []byte) []byte {
 	if records, ok := m.(wire.Records); ok && to.replica != nil && !to.replica.Joined() {
 		return wire.Encode(wire.End{Digest: records.Records[0].ID})
@@ -568,14 +566,14 @@ func sendStale(n, to *Node, m wire.Message, b []byte) []byte {
 	return b
 }
 
-// overfill sends long records of a device that nobody knows.
+// overfill sends large records signed by an unknown device.
 func overfill(n, _ *Node, m wire.Message, b []byte) []byte {
 	if _, ok := m.(wire.Records); !ok {
 		return b
 	}
 	device, prev := n.w.key("nobody"), n.disk[0]
 	var rs []*record.Record
-	for i := range uint64(stagedMost/record.MaxBodyLen + 1) {
+	for i := range uint64(maxStagedBytes/record.MaxBodyLen + 1) {
 		h := record.Header{Coop: n.w.life.coop, Seq: i + 1, Kind: document.KindCreate}
 		if i > 0 {
 			h.Prev = prev.ID

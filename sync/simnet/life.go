@@ -15,20 +15,20 @@ import (
 	"coop/crdt/record"
 )
 
-// life is what people know and nodes do not.
+// life holds what the simulated users know outside their nodes.
 type life struct {
 	coop   record.ID
-	seed   [32]byte           // of the last invite
-	typed  map[record.ID]rune // by the record that typed it
-	letter rune               // the next to be typed: each is typed once
+	seed   [32]byte           // seed of the latest invitation
+	typed  map[record.ID]rune // letter that each edit inserted
+	letter rune               // next letter to insert; each is used once
 }
 
-// begin decides which nodes found the co-op, and which are somebody's second.
-func (w *World) begin() (founders []*Node) {
+// chooseFounders decides which nodes found the co-op and which are second devices, and returns the founders.
+func (w *World) chooseFounders() (founders []*Node) {
 	w.life.typed, w.life.letter = map[record.ID]rune{}, 0x4e00
 	count := 1
 	switch {
-	case w.cfg.fourFound():
+	case w.cfg.hasFourFounders():
 		count = 4
 	case w.chance(0.5):
 		count = 2 + w.IntN(min(4, len(w.nodes)-2))
@@ -37,8 +37,8 @@ func (w *World) begin() (founders []*Node) {
 	for _, n := range w.nodes[:count] {
 		devices = append(devices, n.device())
 	}
-	if !w.cfg.fourFound() {
-		devices = w.bearable(devices)
+	if !w.cfg.hasFourFounders() {
+		devices = w.limitLiars(devices)
 	}
 	for i, n := range w.nodes {
 		switch {
@@ -51,7 +51,7 @@ func (w *World) begin() (founders []*Node) {
 	return founders
 }
 
-// join gives a newcomer a code, and another if that came to nothing.
+// join gives a newcomer an invitation code, and a new one if joining fails.
 func (w *World) join(n *Node) {
 	if w.quiet || len(n.disk) > 0 {
 		return
@@ -73,7 +73,7 @@ func (w *World) ask(n *Node) {
 		return
 	}
 	if w.life.seed != ([32]byte{}) && w.chance(0.15) {
-		i.Seed = w.life.seed // a code that somebody else has, too
+		i.Seed = w.life.seed // reuse a code that another newcomer also has
 	} else if by.write(member.KindInvite, member.NewInvite(i.Key().Public(), 1, 0, false)) == (record.ID{}) {
 		return
 	}
@@ -86,8 +86,7 @@ func (w *World) ask(n *Node) {
 	n.invited(i, card.Encode())
 }
 
-// sponsor returns a node whose person may invite, and that a newcomer can
-// reach, or nil.
+// sponsor returns a node that n can reach and whose user may invite, or nil.
 func (w *World) sponsor(n *Node) *Node {
 	var can []*Node
 	for _, l := range w.links {
@@ -107,7 +106,7 @@ func (w *World) sponsor(n *Node) *Node {
 	return can[w.IntN(len(can))]
 }
 
-// joinDevice invites a further computer of somebody who is inside.
+// joinDevice invites an additional device of a user who has already joined.
 func (w *World) joinDevice(n, by *Node, i member.Invite) {
 	m, ok := by.coop.People().Person(member.MemberID(w.life.coop, n.person.root.Public()))
 	if !ok || m.Gone() {
@@ -131,7 +130,7 @@ func (n *Node) invited(i member.Invite, card []byte) {
 	n.start()
 }
 
-// cardShown is a person looking at a card that a newcomer shows at their node.
+// cardShown simulates n's user reviewing a newcomer's join request.
 func (w *World) cardShown(n *Node, card []byte) {
 	if w.quiet {
 		return
@@ -154,19 +153,19 @@ func (w *World) cardShown(n *Node, card []byte) {
 	}
 }
 
-// inside reports whether a node runs and its device may act.
+// inside reports whether the node is running and its device may act.
 func (n *Node) inside() bool {
 	return n.up && !n.locked && n.replica.Joined() && n.coop.History().Len() > 0 && n.coop.Stands(n.device()) &&
 		n.coop.People().Stands(n.device())
 }
 
-// live lets a person do something, again and again.
+// live makes n's user perform a random action, and schedules the next one.
 func (w *World) live(n *Node) {
 	if w.quiet {
 		return
 	}
 	w.after(n.between(100*time.Millisecond, w.pace), func() { w.live(n) })
-	if n.lie != nil && n.lie.act != nil && n.up && n.coop.History().Len() > 0 && n.chance(n.lie.often()) {
+	if n.lie != nil && n.lie.act != nil && n.up && n.coop.History().Len() > 0 && n.chance(n.lie.probability()) {
 		w.happen(n.name+" lies", func() {
 			w.Stats.Lies++
 			n.lie.act(n)
@@ -232,8 +231,7 @@ func (w *World) editListing(n *Node, s *coop.State, me member.Member) {
 	}
 }
 
-// editText types one letter, which nobody else types, into a text that all
-// write together: in the end it must stand there once.
+// editText inserts a unique letter into a shared text. After convergence the letter must appear exactly once.
 func (w *World) editText(n *Node, s *coop.State, me member.Member) {
 	letter := w.life.letter
 	w.life.letter++
@@ -249,7 +247,7 @@ func (w *World) editText(n *Node, s *coop.State, me member.Member) {
 		Ops: proposal.NewText("House rules", "Be kind.")}.Encode())
 }
 
-// somebody returns another person of the co-op.
+// somebody picks a person of the co-op as the counterpart of an action by me.
 func (w *World) somebody(s *coop.State, me member.Member) member.Member {
 	other := me
 	n := 0
@@ -332,7 +330,7 @@ func (w *World) propose(n *Node, s *coop.State, me member.Member) {
 	}
 	w.Shuffle(len(devices), func(i, j int) { devices[i], devices[j] = devices[j], devices[i] })
 	devices = slices.DeleteFunc(devices, func(d record.Key) bool { return w.robbed(d) })
-	devices = w.bearable(devices)
+	devices = w.limitLiars(devices)
 	who := w.somebody(s, me)
 	add := func(e proposal.Effect) { b.Effects = append(b.Effects, e) }
 	switch k := w.IntN(10); {
@@ -364,7 +362,7 @@ func (w *World) propose(n *Node, s *coop.State, me member.Member) {
 	}
 }
 
-// manage is what happens seldom: devices are revoked, seats passed, people leave.
+// manage performs the rare actions: revoking a device, passing on a teller's seat, or leaving.
 func (w *World) manage(n *Node, s *coop.State, me member.Member) {
 	other := me.Devices[w.IntN(len(me.Devices))]
 	switch {
@@ -384,7 +382,7 @@ func (w *World) manage(n *Node, s *coop.State, me member.Member) {
 	}
 }
 
-// permit asks the rules, as a node does before it signs.
+// permit checks that the rules allow the record, as a real node does before it signs.
 func (n *Node) permit(kind string, body []byte) error {
 	me, err := n.coop.People().Author(n.device())
 	if err != nil {
@@ -407,16 +405,16 @@ func (n *Node) permit(kind string, body []byte) error {
 	return n.coop.Try(n.device(), kind, body)
 }
 
-// part cuts the network for a while, again and again.
-func (w *World) part() {
+// partition repeatedly partitions the network for a while.
+func (w *World) partition() {
 	if w.calm {
 		return
 	}
-	w.after(w.between(5*time.Second, 70*time.Second), w.part)
+	w.after(w.between(5*time.Second, 70*time.Second), w.partition)
 	w.happen("partition", w.cutSome)
 }
 
-// cutSome cuts it into two, or one way here and there, or a single computer off.
+// cutSome splits the network in two, cuts random links in one direction, or isolates one node.
 func (w *World) cutSome() {
 	w.Stats.Partitions++
 	side := make([]bool, len(w.nodes))
@@ -436,7 +434,7 @@ func (w *World) cutSome() {
 	}
 }
 
-// records returns all that a co-op holds, in the order of admission.
+// records returns all records of a co-op in the order of admission.
 func records(c *coop.Coop, load func(history.Ref) *record.Record) []*record.Record {
 	rs := make([]*record.Record, c.History().Len())
 	for i := range rs {

@@ -5,15 +5,13 @@ import (
 	"slices"
 )
 
-// Minimise looks for less that breaks the same rule as a run of cfg does: it
-// leaves out more and more of what happened, in at most so many runs, and
-// returns the least that still broke it, with how. It returns nil if nothing
-// breaks.
+// Minimise shrinks a failing run. It replays cfg at most runs times, omitting more and more actions and faults, and
+// returns the smallest configuration found that violates the same [Rule], with that violation. If cfg does not fail,
+// the violation is nil.
 //
-// What is left need not break it in the same way: to leave out one thing moves
-// what follows from it. But it is shorter to read.
+// The smaller run may violate the rule in a different way, because omitting an action changes its consequences.
 func Minimise(cfg Config, runs int) (Config, *Broken) {
-	least, broken := breaks(cfg)
+	least, broken := runToFailure(cfg)
 	if broken == nil {
 		return cfg, nil
 	}
@@ -22,7 +20,7 @@ func Minimise(cfg Config, runs int) (Config, *Broken) {
 		for at := 0; at < len(cfg.Only) && runs > 0; runs-- {
 			less := cfg
 			less.Only = slices.Delete(slices.Clone(cfg.Only), at, min(at+size, len(cfg.Only)))
-			if happened, b := breaks(less); b != nil && b.Rule == broken.Rule {
+			if happened, b := runToFailure(less); b != nil && b.Rule == broken.Rule {
 				cfg.Only, broken = happened, b
 			} else {
 				at += size
@@ -32,8 +30,8 @@ func Minimise(cfg Config, runs int) (Config, *Broken) {
 	return cfg, broken
 }
 
-// breaks runs a world and returns how it breaks, and what happened until then.
-func breaks(cfg Config) (happened []string, b *Broken) {
+// runToFailure runs a world and returns the actions that ran and the violation, or nil and nil if the run passes.
+func runToFailure(cfg Config) (happened []string, b *Broken) {
 	w := New(cfg)
 	if !errors.As(w.Run(), &b) {
 		return nil, nil

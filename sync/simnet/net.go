@@ -8,19 +8,19 @@ import (
 	"coop/sync/wire"
 )
 
-// link is the way between two nodes.
+// link is the network path between two nodes.
 type link struct {
-	dice  // of this stretch
+	dice  // random stream for this round
 	w     *World
 	no    int
 	ends  [2]*Node
 	delay time.Duration
-	loss  float64 // of gossip
-	drop  float64 // of a connection, at each message
-	far   bool    // the ends come together only if one has heard where the other is
-	cut   [2]bool // from ends[i] nothing arrives
+	loss  float64 // probability that a gossip message is lost
+	drop  float64 // probability, per message, that the connection breaks
+	far   bool    // the ends connect only if one has learned the other's address
+	cut   [2]bool // nothing sent by ends[i] arrives
 	conn  *conn
-	pause time.Duration // after a closed door, before the next knock
+	pause time.Duration // backoff before dialling again after a refused session
 }
 
 func (w *World) newLink(a, b *Node) *link {
@@ -32,18 +32,18 @@ func (w *World) newLink(a, b *Node) *link {
 	return l
 }
 
-// conn is a stream between two nodes: reliable and in order while it is up.
+// conn is a stream between two nodes. It is reliable and ordered while it is up.
 type conn struct {
 	*link
 	id      replica.SessionID
 	up      bool
 	pumping [2]bool
 	closing [2]bool
-	broken  [2]bool      // what ends[i] sent was lost, and so will be all after it
+	broken  [2]bool      // a message from ends[i] was lost, so all later ones are too
 	last    [2]time.Time // when the last message sent by ends[i] arrives
 }
 
-// dial connects two nodes if it can, and tries again later.
+// dial connects the two nodes if possible, and schedules the next attempt.
 func (l *link) dial() {
 	l.w.after(l.pause+l.between(3*time.Second, 12*time.Second), l.dial)
 	if l.conn != nil || !l.ends[0].up || !l.ends[1].up || l.cut[0] || l.cut[1] {
@@ -68,9 +68,9 @@ func (l *link) dial() {
 	}
 }
 
-// open reports whether the ends can find each other.
+// open reports whether one end knows how to reach the other.
 func (l *link) open() bool {
-	return !l.far || l.ends[0].finds(l.ends[1]) || l.ends[1].finds(l.ends[0])
+	return !l.far || l.ends[0].knowsAddressOf(l.ends[1]) || l.ends[1].knowsAddressOf(l.ends[0])
 }
 
 func (c *conn) side(n *Node) int {
@@ -80,7 +80,7 @@ func (c *conn) side(n *Node) int {
 	return 1
 }
 
-// close ends a connection for both.
+// close ends the connection at both ends.
 func (c *conn) close() {
 	if !c.up {
 		return
@@ -94,7 +94,7 @@ func (c *conn) close() {
 	}
 }
 
-// pump sends what a node has for a session, one message after the other.
+// pump sends the messages that n has queued for this session, one at a time.
 func (c *conn) pump(n *Node) {
 	side := c.side(n)
 	if !c.up || !n.up || c.pumping[side] {
@@ -107,7 +107,7 @@ func (c *conn) pump(n *Node) {
 	if !ok {
 		if c.closing[side] {
 			c.pause = min(2*c.pause+5*time.Second, time.Minute)
-			c.w.after(time.Second, c.close) // what was said arrives first
+			c.w.after(time.Second, c.close) // messages in flight arrive first
 		}
 		return
 	}
@@ -119,7 +119,7 @@ func (c *conn) pump(n *Node) {
 	})
 }
 
-// send lets a message arrive later, or breaks the connection.
+// send schedules the delivery of m, or breaks the connection.
 func (c *conn) send(from int, m wire.Message) {
 	w := c.w
 	if c.lost(from) || !w.calm && c.chance(c.drop) {
@@ -132,7 +132,7 @@ func (c *conn) send(from int, m wire.Message) {
 	if w.cfg.Erasing && c.ends[from].lie != nil {
 		m = feignErased(m)
 	}
-	hear := w.carried(m)
+	hear := w.transmit(m)
 	if n := c.ends[from]; n.lie != nil && n.lie.wire != nil && c.chance(0.1) {
 		w.Stats.Lies++
 		b := n.lie.wire(n, c.ends[1-from], m, wire.Encode(m))
@@ -149,14 +149,14 @@ func (c *conn) send(from int, m wire.Message) {
 		case c.lost(from):
 			c.lose(from)
 		default:
-			to.hear(c, hear)
+			to.receive(c, hear)
 		}
 	})
 }
 
 func (c *conn) lost(from int) bool { return c.cut[from] || c.broken[from] }
 
-// lose breaks a stream: its ends notice sooner or later.
+// lose breaks one direction of the stream. The ends notice after a random delay.
 func (c *conn) lose(from int) {
 	if !c.broken[from] {
 		c.broken[from] = true
@@ -164,16 +164,16 @@ func (c *conn) lose(from int) {
 	}
 }
 
-// carried returns what a message is when it arrives. Each record is encoded,
-// decoded and verified once for all: it never changes.
-func (w *World) carried(m wire.Message) func() (wire.Message, error) {
+// transmit returns a function that yields m as the receiver decodes it. Records are immutable, so each is encoded,
+// decoded and verified only once per world.
+func (w *World) transmit(m wire.Message) func() (wire.Message, error) {
 	sent, ok := m.(wire.Records)
 	if !ok || !w.allArrived(sent.Records) {
 		b := wire.Encode(m)
 		return func() (wire.Message, error) {
 			m, err := wire.Decode(b)
 			if got, ok := m.(wire.Records); ok {
-				w.arrive(sent.Records, got.Records)
+				w.cacheDecoded(sent.Records, got.Records)
 			}
 			return m, err
 		}
@@ -196,8 +196,8 @@ func (w *World) allArrived(sent []*record.Record) bool {
 	return true
 }
 
-// arrive remembers what became of records on their way.
-func (w *World) arrive(sent, got []*record.Record) {
+// cacheDecoded remembers the decoded copy of each sent record.
+func (w *World) cacheDecoded(sent, got []*record.Record) {
 	for i, r := range sent {
 		if w.arrived[r] == nil {
 			w.arrived[r], w.arrived[got[i]] = got[i], got[i]
@@ -205,15 +205,15 @@ func (w *World) arrive(sent, got []*record.Record) {
 	}
 }
 
-// gossip brings records to all neighbours of a node: some not, some twice.
+// gossip delivers records to the neighbours of n, with random loss and duplication.
 func (w *World) gossip(n *Node, rs []*record.Record) {
-	if !w.allArrived(rs) { // a node publishes records one by one
+	if !w.allArrived(rs) { // nodes publish records one by one
 		got, _, err := wire.DecodeGossip(wire.EncodeGossip(rs))
 		if err != nil || len(got) != len(rs) {
 			w.fail(RuleSpeech, "a node published what cannot be read: %v", err)
 			return
 		}
-		w.arrive(rs, got)
+		w.cacheDecoded(rs, got)
 	}
 	var m []*record.Record
 	for _, r := range rs {

@@ -16,62 +16,62 @@ import (
 	"coop/sync/wire"
 )
 
-// person is somebody with a root key and one node or two.
+// person is a user, with a root key and one or two nodes.
 type person struct {
 	name  string
 	root  *record.Private
-	codes []record.Key // of invites for further devices
+	codes []record.Key // keys of invitations for additional devices
 }
 
-// Node is a computer: what is on its disk stays when the power goes.
+// Node is a simulated computer. What it has synced to its disk survives a power failure.
 type Node struct {
-	dice      // of this stretch
+	dice      // random stream for this round
 	w         *World
 	no        int
 	name      string // a letter
 	person    *person
-	own       *person // who they are unless the node is somebody's second
+	own       *person // the node's user, unless the node is another user's second device
 	key       *record.Private
 	transport []byte
-	skew      time.Duration // how wrong its clock is
-	careless  bool          // restores backups
-	honest    bool          // it never did, and never lied
+	skew      time.Duration // clock error
+	careless  bool          // may restore a backup and sign at once
+	honest    bool          // has never lied, or signed right after a restore
 	lie       *lie
-	flooded   int // how often
+	flooded   int // number of floods written
 
 	disk      []*record.Record
-	synced    int              // how many records of the disk survive a power cut for certain
-	marker    record.ID        // the last record its device signed, kept apart from the disk
-	signed    uint64           // its seq
-	backup    int              // how many records the disk had when a copy of it was made
-	camp      bool             // on which side it is while the co-op is apart
-	mail      []file           // on its table, not read yet
-	anchors   []record.ID      // of the minutes, stored for ever
-	backedUp  []record.ID      // and its anchors then
-	joined    int              // how many records the disk had when it joined; 0: it has not
-	otherDisk []*record.Record // of a liar
-	forgotten []*record.Record // of a device of a liar, with its card
-	then      *coop.State      // what that device knows
-	caches    coop.Stored      // but for those nothing is in it
-	graph     []byte           // that goOn used last
+	synced    int              // number of records on disk that are certain to survive a power failure
+	marker    record.ID        // last record that the device signed, stored separately from the disk
+	signed    uint64           // sequence number of marker
+	backup    int              // number of records on disk at the last backup
+	camp      bool             // the node's side in a long partition
+	mail      []file           // bundles delivered but not yet imported
+	anchors   []record.ID      // anchors of the minutes, stored permanently
+	backedUp  []record.ID      // anchors at the last backup
+	joined    int              // number of records on disk when the node joined, or 0
+	otherDisk []*record.Record // a liar's second disk
+	forgotten []*record.Record // records of a liar's dormant device, including its card
+	then      *coop.State      // state as the dormant device knows it
+	caches    coop.Stored      // only the Graph and Fold caches are set
+	graph     []byte           // graph cache that reloadCaches last used
 	card      []byte
-	places    []wire.AddrList // where nodes said that they are
+	places    []wire.AddrList // address lists that nodes have announced
 	invite    *member.Invite
 
-	gone    bool // destroyed, with all that was on it
-	up      bool
-	locked  bool      // its device does not sign: its disk is older than the marker, or it stalls
-	mute    time.Time // when it last was locked
-	forked  bool      // it was shown that its device forked
-	asleep  bool
-	coop    *coop.Coop
-	replica *replica.Replica
-	conns   map[replica.SessionID]*conn
-	heard   map[record.ID]bool // gossip that was passed on
-	tick    time.Time
-	starts  int
-	areas   int  // that are open
-	bill    bill // since its start
+	gone       bool // destroyed, with all its data
+	up         bool
+	locked     bool      // the device does not sign: its disk is older than the marker, or it is stalling
+	unlockedAt time.Time // when the device was last unlocked
+	forked     bool      // the node has seen proof that its device equivocated
+	asleep     bool
+	coop       *coop.Coop
+	replica    *replica.Replica
+	conns      map[replica.SessionID]*conn
+	heard      map[record.ID]bool // gossip already forwarded
+	tick       time.Time
+	starts     int
+	areas      int  // number of open staging areas
+	bill       bill // costs since the node started
 }
 
 func (w *World) newNode(i int) *Node {
@@ -86,10 +86,10 @@ func (w *World) newNode(i int) *Node {
 	return n
 }
 
-// clock is what time it is by this computer.
+// clock returns the time according to this computer.
 func (n *Node) clock() time.Time { return n.w.now.Add(n.skew) }
 
-// sleep lets the node go on at the next start as if no time had passed.
+// sleep suspends the node, so that the next start resumes it with its memory intact.
 func (n *Node) sleep() {
 	n.asleep = true
 	for _, p := range n.replica.Peers() {
@@ -97,19 +97,19 @@ func (n *Node) sleep() {
 	}
 }
 
-// whole reports whether a node knows what is on its disk: without power, it may
-// have folded what was never written.
-func (n *Node) whole() bool { return n.up || n.asleep }
+// memoryValid reports whether the node's in-memory state matches its disk. After a power failure, that state may
+// include records that were never written.
+func (n *Node) memoryValid() bool { return n.up || n.asleep }
 
-// save lets the fold of this moment be there at the next start.
+// save caches the current state for the next start.
 func (n *Node) save() {
 	if n.coop.History().Len() > 0 {
 		n.caches = cached(n.coop)
 	}
 }
 
-// goOn has a node that runs go on from its caches now and then, as one does that has got much.
-func (n *Node) goOn(stored int) {
+// reloadCaches periodically switches a running node to fresh caches, as a real node does after many records.
+func (n *Node) reloadCaches(stored int) {
 	const every = 64 // records
 	if len(n.disk)/every == (len(n.disk)-stored)/every || n.lie != nil || n.w.cfg.Fault != "" {
 		return
@@ -119,7 +119,7 @@ func (n *Node) goOn(stored int) {
 	if _, err := n.coop.Restore(s); err != nil {
 		n.w.fail(RuleRefold, "%s cannot go on from its caches: %v", n.name, err)
 	}
-	for i := range n.graph { // a real node unmaps it: nobody may still read it
+	for i := range n.graph { // a real node unmaps the old cache, so nothing may read it any more
 		n.graph[i] = 0xff
 	}
 	n.graph = s.Graph
@@ -132,7 +132,7 @@ func cached(c *coop.Coop) coop.Stored {
 	return coop.Stored{Graph: graph.Bytes(), Fold: fold.Bytes()}
 }
 
-// load reads a record from the disk, or what the replica has not handed out.
+// load returns a record from the disk, or from the replica if it has not been stored yet.
 func (n *Node) load(ref history.Ref) *record.Record {
 	if n.replica == nil {
 		return n.disk[ref]
@@ -144,7 +144,7 @@ func (n *Node) load(ref history.Ref) *record.Record {
 	return r
 }
 
-// read is what the disk gives the replica.
+// read is the replica's view of the disk.
 func (n *Node) read(ref history.Ref) (*record.Record, error) {
 	r := n.disk[ref]
 	if n.w.cfg.Fault == MixUpRecords && n.no%2 == 1 && r.Kind == ledger.KindTransfer && r.Seq%4 == 0 {
@@ -159,17 +159,17 @@ func (n *Node) device() record.Key { return n.key.Public() }
 
 func (n *Node) transportKey() *record.Private { return n.w.key("transport" + string(rune('a'+n.no))) }
 
-// place is where the computer is: elsewhere after each start.
+// place returns the computer's network address, which changes at every start.
 func (n *Node) place() string { return fmt.Sprintf("/ip4/10.0.0.%d/tcp/%d", n.no, n.starts) }
 
-// finds reports whether the node has heard where another one is now.
-func (n *Node) finds(o *Node) bool {
+// knowsAddressOf reports whether the node has learned the current address of o.
+func (n *Node) knowsAddressOf(o *Node) bool {
 	return slices.ContainsFunc(n.places, func(l wire.AddrList) bool {
 		return l.Terms.Device == o.device() && slices.Equal(l.Terms.Addrs, []string{o.place()})
 	})
 }
 
-// start turns a computer on, if it has a co-op or a card for one.
+// start turns the computer on, provided that it has a co-op or a join request.
 func (n *Node) start() {
 	if n.up || n.gone || n.card == nil && len(n.disk) == 0 {
 		return
@@ -199,12 +199,12 @@ func (n *Node) start() {
 	cfg := replica.Config{
 		Coop: n.coop, CoopID: n.w.life.coop, Key: key, Forked: n.forked, Device: n.device(), Transport: n.transport,
 		Secret: n.w.secret, Card: n.card, Agent: "simnet", Load: n.read,
-		Stage: n.stage, StagedMost: stagedMost,
+		Stage: n.stage, StagedMost: maxStagedBytes,
 		Random:  rand.New(rand.NewPCG(n.w.cfg.Seed, uint64(n.no*1000+n.starts))),
 		ShowSig: n.key.Sign(record.DomainTransport, wire.TransportClaim(n.w.life.coop, n.transport)),
 	}
 	if n.joined > len(n.disk) {
-		n.joined = 0 // its disk is from before
+		n.joined = 0 // the disk was rolled back to before the join
 	}
 	if n.invite != nil && n.joined == 0 {
 		cfg.Joined = func(c *coop.Coop) bool {
@@ -227,11 +227,10 @@ func (n *Node) start() {
 	n.commit()
 }
 
-// stagedMost is what each peer may stage at a node, in bytes: far less than
-// elsewhere, so that liars come to it.
-const stagedMost = 256 << 10
+// maxStagedBytes limits what a node stages per peer. It is far below the real limit, so that liars reach it.
+const maxStagedBytes = 256 << 10
 
-// area keeps what a node stages of one peer, or of a bundle.
+// area is an in-memory staging area for one peer or one bundle.
 type area struct {
 	n *Node
 	b []byte
@@ -246,8 +245,8 @@ func (n *Node) stage() (replica.Area, error) {
 
 func (a *area) WriteAt(b []byte, at int64) (int, error) {
 	a.b = append(a.b[:at], b...)
-	if len(a.b) > stagedMost {
-		a.n.w.fail(RuleFlood, "%s stages %d bytes of one peer, more than %d", a.n.name, len(a.b), stagedMost)
+	if len(a.b) > maxStagedBytes {
+		a.n.w.fail(RuleFlood, "%s stages %d bytes of one peer, more than %d", a.n.name, len(a.b), maxStagedBytes)
 	}
 	return len(b), nil
 }
@@ -259,7 +258,7 @@ func (a *area) Close() error {
 	return nil
 }
 
-// restore folds what is on the disk, with the help of a cached fold or without.
+// restore rebuilds the state from the disk, randomly with or without the cached snapshot.
 func (n *Node) restore() *coop.Coop {
 	s := n.caches
 	s.Load, s.Records, s.Anchors = n.load, len(n.disk), n.anchors
@@ -276,8 +275,7 @@ func (n *Node) restore() *coop.Coop {
 	return c
 }
 
-// commit does what the replica wants done, in the order it asks for. The power
-// may go at any moment.
+// commit carries out the replica's output in the required order: store, sync, send. Power may fail between the steps.
 func (n *Node) commit() {
 	if !n.up || n.w.err != nil {
 		return
@@ -287,7 +285,7 @@ func (n *Node) commit() {
 	}
 	out := n.replica.Take(n.clock())
 	if n.w.cfg.Fault == ServeBeforeStore {
-		n.say(out)
+		n.sendOutput(out)
 	}
 	n.disk = append(n.disk, out.Store...)
 	if h := n.coop.History(); n.w.cfg.Fault == LookAtAll {
@@ -296,25 +294,25 @@ func (n *Node) commit() {
 		}
 	}
 	n.checkCloses(out.Store)
-	if len(out.Store) > 0 && n.cut() {
+	if len(out.Store) > 0 && n.maybeLosePower() {
 		return
 	}
 	n.sync(out.Store)
 	n.w.check.node(n, out.Store)
-	if len(out.Store) > 0 && n.cut() {
+	if len(out.Store) > 0 && n.maybeLosePower() {
 		return
 	}
-	_ = n.coop.StoreBodies(n.storeBodies) // which cannot fail
-	n.goOn(len(out.Store))
+	_ = n.coop.StoreBodies(n.storeBodies) // storeBodies cannot fail
+	n.reloadCaches(len(out.Store))
 	if n.w.cfg.Fault != ServeBeforeStore {
-		n.say(out)
+		n.sendOutput(out)
 	}
 	if at := n.replica.NextTick(n.clock()); n.tick.IsZero() || at.Before(n.tick) {
 		n.wake(at)
 	}
 }
 
-// sync makes what was written durable, and then the marker.
+// sync makes the written records durable and then advances the marker.
 func (n *Node) sync(wrote []*record.Record) {
 	if n.w.cfg.Fault != SkipSync {
 		n.synced = len(n.disk)
@@ -332,8 +330,7 @@ func (n *Node) sync(wrote []*record.Record) {
 	}
 }
 
-// markTip moves the marker to the last of the device's records that the disk
-// holds: the power may have gone before it was written.
+// markTip advances the marker to the device's last record on disk. Power may have failed before the marker was written.
 func (n *Node) markTip() {
 	if tips := n.coop.History().TipsOf(n.device()); len(tips) == 1 && !n.locked {
 		if at := n.coop.History().At(tips[0]); at.Seq > n.signed {
@@ -342,15 +339,15 @@ func (n *Node) markTip() {
 	}
 }
 
-// unlock lets the device sign again once its node holds what it signed last.
+// unlock lets the device sign again once the node holds the last record that it signed.
 func (n *Node) unlock() {
 	if _, held := n.coop.History().Find(n.marker); held {
-		n.locked, n.mute = false, n.w.now
+		n.locked, n.unlockedAt = false, n.w.now
 		n.replica.Unlock(n.key)
 	}
 }
 
-// wake lets the replica tick at a time.
+// wake schedules a tick of the replica at the given local time.
 func (n *Node) wake(at time.Time) {
 	n.tick = at
 	n.w.after(max(0, at.Sub(n.clock()))+time.Microsecond, func() {
@@ -362,7 +359,7 @@ func (n *Node) wake(at time.Time) {
 	})
 }
 
-func (n *Node) say(out replica.Output) {
+func (n *Node) sendOutput(out replica.Output) {
 	for _, rs := range out.Gossip {
 		n.w.gossip(n, rs)
 	}
@@ -384,16 +381,15 @@ func (n *Node) say(out replica.Output) {
 	}
 }
 
-// cut takes the power away now and then.
-func (n *Node) cut() bool {
+// maybeLosePower occasionally injects a power failure. It reports whether the node is down.
+func (n *Node) maybeLosePower() bool {
 	if !n.w.calm && n.chance(0.004) {
 		n.w.happen(n.name+" loses power", n.powerCut)
 	}
 	return !n.up
 }
 
-// powerCut turns the computer off at once. Of what was written and not synced,
-// a first part survives.
+// powerCut turns the computer off abruptly. A random prefix of the unsynced records survives.
 func (n *Node) powerCut() {
 	n.w.Stats.Cuts++
 	if lost := len(n.disk) - n.synced; lost > 0 {
@@ -406,27 +402,26 @@ func (n *Node) powerCut() {
 		}
 	}
 	if n.careless && len(n.disk) > 1 && n.w.chance(0.5) {
-		n.goBack()
+		n.rollBackAndSign()
 	}
 	n.w.after(n.between(time.Second, 40*time.Second), n.start)
 }
 
-// disks lets an honest computer that is off come back with an old copy of its
-// disk, now and then. Its device does not sign until it holds again what it
-// signed. Not where tellers capture the co-op: the one honest computer that saw
-// their other branch is all the proof there is.
-func (n *Node) disks() {
+// backUpOrRestore occasionally backs up the disk of an honest computer that is off, or restores that backup. After a
+// restore, the device does not sign until it has recovered its own records. Captured worlds are exempt, because the one
+// honest computer that saw the tellers' other branch may hold the only proof.
+func (n *Node) backUpOrRestore() {
 	if n.no == 0 || n.w.cfg.Captured || n.lie != nil || len(n.disk) == 0 || n.up || n.gone {
 		return
 	}
 	if n.chance(0.1) {
 		n.backup, n.backedUp = len(n.disk), n.anchors
 	} else if n.backup > 0 && n.backup < len(n.disk) && n.chance(0.1) {
-		n.w.happen(n.name+" gets an old disk", n.comeBack)
+		n.w.happen(n.name+" gets an old disk", n.restoreBackup)
 	}
 }
 
-func (n *Node) comeBack() {
+func (n *Node) restoreBackup() {
 	n.w.Stats.Old++
 	n.w.trace("%s has %d records of %d", n.name, n.backup, len(n.disk))
 	lost := n.disk[n.backup:]
@@ -436,10 +431,9 @@ func (n *Node) comeBack() {
 	n.w.check.restored(n, lost)
 }
 
-// goBack restores the computer from a backup and has its device sign at once, which
-// must never be done: it will write into slots it has used. Not with a teller's device: two or
-// three tellers bear absence, but no lies.
-func (n *Node) goBack() {
+// rollBackAndSign rolls the disk back and lets the device sign at once, so that it reuses sequence numbers. Tellers are
+// exempt, because two or three tellers tolerate absence but no equivocation.
+func (n *Node) rollBackAndSign() {
 	for _, e := range n.coop.Minutes().Epochs() {
 		if slices.Contains(e.Tellers, n.device()) {
 			return
@@ -451,8 +445,8 @@ func (n *Node) goBack() {
 	n.w.trace("%s goes back to %d records", n.name, len(n.disk))
 }
 
-// hear gives a message to the replica.
-func (n *Node) hear(c *conn, arrives func() (wire.Message, error)) {
+// receive decodes a message and passes it to the replica.
+func (n *Node) receive(c *conn, arrives func() (wire.Message, error)) {
 	m, err := arrives()
 	if _, answer := m.(wire.Records); answer && n.w.cfg.Fault == DeafNode && n.no == 1 {
 		return
@@ -460,7 +454,7 @@ func (n *Node) hear(c *conn, arrives func() (wire.Message, error)) {
 	n.w.trace("%s hears %T on %d", n.name, m, c.id)
 	switch from := c.ends[1-c.side(n)]; {
 	case err == nil:
-		n.billed(c, m)
+		n.deliverMetered(c, m)
 	case from.lie == nil:
 		n.w.fail(RuleSpeech, "%s sent what cannot be read: %v", from.name, err)
 	default:
@@ -475,7 +469,7 @@ func (n *Node) gossiped(c *conn, rs []*record.Record) {
 	}
 	if n.w.cfg.Fault == TakeAnything {
 		for _, r := range rs {
-			_ = n.replica.Found(r) // which asks nobody whether the device stands
+			_ = n.replica.Found(r) // skips the check that the device is authorized
 		}
 	}
 	pass, err := n.replica.Gossip(n.clock(), c.id, rs)
@@ -489,7 +483,7 @@ func (n *Node) gossiped(c *conn, rs []*record.Record) {
 	}
 }
 
-// event is what a person or a log is told.
+// event handles an event that a real node would show to its user or log.
 func (n *Node) event(e replica.Event) {
 	n.w.trace("%s: event %d session %d count %d %s", n.name, e.Kind, e.Session, e.Count, e.Reason)
 	switch e.Kind {
@@ -508,14 +502,14 @@ func (n *Node) event(e replica.Event) {
 		if n.honest {
 			n.w.fail(RuleForks, "%s meets a record of its own device that it did not sign", n.name)
 		} else {
-			n.replica.Unlock(n.key) // what a liar forged comes back
+			n.replica.Unlock(n.key) // a liar's own forged record has come back
 		}
 	case replica.EventDoorClosed, replica.EventDuty, replica.EventGap, replica.EventTooNew:
-		n.w.check.complaint(n, e)
+		n.w.check.checkComplaint(n, e)
 	}
 }
 
-// write signs something as a person's node does: only what the rules allow now.
+// write signs a record if the rules currently permit it, as a real node does. Otherwise it returns the zero ID.
 func (n *Node) write(kind string, body []byte) record.ID {
 	if !n.up || n.locked || n.forked || !n.replica.Joined() || n.coop.History().Len() == 0 ||
 		!n.coop.Stands(n.device()) {
@@ -532,7 +526,7 @@ func (n *Node) write(kind string, body []byte) record.ID {
 	}
 	n.w.trace("%s writes %s %s", n.name, kind, r.ID.Short())
 	if n.commit(); !n.up {
-		return record.ID{} // the power went before anybody was told
+		return record.ID{} // power failed before the write was acknowledged
 	}
 	n.w.check.acked[r.ID] = n
 	return r.ID

@@ -7,21 +7,20 @@ import (
 	"coop/crdt/record"
 )
 
-// destroyedIn is the round in which computers of tellers are gone.
+// destroyedIn is the round in which Config.Lost destroys the tellers' computers.
 const destroyedIn = 3
 
-// reseatPause is how long after the network has healed the members re-seat, if
-// they have to, and then again and again: what can be minuted is by then.
+// reseatPause is the interval between attempts to re-seat after the network heals. It is long enough for everything
+// that can be committed to be committed first.
 const reseatPause = time.Minute
 
-// fourTellers reports whether four founders are the tellers, and none are elected.
+// fourTellers reports whether the four founders stay the tellers, with no elections.
 func (c Config) fourTellers() bool { return c.Captured || c.Lost }
 
-// fourFound reports whether there are four founders, whoever lies of them.
-func (c Config) fourFound() bool { return c.fourTellers() || c.Stolen }
+// hasFourFounders reports whether the co-op has exactly four founders, honest or not.
+func (c Config) hasFourFounders() bool { return c.fourTellers() || c.Stolen }
 
-// destroy takes two of four tellers' computers away for good. Their people have
-// their root keys on paper.
+// destroy permanently removes the computers of two of the four tellers. Their users keep their root keys on paper.
 func (w *World) destroy() {
 	if !w.cfg.Lost || w.round != destroyedIn {
 		return
@@ -33,27 +32,25 @@ func (w *World) destroy() {
 	w.check.destroyed(w.nodes)
 }
 
-// standStill reports whether tellers were destroyed and not replaced, as the
-// first node sees it.
-func (w *World) standStill() bool {
+// tellersLost reports whether tellers were destroyed and, in the first node's view, not yet replaced.
+func (w *World) tellersLost() bool {
 	return w.nodes[1].gone && w.nodes[0].coop.State().Reseated == (record.ID{})
 }
 
-// reseat lets the person of the first node write a re-seating that all members
-// have signed, by what they said on the telephone: none of their computers has
-// other minutes.
+// reseat makes the first node write a forced change of the tellers, signed by all members. It does so only if all
+// surviving nodes have the same minutes, which real members would confirm out of band.
 func (w *World) reseat() {
 	n := w.nodes[0]
-	if !n.inside() || !w.standStill() {
+	if !n.inside() || !w.tellersLost() {
 		return
 	}
 	s := n.coop.State()
 	people, terms := s.Minuted.People, member.Reseat{After: s.Last}
 	for _, o := range w.nodes {
 		if o.gone || o.coop == nil || o.coop.History().Len() == 0 || !n.coop.Stands(o.device()) {
-			continue // it is out, though maybe not by the minutes: it hears no more
+			continue // removed, perhaps only provisionally, so it no longer syncs
 		}
-		if !o.whole() || o.coop.State().Last != s.Last {
+		if !o.memoryValid() || o.coop.State().Last != s.Last {
 			return
 		}
 		if with := append(terms.Tellers, o.device()); len(with) <= 4 && people.CheckTellers(with) == nil {
@@ -69,9 +66,9 @@ func (w *World) reseat() {
 	n.write(member.KindReseat, terms.Encode())
 }
 
-// reseatInTheEnd lets the members re-seat although nobody does anything more.
+// reseatInTheEnd retries reseat until it succeeds, even though users have otherwise stopped acting.
 func (w *World) reseatInTheEnd() {
-	if w.reseat(); w.standStill() {
+	if w.reseat(); w.tellersLost() {
 		w.after(reseatPause, w.reseatInTheEnd)
 	}
 }

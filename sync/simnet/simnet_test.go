@@ -21,15 +21,14 @@ var days = flag.Int("days", 5, "how long people meet now and then")
 var fault = flag.String("fault", "", "a bug to plant, see fault.go")
 var minimise = flag.Int("minimise", 0, "in so many runs, make the seed -first shorter and keep it under testdata/regress")
 
-// TestMain trades memory for time: a world is small, and makes much garbage.
+// TestMain makes garbage collection less frequent, because a world is small but allocates a lot.
 func TestMain(m *testing.M) {
 	debug.SetGCPercent(400)
 	os.Exit(m.Run())
 }
 
-// config is the co-op of a seed: of three, one has no liars; of ten, one has
-// tellers of whom too many lie, one loses too many, in one the keys of tellers of the
-// first days are stolen, one is flooded, and two are streets where each knows one neighbour. Half erase.
+// config returns the world for a seed. One seed in three has no liars. Of every ten, one is captured, one loses too
+// many tellers, one has stolen keys, one is flooded, and two have a line topology. Half of the worlds erase listings.
 func config(seed uint64) simnet.Config {
 	c := simnet.Config{Seed: seed, Nodes: 5 + int(seed%4), Active: time.Minute * time.Duration(1+seed%3), Days: *days, Fault: simnet.Fault(*fault), Street: seed%5 == 3}
 	c.Erasing = seed%4 < 2
@@ -50,8 +49,7 @@ func config(seed uint64) simnet.Config {
 	return c
 }
 
-// TestSeeds runs co-ops of 5 to 8 nodes. With one seed and -v it tells what
-// happens.
+// TestSeeds runs co-ops of 5 to 8 nodes. With a single seed and -v, it prints a trace.
 func TestSeeds(t *testing.T) {
 	total := make(chan simnet.Stats, *seeds)
 	t.Run("seed", func(t *testing.T) {
@@ -93,8 +91,8 @@ func TestSeeds(t *testing.T) {
 	}
 }
 
-// TestPlantedBug holds that the simulator finds bugs, each by a rule that speaks
-// of it. It begins with a seed that found it, to save time.
+// TestPlantedBug checks that the simulator detects each injected fault by a fitting rule. To save time, it starts
+// with a seed that is known to detect it.
 func TestPlantedBug(t *testing.T) {
 	for fault, found := range map[simnet.Fault]struct {
 		seed uint64
@@ -134,8 +132,7 @@ func TestPlantedBug(t *testing.T) {
 	}
 }
 
-// TestRepeats holds that a seed gives the same run each time: without that, a
-// failure could not be looked at.
+// TestRepeats checks that a seed always gives the same run, so that failures can be reproduced.
 func TestRepeats(t *testing.T) {
 	for seed := uint64(1); seed <= 3; seed++ {
 		runs := [2]simnet.Stats{}
@@ -152,8 +149,7 @@ func TestRepeats(t *testing.T) {
 	}
 }
 
-// kept is a run that broke a rule once. One of a planted bug must break it
-// still, all others must not.
+// kept is a saved run that once violated a rule. It must still fail if it injects a fault, and must pass otherwise.
 type kept struct {
 	simnet.Config
 	Broken simnet.Broken
@@ -161,10 +157,10 @@ type kept struct {
 
 const regress = "testdata/regress"
 
-// TestMinimise makes a run that fails short.
+// TestMinimise shrinks a failing run.
 func TestMinimise(t *testing.T) {
 	cfg, runs := config(*first), *minimise
-	if runs == 0 { // show that it works, with a planted bug
+	if runs == 0 { // by default, demonstrate it on an injected fault
 		cfg, runs = simnet.Config{Seed: 1, Nodes: 5, Active: time.Minute, Days: 1, Fault: simnet.SkipSync}, 30
 	}
 	w := simnet.New(cfg)
@@ -191,7 +187,7 @@ func TestMinimise(t *testing.T) {
 	t.Logf("kept as %s", name)
 }
 
-// TestRegress runs what broke a rule once.
+// TestRegress replays the saved runs.
 func TestRegress(t *testing.T) {
 	names, err := filepath.Glob(regress + "/*.json")
 	if err != nil || len(names) == 0 {

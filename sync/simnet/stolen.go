@@ -9,34 +9,32 @@ import (
 	"coop/crdt/record"
 )
 
-// thief has the device keys of tellers of the first days, who were followed by
-// others since. robbed are those tellers. They do as others do, but for the keys.
+// thief mounts a long-range attack with the device keys of early tellers who have since been replaced. robbed marks
+// those tellers, who otherwise behave honestly.
 var (
 	thief  = lie{name: "rewrites the first days with the stolen keys of the tellers of then", act: rewritePast, p: 0.4}
 	robbed = lie{name: "has lost the device's key to a thief"}
 )
 
-// rewrittenRounds is how many rounds a thief makes: some waves.
+// rewrittenRounds is the number of consensus rounds that the thief forges, enough for several waves.
 const rewrittenRounds = 15
 
-// beRobbed makes three of the first four tellers the robbed, as many as order
-// anything, and the next to come the thief.
-func (w *World) beRobbed() {
+// assignTheft marks three of the first four tellers, a quorum, as robbed, and makes the next node the thief.
+func (w *World) assignTheft() {
 	for _, n := range w.nodes[1:4] {
 		n.lie, n.honest = &robbed, false
 	}
 	w.nodes[4].lie, w.nodes[4].honest = &thief, false
 }
 
-// rewritePast goes on from where the robbed did not know yet who follows them,
-// as if nobody did, and gives that to all as its own past. Nobody has reason to
-// keep to what was minuted but that they stored who followed.
+// rewritePast forges a branch that starts before the robbed tellers learned of their successors, and publishes it as
+// ancestors of the thief's next record. Only their stored anchors keep the other nodes on the real minutes.
 func rewritePast(n *Node) {
 	w := n.w
-	if !n.inside() || !w.followed() {
+	if !n.inside() || !w.robbedReplaced() {
 		return
 	}
-	tips := n.before(n.anchors[0])
+	tips := n.robbedTipsBefore(n.anchors[0])
 	if tips == nil {
 		return
 	}
@@ -54,20 +52,19 @@ func rewritePast(n *Node) {
 		tips, forged = made, append(forged, made...)
 	}
 	for _, r := range forged {
-		if err := n.replica.Found(r); err != nil { // which asks nobody whether the device stands
+		if err := n.replica.Found(r); err != nil { // skips the check that the device is authorized
 			w.fail(RuleSpeech, "%s does not take what it forged: %v", n.name, err)
 		}
 	}
-	n.anyway(coop.KindAck, nil)
+	n.writeUnchecked(coop.KindAck, nil)
 	w.Stats.Rewritten++
 	for _, o := range w.nodes {
-		o.backup, o.careless = 0, false // an older disk would not have stored who followed
+		o.backup, o.careless = 0, false // an older disk would lack the anchor
 	}
 }
 
-// before returns the last records of the robbed that do not have a record in
-// their past, or nil if one has none.
-func (n *Node) before(id record.ID) (rs []*record.Record) {
+// robbedTipsBefore returns each robbed teller's last record that does not descend from id, or nil if one has none.
+func (n *Node) robbedTipsBefore(id record.ID) (rs []*record.Record) {
 	h := n.coop.History()
 	ref, _ := h.Find(id)
 	for _, o := range n.w.nodes[1:4] {
@@ -85,9 +82,9 @@ func (n *Node) before(id record.ID) (rs []*record.Record) {
 	return rs
 }
 
-// followed reports whether all hold minutes of tellers who followed the robbed.
-func (w *World) followed() bool {
-	if !w.nodes[0].whole() {
+// robbedReplaced reports whether the robbed tellers have been replaced and every node has stored an anchor.
+func (w *World) robbedReplaced() bool {
+	if !w.nodes[0].memoryValid() {
 		return false
 	}
 	for _, n := range w.nodes {
@@ -99,7 +96,7 @@ func (w *World) followed() bool {
 	return !slices.ContainsFunc(w.nodes[1:4], func(n *Node) bool { return slices.Contains(tellers, n.device()) })
 }
 
-// robbed reports whether a device's key was stolen: nobody elects it.
+// robbed reports whether the device's key was stolen. Such a device is never elected.
 func (w *World) robbed(device record.Key) bool {
 	return slices.ContainsFunc(w.nodes, func(n *Node) bool { return n.lie == &robbed && n.device() == device })
 }

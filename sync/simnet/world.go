@@ -1,21 +1,20 @@
-// Package simnet runs a whole co-op in one goroutine, by a seed: nodes with
-// their disks, people who do things, a network that delays, loses, duplicates
-// and parts, and computers that lose their power. The same seed gives the same
-// run. Nothing of a node is replaced but its disk, its clock and its wires:
-// package replica decides, package wire encodes.
+// Package simnet is a deterministic simulator of a whole co-op. It runs nodes with their disks, their users, a network
+// that delays, drops, duplicates and partitions, and power failures, all in one goroutine and in virtual time. The same
+// seed gives the same run. Only a node's disk, clock and transport are simulated: the real package replica makes every
+// decision, and the real package wire encodes the messages.
 //
-// A World runs in three parts. First everybody is there and everything happens
-// at random. Then come days on which people meet now and then, some of them,
-// for minutes, or work alone; in between all computers are off. At last the
-// network heals, nobody does anything more, and the nodes have a bounded time to
-// agree. What must hold is checked all along, see check.go; what does not hold
-// ends the run with an error.
+// Create a [World] with [New] and call [World.Run]. A run has three phases:
 //
-// Some of the people lie, see liars.go. What must hold must hold for the others.
+//  1. All nodes are online, and actions and faults occur at random.
+//  2. For some days, small groups meet briefly or one node works alone. Between meetings all computers are off.
+//  3. The network heals, users stop acting, and the nodes must converge within a bounded time.
 //
-// All that people and faults bring about has a name, such as "3: B acts 2", and
-// dice of its own, so that a run can be repeated with less: so Minimise makes of
-// a seed that fails the shortest story it finds.
+// The invariants (see [Rule]) are checked throughout, and the first violation ends the run. Some nodes are Byzantine
+// ("liars", see liars.go); the invariants apply to the honest ones. Tellers are the co-op's validators, and the minutes
+// are its committed log.
+//
+// Every user action and fault has a name, such as "3: B acts 2", and its own random stream, so a run can be replayed
+// with a subset of them. [Minimise] uses this to shrink a failing run.
 package simnet
 
 import (
@@ -31,89 +30,88 @@ import (
 	"coop/crdt/record"
 )
 
-// Config is what a world is made of.
+// Config describes a simulation.
 type Config struct {
 	Seed   uint64
 	Nodes  int           // 3 or more
-	Active time.Duration // how long all are there, in the beginning
-	Days   int           // how long they meet now and then after that
-	Liars  int           // how many of the nodes lie at most: never the first, and never more than Nodes-2
-	// of four tellers two fork, one more than the order bears; none are elected, for an anchor that
-	// was stored in either camp would part them for ever
+	Active time.Duration // length of the first phase, in which all nodes are online
+	Days   int           // length of the second phase, with occasional meetings
+	Liars  int           // maximum number of Byzantine nodes; never node 0, and at most Nodes-2
+	// Captured makes two of four tellers equivocate, one more than consensus tolerates. No tellers are elected,
+	// because an anchor stored on either side of the partition would separate the sides for good.
 	Captured bool
-	// of four tellers' computers two are destroyed, one more than the order bears to miss, and the
-	// members re-seat
+	// Lost destroys the computers of two of four tellers, one more than consensus can do without. The members
+	// then force a change of the tellers (a re-seating).
 	Lost bool
-	// of 6 nodes or more, one has the keys of three of the first four tellers, when others have
-	// followed them
+	// Stolen gives one node the keys of three of the first four tellers after they have been replaced. It needs
+	// at least 6 nodes.
 	Stolen  bool
-	Flooded bool // one person writes floods and keeps old papers, and allowances are small
-	Street  bool // each node knows one neighbour, and of the others what is passed on
-	Idle    bool // in the end, look whether a co-op that agrees is silent
+	Flooded bool // one member writes floods and keeps stale proposals open, and quotas are small
+	Street  bool // nodes form a line: each knows one neighbour and learns the other addresses from peers
+	Idle    bool // after convergence, check that the nodes stay silent
 	Fault   Fault
 
-	Erasing bool // people erase listings, and each liar also passes all of them on as if they were erased
+	Erasing bool // users erase listings, and liars forward all listings as if they were erased
 
-	// of all that may happen, see World.Happened; nil: everything does
+	// Only restricts the run to the named actions and faults (see World.Happened). Nil allows all of them.
 	Only  []string                         `json:",omitempty"`
 	Trace func(format string, args ...any) `json:"-"`
 }
 
-// healMax is how long nodes have to agree once the network has healed, in
-// virtual time: some of the growing pauses of tellers, and many pulls.
-const healMax = time.Hour
+// maxHealTime is the virtual time that nodes have to converge after the network heals. It allows for several of the
+// tellers' growing timeouts and for many pulls.
+const maxHealTime = time.Hour
 
-// contactsMax is how many pulls, for each two nodes, are enough for all to agree.
-const contactsMax = 10
+// maxPullsPerPair is the number of pulls per pair of nodes within which all nodes must converge.
+const maxPullsPerPair = 10
 
 // World is a simulated co-op.
 type World struct {
-	dice   // of what happens now
+	dice   // random stream of the current action
 	cfg    Config
 	only   map[string]bool
-	round  int            // the stretch, counted from 0
-	times  map[string]int // in this stretch, how often each thing was about to happen
+	round  int            // index of the current meeting, from 0
+	times  map[string]int // how often each action was attempted in this round
 	start  time.Time
 	now    time.Time
 	events queue
-	count  uint64 // events and sessions so far
+	count  uint64 // counter that numbers events and sessions
 	secret [32]byte
 	nodes  []*Node
 	links  []*link
-	calm   bool          // nothing breaks: the co-op is being founded, or the network has healed
-	quiet  bool          // nobody does anything any more
-	pace   time.Duration // how long people wait at most until they do something again
-	apart  time.Time     // until then two camps do not meet
+	calm   bool          // no faults are injected: the co-op is being founded, or the network has healed
+	quiet  bool          // users have stopped acting
+	pace   time.Duration // maximum delay between two actions of a user
+	apart  time.Time     // end of the current long partition into two camps
 	pulls  int
 	err    *Broken
 
-	arrived  map[*record.Record]*record.Record // what records are that were sent before
-	opened   map[record.ID]time.Time           // when somebody first held each proposal
+	arrived  map[*record.Record]*record.Record // decoded copy of each record that was sent
+	opened   map[record.ID]time.Time           // when any node first stored each proposal
 	check    checks
 	life     life
-	Happened []string // the names of all that people and faults brought about, or would have
+	Happened []string // names of all user actions and faults, including those that Config.Only skipped
 	Stats    Stats
 }
 
-// dice is a stream of chance of its own: what one draws moves no other.
+// dice is an independent random stream: drawing from it does not affect any other.
 type dice struct{ *rand.Rand }
 
 func (d dice) chance(p float64) bool { return d.Float64() < p }
 
-// between returns a time from low to high.
+// between returns a random duration in [low, high].
 func (d dice) between(low, high time.Duration) time.Duration {
 	return low + time.Duration(d.Int64N(int64(high-low)+1))
 }
 
-// cast returns the dice of something.
-func (w *World) cast(what string) dice {
+// newDice returns the random stream determined by the seed and the label what.
+func (w *World) newDice(what string) dice {
 	s := w.seed(what)
 	return dice{rand.New(rand.NewPCG(binary.LittleEndian.Uint64(s[:]), binary.LittleEndian.Uint64(s[8:])))}
 }
 
-// happen lets something happen that people or faults bring about. It has a name
-// and dice of its own, so that a run can be repeated without it, and with all
-// else as it was, as far as that does not follow from it.
+// happen runs a user action or a fault, unless Config.Only excludes it. Each gets a unique name and its own random
+// stream, so that a replay without it leaves everything unchanged that does not depend on it.
 func (w *World) happen(what string, do func()) {
 	w.times[what]++
 	name := fmt.Sprintf("%d: %s %d", w.round, what, w.times[what])
@@ -123,13 +121,12 @@ func (w *World) happen(what string, do func()) {
 	}
 	w.trace("%s", name)
 	before := w.dice
-	w.dice = w.cast(name)
+	w.dice = w.newDice(name)
 	do()
 	w.dice = before
 }
 
-// Stats says what happened in a run, so that tests can tell that it was not
-// nothing.
+// Stats counts what happened in a run, so that tests can check that the run exercised what it should.
 type Stats struct {
 	Records, Batches, Epochs, Joined, Cuts, Partitions, Problems, Removed, Forks, Dropped, Polls, Passed, Meetings,
 	Lies int
@@ -137,11 +134,11 @@ type Stats struct {
 	Told, Delayed int
 	Erased, Filled int
 
-	Contacts int           // the pulls the nodes needed to agree
-	Healed   time.Duration // how long that took
+	Contacts int           // pulls needed to converge after the network healed
+	Healed   time.Duration // virtual time needed to converge
 }
 
-// Add returns what happened in two runs together, with the longer of their healings.
+// Add returns the sum of two runs' counters. For Contacts and Healed it takes the maximum.
 func (s Stats) Add(o Stats) Stats {
 	s.Records, s.Batches, s.Epochs, s.Joined = s.Records+o.Records, s.Batches+o.Batches, s.Epochs+o.Epochs,
 		s.Joined+o.Joined
@@ -179,7 +176,7 @@ func (q *queue) Pop() any {
 	return e
 }
 
-// New returns a world whose first nodes have founded its co-op.
+// New returns a world in which the first nodes have founded the co-op.
 func New(cfg Config) *World {
 	w := &World{
 		cfg: cfg, now: time.Unix(1_800_000_000, 0), calm: true, times: map[string]int{},
@@ -191,7 +188,7 @@ func New(cfg Config) *World {
 			w.only[name] = true
 		}
 	}
-	w.dice = w.cast("world")
+	w.dice = w.newDice("world")
 	w.start, w.pace = w.now, w.between(time.Second, 10*time.Second)
 	w.secret = w.seed("network")
 	for i := range cfg.Nodes {
@@ -205,20 +202,20 @@ func New(cfg Config) *World {
 			}
 		}
 	}
-	w.beLiars()
-	w.found(w.begin()) // a co-op whose founding record was lost never was
+	w.assignLiars()
+	w.found(w.chooseFounders()) // without faults: there is no co-op if the founding record is lost
 	w.calm = false
 	return w
 }
 
-// seed returns 32 bytes for a purpose.
+// seed derives 32 bytes from the world's seed and the label what.
 func (w *World) seed(what string) [32]byte {
 	return sha256.Sum256(fmt.Appendf(nil, "%d %s", w.cfg.Seed, what))
 }
 
 func (w *World) key(what string) *record.Private { return record.NewPrivate(w.seed(what)) }
 
-// after lets something happen later.
+// after schedules do to run after d of virtual time.
 func (w *World) after(d time.Duration, do func()) {
 	w.count++
 	heap.Push(&w.events, event{w.now.Add(d), w.count, do})
@@ -236,11 +233,10 @@ func (w *World) trace(format string, args ...any) {
 	}
 }
 
-// Run lets people act, then heals the network, and returns what did not hold: a
-// *Broken, or nil.
+// Run runs all three phases of the simulation. It returns the first violated invariant as a [*Broken], or nil.
 func (w *World) Run() error {
-	w.happen("all meet", func() { w.stretch(w.cfg.Active, w.nodes) })
-	w.pace *= 8 // of those who meet for a minute, most do one thing or two
+	w.happen("all meet", func() { w.runMeeting(w.cfg.Active, w.nodes) })
+	w.pace *= 8 // in a one-minute meeting, most users act once or twice
 	for end := w.now; w.err == nil && w.now.Sub(end) < time.Duration(w.cfg.Days)*24*time.Hour; {
 		w.nextRound()
 		w.now = w.now.Add(w.between(time.Hour, 40*time.Hour))
@@ -249,9 +245,9 @@ func (w *World) Run() error {
 	}
 	w.nextRound()
 	w.heal()
-	w.agree()
+	w.awaitConvergence()
 	if w.cfg.Idle {
-		w.idle()
+		w.checkIdle()
 	}
 	w.finalChecks()
 	if w.err != nil {
@@ -260,30 +256,29 @@ func (w *World) Run() error {
 	return nil
 }
 
-// Digest returns that of the state of the first node, which is that of all after Run.
+// Digest returns the digest of the first node's state. After a successful [World.Run], all honest members share it.
 func (w *World) Digest() [32]byte { return w.nodes[0].coop.State().Digest() }
 
-// nextRound gives all that draws new dice, the same ones whatever was drawn
-// before.
+// nextRound starts a round with a fresh random stream that does not depend on earlier draws.
 func (w *World) nextRound() {
 	w.round++
 	clear(w.times)
-	w.dice = w.cast(fmt.Sprint("round ", w.round))
+	w.dice = w.newDice(fmt.Sprint("round ", w.round))
 }
 
-// agree gives the nodes their time to agree.
-func (w *World) agree() {
+// awaitConvergence runs the healed network until the nodes converge, and fails if that takes too long.
+func (w *World) awaitConvergence() {
 	healed, next := w.now, w.now
 	w.pulls = 0
-	w.run(w.now.Add(healMax), func() bool {
+	w.run(w.now.Add(maxHealTime), func() bool {
 		if w.now.Before(next) {
 			return false
 		}
 		next = w.now.Add(time.Second)
 		if slices.ContainsFunc(w.members(), func(n *Node) bool { return n.up && n.replica.Delays() != nil }) {
-			w.pulls = 0 // a flood comes a part at a time: healMax bounds that
+			w.pulls = 0 // a flood arrives in instalments, so only maxHealTime bounds it
 		}
-		if w.now.Sub(healed) > healMax/2 {
+		if w.now.Sub(healed) > maxHealTime/2 {
 			w.allowAll()
 		}
 		return w.agreed() == nil && w.minutedWhereTheyCan() == nil && w.meshed() == nil
@@ -298,20 +293,20 @@ func (w *World) agree() {
 	if err := w.meshed(); err != nil {
 		w.fail(RuleMesh, "%v after the network healed: %v", w.Stats.Healed, err)
 	}
-	if most := contactsMax * len(w.nodes) * len(w.nodes); w.pulls > most {
+	if most := maxPullsPerPair * len(w.nodes) * len(w.nodes); w.pulls > most {
 		w.fail(RuleSets, "the nodes needed %d pulls to agree, more than %d", w.pulls, most)
 	}
 }
 
-// meet lets some people meet, or one work alone.
+// meet runs one meeting of a random group of nodes, which may be a single node.
 func (w *World) meet() {
 	w.Stats.Meetings++
 	if w.now.After(w.apart) && w.chance(0.05) {
-		w.happen("all fall apart for weeks", w.fallApart)
+		w.happen("all fall apart for weeks", w.startLongPartition)
 	}
 	camp := w.chance(0.5)
 	if w.cfg.Captured && w.round < 12 {
-		w.stretch(w.between(20*time.Second, time.Minute), w.captive(camp))
+		w.runMeeting(w.between(20*time.Second, time.Minute), w.captive(camp))
 		return
 	}
 	var on []*Node
@@ -323,11 +318,11 @@ func (w *World) meet() {
 	if len(on) == 0 || w.chance(0.2) {
 		on = []*Node{w.nodes[w.IntN(len(w.nodes))]}
 	}
-	w.stretch(w.between(10*time.Second, time.Minute), on)
+	w.runMeeting(w.between(10*time.Second, time.Minute), on)
 }
 
-// fallApart begins a partition of weeks: only people of one camp meet.
-func (w *World) fallApart() {
+// startLongPartition splits the nodes into two camps that do not meet for one to three weeks.
+func (w *World) startLongPartition() {
 	w.Stats.Camps++
 	w.apart = w.now.Add(w.between(7*24*time.Hour, 21*24*time.Hour))
 	for _, n := range w.nodes {
@@ -335,19 +330,18 @@ func (w *World) fallApart() {
 	}
 }
 
-// stretch lets people do things for a time; then their computers are off and
-// nothing happens.
-func (w *World) stretch(d time.Duration, on []*Node) {
+// runMeeting starts the nodes in on, lets their users act for d, and then turns all computers off.
+func (w *World) runMeeting(d time.Duration, on []*Node) {
 	w.trace("stretch of %v with %d nodes", d, len(on))
-	w.castAll()
+	w.reseedAll()
 	for _, n := range on {
-		n.disks()
+		n.backUpOrRestore()
 		n.start()
 		w.after(n.between(time.Second, 10*time.Second), func() { w.live(n) })
 		if n.no > 0 {
 			w.after(n.between(time.Second, d/4+time.Second), func() { w.join(n) })
 		}
-		w.couriers(n, d)
+		w.scheduleBundles(n, d)
 	}
 	for _, l := range w.links {
 		l.cut = [2]bool{}
@@ -355,27 +349,26 @@ func (w *World) stretch(d time.Duration, on []*Node) {
 			w.after(l.between(0, 3*time.Second), l.dial)
 		}
 	}
-	w.after(w.between(5*time.Second, 30*time.Second), w.part)
+	w.after(w.between(5*time.Second, 30*time.Second), w.partition)
 	w.after(d/2, func() { w.happen("the members re-seat", w.reseat) })
 	w.run(w.now.Add(d), func() bool { return false })
 	if w.err == nil {
-		w.off()
+		w.turnAllOff()
 	}
 }
 
-// castAll gives nodes and links the dice of this stretch.
-func (w *World) castAll() {
+// reseedAll gives every node and link its random stream for this round.
+func (w *World) reseedAll() {
 	for _, n := range w.nodes {
-		n.dice = w.cast(fmt.Sprint(w.round, " ", n.name))
+		n.dice = w.newDice(fmt.Sprint(w.round, " ", n.name))
 	}
 	for _, l := range w.links {
-		l.dice = w.cast(fmt.Sprint(w.round, " link ", l.no))
+		l.dice = w.newDice(fmt.Sprint(w.round, " link ", l.no))
 	}
 }
 
-// off turns all computers off, most of them without ending the program. What
-// is on its way is lost.
-func (w *World) off() {
+// turnAllOff turns every computer off, usually by suspending it. Messages in flight are lost.
+func (w *World) turnAllOff() {
 	w.events = nil
 	for _, l := range w.links {
 		if l.conn != nil {
@@ -395,14 +388,13 @@ func (w *World) off() {
 	}
 }
 
-// idle holds that a co-op that agrees is silent: as long as no poll ends nothing
-// more is written, and nodes ask each other for news no more than now and then.
-func (w *World) idle() {
+// checkIdle checks that a converged co-op is silent: unless a poll ends, no records are written and pulls are rare.
+func (w *World) checkIdle() {
 	const minutes = 5
 	for w.err == nil && w.pollEnds(3*minutes*time.Minute) {
 		w.run(w.now.Add(minutes*time.Minute), func() bool { return false })
 	}
-	// newcomers still come in, what polls decided is minuted
+	// Let newcomers finish joining and the results of polls be committed.
 	w.run(w.now.Add(2*minutes*time.Minute), func() bool { return false })
 	if err := w.agreed(); err != nil && w.err == nil {
 		w.fail(RuleSilence, "some time after all agreed: %v", err)
@@ -418,8 +410,8 @@ func (w *World) idle() {
 	}
 }
 
-// pollEnds reports whether a teller closes a proposal within a time. What is over by
-// its clock may wait for ten minutes: that is the pause between two such records.
+// pollEnds reports whether a teller will close a proposal within the given time. An expired proposal may stay open
+// for ten more minutes, which is the minimum interval between two closing records.
 func (w *World) pollEnds(within time.Duration) bool {
 	for _, n := range w.members() {
 		people := n.coop.People()
@@ -434,7 +426,7 @@ func (w *World) pollEnds(within time.Duration) bool {
 	return false
 }
 
-// run lets events happen until a time, or until done.
+// run processes events until the given time, until done returns true, or until an invariant is violated.
 func (w *World) run(until time.Time, done func() bool) {
 	for w.err == nil && len(w.events) > 0 && !w.events[0].at.After(until) && !done() {
 		e := heap.Pop(&w.events).(event)
@@ -446,7 +438,7 @@ func (w *World) run(until time.Time, done func() bool) {
 	}
 }
 
-// heal ends all partitions, lets all computers run, and links all of them.
+// heal ends all partitions, starts all computers and links every pair of nodes.
 func (w *World) heal() {
 	w.calm, w.quiet = true, true
 	w.trace("healed")
@@ -461,7 +453,7 @@ func (w *World) heal() {
 			}
 		}
 	}
-	w.castAll()
+	w.reseedAll()
 	for _, n := range w.nodes {
 		if n.start(); n.up && w.cfg.Fault == LazyTellers {
 			n.replica.Unlock(nil)
@@ -474,8 +466,7 @@ func (w *World) heal() {
 	w.after(reseatPause, w.reseatInTheEnd)
 }
 
-// found lets the first nodes found the co-op together. The first of them makes
-// the record, the others have it on their disks.
+// found creates the co-op. The first founder signs the founding record, and every founder gets it on disk.
 func (w *World) found(founders []*Node) {
 	terms := member.Founding{
 		Name: "Willow Street", Nonce: w.seed("nonce"),
