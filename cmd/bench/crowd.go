@@ -9,7 +9,7 @@ import (
 	"coop/node/wish"
 )
 
-// crowd lets 64 newcomers call one node at the same moment. They do not hear of each other.
+// crowd measures 64 newcomers who connect to one node at the same time. They do not learn each other's addresses.
 func (b *bench) crowd() {
 	n, held := max(b.size(64), 4), b.size(1000)
 	hub := b.found()
@@ -29,7 +29,7 @@ func (b *bench) crowd() {
 		peers[i+1].await(func(v desk.Desk) bool { return v.Me.ID != (record.ID{}) && v.State.Listings.Len() == held })
 	})
 	b.print("crowd: all have joined", n, "s", []float64{seconds(began)}, nil)
-	same(peers)
+	awaitSame(peers)
 	var took []float64
 	for i := range b.size(30) {
 		took = append(took, spread(peers, i))
@@ -37,7 +37,7 @@ func (b *bench) crowd() {
 	b.print("crowd: all have an item", n, "ms", took, nil)
 }
 
-// terms has three members change the two tellers a hundred times, and measures what comes after.
+// terms has three members replace the two tellers a hundred times, and measures the effect on later changes and starts.
 func (b *bench) terms() {
 	n := b.size(100)
 	peers := b.group(3)

@@ -19,7 +19,7 @@ import (
 	"coop/ui/words"
 )
 
-// grown is what a process tells that opened a town, in milliseconds and megabytes.
+// grown is the report of a child process that opened a town, in milliseconds and megabytes.
 type grown struct {
 	Start, Heap, Own, OwnMost, Peak float64
 	Append, Status, Page            []float64
@@ -27,7 +27,7 @@ type grown struct {
 
 func grownLine(line string) string { return "growth: " + line }
 
-// holding is a work once, in a co-op that has so many listings before it begins.
+// holding returns a workload that runs w once in a co-op that already has the given number of listings.
 func holding(w work, listings int) work {
 	return work{"growth", func(b *bench) {
 		runs := b.runs
@@ -37,7 +37,8 @@ func holding(w work, listings int) work {
 	}, w.lines}
 }
 
-// towns is a work that measures towns of so many records. Each has a person for 100 of them, and 1,000 at most.
+// towns returns a workload that measures large co-ops ("towns") with the given numbers of records. Each has one member
+// per 100 records, up to 1,000 members.
 func towns(sizes ...int) work {
 	lines := []string{"town: start without cache", "town: start", "town: append", "town: status after a record",
 		"town: page of listings", "town: heap", "town: memory that is no file's", "town: peak memory",
@@ -63,8 +64,8 @@ func towns(sizes ...int) work {
 	}, slices.Repeat(lines, len(sizes))}
 }
 
-// town returns the home of the only teller of a co-op, whose members wrote in turn. Of ten records one is a listing,
-// five are payments, three are acks of members and one is the teller's.
+// town builds a co-op whose members wrote in turn, and returns the data directory of its only teller. Of every ten
+// records, one is a listing, five are payments, three are members' acks and one is the teller's ack.
 func (b *bench) town(people, records int) string {
 	a := b.found()
 	defer a.close()
@@ -99,7 +100,7 @@ func (b *bench) town(people, records int) string {
 	return a.dir
 }
 
-// visit opens a town, and does there what people do.
+// visit opens a town and measures typical user actions in it.
 func visit(ctx context.Context, dir string) (out grown) {
 	began, most := time.Now(), watchOwnMemory()
 	p, err := openPeer(dir)
@@ -112,12 +113,12 @@ func visit(ctx context.Context, dir string) (out grown) {
 	}
 	out.OwnMost = most()
 	b, client := &bench{ctx: ctx}, api.Direct(api.New(p.node, words.English, api.Process{}))
-	out.Status = asked(b, client, api.StatusR, api.StatusQ{}, func() {
+	out.Status = timeQuery(b, client, api.StatusR, api.StatusQ{}, func() {
 		began := time.Now()
 		p.does(wish.Pay{Who: member.Treasury, Amount: "0.01"})
 		out.Append = append(out.Append, millis(began))
 	})
-	out.Page = asked(b, client, api.ListingsR, api.ListingsQ{}, func() {})
+	out.Page = timeQuery(b, client, api.ListingsR, api.ListingsQ{}, func() {})
 	out.Own = ownMemory()
 	out.Heap, out.Peak = heap(), peakMemory()
 	return out

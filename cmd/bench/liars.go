@@ -10,11 +10,12 @@ import (
 	"coop/sync/flood"
 )
 
-// tinyActs are the floods of acts that need no further key each.
+// tinyActs names the floods of operations that do not need a new key for each record.
 var tinyActs = []string{"invites", "seat passes", "withdrawn proposals", "votes", "payments", "requests", "rules",
 	"hidings", "erasures", "nonsense"}
 
-// liars is a work that gives a node floods, all or the named ones, while the tellers are away. Then they come back.
+// liars returns a workload that applies the named floods, or all, while the tellers are offline. The tellers then
+// return and commit them.
 func liars(name string, size flood.Size, only ...string) work {
 	floods := slices.DeleteFunc(slices.Clone(flood.Floods), func(f flood.Flood) bool {
 		return only != nil && !slices.Contains(only, f.Name)
@@ -34,8 +35,7 @@ func liars(name string, size flood.Size, only ...string) work {
 
 func megabytes(n int) flood.Size { return flood.Size{Records: math.MaxInt, Bytes: n * 1e6} }
 
-// flooded prints what one flood costs, in time of the processor. Signatures of the records themselves are not in it,
-// and neither is the disk.
+// flooded prints the CPU cost of one flood, excluding the disk and the verification of the records' own signatures.
 func (b *bench) flooded(f flood.Flood, size flood.Size) {
 	v := flood.NewVillage(max(b.size(60), 5), b.size(300))
 	rs, bytes := v.Flood(f, size), 0
@@ -59,7 +59,7 @@ func (b *bench) flooded(f flood.Flood, size flood.Size) {
 	say("next act then", "ms", next()...)
 }
 
-// cpu returns how many seconds of the processor this process takes while something is done.
+// cpu returns the CPU seconds that this process uses while do runs.
 func cpu(do func()) float64 {
 	var before, after syscall.Rusage
 	check(syscall.Getrusage(syscall.RUSAGE_SELF, &before))
@@ -68,7 +68,7 @@ func cpu(do func()) float64 {
 	return time.Duration(after.Utime.Nano() + after.Stime.Nano() - before.Utime.Nano() - before.Stime.Nano()).Seconds()
 }
 
-// heap returns the megabytes that are in use.
+// heap returns the heap in use, in megabytes.
 func heap() float64 {
 	var m runtime.MemStats
 	runtime.GC()

@@ -12,10 +12,10 @@ import (
 	"coop/node/store"
 )
 
-// disk is that of all stores of this process.
+// disk holds the simulated delay and the fsync counter for all stores in this process.
 var disk struct {
-	slower time.Duration // than this machine's, each sync; changed only while no store is open
-	syncs  atomic.Int64  // of nodes
+	slower time.Duration // extra delay per fsync; change only while no store is open
+	syncs  atomic.Int64  // number of fsyncs by nodes
 }
 
 func openStore(dir string, counted bool) (*store.Store, error) {
@@ -30,8 +30,8 @@ func openStore(dir string, counted bool) (*store.Store, error) {
 	return s, err
 }
 
-// onSlowDisk is a work once, with a twentieth of its items, where each sync of records takes 8 ms more. A last line
-// counts those of all its nodes, from the founding on.
+// onSlowDisk returns a workload that runs w once with a twentieth of its items and 8 ms added to each fsync of records.
+// A final line counts the fsyncs of all its nodes since the co-op was founded.
 func onSlowDisk(w work) work {
 	return work{"slow disk", func(b *bench) {
 		runs := b.runs
@@ -43,10 +43,10 @@ func onSlowDisk(w work) work {
 	}, append(w.lines[:len(w.lines):len(w.lines)], w.name+" syncs")}
 }
 
-// loopback returns the bytes that all programs of this machine have sent to each other, headers of packets included.
+// loopback returns the bytes that all processes have sent over the loopback interface, including packet headers.
 func loopback() float64 { return counter("/proc/net/dev", "lo:") }
 
-// counter returns the number behind a word in a file of the system, 0 where that does not tell.
+// counter returns the number that follows word in a /proc file, or 0 if there is none.
 func counter(file, word string) (n float64) {
 	b, _ := os.ReadFile(file)
 	_, behind, _ := bytes.Cut(b, []byte(word))
@@ -54,10 +54,10 @@ func counter(file, word string) (n float64) {
 	return n
 }
 
-// ownMemory returns the megabytes of this process that are no file's: those that the system cannot take back.
+// ownMemory returns this process's anonymous resident memory in megabytes. The system cannot reclaim that part.
 func ownMemory() float64 { return counter("/proc/self/status", "RssAnon:") / 1024 }
 
-// watchOwnMemory looks at that 50 times a second, until it is asked for the most.
+// watchOwnMemory samples ownMemory 50 times a second. The returned function stops it and returns the maximum.
 func watchOwnMemory() (most func() float64) {
 	asked := make(chan float64)
 	go func() {
@@ -73,10 +73,10 @@ func watchOwnMemory() (most func() float64) {
 	return func() float64 { return <-asked }
 }
 
-// idled is what a process tells whose node had nothing to do.
+// idled is the report of a child process whose node was idle.
 type idled struct{ Core, Memory, Own, Written, Wire float64 }
 
-// idle measures a node with 1,000 listings and one peer, for a minute.
+// idle measures an idle node with 1,000 listings and one peer for a minute.
 func (b *bench) idle() {
 	a := b.found()
 	defer a.close()
@@ -97,7 +97,7 @@ func rest(dir, code, long string) (out idled) {
 	defer p.close()
 	p.online()
 	p.await(func(v desk.Desk) bool { return v.Joined && v.Me.ID != (record.ID{}) })
-	time.Sleep(d / 4) // until all is said that comes of joining
+	time.Sleep(d / 4) // let the traffic caused by joining settle
 	written := func() float64 { return counter("/proc/self/io", "\nwrite_bytes:") }
 	wrote, sent := written(), loopback()
 	out.Core = 100 * cpu(func() { time.Sleep(d) }) / d.Seconds()

@@ -1,8 +1,10 @@
-// Command bench measures a node as its members meet it: real nodes with real
-// stores, over libp2p on loopback. It prints one JSON line a measurement, the
-// median of some runs, and beside it what the same machine can do at most in
-// the same run: the raw stream, gossip or fsync without a co-op on top. The
-// ratio of the two says more than either, because machines differ.
+// Command bench measures Coop end to end, with real nodes and real stores that talk over libp2p on loopback.
+//
+// It prints one JSON line per measurement, with the median of several runs. Where possible the line also gives a
+// baseline ("raw") from the same run: the bare stream, gossip or fsync without a co-op on top. Machines differ, so
+// compare the ratio of the two. Use -only to run one workload, and -small to check quickly that all of them run.
+//
+// Measurements that need a fresh process, such as start-up time and peak memory, run this program again as a child.
 package main
 
 import (
@@ -33,32 +35,32 @@ import (
 	"coop/ui/words"
 )
 
-// result is one line.
+// result is one line of output.
 type result struct {
 	Work  string  `json:"work"`
 	N     int     `json:"n,omitempty"`
-	Held  int     `json:"held,omitempty"` // records that were there before, where a work is done at several such sizes
+	Held  int     `json:"held,omitempty"` // records stored beforehand, for workloads run at several sizes
 	Value float64 `json:"value"`
 	Unit  string  `json:"unit"`
-	Raw   float64 `json:"raw,omitempty"` // what is possible at most, in the same unit
+	Raw   float64 `json:"raw,omitempty"` // the baseline, in the same unit
 	Ratio float64 `json:"ratio,omitempty"`
 	Slow  bool    `json:"slow_disk,omitempty"`
 	Runs  int     `json:"runs"`
 }
 
-// bench is where homes are, and how often and how much to measure.
+// bench holds the settings and the results of a benchmark run.
 type bench struct {
 	ctx     context.Context
 	dir     string
 	runs    int
 	small   bool
 	nth     int
-	held    int // see result
+	held    int // see result.Held
 	results []result
-	printed []string // the names of the lines of the work that is on
+	printed []string // names of the lines that the current workload has printed
 }
 
-// work is something a node does that is measured, and the lines that come of it.
+// work is a workload, with the names of the lines that it must print.
 type work struct {
 	name  string
 	run   func(*bench)
@@ -90,31 +92,31 @@ var works = []work{
 	liars("floods", megabytes(1)),
 }
 
-// large are works too long to be in every run.
+// large lists the workloads that take too long to run by default.
 var large = []work{
 	{"W5 of a million", holding(starting, 1e6).run, starting.lines},
 	liars("floods 10 MB", megabytes(10)),
 	liars("tiny acts", flood.Size{Records: 100000, Bytes: math.MaxInt}, tinyActs...),
 }
 
-// caughtUpLines are the lines that newcomers prints.
+// caughtUpLines returns the names of the lines that newcomers prints.
 func caughtUpLines(name string) []string {
 	return []string{name, name + " first", name + " wire a record", name + " peak memory",
 		name + " most memory that is no file's", name + " disk", name + " syncs of the newcomer"}
 }
 
-// workMost is how long a work may take in small, on a slow and busy machine.
-const workMost = 2 * time.Minute
+// maxSmallDuration limits each workload under -small. It allows for a slow, busy machine.
+const maxSmallDuration = 2 * time.Minute
 
 func main() {
 	log.SetOutput(io.Discard)
-	runs := flag.Int("runs", 3, "of which the median counts")
-	only := flag.String("only", "", "one work, such as W2")
-	withLarge := flag.Bool("large", false, "also the works that take minutes each")
-	small := flag.Bool("small", false, "every work with a few items: shows that it runs, measures nothing")
-	plotTo := flag.String("plot", "", "a file for an SVG of how costs grow")
-	flag.StringVar(&profiles, "profiles", "", "a folder for profiles of the processor, of allocations and of blocking")
-	flag.DurationVar(&disk.slower, "sync", 0, "how much longer each sync of records takes")
+	runs := flag.Int("runs", 3, "number of runs; the median is reported")
+	only := flag.String("only", "", "run only this workload, such as W2")
+	withLarge := flag.Bool("large", false, "also run the workloads that take minutes each")
+	small := flag.Bool("small", false, "run every workload with a few items, as a smoke test")
+	plotTo := flag.String("plot", "", "write an SVG chart of cost against co-op size to this file")
+	flag.StringVar(&profiles, "profiles", "", "write CPU, allocation and blocking profiles to this directory")
+	flag.DurationVar(&disk.slower, "sync", 0, "extra delay for each fsync of records, to simulate a slow disk")
 	flag.Parse()
 	defer profile(cmp.Or(flag.Arg(0), "bench"))()
 	if flag.NArg() > 0 {
@@ -124,7 +126,7 @@ func main() {
 	dir, err := os.MkdirTemp("", "bench")
 	check(err)
 	defer os.RemoveAll(dir)
-	check(os.Setenv("XDG_RUNTIME_DIR", dir)) // what homes keep in memory goes too
+	check(os.Setenv("XDG_RUNTIME_DIR", dir)) // so that the nodes' runtime files are removed too
 	b := &bench{ctx: context.Background(), dir: dir, runs: *runs, small: *small}
 	all := works
 	for _, w := range works {
@@ -157,11 +159,13 @@ func main() {
 	}
 }
 
-// measure does a work. One that prints other lines than it should, or in small takes
-// too long, ends the program: a measurement that is missing must not go unseen.
+// measure runs a workload. It exits if the workload prints unexpected lines, or takes too long under -small, so that
+// a missing measurement cannot go unnoticed.
 func (b *bench) measure(w work) {
 	if b.small {
-		late := time.AfterFunc(workMost, func() { check(fmt.Errorf("%s took more than %s", w.name, workMost)) })
+		late := time.AfterFunc(maxSmallDuration, func() {
+			check(fmt.Errorf("%s took more than %s", w.name, maxSmallDuration))
+		})
 		defer late.Stop()
 	}
 	b.printed = nil
@@ -171,7 +175,7 @@ func (b *bench) measure(w work) {
 	}
 }
 
-// size is how many items a work has that measures n.
+// size returns the number of items for a workload of nominal size n. It is smaller under -small and on a slow disk.
 func (b *bench) size(n int) int {
 	if b.small {
 		return max(n/500, 4)
@@ -182,7 +186,7 @@ func (b *bench) size(n int) int {
 	return n
 }
 
-// check ends the program: there is nothing to go on with.
+// check prints err and exits, unless err is nil.
 func check(err error) {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "bench:", err)
@@ -190,14 +194,13 @@ func check(err error) {
 	}
 }
 
-// home returns a new folder.
+// home returns the path for a new data directory.
 func (b *bench) home() string {
 	b.nth++
 	return filepath.Join(b.dir, strconv.Itoa(b.nth))
 }
 
-// print prints the medians of what was measured. Without raw, or without a
-// measure of it, there is no ratio.
+// print prints the median of values. If raw has a positive median, it adds that baseline and the ratio.
 func (b *bench) print(work string, n int, unit string, values, raw []float64) {
 	r := result{Work: work, N: n, Held: b.held, Unit: unit, Value: round(median(values)), Runs: len(values),
 		Slow: disk.slower > 0}
@@ -221,7 +224,7 @@ func quantile(values []float64, q float64) float64 {
 	return sorted[int(q*float64(len(sorted)-1)+0.5)]
 }
 
-// round keeps three digits.
+// round rounds v to three significant digits.
 func round(v float64) float64 {
 	v, _ = strconv.ParseFloat(strconv.FormatFloat(v, 'g', 3, 64), 64)
 	return v
@@ -230,7 +233,7 @@ func round(v float64) float64 {
 func seconds(since time.Time) float64 { return time.Since(since).Seconds() }
 func millis(since time.Time) float64  { return 1000 * seconds(since) }
 
-// draft is a listing of about 400 bytes as a record.
+// draft returns a listing whose record is about 400 bytes long.
 func draft(i int) wish.Listing {
 	kind, title, category, price, place := "offer", fmt.Sprintf("Brown bread number %d", i), "Bakery", "2.20 hour",
 		"House 3"
@@ -239,8 +242,8 @@ func draft(i int) wish.Listing {
 	return wish.Listing{Kind: &kind, Title: &title, Category: &category, Text: &text, Price: &price, Place: &place}
 }
 
-// write makes n listings, each with a write of its own, by so many writers at
-// once, and returns how long each took, in milliseconds, of the first writer.
+// write creates count listings, one command each, with the given number of concurrent writers. It returns the first
+// writer's latencies in milliseconds.
 func write(p *peer, count, writers int) (took []float64) {
 	var all sync.WaitGroup
 	for w := range writers {
@@ -258,7 +261,7 @@ func write(p *peer, count, writers int) (took []float64) {
 	return took
 }
 
-// catchUp is W1: a newcomer receives what somebody wrote alone.
+// catchUp measures W1, the initial sync: a newcomer receives the listings that one member wrote.
 func (b *bench) catchUp(n int) {
 	a := b.found()
 	defer a.close()
@@ -269,8 +272,7 @@ func (b *bench) catchUp(n int) {
 	b.newcomers("W1", n, a, n)
 }
 
-// appends measures what one own write takes, and whether that grows with what is
-// held.
+// appends measures the latency of a local write, and whether it grows with the number of records stored.
 func (b *bench) appends() {
 	n := b.size(10000)
 	a := b.found()
@@ -285,8 +287,8 @@ func (b *bench) appends() {
 	b.print("append at 10k against 1k", n, "ms", took[n-n/10:], took[n/20:n/20+n/10])
 }
 
-// newcomers lets empty nodes, each a process of its own, join a node and hold so
-// many listings, and prints what that took.
+// newcomers starts empty nodes as child processes, has each join a and sync the given number of listings, and prints
+// the costs.
 func (b *bench) newcomers(work string, n int, a *peer, listings int) {
 	var all, first, wire, peak, own, files, syncs, raw []float64
 	for i := range b.runs {
@@ -310,7 +312,7 @@ func (b *bench) newcomers(work string, n int, a *peer, listings int) {
 	b.print(work+" syncs of the newcomer", n, "syncs", syncs, nil)
 }
 
-// proposals is W1 with acts: proposals with a text, and a vote on each.
+// proposals measures W1 with ordered operations: proposals with a text, and one vote on each.
 func (b *bench) proposals() {
 	n := b.size(1000)
 	a := b.found()
@@ -324,7 +326,7 @@ func (b *bench) proposals() {
 	b.newcomers("W1 proposals", n, a, 0)
 }
 
-// live is W2: from the write at one node until another shows it.
+// live measures W2, the latency from a write on one node until another node shows it.
 func (b *bench) live() {
 	n := b.size(500)
 	var p50, p99, raw50, raw99 []float64
@@ -339,15 +341,14 @@ func (b *bench) live() {
 	b.print("W2 p99", n, "ms", p99, raw99)
 }
 
-// spreads is spread for n listings, in turns with the raw limit.
+// spreads calls spread for n listings, alternating with the baseline.
 func spreads(peers []*peer, n int) (took, raw []float64) {
 	limit, end := peers[0].rawGossip(len(peers) - 1)
 	defer end()
 	return peers[0].inTurns(n, func(i int) float64 { return spread(peers, i) }, limit)
 }
 
-// spread writes a listing at the first peer and returns after how many
-// milliseconds all the others show it.
+// spread writes a listing on the first peer and returns the milliseconds until all other peers show it.
 func spread(peers []*peer, i int) float64 {
 	began := time.Now()
 	id := peers[0].does(wish.AddListing{Listing: draft(i)})
@@ -357,8 +358,9 @@ func spread(peers []*peer, i int) float64 {
 	return millis(began)
 }
 
-// burst is W3: as fast as four people can, until the other has all. Each waits until theirs is durable, which the raw
-// stream does not: so they are also held against a limit that does, and so many write that few wait for a sync.
+// burst measures W3: four writers write as fast as they can, until the other node has everything. Each writer waits
+// for its fsync, which the raw stream does not. For a fair comparison, burst also reports a baseline that waits, and
+// a run with 64 writers, who share most fsyncs.
 func (b *bench) burst() {
 	n := b.size(2000)
 	var few, many, raw, waiting []float64
@@ -379,17 +381,16 @@ func (b *bench) burst() {
 	b.print("W3 by 64 writers", n, "s", many, raw)
 }
 
-// difference is W4: two nodes that hold 10,000 listings write ten each, apart,
-// and meet.
+// difference measures W4: two nodes that share 10,000 listings each write ten more while offline, and then reconnect.
 func (b *bench) difference() {
 	const each = 10
 	n := cmp.Or(b.held, b.size(10000))
 	peers := b.group(2)
 	defer closeAll(peers)
 	b.fill(peers[0], n-b.held)
-	same(peers)
+	awaitSame(peers)
 	var took, kilobytes, raw []float64
-	for range 3 * b.runs { // each takes no time
+	for range 3 * b.runs { // cheap, so repeat more often
 		for _, p := range peers {
 			p.net.Stop()
 			write(p, each, 1)
@@ -399,8 +400,8 @@ func (b *bench) difference() {
 		began := time.Now()
 		peers[1].start()
 		check(peers[1].net.Dial(b.ctx, peers[0].net.Addrs()[0]))
-		raw = append(raw, millis(began)) // connected: no node can be faster
-		same(peers)
+		raw = append(raw, millis(began)) // the baseline is the time to connect
+		awaitSame(peers)
 		took = append(took, millis(began))
 		kilobytes = append(kilobytes, float64(peers[1].net.Sent.Load()+peers[1].net.Received.Load())/1000)
 	}
@@ -408,7 +409,7 @@ func (b *bench) difference() {
 	b.print("W4 wire", n, "kB", kilobytes, nil)
 }
 
-// fill makes n listings with few writes.
+// fill creates n listings with few commands.
 func (b *bench) fill(p *peer, n int) {
 	const together = 1000
 	for from := 0; from < n; from += together {
@@ -416,7 +417,7 @@ func (b *bench) fill(p *peer, n int) {
 	}
 }
 
-// drafts is the wish for those from one number up to before another.
+// drafts is a command that creates the listings numbered from to to-1.
 type drafts struct{ from, to int }
 
 func (d drafts) Statements(a *wish.Author) (all []wish.Statement, err error) {
@@ -430,7 +431,7 @@ func (d drafts) Statements(a *wish.Author) (all []wish.Statement, err error) {
 	return all, nil
 }
 
-// start is W5: from the start of a process until it shows the first page.
+// start measures W5, the time from process start to the first page of listings.
 func (b *bench) start() {
 	n := cmp.Or(b.held, b.size(10000))
 	a := b.found()
@@ -441,7 +442,7 @@ func (b *bench) start() {
 
 func (b *bench) starts(work string, n int, dir string) {
 	var took, memory, raw []float64
-	for range 3 * b.runs { // each takes no time
+	for range 3 * b.runs { // cheap, so repeat more often
 		began := time.Now()
 		var peak float64
 		b.child(&peak, "read", dir)
@@ -454,7 +455,7 @@ func (b *bench) starts(work string, n int, dir string) {
 	b.print(work+" memory", n, "MB", memory, nil)
 }
 
-// fanOut is W6: eight nodes, until all have what one writes.
+// fanOut measures W6, the time until a write has reached all of eight nodes.
 func (b *bench) fanOut() {
 	const nodes = 8
 	n := b.size(200)
@@ -483,7 +484,7 @@ func (b *bench) fanOut() {
 	b.print("W6 wire an item", n, "kB", wire, nil)
 }
 
-// minuted measures from an act until it is in the minutes, with four tellers.
+// minuted measures the commit latency of an operation with four tellers (validators).
 func (b *bench) minuted() {
 	const tellers = 4
 	n := b.size(100)
@@ -502,8 +503,7 @@ func (b *bench) minuted() {
 	b.print("act to minuted p99, 4 tellers", n, "ms", []float64{quantile(took, .99)}, nil)
 }
 
-// page measures what the list of all listings and a search in it take, with the
-// JSON of the local interface.
+// page measures listing and searching all listings through the local API, including JSON encoding.
 func (b *bench) page() {
 	n := b.size(10000)
 	a := b.found()
@@ -519,8 +519,7 @@ func (b *bench) page() {
 	b.print("search", n, "ms", one, nil)
 }
 
-// list asks for all listings that a search finds, page by page as the terminal does, and
-// returns how many milliseconds that took.
+// list fetches all listings that match search, page by page as the CLI does, and returns the milliseconds taken.
 func (b *bench) list(client *api.Client, search string) float64 {
 	began := time.Now()
 	for q := (api.ListingsQ{Search: search, Page: api.Page{Limit: api.PageMost}}); ; {
@@ -535,8 +534,7 @@ func (b *bench) list(client *api.Client, search string) float64 {
 	}
 }
 
-// answers measures what the first page of each subject takes in a co-op that holds much, with the
-// JSON of the local interface.
+// answers measures the first page of each main query in a large co-op, through the local API and including JSON.
 func (b *bench) answers() {
 	proposals, listings, payments := b.size(1000), b.size(10000), b.size(100000)
 	a := b.found()
@@ -551,13 +549,13 @@ func (b *bench) answers() {
 	answers(b, client, "proposals", proposals, api.ProposalsR, api.ProposalsQ{})
 	answers(b, client, "listings", listings, api.ListingsR, api.ListingsQ{})
 	answers(b, client, "payments", payments, api.PaymentsR, api.PaymentsQ{})
-	b.print("answer status after a record", payments, "ms", asked(b, client, api.StatusR, api.StatusQ{}, func() {
+	b.print("answer status after a record", payments, "ms", timeQuery(b, client, api.StatusR, api.StatusQ{}, func() {
 		a.does(wish.Pay{Who: "treasury", Amount: "0.01"})
 	}), nil)
 	b.window(a, payments)
 }
 
-// writers does something count times, by so many at once that a sync of the disk serves many.
+// writers calls do count times, concurrently enough that many writes share each fsync.
 func writers(count int, do func(int)) {
 	const writers = 64
 	var all sync.WaitGroup
@@ -571,13 +569,13 @@ func writers(count int, do func(int)) {
 	all.Wait()
 }
 
-// answers asks a question again and again.
+// answers prints the median latency of a query.
 func answers[Q, A any](b *bench, client *api.Client, name string, n int, r api.Route[Q, A], q Q) {
-	b.print("answer "+name, n, "ms", asked(b, client, r, q, func() {}), nil)
+	b.print("answer "+name, n, "ms", timeQuery(b, client, r, q, func() {}), nil)
 }
 
-// asked returns what a question takes, in milliseconds, each time after something else was done.
-func asked[Q, A any](b *bench, client *api.Client, r api.Route[Q, A], q Q, before func()) (took []float64) {
+// timeQuery runs a query 20 times, calling before ahead of each, and returns the latencies in milliseconds.
+func timeQuery[Q, A any](b *bench, client *api.Client, r api.Route[Q, A], q Q, before func()) (took []float64) {
 	for range 20 {
 		before()
 		began := time.Now()
@@ -588,7 +586,7 @@ func asked[Q, A any](b *bench, client *api.Client, r api.Route[Q, A], q Q, befor
 	return took
 }
 
-// child runs this program for one measurement and fills out with what it tells.
+// child runs this program as a child process for one measurement and decodes its JSON output into out.
 func (b *bench) child(out any, args ...string) {
 	program, err := os.Executable()
 	check(err)
@@ -600,14 +598,14 @@ func (b *bench) child(out any, args ...string) {
 	check(json.Unmarshal(answer, out))
 }
 
-// caughtUp is what a newcomer's process tells.
+// caughtUp is the report of a newcomer's process.
 type caughtUp struct {
 	First, All   float64 // seconds
 	Bytes, Syncs int64
 	Peak, Own    float64 // megabytes of memory
 }
 
-// child is what a process does that is measured as a whole.
+// child is the entry point of a child process, which is measured as a whole.
 func child(args []string) error {
 	ctx := context.Background()
 	switch args[0] {
@@ -659,13 +657,13 @@ func joinAndTell(ctx context.Context, dir, code, name, count string) error {
 	return json.NewEncoder(os.Stdout).Encode(out)
 }
 
-// peakMemory returns the megabytes this process held at most, 0 where the system
-// does not tell. (What wait4 tells begins with what the parent held.)
+// peakMemory returns this process's peak resident memory in megabytes, or 0 if the system does not report it. The
+// figure from wait4 would be wrong, because it starts at the parent's size.
 func peakMemory() float64 { return counter("/proc/self/status", "VmHWM:") / 1024 }
 
 func quietLog() *slog.Logger { return slog.New(slog.NewTextHandler(io.Discard, nil)) }
 
-// diskUse returns the megabytes that the files of a home take.
+// diskUse returns the disk space that the files under dir occupy, in megabytes.
 func diskUse(dir string) float64 {
 	var blocks int64
 	check(filepath.Walk(dir, func(_ string, info os.FileInfo, err error) error {

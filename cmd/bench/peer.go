@@ -18,20 +18,20 @@ import (
 	"coop/sync/p2p"
 )
 
-// peer is a node with its home, its store and its network.
+// peer is a node with its data directory, store and network.
 type peer struct {
 	dir   string
 	home  *keys.Home
 	store *store.Store
 	node  *node.Node
-	net   *p2p.Net // nil: offline
+	net   *p2p.Net // nil while offline
 
-	news     <-chan struct{} // it follows them all the time, as an open window does
+	news     <-chan struct{} // change notifications, always subscribed as with an open web UI
 	listen   []string
 	unlisted bool
 }
 
-// openPeer opens the node of a home that has a co-op, or joins one, offline.
+// openPeer opens, offline, the node of a data directory that has a co-op or is joining one.
 func openPeer(dir string) (p *peer, err error) {
 	p = &peer{dir: dir}
 	if p.home, err = keys.Open(dir); err != nil {
@@ -55,7 +55,7 @@ func (p *peer) open() (err error) {
 	return err
 }
 
-// found founds a co-op, with as many listings as the work is to find.
+// found creates a co-op with the number of listings that the workload expects to start with.
 func (b *bench) found() *peer {
 	dir := b.home()
 	home, err := keys.Open(dir)
@@ -85,7 +85,7 @@ func (p *peer) joining(code, name string) *peer {
 	return p
 }
 
-// online starts the network of a peer.
+// online starts the peer's network.
 func (p *peer) online() {
 	p.plug()
 	p.start()
@@ -93,7 +93,7 @@ func (p *peer) online() {
 
 func (p *peer) start() {
 	check(p.net.Start())
-	if p.listen == nil { // a node keeps its port
+	if p.listen == nil { // keep the same port across restarts
 		for _, a := range p.net.Addrs() {
 			a, _, _ = strings.Cut(a, "/p2p/")
 			p.listen = append(p.listen, a)
@@ -101,7 +101,7 @@ func (p *peer) start() {
 	}
 }
 
-// plug gives a peer a network, which neither listens nor calls yet.
+// plug creates the peer's network without listening or dialling yet.
 func (p *peer) plug() {
 	listen := p.listen
 	if listen == nil {
@@ -117,7 +117,7 @@ func (p *peer) plug() {
 	check(p.node.Attach(p.net))
 }
 
-// invite returns a code for one more person, who finds this peer online.
+// invite brings the peer online and returns an invitation code for one person.
 func (p *peer) invite() string {
 	if p.net == nil {
 		p.online()
@@ -142,45 +142,45 @@ func closeAll(peers []*peer) {
 	}
 }
 
-// view is what a peer's node knows, but for what belongs to its loop.
+// view returns a copy of the node's read view. Callers must not use the parts that the event loop owns.
 func (p *peer) view() (v desk.Desk) {
 	check(p.node.Read(context.Background(), func(d *desk.Desk) { v = *d }))
 	v.Coop, v.Load = nil, nil
 	return v
 }
 
-// does has a peer do what it wants, and returns the id of what came of it.
+// does runs a command on the peer and returns the ID of the resulting record.
 func (p *peer) does(w wish.Wish) record.ID {
 	ids, err := p.node.Do(context.Background(), w)
 	check(err)
 	return ids[len(ids)-1]
 }
 
-// waitMax is how long anything measured here may take.
-const waitMax = 2 * time.Minute
+// maxWait limits how long any measured step may take.
+const maxWait = 2 * time.Minute
 
-// await returns as soon as what a peer shows is as wanted.
+// await blocks until the peer's read view satisfies wanted. It exits the program after maxWait.
 func (p *peer) await(wanted func(desk.Desk) bool) {
-	over := time.After(waitMax)
+	over := time.After(maxWait)
 	for tick := time.NewTicker(10 * time.Millisecond); !wanted(p.view()); {
 		select {
 		case <-p.news:
-		case <-tick.C: // what no record tells, such as being let in
+		case <-tick.C: // poll for changes that send no notification, such as being admitted
 		case <-over:
-			check(fmt.Errorf("%s did not come to it in %s", p.dir, waitMax))
+			check(fmt.Errorf("%s did not come to it in %s", p.dir, maxWait))
 		}
 	}
 }
 
-// same waits until all peers hold the same records.
-func same(peers []*peer) {
+// awaitSame waits until all peers hold the same records.
+func awaitSame(peers []*peer) {
 	want := func() [32]byte { return peers[0].view().State.Frontier }
 	for _, p := range peers[1:] {
 		p.await(func(v desk.Desk) bool { return v.State != nil && v.State.Frontier == want() })
 	}
 }
 
-// group founds a co-op of so many people, who are all connected to each other.
+// group creates a co-op of n people whose nodes are all connected to each other.
 func (b *bench) group(n int) []*peer {
 	peers := []*peer{b.found()}
 	for i := 1; i < n; i++ {
@@ -192,7 +192,7 @@ func (b *bench) group(n int) []*peer {
 		}
 		peers = append(peers, p)
 	}
-	same(peers)
+	awaitSame(peers)
 	for _, p := range peers {
 		p.await(func(v desk.Desk) bool {
 			live := 0
@@ -207,13 +207,13 @@ func (b *bench) group(n int) []*peer {
 	return peers
 }
 
-// decide has the first of some members propose an effect, and all say yes.
+// decide has the first member propose an effect, and the members vote yes until it passes.
 func (b *bench) decide(members []*peer, effect string) {
 	id := members[0].does(wish.OpenProposal{Title: "Go on", Effects: []string{effect}})
 	for _, p := range members {
 		p.await(func(v desk.Desk) bool { return v.State.Proposals.Proposals.Has(id) })
 		if _, err := p.node.Do(b.ctx, wish.Vote{Proposal: id.String(), Option: "yes"}); err != nil {
-			break // it passed already
+			break // already passed
 		}
 	}
 }

@@ -8,13 +8,13 @@ import (
 	"slices"
 )
 
-// plotted are the lines of a run that the plot shows, each against how much is held. Of W1 it shows what an item takes.
+// plotted names the lines that the plot shows against the size of the co-op. W1 is shown per item.
 var plotted = []string{
 	grownLine("W1"), grownLine("W2 p50"), grownLine("W3"), grownLine("W4"), grownLine("W5"), grownLine("W6 p50"),
 	"town: start", "town: append", "town: status after a record", "town: page of listings",
 }
 
-// plot writes an SVG of how costs grow: a small chart for each. All have one scale, so their slopes compare.
+// plot writes an SVG with one small chart per measurement. The charts share a scale, so their slopes are comparable.
 func plot(path string, all []result) error {
 	const wide, high, columns = 190, 160, 5
 	var svg bytes.Buffer
@@ -30,7 +30,7 @@ func plot(path string, all []result) error {
 	return os.WriteFile(path, svg.Bytes(), 0o644)
 }
 
-// chart draws one line; both axes are logarithmic.
+// chart draws one measurement on logarithmic axes.
 func chart(svg *bytes.Buffer, name string, points []result) {
 	unit, line := "ms", ""
 	for _, p := range points {

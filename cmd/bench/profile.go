@@ -7,16 +7,16 @@ import (
 	"runtime/pprof"
 )
 
-// profiles is the folder into which this process and its children write theirs; "": none are taken.
+// profiles is the directory for the profiles of this process and its children. If it is empty, profiling is off.
 var profiles string
 
-// profile begins those of a process, and returns what ends them.
+// profile starts profiling this process and returns a function that stops it.
 func profile(process string) (end func()) {
 	if profiles == "" {
 		return func() {}
 	}
 	check(os.MkdirAll(profiles, 0o755))
-	file := func(kind string) *os.File { // it is closed with the process
+	file := func(kind string) *os.File { // the file is closed when the process exits
 		f, err := os.Create(filepath.Join(profiles, process+"."+kind))
 		check(err)
 		return f

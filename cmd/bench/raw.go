@@ -18,19 +18,19 @@ import (
 	"coop/sync/wire"
 )
 
-// raw stands where a node would: what it is sent it stores, and it knows nothing
-// of co-ops. It is the least that sync, signatures and disk cost.
+// raw is the baseline that replaces a node: it stores the records that it receives and knows nothing about co-ops.
+// It therefore costs only the transport, the signatures and the disk.
 type raw struct {
 	dir   string
 	store *store.Store
 	net   *p2p.Net
-	got   chan int // how many records came, once they are stored
+	got   chan int // receives the number of records after each store
 
 	mu   sync.Mutex
 	send []wire.Message
 	live chan replica.SessionID
 
-	keeps  sync.RWMutex // held while records are stored
+	keeps  sync.RWMutex // held while storing records
 	closed bool         // guarded by keeps
 }
 
@@ -56,7 +56,7 @@ func (r *raw) close() {
 	os.RemoveAll(r.dir)
 }
 
-// keep stores records that came. Gossip may still bring some while the network stops.
+// keep stores received records. Gossip may still deliver some while the network is stopping.
 func (r *raw) keep(rs []*record.Record) {
 	r.keeps.RLock()
 	defer r.keeps.RUnlock()
@@ -66,7 +66,7 @@ func (r *raw) keep(rs []*record.Record) {
 	}
 }
 
-// Connected and the methods below are a p2p.Handler's.
+// Connected and the methods below implement [p2p.Handler].
 func (r *raw) Connected(id replica.SessionID, _ []byte, _ bool) {
 	r.say(id, wire.Welcome{})
 }
@@ -109,7 +109,7 @@ func (r *raw) Next(replica.SessionID) (wire.Message, bool) {
 	return m, true
 }
 
-// records returns the last records of a peer, as far as it has so many.
+// records returns the peer's last n records, or all of them if it has fewer.
 func (p *peer) records(n int) (rs []*record.Record) {
 	from := store.Ahead{Store: p.store}
 	for i := max(0, p.store.Count()-n); i < p.store.Count(); i++ {
@@ -120,7 +120,7 @@ func (p *peer) records(n int) (rs []*record.Record) {
 	return rs
 }
 
-// frames packs records as a node does.
+// frames packs records into messages as a node does.
 func frames(rs []*record.Record) (ms []wire.Message) {
 	for len(rs) > 0 {
 		n, lenBytes := 0, 0
@@ -133,8 +133,8 @@ func frames(rs []*record.Record) (ms []wire.Message) {
 	return ms
 }
 
-// rawCatchUp returns how many seconds the last n records of a peer need from one store
-// to another: connected, streamed, checked, synced, but not folded.
+// rawCatchUp returns the seconds needed to copy the peer's last n records to another store. That includes connecting,
+// streaming, verifying and syncing, but not applying them to a state.
 func (p *peer) rawCatchUp(dir string, n int) float64 {
 	rs := p.records(n)
 	a, b := newRaw(dir+"a", 1), newRaw(dir+"b", 2)
@@ -143,13 +143,13 @@ func (p *peer) rawCatchUp(dir string, n int) float64 {
 	began := time.Now()
 	check(b.net.Dial(context.Background(), a.net.Addrs()[0]))
 	a.say(<-a.live, frames(rs)...)
-	if !b.await(len(rs), waitMax) {
+	if !b.await(len(rs), maxWait) {
 		check(fmt.Errorf("raw: not all %d records came", len(rs)))
 	}
 	return seconds(began)
 }
 
-// await reports whether n records came in time.
+// await reports whether n records arrived within atMost.
 func (r *raw) await(n int, atMost time.Duration) bool {
 	for over := time.After(atMost); n > 0; {
 		select {
@@ -162,23 +162,23 @@ func (r *raw) await(n int, atMost time.Duration) bool {
 	return true
 }
 
-// turn is how many items a node has before the raw limit has the same: so both meet the machine in the same mood.
+// turn is the number of items after which node and baseline alternate, so that both see the same machine load.
 const turn = 20
 
-// breath is the pause before a turn, for what the one before has left to do.
-const breath = 5 * time.Millisecond
+// turnPause is the pause before each turn, which lets the previous turn's background work finish.
+const turnPause = 5 * time.Millisecond
 
-// inTurns returns how many milliseconds each of n items took at a peer, and how many its record did without a co-op, if
-// it came.
+// inTurns runs n items on the peer, alternating with the baseline for the same records. It returns both sets of
+// latencies in milliseconds. Baseline records that did not arrive are omitted.
 func (p *peer) inTurns(n int, item func(i int) float64, raw func(*record.Record) bool) (took, limit []float64) {
 	for len(took) < n {
 		some := min(turn, n-len(took))
-		time.Sleep(breath)
+		time.Sleep(turnPause)
 		for range some {
 			took = append(took, item(len(took)))
 		}
 		rs := p.records(some)
-		time.Sleep(breath)
+		time.Sleep(turnPause)
 		for _, r := range rs {
 			if began := time.Now(); raw(r) {
 				limit = append(limit, millis(began))
@@ -188,7 +188,8 @@ func (p *peer) inTurns(n int, item func(i int) float64, raw func(*record.Record)
 	return took, limit
 }
 
-// rawGossip returns what has a record stored by one, published, and stored by so many others, who are all connected.
+// rawGossip sets up a fully connected baseline group. spread stores a record on one host, publishes it, and waits until
+// the others have stored it. end shuts the group down.
 func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func()) {
 	var group []*raw
 	for i := range 1 + others {
@@ -201,11 +202,11 @@ func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func
 		group = append(group, b)
 	}
 	a, pen := group[0], p.rawPen()
-	deaf := func(b *raw) bool { return len(b.got) == 0 } // gossip has not heard of it
+	deaf := func(b *raw) bool { return len(b.got) == 0 } // not yet in the gossip mesh
 	for ; slices.ContainsFunc(group[1:], deaf); time.Sleep(10 * time.Millisecond) {
 		a.net.Publish([]*record.Record{pen.Write(coop.KindAck, nil)})
 	}
-	time.Sleep(100 * time.Millisecond) // the last of it is on its way
+	time.Sleep(100 * time.Millisecond) // let the last probes arrive
 	for _, b := range group[1:] {
 		for len(b.got) > 0 {
 			<-b.got
@@ -214,7 +215,7 @@ func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func
 	spread = func(r *record.Record) bool {
 		check(a.store.Append([]*record.Record{r}))
 		a.net.Publish([]*record.Record{r})
-		return awaitAll(group[1:]) // gossip promises nothing: a node would pull
+		return awaitAll(group[1:]) // gossip is best effort; a real node would pull
 	}
 	return spread, func() {
 		for _, b := range group {
@@ -223,11 +224,11 @@ func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func
 	}
 }
 
-// rawPen signs records that no node gets.
+// rawPen returns a pen for baseline records, which no node receives.
 func (p *peer) rawPen() *flood.Pen { return &flood.Pen{Key: p.home.Device(), Last: p.records(1)[0]} }
 
-// rawBurst returns how many seconds it takes until another has stored n records, of which so many at a time are signed
-// and synced, and many sent together. That is the least for writers who each wait until theirs is durable.
+// rawBurst returns the seconds until a second host has stored n records that are signed and synced in groups of writers
+// and sent in larger batches. This is the baseline for writers who each wait for durability.
 func (p *peer) rawBurst(dir string, n, writers int) float64 {
 	a, b := newRaw(dir+"a", 1), newRaw(dir+"b", 2)
 	defer a.close()
@@ -246,13 +247,13 @@ func (p *peer) rawBurst(dir string, n, writers int) float64 {
 			rs = nil
 		}
 	}
-	if !b.await(n, waitMax) {
+	if !b.await(n, maxWait) {
 		check(fmt.Errorf("raw: not all %d records came", n))
 	}
 	return seconds(began)
 }
 
-// awaitAll reports whether one record came to all in time.
+// awaitAll reports whether one record reached every host of the group in time.
 func awaitAll(group []*raw) bool {
 	all := true
 	for _, b := range group {
@@ -261,8 +262,7 @@ func awaitAll(group []*raw) bool {
 	return all
 }
 
-// rawOpen is the least that a process does which shows a home: it opens the
-// store and starts the network.
+// rawOpen is the baseline for start-up: it only opens the store and starts the network.
 func rawOpen(dir string) error {
 	home, err := keys.Open(dir)
 	if err != nil {
