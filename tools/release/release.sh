@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Writes the packages of a release into $OUT, with checksums and a bill of materials for each program.
-# `make release` runs it on Linux, and says what the variables mean.
+# Builds the release packages into $OUT, with checksums and a bill of materials for each program.
+# `make release` runs this script on Linux. The Makefile documents the variables.
 set -euo pipefail
 umask 022
 here=$PWD/tools/release
@@ -8,8 +8,8 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export TZ=UTC LC_ALL=C SOURCE_DATE_EPOCH=${SOURCE_DATE_EPOCH:-$(git log -1 --format=%ct 2>/dev/null || date +%s)}
 
-# Templates call methods by name, so the linker keeps every exported one. The compiler makes up for that: it shortens
-# the names of generic functions, and inlines only in the packages in which a node spends its time.
+# Templates call methods by name, so the linker keeps every exported method. To offset the size, the compiler shortens
+# the names of generic functions and inlines only in the packages where a node spends its time.
 lean=("-gcflags=all=-d=maxshapelen=64,noopendefer=1 -l")
 for hot in runtime internal/... sync/... math/bits encoding/binary crypto/internal/... golang.org/x/crypto/... \
 	github.com/oasisprotocol/... filippo.io/edwards25519/... github.com/klauspost/... image/...; do
@@ -19,7 +19,7 @@ done
 fail() { echo "release: $*" >&2; exit 1; }
 need() { command -v "$1" >/dev/null || fail "there is no $1 (Debian: apt-get install $2)"; }
 
-# build FILE compiles for $GOOS and $GOARCH. Linux has Automerge, linked statically; the others need no C.
+# build FILE compiles for $GOOS and $GOARCH. Linux builds link Automerge statically; the others need no C.
 build() {
 	local flags=() link="-s -w -buildid= -funcalign=4 -X main.version=$VERSION"
 	$EXACT && flags=(-trimpath -tags netgo,osusergo,nethttpomithttp2 "${lean[@]}")
@@ -27,7 +27,7 @@ build() {
 	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"
 }
 
-# again FILE compiles once more, in another folder and with nothing cached, and wants the same bytes.
+# again FILE checks that the build is reproducible: a rebuild in another directory, with no cache, must be identical.
 again() {
 	mkdir -p "$work/else/where"
 	cp -R go.mod go.sum cmd crdt node sync ui "$work/else/where"
@@ -36,7 +36,7 @@ again() {
 	rm -rf "$work/else"
 }
 
-# bill FILE lists the modules that are linked into a program, as CycloneDX. One without a checksum is replaced by ours.
+# bill FILE lists the modules linked into a program, as CycloneDX. A module without a checksum is a local replacement.
 bill() {
 	$GO version -m "$1" | awk -v version="$VERSION" '
 		function library(name, at) { printf "{\"type\":\"library\",\"name\":\"%s\",\"version\":\"%s\",\"purl\":\"pkg:golang/%s@%s\"}", name, at, name, at }
@@ -49,7 +49,7 @@ bill() {
 		END { print "\n]}" }'
 }
 
-# notices prints the licences of what others made.
+# notices prints the licences of third-party code and assets.
 notices() {
 	{
 		echo "Go $($GO env GOROOT)"
@@ -66,7 +66,7 @@ notices() {
 	tail -n +1 ui/web/static/*.LICENSE.txt ui/web/static/fonts/OFL-*.txt
 }
 
-# pack NAME makes the packages of the folder with that name.
+# pack NAME builds the packages from the directory NAME.
 pack() {
 	find "$work/$1" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
 	if [ "$GOOS" != linux ]; then
@@ -119,7 +119,7 @@ release() {
 }
 
 mkdir -p "$OUT"
-# A package's version must grow: the last tag, and the time of the commit.
+# Package versions must increase, so they combine the last tag with the commit time.
 tag=$(git describe --tags --abbrev=0 --match 'v[0-9]*' 2>/dev/null || echo v0.0.0)
 export NUMBER=${tag#v}+$SOURCE_DATE_EPOCH
 [ -z "$FORMATS" ] || $GO build -C "$here" -o "$work/nfpm" github.com/goreleaser/nfpm/v2/cmd/nfpm

@@ -16,38 +16,38 @@ import (
 )
 
 type (
-	// EvidenceQ asks for a file of evidence.
+	// EvidenceQ selects the subject of an audit export. If both fields are empty, the subject is the ledger.
 	EvidenceQ struct {
-		Decision string `json:"decision,omitempty"` // of this proposal
-		Record   string `json:"record,omitempty"`   // of this record; neither: of the books; both: of the record
+		Decision string `json:"decision,omitempty"` // ID of a proposal
+		Record   string `json:"record,omitempty"`   // ID of a record; takes precedence over Decision
 	}
-	// EvidenceA is a file with which others check a decision, a record or the books without a node: see Audit.
+	// EvidenceA is an export with which others can verify a decision, a record or the ledger without a node.
+	// See [Audit].
 	EvidenceA struct {
 		Evidence []byte `json:"evidence"`
 	}
 )
 
-// Audited is what a file of evidence shows: what is in the minutes, computed
-// from the signed records alone.
+// Audited is the result of verifying an export: the committed state, computed from the signed records alone.
 type Audited struct {
 	Coop    record.ID `json:"coop"`
 	Name    string    `json:"name"`
 	Records int       `json:"records"`
-	Minuted int       `json:"minuted"` // how many of them are in the minutes
-	Leader  record.ID `json:"leader"`  // the last leader of the minutes
-	// when those who keep the minutes last wrote, by the clock in the middle of theirs
+	Minuted int       `json:"minuted"` // number of committed records
+	Leader  record.ID `json:"leader"`  // leader of the last committed batch
+	// Latest is the median of the timestamps of the tellers' last records.
 	Latest time.Time `json:"latest"`
-	// the tellers as of the end of the minutes, whose word it is that nothing else was minuted
+	// Tellers are the validators at the end of the committed log. They attest that nothing else was committed.
 	Tellers    []Who       `json:"tellers"`
-	MayLie     int         `json:"may_lie"`    // how many of them may have lied, and all of this still be so
-	LeaderBy   Who         `json:"leader_by"`  // who wrote the last leader
-	Forked     []Seat      `json:"forked"`     // devices that signed two records in one slot
-	Reseatings []Reseating `json:"reseatings"` // by which other tellers were put in place
+	MayLie     int         `json:"may_lie"`    // number of dishonest tellers that the result tolerates
+	LeaderBy   Who         `json:"leader_by"`  // author of Leader
+	Forked     []Seat      `json:"forked"`     // devices that signed two records with the same sequence number
+	Reseatings []Reseating `json:"reseatings"` // forced changes of the tellers
 	Proposal   *Proposal   `json:"proposal,omitempty"`
 	Accounts   *AccountsA  `json:"accounts,omitempty"`
 	Budgets    []Budget    `json:"budgets,omitempty"`
 	Payments   []Payment   `json:"payments,omitempty"`
-	Record     *Signed     `json:"record,omitempty"` // it may not be in the minutes, as it says
+	Record     *Signed     `json:"record,omitempty"` // may be uncommitted, and says so if it is
 
 	Format0 bool `json:"format0,omitempty"` // the file is from release 3a2c32c and was checked by its rules
 	// Incomplete says why the results may be wrong. If it is set, the check has failed.
@@ -61,7 +61,7 @@ const (
 	aboutRecord   = "record "
 )
 
-// evidence answers with what shows the books, or the decision or record that is asked for.
+// evidence returns the export for the ledger, or for the requested decision or record.
 func (v *View) evidence(q EvidenceQ) (EvidenceA, error) {
 	about := aboutLedger
 	if q.Decision != "" {
@@ -134,7 +134,7 @@ func (v *View) auditReport(report coop.Report, about string) (Audited, error) {
 	return out, nil
 }
 
-// finalView looks at what is in the minutes of a co-op that no node runs.
+// finalView returns a view of the committed state of a co-op that has no running node.
 func finalView(c *coop.Coop, speaker words.Speaker) *View {
 	s := *c.State()
 	s.Acts, s.Pending = *s.Minuted, nil
@@ -190,7 +190,7 @@ func (v *View) audit(about string) (out Audited, err error) {
 	return out, nil
 }
 
-// auditedRecord is a record of a file of evidence, with what became of it by all that the file has.
+// auditedRecord returns a record of an export, with its outcome according to all records in that export.
 func auditedRecord(c *coop.Coop, id string) (*Signed, error) {
 	v := ViewOf(&desk.Desk{Coop: c, State: c.State(), Load: c.Record}, plain)
 	found, err := v.FindRecord(id)
@@ -201,7 +201,7 @@ func auditedRecord(c *coop.Coop, id string) (*Signed, error) {
 	return &shown, nil
 }
 
-// allPayments are those in the minutes, in their order.
+// allPayments returns the committed payments in order.
 func (v *View) allPayments() []Payment {
 	out := []Payment{}
 	for _, id := range v.State.Ledger.Numbers.All() {
@@ -211,7 +211,7 @@ func (v *View) allPayments() []Payment {
 	return out
 }
 
-// forkedDevices are those that signed two records in one slot.
+// forkedDevices returns the devices that signed two records with the same sequence number.
 func (v *View) forkedDevices(h *history.History) []Seat {
 	out := []Seat{}
 	for device := range v.State.People.Devices.All() {
@@ -222,9 +222,8 @@ func (v *View) forkedDevices(h *history.History) []Seat {
 	return out
 }
 
-// lastWrote is when those who keep the minutes wrote their last records, each by their
-// own clock: that of whom is in the middle, of two the earlier. So one wrong clock
-// says nothing.
+// lastWrote returns the median timestamp of the tellers' last records, or the earlier of the two middle ones. The
+// median limits the effect of one wrong clock.
 func lastWrote(s *coop.State, h *history.History) time.Time {
 	var last []int64
 	for _, key := range s.Minuted.People.Tellers {

@@ -19,7 +19,7 @@ import (
 	"coop/ui/api"
 )
 
-var update = flag.Bool("update", false, "write the reference of the interface anew")
+var update = flag.Bool("update", false, "regenerate the API reference")
 
 // reference is the generated OpenAPI document.
 const reference = "../../docs/openapi.json"

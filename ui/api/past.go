@@ -12,11 +12,11 @@ import (
 )
 
 type (
-	// PastsA are the other co-ops whose history is on this computer.
+	// PastsA lists the other co-ops whose history was imported on this computer.
 	PastsA struct {
 		Coops []past.Label `json:"coops"`
 	}
-	// PastA is the history of one, computed anew from its signed records: its listings, and what is in its minutes.
+	// PastA is one imported history, recomputed from its signed records: its listings and its committed state.
 	PastA struct {
 		Books     Audited    `json:"books"`
 		People    []Member   `json:"people"`
@@ -26,16 +26,16 @@ type (
 	}
 )
 
-// pastMost bounds a file of history, in MiB: it is checked in memory.
-const pastMost = 256
+// maxPastMiB limits the size of an imported history file, because it is verified in memory.
+const maxPastMiB = 256
 
 func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l past.Label, err error) {
-	file, err := io.ReadAll(io.LimitReader(from, pastMost<<20+1))
+	file, err := io.ReadAll(io.LimitReader(from, maxPastMiB<<20+1))
 	switch {
 	case err != nil:
 		return l, reason.New("request/unreadable", err)
-	case len(file) > pastMost<<20:
-		return l, reason.New("past/large", pastMost)
+	case len(file) > maxPastMiB<<20:
+		return l, reason.New("past/large", maxPastMiB)
 	}
 	p, err := s.pastIn(file)
 	if err != nil {
@@ -51,10 +51,10 @@ func (s *Server) importPast(ctx context.Context, _ Nothing, from io.Reader) (l p
 	if err := s.node.Past.Keep(l, file); err != nil {
 		return l, err
 	}
-	return l, p.Books.Failure() // what can be read is kept all the same
+	return l, p.Books.Failure() // the readable part is kept even if the check failed
 }
 
-// pastIn checks a file of evidence, whatever that was written to show, and returns all that it says.
+// pastIn verifies an export, whatever its subject, and returns its full contents.
 func (s *Server) pastIn(file []byte) (out PastA, err error) {
 	if format0.IsEvidence(file) {
 		_, v, err := examineFormat0(file, s.plain)
@@ -71,7 +71,7 @@ func (s *Server) pastIn(file []byte) (out PastA, err error) {
 		return out, reason.New("past/unsound", err)
 	}
 	v := finalView(report.Coop, s.plain)
-	people, _ := Whole(MembersQ{Gone: true}, v.members) // none of these looks for anything that could lack
+	people, _ := Whole(MembersQ{Gone: true}, v.members) // these queries name nothing, so they cannot fail
 	proposals, _ := Whole(ProposalsQ{}, v.proposals)
 	listings, _ := Whole(ListingsQ{All: true}, v.listings)
 	out = PastA{People: people.Members, Proposals: proposals.Proposals, Listings: listings.Listings}

@@ -112,7 +112,7 @@ type (
 		More   int       `json:"more,omitempty"` // number of further ones with the same author and kind
 	}
 
-	// Debt is what a former member owes.
+	// Debt is the negative balance of a former member.
 	Debt struct {
 		Who  Who      `json:"who"`
 		Owes []Amount `json:"owes"`

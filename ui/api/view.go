@@ -189,7 +189,7 @@ func (v *View) standing(who record.ID) string {
 }
 
 // maxTimeAhead is how far in the future a timestamp may be and still count for sorting. Without it a false date would
-// stay on top for ever.
+// stay at the top permanently.
 const maxTimeAhead = 24 * time.Hour
 
 // sortable returns the key for sorting by time: ms, or 0 if it is too far in the future.

@@ -81,12 +81,12 @@ func (c *Coop) note(ref history.Ref) {
 }
 
 // settleLines applies all committed batches and follows the re-seatings that are valid.
-func (c *Coop) settleLines() (moved, anew bool) {
+func (c *Coop) settleLines() (moved, rebuilt bool) {
 	top := c.line
 	for i := 0; i < len(c.lines); i++ {
 		l := c.lines[i]
 		m, taken := c.settleLine(l)
-		moved, anew = moved || m, anew || taken
+		moved, rebuilt = moved || m, rebuilt || taken
 		next := c.follow(l)
 		if above := c.lines[i+1:]; next != nil && len(above) > 0 && above[0].by == next {
 			above[0].took = c.actsSince(l, next)
@@ -108,7 +108,7 @@ func (c *Coop) settleLines() (moved, anew bool) {
 		}
 	}
 	c.line = c.lines[len(c.lines)-1]
-	return moved, anew || c.line != top
+	return moved, rebuilt || c.line != top
 }
 
 func (c *Coop) settleLine(l *line) (moved, taken bool) {
