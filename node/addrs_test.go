@@ -22,7 +22,7 @@ func TestPassedOn(t *testing.T) {
 	var others []*nodetest.House
 	for _, who := range []string{"Bo", "Chi", "Dora"} {
 		h := nodetest.Join(t, street, ana.Code(0), who)
-		street.Meet(ana, h) // and nobody else, ever
+		street.Meet(ana, h) // the only meeting that is ever arranged
 		h.Await("joined", nodetest.Joined)
 		others = append(others, h)
 	}
@@ -81,7 +81,7 @@ func TestPassedOn(t *testing.T) {
 func TestExpelledIsForgotten(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo", "Chi", "Dora")
 	nodetest.Decide([]string{"tellers:Bo,Chi,Dora"}, append(others, ana)...)
-	ana.Code(0) // an act for the new tellers
+	ana.Code(0) // gives the new tellers something to commit
 	nodetest.AwaitSame(append(others, ana)...)
 	calls := func(h *nodetest.House) bool {
 		return slices.ContainsFunc(h.KnownAddrs(), func(a string) bool { return strings.HasSuffix(a, "/p2p/Ana") })

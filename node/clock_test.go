@@ -59,12 +59,12 @@ func TestClock(t *testing.T) {
 	meet()
 	wrong(t, ana, "clock/others-differ")
 	ana.Reopen()
-	wrong(t, ana, "clock/others-differ") // it has not forgotten
+	wrong(t, ana, "clock/others-differ") // the warning persists
 	street.Part(others[0])
 	others[0].Sleep(30 * day)
 	street.Meet(ana, others[0])
 	ana.Await("Bo", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
-	wrong(t, ana, "clock/others-differ") // one alone who agrees may lie
+	wrong(t, ana, "clock/others-differ") // a single agreeing peer may be lying
 	street.Part(ana)
 	others[0].Sleep(-30 * day)
 	street.Meet(ana, others[0])
@@ -87,13 +87,13 @@ func TestClock(t *testing.T) {
 	street.Part(ana)
 	meet()
 	ana.Await("all", func(d *desk.Desk) bool { return len(d.Peers) == 3 })
-	wrong(t, ana, "") // what its person said holds
+	wrong(t, ana, "") // the user's confirmation still applies
 
 	street.Part(ana)
 	ana.Sleep(-30 * day)
 	wrong(t, ana, "clock/set-back")
 	meet()
-	wrong(t, ana, "") // set right, and they agree
+	wrong(t, ana, "") // the clock is corrected, and the peers agree
 	street.Part(ana)
 	wrong(t, ana, "")
 	ana.Refuses(until(ana.Now().Add(-time.Hour)), "listing/ended")
@@ -180,7 +180,7 @@ func TestClockOfANewcomer(t *testing.T) {
 	ana := nodetest.Found(t, street, "Ana")
 	code := ana.Code(time.Hour)
 	bo := nodetest.Join(t, street, code, "Bo")
-	ana.Sleep(3 * time.Hour) // the code has ended there: Bo waits for a sponsor
+	ana.Sleep(3 * time.Hour) // the code has expired on Ana's node, so Bo needs approval
 	street.Meet(ana, bo)
 	d := bo.Await("a word about the clock", func(d *desk.Desk) bool { return d.Clock != nil })
 	if d.ClockBlocked || d.Clock.Code != "clock/other-differs" {

@@ -25,7 +25,7 @@ type slowDisk struct{ reached, open chan struct{} }
 
 func slow(h *nodetest.House) *slowDisk {
 	d := &slowDisk{make(chan struct{}, 100), make(chan struct{})}
-	h.See() // the loop rests
+	h.See() // wait until the event loop is idle
 	h.Store.Synced = func() { d.reached <- struct{}{}; <-d.open }
 	return d
 }
@@ -139,7 +139,7 @@ func TestBrokenWhileSyncing(t *testing.T) {
 	begun.Go(func() {
 		err := bo.Courier().Write(t.Context(), io.Discard, courier.Order{}, func(int) {
 			t.Error("what was never stored is handed on")
-			runtime.Goexit() // a closed store is not to be read
+			runtime.Goexit() // a closed store must not be read
 		})
 		if !reason.Is(err, "node/stopped-writing") {
 			t.Errorf("a bundle: %v", err)

@@ -35,7 +35,7 @@ func TestErase(t *testing.T) {
 	nodetest.AwaitSame(ana, bo)
 	bo.AwaitPhotos(true, photos[0].Small)
 	street.Part(bo)
-	ana.Reopen() // now it stands in a table and in the cache, and the edit will in a log
+	ana.Reopen() // it is now in a store table and the cache; the edit will be in a log
 	ana.Does(wish.EditListing{ID: id.String(),
 		Listing: wish.Listing{Text: new(marker), Photos: &[]string{photos[0].String()}}})
 	if in := ana.FilesWith([]byte(marker)); len(in) < 3 {

@@ -49,7 +49,7 @@ func TestStoreLost(t *testing.T) {
 	bo, chi := others[0], others[1]
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, bo) // two of three pass it: a third vote could come too late
 	nodetest.AwaitSame(ana, bo, chi)
-	ana.Code(0) // an act for the new tellers
+	ana.Code(0) // gives the new tellers something to commit
 	nodetest.AwaitSame(ana, bo, chi)
 
 	for _, h := range []*nodetest.House{bo, ana} {
@@ -67,7 +67,7 @@ func TestStoreLost(t *testing.T) {
 		}
 		h.Refuses(offers("Pears"), "home/records-gone")
 		nodetest.Refuse(t, h.TrustHome(t.Context()), "home/nothing-to-trust")
-		h.Reopen() // also after another start
+		h.Reopen() // also after a restart
 		street.Meet(ana, bo, chi)
 		h.Await("it signs again", func(d *desk.Desk) bool { return d.Joined && d.Broken == nil && d.State.Records > 5 })
 		if err := pears(t, h); err != nil {
@@ -96,7 +96,7 @@ func TestRolledBack(t *testing.T) {
 		bo.Reopen()
 		bo.Refuses(offers("Pears"), map[bool]string{false: "home/put-back", true: "home/unasked"}[anew])
 		street.Meet(ana, bo)
-		if anew { // only the other knows of more: it might be another copy
+		if anew { // only the other node reports more records, so it may be another copy
 			bo.Await("it has noticed", broken("home/copy-signed"))
 			if err := bo.TrustHome(t.Context()); err != nil {
 				t.Fatal(err)
@@ -132,9 +132,9 @@ func TestAloneAfterStart(t *testing.T) {
 	bo.Close()
 	startAnew(t)
 	bo.Reopen()
-	bo.Refuses(offers("Pears"), "home/unasked") // before it has looked for somebody
+	bo.Refuses(offers("Pears"), "home/unasked") // before it has searched for peers
 	bo.Sleep(16e9)
-	bo.See() // time is noticed at the next input
+	bo.See() // the next input makes the node notice the time
 	bo.Await("it has looked for somebody", func(d *desk.Desk) bool { return d.Broken == nil })
 	bo.Reopen()
 	if err := pears(t, bo); err != nil {
@@ -163,7 +163,7 @@ func TestSignsNotYet(t *testing.T) {
 	if err := errors.Join(os.Remove(marker), os.Mkdir(marker, 0o700), n.Attach(&gate{})); err != nil {
 		t.Fatal(err)
 	}
-	ahead.Store(int64(time.Minute)) // nobody can be reached
+	ahead.Store(int64(time.Minute)) // no peer is reachable
 	var d *desk.Desk
 	look := func() {
 		t.Helper()

@@ -217,7 +217,7 @@ func TestFurtherDevice(t *testing.T) {
 	ana.Sleep(61 * time.Minute)
 	street.Meet(ana, late)
 	late.Await("a reason to wait", waits)
-	if d := ana.See().Me.Devices; len(d) != 2 { // what lets it in is written before it is asked to wait
+	if d := ana.See().Me.Devices; len(d) != 2 { // the admitting record is written before the device is told to wait
 		t.Errorf("a code that had ended let a computer in: Ana has %d", len(d))
 	}
 
@@ -296,7 +296,7 @@ type spy struct {
 	t     *testing.T
 	h     *nodetest.House
 	heard chan record.ID
-	blind bool // the store is closed, and a look into it might never end
+	blind bool // the store is closed, so a read might never return
 }
 
 func (s *spy) Addrs() []string { return nil }

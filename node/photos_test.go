@@ -74,7 +74,7 @@ func TestPhotosNobodyNames(t *testing.T) {
 	if err := bo.Hide(context.Background(), ugly.String(), true); err != nil {
 		t.Fatal(err)
 	}
-	ana.Offers("Jam") // so that Bo's node looks again
+	ana.Offers("Jam") // makes Bo's node check again
 	bo.AwaitPhotos(false, hidden[0].Small)
 	bo.AwaitPhotos(true, photos[1].Small, own[0].Small, own[0].Large)
 	ana.AwaitPhotos(true, photos[0].Small, photos[0].Large)
@@ -132,7 +132,8 @@ func TestNoPhotos(t *testing.T) {
 	ana.Does(wish.AddListing{Listing: wish.Listing{Kind: &offer, Title: &title, Photos: &names}})
 	_, last := ana.Offers("Eggs", blue)
 	bo.AwaitPhotos(true, good[0].Small, last[0].Small)
-	_, later := ana.Offers("Leeks", nodetest.Picture(color.White)) // Eggs can overtake the trap; this is sought a look later
+	// Eggs can overtake the trap; this is fetched one pass later.
+	_, later := ana.Offers("Leeks", nodetest.Picture(color.White))
 	bo.AwaitPhotos(true, later[0].Small)
 	bo.AwaitPhotos(false, ids...)
 }

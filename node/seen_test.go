@@ -54,7 +54,7 @@ func TestNews(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
 	bo, chi := others[0], others[1]
 	all := []*nodetest.House{ana, bo, chi}
-	tells(t, chi, "everybody news/passed") // what was before they came is none
+	tells(t, chi, "everybody news/passed") // events from before they joined are not notified
 	looks(t, all...)
 	tells(t, bo)
 

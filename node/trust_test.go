@@ -184,7 +184,7 @@ func TestMarkerLags(t *testing.T) {
 func TestAnchors(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, true, "Bo")
 	nodetest.Decide([]string{"tellers:Ana,Bo"}, ana, others[0])
-	ana.Code(0) // an act for the new tellers
+	ana.Code(0) // gives the new tellers something to commit
 	nodetest.AwaitSame(ana, others[0])
 	stored := ana.Home.Secrets().Kept.Anchors
 	if epochs := ana.See().State.Epochs; len(epochs) != 2 || len(stored) != 1 || stored[0] != epochs[1] {

@@ -57,7 +57,7 @@ func TestBadPieces(t *testing.T) {
 			t.Errorf("%s: it is good", what)
 		}
 	}
-	// A blob whose first piece is short has another name than any bytes.
+	// A blob whose first piece is short has an ID that no valid content has.
 	short, _ := blob.Cut(some(10), 0)
 	next, _ := blob.Cut(some(20), 0)
 	of := [][32]byte{short.Of[0], next.Of[0]}

@@ -32,7 +32,7 @@ func TestEffects(t *testing.T) {
 	tests := []struct {
 		name    string
 		effects func(d desks) []proposal.Effect
-		prepare func(d desks) // before the proposal is opened, at Ana's desk
+		prepare func(d desks) // runs on Ana's node before the proposal is opened
 		check   func(t *testing.T, d desks, before, after *coop.State, id record.ID)
 	}{
 		{
@@ -471,8 +471,9 @@ func TestReadmit(t *testing.T) {
 func peopleOf(s *coop.State) []byte {
 	var b bytes.Buffer
 	people := s.People.Clone()
-	people.Devices, people.Strangers = member.New().Devices, member.New().Devices // which count records
-	people.Acts = 0                                                               // and so do these
+	// These depend on the number of records.
+	people.Devices, people.Strangers = member.New().Devices, member.New().Devices
+	people.Acts = 0 // so does this
 	for id, m := range s.People.Members.All() {
 		m.Stirred = 0
 		people.Members.Put(id, m)

@@ -61,7 +61,7 @@ func TestErase(t *testing.T) {
 	for seed := range uint64(8) {
 		equal(t, "in another order", fold(t, shuffled(whole, seed)).State().Digest(), ana.c.State().Digest())
 	}
-	crashed, _ := restore(t, whole, cache, nil) // the cache was written, and the bodies are still there
+	crashed, _ := restore(t, whole, cache, nil) // the cache was written, but the bodies were not yet erased
 	crashed.State()
 	equal(t, "there after a crash", bytes.Contains(crashed.Evidence("ledger"), []byte("secret")), false)
 }

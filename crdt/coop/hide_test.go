@@ -31,7 +31,7 @@ func TestHide(t *testing.T) {
 	refuse(t, ana.problem(ana.write(coop.KindHide, hide(strings.Repeat("x", 501)))), "hide/long-reason(501, 500)")
 	refuse(t, ana.problem(ana.write(coop.KindHide, []byte("spam"))), "act/unreadable(doc/hide, ")
 	refuse(t, ana.problem(ana.write(coop.KindShow, hide(""))), "hide/not-hidden")
-	act := ana.act(coop.KindHide, hide("spam")) // before the listing comes
+	act := ana.act(coop.KindHide, hide("spam")) // before the listing arrives
 	equal(t, "who hid it", hidden(ana), coop.Hiding{By: ana.id(), Act: act, Why: "spam"})
 	ben.pull(ana, dora)
 	refuse(t, ben.problem(ben.write(coop.KindHide, hide("spam"))), "hide/hidden-before("+ana.id().Short()+")")

@@ -25,14 +25,14 @@ type lived struct {
 	*world
 	*rand.Rand
 	invites []*record.Private
-	ids     []record.ID // of all acts
+	ids     []record.ID // IDs of all operations
 	docs    []record.ID
 
-	reseats bool        // others are seated now and then
-	leaders []record.ID // that somebody saw lead the minutes
+	reseats bool        // whether re-seatings occur
+	leaders []record.ID // batch leaders that any node has seen
 
-	minutes map[int]string // what the minutes made of the co-op, up to each batch
-	wrong   int            // acts that Try refused and that were written all the same
+	minutes map[int]string // committed state after each batch
+	wrong   int            // operations that were written although Try refused them
 }
 
 // live writes the given number of records on a few desks and returns them all,
@@ -93,7 +93,7 @@ func (l *lived) look(d *desk) {
 	s.Minuted.Ledger.CheckZero()
 	l.leaders = append(l.leaders, s.Last)
 	if len(s.Reseatings) > 0 {
-		return // the minutes may go on elsewhere, from an earlier batch
+		return // the minutes may continue on another branch, from an earlier batch
 	}
 	batches, means := d.c.Minutes().Batches(), string(bytesOf(s.Minuted))
 	if other, ok := l.minutes[batches]; ok && other != means {
@@ -528,7 +528,7 @@ func TestRestoreOthers(t *testing.T) {
 	want := fold(t, all).State().Digest()
 	_, others := live(t, 8, 60)
 	later := cached(fold(t, all))
-	later.Fold[9]++ // the number of its version, behind the heads of a list and of an array
+	later.Fold[9]++ // the version number, which follows a list header and an array header
 	for name, snapshot := range map[string]coop.Stored{
 		"another version":            later,
 		"another co-op":              cached(fold(t, others)),

@@ -89,7 +89,7 @@ func TestOldExpulsion(t *testing.T) {
 			sync(w.desks...)
 			equal(t, "Cleo is", cleo.member(cleo).Status, member.StatusMember)
 			p := cleo.proposal(id)
-			if more == 1 { // two of three are enough, and were too few to decide on a member
+			if more == 1 { // two of three suffice now, but were too few to admit a member
 				equal(t, "status", p.Status, proposal.StatusPassed)
 				refuse(t, p.Failed[0].Error(), "member/few-decided("+cleo.id().Short()+", 2, 3)")
 			} else {

@@ -157,7 +157,7 @@ func TestTry(t *testing.T) {
 		by   *desk
 		kind string
 		body []byte
-		want string // "": it has an effect
+		want string // empty if the operation takes effect
 	}{
 		{"pay", cleo, ledger.KindTransfer, transfer(ana.id(), 5000), ""},
 		{"pay too much", cleo, ledger.KindTransfer, transfer(ana.id(), 5001), "ledger/short(5001 hour, 5000 hour, "},
@@ -306,7 +306,7 @@ func TestContents(t *testing.T) {
 func TestPrecedes(t *testing.T) {
 	w, ana, ben, _, _, _ := village(t)
 	ben.pull(ana)
-	ben.pay(w.id, 1) // which Ana, who keeps the minutes, hears of last
+	ben.pay(w.id, 1) // reaches Ana, the teller, last
 	for range 3 {
 		ana.pay(w.id, 1)
 		minute(ana)

@@ -39,7 +39,7 @@ func TestPage(t *testing.T) {
 	minute(ds...)
 	sync(ds...)
 	newer := ana.c.State().Page()
-	ben.act(ledger.KindTransfer, transfer(ana.id(), 30)) // which is not in the minutes
+	ben.act(ledger.KindTransfer, transfer(ana.id(), 30)) // not committed
 	if !reflect.DeepEqual(ben.c.State().Page(), newer) {
 		t.Error("what is not in the minutes is on the page")
 	}
@@ -49,6 +49,6 @@ func TestPage(t *testing.T) {
 	if !reflect.DeepEqual(newer[:kept], older[:kept]) {
 		t.Error("the page begins otherwise than before")
 	}
-	last := newer[len(newer)-1].Actor // so what an older page says last hides nothing of it
+	last := newer[len(newer)-1].Actor // so the last entry of an older page cannot hide any of it
 	equal(t, "minuted", binary.BigEndian.Uint64(last[:]), uint64(ana.c.State().Order))
 }

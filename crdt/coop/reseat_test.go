@@ -259,7 +259,7 @@ func TestReseatConcurrent(t *testing.T) {
 	one := eve.write(member.KindReseat, w.signedBy(r, "Cleo", "Dora", "Eve", "Finn").Encode())
 	greater := ana.sign(member.KindReseat, w.signedBy(ana.plan(ana, ben, cleo), "Ana", "Ben", "Cleo", "Finn").Encode())
 	for greater.ID.Compare(one) < 0 {
-		greater = ana.sign(member.KindReseat, greater.Body) // at another time
+		greater = ana.sign(member.KindReseat, greater.Body) // same body, different timestamp
 	}
 	ana.add(greater)
 	two := greater.ID
@@ -290,7 +290,7 @@ func TestReseatConcurrent(t *testing.T) {
 	anew.After, anew.Replaces = r.After, one
 	above := ana.sign(member.KindReseat, w.signedBy(anew, "Ana", "Dora", "Eve", "Finn").Encode())
 	for above.ID.Compare(third) > 0 {
-		above = ana.sign(member.KindReseat, above.Body) // at another time
+		above = ana.sign(member.KindReseat, above.Body) // same body, different timestamp
 	}
 	ana.add(above)
 	sync(w.desks...)

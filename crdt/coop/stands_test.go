@@ -219,7 +219,7 @@ func TestUncovered(t *testing.T) {
 	phone.pull(ana)
 	cleo.pull(ana).act(member.KindRevoke, member.NewRevoke(phone.device()))
 	ana.pull(cleo)
-	late := phone.offer("Pears") // written before Cleo's phone heard of it
+	late := phone.offer("Pears") // written before Cleo's phone learned of it
 	minute(ana, ben)
 	equal(t, "bare at Ana's", len(bare(ana)), 0)
 	fresh := ana.sign(member.KindAdmit, member.Admit(ana.invited("Dora"), ana.key))

@@ -18,7 +18,7 @@ import (
 type trouble struct {
 	kind     coop.TroubleKind
 	device   record.Key
-	evidence []record.ID // what counts first
+	evidence []record.ID // the record that counts comes first
 	id       record.ID
 	more     int
 }
@@ -50,7 +50,7 @@ func TestTroubleFree(t *testing.T) {
 	ben.pull(ana).offer("Eggs")
 	p := ben.open()
 	ben.vote(p, proposal.Yes)
-	ben.vote(p, proposal.No) // a change of mind is no trouble
+	ben.vote(p, proposal.No) // changing a vote is not a conflict
 	ana.pull(ben)
 	wantTrouble(t, nil, ana, w.desks[1])
 	if got, of := coop.New(nil).Troubles(); got != nil || of != 0 {
@@ -113,7 +113,7 @@ func TestTroubleOfMoney(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
 	phone := ben.addDevice("Ben's phone")
 	ana.pull(ben)
-	small := ben.pay(ana.id(), 10) // both know of it
+	small := ben.pay(ana.id(), 10) // known to both
 	phone.pull(ben)
 	one, other := ben.pay(ana.id(), 3000), phone.pay(w.id, 3000)
 	ana.pull(ben, phone)
@@ -147,7 +147,7 @@ func TestTroubleOfInvites(t *testing.T) {
 	}
 	ben.pull(ana)
 	one, other := ana.act(member.KindAdmit, member.Admit(card("Gil"), ana.key)), ben.act(member.KindAdmit, member.Admit(card("Hal"), ben.key))
-	ana.act(member.KindAdmit, member.Admit(finn, ana.key)) // by another invite
+	ana.act(member.KindAdmit, member.Admit(finn, ana.key)) // with another invitation
 	ana.pull(ben)
 	ben.pull(ana)
 	counts, void, device := one, other, ben.device()
@@ -184,7 +184,7 @@ func TestTroubleOfVotes(t *testing.T) {
 func TestTroubleOfLateVotes(t *testing.T) {
 	for _, c := range []struct {
 		name        string
-		first, last bool // of the votes that decide, what the late voter holds
+		first, last bool // which of the deciding votes the late voter holds
 		told        bool
 	}{
 		{"nothing", false, false, true}, {"the first", true, false, true}, {"the last", false, true, true}, {"both", true, true, false},
@@ -302,7 +302,7 @@ func TestTroublesAreBounded(t *testing.T) {
 // trouble, which is the same on every node.
 func TestTroubleOfNobody(t *testing.T) {
 	w, ana, ben, cleo, _, _ := village(t)
-	i := member.Invite{Coop: w.id, Seed: [32]byte{9}} // made by nobody
+	i := member.Invite{Coop: w.id, Seed: [32]byte{9}} // an invitation that nobody issued
 	for n := range 12 {
 		who := fmt.Sprint("Ghost ", n)
 		card, err := member.NewCard(member.CardTerms{Coop: w.id, Name: who, DeviceName: "laptop"}, i.Key(), rootOf(who), key(who))

@@ -26,7 +26,7 @@ type world struct {
 	t     testing.TB
 	id    record.ID
 	clock int64
-	names int // of invites
+	names int // number of invitations named so far
 	desks []*desk
 }
 

@@ -30,7 +30,7 @@ func shownNow(t *testing.T, r *replica, w *world, field string) string {
 		for _, s := range p.Sides {
 			sides = append(sides, s.Text)
 		}
-		slices.Sort(sides) // who is first depends on ids
+		slices.Sort(sides) // the order depends on IDs
 		out.WriteString("[" + strings.Join(sides, "|") + "]")
 	}
 	return out.String()
@@ -175,13 +175,13 @@ func TestRewrite(t *testing.T) {
 	}
 	types(0, nil, strings.Replace(begins, "12", "15", 1))
 	w.sync()
-	types(1, old, strings.Replace(begins, "12", "18", 1)) // in a window that was open since
+	types(1, old, strings.Replace(begins, "12", "18", 1)) // in a tab that has been open since that version
 	w.sync()
 	apart := reads(2)
 	if one, other := "is 15 / 18 euro.", "is 18 / 15 euro."; !strings.Contains(apart, one) && !strings.Contains(apart, other) {
 		t.Fatalf("it reads %q", apart)
 	}
-	types(2, nil, strings.Replace(apart, "Monday", "Friday", 1)) // elsewhere: nothing is settled
+	types(2, nil, strings.Replace(apart, "Monday", "Friday", 1)) // an edit elsewhere does not resolve the conflict
 	w.sync()
 	if got, want := reads(0), strings.Replace(apart, "Monday", "Friday", 1); got != want {
 		t.Errorf("it reads %q, want %q", got, want)
@@ -191,7 +191,7 @@ func TestRewrite(t *testing.T) {
 	if got, want := w.value(1, doc).Text("notes"), "The fee is 18 euro. Pay on Friday. Bring a bag."; got != want || reads(1) != want {
 		t.Errorf("settled it says %q, and reads %q", got, reads(1))
 	}
-	types(0, old, begins+" Or two.") // and a second window of somebody who wrote since
+	types(0, old, begins+" Or two.") // from a second tab of someone who has edited since
 	types(0, old, "Hello. "+begins)
 	w.sync()
 	if got, want := reads(1), "Hello. The fee is 18 euro. Pay on Friday. Bring a bag. Or two."; got != want {
@@ -355,7 +355,7 @@ func TestParts(t *testing.T) {
 	if len(parts) < 5 {
 		t.Errorf("%d parts", len(parts))
 	}
-	for _, part := range parts { // each is judged before any is signed
+	for _, part := range parts { // each is validated before any is signed
 		if err := w.nodes[0].lib.CheckEdit(w.keys[0].Public(), member(0), part); err != nil || len(part.Encode()) > record.MaxBodyLen {
 			t.Errorf("a part of %d bytes: %v", len(part.Encode()), err)
 		}
@@ -418,7 +418,7 @@ var typists = flag.Uint64("typists", 1000, "how many stories TestTypedNumbers pl
 // resolving conflicts. No one may ever see a number that nobody typed.
 func TestTypedNumbers(t *testing.T) {
 	const first = "pay 1,200 or 3.50 now"
-	seeds := []uint64{6324, 7842, 10955} // which were red
+	seeds := []uint64{6324, 7842, 10955} // seeds that once failed
 	for seed := range *typists {
 		seeds = append(seeds, seed)
 	}

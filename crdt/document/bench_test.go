@@ -245,7 +245,7 @@ func TestCosts(t *testing.T) {
 		t.Fatal(err)
 	}
 	most("parts looked at to type into what was read", r.lib.Looked(created)-looked, 0)
-	w.mustEdit(0, doc, document.Splice("notes", 50_000, 5, "words")) // which has all in its past for the first time
+	w.mustEdit(0, doc, document.Splice("notes", 50_000, 5, "words")) // the first edit that descends from all others
 	r.lib.Value(doc)
 	looked = r.lib.Looked(created)
 	read := r.reads
@@ -286,7 +286,7 @@ func handbook(b testing.TB, devices, edits, apart int) ([]*record.Record, *world
 	}
 	w := newWorld(b, devices)
 	one := w.nodes[0]
-	for i := range w.nodes { // who has seen what is said by the heads
+	for i := range w.nodes { // the heads determine what each node has seen
 		w.nodes[i] = one
 	}
 	doc := w.create(0, document.Splice("notes", 0, 0, strings.Repeat("work ", 10_000)))

@@ -141,7 +141,7 @@ func TestVoid(t *testing.T) {
 			if got := w.nodes[c.by].lib.Version(doc); !slices.Equal(got, version) {
 				t.Errorf("a void record is in the version")
 			}
-			w.mustEdit(c.by, doc, good) // with the void one in its past
+			w.mustEdit(c.by, doc, good) // descends from the void edit
 			if got := w.value(c.by, doc).Int("price"); got != 9 {
 				t.Errorf("after a good edit the price is %d, want 9", got)
 			}
@@ -154,7 +154,7 @@ func TestVoid(t *testing.T) {
 }
 
 func TestOwnerHasSeveralDevices(t *testing.T) {
-	w := newWorld(t, 3) // devices 0 and 2 are of member 0
+	w := newWorld(t, 3) // devices 0 and 2 belong to member 0
 	doc := w.create(0, document.Put("title", "one"))
 	w.sync()
 	w.mustEdit(2, doc, document.Put("title", "two"))
@@ -232,7 +232,7 @@ func TestNotInPast(t *testing.T) {
 		t.Error("an edit that has not seen its document stands")
 	}
 	w.nodes[1].add(rec)
-	// Bo splices where only Ana's later text reaches.
+	// Bo splices at a position that exists only in Ana's later text.
 	w.mustEdit(0, first, document.Splice("text", 0, 0, "abc"))
 	rec = w.sign(1, document.KindEdit, document.Edit{Doc: first, Ops: []document.Op{document.Splice("text", 3, 0, "d")}}.Encode())
 	if _, err := w.nodes[0].add(rec); !reason.Is(err, "field/ends-before") {

@@ -179,7 +179,7 @@ func checkModel(t *testing.T, rng *rand.Rand, d vectorDoc) {
 // 10.4.
 type model struct {
 	edits []vectorEdit
-	ran   map[int]uint32 // the first number behind an edit's and its past's
+	ran   map[int]uint32 // first operation number after those of an edit and its ancestors
 	puts  map[string][]modelPut
 	items map[string][]modelItem
 }

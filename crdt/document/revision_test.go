@@ -52,7 +52,7 @@ func TestRevisions(t *testing.T) {
 				t.Errorf("device %d shows of %s\n%+v, want\n%+v", n, by.Short(), got[by], want[by])
 			}
 		}
-		for behind := range len(all) + 2 { // a page says what the whole does
+		for behind := range len(all) + 2 { // a page matches the same part of the full list
 			page, want := node.lib.Revisions(doc, behind, 2), all[min(behind, len(all)):min(behind+2, len(all))]
 			if !slices.EqualFunc(page, want, func(a, b document.Revision) bool {
 				return a.Edit == b.Edit && slices.Equal(a.Differences, b.Differences)

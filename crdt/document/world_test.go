@@ -53,7 +53,7 @@ type replica struct {
 	lib     *document.Library
 	records []*record.Record
 	errs    map[record.ID]string
-	reads   int // of bodies
+	reads   int // number of bodies read
 }
 
 func newReplica(t testing.TB, keys []*record.Private, founding *record.Record) *replica {

@@ -243,7 +243,7 @@ func checkAdmit(t *testing.T, v *village, r *record.Record, want, says string) {
 		devices = append(devices, device(n))
 	}
 	was, length := fingerprint(v.h, devices...), v.h.Len()
-	for range 2 { // asked again, it says the same
+	for range 2 { // the second attempt gives the same result
 		ref, fresh, err := v.h.Admit(r)
 		if got := verdict(err); got != want {
 			t.Fatalf("got %q (%v), want %q", got, err, want)
@@ -270,7 +270,7 @@ func checkAdmit(t *testing.T, v *village, r *record.Record, want, says string) {
 	if _, ok := v.h.Find(r.ID); ok {
 		t.Error("it is found")
 	}
-	mustAdmit(t, v.h, v.act(keyOf(0), v.a3, list(v.b2))) // and life goes on
+	mustAdmit(t, v.h, v.act(keyOf(0), v.a3, list(v.b2))) // valid records are still admitted
 }
 
 // TestAdmitFirst checks the admission of a history's first record.

@@ -204,11 +204,11 @@ type shape struct {
 	name     string
 	devices  int
 	records  int
-	fork     int // of a record not at the end of its device's chain
-	restart  int // of a record that is a device's first, once more
-	meet     int // of a record that has parents beside prev
-	wrong    int // of a record that breaks a rule
-	newcomer int // of a record that introduces somebody
+	fork     int // chance of a record that is not at the end of its device's chain
+	restart  int // chance of a second first record of a device
+	meet     int // chance of a record with parents other than prev
+	wrong    int // chance of a record that breaks a rule
+	newcomer int // chance of a record that introduces someone
 }
 
 var shapes = []shape{

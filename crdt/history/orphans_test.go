@@ -94,7 +94,7 @@ func TestOrphansFull(t *testing.T) {
 					wantReady(t, w, missingID(n), n)
 				}
 			}
-			w.Put(fake(1, tt.size), missingID(1)) // the room is back
+			w.Put(fake(1, tt.size), missingID(1)) // the space is free again
 			for n := range tt.stays - 1 {
 				w.Put(fake(n+2, tt.size), missingID(n+2))
 			}

@@ -16,7 +16,7 @@ var (
 	coop    = idOf("coop")
 	ana     = idOf("Ana") // a member and treasurer
 	bo      = idOf("Bo")  // a member
-	chi     = idOf("Chi") // a resting member
+	chi     = idOf("Chi") // an inactive member
 	dan     = idOf("Dan") // an associate
 	eve     = idOf("Eve") // left
 	fay     = idOf("Fay") // was expelled

@@ -745,7 +745,8 @@ func TestBudgetEnds(t *testing.T) {
 	if b.Paid != 25 || b.Left() != 0 || b.Next() != 0 {
 		t.Errorf("got %+v, left %d, next %d", b, b.Left(), b.Next())
 	}
-	w.must(t, ana, ledger.KindInstalment, ledger.InstalmentBody{Proposal: p, Line: 1, Number: 1, Amount: 100}) // the other goes on
+	// The other line continues.
+	w.must(t, ana, ledger.KindInstalment, ledger.InstalmentBody{Proposal: p, Line: 1, Number: 1, Amount: 100})
 	refused(ledger.BudgetKey{Proposal: p, Line: 1}, why("budget/paid-out", p, 1))
 }
 
@@ -863,7 +864,7 @@ func TestProvisional(t *testing.T) {
 	pending := w.must(t, bo, ledger.KindTransfer, cents(ana, 10))
 	minuted := w.State
 	w.State = minuted.Clone()
-	w.must(t, ana, ledger.KindAccept, ledger.AnswerBody{ID: pending}) // the payment itself is minuted
+	w.must(t, ana, ledger.KindAccept, ledger.AnswerBody{ID: pending}) // the payment itself is committed
 	w.must(t, bo, ledger.KindTransfer, cents(coop, 100))
 	w.must(t, bo, ledger.KindTransfer, cents(chi, 1000))
 	w.must(t, bo, ledger.KindTransfer, ledger.TransferBody{To: coop, Unit: "bread", Amount: 7})

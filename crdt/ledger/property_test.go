@@ -16,10 +16,10 @@ import (
 // crowd is a world in which random people perform valid and invalid acts.
 type crowd struct {
 	*world
-	ids   []record.ID // of every record, also of those that are Problems
+	ids   []record.ID // IDs of all records, including rejected ones
 	final map[record.ID]ledger.Payment
-	kept  []*ledger.State  // clones of some moments
-	bytes [][]byte         // and what they held
+	kept  []*ledger.State  // clones taken during the run
+	bytes [][]byte         // their encodings at that time
 	lines map[string]int64 // what decisions granted, by unit
 }
 
@@ -162,7 +162,7 @@ func (c *crowd) decide(t *rapid.T) {
 	who, unit := anyOwner.Draw(t, "who"), anyUnit.Draw(t, "unit")
 	if rapid.Bool().Draw(t, "limit") {
 		limit := rapid.OneOf(rapid.Int64Range(0, 200), anyAmount).Draw(t, "limit")
-		_ = c.SetLimit(c.people, who, unit, limit) // whatever it says must keep the invariants
+		_ = c.SetLimit(c.people, who, unit, limit) // any outcome must preserve the invariants
 		return
 	}
 	total := rapid.OneOf(rapid.Int64Range(1, 500), anyAmount).Draw(t, "total")

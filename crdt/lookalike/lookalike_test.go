@@ -27,7 +27,7 @@ func TestAlike(t *testing.T) {
 		{"Bob", "B0b", true},
 		{"\u03a1etra", "Petra", true}, // a Greek Rho
 		{"Ana", "Anna", false},
-		{"Ana", "\u00c1na", false}, // another letter, and to be seen
+		{"Ana", "\u00c1na", false}, // a visibly different letter
 		{"Bo", "Chi", false},
 	} {
 		if got := lookalike.Alike(c.a, c.b); got != c.alike {

@@ -253,7 +253,7 @@ func TestRevoke(t *testing.T) {
 	refuse(t, w.add(deviceOf("Ana"), w.deviceCard("Ana", "tablet")), "device/added-before", key("tablet"), w.id("Ana"))
 	refuse(t, w.add(key("tablet"), w.deviceCard("Ana", "tablet")), "device/revoked", key("tablet"))
 
-	// One's last device, too: the root brings the next.
+	// The last device can be revoked too, because the root key can add another.
 	w.join("Chi")
 	w.must(revoke(deviceOf("Chi"), deviceOf("Chi")))
 	refuse(t, w.act(deviceOf("Chi"), member.KindLeave, nil), "device/revoked", deviceOf("Chi"))
@@ -340,7 +340,7 @@ func TestComeBack(t *testing.T) {
 	refuse(t, w.act(deviceOf("Ana"), member.KindAdmit, back), "member/admitted-before", "Bob", w.id("Bo"))
 	w.addDevice("Bo", "bo's new phone")
 
-	// Who was expelled needs a decision first, and then an invite as well.
+	// An expelled person needs a decision first, and then an invitation.
 	card, err := member.NewCard(w.cardTerms("Dee"), key("i"), rootOf("Dee"), key("dee's new laptop"))
 	w.must(err)
 	dee := member.Admit(card, deviceOf("Ana"))
@@ -595,14 +595,14 @@ func TestAdvance(t *testing.T) {
 	if !d.Forked || d.Second != (record.ID{4}) || d.LastSeq != 2 || w.Removals != removals+1 || w.Stands(bo) {
 		t.Errorf("got %+v", d)
 	}
-	refuse(t, w.Advance(record.ID{5}, bo, 3), "device/forked", bo) // whichever branch goes on
+	refuse(t, w.Advance(record.ID{5}, bo, 3), "device/forked", bo) // whichever branch continues
 	if got, _ := w.Devices.Get(bo); got != d {
 		t.Errorf("got %+v, want nothing more to change", got)
 	}
 	_, err := w.Author(bo)
 	refuse(t, err, "device/forked", bo)
 	w.must(w.Advance(record.ID{6}, ana, 3))
-	w.must(w.Advance(record.ID{7}, ana, 5)) // what stands between is no act
+	w.must(w.Advance(record.ID{7}, ana, 5)) // the records in between are not operations
 }
 
 // TestAdvanceCountsStrangers checks that an unadmitted device's sequence numbers are tracked and

@@ -117,7 +117,7 @@ func TestExpel(t *testing.T) {
 	w.must(w.MakeMember(w.ids("Dee")))
 	w.must(w.Rest(w.id("Dee"), w.Acts))
 	refuse(t, w.Expel(w.id("Bo"), member.MinRemain), "member/few-remain", w.id("Bo"), 2, member.MinRemain)
-	w.must(w.clone().Expel(w.id("Dee"), member.MinRemain)) // who rests is no voter: three are left
+	w.must(w.clone().Expel(w.id("Dee"), member.MinRemain)) // an inactive member is not a voter, so three remain
 	w.Wake(w.id("Dee"))
 	removals := w.Removals
 	w.must(w.Expel(w.id("Bo"), member.MinRemain))
@@ -197,7 +197,7 @@ func TestClauses(t *testing.T) {
 		name   string
 		number int64
 		text   string
-		says   string // "": fine
+		says   string // empty if valid
 	}{
 		"quorum":              {member.Quorum, 40, "", ""},
 		"least":               {member.Quorum, 0, "", ""},
@@ -410,7 +410,7 @@ func TestRecover(t *testing.T) {
 		t.Error("Zoe is a person of the co-op")
 	}
 
-	// The old root adds nothing any more, the new one does.
+	// The old root key can no longer add devices; the new one can.
 	refuse(t, w.add(key("thief"), w.deviceCard("Bo", "thief")), "member/new-root", w.id("Bo"))
 	refuse(t, w.add(key("new device"), w.deviceCard("Bo", "thief")), "member/new-root", w.id("Bo"))
 	dc, err := member.SignDeviceCard(member.DeviceTerms{Coop: w.Coop, Name: "newer"}, key("new root"), key("newer"))

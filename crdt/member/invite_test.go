@@ -84,7 +84,7 @@ func TestInviteTypos(t *testing.T) {
 }
 
 func TestWrongInvites(t *testing.T) {
-	// sealed gives bytes the form of a code, checksum and all.
+	// sealed encodes bytes as a code with a valid checksum.
 	sealed := func(b []byte) string {
 		var packed bytes.Buffer
 		w, _ := flate.NewWriter(&packed, flate.BestCompression)

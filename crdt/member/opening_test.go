@@ -103,13 +103,13 @@ func TestAwaited(t *testing.T) {
 	if w.Members.Len() != 1 || w.Awaited.Len() != 2 || len(w.Voters()) != 1 || w.Succeeds.Coop != (record.ID{3}) {
 		t.Fatalf("%d members, %d awaited, %d voters", w.Members.Len(), w.Awaited.Len(), len(w.Voters()))
 	}
-	// Somebody who calls himself Bo has another root, and so no place.
+	// Someone else who uses the name Bo has another root key, so the reserved place is not theirs.
 	mal := w.cardTerms("Bo")
 	invite := "invite for Mal"
 	w.must(w.act(deviceOf("Ana"), member.KindInvite, member.NewInvite(key(invite).Public(), 1, 0, false)))
 	c, err := member.NewCard(mal, key(invite), rootOf("Mal"), deviceOf("Mal"))
 	w.must(err)
-	// Bo's root in the card of somebody who does not have it: his signature is missing.
+	// A card with Bo's root key, made by someone who does not hold it, lacks his signature.
 	stolen := c
 	stolen.Root = rootOf("Bo").Public()
 	mustFail(t, "a card with Bo's root and Mal's signature", w.admit("Ana", stolen))

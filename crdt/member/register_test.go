@@ -20,7 +20,7 @@ func TestRegister(t *testing.T) {
 		was(n, member.StatusMember, w.Coop, record.ID{})
 	}
 	acts := byte(0)
-	next := func() record.ID { // an act of somebody whom nobody knows, so that it changes nothing itself
+	next := func() record.ID { // an operation by an unknown device, which changes nothing
 		acts++
 		w.must(w.Advance(record.ID{acts}, key("stranger").Public(), uint64(acts)))
 		return record.ID{acts}
@@ -37,7 +37,7 @@ func TestRegister(t *testing.T) {
 	was("Eli", member.StatusAssociate, w.get("Eli").Admitted, record.ID{})
 	decide("Eli", member.StatusMember, func() error { return w.MakeMember(w.ids("Eli")) })
 	decide("Bo", member.StatusResting, func() error { return w.Rest(w.id("Bo"), w.Acts) })
-	woke := next() // by no decision, though the act before was one
+	woke := next() // not by a decision, although the previous operation was one
 	w.Wake(w.id("Bo"))
 	w.Wake(w.id("Bo"))
 	was("Bo", member.StatusMember, woke, record.ID{})

@@ -18,7 +18,7 @@ func TestRename(t *testing.T) {
 	w := worldOf(t, succeeding())
 	w.join("Bo")
 	w.must(w.rename("Bo", "Robin"))
-	w.must(w.rename("Bo", "ROBIN")) // of a person's own names the case may change
+	w.must(w.rename("Bo", "ROBIN")) // people may change the case of their own names
 	w.must(w.rename("Bo", "Bo"))
 	bo := w.get("Bo")
 	if want := []string{"Bo", "Bo", "Robin", "ROBIN"}; !slices.Equal(bo.Names(), want) {
@@ -28,7 +28,7 @@ func TestRename(t *testing.T) {
 	refuse(t, w.rename("Bo", "Bo, Ana"), "name/separator", "Bo, Ana")
 	refuse(t, w.rename("Bo", " Bo"), "name/spaces", " Bo")
 
-	// Names of others: that somebody has, had, or is awaited by.
+	// Names that others have, once had, or have reserved.
 	refuse(t, w.rename("Ana", "bo"), "member/name-taken", "bo", w.id("Bo"))
 	refuse(t, w.rename("Ana", "robin"), "member/name-taken", "robin", w.id("Bo"))
 	refuse(t, w.rename("Ana", "chi"), "member/name-taken", "chi", w.id("Chi"))

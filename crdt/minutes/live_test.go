@@ -19,8 +19,8 @@ type computer struct {
 	device  int
 	tip     history.Ref
 	seq     uint64
-	early   []*record.Record // came before their past
-	open    []history.Ref    // acts that are not minuted
+	early   []*record.Record // records that arrived before their ancestors
+	open    []history.Ref    // uncommitted operations
 	turn    minutes.Turn
 	since   time.Duration // when it was first due in the wave of turn
 	on      bool

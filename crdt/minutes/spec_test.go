@@ -11,16 +11,16 @@ import (
 // rules disables or alters parts of the algorithm. The zero value is the algorithm
 // in the package comment.
 type rules struct {
-	fLess             int  // f is that much smaller than what may lie
+	fLess             int  // subtracted from f, the number of tolerated liars
 	qRound            int  // added to q where rounds are computed
-	qRatify           int  // … where approvals are counted
-	qFinal            int  // … where supports are counted
-	shortWave         bool // a wave has one round less
+	qRatify           int  // added to q where approvals are counted
+	qFinal            int  // added to q where supports are counted
+	shortWave         bool // a wave has one round fewer
 	leaderFirstRound  bool // any block of the leader in the first round of the wave leads
 	leaderAnyRound    bool // any block of the leader in the wave leads
 	leaderOneRound    bool // blocks lead whose prev is in the first round of the wave
-	approveRival      bool // approve although a rival is in the past
-	ratifySeen        bool // ratify what is in the past
+	approveRival      bool // approve even if a rival is an ancestor
+	ratifySeen        bool // ratify any ancestor
 	supportLate       bool // support although prev is in the last round of the wave
 	supportAlways     bool // support wherever prev is
 	supportSeen       bool // support without ratifying
@@ -29,13 +29,13 @@ type rules struct {
 	predecessorFinal  bool // the predecessor must be final in the past
 	predecessorNone   bool // only final leaders are committed
 	blocksRound       bool // count blocks instead of tellers in rounds
-	blocksRatify      bool // … in approvals
-	blocksFinal       bool // … in supports
-	anchorAnywhere    bool // blocks need no anchor in their past
-	anchorUncommitted bool // their past need not show that the anchor was committed
-	anchorApproved    bool // it is enough that the anchor is ratified in their past
-	reseatAnywhere    bool // a block after a re-seating needs only the leader it goes on from in its past
-	reseatFromAnchor  bool // what the re-seating has in its past is not ordered anew
+	blocksRatify      bool // count blocks instead of tellers in approvals
+	blocksFinal       bool // count blocks instead of tellers in supports
+	anchorAnywhere    bool // blocks need not descend from the anchor
+	anchorUncommitted bool // a block's ancestors need not prove that the anchor was committed
+	anchorApproved    bool // the anchor need only be ratified among a block's ancestors
+	reseatAnywhere    bool // after a re-seating, a block need only descend from the branch point
+	reseatFromAnchor  bool // the ancestors of a re-seating are not ordered again
 }
 
 // seen is a literal implementation of the specification for one epoch. It covers
@@ -49,7 +49,7 @@ type seen struct {
 	f, q    int
 	lambda  int
 
-	n       int // how many records of the world were counted
+	n       int // number of the world's records processed so far
 	isBlock []bool
 	round   []int
 	leads   []int // wave, or -1
@@ -301,7 +301,7 @@ type batch struct {
 type judge struct {
 	w       *world
 	r       rules
-	anchors []record.ID // stored ones
+	anchors []record.ID // the stored anchors
 	epochs  map[string]*seen
 }
 

@@ -44,18 +44,18 @@ const maxRecords = 192
 // after its ancestors.
 type rec struct {
 	device  int
-	prev    int // -1: none
+	prev    int // -1 for a device's first record
 	parents []int
 	depth   int
-	seats   []int // the list of tellers that this act asks for; nil: none
+	seats   []int // tellers that this operation elects, or nil
 	id      record.ID
-	past    bitset // with itself
+	past    bitset // the record and its ancestors
 }
 
 // world is a synthetic record graph.
 type world struct {
 	seed    uint64
-	tellers []int // of epoch 0
+	tellers []int // tellers of epoch 0
 	liars   bitset
 	recs    []rec
 }
@@ -115,12 +115,12 @@ func (w *world) view(rng *rand.Rand) bitset {
 
 // plan holds the parameters for generating worlds.
 type plan struct {
-	tellers  int // how many in epoch 0
-	lying    int // how many devices fork; no list of tellers has more than liarsMax of them
+	tellers  int // number of tellers in epoch 0
+	lying    int // number of equivocating devices; at most liarsMax are in any list of tellers
 	devices  int
 	records  int
-	changing bool // lists of tellers change
-	tooMany  bool // lists may hold more liars than f
+	changing bool // whether the list of tellers changes
+	tooMany  bool // whether a list may have more than f liars
 }
 
 func faults(m int) int { return (m - 1) / 3 }
@@ -131,7 +131,7 @@ type persona struct {
 	tip    int
 	known  bitset
 	group  int
-	shown  int // what others may learn of it; behind tip while it withholds
+	shown  int // last record visible to others; lags behind tip while withholding
 }
 
 // maker generates a world by letting personas learn and write at random.
@@ -141,12 +141,12 @@ type maker struct {
 	rng      *rand.Rand
 	personas []*persona
 	groups   int
-	learn    int     // how many others a persona learns from before it writes
-	stale    float64 // how often what it learns is old
-	idle     float64 // how often it writes although its round does not rise
+	learn    int     // number of others that a persona syncs with before it writes
+	stale    float64 // probability that it receives an outdated view
+	idle     float64 // probability that it writes without advancing its round
 	withhold float64
-	lie      float64 // how often a liar forks when it writes
-	leak     float64 // how often one learns from another group
+	lie      float64 // probability that a liar equivocates when it writes
+	leak     float64 // probability of syncing with another group
 	rounds   *judge
 }
 

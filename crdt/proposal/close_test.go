@@ -26,7 +26,7 @@ func TestCloseTakesMoreThanHalfOfTellers(t *testing.T) {
 			}
 			w.is(id, proposal.StatusRejected)
 			if need < tellers {
-				wants(t, w.close(need, id), "") // one who comes after the rest
+				wants(t, w.close(need, id), "") // a close that arrives after the others
 			}
 		})
 	}
@@ -192,10 +192,10 @@ func TestWhoIsGoneKeepsTheirPlace(t *testing.T) {
 		name  string
 		rule  proposal.Rule
 		n     int
-		votes string // before they go
+		votes string // votes cast before the members leave
 		gone  []int
 		want  proposal.Status
-		after string // votes of those who stay
+		after string // votes of the remaining members
 		end   proposal.Status
 	}{
 		{"a yes that was cast stands where it was opened alone", proposal.Governance, 3, "y", []int{0}, proposal.StatusOpen, "-y", proposal.StatusOpen},
@@ -248,7 +248,7 @@ func TestReviewChangesNothingWithoutCause(t *testing.T) {
 	if len(w.passed) > 0 || !bytes.Equal(before, w.bytes()) {
 		t.Errorf("a review without cause changed the state")
 	}
-	wants(t, w.vote(4, ids[0], proposal.Yes), "") // who rests may vote
+	wants(t, w.vote(4, ids[0], proposal.Yes), "") // inactive members may vote
 }
 
 func TestEffectFailed(t *testing.T) {

@@ -21,12 +21,12 @@ func TestBothEnds(t *testing.T) {
 		name  string
 		rule  proposal.Rule
 		votes string
-		join  int // so many more members
+		join  int // number of members who join
 		leave []int
 		rest  []int
 		after string // votes
 		want  proposal.Status
-		end   proposal.Status // once tellers closed it
+		end   proposal.Status // status after the tellers close it
 	}{
 		{"as opened", g, "yyy", 0, nil, nil, "", proposal.StatusPassed, proposal.StatusPassed},
 		{"more came", g, "yy", 5, nil, nil, "--y", proposal.StatusOpen, proposal.StatusRejected},
@@ -66,7 +66,7 @@ func TestBothEnds(t *testing.T) {
 				}
 			}
 			w.is(id, test.want)
-			wants(t, w.close(0, id), "") // in this world a seat stays with who left
+			wants(t, w.close(0, id), "") // in this test world, a member who leaves keeps the seat
 			w.is(id, test.end)
 		})
 	}

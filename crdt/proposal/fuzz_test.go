@@ -29,7 +29,7 @@ func FuzzApply(f *testing.F) {
 	f.Fuzz(func(t *testing.T, kind, by uint8, raw []byte) {
 		w := w.clone(t)
 		k := kinds[int(kind)%len(kinds)]
-		_, err := w.act(int(by)%6, k, raw) // holds that a Problem changes nothing
+		_, err := w.act(int(by)%6, k, raw) // checks that a rejected operation changes nothing
 		proposal.Introduces(&record.Record{Header: record.Header{Kind: k}, Body: raw})
 		if err != nil {
 			return

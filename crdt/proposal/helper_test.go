@@ -119,7 +119,7 @@ func body(rule proposal.Rule, effects ...proposal.Effect) proposal.OpenBody {
 }
 
 func (w *world) vote(by int, id record.ID, o proposal.Option) error {
-	w.people.Wake(who(by)) // as any act of theirs does
+	w.people.Wake(who(by)) // any operation reactivates its author
 	_, err := w.act(by, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: o}))
 	return err
 }

@@ -21,11 +21,11 @@ var (
 type model struct {
 	rule   proposal.Rule
 	voters []int
-	votes  map[int]proposal.Option // in time
+	votes  map[int]proposal.Option // votes cast in time
 	status proposal.Status
-	kept   int // votes that were taken, late ones too
+	kept   int // accepted votes, including late ones
 
-	there   proposal.Count // of those who are members now
+	there   proposal.Count // votes of current members
 	members int
 }
 

@@ -257,7 +257,7 @@ func TestVerifyAll(t *testing.T) {
 	for round := range 150 {
 		n := rng.Intn(8)
 		if round%50 == 49 {
-			n = 100 + rng.Intn(100) // the other way of adding up
+			n = 100 + rng.Intn(100) // large enough for the other summation method
 		}
 		onlyGood := rng.Intn(3) == 0
 		var pick []int
@@ -279,14 +279,14 @@ func checkBatch(t *testing.T, name string, rng *rand.Rand, encoded [][]byte, goo
 	for _, i := range pick {
 		r := mustDecode(t, encoded[i])
 		if rng.Intn(5) == 0 {
-			_ = r.Verify() // some of a batch are checked already
+			_ = r.Verify() // some records of a batch are already verified
 		}
 		rs = append(rs, r)
 		if want == nil && !good[i] {
 			want = r
 		}
 		if rng.Intn(5) == 0 {
-			rs = append(rs, r) // and some stand in it twice
+			rs = append(rs, r) // and some appear twice
 		}
 	}
 	if got := record.VerifyAll(rs); got != want {

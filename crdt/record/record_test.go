@@ -139,7 +139,7 @@ func TestNew(t *testing.T) {
 		key := keyOf(rapid.Byte().Draw(t, "key"))
 		body := rapid.SliceOfN(rapid.Byte(), 0, 40).Draw(t, "body")
 		byHand := forge(cborArray(fields(complete(h, body, key))...), body, key)
-		h.Version, h.BodyLen = 7, 7 // New knows better
+		h.Version, h.BodyLen = 7, 7 // New overwrites these
 		r, errNew := record.New(h, body, key)
 		d, errDecode := record.Decode(byHand)
 		if (errNew == nil) != (errDecode == nil) {
@@ -240,7 +240,7 @@ func TestVerify(t *testing.T) {
 	other := mustNew(t, second(), nil, keyOf(2))
 	forged := mustDecode(t, good)
 	forged.Sig = other.Sig
-	for range 2 { // a bad verdict must not turn good by asking again
+	for range 2 { // a failed check must fail again when repeated
 		if forged.Verify() == nil {
 			t.Error("signature by another device: accepted")
 		}

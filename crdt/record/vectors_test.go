@@ -444,7 +444,7 @@ func checkDecoded(t *testing.T, v recordVector, body []byte) {
 	if err := d.Verify(); err != nil {
 		t.Error(err)
 	}
-	clear(encoded) // the record must not live in the buffer it came in
+	clear(encoded) // the record must not alias its input buffer
 	same(t, "encoded again", hexOf(d.Encode()), v.Encoded)
 	same(t, "id", hexOf(d.ID[:]), v.ID)
 	same(t, "id as text", d.ID.String(), v.IDText)

@@ -331,7 +331,7 @@ func firstRow(t *testing.T) []byte {
 func readOrRefuse(t fataler, b []byte) {
 	t.Helper()
 	if len(b) > 0 && b[0]>>5 == 1 {
-		return // written to a Cache: a checksum answers for that
+		return // a Cache is protected by its checksum instead
 	}
 	tb := newTable()
 	rest, err := tb.Read(b, nil)

@@ -54,7 +54,7 @@ func TestTables(t *testing.T) {
 		t.Skipf("this Go has Unicode %s", unicode.Version)
 	}
 	names := 0
-	for r := rune(0); r < 0xe1000; r++ { // behind it all is private
+	for r := rune(0); r < 0xe1000; r++ { // everything above is unassigned or for private use
 		if r == 0x40000 {
 			r = 0xe0000 // in between nothing is assigned
 		}

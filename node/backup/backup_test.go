@@ -68,7 +68,7 @@ func TestForeign(t *testing.T) {
 	nodetest.Refuse(t, err, backup.OtherWords)
 
 	made, err = backup.Reseal(ana.Backup(), root, root.Public(), backup.Version, func(h *backup.Home) {
-		h.Network[0]++ // so that it meets others than its co-op
+		h.Network[0]++ // a different network from its co-op's
 	})
 	if err != nil {
 		t.Fatal(err)

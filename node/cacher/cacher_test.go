@@ -29,7 +29,7 @@ type past struct {
 	*nodetest.House // closed
 	records         []*record.Record
 	want            *coop.State
-	erased          *record.Record // as it was written
+	erased          *record.Record // the record before it was erased
 }
 
 func lived(t *testing.T, text string) (p past) {
@@ -217,7 +217,7 @@ func TestOldCaches(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("it reads /proc")
 	}
-	p := lived(t, strings.Repeat("ß", 9000)) // so that caches are mapped
+	p := lived(t, strings.Repeat("ß", 9000)) // large enough for the caches to be memory-mapped
 	c, dir := p.cacher(t, 0)
 	awaitMapped := func(want int) {
 		t.Helper()

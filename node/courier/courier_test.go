@@ -86,7 +86,7 @@ func TestManyReaders(t *testing.T) {
 	}
 	slices.SortFunc(keys, func(a, b *record.Private) int { return a.Public().Compare(b.Public()) })
 	for _, test := range []struct {
-		others int // guests, who have all computers but the last
+		others int // number of guests, who own all computers except the last
 		last   member.Member
 	}{
 		{17, member.Member{Status: member.StatusAssociate}},
@@ -221,7 +221,7 @@ func TestReaderLeaves(t *testing.T) {
 	ctx, leave := context.WithCancel(t.Context())
 	do, begun, last := c.Do, false, error(nil)
 	c.Do = func(ctx context.Context, f func() error) error {
-		if last = ctx.Err(); last != nil { // the loop may do it all the same, by chance
+		if last = ctx.Err(); last != nil { // the event loop may still happen to run it
 			return last
 		}
 		if begun {

@@ -82,7 +82,7 @@ func TestAdvice(t *testing.T) {
 		t.Errorf("three tellers: %v", got)
 	}
 
-	// Bo's computer breaks; the others go on for a month.
+	// Bo's computer fails, and the others continue for a month.
 	bo.Close()
 	left := []*nodetest.House{ana, chi, dora}
 	for _, h := range left {
@@ -97,7 +97,7 @@ func TestAdvice(t *testing.T) {
 	}
 	ana.Refuses(wish.Leave{Coop: "Willow Street"}, "leave/teller", "tellers/propose")
 
-	// Chi's breaks too, so one of three tellers is left: no proposal helps now.
+	// Chi's fails too, leaving one of three tellers, so no proposal can fix it.
 	chi.Close()
 	ana.Sleep(31 * day)
 	paid := ana.Does(wish.Pay{Who: "Dora Ann", Amount: "1"})
@@ -106,7 +106,7 @@ func TestAdvice(t *testing.T) {
 		t.Errorf("two of three tellers are gone: %v", got)
 	}
 
-	// Dora, who is none, sees all three gone once something waited for a month.
+	// Dora is not a teller. She sees all three as lost once an operation has waited a month.
 	dora.Await("what waits", func(d *desk.Desk) bool { return slices.Equal(d.State.Pending, []record.ID{paid}) })
 	ana.Close()
 	dora.Sleep(32 * day)
@@ -171,7 +171,7 @@ func TestStandstill(t *testing.T) {
 		t.Errorf("nobody else was heard of for a month: %v", got)
 	}
 
-	// Who is connected is there, also if they wrote nothing for long.
+	// A connected teller counts as present, even if they have not written for a long time.
 	street.Meet(ana, chi)
 	ana.Await("Chi", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Live })
 	got = advised(t, ana, "minutes/stand-still", "Bo|Ana Chi")
@@ -203,14 +203,14 @@ func TestSuggested(t *testing.T) {
 	}
 	suggested("tellers/few", "Ana Bo|Ana Bo Dora")
 
-	// Eli says to have lost all, and Dora goes: Eli wrote after her all the same.
+	// Eli reports having lost everything, and Dora goes offline. Eli's last record is still newer than hers.
 	table := nodetest.Join(t, street, ana.RecoveryCode("Eli"), "Eli's desk")
 	street.Meet(ana, table)
 	ana.Await("a card", func(d *desk.Desk) bool { return len(d.AtDoor()) == 1 })
 	street.Part(dora)
 	suggested("tellers/few", "Ana Bo|Ana Bo Dora")
 
-	// A month on, nobody else was heard of, until Dora is there again.
+	// A month later, nobody else has been seen until Dora returns.
 	street.Part(bo)
 	for _, h := range []*nodetest.House{ana, bo, dora} {
 		h.Sleep(31 * day)
@@ -290,7 +290,7 @@ func TestStuck(t *testing.T) {
 	street.Meet(ana, bo)
 	ana.Await("nothing to tell", func(*desk.Desk) bool { return stuck() == nil && advice(ana) == nil })
 
-	// Ana and Chi are enough, and what waits does so for a moment: there is nothing to tell.
+	// Ana and Chi are a quorum and operations are pending only briefly, so there is no advice.
 	street.Part(bo)
 	street.Part(ana)
 	ana.Does(wish.Pay{Who: "Dora", Amount: "1"})
@@ -308,7 +308,7 @@ func TestOwnComputerLost(t *testing.T) {
 	ana.Close()
 	street.Meet(others[0], table)
 	table.Await("joined", nodetest.Joined)
-	table.Sleep(time.Minute) // so long it looked for the laptop
+	table.Sleep(time.Minute) // the time spent looking for the laptop
 	if got := advice(table); !nodetest.Says(got, "minutes/out-of-reach") || !nodetest.Says(got, "reseat/sign-others(2, 2") {
 		t.Errorf("at once Ana is told %v", got)
 	}
@@ -379,7 +379,7 @@ func TestUnseats(t *testing.T) {
 	bo, chi := others[0], others[1]
 	older := wish.OpenProposal{Title: "Older", Effects: []string{"tellers:Ana"}}
 	id := bo.Does(older)
-	nodetest.AwaitSame(ana, bo, chi) // or Ana's minutes reach Bo alone, and Chi is to sync before he signs
+	nodetest.AwaitSame(ana, bo, chi) // otherwise only Bo may have Ana's minutes, and Chi must sync before signing
 	ana.Close()
 	r, err := bo.Reseat(t.Context(), wish.ReplaceTellers{Tellers: []string{"Bo"}})
 	if err == nil {

@@ -23,7 +23,7 @@ func TestBackupDue(t *testing.T) {
 		}
 	}
 	bo.Sleep(2 * day)
-	due(bo, "") // Ana has all
+	due(bo, "") // Ana has every record
 	ana.Close()
 	bo.Offers("Soup")
 	due(bo, "")
@@ -32,7 +32,7 @@ func TestBackupDue(t *testing.T) {
 	bo.Backup()
 	due(bo, "")
 	bo.Sleep(31 * day)
-	due(bo, "") // all is in it
+	due(bo, "") // the backup has every record
 	bo.Offers("Bread")
 	due(bo, "")
 	bo.Sleep(day)
@@ -42,7 +42,7 @@ func TestBackupDue(t *testing.T) {
 	bo.Backup()
 	bo.Offers("Salad")
 	bo.Sleep(2 * day)
-	due(bo, "") // the last one is of late
+	due(bo, "") // the last backup is recent
 	bo.Sleep(-99 * day)
 	bo.Offers("Eggs")
 	bo.Sleep(2 * day)

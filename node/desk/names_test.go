@@ -52,7 +52,7 @@ func TestFindMember(t *testing.T) {
 	}
 	for typed, code := range map[string]string{
 		"k3fa": "member/several", "BO": "member/several", "b": "member/resembles", "": "member/none", "kkkk": "member/none",
-		"zo": "member/none", "\u00e9o": "member/none", // of two letters none is wrong, however many bytes they take
+		"zo": "member/none", "\u00e9o": "member/none", // two-letter names allow no typo, whatever their byte length
 	} {
 		if m, err := desk.FindMember(s, typed); !reason.Is(err, code) {
 			t.Errorf("%q: got %s, %v, want %s", typed, m.Name, err, code)

@@ -13,8 +13,8 @@ func TestNear(t *testing.T) {
 		"BREAT":          "Bread",
 		"creme brulle":   "creme brûlée",
 		"zebra":          "",
-		"bread":          "", // it is there
-		"read":           "", // likewise, in a longer word
+		"bread":          "", // an exact match exists
+		"read":           "", // matches inside a longer word
 		"xy":             "",
 		"":               "",
 		"bicicle repair": "bicycle repair",

@@ -46,12 +46,12 @@ func TestReached(t *testing.T) {
 		chi.Await("Ana is there, through Bo", func(*desk.Desk) bool { return nodetest.Ask(chi, (*desk.Desk).Reachable) })
 	}
 	sees("with all there", true, 5000)
-	chi.Sleep(3 * time.Minute) // what it wrote before is long ago
+	chi.Sleep(3 * time.Minute) // makes its earlier records old
 	street.Part(chi)
 	chi.Does(offers("Pears"))
 	ana.Does(offers("Apples"))
 	street.Meet(bo, chi)
-	nodetest.AwaitSame(ana, bo, chi) // Chi has a fresh record of the teller's, which does not know what Chi wrote
+	nodetest.AwaitSame(ana, bo, chi) // Chi now has a recent teller record that does not acknowledge Chi's write
 	sees("Ana is not known to be there", false, 1000)
 	nodetest.Refuse(t, nodetest.Ask(chi, func(d *desk.Desk) error { return d.Offline("hour", 1001) }),
 		"payment/offline", "tellers/out-of-reach")
@@ -136,18 +136,18 @@ func TestHeard(t *testing.T) {
 	says(1, 2)
 	alone()
 	ana.Sleep(20 * time.Hour)
-	if got := heard(bo); got != 20*time.Hour { // what he wrote is two days older
+	if got := heard(bo); got != 20*time.Hour { // his last record is two days older
 		t.Errorf("Bo parted 20 hours ago, and was heard %s ago", got)
 	}
 	says(1, 2)
 	ana.Sleep(5 * time.Hour)
 	says(0, 2)
-	ana.Reopen() // and remembers who parted when
+	ana.Reopen() // disconnection times survive a restart
 	if got := heard(bo); got != 25*time.Hour {
 		t.Errorf("Bo parted 25 hours ago, and was heard %s ago", got)
 	}
 
-	// Whose clock is far ahead is not heard for as long as that.
+	// A clock that is far ahead does not make its owner appear recently seen for that long.
 	bo.Sleep(300 * day)
 	street.Meet(ana, bo)
 	bo.Does(offers("Plums"))

@@ -67,7 +67,7 @@ func TestRegisterAsOf(t *testing.T) {
 		}
 	}
 
-	street.Part(bo) // from the only teller
+	street.Part(bo) // disconnects Bo from the only teller
 	apart := bo.Does(offers("Pears"))
 	if got := registered(t, bo, ""); got != "Ana member, Bo member, Chi left" {
 		t.Errorf("now, with nothing that waits to change it: got %s", got)

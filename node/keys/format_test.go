@@ -34,7 +34,7 @@ func snapshot(t *testing.T, dir string) map[string]string {
 	all := map[string]string{}
 	err := filepath.Walk(dir, func(path string, info fs.FileInfo, err error) error {
 		if err == nil {
-			b, _ := os.ReadFile(path) // nothing for a directory
+			b, _ := os.ReadFile(path) // empty for a directory
 			all[path] = fmt.Sprint(info.Mode(), info.ModTime(), b)
 		}
 		return err

@@ -174,7 +174,7 @@ func TestChangedAtOnce(t *testing.T) {
 func TestNotCreated(t *testing.T) {
 	dir := t.TempDir()
 	h := open(t, dir)
-	if err := os.Mkdir(filepath.Join(dir, "marker"), 0o700); err != nil { // nothing can be written there
+	if err := os.Mkdir(filepath.Join(dir, "marker"), 0o700); err != nil { // makes the marker unwritable
 		t.Fatal(err)
 	}
 	if err := h.Create(secrets()); err == nil {
@@ -298,7 +298,7 @@ func TestForeign(t *testing.T) {
 				t.Fatal(err)
 			}
 			if err := prepare(filepath.Join(dir, file)); errors.Is(err, fs.ErrPermission) {
-				continue // it takes root to give a file away
+				continue // changing a file's owner requires root
 			} else if err != nil {
 				t.Fatal(err)
 			}
@@ -330,7 +330,7 @@ func TestFolder(t *testing.T) {
 	if err := os.Symlink(dir, link); err != nil {
 		t.Fatal(err)
 	}
-	open(t, link).Close() // whoever typed the name meant that
+	open(t, link).Close() // a link that the user names explicitly is followed
 	if err := os.Chown(dir, 65534, 65534); err != nil {
 		machine.Lacks(t, "it takes root to give a folder away")
 	}

@@ -94,7 +94,7 @@ func TestCopiedHome(t *testing.T) {
 	h = open(t, copied)
 	wantVerdict(t, h, 9, keys.MarkerMoved)
 	wantVerdict(t, h, 8, keys.MarkerMoved)
-	h.Mark(8, id(8)) // peers bring back what is missing, one after the other
+	h.Mark(8, id(8)) // peers return the missing records one by one
 	wantVerdict(t, h, 9, keys.MarkerMoved)
 	h.Mark(9, id(9))
 	wantVerdict(t, h, 9, keys.MarkerOK)
@@ -104,7 +104,7 @@ func TestCopiedHome(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantVerdict(t, open(t, moved), 9, keys.MarkerOK)
-	wantVerdict(t, open(t, dir), 9, keys.MarkerMoved) // the copy signed since, on this machine
+	wantVerdict(t, open(t, dir), 9, keys.MarkerMoved) // the copy has since signed on this machine
 }
 
 // TestRolledBack restores an old marker in place, as a rollback of the disk
@@ -129,7 +129,7 @@ func TestRolledBack(t *testing.T) {
 	}
 	h.Close()
 	run := filepath.Join(os.Getenv("XDG_RUNTIME_DIR"), "coop")
-	if err := os.RemoveAll(run); err != nil { // the machine is started anew
+	if err := os.RemoveAll(run); err != nil { // simulates a reboot
 		t.Fatal(err)
 	}
 	h = open(t, dir)
@@ -152,7 +152,7 @@ func TestRolledBack(t *testing.T) {
 // may reuse the old one's inode.
 func TestPutBack(t *testing.T) {
 	dir := markedAt(t, 9)
-	for range 20 { // mostly the first does
+	for range 20 { // the first attempt usually succeeds
 		path := filepath.Join(dir, "marker")
 		b, err := os.ReadFile(path)
 		if err == nil {

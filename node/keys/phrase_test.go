@@ -99,7 +99,7 @@ func TestParsePhrase(t *testing.T) {
 	swapped[3], swapped[4] = swapped[4], swapped[3]
 	for _, c := range []struct {
 		name, typed string
-		want        string // the error; "": none
+		want        string // the expected error, or empty
 	}{
 		{"as written", paper, ""},
 		{"numbered, in capitals, on lines", numbered, ""},

@@ -59,7 +59,7 @@ func planted() {
 			_ = syscall.Kill(os.Getpid(), syscall.SIGABRT)
 			select {}
 		case "Greedy":
-			greedy = make([]byte, 3<<30) // which the system refuses, so Go ends the process
+			greedy = make([]byte, 3<<30) // the system refuses this, so the Go runtime exits
 		}
 		if out.Encode(built) != nil {
 			return
@@ -122,7 +122,7 @@ func TestLook(t *testing.T) {
 		}
 	}
 	check()
-	look(t, ana, 3) // what was found is looked at again
+	look(t, ana, 3) // earlier findings are checked again
 	rename(ana, apples, "Pears")
 	look(t, ana, 4)
 	ana.Reopen()
@@ -150,7 +150,7 @@ func TestManyUnbuilt(t *testing.T) {
 	}
 	look(t, ana, 17)
 	otherwise, _ := ana.Offers("Otherwise")
-	look(t, ana, 17) // 16 of those again
+	look(t, ana, 17) // 16 of them are rechecks
 	if found := troubles(t, ana); len(found) != 1 || found[0].ID != otherwise {
 		t.Errorf("found %+v", found)
 	}

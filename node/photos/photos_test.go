@@ -71,7 +71,7 @@ func TestNamedAsSmall(t *testing.T) {
 		state.Catalog.Put(listing.Place{Shelf: listing.Pictured, ID: id}, true)
 	}
 	names("Mallory", listing.Photo{Small: large})
-	bo, _ := desk.FindMember(state, "Bo") // on another computer of his
+	bo, _ := desk.FindMember(state, "Bo") // from another of his computers
 	sought := photos.SoughtAfter(t, state, bo.ID, replica.Blob{ID: large}, func() {
 		names("Bo", listing.Photo{Large: large})
 	})

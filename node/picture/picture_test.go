@@ -162,7 +162,7 @@ func TestUpright(t *testing.T) {
 // TestFormats checks that common formats are converted, and that unsupported
 // ones get a specific error.
 func TestFormats(t *testing.T) {
-	clear := image.NewNRGBA(image.Rect(0, 0, 20, 4000)) // one sees through all of it
+	clear := image.NewNRGBA(image.Rect(0, 0, 20, 4000)) // fully transparent
 	for what, b := range map[string][]byte{
 		"png": encoded(t, func(b *bytes.Buffer) error { return png.Encode(b, drawn(300, 200)) }),
 		"gif": encoded(t, func(b *bytes.Buffer) error { return gif.Encode(b, drawn(300, 200), nil) }),

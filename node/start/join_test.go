@@ -33,7 +33,7 @@ func TestJoinLate(t *testing.T) {
 		t.Fatal("Bo was admitted by a code that has ended")
 	}
 	ana.Refuses(wish.Admit{Who: "Zoe"}, "card/none", "Zoe")
-	ana.Does(wish.Admit{Who: "Bo"}) // a sponsor may, if they say so
+	ana.Does(wish.Admit{Who: "Bo"}) // a membership admin may approve explicitly
 	bo.Await("joined", nodetest.Joined)
 
 	_, err := start.Join(bo.Home, start.JoinAs{Code: code, As: "Bo"}, ana.Now())
@@ -56,7 +56,7 @@ func TestJoinAgain(t *testing.T) {
 	if bo.Reopen(); !nodetest.Says(bo.See().Waits, "sponsor") {
 		t.Errorf("after a restart Bo waits for %v", bo.See().Waits)
 	}
-	ana.Does(wish.Admit{Who: "Bo"}) // of which Bo does not hear
+	ana.Does(wish.Admit{Who: "Bo"}) // Bo does not learn of this
 	street.Meet(ana, cleo)
 	cleo.Await("a closed door", func(d *desk.Desk) bool { return nodetest.Says(d.ShutOut, "used-up") })
 

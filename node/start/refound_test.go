@@ -46,7 +46,7 @@ func TestOldTerms(t *testing.T) {
 	bo.Does(wish.AcceptAlways{Max: "50"})
 	nodetest.AwaitSame(ana, bo, cleo)
 	ana.Does(wish.Pay{Who: "Bo", Amount: "3"})
-	ana.Does(wish.Pay{Who: "Cleo", Amount: "1"}) // which she does not accept
+	ana.Does(wish.Pay{Who: "Cleo", Amount: "1"}) // Cleo does not accept it
 	nodetest.AwaitSame(ana, bo, cleo)
 	cleo.Does(wish.Pay{Who: member.Treasury, Amount: "2"})
 	nodetest.AwaitSame(ana, bo, cleo)
@@ -55,7 +55,7 @@ func TestOldTerms(t *testing.T) {
 		m, err := desk.FindMember(d.State, "Cleo")
 		return err == nil && m.Gone()
 	})
-	nodetest.AwaitSame(ana, bo) // who has left may not be told the end
+	nodetest.AwaitSame(ana, bo) // a member who has left may not receive the last records
 
 	old := must[*start.Old](t)(readOld(t, ana))
 	f := must[member.Founding](t)(old.Terms())

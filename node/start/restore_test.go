@@ -34,7 +34,7 @@ func TestRestore(t *testing.T) {
 			t.Error("a backup has a secret key in it")
 		}
 	}
-	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"}) // of which the backup knows nothing
+	bo.Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"}) // not in the backup
 
 	phone := nodetest.Restore(t, street, kept, bo.Phrase(), "phone")
 	d := phone.Await("a computer of Bo's", nodetest.Joined)
@@ -83,7 +83,7 @@ func TestRestoreRefused(t *testing.T) {
 	refused(kept[:len(kept)-1], words, backup.Damaged)
 	refused([]byte("a letter"), words, backup.None)
 
-	lost := filepath.Join(t.TempDir(), "lost") // the home as it is when the power goes meanwhile
+	lost := filepath.Join(t.TempDir(), "lost") // the data directory as a power failure would leave it
 	cut := errors.New("the power is gone")
 	err = home.Refill(func() (keys.Secrets, error) {
 		return keys.Secrets{}, errors.Join(cut, os.CopyFS(lost, os.DirFS(dir)))

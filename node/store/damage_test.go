@@ -35,7 +35,7 @@ func TestDamage(t *testing.T) {
 				continue
 			}
 			seen[name]++
-			bookkeeping := name == "KEYREGISTRY" || name == "000001.vlog" // no record is in it
+			bookkeeping := name == "KEYREGISTRY" || name == "000001.vlog" // these files contain no records
 			used := len(bytes.TrimRight(b, "\x00"))
 			change := func(at int) []byte {
 				c := bytes.Clone(b)
@@ -45,7 +45,7 @@ func TestDamage(t *testing.T) {
 			for _, d := range []struct {
 				what string
 				now  []byte
-				lost bool // acknowledged records are gone for certain
+				lost bool // acknowledged records are certainly lost
 			}{
 				{"removed", nil, true},
 				{"emptied", []byte{}, true},
@@ -67,7 +67,7 @@ func TestDamage(t *testing.T) {
 					} else if err := os.WriteFile(path, d.now, 0o600); err != nil {
 						t.Fatal(err)
 					}
-					for range 2 { // the verdict stays
+					for range 2 { // the result is the same the second time
 						out, err := child(t, "check", dir).Output() // the log is on stderr
 						got := strings.TrimSpace(string(out))
 						whole := got == fmt.Sprint(n)
@@ -199,7 +199,7 @@ func TestAsideStays(t *testing.T) {
 	appendAll(t, s, numberedUpTo(10), 10)
 	s.Close()
 	manifest := filepath.Join(dir, "records", "MANIFEST")
-	if err := os.Truncate(manifest, 20); err != nil { // the end is torn off
+	if err := os.Truncate(manifest, 20); err != nil { // truncates the manifest mid-entry
 		t.Fatal(err)
 	}
 	wantDamaged(t, dir, "store/lacks(0, 10)")

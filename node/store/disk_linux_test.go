@@ -25,7 +25,7 @@ func TestNoPermission(t *testing.T) {
 	if os.Getuid() != 0 {
 		os.Chmod(dir, 0)
 		defer os.Chmod(dir, 0o700)
-	} else { // become somebody else, in this thread only
+	} else { // switch to another user, in this thread only
 		runtime.LockOSThread()
 		defer runtime.UnlockOSThread()
 		if err := syscall.Setfsuid(65534); err != nil {

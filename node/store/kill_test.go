@@ -47,7 +47,7 @@ func TestKill(t *testing.T) {
 				if strings.HasPrefix(lines.Text(), "error") {
 					t.Fatalf("life %d: %s", life, lines.Text())
 				}
-				continue // cut by the kill
+				continue // truncated by the kill
 			}
 			acked = n
 		}
@@ -60,7 +60,7 @@ func TestKill(t *testing.T) {
 			logs++
 		}
 		if life%3 == 0 {
-			continue // the next life starts from what the kill left
+			continue // the next run starts from what the kill left
 		}
 		s := open(t, dir)
 		if s.Count() < acked {

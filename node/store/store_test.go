@@ -181,7 +181,7 @@ func TestCache(t *testing.T) {
 			t.Errorf("cache of %d bytes came back with %d", size, len(got))
 		}
 	}
-	for range 2 { // a cache that is not there is deleted without complaint
+	for range 2 { // deleting a missing cache is not an error
 		if err := s.DeleteCache("fold"); err != nil || s.Cache("fold") != nil {
 			t.Errorf("the cache is not deleted: %v", err)
 		}
@@ -228,7 +228,7 @@ func TestAppendBroken(t *testing.T) {
 	s := open(t, dir)
 	appendAll(t, s, numberedUpTo(10), 5)
 	large := *numbered(10)
-	large.Body = make([]byte, 3<<20) // more than any record has: Badger refuses it
+	large.Body = make([]byte, 3<<20) // larger than any record, so Badger refuses it
 	if err := s.Append([]*record.Record{&large}); err == nil {
 		t.Fatal("Badger takes a value of 3 MiB")
 	}

@@ -61,7 +61,7 @@ func TestBadProposals(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			others[0].refused(test.open, test.code, test.says)
-			if test.open.Text = "why"; test.open.Draft == "" { // nor does a text stay behind
+			if test.open.Text = "why"; test.open.Draft == "" { // no text is left behind either
 				others[0].refused(test.open, test.code, test.says)
 			}
 		})
@@ -118,7 +118,7 @@ func TestWagesTwice(t *testing.T) {
 	pay := wish.PayInstalment{Proposal: ana.decides("budget:Bo,60 hour,wages,3,30").String(), Overdraw: true}
 	ana.does(pay)
 	ana.refused(pay, "instalment/just-paid", "30")
-	ana.now = ana.now.Add(28 * 24 * time.Hour) // from the first of February to that of March
+	ana.now = ana.now.Add(28 * 24 * time.Hour) // from 1 February to 1 March
 	ana.does(pay)
 	ana.refused(pay, "instalment/just-paid", "30")
 	pay.Early, pay.Amount = true, "5"
@@ -151,7 +151,7 @@ func TestWrittenMeanwhile(t *testing.T) {
 	if text, _ := ana.state().Texts.Get(draft); text.Text != "Close the big door. Sweep." {
 		t.Errorf("the text is %q", text.Text)
 	}
-	ana.does(wish.EditText{Draft: draft.String(), Text: base}) // without a base it is as typed
+	ana.does(wish.EditText{Draft: draft.String(), Text: base}) // without a base, the text is stored as typed
 	if text, _ := ana.state().Texts.Get(draft); text.Text != base {
 		t.Errorf("the text is %q", text.Text)
 	}

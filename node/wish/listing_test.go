@@ -56,19 +56,19 @@ func TestListingEnds(t *testing.T) {
 	ana.refused(soup(w.now.Add(-time.Hour)), "listing/ended")
 	ana.doubt = reason.New("clock/set-back")
 	ana.refused(soup(w.now.Add(day)), "clock/set-back")
-	ana.does(wish.AddListing{Listing: offer("Soup", "")}) // which has no end
+	ana.does(wish.AddListing{Listing: offer("Soup", "")}) // has no expiry date
 	ana.doubt = nil
 	id := ana.does(soup(w.now.Add(day)))
 	w.now = w.now.Add(2 * day)
 	title := "Cold soup"
-	ana.does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Title: &title}}) // its end stays
+	ana.does(wish.EditListing{ID: id.String(), Listing: wish.Listing{Title: &title}}) // keeps its expiry date
 }
 
 func TestBringListings(t *testing.T) {
 	w, ana := found(t)
 	eggs := offer("Eggs", "3 hour")
 	eggs.Tags = &[]string{"fresh"}
-	w.join(ana, "Bo").does(wish.AddListing{Listing: eggs}) // another's is not one's own
+	w.join(ana, "Bo").does(wish.AddListing{Listing: eggs}) // another member's listing is not a duplicate
 	bread, title, price := eggs, "Bread", "4 hour"
 	bread.Title = &title
 	bring := func(want int, all ...wish.Listing) string {
@@ -208,7 +208,8 @@ func TestSettle(t *testing.T) {
 	edit := func(l wish.Listing) wish.EditListing { return wish.EditListing{ID: id.String(), Listing: l} }
 	price := "3 hour"
 	apart(edit(wish.Listing{Price: &price}), document.Put("price", "4 hour"))
-	ana.refused(edit(wish.Listing{Title: offer("Apples", "").Title}), "document/nothing-changed") // which says no price
+	// The edit does not mention the price.
+	ana.refused(edit(wish.Listing{Title: offer("Apples", "").Title}), "document/nothing-changed")
 	l, _ := w.state().Listings.Get(id)
 	shown := l.Price.String()
 	settled(edit(wish.Listing{Price: &shown}), "document/nothing-changed")

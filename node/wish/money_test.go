@@ -111,7 +111,7 @@ func TestStandingRule(t *testing.T) {
 	cleo.does(wish.AcceptAlways{Max: "7 euro"})
 	pays("5", "Cleo", 500)
 	pays("5.01", "Cleo", 0)
-	pays("1", "treasury", 0) // which needs no rule
+	pays("1", "treasury", 0) // the treasury needs no auto-accept rule
 	if got := bo.hours(); got != -600 {
 		t.Errorf("Bo has %d", got)
 	}

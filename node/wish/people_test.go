@@ -78,7 +78,7 @@ func TestSeat(t *testing.T) {
 	if p := ana.proposal(id); p.Effects[0].Keys[0] != phone.key.Public() {
 		t.Error("to name Ana as a teller moves her seat to another computer")
 	}
-	ana.does(wish.PassSeat{To: "laptop"}) // by the root key, which is there
+	ana.does(wish.PassSeat{To: "laptop"}) // signed by the root key, which is on this computer
 	out.Words = ana.words
 	phone.does(out)
 	if tellers := ana.state().People.Tellers; len(tellers) != 1 || tellers[0] != phone.key.Public() {

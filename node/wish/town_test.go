@@ -27,7 +27,7 @@ type town struct {
 	coop  *coop.Coop
 	held  []*record.Record
 	now   time.Time
-	still bool // no teller hears of anything: nothing gets into the minutes
+	still bool // no teller receives anything, so nothing is committed
 	all   []*person
 	keys  byte
 }
@@ -38,10 +38,10 @@ type person struct {
 	name  string
 	key   *record.Private
 	root  *record.Private
-	words string // "": not on this computer
-	alone bool   // nobody can be reached from here
+	words string // recovery phrase, or empty if it is not on this computer
+	alone bool   // no peer is reachable
 	cards []desk.Card
-	doubt *reason.Reason // of this computer's clock
+	doubt *reason.Reason // why this computer's clock is suspect
 }
 
 // found returns a co-op that uses hours and euros. Its founder Ana is the only teller.

@@ -157,7 +157,7 @@ func (n *node) wantAsMany(other *node) {
 
 func TestCarried(t *testing.T) {
 	a, b := founders(t, "Willow Street")
-	a.offer(400) // of several frames
+	a.offer(400) // spans several frames
 	if taken, err := b.read(a.bundle()); err != nil || taken != 400 {
 		t.Fatalf("took %d records, %v", taken, err)
 	}
@@ -284,7 +284,7 @@ func TestTakenAsFromAPull(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// A record of somebody who was never admitted, carried behind good ones.
+	// A record of someone who was never admitted, placed after valid ones.
 	stranger, err := record.New(record.Header{Coop: founding, Seq: 1, Depth: 2, Parents: []record.ID{founding}, Kind: member.KindIntroduce}, card.Encode(), key("x"))
 	if err != nil {
 		t.Fatal(err)

@@ -43,7 +43,7 @@ func TestSealed(t *testing.T) {
 	for _, c := range []struct {
 		what, file, passphrase string
 		keys                   []*record.Private
-		want                   string // a code; "": it opens
+		want                   string // the expected reason code, or empty if it opens
 	}{
 		{"the second of two", forTwo.String(), "", []*record.Private{key("x"), key("bo")}, ""},
 		{"somebody else", forTwo.String(), "", []*record.Private{key("x")}, bundle.NotForUs},
@@ -129,7 +129,7 @@ func TestLongInLittleMemory(t *testing.T) {
 			continue
 		}
 		var now runtime.MemStats
-		runtime.GC() // other tests may have left much
+		runtime.GC() // other tests may have left garbage
 		if runtime.ReadMemStats(&now); now.HeapInuse > most {
 			t.Fatalf("after %d messages %d MB are in use", read, now.HeapInuse>>20)
 		}

@@ -35,7 +35,7 @@ func TestCosts(t *testing.T) {
 					"records folded": {got.Folded - w.Folded, most.Folded}, "copies": {got.Copies - w.Copies, most.Copies},
 					"proposals judged": {got.Judged - w.Judged, most.Judged}, "steps": {got.Steps - w.Steps, most.Steps},
 					"edits run": {got.Edits - w.Edits, most.Edits}, "bytes allocated": {now.TotalAlloc - m.TotalAlloc, allocated},
-					// The extra terms cover the header table and the bounded structures: the provisional layer and the caches.
+					// Extra terms: the header table, the provisional layer and the caches.
 					"bytes of heap": {max(now.HeapAlloc, began.HeapAlloc) - began.HeapAlloc, 3*bytes + 200*n + 3<<20},
 				} {
 					if is[0] > is[1] {

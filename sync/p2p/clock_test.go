@@ -23,7 +23,7 @@ func TestClocksDiffer(t *testing.T) {
 	bo := start(t, "Bo")
 	for _, c := range []struct {
 		name   string
-		begins time.Duration // from now on its certificate is valid
+		begins time.Duration // offset from now at which its certificate becomes valid
 		want   string
 	}{
 		{"ahead", time.Hour, "peer/clock"},

@@ -119,7 +119,7 @@ func TestRoomForAll(t *testing.T) {
 	}
 	defer m.Close()
 	at := ma.StringCast("/ip4/192.0.2.7/tcp/4001")
-	for range 500 { // knocks
+	for range 500 { // connection attempts
 		c, err := m.OpenConnection(network.DirInbound, true, at)
 		if err != nil {
 			t.Fatal(err)

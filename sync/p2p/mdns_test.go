@@ -52,7 +52,7 @@ func TestFindsAreOnThisLink(t *testing.T) {
 	id, other := peerID(t, 1), peerID(t, 2)
 	for _, c := range []struct {
 		texts []string
-		want  string // of addresses, "" for none
+		want  string // the expected addresses, or empty
 	}{
 		{[]string{"/ip4/192.168.1.21/tcp/4001/p2p/" + id}, "/ip4/192.168.1.21/tcp/4001"},
 		{[]string{"/ip4/192.168.1.21/udp/4001/quic-v1/p2p/" + id}, "/ip4/192.168.1.21/udp/4001/quic-v1"},
@@ -117,7 +117,7 @@ func TestAnnouncementFlood(t *testing.T) {
 	n := quietNet(t, wire0)
 	n.cfg.Addrs = func() []string { return []string{friend} }
 	n.stopDialling() // nothing is sent
-	n.dialAll()      // the friend may have to let another call first
+	n.dialAll()      // the peer may wait for the other side to dial first
 	m := &mdns{n: n}
 	var ids [512]string
 	for i := range ids {

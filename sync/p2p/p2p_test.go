@@ -77,7 +77,7 @@ type node struct {
 	began   atomic.Int64 // sessions
 	ended   atomic.Int64
 	told    atomic.Int64 // messages it was handed
-	turns   atomic.Int64 // of its loop, but for those that only let time pass
+	turns   atomic.Int64 // event loop iterations, excluding timer ticks
 	heardOf sync.Map     // the devices that wrote those messages
 	cancel  func()
 	done    chan struct{}
@@ -125,7 +125,7 @@ func start(t *testing.T, name string, change ...func(*options)) *node {
 		}
 		n.disk = append(n.disk, n.r.Take(n.now()).Store...)
 	}
-	// What comes in waits until the network is there to answer.
+	// Incoming events wait until the network is ready to respond.
 	n.mu.Lock()
 	var ctx context.Context
 	ctx, n.cancel = context.WithCancel(context.Background())
@@ -623,7 +623,7 @@ func TestGossipOfStrangers(t *testing.T) {
 		topic := joinGossip(t, h)
 		return topic, must(topic.Subscribe())
 	}
-	// It is its turn to open the stream: it stays connected and does not.
+	// The peer should open the stream, but stays connected without doing so.
 	mallory, friend := stranger(t, ana, true), must(p2p.BareHost(seedOf("friend")))
 	t.Cleanup(func() { friend.Close() })
 	topic, hears := join(&modest{Host: mallory})
@@ -740,7 +740,7 @@ func TestGossipEnds(t *testing.T) {
 		})
 	}
 	until(t, "the door closes", func() bool { return len(ana.doors()) > 0 && len(ana.live()) == 0 })
-	if _, err := io.Copy(io.Discard, s); err != nil { // what Ana's node still had to say
+	if _, err := io.Copy(io.Discard, s); err != nil { // drain the remaining messages of Ana's node
 		t.Logf("the stream ends with %v", err)
 	}
 	last := ana.write("note", []byte("not for Bo any more"))
@@ -807,7 +807,7 @@ func TestStop(t *testing.T) {
 			must(h.NewStream(context.Background(), connect(t, h, ana), "/coop/sync/1"))
 		})
 	}
-	round() // what libraries start once and for all is running now
+	round() // starts the libraries' one-time goroutines
 	before := runtime.NumGoroutine()
 	round()
 	for end := time.Now().Add(patience); runtime.NumGoroutine() > before; time.Sleep(20 * time.Millisecond) {
@@ -843,7 +843,7 @@ func TestOldAddresses(t *testing.T) {
 		} else {
 			bo.dial(ana)
 		}
-		if took := time.Since(began); took > 4*time.Second { // a call in vain takes five
+		if took := time.Since(began); took > 4*time.Second { // a failed dial takes five seconds
 			t.Errorf("they met after %v", took)
 		}
 	}

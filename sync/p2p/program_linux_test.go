@@ -72,7 +72,7 @@ func TestProgramBesieged(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it builds the program")
 	}
-	const mibMost = 64 // more than when it was idle
+	const maxGrowthMiB = 64 // allowed growth over the idle size
 	p := program{t, must(os.MkdirTemp("", "siege"))}
 	t.Cleanup(func() { os.RemoveAll(p.dir) })
 	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", filepath.Join(p.dir, "program"), "coop/cmd/coop").CombinedOutput(); err != nil {
@@ -104,7 +104,7 @@ func TestProgramBesieged(t *testing.T) {
 	}
 	filesThen, mibThen := uses(up.Process.Pid)
 	t.Logf("idle: %d files, %d MiB; besieged: %d files, %d MiB", files, mib, filesThen, mibThen)
-	if filesThen > files+2*places || mibThen > mib+mibMost { // those that lost their place are being closed
+	if filesThen > files+2*places || mibThen > mib+maxGrowthMiB { // those that lost their place are being closed
 		t.Errorf("it has %d files and %d MiB more", filesThen-files, mibThen-mib)
 	}
 	p.run("bo", "join", p.run("ana", "invite"), "--as", "Bo", "--listen", "127.0.0.1:0", "--no-mdns", "--wait", "60s")

@@ -189,7 +189,7 @@ func TestRelaySwitch(t *testing.T) {
 type tap struct {
 	host.Host
 	mu   sync.Mutex
-	kept [2][]byte // each way
+	kept [2][]byte // bytes seen in each direction
 }
 
 func (t *tap) SetStreamHandler(id protocol.ID, handle network.StreamHandler) {
@@ -296,8 +296,8 @@ func TestRelayOfNewcomers(t *testing.T) {
 	if _, err := client.Reserve(t.Context(), eve.net.Host(), peer.AddrInfo{ID: ana.peerID()}); err == nil {
 		t.Error("a newcomer has a reservation")
 	}
-	time.Sleep(3 * time.Second) // or she is thrown out for her haste
-	for range 2 {               // asked for, and never used
+	time.Sleep(3 * time.Second) // otherwise the rate limit disconnects her
+	for range 2 {               // reserved but never used
 		s := must(eve.net.Host().NewStream(t.Context(), ana.peerID(), proto.ProtoIDv2Hop))
 		must(s.Write(nil))
 	}

@@ -39,7 +39,7 @@ const (
 	streamsAtOnce = 4
 	lives         = 15 * time.Second
 
-	// A session of a device that was put out: hello, proof, show, and a welcome that crosses the bye.
+	// A session of a removed device: hello, proof, show, and a welcome that crosses the bye.
 	messagesOut = 4
 	turnsOut    = 20
 )
@@ -95,7 +95,7 @@ func TestManyStreams(t *testing.T) {
 		}
 		_, _ = s.Write([]byte("\x13/multistream/1.0.0\n\x0d/coop/sync/1\n"))
 		_ = s.CloseWrite()
-		_, _ = io.Copy(io.Discard, s) // what it says, until it ends
+		_, _ = io.Copy(io.Discard, s) // drain the stream
 		_ = s.Reset()
 	}
 	most := streamsAtOnce + 1 + int(time.Since(began)/time.Second)
@@ -115,7 +115,7 @@ func TestSubscriptions(t *testing.T) {
 	for i := range 50 {
 		s, err := h.NewStream(t.Context(), id, "/meshsub/1.2.0", "/meshsub/1.1.0")
 		if err != nil {
-			break // thrown out
+			break // disconnected
 		}
 		_, _ = s.Write(subscriptions(i, 2000))
 		_ = s.CloseWrite()
@@ -304,7 +304,7 @@ func TestWaits(t *testing.T) {
 	}
 	until(t, "the newcomer waits", waits)
 	sessions := dan.began.Load()
-	time.Sleep(lives + time.Second) // longer than a stranger has
+	time.Sleep(lives + time.Second) // longer than a stranger may stay connected
 	if now := dan.began.Load(); !waits() || now != sessions {
 		t.Errorf("the newcomer was thrown out: he waits: %v, in session %d, not %d", waits(), now, sessions)
 	}
@@ -345,7 +345,7 @@ func tcpOf(t *testing.T, n *node) string {
 // messages and loop passes, leaves nothing behind, and keeps no member out.
 func TestExpelledKnocks(t *testing.T) {
 	ana := start(t, "Ana")
-	var fork []*record.Record // the dearest way to be out: the door closes with the proof
+	var fork []*record.Record // the most expensive refusal: the session closes with the proof
 	for _, text := range []string{"one", "other"} {
 		head := record.Header{Coop: founding.ID, Seq: 1, Parents: []record.ID{founding.ID}, Depth: 2, Kind: "note"}
 		fork = append(fork, must(record.New(head, []byte(text), keyOf("Bo"))))
@@ -374,7 +374,7 @@ func TestExpelledKnocks(t *testing.T) {
 		_ = h.Network().ClosePeer(id)
 	}
 	over := func() bool { return ana.ended.Load() == int64(last) }
-	knock() // what libraries start once and for all is running now
+	knock() // starts the libraries' one-time goroutines
 	until(t, "the first session ends", over)
 	const knocks = 100
 	goroutines, bytes, told, turns := runtime.NumGoroutine(), held(), ana.told.Load(), ana.turns.Load()

@@ -109,7 +109,7 @@ func TestToldAreCapped(t *testing.T) {
 	c := &callee{told: true, begun: time.Now()}
 	var last time.Duration
 	for range 20 {
-		c.noteResult(true, c.bond(), true) // it takes the call, and lets nobody in
+		c.noteResult(true, c.bond(), true) // the peer accepts the connection but refuses the session
 		last = c.pause
 	}
 	if last != dialTold {
@@ -146,7 +146,7 @@ func TestForget(t *testing.T) {
 	n.met[p] = true
 	n.connections.put(from("10.0.0.1", 1), from("10.0.0.1", 1), friend, p)
 	n.dialAll()
-	time.Sleep(yield) // one of two lets the other one call first
+	time.Sleep(yield) // one of the two waits for the other to dial first
 	n.dialAll()
 	_ = silent.(*net.TCPListener).SetDeadline(time.Now().Add(dialTimeout))
 	call, err := silent.Accept()

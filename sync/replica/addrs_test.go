@@ -105,7 +105,7 @@ func TestAddrsPassedOn(t *testing.T) {
 	w.pass(10 * time.Second)
 	dora.wantTold("does not say any more", chi, "")
 
-	// Bo is off, and another day comes back, with what his home kept.
+	// Bo goes offline and returns on another day with the addresses that he stored.
 	kept := bo.r.Addrs()
 	links[0].close()
 	dora.moves("/ip4/10.0.0.8/tcp/1")
@@ -135,7 +135,7 @@ func TestAddrsNotReplayed(t *testing.T) {
 		n.wantTold("an old list was brought again", dora, "/ip4/10.0.0.8/tcp/1")
 	}
 	links[2].close()
-	dora.start() // without what it kept
+	dora.start() // without its stored addresses
 	dora.moves("/ip4/10.0.0.5/tcp/1")
 	w.dial(ana, dora)
 	w.pass(10 * time.Second)
@@ -143,7 +143,7 @@ func TestAddrsNotReplayed(t *testing.T) {
 		n.wantTold("a home that was put back", dora, "/ip4/10.0.0.5/tcp/1")
 	}
 
-	// Chi's computer crashes before its home has kept what it said last, and moves meanwhile.
+	// Chi's computer crashes before it stores its last announcement, and its address changes.
 	kept := chi.r.Addrs()
 	chi.moves("/ip4/10.0.0.6/tcp/1")
 	w.pass(10 * time.Second)
@@ -213,7 +213,7 @@ func TestAddrsAreForMembers(t *testing.T) {
 	w.pass(10 * time.Second)
 	chi.wantTold("both are in", bo, "/ip4/10.0.0.2/tcp/1")
 
-	// Mallory waits at the door: it is neither told nor heard. There is a Bo already, so it is not admitted unasked.
+	// Mallory awaits approval, because the name Bo is taken. No addresses are exchanged with her.
 	mallory := w.newNode("Mallory")
 	i := ana.invite("for Mallory", 1, 0)
 	waits := w.call(ana, "Mallory", true).greet()
@@ -229,7 +229,7 @@ func TestAddrsAreForMembers(t *testing.T) {
 		t.Error("who waits at the door may pass addresses on")
 	}
 
-	// A member's node brings what a device says that nobody has admitted yet, and then one admits it.
+	// A member forwards the addresses of a device that is admitted only afterwards.
 	w.links[0].close()
 	p := w.call(ana, "Bo", true).enter(bo.key).asks()
 	p.waits(10 * time.Second)
@@ -244,7 +244,7 @@ func TestAddrsAreForMembers(t *testing.T) {
 	ana.wantTold("admitted", mallory, "/ip4/10.6.6.6/tcp/1")
 	chi.wantTold("admitted", mallory, "/ip4/10.6.6.6/tcp/1")
 
-	// Bo is put out, by a decision of which he may not have heard.
+	// Bo is expelled by a decision that he may not have received.
 	w.decide(ana, proposal.Effect{Kind: proposal.EffectExpel, Member: bo.member()}, ana)
 	w.pass(10 * time.Second)
 	for _, n := range []*node{ana, chi} {
@@ -278,7 +278,7 @@ func TestAddrsFlood(t *testing.T) {
 	w.pass(10 * time.Second)
 	links[0].close()
 	p := w.call(ana, "Bo", true).enter(bo.key).asks()
-	links[1].said[0] = nil // of Ana to Chi
+	links[1].said[0] = nil // Ana's messages to Chi
 	for counter := range uint64(100) {
 		for i, key := range phones {
 			p.say(wire.Addrs{Lists: []wire.AddrList{w.list(key, fmt.Sprint("phone ", i), 1+counter, fmt.Sprintf("/ip4/10.6.%d.%d/tcp/1", counter, i))}})
@@ -306,7 +306,7 @@ func TestAddrsFlood(t *testing.T) {
 	}
 	ana.wantTold("others stay", dora, "/ip4/10.0.0.3/tcp/1")
 
-	// Lists of devices that nobody has admitted wait, so many of a peer.
+	// Address lists of unknown devices are queued, up to a limit per peer.
 	early := func(from, to int) {
 		var lists []wire.AddrList
 		for i := from; i < to; i++ {
@@ -328,7 +328,7 @@ func TestAddrsFlood(t *testing.T) {
 		t.Errorf("of 640 lists that came early the first is %q and the last %q, want that 64 wait", ana.told(intro[0].Public()), ana.told(intro[1].Public()))
 	}
 
-	// More than any node says in one breath closes the door, before it is read.
+	// A message with more lists than an honest node sends closes the session before it is read.
 	for i := range 33 {
 		if p.closed {
 			t.Fatalf("the door closed after %d messages", i)

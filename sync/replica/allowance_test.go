@@ -187,7 +187,7 @@ func TestBranches(t *testing.T) {
 	rs := eve.floods("forks", 22)
 	ana.brings(rs[:2])
 	w.dial(ana, bo)
-	w.pass(time.Minute) // her tablet is in the minutes
+	w.pass(time.Minute) // the addition of her tablet is committed
 	w.links[len(w.links)-1].close()
 	ana.brings(rs)
 	slices.Reverse(rs[2:22])

@@ -159,8 +159,8 @@ func TestCardsOfOneMeet(t *testing.T) {
 		helper := &chain{w: v.world, key: v.others[1+i].key}
 		note := helper.next("note", nil, v.last)
 		n.hears(append(v.cards(eve, "card for "+n.name, member.MaxDevices-1, v.last), note)...)
-		// One is deeper, so it is the last in any order, and does not stand anywhere: at the other
-		// node it puts out no card that would have to be covered there.
+		// One is deeper, so it sorts last in every order and is authorized nowhere. At the other
+		// node it therefore displaces no card that would need an acknowledgement there.
 		late := v.cards(eve, "late card for "+n.name, 1, note)
 		n.hears(late...)
 		if n.coop.Stands(late[0].Device) {
@@ -201,7 +201,7 @@ func TestStagingOfOnePerson(t *testing.T) {
 		s.ana.hears(r)
 		phones = append(phones, s.call(s.ana, fmt.Sprint("Chi's phone ", i), true).enter(keyOf(fmt.Sprint("phone ", i))))
 	}
-	quiet := phones[len(phones)-1] // floods nothing
+	quiet := phones[len(phones)-1] // writes no flood
 	phones = phones[:len(phones)-1]
 	quiet.say(wire.End{})
 	chains := make([]*chain, len(phones))

@@ -181,7 +181,7 @@ func TestSoughtWhileAsked(t *testing.T) {
 	for i := range 4 {
 		all = append(all, bytesOf(fmt.Sprint(i), 10))
 	}
-	for when := range 12 { // flights after the first
+	for when := range 12 { // message deliveries after the first
 		w := newWorld(t, "bo", "chiara")
 		bo, chiara := w.nodes[0], w.nodes[1]
 		sought := bo.has(all...)
@@ -309,7 +309,7 @@ func TestBlobsAreForMembers(t *testing.T) {
 	w := newWorld(t, "Ana")
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
-	w.links[0].close() // Bo hears of nobody who comes after him
+	w.links[0].close() // Bo does not learn of anyone who joins later
 	chi := w.join(ana, "Chi")
 	b := bytesOf("b", 100)
 	bo.seek(bo.has(bytesOf("other", 10)))

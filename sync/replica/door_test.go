@@ -124,7 +124,7 @@ func TestShow(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		show func(p *peer) wire.Show
-		want string // in the reason of the bye; "" is a welcome
+		want string // part of the expected reason for refusal, or empty if accepted
 	}{
 		{"a member", func(p *peer) wire.Show { return p.shows(ana) }, ""},
 		{"signed for another connection", func(p *peer) wire.Show {
@@ -205,7 +205,7 @@ func TestVouch(t *testing.T) {
 		w = newWorld(t, "Ana")
 		ana = w.nodes[0]
 		bo = w.join(ana, "Bo")
-		w.links[0].close() // Bo hears of nobody who comes after him
+		w.links[0].close() // Bo does not learn of anyone who joins later
 		chi := w.join(ana, "Chi")
 		w.decide(ana, proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{chi.member()}}, ana)
 		w.decide(ana, proposal.Effect{Kind: proposal.EffectOffice, Member: chi.member(), Name: member.Sponsor, On: true}, ana, chi)
@@ -561,7 +561,7 @@ func TestInvites(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		prepare func(w *world, ana *node) member.Invite
-		want    string // in the reason; "" if the newcomer may wait
+		want    string // part of the expected reason, or empty if the newcomer may wait
 	}{
 		{"used up", func(w *world, ana *node) member.Invite {
 			i := ana.invite("code", 1, 0)
@@ -605,7 +605,7 @@ func TestInvites(t *testing.T) {
 			ana := w.nodes[0]
 			mallory := w.newcomer("Mallory", c.prepare(w, ana))
 			people := ana.coop.People().Members.Len()
-			// Its node is for the co-op of the code; at the door it says the right one.
+			// The node belongs to the code's co-op, but names the right co-op in the handshake.
 			p := w.call(ana, "Mallory", true).greet()
 			p.showsCard(mallory.key, must(member.ParseCard(mallory.card)).Invite, mallory.card)
 			if got := ana.coop.People().Members.Len(); got != people {
@@ -705,7 +705,7 @@ func TestWaiting(t *testing.T) {
 	ana := w.nodes[0]
 	bo := w.join(ana, "Bo")
 	chi := w.newcomer("Chi", ana.invite("code", 1, 0))
-	w.pass(3 * time.Second) // Bo hears of the invite
+	w.pass(3 * time.Second) // Bo learns of the invitation
 	w.links[0].close()
 	l := w.dial(bo, chi)
 	cards := 0
@@ -792,7 +792,7 @@ func TestNewcomerKeepsApart(t *testing.T) {
 	})
 	t.Run("it goes on, with another node", func(t *testing.T) {
 		half := len(chi.disk)
-		chi.start() // and after a break
+		chi.start() // also after a restart
 		w.pass(3 * time.Second)
 		l := w.dial(bo, chi)
 		if !chi.r.Joined() {

@@ -30,7 +30,7 @@ type world struct {
 	nodes    []*node
 	links    []*link
 	sessions replica.SessionID
-	gossip   bool // what nodes publish reaches those they are connected with
+	gossip   bool // whether published records reach connected nodes
 }
 
 // node is a replica with an in-memory store.
@@ -41,10 +41,10 @@ type node struct {
 	transport []byte
 	secret    [32]byte
 	card      []byte
-	leader    record.ID // that the invite names; a newcomer's
+	leader    record.ID // for a newcomer, the leader that the invitation names
 	skew      time.Duration
-	joined    bool // it has joined, and keeps that on its disk
-	accused   bool // it was shown that its device forked, and keeps that too
+	joined    bool // has joined; survives a restart
+	accused   bool // has seen proof that its device equivocated; survives a restart
 
 	disk      []*record.Record
 	coop      *coop.Coop
@@ -53,18 +53,18 @@ type node struct {
 	published [][]*record.Record
 	ready     map[replica.SessionID]bool
 	closing   map[replica.SessionID]bool
-	blobs     map[record.ID][]byte // that it has, and can give
-	came      []replica.Blob       // likewise, with which it is not done
-	slow      bool                 // it is done with none of them
-	lies      func(at uint64) bool // it does not send what it has of these pieces
+	blobs     map[record.ID][]byte // blobs that it can serve
+	came      []replica.Blob       // blobs received but not yet processed
+	slow      bool                 // never finishes processing received blobs
+	lies      func(at uint64) bool // selects the pieces that it does not serve correctly
 }
 
 // link connects two nodes.
 type link struct {
 	id    replica.SessionID
 	ends  [2]*node
-	queue [2][]wire.Message // said by ends[i], not heard yet
-	said  [2][]wire.Message // all that ends[i] ever said
+	queue [2][]wire.Message // sent by ends[i] and not yet delivered
+	said  [2][]wire.Message // everything that ends[i] has sent
 	up    bool
 	cut   func(from int, m wire.Message) bool // breaks the link instead of delivering
 }
@@ -163,7 +163,7 @@ func (n *node) startWith(change func(*replica.Config)) {
 	cfg := n.config()
 	change(&cfg)
 	n.r = replica.New(cfg)
-	n.r.Tick(n.now()) // nobody is there yet: the pull of the minute comes a minute later
+	n.r.Tick(n.now()) // with no peers yet, so the periodic pull comes a minute later
 	n.commit()
 }
 
@@ -469,7 +469,7 @@ type peer struct {
 	dialer    bool
 	nonce     [32]byte
 	theirs    [32]byte
-	heard     []wire.Message // all that the node said
+	heard     []wire.Message // everything that the node has sent
 	closed    bool           // the node closed the session
 }
 

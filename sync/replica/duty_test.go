@@ -30,8 +30,8 @@ func uncovered(t *testing.T) (w *world, ana, chi, dan *node, last *record.Record
 	for _, l := range w.links {
 		l.close()
 	}
-	// Bo leaves at Ana's; another of his records, signed beside it, would be a
-	// fork: so he is put out by Ana, and writes meanwhile.
+	// If Bo left on Ana's node, another concurrent record of his would be an
+	// equivocation. So Ana removes him instead, and he writes concurrently.
 	toChi, toDan := w.dial(bo, chi), w.dial(bo, dan)
 	last = bo.writeAny("note", nil)
 	w.pass(3 * time.Second)
@@ -185,11 +185,11 @@ func (w *world) mesh(nodes ...*node) {
 // turn, eight times as long in each wave.
 func TestPauses(t *testing.T) {
 	const first = 40 * time.Millisecond
-	// With two away all others are needed. The author's act was a block of the
-	// first wave; it can write another, and begins to wait, when the others have.
+	// With two tellers offline, all others are needed. The author's operation was a block of the
+	// first wave. It can write another, and starts its timeout, once the others have written theirs.
 	for _, c := range []struct {
 		away int
-		want time.Duration // until an act is minuted
+		want time.Duration // time until an operation is committed
 	}{{0, 0}, {1, first}, {2, first + first + 8*first}} {
 		t.Run(fmt.Sprint(c.away), func(t *testing.T) {
 			w := newWorld(t, "A", "B", "C", "D", "E", "F", "G")
@@ -297,7 +297,7 @@ func TestShortestTime(t *testing.T) {
 	ana, bo, chi := w.nodes[0], w.nodes[1], w.nodes[2]
 	w.mesh(ana, bo, chi)
 	w.pass(time.Minute)
-	chi.skew = -72 * time.Hour // who opens them says that they are three days old
+	chi.skew = -72 * time.Hour // the author backdates the proposals by three days
 	acks := func() int { return ana.count(coop.KindAck) + bo.count(coop.KindAck) + chi.count(coop.KindAck) }
 	var ids []record.ID
 	for range 100 {

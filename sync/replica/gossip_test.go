@@ -132,7 +132,7 @@ func TestGossipTooEarly(t *testing.T) {
 // sender, after the current one.
 func TestGossipAsksForPast(t *testing.T) {
 	s := newStage(t)
-	s.p.say(wire.End{Digest: s.ana.coop.History().Digest()}) // no pull goes on
+	s.p.say(wire.End{Digest: s.ana.coop.History().Digest()}) // no pull is in progress
 	chi := s.chi.chain()
 	first := chi.next("note", nil, s.head())
 	second := chi.next("note", nil)

@@ -20,7 +20,7 @@ type village struct {
 	*world
 	ana, bo, cy *node
 	others      []*node
-	last        *record.Record // that all hold
+	last        *record.Record // the last record that all nodes hold
 }
 
 func newVillage(t *testing.T, others int) village {

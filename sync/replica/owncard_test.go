@@ -39,7 +39,7 @@ func TestOwnCard(t *testing.T) {
 	}
 	link.close()
 
-	phone.start() // it was turned off and on
+	phone.start() // restart
 	w.dial(phone, bo)
 	w.pass(3 * time.Second)
 	if phone.count(member.KindDeviceAdd) != 1 {

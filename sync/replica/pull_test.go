@@ -145,7 +145,7 @@ type stage struct {
 	*world
 	ana, bo, chi *node
 	p            *peer
-	bos          *chain // Bo's device, going on after he left
+	bos          *chain // Bo's device, which keeps writing after he left
 	left         *record.Record
 }
 
@@ -285,7 +285,7 @@ func TestTooNew(t *testing.T) {
 	if !s.p.closed || len(got) != 1 || !strings.Contains(got[0], record.ErrTooNew.Error()) {
 		t.Errorf("closed %v, told %q", s.p.closed, got)
 	}
-	if s.p.reason() != "door/too-new" { // no text of this program's goes to another
+	if s.p.reason() != "door/too-new" { // only the code is sent, never this program's own text
 		t.Errorf("the reason is %s", s.p.reason())
 	}
 	s.ana.r.Garbage(s.p.id, errors.New("again"))
@@ -311,7 +311,7 @@ func TestStaged(t *testing.T) {
 		if got := len(s.ana.disk); got != held {
 			t.Errorf("%d records were taken", got-held)
 		}
-		// The next pull begins with nothing.
+		// The next pull starts from scratch.
 		s.ana.r.Pull(s.p.id)
 		s.p.listen()
 		s.p.say(records(s.chi.chain().next(coop.KindAck, nil, a)))
@@ -392,7 +392,7 @@ func TestStagedUntilAdmitted(t *testing.T) {
 	dan := s.newNode("Dan")
 	dan.card = cardOf(dan, member.Invite{Coop: s.coop, Seed: seedOf("made up")}).Encode()
 	by := s.chi.chain()
-	a := by.next(member.KindAdmit, admission(dan.card, by.key), s.head()) // no effect: Chi is no sponsor
+	a := by.next(member.KindAdmit, admission(dan.card, by.key), s.head()) // no effect: Chi may not admit people
 	dans := &chain{w: s.world, key: dan.key}
 	b := dans.next("note", nil, a)
 	s.p.say(records(a, b))
@@ -506,7 +506,7 @@ func TestLateHello(t *testing.T) {
 			w := newWorld(t, "Bo", "Ana")
 			bo := w.nodes[0]
 			p := w.call(bo, "x", true)
-			w.now = w.now.Add(helloMax / 2) // what it says meanwhile buys no time
+			w.now = w.now.Add(helloMax / 2) // its messages do not extend the deadline
 			c.say(p)
 			w.now = w.now.Add(helloMax/2 - time.Millisecond)
 			bo.r.Tick(bo.now())
@@ -584,7 +584,7 @@ func TestNewsWhileAnswering(t *testing.T) {
 	pull, _ := bo.r.Next(l.id)
 	ana.r.Message(ana.now(), l.id, overWire(pull))
 	ana.commit()
-	ana.write(document.KindCreate, offer()) // that there is nothing is decided, and not said
+	ana.write(document.KindCreate, offer()) // an empty response is prepared but not yet sent
 	w.pass(3 * time.Second)
 	if a, b := ana.coop.History().Digest(), bo.coop.History().Digest(); a != b {
 		t.Errorf("Ana holds %d records, Bo %d", ana.coop.History().Len(), bo.coop.History().Len())
@@ -603,7 +603,7 @@ func TestPullsEnd(t *testing.T) {
 	for _, l := range w.links {
 		l.close()
 	}
-	for _, n := range []*node{ana, bo} { // Chi tells each another tale
+	for _, n := range []*node{ana, bo} { // Chi sends each node different records
 		n.startWith(func(cfg *replica.Config) { cfg.Key = nil })
 		c := chi.chain()
 		p := w.call(n, "Chi", true).enter(chi.key)
@@ -640,7 +640,7 @@ func TestNewcomerHearsPull(t *testing.T) {
 	toAna := w.links[0]
 	w.pass(3 * time.Second)
 	phone := w.returning(chi, "phone")
-	phone.leader = record.ID{} // one that is not there yet
+	phone.leader = record.ID{} // a leader that does not exist yet
 	phone.r.Tick(phone.now())  // as a node does when it starts
 	phone.commit()
 	l := w.open(bo, phone)
@@ -648,7 +648,7 @@ func TestNewcomerHearsPull(t *testing.T) {
 		if _, ok := m.(wire.End); ok && from == 0 && phone.leader == (record.ID{}) {
 			before, was := ana.coop.State().Last, len(ana.published)
 			ana.writeAny("note", nil)
-			for _, rs := range ana.published[was:] { // gossip has not taken up the phone yet
+			for _, rs := range ana.published[was:] { // the phone is not in the gossip mesh yet
 				must(bo.r.Gossip(bo.now(), toAna.id, rs))
 				bo.commit()
 			}
@@ -677,7 +677,7 @@ func TestNewcomersPullInVain(t *testing.T) {
 	w.dial(ana, one).close()
 	ana.writeAny("note", nil)
 	w.dial(ana, two).close()
-	w.dial(one, two) // fails if they talk without end
+	w.dial(one, two) // fails if they exchange messages endlessly
 	w.pass(30 * time.Second)
 	if one.r.Joined() || two.r.Joined() {
 		t.Error("they joined")

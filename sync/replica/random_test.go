@@ -28,7 +28,7 @@ type random struct {
 	*world
 	*rand.Rand
 	locked map[*node]bool
-	twins  map[*node]bool // copies of another's home
+	twins  map[*node]bool // nodes that run on a copy of another's data directory
 	names  int
 	did    map[string]int
 }

@@ -31,9 +31,9 @@ type area struct {
 
 type areas struct {
 	open, opened, reads int
-	size                int   // the most that was in one
-	sum, most           int   // what is in all of them, and the most that was
-	full                error // instead of writing
+	size                int   // peak size of a single area
+	sum, most           int   // current and peak size of all areas together
+	full                error // if set, writes fail with this error
 }
 
 func (a *areas) stage() (replica.Area, error) {
@@ -162,7 +162,7 @@ func TestSmallFlood(t *testing.T) {
 	if s.ana.r.Pull(s.p.id); s.asked(floodPauseFirst-time.Second) || !s.asked(time.Second) {
 		t.Errorf("a day later the pause is not %v", floodPauseFirst)
 	}
-	// Breaking off is no way around it.
+	// Disconnecting does not get around it.
 	for range 40 {
 		s.ana.r.Message(s.ana.now(), s.p.id, records(s.bos.next("note", make([]byte, record.MaxBodyLen-100))))
 	}
@@ -264,7 +264,7 @@ func TestStagedCardThenPerson(t *testing.T) {
 	invite := s.ana.invite("code for Dan", 1, 0)
 	dan.card = cardOf(dan, invite).Encode()
 	chi := s.chi.chain()
-	useless := chi.next(member.KindAdmit, admission(dan.card, chi.key), s.head()) // no effect: Chi is no sponsor
+	useless := chi.next(member.KindAdmit, admission(dan.card, chi.key), s.head()) // no effect: Chi may not admit people
 	phone := &chain{w: s.world, key: keyOf("Dan's phone")}
 	card := must(member.SignDeviceCard(member.DeviceTerms{Coop: s.coop, Name: "phone"}, dan.root, phone.key))
 	first := phone.next(member.KindDeviceAdd, card.Encode(), useless)
@@ -309,7 +309,7 @@ func TestWorkOfFlood(t *testing.T) {
 		t.Fatalf("closed: %s", s.p.reason())
 	}
 	t.Logf("the first %d took %v, the last %d, %v", each, first, each, last)
-	// Judging all that is staged anew would make the last message as dear as all.
+	// Re-evaluating everything staged would make the last message as expensive as all of them together.
 	if last > 10*first+50*time.Millisecond {
 		t.Errorf("the last message took %v, the first %v", last, first)
 	}

@@ -10,7 +10,7 @@ import (
 	"coop/sync/simnet"
 )
 
-var digest = flag.String("digest", "", "the state in which TestWithoutC must end; none: that which the same test has without C")
+var digest = flag.String("digest", "", "digest that TestWithoutC must reach (default: from a run without cgo)")
 
 // TestWithoutC checks that without cgo the document tests pass and a simulated co-op reaches the same state.
 // TestOtherSystems checks that the rest of the program builds without cgo.

@@ -19,7 +19,7 @@ var seeds = flag.Int("seeds", 60, "how many simulated co-ops TestSeeds runs")
 var first = flag.Uint64("first", 1, "the first seed of TestSeeds")
 var days = flag.Int("days", 5, "how long people meet now and then")
 var fault = flag.String("fault", "", "a bug to plant, see fault.go")
-var minimise = flag.Int("minimise", 0, "in so many runs, make the seed -first shorter and keep it under testdata/regress")
+var minimise = flag.Int("minimise", 0, "shrink seed -first in this many runs and save it in testdata/regress")
 
 // TestMain makes garbage collection less frequent, because a world is small but allocates a lot.
 func TestMain(m *testing.M) {
