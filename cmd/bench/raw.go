@@ -149,9 +149,9 @@ func (p *peer) rawCatchUp(dir string, n int) float64 {
 	return seconds(began)
 }
 
-// await reports whether n records arrived within atMost.
-func (r *raw) await(n int, atMost time.Duration) bool {
-	for over := time.After(atMost); n > 0; {
+// await reports whether n records arrived within timeout.
+func (r *raw) await(n int, timeout time.Duration) bool {
+	for over := time.After(timeout); n > 0; {
 		select {
 		case k := <-r.got:
 			n -= k

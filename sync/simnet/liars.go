@@ -236,7 +236,7 @@ func swapDisks(n *Node) {
 	n.caches, n.anchors, n.marker, n.signed, n.synced = coop.Stored{}, nil, record.ID{}, 0, len(n.disk)
 }
 
-// backdate writes a record whose only parent is one of the device's own records. Later events, including the device's
+// backdate writes a record whose only parent is the device's previous record. Later events, including the device's
 // removal, are therefore not among its ancestors.
 func backdate(n *Node) {
 	prev := n.last()

@@ -247,7 +247,7 @@ func (w *World) editText(n *Node, s *coop.State, me member.Member) {
 		Ops: proposal.NewText("House rules", "Be kind.")}.Encode())
 }
 
-// somebody picks a person of the co-op as the counterpart of an action by me.
+// somebody returns a random other person of the co-op, or me if there is none.
 func (w *World) somebody(s *coop.State, me member.Member) member.Member {
 	other := me
 	n := 0
