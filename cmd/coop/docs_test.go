@@ -26,7 +26,7 @@ func read(t *testing.T, path string) string {
 	return string(b)
 }
 
-// section returns what stands under a heading.
+// section returns the text under a second-level heading.
 func section(t *testing.T, text, heading string) string {
 	t.Helper()
 	_, rest, ok := strings.Cut(text, "\n## "+heading+"\n")
@@ -37,7 +37,7 @@ func section(t *testing.T, text, heading string) string {
 	return rest
 }
 
-// block is fenced lines, and the paragraph before them.
+// block is a fenced code block and the paragraph before it.
 type block struct {
 	before string
 	lines  []string
@@ -52,30 +52,29 @@ func blocks(text string) (all []block) {
 	return all
 }
 
-// stage plays shell lines on the computers of people.
+// stage runs shell commands with a separate data folder for each person.
 type stage struct {
 	t    *testing.T
 	dir  string
-	code string // the last invite code that was printed
+	code string // the invitation code printed most recently
 }
 
-// scriptMost is how long the lines of one block may take.
-const scriptMost = 2 * time.Minute
+// maxScriptTime limits how long one block may run.
+const maxScriptTime = 2 * time.Minute
 
-// run plays lines in one shell on the computer of somebody and returns what they
-// printed.
+// run executes lines in one shell with who's data folder and returns their standard output.
 func (s *stage) run(who string, lines ...string) string {
 	s.t.Helper()
 	script := "set -eu\n" + strings.Join(lines, "\n")
-	ctx, cancel := context.WithTimeout(context.Background(), scriptMost)
+	ctx, cancel := context.WithTimeout(context.Background(), maxScriptTime)
 	defer cancel()
 	c := s.command(ctx, who, "sh", "-c", script)
-	c.WaitDelay = time.Second // what it left running does not hold the test
+	c.WaitDelay = time.Second // do not wait for background processes
 	var errs bytes.Buffer
 	c.Stderr = &errs
 	out, err := c.Output()
 	if err != nil {
-		s.t.Fatalf("on the computer of %s: %v\n%s\n%s%s", who, err, script, out, &errs)
+		s.t.Fatalf("on %s's computer: %v\n%s\n%s%s", who, err, script, out, &errs)
 	}
 	return string(out)
 }
@@ -87,28 +86,27 @@ func (s *stage) command(ctx context.Context, who, name string, args ...string) *
 	return c
 }
 
-// stay keeps a command that uses the network on this computer.
+// stay adds the flags that keep a command's traffic on loopback.
 func stay(command string) string { return command + " --no-mdns --listen 127.0.0.1:0" }
 
-// play plays one block: all commands that end, and then the node, if it starts
-// one.
+// play runs the commands of a block. If the last one starts a node, the node runs until the test ends.
 func (s *stage) play(who string, b block) {
 	s.t.Helper()
 	var lines []string
 	for _, l := range b.lines {
 		l, ok := strings.CutPrefix(l, "$ ")
 		if !ok {
-			s.t.Fatalf("no command: %q", l)
+			s.t.Fatalf("not a command: %q", l)
 		}
 		l, _, _ = strings.Cut(l, " #")
 		l = strings.TrimSpace(l)
 		if strings.HasPrefix(l, "bin/coop join ") {
 			l = stay(l)
 		}
-		if strings.HasPrefix(l, "bin/coop join - ") { // which asks for the code
+		if strings.HasPrefix(l, "bin/coop join - ") { // reads the code from standard input
 			l = "echo " + s.code + " | " + l
 		}
-		if strings.Contains(l, "--wait 0s") { // which says that they are not in yet
+		if strings.Contains(l, "--wait 0s") { // exits with "pending"
 			l += " || test $? = 8"
 		}
 		lines = append(lines, l)
@@ -120,7 +118,7 @@ func (s *stage) play(who string, b block) {
 		lines = lines[:last]
 	}
 	if slices.Contains(lines, "bin/coop up") {
-		s.t.Fatalf("what comes after `up` in one block is never run: %q", lines)
+		s.t.Fatalf("commands after `up` in the same block would never run: %q", lines)
 	}
 	if code := regexp.MustCompile(`(?m)^coop1[a-z2-7]+$`).FindString(s.run(who, lines...)); code != "" {
 		s.code = code
@@ -134,7 +132,7 @@ func (s *stage) play(who string, b block) {
 	}
 }
 
-// newStage is a folder with the program in bin, as make leaves it.
+// newStage creates a working directory with the program at bin/coop, where make puts it.
 func newStage(t *testing.T) *stage {
 	t.Helper()
 	s := &stage{t: t, dir: shortDir(t)}
@@ -147,14 +145,14 @@ func newStage(t *testing.T) *stage {
 	return s
 }
 
-// TestGuideBackup does what the guide tells members who keep a backup: on their computer, and on a new one.
+// TestGuideBackup creates a backup as docs/operations.md describes, and restores it on a new computer.
 func TestGuideBackup(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
 	s.run("Ana", `bin/coop found --name "Willow Street" --as Ana --device laptop --unit hour > words`)
-	all := blocks(section(t, read(t, "docs/guide.md"), "Keep a backup"))
+	all := blocks(section(t, read(t, "docs/operations.md"), "Backups"))
 	if len(all) != 2 {
-		t.Fatalf("there are %d blocks", len(all))
+		t.Fatalf("found %d blocks, want 2", len(all))
 	}
 	out := ""
 	for i, who := range []string{"Ana", "new"} {
@@ -169,13 +167,12 @@ func TestGuideBackup(t *testing.T) {
 
 var onComputer = regexp.MustCompile(`On (\w+)'s computer`)
 
-// TestReadme does what README.md tells people to do, on the computers it tells
-// of.
+// TestReadme runs the first session of docs/terminal.md, each block on the computer that the text names.
 func TestReadme(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
 	who, played := "Ana", 0
-	for _, b := range blocks(section(t, read(t, "README.md"), "Start a co-op in a terminal")) {
+	for _, b := range blocks(section(t, read(t, "docs/terminal.md"), "Start a co-op")) {
 		if on := onComputer.FindStringSubmatch(b.before); on != nil {
 			who = on[1]
 		}
@@ -183,9 +180,9 @@ func TestReadme(t *testing.T) {
 		played += len(b.lines)
 	}
 	if played < 9 {
-		t.Errorf("played %d commands: the README has fewer than it had", played)
+		t.Errorf("ran %d commands, want at least 9", played)
 	}
-	// What it says of Bo has come true.
+	// Bo is a member, and the payment and the offer exist.
 	out := s.run("Ana", "bin/coop member list", "bin/coop ledger", "bin/coop listing list")
 	for _, want := range []string{"\tBo\tmember\t", "\tAna\tBo\t1.50 hour\t", "\tBrown bread\t2.20 euro/piece\t"} {
 		if !strings.Contains(out, want) {
@@ -194,7 +191,7 @@ func TestReadme(t *testing.T) {
 	}
 }
 
-// TestMeshGuide does what docs/mesh.md tells people who have no network, with a folder for the stick.
+// TestMeshGuide runs the commands of docs/mesh.md, with a folder as the USB drive.
 func TestMeshGuide(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
@@ -205,7 +202,7 @@ func TestMeshGuide(t *testing.T) {
 	for _, b := range blocks(read(t, "docs/mesh.md")) {
 		on := onComputer.FindAllStringSubmatch(b.before, -1)
 		if on == nil {
-			t.Fatalf("it does not say on whose computer: %q", b.before)
+			t.Fatalf("the paragraph names no computer: %q", b.before)
 		}
 		who := on[len(on)-1][1]
 		for _, l := range b.lines {
@@ -225,28 +222,29 @@ func TestMeshGuide(t *testing.T) {
 	}
 }
 
-// TestLANAndArchiveGuides does what docs/lan.md says, and goes on with docs/archive.md.
+// TestLANAndArchiveGuides runs the commands of docs/lan.md and then those of docs/archive.md.
 func TestLANAndArchiveGuides(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
 	for _, b := range blocks(read(t, "docs/lan.md") + read(t, "docs/archive.md")) {
 		s.play(regexp.MustCompile(`(\w+)'s computer`).FindStringSubmatch(b.before)[1], b)
 	}
-	if got := s.run("Ana", "bin/coop member list"); !regexp.MustCompile(`(?s)Bo\s+associate.*Shop\s+archive`).MatchString(got) {
+	got := s.run("Ana", "bin/coop member list")
+	if !regexp.MustCompile(`(?s)Bo\s+associate.*Shop\s+archive`).MatchString(got) {
 		t.Errorf("the co-op has:\n%s", got)
 	}
 }
 
-// TestThreeHomes does what README.md tells who tries it on one computer, in one shell.
+// TestThreeHomes runs the single-computer session of docs/terminal.md in one shell.
 func TestThreeHomes(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
 	var lines []string
-	for _, l := range blocks(section(t, read(t, "README.md"), "Try it on one computer"))[0].lines {
+	for _, l := range blocks(section(t, read(t, "docs/terminal.md"), "Try it on one computer"))[0].lines {
 		l, _, _ = strings.Cut(strings.TrimPrefix(l, "$ "), " #")
 		l = strings.TrimSpace(l)
 		if command, background := strings.CutSuffix(l, " up &"); background {
-			// Who reads this waits until it says ready.
+			// The page tells the reader to wait for "ready".
 			l = stay(command+" up") + " > up &\nuntil grep -q ready up; do sleep 0.1; done"
 		} else if command, code, joins := strings.Cut(l, " < "); joins {
 			l = stay(command) + " < " + code
@@ -260,17 +258,17 @@ func TestThreeHomes(t *testing.T) {
 		}
 	}
 	if _, err := os.Stat(filepath.Join(s.dir, "homes")); !os.IsNotExist(err) {
-		t.Errorf("the homes are still there: %v", err)
+		t.Errorf("the data folders were not removed: %v", err)
 	}
 }
 
-// TestCommandsExist looks up every command that the documents name.
+// TestCommandsExist checks that every command named in the docs, inline or in a code block, has a help page.
 func TestCommandsExist(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
-	named := regexp.MustCompile("`(?:bin/)?coop ([a-z][a-z-]*(?: [a-z][a-z-]*)?)")
+	named := regexp.MustCompile("(?m)(?:`|^\\$ |^ {4,})(?:bin/)?coop ([a-z][a-z-]*(?: [a-z][a-z-]*)?)")
 	seen := map[string]bool{}
-	for _, path := range []string{"README.md", "docs/cli.md", "docs/mesh.md", "docs/lan.md", "docs/archive.md"} {
+	for _, path := range markdownPages(t) {
 		for _, m := range named.FindAllStringSubmatch(read(t, path), -1) {
 			if !seen[m[1]] {
 				seen[m[1]] = true
@@ -283,12 +281,26 @@ func TestCommandsExist(t *testing.T) {
 	}
 }
 
-// TestCodesOffTheCommandLine: no text tells people to type a code where all users of
-// the computer can see it.
+// markdownPages returns the paths of the Markdown files in the repository's root and in docs.
+func markdownPages(t *testing.T) (paths []string) {
+	t.Helper()
+	for _, pattern := range []string{"*.md", "docs/*.md"} {
+		found, err := fs.Glob(os.DirFS(filepath.Join("..", "..")), pattern)
+		if err != nil || len(found) == 0 {
+			t.Fatalf("no pages match %s: %v", pattern, err)
+		}
+		paths = append(paths, found...)
+	}
+	return paths
+}
+
+// TestCodesOffTheCommandLine checks that no text tells people to pass an invitation code as an argument,
+// where other users of the computer could see it.
 func TestCodesOffTheCommandLine(t *testing.T) {
 	for _, dir := range []string{"cmd", "ui", "node", "sync", "crdt", "docs", "README.md", "CHANGELOG.md"} {
 		err := filepath.WalkDir(filepath.Join("..", "..", dir), func(path string, d fs.DirEntry, err error) error {
-			if err != nil || d.IsDir() || !strings.HasSuffix(path, ".md") && !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
+			isText := strings.HasSuffix(path, ".md") || strings.HasSuffix(path, ".go")
+			if err != nil || d.IsDir() || !isText || strings.HasSuffix(path, "_test.go") {
 				return err
 			}
 			b, err := os.ReadFile(path)
@@ -303,9 +315,11 @@ func TestCodesOffTheCommandLine(t *testing.T) {
 	}
 }
 
+// TestExitStatusTable compares the table in docs/cli.md with the text of "coop exit-codes".
 func TestExitStatusTable(t *testing.T) {
 	var documented [][]string
-	for _, m := range regexp.MustCompile(`(?m)^\| ([0-9]+) \| (.*) \|$`).FindAllStringSubmatch(read(t, "docs/cli.md"), -1) {
+	row := regexp.MustCompile(`(?m)^\| ([0-9]+) \| (.*) \|$`)
+	for _, m := range row.FindAllStringSubmatch(read(t, "docs/cli.md"), -1) {
 		documented = append(documented, m[1:])
 	}
 	var told [][]string
@@ -318,7 +332,7 @@ func TestExitStatusTable(t *testing.T) {
 	}
 }
 
-// forms returns how effects are typed.
+// forms returns the syntax of each effect in a help text.
 func forms(effects string) (all []string) {
 	for l := range strings.Lines(effects) {
 		l = strings.TrimSuffix(l, "\n")
@@ -329,8 +343,7 @@ func forms(effects string) (all []string) {
 	return all
 }
 
-// TestEffectsTable opens a proposal of every form of effect that docs/cli.md
-// lists.
+// TestEffectsTable compares the effects in docs/cli.md with the help, and opens a proposal with each.
 func TestEffectsTable(t *testing.T) {
 	t.Parallel()
 	documented := strings.Join(blocks(section(t, read(t, "docs/cli.md"), "Effects of proposals"))[0].lines, "\n")
@@ -345,22 +358,27 @@ func TestEffectsTable(t *testing.T) {
 	for _, name := range []string{"Bo", "Chi", "Dee"} {
 		s.run(name, stay("bin/coop join "+code+" --as "+name+" --wait 30s"))
 	}
-	fill := strings.NewReplacer("NAME,NAME", "Bo,Chi", "NAME", "Bo", "VERSION", "2", "OFFICE", "treasurer", "CARD", "zzzzzzzz", "ID", "zzzzzzzz",
-		"AMOUNT UNIT", "12.50 hour", "FOR", "roof", "[,PARTS,DAYS]", ",3,30", "CLAUSE=VALUE", "quorum=40")
-	// Where the form is fine but the co-op is not such that it could take place.
-	want := map[string]int{"recover:NAME,CARD": 3, "readmit:NAME": 5, "archive:NAME": 5, "rules:VERSION": 5, "office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3, "erase:ID": 3}
+	fill := strings.NewReplacer("NAME,NAME", "Bo,Chi", "NAME", "Bo", "VERSION", "2", "OFFICE", "treasurer",
+		"CARD", "zzzzzzzz", "ID", "zzzzzzzz", "AMOUNT UNIT", "12.50 hour", "FOR", "roof",
+		"[,PARTS,DAYS]", ",3,30", "CLAUSE=VALUE", "quorum=40")
+	// Exit statuses of effects that are well-formed but cannot apply in this co-op.
+	want := map[string]int{
+		"recover:NAME,CARD": 3, "readmit:NAME": 5, "archive:NAME": 5, "rules:VERSION": 5,
+		"office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3, "erase:ID": 3,
+	}
 	for _, form := range forms(documented) {
-		if form == "office:NAME,OFFICE" { // from here on they are members
+		if form == "office:NAME,OFFICE" { // the remaining effects need members
 			s.run("Ana", `bin/coop vote "$(bin/coop member propose Bo Chi)" yes`)
 		}
 		typed := fill.Replace(form)
 		if form == "expel:NAME" {
-			typed = "expel:Dee" // a member only by three others
+			typed = "expel:Dee" // Dee is a guest; expelling a member takes three others
 		}
 		if strings.Contains(form, "PROPOSAL") {
 			typed = "budget-end:" + s.run("Ana", "bin/coop proposal open --title Y --quiet")
 		}
-		c := s.command(context.Background(), "Ana", "bin/coop", "proposal", "open", "--title", "X", "--effect", strings.TrimSpace(typed))
+		c := s.command(context.Background(), "Ana", "bin/coop", "proposal", "open", "--title", "X",
+			"--effect", strings.TrimSpace(typed))
 		out, err := c.CombinedOutput()
 		var exit *exec.ExitError
 		status := 0
@@ -373,7 +391,7 @@ func TestEffectsTable(t *testing.T) {
 	}
 }
 
-// TestStatusFields wants every field that docs/cli.md promises of a status.
+// TestStatusFields checks that the status has every field that docs/cli.md promises.
 func TestStatusFields(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
@@ -392,9 +410,10 @@ func TestStatusFields(t *testing.T) {
 	}
 }
 
-// TestThreats holds that every test that docs/security.md names is there.
+// TestThreats checks that every test named in docs/security.md exists.
 func TestThreats(t *testing.T) {
-	named := regexp.MustCompile("`([a-z0-9/]+) ((?:Test|Fuzz)\\w+)`").FindAllStringSubmatch(read(t, "docs/security.md"), -1)
+	test := regexp.MustCompile("`([a-z0-9/]+) ((?:Test|Fuzz)\\w+)`")
+	named := test.FindAllStringSubmatch(read(t, "docs/security.md"), -1)
 	if len(named) < 50 {
 		t.Fatalf("only %d tests are named", len(named))
 	}

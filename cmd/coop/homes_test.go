@@ -31,27 +31,27 @@ type settled struct {
 	words map[string]string // the recovery phrases of Ana, Bo and Chi, by folder
 }
 
-// damages maps each row of the table in docs/cli.md to a function that causes the damage, checks the
+// damages maps each row of the table in docs/operations.md to a function that causes the damage, checks the
 // message and follows the recovery steps.
 var damages = map[string]func(h suffering, sees string){
-	"the folder `store` is lost":         suffering.storeLost,
-	"the folder `store` is an old one":   suffering.storeOld,
-	"the home was copied":                suffering.copied,
-	"the home was moved to another disk": suffering.moved,
-	"the file `secrets` is damaged":      suffering.secretsDamaged,
-	"the file `secrets` is lost":         suffering.secretsLost,
-	"the disk is full":                   suffering.diskFull,
-	"the disk is read-only":              suffering.diskReadOnly,
+	"the folder `store` is lost":                suffering.storeLost,
+	"the folder `store` is an old one":          suffering.storeOld,
+	"the data folder was copied":                suffering.copied,
+	"the data folder was moved to another disk": suffering.moved,
+	"the file `secrets` is damaged":             suffering.secretsDamaged,
+	"the file `secrets` is lost":                suffering.secretsLost,
+	"the disk is full":                          suffering.diskFull,
+	"the disk is read-only":                     suffering.diskReadOnly,
 }
 
-// TestDamagedHomes applies each damage in the table in docs/cli.md to each kind of data folder. It
+// TestDamagedHomes applies each damage in the table in docs/operations.md to each kind of data folder. It
 // expects the documented message, and no loss after the documented recovery.
 func TestDamagedHomes(t *testing.T) {
 	if testing.Short() {
 		t.Skip("short")
 	}
 	row := regexp.MustCompile("(?m)^\\| (the [^|]+) \\| `([^`]+)` \\| ([^|]+) \\|$")
-	rows := row.FindAllStringSubmatch(read(t, "docs/cli.md"), -1)
+	rows := row.FindAllStringSubmatch(read(t, "docs/operations.md"), -1)
 	if len(rows) != len(damages) {
 		t.Fatalf("the table has %d rows, and there are %d harms", len(rows), len(damages))
 	}

@@ -92,17 +92,17 @@ func column(t *testing.T, table string, width, at int) (cells []string) {
 	return cells
 }
 
-// hledgerRules returns the import rules that docs/cli.md gives for hledger.
+// hledgerRules returns the import rules that docs/import-export.md gives for hledger.
 func hledgerRules(t *testing.T) string {
 	t.Helper()
-	found := regexp.MustCompile("(?s)```hledger\n(.+?)```").FindStringSubmatch(read(t, "docs/cli.md"))
+	found := regexp.MustCompile("(?s)```hledger\n(.+?)```").FindStringSubmatch(read(t, "docs/import-export.md"))
 	if found == nil {
-		t.Fatal("docs/cli.md has no rules for hledger")
+		t.Fatal("docs/import-export.md has no rules for hledger")
 	}
 	return found[1]
 }
 
-// TestBooks checks that hledger, with the rules in docs/cli.md, computes the balances of "coop ledger"
+// TestBooks checks that hledger, with the rules in docs/import-export.md, computes the balances of "coop ledger"
 // for payments and requests in every state.
 func TestBooks(t *testing.T) {
 	street := nodetest.NewStreet()
