@@ -211,7 +211,7 @@ func TestMeshGuide(t *testing.T) {
 		}
 	}
 	for who, wants := range map[string][]string{
-		"Ana": {"Goat cheese", "0.50 hour"}, "Bo": {"Bo, associate", "Goat cheese", "0.50 hour"},
+		"Ana": {"Goat cheese", "0.50 hour"}, "Bo": {"Bo, guest", "Goat cheese", "0.50 hour"},
 	} {
 		printed := s.run(who, "bin/coop status", "bin/coop listing list", "bin/coop ledger")
 		for _, want := range wants {
@@ -265,14 +265,16 @@ func TestThreeHomes(t *testing.T) {
 // TestCommandsExist checks that every command named in the docs, inline or in a code block, has a help page.
 func TestCommandsExist(t *testing.T) {
 	t.Parallel()
-	s := newStage(t)
+	home := t.TempDir()
 	named := regexp.MustCompile("(?m)(?:`|^\\$ |^ {4,})(?:bin/)?coop ([a-z][a-z-]*(?: [a-z][a-z-]*)?)")
 	seen := map[string]bool{}
 	for _, path := range markdownPages(t) {
 		for _, m := range named.FindAllStringSubmatch(read(t, path), -1) {
 			if !seen[m[1]] {
 				seen[m[1]] = true
-				s.run("Ana", "bin/coop help "+m[1])
+				if _, errs, status := coop.Execute(home, strings.Fields("help "+m[1])...); status != 0 {
+					t.Errorf("%s names `coop %s`: %s", path, m[1], errs)
+				}
 			}
 		}
 	}
@@ -348,8 +350,8 @@ func TestEffectsTable(t *testing.T) {
 	t.Parallel()
 	documented := strings.Join(blocks(section(t, read(t, "docs/cli.md"), "Effects of proposals"))[0].lines, "\n")
 	s := newStage(t)
-	_, help, _ := strings.Cut(s.run("Ana", "bin/coop proposal open --help"), "Effects:\n")
-	if help, _, _ = strings.Cut(help, "\n\n"); documented != help {
+	help := s.run("Ana", "bin/coop proposal open --help")
+	if !slices.Contains(strings.Split(help, "\n\n"), documented) {
 		t.Errorf("docs/cli.md lists\n%s\nthe program\n%s", documented, help)
 	}
 	s.run("Ana", `bin/coop found --name "Willow Street" --as Ana --unit hour --quiet`)
