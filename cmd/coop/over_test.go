@@ -55,7 +55,7 @@ func TestTimeOver(t *testing.T) {
 	s.run("Bo", "bin/coop down")
 
 	later := func() time.Time { return time.Now().Add(25 * time.Hour) }
-	const over = "the deadline has passed; waiting for the tellers to close voting"
+	const over = "the voting period has ended; waiting for the tellers to close voting"
 	for _, c := range []struct {
 		args      []string
 		out, errs string
@@ -64,7 +64,7 @@ func TestTimeOver(t *testing.T) {
 		{[]string{"status", "--json"}, `"over":true`, ""},
 		{[]string{"proposal", "list"}, "\ttime is over; the tellers have to close it\n", ""},
 		{[]string{"proposal", "show", id}, "  status     open: " + over, ""},
-		{[]string{"vote", id, "yes"}, "", "! the deadline has passed. Your vote counts only if it reaches the tellers"},
+		{[]string{"vote", id, "yes"}, "", "! the voting period has ended. Your vote counts only if it reaches the tellers"},
 	} {
 		out, errs, status := coop.ExecuteAt(later, home, c.args...)
 		if status != 0 || !strings.Contains(out, c.out) || !strings.Contains(errs, c.errs) {

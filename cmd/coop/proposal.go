@@ -157,7 +157,8 @@ func proposalCloseCmd(t *terminal) *cobra.Command {
 half of the tellers have done so. Their computers do this automatically while Coop is
 running. To cancel your own proposal, use "coop proposal withdraw".`,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.make(c.Context(), wish.CloseProposal{Proposal: a[0]}, "you confirmed that the deadline has passed",
+			return t.make(c.Context(), wish.CloseProposal{Proposal: a[0]},
+				"you confirmed that the voting period has ended",
 				t.tr("voting closes once most tellers confirm it: coop proposal show %s", a[0]))
 		},
 	}
@@ -231,7 +232,7 @@ func (t *terminal) printProposals(out proposalList) {
 }
 
 // deadlinePassed describes an open proposal whose deadline has passed.
-const deadlinePassed = "the deadline has passed; waiting for the tellers to close voting"
+const deadlinePassed = "the voting period has ended; waiting for the tellers to close voting"
 
 // displayTitle returns a proposal's title in the reader's language, if it is an automatic one.
 func displayTitle(p api.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title) }

@@ -68,7 +68,8 @@ func (t *terminal) reportVoteResult(ctx context.Context, c *api.Client, id strin
 	}
 	t.note("  %s: %s", t.word(p.Status), t.describeTally(p))
 	if p.Over {
-		t.note("! the deadline has passed. Your vote counts only if it reaches the tellers before they close voting")
+		t.note("! the voting period has ended. " +
+			"Your vote counts only if it reaches the tellers before they close voting")
 	}
 	if text := t.tellerRemovalWarning(p); text != "" {
 		t.note("! %s", text)
