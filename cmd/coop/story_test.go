@@ -2,7 +2,6 @@ package main_test
 
 import (
 	"context"
-	"coop/node/nodetest/machine"
 	"fmt"
 	"os"
 	"os/exec"
@@ -15,94 +14,142 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
+
+	"coop/node/nodetest/machine"
 )
 
-// screen is a browser of its own, in front of the window of somebody's real program.
+// screen is one person's browser tab on the web UI of the real program.
 type screen struct {
-	t    *testing.T
-	tab  context.Context
-	host string
+	t      *testing.T
+	tab    context.Context
+	host   string
+	clicks int // the number of pages visited, links and buttons pressed, and options chosen
 	way
 }
 
-// way is how somebody uses a browser.
+// way says how a person uses the browser.
 type way struct {
-	keys  bool // with a keyboard alone
-	plain bool // without JavaScript, so they reload a page to see what is new
+	keys  bool // only with the keyboard
+	plain bool // without JavaScript, so pages must be reloaded to show changes
 }
 
-// do does one thing after the other. What does not come about in time never will.
+// do runs browser actions in order, and ends the test if one fails or times out.
 func (s *screen) do(steps ...chromedp.Action[chromedp.Void]) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.tab, waitMax)
 	defer cancel()
 	if err := chromedp.Do(ctx, steps...); err != nil {
-		page, _ := chromedp.Run(s.tab, chromedp.Text(chromedp.CSS("body")))
-		s.t.Fatalf("%v; the page says:\n%s", err, page)
+		s.t.Fatalf("%v; the page says:\n%s", err, s.text())
 	}
 }
 
-func (s *screen) visit(path string) { s.t.Helper(); s.do(chromedp.Navigate("http://" + s.host + path)) }
+// text returns the visible text of the page's main content, or "" while there is none.
+func (s *screen) text() string {
+	text, _ := chromedp.Run(s.tab, chromedp.Evaluate[string](`document.querySelector('main')?.innerText ?? ''`))
+	return text
+}
 
-// sees waits until the open page says something. Nobody reloads it, where it can do so by itself.
+// visit opens a path.
+func (s *screen) visit(path string) {
+	s.t.Helper()
+	s.clicks++
+	s.do(chromedp.Navigate("http://" + s.host + path))
+}
+
+// within checks that a task takes at most maxClicks clicks.
+func (s *screen) within(maxClicks int, task string, do func()) {
+	s.t.Helper()
+	start := s.clicks
+	do()
+	if clicks := s.clicks - start; clicks > maxClicks {
+		s.t.Errorf("%s takes %d clicks, want at most %d", task, clicks, maxClicks)
+	}
+}
+
+// sees waits until the open page contains the texts. It reloads the page only if JavaScript is off,
+// and gives up at once if the page reports a rejected form.
 func (s *screen) sees(texts ...string) {
 	s.t.Helper()
-	page := ""
-	for end := time.Now().Add(waitMax); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		var err error
-		page, err = chromedp.Run(s.tab, chromedp.Evaluate[string](`document.querySelector('main')?.innerText ?? ''`))
-		if err == nil && !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(page, text) }) {
+	for end := time.Now().Add(waitMax); ; time.Sleep(50 * time.Millisecond) {
+		page := s.text()
+		if !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(page, text) }) {
 			return
+		}
+		if time.Now().After(end) || s.evaluates(`!!document.querySelector('#errors')`) {
+			s.t.Fatalf("the page does not say %q:\n%s", texts, page)
 		}
 		if s.plain {
 			s.do(chromedp.Reload())
 		}
 	}
-	s.t.Fatalf("the page does not come to say %q:\n%s", texts, page)
 }
 
-// press presses the button or link that says something, and waits for the page to which that leads.
+// find returns an XPath for the first element in the main content that matches a condition. If there
+// is none, it ends the test without waiting, so use [screen.sees] first for content that may come later.
+func (s *screen) find(condition string) (xpath string) {
+	s.t.Helper()
+	xpath = `(//main//*[` + condition + `])[1]`
+	if !s.evaluates(fmt.Sprintf(`!!document.evaluate(%q, document).iterateNext()`, xpath)) {
+		s.t.Fatalf("the page has no %s:\n%s", xpath, s.text())
+	}
+	return xpath
+}
+
+// activate focuses the link, button or disclosure whose label contains says, and presses Enter. A
+// mouse click could miss it, because pages scroll.
+func (s *screen) activate(says string) {
+	s.t.Helper()
+	s.clicks++
+	const activatable = `(self::a or self::button or self::summary)`
+	xpath := s.find(fmt.Sprintf(activatable+` and contains(normalize-space(.), %q)`, says))
+	if s.keys {
+		s.reach(fmt.Sprintf(`e.matches('main a, main button, main summary') && says(e, %q)`, says))
+	} else {
+		s.do(chromedp.Focus(xpath))
+	}
+	s.do(chromedp.KeyEvent(kb.Enter))
+}
+
+// press activates a link or button, and waits for the next page.
 func (s *screen) press(says string) {
 	s.t.Helper()
 	s.evaluates(`(window.before = true)`)
-	if s.keys {
-		s.reach(fmt.Sprintf(`e.matches('main a, main button') && says(e, %q)`, says))
-		s.do(chromedp.KeyEvent(kb.Enter))
-	} else {
-		has := fmt.Sprintf(`[contains(normalize-space(.), "%s")]`, says)
-		s.do(chromedp.Focus(`(//main//button` + has + ` | //main//a` + has + `)[1]`)) // a click may miss it: pages scroll
-		s.do(chromedp.KeyEvent(kb.Enter))
-	}
+	s.activate(says)
 	for end := time.Now().Add(waitMax); !s.evaluates(`!window.before && document.readyState == 'complete'`); {
 		if time.Now().After(end) {
-			s.t.Fatalf("%q leads nowhere", says)
+			s.t.Fatalf("%q did not open a page:\n%s", says, s.text())
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
 }
 
-// chooses ticks what says something.
+// chooses checks the checkbox or radio button whose label contains says.
 func (s *screen) chooses(says string) {
 	s.t.Helper()
+	s.clicks++
+	xpath := s.find(fmt.Sprintf(`self::label and contains(normalize-space(.), %q)`, says))
 	if !s.keys {
-		s.do(chromedp.Click(fmt.Sprintf(`(//main//label[contains(normalize-space(.), "%s")])[1]`, says)))
+		s.do(chromedp.Click(xpath))
 		return
 	}
 	labelled := fmt.Sprintf(`[...e.labels ?? []].some(l => says(l, %q))`, says)
 	s.reach(`e.type == 'checkbox' && ` + labelled +
 		` || e.type == 'radio' && [...e.form.elements[e.name]].some(e => ` + labelled + `)`)
-	if s.focused(`e.type == 'checkbox'`) {
-		s.do(chromedp.KeyEvent(" "))
-		return
-	}
 	s.do(chromedp.KeyEvent(" "))
-	for !s.focused(labelled) { // it is one of them, and the arrows go round
+	for range maxKeyPresses { // the arrow keys cycle through a group of radio buttons
+		if s.focused(labelled) {
+			return
+		}
 		s.do(chromedp.KeyEvent(kb.ArrowDown))
 	}
+	s.t.Fatalf("the arrow keys do not reach %q", says)
 }
 
-// reach goes from one link, button or field to the next until one is what a script says. It skips the
-// navigation, as the first link of a page offers.
+// maxKeyPresses limits the search for an element with the keyboard.
+const maxKeyPresses = 200
+
+// reach presses Tab until the focused element e satisfies a JavaScript condition. It uses the skip
+// link to bypass the navigation.
 func (s *screen) reach(is string) {
 	s.t.Helper()
 	if s.focused(`e == document.body`) {
@@ -111,30 +158,31 @@ func (s *screen) reach(is string) {
 	if s.focused(`e.matches('.skip')`) {
 		s.do(chromedp.KeyEvent(kb.Enter))
 	}
-	for range 200 {
+	for range maxKeyPresses {
 		if s.focused(is) {
 			return
 		}
 		s.do(chromedp.KeyEvent(kb.Tab))
 	}
-	s.t.Fatalf("the keyboard does not lead to %s", is)
+	s.t.Fatalf("Tab does not reach %s", is)
 }
 
-// focused reports whether what a key would go to is what a script says.
+// focused reports whether the focused element e satisfies a JavaScript condition.
 func (s *screen) focused(is string) bool {
 	return s.evaluates(`((e, says) => !!(` + is + `))(document.activeElement,
 		(e, text) => e.textContent.replace(/\s+/g, ' ').includes(text))`)
 }
 
-// evaluates reports whether something is so in the page; false while there is none.
+// evaluates reports whether a JavaScript expression is true. It is false while no page is loaded.
 func (s *screen) evaluates(script string) bool {
 	so, err := chromedp.Run(s.tab, chromedp.Evaluate[bool](script))
 	return err == nil && so
 }
 
-// types writes into a field, in place of what stands there; of a list it takes what begins so.
+// types replaces the content of a named field. In a select, it picks the option that begins with text.
 func (s *screen) types(field, text string) {
 	s.t.Helper()
+	s.find(fmt.Sprintf(`@name = %q`, field))
 	css := `main [name="` + field + `"]`
 	s.do(chromedp.WaitVisible(chromedp.CSS(css)))
 	if s.keys {
@@ -146,12 +194,12 @@ func (s *screen) types(field, text string) {
 	s.do(chromedp.KeyEvent(text))
 }
 
-// awaits waits until something is so in the open page.
+// awaits waits until a JavaScript expression is true.
 func (s *screen) awaits(script string) {
 	s.t.Helper()
 	for end := time.Now().Add(waitMax); !s.evaluates(script); time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(end) {
-			s.t.Fatalf("it does not come about: %s", script)
+			s.t.Fatalf("timed out waiting for %s", script)
 		}
 		if s.plain {
 			s.do(chromedp.Reload())
@@ -159,7 +207,7 @@ func (s *screen) awaits(script string) {
 	}
 }
 
-// pictures writes a picture of a part of the page into a file.
+// pictures saves a screenshot of an element in the main content.
 func (s *screen) pictures(css, file string) {
 	s.t.Helper()
 	b, err := chromedp.Run(s.tab, chromedp.ScreenshotScale(chromedp.CSS("main "+css), 2))
@@ -171,6 +219,7 @@ func (s *screen) pictures(css, file string) {
 	}
 }
 
+// reads returns the text of the first element that matches a selector.
 func (s *screen) reads(css string) string {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.tab, waitMax)
@@ -182,15 +231,15 @@ func (s *screen) reads(css string) string {
 	return strings.TrimSpace(text)
 }
 
-// TestStory: three people who never saw a terminal live a day of their co-op, each in a browser in front of
-// their own node. Each sees what the others do without reloading a page, and needs no mouse; or they have no
-// JavaScript.
-func TestStory(t *testing.T) {
-	t.Run("keyboard", func(t *testing.T) { live(t, way{keys: true}) })
-	t.Run("plain", func(t *testing.T) { live(t, way{plain: true}) })
-}
+// TestStory plays a day in a co-op without JavaScript. Three people each use a real browser and their
+// own node, and never a terminal. It also limits the number of clicks for the most common tasks.
+func TestStory(t *testing.T) { playStory(t, way{plain: true}) }
 
-// browse starts a browser that reaches nothing but this computer.
+// TestSweepStoryByKeyboard plays the same day with JavaScript and only the keyboard. Each person sees
+// the others' changes without reloading.
+func TestSweepStoryByKeyboard(t *testing.T) { playStory(t, way{keys: true}) }
+
+// browse starts a browser that can resolve only the loopback address.
 func browse(t *testing.T) context.Context {
 	path, err := exec.LookPath("chromium")
 	if err != nil {
@@ -208,140 +257,176 @@ func browse(t *testing.T) context.Context {
 	return browser
 }
 
-func live(t *testing.T, w way) {
+// playStory founds a co-op, admits two people, and has them trade, write and vote.
+func playStory(t *testing.T, w way) {
 	browser, dir := browse(t), shortDir(t)
 	sit := func(who string) *screen {
 		address := opened(t, filepath.Join(dir, who))
 		tab, end := chromedp.NewContext(browser, chromedp.WithNewBrowserContext())
 		t.Cleanup(end)
-		if err := chromedp.Do(tab, chromedp.EmulateViewport(1280, 900), scripts(!w.plain), chromedp.Navigate(address.String())); err != nil {
+		s := &screen{t: t, tab: tab, host: address.Host, way: w}
+		err := chromedp.Do(tab, chromedp.EmulateViewport(1280, 900), scripts(!w.plain),
+			chromedp.Navigate(address.String()))
+		if err != nil {
 			t.Fatal(err)
 		}
-		return &screen{t, tab, address.Host, w}
+		s.sees("Create a co-op")
+		return s
 	}
 
 	ana := sit("ana")
-	ana.press("Start one")
-	ana.types("name", "Willow Street")
-	ana.types("as", "Ana")
-	ana.press("Start it")
-	ana.sees("Nothing waits for you, Ana")
+	ana.within(2, "founding", func() {
+		ana.press("Create a co-op")
+		ana.types("name", "Willow Street")
+		ana.types("as", "Ana")
+		ana.press("Create co-op")
+	})
+	ana.sees("Welcome, Ana")
 
-	join := func(who, as string, byPicture bool) *screen {
+	invite := func() {
 		ana.visit("/invites")
-		ana.press("Make it")
-		s := sit(who)
-		if byPicture {
-			code := filepath.Join(dir, "code.png")
-			ana.pictures(".qr", code)
-			s.visit("/join")
-			s.do(chromedp.SetUploadFiles(chromedp.CSS("#picture"), []string{code}))
-			s.press("Read the picture")
-		} else {
-			s.types("code", strings.Join(strings.Fields(ana.reads(".codebox")), ""))
-			s.press("Go on")
-		}
-		s.types("as", as)
-		s.press("Knock at the door")
-		s.sees("which four words")
+		ana.press("Create invitation")
+	}
+	approve := func(s *screen, name string) {
+		s.sees("Your verification code")
 		words := s.reads(".fingerprint")
 		ana.visit("/")
-		ana.sees(as+" wants to join", words)
-		ana.press("They match: let in")
-		s.sees("Nothing waits for you, " + as)
-		return s
+		ana.sees(name+" wants to join", words)
+		ana.press("They match: approve")
+		s.sees("Welcome, " + name)
 	}
-	bo, chi := join("bo", "Bo", false), join("chi", "Chiara", true)
+	invite()
+	ana.activate("Show the code as text")
+	bo := sit("bo")
+	bo.within(2, "joining", func() {
+		bo.types("code", strings.Join(strings.Fields(ana.reads(".codebox")), ""))
+		bo.press("Continue")
+		bo.types("as", "Bo")
+		bo.press("Ask to join")
+	})
+	approve(bo, "Bo")
+
+	invite()
+	code := filepath.Join(dir, "code.png")
+	ana.pictures(".qr", code)
+	chi := sit("chi")
+	chi.press("Scan a QR code")
+	chi.do(chromedp.SetUploadFiles(chromedp.CSS("#picture"), []string{code}))
+	chi.press("Scan image")
+	chi.types("as", "Chiara")
+	chi.press("Ask to join")
+	approve(chi, "Chiara")
 
 	ana.visit("/decisions/new?what=members")
 	ana.chooses("Bo")
 	ana.chooses("Chiara")
 	ana.types("title", "Bo and Chiara become members")
-	ana.press("Look at it")
-	ana.press("Open it")
+	ana.press("Preview")
+	ana.press("Start the vote")
 	ana.chooses("Yes")
-	ana.press("Sign my vote")
+	ana.press("Submit vote")
 	ana.sees("Passed")
 
+	tradeBread(bo, chi, filepath.Join(dir, "bread.png"))
+	approveBudget(ana, bo, chi)
+	printStatement(bo)
+}
+
+// tradeBread has Bo post an offer with a photo, which Chiara finds, comments on and pays for.
+func tradeBread(bo, chi *screen, photo string) {
 	chi.visit("/offers")
-	bo.visit("/offers/new")
-	bo.types("title", "Bread, baked on Fridays")
-	bo.types("price", "1 hour")
-	bread := filepath.Join(dir, "bread.png")
-	bo.pictures("form", bread)
-	bo.do(chromedp.SetUploadFiles(chromedp.CSS("#photo"), []string{bread}))
-	bo.press("Put it up")
+	bo.visit("/offers")
+	bo.within(2, "posting", func() {
+		bo.press("Post an offer or request")
+		bo.types("title", "Bread, baked on Fridays")
+		bo.types("price", "1 hour")
+		bo.pictures("form", photo)
+		bo.do(chromedp.SetUploadFiles(chromedp.CSS("#photo"), []string{photo}))
+		bo.press("Publish")
+	})
 	chi.sees("Bread, baked on Fridays")
 	chi.awaits(`document.querySelector('main img')?.naturalWidth > 0`)
 	chi.types("q", "drill")
 	chi.press("Search")
-	chi.sees("Nothing has all these words.")
+	chi.sees("No listings match.")
 	chi.types("q", "friday bread")
 	chi.press("Search")
 	chi.press("Bread, baked on Fridays")
 	chi.types("text", "Is there rye in it?")
-	chi.press("Say it")
+	chi.press("Post comment")
 	bo.sees("Is there rye in it?")
 
 	bo.visit("/")
-	chi.press("Pay for this")
-	chi.types("amount", "1")
-	chi.press("Go on")
-	chi.press("Sign and pay")
-	bo.sees("Chiara pays you 1.00 hour")
+	chi.within(3, "paying", func() {
+		chi.press("Pay for this offer")
+		chi.types("amount", "1")
+		chi.press("Review payment")
+		chi.press("Send 1 h")
+	})
+	bo.sees("Chiara sent you 1 h")
 	bo.press("Accept")
 	bo.visit("/money")
-	bo.sees("1.00 hour", "Chiara")
+	bo.sees("+1 h", "Payment from Chiara")
 	chi.visit("/money")
-	chi.sees("−1.00")
+	chi.sees("−1 h", "Payment to Bo")
+}
 
-	// Two write one text at the same time, and both stay.
+// approveBudget has Ana and Bo edit a draft concurrently, and the members pass it with a budget.
+func approveBudget(ana, bo, chi *screen) {
 	bo.visit("/drafts/new")
 	bo.types("title", "A lock for the shed")
 	bo.types("text", "The old one is rusty.\n\nA new one costs five hours.")
-	bo.press("Begin it")
+	bo.press("Create draft")
 	bo.sees("The old one is rusty.")
 	ana.visit("/decisions")
+	ana.sees("A lock for the shed")
 	ana.press("A lock for the shed")
 	bo.types("text", "The old one is rusty and loud.\n\nA new one costs five hours.")
 	ana.types("text", "The old one is rusty.\n\nA new one costs five hours, with two keys.")
-	bo.press("Save")
-	ana.press("Save")
+	bo.press("Save changes")
+	ana.press("Save changes")
 	ana.sees("rusty and loud", "with two keys")
 
 	chi.visit("/")
-	ana.press("Propose it")
-	ana.press("The treasury pays for something")
+	ana.press("Propose this draft")
+	ana.press("Approve a budget")
 	ana.types("who", "Bo")
 	ana.types("amount", "5")
 	ana.types("for", "a lock")
-	ana.press("Look at it")
-	ana.press("Open it")
-	chi.sees("A lock for the shed")
+	ana.press("Preview")
+	ana.press("Start the vote")
+	ana.visit("/")
 	for _, s := range []*screen{chi, ana} {
-		s.visit("/decisions")
-		s.press("A lock for the shed")
-		s.chooses("Yes")
-		s.press("Sign my vote")
+		s.sees("A lock for the shed", "Read and vote")
+		s.within(3, "voting", func() {
+			s.press("Read and vote")
+			s.chooses("Yes")
+			s.press("Submit vote")
+		})
 	}
 	ana.sees("Passed")
 	bo.visit("/treasury")
-	bo.sees("A lock for the shed", "5.00 hour")
+	bo.sees("A lock for the shed", "5 h left to pay")
+}
+
+// printStatement checks that Bo's printed statement has his payment, and no navigation or help.
+func printStatement(bo *screen) {
+	const help = "To print the statement"
 	bo.visit("/money")
-	bo.press("Statement")
-	bo.sees("Print this page")
+	bo.press("View statement")
+	bo.sees(help)
 	paper := bo.prints()
-	for _, there := range []string{"Statement in hours", "Willow Street", "From Chiara", "+1.00"} {
-		if !strings.Contains(paper, there) {
-			t.Errorf("the paper does not say %q:\n%s", there, paper)
+	for _, want := range []string{"Statement", "Bo · Willow Street · hours", "Payment from Chiara", "+1 h"} {
+		if !strings.Contains(paper, want) {
+			bo.t.Errorf("the printout does not say %q:\n%s", want, paper)
 		}
 	}
-	if strings.Contains(paper, "Print this page") || strings.Contains(paper, "Decisions") {
-		t.Errorf("more than the sheet is printed:\n%s", paper)
+	if strings.Contains(paper, help) || strings.Contains(paper, "Decisions") {
+		bo.t.Errorf("the printout has more than the statement:\n%s", paper)
 	}
 }
 
-// prints prints the open page, and returns what stands on the paper.
+// prints prints the open page, and returns the text on the printout.
 func (s *screen) prints() (paper string) {
 	s.t.Helper()
 	on := func(media string) chromedp.Action[chromedp.Void] {
@@ -362,10 +447,11 @@ func (s *screen) prints() (paper string) {
 	return paper
 }
 
-// scripts has a browser run the scripts of pages, or not.
+// scripts turns JavaScript on or off.
 func scripts(run bool) chromedp.Action[chromedp.Void] {
 	return chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
-		_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: !run})
+		params := emulation.SetScriptExecutionDisabledParams{Value: !run}
+		_, err := chromedp.Call(ctx, emulation.SetScriptExecutionDisabled, params)
 		return err
 	})
 }
