@@ -21,72 +21,26 @@ import (
 	"coop/node/nodetest"
 )
 
-// guide is docs/guide.md while a test does what it says: its numbered steps, one after the other.
+// guide tracks a test's progress through the numbered steps of docs/guide.md.
 type guide struct {
-	t     *testing.T
-	dir   string
-	steps []string // that come yet
-	names []string // what the step at hand names in bold or as code, and nobody has used yet
+	t      *testing.T
+	dir    string   // holds each person's home folder
+	steps  []string // the steps that have not been started
+	unused []string // the bold labels of the current step that the test has not used yet
 }
 
 var (
-	stepOf = regexp.MustCompile(`(?m)^\d+\. (.*)$`)
-	nameIn = regexp.MustCompile("\\*\\*([^*]+)\\*\\*|`([^`]+)`")
+	numberedStep = regexp.MustCompile(`(?m)^\d+\. (.*)$`)
+	boldLabel    = regexp.MustCompile(`\*\*([^*]+)\*\*`)
 )
 
-// step begins the next step, once all that the one before names was used. The test has each step word by word: so none
-// is changed, put in or left out in the guide alone.
-func (g *guide) step(text string) {
-	g.t.Helper()
-	if len(g.names) > 0 {
-		g.t.Errorf("the step before names what nobody used: %q", g.names)
-	}
-	if len(g.steps) == 0 || g.steps[0] != text {
-		g.t.Fatalf("the guide does not go on with\n%s\nbut with\n%q", text, g.steps[:min(1, len(g.steps))])
-	}
-	g.steps, g.names = g.steps[1:], nil
-	for _, m := range nameIn.FindAllStringSubmatch(text, -1) {
-		g.names = append(g.names, m[1]+m[2])
-	}
-}
-
-func (g *guide) uses(name string) {
-	g.names = slices.DeleteFunc(g.names, func(n string) bool { return n == name })
-}
-
-// says has a shell do what somebody types, where the program lies. Each person has a computer of their own.
-func (g *guide) says(who, command string) *exec.Cmd {
-	g.uses(command)
-	if command == "./coop" {
-		command = "exec " + stay(command)
-	}
-	c, home := exec.Command("sh", "-c", command), filepath.Join(g.dir, who)
-	c.Dir = g.dir
-	c.Env = append(os.Environ(), "COOP_HOME=", "HOME="+home, "XDG_DATA_HOME="+home, "XDG_CONFIG_HOME="+home, "DISPLAY=",
-		"WAYLAND_DISPLAY=", "PATH="+filepath.Join(g.dir, "bin")+":"+os.Getenv("PATH"))
-	return c
-}
-
-// opens has somebody start the program, and read the page to which their browser goes.
-func (g *guide) opens(who string) (r *reader, runs *exec.Cmd) {
-	g.t.Helper()
-	runs = g.says(who, "./coop")
-	return before(g.t, "", addressOf(g.t, runs)).reads(g.uses), runs
-}
-
-// copied is a computer to which somebody brought the program. Its systemd does whatever it is told.
-func copied(t *testing.T) *guide {
+// newGuide reads the guide's steps and installs a systemctl that always succeeds.
+func newGuide(t *testing.T) *guide {
 	g := &guide{t: t, dir: shortDir(t)}
-	for _, m := range stepOf.FindAllStringSubmatch(read(t, "docs/guide.md"), -1) {
+	for _, m := range numberedStep.FindAllStringSubmatch(read(t, "docs/guide.md"), -1) {
 		g.steps = append(g.steps, m[1])
 	}
-	b, err := os.ReadFile(program(t))
-	if err == nil {
-		err = os.WriteFile(filepath.Join(g.dir, "coop"), b, 0o600)
-	}
-	if err == nil {
-		err = os.Mkdir(filepath.Join(g.dir, "bin"), 0o700)
-	}
+	err := os.Mkdir(filepath.Join(g.dir, "bin"), 0o700)
 	if err == nil {
 		err = os.WriteFile(filepath.Join(g.dir, "bin", "systemctl"), []byte("#!/bin/sh\n"), 0o700)
 	}
@@ -96,100 +50,122 @@ func copied(t *testing.T) *guide {
 	return g
 }
 
-// readers are three people who read the guide together.
+// step starts the next step, and checks that every label of the previous one was used. The test
+// quotes each step in full, so that none can be changed, added or removed in the guide alone.
+func (g *guide) step(text string) {
+	g.t.Helper()
+	if len(g.unused) > 0 {
+		g.t.Errorf("the test did not use these labels of the previous step: %q", g.unused)
+	}
+	if len(g.steps) == 0 || g.steps[0] != text {
+		g.t.Fatalf("the guide's next step is\n%q\nwant\n%q", g.steps[:min(1, len(g.steps))], text)
+	}
+	g.steps, g.unused = g.steps[1:], nil
+	for _, m := range boldLabel.FindAllStringSubmatch(text, -1) {
+		g.unused = append(g.unused, m[1])
+	}
+}
+
+// markUsed records that the test has used a label.
+func (g *guide) markUsed(label string) {
+	g.unused = slices.DeleteFunc(g.unused, func(l string) bool { return l == label })
+}
+
+// start runs the program in a new home folder, and returns a reader on its first page.
+func (g *guide) start(who string) (*reader, *exec.Cmd) {
+	g.t.Helper()
+	c, home := exec.Command(program(g.t), "--no-mdns", "--listen", "127.0.0.1:0"), filepath.Join(g.dir, who)
+	c.Dir = g.dir
+	c.Env = append(os.Environ(), "COOP_HOME=", "HOME="+home, "XDG_DATA_HOME="+home, "XDG_CONFIG_HOME="+home,
+		"DISPLAY=", "WAYLAND_DISPLAY=", "PATH="+filepath.Join(g.dir, "bin")+":"+os.Getenv("PATH"))
+	return before(g.t, "", addressOf(g.t, c)).newReader(g.markUsed), c
+}
+
+// readers are three people who follow the guide together.
 type readers struct {
 	*guide
 	ana, bo, chi *reader
-	lost         *exec.Cmd // what runs on Chiara's computer, until that is lost
-	code         string    // of an invite with uses left
+	chiProgram   *exec.Cmd // killed when Chiara loses her computer
 }
 
-// TestGuideSteps does all that the guide for members says, in its order: three people, each with a browser in which no
-// script runs, in front of their own program.
+// TestGuideSteps follows every numbered step of the member's guide, in order. Three people each run
+// the real program and use it without JavaScript.
 func TestGuideSteps(t *testing.T) {
 	t.Parallel()
-	p := &readers{guide: copied(t)}
-	for _, part := range []func(){p.begin, p.invite, p.offer, p.pay, p.decide, p.look, p.keep, p.lose, p.settle} {
-		part()
+	p := &readers{guide: newGuide(t)}
+	for _, section := range []func(){
+		p.create, p.join, p.savePhrase, p.invite, p.post, p.pay, p.vote, p.propose, p.browseHistory,
+		p.readNotifications, p.sync, p.backUp, p.loseComputer, p.changeSettings,
+	} {
+		section()
 	}
-	if len(p.names) > 0 || len(p.steps) > 0 {
-		t.Errorf("nobody used %q, and nobody did the steps %q", p.names, p.steps)
+	if len(p.unused) > 0 || len(p.steps) > 0 {
+		t.Errorf("the test did not use the labels %q or follow the steps %q", p.unused, p.steps)
 	}
 }
 
-func (p *readers) begin() {
-	p.step("Open a terminal where the copy lies, and make it a program: `chmod +x coop`")
-	if out, err := p.says("ana", "chmod +x coop").CombinedOutput(); err != nil {
-		p.t.Fatalf("%v: %s", err, out)
-	}
-	p.step("Start it: `./coop`")
-	p.ana, _ = p.opens("ana")
+func (p *readers) create() {
+	p.ana, _ = p.start("ana")
+	p.step("Select **Explore a sample co-op**. Try anything: vote, pay someone or post an offer.")
+	p.ana.press("Explore a sample co-op")
+	p.ana.sees("This is a sample co-op.")
+	p.step("When you have finished, select **Remove sample** at the top of any page.")
+	p.ana.press("Remove sample")
 
-	p.step("Press **Start one**.")
-	p.ana.press("Start one")
-	p.step("Say **Its name**, **What it counts in**, and **Your name**. What it counts in cannot be changed later.")
-	p.ana.types("Its name", "Willow Street")
-	p.ana.sees("What it counts in")
-	p.ana.chooses("Hours")
+	p.step("Select **Create a co-op**.")
+	p.ana.press("Create a co-op")
+	p.step("Enter the **Name of the co-op** and **Your name**, and choose a **Currency**. " +
+		"You can't change the currency later.")
+	p.ana.types("Name of the co-op", "Willow Street")
 	p.ana.types("Your name", "Ana")
-	p.step("Press **Start it**.")
-	p.ana.press("Start it")
+	p.ana.sees("Currency")
+	p.ana.chooses("Hours")
+	p.step("Select **Create co-op**.")
+	p.ana.press("Create co-op")
+	p.step("Follow the **Get started** checklist on Home. " +
+		"It stays there until you finish it or select **Hide this checklist**.")
+	p.ana.sees("Get started", "0 of 5 done", "Choose three tellers", "Hide this checklist")
+}
 
-	p.bo, _ = p.opens("bo")
-	p.chi, p.lost = p.opens("chi")
-	p.step("Paste it under **Code**, and press **Go on**. " +
-		"Or press **Or show a picture of it**, and hold the picture before the camera of your computer.")
-	code, _ := p.invited()
-	p.bo.types("Code", code)
-	p.bo.press("Go on")
-	_, picture := p.invited()
-	p.chi.press("Or show a picture of it")
-	p.chi.types("A photo or a file with the square code", picture)
-	p.chi.press("Read the picture")
-	p.step("Say **Your name**, and press **Knock at the door**.")
+func (p *readers) join() {
+	p.bo, _ = p.start("bo")
+	p.chi, p.chiProgram = p.start("chi")
+	p.step("Paste it under **Invitation code** and select **Continue**. If you have a QR code, " +
+		"select **Scan a QR code** instead.")
+	p.inviteOne()
+	p.bo.types("Invitation code", p.ana.invitationCode())
+	p.bo.press("Continue")
+	p.inviteOne()
+	p.chi.press("Scan a QR code")
+	p.chi.types("Photo or screenshot of the QR code", renderQR(p.ana.byClass("qr")))
+	p.chi.press("Scan image")
+	p.step("Enter **Your name** and select **Ask to join**.")
 	for name, r := range map[string]*reader{"Bo": p.bo, "Chiara": p.chi} {
 		r.types("Your name", name)
-		r.press("Knock at the door")
+		r.press("Ask to join")
 	}
-	p.step("Leave the page open. It says four words, and the person who lets you in asks you for them. " +
-		"That way nobody else can come in your place.")
+	p.step("Keep Coop open. Read the four words under **Your verification code** to the person who invited you.")
 	for _, r := range []*reader{p.bo, p.chi} {
-		r.awaits("which four words")
+		r.awaits("Your verification code")
 	}
-
-	p.step("On your first page, press **Write them down now**.")
-	p.ana.open(p.ana.at)
-	p.ana.press("Write them down now")
-	p.step("Write them on paper, or print the page, and press **They are on paper**.")
-	paper := p.ana.words()
-	p.ana.press("They are on paper")
-	p.step("Type the words for which it asks, and press **Take all 24 off this computer**.")
-	for i, word := range paper {
-		if asked := "Word " + strconv.Itoa(i+1); strings.Contains(says(p.ana.page), asked) {
-			p.ana.types(asked, word)
-		}
-	}
-	p.ana.press("Take all 24 off this computer")
 }
 
-// invited has Ana make an invite for one person, and returns its code and its picture.
-func (p *readers) invited() (code, picture string) {
+// inviteOne leaves Ana on the page of a new invitation for one person.
+func (p *readers) inviteOne() {
 	p.t.Helper()
 	p.ana.press("People")
-	p.ana.press("Invite somebody")
-	return p.makes("1")
+	p.ana.press("Invite people")
+	p.ana.press("Create invitation")
 }
 
-// makes makes an invite on the page that is for that.
-func (p *readers) makes(uses string) (code, picture string) {
-	p.t.Helper()
-	p.ana.types("For how many people", uses)
-	p.ana.press("Make it")
-	return strings.ReplaceAll(says(p.ana.of("codebox")), " ", ""), pictured(p.ana.of("qr"))
+// invitationCode returns the code on the open page.
+func (r *reader) invitationCode() string {
+	r.t.Helper()
+	return strings.ReplaceAll(says(r.byClass("codebox")), " ", "")
 }
 
-// pictured is a picture of a code that stands on a page, as a PNG.
-func pictured(qr *html.Node) string {
+// renderQR converts the SVG of a QR code to a PNG.
+func renderQR(qr *html.Node) string {
 	const scale, quiet = 4, 4
 	all := image.NewGray(image.Rect(0, 0, 150*scale, 150*scale))
 	draw.Draw(all, all.Bounds(), image.White, image.Point{}, draw.Src)
@@ -197,296 +173,362 @@ func pictured(qr *html.Node) string {
 		for _, run := range regexp.MustCompile(`M(\d+) (\d+)h(\d+)v1`).FindAllStringSubmatch(attribute(n, "d"), -1) {
 			x, _ := strconv.Atoi(run[1])
 			y, _ := strconv.Atoi(run[2])
-			wide, _ := strconv.Atoi(run[3])
-			draw.Draw(all, image.Rect((x+quiet)*scale, (y+quiet)*scale, (x+wide+quiet)*scale, (y+1+quiet)*scale), image.Black,
-				image.Point{}, draw.Src)
+			width, _ := strconv.Atoi(run[3])
+			modules := image.Rect((x+quiet)*scale, (y+quiet)*scale, (x+width+quiet)*scale, (y+1+quiet)*scale)
+			draw.Draw(all, modules, image.Black, image.Point{}, draw.Src)
 		}
 	}
 	var b bytes.Buffer
-	_ = png.Encode(&b, all) // to memory
+	_ = png.Encode(&b, all) // writing to memory cannot fail
 	return b.String()
 }
 
-// words are the 24 that stand on the open page.
-func (r *reader) words() (all []string) {
+func (p *readers) savePhrase() {
+	p.step("On Home, select **Save your recovery phrase**.")
+	p.ana.press("Home")
+	p.ana.press("Save your recovery phrase")
+	p.step("Write the words on paper, in order, and select **I have written them down**.")
+	paper := p.ana.recoveryPhrase()
+	p.ana.press("I have written them down")
+	p.step("Enter the words that Coop asks for and select **Confirm and delete from this computer**.")
+	for i, word := range paper {
+		if asked := "Word " + strconv.Itoa(i+1); strings.Contains(says(p.ana.page), asked+" ") {
+			p.ana.types(asked, word)
+		}
+	}
+	p.ana.press("Confirm and delete from this computer")
+}
+
+// recoveryPhrase returns the 24 words on the open page.
+func (r *reader) recoveryPhrase() (words []string) {
 	r.t.Helper()
-	for li := range r.of("paper").ChildNodes() {
-		all = append(all, says(li))
+	for li := range r.byClass("paper").ChildNodes() {
+		words = append(words, says(li))
 	}
-	if len(all) != 24 {
-		r.t.Fatalf("these are not 24 words: %q", all)
+	if len(words) != 24 {
+		r.t.Fatalf("the recovery phrase is %q, want 24 words", words)
 	}
-	return all
+	return words
 }
 
 func (p *readers) invite() {
-	p.step("Under **People**, press **Invite somebody**.")
+	p.step("In **People**, select **Invite people**.")
 	p.ana.press("People")
-	p.ana.press("Invite somebody")
-	p.step("Say **For how many people**, and press **Make it**.")
-	p.code, _ = p.makes("2")
-	p.step("Let them scan the picture, send them the text, or print the **Poster**.")
-	p.ana.press("Poster")
-	p.ana.sees("For 2 people")
-	p.step("When they knock, you see them **At the door** on your first page. " +
-		"Ask which four words stand on their screen, by voice.")
-	p.ana.open(p.ana.at)
+	p.ana.press("Invite people")
+	p.step("Enter the **Number of people** and select **Create invitation**.")
+	p.ana.types("Number of people", "2")
+	p.ana.press("Create invitation")
+	p.step("Let them scan the QR code, or select **Copy code** and send it privately. For a noticeboard, " +
+		"select **Make a poster**.")
+	p.ana.sees("Copy code") // needs JavaScript, so package web tests it
+	p.ana.press("Make a poster")
+	p.ana.sees("Valid for 2 people")
+	p.step("Their request appears on Home under **Asking to join**. Ask them to read out their four words, " +
+		"in person or by phone.")
+	p.ana.press("Home")
 	for _, r := range []*reader{p.bo, p.chi} {
-		p.ana.awaits(says(r.of("fingerprint")))
+		p.ana.awaits(says(r.byClass("fingerprint")))
 	}
-	p.ana.sees("At the door")
-	p.step("Only if yours are the same, press **They match: let in**.")
-	p.ana.press("They match: let in")
-	p.ana.press("They match: let in")
-	p.bo.awaits("Nothing waits for you, Bo")
-	p.chi.awaits("Nothing waits for you, Chiara")
+	p.ana.sees("Asking to join")
+	p.step("If you see the same words, select **They match: approve**.")
+	p.ana.press("They match: approve")
+	p.ana.press("They match: approve")
+	p.bo.awaits("Welcome, Bo")
+	p.chi.awaits("Welcome, Chiara")
 
-	p.step("Under **Decisions**, press **Propose something**, and then **People become members**.")
-	p.ana.press("Decisions")
-	p.ana.press("Propose something")
-	p.ana.press("People become members")
-	p.step("Choose who, press **Look at it**, and **Open it**. Then all members [vote](#decide), and so do you.")
+	p.step("In **People**, select **Propose guests as members**.")
+	p.ana.press("People")
+	p.ana.press("Propose guests as members")
+	p.step("Tick their names, select **Preview** and then **Start the vote**. Remember to [vote](#vote) yourself.")
 	p.ana.chooses("Bo")
 	p.ana.chooses("Chiara")
-	p.ana.press("Look at it")
-	p.ana.press("Open it")
+	p.ana.press("Preview")
+	p.ana.press("Start the vote")
 	p.ana.chooses("Yes")
-	p.ana.press("Sign my vote")
+	p.ana.press("Submit vote")
 	p.ana.sees("Passed")
 }
 
-func (p *readers) offer() {
-	p.step("Under **Offers**, press **Offer or need something**.")
+func (p *readers) post() {
+	p.step("In **Offers**, select **Post an offer or request**.")
 	p.bo.press("Offers")
-	p.bo.press("Offer or need something")
-	p.step("Write a **Title**. A **Price**, **More about it**, photos and a **Last day** are up to you.")
+	p.bo.press("Post an offer or request")
+	p.step("Choose **Offer** or **Request** and enter a **Title**. The **Price**, **Description**, " +
+		"photos and **Last day** are optional.")
+	p.bo.chooses("Request")
+	p.bo.chooses("Offer")
 	p.bo.types("Title", "Bread")
 	p.bo.types("Price", "1 hour")
-	p.bo.types("More about it", "Baked on Fridays")
+	p.bo.types("Description", "Baked on Fridays")
 	p.bo.types("Add photos", string(nodetest.Picture(color.White)))
 	p.bo.types("Last day", time.Now().AddDate(0, 0, 7).Format(time.DateOnly))
-	p.step("Press **Put it up**. Others see it as soon as their computer hears of it.")
-	p.bo.press("Put it up")
+	p.step("Select **Publish**.")
+	p.bo.press("Publish")
 
-	p.step("Under **Offers**, type a word or two, and press **Search**.")
+	p.step("In **Offers**, type a word or two and select **Search**.")
 	p.chi.press("Offers")
 	p.chi.awaits("Bread")
-	p.chi.types("Search offers and needs", "friday")
-	p.chi.press("Search")
-	p.step("Press what you like. Under **Say something** you can ask, and everybody can answer: press **Say it**.")
+	p.chi.types("Search listings", "friday")
+	p.chi.send(p.chi.called("Search", "button")) // the header has a link with the same label
+	p.step("Open a listing. To ask a question, write it under **Add a comment** and select **Post comment**.")
 	p.chi.press("Bread")
-	p.chi.types("Say something", "Is there rye in it?")
-	p.chi.press("Say it")
+	p.chi.types("Add a comment", "Is there rye in it?")
+	p.chi.press("Post comment")
 	p.chi.sees("Is there rye in it?")
 }
 
+// confirm presses a button whose label is a verb followed by an amount.
+func (p *readers) confirm(r *reader, verb, amount string) {
+	p.t.Helper()
+	p.markUsed(verb)
+	r.press(verb + " " + amount)
+}
+
 func (p *readers) pay() {
-	p.step("Beside an offer, press **Pay for this**; or press **Pay** on your first page, and say **Who gets it**.")
-	p.chi.press("Pay for this")
-	p.ana.open(p.ana.at)
-	p.ana.press("Pay")
-	p.ana.types("Who gets it", "Bo")
-	p.step("Say **How much**, and press **Go on**. You see everything once more before you press **Sign and pay**.")
+	p.step("On a listing, select **Pay for this offer**. " +
+		"Or select **Send payment** on Home and enter a name under **Who are you paying?**")
+	p.chi.press("Pay for this offer")
+	p.ana.press("Home")
+	p.ana.press("Send payment")
+	p.ana.types("Who are you paying?", "Bo")
+	p.step("Enter the **Amount** and select **Review payment**. Check the details, then select **Send**.")
 	for _, r := range []*reader{p.ana, p.chi} {
-		r.types("How much", "1")
-		r.press("Go on")
-		r.press("Sign and pay")
+		r.types("Amount", "1")
+		r.press("Review payment")
+		p.confirm(r, "Send", "1 h")
+		r.sees("Cancel payment")
 	}
-	p.step("Whoever gets it finds it on their first page. It is theirs when they press **Accept**.")
-	p.bo.open(p.bo.at)
+	p.step("The recipient sees the payment on Home and selects **Accept**. Until then, you can cancel it.")
 	for _, from := range []string{"Ana", "Chiara"} {
-		p.bo.awaits(from + " pays you 1.00 hour")
-		p.bo.beside(from + " pays you").press("Accept")
+		p.bo.press("Home")
+		p.bo.awaits(from + " sent you 1 h")
+		p.bo.inItem(from + " sent you").press("Accept")
 	}
 
-	p.step("Press **Ask for payment**. Say **Who is to pay you** and **How much**, press **Go on**, and then **Sign and ask**.")
-	p.bo.press("Ask for payment")
-	p.bo.types("Who is to pay you", "Chiara")
-	p.bo.types("How much", "2")
-	p.bo.press("Go on")
-	p.bo.press("Sign and ask")
-	p.step("They press **Look and pay**, and then **Sign and pay**, or **Decline**.")
-	p.chi.open(p.chi.at)
-	p.chi.awaits("Bo asks you for 2.00 hours")
-	p.chi.press("Look and pay")
+	p.step("Select **Request payment**. Fill in **Who should pay you?** and the **Amount**. " +
+		"Select **Review payment request**, then **Request**.")
+	p.bo.press("Request payment")
+	p.bo.types("Who should pay you?", "Chiara")
+	p.bo.types("Amount", "2")
+	p.bo.press("Review payment request")
+	p.confirm(p.bo, "Request", "2 h")
+	p.step("They select **Review and pay** on Home, then **Send** or **Decline**.")
+	p.chi.press("Home")
+	p.chi.awaits("Bo requested 2 h from you")
+	p.chi.press("Review and pay")
 	p.chi.sees("Decline")
-	p.chi.press("Sign and pay")
+	p.confirm(p.chi, "Send", "2 h")
 
-	p.step("Under **Money**, press **Statement** to print what came and went. Or save it **For a spreadsheet**.")
+	p.step("In **Money**, select **View statement**. Print it from your browser, " +
+		"or select **Download as CSV** for a spreadsheet.")
 	p.chi.press("Money")
-	p.chi.press("Statement")
-	p.chi.sees("Statement in hours", "−3.00")
-	if file := p.chi.press("For a spreadsheet"); !strings.Contains(file, "Bo") {
-		p.t.Errorf("the statement has no payment: %s", file)
+	p.chi.press("View statement")
+	p.chi.sees("Statement", "Chiara · Willow Street · hours", "−3 h")
+	if file := p.chi.press("Download as CSV"); !strings.Contains(file, "Bo") {
+		p.t.Errorf("the statement has no payment to Bo: %s", file)
 	}
 }
 
-func (p *readers) decide() {
-	p.step("Under **Decisions**, press **Begin a text**. Say its **Title**, write the first lines, and press **Begin it**.")
+func (p *readers) vote() {
+	p.ana.press("Decisions")
+	p.ana.press("New proposal")
+	p.ana.press("Start a poll")
+	p.ana.types("Title", "Open on Saturdays?")
+	p.ana.press("Preview")
+	p.ana.press("Start the vote")
+
+	p.step("On Home, select **Read and vote**.")
+	p.chi.press("Home")
+	p.chi.awaits("Read and vote")
+	p.chi.press("Read and vote")
+	p.step("Choose **Yes**, **No** or **Abstain**, add a **Reason** if you like, and select **Submit vote**.")
+	for _, option := range []string{"Abstain", "No", "Yes"} {
+		p.chi.chooses(option)
+	}
+	p.chi.types("Reason", "I work on weekdays.")
+	p.chi.press("Submit vote")
+	p.chi.sees("Change vote", "I work on weekdays.")
+}
+
+func (p *readers) propose() {
+	p.step("In **Decisions**, select **New draft**. Enter a **Title** and the **Text**, and select **Create draft**.")
 	p.bo.press("Decisions")
-	p.bo.press("Begin a text")
+	p.bo.press("New draft")
 	p.bo.types("Title", "House rules")
-	p.bo.types("Write the first lines", "Close the door.\n\nLight off at ten.")
-	p.bo.press("Begin it")
-	p.step("The others find it there. Who changes something presses **Save it**.")
+	p.bo.types("Text", "Close the door.\n\nLights off at ten.")
+	p.bo.press("Create draft")
+	p.step("Anyone can open the draft, edit it and select **Save changes**. If two people edit at once, " +
+		"both edits are kept.")
 	p.ana.press("Decisions")
 	p.ana.awaits("House rules")
 	p.ana.press("House rules")
-	p.ana.types("The text", "Close the door behind you.\n\nLight off at ten.")
-	p.bo.types("The text", "Close the door.\n\nLight off at eleven.")
-	p.ana.press("Save it")
-	p.bo.press("Save it")
-	p.ana.awaits("Light off at eleven.")
-	p.ana.sees("behind you")
-	p.step("When it is good, press **Propose it**, and choose what should change. Press **Look at it**, and then **Open it**.")
-	p.ana.press("Propose it")
-	p.ana.press("Ask what people think")
-	p.ana.press("Look at it")
-	p.ana.press("Open it")
-
-	p.step("On your first page, press **Read and vote**.")
-	p.chi.open(p.chi.at)
-	p.chi.awaits("Read and vote")
-	p.chi.press("Read and vote")
-	p.step("Choose, say why if you like, and press **Sign my vote**. " +
-		"Everybody sees your name with it, and you can change it while the vote is open.")
-	p.chi.chooses("Yes")
-	p.chi.types("Why, in a sentence or two", "It is cold.")
-	p.chi.press("Sign my vote")
-	p.chi.sees("Sign my new vote", "It is cold.")
+	p.ana.types("Text", "Close the door behind you.\n\nLights off at ten.")
+	p.bo.types("Text", "Close the door.\n\nLights off at eleven.")
+	p.ana.press("Save changes")
+	p.bo.press("Save changes")
+	for _, r := range []*reader{p.ana, p.bo} {
+		r.awaits("Close the door behind you. Lights off at eleven.")
+	}
+	p.step("Select **Propose this draft** and choose what should change, or **Start a poll**. Select **Preview**, " +
+		"then **Start the vote**.")
+	p.ana.press("Propose this draft")
+	p.ana.press("Start a poll")
+	p.ana.press("Preview")
+	p.ana.press("Start the vote")
+	p.ana.sees("House rules", "Submit vote")
 }
 
-func (p *readers) look() {
-	p.step("Below a text, press **All versions, and who wrote which words**; beside an offer, press **Versions**.")
+func (p *readers) browseHistory() {
+	p.step("On a draft or a listing, select **Edit history**.")
 	p.chi.press("Offers")
 	p.chi.press("Bread")
-	p.chi.press("Versions")
-	p.bo.press("All versions, and who wrote which words")
-	p.step("Press one. It shows what it said then, with what is different now ~~struck out~~ or underlined.")
+	p.chi.press("Edit history")
+	p.bo.press("Edit history")
+	p.step("Open a version. **Differences** shows how it differs from the current one.")
 	p.bo.press("Ana, ")
-	p.bo.sees("struck out", "underlined")
-	p.step("To see it beside another one, press **Compare it with another version**, and then the other.")
-	p.bo.press("Compare it with another version")
+	p.bo.sees("Differences", "Only in this version", "Only in the current version")
+	p.step("To compare it with a different one, select **Compare with another version**.")
+	p.bo.press("Compare with another version")
 	p.bo.press("Bo, ")
-	p.bo.sees("Beside another version")
-	p.step("To have the text say that again, press **Bring this version back**. The other versions stay.")
-	p.bo.press("Bring this version back")
+	p.bo.sees("Only in the version saved")
+	p.step("To go back to it, select **Restore this version**. All versions stay in the history.")
+	p.bo.press("Restore this version")
+}
 
-	p.step("Press it. The **News** come each with the reason for which you are told.")
-	p.bo.press("News")
-	p.step("Under **Hear more or less**, choose how much you want to hear of one thing.")
-	p.bo.press("Hear more or less")
-	p.bo.press("All that is said there")
-	p.bo.sees("You hear all of it")
-	p.step("Press **I have seen it**, and the next time you see only what came since.")
-	p.bo.press("I have seen it")
+func (p *readers) readNotifications() {
+	p.step("Select the bell to open **Notifications**.")
+	p.bo.press("Notifications")
+	p.step("To hear more or less about a topic, select **Follow or mute** below it.")
+	p.bo.press("Follow or mute")
+	p.bo.press("Follow all comments")
+	p.bo.sees("You follow this")
+	p.step("Select **Mark all as read** to clear the count.")
+	p.bo.press("Mark all as read")
 	p.bo.sees("Nothing new since")
-	p.step("Press **Tell me** to have your browser say that something is new while you look at something else. " +
-		"It says how much, and not what.")
-	p.bo.sees("Tell me") // which a script shows; package web presses it
+	p.step("Select **Turn on alerts** to be notified while Coop is open in the background.")
+	p.bo.sees("Turn on alerts") // needs JavaScript, so package web tests it
+}
 
-	p.step("Press it to see who was heard from when.")
+func (p *readers) sync() {
+	p.step("Select the status to see who is **Online now**.")
 	p.bo.awaits("Up to date")
 	p.bo.press("Up to date")
-	p.bo.sees("Reached now", "heard")
+	p.bo.sees("Online now", "last contact")
 
-	p.step("On that same page, press **Share by a USB stick**.")
-	p.bo.press("Share by a USB stick")
-	p.step("Press **Save my file**, and put it on the stick.")
-	file := p.bo.press("Save my file")
-	p.step("On the other computer, choose the **Files on the stick** and press **Read them**. " +
-		"Then leave that computer's file for the way back.")
-	p.ana.open(p.ana.at + "/sync/stick")
-	p.ana.types("Files on the stick", file)
-	p.ana.press("Read them")
-	p.ana.sees("It has nothing new.") // these two share a network
+	p.step("In **Settings**, select **Sync by USB drive**.")
+	for _, r := range []*reader{p.ana, p.bo} {
+		r.press("Settings")
+		r.press("Sync by USB drive")
+	}
+	p.step("Select **Download sync file** and copy the file to the drive.")
+	file := p.bo.press("Download sync file")
+	p.step("On the other computer, open the same page, " +
+		"choose the file under **Sync files** and select **Import files**.")
+	p.ana.types("Sync files", file)
+	p.ana.press("Import files")
+	p.ana.sees("No new changes.") // they have already synced over the network
 }
 
-func (p *readers) keep() {
-	p.step("Press the name of your computer, below your own, and then **Save a backup**.")
-	p.bo.computer()
-	backup := p.bo.press("Save a backup")
-	p.step("Put the file on another disk. Nobody opens it without your 24 words, so keep the paper elsewhere.")
-	p.bo.open(p.bo.at + "/words")
-	paper := strings.Join(p.bo.words(), " ")
-
-	p.step("Press **Put a backup back**.")
-	again, _ := p.opens("bo-again")
-	again.press("Put a backup back")
-	p.step("Type **Your 24 words**, choose **The file with your backup**, and press **Put it back**.")
-	again.types("Your 24 words", paper)
-	again.types("The file with your backup", backup)
-	again.press("Put it back")
-	again.awaits("Up to date")
-	again.sees("Bo")
-}
-
-// computer opens the page of the computer before somebody.
-func (r *reader) computer() {
+// writeDownPhrase returns the recovery phrase of someone who has not deleted it from their computer.
+func (r *reader) writeDownPhrase() string {
 	r.t.Helper()
-	r.press(says(r.of("here")))
+	r.press("Settings")
+	r.press("Write down your recovery phrase")
+	return strings.Join(r.recoveryPhrase(), " ")
 }
 
-func (p *readers) lose() {
-	p.step("Press the name of the computer before you. Under **Your computers**, press **Take it out** beside the other, " +
-		"and then **Take it out for ever**.")
-	p.bo.computer()
-	p.bo.awaits("in use")
-	p.bo.sees("Your computers")
-	other := p.bo.beside("in use")
-	other.press("Take it out")
-	other.press("Take it out for ever")
-	other.sees("taken out")
+func (p *readers) backUp() {
+	p.step("In **Settings**, select **Download backup**.")
+	p.bo.press("Settings")
+	backup := p.bo.press("Download backup")
+	p.step("Keep the file on another drive, away from your recovery phrase. You need both to restore it.")
+	phrase := p.bo.writeDownPhrase()
 
-	p.step("Ask any member for a code, and open Coop on another computer. Press **Come back**.")
-	p.chi.open(p.chi.at + "/words")
-	paper := strings.Join(p.chi.words(), " ")
-	_ = p.lost.Process.Kill()
-	p.chi, _ = p.opens("chi-again")
-	p.chi.press("Come back")
-	p.step("Paste the **Code**, and press **Go on**.")
-	p.chi.types("Code", p.code)
-	p.chi.press("Go on")
-	p.step("Say **What you call this computer**, type **Your 24 words**, and press **Knock at the door**.")
-	p.chi.types("What you call this computer", "new laptop")
-	p.chi.types("Your 24 words", paper)
-	p.chi.press("Knock at the door")
-	p.chi.awaits("−3.00") // what she had
+	p.step("Select **Restore a backup**.")
+	restored, _ := p.start("bo-again")
+	restored.press("Restore a backup")
+	p.step("Enter your **Recovery phrase**, choose the **Backup file** and select **Restore backup**.")
+	restored.types("Recovery phrase", phrase)
+	restored.types("Backup file", backup)
+	restored.press("Restore backup")
+	restored.awaits("Up to date")
+	restored.sees("Bo")
 }
 
-func (p *readers) settle() {
-	p.step("To change that, press the name of your computer. Choose **Coop runs whenever you are logged in**, " +
-		"or **Coop is in the menu of this computer**, and press **Keep it so**.")
-	p.bo.open(p.bo.at)
-	p.bo.computer()
-	p.bo.chooses("Coop runs whenever you are logged in")
-	p.bo.chooses("Coop is in the menu of this computer")
-	p.bo.press("Keep it so")
+func (p *readers) loseComputer() {
+	phrase := p.chi.writeDownPhrase()
+	_ = p.chiProgram.Process.Kill()
+
+	p.step("Ask any member to open **Invitations** in **People**, " +
+		"choose your name and select **Create recovery invitation**.")
+	p.bo.press("People")
+	p.bo.press("Invitations")
+	p.bo.types("Person", "Chiara")
+	p.bo.press("Create recovery invitation")
+	p.step("Open Coop on the new computer and select **Restore access**. " +
+		"Paste the **Invitation code** and select **Continue**.")
+	p.chi, _ = p.start("chi-again")
+	p.chi.press("Restore access")
+	p.chi.types("Invitation code", p.bo.invitationCode())
+	p.chi.press("Continue")
+	p.step("Enter the **Name of this computer** and your **Recovery phrase**, and select **Restore access**.")
+	p.chi.sees("I have lost my recovery phrase")
+	p.chi.types("Name of this computer", "new laptop")
+	p.chi.types("Recovery phrase", phrase)
+	p.chi.press("Restore access")
+	p.chi.awaits("−3 h") // her balance
+
+	p.step("In **Settings**, select **Lost or stolen device**.")
+	p.chi.press("Settings")
+	p.chi.press("Lost or stolen device")
+	p.step("If several devices are listed, select **Remove device…** below the lost one. " +
+		"Confirm that you want to remove it permanently.")
+	lost := p.chi.inItem("In use")
+	lost.press("Remove device…")
+	lost.press("Remove " + says(lost.byClass("words")) + " permanently")
+	p.chi.press("Settings")
+	p.chi.sees("Removed")
+}
+
+func (p *readers) changeSettings() {
+	p.bo.press("Settings")
+	p.step("Change the **Language** and select **Save language**. " +
+		"The German and Spanish translations are model-made (written by an AI) and may contain mistakes.")
+	p.bo.sees("Language")
+	p.bo.chooses("Deutsch")
+	p.bo.press("Save language")
+	p.bo.sees("Einstellungen")
+	p.bo.press("English")
+	p.step("Tick **Start Coop when I log in** or **Show Coop in the applications menu**, " +
+		"and select **Save settings**.")
+	p.bo.chooses("Start Coop when I log in")
+	p.bo.chooses("Show Coop in the applications menu")
+	p.bo.press("Save settings")
 	for _, file := range []string{"applications/coop.desktop", "systemd/user/coop-default.service"} {
 		if _, err := os.Stat(filepath.Join(p.dir, "bo", file)); err != nil {
 			p.t.Error(err)
 		}
 	}
-	p.step("For somebody else in your home, or for a second co-op of yours, press **Who uses this computer**, " +
-		"and then **Somebody else, or another co-op**. Each has a window of its own.")
-	p.bo.press("Who uses this computer")
-	p.bo.press("Somebody else, or another co-op")
-	p.bo.sees("Start a co-op")
-	p.step("A household can also share one account, and has one vote together: under **Your computers**, " +
-		"press **Add another** for each computer of who lives there.")
-	p.bo.open(p.bo.at)
-	p.bo.computer()
-	p.bo.sees("Your computers")
-	p.bo.press("Add another")
-	p.bo.sees("For another computer of yours")
+	p.step("Select **Add a device** to use your account on a second computer. " +
+		"A household can share one account and one vote this way.")
+	p.bo.press("Add a device")
+	p.bo.sees("Invitation for your other computer")
+	p.step("Select **Switch or add a co-op**, then **Add a co-op or person**, " +
+		"for a second co-op or for someone who shares your computer.")
+	p.bo.press("Settings")
+	p.bo.press("Switch or add a co-op")
+	p.bo.press("Add a co-op or person")
+	p.bo.sees("Create a co-op")
 
-	p.step("Press the name of your computer. At the end of that page, choose to take your co-op off this computer: " +
-		"you see what would be lost.")
-	p.bo.computer()
-	p.bo.press("Take Willow Street off this computer")
-	p.bo.sees("Your 24 words are still on this computer.")
-	p.step("Type the name of the co-op, and press **Take it off this computer**.")
-	p.bo.types("To show that you mean it", "Willow Street")
-	p.bo.press("Take it off this computer")
-	p.bo.sees("It is off this computer")
+	p.step("At the end of **Settings**, select the link that removes your co-op from this computer, " +
+		"and read the warnings.")
+	p.bo.open(p.bo.at)
+	p.bo.awaits("Up to date") // unsynced changes would need another confirmation
+	p.bo.press("Settings")
+	p.bo.press("Remove Willow Street from this computer")
+	p.bo.sees("Your recovery phrase will be deleted too.")
+	p.step("Type the co-op's name and select **Remove from this computer**.")
+	p.bo.types("To confirm", "Willow Street")
+	p.bo.press("Remove from this computer")
+	p.bo.sees("Removed from this computer")
 }

@@ -12,29 +12,30 @@ import (
 	"golang.org/x/net/html"
 )
 
-// reader is somebody with a browser without JavaScript, who presses and fills in what a page calls by its name.
+// reader simulates a person with a browser that has no JavaScript. It finds links, buttons and
+// fields by their visible labels.
 type reader struct {
 	*seat
-	used func(name string) // hears each name
-	url  *url.URL          // of the page that is open
-	page *html.Node        // with what was typed into it
+	used func(label string) // called with every label that is looked up
+	url  *url.URL           // address of the open page
+	page *html.Node         // the open page, including what was typed into it
 }
 
-// reads has somebody read the page that is open.
-func (s *seat) reads(used func(string)) *reader {
+// newReader returns a reader on the session's first page.
+func (s *seat) newReader(used func(string)) *reader {
 	s.t.Helper()
 	r := &reader{seat: s, used: used}
 	r.open(s.at + "/")
 	return r
 }
 
-// open opens a page, and goes on to where that leads.
+// open loads a page and follows its redirects.
 func (r *reader) open(address string) {
 	r.t.Helper()
 	r.shows(r.browser.Get(address))
 }
 
-// shows returns what came instead of a page: a file to keep.
+// shows makes a response the open page. If the response is a download, it returns the content instead.
 func (r *reader) shows(resp *http.Response, err error) (file string) {
 	r.t.Helper()
 	body := r.read(resp, err)
@@ -53,7 +54,7 @@ func (r *reader) shows(resp *http.Response, err error) (file string) {
 	return ""
 }
 
-// press presses the link, button or fold that has a name. It returns the file that the browser keeps then, if any.
+// press activates a link, button or disclosure by its label. It returns the downloaded file, if any.
 func (r *reader) press(name string) (file string) {
 	r.t.Helper()
 	at := r.called(name, "a", "button", "summary")
@@ -71,7 +72,7 @@ func (r *reader) press(name string) (file string) {
 	return r.send(at)
 }
 
-// called returns what a person sees under a name: that which is called so, or else that whose name begins so.
+// called returns the visible element whose label is name or, failing that, begins with name.
 func (r *reader) called(name string, kinds ...string) *html.Node {
 	r.t.Helper()
 	r.used(name)
@@ -88,12 +89,12 @@ func (r *reader) called(name string, kinds ...string) *html.Node {
 		}
 	}
 	if begins == nil {
-		r.t.Fatalf("%s has no %s called %q:\n%s", r.url.Path, strings.Join(kinds, " or "), name, says(r.page))
+		r.t.Fatalf("%s has no %s labelled %q:\n%s", r.url.Path, strings.Join(kinds, " or "), name, says(r.page))
 	}
 	return begins
 }
 
-// label is how a page calls a link, a button, or a field.
+// label returns the accessible name of an element.
 func label(n *html.Node) string {
 	if own := attribute(n, "aria-label"); own != "" {
 		return own
@@ -101,7 +102,7 @@ func label(n *html.Node) string {
 	return says(n)
 }
 
-// field returns what a label is for.
+// field returns the form control with the given label.
 func (r *reader) field(name string) *html.Node {
 	r.t.Helper()
 	of := r.called(name, "label")
@@ -110,10 +111,11 @@ func (r *reader) field(name string) *html.Node {
 			return n
 		}
 	}
-	return r.one("the field "+name, func(n *html.Node) bool { return has(n, "id") && attribute(n, "id") == attribute(of, "for") })
+	id := attribute(of, "for")
+	return r.one("field "+name, func(n *html.Node) bool { return has(n, "id") && attribute(n, "id") == id })
 }
 
-// types fills in a field; of a list it chooses what is called so, and in place of a file it has what stands in it.
+// types fills in a field. For a select, text is an option's label. For a file input, it is the content.
 func (r *reader) types(name, text string) {
 	r.t.Helper()
 	switch at := r.field(name); at.Data {
@@ -133,7 +135,7 @@ func (r *reader) types(name, text string) {
 	}
 }
 
-// chooses ticks what has a name.
+// chooses checks a checkbox or radio button.
 func (r *reader) chooses(name string) {
 	r.t.Helper()
 	at := r.field(name)
@@ -145,7 +147,7 @@ func (r *reader) chooses(name string) {
 	set(at, "checked", "")
 }
 
-// sees wants a text on the page.
+// sees checks that the page contains the texts.
 func (r *reader) sees(texts ...string) {
 	r.t.Helper()
 	for _, text := range texts {
@@ -156,16 +158,19 @@ func (r *reader) sees(texts ...string) {
 	}
 }
 
-// awaits opens the page again until it says something.
+// awaits reloads the page until it contains text, and ends the test if it never does.
 func (r *reader) awaits(text string) {
 	r.t.Helper()
-	for end := time.Now().Add(waitMax); !strings.Contains(says(r.page), text) && time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		r.open(r.url.String())
+	r.used(text)
+	for end := time.Now().Add(waitMax); !strings.Contains(says(r.page), text); r.open(r.url.String()) {
+		if time.Now().After(end) {
+			r.t.Fatalf("timed out waiting for %q on %s:\n%s", text, r.url.Path, says(r.page))
+		}
+		time.Sleep(50 * time.Millisecond)
 	}
-	r.sees(text)
 }
 
-// one returns the first part of the page that is such.
+// one returns the first node that matches. If there is none, it ends the test and names what is missing.
 func (r *reader) one(what string, such func(*html.Node) bool) *html.Node {
 	r.t.Helper()
 	for n := range r.page.Descendants() {
@@ -177,21 +182,25 @@ func (r *reader) one(what string, such func(*html.Node) bool) *html.Node {
 	return nil
 }
 
-// of returns the first part of the page that has a class.
-func (r *reader) of(class string) *html.Node {
+// byClass returns the first element with a CSS class.
+func (r *reader) byClass(class string) *html.Node {
 	r.t.Helper()
-	return r.one(class, func(n *html.Node) bool { return slices.Contains(strings.Fields(attribute(n, "class")), class) })
+	return r.one(class, func(n *html.Node) bool {
+		return slices.Contains(strings.Fields(attribute(n, "class")), class)
+	})
 }
 
-// beside is a reader who looks only at the item of a list that says something.
-func (r *reader) beside(text string) *reader {
+// inItem returns a reader that sees only the first list item that contains text.
+func (r *reader) inItem(text string) *reader {
 	r.t.Helper()
-	near := *r
-	near.page = r.one("item with "+text, func(n *html.Node) bool { return n.Data == "li" && strings.Contains(says(n), text) })
-	return &near
+	item := *r
+	item.page = r.one("item with "+text, func(n *html.Node) bool {
+		return n.Data == "li" && strings.Contains(says(n), text)
+	})
+	return &item
 }
 
-// send sends the form of a button, as a browser does.
+// send submits a button's form as a browser would. It returns the downloaded file, if any.
 func (r *reader) send(button *html.Node) (file string) {
 	r.t.Helper()
 	form := r.formOf(button)
@@ -207,7 +216,7 @@ func (r *reader) send(button *html.Node) (file string) {
 				of.Add(name, value)
 			}
 			if has(n, "required") && of.Get(name) == "" && attribute(n, "type") != "radio" {
-				r.t.Fatalf("the browser wants a %s first", name)
+				r.t.Fatalf("the required field %s is empty", name)
 			}
 		}
 	}
@@ -223,7 +232,7 @@ func (r *reader) send(button *html.Node) (file string) {
 		return r.shows(r.browser.PostForm(to.String(), fields))
 	}
 	var b bytes.Buffer
-	w := multipart.NewWriter(&b) // to memory
+	w := multipart.NewWriter(&b) // writing to memory cannot fail
 	for name, all := range fields {
 		for _, value := range all {
 			_ = w.WriteField(name, value)
@@ -237,7 +246,7 @@ func (r *reader) send(button *html.Node) (file string) {
 	return r.shows(r.browser.Post(to.String(), w.FormDataContentType(), &b))
 }
 
-// formOf returns the form to which a field belongs; nil for what is no field.
+// formOf returns the form to which a node belongs, or nil.
 func (r *reader) formOf(n *html.Node) *html.Node {
 	if id := attribute(n, "form"); id != "" {
 		for f := range r.page.Descendants() {
@@ -254,7 +263,7 @@ func (r *reader) formOf(n *html.Node) *html.Node {
 	return nil
 }
 
-// valueOf is what a field sends, if it sends anything.
+// valueOf returns the value that a control submits, and whether it submits one.
 func valueOf(n *html.Node) (value string, given bool) {
 	switch value = attribute(n, "value"); {
 	case n.Data == "textarea":
@@ -274,7 +283,7 @@ func valueOf(n *html.Node) (value string, given bool) {
 	return value, n.Data == "input" || n.Data == "button"
 }
 
-// visible reports whether somebody sees a thing who has opened the folds that are open.
+// visible reports whether a node is neither hidden nor inside a closed disclosure.
 func visible(n *html.Node) bool {
 	for in := n; in != nil; in = in.Parent {
 		fold := in.Data == "details" && !has(in, "open") && (n.Data != "summary" || n.Parent != in)
@@ -285,7 +294,7 @@ func visible(n *html.Node) bool {
 	return true
 }
 
-// text is all that stands in a part of a page.
+// text returns the text content of a node.
 func text(n *html.Node) string {
 	var all strings.Builder
 	for c := range n.Descendants() {
@@ -296,7 +305,7 @@ func text(n *html.Node) string {
 	return all.String()
 }
 
-// says is what people read in it.
+// says returns the text content of a node, with white space collapsed.
 func says(n *html.Node) string { return strings.Join(strings.Fields(text(n)), " ") }
 
 func attribute(n *html.Node, name string) string {

@@ -1,46 +1,62 @@
 package web_test
 
 import (
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
 
-// TestGuide: what the guide tells members to press or look for is what the pages say, and its pictures are
-// there.
+// TestGuide checks that every bold label in the member's guide begins a text on the pages, and that
+// docs/pictures holds exactly the guide's pictures. TestGuideSteps in cmd/coop follows its steps.
 func TestGuide(t *testing.T) {
-	guide, err := os.ReadFile("../../docs/guide.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var pages strings.Builder
-	err = fs.WalkDir(os.DirFS("."), ".", func(path string, d fs.DirEntry, err error) error {
-		if err != nil || !strings.HasSuffix(path, ".html") && path != "frame.go" && path != "render.go" {
-			return err
+	const docs, maxPictureBytes = "../../docs", 150_000
+	readAll := func(patterns ...string) string {
+		var all strings.Builder
+		for _, pattern := range patterns {
+			files, _ := filepath.Glob(pattern)
+			if len(files) == 0 {
+				t.Fatalf("no file matches %s", pattern)
+			}
+			for _, file := range files {
+				b, err := os.ReadFile(file)
+				if err != nil {
+					t.Fatal(err)
+				}
+				all.Write(b)
+			}
 		}
-		b, err := os.ReadFile(path)
-		pages.Write(b)
-		return err
-	})
-	if err != nil {
-		t.Fatal(err)
+		return all.String()
 	}
-	said := regexp.MustCompile(`\*\*([^*]+)\*\*`).FindAllStringSubmatch(string(guide), -1)
-	for _, m := range said {
-		if text := strings.Join(strings.Fields(m[1]), " "); !strings.Contains(pages.String(), text) {
-			t.Errorf("no page says %q", text)
+	guide := readAll(docs + "/guide.md")
+	pages := readAll("pages/*.html", "pages/shared/*.html", "frame.go", "checklist.go", "tasks.go")
+
+	labels := regexp.MustCompile(`\*\*([^*]+)\*\*`).FindAllStringSubmatch(guide, -1)
+	for _, m := range labels {
+		if label := strings.Join(strings.Fields(m[1]), " "); !strings.Contains(pages, `"`+label) {
+			t.Errorf("no page says %q", label)
 		}
 	}
-	shown := regexp.MustCompile(`\]\((pictures/[^)]+)\)`).FindAllStringSubmatch(string(guide), -1)
-	for _, m := range shown {
-		if info, err := os.Stat(filepath.Join("../../docs", m[1])); err != nil || info.Size() > 150_000 {
-			t.Errorf("%s: %v", m[1], err)
+
+	var shown []string
+	for _, m := range regexp.MustCompile(`\]\((pictures/[^)]+)\)`).FindAllStringSubmatch(guide, -1) {
+		file := filepath.Join(docs, m[1])
+		shown = append(shown, file)
+		if info, err := os.Stat(file); err != nil {
+			t.Error(err)
+		} else if info.Size() > maxPictureBytes {
+			t.Errorf("%s has %d bytes, want at most %d", m[1], info.Size(), maxPictureBytes)
 		}
 	}
-	if len(said) < 20 || len(shown) < 3 {
-		t.Errorf("%d words and %d pictures were found", len(said), len(shown))
+	stored, _ := filepath.Glob(docs + "/pictures/*")
+	for _, file := range stored {
+		if !slices.Contains(shown, file) {
+			t.Errorf("the guide does not show %s", file)
+		}
+	}
+	if len(labels) < 20 || len(shown) < 3 {
+		t.Errorf("found only %d labels and %d pictures", len(labels), len(shown))
 	}
 }
