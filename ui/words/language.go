@@ -17,14 +17,14 @@ type Language struct {
 	base *Language // the language that [Language.Calling] copied, or nil
 }
 
-// ForPeople returns a language whose messages format amounts as [Language.FormatAmount] does. All languages do so
-// except [English], whose output programs rely on.
+// ForPeople returns a language whose messages format amounts as [Language.FormatAmount] does, and use the on-screen
+// words for statuses and roles. All languages do so except [English], whose output programs rely on.
 func (l *Language) ForPeople() *Language {
 	if !l.keepsReleasedFormats() {
 		return l
 	}
 	formatted := *l
-	formatted.base = nil
+	formatted.base, formatted.Says = nil, mergeTables(l.Says, pageTerms)
 	return &formatted
 }
 

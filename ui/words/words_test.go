@@ -104,3 +104,13 @@ func TestDay(t *testing.T) {
 		t.Errorf("without a now: got %q", got)
 	}
 }
+
+// TestTermsForPeople checks that a terminal gets the on-screen words, and programs the released ones.
+func TestTermsForPeople(t *testing.T) {
+	if got := words.English.ForPeople().Sentence("associate"); got != "guest" {
+		t.Errorf("people see %q", got)
+	}
+	if got := words.English.Sentence("associate"); got != "associate" {
+		t.Errorf("programs see %q", got)
+	}
+}
