@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"net/http"
 
 	"coop/ui/api"
@@ -29,7 +30,8 @@ func showRemoveCoop(v *api.View, _ *visit) (out shown, err error) {
 // removeCoop deletes the data folder. Like [stopNode], it writes the last page itself.
 func removeCoop(v *visit) (string, error) {
 	q := api.RemoveQ{Coop: v.typed("coop"), Sure: v.typed("sure") != ""}
-	if _, err := api.Ask(v.once(), v.inside.client, api.RemoveR, q); err != nil {
+	ctx := context.WithoutCancel(v.once()) // stopping the node cancels the request
+	if _, err := api.Ask(ctx, v.inside.client, api.RemoveR, q); err != nil {
 		return "", err
 	}
 	v.s.write(v.w, http.StatusOK, "removed", v.frame(v.language.Say("Removed from this computer"), api.Status{}))

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"context"
 	"net/http"
 	"slices"
 	"strings"
@@ -124,7 +125,8 @@ func leaveCoop(v *visit) (string, error) {
 // stopNode shuts down the node and this server. It writes the last page itself, because nothing would answer a
 // redirect.
 func stopNode(v *visit) (string, error) {
-	if _, err := api.Ask(v.once(), v.inside.client, api.DownR, api.Nothing{}); err != nil {
+	ctx := context.WithoutCancel(v.once()) // stopping the node cancels the request
+	if _, err := api.Ask(ctx, v.inside.client, api.DownR, api.Nothing{}); err != nil {
 		return "", err
 	}
 	v.s.write(v.w, http.StatusOK, "stopped", v.frame(v.language.Say("Coop has stopped"), api.Status{}))
