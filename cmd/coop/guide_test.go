@@ -512,7 +512,10 @@ func (p *readers) changeSettings() {
 	p.step("Select **Add a device** to use your account on a second computer. " +
 		"A household can share one account and one vote this way.")
 	p.bo.press("Add a device")
-	p.bo.sees("Invitation for your other computer")
+	p.bo.sees("Invitation for your other computer", "It works once.")
+	p.ana.press("Settings") // her recovery phrase is only on paper
+	p.ana.press("Add a device")
+	p.ana.sees("Invitation for your other computer", "You will also need your recovery phrase.")
 	p.step("Select **Switch or add a co-op**, then **Add a co-op or person**, " +
 		"for a second co-op or for someone who shares your computer.")
 	p.bo.press("Settings")
