@@ -34,6 +34,12 @@ func (p listingPage) PaymentLink() string {
 // IsPayee reports whether the user is the one to be paid for the listing.
 func (p listingPage) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
 
+// IsUnpaid reports whether the listing is a gift or a swap, for which no payment is expected.
+func (p listingPage) IsUnpaid() bool {
+	price, err := listing.ParsePrice(p.Price, "")
+	return err == nil && (price.Kind == listing.PriceGift || price.Kind == listing.PriceBarter)
+}
+
 func offer(v *api.View, r *visit) (shown, error) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
 	d := listingPage{Listing: l}
