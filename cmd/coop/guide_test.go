@@ -184,9 +184,9 @@ func renderQR(qr *html.Node) string {
 }
 
 func (p *readers) savePhrase() {
-	p.step("On Home, select **Save your recovery phrase**.")
+	p.step("On Home, select **Write down your recovery phrase**.")
 	p.ana.press("Home")
-	p.ana.press("Save your recovery phrase")
+	p.ana.press("Write down your recovery phrase")
 	p.step("Write the words on paper, in order, and select **I have written them down**.")
 	paper := p.ana.recoveryPhrase()
 	p.ana.press("I have written them down")
@@ -223,13 +223,13 @@ func (p *readers) invite() {
 	p.ana.sees("Copy code") // needs JavaScript, so package web tests it
 	p.ana.press("Make a poster")
 	p.ana.sees("Valid for 2 people")
-	p.step("Their request appears on Home under **Asking to join**. Ask them to read out their four words, " +
+	p.step("Their request appears on Home under **Join requests**. Ask them to read out their four words, " +
 		"in person or by phone.")
 	p.ana.press("Home")
 	for _, r := range []*reader{p.bo, p.chi} {
 		p.ana.awaits(says(r.byClass("fingerprint")))
 	}
-	p.ana.sees("Asking to join")
+	p.ana.sees("Join requests")
 	p.step("If you see the same words, select **They match: approve**.")
 	p.ana.press("They match: approve")
 	p.ana.press("They match: approve")
@@ -492,9 +492,9 @@ func (p *readers) loseComputer() {
 
 func (p *readers) changeSettings() {
 	p.bo.press("Settings")
-	p.step("Change the **Language** and select **Save language**. " +
+	p.step("Under **Language and display**, choose a language and select **Save language**. " +
 		"The German and Spanish translations are model-made (written by an AI) and may contain mistakes.")
-	p.bo.sees("Language")
+	p.bo.sees("Language and display")
 	p.bo.chooses("Deutsch")
 	p.bo.press("Save language")
 	p.bo.sees("Einstellungen")

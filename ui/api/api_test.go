@@ -262,7 +262,7 @@ func TestRoutes(t *testing.T) {
 	if len(r.People) != 1 || *r.AsOf != founded || r.People[0].Act != founded || r.People[0].Decision != nil || r.People[0].Since != r.Time {
 		t.Errorf("the register as of the founding: got %+v", r)
 	}
-	if h := status.Heard; h == nil || h.Text != "everyone has synced since yesterday" {
+	if h := status.Heard; h == nil || h.Text != "everyone has synced in the last 24 hours" {
 		t.Errorf("who was heard: got %+v", h)
 	}
 	if d := ask(t, bo, api.DevicesR, none).Devices; len(d) != 1 || !d[0].Here || d[0].State != "in use" {

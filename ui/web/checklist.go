@@ -47,7 +47,7 @@ func (v voice) describeStep(step api.Step) checklistStep {
 		s.Path, s.Action = "/invites", v.say("Invite people")
 		s.Why = v.say("People need an invitation to join. Their computers also keep a copy of the co-op’s records.")
 	case desk.StepMembers:
-		s.Path, s.Action = "/decisions/new?what=members", v.say("Make your guests members")
+		s.Path, s.Action = "/decisions/new?what=members", v.say("Propose guests as members")
 		s.Why = v.say("Everyone joins as a guest. Members can vote and get the co-op’s standard credit limit.")
 		s.Needs = v.say("Available once someone has joined.")
 	case desk.StepTellers:
@@ -56,7 +56,7 @@ func (v voice) describeStep(step api.Step) checklistStep {
 			"With three, the co-op keeps working when one is off.")
 		s.Needs = v.say("Available once the co-op has three members.")
 	case desk.StepPhrase:
-		s.Path, s.Action = "/words", v.say("Save your recovery phrase")
+		s.Path, s.Action = "/words", v.say("Write down your recovery phrase")
 		s.Why = v.say("These 24 words restore your access if this computer is lost or broken.")
 	case desk.StepPost:
 		s.Path, s.Action = "/offers/new", v.say("Post an offer or request")

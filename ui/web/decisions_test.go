@@ -121,12 +121,12 @@ func TestEndedEarly(t *testing.T) {
 	poll := func() string { return ana.Does(wish.OpenProposal{Title: "A bell for the door"}).String() }
 	bell := poll()
 	hush(t, vote(bell, "no", ana), "ended early")
-	says(t, vote(bell, "no", others[0]), "Not passed", "ended early because the proposal could no longer pass.")
+	says(t, vote(bell, "no", others[0]), "Rejected", "ended early because the proposal could no longer pass.")
 	says(t, vote(poll(), "yes", ana, others[0]), "Passed", "ended early because there were enough yes votes.")
 	bell = poll()
 	vote(bell, "abstain", ana)
 	vote(bell, "yes", others[0])
-	says(t, vote(bell, "no", others[1]), "Not passed", "ended early because everyone had voted.")
+	says(t, vote(bell, "no", others[1]), "Rejected", "ended early because everyone had voted.")
 }
 
 // TestPencilVote checks that an unconfirmed vote is shown as pending.

@@ -303,9 +303,9 @@ func newEveryday(t *testing.T, ctx context.Context) everyday {
 	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
 	a, b := sit(t, ana), sit(t, others[0])
 	bread := path(b.post("/offers/new", "kind", "offer", "title", "Stone-oven bread, baked on Fridays", "price", "3.30 euro/piece",
-		"text", "Sourdough from rye and wheat, one day in the cold. A loaf weighs a little over a kilo.", "place", "Depot"))
-	mine := path(a.post("/offers/new", "kind", "offer", "title", "Jam of elderberries", "price", "2 euro/jar"))
-	b.post("/offers/new", "kind", "need", "title", "Two sacks of flour, up to the third floor", "price", "0.5 hour",
+		"text", "Rye and wheat sourdough, proofed overnight. A loaf weighs a little over a kilo.", "place", "Depot"))
+	mine := path(a.post("/offers/new", "kind", "offer", "title", "Elderberry jam", "price", "2 euro/jar"))
+	b.post("/offers/new", "kind", "need", "title", "Help carrying flour upstairs", "price", "0.5 hour",
 		"text", "My back is not what it was. There is coffee at the top.")
 	nodetest.AwaitSame(append(others, ana)...)
 	others[1].Does(wish.Comment{About: strings.TrimPrefix(bread, "/offers/"), Text: "Is there sesame in it? One of ours must not."})
@@ -313,7 +313,7 @@ func newEveryday(t *testing.T, ctx context.Context) everyday {
 	b.post(bread, "do", "say", "text", "None in the bread, and none in the oven on Fridays.")
 	others[0].Does(wish.OpenProposal{Title: "A second cargo bike for the Thursday round", Text: "One bike makes the trip four times.",
 		Effects: []string{"budget:Bo,480 euro,a used cargo bike,3,30"}})
-	others[1].Does(wish.Pay{Who: "Ana", Amount: "1.5", Unit: "hour", Note: "Wheel trued."})
+	others[1].Does(wish.Pay{Who: "Ana", Amount: "1.5", Unit: "hour", Note: "Bike repair"})
 	nodetest.AwaitSame(append(others, ana)...)
 	jam := ana.Does(wish.AddListing{Listing: listingCalled("Jam")}).String()
 	ana.Does(wish.CloseListing{ID: jam})

@@ -388,7 +388,7 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		nodetest.AwaitSame(all...)
 	}
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "7.5", Unit: "hour",
-		Note: "Wheel trued. The stand is back on your landing."})
+		Note: "Bike repair. I left it by your front door."})
 	ask := others[1].Does(wish.Request{Who: "Ana", Amount: "6.60", Unit: "euro",
 		Note: "Two sunflower loaves, picked up by your son"})
 	ana.Does(wish.Pay{Who: "Chiara Ferrò", Amount: "3", Unit: "euro", Note: "Flour"})

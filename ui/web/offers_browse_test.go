@@ -71,5 +71,5 @@ func TestOnlyAuthorsSeeErase(t *testing.T) {
 	}
 	page := sit(t, others[0]).get("/offers/" + bread.String())
 	hush(t, page, "Erase…")
-	says(t, page, "Ask the members to remove it")
+	says(t, page, "Propose erasing it")
 }

@@ -38,7 +38,7 @@ func TestPaper(t *testing.T) {
 	opens := func(path string) { run(t, ctx, chromedp.Navigate(a.at+path)) }
 	opens("/money/statement")
 	printed(t, ctx, "statement", 2, "Statement", "Ana · Willow Street · hours", "Balance\n", "Dues", "−11 h",
-		"Audit reference")
+		"Includes confirmed entries")
 	opens("/words")
 	printed(t, ctx, "words", 1, append(strings.Fields(ana.Phrase()), "Ana", "Willow Street", "Keep them secret")...)
 	opens("/people/register")

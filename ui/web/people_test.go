@@ -458,6 +458,6 @@ func TestRefuseOtherRequests(t *testing.T) {
 	page := a.post("/people", "do", "refuse", "id", forwarded)
 	says(t, page, "You refused the request from Chiara.", "Bo asks to restore access")
 	hush(t, page, "Chiara wants to join")
-	hush(t, a.post("/invites", "do", "refuse", "id", impostor.See().Device.String()), "Waiting to join")
+	hush(t, a.post("/invites", "do", "refuse", "id", impostor.See().Device.String()), "Join requests")
 	a.posted("/people", http.StatusNotFound, "do", "refuse", "id", forwarded)
 }

@@ -30,7 +30,7 @@ func (f frame) TaskSections() (sections []taskSection) {
 		case desk.TaskConfirm:
 			s.ID, s.Heading, s.MorePath = "to-answer", f.say("Payments"), "/money"
 		case desk.TaskAdmit:
-			s.ID, s.Heading, s.MorePath = "at-the-door", f.say("Asking to join"), "/people"
+			s.ID, s.Heading, s.MorePath = "at-the-door", f.say("Join requests"), "/people"
 		case desk.TaskSettle:
 			s.ID, s.Heading, s.MorePath = "to-settle", f.say("Edit conflicts"), "/offers?which=mine"
 		case desk.TaskRemoveDevice:

@@ -57,8 +57,8 @@ var peopleMessages = Table{
 	"leave/name":   {Text: "to leave, type the name of the co-op: {0q}", Status: Usage},
 	"leave/teller": {Text: "you are a teller, so someone must replace you before you can leave", Hint: "{0}"},
 
-	"people/heard":     {Text: "{0} of {1 other others} synced since yesterday"},
-	"people/heard-all": {Text: "everyone has synced since yesterday"},
+	"people/heard":     {Text: "{0} of {1 other others} synced in the last 24 hours"},
+	"people/heard-all": {Text: "everyone has synced in the last 24 hours"},
 
 	// Details that tell people with similar names apart. The gone/ messages follow a name or "who".
 	"gone/expelled":        {Text: "was expelled"},

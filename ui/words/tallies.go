@@ -61,8 +61,8 @@ var tallyMessages = Table{
 		Hint: "For example the voting rules, the default credit limit or the co-op's purpose.",
 	},
 	"propose/tellers": {
-		Text: "Choose who confirms payments and votes",
-		Hint: "Their computers do this automatically while they are on.",
+		Text: "Choose the tellers",
+		Hint: "Their computers confirm payments and votes automatically.",
 	},
 	"propose/erase": {
 		Text: "Erase a listing or comment",
