@@ -129,7 +129,10 @@ func (s *screen) chooses(says string) {
 	s.clicks++
 	xpath := s.find(fmt.Sprintf(`self::label and contains(normalize-space(.), %q)`, says))
 	if !s.keys {
-		s.do(chromedp.Click(xpath))
+		s.do(chromedp.Focus(xpath+"//input"), chromedp.KeyEvent(" ")) // a mouse click could miss, as in activate
+		if !s.focused(`e.checked`) {
+			s.t.Fatalf("%q was not checked:\n%s", says, s.text())
+		}
 		return
 	}
 	labelled := fmt.Sprintf(`[...e.labels ?? []].some(l => says(l, %q))`, says)
