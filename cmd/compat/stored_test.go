@@ -44,7 +44,7 @@ func compareCall(t *testing.T, was, is call) {
 		changes = lost("", decodeAll(t, was.Stderr), decodeAll(t, is.Stderr), mayDiffer)
 	case wantsJSON(was):
 		changes = lost("", decodeAll(t, was.Stdout), decodeAll(t, is.Stdout), mayDiffer)
-	case strings.Contains(was.Stdout, "\t"): // other output is prose
+	default:
 		changes = lostCells(was, is)
 	}
 	for _, change := range changes {
@@ -78,6 +78,9 @@ func lostCells(was, is call) []string {
 // on. Of a loose column it keeps only whether the cell is filled.
 func rows(table string, loose []int) (all []any) {
 	for line := range strings.Lines(table) {
+		if !strings.Contains(line, "\t") {
+			continue // prose
+		}
 		row := map[string]any{}
 		for i, cell := range strings.Split(strings.TrimSuffix(line, "\n"), "\t") {
 			if row[string(rune('A'+i))] = cell; slices.Contains(loose, i) {

@@ -87,7 +87,10 @@ func (t *terminal) listHomes() error {
 		}
 		homes, rows = append(homes, h), append(rows, []string{line(h.Person), name, state, h.Home})
 	}
-	return t.answer(map[string][]listedHome{"homes": homes}, func() {
+	out := struct {
+		Homes []listedHome `json:"homes"`
+	}{homes}
+	return t.answer(out, func() {
 		t.table([]string{"NAME", "CO-OP", "", "DATA FOLDER"}, rows)
 	})
 }
