@@ -187,8 +187,14 @@ func testStoppedNode(t *testing.T, ctx context.Context) {
 		if text := evaluate[string](t, ctx, `document.querySelector('#sync').innerText`); text != "" {
 			t.Errorf("the header still says %q", text)
 		}
+		if evaluate[bool](t, ctx, `!!document.querySelector('form button:not([type=button]):enabled')`) {
+			t.Errorf("%s can still be submitted", path)
+		}
 		down.Store(false)
 		run(t, ctx, chromedp.WaitNotPresent(chromedp.CSS("#not-running")), chromedp.WaitVisible(chromedp.CSS("#sync a")))
+		if evaluate[bool](t, ctx, `!!document.querySelector('button:disabled')`) {
+			t.Errorf("a button on %s stays disabled", path)
+		}
 	}
 }
 

@@ -1,5 +1,5 @@
-// Follows the node's event stream. It fires "news" on #live when the page should refresh, and shows a warning while
-// Coop is not running.
+// Follows the node's event stream. It fires "news" on #live when the page should refresh, and shows a warning and
+// disables the submit buttons while Coop is not running.
 //
 // A browser allows six connections to one server, so streams must not add up. Hidden tabs hold none. Among the visible
 // ones, the holder of a lock has the only stream and passes its events on to the others.
@@ -10,6 +10,20 @@
   const otherTabs = self.BroadcastChannel && new BroadcastChannel('events')
   let following // an AbortController while this tab is visible
 
+  const disabled = new Set() // the buttons that this script disabled
+  const disableButtons = () => {
+    for (const button of document.querySelectorAll('button:enabled')) {
+      if (button.type !== 'submit' || !button.form) continue
+      button.disabled = true
+      disabled.add(button)
+    }
+  }
+  const enableButtons = () => {
+    for (const button of disabled) button.disabled = false
+    disabled.clear()
+  }
+  addEventListener('pagehide', enableButtons) // Firefox would keep them disabled after a reload
+
   const apply = event => {
     const stopped = event === 'stopped', warning = document.getElementById('not-running')
     document.documentElement.classList.toggle('stopped', stopped)
@@ -17,6 +31,8 @@
       document.getElementById('main').prepend(document.getElementById('stopped-note').content.cloneNode(true))
     }
     if (!stopped) warning?.remove()
+    if (stopped) disableButtons()
+    else enableButtons()
     if (event === 'news') live.dispatchEvent(new Event('news'))
   }
   const announce = event => {
