@@ -29,6 +29,14 @@ func voterGroups(r api.Result) []voterGroup {
 // threshold returns the number of voters before the dashed line of a chart.
 func threshold(r api.Result) int { return max(r.Support.Needed, r.Turnout.Needed) }
 
+// IsTie reports whether a poll was rejected although enough members voted, because yes and no had equal votes.
+func (frame) IsTie(p api.Proposal) bool {
+	r := p.Result
+	yes := r.Option("yes").Votes
+	return p.Status == "rejected" && r.Support.Needed == 0 && r.Turnout.Missing == 0 && yes > 0 &&
+		yes == r.Option("no").Votes
+}
+
 // describeResult returns the text alternative of a chart.
 func (v voice) describeResult(r api.Result) template.HTML {
 	said := v.say("Yes: {0}. No: {1}. Abstained: {2}. Not voted: {3}.",
@@ -37,7 +45,7 @@ func (v voice) describeResult(r api.Result) template.HTML {
 		said += " " + v.say("Yes votes needed: {0}.", r.Support.Needed)
 	}
 	if r.Turnout.Needed > 0 {
-		said += " " + v.say("Votes needed: {0}.", r.Turnout.Needed)
+		said += " " + v.count("At least 1 member must vote.", "At least {0} members must vote.", r.Turnout.Needed)
 	}
 	return said
 }
