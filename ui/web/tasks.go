@@ -98,8 +98,9 @@ func (f frame) TaskCard(task api.Task) taskCard {
 		c.Action = f.say("View final statement")
 	case desk.TaskProposeMembers:
 		c.Title = f.say("Propose membership for {0}", task.People)
-		c.Text = f.say("Guests can post, comment and receive payments. They cannot vote, and they start without " +
-			"credit. The members decide in a vote.")
+		c.Text = f.say("Guests can post, comment and receive payments. They cannot vote, and they start without "+
+			"credit. The members decide in a vote.") + " " +
+			f.say("If the proposal passes, they get a vote and the members’ credit limit.")
 		c.Action = f.say("Start the vote")
 	default:
 		c.Title, c.Path, c.Action = isolated(f.Sentence(task.What.Text)), subjectPath(task), f.say("View details")
