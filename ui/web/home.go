@@ -2,6 +2,7 @@ package web
 
 import (
 	"net/http"
+	"slices"
 
 	"coop/node/wish"
 	"coop/ui/api"
@@ -10,9 +11,10 @@ import (
 // dashboardPage is the data of Home, in addition to the status.
 type dashboardPage struct {
 	api.NewsA
-	Pending    []api.Payment // the user's payments that are not confirmed yet
-	FirstVisit bool          // whether this browser shows Home for the first time
-	Words      bool          // whether the recovery phrase is stored here and no other copy is known
+	Pending    []api.Payment         // the user's payments that are not confirmed yet
+	Unaccepted map[string]unaccepted // by currency, the payments that the balances leave out
+	FirstVisit bool                  // whether this browser shows Home for the first time
+	Words      bool                  // whether the recovery phrase is stored here and no other copy is known
 }
 
 // homeActs are the actions of the forms on Home.
@@ -34,13 +36,24 @@ func home(v *api.View, r *visit) (out shown, err error) {
 			d.Pending = append(d.Pending, p)
 		}
 	}
+	cards := slices.Clone(d.Pending)
+	for _, task := range r.tasks {
+		if task.Payment != nil {
+			cards = append(cards, *task.Payment)
+		}
+	}
+	listings, err := findPaymentListings(v, nil, cards...)
+	if err != nil {
+		return out, err
+	}
+	d.Unaccepted = findUnaccepted(v, v.Me.ID)
 	d.Words = v.Words && !v.AddedItself()
 	d.NewsA, err = latestNews(v)
 	if _, err := r.Cookie(r.s.cookie() + "-begun"); err != nil && r.Header.Get("HX-Request") == "" {
 		d.FirstVisit = true
 		http.SetCookie(r.w, r.s.kept(r.s.cookie()+"-begun", "1"))
 	}
-	return shown{file: "home", title: "Home", data: d, live: "hello waiting yours new"}, err
+	return shown{file: "home", title: "Home", data: d, listings: listings, live: "hello waiting yours new"}, err
 }
 
 // accept accepts a payment, or pays a request, from a list.

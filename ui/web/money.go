@@ -1,6 +1,7 @@
 package web
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -16,6 +17,7 @@ const paymentsPerPage = 25
 type moneyPage struct {
 	api.StatementA               // one page of transactions, newest first
 	Account        api.Balance   // the account in the statement's currency
+	Unaccepted     unaccepted    // the payments that its balance leaves out
 	ToAnswer       []api.Payment // payments and requests that await the user's answer, in all currencies
 	Unanswered     []api.Payment // payments and requests of the user that await someone else's answer
 	Chart          *balanceChart // nil without recent transactions, on later pages and in a search
@@ -72,10 +74,15 @@ func money(v *api.View, r *visit) (out shown, err error) {
 		q.Set("after", strconv.Itoa(d.Next))
 		d.OlderURL = "?" + q.Encode()
 	}
+	d.Unaccepted = findUnaccepted(v, v.Me.ID)[d.Unit]
+	listings, err := findPaymentListings(v, d.Movements, slices.Concat(d.ToAnswer, d.Unanswered)...)
+	if err != nil {
+		return out, err
+	}
 	if query.After == 0 && !d.Filter.Active() {
 		d.Chart, err = newBalanceChart(v, d.Unit)
 	}
-	return shown{file: "money", title: "Money", data: d, live: "accounts account heard"}, err
+	return shown{file: "money", title: "Money", data: d, listings: listings, live: "accounts account heard"}, err
 }
 
 // loadOverview fills in the fields that do not depend on the search. Without a unit it selects the account with the

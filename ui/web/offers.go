@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -15,7 +16,8 @@ import (
 // listingPage shows an offer or a request.
 type listingPage struct {
 	api.Listing
-	Photo int
+	Photo    int
+	Activity listingActivity
 }
 
 // PaymentLink returns the address of the payment form for the listing. Whoever does the work is paid: the owner of
@@ -42,14 +44,22 @@ func (p listingPage) IsUnpaid() bool {
 
 func offer(v *api.View, r *visit) (shown, error) {
 	l, err := api.ListingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if err != nil {
+		return shown{}, err
+	}
 	d := listingPage{Listing: l}
+	if d.Activity, err = findListingActivity(v, l.ID, record.ID{}); err != nil {
+		return shown{}, err
+	}
+	listings, err := findPaymentListings(v, nil, d.Activity.ToPay...)
 	if n, _ := strconv.Atoi(r.URL.Query().Get("photo")); 1 < n && n <= len(l.Photos) {
 		d.Photo = n - 1
 	}
 	if len(l.Photos) > 0 && r.inside != nil {
 		r.inside.node.LookAt(l.Photos[d.Photo].Large)
 	}
-	return shown{file: "offer", title: "{0}", of: l.Title, data: d, live: "head offer terms facts erase comments"}, err
+	return shown{file: "offer", title: "{0}", of: l.Title, data: d, listings: listings,
+		live: "head offer terms facts erase comments"}, err
 }
 
 // listingForm holds the initial values of the form that creates or edits a listing.

@@ -26,6 +26,7 @@ type payPage struct {
 	Note      string          // as typed
 	Subject   *paymentSubject // the listing or proposal that it is for, or nil
 	Reversed  *api.Listing    // the subject's listing if the money would go the unusual way, or nil
+	Requests  []api.Payment   // the open requests for the subject's listing that the user could pay instead
 
 	// The form only.
 	People       []string         // the names to suggest
@@ -38,6 +39,7 @@ type payPage struct {
 	Preview *api.PreviewA
 	Echo    *hoursEcho // nil unless the currency counts hours
 	Tellers api.TellersA
+	Short   *shortPayer // the payer of a request who cannot cover it now, or nil
 }
 
 var payActs = acts{"look": reviewPayment, "change": editPayment, "sign": sendPayment}
@@ -57,19 +59,23 @@ func pay(v *api.View, r *visit) (out shown, err error) {
 		d.To = other.Name // links name people by ID
 	}
 	d.Reversed = d.Subject.reversedBy(d.parties(v.Me.ID, other.ID))
+	listings, err := d.loadRequests(v, other.ID)
+	if err != nil {
+		return out, err
+	}
 	title := "Send payment"
 	if d.IsRequest {
 		title = "Request payment"
 	}
 	if r.err != nil || r.PostFormValue("do") != "look" {
 		err = d.loadChoices(v)
-		return shown{file: "pay", title: title, data: d}, err
+		return shown{file: "pay", title: title, data: d, listings: listings}, err
 	}
 	if unknown != nil {
 		return out, unknown
 	}
 	err = d.loadReview(v, other)
-	return shown{file: "pay-look", title: title, data: d}, err
+	return shown{file: "pay-look", title: title, data: d, listings: listings}, err
 }
 
 // parties says which of the user and the other party would pay.
@@ -100,6 +106,19 @@ func (d *payPage) prefill(v *api.View, r *visit) {
 	} else if fresh && d.Amount == "" {
 		d.Amount, d.Unit = r.AmountInput(price.From, price.Unit), price.Unit
 	}
+}
+
+// loadRequests fills in Requests with those from payee, or from anyone if payee is zero, and returns their listings.
+func (d *payPage) loadRequests(v *api.View, payee record.ID) (paymentListings, error) {
+	if d.IsRequest || d.Subject == nil || d.Subject.Listing == nil {
+		return nil, nil
+	}
+	activity, err := findListingActivity(v, d.Subject.Listing.ID, payee)
+	if err != nil {
+		return nil, err
+	}
+	d.Requests = activity.ToPay
+	return findPaymentListings(v, nil, d.Requests...)
 }
 
 // loadChoices fills in the people and listings that the form offers. It lists only the listings for which money
@@ -147,6 +166,11 @@ func (d *payPage) loadReview(v *api.View, other api.Who) (err error) {
 	if d.Preview, err = previewPayment(v, q); err != nil {
 		return err
 	}
+	if d.IsRequest {
+		if d.Short, err = findShortPayer(v, d.Preview); err != nil {
+			return err
+		}
+	}
 	d.Echo = echoHours(v, d.Amount, d.Unit)
 	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
 	return err
@@ -160,7 +184,9 @@ func previewPayment(v *api.View, q api.PreviewQ) (*api.PreviewA, error) {
 }
 
 // Doubtful reports whether the review warns that the payment may be a mistake.
-func (d payPage) Doubtful() bool { return d.Reversed != nil || d.Preview.Duplicate != nil }
+func (d payPage) Doubtful() bool {
+	return d.Reversed != nil || d.Preview.Duplicate != nil || len(d.Requests) > 0
+}
 
 // TreasuryName returns what to type for the treasury in the page's language.
 func (d payPage) TreasuryName() string { return d.People[len(d.People)-1] }

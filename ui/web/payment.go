@@ -48,8 +48,12 @@ func payment(v *api.View, r *visit) (out shown, err error) {
 			return out, err
 		}
 	}
+	listings, err := findPaymentListings(v, nil, d.Payment)
+	if err != nil {
+		return out, err
+	}
 	d.Tellers, err = api.TellersR.Answer(v, api.Nothing{})
-	return shown{file: "payment", title: "Payment", data: d, live: "head payment"}, err
+	return shown{file: "payment", title: "Payment", data: d, listings: listings, live: "head payment"}, err
 }
 
 // mustAnswer reports whether who is the one to answer p: the payer of a request, or the recipient of a payment.

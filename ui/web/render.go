@@ -41,6 +41,7 @@ type frame struct {
 	voice
 	form        url.Values // the posted form, or nil
 	token       formToken
+	listings    paymentListings
 	now         time.Time
 	newProblems int // number of problems that need attention and that this browser has not shown
 }
@@ -141,7 +142,7 @@ func parseTemplates(t *template.Template, pattern string) *template.Template {
 // render writes a page.
 func (v *visit) render(status api.Status, out shown) {
 	f := v.frame(v.language.Say(out.title, out.of), status)
-	f.Live, f.D = strings.Fields(out.live), out.data
+	f.Live, f.D, f.listings = strings.Fields(out.live), out.data, out.listings
 	code := http.StatusOK
 	f.newProblems = status.Attention - v.seenTrouble()
 	if v.Header.Get("HX-Request") == "" { // a live update must not consume the next page's confirmation

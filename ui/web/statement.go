@@ -23,6 +23,7 @@ type statementPage struct {
 	Since, Until           time.Time     // the first and the last day
 	Accounts               []api.Balance // the owner's accounts in all currencies
 	Account                api.Balance   // the one that the statement is about
+	Unaccepted             unaccepted    // the payments that await acceptance now; zero for a past period
 	IsFinal                bool          // whether it is the closing statement of a former member
 	URL                    string        // this statement, to which links add a page or a file format
 	PreviousURL, NextURL   string        // the neighbouring months; NextURL is empty if that is in the future
@@ -59,7 +60,13 @@ func statement(v *api.View, r *visit) (out shown, err error) {
 		return shown{save: &saved{file + ".journal", statementJournal(d.StatementA, d.Since)}}, nil
 	}
 	d.arrange(v.Now)
+	if v.Now.Before(d.Until.AddDate(0, 0, 1)) {
+		d.Unaccepted = findUnaccepted(v, d.Who.ID)[d.Unit]
+	}
 	out = shown{file: "statement", title: "Statement", data: d}
+	if out.listings, err = findPaymentListings(v, d.Movements); err != nil {
+		return shown{}, err
+	}
 	if len(d.Movements) <= statementRowsPerPage { // a longer one is too expensive to refresh on every change
 		out.live = "sheet"
 	}

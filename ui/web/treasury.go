@@ -51,8 +51,13 @@ func treasury(v *api.View, r *visit) (out shown, err error) {
 	if d.Tellers, err = api.TellersR.Answer(v, api.Nothing{}); err != nil {
 		return out, err
 	}
+	listings, err := findPaymentListings(v, d.Movements)
+	if err != nil {
+		return out, err
+	}
 	d.Treasurers, err = listTreasurers(v)
-	return shown{file: "treasury", title: "Treasury", data: d, live: "accounts treasury treasurers heard"}, err
+	return shown{file: "treasury", title: "Treasury", data: d, listings: listings,
+		live: "accounts treasury treasurers heard"}, err
 }
 
 // arrange distributes the accounts and budget items among the page's sections.

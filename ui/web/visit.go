@@ -33,6 +33,8 @@ type visit struct {
 	signed    bool // whether the action signed a record with [visit.do]
 	usedToken bool // whether the form's token was given to the node
 	reviewing bool // whether the page asks the user to confirm the posted form
+
+	tasks []api.Task // the user's tasks, set before a page is built
 }
 
 // show renders a page. It answers a GET, or a POST that was rejected or needs review.
@@ -48,6 +50,7 @@ func (v *visit) show(p page) {
 			v.voice = v.s.calling(v.voice, view.Nouns)
 			v.now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
+			v.tasks = status.Tasks
 			if !mayOpen(status, p.path) {
 				out.to = "/wait"
 				return

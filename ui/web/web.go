@@ -52,6 +52,8 @@ type shown struct {
 	live  string // space-separated ids of the elements that live updates replace
 	to    string // if not empty, an address to redirect to instead
 	save  *saved // if not nil, a file to download instead
+
+	listings paymentListings // the listings of the payments that the page shows
 }
 
 // saved is a file to download.
