@@ -15,7 +15,7 @@ import (
 	"coop/sync/simnet"
 )
 
-var seeds = flag.Int("seeds", 60, "how many simulated co-ops TestSeeds runs")
+var seeds = flag.Int("seeds", 75, "how many simulated co-ops TestSeeds runs")
 var first = flag.Uint64("first", 1, "the first seed of TestSeeds")
 var days = flag.Int("days", 5, "how long people meet now and then")
 var fault = flag.String("fault", "", "a bug to plant, see fault.go")
