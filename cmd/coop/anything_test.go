@@ -106,7 +106,12 @@ func exports(s *coopstate.State) [][]string {
 func shown(t *testing.T, home string, args []string) {
 	t.Helper()
 	out, errs, status := coop.Execute(home, args...)
-	if status != 0 && !(args[0] == "verify" && strings.Contains(errs, "not in the minutes")) {
+	// The co-op has confirmed malformed records, so an audit of it must not report success.
+	if audit := args[0] == "verify" || args[0] == "past" && args[1] == "import"; audit {
+		if status != 5 || !strings.Contains(errs, "records that the co-op confirmed") {
+			t.Errorf("coop %s: exits %d, want 5 for unreadable records\n%s", strings.Join(args, " "), status, errs)
+		}
+	} else if status != 0 {
 		t.Errorf("coop %s: exits %d\n%s", strings.Join(args, " "), status, errs)
 	}
 	if i := strings.IndexFunc(out+errs, func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }); i >= 0 {

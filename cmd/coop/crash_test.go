@@ -472,6 +472,10 @@ func (h harm) damage(home, file, how string, damage func([]byte) []byte, listing
 		h.t.Errorf("%s: %d of %d listings are shown, and nothing is said", what, strings.Count(out, "\n")+1, listings)
 	case status != 1 || !strings.Contains(errs, "damaged") || strings.Contains(errs, "goroutine"):
 		h.t.Errorf("%s: exit status %d, want 1 and what is damaged:\n%s", what, status, errs)
+	case filepath.Base(file) == "format":
+		if !strings.Contains(errs, filepath.Join(copied, file)) || !strings.Contains(errs, "delete that file") {
+			h.t.Errorf("%s: does not say which file to delete:\n%s", what, errs)
+		}
 	case !strings.Contains(errs, copied) || !strings.Contains(errs, "join again as a new device") && !strings.Contains(errs, "Nothing was deleted"):
 		h.t.Errorf("%s: does not say where and what to do:\n%s", what, errs)
 	}
