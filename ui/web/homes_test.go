@@ -161,7 +161,7 @@ func homePages(t *testing.T, ctx context.Context) {
 	bo := stand(t)
 	bo.window.On(&shelf{})
 	run(t, ctx, chromedp.Navigate(bo.at+bo.window.Ticket()))
-	looks(t, ctx, bo, map[string]string{"welcome-another": "/welcome", "homes": "/homes",
+	looks(t, ctx, bo, map[string]string{"welcome-another": "/welcome", "homes": "/homes", "sample": "/sample",
 		"homes-refused": "/homes with do=open&home=/old"})
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	ana.window.On(&shelf{habits: web.Habits{Menu: true, May: true}})

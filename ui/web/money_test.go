@@ -404,7 +404,7 @@ func moneyPages(t *testing.T, ctx context.Context) {
 	ana.Does(wish.Pay{Who: "Fatou Ndiaye", Amount: "3", Unit: "hour", Note: "Sewing the awning for the market stall"})
 	part := regexp.MustCompile(`/treasury/pay\?of=\w+&amp;line=\d`).FindString(a.get("/treasury?unit=euro"))
 	looks(t, ctx, a, map[string]string{
-		"money": "/money", "pay": "/money/pay?to=Bo+Lindqvist&amount=6.60", "ask": "/money/ask",
+		"money": "/money", "money-euro": "/money/euro", "pay": "/money/pay?to=Bo+Lindqvist&amount=6.60", "ask": "/money/ask",
 		"request":   "/payments/" + ask.String(),
 		"statement": "/money/statement", "treasury": "/treasury?unit=euro",
 		"pay-look":    "/money/pay with to=treasury&amount=6.60&unit=hour&do=look",
