@@ -399,7 +399,7 @@ func (b *bench) difference() {
 		peers[1].plug()
 		began := time.Now()
 		peers[1].start()
-		check(peers[1].net.Dial(b.ctx, peers[0].net.Addrs()[0]))
+		check(peers[1].net.Connect(b.ctx, peers[0].net.Addrs()[0]))
 		raw = append(raw, millis(began)) // the baseline is the time to connect
 		awaitSame(peers)
 		took = append(took, millis(began))

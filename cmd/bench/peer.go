@@ -188,7 +188,7 @@ func (b *bench) group(n int) []*peer {
 		p.online()
 		p.await(func(v desk.Desk) bool { return v.Joined && v.Me.ID != (record.ID{}) })
 		for _, q := range peers[1:] {
-			check(p.net.Dial(b.ctx, q.net.Addrs()[0]))
+			check(p.net.Connect(b.ctx, q.net.Addrs()[0]))
 		}
 		peers = append(peers, p)
 	}

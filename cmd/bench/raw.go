@@ -141,7 +141,7 @@ func (p *peer) rawCatchUp(dir string, n int) float64 {
 	defer a.close()
 	defer b.close()
 	began := time.Now()
-	check(b.net.Dial(context.Background(), a.net.Addrs()[0]))
+	check(b.net.Connect(context.Background(), a.net.Addrs()[0]))
 	a.say(<-a.live, frames(rs)...)
 	if !b.await(len(rs), maxWait) {
 		check(fmt.Errorf("raw: not all %d records came", len(rs)))
@@ -195,7 +195,7 @@ func (p *peer) rawGossip(others int) (spread func(*record.Record) bool, end func
 	for i := range 1 + others {
 		b := newRaw(fmt.Sprint(p.dir, "raw", i), byte(i+1))
 		for _, o := range group {
-			check(b.net.Dial(context.Background(), o.net.Addrs()[0]))
+			check(b.net.Connect(context.Background(), o.net.Addrs()[0]))
 			<-o.live
 			<-b.live
 		}
@@ -233,7 +233,7 @@ func (p *peer) rawBurst(dir string, n, writers int) float64 {
 	a, b := newRaw(dir+"a", 1), newRaw(dir+"b", 2)
 	defer a.close()
 	defer b.close()
-	check(b.net.Dial(context.Background(), a.net.Addrs()[0]))
+	check(b.net.Connect(context.Background(), a.net.Addrs()[0]))
 	session, pen, like, began := <-a.live, p.rawPen(), p.records(1)[0], time.Now()
 	const together = 100
 	var rs []*record.Record

@@ -437,15 +437,29 @@ func (n *Net) backoffLeft(p peer.ID) time.Duration {
 // waits briefly for the peer's hello, and fails if the peer uses another version of the protocol
 // (see [replica.CheckVersion]).
 func (n *Net) Dial(ctx context.Context, addr string) error {
+	p, err := n.connectTo(ctx, addr)
+	if err != nil {
+		return err
+	}
+	return n.checkVersion(ctx, p)
+}
+
+// Connect is like [Net.Dial], but returns as soon as there is a connection.
+func (n *Net) Connect(ctx context.Context, addr string) error {
+	_, err := n.connectTo(ctx, addr)
+	return err
+}
+
+func (n *Net) connectTo(ctx context.Context, addr string) (peer.ID, error) {
 	info, err := peer.AddrInfoFromString(addr)
 	if err != nil {
-		return reason.New("address/no-peer", addr)
+		return "", reason.New("address/no-peer", addr)
 	}
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
 	n.forgetBackoff(info.ID)
 	if err := n.host.Connect(ctx, *info); err != nil {
-		return dialError(addr, err)
+		return "", dialError(addr, err)
 	}
-	return n.checkVersion(ctx, info.ID)
+	return info.ID, nil
 }
