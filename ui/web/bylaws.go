@@ -44,11 +44,6 @@ func bylaws(v *api.View, r *visit) (shown, error) {
 	return shown{file: "bylaws", title: "Bylaws", data: p, live: "bylaws"}, err
 }
 
-// taken refuses unit nouns that clash with a translation. See [api.CheckUnitNouns].
-func (*Server) taken(clause, nouns string, units []string) error {
-	return api.CheckUnitNouns(clause, nouns, units)
-}
-
 // quorum returns the minimum turnout of polls, in percent.
 func quorum(v *api.View) string {
 	all, _ := api.BylawsR.Answer(v, api.Nothing{})

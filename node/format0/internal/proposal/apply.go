@@ -9,10 +9,7 @@ import (
 	"coop/node/format0/internal/member"
 )
 
-var (
-	errDecided = errors.New("the proposal is decided already")
-	errEarly   = errors.New("the proposal is not over yet")
-)
+var errDecided = errors.New("the proposal is decided already")
 
 // Apply applies one operation, and returns the proposals that it made pass.
 func (s *State) Apply(people *member.State, by member.Member, r *record.Record) (passed []Proposal, err error) {
