@@ -307,6 +307,8 @@ func TestPayThroughThirdNode(t *testing.T) {
 		t.Errorf("a node without peers wrote %d records", now-records)
 	}
 	street.Meet(bo, chi.House)
+	chi.Await("Bo is connected", func(d *desk.Desk) bool { return d.Connected(bo.See().Device) })
+	bo.Await("Chi is connected", func(d *desk.Desk) bool { return d.Connected(chi.See().Device) })
 	nodetest.AwaitSame(ana, bo, chi.House)
 	if nodetest.Ask(chi.House, (*desk.Desk).Reachable) {
 		t.Fatal("the teller counts as reachable before the ping")

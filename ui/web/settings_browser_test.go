@@ -25,7 +25,7 @@ func reachSections(t *testing.T, ctx context.Context) {
 	run(t, ctx, chromedp.EmulateViewport(375, 700), themed("light"))
 	signIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
 	run(t, ctx, awaitPage("home"), chromedp.Click(chromedp.CSS(`#nav a[href="/settings"]`)), awaitPage("settings"))
-	for _, section := range []string{"Profile", "Devices", "Security", "Backup", "Sync", "Language"} {
+	for _, section := range []string{"Profile", "Devices", "Security", "Backup", "Sync", "Language and display"} {
 		evaluate[bool](t, ctx, `scrollTo(0, 0), true`)
 		run(t, ctx, chromedp.Click(`//main//nav/a[normalize-space() = "`+section+`"]`))
 		heading := evaluate[string](t, ctx, `new Promise(done => requestAnimationFrame(() => {
