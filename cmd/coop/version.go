@@ -5,14 +5,18 @@ import "runtime/debug"
 // version is the program's version. The Makefile sets it at link time.
 var version string
 
+// lastRelease is the latest release that this source includes.
+const lastRelease = "c589dc5"
+
 // resolveVersion returns the version that was linked in, or else the one that
-// the Go tool recorded, which is all that "go install" provides.
+// the Go tool recorded, which is all that "go install" provides. A build without
+// version control information is named after the last release.
 func resolveVersion(linked string, info *debug.BuildInfo) string {
 	if linked != "" {
 		return linked
 	}
 	if info == nil {
-		return "unknown"
+		return lastRelease + "+dev"
 	}
 	if v := info.Main.Version; v != "" && v != "(devel)" {
 		return v
@@ -22,5 +26,5 @@ func resolveVersion(linked string, info *debug.BuildInfo) string {
 			return setting.Value[:min(7, len(setting.Value))]
 		}
 	}
-	return "unknown"
+	return lastRelease + "+dev"
 }
