@@ -10,7 +10,9 @@ import (
 
 // checklistSteps says, for each step of the checklist, what to do, why it matters and which command does it.
 var checklistSteps = map[string]struct{ title, why, command string }{
-	desk.StepInvite: {msg("Invite people"), msg("They join as guests and can trade straight away."), "coop invite"},
+	desk.StepInvite: {
+		msg("Invite people"), msg("They join as guests, who can post and be paid but have no credit."), "coop invite",
+	},
 	desk.StepMembers: {
 		msg("Make them members"), msg("Only members can vote."), "coop member propose NAME",
 	},
