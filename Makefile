@@ -28,7 +28,10 @@ TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 20m
 PACKAGES = -p 4 ./cmd/coop ./cmd/compat ./ui/web ./sync/p2p ./...
 
 # Long tests, which "make sweep" runs instead of "make test". Name new ones TestSweep….
-SWEEPS = ^Test(Sweep.*|Pages|HostileRecords|Anything.*|FloodsCanBeRead|AnotherLanguage|Seeds|PlantedBug|WithoutC|Costs|Harm|DamagedHomes|DemoJSON|OlderAmongNewer|WayBack|TwoHalves|GoesOnFromCaches)$$
+LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRead AnotherLanguage Seeds Repeats PlantedBug \
+	WithoutC Costs Harm DamagedHomes DemoJSON MixedVersions OlderAmongNewer WayBack TwoHalves Mesh ProgramBesieged \
+	ManyUnbuilt GoesOnFromCaches
+SWEEPS = ^Test($(subst $() ,|,$(strip $(LONG))))$$
 
 # Under the race detector, these would watch a single goroutine for minutes.
 SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
