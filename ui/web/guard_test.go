@@ -105,8 +105,9 @@ func TestTicketEnds(t *testing.T) {
 // TestSentTwice checks that a form that is posted twice takes effect once.
 func TestSentTwice(t *testing.T) {
 	ana := sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	for range 2 {
-		ana.post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
+	restarted := sit(t, ana.House) // remembers no forms, so only the node's idempotency key protects it
+	for _, p := range []*person{ana, ana, restarted} {
+		p.post("/offers/new", "once", "abc", "kind", "offer", "title", "Bread")
 	}
 	if n := nodetest.Ask(ana.House, func(d *desk.Desk) int { return d.State.Listings.Len() }); n != 1 {
 		t.Errorf("there are %d offers", n)

@@ -77,6 +77,9 @@ func TestLostSeat(t *testing.T) {
 	a := sit(t, desktop)
 	page := a.get("/")
 	says(t, page, "2 of the 2 members can sign", "Replace the tellers")
+	for i := 0; i < 3 && strings.Contains(page, `name="key"`); i++ { // the checklist would hide the reminder
+		page = a.post("/", "do", "dismiss", "key", value(t, page, "key"))
+	}
 	hush(t, page, "Your recovery phrase is only on this computer")
 	page = a.get("/computer")
 	says(t, page, "can’t be confirmed without this device, and removing it won’t fix that.")
