@@ -3,6 +3,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"io"
 	"strings"
 	"time"
 )
@@ -53,4 +54,9 @@ func ExecuteAt(now func() time.Time, home string, args ...string) (out, errs str
 	t.now = now
 	status = execute(context.Background(), t, args)
 	return o.String(), e.String(), status
+}
+
+// AskSecret prompts on errs and reads a secret from in.
+func AskSecret(in io.Reader, errs io.Writer) (string, error) {
+	return newTerminal(in, io.Discard, errs, func(string) string { return "" }).secretLine("Secret: ")
 }

@@ -36,6 +36,13 @@ func (t *terminal) hear(question string, secret bool) (string, error) {
 	}
 	t.abortPrompt.Store(&abort)
 	defer t.abortPrompt.Store(nil)
+	if secret {
+		// ReadPassword alone would be too late for input that arrives right after the prompt.
+		if err := hideInput(int(in.Fd())); err != nil {
+			return "", err
+		}
+		defer term.Restore(int(in.Fd()), was)
+	}
 	fmt.Fprint(t.err, t.label(question))
 	if !secret {
 		return bufio.NewReader(in).ReadString('\n') // a terminal delivers one line per read

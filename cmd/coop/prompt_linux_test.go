@@ -2,7 +2,6 @@ package main_test
 
 import (
 	"bytes"
-	"coop/node/nodetest/machine"
 	"fmt"
 	"io"
 	"os"
@@ -17,11 +16,13 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	coop "coop/cmd/coop"
+	"coop/node/nodetest/machine"
 )
 
-// screenOf runs the program on a pseudo-terminal. It returns the keyboard, and a function that reads
-// the screen.
-func screenOf(t *testing.T, args ...string) (c *exec.Cmd, typed io.Writer, seen func() string) {
+// openTerminal returns the user's and the program's end of a new pseudo-terminal.
+func openTerminal(t *testing.T) (terminal, screen *os.File) {
 	t.Helper()
 	terminal, err := os.OpenFile("/dev/ptmx", os.O_RDWR, 0)
 	if err != nil {
@@ -35,10 +36,18 @@ func screenOf(t *testing.T, args ...string) (c *exec.Cmd, typed io.Writer, seen 
 	if err != nil {
 		t.Fatal(err)
 	}
-	screen, err := os.OpenFile(fmt.Sprintf("/dev/pts/%d", n), os.O_RDWR|syscall.O_NOCTTY, 0)
+	screen, err = os.OpenFile(fmt.Sprintf("/dev/pts/%d", n), os.O_RDWR|syscall.O_NOCTTY, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
+	return terminal, screen
+}
+
+// screenOf runs the program on a pseudo-terminal. It returns the keyboard, and a function that reads
+// the screen.
+func screenOf(t *testing.T, args ...string) (c *exec.Cmd, typed io.Writer, seen func() string) {
+	t.Helper()
+	terminal, screen := openTerminal(t)
 	defer screen.Close()
 	c = exec.Command(program(t), args...)
 	c.Stdin, c.Stdout, c.Stderr = screen, screen, screen
@@ -98,6 +107,40 @@ func TestPrompt(t *testing.T) {
 	fmt.Fprint(typed, "\x03")
 	if _ = c.Wait(); c.ProcessState.ExitCode() != 130 {
 		t.Errorf("Ctrl-C ends it with %v", c.ProcessState)
+	}
+}
+
+// instantTypist answers a prompt as soon as it is written, and notes whether the terminal would echo the answer.
+type instantTypist struct {
+	terminal *os.File
+	echoed   []bool
+}
+
+func (w *instantTypist) echoes() bool {
+	mode, err := unix.IoctlGetTermios(int(w.terminal.Fd()), unix.TCGETS)
+	return err != nil || mode.Lflag&unix.ECHO != 0
+}
+
+func (w *instantTypist) Write(p []byte) (int, error) {
+	if w.echoed = append(w.echoed, w.echoes()); len(w.echoed) == 1 {
+		fmt.Fprintln(w.terminal, "secret")
+	}
+	return len(p), nil
+}
+
+// TestEchoIsOffBeforePrompt checks that a secret is hidden even if it is pasted the moment the prompt appears.
+func TestEchoIsOffBeforePrompt(t *testing.T) {
+	terminal, screen := openTerminal(t)
+	defer screen.Close()
+	user := &instantTypist{terminal: terminal}
+	if line, err := coop.AskSecret(screen, user); line != "secret" || err != nil {
+		t.Fatalf("read %q, %v", line, err)
+	}
+	if user.echoed[0] {
+		t.Error("the echo was on when the prompt appeared")
+	}
+	if !user.echoes() {
+		t.Error("the echo stayed off afterwards")
 	}
 }
 
