@@ -262,6 +262,17 @@ const (
 	DomainBlob        Domain = "coop/1 blob\x00"        // hash: a blob's content address
 	DomainBackup      Domain = "coop/1 backup\x00"      // a device's signature of a backup
 	DomainBundle      Domain = "coop/1 bundle\x00"      // hash: the key that decrypts a join card in a file
+
+	// Rules version 2 added these. All are for hashes.
+	DomainSplit   Domain = "coop/1 split\x00"   // breaks ties in a proportional split
+	DomainDerived Domain = "coop/1 derived\x00" // the ID of a payment or poll that the rules create
+	DomainFund    Domain = "coop/1 fund\x00"    // the ID of a fund
+	DomainOutside Domain = "coop/1 outside\x00" // the ID of a bank, cash or suspense account
+	DomainReview  Domain = "coop/1 review\x00"  // the commitment to a review
+	DomainNonce   Domain = "coop/1 nonce\x00"   // a teller's commitment to its part of a seed
+	DomainSeed    Domain = "coop/1 seed\x00"    // the seed of a poll's lots
+	DomainLot     Domain = "coop/1 lot\x00"     // one lot
+	DomainBooks   Domain = "coop/1 books\x00"   // the digest of a period's closing balances
 )
 
 // Domains returns all domains, so that a test can check that none is a prefix of another.
@@ -271,6 +282,8 @@ func Domains() []Domain {
 		DomainCertificate, DomainTransport, DomainAddrs, DomainHello, DomainTopic, DomainState, DomainRoll,
 		DomainFrontier, DomainHollow, DomainAnchors, DomainSeat, DomainReseat, DomainInvite, DomainWords,
 		DomainBlob, DomainBackup, DomainBundle, DomainSpare,
+		DomainSplit, DomainDerived, DomainFund, DomainOutside, DomainReview, DomainNonce, DomainSeed, DomainLot,
+		DomainBooks,
 	}
 }
 
