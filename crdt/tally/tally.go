@@ -1,12 +1,14 @@
 // Package tally counts votes.
 //
-// A [Method] maps a [Poll] to a [Result]. The state machine decides proposals
-// by that result and the user interfaces display it, so the two cannot disagree.
+// A [Method] maps a yes/no [Poll] to a [Result]. A [Contest] is a poll of any
+// [Type], and maps its ballots to an [Outcome]. The state machine decides by
+// these results and the user interfaces display them, so the two cannot disagree.
 // Counting is a pure function: it reads no state and no clock, and the order of
 // the ballots does not matter.
 //
 // Each method has its own file. Methods are part of the protocol (PROTOCOL.md
-// 13.6), so the outcome of an existing method must never change.
+// 13.6 and docs/protocol/counting.md), so the outcome of an existing method must
+// never change.
 package tally
 
 import "coop/crdt/reason"

@@ -1,0 +1,43 @@
+package tally
+
+import (
+	"slices"
+
+	"coop/crdt/reason"
+)
+
+var approveSpec = typeSpec{
+	name: TypeApprove, shape: Many, maxOptions: 50, quorum: 50, check: checkApprove, count: countApprove,
+}
+
+// checkApprove accepts an empty ballot, which approves of no option.
+func checkApprove(c Contest, marks []int) error {
+	if err := c.checkIndexes(marks); err != nil {
+		return err
+	}
+	if c.Top > 0 && len(marks) > c.Top {
+		return reason.New("ballot/too-many", len(marks), c.Top)
+	}
+	if !slices.IsSorted(marks) {
+		return reason.New("ballot/unsorted")
+	}
+	return nil
+}
+
+// countApprove gives the seats to the options with the most approvals.
+func countApprove(c Contest, votes []Vote, o *Outcome) {
+	o.Totals = make([]int64, len(c.Options))
+	for _, v := range votes {
+		for _, option := range v.Marks {
+			o.Totals[option] += int64(v.copies())
+		}
+	}
+	c.awardByTotal(o, o.byTotal)
+	o.Support.Needed = c.requiredSupport()
+	if leading := slices.Concat(o.Winners, o.Tied); len(leading) > 0 {
+		o.Support.Reached = int(o.Totals[leading[len(leading)-1]])
+	}
+	if o.Support.Missing() > 0 {
+		o.Carried, o.NeedsLot = false, false
+	}
+}
