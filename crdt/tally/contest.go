@@ -1,6 +1,8 @@
 package tally
 
 import (
+	"slices"
+
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
@@ -122,18 +124,22 @@ func (c Contest) Count(votes []Vote) Outcome {
 func (o Outcome) Quorate() bool { return o.Turnout.Missing() == 0 }
 
 // Check returns an error if a co-op may not open c, because of its type, its number of options, Seats or Top.
+// If all options are people, one is enough and they may be fewer than the seats, since nominees can be scarce.
 // [Contest.Count] does not depend on these limits.
 func (c Contest) Check() error {
 	name, n, limit := string(c.Type), len(c.Options), c.Type.MaxOptions()
 	minTop, maxTop := c.topRange()
+	nominees := n > 0 && !slices.ContainsFunc(c.Options, func(o Candidate) bool { return o.Person == record.ID{} })
 	switch {
 	case !c.Type.Known():
 		return unknownType(c.Type)
 	case limit == 0 && n > 0:
 		return reason.New("tally/no-options", name)
-	case limit > 0 && (n < MinOptions || n > limit):
+	case limit > 0 && (n < MinOptions && !nominees || n > limit):
 		return reason.New("tally/option-count", name, MinOptions, limit, n)
-	case c.Seats < 0, limit > 0 && c.Seats > n:
+	case c.Seats < 0:
+		return reason.New("tally/negative-seats")
+	case limit > 0 && c.Seats > n && !nominees:
 		return reason.New("tally/seats", c.Seats, n)
 	case c.Seats > 1 && (c.Type.Motion() || c.Type == TypeCheck):
 		return reason.New("tally/no-seats", name)

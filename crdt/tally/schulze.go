@@ -6,7 +6,9 @@ import (
 	"coop/crdt/reason"
 )
 
-var rankSpec = typeSpec{name: TypeRank, shape: Ranks, maxOptions: 20, quorum: 50, check: checkRanks, count: countSchulze}
+var rankSpec = typeSpec{
+	name: TypeRank, shape: Ranks, maxOptions: 20, quorum: 50, check: checkRanks, count: countSchulze,
+}
 
 func checkRanks(c Contest, marks []int) error {
 	if err := c.checkNumbers(marks, len(c.Options)); err != nil {
