@@ -93,4 +93,61 @@ var importMessages = Table{
 		Hint:   "add the missing cells, even if they are empty",
 		Status: Usage,
 	},
+
+	// Text encodings and file formats.
+	"charset/binary": {
+		Text:   "this is not a text file",
+		Hint:   "save the text as plain text or CSV, then try again",
+		Status: Usage,
+	},
+	"charset/damaged": {
+		Text:   "line {0} has a character that is damaged or is not valid {1}",
+		Hint:   "retype that line, and save the file with the encoding UTF-8",
+		Status: Usage,
+	},
+	"charset/unknown": {
+		Text:   "{0q} is not a supported text encoding",
+		Hint:   "supported encodings are {1}",
+		Status: Usage,
+	},
+	"charset/unsure": {
+		Text:   "the text encoding is uncertain. Read as {0}, the text contains {1q}",
+		Hint:   "choose the encoding, or save the file as UTF-8",
+		Status: Usage,
+	},
+	"sheet/damaged": {
+		Text:   "the workbook is damaged or incomplete",
+		Hint:   "download it again, or open it in a spreadsheet program and save a new copy",
+		Status: Usage,
+	},
+	"sheet/inflates": {
+		Text:   "the workbook contains more than {0} MiB of data when unpacked",
+		Hint:   "save only the sheet that you need, as CSV",
+		Status: Usage,
+	},
+	"sheet/lost-character": {
+		Text:   "a cell has a damaged character",
+		Hint:   "retype it in the file",
+		Status: Usage,
+	},
+	"sheet/many-cells": {
+		Text:   "the file has more than {0} cells",
+		Hint:   "delete some columns, or split it into smaller files",
+		Status: Usage,
+	},
+	"sheet/not-a-table": {
+		Text:   "this file is not a table",
+		Hint:   "use a CSV, Excel (.xlsx) or OpenDocument (.ods) file",
+		Status: Usage,
+	},
+	"sheet/old-workbook": {
+		Text:   "this is an old Excel file (.xls), or it is protected by a password",
+		Hint:   "save it as .xlsx or CSV without a password",
+		Status: Usage,
+	},
+	"sheet/too-complex": {
+		Text:   "the workbook has too many parts, or parts that are too large or too deeply nested",
+		Hint:   "save only the sheet that you need, as CSV",
+		Status: Usage,
+	},
 }

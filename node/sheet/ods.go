@@ -1,0 +1,158 @@
+package sheet
+
+import (
+	"encoding/xml"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// odsReader collects the cells of an OpenDocument spreadsheet from the tokens of its content.xml.
+type odsReader struct {
+	collector
+	hiddenStyles map[string]bool // names of the table styles that hide a sheet
+	style        string          // the name of the style being defined
+	table        xml.StartElement
+	row          Row
+	rowRepeats   int
+	columns      int // the cells of the current row so far, including blank ones
+	cell         xml.StartElement
+	text         strings.Builder // what the current cell shows
+	paragraphs   int             // the paragraphs begun in the current cell
+	inParagraph  bool
+	skipDepth    int // the depth inside a comment, drawing or hidden sheet
+}
+
+func readODS(content []byte) (File, error) {
+	r := &odsReader{hiddenStyles: map[string]bool{}}
+	err := walk(content, func(token xml.Token, _ int64) error {
+		switch t := token.(type) {
+		case xml.StartElement:
+			r.start(t)
+		case xml.EndElement:
+			return r.end(t.Name.Local)
+		case xml.CharData:
+			if r.inParagraph && r.skipDepth == 0 {
+				r.text.Write(t)
+			}
+		}
+		if r.text.Len() > maxTokenBytes || len(r.sheets) > maxSheets {
+			return errComplex()
+		}
+		return nil
+	})
+	return File{Format: ODS, Sheets: r.sheets}, err
+}
+
+func (r *odsReader) start(e xml.StartElement) {
+	if r.skipDepth > 0 || e.Name.Local == "annotation" || e.Name.Space == "draw" ||
+		e.Name.Local == "table" && r.hiddenStyles[attribute(e, "style-name")] {
+		r.skipDepth++
+		return
+	}
+	switch e.Name.Local {
+	case "style":
+		r.style = attribute(e, "name")
+	case "table-properties":
+		r.hiddenStyles[r.style] = r.style != "" && attribute(e, "display") == "false"
+	case "table":
+		r.table, r.row = e, Row{}
+	case "table-row":
+		r.row.Cells, r.columns, r.rowRepeats = nil, 0, count(e, "number-rows-repeated")
+	case "table-cell", "covered-table-cell":
+		r.cell, r.paragraphs = e, 0
+		r.text.Reset()
+	case "p", "h":
+		if r.paragraphs++; r.paragraphs > 1 {
+			r.text.WriteByte('\n')
+		}
+		r.inParagraph = true
+	case "s":
+		r.text.WriteString(strings.Repeat(" ", min(count(e, "c"), 64)))
+	case "tab":
+		r.text.WriteByte('\t')
+	case "line-break":
+		r.text.WriteByte('\n')
+	}
+}
+
+func (r *odsReader) end(name string) error {
+	if r.skipDepth > 0 {
+		r.skipDepth--
+		return nil
+	}
+	switch name {
+	case "p", "h":
+		r.inParagraph = false
+	case "table-cell", "covered-table-cell":
+		cell, first := odsCell(r.cell, r.text.String()), r.columns
+		if r.columns = min(r.columns+count(r.cell, "number-columns-repeated"), maxRepeats); isBlank(cell.Text) {
+			return nil
+		}
+		if r.columns > MaxColumns {
+			return tooWide(r.row.Number+1, r.columns)
+		}
+		r.row.Cells = append(r.row.Cells, make([]Cell, first-len(r.row.Cells))...)
+		r.row.Cells = append(r.row.Cells, slices.Repeat([]Cell{cell}, r.columns-first)...)
+	case "table-row":
+		if len(r.row.Cells) == 0 {
+			r.row.Number += r.rowRepeats
+			return nil
+		}
+		for range r.rowRepeats {
+			r.row.Number++
+			if err := r.add(Row{Number: r.row.Number, Cells: slices.Clone(r.row.Cells)}); err != nil {
+				return err
+			}
+		}
+	case "table":
+		r.endSheet(attribute(r.table, "name"))
+	}
+	return nil
+}
+
+// maxRepeats caps repeat counts, so that sums of them cannot overflow. It exceeds every limit.
+const maxRepeats = 1 << 24
+
+// count returns the value of a repeat attribute, which is 1 by default.
+func count(e xml.StartElement, name string) int {
+	n, _ := strconv.Atoi(attribute(e, name))
+	return min(max(n, 1), maxRepeats)
+}
+
+var (
+	shownNumber = regexp.MustCompile(`\d([\d.,'’\x{a0}\x{202f} ]*\d)?(E[+-]\d+)?`)
+	zeroPadded  = regexp.MustCompile(`^0\d+$`)
+)
+
+// odsCell converts a cell, given its element and the text that it shows.
+func odsCell(e xml.StartElement, shown string) Cell {
+	switch attribute(e, "value-type") {
+	case "percentage":
+		return numberCell(attribute(e, "value"), 100, "%")
+	case "float", "currency":
+		if zeroPadded.MatchString(shown) {
+			break
+		}
+		// The first number is the value. Another belongs to the unit, as in "2.49 €/100 g".
+		unit := strings.Trim(shown, "-−() ")
+		if at := shownNumber.FindStringIndex(unit); at != nil {
+			unit = unit[:at[0]] + unit[at[1]:]
+		}
+		return numberCell(attribute(e, "value"), 1, strings.Trim(unit, "-− \u00a0"))
+	case "date":
+		for _, layout := range []string{time.DateOnly, "2006-01-02T15:04:05"} {
+			if t, err := time.Parse(layout, attribute(e, "date-value")); err == nil {
+				return dateCell(t)
+			}
+		}
+	}
+	return Cell{Text: shown}
+}
+
+// dateCell returns the cell for a date, with the time of day unless that is midnight.
+func dateCell(t time.Time) Cell {
+	return Cell{Text: strings.TrimSuffix(t.Round(time.Second).Format(time.DateTime), " 00:00:00"), Kind: KindDate}
+}
