@@ -3,13 +3,22 @@ package coop
 import (
 	"cmp"
 	"io"
+	"slices"
 
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/deal"
+	"coop/crdt/fund"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
+	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/shelf"
+	"coop/crdt/shift"
 	"coop/crdt/table"
 )
 
@@ -24,18 +33,43 @@ type Acts struct {
 	// Problems holds the rejected acts, by record ID.
 	Problems table.Table[record.ID, Problem]
 
+	// The subjects of rules version 2.
+	Deals    deal.State
+	Orders   order.State
+	Shop     shelf.State
+	Shifts   shift.State
+	Meetings meeting.State
+	Bank     bank.State
+	Funds    fund.State
+	Books    books.State
+
 	tallies tallies
 	erased  []record.ID // keys added to Erasures since the last settleErased or clone
 }
 
-func newActs(people *member.State, books *ledger.State) *Acts {
-	a := &Acts{People: people, Proposals: proposal.New(), Ledger: books}
+func newActs(people *member.State, accounts *ledger.State) *Acts {
+	a := &Acts{People: people, Proposals: proposal.New(), Ledger: accounts}
 	table.Make(a.tables())
 	return a
 }
 
 func (a *Acts) tables() []table.Any {
-	return []table.Any{&a.Hidden, &a.Erasures, &a.Problems, &a.tallies}
+	return append(a.moduleTables(), &a.Hidden, &a.Erasures, &a.Problems, &a.tallies)
+}
+
+func (a *Acts) moduleTables() []table.Any {
+	return slices.Concat(a.Deals.Tables(), a.Orders.Tables(), a.Shop.Tables(), a.Shifts.Tables(),
+		a.Meetings.Tables(), a.Bank.Tables(), a.Funds.Tables(), a.Books.Tables())
+}
+
+// addedTables returns the tables that are serialized after the parts. Under rules
+// version 1 there are none, so that the digest agrees with that of earlier programs.
+func (a *Acts) addedTables() []table.Any {
+	if a.People.Rules < 2 {
+		return nil
+	}
+	return slices.Concat(a.People.Standing.Tables(), a.Proposals.AddedTables(), a.Ledger.AddedTables(),
+		a.moduleTables())
 }
 
 func (a *Acts) clone() *Acts {
@@ -60,6 +94,9 @@ func (a *Acts) writeTo(w io.Writer) {
 	for _, p := range a.parts() {
 		write(w, p)
 	}
+	for _, t := range a.addedTables() {
+		write(w, t)
+	}
 }
 
 // removed reports whether a device belongs to a member and is no longer
@@ -73,6 +110,7 @@ type step struct {
 	*Acts
 	h        *history.History
 	at       record.ID
+	time     int64       // Unix milliseconds of the act, by its author's clock; for display only
 	asked    mandate     // the mandate when the open proposals were last counted
 	departed []record.ID // members who left or were expelled during this act
 }
@@ -116,11 +154,18 @@ func (s *step) run(r *record.Record) error {
 	if err := cmp.Or(member.CheckRules(s.People.Rules), err, by.MayWrite(r.Kind)); err != nil {
 		return err
 	}
-	by = s.People.Wake(by.ID)
-	if act := kinds[r.Kind].act; act != nil {
-		return act(s, by, r)
+	s.time = r.Time
+	k := kindIn(r.Kind, s.People.Rules)
+	if !k.automatic {
+		by = s.People.Wake(by.ID)
 	}
-	return reason.New("act/unknown", r.Kind)
+	switch {
+	case k.act == nil:
+		return reason.New("act/unknown", r.Kind)
+	case k.since > 1:
+		return s.runAdded(k, by, r)
+	}
+	return k.act(s, by, r)
 }
 
 func (s *step) applyLedger(by member.Member, r *record.Record) error {
@@ -163,12 +208,18 @@ func (s *step) review() (judged uint64) {
 			s.judge(id)
 			judged++
 		}
+		for _, m := range modulesIn(s.People.Rules) {
+			m.review(s)
+		}
 	}
 	return judged
 }
 
 // depart settles the pending business of a member who left or was expelled.
 func (s *step) depart(who record.ID) {
+	for _, m := range modulesIn(s.People.Rules) {
+		m.depart(s, who)
+	}
 	s.Ledger.Depart(s.People, who)
 	s.departed = append(s.departed, who)
 }
@@ -185,7 +236,14 @@ func (s *step) execute(p proposal.Proposal) {
 }
 
 func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
-	return e.Act(proposal.Subjects{People: s.People, Ledger: s.Ledger, Depart: s.depart, Erase: s.erase}, p)
+	on := proposal.Subjects{
+		People: s.People, Ledger: s.Ledger, Depart: s.depart, Erase: s.erase, Proposals: s.Proposals, Deals: &s.Deals,
+		Orders: &s.Orders, Meetings: &s.Meetings, Bank: &s.Bank, Funds: &s.Funds, Books: &s.Books, Time: s.time,
+	}
+	if e.Since() > 1 {
+		return s.atomically(func() error { return e.Act(on, p) })
+	}
+	return e.Act(on, p)
 }
 
 // Try returns the reason why an act by this device would be rejected now, or nil.
@@ -198,6 +256,9 @@ func (c *Coop) Try(device record.Key, kind string, body []byte) error {
 	// A thief must not be able to block the removal of a stolen device by filling
 	// its owner's backlog.
 	if err := c.Backlogged(device); err != nil && kind != member.KindRevoke && kind != member.KindSeatPass {
+		return err
+	}
+	if err := c.layer.People.NeedRules(kinds[kind].since); err != nil {
 		return err
 	}
 	trial := c.layer.clone().step(c.h, record.ID{})

@@ -100,7 +100,7 @@ func (c *Coop) enqueue(ref history.Ref) {
 	switch {
 	case isAct(n.Kind):
 		c.acts++
-		weight += n.BodyLen/bytesPerWeight + kinds[n.Kind].weight
+		weight += n.BodyLen/bytesPerWeight + kindIn(n.Kind, c.minuted.People.Rules).weight
 	case !c.forked(n.Device):
 		return
 	}

@@ -25,11 +25,16 @@ type Contents struct {
 	Erased   table.Table[record.ID, record.ID] // the entries of [Acts.Erasures] that are final
 	Catalog  listing.Catalog                   // sorted indexes over Listings
 
+	Documents table.Table[record.ID, Document] // the documents of all other schemas
+	about     table.Index                      // Documents by schema and subject
+
 	hollow index // header-only records, by owner
 	void   index // rejected erasable edits, by the document that they name
 }
 
-func (c *Contents) tables() []table.Any { return append(c.agreed(), &c.Catalog.Table) }
+func (c *Contents) tables() []table.Any {
+	return append(c.agreed(), &c.Catalog.Table, &c.Documents, &c.about)
+}
 
 // agreed returns the tables that are identical on all nodes. The catalog is left
 // out because its order depends on a library's collation.
@@ -50,6 +55,9 @@ func (c Contents) clone() Contents {
 func (c Contents) writeTo(w io.Writer) {
 	for _, t := range c.agreed() {
 		write(w, t)
+	}
+	if c.Documents.Len() > 0 { // so that the digest agrees with programs that lack the table
+		write(w, c.Documents)
 	}
 }
 
@@ -89,8 +97,8 @@ func (c *Coop) showEdited() {
 	clear(c.edited)
 }
 
-// showDocument stores a document's current value in its row. A listing must be
-// unlisted first.
+// showDocument stores a document's current value in its row. An existing row
+// must be unlisted first.
 func (c *Coop) showDocument(doc record.ID) {
 	v, ok := c.library.Value(doc)
 	if !ok {
@@ -107,11 +115,14 @@ func (c *Coop) showDocument(doc record.ID) {
 		c.contents.Comments.Put(doc, listing.CommentFromValue(doc, v))
 	case proposal.TextSchemaName:
 		c.contents.Texts.Put(doc, proposal.TextFromValue(doc, v))
+	default:
+		c.putDocument(doc, v)
 	}
 }
 
-// unlist removes a listing and its catalog entries, if it exists.
+// unlist removes the row of a listing or a [Document], and its index entries.
 func (c *Coop) unlist(doc record.ID) {
+	c.deleteDocument(doc)
 	if l, ok := c.contents.Listings.Get(doc); ok {
 		c.contents.Listings.Delete(doc)
 		for _, p := range c.places(&l) {

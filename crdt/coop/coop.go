@@ -45,7 +45,7 @@ type Coop struct {
 	work    Work
 	shown   shown
 
-	heldProposals map[heldKey]time.Time // caches HeldSince for the open proposals
+	held, heldBefore map[heldKey]time.Time // results of HeldSince in the latest two calls of Due
 
 	cardOf map[record.Key]record.Key // for each self-added device, the root key that signed its card
 	cards  map[record.Key]int        // number of self-added devices per root key
@@ -79,7 +79,11 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 
 // schemas returns all document schemas. Snapshots refer to them by index.
 func schemas() []document.Schema {
-	return []document.Schema{listing.Schema(), listing.CommentSchema(), proposal.TextSchema()}
+	all := []document.Schema{listing.Schema(), listing.CommentSchema(), proposal.TextSchema()}
+	for _, m := range modules {
+		all = append(all, m.schemas()...)
+	}
+	return all
 }
 
 func (c *Coop) body(ref history.Ref) ([]byte, bool) {
@@ -231,9 +235,9 @@ func (c *Coop) settleMinutes() {
 		return
 	}
 	c.staleMinutes = false
-	persons := c.minuted.People.Persons.Len()
+	persons, rules := c.minuted.People.Persons.Len(), c.minuted.People.Rules
 	switch moved, anew := c.settleCourses(); {
-	case anew:
+	case anew || rules != c.minuted.People.Rules: // weights depend on the rules
 		c.rebuildBacklog()
 	case moved:
 		c.dequeueCommitted(persons != c.minuted.People.Persons.Len())

@@ -15,12 +15,6 @@ type Automatic struct {
 	Body []byte
 }
 
-// A deadlineRule is [Coop.Due] for one subject.
-type deadlineRule func(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time)
-
-// deadlineRules has one rule for each subject with deadlines.
-var deadlineRules = []deadlineRule{(*Coop).dueProposalCloses}
-
 // Due returns the automatic records that a device should write at time now, and
 // when the next one becomes due. That time is zero if there is none, and may
 // have passed if more is due than the returned records can hold. The answer may
@@ -39,8 +33,10 @@ func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time
 	if c.Backlogged(device) != nil {
 		return nil, next // a deferred record changes nothing, so it would be due again at once
 	}
-	for _, rule := range deadlineRules {
-		records, at := rule(c, device, now)
+	c.held, c.heldBefore = map[heldKey]time.Time{}, c.held
+	due, next = c.dueProposalCloses(device, now)
+	for _, m := range modulesIn(c.People().Rules) {
+		records, at := m.due(c, device, now)
 		due, next = append(due, records...), earliest(next, at)
 	}
 	return due, next
@@ -60,24 +56,32 @@ type heldKey struct {
 	record record.ID
 }
 
+// cachedHeldSince is [Coop.HeldSince] for use during [Coop.Due]. If the result is false, the
+// device's next record will acknowledge id, and Due will be called again.
+func (c *Coop) cachedHeldSince(device record.Key, id record.ID) (since time.Time, ok bool) {
+	key := heldKey{device, id}
+	if since, ok = c.heldBefore[key]; !ok {
+		since, ok = c.HeldSince(device, id)
+	}
+	if ok {
+		c.held[key] = since
+	}
+	return since, ok
+}
+
 // dueProposalCloses returns one record that closes up to [proposal.MaxClosed]
 // proposals whose voting period has ended. See PROTOCOL.md 13.5.
 func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automatic, next time.Time) {
 	var ids []record.ID
-	people, held := c.People(), map[heldKey]time.Time{}
+	people := c.People()
 	for _, p := range c.OpenProposals() {
 		if p.Closable(people, device) != nil {
 			continue
 		}
-		key := heldKey{device, p.ID}
-		since, known := c.heldProposals[key]
+		since, known := c.cachedHeldSince(device, p.ID)
 		if !known {
-			since, known = c.HeldSince(device, p.ID)
+			continue
 		}
-		if !known {
-			continue // the device's next record will acknowledge it, and change the state
-		}
-		held[key] = since
 		at := time.UnixMilli(p.Over(people, since.UnixMilli()))
 		if !at.After(now) && len(ids) < proposal.MaxClosed {
 			ids = append(ids, p.ID)
@@ -85,7 +89,6 @@ func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automa
 			next = earliest(next, at)
 		}
 	}
-	c.heldProposals = held
 	if len(ids) == 0 {
 		return nil, next
 	}

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strings"
 
+	"coop/crdt/member"
 	"coop/crdt/record"
 )
 
@@ -25,7 +26,11 @@ func Fields(r *record.Record) []Field {
 		return nil
 	}
 	body := reflect.New(reflect.TypeOf(of))
-	if record.Unmarshal(r.Body, body.Interface()) != nil {
+	decode := record.Unmarshal
+	if kinds[r.Kind].since > 1 {
+		decode = func(b []byte, v any) error { return record.UnmarshalFields(b, v, member.Rules) }
+	}
+	if decode(r.Body, body.Interface()) != nil {
 		return nil
 	}
 	return fieldsOf(nil, "", body.Elem())

@@ -31,7 +31,10 @@ type kind struct {
 	place place
 	body  any // a value of the body's type, or nil if there is no body
 
-	weight int // extra weight towards MaxProvisional, for a signature verified on each replay
+	weight int // extra weight towards MaxProvisional, for work that each replay repeats
+
+	since     int64 // the version of the rules that added it, or 0 for version 1; its body is then a field list
+	automatic bool  // whether nodes write it unasked, so that it does not make its author active
 
 	// act applies a record, or returns why it is rejected. It is nil unless place
 	// is inOrder.
@@ -45,9 +48,9 @@ type kind struct {
 // Kinds returns the names of all known record kinds, sorted.
 func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// kinds has one row per record kind. A new act needs a row here and a case in its
-// subject's Apply method.
-var kinds = map[string]kind{
+// kinds has one row per record kind. Those of rules version 1 are listed here, and
+// later ones by their [module].
+var kinds = withModuleKinds(map[string]kind{
 	KindAck:                 {place: nowhere},
 	document.KindCreate:     {place: content, body: document.Create{}},
 	document.KindEdit:       {place: content, body: document.Edit{}},
@@ -83,6 +86,14 @@ var kinds = map[string]kind{
 	ledger.KindCancel:     {act: (*step).applyLedger, body: ledger.AnswerBody{}},
 	ledger.KindRule:       {act: (*step).applyLedger, body: ledger.RuleBody{}},
 	ledger.KindInstalment: {act: (*step).applyLedger, body: ledger.InstalmentBody{}},
+})
+
+// kindIn returns the row of a kind, or the zero row if that version of the rules lacks it.
+func kindIn(name string, rules int64) (k kind) {
+	if kinds[name].since <= rules {
+		k = kinds[name]
+	}
+	return k
 }
 
 // isAct reports whether records of a kind are acts, including re-seatings and

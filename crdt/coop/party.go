@@ -127,7 +127,7 @@ func (c *Coop) Toll(r *record.Record) (t Toll) {
 		t.Weight += personWeight
 	case member.KindReseat:
 		t.Weight += reseatWeight
-	case proposal.KindOpen:
+	case proposal.KindOpen, proposal.KindPoll:
 		t.Weight += int64(len(record.ID{}) * len(c.minuted.People.Voters())) // a proposal stores its electorate
 	}
 	return t

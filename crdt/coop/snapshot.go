@@ -22,7 +22,7 @@ import (
 // snapshotVersion must be raised whenever the format or meaning of a snapshot
 // changes, including the memory layout of its columns. A snapshot of another
 // version is discarded and rebuilt.
-const snapshotVersion = 21
+const snapshotVersion = 22
 
 // snapshotHead precedes the tables of a snapshot.
 type snapshotHead struct {
@@ -294,5 +294,6 @@ func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
 			return nil, nil, err
 		}
 	}
-	return a, b, nil
+	b, err = table.Read(b, owner, a.addedTables())
+	return a, b, err
 }

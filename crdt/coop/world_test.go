@@ -48,6 +48,15 @@ func found(t testing.TB, founders ...string) (*world, []*desk) {
 	return foundFrom(t, nil, founders...)
 }
 
+// foundUpgraded is like found, for a co-op that has adopted the latest rules.
+func foundUpgraded(t testing.TB, founders ...string) (*world, []*desk) {
+	w, desks := found(t, founders...)
+	desks[0].decide(desks[1:], proposal.Effect{Kind: proposal.EffectRules, Amount: member.Rules})
+	sync(desks...)
+	minute(desks...)
+	return w, desks
+}
+
 // foundFrom is like found for a successor co-op with these opening balances.
 // Everyone except Eve is a full member.
 func foundFrom(t testing.TB, hours map[string]int64, founders ...string) (*world, []*desk) {
@@ -238,11 +247,11 @@ func (d *desk) addDevice(name string) *desk {
 func (d *desk) open(effects ...proposal.Effect) record.ID {
 	d.w.t.Helper()
 	b := proposal.OpenBody{Title: "Let us", Rule: proposal.RuleFor(effects), Effects: effects, ClosesAt: d.w.clock + 30*24*60*60*1000}
-	body, err := proposal.Open(d.c.People(), d.id(), b)
+	kind, body, err := proposal.OpenRecord(d.c.People(), d.id(), b)
 	if err != nil {
 		d.w.t.Fatal(err)
 	}
-	return d.act(proposal.KindOpen, body)
+	return d.act(kind, body)
 }
 
 func vote(id record.ID, o proposal.Option) []byte {

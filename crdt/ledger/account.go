@@ -160,18 +160,19 @@ func (s *State) Reversals(p Payment) (ids []record.ID) {
 
 // Provisional returns how many minor units a member has paid or reserved by
 // payments that are in s but not in minuted, the committed ledger from which s
-// derives.
+// derives. New reservations for anything else count too, and money that was
+// reserved in minuted does not count again when a derived payment spends it.
 func (s *State) Provisional(minuted *State, who record.ID, unit string) int64 {
-	k, sum := AccountKey{Unit: unit, Owner: who}, int64(0)
+	k := AccountKey{Unit: unit, Owner: who}
+	transfers, other := int64(0), s.otherReserved(k)-minuted.otherReserved(k)
 	count := func(p Payment) {
-		if p.Asked || p.payer() != k || minuted.Payments.Has(p.ID) {
-			return
+		switch {
+		case p.Asked || p.payer() != k || minuted.Payments.Has(p.ID):
+		case s.Labels.Has(p.ID):
+			other = addCapped(other, p.Amount)
+		default:
+			transfers = addCapped(transfers, p.Amount)
 		}
-		next, ok := add(sum, p.Amount)
-		if !ok {
-			next = math.MaxInt64
-		}
-		sum = next
 	}
 	for _, p := range s.Statement(k, minuted.Account(k).Entries) {
 		count(p)
@@ -179,7 +180,27 @@ func (s *State) Provisional(minuted *State, who record.ID, unit string) int64 {
 	for _, p := range s.Pending(who) {
 		count(p)
 	}
-	return sum
+	return addCapped(transfers, max(other, 0))
+}
+
+// otherReserved returns how much of an account is reserved for anything but
+// pending payments.
+func (s *State) otherReserved(k AccountKey) int64 {
+	n := s.Account(k).Reserved
+	for _, p := range s.Pending(k.Owner) {
+		if !p.Asked && p.payer() == k {
+			n -= p.Amount
+		}
+	}
+	return n
+}
+
+// addCapped returns a+b, or the largest int64 if that is less. b must not be negative.
+func addCapped(a, b int64) int64 {
+	if sum, ok := add(a, b); ok {
+		return sum
+	}
+	return math.MaxInt64
 }
 
 // Offline returns an error if a payment would take a member's unconfirmed spending

@@ -73,7 +73,7 @@ func (a act) request() error {
 	}
 	p := a.newPayment(b.Unit, b.Amount, b.Note)
 	p.Asked, p.From, p.To, p.For = true, b.From, a.by.ID, b.For
-	if p.From == a.people.Coop {
+	if a.takesTransfers(a.people, p.From) {
 		return reason.New("treasury/undecided")
 	}
 	if err := a.checkCounterparty(p.From, p.Unit); err != nil {
@@ -94,8 +94,8 @@ func (a act) newPayment(unit string, amount int64, note string) Payment {
 	}
 }
 
-// checkCounterparty checks the unit, and that other is the treasury or another
-// current member.
+// checkCounterparty checks the unit, and that other is an account of the co-op
+// that takes transfers, or another current member.
 func (a act) checkCounterparty(other record.ID, unit string) error {
 	if err := checkUnit(a.people, unit); err != nil {
 		return err
@@ -103,7 +103,7 @@ func (a act) checkCounterparty(other record.ID, unit string) error {
 	if other == a.by.ID {
 		return reason.New("payment/to-oneself")
 	}
-	if other == a.people.Coop {
+	if a.takesTransfers(a.people, other) {
 		return nil
 	}
 	return checkPerson(a.people, other)
@@ -169,10 +169,10 @@ const Short = "ledger/short"
 const PaidBefore = "payment/request-paid"
 
 // Agreed reports whether a transfer is accepted automatically: it goes to the
-// treasury, pays a request, reverses a payment, or matches the payee's auto-accept
+// co-op, pays a request, reverses a payment, or matches the payee's auto-accept
 // rule.
 func (s *State) Agreed(people *member.State, p Payment) bool {
-	if p.To == people.Coop || p.Request != (record.ID{}) || p.Reverses != (record.ID{}) {
+	if s.takesTransfers(people, p.To) || p.Request != (record.ID{}) || p.Reverses != (record.ID{}) {
 		return true
 	}
 	clauses, _ := s.Rules.Get(p.To)

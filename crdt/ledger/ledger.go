@@ -149,7 +149,15 @@ type State struct {
 	// Rules holds the auto-accept rules, by payee.
 	Rules   table.Table[record.ID, []Accept]
 	Budgets table.Table[BudgetKey, Budget]
+
+	// Rules version 2 added the remaining tables.
+	Owners table.Table[record.ID, Owner]  // the owners of accounts other than people and the treasury
+	Labels table.Table[record.ID, string] // the [Derived.Label] of each derived payment
 }
+
+// AddedTables lists the tables that rules version 2 added. [State.WriteTo] leaves them out, and
+// package coop serializes them once the co-op has adopted those rules.
+func (s *State) AddedTables() []table.Any { return []table.Any{&s.Owners, &s.Labels} }
 
 func (s *State) tables() []table.Any {
 	return []table.Any{
@@ -160,14 +168,14 @@ func (s *State) tables() []table.Any {
 // New returns an empty ledger.
 func New() *State {
 	s := &State{}
-	table.Make(s.tables())
+	table.Make(append(s.tables(), s.AddedTables()...))
 	return s
 }
 
 // Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
-	table.Part(c.tables())
+	table.Part(append(c.tables(), c.AddedTables()...))
 	return &c
 }
 

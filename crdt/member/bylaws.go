@@ -63,6 +63,8 @@ const (
 	ClauseText      // text; Min and Max bound its length in bytes
 	ClauseNouns     // a list of [Nouns]; Max bounds their number
 	ClauseUnitNouns // like ClauseNouns, set separately for each unit
+	ClauseNumber    // a whole number of anything else
+	ClauseChoice    // text that is one of [Addition.Choices]
 )
 
 // Clause defines a setting in the bylaws, which a decision can change.
@@ -70,6 +72,21 @@ type Clause struct {
 	Name              string
 	Kind              ClauseKind
 	Default, Min, Max int64
+	Added             *Addition // nil for the clauses of rules version 1
+}
+
+// Addition describes a clause that a later version of the rules added.
+type Addition struct {
+	Since   int64          // that version
+	Group   *reason.Reason // its section in a list of the bylaws
+	Label   *reason.Reason // its name for people; the hint, if any, explains it
+	Choices []Choice       // the values of a [ClauseChoice], starting with the default
+}
+
+// Choice is one of the values that a [ClauseChoice] can have.
+type Choice struct {
+	Value string
+	Label *reason.Reason
 }
 
 // PerUnit reports whether c is set separately for each unit.
@@ -77,7 +94,7 @@ func (c Clause) PerUnit() bool { return c.Kind == ClausePerUnit || c.Kind == Cla
 
 // IsText reports whether c's value is text rather than a number.
 func (c Clause) IsText() bool {
-	return c.Kind == ClauseText || c.Kind == ClauseNouns || c.Kind == ClauseUnitNouns
+	return c.Kind == ClauseText || c.Kind == ClauseNouns || c.Kind == ClauseUnitNouns || c.Kind == ClauseChoice
 }
 
 // ClauseName is the name of a setting: the clause's name, followed by "/" and the unit's code if it
@@ -103,22 +120,39 @@ const (
 	MemberNouns  = "member-nouns"
 )
 
-// Clauses returns the definitions of all clauses.
-func Clauses() []Clause { return slices.Clone(clauses) }
+// Clauses returns the definitions of the clauses of rules version 1. See [ClausesIn].
+func Clauses() []Clause { return ClausesIn(1) }
+
+// ClausesIn returns the definitions of all clauses that a version of the rules has.
+func ClausesIn(rules int64) []Clause {
+	return slices.DeleteFunc(slices.Clone(allClauses), func(c Clause) bool { return !c.existsIn(rules) })
+}
+
+// FindClause returns the definition of a setting's clause, in any version of the rules.
+func FindClause(name string) (Clause, bool) {
+	c, _, err := clauseOf(name, Rules)
+	return c, err == nil
+}
+
+func (c Clause) existsIn(rules int64) bool { return c.Added == nil || c.Added.Since <= rules }
+
+var allClauses = slices.Concat(
+	clauses, orderClauses, shiftClauses, pollClauses, meetingClauses, joiningClauses, fundClauses, booksClauses,
+)
 
 var clauses = []Clause{
-	{CreditLimit, ClausePerUnit, 50, 0, 1_000_000},
-	{OfflineLimit, ClausePerUnit, 10, 0, 1_000_000},
-	{Quorum, ClausePercent, 30, 0, 100},
-	{PollDays, ClauseDays, 7, 1, 365},
-	{ProposalDays, ClauseDays, 30, 1, 365},
-	{ShortestDays, ClauseDays, 1, 1, 30},
-	{InviteDays, ClauseDays, 14, 1, 365},
-	{Purpose, ClauseText, 0, 0, MaxTextLen},
-	{UnitNouns, ClauseUnitNouns, 0, 0, 3},
-	{OfferNouns, ClauseNouns, 0, 0, 2},
-	{NeedNouns, ClauseNouns, 0, 0, 2},
-	{MemberNouns, ClauseNouns, 0, 0, 2},
+	{Name: CreditLimit, Kind: ClausePerUnit, Default: 50, Max: 1_000_000},
+	{Name: OfflineLimit, Kind: ClausePerUnit, Default: 10, Max: 1_000_000},
+	{Name: Quorum, Kind: ClausePercent, Default: 30, Max: 100},
+	{Name: PollDays, Kind: ClauseDays, Default: 7, Min: 1, Max: 365},
+	{Name: ProposalDays, Kind: ClauseDays, Default: 30, Min: 1, Max: 365},
+	{Name: ShortestDays, Kind: ClauseDays, Default: 1, Min: 1, Max: 30},
+	{Name: InviteDays, Kind: ClauseDays, Default: 14, Min: 1, Max: 365},
+	{Name: Purpose, Kind: ClauseText, Max: MaxTextLen},
+	{Name: UnitNouns, Kind: ClauseUnitNouns, Max: 3},
+	{Name: OfferNouns, Kind: ClauseNouns, Max: 2},
+	{Name: NeedNouns, Kind: ClauseNouns, Max: 2},
+	{Name: MemberNouns, Kind: ClauseNouns, Max: 2},
 }
 
 // Setting is the value that a co-op has given to a clause.
@@ -139,14 +173,17 @@ func (b Bylaws) Number(name string) int64 {
 	if i, ok := b.find(name); ok {
 		return b[i].Number
 	}
-	c, _, _ := clauseOf(name)
+	c, _ := FindClause(name)
 	return c.Default
 }
 
-// Text returns the value of a text clause, or "" if it is not set.
+// Text returns the value of a text clause. If it is not set, that is its default choice or "".
 func (b Bylaws) Text(name string) string {
 	if i, ok := b.find(name); ok {
 		return b[i].Text
+	}
+	if c, _ := FindClause(name); c.Kind == ClauseChoice {
+		return c.Added.Choices[0].Value
 	}
 	return ""
 }
@@ -167,9 +204,12 @@ func (b Bylaws) With(s Setting) Bylaws {
 }
 
 // clauseOf resolves a setting's name to its clause and unit code.
-func clauseOf(name string) (c Clause, unit string, err error) {
+func clauseOf(name string, rules int64) (c Clause, unit string, err error) {
 	clause, unit, perUnit := strings.Cut(name, "/")
-	for _, c := range clauses {
+	for _, c := range allClauses {
+		if !c.existsIn(rules) {
+			continue
+		}
 		if c.Name == clause && perUnit == c.PerUnit() {
 			return c, unit, nil
 		}
@@ -183,9 +223,9 @@ func clauseOf(name string) (c Clause, unit string, err error) {
 	return Clause{}, "", reason.New("clause/unknown", name)
 }
 
-// check validates s for a co-op with the given units and bylaws.
-func (s Setting) check(units []Unit, laws Bylaws) error {
-	c, unit, err := clauseOf(s.Name)
+// check validates s for a co-op with the given units, bylaws and version of the rules.
+func (s Setting) check(units []Unit, laws Bylaws, rules int64) error {
+	c, unit, err := clauseOf(s.Name, rules)
 	if err != nil {
 		return err
 	}
@@ -205,12 +245,25 @@ func (s Setting) check(units []Unit, laws Bylaws) error {
 		return s.checkNouns(c)
 	case ClauseNouns:
 		return s.checkNouns(c)
+	case ClauseChoice:
+		return s.checkChoice(c)
 	}
 	if s.Text != "" {
 		return reason.New("clause/is-number", s.Name)
 	}
 	if s.Number < c.Min || s.Number > c.Max {
 		return reason.New("clause/range", s.Name, s.Number, c.Min, c.Max)
+	}
+	return nil
+}
+
+func (s Setting) checkChoice(c Clause) error {
+	var values []string
+	for _, choice := range c.Added.Choices {
+		values = append(values, choice.Value)
+	}
+	if !slices.Contains(values, s.Text) {
+		return reason.New("clause/choice", s.Name, s.Text, values)
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"slices"
 
 	"coop/crdt/reason"
@@ -91,11 +92,9 @@ func (s *State) Readmit(id record.ID) error {
 // SetOffice assigns a role to a member or removes it.
 func (s *State) SetOffice(id record.ID, office string, on bool) error {
 	m, err := s.currentMember(id)
-	switch {
+	switch err := cmp.Or(err, CheckRole(office, s.Rules)); {
 	case err != nil:
 		return err
-	case !slices.Contains(Offices(), office):
-		return reason.New("office/unknown", office, Offices())
 	case on && !m.Full():
 		return reason.New("member/associate", id)
 	case on && m.Holds(office):
@@ -116,7 +115,7 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 // CheckClause returns an error if the clause name cannot have the given value. name is a
 // [ClauseName]. number must be 0 for a text clause, and text must be empty for a numeric one.
 func (s *State) CheckClause(name string, number int64, text string) error {
-	return Setting{Name: name, Number: number, Text: text}.check(s.Units, s.Bylaws)
+	return Setting{Name: name, Number: number, Text: text}.check(s.Units, s.Bylaws, s.Rules)
 }
 
 // SetClause validates a setting with [State.CheckClause] and stores it in the bylaws.

@@ -109,7 +109,7 @@ func (f Founding) check() error {
 		if s.Name == Purpose {
 			return errors.New("the purpose stands beside the bylaws, not in them")
 		}
-		if err := s.check(f.Units, f.Bylaws); err != nil {
+		if err := s.check(f.Units, f.Bylaws, 1); err != nil {
 			return err
 		}
 	}

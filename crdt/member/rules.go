@@ -5,7 +5,7 @@ import "coop/crdt/reason"
 // Rules is the latest version of the state machine's rules that this program implements. It also
 // implements all earlier versions: a rule that differs between them consults [Head].Rules. Every
 // co-op starts at version 1.
-const Rules = 1
+const Rules = 2
 
 // NewerRules is the reason code for rules that this program does not implement. Its arguments are
 // the required version and [Rules].
@@ -26,5 +26,17 @@ func (s *State) SetRules(version int64) error {
 		return reason.New("rules/not-later", s.Rules)
 	}
 	s.Rules = version
+	return nil
+}
+
+// NeedsUpgrade is the reason code for a feature that the co-op's rules do not have yet. Its argument
+// is the version that has it.
+const NeedsUpgrade = "rules/upgrade-needed"
+
+// NeedRules returns an error unless the co-op has adopted at least the given version of the rules.
+func (s *State) NeedRules(version int64) error {
+	if s.Rules < version {
+		return reason.New(NeedsUpgrade, version)
+	}
 	return nil
 }

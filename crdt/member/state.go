@@ -68,7 +68,7 @@ const (
 	Moderator = "moderator"
 )
 
-// Offices returns all roles in sorted order.
+// Offices returns the roles of rules version 1, which founders receive, in sorted order. See [OfficesIn].
 func Offices() []string { return []string{Moderator, Sponsor, Treasurer} }
 
 // Member is a person known to the co-op, including guests and people who have left. Its slices are
@@ -193,6 +193,8 @@ type State struct {
 	Called    table.Table[pair, bool]            // index: hash of a folded name, and who has, had or awaits it
 	Issued    table.Table[pair, bool]            // index: a person, and each invite they issued with their current root
 
+	Standing // the tables of rules version 2
+
 	voters []record.ID // see [State.Voters]; not serialized
 
 	act, decision record.ID // the cause of current changes, set by Advance and Decides; not serialized
@@ -217,7 +219,7 @@ func MemberID(coop record.ID, root record.Key) record.ID {
 // Clone returns an independent copy of s in constant time.
 func (s *State) Clone() *State {
 	c := *s // slices are replaced, never modified in place
-	table.Part(c.tables())
+	table.Part(append(c.tables(), c.Standing.Tables()...))
 	return &c
 }
 
@@ -442,7 +444,7 @@ func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 // New returns an empty state for [State.Read]. Use [Found] for the initial state of a co-op.
 func New() *State {
 	s := &State{Head: Head{Rules: 1}}
-	table.Make(s.tables())
+	table.Make(append(s.tables(), s.Standing.Tables()...))
 	return s
 }
 

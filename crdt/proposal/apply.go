@@ -17,6 +17,8 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	switch r.Kind {
 	case KindOpen:
 		return nil, s.open(people, by, r)
+	case KindPoll:
+		return nil, s.openPoll(people, by, r)
 	case KindWithdraw:
 		return nil, s.withdraw(by, r)
 	case KindCast:
@@ -32,6 +34,11 @@ func (s *State) open(people *member.State, by member.Member, r *record.Record) e
 	if err := decodeBody(r, &b); err != nil {
 		return err
 	}
+	return s.add(people, by, r, b)
+}
+
+// add opens the well-formed proposal b.
+func (s *State) add(people *member.State, by member.Member, r *record.Record, b OpenBody) error {
 	if err := checkEffectRefs(people, b.Effects); err != nil {
 		return err
 	}
@@ -169,13 +176,7 @@ func (p Proposal) Closable(people *member.State, device record.Key) error {
 
 // isClosed reports whether more than half of the current tellers have closed p.
 func (p Proposal) isClosed(people *member.State) bool {
-	n := 0
-	for _, device := range people.Tellers {
-		if slices.Contains(p.Closers, device) {
-			n++
-		}
-	}
-	return 2*n > len(people.Tellers)
+	return member.Closers(p.Closers).Majority(people)
 }
 
 // Judge decides an open proposal if the state at this point in the log decides it, and

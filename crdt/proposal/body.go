@@ -74,7 +74,10 @@ func decodeBody(r *record.Record, b body) error {
 	return b.check()
 }
 
-func (b *OpenBody) check() error {
+func (b *OpenBody) check() error { return b.checkIn(1) }
+
+// checkIn validates b with the effects of a version of the rules.
+func (b *OpenBody) checkIn(rules int64) error {
 	if err := CheckTitle(b.Title); err != nil {
 		return err
 	}
@@ -90,7 +93,7 @@ func (b *OpenBody) check() error {
 	if !slices.Contains(ruleNames(), string(b.Rule)) {
 		return reason.New("proposal/no-rule", string(b.Rule), ruleNames())
 	}
-	return checkEffects(b.Effects, b.Rule)
+	return checkEffects(b.Effects, b.Rule, rules)
 }
 
 func (b *CastBody) check() error {
@@ -137,8 +140,13 @@ func Open(people *member.State, by record.ID, b OpenBody) ([]byte, error) {
 	if err := b.check(); err != nil {
 		return nil, err
 	}
+	b.Electorate = rollFor(people, by, b.Effects)
+	return record.Marshal(b), nil
+}
+
+// rollFor returns the hash of the electorate of a proposal that the member by opens now.
+func rollFor(people *member.State, by record.ID, effects []Effect) [32]byte {
 	people = people.Clone()
 	people.Wake(by) // opening a proposal makes an inactive author active
-	b.Electorate = member.Roll(Electorate(people, b.Effects))
-	return record.Marshal(b), nil
+	return member.Roll(Electorate(people, effects))
 }

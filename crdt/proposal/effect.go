@@ -2,39 +2,48 @@ package proposal
 
 import (
 	"bytes"
+	"maps"
 	"slices"
 
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/deal"
+	"coop/crdt/fund"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
+	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
 // Effect is a change that a proposal makes when it passes. The constant of each kind,
 // such as [EffectBudget], says which fields it uses. All other fields must be zero.
+// The fields cannot change, so a kind that needs others keeps them in Card; see [NewEffect].
 type Effect struct {
 	_        struct{} `cbor:",toarray"`
 	Kind     string
-	Member   record.ID
-	Members  []record.ID // sorted
-	Name     string
-	Text     string
-	Unit     string
-	Amount   int64 // minor units, the value of a clause, or a version of the rules
-	Parts    uint32
-	Days     uint32
-	On       bool
-	Keys     []record.Key
-	Card     []byte
-	Proposal record.ID
-	Line     uint32
-	Doc      record.ID
+	Member   record.ID    `field:"2"`
+	Members  []record.ID  `field:"3"` // sorted
+	Name     string       `field:"4"`
+	Text     string       `field:"5"`
+	Unit     string       `field:"6"`
+	Amount   int64        `field:"7"` // minor units, the value of a clause, or a version of the rules
+	Parts    uint32       `field:"8"`
+	Days     uint32       `field:"9"`
+	On       bool         `field:"10"`
+	Keys     []record.Key `field:"11"`
+	Card     []byte       `field:"12"`
+	Proposal record.ID    `field:"13"`
+	Line     uint32       `field:"14"`
+	Doc      record.ID    `field:"15"`
 }
 
 // effectSpec defines one kind of effect.
 type effectSpec struct {
-	rule Rule // the rule that a proposal with this effect needs
+	rule  Rule  // the rule that a proposal with this effect needs; any rule may decide an Ordinary effect
+	since int64 // the version of the rules that added it, or 0 for version 1
 	// whether Effect.Member may not vote on it. Such an effect must be the only one of its proposal
 	excludesTarget bool
 	// the days that its target has to prevent it. If this is not 0, the proposal passes only at the
@@ -45,6 +54,10 @@ type effectSpec struct {
 	usedFields func(Effect) Effect
 	// checkForm validates those fields without any state. If it is nil, all values are valid.
 	checkForm func(Effect) error
+	// checkPollForm, if it is not nil, replaces checkForm in a [KindPoll] record.
+	checkPollForm func(Effect) error
+	// hasBody says that Effect.Card is the effect's field list. See [withBody].
+	hasBody bool
 	// checkRefs checks, when the proposal is opened, that what the effect refers to exists. It may be
 	// nil.
 	checkRefs func(*member.State, Effect) error
@@ -61,7 +74,20 @@ type effectSpec struct {
 // effectSpecs lists every kind of effect. A new kind needs its own file, a row here, a
 // row in the table of package wish, and the sentence for its describe function in
 // ui/words.
-var effectSpecs = map[string]effectSpec{
+var effectSpecs = mergeEffects(
+	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
+)
+
+func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
+	all := map[string]effectSpec{}
+	for _, list := range lists {
+		maps.Copy(all, list)
+	}
+	return all
+}
+
+// firstEffects are the effects of rules version 1.
+var firstEffects = map[string]effectSpec{
 	EffectMembers:     membersEffect,
 	EffectOffice:      officeEffect,
 	EffectExpel:       expelEffect,
@@ -84,10 +110,28 @@ type Subjects struct {
 	Ledger *ledger.State
 	Depart func(record.ID)               // settles the affairs of someone who was removed
 	Erase  func(doc, by record.ID) error // erases a listing or comment on behalf of a proposal
+
+	// The remaining fields are for the effects of rules version 2.
+	Proposals *State
+	Deals     *deal.State
+	Orders    *order.State
+	Meetings  *meeting.State
+	Bank      *bank.State
+	Funds     *fund.State
+	Books     *books.State
+	Time      int64 // Unix milliseconds of the record that decided the proposal; for display only
 }
 
 // Act applies an effect of the passed proposal p, or returns why it cannot be applied.
-func (e Effect) Act(on Subjects, p Proposal) error { return effectSpecs[e.Kind].apply(on, p, e) }
+func (e Effect) Act(on Subjects, p Proposal) error {
+	if err := on.People.NeedRules(e.Since()); err != nil {
+		return err
+	}
+	return effectSpecs[e.Kind].apply(on, p, e)
+}
+
+// Since returns the first version of the rules that has this kind of effect.
+func (e Effect) Since() int64 { return max(1, effectSpecs[e.Kind].since) }
 
 // Says returns the message that tells users what the effect does.
 func (e Effect) Says(l *ledger.State) *reason.Reason {
@@ -99,8 +143,9 @@ func (e Effect) Says(l *ledger.State) *reason.Reason {
 }
 
 // checkEffects validates a proposal's effects without any state, and checks that rule
-// may decide them.
-func checkEffects(effects []Effect, rule Rule) error {
+// may decide them. The version of the rules is 1 for a [KindOpen] record, whatever the
+// co-op has adopted, because admission to the history depends on the result.
+func checkEffects(effects []Effect, rule Rule, rules int64) error {
 	if len(effects) > MaxEffects {
 		return reason.New("proposal/many-effects", len(effects), MaxEffects)
 	}
@@ -108,25 +153,28 @@ func checkEffects(effects []Effect, rule Rule) error {
 		return reason.New("proposal/not-alone", effects[i].Kind)
 	}
 	for i, e := range effects {
-		if err := e.check(rule); err != nil {
+		if err := e.check(rule, rules); err != nil {
 			return reason.New("proposal/effect", i+1, e.Kind, err)
 		}
 	}
 	return nil
 }
 
-func (e Effect) check(rule Rule) error {
+func (e Effect) check(rule Rule, rules int64) error {
 	k, known := effectSpecs[e.Kind]
-	if !known {
+	if !known || k.since > rules {
 		return reason.New("effect/unknown")
 	}
-	if rule != k.rule && rule.spec().includes != k.rule {
+	if rule != k.rule && rule.spec().includes != k.rule && k.rule != Ordinary {
 		return reason.New("effect/other-rule", string(k.rule), string(rule))
 	}
 	only := k.usedFields(e)
 	only.Kind = e.Kind
 	if !bytes.Equal(record.Marshal(only), record.Marshal(e)) {
 		return reason.New("effect/says-more")
+	}
+	if rules > 1 && k.checkPollForm != nil {
+		return k.checkPollForm(e)
 	}
 	if k.checkForm == nil {
 		return nil

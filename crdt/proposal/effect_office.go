@@ -1,8 +1,6 @@
 package proposal
 
 import (
-	"slices"
-
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -12,16 +10,12 @@ import (
 const EffectOffice = "office"
 
 var officeEffect = effectSpec{
-	rule:       Governance,
-	usedFields: func(e Effect) Effect { return Effect{Member: e.Member, Name: e.Name, On: e.On} },
-	checkForm: func(e Effect) error {
-		if !slices.Contains(member.Offices(), e.Name) {
-			return reason.New("office/unknown", e.Name, member.Offices())
-		}
-		return nil
-	},
-	checkRefs: checkMemberExists,
-	apply:     func(on Subjects, _ Proposal, e Effect) error { return on.People.SetOffice(e.Member, e.Name, e.On) },
+	rule:          Governance,
+	usedFields:    func(e Effect) Effect { return Effect{Member: e.Member, Name: e.Name, On: e.On} },
+	checkForm:     func(e Effect) error { return member.CheckRole(e.Name, 1) },
+	checkPollForm: func(e Effect) error { return member.CheckRole(e.Name, 2) },
+	checkRefs:     checkMemberExists,
+	apply:         func(on Subjects, _ Proposal, e Effect) error { return on.People.SetOffice(e.Member, e.Name, e.On) },
 	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		if e.On {
 			return reason.New("does/office", e.Member, e.Name)

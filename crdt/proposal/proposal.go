@@ -141,17 +141,21 @@ func (s *State) tables() []table.Any {
 	return []table.Any{&s.Proposals, &s.Ballots, &s.Open, &s.Undecided}
 }
 
+// AddedTables lists the tables that rules version 2 added. [State.WriteTo] leaves them out, and
+// package coop serializes them once the co-op has adopted those rules.
+func (s *State) AddedTables() []table.Any { return nil }
+
 // New returns a state without proposals.
 func New() *State {
 	s := &State{}
-	table.Make(s.tables())
+	table.Make(append(s.tables(), s.AddedTables()...))
 	return s
 }
 
 // Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
-	table.Part(c.tables())
+	table.Part(append(c.tables(), c.AddedTables()...))
 	return &c
 }
 

@@ -1,0 +1,4 @@
+package coop
+
+// joiningRules is the [module] for agreements, admission and suspension.
+type joiningRules struct{ noRules }

@@ -1,0 +1,4 @@
+package coop
+
+// meetingRules is the [module] for meetings.
+type meetingRules struct{ noRules }

@@ -1,0 +1,4 @@
+package member
+
+// meetingClauses are the clauses that concern meetings.
+var meetingClauses []Clause

@@ -1,0 +1,4 @@
+package member
+
+// orderClauses are the clauses that concern suppliers and collective orders.
+var orderClauses []Clause

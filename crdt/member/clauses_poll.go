@@ -1,0 +1,4 @@
+package member
+
+// pollClauses are the clauses that concern polls.
+var pollClauses []Clause

@@ -1,0 +1,49 @@
+package member
+
+import (
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The roles that rules version 2 added. Founders do not receive them.
+const (
+	Buyer   = "buyer"   // manages suppliers, orders and the shop shelf
+	Auditor = "auditor" // signs closed periods
+)
+
+// MaxRoleLen is the maximum length in bytes of a role's name.
+const MaxRoleLen = 24
+
+// OfficesIn returns the built-in roles of a version of the rules, in sorted order.
+func OfficesIn(rules int64) []string {
+	if rules < 2 {
+		return Offices()
+	}
+	return slices.Concat([]string{Auditor, Buyer}, Offices())
+}
+
+// CheckRole returns an error unless name can be a role under a version of the rules. From version 2
+// on, a co-op may add roles of its own, such as "board", which grant no powers.
+func CheckRole(name string, rules int64) error {
+	if !slices.Contains(Offices(), name) && (rules < 2 || !isCode(name, MaxRoleLen)) {
+		return reason.New("office/unknown", name, OfficesIn(rules))
+	}
+	return nil
+}
+
+// Holders returns the people who have a role, sorted by ID. It visits every person.
+func (s *State) Holders(role string) (ids []record.ID) {
+	for id, m := range s.Members.All() {
+		if m.Holds(role) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// MayBuy reports whether m may act as a buyer. Treasurers may while nobody has that role.
+func (s *State) MayBuy(m Member) bool {
+	return m.Holds(Buyer) || m.Holds(Treasurer) && s.Holders(Buyer) == nil
+}

@@ -1,0 +1,4 @@
+package proposal
+
+// booksEffects are the effects that concern levies, periods and shares.
+var booksEffects = map[string]effectSpec{}

@@ -1,0 +1,4 @@
+package proposal
+
+// meetingEffects are the effects that concern meetings.
+var meetingEffects = map[string]effectSpec{}

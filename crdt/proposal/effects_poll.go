@@ -1,0 +1,4 @@
+package proposal
+
+// pollEffects are the effects that concern polls.
+var pollEffects = map[string]effectSpec{}
