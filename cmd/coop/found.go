@@ -57,6 +57,7 @@ coop create --from OLD-FOLDER --yes`,
 	fs.StringVar(&in.Name, "name", "", "name of the co-op")
 	fs.StringVar(&in.As, "as", "", "your name")
 	deviceNameFlag(c, &in.Device)
+	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules; 1 lets older versions of Coop join (default: the latest)")
 	fs.StringVar(&in.Purpose, "purpose", "", "what the co-op is for")
 	fromFlag(c, &from)
 	fs.BoolVar(&yes, "yes", false, "with --from, create the co-op shown in the preview")

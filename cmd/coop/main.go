@@ -93,6 +93,7 @@ Join a co-op:    coop join - --as Bo`,
 		&cobra.Group{ID: "start", Title: "Getting started:"},
 		&cobra.Group{ID: "people", Title: "People:"},
 		&cobra.Group{ID: "trade", Title: "Offers and money:"},
+		&cobra.Group{ID: "books", Title: "Bookkeeping:"},
 		&cobra.Group{ID: "decide", Title: "Decisions:"},
 		&cobra.Group{ID: "node", Title: "This computer:"},
 	)
@@ -106,6 +107,13 @@ Join a co-op:    coop join - --as Bo`,
 		peersCmd(t), syncCmd(t), bundleCmd(t), exportCmd(t), verifyCmd(t), pastCmd(t), backupCmd(t), downCmd(t),
 		homeCmd(t), serviceCmd(t), menuCmd(t), demoCmd(t), manCmd(t), exitCodesCmd(t),
 	)
+	for _, add := range []func(*terminal, *cobra.Command){
+		addDealCommands, addOrderCommands, addShelfCommands, addShiftCommands, addPollCommands,
+		addMeetingCommands, addJoiningCommands, addBankCommands, addFundCommands, addBooksCommands,
+		addReportCommands, addMoveinCommands,
+	} {
+		add(t, root)
+	}
 	root.SetHelpCommand(helpCmd(root))
 	root.InitDefaultHelpCmd()
 	addCompletionCmd(root)
@@ -135,6 +143,12 @@ Join a co-op:    coop join - --as Bo`,
 	t.translateHelpOnDemand(root)
 	t.selectAPI(root)
 	return root
+}
+
+// subcommand returns the command of c that has the given name. It must exist.
+func subcommand(c *cobra.Command, name string) *cobra.Command {
+	all := c.Commands()
+	return all[slices.IndexFunc(all, func(sub *cobra.Command) bool { return sub.Name() == name })]
 }
 
 // seeHelp adds the hint that points to a command's help.

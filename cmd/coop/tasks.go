@@ -89,9 +89,13 @@ func (t *terminal) dismissHint(key record.ID) string {
 	return t.tr("to dismiss: coop status --dismiss %s", key.Short())
 }
 
-// showSubjectCommand returns the command that shows the subject of a task, or "" if there is none.
+// showSubjectCommand returns a task's hint or else the command that shows its subject, or "" if there is neither.
 func showSubjectCommand(_ api.Status, task api.Task) string {
 	switch {
+	case task.What.Hint != "":
+		return task.What.Hint
+	case task.About != nil:
+		return "coop " + task.About.Kind + " show " + task.About.ID.Short()
 	case task.Proposal != nil:
 		return "coop proposal show " + task.Proposal.ID.Short()
 	case task.Listing != nil:

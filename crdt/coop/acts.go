@@ -249,20 +249,7 @@ func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
 // Try returns the reason why an act by this device would be rejected now, or nil.
 // It changes nothing. A node calls it before signing.
 func (c *Coop) Try(device record.Key, kind string, body []byte) error {
-	c.settle()
-	if kind == member.KindReseat {
-		return c.tryReseat(device, body)
-	}
-	// A thief must not be able to block the removal of a stolen device by filling
-	// its owner's backlog.
-	if err := c.Backlogged(device); err != nil && kind != member.KindRevoke && kind != member.KindSeatPass {
-		return err
-	}
-	if err := c.layer.People.NeedRules(kinds[kind].since); err != nil {
-		return err
-	}
-	trial := c.layer.clone().step(c.h, record.ID{})
-	return trial.run(&record.Record{Header: record.Header{Coop: c.h.Coop(), Device: device, Kind: kind}, Body: body})
+	return c.Trial(device).Apply(record.ID{}, kind, body)
 }
 
 // TryEffects returns, for each effect, the reason why it would fail if all were

@@ -5,6 +5,8 @@ import (
 	"iter"
 
 	"coop/crdt/document"
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/table"
 )
@@ -58,4 +60,14 @@ func (c *Coop) deleteDocument(id record.ID) {
 		c.contents.Documents.Delete(id)
 		c.contents.about.Delete(c.aboutLink(d))
 	}
+}
+
+// SchemaSince returns the first version of the rules under which nodes may write documents of a
+// schema. Programs without that version would reject them.
+func SchemaSince(schema string) int64 {
+	switch schema {
+	case listing.SchemaName, listing.CommentSchemaName, proposal.TextSchemaName:
+		return 1
+	}
+	return 2
 }

@@ -180,7 +180,23 @@ func FindAccount(s *coop.State, typed string) (record.ID, error) {
 	if a, ok := findAwaited(s, typed); ok && err != nil {
 		return a.ID, nil
 	}
+	if o, ok := FindOwner(s, typed); ok && (reason.Is(err, "member/none") || reason.Is(err, "member/resembles")) {
+		return o.ID, nil
+	}
 	return m.ID, err
+}
+
+// FindOwner returns the only fund, supplier, bank account or cash box that has a name or an ID prefix. If any kinds are
+// given, it considers only those.
+func FindOwner(s *coop.State, typed string, kinds ...ledger.OwnerKind) (found ledger.Owner, ok bool) {
+	typed, n := strings.TrimSpace(typed), 0
+	for id, o := range s.Ledger.Owners.All() {
+		if (kinds == nil || slices.Contains(kinds, o.Kind)) && (text.Same(o.Name, typed) || hasIDPrefix(id, typed)) {
+			found = o
+			n++
+		}
+	}
+	return found, n == 1
 }
 
 // findAwaited returns the only awaited person who has a name or an ID prefix.

@@ -101,6 +101,9 @@ func NameOf(s *coop.State, id record.ID) string {
 	if a, ok := s.People.Awaited.Get(id); ok {
 		return a.Name
 	}
+	if o, ok := s.Ledger.Owners.Get(id); ok {
+		return o.Name
+	}
 	return id.Short()
 }
 

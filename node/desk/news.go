@@ -191,6 +191,7 @@ func (d *Desk) scanNews() Lately {
 	r := &newsReader{Desk: d, ended: map[record.ID]bool{}, decided: map[record.ID][]record.ID{}}
 	for _, p := range d.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusOpen {
+			r.ended[p.ID] = PartOfFounding(d.State, p)
 			r.decided[p.Decided] = append(r.decided[p.Decided], p.ID)
 		}
 	}
@@ -233,13 +234,16 @@ func (r *newsReader) read(ref history.Ref) {
 	case member.KindSpare, member.KindRotate:
 		r.readKeyChange(n, ref)
 	}
+	for _, t := range topics {
+		t.readNews(r, n, at.Kind, ref)
+	}
 	if author.ID == r.Me.ID {
 		return // no notifications about the user's own actions
 	}
 	switch at.Kind {
 	case document.KindCreate:
 		r.readDocument(n)
-	case proposal.KindOpen:
+	case proposal.KindOpen, proposal.KindPoll:
 		if p, ok := r.State.Proposals.Proposals.Get(at.ID); ok && p.Status == proposal.StatusOpen {
 			r.notify(n, WhyAll, p.ID, reason.New("news/proposes", n.by, p.ID))
 		}
@@ -410,7 +414,8 @@ func (r *newsReader) readAnswer(n News, ref history.Ref) {
 	}
 }
 
-// AboutWhat returns the type of a notification's subject: "listing", "proposal", "payment" or "member".
+// AboutWhat returns the type of a notification's subject: "listing", "proposal", "payment", "member", or the kind of
+// a [Thing].
 func AboutWhat(s *coop.State, id record.ID) string {
 	switch {
 	case s.Listings.Has(id):
@@ -419,6 +424,9 @@ func AboutWhat(s *coop.State, id record.ID) string {
 		return "proposal"
 	case s.Ledger.Payments.Has(id):
 		return "payment"
+	}
+	if thing, ok := Identify(s, id); ok {
+		return thing.Kind
 	}
 	return "member"
 }

@@ -29,12 +29,15 @@ const (
 	TaskProposeMembers TaskKind = "propose-members" // propose the guests as members
 )
 
-// taskSources lists the kinds of tasks in display order. A new kind needs a row here and a sentence in ui/words.
-// The user interfaces show a kind that they do not know as that sentence and a link to its subject.
-var taskSources = []struct {
+// taskSource finds the tasks of one kind.
+type taskSource struct {
 	kind TaskKind
 	find func(*Desk) TaskList
-}{
+}
+
+// taskSources lists kinds of tasks in display order. Those of the [topics] follow.
+// The user interfaces show a kind that they do not know as that sentence and a link to its subject.
+var taskSources = []taskSource{
 	{TaskRemoveDevice, (*Desk).removeDeviceTasks},
 	{TaskVote, (*Desk).voteTasks},
 	{TaskConfirm, (*Desk).confirmTasks},
@@ -62,6 +65,7 @@ type Task struct {
 	Device   record.Key
 	People   []record.ID
 	Amounts  []reason.Amount
+	About    record.ID // a [Thing]
 }
 
 // TaskList holds the tasks of one kind, the most urgent first.
@@ -76,7 +80,11 @@ func (d *Desk) Tasks() (lists []TaskList) {
 	if d.Me.ID == (record.ID{}) {
 		return nil
 	}
-	for _, source := range taskSources {
+	sources := slices.Clip(taskSources)
+	for _, t := range topics {
+		sources = append(sources, t.taskSources()...)
+	}
+	for _, source := range sources {
 		list := source.find(d)
 		list.Kind = source.kind
 		list.Tasks = slices.DeleteFunc(list.Tasks, func(t Task) bool { return slices.Contains(d.Dismissed, t.Dismiss) })

@@ -7,6 +7,7 @@
 package start
 
 import (
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"os"
@@ -29,6 +30,7 @@ type FoundAs struct {
 	Purpose string
 	Units   []string // such as "hour", or "euro:2" with the number of decimals; empty means hour
 	Bylaws  []string // clauses that differ from the defaults, as CLAUSE=VALUE, such as "quorum=40"
+	Rules   int64    // the version of the rules; 0 means the latest
 }
 
 // random32 returns 32 cryptographically random bytes.
@@ -38,7 +40,7 @@ func random32() (b [32]byte) {
 }
 
 // Found creates a co-op in an empty data folder. It writes the keys, passes the
-// founding record to append, and returns the founder's recovery phrase.
+// first records to append, and returns the founder's recovery phrase.
 func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now time.Time) (words string, err error) {
 	units, err := parseUnits(in.Units)
 	if err != nil {
@@ -52,12 +54,15 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		}
 		terms.Bylaws = terms.Bylaws.With(clause)
 	}
-	return found(home, append, terms, keys.NewPhrase(), in.As, in.Device, now)
+	if in.Rules < 0 || in.Rules > member.Rules {
+		return "", reason.New("rules/no-such-version", in.Rules, member.Rules)
+	}
+	return found(home, append, terms, cmp.Or(in.Rules, member.Rules), keys.NewPhrase(), in.As, in.Device, now)
 }
 
 // found signs terms with the owner of phrase as the only founder, and fills the folder.
 func found(
-	home *keys.Home, append func(*record.Record) error, terms member.Founding, phrase keys.Phrase,
+	home *keys.Home, append func(*record.Record) error, terms member.Founding, rules int64, phrase keys.Phrase,
 	as, computer string, now time.Time,
 ) (words string, err error) {
 	if as, err = member.TidyName(as); err != nil {
@@ -67,6 +72,8 @@ func found(
 		return "", err
 	}
 	device, root := record.NewPrivate(random32()), phrase.Root()
+	later := adoption{rules: rules}
+	later.take(&terms)
 	terms.Nonce = random32()
 	terms.Founders = []member.Founder{{
 		Name: as, Root: root.Public(), Device: device.Public(), DeviceName: deviceName(computer),
@@ -79,6 +86,10 @@ func found(
 	if err != nil {
 		return "", err
 	}
+	records, err := later.records(r, device)
+	if err != nil {
+		return "", err
+	}
 	err = home.Create(keys.Secrets{
 		Coop: r.ID, Device: device.Seed(), Transport: random32(), Network: random32(),
 		Words: phrase.String(), Kept: keys.Kept{Joined: true},
@@ -88,6 +99,11 @@ func found(
 	}
 	if err := append(r); err != nil {
 		return "", errors.Join(err, home.Discard())
+	}
+	for _, r := range records[1:] {
+		if append(r) != nil {
+			break // the co-op exists, and its founder will be offered the upgrade
+		}
 	}
 	_ = home.Call(as, terms.Name) // on failure, lists show the folder's name instead
 	if terms.Succeeds.Coop != (record.ID{}) {

@@ -43,7 +43,7 @@ func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
 	opening[0].Naming = func(text record.ID) []byte {
 		with := d
 		with.Doc, with.Version = text, []record.ID{text}
-		body, _ := proposal.Open(a.State.People, a.Me.ID, with) // already validated without the text
+		_, body, _ := proposal.OpenRecord(a.State.People, a.Me.ID, with) // already validated without the text
 		return body
 	}
 	return append(draft, opening...), err
@@ -110,8 +110,8 @@ func (a *Author) checkNoConflicts(text record.ID) error {
 }
 
 func (a *Author) openStatement(d proposal.OpenBody) ([]Statement, error) {
-	body, err := proposal.Open(a.State.People, a.Me.ID, d)
-	return []Statement{{Kind: proposal.KindOpen, Body: body}}, err
+	kind, body, err := proposal.OpenRecord(a.State.People, a.Me.ID, d)
+	return []Statement{{Kind: kind, Body: body}}, err
 }
 
 // openDays returns the voting period in days: typed, or the bylaws' default if typed is

@@ -42,7 +42,24 @@ var (
 )
 
 // effectSpecs has a row for each kind of effect in package proposal.
-var effectSpecs = []effectSpec{
+var effectSpecs = byGroup(slices.Concat(
+	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
+))
+
+// byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.
+func byGroup(specs []effectSpec) []effectSpec {
+	var groups []*reason.Reason
+	for _, s := range specs {
+		groups = append(groups, s.group)
+	}
+	slices.SortStableFunc(specs, func(a, b effectSpec) int {
+		return slices.Index(groups, a.group) - slices.Index(groups, b.group)
+	})
+	return specs
+}
+
+// firstEffects describes the effects of rules version 1.
+var firstEffects = []effectSpec{
 	{
 		kind: proposal.EffectMembers, group: peopleGroup, title: reason.New("propose/members"),
 		fields: []field{peopleField(guests)},
@@ -134,6 +151,13 @@ func (s effectSpec) menuTitle() *reason.Reason {
 		sentence.Args[i] = reason.Arg{Kind: reason.KindText, Value: []byte("…")}
 	}
 	return sentence
+}
+
+// editBody changes the body of an effect that has its own body type. See [proposal.NewEffect].
+func editBody[B any](e *proposal.Effect, change func(*B)) {
+	body := proposal.BodyOf[B](*e)
+	change(&body)
+	*e = proposal.NewEffect(e.Kind, body)
 }
 
 // checkRulesKnown refuses an upgrade to rules that this program lacks. If no

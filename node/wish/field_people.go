@@ -58,13 +58,15 @@ func peopleField(statuses []member.Status) field {
 func officeField() field {
 	return field{
 		FormField: FormField{Name: "office", Input: InputOne, Label: reason.New("form/office")},
-		choices: func(*desk.Desk) (choices []Choice) {
+		choices: func(d *desk.Desk) (choices []Choice) {
 			labels := map[string]*reason.Reason{
 				member.Moderator: reason.New("form/office-moderator"),
 				member.Sponsor:   reason.New("form/office-sponsor"),
 				member.Treasurer: reason.New("form/office-treasurer"),
+				member.Buyer:     reason.New("form/office-buyer"),
+				member.Auditor:   reason.New("form/office-auditor"),
 			}
-			for _, office := range member.Offices() {
+			for _, office := range member.OfficesIn(d.State.People.Rules) {
 				choices = append(choices, Choice{Value: office, Label: labels[office]})
 			}
 			return choices

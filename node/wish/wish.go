@@ -1,6 +1,9 @@
 package wish
 
 import (
+	"cmp"
+
+	"coop/crdt/coop"
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -31,15 +34,20 @@ type Statement struct {
 	Naming func(before record.ID) []byte
 }
 
-// Permitted returns the statements of w if the rules allow every one of them, so that a
+// Permitted returns the statements of w if the rules allow each in turn, so that a
 // record that would be rejected is never signed.
 func (a *Author) Permitted(w Wish) ([]Statement, error) {
 	statements, err := w.Statements(a)
 	if err != nil {
 		return nil, err
 	}
+	trial, id := a.Coop.Trial(a.Device), record.ID{}
 	for _, s := range statements {
-		if err := a.checkStatement(s); err != nil {
+		if s.Naming != nil {
+			s.Body = s.Naming(id)
+		}
+		id = trial.NextID()
+		if err := a.tryStatement(trial, id, s); err != nil {
 			return nil, err
 		}
 	}
@@ -48,6 +56,11 @@ func (a *Author) Permitted(w Wish) ([]Statement, error) {
 
 // checkStatement returns an error if s cannot be signed or would be rejected.
 func (a *Author) checkStatement(s Statement) error {
+	return a.tryStatement(a.Coop.Trial(a.Device), record.ID{}, s)
+}
+
+// tryStatement is like checkStatement, after the earlier acts of a trial.
+func (a *Author) tryStatement(trial *coop.Trial, id record.ID, s Statement) error {
 	if n := len(s.Body); n > record.MaxBodyLen {
 		return reason.New("record/too-long", n, record.MaxBodyLen)
 	}
@@ -60,7 +73,7 @@ func (a *Author) checkStatement(s Statement) error {
 		if err != nil {
 			return err
 		}
-		return a.Coop.Library().CheckCreate(c)
+		return cmp.Or(a.State.People.NeedRules(coop.SchemaSince(c.Schema)), a.Coop.Library().CheckCreate(c))
 	case document.KindEdit, document.KindEditText:
 		e, err := document.DecodeEdit(s.Body)
 		if err != nil {
@@ -68,7 +81,7 @@ func (a *Author) checkStatement(s Statement) error {
 		}
 		return a.checkEdit(e)
 	}
-	return a.Coop.Try(a.Device, s.Kind, s.Body)
+	return trial.Apply(id, s.Kind, s.Body)
 }
 
 func (a *Author) checkEdit(e document.Edit) error {
@@ -84,6 +97,11 @@ func (a *Author) checkEdit(e document.Edit) error {
 
 func singleStatement(kind string, body any) []Statement {
 	return []Statement{{Kind: kind, Body: record.Marshal(body)}}
+}
+
+// fieldStatement is like singleStatement for a body that is a field list.
+func fieldStatement(kind string, body any) []Statement {
+	return []Statement{{Kind: kind, Body: record.MarshalFields(body)}}
 }
 
 // editDocument returns the statement that applies the result of ops to a document. It

@@ -2,13 +2,21 @@ package api
 
 import (
 	"reflect"
+	"slices"
 
 	"coop/crdt/record"
 	"coop/node/wish"
 )
 
 // Wanted lists the commands, each with its name in the path and its summary in the API reference.
-var Wanted = []Wish{
+var Wanted = slices.Concat(
+	coreCommands,
+	dealCommands, orderCommands, shelfCommands, shiftCommands, pollCommands,
+	meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands,
+	moveinCommands,
+)
+
+var coreCommands = []Wish{
 	want[wish.Pay]("pay", "pay a person or the treasury"),
 	want[wish.Request]("request", "request a payment"),
 	want[wish.Accept]("accept", "accept a payment, or pay a request"),

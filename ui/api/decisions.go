@@ -190,7 +190,8 @@ func (v *View) proposals(q ProposalsQ) (out ProposalsA, err error) {
 	out.Incomplete = v.SearchWarning(q.Search)
 	offer := func(p *proposal.Proposal) {
 		text, _ := v.State.Texts.Get(p.Doc)
-		if query.Finds(p.Title, text.Text) && (q.About == "" || concerns(*p, about)) {
+		if query.Finds(p.Title, text.Text) && (q.About == "" || concerns(*p, about)) &&
+			!desk.PartOfFounding(v.State, *p) {
 			page.offer(p)
 		}
 	}

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"slices"
 
 	"coop/node/past"
 	"coop/node/wish"
@@ -153,6 +154,15 @@ var (
 
 // routes pairs each endpoint with its handler.
 func (s *Server) routes() []served {
+	return slices.Concat(
+		s.coreRoutes(),
+		s.dealRoutes(), s.orderRoutes(), s.shelfRoutes(), s.shiftRoutes(), s.pollRoutes(),
+		s.meetingRoutes(), s.joiningRoutes(), s.bankRoutes(), s.fundRoutes(), s.booksRoutes(),
+		s.reportRoutes(), s.moveinRoutes(), s.uploadRoutes(), s.repairRoutes(),
+	)
+}
+
+func (s *Server) coreRoutes() []served {
 	return append(s.without(),
 		reads(s, StatusR),
 		reads(s, PeersR),

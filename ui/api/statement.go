@@ -51,6 +51,7 @@ type (
 		Note    string    `json:"note,omitempty"`
 		Minuted bool      `json:"minuted"`           // whether it is committed
 		Purpose string    `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
+		Cause   *Cause    `json:"cause,omitempty"`   // set if the rules made it, as for an order
 	}
 )
 
@@ -193,6 +194,7 @@ func (v *View) movements(
 		all = append(all, Movement{
 			Number: number, ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(e.Change, k.Unit),
 			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: i < minuted, Purpose: v.PaymentPurpose(p),
+			Cause: v.cause(p),
 		})
 	}
 	return all, 0

@@ -13,6 +13,7 @@ type (
 		// the co-op's ID and name; empty until the node has its records
 		Coop       Who        `json:"coop"`
 		Succeeds   *record.ID `json:"succeeds,omitempty"` // the co-op from which this one continues
+		Rules      int64      `json:"rules,omitempty"`    // the version of the rules that the co-op has adopted
 		Me         *Who       `json:"me,omitempty"`       // the user; absent unless this computer may act for one
 		Standing   string     `json:"standing,omitempty"` // the user's membership status
 		Offices    []string   `json:"offices,omitempty"`  // the user's roles
@@ -150,6 +151,7 @@ func (v *View) status(q StatusQ) (Status, error) {
 func (v *View) fillStatus(out *Status, q StatusQ) {
 	s := v.State
 	out.Coop, out.Succeeds = Who{s.People.Coop, s.People.Name}, idOf(s.People.Succeeds.Coop)
+	out.Rules = s.People.Rules
 	out.Records, out.Minuted, out.Provisional = s.Records, s.Order, s.Provisional()
 	if d, ok := s.People.Devices.Get(v.Device); ok {
 		out.DeviceName = d.Name

@@ -26,6 +26,7 @@ type (
 		Device   *Device   `json:"device,omitempty"`   // the user's device that may be lost
 		People   []Who     `json:"people,omitempty"`   // the people whom the task concerns
 		Amounts  []Amount  `json:"amounts,omitempty"`  // the amount to pay, or a balance that is negative if owed
+		About    *Thing    `json:"about,omitempty"`    // any other subject, such as a deal or an order
 	}
 
 	// Checklist holds the first steps in a new co-op.
@@ -77,7 +78,7 @@ func (v *View) fillTasks(out *Status) {
 }
 
 func (v *View) task(kind desk.TaskKind, t desk.Task) Task {
-	out := Task{Kind: string(kind), What: v.say(t.What), Dismiss: idOf(t.Dismiss)}
+	out := Task{Kind: string(kind), What: v.say(t.What), Dismiss: idOf(t.Dismiss), About: v.thing(t.About)}
 	if t.Proposal != nil {
 		out.Proposal = new(v.proposal(*t.Proposal))
 	}

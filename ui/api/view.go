@@ -89,13 +89,16 @@ func nounsOf(people *member.State) map[string]words.Nouns {
 	return all
 }
 
-// nameOf returns the name of a person, or the quoted title of a proposal or a listing.
+// nameOf returns the name of a person, or the quoted title of a proposal, a listing or a [Thing].
 func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id record.ID) string {
 	if p, ok := s.Proposals.Proposals.Get(id); ok {
 		return language.Say(`"{0}"`, p.Title)
 	}
 	if l, ok := s.Listings.Get(id); ok {
 		return language.Say(`"{0}"`, l.Title)
+	}
+	if thing, ok := desk.Identify(s, id); ok && !s.Ledger.Owners.Has(id) {
+		return language.Say(`"{0}"`, thing.Title)
 	}
 	return labels.Name(id)
 }

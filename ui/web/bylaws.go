@@ -116,6 +116,10 @@ func (v voice) office(name string) template.HTML {
 		return v.say("moderator")
 	case "sponsor":
 		return v.say("membership admin")
+	case "buyer":
+		return v.say("buyer")
+	case "auditor":
+		return v.say("auditor")
 	}
 	return isolated(name)
 }

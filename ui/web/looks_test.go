@@ -39,11 +39,14 @@ var (
 // heaviest is the maximum size of a page's HTML in bytes.
 const heaviest = 60_000
 
-// sights lists the parts of TestPages. Each sets up a co-op that has something to show on its pages.
-var sights = []struct {
+// sight is a part of TestPages. It sets up a co-op that has something to show on its pages.
+type sight struct {
 	name string
 	look func(*testing.T, context.Context)
-}{
+}
+
+// sights lists the parts of TestPages. The test files of other sections add theirs.
+var sights = []sight{
 	{"everyday", everydayPages}, {"first", firstPages}, {"decisions", decisionPages}, {"money", moneyPages},
 	{"history", historyPages}, {"photos", photoPages}, {"homes", homePages}, {"trouble", troublePages},
 	{"offers", offerPages}, {"people", peoplePages}, {"settings", settingsPages},

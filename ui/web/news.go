@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"html/template"
@@ -59,8 +60,7 @@ func news(v *api.View, r *visit) (shown, error) {
 
 // NewsTo returns the address of a notification's subject.
 func (f frame) NewsTo(n api.News) string {
-	to := map[string]string{"listing": "/offers/", "proposal": "/decisions/", "payment": "/payments/",
-		"member": "/people/"}[n.Of] + n.About.String()
+	to := pathPrefixes[n.Of] + n.About.String()
 	if n.What.Code == "news/said" {
 		to += "#c-" + n.ID.String()
 	}
@@ -72,7 +72,11 @@ func (f frame) NewsIcon(n api.News) template.HTML {
 	if n.What.Code == "news/said" {
 		return icon("message-circle")
 	}
-	return icon(map[string]string{"listing": "store", "proposal": "vote", "payment": "wallet", "member": "users"}[n.Of])
+	icons := map[string]string{
+		"listing": "store", "proposal": "vote", "payment": "wallet", "member": "users", "deal": "handshake",
+		"order": "shopping-basket", "shift": "calendar", "meeting": "calendar", "expense": "receipt",
+	}
+	return icon(cmp.Or(icons[n.Of], "bell"))
 }
 
 // sawNews marks as read the notifications that the page showed.

@@ -33,6 +33,7 @@ type frame struct {
 	Done   template.HTML // the confirmation of the previous action, if any
 	D      any           // the data of the page or partial
 
+	Style       string // see shown.style
 	Keys        bool   // whether keyboard shortcuts are on
 	Theme       string // light or dark, or "" to follow the system
 	Sample      bool   // whether the page belongs to the sample co-op
@@ -82,7 +83,7 @@ func (f frame) Tabs() []tab {
 		{Path: "/people", Icon: "users", Word: f.say("People")},
 		{Path: "/settings", Icon: "settings", Word: f.say("Settings")},
 	}
-	counts := taskCounts(f.Status)
+	counts := f.taskCounts()
 	for i := range tabs {
 		tabs[i].Count = counts[tabs[i].Path]
 	}
@@ -94,6 +95,11 @@ var tabOfSection = map[string]string{
 	"drafts": "/decisions", "bylaws": "/decisions", "payments": "/money", "treasury": "/money",
 	"invites": "/people", "computer": "/settings", "sync": "/settings", "words": "/settings", "remove": "/settings",
 	"homes": "/settings", "past": "/settings",
+	"deals": "/offers", "calendar": "/offers", "searches": "/offers", "orders": "/offers", "suppliers": "/offers",
+	"shop": "/offers", "shifts": "/offers",
+	"meetings": "/decisions", "outcomes": "/decisions", "proxy": "/decisions", "rounds": "/decisions",
+	"top-up": "/money", "expenses": "/money", "bills": "/money", "shares": "/money", "dividends": "/money",
+	"books": "/money", "roles": "/people", "agreement": "/people",
 }
 
 // Here reports whether the page belongs to a tab.
@@ -143,6 +149,7 @@ func parseTemplates(t *template.Template, pattern string) *template.Template {
 func (v *visit) render(status api.Status, out shown) {
 	f := v.frame(v.language.Say(out.title, out.of), status)
 	f.Live, f.D, f.listings = strings.Fields(out.live), out.data, out.listings
+	f.Style = out.style
 	code := http.StatusOK
 	f.newProblems = status.Attention - v.seenTrouble()
 	if v.Header.Get("HX-Request") == "" { // a live update must not consume the next page's confirmation

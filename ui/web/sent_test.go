@@ -173,6 +173,9 @@ func (f formTrial) send(at, do string, fields ...string) (result string) {
 	return path(page)
 }
 
+// moreForms has a function for each section that sends its forms in a co-op of its own, with [formTrial.send].
+var moreForms []func(t *testing.T, covered map[string]bool)
+
 // TestSweepEveryFormSignsOnce sends each form that signs again by reload, Back and a second tab. It fails if the route
 // table has a signing action that it does not try.
 func TestSweepEveryFormSignsOnce(t *testing.T) {
@@ -253,6 +256,10 @@ func TestSweepEveryFormSignsOnce(t *testing.T) {
 	}
 	nodetest.AwaitSame(all...)
 	formTrial{sit(t, others[2]), t, covered}.send("/computer", "leave", "coop", "Willow Street")
+
+	for _, send := range moreForms {
+		send(t, covered)
+	}
 
 	// A teller's node closes an overdue vote by itself as soon as it may, so a test cannot get there first. Closing
 	// twice is against the rules in any case.

@@ -39,7 +39,11 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 		small := sync.OnceValue(func() []byte { return compressed(b) })
 		all[strings.TrimPrefix(name, "static/")] = asset{mime.TypeByExtension(path.Ext(name)), b, small}
 	}
-	add("style.css", styleSheet())
+	add("style.css", styleSheet("styles/*.css"))
+	sheets, _ := fs.Glob(files, "styles/pages/*.css")
+	for _, name := range sheets {
+		add(path.Base(name), styleSheet(name))
+	}
 	err := fs.WalkDir(files, "static", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -54,10 +58,10 @@ var assets = sync.OnceValues(func() (all map[string]asset, below string) {
 	return all, static + hex.EncodeToString(sum.Sum(nil)[:8]) + "/"
 })
 
-// styleSheet joins the files in styles in the order of their names, so that a page needs only one request. It leaves
+// styleSheet joins the files that match pattern in the order of their names, so that they take one request. It leaves
 // out their comments, their indentation and the spaces around punctuation.
-func styleSheet() (css []byte) {
-	names, _ := fs.Glob(files, "styles/*.css")
+func styleSheet(pattern string) (css []byte) {
+	names, _ := fs.Glob(files, pattern)
 	for _, name := range names {
 		b, _ := files.ReadFile(name) // embedded, so reading cannot fail
 		css = append(css, b...)

@@ -20,7 +20,7 @@ type taskSection struct {
 	MorePath string // the page that lists the tasks for which there is no room, if any
 }
 
-// TaskSections returns the sections of Home. A kind of task without a case here gets the heading "To do".
+// TaskSections returns the sections of Home. Adjacent kinds of tasks with the same heading share one.
 func (f frame) TaskSections() (sections []taskSection) {
 	for _, group := range f.Status.TaskGroups() {
 		s := taskSection{TaskGroup: group, ID: "task-" + string(group.Kind)}
@@ -42,7 +42,11 @@ func (f frame) TaskSections() (sections []taskSection) {
 		case desk.TaskProposeMembers:
 			s.Heading = f.say("New guests")
 		default:
-			s.Heading = f.say("To do")
+			s.Heading = cmp.Or(f.taskStyles()[group.Kind].heading, f.say("To do"))
+		}
+		if last := len(sections) - 1; last >= 0 && sections[last].Heading == s.Heading {
+			sections[last].Tasks = append(sections[last].Tasks, s.Tasks...)
+			continue
 		}
 		sections = append(sections, s)
 	}
@@ -56,10 +60,10 @@ var tabOfTask = map[desk.TaskKind]string{
 }
 
 // taskCounts returns the number of tasks by the path of their tab. Every task counts on exactly one tab.
-func taskCounts(status api.Status) map[string]int {
-	counts := map[string]int{}
-	for _, group := range status.TaskGroups() {
-		counts[cmp.Or(tabOfTask[group.Kind], "/")] += len(group.Tasks) + group.More
+func (f frame) taskCounts() map[string]int {
+	counts, styles := map[string]int{}, f.taskStyles()
+	for _, group := range f.Status.TaskGroups() {
+		counts[cmp.Or(tabOfTask[group.Kind], styles[group.Kind].tab, "/")] += len(group.Tasks) + group.More
 	}
 	return counts
 }
@@ -103,7 +107,15 @@ func (f frame) TaskCard(task api.Task) taskCard {
 			f.say("If the proposal passes, they get a vote and the members’ credit limit.")
 		c.Action = f.say("Start the vote")
 	default:
-		c.Title, c.Path, c.Action = isolated(f.Sentence(task.What.Text)), subjectPath(task), f.say("View details")
+		style := f.taskStyles()[desk.TaskKind(task.Kind)]
+		c.Title, c.Path = isolated(f.Heading(task.What.Text)), subjectPath(task)
+		c.Action = cmp.Or(style.action, f.say("View details"))
+		if task.What.Hint != "" {
+			c.Text = isolated(f.Sentence(task.What.Hint))
+		}
+		if style.path != nil {
+			c.Path = style.path(task)
+		}
 	}
 	return c
 }
@@ -111,6 +123,8 @@ func (f frame) TaskCard(task api.Task) taskCard {
 // subjectPath returns the page of a task's subject, or "" if it has none.
 func subjectPath(task api.Task) string {
 	switch {
+	case task.About != nil:
+		return pathOfThing(task.About)
 	case task.Proposal != nil:
 		return "/decisions/" + task.Proposal.ID.String()
 	case task.Payment != nil:

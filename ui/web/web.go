@@ -13,7 +13,6 @@ import (
 	"html/template"
 	"log/slog"
 	"net/http"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -22,9 +21,6 @@ import (
 	"coop/ui/api"
 	"coop/ui/words"
 )
-
-// table lists the pages of a co-op.
-var table = slices.Concat(homeRoutes, offersRoutes, decisionsRoutes, moneyRoutes, peopleRoutes, settingsRoutes)
 
 // page is a route: a path pattern, its content, and the actions of its forms.
 type page struct {
@@ -50,6 +46,7 @@ type shown struct {
 	of    string // user text that replaces {0} in the title
 	data  any    // the template's data; it must not refer to the view, which expires first
 	live  string // space-separated ids of the elements that live updates replace
+	style string // the name of a further style sheet in styles/pages, without its extension; may be empty
 	to    string // if not empty, an address to redirect to instead
 	save  *saved // if not nil, a file to download instead
 

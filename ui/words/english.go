@@ -28,6 +28,7 @@ var English = &Language{Tag: "en", Name: "English", Says: mergeTables(
 	problemMessages,
 	protocolMessages,
 	recordMessages,
+	subjects.messages,
 	syncMessages,
 	tallyMessages,
 	tellerMessages,

@@ -11,10 +11,12 @@ func withPageVariants(messages Table) Table {
 		e.Status = all[code].Status
 		all[code] = e
 	}
-	for code, hint := range pageHints {
-		e := all[code]
-		e.Hint = hint
-		all[code] = e
+	for _, hints := range []map[string]string{pageHints, subjects.pageHints} {
+		for code, hint := range hints {
+			e := all[code]
+			e.Hint = hint
+			all[code] = e
+		}
 	}
 	return all
 }

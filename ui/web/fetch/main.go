@@ -63,6 +63,8 @@ chevron-right chevron-down pencil-line stamp clock map-pin image camera printer 
 smartphone triangle-alert circle-alert info hand message-circle qr-code copy key-round door-open rotate-ccw 
 lock eye file-text landmark settings circle-check circle-dashed refresh-cw repeat tag send log-out handshake 
 undo-2 user-plus ellipsis signature scale house-plus calendar
+shopping-basket package truck receipt chart-column upload star thumbs-up thumbs-down minus trash-2
+award reply list-checks
 `)
 
 // mark is Coop's logo: a tally of five.

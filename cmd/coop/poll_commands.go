@@ -1,0 +1,6 @@
+package main
+
+import "github.com/spf13/cobra"
+
+// addPollCommands adds the commands for polls.
+func addPollCommands(t *terminal, root *cobra.Command) {}

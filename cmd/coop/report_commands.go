@@ -1,0 +1,6 @@
+package main
+
+import "github.com/spf13/cobra"
+
+// addReportCommands adds the commands for reports and exports.
+func addReportCommands(t *terminal, root *cobra.Command) {}

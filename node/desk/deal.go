@@ -1,0 +1,4 @@
+package desk
+
+// dealTopic is the [topic] of deals.
+type dealTopic struct{ noTopic }

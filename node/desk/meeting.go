@@ -1,0 +1,4 @@
+package desk
+
+// meetingTopic is the [topic] of meetings.
+type meetingTopic struct{ noTopic }

@@ -1,0 +1,4 @@
+package desk
+
+// pollTopic is the [topic] of polls.
+type pollTopic struct{ noTopic }

@@ -1,0 +1,94 @@
+package desk
+
+import (
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+)
+
+// A topic adds one subject of rules version 2 to the views that span all subjects. Each method returns a zero value
+// for anything that belongs to another topic.
+type topic interface {
+	// taskSources returns its kinds of tasks in display order.
+	taskSources() []taskSource
+
+	// identify returns the thing that has an ID.
+	identify(s *coop.State, id record.ID) Thing
+
+	// describeRecord says what a record does. See [Desk.Says].
+	describeRecord(d *Desk, r *record.Record) *reason.Reason
+
+	// describePayment says what a derived payment with the given label is for.
+	describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason
+
+	// readNews adds the notifications for a record, which may be the user's own.
+	readNews(r *newsReader, n News, kind string, ref history.Ref)
+}
+
+var topics = []topic{
+	dealTopic{}, orderTopic{}, shelfTopic{}, shiftTopic{}, pollTopic{},
+	meetingTopic{}, joiningTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
+}
+
+// noTopic provides a topic with defaults that do nothing.
+type noTopic struct{}
+
+func (noTopic) taskSources() []taskSource                                    { return nil }
+func (noTopic) identify(*coop.State, record.ID) Thing                        { return Thing{} }
+func (noTopic) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }
+func (noTopic) describePayment(*Desk, ledger.Payment, string) *reason.Reason { return nil }
+func (noTopic) readNews(*newsReader, News, string, history.Ref)              {}
+
+// Thing is something that a task, a notification or a payment can be about, such as a deal or an order.
+type Thing struct {
+	Kind  string // such as "deal"; empty if there is no such thing
+	ID    record.ID
+	Title string // text that a user wrote
+}
+
+// Identify returns the thing that has an ID. It does not know people, listings, proposals or payments.
+func Identify(s *coop.State, id record.ID) (Thing, bool) {
+	for _, t := range topics {
+		if thing := t.identify(s, id); thing.Kind != "" {
+			return thing, true
+		}
+	}
+	return Thing{}, false
+}
+
+// PaymentCause returns the label of a derived payment and says what it is for. For any other payment the label is "".
+func (d *Desk) PaymentCause(p ledger.Payment) (label string, what *reason.Reason) {
+	label, derived := d.State.Ledger.Labels.Get(p.ID)
+	for i := 0; derived && what == nil && i < len(topics); i++ {
+		what = topics[i].describePayment(d, p, label)
+	}
+	return label, what
+}
+
+// decodeFields decodes a record's body for display, if it is a field list of type B.
+func decodeFields[B any](r *record.Record) (body B, ok bool) {
+	err := record.UnmarshalFields(r.Body, &body, member.Rules)
+	return body, err == nil
+}
+
+// findRow returns the only row whose ID starts with typed. If there is none, it returns the error none.
+func findRow[V any](t table.Table[record.ID, V], typed string, none *reason.Reason) (row V, err error) {
+	typed = strings.ToLower(strings.TrimSpace(typed))
+	switch id, n := findPrefix(t, typed); {
+	case len(typed) < minPrefix:
+		return row, reason.New("id/short", typed, minPrefix)
+	case n == 0:
+		return row, none
+	case n > 1:
+		return row, reason.New("id/several", typed, n)
+	default:
+		row, _ = t.Get(id)
+		return row, nil
+	}
+}

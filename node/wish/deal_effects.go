@@ -1,0 +1,4 @@
+package wish
+
+// dealEffects describes the effects that concern deals.
+var dealEffects []effectSpec

@@ -1,0 +1,4 @@
+package wish
+
+// meetingEffects describes the effects that concern meetings.
+var meetingEffects []effectSpec

@@ -1,0 +1,4 @@
+package wish
+
+// pollEffects describes the effects that concern polls.
+var pollEffects []effectSpec

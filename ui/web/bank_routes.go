@@ -1,0 +1,4 @@
+package web
+
+// bankSection has the pages for bank and cash accounts.
+var bankSection = section{}

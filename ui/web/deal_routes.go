@@ -1,0 +1,4 @@
+package web
+
+// dealSection has the pages for deals.
+var dealSection = section{}

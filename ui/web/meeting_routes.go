@@ -1,0 +1,4 @@
+package web
+
+// meetingSection has the pages for meetings.
+var meetingSection = section{}

@@ -1,0 +1,4 @@
+package web
+
+// orderSection has the pages for collective orders.
+var orderSection = section{}

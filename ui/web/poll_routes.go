@@ -1,0 +1,4 @@
+package web
+
+// pollSection has the pages for polls.
+var pollSection = section{}

@@ -1,0 +1,4 @@
+package web
+
+// proxySection has the pages for proxies and elected roles.
+var proxySection = section{}

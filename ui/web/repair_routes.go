@@ -1,0 +1,4 @@
+package web
+
+// repairSection has the pages for damaged data.
+var repairSection = section{}

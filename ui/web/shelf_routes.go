@@ -1,0 +1,4 @@
+package web
+
+// shelfSection has the pages for the shop shelf.
+var shelfSection = section{}

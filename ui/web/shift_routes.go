@@ -1,0 +1,4 @@
+package web
+
+// shiftSection has the pages for work shifts.
+var shiftSection = section{}

@@ -1,0 +1,4 @@
+package web
+
+// uploadSection has the pages for price list imports.
+var uploadSection = section{}

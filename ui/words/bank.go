@@ -1,0 +1,7 @@
+package words
+
+// bankWording has the messages about bank and cash accounts.
+var bankWording = wording{
+	messages:  Table{},
+	pageHints: map[string]string{},
+}

@@ -1,0 +1,7 @@
+package words
+
+// booksWording has the messages about levies, periods and shares.
+var booksWording = wording{
+	messages:  Table{},
+	pageHints: map[string]string{},
+}

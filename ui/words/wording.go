@@ -1,0 +1,26 @@
+package words
+
+import "maps"
+
+// wording holds the messages of one subject.
+type wording struct {
+	messages  Table
+	pageHints map[string]string // replace the hints that name a command; see [Window]
+}
+
+// subjects combines the wording of the subjects that have one.
+var subjects = mergeWordings(
+	rulesWording,
+	dealWording, orderWording, shelfWording, shiftWording, pollWording,
+	meetingWording, joiningWording, bankWording, fundWording, booksWording,
+	reportWording, moveinWording, uploadWording, repairWording,
+)
+
+func mergeWordings(wordings ...wording) wording {
+	all := wording{Table{}, map[string]string{}}
+	for _, w := range wordings {
+		maps.Copy(all.messages, w.messages)
+		maps.Copy(all.pageHints, w.pageHints)
+	}
+	return all
+}
