@@ -53,7 +53,7 @@ func TestNewerRules(t *testing.T) {
 	refuse(t, said(ana.c.TryEffects([]proposal.Effect{rules(1)})[0]), "rules/not-later")
 	ana.pay(w.id, 3)
 	equal(t, "the rule", ana.proposal(ana.decide(nil, rules(member.Rules+1))).Rule, proposal.Constitutional)
-	refuse(t, said(ana.c.Outdated()), "rules/newer(2, 1)")
+	refuse(t, said(ana.c.Outdated()), "rules/newer(3, 2)")
 	refuse(t, ana.problem(ana.write(ledger.KindTransfer, transfer(w.id, 1))), "rules/newer")
 	equal(t, "the balance", ana.balance(w.id), 3)
 	eggs := ana.offer("Eggs")

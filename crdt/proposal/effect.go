@@ -42,7 +42,7 @@ type Effect struct {
 
 // effectSpec defines one kind of effect.
 type effectSpec struct {
-	rule  Rule  // the rule that a proposal with this effect needs; any rule may decide an Ordinary effect
+	rule  Rule  // the rule that a proposal with this effect needs; any rule may decide an added Ordinary effect
 	since int64 // the version of the rules that added it, or 0 for version 1
 	// whether Effect.Member may not vote on it. Such an effect must be the only one of its proposal
 	excludesTarget bool
@@ -165,7 +165,8 @@ func (e Effect) check(rule Rule, rules int64) error {
 	if !known || k.since > rules {
 		return reason.New("effect/unknown")
 	}
-	if rule != k.rule && rule.spec().includes != k.rule && k.rule != Ordinary {
+	anyRule := k.rule == Ordinary && k.since > 1
+	if rule != k.rule && rule.spec().includes != k.rule && !anyRule {
 		return reason.New("effect/other-rule", string(k.rule), string(rule))
 	}
 	only := k.usedFields(e)
