@@ -1,0 +1,229 @@
+package bank
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// KindBook is the kind of record that signs lines and a closing balance.
+const KindBook = "outside/book"
+
+// BookBody is the body of a [KindBook] record.
+type BookBody struct {
+	Account record.ID   `field:"1"`
+	Lines   []LineBody  `field:"2"`
+	Closing ClosingBody `field:"3"`
+}
+
+// LineBody is one line of a [BookBody]. See [Key] and [Version].
+type LineBody struct {
+	Day    Day       `field:"1"`
+	Amount int64     `field:"2"`
+	N      uint32    `field:"3"`
+	Other  record.ID `field:"4"` // zero discards a waiting line
+	Payout record.ID `field:"5"`
+}
+
+// ClosingBody states the money in an account at the end of a day. The zero value states nothing.
+type ClosingBody struct {
+	Day     Day   `field:"1"`
+	Balance int64 `field:"2"`
+}
+
+// booking is the context in which one [KindBook] record is applied.
+type booking struct {
+	*State
+	people  *member.State
+	ledger  *ledger.State
+	signers Signers
+	account Account
+	unit    string
+	by      record.ID
+	time    int64
+}
+
+// Book applies a [KindBook] record. On error the caller must restore s and l.
+func (s *State) Book(people *member.State, l *ledger.State, by member.Member, r *record.Record) error {
+	var body BookBody
+	if err := people.DecodeBody(r, &body); err != nil {
+		return err
+	}
+	account, ok := s.Accounts.Get(body.Account)
+	if !ok {
+		return reason.New("bank/unknown-account", body.Account.Short())
+	}
+	if n := len(body.Lines); n > MaxLines || n == 0 && body.Closing == (ClosingBody{}) {
+		return reason.New("bank/line-count", MaxLines)
+	}
+	owner, _ := l.Owners.Get(account.ID)
+	b := booking{s, people, l, SignersOf(people), account, owner.Unit, by.ID, r.Time}
+	if err := b.signers.Check(by.ID); err != nil {
+		return err
+	}
+	for _, line := range body.Lines {
+		if err := b.signLine(line); err != nil {
+			return err
+		}
+	}
+	if err := b.signClosing(body.Closing); err != nil {
+		return err
+	}
+	b.reconcile()
+	s.Accounts.Put(account.ID, b.account)
+	return nil
+}
+
+// signLine records the author's version of a line, and posts the line if a second signer agrees.
+func (b *booking) signLine(line LineBody) error {
+	k := Key{Account: b.account.ID, Day: line.Day, Amount: line.Amount, N: line.N}
+	if b.Posted.Has(k) {
+		return nil
+	}
+	versions, waiting := b.Waiting.Get(k)
+	discard := line.Other == (record.ID{})
+	if (discard || !waiting) && !b.signers.IsTreasurer(b.by) {
+		return reason.New("bank/treasurer-first")
+	}
+	if discard {
+		b.stopWaiting(k)
+		return nil
+	}
+	mine := Version{By: b.by, Other: line.Other, Payout: line.Payout}
+	if err := b.checkLine(k, mine); err != nil {
+		return err
+	}
+	for _, v := range versions {
+		if v.Other == mine.Other && v.Payout == mine.Payout && b.signers.Pair(v.By, b.by) {
+			return b.post(k, v, mine)
+		}
+	}
+	if !waiting {
+		if b.account.Waiting++; b.account.Waiting > MaxWaiting {
+			return reason.New("bank/many-waiting", MaxWaiting)
+		}
+	}
+	versions = slices.DeleteFunc(slices.Clone(versions), func(v Version) bool { return b.replaces(v.By) })
+	b.Waiting.Put(k, append(versions, mine))
+	return nil
+}
+
+// replaces reports whether the author's signature replaces one by signer. People who are not
+// treasurers share one place, so that they cannot make a row grow.
+func (b *booking) replaces(signer record.ID) bool {
+	return signer == b.by || !b.signers.May(signer) || !b.signers.IsTreasurer(signer) && !b.signers.IsTreasurer(b.by)
+}
+
+func (b *booking) checkLine(k Key, v Version) error {
+	if err := checkDay(k.Day); err != nil {
+		return err
+	}
+	switch {
+	case k.Amount == 0 || k.Amount > ledger.MaxAmount || k.Amount < -ledger.MaxAmount:
+		return reason.New("amount/out-of-range", k.Amount, 1, int64(ledger.MaxAmount))
+	case !b.Accepts(b.account, k):
+		return reason.New("bank/day-closed", k.Day.String())
+	case k.N == 0 && v.Other != b.people.Coop:
+		return reason.New("bank/counter-account", v.Other)
+	}
+	if v.Payout != (record.ID{}) {
+		p, open := b.Payouts.Get(v.Payout)
+		if open && (p.Unit != b.unit || p.Amount != -k.Amount) || v.Other != SuspenseID(b.people.Coop) {
+			return reason.New("bank/payout-differs", v.Payout)
+		}
+	}
+	return CheckOther(b.people, b.ledger, b.unit, k.Amount, v.Other)
+}
+
+func checkDay(day Day) error {
+	if day < 1 || day > MaxDay {
+		return reason.New("bank/day-range")
+	}
+	return nil
+}
+
+// CheckOther returns an error unless other can be the counter-account of a line with this amount.
+// Money that leaves the bank is never taken from a person directly: they request a payout.
+func CheckOther(people *member.State, l *ledger.State, unit string, amount int64, other record.ID) error {
+	if people.Members.Has(other) {
+		if amount < 0 {
+			return reason.New("bank/debits-person", other)
+		}
+		return nil
+	}
+	o, ok := l.Owners.Get(other)
+	if other == people.Coop ||
+		ok && o.Kind != ledger.OwnerBank && o.Kind != ledger.OwnerCash && (o.Unit == "" || o.Unit == unit) {
+		return nil
+	}
+	return reason.New("bank/counter-account", other)
+}
+
+// post moves the money. It ignores credit limits, because the bank has moved it already.
+func (b *booking) post(k Key, first, second Version) error {
+	d := k.derived()
+	d.By, d.Unit, d.Time, d.Overdraw = b.by, b.unit, b.time, true
+	d.From, d.To, d.Amount = k.Account, second.Other, k.Amount
+	if k.Amount < 0 {
+		d.From, d.To, d.Amount = second.Other, k.Account, -k.Amount
+	}
+	if err := b.ledger.PostDerived(b.people, d); err != nil {
+		return err
+	}
+	b.stopWaiting(k)
+	b.Posted.Put(k, []Version{first, second})
+	day := Key{Account: k.Account, Day: k.Day}
+	sum, _ := b.days.Get(day)
+	b.days.Put(day, sum+k.Amount)
+	if k.N == 0 {
+		b.account.Opened = k.Day
+	}
+	b.closePayout(second.Payout)
+	return nil
+}
+
+func (b *booking) stopWaiting(k Key) {
+	if b.Waiting.Has(k) {
+		b.Waiting.Delete(k)
+		b.account.Waiting--
+	}
+}
+
+// signClosing records the author's closing balance. One for a closed day changes nothing.
+func (b *booking) signClosing(c ClosingBody) error {
+	if c == (ClosingBody{}) {
+		return nil
+	}
+	if err := checkDay(c.Day); err != nil || c.Day < b.account.Reconciled {
+		return err
+	}
+	stated := func(o Closing) bool { return o.Day == c.Day }
+	if !b.signers.IsTreasurer(b.by) && !slices.ContainsFunc(b.account.Closings, stated) {
+		return reason.New("bank/treasurer-first")
+	}
+	all := slices.DeleteFunc(slices.Clone(b.account.Closings), func(o Closing) bool {
+		return stated(o) && b.replaces(o.By)
+	})
+	all = append(all, Closing{Day: c.Day, Balance: c.Balance, By: b.by})
+	slices.SortFunc(all, func(x, y Closing) int { return cmp.Or(cmp.Compare(x.Day, y.Day), x.By.Compare(y.By)) })
+	b.account.Closings = all[max(0, len(all)-MaxClosings):]
+	return nil
+}
+
+// reconcile advances to the last day for which two signers state the balance that the posted lines
+// give, and through which no line is waiting.
+func (b *booking) reconcile() {
+	all, waiting := b.account.Closings, firstDay(b.Waiting, b.account.ID)
+	for i, c := range slices.Backward(all) {
+		agrees := func(o Closing) bool { return o.Day == c.Day && o.Balance == c.Balance && b.signers.Pair(o.By, c.By) }
+		if c.Day < waiting && slices.ContainsFunc(all[:i], agrees) && b.Held(b.ledger, b.account.ID, c.Day) == c.Balance {
+			b.account.Reconciled = c.Day
+			b.account.Closings = slices.DeleteFunc(slices.Clone(all), func(o Closing) bool { return o.Day <= c.Day })
+			return
+		}
+	}
+}

@@ -1,0 +1,49 @@
+package bank
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Signers applies the two-person rule to one state of the membership. Both signers are treasurers.
+// If there is only one treasurer, the other signer is any full member who is not an auditor.
+type Signers struct {
+	people     *member.State
+	treasurers []record.ID
+}
+
+// SignersOf returns the signers of a co-op. It visits every person, so call it once per operation.
+func SignersOf(people *member.State) Signers {
+	return Signers{people: people, treasurers: people.Holders(member.Treasurer)}
+}
+
+// IsTreasurer reports whether a person is a treasurer.
+func (s Signers) IsTreasurer(who record.ID) bool { return slices.Contains(s.treasurers, who) }
+
+// May reports whether a person can be one of the two signers.
+func (s Signers) May(who record.ID) bool {
+	if s.IsTreasurer(who) {
+		return true
+	}
+	m, _ := s.people.Members.Get(who)
+	return len(s.treasurers) == 1 && m.Full() && !m.Holds(member.Auditor)
+}
+
+// Check returns an error unless a person can be one of the two signers.
+func (s Signers) Check(who record.ID) error {
+	switch {
+	case s.May(who):
+		return nil
+	case len(s.treasurers) == 1:
+		return reason.New("bank/not-second-signer", who)
+	}
+	return reason.New("bank/not-treasurer", who)
+}
+
+// Pair reports whether the signatures of a and b together are enough.
+func (s Signers) Pair(a, b record.ID) bool {
+	return a != b && s.May(a) && s.May(b) && (s.IsTreasurer(a) || s.IsTreasurer(b))
+}
