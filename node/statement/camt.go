@@ -1,0 +1,205 @@
+package statement
+
+import (
+	"cmp"
+	"encoding/xml"
+	"errors"
+	"io"
+	"strings"
+	"time"
+
+	"coop/crdt/reason"
+)
+
+// The camt types name only what Coop reads. They fit versions 2 to 13 of camt.052 and camt.053.
+type (
+	camtDocument struct {
+		Statements    []camtStatement `xml:"BkToCstmrStmt>Stmt"`
+		Reports       []camtStatement `xml:"BkToCstmrAcctRpt>Rpt"`
+		Notifications []struct{}      `xml:"BkToCstmrDbtCdtNtfctn"`
+	}
+	camtStatement struct {
+		Account  camtAccount   `xml:"Acct"`
+		Balances []camtBalance `xml:"Bal"`
+		Entries  []camtEntry   `xml:"Ntry"`
+	}
+	camtAccount struct {
+		IBAN     string `xml:"Id>IBAN"`
+		Other    string `xml:"Id>Othr>Id"`
+		Currency string `xml:"Ccy"`
+	}
+	camtMoney struct {
+		Amount struct {
+			Value    string `xml:",chardata"`
+			Currency string `xml:"Ccy,attr"`
+		} `xml:"Amt"`
+		Direction string `xml:"CdtDbtInd"`
+	}
+	camtDate struct {
+		Day  string `xml:"Dt"`
+		Time string `xml:"DtTm"`
+	}
+	camtBalance struct {
+		camtMoney
+		Type string   `xml:"Tp>CdOrPrtry>Cd"`
+		Date camtDate `xml:"Dt"`
+	}
+	camtEntry struct {
+		camtMoney
+		Status struct {
+			Text string `xml:",chardata"` // before version 7
+			Code string `xml:"Cd"`
+		} `xml:"Sts"`
+		Booked  camtDate      `xml:"BookgDt"`
+		Value   camtDate      `xml:"ValDt"`
+		Details []camtDetails `xml:"NtryDtls>TxDtls"`
+		Info    string        `xml:"AddtlNtryInf"`
+	}
+	camtDetails struct {
+		Debtor          camtParty   `xml:"RltdPties>Dbtr"`
+		DebtorAccount   camtAccount `xml:"RltdPties>DbtrAcct"`
+		Creditor        camtParty   `xml:"RltdPties>Cdtr"`
+		CreditorAccount camtAccount `xml:"RltdPties>CdtrAcct"`
+		Text            []string    `xml:"RmtInf>Ustrd"`
+		References      []string    `xml:"RmtInf>Strd>CdtrRefInf>Ref"`
+		Info            string      `xml:"AddtlTxInf"`
+	}
+	camtParty struct {
+		Name      string `xml:"Nm"` // before version 7
+		PartyName string `xml:"Pty>Nm"`
+	}
+)
+
+// readCamt reads one or more camt documents from decoded text.
+func readCamt(text string) (File, error) {
+	f := File{Format: FormatCamt}
+	d := xml.NewDecoder(strings.NewReader(text))
+	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // already UTF-8
+	for {
+		token, err := d.Token()
+		var doc camtDocument
+		if start, ok := token.(xml.StartElement); ok && start.Name.Local == "Document" {
+			err = d.DecodeElement(&doc, &start)
+		}
+		switch line, _ := d.InputPos(); {
+		case errors.Is(err, io.EOF) && len(f.Statements) == 0:
+			return f, reason.New("statement/format")
+		case errors.Is(err, io.EOF):
+			return f, nil
+		case err != nil:
+			return f, reason.New("statement/xml", line)
+		case len(doc.Notifications) > 0:
+			return f, reason.New("statement/notification")
+		}
+		for _, c := range append(doc.Statements, doc.Reports...) {
+			if err := f.addCamt(c); err != nil {
+				return f, err
+			}
+		}
+	}
+}
+
+func (a camtAccount) number() string { return NormalizeAccount(first(a.IBAN, a.Other)) }
+
+// addCamt appends one statement to f.
+func (f *File) addCamt(c camtStatement) error {
+	s := Statement{Account: c.Account.number(), Currency: strings.TrimSpace(c.Account.Currency)}
+	if err := s.setCamtBalances(c.Balances); err != nil {
+		return err
+	}
+	for i, e := range c.Entries {
+		if status := first(e.Status.Code, e.Status.Text); status != "" && status != "BOOK" {
+			f.Pending++
+			continue
+		}
+		day, ok := cmp.Or(e.Booked, e.Value).parse()
+		amount, valid := e.parse()
+		if !ok || !valid {
+			return reason.New("statement/entry", i+1)
+		}
+		if err := s.setCurrency(e.Amount.Currency); err != nil {
+			return err
+		}
+		s.Lines = append(s.Lines, e.line(day, amount))
+	}
+	f.Statements = append(f.Statements, s)
+	return nil
+}
+
+// setCamtBalances picks the booked balances. The pages of a long statement begin and end with interim ones.
+func (s *Statement) setCamtBalances(all []camtBalance) error {
+	var interim []*Balance
+	for _, c := range all {
+		kind := strings.TrimSpace(c.Type)
+		if kind != "OPBD" && kind != "PRCD" && kind != "CLBD" && kind != "ITBD" {
+			continue
+		}
+		day, ok := c.Date.parse()
+		amount, valid := c.parse()
+		if !ok || !valid {
+			return reason.New("statement/balance")
+		}
+		if err := s.setCurrency(c.Amount.Currency); err != nil {
+			return err
+		}
+		switch b := (&Balance{Day: day, Amount: amount}); {
+		case kind == "ITBD":
+			interim = append(interim, b)
+		case kind == "CLBD":
+			s.Closing = b
+		case kind == "OPBD" || s.Opening == nil:
+			s.Opening = b
+		}
+	}
+	if s.Closing == nil && len(interim) > 0 {
+		s.Closing, interim = interim[len(interim)-1], interim[:len(interim)-1]
+	}
+	if s.Opening == nil && len(interim) > 0 {
+		s.Opening = interim[0]
+	}
+	return nil
+}
+
+// setCurrency records a currency that the file names. All must be the same.
+func (s *Statement) setCurrency(code string) error {
+	code = strings.ToUpper(strings.TrimSpace(code))
+	if s.Currency = cmp.Or(s.Currency, code); code != "" && code != s.Currency {
+		return reason.New("statement/currencies", s.Currency, code)
+	}
+	return nil
+}
+
+// parse returns the signed amount. The direction already accounts for a reversal.
+func (m camtMoney) parse() (Amount, bool) {
+	a, ok := parseDecimal(strings.TrimPrefix(strings.TrimSpace(m.Amount.Value), "+"))
+	switch strings.TrimSpace(m.Direction) {
+	case "CRDT":
+		return a, ok
+	case "DBIT":
+		return -a, ok
+	}
+	return 0, false
+}
+
+// parse returns the day as the bank wrote it, whatever time zone follows.
+func (d camtDate) parse() (time.Time, bool) {
+	text := first(d.Day, d.Time)
+	day, err := time.Parse(time.DateOnly, text[:min(len(text), len(time.DateOnly))])
+	return day, err == nil
+}
+
+// line describes an entry. A batch has many senders, so it gets no name and no reference.
+func (e camtEntry) line(day time.Time, amount Amount) Line {
+	l := Line{Day: day, Amount: amount, Text: joinText(e.Info)}
+	if len(e.Details) != 1 {
+		return l
+	}
+	d := e.Details[0]
+	party, account := d.Debtor, d.DebtorAccount
+	if amount < 0 {
+		party, account = d.Creditor, d.CreditorAccount
+	}
+	l.Name, l.Account = first(party.Name, party.PartyName), account.number()
+	l.Reference, l.Text = joinText(d.References...), first(joinText(d.Text...), d.Info, e.Info)
+	return l
+}

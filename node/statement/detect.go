@@ -1,0 +1,106 @@
+package statement
+
+import (
+	"archive/zip"
+	"bytes"
+	"io"
+	"path"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/node/charset"
+)
+
+// readAny detects a file's format by its content.
+func readAny(data []byte, layout Layout) (File, error) {
+	if err := layout.check(); err != nil {
+		return File{}, err
+	}
+	if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); err == nil && !isWorkbook(archive) {
+		return readArchive(archive)
+	}
+	if f, known, err := readMessages(data); known {
+		return f, err
+	}
+	if len(bytes.TrimSpace(data)) == 0 {
+		return File{}, reason.New("statement/empty")
+	}
+	return readTable(data, layout)
+}
+
+// readMessages reads camt or MT940. known is false if data is neither.
+//
+// An unsure guess of the encoding is accepted, because dates, amounts and references are ASCII.
+func readMessages(data []byte) (f File, known bool, err error) {
+	// Banks frame MT940 messages with control characters, which a text file does not have.
+	swift := mtStart.Match(data)
+	if swift {
+		data = bytes.Clone(data)
+		for i, b := range data {
+			if b < '\t' || b == 0x1a {
+				data[i] = ' '
+			}
+		}
+	}
+	decoded, err := charset.Decode(data, "")
+	if err != nil && swift { // the text of each entry is in whatever encoding its sender used
+		decoded.Text, err = strings.ToValidUTF8(string(data), "_"), nil
+	}
+	switch text := strings.TrimSpace(decoded.Text); {
+	case err != nil:
+		return f, false, nil
+	case strings.HasPrefix(text, "<"):
+		f, err = readCamt(text)
+	case mtStart.MatchString(text):
+		f, err = readMT940(decoded.Text)
+	default:
+		return f, false, nil
+	}
+	return f, true, err
+}
+
+func isWorkbook(archive *zip.Reader) bool {
+	for _, f := range archive.File {
+		if f.Name == "[Content_Types].xml" || f.Name == "mimetype" {
+			return true
+		}
+	}
+	return false
+}
+
+// readArchive reads a ZIP archive with one camt or MT940 file for each day, as many banks provide.
+func readArchive(archive *zip.Reader) (all File, err error) {
+	left := int64(MaxBytes)
+	for _, entry := range archive.File {
+		if name := path.Base(entry.Name); entry.FileInfo().IsDir() || strings.HasPrefix(name, ".") {
+			continue
+		}
+		data, err := unpack(entry, left)
+		if err != nil {
+			return File{}, reason.New("statement/in-archive", entry.Name, reason.New("statement/format"))
+		}
+		if left -= int64(len(data)); left < 0 {
+			return File{}, reason.New("statement/too-large", MaxBytes>>20)
+		}
+		f, known, err := readMessages(data)
+		if !known {
+			err = reason.New("statement/format")
+		}
+		if err != nil {
+			return File{}, reason.New("statement/in-archive", entry.Name, err)
+		}
+		all.Format, all.Pending = f.Format, all.Pending+f.Pending
+		all.Statements = append(all.Statements, f.Statements...)
+	}
+	return all, nil
+}
+
+// unpack returns at most limit+1 bytes of a file in an archive.
+func unpack(entry *zip.File, limit int64) ([]byte, error) {
+	r, err := entry.Open()
+	if err != nil {
+		return nil, err
+	}
+	defer r.Close()
+	return io.ReadAll(io.LimitReader(r, limit+1))
+}

@@ -1,0 +1,169 @@
+package statement
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/reason"
+)
+
+var (
+	mtTag     = regexp.MustCompile(`^:(\d\d[A-Z]?|NS):`)
+	mtStart   = regexp.MustCompile(`(?m)^\W*:(60[FM]|61|25):`)
+	mtBalance = regexp.MustCompile(`^([CD]) ?(\d{6}) ?([A-Z]{3})? ?(\d+(?:[,.]\d*)?)\s*(?:-\}?)?$`)
+	// An entry has a value date, an optional booking date, a mark, an optional funds code and an amount.
+	mtEntry = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?(R?[CD]|E[CD])[A-Z]? ?(\d+(?:[,.]\d*)?)(?:[A-Z ]|$)`)
+)
+
+// mtField is a tag with its value, whose continuation lines follow after "\n".
+type mtField struct {
+	tag   string
+	lines []string
+	at    int // the line number of the tag
+}
+
+// mtFields splits a file into fields. It ignores the envelopes that banks put around messages.
+func mtFields(text string) (fields []mtField) {
+	open := false
+	for i, line := range strings.Split(strings.NewReplacer("\r\n", "\n", "\r", "\n", "@@", "\n").Replace(text), "\n") {
+		line = strings.Trim(line, "\x00\x01\x02\x03\x1a")
+		if _, rest, ok := strings.Cut(line, "{4:"); ok {
+			line, open = rest, false
+		}
+		trimmed := strings.TrimSpace(line)
+		switch m := mtTag.FindStringSubmatch(trimmed); {
+		case m != nil && (len(fields) == 0 || fields[len(fields)-1].tag != "86" || isMTTag(m[1])):
+			value := strings.TrimLeft(line, " \t")[strings.Index(strings.TrimLeft(line, " \t"), m[0])+len(m[0]):]
+			fields, open = append(fields, mtField{tag: m[1], lines: []string{value}, at: i + 1}), true
+		case trimmed == "-" || strings.HasPrefix(trimmed, "-}"):
+			open = false
+		case open && trimmed != "":
+			last := &fields[len(fields)-1]
+			last.lines = append(last.lines, line)
+		}
+	}
+	return fields
+}
+
+// isMTTag reports whether MT940 defines a tag. Free text that wraps at a time of day can resemble one.
+func isMTTag(tag string) bool {
+	return strings.Contains(" 20 21 25 28 28C 60F 60M 61 62F 62M 64 65 86 90C 90D NS ", " "+tag+" ")
+}
+
+// readMT940 reads MT940 messages. Each needs an opening and a closing balance.
+func readMT940(text string) (File, error) {
+	f := File{Format: FormatMT940}
+	var s *Statement     // between an opening and a closing balance
+	var details []string // the text of the last entry
+	account := ""
+	for _, field := range mtFields(text) {
+		value := strings.TrimSpace(field.lines[0])
+		if field.tag != "86" && field.tag != "NS" && field.tag != "20" && len(details) > 0 {
+			s.Lines[len(s.Lines)-1].describeMT(details)
+			details = nil
+		}
+		switch field.tag {
+		case "25":
+			account = mtAccount(value)
+		case "34F", "13D":
+			if s == nil && len(f.Statements) == 0 && !strings.Contains(text, ":60F:") {
+				return f, reason.New("statement/notification")
+			}
+		case "60F", "60M", "62F", "62M":
+			b, currency, ok := parseMTBalance(value)
+			switch opening := field.tag[1] == '0'; {
+			case !ok:
+				return f, reason.New("statement/line", field.at)
+			case opening != (s == nil):
+				return f, reason.New("statement/incomplete")
+			case opening:
+				s = &Statement{Account: account, Currency: currency, Opening: &b}
+			default:
+				if err := s.setCurrency(currency); err != nil {
+					return f, err
+				}
+				s.Closing = &b
+				f.Statements, s = append(f.Statements, *s), nil
+			}
+		case "61":
+			l, booked, ok := parseMTEntry(value)
+			switch {
+			case !ok:
+				return f, reason.New("statement/line", field.at)
+			case s == nil:
+				return f, reason.New("statement/incomplete")
+			case !booked:
+				f.Pending++
+			default:
+				l.Text = joinText(field.lines[1:]...)
+				s.Lines, details = append(s.Lines, l), []string{""}
+			}
+		case "86", "NS":
+			if len(details) > 0 {
+				details = append(details, field.lines...)
+			}
+		}
+	}
+	if s != nil || len(f.Statements) == 0 {
+		return f, reason.New("statement/incomplete")
+	}
+	return f, nil
+}
+
+// mtAccount returns the account that field 25 names, without a currency that follows an IBAN.
+func mtAccount(value string) string {
+	account := NormalizeAccount(value)
+	for part := range strings.SplitSeq(account, "/") {
+		for _, iban := range []string{part, part[:max(0, len(part)-3)]} {
+			if ValidIBAN(iban) {
+				return iban
+			}
+		}
+	}
+	return account
+}
+
+func parseMTBalance(value string) (b Balance, currency string, ok bool) {
+	m := mtBalance.FindStringSubmatch(value)
+	if m == nil {
+		return b, "", false
+	}
+	day, dated := parseMTDay(m[2])
+	amount, ok := parseDecimal(strings.Replace(m[4], ",", ".", 1))
+	if m[1] == "D" {
+		amount = -amount
+	}
+	return Balance{Day: day, Amount: amount}, m[3], ok && dated
+}
+
+// parseMTEntry parses the first line of field 61. booked is false for an expected entry.
+func parseMTEntry(value string) (l Line, booked, ok bool) {
+	m := mtEntry.FindStringSubmatch(value)
+	if m == nil {
+		return l, false, false
+	}
+	day, dated := parseMTDay(m[1])
+	if booking := strings.TrimSpace(m[2]); booking != "" && booking != "0000" && dated {
+		// The booking date has no year. It is the one nearest to the value date.
+		month, _ := strconv.Atoi(booking[:2])
+		year := day.Year() + (int(day.Month())-month)/7
+		day, dated = parseMTDay(strconv.Itoa(year)[2:] + booking)
+	}
+	amount, ok := parseDecimal(strings.Replace(m[4], ",", ".", 1))
+	if m[3] == "D" || m[3] == "RC" { // the reversal of a credit is a debit
+		amount = -amount
+	}
+	return Line{Day: day, Amount: amount}, m[3][0] != 'E', ok && dated
+}
+
+// parseMTDay parses YYMMDD. Banks that count 30 days to a month write 30 February for its last day.
+func parseMTDay(text string) (time.Time, bool) {
+	if text[2:] == "0229" || text[2:] == "0230" {
+		march, err := time.Parse("060102", text[:2]+"0301")
+		return march.AddDate(0, 0, -1), err == nil
+	}
+	day, err := time.Parse("060102", text)
+	return day, err == nil
+}

@@ -1,0 +1,51 @@
+package statement
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+var ibanForm = regexp.MustCompile(`^[A-Z]{2}\d\d[A-Z0-9]{11,30}$`)
+
+// NormalizeAccount returns an account number or a reference in capitals and without spaces.
+func NormalizeAccount(text string) string {
+	return strings.ToUpper(strings.Join(strings.Fields(text), ""))
+}
+
+// ValidIBAN reports whether a normalized account number is an IBAN with correct check digits.
+func ValidIBAN(iban string) bool { return ibanForm.MatchString(iban) && mod97(iban[4:]+iban[:4]) == 1 }
+
+// CreditorReference returns the ISO 11649 reference for up to 21 digits and capitals.
+func CreditorReference(payload string) string {
+	return fmt.Sprintf("RF%02d%s", 98-mod97(payload+"RF00"), payload)
+}
+
+// References returns the payloads of the valid creditor references of a given payload length in a
+// line. It searches the structured reference, then the text, ignoring case, spaces and punctuation.
+func (l Line) References(length int) (payloads []string) {
+	text := strings.Map(func(r rune) rune {
+		if r >= '0' && r <= '9' || r >= 'A' && r <= 'Z' {
+			return r
+		}
+		return -1
+	}, strings.ToUpper(l.Reference+l.Text))
+	for ; len(text) >= 4+length; text = text[1:] {
+		if payload := text[4 : 4+length]; text[:2] == "RF" && CreditorReference(payload) == text[:4+length] {
+			payloads = append(payloads, payload)
+		}
+	}
+	return payloads
+}
+
+// mod97 computes ISO 7064 MOD 97-10 over digits and capitals, where A counts as 10.
+func mod97(text string) (rest int) {
+	for _, r := range text {
+		if r >= 'A' {
+			rest = (rest*100 + int(r-'A') + 10) % 97
+		} else {
+			rest = (rest*10 + int(r-'0')) % 97
+		}
+	}
+	return rest
+}
