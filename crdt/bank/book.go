@@ -220,7 +220,8 @@ func (b *booking) reconcile() {
 	all, waiting := b.account.Closings, firstDay(b.Waiting, b.account.ID)
 	for i, c := range slices.Backward(all) {
 		agrees := func(o Closing) bool { return o.Day == c.Day && o.Balance == c.Balance && b.signers.Pair(o.By, c.By) }
-		if c.Day < waiting && slices.ContainsFunc(all[:i], agrees) && b.Held(b.ledger, b.account.ID, c.Day) == c.Balance {
+		agreed := c.Day < waiting && slices.ContainsFunc(all[:i], agrees)
+		if agreed && b.Held(b.ledger, b.account.ID, c.Day) == c.Balance {
 			b.account.Reconciled = c.Day
 			b.account.Closings = slices.DeleteFunc(slices.Clone(all), func(o Closing) bool { return o.Day <= c.Day })
 			return

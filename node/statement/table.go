@@ -114,7 +114,8 @@ func (t *table) findMarks(layout Layout) {
 			if t.marks != amount.Unknown {
 				return
 			}
-			if m, ok := splitMoney(t.cell(row.Texts(), role)); ok && row.Cell(t.columns[role][0]).Kind == sheet.KindText {
+			m, ok := splitMoney(t.cell(row.Texts(), role))
+			if ok && row.Cell(t.columns[role][0]).Kind == sheet.KindText {
 				_, t.marks, _ = amount.Read(m.number, amount.Unknown)
 			}
 		}
