@@ -1,0 +1,219 @@
+package blt
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+)
+
+// parser holds the state of [Parse].
+type parser struct {
+	File
+	rest  string // the text after the current line
+	line  int    // the number of the current line, from 1
+	total int    // the number of ballots so far
+}
+
+var lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
+
+// Parse reads the text of a BLT file. Every error names the line.
+func Parse(text string) (File, error) {
+	p := parser{rest: lineEnds.Replace(strings.TrimRight(text, "\x1a"))} // \x1a ends a DOS file
+	for _, read := range []func() error{p.readHeader, p.readBallots, p.readNames} {
+		if err := read(); err != nil {
+			return File{}, atLine(max(1, p.line), err)
+		}
+	}
+	return p.File, nil
+}
+
+// nextLine returns the next line that is not blank, or "" at the end of the file.
+func (p *parser) nextLine() (line string) {
+	for line == "" && p.rest != "" {
+		line, p.rest, _ = strings.Cut(p.rest, "\n")
+		line = strings.TrimSpace(line)
+		p.line++
+	}
+	return line
+}
+
+// nextFields returns the fields of the next line that has any outside a comment, or nil at the end of the file.
+func (p *parser) nextFields() []string {
+	for line := p.nextLine(); line != ""; line = p.nextLine() {
+		if line, _, _ = strings.Cut(line, "#"); line != "" {
+			return strings.Fields(line)
+		}
+	}
+	return nil
+}
+
+func (p *parser) readHeader() error {
+	fields := p.nextFields()
+	if len(fields) != 2 {
+		return reason.New("blt/header")
+	}
+	candidates, seats := number(fields[0]), number(fields[1])
+	switch {
+	case candidates < 0 || seats < 0:
+		return reason.New("blt/header")
+	case candidates < 1 || candidates > maxCandidates:
+		return reason.New("blt/candidates", maxCandidates)
+	case seats < 1 || seats > maxCandidates:
+		return reason.New("blt/seats", maxCandidates)
+	}
+	p.Candidates, p.Seats = make([]tally.Candidate, candidates), seats
+	return nil
+}
+
+func (p *parser) readBallots() error {
+	for {
+		var err error
+		switch fields := p.nextFields(); {
+		case len(fields) == 0 || strings.HasPrefix(fields[0], `"`):
+			return reason.New("blt/no-end")
+		case len(fields) == 1 && fields[0] == "0":
+			return nil
+		case len(p.Ballots) == 0 && strings.HasPrefix(fields[0], "-"):
+			err = p.readWithdrawn(fields)
+		default:
+			err = p.readBallot(fields)
+		}
+		if err != nil {
+			return err
+		}
+	}
+}
+
+func (p *parser) readWithdrawn(fields []string) error {
+	for _, field := range fields {
+		digits, negative := strings.CutPrefix(field, "-")
+		if !negative {
+			return reason.New("blt/withdrawn")
+		}
+		candidate, err := p.candidate(digits)
+		if err != nil {
+			return err
+		}
+		p.Candidates[candidate].Withdrawn = true
+	}
+	return nil
+}
+
+func (p *parser) readBallot(fields []string) error {
+	if len(fields) > 1 && strings.HasPrefix(fields[0], "(") && strings.HasSuffix(fields[0], ")") {
+		fields = fields[1:] // the ballot's ID
+	}
+	b := Ballot{Line: p.line, Copies: number(fields[0])}
+	switch {
+	case b.Copies < 1:
+		return reason.New("blt/weight", excerpt(fields[0]))
+	case b.Copies > maxBallots-p.total:
+		return reason.New("blt/too-many", maxBallots)
+	case fields[len(fields)-1] != "0":
+		return reason.New("blt/unterminated")
+	}
+	var ranked [maxCandidates]bool
+	for _, field := range fields[1 : len(fields)-1] {
+		if field == "-" { // a skipped rank
+			continue
+		}
+		var equals []int
+		for digits := range strings.SplitSeq(field, "=") {
+			candidate, err := p.candidate(digits)
+			if err != nil {
+				return err
+			}
+			if ranked[candidate] {
+				return reason.New("blt/repeated", candidate+1)
+			}
+			ranked[candidate], equals = true, append(equals, candidate)
+		}
+		b.Ranks = append(b.Ranks, equals)
+	}
+	p.Ballots, p.total = append(p.Ballots, b), p.total+b.Copies
+	return nil
+}
+
+// candidate returns the index of the candidate with the given number.
+func (p *parser) candidate(digits string) (int, error) {
+	n := number(digits)
+	if n < 1 || n > len(p.Candidates) {
+		return 0, reason.New("blt/candidate", excerpt(digits), len(p.Candidates))
+	}
+	return n - 1, nil
+}
+
+// number returns the value of a string of digits, or -1 for other text and for values beyond 31 bits.
+func number(digits string) int {
+	n, err := strconv.ParseUint(digits, 10, 31)
+	if err != nil {
+		return -1
+	}
+	return int(n)
+}
+
+// excerpt shortens a field for an error message.
+func excerpt(field string) string {
+	const maxRunes = 20
+	if runes := []rune(field); len(runes) > maxRunes {
+		return string(runes[:maxRunes]) + "…"
+	}
+	return field
+}
+
+// prefLibName matches the comment in which files from PrefLib name a candidate.
+var prefLibName = regexp.MustCompile(`^# ALTERNATIVE NAME \d+: *(.*)`)
+
+// readNames reads the candidates' names and the title. If there is one line for each, further strings on a line give
+// details such as the party. Otherwise every string is a name.
+func (p *parser) readNames() error {
+	var byLine, byString []string
+	for line := p.nextLine(); line != ""; line = p.nextLine() {
+		parts := []string{line}
+		switch match := prefLibName.FindStringSubmatch(line); {
+		case match != nil:
+			parts = match[1:]
+		case line[0] == '#':
+			continue
+		case line[0] == '"':
+			if parts = unquote(line); parts == nil {
+				return reason.New("blt/quotes")
+			}
+		}
+		name := parts[0]
+		if details := strings.Join(parts[1:], ", "); details != "" {
+			name += " (" + details + ")"
+		}
+		byLine, byString = append(byLine, name), append(byString, parts...)
+	}
+	names, n := byLine, len(p.Candidates)
+	if len(names) != n+1 {
+		names = byString
+	}
+	if len(names) != n+1 {
+		return reason.New("blt/names", n, len(names))
+	}
+	for i := range p.Candidates {
+		p.Candidates[i].Name = names[i]
+	}
+	p.Title = names[n]
+	return nil
+}
+
+// quoted matches a string in double quotes, in which a quote is doubled, and the space after it.
+var quoted = regexp.MustCompile(`^"((?:[^"]|"")*)"\s*`)
+
+// unquote splits a line into quoted strings, which a comment may follow. It returns nil if there is other text.
+func unquote(line string) (parts []string) {
+	for line != "" && line[0] != '#' {
+		match := quoted.FindStringSubmatch(line)
+		if match == nil {
+			return nil
+		}
+		parts, line = append(parts, strings.ReplaceAll(match[1], `""`, `"`)), line[len(match[0]):]
+	}
+	return parts
+}
