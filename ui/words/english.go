@@ -10,6 +10,7 @@ var English = &Language{Tag: "en", Name: "English", Says: mergeTables(
 	apiMessages,
 	auditMessages,
 	backupMessages,
+	countMessages,
 	decisionMessages,
 	desktopMessages,
 	deviceMessages,
