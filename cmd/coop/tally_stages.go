@@ -1,0 +1,150 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"coop/crdt/tally"
+	"coop/ui/api"
+)
+
+// printCount prints the stages of an election or the comparisons of a ranked poll, and any lots. The names are those
+// of the options, in order.
+func (t *terminal) printCount(names []string, d api.CountDetails) {
+	switch {
+	case d.Pairwise != nil:
+		t.printRanking(names, d)
+	case len(d.Stages) > 0:
+		t.fields("quota", t.number(d.Quota))
+		t.printStages(names, d.Stages)
+	}
+	if len(d.Lots) == 0 {
+		return
+	}
+	fmt.Fprintf(t.out, "\n%s\n", t.tr("Seed for lots: %s", d.Seed))
+	for _, lot := range d.Lots {
+		if lot.Stage > 0 {
+			fmt.Fprintln(t.out, t.tr("Lot for stage %d (the lowest value wins):", lot.Stage))
+		} else {
+			fmt.Fprintln(t.out, t.tr("Lot (the lowest value wins):"))
+		}
+		for i, option := range lot.Options {
+			fmt.Fprintf(t.out, "  %s  %s\n", lot.Hashes[i], line(names[option-1]))
+		}
+	}
+}
+
+// printStages says what happened at each stage of an election, then prints every candidate's votes.
+func (t *terminal) printStages(names []string, stages []api.CountStage) {
+	fmt.Fprintln(t.out)
+	columns := [][]string{slices.Concat([]string{""}, names, []string{t.tr("Not transferable")})}
+	excluded := map[int]bool{}
+	for _, s := range stages {
+		heading := t.tr("Stage %d", s.Stage)
+		fmt.Fprintf(t.out, "%s: %s\n", heading, line(t.describeStage(names, s)))
+		if s.Action == string(tally.Exclusion) {
+			excluded[s.From] = true
+		}
+		column := []string{heading}
+		for i, votes := range s.Votes {
+			if votes = t.number(votes); excluded[i+1] {
+				votes = "-"
+			}
+			column = append(column, votes)
+		}
+		columns = append(columns, append(column, t.number(s.NonTransferable)))
+	}
+	t.printColumns(columns)
+}
+
+func (t *terminal) describeStage(names []string, s api.CountStage) string {
+	var sentences []string
+	switch tally.Action(s.Action) {
+	case tally.Surplus:
+		sentences = append(sentences, t.tr("The surplus of %s is transferred.", names[s.From-1]))
+	case tally.Exclusion:
+		sentences = append(sentences, t.tr("%s has the fewest votes and is eliminated.", names[s.From-1]))
+	default:
+		sentences = append(sentences, t.tr("First preferences are counted."))
+	}
+	if s.ByLot {
+		sentences = append(sentences, t.tr("A lot broke the tie."))
+	}
+	if len(s.Elected) > 0 {
+		sentences = append(sentences, t.tr("Elected: %s.", t.nameOptions(names, s.Elected)))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// printRanking prints the places of a ranked poll and the two tables that explain them.
+func (t *terminal) printRanking(names []string, d api.CountDetails) {
+	fmt.Fprintln(t.out)
+	place := 1
+	for _, s := range d.Stages {
+		fmt.Fprintf(t.out, "%s\n", line(t.tr("Place %d: %s", place, t.nameOptions(names, s.Unbeaten))))
+		place += len(s.Unbeaten)
+	}
+	t.printPairs(t.tr("Voters who prefer the option in the row to the option in the column:"), names, d.Pairwise)
+	t.printPairs(t.tr("Strongest path from the option in the row to the option in the column:"), names, d.Strengths)
+}
+
+func (t *terminal) printPairs(title string, names []string, pairs [][]int) {
+	fmt.Fprintf(t.out, "\n%s\n", title)
+	columns := [][]string{{""}}
+	for b, name := range names {
+		heading := fmt.Sprintf("(%d)", b+1)
+		columns[0] = append(columns[0], heading+" "+name)
+		column := []string{heading}
+		for a := range names {
+			column = append(column, t.number(strconv.Itoa(pairs[a][b])))
+		}
+		column[b+1] = "-"
+		columns = append(columns, column)
+	}
+	t.printColumns(columns)
+}
+
+// printColumns prints a column of labels and right-aligned columns of numbers. Unlike [terminal.table] it never cuts
+// a cell: columns that do not fit continue in another block, which repeats the labels.
+func (t *terminal) printColumns(columns [][]string) {
+	labels := make([]string, len(columns[0]))
+	for i, label := range columns[0] {
+		labels[i] = line(label)
+	}
+	for rest := columns[1:]; len(rest) > 0; {
+		rows, used := make([]string, len(labels)), widestCell(labels)
+		for i, label := range labels {
+			rows[i] = fmt.Sprintf("%-*s", used, label)
+		}
+		for first := true; len(rest) > 0; first, rest = false, rest[1:] {
+			width := widestCell(rest[0]) + 2
+			if used += width; used > cmp.Or(t.width, defaultWidth) && !first {
+				break
+			}
+			for i, cell := range rest[0] {
+				rows[i] += fmt.Sprintf("%*s", width, cell)
+			}
+		}
+		fmt.Fprintf(t.out, "\n%s\n", strings.Join(rows, "\n"))
+	}
+}
+
+func widestCell(cells []string) (width int) {
+	for _, cell := range cells {
+		width = max(width, utf8.RuneCountInString(cell))
+	}
+	return width
+}
+
+// nameOptions lists the names of the options with the given numbers, which start at 1.
+func (t *terminal) nameOptions(names []string, numbers []int) string {
+	var chosen []string
+	for _, n := range numbers {
+		chosen = append(chosen, names[n-1])
+	}
+	return t.list(chosen)
+}
