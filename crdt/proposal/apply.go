@@ -7,6 +7,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 )
 
 // Apply applies one operation. It returns the proposals that the caller must pass to
@@ -22,9 +23,21 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	case KindWithdraw:
 		return nil, s.withdraw(by, r)
 	case KindCast:
-		return s.cast(by, r)
+		return s.cast(people, by, r)
 	case KindClose:
 		return s.close(people, r)
+	case KindBallot:
+		return s.castBallot(people, by, r)
+	case KindClosePoll:
+		return s.closePoll(people, r)
+	case KindReveal:
+		return s.reveal(people, r)
+	case KindAmend:
+		return s.amend(people, by, r)
+	case KindRefuse:
+		return nil, s.refuse(people, by, r)
+	case KindProxy:
+		return nil, s.setProxy(people, by, r)
 	}
 	return nil, reason.New("act/unknown", r.Kind)
 }
@@ -34,15 +47,16 @@ func (s *State) open(people *member.State, by member.Member, r *record.Record) e
 	if err := decodeBody(r, &b); err != nil {
 		return err
 	}
-	return s.add(people, by, r, b)
+	return s.add(people, by, r, Terms{OpenBody: b, Type: tally.TypeSimple})
 }
 
 // add opens the well-formed proposal b.
-func (s *State) add(people *member.State, by member.Member, r *record.Record, b OpenBody) error {
+func (s *State) add(people *member.State, by member.Member, r *record.Record, b Terms) error {
 	if err := checkEffectRefs(people, b.Effects); err != nil {
 		return err
 	}
-	voters := Electorate(people, b.Effects)
+	p, poll := b.Preview(people)
+	voters := p.Voters
 	open, _ := s.Open.Get(by.ID)
 	switch {
 	case !contains(people.Voters(), by.ID):
@@ -56,17 +70,8 @@ func (s *State) add(people *member.State, by member.Member, r *record.Record, b 
 	case open >= MaxOpen:
 		return reason.New("proposal/many-open", by.ID, open)
 	}
-	p := Proposal{
-		ID: r.ID, Author: by.ID, Doc: b.Doc, Version: b.Version, Title: b.Title, Rule: b.Rule, Effects: b.Effects,
-		Electorate: b.Electorate, Voters: voters, Opened: r.Time, ClosesAt: b.ClosesAt, Since: people.Acts,
-		Status: StatusOpen,
-	}
-	if p.Rule.Poll() {
-		p.Quorum = people.Bylaws.Number(member.Quorum)
-	}
-	s.Proposals.Put(p.ID, p)
-	s.Open.Put(by.ID, open+1)
-	s.Undecided.Put(p.ID, true)
+	p.ID, p.Author, p.Opened, poll.Began = r.ID, by.ID, r.Time, r.ID
+	s.insert(people, p, poll)
 	return nil
 }
 
@@ -82,16 +87,12 @@ func (s *State) withdraw(by member.Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
-	own := 0
-	if _, ok := s.Voted(p.ID, by.ID); ok {
-		own = 1
-	}
 	switch {
 	case p.Author != by.ID:
 		return reason.New("proposal/of-another")
-	case p.Status != StatusOpen:
+	case !s.AcceptsVotes(p.ID):
 		return reason.New("proposal/decided")
-	case p.Count.Cast() > own:
+	case s.othersVoted(p) || s.PollOf(p.ID).Began != p.ID: // a run-off continues a poll that others voted on
 		return reason.New("proposal/voted-on")
 	}
 	p.Status, p.Decided = StatusWithdrawn, r.ID
@@ -99,39 +100,14 @@ func (s *State) withdraw(by member.Member, r *record.Record) error {
 	return nil
 }
 
-func (s *State) cast(by member.Member, r *record.Record) ([]record.ID, error) {
-	var b CastBody
-	if err := decodeBody(r, &b); err != nil {
-		return nil, err
+// othersVoted reports whether anyone but its author has cast a vote on p.
+func (s *State) othersVoted(p Proposal) bool {
+	for key := range s.Ballots.From(BallotKey{Proposal: p.ID}) {
+		if key.Proposal != p.ID || key.Voter != p.Author {
+			return key.Proposal == p.ID
+		}
 	}
-	p, err := s.find(b.Proposal)
-	if err != nil {
-		return nil, err
-	}
-	key := BallotKey{Proposal: p.ID, Voter: by.ID}
-	ballot, _ := s.Ballots.Get(key)
-	switch {
-	case !contains(p.Voters, by.ID):
-		return nil, reason.New("vote/not-asked", by.ID)
-	case by.Status == member.StatusAssociate:
-		return nil, reason.New("vote/came-back", by.ID)
-	case by.Status != member.StatusMember:
-		return nil, reason.New("vote/no-member", by.ID)
-	case contains(p.Gone, by.ID):
-		return nil, reason.New("vote/left-since", by.ID)
-	case p.Status == StatusWithdrawn:
-		return nil, reason.New("proposal/withdrawn")
-	case len(ballot.Votes) >= MaxVotes:
-		return nil, reason.New("vote/too-many", by.ID, MaxVotes)
-	}
-	v := Vote{ID: r.ID, Option: b.Option, Reason: b.Reason, Time: r.Time, Late: p.Status != StatusOpen}
-	s.Ballots.Put(key, Ballot{Votes: append(slices.Clone(ballot.Votes), v)})
-	if v.Late {
-		return nil, nil
-	}
-	p.Count.replace(ballot, v)
-	s.Proposals.Put(p.ID, p)
-	return []record.ID{p.ID}, nil
+	return false
 }
 
 // close records that a teller considers the deadline passed. It does not check the
@@ -147,14 +123,12 @@ func (s *State) close(people *member.State, r *record.Record) (judge []record.ID
 	for _, id := range b.Proposals {
 		p, err := s.find(id)
 		if err == nil {
-			err = p.Closable(people, r.Device)
+			err = s.addCloser(people, p, r.Device, 1, [32]byte{})
 		}
 		if err != nil {
 			errs = append(errs, err)
 			continue
 		}
-		p.Closers = append(slices.Clone(p.Closers), r.Device)
-		s.Proposals.Put(id, p)
 		judge = append(judge, id)
 	}
 	if judge == nil {
@@ -192,21 +166,37 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	if p.Status != StatusOpen {
 		return p, false
 	}
-	s.markDeparted(people, &p, departed)
-	closed := p.isClosed(people)
-	if p.staysOpen(closed) {
-		return p, false
+	poll := s.PollOf(id)
+	if isZero(poll.Closed) {
+		s.markDeparted(people, &p, departed)
 	}
-	there := s.countMembers(people, p)
-	switch p.Status = p.verdict(there, closed); p.Status {
-	case StatusPassed:
-		p.Failed = make([]reason.Reason, len(p.Effects))
-		fallthrough
-	case StatusRejected:
-		p.There, p.Decided = there, at
+	if poll.Simple() {
+		p = s.judgeSimple(people, p, poll, at)
+	} else {
+		p = s.judgePoll(people, p, poll, at)
 	}
-	s.storeOpen(p)
 	return p, p.Status == StatusPassed
+}
+
+// judgeSimple is [State.Judge] for a simple poll. It returns the proposal afterwards.
+func (s *State) judgeSimple(people *member.State, p Proposal, poll Poll, at record.ID) Proposal {
+	closed := p.isClosed(people)
+	if !closed && !p.mayEndEarly(poll.Clauses.Early) || p.staysOpen(closed) {
+		return p
+	}
+	if closed {
+		poll.Closed, poll.Proxies = at, s.proxiesFor(people, p, poll)
+		for _, proxy := range poll.Proxies {
+			v, _ := s.Voted(p.ID, proxy.Holder)
+			p.Count.add(v.Option, 1)
+		}
+	}
+	there := s.countMembers(people, p, poll)
+	if status := p.verdict(there, closed); status != StatusOpen {
+		p.There = there
+		return s.end(p, poll, status, at)
+	}
+	return p
 }
 
 // markDeparted adds to p.Gone the voters who left or were expelled without voting.
@@ -221,18 +211,17 @@ func (s *State) markDeparted(people *member.State, p *Proposal, departed []recor
 }
 
 // countMembers returns the input of p's second count for the given membership.
-func (s *State) countMembers(people *member.State, p Proposal) There {
+func (s *State) countMembers(people *member.State, p Proposal, poll Poll) There {
 	members := Electorate(people, p.Effects)
 	t := There{Members: len(members)}
-	if p.Rule.Poll() {
+	if poll.Simple() && p.Rule.Poll() {
 		t.Quorum = people.Bylaws.Number(member.Quorum)
 	}
 	for _, voter := range p.Voters {
-		v, voted := s.Voted(p.ID, voter)
-		switch {
-		case !contains(members, voter):
+		if !contains(members, voter) {
 			t.Away = append(t.Away, voter)
-		case voted:
+		} else if poll.Simple() {
+			v, _ := s.counted(poll, voter)
 			t.Count.add(v.Option, 1)
 		}
 	}

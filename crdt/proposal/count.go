@@ -12,8 +12,8 @@ const millisPerDay = 24 * 60 * 60 * 1000
 // Silent returns the number of voters who have not voted and still may.
 func (p Proposal) Silent() int { return len(p.Voters) - len(p.Gone) - p.Count.Cast() }
 
-// Result counts the votes against the electorate that was frozen when the
-// proposal was opened.
+// Result counts the votes of a simple poll against the electorate that was frozen when
+// it was opened. For other types, see [State.Recount].
 func (p Proposal) Result() tally.Result {
 	return p.Rule.Count(p.Count, len(p.Voters), p.Silent(), p.Quorum)
 }
@@ -33,6 +33,11 @@ func (p Proposal) electoratePassed(closed bool) bool {
 // cannotPass reports whether a proposal that has not passed never will: voting is
 // closed, or it would fail even if all outstanding voters voted yes.
 func (p Proposal) cannotPass(closed bool) bool { return closed || !p.Result().Possible }
+
+// mayEndEarly reports whether the bylaws let the votes so far decide p before its close.
+func (p Proposal) mayEndEarly(early tally.Early) bool {
+	return early == tally.WhenDecided || early == tally.WhenAllVoted && p.Silent() == 0
+}
 
 // staysOpen reports whether the proposal stays open whatever the current membership is.
 func (p Proposal) staysOpen(closed bool) bool {
@@ -88,19 +93,21 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	if !ok {
 		return Tally{}, false
 	}
-	result := p.Result()
+	poll, result := s.PollOf(id), p.Result()
 	t := Tally{Proposal: p, Needed: result.Support.Needed, Turnout: result.Turnout.Needed}
 	if t.There = p.There; p.Status == StatusOpen {
-		t.There = s.countMembers(people, p)
+		t.There = s.countMembers(people, p, poll)
 	}
 	again, there := p.Count, p.There.Count
 	for _, voter := range p.Voters {
 		b, _ := s.Ballots.Get(BallotKey{Proposal: id, Voter: voter})
-		t.Voters = append(t.Voters, p.voterSummary(voter, b))
-		if late, ok := b.last(true); ok {
-			again.replace(b, late)
+		own, _ := s.Voted(id, voter)
+		t.Voters = append(t.Voters, p.voterSummary(voter, b, own))
+		if late, ok := b.last(true); ok && poll.Simple() && !s.MarkingOf(late).Lapsed {
+			old, _ := s.counted(poll, voter)
+			again.replace(old, late)
 			if !contains(p.There.Away, voter) {
-				there.replace(b, late)
+				there.replace(old, late)
 			}
 		}
 	}
@@ -111,9 +118,8 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	return t, true
 }
 
-func (p Proposal) voterSummary(voter record.ID, b Ballot) Voter {
-	l := Voter{Member: voter, Gone: contains(p.Gone, voter)}
-	l.Vote, _ = b.last(false)
+func (p Proposal) voterSummary(voter record.ID, b Ballot, counted Vote) Voter {
+	l := Voter{Member: voter, Vote: counted, Gone: contains(p.Gone, voter)}
 	for _, v := range b.Votes {
 		switch {
 		case v.Late:
@@ -125,17 +131,8 @@ func (p Proposal) voterSummary(voter record.ID, b Ballot) Voter {
 	return l
 }
 
-// replace counts v in place of the vote in b that has counted so far, if any.
-func (c *Count) replace(b Ballot, v Vote) {
-	if old, ok := b.last(false); ok {
-		c.add(old.Option, -1)
-	}
+// replace counts v in place of old, which is zero if no vote has counted so far.
+func (c *Count) replace(old, v Vote) {
+	c.add(old.Option, -1)
 	c.add(v.Option, 1)
-}
-
-// Voted returns the vote of voter that counts on the proposal id, and whether there is
-// one.
-func (s *State) Voted(id, voter record.ID) (Vote, bool) {
-	b, _ := s.Ballots.Get(BallotKey{Proposal: id, Voter: voter})
-	return b.last(false)
 }

@@ -48,6 +48,17 @@
 // naming them all at once. Expelling a member takes an electorate of at least
 // [member.MinRemain]. A guest has no vote to lose, so any number may expel one.
 //
+// # Polls
+//
+// Under rules version 2 every proposal also has a [Poll], which holds its type, its
+// options and the clauses that it was opened with (docs/protocol/polls.md). A simple
+// poll is counted as above. The other types are counted by [tally.Contest], and
+// [State.Recount] repeats both counts for display.
+//
+// An amendment or an extension starts a new round, in which the earlier closes no
+// longer count. If a closed poll needs a lot, it stays [StatusOpen] until the tellers
+// who closed it have revealed their nonces, but accepts no more votes.
+//
 // # Invariants
 //
 // The package reads neither a clock nor the record graph: an operation is judged

@@ -49,6 +49,8 @@ type effectSpec struct {
 	// the days that its target has to prevent it. If this is not 0, the proposal passes only at the
 	// close, and tellers close it no sooner
 	noticeDays int64
+	// the clause of the bylaws that holds those days, or "". The effect then has at least one
+	noticeClause string
 
 	// usedFields returns a copy with only the fields that this kind uses. It is required.
 	usedFields func(Effect) Effect
@@ -200,11 +202,28 @@ func checkEffectRefs(people *member.State, effects []Effect) error {
 
 func (e Effect) excludesTarget() bool { return effectSpecs[e.Kind].excludesTarget }
 
+func excludesAnyone(effects []Effect) bool {
+	return slices.ContainsFunc(effects, Effect.excludesTarget)
+}
+
 // Patience returns the longest notice period among the effects, in days. It is the time
 // that an effect's target has to prevent it.
 func Patience(effects []Effect) (days int64) {
 	for _, e := range effects {
-		days = max(days, effectSpecs[e.Kind].noticeDays)
+		if days = max(days, effectSpecs[e.Kind].noticeDays); effectSpecs[e.Kind].noticeClause != "" {
+			days = max(days, 1)
+		}
+	}
+	return days
+}
+
+// Notice is like [Patience], and includes the periods that the bylaws set.
+func Notice(people *member.State, effects []Effect) int64 {
+	days := Patience(effects)
+	for _, e := range effects {
+		if clause := effectSpecs[e.Kind].noticeClause; clause != "" {
+			days = max(days, people.Bylaws.Number(clause))
+		}
 	}
 	return days
 }

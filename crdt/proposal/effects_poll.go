@@ -1,4 +1,7 @@
 package proposal
 
 // pollEffects are the effects that concern polls.
-var pollEffects = map[string]effectSpec{}
+var pollEffects = map[string]effectSpec{
+	EffectFill:    fillEffect,
+	EffectMandate: mandateEffect,
+}

@@ -1,53 +1,137 @@
 package proposal
 
 import (
-	"cmp"
+	"slices"
 
-	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/table"
+	"coop/crdt/tally"
 )
 
-// KindPoll opens a proposal that a [KindOpen] record cannot express. Its body is a [PollBody].
-const KindPoll = "poll/open"
+// Limits of polls. They are constants of the protocol.
+const (
+	MaxOptionLen   = 120  // characters in an option
+	MaxPollEffects = 100  // effects of a poll and all its options
+	MaxAmendments  = 20   // accepted amendments per motion
+	MaxRefusals    = 1000 // refused amendments per motion; limits floods
+	Seconders      = 3    // voters who can accept an amendment in place of an author who is gone
+	RevealDays     = 7    // days that tellers wait for the nonces of a lot
+)
 
-// PollBody is the body of a [KindPoll] record. See [OpenBody] for the fields that both have.
-type PollBody struct {
-	Title      string          `field:"1"`
-	Rule       Rule            `field:"3"`
-	Doc        record.ID       `field:"4"`
-	Version    []record.ID     `field:"5"`
-	Electorate [32]byte        `field:"6"`
-	ClosesAt   int64           `field:"7"`
-	Effects    []EncodedEffect `field:"9"`
+// Poll holds what rules version 2 adds to a [Proposal] with the same ID. Its slices are shared and
+// must not be modified.
+type Poll struct {
+	_       struct{} `cbor:",toarray"`
+	ID      record.ID
+	Type    tally.Type
+	Choices []Choice // its options
+	Seats   int      // see [tally.Contest]
+	Top     int
+	Follows record.ID // the nominations, tied poll or motion that led to it, or zero
+	Meeting record.ID // the meeting that it belongs to, or zero
+	Role    string    // the role for which an opt-in collects nominations, or ""
+	Clauses Clauses
+	Began   record.ID   // the record that opened it; only a run-off has another ID
+	Elected []record.ID // for a run-off, the people who had already won a seat
+
+	Revision  uint32     // 1, plus the number of accepted amendments
+	Revisions []Revision // the earlier revisions, oldest first
+	Seconds   []Second   // the acceptances of amendments that have too few seconders so far
+	Refusals  int        // the number of refused amendments
+	Totals    []int      // for a motion that is not simple, the ballots that count, by mark
+
+	Round       uint32     // 1, plus the number of times that earlier closes stopped counting
+	Wait        Wait       // what tellers wait for in this round, apart from the deadline
+	Extended    bool       // whether it was extended because it missed its quorum
+	Commitments [][32]byte // those of [Proposal.Closers], in the same order
+
+	// The close freezes the following fields.
+	Closed    record.ID   // the record that closed voting; zero before, and if it ended early
+	Proxies   []Proxy     // who received another's ballot, sorted by voter
+	Withdrawn []int       // the options whose person was no longer a full member
+	Excluded  []record.ID // the voters whom an opt-in or a draw cannot choose
+	Lot       []Closer    // the tellers whose nonces make the seed, sorted by key; nil without a lot
+
+	End     End         // why it has no plain result, or ""
+	Winners []int       // the options that won
+	Chosen  []record.ID // the people who won: by opting in, in a draw, or as options
+	Next    record.ID   // its run-off, or the latest election among its nominees
 }
 
-func (s *State) openPoll(people *member.State, by member.Member, r *record.Record) error {
-	var b PollBody
-	if err := people.DecodeBody(r, &b); err != nil {
-		return err
-	}
-	effects, err := decodeEffects(b.Effects, people.Rules)
-	terms := OpenBody{
-		Doc: b.Doc, Version: b.Version, Title: b.Title, Rule: b.Rule, Effects: effects, Electorate: b.Electorate,
-		ClosesAt: b.ClosesAt,
-	}
-	if err := cmp.Or(err, terms.checkIn(people.Rules)); err != nil {
-		return err
-	}
-	return s.add(people, by, r, terms)
+// Choice is one option of a poll. It has a text, a time, a person, or several of these.
+type Choice struct {
+	_       struct{} `cbor:",toarray"`
+	Text    string
+	From    int64 // Unix milliseconds, or 0
+	Until   int64 // Unix milliseconds, or 0
+	Person  record.ID
+	Effects []Effect // what changes if it wins
 }
 
-// OpenRecord is like [Open], but chooses the kind of record: [KindOpen] if that can express b, and
-// otherwise [KindPoll].
-func OpenRecord(people *member.State, by record.ID, b OpenBody) (kind string, body []byte, err error) {
-	if body, err = Open(people, by, b); err == nil {
-		return KindOpen, body, nil
+// Wait is a period that tellers count from when they first held a record.
+type Wait struct {
+	_     struct{} `cbor:",toarray"`
+	Since record.ID
+	Days  int64
+}
+
+// End says why a poll that is over has no plain result.
+type End string
+
+// The values of [Poll.End].
+const (
+	EndTied      End = "tied"          // a tie left seats empty
+	EndRunOff    End = "run-off"       // a tie led to the poll [Poll.Next]
+	EndSpoiled   End = "spoiled"       // a teller did not reveal its nonce, so no lot could be drawn
+	EndDisagreed End = "counts-differ" // the count among the current members has another result
+)
+
+// PollOf returns the poll of the proposal id. A proposal that was opened under rules version 1 has
+// none, and is described as a simple poll without amendments or proxies.
+func (s *State) PollOf(id record.ID) Poll {
+	if poll, ok := s.Polls.Get(id); ok {
+		return poll
 	}
-	if err := cmp.Or(b.checkIn(member.Rules), people.NeedRules(2)); err != nil {
-		return "", nil, err
+	return Poll{
+		ID: id, Type: tally.TypeSimple, Clauses: Clauses{Early: tally.WhenDecided}, Began: id, Revision: 1, Round: 1,
 	}
-	return KindPoll, record.MarshalFields(PollBody{
-		Title: b.Title, Rule: b.Rule, Doc: b.Doc, Version: b.Version, Electorate: rollFor(people, by, b.Effects),
-		ClosesAt: b.ClosesAt, Effects: encodeEffects(b.Effects),
-	}), nil
+}
+
+// updatePoll stores a changed poll, unless its proposal was opened under rules version 1.
+func (s *State) updatePoll(poll Poll) {
+	if s.Polls.Has(poll.ID) {
+		s.Polls.Put(poll.ID, poll)
+	}
+}
+
+// Simple reports whether the poll is answered by yes, no or abstain and counted by [Proposal.Result].
+func (poll Poll) Simple() bool { return poll.Type == tally.TypeSimple }
+
+// AcceptsVotes reports whether a vote on the proposal id would still be in time.
+func (s *State) AcceptsVotes(id record.ID) bool {
+	return s.Undecided.Has(id) && s.PollOf(id).Closed == record.ID{}
+}
+
+// AllEffects returns effects, followed by those of every option.
+func AllEffects(effects []Effect, choices []Choice) []Effect {
+	all := slices.Clone(effects)
+	for _, c := range choices {
+		all = append(all, c.Effects...)
+	}
+	return all
+}
+
+// OpenMeeting lets new polls and proxies name a meeting. Its ID must be that of the record that
+// called it, because tellers count the notice period from there.
+func (s *State) OpenMeeting(id record.ID) { s.Meetings.Put(id, true) }
+
+// EndMeeting stops new polls and proxies from naming a meeting. Its open polls carry on.
+func (s *State) EndMeeting(id record.ID) { s.Meetings.Delete(id) }
+
+// PollsOfMeeting returns the IDs of the polls that name a meeting, in the order of opening.
+func (s *State) PollsOfMeeting(meeting record.ID) (ids []record.ID) {
+	for l := range table.Linked(s.byMeeting, meeting) {
+		ids = append(ids, l.ID)
+	}
+	return ids
 }

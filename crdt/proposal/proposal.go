@@ -135,6 +135,18 @@ type State struct {
 	Open      table.Table[record.ID, uint64] // the number of open proposals by author
 	// the set of open proposals, so that visiting them does not scan the decided ones
 	Undecided table.Table[record.ID, bool]
+
+	// The remaining tables are empty under rules version 1.
+	Polls    table.Table[record.ID, Poll] // see [State.PollOf]
+	Rulings  table.Table[AmendmentKey, Ruling]
+	Grants   table.Table[record.ID, Grant] // by grantor
+	Terms    table.Table[RoleName, Term]
+	Mandates table.Table[MandateKey, Mandate]
+	Meetings table.Table[record.ID, bool] // the meetings that polls and proxies may name
+
+	markings  table.Table[record.ID, Marking] // by vote; see [State.MarkingOf]
+	byHolder  table.Index                     // Grants by holder, in log order
+	byMeeting table.Index                     // Polls by meeting, in log order
 }
 
 func (s *State) tables() []table.Any {
@@ -143,7 +155,11 @@ func (s *State) tables() []table.Any {
 
 // AddedTables lists the tables that rules version 2 added. [State.WriteTo] leaves them out, and
 // package coop serializes them once the co-op has adopted those rules.
-func (s *State) AddedTables() []table.Any { return nil }
+func (s *State) AddedTables() []table.Any {
+	return []table.Any{
+		&s.Polls, &s.Rulings, &s.Grants, &s.Terms, &s.Mandates, &s.Meetings, &s.markings, &s.byHolder, &s.byMeeting,
+	}
+}
 
 // New returns a state without proposals.
 func New() *State {
@@ -206,10 +222,10 @@ func (p Proposal) TimeOver(now int64) bool { return p.Status == StatusOpen && no
 
 // Over returns when a teller that first held p at held should close it, in Unix
 // milliseconds. That is the author's deadline, but no sooner after held than the
-// bylaws' shortest period or the effects' notice period ([Patience]), and no later than
+// bylaws' shortest period or the effects' notice period ([Notice]), and no later than
 // [MaxDays] after held. An author can therefore neither backdate a proposal nor keep it
-// open for years.
+// open for years. See [State.ClosingTime] for what rules version 2 adds.
 func (p Proposal) Over(people *member.State, held int64) int64 {
-	least := max(Patience(p.Effects), people.Bylaws.Number(member.ShortestDays))
+	least := max(Notice(people, p.Effects), people.Bylaws.Number(member.ShortestDays))
 	return min(max(p.ClosesAt, held+least*millisPerDay), held+MaxDays*millisPerDay)
 }

@@ -1,0 +1,83 @@
+package proposal
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// EffectFill gives a role to the winners of its poll, in place of its holders. Its body is a [Fill].
+const EffectFill = "fill"
+
+// Fill is the body of an [EffectFill].
+type Fill struct {
+	Role  string `field:"1"`
+	Until int64  `field:"2"` // the end of the term in Unix milliseconds, or 0 if it has none
+}
+
+// RoleName is the key of a [Term].
+type RoleName string
+
+// Compare orders roles by name.
+func (r RoleName) Compare(o RoleName) int { return strings.Compare(string(r), string(o)) }
+
+// Term is the latest election to a role. Holders serve beyond its end until they are replaced.
+type Term struct {
+	_        struct{} `cbor:",toarray"`
+	Election record.ID
+	Until    int64 // as in [Fill]
+}
+
+// FillOf returns the first [EffectFill] among the effects, and whether there is one.
+func FillOf(effects []Effect) (Fill, bool) {
+	i := slices.IndexFunc(effects, func(e Effect) bool { return e.Kind == EffectFill })
+	if i < 0 {
+		return Fill{}, false
+	}
+	return BodyOf[Fill](effects[i]), true
+}
+
+var fillEffect = withBody(effectSpec{
+	rule:  Ordinary,
+	apply: fillRole,
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
+		b := BodyOf[Fill](e)
+		if b.Until == 0 {
+			return reason.New("does/fill", b.Role)
+		}
+		return reason.New("does/fill-until", b.Role, time.UnixMilli(b.Until))
+	},
+}, func(b Fill) error {
+	return cmp.Or(member.CheckRole(b.Role, 2), checkNumber("election/until", b.Until, 0, record.MaxTime))
+})
+
+func fillRole(on Subjects, p Proposal, e Effect) error {
+	poll, decided := on.Proposals.Polls.Get(p.ID)
+	if !decided {
+		return nil // a trial before the poll is opened
+	}
+	b := BodyOf[Fill](e)
+	winners := slices.DeleteFunc(slices.Clone(poll.Chosen), func(id record.ID) bool {
+		m, _ := on.People.Members.Get(id)
+		return !m.Full()
+	})
+	if len(winners) == 0 {
+		return reason.New("election/winners-gone")
+	}
+	holders := on.People.Holders(b.Role)
+	for _, id := range slices.Concat(holders, winners) {
+		if wins := slices.Contains(winners, id); wins != contains(holders, id) {
+			if err := on.People.SetOffice(id, b.Role, wins); err != nil {
+				return err
+			}
+		}
+	}
+	on.Proposals.Terms.Put(RoleName(b.Role), Term{Election: p.ID, Until: b.Until})
+	return nil
+}

@@ -1,0 +1,152 @@
+package proposal
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+// judgePoll is [State.Judge] for a poll that is not simple. It returns the proposal afterwards.
+func (s *State) judgePoll(people *member.State, p Proposal, poll Poll, at record.ID) Proposal {
+	closed := p.isClosed(people)
+	switch {
+	case !isZero(poll.Closed) && poll.Seed() != nil:
+		first, second := s.countBoth(p, poll)
+		return s.conclude(people, p, poll, first, second, at)
+	case !isZero(poll.Closed) && closed:
+		poll.End = EndSpoiled
+		return s.end(p, poll, StatusRejected, at)
+	case closed:
+		return s.closeVoting(people, p, poll, at)
+	case poll.Type.Motion() && poll.Clauses.Early != tally.AtClose && poll.countTotals(p).EndsEarly:
+		return s.endEarly(people, p, poll, at)
+	}
+	return p
+}
+
+// endEarly ends a motion whose first count is final. The second count never rejects it early,
+// because the membership may still change.
+func (s *State) endEarly(people *member.State, open Proposal, poll Poll, at record.ID) Proposal {
+	p := open
+	p.There = s.countMembers(people, p, poll)
+	switch first, second := s.countBoth(p, poll); {
+	case !first.Carried:
+		return s.end(p, poll, StatusRejected, at)
+	case second.Certain:
+		return s.end(p, poll, StatusPassed, at)
+	}
+	return open
+}
+
+// closeVoting freezes the ballots and the membership, and counts. If the quorum is missed, it may
+// extend the poll instead.
+func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at record.ID) Proposal {
+	p, poll := open, before
+	poll.Closed, poll.Proxies = at, s.proxiesFor(people, p, poll)
+	p.There = s.countMembers(people, p, poll)
+	poll.markIneligible(people, p)
+	first, second := s.countBoth(p, poll)
+	switch {
+	case !(first.Quorate() && second.Quorate()) && poll.Clauses.Extend > 0 && !poll.Extended:
+		p, poll = open, before
+		p.ClosesAt = min(p.ClosesAt+poll.Clauses.Extend*millisPerDay, record.MaxTime)
+		poll.Extended = true
+		poll.nextRound(&p, at, poll.Clauses.Extend)
+	case first.NeedsLot || second.NeedsLot && decisive(first.Outcome) && poll.changesAnything(p):
+		poll.Lot = poll.closersOf(people, p)
+		poll.nextRound(&p, at, RevealDays)
+	default:
+		return s.conclude(people, p, poll, first, second, at)
+	}
+	s.Proposals.Put(p.ID, p)
+	s.Polls.Put(p.ID, poll)
+	return p
+}
+
+// nextRound discards the closes so far. Tellers close again no sooner than the given number of
+// days after they first held the record at.
+func (poll *Poll) nextRound(p *Proposal, at record.ID, days int64) {
+	poll.Round++
+	p.Closers, poll.Commitments, poll.Wait = nil, nil, Wait{Since: at, Days: days}
+}
+
+func (poll Poll) changesAnything(p Proposal) bool {
+	return len(AllEffects(p.Effects, poll.Choices)) > 0
+}
+
+// conclude ends a closed poll with the result of its counts. The second count must agree if the
+// poll is a motion or has effects.
+func (s *State) conclude(
+	people *member.State, p Proposal, poll Poll, first, second Counting, at record.ID,
+) Proposal {
+	switch {
+	case !decisive(first.Outcome):
+		return s.end(p, poll, StatusRejected, at)
+	case (poll.Type.Motion() || poll.changesAnything(p)) && !second.agrees(first.Outcome):
+		poll.End = EndDisagreed
+		return s.end(p, poll, StatusRejected, at)
+	}
+	poll.Winners, poll.Chosen = first.Winners, slices.Concat(poll.Elected, first.Chosen)
+	var won []Effect
+	for _, w := range first.Winners {
+		if won = append(won, poll.Choices[w].Effects...); !isZero(poll.Choices[w].Person) {
+			poll.Chosen = append(poll.Chosen, poll.Choices[w].Person)
+		}
+	}
+	switch {
+	case len(first.Tied) > 0 && poll.Clauses.Tie == tally.TieAgain:
+		poll.End, poll.Next = EndRunOff, s.openRunOff(people, p, poll, first.Tied, at)
+		p.Effects = nil // the run-off has them now
+	case len(first.Tied) > 0:
+		poll.End = EndTied
+	}
+	if len(first.Tied) > 0 && len(first.Winners) == 0 {
+		return s.end(p, poll, StatusRejected, at)
+	}
+	p.Effects = slices.Concat(p.Effects, won)
+	return s.end(p, poll, StatusPassed, at)
+}
+
+// end stores a proposal that has just passed or been rejected.
+func (s *State) end(p Proposal, poll Poll, status Status, at record.ID) Proposal {
+	if p.Status, p.Decided = status, at; status == StatusPassed {
+		p.Failed = make([]reason.Reason, len(p.Effects))
+	}
+	s.storeOpen(p)
+	s.updatePoll(poll)
+	return p
+}
+
+// RunOffID returns the ID of the run-off that a tie in a poll would open.
+func RunOffID(poll record.ID) record.ID {
+	return record.DomainDerived.Hash(record.Marshal([]any{poll, "run-off", record.ID{}}))
+}
+
+// openRunOff opens a poll among the tied options for the seats that are left. It takes over the
+// poll's own effects, and breaks another tie by lot.
+func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, options []int, at record.ID) record.ID {
+	days := people.Bylaws.Number(member.PollDays)
+	t := Terms{
+		OpenBody: OpenBody{
+			Doc: tied.Doc, Version: tied.Version, Title: tied.Title, Rule: tied.Rule, Effects: tied.Effects,
+			Electorate: member.Roll(people.Voters()), ClosesAt: min(tied.ClosesAt+days*millisPerDay, record.MaxTime),
+		},
+		Type: before.Type, Seats: max(1, before.Seats) - len(before.Winners), Top: before.Top, Follows: tied.ID,
+		Meeting: before.Meeting,
+	}
+	if t.Type == tally.TypeApprove {
+		t.Top = t.Seats // approving every option would only repeat the tie
+	}
+	for _, option := range slices.Sorted(slices.Values(options)) {
+		t.Choices = append(t.Choices, before.Choices[option])
+	}
+	p, poll := t.Preview(people)
+	p.ID, p.Author, p.Opened = RunOffID(tied.ID), tied.Author, tied.ClosesAt
+	poll.Clauses, poll.Began, poll.Elected = before.Clauses, at, before.Chosen
+	poll.Clauses.Tie, poll.Wait = tally.TieLot, Wait{Since: at, Days: days}
+	s.insert(people, p, poll)
+	return p.ID
+}
