@@ -27,11 +27,8 @@ type Automatic struct {
 // Acknowledgements have no deadline in the state. They depend on the node's own
 // timers; see [coop/crdt/minutes.Minutes.Due] and [Coop.Uncovered].
 func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time.Time) {
-	if c.h.Len() == 0 || c.Outdated() != nil || !slices.Contains(c.People().Tellers, device) {
+	if !c.hasDeadlines(device) {
 		return nil, next
-	}
-	if c.Backlogged(device) != nil {
-		return nil, next // a deferred record changes nothing, so it would be due again at once
 	}
 	c.held, c.heldBefore = map[heldKey]time.Time{}, c.held
 	due, next = c.dueProposalCloses(device, now)
@@ -40,6 +37,17 @@ func (c *Coop) Due(device record.Key, now time.Time) (due []Automatic, next time
 		due, next = append(due, records...), earliest(next, at)
 	}
 	return due, next
+}
+
+// hasDeadlines reports whether device is a teller that can write automatic records.
+func (c *Coop) hasDeadlines(device record.Key) bool {
+	return c.mayWriteDue(device) && slices.Contains(c.People().Tellers, device)
+}
+
+// mayWriteDue reports whether an automatic record by device would take effect. A deferred
+// record changes nothing, so it would be due again at once.
+func (c *Coop) mayWriteDue(device record.Key) bool {
+	return c.h.Len() > 0 && c.Outdated() == nil && c.Backlogged(device) == nil
 }
 
 // earliest returns the earlier of two times, where zero means never.
@@ -72,27 +80,42 @@ func (c *Coop) cachedHeldSince(device record.Key, id record.ID) (since time.Time
 // dueProposalCloses returns one record that closes up to [proposal.MaxClosed]
 // proposals whose voting period has ended. See PROTOCOL.md 13.5.
 func (c *Coop) dueProposalCloses(device record.Key, now time.Time) (due []Automatic, next time.Time) {
+	polls, next := c.dueCloses(device, now, proposal.MaxClosed, proposal.Poll.ClosesInBatch)
 	var ids []record.ID
-	people := c.People()
-	for _, p := range c.OpenProposals() {
-		if p.Closable(people, device) != nil {
-			continue
-		}
-		since, known := c.cachedHeldSince(device, p.ID)
-		if !known {
-			continue
-		}
-		at := time.UnixMilli(p.Over(people, since.UnixMilli()))
-		if !at.After(now) && len(ids) < proposal.MaxClosed {
-			ids = append(ids, p.ID)
-		} else {
-			next = earliest(next, at)
-		}
+	for _, poll := range polls {
+		ids = append(ids, poll.ID)
 	}
 	if len(ids) == 0 {
 		return nil, next
 	}
 	return []Automatic{{proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: ids})}}, next
+}
+
+// dueCloses returns up to limit of the selected polls whose round the device should
+// close at now, and when the next one becomes due.
+func (c *Coop) dueCloses(
+	device record.Key, now time.Time, limit int, selected func(proposal.Poll) bool,
+) (due []proposal.Poll, next time.Time) {
+	people, proposals := c.People(), c.layer.Proposals
+	held := func(id record.ID) (int64, bool) {
+		since, known := c.cachedHeldSince(device, id)
+		return since.UnixMilli(), known
+	}
+	for _, p := range c.OpenProposals() {
+		poll := proposals.PollOf(p.ID)
+		if !selected(poll) || p.Closable(people, device) != nil {
+			continue
+		}
+		millis, known := proposals.ClosingTime(people, p, held)
+		switch at := time.UnixMilli(millis); {
+		case !known:
+		case !at.After(now) && len(due) < limit:
+			due = append(due, poll)
+		default:
+			next = earliest(next, at)
+		}
+	}
+	return due, next
 }
 
 // HeldSince returns the time of the device's first record that has id among its

@@ -1,12 +1,65 @@
 package coop
 
-import "coop/crdt/proposal"
+import (
+	"time"
+
+	"coop/crdt/document"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// countWeight is the extra weight of an act that may visit every ballot of a poll.
+const countWeight = 16
+
+// maxDuePollCloses bounds the [proposal.KindClosePoll] records that are due at once.
+const maxDuePollCloses = 16
 
 // pollRules is the [module] for polls.
 type pollRules struct{ noRules }
 
 func (pollRules) kinds() map[string]kind {
+	apply := (*step).applyProposal
 	return map[string]kind{
-		proposal.KindPoll: {act: (*step).applyProposal, body: proposal.PollBody{}},
+		proposal.KindPoll:      {act: apply, body: proposal.PollBody{}},
+		proposal.KindBallot:    {act: apply, body: proposal.BallotBody{}},
+		proposal.KindClosePoll: {act: apply, body: proposal.ClosePollBody{}, weight: countWeight, automatic: true},
+		proposal.KindReveal:    {act: apply, body: proposal.RevealBody{}, weight: countWeight, automatic: true},
+		proposal.KindAmend:     {act: apply, body: proposal.AmendBody{}, weight: countWeight},
+		proposal.KindRefuse:    {act: apply, body: proposal.RefuseBody{}},
+		proposal.KindProxy:     {act: apply, body: proposal.ProxyBody{}},
 	}
+}
+
+func (pollRules) schemas() []document.Schema { return []document.Schema{proposal.AmendmentSchema()} }
+
+func (pollRules) depart(s *step, who record.ID) { s.Proposals.Depart(who) }
+
+// DueWithKey is [Coop.Due] for the device that has key. It adds the closes that commit to a nonce,
+// which only the key can derive.
+func (c *Coop) DueWithKey(key *record.Private, now time.Time) (due []Automatic, next time.Time) {
+	device := key.Public()
+	if due, next = c.Due(device, now); !c.hasDeadlines(device) || c.People().Rules < 2 {
+		return due, next
+	}
+	polls, at := c.dueCloses(device, now, maxDuePollCloses, func(p proposal.Poll) bool { return !p.ClosesInBatch() })
+	for _, poll := range polls {
+		kind, body := poll.CloseRecord(key)
+		due = append(due, Automatic{kind, body})
+	}
+	return due, earliest(next, at)
+}
+
+// DueReveals returns the nonces that the device with key should reveal. A nonce is due only once
+// the close that needs it is committed, because the set of closers can change until then.
+func (c *Coop) DueReveals(key *record.Private) (due []Automatic) {
+	if !c.mayWriteDue(key.Public()) || c.People().Rules < 2 {
+		return nil
+	}
+	for _, p := range c.OpenProposals() {
+		body := c.layer.Proposals.PollOf(p.ID).RevealRecord(key)
+		if body != nil && len(c.minuted.Proposals.PollOf(p.ID).Lot) > 0 {
+			due = append(due, Automatic{proposal.KindReveal, body})
+		}
+	}
+	return due
 }

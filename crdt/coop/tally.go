@@ -118,7 +118,7 @@ func (c *Coop) noteOutcome(a *Acts, w *waiting, why error) {
 		p := Problem{Record: n.ID, Kind: n.Kind, Device: n.Device, Reason: reason.Agreed(why)}
 		a.Problems.Put(n.ID, p)
 		kind, t = c.classifyProblem(a, p, w.record)
-	case n.Kind == proposal.KindCast:
+	case n.Kind == proposal.KindCast, n.Kind == proposal.KindBallot:
 		kind, t = c.classifyVote(a, w.record)
 	}
 	switch kind {
@@ -178,12 +178,11 @@ func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (o
 // cast after the deadline by its author's own clock is not reported, because the
 // author was warned.
 func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
-	var cast proposal.CastBody
-	_ = record.Unmarshal(r.Body, &cast) // the proposal package has already decoded it
-	b, _ := a.Proposals.Ballots.Get(proposal.BallotKey{Proposal: cast.Proposal, Voter: c.person(a, r.ID)})
+	id := proposal.VotedOn(r)
+	b, _ := a.Proposals.Ballots.Get(proposal.BallotKey{Proposal: id, Voter: c.person(a, r.ID)})
 	v, earlier := b.Votes[len(b.Votes)-1], b.Votes[max(0, len(b.Votes)-MaxEvidence):len(b.Votes)-1]
 	if v.Late {
-		p, _ := a.Proposals.Proposals.Get(cast.Proposal)
+		p, _ := a.Proposals.Proposals.Get(id)
 		first := !slices.ContainsFunc(earlier, func(o proposal.Vote) bool { return o.Late })
 		if first && v.Time < p.ClosesAt && !c.knewDecided(a, p, v.ID) {
 			return TroubleLate, singleTally(v.ID, false)
@@ -191,7 +190,8 @@ func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 		return "", tally{}
 	}
 	for _, o := range slices.Backward(earlier) {
-		if o.Option != v.Option && !c.hasAncestor(v.ID, o.ID) {
+		was, is := a.Proposals.MarkingOf(o), a.Proposals.MarkingOf(v)
+		if was.Revision == is.Revision && !slices.Equal(was.Marks, is.Marks) && !c.hasAncestor(v.ID, o.ID) {
 			return TroubleVotes, singleTally(o.ID, false, v.ID)
 		}
 	}
@@ -201,7 +201,7 @@ func (c *Coop) classifyVote(a *Acts, r *record.Record) (TroubleKind, tally) {
 // knewDecided reports whether a vote descends from everything that decided its
 // proposal: the deciding act and all counted votes.
 func (c *Coop) knewDecided(a *Acts, p proposal.Proposal, vote record.ID) bool {
-	knew := c.hasAncestor(vote, p.Decided)
+	knew := c.hasAncestor(vote, cmp.Or(a.Proposals.PollOf(p.ID).Closed, p.Decided))
 	for k := range a.Proposals.Ballots.From(proposal.BallotKey{Proposal: p.ID}) {
 		if !knew || k.Proposal != p.ID {
 			break

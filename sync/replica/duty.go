@@ -192,19 +192,22 @@ func (r *Replica) planClose(now time.Time) {
 	}
 }
 
-// closeOver writes the records that [coop.Coop.Due] reports, at most once per
+// closeOver writes the records that [coop.Coop.DueWithKey] reports, at most once per
 // duePause, and schedules the next check.
 func (r *Replica) closeOver(now time.Time) {
 	if r.duty.closeAt.IsZero() || now.Before(r.duty.closeAt) {
 		return
 	}
-	over, next := r.coop.Due(r.cfg.Device, now)
+	reveals := r.coop.DueReveals(r.cfg.Key) // each follows a close of this device, so they need no pause
+	over, next := r.coop.DueWithKey(r.cfg.Key, now)
 	if again := r.duty.closed.Add(duePause); len(over) > 0 && !due(again, now, duePause) {
 		over, next = nil, again
 	}
 	r.duty.closeAt, r.duty.looked = next, now
-	for _, automatic := range over {
+	if len(over) > 0 {
 		r.duty.closed = now
+	}
+	for _, automatic := range append(reveals, over...) {
 		r.writeDuty(now, automatic.Kind, automatic.Body)
 	}
 }
