@@ -1,0 +1,110 @@
+package order
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/table"
+)
+
+// Compare orders weights by article, then by member.
+func (w Weight) Compare(o Weight) int {
+	return cmp.Or(cmp.Compare(w.Article, o.Article), w.Member.Compare(o.Member))
+}
+
+func (x act) deliver(b DeliverBody) error {
+	next, o, err := x.WithDelivery(b)
+	if err != nil {
+		return err
+	}
+	for _, lot := range next.Allocate(o).Lots {
+		if lot.Surplus < 0 {
+			return reason.New("order/overweight", lot.Name, lot.Delivered-lot.Surplus, lot.Delivered)
+		}
+	}
+	*x.State = *next
+	return nil
+}
+
+// WithDelivery returns a copy of the state with a delivery recorded, and the order in it. It checks
+// everything except that the portions weigh no more than what was delivered.
+func (s *State) WithDelivery(b DeliverBody) (next *State, o Order, err error) {
+	o, err = s.find(b.Order, Closed, Delivered)
+	sorted := checkSorted(b.Arrivals, func(a, b Arrival) int { return cmp.Compare(a.Article, b.Article) })
+	if err := cmp.Or(err, sorted, checkSorted(b.Weights, Weight.Compare)); err != nil {
+		return nil, o, err
+	}
+	next = new(*s)
+	table.Part(next.Tables())
+	if !b.Amend {
+		next.clearDelivery(o)
+	}
+	for _, a := range b.Arrivals {
+		if err := next.putArrival(o, a); err != nil {
+			return nil, o, err
+		}
+	}
+	for _, w := range b.Weights {
+		if err := next.putWeight(o, w); err != nil {
+			return nil, o, err
+		}
+	}
+	o.Status = Delivered
+	next.Orders.Put(o.ID, o)
+	return next, o, nil
+}
+
+func (s *State) clearDelivery(o Order) {
+	for i, l := range s.Articles(o) {
+		if l.Arrived {
+			s.articles.Put(articleKey{Order: o.ID, Number: uint32(i)}, Listed{Article: l.Article})
+		}
+	}
+	for who, b := range Within(s.Baskets, o.ID) {
+		if len(b.Weights) > 0 {
+			b.Weights = nil
+			s.Baskets.Put(Key{In: o.ID, Of: who}, b)
+		}
+	}
+}
+
+func (s *State) putArrival(o Order, a Arrival) error {
+	l, err := s.article(o, a.Article)
+	if err != nil {
+		return err
+	}
+	err = cmp.Or(checkRange("quantity", a.Quantity, 0, MaxQuantity), checkRange("price", a.Net, 0, ledger.MaxAmount))
+	if err != nil {
+		return reason.New("order/in-article", l.Article.Name, err)
+	}
+	l.Arrived, l.Quantity, l.Net = true, a.Quantity, a.Net
+	s.articles.Put(articleKey{Order: o.ID, Number: a.Article}, l)
+	return nil
+}
+
+func (s *State) putWeight(o Order, w Weight) error {
+	l, err := s.article(o, w.Article)
+	if err := cmp.Or(err, checkRange("weight", w.Grams, 0, MaxQuantity)); err != nil {
+		return err
+	}
+	if !l.Article.Weighed() {
+		return reason.New("order/not-weighed", l.Article.Name)
+	}
+	key := Key{In: o.ID, Of: w.Member}
+	b, _ := s.Baskets.Get(key)
+	price := l.Article.Price(o.Markup)
+	if !slices.ContainsFunc(b.Lines, func(l Line) bool { return l.Article == w.Article && l.MaxPrice >= price }) {
+		return reason.New("order/no-portion", w.Member, l.Article.Name)
+	}
+	at, had := b.findWeight(w.Article)
+	if b.Weights = slices.Clone(b.Weights); had {
+		b.Weights = slices.Delete(b.Weights, at, at+1)
+	}
+	if !w.Clear {
+		b.Weights = slices.Insert(b.Weights, at, Portion{Article: w.Article, Quantity: w.Grams})
+	}
+	s.Baskets.Put(key, b)
+	return nil
+}

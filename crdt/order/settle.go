@@ -1,0 +1,211 @@
+package order
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"iter"
+	"slices"
+
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Item is one line of a member's receipt.
+type Item struct {
+	_        struct{} `cbor:",toarray"`
+	Article  uint32
+	Wanted   int64 // the count in the basket
+	Quantity int64 // what the member got
+	Charge   int64
+	Spoiled  int64 // the quantity that was refunded
+	Empties  int64 // the number of deposits that were refunded
+	Refunded int64 // the amount of both kinds of refund; at most Charge
+}
+
+// Sold is what a settled order keeps of an article that somebody wanted or that was delivered.
+type Sold struct {
+	_                      struct{} `cbor:",toarray"`
+	Number                 uint32
+	Code, Name, Measure    string
+	Net, Deposit, Tax, Per int64
+	Case                   int64
+	Ordered, Delivered     int64
+	ListNet, Surplus       int64 // see [Lot]
+}
+
+// Article returns the article at its invoiced price, without the fields that were not kept.
+func (s Sold) Article() Article {
+	return Article{Code: s.Code, Name: s.Name, Measure: s.Measure, Net: s.Net, Deposit: s.Deposit, Tax: s.Tax,
+		Per: s.Per, Case: s.Case, Step: 1}
+}
+
+// decodeRow decodes a row that this package encoded. A missing row yields nil.
+func decodeRow[T any](b []byte) (all []T) {
+	if len(b) > 0 {
+		if err := record.Unmarshal(b, &all); err != nil {
+			panic("order: a stored row does not decode: " + err.Error())
+		}
+	}
+	return all
+}
+
+// encodeRow encodes a row without spare capacity, because it is kept permanently.
+func encodeRow(v any) []byte { return slices.Clone(record.Marshal(v)) }
+
+// Sold returns the articles of a settled order, sorted by number.
+func (s *State) Sold(order record.ID) []Sold {
+	b, _ := s.sold.Get(order)
+	return decodeRow[Sold](b)
+}
+
+// Receipt returns a member's items in a settled order, sorted by article.
+func (s *State) Receipt(order, who record.ID) []Item {
+	b, _ := s.receipts.Get(Key{In: order, Of: who})
+	return decodeRow[Item](b)
+}
+
+// Receipts iterates over the receipts of a settled order, by member.
+func (s *State) Receipts(order record.ID) iter.Seq2[record.ID, []Item] {
+	return func(yield func(record.ID, []Item) bool) {
+		for who, b := range Within(s.receipts, order) {
+			if !yield(who, decodeRow[Item](b)) {
+				return
+			}
+		}
+	}
+}
+
+// Receipts returns the receipts that settling would produce, by member.
+func (a Allocation) Receipts() map[record.ID][]Item {
+	all := map[record.ID][]Item{}
+	for _, lot := range a.Lots {
+		for _, c := range slices.Concat(lot.Claims, lot.Dropped) {
+			item := Item{Article: lot.Number, Wanted: c.Count, Quantity: c.Quantity, Charge: c.Charge}
+			all[c.Member] = append(all[c.Member], item)
+		}
+	}
+	return all
+}
+
+// Sold returns the articles that settling would keep.
+func (a Allocation) Sold() (all []Sold) {
+	for _, l := range a.Lots {
+		if len(l.Claims)+len(l.Dropped) > 0 || l.Delivered > 0 {
+			all = append(all, Sold{Number: l.Number, Code: l.Code, Name: l.Name, Measure: l.Measure, Net: l.Net,
+				Deposit: l.Deposit, Tax: l.Tax, Per: l.Per, Case: l.Case, Ordered: l.Ordered, Delivered: l.Delivered,
+				ListNet: l.ListNet, Surplus: l.Surplus})
+		}
+	}
+	return all
+}
+
+// Total returns the sum of the charges on a receipt, and that of the refunds.
+func Total(receipt []Item) (charged, refunded int64) {
+	for _, item := range receipt {
+		charged, refunded = charged+item.Charge, refunded+item.Refunded
+	}
+	return charged, refunded
+}
+
+func (x act) settle(b SettleBody) error {
+	o, err := x.find(b.Order, Delivered)
+	if err != nil {
+		return err
+	}
+	allocation := x.Allocate(o)
+	if b.Charged != allocation.Charged || b.Gross != allocation.Gross {
+		return reason.New("order/totals-changed", o.Title)
+	}
+	receipts := allocation.Receipts()
+	for who, basket := range Within(x.Baskets, o.ID) {
+		charge := ledger.Derived{Label: LabelCharge, Party: who, From: who, To: o.Fund, Reserved: basket.Reserved}
+		charge.Amount, _ = Total(receipts[who])
+		if err := x.post(o, charge); err != nil {
+			return err
+		}
+		x.receipts.Put(Key{In: o.ID, Of: who}, encodeRow(receipts[who]))
+	}
+	if o.Supplier != (record.ID{}) {
+		invoice := ledger.Derived{Label: LabelSupplier, Party: o.Supplier, From: o.Fund, To: o.Supplier,
+			Amount: allocation.Gross, Overdraw: true}
+		if err := x.post(o, invoice); err != nil {
+			return err
+		}
+	}
+	x.sold.Put(o.ID, encodeRow(allocation.Sold()))
+	o.Charged, o.Gross = allocation.Charged, allocation.Gross
+	x.finish(o, Settled)
+	return nil
+}
+
+// post makes a payment that an order causes. Its note is the order's title unless it has one.
+func (x act) post(o Order, d ledger.Derived) error {
+	d.Cause, d.Unit, d.By, d.Time, d.Note = o.ID, o.Unit, x.By.ID, x.Record.Time, cmp.Or(d.Note, o.Title)
+	return x.Ledger.PostDerived(x.People, d)
+}
+
+// Refund returns the item after refunding a quantity of spoiled goods or a number of empties. The
+// amount is the change in [Item.Refunded].
+func (item Item) Refund(a Article, count int64, empties bool) (Item, error) {
+	if empties && (a.Deposit == 0 || a.Weighed()) {
+		return item, reason.New("order/no-deposit", a.Name)
+	}
+	done := &item.Spoiled
+	if empties {
+		done = &item.Empties
+	}
+	if count < 1 || count > item.Quantity-*done {
+		return item, reason.New("order/refund-count", a.Name)
+	}
+	amount := a.Cost(count, a.GrossDeposit())
+	if !empties {
+		// Taking the difference of running totals makes the parts add up to the charge.
+		before, _ := arith.MulDiv(item.Charge, *done, item.Quantity, arith.HalfUp)
+		after, _ := arith.MulDiv(item.Charge, *done+count, item.Quantity, arith.HalfUp)
+		amount = after - before
+	}
+	if amount = min(amount, item.Charge-item.Refunded); amount == 0 {
+		return item, reason.New("order/refund-nothing", a.Name)
+	}
+	*done += count
+	item.Refunded += amount
+	return item, nil
+}
+
+func (x act) credit(b CreditBody) error {
+	o, err := x.find(b.Order, Settled)
+	if err != nil {
+		return err
+	}
+	if b.Member == x.By.ID {
+		return reason.New("order/refund-self")
+	}
+	sold, receipt := x.Sold(o.ID), x.Receipt(o.ID, b.Member)
+	i, ok := slices.BinarySearchFunc(sold, b.Article, func(s Sold, n uint32) int { return cmp.Compare(s.Number, n) })
+	if !ok {
+		return reason.New("order/article-number", b.Article)
+	}
+	at := slices.IndexFunc(receipt, func(item Item) bool { return item.Article == b.Article })
+	if at < 0 {
+		return reason.New("order/no-portion", b.Member, sold[i].Name)
+	}
+	if m, _ := x.People.Members.Get(b.Member); m.Gone() {
+		return reason.New("order/refund-gone", b.Member)
+	}
+	if receipt[at].Refunded != b.Refunded {
+		return reason.New("order/refunded-meanwhile", b.Member, sold[i].Name)
+	}
+	if receipt[at], err = receipt[at].Refund(sold[i].Article(), b.Count, b.Empties); err != nil {
+		return err
+	}
+	refund := ledger.Derived{Label: LabelRefund, From: o.Fund, To: b.Member, Note: sold[i].Name, Overdraw: true,
+		Party:  sha256.Sum256(record.Marshal([]any{b.Member, b.Article, b.Refunded})),
+		Amount: receipt[at].Refunded - b.Refunded}
+	if err := x.post(o, refund); err != nil {
+		return err
+	}
+	x.receipts.Put(Key{In: o.ID, Of: b.Member}, encodeRow(receipt))
+	return nil
+}

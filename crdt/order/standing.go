@@ -1,0 +1,136 @@
+package order
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// StandingOrder is a basket that is placed in every new order of a series.
+type StandingOrder struct {
+	_      struct{} `cbor:",toarray"`
+	Series string
+	Unit   string
+	Lines  []StandingLine
+	Place  uint64 // orders the standing orders of a series by when they were last changed
+}
+
+// SeriesID returns the ID under which the standing orders of a series are stored.
+func SeriesID(coop record.ID, series, unit string) record.ID {
+	return nameID(coop, KindStanding+"/"+unit, series)
+}
+
+// StandingOf iterates over a member's standing orders.
+func (s *State) StandingOf(who record.ID) iter.Seq[StandingOrder] {
+	return func(yield func(StandingOrder) bool) {
+		for series := range Within(s.series, who) {
+			if standing, _ := s.Standing.Get(Key{In: series, Of: who}); !yield(standing) {
+				return
+			}
+		}
+	}
+}
+
+func (b StandingBody) check() error {
+	if len(b.Lines) > MaxLines {
+		return reason.New("order/too-many-lines", len(b.Lines), MaxLines)
+	}
+	codes := map[string]bool{}
+	for _, l := range b.Lines {
+		bounds := Line{Count: l.Count, Tolerance: l.Tolerance, MaxPrice: l.MaxPrice}.checkBounds()
+		if err := cmp.Or(checkText("code", l.Code, 1, MaxCodeLen), bounds); err != nil {
+			return err
+		}
+		if codes[CodeKey(l.Code)] {
+			return reason.New("order/code-twice", l.Code)
+		}
+		codes[CodeKey(l.Code)] = true
+	}
+	return checkText("series", b.Series, 1, MaxTitleLen)
+}
+
+func (x act) setStanding(b StandingBody) error {
+	if err := cmp.Or(b.check(), x.checkUnit(b.Unit)); err != nil {
+		return err
+	}
+	series, who := SeriesID(x.People.Coop, b.Series, b.Unit), x.By.ID
+	if len(b.Lines) == 0 {
+		x.removeStanding(series, who)
+		return nil
+	}
+	standing, inSeries, ofMember := StandingOrder{Series: b.Series, Unit: b.Unit, Lines: b.Lines}, 0, 0
+	for other, s := range Within(x.Standing, series) {
+		if other != who {
+			inSeries, standing.Place = inSeries+1, max(standing.Place, s.Place+1)
+		}
+	}
+	for other := range Within(x.series, who) {
+		if other != series {
+			ofMember++
+		}
+	}
+	if inSeries >= MaxBaskets {
+		return reason.New("order/too-many-baskets", MaxBaskets)
+	}
+	if ofMember >= MaxStandingOfOne {
+		return reason.New("order/too-many-standing", MaxStandingOfOne)
+	}
+	x.Standing.Put(Key{In: series, Of: who}, standing)
+	x.series.Put(Key{In: who, Of: series}, true)
+	return nil
+}
+
+func (s *State) removeStanding(series, who record.ID) {
+	s.Standing.Delete(Key{In: series, Of: who})
+	s.series.Delete(Key{In: who, Of: series})
+}
+
+// placeStanding turns the standing orders of a series into baskets of a new order, in log order.
+func (x act) placeStanding(o *Order) {
+	type owned struct {
+		who record.ID
+		StandingOrder
+	}
+	var queue []owned
+	for who, standing := range Within(x.Standing, SeriesID(x.People.Coop, o.Series, o.Unit)) {
+		queue = append(queue, owned{who, standing})
+	}
+	if len(queue) == 0 {
+		return
+	}
+	slices.SortFunc(queue, func(a, b owned) int { return cmp.Compare(a.Place, b.Place) })
+	listed := x.Articles(*o)
+	numbers := make(map[string]uint32, len(listed))
+	for i, l := range listed {
+		numbers[CodeKey(l.Article.Code)] = uint32(i)
+	}
+	for _, standing := range queue {
+		b, missed := standing.basket(*o, listed, numbers)
+		missed.Short = x.putBasket(x.Env, o, standing.who, b) != nil
+		if missed.Short || missed.Codes != nil {
+			x.Missed.Put(Key{In: o.ID, Of: standing.who}, missed)
+		}
+	}
+}
+
+// basket returns the basket that a standing order yields. Its own price limits only decide which
+// lines are kept: a line reserves no more than it would by default.
+func (s StandingOrder) basket(o Order, listed []Listed, numbers map[string]uint32) (b Basket, missed Missed) {
+	b.Standing = true
+	for _, l := range s.Lines {
+		number, ok := numbers[CodeKey(l.Code)]
+		a := listed[number].Article
+		price := a.Price(o.Markup)
+		line := Line{number, l.Count, l.Tolerance, min(l.MaxPrice, DefaultMaxPrice(price))}
+		if !ok || price > l.MaxPrice || line.CheckSteps(a) != nil {
+			missed.Codes = append(missed.Codes, l.Code)
+			continue
+		}
+		b.Lines, b.Reserved = append(b.Lines, line), b.Reserved+line.Reservation(a)
+	}
+	slices.SortFunc(b.Lines, func(a, b Line) int { return cmp.Compare(a.Article, b.Article) })
+	return b, missed
+}

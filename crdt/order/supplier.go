@@ -1,0 +1,100 @@
+package order
+
+import (
+	"cmp"
+	"iter"
+
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Supplier is a business that the co-op buys from. Its account holds what the co-op owes it.
+type Supplier struct {
+	_        struct{} `cbor:",toarray"`
+	ID       record.ID
+	Name     string
+	Unit     string
+	Articles uint32 // the size of its catalogue
+	Updated  int64  // when the catalogue last changed, in Unix milliseconds by the buyer's clock
+}
+
+// SupplierID returns the ID of the supplier with a name. Two buyers who add one supplier
+// concurrently therefore refer to the same account.
+func SupplierID(coop record.ID, name string) record.ID { return nameID(coop, KindSupplier, name) }
+
+// Catalogue iterates over a supplier's articles, sorted by code.
+func (s *State) Catalogue(supplier record.ID) iter.Seq[Article] {
+	return func(yield func(Article) bool) {
+		for k, a := range s.catalogues.From(catalogueKey{Supplier: supplier}) {
+			if k.Supplier != supplier || !yield(a) {
+				return
+			}
+		}
+	}
+}
+
+func (x act) addSupplier(b SupplierBody) error {
+	if err := cmp.Or(checkText("supplier", b.Name, 1, MaxTitleLen), x.checkUnit(b.Unit)); err != nil {
+		return err
+	}
+	id := SupplierID(x.People.Coop, b.Name)
+	if known, ok := x.Suppliers.Get(id); ok {
+		return reason.New("supplier/exists", known.Name)
+	}
+	if x.Suppliers.Len() >= MaxSuppliers {
+		return reason.New("supplier/too-many", MaxSuppliers)
+	}
+	x.Ledger.PutOwner(ledger.Owner{ID: id, Kind: ledger.OwnerSupplier, Name: b.Name, Unit: b.Unit})
+	x.Suppliers.Put(id, Supplier{ID: id, Name: b.Name, Unit: b.Unit})
+	return nil
+}
+
+func (s *State) supplier(id record.ID) (Supplier, error) {
+	supplier, ok := s.Suppliers.Get(id)
+	if !ok {
+		return supplier, reason.New("supplier/none", id.Short())
+	}
+	return supplier, nil
+}
+
+func (x act) changeCatalogue(b CatalogueBody) error {
+	supplier, err := x.supplier(b.Supplier)
+	if err := cmp.Or(err, checkArticles(b.Put, nil)); err != nil {
+		return err
+	}
+	before := x.catalogues.Len()
+	for _, code := range b.Remove {
+		x.catalogues.Delete(catalogueKey{Supplier: supplier.ID, Code: CodeKey(code)})
+	}
+	for _, a := range b.Put {
+		x.catalogues.Put(catalogueKey{Supplier: supplier.ID, Code: CodeKey(a.Code)}, a)
+	}
+	size := int(supplier.Articles) + x.catalogues.Len() - before
+	if size > MaxCatalogue {
+		return reason.New("supplier/too-many-articles", supplier.Name, size, MaxCatalogue)
+	}
+	supplier.Articles, supplier.Updated = uint32(size), x.Record.Time
+	x.Suppliers.Put(supplier.ID, supplier)
+	return nil
+}
+
+// checkArticles returns an error if an article is invalid or repeats a code, also of those listed
+// before.
+func checkArticles(articles []Article, before []Listed) error {
+	codes := make(map[string]bool, len(articles)+len(before))
+	for _, l := range before {
+		codes[CodeKey(l.Article.Code)] = true
+	}
+	for _, a := range articles {
+		if err := a.Check(); err != nil {
+			return err
+		}
+		key := CodeKey(a.Code)
+		if codes[key] {
+			return reason.New("order/code-twice", a.Code)
+		}
+		codes[key] = true
+	}
+	return nil
+}
