@@ -1,0 +1,265 @@
+package wish
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// CloseOrder closes an order, which fixes the cases to buy. An order below its minimum fails instead.
+type CloseOrder struct {
+	Order string `json:"order"`
+}
+
+func (w CloseOrder) Statements(a *Author) ([]Statement, error) {
+	o, err := desk.FindOrder(a.State, w.Order)
+	return fieldStatement(order.KindClose, order.NameBody{Order: o.ID}), err
+}
+
+// CancelOrder cancels an order that is not settled, and releases what its baskets have reserved.
+type CancelOrder struct {
+	Order string `json:"order"`
+}
+
+func (w CancelOrder) Statements(a *Author) ([]Statement, error) {
+	o, err := desk.FindOrder(a.State, w.Order)
+	return fieldStatement(order.KindCancel, order.NameBody{Order: o.ID}), err
+}
+
+// ArticlePrice is a new net price.
+type ArticlePrice struct {
+	Code string `json:"code"`
+	Net  string `json:"net"`
+}
+
+// ChangeOrderPrices changes net prices in an open order.
+type ChangeOrderPrices struct {
+	Order  string         `json:"order"`
+	Prices []ArticlePrice `json:"prices"`
+}
+
+func (w ChangeOrderPrices) Statements(a *Author) ([]Statement, error) {
+	o, finder, err := orderIn(a.State, w.Order, order.Open)
+	if err != nil {
+		return nil, err
+	}
+	body := order.PriceBody{Order: o.ID}
+	for _, p := range w.Prices {
+		i, err := finder.findOnce(p.Code)
+		if err != nil {
+			return nil, err
+		}
+		article := finder.articles[i]
+		net, err := readArticlePrice(a.State, article, p.Net, o.Unit, article.Net)
+		if err != nil {
+			return nil, err
+		}
+		if net != article.Net {
+			body.Prices = append(body.Prices, order.NewPrice{Article: uint32(i), Net: net})
+		}
+	}
+	if body.Prices == nil {
+		return nil, reason.New("order/same-prices")
+	}
+	slices.SortFunc(body.Prices, func(a, b order.NewPrice) int { return cmp.Compare(a.Article, b.Article) })
+	return fieldStatement(order.KindPrice, body), nil
+}
+
+// ArticleArrival states how the delivery of an article differs from the order.
+type ArticleArrival struct {
+	Code     string `json:"code"`
+	Quantity string `json:"quantity,omitempty"` // pieces or a weight; empty if it does not differ
+	Net      string `json:"net,omitempty"`      // the invoiced net price; empty if it does not differ
+}
+
+// PortionWeight states what a member's portion of a weighed article weighs.
+type PortionWeight struct {
+	Code   string `json:"code"`
+	Who    string `json:"who"`
+	Weight string `json:"weight"` // such as "1.04" or "1040 g"; empty removes the recorded weight
+}
+
+// DeliverOrder records the delivery of a closed order. Whatever it does not list arrived as ordered. If the portions
+// of a fully delivered article weigh more than was ordered, their total counts as delivered.
+type DeliverOrder struct {
+	Order    string           `json:"order"`
+	Arrivals []ArticleArrival `json:"arrivals,omitempty"`
+	Weights  []PortionWeight  `json:"weights,omitempty"`
+	Add      bool             `json:"add,omitempty"` // keep what was recorded about other articles and portions
+}
+
+func (w DeliverOrder) Statements(a *Author) (all []Statement, err error) {
+	o, finder, err := orderIn(a.State, w.Order, order.Closed, order.Delivered)
+	if err != nil {
+		return nil, err
+	}
+	body := order.DeliverBody{Order: o.ID, Amend: w.Add}
+	base, _, err := a.State.Orders.WithDelivery(body)
+	if err != nil {
+		return nil, err
+	}
+	arrivals, counted, err := w.readArrivals(a.State, o, finder, base.Demand(o).Lots)
+	if err != nil {
+		return nil, err
+	}
+	if body.Weights, err = w.readWeights(a.State, finder); err != nil {
+		return nil, err
+	}
+	body.Arrivals = sortedArrivals(arrivals)
+	next, _, err := a.State.Orders.WithDelivery(body)
+	if err != nil {
+		return nil, err
+	}
+	for _, lot := range next.Allocate(o).Lots {
+		if lot.Surplus < 0 && lot.Delivered >= lot.Ordered && !counted[lot.Number] {
+			arrivals[lot.Number] = order.Arrival{Article: lot.Number, Quantity: lot.Delivered - lot.Surplus,
+				Net: lot.Net}
+		}
+	}
+	return deliveryStatements(body, arrivals), nil
+}
+
+// readArrivals returns the arrivals by article, and the articles whose quantity the user stated.
+func (w DeliverOrder) readArrivals(
+	s *coop.State, o order.Order, finder *articleFinder, lots []order.Lot,
+) (arrivals map[uint32]order.Arrival, counted map[uint32]bool, err error) {
+	arrivals, counted = map[uint32]order.Arrival{}, map[uint32]bool{}
+	for _, typed := range w.Arrivals {
+		i, err := finder.findOnce(typed.Code)
+		if err != nil {
+			return nil, nil, err
+		}
+		lot := lots[i]
+		quantity, badQuantity := ReadQuantity(lot.Article, typed.Quantity)
+		net, badNet := readArticlePrice(s, lot.Article, typed.Net, o.Unit, lot.Net)
+		if err := cmp.Or(badQuantity, badNet); err != nil {
+			return nil, nil, err
+		}
+		if counted[lot.Number] = strings.TrimSpace(typed.Quantity) != ""; !counted[lot.Number] {
+			quantity = lot.Delivered
+		}
+		arrivals[lot.Number] = order.Arrival{Article: lot.Number, Quantity: quantity, Net: net}
+	}
+	return arrivals, counted, nil
+}
+
+func (w DeliverOrder) readWeights(s *coop.State, finder *articleFinder) (weights []order.Weight, err error) {
+	for _, typed := range w.Weights {
+		i, err := finder.find(typed.Code)
+		if err != nil {
+			return nil, err
+		}
+		who, badWho := desk.FindMember(s, typed.Who)
+		grams, badWeight := ReadQuantity(finder.articles[i], typed.Weight)
+		if !finder.articles[i].Weighed() {
+			badWeight = reason.New("order/not-weighed", finder.articles[i].Name)
+		}
+		if err := cmp.Or(badWho, badWeight); err != nil {
+			return nil, err
+		}
+		weight := order.Weight{Article: uint32(i), Member: who.ID, Grams: grams,
+			Clear: strings.TrimSpace(typed.Weight) == ""}
+		at, twice := slices.BinarySearchFunc(weights, weight, order.Weight.Compare)
+		if twice {
+			return nil, reason.New("order/code-twice", typed.Code+":"+typed.Who)
+		}
+		weights = slices.Insert(weights, at, weight)
+	}
+	return weights, nil
+}
+
+func sortedArrivals(arrivals map[uint32]order.Arrival) []order.Arrival {
+	return slices.SortedFunc(maps.Values(arrivals), func(a, b order.Arrival) int {
+		return cmp.Compare(a.Article, b.Article)
+	})
+}
+
+// deliveryStatements spreads a delivery over as many records as it needs. It keeps everything about one article in
+// one record, because the rules compare the weights of an article with its quantity.
+func deliveryStatements(whole order.DeliverBody, arrivals map[uint32]order.Arrival) (all []Statement) {
+	byArticle := map[uint32]order.DeliverBody{}
+	for n, arrival := range arrivals {
+		byArticle[n] = order.DeliverBody{Arrivals: []order.Arrival{arrival}}
+	}
+	for _, weight := range whole.Weights {
+		part := byArticle[weight.Article]
+		part.Weights = append(part.Weights, weight)
+		byArticle[weight.Article] = part
+	}
+	size := func(n uint32) int { return fieldsSize(byArticle[n]) }
+	for i, run := range splitForBodies(slices.Sorted(maps.Keys(byArticle)), size) {
+		body := order.DeliverBody{Order: whole.Order, Amend: whole.Amend || i > 0}
+		for _, n := range run {
+			body.Arrivals = append(body.Arrivals, byArticle[n].Arrivals...)
+			body.Weights = append(body.Weights, byArticle[n].Weights...)
+		}
+		all = append(all, fieldStatement(order.KindDeliver, body)...)
+	}
+	return all
+}
+
+// SettleOrder charges the members for a delivered order, and credits the supplier.
+type SettleOrder struct {
+	Order string `json:"order"`
+	// the totals that the user reviewed, as the order gives them; if they are set and differ now, nothing is charged
+	Charged string `json:"charged,omitempty"`
+	Gross   string `json:"gross,omitempty"`
+}
+
+func (w SettleOrder) Statements(a *Author) ([]Statement, error) {
+	o, _, err := orderIn(a.State, w.Order, order.Delivered)
+	if err != nil {
+		return nil, err
+	}
+	now := a.State.Orders.Allocate(o)
+	unit, _ := a.State.People.Unit(o.Unit)
+	differs := func(reviewed string, n int64) bool { return reviewed != "" && reviewed != ledger.FormatAmount(n, unit) }
+	if differs(w.Charged, now.Charged) || differs(w.Gross, now.Gross) {
+		return nil, reason.New("order/totals-changed", o.Title)
+	}
+	return fieldStatement(order.KindSettle, order.SettleBody{Order: o.ID, Charged: now.Charged, Gross: now.Gross}), nil
+}
+
+// RefundOrder refunds spoiled goods, or the deposit of returned containers, from a settled order.
+type RefundOrder struct {
+	Order   string `json:"order"`
+	Who     string `json:"who"`
+	Code    string `json:"code"`
+	Count   string `json:"count"` // pieces or a weight
+	Empties bool   `json:"empties,omitempty"`
+}
+
+// Resolve returns the body of the refund and its amount in minor units.
+func (w RefundOrder) Resolve(s *coop.State) (body order.CreditBody, amount int64, err error) {
+	o, _, err := orderIn(s, w.Order, order.Settled)
+	who, badWho := desk.FindMember(s, w.Who)
+	sold := s.Orders.Sold(o.ID)
+	i, badCode := newArticleFinder(sold, order.Sold.Article).find(w.Code)
+	if err := cmp.Or(err, badWho, badCode); err != nil {
+		return body, 0, err
+	}
+	body = order.CreditBody{Order: o.ID, Article: sold[i].Number, Member: who.ID, Empties: w.Empties}
+	if body.Count, err = ReadQuantity(sold[i].Article(), w.Count); err != nil {
+		return body, 0, err
+	}
+	for _, item := range s.Orders.Receipt(o.ID, who.ID) {
+		if item.Article == body.Article {
+			after, err := item.Refund(sold[i].Article(), body.Count, body.Empties)
+			body.Refunded = item.Refunded
+			return body, after.Refunded - item.Refunded, err
+		}
+	}
+	return body, 0, reason.New("order/no-portion", who.ID, sold[i].Name)
+}
+
+func (w RefundOrder) Statements(a *Author) ([]Statement, error) {
+	body, _, err := w.Resolve(a.State)
+	return fieldStatement(order.KindCredit, body), err
+}
