@@ -1,6 +1,9 @@
 package proposal
 
 import (
+	"fmt"
+	"strings"
+
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -15,9 +18,30 @@ var bylawEffect = effectSpec{
 	checkRefs:  func(people *member.State, e Effect) error { return people.CheckClause(e.Name, e.Amount, e.Text) },
 	apply:      func(on Subjects, _ Proposal, e Effect) error { return on.People.SetClause(e.Name, e.Amount, e.Text) },
 	describe: func(_ *ledger.State, e Effect) *reason.Reason {
+		if c, _ := member.FindClause(e.Name); c.Added != nil {
+			return reason.New("does/clause", c.Added.Group, c.Added.Label, describeValue(c, e))
+		}
 		if e.Text != "" {
 			return reason.New("does/bylaw", e.Name, e.Text)
 		}
 		return reason.New("does/bylaw", e.Name, e.Amount)
 	},
+}
+
+// describeValue returns the value that e gives to the added clause c, as a message argument.
+func describeValue(c member.Clause, e Effect) any {
+	for _, choice := range c.Added.Choices {
+		if choice.Value == e.Text {
+			return choice.Label
+		}
+	}
+	switch _, unit, _ := strings.Cut(e.Name, "/"); {
+	case c.IsText():
+		return e.Text
+	case c.Kind == member.ClausePercent:
+		return fmt.Sprintf("%d%%", e.Amount)
+	case c.PerUnit():
+		return fmt.Sprintf("%d %s", e.Amount, unit)
+	}
+	return e.Amount
 }

@@ -27,12 +27,27 @@ type (
 		Name    string `json:"name"` // such as "quorum" or "credit-limit/hour"
 		Value   string `json:"value"`
 		Default string `json:"default"`
-		In      string `json:"in,omitempty"` // "percent", "days" or a unit's code; empty for a text
+		In      string `json:"in,omitempty"` // "percent", "days" or a unit's code; empty for a text or a plain number
 		// for a clause that names something, the most forms it takes: singular, plural and perhaps a
 		// short form
 		Nouns int `json:"nouns,omitempty"`
 		// the proposal that set the value; absent if it is the default or was set at the founding
 		Decision *Decision `json:"decision,omitempty"`
+		// how to present a clause that rules version 2 or later added
+		Described *ClauseText `json:"described,omitempty"`
+	}
+
+	// ClauseText describes a clause in words.
+	ClauseText struct {
+		Group   *Said          `json:"group"`             // its section of the bylaws
+		Label   *Said          `json:"label"`             // its name; the hint explains it
+		Choices []ClauseChoice `json:"choices,omitempty"` // its possible values, if they are fixed
+	}
+
+	// ClauseChoice is a value that a clause can have.
+	ClauseChoice struct {
+		Value string `json:"value"`
+		Label *Said  `json:"label"`
 	}
 
 	// Unit is a currency or other unit of account.
@@ -55,7 +70,7 @@ func (v *View) bylaws(Nothing) (BylawsA, error) {
 		out.Units = append(out.Units, Unit{u.Code, int(u.Scale)})
 	}
 	counts := map[member.ClauseKind]string{member.ClausePercent: "percent", member.ClauseDays: "days"}
-	for _, c := range member.Clauses() {
+	for _, c := range member.ClausesIn(v.State.People.Rules) {
 		if !c.PerUnit() {
 			out.Clauses = append(out.Clauses, v.clause(c, c.Name, counts[c.Kind]))
 			continue
@@ -75,7 +90,14 @@ func (v *View) clause(c member.Clause, name, in string) Clause {
 	laws := v.State.People.Bylaws
 	by, _ := v.State.People.Amended.Get(member.ClauseName(name))
 	out := Clause{Name: name, Value: laws.Text(name), In: in, Decision: v.decision(by)}
-	if c.IsText() && c.Kind != member.ClauseText {
+	if c.Added != nil {
+		out.Described = &ClauseText{Group: v.say(c.Added.Group), Label: v.say(c.Added.Label)}
+		for _, choice := range c.Added.Choices {
+			out.Described.Choices = append(out.Described.Choices, ClauseChoice{choice.Value, v.say(choice.Label)})
+			out.Default = c.Added.Choices[0].Value
+		}
+	}
+	if c.Kind == member.ClauseNouns || c.Kind == member.ClauseUnitNouns {
 		out.Nouns = int(c.Max)
 	}
 	if !c.IsText() {

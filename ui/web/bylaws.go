@@ -2,8 +2,10 @@ package web
 
 import (
 	"html/template"
+	"slices"
 	"strings"
 
+	"coop/crdt/member"
 	"coop/ui/api"
 )
 
@@ -18,16 +20,29 @@ type bylawsPage struct {
 type clauseGroup struct {
 	Title   template.HTML
 	Clauses []api.Clause
+	Folded  bool // whether it starts closed, because few co-ops change it
 }
 
 func bylaws(v *api.View, r *visit) (shown, error) {
 	all, err := api.BylawsR.Answer(v, api.Nothing{})
 	p := bylawsPage{Units: all.Units}
-	var voting, money, joining, nouns []api.Clause
 	for _, c := range all.Clauses {
+		if c.Name == "purpose" {
+			p.Purpose = c
+		}
+	}
+	p.Groups = r.groupClauses(all.Clauses)
+	return shown{file: "bylaws", title: "Bylaws", data: p, live: "bylaws"}, err
+}
+
+// groupClauses sorts all clauses but the purpose into sections.
+func (v voice) groupClauses(clauses []api.Clause) []clauseGroup {
+	var voting, money, joining, nouns, added []api.Clause
+	for _, c := range clauses {
 		switch {
 		case c.Name == "purpose":
-			p.Purpose = c
+		case c.Described != nil:
+			added = append(added, c)
 		case c.Nouns > 0:
 			nouns = append(nouns, c)
 		case strings.Contains(c.Name, "/"):
@@ -38,10 +53,19 @@ func bylaws(v *api.View, r *visit) (shown, error) {
 			voting = append(voting, c)
 		}
 	}
-	p.Groups = []clauseGroup{
-		{r.say("Voting"), voting}, {r.say("Money"), money}, {r.say("Joining"), joining}, {r.say("Custom names"), nouns},
+	groups := []clauseGroup{
+		{Title: v.say("Voting"), Clauses: voting}, {Title: v.say("Money"), Clauses: money},
+		{Title: v.say("Joining"), Clauses: joining}, {Title: v.say("Custom names"), Clauses: nouns},
 	}
-	return shown{file: "bylaws", title: "Bylaws", data: p, live: "bylaws"}, err
+	for _, c := range added {
+		title := template.HTML(template.HTMLEscapeString(capitalized(c.Described.Group.Text)))
+		i := slices.IndexFunc(groups, func(g clauseGroup) bool { return g.Title == title })
+		if i < 0 {
+			i, groups = len(groups), append(groups, clauseGroup{Title: title, Folded: true})
+		}
+		groups[i].Clauses = append(groups[i].Clauses, c)
+	}
+	return groups
 }
 
 // quorum returns the minimum turnout of polls, in percent.
@@ -57,6 +81,9 @@ func quorum(v *api.View) string {
 
 // clause returns the label of a clause of the bylaws.
 func (v voice) clause(name string) template.HTML {
+	if c, _ := member.FindClause(name); c.Added != nil {
+		return isolated(capitalized(v.speaker().Text(*c.Added.Label)))
+	}
 	name, unit, _ := strings.Cut(name, "/") // the labels of limits omit the unit, which their values show
 	switch name {
 	case "unit-nouns":
@@ -90,7 +117,18 @@ func (v voice) clause(name string) template.HTML {
 // worth formats the value of a clause with its unit.
 func (v voice) worth(name, value string) template.HTML {
 	_, unit, perUnit := strings.Cut(name, "/")
+	c, _ := member.FindClause(name)
 	switch {
+	case c.Kind == member.ClauseChoice:
+		for _, choice := range c.Added.Choices {
+			if choice.Value == value {
+				return isolated(capitalized(v.speaker().Text(*choice.Label)))
+			}
+		}
+	case c.Kind == member.ClauseNumber:
+		return isolated(v.number(value))
+	case c.Kind == member.ClausePercent && c.Added != nil:
+		return isolated(value + "%")
 	case strings.Contains(name, "-nouns") && (value == "" || value == "0"): // an effect has no text then
 		return v.say("Standard name")
 	case strings.Contains(name, "-nouns"):
@@ -99,9 +137,9 @@ func (v voice) worth(name, value string) template.HTML {
 		return v.amount(value, unit)
 	case name == "quorum":
 		return v.say("{0}% of members", value)
-	case strings.HasSuffix(name, "-days") && value == "1":
+	case c.Kind == member.ClauseDays && value == "1":
 		return v.say("1 day")
-	case strings.HasSuffix(name, "-days"):
+	case c.Kind == member.ClauseDays:
 		return v.say("{0} days", value)
 	}
 	return v.quote(value)

@@ -100,7 +100,9 @@ func (f frame) Typed(do, field string, value any) bool {
 }
 
 // Heading capitalizes a message. Messages start in lower case, so that they can be part of a sentence.
-func (f frame) Heading(text string) string {
+func (f frame) Heading(text string) string { return capitalized(text) }
+
+func capitalized(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
 	if size == 0 {
 		return ""
