@@ -12,8 +12,8 @@ import (
 	"coop/crdt/record"
 )
 
-// KindAck is the kind of an acknowledgement. It has no body and only states,
-// through its parents, which records its author has seen.
+// KindAck is the kind of an acknowledgement. It states, through its parents,
+// which records its author has seen. For its body, see [Coop.AckBody].
 const KindAck = "ack"
 
 // place says how records of a kind take effect.
@@ -95,6 +95,10 @@ func kindIn(name string, rules int64) (k kind) {
 	}
 	return k
 }
+
+// IsAutomatic reports whether records of a kind are acts that nodes write unasked, and
+// that therefore do not count as activity of their author.
+func IsAutomatic(kind string) bool { return kinds[kind].automatic }
 
 // isAct reports whether records of a kind are acts, including re-seatings and
 // unknown kinds.

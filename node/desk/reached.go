@@ -126,7 +126,7 @@ func (d *Desk) Kept() (ids []record.ID) {
 	}
 	for n := 0; n < alone && len(ids) < maxKept; n++ {
 		// The node writes these kinds automatically.
-		if at := h.At(back(n)); at.Kind != coop.KindAck && at.Kind != proposal.KindClose {
+		if at := h.At(back(n)); at.Kind != coop.KindAck && at.Kind != proposal.KindClose && !coop.IsAutomatic(at.Kind) {
 			ids = append(ids, at.ID)
 		}
 	}

@@ -34,6 +34,7 @@ type topic interface {
 var topics = []topic{
 	dealTopic{}, orderTopic{}, shelfTopic{}, shiftTopic{}, pollTopic{},
 	meetingTopic{}, joiningTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
+	upgradeTopic{},
 }
 
 // noTopic provides a topic with defaults that do nothing.

@@ -54,10 +54,7 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		}
 		terms.Bylaws = terms.Bylaws.With(clause)
 	}
-	if in.Rules < 0 || in.Rules > member.Rules {
-		return "", reason.New("rules/no-such-version", in.Rules, member.Rules)
-	}
-	return found(home, append, terms, cmp.Or(in.Rules, member.Rules), keys.NewPhrase(), in.As, in.Device, now)
+	return found(home, append, terms, in.Rules, keys.NewPhrase(), in.As, in.Device, now)
 }
 
 // found signs terms with the owner of phrase as the only founder, and fills the folder.
@@ -72,7 +69,10 @@ func found(
 		return "", err
 	}
 	device, root := record.NewPrivate(random32()), phrase.Root()
-	later := adoption{rules: rules}
+	if rules < 0 || rules > member.Rules {
+		return "", reason.New("rules/no-such-version", rules, member.Rules)
+	}
+	later := adoption{rules: cmp.Or(rules, member.Rules)}
 	later.take(&terms)
 	terms.Nonce = random32()
 	terms.Founders = []member.Founder{{

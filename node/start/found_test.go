@@ -14,7 +14,7 @@ func TestFound(t *testing.T) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro:3")
 	d := ana.See()
 	people := d.State.People
-	if d.Me.Name != "Ana" || d.Me.Status != member.StatusMember || people.Name != "Willow Street" || d.State.Records != 1 {
+	if d.Me.Name != "Ana" || d.Me.Status != member.StatusMember || people.Name != "Willow Street" || d.State.Records != 3 {
 		t.Errorf("got %s, %s of %s with %d records", d.Me.Name, d.Me.Status, people.Name, d.State.Records)
 	}
 	if u, ok := people.Unit("euro"); !ok || u.Scale != 3 {

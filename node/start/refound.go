@@ -161,7 +161,7 @@ func Refound(
 		return err
 	}
 	terms.Name, terms.Purpose = cmp.Or(in.Name, terms.Name), cmp.Or(in.Purpose, terms.Purpose)
-	_, err = found(home, append, terms, member.Rules, phrase, cmp.Or(in.As, old.Me.Name), in.Device, now)
+	_, err = found(home, append, terms, in.Rules, phrase, cmp.Or(in.As, old.Me.Name), in.Device, now)
 	return err
 }
 

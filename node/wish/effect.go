@@ -113,7 +113,10 @@ var firstEffects = []effectSpec{
 		fields: []field{seatsField(members)},
 	},
 	{kind: proposal.EffectErase, title: reason.New("propose/erase"), fields: []field{documentField()}},
-	{kind: proposal.EffectRules, title: reason.New("propose/upgrade"), fields: []field{versionField()}},
+	{
+		kind: proposal.EffectRules, group: rulesGroup, title: reason.New("propose/upgrade"),
+		fields: []field{versionField()},
+	},
 }
 
 func findEffectSpec(kind string) (effectSpec, bool) {

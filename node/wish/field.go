@@ -113,16 +113,30 @@ func intervalField() field {
 // versionField is a version of the rules that this program knows.
 func versionField() field {
 	return field{
-		FormField: FormField{Name: "version", Input: InputNumber, Label: reason.New("form/version")},
-		syntax:    []string{",VERSION"},
-		scan:      scanVersion,
-		read: func(_ *Author, v Values, e *proposal.Effect) (err error) {
+		FormField: FormField{
+			Name: "version", Input: InputOne, Label: reason.New("form/version"), Empty: reason.New("form/latest-rules"),
+		},
+		choices: versionChoices,
+		syntax:  []string{",VERSION"},
+		scan:    scanVersion,
+		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
 			if e.Amount, err = strconv.ParseInt(v.get("version"), 10, 32); err != nil {
 				return reason.New("request/number", "version", v.get("version"))
 			}
-			return checkRulesKnown(*e)
+			if err := checkRulesKnown(*e); err != nil || e.Amount <= a.State.People.Rules {
+				return err
+			}
+			return a.CheckUpgrade(e.Amount)
 		},
 	}
+}
+
+func versionChoices(d *desk.Desk) []Choice {
+	if d.State.People.Rules >= member.Rules {
+		return nil
+	}
+	label := reason.New("form/rules-2")
+	return []Choice{{Value: strconv.Itoa(member.Rules), Label: label, Selected: true}}
 }
 
 // documentField is a listing or comment that can be erased.

@@ -73,9 +73,16 @@ func officeField() field {
 		},
 		syntax: []string{",OFFICE", "," + removal + "OFFICE"},
 		scan:   scanOffice,
-		read: func(_ *Author, v Values, e *proposal.Effect) error {
-			e.Name = v.get("office")
-			return nil
+		read: func(a *Author, v Values, e *proposal.Effect) error {
+			people := a.State.People
+			switch e.Name = v.get("office"); {
+			case slices.Contains(member.OfficesIn(people.Rules), e.Name), people.Holders(e.Name) != nil:
+				return nil
+			case slices.Contains(member.OfficesIn(member.Rules), e.Name):
+				return people.NeedRules(member.Rules)
+			}
+			// The rules allow any name, but a typo must not create a role. An election does.
+			return reason.New("office/unknown", e.Name, member.OfficesIn(people.Rules))
 		},
 	}
 }

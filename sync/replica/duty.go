@@ -50,6 +50,7 @@ type duty struct {
 	hintAt      time.Time // when to announce the frontier digest, or zero if peers know it
 	owesReceipt bool      // whether this archive must acknowledge new records; see planReceipt
 	nextReceipt time.Time // the earliest time for the next receipt
+	announced   bool      // whether announceRules has done its work since the start
 	pings       pings     // received pings, see [Replica.Ping]
 }
 
@@ -110,6 +111,7 @@ func (r *Replica) runDuties(now time.Time) {
 		r.closeOver(now)
 	}
 	r.ack(now)
+	r.announceRules(now)
 	r.duty.pings.answer(r, now)
 }
 

@@ -43,6 +43,8 @@ type Config struct {
 	// Refused reports whether this node's user has refused a join or recovery request. Such a
 	// request ends the session with [DoorRefused] and causes no [EventCard]. It may be nil.
 	Refused func(member.Card) bool
+	// Announce makes acknowledgements carry [coop.Coop.AckBody].
+	Announce bool
 	// Random supplies nonces and jitter. The driver seeds it from the system or from a simulation.
 	Random *rand.Rand
 
@@ -211,6 +213,9 @@ func (r *Replica) sign(now time.Time, kind string, body []byte) (*record.Record,
 	h, err := r.nextHeader(now, kind)
 	if err != nil {
 		return nil, err
+	}
+	if kind == coop.KindAck && r.cfg.Announce {
+		body = r.coop.AckBody()
 	}
 	rec, err := record.New(h, body, r.cfg.Key)
 	if err != nil {

@@ -22,6 +22,7 @@ var sections = []section{
 	dealSection, orderSection, shelfSection, shiftSection, pollSection,
 	meetingSection, proxySection, joiningSection, reportSection, bankSection,
 	fundSection, booksSection, moveinSection, uploadSection, repairSection,
+	rulesSection,
 }
 
 // table lists the pages of a co-op.

@@ -27,8 +27,12 @@ var rulesWording = wording{
 		"clause/choice":     {Text: "{0} can't be set to {1q}", Hint: "choose one of: {2}", Status: Usage},
 		"close/not-teller":  {Text: "only a teller's computer can confirm that a deadline has passed"},
 		"close/twice":       {Text: "this computer has already confirmed that the deadline has passed"},
-		"id/short":          {Text: "the ID {0q} is too short", Hint: "type at least {1} characters", Status: NotFound},
-		"id/several":        {Text: "{1} IDs start with {0q}", Hint: "type more characters of the ID", Status: NotFound},
+		"id/short": {
+			Text: "the ID {0q} is too short", Hint: "type at least {1} characters", Status: NotFound,
+		},
+		"id/several": {
+			Text: "{1} IDs start with {0q}", Hint: "type more characters of the ID", Status: NotFound,
+		},
 
 		"form/office-buyer":   {Text: "buyer", Hint: "manages suppliers, orders and the shop"},
 		"form/office-auditor": {Text: "auditor", Hint: "checks and signs the books"},

@@ -1,0 +1,60 @@
+package start_test
+
+import (
+	"slices"
+	"testing"
+
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/start"
+	"coop/node/wish"
+)
+
+func TestNewCoopHasLatestRules(t *testing.T) {
+	d := nodetest.Found(t, nodetest.NewStreet(), "Ana").See()
+	if got := d.State.Minuted.People.Rules; got != member.Rules {
+		t.Errorf("the confirmed rules are version %d", got)
+	}
+	for _, p := range d.State.Proposals.Proposals.All() {
+		if !desk.PartOfFounding(d.State, p) {
+			t.Errorf("%q is not recognized as part of the founding", p.Title)
+		}
+	}
+}
+
+func offersUpgrade(h *nodetest.House) bool {
+	return nodetest.Ask(h, func(d *desk.Desk) bool {
+		return slices.ContainsFunc(d.Tasks(), func(l desk.TaskList) bool { return l.Kind == desk.TaskUpgrade })
+	})
+}
+
+// TestUpgradeOfRules checks that an existing co-op is offered the upgrade once its teller has announced the version.
+func TestUpgradeOfRules(t *testing.T) {
+	street := nodetest.NewStreet()
+	ana := nodetest.FoundWith(t, street, start.FoundAs{Name: "Willow Street", As: "Ana", Rules: 1})
+	d := ana.See()
+	if d.State.Records != 1 || d.State.People.Rules != 1 || !offersUpgrade(ana) {
+		t.Fatalf("%d records, rules %d, offered: %v", d.State.Records, d.State.People.Rules, offersUpgrade(ana))
+	}
+	ana.Refuses(wish.OpenProposal{Title: "A buyer", Effects: []string{"office:Ana,buyer"}}, member.NeedsUpgrade)
+	nodetest.Refuse(t, nodetest.Ask(ana, func(d *desk.Desk) error {
+		return (&desk.Desk{Coop: d.Coop, State: d.State}).CheckUpgrade(2) // as another computer sees it
+	}), "rules/tellers-behind")
+
+	bo := nodetest.Join(t, street, ana.Code(0), "Bo")
+	street.Meet(ana, bo)
+	bo.Await("joined", nodetest.Joined)
+	nodetest.Decide([]string{"members:Bo"}, ana)
+	bo.Await("is a member and has the announcement", func(d *desk.Desk) bool { return d.Me.Full() })
+	nodetest.AwaitSame(ana, bo)
+	if !offersUpgrade(bo) {
+		t.Error("Bo is not offered the upgrade")
+	}
+	nodetest.Decide([]string{"rules:2"}, bo, ana)
+	nodetest.AwaitSame(ana, bo)
+	nodetest.Decide([]string{"office:Ana,buyer"}, ana, bo)
+	if nodetest.AwaitSame(ana, bo); offersUpgrade(bo) || !ana.See().Me.Holds(member.Buyer) {
+		t.Error("the upgrade did not take effect")
+	}
+}

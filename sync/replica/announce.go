@@ -1,0 +1,25 @@
+package replica
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/member"
+)
+
+// announceRules writes an acknowledgement if this device is a teller whose program has later rules
+// than the co-op, and it has not said so yet. It waits for a peer, so that merely opening a data
+// directory signs nothing.
+func (r *Replica) announceRules(now time.Time) {
+	if !r.cfg.Announce || r.duty.announced || r.coop.AckBody() == nil ||
+		!slices.Contains(r.coop.People().Tellers, r.cfg.Device) {
+		return
+	}
+	if !slices.ContainsFunc(r.sessionIDs(), func(id SessionID) bool { return r.sessions[id].stage == stageLive }) {
+		return
+	}
+	if r.duty.announced = true; r.coop.AnnouncedRules(r.cfg.Device) < member.Rules {
+		r.writeDuty(now, coop.KindAck, nil)
+	}
+}
