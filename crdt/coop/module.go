@@ -25,6 +25,10 @@ type module interface {
 	// review runs after an act that changed the electorate or the tellers.
 	review(s *step)
 
+	// superseded returns the reason codes of acts that lost an honest race and leave their author
+	// nothing to correct. They are not reported as trouble.
+	superseded() []string
+
 	// due is the module's part of [Coop.Due].
 	due(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time)
 }
@@ -40,6 +44,7 @@ type noRules struct{}
 
 func (noRules) kinds() map[string]kind     { return nil }
 func (noRules) schemas() []document.Schema { return nil }
+func (noRules) superseded() []string       { return nil }
 func (noRules) depart(*step, record.ID)    {}
 func (noRules) review(*step)               {}
 

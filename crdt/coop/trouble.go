@@ -137,7 +137,8 @@ func isSuperseded(p Problem) bool {
 	switch p.Reason.Code {
 	case "proposal/withdrawn", "proposal/decided", "proposal/closed-before", "proposal/not-teller",
 		"member/admitted-before", "invite/revoked-before", "device/revoked-before",
-		"hide/hidden-before", "hide/not-hidden", "erase/twice", "instalment/paid", ledger.PaidBefore:
+		"hide/hidden-before", "hide/not-hidden", "erase/twice", "instalment/paid", ledger.PaidBefore,
+		"close/twice", "close/not-teller":
 		return true
 	case "payment/answered":
 		// If the other answer had the opposite outcome, the author is mistaken
@@ -145,7 +146,7 @@ func isSuperseded(p Problem) bool {
 		paid := p.Reason.Args[1].String() == ledger.StatusAccepted.String()
 		return paid == (p.Kind == ledger.KindAccept)
 	}
-	return false
+	return slices.ContainsFunc(modules, func(m module) bool { return slices.Contains(m.superseded(), p.Reason.Code) })
 }
 
 // forks returns one trouble per forked device of a member, and one for all forked
