@@ -49,7 +49,8 @@ func (s *State) Account(k AccountKey) Account {
 
 // Limit returns an account's credit limit in minor units: how far below zero its
 // owner may take it. That is the personal limit set by a decision, if any.
-// Otherwise it is 0 for a guest and the bylaws' current limit for a full member.
+// Otherwise it is 0 for a guest and the bylaws' current limit for a full member,
+// which may grow with their receipts.
 // It is 0 for former members and for the treasury, which pays only from budget
 // lines.
 func (s *State) Limit(people *member.State, k AccountKey) int64 {
@@ -63,7 +64,7 @@ func (s *State) Limit(people *member.State, k AccountKey) int64 {
 	if !m.Full() {
 		return 0
 	}
-	return people.CreditLimit(k.Unit)
+	return s.grownLimit(people, k)
 }
 
 // Available returns the balance plus the credit limit, less reservations. It is

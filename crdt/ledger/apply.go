@@ -50,20 +50,36 @@ func (a act) transfer() error {
 	if err := a.checkLinks(p); err != nil { // first, so that reversing one's own payment gets a specific reason
 		return err
 	}
-	if err := a.checkCounterparty(p.To, p.Unit); err != nil {
+	if err := cmp.Or(a.checkPayee(p), a.checkPayeeHasRoom(p)); err != nil {
 		return err
 	}
+	charges := a.TradeCharges(a.people, p)
+	cost := p.Amount + charges.Total()
 	if a.Agreed(a.people, p) {
-		return a.pay(Posting{Payment: p})
+		if err := a.checkFunds(a.people, p.payer(), cost); err != nil {
+			return err
+		}
+		return a.pay(Posting{Payment: p}, charges)
 	}
 	if tooMany := a.checkPendingLimit(); tooMany != nil {
-		return cmp.Or(a.checkFunds(a.people, p.payer(), p.Amount), tooMany) // lack of funds is reported first
+		return cmp.Or(a.checkFunds(a.people, p.payer(), cost), tooMany) // lack of funds is reported first
 	}
-	if err := a.Reserve(a.people, p.payer(), p.Amount); err != nil {
+	if err := a.Reserve(a.people, p.payer(), cost); err != nil {
 		return err
+	}
+	if charges != nil {
+		a.Charged.Put(p.ID, charges)
 	}
 	a.addPending(p)
 	return nil
+}
+
+// checkPayeeHasRoom enforces the maximum balance, from which refunds are exempt.
+func (a act) checkPayeeHasRoom(p Payment) error {
+	if p.Reverses != (record.ID{}) {
+		return nil
+	}
+	return a.CheckMaxBalance(a.people, p.payee(), p.Amount)
 }
 
 func (a act) request() error {
@@ -169,10 +185,13 @@ const Short = "ledger/short"
 const PaidBefore = "payment/request-paid"
 
 // Agreed reports whether a transfer is accepted automatically: it goes to the
-// co-op, pays a request, reverses a payment, or matches the payee's auto-accept
-// rule.
+// co-op, pays a request or a former member's debt, reverses a payment, or matches
+// the payee's auto-accept rule.
 func (s *State) Agreed(people *member.State, p Payment) bool {
 	if s.takesTransfers(people, p.To) || p.Request != (record.ID{}) || p.Reverses != (record.ID{}) {
+		return true
+	}
+	if s.LeaverDebt(people, p.payee()) > 0 {
 		return true
 	}
 	clauses, _ := s.Rules.Get(p.To)
@@ -182,14 +201,15 @@ func (s *State) Agreed(people *member.State, p Payment) bool {
 	})
 }
 
-// pay posts a payment at the act's time, and updates the request that it pays
-// or the payment that it reverses.
-func (a act) pay(posting Posting) error {
+// pay posts a payment and its trade levies at the act's time, and updates the
+// request that it pays or the payment that it reverses.
+func (a act) pay(posting Posting, charges Charges) error {
 	posting.Time = a.r.Time
 	if err := a.Post(a.people, posting); err != nil {
 		return err
 	}
 	p := posting.Payment
+	a.PostCharges(a.people, p.ID, charges, posting.Time)
 	if p.Request != (record.ID{}) {
 		q, _ := a.Payments.Get(p.Request)
 		q.Request = p.ID
@@ -198,6 +218,7 @@ func (a act) pay(posting Posting) error {
 	if p.Reverses != (record.ID{}) {
 		returned, _ := a.Returned.Get(p.Reverses)
 		a.Returned.Put(p.Reverses, mustAdd(returned, p.Amount))
+		a.refundCharges(a.people, p, posting.Time)
 	}
 	return nil
 }
@@ -240,8 +261,12 @@ func (a act) answer() error {
 	case a.r.Kind == KindDecline:
 		a.closePending(p, StatusDeclined, b.Note)
 	default:
+		if err := a.checkPayeeHasRoom(p); err != nil && !p.Asked {
+			return err
+		}
 		p.Answer = b.Note
-		return a.pay(Posting{Payment: p, Reserved: p.Amount})
+		charges := a.ChargesOn(p.ID)
+		return a.pay(Posting{Payment: p, Reserved: p.Amount + charges.Total()}, charges)
 	}
 	return nil
 }
@@ -322,7 +347,8 @@ func (s *State) closePending(p Payment, status Status, answer string) {
 	s.putPayment(p)
 	s.removePending(p)
 	if !p.Asked {
-		s.Release(p.payer(), p.Amount)
+		s.Release(p.payer(), p.Amount+s.ChargesOn(p.ID).Total())
+		s.Charged.Delete(p.ID)
 	}
 }
 

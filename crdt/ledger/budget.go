@@ -142,7 +142,7 @@ func (a act) instalment() error {
 	}
 	p := a.newPayment(line.Unit, b.Amount, b.Note)
 	p.From, p.To, p.For = a.people.Coop, line.Payee, b.Proposal
-	if err := a.pay(Posting{Payment: p, Overdraw: true}); err != nil {
+	if err := a.pay(Posting{Payment: p, Overdraw: true}, nil); err != nil {
 		return err
 	}
 	budget.Paid, budget.Made = budget.Paid+b.Amount, budget.Made+1

@@ -28,4 +28,12 @@
 //   - A co-op that succeeds another starts with the balances that its founders
 //     signed. People who have not joined yet hold theirs under their future IDs.
 //   - Former members can neither pay nor be paid; see [State.Depart].
+//
+// # Rules version 2
+//
+//   - A trade [Levy] is added to a payment between two people. It is fixed and
+//     reserved with the payment, and a reversal refunds it in proportion.
+//   - Transfers respect a maximum balance, and credit limits may grow with
+//     receipts; see [State.CheckMaxBalance] and [State.SetReceipts].
+//   - Anyone may pay off a former member's debt; see [State.LeaverDebt].
 package ledger

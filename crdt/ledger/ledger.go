@@ -153,11 +153,17 @@ type State struct {
 	// Rules version 2 added the remaining tables.
 	Owners table.Table[record.ID, Owner]  // the owners of accounts other than people and the treasury
 	Labels table.Table[record.ID, string] // the [Derived.Label] of each derived payment
+
+	Levies   table.Table[LevyName, Levy]
+	Charged  table.Table[record.ID, Charges] // the trade levies on pending and accepted payments
+	Receipts table.Table[AccountKey, int64]  // see [State.SetReceipts]
 }
 
 // AddedTables lists the tables that rules version 2 added. [State.WriteTo] leaves them out, and
 // package coop serializes them once the co-op has adopted those rules.
-func (s *State) AddedTables() []table.Any { return []table.Any{&s.Owners, &s.Labels} }
+func (s *State) AddedTables() []table.Any {
+	return []table.Any{&s.Owners, &s.Labels, &s.Levies, &s.Charged, &s.Receipts}
+}
 
 func (s *State) tables() []table.Any {
 	return []table.Any{

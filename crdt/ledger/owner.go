@@ -16,6 +16,7 @@ const (
 	OwnerBank     OwnerKind = "bank"     // its balance is minus the money in the bank account
 	OwnerCash     OwnerKind = "cash"     // its balance is minus the money in the cash box
 	OwnerSuspense OwnerKind = "suspense" // money that is in transit or not identified yet
+	OwnerCapital  OwnerKind = "capital"  // what the members paid for one class of shares
 )
 
 // Owner is the owner of an account that belongs neither to a person nor to the treasury. Its
