@@ -1,4 +1,57 @@
 package coop
 
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/books"
+	"coop/crdt/member"
+	"coop/crdt/record"
+)
+
 // booksRules is the [module] for levies, periods and shares.
 type booksRules struct{ noRules }
+
+func (booksRules) kinds() map[string]kind {
+	return map[string]kind{
+		books.KindEnd:           {act: (*step).applyBooks, body: books.EndBody{}, weight: 16, automatic: true},
+		books.KindSign:          {act: (*step).applyBooks, body: books.SignBody{}},
+		books.KindShareBuy:      {act: (*step).applyBooks, body: books.BuyBody{}},
+		books.KindShareReturn:   {act: (*step).applyBooks, body: books.ReturnBody{}},
+		books.KindShareTransfer: {act: (*step).applyBooks, body: books.TransferBody{}},
+	}
+}
+
+// BooksEnv returns the state for the queries of package books.
+func (a *Acts) BooksEnv() books.Env {
+	return books.Env{People: a.People, Ledger: a.Ledger, Books: &a.Books}
+}
+
+func (s *step) booksAct() books.Env {
+	e := s.BooksEnv()
+	e.Act, e.Time = s.at, s.time
+	return e
+}
+
+func (s *step) applyBooks(by member.Member, r *record.Record) error { return s.booksAct().Apply(by, r) }
+
+func (booksRules) depart(s *step, who record.ID) { s.booksAct().Depart(who) }
+
+func (booksRules) review(s *step) { s.booksAct().CloseIfEnded() }
+
+// due ends the open period once its last month is over. A decision that moves the period must be committed
+// first, because closing charges levies.
+func (booksRules) due(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time) {
+	c.settle()
+	open, ok := c.layer.Books.Open(c.layer.People)
+	if !ok || slices.Contains(c.layer.Books.Closers(open), device) {
+		return nil, next
+	}
+	if committed, _ := c.minuted.Books.Open(c.minuted.People); committed != open {
+		return nil, next
+	}
+	if end := open.Until.Start(); end.After(now) {
+		return nil, end
+	}
+	return []Automatic{{books.KindEnd, record.MarshalFields(books.EndBody{Period: open.Number})}}, next
+}

@@ -1,4 +1,81 @@
 package proposal
 
+import (
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The effects that concern the books, with their bodies. See [NewEffect].
+const (
+	EffectLevy     = "levy"     // [books.LevyBody]
+	EffectAdjust   = "adjust"   // [books.AdjustBody]
+	EffectCapital  = "capital"  // [books.CapitalBody]
+	EffectDividend = "dividend" // [books.DividendBody]
+	EffectEstate   = "estate"   // [books.EstateBody]
+)
+
 // booksEffects are the effects that concern levies, periods and shares.
-var booksEffects = map[string]effectSpec{}
+var booksEffects = map[string]effectSpec{
+	EffectLevy:     booksEffect(books.Env.SetLevy, describeLevy),
+	EffectAdjust:   booksEffect(books.Env.Adjust, describeAdjustment),
+	EffectCapital:  booksEffect(books.Env.SetCapital, describeCapital),
+	EffectDividend: booksEffect(books.Env.PayDividend, describeDividend),
+	EffectEstate:   booksEffect(books.Env.Settle, describeEstate),
+}
+
+func booksEffect[B interface{ Check() error }](
+	apply func(books.Env, B) error, describe func(B) *reason.Reason,
+) effectSpec {
+	return withBody(effectSpec{
+		rule: Governance,
+		apply: func(on Subjects, p Proposal, e Effect) error {
+			env := books.Env{People: on.People, Ledger: on.Ledger, Books: on.Books, Act: p.ID, Time: on.Time}
+			return apply(env, BodyOf[B](e))
+		},
+		describe: func(_ *ledger.State, e Effect) *reason.Reason { return describe(BodyOf[B](e)) },
+	}, func(b B) error { return b.Check() })
+}
+
+func describeLevy(b books.LevyBody) *reason.Reason {
+	if b.Ends() {
+		return reason.New("does/levy-end", b.Name)
+	}
+	terms := ledger.Levy{Unit: b.Unit, Kind: b.Kind, Rate: b.Rate, Amount: b.Amount, Floor: b.Floor}.Terms()
+	if b.Fund == (record.ID{}) {
+		return reason.New("does/levy", b.Name, terms)
+	}
+	return reason.New("does/levy-fund", b.Name, terms, b.Fund)
+}
+
+func describeAdjustment(b books.AdjustBody) *reason.Reason {
+	sum := reason.Amount{N: b.Amount, Unit: b.Unit}
+	if b.Corrects == (record.ID{}) {
+		return reason.New("does/adjust", sum, b.From, b.To, b.Note)
+	}
+	return reason.New("does/adjust-payment", sum, b.From, b.To, b.Note, b.Corrects)
+}
+
+func describeCapital(b books.CapitalBody) *reason.Reason {
+	return reason.New("does/capital", string(b.Code), reason.Amount{N: b.Price, Unit: b.Unit})
+}
+
+func describeDividend(b books.DividendBody) *reason.Reason {
+	basis := reason.New("does/dividend-purchases", uint32(b.From), uint32(b.To))
+	if b.Deals {
+		basis = reason.New("does/dividend-deals", uint32(b.From), uint32(b.To))
+	}
+	sum := reason.Amount{N: b.Amount, Unit: b.Unit}
+	if b.Shares == "" {
+		return reason.New("does/dividend", sum, basis)
+	}
+	return reason.New("does/dividend-shares", sum, basis, b.Cash, string(b.Shares))
+}
+
+func describeEstate(b books.EstateBody) *reason.Reason {
+	if b.PayTo == (record.ID{}) {
+		return reason.New("does/write-off", b.Member, b.Unit)
+	}
+	return reason.New("does/estate", b.Member, b.Unit, b.PayTo)
+}

@@ -1,0 +1,176 @@
+package books
+
+import (
+	"cmp"
+	"iter"
+
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// DividendBody is the body of the effect that distributes money from the treasury to the full members, in
+// proportion to their purchases.
+type DividendBody struct {
+	Unit   string       `field:"1"`
+	Amount int64        `field:"2"` // minor units
+	From   PeriodNumber `field:"3"`
+	To     PeriodNumber `field:"4"` // inclusive
+	Cash   int64        `field:"5"` // the percentage that is paid as credit; the rest buys shares
+	Deals  bool         `field:"6"` // whether payments for deals count as purchases
+	Shares ShareCode    `field:"7"` // the class of those shares; empty if Cash is 100
+}
+
+// Check validates b without any state.
+func (b DividendBody) Check() error {
+	switch {
+	case b.From < 1 || b.To < b.From:
+		return reason.New("dividend/periods")
+	case b.Cash < 0 || b.Cash > 100:
+		return reason.New("dividend/cash")
+	case (b.Cash < 100) != (b.Shares != ""):
+		return reason.New("dividend/shares")
+	}
+	return checkRange(b.Amount, 1, ledger.MaxAmount)
+}
+
+// Dividend is a distribution that was made, or the plan of one.
+type Dividend struct {
+	_        struct{}  `cbor:",toarray"`
+	ID       record.ID // the cause of its payments
+	Decision record.ID
+	Terms    DividendBody
+	Price    int64 // of one share, in minor units; 0 if all is paid as credit
+	Weight   int64 // the sum of the members' weights
+	Time     int64 // Unix milliseconds; for display only
+}
+
+// PortionKey identifies a member's part of a dividend.
+type PortionKey struct {
+	_        struct{} `cbor:",toarray"`
+	Dividend record.ID
+	Member   record.ID
+}
+
+// Compare orders keys by dividend, then by member.
+func (k PortionKey) Compare(o PortionKey) int {
+	return cmp.Or(k.Dividend.Compare(o.Dividend), k.Member.Compare(o.Member))
+}
+
+// Portion is a member's part of a dividend.
+type Portion struct {
+	_      struct{} `cbor:",toarray"`
+	Member record.ID
+	Weight int64 // their net purchases in the periods, in minor units
+	Amount int64 // minor units, including the price of the shares
+	Shares int64 // number of shares that it buys
+}
+
+// Weight returns what the figures of one period add to a member's weight in a dividend.
+func (b DividendBody) Weight(f Figures) int64 {
+	if b.Deals {
+		return addCapped(f.Purchases, f.Deals)
+	}
+	return f.Purchases
+}
+
+// Plan computes the portions of a dividend that the decision e.Act would make now, sorted by member. It
+// needs closed periods, but does not check the audit or the treasury.
+func (e Env) Plan(b DividendBody) (d Dividend, portions []Portion, err error) {
+	d = Dividend{Decision: e.Act, Terms: b, Time: e.Time}
+	d.ID = ledger.DerivedID(e.Act, "dividend", ledger.PartyOf(e.Books.Dividends.Len()))
+	if b.To > e.Books.Closed() {
+		return d, nil, reason.New("period/not-closed", uint32(b.To))
+	}
+	if d.Price, err = e.sharePrice(b); err != nil {
+		return d, nil, err
+	}
+	parties := e.patrons(b)
+	amounts, ok := arith.Split(b.Amount, parties, e.Act)
+	if !ok || len(parties) == 0 {
+		return d, nil, reason.New("dividend/no-purchases", uint32(b.From), uint32(b.To))
+	}
+	for i, party := range parties {
+		p := Portion{Member: party.ID, Weight: party.Weight, Amount: amounts[i]}
+		if d.Price > 0 {
+			p.Shares = (p.Amount - p.Amount*b.Cash/100) / d.Price
+		}
+		d.Weight, portions = d.Weight+p.Weight, append(portions, p)
+	}
+	return d, portions, nil
+}
+
+func (e Env) sharePrice(b DividendBody) (int64, error) {
+	if err := e.checkUnit(b.Unit); err != nil || b.Shares == "" {
+		return 0, err
+	}
+	c, err := e.class(b.Shares)
+	if err == nil && c.Unit != b.Unit {
+		err = reason.New("share/other-unit", string(c.Code), c.Unit)
+	}
+	return c.Price, err
+}
+
+// patrons returns the full members whose weight is positive.
+func (e Env) patrons(b DividendBody) (parties []arith.Party) {
+	for id, m := range e.People.Members.All() {
+		weight := int64(0)
+		for n := b.From; m.Full() && n <= b.To; n++ {
+			f, _ := e.Books.Figures.Get(FiguresKey{Period: n, Account: ledger.AccountKey{Unit: b.Unit, Owner: id}})
+			weight = addCapped(weight, b.Weight(f))
+		}
+		if weight > 0 {
+			parties = append(parties, arith.Party{ID: id, Weight: weight, Cap: arith.NoCap})
+		}
+	}
+	return parties
+}
+
+// CheckPayable returns why the co-op cannot pay a dividend now, or nil.
+func (e Env) CheckPayable(b DividendBody) error {
+	if b.To > e.Books.Audited() {
+		return reason.New("dividend/not-audited", uint32(b.To))
+	}
+	if has := e.Ledger.Available(e.People, ledger.Treasury(e.People, b.Unit)); has < b.Amount {
+		return reason.New("dividend/short", in(b.Amount, b.Unit), in(has, b.Unit))
+	}
+	return nil
+}
+
+// PayDividend distributes a dividend, as the effect of a decision.
+func (e Env) PayDividend(b DividendBody) error {
+	d, portions, err := e.Plan(b)
+	if err := cmp.Or(err, e.CheckPayable(b)); err != nil {
+		return err
+	}
+	class, _ := e.Books.Classes.Get(b.Shares)
+	for _, p := range portions {
+		err := e.post(ledger.Derived{
+			Cause: d.ID, Label: LabelDividend, Party: p.Member, By: p.Member, From: e.People.Coop, To: p.Member,
+			Unit: b.Unit, Amount: p.Amount,
+		})
+		if err == nil && p.Shares > 0 {
+			// The dividend covers the price, even in an account that is beyond its limit.
+			payment := ledger.Derived{Cause: d.ID, Label: LabelDividendShares, Overdraw: true}
+			err = e.issue(class, p.Member, p.Shares, MovementDividend, payment)
+		}
+		if err != nil {
+			return err
+		}
+		e.Books.Portions.Put(PortionKey{Dividend: d.ID, Member: p.Member}, p)
+	}
+	e.Books.Dividends.Put(ledger.Number(e.Books.Dividends.Len()), d)
+	return nil
+}
+
+// PortionsOf iterates over the portions of a dividend that was paid, by member.
+func (s *State) PortionsOf(dividend record.ID) iter.Seq[Portion] {
+	return func(yield func(Portion) bool) {
+		for k, p := range s.Portions.From(PortionKey{Dividend: dividend}) {
+			if k.Dividend != dividend || !yield(p) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,141 @@
+package books
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+// MaxLevyNameLen is the maximum length of a levy's name in bytes.
+const MaxLevyNameLen = 64
+
+// LevyBody is the body of the effect that sets a levy. With only a name, it ends that levy.
+type LevyBody struct {
+	Name   string    `field:"1"`
+	Unit   string    `field:"2"`
+	Kind   string    `field:"3"` // one of [ledger.LevyKinds]
+	Rate   int64     `field:"4"` // millionths; not for dues
+	Amount int64     `field:"5"` // minor units; only for dues
+	Floor  int64     `field:"6"` // minor units; only for demurrage
+	Fund   record.ID `field:"7"` // zero for the treasury
+}
+
+// Ends reports whether b ends a levy.
+func (b LevyBody) Ends() bool { return b == LevyBody{Name: b.Name} }
+
+// Check validates b without any state.
+func (b LevyBody) Check() error {
+	switch dues := b.Kind == ledger.LevyDues; {
+	case b.Name == "" || len(b.Name) > MaxLevyNameLen || text.Line(b.Name) != b.Name:
+		return reason.New("levy/name", MaxLevyNameLen)
+	case b.Ends():
+		return nil
+	case !slices.Contains(ledger.LevyKinds(), b.Kind):
+		return reason.New("levy/kind", b.Kind, ledger.LevyKinds())
+	case b.Floor != 0 && b.Kind != ledger.LevyDemurrage:
+		return reason.New("levy/floor")
+	case dues && (b.Rate != 0 || b.Amount == 0):
+		return reason.New("levy/needs-amount")
+	case !dues && (b.Amount != 0 || b.Rate < 1 || b.Rate > arith.Million):
+		return reason.New("levy/needs-rate")
+	}
+	return cmp.Or(checkRange(b.Amount, 0, ledger.MaxAmount), checkRange(b.Floor, 0, ledger.MaxAmount))
+}
+
+// SetLevy sets or ends a levy, as the effect of a decision.
+func (e Env) SetLevy(b LevyBody) error {
+	l := ledger.Levy{
+		Name: ledger.LevyName(b.Name), Unit: b.Unit, Kind: b.Kind, Rate: b.Rate, Amount: b.Amount, Floor: b.Floor,
+		To: cmp.Or(b.Fund, e.People.Coop), Decision: e.Act,
+	}
+	if b.Ends() {
+		return e.Ledger.SetLevy(l)
+	}
+	if !e.Ledger.IsFund(e.People, l.To) {
+		return reason.New("levy/no-fund", l.To)
+	}
+	if err := cmp.Or(e.checkUnit(l.Unit), e.checkHolds(l.To, l.Unit)); err != nil {
+		return err
+	}
+	return e.Ledger.SetLevy(l)
+}
+
+// Assessment is what one periodic levy takes from one account.
+type Assessment struct {
+	Levy   ledger.Levy
+	Base   int64 // the minor units to which its rate applies; 0 for dues
+	Amount int64 // minor units
+}
+
+// Assess returns what each periodic levy would take from an account with the figures f if the period closed
+// now, in the order of their names. An amount may be zero. Only current members and guests pay levies.
+func (e Env) Assess(k ledger.AccountKey, f Figures) (all []Assessment) {
+	m, ok := e.People.Members.Get(k.Owner)
+	if !ok || m.Gone() {
+		return nil
+	}
+	for _, l := range e.Ledger.Levies.All() {
+		if l.Unit != k.Unit || l.Kind == ledger.LevyTrade || l.Kind == ledger.LevyDues && !m.Full() {
+			continue
+		}
+		base := max(e.levyBase(l, k, f), 0)
+		all = append(all, Assessment{Levy: l, Base: base, Amount: l.Amount + l.Of(base)})
+	}
+	return all
+}
+
+func (e Env) levyBase(l ledger.Levy, k ledger.AccountKey, f Figures) int64 {
+	switch l.Kind {
+	case ledger.LevyDemurrage:
+		return f.Lowest - l.Floor
+	case ledger.LevyDebit:
+		return -f.Highest
+	case ledger.LevyTurnover:
+		if f.oldest >= l.Since {
+			return f.Received
+		}
+		return e.receivedSince(k, f, l.Since)
+	}
+	return 0
+}
+
+// receivedSince is [Figures.Received] for the payments from a number on, so that a new levy does not reach
+// back to payments that were made before it.
+func (e Env) receivedSince(k ledger.AccountKey, f Figures, since ledger.Number) (sum int64) {
+	left := f.EndEntry - f.FirstEntry
+	for entry, p := range e.Ledger.Statement(k, f.FirstEntry) {
+		if left == 0 {
+			break
+		}
+		if left--; p.Number >= since {
+			sum = addCapped(sum, e.receipt(entry, p))
+		}
+	}
+	return sum
+}
+
+// chargeLevies charges the periodic levies, by unit, owner and name. All are computed from the figures before
+// any of them, and they may exceed credit limits.
+func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]Figures) {
+	units := map[string]bool{}
+	for _, l := range e.Ledger.Levies.All() {
+		units[l.Unit] = true
+	}
+	for _, unit := range slices.Sorted(maps.Keys(units)) {
+		for id := range e.People.Members.All() {
+			k := ledger.AccountKey{Unit: unit, Owner: id}
+			for _, a := range e.Assess(k, figures[k]) {
+				_ = e.post(ledger.Derived{ // a levy that would overflow a balance is waived
+					Cause: p.ID, Label: "levy/" + a.Levy.Kind, Party: ledger.PartyOf(a.Levy.Name, id), By: id, From: id,
+					To: a.Levy.To, Unit: unit, Amount: a.Amount, Note: string(a.Levy.Name), Overdraw: true,
+				})
+			}
+		}
+	}
+}

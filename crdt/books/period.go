@@ -1,0 +1,162 @@
+package books
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// PeriodNumber identifies an accounting period. The first is 1.
+type PeriodNumber uint32
+
+// Compare orders periods.
+func (n PeriodNumber) Compare(o PeriodNumber) int { return cmp.Compare(n, o) }
+
+// Month is a calendar month, counted from January of the year 0.
+type Month int64
+
+// MonthOf returns the month of a clause value such as 202701. A month outside 1 to 12 counts as the nearer
+// of the two.
+func MonthOf(yyyymm int64) Month { return Month(yyyymm/100*12 + min(max(yyyymm%100, 1), 12) - 1) }
+
+// Start returns the first moment of the month in UTC.
+func (m Month) Start() time.Time {
+	return time.Date(int(m/12), time.Month(m%12+1), 1, 0, 0, 0, 0, time.UTC)
+}
+
+// Period is an accounting period. Its months say when the tellers close it. Entries belong to it by their
+// position in the log, whatever their dates.
+type Period struct {
+	_      struct{} `cbor:",toarray"`
+	Number PeriodNumber
+	ID     record.ID // the cause of the payments that closing it makes
+	First  Month
+	Until  Month // the month after its last one
+
+	// The remaining fields are set when it closes.
+	ClosedBy record.ID // the act that closed it
+	Time     int64     // the time of that act, in Unix milliseconds
+	Digest   record.ID // of the closing balances; see [State.Digest]
+	Signers  uint32    // number of auditors' signatures
+}
+
+// EndBody is the body with which a teller says that a period is over.
+type EndBody struct {
+	Period PeriodNumber `field:"1"`
+}
+
+// Closed returns the number of closed periods, which is also that of the latest.
+func (s *State) Closed() PeriodNumber { return PeriodNumber(s.Periods.Len()) }
+
+// Open returns the period that closes next. It returns false if the bylaws set no periods.
+func (s *State) Open(people *member.State) (Period, bool) {
+	first := people.Bylaws.Number(member.PeriodFirst)
+	if first == 0 {
+		return Period{}, false
+	}
+	last, _ := s.Periods.Get(s.Closed())
+	p := Period{Number: last.Number + 1, First: max(last.Until, MonthOf(first))}
+	p.Until = p.First + Month(people.Bylaws.Number(member.PeriodMonths))
+	p.ID = ledger.DerivedID(people.Coop, "period", ledger.PartyOf(p.Number))
+	return p, true
+}
+
+// endKey is what a teller's statement applies to. Statements lapse if the bylaws move the period's end.
+type endKey struct {
+	_      struct{} `cbor:",toarray"`
+	Period PeriodNumber
+	Until  Month
+}
+
+// Compare orders keys by period, then by month.
+func (k endKey) Compare(o endKey) int {
+	return cmp.Or(k.Period.Compare(o.Period), cmp.Compare(k.Until, o.Until))
+}
+
+func (p Period) endKey() endKey { return endKey{Period: p.Number, Until: p.Until} }
+
+// Closers returns the tellers that have said that the open period is over.
+func (s *State) Closers(open Period) member.Closers {
+	closers, _ := s.ends.Get(open.endKey())
+	return closers
+}
+
+// end applies a teller's statement. One about a closed period does nothing, because slower tellers write
+// theirs in good faith.
+func (e Env) end(r *record.Record, b EndBody) error {
+	open, ok := e.Books.Open(e.People)
+	switch {
+	case e.Books.Periods.Has(b.Period) && slices.Contains(e.People.Tellers, r.Device):
+		return nil
+	case !ok:
+		return reason.New("period/unset")
+	case b.Period != open.Number:
+		return reason.New("period/not-open", uint32(b.Period), uint32(open.Number))
+	}
+	closers, err := e.Books.Closers(open).With(e.People, r.Device)
+	if err != nil {
+		return err
+	}
+	e.Books.ends.Put(open.endKey(), closers)
+	e.CloseIfEnded()
+	return nil
+}
+
+// CloseIfEnded closes the open period if more than half of the current tellers have said that it is over.
+func (e Env) CloseIfEnded() {
+	if open, ok := e.Books.Open(e.People); ok && e.Books.Closers(open).Majority(e.People) {
+		open.ClosedBy, open.Time = e.Act, e.Time
+		e.Books.ends.Delete(open.endKey())
+		e.close(open)
+	}
+}
+
+// close charges the periodic levies, redeems shares, and stores every account's figures.
+func (e Env) close(p Period) {
+	figures := map[ledger.AccountKey]Figures{}
+	for k := range e.Ledger.Accounts.All() {
+		figures[k] = e.Running(k)
+	}
+	e.chargeLevies(p, figures)
+	e.redeemShares(p)
+	for k, a := range e.Ledger.Accounts.All() {
+		f := figures[k]
+		e.addEntries(&f, k)
+		f.oldest = 0
+		if a.Entries > 0 || a.Balance != 0 {
+			e.Books.Figures.Put(FiguresKey{Period: p.Number, Account: k}, f)
+		}
+		e.Ledger.SetReceipts(k, f.Received)
+	}
+	p.Digest = e.Books.Digest(e.People.Coop, p.Number)
+	e.Books.Periods.Put(p.Number, p)
+}
+
+// FiguresOf iterates over the accounts of a closed period, sorted by unit and owner. It leaves out accounts
+// that had never been used by then.
+func (s *State) FiguresOf(n PeriodNumber) iter.Seq2[ledger.AccountKey, Figures] {
+	return func(yield func(ledger.AccountKey, Figures) bool) {
+		for k, f := range s.Figures.From(FiguresKey{Period: n}) {
+			if k.Period != n || !yield(k.Account, f) {
+				return
+			}
+		}
+	}
+}
+
+// Digest computes the hash of a closed period's nonzero closing balances, which auditors sign.
+func (s *State) Digest(coop record.ID, n PeriodNumber) record.ID {
+	balances := [][3]any{}
+	for k, f := range s.FiguresOf(n) {
+		if f.Closing != 0 {
+			balances = append(balances, [3]any{k.Unit, k.Owner, f.Closing})
+		}
+	}
+	return record.DomainBooks.Hash(record.Marshal([]any{coop, n, balances}))
+}

@@ -1,0 +1,122 @@
+package books
+
+import (
+	"math"
+
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// MaxNotices is how many notices a member can have open for one class. It is a protocol constant.
+const MaxNotices = 8
+
+// ReturnBody is the body with which a holder gives notice to return shares.
+type ReturnBody struct {
+	Code  ShareCode `field:"1"`
+	Count int64     `field:"2"`
+	Gift  bool      `field:"3"` // whether the price goes to the treasury instead of the holder
+}
+
+// Notice is a holder's request to have shares redeemed.
+type Notice struct {
+	_      struct{} `cbor:",toarray"`
+	Code   ShareCode
+	Holder record.ID
+	Count  int64 // how many are still to be redeemed
+	Gift   bool
+	Due    PeriodNumber // the first period whose closing may redeem them
+}
+
+// NoticeDue returns the first period whose closing may redeem shares that are returned now.
+func (e Env) NoticeDue() PeriodNumber {
+	return e.Books.Closed() + 1 + PeriodNumber(e.People.Bylaws.Number(member.ShareNotice))
+}
+
+func (e Env) giveNotice(by member.Member, b ReturnBody) error {
+	if err := e.checkFree(b.Code, by.ID, b.Count); err != nil {
+		return err
+	}
+	if e.Books.Holding(b.Code, by.ID).Notices >= MaxNotices {
+		return reason.New("share/many-notices", MaxNotices)
+	}
+	e.addNotice(Notice{Code: b.Code, Holder: by.ID, Count: b.Count, Gift: b.Gift})
+	return nil
+}
+
+// Depart gives notice for all the shares of a member who left or was expelled.
+func (e Env) Depart(who record.ID) {
+	for code := range e.Books.Classes.All() {
+		if free := e.Books.Holding(code, who).Free(); free > 0 {
+			e.addNotice(Notice{Code: code, Holder: who, Count: free})
+		}
+	}
+}
+
+func (e Env) addNotice(n Notice) {
+	next := ledger.Number(0)
+	for last := range e.Books.Notices.Down(math.MaxUint64) {
+		next = last + 1
+		break
+	}
+	n.Due = e.NoticeDue()
+	e.Books.Notices.Put(next, n)
+	h := e.Books.Holding(n.Code, n.Holder)
+	h.Returning, h.Notices = h.Returning+n.Count, h.Notices+1
+	e.Books.Holdings.Put(HoldingKey{Code: n.Code, Holder: n.Holder}, h)
+}
+
+// redeemShares serves the notices that are due, in log order, within the period's quota and the capital.
+func (e Env) redeemShares(p Period) {
+	quota := map[ShareCode]int64{}
+	for code, c := range e.Books.Classes.All() {
+		// Rounding up lets a co-op with few shares redeem any at all.
+		n, _ := arith.MulDiv(c.Issued, e.People.Bylaws.Number(member.ShareOut), 100, arith.Up)
+		capital := e.Ledger.Account(ledger.AccountKey{Unit: c.Unit, Owner: c.Capital}).Balance
+		quota[code] = min(n, capital/c.Price, c.maxCount())
+	}
+	for number, n := range e.Books.Notices.Clone().All() {
+		count := min(n.Count, quota[n.Code])
+		if n.Due > p.Number || count <= 0 || e.repay(p, number, n, count) != nil {
+			continue
+		}
+		quota[n.Code] -= count
+		e.move(n.Code, n.Holder, Movement{Kind: MovementRedemption, Change: -count})
+		h := e.Books.Holding(n.Code, n.Holder)
+		h.Returning -= count
+		if n.Count -= count; n.Count > 0 {
+			e.Books.Notices.Put(number, n)
+		} else {
+			e.Books.Notices.Delete(number)
+			h.Notices--
+		}
+		e.Books.Holdings.Put(HoldingKey{Code: n.Code, Holder: n.Holder}, h)
+	}
+}
+
+// repay pays the price of count shares of a notice. The treasury keeps it if the shares are a gift, and
+// otherwise as much as it wrote off of the holder's debt. It fails only if the holder's account is full.
+func (e Env) repay(p Period, number ledger.Number, n Notice, count int64) error {
+	c, _ := e.Books.Classes.Get(n.Code)
+	account, price := ledger.AccountKey{Unit: c.Unit, Owner: n.Holder}, count*c.Price
+	writtenOff, _ := e.Books.WrittenOff.Get(account)
+	kept := min(price, writtenOff)
+	if n.Gift {
+		kept = price
+	}
+	d := ledger.Derived{
+		Cause: p.ID, Label: LabelShareRedemption, Party: ledger.PartyOf(number), By: n.Holder, From: c.Capital,
+		To: n.Holder, Unit: c.Unit, Amount: price - kept,
+	}
+	if err := e.post(d); err != nil {
+		return err
+	}
+	if writtenOff > 0 {
+		e.Books.WrittenOff.Put(account, max(writtenOff-kept, 0))
+	}
+	d.Label, d.To, d.Amount = LabelShareKept, e.People.Coop, kept
+	_ = e.post(d) // if the treasury is full, the money stays in the capital account
+	return nil
+}
