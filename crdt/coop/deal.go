@@ -1,4 +1,64 @@
 package coop
 
+import (
+	"coop/crdt/deal"
+	"coop/crdt/document"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
 // dealRules is the [module] for deals, stock and reviews.
 type dealRules struct{ noRules }
+
+func (dealRules) kinds() map[string]kind {
+	// Extra weights of the acts that can go through a listing's queue or its bookings.
+	const queuePass, bookingScan = 16, 4
+	act := (*step).applyDeal
+	return map[string]kind{
+		deal.KindRequest: {act: act, body: deal.RequestBody{}},
+		deal.KindAccept:  {act: act, body: deal.AnswerBody{}, weight: bookingScan},
+		deal.KindDecline: {act: act, body: deal.AnswerBody{}},
+		deal.KindCancel:  {act: act, body: deal.AnswerBody{}, weight: queuePass},
+		deal.KindDeliver: {act: act, body: deal.DeliverBody{}},
+		deal.KindReceive: {act: act, body: deal.AmountBody{}},
+		deal.KindReturn:  {act: act, body: deal.AnswerBody{}, weight: queuePass},
+		deal.KindDispute: {act: act, body: deal.AnswerBody{}},
+		deal.KindSettle:  {act: act, body: deal.AmountBody{}},
+		deal.KindReview:  {act: act, body: deal.ReviewBody{}},
+		deal.KindStock:   {act: act, body: deal.StockBody{}, weight: queuePass},
+	}
+}
+
+func (dealRules) schemas() []document.Schema { return []document.Schema{deal.ReviewSchema()} }
+
+func (dealRules) superseded() []string {
+	return []string{"deal/status", "deal/not-accepted", "deal/not-disputed", "deal/amount-changed", "stock/short",
+		"booking/taken", "review/twice"}
+}
+
+func (dealRules) depart(s *step, who record.ID) {
+	s.Deals.Depart(deal.Env{People: s.People, Ledger: s.Ledger, Act: s.at, Time: s.time}, who)
+}
+
+func (s *step) applyDeal(by member.Member, r *record.Record) error {
+	owner := func(listing record.ID) (record.ID, error) {
+		made, err := s.erasable(listing, r.ID)
+		if err != nil {
+			return record.ID{}, reason.New("deal/no-listing", listing)
+		}
+		maker, _ := s.People.Person(made.Owner)
+		return maker.ID, nil
+	}
+	return s.Deals.Apply(deal.Env{People: s.People, Ledger: s.Ledger, Act: r.ID, Time: r.Time, Owner: owner}, by, r)
+}
+
+// ConfirmedReviews returns the number of commitments to reviews in the committed log. It is much
+// cheaper than [Coop.State].
+func (c *Coop) ConfirmedReviews() int {
+	if c.h.Len() == 0 {
+		return 0
+	}
+	c.settleMinutes()
+	return c.minuted.Deals.Commitments()
+}

@@ -21,6 +21,9 @@ var archiveEffect = effectSpec{
 				return reason.New("archive/has-money", e.Member)
 			}
 		}
+		if on.Deals.HoldsMoneyOf(e.Member) {
+			return reason.New("archive/has-money", e.Member)
+		}
 		if err := on.People.MakeArchive(e.Member); err != nil {
 			return err
 		}

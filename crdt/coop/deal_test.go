@@ -1,0 +1,159 @@
+package coop_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// requestOf returns a request for one item of a listing, for an amount in hours.
+func requestOf(owner *desk, listing record.ID, amount int64) deal.RequestBody {
+	return deal.RequestBody{Listing: listing, Title: "Bread", With: owner.id(), Count: 1, Unit: "hour", Amount: amount}
+}
+
+func (d *desk) dealAct(kind string, body any) record.ID {
+	d.w.t.Helper()
+	return d.act(kind, record.MarshalFields(body))
+}
+
+func (d *desk) dealByID(id record.ID) deal.Deal {
+	x, _ := d.c.State().Deals.Deals.Get(id)
+	return x
+}
+
+// checkDealReservations checks that the balances sum to zero and that only deals have reserved anything.
+func checkDealReservations(t testing.TB, s *coop.State) {
+	t.Helper()
+	s.Ledger.CheckZero()
+	reserved := map[ledger.AccountKey]int64{}
+	for k, a := range s.Ledger.Accounts.All() {
+		if a.Reserved != 0 {
+			reserved[k] = a.Reserved
+		}
+	}
+	if want := s.Deals.Reservations(); !maps.Equal(reserved, want) {
+		t.Errorf("the ledger has reserved %v, the deals %v", reserved, want)
+	}
+}
+
+func TestDealNeedsRules2(t *testing.T) {
+	_, ds := found(t, "Ana", "Bo")
+	ana, bo := ds[0], ds[1]
+	request := record.MarshalFields(requestOf(ana, ana.offer("Bread"), 100))
+	refuse(t, bo.problem(bo.pull(ana).write(deal.KindRequest, request)), "act/unknown")
+}
+
+func TestDealNamesTheListingsOwner(t *testing.T) {
+	_, ds := foundUpgraded(t, "Ana", "Bo", "Chi")
+	ana, bo, chi := ds[0], ds[1], ds[2]
+	bread := ana.offer("Bread")
+	rejected := func(d *desk, kind string, body any) string {
+		return d.problem(d.write(kind, record.MarshalFields(body)))
+	}
+	unseen := bo.write(deal.KindRequest, record.MarshalFields(requestOf(ana, bread, 100)))
+	sync(ds...)
+	refuse(t, bo.problem(unseen), "deal/no-listing")
+	refuse(t, rejected(bo, deal.KindRequest, requestOf(chi, bread, 100)), "deal/not-owner")
+	refuse(t, rejected(ana, deal.KindRequest, requestOf(ana, bread, 100)), "deal/own-listing")
+	refuse(t, rejected(bo, deal.KindStock, deal.StockBody{Listing: bread, Count: 1}), "deal/not-owner")
+	ana.act(coop.KindErase, record.Marshal(coop.EraseBody{Doc: bread}))
+	refuse(t, rejected(bo.pull(ana), deal.KindRequest, requestOf(ana, bread, 100)), "deal/no-listing")
+}
+
+// TestDealLastItemInTwoPartitions lets eight nodes in two partitions take the last bag and book one van.
+func TestDealLastItemInTwoPartitions(t *testing.T) {
+	_, ds := foundUpgraded(t, "Ana")
+	ana := ds[0]
+	var buyers []*desk
+	var ids []record.ID
+	for i := range 6 {
+		buyers = append(buyers, ana.join(fmt.Sprint("Buyer ", i)))
+		ids = append(ids, buyers[i].id())
+	}
+	ana.decide(nil, proposal.Effect{Kind: proposal.EffectMembers, Members: record.SortIDs(ids)})
+	bag, van := ana.offer("Bag"), ana.offer("Van")
+	ana.dealAct(deal.KindStock, deal.StockBody{Listing: bag, Count: 1, Mode: deal.FirstCome, Unit: "hour", Price: 100})
+	ana.dealAct(deal.KindStock, deal.StockBody{Listing: van, Count: 1, Mode: deal.Bookable})
+	owners := []*desk{ana, ana.addDevice("phone")}
+	all := slices.Concat(owners, buyers)
+	sync(all...)
+	for side, owner := range owners {
+		for i, buyer := range buyers[3*side : 3*side+3] {
+			took := buyer.pull(owner).dealAct(deal.KindRequest, requestOf(ana, bag, 100))
+			booking := requestOf(ana, van, 50)
+			booking.From, booking.Until = int64(1000+side+i), 5000
+			booked := buyer.dealAct(deal.KindRequest, booking)
+			owner.pull(buyer).write(deal.KindAccept, record.MarshalFields(deal.AnswerBody{Deal: booked}))
+			equal(t, "the bag in one partition", owner.dealByID(took).Status == deal.Accepted, i == 0)
+			equal(t, "the van in one partition", owner.dealByID(booked).Status == deal.Accepted, i == 0)
+		}
+	}
+	sync(all...)
+	minute(ana)
+	sync(all...)
+	same(all...)
+	s := ana.c.State()
+	accepted := map[record.ID]int{}
+	for _, x := range s.Deals.Deals.All() {
+		if x.Status == deal.Accepted {
+			accepted[x.Listing]++
+		}
+	}
+	equal(t, "bags sold", accepted[bag], 1)
+	equal(t, "bookings", accepted[van], 1)
+	equal(t, "queue", s.Deals.QueueLen(bag), 5)
+	checkDealReservations(t, s)
+	restored, _ := restore(t, ana.held, cached(ana.c), nil)
+	equal(t, "digest from the cache", restored.State().Digest(), s.Digest())
+}
+
+func TestDealOfAnExpelledPayer(t *testing.T) {
+	_, ds := foundUpgraded(t, "Ana", "Bo", "Chi", "Dee")
+	ana, bo, others := ds[0], ds[1], ds[2:]
+	bread := ana.offer("Bread")
+	accepted := bo.pull(ana).dealAct(deal.KindRequest, requestOf(ana, bread, 300))
+	waiting := bo.dealAct(deal.KindRequest, requestOf(ana, bread, 100))
+	ana.pull(bo).dealAct(deal.KindAccept, deal.AnswerBody{Deal: accepted})
+	ana.decide(others, proposal.Effect{Kind: proposal.EffectExpel, Member: bo.id()})
+	equal(t, "the request", ana.dealByID(waiting).Status, deal.Declined)
+	equal(t, "the accepted deal", ana.dealByID(accepted).Status, deal.Disputed)
+	checkDealReservations(t, ana.c.State())
+
+	settle := func(amount int64, unit string) proposal.Effect {
+		return proposal.NewEffect(proposal.EffectSettle, proposal.SettleBody{Deal: accepted, Amount: amount, Unit: unit})
+	}
+	errs := ana.c.TryEffects([]proposal.Effect{settle(301, "hour"), settle(1, "euro"), settle(0, "hour"), settle(0, "hour")})
+	refuse(t, fmt.Sprint(errs[0]), "deal/settle-too-much")
+	refuse(t, fmt.Sprint(errs[1]), "deal/other-unit")
+	refuse(t, fmt.Sprint(errs[3]), "deal/not-disputed")
+	noneFailed(t, ana.proposal(ana.decide(others, settle(200, "hour"))))
+	equal(t, "status", ana.dealByID(accepted).Status, deal.Settled)
+	equal(t, "Ana's balance", ana.balance(ana.id()), 200)
+	equal(t, "Bo's balance", ana.balance(bo.id()), -200)
+	checkDealReservations(t, ana.c.State())
+}
+
+func TestDealKeepsItsProviderFromBecomingAnArchive(t *testing.T) {
+	_, ds := foundUpgraded(t, "Ana")
+	ana := ds[0]
+	eve := ana.join("Eve")
+	bread := eve.offer("Bread")
+	id := ana.pull(eve).dealAct(deal.KindRequest, requestOf(eve, bread, 100))
+	eve.pull(ana).dealAct(deal.KindAccept, deal.AnswerBody{Deal: id})
+	archive := []proposal.Effect{{Kind: proposal.EffectArchive, Member: eve.id()}}
+	refuse(t, fmt.Sprint(eve.c.TryEffects(archive)[0]), "archive/has-money")
+
+	eve.act(member.KindLeave, nil)
+	ana.pull(eve).dealAct(deal.KindSettle, deal.AmountBody{Deal: id, Amount: 99})
+	equal(t, "after a partial offer to someone who left", ana.dealByID(id).Status, deal.Disputed)
+	ana.dealAct(deal.KindSettle, deal.AmountBody{Deal: id, Amount: 100})
+	equal(t, "after paying in full", ana.dealByID(id).Status, deal.Settled)
+}
