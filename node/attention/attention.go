@@ -27,7 +27,7 @@ const (
 )
 
 // Names lists the small values of this package that a backup includes.
-var Names = []string{hiddenName, seenName, threadsName}
+var Names = []string{hiddenName, seenName, threadsName, searchesName}
 
 // A Loop runs a function with a view in the node's event loop, and returns when
 // its effects are durable. It fails if the node has no co-op to show.
@@ -45,6 +45,7 @@ type Attention struct {
 	seen      desk.Seen
 	threads   []desk.Thread
 	dismissed []record.ID
+	searches  []desk.Search
 }
 
 // Read loads the preferences from s. The function news is called when pages
@@ -55,7 +56,8 @@ func Read(s *store.Store, do Loop, news func()) (*Attention, error) {
 	_, noSeen := s.ReadSmall(seenName, &a.seen)
 	_, noThreads := s.ReadSmall(threadsName, &a.threads)
 	_, noDismissed := s.ReadSmall(dismissedName, &a.dismissed)
-	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed)
+	_, noSearches := s.ReadSmall(searchesName, &a.searches)
+	return a, errors.Join(noHidden, noSeen, noThreads, noDismissed, noSearches)
 }
 
 // Hidden returns the sorted IDs of the hidden items. It may only be called from

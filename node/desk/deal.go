@@ -1,4 +1,96 @@
 package desk
 
+import (
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
 // dealTopic is the [topic] of deals.
 type dealTopic struct{ noTopic }
+
+func (dealTopic) identify(s *coop.State, id record.ID) Thing {
+	if x, ok := s.Deals.Deals.Get(id); ok {
+		return Thing{Kind: "deal", ID: id, Title: x.Title}
+	}
+	return Thing{}
+}
+
+func (dealTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
+	if label != deal.PaymentLabel {
+		return nil
+	}
+	return reason.New("deal/payment", p.For)
+}
+
+func (dealTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if b, ok := decodeFields[deal.RequestBody](r); ok && r.Kind == deal.KindRequest {
+		return reason.New("record/deal-request", b.With, b.Title)
+	}
+	if b, ok := decodeFields[deal.StockBody](r); ok && r.Kind == deal.KindStock {
+		return reason.New("record/stock", b.Listing)
+	}
+	id, ok := DealNamedBy(r)
+	if !ok {
+		return nil
+	}
+	return map[string]*reason.Reason{
+		deal.KindAccept:  reason.New("record/deal-accept", id),
+		deal.KindDecline: reason.New("record/deal-decline", id),
+		deal.KindCancel:  reason.New("record/deal-cancel", id),
+		deal.KindDeliver: reason.New("record/deal-deliver", id),
+		deal.KindReceive: reason.New("record/deal-receive", id),
+		deal.KindReturn:  reason.New("record/deal-return", id),
+		deal.KindDispute: reason.New("record/deal-dispute", id),
+		deal.KindSettle:  reason.New("record/deal-settle", id),
+		deal.KindReview:  reason.New("record/deal-review", id),
+	}[r.Kind]
+}
+
+// DealNamedBy returns the ID of the deal that a record starts or acts on.
+func DealNamedBy(r *record.Record) (record.ID, bool) {
+	switch r.Kind {
+	case deal.KindRequest:
+		return r.ID, true
+	case deal.KindAccept, deal.KindDecline, deal.KindCancel, deal.KindReturn, deal.KindDispute:
+		b, ok := decodeFields[deal.AnswerBody](r)
+		return b.Deal, ok
+	case deal.KindReceive, deal.KindSettle:
+		b, ok := decodeFields[deal.AmountBody](r)
+		return b.Deal, ok
+	case deal.KindDeliver:
+		b, ok := decodeFields[deal.DeliverBody](r)
+		return b.Deal, ok
+	case deal.KindReview:
+		b, ok := decodeFields[deal.ReviewBody](r)
+		return b.Deal, ok
+	}
+	return record.ID{}, false
+}
+
+// DealActions returns the record kinds that the user can sign next in a deal.
+func (d *Desk) DealActions(x deal.Deal) (kinds []string) {
+	me, underway := d.Me.ID, x.Is(deal.Accepted, deal.Delivered)
+	_, reviewed := x.Commitment(me)
+	for _, action := range []struct {
+		kind    string
+		allowed bool
+	}{
+		{deal.KindAccept, x.Status == deal.Requested && me == x.Owner},
+		{deal.KindDecline, x.Status == deal.Requested && me == x.Owner},
+		{deal.KindDeliver, underway && me == x.Provider()},
+		{deal.KindReceive, underway && me == x.Recipient()},
+		{deal.KindReturn, x.Returnable() && me == x.Provider()},
+		{deal.KindCancel, underway || x.Status == deal.Requested && me == x.Requester},
+		{deal.KindDispute, underway},
+		{deal.KindSettle, x.Status == deal.Disputed},
+		{deal.KindReview, x.Completed() && !reviewed},
+	} {
+		if action.allowed && x.HasParty(me) {
+			kinds = append(kinds, action.kind)
+		}
+	}
+	return kinds
+}

@@ -32,8 +32,9 @@ type Desk struct {
 
 	Others
 	Here
-	Lately *Lately                          // the cache of [Desk.News], which the node keeps between desks
-	Load   func(history.Ref) *record.Record // reads a stored record with its body
+	Searches []Search                         // the user's saved searches, oldest first
+	Lately   *Lately                          // the cache of [Desk.News], which the node keeps between desks
+	Load     func(history.Ref) *record.Record // reads a stored record with its body
 
 	open []*proposal.Proposal // the cache of [Desk.Open]
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/agnivade/levenshtein"
 
 	"coop/crdt/coop"
+	"coop/crdt/deal"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
@@ -272,9 +273,14 @@ func FindAbout(s *coop.State, typed string) (record.ID, error) {
 	return findEither(s.Listings, s.Proposals.Proposals, "about", typed)
 }
 
-// FindContent returns the ID of the listing or comment that has an ID prefix.
+// FindContent returns the ID of the listing, comment or review that has an ID prefix.
 func FindContent(s *coop.State, typed string) (record.ID, error) {
 	id, err := findEither(s.Listings, s.Comments, "content", typed)
+	if reason.Is(err, "content/none") {
+		if doc, none := findByID(s.Documents, "content", typed); none == nil && doc.Schema == deal.ReviewSchemaName {
+			return doc.ID, nil
+		}
+	}
 	return id, orErased(s, typed, err)
 }
 

@@ -25,6 +25,7 @@ const (
 	WhyYours     Why = "yours"     // it concerns the user's listing or proposal
 	WhyCommented Why = "commented" // the user commented on the subject
 	WhyFollowed  Why = "followed"  // the user follows the subject
+	WhySearch    Why = "search"    // a new listing matches a saved search
 	WhyTreasurer Why = "treasurer"
 	WhyAll       Why = "everybody" // everyone is notified
 )
@@ -165,6 +166,8 @@ type newsReader struct {
 	ended     map[record.ID]bool        // proposals whose outcome was already reported
 	decided   map[record.ID][]record.ID // proposals by the record that decided them
 	commented map[record.ID]bool        // subjects on which the user commented; built on first use
+
+	automaticSteps map[record.ID][]News // see readAutomaticSteps; built on first use
 }
 
 // cachedNews returns the cache, after refreshing it if the co-op has changed.
@@ -327,7 +330,11 @@ func (r *newsReader) readDocument(n News) {
 		if l.Kind == listing.Need {
 			code = "news/needs"
 		}
-		r.notify(n, WhyAll, l.ID, reason.New(code, n.by, l.ID))
+		why, what := WhyAll, reason.New(code, n.by, l.ID)
+		if s, found := r.searchFor(l); found {
+			why, what = WhySearch, reason.New("news/search", n.by, l.ID, s.Words)
+		}
+		r.notify(n, why, l.ID, what)
 	}
 	c, ok := r.State.Comments.Get(n.ID)
 	if !ok || c.Withdrawn {

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
@@ -35,5 +36,9 @@ func (d *Desk) CanPay(k ledger.AccountKey) int64 {
 }
 
 func unconfirmedSpending(s *coop.State, who record.ID, unit string) int64 {
-	return s.Ledger.Provisional(s.Minuted.Ledger, who, unit)
+	spent := s.Ledger.Provisional(s.Minuted.Ledger, who, unit)
+	if sum, ok := arith.Add(spent, s.Deals.Promised(&s.Minuted.Deals, who, unit)); ok {
+		return sum
+	}
+	return spent
 }

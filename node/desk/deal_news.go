@@ -1,0 +1,141 @@
+package desk
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/deal"
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+func (dealTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	switch {
+	case kind == deal.KindStock, kind == member.KindLeave:
+		r.readAutomaticSteps(n)
+	case strings.HasPrefix(kind, "deal/"):
+		id, _ := DealNamedBy(r.Load(ref))
+		if x, ok := r.State.Deals.Deals.Get(id); ok {
+			r.readDeal(n, x)
+		}
+		if kind == deal.KindCancel || kind == deal.KindReturn {
+			r.readAutomaticSteps(n)
+		}
+	}
+}
+
+// readDeal reports a record that starts a deal or acts on it.
+func (r *newsReader) readDeal(n News, x deal.Deal) {
+	if n.ID == x.ID {
+		r.readClash(n, x)
+	}
+	if !x.HasParty(r.Me.ID) {
+		return
+	}
+	if p, rejected := r.State.Problem(n.ID); rejected && x.HasParty(n.by) {
+		r.notify(n, WhyAccount, x.ID, reason.New("news/deal-failed", n.by, x.ID, &p.Reason))
+	}
+	if n.by == r.Me.ID {
+		return
+	}
+	if i := slices.IndexFunc(x.Steps, func(s deal.Step) bool { return s.Act == n.ID }); i >= 0 {
+		r.notify(n, WhyAccount, x.ID, reason.New("news/deal", x.ID, DescribeStep(x, x.Steps[i])))
+	}
+	if c, ok := x.Commitment(n.by); ok && c.Act == n.ID {
+		r.notify(n, WhyAccount, x.ID, reason.New("news/review", n.by, x.ID))
+	}
+}
+
+// readClash tells both requesters and the owner that a request lost the last item to a concurrent one.
+func (r *newsReader) readClash(n News, x deal.Deal) {
+	switch rival, ok := r.Rival(x); {
+	case ok && x.HasParty(r.Me.ID):
+		r.notify(n, WhyAccount, x.ID, clashBetween(rival, x))
+	case ok && rival.Requester == r.Me.ID:
+		r.notify(n, WhyAccount, rival.ID, clashBetween(rival, x))
+	}
+}
+
+// readAutomaticSteps reports what someone else's record did to the user's deals without naming them, such as a
+// cancellation that moved the queue.
+func (r *newsReader) readAutomaticSteps(n News) {
+	if r.automaticSteps == nil {
+		r.automaticSteps = map[record.ID][]News{}
+		for x := range firstOf(r.State.Deals.OfParty(r.Me.ID, r.State.Deals.Next()), maxNews) {
+			for _, s := range x.Steps {
+				if s.Cause != "" {
+					what := reason.New("news/deal", x.ID, DescribeStep(x, s))
+					r.automaticSteps[s.Act] = append(r.automaticSteps[s.Act], News{About: x.ID, What: what})
+				}
+			}
+		}
+	}
+	for _, step := range r.automaticSteps[n.ID] {
+		if n.by != r.Me.ID {
+			r.notify(n, WhyAccount, step.About, step.What)
+		}
+	}
+}
+
+// DescribeStep says what happened in one step of a deal.
+func DescribeStep(x deal.Deal, s deal.Step) *reason.Reason {
+	if s.Cause != "" {
+		return describeAutomaticStep(x, s)
+	}
+	sum := x.Sum(s.Amount)
+	switch is := func(status deal.Status) bool { return s.Event == deal.Event(status) }; {
+	case is(deal.Requested) && x.Provides:
+		return reason.New("step/help", s.By)
+	case is(deal.Requested):
+		return reason.New("step/requested", s.By)
+	case is(deal.Accepted):
+		return reason.New("step/accepted", s.By)
+	case is(deal.Declined):
+		return reason.New("step/declined", s.By)
+	case is(deal.Cancelled):
+		return reason.New("step/cancelled", s.By)
+	case s.Event == deal.CancelAsked:
+		return reason.New("step/cancel-asked", s.By)
+	case is(deal.Delivered) && s.Amount == 0:
+		return reason.New("step/delivered-free", s.By)
+	case is(deal.Delivered):
+		return reason.New("step/delivered", s.By, sum)
+	case is(deal.Received) && s.Amount == 0:
+		return reason.New("step/received", s.By)
+	case is(deal.Received):
+		return reason.New("step/paid", s.By, sum)
+	case is(deal.Returned):
+		return reason.New("step/returned", s.By)
+	case is(deal.Disputed):
+		return reason.New("step/disputed", s.By)
+	case s.Event == deal.Offered && s.Amount == 0:
+		return reason.New("step/offered-unpaid", s.By)
+	case s.Event == deal.Offered:
+		return reason.New("step/offered", s.By, sum)
+	case s.Amount == 0:
+		return reason.New("step/settled-unpaid", s.By)
+	}
+	return reason.New("step/settled", s.By, sum)
+}
+
+func describeAutomaticStep(x deal.Deal, s deal.Step) *reason.Reason {
+	switch {
+	case s.Event == deal.Queued:
+		return reason.New("step/queued")
+	case s.Cause == deal.InStock:
+		return reason.New("step/in-stock")
+	case s.Cause == deal.NoFunds:
+		return reason.New("step/no-funds", x.Recipient())
+	case s.Cause == deal.TermsChanged:
+		return reason.New("step/terms-changed")
+	case s.Cause == deal.Departure && s.Event == deal.Event(deal.Declined):
+		return reason.New("step/left-declined")
+	case s.Cause == deal.Departure:
+		return reason.New("step/left-disputed")
+	case s.Amount == 0:
+		return reason.New("step/decided-unpaid")
+	}
+	return reason.New("step/decided", x.Sum(s.Amount))
+}

@@ -1,0 +1,161 @@
+package desk
+
+import (
+	"iter"
+
+	"coop/crdt/arith"
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// maxRivalScan is how many earlier deals of a listing are searched for the one that took its last item.
+const maxRivalScan = 100
+
+// FindDeal returns the deal whose ID starts with typed.
+func FindDeal(s *coop.State, typed string) (deal.Deal, error) {
+	return findRow(s.Deals.Deals, typed, reason.New("deal/none", typed))
+}
+
+// ItemPrice returns the price of one item of a listing, which is zero for a gift or a swap. It returns false if the
+// listing names no exact amount in one of the co-op's units.
+func ItemPrice(s *coop.State, l listing.Listing) (reason.Amount, bool) {
+	if l.Price.Kind == listing.PriceGift || l.Price.Kind == listing.PriceBarter {
+		return reason.Amount{}, true
+	}
+	unit, known := s.People.Unit(UnitCalled(s, l.Price.Unit))
+	if !known || l.Price.Kind != listing.PriceAmount {
+		return reason.Amount{}, false
+	}
+	n, err := ledger.ParseAmount(l.Price.From, unit)
+	return reason.Amount{N: n, Unit: unit.Code}, err == nil
+}
+
+// OwnerOf returns the member ID of a listing's owner.
+func OwnerOf(s *coop.State, l listing.Listing) record.ID {
+	m, _ := s.People.Person(l.Owner)
+	return m.ID
+}
+
+// StillNeeded returns how much the recipient of a deal must have available beyond what it has reserved.
+func (d *Desk) StillNeeded(x deal.Deal) int64 {
+	return max(0, x.Amount+x.LeviesOn(d.State.People, d.State.Ledger, x.Amount).Total()-x.Held())
+}
+
+// DealWarnings lists what the parties of an unfinished deal should know before they act.
+func (d *Desk) DealWarnings(x deal.Deal) (all []*reason.Reason) {
+	if clash := d.Clash(x); clash != nil {
+		all = append(all, clash)
+	}
+	needed := d.StillNeeded(x)
+	if short := d.Shortfall(x.Account(), needed); needed > 0 && short != nil && x.Is(deal.Requested, deal.Delivered) {
+		all = append(all, short)
+	}
+	if x.Status != deal.Requested {
+		return all
+	}
+	if _, err := d.State.Deals.Available(x); err != nil && !x.InQueue {
+		all = append(all, reason.Of(err))
+	}
+	return append(all, d.differences(x)...)
+}
+
+// differences lists the ways in which a request departs from its listing as that is now. The requester copied the
+// terms, and no rule compares them.
+func (d *Desk) differences(x deal.Deal) (all []*reason.Reason) {
+	l, ok := d.State.Listings.Get(x.Listing)
+	if !ok {
+		return []*reason.Reason{reason.New("differs/listing")}
+	}
+	if l.Title != x.Title {
+		all = append(all, reason.New("differs/title", l.Title))
+	}
+	if x.Provides != (l.Kind == listing.Need) {
+		all = append(all, reason.New("differs/payer", x.Recipient(), x.Provider()))
+	}
+	if stock, _ := d.State.Deals.Stocks.Get(l.ID); stock.Loan && !x.Loan {
+		all = append(all, reason.New("differs/loan"))
+	}
+	price, exact := ItemPrice(d.State, l)
+	total, fits := arith.MulDiv(price.N, x.Count, 1, arith.Down)
+	switch listed := (reason.Amount{N: total, Unit: price.Unit}); {
+	case !exact || !fits || listed == x.Sum(x.Estimate) || total == 0 && x.Estimate == 0:
+	case total == 0:
+		all = append(all, reason.New("differs/free"))
+	default:
+		all = append(all, reason.New("differs/price", listed))
+	}
+	return all
+}
+
+// Shortfall says that an account's owner cannot cover an amount, or returns nil if they can.
+func (d *Desk) Shortfall(k ledger.AccountKey, amount int64) *reason.Reason {
+	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: k.Unit} }
+	available := max(0, d.State.Ledger.Available(d.State.People, k))
+	switch m, _ := d.State.People.Members.Get(k.Owner); {
+	case amount <= available:
+		return nil
+	case m.Status == member.StatusAssociate:
+		return reason.New("deal/guest-short", k.Owner, in(available), in(amount))
+	}
+	return reason.New("deal/short", k.Owner, in(available), in(amount))
+}
+
+// Rival returns the deal that took the items for which x had to queue, if neither requester had seen the other's
+// request. Each of them was then shown an acceptance until their computers met.
+func (d *Desk) Rival(x deal.Deal) (deal.Deal, bool) {
+	if _, queued := x.Step(deal.Queued); queued {
+		for earlier := range firstOf(d.State.Deals.OfListing(x.Listing, x.Number), maxRivalScan) {
+			if d.raced(earlier, x) {
+				return earlier, true
+			}
+		}
+	}
+	return deal.Deal{}, false
+}
+
+// raced reports whether winner was accepted at once, and the later request loser was made without knowledge of it.
+func (d *Desk) raced(winner, loser deal.Deal) bool {
+	step, _ := winner.Step(deal.Event(deal.Accepted))
+	return step.Act == winner.ID && winner.Number < loser.Number && !d.inPast(winner.ID, loser.ID)
+}
+
+// Clash tells the parties of a deal that two people took the last item while their computers were apart. It returns
+// nil once the one who came second has left the queue.
+func (d *Desk) Clash(x deal.Deal) *reason.Reason {
+	if rival, ok := d.Rival(x); ok && x.InQueue {
+		return clashBetween(rival, x)
+	}
+	if x.Holds != deal.HoldsStock {
+		return nil
+	}
+	for queued := range d.State.Deals.Queue(x.Listing) {
+		if d.raced(x, queued) {
+			if rival, _ := d.Rival(queued); rival.ID == x.ID {
+				return clashBetween(x, queued)
+			}
+			break
+		}
+	}
+	return nil
+}
+
+func clashBetween(winner, loser deal.Deal) *reason.Reason {
+	return reason.New("deal/clash", winner.Requester, loser.Requester, loser.Title)
+}
+
+// firstOf iterates over at most n deals.
+func firstOf(deals iter.Seq[deal.Deal], n int) iter.Seq[deal.Deal] {
+	return func(yield func(deal.Deal) bool) {
+		left := n
+		for x := range deals {
+			if left--; left < 0 || !yield(x) {
+				return
+			}
+		}
+	}
+}
