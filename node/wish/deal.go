@@ -1,0 +1,278 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"coop/crdt/arith"
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// RequestDeal asks for what a listing offers, or offers to help with what it needs.
+type RequestDeal struct {
+	Listing string `json:"listing"`
+	Count   *int64 `json:"count,omitempty"` // the number of items; defaults to 1
+	// the total for all items; defaults to count times the listing's price, if that is exact
+	Amount string `json:"amount,omitempty"`
+	Unit   string `json:"unit,omitempty"`  // defaults to the unit named in the amount, or else in the price
+	From   string `json:"from,omitempty"`  // a day or a local time, such as "2027-01-31 14:00"
+	Until  string `json:"until,omitempty"` // the end time, or the last day; defaults to the end of the first day
+	Loan   bool   `json:"loan,omitempty"`  // whether the item is only borrowed; the listing's stock can require it
+	Note   string `json:"note,omitempty"`  // permanent, and visible to everyone in the co-op
+}
+
+func (w RequestDeal) Statements(a *Author) ([]Statement, error) {
+	b, err := w.Body(a.Desk)
+	if err == nil && !b.Provides {
+		err = a.checkOffline(b.Unit, a.StillNeeded(b.Deal(a.Me.ID)))
+	}
+	return fieldStatement(deal.KindRequest, b), err
+}
+
+// Body returns the terms that the request would sign.
+func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
+	l, err := desk.FindListing(d.State, w.Listing)
+	if err := cmp.Or(d.State.People.NeedRules(2), err); err != nil {
+		return b, err
+	}
+	if l.Over(d.Now.UnixMilli()) {
+		return b, reason.New("deal/listing-over", l.ID)
+	}
+	stock, _ := d.State.Deals.Stocks.Get(l.ID)
+	b = deal.RequestBody{
+		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), Title: l.Title, With: desk.OwnerOf(d.State, l),
+		Provides: l.Kind == listing.Need, Loan: w.Loan || stock.Loan, Count: 1, Note: text.Line(w.Note),
+	}
+	if w.Count != nil {
+		b.Count = *w.Count
+	}
+	if b.With == d.Me.ID {
+		return b, reason.New("deal/own-listing")
+	}
+	if b.Count < 1 || b.Count > deal.MaxCount {
+		return b, reason.New("deal/count", b.Count, 1, deal.MaxCount)
+	}
+	if b.From, b.Until, err = readDealPeriod(w.From, w.Until, d.Now); err != nil {
+		return b, err
+	}
+	if _, err := d.State.Deals.Available(b.Deal(d.Me.ID)); err != nil && stock.Mode == deal.Bookable {
+		return b, err // the owner could not accept it
+	}
+	total, err := w.total(d.State, l, b.Count)
+	b.Unit, b.Amount = total.Unit, total.N
+	return b, err
+}
+
+// total returns the amount of a request for count items.
+func (w RequestDeal) total(s *coop.State, l listing.Listing, count int64) (reason.Amount, error) {
+	if w.Amount != "" {
+		return ReadDealAmount(s, w.Amount, cmp.Or(w.Unit, namedUnit(s, w.Amount), desk.UnitCalled(s, l.Price.Unit)))
+	}
+	price, exact := desk.ItemPrice(s, l)
+	if !exact {
+		return price, reason.New("deal/no-price", l.ID)
+	}
+	total, ok := arith.MulDiv(price.N, count, 1, arith.Down)
+	if !ok || total > ledger.MaxAmount {
+		return price, reason.New("deal/too-dear", count, price)
+	}
+	return reason.Amount{N: total, Unit: price.Unit}, nil
+}
+
+// ReadDealAmount is like [ReadAmount], but rounds a time such as "20 min" to the unit's decimals.
+func ReadDealAmount(s *coop.State, typed, code string) (reason.Amount, error) {
+	u, n, err := ReadAmount(s, typed, code)
+	if reason.Is(err, "amount/endless") {
+		nearest := reason.Of(err).Args[1].String()
+		n, err = ledger.ParseAmount(nearest, u)
+	}
+	return reason.Amount{N: n, Unit: u.Code}, err
+}
+
+// readDealPeriod parses the dates of a deal. Both results are 0 if it has none.
+func readDealPeriod(from, until string, now time.Time) (start, end int64, err error) {
+	if from == "" && until == "" {
+		return 0, 0, nil
+	}
+	first := now
+	if from != "" {
+		if first, _, err = readMoment(from); err != nil {
+			return 0, 0, err
+		}
+	}
+	year, month, day := first.Local().Date()
+	last := time.Date(year, month, day+1, 0, 0, 0, 0, time.Local)
+	if until != "" {
+		if _, last, err = readMoment(until); err != nil {
+			return 0, 0, err
+		}
+	}
+	switch {
+	case !last.After(first):
+		return 0, 0, reason.New("deal/period")
+	case !last.After(now):
+		return 0, 0, reason.New("deal/period-over")
+	}
+	return first.UnixMilli(), last.UnixMilli(), nil
+}
+
+// readMoment parses a day or a time, and returns when it begins and ends. For a time, both are the same.
+func readMoment(typed string) (begins, ends time.Time, err error) {
+	typed = strings.TrimSpace(typed)
+	if day, ok := listing.ParseDay(typed, time.Local); ok {
+		return day, day.AddDate(0, 0, 1), nil
+	}
+	for _, layout := range []string{"2006-01-02 15:04", "2006-01-02T15:04", time.RFC3339} {
+		if at, err := time.ParseInLocation(layout, typed, time.Local); err == nil {
+			return at, at, nil
+		}
+	}
+	return begins, ends, reason.New("deal/moment", typed)
+}
+
+// checkOffline applies the offline limit to an amount that the user newly commits to.
+func (a *Author) checkOffline(unit string, amount int64) error {
+	if amount <= 0 {
+		return nil
+	}
+	return a.Offline(unit, amount)
+}
+
+// DealNote names a deal, with an optional note that is permanent and visible to everyone in the co-op.
+type DealNote struct {
+	Deal string `json:"deal"` // its ID or a prefix of it
+	Note string `json:"note,omitempty"`
+}
+
+func (w DealNote) statements(a *Author, kind string) ([]Statement, error) {
+	d, err := desk.FindDeal(a.State, w.Deal)
+	return fieldStatement(kind, deal.AnswerBody{Deal: d.ID, Note: text.Line(w.Note)}), err
+}
+
+type (
+	// AcceptDeal accepts a request on the user's listing. That reserves the amount and takes the stock.
+	AcceptDeal DealNote
+	// DeclineDeal declines a request on the user's listing.
+	DeclineDeal DealNote
+	// CancelDeal cancels a deal. After acceptance, the recipient can only ask the provider to.
+	CancelDeal DealNote
+	// ReturnLoan records that the user got back what they lent.
+	ReturnLoan DealNote
+	// DisputeDeal stops a deal until it is settled.
+	DisputeDeal DealNote
+)
+
+func (w AcceptDeal) Statements(a *Author) ([]Statement, error) {
+	statements, err := DealNote(w).statements(a, deal.KindAccept)
+	if err != nil {
+		return nil, err
+	}
+	d, _ := desk.FindDeal(a.State, w.Deal)
+	if err := a.checkStatement(statements[0]); err != nil {
+		if short := a.Shortfall(d.Account(), a.StillNeeded(d)); short != nil && reason.Is(err, ledger.Short) {
+			return nil, short // the ledger's message is worded for the payer
+		}
+		return nil, err
+	}
+	if d.Recipient() == a.Me.ID {
+		err = a.checkOffline(d.Unit, a.StillNeeded(d))
+	}
+	return statements, err
+}
+
+func (w DeclineDeal) Statements(a *Author) ([]Statement, error) {
+	return DealNote(w).statements(a, deal.KindDecline)
+}
+
+func (w CancelDeal) Statements(a *Author) ([]Statement, error) {
+	return DealNote(w).statements(a, deal.KindCancel)
+}
+
+func (w ReturnLoan) Statements(a *Author) ([]Statement, error) {
+	return DealNote(w).statements(a, deal.KindReturn)
+}
+
+func (w DisputeDeal) Statements(a *Author) ([]Statement, error) {
+	return DealNote(w).statements(a, deal.KindDispute)
+}
+
+// findWithAmount returns a deal, and an amount in its unit that defaults to the one that is due.
+func (a *Author) findWithAmount(id, typed string) (deal.Deal, int64, error) {
+	d, err := desk.FindDeal(a.State, id)
+	if err != nil || typed == "" {
+		return d, d.Amount, err
+	}
+	sum, err := ReadDealAmount(a.State, typed, d.Unit)
+	if err == nil && d.Unit == "" && sum.N != 0 {
+		err = reason.New("deal/free")
+	}
+	return d, sum.N, err
+}
+
+// DeliverDeal states that the user has delivered the goods or done the work. It can be repeated to correct that.
+type DeliverDeal struct {
+	Deal   string `json:"deal"`
+	Amount string `json:"amount,omitempty"` // the actual total, such as "1 h 30 min"; defaults to the one that is due
+	Day    string `json:"day,omitempty"`    // the date of the work, such as 2027-01-31; defaults to today
+	Note   string `json:"note,omitempty"`
+}
+
+func (w DeliverDeal) Statements(a *Author) ([]Statement, error) {
+	d, amount, err := a.findWithAmount(w.Deal, w.Amount)
+	if err != nil {
+		return nil, err
+	}
+	today := a.Now.Local().Format(time.DateOnly)
+	day, ok := listing.ParseDay(cmp.Or(strings.TrimSpace(w.Day), today), time.UTC)
+	switch {
+	case !ok:
+		return nil, reason.New("request/day", w.Day)
+	case day.Format(time.DateOnly) > today:
+		return nil, reason.New("deal/day")
+	case w.Day == "" && d.Day != 0: // a correction keeps the date
+		day = time.UnixMilli(d.Day * deal.MillisPerDay)
+	}
+	return fieldStatement(deal.KindDeliver, deal.DeliverBody{
+		Deal: d.ID, Amount: amount, Day: day.UnixMilli() / deal.MillisPerDay, Note: text.Line(w.Note),
+	}), nil
+}
+
+// ReceiveDeal confirms that the user got the goods or the work, and pays for it.
+type ReceiveDeal struct {
+	Deal   string `json:"deal"`
+	Amount string `json:"amount,omitempty"` // if given, the command is refused unless this is the amount that is due
+	Note   string `json:"note,omitempty"`
+}
+
+func (w ReceiveDeal) Statements(a *Author) ([]Statement, error) {
+	d, amount, err := a.findWithAmount(w.Deal, w.Amount)
+	if err == nil && d.Recipient() == a.Me.ID && d.Is(deal.Accepted, deal.Delivered) {
+		err = a.checkOffline(d.Unit, a.StillNeeded(d))
+	}
+	return fieldStatement(deal.KindReceive, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(w.Note)}), err
+}
+
+// SettleDeal proposes what is paid for a disputed deal. It is paid once both parties name the same amount.
+type SettleDeal struct {
+	Deal   string `json:"deal"`
+	Amount string `json:"amount,omitempty"` // at most the reserved amount; defaults to the other party's proposal
+	Note   string `json:"note,omitempty"`
+}
+
+func (w SettleDeal) Statements(a *Author) ([]Statement, error) {
+	d, amount, err := a.findWithAmount(w.Deal, w.Amount)
+	if err == nil && w.Amount == "" {
+		var offered bool
+		if amount, offered = d.Offer(d.Other(a.Me.ID)); !offered && d.Status == deal.Disputed && d.Reserved > 0 {
+			err = reason.New("deal/no-offer", d.Sum(d.Reserved))
+		}
+	}
+	return fieldStatement(deal.KindSettle, deal.AmountBody{Deal: d.ID, Amount: amount, Note: text.Line(w.Note)}), err
+}

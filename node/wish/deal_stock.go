@@ -1,0 +1,48 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/deal"
+	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// StockModes names the values of [deal.Mode], in order.
+var StockModes = []string{"manual", "first-come", "bookable", "unlimited"}
+
+// SetStock sets how many items of the user's listing are available, and how they are given out. It also copies the
+// listing's current price. Fields that are left out keep their values.
+type SetStock struct {
+	Listing string `json:"listing"`
+	Count   *int64 `json:"count,omitempty"` // the unsold items, or how many can be booked at once; at first 1
+	Mode    string `json:"mode,omitempty"`  // manual, first-come, bookable or unlimited; at first manual
+	Loan    *bool  `json:"loan,omitempty"`  // whether the items are lent and must be returned
+}
+
+func (w SetStock) Statements(a *Author) ([]Statement, error) {
+	l, err := desk.FindListing(a.State, w.Listing)
+	if err != nil {
+		return nil, err
+	}
+	stock, counted := a.State.Deals.Stocks.Get(l.ID)
+	if !counted {
+		stock.Count = 1
+	}
+	mode := slices.Index(StockModes, cmp.Or(w.Mode, StockModes[stock.Mode]))
+	price, exact := desk.ItemPrice(a.State, l)
+	switch {
+	case mode < 0:
+		return nil, reason.New("stock/mode", w.Mode)
+	case deal.Mode(mode) == deal.FirstCome && (!exact || l.Kind != listing.Offer):
+		return nil, reason.New("stock/no-price")
+	case !exact:
+		price = reason.Amount{}
+	}
+	return fieldStatement(deal.KindStock, deal.StockBody{
+		Listing: l.ID, Count: *cmp.Or(w.Count, &stock.Count), Mode: deal.Mode(mode), Unit: price.Unit, Price: price.N,
+		Loan: *cmp.Or(w.Loan, &stock.Loan),
+	}), nil
+}
