@@ -47,6 +47,7 @@ func news(v *api.View, r *visit) (shown, error) {
 		{r.say("Your posts"), byCause[desk.WhyYours]},
 		{r.say("Where you commented"), byCause[desk.WhyCommented]},
 		{r.say("What you follow"), byCause[desk.WhyFollowed]},
+		{r.say("Saved searches"), byCause[desk.WhySearch]},
 		{r.say("For treasurers"), byCause[desk.WhyTreasurer]},
 		{r.say("For everyone"), byCause[desk.WhyAll]},
 		{r.say("Already read"), byCause[read]},

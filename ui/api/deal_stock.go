@@ -1,0 +1,101 @@
+package api
+
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"time"
+
+	"coop/crdt/deal"
+	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+type (
+	// Stock says how many items of a listing are available.
+	Stock struct {
+		Listing record.ID `json:"listing"`
+		Mode    string    `json:"mode"`            // manual, first-come, bookable, or unlimited if nothing is counted
+		Count   int64     `json:"count"`           // the unsold items, or how many can be booked at once
+		Loan    bool      `json:"loan,omitempty"`  // whether the items must be returned
+		Queue   int       `json:"queue"`           // the number of requests that wait for stock
+		Price   *Amount   `json:"price,omitempty"` // per item, as of when the stock was set
+		// whether the listing's price has changed since then, so that requests are no longer accepted automatically
+		Outdated bool `json:"outdated,omitempty"`
+	}
+
+	// CalendarQ requests the accepted deals with dates in one month.
+	CalendarQ struct {
+		Listing string `json:"listing,omitempty"` // a bookable listing; without it, the user's own deals
+		Month   string `json:"month,omitempty"`   // such as 2027-01; defaults to the current one
+	}
+
+	// CalendarA holds up to 1,000 bookings that overlap a month, in order of their starts.
+	CalendarA struct {
+		Month    string `json:"month"`
+		Bookings []Deal `json:"bookings"`
+	}
+)
+
+// MonthLayout is the layout of [CalendarQ.Month].
+const MonthLayout = "2006-01"
+
+func (v *View) stockOf(q IDQ) (Stock, error) {
+	l, err := desk.FindListing(v.State, q.ID)
+	stock, counted := v.State.Deals.Stocks.Get(l.ID)
+	if !counted {
+		stock.Mode = deal.Unlimited
+	}
+	out := Stock{
+		Listing: l.ID, Mode: wish.StockModes[stock.Mode], Count: stock.Count, Loan: stock.Loan,
+		Queue: v.State.Deals.QueueLen(l.ID),
+	}
+	if stock.Unit != "" {
+		out.Price = new(v.amountOf(stock.Price, stock.Unit))
+	}
+	price, exact := desk.ItemPrice(v.State, l)
+	current := exact && l.Kind == listing.Offer && price == reason.Amount{N: stock.Price, Unit: stock.Unit}
+	out.Outdated = stock.Mode == deal.FirstCome && !current
+	return out, err
+}
+
+func (v *View) calendar(q CalendarQ) (out CalendarA, err error) {
+	month, err := time.ParseInLocation(MonthLayout, cmp.Or(q.Month, v.Now.Local().Format(MonthLayout)), time.Local)
+	if err != nil {
+		return out, reason.New("booking/month", q.Month)
+	}
+	from, until := month.UnixMilli(), month.AddDate(0, 1, 0).UnixMilli()
+	candidates, scanned := v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()), 0
+	if q.Listing != "" {
+		l, err := desk.FindListing(v.State, q.Listing)
+		if err != nil {
+			return out, err
+		}
+		candidates = v.bookedDeals(l.ID, from)
+	}
+	out = CalendarA{Month: month.Format(MonthLayout), Bookings: []Deal{}}
+	for d := range candidates {
+		if scanned++; scanned > deal.MaxBookings {
+			break
+		}
+		if d.From < until && d.Until > from && !d.Is(deal.Requested, deal.Declined, deal.Cancelled) {
+			out.Bookings = append(out.Bookings, v.deal(d))
+		}
+	}
+	slices.SortStableFunc(out.Bookings, func(a, b Deal) int { return a.From.Compare(*b.From) })
+	return out, nil
+}
+
+// bookedDeals iterates over the deals that hold a booking of a listing which ends after a time.
+func (v *View) bookedDeals(on record.ID, after int64) iter.Seq[deal.Deal] {
+	return func(yield func(deal.Deal) bool) {
+		for b := range v.State.Deals.Bookings(on, after) {
+			if d, _ := v.State.Deals.Deals.Get(b.Deal); !yield(d) {
+				return
+			}
+		}
+	}
+}
