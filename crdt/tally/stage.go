@@ -11,7 +11,7 @@ const OneVote Votes = 100_000
 // String formats v, which must not be negative, with five decimals.
 func (v Votes) String() string { return fmt.Sprintf("%d.%05d", int64(v/OneVote), int64(v%OneVote)) }
 
-// Action is what a [Stage] does.
+// Action is the kind of a [Stage].
 type Action string
 
 // The actions.

@@ -29,7 +29,7 @@ const (
 	Ranks   Shape = "ranks"   // options in order of preference
 )
 
-// Stance is what an answer means for a motion.
+// Stance is the meaning of an answer for a motion.
 type Stance string
 
 // The stances.
