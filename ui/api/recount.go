@@ -1,8 +1,10 @@
 package api
 
 import (
+	"bytes"
 	"encoding/hex"
 	"strconv"
+	"unicode/utf8"
 
 	"coop/crdt/reason"
 	"coop/crdt/tally"
@@ -60,14 +62,7 @@ type CountLot struct {
 
 // RecountFile counts a BLT file as a poll of type [tally.TypeElect] or [tally.TypeRank].
 func RecountFile(data []byte, t tally.Type, seed tally.Seed, speaker words.Speaker) (Recount, error) {
-	if len(data) > MaxRecountBytes {
-		return Recount{}, reason.New("blt/too-large", MaxRecountBytes>>20)
-	}
-	decoded, err := charset.Decode(data, "") // a wrong guess affects only the spelling of names
-	if err != nil {
-		return Recount{}, err
-	}
-	file, err := blt.Parse(decoded.Text)
+	file, err := readBLT(data)
 	if err != nil {
 		return Recount{}, err
 	}
@@ -89,6 +84,29 @@ func RecountFile(data []byte, t tally.Type, seed tally.Seed, speaker words.Speak
 		}
 	}
 	return r, nil
+}
+
+// readBLT decodes and parses a file. A wrong guess of the encoding or a damaged character can affect only a name,
+// because the parser refuses them in a ballot, so neither prevents the count.
+func readBLT(data []byte) (blt.File, error) {
+	if len(data) > MaxRecountBytes {
+		return blt.File{}, reason.New("blt/too-large", MaxRecountBytes>>20)
+	}
+	decoded, err := charset.Decode(data, "")
+	if reason.Is(err, "charset/damaged") && !bytes.Contains(data, []byte{0}) { // UTF-16 has zero bytes
+		decoded, err = charset.Decode(bytes.Map(replaceDamaged, data), "")
+	}
+	if err != nil {
+		return blt.File{}, err
+	}
+	return blt.Parse(decoded.Text)
+}
+
+func replaceDamaged(r rune) rune {
+	if r == utf8.RuneError {
+		return '?'
+	}
+	return r
 }
 
 // countDetailsOf converts an outcome. The seed is nil if it is not known.
