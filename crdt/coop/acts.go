@@ -53,6 +53,10 @@ func newActs(people *member.State, accounts *ledger.State) *Acts {
 	return a
 }
 
+// EmptyActs returns a state with no people and no acts, for a caller that fills it
+// from another source.
+func EmptyActs() *Acts { return newActs(member.New(), ledger.New()) }
+
 func (a *Acts) tables() []table.Any {
 	return append(a.moduleTables(), &a.Hidden, &a.Erasures, &a.Problems, &a.tallies)
 }

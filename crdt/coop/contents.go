@@ -42,7 +42,8 @@ func (c *Contents) agreed() []table.Any {
 	return []table.Any{&c.Listings, &c.Comments, &c.Texts, &c.Problems, &c.Erased, &c.hollow, &c.void}
 }
 
-func newContents() (c Contents) {
+// EmptyContents returns contents without any document.
+func EmptyContents() (c Contents) {
 	table.Make(c.tables())
 	return c
 }

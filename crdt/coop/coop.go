@@ -68,7 +68,7 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 		changed: c.changed, work: c.Work(),
 		bodies:   bodies{source: load, unstored: map[history.Ref]*record.Record{}},
 		h:        h,
-		contents: newContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
+		contents: EmptyContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
 		cardOf: map[record.Key]record.Key{}, cards: map[record.Key]int{},
 		course: &course{}, reseats: map[record.ID][]*reseat{}, anchors: map[record.ID][]record.ID{},
 		holds: map[record.ID]record.ID{}, reseatsBy: map[record.Key][]history.Ref{},

@@ -11,7 +11,6 @@ import (
 	"coop/crdt/column"
 	"coop/crdt/document"
 	"coop/crdt/history"
-	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/minutes"
@@ -237,7 +236,7 @@ func (c *Coop) resume(b []byte, owner any, anchors []record.ID) (restored int, e
 		!slices.Equal(head.Some, sample(int(head.Records), c.h.ID)) {
 		return 0, errors.New("snapshot of another version or of other records")
 	}
-	contents, library := newContents(), document.NewLibrary(c.h, c.body, schemas())
+	contents, library := EmptyContents(), document.NewLibrary(c.h, c.body, schemas())
 	courses, b, err := c.readCourses(head.Courses, b, owner)
 	if err != nil {
 		return 0, err
@@ -288,7 +287,7 @@ func (c *Coop) readCourses(by []record.ID, b []byte, owner any) (courses []*cour
 }
 
 func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
-	a = newActs(member.New(), ledger.New())
+	a = EmptyActs()
 	for _, p := range a.parts() {
 		if b, err = p.Read(b, owner); err != nil {
 			return nil, nil, err

@@ -20,6 +20,7 @@ func convertState(r *fold.Result) *coop.State {
 	s := &coop.State{
 		Acts: *convertActs(r.Latest, r), Minuted: convertActs(r.Committed, r), Last: r.Leader, Records: h.Len(),
 		Order: h.Len() - len(r.Pending), Frontier: h.Digest(), Reseated: r.Reseated,
+		Contents: coop.EmptyContents(),
 	}
 	table.Make([]table.Any{&s.Deferred})
 	for _, ref := range r.Pending {
@@ -37,11 +38,9 @@ func convertState(r *fold.Result) *coop.State {
 }
 
 func convertActs(old *fold.Acts, r *fold.Result) *coop.Acts {
-	a := &coop.Acts{
-		People: convertPeople(old.People, r), Proposals: convertProposals(old.Proposals),
-		Ledger: convertLedger(old.Ledger),
-	}
-	table.Make([]table.Any{&a.Hidden, &a.Erasures, &a.Problems})
+	a := coop.EmptyActs()
+	a.People, a.Proposals = convertPeople(old.People, r), convertProposals(old.Proposals)
+	a.Ledger = convertLedger(old.Ledger)
 	for id, p := range old.Problems.All() {
 		a.Problems.Put(id, coop.Problem{Record: id, Kind: p.Kind, Device: p.Device, Reason: convertReason(p.Reason)})
 	}

@@ -8,7 +8,6 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/table"
 	"coop/node/format0/internal/fold"
 	proposal0 "coop/node/format0/internal/proposal"
 )
@@ -57,7 +56,6 @@ func (c *Coop) mergeDocuments() {
 		}
 	}
 	s := c.State
-	table.Make([]table.Any{&s.Listings, &s.Comments, &s.Texts, &s.Erased, &s.Contents.Problems})
 	for id := range changed {
 		switch v, _ := c.library.Value(id); v.Schema {
 		case listing.SchemaName:
