@@ -91,7 +91,7 @@ func TestWords(t *testing.T) {
 	nodetest.Refuse(t, err, "words/not-here")
 	_, err = ana.Latch.Words()
 	nodetest.Refuse(t, err, "words/forgotten")
-	if n := ana.See().State.Records; n != 1 {
+	if n := ana.See().State.Records; n != 3 {
 		t.Errorf("%d records although nothing was signed", n)
 	}
 }
@@ -114,7 +114,7 @@ func TestDo(t *testing.T) {
 	if err := ana.Try(t.Context(), open); err != nil {
 		t.Error(err)
 	}
-	records(1)
+	records(3) // those of the founding
 	ids := must[[]record.ID](t)(ana.Do(t.Context(), open))
 	p, _ := ana.See().State.Proposals.Proposals.Get(ids[1])
 	text := nodetest.Ask(ana, func(d *desk.Desk) string {

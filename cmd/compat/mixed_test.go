@@ -22,17 +22,19 @@ func TestMixedVersions(t *testing.T) {
 func TestSweepMixedVersions(t *testing.T) {
 	t.Parallel()
 	for _, commit := range pinnedReleases(t) {
-		t.Run(commit, func(t *testing.T) { runMixed(t, currentProgram(t), releasedProgram(t, commit)) })
+		t.Run(commit, func(t *testing.T) {
+			runMixed(t, currentProgram(t), releasedProgram(t, commit), "--rules", "1")
+		})
 	}
 }
 
-func runMixed(t *testing.T, first, second string) {
+func runMixed(t *testing.T, first, second string, foundFlags ...string) {
 	s := tell(newLab(t, func(home string) string {
 		if slices.Contains(firstHalf, home) {
 			return first
 		}
 		return second
-	}), "")
+	}), "", foundFlags...)
 	// The story has already compared the state digests after every step.
 	for _, query := range [][]string{{"ledger", "show", "Cleo"}, {"ledger", "show", "treasury"}, {"ledger", "payments"}, {"proposal", "list"}} {
 		if a, b := s.do("ana", query...), s.do("bo", query...); a != b {

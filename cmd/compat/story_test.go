@@ -14,6 +14,7 @@ import (
 // only released commands, so it also shows that an old script still runs.
 type story struct {
 	*lab
+	foundFlags                            []string // further flags for creating the co-op
 	listings, drafts, proposals, payments []string
 	photo                                 string // the listing that has one
 }
@@ -26,8 +27,8 @@ var voters = []string{"ana", "bo", "cleo", "dee", "dee2", "dee3"}
 
 // tell plays the story. With a backdated program, the co-op is founded 40 days
 // ago and has proposals that reach their deadline.
-func tell(l *lab, backdated string) *story {
-	s := &story{lab: l}
+func tell(l *lab, backdated string, foundFlags ...string) *story {
+	s := &story{lab: l, foundFlags: foundFlags}
 	check(s.t, os.Mkdir(s.path("files"), 0o700))
 	if backdated == "" {
 		s.found()
@@ -99,8 +100,8 @@ func (s *story) pass(title string, effects ...string) string {
 }
 
 func (s *story) found() {
-	s.do("ana", "found", "--name", "Willow Street", "--purpose", "Bread and bicycles", "--as", "Ana", "--device", "desk",
-		"--unit", "hour", "--unit", "euro:2")
+	s.do("ana", append([]string{"found", "--name", "Willow Street", "--purpose", "Bread and bicycles", "--as", "Ana",
+		"--device", "desk", "--unit", "hour", "--unit", "euro:2"}, s.foundFlags...)...)
 	s.up("ana")
 	code := s.invite("ana", "--uses", "3")
 	s.join("bo", code, "Bo", "--device", "laptop")

@@ -141,7 +141,7 @@ func TestWholeLists(t *testing.T) {
 	}
 	home := filepath.Dir(ana.Home.StoreDir())
 	ana.Close()
-	for command, want := range map[string]int{"listing list": len(all.Listings), "log": len(all.Listings) + 1} {
+	for command, want := range map[string]int{"listing list": len(all.Listings), "log": len(all.Listings) + 3} {
 		ids := strings.Fields(printed(t, home, append(strings.Fields(command), "--quiet")...))
 		if different := len(slices.Compact(slices.Sorted(slices.Values(ids)))); len(ids) != want || different != want {
 			t.Errorf("coop %s shows %d rows, %d of them different, want %d", command, len(ids), different, want)

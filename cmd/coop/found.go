@@ -32,6 +32,9 @@ the new co-op gets its own. Without --yes, the command only shows a preview.`,
 		Example: `coop create --name "Willow Street" --as Ana --unit hour --unit euro
 coop create --from OLD-FOLDER --yes`,
 		RunE: func(c *cobra.Command, _ []string) error {
+			if t.v1 != nil && in.Rules == 0 {
+				in.Rules = 1 // programs of that time expect a log that starts with one record
+			}
 			switch {
 			case from != "":
 				if err := t.takeFree(); err != nil {

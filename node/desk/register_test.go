@@ -44,8 +44,10 @@ func TestRegisterAsOf(t *testing.T) {
 	bo, chi := others[0], others[1]
 	state := ana.See().State
 	var members record.ID
-	for id := range state.Proposals.Proposals.All() {
-		members = id
+	for id, p := range state.Proposals.Proposals.All() {
+		if !desk.PartOfFounding(state, p) {
+			members = id
+		}
 	}
 	m, _ := state.People.Members.Get(bo.See().Me.ID)
 	poll := ana.Does(wish.OpenProposal{Title: "Tea?"})
