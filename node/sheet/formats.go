@@ -14,6 +14,7 @@ import (
 type numberFormat struct {
 	date, clock, percent bool
 	digits               int    // the width to which a code is padded with zeros, or 0
+	decimals             int    // the decimals shown
 	unit                 string // the literal text, such as a currency
 }
 
@@ -54,9 +55,10 @@ func (f *formats) of(style int) numberFormat {
 	}
 	// The built-in formats of ECMA-376, part 1, section 18.8.30.
 	return numberFormat{
-		percent: id == 9 || id == 10,
-		date:    id >= 14 && id <= 17 || id == 22 || id >= 27 && id <= 31 || id == 36 || id >= 50 && id <= 58,
-		clock:   id >= 18 && id <= 21 || id >= 45 && id <= 47,
+		decimals: map[int]int{2: 2, 4: 2, 7: 2, 8: 2, 39: 2, 40: 2, 43: 2, 44: 2}[id],
+		percent:  id == 9 || id == 10,
+		date:     id >= 14 && id <= 17 || id == 22 || id >= 27 && id <= 31 || id == 36 || id >= 50 && id <= 58,
+		clock:    id >= 18 && id <= 21 || id >= 45 && id <= 47,
 	}
 }
 
@@ -78,6 +80,9 @@ func parseFormat(code string) (f numberFormat) {
 	f.unit = strings.TrimSpace(f.unit)
 	f.percent, f.date = strings.Contains(signs, "%"), strings.ContainsAny(signs, "dy")
 	f.clock = !f.date && strings.Contains(signs, ":")
+	if _, fraction, _ := strings.Cut(strings.TrimSpace(signs), "."); strings.Trim(fraction, "0") == "" {
+		f.decimals = len(fraction)
+	}
 	if len(signs) > 1 && strings.Trim(signs, "0") == "" && f.unit == "" {
 		f.digits = len(signs)
 	}
@@ -102,5 +107,5 @@ func (f *formats) cell(raw string, style int) Cell {
 	case len(raw) < format.digits && raw != "" && strings.Trim(raw, "0123456789") == "":
 		return Cell{Text: strings.Repeat("0", format.digits-len(raw)) + raw}
 	}
-	return numberCell(raw, 1, format.unit)
+	return numberCell(raw, 1, format.unit).rounded(format.decimals)
 }

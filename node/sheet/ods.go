@@ -124,6 +124,7 @@ func count(e xml.StartElement, name string) int {
 
 var (
 	shownNumber = regexp.MustCompile(`\d([\d.,'’\x{a0}\x{202f} ]*\d)?(E[+-]\d+)?`)
+	notDigit    = regexp.MustCompile(`\D`)
 	zeroPadded  = regexp.MustCompile(`^0\d+$`)
 )
 
@@ -138,10 +139,14 @@ func odsCell(e xml.StartElement, shown string) Cell {
 		}
 		// The first number is the value. Another belongs to the unit, as in "2.49 €/100 g".
 		unit := strings.Trim(shown, "-−() ")
-		if at := shownNumber.FindStringIndex(unit); at != nil {
-			unit = unit[:at[0]] + unit[at[1]:]
+		number := shownNumber.FindString(unit)
+		cell := numberCell(attribute(e, "value"), 1, strings.Trim(strings.Replace(unit, number, "", 1), "-− \u00a0"))
+		// The last separator is the decimal one if rounding there gives the digits shown.
+		rounded := cell.rounded(len(number) - 1 - strings.LastIndexAny(number, ".,"))
+		if digits(rounded.Text) == digits(number) {
+			return rounded
 		}
-		return numberCell(attribute(e, "value"), 1, strings.Trim(unit, "-− \u00a0"))
+		return cell
 	case "date":
 		for _, layout := range []string{time.DateOnly, "2006-01-02T15:04:05"} {
 			if t, err := time.Parse(layout, attribute(e, "date-value")); err == nil {
@@ -151,6 +156,8 @@ func odsCell(e xml.StartElement, shown string) Cell {
 	}
 	return Cell{Text: shown}
 }
+
+func digits(s string) string { return notDigit.ReplaceAllString(s, "") }
 
 // dateCell returns the cell for a date, with the time of day unless that is midnight.
 func dateCell(t time.Time) Cell {

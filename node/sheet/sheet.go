@@ -9,6 +9,7 @@ import (
 	"bytes"
 	"io"
 	"math"
+	"math/big"
 	"strconv"
 	"strings"
 
@@ -191,4 +192,16 @@ func numberCell(raw string, scale float64, unit string) Cell {
 		x = 0
 	}
 	return Cell{strconv.FormatFloat(x, 'f', -1, 64), KindNumber, unit}
+}
+
+// rounded returns a number with the decimals that the workbook shows, as it would be saved in CSV. It keeps the exact
+// value if fewer than two are shown, since those may hide cents.
+func (c Cell) rounded(decimals int) Cell {
+	if c.Kind != KindNumber || decimals < 2 || decimals > 15 {
+		return c
+	}
+	if x, ok := new(big.Rat).SetString(c.Text); ok {
+		c.Text = x.FloatString(decimals)
+	}
+	return c
 }

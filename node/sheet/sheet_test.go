@@ -132,7 +132,7 @@ func TestExcelFormatsKeepTheirMeaning(t *testing.T) {
 		value  any
 		format string
 	}{
-		{0.1 + 0.2, "General"}, {1234.5, `#,##0.00\ [$€-407]`}, {2.49, `0.00 "€/100 g"`}, {0.07, "0%"}, {12, "0000"},
+		{0.1 + 0.2, "General"}, {1234.5, `#,##0.00\ [$€-407]`}, {2.485, `0.00 "€/100 g"`}, {0.07, "0%"}, {12, "0000"},
 		{72716, "dd/mm/yyyy"}, {0.0625, "[h]:mm"}, {"1.234", "@"}, {4012345678901, "0.00E+00"},
 	} {
 		at, _ := excelize.CoordinatesToCellName(i+1, 3)
@@ -144,7 +144,7 @@ func TestExcelFormatsKeepTheirMeaning(t *testing.T) {
 	book.SetCellValue("Hidden", "A1", "secret")
 	book.SetSheetVisible("Hidden", false)
 	file, _ := book.WriteToBuffer()
-	want := "Sheet13|#0.3|#1234.5€|#2.49€/100 g|#7%|0012|@2099-01-31|1:30|1.234|#4012345678901"
+	want := "Sheet13|#0.3|#1234.50€|#2.49€/100 g|#7%|0012|@2099-01-31|1:30|1.234|#4012345678901"
 	if got := show(file.Bytes()); got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
@@ -158,7 +158,7 @@ func TestOpenDocumentCells(t *testing.T) {
 		<table-cell value-type="date" date-value="2099-01-31"><p>31.01.99</p></table-cell>
 		<table-cell value-type="float" value="12"><p>0012</p></table-cell></table-row>
 		<table-row number-rows-repeated="1048000"><table-cell/></table-row>`))
-	if want := "A3|Rye bread\nnew||#1234.5€/100 g|#7%|#7%|@2099-01-31|0012"; got != want {
+	if want := "A3|Rye bread\nnew||#1234.50€/100 g|#7%|#7%|@2099-01-31|0012"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -176,7 +176,7 @@ func TestWrittenTextIsNeverAFormula(t *testing.T) {
 	}
 	file.Reset()
 	err := sheet.WriteXLSX(&file, sheet.Tab{Name: "a/b", Rows: rows}, sheet.Tab{Name: "A:B", Header: []string{"0012"}})
-	want = "a b1|=1+1|a,@b|#-12.5|=2|@2031-06-15|1234567890123456.78 / A B 21|0012"
+	want = "a b1|=1+1|a,@b|#-12.50|=2|@2031-06-15|1234567890123456.78 / A B 21|0012"
 	if got := show(file.Bytes()); err != nil || got != want {
 		t.Errorf("got %s, %v, want %s", got, err, want)
 	}
