@@ -2,11 +2,12 @@ package listing
 
 import (
 	"cmp"
-	"regexp"
+	"maps"
 	"slices"
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/crdt/text"
 )
 
 // columnNames lists, for each field, the column headings that [WriteCSV], shops, suppliers and
@@ -37,15 +38,25 @@ var columnNames = [][]string{
 		"pu ht", "pu ttc",
 		"precio", "precio unitario", "pvp", "precio de venta", "prezzo", "prezzo unitario", "prezzo di vendita",
 		"preço",
-		"prijs", "prijs ex btw", "stukprijs", "verkoopprijs", "eenheidsprijs", "amount", "betrag", "montant", "importe",
-		"importo", "bedrag"},
-	{"quantity", "qty", "stock", "on hand", "in stock", "unit quantity", "pack size", "case size", "menge", "anzahl",
-		"bestand", "lagerbestand", "gebinde", "gebindegröße", "ve",
-		"quantité", "stocks", "conditionnement", "colisage", "cantidad", "existencias", "quantità", "giacenza",
-		"confezione", "hoeveelheid", "voorraad", "variant inventory qty"},
+		"prijs", "prijs ex btw", "stukprijs", "verkoopprijs", "eenheidsprijs",
+		"cost", "costs", "unit cost", "cost price", "rate", "kosten", "ek", "ek preis", "einkaufspreis", "coût",
+		"tarif", "coste", "costo", "inkoopprijs",
+		"amount", "betrag", "montant", "importe", "importo", "bedrag"},
+	{"quantity", "qty", "menge", "anzahl", "quantité", "cantidad", "quantità", "hoeveelheid",
+		"stock", "on hand", "in stock", "bestand", "lagerbestand", "stocks", "existencias", "giacenza", "voorraad",
+		"variant inventory qty"},
+	{"measure", "content", "contents", "net content", "net weight", "pack size", "package size", "volume", "inhalt",
+		"nettoinhalt", "füllmenge", "gewicht", "nettogewicht", "packungsgröße", "contenu", "contenance", "poids",
+		"poids net", "contenido", "peso", "peso neto", "formato", "contenuto", "inhoud"},
+	{"case", "case size", "unit quantity", "units per case", "gebinde", "gebindegröße", "ve", "vpe",
+		"conditionnement", "colisage", "unidades por caja", "confezione", "colligrootte"},
+	{"step", "order step", "schritt", "bestellschritt"},
+	{"tax", "vat", "tax rate", "vat rate", "mwst", "ust", "mehrwertsteuer", "mwst satz", "steuersatz", "tva",
+		"taux tva", "iva", "btw"},
+	{"deposit", "pfand", "consigne", "depósito", "cauzione", "statiegeld"},
 	{"place", "ort", "lieu", "lugar", "luogo", "plaats"},
-	{"expires"},
-	{"status", "verfügbarkeit", "verf", "availability", "avail"},
+	{"expires", "valid until", "gültig bis", "válido hasta"},
+	{"status", "verfügbarkeit", "verf", "availability", "avail", "disponibilité", "disponibilidad"},
 	{"code", "sku", "variant sku", "article number", "article no", "item number", "item no", "order number",
 		"product code", "plu", "no", "nr", "number",
 		"artikelnummer", "materialnummer", "artikel nr", "art nr", "artnr", "art no", "bestellnummer", "bestell nr",
@@ -54,7 +65,8 @@ var columnNames = [][]string{
 		"codice articolo", "cod", "artikelcode", "artikelnr", "art nummer", "ean", "gtin", "barcode",
 		"handle", "id"},
 	{"list"},
-	{"unit", "units", "uom", "unit of measure", "variant unit name", "display as", "einheit", "mengeneinheit",
+	{"unit", "units", "uom", "unit of measure", "unit type",
+		"variant unit name", "display as", "einheit", "mengeneinheit",
 		"basismengeneinheit", "verkaufseinheit", "me", "bme",
 		"unité", "unité de vente", "unidad", "unidad de medida", "unità", "unità di misura", "um", "u m", "eenheid",
 		"verkoopeenheid", "unidade"},
@@ -87,30 +99,16 @@ var fieldOf = func() map[string]string {
 	return of
 }()
 
-// rank returns the position of a heading among its field's headings. If two columns match one
-// field, the lower rank wins.
-func rank(name string) int {
+// ranks maps a heading, normalized by [plainName], to its position among its field's headings.
+var ranks = func() map[string]int {
+	of := map[string]int{}
 	for _, names := range columnNames {
-		if i := slices.IndexFunc(names, func(n string) bool { return plainName(n) == plainName(name) }); i >= 0 {
-			return i
+		for i, name := range names {
+			of[plainName(name)] = i
 		}
 	}
-	return len(columnNames)
-}
-
-// totalLabels are the labels with which a row of totals begins.
-var totalLabels = []string{"total", "totals", "grand total", "subtotal", "sub total", "sum",
-	"summe", "gesamt", "gesamtsumme", "zwischensumme", "insgesamt",
-	"total général", "sous total", "total general", "suma", "totale", "subtotale", "totaal", "subtotaal"}
-
-// totalLabel returns the label of a row of totals, or "" for any other row.
-func totalLabel(row []string) string {
-	at := slices.IndexFunc(row, func(cell string) bool { return clean(cell) != "" })
-	if at < 0 || !slices.Contains(totalLabels, plainName(row[at])) {
-		return ""
-	}
-	return clean(row[at])
-}
+	return of
+}()
 
 // joinHeaderRows merges a two-row header. A cell of the upper row may span several columns, such as
 // "Preis" above "netto" and "brutto".
@@ -136,10 +134,11 @@ func cellAt(row []string, i int) string {
 }
 
 // repeatableFields are the fields for which files often have more than one column.
-var repeatableFields = []string{"code", "supplier", "note", "category", "currency"}
+var repeatableFields = []string{"code", "supplier", "note", "category", "currency", "measure", "case", "step", "tax",
+	"deposit"}
 
-// fieldNames returns the names of all fields in order.
-func fieldNames() (names []string) {
+// FieldNames returns the names of all fields that a column can hold.
+func FieldNames() (names []string) {
 	for _, n := range columnNames {
 		names = append(names, strings.ReplaceAll(n[0], " ", "_"))
 	}
@@ -152,107 +151,151 @@ func plainName(s string) string {
 	return strings.Join(strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune(" _-.:*#'’\"", r) }), " ")
 }
 
-// column describes one column of an imported file.
-type column struct {
-	at    int    // index within a row
-	name  string // the heading in lower case
-	money string // the currency named in a price heading, or empty
-	per   string // the quantity named in a price heading, such as "kg", or empty
-}
-
-var (
-	bracketForm = regexp.MustCompile(`^(.*?) ?[(\[](.*)[)\]]$`)
-	moneyForm   = regexp.MustCompile(`^(.*?)(?:^| in | en | ?/ ?| )(\p{Sc}|eur|euro|chf|usd|gbp|sek|dkk|nok|pln|czk)$`)
-	priceOfForm = regexp.MustCompile(`^(.*?) ?(?:/| pro | per | je | par | por | al )\s*([^/]+)$`)
-)
-
-// parseHeaderCell returns the field that a heading names, or "" if it is not recognized.
-func parseHeaderCell(cell string) (field string, c column) {
-	c.name = strings.ToLower(clean(cell))
-	name := c.name
-	if name == "" {
-		return "", c
-	}
-	if fieldOf[plainName(name)] == "" {
-		if m := bracketForm.FindStringSubmatch(name); m != nil && m[1] != "" {
-			name = m[1] + " " + m[2]
-			if fieldOf[plainName(m[1])] != "" && moneyForm.FindStringSubmatch(m[2]) == nil {
-				name = m[1]
-			}
-		}
-	}
-	for range 2 {
-		if field = fieldOf[plainName(name)]; field != "" {
-			return field, c
-		}
-		if m := priceOfForm.FindStringSubmatch(name); m != nil && moneyForm.FindStringSubmatch(m[2]) == nil {
-			name, c.per = m[1], m[2]
-		}
-		if m := moneyForm.FindStringSubmatch(name); m != nil {
-			name, c.money = m[1], m[2]
-		}
-		if name == "" {
-			name = "price" // "€/kg"
-		}
-	}
-	if field = fieldOf[plainName(name)]; field != "price" {
-		return "", c
-	}
-	return field, c
-}
-
 // columns is the result of matching a header row against the known fields.
 type columns struct {
+	header []string
+	row    int // the number of the header's first row
 	of     map[string]column
-	unused []string // headings that are ignored
 	bad    []RowError
 }
 
-// findColumns matches a candidate header row against the known fields. names maps fields to
-// headings that the user chose, and takes precedence.
-func findColumns(header []string, row int, names map[string]string) columns {
-	c := columns{of: map[string]column{}}
-	note := func(column string, why error) { c.bad = append(c.bad, RowError{row, column, why}) }
-	for field, name := range names {
-		at := slices.IndexFunc(header, func(cell string) bool { return plainName(cell) == plainName(name) })
-		switch {
-		case !slices.Contains(fieldNames(), field):
-			note("", reason.New("column/unknown-field", field, fieldNames()))
-		case at < 0:
-			note("", reason.New("column/unknown", name))
+// findHeader returns the columns of the first row that is a header, and the rows below it. If there
+// is none, it returns those of the likeliest row.
+func findHeader(rows []SourceRow, o TableOptions) (best columns, body []SourceRow) {
+	likeliest := -1
+	for i, row := range rows {
+		if o.HeaderRow != 0 && row.Number != o.HeaderRow || o.HeaderRow == 0 && i >= headerWithin {
+			continue
+		}
+		c, below := columns{row: row.Number}, rows[i+1:]
+		switch n := len(row.Cells); {
+		case row.Err != nil:
+			c.note("", row.Err)
+		case n > maxColumns:
+			c.note("", reason.New("table/many-columns", n, maxColumns))
 		default:
-			_, c.of[field] = parseHeaderCell(header[at])
-			c.of[field] = column{at: at, name: strings.ToLower(clean(header[at])), money: c.of[field].money,
-				per: c.of[field].per}
+			header := row.Cells
+			if both := twoRowHeader(row, below, o); both != nil {
+				header, below = both, below[1:]
+			}
+			c = findColumns(header, row.Number, o)
+		}
+		if c.isHeader() {
+			return c, below
+		}
+		if likelihood := len(c.of)*maxColumns + min(len(row.Cells), maxColumns); likelihood > likeliest {
+			best, body, likeliest = c, below, likelihood
 		}
 	}
-	for i, cell := range header {
-		field, col := parseHeaderCell(cell)
-		col.at = i
-		other, twice := c.of[field]
-		_, named := names[field]
+	if likeliest < 0 {
+		best.bad = []RowError{{Why: reason.New("table/no-such-row", o.HeaderRow)}}
+	}
+	return best, body
+}
+
+// twoRowHeader returns the combined headings if the next row continues the header upper, as happens
+// with merged cells. Otherwise it returns nil.
+func twoRowHeader(upper SourceRow, below []SourceRow, o TableOptions) []string {
+	one := findColumns(upper.Cells, 0, TableOptions{})
+	if !one.isHeader() || len(below) == 0 {
+		return nil
+	}
+	lower := below[0]
+	if lower.Err != nil || lower.Number != upper.Number+1 || len(lower.Cells) > maxColumns {
+		return nil
+	}
+	header := joinHeaderRows(upper.Cells, lower.Cells)
+	both := findColumns(header, 0, TableOptions{Columns: o.Columns})
+	if !both.isHeader() || len(both.of) <= len(one.of) && cellAt(lower.Cells, one.of["title"].at) != "" ||
+		strings.ContainsAny(strings.Join(lower.Cells, ""), "0123456789") {
+		return nil
+	}
+	return header
+}
+
+// findColumns matches a candidate header row against the known fields. The user's choices in o take
+// precedence.
+func findColumns(header []string, row int, o TableOptions) columns {
+	c := columns{header: header, row: row, of: map[string]column{}}
+	if o.Roles != nil {
+		for at, field := range o.Roles[:min(len(o.Roles), len(header))] {
+			if other, twice := c.of[field]; twice {
+				c.note(c.name(at), reason.New("column/either", other.name, c.name(at), field))
+			} else if field != "" {
+				c.choose(field, at)
+			}
+		}
+		return c
+	}
+	for _, field := range slices.Sorted(maps.Keys(o.Columns)) {
+		name := o.Columns[field]
+		at := slices.IndexFunc(header, func(cell string) bool { return plainName(cell) == plainName(name) })
 		switch {
-		case col.name == conflictsColumn:
-		case twice && other.at == i:
-		case twice && !named && (slices.Contains(repeatableFields, field) || onSale(col, other)):
-			if rank(col.name) < rank(other.name) {
-				c.of[field], col = col, other
-			}
-			c.unused = append(c.unused, col.name)
-		case field == "", named:
-			if !isNamed(c.of, i) && col.name != "" {
-				c.unused = append(c.unused, col.name)
-			}
-		case twice && plainName(other.name) == plainName(col.name):
-			note(col.name, reason.New("column/twice"))
-		case twice:
-			note(col.name, reason.New("column/either", other.name, col.name, field))
+		case name == "" && slices.Contains(FieldNames(), field):
+		case at < 0 && slices.Contains(FieldNames(), field):
+			c.note("", reason.New("column/unknown", name))
 		default:
-			c.of[field] = col
+			c.choose(field, at)
+		}
+	}
+	for at, cell := range header {
+		field, col := parseHeaderCell(cell)
+		if _, named := o.Columns[field]; field != "" && !named && c.fieldAt(at) == "" {
+			col.at = at
+			c.recognize(field, col)
 		}
 	}
 	c.useNoteAsTitle()
 	return c
+}
+
+// choose assigns a column to a field on the user's word.
+func (c *columns) choose(field string, at int) {
+	if !slices.Contains(FieldNames(), field) {
+		c.note("", reason.New("column/unknown-field", field, FieldNames()))
+		return
+	}
+	known, col := parseHeaderCell(c.header[at])
+	if known == "" && (field == "price" || field == "measure") {
+		col.qualify(col.name)
+	}
+	col.at, col.chosen = at, true
+	c.of[field] = col
+}
+
+// recognize assigns a column to the field that its heading names, unless a better one has it.
+func (c *columns) recognize(field string, col column) {
+	other, twice := c.of[field]
+	switch {
+	case !twice:
+		c.of[field] = col
+	case slices.Contains(repeatableFields, field) || onSale(col, other) ||
+		field == "price" && priceClass(col) != priceClass(other):
+		if col.rank < other.rank {
+			c.of[field] = col
+		}
+	case plainName(other.name) == plainName(col.name):
+		c.note(col.name, reason.New("column/twice"))
+	default:
+		c.note(col.name, reason.New("column/either", other.name, col.name, field))
+	}
+}
+
+// The classes of price headings, from the most to the least telling.
+const (
+	saysPrice = iota
+	saysCost
+	saysAmount // which may also be a count
+)
+
+func priceClass(c column) int {
+	switch {
+	case c.rank >= ranks["amount"]:
+		return saysAmount
+	case c.rank >= ranks["cost"]:
+		return saysCost
+	}
+	return saysPrice
 }
 
 // onSale reports whether a and b are a regular price and a sale price. The regular price is
@@ -262,13 +305,29 @@ func onSale(a, b column) bool {
 	return slices.Contains(names, "regular price") && slices.Contains(names, "sale price")
 }
 
-func isNamed(of map[string]column, at int) bool {
-	for _, c := range of {
-		if c.at == at {
-			return true
+func (c *columns) note(column string, why error) { c.bad = append(c.bad, RowError{c.row, column, why}) }
+
+// name returns the heading of a column in lower case.
+func (c columns) name(at int) string { return strings.ToLower(cellAt(c.header, at)) }
+
+// fieldAt returns the field that a column holds, or "".
+func (c columns) fieldAt(at int) (field string) {
+	for f, col := range c.of {
+		if col.at == at && (field == "" || f < field) {
+			field = f
 		}
 	}
-	return false
+	return field
+}
+
+// unused returns the headings of the columns that are ignored.
+func (c columns) unused() (names []string) {
+	for at := range c.header {
+		if name := c.name(at); c.fieldAt(at) == "" && name != "" && name != conflictsColumn {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // useNoteAsTitle uses the description column as the title if there is no title column.
@@ -289,9 +348,39 @@ func (c columns) has(field string) bool {
 func (c columns) isHeader() bool { return c.has("title") && (c.has("price") || c.has("kind")) }
 
 // missing returns the error for a header that lacks a required column.
-func (c columns) missing(row int) []RowError {
-	if !c.has("title") {
-		return []RowError{{row, "", reason.New("table/unknown-columns", strings.Join(exportColumns, ","))}}
+func (c columns) missing() []RowError {
+	switch {
+	case c.header == nil:
+		return nil // the row could not be read, and bad says why
+	case !c.has("title"):
+		return []RowError{{c.row, "", reason.New("table/unknown-columns", strings.Join(exportColumns, ","))}}
 	}
-	return []RowError{{row, "price", reason.New("column/missing")}}
+	return []RowError{{c.row, "price", reason.New("column/missing")}}
+}
+
+// Column says how a column of a file was read.
+type Column struct {
+	Heading string   `json:"heading"`
+	Field   string   `json:"field,omitempty"` // one of [FieldNames], or empty if the column is ignored
+	Unit    string   `json:"unit,omitempty"`  // the currency that the heading names
+	Per     string   `json:"per,omitempty"`   // the measure that the heading names, such as "kg"
+	Cents   bool     `json:"cents,omitempty"` // whether the prices are in hundredths
+	Samples []string `json:"samples"`         // the beginnings of its first cells that are not blank
+}
+
+// describe returns how each column was read.
+func (c columns) describe(body []SourceRow) (all []Column) {
+	const maxSamples, maxSampleLen = 3, 60
+	for at := range c.header {
+		field := c.fieldAt(at)
+		col := c.of[field]
+		one := Column{cellAt(c.header, at), field, col.money, col.per, col.cents, []string{}}
+		for _, row := range body[:min(len(body), headerWithin)] {
+			if cell := cellAt(row.Cells, at); cell != "" && len(one.Samples) < maxSamples && !c.isSection(row) {
+				one.Samples = append(one.Samples, text.Begin(cell, maxSampleLen))
+			}
+		}
+		all = append(all, one)
+	}
+	return all
 }

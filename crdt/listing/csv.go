@@ -1,18 +1,20 @@
 package listing
 
 import (
-	"bytes"
 	"cmp"
 	"encoding/csv"
 	"errors"
 	"io"
 	"iter"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 	"unicode"
 	"unicode/utf8"
+
+	"golang.org/x/text/width"
 
 	"coop/crdt/amount"
 	"coop/crdt/reason"
@@ -49,23 +51,29 @@ func (e RowError) reason() *reason.Reason {
 // Error formats e for logs and tests.
 func (e RowError) Error() string { return e.reason().Error() }
 
-// exportColumns are the columns that [WriteCSV] writes and [ReadTable] reads back.
+// exportColumns are the columns that [WriteCSV] writes and [ReadRows] reads back.
 var exportColumns = []string{"title", "kind", "text", "category", "tags", "price", "quantity", "place", "expires",
 	"status", "code", "list"}
 
 // conflictsColumn is an informational column in which [WriteCSV] lists conflicting values from
-// concurrent edits. [ReadTable] ignores it, so importing a file resolves only the conflicts that
+// concurrent edits. [ReadRows] ignores it, so importing a file resolves only the conflicts that
 // the user edited.
 const conflictsColumn = "apart"
 
-// TableOptions are the options of [ReadTable].
+// TableOptions are the options of [ReadRows].
 type TableOptions struct {
 	Reader                    // if Marks is Unknown, it is detected from the file
-	Columns map[string]string // headings by field name, in addition to the recognized ones
+	Columns map[string]string // headings by field name, besides the recognized ones; "" for none
 	List    string            // the price list's name; if empty, from the list or supplier column
+
+	Roles     []string       // if not nil, the field of each column, or "" to ignore it; replaces Columns
+	HeaderRow int            // the number of the header row, or 0 to detect it
+	Location  *time.Location // where a day begins and ends; nil means UTC
+
+	monthFirst, dayFirst bool // what the file's dates reveal about their order
 }
 
-// Table is the result of [ReadTable].
+// Table is the result of [ReadRows].
 type Table struct {
 	Rows      []Row      // the valid rows
 	Bad       []RowError // one error per invalid cell, in row order
@@ -75,6 +83,9 @@ type Table struct {
 	Shown     reason.Reason    // the cell that revealed Marks, or zero if none did
 	Unused    []string         // headings of ignored columns
 	Sums      []*reason.Reason // rows that were skipped as totals
+	Notes     []*reason.Reason // other rows that were skipped, and codes that were not trusted
+	HeaderRow int              // the number of the header row, or of the likeliest one if Bad says there is none
+	Columns   []Column         // how each column was read
 
 	badHeader bool // the errors in Bad concern the header
 }
@@ -119,147 +130,67 @@ type Row struct {
 	Draft
 	Row    int      // the spreadsheet row number
 	Fields []string // the fields for which the file has columns
+
+	Cells map[string]string // the text of each of those columns, by field
 }
 
 // cells maps field names to the cells of one row.
 type cells map[string]string
 
-// ReadTable parses a CSV file of listings: the output of [WriteCSV], or a price list from a
-// supplier or shop. Cells may be separated by commas, semicolons, tabs or vertical bars.
+// SourceRow is a row of a file before it is interpreted.
+type SourceRow struct {
+	Number int      // the spreadsheet row number
+	Cells  []string // blank cells at the end may be left out
+	Typed  []bool   // which cells begin with a workbook's number, which has a decimal point; may be nil
+	Width  int      // the number of cells in a CSV row, or 0 if the format cannot lose any
+	Err    error    // why the row could not be split into cells
+}
+
+// ReadRows interprets the rows of a file of listings: the output of [WriteCSV], or a price list from
+// a supplier or shop. separator is the file's cell separator, for messages.
 //
 // One of the first rows must be a header. Columns may be in any order, and common headings in
 // several languages are recognized. A title column is required, along with a price or kind column.
-// Rows that are empty in all recognized columns are skipped.
+// Totals, section titles and repeated headers are skipped and reported.
 //
 // The decimal separator is detected once, from all amounts in the file. An ambiguous amount follows
 // the others, and is an error if they do not settle it.
 //
 // A row for a product variant, such as a size or colour, gets the variant appended to its title and
 // inherits empty cells from the row above.
-func ReadTable(r io.Reader, o TableOptions) (t Table) {
-	fail := func(err error) Table {
-		t.Bad = []RowError{{Why: err}}
+func ReadRows(rows []SourceRow, separator rune, o TableOptions) (t Table) {
+	if len(rows) == 0 {
+		return Table{Bad: []RowError{{Why: reason.New("table/empty")}}}
+	}
+	t.Separator = separatorName(separator)
+	cols, body := findHeader(rows, o)
+	if cols.isHeader() {
+		cols.refine(body, o)
+	} else {
+		cols.bad = append(cols.bad, cols.missing()...)
+	}
+	t.HeaderRow, t.Columns, t.Unused = cols.row, cols.describe(body), cols.unused()
+	if t.Bad = cols.bad; t.Bad != nil {
+		t.badHeader = true
 		return t
 	}
-	data, err := io.ReadAll(io.LimitReader(r, MaxFileLen+1))
-	if err != nil {
-		return fail(err)
-	}
-	if len(data) > MaxFileLen {
-		return fail(reason.New("table/large", MaxFileLen>>20))
-	}
-	if data, t.Encoding, err = decode(data); err != nil {
-		return fail(err)
-	}
-	if len(bytes.TrimSpace(data)) == 0 {
-		return fail(reason.New("table/empty"))
-	}
-	s, cols, width, bad := findHeader(data, o.Columns)
-	if bad != nil {
-		t.Bad, t.badHeader = bad, true
-		return t
-	}
-	t.Unused, t.Separator = cols.unused, s.name()
-	t.fill(s, cols, width, o)
+	t.fill(t.collect(body, cols, separator), cols, o)
 	return t
 }
 
-// findHeader detects the cell separator and the header row. It returns a sheet positioned after the
-// header.
-func findHeader(data []byte, names map[string]string) (best *sheet, cols columns, width int, bad []RowError) {
-	known := -1
-	take := func(comma rune, body []byte, skipped int) {
-		s := newSheet(body, comma)
-		s.row = skipped
-		for range headerWithin {
-			header, err := s.next()
-			if err == io.EOF {
-				return
-			}
-			header = trimEmpty(header)
-			if err != nil || len(header) > maxColumns {
-				continue
-			}
-			at := s
-			if two, both := twoRowHeader(s, skipped, header, names); two != nil {
-				at, header = two, both
-			}
-			if c := findColumns(header, at.row, names); c.isHeader() && len(c.of) > known {
-				best, cols, width, known = at, c, len(header), len(c.of)
-				return
-			}
-		}
+// HasHeader reports whether the header of a price list was found, even if it has errors.
+func (t Table) HasHeader() bool {
+	has := func(field string) bool {
+		return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Field == field })
 	}
-	if m := sepForm.FindSubmatch(data); m != nil {
-		take([]rune(string(m[1]))[0], data[len(m[0]):], 1)
-	} else {
-		for _, sep := range separators {
-			take(sep.comma, data, 0)
-		}
-	}
-	if best == nil {
-		return nil, cols, 0, headerErrors(data, names)
-	}
-	return best, cols, width, cols.bad
-}
-
-// twoRowHeader checks whether the next row continues the header upper, as happens with merged
-// cells. If so, it returns a sheet positioned after both rows, and the combined headings. Otherwise
-// it returns nil.
-func twoRowHeader(at *sheet, skipped int, upper []string, names map[string]string) (*sheet, []string) {
-	one := findColumns(upper, at.row, nil)
-	if !one.isHeader() {
-		return nil, nil
-	}
-	s := newSheet(at.data, at.reader.Comma)
-	for s.row = skipped; s.row < at.row; {
-		s.next()
-	}
-	lower, err := s.next()
-	if err != nil || strings.ContainsFunc(strings.Join(lower, ""), unicode.IsDigit) {
-		return nil, nil
-	}
-	header := joinHeaderRows(upper, trimEmpty(lower))
-	both := findColumns(header, s.row, names)
-	if !both.isHeader() || len(both.of) <= len(one.of) && cellAt(lower, one.of["title"].at) != "" {
-		return nil, nil
-	}
-	return s, header
-}
-
-// headerErrors explains why the first row of data is not a usable header.
-func headerErrors(data []byte, names map[string]string) (bad []RowError) {
-	for _, sep := range separators {
-		s := newSheet(data, sep.comma)
-		header, err := s.next()
-		if err != nil {
-			return []RowError{{Row: s.row, Why: err}}
-		}
-		if n := len(trimEmpty(header)); n > maxColumns {
-			return []RowError{{s.row, "", reason.New("table/many-columns", n, maxColumns)}}
-		}
-		c := findColumns(trimEmpty(header), s.row, names)
-		if found := append(c.bad, c.missing(s.row)...); bad == nil || c.has("title") {
-			bad = found
-		}
-	}
-	return bad
-}
-
-// name returns the name of s's cell separator.
-func (s *sheet) name() string {
-	for _, sep := range separators {
-		if sep.comma == s.reader.Comma {
-			return sep.name
-		}
-	}
-	return string(s.reader.Comma)
+	return has("title") && (has("price") || has("kind"))
 }
 
 // line is a row whose cells are assigned to fields but not yet parsed.
 type line struct {
 	row   int
 	cells cells
+	typed []string // the fields that hold a workbook's number
 }
 
 // empty reports whether all recognized cells are blank. Shops export such rows for extra pictures
@@ -291,7 +222,7 @@ func (l line) inheritFrom(above line) {
 }
 
 // perVariantFields are the fields that a variant's row does not inherit.
-var perVariantFields = []string{"price", "quantity", "code"}
+var perVariantFields = []string{"price", "quantity", "code", "measure"}
 
 // titleOf returns the title followed by the row's variants. It omits the placeholders that shops
 // use for a product with a single variant.
@@ -306,38 +237,23 @@ func titleOf(r cells) string {
 	return title
 }
 
-// fill parses the rows after the header into t.
-func (t *Table) fill(s *sheet, cols columns, width int, o TableOptions) {
-	var lines []line
-	for n := 0; ; {
-		row, err := s.next()
-		if err == io.EOF {
-			break
-		}
-		if err == nil && len(trimEmpty(row)) == 0 {
-			continue
-		}
+// collect assigns the cells of the rows below the header to fields. It leaves out rows that are not
+// products.
+func (t *Table) collect(rows []SourceRow, cols columns, separator rune) (lines []line) {
+	for n, row := range rows {
 		if n == MaxFileRows {
-			t.Bad = append(t.Bad, RowError{s.row, "", reason.New("table/many-rows", MaxFileRows)})
+			t.Bad = append(t.Bad, RowError{row.Number, "", reason.New("table/many-rows", MaxFileRows)})
 			break
 		}
-		n++
-		if err == nil {
-			err = s.fits(row, width)
-		}
-		if err != nil {
-			t.Bad = append(t.Bad, RowError{s.row, "", err})
+		if row.Err == nil && !cols.has("kind") && t.skip(row, cols) {
 			continue
 		}
-		l := line{s.row, cells{}}
-		for field, c := range cols.of {
-			l.cells[field] = unguard(row[c.at])
+		if err := cmp.Or(row.Err, row.fits(len(cols.header), separator)); err != nil {
+			t.Bad = append(t.Bad, RowError{row.Number, "", err})
+			continue
 		}
+		l := cols.lineOf(row)
 		if l.empty() {
-			continue
-		}
-		if sum := totalLabel(row); sum != "" && clean(l.cells["unit"]) == "" && !cols.has("kind") {
-			t.Sums = append(t.Sums, reason.New("import/sum", s.row, sum))
 			continue
 		}
 		if len(lines) > 0 {
@@ -345,6 +261,45 @@ func (t *Table) fill(s *sheet, cols columns, width int, o TableOptions) {
 		}
 		lines = append(lines, l)
 	}
+	return lines
+}
+
+// fits returns an error if a CSV row does not have the given number of columns.
+func (r SourceRow) fits(columns int, separator rune) error {
+	switch n := len(trimEmpty(r.Cells)); {
+	case r.Width == 0:
+	case r.Width < columns:
+		return reason.New("row/short", r.Width, columns)
+	case n > columns:
+		return reason.New("row/long", n, columns, string(separator))
+	}
+	return nil
+}
+
+// numericFields are the fields whose numbers follow the file's decimal separator.
+var numericFields = []string{"price", "case_kg", "per", "measure", "case", "step", "tax", "deposit"}
+
+// lineOf assigns the cells of a row to fields.
+func (c columns) lineOf(row SourceRow) line {
+	l := line{row: row.Number, cells: cells{}}
+	for field, col := range c.of {
+		l.cells[field] = ""
+		if col.at >= len(row.Cells) {
+			continue
+		}
+		l.cells[field] = unguard(row.Cells[col.at])
+		if slices.Contains(numericFields, field) && !c.has("kind") {
+			l.cells[field] = width.Fold.String(l.cells[field])
+		}
+		if slices.Contains(numericFields, field) && col.at < len(row.Typed) && row.Typed[col.at] {
+			l.typed = append(l.typed, field)
+		}
+	}
+	return l
+}
+
+// fill parses lines into t.
+func (t *Table) fill(lines []line, cols columns, o TableOptions) {
 	if o.Marks == amount.Unknown {
 		if !t.detectMarks(lines, o) {
 			return
@@ -353,6 +308,17 @@ func (t *Table) fill(s *sheet, cols columns, width int, o TableOptions) {
 	}
 	t.Marks = o.Marks
 	for _, l := range lines {
+		o.noteDateOrder(clean(l.cells["expires"]))
+	}
+	t.dropRoundedCodes(lines)
+	for _, l := range lines {
+		for _, field := range l.typed { // respell the number as the text cells spell theirs
+			number, unit, _ := strings.Cut(l.cells[field], " ")
+			if number = amount.Plain(number); o.Marks == amount.Comma {
+				number = strings.Replace(number, ".", ",", 1)
+			}
+			l.cells[field] = strings.TrimSpace(number + " " + unit)
+		}
 		t.addRow(l, cols, o)
 	}
 	slices.SortStableFunc(t.Bad, func(a, b RowError) int { return a.Row - b.Row })
@@ -368,7 +334,7 @@ func (t *Table) detectMarks(lines []line, o TableOptions) (ok bool) {
 	for _, l := range lines {
 		for _, field := range []string{"price", "case_kg"} {
 			parts, ok, err := amount.Take(l.cells[field], o.knows)
-			if !ok || err != nil {
+			if !ok || err != nil || slices.Contains(l.typed, field) {
 				continue
 			}
 			for _, number := range []string{parts.From, parts.To} {
@@ -392,15 +358,26 @@ func (t *Table) detectMarks(lines []line, o TableOptions) (ok bool) {
 	return true
 }
 
-// formulaError matches the value of a failed spreadsheet formula, in any language.
-var formulaError = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
+var (
+	// formulaError matches the value of a failed spreadsheet formula, in any language.
+	formulaError = regexp.MustCompile(`^(#[\p{Lu}/0]+[!?]|#N/?[AVD]|Err:[0-9]+)$`)
+	// tooNarrow matches what a spreadsheet shows for a number that does not fit its column.
+	tooNarrow = regexp.MustCompile(`^#{2,}$`)
+)
 
 // addRow parses l and appends it to t.Rows, or its errors to t.Bad.
 func (t *Table) addRow(l line, cols columns, o TableOptions) {
+	if !cols.has("kind") {
+		l.markSoldOut()
+	}
 	d, bad := o.draft(l.cells, cols)
-	for field := range cols.of {
-		if cell := clean(l.cells[field]); formulaError.MatchString(cell) && !cols.has("kind") {
+	for _, field := range slices.Sorted(maps.Keys(l.cells)) {
+		switch cell := clean(l.cells[field]); {
+		case !strings.ContainsAny(cell, "#:") || cols.has("kind"):
+		case formulaError.MatchString(cell):
 			bad = []fieldError{{field, reason.New("import/formula", cell)}}
+		case tooNarrow.MatchString(cell):
+			bad = []fieldError{{field, reason.New("import/hidden-number", cell)}}
 		}
 	}
 	for _, e := range bad {
@@ -413,12 +390,40 @@ func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	if bad != nil {
 		return
 	}
-	row := Row{Draft: d, Row: l.row}
-	for field := range cols.of {
-		row.Fields = append(row.Fields, field)
+	t.Rows = append(t.Rows, Row{Draft: d, Row: l.row, Fields: slices.Sorted(maps.Keys(l.cells)), Cells: l.cells})
+}
+
+// markSoldOut closes a row whose price cell says that it is sold out. A closed row needs no price.
+func (l line) markSoldOut() {
+	price := clean(l.cells["price"])
+	if slices.Contains(soldOutWords, strings.ToLower(price)) {
+		l.cells["status"], price = string(Closed), ""
 	}
-	slices.Sort(row.Fields)
-	t.Rows = append(t.Rows, row)
+	if price == "" && statusOf(l.cells["status"]) == Closed {
+		delete(l.cells, "price")
+	}
+}
+
+// Decimal returns the number in a row's cell, such as its tax or deposit, with a decimal point. The
+// rest is what the cell has besides, such as "%" or "kg". Both are empty if the cell is. The error
+// names the row and the column.
+func (t Table) Decimal(r Row, field string) (number, rest string, err error) {
+	cell := clean(r.Cells[field])
+	if cell == "" {
+		return "", "", nil
+	}
+	parts, ok, err := amount.Take(cell, amount.IsMoney)
+	if ok && err == nil {
+		number, _, err = amount.Read(parts.From, t.Marks)
+	}
+	if !ok || parts.To != "" || errors.Is(err, amount.ErrNone) {
+		err = reason.New("amount/none", cell)
+	}
+	if err != nil {
+		at := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Field == field })
+		return "", "", reason.New("import/cell", r.Row, t.Columns[max(at, 0)].Heading, err)
+	}
+	return number, strings.TrimSpace(parts.Unit + " " + parts.Rest), nil
 }
 
 // draft converts the cells of a row to a validated draft.
@@ -430,17 +435,17 @@ func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []fieldError) {
 	}
 	d = Draft{
 		Kind: Kind(r["kind"]), Title: titleOf(r), Category: r["category"], Tags: strings.Split(r["tags"], ","),
-		Quantity: r["quantity"], Place: r["place"], Status: statusOf(r["status"]), Code: r["code"],
-		List: o.listOf(r, cols),
+		Quantity: cmp.Or(r["quantity"], r["case"]), Place: r["place"], Status: statusOf(r["status"]),
+		Code: r["code"], List: o.listOf(r, cols),
 	}
 	if !cols.has("kind") {
 		d.Kind = Offer
 	}
-	per, err := o.perOf(r)
-	note("per", err)
+	per, field, err := o.perOf(r, cols)
+	note(field, err)
 	price, err := o.priceOf(r, cols, per)
 	d.Price = price.String()
-	if err == nil && price.Kind == PriceNone && !cols.has("kind") {
+	if _, needed := r["price"]; needed && err == nil && price.Kind == PriceNone && !cols.has("kind") {
 		err = reason.New("price/empty")
 	}
 	note("price", err)
@@ -453,7 +458,7 @@ func (o TableOptions) draft(r cells, cols columns) (d Draft, bad []fieldError) {
 		d.Quantity = strings.TrimPrefix(d.Quantity+", cases of "+amount.Plain(number)+" kg", ", ")
 	}
 	d.Text = textOf(r, cols)
-	if d.Expires, err = parseTime(clean(r["expires"])); err != nil {
+	if d.Expires, err = o.parseTime(clean(r["expires"])); err != nil {
 		note("expires", err)
 	}
 	d, more := d.check(nil)
@@ -508,51 +513,24 @@ func (o TableOptions) listOf(r cells, cols columns) string {
 // PriceList is the default name of an imported price list.
 const PriceList = "price list"
 
-// priceOf parses a row's price. The unit comes from the cell, the currency column or the heading,
-// in that order. The quantity priced comes from the cell, per or the heading.
-func (o TableOptions) priceOf(r cells, cols columns, per string) (Price, error) {
-	c := cols.of["price"]
-	for _, money := range []string{c.money, clean(r["currency"])} {
-		if money == "" {
-			continue
-		}
-		unit, err := o.Reader.unit(money)
-		if err != nil {
-			return Price{}, err
-		}
-		o.Unit = unit
-	}
-	price, err := o.Reader.Price(r["price"])
-	if price.Per == "" && (price.Kind == PriceAmount || price.Kind == PriceRange) {
-		if price.Per = per; price.Per == "" {
-			price.Per = c.per
-		}
-	}
-	return price, err
-}
-
-// perOf returns the quantity that a row's price is for: its unit of measure, multiplied by the
-// "per" column if that is a number.
-func (o TableOptions) perOf(r cells) (string, error) {
-	unit, per := strings.TrimLeft(clean(r["unit"]), "/ "), clean(r["per"])
-	if per == "" || strings.ContainsFunc(per, unicode.IsLetter) {
-		return cmp.Or(per, unit), nil
-	}
-	number, _, err := amount.Read(per, o.Marks)
-	switch {
-	case isAmbiguous(err):
-		return "", err
-	case err != nil || strings.Trim(number, "0.") == "":
-		return "", reason.New("price/per-unknown", per)
-	case number == "1":
-		return unit, nil
-	}
-	return clean(amount.Plain(number) + " " + unit), nil
-}
+// soldOutWords say that an item is not available, in a status column or in place of a price.
+var soldOutWords = []string{"sold out", "out of stock", "unavailable", "not available", "discontinued",
+	"ausverkauft", "nicht lieferbar", "nicht verfügbar", "vergriffen", "ausgelistet",
+	"épuisé", "rupture", "rupture de stock", "indisponible", "agotado", "no disponible", "sin stock",
+	"esaurito", "non disponibile", "uitverkocht", "niet leverbaar", "esgotado"}
 
 // statusOf converts an availability cell to a status.
 func statusOf(cell string) Status {
-	switch strings.ToLower(clean(cell)) {
+	word := strings.ToLower(clean(cell))
+	if slices.Contains(soldOutWords, word) {
+		return Closed
+	}
+	switch word {
+	case "n", "nee", "não", "falsch", "inactive", "inaktiv":
+		return Closed
+	case "y", "j", "sí", "si", "sì", "sim", "wahr", "aktiv", "available", "verfügbar", "vorrätig", "auf lager",
+		"disponible", "en stock", "disponibile", "leverbaar", "op voorraad":
+		return Open
 	case "x", "no", "nein", "non", "0", "false", "out of stock", "nicht lieferbar", "ausgelistet", "draft", "archived":
 		return Closed
 	case "yes", "ja", "oui", "1", "true", "in stock", "lieferbar", "active":
@@ -561,37 +539,8 @@ func statusOf(cell string) Status {
 	return Status(cell)
 }
 
-// dayLayouts are the unambiguous date formats. Wherever dates are written with dots, the day comes
-// first.
-var dayLayouts = []string{time.DateOnly, "2006/1/2", "2.1.2006", "2.1.06"}
-
-// ParseDay parses a date and returns the start of that day in the location at.
-func ParseDay(typed string, at *time.Location) (begins time.Time, ok bool) {
-	for _, day := range dayLayouts {
-		if t, err := time.ParseInLocation(day, typed, at); err == nil {
-			return t, true
-		}
-	}
-	return time.Time{}, false
-}
-
-// parseTime parses an RFC 3339 time or a date to Unix milliseconds. A date means the end of that
-// day in UTC, and "" means 0.
-func parseTime(s string) (int64, error) {
-	if s == "" {
-		return 0, nil
-	}
-	if t, err := time.Parse(time.RFC3339, s); err == nil {
-		return t.UnixMilli(), nil
-	}
-	if day, ok := ParseDay(s, time.UTC); ok {
-		return day.AddDate(0, 0, 1).UnixMilli() - 1, nil
-	}
-	return 0, reason.New("date/unreadable", s)
-}
-
 // Spreadsheets evaluate a cell that begins with =, +, - or @ as a formula. [WriteCSV] inserts an
-// apostrophe before such a character, and [ReadTable] removes one. Both also do so after
+// apostrophe before such a character, and [ReadRows] removes one. Both also do so after
 // semicolons, tabs and line breaks: a spreadsheet that assumes another separator misreads the
 // quoting and may start a cell there.
 var (
@@ -604,7 +553,7 @@ func Guard(cell string) string   { return formula.ReplaceAllString(cell, "$1$2'$
 func unguard(cell string) string { return guarded.ReplaceAllString(cell, "$1$2$3") }
 
 // WriteCSV writes listings as UTF-8 CSV without a byte order mark, IDs or owners. Cells are escaped
-// with [Guard], and [ReadTable] reads the file back as the same drafts.
+// with [Guard], and [ReadRows] reads the file back as the same drafts.
 func WriteCSV(w io.Writer, listings iter.Seq[Draft]) error {
 	out, columns := csv.NewWriter(w), append(slices.Clone(exportColumns), conflictsColumn)
 	out.Write(columns) // out.Error reports any failure
@@ -627,11 +576,12 @@ func WriteCSV(w io.Writer, listings iter.Seq[Draft]) error {
 }
 
 // Keys returns the keys that match an imported row to an existing listing: its code, if it has one,
-// and its title with the quantity priced. Listings in different price lists never share a key.
+// without leading zeros, and its title with the quantity priced. Listings in different price lists
+// never share a key.
 func Keys(d Draft) (keys []string) {
 	list := string(d.Kind) + "\x00" + Fold(d.List) + "\x00"
 	if d.Code != "" {
-		keys = append(keys, list+"code\x00"+d.Code)
+		keys = append(keys, list+"code\x00"+codeKey(d.Code))
 	}
 	price, _ := ParsePrice(d.Price, "")
 	return append(keys, list+"title\x00"+Fold(d.Title)+"\x00"+Fold(price.Per))
@@ -651,9 +601,9 @@ func (r Row) Onto(was Draft) Draft {
 		{has("text", "supplier", "origin", "note"), func(d *Draft) *string { return &d.Text }},
 		{has("category"), func(d *Draft) *string { return &d.Category }},
 		{has("price"), func(d *Draft) *string { return &d.Price }},
-		{has("quantity", "case_kg"), func(d *Draft) *string { return &d.Quantity }},
+		{has("quantity", "case", "case_kg"), func(d *Draft) *string { return &d.Quantity }},
 		{has("place"), func(d *Draft) *string { return &d.Place }},
-		{has("code"), func(d *Draft) *string { return &d.Code }},
+		{has("code") && !lostZeros(was.Code, d.Code), func(d *Draft) *string { return &d.Code }},
 	} {
 		if !f.has {
 			*f.at(&d) = *f.at(&was)

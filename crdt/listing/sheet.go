@@ -16,6 +16,62 @@ import (
 	"coop/crdt/reason"
 )
 
+// ReadTable parses a CSV file with [ReadRows]. Cells may be separated by commas, semicolons, tabs or
+// vertical bars, and text that is not Unicode is read as Windows-1252.
+//
+// Deprecated: Use package coop/node/pricelist, which also reads workbooks and other encodings.
+func ReadTable(r io.Reader, o TableOptions) Table {
+	data, err := io.ReadAll(io.LimitReader(r, MaxFileLen+1))
+	if err == nil && len(data) > MaxFileLen {
+		err = reason.New("table/large", MaxFileLen>>20)
+	}
+	var encoding string
+	if err == nil {
+		data, encoding, err = decode(data)
+	}
+	if err != nil {
+		return Table{Bad: []RowError{{Why: err}}, Encoding: encoding}
+	}
+	best, skipped, known := ',', 0, 0
+	if m := sepForm.FindSubmatch(data); m != nil {
+		best, skipped, data = []rune(string(m[1]))[0], 1, data[len(m[0]):]
+	} else {
+		for _, sep := range separators {
+			cols, _ := findHeader(newSheet(data, sep.comma).read(0, headerWithin+1), o)
+			if len(cols.of) > known {
+				best, known = sep.comma, len(cols.of)
+			}
+		}
+	}
+	t := ReadRows(newSheet(data, best).read(skipped, headerWithin+MaxFileRows+2), best, o)
+	t.Encoding = encoding
+	return t
+}
+
+// read returns up to limit rows that are not blank. skipped rows came before them.
+func (s *sheet) read(skipped, limit int) (rows []SourceRow) {
+	for len(rows) < limit {
+		cells, err := s.next()
+		if err == io.EOF {
+			break
+		}
+		if filled := trimEmpty(cells); err != nil || len(filled) > 0 {
+			rows = append(rows, SourceRow{Number: skipped + s.row, Cells: filled, Width: len(cells), Err: err})
+		}
+	}
+	return rows
+}
+
+// separatorName returns the name of a cell separator for [Table].Separator.
+func separatorName(comma rune) string {
+	for _, sep := range separators {
+		if sep.comma == comma {
+			return sep.name
+		}
+	}
+	return strings.Trim(string(comma), "\x00")
+}
+
 // otherFormats are the magic numbers of files that people mistake for CSV: ZIP (xlsx, ods), OLE
 // (xls) and PDF.
 var otherFormats = []string{"PK\x03\x04", "\xd0\xcf\x11\xe0", "%PDF-"}
@@ -112,17 +168,6 @@ func (s *sheet) next() ([]string, error) {
 	s.row += 1 + start - s.line
 	s.line += bytes.Count(s.data[from:s.reader.InputOffset()], []byte("\n"))
 	return cells, err
-}
-
-// fits returns an error if a row does not have the given number of columns.
-func (s *sheet) fits(cells []string, columns int) error {
-	if n := len(cells); n < columns {
-		return reason.New("row/short", n, columns)
-	}
-	if n := len(trimEmpty(cells)); n > columns {
-		return reason.New("row/long", n, columns, string(s.reader.Comma))
-	}
-	return nil
 }
 
 // trimEmpty removes the empty cells that spreadsheets append to rows.

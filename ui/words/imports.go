@@ -150,4 +150,44 @@ var importMessages = Table{
 		Hint:   "save only the sheet that you need, as CSV",
 		Status: Usage,
 	},
+
+	// How a price list was read.
+	"column/measure-or-stock": {
+		Text:   "{0q} could be the contents of one item or the amount in stock",
+		Hint:   "choose whether it is the measure or the quantity column",
+		Status: Usage,
+	},
+	"column/unclear-heading": {
+		Text:   "{0q} in the heading was not understood, and may change what the prices mean",
+		Hint:   "choose this column as the price to ignore those words, or rename it",
+		Status: Usage,
+	},
+	"import/header-again": {Text: "row {0} repeats the header and was skipped"},
+	"import/section":      {Text: "row {0} ({1q}) has no price and was skipped"},
+	"import/rounded-codes": {
+		Text: "a spreadsheet has rounded some codes, such as {0} in row {1}, so those rows are matched by name",
+	},
+	"import/code-reused": {
+		Text: "row {0}: code {1} was {2q} and is now {3q}, which counts as a different product",
+	},
+	"import/hidden-number": {
+		Text:   "{0} means that the column was too narrow to show the number",
+		Hint:   "widen the column and save the file again",
+		Status: Usage,
+	},
+	"price/two-measures": {
+		Text:   "the price could be for {0} or for one {1}",
+		Hint:   "ignore either the measure or the unit column",
+		Status: Usage,
+	},
+	"table/no-such-row": {
+		Text:   "row {0} is empty or does not exist",
+		Hint:   "choose the row with the column headings",
+		Status: Usage,
+	},
+	"table/no-such-sheet": {
+		Text:   "the workbook has no sheet {0q}",
+		Hint:   "its sheets are {1}",
+		Status: Usage,
+	},
 }

@@ -1,0 +1,155 @@
+// Package pricelist reads a price list from a CSV file or a workbook. It joins package sheet, which yields the cells,
+// to [listing.ReadRows], which interprets them.
+package pricelist
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/amount"
+	"coop/crdt/listing"
+	"coop/crdt/reason"
+	"coop/node/sheet"
+)
+
+// Options are a user's corrections to how a file is read. The zero value detects everything.
+type Options struct {
+	// the text encoding of a CSV file, such as "Windows-1250"
+	Encoding string `json:"encoding,omitempty"`
+	// the sheet of a workbook; needed if several have a price list
+	Sheet string `json:"sheet,omitempty"`
+	// the number of the row with the headings
+	HeaderRow int `json:"header_row,omitempty"`
+	// the field that each column holds, or "" to ignore it; replaces columns
+	Roles []string `json:"roles,omitempty"`
+	// additional column names, by the field that they hold; "" leaves a field without a column
+	Columns map[string]string `json:"columns,omitempty"`
+	// "point" or "comma"; empty detects it from the file
+	Decimals string `json:"decimals,omitempty"`
+	// the unit of prices that name none
+	Unit string `json:"unit,omitempty"`
+	// the name of the price list; empty uses each row's own
+	List string `json:"list,omitempty"`
+}
+
+// List is a price list as it was read. Its columns are described even if it has errors, so that the user can correct
+// them.
+type List struct {
+	listing.Table
+	Format sheet.Format // empty if the file could not be read at all
+	Sheet  string       // the sheet that was read
+	Sheets []string     // the sheets of a workbook
+	Doubt  error        // set if the encoding is an unsure guess
+}
+
+// Read reads a price list for a co-op with the given units. Dates are days in the local time zone. The error is for
+// invalid options. What is wrong with the file is in the list: see [List.Check].
+func Read(file []byte, units []string, o Options) (List, error) {
+	options, err := o.forTable(units)
+	if err != nil {
+		return List{}, err
+	}
+	l := read(file, sheet.Options{Encoding: o.Encoding}, o.Sheet, options)
+	if l.Format != sheet.CSV || l.HasHeader() {
+		return l, nil
+	}
+	for _, separator := range sheet.Separators { // the one that splits the most rows may not be the header's
+		other := read(file, sheet.Options{Encoding: o.Encoding, Separator: separator}, o.Sheet, options)
+		if other.HasHeader() {
+			return other, nil
+		}
+	}
+	return l, nil
+}
+
+// Check returns an error if the list must not be imported as it is: it has errors, or the user has yet to confirm its
+// encoding by naming it in [Options].
+func (l List) Check() error {
+	if err := l.Err(); err != nil || l.Doubt == nil {
+		return err
+	}
+	return reason.New("table/unsure-encoding", l.Doubt, l.Encoding)
+}
+
+func (o Options) forTable(units []string) (t listing.TableOptions, err error) {
+	t = listing.TableOptions{
+		Reader: listing.Reader{Unit: o.Unit, Units: units}, Columns: o.Columns, List: o.List, Roles: o.Roles,
+		HeaderRow: o.HeaderRow, Location: time.Local,
+	}
+	if u := amount.Among(o.Unit, units); o.Unit != "" && u != "" && u != o.Unit {
+		return t, reason.New("import/unit", o.Unit, u, units)
+	}
+	switch o.Decimals {
+	case "":
+	case amount.Point.String():
+		t.Marks = amount.Point
+	case amount.Comma.String():
+		t.Marks = amount.Comma
+	default:
+		return t, reason.New("import/decimals", o.Decimals)
+	}
+	return t, nil
+}
+
+// read reads the sheet with the given name or, if that is empty, the only one that has a price list.
+func read(file []byte, o sheet.Options, name string, options listing.TableOptions) (l List) {
+	f, err := sheet.Read(bytes.NewReader(file), o)
+	if err != nil {
+		return l.refuse(err)
+	}
+	l.Format, l.Doubt = f.Format, f.Doubt
+	var found []string
+	for _, s := range f.Sheets {
+		if l.Format != sheet.CSV {
+			l.Sheets = append(l.Sheets, s.Name)
+			if name != "" && !strings.EqualFold(name, s.Name) {
+				continue
+			}
+		}
+		t := listing.ReadRows(sourceRows(s), f.Separator, options)
+		if len(found) == 0 && (t.HasHeader() || l.Bad == nil) {
+			l.Table, l.Sheet = t, s.Name
+		}
+		if t.HasHeader() {
+			found = append(found, s.Name)
+		}
+	}
+	l.Encoding = cmp.Or(f.Encoding, "UTF-8")
+	switch {
+	case len(found) > 1:
+		return l.refuse(reason.New("table/several-sheets", found))
+	case name != "" && l.Format != sheet.CSV && !strings.EqualFold(name, l.Sheet):
+		return l.refuse(reason.New("table/no-such-sheet", name, l.Sheets))
+	}
+	return l
+}
+
+// refuse returns l with an error that concerns the whole file, and without rows.
+func (l List) refuse(why error) List {
+	l.Table = listing.Table{
+		Bad: []listing.RowError{{Why: why}}, Encoding: l.Encoding, HeaderRow: l.HeaderRow, Columns: l.Columns,
+	}
+	return l
+}
+
+// sourceRows converts the rows of a sheet. A workbook's number is followed by its unit, as the user sees it.
+func sourceRows(s sheet.Sheet) []listing.SourceRow {
+	rows := make([]listing.SourceRow, len(s.Rows))
+	for i, r := range s.Rows {
+		rows[i] = listing.SourceRow{Number: r.Number, Cells: r.Texts(), Width: r.Width}
+		if !slices.ContainsFunc(r.Cells, func(c sheet.Cell) bool { return c.Kind == sheet.KindNumber }) {
+			continue
+		}
+		rows[i].Typed = make([]bool, len(r.Cells))
+		for j, c := range r.Cells {
+			rows[i].Typed[j] = c.Kind == sheet.KindNumber
+			if c.Unit != "" {
+				rows[i].Cells[j] += " " + c.Unit
+			}
+		}
+	}
+	return rows
+}
