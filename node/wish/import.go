@@ -1,22 +1,19 @@
 package wish
 
 import (
-	"bytes"
+	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
-	"coop/crdt/amount"
 	"coop/crdt/coop"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
-	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/pricelist"
 )
 
-// Import creates listings from a file, either all of them or none. A row that matches a
-// listing in the same price list, by code or by title and unit, updates that listing
-// instead.
+// Import creates listings from a CSV file or a workbook, either all of them or none. A row
+// that matches a listing in the same price list updates that listing instead.
 type Import struct {
 	File []byte `json:"file"`
 	Unit string `json:"unit,omitempty"` // the unit of prices that name none
@@ -28,6 +25,16 @@ type Import struct {
 	List string `json:"list,omitempty"`
 	// close listings that the price list no longer has
 	CloseGone bool `json:"close_gone,omitempty"`
+	// the text encoding of a CSV file; empty detects it, and refuses an unsure guess
+	Encoding string `json:"encoding,omitempty"`
+	// the sheet of a workbook; needed if several have a price list
+	Sheet string `json:"sheet,omitempty"`
+	// the number of the row with the headings; 0 detects it
+	HeaderRow int `json:"header_row,omitempty"`
+	// the field that each column holds, or "" to ignore it; replaces columns
+	Roles []string `json:"roles,omitempty"`
+	// update the listing with a row's code even if its title is quite different
+	TrustCodes bool `json:"trust_codes,omitempty"`
 }
 
 // Imported summarizes what an import does or would do.
@@ -37,33 +44,55 @@ type Imported struct {
 	Twice                    []*reason.Reason // a warning for each duplicate row
 	Units                    map[string]int   // the number of prices in each unit
 	Foreign                  []string         // units in prices that the co-op does not use
+
+	Changes []ImportChange   // each changed field of the listings in Changed
+	Reused  []*reason.Reason // a warning for each code that now names a different product
+	Sheet   string           // the sheet of a workbook that was read
+	Doubt   error            // set if the encoding is an unsure guess; [Import.Statements] then returns it
+}
+
+// ImportChange is a field of a listing before and after an import.
+type ImportChange struct {
+	Row   int    `json:"row"`
+	Title string `json:"title"` // the listing's title before the import
+	Field string `json:"field"`
+	Old   string `json:"old"`
+	New   string `json:"new"`
+	// whether the title is quite different, or the price has doubled, halved, or changed its unit
+	Large bool `json:"large,omitempty"`
 }
 
 func (w Import) Statements(a *Author) ([]Statement, error) {
-	all, _, err := w.Plan(a)
-	return all, err
+	all, out, err := w.Plan(a)
+	if err = cmp.Or(err, out.Doubt); err != nil {
+		return nil, err
+	}
+	return all, nil
 }
 
 // Plan returns the statements of the import and its summary. If rows cannot be parsed,
-// the summary's table holds their errors.
+// the summary's table holds their errors. The statements must not be signed if the
+// summary has a Doubt.
 func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
-	o, err := w.options(a.State)
-	if err != nil {
+	list, err := pricelist.Read(w.File, desk.Units(a.State), pricelist.Options{
+		Encoding: w.Encoding, Sheet: w.Sheet, HeaderRow: w.HeaderRow, Roles: w.Roles, Columns: w.Columns,
+		Decimals: w.Decimals, Unit: w.Unit, List: w.List,
+	})
+	out.Table, out.Sheet = list.Table, list.Sheet
+	if err = cmp.Or(err, list.Err()); err != nil {
 		return nil, out, err
 	}
-	out.Table = listing.ReadTable(bytes.NewReader(w.File), o)
-	if err := out.Table.Err(); err != nil {
-		return nil, out, err
-	}
+	out.Doubt = list.Check()
 	out.countUnits(a.State)
-	known := a.ownListings()
 	out.Table.Rows, out.Twice = dropDuplicateRows(out.Table.Rows)
-	for _, row := range out.Table.Rows {
-		if all, err = a.importRow(row, known, all, &out); err != nil {
+	m := a.matchRows(out.Table.Rows, w.TrustCodes)
+	out.Reused = m.reused
+	for i, row := range out.Table.Rows {
+		if all, err = a.importRow(row, m.listingOf[i], all, &out); err != nil {
 			return nil, out, reason.New("import/row", row.Row, err)
 		}
 	}
-	for _, l := range known.unclaimed(out.Table.Rows) {
+	for _, l := range m.unclaimed() {
 		out.Gone = append(out.Gone, l.Title)
 		if !w.CloseGone {
 			continue
@@ -77,11 +106,10 @@ func (w Import) Plan(a *Author) (all []Statement, out Imported, err error) {
 	return all, out, nil
 }
 
-// importRow appends to all the statement that creates or updates the row's listing, if
-// one is needed.
-func (a *Author) importRow(row listing.Row, known *ownListings, all []Statement, out *Imported) ([]Statement, error) {
-	l, ok := known.claim(row.Draft)
-	if !ok {
+// importRow appends to all the statement that updates l from the row, if one is needed,
+// or that creates a listing if l is nil.
+func (a *Author) importRow(row listing.Row, l *listing.Listing, all []Statement, out *Imported) ([]Statement, error) {
+	if l == nil {
 		made, err := a.createListing(row.Draft)
 		out.New = append(out.New, row.Title)
 		return append(all, made...), err
@@ -99,7 +127,7 @@ func (a *Author) importRow(row listing.Row, known *ownListings, all []Statement,
 		out.Same = append(out.Same, row.Title)
 		return all, nil
 	}
-	out.Changed = append(out.Changed, row.Title)
+	out.Changed, out.Changes = append(out.Changed, row.Title), append(out.Changes, compareDrafts(row.Row, was, is)...)
 	return append(all, a.editStatement(l.ID, ops)), nil
 }
 
@@ -126,25 +154,6 @@ func dropDuplicateRows(rows []listing.Row) (out []listing.Row, twice []*reason.R
 	return out, twice
 }
 
-// options returns the options for parsing the file with the co-op's units.
-func (w Import) options(s *coop.State) (o listing.TableOptions, err error) {
-	units := desk.Units(s)
-	o = listing.TableOptions{Reader: listing.Reader{Unit: w.Unit, Units: units}, Columns: w.Columns, List: w.List}
-	if u := amount.Among(w.Unit, units); w.Unit != "" && u != "" && u != w.Unit {
-		return o, reason.New("import/unit", w.Unit, u, units)
-	}
-	switch w.Decimals {
-	case "":
-	case amount.Point.String():
-		o.Marks = amount.Point
-	case amount.Comma.String():
-		o.Marks = amount.Comma
-	default:
-		return o, reason.New("import/decimals", w.Decimals)
-	}
-	return o, nil
-}
-
 // countUnits fills in Units and Foreign.
 func (out *Imported) countUnits(s *coop.State) {
 	out.Units = map[string]int{}
@@ -159,65 +168,6 @@ func (out *Imported) countUnits(s *coop.State) {
 		}
 	}
 	slices.Sort(out.Foreign)
-}
-
-// ownListings indexes the listings that this computer can edit by the keys that rows
-// are matched on.
-type ownListings struct {
-	byKey   map[string][]listing.Listing
-	claimed map[record.ID]bool
-}
-
-func (a *Author) ownListings() *ownListings {
-	own, owner := &ownListings{map[string][]listing.Listing{}, map[record.ID]bool{}}, a.Owner()
-	for _, l := range a.State.Listings.All() {
-		if l.Owner != owner {
-			continue
-		}
-		for _, key := range listing.Keys(l.Draft()) {
-			own.byKey[key] = append(own.byKey[key], l)
-		}
-	}
-	return own
-}
-
-// claim returns the listing that d matches, preferring an open one. Each listing is
-// returned at most once.
-func (own *ownListings) claim(d listing.Draft) (best listing.Listing, ok bool) {
-	for _, key := range listing.Keys(d) {
-		for _, l := range own.byKey[key] {
-			if own.claimed[l.ID] || d.Code != "" && l.Code != "" && l.Code != d.Code {
-				continue
-			}
-			if !ok || best.Status == listing.Closed && l.Status == listing.Open {
-				best, ok = l, true
-			}
-		}
-		if ok {
-			own.claimed[best.ID] = true
-			return best, true
-		}
-	}
-	return best, false
-}
-
-// unclaimed returns the open listings in the file's price lists that no row matched.
-func (own *ownListings) unclaimed(rows []listing.Row) (gone []listing.Listing) {
-	lists := map[string]bool{}
-	for _, row := range rows {
-		lists[row.List] = row.List != ""
-	}
-	seen := map[record.ID]bool{}
-	for _, ls := range own.byKey {
-		for _, l := range ls {
-			if l.Status == listing.Open && lists[l.List] && !own.claimed[l.ID] && !seen[l.ID] {
-				gone = append(gone, l)
-				seen[l.ID] = true
-			}
-		}
-	}
-	slices.SortFunc(gone, func(a, b listing.Listing) int { return strings.Compare(a.Title, b.Title) })
-	return gone
 }
 
 // BringListings creates each listing unless this member already has an identical one,

@@ -4,6 +4,8 @@ import (
 	"context"
 	"strings"
 
+	"coop/crdt/listing"
+	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -35,23 +37,35 @@ type (
 		Sums     []*Said  `json:"sums,omitempty"`   // rows that were skipped because they are totals
 		First    []string `json:"first"`            // the first rows, as they were read
 		ShutOut  *Said    `json:"shut_out,omitempty"`
+
+		Sheet   string              `json:"sheet,omitempty"`   // the sheet of a workbook that was read
+		Columns []listing.Column    `json:"columns,omitempty"` // how each column was read
+		Changes []wish.ImportChange `json:"changes,omitempty"` // old and new values of the changed listings
+		Notes   []*Said             `json:"notes,omitempty"`   // other rows that were skipped, and untrusted codes
+		Reused  []*Said             `json:"reused,omitempty"`  // codes that now name a different product
+		// in a preview: the encoding is an unsure guess, and the import needs it to be named
+		Doubt *Said `json:"doubt,omitempty"`
 	}
 )
 
 // plannedImport is an import command that keeps its report.
 type plannedImport struct {
 	wish.Import
-	out wish.Imported
+	look bool
+	out  wish.Imported
 }
 
 func (p *plannedImport) Statements(a *wish.Author) (all []wish.Statement, err error) {
 	all, p.out, err = p.Plan(a)
+	if err == nil && !p.look && p.out.Doubt != nil {
+		return nil, p.out.Doubt
+	}
 	return all, err
 }
 
 // importListings imports a price list or previews the import.
 func (s *Server) importListings(ctx context.Context, q ImportQ) (out ImportA, err error) {
-	p := &plannedImport{Import: q.Import}
+	p := &plannedImport{Import: q.Import, look: q.Look}
 	if !q.Look {
 		_, err = s.node.Do(ctx, p, func(d *desk.Desk, ids []record.ID, refused error) {
 			if refused == nil {
@@ -71,13 +85,19 @@ func (v *View) importResult(i wish.Imported, ids []record.ID) ImportA {
 		IDs: ids, New: list(i.New), Changed: list(i.Changed), Same: len(i.Same), Gone: list(i.Gone), First: []string{},
 		Units: i.Units, Foreign: i.Foreign, Encoding: i.Table.Encoding, Separator: i.Table.Separator,
 		Decimals: i.Table.Marks.String(), Shown: v.speaker.Text(i.Table.Shown), Unused: i.Table.Unused,
-		ShutOut: v.say(v.ShutOut),
+		ShutOut: v.say(v.ShutOut), Sheet: i.Sheet, Columns: i.Table.Columns, Changes: i.Changes,
 	}
-	for _, sum := range i.Table.Sums {
-		out.Sums = append(out.Sums, v.say(sum))
+	sayEach := func(reasons []*reason.Reason) (all []*Said) {
+		for _, r := range reasons {
+			all = append(all, v.say(r))
+		}
+		return all
 	}
-	for _, t := range i.Twice {
-		out.Twice = append(out.Twice, v.say(t))
+	out.Sums, out.Twice = sayEach(i.Table.Sums), sayEach(i.Twice)
+	out.Notes, out.Reused = sayEach(i.Table.Notes), sayEach(i.Reused)
+	if i.Doubt != nil {
+		doubt := reason.Of(i.Doubt).Args[0].Reason()
+		out.Doubt = v.say(&doubt)
 	}
 	for _, row := range i.Table.Rows[:min(len(i.Table.Rows), 3)] {
 		out.First = append(out.First, strings.TrimSuffix(row.Title+": "+row.Price, ": "))
