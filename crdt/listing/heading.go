@@ -93,7 +93,8 @@ func (c *column) qualify(rest string) {
 		switch {
 		case slices.Contains(perWords, word):
 			afterPer = true
-		case slices.Contains(fillerWords, word), strings.HasSuffix(word, "%"), !afterPer && yearOrDate.MatchString(word):
+		case slices.Contains(fillerWords, word), strings.HasSuffix(word, "%"):
+		case !afterPer && yearOrDate.MatchString(word):
 		case slices.Contains(centWords, word):
 			c.cents = true
 		case amount.IsMoney(word) && !(afterPer && amount.IsHour(word)):

@@ -140,16 +140,16 @@ func compareDrafts(row int, was, is listing.Draft) (changes []ImportChange) {
 		return time.UnixMilli(d.Expires).Format(time.DateOnly)
 	}
 	for _, f := range [][3]string{
-		{"title", was.Title, is.Title}, {"price", was.Price, is.Price}, {"status", string(was.Status), string(is.Status)},
-		{"code", was.Code, is.Code}, {"category", was.Category, is.Category}, {"quantity", was.Quantity, is.Quantity},
+		{"title", was.Title, is.Title}, {"price", was.Price, is.Price}, {"code", was.Code, is.Code},
+		{"status", string(was.Status), string(is.Status)},
+		{"category", was.Category, is.Category}, {"quantity", was.Quantity, is.Quantity},
 		{"place", was.Place, is.Place}, {"tags", strings.Join(was.Tags, ", "), strings.Join(is.Tags, ", ")},
 		{"expires", lastDay(was), lastDay(is)}, {"text", was.Text, is.Text},
 	} {
 		if field, old, now := f[0], f[1], f[2]; old != now {
 			large := field == "title" && !similarTitles(old, now) || field == "price" && isPriceJump(old, now)
-			changes = append(changes, ImportChange{
-				row, was.Title, field, text.Begin(text.Line(old), maxShown), text.Begin(text.Line(now), maxShown), large,
-			})
+			old, now = text.Begin(text.Line(old), maxShown), text.Begin(text.Line(now), maxShown)
+			changes = append(changes, ImportChange{row, was.Title, field, old, now, large})
 		}
 	}
 	return changes
