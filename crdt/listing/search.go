@@ -3,6 +3,7 @@ package listing
 import (
 	"bytes"
 	"iter"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -15,19 +16,61 @@ import (
 
 // Query is a search for listings. The zero Query matches every listing.
 type Query struct {
-	words    []string
+	words    []queryWord
 	category string
+}
+
+// queryWord is one word of a search.
+type queryWord struct {
+	folded  []byte
+	spelled string   // see [spellOut]
+	pieces  []string // the parts that all its spellings share, or nil if it has only one spelling
+}
+
+var (
+	apostrophes = strings.NewReplacer("’", "'", "‘", "'", "ʼ", "'", "´", "'", "`", "'")
+	umlauts     = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ø", "oe")
+	// variable matches the parts of a folded word that can be spelled in another way.
+	variable = regexp.MustCompile(`([aou])e|'`)
+)
+
+// spellOut is [Fold] with umlauts spelled with an e, and with plain apostrophes.
+func spellOut(s string) string {
+	return Fold(umlauts.Replace(apostrophes.Replace(strings.ToLower(norm.NFC.String(s)))))
+}
+
+// isIn reports whether w occurs in texts, given their folded form. Spelling them out is slow, so it is done only
+// where the other letters fit.
+func (w queryWord) isIn(folded []byte, texts []string) bool {
+	if bytes.Contains(folded, w.folded) {
+		return true
+	}
+	lacks := func(piece string) bool { return !bytes.Contains(folded, []byte(piece)) }
+	if w.pieces == nil || slices.ContainsFunc(w.pieces, lacks) {
+		return false
+	}
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(spellOut(text), w.spelled) })
 }
 
 // NewQuery returns a query for listings that contain every word of words in their title, text,
 // category, tags, place or code. If category is not empty, they must also be in that category.
 // Words match as substrings, so "brot" finds "Vollkornbrot". Case and accents are ignored
-// throughout.
+// throughout, all apostrophes are alike, and "ae", "oe" and "ue" match umlauts.
 func NewQuery(words, category string) Query {
 	q := Query{category: Fold(clean(category))}
-	for _, w := range strings.Fields(Fold(words)) {
-		if w = strings.TrimFunc(w, unicode.IsPunct); w != "" {
-			q.words = append(q.words, w)
+	for _, typed := range strings.Fields(apostrophes.Replace(words)) {
+		folded, spelled := strings.Fields(Fold(typed)), strings.Fields(spellOut(typed))
+		for i := range min(len(folded), len(spelled)) {
+			w := queryWord{
+				folded:  []byte(strings.TrimFunc(folded[i], unicode.IsPunct)),
+				spelled: strings.TrimFunc(spelled[i], unicode.IsPunct),
+			}
+			if variable.MatchString(w.spelled) {
+				w.pieces = strings.Split(variable.ReplaceAllString(w.spelled, "$1 "), " ")
+			}
+			if len(w.folded) > 0 {
+				q.words = append(q.words, w)
+			}
 		}
 	}
 	return q
@@ -87,7 +130,7 @@ func (q Query) Finds(texts ...string) bool {
 	for _, text := range texts {
 		all = append(appendFold(all, text), ' ') // no query word contains a space
 	}
-	return !slices.ContainsFunc(q.words, func(w string) bool { return !bytes.Contains(all, []byte(w)) })
+	return !slices.ContainsFunc(q.words, func(w queryWord) bool { return !w.isIn(all, texts) })
 }
 
 // letters maps letters that Unicode does not decompose to what people type in their place.
