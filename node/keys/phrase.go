@@ -7,7 +7,9 @@ import (
 	"crypto/sha256"
 	"crypto/sha512"
 	_ "embed"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"coop/crdt/reason"
@@ -51,10 +53,11 @@ func NewPhrase() Phrase {
 }
 
 // ParsePhrase parses a phrase that a user typed. It ignores case, and any
-// numbers, commas or newlines between the words. Where possible, the error names
+// numbers, commas or newlines between the words. Numbered words may be in any
+// order, as when they are copied from columns. Where possible, the error names
 // the wrong word.
 func ParsePhrase(typed string) (Phrase, error) {
-	p := Phrase{typedWords(typed)}
+	p := Phrase{typedWords(inNumberedOrder(typed))}
 	if len(p.words) != phraseWords {
 		return Phrase{}, reason.New("phrase/length", phraseWords, len(p.words))
 	}
@@ -62,6 +65,23 @@ func ParsePhrase(typed string) (Phrase, error) {
 		return Phrase{}, err
 	}
 	return p, nil
+}
+
+var numberedWord = regexp.MustCompile(`\b([0-9]{1,2})[^0-9\pL\n]*(\pL+)`)
+
+// inNumberedOrder sorts the words of typed by their numbers if it has each
+// number of a phrase once. Otherwise it returns typed.
+func inNumberedOrder(typed string) string {
+	found, sorted := numberedWord.FindAllStringSubmatch(typed, -1), make([]string, phraseWords)
+	for _, m := range found {
+		if n, _ := strconv.Atoi(m[1]); n >= 1 && n <= phraseWords {
+			sorted[n-1] = m[2]
+		}
+	}
+	if len(found) != phraseWords || slices.Contains(sorted, "") {
+		return typed
+	}
+	return strings.Join(sorted, " ")
 }
 
 // typedWords splits typed into lowercase words and completes four-letter
