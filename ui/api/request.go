@@ -10,7 +10,7 @@ import (
 	"coop/crdt/reason"
 )
 
-// strictly decodes JSON and rejects unknown fields. Empty input leaves into unchanged.
+// strictly decodes JSON and rejects unknown fields and damaged text. Empty input leaves into unchanged.
 func strictly(b []byte, into any) error {
 	if len(b) == 0 {
 		return nil
@@ -20,7 +20,7 @@ func strictly(b []byte, into any) error {
 	if err := d.Decode(into); err != nil {
 		return reason.New("request/json", err)
 	}
-	return nil
+	return checkNoLostCharacters(into)
 }
 
 // queryOf encodes a request as a query string. Its fields must be strings, integers, booleans or string slices.

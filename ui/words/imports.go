@@ -190,4 +190,11 @@ var importMessages = Table{
 		Hint:   "its sheets are {1}",
 		Status: Usage,
 	},
+
+	// Text that cannot be signed as it is.
+	"text/lost-character": {
+		Text:   "{0q} contains a damaged character",
+		Hint:   "retype that word",
+		Status: Usage,
+	},
 }
