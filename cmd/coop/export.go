@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"io"
 	"iter"
 	"slices"
 	"strings"
@@ -84,10 +85,18 @@ func (t *terminal) exportListings(ctx context.Context, path string) error {
 		return err
 	}
 	var file bytes.Buffer
-	if err := listing.WriteCSV(&file, draftsOf(mine.Listings)); err != nil {
+	if err := writeListingsCSV(&file, mine.Listings); err != nil {
 		return err
 	}
 	return t.export(path, file.Bytes())
+}
+
+// writeListingsCSV writes listings with the byte order mark that Excel needs to detect UTF-8.
+func writeListingsCSV(to io.Writer, all []api.Listing) error {
+	if _, err := io.WriteString(to, "\ufeff"); err != nil {
+		return err
+	}
+	return listing.WriteCSV(to, draftsOf(all))
 }
 
 func draftsOf(all []api.Listing) iter.Seq[listing.Draft] {

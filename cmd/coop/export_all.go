@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/csv"
 	"encoding/json"
 	"io"
 	"os"
@@ -14,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/crdt/document"
-	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/node/sheet"
 	"coop/ui/api"
 )
 
@@ -109,31 +108,32 @@ func (e *exporter) writePeople() {
 func (e *exporter) writePayments() {
 	all := fetchAll(e, api.PaymentsR, api.PaymentsQ{}).Payments
 	writeRows(e, "payments", all)
-	rows := [][]string{{"time", "from", "to", "amount", "unit", "note", "status", "final", "id", "from_id", "to_id"}}
+	rows := [][]string{
+		{"time", "from", "to", "amount", "unit", "note", "status", "final", "id", "from_id", "to_id", "day"},
+	}
 	for _, p := range all {
 		if !p.Asked { // a paid request would be counted twice in a sum
 			rows = append(rows, []string{p.Time.Format(time.RFC3339), p.From.Name, p.To.Name, p.Amount, p.Unit, p.Note,
-				p.Status, strconv.FormatBool(p.Minuted), p.ID.String(), p.From.ID.String(), p.To.ID.String()})
+				p.Status, strconv.FormatBool(p.Minuted), p.ID.String(), p.From.ID.String(), p.To.ID.String(),
+				localDay(p.Time)})
 		}
 	}
 	e.writeCSV("payments.csv", rows)
 }
 
-// writeCSV writes a CSV file. It escapes cells that a spreadsheet would evaluate as formulas.
+// writeCSV writes a CSV file of text cells for a spreadsheet.
 func (e *exporter) writeCSV(name string, rows [][]string) {
-	for _, row := range rows {
-		for i := range row {
-			row[i] = listing.Guard(row[i])
-		}
+	cells := make([][]sheet.Cell, len(rows))
+	for i, row := range rows {
+		cells[i] = sheet.Texts(row...)
 	}
-	rows[0][0] = "\ufeff" + rows[0][0] // Excel needs the byte order mark to detect UTF-8
-	e.write(name, func(to io.Writer) error { return csv.NewWriter(to).WriteAll(rows) })
+	e.write(name, func(to io.Writer) error { return sheet.WriteCSV(to, cells, false) })
 }
 
 func (e *exporter) writeListings() {
 	all := fetchAll(e, api.ListingsR, api.ListingsQ{All: true, Hidden: true}).Listings
 	writeRows(e, "listings", all)
-	e.write("listings.csv", func(to io.Writer) error { return listing.WriteCSV(to, draftsOf(all)) })
+	e.write("listings.csv", func(to io.Writer) error { return writeListingsCSV(to, all) })
 	for _, l := range all {
 		e.collectComments(l.ID)
 		e.writeDocument(l.ID.String())

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -30,6 +31,7 @@ func ledgerCmd(t *terminal) *cobra.Command {
 
 func paymentsCmd(t *terminal) *cobra.Command {
 	var q api.PaymentsQ
+	var asCSV *bool
 	c := &cobra.Command{
 		Use: "payments [WHO]", Short: "List payments and requests, newest first", Args: args(cobra.MaximumNArgs(1)),
 		Example: "coop ledger payments Bo --unit hour --status pending",
@@ -42,9 +44,13 @@ func paymentsCmd(t *terminal) *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if *asCSV {
+				return t.printCSV(paymentRows(out.Payments))
+			}
 			return t.answer(out, func() { t.printPayments(out.Payments) })
 		},
 	}
+	asCSV = csvFlag(c)
 	c.Flags().StringVar(&q.Unit, "unit", "", "filter by currency")
 	c.Flags().StringVar(&q.Status, "status", "", "filter by status: pending, accepted, declined or cancelled")
 	c.Flags().StringVar(&q.With, "with", "", `filter by the other party: a name or "treasury"`)
@@ -60,22 +66,27 @@ func periodFlags(c *cobra.Command, from, to *string) {
 
 func statementCmd(t *terminal) *cobra.Command {
 	var q api.StatementQ
+	var asCSV *bool
 	c := &cobra.Command{
 		Use: "statement [WHO]", Short: "Show an account statement",
 		Args: args(cobra.MaximumNArgs(1)),
 		Long: `Shows the transactions of an account in one currency, with the balance after each. WHO is
 a name or "treasury" (default: you). A payment is dated when it was completed, by the clock
 of the person who completed it. Pending payments are listed separately.`,
-		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --to 2027-12-31 > 2027.tsv",
+		Example: "coop ledger statement treasury --unit euro --from 2027-01-01 --to 2027-12-31 --csv > 2027.csv",
 		RunE: func(c *cobra.Command, a []string) error {
 			q.Who = strings.Join(a, "")
 			out, err := whole(t, c.Context(), api.StatementR, q)
 			if err != nil {
 				return err
 			}
+			if *asCSV {
+				return t.printCSV(out.Rows())
+			}
 			return t.answer(out, func() { t.printStatement(out, q.From) })
 		},
 	}
+	asCSV = csvFlag(c)
 	unitFlag(c, &q.Unit)
 	periodFlags(c, &q.From, &q.To)
 	return c
@@ -87,6 +98,7 @@ func (t *terminal) printStatement(s api.StatementA, from string) {
 	if !t.quiet {
 		rows = append(rows, []string{
 			"", from, t.accountName(s.Who), "", t.number(s.Before), t.unit(s.Unit), t.cell("balance before"), "",
+			"",
 		})
 	}
 	for _, m := range s.Movements {
@@ -96,15 +108,18 @@ func (t *terminal) printStatement(s api.StatementA, from string) {
 		}
 		rows = append(rows, []string{
 			t.id(m.ID.String()), t.when(m.Time), t.accountName(m.Other), t.number(m.Change), t.number(m.Balance),
-			t.unit(s.Unit), line(m.Note), state,
+			t.unit(s.Unit), line(m.Note), state, localDay(m.Time),
 		})
 	}
-	t.table([]string{"ID", "WHEN", "WITH", "AMOUNT", "BALANCE", "CURRENCY", "NOTE", ""}, rows)
+	t.table([]string{"ID", "WHEN", "WITH", "AMOUNT", "BALANCE", "CURRENCY", "NOTE", "", forPrograms}, rows)
 	if len(s.Pending) > 0 && !t.quiet {
 		fmt.Fprintln(t.out)
 		t.printPayments(s.Pending)
 	}
 }
+
+// localDay returns the day by which statements and --from and --to select a payment. Piped times are in UTC.
+func localDay(at time.Time) string { return at.Local().Format(time.DateOnly) }
 
 // books is the JSON response of "ledger" and "ledger show".
 type books struct {
@@ -194,10 +209,12 @@ func (t *terminal) printPayments(all []api.Payment) {
 	for _, p := range all {
 		rows = append(rows, []string{
 			t.id(p.ID.String()), t.accountName(p.From), t.accountName(p.To), t.amount(p.Amount, p.Unit),
-			t.paymentStatus(p), t.when(p.Time), line(p.Note), waits.cell(p.Waits),
+			t.paymentStatus(p), t.when(p.Time), line(p.Note), waits.cell(p.Waits), localDay(p.Time), p.Amount, p.Unit,
 		})
 	}
-	t.table([]string{"ID", "FROM", "TO", "AMOUNT", "STATUS", "WHEN", "NOTE", forPrograms}, rows)
+	t.table([]string{
+		"ID", "FROM", "TO", "AMOUNT", "STATUS", "WHEN", "NOTE", forPrograms, forPrograms, forPrograms, forPrograms,
+	}, rows)
 	t.printPendingSummary(waits)
 }
 

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	coop "coop/cmd/coop"
 	"coop/crdt/record"
@@ -49,7 +50,7 @@ func TestOthersReadLists(t *testing.T) {
 	ana.Close()
 	ledger, listings := printed(t, home, "ledger"), printed(t, home, "listing", "list")
 
-	if got := column(t, ledger, 8, 6); !slices.Equal(got, want) {
+	if got := column(t, ledger, 11, 6); !slices.Equal(got, want) {
 		t.Errorf("a reader of tab-separated files reads the notes\n%q\nwant\n%q\nof\n%s", got, want, ledger)
 	}
 	if got := column(t, listings, 0, 2); !slices.Equal(got, want) {
@@ -196,4 +197,22 @@ func hledger(t *testing.T, ledger string) (notes []string, balances string) {
 	}
 	slices.Sort(notes)
 	return notes, run("balance", "-O", "csv")
+}
+
+// TestBooksUseTheLocalDay checks the day in piped tables and in hledger's books, with a unit that hledger must quote.
+func TestBooksUseTheLocalDay(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "kg-rice")
+	ana.Does(wish.Pay{Who: "treasury", Amount: "1 kg-rice", Note: "dues"})
+	home := filepath.Dir(ana.Home.StoreDir())
+	ana.Close()
+	ledger := printed(t, home, "ledger")
+	at, err := time.Parse(time.RFC3339, column(t, ledger, 11, 5)[0])
+	day := at.Local().Format(time.DateOnly)
+	if statement := printed(t, home, "ledger", "statement"); err != nil || column(t, ledger, 11, 8)[0] != day ||
+		column(t, statement, 9, 8)[1] != day {
+		t.Errorf("want the day %s in\n%s%s%v", day, ledger, statement, err)
+	}
+	if _, balances := hledger(t, ledger); !strings.Contains(balances, `"members:treasury","1.00 ""kg-rice"""`) {
+		t.Errorf("hledger reads the balances\n%s", balances)
+	}
 }

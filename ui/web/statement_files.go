@@ -2,42 +2,21 @@ package web
 
 import (
 	"bytes"
-	"encoding/csv"
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
-	"coop/crdt/listing"
 	"coop/crdt/text"
+	"coop/node/sheet"
 	"coop/ui/api"
 )
 
 // statementCSV writes a statement for the spreadsheets of the user's language, which expect semicolons between fields
-// where the decimal separator is a comma. Scripts rely on the header, so it is not translated.
+// where the decimal separator is a comma.
 func (v voice) statementCSV(s api.StatementA) []byte {
-	out, number := bytes.NewBufferString("\ufeff"), v.language.Number // Excel needs the mark to read UTF-8
-	w := csv.NewWriter(out)
-	if strings.Contains(number("0.5"), ",") {
-		w.Comma = ';'
-	}
-	rows := [][]string{{"day", "with", "change", "balance", "unit", "note", "final", "id", "purpose"}}
-	for _, m := range s.Movements {
-		rows = append(rows, []string{m.Time.Local().Format(time.DateOnly), listing.Guard(m.Other.Name),
-			number(m.Change), number(m.Balance), s.Unit, guardFormulas(m.Note), strconv.FormatBool(m.Minuted),
-			m.ID.String(), guardFormulas(m.Purpose)})
-	}
-	_ = w.WriteAll(rows) // writing to a buffer cannot fail
+	var out bytes.Buffer
+	_ = sheet.WriteCSV(&out, s.Rows(), strings.Contains(v.language.Number("0.5"), ",")) // a buffer cannot fail
 	return out.Bytes()
-}
-
-// guardFormulas keeps a spreadsheet from running a user's text as a formula, even if it splits the field at commas.
-func guardFormulas(field string) string {
-	cells := strings.Split(field, ",")
-	for i, cell := range cells {
-		cells[i] = listing.Guard(cell)
-	}
-	return strings.Join(cells, ",")
 }
 
 // statementJournal writes a statement as an hledger journal that opens on the day from. Its account names match those
