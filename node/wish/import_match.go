@@ -163,3 +163,10 @@ func isPriceJump(old, now string) bool {
 	y, errB := strconv.ParseFloat(b.From, 64)
 	return errA == nil && errB == nil && (x >= 2*y || y >= 2*x || a.Unit != b.Unit || !strings.EqualFold(a.Per, b.Per))
 }
+
+// LargeChangesFirst returns changes with the large ones at the front, for a preview that may be cut short.
+func LargeChangesFirst(changes []ImportChange) []ImportChange {
+	isLarge := func(c ImportChange) bool { return c.Large }
+	large := slices.DeleteFunc(slices.Clone(changes), func(c ImportChange) bool { return !isLarge(c) })
+	return append(large, slices.DeleteFunc(slices.Clone(changes), isLarge)...)
+}

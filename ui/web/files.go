@@ -7,7 +7,9 @@ import (
 
 // longFiles maps the path of a page to its field for files of unlimited size. That field must be the last in its form,
 // because the action streams the files and holds none in memory.
-var longFiles = map[string]string{"/restore": "backup", stickPath: "bundle", pastPath: "evidence"}
+var longFiles = map[string]string{
+	"/restore": "backup", stickPath: "bundle", pastPath: "evidence", importPath: tableField,
+}
 
 // uploads are large files that are still being posted. The zero value has none.
 type uploads struct {

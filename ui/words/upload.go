@@ -14,9 +14,15 @@ var uploadWording = wording{
 				"file as UTF-8",
 			Status: Usage,
 		},
+		"text/unsure-encoding": {
+			Text:   "{0}",
+			Hint:   "if that looks right, confirm it with --encoding {1}. Otherwise name another encoding",
+			Status: Usage,
+		},
 	},
 	pageHints: map[string]string{
 		"table/several-sheets":  "choose a sheet",
 		"table/unsure-encoding": "choose the encoding",
+		"text/unsure-encoding":  "choose the encoding",
 	},
 }

@@ -1,0 +1,88 @@
+package web_test
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"mime/multipart"
+	"net/http"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest"
+	"coop/node/sheet"
+	"coop/node/wish"
+)
+
+func init() { sights = append(sights, sight{"upload", uploadPages}) }
+
+const importPath = "/offers/import"
+
+func uploadPages(t *testing.T, ctx context.Context) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
+	ana.Does(wish.Import{File: []byte("SKU;Name;Price\n1;Honey;3,10\n2;Apples;2,90\n"), Unit: "euro"})
+	file := "SKU;Name;Menge;Einheit;Preis (€);Regal\nHof\n1;Honey;500;g;6,90;A\n2;K\x8ase;250;g;4,50;B\n"
+	looks(t, ctx, sit(t, ana), map[string]string{
+		"import":         importPath,
+		"import-preview": importPath + " with table=" + base64.RawURLEncoding.EncodeToString([]byte(file)),
+	})
+}
+
+func (p *person) uploadsTable(status int, content string) string {
+	p.t.Helper()
+	var b bytes.Buffer
+	form := multipart.NewWriter(&b)
+	file, _ := form.CreateFormFile("table", "list.csv") // in memory
+	file.Write([]byte(content))
+	form.Close()
+	resp, err := p.browser.Post(p.at+importPath, form.FormDataContentType(), &b)
+	return p.read(resp, err, status)
+}
+
+// TestImportOnPages uploads a list, corrects a column, imports it once, and then updates it from a workbook.
+func TestImportOnPages(t *testing.T) {
+	a := formTrial{sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")), t, nil}
+	form := func(page, do string, fields ...string) filledForm {
+		t.Helper()
+		f, ok := fillForm(t, importPath, page, do, fields...)
+		if !ok {
+			t.Fatalf("no form %q:\n%s", do, seen(page))
+		}
+		return f
+	}
+	says(t, a.uploadsTable(http.StatusBadRequest, "%PDF-1.7"), "not a table")
+	says(t, a.uploadsTable(http.StatusBadRequest, strings.Repeat("a", sheet.MaxBytes+1)), "larger than 4 MiB")
+
+	page := a.uploadsTable(http.StatusOK, "Artikel;Menge;Einheit;Preis\nK\x8ase;5;kg;6,90\nReis;2;kg;3,00\n")
+	says(t, page, "could be the contents of one item", "spelled correctly? “Käse”")
+	hush(t, page, "Import and publish")
+	corrected := form(page, "")
+	corrected.values["role"][1] = "measure"
+	page = a.submit(corrected)
+	says(t, page, "2 new, 0 changed", "Käse", "6.90", "5 kg")
+
+	before := a.signedRecords()
+	says(t, a.submit(form(page, "import", "unit", "hour")), "nothing was imported yet")
+	if a.signedRecords() != before {
+		t.Fatal("a choice that was not previewed was imported")
+	}
+	sign := form(page, "import")
+	says(t, a.submit(sign), "2 new, 0 changed, 0 closed", "Käse", "6.90")
+	before = a.signedRecords()
+	if says(t, a.submit(sign), "already sent"); a.signedRecords() != before {
+		t.Error("a reload imported the list again")
+	}
+
+	var book strings.Builder
+	header := []string{"Name", "Unit", "Price"}
+	err := sheet.WriteXLSX(&book, sheet.Tab{Name: "May", Header: header},
+		sheet.Tab{Name: "June", Header: header, Rows: [][]sheet.Cell{sheet.Texts("Käse", "5 kg", "69.00")}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	page = a.uploadsTable(http.StatusOK, book.String())
+	says(t, page, "several sheets")
+	page = a.submit(form(page, "", "sheet", "June"))
+	says(t, page, "6.90", "69.00", "Big change", "No longer in the file (1)", "Reis")
+	says(t, a.submit(form(page, "import", "close", "1")), "0 new, 1 changed, 1 closed")
+}
