@@ -3,7 +3,6 @@ package main
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -86,15 +85,6 @@ func (f *listingFlags) read(t *terminal, c *cobra.Command) (l wish.Listing, err 
 	return l, nil
 }
 
-// readText returns text, or the content of standard input if text is "-".
-func (t *terminal) readText(text string) (string, error) {
-	if text != "-" {
-		return text, nil
-	}
-	b, err := io.ReadAll(io.LimitReader(t.in, 1<<20))
-	return string(b), err
-}
-
 // parseExpiry parses --expires into Unix milliseconds, or 0 for "never". A date means the end of that local day.
 func (t *terminal) parseExpiry(s string) (int64, error) {
 	if s == "never" {
@@ -104,7 +94,7 @@ func (t *terminal) parseExpiry(s string) (int64, error) {
 		return t.now().Add(d).UnixMilli(), nil
 	}
 	if day, ok := listing.ParseDay(s, time.Local); ok {
-		over := day.AddDate(0, 0, 1)
+		over := listing.EndOfDay(day)
 		if over.Before(t.now()) {
 			return 0, usage("%s is in the past", s)
 		}

@@ -114,6 +114,7 @@ Join a co-op:    coop join - --as Bo`,
 	} {
 		add(t, root)
 	}
+	t.addEncodingFlags(root)
 	root.SetHelpCommand(helpCmd(root))
 	root.InitDefaultHelpCmd()
 	addCompletionCmd(root)

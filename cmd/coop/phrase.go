@@ -2,15 +2,19 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
+	"coop/node/charset"
 	"coop/node/start"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -154,6 +158,14 @@ func (t *terminal) readPhrase(file, prompt string) (string, error) {
 	next := func() (string, error) { return lines.ReadString('\n') }
 	if file == "-" && t.asksPerson() {
 		next = func() (string, error) { return t.hear(prompt, true) }
+	} else if begin, _ := lines.Peek(2); !utf8.Valid(begin) || slices.Contains(begin, 0) {
+		// A byte order mark or UTF-16: the lines cannot be told apart before the whole text is decoded.
+		b, err := io.ReadAll(lines)
+		d, undecodable := charset.Decode(b, "")
+		if err = cmp.Or(err, undecodable); err != nil {
+			return "", err
+		}
+		lines.Reset(strings.NewReader(d.Text))
 	}
 	text, n := "", 0
 	for err := error(nil); n < wordsInPhrase && err == nil; {

@@ -45,6 +45,7 @@ type terminal struct {
 	json         bool    // --json
 	quiet        bool    // --quiet
 	once         string  // the idempotency key given by --once, or ""
+	encoding     string  // the text encoding given by --encoding, or ""
 	noBrowser    bool    // --no-browser
 	unlisted     bool    // --unlisted
 	stagingMiB   int64   // --staging, or 0 for the node's default
