@@ -67,3 +67,6 @@ func Unmap(b []byte) { _ = syscall.Munmap(b) }
 func rename(from, to string) error { return os.Rename(from, to) }
 
 func unname(f *os.File) (*os.File, error) { return f, os.Remove(f.Name()) }
+
+// FullErrors lists the system's errors for a full disk.
+var FullErrors = []syscall.Errno{syscall.ENOSPC, syscall.EDQUOT}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"time"
 
 	"github.com/gofrs/flock"
@@ -94,3 +95,8 @@ func Map(*os.File, int) ([]byte, error) { return nil, errors.ErrUnsupported }
 
 // Unmap does nothing.
 func Unmap([]byte) {}
+
+// FullErrors lists the system's errors for a full disk.
+var FullErrors = []syscall.Errno{
+	windows.ERROR_DISK_FULL, windows.ERROR_HANDLE_DISK_FULL, windows.ERROR_DISK_QUOTA_EXCEEDED,
+}

@@ -22,6 +22,9 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 		n, lenBytes := fitTransaction(rs)
 		if s.written += lenBytes; s.written >= maintenanceBytes {
 			s.written = 0
+			if err := s.trimJournal(); err != nil {
+				return s.stop(err)
+			}
 			s.compact()
 			s.shrinkLogPages()
 		}
@@ -33,8 +36,7 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 			last = with
 		}
 		if err := s.writeTransaction(rs[:n], last); err != nil {
-			s.broken = reason.New("store/stopped", classify(s.dir, err))
-			return s.broken
+			return s.stop(err)
 		}
 		if s.Synced != nil {
 			s.Synced()
@@ -44,6 +46,12 @@ func (s *Store) Append(rs []*record.Record, with ...Small) error {
 		rs = rs[n:]
 	}
 	return nil
+}
+
+// stop makes all further appends fail because of err.
+func (s *Store) stop(err error) error {
+	s.broken = reason.New("store/stopped", classify(s.dir, err))
+	return s.broken
 }
 
 // fitTransaction returns how many of rs fit into one transaction, and their
@@ -61,17 +69,17 @@ func fitTransaction(rs []*record.Record) (n, lenBytes int) {
 
 // writeTransaction writes rs and the small values in one synced transaction.
 func (s *Store) writeTransaction(rs []*record.Record, with []Small) error {
-	txn := s.db.NewTransaction(true)
-	defer txn.Discard()
-	for _, v := range with {
-		if err := txn.Set(smallKey(v.Name), v.Value); err != nil {
-			return err
+	return s.update(func(txn transaction) error {
+		for _, v := range with {
+			if err := txn.Set(smallKey(v.Name), v.Value); err != nil {
+				return err
+			}
 		}
-	}
-	for i, r := range rs {
-		if err := put(txn, s.Count()+i, r); err != nil {
-			return err
+		for i, r := range rs {
+			if err := put(txn, s.Count()+i, r); err != nil {
+				return err
+			}
 		}
-	}
-	return txn.Commit()
+		return nil
+	})
 }

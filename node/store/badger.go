@@ -2,11 +2,8 @@ package store
 
 import (
 	"fmt"
-	"io/fs"
 	"log/slog"
 	"math"
-	"os"
-	"path/filepath"
 	"strings"
 
 	"github.com/dgraph-io/badger/v4"
@@ -38,7 +35,7 @@ func desktopOptions(o badger.Options) badger.Options {
 //
 // It needs space for a copy of all tables, because a body that arrived late can
 // force them all to be rewritten. After a failure the tables stay as they are
-// until the next start, and reads detect any damage.
+// until the next start or rebuild.
 func (s *Store) compact() {
 	levels, all := s.db.Levels(), uint64(0)
 	if s.compactFailed || levels[0].Size < maxUnmergedBytes && levels[0].NumTables < maxUnmergedTables {
@@ -47,8 +44,14 @@ func (s *Store) compact() {
 	for _, l := range levels[1:] {
 		all += uint64(l.Size)
 	}
+	if s.journaled {
+		if !s.reading.TryLock() {
+			return // a later append tries again
+		}
+		defer s.reading.Unlock()
+	}
 	if s.requireSpace(appendRoomBytes+all) == nil {
-		s.compactFailed = s.db.Flatten(1) != nil // Badger logs the error
+		s.compactFailed = s.rewriteTables(nil, func() error { return s.db.Flatten(1) }) != nil // Badger logs its errors
 	}
 }
 
@@ -59,11 +62,9 @@ func (s *Store) shrinkLogPages() {
 	if s.dir == "" {
 		return
 	}
-	dir := filepath.Join(s.dir, recordsDir)
-	logs, _ := fs.Glob(os.DirFS(dir), "*"+logExt)
-	if n := len(logs); n > 0 && logs[n-1] != s.log {
-		s.log = logs[n-1]
-		files.SmallPages(filepath.Join(dir, s.log), tableBytes)
+	if log := s.newestLog(); log != "" && log != s.log {
+		s.log = log
+		files.SmallPages(s.log, tableBytes)
 	}
 }
 

@@ -103,33 +103,81 @@ func (w reserveWriter) Write(b []byte) (int, error) {
 // only the parts in use take memory. It stays valid, and occupies the disk,
 // until it is passed to [Release].
 func (s *Store) Cache(name string) []byte {
+	c := s.OpenCache(name)
+	if c.file != nil {
+		c.file.Close()
+	}
+	return c.Bytes
+}
+
+// A Sealed is a cache together with its checksum, so that it can be checked
+// again while it is in use. The zero value is a missing cache.
+type Sealed struct {
+	Bytes []byte // as returned by [Store.Cache]
+
+	seal []byte
+	file *os.File // the file that Bytes maps, or nil if they are in the heap
+}
+
+// OpenCache is like [Store.Cache]. The caller must call [Sealed.Release].
+func (s *Store) OpenCache(name string) (c Sealed) {
 	f, err := os.Open(s.cachePath(name))
 	if err != nil {
-		return nil
+		return Sealed{}
 	}
-	defer f.Close()
+	defer func() {
+		if c.file == nil {
+			f.Close()
+		}
+	}()
 	n, err := f.Seek(-crc32.Size, io.SeekEnd)
 	if err != nil {
-		return nil
+		return Sealed{}
 	}
-	sum, seal := crc32.New(castagnoli), make([]byte, crc32.Size)
-	_, unread := io.CopyBuffer(sum, io.NewSectionReader(f, 0, n), make([]byte, min(n+1, 256<<10)))
-	if _, err := io.ReadFull(f, seal); err != nil || unread != nil || !bytes.Equal(seal, checksumBytes(sum)) {
-		return nil
+	seal := make([]byte, crc32.Size)
+	if _, err := io.ReadFull(f, seal); err != nil {
+		return Sealed{}
 	}
 	if kept, _ := s.Small(checksumName(name)); dependsOnPositions(name) && !bytes.Equal(kept, seal) {
-		return nil
+		return Sealed{}
+	}
+	if !hasChecksum(f, n, seal) {
+		return Sealed{}
 	}
 	if n >= minMappedBytes {
 		if b, err := files.Map(f, int(n)); err == nil {
-			return b
+			return Sealed{b, seal, f}
 		}
 	}
 	b := make([]byte, n)
 	if _, err := f.ReadAt(b, 0); err != nil {
-		return nil
+		return Sealed{}
 	}
-	return b
+	return Sealed{b, seal, nil}
+}
+
+// Intact reports whether c still matches its checksum. A mapped cache changes
+// with its file. Intact reads the file, so it cannot fault if that was truncated.
+func (c Sealed) Intact() bool {
+	if c.file != nil {
+		return hasChecksum(c.file, int64(len(c.Bytes)), c.seal)
+	}
+	return c.seal == nil || hasChecksum(bytes.NewReader(c.Bytes), int64(len(c.Bytes)), c.seal)
+}
+
+// Release frees c, which must not be used afterwards.
+func (c Sealed) Release() {
+	if c.file != nil {
+		Release(c.Bytes)
+		c.file.Close()
+	}
+}
+
+// hasChecksum reports whether r starts with n bytes whose checksum is seal.
+func hasChecksum(r io.ReaderAt, n int64, seal []byte) bool {
+	sum := crc32.New(castagnoli)
+	read, err := io.CopyBuffer(sum, io.NewSectionReader(r, 0, n), make([]byte, min(n+1, 256<<10)))
+	return err == nil && read == n && bytes.Equal(seal, checksumBytes(sum))
 }
 
 // Release frees a result of [Store.Cache], which must not be read afterwards.

@@ -8,6 +8,8 @@
 //	records/   the Badger database with the records and small values; synced
 //	cache/     one file per cache; not synced, and ignored when damaged
 //	count      the number of acknowledged records, to detect their loss
+//	damaged    present from the discovery of damage until it is repaired
+//	rebuilt/   the new database during [Store.Rebuild], which fills it in rebuilding/
 //	staging-…  temporary files of a pull, unlinked right after creation
 //	opening/   files that Open sets aside until it knows that nothing is missing
 //	aside-…/   the same files, kept because the store is damaged
@@ -28,5 +30,14 @@
 //
 // Records for which [Store.Append] has returned survive a crash at any instant,
 // and the positions never have gaps. Missing records are reported as [Damaged].
-// Nothing is ever deleted to make a damaged store open.
+// Nothing is ever deleted to make a damaged store open. On Windows and macOS,
+// where Badger's syncs do not reach the disk, a journal in records/ gives the
+// same guarantee.
+//
+// # Damage
+//
+// A failed read, [Store.VerifyFiles] and [Store.Scan] add to [Store.Damage]. The
+// store stays usable, but Badger is kept from rewriting a damaged table. The
+// caller obtains copies of the damaged records, passes them to [Store.Repair],
+// and then calls [Store.Rebuild].
 package store

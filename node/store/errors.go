@@ -10,6 +10,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"coop/crdt/reason"
+	"coop/node/files"
 )
 
 // Reason codes for a store that cannot be used. The arguments are the store's
@@ -21,6 +22,9 @@ const (
 	ReadOnly  = "store/read-only"
 	Forbidden = "store/forbidden"
 )
+
+// failed is the reason code for a failure that reopening the store may cure.
+const failed = "store/failed"
 
 func damaged(dir string, why error) error { return reason.New(Damaged, dir, why) }
 
@@ -35,15 +39,17 @@ func classify(dir string, err error) error {
 	switch {
 	case err == nil:
 		return nil
+	case reason.Is(err, failed), reason.Is(err, Damaged):
+		return err
 	case is(syscall.EROFS):
 		return reason.New(ReadOnly, dir, err)
 	case is(syscall.EACCES, syscall.EPERM), errors.Is(err, fs.ErrPermission):
 		return reason.New(Forbidden, dir, err)
-	case is(syscall.ENOSPC, syscall.EDQUOT):
+	case is(files.FullErrors...):
 		return reason.New(Full, dir, err)
 	case is(syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM, syscall.ENOTDIR), errors.Is(err, badger.ErrDBClosed),
 		errors.Is(err, badger.ErrBlockedWrites):
-		return reason.New("store/failed", dir, err)
+		return reason.New(failed, dir, err)
 	}
 	return damaged(dir, err)
 }

@@ -32,7 +32,7 @@ func key(pos int, part byte) []byte {
 }
 
 // put writes r at pos.
-func put(txn *badger.Txn, pos int, r *record.Record) error {
+func put(txn transaction, pos int, r *record.Record) error {
 	where := bodyStored
 	switch {
 	case r.Hollow:

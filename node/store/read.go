@@ -36,19 +36,27 @@ func (r Raw) Record() (*record.Record, error) {
 func (s *Store) Read(positions []int, fn func(pos int, r Raw) error) error {
 	s.reading.RLock()
 	defer s.reading.RUnlock()
+	return s.read(positions, fn)
+}
+
+// read is [Store.Read] without the lock.
+func (s *Store) read(positions []int, fn func(pos int, r Raw) error) error {
+	if s.db.IsClosed() {
+		return classify(s.dir, badger.ErrDBClosed)
+	}
 	txn := s.db.NewTransaction(false)
 	defer txn.Discard()
 	headers, bodies := iterate(txn), iterate(txn)
 	defer headers.Close()
 	defer bodies.Close()
 	for _, pos := range positions {
-		r, where, err := s.header(headers, pos)
-		switch {
-		case err != nil:
-		case where == bodyEmpty:
-			r.Body = []byte{}
-		case where == bodyStored:
-			r.Body, err = s.value(bodies, pos, bodyPart)
+		var r Raw
+		err := s.guarded(func() (err error) {
+			r, err = s.raw(headers, bodies, pos)
+			return err
+		})
+		if reason.Is(err, Damaged) {
+			s.noteDamage(pos)
 		}
 		if err == nil {
 			err = fn(pos, r)
@@ -58,6 +66,20 @@ func (s *Store) Read(positions []int, fn func(pos int, r Raw) error) error {
 		}
 	}
 	return nil
+}
+
+// raw returns the record at pos, by moving one iterator to its header and the
+// other to its body.
+func (s *Store) raw(headers, bodies *badger.Iterator, pos int) (Raw, error) {
+	r, where, err := s.header(headers, pos)
+	switch {
+	case err != nil:
+	case where == bodyEmpty:
+		r.Body = []byte{}
+	case where == bodyStored:
+		r.Body, err = s.value(bodies, pos, bodyPart)
+	}
+	return r, err
 }
 
 // Record returns the record at pos.
@@ -71,11 +93,7 @@ func (s *Store) Record(pos int) (r *record.Record, err error) {
 
 // verify reads every record in order to detect damage.
 func (s *Store) verify() error {
-	all := make([]int, s.Count())
-	for i := range all {
-		all[i] = i
-	}
-	return s.Read(all, func(int, Raw) error { return nil })
+	return s.Read(span(0, s.Count()), func(int, Raw) error { return nil })
 }
 
 func iterate(txn *badger.Txn) *badger.Iterator {

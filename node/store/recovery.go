@@ -2,7 +2,6 @@ package store
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -15,10 +14,7 @@ import (
 	"time"
 
 	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/pb"
 	"github.com/dgraph-io/badger/v4/table"
-	"github.com/dgraph-io/badger/v4/y"
-	"google.golang.org/protobuf/proto"
 
 	"coop/crdt/reason"
 )
@@ -49,10 +45,11 @@ func prepare(dir string) (doubtful bool, err error) {
 		switch {
 		case err != nil:
 			return false, classify(dir, err)
+		case f.IsDir():
 		case named == nil && (isTable || isLog):
 			return false, damaged(dir, reason.New("file/missing", "records/MANIFEST"))
 		case isTable && named[id]:
-			if !isTableIntact(filepath.Join(db, f.Name())) {
+			if intact, _ := isTableIntact(filepath.Join(db, f.Name()), false); !intact {
 				return false, damaged(dir, reason.New("file/cut", "records/"+f.Name()))
 			}
 		case isTable, info.Size() == 0: // Badger cannot open an empty log or value log
@@ -86,30 +83,6 @@ func readManifest(path string) (named map[uint64]bool, torn bool, err error) {
 	}
 	size, _ := f.Seek(0, io.SeekEnd)
 	return named, size != end, err
-}
-
-// isTableIntact checks the end of a table: the index and its checksum, each
-// followed by its length. Blocks have their own checksums, which are verified on
-// reading.
-func isTableIntact(path string) bool {
-	f, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	end, _ := f.Seek(0, io.SeekEnd)
-	part := func() []byte { // yields zeros if the file cannot be read
-		size := make([]byte, 4)
-		f.ReadAt(size, end-4)
-		b := make([]byte, max(0, min(int64(binary.BigEndian.Uint32(size)), end)))
-		end -= 4 + int64(len(b))
-		f.ReadAt(b, end)
-		return b
-	}
-	sum := &pb.Checksum{}
-	err = proto.Unmarshal(part(), sum)
-	index := part()
-	return err == nil && len(index) > 0 && sum.Algo == pb.Checksum_CRC32C && y.VerifyChecksum(index, sum) == nil
 }
 
 // putAside moves or copies files from records/ into a new directory in opening/.
@@ -150,17 +123,21 @@ func copyFile(from, to string) error {
 
 // checkComplete compares the records found with the number that was
 // acknowledged, and reads them all if doubtful is set. If none is missing, it
-// deletes the files that were set aside.
+// deletes the files that were set aside. If a damaged table explains what is
+// missing, the store opens so that it can be repaired, and the files stay.
 func (s *Store) checkComplete(doubtful bool) (err error) {
 	if s.countFile, err = os.OpenFile(filepath.Join(s.dir, countFile), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
 		return classify(s.dir, err)
 	}
-	b, _ := io.ReadAll(s.countFile)
+	b, _ := io.ReadAll(io.LimitReader(s.countFile, 64))
 	if n, err := strconv.Atoi(strings.TrimSpace(string(b))); err == nil && n > s.Count() {
 		return damaged(s.dir, reason.New("store/lacks", s.Count(), n))
 	}
 	if doubtful {
 		if err := s.verify(); err != nil {
+			if reason.Is(s.checkTables(s.db.Tables()), Damaged) {
+				return nil
+			}
 			return err
 		}
 	}

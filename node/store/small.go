@@ -22,23 +22,24 @@ func (s *Store) SetSmall(name string, value []byte) error {
 	if err := s.requireSpace(appendRoomBytes); err != nil {
 		return err
 	}
-	return classify(s.dir, s.db.Update(func(txn *badger.Txn) error {
+	return classify(s.dir, s.update(func(txn transaction) error {
 		return txn.Set(smallKey(name), value)
 	}))
 }
 
 // Small returns the value stored under name, or nil if there is none.
-func (s *Store) Small(name string) ([]byte, error) {
-	txn := s.db.NewTransaction(false)
-	defer txn.Discard()
-	item, err := txn.Get(smallKey(name))
+func (s *Store) Small(name string) (value []byte, err error) {
+	err = s.view(func(txn *badger.Txn) error {
+		item, err := txn.Get(smallKey(name))
+		if err == nil {
+			value, err = item.ValueCopy(nil)
+		}
+		return err
+	})
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, nil
 	}
-	if err != nil {
-		return nil, classify(s.dir, err)
-	}
-	return item.ValueCopy(nil)
+	return value, classify(s.dir, err)
 }
 
 // ReadSmall decodes the value stored under name, which [record.Marshal] must

@@ -49,7 +49,20 @@ type Store struct {
 	fixed    error  // why the store is read-only, or nil; see OpenFixed
 	original *Store // the locked store of which this is a copy, or nil
 
+	damage damage
+
+	journaled    bool              // whether the store keeps a journal; see [needsJournal]
+	journal      *journal          // the open journal, or nil
+	durable      map[uint64]bool   // the IDs of the tables of the last checkpoint
+	onFileSynced func(path string) // see [Store.noteSynced]
+
+	// The locks are taken in the order mu, reading, handle, writing. Replacing db
+	// and journal takes the first three.
 	reading sync.RWMutex // held while reading bodies, because Scrub ignores transactions
+	handle  sync.RWMutex // held during all other transactions
+
+	writing    sync.Mutex // held during a transaction that writes
+	currentLog string     // the path of Badger's log when it was last looked for; guarded by writing
 
 	mu            sync.Mutex
 	broken        error  // why appends fail until the store is reopened; guarded by mu
@@ -63,22 +76,32 @@ type Store struct {
 // [Damaged] if acknowledged records are missing. After [Full] or [ReadOnly],
 // [OpenFixed] can still read the store.
 func Open(dir string) (*Store, error) {
-	if err := checkFormat(dir); err != nil {
+	s := &Store{dir: dir, journaled: needsJournal}
+	if err := s.start(); err != nil {
 		return nil, err
 	}
-	if err := os.MkdirAll(filepath.Join(dir, recordsDir), 0o700); err != nil {
-		return nil, classify(dir, err)
+	return s, nil
+}
+
+// start opens the store in s.dir. After an error, it is closed.
+func (s *Store) start() error {
+	if err := checkFormat(s.dir); err != nil {
+		return err
 	}
-	s := &Store{dir: dir, lock: files.Lock(dir)}
+	if err := os.MkdirAll(s.recordsPath(), 0o700); err != nil {
+		return classify(s.dir, err)
+	}
+	s.lock = files.Lock(s.dir)
 	err := s.open()
 	if err == nil {
-		return s, nil
+		s.resumeDamage()
+		return nil
 	}
 	if reason.Is(err, Damaged) {
-		keepAside(dir)
+		keepAside(s.dir)
 	}
 	s.Close()
-	return nil, err
+	return err
 }
 
 func (s *Store) open() error {
@@ -88,30 +111,96 @@ func (s *Store) open() error {
 	if err := s.requireSpace(openRoomBytes); err != nil {
 		return err
 	}
-	if err := s.removeStaging(); err != nil {
+	if err := errors.Join(s.removeStaging(), classify(s.dir, s.finishRebuild())); err != nil {
 		return err
 	}
-	doubtful, err := prepare(s.dir)
+	doubtful, err := s.recoverDB()
 	if err != nil {
 		return err
 	}
-	o := desktopOptions(badger.DefaultOptions(filepath.Join(s.dir, recordsDir)))
-	// The store has its own lock. Badger's lock is released by closing a file,
-	// so it lingers while this program is starting a child process, and the next
-	// Open would mistake that for damage.
-	o.BypassLockGuard = true
-	db, err := badger.Open(o)
-	if err != nil { // db is non-nil but unusable
-		return classify(s.dir, err)
+	if err := s.guarded(func() error { s.findCount(); return nil }); err != nil {
+		return err
 	}
-	s.db = db
-	_ = os.WriteFile(s.pidFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // only for error messages
-	s.findCount()
 	if err := s.checkComplete(doubtful); err != nil {
 		return err
 	}
 	s.compact()
 	return classify(s.dir, format.Record(s.dir))
+}
+
+// recoverDB opens Badger after a shutdown of any kind. It reports whether files
+// were set aside; see [prepare].
+func (s *Store) recoverDB() (doubtful bool, err error) {
+	transactions, rolledBack, err := s.rollBack()
+	if err == nil {
+		doubtful, err = prepare(s.dir)
+	}
+	if err != nil {
+		return false, err
+	}
+	if rolledBack || doubtful && s.journaled { // a journal can begin only at a checkpoint
+		if err = s.openBadger(); err == nil {
+			err = s.replay(transactions)
+			err = errors.Join(err, s.db.Close())
+		}
+		if err == nil {
+			err = s.endJournal()
+		}
+	}
+	if err == nil {
+		err = s.openDB()
+	}
+	return doubtful, classify(s.dir, err)
+}
+
+// openDB opens Badger, and a journal if the store needs one.
+func (s *Store) openDB() error {
+	if s.journaled {
+		if err := s.beginJournal(); err != nil {
+			return err
+		}
+	}
+	return s.openBadger()
+}
+
+func (s *Store) openBadger() error {
+	o := desktopOptions(badger.DefaultOptions(s.recordsPath()))
+	// The store has its own lock. Badger's lock is released by closing a file,
+	// so it lingers while this program is starting a child process, and the next
+	// Open would mistake that for damage.
+	o.BypassLockGuard = true
+	o.SyncWrites = o.SyncWrites && !s.journaled
+	db, err := badger.Open(o)
+	if err != nil { // db is non-nil but unusable
+		return err
+	}
+	s.db, s.durable, s.log, s.currentLog = db, map[uint64]bool{}, "", ""
+	if s.journal != nil {
+		for _, t := range db.Tables() {
+			s.durable[t.ID] = true
+		}
+	}
+	_ = os.WriteFile(s.pidFile(), []byte(strconv.Itoa(os.Getpid())), 0o600) // only for error messages
+	return nil
+}
+
+// closeDB closes Badger and the journal, if they are open.
+func (s *Store) closeDB() (err error) {
+	j := s.journal
+	if s.journal = nil; j != nil {
+		err = j.file.Close()
+	}
+	if s.db == nil || s.db.IsClosed() {
+		return err
+	}
+	err = errors.Join(err, s.db.Close())
+	if s.dir != "" {
+		_ = os.Remove(s.pidFile())
+	}
+	if err != nil || j == nil {
+		return err
+	}
+	return s.endJournal()
 }
 
 // OpenMemory returns an empty store for tests. It never touches the disk and
@@ -126,12 +215,9 @@ func OpenMemory() (*Store, error) {
 
 // Close flushes buffered data and unlocks the directory.
 func (s *Store) Close() (err error) {
-	if s.db != nil {
-		err = s.db.Close()
-	}
-	if s.db != nil && s.dir != "" {
-		_ = os.Remove(s.pidFile())
-	}
+	s.handle.Lock()
+	err = s.closeDB()
+	s.handle.Unlock()
 	if s.countFile != nil {
 		err = errors.Join(err, s.countFile.Sync(), s.countFile.Close())
 	}
@@ -153,9 +239,14 @@ const (
 	asideFormat = "aside-20060102-150405.000"
 )
 
+// recordsPath returns the path of Badger's directory, or of a file in it.
+func (s *Store) recordsPath(names ...string) string {
+	return filepath.Join(s.dir, recordsDir, filepath.Join(names...))
+}
+
 // pidFile returns the file that holds the ID of the process that has the store
 // open.
-func (s *Store) pidFile() string { return filepath.Join(s.dir, recordsDir, "LOCK") }
+func (s *Store) pidFile() string { return s.recordsPath("LOCK") }
 
 // takeLock locks the directory against other processes. It must precede any
 // change to the data.
