@@ -102,11 +102,11 @@ func (a *Album) Read(id record.ID) []byte {
 		if !ok {
 			return nil
 		}
-		b, err := os.ReadFile(a.path(id, p.Own))
+		b, err := files.Read(a.path(id, p.Own), blob.MaxLen)
 		switch {
 		case err == nil && 0 < len(b) && len(b) <= blob.MaxLen && blob.Name(b) == id:
 			return b
-		case err != nil && !errors.Is(err, fs.ErrNotExist), a.drop(p):
+		case err != nil && !errors.Is(err, fs.ErrNotExist) && !reason.Is(err, files.TooLarge), a.drop(p):
 			return nil
 		} // otherwise the file has just been moved, so try again
 	}

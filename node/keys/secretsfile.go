@@ -3,7 +3,6 @@ package keys
 import (
 	"encoding/json"
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 
@@ -31,7 +30,7 @@ func (h *Home) readSecrets(passphrase string) error {
 	if files.Exposed(info) {
 		return reason.New(Exposed, path, modeText(info.Mode().Perm()))
 	}
-	b, err := io.ReadAll(f)
+	b, err := files.ReadAll(f, maxOwnFileBytes)
 	if err != nil {
 		return readError(path, err)
 	}

@@ -165,6 +165,16 @@ func (c Sealed) Intact() bool {
 	return c.seal == nil || hasChecksum(bytes.NewReader(c.Bytes), int64(len(c.Bytes)), c.seal)
 }
 
+// Truncated reports whether reading c would fault. Unlike [Sealed.Intact], it
+// costs almost nothing.
+func (c Sealed) Truncated() bool {
+	if c.file == nil {
+		return false
+	}
+	size, err := c.file.Seek(0, io.SeekEnd)
+	return err == nil && size < int64(len(c.Bytes))
+}
+
 // Release frees c, which must not be used afterwards.
 func (c Sealed) Release() {
 	if c.file != nil {

@@ -46,6 +46,8 @@ func prepare(dir string) (doubtful bool, err error) {
 		case err != nil:
 			return false, classify(dir, err)
 		case f.IsDir():
+		case isLog && info.Size() > 16*tableBytes:
+			return false, damaged(dir, reason.New("file/cut", "records/"+f.Name()))
 		case named == nil && (isTable || isLog):
 			return false, damaged(dir, reason.New("file/missing", "records/MANIFEST"))
 		case isTable && named[id]:

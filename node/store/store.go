@@ -257,7 +257,7 @@ func (s *Store) takeLock() error {
 	}
 	if !ok {
 		by := reason.New("process/unknown")
-		if pid, _ := os.ReadFile(s.pidFile()); len(bytes.TrimSpace(pid)) > 0 {
+		if pid, _ := files.Read(s.pidFile(), 64); len(bytes.TrimSpace(pid)) > 0 {
 			by = reason.New("process/number", string(bytes.TrimSpace(pid)))
 		}
 		return reason.New(InUse, s.dir, by)
