@@ -28,7 +28,7 @@ func (c Courier) Have(ctx context.Context) (coop record.ID, note string, err err
 	var heads []record.ID
 	err = c.look(ctx, func() error {
 		h := c.Replica.Coop().History()
-		for _, ref := range h.Heads() {
+		for _, ref := range c.Replica.Frontier() {
 			heads = append(heads, h.ID(ref))
 		}
 		return nil

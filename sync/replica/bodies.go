@@ -117,7 +117,7 @@ func (r *Replica) nextBodies(s *session) wire.Message {
 	var rs []*record.Record
 	ids := s.filling.asks.IDs
 	for size := 0; len(ids) > 0 && size < wire.RecordsLen; ids = ids[1:] {
-		if ref, held := r.coop.History().Find(ids[0]); held && !r.coop.Hollow(ref) {
+		if ref, held := r.coop.History().Find(ids[0]); held && !r.coop.Hollow(ref) && !r.repairs.damaged[ref] {
 			rec := r.coop.Record(ref)
 			rs, size = append(rs, rec), size+sentLen(rec)
 		}

@@ -27,7 +27,7 @@ type Export struct {
 // A newcomer cannot yet tell whether its records are the co-op's, so it exports only its card.
 func (r *Replica) Export(readers ...[]record.ID) *Export {
 	h := r.coop.History()
-	own := wire.Pull{Digest: h.Digest(), Tips: r.ids(r.deepestFirst(h.Heads()), wire.MaxTips)}
+	own := wire.Pull{Digest: h.Digest(), Tips: r.ids(r.deepestFirst(r.Frontier()), wire.MaxTips)}
 	head := wire.Bundle{Coop: r.coopID(), Assumes: []record.ID{}}
 	if !r.joined {
 		e := &Export{r: r, first: []wire.Message{head, own}, s: session{responding: true, ownDigest: own.Digest}}

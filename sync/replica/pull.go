@@ -30,6 +30,11 @@ func (r *Replica) pull(id SessionID) {
 		s.staging = newStaging(r.cfg.Stage, r.limitOf(person), r.usageOf(person), r.coop.Changed())
 	}
 	s.staging.begin()
+	if m, ok := r.repairPull(s); ok {
+		s.ownDigest = m.Digest
+		r.send(s, m)
+		return
+	}
 	s.ownDigest = r.coop.History().Digest()
 	r.send(s, wire.Pull{Digest: s.ownDigest, Tips: r.tipsFor(s)})
 }
@@ -178,7 +183,7 @@ func (r *Replica) handleEnd(s *session, m wire.End) error {
 	s.pulling, s.deadline, s.left, s.digest = false, time.Time{}, 0, m.Digest
 	s.settled = [2][32]byte{r.coop.History().Digest(), m.Digest}
 	r.event(Event{Kind: EventPulled, Session: s.id, Device: s.device, Count: s.accepted})
-	if s.accepted > 0 {
+	if s.accepted > 0 || s.ownDigest == [32]byte{} { // a pull for repairs states no digest
 		r.hint()
 	}
 	if s.pullAgain {

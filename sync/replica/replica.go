@@ -122,6 +122,7 @@ type Replica struct {
 	ownCard      *member.DeviceCard // the card with which this device adds itself, or nil
 
 	allowances allowances
+	repairs    repairs
 	leftInFile leftInFile
 	nextRound  map[record.ID]time.Time // by person, the earliest time to ask their nodes for bodies again
 }
@@ -353,6 +354,7 @@ func (r *Replica) Tick(now time.Time) {
 	r.sendTime(now)
 	r.forwardAddrs(now)
 	r.seekAgain(now)
+	r.askForRepairsAgain(now)
 	if at := r.duty.hintAt; !at.IsZero() && !now.Before(at) {
 		r.duty.hintAt = time.Time{}
 		r.hint()

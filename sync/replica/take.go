@@ -33,9 +33,11 @@ func (r *Replica) handleRecords(now time.Time, s *session, m wire.Records) error
 			st.received += cost(rec)
 			s.deadline = s.pullDeadline(now) // a repeated record does not extend the deadline
 		}
-		if _, held := r.coop.History().Find(rec.ID); !held {
+		if ref, held := r.coop.History().Find(rec.ID); !held {
 			st.add(rec)
 			size += cost(rec)
+		} else {
+			r.collectRepair(ref, rec)
 		}
 	}
 	from := st.sweepFrom(first, size)
