@@ -60,6 +60,7 @@ type Cacher struct {
 	Home    *keys.Home
 	Load    coop.Source
 	Reading func(done, all int) // if not nil, called before each step of a long start
+	Damaged func()              // if not nil, called when a save has found the caches damaged and replaced them
 
 	// Covers is the number of records that the caches cover, or 0 if they are
 	// unusable.
@@ -76,12 +77,12 @@ type Cacher struct {
 }
 
 // A snapshot is one generation of the graph and state caches.
-type snapshot struct{ graph, fold []byte }
+type snapshot struct{ graph, fold store.Sealed }
 
 // retire releases the snapshot's memory and disk space once no state refers to
 // it.
 func (f *snapshot) retire() {
-	runtime.AddCleanup(f, func(was snapshot) { store.Release(was.graph); store.Release(was.fold) }, *f)
+	runtime.AddCleanup(f, func(was snapshot) { was.graph.Release(); was.fold.Release() }, *f)
 	debug.FreeOSMemory() // an idle process collects garbage only every two minutes
 }
 
@@ -104,8 +105,8 @@ func (c *Cacher) Restore() error {
 
 // restore calls [coop.Coop.Restore] with the current caches.
 func (c *Cacher) restore(s coop.Stored) (covers int, err error) {
-	f := &snapshot{c.Store.Cache(store.Graph), c.Store.Cache(store.Fold)}
-	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph, f.fold, f
+	f := &snapshot{c.Store.OpenCache(store.Graph), c.Store.OpenCache(store.Fold)}
+	s.Load, s.Graph, s.Fold, s.Owner = c.Load, f.graph.Bytes, f.fold.Bytes, f
 	if covers, err = c.Coop.Restore(s); err == nil {
 		c.Covers, c.mapped, c.current, f = covers, covers, f, c.current
 	}
@@ -139,6 +140,17 @@ func (c *Cacher) cacheInSteps(stored []record.ID) {
 			return
 		}
 	}
+}
+
+// Intact reports whether the caches that the co-op reads still match their
+// checksums. If they do not, its state may be wrong until [Cacher.Restore].
+func (c *Cacher) Intact() bool {
+	return c.current == nil || c.current.graph.Intact() && c.current.fold.Intact()
+}
+
+// Truncated reports whether the co-op would fault on reading its caches.
+func (c *Cacher) Truncated() bool {
+	return c.current != nil && (c.current.graph.Truncated() || c.current.fold.Truncated())
 }
 
 const allowancesCache = "allowances"
@@ -190,7 +202,9 @@ func (c *Cacher) remainingDelay() time.Duration {
 // large. An error comes from [coop.Coop.Restore].
 func (c *Cacher) SeeTo() (err error) {
 	if c.uncached() > 0 {
-		c.save()
+		if err := c.saveOrRebuild(); err != nil {
+			return err
+		}
 	}
 	if c.shouldSwitch() {
 		if !c.saveFailed {
@@ -206,16 +220,48 @@ func (c *Cacher) SeeTo() (err error) {
 func (c *Cacher) SaveAll() {
 	_ = c.Store.PutCache(allowancesCache, func(w io.Writer) { w.Write(c.replica.Allowances()) })
 	if c.uncached() > c.Covers/unsavedRatio {
-		c.save()
+		if err := c.saveOrRebuild(); err != nil {
+			c.Log.Error("cannot rebuild the state", "error", err)
+		}
 	}
+}
+
+// saveOrRebuild saves the caches, after rebuilding the state from the records if
+// the old caches are damaged.
+func (c *Cacher) saveOrRebuild() error {
+	if c.save() {
+		return nil
+	}
+	if err := c.Restore(); err != nil {
+		return err
+	}
+	if c.save(); c.Damaged != nil {
+		c.Damaged()
+	}
+	return nil
 }
 
 // save writes the graph and state caches. After a failure, the next attempt
 // waits for the usual number of new records.
-func (c *Cacher) save() {
+//
+// Most of a new cache is copied from the old one, and would give any damage a
+// valid checksum. So save keeps nothing, and reports false, unless the old caches
+// are intact both before and after.
+func (c *Cacher) save() (intact bool) {
+	if !c.Intact() {
+		c.saveFailed = true
+		return false
+	}
 	err := cmp.Or(c.Store.PutCache(store.Graph, c.Coop.SaveGraph), c.Store.PutCache(store.Fold, c.Coop.SaveFold))
 	if c.saveFailed = err != nil; c.saveFailed {
 		c.Log.Warn("cannot cache the state", "error", err)
 	}
 	c.Covers = c.Coop.History().Len()
+	if intact = c.Intact(); !intact {
+		c.saveFailed = true
+		if err := errors.Join(c.Store.DeleteCache(store.Graph), c.Store.DeleteCache(store.Fold)); err != nil {
+			c.Log.Error("cannot delete the damaged caches", "error", err)
+		}
+	}
+	return intact
 }
