@@ -61,7 +61,8 @@ func newWrapping(guard, passphrase string) (w wrapping, err error) {
 		// directory may still need the old one.
 		w.Kept = []byte(rand.Text())
 		key, _ := w.key.MarshalText()
-		if err := keyring.Set(keyringService, string(w.Kept), string(key)); err != nil {
+		set := func() (string, error) { return "", keyring.Set(keyringService, string(w.Kept), string(key)) }
+		if _, err := askKeyring(set); err != nil {
 			return w, reason.New("keys/keyring-refuses", err)
 		}
 		return w, nil
@@ -90,7 +91,7 @@ func sealKey(key Secret, passphrase string) ([]byte, error) {
 func (w wrapping) fetchKey(passphrase string) (key Secret, err error) {
 	switch {
 	case w.Guard == GuardKeyring:
-		kept, err := keyring.Get(keyringService, string(w.Kept))
+		kept, err := askKeyring(func() (string, error) { return keyring.Get(keyringService, string(w.Kept)) })
 		if err != nil {
 			return key, reason.New(NoKeyring, err)
 		}
@@ -154,8 +155,13 @@ func (h *Home) GuardLike(other *Home) {
 
 // WantsPassphrase reports whether the data directory dir is protected by a
 // passphrase. It works while another process has the directory open.
-func WantsPassphrase(dir string) bool {
+func WantsPassphrase(dir string) bool { return isGuardedBy(dir, GuardPassphrase) }
+
+// WantsKeyring is like [WantsPassphrase] for the system keyring.
+func WantsKeyring(dir string) bool { return isGuardedBy(dir, GuardKeyring) }
+
+func isGuardedBy(dir, guard string) bool {
 	b, _ := readOwn(filepath.Join(dir, secretsFile)) // an unreadable file yields false
 	var w wrapping
-	return json.NewDecoder(bytes.NewReader(b)).Decode(&w) == nil && w.Guard == GuardPassphrase
+	return json.NewDecoder(bytes.NewReader(b)).Decode(&w) == nil && w.Guard == guard
 }

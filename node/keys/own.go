@@ -3,7 +3,6 @@ package keys
 import (
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -30,10 +29,10 @@ func secureDir(dir string) error {
 		return reason.New("home/open", dir, modeText(info.Mode().Perm()), err)
 	}
 	return filepath.WalkDir(dir+string(filepath.Separator), func(path string, d fs.DirEntry, err error) error {
-		if err != nil {
-			return err
+		var info fs.FileInfo
+		if err == nil {
+			info, err = d.Info()
 		}
-		info, err := d.Info()
 		if errors.Is(err, fs.ErrNotExist) {
 			return nil // removed by a process that has the directory open
 		}
@@ -100,6 +99,9 @@ func openOwn(path string, flags int) (*os.File, error) {
 	return f, nil
 }
 
+// maxOwnFileBytes is far beyond the size of any file that this package writes.
+const maxOwnFileBytes = 16 << 20
+
 // readOwn reads a whole file through [openOwn].
 func readOwn(path string) ([]byte, error) {
 	f, err := openOwn(path, os.O_RDONLY)
@@ -107,5 +109,5 @@ func readOwn(path string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	return io.ReadAll(f)
+	return files.ReadAll(f, maxOwnFileBytes)
 }

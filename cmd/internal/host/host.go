@@ -57,6 +57,23 @@ type Observer interface {
 	Failed(dir string, why error)
 }
 
+// A KeyringObserver is an [Observer] that also wants to know when opening a folder
+// is held up by the system keyring, which usually shows an unlock prompt then.
+type KeyringObserver interface{ WaitingForKeyring() }
+
+// keyringPatience is how long the keyring may take before the user is told.
+const keyringPatience = 2 * time.Second
+
+// reportSlowKeyring tells the observer if the keys of dir are in the keyring and
+// stop is not called soon.
+func (h *Host) reportSlowKeyring(dir string) (stop func() bool) {
+	return time.AfterFunc(keyringPatience, func() {
+		if o, ok := h.Observer.(KeyringObserver); ok && keys.WantsKeyring(dir) {
+			o.WaitingForKeyring()
+		}
+	}).Stop
+}
+
 // An Unlocker supplies the passphrase of a protected folder. It calls try once or
 // more, and returns the last result, or the reason why it has no passphrase.
 type Unlocker func(try func(passphrase string) error) error
@@ -169,7 +186,9 @@ func (h *Host) tryOpen(dir string, unlock Unlocker, allowReadOnly bool) (f folde
 	if start.IsUnfinished(dir) {
 		return f, reason.New("upgrade/unfinished", dir)
 	}
-	if f.home, err = tryOpenKeys(dir, unlock); err != nil {
+	stop := h.reportSlowKeyring(dir)
+	f.home, err = tryOpenKeys(dir, unlock)
+	if stop(); err != nil {
 		return f, err
 	}
 	defer func() {
