@@ -6,5 +6,6 @@ import "coop/node/courier"
 // which nodes sync offline.
 func (n *Node) Courier() courier.Courier {
 	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
-		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home}
+		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
+		FileRead: func() { n.noteSync(true) }, Resume: n.resumeWithoutPeer}
 }

@@ -101,6 +101,7 @@ func (n *Node) authorize(w wish.Wish) ([]wish.Statement, error) {
 // author returns the context in which the user's commands run, or the reason why
 // this node cannot write for the user.
 func (n *Node) author() (*wish.Author, error) {
+	n.resumeWithoutPeer()
 	d := n.view()
 	switch {
 	case !d.Joined || d.State == nil:

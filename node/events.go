@@ -40,6 +40,7 @@ func (n *Node) handleEvent(e replica.Event) {
 		n.setHandshakeStatus(handshakeStatus{})
 		n.places.Remember(e.Session)
 	case replica.EventPulled:
+		n.noteSync(false)
 		if n.replica.Joined() {
 			n.vigil.Pulled()
 		}

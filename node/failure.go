@@ -1,6 +1,8 @@
 package node
 
 import (
+	"runtime/debug"
+
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -29,7 +31,7 @@ func (n *Node) fail(err error) error {
 
 // load returns a record that the node holds. If the record cannot be read, load
 // panics with an [unreadableError], because continuing without it would produce
-// a wrong state. Callers run under [catchUnreadable].
+// a wrong state. Callers run under [Node.catchUnreadable].
 func (n *Node) load(ref history.Ref) *record.Record {
 	var r *record.Record
 	var err error
@@ -48,15 +50,21 @@ func (n *Node) load(ref history.Ref) *record.Record {
 type unreadableError struct{ error }
 
 // catchUnreadable calls do and returns the error of a record that could not be
-// loaded. Other panics pass through.
-func catchUnreadable(do func()) (err error) {
+// loaded. It also returns an error for any panic or memory fault while the caches
+// are damaged, because the state is read from them unchecked. Other panics pass
+// through.
+func (n *Node) catchUnreadable(do func()) (err error) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
 	defer func() {
-		if p := recover(); p != nil {
-			u, ok := p.(unreadableError)
-			if !ok {
+		switch p := recover().(type) {
+		case nil:
+		case unreadableError:
+			err = p.error
+		default:
+			if n.cacher.Intact() {
 				panic(p)
 			}
-			err = u.error
+			err = reason.New("damage/cache")
 		}
 	}()
 	do()
@@ -66,8 +74,45 @@ func catchUnreadable(do func()) (err error) {
 // runOrFail calls do and returns its error. If do meets an unreadable record,
 // the node stops writing.
 func (n *Node) runOrFail(do func() error) (err error) {
-	if unread := catchUnreadable(func() { err = do() }); unread != nil {
+	if unread := n.catchUnreadable(func() { err = do() }); unread != nil {
 		return n.fail(unread)
 	}
 	return err
+}
+
+// runOrReload is like [Node.runOrFail], but only do fails if the state, which it
+// may have left half changed, can be reloaded.
+func (n *Node) runOrReload(do func() error) (err error) {
+	unread := n.catchUnreadable(func() { err = do() })
+	if unread == nil {
+		return err
+	}
+	if !n.reloadState() {
+		return n.fail(unread)
+	}
+	return unread
+}
+
+// reloadState rebuilds the state from intact caches and the stored records, and
+// reports whether it could. It cannot while the state has other records too.
+func (n *Node) reloadState() bool {
+	if n.flush(); n.broken != nil || n.replica.HasUnstored() {
+		return false
+	}
+	var refused error
+	return n.catchUnreadable(func() { refused = n.cacher.Restore() }) == nil && refused == nil
+}
+
+// replaceDamagedCaches reloads the state, or else stops the node from writing.
+func (n *Node) replaceDamagedCaches() {
+	if n.reloadState() {
+		n.reportCachesReplaced()
+	} else if n.broken == nil {
+		_ = n.fail(reason.New("damage/cache"))
+	}
+}
+
+func (n *Node) reportCachesReplaced() {
+	n.events.say(reason.New("damage/cache-rebuilt"))
+	n.followers.wake()
 }

@@ -16,16 +16,23 @@ const retryAfter = time.Second
 // batch is being written, it handles the inputs of the next.
 func (n *Node) loop() {
 	defer close(n.stopped)
+	_ = n.fail(n.catchUnreadable(n.run)) // damage that surfaces outside an input ends the loop, not the process
+}
+
+// run handles inputs until the node is closed.
+func (n *Node) run() {
 	timer := time.NewTimer(0)
 	defer timer.Stop()
 	for {
 		select {
 		case in := <-n.commits.intake(n.inputs):
+			n.avoidTruncatedCaches()
 			n.handle(in)
 			n.drain()
 		case err := <-n.commits.synced:
 			n.finish(n.commits.syncing, n.fail(err))
 		case <-timer.C:
+			n.avoidTruncatedCaches()
 			n.handle(input{do: func() error { n.replica.Tick(n.cfg.Now()); return nil }})
 		case <-n.quit:
 			n.shutDown()
@@ -40,6 +47,13 @@ func (n *Node) loop() {
 	}
 }
 
+// avoidTruncatedCaches replaces the caches before reading them would fault.
+func (n *Node) avoidTruncatedCaches() {
+	if n.cacher.Truncated() {
+		n.replaceDamagedCaches()
+	}
+}
+
 // runDueWork does the background work that is due, and returns how long the loop
 // may sleep until more is.
 func (n *Node) runDueWork() time.Duration {
@@ -48,6 +62,7 @@ func (n *Node) runDueWork() time.Duration {
 		n.vigil.Alone()
 		n.commit() // write the automatic records that were held back
 	}
+	n.repairStore()
 	if n.eraser.Due() {
 		n.flush()
 		n.eraser.Scrub()
@@ -78,9 +93,14 @@ func (n *Node) runDueWork() time.Duration {
 // shutDown commits the queued inputs and saves the state that speeds up the next
 // start.
 func (n *Node) shutDown() {
+	n.avoidTruncatedCaches()
 	n.drain()
+	if n.files.read {
+		n.resumeWithoutPeer() // so that the next sync file acknowledges what was read
+	}
 	n.commit()
 	n.flush()
+	n.repairStore()
 	n.eraser.Scrub()
 	n.writeCaches(n.cacher.SaveAll)
 	n.places.Keep()
@@ -114,7 +134,7 @@ func (n *Node) drain() {
 }
 
 // handle runs one input and adds it to the next batch. An unreadable record
-// stops the node from writing, but does not crash the program.
+// fails the input or stops the node from writing, but does not crash the program.
 func (n *Node) handle(in input) {
 	var err error
 	if !in.readOnly {
@@ -122,7 +142,7 @@ func (n *Node) handle(in input) {
 	}
 	if err == nil {
 		n.commits.mayHaveWritten = n.commits.mayHaveWritten || !in.readOnly
-		err = n.runOrFail(in.do)
+		err = n.runOrReload(in.do)
 	}
 	// A rejection may depend on records that are not durable yet, so it is also
 	// reported only after the batch is written.
@@ -137,7 +157,7 @@ func (n *Node) handle(in input) {
 // It does nothing if the node cannot write.
 func (n *Node) writeCaches(write func()) {
 	if n.flush(); n.writable() == nil {
-		_ = n.fail(catchUnreadable(write))
+		_ = n.fail(n.catchUnreadable(write))
 	}
 }
 

@@ -33,8 +33,8 @@ type Network interface {
 // report each session through [Node.Connected], [Node.Message], [Node.Gossip],
 // [Node.Garbage] and [Node.Disconnected], and send what [Node.Next] returns.
 //
-// The first call also starts the fetching of photos and the daily cross-check of
-// documents.
+// The first call also starts the fetching of photos, and the daily checks of the
+// documents and the store.
 func (n *Node) Attach(network Network) error {
 	first := false
 	err := n.read(context.Background(), func() {
@@ -46,6 +46,7 @@ func (n *Node) Attach(network Network) error {
 		return err
 	}
 	n.Oracle.Start()
+	n.verifier.Go(n.verifyInBackground)
 	return n.startPhotos()
 }
 

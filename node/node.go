@@ -80,6 +80,8 @@ type Node struct {
 	handshake handshakeStatus
 	events    eventLog
 	followers followers
+	repair    repairState
+	files     fileSync
 	lately    desk.Lately // results that successive views share
 
 	checkpoint checkpointer
@@ -93,6 +95,8 @@ type Node struct {
 	photos     *photos.Photos // safe for concurrent use
 	Oracle     *oracle.Oracle // cross-checks documents; safe for concurrent use
 	*attention.Attention
+
+	verifier sync.WaitGroup // counts the goroutine that verifies the store
 
 	Backups *backup.Maker // writes backups; safe for concurrent use
 	Latch   *keys.Latch   // locks signing behind the passphrase; safe for concurrent use
@@ -139,6 +143,9 @@ func Open(cfg Config) (*Node, error) {
 	n.eraser = eraser.Eraser{Store: cfg.Store, Photos: n.photos, Coop: n.coop, Log: cfg.Log, News: n.followers.wake,
 		Device: device, Recache: n.rebuildCaches}
 	n.eraser.Resume()
+	if err := n.catchUnreadable(n.repairStore); err != nil { // so that the first view names all damage
+		return nil, reason.New("home/unreadable", err)
+	}
 	go n.loop()
 	return n, nil
 }
@@ -165,18 +172,19 @@ func loadNode(cfg Config) (*Node, error) {
 	}
 	n.vigil = &vigil.Vigil{Home: cfg.Home, Coop: n.coop, Log: cfg.Log, Say: n.events.say,
 		Sign: func(key *record.Private) { n.replica.Unlock(key) }}
-	var errHandshake, errAttention, errSightings, errRefusals, errPhotos error
+	var errHandshake, errAttention, errSightings, errRefusals, errFiles, errPhotos error
 	n.handshake, errHandshake = loadHandshakeStatus(cfg.Store)
 	n.Attention, errAttention = attention.Read(cfg.Store, n.doWithView, n.followers.wake)
 	n.others, errSightings = loadSightings(cfg.Store)
 	n.refusals, errRefusals = loadRefusals(cfg.Store)
+	n.files, errFiles = loadFileSync(cfg.Store)
 	n.photos, errPhotos = photos.Open(cfg.Home.PhotosDir(), cmp.Or(cfg.PhotosMost, PhotosMost))
 	if errPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
 			Stopped: n.stopped, Settings: attention.Names}
 		errPhotos = n.Backups.Read()
 	}
-	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errPhotos)
+	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles, errPhotos)
 }
 
 // restoreState rebuilds the co-op's state from the caches and from the records
@@ -184,9 +192,9 @@ func loadNode(cfg Config) (*Node, error) {
 func (n *Node) restoreState() error {
 	n.coop = coop.New(n.load)
 	n.cacher = cacher.Cacher{Store: n.cfg.Store, Coop: n.coop, Log: n.cfg.Log, Home: n.cfg.Home, Load: n.load,
-		Reading: n.cfg.Reading}
+		Reading: n.cfg.Reading, Damaged: n.reportCachesReplaced}
 	var refused error
-	if err := cmp.Or(catchUnreadable(func() { refused = n.cacher.Restore() }), refused); err != nil {
+	if err := cmp.Or(n.catchUnreadable(func() { refused = n.cacher.Restore() }), refused); err != nil {
 		return reason.New("home/unreadable", err)
 	}
 	return nil
@@ -198,6 +206,7 @@ func (n *Node) restoreState() error {
 func (n *Node) Close() error {
 	n.Oracle.Close()
 	n.stop()
+	n.verifier.Wait()
 	n.photos.Wait()
 	n.Backups.Wait()
 	return n.broken

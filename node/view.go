@@ -62,7 +62,7 @@ func (n *Node) localStatus() desk.Here {
 	if why := n.vigil.Why(); why != nil {
 		h.NotIn = why
 	}
-	h.Broken = n.cannotWrite()
+	h.Broken, h.Damage = n.cannotWrite(), n.damageWarning()
 	return h
 }
 
@@ -72,7 +72,7 @@ func (n *Node) cannotWrite() *reason.Reason {
 	switch err := n.writable(); {
 	case err != nil:
 		return reason.Of(err)
-	case n.vigil.Blocked() != nil:
+	case n.vigil.Blocked() != nil && !n.maySignWithoutPeer():
 		return n.vigil.Blocked()
 	case n.coop.Outdated() != nil:
 		return reason.Of(n.coop.Outdated())

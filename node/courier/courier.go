@@ -41,6 +41,17 @@ type Courier struct {
 	Names   func() *photos.Names // returns which photos the current state refers to
 	Home    *keys.Home
 	Now     func() time.Time
+
+	// After a reboot the device does not sign until it has heard from the others. FileRead tells the
+	// node that a file has been imported, and Resume that a signature is needed. Both run inside Do,
+	// and may be nil.
+	FileRead, Resume func()
+}
+
+func call(optional func()) {
+	if optional != nil {
+		optional()
+	}
 }
 
 // Order says what a sync file contains and who can decrypt it.
@@ -66,6 +77,7 @@ func (c Courier) Write(ctx context.Context, to io.Writer, o Order, begin func(re
 	var e *replica.Export
 	var devices []record.Key
 	var held int
+	_ = c.Do(ctx, func() error { call(c.Resume); return nil }) // a node that cannot write can still export
 	err := c.look(ctx, func() (err error) {
 		held = c.Replica.Coop().History().Len()
 		if devices, err = c.recipients(o.For); err != nil {

@@ -88,6 +88,10 @@ func (u *fileImport) message(ctx context.Context, m wire.Message) error {
 		if _, says := m.(wire.Pull); u.look && !says {
 			return nil
 		}
+		if _, joins := m.(wire.Vouch); joins { // approving a join request needs a signature
+			call(u.FileRead)
+			call(u.Resume)
+		}
 		return u.into.Message(u.Now(), m)
 	})
 }
@@ -96,6 +100,7 @@ func (u *fileImport) close() error {
 	err := u.into.Close()
 	u.came.Holds, u.came.Said = u.into.Holds()
 	if !u.look {
+		call(u.FileRead)
 		u.came.Records, u.came.Why = u.into.Taken(), u.into.Delayed()
 	}
 	return err

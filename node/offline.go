@@ -1,0 +1,55 @@
+package node
+
+import "coop/node/store"
+
+// After a reboot, a device signs nothing until it has asked a peer what it signed
+// before, because the disk may have been rolled back; see [vigil.Vigil.Asks]. A
+// device that syncs by file has no peer to ask. It reads the files first if it
+// has any, and then signs, as a running node does that finds nobody online.
+
+// syncsByFileName is the small value that is not empty if the last sync was by file.
+const syncsByFileName = "syncs-by-file"
+
+// fileSync is what the node knows about its use of sync files.
+type fileSync struct {
+	last bool // whether the last sync was by file and not over the network
+	read bool // whether this process has read a sync file
+}
+
+func loadFileSync(s *store.Store) (fileSync, error) {
+	b, err := s.Small(syncsByFileName)
+	return fileSync{last: len(b) > 0}, err
+}
+
+// noteSync records how the node has just synced.
+func (n *Node) noteSync(byFile bool) {
+	if n.files.read = n.files.read || byFile; n.files.last == byFile {
+		return
+	}
+	n.files.last = byFile
+	var value []byte
+	if byFile {
+		value = []byte{1}
+	}
+	if err := n.cfg.Store.SetSmall(syncsByFileName, value); err != nil {
+		n.cfg.Log.Warn("cannot save how this device syncs", "error", err)
+	}
+}
+
+// maySignWithoutPeer reports whether signing is suspended only because of a
+// reboot, and waiting for a peer would be pointless.
+func (n *Node) maySignWithoutPeer() bool {
+	if !n.vigil.Asks() || n.coop.History().Len() == 0 {
+		return false
+	}
+	return n.files.read || n.network == nil && (n.files.last || n.coop.People().Devices.Len() == 1)
+}
+
+// resumeWithoutPeer resumes signing if [Node.maySignWithoutPeer], unless a file
+// has brought records that another copy of this device signed. The node calls it
+// as late as it can, so that all files of a drive are read first.
+func (n *Node) resumeWithoutPeer() {
+	if n.maySignWithoutPeer() {
+		n.vigil.Pulled()
+	}
+}

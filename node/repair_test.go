@@ -1,0 +1,226 @@
+package node_test
+
+import (
+	"bytes"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/node"
+	"coop/node/courier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// postMany posts n listings whose texts have about size bytes each.
+func postMany(h *nodetest.House, title string, n, size int) {
+	many := make([]wish.Listing, n)
+	for i := range many {
+		many[i] = offers(fmt.Sprint(title, " ", i)).Listing
+		many[i].Text = new(fmt.Sprintf("%s keeps %d days. %s", title, i, strings.Repeat("x", size)))
+	}
+	h.Does(wish.BringListings{Listings: many})
+}
+
+// flipBitAt changes, in place, one bit of the first occurrence of text in the
+// files that match a pattern within the store.
+func flipBitAt(t *testing.T, h *nodetest.House, pattern, text string) {
+	t.Helper()
+	for _, path := range must[[]string](t)(filepath.Glob(filepath.Join(h.Home.StoreDir(), pattern))) {
+		if at := bytes.Index(must[[]byte](t)(os.ReadFile(path)), []byte(text)); at >= 0 {
+			f := must[*os.File](t)(os.OpenFile(path, os.O_WRONLY, 0))
+			defer f.Close()
+			must[int](t)(f.WriteAt([]byte{text[0] ^ 1}, int64(at)))
+			return
+		}
+	}
+	t.Fatalf("%s does not contain %q", pattern, text)
+}
+
+// damagedAna returns a co-op in which Bo has all records, and some of Ana's copies
+// are damaged without her node knowing. They are not connected.
+func damagedAna(t *testing.T) (street *nodetest.Street, ana, bo *nodetest.House) {
+	street, ana, others := nodetest.Willow(t, false, "Bo")
+	postMany(ana, "Bread", 130, 4000)
+	nodetest.AwaitSame(ana, others[0])
+	ana.Close()
+	flipBitAt(t, ana, "records/*.sst", "Bread keeps 40 days") // not among those that a start reads
+	ana.Reopen()
+	return street, ana, others[0]
+}
+
+func isDamaged(d *desk.Desk) bool { return d.Damage != nil && d.Damage.Code == "damage/records" }
+
+func hasEvent(code string) func(*desk.Desk) bool {
+	return func(d *desk.Desk) bool {
+		return slices.ContainsFunc(d.Events, func(e desk.Event) bool { return e.What.Code == code })
+	}
+}
+
+func wantIntact(t *testing.T, h *nodetest.House) {
+	t.Helper()
+	h.Reopen()
+	must[int](t)(h.Verify(t.Context()))
+	if d := h.See(); d.Damage != nil || d.Broken != nil {
+		t.Errorf("damage: %v, broken: %v", d.Damage, d.Broken)
+	}
+}
+
+// carryFile takes a sync file from one node to another, written for what that one says
+// it has.
+func carryFile(t *testing.T, from, to *node.Node) {
+	t.Helper()
+	_, note, err := to.Courier().Have(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	held, err := from.Courier().ReadNote(note)
+	var file bytes.Buffer
+	if err == nil {
+		o := courier.Order{}
+		o.Readers = append(o.Readers, held)
+		err = from.Courier().Write(t.Context(), &file, o, func(int) {})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	must[*courier.Came](t)(to.Courier().Read(t.Context(), &file, "", false))
+}
+
+// TestDamageIsFoundAndRepaired checks that a node finds damage without reading the
+// records, keeps saying so, and repairs it as soon as it meets a peer.
+func TestDamageIsFoundAndRepaired(t *testing.T) {
+	t.Parallel()
+	street, ana, bo := damagedAna(t)
+	ana.Await("the background check finds the damage", isDamaged)
+	if ana.Reopen(); !isDamaged(ana.See()) {
+		t.Error("a restart forgets the damage")
+	}
+	ana.Does(offers("Apples"))
+	street.Meet(ana, bo)
+	ana.Await("it is repaired", hasEvent("damage/repaired"))
+	nodetest.AwaitSame(ana, bo)
+	bo.Await("Ana is in sync", func(d *desk.Desk) bool { return len(d.Peers) == 1 && d.Peers[0].Equal })
+	wantIntact(t, ana)
+}
+
+// TestDamageIsRepairedByFile also checks that a read which meets a damaged record
+// fails alone, and leaves the node working.
+func TestDamageIsRepairedByFile(t *testing.T) {
+	_, ana, bo := damagedAna(t)
+	before := ana.See().State.Digest()
+	if ana.Read(t.Context(), func(d *desk.Desk) {
+		for _, ref := range d.Coop.History().Beyond(nil) {
+			d.Load(ref)
+		}
+	}) == nil {
+		t.Error("a damaged record was read")
+	}
+	if d := ana.Await("it says so", isDamaged); d.Broken != nil || d.State.Digest() != before {
+		t.Errorf("after the failed read: broken: %v, state %v, want %v", d.Broken, d.State.Digest(), before)
+	}
+	carryFile(t, bo.Node, ana.Node)
+	ana.Await("it is repaired", hasEvent("damage/repaired"))
+	wantIntact(t, ana)
+}
+
+// TestDamagedCache damages a mapped cache under a running node. The node must end
+// up with the state that the records give.
+func TestDamagedCache(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	postMany(ana, "Bread", 130, 9000) // enough for the cache to be mapped
+	for what, harm := range map[string]func(){
+		"a flipped bit before a save": func() {
+			flipBitAt(t, ana, "cache/fold", "Bread keeps 7 days")
+			ana.Does(offers("Apples"))
+			ana.Reopen()
+		},
+		"a flipped bit and a check": func() {
+			flipBitAt(t, ana, "cache/fold", "Bread keeps 7 days")
+			must[int](t)(ana.Verify(t.Context()))
+			ana.Await("it says so", hasEvent("damage/cache-rebuilt"))
+		},
+		"truncation": func() {
+			if err := os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0); err != nil {
+				t.Fatal(err)
+			}
+			ana.Does(offers("Pears"))
+		},
+		"truncation during a read": func() {
+			err := ana.Read(t.Context(), func(d *desk.Desk) {
+				_ = os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0)
+				d.State.Digest()
+			})
+			nodetest.Refuse(t, err, "damage/cache")
+		},
+	} {
+		ana.Reopen()
+		harm()
+		got := ana.See().State.Digest()
+		ana.Close()
+		if err := os.RemoveAll(filepath.Join(ana.Home.StoreDir(), "cache")); err != nil {
+			t.Fatal(err)
+		}
+		if ana.Reopen(); ana.See().State.Digest() != got {
+			t.Errorf("after %s, the state is not that of the records", what)
+		}
+	}
+}
+
+// offline runs do with a node that has no network, as a command does.
+func offline(t *testing.T, h *nodetest.House, do func(*node.Node)) {
+	t.Helper()
+	h.Reopen()
+	if err := h.Node.Close(); err != nil {
+		t.Fatal(err)
+	}
+	defer h.Close()
+	cfg := node.Config{Home: h.Home, Store: h.Store, Now: time.Now, Log: slog.New(slog.DiscardHandler)}
+	n := must[*node.Node](t)(node.Open(cfg))
+	defer n.Close()
+	do(n)
+}
+
+// TestSigningOfflineAfterReboot checks that only a device whose last sync was by
+// file signs after a reboot without looking for a peer.
+func TestSigningOfflineAfterReboot(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, false, "Bo")
+	bo := others[0]
+	bo.Close()
+	startAnew(t)
+	offline(t, bo, func(n *node.Node) {
+		_, err := n.Do(t.Context(), offers("Pears"))
+		nodetest.Refuse(t, err, "home/unasked")
+		carryFile(t, ana.Node, n)
+		if _, err := n.Do(t.Context(), offers("Pears")); err != nil {
+			t.Errorf("after reading a file: %v", err)
+		}
+	})
+	startAnew(t)
+	offline(t, bo, func(n *node.Node) {
+		if _, err := n.Do(t.Context(), offers("Plums")); err != nil {
+			t.Errorf("after another reboot: %v", err)
+		}
+	})
+}
+
+// TestFileRevealsRollback checks that a device does not sign after a reboot if a
+// sync file brings records that it signed and has forgotten.
+func TestFileRevealsRollback(t *testing.T) {
+	street, ana, others := nodetest.Willow(t, false, "Bo")
+	bo, backup := others[0], filepath.Join(t.TempDir(), "backup")
+	signsBehind(t, street, bo, ana, homeDir(bo), backup)
+	rollBack(t, bo, backup)
+	startAnew(t)
+	offline(t, bo, func(n *node.Node) {
+		carryFile(t, ana.Node, n)
+		_, err := n.Do(t.Context(), offers("Pears"))
+		nodetest.Refuse(t, err, "home/copy-signed")
+	})
+}
