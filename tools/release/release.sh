@@ -21,7 +21,9 @@ need() { command -v "$1" >/dev/null || fail "there is no $1 (Debian: apt-get ins
 
 # build FILE compiles for $GOOS and $GOARCH. Linux builds link Automerge statically; the others need no C.
 build() {
-	local flags=() link="-s -w -buildid= -funcalign=4 -X main.version=$VERSION"
+	local flags=() link="-s -w -funcalign=4 -X main.version=$VERSION"
+	# The linker derives LC_UUID from the build ID, and macOS ties the permission for the local network to that UUID.
+	[ "$GOOS" = darwin ] || link+=" -buildid="
 	$EXACT && flags=(-trimpath -tags netgo,osusergo,nethttpomithttp2 "${lean[@]}")
 	[ "$GOOS" = linux ] && link+=" -linkmode external -extldflags '-static -Wl,--gc-sections'"
 	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"

@@ -28,11 +28,15 @@ var launchers = map[string]launcher{
 	},
 	"darwin": {
 		fallback: "Library", file: "LaunchAgents/%s.plist",
+		// KeepAlive restarts a node that failed, but not one that was stopped. The bundle identifier, which is that of
+		// tools/release/Info.plist, gives the agent the app's permission for the local network.
 		template: `<?xml version="1.0" encoding="UTF-8"?>
 <plist version="1.0"><dict>
 <key>Label</key><string>%s</string>
 <key>ProgramArguments</key><array>%s</array>
 <key>RunAtLoad</key><true/>
+<key>KeepAlive</key><dict><key>SuccessfulExit</key><false/></dict>
+<key>AssociatedBundleIdentifiers</key><array><string>coop.node</string></array>
 </dict></plist>
 `,
 		quote: func(s string) string { return "<string>" + html.EscapeString(s) + "</string>" },
