@@ -199,7 +199,7 @@ func (t *terminal) importBundles(
 	for again := !q.Look; again; {
 		again = false
 		for i, f := range all {
-			if f.Broken == nil || f.Broken.Code != codeBundleGap {
+			if f.Broken == nil || f.Broken.Code != codeBundleGap && f.Broken.Code != codeUnknownInvite {
 				continue
 			}
 			next := t.importBundle(ctx, c, q, f.File)
@@ -211,8 +211,11 @@ func (t *terminal) importBundles(
 	return all
 }
 
-// codeBundleGap is the error code for a sync file that depends on records that the node does not have.
-const codeBundleGap = "bundle/gap"
+// The error codes for a sync file or a join request that depends on records that the node does not have.
+const (
+	codeBundleGap     = "bundle/gap"
+	codeUnknownInvite = "invite/unknown"
+)
 
 func (t *terminal) importBundle(
 	ctx context.Context, c *api.Client, q api.ReadBundleQ, path string,

@@ -48,7 +48,15 @@ func (t *terminal) syncFolder(ctx context.Context, c *api.Client, dir string, ph
 	if out.Wrote, err = t.writeOwnBundle(ctx, c, q, own); err != nil {
 		return err
 	}
-	return t.answer(out, func() { t.reportFolderSync(before, now, out) })
+	status, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
+	if err != nil {
+		return err
+	}
+	return t.answer(out, func() {
+		t.reportFolderSync(before, now, out)
+		t.warn(status.Damage)
+		t.warn(status.Broken) // a teller that signs nothing holds up everyone
+	})
 }
 
 // reportFolderSync reports what was imported, who has joined and what was saved for others.

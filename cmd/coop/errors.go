@@ -84,7 +84,8 @@ func (t *terminal) localize(err error) *api.Error {
 	speaker := words.Speaker{Language: t.language()}
 	e := api.ErrorIn(err, speaker)
 	// The API client words its own errors, such as a lost connection, in English.
-	if why := reasonOf(e); why != nil && api.AsError(why).Text == e.Text && t.forPerson() {
+	if why := reasonOf(e); why != nil && api.AsError(why).Text == e.Text && api.AsError(why).Hint == e.Hint &&
+		t.forPerson() {
 		return api.ErrorIn(why, speaker)
 	}
 	return e

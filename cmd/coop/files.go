@@ -6,9 +6,41 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"unicode/utf8"
 
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
 	"coop/node/files"
 )
+
+// maxSmallFileBytes limits a file that holds a passphrase or a teller replacement.
+const maxSmallFileBytes = 1 << 20
+
+// readAtMost reads a file that the user named, unless it has more than maxBytes.
+func readAtMost(path string, maxBytes int64) ([]byte, error) {
+	b, err := files.Read(path, maxBytes)
+	if reason.Is(err, files.TooLarge) {
+		return nil, usage("%s is too large for this command (the limit is %d KiB). Check the file name",
+			path, maxBytes>>10)
+	}
+	if err != nil {
+		return nil, usage("%v", err)
+	}
+	return b, nil
+}
+
+// readTextBytes reads a text from standard input. It refuses one that is too long for any use, and leaves the exact
+// limits to the node.
+func (t *terminal) readTextBytes() ([]byte, error) {
+	b, err := files.ReadAll(t.in, 2*utf8.UTFMax*proposal.MaxTextLen)
+	if reason.Is(err, files.TooLarge) {
+		return nil, usage(
+			"the text is too long. The limit is %d characters for a proposal, and %d for a listing or comment",
+			proposal.MaxTextLen, listing.MaxTextLen)
+	}
+	return b, err
+}
 
 // writeNew writes b to a new file. It never overwrites an existing one.
 func writeNew(path string, b []byte) error {

@@ -51,6 +51,7 @@ var screenWords = map[string]string{
 	"documents": msg("documents"),
 	"home":      msg("data folder"),
 	"network":   msg("network"),
+	"store":     msg("database"),
 	"others":    msg("other devices"),
 	"clock":     msg("clock"),
 

@@ -35,6 +35,10 @@ func (n hostNotes) Replaying(done, all int) {
 	n.t.note("  reading all records (needed only once): %d of %d", done, all)
 }
 
+func (n hostNotes) WaitingForKeyring() {
+	n.t.note("  waiting for the system keyring. Unlock it if your desktop asks")
+}
+
 func (n hostNotes) ReadOnly(why error) {
 	n.t.note("! this data folder is open for reading only: %s", said(&n.t.localize(why).Said))
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -133,7 +132,7 @@ func (t *terminal) passphraseFromFile() (string, error) {
 	if file == "" {
 		return "", reason.New(keys.Locked)
 	}
-	b, err := os.ReadFile(file)
+	b, err := readAtMost(file, maxSmallFileBytes)
 	if err != nil {
 		return "", usage("%s: %v", "COOP_PASSPHRASE_FILE", err)
 	}

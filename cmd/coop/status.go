@@ -50,7 +50,7 @@ func printLimited[T any](t *terminal, kind string, all []T, besides int, others 
 }
 
 func (t *terminal) printStatus(s api.Status) {
-	for _, wrong := range []*api.Said{s.Clock, s.Broken} {
+	for _, wrong := range []*api.Said{s.Clock, s.Damage, s.Broken} {
 		if wrong != nil {
 			fmt.Fprintf(t.out, "! %s\n", line(wrong.Text))
 			t.fields("next", wrong.Hint)
@@ -204,12 +204,13 @@ func (t *terminal) describeSync(s api.Status) string {
 			}
 		}
 	}
+	atRisk := s.Broken != nil || s.Damage != nil // then nothing is promised about saving or syncing
 	switch {
 	case live == 0 && s.ShutOut != nil:
 		return t.tr("not connected: %s", said(s.ShutOut))
-	case live == 0 && s.Broken != nil && t.running(): // a broken node saves nothing, so promise nothing
+	case live == 0 && atRisk && t.running():
 		return t.tr("no one else is online")
-	case live == 0 && s.Broken != nil:
+	case live == 0 && atRisk:
 		return t.tr("Coop is not running")
 	case live == 0 && !t.running():
 		return t.tr("Coop is not running. Your changes are saved and will sync when you run `coop up`")

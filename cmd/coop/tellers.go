@@ -149,8 +149,8 @@ takes effect as soon as enough members have signed.
 
 ` + replacementHelp,
 		RunE: func(c *cobra.Command, a []string) (err error) {
-			if in.File, err = os.ReadFile(a[0]); err != nil {
-				return usage("%v", err)
+			if in.File, err = readAtMost(a[0], maxSmallFileBytes); err != nil {
+				return err
 			}
 			if yes {
 				return signReplacement(t, c.Context(), a[0], api.SignReseatR, in)

@@ -1,8 +1,10 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
+	"io"
 	"os"
 	"strings"
 
@@ -10,6 +12,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/files"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -25,10 +28,11 @@ Compare the co-op ID with one you trust, because anyone can create a valid file 
 co-op. The check cannot detect newer records that were left out, or a different history
 signed by more dishonest tellers than the report allows for.`,
 		RunE: func(_ *cobra.Command, a []string) error {
-			file, err := os.ReadFile(a[0])
+			file, err := readAuditFile(a[0])
 			if err != nil {
 				return usage("%v", err)
 			}
+			defer files.Unmap(file)
 			out, err := api.Examine(file)
 			if reason.Is(err, "evidence/other-version") || reason.Is(err, "evidence/unreadable") {
 				return err
@@ -39,6 +43,29 @@ signed by more dishonest tellers than the report allows for.`,
 			return cmp.Or(t.answer(out, func() { t.printVerification(out) }), out.Failure())
 		},
 	}
+}
+
+// readAuditFile returns the contents of an audit file, which may be of any size. Of any other file it returns only
+// the start, which is enough to refuse it. The caller must pass the result to [files.Unmap].
+func readAuditFile(path string) ([]byte, error) {
+	f, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	head, err := io.ReadAll(io.LimitReader(f, 4096))
+	if err != nil {
+		return nil, err
+	}
+	if _, err := api.Examine(head); reason.Is(err, "evidence/none") || reason.Is(err, "evidence/other-version") {
+		return head, nil
+	}
+	if info, err := f.Stat(); err == nil && info.Mode().IsRegular() {
+		if mapped, err := files.Map(f, int(info.Size())); err == nil {
+			return mapped, nil
+		}
+	}
+	return io.ReadAll(io.MultiReader(bytes.NewReader(head), f))
 }
 
 // describeTellers names the tellers and says how many of them must be honest for an audit to hold.

@@ -2,6 +2,7 @@ package wish
 
 import (
 	"cmp"
+	"strings"
 
 	"coop/crdt/coop"
 	"coop/crdt/document"
@@ -61,9 +62,19 @@ func (a *Author) checkStatement(s Statement) error {
 
 // tryStatement is like checkStatement, after the earlier acts of a trial.
 func (a *Author) tryStatement(trial *coop.Trial, id record.ID, s Statement) error {
-	if n := len(s.Body); n > record.MaxBodyLen {
+	err := a.checkRules(trial, id, s)
+	switch n := len(s.Body); {
+	case n <= record.MaxBodyLen, err != nil && strings.HasSuffix(reason.Of(err).Code, "/too-long"):
+		return err // the limit of one field is lower than that of a record, and so is the one to name
+	case s.Kind == document.KindCreateText, s.Kind == document.KindEditText:
 		return reason.New("record/too-long", n, record.MaxBodyLen)
+	default:
+		return reason.New("record/action-too-long", n, record.MaxBodyLen)
 	}
+}
+
+// checkRules is like tryStatement, whatever the size of s.
+func (a *Author) checkRules(trial *coop.Trial, id record.ID, s Statement) error {
 	if err := a.Me.MayWrite(s.Kind); err != nil {
 		return err
 	}

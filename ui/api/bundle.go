@@ -104,6 +104,10 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 	}
 	out = ReadBundleA{Records: came.Records, Known: came.Known, Kinds: came.Kinds, Photos: came.Photos,
 		Broken: say(s.speaker(), came.Why)}
+	if came.Why != nil && came.Why.Code == "invite/unknown" { // unlike a peer, a file can be ahead of this node
+		explained := say(s.speaker(), reason.New("bundle/invitation-not-here"))
+		out.Broken.Text, out.Broken.Hint = explained.Text, explained.Hint
+	}
 	if !came.Latest.IsZero() {
 		out.Latest = &came.Latest
 	}

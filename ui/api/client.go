@@ -241,10 +241,16 @@ func lostResponseError(r *http.Request, err error) error {
 		return err
 	}
 	token := r.Header.Get(OnceHeader)
+	why, repeat := reason.New("node/ended-unanswered", token), reason.New("node/repeat-upload")
 	if stopped != nil && r.Context().Err() != nil {
-		return AsError(reason.New("node/stopped-unanswered", stopped.Args[0], token))
+		why = reason.New("node/stopped-unanswered", stopped.Args[0], token)
+		repeat = reason.New("node/resume-upload", stopped.Args[0])
 	}
-	return AsError(reason.New("node/ended-unanswered", token))
+	lost := AsError(why)
+	if token == "" { // an upload has no key, because it is safe to repeat
+		lost.Hint = AsError(repeat).Hint
+	}
+	return lost
 }
 
 // open sends a request, with an idempotency key if it is a POST. It returns the

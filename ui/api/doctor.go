@@ -16,7 +16,7 @@ type (
 
 	// Check is the result of one health check.
 	Check struct {
-		Name  string `json:"name"`  // such as documents, home, network, others or clock
+		Name  string `json:"name"`  // such as documents, home, network, others, clock or store
 		State string `json:"state"` // well, ill, or unknown if it could not be checked
 		Says  *Said  `json:"says"`
 	}
@@ -42,6 +42,7 @@ var checks = []struct {
 	{"network", (*Server).checkNetwork},
 	{"others", checkInView(checkPeers)},
 	{"clock", checkInView(checkClock)},
+	{"store", (*Server).checkStore},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {
@@ -71,6 +72,20 @@ func (s *Server) checkNetwork(ctx context.Context) (string, *reason.Reason) {
 		return CheckIll, why
 	}
 	return CheckWell, reason.New("doctor/reachable")
+}
+
+// checkStore reads every stored record and compares the files with their checksums.
+func (s *Server) checkStore(ctx context.Context) (string, *reason.Reason) {
+	records, err := s.node.Verify(ctx)
+	if err != nil {
+		return CheckUnknown, reason.Of(err)
+	}
+	return checkInView(func(d *desk.Desk) (string, *reason.Reason) {
+		if d.Damage != nil {
+			return CheckIll, d.Damage
+		}
+		return CheckWell, reason.New("damage/none", records)
+	})(s, ctx)
 }
 
 // checkSigning reports anything that keeps this device from signing, or its records from being committed.

@@ -85,7 +85,7 @@ func (s *Server) handler() http.Handler {
 	m.HandleFunc(Base, func(w http.ResponseWriter, r *http.Request) {
 		s.answer(w, nil, reason.New("request/route", r.Method, r.URL.Path))
 	})
-	return s.once(m)
+	return s.surviveFaults(s.once(m))
 }
 
 // Begin returns the handler for a process that has no node yet, because its user
@@ -260,7 +260,7 @@ func (s *Server) decodeRequest(w http.ResponseWriter, r *http.Request, acts bool
 func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
 	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxRequestBytes))
 	if err != nil {
-		return nil, reason.New("request/unreadable", err)
+		return nil, UnreadableRequest(err)
 	}
 	return b, nil
 }

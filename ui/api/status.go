@@ -25,6 +25,7 @@ type (
 		// this computer's verification code, until it is admitted
 		CardWords   string      `json:"card_words,omitempty"`
 		Broken      *Said       `json:"broken,omitempty"`       // why nothing can be written now
+		Damage      *Said       `json:"damage,omitempty"`       // set while this computer's database is damaged
 		Clock       *Said       `json:"clock,omitempty"`        // a warning about this computer's clock
 		Records     int         `json:"records"`                // number of stored records
 		Minuted     int         `json:"minuted"`                // number of committed records
@@ -134,7 +135,7 @@ func (v *View) status(q StatusQ) (Status, error) {
 		Broken: v.say(v.Broken), Clock: v.say(v.Clock), Waits: v.say(v.Waits), ShutOut: v.say(v.ShutOut),
 		Peers: v.peers(), ToVote: []Proposal{}, ToConfirm: []Payment{}, ToAdmit: []Newcomer{}, ToSettle: []Listing{},
 		Gone: []Debt{}, Balances: []Balance{}, Events: []Event{}, Locked: v.Locked,
-		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.otherVersion(),
+		Tasks: []Task{}, MoreTasks: map[string]int{}, OtherVersion: v.otherVersion(), Damage: v.say(v.Damage),
 	}
 	for _, e := range v.Events {
 		out.Events = append(out.Events, Event{e.Time.UTC(), v.say(e.What), e.Trouble})

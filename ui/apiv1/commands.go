@@ -5,7 +5,6 @@ import (
 	"io"
 	"net/http"
 
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -107,7 +106,7 @@ func proposeMembers(ctx context.Context, c *api.Client, _ string, in namesReques
 func importListings(ctx context.Context, c *api.Client, r *http.Request) (any, error) {
 	file, err := io.ReadAll(r.Body)
 	if err != nil {
-		return nil, reason.New("request/unreadable", err)
+		return nil, api.UnreadableRequest(err)
 	}
 	q := api.ImportQ{Import: wish.Import{File: file, Unit: r.URL.Query().Get("unit")}}
 	return converting(convertImport)(api.Ask(ctx, c, api.ImportR, q))

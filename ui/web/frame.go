@@ -32,6 +32,8 @@ func (f frame) Sync() syncStatus {
 	switch {
 	case s.Broken != nil:
 		return attention("/settings", f.say("changes can’t be saved"))
+	case s.Damage != nil:
+		return attention("/sync", f.say("some data on this computer is damaged"))
 	case f.newProblems > 0:
 		return attention("/trouble", f.count("1 new problem", "{0} new problems", f.newProblems))
 	case s.ShutOut != nil:

@@ -18,8 +18,6 @@ import (
 // maxPhotoFormBytes bounds the size of a form with pictures.
 const maxPhotoFormBytes = formMost + listing.MaxPhotos*(node.PictureMost+1<<10)
 
-var errTooLong = errors.New("the form is too long")
-
 // readParts reads a multipart form. It stores each picture as a photo, one at a time, and puts the photo's name into
 // PostForm. If a picture is unreadable it returns that error, and PostForm still holds all other fields.
 func (v *visit) readParts() error {
@@ -29,7 +27,7 @@ func (v *visit) readParts() error {
 	}
 	parts, err := v.MultipartReader()
 	if err != nil {
-		return reason.New("request/unreadable", err)
+		return api.UnreadableRequest(err)
 	}
 	v.PostForm = url.Values{}
 	var wrong error
@@ -39,7 +37,7 @@ func (v *visit) readParts() error {
 			return wrong
 		}
 		if err != nil {
-			return reason.New("request/unreadable", err)
+			return api.UnreadableRequest(err)
 		}
 		if takesLong && part.FormName() == long {
 			v.files = uploads{part, parts}
@@ -56,10 +54,10 @@ func (v *visit) readParts() error {
 		}
 		b, err := io.ReadAll(io.LimitReader(part, int64(left)+1))
 		if err == nil && len(b) > left {
-			err = errTooLong
+			err = &http.MaxBytesError{Limit: formMost}
 		}
 		if err != nil {
-			return reason.New("request/unreadable", err)
+			return api.UnreadableRequest(err)
 		}
 		left -= len(b)
 		v.PostForm.Add(part.FormName(), string(b))
@@ -71,7 +69,7 @@ func (v *visit) readParts() error {
 func (v *visit) addPhoto(part *multipart.Part) (string, error) {
 	b, err := io.ReadAll(io.LimitReader(part, node.PictureMost+1)) // the extra byte reveals an oversized file
 	if err != nil {
-		return "", reason.New("request/unreadable", err)
+		return "", api.UnreadableRequest(err)
 	}
 	if v.inside == nil || v.URL.Path == picturesPath {
 		v.picture = b

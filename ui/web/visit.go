@@ -136,7 +136,7 @@ func (v *visit) read() error {
 	}
 	v.Body = http.MaxBytesReader(v.w, v.Body, formMost)
 	if err := v.ParseForm(); err != nil {
-		return reason.New("request/unreadable", err)
+		return api.UnreadableRequest(err)
 	}
 	return nil
 }

@@ -10,7 +10,7 @@ const (
 )
 
 // folderMessages has the messages about the data folder and the files in it.
-var folderMessages = Table{
+var folderMessages = mergeTables(damageMessages, Table{
 	"home/foreign": {
 		Text:   "the data folder is not private: {0} {1}. Nothing was read or written there",
 		Hint:   "check the file and move it out of the data folder, or use another --home",
@@ -144,8 +144,8 @@ var folderMessages = Table{
 	// The database of records.
 	"store/damaged": {
 		Text: "the database {0} is damaged: {1}. Nothing was deleted",
-		Hint: "check the disk, move the folder {0} elsewhere, and run `coop up` to download the records from " +
-			"other members. If no one else has them, restore the whole data folder from a backup",
+		Hint: "check the disk, and run `coop up` to download the records from other members. If Coop does not " +
+			"start, move the folder {0} elsewhere first. If no one else has the records, restore a backup",
 		Status: Failed,
 	},
 	"store/failed": {Text: "the database {0} cannot be used: {1}", Status: Failed},
@@ -186,4 +186,4 @@ var folderMessages = Table{
 	"store/lacks":         {Text: "only {0} of {1} records were found"},
 	"store/no-record":     {Text: "record {0} of {1} is missing"},
 	"store/unread-record": {Text: "record {0} of {1} cannot be read: {2}"},
-}
+})

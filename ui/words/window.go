@@ -207,8 +207,10 @@ var pageHints = map[string]string{
 	"remove/teller":   "let another device take over first, or confirm that you want to remove it anyway",
 	"secrets/damaged": restoreSecretsOnPage,
 	"secrets/missing": restoreSecretsOnPage,
-	"store/damaged": "check the disk, move the folder {0} elsewhere, and open Coop again to download the " +
-		"records from other members. If no one else has them, restore the whole data folder from a backup",
+	"damage/records": "keep Coop open while another member is online, or sync by USB drive. Coop then repairs it. " +
+		"If no one else has the records, restore a backup. Also check the disk",
+	"store/damaged": "check the disk, and keep Coop open to download the records from other members. If Coop " +
+		"does not start, move the folder {0} elsewhere first. If no one else has the records, restore a backup",
 	"store/in-use": "close that program, then try again",
 
 	// The running program, its clock and its API.
