@@ -42,6 +42,7 @@ func (n *Node) run() {
 			continue
 		}
 		n.clock.Poll()
+		n.reviews.publish(n)
 		n.commit()
 		timer.Reset(n.runDueWork())
 	}

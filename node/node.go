@@ -83,6 +83,7 @@ type Node struct {
 	repair    repairState
 	files     fileSync
 	lately    desk.Lately // results that successive views share
+	reviews   reviewWatch
 
 	checkpoint checkpointer
 	cacher     cacher.Cacher

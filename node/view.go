@@ -18,7 +18,7 @@ import (
 func (n *Node) view() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load,
 		Here: n.localStatus(), Lately: &n.lately}
-	d.Refused = n.refusals.snapshot().has
+	d.Refused, d.Searches = n.refusals.snapshot().has, n.Attention.Searches()
 	if n.replica != nil {
 		d.Peers, d.Delays = n.replica.Peers(), n.replica.Delays()
 		n.others.See(n.coop, d.Peers)
