@@ -185,7 +185,8 @@ func loadNode(cfg Config) (*Node, error) {
 			Stopped: n.stopped, Settings: attention.Names}
 		errPhotos = n.Backups.Read()
 	}
-	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles, errPhotos)
+	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,
+		errPhotos)
 }
 
 // restoreState rebuilds the co-op's state from the caches and from the records

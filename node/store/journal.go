@@ -115,7 +115,8 @@ func (s *Store) endJournal() error {
 		return err
 	}
 	for _, f := range entries {
-		if id, isTable := table.ParseFileID(f.Name()); f.IsDir() || f.Name() == journalFile || isTable && s.durable[id] {
+		id, isTable := table.ParseFileID(f.Name())
+		if f.IsDir() || f.Name() == journalFile || isTable && s.durable[id] {
 			continue
 		}
 		if err := s.syncFile(s.recordsPath(f.Name())); err != nil {
