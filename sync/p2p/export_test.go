@@ -1,7 +1,9 @@
 package p2p
 
 import (
+	"maps"
 	"slices"
+	"time"
 
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
@@ -41,3 +43,21 @@ func (n *Net) RelayOn(h host.Host) (err error) {
 
 // PassesOn reports whether this node would forward gossip that another publishes now.
 func (n *Net) PassesOn(of *Net) bool { return n.reachesMore(of.marks()) }
+
+// RedialAll dials every disconnected peer now, as if its pause were over.
+func (n *Net) RedialAll() {
+	n.mu.Lock()
+	for _, c := range n.callees {
+		c.next = time.Time{}
+	}
+	clear(n.backoffs)
+	n.mu.Unlock()
+	n.dialAll()
+}
+
+// Dialling reports whether a dial is in progress.
+func (n *Net) Dialling() bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.ContainsFunc(slices.Collect(maps.Values(n.callees)), func(c *callee) bool { return c.busy })
+}
