@@ -32,6 +32,11 @@ func (pollRules) kinds() map[string]kind {
 
 func (pollRules) schemas() []document.Schema { return []document.Schema{proposal.AmendmentSchema()} }
 
+// superseded lists what happens to honest members whose records cross an amendment or a close.
+func (pollRules) superseded() []string {
+	return []string{"vote/superseded", "amend/closing", "amend/revision", "amend/accepted", "poll/no-nonce-due"}
+}
+
 func (pollRules) depart(s *step, who record.ID) { s.Proposals.Depart(who) }
 
 // DueWithKey is [Coop.Due] for the device that has key. It adds the closes that commit to a nonce,

@@ -62,7 +62,7 @@ func (s *State) Asked(p Proposal, voter record.ID) bool {
 
 // counted returns the vote that counts for voter: their own, or else that of their proxy.
 func (s *State) counted(poll Poll, voter record.ID) (Vote, bool) {
-	if holder, ok := poll.holderFor(voter); ok {
+	if holder, ok := poll.HolderFor(voter); ok {
 		voter = holder
 	}
 	return s.Voted(poll.ID, voter)

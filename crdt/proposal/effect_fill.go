@@ -1,7 +1,6 @@
 package proposal
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -54,7 +53,10 @@ var fillEffect = withBody(effectSpec{
 		return reason.New("does/fill-until", b.Role, time.UnixMilli(b.Until))
 	},
 }, func(b Fill) error {
-	return cmp.Or(member.CheckRole(b.Role, 2), checkNumber("election/until", b.Until, 0, record.MaxTime))
+	if b.Until < 0 || b.Until > record.MaxTime {
+		return reason.New("option/period")
+	}
+	return member.CheckRole(b.Role, 2)
 })
 
 func fillRole(on Subjects, p Proposal, e Effect) error {

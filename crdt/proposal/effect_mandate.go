@@ -71,6 +71,8 @@ var mandateEffect = withBody(effectSpec{
 		return reason.New("does/mandate", b.Convener, b.Role, b.Seats, string(b.Type))
 	},
 }, func(b MandateBody) error {
-	return cmp.Or(member.CheckRole(b.Role, 2), checkNumber("poll/seats", int64(b.Seats), 1, MaxMembers),
-		checkElectionType(b.Type))
+	if b.Seats < 1 || b.Seats > MaxMembers {
+		return reason.New("poll/seats", b.Seats, MaxMembers)
+	}
+	return cmp.Or(member.CheckRole(b.Role, 2), checkElectionType(b.Type))
 })

@@ -110,8 +110,12 @@ func (s *State) checkMandate(people *member.State, by member.Member, t Terms, ro
 	return nil
 }
 
-// noteElection marks the nominations and the mandate of the new poll id as used.
+// noteElection lists a new call for nominations, or marks the nominations and the mandate of a new
+// election as used.
 func (s *State) noteElection(id record.ID, t Terms) {
+	if t.Role != "" {
+		s.Calls.Put(id, true)
+	}
 	fill, fills := FillOf(t.Effects)
 	if !fills {
 		return

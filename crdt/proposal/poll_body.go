@@ -131,7 +131,7 @@ func (t Terms) body() PollBody {
 // Record encodes t for a poll that the member by opens now. It chooses [KindOpen] if that can
 // express t, and otherwise [KindPoll]. Like [Open], it checks only that t is well formed.
 func (t Terms) Record(people *member.State, by record.ID) (kind string, body []byte, err error) {
-	if err := t.check(member.Rules); err != nil {
+	if err := t.Check(); err != nil {
 		return "", nil, err
 	}
 	if t.Type == tally.TypeSimple && isZero(t.Follows) && isZero(t.Meeting) {

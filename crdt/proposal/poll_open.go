@@ -3,6 +3,7 @@ package proposal
 import (
 	"cmp"
 	"slices"
+	"unicode/utf8"
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -50,7 +51,10 @@ func (s *State) openPoll(people *member.State, by member.Member, r *record.Recor
 	return nil
 }
 
-// check validates t without any state.
+// Check validates t without any state.
+func (t Terms) Check() error { return t.check(member.Rules) }
+
+// check is [Terms.Check] for a version of the rules.
 func (t Terms) check(rules int64) error {
 	return cmp.Or(t.OpenBody.checkIn(rules), t.checkContest(), t.checkChoices(rules), t.checkEffectsFit(),
 		t.checkRole(rules))
@@ -58,7 +62,10 @@ func (t Terms) check(rules int64) error {
 
 func (t Terms) checkContest() error {
 	c := Poll{Type: t.Type, Choices: t.Choices, Seats: t.Seats, Top: t.Top}.contest(t.Rule)
-	return cmp.Or(c.Check(), checkNumber("poll/seats", int64(t.Seats), 0, maxSeats))
+	if t.Seats < 0 || t.Seats > maxSeats {
+		return reason.New("poll/seats", t.Seats, maxSeats)
+	}
+	return c.Check()
 }
 
 func (t Terms) checkChoices(rules int64) error {
@@ -81,10 +88,12 @@ func (c Choice) check(t tally.Type) error {
 		return reason.New("option/empty")
 	case c.From < 0, max(c.From, c.Until) > record.MaxTime, c.Until != 0 && (c.From == 0 || c.Until <= c.From):
 		return reason.New("option/period")
+	case utf8.RuneCountInString(c.Text) > MaxOptionLen:
+		return reason.New("option/length", MaxOptionLen)
 	case c.Text == "":
 		return nil
 	}
-	return cmp.Or(checkText("option/length", c.Text, 1, MaxOptionLen), text.CheckLine(c.Text))
+	return text.CheckLine(c.Text)
 }
 
 // repeats reports whether voters could not tell c from o, or both stand for one person.

@@ -142,6 +142,7 @@ type State struct {
 	Grants   table.Table[record.ID, Grant] // by grantor
 	Terms    table.Table[RoleName, Term]
 	Mandates table.Table[MandateKey, Mandate]
+	Calls    table.Table[record.ID, bool] // the calls for nominations, which are the polls with a [Poll.Role]
 	Meetings table.Table[record.ID, bool] // the meetings that polls and proxies may name
 
 	markings  table.Table[record.ID, Marking] // by vote; see [State.MarkingOf]
@@ -157,7 +158,8 @@ func (s *State) tables() []table.Any {
 // package coop serializes them once the co-op has adopted those rules.
 func (s *State) AddedTables() []table.Any {
 	return []table.Any{
-		&s.Polls, &s.Rulings, &s.Grants, &s.Terms, &s.Mandates, &s.Meetings, &s.markings, &s.byHolder, &s.byMeeting,
+		&s.Polls, &s.Rulings, &s.Grants, &s.Terms, &s.Mandates, &s.Calls, &s.Meetings, &s.markings, &s.byHolder,
+		&s.byMeeting,
 	}
 }
 

@@ -19,6 +19,11 @@ type Grant struct {
 	Position uint64    // that record's place in the log
 }
 
+// Covers reports whether the poll allows proxies and is within the scope of g.
+func (g Grant) Covers(poll Poll) bool {
+	return poll.Clauses.ProxyMax > 0 && (isZero(g.Scope) || g.Scope == poll.ID || g.Scope == poll.Meeting)
+}
+
 func (g Grant) link() table.Link {
 	return table.Link{Under: g.Holder, Rank: int64(g.Position), ID: g.Grantor}
 }
@@ -30,7 +35,8 @@ type Proxy struct {
 	Holder record.ID
 }
 
-func (poll Poll) holderFor(voter record.ID) (record.ID, bool) {
+// HolderFor returns whose ballot was counted for voter at the close, and whether anyone's was.
+func (poll Poll) HolderFor(voter record.ID) (record.ID, bool) {
 	byVoter := func(p Proxy, id record.ID) int { return p.Voter.Compare(id) }
 	i, ok := slices.BinarySearchFunc(poll.Proxies, voter, byVoter)
 	if !ok {
@@ -131,7 +137,7 @@ func (s *State) proxiesFor(people *member.State, p Proposal, poll Poll) (all []P
 			continue
 		}
 		grants := slices.DeleteFunc(s.GrantsTo(holder), func(g Grant) bool {
-			return !eligible(g.Grantor) || !isZero(g.Scope) && g.Scope != p.ID && g.Scope != poll.Meeting
+			return !eligible(g.Grantor) || !g.Covers(poll)
 		})
 		for _, g := range grants[:min(len(grants), poll.Clauses.ProxyMax)] {
 			if _, voted := s.Voted(p.ID, g.Grantor); !voted {
