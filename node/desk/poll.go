@@ -1,4 +1,127 @@
 package desk
 
+import (
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/history"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks that concern polls.
+const (
+	TaskAnswerAmendment TaskKind = "answer-amendment" // accept or refuse amendments to the user's motion
+	TaskOpenElection    TaskKind = "open-election"    // start an election whose nominations or mandate are ready
+	TaskEndOfTerm       TaskKind = "end-of-term"      // call for nominations for a role whose term is ending
+)
+
 // pollTopic is the [topic] of polls.
 type pollTopic struct{ noTopic }
+
+func (pollTopic) taskSources() []taskSource {
+	return []taskSource{
+		{TaskAnswerAmendment, (*Desk).amendmentTasks},
+		{TaskOpenElection, (*Desk).openElectionTasks},
+		{TaskEndOfTerm, (*Desk).endOfTermTasks},
+	}
+}
+
+func (pollTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case proposal.KindPoll:
+		return describePollBody(r, func(b proposal.PollBody) *reason.Reason {
+			return reason.New("record/proposes", b.Title)
+		})
+	case proposal.KindBallot:
+		return describePollBody(r, func(b proposal.BallotBody) *reason.Reason {
+			return reason.New("record/ballot", b.Poll)
+		})
+	case proposal.KindClosePoll:
+		return describePollBody(r, func(b proposal.ClosePollBody) *reason.Reason {
+			return reason.New("record/closes", []record.ID{b.Poll}, 1)
+		})
+	case proposal.KindReveal:
+		return describePollBody(r, func(b proposal.RevealBody) *reason.Reason {
+			return reason.New("record/reveals", b.Poll)
+		})
+	case proposal.KindAmend:
+		return describePollBody(r, func(b proposal.AmendBody) *reason.Reason {
+			return reason.New("record/amends", b.Poll)
+		})
+	case proposal.KindRefuse:
+		return describePollBody(r, func(b proposal.RefuseBody) *reason.Reason {
+			return reason.New("record/refuses-amendment", b.Poll)
+		})
+	case proposal.KindProxy:
+		return describePollBody(r, describeProxy)
+	}
+	return nil
+}
+
+// describePollBody describes a record whose body is a field list of type B, or returns nil if it is not.
+func describePollBody[B any](r *record.Record, describe func(B) *reason.Reason) *reason.Reason {
+	if body, ok := decodeFields[B](r); ok {
+		return describe(body)
+	}
+	return nil
+}
+
+func describeProxy(b proposal.ProxyBody) *reason.Reason {
+	if b.Holder == (record.ID{}) {
+		return reason.New("record/revokes-proxy")
+	}
+	return reason.New("record/grants-proxy", b.Holder)
+}
+
+func (pollTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if n.by == r.Me.ID {
+		return
+	}
+	proposals := r.State.Proposals
+	switch kind {
+	case document.KindCreateText:
+		doc, _ := r.State.Documents.Get(n.ID)
+		p, ok := proposals.Proposals.Get(doc.About)
+		if ok && doc.Schema == proposal.AmendmentSchemaName && r.mayShowAmendment(p, doc) && p.Author == r.Me.ID {
+			r.notify(n, WhyYours, p.ID, reason.New("news/amendment", n.by, p.ID))
+		}
+	case proposal.KindAmend:
+		b, _ := decodeFields[proposal.AmendBody](r.Load(ref))
+		if ruling, _ := proposals.Rulings.Get(amendmentKey(b.Poll, b.Amendment)); ruling.Record == n.ID {
+			r.notify(n, WhyAll, b.Poll, reason.New("news/amended", b.Poll))
+		}
+	case proposal.KindRefuse:
+		b, _ := decodeFields[proposal.RefuseBody](r.Load(ref))
+		ruling, _ := proposals.Rulings.Get(amendmentKey(b.Poll, b.Amendment))
+		if doc, _ := r.State.Documents.Get(b.Amendment); ruling.Record == n.ID && r.isMe(doc.Owner) {
+			r.notify(n, WhyYours, b.Poll, reason.New("news/amendment-refused", n.by, b.Poll))
+		}
+	case proposal.KindProxy:
+		if g, _ := proposals.Grants.Get(n.by); g.Record == n.ID && g.Holder == r.Me.ID {
+			r.notify(n, WhyYours, n.by, reason.New("news/proxy", n.by))
+		}
+	}
+}
+
+// FindMeetingID returns the ID of the meeting that has an ID prefix, if polls may still name it.
+func (d *Desk) FindMeetingID(typed string) (record.ID, error) {
+	if _, err := findRow(d.State.Proposals.Meetings, typed, reason.New("poll/meeting-none", typed)); err != nil {
+		return record.ID{}, err
+	}
+	id, _ := findPrefix(d.State.Proposals.Meetings, strings.ToLower(strings.TrimSpace(typed)))
+	return id, nil
+}
+
+// pollOutcome words the end of a poll that neither passes nor fails a question. It returns nil for other proposals.
+func pollOutcome(s *coop.State, p proposal.Proposal) *reason.Reason {
+	switch poll := s.Proposals.PollOf(p.ID); {
+	case poll.End == proposal.EndRunOff:
+		return reason.New("news/run-off", p.ID)
+	case !poll.Type.Motion() && p.Status != proposal.StatusWithdrawn:
+		return reason.New("news/poll-ended", p.ID)
+	}
+	return nil
+}

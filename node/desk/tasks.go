@@ -140,10 +140,10 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 	return slices.Concat(rounds...)
 }
 
-// awaitingVote returns the open proposals on which the user may vote and has not.
+// awaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
 func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
 	for _, p := range d.Open() {
-		if _, voted := d.State.Proposals.Voted(p.ID, d.Me.ID); !voted && slices.Contains(p.Voters, d.Me.ID) {
+		if d.State.Proposals.Asked(*p, d.Me.ID) {
 			open = append(open, p)
 		}
 	}
@@ -156,7 +156,11 @@ func (d *Desk) voteTasks() (list TaskList) {
 		return cmp.Or(cmp.Compare(a.ClosesAt, b.ClosesAt), a.ID.Compare(b.ID))
 	})
 	for _, p := range Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
-		list.Tasks = append(list.Tasks, Task{What: reason.New("task/vote", p.ID), Proposal: p})
+		what := reason.New("task/vote", p.ID)
+		if _, before := d.State.Proposals.LastVote(p.ID, d.Me.ID); before {
+			what = reason.New("task/vote-again", p.ID)
+		}
+		list.Tasks = append(list.Tasks, Task{What: what, Proposal: p})
 	}
 	return list
 }

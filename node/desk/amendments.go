@@ -1,0 +1,133 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// MaxShownAmendments is how many unanswered amendments of one person to one motion are shown.
+const MaxShownAmendments = 3
+
+// maxShownRefusals bounds the refused amendments that are shown for one motion.
+const maxShownRefusals = 50
+
+// AmendmentStatus is the stage that an amendment has reached. The values appear in the JSON API.
+type AmendmentStatus string
+
+// The statuses of an amendment.
+const (
+	AmendmentOpen     AmendmentStatus = "open"
+	AmendmentAccepted AmendmentStatus = "accepted"
+	AmendmentRefused  AmendmentStatus = "refused"
+	AmendmentOutdated AmendmentStatus = "outdated" // unanswered, and the motion has changed or ended since
+)
+
+// Amendment is an amendment with its answer.
+type Amendment struct {
+	proposal.Amendment
+	Author  record.ID
+	Created time.Time
+	Status  AmendmentStatus
+	Ruling  proposal.Ruling // zero if it is unanswered
+}
+
+func amendmentKey(poll, amendment record.ID) proposal.AmendmentKey {
+	return proposal.AmendmentKey{Poll: poll, Amendment: amendment}
+}
+
+// Amendments returns the amendments to p, newest first, and how many are left out to contain a flood.
+func (d *Desk) Amendments(p proposal.Proposal) (all []Amendment, more int) {
+	unanswered, refused := map[record.ID]int{}, 0
+	for doc := range d.State.DocumentsAbout(proposal.AmendmentSchemaName, p.ID) {
+		if !d.mayShowAmendment(p, doc) {
+			continue
+		}
+		shown := true
+		switch ruling, answered := d.State.Proposals.Rulings.Get(amendmentKey(p.ID, doc.ID)); {
+		case !answered:
+			unanswered[doc.Owner]++
+			shown = unanswered[doc.Owner] <= MaxShownAmendments
+		case ruling.Revision == 0:
+			refused++
+			shown = refused <= maxShownRefusals
+		}
+		if shown {
+			all = append(all, d.amendment(p, doc))
+		} else {
+			more++
+		}
+	}
+	return all, more
+}
+
+// mayShowAmendment reports whether doc was written by one of p's voters and is not hidden.
+func (d *Desk) mayShowAmendment(p proposal.Proposal, doc coop.Document) bool {
+	author, _ := d.State.People.Person(doc.Owner)
+	_, votes := slices.BinarySearchFunc(p.Voters, author.ID, record.ID.Compare)
+	return votes && !d.State.Hidden.Has(doc.ID)
+}
+
+func (d *Desk) amendment(p proposal.Proposal, doc coop.Document) Amendment {
+	value, _ := d.Coop.Library().Value(doc.ID)
+	author, _ := d.State.People.Person(doc.Owner)
+	ruling, answered := d.State.Proposals.Rulings.Get(amendmentKey(p.ID, doc.ID))
+	a := Amendment{
+		Amendment: proposal.AmendmentFromValue(doc.ID, value), Author: author.ID, Created: time.UnixMilli(doc.Created),
+		Status: AmendmentOpen, Ruling: ruling,
+	}
+	switch {
+	case ruling.Revision > 0: // what was accepted counts, whatever its owner has written since
+		a.Status, a.Base = AmendmentAccepted, int64(ruling.Revision)-1
+		a.Text, _ = d.TextOfRevision(p, int64(ruling.Revision))
+	case answered:
+		a.Status = AmendmentRefused
+	case a.Base != int64(d.State.Proposals.PollOf(p.ID).Revision) || d.State.Proposals.Amendable(p) != nil:
+		a.Status = AmendmentOutdated
+	}
+	return a
+}
+
+// FindAmendment returns the amendment that has an ID prefix, and its motion.
+func (d *Desk) FindAmendment(typed string) (Amendment, proposal.Proposal, error) {
+	none := reason.New("amend/none", typed)
+	doc, err := findRow(d.State.Documents, typed, none)
+	if err != nil {
+		return Amendment{}, proposal.Proposal{}, err
+	}
+	p, ok := d.State.Proposals.Proposals.Get(doc.About)
+	if !ok || doc.Schema != proposal.AmendmentSchemaName || !d.mayShowAmendment(p, doc) {
+		return Amendment{}, p, none
+	}
+	return d.amendment(p, doc), p, nil
+}
+
+// TextOfRevision is like [TextOf] for one revision of a motion. An unknown revision gives the current text.
+func (d *Desk) TextOfRevision(p proposal.Proposal, revision int64) (string, error) {
+	if earlier := d.State.Proposals.PollOf(p.ID).Revisions; revision >= 1 && revision <= int64(len(earlier)) {
+		p.Doc, p.Version = earlier[revision-1].Doc, earlier[revision-1].Version
+	}
+	return TextOf(d.Coop, p)
+}
+
+// amendmentTasks gives the author of a motion one task for all its open amendments.
+func (d *Desk) amendmentTasks() (list TaskList) {
+	for _, p := range d.Open() {
+		if p.Author != d.Me.ID || d.State.Proposals.Amendable(*p) != nil {
+			continue
+		}
+		all, _ := d.Amendments(*p)
+		open := slices.DeleteFunc(all, func(a Amendment) bool { return a.Status != AmendmentOpen })
+		if len(open) > 0 {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/answer-amendment", len(open), p.ID), Proposal: p,
+				Dismiss: dismissKey(TaskAnswerAmendment, open[0].ID),
+			})
+		}
+	}
+	return list
+}

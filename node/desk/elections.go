@@ -1,0 +1,150 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+// electionNotice is how long before the end of a term members are prompted to hold an election.
+const electionNotice = 30 * day
+
+// Nominations returns the latest closed nominations for a role that an election can follow, or nil.
+func (d *Desk) Nominations(role string) *proposal.Proposal {
+	ready := d.readyNominations()
+	if i := slices.IndexFunc(ready, func(n nominations) bool { return n.role == role }); i >= 0 {
+		return &ready[i].Proposal
+	}
+	return nil
+}
+
+// nominations is a closed call for nominations.
+type nominations struct {
+	proposal.Proposal
+	role string
+}
+
+// readyNominations returns the latest nominations for each role, unless they have had their election or a later
+// one has been held.
+func (d *Desk) readyNominations() (ready []nominations) {
+	proposals := d.State.Proposals
+	for id := range proposals.Calls.All() {
+		role := proposals.PollOf(id).Role
+		if _, err := proposals.Nominees(d.State.People, id, role); err != nil {
+			continue
+		}
+		p, _ := proposals.Proposals.Get(id)
+		term, _ := proposals.Terms.Get(proposal.RoleName(role))
+		if last, _ := proposals.Proposals.Get(term.Election); last.Since < p.Since {
+			ready = append(ready, nominations{p, role})
+		}
+	}
+	slices.SortFunc(ready, func(a, b nominations) int {
+		return cmp.Or(cmp.Compare(a.role, b.role), cmp.Compare(b.Since, a.Since))
+	})
+	return slices.CompactFunc(ready, func(a, b nominations) bool { return a.role == b.role })
+}
+
+// Mandate returns a mandate for a role that has not been used, preferring one that names the user.
+func (d *Desk) Mandate(role string) (decision record.ID, found proposal.Mandate, ok bool) {
+	for key, m := range d.State.Proposals.Mandates.From(proposal.MandateKey{Role: role}) {
+		if key.Role != role {
+			break
+		}
+		if d.State.Proposals.Unused(m) && (!ok || m.Convener == d.Me.ID) {
+			decision, found, ok = key.Decision, m, true
+		}
+	}
+	return decision, found, ok
+}
+
+// RoleOf returns the role that p fills or collects nominations for, or "".
+func (d *Desk) RoleOf(p proposal.Proposal) string {
+	fill, _ := proposal.FillOf(p.Effects)
+	return cmp.Or(fill.Role, d.State.Proposals.PollOf(p.ID).Role)
+}
+
+// UnderElection returns an open poll that fills a role or collects nominations for it, or nil.
+func (d *Desk) UnderElection(role string) *proposal.Proposal {
+	for _, p := range d.Open() {
+		if d.RoleOf(*p) == role {
+			return p
+		}
+	}
+	return nil
+}
+
+// Roles returns, sorted, the built-in roles and all others that are held, or that an election is about.
+func (d *Desk) Roles() []string {
+	roles := member.OfficesIn(d.State.People.Rules)
+	for _, m := range d.State.People.Members.All() {
+		roles = append(roles, m.Offices...)
+	}
+	for role := range d.State.Proposals.Terms.All() {
+		roles = append(roles, string(role))
+	}
+	for _, n := range d.readyNominations() {
+		roles = append(roles, n.role)
+	}
+	for _, p := range d.Open() {
+		if role := d.RoleOf(*p); role != "" {
+			roles = append(roles, role)
+		}
+	}
+	slices.Sort(roles)
+	return slices.Compact(roles)
+}
+
+// openElectionTasks asks for the next step of an election: from the convener if the role has a mandate, and otherwise
+// from whoever called for nominations.
+func (d *Desk) openElectionTasks() (list TaskList) {
+	ready := d.readyNominations()
+	for _, n := range ready {
+		_, mandate, _ := d.Mandate(n.role)
+		if cmp.Or(mandate.Convener, n.Author) == d.Me.ID && d.UnderElection(n.role) == nil {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/open-election", n.role), Proposal: &n.Proposal,
+				Dismiss: dismissKey(TaskOpenElection, n.ID),
+			})
+		}
+	}
+	for key, m := range d.State.Proposals.Mandates.All() {
+		nominated := slices.ContainsFunc(ready, func(n nominations) bool { return n.role == key.Role })
+		if m.Convener != d.Me.ID || !d.State.Proposals.Unused(m) || nominated || d.UnderElection(key.Role) != nil {
+			continue
+		}
+		what := reason.New("task/call-nominations", key.Role)
+		if m.Type == tally.TypeDraw {
+			what = reason.New("task/open-draw", key.Role)
+		}
+		p, _ := d.State.Proposals.Proposals.Get(key.Decision)
+		list.Tasks = append(list.Tasks, Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskOpenElection, key)})
+	}
+	return list
+}
+
+// endOfTermTasks prompts all members when a term is about to end and no election is under way.
+func (d *Desk) endOfTermTasks() (list TaskList) {
+	for name, term := range d.State.Proposals.Terms.All() {
+		role, until := string(name), time.UnixMilli(term.Until)
+		if !d.Me.Full() || term.Until == 0 || until.Sub(d.Now) > electionNotice {
+			continue
+		}
+		if d.UnderElection(role) != nil || d.Nominations(role) != nil {
+			continue
+		}
+		what := reason.New("task/term-ends", role, until)
+		if !until.After(d.Now) {
+			what = reason.New("task/term-ended", role, until)
+		}
+		p, _ := d.State.Proposals.Proposals.Get(term.Election)
+		list.Tasks = append(list.Tasks, Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskEndOfTerm, p.ID)})
+	}
+	return list
+}
