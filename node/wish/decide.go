@@ -25,6 +25,18 @@ type OpenProposal struct {
 	Days int    `json:"days,omitempty"` // the voting period; 0 uses the default of the bylaws
 	// further effects, each given as named fields. They follow the effects given as text
 	Changes []Change `json:"changes,omitempty"`
+
+	// simple (the default), consent, consensus, gradients, approve, score, dot, rank, elect, time, check, optin or draw
+	Type    string       `json:"type,omitempty"`
+	Options []PollOption `json:"options,omitempty"`
+	Seats   int          `json:"seats,omitempty"` // how many options or people win; 0 means one, or no limit for optin
+	// the most options to approve, the highest score or the number of dots. In a draw, 1 enters every member
+	Top int `json:"top,omitempty"`
+	// a role. An optin poll collects nominations for it, and an elect, approve or draw poll gives it to the winners
+	Role    string `json:"role,omitempty"`
+	Until   string `json:"until,omitempty"`   // the last day of the winners' term, as YYYY-MM-DD
+	Follows string `json:"follows,omitempty"` // the id of an earlier poll; an election defaults to its nominations
+	Meeting string `json:"meeting,omitempty"` // the id of the meeting that it belongs to
 }
 
 func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
@@ -35,28 +47,39 @@ func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	opening, err := a.openStatement(d)
-	if err != nil || w.Text == "" {
-		return opening, err
+	return a.openWithText(d, w.Text)
+}
+
+// openWithText returns the statement that opens t, after one that creates its text if there is any.
+func (a *Author) openWithText(t proposal.Terms, text string) ([]Statement, error) {
+	kind, body, err := t.Record(a.State.People, a.Me.ID)
+	opening := Statement{Kind: kind, Body: body}
+	if err != nil || text == "" {
+		return []Statement{opening}, err
 	}
-	draft, err := DraftProposal{Title: d.Title, Text: w.Text}.Statements(a)
-	opening[0].Naming = func(text record.ID) []byte {
-		with := d
-		with.Doc, with.Version = text, []record.ID{text}
-		_, body, _ := proposal.OpenRecord(a.State.People, a.Me.ID, with) // already validated without the text
+	draft, err := DraftProposal{Title: t.Title, Text: text}.Statements(a)
+	opening.Naming = func(doc record.ID) []byte {
+		t.Doc, t.Version = doc, []record.ID{doc}
+		_, body, _ := t.Record(a.State.People, a.Me.ID) // already validated without the text
 		return body
 	}
-	return append(draft, opening...), err
+	return append(draft, opening), err
 }
 
 // Terms returns the body that w would sign now, except that a new text is left out.
 func (w OpenProposal) Terms(d *desk.Desk) (proposal.OpenBody, error) {
+	t, err := w.PollTerms(d)
+	return t.OpenBody, err
+}
+
+// PollTerms is like [OpenProposal.Terms], and includes the type and the options.
+func (w OpenProposal) PollTerms(d *desk.Desk) (proposal.Terms, error) {
 	return w.terms(&Author{Desk: d})
 }
 
 // terms resolves everything in w except a new text.
-func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
-	d = proposal.OpenBody{Title: text.Line(w.Title), Rule: proposal.Rule(w.Rule)}
+func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
+	d.OpenBody = proposal.OpenBody{Title: text.Line(w.Title), Rule: proposal.Rule(w.Rule)}
 	if w.Draft != "" {
 		draft, err := desk.FindText(a.State, w.Draft)
 		if err != nil {
@@ -70,12 +93,8 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 			d.Title = text.Line(draft.Title)
 		}
 	}
-	for _, typed := range w.Effects {
-		e, err := a.parseEffect(typed)
-		if err != nil {
-			return d, err
-		}
-		d.Effects = append(d.Effects, e)
+	if d.Effects, err = a.parseEffects(w.Effects); err != nil {
+		return d, err
 	}
 	for _, c := range w.Changes {
 		effects, err := a.readChange(c)
@@ -84,18 +103,38 @@ func (w OpenProposal) terms(a *Author) (d proposal.OpenBody, err error) {
 		}
 		d.Effects = append(d.Effects, effects...)
 	}
+	if err := a.readPoll(w, &d); err != nil {
+		return d, err
+	}
 	if err := a.checkEffectsApply(d.Effects); err != nil {
 		return d, err
 	}
 	if d.Rule == "" {
-		d.Rule = proposal.RuleFor(d.Effects)
+		d.Rule = proposal.RuleFor(proposal.AllEffects(d.Effects, d.Choices))
 	}
-	if err := a.checkClock(); err != nil {
-		return d, err
-	}
-	days, err := openDays(a.State.People, w.Days, d)
-	d.ClosesAt = a.Now.UnixMilli() + days*int64(24*time.Hour/time.Millisecond)
+	err = a.setDeadline(&d, w.Days)
 	return d, err
+}
+
+func (a *Author) parseEffects(typed []string) (effects []proposal.Effect, err error) {
+	for _, one := range typed {
+		e, err := a.parseEffect(one)
+		if err != nil {
+			return nil, err
+		}
+		effects = append(effects, e)
+	}
+	return effects, nil
+}
+
+// setDeadline sets when t closes. See [openDays] for typed.
+func (a *Author) setDeadline(t *proposal.Terms, typed int) error {
+	if err := a.checkClock(); err != nil {
+		return err
+	}
+	days, err := openDays(a.State.People, typed, t.OpenBody)
+	t.ClosesAt = a.Now.UnixMilli() + days*int64(24*time.Hour/time.Millisecond)
+	return err
 }
 
 // checkNoConflicts refuses a draft in which concurrent edits changed the same words.
@@ -109,15 +148,10 @@ func (a *Author) checkNoConflicts(text record.ID) error {
 	return err
 }
 
-func (a *Author) openStatement(d proposal.OpenBody) ([]Statement, error) {
-	kind, body, err := proposal.OpenRecord(a.State.People, a.Me.ID, d)
-	return []Statement{{Kind: kind, Body: body}}, err
-}
-
 // openDays returns the voting period in days: typed, or the bylaws' default if typed is
 // 0. It refuses a period that the tellers would not honour.
 func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, error) {
-	patience, usual := proposal.Patience(d.Effects), people.Bylaws.Number(member.ProposalDays)
+	patience, usual := proposal.Notice(people, d.Effects), people.Bylaws.Number(member.ProposalDays)
 	if d.Rule.Poll() {
 		usual = people.Bylaws.Number(member.PollDays)
 	}
@@ -160,24 +194,20 @@ func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 // Vote casts this member's vote on a proposal, replacing any earlier one.
 type Vote struct {
 	Proposal string `json:"proposal"`         // the id of the proposal, or a prefix of it
-	Option   string `json:"option"`           // yes, no or abstain
+	Option   string `json:"option"`           // yes, no or abstain, or the one choice in another type of poll
 	Reason   string `json:"reason,omitempty"` // an explanation that all members can read
+	// the revision that the voter read. If it is set and the motion was amended since, the vote is refused
+	Revision int `json:"revision,omitempty"`
 }
 
 func (w Vote) Statements(a *Author) ([]Statement, error) {
+	p, _ := desk.FindProposal(a.State, w.Proposal) // CastBallot reports the error
 	o := proposal.Option(w.Option)
-	if o != proposal.Yes && o != proposal.No && o != proposal.Abstain {
+	if a.State.Proposals.PollOf(p.ID).Simple() && o != proposal.Yes && o != proposal.No && o != proposal.Abstain {
 		return nil, reason.New("vote/option", w.Option)
 	}
-	p, err := desk.FindProposal(a.State, w.Proposal)
-	if err == nil && o == proposal.Yes {
-		err = checkRulesKnown(p.Effects...)
-	}
-	if err != nil {
-		return nil, err
-	}
-	cast := proposal.CastBody{Proposal: p.ID, Option: o, Reason: text.Line(w.Reason)}
-	return singleStatement(proposal.KindCast, cast), nil
+	ballot := CastBallot{Proposal: w.Proposal, Choices: []string{w.Option}, Reason: w.Reason, Revision: w.Revision}
+	return ballot.Statements(a)
 }
 
 // CloseProposal records that a proposal's deadline has passed. Only a teller can give
@@ -194,10 +224,19 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	if err := a.checkClock(); err != nil {
 		return nil, err
 	}
-	if err := p.MayClose(a.State.People, a.Device, a.Held(p.ID), a.Now.UnixMilli()); err != nil {
+	poll, now := a.State.Proposals.PollOf(p.ID), a.Now.UnixMilli()
+	if err := p.MayClose(a.State.People, a.Device, a.Held(poll.Began), now); err != nil {
 		return nil, err
 	}
-	return singleStatement(proposal.KindClose, proposal.CloseBody{Proposals: []record.ID{p.ID}}), nil
+	held := func(id record.ID) (int64, bool) { return a.Held(id), true }
+	if at, _ := a.State.Proposals.ClosingTime(a.State.People, p, held); now < at {
+		return nil, reason.New("proposal/not-over")
+	}
+	if a.Key == nil && !poll.ClosesInBatch() {
+		return nil, reason.New("keys/locked")
+	}
+	kind, body := poll.CloseRecord(a.Key)
+	return []Statement{{Kind: kind, Body: body}}, nil
 }
 
 // WithdrawProposal withdraws one of this member's open proposals, if nobody else has

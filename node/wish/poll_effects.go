@@ -1,4 +1,100 @@
 package wish
 
+import (
+	"strconv"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+	"coop/node/desk"
+)
+
 // pollEffects describes the effects that concern polls.
-var pollEffects []effectSpec
+var pollEffects = []effectSpec{
+	{
+		kind: proposal.EffectMandate, group: peopleGroup, title: reason.New("propose/mandate"),
+		fields: []field{mandateRoleField(), mandateSeatsField(), mandateTypeField(), convenerField()},
+	},
+	{kind: proposal.EffectFill, title: reason.New("propose/fill"), fields: []field{fillRoleField(), endOfTermField()}},
+}
+
+func mandateRoleField() field {
+	f := officeField()
+	f.syntax, f.scan = []string{",OFFICE"}, scanItem
+	f.read = func(_ *Author, v Values, e *proposal.Effect) error {
+		editBody(e, func(b *proposal.MandateBody) { b.Role = v.get("office") })
+		return nil
+	}
+	return f
+}
+
+func mandateSeatsField() field {
+	return field{
+		FormField: FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/election-seats")},
+		syntax:    []string{",SEATS"},
+		scan:      scanItem,
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			n, err := strconv.ParseUint(v.get("seats"), 10, 32)
+			if err != nil {
+				return reason.New("request/number", "seats", v.get("seats"))
+			}
+			editBody(e, func(b *proposal.MandateBody) { b.Seats = uint32(n) })
+			return nil
+		},
+	}
+}
+
+func mandateTypeField() field {
+	return field{
+		FormField: FormField{Name: "type", Input: InputOne, Label: reason.New("form/election-type")},
+		choices: func(*desk.Desk) (choices []Choice) {
+			for i, t := range proposal.ElectionTypes() {
+				choices = append(choices, Choice{Value: string(t), Label: member.PollTypeName(t), Selected: i == 0})
+			}
+			return choices
+		},
+		syntax: []string{",TYPE"},
+		scan:   scanItem,
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			editBody(e, func(b *proposal.MandateBody) { b.Type = tally.Type(v.get("type")) })
+			return nil
+		},
+	}
+}
+
+func convenerField() field {
+	f := personField(members).labelled(reason.New("form/convener"))
+	f.read = func(a *Author, v Values, e *proposal.Effect) error {
+		m, err := desk.FindMember(a.State, v.get("who"))
+		editBody(e, func(b *proposal.MandateBody) { b.Convener = m.ID })
+		return err
+	}
+	return f
+}
+
+func fillRoleField() field {
+	return field{
+		FormField: FormField{Name: "role", Input: InputLine, Label: reason.New("form/office")},
+		syntax:    []string{",OFFICE"},
+		scan:      scanItem,
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			editBody(e, func(b *proposal.Fill) { b.Role = strings.ToLower(v.get("role")) })
+			return nil
+		},
+	}
+}
+
+func endOfTermField() field {
+	return field{
+		FormField: FormField{Name: "until", Input: InputLine, Optional: true, Label: reason.New("form/end-of-term")},
+		syntax:    []string{"[,UNTIL]"},
+		scan:      scanItem,
+		read: func(a *Author, v Values, e *proposal.Effect) error {
+			until, err := a.parseEndOfTerm(v.get("until"))
+			editBody(e, func(b *proposal.Fill) { b.Until = until })
+			return err
+		},
+	}
+}

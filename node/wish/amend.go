@@ -1,0 +1,145 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/document"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// ProposeAmendment proposes another text for an open motion. Its author can accept or refuse it.
+type ProposeAmendment struct {
+	Proposal string `json:"proposal"`
+	Text     string `json:"text"`             // the complete new text, in Markdown
+	Reason   string `json:"reason,omitempty"` // why it should change
+	// the revision that the new text is based on. If it is set and the motion was amended since, the command is refused
+	Revision int `json:"revision,omitempty"`
+}
+
+func (w ProposeAmendment) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindProposal(a.State, w.Proposal)
+	if err != nil {
+		return nil, err
+	}
+	revision := a.State.Proposals.PollOf(p.ID).Revision
+	current, unread := desk.TextOf(a.Coop, p)
+	switch err := cmp.Or(a.State.People.NeedRules(2), a.State.Proposals.Amendable(p), unread); {
+	case err != nil:
+		return nil, err
+	case !slices.Contains(p.Voters, a.Me.ID):
+		return nil, reason.New("vote/not-asked", a.Me.ID)
+	case w.Revision != 0 && w.Revision != int(revision):
+		return nil, reason.New("amend/revision", w.Revision, revision)
+	case text.Line(w.Text) == "" || w.Text == current:
+		return nil, reason.New("amend/no-change")
+	}
+	all, _ := a.Amendments(p)
+	mine := slices.DeleteFunc(all, func(o desk.Amendment) bool {
+		return o.Author != a.Me.ID || o.Status != desk.AmendmentOpen
+	})
+	if len(mine) >= desk.MaxShownAmendments {
+		return nil, reason.New("amend/many-open", desk.MaxShownAmendments)
+	}
+	made := proposal.Amendment{Poll: p.ID, Base: int64(revision), Text: w.Text, Reason: text.Line(w.Reason)}.Create()
+	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, nil
+}
+
+// AcceptAmendment replaces the text of this member's motion with that of an amendment, and asks all voters again.
+// If the author is gone, it takes three voters to accept.
+type AcceptAmendment struct {
+	Amendment string `json:"amendment"` // the id of the amendment, or a prefix of it
+	// the version of the amendment that the user read. If it is set and has changed, the command is refused
+	Version []record.ID `json:"version,omitempty"`
+	// how many days from now voting stays open at least; 0 uses the bylaws' amend-days
+	Days int `json:"days,omitempty"`
+}
+
+func (w AcceptAmendment) Statements(a *Author) ([]Statement, error) {
+	amendment, p, err := a.FindAmendment(w.Amendment)
+	if err != nil {
+		return nil, err
+	}
+	least := a.State.People.Bylaws.Number(member.AmendDays)
+	days := cmp.Or(int64(w.Days), least)
+	switch err := a.checkClock(); {
+	case err != nil:
+		return nil, err
+	case w.Version != nil && !slices.Equal(w.Version, a.Coop.Library().Version(amendment.ID)):
+		return nil, reason.New("amend/changed")
+	case days < least || days > proposal.MaxDays:
+		return nil, reason.New("proposal/days", least, proposal.MaxDays, days)
+	}
+	if body := a.seconded(p, amendment); body != nil {
+		return []Statement{{Kind: proposal.KindAmend, Body: body}}, nil
+	}
+	b := proposal.AmendBody{
+		Poll: p.ID, Revision: uint32(min(max(amendment.Base, 0), proposal.MaxAmendments+2)), Amendment: amendment.ID,
+		ClosesAt: max(p.ClosesAt, a.Now.Add(time.Duration(days)*24*time.Hour).UnixMilli()),
+	}
+	naming := func(doc record.ID) []byte {
+		b.Doc, b.Version = doc, []record.ID{doc}
+		return record.MarshalFields(b)
+	}
+	draft, err := DraftProposal{Title: p.Title, Text: amendment.Text}.Statements(a)
+	return append(draft, Statement{Kind: proposal.KindAmend, Body: naming(amendment.ID), Naming: naming}), err
+}
+
+// seconded returns the body with which another voter has accepted exactly the amendment's text, or nil. Seconders must
+// sign identical bodies.
+func (a *Author) seconded(p proposal.Proposal, amendment desk.Amendment) []byte {
+	for _, s := range a.State.Proposals.PollOf(p.ID).Seconds {
+		var b proposal.AmendBody
+		if s.Amendment != amendment.ID || record.UnmarshalFields(s.Body, &b, member.Rules) != nil {
+			continue
+		}
+		p.Doc, p.Version = b.Doc, b.Version
+		if signed, unread := desk.TextOf(a.Coop, p); unread == nil && signed == amendment.Text {
+			return s.Body
+		}
+	}
+	return nil
+}
+
+// RefuseAmendment refuses an amendment to this member's motion. Any member can then promote it.
+type RefuseAmendment struct {
+	Amendment string `json:"amendment"`
+	Note      string `json:"note,omitempty"` // why it is refused
+}
+
+func (w RefuseAmendment) Statements(a *Author) ([]Statement, error) {
+	amendment, p, err := a.FindAmendment(w.Amendment)
+	b := proposal.RefuseBody{Poll: p.ID, Amendment: amendment.ID, Note: text.Line(w.Note)}
+	return fieldStatement(proposal.KindRefuse, b), err
+}
+
+// PromoteAmendment opens a new motion with the text of a refused amendment, and the type and effects of the original.
+type PromoteAmendment struct {
+	Amendment string `json:"amendment"`
+	Title     string `json:"title,omitempty"` // defaults to the title of the original
+	Days      int    `json:"days,omitempty"`  // the voting period; 0 uses the default of the bylaws
+}
+
+func (w PromoteAmendment) Statements(a *Author) ([]Statement, error) {
+	amendment, p, err := a.FindAmendment(w.Amendment)
+	if err != nil {
+		return nil, err
+	}
+	if amendment.Status != desk.AmendmentRefused {
+		return nil, reason.New("amend/not-refused")
+	}
+	t := proposal.Terms{
+		OpenBody: proposal.OpenBody{Title: cmp.Or(text.Line(w.Title), p.Title), Rule: p.Rule, Effects: p.Effects},
+		Type:     a.State.Proposals.PollOf(p.ID).Type, Follows: p.ID,
+	}
+	if err := cmp.Or(a.checkEffectsApply(t.Effects), a.setDeadline(&t, w.Days)); err != nil {
+		return nil, err
+	}
+	return a.openWithText(t, amendment.Text)
+}

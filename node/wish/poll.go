@@ -1,0 +1,192 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// DefaultTop is the highest score, or the number of dots, of a poll that does not set it.
+const DefaultTop = 10
+
+// PollOption is one option of a poll. It needs a text, a time or a person.
+type PollOption struct {
+	Text string `json:"text,omitempty"` // in a time poll, it is read as When if that is empty
+	// a day or a time slot: "2027-01-14", "2027-01-14 18:00", "2027-01-14 18:00-20:00", or two times joined by
+	// "..". Times are local unless they are in RFC 3339 format
+	When    string   `json:"when,omitempty"`
+	Person  string   `json:"person,omitempty"`  // the name or id of a member
+	Effects []string `json:"effects,omitempty"` // what changes if it wins, each as KIND:DETAILS
+}
+
+// readPoll resolves the fields of w that only polls have into t, whose effects are already set.
+func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
+	t.Type, t.Seats, t.Top = tally.Type(w.Type), w.Seats, w.Top
+	if w.Follows != "" {
+		p, err := desk.FindProposal(a.State, w.Follows)
+		if t.Follows = p.ID; err != nil {
+			return err
+		}
+	}
+	if w.Meeting != "" {
+		if t.Meeting, err = a.FindMeetingID(w.Meeting); err != nil {
+			return err
+		}
+	}
+	for i, o := range w.Options {
+		c, err := a.readOption(o, t.Type)
+		if err != nil {
+			return reason.New("poll/option", i+1, err)
+		}
+		t.Choices = append(t.Choices, c)
+	}
+	if err := a.readElection(w, t); err != nil {
+		return err
+	}
+	if t.Type == "" && t.Choices != nil {
+		return reason.New("poll/no-type")
+	}
+	if t.Type = cmp.Or(t.Type, tally.TypeSimple); t.Type == tally.TypeScore || t.Type == tally.TypeDot {
+		t.Top = cmp.Or(t.Top, DefaultTop)
+	}
+	return nil
+}
+
+func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err error) {
+	if t == tally.TypeTime && o.When == "" {
+		o.Text, o.When = "", o.Text
+	}
+	if c.Text = text.Line(o.Text); o.When != "" {
+		if c.From, c.Until, err = parseSlot(o.When); err != nil {
+			return c, err
+		}
+	}
+	if o.Person != "" {
+		m, err := desk.FindMember(a.State, o.Person)
+		if c.Person = m.ID; err != nil {
+			return c, err
+		}
+	}
+	if c.Effects, err = a.parseEffects(o.Effects); err != nil {
+		return c, err
+	}
+	return c, a.checkEffectsApply(c.Effects)
+}
+
+// readElection completes a poll about a role. An election takes its candidates from the nominations, and its type and
+// seats from the mandate if there is one.
+func (a *Author) readElection(w OpenProposal, t *proposal.Terms) error {
+	role := strings.ToLower(text.Line(w.Role))
+	switch {
+	case w.Until != "" && (role == "" || t.Type == tally.TypeOptIn):
+		return reason.New("election/until-alone")
+	case role != "" && t.Type == tally.TypeOptIn:
+		t.Role = role
+		_, _, err := a.mandateFor(role)
+		return err
+	case role != "":
+		until, err := a.parseEndOfTerm(w.Until)
+		if err != nil {
+			return err
+		}
+		t.Effects = append(t.Effects, proposal.NewEffect(proposal.EffectFill, proposal.Fill{Role: role, Until: until}))
+	}
+	if fill, fills := proposal.FillOf(t.Effects); fills {
+		return a.completeElection(t, fill.Role)
+	}
+	return nil
+}
+
+func (a *Author) completeElection(t *proposal.Terms, role string) error {
+	decision, mandate, err := a.mandateFor(role)
+	if err != nil {
+		return err
+	}
+	t.Mandate, t.Type = decision, cmp.Or(t.Type, mandate.Type, tally.TypeElect)
+	t.Seats = cmp.Or(t.Seats, int(mandate.Seats))
+	if t.Type == tally.TypeDraw || t.Choices != nil || !slices.Contains(proposal.ElectionTypes(), t.Type) {
+		return nil
+	}
+	if t.Follows == (record.ID{}) {
+		if p := cmp.Or(a.Nominations(role), a.UnderElection(role)); p != nil {
+			if t.Follows = p.ID; a.State.Proposals.PollOf(p.ID).Role == "" {
+				return reason.New("election/held", p.ID)
+			}
+		}
+	}
+	nominees, err := a.State.Proposals.Nominees(a.State.People, t.Follows, role)
+	for _, id := range nominees {
+		t.Choices = append(t.Choices, proposal.Choice{Person: id})
+	}
+	return err
+}
+
+// mandateFor returns the mandate for an election to role. A role without powers needs none, and uses one only if it
+// names the user.
+func (a *Author) mandateFor(role string) (record.ID, proposal.Mandate, error) {
+	if err := cmp.Or(a.State.People.NeedRules(2), member.CheckRole(role, member.Rules)); err != nil {
+		return record.ID{}, proposal.Mandate{}, err
+	}
+	decision, m, ok := a.Mandate(role)
+	switch builtIn := slices.Contains(member.OfficesIn(member.Rules), role); {
+	case builtIn && !ok:
+		return decision, m, reason.New("election/no-mandate", role)
+	case builtIn || m.Convener == a.Me.ID:
+		return decision, m, nil
+	}
+	return record.ID{}, proposal.Mandate{}, nil
+}
+
+// parseEndOfTerm returns the last millisecond of a day in the future, or 0 for "".
+func (a *Author) parseEndOfTerm(typed string) (int64, error) {
+	if typed = strings.TrimSpace(typed); typed == "" {
+		return 0, nil
+	}
+	day, ok := listing.ParseDay(typed, time.Local)
+	if end := day.AddDate(0, 0, 1); ok && end.After(a.Now) {
+		return end.UnixMilli() - 1, nil
+	}
+	return 0, reason.New("election/end-of-term", typed)
+}
+
+// SetProxy lets another member's ballot count for this member whenever they do not vote themselves. It replaces their
+// earlier proxy.
+type SetProxy struct {
+	Holder   string `json:"holder"`             // the name or id of a member
+	Proposal string `json:"proposal,omitempty"` // limits it to the proposal with this id
+	Meeting  string `json:"meeting,omitempty"`  // limits it to the polls of the meeting with this id
+}
+
+func (w SetProxy) Statements(a *Author) ([]Statement, error) {
+	holder, err := desk.FindMember(a.State, w.Holder)
+	b := proposal.ProxyBody{Holder: holder.ID}
+	switch {
+	case err != nil:
+	case w.Proposal != "" && w.Meeting != "":
+		err = reason.New("proxy/two-scopes")
+	case w.Proposal != "":
+		var p proposal.Proposal
+		p, err = desk.FindProposal(a.State, w.Proposal)
+		b.Scope = p.ID
+	case w.Meeting != "":
+		b.Scope, err = a.FindMeetingID(w.Meeting)
+	}
+	return fieldStatement(proposal.KindProxy, b), err
+}
+
+// RevokeProxy ends this member's proxy.
+type RevokeProxy struct{}
+
+func (RevokeProxy) Statements(*Author) ([]Statement, error) {
+	return fieldStatement(proposal.KindProxy, proposal.ProxyBody{}), nil
+}
