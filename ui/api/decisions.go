@@ -13,6 +13,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -64,6 +65,10 @@ type (
 		Result       Result `json:"result"`         // the count of its votes
 
 		DisplayTitle string `json:"display_title"` // Title, translated if it is automatic
+
+		// its type, such as simple, consent or elect. Yes, no and abstain count only the votes of a simple poll
+		Type string `json:"type,omitempty"`
+		Poll *Poll  `json:"poll,omitempty"` // absent if it was opened under rules version 1
 	}
 
 	// Mine is the relation of this node's member to a proposal.
@@ -76,6 +81,11 @@ type (
 		NoVote   *Said `json:"no_vote,omitempty"`
 		Withdraw bool  `json:"withdraw,omitempty"` // whether they can withdraw it
 		Close    bool  `json:"close,omitempty"`    // whether they can close voting as a teller
+		Amend    bool  `json:"amend,omitempty"`    // whether they can propose an amendment
+		Proxy    *Who  `json:"proxy,omitempty"`    // whose ballot counts for them if they do not vote
+
+		// their last ballot in time, if the poll is not simple or was amended. It is set in lists too
+		Ballot *Ballot `json:"ballot,omitempty"`
 	}
 
 	// Opening is the preview of a proposal that has not been opened.
@@ -89,6 +99,9 @@ type (
 		Result   Result    `json:"result"` // the count before any vote is cast
 
 		Duplicate *Decision `json:"duplicate,omitempty"` // an identical open proposal
+
+		Type string `json:"type"`
+		Poll *Poll  `json:"poll,omitempty"` // absent under rules version 1
 	}
 
 	// Effect is a change that a proposal makes when it passes.
@@ -123,6 +136,8 @@ type (
 		Late     bool      `json:"late,omitempty"`     // whether it came after the decision and does not count
 		Replaced bool      `json:"replaced,omitempty"` // whether the member voted again afterwards
 		Waits    *Said     `json:"waits,omitempty"`
+		// its content, if the poll is not simple or was amended. Option is "ballot" if it marks options
+		Ballot *Ballot `json:"ballot,omitempty"`
 	}
 
 	// Draft is a text that all members can edit. Only its id, title and owner appear in lists.
@@ -226,6 +241,9 @@ func (v *View) proposed() map[record.ID]proposal.Proposal {
 	for _, p := range v.State.Proposals.Proposals.All() {
 		if p.Status != proposal.StatusWithdrawn && p.Opened >= last[p.Doc].Opened {
 			last[p.Doc] = p
+			for _, earlier := range v.State.Proposals.PollOf(p.ID).Revisions {
+				last[earlier.Doc] = p
+			}
 		}
 	}
 	return last
@@ -279,13 +297,34 @@ func (v *View) proposalOf(q IDQ) (Proposal, error) {
 
 // fillMine sets what this node's member can do about an open proposal.
 func (v *View) fillMine(out *Mine, p proposal.Proposal) {
-	vote := record.Marshal(proposal.CastBody{Proposal: p.ID, Option: proposal.Abstain})
-	if why := v.Coop.Try(v.Device, proposal.KindCast, vote); why != nil {
+	proposals := v.State.Proposals
+	poll := proposals.PollOf(p.ID)
+	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
+	if why := v.Coop.Try(v.Device, kind, vote); why != nil {
 		out.NoVote = v.say(reason.Of(why))
+	} else if !proposals.AcceptsVotes(p.ID) {
+		out.NoVote = v.say(reason.New("vote/closed"))
+	}
+	out.Amend = out.NoVote == nil && proposals.Amendable(p) == nil
+	if g, ok := proposals.Grants.Get(v.Me.ID); ok && g.Covers(poll) && slices.Contains(p.Voters, g.Holder) {
+		out.Proxy = new(v.who(g.Holder))
 	}
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
-	out.Close = p.TimeOver(v.Now.UnixMilli()) && p.Closable(v.State.People, v.Device) == nil
+	out.Close = p.TimeOver(v.Now.UnixMilli()) && p.Closable(v.State.People, v.Device) == nil && poll.Lot == nil
+}
+
+// anyMarks returns a valid ballot, with which to try whether someone may vote.
+func anyMarks(poll proposal.Poll) []int {
+	switch {
+	case poll.Simple():
+		return []int{tally.MarkAbstain}
+	case poll.Type == tally.TypeRank:
+		return slices.Repeat([]int{1}, len(poll.Choices))
+	case poll.Type.Shape() == tally.Numbers:
+		return make([]int, len(poll.Choices))
+	}
+	return []int{0}
 }
 
 func (v *View) opening(q OpeningQ) (Opening, error) {
@@ -294,20 +333,33 @@ func (v *View) opening(q OpeningQ) (Opening, error) {
 
 // Opening previews the proposal that w would open.
 func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
-	d, err := w.Terms(v.Desk)
+	d, err := w.PollTerms(v.Desk)
 	if err == nil {
-		err = checkEffectNouns(v.Desk, d.Effects)
+		err = checkEffectNouns(v.Desk, proposal.AllEffects(d.Effects, d.Choices))
+	}
+	if err == nil && d.Type != tally.TypeSimple {
+		untitled := d
+		untitled.Title = cmp.Or(d.Title, "-") // a preview needs no title
+		err = untitled.Check()
 	}
 	if err != nil {
 		return out, err
 	}
 	people := v.State.People.Clone()
 	people.Wake(v.Me.ID) // opening a proposal makes an inactive author active
-	voters := proposal.Electorate(people, d.Effects)
+	p, poll := d.Preview(people)
+	voters := p.Voters
 	count := d.Rule.Count(proposal.Count{}, len(voters), len(voters), people.Bylaws.Number(member.Quorum))
 	out = Opening{
 		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(d.ClosesAt).UTC(),
 		Needed: count.Support.Needed, Turnout: count.Turnout.Needed, Result: v.result(d.Rule.Method(), count, count),
+	}
+	if out.Type = string(d.Type); people.Rules > 1 {
+		out.Poll = v.poll(p, poll)
+	}
+	if !poll.Simple() {
+		out.Result = v.counted(p, poll, poll.CountNothing(p))
+		out.Needed, out.Turnout = out.Result.Support.Needed, out.Result.Turnout.Needed
 	}
 	if same := v.DuplicateProposal(d.Title, d.Effects); same != nil {
 		out.Duplicate = &Decision{ID: same.ID, Title: v.DisplayTitle(*same)}
@@ -332,6 +384,13 @@ func (v *View) whole(p proposal.Proposal) Proposal {
 		out.Effects[i].Words = wordsOf(e)
 	}
 	v.fillVotes(&out, p)
+	if out.Poll != nil {
+		out.Poll.Amendments, out.Poll.MoreAmendments = v.amendments(p)
+		for _, proxy := range v.State.Proposals.PollOf(p.ID).Proxies {
+			counted := ProxyVote{Voter: v.who(proxy.Voter), Holder: v.who(proxy.Holder)}
+			out.Poll.Proxies = append(out.Poll.Proxies, counted)
+		}
+	}
 	return out
 }
 
@@ -349,9 +408,7 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 		Over: p.TimeOver(v.Now.UnixMilli()), Yes: p.Count.Yes, No: p.Count.No, Abstain: p.Count.Abstain,
 		DisplayTitle: v.DisplayTitle(p),
 	}
-	t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
-	out.Members, out.YesOfThem = t.There.Members, t.There.Count.Yes
-	out.Result = v.proposalResult(p, t.There)
+	v.fillCount(&out, p)
 	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
 	out.Turnout = out.Result.Turnout.Needed
 	for i, e := range p.Effects {
@@ -365,11 +422,12 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	out.Minuted, out.YesMinuted = ok && minuted.Status == p.Status, min(minuted.Count.Yes, p.Count.Yes)
 	if ref, held := v.Coop.History().Find(p.Decided); held {
 		act := v.Coop.History().At(ref)
-		out.Decided, out.DecidedBy, out.Early = timeOf(act.Time), &act.ID, act.Kind == proposal.KindCast
+		out.Decided, out.DecidedBy = timeOf(act.Time), &act.ID
+		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot
 	}
 	out.Mine = v.mineOf(p)
 	if !out.Minuted {
-		act := p.ID
+		act := v.State.Proposals.PollOf(p.ID).Began
 		if ok {
 			act = p.Decided
 		}
@@ -381,22 +439,47 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	return out
 }
 
+// fillCount sets the type of p and the count of its votes.
+func (v *View) fillCount(out *Proposal, p proposal.Proposal) {
+	poll := v.State.Proposals.PollOf(p.ID)
+	if out.Type = string(poll.Type); v.State.Proposals.Polls.Has(p.ID) {
+		out.Poll = v.poll(p, poll)
+	}
+	if poll.Simple() {
+		t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
+		out.Members, out.YesOfThem = t.There.Members, t.There.Count.Yes
+		out.Result = v.proposalResult(p, t.There)
+		return
+	}
+	out.Result, out.Members = v.pollResult(p, poll), len(p.Voters)
+	if out.Result.Current != nil {
+		out.Members = out.Result.Current.Members
+	}
+	out.Over = out.Over && !out.Poll.AwaitsLot
+}
+
 // mineOf returns the relation of this node's member to p, or nil if the node has no
 // member.
 func (v *View) mineOf(p proposal.Proposal) *Mine {
 	if v.Me.ID == (record.ID{}) {
 		return nil
 	}
-	vote, voted := v.State.Proposals.Voted(p.ID, v.Me.ID)
-	mayVote := slices.Contains(p.Voters, v.Me.ID) && !slices.Contains(p.Gone, v.Me.ID)
-	return &Mine{Vote: string(vote.Option), Reason: vote.Reason,
-		Asked: !voted && p.Status == proposal.StatusOpen && mayVote}
+	vote, _ := v.State.Proposals.Voted(p.ID, v.Me.ID)
+	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: v.State.Proposals.Asked(p, v.Me.ID)}
+	if last, voted := v.State.Proposals.LastVote(p.ID, v.Me.ID); voted {
+		out.Ballot = v.ballotWriter(p.ID).ballot(last)
+	}
+	return out
 }
 
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
+	writer := v.ballotWriter(p.ID)
 	for _, voter := range p.Voters {
 		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
-		if !voted && !slices.Contains(p.Gone, voter) { // those who left cannot vote
+		if voted && writer.poll.Revision > 1 {
+			_, voted = v.State.Proposals.Voted(p.ID, voter)
+		}
+		if _, proxied := writer.poll.HolderFor(voter); !voted && !proxied && !slices.Contains(p.Gone, voter) {
 			out.Silent = append(out.Silent, v.who(voter))
 		}
 		for i, vote := range ballot.Votes {
@@ -405,6 +488,7 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
 			out.Votes = append(out.Votes, Vote{
 				ID: vote.ID, Member: v.who(voter), Option: string(vote.Option), Reason: vote.Reason,
 				Time: time.UnixMilli(vote.Time).UTC(), Late: vote.Late, Replaced: replaced, Waits: v.waits(vote.ID),
+				Ballot: writer.ballot(vote),
 			})
 		}
 	}

@@ -9,8 +9,8 @@ type (
 	// Result is the count of a proposal's votes. Clients display it and need no counting rules of their own.
 	// The fields cast, outstanding and ineligible add up to electorate.
 	Result struct {
-		Method  string `json:"method"`          // simple-majority, absolute-majority or two-thirds
-		Shape   string `json:"shape"`           // the input that a ballot takes: "one" is exactly one of the options
+		Method  string `json:"method"`          // simple-majority, absolute-majority, two-thirds, or a poll's type
+		Shape   string `json:"shape"`           // the input that a ballot takes: one, many, numbers or ranks
 		Summary *Said  `json:"summary"`         // what it takes to pass
 		Share   *Said  `json:"share,omitempty"` // the part of the electorate that must be in favour, if that is fixed
 
@@ -28,6 +28,19 @@ type (
 		// the second count, which must pass too: among the current members, or those at the time of the
 		// decision. It is absent if it is the same as this count
 		Current *MemberCount `json:"current,omitempty"`
+
+		// The remaining fields are absent in a simple poll. Options are numbered from 1.
+		Sentence   *Said `json:"sentence,omitempty"`    // who or what won and why; if it is open, as if it closed now
+		FirstCount *Said `json:"first_count,omitempty"` // the result of this count, if the second count differs
+		WithLate   *Said `json:"with_late,omitempty"`   // the result with the late ballots, if it is another
+		Blocks     int   `json:"blocks,omitempty"`      // the objections, blocks or vetoes
+		Winners    []int `json:"winners,omitempty"`     // the leading options, best first or in order of election
+		Tied       []int `json:"tied,omitempty"`        // the options in a tie that is not broken
+		Chosen     []Who `json:"chosen,omitempty"`      // the people who have a place in an opt-in or a draw
+		Waiting    []Who `json:"waiting,omitempty"`     // the other entrants; all of them until a draw is made
+
+		Details *CountDetails `json:"details,omitempty"` // the stages, comparisons and lots among options
+		Tickets []Ticket      `json:"tickets,omitempty"` // the lots of a draw, winners first
 	}
 
 	// OptionTotal is one option of a ballot with its votes.
@@ -35,6 +48,16 @@ type (
 		Name    string `json:"name"`    // the value to vote with, such as "yes"
 		Votes   int    `json:"votes"`   // how many votes it has
 		Pending int    `json:"pending"` // how many more votes it has than are confirmed
+
+		// The remaining fields are absent in a simple poll. For an option, votes holds its approvals, points, dots,
+		// people who can come, options beaten or first preferences.
+		Label     string `json:"label,omitempty"`      // its name in the reader's language
+		Stance    string `json:"stance,omitempty"`     // for a fixed answer: in-favour, neutral, against or blocking
+		Number    int    `json:"number,omitempty"`     // for an option, its number from 1
+		Place     int    `json:"place,omitempty"`      // its place from 1, shared by equals; absent in an election
+		IfNeedBe  int    `json:"if_need_be,omitempty"` // the part of its votes that said "if need be"
+		Won       bool   `json:"won,omitempty"`        // whether the poll has passed and this option won
+		Withdrawn bool   `json:"withdrawn,omitempty"`  // whether its person is no longer a member
 	}
 
 	// Threshold compares a number of votes with the number required.
@@ -50,6 +73,8 @@ type (
 		Support Threshold `json:"support"` // their votes in favour
 		Turnout Threshold `json:"turnout"` // their votes of any kind
 		Carried bool      `json:"carried"` // whether this count passes if nobody else votes
+
+		Sentence *Said `json:"sentence,omitempty"` // its result, unless the poll is simple
 	}
 )
 

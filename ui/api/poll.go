@@ -1,0 +1,264 @@
+package api
+
+import (
+	"cmp"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/crdt/tally/blt"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+type (
+	// Poll is what a proposal has beyond a yes/no vote. Its count is the proposal's result.
+	Poll struct {
+		Name    *Said    `json:"name"`              // the name of its type; the hint says what that type is for
+		Motion  bool     `json:"motion"`            // whether it passes or fails one question, and can be amended
+		Answers []Answer `json:"answers,omitempty"` // the fixed answers; in a time poll they apply to each option
+		Seats   int      `json:"seats"`             // how many options or people win; 0 if there is no limit
+		// the most options to approve, the highest score or the number of dots. In a draw, 1 enters every member
+		Top     int          `json:"top,omitempty"`
+		Options []PollOption `json:"options,omitempty"`
+
+		Role      string     `json:"role,omitempty"`    // the role that it fills or collects nominations for
+		Follows   *Decision  `json:"follows,omitempty"` // the nominations, tied poll or motion that led to it
+		Next      *Decision  `json:"next,omitempty"`    // its run-off, or the election among its nominees
+		Meeting   *record.ID `json:"meeting,omitempty"`
+		Revision  int        `json:"revision"`             // 1, plus the number of accepted amendments
+		Extended  bool       `json:"extended,omitempty"`   // whether it was extended for lack of a quorum
+		MaxProxy  int        `json:"max_proxy,omitempty"`  // how many proxies one member may use in it
+		AwaitsLot bool       `json:"awaits_lot,omitempty"` // whether voting is closed and a lot has to be drawn
+		// why it has no plain result: tied, run-off, spoiled or counts-differ
+		End    string  `json:"end,omitempty"`
+		Nonces []Nonce `json:"nonces,omitempty"` // the parts of the seed of its lots, in order
+
+		// The following are set only when one proposal is requested.
+		Proxies        []ProxyVote `json:"proxies,omitempty"`         // the ballots that counted for someone else too
+		Amendments     []Amendment `json:"amendments,omitempty"`      // newest first
+		MoreAmendments int         `json:"more_amendments,omitempty"` // how many are left out
+	}
+
+	// Answer is one of the fixed answers of a type of poll.
+	Answer struct {
+		Name   string `json:"name"` // the value to vote with, such as "stand-aside"
+		Label  *Said  `json:"label"`
+		Stance string `json:"stance"` // in-favour, neutral, against, or blocking, which needs a reason
+	}
+
+	// PollOption is one option of a poll.
+	PollOption struct {
+		Number  int        `json:"number"` // from 1; "#N" names it in a ballot
+		Label   string     `json:"label"`  // its person, time and text, in the reader's language
+		Text    string     `json:"text,omitempty"`
+		From    *time.Time `json:"from,omitempty"`
+		Until   *time.Time `json:"until,omitempty"`
+		Person  *Who       `json:"person,omitempty"`
+		Effects []Effect   `json:"effects,omitempty"` // what changes if it wins
+	}
+
+	// Ballot is the content of a vote.
+	Ballot struct {
+		Revision int `json:"revision"` // the revision of the motion that it was cast on
+		// for approve and elect, options by index from 0; for score, dot, rank and time, a number for each option;
+		// otherwise the index of one answer
+		Marks   []int    `json:"marks"`
+		Choices []string `json:"choices"`          // the choices with which cast-ballot repeats it
+		Text    string   `json:"text"`             // the ballot in one line
+		Lapsed  bool     `json:"lapsed,omitempty"` // whether it does not count because the motion was amended
+	}
+
+	// ProxyVote says that the holder's ballot counted for the voter too.
+	ProxyVote struct {
+		Voter  Who `json:"voter"`
+		Holder Who `json:"holder"`
+	}
+
+	// Nonce is one teller's part of the seed of a poll's lots.
+	Nonce struct {
+		Teller     Seat   `json:"teller"`
+		Commitment string `json:"commitment"`      // in hexadecimal
+		Nonce      string `json:"nonce,omitempty"` // in hexadecimal; absent until it is revealed
+	}
+
+	// PollType describes a type of poll.
+	PollType struct {
+		Type       string   `json:"type"`
+		Name       *Said    `json:"name"`  // the hint says what it is for
+		Shape      string   `json:"shape"` // as in a result
+		Motion     bool     `json:"motion"`
+		Answers    []Answer `json:"answers,omitempty"`
+		MaxOptions int      `json:"max_options"`           // 0 if it has no options
+		DefaultTop int      `json:"default_top,omitempty"` // the highest score or the number of dots, unless set
+	}
+	// PollTypesA lists the types of poll that the co-op's rules have.
+	PollTypesA struct {
+		Types []PollType `json:"types"`
+	}
+	// BallotFileA is a BLT file, which other programs can recount.
+	BallotFileA struct {
+		BLT string `json:"blt"`
+	}
+)
+
+func (v *View) pollTypes(Nothing) (out PollTypesA, err error) {
+	for _, t := range tally.Types() {
+		if t != tally.TypeSimple && v.State.People.Rules < 2 {
+			continue
+		}
+		shown := PollType{
+			Type: string(t), Name: v.say(member.PollTypeName(t)), Shape: string(t.Shape()), Motion: t.Motion(),
+			Answers: v.answers(t), MaxOptions: t.MaxOptions(),
+		}
+		if t == tally.TypeScore || t == tally.TypeDot {
+			shown.DefaultTop = wish.DefaultTop
+		}
+		out.Types = append(out.Types, shown)
+	}
+	return out, nil
+}
+
+func (v *View) answers(t tally.Type) (all []Answer) {
+	for _, a := range t.Answers() {
+		all = append(all, Answer{Name: a.Name, Label: v.say(desk.AnswerName(a)), Stance: string(a.Stance)})
+	}
+	return all
+}
+
+// optionLabels returns the names of a poll's options in the reader's language.
+func (v *View) optionLabels(poll proposal.Poll) []string {
+	day := func(t time.Time) string { return v.speaker.Language.Day(t, v.Now) }
+	when := func(from, until int64) string { return desk.FormatSlotWith(from, until, day) }
+	return desk.ChoiceNames(v.labels, poll.Choices, when)
+}
+
+func (v *View) poll(p proposal.Proposal, poll proposal.Poll) *Poll {
+	fill, _ := proposal.FillOf(p.Effects)
+	out := &Poll{
+		Name: v.say(member.PollTypeName(poll.Type)), Motion: poll.Type.Motion(), Answers: v.answers(poll.Type),
+		Seats: poll.Seats, Top: poll.Top, Role: poll.Role + fill.Role, Follows: v.decision(poll.Follows),
+		Next: v.decision(poll.Next), Meeting: idOf(poll.Meeting), Revision: int(poll.Revision), Extended: poll.Extended,
+		MaxProxy: poll.Clauses.ProxyMax, AwaitsLot: p.Status == proposal.StatusOpen && len(poll.Lot) > 0,
+		End: string(poll.End),
+	}
+	if poll.Type != tally.TypeOptIn {
+		out.Seats = max(1, poll.Seats)
+	}
+	for i, label := range v.optionLabels(poll) {
+		c := poll.Choices[i]
+		o := PollOption{Number: i + 1, Label: label, Text: c.Text, From: timeOf(c.From), Until: timeOf(c.Until)}
+		if c.Person != (record.ID{}) {
+			o.Person = new(v.who(c.Person))
+		}
+		for _, e := range c.Effects {
+			o.Effects = append(o.Effects, v.effect(e))
+		}
+		out.Options = append(out.Options, o)
+	}
+	for _, c := range poll.Lot {
+		out.Nonces = append(out.Nonces, Nonce{
+			Teller: v.seat(c.Device), Commitment: hex.EncodeToString(c.Commitment[:]),
+			Nonce: hex.EncodeToString(c.Nonce),
+		})
+	}
+	return out
+}
+
+// ballotWriter describes the ballots of one poll.
+type ballotWriter struct {
+	state   *proposal.State
+	poll    proposal.Poll
+	labels  []string // of the options
+	answers []Answer
+}
+
+func (v *View) ballotWriter(id record.ID) ballotWriter {
+	poll := v.State.Proposals.PollOf(id)
+	return ballotWriter{v.State.Proposals, poll, v.optionLabels(poll), v.answers(poll.Type)}
+}
+
+// ballot returns the content of a vote, or nil if its option says everything.
+func (w ballotWriter) ballot(vote proposal.Vote) *Ballot {
+	if vote.Option == "" || w.poll.Simple() && w.poll.Revision == 1 {
+		return nil
+	}
+	m := w.state.MarkingOf(vote)
+	out := &Ballot{Revision: int(m.Revision), Marks: append([]int{}, m.Marks...), Choices: []string{}, Lapsed: m.Lapsed}
+	var parts []string
+	switch shape := w.poll.Type.Shape(); {
+	case shape == tally.One:
+		out.Choices, parts = []string{w.answers[m.Marks[0]].Name}, []string{w.answers[m.Marks[0]].Label.Text}
+	case shape == tally.Numbers || w.poll.Type == tally.TypeRank:
+		out.Choices, parts = w.numbers(m.Marks)
+	default:
+		for place, option := range m.Marks {
+			label := w.labels[option]
+			if shape == tally.Ranks {
+				label = strconv.Itoa(place+1) + ". " + label
+			}
+			out.Choices, parts = append(out.Choices, "#"+strconv.Itoa(option+1)), append(parts, label)
+		}
+	}
+	out.Text = cmp.Or(strings.Join(parts, "; "), "-")
+	return out
+}
+
+// numbers describes a ballot that has a number for each option, leaving out the zeros.
+func (w ballotWriter) numbers(marks []int) (choices, parts []string) {
+	var options []int
+	for option, n := range marks {
+		if n > 0 {
+			options = append(options, option)
+		}
+	}
+	if w.poll.Type == tally.TypeRank {
+		slices.SortStableFunc(options, func(a, b int) int { return marks[a] - marks[b] })
+	}
+	choices = []string{}
+	for _, option := range options {
+		n, label := marks[option], w.labels[option]
+		choices = append(choices, fmt.Sprintf("#%d=%d", option+1, n))
+		switch w.poll.Type {
+		case tally.TypeRank:
+			parts = append(parts, fmt.Sprintf("%d. %s", n, label))
+		case tally.TypeTime:
+			parts = append(parts, label+": "+w.answers[n].Label.Text)
+		default:
+			parts = append(parts, fmt.Sprintf("%s: %d", label, n))
+		}
+	}
+	return choices, parts
+}
+
+// ballotFile exports the ballots that count in a ranked poll or an election.
+func (v *View) ballotFile(q IDQ) (BallotFileA, error) {
+	p, err := desk.FindProposal(v.State, q.ID)
+	if err != nil {
+		return BallotFileA{}, err
+	}
+	poll := v.State.Proposals.PollOf(p.ID)
+	if poll.Type.Shape() != tally.Ranks {
+		return BallotFileA{}, reason.New("poll/not-ranked", p.ID)
+	}
+	count := v.State.Proposals.Recount(v.State.People, p).First
+	named := withNames(count.Contest, desk.ChoiceNames(v.labels, poll.Choices, desk.FormatSlot))
+	return BallotFileA{string(blt.Write(p.Title, named, count.Votes))}, nil
+}
+
+// withNames returns a copy of c whose options have the given names.
+func withNames(c tally.Contest, names []string) tally.Contest {
+	c.Options = slices.Clone(c.Options)
+	for i, name := range names {
+		c.Options[i].Name = name
+	}
+	return c
+}

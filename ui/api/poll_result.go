@@ -1,0 +1,162 @@
+package api
+
+import (
+	"encoding/hex"
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+	"coop/node/desk"
+)
+
+// Ticket is one person's lot in a draw.
+type Ticket struct {
+	Person Who    `json:"person"`
+	Hash   string `json:"hash"` // in hexadecimal; the lowest wins
+}
+
+// pollResult returns both counts of a poll that is not simple.
+func (v *View) pollResult(p proposal.Proposal, poll proposal.Poll) Result {
+	r := v.State.Proposals.Recount(v.State.People, p)
+	out, labels := v.counted(p, poll, r.First), v.optionLabels(poll)
+	explain := func(c proposal.Counting) *reason.Reason { return withNames(c.Contest, labels).Explain(c.Outcome) }
+	v.markPending(&out, p)
+	if p.Status == proposal.StatusWithdrawn {
+		return out
+	}
+	sentence := explain(r.First)
+	switch poll.End {
+	case proposal.EndSpoiled:
+		sentence = reason.New("result/spoiled", poll.Unrevealed())
+	case proposal.EndDisagreed:
+		sentence = reason.New("result/counts-differ")
+		out.FirstCount = v.say(explain(r.First))
+	}
+	out.Sentence = v.say(sentence)
+	if r.Late != nil {
+		out.WithLate = v.say(explain(*r.Late))
+	}
+	second := r.Second
+	if second.Electorate != r.First.Electorate || second.Cast != r.First.Cast || out.FirstCount != nil {
+		out.Current = &MemberCount{
+			Members: second.Electorate, Support: thresholdOf(second.Support), Turnout: thresholdOf(second.Turnout),
+			Carried: second.Carried, Sentence: v.say(explain(second)),
+		}
+	}
+	return out
+}
+
+// markPending sets how much of each total is not confirmed yet.
+func (v *View) markPending(out *Result, p proposal.Proposal) {
+	minuted := v.State.Minuted
+	committed, known := minuted.Proposals.Proposals.Get(p.ID)
+	if known && (len(v.State.Pending) == 0 || committed.Status != proposal.StatusOpen) {
+		return
+	}
+	totals := make([]int64, len(out.Options))
+	if known {
+		copy(totals, minuted.Proposals.Recount(minuted.People, committed).First.Totals)
+	}
+	for i := range out.Options {
+		out.Options[i].Pending = max(0, out.Options[i].Votes-int(totals[i]))
+	}
+}
+
+// counted converts one count of a poll that is not simple.
+func (v *View) counted(p proposal.Proposal, poll proposal.Poll, c proposal.Counting) Result {
+	out := Result{
+		Method: string(poll.Type), Shape: string(poll.Type.Shape()), Summary: v.say(summaryOf(c.Contest)),
+		Share: v.say(p.Rule.Method().Share), Options: v.optionTotals(p, poll, c),
+		Electorate: c.Electorate, Cast: c.Cast, Outstanding: c.Outstanding,
+		Ineligible: c.Electorate - c.Cast - c.Outstanding,
+		Support:    thresholdOf(c.Support), Turnout: thresholdOf(c.Turnout), Carried: c.Carried, Blocks: c.Blocks,
+	}
+	if len(c.Chosen)+len(c.Waiting) > 0 {
+		out.Chosen, out.Waiting = v.whos(c.Chosen), v.whos(c.Waiting)
+	}
+	if poll.Choices != nil {
+		out.Winners, out.Tied = numberOptions(c.Winners), numberOptions(c.Tied)
+	}
+	if poll.Type == tally.TypeDraw && len(c.Lots) > 0 {
+		for _, t := range c.Lots[0].Tickets {
+			out.Tickets = append(out.Tickets, Ticket{Person: v.who(t.Person), Hash: hex.EncodeToString(t.Hash[:])})
+		}
+		c.Lots = nil // the details describe only lots among options
+	}
+	if c.Contest.Seed != nil || poll.Type.Shape() == tally.Ranks && c.Cast > 0 {
+		out.Details = new(countDetailsOf(c.Outcome, c.Contest.Seed))
+	}
+	return out
+}
+
+// optionTotals returns one row for each option, or for each fixed answer if the poll has no options.
+func (v *View) optionTotals(p proposal.Proposal, poll proposal.Poll, c proposal.Counting) []OptionTotal {
+	var rows []OptionTotal
+	if len(poll.Choices) == 0 {
+		for _, a := range v.answers(poll.Type) {
+			rows = append(rows, OptionTotal{Name: a.Name, Label: a.Label.Text, Stance: a.Stance})
+		}
+	}
+	names := desk.ChoiceNames(v.labels, poll.Choices, desk.FormatSlot)
+	for i, label := range v.optionLabels(poll) {
+		rows = append(rows, OptionTotal{
+			Name: names[i], Label: label, Number: i + 1, Withdrawn: c.Contest.Options[i].Withdrawn,
+			Won: p.Status == proposal.StatusPassed && slices.Contains(poll.Winners, i),
+		})
+	}
+	for i, total := range c.Totals {
+		rows[i].Votes = int(total)
+	}
+	for i, total := range c.IfNeedBe {
+		rows[i].IfNeedBe = int(total)
+	}
+	place := 1
+	for _, equals := range c.Ranking {
+		for _, option := range equals {
+			rows[option].Place = place
+		}
+		place += len(equals)
+	}
+	return rows
+}
+
+// summaryOf tells voters how a poll that is not simple is decided.
+func summaryOf(c tally.Contest) *reason.Reason {
+	seats, blocks := max(1, c.Seats), max(1, c.Clauses.Blocks)
+	switch c.Type {
+	case tally.TypeConsent:
+		return reason.New("summary/consent", blocks)
+	case tally.TypeConsensus, tally.TypeGradients:
+		if c.Clauses.OfElectorate {
+			return reason.New("summary/share-of-all", c.Clauses.Share, blocks)
+		}
+		return reason.New("summary/share", c.Clauses.Share, blocks)
+	case tally.TypeApprove:
+		if c.Top > 0 {
+			return reason.New("summary/approve-some", c.Top)
+		}
+		return reason.New("summary/approve")
+	case tally.TypeScore:
+		return reason.New("summary/score", c.Top)
+	case tally.TypeDot:
+		return reason.New("summary/dot", c.Top)
+	case tally.TypeRank:
+		return reason.New("summary/rank")
+	case tally.TypeElect:
+		return reason.New("summary/elect", seats)
+	case tally.TypeTime:
+		return reason.New("summary/time")
+	case tally.TypeOptIn:
+		if c.Seats > 0 {
+			return reason.New("summary/optin-places", seats)
+		}
+		return reason.New("summary/optin")
+	case tally.TypeDraw:
+		if c.Top == 1 {
+			return reason.New("summary/draw-all", seats)
+		}
+		return reason.New("summary/draw", seats)
+	}
+	return reason.New("summary/check")
+}
