@@ -1,8 +1,88 @@
 package main
 
-import "github.com/spf13/cobra"
+import (
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
 
 // addPollCommands adds the commands for polls.
 func addPollCommands(t *terminal, root *cobra.Command) {
-	root.AddCommand(tallyCmd(t))
+	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t))
+	subcommand(root, "proposal").AddCommand(pollTypesCmd(t))
+	subcommand(root, "export").AddCommand(exportBallotsCmd(t))
+}
+
+// pollFlags holds the flags of "proposal open" that describe options.
+type pollFlags struct{ options, candidates, effects []string }
+
+func (f *pollFlags) add(fs *pflag.FlagSet, w *wish.OpenProposal) {
+	fs.StringVar(&w.Type, "type", "", `the type of poll; see "coop proposal types" (default: yes, no or abstain)`)
+	fs.StringArrayVar(&f.options, "option", nil, `an option, or a time such as "2027-01-14 18:00-20:00" (repeatable)`)
+	fs.StringArrayVar(&f.candidates, "candidate", nil, "a member as an option (repeatable)")
+	fs.StringArrayVar(&f.effects, "option-effect", nil, "N=EFFECT: a change to make if option N wins (repeatable)")
+	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1)")
+	fs.IntVar(&w.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
+	fs.StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
+}
+
+// pollOptions returns the options that the flags describe.
+func (f *pollFlags) pollOptions() (all []wish.PollOption, err error) {
+	for _, text := range f.options {
+		all = append(all, wish.PollOption{Text: text})
+	}
+	for _, name := range f.candidates {
+		all = append(all, wish.PollOption{Person: name})
+	}
+	for _, typed := range f.effects {
+		number, effect, _ := strings.Cut(typed, "=")
+		n, err := strconv.Atoi(number)
+		if err != nil || n < 1 || n > len(all) {
+			return nil, usage("--option-effect must start with the number of an option and =, not %q", typed)
+		}
+		all[n-1].Effects = append(all[n-1].Effects, effect)
+	}
+	return all, nil
+}
+
+func pollTypesCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "types", Short: "List the types of poll", Args: args(cobra.NoArgs),
+		RunE: func(c *cobra.Command, _ []string) error {
+			out, err := ask(t, c.Context(), api.PollTypesR, api.Nothing{})
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() {
+				var rows [][]string
+				for _, p := range out.Types {
+					rows = append(rows, []string{p.Type, p.Name.Text, p.Name.Hint})
+				}
+				t.table([]string{"TYPE", "NAME", "USE"}, rows)
+			})
+		},
+	}
+}
+
+func exportBallotsCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "ballots ID FILE", Short: "Export a ranked poll or an election as a BLT file",
+		Aliases: []string{"blt"}, Args: args(cobra.ExactArgs(2)),
+		Long: `Exports the ballots that count, without the voters' names. Recount the file with
+"coop tally" or another program that reads BLT files.
+
+` + newFileHelp,
+		RunE: func(c *cobra.Command, a []string) error {
+			file, err := ask(t, c.Context(), api.BallotFileR, api.IDQ{ID: a[0]})
+			if err != nil {
+				return err
+			}
+			return t.export(a[1], []byte(file.BLT))
+		},
+	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/crdt/proposal"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -25,11 +26,13 @@ func proposalCmd(t *terminal) *cobra.Command {
 
 func proposalOpenCmd(t *terminal) *cobra.Command {
 	var w wish.OpenProposal
+	var poll pollFlags
 	c := &cobra.Command{
 		Use:   "open --title T [--text T] [--effect E]… | open --draft ID",
 		Short: "Start a vote on a proposal", Args: args(cobra.NoArgs),
-		Long:    proposalOpenHelp,
-		Example: `coop proposal open --title "Make Bo treasurer" --effect office:Bo,treasurer`,
+		Long: proposalOpenHelp,
+		Example: `coop proposal open --title "Make Bo treasurer" --effect office:Bo,treasurer
+coop proposal open --title "Paint" --type rank --option Red --option Green --option Blue`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
 			if w.Title == "" && w.Draft == "" {
 				return usage("give the proposal a title with --title")
@@ -40,7 +43,14 @@ func proposalOpenCmd(t *terminal) *cobra.Command {
 			if w.Text, err = t.readText(w.Text); err != nil {
 				return err
 			}
-			return t.make(c.Context(), w, "proposal opened", voteHint)
+			if w.Options, err = poll.pollOptions(); err != nil {
+				return err
+			}
+			next := voteHint
+			if w.Type != "" {
+				next = t.tr("cast your vote: coop vote ID %s", ballotSyntax(w.Type))
+			}
+			return t.make(c.Context(), w, "proposal opened", next)
 		},
 	}
 	fs := c.Flags()
@@ -50,6 +60,7 @@ func proposalOpenCmd(t *terminal) *cobra.Command {
 	fs.StringArrayVar(&w.Effects, "effect", nil, "a change to make if the proposal passes (repeatable)")
 	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the lowest rule allowed)")
 	fs.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	poll.add(fs, &w)
 	c.Long += "\n\n" + t.effectsHelp() + "\n\n" + t.tr(placeholderHelp)
 	return c
 }
@@ -240,7 +251,12 @@ func displayTitle(p api.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title
 // votesCell summarizes a proposal's count for a list. The piped form is a released format.
 func (t *terminal) votesCell(p api.Proposal) string {
 	r := p.Result
-	if t.tty {
+	switch {
+	case !isSimple(p) && t.tty:
+		return t.tr("%d of %d voted", r.Cast, r.Electorate)
+	case !isSimple(p):
+		return fmt.Sprintf("%s: %d voted of %d", p.Type, r.Cast, r.Electorate)
+	case t.tty:
 		return t.tr("%d yes, %d no of %d", r.Option("yes").Votes, r.Option("no").Votes, r.Electorate)
 	}
 	s := fmt.Sprintf("%s of %d", t.optionTotals(p), r.Electorate)
@@ -259,6 +275,9 @@ func (t *terminal) votesCell(p api.Proposal) string {
 
 // describeTally describes a proposal's count and what it needs to pass.
 func (t *terminal) describeTally(p api.Proposal) string {
+	if !isSimple(p) {
+		return t.describeTurnout(p)
+	}
 	r := p.Result
 	parts := []string{t.optionTotals(p), t.tr("%d eligible", r.Electorate)}
 	if n := r.Support.Needed; n > 0 {
@@ -334,6 +353,7 @@ func (t *terminal) printProposal(p api.Proposal) {
 	}
 	t.fields("status", status, "rule", t.word(p.Rule), "votes", t.describeTally(p), "by", p.Author.Name,
 		"opened", t.when(p.Opened), "closes", t.whenSet(p.ClosesAt), "record", confirmed, "id", p.ID.String())
+	t.printPollFacts(p)
 	for _, e := range p.Effects {
 		t.fields("change", said(e.Does), "erases", e.Erases, "code", e.Words, "failed", said(e.Failed))
 	}
@@ -343,6 +363,7 @@ func (t *terminal) printProposal(p api.Proposal) {
 		fmt.Fprintln(t.out, t.tr("! the text cannot be shown (%s). Ask its author before you vote",
 			line(p.TextUnread.Text)))
 	}
+	t.printPollCount(p)
 	fmt.Fprintf(t.out, "\n%s\n", t.tr("Votes are not secret. All members can see them permanently."))
 	for _, v := range p.Votes {
 		t.printVote(v)
@@ -352,6 +373,7 @@ func (t *terminal) printProposal(p api.Proposal) {
 	} else {
 		t.fields("no vote", names(p.Silent))
 	}
+	t.printProxiesAndAmendments(p)
 }
 
 // printVote prints one member's vote.
@@ -362,8 +384,16 @@ func (t *terminal) printVote(v api.Vote) {
 		voter = t.tr("%s (replaced)", voter)
 	case v.Late:
 		voter = t.tr("%s (late)", voter)
+	case v.Ballot != nil && v.Ballot.Lapsed:
+		voter = t.tr("%s (on revision %d, no longer counts)", voter, v.Ballot.Revision)
 	}
-	fmt.Fprintf(t.out, "  %-*s %s  %s\n", t.labelWidth(), t.word(v.Option), voter, line(v.Reason))
+	answer := t.word(v.Option)
+	if v.Option == string(proposal.Marked) {
+		answer, voter = voter, line(v.Ballot.Text)
+	} else if v.Ballot != nil {
+		answer = v.Ballot.Text
+	}
+	fmt.Fprintf(t.out, "  %-*s %s  %s\n", t.labelWidth(), answer, voter, line(v.Reason))
 	if v.Waits != nil {
 		t.fields("", v.Waits.Text)
 	}

@@ -13,21 +13,29 @@ import (
 )
 
 func voteCmd(t *terminal) *cobra.Command {
-	var w wish.Vote
+	var w wish.CastBallot
 	c := &cobra.Command{
-		Use: "vote ID yes|no|abstain", Short: "Vote, or change your vote", GroupID: "decide",
-		Args: args(cobra.ExactArgs(2)),
+		Use: "vote ID yes|no|abstain | vote ID CHOICE…", Short: "Vote, or change your vote", GroupID: "decide",
+		Args: args(cobra.MinimumNArgs(2)),
 		Long: `Votes on a proposal. Votes are not secret: all members can see yours permanently.
 You can change your vote while the proposal is open.`,
-		Example: `coop vote k3fabcde yes --reason "We need a new roof"`,
+		Example: `coop vote k3fabcde yes --reason "We need a new roof"
+coop vote k3fabcde object --reason "It costs too much"
+coop vote k3fabcde Green Blue Red
+coop vote k3fabcde Green=7 Blue=3`,
 		RunE: func(c *cobra.Command, a []string) error {
-			w.Proposal, w.Option = a[0], parseVoteOption(a[1])
+			w.Proposal, w.Choices = a[0], a[1:]
 			return t.vote(c.Context(), w)
 		},
 	}
 	c.Flags().StringVar(&w.Reason, "reason", "", "a short explanation of your vote")
+	c.Long += "\n\n" + t.tr(choicesHelp)
 	return c
 }
+
+const choicesHelp = `In a poll with options, name each by its text or number. List them from best to worst in a
+ranked poll or an election. Use OPTION=N for scores, dots and equal ranks, and OPTION=yes or
+OPTION=if-need-be for dates. Use "none" if no option suits you.`
 
 // parseVoteOption maps a vote typed in any supported language, or its first letter in English, to the API's value. It
 // returns other input unchanged, for the node to reject.
@@ -43,11 +51,34 @@ func parseVoteOption(typed string) string {
 	return typed
 }
 
-func (t *terminal) vote(ctx context.Context, w wish.Vote) error {
+// voteCommand returns the command for a ballot on p. A yes/no vote uses the older command, which
+// every release of the node knows.
+func voteCommand(p api.Proposal, w wish.CastBallot) wish.Wish {
+	if len(w.Choices) != 1 || p.Poll != nil && len(p.Poll.Options) > 0 {
+		return w
+	}
+	vote := wish.Vote{Proposal: w.Proposal, Option: parseVoteOption(w.Choices[0]), Reason: w.Reason}
+	if !isSimple(p) {
+		vote.Option = w.Choices[0] // "a" could also mean agree or accept
+		for _, a := range p.Poll.Answers {
+			if listing.Fold(a.Label.Text) == listing.Fold(w.Choices[0]) {
+				vote.Option = a.Name
+			}
+		}
+	}
+	return vote
+}
+
+func (t *terminal) vote(ctx context.Context, w wish.CastBallot) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
-		m, err := c.Do(ctx, w)
+		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
+		command, choices := voteCommand(p, w), t.list(w.Choices)
+		if vote, ok := command.(wish.Vote); ok && isSimple(p) {
+			choices = t.word(vote.Option)
+		}
+		m, err := c.Do(ctx, command)
 		if err == nil {
-			err = t.made(m, t.tr("vote recorded: %s", t.word(w.Option)))
+			err = t.made(m, t.tr("vote recorded: %s", line(choices)))
 		}
 		if err != nil || t.quiet || t.json {
 			return err
@@ -67,6 +98,9 @@ func (t *terminal) reportVoteResult(ctx context.Context, c *api.Client, id strin
 		return err
 	}
 	t.note("  %s: %s", t.word(p.Status), t.describeTally(p))
+	if !isSimple(p) && len(p.Poll.Options) > 0 && p.Mine != nil && p.Mine.Ballot != nil {
+		t.note("  your ballot: %s", line(p.Mine.Ballot.Text))
+	}
 	if p.Over {
 		t.note("! the voting period has ended. " +
 			"Your vote counts only if it reaches the tellers before they close voting")

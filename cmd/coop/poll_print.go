@@ -1,0 +1,161 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"coop/crdt/tally"
+	"coop/ui/api"
+)
+
+// isSimple reports whether p is answered by yes, no or abstain and decided by a majority.
+func isSimple(p api.Proposal) bool { return p.Poll == nil || p.Type == string(tally.TypeSimple) }
+
+// describeTurnout says how many have voted in a poll that is not simple.
+func (t *terminal) describeTurnout(p api.Proposal) string {
+	r := p.Result
+	turnout := t.tr("%d of %d voted", r.Cast, r.Electorate)
+	if missing := r.Turnout.Missing; missing > 0 {
+		turnout += "; " + t.tr("%d short of the quorum of %d", missing, r.Turnout.Needed)
+	}
+	return turnout
+}
+
+// printPollFacts prints the fields that only some proposals have.
+func (t *terminal) printPollFacts(p api.Proposal) {
+	poll, r := p.Poll, p.Result
+	if poll == nil {
+		return
+	}
+	if !isSimple(p) {
+		t.fields("type", poll.Name.Text+". "+r.Summary.Text)
+	}
+	if poll.Revision > 1 {
+		t.fields("revision", strconv.Itoa(poll.Revision))
+	}
+	if poll.Extended {
+		t.fields("extended", t.tr("too few had voted by the first deadline"))
+	}
+	t.fields("follows", t.describeLink(poll.Follows), "next poll", t.describeLink(poll.Next))
+	if p.Status == "open" && !poll.AwaitsLot {
+		if r.Cast > 0 {
+			t.fields("so far", said(r.Sentence))
+		}
+		return
+	}
+	t.fields("result", said(r.Sentence), "all voters", said(r.FirstCount))
+	if r.Current != nil {
+		t.fields("members", said(r.Current.Sentence))
+	}
+	if p.Type == string(tally.TypeOptIn) && poll.Role != "" && p.Status == "passed" && poll.Next == nil {
+		t.fields("next poll", "coop election open "+poll.Role+" --seats N")
+	}
+	if r.WithLate != nil {
+		t.fields("warning", t.tr("Late votes would have changed the result: %s", r.WithLate.Text))
+	}
+}
+
+func (t *terminal) describeLink(d *api.Decision) string {
+	if d == nil {
+		return ""
+	}
+	return d.Title + " (" + d.ID.Short() + ")"
+}
+
+// printPollCount prints the totals of a poll that is not simple, with its stages and lots.
+func (t *terminal) printPollCount(p api.Proposal) {
+	if isSimple(p) {
+		return
+	}
+	fmt.Fprintln(t.out)
+	var labels []string
+	for _, o := range p.Result.Options {
+		labels = append(labels, o.Label)
+		t.printTotal(p, o)
+	}
+	t.fields("waiting", names(p.Result.Waiting))
+	if p.Result.Details != nil {
+		t.printCount(labels, *p.Result.Details)
+	}
+	if p.Result.Tickets != nil {
+		fmt.Fprintf(t.out, "\n%s\n", t.tr("Seed for lots: %s", p.Result.Details.Seed))
+		fmt.Fprintln(t.out, t.tr("Lot (the lowest value wins):"))
+	}
+	for _, ticket := range p.Result.Tickets {
+		fmt.Fprintf(t.out, "  %s  %s (%x)\n", ticket.Hash, line(ticket.Person.Name), ticket.Person.ID[:])
+	}
+	if p.Poll.Nonces != nil {
+		fmt.Fprintf(t.out, "\n%s\n", t.tr("The seed comes from the poll's ID and a random number from each teller:"))
+		fmt.Fprintf(t.out, "  %x  %s\n", p.ID[:], t.tr("poll ID"))
+	}
+	for _, n := range p.Poll.Nonces {
+		fmt.Fprintf(t.out, "  %-64s  %s\n", cmp.Or(n.Nonce, t.tr("not revealed")), line(n.Teller.Member.Name))
+	}
+}
+
+// printTotal prints one answer or option with its total, and what the option would change.
+func (t *terminal) printTotal(p api.Proposal, o api.OptionTotal) {
+	label := o.Label
+	if o.Number > 0 {
+		label = fmt.Sprintf("#%d %s", o.Number, o.Label)
+	}
+	var notes []string
+	if o.IfNeedBe > 0 {
+		notes = append(notes, t.tr("%d if need be", o.IfNeedBe))
+	}
+	if o.Withdrawn {
+		notes = append(notes, t.word("withdrawn"))
+	}
+	if o.Won {
+		notes = append(notes, t.tr("winner"))
+	}
+	if notes != nil {
+		label += " (" + strings.Join(notes, ", ") + ")"
+	}
+	fmt.Fprintf(t.out, "  %5d  %s\n", o.Votes, line(label))
+	if o.Number > 0 {
+		for _, e := range p.Poll.Options[o.Number-1].Effects {
+			fmt.Fprintf(t.out, "         %s\n", line(t.tr("if it wins: %s", said(e.Does))))
+		}
+	}
+}
+
+// printProxiesAndAmendments prints what follows the votes of a proposal.
+func (t *terminal) printProxiesAndAmendments(p api.Proposal) {
+	if p.Poll == nil {
+		return
+	}
+	for _, proxy := range p.Poll.Proxies {
+		t.fields("proxy", t.tr("%s for %s", proxy.Holder.Name, proxy.Voter.Name))
+	}
+	for _, a := range p.Poll.Amendments {
+		row := fmt.Sprintf("%s  %s, %s  %s", a.ID.Short(), a.Author.Name, t.amendmentStatus(a), a.Reason)
+		t.fields("amendment", strings.TrimSpace(row))
+	}
+	if more := p.Poll.MoreAmendments; more > 0 {
+		t.fields("amendment", t.tr("%d more are not shown", more))
+	}
+}
+
+// ballotSyntax returns what follows "coop vote ID" in a type of poll.
+func ballotSyntax(pollType string) string {
+	kind := tally.Type(cmp.Or(pollType, string(tally.TypeSimple)))
+	choices := "OPTION…"
+	switch {
+	case kind == tally.TypeSimple:
+		return "yes|no|abstain"
+	case kind == tally.TypeTime:
+		choices = "OPTION=yes|if-need-be|no…"
+	case kind.Shape() == tally.Numbers:
+		choices = "OPTION=N…"
+	case kind.Shape() == tally.One:
+		var answers []string
+		for _, a := range kind.Answers() {
+			answers = append(answers, a.Name)
+		}
+		choices = strings.Join(answers, "|")
+	}
+	return choices
+}
