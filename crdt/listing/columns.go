@@ -201,7 +201,7 @@ func twoRowHeader(upper SourceRow, below []SourceRow, o TableOptions) []string {
 		return nil
 	}
 	lower := below[0]
-	if lower.Err != nil || lower.Number != upper.Number+1 || len(lower.Cells) > maxColumns {
+	if lower.Err != nil || lower.Number != upper.Number+1 || len(lower.Cells) > maxColumns || one.isSection(lower) {
 		return nil
 	}
 	header := joinHeaderRows(upper.Cells, lower.Cells)

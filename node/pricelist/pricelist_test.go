@@ -124,6 +124,7 @@ func TestRowsThatAreNotProducts(t *testing.T) {
 		"Artikel;Preis;Einheit\nGemüse;;\nMöhren;2,10;kg\nArtikel;Preis;Einheit\nSumme;2,10;\nAlle Preise inkl. MwSt.": "" +
 			"Möhren 2.10 euro/kg; import/sum(5, Summe); import/section(2, Gemüse); import/header-again(4); " +
 			"import/section(6, Alle Preise inkl. MwSt.)",
+		"SKU;name;price\nFruit\n7;Plums;2":                            "7 Plums 2 euro; import/section(2, Fruit)",
 		"brand,name,price\nSuma,Tomatoes,1.19":                        "Tomatoes 1.19 euro",
 		"name,price\nRye,2\nOats;1.20":                                "!row/short",
 		"name;price\nFlour;####":                                      "!import/cell(2, price, import/hidden-number",
