@@ -9,7 +9,7 @@ import (
 // because the action streams the files and holds none in memory.
 var longFiles = map[string]string{
 	"/restore": "backup", stickPath: "bundle", pastPath: "evidence", importPath: tableField,
-	"/books/bank/import": "statement",
+	"/books/bank/import": "statement", "/suppliers/import": tableField,
 }
 
 // uploads are large files that are still being posted. The zero value has none.

@@ -6,8 +6,11 @@ import (
 	"encoding/base64"
 	"mime/multipart"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
+
+	"golang.org/x/net/html"
 
 	"coop/node/nodetest"
 	"coop/node/sheet"
@@ -39,14 +42,39 @@ func (p *person) uploadsTable(status int, content string) string {
 	return p.read(resp, err, status)
 }
 
+// chosenOption returns the value that a browser would send for a select element.
+func chosenOption(menu *html.Node) string {
+	var chosen *html.Node
+	for n := range menu.ChildNodes() {
+		if n.Data == "option" && (chosen == nil || strings.Contains(openings(n), "selected")) {
+			chosen = n
+		}
+	}
+	if slices.ContainsFunc(chosen.Attr, func(a html.Attribute) bool { return a.Key == "value" }) {
+		return attribute(chosen, "value")
+	}
+	return chosen.FirstChild.Data
+}
+
 // TestImportOnPages uploads a list, corrects a column, imports it once, and then updates it from a workbook.
 func TestImportOnPages(t *testing.T) {
 	a := formTrial{sit(t, nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")), t, nil}
 	form := func(page, do string, fields ...string) filledForm {
 		t.Helper()
-		f, ok := fillForm(t, importPath, page, do, fields...)
+		f, ok := fillForm(t, importPath, page, "import")
 		if !ok {
-			t.Fatalf("no form %q:\n%s", do, seen(page))
+			if f, ok = fillForm(t, importPath, page, do); !ok {
+				t.Fatalf("no form %q:\n%s", do, seen(page))
+			}
+		}
+		root, _ := html.Parse(strings.NewReader(page))
+		for menu := range root.Descendants() {
+			if menu.Data == "select" {
+				f.values.Add(attribute(menu, "name"), chosenOption(menu))
+			}
+		}
+		for field := range slices.Chunk(append(fields, "do", do), 2) {
+			f.values.Set(field[0], field[1])
 		}
 		return f
 	}
