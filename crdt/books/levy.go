@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"coop/crdt/arith"
 	"coop/crdt/ledger"
@@ -138,4 +139,19 @@ func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]Figures) {
 			}
 		}
 	}
+}
+
+// Levied returns how many minor units the levies of the closed period p took from an account.
+func (e Env) Levied(p Period, k ledger.AccountKey) (sum int64) {
+	f, _ := e.Books.Figures.Get(FiguresKey{Period: p.Number, Account: k})
+	for n := f.EndEntry; n > f.FirstEntry; n-- { // closing makes the period's last entries
+		entry, _ := e.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: n - 1})
+		if payment, _ := e.Ledger.Payments.Get(entry.Payment); payment.For != p.ID {
+			break
+		}
+		if strings.HasPrefix(e.label(entry.Payment), "levy/") {
+			sum -= entry.Change
+		}
+	}
+	return sum
 }

@@ -1,4 +1,203 @@
 package desk
 
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"coop/crdt/books"
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
 // booksTopic is the [topic] of levies, periods and shares.
 type booksTopic struct{ noTopic }
+
+// The kinds of tasks about the books.
+const (
+	TaskAudit TaskKind = "audit" // check and sign the latest closed period
+	TaskLimit TaskKind = "limit" // the user's balance is near a limit or beyond it
+)
+
+func (booksTopic) taskSources() []taskSource {
+	return []taskSource{{TaskAudit, (*Desk).auditTasks}, {TaskLimit, (*Desk).limitTasks}}
+}
+
+func (d *Desk) auditTasks() (list TaskList) {
+	b := &d.State.Books
+	if p, _ := b.Periods.Get(b.Closed()); b.Audited() < p.Number && b.MaySign(d.Me, p.Number) == nil {
+		list.Tasks = []Task{{
+			What: reason.New("task/audit", uint32(p.Number)), About: p.ID, Dismiss: dismissKey(TaskAudit, p.ID),
+		}}
+	}
+	return list
+}
+
+// limitTasks warns of each of the user's accounts. A dismissed warning returns in the next period.
+func (d *Desk) limitTasks() (list TaskList) {
+	for _, u := range d.State.People.Units {
+		k := ledger.AccountKey{Unit: u.Code, Owner: d.Me.ID}
+		if warning := d.LimitWarning(k, 0); warning != nil {
+			list.Tasks = append(list.Tasks, Task{
+				What: warning, Amounts: []reason.Amount{{N: d.State.Ledger.Account(k).Balance, Unit: u.Code}},
+				Dismiss: dismissKey(TaskLimit, k, warning.Code, d.State.Books.Closed()),
+			})
+		}
+	}
+	return list
+}
+
+func (booksTopic) identify(s *coop.State, id record.ID) Thing {
+	for n, p := range s.Books.Periods.Down(math.MaxUint32) {
+		if p.ID == id {
+			return Thing{Kind: "period", ID: id, Title: strconv.Itoa(int(n))}
+		}
+	}
+	for n, dividend := range s.Books.Dividends.All() {
+		if dividend.ID == id {
+			return Thing{Kind: "dividend", ID: id, Title: strconv.Itoa(int(n) + 1)}
+		}
+	}
+	return Thing{}
+}
+
+// FindPeriod returns the closed or open period with a number or an ID prefix.
+func FindPeriod(s *coop.State, typed string) (books.Period, error) {
+	typed = strings.TrimSpace(typed)
+	matches := func(p books.Period) bool { return typed == strconv.Itoa(int(p.Number)) || hasIDPrefix(p.ID, typed) }
+	if open, ok := s.Books.Open(s.People); ok && matches(open) {
+		return open, nil
+	}
+	for _, p := range s.Books.Periods.Down(math.MaxUint32) {
+		if matches(p) {
+			return p, nil
+		}
+	}
+	return books.Period{}, reason.New("period/none", typed)
+}
+
+// FindShareClass returns the class of shares with a code. If typed is empty, the co-op must have only one.
+func FindShareClass(s *coop.State, typed string) (found books.ShareClass, err error) {
+	typed = strings.ToLower(strings.TrimSpace(typed))
+	var codes []string
+	for code, c := range s.Books.Classes.All() {
+		if string(code) == typed || typed == "" && s.Books.Classes.Len() == 1 {
+			return c, nil
+		}
+		codes = append(codes, string(code))
+	}
+	if codes == nil {
+		return found, reason.New("share/none")
+	}
+	return found, reason.New("share/which", codes)
+}
+
+func (booksTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case books.KindEnd:
+		if b, ok := decodeFields[books.EndBody](r); ok {
+			return reason.New("says/period-end", uint32(b.Period))
+		}
+	case books.KindSign:
+		if b, ok := decodeFields[books.SignBody](r); ok {
+			return reason.New("says/period-sign", uint32(b.Period))
+		}
+	case books.KindShareBuy:
+		if b, ok := decodeFields[books.BuyBody](r); ok {
+			return reason.New("says/share-buy", b.Count)
+		}
+	case books.KindShareReturn:
+		if b, ok := decodeFields[books.ReturnBody](r); ok {
+			return reason.New("says/share-return", b.Count)
+		}
+	case books.KindShareTransfer:
+		if b, ok := decodeFields[books.TransferBody](r); ok {
+			return reason.New("says/share-transfer", b.Count, b.To)
+		}
+	}
+	return nil
+}
+
+func (t booksTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+	switch label {
+	case ledger.LabelTradeLevy:
+		return reason.New("cause/trade-levy", p.For)
+	case ledger.LabelLevyRefund:
+		return reason.New("cause/levy-refund")
+	case books.LabelAdjustment:
+		if wrong, ok := d.State.Books.Corrections.Get(p.ID); ok {
+			return reason.New("cause/correction-of", wrong)
+		}
+		return reason.New("cause/correction")
+	case books.LabelDividend:
+		return reason.New("cause/dividend")
+	case books.LabelDividendShares:
+		return reason.New("cause/dividend-shares")
+	case books.LabelSharePurchase:
+		return reason.New("cause/share-buy")
+	case books.LabelShareRedemption:
+		return reason.New("cause/share-redeem")
+	case books.LabelShareKept:
+		return reason.New("cause/share-kept", p.By)
+	case books.LabelWriteOff:
+		return reason.New("cause/write-off")
+	case books.LabelEstate:
+		return reason.New("cause/estate")
+	}
+	if strings.HasPrefix(label, "levy/") {
+		return reason.New("cause/levy", t.identify(d.State, p.For).Title)
+	}
+	return nil
+}
+
+func (booksTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	for _, decision := range r.decided[n.ID] {
+		r.readDividends(n, decision)
+	}
+	switch kind {
+	case books.KindEnd:
+		b, _ := decodeFields[books.EndBody](r.Load(ref))
+		if p, _ := r.State.Books.Periods.Get(b.Period); p.ClosedBy == n.ID {
+			r.readClosing(n, p)
+		}
+	case books.KindSign:
+		b, _ := decodeFields[books.SignBody](r.Load(ref))
+		p, _ := r.State.Books.Periods.Get(b.Period)
+		if _, void := r.State.Problem(n.ID); !void && n.by != r.Me.ID {
+			r.notify(n, WhyAll, p.ID, reason.New("news/period-signed", n.by, uint32(p.Number)))
+		}
+	case books.KindShareTransfer:
+		b, _ := decodeFields[books.TransferBody](r.Load(ref))
+		if _, void := r.State.Problem(n.ID); !void && b.To == r.Me.ID {
+			r.notify(n, WhyAccount, n.by, reason.New("news/shares", n.by, b.Count))
+		}
+	}
+}
+
+// readClosing reports the levies that closing a period took from the user.
+func (r *newsReader) readClosing(n News, p books.Period) {
+	var charged []reason.Amount
+	for _, u := range r.State.People.Units {
+		if sum := r.State.BooksEnv().Levied(p, ledger.AccountKey{Unit: u.Code, Owner: r.Me.ID}); sum > 0 {
+			charged = append(charged, reason.Amount{N: sum, Unit: u.Code})
+		}
+	}
+	if charged != nil {
+		r.notify(n, WhyAccount, p.ID, reason.New("news/levies", charged, uint32(p.Number)))
+	}
+}
+
+// readDividends reports the user's part of the dividends that a decision paid.
+func (r *newsReader) readDividends(n News, decision record.ID) {
+	for _, d := range r.State.Books.Dividends.All() {
+		if d.Decision != decision {
+			continue
+		}
+		if p, _ := r.State.Books.Portions.Get(books.PortionKey{Dividend: d.ID, Member: r.Me.ID}); p.Amount > 0 {
+			r.notify(n, WhyAccount, d.ID, reason.New("news/dividend", reason.Amount{N: p.Amount, Unit: d.Terms.Unit}))
+		}
+	}
+}

@@ -36,6 +36,9 @@ func (l *Labels) label(id record.ID, gone bool) string {
 	if id == l.state.People.Coop {
 		return l.translate(name)
 	}
+	if l.state.Ledger.KindOf(id) == ledger.OwnerCapital {
+		return l.translate("share capital") + " (" + name + ")"
+	}
 	m, ok := l.state.People.Person(id)
 	if !ok {
 		return name

@@ -1,0 +1,32 @@
+package desk
+
+import (
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+)
+
+// LimitWarning says whether a person's account would be near or beyond one of its limits after a change in minor
+// units. Reserved amounts count as spent. It returns nil if there is nothing to warn of, and under rules version 1.
+func (d *Desk) LimitWarning(k ledger.AccountKey, change int64) *reason.Reason {
+	people, accounts := d.State.People, d.State.Ledger
+	if m, ok := people.Members.Get(k.Owner); people.Rules < 2 || !ok || m.Gone() {
+		return nil
+	}
+	near := func(n, limit int64) bool {
+		from, _ := arith.MulDiv(limit, people.Bylaws.Number(member.LimitWarn), 100, arith.Up)
+		return from > 0 && n >= from
+	}
+	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: k.Unit} }
+	a, limit, maximum := accounts.Account(k), accounts.Limit(people, k), accounts.MaxBalance(people, k)
+	switch balance := a.Balance - a.Reserved + change; {
+	case -balance > limit:
+		return reason.New("limit/overdrawn", in(-balance-limit), in(limit))
+	case near(-balance, limit):
+		return reason.New("limit/near-credit", in(limit+balance), in(limit))
+	case near(a.Balance+change, maximum):
+		return reason.New("limit/near-maximum", in(max(maximum-a.Balance-change, 0)), in(maximum))
+	}
+	return nil
+}
