@@ -1,4 +1,333 @@
 package wish
 
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
 // booksEffects describes the effects that concern levies, periods and shares.
-var booksEffects []effectSpec
+var booksEffects = []effectSpec{
+	{kind: proposal.EffectLevy, group: moneyGroup, title: reason.New("propose/levy"), fields: levyFields()},
+	{kind: proposal.EffectCapital, group: moneyGroup, title: reason.New("propose/capital"), fields: capitalFields()},
+	{kind: proposal.EffectDividend, group: moneyGroup, title: reason.New("propose/dividend"), fields: dividendFields()},
+	{kind: proposal.EffectAdjust, group: moneyGroup, title: reason.New("propose/adjust"), fields: adjustFields()},
+	{kind: proposal.EffectEstate, group: moneyGroup, title: reason.New("propose/estate"), fields: estateFields()},
+}
+
+// booksField returns a field that is one item of the text syntax, and that read stores in a body of type B.
+func booksField[B any](form FormField, syntax string, read func(a *Author, typed string, v Values, b *B) error) field {
+	return field{
+		FormField: form, syntax: []string{syntax}, scan: scanItem,
+		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
+			editBody(e, func(b *B) { err = read(a, v.get(form.Name), v, b) })
+			return err
+		},
+	}
+}
+
+// offering returns f with choices.
+func offering(choices func(*desk.Desk) []Choice, f field) field {
+	f.choices = choices
+	return f
+}
+
+// scannedBy returns f with another scanner.
+func scannedBy(scan scanner, f field) field {
+	f.scan = scan
+	return f
+}
+
+// accountChoices offers the people that keep selects, the treasury, and the co-op's accounts of the given kinds.
+func accountChoices(keep func(member.Member) bool, kinds ...ledger.OwnerKind) func(*desk.Desk) []Choice {
+	return func(d *desk.Desk) []Choice {
+		choices := []Choice{{Value: member.Treasury, Label: reason.New("form/the-treasury")}}
+		for id, o := range d.State.Ledger.Owners.All() {
+			if slices.Contains(kinds, o.Kind) {
+				choices = append(choices, Choice{Value: id.String(), Name: o.Name})
+			}
+		}
+		return append(choices, personChoices(d, keep)...)
+	}
+}
+
+func personChoices(d *desk.Desk, keep func(member.Member) bool) (choices []Choice) {
+	labels := desk.NewLabels(d.State)
+	for id, m := range d.State.People.Members.All() {
+		if keep != nil && keep(m) {
+			choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})
+		}
+	}
+	return choices
+}
+
+// endLevy is the choice of kind that ends a levy.
+const endLevy = "end"
+
+func levyFields() []field {
+	return []field{
+		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/levy-name")}, ",LEVY",
+			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
+				b.Name = text.Line(typed)
+				return nil
+			}),
+		offering(levyKindChoices, booksField(
+			FormField{Name: "kind", Input: InputOne, Label: reason.New("form/levy-kind")}, ",KIND",
+			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
+				if kinds := append(ledger.LevyKinds(), endLevy); !slices.Contains(kinds, typed) {
+					return reason.New("levy/kind", typed, kinds)
+				}
+				if typed != endLevy {
+					b.Kind = typed
+				}
+				return nil
+			})),
+		booksField(FormField{Name: "amount", Input: InputAmount, Optional: true, Label: reason.New("form/levy-amount")},
+			"[,RATE", readLevyRate),
+		offering(func(d *desk.Desk) []Choice {
+			choices := accountChoices(nil, ledger.OwnerFund)(d)
+			choices[0].Selected = true
+			return choices
+		}, booksField(
+			FormField{Name: "fund", Input: InputOne, Optional: true, Label: reason.New("form/levy-fund")}, "[,FUND",
+			func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
+				if b.Kind != "" {
+					b.Fund, err = a.fundOrTreasury(typed)
+				}
+				return err
+			})),
+		booksField(FormField{Name: "floor", Input: InputLine, Optional: true, Label: reason.New("form/levy-floor")},
+			"[,FLOOR]]]", func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
+				if typed != "" && b.Kind != "" {
+					_, b.Floor, err = ReadAmount(a.State, typed, b.Unit)
+				}
+				return cmp.Or(err, b.Check())
+			}),
+	}
+}
+
+func levyKindChoices(d *desk.Desk) []Choice {
+	choices := []Choice{
+		{Value: ledger.LevyDues, Label: reason.New("form/levy-dues")},
+		{Value: ledger.LevyTrade, Label: reason.New("form/levy-trade")},
+		{Value: ledger.LevyTurnover, Label: reason.New("form/levy-turnover")},
+		{Value: ledger.LevyDemurrage, Label: reason.New("form/levy-demurrage")},
+		{Value: ledger.LevyDebit, Label: reason.New("form/levy-debit")},
+	}
+	if d.State.Ledger.Levies.Len() > 0 {
+		choices = append(choices, Choice{Value: endLevy, Label: reason.New("form/levy-end")})
+	}
+	return choices
+}
+
+// readLevyRate reads the amount of dues, or a percentage such as "1.5" or "1.5% euro".
+func readLevyRate(a *Author, typed string, v Values, b *books.LevyBody) error {
+	switch {
+	case b.Kind == "":
+		return nil
+	case b.Kind == ledger.LevyDues && (typed == "" || strings.Contains(typed, "%")):
+		return reason.New("levy/needs-amount")
+	case b.Kind == ledger.LevyDues:
+		u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
+		b.Unit, b.Amount = u.Code, n
+		return err
+	}
+	percent, unit, _ := strings.Cut(typed, "%")
+	u, err := desk.FindUnit(a.State, cmp.Or(strings.TrimSpace(unit), v.get("unit")))
+	if err != nil {
+		return err
+	}
+	b.Unit = u.Code
+	millionths := member.Unit{Code: "percent", Scale: 4}
+	if b.Rate, err = ledger.ParseAmount(strings.TrimSpace(percent), millionths); err != nil {
+		return reason.New("levy/needs-rate")
+	}
+	return nil
+}
+
+func capitalFields() []field {
+	return []field{
+		booksField(FormField{Name: "code", Input: InputLine, Label: reason.New("form/share-code")}, ",CLASS",
+			func(_ *Author, typed string, _ Values, b *books.CapitalBody) error {
+				b.Code = books.ShareCode(strings.ToLower(typed))
+				return nil
+			}),
+		scannedBy(scanRest, booksField(
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/share-price")}, ",AMOUNT UNIT",
+			func(a *Author, typed string, v Values, b *books.CapitalBody) error {
+				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
+				b.Unit, b.Price = u.Code, n
+				return cmp.Or(err, b.Check())
+			})),
+	}
+}
+
+func dividendFields() []field {
+	period := func(name, syntax string, label *reason.Reason, at func(*books.DividendBody) *books.PeriodNumber) field {
+		form := FormField{Name: name, Input: InputSelect, Label: label, Empty: reason.New("form/no-audit")}
+		return offering(auditedChoices, booksField(form, syntax,
+			func(a *Author, typed string, _ Values, b *books.DividendBody) error {
+				p, err := desk.FindPeriod(a.State, typed)
+				*at(b) = p.Number
+				return err
+			}))
+	}
+	return []field{
+		scannedBy(scanLeadingAmount, booksField(
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/dividend-amount")}, ",AMOUNT UNIT",
+			func(a *Author, typed string, v Values, b *books.DividendBody) error {
+				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
+				b.Unit, b.Amount = u.Code, n
+				return err
+			})),
+		period("from", ",FIRST", reason.New("form/first-period"),
+			func(b *books.DividendBody) *books.PeriodNumber { return &b.From }),
+		period("to", ",LAST", reason.New("form/last-period"),
+			func(b *books.DividendBody) *books.PeriodNumber { return &b.To }),
+		offering(func(*desk.Desk) []Choice {
+			return []Choice{
+				{Value: "orders", Label: reason.New("form/basis-orders"), Selected: true},
+				{Value: "deals", Label: reason.New("form/basis-deals")},
+			}
+		}, booksField(
+			FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}, "[,BASIS",
+			func(_ *Author, typed string, _ Values, b *books.DividendBody) error {
+				if b.Deals = typed == "deals"; !b.Deals && typed != "" && typed != "orders" {
+					return reason.New("dividend/basis", typed)
+				}
+				return nil
+			})),
+		booksField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
+			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) (err error) {
+				if b.Cash, err = strconv.ParseInt(cmp.Or(strings.TrimRight(typed, " %"), "100"), 10, 32); err != nil {
+					return reason.New("dividend/cash")
+				}
+				return nil
+			}),
+		booksField(FormField{Name: "class", Input: InputLine, Optional: true, Label: reason.New("form/dividend-class")},
+			"[,CLASS]]]", func(a *Author, typed string, _ Values, b *books.DividendBody) error {
+				if b.Cash >= 100 || b.Cash < 0 {
+					return b.Check()
+				}
+				c, err := desk.FindShareClass(a.State, typed)
+				b.Shares = c.Code
+				return cmp.Or(err, b.Check())
+			}),
+	}
+}
+
+func auditedChoices(d *desk.Desk) (choices []Choice) {
+	for n, p := range d.State.Books.Periods.Down(d.State.Books.Audited()) {
+		choices = append(choices, Choice{
+			Value: strconv.Itoa(int(n)), Selected: n == d.State.Books.Audited(),
+			Label: reason.New("form/period", uint32(n), p.First.Start().Format("2006-01")),
+		})
+	}
+	return choices
+}
+
+func adjustFields() []field {
+	accounts := accountChoices(func(member.Member) bool { return true },
+		ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerSuspense, ledger.OwnerCapital)
+	account := func(name, syntax string, label *reason.Reason, at func(*books.AdjustBody) *record.ID) field {
+		return offering(accounts, booksField(FormField{Name: name, Input: InputSelect, Label: label}, syntax,
+			func(a *Author, typed string, _ Values, b *books.AdjustBody) (err error) {
+				*at(b), err = desk.FindAccount(a.State, typed)
+				return err
+			}))
+	}
+	return []field{
+		account("from", ",FROM", reason.New("form/adjust-from"),
+			func(b *books.AdjustBody) *record.ID { return &b.From }),
+		account("to", ",TO", reason.New("form/adjust-to"), func(b *books.AdjustBody) *record.ID { return &b.To }),
+		scannedBy(scanLeadingAmount, booksField(
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/amount")}, ",AMOUNT UNIT",
+			func(a *Author, typed string, v Values, b *books.AdjustBody) error {
+				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
+				b.Unit, b.Amount = u.Code, n
+				return err
+			})),
+		scannedBy(scanCorrection, booksField(
+			FormField{Name: "for", Input: InputLine, Label: reason.New("form/adjust-note")}, ",FOR",
+			func(_ *Author, typed string, _ Values, b *books.AdjustBody) error {
+				if b.Note = text.Line(typed); b.Note == "" {
+					return reason.New("effect/unsaid", "for")
+				}
+				return b.Check()
+			})),
+		booksField(FormField{Name: "payment", Input: InputLine, Optional: true, Label: reason.New("form/corrects")},
+			"[,PAYMENT]", func(a *Author, typed string, _ Values, b *books.AdjustBody) error {
+				if typed == "" {
+					return nil
+				}
+				p, err := desk.FindPayment(a.State, typed)
+				b.Corrects = p.ID
+				return err
+			}),
+	}
+}
+
+// scanCorrection takes the reason for a correction, which may contain commas. It leaves the last item if that is
+// the ID of a payment.
+func scanCorrection(a *Author, name, typed string, values Values) (rest string, err error) {
+	if i := strings.LastIndex(typed, ","); i >= 0 {
+		if _, err := desk.FindPayment(a.State, strings.TrimSpace(typed[i+1:])); err == nil {
+			typed, rest = typed[:i], typed[i+1:]
+		}
+	}
+	values.set(name, typed)
+	return rest, nil
+}
+
+// writeOff is the choice of recipient that writes off a debt.
+const writeOff = "write-off"
+
+func estateFields() []field {
+	recipients := accountChoices(func(m member.Member) bool { return slices.Contains(traders, m.Status) },
+		ledger.OwnerFund, ledger.OwnerSuspense)
+	return []field{
+		offering(func(d *desk.Desk) []Choice { return personChoices(d, member.Member.Gone) }, booksField(
+			FormField{
+				Name: "who", Input: InputSelect, Label: reason.New("form/leaver"), Empty: reason.New("form/no-leaver"),
+			}, ",NAME",
+			func(a *Author, typed string, _ Values, b *books.EstateBody) error {
+				m, err := desk.FindMember(a.State, typed)
+				b.Member = m.ID
+				return err
+			})),
+		offering(func(d *desk.Desk) (choices []Choice) {
+			for _, u := range d.State.People.Units {
+				choices = append(choices, Choice{Value: u.Code, Name: u.Code, Selected: len(d.State.People.Units) == 1})
+			}
+			return choices
+		}, booksField(FormField{Name: "unit", Input: InputSelect, Label: reason.New("form/estate-unit")}, ",UNIT",
+			func(a *Author, typed string, _ Values, b *books.EstateBody) error {
+				u, err := desk.FindUnit(a.State, typed)
+				b.Unit = u.Code
+				return err
+			})),
+		offering(func(d *desk.Desk) []Choice {
+			return append([]Choice{{Value: writeOff, Label: reason.New("form/write-off")}}, recipients(d)...)
+		}, booksField(FormField{Name: "to", Input: InputSelect, Label: reason.New("form/estate-to")}, ",write-off|TO",
+			func(a *Author, typed string, _ Values, b *books.EstateBody) (err error) {
+				switch typed {
+				case "":
+					return errSyntax
+				case writeOff:
+					return nil
+				}
+				b.PayTo, err = desk.FindAccount(a.State, typed)
+				return err
+			})),
+	}
+}

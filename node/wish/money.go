@@ -106,7 +106,7 @@ type Pay struct {
 func (w Pay) Statements(a *Author) ([]Statement, error) {
 	p, err := a.readPayment(w.Who, w.Amount, w.Unit, w.For)
 	if err == nil {
-		err = a.Offline(p.unit, p.amount)
+		err = a.Offline(p.unit, a.costOf(ledger.Payment{From: a.Me.ID, To: p.who, Unit: p.unit, Amount: p.amount}))
 	}
 	if err != nil {
 		return nil, err
@@ -114,6 +114,11 @@ func (w Pay) Statements(a *Author) ([]Statement, error) {
 	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
 		To: p.who, Unit: p.unit, Amount: p.amount, Note: text.Line(w.Note), For: p.about,
 	}), nil
+}
+
+// costOf returns the amount of a payment with the trade levies on it.
+func (a *Author) costOf(p ledger.Payment) int64 {
+	return p.Amount + a.State.Ledger.TradeCharges(a.State.People, p).Total()
 }
 
 // Request asks someone for a payment.
@@ -151,7 +156,7 @@ func (w Accept) Statements(a *Author) ([]Statement, error) {
 	if !p.Asked {
 		return singleStatement(ledger.KindAccept, ledger.AnswerBody{ID: p.ID, Note: note}), nil
 	}
-	if err := a.Offline(p.Unit, p.Amount); err != nil {
+	if err := a.Offline(p.Unit, a.costOf(p)); err != nil {
 		return nil, err
 	}
 	return singleStatement(ledger.KindTransfer, ledger.TransferBody{

@@ -1,0 +1,174 @@
+package wish
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// ProposePeriods opens a proposal that sets the start and the length of the accounting periods.
+type ProposePeriods struct {
+	Title  string `json:"title"`
+	First  string `json:"first"`  // the month in which they start, such as "2027-01"
+	Months int    `json:"months"` // 1 to 12
+}
+
+// maxOverduePeriods guards against a mistyped year, because each period that has already ended closes at once
+// and charges the dues.
+const maxOverduePeriods = 12
+
+func (w ProposePeriods) Statements(a *Author) ([]Statement, error) {
+	first, err := time.Parse("2006-01", strings.TrimSpace(w.First))
+	if err != nil {
+		return nil, reason.New("period/month", w.First)
+	}
+	if w.Months > 0 && first.AddDate(0, (maxOverduePeriods+1)*w.Months, 0).Before(a.Now) {
+		return nil, reason.New("period/long-ago", w.First, maxOverduePeriods)
+	}
+	clause := func(name, value string) Change {
+		return Change{Kind: proposal.EffectBylaw, Fields: Values{"clause": {name}, "value": {value}}}
+	}
+	return OpenProposal{Title: w.Title, Changes: []Change{
+		clause(member.PeriodMonths, strconv.Itoa(w.Months)), clause(member.PeriodFirst, first.Format("200601")),
+	}}.Statements(a)
+}
+
+// ClosePeriod states, as a teller, that the open period is over. A running node does that by itself when the time
+// comes.
+type ClosePeriod struct {
+	Period string `json:"period,omitempty"` // its number, so that no later one is closed by mistake
+	Early  bool   `json:"early,omitempty"`  // whether to do so before its last month has ended
+}
+
+func (w ClosePeriod) Statements(a *Author) ([]Statement, error) {
+	if err := a.State.People.NeedRules(2); err != nil {
+		return nil, err
+	}
+	open, ok := a.State.Books.Open(a.State.People)
+	if !ok {
+		return nil, reason.New("period/unset")
+	}
+	if w.Period != "" {
+		named, err := desk.FindPeriod(a.State, w.Period)
+		if err != nil {
+			return nil, err
+		}
+		if named.Number != open.Number {
+			return nil, reason.New("period/not-open", uint32(named.Number), uint32(open.Number))
+		}
+	}
+	if !w.Early {
+		if err := a.checkClock(); err != nil {
+			return nil, err
+		}
+		if end := open.Until.Start(); end.After(a.Now) {
+			return nil, reason.New("period/not-over", uint32(open.Number), end.Add(-12*time.Hour))
+		}
+	}
+	return fieldStatement(books.KindEnd, books.EndBody{Period: open.Number}), nil
+}
+
+// SignPeriod approves a closed period and all earlier ones, as an auditor.
+type SignPeriod struct {
+	Period string `json:"period"`           // its number or ID
+	Digest string `json:"digest,omitempty"` // if given, the period must still have this digest
+	Note   string `json:"note,omitempty"`
+}
+
+func (w SignPeriod) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindPeriod(a.State, w.Period)
+	if err != nil {
+		return nil, err
+	}
+	if w.Digest != "" && w.Digest != p.Digest.String() {
+		return nil, reason.New("period/other-digest", uint32(p.Number))
+	}
+	b := books.SignBody{Period: p.Number, Digest: p.Digest, Note: text.Line(w.Note)}
+	return fieldStatement(books.KindSign, b), nil
+}
+
+// BuyShares buys member shares from the co-op.
+type BuyShares struct {
+	Count string `json:"count"`
+	Class string `json:"class,omitempty"` // needed only if the co-op has several classes
+	Price string `json:"price,omitempty"` // if given, a share must still cost this much
+}
+
+func (w BuyShares) Statements(a *Author) ([]Statement, error) {
+	c, count, err := a.readShares(w.Class, w.Count)
+	if err != nil {
+		return nil, err
+	}
+	b := books.BuyBody{Code: c.Code, Count: count, Price: c.Price}
+	if u, _ := a.State.People.Unit(c.Unit); w.Price != "" && w.Price != ledger.FormatAmount(c.Price, u) {
+		return nil, reason.New("share/other-price", reason.Amount{N: c.Price, Unit: c.Unit})
+	}
+	return fieldStatement(books.KindShareBuy, b), a.Offline(c.Unit, count*c.Price)
+}
+
+// ReturnShares gives notice to have shares redeemed.
+type ReturnShares struct {
+	Count string `json:"count"`
+	Class string `json:"class,omitempty"` // needed only if the co-op has several classes
+	Gift  bool   `json:"gift,omitempty"`  // whether the co-op keeps their price
+}
+
+func (w ReturnShares) Statements(a *Author) ([]Statement, error) {
+	c, count, err := a.readShares(w.Class, w.Count)
+	if err != nil {
+		return nil, err
+	}
+	return fieldStatement(books.KindShareReturn, books.ReturnBody{Code: c.Code, Count: count, Gift: w.Gift}), nil
+}
+
+// TransferShares gives shares to another member, without payment.
+type TransferShares struct {
+	Who   string `json:"who"` // the recipient: a name or an ID prefix
+	Count string `json:"count"`
+	Class string `json:"class,omitempty"` // needed only if the co-op has several classes
+}
+
+func (w TransferShares) Statements(a *Author) ([]Statement, error) {
+	c, count, err := a.readShares(w.Class, w.Count)
+	to, unknown := desk.FindMember(a.State, w.Who)
+	if err := cmp.Or(err, unknown); err != nil {
+		return nil, err
+	}
+	return fieldStatement(books.KindShareTransfer, books.TransferBody{Code: c.Code, Count: count, To: to.ID}), nil
+}
+
+// readShares resolves a class of shares, and a number of them whose price fits into one payment.
+func (a *Author) readShares(class, typed string) (c books.ShareClass, count int64, err error) {
+	if c, err = desk.FindShareClass(a.State, class); err != nil {
+		return c, 0, err
+	}
+	count, err = strconv.ParseInt(strings.TrimSpace(typed), 10, 64)
+	if err != nil || count < 1 || count > ledger.MaxAmount/c.Price {
+		return c, 0, reason.New("share/count", typed, ledger.MaxAmount/c.Price)
+	}
+	return c, count, nil
+}
+
+// fundOrTreasury returns the ID with which a body names a fund. It is zero for the treasury.
+func (a *Author) fundOrTreasury(typed string) (id record.ID, err error) {
+	if typed == "" {
+		return id, nil
+	}
+	if o, ok := desk.FindOwner(a.State, typed, ledger.OwnerFund); ok {
+		return o.ID, nil
+	}
+	if treasury, err := desk.FindAccount(a.State, typed); err != nil || treasury != a.State.People.Coop {
+		return id, reason.New("levy/no-fund", typed)
+	}
+	return id, nil
+}
