@@ -36,6 +36,8 @@ type (
 		Waits      *Said       `json:"waits,omitempty"`   // what it waits for, if it is not committed
 		Purpose    string      `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 		Cause      *Cause      `json:"cause,omitempty"`   // set if the rules made it, as for an order
+
+		Levies []LevyCharge `json:"levies,omitempty"` // what the payer pays on top
 	}
 
 	// Rule is one clause of the user's auto-accept rule.
@@ -143,7 +145,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		Unit: p.Unit, Sum: v.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
 		Status: p.Status.String(), For: idOf(p.For),
 		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: v.PaymentPurpose(p),
-		Cause: v.cause(p),
+		Cause: v.cause(p), Levies: v.paymentLevies(p),
 	}
 	if left := v.State.Ledger.Reversible(p); left > 0 {
 		out.Left = v.amount(left, p.Unit)

@@ -1,0 +1,180 @@
+package api
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/arith"
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+type (
+	// Dividend is a patronage dividend: money from the treasury that is divided by what each member bought.
+	Dividend struct {
+		ID       record.ID  `json:"id"`
+		Status   string     `json:"status"` // proposed or paid
+		Decision *Decision  `json:"decision"`
+		Amount   string     `json:"amount"`
+		Unit     string     `json:"unit"`
+		From     int        `json:"from"`            // the first period
+		To       int        `json:"to"`              // the last period
+		Deals    bool       `json:"deals"`           // whether payments for deals count as purchases
+		Cash     int64      `json:"cash"`            // the percentage that is paid as credit; the rest buys shares
+		Class    string     `json:"class,omitempty"` // the class of those shares
+		Price    string     `json:"price,omitempty"` // the price of one
+		Weight   string     `json:"weight"`          // the purchases of all members
+		Time     *time.Time `json:"time,omitempty"`  // when it was paid
+		Portion  *Portion   `json:"portion"`         // the user's part, or that of the person asked for; may be null
+	}
+
+	// Portion is a member's part of a dividend.
+	Portion struct {
+		Who    Who    `json:"who"`
+		Weight string `json:"weight"` // their purchases
+		Amount string `json:"amount"` // weight × the dividend ÷ the total weight, rounded down, plus odd
+		Odd    string `json:"odd"`    // zero, or one minor unit of what rounding left over
+		Credit string `json:"credit"` // the part that stays in their account
+		Shares int64  `json:"shares"` // how many shares the rest buys
+	}
+
+	// DividendsA lists the proposed dividends, and then the paid ones, latest first.
+	DividendsA struct {
+		Dividends []Dividend `json:"dividends"`
+	}
+
+	// DividendQ requests one dividend.
+	DividendQ struct {
+		ID  string `json:"id"`            // an ID prefix of the dividend or of its proposal
+		Who string `json:"who,omitempty"` // whose part to explain; empty for the user
+	}
+
+	// DividendA is a dividend with its computation.
+	DividendA struct {
+		Dividend
+		Who       Who               `json:"who"`
+		Purchases []PeriodPurchases `json:"purchases"` // that person's, by period
+		Portions  []Portion         `json:"portions"`  // everyone's, by name
+	}
+
+	// PeriodPurchases is what one period adds to a member's weight.
+	PeriodPurchases struct {
+		Period Period `json:"period"`
+		Amount string `json:"amount"`
+	}
+)
+
+// distribution is a dividend that was paid, or one that an open proposal would pay now.
+type distribution struct {
+	books.Dividend
+	planned []books.Portion // nil if it was paid
+}
+
+func (v *View) distributions() (all []distribution) {
+	for _, p := range v.Open() {
+		env := v.State.BooksEnv()
+		env.Act = p.ID
+		for i, e := range p.Effects {
+			if e.Kind != proposal.EffectDividend {
+				continue
+			}
+			if d, portions, err := env.Plan(proposal.BodyOf[books.DividendBody](e)); err == nil {
+				if len(all) > 0 && all[len(all)-1].Decision == p.ID { // Plan gives the effects of a proposal one ID
+					d.ID = ledger.PartyOf(d.ID, i)
+				}
+				all = append(all, distribution{d, portions})
+			}
+		}
+	}
+	for _, d := range v.State.Books.Dividends.Down(math.MaxUint64) {
+		all = append(all, distribution{Dividend: d})
+	}
+	return all
+}
+
+func (v *View) portions(d distribution) []books.Portion {
+	if d.planned != nil {
+		return d.planned
+	}
+	return slices.Collect(v.State.Books.PortionsOf(d.ID))
+}
+
+func (v *View) dividends(Nothing) (DividendsA, error) {
+	out := DividendsA{Dividends: []Dividend{}}
+	who, err := v.personOrUser("")
+	for _, d := range v.distributions() {
+		out.Dividends = append(out.Dividends, v.dividend(d, who))
+	}
+	return out, err
+}
+
+func (v *View) dividend(d distribution, who record.ID) Dividend {
+	t := d.Terms
+	out := Dividend{
+		ID: d.ID, Status: "paid", Decision: v.decision(d.Decision), Amount: v.amount(t.Amount, t.Unit), Unit: t.Unit,
+		From: int(t.From), To: int(t.To), Deals: t.Deals, Cash: t.Cash, Class: string(t.Shares),
+		Weight: v.amount(d.Weight, t.Unit), Time: timeOf(d.Time),
+	}
+	if d.planned != nil {
+		out.Status, out.Decision.Waits = "proposed", nil
+	}
+	if d.Price > 0 {
+		out.Price = v.amount(d.Price, t.Unit)
+	}
+	for _, p := range v.portions(d) {
+		if p.Member == who {
+			out.Portion = new(v.portion(d.Dividend, p))
+		}
+	}
+	return out
+}
+
+func (v *View) portion(d books.Dividend, p books.Portion) Portion {
+	amount := func(n int64) string { return v.amount(n, d.Terms.Unit) }
+	rounded, _ := arith.MulDiv(d.Terms.Amount, p.Weight, d.Weight, arith.Down)
+	return Portion{
+		Who: v.who(p.Member), Weight: amount(p.Weight), Amount: amount(p.Amount), Odd: amount(p.Amount - rounded),
+		Credit: amount(p.Amount - p.Shares*d.Price), Shares: p.Shares,
+	}
+}
+
+func (v *View) findDistribution(typed string) (distribution, error) {
+	const minPrefix = 4
+	typed = strings.ToLower(strings.TrimSpace(typed))
+	for _, d := range v.distributions() {
+		if len(typed) >= minPrefix &&
+			(strings.HasPrefix(d.ID.String(), typed) || strings.HasPrefix(d.Decision.String(), typed)) {
+			return d, nil
+		}
+	}
+	return distribution{}, reason.New("dividend/none", typed)
+}
+
+func (v *View) dividendByID(q DividendQ) (out DividendA, err error) {
+	d, err := v.findDistribution(q.ID)
+	if err != nil {
+		return out, err
+	}
+	who, err := v.personOrUser(q.Who)
+	if err != nil {
+		return out, err
+	}
+	out = DividendA{Dividend: v.dividend(d, who), Who: v.who(who)}
+	account := ledger.AccountKey{Unit: d.Terms.Unit, Owner: who}
+	for n := d.Terms.From; n <= d.Terms.To; n++ {
+		p, _ := v.State.Books.Periods.Get(n)
+		f, _ := v.State.Books.Figures.Get(books.FiguresKey{Period: n, Account: account})
+		weight := v.amount(d.Terms.Weight(f), out.Unit)
+		out.Purchases = append(out.Purchases, PeriodPurchases{v.accountingPeriod(p), weight})
+	}
+	for _, p := range v.portions(d) {
+		out.Portions = append(out.Portions, v.portion(d.Dividend, p))
+	}
+	slices.SortStableFunc(out.Portions, func(a, b Portion) int { return compareNames(a.Who, b.Who) })
+	return out, nil
+}

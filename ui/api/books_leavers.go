@@ -1,0 +1,78 @@
+package api
+
+import (
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+)
+
+type (
+	// Unsettled is what is open between one person and the co-op.
+	Unsettled struct {
+		Who      Who       `json:"who"`
+		Balances []Balance `json:"balances"` // those that are not zero or have a reservation
+		Payments []Payment `json:"payments"` // the payments and requests that await an answer
+		// what is reserved for anything else, such as deals and orders
+		Committed []Amount  `json:"committed"`
+		Shares    []Holding `json:"shares"`
+	}
+
+	// LeaversA lists the former members with whom anything is unsettled, by name.
+	LeaversA struct {
+		Leavers []Unsettled `json:"leavers"`
+	}
+)
+
+// IsSettled reports whether nothing is open.
+func (u Unsettled) IsSettled() bool { return len(u.Balances)+len(u.Payments)+len(u.Shares) == 0 }
+
+func (v *View) leavers(Nothing) (LeaversA, error) {
+	out := LeaversA{Leavers: []Unsettled{}}
+	for id, m := range v.State.People.Members.All() {
+		if !m.Gone() {
+			continue
+		}
+		if u := v.unsettledWith(id); !u.IsSettled() {
+			out.Leavers = append(out.Leavers, u)
+		}
+	}
+	slices.SortStableFunc(out.Leavers, func(a, b Unsettled) int { return compareNames(a.Who, b.Who) })
+	return out, nil
+}
+
+func (v *View) unsettledOf(q WhoQ) (Unsettled, error) {
+	who, err := v.personOrUser(q.Who)
+	if err != nil {
+		return Unsettled{}, err
+	}
+	return v.unsettledWith(who), nil
+}
+
+func (v *View) unsettledWith(who record.ID) Unsettled {
+	out := Unsettled{
+		Who: v.who(who), Balances: []Balance{}, Payments: []Payment{}, Committed: []Amount{}, Shares: []Holding{},
+	}
+	pending := map[string]int64{}
+	for _, p := range v.State.Ledger.Pending(who) {
+		if out.Payments = append(out.Payments, v.payment(p)); !p.Asked && p.From == who {
+			pending[p.Unit] += p.Amount + v.State.Ledger.ChargesOn(p.ID).Total()
+		}
+	}
+	for _, u := range v.State.People.Units {
+		k := ledger.AccountKey{Unit: u.Code, Owner: who}
+		a := v.State.Ledger.Account(k)
+		if a.Balance != 0 || a.Reserved != 0 {
+			out.Balances = append(out.Balances, v.balance(k, u))
+		}
+		if other := a.Reserved - pending[u.Code]; other > 0 {
+			out.Committed = append(out.Committed, v.amountOf(other, u.Code))
+		}
+	}
+	for _, c := range v.State.Books.Classes.All() {
+		if h := v.holding(c, who); h.Count > 0 {
+			out.Shares = append(out.Shares, h)
+		}
+	}
+	return out
+}

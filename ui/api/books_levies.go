@@ -1,0 +1,124 @@
+package api
+
+import (
+	"slices"
+
+	"coop/crdt/ledger"
+)
+
+type (
+	// Levy is a charge that the members have decided.
+	Levy struct {
+		Name     string    `json:"name"`
+		Kind     string    `json:"kind"` // dues, trade, turnover, demurrage or debit
+		Unit     string    `json:"unit"`
+		Terms    *Said     `json:"terms"`             // who pays how much
+		Percent  string    `json:"percent,omitempty"` // the rate; absent for dues
+		Amount   string    `json:"amount,omitempty"`  // the dues per period
+		Floor    string    `json:"floor,omitempty"`   // the balance that is free of demurrage
+		To       Who       `json:"to"`
+		Decision *Decision `json:"decision,omitempty"`
+
+		// what the person would pay if the period closed now; absent if closing does not charge them this levy
+		Due  string `json:"due,omitempty"`
+		Base string `json:"base,omitempty"` // the amount to which the rate applies for that
+	}
+
+	// LeviesA lists the levies by name.
+	LeviesA struct {
+		Who    Who     `json:"who"`
+		Levies []Levy  `json:"levies"`
+		Period *Period `json:"period,omitempty"` // the open period; without one, only trade levies are charged
+	}
+
+	// LevyCharge is a trade levy on one payment, which the payer pays on top.
+	LevyCharge struct {
+		Name   string `json:"name"`
+		Amount string `json:"amount"`
+		To     Who    `json:"to"`
+	}
+
+	// LimitWarning is an account that is near a limit or beyond it.
+	LimitWarning struct {
+		Who     Who    `json:"who"`
+		Unit    string `json:"unit"`
+		Balance string `json:"balance"`
+		Warning *Said  `json:"warning"`
+	}
+
+	// LimitsA lists the warnings by name.
+	LimitsA struct {
+		Warnings []LimitWarning `json:"warnings"`
+	}
+)
+
+func (v *View) levies(q WhoQ) (out LeviesA, err error) {
+	who, err := v.personOrUser(q.Who)
+	if err != nil {
+		return out, err
+	}
+	out = LeviesA{Who: v.who(who), Levies: []Levy{}}
+	for _, l := range v.State.Ledger.Levies.All() {
+		out.Levies = append(out.Levies, v.levy(l))
+	}
+	open, ok := v.State.Books.Open(v.State.People)
+	if !ok {
+		return out, nil
+	}
+	out.Period = new(v.accountingPeriod(open))
+	env := v.State.BooksEnv()
+	for _, u := range v.State.People.Units {
+		k := ledger.AccountKey{Unit: u.Code, Owner: who}
+		for _, a := range env.Assess(k, env.Running(k)) {
+			l := &out.Levies[slices.IndexFunc(out.Levies, func(l Levy) bool { return l.Name == string(a.Levy.Name) })]
+			if l.Due = v.amount(a.Amount, u.Code); l.Kind != ledger.LevyDues {
+				l.Base = v.amount(a.Base, u.Code)
+			}
+		}
+	}
+	return out, nil
+}
+
+func (v *View) levy(l ledger.Levy) Levy {
+	out := Levy{
+		Name: string(l.Name), Kind: l.Kind, Unit: l.Unit, Terms: v.say(l.Terms()), To: v.who(l.To),
+		Decision: v.decision(l.Decision),
+	}
+	if l.Kind == ledger.LevyDues {
+		out.Amount = v.amount(l.Amount, l.Unit)
+	} else {
+		out.Percent = l.Percent()
+	}
+	if l.Kind == ledger.LevyDemurrage {
+		out.Floor = v.amount(l.Floor, l.Unit)
+	}
+	return out
+}
+
+func (v *View) levyCharges(charges ledger.Charges, unit string) (all []LevyCharge) {
+	for _, c := range charges {
+		all = append(all, LevyCharge{Name: string(c.Levy), Amount: v.amount(c.Amount, unit), To: v.who(c.To)})
+	}
+	return all
+}
+
+// paymentLevies returns the trade levies on a payment, or those that paying an open request would cost.
+func (v *View) paymentLevies(p ledger.Payment) []LevyCharge {
+	if p.Asked && p.Status == ledger.StatusPending {
+		return v.levyCharges(v.State.Ledger.TradeCharges(v.State.People, p), p.Unit)
+	}
+	return v.levyCharges(v.State.Ledger.ChargesOn(p.ID), p.Unit)
+}
+
+func (v *View) limitWarnings(Nothing) (LimitsA, error) {
+	out := LimitsA{Warnings: []LimitWarning{}}
+	for k, a := range v.State.Ledger.Accounts.All() {
+		if warning := v.LimitWarning(k, 0); warning != nil {
+			out.Warnings = append(out.Warnings, LimitWarning{
+				Who: v.who(k.Owner), Unit: k.Unit, Balance: v.amount(a.Balance, k.Unit), Warning: v.say(warning),
+			})
+		}
+	}
+	slices.SortStableFunc(out.Warnings, func(a, b LimitWarning) int { return compareNames(a.Who, b.Who) })
+	return out, nil
+}

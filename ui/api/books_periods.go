@@ -1,0 +1,157 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// Period is an accounting period. An entry belongs to the period that was open when it was confirmed.
+	Period struct {
+		ID      record.ID  `json:"id"`
+		Number  int        `json:"number"`
+		From    string     `json:"from"`             // its first day, such as 2027-01-01
+		To      string     `json:"to"`               // its last day, in UTC
+		Status  string     `json:"status"`           // open, closed or audited
+		Closed  *time.Time `json:"closed,omitempty"` // when it was closed, by a teller's clock
+		Digest  *record.ID `json:"digest,omitempty"` // the hash of the closing balances, which auditors sign
+		Minuted bool       `json:"minuted"`          // whether its closing is committed
+	}
+
+	// PeriodsA lists the periods, latest first.
+	PeriodsA struct {
+		Periods  []Period `json:"periods"`
+		Auditors []Who    `json:"auditors"` // those who can sign, which excludes treasurers
+	}
+
+	// PeriodA is a period in detail. The figures of the open period are those so far.
+	PeriodA struct {
+		Period
+		Accounts   []PeriodAccount   `json:"accounts"` // by unit and name
+		Signatures []PeriodSignature `json:"signatures"`
+		Needs      int64             `json:"needs"`     // how many signatures the audit needs
+		Closers    int               `json:"closers"`   // how many tellers have said that the open period is over
+		MaySign    bool              `json:"may_sign"`  // whether the user can sign it
+		MayClose   bool              `json:"may_close"` // whether this computer can say that it is over
+	}
+
+	// PeriodAccount sums up one account in one period.
+	PeriodAccount struct {
+		Who       Who    `json:"who"`
+		Unit      string `json:"unit"`
+		Opening   string `json:"opening"`
+		In        string `json:"in"`
+		Out       string `json:"out"`
+		Closing   string `json:"closing"`
+		Lowest    string `json:"lowest"`
+		Highest   string `json:"highest"`
+		Received  string `json:"received"`  // from people, less refunds
+		Purchases string `json:"purchases"` // orders and shelf goods, less refunds
+		Deals     string `json:"deals"`     // payments for deals, less refunds
+		Levies    string `json:"levies"`    // what closing the period charged; part of out
+	}
+
+	// PeriodSignature is an auditor's approval.
+	PeriodSignature struct {
+		Auditor Who       `json:"auditor"`
+		Record  record.ID `json:"record"`
+		Time    time.Time `json:"time"`
+		Note    string    `json:"note,omitempty"`
+	}
+)
+
+func (v *View) periods(Nothing) (PeriodsA, error) {
+	out, b := PeriodsA{Periods: []Period{}, Auditors: []Who{}}, &v.State.Books
+	if open, ok := b.Open(v.State.People); ok {
+		out.Periods = append(out.Periods, v.accountingPeriod(open))
+	}
+	for _, p := range b.Periods.Down(b.Closed()) {
+		out.Periods = append(out.Periods, v.accountingPeriod(p))
+	}
+	for id, m := range v.State.People.Members.All() {
+		if m.Holds(member.Auditor) && !m.Holds(member.Treasurer) {
+			out.Auditors = append(out.Auditors, v.who(id))
+		}
+	}
+	return out, nil
+}
+
+func (v *View) accountingPeriod(p books.Period) Period {
+	out := Period{
+		ID: p.ID, Number: int(p.Number), From: p.First.Start().Format(time.DateOnly),
+		To: p.Until.Start().AddDate(0, 0, -1).Format(time.DateOnly), Status: "open", Closed: timeOf(p.Time),
+		Digest: idOf(p.Digest), Minuted: v.State.Minuted.Books.Periods.Has(p.Number),
+	}
+	if p.Number <= v.State.Books.Audited() {
+		out.Status = "audited"
+	} else if p.Number <= v.State.Books.Closed() {
+		out.Status = "closed"
+	}
+	return out
+}
+
+func (v *View) periodByID(q IDQ) (out PeriodA, err error) {
+	p, err := desk.FindPeriod(v.State, q.ID)
+	if err != nil {
+		return out, err
+	}
+	b, people := &v.State.Books, v.State.People
+	out = PeriodA{
+		Period: v.accountingPeriod(p), Accounts: []PeriodAccount{}, Signatures: []PeriodSignature{},
+		Needs: people.Bylaws.Number(member.Auditors), MaySign: b.MaySign(v.Me, p.Number) == nil,
+	}
+	for k, f := range b.FiguresOf(p.Number) {
+		out.Accounts = append(out.Accounts, v.periodAccount(p, k, f))
+	}
+	if out.Status == "open" {
+		_, refused := b.Closers(p).With(people, v.Device)
+		out.Closers, out.MayClose = len(b.Closers(p)), refused == nil
+		for k := range v.State.Ledger.Accounts.All() {
+			out.Accounts = append(out.Accounts, v.periodAccount(p, k, v.State.BooksEnv().Running(k)))
+		}
+	}
+	slices.SortStableFunc(out.Accounts, func(a, b PeriodAccount) int {
+		return cmp.Or(strings.Compare(a.Unit, b.Unit), compareNames(a.Who, b.Who))
+	})
+	for auditor, s := range b.SignaturesOf(p.Number) {
+		out.Signatures = append(out.Signatures, PeriodSignature{
+			Auditor: v.who(auditor), Record: s.Record, Time: time.UnixMilli(s.Time).UTC(), Note: s.Note,
+		})
+	}
+	return out, nil
+}
+
+func compareNames(a, b Who) int {
+	return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+}
+
+func (v *View) periodAccount(p books.Period, k ledger.AccountKey, f books.Figures) PeriodAccount {
+	amount := func(n int64) string { return v.amount(n, k.Unit) }
+	levies := int64(0)
+	if v.State.People.Members.Has(k.Owner) {
+		levies = v.State.BooksEnv().Levied(p, k)
+	}
+	return PeriodAccount{
+		Who: v.who(k.Owner), Unit: k.Unit, Opening: amount(f.Opening), In: amount(f.In), Out: amount(f.Out),
+		Closing: amount(f.Closing), Lowest: amount(f.Lowest), Highest: amount(f.Highest), Received: amount(f.Received),
+		Purchases: amount(f.Purchases), Deals: amount(f.Deals), Levies: amount(levies),
+	}
+}
+
+// personOrUser resolves a name or an ID prefix. Empty text means the user, even after they have left.
+func (v *View) personOrUser(typed string) (record.ID, error) {
+	if typed == "" {
+		device, _ := v.State.People.Devices.Get(v.Device)
+		return device.Member, nil
+	}
+	m, err := desk.FindMember(v.State, typed)
+	return m.ID, err
+}

@@ -1,0 +1,134 @@
+package api
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/books"
+	"coop/crdt/member"
+	"coop/crdt/record"
+)
+
+type (
+	// SharesA has the classes of shares, each with its register and with one person's shares in detail.
+	SharesA struct {
+		Who     Who          `json:"who"`
+		Classes []ShareClass `json:"classes"`
+		// the first period whose closing can redeem shares that are returned now
+		NoticeDue int   `json:"notice_due"`
+		Notice    int64 `json:"notice"` // the notice in periods, after the open one
+		Out       int64 `json:"out"`    // the percentage of all shares that one period may redeem
+	}
+
+	// ShareClass is a kind of member share.
+	ShareClass struct {
+		Code     string    `json:"code"`
+		Unit     string    `json:"unit"`
+		Price    string    `json:"price"`
+		Issued   int64     `json:"issued"`
+		Value    string    `json:"value"` // the price of all issued shares
+		Decision *Decision `json:"decision,omitempty"`
+		Register []Holding `json:"register"` // everyone who holds any, by name
+
+		Holding   Holding         `json:"holding"`   // the person's own
+		Notices   []ShareNotice   `json:"notices"`   // theirs, oldest first
+		Movements []ShareMovement `json:"movements"` // their latest 1,000, latest first
+	}
+
+	// Holding is a line of the share register.
+	Holding struct {
+		Who       Who    `json:"who"`
+		Class     string `json:"class"`
+		Count     int64  `json:"count"`
+		Returning int64  `json:"returning"` // how many of them are under notice
+		Value     string `json:"value"`
+		Unit      string `json:"unit"`
+	}
+
+	// ShareNotice is a request to have shares redeemed.
+	ShareNotice struct {
+		Count int64 `json:"count"`
+		Gift  bool  `json:"gift,omitempty"` // whether the co-op keeps their price
+		Due   int   `json:"due"`            // the first period whose closing can redeem them
+	}
+
+	// ShareMovement is a change of a holding.
+	ShareMovement struct {
+		Kind   string    `json:"kind"` // purchase, transfer, dividend or redemption
+		Change int64     `json:"change"`
+		Count  int64     `json:"count"`           // the holding afterwards
+		Other  *Who      `json:"other,omitempty"` // the other party of a transfer
+		Act    record.ID `json:"act"`             // the record or decision that caused it
+		Time   time.Time `json:"time"`
+	}
+)
+
+const maxShareMovements = 1000
+
+func (v *View) shares(q WhoQ) (out SharesA, err error) {
+	who, err := v.personOrUser(q.Who)
+	if err != nil {
+		return out, err
+	}
+	bylaws := v.State.People.Bylaws
+	out = SharesA{
+		Who: v.who(who), Classes: []ShareClass{}, NoticeDue: int(v.State.BooksEnv().NoticeDue()),
+		Notice: bylaws.Number(member.ShareNotice), Out: bylaws.Number(member.ShareOut),
+	}
+	for _, c := range v.State.Books.Classes.All() {
+		out.Classes = append(out.Classes, ShareClass{
+			Code: string(c.Code), Unit: c.Unit, Price: v.amount(c.Price, c.Unit), Issued: c.Issued,
+			Value: v.amount(c.Issued*c.Price, c.Unit), Decision: v.decision(c.Decision), Register: v.shareRegister(c),
+			Holding: v.holding(c, who), Notices: v.shareNotices(c, who), Movements: v.shareMovements(c, who),
+		})
+	}
+	return out, nil
+}
+
+func (v *View) holding(c books.ShareClass, who record.ID) Holding {
+	h := v.State.Books.Holding(c.Code, who)
+	return Holding{
+		Who: v.who(who), Class: string(c.Code), Count: h.Count, Returning: h.Returning,
+		Value: v.amount(h.Count*c.Price, c.Unit), Unit: c.Unit,
+	}
+}
+
+func (v *View) shareRegister(c books.ShareClass) []Holding {
+	all := []Holding{}
+	for k, h := range v.State.Books.Holdings.From(books.HoldingKey{Code: c.Code}) {
+		if k.Code != c.Code {
+			break
+		}
+		if h.Count > 0 {
+			all = append(all, v.holding(c, k.Holder))
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Holding) int { return compareNames(a.Who, b.Who) })
+	return all
+}
+
+func (v *View) shareNotices(c books.ShareClass, who record.ID) []ShareNotice {
+	all := []ShareNotice{}
+	for _, n := range v.State.Books.Notices.All() {
+		if n.Code == c.Code && n.Holder == who {
+			all = append(all, ShareNotice{Count: n.Count, Gift: n.Gift, Due: int(n.Due)})
+		}
+	}
+	return all
+}
+
+func (v *View) shareMovements(c books.ShareClass, who record.ID) []ShareMovement {
+	all := []ShareMovement{}
+	for m := range v.State.Books.MovementsOf(books.HoldingKey{Code: c.Code, Holder: who}) {
+		row := ShareMovement{
+			Kind: m.Kind, Change: m.Change, Count: m.Count, Act: m.Act, Time: time.UnixMilli(m.Time).UTC(),
+		}
+		if m.Kind == books.MovementTransfer {
+			row.Other = new(v.who(m.Other))
+		}
+		if all = append(all, row); len(all) == maxShareMovements {
+			break
+		}
+	}
+	return all
+}
