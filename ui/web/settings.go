@@ -41,6 +41,7 @@ func showSettings(v *api.View, r *visit) (out shown, err error) {
 type openItems struct {
 	Listings []api.Listing
 	Payments []api.Payment // payments that await acceptance
+	Rest     api.Unsettled
 }
 
 func listOpenItems(v *api.View) (openItems, error) {
@@ -49,7 +50,11 @@ func listOpenItems(v *api.View) (openItems, error) {
 		return openItems{}, err
 	}
 	pending, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: v.Me.ID.String(), Status: "pending"})
-	return openItems{own.Listings, pending.Payments}, err
+	if err != nil {
+		return openItems{}, err
+	}
+	rest, err := api.UnsettledR.Answer(v, api.WhoQ{})
+	return openItems{own.Listings, pending.Payments, rest}, err
 }
 
 // keysCookie returns the name of the cookie that turns keyboard shortcuts off.

@@ -100,6 +100,9 @@ func (f frame) TaskCard(task api.Task) taskCard {
 		c.Text = f.say("They are no longer in the co-op. Contact them to agree how to settle the balance.")
 		c.Path = "/money/statement?" + url.Values{"who": {who.ID.String()}, "unit": {balance.Unit}}.Encode()
 		c.Action = f.say("View final statement")
+		if f.Status.Rules > 1 {
+			c.Path, c.Action = "/books/leavers#of-"+who.ID.String(), f.say("Settle the account")
+		}
 	case desk.TaskProposeMembers:
 		c.Title = f.say("Propose membership for {0}", task.People)
 		c.Text = f.say("Guests can post, comment and receive payments. They cannot vote, and they start without "+

@@ -1,0 +1,41 @@
+package web
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/ui/api"
+)
+
+// leviesPage shows the levies, and the accounts that are near a limit: all to a treasurer, and otherwise the user's.
+type leviesPage struct {
+	api.LeviesA
+	api.LimitsA
+}
+
+func showLevies(v *api.View, _ *visit) (out shown, err error) {
+	var d leviesPage
+	if d.LeviesA, err = api.LeviesR.Answer(v, api.WhoQ{}); err != nil {
+		return out, err
+	}
+	d.LimitsA, err = api.LimitsR.Answer(v, api.Nothing{})
+	d.Warnings = slices.DeleteFunc(d.Warnings, func(w api.LimitWarning) bool {
+		return w.Who.ID != v.Me.ID && !v.Me.Holds(member.Treasurer)
+	})
+	return shown{file: "levies", title: "Dues and levies", data: d, live: "levies"}, err
+}
+
+func showLeavers(v *api.View, _ *visit) (shown, error) {
+	d, err := api.LeaversR.Answer(v, api.Nothing{})
+	return shown{file: "leavers", title: "Former members", data: d, live: "leavers"}, err
+}
+
+func showDividends(v *api.View, _ *visit) (shown, error) {
+	d, err := api.DividendsR.Answer(v, api.Nothing{})
+	return shown{file: "dividends", title: "Dividends", data: d, live: "dividends"}, err
+}
+
+func showDividend(v *api.View, r *visit) (shown, error) {
+	d, err := api.DividendR.Answer(v, api.DividendQ{ID: r.PathValue("id"), Who: r.URL.Query().Get("who")})
+	return shown{file: "dividend", title: "Dividend", data: d, style: "books"}, err
+}

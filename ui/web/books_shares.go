@@ -1,0 +1,124 @@
+package web
+
+import (
+	"slices"
+	"strconv"
+	"time"
+
+	"coop/crdt/amount"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// sharesPage shows the user's shares, with the forms that buy, transfer and return some.
+type sharesPage struct {
+	api.SharesA
+	IsMember   bool
+	HasPeriods bool
+	Members    []api.Who // the other full members
+}
+
+// sharesReview is the review of one of the forms of a [sharesPage].
+type sharesReview struct {
+	sharesPage
+	Action  string // buy, transfer or return
+	Class   api.ShareClass
+	Count   int
+	Value   string // the price of that many shares
+	Gift    bool
+	To      api.Who       // for a transfer
+	Preview *api.PreviewA // for a purchase
+}
+
+func showShares(v *api.View, r *visit) (out shown, err error) {
+	d := sharesPage{IsMember: v.Me.Full()}
+	if d.SharesA, err = api.SharesR.Answer(v, api.WhoQ{}); err != nil {
+		return out, err
+	}
+	_, d.HasPeriods = v.State.Books.Open(v.State.People)
+	if r.err == nil && r.PostFormValue("do") == "look" {
+		review, err := loadSharesReview(v, r, d)
+		return shown{file: "shares-review", title: "Shares", data: review}, err
+	}
+	people, err := api.MembersR.Whole(v, api.MembersQ{})
+	for _, m := range people.Members {
+		if row, _ := v.State.People.Members.Get(m.ID); row.Full() && m.ID != v.Me.ID {
+			d.Members = append(d.Members, api.Who{ID: m.ID, Name: m.Name})
+		}
+	}
+	return shown{file: "shares", title: "Shares", data: d}, err
+}
+
+// loadSharesReview describes a posted form that the rules have accepted on trial.
+func loadSharesReview(v *api.View, r *visit, page sharesPage) (d sharesReview, err error) {
+	c, err := desk.FindShareClass(v.State, r.typed("class"))
+	if err != nil {
+		return d, err
+	}
+	d = sharesReview{sharesPage: page, Action: r.typed("action"), Gift: r.typed("gift") != ""}
+	d.Class = d.Classes[slices.IndexFunc(d.Classes, func(o api.ShareClass) bool { return o.Code == string(c.Code) })]
+	d.Count, _ = strconv.Atoi(r.typed("count"))
+	u, _ := v.State.People.Unit(c.Unit)
+	d.Value = ledger.FormatAmount(int64(d.Count)*c.Price, u)
+	switch d.Action {
+	case "buy":
+		q := api.PreviewQ{Who: c.Capital.String(), Amount: amount.Plain(d.Value), Unit: c.Unit}
+		d.Preview, err = previewPayment(v, q)
+	case "transfer":
+		d.To, err = account(v, r.typed("to"))
+	}
+	return d, err
+}
+
+func sharesCommand(v *visit) (wish.Wish, error) {
+	class, count := v.typed("class"), v.typed("count")
+	switch v.typed("action") {
+	case "buy":
+		return wish.BuyShares{Class: class, Count: count, Price: v.typed("price")}, nil
+	case "transfer":
+		return wish.TransferShares{Class: class, Count: count, Who: v.typed("to")}, nil
+	case "return":
+		return wish.ReturnShares{Class: class, Count: count, Gift: v.typed("gift") != ""}, nil
+	}
+	return nil, reason.New("request/field", "action")
+}
+
+// reviewShares shows the review, or the form with an error if the command would be refused. It signs nothing.
+func reviewShares(v *visit) (string, error) {
+	w, err := sharesCommand(v)
+	if err != nil {
+		return "", err
+	}
+	return again, v.inside.client.Try(v.Context(), w)
+}
+
+func signShares(v *visit) (string, error) {
+	w, err := sharesCommand(v)
+	if err != nil {
+		return "", err
+	}
+	if _, err = v.do(w); err == nil {
+		v.did(v.say("Your shares have been updated."))
+	}
+	return "", err
+}
+
+// ShareField returns what was posted in a field of the shares form for one action and class, or before.
+func (f frame) ShareField(action, class, name, before string) string {
+	if f.form.Get("action") == action && f.form.Get("class") == class {
+		return f.form.Get(name)
+	}
+	return before
+}
+
+func showShareRegister(v *api.View, _ *visit) (shown, error) {
+	shares, err := api.SharesR.Answer(v, api.WhoQ{})
+	d := struct {
+		api.SharesA
+		Time time.Time
+	}{shares, v.Now}
+	return shown{file: "shares-register", title: "Share register", data: d}, err
+}

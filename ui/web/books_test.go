@@ -1,0 +1,117 @@
+package web_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func init() {
+	sights = append(sights, sight{"books", booksPages})
+	moreForms = append(moreForms, booksForms)
+}
+
+// booksCoop is a co-op in which Ana is the teller and treasurer, and Bo the auditor.
+type booksCoop struct {
+	ana, bo, chi, dee *nodetest.House
+}
+
+func newBooksCoop(t *testing.T) booksCoop {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dilnoza")
+	c := booksCoop{ana, others[0], others[1], others[2]}
+	c.decide("office:Bo,auditor", "capital:basic,2 euro", "levy:Dues,dues,5 euro", "levy:Fee,trade,2.5% euro",
+		"levy:Idle money,demurrage,1% euro,treasury,10", "bylaw:offline-limit/euro=100")
+	return c
+}
+
+func (c booksCoop) sync() { nodetest.AwaitSame(c.ana, c.bo, c.chi) }
+
+func (c booksCoop) decide(effects ...string) {
+	c.sync()
+	nodetest.Decide(effects, c.ana, c.bo, c.chi)
+	c.sync()
+}
+
+func (c booksCoop) does(h *nodetest.House, w wish.Wish) string {
+	id := h.Does(w)
+	nodetest.AwaitSame(c.ana, c.bo, c.chi, h)
+	return id.String()
+}
+
+// buys has a member buy something from Ana in a deal.
+func (c booksCoop) buys(h *nodetest.House, amount string) {
+	offer := c.does(c.ana, wish.AddListing{Listing: listingCalled("Bread for " + amount)})
+	deal := c.does(h, wish.RequestDeal{Listing: offer, Amount: amount})
+	c.does(c.ana, wish.AcceptDeal{Deal: deal})
+	c.does(h, wish.ReceiveDeal{Deal: deal})
+}
+
+// playYear closes two periods, of which the first is audited and pays a dividend, and lets Dilnoza leave in debt. It
+// returns the dividend's ID.
+func (c booksCoop) playYear() (dividend string) {
+	c.decide("bylaw:period-first=219901")
+	c.does(c.bo, wish.BuyShares{Count: "5"})
+	c.does(c.bo, wish.ReturnShares{Count: "1"})
+	c.does(c.dee, wish.BuyShares{Count: "3"})
+	c.buys(c.bo, "20 euro")
+	c.buys(c.chi, "10 euro")
+	c.does(c.ana, wish.ClosePeriod{Early: true})
+	c.does(c.bo, wish.SignPeriod{Period: "1"})
+	c.decide("dividend:20 euro,1,1,deals,50")
+	c.does(c.ana, wish.ClosePeriod{Early: true})
+	c.dee.Does(wish.Leave{Coop: "Willow Street"})
+	d, _ := c.bo.Await("Dilnoza has left", func(d *desk.Desk) bool { return d.State.Books.Notices.Len() == 2 }).
+		State.Books.Dividends.Get(0)
+	return d.ID.String()
+}
+
+// TestBooksPages follows a year through the pages, and checks the figures that a member sees.
+func TestBooksPages(t *testing.T) {
+	c := newBooksCoop(t)
+	bo := sit(t, c.bo)
+	says(t, bo.post("/money/pay", "do", "look", "to", "Ana", "amount", "40", "unit", "euro"),
+		"Pay €41.00 including fees", "only €9.00 of the credit limit of €50.00 is left")
+	says(t, bo.get("/money/levies"), "Only payment fees are charged", "Each member pays €5.00 per period")
+	dividend := c.playYear()
+	says(t, bo.get("/dividends/"+dividend), "€20.00 × €20.00 ÷ €30.00 = €13.33", "New shares3", "As credit€7.33")
+	says(t, bo.get("/shares"), "Your shares: 8, worth €16.00", "Being returned: 1", "end of period 13")
+	says(t, bo.get("/money/levies"), "You will pay €5.00")
+	says(t, bo.get("/money"), "Levy for period 2", "Dividend", "Purchase of shares")
+	says(t, bo.get("/"), "Check and sign the books of period 2")
+	says(t, bo.get("/news"), "received a dividend of €13.33", "charged €5.00 in dues and levies for period 2")
+	says(t, bo.get("/books/leavers"), "Propose to write off €16.00")
+	says(t, bo.post("/money/pay", "do", "look", "to", "Dilnoza", "amount", "16", "unit", "euro"), "Send €16.00")
+	for _, kind := range []string{"levy", "capital", "dividend", "adjust", "estate"} {
+		bo.get("/decisions/new?what=" + kind)
+	}
+}
+
+// booksPages visits the pages for levies, periods and shares for [TestPages].
+func booksPages(t *testing.T, ctx context.Context) {
+	c := newBooksCoop(t)
+	b := sit(t, c.bo)
+	run(t, ctx, chromedp.Navigate(b.at+b.window.Ticket()))
+	looks(t, ctx, b, map[string]string{"periods": "/books/periods"})
+	dividend := c.playYear()
+	looks(t, ctx, b, map[string]string{
+		"period": "/books/periods/2", "levies": "/money/levies", "shares": "/shares",
+		"shares-register": "/shares/register", "dividends": "/dividends", "dividend": "/dividends/" + dividend,
+		"leavers": "/books/leavers", "shares-review": "/shares with do=look&action=buy&class=basic&count=2",
+	})
+}
+
+func booksForms(t *testing.T, covered map[string]bool) {
+	c := newBooksCoop(t)
+	ana, bo := formTrial{sit(t, c.ana), t, covered}, formTrial{sit(t, c.bo), t, covered}
+	ana.send("/books/periods", "propose", "first", "2199-01", "months", "3")
+	c.decide("bylaw:period-first=219901")
+	ana.send("/books/periods/1", "close")
+	c.sync()
+	bo.send("/books/periods/1", "sign", "note", "All receipts seen")
+	ana.send("/shares", "sign", "action", "buy", "count", "3")
+}
