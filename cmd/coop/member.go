@@ -226,6 +226,7 @@ account.`,
 				return err
 			}
 			if w.Coop == "" && s.Me != nil {
+				t.note("to see everything that is still open, run: coop member unsettled")
 				return hinted(usage("to rejoin later, you will need an invitation and your recovery phrase. %s",
 					t.finalBalance(s.Balances)), "to leave, add --yes %q", s.Coop.Name)
 			}

@@ -57,7 +57,9 @@ func (t *terminal) previewPayment(ctx context.Context, w wish.Pay) error {
 	}
 	return t.answer(api.Nothing{}, func() {
 		t.note("✓ you can pay %s to %s. Nothing was sent (--dry-run)", t.sum(p.Amount, p.Unit), t.accountName(p.Who))
+		t.noteLevies(p.Levies, p.Unit)
 		t.note("  your balance after this and your pending payments: %s", t.sum(p.Projected, p.Unit))
+		t.warn(p.Warning)
 		if earlier := p.Duplicate; earlier != nil {
 			t.note("! possible duplicate: you already sent this amount to %s (%s, payment %s)",
 				t.accountName(p.Who), t.when(earlier.Time), earlier.ID.Short())
@@ -70,6 +72,9 @@ func (t *terminal) pay(ctx context.Context, w wish.Pay) error {
 	if err != nil {
 		return err
 	}
+	if m.Payment != nil && !t.json {
+		defer t.noteLevies(m.Payment.Levies, m.Payment.Unit)
+	}
 	if p := m.Payment; p != nil && p.Status == "pending" {
 		return t.made(m, t.tr("sent %s to %s, awaiting acceptance", p.Sum, p.To.Name),
 			"you can cancel it until it is accepted: coop cancel ID")
@@ -78,6 +83,13 @@ func (t *terminal) pay(ctx context.Context, w wish.Pay) error {
 	return t.made(m, t.describePayment(m, func(p api.Payment) string {
 		return t.tr("paid %s to %s", p.Sum, t.accountName(p.To))
 	}))
+}
+
+// noteLevies lists the trade levies that a payment costs on top of its amount.
+func (t *terminal) noteLevies(levies []api.LevyCharge, unit string) {
+	for _, l := range levies {
+		t.note("  plus %s to %s: %s", t.sum(l.Amount, unit), t.accountName(l.To), line(l.Name))
+	}
 }
 
 // describePayment describes the payment that a command made. There is none if --once repeats a command that has since
