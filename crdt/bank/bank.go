@@ -15,6 +15,7 @@ import (
 	"encoding/binary"
 	"iter"
 	"math"
+	"slices"
 	"time"
 
 	"coop/crdt/ledger"
@@ -170,6 +171,22 @@ func (s *State) Line(k Key) (Line, bool) {
 	}
 	versions, ok := s.Waiting.Get(k)
 	return Line{Key: k, Versions: versions}, ok
+}
+
+// Alike returns the posted and waiting lines with k's account, day and amount, by number. An opening
+// balance is not among them.
+func (s *State) Alike(k Key) (all []Line) {
+	k.N = 1
+	for i, t := range []table.Table[Key, []Version]{s.Waiting, s.Posted} {
+		for l := range linesOf(t.From(k), k.Account, i == 1) {
+			if l.Day != k.Day || l.Amount != k.Amount {
+				break
+			}
+			all = append(all, l)
+		}
+	}
+	slices.SortFunc(all, func(a, b Line) int { return a.Compare(b.Key) })
+	return all
 }
 
 // WaitingLines iterates over an account's waiting lines, oldest first.

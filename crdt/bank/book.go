@@ -29,6 +29,11 @@ type LineBody struct {
 	Payout record.ID `field:"5"`
 }
 
+// Signed returns the body that signs a version of the line k. The zero version discards the line.
+func (k Key) Signed(v Version) LineBody {
+	return LineBody{Day: k.Day, Amount: k.Amount, N: k.N, Other: v.Other, Payout: v.Payout}
+}
+
 // ClosingBody states the money in an account at the end of a day. The zero value states nothing.
 type ClosingBody struct {
 	Day     Day   `field:"1"`

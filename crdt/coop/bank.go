@@ -25,3 +25,6 @@ func (bankRules) kinds() map[string]kind {
 }
 
 func (bankRules) schemas() []document.Schema { return []document.Schema{bank.DetailsSchema()} }
+
+// superseded lists the rejections that two honest signers can cause while they are apart.
+func (bankRules) superseded() []string { return []string{"bank/day-closed", "bank/payout-unknown"} }
