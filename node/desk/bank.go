@@ -1,4 +1,167 @@
 package desk
 
+import (
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks that concern bank and cash accounts.
+const (
+	TaskConfirmBank TaskKind = "confirm-bank" // give the second signature for bank or cash entries
+	TaskPayOut      TaskKind = "pay-out"      // transfer a payout to the person who asked for it
+	TaskPaySupplier TaskKind = "pay-supplier" // transfer what the co-op owes a supplier
+)
+
+// maxTaskScan limits how many waiting lines of an account are examined for a task.
+const maxTaskScan = 1000
+
 // bankTopic is the [topic] of bank and cash accounts.
 type bankTopic struct{ noTopic }
+
+func (bankTopic) taskSources() []taskSource {
+	return []taskSource{
+		{TaskConfirmBank, (*Desk).confirmBankTasks},
+		{TaskPayOut, (*Desk).payOutTasks},
+		{TaskPaySupplier, (*Desk).paySupplierTasks},
+	}
+}
+
+// confirmBankTasks can be dismissed by members who are not treasurers, since any one of them will do.
+func (d *Desk) confirmBankTasks() (list TaskList) {
+	for id, account := range d.State.Bank.Accounts.All() {
+		if account.Waiting == 0 && len(account.Closings) == 0 {
+			continue
+		}
+		scanned := 0
+		for s := range d.BankSignatures(account) {
+			if s.Confirmable {
+				task := Task{What: reason.New("task/confirm-bank", id), About: id}
+				if !d.Me.Holds(member.Treasurer) {
+					task.Dismiss = dismissKey(TaskConfirmBank, s.ID)
+				}
+				list.Tasks = append(list.Tasks, task)
+			}
+			if scanned++; s.Confirmable || scanned == maxTaskScan {
+				break
+			}
+		}
+	}
+	return list
+}
+
+func (d *Desk) payOutTasks() (list TaskList) {
+	if !d.Me.Holds(member.Treasurer) {
+		return list
+	}
+	for id, p := range d.State.Bank.Payouts.All() {
+		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
+		list.Tasks = append(list.Tasks, Task{
+			What: reason.New("task/pay-out", p.Member, sum), Dismiss: dismissKey(TaskPayOut, id),
+			About: d.firstBankAccount(p.Unit), People: []record.ID{p.Member}, Amounts: []reason.Amount{sum},
+		})
+	}
+	return list
+}
+
+func (d *Desk) paySupplierTasks() (list TaskList) {
+	if !d.Me.Holds(member.Treasurer) || d.State.Bank.Accounts.Len() == 0 {
+		return list
+	}
+	for _, debt := range SupplierDebts(d.State) {
+		if account := d.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/pay-supplier", debt.Supplier, debt.Amount), About: account,
+				Dismiss: dismissKey(TaskPaySupplier, debt.Supplier, debt.Amount.N),
+				Amounts: []reason.Amount{debt.Amount},
+			})
+		}
+	}
+	return list
+}
+
+// firstBankAccount returns a bank or cash account in a unit, or zero if there is none.
+func (d *Desk) firstBankAccount(unit string) record.ID {
+	for _, a := range BankAccounts(d.State) {
+		if a.Unit == unit {
+			return a.ID
+		}
+	}
+	return record.ID{}
+}
+
+func (bankTopic) identify(s *coop.State, id record.ID) Thing {
+	if !s.Bank.Accounts.Has(id) {
+		return Thing{}
+	}
+	owner, _ := s.Ledger.Owners.Get(id)
+	return Thing{Kind: "bank", ID: id, Title: owner.Name}
+}
+
+func (bankTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case bank.KindBook:
+		if b, ok := decodeFields[bank.BookBody](r); ok && len(b.Lines) == 0 {
+			return reason.New("bank/log-balance", b.Account, b.Closing.Day.String())
+		} else if ok {
+			return reason.New("bank/log-lines", b.Account, len(b.Lines))
+		}
+	case bank.KindPayout:
+		if b, ok := decodeFields[bank.PayoutBody](r); ok {
+			return reason.New("bank/log-payout", reason.Amount{N: b.Amount, Unit: b.Unit})
+		}
+	case bank.KindPayoutDecline:
+		if b, ok := decodeFields[bank.DeclineBody](r); ok {
+			return reason.New("bank/log-payout-declined", b.Payout)
+		}
+	}
+	return nil
+}
+
+func (bankTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+	switch {
+	case label == bank.LabelOpening:
+		return reason.New("bank/for-opening")
+	case label == bank.LabelPayout:
+		return reason.New("bank/for-payout")
+	case label == bank.LabelPayoutDeclined:
+		return reason.New("bank/for-payout-declined")
+	case label != bank.LabelLine:
+		return nil
+	case d.State.People.Members.Has(p.To):
+		return reason.New("bank/for-top-up")
+	case d.State.Ledger.KindOf(p.For) == ledger.OwnerCash:
+		return reason.New("bank/for-cash")
+	}
+	return reason.New("bank/for-transfer")
+}
+
+// readNews tells the user of a top-up at the record that posted it, and of a declined payout.
+func (bankTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	notify := func(id record.ID, what func(reason.Amount) *reason.Reason) {
+		p, ok := r.State.Ledger.Payments.Get(id)
+		if ok && p.To == r.Me.ID && p.By == n.by && p.Time == n.Time.UnixMilli() && n.by != r.Me.ID {
+			r.notify(n, WhyAccount, id, what(reason.Amount{N: p.Amount, Unit: p.Unit}))
+		}
+	}
+	switch kind {
+	case bank.KindBook:
+		b, _ := decodeFields[bank.BookBody](r.Load(ref))
+		for _, l := range b.Lines {
+			if l.Other == r.Me.ID {
+				id := bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N}.Payment()
+				notify(id, func(sum reason.Amount) *reason.Reason { return reason.New("news/top-up", sum) })
+			}
+		}
+	case bank.KindPayoutDecline:
+		b, _ := decodeFields[bank.DeclineBody](r.Load(ref))
+		refund := ledger.DerivedID(b.Payout, bank.LabelPayoutDeclined, record.ID{})
+		notify(refund, func(sum reason.Amount) *reason.Reason {
+			return reason.New("news/payout-declined", n.by, sum)
+		})
+	}
+}

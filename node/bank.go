@@ -1,0 +1,37 @@
+package node
+
+import (
+	"context"
+	"encoding/json"
+
+	"coop/node/matching"
+)
+
+// bankMemoryName names the small value that holds the [matching.Memory].
+const bankMemoryName = "bank-memory"
+
+// BankMemory returns what this computer remembers from the bank statements imported on it. It may only be called from
+// the event loop, such as in the callback of [Node.Read].
+func (n *Node) BankMemory() (m matching.Memory, err error) {
+	stored, err := n.cfg.Store.Small(bankMemoryName)
+	if stored != nil && err == nil {
+		err = json.Unmarshal(stored, &m)
+	}
+	return m, err
+}
+
+// UpdateBankMemory changes what [Node.BankMemory] returns, and returns when that is durable.
+func (n *Node) UpdateBankMemory(ctx context.Context, change func(*matching.Memory)) error {
+	return n.do(ctx, func() error {
+		m, err := n.BankMemory()
+		if err != nil {
+			return err
+		}
+		change(&m)
+		stored, err := json.Marshal(m)
+		if err != nil {
+			return err
+		}
+		return n.cfg.Store.SetSmall(bankMemoryName, stored)
+	})
+}

@@ -1,0 +1,171 @@
+package desk
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"iter"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// BankAccount is a bank account or a cash box, with the fields of its [ledger.Owner].
+type BankAccount struct {
+	bank.Account
+	Name string
+	Kind ledger.OwnerKind
+	Unit string
+}
+
+// BankAccounts returns the bank accounts and then the cash boxes, each sorted by name.
+func BankAccounts(s *coop.State) (all []BankAccount) {
+	for id, a := range s.Bank.Accounts.All() {
+		o, _ := s.Ledger.Owners.Get(id)
+		all = append(all, BankAccount{Account: a, Name: o.Name, Kind: o.Kind, Unit: o.Unit})
+	}
+	slices.SortFunc(all, func(a, b BankAccount) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name))
+	})
+	return all
+}
+
+// FindBankAccount returns the bank account or cash box that has a name or an ID prefix. The empty string means the
+// only one.
+func FindBankAccount(s *coop.State, typed string) (BankAccount, error) {
+	all := BankAccounts(s)
+	owner, found := FindOwner(s, typed, ledger.OwnerBank, ledger.OwnerCash)
+	var names []string
+	for _, a := range all {
+		if found && a.ID == owner.ID || typed == "" && len(all) == 1 {
+			return a, nil
+		}
+		names = append(names, a.Name)
+	}
+	switch {
+	case len(all) == 0:
+		return BankAccount{}, reason.New("bank/no-accounts")
+	case typed == "":
+		return BankAccount{}, reason.New("bank/which-account", names)
+	}
+	return BankAccount{}, reason.New("bank/unknown-account", typed)
+}
+
+// BankDetails says where members send their top-ups.
+type BankDetails struct{ Holder, IBAN, BIC string }
+
+// BankDetails returns a document of [bank.DetailsSchema] as it was created. It returns the zero value if the document
+// is missing or erased.
+func (d *Desk) BankDetails(doc record.ID) BankDetails {
+	if !d.State.Documents.Has(doc) {
+		return BankDetails{}
+	}
+	v, err := d.Coop.Library().ValueAt(doc, []record.ID{doc})
+	if err != nil || v.Schema != bank.DetailsSchemaName {
+		return BankDetails{}
+	}
+	return BankDetails{Holder: v.Text("holder"), IBAN: v.Text("iban"), BIC: v.Text("bic")}
+}
+
+// BankSignature is one person's signature of a line or a closing balance that is still open.
+type BankSignature struct {
+	// ID covers everything that was signed, so confirming an ID confirms exactly what the user saw.
+	ID      record.ID
+	Closing bool // whether it states a balance, which is then Key.Amount
+	bank.Key
+	bank.Version
+
+	Confirmable bool // whether the user's signature would complete it
+	Disputed    bool // whether another signer has signed something else for the same line or day
+}
+
+// BankSignatures iterates over the open signatures of an account: those of lines by day, then those of balances.
+func (d *Desk) BankSignatures(a bank.Account) iter.Seq[BankSignature] {
+	return func(yield func(BankSignature) bool) {
+		signers := bank.SignersOf(d.State.People)
+		for l := range d.State.Bank.WaitingLines(a.ID) {
+			for _, v := range l.Versions {
+				s := BankSignature{ID: sha256.Sum256(record.Marshal([]any{l.Key, v})), Key: l.Key, Version: v}
+				s.Confirmable = signers.Pair(v.By, d.Me.ID) && d.State.Bank.Accepts(a, l.Key)
+				s.Disputed = slices.ContainsFunc(l.Versions, func(o bank.Version) bool {
+					return o.Other != v.Other || o.Payout != v.Payout
+				})
+				if !yield(s) {
+					return
+				}
+			}
+		}
+		for _, c := range a.Closings {
+			s := BankSignature{ID: sha256.Sum256(record.Marshal([]any{a.ID, c})), Closing: true,
+				Key: bank.Key{Account: a.ID, Day: c.Day, Amount: c.Balance}, Version: bank.Version{By: c.By}}
+			s.Confirmable = signers.Pair(c.By, d.Me.ID)
+			for _, o := range a.Closings {
+				if o.Day == c.Day && o.Balance != c.Balance {
+					s.Disputed = true
+				} else if o.Day == c.Day && signers.Pair(o.By, c.By) {
+					s.Confirmable = false
+				}
+			}
+			if !yield(s) {
+				return
+			}
+		}
+	}
+}
+
+// FindBankSignatures returns the open signature for each ID or ID prefix.
+func (d *Desk) FindBankSignatures(typed []string) (found []BankSignature, err error) {
+	byPrefix := map[string][]BankSignature{}
+	for _, a := range d.State.Bank.Accounts.All() {
+		for s := range d.BankSignatures(a) {
+			prefix := s.ID.String()[:minPrefix]
+			byPrefix[prefix] = append(byPrefix[prefix], s)
+		}
+	}
+	for _, id := range typed {
+		if id = strings.ToLower(strings.TrimSpace(id)); len(id) < minPrefix {
+			return nil, reason.New("id/short", id, minPrefix)
+		}
+		matches := slices.DeleteFunc(slices.Clone(byPrefix[id[:minPrefix]]), func(s BankSignature) bool {
+			return !hasIDPrefix(s.ID, id)
+		})
+		if len(matches) == 0 {
+			return nil, reason.New("bank/unknown-entry", id)
+		}
+		if len(matches) > 1 {
+			return nil, reason.New("id/several", id, len(matches))
+		}
+		found = append(found, matches[0])
+	}
+	return found, nil
+}
+
+// FindPayout returns the open payout that has an ID prefix.
+func FindPayout(s *coop.State, typed string) (bank.Payout, error) {
+	return findRow(s.Bank.Payouts, typed, reason.New("bank/payout-unknown", typed))
+}
+
+// SupplierDebt is what the co-op owes one supplier in one unit.
+type SupplierDebt struct {
+	Supplier record.ID
+	Amount   reason.Amount
+}
+
+// SupplierDebts returns what the co-op owes its suppliers.
+func SupplierDebts(s *coop.State) (all []SupplierDebt) {
+	for id, o := range s.Ledger.Owners.All() {
+		if o.Kind != ledger.OwnerSupplier {
+			continue
+		}
+		for _, unit := range Units(s) {
+			if owed := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: id}).Balance; owed > 0 {
+				all = append(all, SupplierDebt{id, reason.Amount{N: owed, Unit: unit}})
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,101 @@
+package matching
+
+import (
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+// pickAccount returns the account in Coop that a file is for, and the file's statement for it.
+func (in Input) pickAccount(d *desk.Desk) (a desk.BankAccount, s statement.Statement, err error) {
+	accounts := slices.DeleteFunc(desk.BankAccounts(d.State), func(a desk.BankAccount) bool {
+		return a.Kind != ledger.OwnerBank
+	})
+	if in.Account != "" || len(accounts) == 0 {
+		if a, err = desk.FindBankAccount(d.State, in.Account); err != nil {
+			return a, s, err
+		}
+		accounts = []desk.BankAccount{a}
+	}
+	statements, numbers := in.statements()
+	if len(statements) == 0 {
+		return a, s, reason.New("bank/which-number", numbers)
+	}
+	type pair struct {
+		a desk.BankAccount
+		s statement.Statement
+	}
+	var sure, possible []pair
+	for _, s := range statements {
+		for _, a := range accounts {
+			switch known, why := in.fits(d, a, s); {
+			case why != nil:
+				err = why
+			case known:
+				sure = append(sure, pair{a, s})
+			default:
+				possible = append(possible, pair{a, s})
+			}
+		}
+	}
+	if len(sure) > 0 {
+		possible = sure
+	}
+	var names []string
+	for _, p := range possible {
+		if !slices.Contains(names, p.a.Name) {
+			names = append(names, p.a.Name)
+		}
+	}
+	switch {
+	case len(possible) == 0:
+		return a, s, err
+	case len(names) > 1:
+		return a, s, reason.New("bank/which-account", names)
+	case len(possible) > 1:
+		return a, s, reason.New("bank/which-number", numbers)
+	}
+	return possible[0].a, possible[0].s, nil
+}
+
+// statements returns the statements that have the chosen account number, and all numbers in the file.
+func (in Input) statements() (chosen []statement.Statement, numbers []string) {
+	for _, s := range in.File.Statements {
+		if in.Number == "" || s.Account == statement.NormalizeAccount(in.Number) {
+			chosen = append(chosen, s)
+		}
+		numbers = append(numbers, s.Account)
+	}
+	return chosen, numbers
+}
+
+// fits returns why a statement cannot be for an account. known reports that the statement's number is the account's.
+// Naming the account overrides what this computer remembers, but not the IBAN that the members approved.
+func (in Input) fits(d *desk.Desk, a desk.BankAccount, s statement.Statement) (known bool, err error) {
+	iban, remembered := d.BankDetails(a.Details).IBAN, in.Memory.Numbers[s.Account]
+	switch {
+	case s.Currency != "" && s.Currency != a.Currency:
+		return false, reason.New("bank/currency", s.Currency, a.ID, a.Currency)
+	case s.Account == "":
+		return false, nil
+	case iban != "" && statement.ValidIBAN(s.Account):
+		if s.Account != iban {
+			return false, reason.New("bank/other-iban", s.Account, a.ID, iban)
+		}
+		return true, nil
+	case remembered == a.ID:
+		return true, nil
+	case in.Account != "":
+		return false, nil
+	}
+	for _, id := range in.Memory.Numbers {
+		if id == a.ID || remembered != (record.ID{}) {
+			return false, reason.New("bank/other-number", s.Account, a.ID)
+		}
+	}
+	return false, nil
+}

@@ -1,0 +1,182 @@
+package matching
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+// Evidence says how a line's counter-account was found.
+type Evidence string
+
+// The kinds of evidence, strongest first.
+const (
+	ByChoice    Evidence = "choice"    // the user chose it
+	ByReference Evidence = "reference" // the line has a member's personal reference
+	ByPayout    Evidence = "payout"    // the line pays a member's open payout
+	BySender    Evidence = "sender"    // this computer remembers the sender or payee
+	ByInvoice   Evidence = "invoice"   // the line names a supplier, or pays what one is owed
+)
+
+const (
+	referenceLen = 12 // characters of a member's ID in their reference
+	maxInvoices  = 50 // entries of a supplier's account that are searched for an amount
+)
+
+func referencePayload(person record.ID) string {
+	return strings.ToUpper(person.String()[:referenceLen])
+}
+
+// Reference returns a person's ISO 11649 reference for top-ups.
+func Reference(person record.ID) string { return statement.CreditorReference(referencePayload(person)) }
+
+// Matcher finds counter-accounts for the lines of one account. It assigns each payout to one line.
+type Matcher struct {
+	state     *coop.State
+	unit      string
+	suspense  record.ID
+	people    map[string]record.ID // by the payload of their reference
+	senders   map[string]record.ID
+	payouts   []bank.Payout // those not assigned yet, oldest first
+	suppliers []supplier
+}
+
+type supplier struct {
+	id       record.ID
+	name     string  // see spaced
+	invoices []int64 // amounts that would settle its balance, or one of its recent invoices
+}
+
+// NewMatcher returns a matcher for lines in a unit.
+func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
+	m := &Matcher{state: s, unit: unit, suspense: bank.SuspenseID(s.People.Coop),
+		people: map[string]record.ID{}, senders: map[string]record.ID{}}
+	for id := range s.People.Members.All() {
+		m.people[referencePayload(id)] = id
+	}
+	for _, sender := range memory.Senders {
+		m.senders[sender.Key] = sender.Owner
+	}
+	for _, p := range s.Bank.Payouts.All() {
+		if p.Unit == unit {
+			m.payouts = append(m.payouts, p)
+		}
+	}
+	slices.SortStableFunc(m.payouts, func(a, b bank.Payout) int { return cmp.Compare(a.Time, b.Time) })
+	for id, o := range s.Ledger.Owners.All() {
+		if o.Kind == ledger.OwnerSupplier && (o.Unit == "" || o.Unit == unit) {
+			m.suppliers = append(m.suppliers, supplier{id, spaced(o.Name), m.invoicesOf(id)})
+		}
+	}
+	return m
+}
+
+// spaced returns the folded words of a text, each between spaces.
+func spaced(s string) string { return " " + strings.Join(text.Words(s), " ") + " " }
+
+func (m *Matcher) invoicesOf(supplier record.ID) (amounts []int64) {
+	k := ledger.AccountKey{Unit: m.unit, Owner: supplier}
+	owed, scanned := m.state.Ledger.Account(k).Balance, 0
+	for at, e := range m.state.Ledger.Entries.Down(ledger.EntryKey{Account: k, Number: math.MaxUint64}) {
+		if scanned++; at.Account != k || scanned > maxInvoices {
+			break
+		}
+		if e.Change > 0 && e.Change <= owed {
+			amounts = append(amounts, e.Change)
+		}
+	}
+	return append(amounts, owed)
+}
+
+// Choose resolves the counter-account that the user typed for an amount. Money for a person pays their open payout.
+func (m *Matcher) Choose(typed string, amount int64) (v bank.Version, err error) {
+	if v.Other, err = desk.FindAccount(m.state, typed); err != nil {
+		return v, err
+	}
+	if payout, ok := m.takePayout(v.Other, amount, math.MaxInt64); ok {
+		return payout, nil
+	}
+	return v, bank.CheckOther(m.state.People, m.state.Ledger, m.unit, amount, v.Other)
+}
+
+// takePayout assigns a person's oldest open payout that a line with this amount pays, if they
+// requested it before a time in Unix milliseconds.
+func (m *Matcher) takePayout(person record.ID, amount, before int64) (v bank.Version, ok bool) {
+	i := slices.IndexFunc(m.payouts, func(p bank.Payout) bool { return p.Member == person && p.Amount == -amount })
+	if i < 0 || m.payouts[i].Time >= before {
+		return v, false
+	}
+	v = bank.Version{Other: m.suspense, Payout: m.payouts[i].ID}
+	m.payouts = slices.Delete(m.payouts, i, i+1)
+	return v, true
+}
+
+// match returns a line's counter-account, which is suspense if the evidence is "".
+func (m *Matcher) match(l statement.Line, amount int64) (bank.Version, Evidence) {
+	person, referenced := m.referenced(l)
+	if amount > 0 && referenced {
+		return bank.Version{Other: person}, ByReference
+	}
+	if amount < 0 {
+		if !referenced && l.Account != "" {
+			person = m.senders["+"+l.Account]
+		}
+		// A payout that was requested after the transfer is a different one. Two days allow for time zones.
+		if v, ok := m.takePayout(person, amount, l.Day.AddDate(0, 0, 2).UnixMilli()); ok {
+			return v, ByPayout
+		}
+	}
+	other, known := m.senders[senderKey(l)]
+	if known && bank.CheckOther(m.state.People, m.state.Ledger, m.unit, amount, other) == nil {
+		return bank.Version{Other: other}, BySender
+	}
+	if supplier, ok := m.invoiced(l, amount); ok && !referenced {
+		return bank.Version{Other: supplier}, ByInvoice
+	}
+	return bank.Version{Other: m.suspense}, ""
+}
+
+// referenced returns the person whose reference a line has. A line with those of two people has none.
+func (m *Matcher) referenced(l statement.Line) (person record.ID, ok bool) {
+	for _, payload := range l.References(referenceLen) {
+		if id, known := m.people[payload]; known && ok && id != person {
+			return record.ID{}, false
+		} else if known {
+			person, ok = id, true
+		}
+	}
+	return person, ok
+}
+
+// invoiced returns the only supplier that an outgoing line names, or else the only one that is owed its amount.
+func (m *Matcher) invoiced(l statement.Line, amount int64) (record.ID, bool) {
+	if amount > 0 || len(m.suppliers) == 0 {
+		return record.ID{}, false
+	}
+	var named, owed []record.ID
+	words := spaced(cmp.Or(l.Name, l.Text))
+	for _, s := range m.suppliers {
+		if s.name != "  " && strings.Contains(words, s.name) {
+			named = append(named, s.id)
+		}
+		if slices.Contains(s.invoices, -amount) {
+			owed = append(owed, s.id)
+		}
+	}
+	switch {
+	case len(named) == 1:
+		return named[0], true
+	case len(owed) == 1:
+		return owed[0], true
+	}
+	return record.ID{}, false
+}
