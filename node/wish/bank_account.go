@@ -1,0 +1,109 @@
+package wish
+
+import (
+	"cmp"
+	"crypto/rand"
+	"regexp"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/document"
+	"coop/crdt/ledger"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+var bicForm = regexp.MustCompile(`^[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?$`)
+
+// ProposeBankAccount opens a proposal to add a bank account or a cash box, or to change an account's details.
+type ProposeBankAccount struct {
+	Name     string `json:"name"`               // what members call the account
+	Cash     bool   `json:"cash,omitempty"`     // whether it is a cash box
+	Unit     string `json:"unit,omitempty"`     // defaults to the co-op's first unit that is a currency
+	Currency string `json:"currency,omitempty"` // the ISO 4217 code, if the unit does not show it
+	IBAN     string `json:"iban,omitempty"`     // where members send top-ups; all members can see it
+	BIC      string `json:"bic,omitempty"`
+	Holder   string `json:"holder,omitempty"` // the account holder; defaults to the co-op's name
+	Title    string `json:"title,omitempty"`  // the proposal's title; defaults to the name
+}
+
+func (w ProposeBankAccount) Statements(a *Author) ([]Statement, error) {
+	kind := ledger.OwnerBank
+	if w.Cash {
+		kind = ledger.OwnerCash
+	}
+	if err := a.State.People.NeedRules(2); err != nil {
+		return nil, err
+	}
+	fields := Values{"name": {w.Name}, "kind": {string(kind)}, "unit": {w.Unit}, "currency": {w.Currency}}
+	terms, err := OpenProposal{
+		Title: cmp.Or(w.Title, w.Name), Changes: []Change{{Kind: proposal.EffectOutside, Fields: fields}},
+	}.terms(a)
+	if err != nil {
+		return nil, err
+	}
+	opening, err := a.openStatement(terms)
+	if err != nil || strings.TrimSpace(w.IBAN+w.BIC) == "" {
+		return opening, err
+	}
+	details, err := w.details(a)
+	opening[0].Naming = func(doc record.ID) []byte {
+		editBody(&terms.Effects[0], func(b *bank.AccountBody) { b.Details = doc })
+		_, body, _ := proposal.OpenRecord(a.State.People, a.Me.ID, terms) // already validated without the details
+		return body
+	}
+	return append(createDocument(bank.DetailsSchemaName, details), opening...), err
+}
+
+// details returns the content of the document. Its salt keeps anyone from guessing it once it is erased.
+func (w ProposeBankAccount) details(a *Author) ([]document.Op, error) {
+	iban, bic := statement.NormalizeAccount(w.IBAN), statement.NormalizeAccount(w.BIC)
+	switch {
+	case w.Cash:
+		return nil, reason.New("bank/cash-has-no-iban")
+	case !statement.ValidIBAN(iban):
+		return nil, reason.New("bank/iban", w.IBAN)
+	case bic != "" && !bicForm.MatchString(bic):
+		return nil, reason.New("bank/bic", w.BIC)
+	}
+	return []document.Op{
+		document.Put("holder", cmp.Or(text.Line(w.Holder), a.State.People.Name)), document.Put("iban", iban),
+		document.Put("bic", bic), document.Put("salt", rand.Text()),
+	}, nil
+}
+
+// RequestPayout asks the treasurers to pay out some of the user's balance.
+type RequestPayout struct {
+	Amount string `json:"amount"`
+	Unit   string `json:"unit,omitempty"` // defaults to the unit named in the amount, or else that of the bank account
+}
+
+func (w RequestPayout) Statements(a *Author) ([]Statement, error) {
+	accounts := desk.BankAccounts(a.State)
+	if len(accounts) == 0 {
+		return nil, reason.New("bank/no-accounts")
+	}
+	u, n, err := readPositiveAmount(a.State, w.Amount, cmp.Or(w.Unit, namedUnit(a.State, w.Amount), accounts[0].Unit))
+	if err != nil {
+		return nil, err
+	}
+	request := fieldStatement(bank.KindPayout, bank.PayoutBody{Unit: u.Code, Amount: n})
+	if err := a.checkStatement(request[0]); err != nil {
+		return nil, err
+	}
+	return request, a.Offline(u.Code, n)
+}
+
+// DeclinePayout returns a requested payout to the balance of the person who asked for it.
+type DeclinePayout struct {
+	Payout string `json:"payout"` // its ID or a prefix of it
+}
+
+func (w DeclinePayout) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindPayout(a.State, w.Payout)
+	return fieldStatement(bank.KindPayoutDecline, bank.DeclineBody{Payout: p.ID}), err
+}

@@ -1,0 +1,211 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/matching"
+)
+
+// bookStatements splits a body into records. The closing balance goes into the last one.
+func bookStatements(b bank.BookBody) (all []Statement) {
+	for ; len(b.Lines) > bank.MaxLines; b.Lines = b.Lines[bank.MaxLines:] {
+		part := bank.BookBody{Account: b.Account, Lines: b.Lines[:bank.MaxLines]}
+		all = append(all, fieldStatement(bank.KindBook, part)...)
+	}
+	if len(b.Lines) == 0 && b.Closing == (bank.ClosingBody{}) {
+		return all
+	}
+	return append(all, fieldStatement(bank.KindBook, b)...)
+}
+
+// ImportStatement signs the lines and the closing balance of a bank statement that are new to the user.
+type ImportStatement struct {
+	matching.Input
+	Plan matching.Plan // set by Statements
+}
+
+func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
+	if w.Plan, err = matching.Make(a.Desk, w.Input); err != nil {
+		return nil, err
+	}
+	if w.Plan.Account.ID == (record.ID{}) {
+		return nil, reason.New("bank/no-accounts")
+	}
+	all = bookStatements(w.Plan.Body())
+	unsigned := func(l matching.Line) bool { return l.Status == matching.New || l.Status == matching.Unmatched }
+	if err = bank.SignersOf(a.State.People).Check(a.Me.ID); err == nil && all == nil &&
+		slices.ContainsFunc(w.Plan.Lines, unsigned) {
+		err = reason.New("bank/treasurer-first")
+	}
+	return all, err
+}
+
+// readBankDay parses a day that is not in the future. The empty string means today.
+func (a *Author) readBankDay(typed string) (bank.Day, error) {
+	today := bank.DayOf(a.Now.Local())
+	if typed = strings.TrimSpace(typed); typed == "" {
+		return today, a.checkClock()
+	}
+	day, err := time.Parse(time.DateOnly, typed)
+	if err != nil || bank.DayOf(day) > today {
+		return 0, reason.New("bank/day", typed, today.String())
+	}
+	return bank.DayOf(day), nil
+}
+
+// readSignedAmount parses an amount in an account's unit that may begin with a minus sign.
+func (a *Author) readSignedAmount(typed string, account desk.BankAccount) (int64, error) {
+	typed, negative := strings.CutPrefix(strings.ReplaceAll(strings.TrimSpace(typed), "−", "-"), "-")
+	_, n, err := ReadAmount(a.State, typed, account.Unit)
+	if negative {
+		n = -n
+	}
+	return n, err
+}
+
+// EnterBankLine gives the first signature for one entry of a cash box or bank account.
+type EnterBankLine struct {
+	Account string `json:"account,omitempty"` // its name or ID; may be omitted if there is only one
+	Amount  string `json:"amount"`
+	Out     bool   `json:"out,omitempty"` // whether the money left the account
+	// the counter-account: a person, a supplier, a fund, "treasury" or "suspense"
+	Other   string `json:"other,omitempty"`
+	Day     string `json:"day,omitempty"`     // YYYY-MM-DD; defaults to today
+	Opening bool   `json:"opening,omitempty"` // whether it is the balance at the end of that day, before any entry
+}
+
+func (w EnterBankLine) Statements(a *Author) ([]Statement, error) {
+	account, err := desk.FindBankAccount(a.State, w.Account)
+	if err != nil {
+		return nil, err
+	}
+	_, amount, wrongAmount := readPositiveAmount(a.State, w.Amount, account.Unit)
+	day, wrongDay := a.readBankDay(w.Day)
+	if err := cmp.Or(wrongAmount, wrongDay); err != nil {
+		return nil, err
+	}
+	k, v := bank.Key{Account: account.ID, Day: day, Amount: amount}, bank.Version{Other: a.State.People.Coop}
+	if w.Out {
+		k.Amount = -amount
+	}
+	switch {
+	case w.Opening && !a.State.Bank.Accepts(account.Account, k):
+		return nil, reason.New("bank/opened", account.ID)
+	case w.Opening:
+	case strings.TrimSpace(w.Other) == "":
+		return nil, reason.New("bank/which-other")
+	default:
+		k.N = 1
+		for _, l := range a.State.Bank.Alike(k) {
+			if l.N == k.N {
+				k.N++
+			}
+		}
+		v, err = matching.NewMatcher(a.State, account.Unit, matching.Memory{}).Choose(w.Other, k.Amount)
+	}
+	return bookStatements(bank.BookBody{Account: account.ID, Lines: []bank.LineBody{k.Signed(v)}}), err
+}
+
+// StateBankBalance signs how much money an account held at the end of a day, for reconciliation.
+type StateBankBalance struct {
+	Account string `json:"account,omitempty"` // its name or ID; may be omitted if there is only one
+	Balance string `json:"balance"`           // negative if the account is overdrawn
+	Day     string `json:"day,omitempty"`     // YYYY-MM-DD; defaults to today
+}
+
+func (w StateBankBalance) Statements(a *Author) ([]Statement, error) {
+	account, err := desk.FindBankAccount(a.State, w.Account)
+	if err != nil {
+		return nil, err
+	}
+	balance, wrongAmount := a.readSignedAmount(w.Balance, account)
+	day, err := a.readBankDay(w.Day)
+	if err == nil && day < account.Reconciled {
+		err = reason.New("bank/day-closed", day.String())
+	}
+	body := bank.BookBody{Account: account.ID, Closing: bank.ClosingBody{Day: day, Balance: balance}}
+	return bookStatements(body), cmp.Or(wrongAmount, err)
+}
+
+// ConfirmBankEntries gives the second signature for waiting entries and balances.
+type ConfirmBankEntries struct {
+	Entries []string `json:"entries"` // their IDs or prefixes of them
+}
+
+func (w ConfirmBankEntries) Statements(a *Author) ([]Statement, error) {
+	if err := bank.SignersOf(a.State.People).Check(a.Me.ID); err != nil {
+		return nil, err
+	}
+	return a.signEach(w.Entries, func(s desk.BankSignature) (bank.Version, error) {
+		if !s.Confirmable {
+			return s.Version, reason.New("bank/cannot-confirm", s.ID)
+		}
+		return s.Version, nil
+	})
+}
+
+// AssignBankEntry signs a waiting entry with another counter-account.
+type AssignBankEntry struct {
+	Entry string `json:"entry"` // its ID or a prefix of it
+	Other string `json:"other"` // a person, a supplier, a fund, "treasury" or "suspense"
+}
+
+func (w AssignBankEntry) Statements(a *Author) ([]Statement, error) {
+	return a.signEach([]string{w.Entry}, func(s desk.BankSignature) (bank.Version, error) {
+		if s.Closing {
+			return s.Version, reason.New("bank/is-balance", s.ID)
+		}
+		owner, _ := a.State.Ledger.Owners.Get(s.Account)
+		return matching.NewMatcher(a.State, owner.Unit, matching.Memory{}).Choose(w.Other, s.Amount)
+	})
+}
+
+// DiscardBankEntries removes waiting entries that are wrong. Only a treasurer may.
+type DiscardBankEntries struct {
+	Entries []string `json:"entries"` // their IDs or prefixes of them
+}
+
+func (w DiscardBankEntries) Statements(a *Author) ([]Statement, error) {
+	return a.signEach(w.Entries, func(s desk.BankSignature) (none bank.Version, err error) {
+		if s.Closing {
+			err = reason.New("bank/is-balance", s.ID)
+		}
+		return none, err
+	})
+}
+
+// signEach signs, for each of the typed entries, the version that choose returns. Lines come before balances.
+func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.Version, error)) ([]Statement, error) {
+	if len(typed) == 0 {
+		return nil, reason.New("bank/nothing-selected")
+	}
+	signatures, err := a.FindBankSignatures(typed)
+	if err != nil {
+		return nil, err
+	}
+	var lines, balances []Statement
+	byAccount := map[record.ID][]bank.LineBody{}
+	for _, s := range signatures {
+		v, err := choose(s)
+		if err != nil {
+			return nil, err
+		}
+		if s.Closing {
+			closing := bank.ClosingBody{Day: s.Day, Balance: s.Amount}
+			balances = append(balances, bookStatements(bank.BookBody{Account: s.Account, Closing: closing})...)
+		} else {
+			byAccount[s.Account] = append(byAccount[s.Account], s.Signed(v))
+		}
+	}
+	for id := range a.State.Bank.Accounts.All() {
+		lines = append(lines, bookStatements(bank.BookBody{Account: id, Lines: byAccount[id]})...)
+	}
+	return append(lines, balances...), nil
+}
