@@ -1,0 +1,230 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/ledger"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/matching"
+)
+
+type (
+	// BankA describes the co-op's real money.
+	BankA struct {
+		Accounts  []BankAccount         `json:"accounts"`
+		Proposed  []ProposedBankAccount `json:"proposed"`
+		Suspense  []Amount              `json:"suspense"`  // money in transit or not identified, including open payouts
+		Payouts   []Payout              `json:"payouts"`   // the open ones, oldest first
+		Suppliers []SupplierDebt        `json:"suppliers"` // those to whom the co-op owes money
+		MayEnter  bool                  `json:"may_enter"` // whether the user may give a first signature
+		MaySign   bool                  `json:"may_sign"`  // whether the user may give a second signature
+	}
+
+	// BankAccount is a bank account or a cash box.
+	BankAccount struct {
+		ID       record.ID `json:"id"`
+		Name     string    `json:"name"`
+		Kind     string    `json:"kind"` // bank or cash
+		Unit     string    `json:"unit"`
+		Currency string    `json:"currency"`
+		Balance  string    `json:"balance"`        // the money in it according to the posted entries
+		IBAN     string    `json:"iban,omitempty"` // where members send top-ups
+		Waiting  int64     `json:"waiting"`        // number of entries that need a second signature
+		// the last day on which the entries agreed with a balance that two people signed, as YYYY-MM-DD
+		Reconciled string `json:"reconciled,omitempty"`
+	}
+
+	// ProposedBankAccount is an account in an open proposal, with the details that voters should check.
+	ProposedBankAccount struct {
+		Proposal record.ID `json:"proposal"`
+		Name     string    `json:"name"`
+		Holder   string    `json:"holder,omitempty"`
+		IBAN     string    `json:"iban,omitempty"`
+	}
+
+	// Payout is a person's open request to be paid some of their balance.
+	Payout struct {
+		ID         record.ID `json:"id"`
+		Who        Who       `json:"who"`
+		Amount     string    `json:"amount"`
+		Unit       string    `json:"unit"`
+		Time       time.Time `json:"time"`
+		Reference  string    `json:"reference"`   // for the transfer, so that an import recognizes it
+		MayDecline bool      `json:"may_decline"` // whether the user may decline it
+	}
+
+	// SupplierDebt is what the co-op owes a supplier.
+	SupplierDebt struct {
+		Who    Who    `json:"who"`
+		Amount string `json:"amount"`
+		Unit   string `json:"unit"`
+	}
+
+	// BankEntriesQ requests an account's entries. The page applies to Waiting and Posted together, in that order.
+	BankEntriesQ struct {
+		Account string `json:"account,omitempty"` // its name or ID; may be omitted if there is only one
+		Page
+	}
+
+	// BankEntriesA lists an account's entries.
+	BankEntriesA struct {
+		Account  BankAccount   `json:"account"`
+		Waiting  []BankEntry   `json:"waiting"`  // oldest first; a disputed entry appears once for each signer
+		Posted   []BankEntry   `json:"posted"`   // newest first
+		Balances []BankBalance `json:"balances"` // the signed balances that are not reconciled yet
+		Next     string        `json:"next,omitempty"`
+	}
+
+	// BankEntry is a line of a bank statement or cash book.
+	BankEntry struct {
+		ID          record.ID `json:"id"`      // for a posted entry, that of its payment
+		Payment     record.ID `json:"payment"` // the ID that its payment has once it is posted
+		Day         string    `json:"day"`     // YYYY-MM-DD
+		Amount      string    `json:"amount"`  // positive for money received
+		Other       Who       `json:"other"`   // the counter-account
+		PayoutTo    *Who      `json:"payout_to,omitempty"`
+		Opening     bool      `json:"opening,omitempty"` // whether it is the opening balance
+		By          []Who     `json:"by"`                // who signed it
+		Confirmable bool      `json:"confirmable"`       // whether the user's signature would post it
+		Disputed    bool      `json:"disputed"`          // whether someone signed another counter-account
+	}
+
+	// BankBalance is one person's statement of an account's balance at the end of a day.
+	BankBalance struct {
+		ID          record.ID `json:"id"`
+		Day         string    `json:"day"` // YYYY-MM-DD
+		Balance     string    `json:"balance"`
+		Difference  string    `json:"difference"` // the balance less the posted and waiting entries through that day
+		By          Who       `json:"by"`
+		Confirmable bool      `json:"confirmable"`
+		Disputed    bool      `json:"disputed"` // whether someone signed another balance for that day
+	}
+)
+
+func (v *View) bank(Nothing) (BankA, error) {
+	signers := bank.SignersOf(v.State.People)
+	out := BankA{Accounts: []BankAccount{}, Proposed: v.proposedBankAccounts(), Suspense: []Amount{},
+		Payouts: []Payout{}, Suppliers: []SupplierDebt{},
+		MayEnter: signers.IsTreasurer(v.Me.ID), MaySign: signers.May(v.Me.ID)}
+	for _, a := range desk.BankAccounts(v.State) {
+		out.Accounts = append(out.Accounts, v.bankAccount(a))
+	}
+	for _, unit := range desk.Units(v.State) {
+		suspense := ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(v.State.People.Coop)}
+		if n := v.State.Ledger.Account(suspense).Balance; n != 0 {
+			out.Suspense = append(out.Suspense, v.amountOf(n, unit))
+		}
+	}
+	for id, p := range v.State.Bank.Payouts.All() {
+		out.Payouts = append(out.Payouts, Payout{
+			ID: id, Who: v.who(p.Member), Amount: v.amount(p.Amount, p.Unit), Unit: p.Unit,
+			Time: time.UnixMilli(v.sortable(p.Time)).UTC(), Reference: matching.Reference(p.Member),
+			MayDecline: signers.MayDecline(v.Me.ID, p),
+		})
+	}
+	slices.SortStableFunc(out.Payouts, func(a, b Payout) int { return a.Time.Compare(b.Time) })
+	for _, debt := range desk.SupplierDebts(v.State) {
+		owed := v.amountOf(debt.Amount.N, debt.Amount.Unit)
+		out.Suppliers = append(out.Suppliers, SupplierDebt{v.who(debt.Supplier), owed.Amount, owed.Unit})
+	}
+	return out, nil
+}
+
+func (v *View) proposedBankAccounts() []ProposedBankAccount {
+	all := []ProposedBankAccount{}
+	for _, p := range v.Open() {
+		for _, e := range p.Effects {
+			if e.Kind == proposal.EffectOutside {
+				b := proposal.BodyOf[bank.AccountBody](e)
+				details := v.BankDetails(b.Details)
+				all = append(all, ProposedBankAccount{p.ID, b.Name, details.Holder, details.IBAN})
+			}
+		}
+	}
+	return all
+}
+
+func (v *View) bankAccount(a desk.BankAccount) BankAccount {
+	out := BankAccount{ID: a.ID, Name: a.Name, Kind: string(a.Kind), Unit: a.Unit, Currency: a.Currency,
+		Balance: v.amount(v.State.Bank.Held(v.State.Ledger, a.ID, bank.MaxDay), a.Unit),
+		IBAN:    v.BankDetails(a.Details).IBAN, Waiting: a.Waiting}
+	if a.Reconciled != 0 {
+		out.Reconciled = a.Reconciled.String()
+	}
+	return out
+}
+
+func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
+	a, err := desk.FindBankAccount(v.State, q.Account)
+	size, wrongLimit := q.rows()
+	if err = cmp.Or(err, wrongLimit); err != nil {
+		return out, err
+	}
+	skip, err := strconv.Atoi(cmp.Or(q.After, "0"))
+	if err != nil || skip < 0 {
+		return out, reason.New("request/number", "after", q.After)
+	}
+	out = BankEntriesA{Account: v.bankAccount(a), Waiting: []BankEntry{}, Posted: []BankEntry{},
+		Balances: []BankBalance{}}
+	seen := 0
+	onPage := func() bool {
+		if seen++; seen-skip > size {
+			out.Next = strconv.Itoa(skip + size)
+		}
+		return seen > skip && out.Next == ""
+	}
+	for s := range v.BankSignatures(a.Account) {
+		if s.Closing {
+			out.Balances = append(out.Balances, v.bankBalance(a, s))
+		} else if onPage() {
+			e := v.bankEntry(a, s.Key, s.Version)
+			e.ID, e.Confirmable, e.Disputed = s.ID, s.Confirmable, s.Disputed
+			out.Waiting = append(out.Waiting, e)
+		}
+	}
+	for l := range v.State.Bank.PostedLines(a.ID) {
+		if onPage() {
+			out.Posted = append(out.Posted, v.bankEntry(a, l.Key, l.Versions...))
+		} else if out.Next != "" {
+			break
+		}
+	}
+	return out, nil
+}
+
+// bankEntry describes a line by versions that agree.
+func (v *View) bankEntry(a desk.BankAccount, k bank.Key, versions ...bank.Version) BankEntry {
+	e := BankEntry{ID: k.Payment(), Payment: k.Payment(), Day: k.Day.String(), Amount: v.amount(k.Amount, a.Unit),
+		Other: v.who(versions[0].Other), PayoutTo: v.payoutTo(versions[0].Payout), Opening: k.N == 0}
+	for _, signed := range versions {
+		e.By = append(e.By, v.who(signed.By))
+	}
+	return e
+}
+
+// payoutTo returns the person who requested a payout, or nil if there is no such payout.
+func (v *View) payoutTo(payout record.ID) *Who {
+	if p, ok := v.State.Ledger.Payments.Get(ledger.DerivedID(payout, bank.LabelPayout, record.ID{})); ok {
+		return new(v.who(p.From))
+	}
+	return nil
+}
+
+func (v *View) bankBalance(a desk.BankAccount, s desk.BankSignature) BankBalance {
+	difference := s.Amount - v.State.Bank.Held(v.State.Ledger, a.ID, s.Day)
+	for l := range v.State.Bank.WaitingLines(a.ID) {
+		if l.Day > s.Day {
+			break
+		}
+		difference -= l.Amount
+	}
+	return BankBalance{ID: s.ID, Day: s.Day.String(), Balance: v.amount(s.Amount, a.Unit),
+		Difference: v.amount(difference, a.Unit), By: v.who(s.By), Confirmable: s.Confirmable, Disputed: s.Disputed}
+}
