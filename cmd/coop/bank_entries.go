@@ -1,0 +1,231 @@
+package main
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// bankDay formats a day that the API gives as YYYY-MM-DD.
+func (t *terminal) bankDay(day string) string {
+	at, err := time.ParseInLocation(time.DateTime, day+" 12:00:00", time.Local)
+	if err != nil {
+		return day
+	}
+	return t.date(at)
+}
+
+// counterAccount names the other side of an entry.
+func (t *terminal) counterAccount(other api.Who, payoutTo *api.Who) string {
+	if payoutTo != nil {
+		return t.tr("payout to %s", line(payoutTo.Name))
+	}
+	return t.accountName(other)
+}
+
+func bankShowCmd(t *terminal) *cobra.Command {
+	var q api.BankEntriesQ
+	c := &cobra.Command{
+		Use: "show [ACCOUNT]", Short: "Show the entries of a bank account or cash box",
+		Args: args(cobra.MaximumNArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			q.Account = strings.Join(a, "")
+			out, err := ask(t, c.Context(), api.BankEntriesR, q)
+			if err != nil {
+				return err
+			}
+			known, err := ask(t, c.Context(), api.BankNotesR, api.Nothing{})
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() { t.printBankAccount(out, known.Notes) })
+		},
+	}
+	c.Flags().IntVar(&q.Limit, "limit", 0, "maximum number of entries, up to 1000 (default 100)")
+	c.Flags().StringVar(&q.After, "after", "", "number of entries to skip")
+	return c
+}
+
+func (t *terminal) printBankAccount(out api.BankEntriesA, notes map[string]string) {
+	a := out.Account
+	t.printBankEntries(out, notes)
+	t.note("%s holds %s", line(a.Name), t.sum(a.Balance, a.Unit))
+	if a.Reconciled != "" {
+		t.note("✓ reconciled through %s", t.bankDay(a.Reconciled))
+	}
+	for _, b := range out.Balances {
+		if strings.Trim(b.Difference, "0.") != "" {
+			t.note("! the balance on %s differs from the entries by %s. A statement or an entry may be missing",
+				t.bankDay(b.Day), t.sum(b.Difference, a.Unit))
+		}
+	}
+	if out.Next != "" {
+		t.note("  for more entries, add --after %s", out.Next)
+	}
+}
+
+func (t *terminal) printBankEntries(out api.BankEntriesA, notes map[string]string) {
+	var rows [][]string
+	unit := out.Account.Unit
+	status := func(word string, disputed bool) string {
+		if disputed {
+			word = "disputed"
+		}
+		return t.bankStatus(word)
+	}
+	add := func(entries []api.BankEntry, word string) {
+		for _, e := range entries {
+			var by []string
+			for _, who := range e.By {
+				by = append(by, line(who.Name))
+			}
+			rows = append(rows, []string{e.ID.Short(), t.bankDay(e.Day), t.amount(e.Amount, unit),
+				t.counterAccount(e.Other, e.PayoutTo), status(word, e.Disputed), strings.Join(by, ", "),
+				line(notes[e.Payment.String()])})
+		}
+	}
+	add(out.Waiting, "waiting")
+	for _, b := range out.Balances {
+		rows = append(rows, []string{b.ID.Short(), t.bankDay(b.Day), t.amount(b.Balance, unit), "",
+			status("balance", b.Disputed), line(b.By.Name), ""})
+	}
+	if add(out.Posted, "posted"); rows != nil {
+		t.table([]string{"ID", "DATE", "AMOUNT", "ACCOUNT", "STATUS", "SIGNED BY", "NOTE"}, rows)
+	}
+}
+
+// bankStatus returns the words for the status of an entry or of a statement's line. A pipe gets it unchanged.
+func (t *terminal) bankStatus(status string) string {
+	if !t.forPerson() {
+		return status
+	}
+	return map[string]string{
+		"waiting": t.tr("to confirm"), "posted": t.tr("booked"), "disputed": t.tr("disputed"),
+		"balance": t.tr("closing balance"), "new": t.tr("new"), "unmatched": t.tr("unmatched"),
+		"confirming": t.tr("second signature"), "known": t.tr("already imported"), "conflicting": t.tr("disputed"),
+		"closed": t.tr("day is closed"),
+	}[status]
+}
+
+func bankEnterCmd(t *terminal) *cobra.Command {
+	var w wish.EnterBankLine
+	var from, to string
+	c := &cobra.Command{
+		Use: "enter AMOUNT --from WHO | --to WHO | --opening", Short: "Record money that came in or went out",
+		Args: args(cobra.ExactArgs(1)), Example: "coop bank enter 20 --from Bo --account Till",
+		RunE: func(c *cobra.Command, a []string) error {
+			if from != "" && to != "" || (from+to != "") == w.Opening {
+				return usage("give exactly one of --from, --to and --opening")
+			}
+			w.Amount, w.Other, w.Out = a[0], from+to, to != ""
+			return t.signBank(c.Context(), w, t.tr("entry signed. It is booked once a second person confirms it"))
+		},
+	}
+	bankAccountFlag(c, &w.Account)
+	bankDayFlag(c, &w.Day)
+	c.Flags().StringVar(&from, "from", "", `who paid in: a person, a supplier, a fund, "treasury" or "suspense"`)
+	c.Flags().StringVar(&to, "to", "", `who was paid: a supplier, a person with a payout, a fund or "treasury"`)
+	c.Flags().BoolVar(&w.Opening, "opening", false,
+		"record the opening balance, at the end of the day before any entry")
+	return c
+}
+
+func bankDayFlag(c *cobra.Command, day *string) {
+	c.Flags().StringVar(day, "date", "", "date, such as 2027-01-31 (default: today)")
+}
+
+func bankBalanceCmd(t *terminal) *cobra.Command {
+	var w wish.StateBankBalance
+	c := &cobra.Command{
+		Use: "reconcile BALANCE", Short: "Sign a counted or stated balance, to compare it with the entries",
+		Args: args(cobra.ExactArgs(1)), Example: "coop bank reconcile 182.50 --account Till",
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Balance = a[0]
+			return t.signBank(c.Context(), w, t.tr("balance signed"))
+		},
+	}
+	bankAccountFlag(c, &w.Account)
+	bankDayFlag(c, &w.Day)
+	return c
+}
+
+func bankConfirmCmd(t *terminal) *cobra.Command {
+	var account string
+	var all, yes bool
+	c := &cobra.Command{
+		Use: "confirm ID... | --all", Short: "Confirm entries that you have checked against the bank's statement",
+		Args: args(cobra.ArbitraryArgs),
+		RunE: func(c *cobra.Command, ids []string) (err error) {
+			if all == (len(ids) > 0) {
+				return usage("give either the IDs from `coop bank show` or --all")
+			}
+			if all {
+				ids, err = t.reviewBankEntries(c.Context(), account, yes)
+			}
+			if err != nil {
+				return err
+			}
+			return t.signBank(c.Context(), wish.ConfirmBankEntries{Entries: ids}, t.tr("entries confirmed"))
+		},
+	}
+	bankAccountFlag(c, &account)
+	c.Flags().BoolVar(&all, "all", false, "confirm every waiting entry and balance that is not disputed")
+	c.Flags().BoolVarP(&yes, "yes", "y", false, "do not ask for confirmation")
+	return c
+}
+
+// reviewBankEntries returns the IDs of the undisputed entries that the user can confirm, once the user agrees.
+func (t *terminal) reviewBankEntries(ctx context.Context, account string, yes bool) (ids []string, err error) {
+	var chosen api.BankEntriesA
+	for q := (api.BankEntriesQ{Account: account, Page: api.Page{Limit: api.PageMost}}); ; {
+		page, err := ask(t, ctx, api.BankEntriesR, q)
+		if err != nil {
+			return nil, err
+		}
+		chosen.Account = page.Account
+		for _, e := range page.Waiting {
+			if e.Confirmable && !e.Disputed {
+				chosen.Waiting, ids = append(chosen.Waiting, e), append(ids, e.ID.String())
+			}
+		}
+		if q.After = page.Next; q.After != "" && len(page.Posted) == 0 {
+			continue
+		}
+		for _, b := range page.Balances {
+			if b.Confirmable && !b.Disputed {
+				chosen.Balances, ids = append(chosen.Balances, b), append(ids, b.ID.String())
+			}
+		}
+		break
+	}
+	if yes || len(ids) == 0 {
+		return ids, nil
+	}
+	if !t.json {
+		t.printBankEntries(chosen, nil)
+	}
+	return ids, t.agree("Do these match the bank's statement or the cash box?", "confirming moves money", false)
+}
+
+func bankAssignCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "assign ID WHO", Short: "Assign a waiting entry to another account", Args: args(cobra.ExactArgs(2)),
+		RunE: func(c *cobra.Command, a []string) error {
+			return t.signBank(c.Context(), wish.AssignBankEntry{Entry: a[0], Other: a[1]}, t.tr("entry reassigned"))
+		},
+	}
+}
+
+func bankDiscardCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "discard ID...", Short: "Remove waiting entries that are wrong", Args: args(cobra.MinimumNArgs(1)),
+		RunE: func(c *cobra.Command, ids []string) error {
+			return t.signBank(c.Context(), wish.DiscardBankEntries{Entries: ids}, t.tr("entries discarded"))
+		},
+	}
+}
