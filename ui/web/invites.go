@@ -129,6 +129,11 @@ func drawCode(code string, label template.HTML) (template.HTML, error) {
 	if err != nil {
 		return "", err
 	}
+	return drawModules(q, label), nil
+}
+
+// drawModules renders a QR code in SVG.
+func drawModules(q *go_qr.QrCode, label template.HTML) template.HTML {
 	var path strings.Builder
 	for y := range q.Size() {
 		for x := 0; x < q.Size(); x++ {
@@ -143,7 +148,7 @@ func drawCode(code string, label template.HTML) (template.HTML, error) {
 	}
 	return template.HTML(fmt.Sprintf(`<svg viewBox="0 0 %d %d" role="img" aria-label="%s" `+
 		`shape-rendering="crispEdges"><path d="%s"/></svg>`,
-		q.Size(), q.Size(), label, path.String())), nil
+		q.Size(), q.Size(), label, path.String()))
 }
 
 // createInvitation creates an invitation and shows it in the response, without a redirect. See [invitationCode].
