@@ -4,15 +4,15 @@ import (
 	"context"
 	"encoding/json"
 
-	"coop/node/matching"
+	"coop/node/reconcile"
 )
 
-// bankMemoryName names the small value that holds the [matching.Memory].
+// bankMemoryName names the small value that holds the [reconcile.Memory].
 const bankMemoryName = "bank-memory"
 
 // BankMemory returns what this computer remembers from the bank statements imported on it. It may only be called from
 // the event loop, such as in the callback of [Node.Read].
-func (n *Node) BankMemory() (m matching.Memory, err error) {
+func (n *Node) BankMemory() (m reconcile.Memory, err error) {
 	stored, err := n.cfg.Store.Small(bankMemoryName)
 	if stored != nil && err == nil {
 		err = json.Unmarshal(stored, &m)
@@ -21,7 +21,7 @@ func (n *Node) BankMemory() (m matching.Memory, err error) {
 }
 
 // UpdateBankMemory changes what [Node.BankMemory] returns, and returns when that is durable.
-func (n *Node) UpdateBankMemory(ctx context.Context, change func(*matching.Memory)) error {
+func (n *Node) UpdateBankMemory(ctx context.Context, change func(*reconcile.Memory)) error {
 	return n.do(ctx, func() error {
 		m, err := n.BankMemory()
 		if err != nil {

@@ -46,14 +46,14 @@ func (w ProposeBankAccount) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	opening, err := a.openStatement(terms)
+	opening, err := a.openWithText(terms, "")
 	if err != nil || strings.TrimSpace(w.IBAN+w.BIC) == "" {
 		return opening, err
 	}
 	details, err := w.details(a)
 	opening[0].Naming = func(doc record.ID) []byte {
 		editBody(&terms.Effects[0], func(b *bank.AccountBody) { b.Details = doc })
-		_, body, _ := proposal.OpenRecord(a.State.People, a.Me.ID, terms) // already validated without the details
+		_, body, _ := terms.Record(a.State.People, a.Me.ID) // already validated without the details
 		return body
 	}
 	return append(createDocument(bank.DetailsSchemaName, details), opening...), err

@@ -10,7 +10,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/matching"
+	"coop/node/reconcile"
 )
 
 // bookStatements splits a body into records. The closing balance goes into the last one.
@@ -27,19 +27,19 @@ func bookStatements(b bank.BookBody) (all []Statement) {
 
 // ImportStatement signs the lines and the closing balance of a bank statement that are new to the user.
 type ImportStatement struct {
-	matching.Input
-	Plan matching.Plan // set by Statements
+	reconcile.Input
+	Plan reconcile.Plan // set by Statements
 }
 
 func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
-	if w.Plan, err = matching.Make(a.Desk, w.Input); err != nil {
+	if w.Plan, err = reconcile.Make(a.Desk, w.Input); err != nil {
 		return nil, err
 	}
 	if w.Plan.Account.ID == (record.ID{}) {
 		return nil, reason.New("bank/no-accounts")
 	}
 	all = bookStatements(w.Plan.Body())
-	unsigned := func(l matching.Line) bool { return l.Status == matching.New || l.Status == matching.Unmatched }
+	unsigned := func(l reconcile.Line) bool { return l.Status == reconcile.New || l.Status == reconcile.Unmatched }
 	if err = bank.SignersOf(a.State.People).Check(a.Me.ID); err == nil && all == nil &&
 		slices.ContainsFunc(w.Plan.Lines, unsigned) {
 		err = reason.New("bank/treasurer-first")
@@ -108,7 +108,7 @@ func (w EnterBankLine) Statements(a *Author) ([]Statement, error) {
 				k.N++
 			}
 		}
-		v, err = matching.NewMatcher(a.State, account.Unit, matching.Memory{}).Choose(w.Other, k.Amount)
+		v, err = reconcile.NewMatcher(a.State, account.Unit, reconcile.Memory{}).Choose(w.Other, k.Amount)
 	}
 	return bookStatements(bank.BookBody{Account: account.ID, Lines: []bank.LineBody{k.Signed(v)}}), err
 }
@@ -163,7 +163,7 @@ func (w AssignBankEntry) Statements(a *Author) ([]Statement, error) {
 			return s.Version, reason.New("bank/is-balance", s.ID)
 		}
 		owner, _ := a.State.Ledger.Owners.Get(s.Account)
-		return matching.NewMatcher(a.State, owner.Unit, matching.Memory{}).Choose(w.Other, s.Amount)
+		return reconcile.NewMatcher(a.State, owner.Unit, reconcile.Memory{}).Choose(w.Other, s.Amount)
 	})
 }
 

@@ -12,7 +12,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/matching"
+	"coop/node/reconcile"
 )
 
 type (
@@ -125,7 +125,7 @@ func (v *View) bank(Nothing) (BankA, error) {
 	for id, p := range v.State.Bank.Payouts.All() {
 		out.Payouts = append(out.Payouts, Payout{
 			ID: id, Who: v.who(p.Member), Amount: v.amount(p.Amount, p.Unit), Unit: p.Unit,
-			Time: time.UnixMilli(v.sortable(p.Time)).UTC(), Reference: matching.Reference(p.Member),
+			Time: time.UnixMilli(v.sortable(p.Time)).UTC(), Reference: reconcile.Reference(p.Member),
 			MayDecline: signers.MayDecline(v.Me.ID, p),
 		})
 	}

@@ -7,7 +7,7 @@ import (
 
 	"coop/crdt/record"
 	"coop/node/desk"
-	"coop/node/matching"
+	"coop/node/reconcile"
 	"coop/node/statement"
 	"coop/node/wish"
 )
@@ -75,7 +75,7 @@ type (
 )
 
 // bankMemory returns what this computer remembers from earlier imports.
-func (s *Server) bankMemory(ctx context.Context) (m matching.Memory, err error) {
+func (s *Server) bankMemory(ctx context.Context) (m reconcile.Memory, err error) {
 	unread := s.node.Read(ctx, func(*desk.Desk) { m, err = s.node.BankMemory() })
 	return m, cmp.Or(unread, err)
 }
@@ -86,7 +86,7 @@ func (s *Server) bankNotes(ctx context.Context, _ Nothing) (BankNotesA, error) {
 }
 
 // BankNotesOf returns the parts of m that help a treasurer with open entries and payouts.
-func BankNotesOf(m matching.Memory) BankNotesA {
+func BankNotesOf(m reconcile.Memory) BankNotesA {
 	out := BankNotesA{Notes: map[string]string{}, IBANs: map[string]string{}}
 	for _, n := range m.Notes {
 		out.Notes[n.Payment.String()] = n.Text
@@ -101,7 +101,7 @@ func BankNotesOf(m matching.Memory) BankNotesA {
 
 // importStatement imports a bank statement or previews the import. The file is parsed outside the event loop.
 func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankImportA, err error) {
-	w := &wish.ImportStatement{Input: matching.Input{Account: q.Account, Number: q.Number, Choices: map[int]string{}}}
+	w := &wish.ImportStatement{Input: reconcile.Input{Account: q.Account, Number: q.Number, Choices: map[int]string{}}}
 	for _, choice := range q.Assign {
 		w.Choices[choice.Line] = choice.Other
 	}
@@ -115,7 +115,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 		unread := s.node.Read(ctx, func(d *desk.Desk) {
 			v := s.viewOf(d)
 			if err = v.NotIn; v.State != nil && v.Known {
-				w.Plan, err = matching.Make(d, w.Input)
+				w.Plan, err = reconcile.Make(d, w.Input)
 				out = v.bankImport(w)
 			}
 		})
@@ -130,7 +130,7 @@ func (s *Server) importStatement(ctx context.Context, q BankImportQ) (out BankIm
 	if err != nil || out.Account == nil { // a repeated idempotency key plans nothing
 		return out, err
 	}
-	return out, s.node.UpdateBankMemory(ctx, func(m *matching.Memory) { m.Learn(w.Plan, w.File.Header, q.Layout) })
+	return out, s.node.UpdateBankMemory(ctx, func(m *reconcile.Memory) { m.Learn(w.Plan, w.File.Header, q.Layout) })
 }
 
 func (v *View) bankImport(w *wish.ImportStatement) BankImportA {

@@ -9,7 +9,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/text"
 	"coop/node/desk"
-	"coop/node/matching"
+	"coop/node/reconcile"
 	"coop/node/statement"
 	"coop/node/wish"
 )
@@ -46,7 +46,7 @@ func (v *View) topUp(q TopUpQ) (out TopUpA, err error) {
 		return out, err
 	}
 	free := bank.Withdrawable(v.State.Ledger, ledger.AccountKey{Unit: a.Unit, Owner: v.Me.ID})
-	out = TopUpA{Account: v.bankAccount(a), Reference: matching.Reference(v.Me.ID),
+	out = TopUpA{Account: v.bankAccount(a), Reference: reconcile.Reference(v.Me.ID),
 		Withdrawable: v.amount(free, a.Unit)}
 	sum := ""
 	if strings.TrimSpace(q.Amount) != "" {

@@ -1,9 +1,9 @@
-// Package matching plans the import of a bank statement: it finds each line's counter-account, gives
+// Package reconcile plans the import of a bank statement: it finds each line's counter-account, gives
 // the line its key, and compares it with what the co-op has already signed. It does no I/O.
 //
 // Two people who plan overlapping statements get the same keys for the same lines, which is why
 // nothing is posted twice. See [bank.Key].
-package matching
+package reconcile
 
 import (
 	"cmp"
