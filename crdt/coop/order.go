@@ -41,6 +41,11 @@ func (orderRules) depart(s *step, who record.ID) { s.Orders.Depart(s.orderEnv(),
 
 func (orderRules) review(s *step) { s.Orders.Review(s.orderEnv()) }
 
+func (orderRules) superseded() []string {
+	return []string{"order/is-closed", "order/is-settled", "order/is-failed", "order/is-cancelled",
+		"order/totals-changed", "order/refunded-meanwhile", "supplier/exists"}
+}
+
 // due returns one record for each open order whose closing time has passed.
 func (orderRules) due(c *Coop, device record.Key, now time.Time) (due []Automatic, next time.Time) {
 	people := c.People()
