@@ -46,6 +46,16 @@ var orderWording = wording{
 			Hint:   "choose other categories, or split the price list",
 			Status: Usage,
 		},
+		"order/no-source": {
+			Text:   "the order has no articles",
+			Hint:   "choose a supplier or a price list",
+			Status: Usage,
+		},
+		"order/no-category": {
+			Text:   "no article is in the category {0q}",
+			Hint:   "choose from: {1}",
+			Status: NotFound,
+		},
 		"order/part":     {Text: "part {0} of the article list arrived instead of part {1}"},
 		"order/unsorted": {Text: "the lines are out of order, or one is repeated"},
 		"order/too-many": {
@@ -74,6 +84,12 @@ var orderWording = wording{
 		"order/article-number": {Text: "the order has no article number {0}"},
 		"order/no-deadline":    {Text: "{0} is not an order with a closing time"},
 		"order/same-prices":    {Text: "no price was changed", Status: Usage},
+		"order/list":           {Text: "there is no list {0q}", Hint: "choose one of: {1}", Status: Usage},
+		"order/format": {
+			Text:   "{0q} is not a file format for lists",
+			Hint:   "choose csv or xlsx",
+			Status: Usage,
+		},
 
 		// The stages of an order.
 		"order/is-incomplete": {
@@ -181,6 +197,21 @@ var orderWording = wording{
 			Text: "the catalogue of {0q} would have {1} articles, and the limit is {2}",
 			Hint: "remove the rows that you never order",
 		},
+		"supplier/unnamed": {
+			Text:   "row {0} of the price list names no supplier",
+			Hint:   "name the supplier with --supplier",
+			Status: Usage,
+		},
+		"supplier/not-in-file": {
+			Text:   "the price list has no rows for {0q}",
+			Hint:   "it has these suppliers: {1}",
+			Status: NotFound,
+		},
+		"supplier/code-twice": {
+			Text:   "rows {0} and {1} have the same article code, {2q}",
+			Hint:   "give each article its own code",
+			Status: Usage,
+		},
 
 		// The bylaws.
 		"order/bylaws": {Text: "Collective orders"},
@@ -231,10 +262,32 @@ var orderWording = wording{
 		"order/says-deliver":   {Text: "records the delivery of the order {0q}"},
 		"order/says-settle":    {Text: "settles the order {0q}"},
 		"order/says-credit":    {Text: "refunds goods from the order {0q}"},
+
+		// Price lists.
+		"supplier/no-articles": {
+			Text:   "the price list has no articles that can be ordered",
+			Status: Usage,
+		},
+		"supplier/no-price": {
+			Text:   "{0q} has no fixed price",
+			Hint:   "enter one, or remove the row",
+			Status: Usage,
+		},
+		"supplier/sold-out": {Text: "sold-out articles that were left out: {0}"},
+		"supplier/case-weight": {
+			Text: "articles with a price per piece but a case size in kilograms: {0}",
+			Hint: "they can be ordered singly. To order them by the case, give the number of pieces in a " +
+				"\"case\" column",
+		},
+		"order/prices-changed": {
+			Text: "prices changed while you were ordering",
+			Hint: "check them, then save your basket again",
+		},
 	},
 	pageHints: map[string]string{
 		"order/none":       "",
 		"order/no-article": "",
 		"supplier/none":    "",
+		"supplier/unnamed": "enter the supplier's name",
 	},
 }
