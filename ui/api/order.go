@@ -1,0 +1,222 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// Order is a collective order. Its amounts are in Unit.
+	Order struct {
+		ID    record.ID `json:"id"`
+		Title string    `json:"title"`
+		Note  string    `json:"note,omitempty"`
+		// incomplete, open, closed, delivered, settled, failed or cancelled
+		Status   string     `json:"status"`
+		Unit     string     `json:"unit"`
+		By       Who        `json:"by"`
+		Fund     Who        `json:"fund"` // the account that members pay
+		Supplier *Who       `json:"supplier,omitempty"`
+		Series   string     `json:"series,omitempty"` // the name that standing orders refer to
+		Minimum  string     `json:"minimum"`          // the least net value
+		Markup   string     `json:"markup"`           // in percent
+		Opened   time.Time  `json:"opened"`
+		Closes   *time.Time `json:"closes,omitempty"`
+		Baskets  int        `json:"baskets"`            // the number of people who take part
+		Reserved string     `json:"reserved,omitempty"` // what the user's basket has reserved, if they have one
+		Paid     string     `json:"paid,omitempty"`     // what the user was charged, if anything
+		Minuted  bool       `json:"minuted"`            // whether its status is committed
+	}
+
+	// Article is an entry of a catalogue or an order. Quantities are pieces or, for weighed goods, kilograms, and
+	// prices are for one of them.
+	Article struct {
+		Code     string `json:"code"`
+		Name     string `json:"name"`
+		Measure  string `json:"measure,omitempty"` // what one piece is, such as "500 ml"
+		Category string `json:"category,omitempty"`
+		Note     string `json:"note,omitempty"`
+		Weighed  bool   `json:"weighed"`
+		Net      string `json:"net"`
+		Deposit  string `json:"deposit"`
+		Tax      string `json:"tax"`  // in percent
+		Case     string `json:"case"` // the quantity that the supplier sells
+		Step     string `json:"step"` // members order multiples of this
+	}
+
+	// OrderArticle is an article of an order, with the demand for it. A settled order lists only the articles that
+	// somebody wanted, without their category, note, step and demand.
+	OrderArticle struct {
+		Article
+		Price     string `json:"price"`             // what members pay, with deposit, tax and markup
+		ListNet   string `json:"list_net"`          // the net price before any correction on delivery
+		Count     string `json:"count"`             // what the members want
+		Tolerance string `json:"tolerance"`         // how much more they take to fill a case
+		Filling   string `json:"filling,omitempty"` // how much is in a case that is too empty to be ordered
+		Cases     int64  `json:"cases"`             // the number of cases to order
+		Ordered   string `json:"ordered"`           // the quantity in those cases
+		Delivered string `json:"delivered"`         // equal to ordered unless a delivery says otherwise
+		Surplus   string `json:"surplus"`           // the part of that which nobody gets
+		Value     string `json:"value"`             // the ordered quantity at the list price
+		Mine      *Share `json:"mine,omitempty"`    // the user's line
+	}
+
+	// Share is what one member wants and gets of an article. Until delivery, it assumes that all arrives as ordered.
+	Share struct {
+		Who       Who    `json:"who"`
+		Code      string `json:"code"`
+		Name      string `json:"name"`
+		Measure   string `json:"measure,omitempty"`
+		Weighed   bool   `json:"weighed"`
+		Count     string `json:"count"`
+		Tolerance string `json:"tolerance"`           // zero once the order is settled
+		MaxPrice  string `json:"max_price,omitempty"` // absent once the order is settled
+		Dropped   bool   `json:"dropped,omitempty"`   // whether the price is above max_price
+		Quantity  string `json:"quantity"`            // what they get
+		Recorded  bool   `json:"recorded,omitempty"`  // whether quantity is a recorded weight
+		Charge    string `json:"charge"`
+		Refunded  string `json:"refunded"`
+	}
+
+	// OrderMember is one member's part of an order.
+	OrderMember struct {
+		Who      Who     `json:"who"`
+		Shares   []Share `json:"shares"`
+		Charge   string  `json:"charge"`
+		Refunded string  `json:"refunded"`
+	}
+
+	// OrdersQ requests orders, latest first.
+	OrdersQ struct {
+		Active bool `json:"active,omitempty"` // only those in progress
+		Page
+	}
+
+	// OrdersA is a page of orders.
+	OrdersA struct {
+		Orders []Order `json:"orders"`
+		Next   string  `json:"next,omitempty"`
+	}
+
+	// OrderQ requests one order.
+	OrderQ struct {
+		ID      string `json:"id"`
+		Members bool   `json:"members,omitempty"` // include every member's part
+	}
+
+	// OrderA is an order with its articles and totals.
+	OrderA struct {
+		Order
+		Articles []OrderArticle `json:"articles"`
+		Value    string         `json:"value"`   // the ordered cases at the list's net prices, to compare with minimum
+		Net      string         `json:"net"`     // the delivered goods at net prices
+		Gross    string         `json:"gross"`   // the same with deposit and tax, which the supplier is owed
+		Charged  string         `json:"charged"` // what the members pay
+		Margin   string         `json:"margin"`  // charged less gross, which the fund keeps; may be negative
+		Mine     *OrderMember   `json:"mine,omitempty"`
+		Members  []OrderMember  `json:"members,omitempty"` // sorted by name
+		Missed   []Who          `json:"missed,omitempty"`  // whose standing orders lacked the funds
+
+		Standing  bool  `json:"standing"`          // whether the user has a standing order in its series
+		MayManage bool  `json:"may_manage"`        // whether the user is a buyer
+		Warning   *Said `json:"warning,omitempty"` // why the user's basket has less than they asked for
+		Pending   bool  `json:"pending"`           // whether the user's latest change to their basket is uncommitted
+	}
+)
+
+// trimmedDecimal formats n with up to scale decimals, without trailing zeros.
+func trimmedDecimal(n int64, scale uint8) string {
+	return strings.TrimSuffix(strings.TrimRight(ledger.FormatAmount(n, member.Unit{Scale: scale}), "0"), ".")
+}
+
+func percentOf(millionths int64) string { return trimmedDecimal(millionths, 4) }
+
+// quantityOf formats a quantity in pieces or kilograms.
+func quantityOf(a order.Article, n int64) string {
+	if a.Weighed() {
+		return trimmedDecimal(n, 3)
+	}
+	return strconv.FormatInt(n, 10)
+}
+
+func (v *View) article(a order.Article, unit string) Article {
+	return Article{Code: a.Code, Name: a.Name, Measure: a.Measure, Category: a.Category, Note: a.Note,
+		Weighed: a.Weighed(), Net: v.amount(a.Net, unit), Deposit: v.amount(a.Deposit, unit), Tax: percentOf(a.Tax),
+		Case: quantityOf(a, a.Case), Step: quantityOf(a, a.Step)}
+}
+
+func (v *View) order(o order.Order) Order {
+	committed, _ := v.State.Minuted.Orders.Orders.Get(o.ID)
+	out := Order{ID: o.ID, Title: o.Title, Note: o.Note, Status: o.Status.String(), Unit: o.Unit, By: v.who(o.By),
+		Fund: v.who(o.Fund), Series: o.Series, Minimum: v.amount(o.Minimum, o.Unit), Markup: percentOf(o.Markup),
+		Opened: time.UnixMilli(o.Time).UTC(), Closes: timeOf(o.ClosesAt), Baskets: int(o.Baskets),
+		Minuted: committed.Status == o.Status}
+	if o.Supplier != (record.ID{}) {
+		out.Supplier = new(v.who(o.Supplier))
+	}
+	if b, ok := v.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: v.Me.ID}); ok {
+		out.Reserved = v.amount(b.Reserved, o.Unit)
+	}
+	if p, ok := v.State.Ledger.Payments.Get(ledger.DerivedID(o.ID, order.LabelCharge, v.Me.ID)); ok {
+		out.Paid = v.amount(p.Amount, o.Unit)
+	}
+	return out
+}
+
+func (v *View) orders(q OrdersQ) (out OrdersA, err error) {
+	newestFirst := func(a, b order.Order) int { return cmp.Compare(b.Number, a.Number) }
+	page, err := pageOf(q.Page, newestFirst, func(typed string) (order.Order, error) {
+		return desk.FindOrder(v.State, typed)
+	})
+	if err != nil {
+		return out, err
+	}
+	all := v.State.Orders.Latest()
+	if q.Active {
+		all = v.State.Orders.Active()
+	}
+	for o := range all {
+		if page.offer(o); page.enough() {
+			break
+		}
+	}
+	out.Orders, out.Next = shown(page, v.order, func(row Order) record.ID { return row.ID })
+	return out, nil
+}
+
+func (v *View) orderOf(q OrderQ) (OrderA, error) {
+	o, err := desk.FindOrder(v.State, q.ID)
+	if err != nil {
+		return OrderA{}, err
+	}
+	orders, key := &v.State.Orders, order.Key{In: o.ID, Of: v.Me.ID}
+	basket, _ := orders.Baskets.Get(key)
+	committed, _ := v.State.Minuted.Orders.Baskets.Get(key)
+	out := OrderA{Order: v.order(o), MayManage: v.State.People.MayBuy(v.Me),
+		Warning: v.say(cmp.Or(v.RejectedBasket(o.ID), v.BasketWarning(o))),
+		Pending: !o.Status.Final() && !slices.Equal(basket.Lines, committed.Lines),
+		Standing: orders.Standing.Has(order.Key{In: order.SeriesID(v.State.People.Coop, o.Series, o.Unit),
+			Of: v.Me.ID})}
+	for who, missed := range order.Within(orders.Missed, o.ID) {
+		if missed.Short {
+			out.Missed = append(out.Missed, v.who(who))
+		}
+	}
+	r := orderReport{v: v, o: o, out: &out, everyone: q.Members, members: map[record.ID]*memberTotal{}}
+	if o.Status == order.Settled {
+		r.addSettled()
+	} else {
+		r.addAllocation(orders.Allocate(o))
+	}
+	r.finish()
+	return out, nil
+}

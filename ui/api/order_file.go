@@ -1,0 +1,117 @@
+package api
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/node/sheet"
+)
+
+type (
+	// OrderFileQ requests a list of an order as a spreadsheet.
+	OrderFileQ struct {
+		ID string `json:"id"`
+		// supplier (what to order, without names), members or articles (packing lists), or amounts (what each member
+		// pays); empty means the first for csv, and all four for xlsx
+		List         string `json:"list,omitempty"`
+		Format       string `json:"format,omitempty"`        // csv, which is the default, or xlsx
+		DecimalComma bool   `json:"decimal_comma,omitempty"` // write CSV with decimal commas and semicolons
+	}
+
+	// OrderFileA is a spreadsheet. Its column headings are the same in every language.
+	OrderFileA struct {
+		Name string `json:"name"` // a suggested file name
+		File []byte `json:"file"`
+	}
+)
+
+// OrderLists returns the names of the lists that an order has. See [OrderFileQ].
+func OrderLists() []string { return []string{"supplier", "members", "articles", "amounts"} }
+
+func (v *View) orderFile(q OrderFileQ) (out OrderFileA, err error) {
+	format, lists := cmp.Or(q.Format, string(sheet.CSV)), OrderLists()
+	switch {
+	case q.List != "" && !slices.Contains(lists, q.List):
+		return out, reason.New("order/list", q.List, lists)
+	case format != string(sheet.CSV) && format != string(sheet.XLSX):
+		return out, reason.New("order/format", format)
+	case q.List != "":
+		lists = []string{q.List}
+	}
+	o, err := v.orderOf(OrderQ{ID: q.ID, Members: true})
+	if err != nil {
+		return out, err
+	}
+	var file bytes.Buffer
+	var tabs []sheet.Tab
+	for _, name := range lists {
+		tabs = append(tabs, o.Tab(name))
+	}
+	if format == string(sheet.XLSX) {
+		err = sheet.WriteXLSX(&file, tabs...)
+	} else {
+		rows := append([][]sheet.Cell{sheet.Texts(tabs[0].Header...)}, tabs[0].Rows...)
+		err = sheet.WriteCSV(&file, rows, q.DecimalComma)
+	}
+	name := "order-" + o.Opened.Local().Format(time.DateOnly) + "-" + o.ID.Short()
+	if q.List != "" {
+		name += "-" + q.List
+	}
+	return OrderFileA{name + "." + format, file.Bytes()}, err
+}
+
+// Tab returns one of the [OrderLists] as a table. All but the supplier's need [OrderA.Members].
+func (o OrderA) Tab(list string) sheet.Tab {
+	text, number := sheet.Text, sheet.Number
+	tab := sheet.Tab{Name: list, Header: []string{"member", "code", "article", "ordered", "quantity", "measure",
+		"charge", "refunded", "currency"}}
+	addShares := func(shares []Share) {
+		for _, s := range shares {
+			tab.Rows = append(tab.Rows, []sheet.Cell{text(s.Who.Name), text(s.Code), text(s.Name), number(s.Count),
+				number(s.Quantity), text(measureOf(s.Weighed, s.Measure)), number(s.Charge), number(s.Refunded),
+				text(o.Unit)})
+		}
+	}
+	switch list {
+	case "supplier":
+		tab.Header = []string{"code", "article", "cases", "case size", "quantity", "measure", "net price", "net total",
+			"currency"}
+		for _, a := range o.ToOrder() {
+			tab.Rows = append(tab.Rows, []sheet.Cell{text(a.Code), text(a.Name), number(strconv.FormatInt(a.Cases, 10)),
+				number(a.Case), number(a.Ordered), text(measureOf(a.Weighed, a.Measure)), number(a.ListNet),
+				number(a.Value), text(o.Unit)})
+		}
+	case "members":
+		for _, m := range o.Members {
+			addShares(m.Shares)
+		}
+	case "articles":
+		for _, p := range o.ByArticle() {
+			addShares(p.Shares)
+		}
+	case "amounts":
+		tab.Header = []string{"member", "charge", "refunded", "currency"}
+		for _, m := range o.Members {
+			tab.Rows = append(tab.Rows, []sheet.Cell{text(m.Who.Name), number(m.Charge), number(m.Refunded),
+				text(o.Unit)})
+		}
+	}
+	return tab
+}
+
+// ToOrder returns the articles of which at least one case is ordered.
+func (o OrderA) ToOrder() []OrderArticle {
+	return slices.DeleteFunc(slices.Clone(o.Articles), func(a OrderArticle) bool { return a.Cases == 0 })
+}
+
+// measureOf names what the quantities of an article count.
+func measureOf(weighed bool, measure string) string {
+	if weighed {
+		return "kg"
+	}
+	return measure
+}

@@ -1,0 +1,204 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/words"
+)
+
+type (
+	// Supplier is a business that the co-op buys from.
+	Supplier struct {
+		ID       record.ID  `json:"id"`
+		Name     string     `json:"name"`
+		Unit     string     `json:"unit"`
+		Articles int        `json:"articles"`          // the size of its catalogue
+		Updated  *time.Time `json:"updated,omitempty"` // when its catalogue last changed
+		Owed     string     `json:"owed"`              // what the co-op owes it
+	}
+
+	// SuppliersA lists all suppliers by name.
+	SuppliersA struct {
+		Suppliers []Supplier `json:"suppliers"`
+	}
+
+	// CatalogueQ requests a supplier's catalogue.
+	CatalogueQ struct {
+		Supplier string `json:"supplier"` // a name or an ID prefix
+	}
+
+	// CatalogueA is a supplier with its articles, sorted by category and name.
+	CatalogueA struct {
+		Supplier Supplier  `json:"supplier"`
+		Articles []Article `json:"articles"`
+	}
+
+	// ImportCatalogueQ updates catalogues from a price list.
+	ImportCatalogueQ struct {
+		wish.ImportCatalogue
+		Look bool `json:"look,omitempty"` // only preview the result
+	}
+
+	// OpenOrderQ opens an order from a catalogue, or one for each supplier in a price list.
+	OpenOrderQ struct {
+		wish.OpenOrder
+		Look bool `json:"look,omitempty"` // only preview the result
+	}
+
+	// ArticleChange is an article before and after an import.
+	ArticleChange struct {
+		Before Article `json:"before"`
+		After  Article `json:"after"`
+	}
+
+	// CatalogueChange says what an import does to one catalogue.
+	CatalogueChange struct {
+		Supplier Who             `json:"supplier"`
+		New      bool            `json:"new"` // whether the supplier is created
+		Unit     string          `json:"unit"`
+		Added    []Article       `json:"added"`
+		Changed  []ArticleChange `json:"changed"`
+		Removed  []Article       `json:"removed"`
+		Same     int             `json:"same"`
+	}
+
+	// NewOrder is an order that was opened or would be.
+	NewOrder struct {
+		ID       *record.ID `json:"id,omitempty"` // absent in a preview
+		Title    string     `json:"title"`
+		Articles int        `json:"articles"`
+	}
+
+	// StockedA reports what importing a price list or opening orders did or would do.
+	StockedA struct {
+		ID         *record.ID        `json:"id,omitempty"` // the first order that was opened
+		Orders     []NewOrder        `json:"orders"`
+		Catalogues []CatalogueChange `json:"catalogues"`
+		Notes      []*Said           `json:"notes,omitempty"` // guesses and skipped rows
+		ShutOut    *Said             `json:"shut_out,omitempty"`
+	}
+)
+
+func (v *View) supplier(s order.Supplier) Supplier {
+	owed := v.State.Ledger.Account(ledger.AccountKey{Unit: s.Unit, Owner: s.ID}).Balance
+	return Supplier{s.ID, s.Name, s.Unit, int(s.Articles), timeOf(s.Updated), v.amount(owed, s.Unit)}
+}
+
+func (v *View) suppliers(Nothing) (SuppliersA, error) {
+	out, byName := SuppliersA{[]Supplier{}}, words.Order()
+	for _, s := range v.State.Orders.Suppliers.All() {
+		out.Suppliers = append(out.Suppliers, v.supplier(s))
+	}
+	slices.SortStableFunc(out.Suppliers, func(a, b Supplier) int { return byName(a.Name, b.Name) })
+	return out, nil
+}
+
+func (v *View) catalogue(q CatalogueQ) (out CatalogueA, err error) {
+	s, err := desk.FindSupplier(v.State, q.Supplier)
+	if err != nil {
+		return out, err
+	}
+	out = CatalogueA{v.supplier(s), v.articles(slices.Collect(v.State.Orders.Catalogue(s.ID)), s.Unit)}
+	byName := words.Order()
+	slices.SortStableFunc(out.Articles, func(a, b Article) int {
+		return cmp.Or(byName(a.Category, b.Category), byName(a.Name, b.Name))
+	})
+	return out, nil
+}
+
+func (v *View) articles(all []order.Article, unit string) []Article {
+	out := make([]Article, len(all))
+	for i, a := range all {
+		out[i] = v.article(a, unit)
+	}
+	return out
+}
+
+// stockingWish is a command that keeps its report.
+type stockingWish struct {
+	plan func(*wish.Author) ([]wish.Statement, wish.Stocking, error)
+	out  wish.Stocking
+}
+
+func (w *stockingWish) Statements(a *wish.Author) (all []wish.Statement, err error) {
+	all, w.out, err = w.plan(a)
+	return all, err
+}
+
+func (s *Server) importCatalogue(ctx context.Context, q ImportCatalogueQ) (StockedA, error) {
+	return s.stock(ctx, &stockingWish{plan: q.Plan}, q.Look)
+}
+
+func (s *Server) openOrder(ctx context.Context, q OpenOrderQ) (StockedA, error) {
+	return s.stock(ctx, &stockingWish{plan: q.Plan}, q.Look)
+}
+
+// stock executes or previews a command, and reports its result.
+func (s *Server) stock(ctx context.Context, w *stockingWish, look bool) (out StockedA, err error) {
+	var refusal error
+	report := func(d *desk.Desk, ids []record.ID, refused error) {
+		if v := s.viewOf(d); refused != nil {
+			refusal = v.Error(refused)
+		} else {
+			out = v.stocked(w.out, ids)
+		}
+	}
+	if !look {
+		_, err = s.node.Do(ctx, w, report)
+		return out, cmp.Or(refusal, err)
+	}
+	refused := s.node.Try(ctx, w)
+	err = s.node.Read(ctx, func(d *desk.Desk) { report(d, nil, refused) })
+	return out, cmp.Or(refusal, refused, err)
+}
+
+func (v *View) stocked(plan wish.Stocking, ids []record.ID) StockedA {
+	out := StockedA{Orders: []NewOrder{}, Catalogues: []CatalogueChange{}, ShutOut: v.say(v.ShutOut)}
+	for _, o := range plan.Orders {
+		out.Orders = append(out.Orders, NewOrder{Title: o.Title, Articles: len(o.Articles)})
+	}
+	h, n := v.Coop.History(), 0
+	for _, id := range ids {
+		if ref, held := h.Find(id); !held || h.At(ref).Kind != order.KindOpen {
+			continue
+		}
+		if n == len(out.Orders) { // a repeated command has no plan
+			o, _ := v.State.Orders.Orders.Get(id)
+			out.Orders = append(out.Orders, NewOrder{Title: o.Title, Articles: int(o.Articles)})
+		}
+		out.Orders[n].ID, out.ID = new(id), cmp.Or(out.ID, new(id))
+		n++
+	}
+	for _, c := range plan.Catalogues {
+		unit := c.Supplier.Unit
+		change := CatalogueChange{Supplier: Who{c.Supplier.ID, c.Supplier.Name}, New: c.New, Unit: unit, Same: c.Same,
+			Added: v.articles(c.Added, unit), Removed: v.articles(c.Removed, unit), Changed: []ArticleChange{}}
+		for _, pair := range c.Changed {
+			change.Changed = append(change.Changed, ArticleChange{v.article(pair[0], unit), v.article(pair[1], unit)})
+		}
+		out.Catalogues = append(out.Catalogues, change)
+	}
+	for _, note := range plan.Notes {
+		out.Notes = append(out.Notes, v.say(note))
+	}
+	return out
+}
+
+// Alters reports whether any existing article is changed or removed.
+func (s StockedA) Alters() bool {
+	return slices.ContainsFunc(s.Catalogues, func(c CatalogueChange) bool { return len(c.Changed)+len(c.Removed) > 0 })
+}
+
+// PreviewCatalogue reports what importing a price list would change.
+func (v *View) PreviewCatalogue(w wish.ImportCatalogue) (StockedA, error) {
+	_, plan, err := w.Plan(&wish.Author{Desk: v.Desk})
+	return v.stocked(plan, nil), err
+}
