@@ -1,0 +1,37 @@
+package main
+
+import (
+	"github.com/spf13/cobra"
+
+	"coop/node/wish"
+)
+
+// supplierFileFlags holds the flags that say how to read a supplier's price list.
+type supplierFileFlags struct {
+	wish.SupplierFile
+	columns []string // the values of --map, as FIELD=COLUMN
+}
+
+func (f *supplierFileFlags) bind(c *cobra.Command) {
+	fs := c.Flags()
+	fs.StringVar(&f.Supplier, "supplier", "", "name of the supplier (default: the file's supplier column)")
+	fs.StringVar(&f.Unit, "unit", "", "currency of prices that do not name one, such as euro")
+	fs.StringVar(&f.Decimals, "decimals", "", "decimal separator: comma or point (default: detected from the file)")
+	fs.StringArrayVar(&f.columns, "map", nil, "read a field from a column, as FIELD=COLUMN (repeatable)")
+	fs.StringVar(&f.Encoding, "encoding", "", "text encoding of a CSV file (default: detected)")
+	fs.StringVar(&f.Sheet, "sheet", "", "sheet to read from a workbook")
+}
+
+// read returns the options with the file that the only argument names, or without a file if there is no argument.
+func (f *supplierFileFlags) read(t *terminal, args []string) (out wish.SupplierFile, err error) {
+	mapping := importFlags{columns: f.columns}
+	if err := mapping.parseColumns(); err != nil || len(args) == 0 {
+		return f.SupplierFile, err
+	}
+	out = f.SupplierFile
+	out.Columns = mapping.Columns
+	if out.File, err = t.readPriceList(args[0]); err == nil && len(out.File) == 0 {
+		err = usage("%s is empty", args[0])
+	}
+	return out, err
+}
