@@ -1,0 +1,166 @@
+package web_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"regexp"
+	"runtime"
+	"runtime/debug"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/order"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/sync/flood"
+)
+
+// The size of a large food co-op.
+const households, basketLines = 300, 30
+
+// foodCoop writes the records of a large food co-op straight into the store of its only teller.
+type foodCoop struct {
+	*nodetest.House
+	b      *testing.B
+	random *rand.Rand
+	teller *flood.Pen
+	pens   []*flood.Pen
+	batch  []*record.Record
+	last   *record.Record
+}
+
+// newFoodCoop returns a running node with the given number of settled orders, and the ID of one more that is open.
+func newFoodCoop(b *testing.B, settled int) (*nodetest.House, string) {
+	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro"), b: b,
+		random: rand.New(rand.NewPCG(1, 1))}
+	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000000"}, c.House)
+	people := c.See().State.People
+	err := c.Node.Close()
+	if err == nil {
+		c.last, err = c.Store.Record(c.Store.Count() - 1)
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	c.teller = &flood.Pen{Key: c.Home.Device(), Last: c.last}
+	c.pens = flood.Enrol(people, c.teller.Key, 1, households+1,
+		func(kind string, body []byte) { c.write(c.teller, kind, body) })
+	c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
+	for range settled {
+		id, total := c.fillOrder(1)
+		c.write(c.teller, order.KindClose, record.MarshalFields(order.NameBody{Order: id}))
+		c.write(c.teller, order.KindDeliver, record.MarshalFields(order.DeliverBody{Order: id}))
+		c.write(c.teller, order.KindSettle, record.MarshalFields(order.SettleBody{Order: id, Charged: total,
+			Gross: total}))
+	}
+	id, _ := c.fillOrder(6)
+	c.Reopen()
+	if s := c.See().State; s.Problems().Len() > 0 || latestOrder(c.House).Baskets != households {
+		b.Fatalf("%d records were rejected, and the last order is %+v", s.Problems().Len(), latestOrder(c.House))
+	}
+	return c.House, id.String()
+}
+
+func (c *foodCoop) write(p *flood.Pen, kind string, body []byte) record.ID {
+	c.last = p.Write(kind, body, c.last)
+	c.batch = append(c.batch, c.last)
+	return c.last.ID
+}
+
+// fillOrder opens an order of 700 articles and fills every household's basket, which the teller acknowledges. It
+// returns the value of all counts.
+func (c *foodCoop) fillOrder(perCase int64) (id record.ID, total int64) {
+	const parts, net = 4, 125
+	for part := range uint32(parts) {
+		var articles []order.Article
+		for i := range order.MaxArticles / parts {
+			n := int(part)*order.MaxArticles/parts + i
+			articles = append(articles, order.Article{Code: fmt.Sprint(100_000 + n),
+				Name:    fmt.Sprint("Organic wholemeal article ", n),
+				Measure: "500 g", Category: fmt.Sprint("Shelf ", n%20), Note: "DE", Net: net, Per: 1, Case: perCase,
+				Step: 1})
+		}
+		if part == 0 {
+			body := order.OpenBody{Title: "Weekly", Unit: "euro", Parts: parts - 1, Articles: articles}
+			id = c.write(c.teller, order.KindOpen, record.MarshalFields(body))
+		} else {
+			c.write(c.teller, order.KindArticles, record.MarshalFields(order.ArticlesBody{Order: id, Part: part,
+				Articles: articles}))
+		}
+	}
+	for _, p := range c.pens {
+		body := order.BasketBody{Order: id}
+		for _, n := range slices.Sorted(slices.Values(c.random.Perm(order.MaxArticles)[:basketLines])) {
+			l := order.Line{Article: uint32(n), Count: 1 + c.random.Int64N(4), Tolerance: c.random.Int64N(3),
+				MaxPrice: net}
+			body.Lines, total = append(body.Lines, l), total+l.Count*net
+		}
+		c.write(p, order.KindBasket, record.MarshalFields(body))
+		c.write(c.teller, coop.KindAck, nil)
+	}
+	if err := c.Store.Append(c.batch); err != nil {
+		c.b.Fatal(err)
+	}
+	c.batch = nil
+	return id, total
+}
+
+func reportMilliseconds(b *testing.B, name string, runs int, do func()) {
+	var took []time.Duration
+	for range runs {
+		began := time.Now()
+		do()
+		took = append(took, time.Since(began))
+	}
+	slices.Sort(took)
+	b.ReportMetric(took[runs/2].Seconds()*1000, name+"-ms")
+}
+
+// BenchmarkTargetOrder measures the ordering page (target 50 ms) and closing (target 200 ms) on a real node. Closing
+// includes the synced write and the allocation of all goods.
+func BenchmarkTargetOrder(b *testing.B) {
+	for range b.N {
+		house, id := newFoodCoop(b, 0)
+		ana := sit(b, house)
+		var page string
+		reportMilliseconds(b, "page", 21, func() { page = ana.get("/orders/" + id) })
+		if !strings.Contains(page, "Save basket") {
+			b.Fatal(seen(page))
+		}
+		b.ReportMetric(float64(len(page))/1000, "page-kB")
+		reportMilliseconds(b, "close", 1, func() {
+			house.Does(wish.CloseOrder{Order: id})
+			house.See().State.Orders.Allocate(latestOrder(house))
+		})
+		house.Does(wish.DeliverOrder{Order: id})
+		reportMilliseconds(b, "settle", 1, func() { house.Does(wish.SettleOrder{Order: id}) })
+	}
+}
+
+// BenchmarkTargetOrderYear measures a node's memory after a year of weekly orders (target 150 MB). The node has applied
+// the whole year since it started, which takes more memory than starting from its caches.
+func BenchmarkTargetOrderYear(b *testing.B) {
+	for range b.N {
+		house, id := newFoodCoop(b, 52)
+		ana := sit(b, house)
+		ana.get("/orders/" + id)
+		debug.FreeOSMemory()
+		var stats runtime.MemStats
+		runtime.ReadMemStats(&stats)
+		b.ReportMetric(float64(stats.HeapAlloc)/1e6, "heap-MB")
+		b.ReportMetric(float64(stats.NextGC)/1e6, "heap-goal-MB")
+		status, _ := os.ReadFile("/proc/self/status") // only Linux has it
+		if m := regexp.MustCompile(`RssAnon:\s*(\d+)`).FindSubmatch(status); m != nil {
+			kB, _ := strconv.ParseFloat(string(m[1]), 64)
+			b.ReportMetric(kB*1024/1e6, "resident-MB")
+		}
+		runtime.KeepAlive(ana)
+	}
+}

@@ -1,0 +1,151 @@
+package web
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// managedOrder returns the order of a buyer's page, or an address to go to if it has none of the statuses.
+func managedOrder(v *api.View, r *visit, statuses ...order.Status) (o api.OrderA, to string, err error) {
+	if err := order.CheckBuyer(v.State.People, v.Me); err != nil {
+		return o, "", err
+	}
+	o, err = api.OrderR.Answer(v, api.OrderQ{ID: r.PathValue("id"), Members: true})
+	if err != nil || slices.ContainsFunc(statuses, func(s order.Status) bool { return s.String() == o.Status }) {
+		return o, "", err
+	}
+	if r.err != nil {
+		return o, "", r.err // a redirect would hide why the form failed
+	}
+	return o, r.orderPath(), nil
+}
+
+// orderReviewPage shows a buyer what closing or settling an order will do.
+type orderReviewPage struct {
+	api.OrderA
+	Unfilled     []api.OrderArticle // the articles with a case that is too empty to be ordered
+	BelowMinimum bool
+}
+
+func reviewOrder(v *api.View, r *visit) (out shown, err error) {
+	o, to, err := managedOrder(v, r, order.Incomplete, order.Open, order.Closed, order.Delivered)
+	d := orderReviewPage{OrderA: o, BelowMinimum: number(o.Value) < number(o.Minimum)}
+	for _, a := range o.Articles {
+		if a.Filling != "" {
+			d.Unfilled = append(d.Unfilled, a)
+		}
+	}
+	return shown{file: "order-review", title: "Review {0}", of: o.Title, data: d, to: to, style: orderStyle}, err
+}
+
+func closeOrder(v *visit) (string, error) {
+	return v.changeOrder(wish.CloseOrder{Order: v.PathValue("id")}, v.say("The order is closed."))
+}
+
+func cancelOrder(v *visit) (string, error) {
+	return v.changeOrder(wish.CancelOrder{Order: v.PathValue("id")},
+		v.say("The order is cancelled. Nobody is charged."))
+}
+
+func changeOrderPrice(v *visit) (string, error) {
+	prices := []wish.ArticlePrice{{Code: v.typed("article"), Net: v.typed("amount")}}
+	return v.changeOrder(wish.ChangeOrderPrices{Order: v.PathValue("id"), Prices: prices},
+		v.say("The price is changed."))
+}
+
+func settleOrder(v *visit) (string, error) {
+	w := wish.SettleOrder{Order: v.PathValue("id"), Charged: v.typed("charged"), Gross: v.typed("gross")}
+	return v.changeOrder(w, v.say("The order is settled, and the members have been charged."))
+}
+
+// The prefixes of the fields of a delivery. The first two are followed by an article's code, and the last by a member's
+// ID.
+const (
+	arrivedField  = "q:"
+	invoicedField = "p:"
+	weightField   = "w:"
+)
+
+// deliveryPage is the form for a delivery, or for the weights of one article's portions.
+type deliveryPage struct {
+	api.OrderA
+	Packings []api.Packing
+	Weighing *api.Packing // the article whose portions are weighed, or nil
+}
+
+func orderDelivery(v *api.View, r *visit) (out shown, err error) {
+	o, to, err := managedOrder(v, r, order.Closed, order.Delivered)
+	d := deliveryPage{OrderA: o, Packings: o.ByArticle()}
+	for _, p := range d.Packings {
+		if p.Weighed && p.Code == r.FormValue("article") {
+			d.Weighing = &p
+		}
+	}
+	return shown{file: "order-delivery", title: "Delivery of {0}", of: o.Title, data: d, to: to, style: orderStyle}, err
+}
+
+// deliverOrder records the fields that were filled in, and leaves the others as they are.
+func deliverOrder(v *visit) (string, error) {
+	w := wish.DeliverOrder{Order: v.PathValue("id"), Add: true}
+	for _, f := range v.fields() {
+		code, ok := strings.CutPrefix(f.Name, arrivedField)
+		arrival := wish.ArticleArrival{Code: code, Quantity: v.typed(f.Name), Net: v.typed(invoicedField + code)}
+		if ok && arrival.Quantity+arrival.Net != "" {
+			w.Arrivals = append(w.Arrivals, arrival)
+		}
+	}
+	return v.changeOrder(w, v.say("The delivery is recorded. You can correct it until you settle the order."))
+}
+
+func weighPortions(v *visit) (string, error) {
+	w := wish.DeliverOrder{Order: v.PathValue("id"), Add: true}
+	for _, f := range v.fields() {
+		if who, ok := strings.CutPrefix(f.Name, weightField); ok {
+			w.Weights = append(w.Weights, wish.PortionWeight{Code: v.typed("article"), Who: who, Weight: f.Value})
+		}
+	}
+	return v.changeOrder(w, v.say("The weights are saved."))
+}
+
+// orderRefundPage is the form for a refund: the choice of a member, then of their goods, and then the review.
+type orderRefundPage struct {
+	api.OrderA
+	Member *api.OrderMember
+	Share  *api.Share // what is refunded; set for the review
+	Amount string
+}
+
+func refundOf(v *visit) wish.RefundOrder {
+	return wish.RefundOrder{Order: v.PathValue("id"), Who: v.FormValue("who"), Code: v.typed("article"),
+		Count: v.typed("count"), Empties: v.typed("kind") == "empties"}
+}
+
+func orderRefund(v *api.View, r *visit) (out shown, err error) {
+	o, to, err := managedOrder(v, r, order.Settled)
+	o.Members = slices.DeleteFunc(o.Members, func(m api.OrderMember) bool {
+		return m.Who.ID == v.Me.ID || !some(m.Charge)
+	})
+	d, w := orderRefundPage{OrderA: o}, refundOf(r)
+	if at := slices.IndexFunc(o.Members, func(m api.OrderMember) bool { return m.Who.ID.String() == w.Who }); at >= 0 {
+		d.Member = &o.Members[at]
+	}
+	if d.Member != nil && r.err == nil && r.typed("do") == "look" {
+		_, amount, err := w.Resolve(v.State)
+		unit, _ := v.State.People.Unit(o.Unit)
+		if at := slices.IndexFunc(d.Member.Shares, func(s api.Share) bool { return s.Code == w.Code }); err != nil {
+			r.err = r.wrong(v.Error(err))
+		} else if at >= 0 {
+			d.Share, d.Amount = &d.Member.Shares[at], ledger.FormatAmount(amount, unit)
+		}
+	}
+	return shown{file: "order-refund", title: "Refund goods", data: d, to: to, style: orderStyle}, err
+}
+
+func refundOrder(v *visit) (string, error) {
+	return v.changeOrder(refundOf(v), v.say("The refund is sent."))
+}
