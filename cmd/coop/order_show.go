@@ -67,7 +67,7 @@ func (t *terminal) printOrderList(o api.OrderA, list string) {
 	case "supplier":
 		var rows [][]string
 		for _, a := range o.ToOrder() {
-			rows = append(rows, []string{line(a.Code), line(a.Name), strconv.FormatInt(a.Cases, 10),
+			rows = append(rows, []string{line(a.Code), articleName(a.Article), strconv.FormatInt(a.Cases, 10),
 				t.quantity(a.Ordered, a.Weighed), t.amount(a.Value, o.Unit)})
 		}
 		t.table([]string{"CODE", "ARTICLE", "CASES", "QUANTITY", "NET"}, rows)
@@ -84,6 +84,14 @@ func (t *terminal) printOrderList(o api.OrderA, list string) {
 		}
 		t.printShares(shares, o.Unit)
 	}
+}
+
+// articleName returns an article's name with its measure.
+func articleName(a api.Article) string {
+	if a.Measure == "" {
+		return line(a.Name)
+	}
+	return line(a.Name + " (" + a.Measure + ")")
 }
 
 // quantity formats a number of pieces or of kilograms.
@@ -136,7 +144,7 @@ func (t *terminal) printOrder(o api.OrderA) {
 		if a.Mine != nil {
 			mine = t.wanted(a.Mine.Count, a.Mine.Tolerance, a.Weighed)
 		}
-		rows = append(rows, []string{line(a.Code), line(a.Name), t.articlePrice(a.Price, o.Unit, a.Weighed),
+		rows = append(rows, []string{line(a.Code), articleName(a.Article), t.articlePrice(a.Price, o.Unit, a.Weighed),
 			t.quantity(a.Case, a.Weighed), t.quantity(a.Ordered, a.Weighed), filling, mine})
 	}
 	t.table([]string{"CODE", "ARTICLE", "PRICE", "CASE", "ORDERED", "NEXT CASE", "YOU"}, rows)

@@ -50,7 +50,7 @@ func supplierShowCmd(t *terminal) *cobra.Command {
 			return t.answer(out, func() {
 				var rows [][]string
 				for _, a := range out.Articles {
-					rows = append(rows, []string{line(a.Code), line(a.Name), line(a.Category),
+					rows = append(rows, []string{line(a.Code), articleName(a), line(a.Category),
 						t.articlePrice(a.Net, out.Supplier.Unit, a.Weighed), t.quantity(a.Case, a.Weighed)})
 				}
 				t.table([]string{"CODE", "ARTICLE", "CATEGORY", "NET", "CASE"}, rows)

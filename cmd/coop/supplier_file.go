@@ -17,9 +17,11 @@ func (f *supplierFileFlags) bind(c *cobra.Command) {
 	fs.StringVar(&f.Supplier, "supplier", "", "name of the supplier (default: the file's supplier column)")
 	fs.StringVar(&f.Unit, "unit", "", "currency of prices that do not name one, such as euro")
 	fs.StringVar(&f.Decimals, "decimals", "", "decimal separator: comma or point (default: detected from the file)")
-	fs.StringArrayVar(&f.columns, "map", nil, "read a field from a column, as FIELD=COLUMN (repeatable)")
-	fs.StringVar(&f.Encoding, "encoding", "", "text encoding of a CSV file (default: detected)")
-	fs.StringVar(&f.Sheet, "sheet", "", "sheet to read from a workbook")
+	fs.StringArrayVar(&f.columns, "map", nil,
+		"read a field from a column, as FIELD=COLUMN, or from none, as FIELD= (repeatable)")
+	encodingFlag(c, &f.Encoding)
+	fs.StringVar(&f.Sheet, "sheet", "", "sheet of the workbook to read, if several have a price list")
+	fs.IntVar(&f.HeaderRow, "header-row", 0, "number of the row with the headings (default: detected)")
 }
 
 // read returns the options with the file that the only argument names, or without a file if there is no argument.

@@ -275,9 +275,9 @@ var orderWording = wording{
 		},
 		"supplier/sold-out": {Text: "sold-out articles that were left out: {0}"},
 		"supplier/case-weight": {
-			Text: "articles with a price per piece but a case size in kilograms: {0}",
-			Hint: "they can be ordered singly. To order them by the case, give the number of pieces in a " +
-				"\"case\" column",
+			Text: "the case size of {0 article articles} is in kilograms, but the price is per piece, so " +
+				"members order single pieces",
+			Hint: "to order by the case, give the number of pieces in a \"case\" column",
 		},
 		"order/prices-changed": {
 			Text: "prices changed while you were ordering",
