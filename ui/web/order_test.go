@@ -161,7 +161,7 @@ func TestOrderPagesAreForBuyers(t *testing.T) {
 	id := openMillOrder(strings.Replace(millList, "Wheat flour", "=1+1 <b>", 1), ana, others[0])
 	fillMillBaskets(id, ana, others[0])
 	bo, at := sit(t, others[0]), "/orders/"+id
-	says(t, bo.posted(at+"/review", http.StatusConflict, "do", "close"), "only a buyer")
+	says(t, bo.posted(at+"/review", http.StatusConflict, "do", "close"), "Only a buyer")
 	if strings.Contains(bo.get(at), "+1 <b>") {
 		t.Error("an article's name is not escaped")
 	}
@@ -273,7 +273,7 @@ func TestSweepFoodCoopInBrowser(t *testing.T) {
 	ana.click("Refund €0.40")
 	nodetest.AwaitSame(all...)
 
-	chi.open("/money/statement")
+	chi.open("/money/statement?unit=euro&from=" + chi.Now().AddDate(0, 0, -2).Format(time.DateOnly))
 	chi.shows("Mill Farm", "−€5.94", "€0.40", "−€5.54")
 	chi.open(at)
 	chi.shows("Your receipt", "€0.40 refunded", "Total €5.94")
