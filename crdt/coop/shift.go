@@ -1,4 +1,28 @@
 package coop
 
+import (
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/shift"
+)
+
 // shiftRules is the [module] for work shifts.
 type shiftRules struct{ noRules }
+
+func (shiftRules) kinds() map[string]kind {
+	const visitsPeople = 4 // extra weight of the acts that go through everyone in a slot
+	act := func(s *step, by member.Member, r *record.Record) error { return s.Shifts.Apply(s.People, by, r) }
+	return map[string]kind{
+		shift.KindOpen:    {act: act, body: shift.OpenBody{}},
+		shift.KindJoin:    {act: act, body: shift.SlotBody{}},
+		shift.KindLeave:   {act: act, body: shift.SlotBody{}},
+		shift.KindCancel:  {act: act, body: shift.SlotBody{}, weight: visitsPeople},
+		shift.KindConfirm: {act: act, body: shift.ConfirmBody{}, weight: visitsPeople},
+	}
+}
+
+func (shiftRules) superseded() []string {
+	return []string{"shift/signed-up", "shift/not-signed-up", "shift/cancelled", "shift/over", "shift/confirmed"}
+}
+
+func (shiftRules) depart(s *step, who record.ID) { s.Shifts.Depart(who, s.at) }

@@ -1,0 +1,74 @@
+package shift
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+// The record kinds of this package, each with its body and who may write it.
+const (
+	KindOpen    = "shift/open"    // [OpenBody], by a full member, who becomes the organiser
+	KindJoin    = "shift/join"    // [SlotBody], by any member or guest
+	KindLeave   = "shift/leave"   // [SlotBody], by someone who signed up
+	KindCancel  = "shift/cancel"  // [SlotBody], by the organiser
+	KindConfirm = "shift/confirm" // [ConfirmBody], by the organiser or by someone who attended
+)
+
+// OpenBody is the body of a [KindOpen] record.
+type OpenBody struct {
+	Title  string `field:"1"`
+	Points uint32 `field:"2"`
+	Places uint32 `field:"3"`
+	Slots  []Span `field:"4"` // by ascending start
+}
+
+// Span is the time of a slot, in Unix milliseconds.
+type Span struct {
+	From  int64 `field:"1"`
+	Until int64 `field:"2"`
+}
+
+// SlotBody is a body that names a slot.
+type SlotBody struct {
+	Shift record.ID `field:"1"`
+	Slot  uint32    `field:"2"` // from 1
+}
+
+// ConfirmBody is the body of a [KindConfirm] record.
+type ConfirmBody struct {
+	Shift    record.ID   `field:"1"`
+	Slot     uint32      `field:"2"`
+	Attended []record.ID `field:"3"` // sorted; may be empty if nobody came
+}
+
+func (b OpenBody) check() error {
+	switch n := utf8.RuneCountInString(b.Title); {
+	case n < 1 || n > MaxTitleLen:
+		return reason.New("shift/title", MaxTitleLen)
+	case b.Points > MaxPoints:
+		return reason.New("shift/points", MaxPoints)
+	case b.Places < 1 || b.Places > MaxPlaces:
+		return reason.New("shift/places", MaxPlaces)
+	case len(b.Slots) < 1 || len(b.Slots) > MaxSlots:
+		return reason.New("shift/slots", MaxSlots)
+	}
+	last := int64(0)
+	for _, s := range b.Slots {
+		if s.From <= last || s.Until <= s.From || s.Until > record.MaxTime {
+			return reason.New("shift/times")
+		}
+		last = s.From
+	}
+	return text.CheckLine(b.Title)
+}
+
+func (b ConfirmBody) check() error {
+	if len(b.Attended) > MaxAttended || !slices.Equal(b.Attended, record.SortIDs(slices.Clone(b.Attended))) {
+		return reason.New("shift/attendees", MaxAttended)
+	}
+	return nil
+}
