@@ -1,4 +1,144 @@
 package desk
 
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/books"
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/shift"
+)
+
+// The kinds of tasks about work shifts.
+const (
+	TaskShiftSoon       TaskKind = "shift-soon"       // a reminder of the user's next shift
+	TaskShiftAttendance TaskKind = "shift-attendance" // confirm who attended
+)
+
+const (
+	shiftReminder = 48 * time.Hour      // how long before a shift its reminder appears
+	vouchingTime  = 30 * 24 * time.Hour // how long attendees are asked to confirm the organiser's attendance
+)
+
 // shiftTopic is the [topic] of work shifts.
 type shiftTopic struct{ noTopic }
+
+// FindShift returns the shift whose ID starts with typed.
+func FindShift(s *coop.State, typed string) (shift.Shift, error) {
+	return findRow(s.Shifts.Shifts, typed, reason.New("shift/none", typed))
+}
+
+// ShiftPeriod returns the span over which participation is counted at a time: the accounting period, or the calendar
+// month if the bylaws set no periods.
+func (d *Desk) ShiftPeriod(at time.Time) (from, until time.Time) {
+	at = at.In(time.Local)
+	month, length := books.MonthOf(int64(at.Year()*100+int(at.Month()))), books.Month(1)
+	if open, ok := d.State.Books.Open(d.State.People); ok {
+		length = open.Until - open.First
+		month -= ((month-open.First)%length + length) % length
+	}
+	from = time.Date(int(month/12), time.Month(month%12+1), 1, 0, 0, 0, 0, time.Local)
+	return from, from.AddDate(0, int(length), 0)
+}
+
+// MayVouch reports whether the user can confirm that the organiser attended a slot.
+func (d *Desk) MayVouch(s shift.Shift, slot shift.Slot) bool {
+	organiser, _ := d.State.People.Members.Get(s.Organiser)
+	return slot.HasAttended(d.Me.ID) && !slot.HasAttended(s.Organiser) && !organiser.Gone()
+}
+
+func (shiftTopic) identify(s *coop.State, id record.ID) Thing {
+	if x, ok := s.Shifts.Shifts.Get(id); ok {
+		return Thing{Kind: "shift", ID: id, Title: x.Title}
+	}
+	return Thing{}
+}
+
+func (shiftTopic) taskSources() []taskSource {
+	return []taskSource{{TaskShiftSoon, (*Desk).shiftSoonTasks}, {TaskShiftAttendance, (*Desk).shiftAttendanceTasks}}
+}
+
+func (d *Desk) shiftSoonTasks() (list TaskList) {
+	for slot := range d.State.Shifts.SignUpsOf(d.Me.ID) {
+		if slot.From > d.Now.Add(shiftReminder).UnixMilli() {
+			break
+		}
+		s, _ := d.State.Shifts.Shifts.Get(slot.Key.Shift)
+		if placed, _ := slot.Split(s.Places); slot.Until > d.Now.UnixMilli() && slices.Contains(placed, d.Me.ID) {
+			from := time.UnixMilli(slot.From)
+			list.Tasks = append(list.Tasks, Task{
+				What:  reason.New("task/shift-soon", s.ID, from, from.Format("15:04")),
+				About: s.ID, Dismiss: dismissKey(TaskShiftSoon, slot.Key),
+			})
+		}
+	}
+	return list
+}
+
+func (d *Desk) shiftAttendanceTasks() (list TaskList) {
+	add := func(slot shift.Slot, what *reason.Reason) {
+		key := dismissKey(TaskShiftAttendance, slot.Key)
+		list.Tasks = append(list.Tasks, Task{What: what, About: slot.Key.Shift, Dismiss: key})
+	}
+	now := d.Now.UnixMilli()
+	for slot := range d.State.Shifts.OrganisedBy(d.Me.ID) {
+		if slot.From > now {
+			break
+		}
+		if slot.Until <= now && len(slot.SignUps) > 0 {
+			add(slot, reason.New("task/shift-attendance", slot.Key.Shift, time.UnixMilli(slot.From)))
+		}
+	}
+	for slot := range d.State.Shifts.AttendedBy(d.Me.ID, now-vouchingTime.Milliseconds()) {
+		s, _ := d.State.Shifts.Shifts.Get(slot.Key.Shift)
+		if d.MayVouch(s, slot) && slices.Contains(slot.SignUps, s.Organiser) {
+			add(slot, reason.New("task/shift-organiser", s.ID, time.UnixMilli(slot.From), s.Organiser))
+		}
+	}
+	return list
+}
+
+func (shiftTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if b, ok := decodeFields[shift.OpenBody](r); ok && r.Kind == shift.KindOpen {
+		return reason.New("record/shift-open", excerpt(b.Title))
+	}
+	b, ok := decodeFields[shift.ConfirmBody](r) // a SlotBody has its first two fields
+	if !ok {
+		return nil
+	}
+	return map[string]*reason.Reason{
+		shift.KindJoin:    reason.New("record/shift-join", b.Shift, b.Slot),
+		shift.KindLeave:   reason.New("record/shift-leave", b.Shift, b.Slot),
+		shift.KindCancel:  reason.New("record/shift-cancel", b.Shift, b.Slot),
+		shift.KindConfirm: reason.New("record/shift-confirm", b.Shift, b.Slot),
+	}[r.Kind]
+}
+
+func (shiftTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if n.by == r.Me.ID {
+		return
+	}
+	if kind == shift.KindOpen && r.State.Shifts.Shifts.Has(n.ID) {
+		r.notify(n, WhyAll, n.ID, reason.New("news/shift-open", n.by, n.ID))
+	}
+	if kind != shift.KindJoin && kind != shift.KindLeave && kind != shift.KindCancel {
+		return
+	}
+	b, _ := decodeFields[shift.SlotBody](r.Load(ref))
+	s, slot, err := r.State.Shifts.Find(b.Shift, b.Slot)
+	if _, rejected := r.State.Problem(n.ID); rejected || err != nil || !slices.Contains(slot.SignUps, r.Me.ID) {
+		return
+	}
+	placed, waiting := slot.Split(s.Places)
+	switch day := time.UnixMilli(slot.From); {
+	case kind == shift.KindCancel:
+		r.notify(n, WhyYours, s.ID, reason.New("news/shift-cancelled", s.ID, day))
+	case slot.MovedBy == n.ID && slot.MovedUp == r.Me.ID:
+		r.notify(n, WhyYours, s.ID, reason.New("news/shift-place", s.ID, day))
+	case kind == shift.KindJoin && slot.Open() && slices.Contains(waiting, r.Me.ID) && n.by == placed[len(placed)-1]:
+		r.notify(n, WhyYours, s.ID, reason.New("news/shift-waiting", s.ID, day, n.by))
+	}
+}

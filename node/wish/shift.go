@@ -1,0 +1,121 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/shift"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// OpenShift announces a work shift with one or more dates. The user becomes its organiser.
+type OpenShift struct {
+	Title  string `json:"title"`
+	Start  string `json:"start"`            // the first date and time, such as "2027-01-05 16:00"
+	End    string `json:"end"`              // the time of day at which it ends, such as "18:00"
+	Places uint32 `json:"places,omitempty"` // people needed on each date; 0 means 1
+	Points uint32 `json:"points"`           // what each attendance counts
+	Dates  uint32 `json:"dates,omitempty"`  // how often it takes place; 0 means once
+	Every  uint32 `json:"every,omitempty"`  // days from one date to the next; 0 means 7
+}
+
+func (w OpenShift) Statements(a *Author) ([]Statement, error) {
+	start, dayEnds, err := readMoment(w.Start)
+	if err != nil || !dayEnds.Equal(start) {
+		return nil, reason.New("shift/start", w.Start)
+	}
+	end, err := time.Parse("15:04", strings.TrimSpace(w.End))
+	switch {
+	case err != nil:
+		return nil, reason.New("shift/end", w.End)
+	case w.Dates > shift.MaxSlots:
+		return nil, reason.New("shift/slots", shift.MaxSlots)
+	}
+	b := shift.OpenBody{Title: text.Line(w.Title), Points: w.Points, Places: cmp.Or(w.Places, 1)}
+	for i := range int(cmp.Or(w.Dates, 1)) {
+		from := start.Local().AddDate(0, 0, i*int(cmp.Or(w.Every, 7))) // keeps the time of day when clocks change
+		until := time.Date(from.Year(), from.Month(), from.Day(), end.Hour(), end.Minute(), 0, 0, time.Local)
+		if until.Before(from) {
+			until = until.AddDate(0, 0, 1)
+		}
+		b.Slots = append(b.Slots, shift.Span{From: from.UnixMilli(), Until: until.UnixMilli()})
+	}
+	return fieldStatement(shift.KindOpen, b), nil
+}
+
+// ShiftDate names one date of a shift.
+type ShiftDate struct {
+	Shift string `json:"shift"`          // its ID or a prefix of it
+	Date  uint32 `json:"date,omitempty"` // the number of the date, from 1; may be left out if there is only one
+}
+
+func (w ShiftDate) find(a *Author) (shift.Shift, shift.Slot, error) {
+	s, err := desk.FindShift(a.State, w.Shift)
+	switch {
+	case err != nil:
+		return s, shift.Slot{}, err
+	case w.Date == 0 && s.Slots > 1:
+		return s, shift.Slot{}, reason.New("shift/which-date", s.ID, s.Slots)
+	}
+	return a.State.Shifts.Find(s.ID, cmp.Or(w.Date, 1))
+}
+
+func (w ShiftDate) statements(a *Author, kind string) ([]Statement, error) {
+	s, slot, err := w.find(a)
+	if err == nil && kind == shift.KindJoin && slot.Until <= a.Now.UnixMilli() {
+		err = reason.New("shift/over")
+	}
+	return fieldStatement(kind, shift.SlotBody{Shift: s.ID, Slot: slot.Key.Number}), err
+}
+
+type (
+	// JoinShift signs the user up for a date, or puts them on its waiting list.
+	JoinShift ShiftDate
+	// LeaveShift withdraws the user's sign-up.
+	LeaveShift ShiftDate
+	// CancelShift cancels one date of a shift that the user organises.
+	CancelShift ShiftDate
+)
+
+func (w JoinShift) Statements(a *Author) ([]Statement, error) {
+	return ShiftDate(w).statements(a, shift.KindJoin)
+}
+
+func (w LeaveShift) Statements(a *Author) ([]Statement, error) {
+	return ShiftDate(w).statements(a, shift.KindLeave)
+}
+
+func (w CancelShift) Statements(a *Author) ([]Statement, error) {
+	return ShiftDate(w).statements(a, shift.KindCancel)
+}
+
+// ConfirmShift records who attended. The organiser confirms the others, and one of them confirms the organiser.
+type ConfirmShift struct {
+	Shift    string   `json:"shift"`
+	Date     uint32   `json:"date,omitempty"`
+	Attended []string `json:"attended"` // names or IDs; empty if nobody came
+}
+
+func (w ConfirmShift) Statements(a *Author) ([]Statement, error) {
+	s, slot, err := ShiftDate{w.Shift, w.Date}.find(a)
+	if err != nil {
+		return nil, err
+	}
+	if slot.From > a.Now.UnixMilli() {
+		return nil, reason.New("shift/not-begun", time.UnixMilli(slot.From))
+	}
+	b := shift.ConfirmBody{Shift: s.ID, Slot: slot.Key.Number}
+	for _, typed := range w.Attended {
+		m, err := desk.FindMember(a.State, typed)
+		if err != nil {
+			return nil, err
+		}
+		b.Attended = append(b.Attended, m.ID)
+	}
+	b.Attended = record.SortIDs(b.Attended)
+	return fieldStatement(shift.KindConfirm, b), nil
+}
