@@ -13,7 +13,8 @@ import (
 
 // Limits of a workbook, which is a ZIP archive of XML parts.
 const (
-	maxInflated   = 16 << 20 // bytes in all parts
+	maxInflated   = 16 << 20  // bytes in all parts
+	maxTags       = 1_500_000 // in all parts; bounds the time that parsing takes
 	maxParts      = 2000
 	maxDepth      = 64
 	maxTokenBytes = 128 << 10 // one tag or text; a cell holds at most 32,767 characters
@@ -46,7 +47,7 @@ func unzip(data []byte) (map[string][]byte, error) {
 	if len(archive.File) > maxParts {
 		return nil, errComplex()
 	}
-	parts, room := map[string][]byte{}, uint64(maxInflated)
+	parts, room, tags := map[string][]byte{}, uint64(maxInflated), 0
 	for _, f := range archive.File {
 		name := strings.ReplaceAll(f.Name, `\`, "/")
 		if ext := path.Ext(name); ext != ".xml" && ext != ".rels" && name != "mimetype" {
@@ -63,6 +64,9 @@ func unzip(data []byte) (map[string][]byte, error) {
 		part := bytes.NewBuffer(make([]byte, 0, f.UncompressedSize64+bytes.MinRead))
 		if _, err := part.ReadFrom(r); err != nil {
 			return nil, errDamaged()
+		}
+		if tags += bytes.Count(part.Bytes(), []byte("<")); tags > maxTags {
+			return nil, errComplex()
 		}
 		parts[name] = part.Bytes()
 	}

@@ -205,6 +205,7 @@ func refused() map[string]struct {
 		"inflating":        {"sheet/inflates", ods(many(" ", 17<<20))},
 		"nested ods":       {"sheet/too-complex", ods(many("<a>", 100_000))},
 		"nested xlsx":      {"sheet/too-complex", xlsx(many("<a>", 100_000), "")},
+		"many tags":        {"sheet/too-complex", ods(many("<a/>", 1_500_000))},
 		"attributes":       {"sheet/too-complex", xlsx("<row"+many(` a=""`, 100_000)+"/>", "")},
 		"repeated rows":    {"table/many-rows", ods(`<table-row number-rows-repeated="999999999"><table-cell><p>a</p></table-cell></table-row>`)},
 		"repeated columns": {"table/many-columns", ods(`<table-row><table-cell number-columns-repeated="999999999"><p>a</p></table-cell></table-row>`)},
@@ -233,7 +234,7 @@ func TestBadFilesAreRefusedInBoundedMemory(t *testing.T) {
 func BenchmarkTargetRefuseTable(b *testing.B) {
 	files, slowest := refused(), time.Duration(0)
 	late := files["nested xlsx"]
-	late.file = xlsx("<row>"+strings.Repeat("<a/>", 4_000_000)+strings.Repeat("<a>", 100), "")
+	late.file = xlsx("<row>"+strings.Repeat("<a/>", 1_499_000)+strings.Repeat("<a>", 100), "")
 	files["nested at the end"] = late
 	for b.Loop() {
 		for _, tt := range files {
