@@ -368,7 +368,7 @@ var (
 // addRow parses l and appends it to t.Rows, or its errors to t.Bad.
 func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	if !cols.has("kind") {
-		l.markSoldOut()
+		l.readMissingPrice()
 	}
 	d, bad := o.draft(l.cells, cols)
 	for _, field := range slices.Sorted(maps.Keys(l.cells)) {
@@ -393,9 +393,16 @@ func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	t.Rows = append(t.Rows, Row{Draft: d, Row: l.row, Fields: slices.Sorted(maps.Keys(l.cells)), Cells: l.cells})
 }
 
-// markSoldOut closes a row whose price cell says that it is sold out. A closed row needs no price.
-func (l line) markSoldOut() {
+// missingValues are what programs and people write in place of a number that they lack.
+var missingValues = []string{"-", "–", "—", "?", "n/a", "na", "nan", "inf", "null", "none", "undefined"}
+
+// readMissingPrice handles a price cell that holds no price. It closes the row if the cell says that
+// it is sold out. A closed row needs no price.
+func (l line) readMissingPrice() {
 	price := clean(l.cells["price"])
+	if slices.Contains(missingValues, strings.ToLower(price)) {
+		l.cells["price"], price = "", ""
+	}
 	if slices.Contains(soldOutWords, strings.ToLower(price)) {
 		l.cells["status"], price = string(Closed), ""
 	}

@@ -46,7 +46,7 @@ var compoundHeadings = map[string]string{"kilopreis": "kg", "kg preis": "kg", "l
 
 // parseHeaderCell returns the field that a heading names, or "" if it is not recognized.
 func parseHeaderCell(cell string) (field string, c column) {
-	const maxHeadingLen = 200
+	const maxHeadingLen = 100
 	c.name = strings.ToLower(clean(cell))
 	if c.name == "" || len(c.name) > maxHeadingLen {
 		return "", c
@@ -70,6 +70,9 @@ func parseHeaderCell(cell string) (field string, c column) {
 	for n := len(words); n >= 0; n-- {
 		begin, col := strings.Join(words[:n], " "), c
 		col.rank, field = ranks[begin], fieldOf[begin]
+		if field == "" && (n > 0 || !slices.ContainsFunc(words[:min(len(words), 2)], amount.IsMoney)) {
+			continue
+		}
 		if col.qualify(strings.Join(words[n:], " ")); col.unknown != "" {
 			continue
 		}

@@ -125,6 +125,7 @@ func TestRowsThatAreNotProducts(t *testing.T) {
 			"Möhren 2.10 euro/kg; import/sum(5, Summe); import/section(2, Gemüse); import/header-again(4); " +
 			"import/section(6, Alle Preise inkl. MwSt.)",
 		"SKU;name;price\nFruit\n7;Plums;2":                            "7 Plums 2 euro; import/section(2, Fruit)",
+		"name;price\nRye;NaN":                                         "!import/cell(2, price, price/empty)",
 		"brand,name,price\nSuma,Tomatoes,1.19":                        "Tomatoes 1.19 euro",
 		"name,price\nRye,2\nOats;1.20":                                "!row/short",
 		"name;price\nFlour;####":                                      "!import/cell(2, price, import/hidden-number",
