@@ -1,8 +1,6 @@
 package main
 
 import (
-	"io"
-
 	"github.com/spf13/cobra"
 
 	"coop/crdt/reason"
@@ -31,7 +29,7 @@ func (t *terminal) readText(text string) (string, error) {
 	if text != "-" {
 		return text, nil
 	}
-	b, err := io.ReadAll(io.LimitReader(t.in, 1<<20))
+	b, err := t.readTextBytes()
 	if err != nil {
 		return "", err
 	}
