@@ -1,7 +1,7 @@
 // Package photos adds, fetches, serves and evicts the photos of listings. Each
 // photo has two renditions, a thumbnail and a large one. Other members'
 // thumbnails are fetched automatically, and large renditions when the user views
-// them.
+// them. The receipts of expense claims are fetched in both renditions, and kept.
 //
 // Decoding images and writing files is slow, so this work runs on its own
 // goroutine, which [Photos.Start] connects to the node's event loop. Package
@@ -86,10 +86,10 @@ func (p *Photos) Add(picked []byte) (photo listing.Photo, err error) {
 	return photo, err
 }
 
-// Erase deletes the photos of an erased listing, unless another listing refers
-// to them. Anyone can refer to any photo. So a photo that was added here is
-// deleted only with a listing of the user's own, and only another such listing
-// preserves it.
+// Erase deletes the photos of an erased listing, unless another listing or an
+// expense claim refers to them. Anyone can refer to any photo. So a photo that was
+// added here is deleted only with a listing of the user's own, and only another
+// listing or claim of theirs preserves it.
 func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID) bool, s *coop.State) error {
 	gone := map[record.ID]bool{}
 	for _, photo := range all {
@@ -100,6 +100,15 @@ func (p *Photos) Erase(all []listing.Photo, own bool, isOwn func(owner record.ID
 			continue
 		}
 		for _, photo := range l.Photos {
+			delete(gone, photo.Small)
+			delete(gone, photo.Large)
+		}
+	}
+	for c := range s.Funds.ClaimsWithReceipts() {
+		if own && !isOwn(c.By) {
+			continue
+		}
+		for _, photo := range c.Receipts {
 			delete(gone, photo.Small)
 			delete(gone, photo.Large)
 		}

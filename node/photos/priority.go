@@ -15,13 +15,13 @@ import (
 type priority int
 
 const (
-	priorityNone priority = iota // no visible listing refers to it
+	priorityNone priority = iota // no visible listing or claim refers to it
 	priorityLow                  // a large rendition, or the thumbnail of an ended listing
-	priorityHigh                 // a thumbnail of a current listing, or any rendition on an archive
+	priorityHigh                 // a receipt, a thumbnail of a current listing, or anything on an archive
 	priorityOwn                  // the user's own; this may be the only copy left
 )
 
-// A rendition describes a blob that a listing refers to.
+// A rendition describes a blob that a listing or claim refers to.
 type rendition struct {
 	priority
 	side int // its maximum side in pixels
@@ -48,7 +48,8 @@ func NamesFor(c *coop.Coop, device record.Key, hidden []record.ID, now time.Time
 	return &Names{State: state, Me: me.ID, Hidden: hidden, Now: now.UnixMilli()}
 }
 
-// renditions returns all renditions that visible listings refer to.
+// renditions returns all renditions that visible listings refer to, and the
+// receipts of open and paid expense claims.
 func (s *Names) renditions() map[record.ID]rendition {
 	all, of := map[record.ID]rendition{}, map[record.ID]int{}
 	note := func(id record.ID, n rendition) {
@@ -77,6 +78,18 @@ func (s *Names) renditions() map[record.ID]rendition {
 			of[owner.ID]++
 			note(photo.Small, rendition{small, listing.MaxSmallSide, of[owner.ID]})
 			note(photo.Large, rendition{large, listing.MaxPhotoSide, of[owner.ID]})
+		}
+	}
+	receiptsOf := map[record.ID]int{}
+	for c := range s.State.Funds.ClaimsWithReceipts() {
+		keep := priorityHigh
+		if c.By == s.Me {
+			keep = priorityOwn
+		}
+		for _, photo := range c.Receipts {
+			receiptsOf[c.By]++
+			note(photo.Small, rendition{keep, listing.MaxSmallSide, receiptsOf[c.By]})
+			note(photo.Large, rendition{keep, listing.MaxPhotoSide, receiptsOf[c.By]})
 		}
 	}
 	return all
