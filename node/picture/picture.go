@@ -126,16 +126,16 @@ func (k format) decode(b []byte) (image.Image, error) {
 	if err != nil {
 		return nil, reason.New("photo/damaged")
 	}
-	pixels := int64(c.Width) * int64(c.Height)
+	weight := int64(1) // how much more memory a pixel takes than usual
 	switch {
 	case isDeepColor(c.ColorModel):
-		pixels *= 2
+		weight = 2
 	case c.ColorModel == color.CMYKModel: // up to 20 bytes per pixel during decoding
-		pixels *= 4
+		weight = 4
 	}
-	switch {
+	switch pixels := int64(c.Width) * int64(c.Height) * weight; {
 	case pixels > MaxWhole:
-		return nil, reason.New("photo/large", c.Width, c.Height, MaxWhole/1_000_000)
+		return nil, reason.New("photo/large", c.Width, c.Height, MaxWhole/weight/1_000_000)
 	case pixels == 0:
 		return nil, reason.New("photo/damaged")
 	}
