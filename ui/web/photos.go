@@ -39,7 +39,7 @@ func (v *visit) readParts() error {
 		if err != nil {
 			return api.UnreadableRequest(err)
 		}
-		if takesLong && part.FormName() == long {
+		if takesLong && part.FormName() == long || part.FormName() == tableField {
 			v.files = uploads{part, parts}
 			return wrong
 		}
