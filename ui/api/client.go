@@ -2,6 +2,7 @@ package api
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,7 @@ import (
 
 	"coop/crdt/reason"
 	"coop/node/wish"
+	"coop/ui/words"
 )
 
 // Client calls a node's API, over its socket ([Dial]) or within the process
@@ -181,9 +183,21 @@ func Fetch[Q any](ctx context.Context, c *Client, r Given[Q], q Q, to io.Writer)
 	defer resp.Body.Close()
 	if _, err = io.Copy(to, resp.Body); err != nil && ctx.Err() != nil {
 		err = context.Cause(ctx)
+	} else if errors.Is(err, io.ErrUnexpectedEOF) {
+		err = c.explainAbort(ctx)
 	}
 	records, _ = strconv.Atoi(resp.Header.Get(RecordsHeader))
 	return records, err
+}
+
+// explainAbort returns the error for a download that the node broke off. The
+// response cannot carry the cause, but the status names the usual ones.
+func (c *Client) explainAbort(ctx context.Context) error {
+	status, err := Ask(ctx, c, StatusR, StatusQ{})
+	if why := cmp.Or(status.Damage, status.Broken); why != nil {
+		return &Error{Status: words.Failed, Said: *why}
+	}
+	return cmp.Or(err, error(AsError(reason.New("answer/unreadable", io.ErrUnexpectedEOF))))
 }
 
 // Send uploads a file and returns the response. Uploads are idempotent, so they
