@@ -5,6 +5,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -96,12 +97,26 @@ func findOtherBundles(dir, own string, coop record.ID) (others []string, err err
 		case strings.HasPrefix(f.Name(), files.Unfinished(own)):
 			_ = os.Remove(path)
 		case !f.Type().IsRegular(): // reading a named pipe could block forever
-		case path != own && api.IsBundleOf(coop, f.Name()):
+		case path != own && mayBeBundleOf(coop, f.Name()):
 			others = append(others, path)
 		}
 	}
 	return others, nil
 }
+
+// mayBeBundleOf reports whether a file's name suggests a sync file of the co-op. People and programs add to the name
+// when they copy a file, and "bundle write" takes any name. Hidden files are unfinished, or metadata.
+func mayBeBundleOf(coop record.ID, name string) bool {
+	name = strings.ToLower(name)
+	if strings.HasPrefix(name, ".") || !strings.Contains(name, ".bundle") {
+		return false
+	}
+	named := coopInName.FindStringSubmatch(name)
+	return named == nil || named[1] == coop.Short()
+}
+
+// coopInName matches the co-op's part of an [api.BundleName].
+var coopInName = regexp.MustCompile(`coop-([a-z2-7]{8})-`)
 
 // writeOwnBundle replaces this device's sync file.
 func (t *terminal) writeOwnBundle(
