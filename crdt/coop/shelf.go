@@ -1,4 +1,27 @@
 package coop
 
+import (
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/shelf"
+)
+
 // shelfRules is the [module] for the shop shelf.
 type shelfRules struct{ noRules }
+
+func (shelfRules) kinds() map[string]kind {
+	const visitsLines = 16 // extra weight of a refund, which goes through the lines of a booking
+	act := func(s *step, by member.Member, r *record.Record) error {
+		return s.Shop.Apply(s.People, s.Ledger, by, r)
+	}
+	return map[string]kind{
+		shelf.KindStock:  {act: act, body: shelf.StockBody{}},
+		shelf.KindTake:   {act: act, body: shelf.TakeBody{}},
+		shelf.KindPay:    {act: act, body: shelf.BookingBody{}},
+		shelf.KindRefund: {act: act, body: shelf.BookingBody{}, weight: visitsLines},
+	}
+}
+
+func (shelfRules) superseded() []string {
+	return []string{"shelf/paid", "shelf/reversed", "shelf/surplus-added"}
+}

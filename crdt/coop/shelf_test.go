@@ -1,0 +1,83 @@
+package coop_test
+
+import (
+	"testing"
+
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/crdt/shelf"
+)
+
+func riceAt(price, change int64, counted bool) []byte {
+	return record.MarshalFields(shelf.StockBody{Unit: "hour", Lines: []shelf.StockLine{
+		{Code: "rice", Name: "Rice", Per: 1000, Price: price, Change: change, Counted: counted},
+	}})
+}
+
+func takeRice(grams, price int64) []byte {
+	return record.MarshalFields(shelf.TakeBody{Lines: []shelf.TakeLine{{Code: "RICE", Quantity: grams, Price: price}}})
+}
+
+func bookingBody(id record.ID) []byte { return record.MarshalFields(shelf.BookingBody{Booking: id}) }
+
+func (d *desk) rice() shelf.Item {
+	item, _ := d.c.State().Shop.Items.Get(shelf.ItemID("rice"))
+	return item
+}
+
+func (d *desk) booking(id record.ID) shelf.Booking {
+	b, _ := d.c.State().Shop.Bookings.Get(id)
+	return b
+}
+
+// TestShelfOfflineBooking checks that a booking survives one price change, and waits for consent after two.
+func TestShelfOfflineBooking(t *testing.T) {
+	w, all := foundUpgraded(t, "Ana", "Ben")
+	ana, ben := all[0], all[1]
+	ana.act(shelf.KindStock, riceAt(250, 1000, false))
+	ana.act(shelf.KindStock, riceAt(300, 0, false))
+	first := ben.pull(ana).act(shelf.KindTake, takeRice(1502, 250))
+	equal(t, "1.502 kg at 2.50, rounded half up", ben.balance(ben.id()), -376)
+	equal(t, "the stock", ben.rice().Quantity, -502)
+
+	ana.pull(ben).act(shelf.KindStock, riceAt(400, 200, true))
+	equal(t, "the shrinkage", ana.rice().Shrinkage, -702)
+	late := ben.pull(ana).act(shelf.KindTake, takeRice(100, 250))
+	equal(t, "the late booking", ben.booking(late).Status, shelf.Unpaid)
+	refuse(t, ana.pull(ben).problem(ana.write(shelf.KindPay, bookingBody(late))), "shelf/of-another")
+	ben.pull(ana).act(shelf.KindPay, bookingBody(late))
+	refuse(t, ben.problem(ben.write(shelf.KindPay, bookingBody(late))), "shelf/paid")
+	equal(t, "the treasury", ben.balance(w.id), 416)
+
+	refuse(t, ben.problem(ben.write(shelf.KindRefund, bookingBody(first))), "shelf/own-refund")
+	ana.pull(ben).act(shelf.KindRefund, bookingBody(first))
+	refuse(t, ana.problem(ana.write(shelf.KindRefund, bookingBody(first))), "shelf/reversed")
+	equal(t, "Ben's balance", ana.balance(ben.id()), -40)
+	equal(t, "the stock after the refund", ana.rice().Quantity, 1602)
+}
+
+// TestShelfUnpaid checks that goods that a member cannot pay for are still booked, and never refunded.
+func TestShelfUnpaid(t *testing.T) {
+	_, all := foundUpgraded(t, "Ana")
+	ana := all[0]
+	guest := ana.join("Gil")
+	ana.act(shelf.KindStock, riceAt(250, 5000, false))
+	refuse(t, guest.pull(ana).problem(guest.write(shelf.KindStock, riceAt(1, 0, false))), "shelf/not-buyer")
+	var id record.ID
+	for range shelf.MaxUnpaid {
+		id = guest.act(shelf.KindTake, takeRice(100, 250))
+	}
+	refuse(t, guest.problem(guest.write(shelf.KindTake, takeRice(100, 250))), "shelf/many-unpaid")
+	equal(t, "the stock, without the rejected booking", guest.rice().Quantity, 3000)
+	refuse(t, guest.problem(guest.write(shelf.KindPay, bookingBody(id))), ledger.Short)
+	own := ana.pull(guest).act(shelf.KindTake, takeRice(100, 250))
+	refuse(t, guest.pull(ana).problem(guest.write(shelf.KindRefund, bookingBody(own))), "shelf/not-buyer")
+	ana.pull(guest).act(shelf.KindRefund, bookingBody(id))
+	equal(t, "the guest's balance", ana.balance(guest.id()), 0)
+
+	surplus := record.MarshalFields(shelf.StockBody{Unit: "hour", Source: id, Lines: []shelf.StockLine{
+		{Code: "oil", Name: "Oil", Per: 1, Price: 5, Change: 2},
+	}})
+	ana.act(shelf.KindStock, surplus)
+	refuse(t, ana.problem(ana.write(shelf.KindStock, surplus)), "shelf/surplus-added")
+}

@@ -1,0 +1,208 @@
+package shelf
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/arith"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// maxStock bounds the magnitude of an item's quantity and shrinkage, so that sums cannot overflow.
+const maxStock = 1000 * order.MaxQuantity
+
+// act is the context in which one record is applied.
+type act struct {
+	*State
+	people   *member.State
+	accounts *ledger.State
+	by       member.Member
+	r        *record.Record
+}
+
+// Apply applies one record of this package by the member by. After an error, the caller must discard
+// the changes to s and accounts.
+func (s *State) Apply(people *member.State, accounts *ledger.State, by member.Member, r *record.Record) error {
+	a := act{s, people, accounts, by, r}
+	switch r.Kind {
+	case KindStock:
+		return a.stock()
+	case KindTake:
+		return a.take()
+	}
+	var body BookingBody
+	if err := people.DecodeBody(r, &body); err != nil {
+		return err
+	}
+	b, ok := s.Bookings.Get(body.Booking)
+	switch {
+	case !ok:
+		return reason.New("shelf/no-booking", body.Booking.Short())
+	case b.Status == Reversed:
+		return reason.New("shelf/reversed")
+	case r.Kind == KindRefund:
+		return a.refund(b)
+	case b.By != by.ID:
+		return reason.New("shelf/of-another", b.By)
+	case b.Status == Paid:
+		return reason.New("shelf/paid")
+	}
+	return a.pay(b)
+}
+
+func (a act) stock() error {
+	var b StockBody
+	if err := cmp.Or(a.people.DecodeBody(a.r, &b), checkLineCount(len(b.Lines))); err != nil {
+		return err
+	}
+	fund := cmp.Or(b.Fund, a.people.Coop)
+	switch _, known := a.people.Unit(b.Unit); {
+	case !a.people.MayBuy(a.by):
+		return reason.New("shelf/not-buyer")
+	case !known:
+		return reason.New("unit/unknown", b.Unit)
+	case !a.accounts.IsFund(a.people, fund):
+		return reason.New("shelf/no-fund", fund)
+	case a.Sources.Has(b.Source):
+		return reason.New("shelf/surplus-added")
+	case b.Source != record.ID{}:
+		a.Sources.Put(b.Source, true)
+	}
+	for _, l := range b.Lines {
+		if err := a.stockLine(l, b.Unit, fund); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (a act) stockLine(l StockLine, unit string, fund record.ID) error {
+	if err := l.check(); err != nil {
+		return err
+	}
+	item, known := a.Items.Get(ItemID(l.Code))
+	switch {
+	case l.Remove:
+		a.Items.Delete(ItemID(l.Code))
+		return nil
+	case !known && a.Items.Len() >= MaxItems:
+		return reason.New("shelf/full", MaxItems)
+	case !known:
+		item = Item{Unit: unit, Per: l.Per, Price: l.Price, Previous: l.Price}
+	case item.Unit != unit || item.Per != l.Per:
+		return reason.New("shelf/other-measure", item.Name)
+	case item.Price != l.Price:
+		item.Previous, item.Price = item.Price, l.Price
+	}
+	item.Code, item.Name, item.Fund = l.Code, l.Name, fund
+	if l.Counted {
+		item.Shrinkage = clamp(item.Shrinkage + item.Quantity - l.Change)
+		item.Quantity = 0
+	}
+	a.addStock(item, l.Change)
+	return nil
+}
+
+func clamp(n int64) int64 { return min(max(n, -maxStock), maxStock) }
+
+func (s *State) addStock(item Item, quantity int64) {
+	item.Quantity = clamp(item.Quantity + quantity)
+	s.Items.Put(ItemID(item.Code), item)
+}
+
+// Price returns the booking that the lines would make, without its ID, author and status. It also
+// reports whether a signed price is out of date, in which case the current one is used.
+func (s *State) Price(lines []TakeLine) (b Booking, outdated bool, err error) {
+	if err := checkLineCount(len(lines)); err != nil {
+		return b, false, err
+	}
+	for i, l := range lines {
+		item, known := s.Items.Get(ItemID(l.Code))
+		switch {
+		case !known:
+			return b, false, reason.New("shelf/no-item", l.Code)
+		case l.Quantity < 1 || l.Quantity > order.MaxQuantity:
+			return b, false, reason.New("shelf/quantity", item.Name)
+		case i > 0 && (item.Unit != b.Unit || item.Fund != b.Fund):
+			return b, false, reason.New("shelf/mixed", item.Name)
+		case l.Price != item.Price && l.Price != item.Previous:
+			l.Price, outdated = item.Price, true
+		}
+		charge, ok := arith.MulDiv(l.Quantity, l.Price, item.Per, arith.HalfUp)
+		if !ok || charge > ledger.MaxAmount-b.Total {
+			return b, false, reason.New("shelf/quantity", item.Name)
+		}
+		b.Unit, b.Fund, b.Total = item.Unit, item.Fund, b.Total+charge
+		b.Lines = append(b.Lines, Taken{
+			Code: item.Code, Name: item.Name, Per: item.Per, Quantity: l.Quantity, Price: l.Price, Charge: charge,
+		})
+	}
+	return b, outdated, nil
+}
+
+func (a act) take() error {
+	var body TakeBody
+	if err := a.people.DecodeBody(a.r, &body); err != nil {
+		return err
+	}
+	b, outdated, err := a.Price(body.Lines)
+	if err != nil {
+		return err
+	}
+	b.ID, b.By, b.Time, b.Rank, b.Status = a.r.ID, a.by.ID, a.r.Time, int64(a.people.Acts), Unpaid
+	a.moveStock(b, -1)
+	if !outdated && a.pay(b) == nil {
+		return nil
+	}
+	if len(slices.Collect(a.UnpaidOf(a.by.ID))) >= MaxUnpaid {
+		return reason.New("shelf/many-unpaid", MaxUnpaid)
+	}
+	a.putBooking(b)
+	return nil
+}
+
+// moveStock adds sign times a booking's quantities to the items that are still on the shelf.
+func (s *State) moveStock(b Booking, sign int64) {
+	for _, l := range b.Lines {
+		if item, ok := s.Items.Get(ItemID(l.Code)); ok && item.Per == l.Per {
+			s.addStock(item, sign*l.Quantity)
+		}
+	}
+}
+
+// pay charges a booking and stores it as paid. On error nothing changes.
+func (a act) pay(b Booking) error {
+	err := a.accounts.PostDerived(a.people, ledger.Derived{
+		Cause: b.ID, Label: TakeLabel, Party: b.By, By: a.by.ID, From: b.By, To: b.Fund, Unit: b.Unit,
+		Amount: b.Total, Time: a.r.Time,
+	})
+	if err == nil {
+		b.Status = Paid
+		a.putBooking(b)
+	}
+	return err
+}
+
+func (a act) refund(b Booking) error {
+	switch {
+	case !a.people.MayBuy(a.by):
+		return reason.New("shelf/not-buyer")
+	case b.By == a.by.ID:
+		return reason.New("shelf/own-refund")
+	}
+	refund := ledger.Derived{
+		Cause: b.ID, Label: RefundLabel, Party: b.By, By: a.by.ID, From: b.Fund, To: b.By, Unit: b.Unit,
+		Time: a.r.Time, Overdraw: true,
+	}
+	if b.Status == Paid {
+		refund.Amount = b.Total
+	}
+	b.Status = Reversed
+	a.putBooking(b)
+	a.moveStock(b, 1)
+	return a.accounts.PostDerived(a.people, refund)
+}
