@@ -1,4 +1,140 @@
 package desk
 
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/shelf"
+	"coop/crdt/text"
+)
+
+// The kinds of tasks about the shop shelf.
+const (
+	TaskPayBooking TaskKind = "pay-booking" // pay for goods that the user booked
+	TaskRecount    TaskKind = "recount"     // count an item whose stock is below zero
+)
+
 // shelfTopic is the [topic] of the shop shelf.
 type shelfTopic struct{ noTopic }
+
+// FindBooking returns the booking whose ID starts with typed.
+func FindBooking(s *coop.State, typed string) (shelf.Booking, error) {
+	return findRow(s.Shop.Bookings, typed, reason.New("shelf/no-booking", typed))
+}
+
+// FindItem returns the item on the shelf that has a code, or else the only one that has it as its name.
+func FindItem(s *coop.State, typed string) (shelf.Item, error) {
+	typed = text.Line(typed)
+	found, ok := s.Shop.Items.Get(shelf.ItemID(typed))
+	if ok {
+		return found, nil
+	}
+	n := 0
+	for _, item := range s.Shop.Items.All() {
+		if text.Same(item.Name, typed) {
+			found, n = item, n+1
+		}
+	}
+	if n != 1 {
+		return shelf.Item{}, reason.New("shelf/no-item", typed)
+	}
+	return found, nil
+}
+
+// Surplus returns the articles of a settled order that nobody received, unless they were put on the shelf.
+func Surplus(s *coop.State, id record.ID) []order.Sold {
+	if s.Shop.Sources.Has(id) {
+		return nil
+	}
+	return slices.DeleteFunc(s.Orders.Sold(id), func(sold order.Sold) bool { return sold.Surplus == 0 })
+}
+
+// bookingTitle names the goods of a booking.
+func bookingTitle(b shelf.Booking) string {
+	const most = 5
+	var names []string
+	for _, l := range b.Lines[:min(len(b.Lines), most)] {
+		names = append(names, l.Name)
+	}
+	if len(b.Lines) > most {
+		names = append(names, "…")
+	}
+	return excerpt(strings.Join(names, ", "))
+}
+
+func (shelfTopic) identify(s *coop.State, id record.ID) Thing {
+	if b, ok := s.Shop.Bookings.Get(id); ok {
+		return Thing{Kind: "booking", ID: id, Title: bookingTitle(b)}
+	}
+	return Thing{}
+}
+
+func (shelfTopic) taskSources() []taskSource {
+	return []taskSource{{TaskPayBooking, (*Desk).payBookingTasks}, {TaskRecount, (*Desk).recountTasks}}
+}
+
+func (d *Desk) payBookingTasks() (list TaskList) {
+	for b := range d.State.Shop.UnpaidOf(d.Me.ID) {
+		what := reason.New("task/pay-booking", reason.Amount{N: b.Total, Unit: b.Unit}, b.ID)
+		list.Tasks = append(list.Tasks, Task{What: what, About: b.ID})
+	}
+	return list
+}
+
+func (d *Desk) recountTasks() (list TaskList) {
+	if d.State.Shop.Items.Len() == 0 || !d.State.People.MayBuy(d.Me) {
+		return list
+	}
+	for _, item := range d.State.Shop.Items.All() {
+		if item.Quantity < 0 {
+			list.Tasks = append(list.Tasks, Task{
+				What:    reason.New("task/recount", item.Name, item.Code),
+				Dismiss: dismissKey(TaskRecount, item.Code, item.Shrinkage),
+			})
+		}
+	}
+	return list
+}
+
+func (shelfTopic) describePayment(d *Desk, p ledger.Payment, label string) *reason.Reason {
+	b, _ := d.State.Shop.Bookings.Get(p.For)
+	switch label {
+	case shelf.TakeLabel:
+		return reason.New("shelf/payment", bookingTitle(b))
+	case shelf.RefundLabel:
+		return reason.New("shelf/refund", bookingTitle(b))
+	}
+	return nil
+}
+
+func (shelfTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if b, ok := decodeFields[shelf.StockBody](r); ok && r.Kind == shelf.KindStock {
+		return reason.New("record/shelf-stock", len(b.Lines))
+	}
+	if b, ok := decodeFields[shelf.TakeBody](r); ok && r.Kind == shelf.KindTake {
+		return reason.New("record/shelf-take", len(b.Lines))
+	}
+	switch b, ok := decodeFields[shelf.BookingBody](r); {
+	case ok && r.Kind == shelf.KindPay:
+		return reason.New("record/shelf-pay", b.Booking)
+	case ok && r.Kind == shelf.KindRefund:
+		return reason.New("record/shelf-refund", b.Booking)
+	}
+	return nil
+}
+
+func (shelfTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != shelf.KindRefund || r.State.Acts.Problems.Has(n.ID) {
+		return
+	}
+	body, _ := decodeFields[shelf.BookingBody](r.Load(ref))
+	if b, _ := r.State.Shop.Bookings.Get(body.Booking); b.By == r.Me.ID {
+		r.notify(n, WhyAccount, b.ID, reason.New("news/shelf-refund", n.by, b.ID))
+	}
+}

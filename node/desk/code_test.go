@@ -1,0 +1,35 @@
+package desk_test
+
+import (
+	"strings"
+	"testing"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func FuzzReadCode(f *testing.F) {
+	ana := nodetest.Found(f, nodetest.NewStreet(), "Ana", "euro:3")
+	ana.Does(wish.StockShelf{Items: []wish.ShelfItem{{Name: "Öl: 1 l", Price: "2", Add: "1"}}})
+	d := ana.See()
+	s := d.State
+	for _, c := range []desk.Code{{Item: "Öl: 1 l"}, {Payee: d.Me.ID, Unit: "euro"}, {Payee: s.People.Coop, Unit: "euro", Amount: 1250, For: d.Me.ID}} {
+		text := c.Text(s)
+		for _, typed := range []string{text, strings.ToUpper(text), " " + strings.ToLower(text) + "\n"} {
+			if got, err := desk.ReadCode(s, typed); err != nil || got != c {
+				f.Errorf("%q was read as %+v, %v", typed, got, err)
+			}
+		}
+		_, err := desk.ReadCode(s, strings.Replace(text, ":", ":X", 1))
+		nodetest.Refuse(f, err, "code/other-coop")
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, typed string) {
+		if c, err := desk.ReadCode(s, typed); err == nil {
+			if again, err := desk.ReadCode(s, c.Text(s)); err != nil || again != c {
+				t.Errorf("%+v came back as %+v, %v", c, again, err)
+			}
+		}
+	})
+}

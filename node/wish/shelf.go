@@ -1,0 +1,214 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/shelf"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// StockShelf adds items to the shop shelf, or changes, counts or removes them. It is for buyers.
+type StockShelf struct {
+	Items []ShelfItem `json:"items"`
+	Unit  string      `json:"unit,omitempty"` // for new items; defaults to the unit in the price, or the co-op's first
+	Fund  string      `json:"fund,omitempty"` // who is paid for the items; defaults to the treasury for new ones
+}
+
+// ShelfItem is one change to the shelf. Empty fields of an existing item stay as they are.
+type ShelfItem struct {
+	Code    string `json:"code,omitempty"` // defaults to the name
+	Name    string `json:"name,omitempty"`
+	Weighed bool   `json:"weighed,omitempty"` // whether a new item is priced per kilogram instead of per piece
+	Price   string `json:"price,omitempty"`
+	Add     string `json:"add,omitempty"`     // a quantity to add to the stock
+	Counted string `json:"counted,omitempty"` // the quantity that a stocktake found, which replaces the stock
+	Remove  bool   `json:"remove,omitempty"`
+}
+
+func (w StockShelf) Statements(a *Author) (all []Statement, err error) {
+	var bodies []shelf.StockBody
+	for _, in := range w.Items {
+		item, line, err := w.readItem(a, in)
+		if err != nil {
+			return nil, err
+		}
+		last := len(bodies) - 1
+		if last < 0 || bodies[last].Unit != item.Unit || bodies[last].Fund != item.Fund {
+			bodies, last = append(bodies, shelf.StockBody{Unit: item.Unit, Fund: item.Fund}), last+1
+		}
+		bodies[last].Lines = append(bodies[last].Lines, line)
+	}
+	for _, b := range bodies {
+		all = append(all, stockStatements(b)...)
+	}
+	if all == nil {
+		return nil, reason.New("shelf/lines", shelf.MaxLines)
+	}
+	return all, nil
+}
+
+// stockStatements splits b into as many records as it needs. Only the first names its source.
+func stockStatements(b shelf.StockBody) (all []Statement) {
+	for _, run := range splitForBodies(b.Lines, fieldsSize) {
+		for b.Lines = range slices.Chunk(run, shelf.MaxLines) {
+			all = append(all, fieldStatement(shelf.KindStock, b)...)
+			b.Source = record.ID{}
+		}
+	}
+	return all
+}
+
+// readItem returns the item as in changes it, and the line that says so.
+func (w StockShelf) readItem(a *Author, in ShelfItem) (item shelf.Item, l shelf.StockLine, err error) {
+	name := text.Line(in.Name)
+	code := cmp.Or(text.Line(in.Code), text.Begin(name, order.MaxCodeLen-1))
+	item, unknown := desk.FindItem(a.State, cmp.Or(in.Code, name))
+	switch {
+	case unknown != nil && (name == "" || in.Remove):
+		return item, l, unknown
+	case unknown != nil && in.Price == "":
+		return item, l, reason.New("shelf/no-price", name)
+	case in.Add != "" && in.Counted != "":
+		return item, l, reason.New("shelf/add-or-count")
+	case unknown != nil:
+		item = shelf.Item{Code: code, Unit: w.Unit, Per: 1}
+		if in.Weighed {
+			item.Per = order.Kilogram
+		}
+	}
+	item.Name = cmp.Or(name, item.Name)
+	if in.Price != "" {
+		u, n, err := ReadAmount(a.State, in.Price, item.Unit)
+		if err != nil {
+			return item, l, reason.New("order/in-article", item.Name, err)
+		}
+		item.Unit, item.Price = u.Code, n
+	}
+	if w.Fund != "" {
+		if item.Fund, err = a.fundOrTreasury(w.Fund); err != nil {
+			return item, l, err
+		}
+	}
+	l = shelf.StockLine{
+		Code: item.Code, Name: item.Name, Per: item.Per, Price: item.Price,
+		Counted: in.Counted != "", Remove: in.Remove,
+	}
+	l.Change, err = ReadQuantity(item.Article(), cmp.Or(in.Add, in.Counted))
+	return item, l, err
+}
+
+// ShelveSurplus puts what nobody received from a settled order on the shelf, at the order's prices.
+type ShelveSurplus struct {
+	Order string `json:"order"`
+}
+
+func (w ShelveSurplus) Statements(a *Author) ([]Statement, error) {
+	o, err := desk.FindOrder(a.State, w.Order)
+	if err != nil {
+		return nil, err
+	}
+	b := shelf.StockBody{Unit: o.Unit, Fund: o.Fund, Source: o.ID}
+	for _, sold := range desk.Surplus(a.State, o.ID) {
+		article := sold.Article()
+		l := shelf.StockLine{
+			Code: article.Code, Name: text.Begin(text.Line(article.Name+" "+article.Measure), order.MaxNameLen-1),
+			Per: article.Per, Price: article.Price(o.Markup), Change: sold.Surplus,
+		}
+		// Suppliers may use one code for different goods.
+		if item, taken := a.State.Shop.Items.Get(shelf.ItemID(l.Code)); taken && !text.Same(item.Name, l.Name) {
+			l.Code = shelf.ItemID(l.Code + l.Name).Short()
+		}
+		b.Lines = append(b.Lines, l)
+	}
+	if b.Lines == nil {
+		return nil, reason.New("shelf/no-surplus", o.ID)
+	}
+	return stockStatements(b), nil
+}
+
+// TakeFromShelf books goods that the user takes from the shelf, and pays for them.
+type TakeFromShelf struct {
+	Items []TakenItem `json:"items"`
+	// the total that the user agreed to. If it is set and the prices now give another, the command is refused
+	Total string `json:"total,omitempty"`
+}
+
+// TakenItem is a quantity of one item.
+type TakenItem struct {
+	Code     string `json:"code"`     // its code or name
+	Quantity string `json:"quantity"` // pieces, or a weight such as "1.5 kg" or "500 g"
+}
+
+// Booking returns the booking that w would make now.
+func (w TakeFromShelf) Booking(s *coop.State) (shelf.Booking, error) {
+	var lines []shelf.TakeLine
+	for _, in := range w.Items {
+		item, err := desk.FindItem(s, in.Code)
+		if err != nil {
+			return shelf.Booking{}, err
+		}
+		quantity, err := ReadQuantity(item.Article(), in.Quantity)
+		if err != nil {
+			return shelf.Booking{}, err
+		}
+		if quantity > 0 {
+			lines = append(lines, shelf.TakeLine{Code: item.Code, Quantity: quantity, Price: item.Price})
+		}
+	}
+	if lines == nil {
+		return shelf.Booking{}, reason.New("shelf/nothing-taken")
+	}
+	b, _, err := s.Shop.Price(lines)
+	return b, err
+}
+
+func (w TakeFromShelf) Statements(a *Author) ([]Statement, error) {
+	b, err := w.Booking(a.State)
+	if err != nil {
+		return nil, err
+	}
+	if _, agreed, err := ReadAmount(a.State, w.Total, b.Unit); w.Total != "" && (err != nil || agreed != b.Total) {
+		return nil, cmp.Or[error](err, reason.New("shelf/total-changed", reason.Amount{N: b.Total, Unit: b.Unit}))
+	}
+	// The rules would accept it as unpaid, but that is only for bookings that were covered when they were signed.
+	if account := (ledger.AccountKey{Unit: b.Unit, Owner: a.Me.ID}); b.Total > 0 {
+		if err := a.State.Ledger.Clone().Reserve(a.State.People, account, b.Total); err != nil {
+			return nil, err
+		}
+	}
+	var body shelf.TakeBody
+	for _, l := range b.Lines {
+		body.Lines = append(body.Lines, shelf.TakeLine{Code: l.Code, Quantity: l.Quantity, Price: l.Price})
+	}
+	return fieldStatement(shelf.KindTake, body), a.checkOffline(b.Unit, b.Total)
+}
+
+// PayBooking pays one of the user's unpaid bookings.
+type PayBooking struct {
+	Booking string `json:"booking"`
+}
+
+func (w PayBooking) Statements(a *Author) ([]Statement, error) {
+	b, err := desk.FindBooking(a.State, w.Booking)
+	if err == nil && b.Status == shelf.Unpaid {
+		err = a.checkOffline(b.Unit, b.Total)
+	}
+	return fieldStatement(shelf.KindPay, shelf.BookingBody{Booking: b.ID}), err
+}
+
+// RefundBooking reverses someone else's booking: the goods return to the stock, and any payment is refunded.
+type RefundBooking struct {
+	Booking string `json:"booking"`
+}
+
+func (w RefundBooking) Statements(a *Author) ([]Statement, error) {
+	b, err := desk.FindBooking(a.State, w.Booking)
+	return fieldStatement(shelf.KindRefund, shelf.BookingBody{Booking: b.ID}), err
+}

@@ -1,0 +1,147 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/record"
+	"coop/crdt/shelf"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+type (
+	// ShelfA holds the items on the shop shelf, sorted by name.
+	ShelfA struct {
+		Items   []ShelfItem `json:"items"`
+		Buyer   bool        `json:"buyer"`             // whether the user may stock the shelf
+		Surplus []Thing     `json:"surplus,omitempty"` // for a buyer, recent orders whose surplus can be added
+	}
+
+	// ShelfItem is a product on the shelf. Quantities are pieces or, for weighed goods, kilograms.
+	ShelfItem struct {
+		Code      string `json:"code"`
+		Name      string `json:"name"`
+		Weighed   bool   `json:"weighed"`
+		Price     string `json:"price"` // per piece or kilogram
+		Unit      string `json:"unit"`
+		Fund      Who    `json:"fund"`      // who is paid for it
+		Quantity  string `json:"quantity"`  // negative if more was booked than was stocked
+		Shrinkage string `json:"shrinkage"` // the total that stocktakes found missing
+		Label     string `json:"label"`     // the text of its QR code
+	}
+
+	// BookingsQ selects bookings from the shelf.
+	BookingsQ struct {
+		All bool `json:"all,omitempty"` // everyone's instead of the user's
+	}
+
+	// BookingsA holds the latest bookings from the shelf.
+	BookingsA struct {
+		Bookings []ShelfBooking `json:"bookings"`
+	}
+
+	// ShelfBooking is what one member took from the shelf at one time.
+	ShelfBooking struct {
+		ID      record.ID   `json:"id"`
+		By      Who         `json:"by"`
+		Time    time.Time   `json:"time"`
+		Lines   []ShelfLine `json:"lines"`
+		Total   string      `json:"total"`
+		Unit    string      `json:"unit"`
+		Status  string      `json:"status"`  // unpaid, paid or reversed
+		Minuted bool        `json:"minuted"` // whether its status is committed
+	}
+
+	// ShelfLine is one item of a booking.
+	ShelfLine struct {
+		Code     string `json:"code"`
+		Name     string `json:"name"`
+		Weighed  bool   `json:"weighed"`
+		Quantity string `json:"quantity"`
+		Price    string `json:"price"`
+		Charge   string `json:"charge"`
+	}
+)
+
+const (
+	maxSurplusOrders = 10 // the latest orders that are searched for a surplus
+	maxShelfBookings = 30 // bookings in a list, for unpaid and for other ones
+)
+
+func (v *View) shelf(Nothing) (ShelfA, error) {
+	out := ShelfA{Items: []ShelfItem{}, Buyer: v.State.People.MayBuy(v.Me)}
+	for _, item := range v.State.Shop.Items.All() {
+		a := item.Article()
+		signed := func(n int64) string {
+			if n < 0 {
+				return "-" + quantityOf(a, -n)
+			}
+			return quantityOf(a, n)
+		}
+		out.Items = append(out.Items, ShelfItem{
+			Code: item.Code, Name: item.Name, Weighed: a.Weighed(), Price: v.amount(item.Price, item.Unit),
+			Unit: item.Unit, Fund: v.who(item.Fund), Quantity: signed(item.Quantity), Shrinkage: signed(item.Shrinkage),
+			Label: desk.Code{Item: item.Code}.Text(v.State),
+		})
+	}
+	slices.SortFunc(out.Items, func(a, b ShelfItem) int {
+		return cmp.Or(cmp.Compare(text.Fold(a.Name), text.Fold(b.Name)), cmp.Compare(a.Code, b.Code))
+	})
+	searched := 0
+	for o := range v.State.Orders.Latest() {
+		if searched++; !out.Buyer || searched > maxSurplusOrders {
+			break
+		}
+		if len(desk.Surplus(v.State, o.ID)) > 0 {
+			out.Surplus = append(out.Surplus, *v.thing(o.ID))
+		}
+	}
+	return out, nil
+}
+
+func (v *View) shelfBookings(q BookingsQ) (BookingsA, error) {
+	out, who := BookingsA{Bookings: []ShelfBooking{}}, v.Me.ID
+	if q.All {
+		who = record.ID{}
+	}
+	for b := range v.State.Shop.UnpaidOf(who) {
+		if len(out.Bookings) == maxShelfBookings {
+			break
+		}
+		out.Bookings = append(out.Bookings, v.ShelfBooking(b))
+	}
+	visited := 0
+	for b := range v.State.Shop.BookingsOf(who) {
+		if visited++; visited > maxShelfBookings {
+			break
+		}
+		if b.Status != shelf.Unpaid {
+			out.Bookings = append(out.Bookings, v.ShelfBooking(b))
+		}
+	}
+	return out, nil
+}
+
+func (v *View) shelfBookingOf(q IDQ) (ShelfBooking, error) {
+	b, err := desk.FindBooking(v.State, q.ID)
+	return v.ShelfBooking(b), err
+}
+
+// ShelfBooking converts a booking for a response.
+func (v *View) ShelfBooking(b shelf.Booking) ShelfBooking {
+	committed, _ := v.State.Minuted.Shop.Bookings.Get(b.ID)
+	out := ShelfBooking{
+		ID: b.ID, By: v.who(b.By), Time: time.UnixMilli(b.Time).UTC(), Total: v.amount(b.Total, b.Unit), Unit: b.Unit,
+		Status: string(b.Status), Minuted: committed.Status == b.Status,
+	}
+	for _, l := range b.Lines {
+		a := shelf.Item{Per: l.Per}.Article()
+		out.Lines = append(out.Lines, ShelfLine{
+			Code: l.Code, Name: l.Name, Weighed: a.Weighed(), Quantity: quantityOf(a, l.Quantity),
+			Price: v.amount(l.Price, b.Unit), Charge: v.amount(l.Charge, b.Unit),
+		})
+	}
+	return out
+}
