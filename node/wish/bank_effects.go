@@ -27,7 +27,8 @@ var bankEffects = []effectSpec{{
 // accountField is a field of a [bank.AccountBody].
 func accountField(name, syntax string, read func(*Author, string, *bank.AccountBody) error) field {
 	return field{
-		FormField: FormField{Name: name}, syntax: []string{syntax}, scan: scanItem,
+		FormField: FormField{Name: name, Input: InputHidden, Optional: true},
+		syntax:    []string{syntax}, scan: scanItem,
 		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
 			editBody(e, func(b *bank.AccountBody) { err = read(a, strings.TrimSpace(v.get(name)), b) })
 			return err
