@@ -1,0 +1,233 @@
+package api_test
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/statement"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+const (
+	coopIBAN   = "DE89370400440532013000"
+	senderIBAN = "DE02120300000000202051"
+)
+
+// banker is a member of a co-op that has a bank account.
+type banker struct {
+	*nodetest.House
+	t      testing.TB
+	client *api.Client
+}
+
+// bankers returns Ana, the only treasurer, and the member Bo.
+func bankers(t testing.TB) (ana, bo banker) {
+	_, first, others := nodetest.Willow(t, true, "Bo")
+	join := func(h *nodetest.House) banker {
+		return banker{h, t, api.Direct(api.New(h.Node, words.English, api.Process{}))}
+	}
+	id := first.Does(wish.ProposeBankAccount{Name: "Current", IBAN: coopIBAN})
+	for _, h := range []*nodetest.House{first, others[0]} {
+		nodetest.AwaitSame(first, others[0])
+		h.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+	}
+	nodetest.AwaitSame(first, others[0])
+	return join(first), join(others[0])
+}
+
+func askBank[Q, A any](b banker, r api.Route[Q, A], q Q) A {
+	b.t.Helper()
+	out, err := api.Ask(context.Background(), b.client, r, q)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return out
+}
+
+// imports imports a table, and checks each line's status and counter-account.
+func (b banker) imports(other banker, rows, want string, choices ...api.BankChoice) api.BankImportA {
+	b.t.Helper()
+	out := askBank(b, api.BankImportR,
+		api.BankImportQ{File: []byte("Date,Amount,Balance,Name,IBAN,Text\n" + rows), Assign: choices})
+	var got []string
+	for _, l := range out.Lines {
+		got = append(got, l.Status+" "+l.Other.Name)
+	}
+	if strings.Join(got, ", ") != want {
+		b.t.Fatalf("got %q, want %s", got, want)
+	}
+	nodetest.AwaitSame(b.House, other.House)
+	return out
+}
+
+func (b banker) confirmAll(other banker) {
+	var w wish.ConfirmBankEntries
+	entries := askBank(b, api.BankEntriesR, api.BankEntriesQ{})
+	for _, e := range entries.Waiting {
+		w.Entries = append(w.Entries, e.ID.String())
+	}
+	for _, e := range entries.Balances {
+		if e.Confirmable {
+			w.Entries = append(w.Entries, e.ID.String())
+		}
+	}
+	b.Does(w)
+	nodetest.AwaitSame(b.House, other.House)
+}
+
+func (b banker) holds(want string) {
+	b.t.Helper()
+	a := askBank(b, api.BankR, api.Nothing{}).Accounts[0]
+	if got := fmt.Sprint(a.Balance, " ", a.Waiting, " ", a.Reconciled); got != want {
+		b.t.Fatalf("the account has %q, want %q", got, want)
+	}
+}
+
+func (b banker) hasTask(kind desk.TaskKind) bool {
+	return nodetest.Ask(b.House, func(d *desk.Desk) (found bool) {
+		for _, list := range d.Tasks() {
+			found = found || list.Kind == kind
+		}
+		return found
+	})
+}
+
+func TestStatementsOverlap(t *testing.T) {
+	t.Parallel()
+	ana, bo := bankers(t)
+	topUp := askBank(bo, api.TopUpR, api.TopUpQ{Amount: "50"})
+	if want := "BCD\n002\n1\nSCT\n\nWillow Street\n" + coopIBAN + "\nEUR50.00\n\n" + topUp.Reference; topUp.Code != want {
+		t.Errorf("the code is %q, want %q", topUp.Code, want)
+	}
+	first := "2020-01-02,50.00,150.00,B Lindqvist," + senderIBAN + ",Quince " + strings.ToLower(topUp.Reference) + "\n" +
+		"2020-01-02,50.00,200.00,Stranger,,Quince\n"
+	second := "2020-01-09,-4.90,195.10,Bank,,Fee\n2020-01-10,20.00,215.10,B Lindqvist," + senderIBAN + ",Quince\n"
+	ana.imports(bo, first, "new Bo, unmatched suspense")
+	ana.holds("0.00 3 ")
+	if !bo.hasTask(desk.TaskConfirmBank) || ana.hasTask(desk.TaskConfirmBank) {
+		t.Error("only Bo should be asked to confirm")
+	}
+	ana.imports(bo, first+second, "known Bo, known suspense, new treasury, new Bo", api.BankChoice{Line: 3, Other: "treasury"})
+	if again := ana.imports(bo, first+second, "known Bo, known suspense, known treasury, known Bo"); len(again.IDs) > 0 {
+		t.Error("a repeated import signed something")
+	}
+	// Bo's computer remembers no senders, so it leaves Ana's choices for him to check.
+	bo.imports(ana, first+second, "confirming Bo, confirming suspense, conflicting suspense, conflicting suspense")
+	ana.holds("200.00 2 ")
+	bo.confirmAll(ana)
+	ana.holds("215.10 0 2020-01-10")
+
+	gap := ana.imports(bo, "2020-03-01,-4.90,300.00,Bank,,Fee\n", "new treasury")
+	bo.confirmAll(ana)
+	if ana.holds("210.20 0 2020-01-10"); gap.Difference != "89.80" || gap.Opening != nil {
+		t.Errorf("with a statement missing, the result is %+v", gap)
+	}
+	ana.imports(bo, "2019-12-01,100.00,100.00,,,\n", "closed suspense")
+
+	bo.Does(wish.RequestPayout{Amount: "30"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	if !ana.hasTask(desk.TaskPayOut) {
+		t.Error("Ana is not asked to send the payout")
+	}
+	paid := ana.imports(bo, ana.Now().Format(time.DateOnly)+",-30.00,,B Lindqvist,"+senderIBAN+",\n", "new suspense")
+	if bo.confirmAll(ana); paid.Lines[0].PayoutTo == nil || ana.hasTask(desk.TaskPayOut) {
+		t.Errorf("the payout is still open: %+v", paid.Lines)
+	}
+
+	nodetest.Ask(bo.House, func(d *desk.Desk) bool {
+		for ref := range history.Ref(d.Coop.History().Len()) {
+			for _, secret := range []string{senderIBAN, "Lindqvist", "Stranger", "Quince"} {
+				if r := d.Load(ref); bytes.Contains(r.Body, []byte(secret)) {
+					t.Errorf("a %s record contains %q", r.Kind, secret)
+				}
+			}
+		}
+		return true
+	})
+}
+
+func TestStatementsThatDoNotFit(t *testing.T) {
+	t.Parallel()
+	ana, bo := bankers(t)
+	const header = "Date,Amount,Currency,Account No\n"
+	for code, q := range map[string]api.BankImportQ{
+		"bank/currency":        {File: []byte(header + "2020-01-02,5.00,CHF,\n")},
+		"bank/other-iban":      {File: []byte(header + "2020-01-02,5.00,EUR," + senderIBAN)},
+		"bank/which-number":    {File: []byte(header + "2020-01-02,5.00,EUR,1\n2020-01-02,6.00,EUR,2\n")},
+		"bank/in-line":         {File: []byte(header + "2020-01-02,5.00,EUR,\n2020-01-02,5.0001,EUR,\n")},
+		"bank/unknown-account": {File: []byte(header + "2020-01-02,5.00,EUR,\n"), Account: "Savings"},
+		"statement/columns":    {File: []byte("When,Sum\n2020-01-02,5.00\n")},
+	} {
+		if _, err := api.Ask(context.Background(), ana.client, api.BankImportR, q); err == nil || api.AsError(err).Code != code {
+			t.Errorf("got %v, want %s", err, code)
+		}
+	}
+	ana.holds("0.00 0 ")
+
+	q := api.BankImportQ{File: []byte("When,Sum\n2020-01-02,5.00\n"),
+		Layout: statement.Layout{Columns: map[string]string{"day": "When", "amount": "Sum"}}}
+	if _, err := api.Ask(context.Background(), bo.client, api.BankImportR, q); err == nil {
+		t.Error("Bo imported new lines, but is not a treasurer")
+	}
+	askBank(ana, api.BankImportR, q)
+	askBank(ana, api.BankImportR, api.BankImportQ{File: []byte("When,Sum\n2020-01-03,5.00\n")}) // the layout is remembered
+	ana.holds("0.00 2 ")
+}
+
+type newSupplier order.SupplierBody
+
+func (w newSupplier) Statements(*wish.Author) ([]wish.Statement, error) {
+	return []wish.Statement{{Kind: order.KindSupplier, Body: record.MarshalFields(w)}}, nil
+}
+
+func TestStatementPaysSupplier(t *testing.T) {
+	t.Parallel()
+	ana, bo := bankers(t)
+	ana.Does(newSupplier{Name: "North Mill", Unit: "euro"})
+	ana.imports(bo, "2020-01-02,-12.00,,NORTH MILL LTD,,17\n2020-01-03,-7.00,,Someone,,\n", "new North Mill, unmatched suspense")
+	ana.Does(wish.EnterBankLine{Amount: "42", Other: "North Mill", Day: "2020-01-04"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	bo.confirmAll(ana)
+	if !ana.hasTask(desk.TaskPaySupplier) {
+		t.Error("Ana is not asked to pay the supplier")
+	}
+	ana.imports(bo, "2020-01-05,-30.00,,NM Trading,,\n", "new North Mill")
+	if bo.confirmAll(ana); ana.hasTask(desk.TaskPaySupplier) {
+		t.Error("the supplier is still owed money")
+	}
+}
+
+// BenchmarkTargetStatement reads, matches, signs and stores a camt.053 file of 10,000 entries. The target is 2 s.
+func BenchmarkTargetStatement(b *testing.B) {
+	for range b.N {
+		b.StopTimer()
+		ana, bo := bankers(b)
+		reference := askBank(bo, api.TopUpR, api.TopUpQ{}).Reference
+		bo.Close()
+		var file bytes.Buffer
+		file.WriteString("<Document><BkToCstmrStmt><Stmt>")
+		for i := range 10_000 {
+			day := time.Date(2020, 1, 1+i/30, 0, 0, 0, 0, time.UTC).Format(time.DateOnly)
+			fmt.Fprintf(&file, `<Ntry><Amt Ccy="EUR">%d.50</Amt><CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts>
+<BookgDt><Dt>%s</Dt></BookgDt><ValDt><Dt>%[2]s</Dt></ValDt><NtryDtls><TxDtls><RltdPties><Dbtr><Nm>Sender %d</Nm></Dbtr>
+<DbtrAcct><Id><IBAN>%s</IBAN></Id></DbtrAcct></RltdPties><RmtInf><Ustrd>Top-up %s</Ustrd></RmtInf></TxDtls>
+</NtryDtls></Ntry>`, 10+i%20, day, i, senderIBAN, reference)
+		}
+		file.WriteString("</Stmt></BkToCstmrStmt></Document>")
+		b.StartTimer()
+		if out := askBank(ana, api.BankImportR, api.BankImportQ{File: file.Bytes()}); out.Account.Waiting != 10_000 {
+			b.Fatalf("%d entries are waiting: %v", out.Account.Waiting, out.Counts)
+		}
+	}
+}
