@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 
 	"coop/crdt/bank"
 	"coop/crdt/coop"
@@ -81,7 +82,10 @@ func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 }
 
 // spaced returns the folded words of a text, each between spaces.
-func spaced(s string) string { return " " + strings.Join(text.Words(s), " ") + " " }
+func spaced(s string) string {
+	words := strings.FieldsFunc(text.Fold(s), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	return " " + strings.Join(words, " ") + " "
+}
 
 func (m *Matcher) invoicesOf(supplier record.ID) (amounts []int64) {
 	k := ledger.AccountKey{Unit: m.unit, Owner: supplier}
