@@ -1,6 +1,7 @@
 package main_test
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -48,8 +49,7 @@ func TestSweepBankGuide(t *testing.T) {
 				}
 				sync()
 			}
-			reference += regexp.MustCompile(`RF\d\d\w{12}\n`).FindString(out)
-			reference = strings.TrimSpace(reference)
+			reference = cmp.Or(reference, regexp.MustCompile(`RF\d\d\w{12}`).FindString(out))
 		}
 	}
 	if want := "\tBo\t30.00 euro\t" + reference; !strings.Contains(out, want) {
