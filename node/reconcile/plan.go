@@ -98,6 +98,7 @@ func listLines(in Input) (p Plan) {
 			p.Lines = append(p.Lines, Line{Line: l, Status: Unmatched})
 		}
 	}
+	slices.SortStableFunc(p.Lines, func(a, b Line) int { return a.Day.Compare(b.Day) })
 	if len(statements) == 1 {
 		p.Number, p.Closing = statements[0].Account, statements[0].Closing
 	}
