@@ -87,14 +87,14 @@ func findPaymentListings(v *api.View, movements []api.Movement, payments ...api.
 			found[m.ID] = paymentListing{Title: visibleTitle(v, p.For)}
 		}
 	}
-	latest := sync.OnceValue(func() map[deal]record.ID { return latestPayments(v) })
+	latest := sync.OnceValue(func() map[paymentRoute]record.ID { return latestPayments(v) })
 	for _, p := range payments {
 		if p.For == nil || !v.State.Listings.Has(*p.For) {
 			continue
 		}
 		l := paymentListing{Title: visibleTitle(v, *p.For)}
 		if p.Asked && p.Status == "pending" {
-			if id, ok := latest()[deal{*p.For, p.From.ID, p.To.ID}]; ok {
+			if id, ok := latest()[paymentRoute{*p.For, p.From.ID, p.To.ID}]; ok {
 				earlier, err := api.PaymentR.Answer(v, api.IDQ{ID: id.String()})
 				if err != nil {
 					return nil, err
@@ -107,15 +107,15 @@ func findPaymentListings(v *api.View, movements []api.Movement, payments ...api.
 	return found, nil
 }
 
-// deal identifies the payments from one account to another for one listing.
-type deal struct{ listing, payer, payee record.ID }
+// paymentRoute identifies the payments from one account to another for one listing.
+type paymentRoute struct{ listing, payer, payee record.ID }
 
-// latestPayments returns the latest payment of each deal to which the user is a party.
-func latestPayments(v *api.View) map[deal]record.ID {
-	latest := map[deal]record.ID{}
+// latestPayments returns the latest payment of each route to which the user is a party.
+func latestPayments(v *api.View) map[paymentRoute]record.ID {
+	latest := map[paymentRoute]record.ID{}
 	for _, p := range slices.Backward(ownPaymentsWithSubject(v)) {
 		if !p.Asked {
-			latest[deal{p.For, p.From, p.To}] = p.ID
+			latest[paymentRoute{p.For, p.From, p.To}] = p.ID
 		}
 	}
 	return latest
