@@ -116,8 +116,9 @@ func TestDealLastItemInTwoPartitions(t *testing.T) {
 }
 
 func TestDealOfAnExpelledPayer(t *testing.T) {
-	_, ds := foundUpgraded(t, "Ana", "Bo", "Chi", "Dee")
-	ana, bo, others := ds[0], ds[1], ds[2:]
+	_, ds := foundUpgraded(t, "Ana", "Chi", "Dee")
+	ana, others, bo := ds[0], ds[1:], ds[0].join("Bo")
+	ana.decide(others, proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{bo.id()}})
 	bread := ana.offer("Bread")
 	accepted := bo.pull(ana).dealAct(deal.KindRequest, requestOf(ana, bread, 300))
 	waiting := bo.dealAct(deal.KindRequest, requestOf(ana, bread, 100))

@@ -287,3 +287,12 @@ func TestTradeLevyIsFixedAtAcceptance(t *testing.T) {
 		w.wantAccount(w.people.Coop, levy, 0)
 	}
 }
+
+func TestMaximumBalance(t *testing.T) {
+	w := newWorld(t)
+	w.people.Bylaws = w.people.Bylaws.With(member.Setting{Name: member.MaxBalance + "/hour", Number: 2})
+	w.refuses(ana, deal.KindAccept, deal.AnswerBody{Deal: w.must(bo, deal.KindRequest, request(1, 201))}, "ledger/max-balance")
+	id := w.accepted(request(1, 200))
+	w.must(ana, deal.KindDeliver, deal.DeliverBody{Deal: id, Amount: 201})
+	w.refuses(bo, deal.KindReceive, deal.AmountBody{Deal: id, Amount: 201}, "ledger/max-balance")
+}

@@ -172,3 +172,16 @@ func (w *world) itemsOut(mode deal.Mode, moment int64) (n int64) {
 	}
 	return n
 }
+
+func TestBookingsAreLimited(t *testing.T) {
+	w := newWorld(t)
+	w.must(ana, deal.KindStock, deal.StockBody{Listing: bread, Count: 1, Mode: deal.Bookable})
+	for i := range int64(deal.MaxBookings) {
+		id, _ := w.apply(bo, deal.KindRequest, record.MarshalFields(booking(1, 10+i, 11+i)))
+		if _, err := w.apply(ana, deal.KindAccept, record.MarshalFields(deal.AnswerBody{Deal: id})); err != nil {
+			t.Fatal(err)
+		}
+	}
+	w.refuses(ana, deal.KindAccept, deal.AnswerBody{Deal: w.must(chi, deal.KindRequest, booking(1, 1, 2))}, "booking/many")
+	w.must(ana, deal.KindAccept, deal.AnswerBody{Deal: w.must(chi, deal.KindRequest, booking(1, 5000, 5001))})
+}
