@@ -6,23 +6,19 @@ import (
 
 	"coop/crdt/deal"
 	"coop/crdt/history"
-	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
 
 func (dealTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
-	switch {
-	case kind == deal.KindStock, kind == member.KindLeave:
-		r.readAutomaticSteps(n)
-	case strings.HasPrefix(kind, "deal/"):
+	if strings.HasPrefix(kind, "deal/") {
 		id, _ := DealNamedBy(r.Load(ref))
 		if x, ok := r.State.Deals.Deals.Get(id); ok {
 			r.readDeal(n, x)
 		}
-		if kind == deal.KindCancel || kind == deal.KindReturn {
-			r.readAutomaticSteps(n)
-		}
+	}
+	if n.by != r.Me.ID {
+		r.readAutomaticSteps(n)
 	}
 }
 
@@ -62,21 +58,29 @@ func (r *newsReader) readClash(n News, x deal.Deal) {
 // cancellation that moved the queue.
 func (r *newsReader) readAutomaticSteps(n News) {
 	if r.automaticSteps == nil {
-		r.automaticSteps = map[record.ID][]News{}
-		for x := range firstOf(r.State.Deals.OfParty(r.Me.ID, r.State.Deals.Next()), maxNews) {
-			for _, s := range x.Steps {
-				if s.Cause != "" {
-					what := reason.New("news/deal", x.ID, DescribeStep(x, s))
-					r.automaticSteps[s.Act] = append(r.automaticSteps[s.Act], News{About: x.ID, What: what})
-				}
-			}
-		}
+		r.automaticSteps = r.findAutomaticSteps()
 	}
 	for _, step := range r.automaticSteps[n.ID] {
-		if n.by != r.Me.ID {
-			r.notify(n, WhyAccount, step.About, step.What)
+		r.notify(n, WhyAccount, step.About, step.What)
+	}
+}
+
+// findAutomaticSteps returns the automatic steps of the user's latest deals, by the record that caused them.
+func (d *Desk) findAutomaticSteps() map[record.ID][]News {
+	found := map[record.ID][]News{}
+	for x := range firstOf(d.State.Deals.OfParty(d.Me.ID, d.State.Deals.Next()), maxNews) {
+		for _, s := range x.Steps {
+			if s.Cause == "" || s.Act == x.ID {
+				continue
+			}
+			if p, decided := d.State.Proposals.Proposals.Get(s.Act); decided {
+				s.Act = p.Decided
+			}
+			what := reason.New("news/deal", x.ID, DescribeStep(x, s))
+			found[s.Act] = append(found[s.Act], News{About: x.ID, What: what})
 		}
 	}
+	return found
 }
 
 // DescribeStep says what happened in one step of a deal.

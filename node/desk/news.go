@@ -318,6 +318,10 @@ func (r *newsReader) notifyOutcome(n News, id record.ID) {
 		why, code = WhyTreasurer, "news/may-pay"
 	}
 	n.by = p.Author
+	if what := pollOutcome(r.State, p); what != nil && why != WhyTreasurer {
+		r.notify(n, why, id, what)
+		return
+	}
 	r.notify(n, why, id, reason.New(code, id))
 }
 
