@@ -26,14 +26,28 @@ type RequestDeal struct {
 	Until  string `json:"until,omitempty"` // the end time, or the last day; defaults to the end of the first day
 	Loan   bool   `json:"loan,omitempty"`  // whether the item is only borrowed; the listing's stock can require it
 	Note   string `json:"note,omitempty"`  // permanent, and visible to everyone in the co-op
+	// if given, the command is refused unless the total is this, as when the price changed after a preview
+	Expect string `json:"expect,omitempty"`
 }
 
 func (w RequestDeal) Statements(a *Author) ([]Statement, error) {
 	b, err := w.Body(a.Desk)
+	if err == nil && w.Expect != "" {
+		err = checkTotal(a.State, w.Expect, reason.Amount{N: b.Amount, Unit: b.Unit})
+	}
 	if err == nil && !b.Provides {
 		err = a.checkOffline(b.Unit, a.StillNeeded(b.Deal(a.Me.ID)))
 	}
 	return fieldStatement(deal.KindRequest, b), err
+}
+
+// checkTotal fails unless typed is the amount total.
+func checkTotal(s *coop.State, typed string, total reason.Amount) error {
+	expected, err := ReadDealAmount(s, typed, "")
+	if err == nil && expected != total && expected.N+total.N > 0 {
+		return reason.New("deal/price-changed")
+	}
+	return err
 }
 
 // Body returns the terms that the request would sign.

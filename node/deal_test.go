@@ -1,0 +1,266 @@
+package node_test
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/deal"
+	"coop/crdt/document"
+	"coop/crdt/listing"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func postListing(h *nodetest.House, kind, title, price string) string {
+	return h.Does(wish.AddListing{Listing: wish.Listing{Kind: &kind, Title: &title, Price: &price}}).String()
+}
+
+func dealAt(h *nodetest.House, id string) deal.Deal {
+	d, _ := desk.FindDeal(h.See().State, id)
+	return d
+}
+
+// toldCodes returns the codes of a user's tasks and notifications.
+func toldCodes(h *nodetest.House) (tasks, news []string) {
+	nodetest.Ask(h, func(d *desk.Desk) bool {
+		for _, list := range d.Tasks() {
+			for _, t := range list.Tasks {
+				tasks = append(tasks, t.What.Code)
+			}
+		}
+		all, _ := d.News()
+		for _, n := range all {
+			news = append(news, n.What.Error())
+		}
+		return true
+	})
+	return tasks, news
+}
+
+func wantTold(t *testing.T, h *nodetest.House, task, notification string) {
+	t.Helper()
+	tasks, news := toldCodes(h)
+	if task != "" && !slices.Contains(tasks, task) {
+		t.Errorf("%s has the tasks %v, want %s", h.Name, tasks, task)
+	}
+	if !strings.Contains(strings.Join(news, "\n"), notification) {
+		t.Errorf("%s has the notifications %v, want %s", h.Name, news, notification)
+	}
+}
+
+func TestDealForTheLastItemWhileApart(t *testing.T) {
+	t.Parallel()
+	street, ana, rest := nodetest.Willow(t, true, "Bo", "Chi")
+	bo, chi := rest[0], rest[1]
+	bag := postListing(ana, "offer", "Flour", "2 euro")
+	ana.Does(wish.SetStock{Listing: bag, Mode: "first-come"})
+	nodetest.AwaitSame(ana, bo, chi)
+	street.Part(chi)
+	won, lost := bo.Does(wish.RequestDeal{Listing: bag}).String(), chi.Does(wish.RequestDeal{Listing: bag}).String()
+	chi.Does(wish.ReceiveDeal{Deal: lost})
+	bo.Await("confirmation", func(d *desk.Desk) bool { return d.State.Minuted.Deals.Next() == 1 })
+	street.Meet(ana, bo, chi)
+	nodetest.AwaitSame(ana, bo, chi)
+	if d := dealAt(chi, lost); !d.InQueue || dealAt(chi, won).Status != deal.Accepted || d.Payment != (record.ID{}) {
+		t.Fatalf("the second request is %+v", d)
+	}
+	wantTold(t, bo, "deal/clash", "deal/clash")
+	wantTold(t, chi, "deal/clash", "news/deal-failed")
+	wantTold(t, ana, "task/deal-deliver", "deal/clash")
+
+	ana.Does(wish.CancelDeal{Deal: won})
+	nodetest.AwaitSame(ana, bo, chi)
+	wantTold(t, chi, "", "step/in-stock")
+	queued := bo.Does(wish.RequestDeal{Listing: bag}).String()
+	if tasks, _ := toldCodes(bo); !dealAt(bo, queued).InQueue || slices.Contains(tasks, "deal/clash") {
+		t.Errorf("joining a queue knowingly is no clash, but the tasks are %v", tasks)
+	}
+}
+
+func TestDealCountsTowardsTheOfflineLimit(t *testing.T) {
+	t.Parallel()
+	street, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	cheese := postListing(ana, "offer", "Cheese", "6 euro")
+	nodetest.AwaitSame(ana, bo)
+	street.Part(bo)
+	first := bo.Does(wish.RequestDeal{Listing: cheese}).String()
+	bo.Refuses(wish.RequestDeal{Listing: cheese}, "payment/offline")
+	bo.Refuses(wish.Pay{Who: "Ana", Amount: "6 euro"}, "payment/offline")
+	bo.Does(wish.CancelDeal{Deal: first})
+	bo.Does(wish.RequestDeal{Listing: cheese})
+}
+
+func TestDealRefusals(t *testing.T) {
+	t.Parallel()
+	_, ana, rest := nodetest.Willow(t, false, "Bo")
+	bo := rest[0]
+	bread, vague := postListing(ana, "offer", "Bread", "2 euro"), postListing(ana, "offer", "Repair", "2-3 hour")
+	closed := postListing(ana, "offer", "Jam", "gift")
+	ana.Does(wish.CloseListing{ID: closed})
+	nodetest.AwaitSame(ana, bo)
+	for code, w := range map[string]wish.Wish{
+		"deal/no-price":      wish.RequestDeal{Listing: vague},
+		"deal/listing-over":  wish.RequestDeal{Listing: closed},
+		"deal/count":         wish.RequestDeal{Listing: bread, Count: new(int64(0))},
+		"deal/moment":        wish.RequestDeal{Listing: bread, From: "soon"},
+		"deal/period":        wish.RequestDeal{Listing: bread, From: "2100-01-02", Until: "2100-01-01"},
+		"deal/period-over":   wish.RequestDeal{Listing: bread, From: "2001-01-01"},
+		"deal/price-changed": wish.RequestDeal{Listing: bread, Expect: "1.50 euro"},
+		"deal/not-owner":     wish.SetStock{Listing: bread},
+		"deal/none":          wish.AcceptDeal{Deal: "zzzzzzzz"},
+	} {
+		bo.Refuses(w, code)
+	}
+	ana.Refuses(wish.RequestDeal{Listing: bread}, "deal/own-listing")
+	ana.Refuses(wish.SetStock{Listing: vague, Mode: "first-come"}, "stock/no-price")
+	id := bo.Does(wish.RequestDeal{Listing: vague, Amount: "20 min"}).String()
+	nodetest.AwaitSame(ana, bo)
+	if d := dealAt(ana, id); d.Unit != "hour" || d.Amount != 33 {
+		t.Errorf("20 minutes became %d %s", d.Amount, d.Unit)
+	}
+	ana.Refuses(wish.AcceptDeal{Deal: id}, "deal/guest-short")
+
+	cheap := bo.Does(wish.RequestDeal{Listing: bread, Amount: "0"}).String()
+	nodetest.AwaitSame(ana, bo)
+	x := dealAt(ana, cheap)
+	if got := nodetest.Ask(ana, func(d *desk.Desk) string { return d.DealWarnings(x)[0].Code }); got != "differs/price" {
+		t.Errorf("the owner is warned of %s", got)
+	}
+}
+
+// completedDeal returns a gift from the first house to the second.
+func completedDeal(giver, taker *nodetest.House) string {
+	gift := postListing(giver, "offer", "Plums", "gift")
+	giver.Does(wish.SetStock{Listing: gift, Mode: "first-come"})
+	nodetest.AwaitSame(giver, taker)
+	id := taker.Does(wish.RequestDeal{Listing: gift}).String()
+	taker.Does(wish.ReceiveDeal{Deal: id})
+	nodetest.AwaitSame(giver, taker)
+	return id
+}
+
+func awaitReview(h *nodetest.House, id string, index int, state desk.ReviewState) (r desk.Review) {
+	h.Await("a review that is "+string(state), func(*desk.Desk) bool {
+		if x := dealAt(h, id); len(x.Reviews) > index {
+			r = nodetest.Ask(h, func(d *desk.Desk) desk.Review { return d.ReviewOf(x, x.Reviews[index]) })
+		}
+		return r.State == state
+	})
+	return r
+}
+
+// rawEdit is an edit that the commands would not write.
+type rawEdit document.Edit
+
+func (e rawEdit) Statements(*wish.Author) ([]wish.Statement, error) {
+	return []wish.Statement{{Kind: document.KindEdit, Body: document.Edit(e).Encode()}}, nil
+}
+
+func TestReviewsAreSealedUntilBothAreWritten(t *testing.T) {
+	t.Parallel()
+	street, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo, secret := rest[0], "Bruised and late"
+	id := completedDeal(ana, bo)
+	wantTold(t, bo, "task/review", "")
+	bo.Refuses(wish.ReviewDeal{Deal: id, Text: strings.Repeat("🍑", deal.MaxReviewLen+1)}, "review/long")
+	bo.Does(wish.ReviewDeal{Deal: id, Text: secret})
+	bo.Refuses(wish.ReviewDeal{Deal: id}, "review/twice")
+	awaitReview(ana, id, 0, desk.ReviewSealed)
+	if files := ana.FilesWith([]byte(secret)); len(files) > 0 {
+		t.Errorf("the sealed review can be read in %v", files)
+	}
+	bo.Reopen()
+	street.Meet(ana, bo)
+	ana.Does(wish.ReviewDeal{Deal: id, Recommends: true, Text: strings.Repeat("🍑", deal.MaxReviewLen)})
+	nodetest.AwaitSame(ana, bo)
+	first, second := awaitReview(ana, id, 0, desk.ReviewPublished), awaitReview(bo, id, 1, desk.ReviewPublished)
+	if first.Text != secret || first.Recommends || !second.Recommends || first.Late || second.Late {
+		t.Errorf("published %+v and %+v", first.Review, second.Review)
+	}
+
+	bo.Does(rawEdit{Doc: first.Doc, Ops: []document.Op{document.PutBool("recommends", true)}})
+	awaitReview(ana, id, 0, desk.ReviewWithheld)
+	ana.Does(wish.Hide{ID: first.Doc.String(), Why: "changed"})
+	awaitReview(bo, id, 0, desk.ReviewHidden)
+	bo.Does(wish.Erase{ID: first.Doc.String()})
+	awaitReview(ana, id, 0, desk.ReviewErased)
+}
+
+func TestLoneReviewAppearsAfterTwoWeeks(t *testing.T) {
+	t.Parallel()
+	_, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	id := completedDeal(ana, bo)
+	bo.Does(wish.ReviewDeal{Deal: id, Recommends: true})
+	nodetest.AwaitSame(ana, bo)
+	ana.Sleep(deal.ReviewWait + time.Hour)
+	bo.Sleep(deal.ReviewWait + time.Hour)
+	awaitReview(ana, id, 0, desk.ReviewPublished)
+	ana.Does(wish.ReviewDeal{Deal: id})
+	if !awaitReview(bo, id, 1, desk.ReviewPublished).Late {
+		t.Error("a reply to a published review is not labelled")
+	}
+}
+
+func TestOverdueLoan(t *testing.T) {
+	t.Parallel()
+	_, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo := rest[0]
+	drill := postListing(ana, "offer", "Drill", "gift")
+	ana.Does(wish.SetStock{Listing: drill, Mode: "bookable", Loan: new(true)})
+	nodetest.AwaitSame(ana, bo)
+	bo.Refuses(wish.RequestDeal{Listing: drill}, "booking/no-dates")
+	loan := wish.RequestDeal{Listing: drill, From: bo.Now().AddDate(0, 0, 1).Format(time.DateOnly)}
+	id := bo.Does(loan).String()
+	nodetest.AwaitSame(ana, bo)
+	wantTold(t, ana, "task/deal-request", "step/requested")
+	ana.Does(wish.AcceptDeal{Deal: id})
+	nodetest.AwaitSame(ana, bo)
+	bo.Refuses(loan, "booking/taken")
+	ana.Sleep(72 * time.Hour)
+	bo.Sleep(72 * time.Hour)
+	wantTold(t, bo, "task/loan-return", "step/accepted")
+	wantTold(t, ana, "task/loan-out", "")
+}
+
+func TestMatchesAndSavedSearches(t *testing.T) {
+	t.Parallel()
+	street, ana, rest := nodetest.Willow(t, true, "Bo")
+	bo, ctx := rest[0], context.Background()
+	nodetest.Refuse(t, ana.SaveSearch(ctx, " ?! ", ""), "saved-search/empty")
+	nodetest.Refuse(t, ana.DeleteSearch(ctx, "cafe"), "saved-search/none")
+	for _, words := range []string{"Café", "cafe"} {
+		if err := ana.SaveSearch(ctx, words, listing.Offer); err != nil {
+			t.Fatal(err)
+		}
+	}
+	ana.Reopen()
+	street.Meet(ana, bo)
+	postListing(bo, "offer", "CAFÉ tables", "")
+	postListing(bo, "need", "Café chairs", "")
+	for _, title := range []string{"Bicycles lent", "Shoe repair", "Roof repairs", "Radio repair", "Help with the cat"} {
+		postListing(bo, "offer", title, "")
+	}
+	postListing(bo, "need", "Bicycle repair", "")
+	bo.Does(wish.CloseListing{ID: postListing(bo, "offer", "Bicycle repair", "")})
+	postListing(ana, "need", "Help with the bicycle repair", "")
+	nodetest.AwaitSame(ana, bo)
+
+	_, news := toldCodes(ana)
+	if all := strings.Join(news, "\n"); strings.Count(all, "news/search") != 1 || len(ana.See().Searches) != 1 {
+		t.Errorf("want one search and one notification for it:\n%s", all)
+	}
+	var titles []string
+	for _, l := range nodetest.Ask(ana, func(d *desk.Desk) []desk.Match { return d.Matches(record.ID{}) })[0].Others {
+		titles = append(titles, l.Title)
+	}
+	if len(titles) != 3 || titles[0] != "Bicycles lent" || !strings.Contains(titles[2], "repair") {
+		t.Errorf("the matches are %q, want the rare word first", titles)
+	}
+}
