@@ -20,7 +20,8 @@ type (
 		State      string    `json:"state"`                // sealed, withheld, published, hidden or erased
 		Recommends *bool     `json:"recommends,omitempty"` // set if it is published
 		Text       string    `json:"text,omitempty"`
-		Late       bool      `json:"late,omitempty"` // whether its author could have read the other review first
+		Hidden     bool      `json:"hidden,omitempty"` // whether a moderator hid it
+		Late       bool      `json:"late,omitempty"`   // whether its author could have read the other review first
 	}
 
 	// ReviewsA holds the latest 200 reviews of a person, newest first.
@@ -54,6 +55,7 @@ func (v *View) review(r desk.Review) Review {
 	out := Review{
 		ID: r.Doc, Deal: r.Deal.ID, Title: r.Deal.Title, Author: v.who(r.By), About: v.who(r.Deal.Other(r.By)),
 		Time: time.UnixMilli(r.Time).UTC(), State: string(r.State), Text: text.Lines(r.Text), Late: r.Late,
+		Hidden: v.State.Hidden.Has(r.Doc),
 	}
 	if r.State == desk.ReviewPublished {
 		out.Recommends = &r.Recommends

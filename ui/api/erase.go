@@ -3,6 +3,7 @@ package api
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/text"
 	"coop/node/desk"
 )
 
@@ -32,6 +33,8 @@ func (v *View) erasure(q IDQ) (out ErasureA, err error) {
 		out.Title, out.Text = l.Title, l.Text
 	} else if c, ok := v.State.Comments.Get(out.ID); ok {
 		out.Text = c.Text
+	} else if doc, ok := v.Coop.Library().Value(out.ID); ok { // a review, which has no text while it is sealed
+		out.Text = text.Lines(doc.Text("text"))
 	}
 	if by, ok := v.State.Erased.Get(out.ID); ok {
 		out.By, out.Erased = &by, true

@@ -32,6 +32,9 @@ var fieldsOf = map[string][]string{
 	"proposal/days": {"days"}, "proposal/patience": {"days"}, "proposal/title": {"title"},
 	"proposal/title-length": {"title"}, "remove/name": {"coop"}, "rename": {"name"},
 	"request/day": {"expires", "from"}, "reversal/too-much": {"amount"}, "unit": {"own", "unit"},
+	"booking": {"from"}, "deal/count": {"count"}, "deal/day": {"day"}, "deal/moment": {"from"},
+	"deal/no-price": {"amount"}, "deal/period": {"until"}, "deal/period-over": {"from"},
+	"deal/settle-too-much": {"amount"}, "review/long": {"text"}, "saved-search": {"words"}, "stock/short": {"count"},
 	"vote/option": {"option"}, "vote/reason-length": {"reason"}, "words": {"words", "kept"},
 }
 

@@ -18,6 +18,7 @@ type listingPage struct {
 	api.Listing
 	Photo    int
 	Activity listingActivity
+	Deals    *listingDeals // nil under rules version 1
 }
 
 // PaymentLink returns the address of the payment form for the listing. Whoever does the work is paid: the owner of
@@ -36,6 +37,10 @@ func (p listingPage) PaymentLink() string {
 // IsPayee reports whether the user is the one to be paid for the listing.
 func (p listingPage) IsPayee() bool { return p.Mine == (p.Kind == string(listing.Offer)) }
 
+// HasOpenDeal reports whether the user has an unfinished deal on the listing. That makes its own payment, so the page
+// then offers no separate one.
+func (p listingPage) HasOpenDeal() bool { return p.Deals != nil && len(p.Deals.Open.Deals) > 0 }
+
 // IsUnpaid reports whether the listing is a gift or a swap, for which no payment is expected.
 func (p listingPage) IsUnpaid() bool {
 	price, err := listing.ParsePrice(p.Price, "")
@@ -51,6 +56,13 @@ func offer(v *api.View, r *visit) (shown, error) {
 	if d.Activity, err = findListingActivity(v, l.ID, record.ID{}); err != nil {
 		return shown{}, err
 	}
+	if v.State.People.Rules >= 2 {
+		deals, err := findListingDeals(v, l)
+		if err != nil {
+			return shown{}, err
+		}
+		d.Deals = &deals
+	}
 	listings, err := findPaymentListings(v, nil, d.Activity.ToPay...)
 	if n, _ := strconv.Atoi(r.URL.Query().Get("photo")); 1 < n && n <= len(l.Photos) {
 		d.Photo = n - 1
@@ -59,7 +71,7 @@ func offer(v *api.View, r *visit) (shown, error) {
 		r.inside.node.LookAt(l.Photos[d.Photo].Large)
 	}
 	return shown{file: "offer", title: "{0}", of: l.Title, data: d, listings: listings,
-		live: "head offer terms facts erase comments"}, err
+		live: "head offer terms deals facts erase comments"}, err
 }
 
 // listingForm holds the initial values of the form that creates or edits a listing.
@@ -115,7 +127,7 @@ func parseListingForm(v *visit) (l wish.Listing, err error) {
 		if !ok {
 			return l, reason.New("request/day", typed)
 		}
-		ends = last.AddDate(0, 0, 1).Add(-time.Millisecond).UnixMilli() // the end of that day
+		ends = listing.EndOfDay(last).UnixMilli()
 	}
 	return wish.Listing{Kind: field("kind"), Title: field("title"), Text: field("text"), Price: &price,
 		Category: field("category"), Quantity: field("quantity"), Place: field("place"), Expires: &ends,

@@ -19,6 +19,10 @@ var dealWording = wording{
 			Hint:   "give the total with --amount, or --amount 0 if it is free",
 			Status: Usage,
 		},
+		"deal/price-changed": {
+			Text: "the price has changed since you checked the request",
+			Hint: "check the new total, then send it again",
+		},
 		"deal/too-dear": {
 			Text:   "{0} items at {1} each cost more than one payment can be",
 			Hint:   "request fewer items",
@@ -121,6 +125,7 @@ var dealWording = wording{
 
 		// Reviews and saved searches.
 		"review/too-early":   {Text: "a deal can be reviewed only after it is completed"},
+		"review/no-choice":   {Text: "choose whether you recommend the other person", Status: Usage},
 		"review/twice":       {Text: "you have already reviewed this deal"},
 		"review/long":        {Text: "the review has {0} characters, and the limit is {1}", Status: Usage},
 		"saved-search/empty": {Text: "a saved search needs at least one word", Status: Usage},
