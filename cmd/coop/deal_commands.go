@@ -1,6 +1,190 @@
 package main
 
-import "github.com/spf13/cobra"
+import (
+	"context"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
 
 // addDealCommands adds the commands for deals.
-func addDealCommands(t *terminal, root *cobra.Command) {}
+func addDealCommands(t *terminal, root *cobra.Command) {
+	c := &cobra.Command{
+		Use: "deal", Short: "Agree on goods and services, and pay for them", GroupID: "trade",
+		Aliases: []string{"deals"},
+		Long: "A deal starts with a request on a listing. The listing's owner accepts it, which reserves the " +
+			"amount.\nThe provider delivers, and the recipient confirms receipt, which makes the payment.",
+	}
+	c.AddCommand(
+		dealRequestCmd(t), dealListCmd(t), dealShowCmd(t),
+		dealNoteCmd[wish.AcceptDeal](t, "accept", msg("Accept a request on your listing, and reserve its amount")),
+		dealNoteCmd[wish.DeclineDeal](t, "decline", msg("Decline a request on your listing")),
+		dealNoteCmd[wish.CancelDeal](t, "cancel", msg("Cancel a deal, or ask its provider to")),
+		dealDeliverCmd(t), dealReceiveCmd(t),
+		dealNoteCmd[wish.ReturnLoan](t, "return", msg("Record that you got back what you lent")),
+		dealNoteCmd[wish.DisputeDeal](t, "dispute", msg("Put a deal on hold until it is settled")),
+		dealSettleCmd(t), dealReviewCmd(t), dealReviewsCmd(t), dealCalendarCmd(t),
+	)
+	root.AddCommand(c)
+	subcommand(root, "listing").AddCommand(
+		listingStockCmd(t), listingMatchesCmd(t), saveSearchCmd(t), searchesCmd(t), deleteSearchCmd(t),
+	)
+}
+
+// stepDeal takes a step in the deal that id names, or starts one if id is empty. It confirms with the deal's latest
+// event, which may be an automatic one.
+func (t *terminal) stepDeal(ctx context.Context, w wish.Wish, id string) error {
+	m, err := t.do(ctx, w)
+	if err != nil {
+		return err
+	}
+	if id == "" {
+		id = m.ID.String()
+	}
+	d, err := ask(t, ctx, api.DealR, api.IDQ{ID: id})
+	if err != nil { // the step was signed, so this is no failure
+		return t.made(m, "signed")
+	}
+	latest := d.Steps[len(d.Steps)-1]
+	if err := t.made(m, t.tr("%s: %s", d.Title, latest.What.Text)); err != nil || t.json || t.quiet {
+		return err
+	}
+	t.printDealAdvice(d)
+	return nil
+}
+
+// printDealAdvice prints the warnings of a deal, and the command for the user's usual next step.
+func (t *terminal) printDealAdvice(d api.Deal) {
+	for _, w := range d.Warnings {
+		t.note("! %s", line(said(w)))
+	}
+	var steps []string
+	switch {
+	case d.Allows("accept"):
+		steps = []string{msg("to accept: coop deal accept ID"), msg("to decline: coop deal decline ID")}
+	case d.Allows("return"):
+		steps = []string{msg("when you get it back: coop deal return ID")}
+	case d.Allows("deliver") && d.Status == "accepted":
+		steps = []string{msg("when it is done: coop deal deliver ID")}
+	case d.Allows("receive"):
+		steps = []string{msg("to confirm receipt and pay: coop deal receive ID")}
+	case d.Allows("settle"):
+		steps = []string{msg("to propose an amount: coop deal settle ID AMOUNT")}
+	case d.Allows("review"):
+		steps = []string{msg("to write a review: coop deal review ID yes")}
+	}
+	t.next(strings.NewReplacer(" ID", " "+d.ID.Short()), steps)
+}
+
+func dealNoteFlag(c *cobra.Command, note *string) {
+	c.Flags().StringVar(note, "note", "", "a note, which everyone can read and which cannot be erased")
+}
+
+// dealNoteCmd returns a command that names a deal and takes only a note.
+func dealNoteCmd[W interface {
+	wish.AcceptDeal | wish.DeclineDeal | wish.CancelDeal | wish.ReturnLoan | wish.DisputeDeal
+	wish.Wish
+}](t *terminal, verb, short string) *cobra.Command {
+	var w wish.DealNote
+	c := &cobra.Command{
+		Use: verb + " ID", Short: short, Args: args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Deal = a[0]
+			return t.stepDeal(c.Context(), W(w), a[0])
+		},
+	}
+	dealNoteFlag(c, &w.Note)
+	return c
+}
+
+func dealRequestCmd(t *terminal) *cobra.Command {
+	w := wish.RequestDeal{Count: new(int64)}
+	c := &cobra.Command{
+		Use: "request LISTING [--count N]", Short: "Request an offer, or offer to help with a need",
+		Args: args(cobra.ExactArgs(1)),
+		Example: `coop deal request k3fabcde --count 2
+coop deal request k3fabcde --amount "90 min"
+coop deal request k3fabcde --from "2027-01-31 09:00" --until "2027-01-31 13:00"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Listing = a[0]
+			return t.stepDeal(c.Context(), w, "")
+		},
+	}
+	c.Flags().Int64Var(w.Count, "count", 1, "the number of items")
+	c.Flags().StringVar(&w.Amount, "amount", "", "the total (default: the listing's price for each item)")
+	c.Flags().StringVar(&w.Unit, "unit", "", "currency of the total (default: that of the price)")
+	c.Flags().StringVar(&w.From, "from", "", "the first day, or the day and time of the start")
+	c.Flags().StringVar(&w.Until, "until", "", "the last day, or the day and time of the end")
+	c.Flags().BoolVar(&w.Loan, "loan", false, "the item is lent and must be returned")
+	dealNoteFlag(c, &w.Note)
+	return c
+}
+
+func dealDeliverCmd(t *terminal) *cobra.Command {
+	var w wish.DeliverDeal
+	c := &cobra.Command{
+		Use: "deliver ID", Short: "Mark a deal as done, or correct its amount", Args: args(cobra.ExactArgs(1)),
+		Example: `coop deal deliver k3fabcde --amount "1 h 30 min"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Deal = a[0]
+			return t.stepDeal(c.Context(), w, a[0])
+		},
+	}
+	c.Flags().StringVar(&w.Amount, "amount", "", "the actual total (default: the agreed one)")
+	c.Flags().StringVar(&w.Day, "day", "", "the date of the work (default: today)")
+	dealNoteFlag(c, &w.Note)
+	return c
+}
+
+func dealReceiveCmd(t *terminal) *cobra.Command {
+	var w wish.ReceiveDeal
+	c := &cobra.Command{
+		Use: "receive ID", Short: "Confirm receipt and pay", Args: args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Deal = a[0]
+			return t.stepDeal(c.Context(), w, a[0])
+		},
+	}
+	c.Flags().StringVar(&w.Amount, "amount", "", "pay only if this is the amount that is due")
+	dealNoteFlag(c, &w.Note)
+	return c
+}
+
+func dealSettleCmd(t *terminal) *cobra.Command {
+	var w wish.SettleDeal
+	c := &cobra.Command{
+		Use: "settle ID [AMOUNT]", Short: "Propose an amount for a disputed deal, or agree to the other person's",
+		Args: args(cobra.RangeArgs(1, 2)),
+		RunE: func(c *cobra.Command, a []string) error {
+			if w.Deal = a[0]; len(a) == 2 {
+				w.Amount = a[1]
+			}
+			return t.stepDeal(c.Context(), w, a[0])
+		},
+	}
+	dealNoteFlag(c, &w.Note)
+	return c
+}
+
+func dealReviewCmd(t *terminal) *cobra.Command {
+	var w wish.ReviewDeal
+	c := &cobra.Command{
+		Use: "review ID yes|no", Short: "Say whether you recommend the other person", Args: args(cobra.ExactArgs(2)),
+		Example: `coop deal review k3fabcde yes --text "On time and careful."`,
+		RunE: func(c *cobra.Command, a []string) (err error) {
+			if a[1] != "yes" && a[1] != "no" {
+				return usage("usage: %s", usageLine(c))
+			}
+			w.Deal, w.Recommends = a[0], a[1] == "yes"
+			if w.Text, err = t.readText(w.Text); err != nil {
+				return err
+			}
+			return t.make(c.Context(), w, "review saved. It appears when you have both written one, or after 14 days")
+		},
+	}
+	c.Flags().StringVar(&w.Text, "text", "", "up to 1,000 characters (- reads standard input)")
+	return c
+}
