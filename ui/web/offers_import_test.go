@@ -25,7 +25,7 @@ const importPath = "/offers/import"
 func uploadPages(t *testing.T, ctx context.Context) {
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
 	ana.Does(wish.Import{File: []byte("SKU;Name;Price\n1;Honey;3,10\n2;Apples;2,90\n"), Unit: "euro"})
-	file := "SKU;Name;Menge;Einheit;Preis (€);Regal\nHof\n1;Honey;500;g;6,90;A\n2;K\x8ase;250;g;4,50;B\n"
+	file := "SKU;Name;Menge;Einheit;Preis (EUR);Regal\nHof\n1;Honey;500;g;6,90;A\n2;K\x8ase;250;g;4,50;B\n"
 	a := sit(t, ana)
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()))
 	looks(t, ctx, a, map[string]string{
