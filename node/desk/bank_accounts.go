@@ -149,7 +149,7 @@ func FindPayout(s *coop.State, typed string) (bank.Payout, error) {
 	return findRow(s.Bank.Payouts, typed, reason.New("bank/payout-unknown", typed))
 }
 
-// SupplierDebt is what the co-op owes one supplier in one unit.
+// SupplierDebt is the amount owed to one supplier in one unit.
 type SupplierDebt struct {
 	Supplier record.ID
 	Amount   reason.Amount

@@ -18,7 +18,7 @@ const (
 	maxLayouts = 20
 )
 
-// Memory is what one computer remembers from the statements imported on it. It holds account numbers
+// Memory is one computer's record of the statements imported on it. It holds account numbers
 // and statement text, so it is never sent to peers. Each list has its newest item last.
 type Memory struct {
 	Numbers map[string]record.ID `json:"numbers"` // the co-op's accounts by their number at the bank

@@ -51,7 +51,7 @@ type Line struct {
 	Sign     bool      // whether the import signs it
 }
 
-// Plan is what an import would do.
+// Plan describes the effect of an import.
 type Plan struct {
 	Account desk.BankAccount // zero if the co-op has none yet, so that nothing can be signed
 	Number  string           // the account's number in the file

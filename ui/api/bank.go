@@ -60,7 +60,7 @@ type (
 		MayDecline bool      `json:"may_decline"` // whether the user may decline it
 	}
 
-	// SupplierDebt is what the co-op owes a supplier.
+	// SupplierDebt is the amount owed to a supplier.
 	SupplierDebt struct {
 		Who    Who    `json:"who"`
 		Amount string `json:"amount"`
