@@ -1,10 +1,16 @@
 package flood_test
 
 import (
+	"flag"
+	"math/rand/v2"
 	"runtime"
 	"testing"
 
 	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/sync/activity"
 	"coop/sync/flood"
 )
 
@@ -20,34 +26,79 @@ func TestCosts(t *testing.T) {
 	const rounds = 24
 	for _, f := range flood.Floods {
 		t.Run(f.Name, func(t *testing.T) {
-			v := flood.NewVillage(12, rounds)
-			rs, bytes := v.Flood(f, flood.Size{Records: 2000, Bytes: 1 << 30}), uint64(0)
-			for _, r := range rs {
-				bytes += uint64(len(r.Encode()))
-			}
-			n, began := uint64(len(rs)), memory()
-			within := func(what string, most coop.Work, allocated uint64, do func()) {
-				t.Helper()
-				w, m := v.Work(), memory()
-				do()
-				got, now := v.Work(), memory()
-				for name, is := range map[string][2]uint64{
-					"records folded": {got.Folded - w.Folded, most.Folded}, "copies": {got.Copies - w.Copies, most.Copies},
-					"proposals judged": {got.Judged - w.Judged, most.Judged}, "steps": {got.Steps - w.Steps, most.Steps},
-					"edits run": {got.Edits - w.Edits, most.Edits}, "bytes allocated": {now.TotalAlloc - m.TotalAlloc, allocated},
-					// Extra terms: the header table, the provisional layer and the caches.
-					"bytes of heap": {max(now.HeapAlloc, began.HeapAlloc) - began.HeapAlloc, 3*bytes + 200*n + 3<<20},
-				} {
-					if is[0] > is[1] {
-						t.Errorf("%s: %d %s, more than %d", what, is[0], name, is[1])
-					}
-				}
-			}
-			all := coop.Work{Folded: 5 * n, Copies: n / 16, Judged: 16 * n, Steps: 120 * n, Edits: n + 1}
-			within("to take it", all, 16<<10*n, func() { v.Take(rs...); v.Next() })
-			within("the next honest act", coop.Work{Folded: 2*coop.MaxProvisional + 8, Copies: 12, Steps: 5000}, 5<<20, v.Next)
-			within("to minute it", all, 16<<10*n, v.Minute)
-			within("the next after that", coop.Work{Folded: 8, Copies: 2, Steps: 1000}, 64<<10, v.Next)
+			checkCosts(t, flood.NewVillage(12, rounds), f, 2000, 16<<10)
 		})
+	}
+}
+
+func checkCosts(t *testing.T, v *flood.Village, f flood.Flood, records int, bytesPerRecord uint64) {
+	rs, bytes := v.Flood(f, flood.Size{Records: records, Bytes: 1 << 30}), uint64(0)
+	for _, r := range rs {
+		bytes += uint64(len(r.Encode()))
+	}
+	n, began := uint64(len(rs)), memory()
+	within := func(what string, most coop.Work, allocated uint64, do func()) {
+		t.Helper()
+		w, m := v.Work(), memory()
+		do()
+		got, now := v.Work(), memory()
+		for name, is := range map[string][2]uint64{
+			"records folded": {got.Folded - w.Folded, most.Folded}, "copies": {got.Copies - w.Copies, most.Copies},
+			"proposals judged": {got.Judged - w.Judged, most.Judged}, "steps": {got.Steps - w.Steps, most.Steps},
+			"edits run": {got.Edits - w.Edits, most.Edits}, "bytes allocated": {now.TotalAlloc - m.TotalAlloc, allocated},
+			// Extra terms: the header table, the provisional layer and the caches.
+			"bytes of heap": {max(now.HeapAlloc, began.HeapAlloc) - began.HeapAlloc, 3*bytes + 200*n + 3<<20},
+		} {
+			if is[0] > is[1] {
+				t.Errorf("%s: %d %s, more than %d", what, is[0], name, is[1])
+			}
+		}
+	}
+	all := coop.Work{Folded: 5 * n, Copies: n / 16, Judged: 16 * n, Steps: 120 * n, Edits: n + 1}
+	within("to take it", all, bytesPerRecord*n, func() { v.Take(rs...); v.Next() })
+	within("the next honest act", coop.Work{Folded: 2*coop.MaxProvisional + 8, Copies: 12, Steps: 5000}, 320*bytesPerRecord, v.Next)
+	within("to minute it", all, bytesPerRecord*n, v.Minute)
+	within("the next after that", coop.Work{Folded: 8, Copies: 2, Steps: 1000}, 64<<10, v.Next)
+}
+
+// TestSweepCostsOfAddedKinds floods a busy co-op with each kind of record of rules version 2. Each such act saves a
+// copy of the state so that it can be rolled back, and so allocates more than one of version 1.
+func TestSweepCostsOfAddedKinds(t *testing.T) {
+	for _, kind := range activity.Kinds() {
+		t.Run(kind, func(t *testing.T) {
+			v := flood.NewVillage(6, 4)
+			v.Upgrade()
+			v.Live(rand.New(rand.NewPCG(3, 3)), 80, func(*record.Record) {})
+			v.Minute()
+			checkCosts(t, v, flood.Repeated(kind), 600, 64<<10)
+		})
+	}
+}
+
+var histories = flag.Uint64("histories", 4, "how many random co-ops TestRandomActivity runs")
+
+// TestRandomActivity checks the money after every act of random co-ops, and that every added kind occurs in them.
+func TestRandomActivity(t *testing.T) {
+	accepted := map[string]int{}
+	for seed := range *histories {
+		v := flood.NewVillage(6, 0)
+		v.Upgrade()
+		v.Live(rand.New(rand.NewPCG(seed, 1)), 800, func(r *record.Record) {
+			accepted[r.Kind]++
+			if err := activity.CheckMoney(&v.State().Acts); err != nil {
+				t.Fatalf("seed %d, after a %s: %v", seed, r.Kind, err)
+			}
+		})
+		if err := activity.Check(v.Coop); err != nil {
+			t.Errorf("seed %d: %v", seed, err)
+		}
+		accepted["dividend"] += v.State().Books.Dividends.Len()
+	}
+	old := flood.NewVillage(5, 0)
+	for _, kind := range append(coop.Kinds(), "dividend") {
+		added := reason.Is(old.Try(old.Pens[0].Key.Public(), kind, nil), member.NeedsUpgrade)
+		if (added || kind == "dividend") && accepted[kind] == 0 {
+			t.Errorf("no co-op had a %s", kind)
+		}
 	}
 }

@@ -58,6 +58,7 @@ type Size struct{ Records, Bytes int }
 // liar is the Byzantine member who writes a flood.
 type liar struct {
 	*coop.State
+	coop  *coop.Coop
 	pen   *Pen
 	first *record.Record // the device's first record
 	root  *record.Private
@@ -71,7 +72,7 @@ func (f Flood) Write(c *coop.Coop, root, device *record.Private, size Size) []*r
 	h := c.History()
 	tip := h.TipsOf(device.Public())[0]
 	l := &liar{State: c.State(), pen: &Pen{device, c.Record(tip)}, first: c.Record(h.Back(tip, h.At(tip).Seq-1)),
-		root: root, left: size}
+		root: root, left: size, coop: c}
 	f.write(l)
 	return l.wrote
 }

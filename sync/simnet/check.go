@@ -39,6 +39,7 @@ const (
 	RuleCost    Rule = "work is bounded for each byte, honest or not"
 	RuleRate    Rule = "what one person brings is taken at a rate"
 	RulePower   Rule = "what passes was open for a day or could not fail, and has the members of its day"
+	RuleTrade   Rule = "reservations equal open commitments, nothing is sold or booked twice, and levies are exact"
 	RuleProof   Rule = "where minutes differed, more tellers forked than the order bears, or a re-seating says " +
 		"what it took back; all hold the proof"
 )
@@ -93,6 +94,9 @@ func (k *checks) node(n *Node, stored []*record.Record) {
 	w, s := n.w, n.coop.State()
 	s.Ledger.CheckZero()
 	s.Minuted.Ledger.CheckZero()
+	if w.cfg.Trading {
+		n.checkTrading(s, s.Frontier[0]%16 == 0)
+	}
 	k.checkOrder(n, s)
 	if s.Frontier[0]%16 == 0 {
 		k.checkDigest(n, s)
@@ -376,6 +380,9 @@ func (w *World) finalChecks() {
 	}
 	w.Stats.Records, w.Stats.Batches, w.Stats.Epochs, w.Stats.Joined = s.Records, n.coop.Minutes().Batches(),
 		len(s.Epochs), len(in)
+	if w.cfg.Trading {
+		n.checkTrading(s, true)
+	}
 	w.Stats.Reseated = len(s.Reseatings)
 	w.Stats.Problems = s.Problems().Len()
 	w.Stats.Payments = len(w.check.paid)

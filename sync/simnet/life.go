@@ -180,6 +180,10 @@ func (w *World) live(n *Node) {
 }
 
 func (w *World) act(n *Node) {
+	if w.cfg.Trading && w.chance(0.7) {
+		w.trade(n)
+		return
+	}
 	s := n.coop.State()
 	me, _ := s.People.Author(n.device())
 	switch k := w.IntN(100); {

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -47,6 +48,30 @@ func config(seed uint64) simnet.Config {
 		c.Liars = 1 + int(seed%3)
 	}
 	return c
+}
+
+var traders = flag.Int("traders", 10, "how many simulated co-ops TestSweepTrading runs")
+
+// TestSweepTrading runs co-ops that adopt rules version 2, with partitions. Two of three have dishonest members.
+func TestSweepTrading(t *testing.T) {
+	var trades atomic.Int64
+	t.Run("seed", func(t *testing.T) {
+		for seed := *first; seed < *first+uint64(*traders); seed++ {
+			t.Run(fmt.Sprint(seed), func(t *testing.T) {
+				t.Parallel()
+				w := simnet.New(simnet.Config{
+					Seed: seed, Nodes: 5 + int(seed%4), Active: 3 * time.Minute, Days: *days, Liars: int(seed % 3), Trading: true,
+				})
+				if err := w.Run(); err != nil {
+					t.Errorf("%v\nrepeat it with: go test ./sync/simnet -run Trading -traders 1 -days %d -first %d", err, *days, seed)
+				}
+				trades.Add(int64(w.Stats.Trades))
+			})
+		}
+	})
+	if t.Logf("%d trades", trades.Load()); *traders >= 10 && trades.Load() == 0 {
+		t.Error("no co-op got as far as trading")
+	}
 }
 
 // TestSeeds runs co-ops of 5 to 8 nodes. With a single seed and -v, it prints a trace.

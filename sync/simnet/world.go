@@ -51,6 +51,7 @@ type Config struct {
 	Idle    bool // after convergence, check that the nodes stay silent
 	Fault   Fault
 
+	Trading bool // the co-op adopts rules version 2, and mostly uses what they add
 	Erasing bool // users erase listings, and liars forward all listings as if they were erased
 
 	// Only restricts the run to the named actions and faults (see World.Happened). Nil allows all of them.
@@ -132,7 +133,7 @@ type Stats struct {
 	Lies int
 	Founders, Camps, Old, Carried, Payments, Differed, Reseated, Rewritten,
 	Told, Delayed int
-	Erased, Filled int
+	Erased, Filled, Trades int
 
 	Contacts int           // pulls needed to converge after the network healed
 	Healed   time.Duration // virtual time needed to converge
@@ -151,6 +152,7 @@ func (s Stats) Add(o Stats) Stats {
 		s.Reseated+o.Reseated, s.Rewritten+o.Rewritten
 	s.Told, s.Delayed = s.Told+o.Told, s.Delayed+o.Delayed
 	s.Erased, s.Filled = s.Erased+o.Erased, s.Filled+o.Filled
+	s.Trades += o.Trades
 	s.Contacts, s.Healed = max(s.Contacts, o.Contacts), max(s.Healed, o.Healed)
 	return s
 }

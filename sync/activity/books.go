@@ -1,0 +1,101 @@
+package activity
+
+import (
+	"iter"
+
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/fund"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+)
+
+// The terms that [Setup] decides. They are fixed, so that [Check] can recompute the levies.
+const (
+	dues           = 7
+	demurrageRate  = 30_000 // millionths
+	demurrageFloor = 20
+	sharePrice     = 25
+	shareCode      = "share"
+	bankName       = "Bank"
+)
+
+// statementLines is the length of the one bank statement that everyone imports, in overlapping parts.
+const statementLines = 8
+
+// statementLine returns a line of that statement. Every two lines have the same day and amount.
+func statementLine(i int) bank.LineBody {
+	return bank.LineBody{Day: bank.Day(20_000 + i/2), Amount: int64(300 + i/2), N: uint32(1 + i%2)}
+}
+
+func openClaims(a *Actor) iter.Seq[fund.Claim]     { return a.Funds.OpenClaims() }
+func openRounds(a *Actor) iter.Seq[fund.Round]     { return a.Funds.OpenRounds() }
+func openJournals(a *Actor) iter.Seq[fund.Journal] { return a.Funds.OpenJournals() }
+func payouts(a *Actor) iter.Seq[bank.Payout]       { return values(a.Bank.Payouts.All()) }
+
+var booksWriters = map[string]writer{
+	bank.KindBook: func(a *Actor) any {
+		b := bank.BookBody{Account: bank.AccountID(a.People.Coop, bankName)}
+		for i := a.IntN(statementLines); i < statementLines && len(b.Lines) < 4; i++ {
+			line := statementLine(i)
+			line.Other = a.People.Coop
+			b.Lines = append(b.Lines, line)
+		}
+		return b
+	},
+	bank.KindPayout:        func(a *Actor) any { return bank.PayoutBody{Unit: a.unit(), Amount: 1 + a.Int64N(20)} },
+	bank.KindPayoutDecline: on(payouts, func(_ *Actor, p bank.Payout) any { return bank.DeclineBody{Payout: p.ID} }),
+
+	fund.KindClaim: rarely(func(a *Actor) any {
+		return fund.ClaimBody{Unit: a.unit(), Amount: a.amount(), Text: "Paint"}
+	}),
+	fund.KindClaimAnswer: on(openClaims, func(a *Actor, c fund.Claim) any {
+		return fund.AnswerBody{ID: c.ID, Yes: !a.chance(5), Note: "Checked"}
+	}),
+	fund.KindClaimCancel: rarely(on(openClaims, func(_ *Actor, c fund.Claim) any { return fund.NameBody{ID: c.ID} })),
+	fund.KindProject: on(openRounds, func(a *Actor, r fund.Round) any {
+		return fund.ProjectBody{Round: r.ID, Title: "Shed " + a.randomID().Short(), Target: 1 + a.Int64N(20)}
+	}),
+	fund.KindPledge: on(openRounds, func(a *Actor, r fund.Round) any {
+		p, _ := pick(a, a.Funds.ProjectsOf(r.ID))
+		return fund.PledgeBody{Round: r.ID, Pledges: []fund.Pledge{{Project: p.ID, Amount: 1 + a.Int64N(10)}}}
+	}),
+	fund.KindRoundClose: rarely(on(openRounds, func(_ *Actor, r fund.Round) any { return fund.NameBody{ID: r.ID} })),
+	fund.KindBill: rarely(func(a *Actor) any {
+		lines := []fund.BillLine{{From: a.somebody(), Amount: a.amount()}}
+		return fund.BillBody{Unit: a.unit(), Note: "Rent", Lines: lines}
+	}),
+	fund.KindJournal: rarely(func(a *Actor) any {
+		leg := func(from, to record.ID) fund.Leg {
+			return fund.Leg{From: from, To: to, Unit: a.unit(), Amount: a.amount()}
+		}
+		return fund.JournalBody{Note: "Swap", Legs: []fund.Leg{leg(a.Me.ID, a.somebody()), leg(a.somebody(), a.Me.ID)}}
+	}),
+	fund.KindJournalAnswer: on(openJournals, func(a *Actor, j fund.Journal) any {
+		return fund.AnswerBody{ID: j.ID, Yes: !a.chance(5)}
+	}),
+
+	books.KindEnd: rarely(func(a *Actor) any { return books.EndBody{Period: a.Books.Closed() + 1} }),
+	books.KindSign: func(a *Actor) any {
+		p, _ := a.Books.Periods.Get(a.Books.Closed())
+		return books.SignBody{Period: p.Number, Digest: p.Digest}
+	},
+	books.KindShareBuy: rarely(func(a *Actor) any {
+		return books.BuyBody{Code: shareCode, Count: 1 + a.Int64N(4), Price: sharePrice}
+	}),
+	books.KindShareReturn: rarely(func(a *Actor) any {
+		return books.ReturnBody{Code: shareCode, Count: 1, Gift: a.chance(4)}
+	}),
+	books.KindShareTransfer: rarely(func(a *Actor) any {
+		return books.TransferBody{Code: shareCode, Count: 1, To: a.somebody()}
+	}),
+}
+
+// levies returns the levies that [Setup] decides.
+func levies(unit string) []books.LevyBody {
+	return []books.LevyBody{
+		{Name: "dues", Unit: unit, Kind: ledger.LevyDues, Amount: dues},
+		{Name: "hoarding", Unit: unit, Kind: ledger.LevyDemurrage, Rate: demurrageRate, Floor: demurrageFloor},
+		{Name: "trade", Unit: unit, Kind: ledger.LevyTrade, Rate: 20_000},
+	}
+}

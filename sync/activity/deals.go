@@ -1,0 +1,70 @@
+package activity
+
+import (
+	"iter"
+
+	"coop/crdt/deal"
+	"coop/crdt/listing"
+	"coop/crdt/record"
+)
+
+// Every listing's stock is set to the same count and price, so that [Check] knows how much there can be.
+const (
+	stockCount = 2
+	stockPrice = 40
+)
+
+func listings(a *Actor) iter.Seq[listing.Listing] { return values(a.Listings.All()) }
+func myDeals(a *Actor) iter.Seq[deal.Deal]        { return a.Deals.OfParty(a.Me.ID, a.Deals.Next()) }
+
+// stockOf returns the terms of a listing, which follow from its ID.
+func stockOf(a *Actor, l listing.Listing) deal.StockBody {
+	mode := deal.Mode(l.ID[0] % 3)
+	return deal.StockBody{
+		Listing: l.ID, Count: stockCount, Mode: mode, Unit: a.unit(), Price: stockPrice, Loan: mode == deal.Bookable,
+	}
+}
+
+var answerDeal = on(myDeals, func(_ *Actor, d deal.Deal) any { return deal.AnswerBody{Deal: d.ID} })
+
+// rarely makes a writer give up most of the time, for records that end what other records need.
+func rarely(w writer) writer {
+	return func(a *Actor) any {
+		if a.chance(4) {
+			return w(a)
+		}
+		return nil
+	}
+}
+
+var dealWriters = map[string]writer{
+	deal.KindStock: rarely(on(listings, func(a *Actor, l listing.Listing) any { return stockOf(a, l) })),
+	deal.KindRequest: on(listings, func(a *Actor, l listing.Listing) any {
+		owner, _ := a.People.Person(l.Owner)
+		stock := stockOf(a, l)
+		b := deal.RequestBody{
+			Listing: l.ID, Version: []record.ID{l.ID}, Title: "Apples", With: owner.ID, Loan: stock.Loan,
+			Count: 1 + a.Int64N(2), Unit: a.unit(),
+		}
+		if b.Amount = b.Count * stockPrice; stock.Loan {
+			b.From = 1 + a.Int64N(10)
+			b.Until = b.From + 1 + a.Int64N(3)
+		}
+		return b
+	}),
+	deal.KindAccept:  answerDeal,
+	deal.KindDecline: rarely(answerDeal),
+	deal.KindCancel:  rarely(answerDeal),
+	deal.KindDispute: rarely(answerDeal),
+	deal.KindReturn:  answerDeal,
+	deal.KindDeliver: on(myDeals, func(a *Actor, d deal.Deal) any {
+		return deal.DeliverBody{Deal: d.ID, Amount: a.amount(), Day: a.Now}
+	}),
+	deal.KindReceive: on(myDeals, func(_ *Actor, d deal.Deal) any {
+		return deal.AmountBody{Deal: d.ID, Amount: d.Amount}
+	}),
+	deal.KindSettle: on(myDeals, func(a *Actor, d deal.Deal) any {
+		return deal.AmountBody{Deal: d.ID, Amount: d.Reserved / (1 + a.Int64N(2))}
+	}),
+	deal.KindReview: on(myDeals, func(_ *Actor, d deal.Deal) any { return deal.ReviewBody{Deal: d.ID, Hash: d.ID} }),
+}
