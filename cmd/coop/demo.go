@@ -319,6 +319,7 @@ type demoNode struct {
 func (d *demo) story() demoResult {
 	d.found()
 	d.trade()
+	d.order()
 	text := d.decide()
 	d.partition(text)
 	return d.reconnect(text)
@@ -377,7 +378,7 @@ func (d *demo) trade() {
 }
 
 func (d *demo) decide() (text string) {
-	d.narrate(msg("7. They start a draft together."))
+	d.narrate(msg("8. They start a draft together."))
 	text = d.run("ana", "proposal", "draft", "--title", "Delivery days",
 		"--text", "We deliver bread.\nWe deliver vegetables.\nWe rest on Sunday.\n")
 	d.run("ana", "accept", "--always", "100")
@@ -386,7 +387,7 @@ func (d *demo) decide() (text string) {
 }
 
 func (d *demo) partition(text string) {
-	d.narrate(msg("8. The network goes down. Ana and Bo's laptop are in one house, Chi and Bo's phone in another."))
+	d.narrate(msg("9. The network goes down. Ana and Bo's laptop are in one house, Chi and Bo's phone in another."))
 	for _, h := range []string{"ana", "bo", "chi", "phone"} {
 		d.stop(h)
 	}
@@ -396,7 +397,7 @@ func (d *demo) partition(text string) {
 	d.connect("bo", "ana")
 	d.connect("phone", "chi")
 
-	d.narrate(msg("9. Everyone keeps working. All three edit the draft, and two post offers."))
+	d.narrate(msg("10. Everyone keeps working. All three edit the draft, and two post offers."))
 	d.run("ana", "proposal", "edit", text,
 		"--text", "We deliver bread on Monday.\nWe deliver vegetables.\nWe rest on Sunday.\n")
 	d.until("Bo to receive Ana's edit", func() bool {
@@ -411,7 +412,7 @@ func (d *demo) partition(text string) {
 	d.run("ana", "listing", "add", "--offer", "--title", "Eggs from my hens", "--price", "3 euro/dozen")
 	d.run("chi", "listing", "add", "--offer", "--title", "Sewing lessons", "--price", "1 hour")
 
-	d.narrate(msg("10. Chi pays Ana. Bo spends his whole credit limit twice, once from each device."))
+	d.narrate(msg("11. Chi pays Ana. Bo spends his whole credit limit twice, once from each device."))
 	d.run("chi", "pay", "Ana", "3", "--note", "eggs")
 	d.run("bo", "pay", "Ana", "52", "--note", "roof, from the laptop")
 	d.run("phone", "pay", "Chi", "50", "--note", "sewing machine, from the phone")
@@ -426,7 +427,7 @@ func (d *demo) partition(text string) {
 }
 
 func (d *demo) reconnect(text string) demoResult {
-	d.narrate(msg("11. The network is back."))
+	d.narrate(msg("12. The network is back."))
 	d.connect("chi", "ana")
 	digest := d.equal("ana", "bo", "chi", "phone")
 
@@ -454,7 +455,7 @@ func (d *demo) reconnect(text string) demoResult {
 	d.remark(msg("The balances add up to zero:"))
 	d.balances("phone")
 
-	d.narrate(msg("12. Each computer's checksum of all its data:"))
+	d.narrate(msg("13. Each computer's checksum of all its data:"))
 	end := demoResult{}
 	for _, h := range []string{"ana", "bo", "chi", "phone"} {
 		s := d.status(h)
