@@ -22,6 +22,8 @@ type succession struct {
 	People      []successor `json:"people"`
 	Treasury    successor   `json:"treasury"`
 	Gone        []successor `json:"gone"`     // former members whose balances the treasury takes over
+	Accounts    []successor `json:"accounts"` // funds and other accounts of the co-op, which it takes over too
+	Rules       int64       `json:"rules"`    // the predecessor's version of the rules
 	LeftOut     leftOut     `json:"left_out"` // not in the founding record, but carried over as people join
 }
 
@@ -64,6 +66,7 @@ func previewSuccession(old *start.Old, name string) (out succession, err error) 
 	out = succession{
 		Name: cmp.Or(name, f.Name), Succeeds: s.People.Coop, Records: s.Records, Provisional: len(s.Pending),
 		People: []successor{}, Gone: formerAccounts(old, f.Units), LeftOut: leftOut(old.LeftOut()),
+		Accounts: ownAccounts(old, f.Units), Rules: s.People.Rules,
 	}
 	rest := make([]int64, len(f.Units))
 	for _, p := range f.Opening {
@@ -90,16 +93,32 @@ func previewSuccession(old *start.Old, name string) (out succession, err error) 
 func formerAccounts(old *start.Old, units []member.Unit) []successor {
 	out := []successor{}
 	for id, m := range old.State.People.Members.All() {
-		balances, some := make([]int64, len(units)), false
-		for i, u := range units {
-			balances[i] = old.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id}).Balance
-			some = some || balances[i] != 0
-		}
-		if m.Gone() && some {
-			out = append(out, successor{m.Name, m.Status.String(), formatAmounts(units, balances)})
+		if balances, some := balancesOf(old, id, units); m.Gone() && some {
+			out = append(out, successor{m.Name, m.Status.String(), balances})
 		}
 	}
 	return out
+}
+
+// ownAccounts returns the co-op's accounts, other than the treasury, whose balance is not zero.
+func ownAccounts(old *start.Old, units []member.Unit) []successor {
+	out := []successor{}
+	for id, o := range old.State.Ledger.Owners.All() {
+		if balances, some := balancesOf(old, id, units); some {
+			out = append(out, successor{o.Name, string(o.Kind), balances})
+		}
+	}
+	return out
+}
+
+// balancesOf returns an owner's balances, and whether any of them is not zero.
+func balancesOf(old *start.Old, owner record.ID, units []member.Unit) (amounts []api.Amount, some bool) {
+	balances := make([]int64, len(units))
+	for i, u := range units {
+		balances[i] = old.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: owner}).Balance
+		some = some || balances[i] != 0
+	}
+	return formatAmounts(units, balances), some
 }
 
 func formatAmounts(units []member.Unit, balances []int64) []api.Amount {
@@ -126,6 +145,9 @@ func (t *terminal) printSuccession(p succession) {
 	for _, s := range p.Gone {
 		t.note("  the treasury takes over the balance of %s (%s): %s", s.Name, t.word(s.Standing), t.sums(s.Balances))
 	}
+	for _, s := range p.Accounts {
+		t.note("  the treasury takes over the balance of the account %s: %s", line(s.Name), t.sums(s.Balances))
+	}
 	t.note("  based on %s in this data folder (pending changes included: %d)", t.countRecords(p.Records), p.Provisional)
 	var later []string
 	add := func(n int, one, many string) {
@@ -139,5 +161,8 @@ func (t *terminal) printSuccession(p succession) {
 	add(p.LeftOut.Limits, msg("%d personal credit limit"), msg("%d personal credit limits"))
 	add(p.LeftOut.Offices, msg("%d role"), msg("%d roles"))
 	t.note("  carried over as people join: %s", strings.Join(append(later, t.tr("listings and drafts")), ", "))
+	if p.Rules >= 2 {
+		t.note("  not carried over: deals, orders, shifts, meetings, polls with options, funds, dues and shares")
+	}
 	t.note("  the history stays available with `coop past`")
 }

@@ -61,12 +61,14 @@ func (p *Plan) restorations(founder record.ID) (all []motion) {
 	}
 	for _, who := range p.People {
 		var effects []proposal.Effect
-		for _, office := range member.Offices() {
-			// The founder starts with every role, and everyone else with none.
+		offices := slices.Concat(member.Offices(), who.Offices)
+		slices.Sort(offices)
+		for _, office := range slices.Compact(offices) {
+			// The founder starts with the roles of rules 1, and everyone else with none.
 			held := slices.Contains(who.Offices, office)
 			e := proposal.Effect{Kind: proposal.EffectOffice, Member: who.ID, Name: office, On: held}
 			switch {
-			case held == (who.ID == founder):
+			case held == (who.ID == founder && slices.Contains(member.Offices(), office)):
 			case held || office != member.Sponsor:
 				effects = append(effects, e)
 			case hasSponsor: // the founder's invitations work only while the founder has this role

@@ -1,12 +1,15 @@
 package carry
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -44,5 +47,34 @@ func TestVotesOnlyForWhatWasDecided(t *testing.T) {
 		if got := m.mayVote(a, s, m.find(s)); got != c.want {
 			t.Errorf("%s: votes is %v, want %v", name, got, c.want)
 		}
+	}
+}
+
+func TestAddedRolesAreRestored(t *testing.T) {
+	founder, other := record.ID{1}, record.ID{2}
+	plan := Plan{People: []person{
+		{ID: founder, Offices: append(member.Offices(), member.Buyer)},
+		{ID: other, Offices: []string{member.Auditor, "board"}},
+	}}
+	var got []string
+	for _, m := range plan.restorations(founder) {
+		for _, e := range m.Effects {
+			got = append(got, fmt.Sprint(e.Member[0], e.Name, e.On))
+		}
+	}
+	if want := []string{"1buyertrue", "2auditortrue", "2boardtrue"}; !slices.Equal(got, want) {
+		t.Errorf("restored %v, want %v", got, want)
+	}
+}
+
+func TestPollWithOptionsIsNotReopened(t *testing.T) {
+	me := record.ID{1}
+	s := &coop.State{Acts: coop.Acts{People: member.New(), Proposals: proposal.New()}}
+	old := proposal.Proposal{ID: record.ID{9}, Author: me, Title: "The board", Status: proposal.StatusOpen}
+	s.Proposals.Polls.Put(old.ID, proposal.Poll{ID: old.ID, Type: tally.TypeElect})
+	p := planner{Source{State: s, Me: me}, &Plan{}, map[record.ID]record.ID{me: me}}
+	p.addProposal(old)
+	if len(p.Proposals) != 0 || len(p.Lost) != 1 {
+		t.Errorf("planned %v and reported %v as lost", p.Proposals, p.Lost)
 	}
 }

@@ -212,6 +212,10 @@ func (p planner) addProposals() {
 }
 
 func (p planner) addProposal(old proposal.Proposal) {
+	if !p.State.Proposals.PollOf(old.ID).Simple() { // reopening it would turn it into a yes-or-no vote
+		p.lose(KindProposal, old.Title)
+		return
+	}
 	m := motion{Title: old.Title, Text: p.Text(old), Rule: old.Rule, Needs: p.translate(old.Voters)}
 	if old.Author == p.Me {
 		p.Drafts = append(p.Drafts, draft{m.Title, m.Text})
