@@ -6,6 +6,7 @@ import (
 	"context"
 	"flag"
 	"fmt"
+	"hash/crc32"
 	"image"
 	"image/color"
 	"image/draw"
@@ -93,13 +94,12 @@ type taste struct {
 	always, first   []screen // screens for every page, and additional ones for the first use of a template
 }
 
-// tastes returns all combinations for the languages of -reads, or by default a small selection.
-func tastes() (all []taste) {
+// tastes returns all combinations for the languages of -reads, or by default one for the page.
+func tastes(page string) (all []taste) {
 	if *reads == "" {
-		return []taste{
-			{"light", "en", []screen{desktop}, []screen{zoomed}},
-			{"dark", "de", []screen{phone}, []screen{tablet}}, // the longest words on the narrowest screen
-		}
+		theme := []string{"light", "dark"}[crc32.ChecksumIEEE([]byte(page))%2]
+		// German has the longest words, and the phone the narrowest screen.
+		return []taste{{theme, "de", []screen{phone}, []screen{desktop, zoomed}}}
 	}
 	for language := range strings.SplitSeq(*reads, ",") {
 		for _, theme := range []string{"light", "dark"} {
@@ -124,7 +124,7 @@ func looks(t testing.TB, ctx context.Context, p *person, pages map[string]string
 			continue
 		}
 		fresh := false
-		for _, as := range tastes() {
+		for _, as := range tastes(name) {
 			run(t, ctx, asksFor(as.language), themed(as.theme))
 			if pages[name] != "" {
 				opens(t, ctx, p, pages[name])
