@@ -52,19 +52,17 @@
 //
 // # Adding a kind of record
 //
-// The rules of each subject live in its own package: [member], [proposal] and
-// [ledger]. This package dispatches to them and handles what spans subjects,
+// The rules of each subject live in its own package, such as [member], [proposal]
+// and [ledger]. This package dispatches to them and handles what spans subjects,
 // such as the effects of a decision. For a new act:
 //
-//  1. Define its kind and body in the subject's package, and handle it in that
-//     package's Apply method. It must change everything or nothing. Move money
-//     only with [ledger.State.Reserve], [ledger.State.Release] and
-//     [ledger.State.Post].
-//  2. Add a row to the kinds table in kinds.go.
-//  3. For a new subject, add its state to [Acts], including the clone and parts
-//     methods, and raise snapshotVersion. The parts make up the digest, which
-//     must not change for co-ops that do not use the subject.
-//  4. If it has a deadline, add a rule to [Coop.Due].
+//  1. Define its kind and its body, a field list ([record.MarshalFields]), in the
+//     subject's package. Move money only through [ledger.State].
+//  2. List it in the kinds method of the subject's module (module.go). If the act
+//     returns an error, all its changes are rolled back.
+//  3. For a new subject, add its state to [Acts] and raise snapshotVersion. The
+//     digest must not change for co-ops that have not adopted its rules.
+//  4. If it has a deadline, give the module a due method, which [Coop.Due] calls.
 //
 // Released programs reject unknown kinds, and nodes must agree. A new kind must
 // therefore stay rejected until the co-op adopts a later rules version
