@@ -16,7 +16,8 @@ func suppliers(a *Actor) iter.Seq[order.Supplier] { return values(a.Orders.Suppl
 // article returns the article with a number. The first is weighed, and all others come in cases of four.
 func article(a *Actor, n int) order.Article {
 	out := order.Article{
-		Code: fmt.Sprint("a", n), Name: "Beans", Net: 5 + a.Int64N(40), Deposit: 2, Tax: 70_000, Per: 1, Case: 4, Step: 1,
+		Code: fmt.Sprint("a", n), Name: "Beans", Net: 5 + a.Int64N(40), Deposit: 2, Tax: 70_000,
+		Per: 1, Case: 4, Step: 1,
 	}
 	if n == 0 {
 		out.Per, out.Case, out.Step, out.Deposit = order.Kilogram, 1000, 250, 0

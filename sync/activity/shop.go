@@ -34,7 +34,9 @@ var shopWriters = map[string]writer{
 	shelf.KindRefund: rarely(nameBooking),
 
 	shift.KindOpen: rarely(func(a *Actor) any {
-		return shift.OpenBody{Title: "Sweep", Points: 1, Places: 1, Slots: []shift.Span{{From: a.Now, Until: a.Now + 1}}}
+		return shift.OpenBody{
+			Title: "Sweep", Points: 1, Places: 1, Slots: []shift.Span{{From: a.Now, Until: a.Now + 1}},
+		}
 	}),
 	shift.KindJoin:   nameSlot,
 	shift.KindLeave:  nameSlot,
