@@ -40,9 +40,12 @@ func listOrders(v *api.View, r *visit) (out shown, err error) {
 // newOrderPage is the form that opens an order from a supplier's catalogue.
 type newOrderPage struct {
 	api.CatalogueA
-	Categories []string
-	Funds      []api.Who
-	TooLarge   bool // whether the catalogue has more articles than one order
+	Title           string
+	Last            api.Order // the supplier's previous order, whose terms are offered again
+	Markup, Minimum string    // those of Last, for their fields
+	Categories      []string
+	Funds           []api.Who
+	TooLarge        bool // whether the catalogue has more articles than one order
 }
 
 func newOrder(v *api.View, r *visit) (out shown, err error) {
@@ -62,7 +65,14 @@ func newOrder(v *api.View, r *visit) (out shown, err error) {
 			d.Funds = append(d.Funds, api.Who{ID: id, Name: o.Name})
 		}
 	}
-	return shown{file: "order-new", title: "Open an order", data: d, style: orderStyle}, nil
+	d.Title = d.Supplier.Name + ", " + r.shortDay(v.Now)
+	recent, err := api.OrdersR.Answer(v, api.OrdersQ{})
+	for _, o := range slices.Backward(recent.Orders) {
+		if o.Supplier != nil && o.Supplier.ID == d.Supplier.ID {
+			d.Last, d.Markup, d.Minimum = o, r.inputUnlessZero(o.Markup), r.inputUnlessZero(o.Minimum)
+		}
+	}
+	return shown{file: "order-new", title: "Open an order", data: d, style: orderStyle}, err
 }
 
 func openOrder(v *visit) (string, error) {
@@ -97,7 +107,7 @@ func showOrder(v *api.View, r *visit) (out shown, err error) {
 	out = shown{file: "order", title: "Order {0}", of: o.Title, data: o, live: "order-state order-receipt",
 		style: orderStyle}
 	if o.Status == order.Open.String() {
-		out.file, out.live, out.data = "order-basket", "order-state", newBasketPage(v, r, o)
+		out.file, out.live, out.data = "order-basket", "order-state basket-state", newBasketPage(v, r, o)
 	}
 	return out, nil
 }

@@ -59,7 +59,7 @@ func newBasketPage(v *api.View, r *visit, o api.OrderA) basketPage {
 		if posted {
 			row.Want, row.Extra = r.typed(countField+row.Code), r.typed(toleranceField+row.Code)
 		} else if row.Mine != nil {
-			row.Want, row.Extra = r.quantityInput(row.Mine.Count), r.quantityInput(row.Mine.Tolerance)
+			row.Want, row.Extra = r.inputUnlessZero(row.Mine.Count), r.inputUnlessZero(row.Mine.Tolerance)
 		}
 		inBasket := some(strings.ReplaceAll(row.Want+row.Extra, ",", ""))
 		if articles[i] = row.Article; inBasket {
@@ -83,10 +83,13 @@ func newBasketPage(v *api.View, r *visit, o api.OrderA) basketPage {
 }
 
 // readView sets the filter from the button that was pressed. A search starts on its first page, and among all
-// articles.
+// articles. Without a button, the page shows the user's basket if they have one.
 func (d *basketPage) readView(r *visit) {
 	search, category := r.FormValue("q"), r.FormValue("category")
 	view, page, _ := strings.Cut(cmp.Or(r.FormValue("go"), r.FormValue("view")), ":")
+	if view == "" && d.Mine != nil && search+category == "" {
+		view = "mine"
+	}
 	if d.OnlyMine = view == "mine"; d.OnlyMine || view == "all" {
 		search, category = "", ""
 	}
@@ -116,8 +119,8 @@ func (d *basketPage) addTotals(v *api.View, r *visit, draft wish.FillBasket) {
 	})
 }
 
-// quantityInput formats a quantity for a field, which is empty for zero.
-func (v voice) quantityInput(n string) string {
+// inputUnlessZero formats a number for a field, which is empty for zero.
+func (v voice) inputUnlessZero(n string) string {
 	if !some(n) {
 		return ""
 	}

@@ -78,7 +78,7 @@ func orderPages(t *testing.T, ctx context.Context) {
 	at, mill := "/orders/"+id, latestOrder(house).Supplier.String()
 	fillMillBaskets(id, house, others[0])
 	looks(t, ctx, ana, map[string]string{
-		"order-basket": at, "order-review": at + "/review", "order-new": "/orders/new?supplier=" + mill,
+		"order-basket": at + "?go=all", "order-review": at + "/review", "order-new": "/orders/new?supplier=" + mill,
 		"orders": "/orders", "supplier": "/suppliers/" + mill + "?category=Shelf+1", "suppliers": "/suppliers",
 	})
 	house.Does(wish.CloseOrder{Order: id})
@@ -162,6 +162,9 @@ func TestOrderPagesAreForBuyers(t *testing.T) {
 	fillMillBaskets(id, ana, others[0])
 	bo, at := sit(t, others[0]), "/orders/"+id
 	says(t, bo.posted(at+"/review", http.StatusConflict, "do", "close"), "Only a buyer")
+	if !strings.Contains(sit(t, ana).get("/orders/new?supplier=Mill+Farm"), `value="Collect on Friday"`) {
+		t.Error("a new order does not start from the terms of the last")
+	}
 	if strings.Contains(bo.get(at), "+1 <b>") {
 		t.Error("an article's name is not escaped")
 	}
@@ -196,6 +199,13 @@ func uploadCatalogue(tab moneyTab, list string) {
 	tab.click("Preview")
 }
 
+// saveButtonInReach is a script that reports whether the Save button can be tapped at the top of the ordering page.
+const saveButtonInReach = `(() => {
+	scrollTo(0, 0)
+	const button = document.querySelector('[value=save]'), box = button.getBoundingClientRect()
+	return document.elementFromPoint(box.left + 8, box.bottom - 4) === button
+})()`
+
 // TestSweepFoodCoopInBrowser runs a food co-op's week through the pages of four nodes.
 func TestSweepFoodCoopInBrowser(t *testing.T) {
 	ctx := chromium(t)
@@ -203,7 +213,7 @@ func TestSweepFoodCoopInBrowser(t *testing.T) {
 	all := append([]*nodetest.House{house}, others...)
 	ana, bo := openMoneyTab(t, ctx, house), openMoneyTab(t, ctx, others[0])
 	chi, dan := openMoneyTab(t, ctx, others[1]), openMoneyTab(t, ctx, others[2])
-	run(t, ctx, chromedp.EmulateViewport(360, 740))
+	run(t, ctx, chromedp.EmulateViewport(320, 640))
 
 	uploadCatalogue(ana, millList)
 	ana.shows("Mill Farm", "3 new")
@@ -219,6 +229,10 @@ func TestSweepFoodCoopInBrowser(t *testing.T) {
 	bo.enter("n:flour", "3", "t:flour", "1", "n:cheese", "0.5")
 	bo.click("Save basket")
 	bo.shows("Your basket is saved", "Next case: 4 of 6")
+	bo.click("All articles")
+	if !evaluate[bool](t, ctx, saveButtonInReach) {
+		t.Error("the Save button is covered or out of view")
+	}
 	nodetest.AwaitSame(all...)
 
 	// Chi and Dan order offline. Only Chi is back before the order closes.
