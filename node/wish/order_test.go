@@ -67,34 +67,44 @@ func TestBadPriceListsSignNothing(t *testing.T) {
 
 // TestLongDeliverySpansRecords records more than fits one body, and then replaces all of it.
 func TestLongDeliverySpansRecords(t *testing.T) {
-	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chi")
+	all := append(others, ana)
 	list, basket, delivery := "name,price,unit\n", wish.FillBasket{}, wish.DeliverOrder{}
 	for i := range order.MaxArticles {
 		code := fmt.Sprint("a", i)
-		list += code + ",0.10,kg\n"
+		list += code + ",0.10 euro,kg\n"
 		delivery.Arrivals = append(delivery.Arrivals,
-			wish.ArticleArrival{Code: code, Quantity: "100000", Net: "900000"})
+			wish.ArticleArrival{Code: code, Quantity: "300000", Net: "900000"})
 		if i < order.MaxLines {
 			basket.Lines = append(basket.Lines, wish.BasketLine{Code: code, Count: "1"})
-			delivery.Weights = append(delivery.Weights, wish.PortionWeight{Code: code, Who: "Ana", Weight: "100000"})
+			for _, h := range all {
+				delivery.Weights = append(delivery.Weights,
+					wish.PortionWeight{Code: code, Who: h.Name, Weight: "100000"})
+			}
 		}
 	}
 	ana.Does(wish.OpenOrder{SupplierFile: millFile("", list), Title: "Bulk"})
 	o := slices.Collect(ana.See().State.Orders.Latest())[0]
 	basket.Order, delivery.Order = o.ID.String(), o.ID.String()
-	ana.Does(basket)
+	nodetest.AwaitSame(all...)
+	for _, h := range all {
+		h.Does(basket)
+	}
+	nodetest.AwaitSame(all...)
 	ana.Does(wish.CloseOrder{Order: basket.Order})
 	ids, err := ana.Do(t.Context(), delivery)
 	if err != nil || len(ids) < 2 {
 		t.Fatalf("%d records: %v", len(ids), err)
 	}
+	nodetest.AwaitSame(all...)
 	for i, lot := range ana.See().State.Orders.Allocate(o).Lots {
-		if lot.Delivered != 100_000_000 || i < order.MaxLines && lot.Surplus != 0 {
+		if lot.Delivered != 300_000_000 || i < order.MaxLines && lot.Surplus != 0 {
 			t.Fatalf("article %d is %+v", i, lot)
 		}
 	}
 	ana.Does(wish.DeliverOrder{Order: basket.Order})
-	if got := ana.See().State.Orders.Allocate(o); got.Charged != 2000 || got.Gross != 2000 {
+	nodetest.AwaitSame(all...)
+	if got := ana.See().State.Orders.Allocate(o); got.Charged != 6000 || got.Gross != 6000 {
 		t.Errorf("after replacing the delivery, members pay %d for goods worth %d", got.Charged, got.Gross)
 	}
 }
