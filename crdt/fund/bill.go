@@ -32,17 +32,23 @@ type Bill struct {
 	_        struct{} `cbor:",toarray"`
 	ID       record.ID
 	By, To   record.ID
+	Rank     int64 // its position in log order
 	Unit     string
 	Note     string
 	Time     int64       // Unix milliseconds, by the author's clock
 	Requests []record.ID // in the order of the lines
 }
 
+// RequestID returns the ID of a bill's request to one person.
+func RequestID(bill, payer record.ID) record.ID { return ledger.DerivedID(bill, "bill/request", payer) }
+
 // AllBills iterates over all bills, newest first.
 func (s *State) AllBills() iter.Seq[Bill] { return newestFirst(s, allBills, s.Bills) }
 
 func (e Env) bill(by member.Member, b BillBody) error {
-	bill := Bill{ID: e.Act, By: by.ID, To: cmp.Or(b.To, by.ID), Unit: b.Unit, Note: b.Note, Time: e.Time}
+	bill := Bill{
+		ID: e.Act, Rank: e.rank(), By: by.ID, To: cmp.Or(b.To, by.ID), Unit: b.Unit, Note: b.Note, Time: e.Time,
+	}
 	switch {
 	case len(b.Lines) == 0 || len(b.Lines) > MaxBillLines:
 		return reason.New("bill/lines", MaxBillLines)
@@ -56,7 +62,7 @@ func (e Env) bill(by member.Member, b BillBody) error {
 		return err
 	}
 	for _, l := range b.Lines {
-		id := ledger.DerivedID(bill.ID, "bill/request", l.From)
+		id := RequestID(bill.ID, l.From)
 		if e.Ledger.Payments.Has(id) {
 			return reason.New("bill/person-twice", l.From)
 		}
@@ -71,6 +77,6 @@ func (e Env) bill(by member.Member, b BillBody) error {
 		e.Funds.BillOf.Put(id, bill.ID)
 	}
 	e.Funds.Bills.Put(bill.ID, bill)
-	e.Funds.setListed(allBills, record.ID{}, e.rank(), bill.ID, true)
+	e.Funds.setListed(allBills, record.ID{}, bill.Rank, bill.ID, true)
 	return nil
 }
