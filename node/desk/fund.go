@@ -1,4 +1,223 @@
 package desk
 
-// fundTopic is the [topic] of funds and expenses.
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/fund"
+	"coop/crdt/history"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+// fundTopic is the [topic] of funds, expense claims, budget rounds, bills and journal entries.
 type fundTopic struct{ noTopic }
+
+func (fundTopic) identify(s *coop.State, id record.ID) Thing {
+	if c, ok := s.Funds.Claims.Get(id); ok {
+		return Thing{Kind: "expense", ID: id, Title: c.Text}
+	}
+	if r, ok := s.Funds.Rounds.Get(id); ok {
+		return Thing{Kind: "round", ID: id, Title: r.Title}
+	}
+	if b, ok := s.Funds.Bills.Get(id); ok {
+		return Thing{Kind: "bill", ID: id, Title: b.Note}
+	}
+	if j, ok := s.Funds.Journals.Get(id); ok {
+		return Thing{Kind: "journal", ID: id, Title: j.Note}
+	}
+	if f, ok := s.Funds.Funds.Get(id); ok {
+		return Thing{Kind: "fund", ID: id, Title: f.Name}
+	}
+	return Thing{}
+}
+
+// FindFund returns the ID of the fund with a name or an ID prefix. The treasury counts as one, and is the default.
+func FindFund(s *coop.State, typed string) (record.ID, error) {
+	typed = strings.TrimSpace(typed)
+	if typed == "" || text.Same(typed, member.Treasury) || typed == s.People.Coop.String() {
+		return s.People.Coop, nil
+	}
+	var found []record.ID
+	for id, f := range s.Funds.Funds.All() {
+		if text.Same(f.Name, typed) || hasIDPrefix(id, typed) {
+			found = append(found, id)
+		}
+	}
+	switch len(found) {
+	case 0:
+		return record.ID{}, reason.New("fund/none", typed)
+	case 1:
+		return found[0], nil
+	}
+	return record.ID{}, reason.New("fund/several", typed)
+}
+
+// FindExpense returns the expense claim with an ID prefix.
+func FindExpense(s *coop.State, typed string) (fund.Claim, error) {
+	return findRow(s.Funds.Claims, typed, reason.New("expense/none", typed))
+}
+
+// FindRound returns the budget round with an ID prefix, or the latest one with that title.
+func FindRound(s *coop.State, typed string) (fund.Round, error) {
+	for r := range s.Funds.AllRounds() {
+		if text.Same(r.Title, strings.TrimSpace(typed)) {
+			return r, nil
+		}
+	}
+	return findRow(s.Funds.Rounds, typed, reason.New("round/none", typed))
+}
+
+// FindProject returns the project of a round that has a title or an ID prefix.
+func FindProject(s *coop.State, round record.ID, typed string) (fund.Project, error) {
+	for p := range s.Funds.ProjectsOf(round) {
+		if text.Same(p.Title, strings.TrimSpace(typed)) {
+			return p, nil
+		}
+	}
+	none := reason.New("round/no-project", typed)
+	if p, err := findRow(s.Funds.Projects, typed, none); err == nil && p.Round == round {
+		return p, nil
+	}
+	return fund.Project{}, none
+}
+
+// FindBill returns the bill with an ID prefix.
+func FindBill(s *coop.State, typed string) (fund.Bill, error) {
+	return findRow(s.Funds.Bills, typed, reason.New("bill/none", typed))
+}
+
+// FindJournal returns the journal entry with an ID prefix.
+func FindJournal(s *coop.State, typed string) (fund.Journal, error) {
+	return findRow(s.Funds.Journals, typed, reason.New("journal/none", typed))
+}
+
+// ClaimAwaits says what an open claim is waiting for.
+func (d *Desk) ClaimAwaits(c fund.Claim, t fund.Tally) error {
+	switch unpayable := d.State.FundsEnv().CheckPayable(c); {
+	case len(t.No) > 0:
+		return reason.New("expense/is-refused", t.No[0])
+	case t.Eligible == 0:
+		return reason.New("expense/no-approver")
+	case !t.Approved():
+		return reason.New("expense/needs-approvals", t.Needed-len(t.Yes))
+	case unpayable != nil:
+		return reason.New("expense/is-unpayable", unpayable)
+	}
+	return reason.New("expense/is-payable")
+}
+
+func (fundTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case fund.KindClaim:
+		b, _ := decodeFields[fund.ClaimBody](r)
+		return reason.New("says/expense-claim", reason.Amount{N: b.Amount, Unit: b.Unit}, b.Text)
+	case fund.KindClaimAnswer:
+		b, _ := decodeFields[fund.AnswerBody](r)
+		if b.Yes {
+			return reason.New("says/expense-approve", b.ID)
+		}
+		return reason.New("says/expense-refuse", b.ID)
+	case fund.KindClaimCancel:
+		b, _ := decodeFields[fund.NameBody](r)
+		return reason.New("says/expense-cancel", b.ID)
+	case fund.KindProject:
+		b, _ := decodeFields[fund.ProjectBody](r)
+		return reason.New("says/round-propose", b.Title, b.Round)
+	case fund.KindPledge:
+		b, _ := decodeFields[fund.PledgeBody](r)
+		return reason.New("says/round-pledge", b.Round)
+	case fund.KindRoundClose:
+		b, _ := decodeFields[fund.NameBody](r)
+		return reason.New("says/round-close", b.ID)
+	case fund.KindBill:
+		b, _ := decodeFields[fund.BillBody](r)
+		return reason.New("says/bill", b.Note)
+	case fund.KindJournal:
+		b, _ := decodeFields[fund.JournalBody](r)
+		return reason.New("says/journal", b.Note)
+	case fund.KindJournalAnswer:
+		b, _ := decodeFields[fund.AnswerBody](r)
+		if b.Yes {
+			return reason.New("says/journal-accept", b.ID)
+		}
+		return reason.New("says/journal-decline", b.ID)
+	}
+	return nil
+}
+
+func (fundTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
+	switch label {
+	case fund.LabelGrant:
+		return reason.New("cause/fund-grant")
+	case fund.LabelExpense:
+		return reason.New("cause/expense")
+	case fund.LabelAward:
+		return reason.New("cause/round-award", p.For)
+	case fund.LabelLeg:
+		return reason.New("cause/journal")
+	}
+	return nil
+}
+
+func (fundTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	for _, decision := range r.decided[n.ID] {
+		for round := range r.State.Funds.OpenRounds() {
+			if round.Decision == decision {
+				r.notify(n, WhyAll, round.ID, reason.New("news/round-open", round.ID))
+			}
+		}
+	}
+	switch kind {
+	case fund.KindClaimAnswer:
+		b, _ := decodeFields[fund.AnswerBody](r.Load(ref))
+		r.readClaimAnswer(n, b)
+	case fund.KindRoundClose:
+		b, _ := decodeFields[fund.NameBody](r.Load(ref))
+		if round, _ := r.State.Funds.Rounds.Get(b.ID); round.ClosedBy == n.ID {
+			sum := reason.Amount{N: round.Awarded, Unit: round.Unit}
+			r.notify(n, WhyAll, round.ID, reason.New("news/round-closed", round.ID, sum))
+		}
+	case fund.KindBill:
+		b, _ := r.State.Funds.Bills.Get(n.ID)
+		if n.by != r.Me.ID && slices.Contains(b.Requests, fund.RequestID(b.ID, r.Me.ID)) {
+			n.ID = fund.RequestID(b.ID, r.Me.ID)
+			r.readPayment(n)
+		}
+	case fund.KindJournal:
+		r.readJournalEnd(n, n.ID)
+	case fund.KindJournalAnswer:
+		b, _ := decodeFields[fund.AnswerBody](r.Load(ref))
+		r.readJournalEnd(n, b.ID)
+	}
+}
+
+// readClaimAnswer tells the claimant and the payee that a claim was paid or refused.
+func (r *newsReader) readClaimAnswer(n News, b fund.AnswerBody) {
+	c, _ := r.State.Funds.Claims.Get(b.ID)
+	if _, void := r.State.Problem(n.ID); void || r.Me.ID != c.By && r.Me.ID != c.Payee {
+		return
+	}
+	switch {
+	case c.EndedBy == n.ID:
+		sum := reason.Amount{N: c.Amount, Unit: c.Unit}
+		r.notify(n, WhyAccount, c.ID, reason.New("news/expense-paid", c.ID, sum, c.Payee))
+	case !b.Yes:
+		r.notify(n, WhyAccount, c.ID, reason.New("news/expense-refused", n.by, c.ID))
+	}
+}
+
+// readJournalEnd tells everyone involved in a journal entry that someone else has posted or ended it.
+func (r *newsReader) readJournalEnd(n News, id record.ID) {
+	switch j, _ := r.State.Funds.Journals.Get(id); {
+	case j.EndedBy != n.ID || n.by == r.Me.ID || !j.Involves(r.Me.ID):
+	case j.Status == fund.Paid:
+		r.notify(n, WhyAccount, id, reason.New("news/journal-posted", id))
+	default:
+		r.notify(n, WhyAccount, id, reason.New("news/journal-declined", n.by, id))
+	}
+}

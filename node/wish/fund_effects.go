@@ -1,4 +1,99 @@
 package wish
 
-// fundEffects describes the effects that concern funds and expenses.
-var fundEffects []effectSpec
+import (
+	"strings"
+	"time"
+
+	"coop/crdt/fund"
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// fundEffects describes the effects that concern funds and budget rounds.
+var fundEffects = []effectSpec{
+	{kind: proposal.EffectFund, group: moneyGroup, title: reason.New("propose/fund"), fields: fundFields()},
+	{kind: proposal.EffectRound, group: moneyGroup, title: reason.New("propose/round"), fields: budgetRoundFields()},
+}
+
+func fundFields() []field {
+	return []field{
+		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/fund-name")}, ",FUND",
+			func(a *Author, typed string, _ Values, b *fund.FundBody) error {
+				b.Name = text.Line(typed)
+				if m, err := desk.FindMember(a.State, b.Name); err == nil && text.Same(m.Name, b.Name) {
+					return reason.New("fund/name-reserved", b.Name)
+				}
+				return b.Check()
+			}),
+		scannedBy(scanGrant, booksField(
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/fund-amount")}, ",AMOUNT UNIT",
+			func(a *Author, typed string, v Values, b *fund.FundBody) error {
+				u, n, err := ReadAmount(a.State, typed, v.get("unit"))
+				b.Unit, b.Amount = u.Code, n
+				return err
+			})),
+		scannedBy(scanRest, booksField(
+			FormField{Name: "for", Input: InputLine, Optional: true, Label: reason.New("form/fund-purpose")},
+			"[,PURPOSE]", func(_ *Author, typed string, _ Values, b *fund.FundBody) error {
+				b.Purpose = text.Line(typed)
+				return b.Check()
+			})),
+	}
+}
+
+// scanGrant takes an amount that a purpose may follow.
+func scanGrant(a *Author, name, typed string, values Values) (rest string, err error) {
+	if _, _, err := ReadAmount(a.State, typed, ""); err == nil || !strings.Contains(typed, ",") {
+		return scanRest(a, name, typed, values)
+	}
+	return scanLeadingAmount(a, name, typed, values)
+}
+
+func budgetRoundFields() []field {
+	return []field{
+		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/round-title")}, ",TITLE",
+			func(_ *Author, typed string, _ Values, b *fund.RoundBody) error {
+				b.Title = text.Line(typed)
+				return nil
+			}),
+		scannedBy(scanLeadingAmount, booksField(
+			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/round-amount")}, ",AMOUNT UNIT",
+			func(a *Author, typed string, v Values, b *fund.RoundBody) error {
+				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
+				b.Unit, b.Amount = u.Code, n
+				return err
+			})),
+		booksField(FormField{Name: "until", Input: InputLine, Label: reason.New("form/round-until")}, ",LAST-DAY",
+			func(a *Author, typed string, _ Values, b *fund.RoundBody) error {
+				day, ok := listing.ParseDay(typed, time.Local)
+				if end := listing.EndOfDay(day); ok && end.After(a.Now) {
+					b.ClosesAt = end.UnixMilli()
+				}
+				return b.Check()
+			}),
+		offering(func(d *desk.Desk) []Choice {
+			choices := accountChoices(nil, ledger.OwnerFund)(d)
+			choices[0].Selected = true
+			return choices
+		}, booksField(
+			FormField{Name: "fund", Input: InputSelect, Optional: true, Label: reason.New("form/round-fund")},
+			"[,FUND]", func(a *Author, typed string, _ Values, b *fund.RoundBody) (err error) {
+				b.Fund, err = a.payingFund(typed)
+				return err
+			})),
+	}
+}
+
+// payingFund returns the ID with which a claim or a round names its fund. It is zero for the treasury.
+func (a *Author) payingFund(typed string) (record.ID, error) {
+	id, err := desk.FindFund(a.State, typed)
+	if id == a.State.People.Coop {
+		return record.ID{}, nil
+	}
+	return id, err
+}

@@ -1,0 +1,107 @@
+package wish
+
+import (
+	"cmp"
+
+	"coop/crdt/fund"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// ProposeJournal proposes payments that are made together once all their payers have accepted. It counts as the
+// user's own acceptance. The legs are given by Legs or by a table.
+type ProposeJournal struct {
+	Note string       `json:"note"`
+	Legs []JournalLeg `json:"legs,omitempty"`
+	Unit string       `json:"unit,omitempty"` // for amounts that name none; defaults to the co-op's first
+	For  string       `json:"for,omitempty"`  // the ID of a related listing or proposal
+	BatchFile
+}
+
+// JournalLeg is one payment of a [ProposeJournal]. Accounts are given by name or ID prefix.
+type JournalLeg struct {
+	From   string `json:"from"`
+	To     string `json:"to"`
+	Amount string `json:"amount"` // such as "12.50" or "2 hours"
+}
+
+func (w ProposeJournal) Statements(a *Author) ([]Statement, error) {
+	b, err := w.Body(a.Desk)
+	if err != nil {
+		return nil, err
+	}
+	j, err := a.State.FundsEnv().NewJournal(a.Me.ID, b)
+	if err != nil {
+		return nil, err
+	}
+	return fieldStatement(fund.KindJournal, b), a.checkOfflineDebits(j)
+}
+
+// Body resolves the entry's names and amounts.
+func (w ProposeJournal) Body(d *desk.Desk) (b fund.JournalBody, err error) {
+	b.Note = text.Line(w.Note)
+	b.Source = w.source(b.Note)
+	if w.For != "" {
+		if b.For, err = desk.FindAbout(d.State, w.For); err != nil {
+			return b, err
+		}
+	}
+	rows, err := w.rows(columnPayer, columnPayee, columnAmount, columnUnit)
+	if err != nil {
+		return b, err
+	}
+	for _, l := range w.Legs {
+		rows = append(rows, typedRow(map[batchColumn]string{
+			columnPayer: l.From, columnPayee: l.To, columnAmount: l.Amount,
+		}))
+	}
+	err = eachRow(rows, func(r batchRow) error {
+		if r.text(columnPayer) == "" || r.text(columnPayee) == "" || r.text(columnAmount) == "" {
+			return reason.New("journal/incomplete-leg")
+		}
+		from, noPayer := desk.FindAccount(d.State, r.text(columnPayer))
+		to, noPayee := desk.FindAccount(d.State, r.text(columnPayee))
+		u, n, err := r.amount(d.State, w.Unit)
+		leg := fund.Leg{From: from, To: to, Unit: u.Code, Amount: n}
+		b.Legs = append(b.Legs, leg)
+		return cmp.Or(noPayer, noPayee, err, d.State.FundsEnv().CheckLeg(leg))
+	})
+	return b, err
+}
+
+// checkOfflineDebits applies the offline limit to what an entry takes from the user.
+func (a *Author) checkOfflineDebits(j fund.Journal) error {
+	for _, c := range j.Changes() {
+		if c.Account.Owner == a.Me.ID && c.Amount < 0 {
+			if err := a.Offline(c.Account.Unit, -c.Amount); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// AcceptJournal accepts a journal entry, as one of its payers or as a signer for the co-op.
+type AcceptJournal struct {
+	Journal string `json:"journal"` // an ID prefix
+}
+
+func (w AcceptJournal) Statements(a *Author) ([]Statement, error) {
+	j, err := desk.FindJournal(a.State, w.Journal)
+	if err == nil && j.Status == fund.Open {
+		err = a.checkOfflineDebits(j)
+	}
+	return fieldStatement(fund.KindJournalAnswer, fund.AnswerBody{ID: j.ID, Yes: true}), err
+}
+
+// DeclineJournal ends a journal entry without any payment. Its author may do that too.
+type DeclineJournal struct {
+	Journal string `json:"journal"` // an ID prefix
+	Note    string `json:"note,omitempty"`
+}
+
+func (w DeclineJournal) Statements(a *Author) ([]Statement, error) {
+	j, err := desk.FindJournal(a.State, w.Journal)
+	return fieldStatement(fund.KindJournalAnswer, fund.AnswerBody{ID: j.ID, Note: text.Line(w.Note)}), err
+}
