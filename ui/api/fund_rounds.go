@@ -1,0 +1,108 @@
+package api
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/fund"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// RoundsA is a page of budget rounds, without their projects.
+	RoundsA struct {
+		Rounds []BudgetRound `json:"rounds"`
+		Next   string        `json:"next,omitempty"`
+	}
+
+	// BudgetRound is a budget that the members divide among projects.
+	BudgetRound struct {
+		ID        record.ID      `json:"id"`
+		Title     string         `json:"title"`
+		Fund      Who            `json:"fund"`
+		Amount    string         `json:"amount"`
+		Unit      string         `json:"unit"`
+		ClosesAt  time.Time      `json:"closes_at"`
+		Status    string         `json:"status"`  // open or closed
+		Minuted   bool           `json:"minuted"` // whether its status is committed
+		Awarded   string         `json:"awarded"` // what went to projects when it closed
+		Decision  *Decision      `json:"decision,omitempty"`
+		Allowance string         `json:"allowance,omitempty"` // the user's, if they take part
+		Left      string         `json:"left,omitempty"`      // the part of it that they have not pledged
+		Projects  []RoundProject `json:"projects,omitempty"`  // oldest first
+	}
+
+	// RoundProject is something that a member proposes to pay for in a budget round.
+	RoundProject struct {
+		ID      record.ID     `json:"id"`
+		By      Who           `json:"by"`
+		Title   string        `json:"title"`
+		Note    string        `json:"note,omitempty"`
+		Target  string        `json:"target"`
+		Pledged string        `json:"pledged"`
+		Reached bool          `json:"reached"`        // whether the pledges reach the target
+		Mine    string        `json:"mine,omitempty"` // the user's pledge
+		Pledges []RoundPledge `json:"pledges"`        // by name
+		Fund    *record.ID    `json:"fund,omitempty"` // the fund that it received
+	}
+
+	// RoundPledge is what one member has pledged to a project.
+	RoundPledge struct {
+		Who    Who    `json:"who"`
+		Amount string `json:"amount"`
+	}
+)
+
+func (v *View) budgetRounds(q Page) (RoundsA, error) {
+	rows, next, err := pageByRank(v, q, v.State.Funds.AllRounds(), desk.FindRound,
+		func(r fund.Round) (int64, record.ID) { return r.Rank, r.ID })
+	out := RoundsA{Rounds: []BudgetRound{}, Next: next}
+	for _, r := range rows {
+		out.Rounds = append(out.Rounds, v.budgetRound(r))
+	}
+	return out, err
+}
+
+func (v *View) budgetRound(r fund.Round) BudgetRound {
+	committed, known := v.State.Minuted.Funds.Rounds.Get(r.ID)
+	out := BudgetRound{
+		ID: r.ID, Title: r.Title, Fund: v.who(r.Fund), Amount: v.amount(r.Amount, r.Unit), Unit: r.Unit,
+		ClosesAt: time.UnixMilli(r.ClosesAt).UTC(), Status: "open", Minuted: known && committed.Closed == r.Closed,
+		Awarded: v.amount(r.Awarded, r.Unit), Decision: v.decision(r.Decision),
+	}
+	if r.Closed {
+		out.Status = "closed"
+	}
+	if a, ok := v.State.Funds.Allowances.Get(fund.PersonKey{Of: r.ID, Person: v.Me.ID}); ok && v.Me.Full() {
+		out.Allowance, out.Left = v.amount(a.Amount, r.Unit), v.amount(a.Amount-a.Pledged(), r.Unit)
+	}
+	return out
+}
+
+func (v *View) budgetRoundByID(q IDQ) (BudgetRound, error) {
+	r, err := desk.FindRound(v.State, q.ID)
+	if err != nil {
+		return BudgetRound{}, err
+	}
+	pledges := map[record.ID][]RoundPledge{}
+	for who, a := range v.State.Funds.AllowancesOf(r.ID) {
+		for _, p := range a.Pledges {
+			pledges[p.Project] = append(pledges[p.Project], RoundPledge{v.who(who), v.amount(p.Amount, r.Unit)})
+		}
+	}
+	out := v.budgetRound(r)
+	for p := range v.State.Funds.ProjectsOf(r.ID) {
+		project := RoundProject{
+			ID: p.ID, By: v.who(p.By), Title: p.Title, Note: p.Text, Target: v.amount(p.Target, r.Unit),
+			Pledged: v.amount(p.Pledged, r.Unit), Reached: p.Pledged >= p.Target, Fund: idOf(p.Fund),
+			Pledges: append([]RoundPledge{}, pledges[p.ID]...),
+		}
+		slices.SortStableFunc(project.Pledges, func(a, b RoundPledge) int { return compareNames(a.Who, b.Who) })
+		if i := slices.IndexFunc(project.Pledges, func(p RoundPledge) bool { return p.Who.ID == v.Me.ID }); i >= 0 {
+			project.Mine = project.Pledges[i].Amount
+		}
+		out.Projects = append(out.Projects, project)
+	}
+	return out, nil
+}
