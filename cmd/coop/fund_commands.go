@@ -1,6 +1,80 @@
 package main
 
-import "github.com/spf13/cobra"
+import (
+	"github.com/spf13/cobra"
 
-// addFundCommands adds the commands for funds and expenses.
-func addFundCommands(t *terminal, root *cobra.Command) {}
+	"coop/crdt/proposal"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// addFundCommands adds the commands for funds, expense claims, budget rounds, bills and journal entries.
+func addFundCommands(t *terminal, root *cobra.Command) {
+	root.AddCommand(expenseCmd(t), fundCmd(t), budgetRoundCmd(t), billCmd(t), journalEntryCmd(t))
+}
+
+func fundCmd(t *terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "fund", Aliases: []string{"funds"}, GroupID: "books", Short: "Set money aside for a purpose",
+	}
+	c.AddCommand(&cobra.Command{
+		Use: "list", Args: args(cobra.NoArgs), Short: "List the treasury and the funds",
+		RunE: func(c *cobra.Command, _ []string) error {
+			return printAnswer(t, c.Context(), api.FundsR, api.Nothing{}, func(out api.FundsA) {
+				t.printFunds(out.Funds...)
+			})
+		},
+	}, &cobra.Command{
+		Use: "show FUND", Args: args(cobra.ExactArgs(1)), Short: "Show a fund's balances",
+		RunE: func(c *cobra.Command, a []string) error {
+			return printAnswer(t, c.Context(), api.FundR, api.IDQ{ID: a[0]}, func(f api.Fund) { t.printFunds(f) })
+		},
+	}, fundProposeCmd(t))
+	return c
+}
+
+func (t *terminal) printFunds(all ...api.Fund) {
+	var rows [][]string
+	for _, f := range all {
+		id, name := t.id(f.ID.String()), t.accountName(f.Who)
+		for _, b := range f.Balances {
+			rows = append(rows, []string{
+				id, name, t.number(b.Balance), t.unit(b.Unit), t.number(b.Reserved), t.number(b.Claimed),
+				t.number(b.Spendable), line(f.Purpose),
+			})
+		}
+		if len(f.Balances) == 0 {
+			rows = append(rows, []string{id, name, t.number("0"), "", "", "", "", line(f.Purpose)})
+		}
+	}
+	t.table([]string{"ID", "NAME", "BALANCE", "CURRENCY", "RESERVED", "CLAIMED", "AVAILABLE", "PURPOSE"}, rows)
+}
+
+func fundProposeCmd(t *terminal) *cobra.Command {
+	var purpose string
+	c := &cobra.Command{
+		Use: "propose NAME AMOUNT", Args: args(cobra.ExactArgs(2)),
+		Short:   "Start a vote on creating a fund, or on adding to one from the treasury",
+		Example: `coop fund propose Garden "200 euro" --purpose "Seeds and tools"`,
+		RunE: func(c *cobra.Command, a []string) error {
+			fields := wish.Values{"name": {a[0]}, "amount": {a[1]}, "for": {purpose}}
+			return t.proposeChange(c, t.tr("Fund: %s", a[0]), wish.Change{Kind: proposal.EffectFund, Fields: fields})
+		},
+	}
+	c.Flags().StringVar(&purpose, "purpose", "", "what the fund is for")
+	return c
+}
+
+// proposeChange opens a proposal with one effect.
+func (t *terminal) proposeChange(c *cobra.Command, title string, change wish.Change) error {
+	w := wish.OpenProposal{Title: title, Changes: []wish.Change{change}}
+	return t.make(c.Context(), w, t.tr("vote started"), "coop vote ID yes")
+}
+
+// withPending marks a status that is not confirmed yet.
+func (t *terminal) withPending(status string, confirmed bool) string {
+	if confirmed {
+		return status
+	}
+	return t.tr("%s (not confirmed yet)", status)
+}

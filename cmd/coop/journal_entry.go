@@ -1,0 +1,146 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func journalEntryCmd(t *terminal) *cobra.Command {
+	c := &cobra.Command{
+		Use: "journal", GroupID: "books", Short: "Make several payments together or not at all",
+	}
+	c.AddCommand(journalProposeCmd(t), &cobra.Command{
+		Use: "list", Args: args(cobra.NoArgs), Short: "List combined payments, newest first",
+		RunE: func(c *cobra.Command, _ []string) error {
+			out, err := whole(t, c.Context(), api.JournalEntriesR, api.Page{})
+			if err != nil {
+				return err
+			}
+			return t.answer(out, func() { t.printJournalEntries(out.Entries) })
+		},
+	}, &cobra.Command{
+		Use: "show ID", Args: args(cobra.ExactArgs(1)), Short: "Show a combined payment and who has accepted it",
+		RunE: func(c *cobra.Command, a []string) error {
+			return printAnswer(t, c.Context(), api.JournalEntryR, api.IDQ{ID: a[0]}, t.printJournalEntry)
+		},
+	}, &cobra.Command{
+		Use: "accept ID", Args: args(cobra.ExactArgs(1)), Short: "Accept a combined payment; the last acceptance pays it",
+		RunE: func(c *cobra.Command, a []string) error {
+			return t.makeSaying(c.Context(), wish.AcceptJournal{Journal: a[0]}, func(api.Made) string {
+				return t.journalOutcome(c, a[0], t.tr("combined payment accepted"))
+			})
+		},
+	}, journalDeclineCmd(t))
+	return c
+}
+
+func journalProposeCmd(t *terminal) *cobra.Command {
+	var w wish.ProposeJournal
+	var batch batchFlags
+	c := &cobra.Command{
+		Use: "propose [FROM TO AMOUNT]...", Args: args(cobra.ArbitraryArgs),
+		Short: "Propose a combined payment, and accept your own part of it",
+		Long: `Propose a combined payment, and accept your own part of it
+
+A file has the columns from, to, amount and, optionally, unit. With a header row they may be in any order.`,
+		Example: `coop journal propose Ana Bo "20 euro" Bo Ana "2 hours" --note "Euro for hours"
+coop journal propose --file trip.csv --unit euro --note "Trip costs" --dry-run`,
+		RunE: func(c *cobra.Command, a []string) error {
+			if len(a)%3 != 0 {
+				return usage("each payment needs three arguments: FROM TO AMOUNT")
+			}
+			for leg := range slices.Chunk(a, 3) {
+				w.Legs = append(w.Legs, wish.JournalLeg{From: leg[0], To: leg[1], Amount: leg[2]})
+			}
+			if err := batch.read(t, &w.BatchFile); err != nil {
+				return err
+			}
+			if batch.dryRun {
+				return tryBatch(t, c, api.JournalPreviewR, w, t.printJournalEntry)
+			}
+			return t.makeSaying(c.Context(), w, func(m api.Made) string {
+				return t.journalOutcome(c, m.ID.String(), t.tr("combined payment proposed"))
+			}, "coop journal show ID")
+		},
+	}
+	batch.add(c, &w.BatchFile, &w.Note, &w.Unit, &w.For)
+	return c
+}
+
+func journalDeclineCmd(t *terminal) *cobra.Command {
+	var w wish.DeclineJournal
+	c := &cobra.Command{
+		Use: "decline ID", Aliases: []string{"cancel"}, Args: args(cobra.ExactArgs(1)),
+		Short: "Decline a combined payment, or withdraw your own",
+		RunE: func(c *cobra.Command, a []string) error {
+			w.Journal = a[0]
+			return t.make(c.Context(), w, t.tr("combined payment ended, and nothing was paid"))
+		},
+	}
+	c.Flags().StringVar(&w.Note, "note", "", "your reason")
+	return c
+}
+
+// journalOutcome returns done, followed by what has become of an entry.
+func (t *terminal) journalOutcome(c *cobra.Command, id, done string) string {
+	j, err := ask(t, c.Context(), api.JournalEntryR, api.IDQ{ID: id})
+	if err != nil {
+		return done
+	}
+	return fmt.Sprintf("%s (%s)", done, t.journalProgress(j))
+}
+
+func (t *terminal) journalProgress(j api.JournalEntry) string {
+	var awaited []string
+	for _, who := range j.Awaited {
+		awaited = append(awaited, who.Name)
+	}
+	if j.LacksSigners {
+		awaited = append(awaited, t.tr("two signatures for the co-op"))
+	}
+	switch {
+	case j.EndedBy != nil:
+		return t.tr("ended by %s", j.EndedBy.Name)
+	case awaited != nil:
+		return t.tr("still needed: %s", strings.Join(awaited, ", "))
+	case j.Status == "paid":
+		return t.tr("all payments made")
+	}
+	return t.tr("ready to be paid")
+}
+
+func (t *terminal) printJournalEntries(all []api.JournalEntry) {
+	if len(all) == 0 {
+		t.note("No combined payments.")
+		return
+	}
+	var rows [][]string
+	for _, j := range all {
+		rows = append(rows, []string{
+			t.id(j.ID.String()), t.when(j.Time), j.By.Name, j.Status, line(j.Note),
+			t.withPending(t.journalProgress(j), j.Minuted),
+		})
+	}
+	t.table([]string{"ID", "WHEN", "NAME", forPrograms, "NOTE", "STATUS"}, rows)
+}
+
+func (t *terminal) printJournalEntry(j api.JournalEntry) {
+	fmt.Fprintln(t.out, line(j.Note))
+	t.fields(t.tr("status"), t.withPending(t.journalProgress(j), j.Minuted), t.tr("note"), j.Answer)
+	var rows [][]string
+	for _, l := range j.Legs {
+		rows = append(rows, []string{
+			t.accountName(l.From), t.accountName(l.To), t.number(l.Amount), t.unit(l.Unit), t.optionalNumber(l.Fees),
+		})
+	}
+	t.table([]string{"FROM", "TO", "AMOUNT", "CURRENCY", "FEES"}, rows)
+	if j.MayAccept {
+		t.next(strings.NewReplacer(" ID", " "+j.ID.Short()), []string{"coop journal accept ID"})
+	}
+}
