@@ -210,8 +210,12 @@ func TestBudgetRound(t *testing.T) {
 	project := func(title string, target int64) fund.ProjectBody {
 		return fund.ProjectBody{Round: round.ID, Title: title, Target: target}
 	}
-	pledging := func(pledges ...fund.Pledge) fund.PledgeBody { return fund.PledgeBody{Round: round.ID, Pledges: pledges} }
-	to := func(project record.ID, amount int64) fund.Pledge { return fund.Pledge{Project: project, Amount: amount} }
+	pledging := func(pledges ...fund.Pledge) fund.PledgeBody {
+		return fund.PledgeBody{Round: round.ID, Pledges: pledges}
+	}
+	to := func(project record.ID, amount int64) fund.Pledge {
+		return fund.Pledge{Project: project, Amount: amount}
+	}
 	bench := c.does(c.ana, fund.KindProject, project("Bench", 300))
 	shed := c.does(c.bo, fund.KindProject, project("Shed", 200))
 	hose := c.does(c.bo, fund.KindProject, project("Hose", 50))

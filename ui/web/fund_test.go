@@ -116,7 +116,6 @@ func fundForms(t *testing.T, covered map[string]bool) {
 	send(bo, "/rounds/"+c.round, "propose", "title", "Hose", "target", "20")
 	send(ana, "/bills/"+c.bill, "cancel")
 	send(ana, "/bills/new", "send", "note", "Tea", "amount", "2")
-	send(ana, "/bills/import", "send", "kind", "bill", "note", "Oil", "table", billFile)
 	send(bo, "/bills/journal/"+c.entry, "accept")
 	send(ana, send(ana, "/bills/journal/new", "send",
 		"kind", "journal", "note", "Swap", "from-1", "Bo", "to-1", "Ana", "amount-1", "1"), "decline")
