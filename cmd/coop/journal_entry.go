@@ -30,7 +30,8 @@ func journalEntryCmd(t *terminal) *cobra.Command {
 			return printAnswer(t, c.Context(), api.JournalEntryR, api.IDQ{ID: a[0]}, t.printJournalEntry)
 		},
 	}, &cobra.Command{
-		Use: "accept ID", Args: args(cobra.ExactArgs(1)), Short: "Accept a combined payment; the last acceptance pays it",
+		Use: "accept ID", Args: args(cobra.ExactArgs(1)),
+		Short: "Accept a combined payment; the last acceptance pays it",
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.makeSaying(c.Context(), wish.AcceptJournal{Journal: a[0]}, func(api.Made) string {
 				return t.journalOutcome(c, a[0], t.tr("combined payment accepted"))

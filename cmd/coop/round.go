@@ -41,7 +41,8 @@ func (t *terminal) printBudgetRounds(all []api.BudgetRound) {
 	var rows [][]string
 	for _, r := range all {
 		rows = append(rows, []string{
-			t.id(r.ID.String()), line(r.Title), t.number(r.Amount), t.unit(r.Unit), t.cell(r.Status), t.when(r.ClosesAt),
+			t.id(r.ID.String()), line(r.Title), t.number(r.Amount), t.unit(r.Unit), t.cell(r.Status),
+			t.when(r.ClosesAt),
 		})
 	}
 	t.table([]string{"ID", "TITLE", "AMOUNT", "CURRENCY", "STATUS", "CLOSES"}, rows)

@@ -220,7 +220,8 @@ func (v *View) journalEntry(j fund.Journal, signers bank.Signers) JournalEntry {
 	case fund.Open:
 		payers, lacksSigners := env.Awaited(signers, j)
 		out.Awaited, out.LacksSigners = v.whos(payers), lacksSigners
-		out.MayAccept = v.AsksToAccept(signers, j) || lacksSigners && signers.May(me) && !slices.Contains(j.Accepted, me)
+		out.MayAccept = v.AsksToAccept(signers, j) ||
+			lacksSigners && signers.May(me) && !slices.Contains(j.Accepted, me)
 		out.MayDecline = j.By == me || env.MayAccept(signers, j, me)
 	case fund.Declined, fund.Cancelled:
 		out.EndedBy = new(v.who(j.Decliner))

@@ -35,8 +35,10 @@ var fundSection = section{
 		return map[desk.TaskKind]taskStyle{
 			desk.TaskApproveExpense: {tab: "/money", heading: f.say("Expense claims"), action: review},
 			desk.TaskRefusedExpense: {tab: "/money", heading: f.say("Your expense claims"), action: review},
-			desk.TaskAcceptJournal:  {tab: "/money", heading: f.say("Combined payments"), action: f.say("Review payment")},
-			desk.TaskPledge:         {tab: "/decisions", heading: f.say("Budget rounds"), action: f.say("View projects")},
+			desk.TaskAcceptJournal: {
+				tab: "/money", heading: f.say("Combined payments"), action: f.say("Review payment"),
+			},
+			desk.TaskPledge: {tab: "/decisions", heading: f.say("Budget rounds"), action: f.say("View projects")},
 		}
 	},
 }
