@@ -112,7 +112,7 @@ func (t *terminal) printVoteTask(task api.Task) {
 		t.fields("vote", fmt.Sprintf("%s  %s   %s", id, displayTitle(p), t.tr(deadlinePassed)))
 		return
 	}
-	t.fields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s yes|no|abstain", id, displayTitle(p)),
+	t.fields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s %[3]s", id, displayTitle(p), ballotSyntax(p.Type)),
 		"warning", t.tellerRemovalWarning(p))
 }
 

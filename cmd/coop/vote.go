@@ -15,7 +15,7 @@ import (
 func voteCmd(t *terminal) *cobra.Command {
 	var w wish.CastBallot
 	c := &cobra.Command{
-		Use: "vote ID yes|no|abstain | vote ID CHOICE…", Short: "Vote, or change your vote", GroupID: "decide",
+		Use: "vote ID yes|no|abstain", Short: "Vote, or change your vote", GroupID: "decide",
 		Args: args(cobra.MinimumNArgs(2)),
 		Long: `Votes on a proposal. Votes are not secret: all members can see yours permanently.
 You can change your vote while the proposal is open.`,
