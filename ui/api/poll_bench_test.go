@@ -1,0 +1,73 @@
+package api_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/wish"
+	floods "coop/sync/flood"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// BenchmarkTargetVoting reports the median time to check, sign and apply a ballot among 1,000 members, whose target is
+// 5 ms, and the time to answer the query for the result of an election with 30 candidates.
+func BenchmarkTargetVoting(b *testing.B) {
+	const members, candidates = 1000, 30
+	v, r := floods.NewVillage(members, 0), rand.New(rand.NewPCG(1, 2))
+	deskOf := func(who int) *desk.Desk {
+		d := &desk.Desk{Coop: v.Coop, State: v.State(), Device: v.Pens[who].Key.Public(), Now: time.UnixMilli(1_800_000_000_000)}
+		d.Load = func(ref history.Ref) *record.Record { return v.Held[ref] }
+		d.Me, _ = d.State.People.Author(d.Device)
+		d.Known = true
+		return d
+	}
+	do := func(who int, w wish.Wish) string {
+		statements, err := (&wish.Author{Desk: deskOf(who)}).Permitted(w)
+		if err != nil {
+			b.Fatal(err)
+		}
+		id := v.Write(who, statements[0].Kind, statements[0].Body).ID
+		v.State()
+		return id.String()
+	}
+	everyone := func(id string, choices func() []string) float64 {
+		var took []time.Duration
+		for who := range members {
+			start := time.Now()
+			do(who, wish.CastBallot{Proposal: id, Choices: choices()})
+			if took = append(took, time.Since(start)); who%50 == 49 {
+				v.Minute()
+			}
+		}
+		slices.Sort(took)
+		return took[members/2].Seconds() * 1000
+	}
+	everyone(do(0, wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:2"}}), func() []string { return []string{"yes"} })
+	election := wish.OpenProposal{Title: "Board", Type: "elect", Seats: 5}
+	var names []string
+	for i := range candidates {
+		names = append(names, fmt.Sprint("Member ", i))
+		election.Options = append(election.Options, wish.PollOption{Person: names[i]})
+	}
+	for b.Loop() {
+		motion, id := do(0, wish.OpenProposal{Title: "Shed", Type: "consent"}), do(0, election)
+		b.ReportMetric(everyone(motion, func() []string { return []string{"consent"} }), "ms/vote")
+		b.ReportMetric(everyone(id, func() []string {
+			r.Shuffle(candidates, func(i, j int) { names[i], names[j] = names[j], names[i] })
+			return names
+		}), "ms/ranking")
+		start := time.Now()
+		p, err := api.ProposalR.Answer(api.ViewOf(deskOf(0), words.Speaker{Language: words.English}), api.IDQ{ID: id})
+		if err != nil || p.Result.Cast != members {
+			b.Fatalf("%d ballots, %v", p.Result.Cast, err)
+		}
+		b.ReportMetric(time.Since(start).Seconds()*1000, "ms/result")
+	}
+}

@@ -1,0 +1,76 @@
+package api_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// TestPollsOnRunningNodes checks that a teller closes polls and reveals its nonces unasked, and what the API shows.
+func TestPollsOnRunningNodes(t *testing.T) {
+	ana, bo := village(t)
+	nodetest.Decide([]string{"bylaw:proxy-max=1"}, ana.House, bo.House)
+	options := []wish.PollOption{{Text: "Red"}, {Person: "Bo"}}
+	tied := ana.do(t, wish.OpenProposal{Title: "Paint", Type: "elect", Options: options})
+	draw := ana.do(t, wish.OpenProposal{Title: "Keys", Type: "draw", Top: 1})
+	motion := ana.do(t, wish.OpenProposal{Title: "Shed", Text: "Build a größere shed now.", Type: "consent"})
+	ana.do(t, wish.CastBallot{Proposal: tied, Choices: []string{"Red", "Bo"}})
+	ana.do(t, wish.Vote{Proposal: motion, Option: "consent"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	bo.do(t, wish.CastBallot{Proposal: tied, Choices: []string{"#2"}})
+	bo.do(t, wish.SetProxy{Holder: "Ana"})
+	amendment := bo.do(t, wish.ProposeAmendment{Proposal: motion, Text: "Build a kleine shed soon.", Reason: "Cheaper"})
+	nodetest.AwaitSame(ana.House, bo.House)
+
+	a := ask(t, ana, api.AmendmentR, api.IDQ{ID: amendment})
+	var marked strings.Builder
+	for _, part := range a.Changes {
+		marked.WriteString(map[string]string{"removed": "-", "added": "+"}[part.Kind] + part.Text)
+	}
+	if got := marked.String(); got != "Build a -größere+kleine shed -now+soon." || !a.MayRule {
+		t.Errorf("amendment: %q, %+v", got, a)
+	}
+	ana.do(t, wish.AcceptAmendment{Amendment: amendment, Version: a.Version})
+	p := ask(t, ana, api.ProposalR, api.IDQ{ID: motion})
+	if !p.Mine.Asked || !p.Mine.Ballot.Lapsed || p.Mine.Vote != "" || p.Mine.NoVote != nil || len(p.Silent) != 2 ||
+		p.Poll.Revision != 2 || p.Poll.Amendments[0].Status != "accepted" {
+		t.Errorf("after the amendment: %+v, %+v", p.Mine, p.Poll)
+	}
+	if drafts := ask(t, ana, api.DraftsR, api.DraftsQ{}).Drafts; len(drafts) != 0 {
+		t.Errorf("the replaced text is listed as a draft: %+v", drafts)
+	}
+	ana.do(t, wish.Vote{Proposal: motion, Option: "consent"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	if mine := ask(t, bo, api.ProposalR, api.IDQ{ID: motion}).Mine; mine.Proxy == nil || mine.Proxy.Name != "Ana" {
+		t.Errorf("Bo's proxy: %+v", mine)
+	}
+
+	bo.Sleep(8 * 24 * time.Hour)
+	ana.Sleep(8 * 24 * time.Hour)
+	bo.Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+
+	p = ask(t, bo, api.ProposalR, api.IDQ{ID: motion})
+	if p.Status != "passed" || p.Result.Option("consent").Votes != 2 || len(p.Poll.Proxies) != 1 || p.Silent != nil {
+		t.Errorf("motion: %+v", p)
+	}
+	p = ask(t, bo, api.ProposalR, api.IDQ{ID: draw})
+	if r := p.Result; len(r.Tickets) != 2 || r.Chosen[0] != r.Tickets[0].Person || r.Tickets[0].Hash > r.Tickets[1].Hash {
+		t.Errorf("draw: %+v", r)
+	}
+	p = ask(t, bo, api.ProposalR, api.IDQ{ID: tied})
+	if r := p.Result; len(r.Details.Lots) != 1 || !r.Options[r.Winners[0]-1].Won || p.Poll.Nonces[0].Nonce == "" ||
+		!slices.Equal(p.Mine.Ballot.Choices, []string{"#2"}) || p.Mine.Ballot.Text != "1. Bo" {
+		t.Errorf("election: %+v, %+v", r, p.Mine.Ballot)
+	}
+	audited, err := api.Audit(ask(t, bo, api.EvidenceR, api.EvidenceQ{Decision: tied}).Evidence)
+	if err != nil || audited.Proposal.Result.Details.Seed != p.Result.Details.Seed || audited.Leader == (record.ID{}) {
+		t.Errorf("audit: %+v, %v", audited.Proposal, err)
+	}
+}
