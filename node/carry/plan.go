@@ -200,6 +200,9 @@ func (p planner) addProposals() {
 	proposed := map[record.ID]bool{}
 	for _, old := range p.State.Proposals.Proposals.All() {
 		proposed[old.Doc] = proposed[old.Doc] || old.Status != proposal.StatusWithdrawn
+		for _, earlier := range p.State.Proposals.PollOf(old.ID).Revisions {
+			proposed[earlier.Doc] = true
+		}
 		if old.Status == proposal.StatusOpen {
 			p.addProposal(old)
 		}
@@ -222,6 +225,7 @@ func (p planner) addProposal(old proposal.Proposal) {
 	}
 	possible := false
 	m.Author, possible = p.ids[old.Author]
+	possible = possible && p.State.Proposals.PollOf(old.ID).Simple() // any other would return as a yes/no vote
 	for _, e := range old.Effects {
 		e, ok := p.translateEffect(e)
 		m.Effects, possible = append(m.Effects, e), possible && ok

@@ -1,0 +1,23 @@
+package carry_test
+
+import (
+	"testing"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/carry"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func TestOtherTypesOfPollDoNotReturnAsYesNoVotes(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	ana.Does(wish.OpenProposal{Title: "Soup"})
+	ana.Votes(ana.Does(wish.OpenProposal{Title: "Shed", Type: "consent"}), "consent")
+	d := ana.See()
+	from := carry.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
+	plan := carry.NewPlan(from, record.ID{1}, "Carried")
+	if len(plan.Proposals) != 1 || plan.Proposals[0].Title != "Soup" || len(plan.Lost) != 1 {
+		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
+	}
+}
