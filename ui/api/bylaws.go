@@ -170,9 +170,9 @@ func (w checkedProposal) Statements(a *wish.Author) ([]wish.Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	terms, err := w.Terms(a.Desk)
+	terms, err := w.PollTerms(a.Desk)
 	if err != nil {
 		return nil, err
 	}
-	return statements, checkEffectNouns(a.Desk, terms.Effects)
+	return statements, checkEffectNouns(a.Desk, proposal.AllEffects(terms.Effects, terms.Choices))
 }

@@ -16,9 +16,11 @@ import (
 // TestPollsOnRunningNodes checks that a teller closes polls and reveals its nonces unasked, and what the API shows.
 func TestPollsOnRunningNodes(t *testing.T) {
 	ana, bo := village(t)
-	nodetest.Decide([]string{"bylaw:proxy-max=1"}, ana.House, bo.House)
+	nodetest.Decide([]string{"bylaw:proxy-max=1", "bylaw:approve-tie=again"}, ana.House, bo.House)
 	options := []wish.PollOption{{Text: "Red"}, {Person: "Bo"}}
 	tied := ana.do(t, wish.OpenProposal{Title: "Paint", Type: "elect", Options: options})
+	again := ana.do(t, wish.OpenProposal{Title: "Paint again", Type: "approve", Options: options})
+	ana.do(t, wish.CastBallot{Proposal: again, Choices: []string{"Red", "Bo"}})
 	draw := ana.do(t, wish.OpenProposal{Title: "Keys", Type: "draw", Top: 1})
 	motion := ana.do(t, wish.OpenProposal{Title: "Shed", Text: "Build a größere shed now.", Type: "consent"})
 	ana.do(t, wish.CastBallot{Proposal: tied, Choices: []string{"Red", "Bo"}})
@@ -54,7 +56,21 @@ func TestPollsOnRunningNodes(t *testing.T) {
 
 	bo.Sleep(8 * 24 * time.Hour)
 	ana.Sleep(8 * 24 * time.Hour)
-	bo.Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+	bo.Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 1 })
+
+	next := ask(t, bo, api.ProposalR, api.IDQ{ID: again}).Poll.Next.ID.String()
+	if due := ask(t, bo, api.StatusR, api.StatusQ{}).ToVote; len(due) != 1 || due[0].ID.String() != next || !due[0].Minuted {
+		t.Errorf("Bo is not asked to vote in the run-off: %+v", due)
+	}
+	bo.do(t, wish.Comment{About: next, Text: "Red, surely"})
+	bo.do(t, wish.Vote{Proposal: next, Option: "Red"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	bo.Sleep(8 * 24 * time.Hour)
+	ana.Sleep(8 * 24 * time.Hour)
+	bo.Await("the run-off", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
+	if p = ask(t, bo, api.ProposalR, api.IDQ{ID: next}); !p.Result.Option("Red").Won || len(p.Comments) != 1 {
+		t.Errorf("run-off: %+v", p)
+	}
 
 	p = ask(t, bo, api.ProposalR, api.IDQ{ID: motion})
 	if p.Status != "passed" || p.Result.Option("consent").Votes != 2 || len(p.Poll.Proxies) != 1 || p.Silent != nil {
