@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"coop/crdt/history"
+	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -49,7 +50,14 @@ func BenchmarkTargetVoting(b *testing.B) {
 		slices.Sort(took)
 		return took[members/2].Seconds() * 1000
 	}
-	everyone(do(0, wish.OpenProposal{Title: "Upgrade", Effects: []string{"rules:2"}}), func() []string { return []string{"yes"} })
+	upgrade, err := proposal.Open(v.People(), record.ID{}, proposal.OpenBody{
+		Title: "Upgrade", Rule: proposal.Constitutional, ClosesAt: 1,
+		Effects: []proposal.Effect{{Kind: proposal.EffectRules, Amount: 2}},
+	})
+	if err != nil {
+		b.Fatal(err)
+	}
+	everyone(v.Write(0, proposal.KindOpen, upgrade).ID.String(), func() []string { return []string{"yes"} })
 	election := wish.OpenProposal{Title: "Board", Type: "elect", Seats: 5}
 	var names []string
 	for i := range candidates {
