@@ -49,6 +49,7 @@ type Period struct {
 // EndBody is the body with which a teller says that a period is over.
 type EndBody struct {
 	Period PeriodNumber `field:"1"`
+	Until  Month        `field:"2"` // the [Period.Until] that the teller saw, or 0 for any
 }
 
 // Closed returns the number of closed periods, which is also that of the latest.
@@ -98,6 +99,8 @@ func (e Env) end(r *record.Record, b EndBody) error {
 		return reason.New("period/unset")
 	case b.Period != open.Number:
 		return reason.New("period/not-open", uint32(b.Period), uint32(open.Number))
+	case b.Until != 0 && b.Until != open.Until:
+		return reason.New("period/moved", uint32(b.Period))
 	}
 	closers, err := e.Books.Closers(open).With(e.People, r.Device)
 	if err != nil {

@@ -23,6 +23,8 @@ func TestMajorityOfTellersCloses(t *testing.T) {
 	equal(t, "closed by one teller", w.Books.Closed(), 0)
 
 	w.set(member.PeriodMonths, 12) // the first teller spoke of another end
+	january := books.EndBody{Period: 1, Until: books.MonthOf(202702)}
+	w.refused(w.actFrom(tellers[1], bo, books.KindEnd, january), "period/moved")
 	w.must(w.actFrom(tellers[1], bo, books.KindEnd, first))
 	equal(t, "closed by statements about different ends", w.Books.Closed(), 0)
 	w.must(w.actFrom(tellers[0], ana, books.KindEnd, first))

@@ -37,6 +37,8 @@ func (s *step) applyBooks(by member.Member, r *record.Record) error { return s.b
 
 func (booksRules) depart(s *step, who record.ID) { s.booksAct().Depart(who) }
 
+func (booksRules) superseded() []string { return []string{"period/moved", "period/signed-already"} }
+
 func (booksRules) review(s *step) { s.booksAct().CloseIfEnded() }
 
 // due ends the open period once its last month is over. A decision that moves the period must be committed
@@ -53,5 +55,6 @@ func (booksRules) due(c *Coop, device record.Key, now time.Time) (due []Automati
 	if end := open.Until.Start(); end.After(now) {
 		return nil, end
 	}
-	return []Automatic{{books.KindEnd, record.MarshalFields(books.EndBody{Period: open.Number})}}, next
+	body := books.EndBody{Period: open.Number, Until: open.Until}
+	return []Automatic{{books.KindEnd, record.MarshalFields(body)}}, next
 }

@@ -72,6 +72,7 @@ var booksMessages = Table{
 	},
 	"period/none":     {Text: "there is no period {0q}", Status: NotFound},
 	"period/not-open": {Text: "period {0} is not the open period, which is {1}"},
+	"period/moved":    {Text: "a decision has changed when period {0} ends"},
 	"period/not-over": {
 		Text: "period {0} runs until {1}",
 		Hint: "wait until then, or close it early",
