@@ -47,6 +47,7 @@ type (
 	PeriodAccount struct {
 		Who       Who    `json:"who"`
 		Unit      string `json:"unit"`
+		Kind      string `json:"kind,omitempty"` // such as fund or bank; absent for people and the treasury
 		Opening   string `json:"opening"`
 		In        string `json:"in"`
 		Out       string `json:"out"`
@@ -87,7 +88,7 @@ func (v *View) periods(Nothing) (PeriodsA, error) {
 func (v *View) accountingPeriod(p books.Period) Period {
 	out := Period{
 		ID: p.ID, Number: int(p.Number), From: p.First.Start().Format(time.DateOnly),
-		To: p.Until.Start().AddDate(0, 0, -1).Format(time.DateOnly), Status: "open", Closed: timeOf(p.Time),
+		To: lastDayBefore(p.Until), Status: "open", Closed: timeOf(p.Time),
 		Digest: idOf(p.Digest), Minuted: v.State.Minuted.Books.Periods.Has(p.Number),
 	}
 	if p.Number <= v.State.Books.Audited() {
@@ -97,6 +98,8 @@ func (v *View) accountingPeriod(p books.Period) Period {
 	}
 	return out
 }
+
+func lastDayBefore(m books.Month) string { return m.Start().AddDate(0, 0, -1).Format(time.DateOnly) }
 
 func (v *View) periodByID(q IDQ) (out PeriodA, err error) {
 	p, err := desk.FindPeriod(v.State, q.ID)
@@ -143,6 +146,7 @@ func (v *View) periodAccount(p books.Period, k ledger.AccountKey, f books.Figure
 		Who: v.who(k.Owner), Unit: k.Unit, Opening: amount(f.Opening), In: amount(f.In), Out: amount(f.Out),
 		Closing: amount(f.Closing), Lowest: amount(f.Lowest), Highest: amount(f.Highest), Received: amount(f.Received),
 		Purchases: amount(f.Purchases), Deals: amount(f.Deals), Levies: amount(levies),
+		Kind: string(v.State.Ledger.KindOf(k.Owner)),
 	}
 }
 

@@ -15,9 +15,10 @@ type (
 		Who     Who          `json:"who"`
 		Classes []ShareClass `json:"classes"`
 		// the first period whose closing can redeem shares that are returned now
-		NoticeDue int   `json:"notice_due"`
-		Notice    int64 `json:"notice"` // the notice in periods, after the open one
-		Out       int64 `json:"out"`    // the percentage of all shares that one period may redeem
+		NoticeDue int    `json:"notice_due"`
+		NoticeDay string `json:"notice_day,omitempty"` // its last day by the current bylaws; absent without periods
+		Notice    int64  `json:"notice"`               // the notice in periods, after the open one
+		Out       int64  `json:"out"`                  // the percentage of all shares that one period may redeem
 	}
 
 	// ShareClass is a kind of member share.
@@ -47,9 +48,10 @@ type (
 
 	// ShareNotice is a request to have shares redeemed.
 	ShareNotice struct {
-		Count int64 `json:"count"`
-		Gift  bool  `json:"gift,omitempty"` // whether the co-op keeps their price
-		Due   int   `json:"due"`            // the first period whose closing can redeem them
+		Count int64  `json:"count"`
+		Gift  bool   `json:"gift,omitempty"` // whether the co-op keeps their price
+		Due   int    `json:"due"`            // the first period whose closing can redeem them
+		Day   string `json:"day,omitempty"`  // when that is next possible by the current bylaws; absent without periods
 	}
 
 	// ShareMovement is a change of a holding.
@@ -75,6 +77,7 @@ func (v *View) shares(q WhoQ) (out SharesA, err error) {
 		Who: v.who(who), Classes: []ShareClass{}, NoticeDue: int(v.State.BooksEnv().NoticeDue()),
 		Notice: bylaws.Number(member.ShareNotice), Out: bylaws.Number(member.ShareOut),
 	}
+	out.NoticeDay = v.redemptionDay(v.State.BooksEnv().NoticeDue())
 	for _, c := range v.State.Books.Classes.All() {
 		out.Classes = append(out.Classes, ShareClass{
 			Code: string(c.Code), Unit: c.Unit, Price: v.amount(c.Price, c.Unit), Issued: c.Issued,
@@ -83,6 +86,17 @@ func (v *View) shares(q WhoQ) (out SharesA, err error) {
 		})
 	}
 	return out, nil
+}
+
+// redemptionDay returns the last day of the period due, or of the open period if that is later. It returns "" if the
+// co-op has no periods.
+func (v *View) redemptionDay(due books.PeriodNumber) string {
+	open, ok := v.State.Books.Open(v.State.People)
+	if !ok {
+		return ""
+	}
+	further := books.Month(max(due, open.Number) - open.Number)
+	return lastDayBefore(open.Until + further*(open.Until-open.First))
 }
 
 func (v *View) holding(c books.ShareClass, who record.ID) Holding {
@@ -111,7 +125,7 @@ func (v *View) shareNotices(c books.ShareClass, who record.ID) []ShareNotice {
 	all := []ShareNotice{}
 	for _, n := range v.State.Books.Notices.All() {
 		if n.Code == c.Code && n.Holder == who {
-			all = append(all, ShareNotice{Count: n.Count, Gift: n.Gift, Due: int(n.Due)})
+			all = append(all, ShareNotice{Count: n.Count, Gift: n.Gift, Due: int(n.Due), Day: v.redemptionDay(n.Due)})
 		}
 	}
 	return all

@@ -1,6 +1,8 @@
 package web
 
 import (
+	"cmp"
+	"net/url"
 	"slices"
 
 	"coop/crdt/member"
@@ -23,6 +25,18 @@ func showLevies(v *api.View, _ *visit) (out shown, err error) {
 		return w.Who.ID != v.Me.ID && !v.Me.Holds(member.Treasurer)
 	})
 	return shown{file: "levies", title: "Dues and levies", data: d, live: "levies"}, err
+}
+
+// LevyFormURL returns the address of the proposal form, filled in with a levy's current terms.
+func (f frame) LevyFormURL(l api.Levy) string {
+	q := url.Values{
+		"what": {"levy"}, "name": {l.Name}, "kind": {l.Kind}, "unit": {l.Unit}, "fund": {l.To.ID.String()},
+		"amount": {f.input(cmp.Or(l.Amount, l.Percent))},
+	}
+	if l.Floor != "" {
+		q.Set("floor", f.input(l.Floor))
+	}
+	return "/decisions/new?" + q.Encode()
 }
 
 func showLeavers(v *api.View, _ *visit) (shown, error) {

@@ -16,9 +16,8 @@ import (
 // sharesPage shows the user's shares, with the forms that buy, transfer and return some.
 type sharesPage struct {
 	api.SharesA
-	IsMember   bool
-	HasPeriods bool
-	Members    []api.Who // the other full members
+	IsMember bool
+	Members  []api.Who // the other full members
 }
 
 // sharesReview is the review of one of the forms of a [sharesPage].
@@ -38,7 +37,6 @@ func showShares(v *api.View, r *visit) (out shown, err error) {
 	if d.SharesA, err = api.SharesR.Answer(v, api.WhoQ{}); err != nil {
 		return out, err
 	}
-	_, d.HasPeriods = v.State.Books.Open(v.State.People)
 	if r.err == nil && r.PostFormValue("do") == "look" {
 		review, err := loadSharesReview(v, r, d)
 		return shown{file: "shares-review", title: "Shares", data: review}, err

@@ -2,6 +2,9 @@ package web_test
 
 import (
 	"context"
+	"html"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -79,16 +82,35 @@ func TestBooksPages(t *testing.T) {
 	says(t, bo.get("/money/levies"), "Only payment fees are charged", "Each member pays €5.00 per period")
 	dividend := c.playYear()
 	says(t, bo.get("/dividends/"+dividend), "€20.00 × €20.00 ÷ €30.00 = €13.33", "New shares3", "As credit€7.33")
-	says(t, bo.get("/shares"), "Your shares: 8, worth €16.00", "Being returned: 1", "end of period 13")
+	says(t, bo.get("/shares"), "Your shares: 8, worth €16.00", "Being returned: 1", "after 31 January 2200")
 	says(t, bo.get("/money/levies"), "You will pay €5.00")
 	says(t, bo.get("/money"), "Levy for period 2", "Dividend", "Purchase of shares")
 	says(t, bo.get("/"), "Check and sign the books of period 2")
 	says(t, bo.get("/news"), "received a dividend of €13.33", "charged €5.00 in dues and levies for period 2")
 	says(t, bo.get("/books/leavers"), "Propose to write off €16.00")
 	says(t, bo.post("/money/pay", "do", "look", "to", "Dilnoza", "amount", "16", "unit", "euro"), "Send €16.00")
-	for _, kind := range []string{"levy", "capital", "dividend", "adjust", "estate"} {
-		bo.get("/decisions/new?what=" + kind)
+	class, _ := c.bo.See().State.Books.Classes.Get("basic")
+	says(t, bo.get("/people/"+class.Capital.String()), "share capital (basic)", "€24.00")
+
+	// Each effect's form leads to a preview, with the values that the link to it supplies.
+	propose := func(link string, fields ...string) string {
+		form, _ := fillForm(t, link, bo.get(link), "look", fields...)
+		return bo.submit(form)
 	}
+	change := regexp.MustCompile(`/decisions/new\?[^"]*demurrage[^"]*`).FindString(bo.get("/money/levies"))
+	change = html.UnescapeString(change)
+	if page := bo.get(change); !strings.Contains(page, `value="euro" selected`) {
+		t.Errorf("%s does not select the levy's currency", change)
+	}
+	says(t, propose(change, "amount", "0.125", "unit", "euro"), "0.125% of the part", "above €10.00")
+	const form = "/decisions/new?what="
+	says(t, propose(form+"levy", "name", "Fee", "kind", "end"), "End the levy")
+	says(t, propose(form+"capital", "code", "Extra", "amount", "50", "unit", "euro"), "at €50.00 each")
+	says(t, propose(form+"dividend", "amount", "3", "unit", "euro", "from", "1", "to", "1", "basis", "deals"),
+		"a dividend of €3.00")
+	says(t, propose(form+"adjust", "from", "treasury", "to", "Ana", "amount", "1", "unit", "euro", "for", "Typo"),
+		"moving €1.00")
+	says(t, propose(form+"estate", "who", "Dilnoza", "unit", "euro", "to", "write-off"), "off the debt of Dilnoza")
 }
 
 // booksPages visits the pages for levies, periods and shares for [TestPages].

@@ -62,6 +62,9 @@ func showPerson(v *api.View, r *visit) (out shown, err error) {
 	if id == v.State.People.Coop {
 		return shown{to: "/treasury"}, nil
 	}
+	if o, ok := v.State.Ledger.Owners.Get(id); ok { // names of funds and other accounts link here too
+		return shown{to: "/money/statement?who=" + id.String() + "&unit=" + o.Unit}, nil
+	}
 	d := personPage{Mine: id == v.Me.ID}
 	if d.Member, err = api.MemberR.Answer(v, api.WhoQ{Who: id.String()}); err != nil {
 		return out, err

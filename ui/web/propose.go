@@ -69,6 +69,9 @@ func (c control) Chosen(choice api.FormChoice) bool {
 // Value returns the field's value: as it was submitted, or else from the link to the form.
 func (c control) Value() any { return c.Frame.Was(c.Name, c.Page.query.Get(c.Name)) }
 
+// Unit returns the currency that the link to the form names, or "".
+func (c control) Unit() string { return c.Page.query.Get("unit") }
+
 func newDecision(v *api.View, r *visit) (out shown, err error) {
 	out = shown{file: "decision-new", title: "New proposal"}
 	p := proposePage{Quorum: quorum(v), query: r.URL.Query()}
