@@ -104,7 +104,7 @@ func TestBooksPages(t *testing.T) {
 	}
 	says(t, propose(change, "amount", "0.125", "unit", "euro"), "0.125% of the part", "above €10.00")
 	const form = "/decisions/new?what="
-	says(t, propose(form+"levy", "name", "Fee", "kind", "end"), "End the levy")
+	says(t, propose(form+"levy", "name", "Fee", "kind", "end"), "end the levy")
 	says(t, propose(form+"capital", "code", "Extra", "amount", "50", "unit", "euro"), "at €50.00 each")
 	says(t, propose(form+"dividend", "amount", "3", "unit", "euro", "from", "1", "to", "1", "basis", "deals"),
 		"a dividend of €3.00")
