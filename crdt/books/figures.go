@@ -2,7 +2,6 @@ package books
 
 import (
 	"cmp"
-	"slices"
 
 	"coop/crdt/ledger"
 	"coop/crdt/record"
@@ -68,18 +67,19 @@ func (e Env) addEntries(f *Figures, k ledger.AccountKey) {
 		f.EndEntry++
 		f.Closing, f.Lowest, f.Highest = entry.Balance, min(f.Lowest, entry.Balance), max(f.Highest, entry.Balance)
 		f.In, f.Out = addCapped(f.In, max(entry.Change, 0)), addCapped(f.Out, max(-entry.Change, 0))
-		f.Received = addCapped(f.Received, e.receipt(entry, p))
-		if weight := e.weightOf(f, entry, p); weight != nil {
+		label := e.label(p.ID)
+		f.Received = addCapped(f.Received, e.receipt(entry, p, label))
+		if weight := e.weightOf(f, entry, p, label); weight != nil {
 			*weight = addCapped(*weight, -entry.Change)
 		}
 	}
 }
 
 // receipt returns what an entry adds to [Figures.Received].
-func (e Env) receipt(entry ledger.Entry, p ledger.Payment) int64 {
+func (e Env) receipt(entry ledger.Entry, p ledger.Payment, label string) int64 {
 	refund := p.Reverses != (record.ID{})
-	if entry.Change > 0 == refund || !e.People.Members.Has(p.From) || !e.People.Members.Has(p.To) ||
-		slices.Contains([]string{LabelAdjustment, LabelEstate}, e.label(p.ID)) {
+	if entry.Change > 0 == refund || label == LabelAdjustment || label == LabelEstate ||
+		!e.People.Members.Has(p.To) || !e.People.Members.Has(p.From) {
 		return 0
 	}
 	return entry.Change
@@ -87,8 +87,8 @@ func (e Env) receipt(entry ledger.Entry, p ledger.Payment) int64 {
 
 // weightOf returns the dividend weight in f that an entry counts towards, or nil. Only the buyer's side of a
 // purchase or its refund counts.
-func (e Env) weightOf(f *Figures, entry ledger.Entry, p ledger.Payment) *int64 {
-	label, byBuyer := e.label(p.ID), entry.Change < 0
+func (e Env) weightOf(f *Figures, entry ledger.Entry, p ledger.Payment, label string) *int64 {
+	byBuyer := entry.Change < 0
 	if p.Reverses != (record.ID{}) {
 		label, byBuyer = e.label(p.Reverses), !byBuyer
 	}

@@ -115,7 +115,7 @@ func (e Env) receivedSince(k ledger.AccountKey, f Figures, since ledger.Number) 
 			break
 		}
 		if left--; p.Number >= since {
-			sum = addCapped(sum, e.receipt(entry, p))
+			sum = addCapped(sum, e.receipt(entry, p, e.label(p.ID)))
 		}
 	}
 	return sum
