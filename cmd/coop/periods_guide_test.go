@@ -6,9 +6,9 @@ import (
 	"testing"
 )
 
-// TestPeriodsGuide runs the commands of docs/periods.md. Both members vote for each proposal, and Bo has bought
+// TestSweepPeriodsGuide runs the commands of docs/periods.md. Both members vote for each proposal, and Bo has bought
 // something from Ana before the period closes.
-func TestPeriodsGuide(t *testing.T) {
+func TestSweepPeriodsGuide(t *testing.T) {
 	t.Parallel()
 	s := newStage(t)
 	await := func(who, command, pattern string) {
@@ -53,7 +53,7 @@ func TestPeriodsGuide(t *testing.T) {
 		}
 	}
 	out := s.run("Ana", "bin/coop period list", "bin/coop share list", "bin/coop ledger")
-	for _, want := range []string{"2199-03-31\taudited", "Bo\tbasic\t3\t3\t", "treasury\t-8.00\teuro"} {
+	for _, want := range []string{"2199-03-31\taudited", "Bo (left)\tbasic\t3\t3\t", "treasury\t-8.00\teuro"} {
 		if !strings.Contains(out, want) {
 			t.Errorf("there is no %q in:\n%s", want, out)
 		}
