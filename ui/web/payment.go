@@ -16,6 +16,7 @@ type paymentPage struct {
 	Preview   *api.PreviewA   // the effect of paying it, if it is a request that the user can pay; otherwise nil
 	Reversed  *api.Listing    // the subject's listing if paying the request would go the unusual way, or nil
 	Echo      *hoursEcho      // how the amount of a posted refund was read, or nil
+	HasRecord bool            // whether a record has its ID; a derived payment has none
 	Tellers   api.TellersA
 }
 
@@ -35,6 +36,7 @@ func payment(v *api.View, r *visit) (out shown, err error) {
 	if d.For != nil {
 		d.Subject, _ = findPaymentSubject(v, d.For.String()) // it may not have synced yet
 	}
+	_, d.HasRecord = v.Coop.History().Find(d.ID)
 	me := v.Me.ID
 	open := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
 	d.CanAnswer = open && mustAnswer(d.Payment, me)
