@@ -103,7 +103,7 @@ var pathPrefixes = map[string]string{
 	"deal": "/deals/", "order": "/orders/", "supplier": "/suppliers/", "booking": "/shop/bookings/",
 	"shift": "/shifts/", "meeting": "/meetings/", "expense": "/expenses/", "round": "/rounds/", "bill": "/bills/",
 	"fund": "/books/funds/", "bank": "/books/bank/", "period": "/books/periods/", "dividend": "/dividends/",
-	"journal": "/bills/journal/",
+	"journal": "/bills/journal/", "draft": "/drafts/",
 }
 
 // PathOf returns the path of a thing's page.
