@@ -112,3 +112,15 @@ func values[K, V any](rows iter.Seq2[K, V]) iter.Seq[V] {
 		}
 	}
 }
+
+// where returns the items that keep accepts, among the first few.
+func where[T any](items iter.Seq[T], keep func(T) bool) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		n := 0
+		for item := range items {
+			if n++; n > 4*maxChoices || keep(item) && !yield(item) {
+				return
+			}
+		}
+	}
+}

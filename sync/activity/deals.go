@@ -17,6 +17,10 @@ const (
 func listings(a *Actor) iter.Seq[listing.Listing] { return values(a.Listings.All()) }
 func myDeals(a *Actor) iter.Seq[deal.Deal]        { return a.Deals.OfParty(a.Me.ID, a.Deals.Next()) }
 
+func myLoans(a *Actor) iter.Seq[deal.Deal] {
+	return where(myDeals(a), func(d deal.Deal) bool { return d.Loan })
+}
+
 // stockOf returns the terms of a listing, which follow from its ID.
 func stockOf(a *Actor, l listing.Listing) deal.StockBody {
 	mode := deal.Mode(l.ID[0] % 3)
@@ -47,6 +51,7 @@ var dealWriters = map[string]writer{
 			Count: 1 + a.Int64N(2), Unit: a.unit(),
 		}
 		if b.Amount = b.Count * stockPrice; stock.Loan {
+			b.Amount *= a.Int64N(2) // many loans are free
 			b.From = 1 + a.Int64N(10)
 			b.Until = b.From + 1 + a.Int64N(3)
 		}
@@ -56,9 +61,9 @@ var dealWriters = map[string]writer{
 	deal.KindDecline: rarely(answerDeal),
 	deal.KindCancel:  rarely(answerDeal),
 	deal.KindDispute: rarely(answerDeal),
-	deal.KindReturn:  answerDeal,
+	deal.KindReturn:  on(myLoans, func(_ *Actor, d deal.Deal) any { return deal.AnswerBody{Deal: d.ID} }),
 	deal.KindDeliver: on(myDeals, func(a *Actor, d deal.Deal) any {
-		return deal.DeliverBody{Deal: d.ID, Amount: a.amount(), Day: a.Now}
+		return deal.DeliverBody{Deal: d.ID, Amount: a.amount(), Day: a.Now / deal.MillisPerDay}
 	}),
 	deal.KindReceive: on(myDeals, func(_ *Actor, d deal.Deal) any {
 		return deal.AmountBody{Deal: d.ID, Amount: d.Amount}

@@ -26,6 +26,12 @@ func Setup(people *member.State, now time.Time) []proposal.Effect {
 		proposal.NewEffect(proposal.EffectOutside,
 			bank.AccountBody{Name: bankName, Unit: unit, Kind: ledger.OwnerBank, Currency: "EUR"}),
 	}
+	for id, m := range people.Members.All() {
+		if m.Full() && !m.Holds(member.Treasurer) {
+			effects = append(effects, proposal.Effect{Kind: proposal.EffectOffice, Member: id, Name: member.Auditor, On: true})
+			break
+		}
+	}
 	for _, levy := range levies(unit) {
 		effects = append(effects, proposal.NewEffect(proposal.EffectLevy, levy))
 	}

@@ -22,6 +22,13 @@ func openPolls(a *Actor) iter.Seq[proposal.Poll] {
 	}
 }
 
+func myMotions(a *Actor) iter.Seq[proposal.Poll] {
+	return where(openPolls(a), func(poll proposal.Poll) bool {
+		p, _ := a.Proposals.Proposals.Get(poll.ID)
+		return p.Author == a.Me.ID && poll.Type.Motion()
+	})
+}
+
 func (a *Actor) randomID() record.ID { return sha256.Sum256(fmt.Append(nil, a.Uint64())) }
 
 // poll returns the body that opens a poll of a random type.
@@ -39,6 +46,9 @@ func (a *Actor) poll() any {
 	if terms.Type == tally.TypeScore || terms.Type == tally.TypeDot {
 		terms.Top = 6
 	}
+	if terms.Type == tally.TypeDraw {
+		terms.Top = 1 // among everyone, so that it needs a lot even without votes
+	}
 	if _, body, err := terms.Record(a.People, a.Me.ID); err == nil {
 		return body
 	}
@@ -48,7 +58,7 @@ func (a *Actor) poll() any {
 // marks returns a ballot that is valid for the poll's type.
 func (a *Actor) marks(p proposal.Poll) (marks []uint16) {
 	switch {
-	case p.Choices == nil:
+	case len(p.Choices) == 0:
 		return []uint16{uint16(a.IntN(len(p.Type.Answers())))}
 	case p.Type == tally.TypeApprove:
 		return []uint16{uint16(a.IntN(len(p.Choices)))}
@@ -68,14 +78,14 @@ var pollWriters = map[string]writer{
 		}
 		return b
 	}),
-	proposal.KindClosePoll: on(openPolls, func(a *Actor, p proposal.Poll) any {
+	proposal.KindClosePoll: rarely(on(openPolls, func(a *Actor, p proposal.Poll) any {
 		if kind, body := p.CloseRecord(a.Key); kind == proposal.KindClosePoll {
 			return body
 		}
 		return nil
-	}),
+	})),
 	proposal.KindReveal: on(openPolls, func(a *Actor, p proposal.Poll) any { return p.RevealRecord(a.Key) }),
-	proposal.KindAmend: rarely(on(openPolls, func(a *Actor, p proposal.Poll) any {
+	proposal.KindAmend: rarely(on(myMotions, func(a *Actor, p proposal.Poll) any {
 		text := a.randomID()
 		return proposal.AmendBody{
 			Poll: p.ID, Revision: p.Revision, Amendment: text, Doc: text, Version: []record.ID{text},
