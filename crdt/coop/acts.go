@@ -58,7 +58,11 @@ func newActs(people *member.State, accounts *ledger.State) *Acts {
 func EmptyActs() *Acts { return newActs(member.New(), ledger.New()) }
 
 func (a *Acts) tables() []table.Any {
-	return append(a.moduleTables(), &a.Hidden, &a.Erasures, &a.Problems, &a.tallies)
+	return append(a.moduleTables(), a.ownTables()...)
+}
+
+func (a *Acts) ownTables() []table.Any {
+	return []table.Any{&a.Hidden, &a.Erasures, &a.Problems, &a.tallies}
 }
 
 func (a *Acts) moduleTables() []table.Any {
@@ -80,7 +84,11 @@ func (a *Acts) clone() *Acts {
 	c := *a
 	c.erased = nil
 	c.People, c.Proposals, c.Ledger = a.People.Clone(), a.Proposals.Clone(), a.Ledger.Clone()
-	table.Part(c.tables())
+	if a.People.Rules < 2 { // the modules' tables stay empty until step.effect replaces them
+		table.Part(c.ownTables())
+	} else {
+		table.Part(c.tables())
+	}
 	return &c
 }
 
@@ -247,7 +255,12 @@ func (s *step) effect(p proposal.Proposal, e proposal.Effect) error {
 	if e.Since() > 1 {
 		return s.atomically(func() error { return e.Act(on, p) })
 	}
-	return e.Act(on, p)
+	rules := s.People.Rules
+	err := e.Act(on, p)
+	if rules < 2 && s.People.Rules >= 2 {
+		table.Make(s.moduleTables()) // earlier copies of the state share the old ones
+	}
+	return err
 }
 
 // Try returns the reason why an act by this device would be rejected now, or nil.
