@@ -123,7 +123,7 @@ func (o *Old) Terms() (member.Founding, error) {
 		Name: people.Name, Purpose: people.Bylaws.Text(member.Purpose), Units: people.Units,
 		Agreement: people.Agreement,
 		Bylaws: slices.DeleteFunc(slices.Clone(people.Bylaws), func(s member.Setting) bool {
-			return s.Name == member.Purpose
+			return s.Name == member.Purpose || s.Name == member.PeriodFirst // past periods must not close again
 		}),
 		Succeeds: member.Succession{Coop: people.Coop, Frontier: o.State.Frontier},
 	}
