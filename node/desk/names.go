@@ -36,11 +36,11 @@ func (l *Labels) label(id record.ID, gone bool) string {
 	if id == l.state.People.Coop {
 		return l.translate(name)
 	}
-	if l.state.Ledger.KindOf(id) == ledger.OwnerCapital {
-		return l.translate("share capital") + " (" + name + ")"
-	}
 	m, ok := l.state.People.Person(id)
 	if !ok {
+		if l.state.Ledger != nil && l.state.Ledger.KindOf(id) == ledger.OwnerCapital {
+			return l.translate("share capital") + " (" + name + ")"
+		}
 		return name
 	}
 	var marks []string

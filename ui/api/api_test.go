@@ -744,7 +744,8 @@ func TestDoctorOnClocks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if c := out.Checks[len(out.Checks)-1]; !strings.HasPrefix(c.State+": "+c.Says.Text, want) {
+		clock := slices.IndexFunc(out.Checks, func(c api.Check) bool { return c.Name == "clock" })
+		if c := out.Checks[clock]; !strings.HasPrefix(c.State+": "+c.Says.Text, want) {
 			t.Errorf("the doctor says %s: %s, not %s", c.State, c.Says.Text, want)
 		}
 	}

@@ -106,6 +106,12 @@ func TestBylaws(t *testing.T) {
 	out := ask(t, ana, api.BylawsR, none)
 	var got []string
 	for _, c := range out.Clauses {
+		if c.Described != nil { // a clause of rules version 2, which nobody has changed
+			if c.Value != c.Default || c.Described.Label.Text == "" {
+				t.Errorf("%s is %q, by default %q, with the label %q", c.Name, c.Value, c.Default, c.Described.Label.Text)
+			}
+			continue
+		}
 		text := fmt.Sprintf("%s=%s %s, else %s", c.Name, c.Value, c.In, c.Default)
 		if c.Decision != nil && c.Decision.ID.String() == id {
 			text += " by " + c.Decision.Title
