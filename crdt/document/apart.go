@@ -55,7 +55,7 @@ const (
 
 // String returns p as running text, with the sides of a conflict separated by slashes.
 func (p Passage) String() string {
-	if p.Sides == nil {
+	if len(p.Sides) == 0 {
 		return p.Text
 	}
 	says, by := make([]string, len(p.Sides)), between
@@ -303,7 +303,7 @@ func (v *conflictFinder) sidesOf(p region) (out Passage) {
 // joinPassages combines passages into one. If one is a conflict, the preceding text joins its first
 // side and the following text its last.
 func joinPassages(all []Passage) (one Passage) {
-	at := slices.IndexFunc(all, func(p Passage) bool { return p.Sides != nil })
+	at := slices.IndexFunc(all, func(p Passage) bool { return len(p.Sides) > 0 })
 	if at < 0 {
 		return Passage{Text: Flat(all)}
 	}

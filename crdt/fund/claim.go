@@ -74,7 +74,7 @@ func (s *State) putClaim(c Claim) {
 	s.Claims.Put(c.ID, c)
 	s.setListed(allClaims, record.ID{}, c.Rank, c.ID, true)
 	s.setListed(openClaims, c.By, c.Rank, c.ID, c.Status == Open)
-	s.setListed(claimsWithReceipts, record.ID{}, c.Rank, c.ID, c.Status != Cancelled && c.Receipts != nil)
+	s.setListed(claimsWithReceipts, record.ID{}, c.Rank, c.ID, c.Status != Cancelled && len(c.Receipts) > 0)
 }
 
 func (e Env) claim(by member.Member, b ClaimBody) error {

@@ -110,7 +110,7 @@ func (x act) placeStanding(o *Order) {
 	for _, standing := range queue {
 		b, missed := standing.basket(*o, listed, numbers)
 		missed.Short = x.putBasket(x.Env, o, standing.who, b) != nil
-		if missed.Short || missed.Codes != nil {
+		if missed.Short || len(missed.Codes) > 0 {
 			x.Missed.Put(Key{In: o.ID, Of: standing.who}, missed)
 		}
 	}

@@ -87,7 +87,7 @@ func (s *State) countBoth(p Proposal, poll Poll) (first, second Counting) {
 	}
 	n := len(p.Voters)
 	first = count(p, poll, poll.contestAmong(p, p.Voters, n, n-len(p.Gone)-len(all), p.Quorum), all)
-	if len(members) == n && p.There.Members == n && p.There.Quorum == p.Quorum && p.Gone == nil {
+	if len(members) == n && p.There.Members == n && p.There.Quorum == p.Quorum && len(p.Gone) == 0 {
 		return first, first
 	}
 	c := poll.contestAmong(p, members, p.There.Members, len(members)-len(ofMembers), p.There.Quorum)

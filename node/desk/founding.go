@@ -10,7 +10,7 @@ import (
 // PartOfFounding reports whether p is one of the proposals by which a new co-op adopts the latest rules and sets their
 // clauses. The founder's node writes and passes them together with the founding record, so lists leave them out.
 func PartOfFounding(s *coop.State, p proposal.Proposal) bool {
-	if len(p.Voters) != 1 || p.Status != proposal.StatusPassed || p.Effects == nil {
+	if len(p.Voters) != 1 || p.Status != proposal.StatusPassed || len(p.Effects) == 0 {
 		return false
 	}
 	founder, _ := s.People.Members.Get(p.Author)

@@ -71,7 +71,7 @@ func (w AcceptAmendment) Statements(a *Author) ([]Statement, error) {
 	switch err := a.checkClock(); {
 	case err != nil:
 		return nil, err
-	case w.Version != nil && !slices.Equal(w.Version, a.Coop.Library().Version(amendment.ID)):
+	case len(w.Version) > 0 && !slices.Equal(w.Version, a.Coop.Library().Version(amendment.ID)):
 		return nil, reason.New("amend/changed")
 	case days < least || days > proposal.MaxDays:
 		return nil, reason.New("proposal/days", least, proposal.MaxDays, days)

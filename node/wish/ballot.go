@@ -41,7 +41,7 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	if poll.Type.Stance(marks) == tally.InFavour || poll.Choices != nil {
+	if poll.Type.Stance(marks) == tally.InFavour || len(poll.Choices) > 0 {
 		err = checkRulesKnown(proposal.AllEffects(p.Effects, poll.Choices)...)
 	}
 	if err := cmp.Or(err, poll.CheckBallot(marks, why)); err != nil {

@@ -141,7 +141,7 @@ func (a *Author) setDeadline(t *proposal.Terms, typed int) error {
 func (a *Author) checkNoConflicts(text record.ID) error {
 	passages, err := a.Coop.Library().Passages(text, nil, "text")
 	for _, p := range passages {
-		if p.Sides != nil {
+		if len(p.Sides) > 0 {
 			return reason.New("draft/apart", p.String())
 		}
 	}

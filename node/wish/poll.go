@@ -53,7 +53,7 @@ func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
 	if err := a.readElection(w, t); err != nil {
 		return err
 	}
-	if t.Type == "" && t.Choices != nil {
+	if t.Type == "" && len(t.Choices) > 0 {
 		return reason.New("poll/no-type")
 	}
 	if t.Type = cmp.Or(t.Type, tally.TypeSimple); t.Type == tally.TypeScore || t.Type == tally.TypeDot {
@@ -114,7 +114,7 @@ func (a *Author) completeElection(t *proposal.Terms, role string) error {
 	}
 	t.Mandate, t.Type = decision, cmp.Or(t.Type, mandate.Type, tally.TypeElect)
 	t.Seats = cmp.Or(t.Seats, int(mandate.Seats))
-	if t.Type == tally.TypeDraw || t.Choices != nil || !slices.Contains(proposal.ElectionTypes(), t.Type) {
+	if t.Type == tally.TypeDraw || len(t.Choices) > 0 || !slices.Contains(proposal.ElectionTypes(), t.Type) {
 		return nil
 	}
 	if t.Follows == (record.ID{}) {

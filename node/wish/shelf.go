@@ -127,7 +127,7 @@ func (w ShelveSurplus) Statements(a *Author) ([]Statement, error) {
 		}
 		b.Lines = append(b.Lines, l)
 	}
-	if b.Lines == nil {
+	if len(b.Lines) == 0 {
 		return nil, reason.New("shelf/no-surplus", o.ID)
 	}
 	return stockStatements(b), nil

@@ -311,7 +311,8 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	}
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
-	out.Close = p.TimeOver(v.Now.UnixMilli()) && p.Closable(v.State.People, v.Device) == nil && poll.Lot == nil
+	out.Close = p.TimeOver(v.Now.UnixMilli()) && p.Closable(v.State.People, v.Device) == nil &&
+		len(poll.Lot) == 0
 }
 
 // anyMarks returns a valid ballot, with which to try whether someone may vote.

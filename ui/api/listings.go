@@ -139,7 +139,7 @@ func (v *View) reads(doc record.ID) (text string, all []Apart) {
 				apart.Values = append(apart.Values, Put{side.Text, v.edit(ref)})
 			}
 		}
-		if p.Sides != nil {
+		if len(p.Sides) > 0 {
 			all = append(all, apart)
 		}
 	}

@@ -139,7 +139,7 @@ func (v *View) memberOf(q WhoQ) (Member, error) {
 
 func (v *View) member(m member.Member) Member {
 	out := Member{ID: m.ID, Name: m.Name, Standing: m.Status.String(), Offices: list(m.Offices), Devices: []Device{}}
-	if v.State.People.Awaited.Has(m.ID) && m.Devices == nil {
+	if v.State.People.Awaited.Has(m.ID) && len(m.Devices) == 0 {
 		out.Standing, out.Minuted = awaited, true
 		return out
 	}

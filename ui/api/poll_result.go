@@ -75,7 +75,7 @@ func (v *View) counted(p proposal.Proposal, poll proposal.Poll, c proposal.Count
 	if len(c.Chosen)+len(c.Waiting) > 0 {
 		out.Chosen, out.Waiting = v.whos(c.Chosen), v.whos(c.Waiting)
 	}
-	if poll.Choices != nil {
+	if len(poll.Choices) > 0 {
 		out.Winners, out.Tied = numberOptions(c.Winners), numberOptions(c.Tied)
 	}
 	if poll.Type == tally.TypeDraw && len(c.Lots) > 0 {

@@ -149,7 +149,7 @@ func (v *View) MembersProposal(guests []string) (wish.OpenProposal, error) {
 
 func (v *View) checklist() *Checklist {
 	list := v.Desk.Checklist()
-	if list.Steps == nil {
+	if len(list.Steps) == 0 {
 		return nil
 	}
 	out := &Checklist{Dismiss: list.Dismiss}
