@@ -28,7 +28,8 @@ func Setup(people *member.State, now time.Time) []proposal.Effect {
 	}
 	for id, m := range people.Members.All() {
 		if m.Full() && !m.Holds(member.Treasurer) {
-			effects = append(effects, proposal.Effect{Kind: proposal.EffectOffice, Member: id, Name: member.Auditor, On: true})
+			role := proposal.Effect{Kind: proposal.EffectOffice, Member: id, Name: member.Auditor, On: true}
+			effects = append(effects, role)
 			break
 		}
 	}

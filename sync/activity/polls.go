@@ -22,6 +22,10 @@ func openPolls(a *Actor) iter.Seq[proposal.Poll] {
 	}
 }
 
+func pollsAwaitingLot(a *Actor) iter.Seq[proposal.Poll] {
+	return where(openPolls(a), func(poll proposal.Poll) bool { return len(poll.Lot) > 0 })
+}
+
 func myMotions(a *Actor) iter.Seq[proposal.Poll] {
 	return where(openPolls(a), func(poll proposal.Poll) bool {
 		p, _ := a.Proposals.Proposals.Get(poll.ID)
@@ -35,6 +39,9 @@ func (a *Actor) randomID() record.ID { return sha256.Sum256(fmt.Append(nil, a.Ui
 func (a *Actor) poll() any {
 	types := tally.Types()
 	terms := proposal.Terms{Type: types[1+a.IntN(len(types)-1)]}
+	if a.chance(3) {
+		terms.Type = tally.TypeDraw // the only type that always needs a lot
+	}
 	terms.Title, terms.Rule, terms.ClosesAt = "Which one?", proposal.Ordinary, a.Now+a.Int64N(2*day)
 	for i := range min(terms.Type.MaxOptions(), 3) {
 		c := proposal.Choice{Text: fmt.Sprint("Option ", i)}
@@ -78,13 +85,14 @@ var pollWriters = map[string]writer{
 		}
 		return b
 	}),
-	proposal.KindClosePoll: rarely(on(openPolls, func(a *Actor, p proposal.Poll) any {
-		if kind, body := p.CloseRecord(a.Key); kind == proposal.KindClosePoll {
+	proposal.KindClosePoll: on(openPolls, func(a *Actor, p proposal.Poll) any {
+		kind, body := p.CloseRecord(a.Key)
+		if kind == proposal.KindClosePoll && (p.Type == tally.TypeDraw || a.chance(4)) {
 			return body
 		}
 		return nil
-	})),
-	proposal.KindReveal: on(openPolls, func(a *Actor, p proposal.Poll) any { return p.RevealRecord(a.Key) }),
+	}),
+	proposal.KindReveal: on(pollsAwaitingLot, func(a *Actor, p proposal.Poll) any { return p.RevealRecord(a.Key) }),
 	proposal.KindAmend: rarely(on(myMotions, func(a *Actor, p proposal.Poll) any {
 		text := a.randomID()
 		return proposal.AmendBody{
