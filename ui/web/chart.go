@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/tally"
 	"coop/ui/api"
 )
 
@@ -17,6 +18,9 @@ type voterGroup struct {
 
 // voterGroups returns the groups of a chart in drawing order. People who can no longer vote are in none.
 func voterGroups(r api.Result) []voterGroup {
+	if !isSimple(r) {
+		return pollGroups(r)
+	}
 	yes := []voterGroup{{"yes", r.Option("yes").Confirmed()}, {"wait", r.Option("yes").Pending}}
 	others := []voterGroup{{"abs", r.Option("abstain").Votes}, {"no", r.Option("no").Votes}}
 	outstanding := []voterGroup{{"sil", r.Outstanding}}
@@ -26,8 +30,24 @@ func voterGroups(r api.Result) []voterGroup {
 	return slices.Concat(yes, others, outstanding) // the line marks the turnout, so all votes come first
 }
 
+// pollGroups returns the groups of a poll that is not a yes/no vote: its answers, or else everyone who voted.
+func pollGroups(r api.Result) (groups []voterGroup) {
+	if r.Shape != string(tally.One) {
+		return []voterGroup{{"yes", r.Cast}, {"sil", r.Outstanding}}
+	}
+	for _, o := range answersOf(r) {
+		groups = append(groups, voterGroup{stanceClasses[tally.Stance(o.Stance)], o.Votes})
+	}
+	return append(groups, voterGroup{"sil", r.Outstanding})
+}
+
 // threshold returns the number of voters before the dashed line of a chart.
-func threshold(r api.Result) int { return max(r.Support.Needed, r.Turnout.Needed) }
+func threshold(r api.Result) int {
+	if !isSimple(r) {
+		return r.Turnout.Needed
+	}
+	return max(r.Support.Needed, r.Turnout.Needed)
+}
 
 // IsTie reports whether a poll was rejected although enough members voted, because yes and no had equal votes.
 func (frame) IsTie(p api.Proposal) bool {
@@ -39,6 +59,9 @@ func (frame) IsTie(p api.Proposal) bool {
 
 // describeResult returns the text alternative of a chart.
 func (v voice) describeResult(r api.Result) template.HTML {
+	if !isSimple(r) {
+		return v.say("{0} of {1} have voted.", r.Cast, r.Electorate)
+	}
 	said := v.say("Yes: {0}. No: {1}. Abstained: {2}. Not voted: {3}.",
 		r.Option("yes").Votes, r.Option("no").Votes, r.Option("abstain").Votes, r.Outstanding)
 	if r.Support.Needed > 0 {

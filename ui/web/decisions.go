@@ -6,6 +6,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"coop/crdt/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -97,6 +98,8 @@ func decidedAt(p api.Proposal) time.Time {
 type decisionPage struct {
 	api.Proposal
 	Sides  []optionVotes
+	Marked []api.Vote // the counted ballots of a poll with options
+	Lapsed []api.Vote // votes that stopped counting when the motion was amended
 	Late   []api.Vote
 	Former []api.Vote // votes that were later changed
 	Since  []excerpt  // edits to the draft since the vote started
@@ -114,7 +117,7 @@ func (d decisionPage) HasLongText() bool {
 
 // optionVotes holds the counted votes for one option.
 type optionVotes struct {
-	Option string
+	Option api.OptionTotal
 	Votes  []api.Vote // votes that have a reason or are pending
 	Quiet  []api.Vote // the others
 }
@@ -134,8 +137,20 @@ func decision(v *api.View, r *visit) (shown, error) {
 		d.Since = compareTexts(p.Text, now.Text)
 	}
 	d.Known, err = api.RecordR.Answer(v, api.IDQ{ID: p.ID.String()})
-	return shown{file: "decision", title: "{0}", of: p.DisplayTitle, data: d,
-		live: "state effects tally ended votes comments known"}, err
+	out := shown{file: "decision", title: "{0}", of: p.DisplayTitle, data: d,
+		live: "state effects tally ended votes comments known"}
+	if !d.IsSimple() {
+		out.live, out.style = out.live+" count", "polls"
+	}
+	if d.ShowsAmendments() {
+		out.live, out.style = out.live+" amendment-list", "polls"
+	}
+	return out, err
+}
+
+// ShowsAmendments reports whether the proposal has amendments, or the user can propose one.
+func (d decisionPage) ShowsAmendments() bool {
+	return d.Poll != nil && (len(d.Poll.Amendments) > 0 || d.Mine != nil && d.Mine.Amend)
 }
 
 // groupVotes groups the votes by option, sorted by name, and sets aside those that do not count.
@@ -143,28 +158,29 @@ func (d *decisionPage) groupVotes() {
 	byName := words.Order()
 	slices.SortStableFunc(d.Votes, func(a, b api.Vote) int { return byName(a.Member.Name, b.Member.Name) })
 	slices.SortStableFunc(d.Silent, func(a, b api.Who) int { return byName(a.Name, b.Name) })
-	for _, o := range d.Result.Options {
-		d.Sides = append(d.Sides, optionVotes{Option: o.Name})
+	if d.Result.Shape == string(tally.One) {
+		for _, o := range d.Answers() {
+			d.Sides = append(d.Sides, optionVotes{Option: o})
+		}
 	}
 	for _, vote := range d.Votes {
-		at := &d.Sides[slices.IndexFunc(d.Sides, func(s optionVotes) bool { return s.Option == vote.Option })]
+		side := slices.IndexFunc(d.Sides, func(s optionVotes) bool { return s.Option.Name == vote.Option })
 		switch {
 		case vote.Late:
 			d.Late = append(d.Late, vote)
 		case vote.Replaced:
 			d.Former = append(d.Former, vote)
+		case vote.Ballot != nil && vote.Ballot.Lapsed:
+			d.Lapsed = append(d.Lapsed, vote)
+		case side < 0:
+			d.Marked = append(d.Marked, vote)
 		case vote.Reason == "" && vote.Waits == nil:
-			at.Quiet = append(at.Quiet, vote)
+			d.Sides[side].Quiet = append(d.Sides[side].Quiet, vote)
 		default:
-			at.Votes = append(at.Votes, vote)
+			d.Sides[side].Votes = append(d.Sides[side].Votes, vote)
 		}
 	}
 	slices.SortStableFunc(d.Late, func(a, b api.Vote) int { return a.Time.Compare(b.Time) })
-}
-
-func vote(v *visit) (string, error) {
-	_, err := v.do(wish.Vote{Proposal: v.PathValue("id"), Option: v.typed("option"), Reason: v.typed("reason")})
-	return "#tally", err
 }
 
 func withdraw(v *visit) (string, error) {

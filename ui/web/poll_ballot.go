@@ -1,0 +1,129 @@
+package web
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// A ballot's form has a field for each option, named by a prefix and the option's number. The exceptions are fixed
+// answers and approvals, which are the values of the field "option".
+const (
+	markPrefix  = "mark-"  // a score, a number of dots, a rank that others may share, or an answer about a time
+	placePrefix = "place-" // a candidate's place in the voter's order
+)
+
+// ballotRow is one option on a ballot.
+type ballotRow struct {
+	api.PollOption
+	Field  string
+	Choice string // the value that approves the option
+	Mark   string // what the voter typed or last cast, or ""
+}
+
+// BallotRows returns the options of the user's ballot. They are filled in as the user just sent them, or else as they
+// were last cast.
+func (d decisionPage) BallotRows(f frame) (rows []ballotRow) {
+	cast, prefix := d.castMarks(), markPrefix
+	if d.Type == string(tally.TypeElect) {
+		prefix = placePrefix
+	}
+	for i, o := range d.Poll.Options {
+		number := strconv.Itoa(o.Number)
+		row := ballotRow{PollOption: o, Field: prefix + number, Choice: "#" + number, Mark: cast[i]}
+		if f.form.Get("do") == "vote" {
+			if row.Mark = f.form.Get(row.Field); slices.Contains(f.form["option"], row.Choice) {
+				row.Mark = row.Choice
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// castMarks returns the marks of the user's last ballot by the index of their option. In an approval poll or an
+// election, the mark is the option's place on the ballot.
+func (d decisionPage) castMarks() map[int]string {
+	marks := map[int]string{}
+	if d.Mine.Ballot == nil {
+		return marks
+	}
+	for i, mark := range d.Mine.Ballot.Marks {
+		if t := tally.Type(d.Type); t == tally.TypeElect || t == tally.TypeApprove {
+			marks[mark] = strconv.Itoa(i + 1)
+		} else {
+			marks[i] = strconv.Itoa(mark)
+		}
+	}
+	return marks
+}
+
+// Places returns the ranks that a ballot offers.
+func (d decisionPage) Places() (places []string) {
+	for i := range d.Poll.Options {
+		places = append(places, strconv.Itoa(i+1))
+	}
+	return places
+}
+
+// NeedsReason reports whether one of the answers is valid only with a reason.
+func (d decisionPage) NeedsReason() bool {
+	return slices.ContainsFunc(d.Result.Options, func(o api.OptionTotal) bool { return o.Stance == string(tally.Blocking) })
+}
+
+// ballotChoices returns the choices of the posted ballot, in the syntax of [wish.CastBallot].
+func (v *visit) ballotChoices() ([]string, error) {
+	choices, byPlace := slices.Clone(v.PostForm["option"]), map[int]string{}
+	for _, name := range slices.Sorted(maps.Keys(v.PostForm)) {
+		if v.typed(name) == "" {
+			continue
+		}
+		if number, ok := strings.CutPrefix(name, markPrefix); ok {
+			choices = append(choices, "#"+number+"="+v.typed(name))
+		} else if number, ok := strings.CutPrefix(name, placePrefix); ok {
+			place, err := v.optionalNumber(name)
+			if err != nil {
+				return nil, err
+			}
+			if byPlace[place] != "" {
+				return nil, reason.New("choice/same-place", place)
+			}
+			byPlace[place] = "#" + number
+		}
+	}
+	for _, place := range slices.Sorted(maps.Keys(byPlace)) {
+		choices = append(choices, byPlace[place])
+	}
+	return choices, nil
+}
+
+// vote casts the posted ballot, on the revision that the page showed.
+func vote(v *visit) (string, error) {
+	w := wish.CastBallot{Proposal: v.PathValue("id"), Reason: v.typed("reason")}
+	var err error
+	if w.Choices, err = v.ballotChoices(); err != nil {
+		return "", err
+	}
+	if w.Revision, err = v.optionalNumber("revision"); err != nil {
+		return "", err
+	}
+	_, err = v.do(w)
+	return "#tally", err
+}
+
+// ballotFile downloads the ballots of a ranked poll or an election as a BLT file.
+func ballotFile(v *api.View, r *visit) (shown, error) {
+	id := api.IDQ{ID: r.PathValue("id")}
+	p, err := api.ProposalR.Answer(v, id)
+	if err != nil {
+		return shown{}, err
+	}
+	file, err := api.BallotFileR.Answer(v, id)
+	return shown{save: &saved{"ballots-" + p.ID.Short() + ".blt", []byte(file.BLT)}}, err
+}

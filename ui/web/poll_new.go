@@ -1,0 +1,206 @@
+package web
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// newPollPage is the page that opens a poll. It has three steps: a menu of purposes, the form for one, and a preview.
+type newPollPage struct {
+	proposePage
+	Groups   []purposeGroup
+	Purpose  *pollPurpose // nil shows the menu
+	MenuPath string
+
+	Slots   []timeSlot // the rows of a time poll's form
+	Members []api.Who  // the possible candidates
+	Role    api.Role   // the role that the link to the form names, if any
+	Command wish.OpenProposal
+}
+
+// timeSlot is one row of a time poll's form, as it was typed.
+type timeSlot struct{ Day, Start, End string }
+
+// slotsAtOnce is how many empty rows a time poll's form starts with, and how many its button adds.
+const slotsAtOnce = 6
+
+func newPoll(v *api.View, r *visit) (shown, error) {
+	query := r.URL.Query()
+	p := newPollPage{
+		Groups: r.purposeGroups(query), Purpose: r.findPurpose(query.Get("for")), MenuPath: pollFormPath("", query),
+	}
+	out := shown{file: "poll-new", title: "New proposal", style: "polls", data: &p}
+	if v.State.People.Rules < 2 {
+		return shown{to: "/decisions/new"}, nil
+	}
+	if err := p.fillDrafts(v, cmp.Or(r.typed("draft"), query.Get("draft"))); err != nil || p.Purpose == nil {
+		return out, err
+	}
+	if do := r.typed("do"); (do == "look" || do == "open") && r.err == nil {
+		return out, p.fillPollPreview(v, r)
+	}
+	return out, p.fillForm(v, r)
+}
+
+func (p *newPollPage) fillForm(v *api.View, r *visit) (err error) {
+	p.Slots = r.timeSlots()
+	empty := max(1, slotsAtOnce-len(p.Slots))
+	if r.typed("do") == "more" {
+		empty = slotsAtOnce + max(0, slotsAtOnce-len(p.Slots))
+	}
+	p.Slots = append(p.Slots, make([]timeSlot, empty)...)
+	if p.Purpose.Name == "elect" {
+		p.Members, err = fullMembers(v)
+	}
+	roles, rolesErr := api.RolesR.Answer(v, api.Nothing{})
+	p.Role.Name = r.URL.Query().Get("role")
+	if i := slices.IndexFunc(roles.Roles, func(role api.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
+		p.Role = roles.Roles[i]
+	}
+	return cmp.Or(err, rolesErr)
+}
+
+// fullMembers returns the people who can vote and stand for election, sorted by name.
+func fullMembers(v *api.View) (all []api.Who, err error) {
+	people, err := api.MembersR.Answer(v, api.MembersQ{})
+	for _, m := range people.Members {
+		if m.Standing == string(member.StatusMember) {
+			all = append(all, api.Who{ID: m.ID, Name: m.Name})
+		}
+	}
+	byName := words.Order()
+	slices.SortStableFunc(all, func(a, b api.Who) int { return byName(a.Name, b.Name) })
+	return all, err
+}
+
+func (p *newPollPage) fillPollPreview(v *api.View, r *visit) (err error) {
+	if p.Command, err = r.pollCommand(); err != nil {
+		return err
+	}
+	opening, err := v.Opening(p.Command)
+	p.Opening, p.DraftChanged = &opening, r.typed("do") == "open"
+	p.Typed = slices.DeleteFunc(r.fields(), func(f field) bool {
+		return slices.Contains([]string{"do", tokenField, "seen"}, f.Name)
+	})
+	return err
+}
+
+// DefaultSeats returns the number of seats that an election's form suggests.
+func (p newPollPage) DefaultSeats() int {
+	if p.Role.Mandate != nil {
+		return p.Role.Mandate.Seats
+	}
+	return max(1, len(p.Role.Holders))
+}
+
+// DefaultTop returns the highest score, or the number of dots, that the form suggests.
+func (newPollPage) DefaultTop() int { return wish.DefaultTop }
+
+// timeSlots returns the posted rows of a time poll's form that are not empty.
+func (v *visit) timeSlots() (slots []timeSlot) {
+	at := func(name string, row int) string {
+		if row >= len(v.PostForm[name]) {
+			return ""
+		}
+		return strings.TrimSpace(v.PostForm[name][row])
+	}
+	for row := range v.PostForm["day"] {
+		if slot := (timeSlot{at("day", row), at("start", row), at("end", row)}); slot != (timeSlot{}) {
+			slots = append(slots, slot)
+		}
+	}
+	return slots
+}
+
+// pollOptions returns the options, times or candidates of the posted form.
+func (v *visit) pollOptions() (all []wish.PollOption) {
+	for line := range strings.Lines(v.typed("options")) {
+		if line = strings.TrimSpace(line); line != "" {
+			all = append(all, wish.PollOption{Text: line})
+		}
+	}
+	for _, slot := range v.timeSlots() {
+		when := strings.TrimSuffix(slot.Day+" "+slot.Start+"-"+slot.End, "-")
+		all = append(all, wish.PollOption{When: strings.TrimSpace(when)})
+	}
+	for _, id := range v.PostForm["candidate"] {
+		all = append(all, wish.PollOption{Person: id})
+	}
+	return all
+}
+
+// pollCommand returns the command that the posted form describes.
+func (v *visit) pollCommand() (w wish.OpenProposal, err error) {
+	query := v.URL.Query()
+	purpose := v.findPurpose(query.Get("for"))
+	if purpose == nil {
+		return w, reason.New("request/field", "for")
+	}
+	w = wish.OpenProposal{
+		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: string(purpose.pollType()),
+		Options: v.pollOptions(), Role: strings.Join(strings.Fields(v.typed("role")), "-"), Until: v.typed("until"),
+		Meeting: query.Get("meeting"),
+	}
+	switch {
+	case purpose.Name != forNominations && purpose.Name != forElection:
+	case w.Role == "":
+		return w, reason.New("election/no-role")
+	case w.Title != "":
+	case purpose.Name == forNominations:
+		w.Title = v.language.Say("Nominations: {0}", v.term(w.Role))
+	default:
+		w.Title = v.language.Say("Election: {0}", v.term(w.Role))
+	}
+	var errs [3]error
+	w.Seats, errs[0] = v.optionalNumber("seats")
+	w.Top, errs[1] = v.optionalNumber("top")
+	w.Days, errs[2] = v.optionalNumber("days")
+	return w, cmp.Or(errs[:]...)
+}
+
+// optionalNumber returns the whole number in a posted field, or 0 if the field is empty.
+func (v *visit) optionalNumber(name string) (int, error) {
+	n, err := strconv.ParseUint(cmp.Or(v.typed(name), "0"), 10, 31)
+	if err != nil {
+		return 0, reason.New("request/number", name, v.typed(name))
+	}
+	return int(n), nil
+}
+
+// previewPoll shows the preview, unless the poll would be refused.
+func previewPoll(v *visit) (string, error) {
+	w, err := v.pollCommand()
+	if err != nil {
+		return again, err
+	}
+	return again, v.inside.client.Try(v.Context(), w)
+}
+
+// openPoll opens the poll. If its draft has changed since the preview, it shows the preview again.
+func openPoll(v *visit) (string, error) {
+	w, err := v.pollCommand()
+	if err != nil {
+		return "", err
+	}
+	return v.openAsPreviewed(w)
+}
+
+// openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
+func (v *visit) openAsPreviewed(w wish.OpenProposal) (string, error) {
+	if w.Draft != "" {
+		now, err := api.Ask(v.Context(), v.inside.client, api.DraftR, api.IDQ{ID: w.Draft})
+		if err != nil || ids(now.Version) != v.typed("seen") {
+			return again, err
+		}
+	}
+	made, err := v.do(w)
+	return "/decisions/" + made.ID.String(), err
+}

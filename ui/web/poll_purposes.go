@@ -1,0 +1,101 @@
+package web
+
+import (
+	"html/template"
+	"net/url"
+
+	"coop/crdt/tally"
+)
+
+// newPollPath is the page that opens a poll. The query parameter "for" names a purpose. The parameters "draft",
+// "meeting" and "role" fill in its form.
+const newPollPath = "/decisions/ask"
+
+// The purposes that are not named after a type of poll.
+const (
+	forNominations = "nominations" // the first step of an election to a role
+	forElection    = "election"    // the second step
+)
+
+// pollPurpose is something that a member wants to do. It determines the type of poll and the fields of the form.
+type pollPurpose struct {
+	Name        string
+	Title, Hint template.HTML
+	Path        string // the address of its form
+}
+
+// pollType returns the type of poll for the purpose. It is empty for an election, whose mandate may set it.
+func (p pollPurpose) pollType() tally.Type {
+	switch p.Name {
+	case forNominations:
+		return tally.TypeOptIn
+	case forElection:
+		return ""
+	}
+	return tally.Type(p.Name)
+}
+
+// purposeGroup is a section of the menu of purposes.
+type purposeGroup struct {
+	Title    template.HTML
+	Purposes []pollPurpose
+}
+
+// purposeGroups returns the menu of purposes. Its links keep the draft and the meeting of query.
+func (v voice) purposeGroups(query url.Values) []purposeGroup {
+	to := func(name string, title, hint template.HTML) pollPurpose {
+		return pollPurpose{name, title, hint, pollFormPath(name, query)}
+	}
+	return []purposeGroup{
+		{v.say("Agree"), []pollPurpose{
+			to("simple", v.say("Vote yes or no"), v.say("The majority decides.")),
+			to("consent", v.say("Ask for consent"), v.say("Go ahead unless someone has a reasoned objection.")),
+			to("consensus", v.say("Seek consensus"), v.say("Most must agree, and anyone can block.")),
+			to("gradients", v.say("Measure agreement"), v.say("Eight answers, from veto to endorsement.")),
+			to("check", v.say("Test the mood"), v.say("Find out what people think, without deciding anything.")),
+		}},
+		{v.say("Choose an option"), []pollPurpose{
+			to("time", v.say("Find a date"), v.say("Everyone says when they can come.")),
+			to("approve", v.say("Pick from a list"), v.say("Everyone ticks the options they can accept.")),
+			to("rank", v.say("Find the best compromise"), v.say("Everyone puts the options in order.")),
+			to("score", v.say("Rate options"), v.say("Everyone gives each option a score.")),
+			to("dot", v.say("Set priorities"), v.say("Everyone shares out a fixed number of dots.")),
+		}},
+		{v.say("Choose people"), []pollPurpose{
+			to(forNominations, v.say("Elect people"),
+				v.say("Fill a role such as the board. Members first say whether they stand, then everyone votes.")),
+			to("elect", v.say("Choose delegates"), v.say("You name the candidates. The winners get no role in Coop.")),
+			to("optin", v.say("Ask who takes part"), v.say("Collect sign-ups, with or without a limit.")),
+			to("draw", v.say("Draw lots"), v.say("Choose people at random, in a way that anyone can check.")),
+		}},
+	}
+}
+
+// findPurpose returns the purpose with a name, or nil.
+func (v voice) findPurpose(name string) *pollPurpose {
+	if name == forElection {
+		return &pollPurpose{Name: name, Title: v.say("Start the election"),
+			Hint: v.say("Everyone who stood during the nominations is a candidate.")}
+	}
+	for _, group := range v.purposeGroups(nil) {
+		for _, p := range group.Purposes {
+			if p.Name == name {
+				return &p
+			}
+		}
+	}
+	return nil
+}
+
+// pollFormPath returns the address of a purpose's form, or of the menu if purpose is empty.
+func pollFormPath(purpose string, from url.Values) string {
+	query := url.Values{}
+	for name, value := range map[string]string{
+		"for": purpose, "draft": from.Get("draft"), "meeting": from.Get("meeting"),
+	} {
+		if value != "" {
+			query.Set(name, value)
+		}
+	}
+	return (&url.URL{Path: newPollPath, RawQuery: query.Encode()}).String()
+}

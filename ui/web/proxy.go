@@ -1,0 +1,53 @@
+package web
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// proxiesPage lists the proxies in force, and lets the user give one. The query parameters "proposal" and "meeting"
+// suggest a limit for it.
+type proxiesPage struct {
+	api.ProxiesA
+	Holders []api.Who      // the members who can hold the user's proxy
+	Open    []api.Proposal // the open proposals in which proxies count
+	Meeting string         // the ID of the meeting that the link names, if any
+	Scope   string         // the suggested value of the field "scope"
+}
+
+// The value of the field "scope" is empty, or one of these prefixes and an ID.
+const proposalScope, meetingScope = "proposal:", "meeting:"
+
+func proxies(v *api.View, r *visit) (shown, error) {
+	d := proxiesPage{Meeting: r.URL.Query().Get("meeting"), Scope: proposalScope + r.URL.Query().Get("proposal")}
+	if d.Meeting != "" {
+		d.Scope = meetingScope + d.Meeting
+	}
+	all, err := api.ProxiesR.Answer(v, api.Nothing{})
+	members, membersErr := fullMembers(v)
+	open, openErr := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
+	d.ProxiesA = all
+	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == v.Me.ID })
+	d.Open = slices.DeleteFunc(open.Proposals, func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 })
+	return shown{file: "proxy", title: "Proxies", data: d, live: "mine proxies"}, cmp.Or(err, membersErr, openErr)
+}
+
+func giveProxy(v *visit) (string, error) {
+	w := wish.SetProxy{Holder: v.typed("who")}
+	if id, ok := strings.CutPrefix(v.typed("scope"), meetingScope); ok {
+		w.Meeting = id
+	} else {
+		w.Proposal = strings.TrimPrefix(id, proposalScope)
+	}
+	_, err := v.do(w)
+	return "", err
+}
+
+func revokeProxy(v *visit) (string, error) {
+	_, err := v.do(wish.RevokeProxy{})
+	return "", err
+}
