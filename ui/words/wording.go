@@ -11,7 +11,7 @@ type wording struct {
 // subjects combines the wording of the subjects that have one.
 var subjects = mergeWordings(
 	rulesWording,
-	dealWording, orderWording, shelfWording, shiftWording, pollWording,
+	dealWording, orderWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording,
 	reportWording, moveinWording, uploadWording, repairWording,
 )
