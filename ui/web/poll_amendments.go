@@ -89,7 +89,7 @@ func acceptAmendment(v *visit) (string, error) {
 		return "", err
 	}
 	if ids(a.Version) != v.typed("seen") {
-		return "", reason.New("amendment/changed")
+		return "", reason.New("amend/changed")
 	}
 	_, err = v.do(wish.AcceptAmendment{Amendment: a.ID.String(), Version: a.Version})
 	return "/decisions/" + a.Proposal.ID.String(), err

@@ -47,7 +47,7 @@ func (v voice) purposeGroups(query url.Values) []purposeGroup {
 		return pollPurpose{name, title, hint, pollFormPath(name, query)}
 	}
 	return []purposeGroup{
-		{v.say("Agree"), []pollPurpose{
+		{v.say("Reach an agreement"), []pollPurpose{
 			to("simple", v.say("Vote yes or no"), v.say("The majority decides.")),
 			to("consent", v.say("Ask for consent"), v.say("Go ahead unless someone has a reasoned objection.")),
 			to("consensus", v.say("Seek consensus"), v.say("Most must agree, and anyone can block.")),
