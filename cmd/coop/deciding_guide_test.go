@@ -1,0 +1,78 @@
+package main_test
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"coop/ui/api"
+)
+
+// wantQuoted checks that out has the result that an example quotes. An ellipsis stands for a date.
+func wantQuoted(t *testing.T, example, out string) {
+	t.Helper()
+	quoted := regexp.MustCompile(`(?m)^> …?(.+)$`).FindStringSubmatch(example)
+	if quoted == nil || !strings.Contains(out, quoted[1]) {
+		t.Errorf("the guide quotes %q, but the program prints:\n%s", quoted, out)
+	}
+}
+
+// TestSweepDecidingGuide runs the polls in docs/deciding.md on three computers.
+func TestSweepDecidingGuide(t *testing.T) {
+	t.Parallel()
+	s := newStage(t)
+	await := func(who, command, pattern string) {
+		s.run(who, "until bin/coop "+command+" 2>&1 | grep -Eq '"+pattern+"'; do sleep 0.1; done")
+	}
+	s.run("Ana", `bin/coop found --name "Willow Street" --as Ana --device laptop --unit euro`)
+	s.play("Ana", block{lines: []string{"$ bin/coop up"}})
+	for _, who := range []string{"Bo", "Chiara"} {
+		s.play("Ana", block{lines: []string{"$ bin/coop invite"}})
+		s.play(who, block{lines: []string{"$ bin/coop join - --as " + who + " --device desk --wait 1m", "$ bin/coop up"}})
+	}
+	s.run("Ana", "bin/coop vote $(bin/coop proposal open --title Members --effect members:Bo,Chiara) yes")
+
+	ballot, polls := regexp.MustCompile("(?m)^\\| (\\w+) \\| `(.+)` \\|$"), 0
+	for example := range strings.SplitSeq(read(t, "docs/deciding.md"), "\n## ") {
+		ballots := ballot.FindAllStringSubmatch(example, -1)
+		if ballots == nil {
+			continue
+		}
+		polls++
+		id := strings.TrimSpace(s.run("Ana", "bin/"+strings.TrimPrefix(blocks(example)[0].lines[1], "$ ")))
+		for _, b := range ballots {
+			await(b[1], "proposal list", id[:8])
+			s.run(b[1], "bin/coop vote "+id+" "+b[2])
+		}
+		await("Ana", "proposal list", id[:8]+".*3 voted of 3")
+		wantQuoted(t, example, s.run("Ana", "bin/coop proposal show "+id))
+	}
+	if polls != 6 {
+		t.Errorf("the guide has %d polls, want 6", polls)
+	}
+}
+
+// TestDecidingGuideElection recounts the BLT file in docs/deciding.md, and compares each stage with the guide's table.
+func TestDecidingGuideElection(t *testing.T) {
+	t.Parallel()
+	s, example := newStage(t), section(t, read(t, "docs/deciding.md"), "Elect a board")
+	file, command := blocks(example)[0].lines[1:], "bin/"+strings.TrimPrefix(blocks(example)[1].lines[1], "$ ")
+	if err := os.WriteFile(filepath.Join(s.dir, "board.blt"), []byte(strings.Join(file, "\n")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	wantQuoted(t, example, s.run("Ana", command))
+	var count api.Recount
+	if err := json.Unmarshal([]byte(s.run("Ana", command+" --json")), &count); err != nil || len(count.Stages) != 3 {
+		t.Fatalf("the count is %+v, %v", count, err)
+	}
+	for _, stage := range count.Stages {
+		row := "| " + strconv.Itoa(stage.Stage) + " | " + strings.Join(stage.Votes, " | ") + " |"
+		if !strings.Contains(example, row) {
+			t.Errorf("the guide's table lacks the row %s", row)
+		}
+	}
+}
