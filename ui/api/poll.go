@@ -136,7 +136,7 @@ func (v *View) answers(t tally.Type) (all []Answer) {
 
 // optionLabels returns the names of a poll's options in the reader's language.
 func (v *View) optionLabels(poll proposal.Poll) []string {
-	day := func(t time.Time) string { return v.speaker.Language.Day(t, v.Now) }
+	day := func(t time.Time) string { return v.speaker.Language.Time("Monday 2 January 2006", t) }
 	when := func(from, until int64) string { return desk.FormatSlotWith(from, until, day) }
 	return desk.ChoiceNames(v.labels, poll.Choices, when)
 }
