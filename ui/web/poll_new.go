@@ -41,6 +41,7 @@ func newPoll(v *api.View, r *visit) (shown, error) {
 	if v.State.People.Rules < 2 {
 		return shown{to: "/decisions/new"}, nil
 	}
+	p.query = query
 	if err := p.fillDrafts(v, cmp.Or(r.typed("draft"), query.Get("draft"))); err != nil || p.Purpose == nil {
 		return out, err
 	}
@@ -72,7 +73,7 @@ func (p *newPollPage) fillForm(v *api.View, r *visit) (err error) {
 func fullMembers(v *api.View) (all []api.Who, err error) {
 	people, err := api.MembersR.Answer(v, api.MembersQ{})
 	for _, m := range people.Members {
-		if m.Standing == string(member.StatusMember) {
+		if m.Standing == member.StatusMember.String() {
 			all = append(all, api.Who{ID: m.ID, Name: m.Name})
 		}
 	}
@@ -191,16 +192,4 @@ func openPoll(v *visit) (string, error) {
 		return "", err
 	}
 	return v.openAsPreviewed(w)
-}
-
-// openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
-func (v *visit) openAsPreviewed(w wish.OpenProposal) (string, error) {
-	if w.Draft != "" {
-		now, err := api.Ask(v.Context(), v.inside.client, api.DraftR, api.IDQ{ID: w.Draft})
-		if err != nil || ids(now.Version) != v.typed("seen") {
-			return again, err
-		}
-	}
-	made, err := v.do(w)
-	return "/decisions/" + made.ID.String(), err
 }

@@ -24,6 +24,7 @@ type proposePage struct {
 	Title  *api.Said // the title of the chosen effect; nil for a poll
 	Fields []api.FormField
 	Quorum string
+	Types  []api.PollType // the types of motion that the co-op's rules have
 
 	Units   []api.Unit
 	Clauses []api.Clause
@@ -76,6 +77,11 @@ func newDecision(v *api.View, r *visit) (out shown, err error) {
 	out = shown{file: "decision-new", title: "New proposal"}
 	p := proposePage{Quorum: quorum(v), query: r.URL.Query()}
 	p.fillEffects(v)
+	types, err := api.PollTypesR.Answer(v, api.Nothing{})
+	if err != nil {
+		return out, err
+	}
+	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool { return !t.Motion })
 	if err := p.fillBylaws(v); err != nil {
 		return out, err
 	}
@@ -140,6 +146,9 @@ func (p *proposePage) fillPreview(v *api.View, r *visit) error {
 	return err
 }
 
+// PollsPath returns the address of the menu of polls.
+func (p proposePage) PollsPath() string { return pollFormPath("", p.query) }
+
 // IsPoll reports whether the proposal has no effect.
 func (p proposePage) IsPoll() bool { return p.Kind == pollKind }
 
@@ -161,11 +170,14 @@ func (p proposePage) EmptyField() *api.FormField {
 }
 
 // Link returns the address of this page with a query of names and values. It
-// keeps the chosen draft.
+// keeps the chosen draft and meeting.
 func (p proposePage) Link(pairs ...string) string {
 	var query []string
 	if p.Draft.Title != "" {
 		pairs = append(pairs, "draft", p.Draft.ID.String())
+	}
+	if meeting := p.query.Get("meeting"); meeting != "" {
+		pairs = append(pairs, "meeting", meeting)
 	}
 	for pair := range slices.Chunk(pairs, 2) {
 		query = append(query, pair[0]+"="+url.QueryEscape(pair[1]))
@@ -175,7 +187,10 @@ func (p proposePage) Link(pairs ...string) string {
 
 // proposal returns the command that the submitted form describes.
 func (v *visit) proposal() (w wish.OpenProposal, err error) {
-	w = wish.OpenProposal{Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft")}
+	w = wish.OpenProposal{
+		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: v.typed("type"),
+		Meeting: v.URL.Query().Get("meeting"),
+	}
 	if kind := v.URL.Query().Get("what"); kind != pollKind {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	}
@@ -227,6 +242,11 @@ func openDecision(v *visit) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	return v.openAsPreviewed(w)
+}
+
+// openAsPreviewed opens a proposal, unless its draft differs from the version in the posted field "seen".
+func (v *visit) openAsPreviewed(w wish.OpenProposal) (string, error) {
 	if w.Draft != "" {
 		now, err := api.Ask(v.Context(), v.inside.client, api.DraftR, api.IDQ{ID: w.Draft})
 		if err != nil || ids(now.Version) != v.typed("seen") {
