@@ -99,6 +99,7 @@ type decisionPage struct {
 	api.Proposal
 	Sides  []optionVotes
 	Marked []api.Vote // the counted ballots of a poll with options
+	Hidden bool       // whether Marked leaves out the ballots that give no reason
 	Lapsed []api.Vote // votes that stopped counting when the motion was amended
 	Late   []api.Vote
 	Former []api.Vote // votes that were later changed
@@ -106,6 +107,9 @@ type decisionPage struct {
 	Known  api.RecordA
 	Quorum string
 }
+
+// maxListedBallots is how many ballots with options the page lists unless it is asked for all.
+const maxListedBallots = 20
 
 // A text within these limits is shown above the ballot. A longer one follows it, so that the ballot stays in view.
 const maxLeadRunes, maxLeadLines = 140, 3
@@ -133,6 +137,9 @@ func decision(v *api.View, r *visit) (shown, error) {
 	}
 	d := decisionPage{Proposal: p, Quorum: quorum(v)}
 	d.groupVotes()
+	if d.Hidden = len(d.Marked) > maxListedBallots && !r.URL.Query().Has("ballots"); d.Hidden {
+		d.Marked = slices.DeleteFunc(d.Marked, func(vote api.Vote) bool { return vote.Reason == "" })
+	}
 	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
 		d.Since = compareTexts(p.Text, now.Text)
 	}
