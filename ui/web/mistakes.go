@@ -35,6 +35,10 @@ var fieldsOf = map[string][]string{
 	"booking": {"from"}, "deal/count": {"count"}, "deal/day": {"day"}, "deal/moment": {"from"},
 	"deal/no-price": {"amount"}, "deal/period": {"until"}, "deal/period-over": {"from"},
 	"deal/settle-too-much": {"amount"}, "review/long": {"text"}, "saved-search": {"words"}, "stock/short": {"count"},
+	"poll/option": {"options", "day"}, "poll/same-options": {"options", "day"}, "poll/seats": {"seats"},
+	"tally/option-count": {"options", "day", "candidate"}, "tally/seats": {"seats"}, "tally/top": {"top"},
+	"election/no-role": {"role"}, "election/end-of-term": {"until"}, "amend/no-change": {"text"},
+	"ballot": {"option", "mark-1", "place-1"}, "choice": {"mark-1", "place-1"}, "vote/needs-reason": {"reason"},
 	"vote/option": {"option"}, "vote/reason-length": {"reason"}, "words": {"words", "kept"},
 }
 
