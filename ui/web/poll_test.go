@@ -29,8 +29,17 @@ type pollCoop struct {
 }
 
 func newPollCoop(t *testing.T, others ...string) pollCoop {
-	_, ana, rest := nodetest.Willow(t, true, others...)
-	c := pollCoop{houses: append([]*nodetest.House{ana}, rest...)}
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	c := pollCoop{houses: []*nodetest.House{ana}}
+	for _, who := range others { // each connects only to Ana, which keeps a large co-op cheap
+		h := nodetest.Join(t, street, ana.Code(0), who)
+		street.Meet(ana, h)
+		h.Await("joined", nodetest.Joined)
+		c.houses = append(c.houses, h)
+	}
+	nodetest.Decide([]string{"members:" + strings.Join(others, ",")}, ana)
+	c.sync()
 	for _, h := range c.houses {
 		c.people = append(c.people, sit(t, h))
 	}
@@ -129,7 +138,7 @@ func TestBallotsOnPages(t *testing.T) {
 		}
 		c.sync()
 	}
-	says(t, bo.get("/"), "Time poll: 1 of 2 have voted.")
+	says(t, bo.get("/"), "Approval: 1 of 2 have voted.")
 	says(t, ana.get("/decisions"), "Your vote: 1. Blue; 2. Red")
 	for _, p := range polls {
 		bo.post(paths[p.purpose], append(pairs(p.ballot), "do", "vote")...)
@@ -138,7 +147,8 @@ func TestBallotsOnPages(t *testing.T) {
 	for _, p := range polls {
 		says(t, bo.get(paths[p.purpose]), p.result)
 	}
-	if list := seen(bo.get("/decisions?which=passed")); strings.Contains(list, "voted yes") || !strings.Contains(list, "Decided") {
+	if list := seen(bo.get("/decisions?which=passed")); strings.Contains(list, "of 2 voted yes") ||
+		!strings.Contains(list, "Decided Wednesday 15 January 2031 18:00-20:00 suits") {
 		t.Errorf("the list describes polls as yes/no votes:\n%s", list)
 	}
 	if file, err := blt.Parse(bo.get(paths["elect"] + "/ballots")); err != nil || file.Title != "About elect" {
@@ -162,6 +172,18 @@ func TestPollFormsKeepInput(t *testing.T) {
 	}
 	says(t, ana.posted("/decisions/ask?for=nominations", http.StatusBadRequest, "do", "open", "title", "T"), "the role")
 	ana.posted("/decisions/ask?for=borda", http.StatusBadRequest, "do", "open", "title", "T")
+}
+
+// TestChangeByConsent checks that a proposal with an effect can be decided by another type of motion.
+func TestChangeByConsent(t *testing.T) {
+	c := newPollCoop(t, "Bo")
+	a := formTrial{c.people[0], t, map[string]bool{}}
+	at := a.send("/decisions/new?what=bylaw&clause=proxy-max", "open", "value", "2", "type", "consent", "days", "7")
+	c.sync()
+	othersVote(c.people, at, "option=consent")
+	c.closeAll()
+	says(t, a.get(at), "no one objected", "What changed")
+	says(t, a.get("/proxy"), "A member can hold 2 proxies.")
 }
 
 // TestAmendmentsOnPages refuses, promotes and accepts amendments to a yes/no vote.
