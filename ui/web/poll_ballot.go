@@ -74,7 +74,8 @@ func (d decisionPage) Places() (places []string) {
 
 // NeedsReason reports whether one of the answers is valid only with a reason.
 func (d decisionPage) NeedsReason() bool {
-	return slices.ContainsFunc(d.Result.Options, func(o api.OptionTotal) bool { return o.Stance == string(tally.Blocking) })
+	blocks := func(o api.OptionTotal) bool { return o.Stance == string(tally.Blocking) }
+	return slices.ContainsFunc(d.Result.Options, blocks)
 }
 
 // ballotChoices returns the choices of the posted ballot, in the syntax of [wish.CastBallot].

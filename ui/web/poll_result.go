@@ -71,7 +71,8 @@ const maxDrawnDots = 60
 
 // drawDots draws a decorative row of n dots.
 func drawDots(class string, n int) template.HTML {
-	return template.HTML(`<span class="dots ` + class + `" aria-hidden="true">` + strings.Repeat("<i></i>", n) + `</span>`)
+	dots := strings.Repeat("<i></i>", n)
+	return template.HTML(`<span class="dots ` + class + `" aria-hidden="true">` + dots + `</span>`)
 }
 
 // resultRow is one option in the table of a result.
@@ -211,7 +212,8 @@ func (d decisionPage) Stages(f frame) (stages []electionStage) {
 				continue
 			}
 			kept := min(barSize(before[i]), barSize(votes))
-			picture := drawBar(full, quota, barPart{leaderClass(elected[i]), kept}, barPart{"maybe", barSize(votes) - kept})
+			gained := barPart{"maybe", barSize(votes) - kept}
+			picture := drawBar(full, quota, barPart{leaderClass(elected[i]), kept}, gained)
 			stage.Rows = append(stage.Rows, stageRow{option.Label, f.number(trimDecimals(votes)), elected[i], picture})
 		}
 		stages = append(stages, stage)

@@ -32,7 +32,8 @@ func proxies(v *api.View, r *visit) (shown, error) {
 	open, openErr := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
 	d.ProxiesA = all
 	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == v.Me.ID })
-	d.Open = slices.DeleteFunc(open.Proposals, func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 })
+	noProxies := func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 }
+	d.Open = slices.DeleteFunc(open.Proposals, noProxies)
 	return shown{file: "proxy", title: "Proxies", data: d, live: "mine proxies"}, cmp.Or(err, membersErr, openErr)
 }
 
