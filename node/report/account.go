@@ -1,0 +1,81 @@
+package report
+
+import (
+	"coop/crdt/books"
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+)
+
+// Class is a group of accounts in the chart of accounts.
+type Class string
+
+// The classes.
+const (
+	Bank          = Class(ledger.OwnerBank)
+	Cash          = Class(ledger.OwnerCash)
+	Members       = Class("members") // includes guests, and people who have an opening balance but have not joined
+	FormerMembers = Class("former-members")
+	Suppliers     = Class(ledger.OwnerSupplier)
+	Suspense      = Class(ledger.OwnerSuspense)
+	Capital       = Class(ledger.OwnerCapital)
+	Treasury      = Class("treasury")
+	Funds         = Class(ledger.OwnerFund)
+)
+
+// classes lists the classes in the order of the balance sheet.
+var classes = []Class{Bank, Cash, Members, FormerMembers, Suppliers, Suspense, Capital, Treasury, Funds}
+
+// ClassOf returns the class of an owner's accounts.
+func ClassOf(a *coop.Acts, owner record.ID) Class {
+	if kind := a.Ledger.KindOf(owner); kind != "" {
+		return Class(kind)
+	}
+	if owner == a.People.Coop {
+		return Treasury
+	}
+	if m, ok := a.People.Members.Get(owner); ok && m.Gone() {
+		return FormerMembers
+	}
+	return Members
+}
+
+func (c Class) isPerson() bool { return c == Members || c == FormerMembers }
+
+// account sums up an account over one or more periods.
+type account struct {
+	ledger.AccountKey
+	class            Class
+	opening, closing int64
+	first, end       uint64 // its entries have the numbers first to end-1
+	spent            int64  // the sum of the debits
+}
+
+// during returns the account's sums for one period. It reads entries only for the open one.
+func (x account) during(a *coop.Acts, n books.PeriodNumber) account {
+	closed := a.Books.Closed()
+	f, used := a.Books.Figures.Get(books.FiguresKey{Period: min(n, closed), Account: x.AccountKey})
+	if n <= closed {
+		return account{x.AccountKey, x.class, f.Opening, f.Closing, f.FirstEntry, f.EndEntry, f.Out}
+	}
+	if !used {
+		f.Closing = foundingBalance(a.Ledger, x.AccountKey)
+	}
+	now := a.Ledger.Account(x.AccountKey)
+	x = account{x.AccountKey, x.class, f.Closing, now.Balance, f.EndEntry, now.Entries, 0}
+	for at, e := range a.Ledger.Entries.From(ledger.EntryKey{Account: x.AccountKey, Number: x.first}) {
+		if at.Account != x.AccountKey {
+			break
+		}
+		x.spent -= min(e.Change, 0)
+	}
+	return x
+}
+
+// foundingBalance returns an account's balance before its first entry.
+func foundingBalance(l *ledger.State, k ledger.AccountKey) int64 {
+	if first, ok := l.Entries.Get(ledger.EntryKey{Account: k}); ok {
+		return first.Balance - first.Change
+	}
+	return l.Account(k).Balance
+}

@@ -1,0 +1,42 @@
+package report
+
+import (
+	"slices"
+
+	"coop/crdt/books"
+)
+
+// Circulation says how much credit people hold and how much they use it.
+type Circulation struct {
+	Period   books.PeriodNumber // the last period that it covers
+	Credit   int64              // the sum of people's positive balances at the end
+	Turnover int64              // everything that people paid, to each other or to the co-op
+	Payments int64              // number of payments between any accounts
+	Active   int                // number of people who paid or were paid
+	Holders  int                // number of people with a positive balance
+	TopTenth int64              // the part of Credit that belongs to the richest tenth of the holders, rounded up
+}
+
+func circulationOf(last books.PeriodNumber, accounts []account) Circulation {
+	c, entries := Circulation{Period: last}, uint64(0)
+	var credits []int64
+	for _, x := range accounts {
+		entries += x.end - x.first
+		if !x.class.isPerson() {
+			continue
+		}
+		c.Turnover += x.spent
+		if x.end > x.first {
+			c.Active++
+		}
+		if x.closing > 0 {
+			credits, c.Credit = append(credits, x.closing), c.Credit+x.closing
+		}
+	}
+	c.Payments, c.Holders = int64(entries/2), len(credits)
+	slices.Sort(credits)
+	for _, credit := range credits[len(credits)*9/10:] {
+		c.TopTenth += credit
+	}
+	return c
+}

@@ -1,0 +1,66 @@
+package report
+
+import (
+	"bufio"
+	"io"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+)
+
+// Format is a file format for the whole ledger.
+type Format string
+
+// The formats.
+const (
+	Hledger    Format = "hledger"
+	Beancount  Format = "beancount"
+	ValueFlows Format = "valueflows" // JSON-LD, which also has the listings and deals
+)
+
+// Formats returns all formats.
+func Formats() []Format { return []Format{Hledger, Beancount, ValueFlows} }
+
+// Export is a co-op's state with the words that describe it.
+type Export struct {
+	State   *coop.State
+	Founded int64          // when the co-op was founded, in Unix milliseconds
+	Zone    *time.Location // the time zone of the dates in journals
+
+	Name    func(owner record.ID) string // returns the name of an account's owner
+	Purpose func(ledger.Payment) string  // says why the rules made a payment, or returns ""
+	Hidden  map[record.ID]bool           // the listings to leave out
+}
+
+// Write streams the export to w. Apart from the state, it keeps about 100 bytes per payment in memory.
+func (e Export) Write(w io.Writer, format Format) error {
+	out := bufio.NewWriterSize(w, 64<<10) // it keeps the first error for Flush
+	switch format {
+	case Hledger:
+		e.writeJournal(hledger{out})
+	case Beancount:
+		e.writeJournal(beancount{out})
+	case ValueFlows:
+		if err := e.writeValueFlows(out); err != nil {
+			return err
+		}
+	}
+	return out.Flush()
+}
+
+// describe returns the purpose and the note of a payment.
+func (e Export) describe(p ledger.Payment) string {
+	purpose := e.Purpose(p)
+	if purpose == "" || p.Note == "" {
+		return purpose + p.Note
+	}
+	return purpose + ": " + p.Note
+}
+
+// latestTime is the end of the year 9997 in Unix milliseconds.
+const latestTime = 253_339_228_799_000
+
+// timeOf converts a record's timestamp. Its author can choose any, so it is limited to what other programs can read.
+func timeOf(ms int64) time.Time { return time.UnixMilli(min(max(ms, 0), latestTime)).UTC() }

@@ -1,0 +1,174 @@
+package report_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"coop/crdt/books"
+	"coop/crdt/ledger"
+	"coop/crdt/record"
+	"coop/node/report"
+	"coop/sync/flood"
+)
+
+// TestReportsAddUp checks the accounting identities in random co-ops, for each period and for all together.
+func TestReportsAddUp(t *testing.T) {
+	for seed := range *histories {
+		a := randomCoop(seed).Minuted
+		whole := report.Build(a, "hour", report.ToDate(a))
+		var before, sum report.Report
+		for n := books.PeriodNumber(1); n <= report.ToDate(a).Last; n++ {
+			r := report.Build(a, "hour", report.Span{First: n, Last: n})
+			checkIdentities(t, r)
+			if report.Total(r.Assets).Opening != report.Total(before.Assets).Closing {
+				t.Errorf("seed %d: period %d opens with %v after %v", seed, n, r.Assets, before.Assets)
+			}
+			sum.Circulation.Turnover += r.Circulation.Turnover
+			before = r
+		}
+		checkIdentities(t, whole)
+		var want report.Circulation
+		for _, p := range a.Ledger.Payments.All() {
+			if p.Status == ledger.StatusAccepted && !p.Asked {
+				if want.Payments++; a.People.Members.Has(p.From) {
+					want.Turnover += p.Amount
+				}
+			}
+		}
+		if c := whole.Circulation; c.Payments != want.Payments || c.Turnover != want.Turnover ||
+			sum.Circulation.Turnover != want.Turnover || want.Turnover == 0 {
+			t.Errorf("seed %d: circulation %+v, by period %+v, want %+v", seed, c, sum.Circulation, want)
+		}
+		if last := whole.History[len(whole.History)-1]; last != before.Circulation {
+			t.Errorf("seed %d: the history ends with %+v, want %+v", seed, last, before.Circulation)
+		}
+	}
+}
+
+func checkIdentities(t *testing.T, r report.Report) {
+	t.Helper()
+	assets, liabilities, equity := report.Total(r.Assets), report.Total(r.Liabilities), report.Total(r.Equity)
+	if assets.Opening != liabilities.Opening+equity.Opening || assets.Closing != liabilities.Closing+equity.Closing {
+		t.Errorf("assets %+v, liabilities %+v, equity %+v", assets, liabilities, equity)
+	}
+	for _, f := range r.Funds {
+		if f.Opening+f.Income.Total()-f.Spending.Total()+f.Moved.Total() != f.Closing {
+			t.Errorf("the fund does not add up: %+v", f)
+		}
+	}
+}
+
+// TestCategories posts one payment of each kind, and checks where the report shows it.
+func TestCategories(t *testing.T) {
+	a := &flood.NewVillage(5, 0).State().Acts
+	treasury, ana, bo, garden, mill, bank := a.People.Coop, record.ID{1}, record.ID{2}, record.ID{3}, record.ID{4},
+		record.ID{5}
+	a.Ledger.PutOwner(ledger.Owner{ID: garden, Kind: ledger.OwnerFund, Name: "Garden"})
+	a.Ledger.PutOwner(ledger.Owner{ID: mill, Kind: ledger.OwnerSupplier})
+	a.Ledger.PutOwner(ledger.Owner{ID: bank, Kind: ledger.OwnerBank})
+	for _, d := range []ledger.Derived{
+		{Label: "bank/opening", From: bank, To: treasury, Amount: 500},
+		{Label: "bank/line", From: bank, To: ana, Amount: 200},
+		{Label: "bank/line", From: treasury, To: bank, Amount: 4},
+		{Label: "order/charge", From: ana, To: treasury, Amount: 90},
+		{Label: "order/refund", From: treasury, To: ana, Amount: 10},
+		{Label: "order/supplier", From: treasury, To: mill, Amount: 70},
+		{Label: "levy/dues", From: bo, To: treasury, Amount: 30},
+		{Label: "levy/trade", From: bo, To: treasury, Amount: 3},
+		{Label: "levy/refund", From: treasury, To: bo, Amount: 1},
+		{Label: "fund/grant", From: treasury, To: garden, Amount: 50},
+		{Label: "expense/payment", From: garden, To: ana, Amount: 12},
+		{Label: "dividend/payment", From: treasury, To: ana, Amount: 6},
+	} {
+		d.Unit, d.Overdraw, d.Party = "hour", true, ledger.PartyOf(d.Amount)
+		if err := a.Ledger.PostDerived(a.People, d); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, p := range []ledger.Payment{
+		{ID: record.ID{6}, From: ana, To: treasury, Amount: 9},
+		{ID: record.ID{7}, From: treasury, To: ana, Amount: 2, Reverses: record.ID{6}},
+		{ID: record.ID{8}, From: treasury, To: ana, Amount: 5},
+	} {
+		p.Unit = "hour"
+		if err := a.Ledger.Post(a.People, ledger.Posting{Payment: p, Overdraw: true}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r := report.Build(a, "hour", report.ToDate(a))
+	checkIdentities(t, r)
+	var got strings.Builder
+	for _, f := range r.Funds {
+		fmt.Fprintln(&got, f.Income, f.Spending, f.Moved)
+	}
+	for _, side := range [][]report.Position{r.Assets, r.Liabilities, r.Equity} {
+		for _, p := range side {
+			fmt.Fprint(&got, p.Class, "=", p.Closing, " ")
+		}
+		fmt.Fprintln(&got, "|")
+	}
+	fmt.Fprintln(&got, r.Debtors[0].Amount, r.Creditors[0].Amount, r.Creditors[1].Amount, r.Circulation)
+	want := "map[contributions:7 dues:30 levies:2 orders:80] map[bank:4 budgets:5 goods:70] " +
+		`map[brought-in:500 dividends:-6 transfers:-50]
+map[] map[expenses:12] map[transfers:50]
+bank=696 members=32 |
+members=136 supplier=70 |
+treasury=484 fund=38 |
+32 136 70 {1 136 132 15 2 1 136}
+`
+	if got.String() != want {
+		t.Errorf("got\n%swant\n%s", &got, want)
+	}
+}
+
+// TestValueFlows checks that every reference resolves, and that each account's events add up to its balance.
+func TestValueFlows(t *testing.T) {
+	for seed := range *histories {
+		s := randomCoop(seed)
+		e := exportOf(s)
+		for id := range s.Listings.All() {
+			e.Hidden = map[record.ID]bool{id: true}
+		}
+		var file struct {
+			Graph []map[string]any `json:"@graph"`
+		}
+		if err := json.Unmarshal(written(t, e, report.ValueFlows), &file); err != nil {
+			t.Fatal(err)
+		}
+		ids, classes, rest := map[any]bool{}, map[any]int{}, map[any]int64{}
+		for _, o := range file.Graph {
+			if ids[o["@id"]] {
+				t.Errorf("%s occurs twice", o["@id"])
+			}
+			ids[o["@id"]] = true
+			classes[o["@type"]]++
+			if account, ok := o["resourceInventoriedAs"]; ok {
+				rest[account] += minorUnits(o["resourceQuantity"])
+				rest[o["toResourceInventoriedAs"]] -= minorUnits(o["resourceQuantity"])
+			} else if balance, ok := o["accountingQuantity"]; ok {
+				rest[o["@id"]] += minorUnits(balance)
+			}
+		}
+		for _, o := range file.Graph {
+			for name, value := range o {
+				if id, _ := value.(string); strings.HasPrefix(id, "urn:coop:") && !ids[id] {
+					t.Errorf("the %s of %v is missing", name, o)
+				}
+			}
+			if rest[o["@id"]] != 0 {
+				t.Errorf("the events differ by %d from %v", rest[o["@id"]], o)
+			}
+		}
+		if classes["Proposal"] != s.Listings.Len()-1 || classes["Agreement"] == 0 || len(rest) == 0 {
+			t.Errorf("seed %d: the file has %v", seed, classes)
+		}
+	}
+}
+
+func minorUnits(measure any) (n int64) {
+	decimal := measure.(map[string]any)["hasNumericalValue"].(string)
+	fmt.Sscanf(strings.Replace(decimal, ".", "", 1), "%d", &n)
+	return n
+}
