@@ -1,0 +1,252 @@
+package api
+
+import (
+	"strconv"
+
+	"coop/crdt/books"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/report"
+)
+
+type (
+	// ReportQ requests the financial report for one currency.
+	ReportQ struct {
+		Unit  string `json:"unit,omitempty"`  // default: the co-op's first unit
+		From  string `json:"from,omitempty"`  // the number of the first period; default: since the founding
+		To    string `json:"to,omitempty"`    // the number of the last period; default: to date
+		Limit int    `json:"limit,omitempty"` // the most debtors and the most creditors to list; 0 means all
+	}
+
+	// ReportA is a financial report. It counts only confirmed payments.
+	ReportA struct {
+		Unit        string  `json:"unit"`
+		From        *Period `json:"from,omitempty"` // absent if the report begins at the founding
+		To          *Period `json:"to,omitempty"`   // absent if the report runs to date
+		Unconfirmed int     `json:"unconfirmed"`    // number of payments left out of a report to date
+
+		Assets      BalanceSide `json:"assets"`
+		Liabilities BalanceSide `json:"liabilities"`
+		Equity      BalanceSide `json:"equity"` // the assets less the liabilities
+
+		Funds    []FundReport `json:"funds"`    // the treasury first
+		Income   FlowList     `json:"income"`   // of all funds
+		Spending FlowList     `json:"spending"` // of all funds
+		Surplus  string       `json:"surplus"`  // income less spending
+
+		Debtors   DebtList `json:"debtors"`   // the people and suppliers who owe the co-op
+		Creditors DebtList `json:"creditors"` // those whom the co-op owes
+
+		Circulation Circulation   `json:"circulation"`
+		History     []Circulation `json:"history"` // by period, for at most the last 12
+		// how many other people were heard from lately; their newer records may be missing
+		Heard *Said `json:"heard,omitempty"`
+	}
+
+	// BalanceSide is one part of the balance sheet, with its totals.
+	BalanceSide struct {
+		Lines   []BalanceLine `json:"lines"`
+		Opening string        `json:"opening"`
+		Closing string        `json:"closing"`
+	}
+
+	// BalanceLine is one of the co-op's accounts, or the sum of a class of other people's accounts.
+	BalanceLine struct {
+		// bank, cash, members, former-members, supplier, suspense, capital, treasury or fund
+		Class   string     `json:"class"`
+		Name    string     `json:"name"`
+		Owner   *record.ID `json:"owner,omitempty"` // absent for a sum
+		Opening string     `json:"opening"`
+		Closing string     `json:"closing"`
+	}
+
+	// FundReport is the income statement of a fund or the treasury.
+	FundReport struct {
+		Who      Who      `json:"who"`
+		Opening  string   `json:"opening"`
+		Income   FlowList `json:"income"`
+		Spending FlowList `json:"spending"`
+		Surplus  string   `json:"surplus"` // income less spending
+		Moved    FlowList `json:"moved"`   // transfers between funds, opening bank balances and dividends; signed
+		Closing  string   `json:"closing"`
+	}
+
+	// FlowList holds amounts by category.
+	FlowList struct {
+		Lines []FlowLine `json:"lines"`
+		Total string     `json:"total"`
+	}
+
+	// FlowLine is the amount of one category, less its refunds.
+	FlowLine struct {
+		Category string `json:"category"` // such as orders, dues or expenses
+		Name     string `json:"name"`
+		Amount   string `json:"amount"`
+	}
+
+	// DebtList lists debts, largest first.
+	DebtList struct {
+		Lines []DebtLine `json:"lines"`
+		More  int        `json:"more"`  // how many are left out because of the limit
+		Total string     `json:"total"` // including those
+	}
+
+	// DebtLine is a positive amount that somebody owes or is owed.
+	DebtLine struct {
+		Who    Who    `json:"who"`
+		Class  string `json:"class"` // members, former-members or supplier
+		Amount string `json:"amount"`
+	}
+
+	// Circulation says how much credit people hold and how much they use it.
+	Circulation struct {
+		Period   int    `json:"period"`    // the last period that it covers
+		Credit   string `json:"credit"`    // the sum of people's positive balances at the end
+		Turnover string `json:"turnover"`  // everything that people paid, to each other or to the co-op
+		Payments int64  `json:"payments"`  // number of payments between any accounts
+		Active   int    `json:"active"`    // number of people who paid or were paid
+		Holders  int    `json:"holders"`   // number of people with a positive balance
+		TopTenth string `json:"top_tenth"` // the credit of the richest tenth of the holders, rounded up
+	}
+)
+
+func (v *View) report(q ReportQ) (out ReportA, err error) {
+	unit, err := desk.FindUnit(v.State, q.Unit)
+	if err != nil {
+		return out, err
+	}
+	span, err := v.reportSpan(q, &out)
+	if err != nil {
+		return out, err
+	}
+	r, w := report.Build(v.State.Minuted, unit.Code, span), reportWriter{v, unit.Code}
+	out.Unit, out.Heard, out.Circulation = unit.Code, v.say(v.HeardOf()), w.circulation(r.Circulation)
+	out.Assets, out.Liabilities = w.side(r.Assets, debtNames), w.side(r.Liabilities, creditNames)
+	out.Equity = w.side(r.Equity, nil)
+	out.Debtors, out.Creditors = w.debts(r.Debtors, q.Limit), w.debts(r.Creditors, q.Limit)
+	w.addFunds(&out, r.Funds)
+	for _, c := range r.History {
+		out.History = append(out.History, w.circulation(c))
+	}
+	if span.Last > v.State.Minuted.Books.Closed() {
+		out.Unconfirmed = v.unconfirmedPayments(unit.Code)
+	}
+	return out, nil
+}
+
+// reportSpan resolves the periods of a request and notes them in out. A period whose closing is not confirmed yet
+// counts as open.
+func (v *View) reportSpan(q ReportQ, out *ReportA) (report.Span, error) {
+	whole := report.ToDate(v.State.Minuted)
+	resolve := func(typed string, otherwise books.PeriodNumber) (books.PeriodNumber, *Period, error) {
+		if typed == "" {
+			return otherwise, nil, nil
+		}
+		p, err := desk.FindPeriod(v.State, typed)
+		return p.Number, new(v.accountingPeriod(p)), err
+	}
+	first, from, err := resolve(q.From, whole.First)
+	if err != nil {
+		return whole, err
+	}
+	last, to, err := resolve(q.To, max(first, whole.Last))
+	if err == nil && first > last {
+		err = reason.New("report/span", strconv.Itoa(int(first)), strconv.Itoa(int(last)))
+	}
+	out.From, out.To = from, to
+	return report.Span{First: min(first, whole.Last), Last: min(last, whole.Last)}, err
+}
+
+// unconfirmedPayments counts the payments in a unit that have moved money only provisionally.
+func (v *View) unconfirmedPayments(unit string) int {
+	entries := 0
+	for k, a := range v.State.Ledger.Accounts.All() {
+		if k.Unit == unit {
+			entries += int(a.Entries - v.State.Minuted.Ledger.Account(k).Entries)
+		}
+	}
+	return entries / 2
+}
+
+// reportWriter converts the parts of a [report.Report] for a response.
+type reportWriter struct {
+	v    *View
+	unit string
+}
+
+func (w reportWriter) amount(n int64) string { return w.v.amount(n, w.unit) }
+
+// side converts one part of the balance sheet. Sums are named by their class.
+func (w reportWriter) side(all []report.Position, names map[report.Class]*reason.Reason) BalanceSide {
+	total := report.Total(all)
+	out := BalanceSide{[]BalanceLine{}, w.amount(total.Opening), w.amount(total.Closing)}
+	for _, p := range all {
+		l := BalanceLine{string(p.Class), "", idOf(p.Owner), w.amount(p.Opening), w.amount(p.Closing)}
+		if l.Owner == nil {
+			l.Name = heading(w.v.speaker, names[p.Class])
+		} else {
+			l.Name = w.who(p.Owner).Name
+		}
+		out.Lines = append(out.Lines, l)
+	}
+	return out
+}
+
+// who is like [View.who], but capitalizes the names that are not users' text.
+func (w reportWriter) who(owner record.ID) Who {
+	who := w.v.who(owner)
+	if class := report.ClassOf(&w.v.State.Acts, owner); class == report.Treasury || class == report.Capital {
+		who.Name = capitalize(who.Name)
+	}
+	return who
+}
+
+func (w reportWriter) addFunds(out *ReportA, all []report.Fund) {
+	income, spending := report.Flows{}, report.Flows{}
+	out.Funds = []FundReport{}
+	for _, f := range all {
+		out.Funds = append(out.Funds, FundReport{
+			Who: w.who(f.Owner), Opening: w.amount(f.Opening), Closing: w.amount(f.Closing),
+			Income: w.flows(f.Income), Spending: w.flows(f.Spending), Moved: w.flows(f.Moved),
+			Surplus: w.amount(f.Income.Total() - f.Spending.Total()),
+		})
+		for _, c := range report.Categories() {
+			income[c] += f.Income[c]
+			spending[c] += f.Spending[c]
+		}
+	}
+	out.Income, out.Spending = w.flows(income), w.flows(spending)
+	out.Surplus = w.amount(income.Total() - spending.Total())
+}
+
+func (w reportWriter) flows(f report.Flows) FlowList {
+	out := FlowList{[]FlowLine{}, w.amount(f.Total())}
+	for _, c := range report.Categories() {
+		if f[c] != 0 {
+			out.Lines = append(out.Lines, FlowLine{string(c), heading(w.v.speaker, categoryNames[c]), w.amount(f[c])})
+		}
+	}
+	return out
+}
+
+func (w reportWriter) debts(all []report.Debt, limit int) DebtList {
+	out, total := DebtList{Lines: []DebtLine{}}, int64(0)
+	for i, d := range all {
+		total += d.Amount
+		if limit > 0 && i >= limit {
+			out.More++
+			continue
+		}
+		class := report.ClassOf(w.v.State.Minuted, d.Owner)
+		out.Lines = append(out.Lines, DebtLine{w.v.who(d.Owner), string(class), w.amount(d.Amount)})
+	}
+	out.Total = w.amount(total)
+	return out
+}
+
+func (w reportWriter) circulation(c report.Circulation) Circulation {
+	return Circulation{
+		int(c.Period), w.amount(c.Credit), w.amount(c.Turnover), c.Payments, c.Active, c.Holders, w.amount(c.TopTenth),
+	}
+}
