@@ -1,0 +1,68 @@
+package web
+
+import (
+	"html/template"
+	"net/url"
+
+	"coop/node/desk"
+	"coop/ui/api"
+)
+
+// maxDebtRows limits each list of debts on the report page, unless the user asks for all.
+const maxDebtRows = 20
+
+// financialReportPage shows a report, with the choices for another one.
+type financialReportPage struct {
+	api.ReportA
+	Query   api.ReportQ
+	URL     string // of this report
+	Title   string
+	Units   []string
+	Periods []api.Period
+}
+
+func showFinancialReport(v *api.View, r *visit) (out shown, err error) {
+	asked := r.URL.Query()
+	q := api.ReportQ{Unit: asked.Get("unit"), From: asked.Get("from"), To: asked.Get("to")}
+	if q.To != "" && number(q.From) > number(q.To) { // the form cannot prevent this
+		q.From, q.To = q.To, q.From
+	}
+	if asked.Get("save") != "" {
+		file, err := api.ReportFileR.Answer(v, q)
+		if err != nil {
+			return out, err
+		}
+		return shown{save: &saved{file.Name, file.File}}, nil
+	}
+	if asked.Get("all") == "" {
+		q.Limit = maxDebtRows
+	}
+	d := financialReportPage{Query: q, Units: desk.Units(v.State)}
+	if d.ReportA, err = api.ReportR.Answer(v, q); err != nil {
+		return out, err
+	}
+	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
+	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.language)
+	d.URL = booksMenu + "?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
+	return shown{file: "report", title: "Financial report", data: d, style: "report"}, err
+}
+
+// downloadLedger streams the whole ledger to the browser.
+func downloadLedger(v *visit) (string, error) {
+	q := api.LedgerFileQ{Format: v.typed("format")}
+	to := &download{visit: v, name: q.FileName()}
+	_, err := api.Fetch(v.Context(), v.inside.client, api.LedgerFileR, q, to)
+	return to.ended(err)
+}
+
+// reportPart is the data of a template that shows one part of a report.
+type reportPart struct {
+	Heading template.HTML
+	Unit    string
+	Part    any
+}
+
+// Titled pairs a part of the report with its heading and the currency.
+func (d financialReportPage) Titled(heading template.HTML, part any) reportPart {
+	return reportPart{heading, d.Unit, part}
+}

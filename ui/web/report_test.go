@@ -1,0 +1,48 @@
+package web_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"coop/node/sheet"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func init() { sights = append(sights, sight{"report", reportPages}) }
+
+func reportPages(t *testing.T, ctx context.Context) {
+	c := newBooksCoop(t)
+	c.playYear()
+	looks(t, ctx, openMoneyTab(t, ctx, c.bo).person, map[string]string{"report": "/books"})
+}
+
+// TestReportPage checks the report for a range of periods, and its downloads.
+func TestReportPage(t *testing.T) {
+	c := newBooksCoop(t)
+	ana := sit(t, c.ana)
+	says(t, ana.get("/books?unit=euro"), "no confirmed payments")
+	c.playYear()
+	c.does(c.bo, wish.Pay{Who: "treasury", Amount: "1 euro"})
+	says(t, ana.get("/books?unit=euro&from=1&to=1"), "Period 1, in", "Audited", "Dues€20.00", "Share capital (basic)")
+	says(t, ana.get("/books?unit=euro&from=2"), "Period 2 to date", "Dividends", "Former members' debts")
+	says(t, ana.get("/books?from=2&to=1"), "Periods 1 to 2")
+
+	file, err := sheet.Read(strings.NewReader(ana.get("/books?unit=euro&to=2&save=xlsx")), sheet.Options{})
+	if err != nil || len(file.Sheets) != 5 {
+		t.Fatalf("%d sheets: %v", len(file.Sheets), err)
+	}
+	dues := file.Sheets[1].Rows[2]
+	if dues.Cell(2).Text != "Dues" || dues.Cell(3).Kind != sheet.KindNumber || dues.Cell(3).Text != "40.00" {
+		t.Errorf("the workbook has %+v", dues)
+	}
+	for format, want := range map[string]string{
+		"hledger": "kind:levy/dues", "beancount": "open Equity:Members:Dilnoza-", "valueflows": `"@type":"Agreement"`,
+	} {
+		got := ana.post("/books", "do", "export", "format", format, "once", api.NewToken())
+		if !strings.Contains(got, want) {
+			t.Errorf("there is no %s in\n%s", want, got)
+		}
+	}
+}
