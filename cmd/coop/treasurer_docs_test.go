@@ -1,0 +1,40 @@
+package main_test
+
+import (
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"coop/node/nodetest/machine"
+)
+
+// TestSweepTreasurersGuide runs the commands of docs/treasurer.md in a co-op with one closed period.
+func TestSweepTreasurersGuide(t *testing.T) {
+	t.Parallel()
+	for _, tool := range []string{"hledger", "bean-check"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			machine.Lacks(t, "%s is not installed: apt-get install hledger beancount", tool)
+		}
+	}
+	s := newStage(t)
+	s.run("Ana", `bin/coop found --name "Willow Street" --as Ana --device laptop --unit euro`,
+		"bin/coop vote $(bin/coop period start 2199-01) yes", "bin/coop pay treasury 8",
+		"bin/coop period close --early", "bin/coop pay treasury 1.50")
+	out := ""
+	for _, b := range blocks(read(t, "docs/treasurer.md")) {
+		for _, l := range b.lines[1:] {
+			out += s.run("Ana", "export LC_ALL=C.UTF-8", strings.Replace(l[len("$ "):], "coop ", "bin/coop ", 1))
+		}
+	}
+	s.run("Ana", "test -s year.xlsx", "test -s network.jsonld",
+		"bin/coop report --period 2-1 2>&1 | grep -q 'cannot start in period 2'")
+	for _, want := range []string{
+		`balance\tEquity\tTreasury\t0.00\t9.50\n`, `funds\tTreasury\tAt the end\t\t8.00\n`,
+		`(?s) 9.50 euro  coop:treasury.* 8.00 euro  coop:treasury`,
+	} {
+		if !regexp.MustCompile(want).MatchString(out) {
+			t.Errorf("there is no %s in:\n%s", want, out)
+		}
+	}
+}
