@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base64"
 	"image/color"
+	"net/http"
 	"slices"
 	"testing"
 
@@ -75,12 +76,13 @@ func TestFundPages(t *testing.T) {
 	pledge := func(amount string) []string {
 		return []string{"do", "pledge", "project", c.bench, "pledge-" + c.bench, amount}
 	}
-	says(t, bo.post("/rounds/"+c.round, pledge("41")...), "but your part is €40.00")
+	says(t, bo.posted("/rounds/"+c.round, http.StatusConflict, pledge("41")...), "but your part is €40.00")
 	says(t, bo.post("/rounds/"+c.round, pledge("25")...), "€15.00 is left", "Target reached")
 	says(t, bo.get("/bills/journal/"+c.entry), "Change to your balance€5.00")
 	says(t, bo.post("/bills/import", "do", "look", "kind", "bill", "note", "Oil", "unit", "euro", "table", billFile),
 		"Review bill", "Total€4.50")
-	says(t, bo.post("/bills/journal/new", "do", "look", "kind", "journal", "note", "Swap", "from-1", "Ana"),
+	says(t, bo.posted("/bills/journal/new", http.StatusBadRequest,
+		"do", "look", "kind", "journal", "note", "Swap", "from-1", "Ana"),
 		"needs a payer, a recipient and an amount")
 	says(t, bo.get("/news"), "€5.00", "is open for projects")
 	for _, kind := range []string{"fund", "round"} {
