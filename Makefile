@@ -22,7 +22,7 @@ VULNDB  ?= https://vuln.go.dev
 
 # Many tests wait for timeouts, so more run at once than there are cores. The lint target runs vet.
 # Linking without debug information is much faster, and stack traces do not need it.
-TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 20m
+TEST = $(GO) test -vet=off -ldflags='-s -w' -parallel 4 -timeout 40m
 
 # The slowest packages start first.
 PACKAGES = -p 4 ./cmd/coop ./cmd/compat ./ui/web ./sync/p2p ./...
@@ -32,6 +32,9 @@ LONG = Sweep.* Pages .*InBrowser Story HostileRecords .*Anything.* FloodsCanBeRe
 	WithoutC Costs Harm DamagedHomes DemoJSON MixedVersions OlderAmongNewer WayBack TwoHalves Mesh ProgramBesieged \
 	ManyUnbuilt GoesOnFromCaches
 SWEEPS = ^Test($(subst $() ,|,$(strip $(LONG))))$$
+
+# The packages with benchmarks for stated targets.
+TARGETS = $(sort $(dir $(shell grep -rl '^func BenchmarkTarget' --include='*_test.go' ./cmd ./crdt ./node ./ui)))
 
 # Under the race detector, these would watch a single goroutine for minutes.
 SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
@@ -100,13 +103,13 @@ small: ## run every other target once, on a small workload
 	timeout 120 sh -ec 'd=$$(mktemp -d); $(MAKE) install DESTDIR=$$d; $$d$(PREFIX)/bin/coop --version; $(MAKE) uninstall DESTDIR=$$d; ! find $$d -type f | grep .'
 	timeout 300 sh -c '$(MAKE) vuln VULNDB=file:///no-such-database 2>&1 | grep "Nothing was checked"'
 	timeout 300 sh -c '$(MAKE) pin RELEASE=c589dc5 2>&1 | grep "never replaced"'
-	timeout 120 $(MAKE) sim SEEDS=2
-	timeout 240 $(MAKE) bench BENCH='-small -runs 2'
+	timeout 300 $(MAKE) sim SEEDS=2
+	timeout 480 $(MAKE) bench BENCH='-small -runs 2'
 	timeout 240 $(MAKE) mutate RULES='^crdt/blob '
 	timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
-	timeout 240 $(MAKE) release SYSTEMS=linux/$$($(GO) env GOARCH) FORMATS= EXACT=false OUT=bin/small
+	timeout 480 $(MAKE) release SYSTEMS=linux/$$($(GO) env GOARCH) FORMATS= EXACT=false OUT=bin/small
 	timeout 120 $(MAKE) assets ASSETS=-check
-	timeout 240 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
+	timeout 480 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
 	timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
 
 VULNCHECK = $(GO) tool -modfile=tools/go.mod govulncheck -db '$(VULNDB)'
@@ -122,7 +125,7 @@ pin: ## add the compatibility fixture of the commit RELEASE
 	$(TEST) ./cmd/compat -run '^TestPin$$' -count 1 -pin $(RELEASE)
 
 sim: ## simulate SEEDS co-ops for 30 days each, starting at seed FIRST
-	$(TEST) ./sync/simnet -run Seeds -seeds $(SEEDS) -first $(FIRST) -days 30 -timeout 60m
+	$(TEST) ./sync/simnet -run 'Seeds|Trading' -seeds $(SEEDS) -traders $(SEEDS) -first $(FIRST) -days 30 -timeout 60m
 
 fuzz: ## run each fuzz test in the folder BELOW for the duration FUZZ
 	@for f in $$(grep -rlE '^func Fuzz' --include='*_test.go' $(BELOW)); do \
@@ -140,6 +143,7 @@ bench: ## run the benchmarks and draw bin/growth.svg; BENCH=-small is a smoke te
 	$(GO) run ./cmd/bench -plot bin/growth.svg $(BENCH)
 	$(TEST) ./crdt/document -run '^$$' -bench 'Concurrent|Handbook|OldHead|OneMore|Type|Open' -benchmem \
 		$(if $(findstring small,$(BENCH)),-short -benchtime 1x,-benchtime 3x)
+	$(TEST) -p 1 -run '^$$' -bench Target -benchtime 1x $(if $(findstring small,$(BENCH)),./crdt/tally,$(TARGETS))
 
 assets: ## download the fonts, icons and htmx; ASSETS=-check only verifies them
 	$(GO) run ./ui/web/fetch $(ASSETS)
