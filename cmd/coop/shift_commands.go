@@ -34,7 +34,7 @@ func addShiftCommands(t *terminal, root *cobra.Command) {
 			msg("sign-up saved"), func(d wish.ShiftDate) wish.Wish { return wish.JoinShift(d) }),
 		onShiftDate(t, &cobra.Command{Use: "leave ID", Short: "Withdraw from a shift"},
 			msg("sign-up withdrawn"), func(d wish.ShiftDate) wish.Wish { return wish.LeaveShift(d) }),
-		onShiftDate(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a date of a shift that you organise"},
+		onShiftDate(t, &cobra.Command{Use: "cancel ID", Short: "Cancel a date of a shift that you organize"},
 			msg("date cancelled"), func(d wish.ShiftDate) wish.Wish { return wish.CancelShift(d) }),
 		shiftConfirmCmd(t), shiftPointsCmd(t),
 	)
@@ -79,7 +79,7 @@ func shiftConfirmCmd(t *terminal) *cobra.Command {
 	var w wish.ConfirmShift
 	c := &cobra.Command{
 		Use: "confirm ID [NAME...]", Short: "Confirm who attended a shift", Args: args(cobra.MinimumNArgs(1)),
-		Long: "The organiser confirms everyone else, and one of them then confirms the organiser.",
+		Long: "The organizer confirms everyone else, and one of them then confirms the organizer.",
 		RunE: func(c *cobra.Command, a []string) error {
 			w.Shift, w.Attended = a[0], a[1:]
 			return t.make(c.Context(), w, "attendance confirmed")

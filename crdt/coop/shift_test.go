@@ -50,7 +50,7 @@ func TestShiftLastPlace(t *testing.T) {
 
 	first := all[slices.IndexFunc(all, func(d *desk) bool { return d.id() == placed[0] })]
 	refuse(t, first.problem(first.write(shift.KindJoin, slotBody(id, 1))), "shift/signed-up")
-	refuse(t, first.problem(first.write(shift.KindCancel, slotBody(id, 1))), "shift/not-organiser")
+	refuse(t, first.problem(first.write(shift.KindCancel, slotBody(id, 1))), "shift/not-organizer")
 	left := first.act(shift.KindLeave, slotBody(id, 1))
 	slot := ana.pull(first).slot(id, 1)
 	equalSlices(t, "the sign-ups", slot.SignUps, waiting)
@@ -68,10 +68,10 @@ func TestShiftAttendance(t *testing.T) {
 	id := openShift(ana, 2)
 	points := func(d *desk, from, until int64) int64 { return ana.c.State().Shifts.Points(d.id(), from, until) }
 	refuse(t, ana.problem(ana.write(shift.KindConfirm, attendance(id, 1, ana, ben))), "shift/own-attendance")
-	refuse(t, ben.pull(ana).problem(ben.write(shift.KindConfirm, attendance(id, 1, ana))), "shift/not-organiser")
+	refuse(t, ben.pull(ana).problem(ben.write(shift.KindConfirm, attendance(id, 1, ana))), "shift/not-organizer")
 	ana.pull(ben).act(shift.KindConfirm, attendance(id, 1, ben))
 	refuse(t, ana.problem(ana.write(shift.KindConfirm, attendance(id, 1, ben))), "shift/confirmed")
-	refuse(t, ben.pull(ana).problem(ben.write(shift.KindConfirm, attendance(id, 1, cleo))), "shift/not-organiser")
+	refuse(t, ben.pull(ana).problem(ben.write(shift.KindConfirm, attendance(id, 1, cleo))), "shift/not-organizer")
 	refuse(t, cleo.pull(ben).problem(cleo.write(shift.KindJoin, slotBody(id, 1))), "shift/over")
 	ben.pull(cleo).act(shift.KindConfirm, attendance(id, 1, ana))
 	ana.pull(ben).act(shift.KindConfirm, attendance(id, 2, ben, cleo))

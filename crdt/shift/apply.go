@@ -40,7 +40,7 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	case r.Kind == KindLeave:
 		return s.leave(shift, slot, by.ID, r.ID)
 	case !shift.MayOrganise(people, by):
-		return reason.New("shift/not-organiser", shift.Organiser)
+		return reason.New("shift/not-organizer", shift.Organizer)
 	}
 	slot.Cancelled = true
 	s.finish(shift, slot)
@@ -60,11 +60,11 @@ func (s *State) Find(id record.ID, number uint32) (Shift, Slot, error) {
 	return shift, slot, nil
 }
 
-// MayOrganise reports whether m may cancel slots and confirm attendance. That is the organiser or,
+// MayOrganise reports whether m may cancel slots and confirm attendance. That is the organizer or,
 // once they are gone, any full member.
 func (shift Shift) MayOrganise(people *member.State, m member.Member) bool {
-	organiser, _ := people.Members.Get(shift.Organiser)
-	return m.ID == organiser.ID || organiser.Gone() && m.Full()
+	organizer, _ := people.Members.Get(shift.Organizer)
+	return m.ID == organizer.ID || organizer.Gone() && m.Full()
 }
 
 func closed(slot Slot) error {
@@ -79,7 +79,7 @@ func (s *State) add(by member.Member, id record.ID, b OpenBody) error {
 		return reason.New("shift/by-guest")
 	}
 	s.Shifts.Put(id, Shift{
-		ID: id, Organiser: by.ID, Title: b.Title, Points: b.Points, Places: b.Places, Slots: uint32(len(b.Slots)),
+		ID: id, Organizer: by.ID, Title: b.Title, Points: b.Points, Places: b.Places, Slots: uint32(len(b.Slots)),
 	})
 	for i, span := range b.Slots {
 		slot := Slot{Key: SlotKey{Shift: id, Number: uint32(i + 1)}, From: span.From, Until: span.Until}
@@ -130,7 +130,7 @@ func (s *State) dropSignUp(slot Slot, who record.ID) {
 // finish stores a slot that has just stopped being open.
 func (s *State) finish(shift Shift, slot Slot) {
 	s.Slots.Put(slot.Key, slot)
-	s.open.Delete(slot.under(shift.Organiser))
+	s.open.Delete(slot.under(shift.Organizer))
 	for _, who := range slot.SignUps {
 		s.dropSignUp(slot, who)
 	}
@@ -138,7 +138,7 @@ func (s *State) finish(shift Shift, slot Slot) {
 
 func (s *State) confirm(people *member.State, by member.Member, b ConfirmBody) error {
 	shift, slot, err := s.Find(b.Shift, b.Slot)
-	vouches := slot.HasAttended(by.ID) && slices.Equal(b.Attended, []record.ID{shift.Organiser})
+	vouches := slot.HasAttended(by.ID) && slices.Equal(b.Attended, []record.ID{shift.Organizer})
 	switch {
 	case err != nil:
 		return err
@@ -147,7 +147,7 @@ func (s *State) confirm(people *member.State, by member.Member, b ConfirmBody) e
 	case slices.Contains(b.Attended, by.ID):
 		return reason.New("shift/own-attendance")
 	case !vouches && !shift.MayOrganise(people, by):
-		return reason.New("shift/not-organiser", shift.Organiser)
+		return reason.New("shift/not-organizer", shift.Organizer)
 	}
 	added := slices.DeleteFunc(b.Attended, slot.HasAttended)
 	switch {

@@ -11,11 +11,11 @@ import (
 
 // The record kinds of this package, each with its body and who may write it.
 const (
-	KindOpen    = "shift/open"    // [OpenBody], by a full member, who becomes the organiser
+	KindOpen    = "shift/open"    // [OpenBody], by a full member, who becomes the organizer
 	KindJoin    = "shift/join"    // [SlotBody], by any member or guest
 	KindLeave   = "shift/leave"   // [SlotBody], by someone who signed up
-	KindCancel  = "shift/cancel"  // [SlotBody], by the organiser
-	KindConfirm = "shift/confirm" // [ConfirmBody], by the organiser or by someone who attended
+	KindCancel  = "shift/cancel"  // [SlotBody], by the organizer
+	KindConfirm = "shift/confirm" // [ConfirmBody], by the organizer or by someone who attended
 )
 
 // OpenBody is the body of a [KindOpen] record.

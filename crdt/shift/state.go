@@ -31,7 +31,7 @@ const (
 type Shift struct {
 	_         struct{} `cbor:",toarray"`
 	ID        record.ID
-	Organiser record.ID
+	Organizer record.ID
 	Title     string
 	Points    uint32 // for each attendance
 	Places    uint32 // in each slot
@@ -57,7 +57,7 @@ type Slot struct {
 	From, Until int64       // Unix milliseconds
 	SignUps     []record.ID // in log order; those beyond the shift's places are waiting
 	Attended    []record.ID // sorted
-	Confirmed   bool        // whether the organiser has said who attended
+	Confirmed   bool        // whether the organizer has said who attended
 	Cancelled   bool
 	MovedUp     record.ID // the person who most recently got a place from the waiting list
 	MovedBy     record.ID // the act that freed that place
@@ -95,7 +95,7 @@ type State struct {
 	Slots  table.Table[SlotKey, Slot]
 
 	schedule    table.Table[entry, bool]       // all slots, under the zero ID
-	open        table.Table[entry, bool]       // open slots, by organiser
+	open        table.Table[entry, bool]       // open slots, by organizer
 	signUps     table.Table[entry, bool]       // open slots, by each person who signed up
 	signUpCount table.Table[record.ID, uint32] // number of a person's entries in signUps
 	attendances table.Table[entry, bool]       // slots, by each person who attended
@@ -109,7 +109,7 @@ func (s *State) Tables() []table.Any {
 // Schedule iterates over the slots that start at or after from, earliest first.
 func (s *State) Schedule(from int64) iter.Seq[Slot] { return s.slots(s.schedule, record.ID{}, from) }
 
-// OrganisedBy iterates over an organiser's open slots, earliest first.
+// OrganisedBy iterates over an organizer's open slots, earliest first.
 func (s *State) OrganisedBy(who record.ID) iter.Seq[Slot] { return s.slots(s.open, who, math.MinInt64) }
 
 // SignUpsOf iterates over the open slots for which a person has signed up, earliest first.

@@ -20,7 +20,7 @@ const (
 
 const (
 	shiftReminder = 48 * time.Hour      // how long before a shift its reminder appears
-	vouchingTime  = 30 * 24 * time.Hour // how long attendees are asked to confirm the organiser's attendance
+	vouchingTime  = 30 * 24 * time.Hour // how long attendees are asked to confirm the organizer's attendance
 )
 
 // shiftTopic is the [topic] of work shifts.
@@ -44,10 +44,10 @@ func (d *Desk) ShiftPeriod(at time.Time) (from, until time.Time) {
 	return from, from.AddDate(0, int(length), 0)
 }
 
-// MayVouch reports whether the user can confirm that the organiser attended a slot.
+// MayVouch reports whether the user can confirm that the organizer attended a slot.
 func (d *Desk) MayVouch(s shift.Shift, slot shift.Slot) bool {
-	organiser, _ := d.State.People.Members.Get(s.Organiser)
-	return slot.HasAttended(d.Me.ID) && !slot.HasAttended(s.Organiser) && !organiser.Gone()
+	organizer, _ := d.State.People.Members.Get(s.Organizer)
+	return slot.HasAttended(d.Me.ID) && !slot.HasAttended(s.Organizer) && !organizer.Gone()
 }
 
 func (shiftTopic) identify(s *coop.State, id record.ID) Thing {
@@ -94,8 +94,8 @@ func (d *Desk) shiftAttendanceTasks() (list TaskList) {
 	}
 	for slot := range d.State.Shifts.AttendedBy(d.Me.ID, now-vouchingTime.Milliseconds()) {
 		s, _ := d.State.Shifts.Shifts.Get(slot.Key.Shift)
-		if d.MayVouch(s, slot) && slices.Contains(slot.SignUps, s.Organiser) {
-			add(slot, reason.New("task/shift-organiser", s.ID, time.UnixMilli(slot.From), s.Organiser))
+		if d.MayVouch(s, slot) && slices.Contains(slot.SignUps, s.Organizer) {
+			add(slot, reason.New("task/shift-organizer", s.ID, time.UnixMilli(slot.From), s.Organizer))
 		}
 	}
 	return list

@@ -12,7 +12,7 @@ import (
 	"coop/node/desk"
 )
 
-// OpenShift announces a work shift with one or more dates. The user becomes its organiser.
+// OpenShift announces a work shift with one or more dates. The user becomes its organizer.
 type OpenShift struct {
 	Title  string `json:"title"`
 	Start  string `json:"start"`            // the first date and time, such as "2027-01-05 16:00"
@@ -77,7 +77,7 @@ type (
 	JoinShift ShiftDate
 	// LeaveShift withdraws the user's sign-up.
 	LeaveShift ShiftDate
-	// CancelShift cancels one date of a shift that the user organises.
+	// CancelShift cancels one date of a shift that the user organizes.
 	CancelShift ShiftDate
 )
 
@@ -93,7 +93,7 @@ func (w CancelShift) Statements(a *Author) ([]Statement, error) {
 	return ShiftDate(w).statements(a, shift.KindCancel)
 }
 
-// ConfirmShift records who attended. The organiser confirms the others, and one of them confirms the organiser.
+// ConfirmShift records who attended. The organizer confirms the others, and one of them confirms the organizer.
 type ConfirmShift struct {
 	Shift    string   `json:"shift"`
 	Date     uint32   `json:"date,omitempty"`

@@ -7,7 +7,7 @@ var shiftCommands = []Wish{
 	want[wish.OpenShift]("open-shift", "announce a work shift with one or more dates"),
 	want[wish.JoinShift]("join-shift", "sign up for a date of a shift, or join its waiting list"),
 	want[wish.LeaveShift]("leave-shift", "withdraw from a date of a shift"),
-	want[wish.CancelShift]("cancel-shift", "cancel a date of a shift, as its organiser"),
+	want[wish.CancelShift]("cancel-shift", "cancel a date of a shift, as its organizer"),
 	want[wish.ConfirmShift]("confirm-shift", "confirm who attended a shift"),
 }
 

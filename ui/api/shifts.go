@@ -26,7 +26,7 @@ type (
 		Date      int       `json:"date"`  // its number, from 1
 		Dates     int       `json:"dates"` // how many the shift has
 		Title     string    `json:"title"`
-		Organiser Who       `json:"organiser"`
+		Organizer Who       `json:"organizer"`
 		Points    int       `json:"points"`
 		From      time.Time `json:"from"`
 		Until     time.Time `json:"until"`
@@ -38,7 +38,7 @@ type (
 		Attended  []Who     `json:"attended"`
 		Mine      string    `json:"mine,omitempty"` // the user's part: signed-up, waiting or attended
 		Minuted   bool      `json:"minuted"`        // whether all of this is committed
-		// what the user can do: join, leave, cancel, confirm or confirm-organiser
+		// what the user can do: join, leave, cancel, confirm or confirm-organizer
 		Actions []string `json:"actions"`
 	}
 
@@ -65,7 +65,7 @@ type (
 
 const (
 	maxShiftDates        = 60   // dates in the list of upcoming shifts
-	maxDatesPerOrganiser = 30   // so that one person's shifts cannot push out all others
+	maxDatesPerOrganizer = 30   // so that one person's shifts cannot push out all others
 	maxScannedDates      = 5000 // dates that are visited for that list
 )
 
@@ -81,7 +81,7 @@ func (v *View) shifts(Nothing) (out ShiftsA, err error) {
 			continue
 		}
 		s, _ := v.State.Shifts.Shifts.Get(slot.Key.Shift)
-		if listed[s.Organiser]++; listed[s.Organiser] > maxDatesPerOrganiser {
+		if listed[s.Organizer]++; listed[s.Organizer] > maxDatesPerOrganizer {
 			out.More = true
 			continue
 		}
@@ -103,7 +103,7 @@ func (v *View) shiftDate(s shift.Shift, slot shift.Slot) ShiftDate {
 	placed, waiting := slot.Split(s.Places)
 	committed, known := v.State.Minuted.Shifts.Slots.Get(slot.Key)
 	out := ShiftDate{
-		Shift: s.ID, Date: int(slot.Key.Number), Dates: int(s.Slots), Title: s.Title, Organiser: v.who(s.Organiser),
+		Shift: s.ID, Date: int(slot.Key.Number), Dates: int(s.Slots), Title: s.Title, Organizer: v.who(s.Organizer),
 		Points: int(s.Points), From: *timeOf(slot.From), Until: *timeOf(slot.Until), Status: v.slotStatus(slot),
 		Places: int(s.Places), Free: int(s.Places) - len(placed), SignedUp: v.whos(placed), Waiting: v.whos(waiting),
 		Attended: v.whos(slot.Attended), Actions: v.slotActions(s, slot),
@@ -144,12 +144,12 @@ func (v *View) slotActions(s shift.Shift, slot shift.Slot) []string {
 			actions = append(actions, action)
 		}
 	}
-	signedUp, organises := slices.Contains(slot.SignUps, v.Me.ID), s.MayOrganise(v.State.People, v.Me)
+	signedUp, organizes := slices.Contains(slot.SignUps, v.Me.ID), s.MayOrganise(v.State.People, v.Me)
 	add("join", slot.Open() && now < slot.Until && !signedUp)
 	add("leave", slot.Open() && now < slot.Until && signedUp)
-	add("cancel", slot.Open() && organises)
-	add("confirm", !slot.Cancelled && now >= slot.From && organises)
-	add("confirm-organiser", v.MayVouch(s, slot))
+	add("cancel", slot.Open() && organizes)
+	add("confirm", !slot.Cancelled && now >= slot.From && organizes)
+	add("confirm-organizer", v.MayVouch(s, slot))
 	return actions
 }
 

@@ -38,7 +38,7 @@ func newShift(*api.View, *visit) (shown, error) {
 // shiftPage shows all dates of one shift.
 type shiftPage struct {
 	api.ShiftsA
-	People []api.Who // those whom the organiser can add as attendees
+	People []api.Who // those whom the organizer can add as attendees
 }
 
 // Unconfirmed returns the people with a place on a date whose attendance the user can still confirm.

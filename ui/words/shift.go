@@ -35,7 +35,7 @@ var shiftWording = wording{
 			Status: Usage,
 		},
 		"shift/by-guest":      {Text: "only members can plan shifts"},
-		"shift/not-organiser": {Text: "only the organiser, {0}, can do this"},
+		"shift/not-organizer": {Text: "only the organizer, {0}, can do this"},
 		"shift/cancelled":     {Text: "this date was cancelled"},
 		"shift/over":          {Text: "this shift is over"},
 		"shift/not-begun": {
@@ -61,7 +61,7 @@ var shiftWording = wording{
 		},
 		"task/shift-soon":       {Text: "your shift {0} starts on {1} at {2}"},
 		"task/shift-attendance": {Text: "confirm who attended {0} on {1}"},
-		"task/shift-organiser":  {Text: "did {2} attend {0} on {1}?"},
+		"task/shift-organizer":  {Text: "did {2} attend {0} on {1}?"},
 		"news/shift-open":       {Text: "{0} planned the shift {1}"},
 		"news/shift-cancelled":  {Text: "your shift {0} on {1} was cancelled"},
 		"news/shift-place":      {Text: "a place became free, so you now have the shift {0} on {1}"},
