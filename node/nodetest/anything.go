@@ -23,13 +23,14 @@ import (
 
 // Anything restarts the house with n random, admissible records added to its
 // store, and returns the IDs of all records and members. The records are of
-// every kind, have extreme values in every field, come from the house's device
+// the [FirstKinds], have extreme values in every field, come from the house's device
 // and two others, and include old parents and equivocations. Some of each kind
 // take effect, as far as one device can bring that about, and the rest are
 // rejected operations. Half of the text fields use one of texts.
 func (h *House) Anything(seed uint64, n int, texts ...string) []record.ID {
 	h.t.Helper()
 	return h.generate(seed, texts, func(a *generator) {
+		a.prepare(h)
 		for end := len(a.records) + n; len(a.records) < end; {
 			kind := pick(a, kinds...)
 			if (kind == member.KindLeave || kind == member.KindRevoke) && len(a.records) < end-n/2 {
@@ -45,7 +46,8 @@ func (h *House) Anything(seed uint64, n int, texts ...string) []record.ID {
 func (h *House) Floods(seed uint64, n int) []record.ID {
 	h.t.Helper()
 	return h.generate(seed, nil, func(a *generator) {
-		for _, kind := range coop.Kinds() {
+		a.prepare(h)
+		for _, kind := range FirstKinds() {
 			for range n {
 				a.write(a.writers[0], kind)
 			}
@@ -59,6 +61,7 @@ func (h *House) generate(seed uint64, texts []string, throw func(*generator)) []
 	h.Close()
 	h.openHome()
 	a := &generator{Rand: rand.New(rand.NewPCG(seed, 1)), of: map[string][]record.ID{}, given: texts}
+	a.accepted = map[string]int{}
 	a.coop = coop.New(func(ref history.Ref) *record.Record { return a.records[ref] })
 	for i := range h.Store.Count() {
 		r, err := h.Store.Record(i)
@@ -68,8 +71,6 @@ func (h *House) generate(seed uint64, texts []string, throw func(*generator)) []
 		a.take(r)
 	}
 	stored := len(a.records)
-	a.people(h.Home.Device())
-	a.seats(h.Phrase())
 	throw(a)
 	if err := h.Store.Append(a.records[stored:]); err != nil {
 		h.t.Fatal(err)
@@ -78,9 +79,14 @@ func (h *House) generate(seed uint64, texts []string, throw func(*generator)) []
 	return a.ids
 }
 
+func (a *generator) prepare(h *House) {
+	a.people(h.Home.Device())
+	a.seats(h.Phrase())
+}
+
 // kinds lists the record kinds, some of them twice for weight, and two unknown
 // ones.
-var kinds = append(coop.Kinds(), ledger.KindTransfer, document.KindCreate, "vote/guess", "-/0")
+var kinds = append(FirstKinds(), ledger.KindTransfer, document.KindCreate, "vote/guess", "-/0")
 
 // A generator writes random records to a co-op.
 type generator struct {
@@ -96,6 +102,9 @@ type generator struct {
 	given   []string // the caller's texts, used for half of all text fields
 	invites []*record.Private
 	writers []*record.Private
+
+	orderly  bool           // whether every record follows all earlier ones
+	accepted map[string]int // by kind, the records that [generator.writeRarest] wrote
 }
 
 // text is a document that a device created.
@@ -131,18 +140,7 @@ func (a *generator) people(founder *record.Private) {
 	id := a.coop.History().Coop()
 	a.members = []record.ID{a.coop.People().OwnerOf(founder.Public())}
 	for range 4 {
-		invite, root, device := a.key(), a.key(), a.key()
-		a.append(founder, member.KindInvite, member.NewInvite(invite.Public(), member.MaxUses, 0, false))
-		card, err := member.NewCard(member.CardTerms{
-			Coop: id, Invite: invite.Public(), Root: root.Public(), Device: device.Public(),
-			Name: "=Bo+" + string(rune('`'+len(a.members))), DeviceName: "@1",
-		}, invite, root, device)
-		if err != nil {
-			panic("nodetest: " + err.Error())
-		}
-		a.append(founder, member.KindAdmit, member.Admit(card, founder))
-		a.members = append(a.members, card.Member())
-		a.writers, a.roots, a.invites = append(a.writers, device), append(a.roots, root), append(a.invites, invite)
+		a.admit(founder)
 	}
 	a.ids = append(a.ids, a.members...)
 	bo, trades, out := a.members[1], a.members[2], a.members[3]
@@ -291,7 +289,7 @@ func (a *generator) append(by *record.Private, kind string, body []byte) {
 	h := a.coop.History()
 	head := record.Header{Coop: h.Coop(), Seq: 1, Kind: kind, Time: a.time()}
 	parents := h.Heads()
-	if a.chance(10) {
+	if !a.orderly && a.chance(10) {
 		parents = nil
 		for range 1 + a.IntN(record.MaxParents+1) {
 			parents = append(parents, history.Ref(a.IntN(h.Len())))
@@ -299,7 +297,7 @@ func (a *generator) append(by *record.Private, kind string, body []byte) {
 	}
 	if tips := h.TipsOf(by.Public()); len(tips) > 0 {
 		prev := tips[a.IntN(len(tips))]
-		if by != a.writers[0] && a.chance(300) { // the house's own device never equivocates
+		if !a.orderly && by != a.writers[0] && a.chance(300) { // the house's own device never equivocates
 			prev = h.Back(prev, uint64(a.IntN(3)))
 		}
 		if prev == history.None {

@@ -41,14 +41,22 @@ func Kinds() []string { return slices.Sorted(maps.Keys(writers)) }
 
 // Body returns a body for a record of the given kind, or false if there is nothing to act on.
 func (a *Actor) Body(kind string) ([]byte, bool) {
-	switch body := writers[kind](a).(type) {
-	case nil:
+	fields := a.Fields(kind)
+	if fields == nil {
 		return nil, false
-	case []byte:
-		return body, true
-	default:
-		return record.MarshalFields(body), true
 	}
+	return Encode(fields), true
+}
+
+// Fields is like [Actor.Body], but returns a value for [Encode], or nil.
+func (a *Actor) Fields(kind string) any { return writers[kind](a) }
+
+// Encode returns the body for a result of [Actor.Fields].
+func Encode(fields any) []byte {
+	if body, encoded := fields.([]byte); encoded {
+		return body
+	}
+	return record.MarshalFields(fields)
 }
 
 // Next returns a random record that allowed accepts, or false if it finds none in one pass over the kinds.

@@ -50,7 +50,7 @@ func TestAnythingCanBeRead(t *testing.T) {
 			}
 		})
 	}
-	for _, kind := range coop.Kinds() {
+	for _, kind := range nodetest.FirstKinds() {
 		if !acted[kind] {
 			t.Errorf("no %s had an effect, so nothing reads what one says", kind)
 		}
@@ -83,6 +83,31 @@ func TestFloodsCanBeRead(t *testing.T) {
 		}
 	}
 	tells(t, ana)
+}
+
+// TestSweepAddedKindsCanBeRead does the same for the records of rules version 2.
+func TestSweepAddedKindsCanBeRead(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
+	ana.Busy(1, 500)
+	problems, acted := ana.See().State.Problems(), map[string]int{}
+	var some []record.ID
+	for i := range ana.Store.Count() {
+		if r, err := ana.Store.Record(i); err == nil && !problems.Has(r.ID) {
+			if acted[r.Kind]++; acted[r.Kind] <= 2 {
+				some = append(some, r.ID)
+			}
+		}
+	}
+	if added := len(coop.Kinds()) - len(nodetest.FirstKinds()); len(acted) < added {
+		t.Errorf("only these kinds had an effect: %v", acted)
+	}
+	handler := api.New(ana.Node, words.English, api.Process{})
+	for _, read := range routes(t) {
+		for _, path := range each(read, some) {
+			readWell(t, handler, path)
+		}
+	}
+	showsAll(t, handler, ana.See().State)
 }
 
 // routes returns every read-only query, and some with several parameters.

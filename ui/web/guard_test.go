@@ -156,6 +156,15 @@ var wordless = []string{coop.KindErase,
 	proposal.KindWithdraw, proposal.KindClose, coop.KindAck, member.KindSpare,
 }
 
+// TestSweepHostileTrading checks that any text in a record of rules version 2 stays text on every page.
+func TestSweepHostileTrading(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
+	ana.Busy(2, 500, worse...)
+	if pages := walk(t, sit(t, ana), 4, harmless); len(pages) < 60 {
+		t.Errorf("only %d kinds of pages were seen", len(pages))
+	}
+}
+
 // TestHostileRecords checks that any text in any field of any record stays text on every page and fits a phone.
 func TestHostileRecords(t *testing.T) {
 	ana := nodetest.FoundWith(t, nodetest.NewStreet(), start.FoundAs{
@@ -172,7 +181,7 @@ func TestHostileRecords(t *testing.T) {
 			of[r.Kind]++
 		}
 	}
-	for _, kind := range coop.Kinds() {
+	for _, kind := range nodetest.FirstKinds() {
 		if of[kind] == 0 && !slices.Contains(wordless, kind) {
 			t.Errorf("no %s says anything hostile", kind)
 		}
