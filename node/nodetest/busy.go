@@ -49,7 +49,8 @@ func (a *generator) village(founder *record.Private) {
 		a.admit(founder)
 	}
 	a.ids = append(a.ids, a.members...)
-	a.decideTogether(proposal.Effect{Kind: proposal.EffectMembers, Members: record.SortIDs(slices.Clone(a.members[1:]))})
+	guests := record.SortIDs(slices.Clone(a.members[1:]))
+	a.decideTogether(proposal.Effect{Kind: proposal.EffectMembers, Members: guests})
 	a.decideTogether(activity.Setup(a.coop.People(), time.UnixMilli(a.records[0].Time))...)
 	for _, by := range a.writers {
 		ops := []document.Op{document.Put("kind", "offer"), document.Put("title", "Apples")}
@@ -57,7 +58,7 @@ func (a *generator) village(founder *record.Private) {
 	}
 }
 
-// decideTogether has the founder propose effects, and every member vote for them. It does nothing if they are malformed.
+// decideTogether has the founder propose effects, and every member vote for them. It ignores malformed ones.
 func (a *generator) decideTogether(effects ...proposal.Effect) {
 	kind, body, err := proposal.OpenRecord(a.coop.People(), a.members[0],
 		proposal.OpenBody{Title: "Let us", Rule: proposal.RuleFor(effects), Effects: effects, ClosesAt: 1})

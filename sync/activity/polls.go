@@ -100,7 +100,7 @@ var pollWriters = map[string]writer{
 			ClosesAt: a.Now + 3*day,
 		}
 	})),
-	proposal.KindRefuse: rarely(on(openPolls, func(a *Actor, p proposal.Poll) any {
+	proposal.KindRefuse: rarely(on(myMotions, func(a *Actor, p proposal.Poll) any {
 		return proposal.RefuseBody{Poll: p.ID, Amendment: a.randomID()}
 	})),
 	proposal.KindProxy: rarely(func(a *Actor) any { return proposal.ProxyBody{Holder: a.somebody()} }),
