@@ -222,8 +222,8 @@ func suggestCommand(c *cobra.Command, name string) string {
 			}
 		}
 	}
-	if len(deeper) == 1 {
-		return deeper[0]
+	if len(deeper) == 1 || len(deeper) == 2 {
+		return strings.Join(deeper, ", ")
 	}
 	if similar := c.SuggestionsFor(name); len(similar) > 0 {
 		return c.CommandPath() + " " + similar[0]
