@@ -368,6 +368,16 @@ func TestEffectsTable(t *testing.T) {
 		"recover:NAME,CARD": 3, "readmit:NAME": 5, "archive:NAME": 5, "rules:VERSION": 5,
 		"office:NAME,-OFFICE": 5, "budget-end:PROPOSAL[,LINE]": 3, "erase:ID": 3,
 	}
+	// Examples of the effects of rules version 2, with their exit statuses.
+	added := map[string]struct {
+		details string
+		status  int
+	}{
+		"mandate": {"treasurer,1,elect,Bo", 0}, "settle": {"zzzzzzzz,1", 3}, "levy": {"Dues,dues,5 hour", 0},
+		"capital": {"basic,5 hour", 0}, "dividend": {"5 hour,1,1", 3}, "adjust": {"Bo,treasury,1 hour,typo", 0},
+		"estate": {"Bo,hour,write-off", 5}, "fill": {"board", 5}, "outside": {"Till,cash,hour,EUR", 0},
+		"fund": {"Roof,0 hour", 0}, "round": {"Spring,5 hour,2099-01-01", 5},
+	}
 	for _, form := range forms(documented) {
 		if form == "office:NAME,OFFICE" { // the remaining effects need members
 			s.run("Ana", `bin/coop vote "$(bin/coop member propose Bo Chi)" yes`)
@@ -375,6 +385,10 @@ func TestEffectsTable(t *testing.T) {
 		typed := fill.Replace(form)
 		if form == "expel:NAME" {
 			typed = "expel:Dee" // Dee is a guest; expelling a member takes three others
+		}
+		kind, _, _ := strings.Cut(form, ":")
+		if example, ok := added[kind]; ok {
+			typed, want[form] = kind+":"+example.details, example.status
 		}
 		if strings.Contains(form, "PROPOSAL") {
 			typed = "budget-end:" + s.run("Ana", "bin/coop proposal open --title Y --quiet")

@@ -81,7 +81,13 @@ CARD         the verification code with hyphens, or an ID from coop member waiti
 FOR          the purpose, which may contain commas
 PARTS,DAYS   pay in PARTS instalments, DAYS apart, instead of as needed
 LINE         which budget item, if PROPOSAL approved several
-CLAUSE       a bylaw from coop bylaws; for example quorum=40 or credit-limit/hour=80`
+CLAUSE       a bylaw from coop bylaws; for example quorum=40 or credit-limit/hour=80
+TYPE         elect, approve or draw
+KIND         dues, trade, turnover, demurrage, debit, or end to end the levy
+RATE         for dues an amount such as "5 euro", otherwise a rate such as "1.5% euro"
+FIRST,LAST   the numbers of audited periods
+BASIS        orders, or deals to count those too
+CASH,CLASS   the percentage paid as credit, and the class of shares that the rest buys`
 
 // effectsHelp lists the syntax of every effect, with its title and description.
 func (t *terminal) effectsHelp() string {
