@@ -184,14 +184,14 @@ const maxRowErrors = 20
 
 // eachRow calls read for every row, and returns the errors together, each with its row's number.
 func eachRow(rows []batchRow, read func(batchRow) error) error {
-	var wrong []error
+	var wrong []*reason.Reason
 	for _, r := range rows {
 		err := read(r)
 		if err != nil && r.number > 0 {
 			err = reason.New("import/row", r.number, err)
 		}
 		if err != nil && len(wrong) < maxRowErrors {
-			wrong = append(wrong, err)
+			wrong = append(wrong, reason.Of(err))
 		}
 	}
 	switch len(wrong) {

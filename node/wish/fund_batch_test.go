@@ -47,3 +47,11 @@ func FuzzBatchFile(f *testing.F) {
 		}
 	})
 }
+
+func TestBatchErrorsAreListedByRow(t *testing.T) {
+	err := eachRow([]batchRow{{number: 2}, {number: 5}}, func(batchRow) error { return reason.New("bill/to-oneself") })
+	rows := reason.Of(err).Args[0].List()
+	if len(rows) != 2 || rows[1].Reason().Code != "import/row" || rows[1].Reason().Args[0].Number() != 5 {
+		t.Errorf("got %v", err)
+	}
+}
