@@ -88,7 +88,7 @@ const spareLegs = 4
 
 func showBatchForm(file, title string) func(*api.View, *visit) (shown, error) {
 	return func(v *api.View, r *visit) (out shown, err error) {
-		if r.err == nil && r.PostFormValue("do") == "look" {
+		if r.err == nil && r.typed("do") == "look" {
 			d, err := loadBatchReview(v, r)
 			return shown{file: "bill-review", title: title, style: "funds", data: d}, err
 		}
