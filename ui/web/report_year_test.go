@@ -1,0 +1,192 @@
+package web_test
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/reconcile"
+	"coop/node/wish"
+)
+
+// treasurersYear is a co-op of four with one browser. Ana is the treasurer and teller, and Chi the auditor.
+type treasurersYear struct {
+	t                 *testing.T
+	ana, bo, chi, dee moneyTab
+	houses            []*nodetest.House // of the current members
+	account           string            // the path of the bank account
+	statement         string            // the bank's statement so far
+}
+
+// fillFields is a script that opens all folded sections and fills in fields. It returns those that it cannot set.
+const fillFields = `(pairs => {
+	document.querySelectorAll('main details').forEach(d => d.open = true)
+	const failed = []
+	for (let i = 0; i < pairs.length; i += 2) {
+		const all = [...document.querySelectorAll('main [name="' + pairs[i] + '"]')], value = pairs[i + 1]
+		const radio = all.find(e => e.type == 'radio' && e.value == value), field = all.find(e => e.type != 'radio')
+		if (radio) radio.checked = true
+		else if (!field || (field.value = value, field.value != value)) failed.push(pairs[i])
+	}
+	return failed.join(' ')
+})`
+
+// submit fills in the open page, presses the button for an action, and waits until everyone has the result.
+func (y *treasurersYear) submit(tab moneyTab, do string, fields ...string) {
+	y.t.Helper()
+	pairs, _ := json.Marshal(append([]string{}, fields...))
+	if failed := evaluate[string](y.t, tab.ctx, fillFields+"("+string(pairs)+")"); failed != "" {
+		y.t.Fatalf("cannot set %s in:\n%s", failed, evaluate[string](y.t, tab.ctx, `document.body.innerText`))
+	}
+	tab.press(`//main//button[@value="` + do + `"]`)
+	nodetest.AwaitSame(y.houses...)
+}
+
+// pass has everyone vote for the proposal that Ana has just opened.
+func (y *treasurersYear) pass() {
+	y.t.Helper()
+	open := func(d *desk.Desk) (id string) {
+		for _, p := range d.Open() {
+			id = p.ID.String()
+		}
+		return id
+	}
+	y.ana.open("/decisions/" + nodetest.Ask(y.ana.House, open))
+	y.submit(y.ana, "vote", "option", "yes")
+	for _, h := range y.houses[1:] {
+		if id := nodetest.Ask(h, open); id != "" {
+			h.Does(wish.Vote{Proposal: id, Option: "yes"})
+			nodetest.AwaitSame(y.houses...)
+		}
+	}
+}
+
+// propose completes the proposal form that Ana has open, and passes it.
+func (y *treasurersYear) propose(fields ...string) {
+	y.t.Helper()
+	y.submit(y.ana, "look", fields...)
+	y.submit(y.ana, "open")
+	y.pass()
+}
+
+// importStatement has Ana import the statement with further rows, and Bo confirm it.
+func (y *treasurersYear) importStatement(rows string, assignments ...string) {
+	y.t.Helper()
+	y.statement += rows
+	file := filepath.Join(y.t.TempDir(), "statement.csv")
+	if err := os.WriteFile(file, []byte(y.statement), 0o600); err != nil {
+		y.t.Fatal(err)
+	}
+	y.ana.open("/books/bank/import")
+	run(y.t, y.ana.ctx, chromedp.SetUploadFiles(chromedp.CSS("#statement"), []string{file}))
+	y.ana.click("Preview")
+	y.submit(y.ana, "import", assignments...)
+	y.account = evaluate[string](y.t, y.ana.ctx, `location.pathname`)
+	y.bo.open(y.account)
+	y.submit(y.bo, "confirm")
+}
+
+func (y *treasurersYear) setUp() {
+	nodetest.Decide([]string{"office:Chi,auditor"}, y.houses[:3]...)
+	nodetest.AwaitSame(y.houses...)
+	y.ana.open("/books/bank/new")
+	y.submit(y.ana, "propose", "name", "Current account", "iban", bankIBAN, "unit", "euro")
+	y.pass()
+	y.ana.open("/books/periods")
+	nextYear := evaluate[string](y.t, y.ana.ctx, `document.querySelector('#first option:last-child').value`)
+	y.submit(y.ana, "propose", "first", nextYear, "months", "12")
+	y.pass()
+	y.ana.open("/decisions/new?what=levy")
+	y.propose("name", "Dues", "kind", "dues", "amount", "5", "unit", "euro")
+}
+
+// settleOrder buys a case of flour for €9.00, which Bo and Chi share at a markup of 10%.
+func (y *treasurersYear) settleOrder() {
+	uploadCatalogue(y.ana, millList)
+	y.ana.click("Import")
+	y.ana.click("Open an order")
+	y.submit(y.ana, "open", "markup", "10")
+	at := "/orders/" + latestOrder(y.ana.House).ID.String()
+	y.bo.open(at)
+	y.submit(y.bo, "save", "n:flour", "4")
+	y.chi.open(at)
+	y.submit(y.chi, "save", "n:flour", "2")
+	for _, step := range [][2]string{{"/review", "close"}, {"/delivery", "deliver"}, {"/review", "settle"}} {
+		y.ana.open(at + step[0])
+		y.submit(y.ana, step[1])
+	}
+}
+
+func (y *treasurersYear) payExpense() {
+	y.bo.open("/expenses/new")
+	y.submit(y.bo, "claim", "note", "Kitchen scales", "amount", "12", "unit", "euro")
+	claim := evaluate[string](y.t, y.bo.ctx, `location.pathname`)
+	for _, approver := range []moneyTab{y.ana, y.chi} {
+		approver.open(claim)
+		y.submit(approver, "approve")
+	}
+}
+
+// writeOffDee lets Dee leave without paying the dues.
+func (y *treasurersYear) writeOffDee() {
+	y.houses = y.houses[:3]
+	y.dee.open("/computer")
+	y.submit(y.dee, "leave", "coop", "Willow Street")
+	y.ana.Await("Dee has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 3 })
+	y.ana.open("/books/leavers")
+	y.ana.click("Propose to write off €5.00")
+	y.propose()
+}
+
+// TestSweepTreasurersYear keeps a year's books through the pages, and compares them with the bank's statement.
+func TestSweepTreasurersYear(t *testing.T) {
+	ctx := chromium(t)
+	_, house, others := nodetest.Willow(t, true, "Bo", "Chi", "Dee")
+	y := &treasurersYear{
+		t: t, houses: append([]*nodetest.House{house}, others...), statement: "Date,Name,Text,Amount,Balance\n",
+		ana: openMoneyTab(t, ctx, house), bo: openMoneyTab(t, ctx, others[0]),
+		chi: openMoneyTab(t, ctx, others[1]), dee: openMoneyTab(t, ctx, others[2]),
+	}
+	y.setUp()
+	y.importStatement("2020-01-13,Bo," + reconcile.Reference(y.bo.See().Me.ID) + ",80.00,580.00\n" +
+		"2020-01-14,Chi," + reconcile.Reference(y.chi.See().Me.ID) + ",40.00,620.00\n")
+	y.settleOrder()
+	y.payExpense()
+	y.ana.open("/books?unit=euro")
+	y.ana.shows("Current account €0.00 €620.00", "Owed to suppliers €0.00 €9.00", "Mill Farm €9.00")
+
+	// The second download overlaps the first.
+	y.importStatement("2020-02-20,Mill Farm,Flour,-9.00,611.00\n2020-12-30,Bank,Account fee,-4.90,606.10\n",
+		"to-4", "treasury")
+	y.ana.open("/books/periods/1")
+	y.submit(y.ana, "close")
+	y.writeOffDee()
+	y.chi.open("/books/periods/1")
+	y.submit(y.chi, "sign", "note", "Compared with the statements")
+	y.ana.open("/books/periods/1")
+	y.ana.click("Propose a dividend")
+	y.propose("amount", "6", "unit", "euro")
+
+	y.ana.open(y.account)
+	y.ana.shows("€606.10 Reconciled through")
+	y.ana.Await("the dividend", func(d *desk.Desk) bool { return d.State.Minuted.Books.Dividends.Len() > 0 })
+	nodetest.AwaitSame(y.houses...)
+	y.chi.open("/books?unit=euro")
+	run(t, ctx, emulates(emulation.SetEmulatedMediaParams{Media: "print"}))
+	y.chi.shows("Assets €0.00 €611.10 Current account €0.00 €606.10 Members' debts €0.00 €5.00",
+		"Liabilities €0.00 €118.10 Members' credit €0.00 €118.10 Equity €0.00 €493.00",
+		"Income €29.90 Sales from orders €9.90 Dues €20.00",
+		"Spending €30.90 Goods from suppliers €9.00 Expense claims €12.00 Debts written off €5.00",
+		"Bank and cash entries €4.90 Surplus or deficit −€1.00", "balances €500.00 Dividends −€6.00",
+		"Owed to the co-op €5.00 Ana €5.00", "Owed by the co-op €118.10 Bo €84.40 Chi €33.70")
+	if printed := evaluate[string](t, ctx, `document.body.innerText`); strings.Contains(printed, "Download") {
+		t.Errorf("the printed report has buttons:\n%s", printed)
+	}
+}
