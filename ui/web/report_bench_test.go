@@ -1,0 +1,96 @@
+package web_test
+
+import (
+	"runtime"
+	"runtime/metrics"
+	"testing"
+
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/nodetest"
+	"coop/sync/flood"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// busyCoop returns a running node whose 1,000 members have made 100,000 confirmed payments in one period. Every tenth
+// goes to the treasury.
+func busyCoop(b *testing.B) *nodetest.House {
+	const members, payments = 1000, 100_000
+	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana", "euro"), b: b}
+	nodetest.Decide([]string{"bylaw:credit-limit/euro=1000000"}, c.House)
+	people := c.See().State.People
+	err := c.Node.Close()
+	if err == nil {
+		c.last, err = c.Store.Record(c.Store.Count() - 1)
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	c.teller = &flood.Pen{Key: c.Home.Device(), Last: c.last}
+	c.pens = flood.Enrol(people, c.teller.Key, 1, members,
+		func(kind string, body []byte) { c.write(c.teller, kind, body) })
+	c.write(c.teller, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: c.last.ID, Option: proposal.Yes}))
+	for i := range payments {
+		payee := (i + 1 + i/len(c.pens)) % len(c.pens)
+		body := ledger.TransferBody{To: people.Coop, Unit: "euro", Amount: int64(1 + i%977), Note: "Bread and eggs"}
+		if i%10 != 0 {
+			body.To = member.MemberID(people.Coop, flood.Key("root", 1+payee).Public())
+		}
+		id := c.write(c.pens[i%len(c.pens)], ledger.KindTransfer, record.Marshal(body))
+		if i%10 != 0 {
+			c.write(c.pens[payee], ledger.KindAccept, record.Marshal(ledger.AnswerBody{ID: id}))
+		}
+		if i%100 == 99 {
+			c.write(c.teller, coop.KindAck, nil)
+		}
+	}
+	if err := c.Store.Append(c.batch); err != nil {
+		b.Fatal(err)
+	}
+	c.Reopen()
+	if entries := c.See().State.Minuted.Ledger.Entries.Len(); entries != 2*payments {
+		b.Fatalf("%d payments are confirmed", entries/2)
+	}
+	return c.House
+}
+
+// BenchmarkTargetReports measures the journal of 100,000 payments (targets: 3 s and 150 MB) and the report page
+// (target: 100 ms). The heap includes the node.
+func BenchmarkTargetReports(b *testing.B) {
+	house := busyCoop(b)
+	house.Reopen() // from the cache, as after any restart
+	client := api.Direct(api.New(house.Node, words.English, api.Process{}))
+	for _, format := range []string{"hledger", "beancount"} {
+		b.Run(format, func(b *testing.B) {
+			heap, q := &heapWatcher{}, api.LedgerFileQ{Format: format}
+			runtime.GC()
+			for b.Loop() {
+				if _, err := api.Fetch(b.Context(), client, api.LedgerFileR, q, heap); err != nil {
+					b.Fatal(err)
+				}
+			}
+			b.ReportMetric(float64(heap.peak)/1e6, "peak-heap-MB")
+		})
+	}
+	b.Run("page", func(b *testing.B) {
+		ana := sit(b, house)
+		says(b, ana.get("/books"), "Number of payments100,000")
+		for b.Loop() {
+			ana.get("/books")
+		}
+	})
+}
+
+// heapWatcher discards what is written to it, and notes the largest heap that it sees meanwhile.
+type heapWatcher struct{ peak uint64 }
+
+func (h *heapWatcher) Write(p []byte) (int, error) {
+	sample := []metrics.Sample{{Name: "/memory/classes/heap/objects:bytes"}}
+	metrics.Read(sample)
+	h.peak = max(h.peak, sample[0].Value.Uint64())
+	return len(p), nil
+}
