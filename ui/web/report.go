@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"html/template"
 	"net/url"
 
@@ -23,7 +24,8 @@ type financialReportPage struct {
 
 func showFinancialReport(v *api.View, r *visit) (out shown, err error) {
 	asked := r.URL.Query()
-	q := api.ReportQ{Unit: asked.Get("unit"), From: asked.Get("from"), To: asked.Get("to")}
+	q := api.ReportQ{Unit: cmp.Or(asked.Get("unit"), firstUnitInUse(v)),
+		From: asked.Get("from"), To: asked.Get("to")}
 	if q.To != "" && number(q.From) > number(q.To) { // the form cannot prevent this
 		q.From, q.To = q.To, q.From
 	}
@@ -45,6 +47,18 @@ func showFinancialReport(v *api.View, r *visit) (out shown, err error) {
 	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.language)
 	d.URL = booksMenu + "?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
 	return shown{file: "report", title: "Financial report", data: d, style: "report"}, err
+}
+
+// firstUnitInUse returns the first of the co-op's currencies that has an account, or "".
+func firstUnitInUse(v *api.View) string {
+	for _, unit := range desk.Units(v.State) {
+		for k := range v.State.Minuted.Ledger.Accounts.All() {
+			if k.Unit == unit {
+				return unit
+			}
+		}
+	}
+	return ""
 }
 
 // downloadLedger streams the whole ledger to the browser.

@@ -26,7 +26,7 @@ func TestReportPage(t *testing.T) {
 	c.playYear()
 	c.does(c.bo, wish.Pay{Who: "treasury", Amount: "1 euro"})
 	says(t, ana.get("/books?unit=euro&from=1&to=1"), "Period 1, in", "Audited", "Dues€20.00", "Share capital (basic)")
-	says(t, ana.get("/books?unit=euro&from=2"), "Period 2 to date", "Dividends", "Former members' debts")
+	says(t, ana.get("/books?from=2"), "Period 2 to date", "Dividends", "Former members' debts")
 	says(t, ana.get("/books?from=2&to=1"), "Periods 1 to 2")
 
 	file, err := sheet.Read(strings.NewReader(ana.get("/books?unit=euro&to=2&save=xlsx")), sheet.Options{})
