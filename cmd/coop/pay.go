@@ -57,7 +57,9 @@ func (t *terminal) previewPayment(ctx context.Context, w wish.Pay) error {
 	}
 	return t.answer(api.Nothing{}, func() {
 		t.note("✓ you can pay %s to %s. Nothing was sent (--dry-run)", t.sum(p.Amount, p.Unit), t.accountName(p.Who))
-		t.noteLevies(p.Levies, p.Unit)
+		if p.Levies != nil {
+			t.noteLevies(*p.Levies, p.Unit)
+		}
 		t.note("  your balance after this and your pending payments: %s", t.sum(p.Projected, p.Unit))
 		t.warn(p.Warning)
 		if earlier := p.Duplicate; earlier != nil {

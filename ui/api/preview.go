@@ -27,9 +27,10 @@ type (
 		Projected string   `json:"projected"`           // the balance after this and the user's pending payments
 		Duplicate *Payment `json:"duplicate,omitempty"` // an identical one that is unanswered or less than a day old
 
-		Levies  []LevyCharge `json:"levies,omitempty"`  // what the payer pays on top
-		Total   string       `json:"total"`             // the amount with those levies
-		Warning *Said        `json:"warning,omitempty"` // set if the user's account would be near a limit
+		// Levies is a pointer so that PreviewA stays comparable.
+		Levies  *[]LevyCharge `json:"levies,omitempty"`  // what the payer pays on top
+		Total   string        `json:"total"`             // the amount with those levies
+		Warning *Said         `json:"warning,omitempty"` // set if the user's account would be near a limit
 	}
 )
 
@@ -51,7 +52,10 @@ func (v *View) preview(q PreviewQ) (out PreviewA, err error) {
 		out.Agreed = v.State.Ledger.Agreed(v.State.People, p)
 	}
 	charges := v.State.Ledger.TradeCharges(v.State.People, p)
-	out.Levies, out.Total = v.levyCharges(charges, unit.Code), ledger.FormatAmount(n+charges.Total(), unit)
+	out.Total = ledger.FormatAmount(n+charges.Total(), unit)
+	if levies := v.levyCharges(charges, unit.Code); levies != nil {
+		out.Levies = &levies
+	}
 	if !q.Asked {
 		change -= charges.Total()
 	}
