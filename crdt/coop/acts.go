@@ -171,9 +171,11 @@ func (s *step) run(r *record.Record) error {
 	if !k.automatic {
 		by = s.People.Wake(by.ID)
 	}
-	switch {
+	switch err := s.checkStanding(by, r.Kind); {
 	case k.act == nil:
 		return reason.New("act/unknown", r.Kind)
+	case err != nil:
+		return err
 	case k.since > 1:
 		return s.runAdded(k, by, r)
 	}

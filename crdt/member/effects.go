@@ -22,13 +22,14 @@ func (s *State) MakeMember(ids []record.ID) error {
 			err = reason.New("member/archive", id)
 		} else if m.Full() {
 			err = reason.New("member/already", id)
+		} else if err == nil {
+			err = s.checkPromotion(id)
 		}
 		if err != nil {
 			not = append(not, reason.Of(err))
 			continue
 		}
-		s.Members.Put(id, s.setStatus(m, StatusMember))
-		s.Turnover++
+		s.promote(m)
 	}
 	switch len(not) {
 	case 0:
@@ -59,6 +60,16 @@ func (s *State) Expel(id record.ID, deciders int) error {
 	if err != nil {
 		return err
 	}
+	if err := s.checkRemoval(m, deciders); err != nil {
+		return err
+	}
+	s.remove(m, StatusExpelled)
+	return nil
+}
+
+// checkRemoval returns why m cannot be expelled or suspended by that many deciders.
+func (s *State) checkRemoval(m Member, deciders int) error {
+	id := m.ID
 	if s.IsTeller(id) {
 		return reason.New("member/teller", id)
 	}
@@ -74,7 +85,6 @@ func (s *State) Expel(id record.ID, deciders int) error {
 			return reason.New("member/few-remain", id, others, MinRemain)
 		}
 	}
-	s.remove(m, StatusExpelled)
 	return nil
 }
 
@@ -89,9 +99,14 @@ func (s *State) Readmit(id record.ID) error {
 	return nil
 }
 
-// SetOffice assigns a role to a member or removes it.
+// SetOffice assigns a role to a member or removes it. For a suspended member, it changes the roles
+// that return when the suspension ends.
 func (s *State) SetOffice(id record.ID, office string, on bool) error {
 	m, err := s.currentMember(id)
+	suspension, suspended := s.Suspensions.Get(id)
+	if suspended {
+		m.Offices = suspension.Offices
+	}
 	switch err := cmp.Or(err, CheckRole(office, s.Rules)); {
 	case err != nil:
 		return err
@@ -107,6 +122,11 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 		slices.Sort(m.Offices)
 	} else {
 		m.Offices = slices.DeleteFunc(slices.Clone(m.Offices), func(o string) bool { return o == office })
+	}
+	if suspended {
+		suspension.Offices = m.Offices
+		s.Suspensions.Put(id, suspension)
+		return nil
 	}
 	s.Members.Put(id, m)
 	return nil
@@ -153,6 +173,9 @@ func (s *State) CheckTellers(devices []record.Key) error {
 		}
 		if !m.Full() {
 			return reason.New("member/associate", m.ID)
+		}
+		if err := s.CheckNotSuspended(m.ID); err != nil {
+			return err
 		}
 		if slices.Contains(owners, m.ID) {
 			return reason.New("seat/two", m.ID)
@@ -239,15 +262,15 @@ func (s *State) Rest(id record.ID, since uint64) error {
 	return nil
 }
 
-// Wake records an operation by the person id, reactivates them if they were inactive, and returns
-// their updated entry. Package coop calls it before applying any operation other than an
-// acknowledgement.
+// Wake records an operation by the person id, reactivates them if they were inactive and are not
+// suspended, and returns their updated entry. Package coop calls it before applying any operation
+// other than an acknowledgement.
 func (s *State) Wake(id record.ID) Member {
 	m, ok := s.Members.Get(id)
 	if !ok {
 		return m
 	}
-	if m.Status == StatusResting {
+	if m.Status == StatusResting && !s.Suspensions.Has(id) {
 		m = s.setStatus(m, StatusMember)
 		s.Turnover++
 	}

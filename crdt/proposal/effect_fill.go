@@ -72,7 +72,7 @@ func fillRole(on Subjects, p Proposal, e Effect) error {
 	if len(winners) == 0 {
 		return reason.New("election/winners-gone")
 	}
-	holders := on.People.Holders(b.Role)
+	holders := on.People.Appointed(b.Role)
 	for _, id := range slices.Concat(holders, winners) {
 		if wins := slices.Contains(winners, id); wins != contains(holders, id) {
 			if err := on.People.SetOffice(id, b.Role, wins); err != nil {
