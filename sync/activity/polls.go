@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"iter"
 
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
@@ -104,4 +105,8 @@ var pollWriters = map[string]writer{
 		return proposal.RefuseBody{Poll: p.ID, Amendment: a.randomID()}
 	})),
 	proposal.KindProxy: rarely(func(a *Actor) any { return proposal.ProxyBody{Holder: a.somebody()} }),
+
+	member.KindAgree:   acceptAgreement,
+	member.KindEndorse: endorseSomebody,
+	member.KindRestore: rarely(endSuspension),
 }

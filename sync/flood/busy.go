@@ -16,6 +16,7 @@ import (
 func (v *Village) Upgrade() {
 	v.Decide(proposal.Effect{Kind: proposal.EffectRules, Amount: member.Rules})
 	v.Decide(activity.Setup(v.People(), time.UnixMilli(v.Held[0].Time))...)
+	v.prepareJoining()
 	for who := range v.Pens {
 		v.Write(who, document.KindCreate, Listing(who))
 	}

@@ -1,0 +1,33 @@
+package flood
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// prepareJoining gives the village a guest to endorse, a suspension to end and an agreement to accept.
+func (v *Village) prepareJoining() {
+	v.admit("Guest")
+	suspended := v.admit("Suspended")
+	v.Decide(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{suspended}})
+	v.Decide(proposal.Effect{Kind: proposal.EffectSuspend, Member: suspended, Days: 30})
+	for _, p := range v.OpenProposals() {
+		for who := range liarIndex {
+			kind, body := v.State().Proposals.PollOf(p.ID).CloseRecord(v.Pens[who].Key)
+			v.Write(who, kind, body)
+		}
+	}
+	v.Decide(
+		proposal.Effect{Kind: proposal.EffectAgreement, Text: "House rules"},
+		proposal.Effect{Kind: proposal.EffectBylaw, Name: member.EndorsementsNeeded, Amount: 2},
+	)
+}
+
+// admit adds a guest who never writes.
+func (v *Village) admit(name string) record.ID {
+	terms := member.CardTerms{Coop: v.People().Coop, Name: name, DeviceName: "laptop"}
+	card := must(member.NewCard(terms, Key("invite"), Key("root "+name), Key("device "+name)))
+	v.Write(0, member.KindAdmit, member.Admit(card, v.Pens[0].Key))
+	return card.Member()
+}
