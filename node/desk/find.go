@@ -273,11 +273,16 @@ func FindAbout(s *coop.State, typed string) (record.ID, error) {
 	return findEither(s.Listings, s.Proposals.Proposals, "about", typed)
 }
 
-// FindContent returns the ID of the listing, comment or review that has an ID prefix.
+// moderated has the added schemas whose documents can be hidden and erased like listings and comments.
+var moderated = map[string]bool{
+	deal.ReviewSchemaName: true, member.ProfileSchemaName: true, member.ApplicationSchemaName: true,
+}
+
+// FindContent returns the ID of the listing, comment, review, profile or application that has an ID prefix.
 func FindContent(s *coop.State, typed string) (record.ID, error) {
 	id, err := findEither(s.Listings, s.Comments, "content", typed)
 	if reason.Is(err, "content/none") {
-		if doc, none := findByID(s.Documents, "content", typed); none == nil && doc.Schema == deal.ReviewSchemaName {
+		if doc, none := findByID(s.Documents, "content", typed); none == nil && moderated[doc.Schema] {
 			return doc.ID, nil
 		}
 	}

@@ -1,4 +1,136 @@
 package desk
 
+import (
+	"iter"
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks about membership.
+const (
+	TaskHearing       TaskKind = "hearing"        // respond to a proposal to suspend the user
+	TaskSuspended     TaskKind = "suspended"      // a notice that the user is suspended
+	TaskAgreement     TaskKind = "agreement"      // accept the membership agreement
+	TaskJoinQuestions TaskKind = "join-questions" // answer the questions for guests
+)
+
 // joiningTopic is the [topic] of agreements, admission and suspension.
 type joiningTopic struct{ noTopic }
+
+// PersonalDocuments iterates over a person's own profiles or applications that are not erased, newest first.
+func PersonalDocuments(s *coop.State, schema string, person record.ID) iter.Seq[record.ID] {
+	return func(yield func(record.ID) bool) {
+		for doc := range s.DocumentsAbout(schema, person) {
+			owner, _ := s.People.Person(doc.Owner)
+			if owner.ID == person && !s.Erasures.Has(doc.ID) && !yield(doc.ID) {
+				return
+			}
+		}
+	}
+}
+
+// PersonalDocument returns a person's current profile or application, unless there is none or it is hidden.
+func (d *Desk) PersonalDocument(schema string, person record.ID) (id record.ID, v document.Value, ok bool) {
+	for id = range PersonalDocuments(d.State, schema, person) {
+		if person == d.Me.ID || !d.State.Hidden.Has(id) && !slices.Contains(d.Hidden, id) {
+			v, ok = d.Coop.Library().Value(id)
+		}
+		break
+	}
+	return id, v, ok
+}
+
+// EndOfSuspension returns when a suspension is expected to end. The tellers' clocks decide.
+func EndOfSuspension(x member.Suspension) time.Time {
+	return time.UnixMilli(x.Since).Add(time.Duration(x.Days) * 24 * time.Hour)
+}
+
+func (joiningTopic) taskSources() []taskSource {
+	return []taskSource{
+		{TaskHearing, (*Desk).hearingTasks}, {TaskSuspended, (*Desk).suspendedTasks},
+		{TaskAgreement, (*Desk).agreementTasks}, {TaskJoinQuestions, (*Desk).joinQuestionTasks},
+	}
+}
+
+func (d *Desk) hearingTasks() (list TaskList) {
+	for id := range d.State.Proposals.Undecided.All() {
+		p, _ := d.State.Proposals.Proposals.Get(id)
+		if e, ok := p.Suspension(); ok && e.Member == d.Me.ID {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/hearing", p.Author, id), Proposal: &p, Dismiss: dismissKey(TaskHearing, id),
+			})
+		}
+	}
+	return list
+}
+
+func (d *Desk) suspendedTasks() (list TaskList) {
+	if x, ok := d.State.People.Suspensions.Get(d.Me.ID); ok {
+		list.Tasks = []Task{{
+			What:    reason.New("task/suspended", EndOfSuspension(x)),
+			Dismiss: dismissKey(TaskSuspended, x.Decision),
+		}}
+	}
+	return list
+}
+
+func (d *Desk) agreementTasks() (list TaskList) {
+	if d.State.People.MustAgree(d.Me.ID) && d.Me.MayWrite(member.KindAgree) == nil {
+		current, _ := d.State.People.CurrentAgreement()
+		list.Tasks = []Task{{
+			What: reason.New("task/agreement", current.Title), Dismiss: dismissKey(TaskAgreement, current.Decision),
+		}}
+	}
+	return list
+}
+
+func (d *Desk) joinQuestionTasks() (list TaskList) {
+	questions := d.State.People.Bylaws.Text(member.JoinQuestions)
+	if questions == "" || d.Me.Status != member.StatusAssociate {
+		return list
+	}
+	if _, _, answered := d.PersonalDocument(member.ApplicationSchemaName, d.Me.ID); !answered {
+		list.Tasks = []Task{{
+			What: reason.New("task/join-questions"), Dismiss: dismissKey(TaskJoinQuestions, questions),
+		}}
+	}
+	return list
+}
+
+func (joiningTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	b, ok := decodeFields[member.RestoreBody](r) // the other bodies have only its first field
+	if !ok {
+		return nil
+	}
+	return map[string]*reason.Reason{
+		member.KindAgree:   reason.New("record/member-agree"),
+		member.KindEndorse: reason.New("record/member-endorse", b.Person),
+		member.KindRestore: reason.New("record/member-restore", b.Person),
+	}[r.Kind]
+}
+
+func (joiningTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != member.KindEndorse && kind != member.KindRestore {
+		return
+	}
+	b, _ := decodeFields[member.RestoreBody](r.Load(ref))
+	if _, rejected := r.State.Problem(n.ID); rejected || b.Person != r.Me.ID {
+		return
+	}
+	if kind == member.KindEndorse {
+		r.notify(n, WhyYours, r.Me.ID, reason.New("news/endorsed", n.by))
+		return
+	}
+	for _, c := range r.State.People.Register.All() {
+		if c.Act == n.ID && c.Member == r.Me.ID {
+			r.notify(n, WhyYours, r.Me.ID, reason.New("news/restored"))
+		}
+	}
+}

@@ -31,6 +31,9 @@ type FoundAs struct {
 	Units   []string // such as "hour", or "euro:2" with the number of decimals; empty means hour
 	Bylaws  []string // clauses that differ from the defaults, as CLAUSE=VALUE, such as "quorum=40"
 	Rules   int64    // the version of the rules; 0 means the latest
+
+	// Template names one of the [Templates], or is empty. Units and Bylaws take precedence over it.
+	Template string
 }
 
 // random32 returns 32 cryptographically random bytes.
@@ -42,11 +45,18 @@ func random32() (b [32]byte) {
 // Found creates a co-op in an empty data folder. It writes the keys, passes the
 // first records to append, and returns the founder's recovery phrase.
 func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now time.Time) (words string, err error) {
+	template, err := FindTemplate(in.Template)
+	if err != nil {
+		return "", err
+	}
+	if len(in.Units) == 0 && template.Unit != "" {
+		in.Units = []string{template.Unit}
+	}
 	units, err := parseUnits(in.Units)
 	if err != nil {
 		return "", err
 	}
-	terms := member.Founding{Name: in.Name, Purpose: in.Purpose, Units: units}
+	terms := member.Founding{Name: in.Name, Purpose: in.Purpose, Units: units, Bylaws: template.bylawsFor(units)}
 	for _, typed := range in.Bylaws {
 		clause, err := desk.ReadClause(typed)
 		if err != nil {

@@ -47,6 +47,9 @@ func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := checkAgreementText(w, d.Effects); err != nil {
+		return nil, err
+	}
 	return a.openWithText(d, w.Text)
 }
 

@@ -1,4 +1,68 @@
 package wish
 
+import (
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
 // joiningEffects describes the effects that concern agreements, admission and suspension.
-var joiningEffects []effectSpec
+var joiningEffects = []effectSpec{
+	{
+		kind: proposal.EffectSuspend, group: peopleGroup, title: reason.New("propose/suspend"),
+		fields: []field{personField(members), suspensionDaysField()},
+	},
+	{
+		kind: proposal.EffectReinstate, group: peopleGroup, title: reason.New("propose/reinstate"),
+		fields: []field{suspendedPersonField()},
+	},
+	{
+		kind: proposal.EffectAgreement, group: rulesGroup, title: reason.New("propose/agreement"),
+		fields: []field{agreementTitleField()},
+	},
+}
+
+func suspensionDaysField() field {
+	f := countField("length", ",DAYS", reason.New("form/suspension-days"),
+		func(e *proposal.Effect, n uint32) { e.Days = n })
+	f.Optional, f.scan = false, scanLastItem
+	return f
+}
+
+func suspendedPersonField() field {
+	f := personField(traders)
+	f.choices = func(d *desk.Desk) (choices []Choice) {
+		labels := desk.NewLabels(d.State)
+		for id := range d.State.People.Suspensions.All() {
+			if m, _ := d.State.People.Members.Get(id); !m.Gone() {
+				choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})
+			}
+		}
+		return choices
+	}
+	return f
+}
+
+func agreementTitleField() field {
+	return field{
+		FormField: FormField{Name: "agreement", Input: InputLine, Label: reason.New("form/agreement-title")},
+		syntax:    []string{",TITLE"},
+		scan:      scanRest,
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			e.Text = text.Line(v.get("agreement"))
+			return nil
+		},
+	}
+}
+
+// checkAgreementText refuses a proposal that would adopt an agreement without a text.
+func checkAgreementText(w OpenProposal, effects []proposal.Effect) error {
+	adopts := func(e proposal.Effect) bool { return e.Kind == proposal.EffectAgreement }
+	if w.Draft == "" && text.Line(w.Text) == "" && slices.ContainsFunc(effects, adopts) {
+		return reason.New("agreement/no-text")
+	}
+	return nil
+}

@@ -1,0 +1,65 @@
+package start
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+)
+
+// Template is a starting point for the currency and the bylaws of a kind of co-op.
+type Template struct {
+	Name   string           // such as "food"
+	Label  *reason.Reason   // its name for people; the hint summarizes Bylaws
+	Unit   string           // the currency, unless the founder chooses others
+	Bylaws []member.Setting // the clauses that differ from the defaults. Those per unit apply to Unit only
+}
+
+// Templates returns the built-in templates.
+func Templates() []Template {
+	set := func(clause string, n int64) member.Setting { return member.Setting{Name: clause, Number: n} }
+	return []Template{
+		{"food", reason.New("founding/food"), "euro", []member.Setting{
+			set(member.EndorsementsNeeded, 1), set(member.ShiftPoints, 3), set(member.Quorum, 20),
+		}},
+		{"worker", reason.New("founding/worker"), "euro", []member.Setting{
+			set(member.Quorum, 60), set(member.ProxyMax, 1), set(member.ExpenseMax, 250),
+			set(member.TreasuryLimit, 250),
+		}},
+		{"time-bank", reason.New("founding/time-bank"), "hour", []member.Setting{
+			set(member.EndorsementsNeeded, 2), set(member.CreditLimit, 20), set(member.MaxBalance, 100),
+		}},
+		{"housing", reason.New("founding/housing"), "euro", []member.Setting{
+			set(member.Quorum, 50), set(member.PollDays, 14), set(member.ProxyMax, 2), set(member.HearingDays, 30),
+		}},
+	}
+}
+
+// FindTemplate returns the template with the given name. For "" it is the zero Template.
+func FindTemplate(name string) (Template, error) {
+	var names []string
+	for _, t := range Templates() {
+		if t.Name == name {
+			return t, nil
+		}
+		names = append(names, t.Name)
+	}
+	if name == "" {
+		return Template{}, nil
+	}
+	return Template{}, reason.New("founding/no-template", name, names)
+}
+
+// bylawsFor returns the template's bylaws for a co-op with the given units.
+func (t Template) bylawsFor(units []member.Unit) (laws member.Bylaws) {
+	hasUnit := slices.ContainsFunc(units, func(u member.Unit) bool { return u.Code == t.Unit })
+	for _, s := range t.Bylaws {
+		if _, perUnit := member.FindClause(s.Name + "/" + t.Unit); perUnit {
+			if s.Name += "/" + t.Unit; !hasUnit {
+				continue
+			}
+		}
+		laws = laws.With(s)
+	}
+	return laws
+}
