@@ -69,6 +69,9 @@ type (
 		// its type, such as simple, consent or elect. Yes, no and abstain count only the votes of a simple poll
 		Type string `json:"type,omitempty"`
 		Poll *Poll  `json:"poll,omitempty"` // absent if it was opened under rules version 1
+
+		// set for a proposal to suspend someone; only in a single-proposal response
+		Hearing *Hearing `json:"hearing,omitempty"`
 	}
 
 	// Mine is the relation of this node's member to a proposal.
@@ -289,6 +292,7 @@ func (v *View) proposalOf(q IDQ) (Proposal, error) {
 	}
 	out := v.whole(p)
 	out.Comments, out.MoreComments = v.comments(p.ID)
+	out.Hearing = v.hearing(p, out.Comments)
 	if out.Mine != nil && p.Status == proposal.StatusOpen {
 		v.fillMine(out.Mine, p)
 	}

@@ -30,6 +30,11 @@ type (
 		Owes     []Amount   `json:"owes,omitempty"`    // the debts of a former member
 		// their status changes in order; only in a single-member response
 		Became []Became `json:"became,omitempty"`
+
+		Suspension  *Suspension  `json:"suspension,omitempty"`  // a suspended member's standing is resting
+		Profile     *Profile     `json:"profile,omitempty"`     // only in a single-member response
+		Application *Application `json:"application,omitempty"` // only in a single-member response
+		Admission   *Admission   `json:"admission,omitempty"`   // only in a single-member response
 	}
 
 	// Became is a change of a person's membership status.
@@ -128,6 +133,7 @@ func (v *View) memberOf(q WhoQ) (Member, error) {
 		return Member{}, err
 	}
 	out := v.member(m)
+	out.Profile, out.Application, out.Admission = v.profile(m.ID), v.application(m.ID), v.admission(m)
 	for _, c := range v.State.People.Register.All() {
 		if c.Member == m.ID {
 			out.Became = append(out.Became,
@@ -144,7 +150,7 @@ func (v *View) member(m member.Member) Member {
 		return out
 	}
 	minuted, _ := v.State.Minuted.People.Members.Get(m.ID)
-	out.Minuted = minuted.Status == m.Status
+	out.Minuted, out.Suspension = minuted.Status == m.Status, v.suspension(m.ID)
 	if m.SponsoredBy != (record.ID{}) {
 		sponsor := v.who(m.SponsoredBy)
 		out.Sponsor = &sponsor

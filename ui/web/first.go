@@ -36,8 +36,19 @@ func showWelcome(_ *api.View, r *visit) (shown, error) {
 // nounClauses are the bylaws with which a co-op replaces the words for offers, requests and members.
 var nounClauses = []string{member.OfferNouns, member.NeedNouns, member.MemberNouns}
 
-func showFoundForm(*api.View, *visit) (shown, error) {
-	return shown{file: "found", title: "Create a co-op", data: nounClauses}, nil
+// foundPage is the data of the form that creates a co-op.
+type foundPage struct {
+	NounClauses []string
+	Templates   []start.Template
+	Chosen      start.Template // zero if there is none
+}
+
+// Unit returns the currency that is preselected.
+func (d foundPage) Unit() string { return cmp.Or(d.Chosen.Unit, "hour") }
+
+func showFoundForm(_ *api.View, r *visit) (shown, error) {
+	chosen, _ := start.FindTemplate(r.URL.Query().Get("template")) // an unknown name selects none
+	return shown{file: "found", title: "Create a co-op", data: foundPage{nounClauses, start.Templates(), chosen}}, nil
 }
 
 func foundCoop(v *visit) (string, error) {
@@ -59,6 +70,7 @@ func foundCoop(v *visit) (string, error) {
 	}
 	err := (*v.s.begin.Load()).Found(v.Context(), start.FoundAs{
 		Name: v.typed("name"), As: v.typed("as"), Purpose: v.typed("purpose"), Units: units, Bylaws: bylaws,
+		Template: v.typed("template"),
 	})
 	return "/", err
 }

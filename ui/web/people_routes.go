@@ -4,7 +4,7 @@ package web
 var peopleRoutes = []page{
 	{"/wait", showWaiting, nil},
 	{"/people", showPeople, acts{"admit": approveRequest, "refuse": refuseRequest}},
-	{"/people/{id}", showPerson, nil},
+	{"/people/{id}", showPerson, acts{"endorse": endorseGuest}},
 	{"/people/register", showRegister, nil},
 	{"/invites", showInvitations, acts{"": createInvitation, "back": takeBackInvite, "keep": showCodeAgain,
 		"poster": showCodeAgain, "admit": keepingCode(approveRequest), "refuse": keepingCode(refuseRequest)}},

@@ -87,6 +87,9 @@ func showPerson(v *api.View, r *visit) (out shown, err error) {
 	}
 	d.setDecisions(about)
 	live := "standing balances offers devices known"
+	if d.Current() && v.State.People.Rules > 1 {
+		live += " membership"
+	}
 	if !d.Mine {
 		payments, err := api.PaymentsR.Answer(v, api.PaymentsQ{Who: id.String(), With: v.Me.ID.String(), Page: page})
 		if err != nil {
@@ -118,6 +121,8 @@ func (f frame) ProposalLinks(d personPage) (links []proposalLink) {
 	offer(d.Standing == "member", proposal.EffectOffice, f.say("Propose a role change"))
 	offer(d.Trades(), proposal.EffectCreditLimit, f.say("Propose a new credit limit"))
 	offer(d.Standing == "member", proposal.EffectRest, f.say("Propose marking as inactive"))
+	offer(d.Standing == "member" && f.Status.Rules > 1, proposal.EffectSuspend, f.say("Propose a suspension"))
+	offer(d.Suspension != nil && d.Current(), proposal.EffectReinstate, f.say("Propose ending the suspension"))
 	offer(d.Current(), proposal.EffectExpel, f.say("Propose expulsion"))
 	offer(d.Standing == "expelled", proposal.EffectReadmit, f.say("Propose lifting the expulsion"))
 	return links

@@ -1,0 +1,165 @@
+package api
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// JoiningA says how guests become members.
+	JoiningA struct {
+		Agreement *Agreement `json:"agreement,omitempty"`
+		Questions string     `json:"questions,omitempty"`
+		// how many members can promote a guest without a decision, or 0 if only a decision can
+		Endorsements int          `json:"endorsements"`
+		Answers      *Application `json:"answers,omitempty"` // the user's
+	}
+
+	// Agreement is the text that guests accept before they become members.
+	Agreement struct {
+		ID       record.ID `json:"id"` // the proposal that adopted it
+		Title    string    `json:"title"`
+		Text     string    `json:"text"`             // Markdown
+		Unread   *Said     `json:"unread,omitempty"` // why the text cannot be shown
+		Accepted bool      `json:"accepted"`         // whether the user has accepted it
+	}
+
+	// Application holds a person's answers to the questions for joining.
+	Application struct {
+		ID   record.ID `json:"id"`
+		Text string    `json:"text"`
+	}
+
+	// Admission is a guest's progress towards membership.
+	Admission struct {
+		MustAgree  bool  `json:"must_agree"` // whether they have yet to accept the agreement
+		Needed     int64 `json:"needed"`     // the endorsements that promote them, or 0 if only a decision does
+		Endorsers  []Who `json:"endorsers"`
+		HasSponsor bool  `json:"has_sponsor"` // whether one of those is a membership admin, as one must be
+		MayEndorse bool  `json:"may_endorse"` // whether the user can endorse them
+	}
+
+	// Profile is what a person tells the co-op about themselves.
+	Profile struct {
+		ID      record.ID `json:"id"`
+		Who     Who       `json:"who"`
+		Bio     string    `json:"bio,omitempty"`
+		Skills  string    `json:"skills,omitempty"`
+		Contact string    `json:"contact,omitempty"`
+	}
+
+	// ProfilesQ requests the profiles of the people in the co-op, sorted by name.
+	ProfilesQ struct {
+		Search string `json:"search,omitempty"` // words that must occur in the name, the skills or the bio
+		Page
+	}
+
+	// ProfilesA is a page of profiles.
+	ProfilesA struct {
+		Profiles []Profile `json:"profiles"`
+		Next     string    `json:"next,omitempty"`
+	}
+
+	// Suspension is a time in which a member has no vote and no roles.
+	Suspension struct {
+		Until    time.Time `json:"until"` // when it is expected to end
+		Decision *Decision `json:"decision"`
+		Offices  []string  `json:"offices"` // the roles that return afterwards
+	}
+
+	// Hearing holds the response of a person to the proposal to suspend them.
+	Hearing struct {
+		Who      Who       `json:"who"`
+		Mine     bool      `json:"mine"`     // whether that is the user
+		Comments []Comment `json:"comments"` // their comments on the proposal, earliest first
+	}
+)
+
+func (v *View) joining(Nothing) (out JoiningA, err error) {
+	people := v.State.People
+	out.Questions, out.Answers = people.Bylaws.Text(member.JoinQuestions), v.application(v.Me.ID)
+	out.Endorsements = int(people.Bylaws.Number(member.EndorsementsNeeded))
+	if current, ok := people.CurrentAgreement(); ok {
+		p, _ := v.State.Proposals.Proposals.Get(current.Decision)
+		text, unread := desk.TextOf(v.Coop, p)
+		out.Agreement = &Agreement{ID: p.ID, Title: current.Title, Text: text, Accepted: !people.MustAgree(v.Me.ID)}
+		if unread != nil {
+			out.Agreement.Unread = v.say(reason.Of(unread))
+		}
+	}
+	return out, nil
+}
+
+func (v *View) application(person record.ID) *Application {
+	id, doc, ok := v.PersonalDocument(member.ApplicationSchemaName, person)
+	if !ok {
+		return nil
+	}
+	return &Application{ID: id, Text: doc.Text("text")}
+}
+
+func (v *View) profile(person record.ID) *Profile {
+	id, doc, ok := v.PersonalDocument(member.ProfileSchemaName, person)
+	if !ok {
+		return nil
+	}
+	return &Profile{
+		ID: id, Who: v.who(person), Bio: doc.Text("bio"), Skills: doc.Text("skills"), Contact: doc.Text("contact"),
+	}
+}
+
+func (v *View) profiles(q ProfilesQ) (out ProfilesA, err error) {
+	page, err := v.pageOfPeople(q.Page)
+	if err != nil {
+		return out, err
+	}
+	query := listing.NewQuery(q.Search, "")
+	for id, m := range v.State.People.Members.All() {
+		if p := v.profile(id); p != nil && !m.Gone() && query.Finds(m.Name, p.Skills, p.Bio) {
+			page.offer(m)
+		}
+	}
+	out.Profiles, out.Next = shown(page,
+		func(m member.Member) Profile { return *v.profile(m.ID) }, func(p Profile) record.ID { return p.Who.ID })
+	return out, nil
+}
+
+// admission returns nil unless m is a guest in a co-op that has an agreement or allows endorsements.
+func (v *View) admission(m member.Member) *Admission {
+	people := v.State.People
+	needed, endorsers := people.Bylaws.Number(member.EndorsementsNeeded), people.Endorsers(m.ID)
+	if m.Status != member.StatusAssociate || needed == 0 && !people.MustAgree(m.ID) {
+		return nil
+	}
+	return &Admission{
+		MustAgree: people.MustAgree(m.ID), Needed: needed, Endorsers: v.whos(endorsers),
+		HasSponsor: people.AnySponsor(endorsers), MayEndorse: people.CheckEndorse(v.Me, m.ID) == nil,
+	}
+}
+
+func (v *View) suspension(person record.ID) *Suspension {
+	x, ok := v.State.People.Suspensions.Get(person)
+	if !ok {
+		return nil
+	}
+	return &Suspension{Until: desk.EndOfSuspension(x).UTC(), Decision: v.decision(x.Decision), Offices: list(x.Offices)}
+}
+
+// hearing picks the response of the person whom p would suspend from its comments. It is nil for other proposals.
+func (v *View) hearing(p proposal.Proposal, comments []Comment) *Hearing {
+	e, ok := p.Suspension()
+	if !ok {
+		return nil
+	}
+	theirs := slices.DeleteFunc(list(slices.Clone(comments)), func(c Comment) bool {
+		return c.Author.ID != e.Member || c.Text == ""
+	})
+	return &Hearing{Who: v.who(e.Member), Mine: e.Member == v.Me.ID, Comments: theirs}
+}

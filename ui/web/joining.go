@@ -1,0 +1,66 @@
+package web
+
+import (
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func showJoining(v *api.View, _ *visit) (shown, error) {
+	d, err := api.JoiningR.Answer(v, api.Nothing{})
+	return shown{file: "agreement", title: "Becoming a member", data: d}, err
+}
+
+func acceptAgreement(v *visit) (string, error) {
+	_, err := v.do(wish.AcceptAgreement{Agreement: v.typed("agreement")})
+	return "", err
+}
+
+func answerQuestions(v *visit) (string, error) {
+	_, err := v.do(wish.AnswerQuestions{Text: v.typed("text")})
+	return "", err
+}
+
+func endorseGuest(v *visit) (string, error) {
+	_, err := v.do(wish.Endorse{Who: v.PathValue("id")})
+	return "", err
+}
+
+// profilesPage is a page of the profiles that match a search.
+type profilesPage struct {
+	api.ProfilesA
+	Search string
+}
+
+func listProfiles(v *api.View, r *visit) (shown, error) {
+	const perPage = 50
+	q := api.ProfilesQ{Search: r.URL.Query().Get("q"), Page: api.Page{Limit: perPage, After: r.URL.Query().Get("after")}}
+	all, err := api.ProfilesR.Answer(v, q)
+	return shown{file: "profiles", title: "Skills and contacts", data: profilesPage{all, q.Search}, live: "profiles"}, err
+}
+
+// profileForm is the data of the form for the user's own profile.
+type profileForm struct {
+	api.Profile
+	Erasable bool // whether the user has a profile or answers to erase
+}
+
+func editProfile(v *api.View, _ *visit) (shown, error) {
+	me, err := api.MemberR.Answer(v, api.WhoQ{Who: v.Me.ID.String()})
+	d := profileForm{Erasable: me.Profile != nil || me.Application != nil}
+	if me.Profile != nil {
+		d.Profile = *me.Profile
+	}
+	return shown{file: "profile", title: "Your profile", data: d}, err
+}
+
+func saveProfile(v *visit) (string, error) {
+	_, err := v.do(wish.SaveProfile{
+		Bio: new(v.typed("bio")), Skills: new(v.typed("skills")), Contact: new(v.typed("contact")),
+	})
+	return "/people/profiles", err
+}
+
+func eraseProfile(v *visit) (string, error) {
+	_, err := v.do(wish.EraseProfile{})
+	return "", err
+}

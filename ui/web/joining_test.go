@@ -1,0 +1,122 @@
+package web_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/crdt/member"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func init() {
+	sights = append(sights, sight{"joining", joiningPages})
+	moreForms = append(moreForms, joiningForms)
+}
+
+// welcomingCoop returns a co-op with an agreement, questions and endorsements, its founder and a guest.
+func welcomingCoop(t *testing.T) (ana, bo *nodetest.House) {
+	_, ana, others := nodetest.Willow(t, false, "Bo")
+	id := ana.Does(wish.OpenProposal{Title: "How to join", Text: "We each work **two hours** a month.", Effects: []string{
+		"agreement:House rules", "bylaw:endorsements=1", "bylaw:join-questions=Why do you want to join?",
+	}})
+	ana.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
+	nodetest.AwaitSame(ana, others[0])
+	return ana, others[0]
+}
+
+func pageOfPerson(h *nodetest.House) string { return "/people/" + h.See().Me.ID.String() }
+
+func joiningPages(t *testing.T, ctx context.Context) {
+	ana, bo := welcomingCoop(t)
+	bo.Does(wish.SaveProfile{Bio: new("New in the street."), Skills: new("Bike repair"), Contact: new("Flat 3")})
+	bo.Does(wish.AnswerQuestions{Text: "I like bread."})
+	nodetest.AwaitSame(ana, bo)
+	b := sit(t, bo)
+	run(t, ctx, chromedp.Navigate(b.at+b.window.Ticket()))
+	looks(t, ctx, b, map[string]string{
+		"agreement": "/agreement", "profiles": "/people/profiles", "profile": "/people/profile",
+		"applicant": pageOfPerson(bo),
+	})
+}
+
+func joiningForms(t *testing.T, covered map[string]bool) {
+	ana, bo := welcomingCoop(t)
+	b := formTrial{sit(t, bo), t, covered}
+	b.send("/agreement", "answer", "text", "I like bread.")
+	b.send("/agreement", "accept")
+	b.send("/people/profile", "", "skills", "Bike repair")
+	b.send("/people/profile", "erase")
+	nodetest.AwaitSame(ana, bo)
+	formTrial{sit(t, ana), t, covered}.send(pageOfPerson(bo), "endorse")
+}
+
+func pageSays(t *testing.T, p *person, path, text string, want bool) {
+	t.Helper()
+	if page := seen(p.get(path)); strings.Contains(page, text) != want {
+		t.Errorf("%s says %q: %v, want %v:\n%s", path, text, !want, want, page)
+	}
+}
+
+// TestJoiningOnPages follows a guest from the questions to membership, and erases what they wrote.
+func TestJoiningOnPages(t *testing.T) {
+	ana, bo := welcomingCoop(t)
+	a, b, bosPage := sit(t, ana), sit(t, bo), pageOfPerson(bo)
+	pageSays(t, b, "/", "Read the agreement", true)
+	pageSays(t, b, "/", "Answer the questions", true)
+	b.post("/agreement", "do", "answer", "text", "I like <b>bread</b>")
+	b.post("/people/profile", "skills", "Bike repair", "contact", "Flat 3")
+	b.post("/people/profile", "skills", "Bike repair", "contact", "Flat 4")
+	nodetest.AwaitSame(ana, bo)
+	pageSays(t, a, bosPage, "bread", true)
+	pageSays(t, a, "/people/profiles?q=bike", "Flat 4", true)
+	pageSays(t, a, "/people/profiles?q=piano", "Flat 4", false)
+	a.post(bosPage, "do", "endorse")
+	pageSays(t, a, bosPage, "has not accepted the membership agreement", true)
+	nodetest.AwaitSame(ana, bo)
+	pageSays(t, b, "/news", "endorsed you", true)
+	current, _ := bo.See().State.People.CurrentAgreement()
+	b.post("/agreement", "do", "accept", "agreement", current.Decision.String())
+	bo.Await("a member", func(d *desk.Desk) bool { return d.Me.Status == member.StatusMember })
+
+	b.post("/people/profile", "do", "erase")
+	ana.Await("two profiles and the answers erased", func(d *desk.Desk) bool { return d.State.Erased.Len() == 3 })
+	pageSays(t, a, bosPage, "Flat", false)
+}
+
+// TestSuspensionOnPages lets the teller's clock end a hearing and then the suspension.
+func TestSuspensionOnPages(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo", "Chiara", "Dee")
+	all, dee := append(others, ana), others[2]
+	id := ana.Does(wish.OpenProposal{Title: "A pause", Days: 14, Effects: []string{"suspend:Dee,10"}}).String()
+	nodetest.AwaitSame(all...)
+	for _, h := range []*nodetest.House{ana, others[0], others[1]} {
+		h.Does(wish.Vote{Proposal: id, Option: "yes"})
+	}
+	nodetest.AwaitSame(all...)
+	pageSays(t, sit(t, dee), "/", "proposes to suspend you", true)
+	pass := func(days time.Duration, status member.Status) {
+		for _, h := range all {
+			h.Sleep(days * 24 * time.Hour)
+		}
+		dee.Await(status.String(), func(d *desk.Desk) bool { return d.Me.Status == status })
+		nodetest.AwaitSame(all...)
+	}
+	pass(15, member.StatusResting)
+	pageSays(t, sit(t, dee), "/", "You are suspended until", true)
+	pageSays(t, sit(t, ana), pageOfPerson(dee), "Propose ending the suspension", true)
+	pass(11, member.StatusMember)
+	pageSays(t, sit(t, dee), "/news", "Your suspension has ended", true)
+}
+
+func TestFoundingTemplateOnPages(t *testing.T) {
+	p := stand(t)
+	pageSays(t, p, "/found?template=housing", "a hearing lasts 30 days", true)
+	p.post("/found", "name", "Elm Court", "as", "Ana", "unit", "euro", "template", "housing")
+	pageSays(t, p, "/bylaws", "50%", true)
+}
