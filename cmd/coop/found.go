@@ -36,6 +36,8 @@ coop create --from OLD-FOLDER --yes`,
 				in.Rules = 1 // programs of that time expect a log that starts with one record
 			}
 			switch {
+			case from != "" && in.Template != "":
+				return usage("--template cannot be used with --from")
 			case from != "":
 				if err := t.takeFree(); err != nil {
 					return err
@@ -62,6 +64,8 @@ coop create --from OLD-FOLDER --yes`,
 	deviceNameFlag(c, &in.Device)
 	fs.Int64Var(&in.Rules, "rules", 0, "version of the rules; 1 lets older versions of Coop join (default: the latest)")
 	fs.StringVar(&in.Purpose, "purpose", "", "what the co-op is for")
+	fs.StringVar(&in.Template, "template", "",
+		"start from the currency and bylaws for a kind of co-op: food, worker, time-bank or housing")
 	fromFlag(c, &from)
 	fs.BoolVar(&yes, "yes", false, "with --from, create the co-op shown in the preview")
 	fs.StringArrayVar(&in.Units, "unit", nil,

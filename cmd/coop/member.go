@@ -124,6 +124,7 @@ func memberShowCmd(t *terminal) *cobra.Command {
 				fmt.Fprintln(t.out, line(m.Name))
 				t.fields("status", t.describeStanding(m), "since", t.whenSet(m.Since), "roles", roles(m, t.word),
 					"invited by", nameOf(m.Sponsor), "last seen", t.whenSet(m.Heard), "id", m.ID.String())
+				t.printMembership(m)
 				for _, f := range m.Former {
 					t.fields("formerly", t.tr("%s (changed %s, record %s)",
 						f.Name, t.whenSet(f.Until), t.id(f.Act.String())))
@@ -227,6 +228,7 @@ account.`,
 			}
 			if w.Coop == "" && s.Me != nil {
 				t.note("to see everything that is still open, run: coop member unsettled")
+				t.note("to erase your profile before you leave, run: coop profile erase")
 				return hinted(usage("to rejoin later, you will need an invitation and your recovery phrase. %s",
 					t.finalBalance(s.Balances)), "to leave, add --yes %q", s.Coop.Name)
 			}
