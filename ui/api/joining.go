@@ -46,7 +46,7 @@ type (
 		MayEndorse bool  `json:"may_endorse"` // whether the user can endorse them
 	}
 
-	// Profile is what a person tells the co-op about themselves.
+	// Profile holds a person's description of themselves.
 	Profile struct {
 		ID      record.ID `json:"id"`
 		Who     Who       `json:"who"`

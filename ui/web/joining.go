@@ -33,9 +33,11 @@ type profilesPage struct {
 
 func listProfiles(v *api.View, r *visit) (shown, error) {
 	const perPage = 50
-	q := api.ProfilesQ{Search: r.URL.Query().Get("q"), Page: api.Page{Limit: perPage, After: r.URL.Query().Get("after")}}
+	asked := r.URL.Query()
+	q := api.ProfilesQ{Search: asked.Get("q"), Page: api.Page{Limit: perPage, After: asked.Get("after")}}
 	all, err := api.ProfilesR.Answer(v, q)
-	return shown{file: "profiles", title: "Skills and contacts", data: profilesPage{all, q.Search}, live: "profiles"}, err
+	d := profilesPage{all, q.Search}
+	return shown{file: "profiles", title: "Skills and contacts", data: d, live: "profiles"}, err
 }
 
 // profileForm is the data of the form for the user's own profile.

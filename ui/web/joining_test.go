@@ -22,7 +22,7 @@ func init() {
 // welcomingCoop returns a co-op with an agreement, questions and endorsements, its founder and a guest.
 func welcomingCoop(t *testing.T) (ana, bo *nodetest.House) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
-	id := ana.Does(wish.OpenProposal{Title: "How to join", Text: "We each work **two hours** a month.", Effects: []string{
+	id := ana.Does(wish.OpenProposal{Title: "How to join", Text: "We work **two hours** a month.", Effects: []string{
 		"agreement:House rules", "bylaw:endorsements=1", "bylaw:join-questions=Why do you want to join?",
 	}})
 	ana.Does(wish.Vote{Proposal: id.String(), Option: "yes"})
