@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"context"
+	"net/http"
 	"strings"
 	"testing"
 	"time"
@@ -17,6 +18,7 @@ import (
 func init() {
 	sights = append(sights, sight{"joining", joiningPages})
 	moreForms = append(moreForms, joiningForms)
+	terms = append(terms, "agreement", "suspend", "reinstate")
 }
 
 // welcomingCoop returns a co-op with an agreement, questions and endorsements, its founder and a guest.
@@ -117,6 +119,11 @@ func TestSuspensionOnPages(t *testing.T) {
 func TestFoundingTemplateOnPages(t *testing.T) {
 	p := stand(t)
 	pageSays(t, p, "/found?template=housing", "a hearing lasts 30 days", true)
-	p.post("/found", "name", "Elm Court", "as", "Ana", "unit", "euro", "template", "housing")
-	pageSays(t, p, "/bylaws", "50%", true)
+	const field = `name="template" value="housing"`
+	if page := p.get("/found?template=housing"); !strings.Contains(page, field) {
+		t.Errorf("the form does not have %s:\n%s", field, page)
+	}
+	p = newBeginner(t, nodetest.NewStreet(), nil)
+	says(t, p.posted("/found", http.StatusBadRequest, "name", "Elm", "as", "Ana", "unit", "euro", "template", "circus"),
+		"no template called")
 }
