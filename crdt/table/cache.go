@@ -42,6 +42,7 @@ type cachedRows struct {
 	owner      any // keeps the memory of rows and ends alive
 	decode     codec
 	parts      []atomic.Pointer[part]
+	transient  bool // whether decoded rows are dropped after use; see [Table.Scan]
 }
 
 // part memoizes the decoding of [stride] consecutive rows.
@@ -74,7 +75,9 @@ func (k *cachedRows) item(at int) item {
 	}
 	i, _, err := k.decode.row(k.rows[k.begin(at):])
 	k.wasRead(err)
-	decoded.Store(&i)
+	if !k.transient {
+		decoded.Store(&i)
+	}
 	return i
 }
 

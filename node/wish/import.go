@@ -178,7 +178,7 @@ type BringListings struct {
 
 func (w BringListings) Statements(a *Author) (all []Statement, err error) {
 	has := map[string]bool{}
-	for _, l := range a.State.Listings.All() {
+	for _, l := range a.State.Listings.Scan() {
 		if owner, _ := a.State.People.Person(l.Owner); owner.ID == a.Me.ID {
 			has[contentKey(l.Draft())] = true
 		}

@@ -44,7 +44,7 @@ func (a *Author) matchRows(rows []listing.Row, trustCodes bool) *matching {
 		claimed: map[record.ID]bool{},
 	}
 	owner := a.Owner()
-	for _, l := range a.State.Listings.All() {
+	for _, l := range a.State.Listings.Scan() {
 		if l.Owner == owner {
 			m.own = append(m.own, &l)
 		}

@@ -1,0 +1,61 @@
+package table
+
+import (
+	"bytes"
+	"iter"
+
+	"coop/crdt/record"
+)
+
+// Scan is like [Table.All], but does not retain the rows that it decodes from a cache. Use it for an occasional pass
+// over a table that may be large.
+func (t Table[K, V]) Scan() iter.Seq2[K, V] {
+	return func(yield func(K, V) bool) {
+		once, cached := *t.tree, *t.tree.cached
+		once.cached, cached.transient = &cached, true
+		once.walk(nil, up, each(yield))
+	}
+}
+
+// ScanBytes visits the rows of t in key order. It reads cached rows in place, so it is far faster than [Table.All]
+// and allocates nothing for them. The value must not be modified, and is valid only until visit returns.
+func ScanBytes(t Table[record.ID, record.Bytes], visit func(id record.ID, value []byte)) {
+	k, at := t.tree.cached, 0
+	defer k.wasRead(nil)
+	visitCached := func(limit *record.ID) { // up to limit, which a changed row shadows
+		for ; at < k.len(); at++ {
+			id, value := splitRow(k.rows[k.begin(at):k.begin(at+1)])
+			order := -1
+			if limit != nil {
+				order = bytes.Compare(id, limit[:])
+			}
+			if order > 0 {
+				return
+			}
+			if order < 0 {
+				visit(record.ID(id), value)
+			}
+		}
+	}
+	var value []byte
+	t.tree.changed.Scan(func(i item) bool {
+		visitCached(i.key.(*record.ID))
+		if p, ok := i.row.(*pair[record.ID, record.Bytes]); ok {
+			value = append(value[:0], p.Value...)
+			visit(p.Key, value)
+		}
+		return true
+	})
+	visitCached(nil)
+}
+
+// splitRow returns the contents of the two byte strings of an encoded row. See RFC 8949, section 3.
+func splitRow(row []byte) (id, value []byte) {
+	const idStart, idEnd = 3, 3 + len(record.ID{}) // after the heads of the array and of the ID
+	const longForm = 24                            // from here on, 1, 2, 4 or 8 bytes of length follow a head
+	id, value = row[idStart:idEnd], row[idEnd+1:]
+	if form := row[idEnd] & 0x1f; form >= longForm {
+		value = value[1<<(form-longForm):]
+	}
+	return id, value
+}
