@@ -3,8 +3,6 @@ package listing
 import (
 	"bytes"
 	"iter"
-	"regexp"
-	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -23,15 +21,12 @@ type Query struct {
 // queryWord is one word of a search.
 type queryWord struct {
 	folded  []byte
-	spelled string   // see [spellOut]
-	pieces  []string // the parts that all its spellings share, or nil if it has only one spelling
+	spelled []byte // see [spellOut]; nil if it equals folded
 }
 
 var (
 	apostrophes = strings.NewReplacer("’", "'", "‘", "'", "ʼ", "'", "´", "'", "`", "'")
 	umlauts     = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ø", "oe")
-	// variable matches the parts of a folded word that can be spelled in another way.
-	variable = regexp.MustCompile(`([aou])e|'`)
 )
 
 // spellOut is [Fold] with umlauts spelled with an e, and with plain apostrophes.
@@ -39,17 +34,51 @@ func spellOut(s string) string {
 	return Fold(umlauts.Replace(apostrophes.Replace(strings.ToLower(norm.NFC.String(s)))))
 }
 
-// isIn reports whether w occurs in texts, given their folded form. Spelling them out is slow, so it is done only
-// where the other letters fit.
-func (w queryWord) isIn(folded []byte, texts []string) bool {
-	if bytes.Contains(folded, w.folded) {
-		return true
+// hasOtherSpelling reports whether [spellOut] and [Fold] can differ for s. U+0308 is the combining diaeresis.
+func hasOtherSpelling(s string) bool {
+	for _, r := range s {
+		if r == '`' || r >= utf8.RuneSelf && strings.ContainsRune("äöüøÄÖÜØ\u0308’‘ʼ´", r) {
+			return true
+		}
 	}
-	lacks := func(piece string) bool { return !bytes.Contains(folded, []byte(piece)) }
-	if w.pieces == nil || slices.ContainsFunc(w.pieces, lacks) {
-		return false
+	return false
+}
+
+// appendSearchText appends the form of texts in which queries look for their words: each text folded, followed by
+// those of its words that have another spelling, spelled out.
+func appendSearchText(b []byte, texts []string) []byte {
+	for _, text := range texts {
+		b = append(appendFold(b, text), ' ') // no query word contains a space
+		if !hasOtherSpelling(text) {
+			continue
+		}
+		for word := range strings.FieldsSeq(text) {
+			if hasOtherSpelling(word) {
+				b = append(append(b, spellOut(word)...), ' ')
+			}
+		}
 	}
-	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(spellOut(text), w.spelled) })
+	return b
+}
+
+// isIn reports whether every word of q occurs in the result of [appendSearchText].
+func (q Query) isIn(text []byte) bool {
+	for _, w := range q.words {
+		if !bytes.Contains(text, w.folded) && (w.spelled == nil || !bytes.Contains(text, w.spelled)) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasCategory reports whether q admits listings of a category.
+func (q Query) hasCategory(category string) bool {
+	return q.category == "" || q.category == Fold(category)
+}
+
+// searched returns the fields in which a query looks for its words.
+func (l *Listing) searched() []string {
+	return append([]string{l.Title, l.Category, l.Place, l.Code, l.Text}, l.Tags...)
 }
 
 // NewQuery returns a query for listings that contain every word of words in their title, text,
@@ -61,12 +90,9 @@ func NewQuery(words, category string) Query {
 	for _, typed := range strings.Fields(apostrophes.Replace(words)) {
 		folded, spelled := strings.Fields(Fold(typed)), strings.Fields(spellOut(typed))
 		for i := range min(len(folded), len(spelled)) {
-			w := queryWord{
-				folded:  []byte(strings.TrimFunc(folded[i], unicode.IsPunct)),
-				spelled: strings.TrimFunc(spelled[i], unicode.IsPunct),
-			}
-			if variable.MatchString(w.spelled) {
-				w.pieces = strings.Split(variable.ReplaceAllString(w.spelled, "$1 "), " ")
+			w := queryWord{folded: []byte(strings.TrimFunc(folded[i], unicode.IsPunct))}
+			if other := strings.TrimFunc(spelled[i], unicode.IsPunct); other != string(w.folded) && other != "" {
+				w.spelled = []byte(other)
 			}
 			if len(w.folded) > 0 {
 				q.words = append(q.words, w)
@@ -78,59 +104,23 @@ func NewQuery(words, category string) Query {
 
 // Match reports whether q matches l. It costs about one pass over l's text.
 func (q Query) Match(l Listing) bool {
-	if q.category != "" && q.category != Fold(l.Category) {
-		return false
-	}
-	return len(q.words) == 0 || q.Finds(append([]string{l.Title, l.Category, l.Place, l.Code, l.Text}, l.Tags...)...)
+	return q.hasCategory(l.Category) && (len(q.words) == 0 || q.Finds(l.searched()...))
 }
 
-// Among returns the IDs of the listings in all that q matches. Cache misses cost more than the
-// comparisons, so it prefetches listings in batches, which lets the processor overlap the misses.
+// Among returns the IDs of the listings in all that q matches. [Index.Search] is much faster.
 func (q Query) Among(all iter.Seq2[record.ID, Listing]) map[record.ID]bool {
-	found, some := map[record.ID]bool{}, make([]Listing, 0, 32)
-	read := func() {
-		prefetch(some)
-		for i := range some {
-			if q.Match(some[i]) {
-				found[some[i].ID] = true
-			}
-		}
-		some = some[:0]
-	}
+	found := map[record.ID]bool{}
 	for _, l := range all {
-		if some = append(some, l); len(some) == cap(some) {
-			read()
+		if q.Match(l) {
+			found[l.ID] = true
 		}
 	}
-	read()
 	return found
-}
-
-// prefetch pulls the listings' strings into the CPU cache. It must not be inlined, or the compiler
-// would drop the loads because the sum is unused.
-//
-//go:noinline
-func prefetch(some []Listing) (sum byte) {
-	for i := range some {
-		for _, s := range [...]string{some[i].Title, some[i].Category, some[i].Place, some[i].Text} {
-			if s != "" {
-				sum += s[0] + s[len(s)/2] + s[len(s)-1]
-			}
-		}
-	}
-	return sum
 }
 
 // Finds reports whether every word of q occurs in at least one of texts.
 func (q Query) Finds(texts ...string) bool {
-	if len(q.words) == 0 {
-		return true
-	}
-	all := make([]byte, 0, 1024) // stays on the stack unless it grows
-	for _, text := range texts {
-		all = append(appendFold(all, text), ' ') // no query word contains a space
-	}
-	return !slices.ContainsFunc(q.words, func(w queryWord) bool { return !w.isIn(all, texts) })
+	return len(q.words) == 0 || q.isIn(appendSearchText(make([]byte, 0, 1024), texts))
 }
 
 // letters maps letters that Unicode does not decompose to what people type in their place.
