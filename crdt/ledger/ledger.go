@@ -157,6 +157,8 @@ type State struct {
 	Levies   table.Table[LevyName, Levy]
 	Charged  table.Table[record.ID, Charges] // the trade levies on pending and accepted payments
 	Receipts table.Table[AccountKey, int64]  // see [State.SetReceipts]
+
+	spans table.Table[spanKey, Span] // see [State.Index]
 }
 
 // AddedTables lists the tables that rules version 2 added. [State.WriteTo] leaves them out, and
@@ -171,17 +173,21 @@ func (s *State) tables() []table.Any {
 	}
 }
 
+func (s *State) allTables() []table.Any {
+	return append(append(s.tables(), s.AddedTables()...), s.Index())
+}
+
 // New returns an empty ledger.
 func New() *State {
 	s := &State{}
-	table.Make(append(s.tables(), s.AddedTables()...))
+	table.Make(s.allTables())
 	return s
 }
 
 // Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
-	table.Part(append(c.tables(), c.AddedTables()...))
+	table.Part(c.allTables())
 	return &c
 }
 

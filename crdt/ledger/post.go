@@ -138,6 +138,7 @@ func (s *State) addEntry(k AccountKey, payment record.ID, change, time int64) {
 	s.Entries.Put(EntryKey{Account: k, Number: a.Entries}, e)
 	a.Entries++
 	s.Accounts.Put(k, a)
+	s.indexEntries(k, a.Entries)
 }
 
 // nextNumber returns the number of the next new payment or request.

@@ -1,0 +1,97 @@
+package ledger
+
+import (
+	"cmp"
+	"iter"
+	"math"
+
+	"coop/crdt/table"
+)
+
+// spanFanout is the number of parts of a stored [Span].
+const spanFanout = 16
+
+// Span summarizes consecutive entries of an account, so that a statement need not read them all. The ledger stores
+// one for every 16 entries, one for every 256, and so on.
+type Span struct {
+	_                struct{} `cbor:",toarray"`
+	First, End       uint64   // the number of the first entry, and the number after the last
+	Earliest, Latest int64    // the range of the entries' times, which are in no particular order
+	In, Out          int64    // the total credits and the total debits, in minor units
+}
+
+// spanKey identifies a stored [Span] by its first entry and its length.
+type spanKey struct {
+	_     struct{} `cbor:",toarray"`
+	First EntryKey
+	Len   uint64
+}
+
+// Compare orders keys by first entry, then by length.
+func (k spanKey) Compare(o spanKey) int {
+	return cmp.Or(k.First.Compare(o.First), cmp.Compare(k.Len, o.Len))
+}
+
+// Index returns the table behind [State.Spans], for storing it in a cache. It is derived from the entries, and no
+// rule reads it, so [State.WriteTo] leaves it out.
+func (s *State) Index() table.Any { return &s.spans }
+
+// Spans iterates over spans that together hold each entry of an account once, in order or backward. It breaks up
+// every span of several entries for which split returns true. The cost grows with the number of those, and with the
+// logarithm of the number of entries.
+func (s *State) Spans(k AccountKey, backward bool, split func(Span) bool) iter.Seq[Span] {
+	return func(yield func(Span) bool) {
+		entries, length := s.Account(k).Entries, uint64(spanFanout)
+		for length < entries {
+			length *= spanFanout
+		}
+		var visit func(first, length uint64) bool
+		visit = func(first, length uint64) bool {
+			if first >= entries {
+				return true
+			}
+			if span, ok := s.span(k, first, length); ok && (length == 1 || !split(span)) {
+				return yield(span)
+			}
+			part := length / spanFanout
+			for i := uint64(0); i < spanFanout && part > 0; i++ {
+				nth := i
+				if backward {
+					nth = spanFanout - 1 - i
+				}
+				if !visit(first+nth*part, part) {
+					return false
+				}
+			}
+			return true
+		}
+		visit(0, length)
+	}
+}
+
+// span returns a stored span, or that of a single entry.
+func (s *State) span(k AccountKey, first, length uint64) (Span, bool) {
+	at := EntryKey{Account: k, Number: first}
+	if length > 1 {
+		return s.spans.Get(spanKey{First: at, Len: length})
+	}
+	e, ok := s.Entries.Get(at)
+	return Span{First: first, End: first + 1, Earliest: e.Time, Latest: e.Time, In: max(e.Change, 0),
+		Out: max(-e.Change, 0)}, ok
+}
+
+// indexEntries stores the spans that end with an account's newest entry, given its number of entries.
+func (s *State) indexEntries(k AccountKey, entries uint64) {
+	for length := uint64(spanFanout); entries%length == 0; length *= spanFanout {
+		sum := Span{First: entries - length, End: entries, Earliest: math.MaxInt64, Latest: math.MinInt64}
+		for first := sum.First; first < entries; first += length / spanFanout {
+			part, ok := s.span(k, first, length/spanFanout)
+			if !ok { // the ledger was read without its index
+				return
+			}
+			sum.Earliest, sum.Latest = min(sum.Earliest, part.Earliest), max(sum.Latest, part.Latest)
+			sum.In, sum.Out = sum.In+part.In, sum.Out+part.Out
+		}
+		s.spans.Put(spanKey{First: EntryKey{Account: k, Number: sum.First}, Len: length}, sum)
+	}
+}
