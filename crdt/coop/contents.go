@@ -24,6 +24,7 @@ type Contents struct {
 	Problems table.Table[record.ID, Problem]
 	Erased   table.Table[record.ID, record.ID] // the entries of [Acts.Erasures] that are final
 	Catalog  listing.Catalog                   // sorted indexes over Listings
+	Index    listing.Index                     // the search index over Listings
 
 	Documents table.Table[record.ID, Document] // the documents of all other schemas
 	about     table.Index                      // Documents by schema and subject
@@ -33,11 +34,11 @@ type Contents struct {
 }
 
 func (c *Contents) tables() []table.Any {
-	return append(c.agreed(), &c.Catalog.Table, &c.Documents, &c.about)
+	return append(c.agreed(), &c.Catalog.Table, &c.Index.Table, &c.Documents, &c.about)
 }
 
-// agreed returns the tables that are identical on all nodes. The catalog is left
-// out because its order depends on a library's collation.
+// agreed returns the tables that are identical on all nodes. The catalog and the
+// search index are left out because they depend on a library's Unicode tables.
 func (c *Contents) agreed() []table.Any {
 	return []table.Any{&c.Listings, &c.Comments, &c.Texts, &c.Problems, &c.Erased, &c.hollow, &c.void}
 }
@@ -109,9 +110,11 @@ func (c *Coop) showDocument(doc record.ID) {
 	case listing.SchemaName:
 		l := listing.FromValue(doc, v)
 		c.contents.Listings.Put(doc, l)
-		for _, p := range c.places(&l) {
+		places := c.places(&l)
+		for _, p := range places {
 			c.contents.Catalog.Put(p, true)
 		}
+		c.contents.Index.Add(&l, places)
 	case listing.CommentSchemaName:
 		c.contents.Comments.Put(doc, listing.CommentFromValue(doc, v))
 	case proposal.TextSchemaName:
@@ -126,6 +129,7 @@ func (c *Coop) unlist(doc record.ID) {
 	c.deleteDocument(doc)
 	if l, ok := c.contents.Listings.Get(doc); ok {
 		c.contents.Listings.Delete(doc)
+		c.contents.Index.Delete(doc)
 		for _, p := range c.places(&l) {
 			c.contents.Catalog.Delete(p)
 		}

@@ -21,7 +21,7 @@ import (
 // snapshotVersion must be raised whenever the format or meaning of a snapshot
 // changes, including the memory layout of its columns. A snapshot of another
 // version is discarded and rebuilt.
-const snapshotVersion = 22
+const snapshotVersion = 23
 
 // snapshotHead precedes the tables of a snapshot.
 type snapshotHead struct {
@@ -67,12 +67,12 @@ func (c *Coop) saveCourse(w io.Writer, l *course) {
 	}
 	slices.Sort(earlier)
 	earlier = slices.DeleteFunc(slices.Compact(earlier), func(at history.Ref) bool { return at == l.minutes.Last() })
-	l.minuted.writeTo(w)
-	l.opening.writeTo(w)
+	saveActs(w, l.minuted)
+	saveActs(w, l.opening)
 	write(w, l.voters)
 	w.Write(record.Marshal(earlier))
 	for _, leader := range earlier {
-		c.stateAt(l, leader).writeTo(w)
+		saveActs(w, c.stateAt(l, leader))
 	}
 }
 
@@ -286,6 +286,13 @@ func (c *Coop) readCourses(by []record.ID, b []byte, owner any) (courses []*cour
 	return courses, b, nil
 }
 
+// saveActs writes a state, followed by the index that its digest leaves out.
+func saveActs(w io.Writer, a *Acts) {
+	a.writeTo(w)
+	write(w, a.Ledger.Index())
+}
+
+// readActs reads what saveActs wrote.
 func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
 	a = EmptyActs()
 	for _, p := range a.parts() {
@@ -293,6 +300,6 @@ func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
 			return nil, nil, err
 		}
 	}
-	b, err = table.Read(b, owner, a.addedTables())
+	b, err = table.Read(b, owner, append(a.addedTables(), a.Ledger.Index()))
 	return a, b, err
 }
