@@ -1,8 +1,6 @@
 package api
 
 import (
-	"iter"
-	"slices"
 	"time"
 
 	"coop/crdt/ledger"
@@ -105,79 +103,75 @@ type sums struct{ before, after, in, out int64 }
 func (v *View) sums(k ledger.AccountKey, during period) (s sums) {
 	now := v.State.Ledger.Account(k).Balance
 	s.before, s.after = now, now
-	minuted := int(v.State.Minuted.Ledger.Account(k).Entries)
-	for i, e := range v.entries(k, false) {
-		switch final := i < minuted; {
-		case e.Time >= during.to:
-			s.before -= e.Change
-			s.after -= e.Change
+	minuted := v.State.Minuted.Ledger.Account(k).Entries
+	for e := range v.State.Ledger.Spans(k, false, func(e ledger.Span) bool { return during.divides(e, minuted) }) {
+		switch final := e.First < minuted; {
+		case e.Earliest >= during.to:
+			s.before -= e.In - e.Out
+			s.after -= e.In - e.Out
 		case during.shows(e, final):
-			s.before -= e.Change
+			s.before -= e.In - e.Out
 			if final {
-				s.in += max(e.Change, 0)
-				s.out += max(-e.Change, 0)
+				s.in += e.In
+				s.out += e.Out
 			}
 		}
 	}
 	return s
 }
 
-// shows reports whether an entry belongs in the statement of p. An uncommitted entry also appears in every later
-// period, because it must not become part of a committed opening balance.
-func (p period) shows(e step, final bool) bool {
-	return p.has(e.Time) || !final && e.Time < p.from
+// divides reports whether the statement of p may treat the entries of a span differently, because they lie on both
+// sides of an end of p, or because only some of them are among the first minuted entries, which are committed.
+func (p period) divides(e ledger.Span, minuted uint64) bool {
+	crosses := func(at int64) bool { return e.Earliest < at && at <= e.Latest }
+	return crosses(p.from) || crosses(p.to) || e.First < minuted && minuted < e.End
 }
 
-// step is the part of a ledger entry that sums need: its change in minor units and its time in Unix milliseconds.
-type step struct{ Change, Time int64 }
+// shows reports whether a span that p does not divide belongs in its statement. An uncommitted entry also appears in
+// every later period, because it must not become part of a committed opening balance.
+func (p period) shows(e ledger.Span, final bool) bool {
+	return p.has(e.Earliest) || !final && e.Earliest < p.from
+}
 
-// entries iterates over an account's entries with their indexes, forwards or backwards. A page needs several passes
-// and a slice is much faster than the table, so the view caches the last account's entries.
-func (v *View) entries(k ledger.AccountKey, back bool) iter.Seq2[int, step] {
-	if v.stepsOf != k {
-		v.stepsOf, v.steps = k, make([]step, 0, v.State.Ledger.Account(k).Entries)
-		for _, e := range v.State.Ledger.Entries.From(ledger.EntryKey{Account: k}) {
-			if len(v.steps) == cap(v.steps) {
-				break
-			}
-			v.steps = append(v.steps, step{e.Change, e.Time})
-		}
+// isBehind reports whether all entries of a span were on earlier pages.
+func (q StatementQ) isBehind(e ledger.Span) bool {
+	if q.Latest || q.Daily {
+		return q.After != 0 && int(e.First)+1 >= q.After
 	}
-	if back {
-		return slices.Backward(v.steps)
-	}
-	return slices.All(v.steps)
+	return int(e.End) <= q.After
 }
 
 // movements returns a page of an account's movements in a period, and the cursor of the next page or 0. If with is not
-// zero, only movements with that account are listed. Other entries are summed without being loaded, because an account
-// may have a hundred thousand.
+// zero, only movements with that account are listed. Entries that are not candidates for the page are skipped in spans.
 func (v *View) movements(
 	k ledger.AccountKey, during period, s sums, with record.ID, q StatementQ,
 ) (all []Movement, next int) {
-	back, balance, minuted := q.Latest || q.Daily, s.before, int(v.State.Minuted.Ledger.Account(k).Entries)
+	back, balance, minuted := q.Latest || q.Daily, s.before, v.State.Minuted.Ledger.Account(k).Entries
 	if back {
 		balance = s.after
 	}
 	all, last := []Movement{}, period{} // last is the day of the last movement listed
-	for i, e := range v.entries(k, back) {
-		if !during.shows(e, i < minuted) {
+	skips := func(e ledger.Span) bool {
+		return q.isBehind(e) || q.Daily && last.has(e.Earliest) && last.has(e.Latest)
+	}
+	split := func(e ledger.Span) bool {
+		return during.divides(e, minuted) || during.shows(e, e.First < minuted) && !skips(e)
+	}
+	for e := range v.State.Ledger.Spans(k, back, split) {
+		if !during.shows(e, e.First < minuted) {
 			continue
 		}
-		after, number := balance, i+1
+		after, change := balance, e.In-e.Out
 		if back {
-			balance -= e.Change
+			balance -= change
 		} else {
-			balance += e.Change
+			balance += change
 			after = balance
 		}
-		if q.After != 0 && back != (number < q.After) || number == q.After {
-			continue // it was on an earlier page
-		}
-		if q.Daily && last.has(e.Time) {
+		if skips(e) {
 			continue
 		}
-		entry, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: uint64(i)})
+		entry, _ := v.State.Ledger.Entries.Get(ledger.EntryKey{Account: k, Number: e.First})
 		p, _ := v.State.Ledger.Payments.Get(entry.Payment)
 		other := p.From
 		if other == k.Owner {
@@ -189,11 +183,11 @@ func (v *View) movements(
 		if len(all) == pageSize(q.Limit) {
 			return all, all[len(all)-1].Number
 		}
-		at := time.UnixMilli(e.Time)
+		at := time.UnixMilli(entry.Time)
 		last = dayOf(at)
 		all = append(all, Movement{
-			Number: number, ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(e.Change, k.Unit),
-			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: i < minuted, Purpose: v.PaymentPurpose(p),
+			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(change, k.Unit),
+			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: e.First < minuted, Purpose: v.PaymentPurpose(p),
 			Cause: v.cause(p),
 		})
 	}

@@ -18,8 +18,6 @@ type View struct {
 	Nouns   map[string]words.Nouns // the co-op's own nouns for its units and concepts, see [words.Language.Calling]
 	labels  *desk.Labels
 	speaker words.Speaker
-	stepsOf ledger.AccountKey // the account whose entries are cached, see [View.entries]
-	steps   []step
 
 	language      *words.Language                   // the language of the speaker, without the co-op's own nouns
 	titleSpeakers map[*words.Language]words.Speaker // cache of [View.titleSpeaker]
