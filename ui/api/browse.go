@@ -5,7 +5,6 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"strconv"
 
 	"coop/crdt/listing"
 	"coop/crdt/reason"
@@ -58,17 +57,18 @@ func (v *View) listings(q ListingsQ) (out ListingsA, err error) {
 	wanted := func(l *listing.Listing) bool {
 		return v.passesFilters(l, &q) && (q.Owner == "" || v.isOwnedBy(l.Owner, owner))
 	}
+	order := q.Sort
+	if order == "" && q.Newest {
+		order = SortNewest
+	}
 	var ids iter.Seq[record.ID]
-	switch q.Sort {
-	case "", SortTitle, SortNewest:
-		ids, err = v.catalogOrder(q.Sort == SortNewest || q.Sort == "" && q.Newest, q.After)
-		if err == nil {
-			ids = v.matching(ids, q)
-		}
-	case SortPrice:
-		ids, err = v.priceOrder(q, wanted)
-	default:
+	switch {
+	case !slices.Contains([]string{"", SortTitle, SortNewest, SortPrice}, order):
 		err = reason.New("listings/sort", q.Sort, []string{SortTitle, SortNewest, SortPrice})
+	case order == SortPrice || q.Search != "" || q.Category != "":
+		ids, err = v.searchOrder(q, order, wanted)
+	default:
+		ids, err = v.catalogOrder(order == SortNewest, q.After)
 	}
 	if err != nil {
 		return out, err
@@ -153,64 +153,18 @@ func (v *View) catalogOrder(newest bool, after string) (iter.Seq[record.ID], err
 	}, nil
 }
 
-// matching narrows ids to the listings that have the search words and the category of q. It scans the table in its
-// own order first, which takes half as long as looking up each listing.
-func (v *View) matching(ids iter.Seq[record.ID], q ListingsQ) iter.Seq[record.ID] {
-	if q.Search == "" && q.Category == "" {
-		return ids
-	}
-	found := listing.NewQuery(q.Search, q.Category).Among(v.State.Listings.All())
-	return func(yield func(record.ID) bool) {
-		for id := range ids {
-			if len(found) == 0 || found[id] && !yield(id) {
-				return
-			}
-			delete(found, id)
-		}
-	}
-}
-
-// priceKey is the position of a listing in [SortPrice] order. Amounts in different units are not comparable, and
-// the quantity that a price buys is ignored.
-type priceKey struct {
-	group  int // 0 for gifts, 1 for amounts and ranges, 2 for the rest
-	unit   string
-	amount float64 // the lower bound of a range; it is used only for ordering
-	id     record.ID
-}
-
-func priceKeyOf(l *listing.Listing) priceKey {
-	switch l.Price.Kind {
-	case listing.PriceGift:
-		return priceKey{id: l.ID}
-	case listing.PriceAmount, listing.PriceRange:
-		if amount, err := strconv.ParseFloat(l.Price.From, 64); err == nil {
-			return priceKey{group: 1, unit: l.Price.Unit, amount: amount, id: l.ID}
-		}
-	}
-	return priceKey{group: 2, id: l.ID}
-}
-
-func (a priceKey) compare(b priceKey) int {
-	return cmp.Or(a.group-b.group, cmp.Compare(a.unit, b.unit), cmp.Compare(a.amount, b.amount), a.id.Compare(b.id))
-}
-
-// priceOrder returns one page of the wanted listings by price, followed by the first of the next page if there is
-// one. The catalog has no index by price, so it scans all listings.
-func (v *View) priceOrder(q ListingsQ, wanted func(*listing.Listing) bool) (iter.Seq[record.ID], error) {
-	page, err := pageOf(q.Page, priceKey.compare, func(typed string) (priceKey, error) {
-		l, err := desk.FindListing(v.State, typed)
-		return priceKeyOf(&l), err
-	})
+// searchOrder returns one page of the wanted listings that match q, followed by the first of the next page if there
+// is one.
+func (v *View) searchOrder(q ListingsQ, order string, wanted func(*listing.Listing) bool) (iter.Seq[record.ID], error) {
+	page, err := v.hitPageOf(q.Page, order)
 	if err != nil {
 		return nil, err
 	}
-	query := listing.NewQuery(q.Search, q.Category)
-	for _, l := range v.State.Listings.All() {
-		if query.Match(l) && wanted(&l) {
-			page.offer(priceKeyOf(&l))
+	v.State.Index.Search(listing.NewQuery(q.Search, q.Category), func(h *listing.Hit) {
+		if wanted(&h.Listing) {
+			page.add(h)
 		}
-	}
+	})
 	page.cut()
 	ids := make([]record.ID, len(page.rows))
 	for i, key := range page.rows {
@@ -227,11 +181,12 @@ func (v *View) facets(q ListingsQ) (out FacetsA, err error) {
 	}
 	search, category := listing.NewQuery(q.Search, ""), listing.NewQuery("", q.Category)
 	bySpelling, byAuthor := map[string]int{}, map[record.ID]int{}
-	for _, l := range v.State.Listings.All() {
-		if !search.Match(l) || !v.passesFilters(&l, &q) {
-			continue
+	v.State.Index.Search(search, func(h *listing.Hit) {
+		l := &h.Listing
+		if !v.passesFilters(l, &q) {
+			return
 		}
-		inCategory, ofOwner := category.Match(l), q.Owner == "" || v.isOwnedBy(l.Owner, owner)
+		inCategory, ofOwner := category.Match(*l), q.Owner == "" || v.isOwnedBy(l.Owner, owner)
 		if ofOwner && l.Category != "" {
 			bySpelling[l.Category]++
 		}
@@ -241,7 +196,7 @@ func (v *View) facets(q ListingsQ) (out FacetsA, err error) {
 		if inCategory && ofOwner {
 			out.Total++
 		}
-	}
+	})
 	out.Categories, out.Owners = categoryCounts(bySpelling), v.ownerCounts(byAuthor)
 	return out, nil
 }

@@ -92,11 +92,18 @@ type (
 	}
 )
 
+// maxSpellingSources bounds the listings that [View.Nearest] reads. In the order of their IDs, they are a fair sample.
+const maxSpellingSources = 15_000
+
 // Nearest suggests a spelling for a search that found nothing, or returns "". It uses the titles, categories, places
 // and tags of listings and, if all is set, people's names and proposal titles.
 func (v *View) Nearest(search string, all bool) string {
 	near := desk.NewNear(search)
+	read := 0
 	for _, l := range v.State.Listings.All() {
+		if read++; read > maxSpellingSources {
+			break
+		}
 		if !v.isHidden(l.ID, l.Owner) {
 			near.Read(l.Title, l.Category, l.Place)
 			near.Read(l.Tags...)

@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/record"
-	"coop/node/desk"
 )
 
 type (
@@ -38,43 +37,46 @@ type (
 
 // Storefront returns the listings that pass q and the values by which they can be narrowed, from one scan.
 func (v *View) Storefront(q StorefrontQ) (out Storefront, err error) {
-	limit, err := q.rows()
-	if err != nil {
+	if _, err = q.rows(); err != nil {
 		return out, err
 	}
-	posted, imported, err := v.scanStorefront(q, &out)
-	if err != nil {
-		return out, err
-	}
-	out.ImportedTotal, out.Incomplete = len(imported), v.SearchWarning(q.Search)
+	sample := Page{Limit: max(q.Sample, 0)}
 	if q.OnlyImported {
-		out.Imported, err = v.sortedPage(imported, q.Sort, q.After, limit)
+		sample = q.Page
+	}
+	posted, err := v.hitPageOf(q.Page, q.Sort)
+	if err != nil {
 		return out, err
 	}
-	if out.Posted, err = v.sortedPage(posted, q.Sort, q.After, limit); err == nil && q.Sample > 0 {
-		out.Imported, err = v.sortedPage(imported, q.Sort, "", q.Sample)
+	imported, err := v.hitPageOf(sample, q.Sort)
+	if err == nil {
+		err = v.scanStorefront(q, &out, posted, imported)
 	}
-	return out, err
+	if err != nil {
+		return out, err
+	}
+	out.Posted, out.Incomplete = v.listingsOn(posted), v.SearchWarning(q.Search)
+	if q.OnlyImported || q.Sample > 0 {
+		out.Imported = v.listingsOn(imported)
+	}
+	return out, nil
 }
 
-// listingSet holds listings with their position in [SortPrice] order.
-type listingSet map[record.ID]priceKey
-
-// scanStorefront returns the listings that pass q and fills in the counts of out. Each count ignores the filter that
-// it belongs to, as in [FacetsA].
-func (v *View) scanStorefront(q StorefrontQ, out *Storefront) (posted, imported listingSet, err error) {
+// scanStorefront adds the listings that pass q to the two pages and fills in the counts of out. Each count ignores
+// the filter that it belongs to, as in [FacetsA].
+func (v *View) scanStorefront(q StorefrontQ, out *Storefront, posted, imported hitPage) error {
 	owner, err := v.findOwner(q.Owner)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	search, category := listing.NewQuery(q.Search, ""), listing.NewQuery("", q.Category)
 	bySpelling, byAuthor, byList := map[string]int{}, map[record.ID]int{}, map[string]int{}
-	posted, imported = listingSet{}, listingSet{}
-	for _, l := range v.State.Listings.All() {
-		if q.OnlyImported && l.List == "" || !search.Match(l) || !v.passesFilters(&l, &q.ListingsQ) {
-			continue
+	v.State.Index.Search(search, func(h *listing.Hit) {
+		l := &h.Listing
+		if q.OnlyImported && l.List == "" || !v.passesFilters(l, &q.ListingsQ) {
+			return
 		}
-		inCategory, inList := category.Match(l), q.List == "" || q.List == l.List
+		inCategory, inList := category.Match(*l), q.List == "" || q.List == l.List
 		ofOwner := q.Owner == "" || v.isOwnedBy(l.Owner, owner)
 		if ofOwner && inList && l.Category != "" {
 			bySpelling[l.Category]++
@@ -88,67 +90,31 @@ func (v *View) scanStorefront(q StorefrontQ, out *Storefront) (posted, imported 
 		switch {
 		case !inCategory || !ofOwner || !inList:
 		case l.List == "":
-			posted[l.ID] = priceKeyOf(&l)
+			posted.add(h)
+			out.Total++
 		default:
-			imported[l.ID] = priceKeyOf(&l)
+			imported.add(h)
+			out.Total++
+			out.ImportedTotal++
 		}
-	}
-	out.FacetsA = FacetsA{len(posted) + len(imported), categoryCounts(bySpelling), v.ownerCounts(byAuthor)}
+	})
+	out.Categories, out.Owners = categoryCounts(bySpelling), v.ownerCounts(byAuthor)
 	for _, name := range slices.Sorted(maps.Keys(byList)) {
 		out.Lists = append(out.Lists, ListCount{name, byList[name]})
 	}
 	out.Lists = largestByName(out.Lists, func(c ListCount) (string, int) { return c.Name, c.Count })
-	return posted, imported, nil
+	return nil
 }
 
-// sortedPage returns up to limit listings of set that follow the listing after. An unknown order sorts by title.
-func (v *View) sortedPage(set listingSet, order, after string, limit int) (out ListingsA, err error) {
-	if len(set) == 0 {
-		return out, nil
-	}
-	var ids []record.ID
-	if order == SortPrice {
-		ids, err = v.idsByPrice(set, after, limit+1)
-	} else {
-		ids, err = v.idsInCatalog(set, order == SortNewest, after, limit+1)
-	}
-	if len(ids) > limit {
-		ids, out.Next = ids[:limit], ids[limit-1].String()
-	}
-	for _, id := range ids {
-		l, _ := v.State.Listings.Get(id)
+// listingsOn returns the listings of a finished page.
+func (v *View) listingsOn(page hitPage) (out ListingsA) {
+	keys, more := page.done()
+	for _, key := range keys {
+		l, _ := v.State.Listings.Get(key.id)
 		out.Listings = append(out.Listings, v.listing(l))
 	}
-	return out, err
-}
-
-func (v *View) idsInCatalog(set listingSet, newest bool, after string, limit int) (ids []record.ID, err error) {
-	all, err := v.catalogOrder(newest, after)
-	if err != nil {
-		return nil, err
+	if more {
+		out.Next = keys[len(keys)-1].id.String()
 	}
-	for id := range all {
-		if _, ok := set[id]; ok {
-			ids = append(ids, id)
-		}
-		if len(ids) == min(limit, len(set)) {
-			break
-		}
-	}
-	return ids, nil
-}
-
-func (v *View) idsByPrice(set listingSet, after string, limit int) (ids []record.ID, err error) {
-	keys := slices.SortedFunc(maps.Values(set), priceKey.compare)
-	if after != "" {
-		last, err := desk.FindListing(v.State, after)
-		if err != nil {
-			return nil, err
-		}
-		keys = slices.DeleteFunc(keys, func(k priceKey) bool { return k.compare(priceKeyOf(&last)) <= 0 })
-	}
-	for _, key := range keys[:min(len(keys), limit)] {
-		ids = append(ids, key.id)
-	}
-	return ids, nil
+	return out
 }
