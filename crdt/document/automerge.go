@@ -31,6 +31,9 @@ const (
 	minBranches = 2
 	// maxBuildBytes limits the estimated total size of the open versions.
 	maxBuildBytes = 64 << 20
+	// maxUncollectedBytes is the estimated memory that a build may leave to a later garbage
+	// collection. A collection takes far longer than building a small document.
+	maxUncollectedBytes = 1 << 20
 
 	// Measured memory use in Automerge, per edit and per character.
 	editBytes = 1536
@@ -71,8 +74,12 @@ func newBuild(s Steps) *build {
 }
 
 func (s Steps) build() Built {
-	defer runtime.GC() // the collector cannot see Automerge's memory and would run too late
 	b := newBuild(s)
+	defer func() { // the collector cannot see Automerge's memory and would run too late
+		if (1+len(b.branches))*b.versionBytes() > maxUncollectedBytes {
+			runtime.GC()
+		}
+	}()
 	for _, e := range s.Edits {
 		b.run(e.ID, e.Ops)
 	}
@@ -178,12 +185,15 @@ func (b *build) at(want clock) *branch {
 func (b *build) keep(to *branch) *branch {
 	b.branches = slices.DeleteFunc(b.branches, func(old *branch) bool { return old == to })
 	b.branches = slices.Insert(b.branches, 0, to)
-	each := editBytes*len(b.hashes) + charBytes*b.chars
+	each := b.versionBytes()
 	for n := len(b.branches); n > maxBranches || n > minBranches && (n+1)*each > maxBuildBytes; n-- {
 		b.branches = slices.Delete(b.branches, n-1, n)
 	}
 	return to
 }
+
+// versionBytes estimates the memory that Automerge needs for one open version.
+func (b *build) versionBytes() int { return editBytes*len(b.hashes) + charBytes*b.chars }
 
 // commit applies the ops of one edit as one Automerge change.
 func (b *branch) commit(s *Schema, id record.ID, ops []Op) automerge.ChangeHash {

@@ -31,7 +31,10 @@ func (l *check) run(ctx context.Context) error {
 	for more := true; more && l.countFindings(true) < maxFindings; {
 		var docs []record.ID
 		var upto int
-		err := l.cfg.Read(ctx, func(d *desk.Desk) { docs, upto, more = changedDocuments(d, l.state.Upto) })
+		err := l.cfg.Read(ctx, func(d *desk.Desk) {
+			docs, upto, more = changedDocuments(d, l.state.Upto)
+			l.setProgress(min(l.state.Upto, upto), d.Coop.History().Len())
+		})
 		for _, doc := range docs {
 			if err == nil && !l.seen[doc] {
 				err = l.compare(ctx, doc)

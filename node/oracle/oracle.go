@@ -60,8 +60,11 @@ type Oracle struct {
 	end      func()
 	checking sync.Mutex // held during a check
 
-	mu    sync.Mutex
-	saved progress // guarded by mu; its slices are replaced, never modified
+	mu               sync.Mutex
+	saved            progress // guarded by mu; its slices are replaced, never modified
+	scanned, records int      // guarded by mu; see [Oracle.Progress]
+
+	spare spare // the child process of the last export
 }
 
 // progress is the stored outcome of all checks so far.
@@ -92,6 +95,7 @@ func Open(cfg Config) (*Oracle, error) {
 // Close cancels a running check and waits for it to end.
 func (o *Oracle) Close() {
 	o.end()
+	o.spare.close()
 	o.checking.Lock() // a running check may still write to the store
 	defer o.checking.Unlock()
 }
@@ -102,6 +106,20 @@ func (o *Oracle) Found() []desk.Differing {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	return o.saved.Found
+}
+
+// Progress returns how many of the co-op's records the running check has
+// scanned. Both numbers are zero if no check is running.
+func (o *Oracle) Progress() (scanned, records int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.scanned, o.records
+}
+
+func (o *Oracle) setProgress(scanned, records int) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.scanned, o.records = scanned, records
 }
 
 // Start runs a check once a day until [Oracle.Close].
@@ -146,6 +164,7 @@ func (o *Oracle) Look(ctx context.Context) (compared int, err error) {
 	defer context.AfterFunc(o.life, cancel)()
 	l := check{Oracle: o, builder: builder{start: o.cfg.Program}, state: o.saved, seen: map[record.ID]bool{}}
 	defer l.stop()
+	defer o.setProgress(0, 0)
 	err = l.run(ctx)
 	return len(l.seen), err
 }
@@ -166,12 +185,19 @@ func (o *Oracle) ExportPage(ctx context.Context, p document.Page) ([]byte, error
 	return built.File, err
 }
 
-// buildOnce runs t in a child process of its own.
+// buildOnce runs t in a child process that does nothing else meanwhile.
 func (o *Oracle) buildOnce(ctx context.Context, t task) (document.Built, error) {
 	if o.cfg.Program == nil {
 		return document.Built{}, reason.New("document/no-automerge", t.about())
 	}
-	b := builder{start: o.cfg.Program}
-	defer b.stop()
-	return b.build(ctx, t)
+	b := o.spare.take()
+	if b == nil {
+		b = &builder{start: o.cfg.Program}
+	}
+	built, err := b.build(ctx, t)
+	if ctx.Err() != nil { // which may have ended the process after it answered
+		b.stop()
+	}
+	o.spare.keep(b)
+	return built, err
 }

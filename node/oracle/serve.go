@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os"
+	"runtime"
 
 	"coop/crdt/document"
 	"coop/crdt/record"
@@ -28,10 +29,17 @@ func Main() error {
 	}{os.Stdin, os.Stdout})
 }
 
+// tasksPerCollection bounds the memory that small documents leave behind in
+// Automerge, where the garbage collector cannot see it.
+const tasksPerCollection = 128
+
 // Serve answers tasks on c until it is closed.
 func Serve(c io.ReadWriter) error {
 	in, out := json.NewDecoder(c), json.NewEncoder(c)
-	for {
+	for served := 1; ; served++ {
+		if served%tasksPerCollection == 0 {
+			runtime.GC()
+		}
 		var t task
 		if err := in.Decode(&t); err != nil {
 			return ignoreClosed(err)
