@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -18,12 +19,28 @@ clock, and suggests a fix for each problem.
 It also checks changed listings and drafts for consistency, which Coop otherwise does once
 a day. The first check can take a while.`,
 		RunE: func(c *cobra.Command, _ []string) error {
-			out, err := ask(t, c.Context(), api.DoctorR, api.Nothing{})
+			var out api.DoctorA
+			err := t.talk(c.Context(), func(ctx context.Context, c *api.Client) (err error) {
+				defer reportPeriodically(ctx, func(ctx context.Context) { t.noteCheckProgress(ctx, c) })()
+				out, err = api.Ask(ctx, c, api.DoctorR, api.Nothing{})
+				return err
+			})
 			if err != nil {
 				return err
 			}
 			return t.answer(out, func() { t.printChecks(out) })
 		},
+	}
+}
+
+// noteCheckProgress says how far the health checks have come.
+func (t *terminal) noteCheckProgress(ctx context.Context, c *api.Client) {
+	switch p, err := api.Ask(ctx, c, api.DoctorProgressR, api.Nothing{}); {
+	case ctx.Err() != nil:
+	case err == nil && p.Records > 0:
+		t.note("  checked %d of %d records. If you stop now, the next check continues from here", p.Checked, p.Records)
+	default:
+		t.note("  still checking")
 	}
 }
 

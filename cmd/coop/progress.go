@@ -1,6 +1,8 @@
 package main
 
 import (
+	"context"
+	"sync"
 	"time"
 )
 
@@ -14,6 +16,27 @@ type progressWriter struct {
 
 // progressInterval is the time between progress reports.
 const progressInterval = 2 * time.Second
+
+// reportPeriodically calls report in the background at every progressInterval. The function that it returns ends the
+// reports and waits for the current one.
+func reportPeriodically(ctx context.Context, report func(context.Context)) (stop func()) {
+	ctx, cancel := context.WithCancel(ctx)
+	var reporting sync.WaitGroup
+	reporting.Go(func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case <-time.After(progressInterval):
+				report(ctx)
+			}
+		}
+	})
+	return func() {
+		cancel()
+		reporting.Wait()
+	}
+}
 
 func (t *terminal) newProgress(size int64) *progressWriter {
 	return &progressWriter{t: t, size: size, next: time.Now().Add(progressInterval)}

@@ -14,6 +14,12 @@ type (
 		Checks []Check `json:"checks"`
 	}
 
+	// DoctorProgressA says how far the check of documents has come. Both numbers are 0 if none is running.
+	DoctorProgressA struct {
+		Checked int `json:"checked"` // the records whose documents have been checked
+		Records int `json:"records"` // all records
+	}
+
 	// Check is the result of one health check.
 	Check struct {
 		Name  string `json:"name"`  // such as documents, home, network, others, clock or store
@@ -51,6 +57,11 @@ func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error)
 		out.Checks = append(out.Checks, Check{c.name, state, say(s.speaker(), says)})
 	}
 	return out, ctx.Err()
+}
+
+func (s *Server) doctorProgress(context.Context, Nothing) (out DoctorProgressA, err error) {
+	out.Checked, out.Records = s.node.Oracle.Progress()
+	return out, nil
 }
 
 // checkInView adapts a check that needs only the node's read view.

@@ -104,8 +104,11 @@ var (
 		Does: "refuse a join request on this computer"}
 	ImportR = Route[ImportQ, ImportA]{Path: "import", Acts: true, Does: "import listings from a price list"}
 	DoctorR = Route[Nothing, DoctorA]{Path: "doctor", Acts: true, Does: "run the health checks"}
-	SyncR   = Route[SyncQ, SyncA]{Path: "sync", Acts: true, Does: "ask peers for changes now"}
-	RelayR  = Route[RelayQ, Nothing]{Path: "relay", Acts: true, Guarded: true,
+
+	DoctorProgressR = Route[Nothing, DoctorProgressA]{Path: "doctor-progress",
+		Does: "get the progress of the health checks"}
+	SyncR  = Route[SyncQ, SyncA]{Path: "sync", Acts: true, Does: "ask peers for changes now"}
+	RelayR = Route[RelayQ, Nothing]{Path: "relay", Acts: true, Guarded: true,
 		Does: "turn relaying for members behind routers on or off"}
 
 	HaveR = Route[Nothing, HaveA]{Path: "have",
@@ -230,6 +233,7 @@ func (s *Server) coreRoutes() []served {
 		calls(s, RefuseR, s.refuse),
 		calls(s, ImportR, s.importListings),
 		calls(s, DoctorR, s.doctor),
+		calls(s, DoctorProgressR, s.doctorProgress),
 		calls(s, SyncR, s.sync),
 		calls(s, RelayR, s.relay),
 		calls(s, HaveR, s.have),
