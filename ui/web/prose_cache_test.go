@@ -1,0 +1,56 @@
+package web
+
+import (
+	"fmt"
+	"html/template"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/proposal"
+)
+
+func TestTextsAreRenderedOnce(t *testing.T) {
+	renders, long := 0, template.HTML(strings.Repeat("x", maxRenderedBytes/4))
+	c := newProseCache(func(source string) template.HTML {
+		renders++
+		return long[len(source):]
+	})
+	for _, source := range []string{"a", "ab", "a", "ab", "a"} {
+		if len(c.get(source)) != len(long)-len(source) {
+			t.Errorf("%q shows another text", source)
+		}
+	}
+	if renders != 2 {
+		t.Errorf("two versions were rendered %d times", renders)
+	}
+	for i := range 10 {
+		c.get(fmt.Sprint(i))
+	}
+	if c.pages.Len() != 4 || c.bytes > maxRenderedBytes {
+		t.Errorf("the cache holds %d texts of %d bytes", c.pages.Len(), c.bytes)
+	}
+}
+
+// BenchmarkTargetRender reports the time for the slowest of several hostile texts of the greatest accepted length.
+// The target is 100 ms.
+func BenchmarkTargetRender(b *testing.B) {
+	patterns := []string{
+		"A *long* text with **many** paragraphs.\n\n", "c* ", "[", "> ", "- a\n", "1. a\n", "a\n", "a\n\n", "# A\n",
+		"www.example.org ", "[a](/b)\n\n", "a|b\n-|-\n1|2\n\n", "<&\"", "a**b" + strings.Repeat("c* ", 300) + "\n\n",
+		strings.Repeat("> ", 25) + "a\n\n", "🥕",
+	}
+	for b.Loop() {
+		var slowest time.Duration
+		for _, p := range patterns {
+			source := strings.Repeat(p, proposal.MaxTextLen/len([]rune(p)))
+			began := time.Now()
+			renderProse(source)
+			took := time.Since(began)
+			if slowest = max(slowest, took); took > 100*time.Millisecond {
+				b.Logf("%.20q takes %v", p, took)
+			}
+		}
+		b.ReportMetric(slowest.Seconds()*1000, "ms/text")
+	}
+}
