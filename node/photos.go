@@ -15,8 +15,11 @@ const (
 	PhotosMost = 1 << 30
 
 	// PictureMost is the size, in bytes, of the largest image that
-	// [Node.AddPhoto] accepts.
+	// [Node.AddPhoto] accepts in every format.
 	PictureMost = picture.MaxLen
+
+	// MaxPictureBytes is the size of the largest JPEG that it accepts.
+	MaxPictureBytes = picture.MaxJPEGLen
 )
 
 // AddPhoto converts an image file into a photo for a listing and stores it; see

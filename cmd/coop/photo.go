@@ -23,7 +23,7 @@ func (t *terminal) addPhotos(ctx context.Context, names, files []string) (*[]str
 		if err != nil {
 			return nil, usage("%v", err)
 		}
-		b, err := io.ReadAll(io.LimitReader(f, node.PictureMost+1)) // the node rejects anything longer
+		b, err := io.ReadAll(io.LimitReader(f, node.MaxPictureBytes+1)) // the node rejects anything longer
 		f.Close()
 		if err != nil {
 			return nil, usage("%v", err)

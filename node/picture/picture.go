@@ -21,12 +21,21 @@ import (
 
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/node/picture/internal/jpegscale"
 )
 
 // Limits on the images that a user can choose.
 const (
-	MaxLen   = 15_000_000 // in bytes; well above what a camera writes
+	MaxLen   = 15_000_000 // in bytes
 	MaxWhole = 50_000_000 // in pixels; each takes up to 8 bytes during decoding
+
+	// A JPEG may be larger, because it is scaled down while it is decoded. These
+	// limits allow for a phone with 200 megapixels.
+	MaxJPEGLen    = 64_000_000
+	maxJPEGPixels = 210_000_000
+
+	maxUnscaledPixels = 13_000_000 // a JPEG with more is scaled down
+	minScaledSide     = 1600       // to no less than this, in pixels
 
 	// Target sizes in bytes, so that a page of listings loads quickly over a
 	// slow connection.
@@ -47,14 +56,14 @@ type format struct {
 	signatures []string // possible file signatures; "?" matches any byte
 	size       func(io.Reader) (image.Config, error)
 	read       func(io.Reader) (image.Image, error)
-	meta       imagemeta.ImageFormat // the container of its Exif orientation, or 0 if it has none
+	meta       imagemeta.ImageFormat // the container of its metadata, or 0 if it has none
 }
 
 var formats = []format{
 	{[]string{"\xff\xd8\xff"}, jpeg.DecodeConfig, jpeg.Decode, imagemeta.JPEG},
 	{[]string{"\x89PNG\r\n\x1a\n"}, png.DecodeConfig, png.Decode, imagemeta.PNG},
 	{[]string{"GIF87a", "GIF89a"}, gif.DecodeConfig, gif.Decode, 0},
-	{[]string{"RIFF????WEBP"}, webp.DecodeConfig, webp.Decode, imagemeta.WebP},
+	{[]string{"RIFF????WEBP"}, webp.DecodeConfig, decodeWebP, imagemeta.WebP},
 }
 
 // unsupportedSignatures identify formats that cannot be decoded but deserve a
@@ -80,20 +89,26 @@ func hasSignature(b []byte, with string) bool {
 // 400 MB.
 var One sync.Mutex
 
-// Read decodes an image without applying its Exif orientation. It can take a
-// second.
+// Read decodes an image without applying its Exif orientation or colour profile.
+// A large JPEG is scaled down. It can take a few seconds.
 func Read(b []byte) (image.Image, error) {
 	whole, _, err := read(b)
 	return whole, err
 }
 
 func read(b []byte) (whole image.Image, as format, err error) {
-	if len(b) > MaxLen {
-		return nil, as, reason.New("photo/long", MaxLen/1_000_000)
-	}
 	is := func(with string) bool { return hasSignature(b, with) }
 	at := slices.IndexFunc(formats, func(k format) bool { return slices.ContainsFunc(k.signatures, is) })
+	isJPEG, maxLen := at >= 0 && formats[at].meta == imagemeta.JPEG, MaxLen
+	if isJPEG {
+		maxLen = MaxJPEGLen
+	}
 	switch {
+	case len(b) > maxLen:
+		return nil, as, reason.New("photo/long", maxLen/1_000_000)
+	case isJPEG:
+		whole, err = formats[at].decodeJPEG(b)
+		return whole, formats[at], err
 	case at >= 0:
 		whole, err = formats[at].decode(b)
 		return whole, formats[at], err
@@ -110,13 +125,35 @@ func Make(b []byte) (p Photo, err error) {
 	if err != nil {
 		return p, err
 	}
-	large := orient(shrink(whole, listing.MaxPhotoSide), as.orientation(b))
+	large := orient(shrink(whole, listing.MaxPhotoSide), exifOrientation(b, as.meta))
+	convertToSRGB(large, iccProfile(b, as.meta))
 	p.Width, p.Height = large.Rect.Dx(), large.Rect.Dy()
 	if p.Large, err = encodeJPEG(large, largeLen, listing.MaxLargeLen); err != nil {
 		return p, err
 	}
 	p.Small, err = encodeJPEG(shrink(large, listing.MaxSmallSide), smallLen, listing.MaxSmallLen)
 	return p, err
+}
+
+// decodeJPEG decodes a JPEG in bounded memory. It prefers the standard decoder for
+// a small one, although that lacks some sampling factors.
+func (k format) decodeJPEG(b []byte) (image.Image, error) {
+	w, h, scalable := jpegscale.Size(b)
+	switch pixels := int64(w) * int64(h); {
+	case !scalable:
+		return k.decode(b)
+	case pixels > maxJPEGPixels:
+		return nil, reason.New("photo/large", w, h, maxJPEGPixels/1_000_000)
+	case pixels <= maxUnscaledPixels:
+		if whole, err := k.decode(b); err == nil {
+			return whole, nil
+		}
+	}
+	scaled, err := jpegscale.Decode(b, minScaledSide)
+	if err != nil {
+		return nil, reason.New("photo/damaged")
+	}
+	return scaled, nil
 }
 
 // decode decodes an image after checking its dimensions, because a tiny file can
@@ -149,26 +186,6 @@ func (k format) decode(b []byte) (image.Image, error) {
 // isDeepColor reports whether m has 16 bits per channel.
 func isDeepColor(m color.Model) bool {
 	return slices.Contains([]color.Model{color.RGBA64Model, color.NRGBA64Model}, m)
-}
-
-// orientation returns the image's Exif orientation, from 1 to 8. A missing or
-// invalid value leaves the image unrotated.
-func (k format) orientation(b []byte) (as int) {
-	if k.meta == 0 {
-		return 1
-	}
-	_, _ = imagemeta.Decode(imagemeta.Options{
-		R: bytes.NewReader(b), ImageFormat: k.meta, Sources: imagemeta.EXIF,
-		Warnf:           func(string, ...any) {},
-		ShouldHandleTag: func(t imagemeta.TagInfo) bool { return t.Tag == "Orientation" },
-		HandleTag: func(t imagemeta.TagInfo) error {
-			if n, ok := t.Value.(uint16); ok && t.Namespace == "IFD0" {
-				as = int(n)
-			}
-			return nil
-		},
-	})
-	return as
 }
 
 // shrink scales an image so that its longer side is at most most pixels. A

@@ -23,7 +23,7 @@ type (
 
 	// AddPhotoQ uploads a picture that a listing can then use as a photo.
 	AddPhotoQ struct {
-		Picture []byte `json:"picture"` // JPEG, PNG, GIF or WebP, up to 15 MB
+		Picture []byte `json:"picture"` // a JPEG of up to 64 MB, or a PNG, GIF or WebP of up to 15 MB
 	}
 
 	// PhotoA holds one size of a photo.

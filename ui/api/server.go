@@ -32,8 +32,11 @@ import (
 // field is removed or changes its meaning. Fields may be added at any time.
 const Version = 2
 
-// maxRequestBytes limits a request body. It allows for a 15 MB picture in base64.
+// maxRequestBytes limits a request body. It allows for a 15 MB file in base64.
 const maxRequestBytes = 21 << 20
+
+// maxPhotoRequestBytes is the limit for [AddPhotoR].
+const maxPhotoRequestBytes = node.MaxPictureBytes/3*4 + 1<<10
 
 // Server serves the API of one node. See [New].
 type Server struct {
@@ -256,9 +259,13 @@ func (s *Server) decodeRequest(w http.ResponseWriter, r *http.Request, acts bool
 	return strictly(b, into)
 }
 
-// body reads a request body of at most maxRequestBytes.
+// body reads a request body up to its limit.
 func body(w http.ResponseWriter, r *http.Request) ([]byte, error) {
-	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxRequestBytes))
+	limit := int64(maxRequestBytes)
+	if r.URL.Path == Base+AddPhotoR.Path {
+		limit = maxPhotoRequestBytes
+	}
+	b, err := io.ReadAll(http.MaxBytesReader(w, r.Body, limit))
 	if err != nil {
 		return nil, UnreadableRequest(err)
 	}

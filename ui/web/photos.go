@@ -16,7 +16,7 @@ import (
 )
 
 // maxPhotoFormBytes bounds the size of a form with pictures.
-const maxPhotoFormBytes = formMost + listing.MaxPhotos*(node.PictureMost+1<<10)
+const maxPhotoFormBytes = formMost + listing.MaxPhotos*(node.MaxPictureBytes+1<<10)
 
 // readParts reads a multipart form. It stores each picture as a photo, one at a time, and puts the photo's name into
 // PostForm. If a picture is unreadable it returns that error, and PostForm still holds all other fields.
@@ -67,7 +67,7 @@ func (v *visit) readParts() error {
 // addPhoto stores an uploaded picture as a photo and returns its name. A picture of a QR code is not stored, but kept
 // in v.picture for the page that asked for it.
 func (v *visit) addPhoto(part *multipart.Part) (string, error) {
-	b, err := io.ReadAll(io.LimitReader(part, node.PictureMost+1)) // the extra byte reveals an oversized file
+	b, err := io.ReadAll(io.LimitReader(part, node.MaxPictureBytes+1)) // the extra byte reveals an oversized file
 	if err != nil {
 		return "", api.UnreadableRequest(err)
 	}
