@@ -46,6 +46,10 @@ type result struct {
 	Ratio float64 `json:"ratio,omitempty"`
 	Slow  bool    `json:"slow_disk,omitempty"`
 	Runs  int     `json:"runs"`
+
+	Target float64 `json:"target,omitempty"` // see targets
+	Worst  float64 `json:"worst_ratio,omitempty"`
+	Missed bool    `json:"missed,omitempty"`
 }
 
 // bench holds the settings and the results of a benchmark run.
@@ -80,6 +84,7 @@ var works = []work{
 	{"W6", (*bench).fanOut, []string{"W6 p50", "W6 p99", "W6 burst", "W6 wire an item"}},
 	{"minuted", (*bench).minuted, []string{"act to minuted p50, 4 tellers", "act to minuted p99, 4 tellers"}},
 	{"page", (*bench).page, []string{"list of all listings", "search"}},
+	searching,
 	{"answers", (*bench).answers, append([]string{
 		"answer status", "answer proposals", "answer listings", "answer payments", "answer status after a record",
 	}, pageLines()...)},
@@ -209,6 +214,9 @@ func (b *bench) print(work string, n int, unit string, values, raw []float64) {
 	}
 	if m := median(raw); m > 0 {
 		r.Raw, r.Ratio = round(m), round(median(values)/m)
+	}
+	if !b.small && !r.Slow && b.held == 0 {
+		r.judge(values, raw)
 	}
 	check(json.NewEncoder(os.Stdout).Encode(r))
 	b.printed, b.results = append(b.printed, work), append(b.results, r)

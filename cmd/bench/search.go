@@ -1,0 +1,44 @@
+package main
+
+import (
+	"runtime"
+	"time"
+
+	"coop/node/desk"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+var searching = work{"search", (*bench).search, []string{
+	"search for a rare word", "search for a word in every listing", "search with facets", "search heap",
+}}
+
+// search measures the first page of a search among 150,000 listings after a start, and the heap that remains.
+func (b *bench) search() {
+	n := b.size(150000)
+	a := b.found()
+	b.fill(a, n)
+	a.close()
+	a, err := openPeer(a.dir)
+	check(err)
+	defer a.close()
+	client := api.Direct(api.New(a.node, words.English, api.Process{}))
+	rare := api.ListingsQ{Search: "777"}
+	b.print("search for a rare word", n, "ms", timeQuery(b, client, api.ListingsR, rare, func() {}), nil)
+	b.print("search for a word in every listing", n, "ms",
+		timeQuery(b, client, api.ListingsR, api.ListingsQ{Search: "bread"}, func() {}), nil)
+	var took []float64
+	for range 20 {
+		began := time.Now()
+		check(a.node.Read(b.ctx, func(d *desk.Desk) {
+			_, err := api.ViewOf(d, words.Speaker{Language: words.English}).Storefront(api.StorefrontQ{ListingsQ: rare})
+			check(err)
+		}))
+		took = append(took, millis(began))
+	}
+	b.print("search with facets", n, "ms", took, nil)
+	var memory runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&memory)
+	b.print("search heap", n, "MB", []float64{float64(memory.HeapInuse) / 1e6}, nil)
+}
