@@ -34,6 +34,9 @@ For a consistent snapshot, run "coop down" first.
   photos/       the photos on this computer
   evidence      the audit file, for "coop verify" and "coop past import"
 
+The folder books/ has the journals for hledger and beancount, a ValueFlows file and the
+reports.
+
 ` + privateFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
 			return t.talk(c.Context(), func(ctx context.Context, c *api.Client) error {
@@ -85,6 +88,7 @@ func (e *exporter) writeAll() {
 	writeRows(e, "balances", fetchAll(e, api.AccountsR, api.AccountQ{}).Balances)
 	e.writePayments()
 	writeRows(e, "budgets", fetchAll(e, api.BudgetsR, api.BudgetsQ{}).Budgets)
+	e.writeBooks()
 	e.writeListings()
 	e.writeDecisions()
 	writeRows(e, "comments", e.comments)
