@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -46,13 +47,27 @@ reports.
 					return usage("%v", err)
 				}
 				e := exporter{ctx: ctx, client: c, Folder: a[0], Lacks: []string{}, seenPhotos: map[record.ID]bool{}}
-				if e.writeAll(); e.err != nil {
+				e.progress = &exportProgress{}
+				stop := reportPeriodically(ctx, func(context.Context) { t.noteExportProgress(e.progress) })
+				e.writeAll()
+				if stop(); e.err != nil {
 					_ = os.RemoveAll(a[0]) // a partial export must not be mistaken for a complete one
 					return e.err
 				}
 				return t.answer(e, func() { t.reportExport(e) })
 			})
 		},
+	}
+}
+
+// exportProgress counts the listings of a full export, which take most of its time.
+type exportProgress struct{ done, total atomic.Int64 }
+
+func (t *terminal) noteExportProgress(p *exportProgress) {
+	if done, total := p.done.Load(), p.total.Load(); done < total {
+		t.note("  exported %d of %d listings", done, total)
+	} else {
+		t.note("  still exporting")
 	}
 }
 
@@ -77,6 +92,7 @@ type exporter struct {
 	client     *api.Client
 	seenPhotos map[record.ID]bool // photos already handled, since listings can share one
 	comments   []api.Comment
+	progress   *exportProgress
 	err        error
 }
 
@@ -138,7 +154,9 @@ func (e *exporter) writeListings() {
 	all := fetchAll(e, api.ListingsR, api.ListingsQ{All: true, Hidden: true}).Listings
 	writeRows(e, "listings", all)
 	e.write("listings.csv", func(to io.Writer) error { return writeListingsCSV(to, all) })
+	e.progress.total.Store(int64(len(all)))
 	for _, l := range all {
+		e.progress.done.Add(1)
 		e.collectComments(l.ID)
 		e.writeDocument(l.ID.String())
 		for _, p := range l.Photos {
@@ -187,6 +205,9 @@ func (e *exporter) writePhoto(id record.ID) {
 // writeOrSkip writes a file, or records it as missing if err is set. One member's broken document must not prevent
 // another member from exporting everything else.
 func (e *exporter) writeOrSkip(name string, b []byte, err error) {
+	if e.err = e.ctx.Err(); e.err != nil { // an interrupted export is not one with missing files
+		return
+	}
 	if err != nil {
 		e.Lacks = append(e.Lacks, name)
 		return
