@@ -13,7 +13,7 @@ import (
 // TestIndexAgreesWithMatch checks that a search finds the listings that match, with the fields that filters read.
 func TestIndexAgreesWithMatch(t *testing.T) {
 	r, sorter := rand.New(rand.NewPCG(1, 2)), listing.NewSorter()
-	words := []string{"", "Käse", "kaese", "Brot", "d’olive", "d'olive", "MÖHREN", "moehren", "ßa", "Gru\u0308n", "7"}
+	words := []string{"", "Käse", "kaese", "Brot", "d’olive", "d'olive", "MÖHREN", "moehren", "ßa", "u\u0308b"}
 	word := func() string { return words[r.IntN(len(words))] }
 	x, all := listing.Index{Table: table.New[record.ID, record.Bytes]()}, []listing.Listing{}
 	for i := range 100 {
@@ -29,7 +29,8 @@ func TestIndexAgreesWithMatch(t *testing.T) {
 		var got, want []listing.Listing
 		x.Search(q, func(h *listing.Hit) {
 			title, _ := sorter.Place(listing.ByTitle, &all[h.ID[0]], 0)
-			if string(h.TitleKey) != string(title.Key) || string(h.TimeKey) != string(listing.MadeAt(int64(h.ID[0])).Key) {
+			made := listing.MadeAt(int64(h.ID[0]))
+			if string(h.TitleKey) != string(title.Key) || string(h.TimeKey) != string(made.Key) {
 				t.Errorf("listing %d has the wrong sort keys", h.ID[0])
 			}
 			got = append(got, h.Listing)

@@ -60,7 +60,8 @@ func TestScansRetainNothing(t *testing.T) {
 	if got := testing.AllocsPerRun(2, func() { table.ScanBytes(rows, func(record.ID, []byte) {}) }); got > 10 {
 		t.Errorf("ScanBytes allocates %v times", got)
 	}
-	if got := testing.AllocsPerRun(2, func() { rows.Scan()(func(record.ID, record.Bytes) bool { return true }) }); got < n {
+	scan := func() { rows.Scan()(func(record.ID, record.Bytes) bool { return true }) }
+	if got := testing.AllocsPerRun(2, scan); got < n {
 		t.Errorf("a repeated Scan decodes only %v rows", got)
 	}
 }

@@ -65,7 +65,8 @@ func TestPhoneSizes(t *testing.T) {
 			t.Errorf("%+v ends with %v", c, last)
 		}
 	}
-	if _, err := picture.Read(append(greyJPEG(8, 8, false), make([]byte, picture.MaxJPEGLen)...)); !reason.Is(err, "photo/long") {
+	long := append(greyJPEG(8, 8, false), make([]byte, picture.MaxJPEGLen)...)
+	if _, err := picture.Read(long); !reason.Is(err, "photo/long") {
 		t.Errorf("an oversized file gives %v", err)
 	}
 }
@@ -73,7 +74,8 @@ func TestPhoneSizes(t *testing.T) {
 // displayP3 returns an ICC profile with the primaries of Display P3 and the given curve.
 func displayP3(curve []byte) []byte {
 	tags := [][]byte{
-		numbers("XYZ \x00\x00\x00\x00", 0.5151, 0.2412, -0.0011), numbers("XYZ \x00\x00\x00\x00", 0.2920, 0.6922, 0.0419),
+		numbers("XYZ \x00\x00\x00\x00", 0.5151, 0.2412, -0.0011),
+		numbers("XYZ \x00\x00\x00\x00", 0.2920, 0.6922, 0.0419),
 		numbers("XYZ \x00\x00\x00\x00", 0.1571, 0.0666, 0.7841), curve, curve, curve,
 	}
 	profile, at := be.AppendUint32(make([]byte, 128), 6), 128+4+6*12

@@ -36,7 +36,8 @@ func longLedger(t testing.TB, n, pending int, at func(i int) time.Time) *api.Vie
 		if i%3 == 0 {
 			p.From, p.To = p.To, p.From
 		}
-		if err := state.Ledger.Post(state.People, ledger.Posting{Payment: p, Time: at(i).UnixMilli(), Overdraw: true}); err != nil {
+		posting := ledger.Posting{Payment: p, Time: at(i).UnixMilli(), Overdraw: true}
+		if err := state.Ledger.Post(state.People, posting); err != nil {
 			t.Fatal(err)
 		}
 		if i+1 == n-pending {

@@ -227,8 +227,8 @@ func isTooComplex(source string) bool {
 		deeplyNested.MatchString(source)
 }
 
-// renderProse renders a user's Markdown. It shows the text as typed if rendering would take long or would change its letters
-// or numbers, for example 2*3*4 to 234.
+// renderProse renders a user's Markdown. It shows the text as typed if rendering would take long or would change its
+// letters or numbers, for example 2*3*4 to 234.
 func renderProse(says string) template.HTML {
 	if page, ok := renderMarkdown(says); ok && gist(unmarked(page)) == gist(says) {
 		return template.HTML(page)
