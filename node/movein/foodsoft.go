@@ -1,0 +1,185 @@
+package movein
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/csv"
+	"math/big"
+	"regexp"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/node/sheet"
+)
+
+// articleLayout has the positions of the columns that both of Foodsoft's layouts have. The first three columns are
+// always the availability, the order number and the name.
+type articleLayout struct {
+	price, tax, deposit, note, manufacturer, origin, category int
+
+	sizeColumns []int
+	readSize    func(*table, sheet.Row) (articleSize, error)
+}
+
+// articleSize says in which quantities members order an article.
+type articleSize struct {
+	unit           string   // "kg", or a description of one piece
+	perCase, step  *big.Rat // in that unit
+	price, deposit *big.Rat // the factors that convert the file's amounts to that unit
+}
+
+// readFoodsoft reads the list of order groups or of a supplier's articles. Headings are in the language of whoever
+// downloaded the list, so columns are found by position.
+func (t *table) readFoodsoft() error {
+	var layout articleLayout
+	switch n := len(t.header); {
+	case n >= 12 && t.column("id") == 0:
+		t.readBalances(0, 3, []int{1, 5}, t.number)
+		return nil
+	case n == 14:
+		layout = articleLayout{7, 8, 9, 3, 4, 5, 13, []int{6, 10}, (*table).readPlainSize}
+	case n == 18 || n == 19:
+		layout = articleLayout{10, 12, 13, 14, 17, 16, 15, []int{3, 4, 5, 8, 9, 11}, (*table).readRatioSize}
+	}
+	if layout.readSize == nil || strings.ContainsAny(t.header[layout.price], "0123456789") {
+		return reason.New("movein/not-foodsoft")
+	}
+	t.readArticles(layout)
+	return nil
+}
+
+// readArticles converts the articles to a price list.
+func (t *table) readArticles(l articleLayout) {
+	header := []string{"code", "name", "category", "origin", "note", "price", "unit", "case", "step", "tax", "deposit"}
+	list := [][]string{header}
+	used := append([]int{0, 1, 2, l.price, l.tax, l.deposit, l.note, l.manufacturer, l.origin, l.category},
+		l.sizeColumns...)
+	t.each(KindArticles, used, func(row sheet.Row) error {
+		if isOneOf(cell(row, 0), "x", "no", "nein", "nee", "non", "hayır") {
+			t.leaveOut(row.Number, reason.New("movein/unavailable", cell(row, 2)))
+			return nil
+		}
+		article, err := t.readArticle(row, l)
+		if err != nil {
+			return err
+		}
+		for len(list) < row.Number-1 {
+			list = append(list, make([]string, len(header)))
+		}
+		list = append(list, article)
+		return nil
+	})
+	var out bytes.Buffer
+	_ = csv.NewWriter(&out).WriteAll(list) // a buffer cannot fail
+	t.PriceList = out.Bytes()
+}
+
+func (t *table) readArticle(row sheet.Row, l articleLayout) ([]string, error) {
+	if cell(row, 2) == "" {
+		return nil, t.badCell(row, 2)
+	}
+	price, badPrice := t.number(row, l.price)
+	tax, badTax := t.numberOr(row, l.tax, 0)
+	deposit, badDeposit := t.numberOr(row, l.deposit, 0)
+	size, badSize := l.readSize(t, row)
+	if err := cmp.Or(badPrice, badTax, badDeposit, badSize); err != nil {
+		return nil, err
+	}
+	note := strings.Trim(cell(row, l.manufacturer)+", "+cell(row, l.note), ", ")
+	return []string{
+		cell(row, 1), cell(row, 2), cell(row, l.category), cell(row, l.origin), note,
+		t.round(row, price.Mul(price, size.price)), size.unit, decimal(size.perCase), decimal(size.step),
+		decimal(tax) + "%", t.round(row, deposit.Mul(deposit, size.deposit)),
+	}, nil
+}
+
+// numberOr is like number, with a value for an empty cell.
+func (t *table) numberOr(row sheet.Row, column int, empty int64) (*big.Rat, error) {
+	if cell(row, column) == "" {
+		return big.NewRat(empty, 1), nil
+	}
+	return t.number(row, column)
+}
+
+func decimal(n *big.Rat) string {
+	return strings.TrimSuffix(strings.TrimRight(n.FloatString(6), "0"), ".")
+}
+
+// readPlainSize reads the layout of 14 columns, in which members order whole units.
+func (t *table) readPlainSize(row sheet.Row) (articleSize, error) {
+	one := big.NewRat(1, 1)
+	perCase, err := t.numberOr(row, 10, 1)
+	return articleSize{unit: cell(row, 6), perCase: perCase, step: one, price: one, deposit: one}, err
+}
+
+var unitRatio = regexp.MustCompile(`^(\d{0,9}\.?\d{1,9}) (.+)$`)
+
+// readRatioSize reads the layout with unit ratios. A cell such as "20 Jar, 500 gram" says that the supplier's unit
+// holds 20 jars of 500 g each. The price is that of the price unit, and the deposit that of the supplier's unit.
+func (t *table) readRatioSize(row sheet.Row) (s articleSize, err error) {
+	const ratios, step, orderUnit, priceUnit = 5, 8, 9, 11
+	whole := cmp.Or(cell(row, 3), cell(row, 4))
+	counts := unitCounts{}
+	counts.put(whole, big.NewRat(1, 1))
+	ordered := cmp.Or(cell(row, orderUnit), whole)
+	s.unit = ordered
+	outer, count := whole, big.NewRat(1, 1)
+	for part := range strings.SplitSeq(strings.ReplaceAll(cell(row, ratios), `\,`, " "), ", ") {
+		if part == "" {
+			continue
+		}
+		m := unitRatio.FindStringSubmatch(part)
+		if m == nil || strings.Trim(m[1], "0.") == "" {
+			return s, t.badCell(row, ratios)
+		}
+		n, _ := new(big.Rat).SetString(m[1])
+		if unitKey(outer) == unitKey(ordered) {
+			s.unit = decimal(n) + " " + cmp.Or(weightSymbol(m[2]), m[2])
+		}
+		outer, count = m[2], n.Mul(n, count)
+		counts.put(outer, count)
+	}
+	if s.step, err = t.numberOr(row, step, 1); err != nil {
+		return s, err
+	}
+	if symbol := weightSymbol(ordered); symbol != "" {
+		if symbol == "g" {
+			s.step.Quo(s.step, big.NewRat(1000, 1))
+		}
+		s.unit, ordered = "kg", "kg"
+	}
+	priced := counts[unitKey(cmp.Or(cell(row, priceUnit), whole))]
+	if priced == nil {
+		return s, t.badCell(row, priceUnit)
+	}
+	if s.perCase = counts[unitKey(ordered)]; s.perCase == nil {
+		return s, t.badCell(row, orderUnit)
+	}
+	s.price, s.deposit = new(big.Rat).Quo(priced, s.perCase), new(big.Rat).Inv(s.perCase)
+	return s, nil
+}
+
+// unitCounts says how many of each unit the supplier's unit holds, by [unitKey].
+type unitCounts map[string]*big.Rat
+
+func (c unitCounts) put(unit string, n *big.Rat) {
+	switch c[unitKey(unit)] = n; weightSymbol(unit) {
+	case "kg":
+		c["g"] = new(big.Rat).Mul(n, big.NewRat(1000, 1))
+	case "g":
+		c["kg"] = new(big.Rat).Quo(n, big.NewRat(1000, 1))
+	}
+}
+
+func unitKey(unit string) string { return cmp.Or(weightSymbol(unit), strings.ToLower(unit)) }
+
+// weightSymbol returns "kg" or "g" for the names of these units, and "" for any other.
+func weightSymbol(unit string) string {
+	switch {
+	case isOneOf(unit, "kg", "kilogram", "kilogramm", "kilogramme", "kilogramo"):
+		return "kg"
+	case isOneOf(unit, "g", "gram", "gramm", "gramme", "gramo"):
+		return "g"
+	}
+	return ""
+}
