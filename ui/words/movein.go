@@ -1,7 +1,99 @@
 package words
 
+// Hints that several messages about exports share.
+const (
+	exportAgain   = "export the file again, and import it unchanged"
+	correctExport = "correct the cell, or export the file again"
+)
+
 // moveinWording has the messages about imports from other programs.
 var moveinWording = wording{
-	messages:  Table{},
-	pageHints: map[string]string{},
+	messages: Table{
+		"movein/bad-cell": {
+			Text:   "{0q} is not a valid value for the column {1q}",
+			Hint:   correctExport,
+			Status: Usage,
+		},
+		"movein/bad-line": {
+			Text:   "this line is not a complete Loomio record",
+			Hint:   exportAgain,
+			Status: Usage,
+		},
+		"movein/columns": {Text: "these columns are not carried over: {0}"},
+		"movein/differs": {
+			Text: "an earlier import has {0} for this account, so the file's {1} is not carried over",
+		},
+		"movein/empty-cell": {Text: "the column {0q} is empty", Hint: correctExport, Status: Usage},
+		"movein/incomplete": {Text: "a transfer with the status {0q} is not carried over"},
+		"movein/large": {
+			Text:   "the export is larger than {0} MiB",
+			Hint:   "from a Loomio export, remove the lines with notifications and comments",
+			Status: Usage,
+		},
+		"movein/no-key": {
+			Text:   "the file has no account {0q}",
+			Hint:   "use a code or member number from the preview",
+			Status: Usage,
+		},
+		"movein/not-foodsoft": {
+			Text:   "this is not a list of order groups or articles from Foodsoft",
+			Hint:   exportAgain,
+			Status: Usage,
+		},
+		"movein/not-komunitin": {
+			Text:   "this is not a list of accounts or transfers from Komunitin",
+			Hint:   exportAgain,
+			Status: Usage,
+		},
+		"movein/not-loomio": {
+			Text:   "this is not a JSON export from Loomio",
+			Hint:   "export the group's data as JSON",
+			Status: Usage,
+		},
+		"movein/not-timeoverflow": {
+			Text:   "this is not a report of members, transfers, offers or requests from TimeOverflow",
+			Hint:   exportAgain,
+			Status: Usage,
+		},
+		"movein/poll-open": {
+			Text: "the poll {0q} is not carried over, because it is still open or was deleted",
+		},
+		"movein/poll-private": {
+			Text: "the poll {0q} is not carried over, because it was not visible to the whole group",
+		},
+		"movein/repeated": {
+			Text:   "{0q} is already in row {1}",
+			Hint:   "delete one of the two rows",
+			Status: Usage,
+		},
+		"movein/rounded": {Text: "{0} is rounded to {1}"},
+		"movein/sheets": {
+			Text:   "the workbook has more than one sheet",
+			Hint:   "save each sheet as a file of its own",
+			Status: Usage,
+		},
+		"movein/shortened": {Text: "the text of the poll {0q} is too long, and its end is cut off"},
+		"movein/source":    {Text: "Coop cannot import from {0q}", Hint: "choose one of {1}", Status: Usage},
+		"movein/supplier": {
+			Text:   "a list of articles from Foodsoft does not name its supplier",
+			Hint:   "give the supplier's name with --supplier",
+			Status: Usage,
+		},
+		"movein/table":     {Text: "records of the table {0q} that are not carried over: {1}"},
+		"movein/title":     {Text: "Opening balances from {0}"},
+		"movein/title-row": {Text: "this row is above the headings and is ignored"},
+		"movein/twice": {
+			Text: "proposals {0#} and {1#} both have this balance, so one must be withdrawn or corrected",
+		},
+		"movein/unavailable": {Text: "{0q} is not available and is not carried over"},
+		"movein/unit": {
+			Text:   "the file does not say which of the co-op's currencies it uses: {0}",
+			Hint:   "choose the currency with --unit",
+			Status: Usage,
+		},
+	},
+	pageHints: map[string]string{
+		"movein/supplier": "enter the supplier's name, and choose the file again",
+		"movein/unit":     "select the currency, and choose the file again",
+	},
 }

@@ -1,0 +1,237 @@
+package wish
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"coop/crdt/amount"
+	"coop/crdt/coop"
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/movein"
+	"coop/node/pricelist"
+)
+
+// MoveIn imports one file that another program exported. It leaves out what was imported before, and signs nothing
+// if a row has an error.
+type MoveIn struct {
+	From     string `json:"from"` // komunitin, timeoverflow, foodsoft or loomio
+	File     []byte `json:"file"`
+	Encoding string `json:"encoding,omitempty"` // of a CSV file; detected by default
+	Unit     string `json:"unit,omitempty"`     // of balances and prices; needed if several could be meant
+	Supplier string `json:"supplier,omitempty"` // whose articles the file lists
+	Title    string `json:"title,omitempty"`    // of the proposals that move balances
+	// whose each account is, by its key in the file; "-" leaves it for later. Others are matched by name
+	Assign map[string]string `json:"assign,omitempty"`
+}
+
+// MoveStatus says what an import does with a row.
+type MoveStatus string
+
+// The statuses of a [MovedRow].
+const (
+	MoveNew       MoveStatus = "new"       // this import carries it over
+	MoveProposed  MoveStatus = "proposed"  // an open proposal has the balance
+	MoveKnown     MoveStatus = "known"     // it was imported before
+	MoveUnmatched MoveStatus = "unmatched" // it belongs to nobody in the co-op yet
+	MoveEmpty     MoveStatus = "empty"     // the balance is zero, or it is the treasury's own
+	MoveOthers    MoveStatus = "others"    // the listing is for another member to import
+)
+
+// MovedRow is a balance or a listing of an export.
+type MovedRow struct {
+	Row       int
+	Key, Name string // of its holder in the other program
+	Title     string // of a listing
+	Amount    int64  // a balance in minor units
+	Status    MoveStatus
+	Who       string    // the name by which Account was looked up
+	Account   record.ID // zero if it has none
+	Proposal  record.ID // the earlier proposal that has the balance, or zero
+}
+
+// Move summarizes what a [MoveIn] does.
+type Move struct {
+	Kind      movein.Kind
+	Unit      string
+	Rows      []MovedRow
+	Proposals int               // how many it opens
+	Treasury  int64             // how the treasury's balance changes if they pass
+	Documents []movein.Document // the drafts that it creates
+	Known     int               // entries of the history that were imported before
+	Stocking  Stocking
+	LeftOut   []*reason.Reason
+}
+
+func (w MoveIn) Statements(a *Author) ([]Statement, error) {
+	all, _, err := w.Plan(a)
+	return all, err
+}
+
+// Plan returns the statements of the import and its summary. If an assignment is wrong, the summary has all rows
+// despite the error.
+func (w MoveIn) Plan(a *Author) (all []Statement, out Move, err error) {
+	source, err := movein.ParseSource(w.From)
+	if err := cmp.Or(a.State.People.NeedRules(2), err); err != nil {
+		return nil, out, err
+	}
+	unit, noUnit := w.unit(a.State, source) // history and listings need none
+	e, err := movein.Read(w.File, movein.Options{Source: source, Encoding: w.Encoding, Scale: int(unit.Scale)})
+	if err != nil {
+		return nil, out, err
+	}
+	if noUnit != nil && (e.Kind == movein.KindBalances || e.Kind == movein.KindArticles) {
+		return nil, out, noUnit
+	}
+	out = Move{Kind: e.Kind, Unit: unit.Code, LeftOut: e.LeftOut}
+	switch e.Kind {
+	case movein.KindBalances:
+		all, err = w.moveBalances(a, source, e.Balances, &out)
+	case movein.KindListings:
+		all, err = w.moveListings(a, source, e.Posts, &out)
+	case movein.KindArticles:
+		all, err = w.moveArticles(a, e.PriceList, &out)
+	default:
+		all, err = a.moveHistory(source, e.History, &out)
+	}
+	if err != nil {
+		return nil, out, err
+	}
+	return all, out, nil
+}
+
+// unit returns the unit of the file's amounts. TimeOverflow counts in hours, and Foodsoft never does.
+func (w MoveIn) unit(s *coop.State, source movein.Source) (member.Unit, error) {
+	fitting := slices.DeleteFunc(desk.Units(s), func(code string) bool {
+		return source == movein.TimeOverflow && !amount.IsHour(code) || source == movein.Foodsoft && amount.IsHour(code)
+	})
+	switch {
+	case w.Unit != "":
+		return desk.FindUnit(s, w.Unit)
+	case len(fitting) == 1:
+		return desk.FindUnit(s, fitting[0])
+	}
+	return member.Unit{}, reason.New("movein/unit", desk.Units(s))
+}
+
+// matchHolders returns a row for each holder, with its account. Without an assignment a holder gets the current
+// member who has its name, unless another holder would get that member too.
+func (w MoveIn) matchHolders(s *coop.State, holders []movein.Holder, numbers []int) (rows []MovedRow, err error) {
+	var wrong []error
+	keys, claims := map[string]bool{}, map[record.ID]map[string]bool{}
+	for i, h := range holders {
+		r := MovedRow{Row: numbers[i], Key: h.Key, Name: h.Names[0], Who: strings.TrimSpace(w.Assign[h.Key])}
+		switch r.Who {
+		case "-":
+			r.Who = ""
+		case "":
+			r.Account, r.Who = memberNamed(s, h.Names)
+		default:
+			if r.Account, err = desk.FindAccount(s, r.Who); err != nil {
+				wrong = append(wrong, reason.New("import/row", r.Row, err))
+			}
+		}
+		if claims[r.Account] == nil {
+			claims[r.Account] = map[string]bool{}
+		}
+		keys[h.Key], claims[r.Account][h.Key], rows = true, true, append(rows, r)
+	}
+	for i, r := range rows {
+		if w.Assign[r.Key] == "" && len(claims[r.Account]) > 1 {
+			rows[i].Account, rows[i].Who = record.ID{}, ""
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(w.Assign)) {
+		if !keys[key] {
+			wrong = append(wrong, reason.New("movein/no-key", key))
+		}
+	}
+	return rows, movein.JoinErrors(wrong)
+}
+
+// memberNamed returns the current member with the first of names that exactly one has, or zero.
+func memberNamed(s *coop.State, names []string) (record.ID, string) {
+	for _, name := range names {
+		if m, err := desk.FindMember(s, name); err == nil && text.Same(m.Name, name) && !m.Gone() {
+			return m.ID, m.Name
+		}
+	}
+	return record.ID{}, ""
+}
+
+// moveListings publishes the author's own posts, because nobody can sign for another member.
+func (w MoveIn) moveListings(
+	a *Author, source movein.Source, posts []movein.Post, out *Move,
+) (all []Statement, err error) {
+	holders, numbers := make([]movein.Holder, len(posts)), make([]int, len(posts))
+	for i, p := range posts {
+		holders[i], numbers[i] = p.Holder, p.Row
+	}
+	out.Rows, err = w.matchHolders(a.State, holders, numbers)
+	known := map[string]bool{}
+	for _, l := range a.State.Listings.All() {
+		if owner, _ := a.State.People.Person(l.Owner); owner.ID == a.Me.ID && l.List == string(source) {
+			known[l.Code] = true
+		}
+	}
+	var wrong []error
+	for i, p := range posts {
+		r := &out.Rows[i]
+		switch r.Title = p.Title; {
+		case known[p.ID]:
+			r.Status, r.Account = MoveKnown, a.Me.ID
+		case r.Account == record.ID{}:
+			r.Status = MoveUnmatched
+		case r.Account != a.Me.ID:
+			r.Status = MoveOthers
+		default:
+			d := listing.Draft{
+				Kind: listing.Offer, Title: p.Title, Category: p.Category, Tags: p.Tags,
+				Code: p.ID, List: string(source),
+			}
+			if p.Request {
+				d.Kind = listing.Need
+			}
+			made, err := a.createListing(d)
+			if err != nil {
+				wrong = append(wrong, reason.New("import/row", p.Row, err))
+			}
+			r.Status, all = MoveNew, append(all, made...)
+		}
+	}
+	return all, cmp.Or(err, movein.JoinErrors(wrong))
+}
+
+func (w MoveIn) moveArticles(a *Author, list []byte, out *Move) (all []Statement, err error) {
+	if text.Line(w.Supplier) == "" {
+		return nil, reason.New("movein/supplier")
+	}
+	all, out.Stocking, err = ImportCatalogue{Keep: true, SupplierFile: SupplierFile{
+		File: list, Supplier: w.Supplier, Options: pricelist.Options{Decimals: "point", Unit: out.Unit, HeaderRow: 1},
+	}}.Plan(a)
+	out.LeftOut = append(out.LeftOut, out.Stocking.Notes...)
+	return all, err
+}
+
+// moveHistory stores past transfers or polls as drafts of the author. They are never acts of the people they name.
+func (a *Author) moveHistory(source movein.Source, entries []movein.Entry, out *Move) (all []Statement, err error) {
+	var stored []movein.Document
+	for _, t := range a.State.Texts.All() {
+		stored = append(stored, movein.Document{Title: t.Title, Text: t.Text})
+	}
+	out.Documents, out.Known = movein.Documents(source, entries, stored), len(entries)
+	for _, d := range out.Documents {
+		draft, err := DraftProposal{Title: d.Title, Text: d.Text}.Statements(a)
+		if err != nil {
+			return nil, err
+		}
+		all, out.Known = append(all, draft...), out.Known-d.Entries
+	}
+	return all, nil
+}

@@ -1,0 +1,114 @@
+package wish_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/order"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// planMove returns the number of records that w would sign, and its summary.
+func planMove(t *testing.T, h *nodetest.House, w wish.MoveIn) (int, wish.Move) {
+	t.Helper()
+	var all []wish.Statement
+	var out wish.Move
+	if err := nodetest.Ask(h, func(d *desk.Desk) (err error) {
+		all, out, err = w.Plan(&wish.Author{Desk: d})
+		return err
+	}); err != nil {
+		t.Fatal(err)
+	}
+	return len(all), out
+}
+
+func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
+	t.Parallel()
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	file, assign := "code,name,balance\nDEBT,Ana,-500.25\nLATE,Bo,3\nZERO,Cy,0\n", map[string]string{"DEBT": "Ana"}
+	for i := range 24 {
+		file += fmt.Sprintf("W%d,,1.50\n", i)
+		assign[fmt.Sprint("W", i)] = "Ana"
+	}
+	w := wish.MoveIn{From: "komunitin", File: []byte(file), Assign: assign}
+	if n, out := planMove(t, ana, w); n != 2 || out.Treasury != 46425 || out.Rows[1].Status != wish.MoveUnmatched {
+		t.Fatalf("%d records: %+v", n, out)
+	}
+	ana.Does(w)
+	if n, out := planMove(t, ana, w); n != 0 || out.Rows[0].Status != wish.MoveProposed {
+		t.Fatalf("while the vote is open, %d records: %+v", n, out)
+	}
+	openIDs := func(d *desk.Desk) (ids []string) {
+		for _, p := range d.Open() {
+			ids = append(ids, p.ID.String())
+		}
+		return ids
+	}
+	ana.Does(wish.WithdrawProposal{Proposal: nodetest.Ask(ana, openIDs)[0]})
+	if n, _ := planMove(t, ana, w); n != 1 {
+		t.Fatalf("after a withdrawal, %d records", n)
+	}
+	ana.Does(w)
+	for _, id := range nodetest.Ask(ana, openIDs) {
+		ana.Does(wish.Vote{Proposal: id, Option: "yes"})
+	}
+	ana.Await("the balance", func(d *desk.Desk) bool {
+		return d.State.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: d.Me.ID}).Balance == -46425
+	})
+	w.File = []byte(strings.Replace(file, "-500.25", "-400", 1))
+	n, out := planMove(t, ana, w)
+	if n != 0 || out.Rows[0].Status != wish.MoveKnown || len(out.LeftOut) != 1 ||
+		nodetest.Within(out.LeftOut[0], "movein/differs") == nil {
+		t.Errorf("after the vote, %d records: %+v", n, out)
+	}
+
+	namesakes := wish.MoveIn{From: "komunitin", File: []byte("code,name,balance\nA,Ana,1\nB,ana,2\n")}
+	if n, _ := planMove(t, ana, namesakes); n != 0 {
+		t.Error("two accounts with one name were matched to one member")
+	}
+	namesakes.Assign = map[string]string{"C": "Ana"}
+	ana.Refuses(namesakes, "movein/no-key")
+}
+
+func TestMoveInListingsArticlesAndHistory(t *testing.T) {
+	t.Parallel()
+	_, ana, _ := nodetest.Willow(t, true, "Bo")
+	for _, w := range []wish.MoveIn{
+		{From: "timeoverflow", File: []byte(",Request,Tags,User,Created\n" +
+			",Home,,,\n8,Paint,,Ana (1),\n9,Sew,,Bo (2),\n")},
+		{From: "timeoverflow", File: []byte("Date,From,To,Post,Quantity\n" +
+			strings.Repeat("2023-05-01 10:00:00 UTC,Ana (1),Bo (2),Gardening,1:30\n", 1000))},
+		{From: "foodsoft", Supplier: "Mill", File: []byte("a;nr;name;n;m;o;unit;price;tax;deposit;quantity;;;group\n" +
+			"x;0;Rye;;;;kg;1;7;0;1;;;Grain\n;1;Oats;;;;kg;2.34;0.5;0;25;;;Grain\n" +
+			";2;Juice;;;;4x250ml;3.2;19.0;0.4;10;;;Drinks\n;3;Nuts;;;;100g;5.56;7;0;10;;;Nuts\n")},
+	} {
+		ana.Does(w)
+		if n, out := planMove(t, ana, w); n != 0 {
+			t.Errorf("a second import of %s signs %d records", out.Kind, n)
+		}
+	}
+	got := nodetest.Ask(ana, func(d *desk.Desk) (all []string) {
+		for _, l := range d.State.Listings.All() {
+			all = append(all, fmt.Sprintf("%s %s %v", l.Title, l.Category, l.Kind == listing.Need))
+		}
+		for _, text := range d.State.Texts.All() {
+			all = append(all, text.Title)
+		}
+		for a := range d.State.Orders.Catalogue(order.SupplierID(d.State.People.Coop, "Mill")) {
+			all = append(all, fmt.Sprintf("%s %d %d %d %d %d", a.Name, a.Net, a.Tax, a.Deposit, a.Case, a.Step))
+		}
+		return all
+	})
+	slices.Sort(got)
+	want := []string{"Juice 320 190000 40 10 1", "Nuts 556 70000 0 10 1", "Oats 234 5000 0 25000 1000",
+		"Paint Home true", "TimeOverflow 2023", "TimeOverflow 2023 (2)"}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
