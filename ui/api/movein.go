@@ -1,0 +1,140 @@
+package api
+
+import (
+	"cmp"
+	"context"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/movein"
+	"coop/node/wish"
+)
+
+type (
+	// MoveInQ is a file that another program exported.
+	MoveInQ struct {
+		wish.MoveIn
+		DryRun bool `json:"dry_run,omitempty"` // only report what the import would do
+	}
+
+	// MoveInA says what an import from another program does.
+	MoveInA struct {
+		Kind       string            `json:"kind"`               // balances, history, listings or articles
+		Unit       string            `json:"unit,omitempty"`     // of the balances
+		Rows       []MovedRow        `json:"rows"`               // the balances or listings
+		Counts     map[string]int    `json:"counts"`             // rows, entries or articles by status
+		Proposals  int               `json:"proposals"`          // how many proposals it opens
+		Treasury   string            `json:"treasury,omitempty"` // how they change the treasury's balance
+		Documents  []MovedDocument   `json:"documents"`          // the drafts that hold the history
+		Catalogues []CatalogueChange `json:"catalogues"`
+		LeftOut    []*Said           `json:"left_out"` // what is not carried over, besides the rows that say so
+		IDs        []record.ID       `json:"ids"`      // the records that were signed
+		ShutOut    *Said             `json:"shut_out,omitempty"`
+	}
+
+	// MovedRow is a balance or a listing from another program.
+	MovedRow struct {
+		Row    int    `json:"row"`
+		Key    string `json:"key"`              // its account code or member number there
+		Name   string `json:"name"`             // its holder's name there
+		Title  string `json:"title,omitempty"`  // of a listing
+		Amount string `json:"amount,omitempty"` // a balance, as a signed decimal
+		// new, proposed, known, unmatched, empty (zero, or the treasury's own) or others (another member's listing)
+		Status   string     `json:"status"`
+		Account  *record.ID `json:"account,omitempty"`
+		Who      string     `json:"who,omitempty"`      // the account's name, or what was assigned
+		Proposal *record.ID `json:"proposal,omitempty"` // the earlier proposal that has the balance
+	}
+
+	// MovedDocument is a draft with past transfers or polls.
+	MovedDocument struct {
+		Title   string `json:"title"`
+		Entries int    `json:"entries"`
+	}
+)
+
+// movingWish is a [wish.MoveIn] that keeps its summary.
+type movingWish struct {
+	server *Server
+	wish.MoveIn
+	out wish.Move
+}
+
+func (w *movingWish) Statements(a *wish.Author) (all []wish.Statement, err error) {
+	if source, err := movein.ParseSource(w.From); err == nil && w.Title == "" {
+		w.Title = w.server.viewOf(a.Desk).say(reason.New("movein/title", string(source))).Text
+	}
+	all, w.out, err = w.Plan(a)
+	return all, err
+}
+
+func (s *Server) moveIn(ctx context.Context, q MoveInQ) (out MoveInA, err error) {
+	w := &movingWish{server: s, MoveIn: q.MoveIn}
+	err = s.doOrTry(ctx, w, q.DryRun, func(v *View, ids []record.ID) { out = v.moved(w.out, ids) })
+	return out, err
+}
+
+// doOrTry executes a command, or only checks it. If it is not refused, report gets the records that were signed.
+func (s *Server) doOrTry(ctx context.Context, w wish.Wish, dryRun bool, report func(*View, []record.ID)) (err error) {
+	var refusal error
+	done := func(d *desk.Desk, ids []record.ID, refused error) {
+		if v := s.viewOf(d); refused != nil {
+			refusal = v.Error(refused)
+		} else {
+			report(v, ids)
+		}
+	}
+	if dryRun {
+		refused := s.node.Try(ctx, w)
+		err = s.node.Read(ctx, func(d *desk.Desk) { done(d, nil, refused) })
+		return cmp.Or(refusal, refused, err)
+	}
+	_, err = s.node.Do(ctx, w, done)
+	return cmp.Or(refusal, err)
+}
+
+// PreviewMoveIn returns what w would do. If only an assignment is wrong, it returns the rows with the error.
+func (v *View) PreviewMoveIn(w wish.MoveIn) (MoveInA, error) {
+	_, plan, err := w.Plan(&wish.Author{Desk: v.Desk})
+	return v.moved(plan, nil), err
+}
+
+func (v *View) moved(m wish.Move, ids []record.ID) MoveInA {
+	out := MoveInA{
+		Kind: string(m.Kind), Rows: []MovedRow{}, Counts: map[string]int{}, Proposals: m.Proposals,
+		Documents: []MovedDocument{}, Catalogues: v.stocked(m.Stocking, nil).Catalogues, LeftOut: []*Said{},
+		IDs: append([]record.ID{}, ids...), ShutOut: v.say(v.ShutOut),
+	}
+	if m.Kind == movein.KindBalances {
+		out.Unit, out.Treasury = m.Unit, v.amount(m.Treasury, m.Unit)
+	}
+	labels := desk.NewLabels(v.State)
+	for _, r := range m.Rows {
+		row := MovedRow{Row: r.Row, Key: r.Key, Name: r.Name, Title: r.Title, Status: string(r.Status), Who: r.Who}
+		if m.Kind == movein.KindBalances {
+			row.Amount = v.amount(r.Amount, m.Unit)
+		}
+		if r.Account != (record.ID{}) {
+			row.Account = &r.Account
+		}
+		if r.Proposal != (record.ID{}) {
+			row.Proposal, row.Who = &r.Proposal, labels.Name(r.Account)
+		}
+		out.Rows = append(out.Rows, row)
+		out.Counts[row.Status]++
+	}
+	for _, d := range m.Documents {
+		out.Documents = append(out.Documents, MovedDocument{d.Title, d.Entries})
+		out.Counts[string(wish.MoveNew)] += d.Entries
+	}
+	out.Counts[string(wish.MoveKnown)] += m.Known
+	for _, c := range m.Stocking.Catalogues {
+		out.Counts[string(wish.MoveNew)] += len(c.Added) + len(c.Changed)
+		out.Counts[string(wish.MoveKnown)] += c.Same
+	}
+	for _, why := range m.LeftOut {
+		out.LeftOut = append(out.LeftOut, v.say(why))
+	}
+	return out
+}
