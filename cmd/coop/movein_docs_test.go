@@ -1,0 +1,46 @@
+package main_test
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// TestMovingInGuide runs the commands of docs/moving-in.md twice, and checks that they have their effect once.
+func TestMovingInGuide(t *testing.T) {
+	t.Parallel()
+	s, files := newStage(t), []string{"members.csv", "articles.csv", "group.json"}
+	var commands []string
+	for _, b := range blocks(read(t, "docs/moving-in.md")) {
+		if b.lines[0] == "console" {
+			for _, l := range b.lines[1:] {
+				commands = append(commands, "bin/"+strings.TrimPrefix(l, "$ "))
+			}
+			continue
+		}
+		content := []byte(strings.Join(b.lines[1:], "\n"))
+		if err := os.WriteFile(filepath.Join(s.dir, files[0]), content, 0o600); err != nil {
+			t.Fatal(err)
+		}
+		files = files[1:]
+	}
+	expect := func(out string, wanted ...string) string {
+		t.Helper()
+		for _, want := range wanted {
+			if !regexp.MustCompile(want).MatchString(out) {
+				t.Fatalf("there is no %s in:\n%s", want, out)
+			}
+		}
+		return out
+	}
+	run := func(commands ...string) string { return s.run("Ana", "{\n"+strings.Join(commands, "\n")+"\n} 2>&1") }
+	run(`bin/coop found --name "Willow Street" --as Ana --unit hour --unit euro > words`)
+	out := expect(run(commands...), `2\t1\tAna\t2.50\tnew\tAna\n`, `3\t2\tBo\t-1.50\tunmatched`,
+		`not carried over: Email`, `Apple juice`, `Loomio 2024: 1`, `coop vote \w+ yes`)
+	run("bin/" + regexp.MustCompile(`coop vote \w+ yes`).FindString(out))
+	expect(run(commands...), `Ana\t2.50\tknown`, `(?s)(nothing new to sign.*){3}`)
+	expect(run("bin/coop ledger", "bin/coop move-in timeoverflow members.csv --json"),
+		`Ana\t2.50\thour`, `"status": ?"known"`, `"ids": ?\[\]`)
+}
