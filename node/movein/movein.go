@@ -113,15 +113,20 @@ const maxErrors = 20
 
 // JoinErrors returns one error that lists the first of errs and counts the others, or nil if there are none.
 func JoinErrors(errs []error) error {
-	switch n := len(errs); {
-	case n == 0:
+	switch len(errs) {
+	case 0:
 		return nil
-	case n == 1:
+	case 1:
 		return errs[0]
-	case n > maxErrors:
-		errs = append(errs[:maxErrors:maxErrors], reason.New("table/more-errors", n-maxErrors))
 	}
-	return reason.New("fields/wrong", errs)
+	var listed []*reason.Reason
+	for _, err := range errs[:min(len(errs), maxErrors)] {
+		listed = append(listed, reason.Of(err))
+	}
+	if len(errs) > maxErrors {
+		listed = append(listed, reason.New("table/more-errors", len(errs)-maxErrors))
+	}
+	return reason.New("fields/wrong", listed)
 }
 
 // check records the error of a row, if there is one.
