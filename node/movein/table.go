@@ -146,6 +146,10 @@ func (t *table) round(row sheet.Row, n *big.Rat) string {
 // readBalances reads one account from each row. The function value parses a cell of the column balance.
 func (t *table) readBalances(key, balance int, names []int, value func(sheet.Row, int) (*big.Rat, error)) {
 	t.each(KindBalances, append(names, key, balance), func(row sheet.Row) (err error) {
+		if label := cell(row, key); isOneOf(label, "total", "sum", "summe", "gesamt", "suma") {
+			t.LeftOut = append(t.LeftOut, reason.New("import/sum", row.Number, label))
+			return nil
+		}
 		b := Balance{Row: row.Number}
 		if b.Key, err = t.key(row, key); err != nil {
 			return err
