@@ -93,6 +93,8 @@ func TestMoveInListingsArticlesAndHistory(t *testing.T) {
 			t.Errorf("a second import of %s signs %d records", out.Kind, n)
 		}
 	}
+	empty := wish.SupplierFile{File: []byte("name,price\n"), Supplier: "Mill"}
+	ana.Refuses(wish.ImportCatalogue{SupplierFile: empty}, "supplier/no-articles")
 	got := nodetest.Ask(ana, func(d *desk.Desk) (all []string) {
 		for _, l := range d.State.Listings.All() {
 			all = append(all, fmt.Sprintf("%s %s %v", l.Title, l.Category, l.Kind == listing.Need))

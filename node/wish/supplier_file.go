@@ -108,7 +108,7 @@ func (f SupplierFile) rowsBySupplier(
 		return c.Field == "supplier" && slices.Contains(supplierHeadings, text.Fold(c.Heading))
 	})
 	switch {
-	case chosen == "":
+	case chosen == "" || len(file.Rows) == 0:
 		return names, rows, nil
 	case !namesSellers || len(names) == 1:
 		rows[text.Fold(chosen)] = file.Rows
