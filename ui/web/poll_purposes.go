@@ -50,7 +50,7 @@ func (v voice) purposeGroups(query url.Values) []purposeGroup {
 		{v.say("Reach an agreement"), []pollPurpose{
 			to("simple", v.say("Vote yes or no"), v.say("The majority decides.")),
 			to("consent", v.say("Ask for consent"), v.say("Go ahead unless someone has a reasoned objection.")),
-			to("consensus", v.say("Seek consensus"), v.say("Most must agree, and anyone can block.")),
+			to("consensus", v.say("Seek consensus"), v.say("It passes with enough agreement, and anyone can block.")),
 			to("gradients", v.say("Measure agreement"), v.say("Eight answers, from veto to endorsement.")),
 			to("check", v.say("Test the mood"), v.say("Find out what people think, without deciding anything.")),
 		}},

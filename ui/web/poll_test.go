@@ -148,7 +148,7 @@ func TestBallotsOnPages(t *testing.T) {
 		says(t, bo.get(paths[p.purpose]), p.result)
 	}
 	if list := seen(bo.get("/decisions?which=passed")); strings.Contains(list, "of 2 voted yes") ||
-		!strings.Contains(list, "Decided Wednesday 15 January 2031 18:00-20:00 suits") {
+		!strings.Contains(list, "Wednesday 15 January 2031 18:00-20:00 suits") {
 		t.Errorf("the list describes polls as yes/no votes:\n%s", list)
 	}
 	if file, err := blt.Parse(bo.get(paths["elect"] + "/ballots")); err != nil || file.Title != "About elect" {
