@@ -2,7 +2,9 @@ package web_test
 
 import (
 	"fmt"
+	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,8 +50,11 @@ func BenchmarkTargetResultPage(b *testing.B) {
 	id := c.Does(election)
 	poll := c.See().State.Proposals.PollOf(id)
 	c.appendRecords(func() {
-		for _, pen := range c.pens {
-			kind, body := poll.BallotRecord(1, c.random.Perm(candidates)[:ranked], "")
+		for i, pen := range c.pens {
+			// No two candidates have equally many first choices, so the count never waits for a lot.
+			first, order := int(math.Sqrt(0.9*float64(i))), c.random.Perm(candidates)
+			order[slices.Index(order, first)], order[0] = order[0], first
+			kind, body := poll.BallotRecord(1, order[:ranked], "")
 			c.write(pen, kind, body)
 		}
 		c.write(c.teller, coop.KindAck, nil)
