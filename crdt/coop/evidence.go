@@ -20,9 +20,13 @@ const evidenceMagic = "coop/1 evidence\n"
 //
 // The file consists of the magic line, a line with subject, and the records,
 // each prefixed with its length as a big-endian uint32.
-func (c *Coop) Evidence(subject string) []byte {
+func (c *Coop) Evidence(subject string) []byte { return c.EvidenceUpTo(subject, c.h.Len()) }
+
+// EvidenceUpTo returns what [Coop.Evidence] returned when this node held n
+// records, unless some of them were erased since.
+func (c *Coop) EvidenceUpTo(subject string, n int) []byte {
 	b := []byte(evidenceMagic + subject + "\n")
-	for ref := range history.Ref(c.h.Len()) {
+	for ref := range history.Ref(min(n, c.h.Len())) {
 		r := c.load(ref).Encode()
 		b = append(binary.BigEndian.AppendUint32(b, uint32(len(r))), r...)
 	}

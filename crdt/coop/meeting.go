@@ -1,4 +1,70 @@
 package coop
 
+import (
+	"slices"
+
+	"coop/crdt/document"
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/record"
+)
+
 // meetingRules is the [module] for meetings.
 type meetingRules struct{ noRules }
+
+func (meetingRules) kinds() map[string]kind {
+	apply := (*step).applyMeeting
+	return map[string]kind{
+		meeting.KindCall:    {act: apply, body: meeting.CallBody{}},
+		meeting.KindAttend:  {act: apply, body: meeting.AttendBody{}},
+		meeting.KindAppoint: {act: apply, body: meeting.AppointBody{}},
+		meeting.KindCancel:  {act: apply, body: meeting.CancelBody{}},
+		meeting.KindSign:    {act: apply, body: meeting.SignBody{}, weight: countWeight},
+	}
+}
+
+func (meetingRules) schemas() []document.Schema { return meeting.Schemas() }
+
+func (meetingRules) superseded() []string {
+	return []string{"meeting/cancelled", "meeting/final", "meeting/same-attendance"}
+}
+
+// applyMeeting applies a record of package meeting, and keeps polls and proxies in step with it.
+func (s *step) applyMeeting(by member.Member, r *record.Record) error {
+	m, err := s.Meetings.Apply(s.People, by, r)
+	if err != nil {
+		return err
+	}
+	if m.Open() {
+		s.Proposals.OpenMeeting(m.ID)
+		return nil
+	}
+	if signed, _ := m.Latest(); m.Final {
+		m.Members, m.Proxies = uint32(len(s.People.Voters())), s.Represented(m.ID, signed.Present)
+		s.Meetings.Meetings.Put(m.ID, m)
+	}
+	s.Proposals.EndMeeting(m.ID)
+	return nil
+}
+
+// Represented returns the absent members whose proxy for a meeting is held by someone in the sorted list present.
+// Each holder represents their earliest grantors, up to the limit in the bylaws.
+func (a *Acts) Represented(id record.ID, present []record.ID) (all []meeting.Proxy) {
+	limit, voters := a.People.Bylaws.Number(member.ProxyMax), a.People.Voters()
+	has := func(sorted []record.ID, who record.ID) bool {
+		_, found := slices.BinarySearchFunc(sorted, who, record.ID.Compare)
+		return found
+	}
+	for _, holder := range present {
+		held := int64(0)
+		for _, g := range a.Proposals.GrantsTo(holder) {
+			if g.Scope != id && g.Scope != (record.ID{}) || !has(voters, g.Grantor) || !has(voters, holder) {
+				continue
+			}
+			if held++; held <= limit && !has(present, g.Grantor) {
+				all = append(all, meeting.Proxy{Member: g.Grantor, Holder: holder})
+			}
+		}
+	}
+	return all
+}
