@@ -1,4 +1,167 @@
 package desk
 
-// meetingTopic is the [topic] of meetings.
+import (
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/history"
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks about meetings and outcomes.
+const (
+	TaskMeetingSoon   TaskKind = "meeting-soon"   // the notice of a meeting
+	TaskMeetingAttend TaskKind = "meeting-attend" // record attendance
+	TaskMeetingSign   TaskKind = "meeting-sign"   // sign the meeting minutes
+	TaskOutcome       TaskKind = "outcome"        // report on a decision
+)
+
+const (
+	arrivalTime        = time.Hour      // how long before a meeting attendance can be recorded
+	attendanceReminder = 12 * time.Hour // how long after its start members are asked to record it
+	maxMeetingTasks    = 10             // per kind of task
+)
+
+// meetingTopic is the [topic] of meetings, discussions and outcomes.
 type meetingTopic struct{ noTopic }
+
+// FindMeeting returns the meeting whose ID starts with typed.
+func FindMeeting(s *coop.State, typed string) (meeting.Meeting, error) {
+	return findRow(s.Meetings.Meetings, typed, reason.New("meeting/none", typed))
+}
+
+// MeetingText returns a version of an agenda or of meeting minutes. See [TextOf].
+func (d *Desk) MeetingText(doc record.ID, version []record.ID) (string, error) {
+	return TextOf(d.Coop, proposal.Proposal{Doc: doc, Version: version})
+}
+
+// TakesAttendance reports whether it is late enough to record attendance at m.
+func (d *Desk) TakesAttendance(m meeting.Meeting) bool {
+	return d.Now.Add(arrivalTime).UnixMilli() >= m.Start
+}
+
+func (meetingTopic) identify(s *coop.State, id record.ID) Thing {
+	if m, ok := s.Meetings.Meetings.Get(id); ok {
+		return Thing{Kind: "meeting", ID: id, Title: m.Title}
+	}
+	if t, ok := s.Texts.Get(id); ok {
+		return Thing{Kind: "draft", ID: id, Title: t.Title}
+	}
+	return Thing{}
+}
+
+func (meetingTopic) taskSources() []taskSource {
+	return []taskSource{
+		{TaskMeetingAttend, meetingTasks(TaskMeetingAttend, (*Desk).askToAttend)},
+		{TaskMeetingSign, meetingTasks(TaskMeetingSign, (*Desk).askToSign)},
+		{TaskMeetingSoon, meetingTasks(TaskMeetingSoon, (*Desk).announceMeeting)},
+		{TaskOutcome, (*Desk).outcomeTasks},
+	}
+}
+
+// meetingTasks returns a source with a task for each open meeting for which ask returns a sentence.
+func meetingTasks(kind TaskKind, ask func(*Desk, meeting.Meeting) *reason.Reason) func(*Desk) TaskList {
+	return func(d *Desk) (list TaskList) {
+		for m := range d.State.Meetings.AllOpen() {
+			switch what := ask(d, m); {
+			case what == nil:
+			case len(list.Tasks) == maxMeetingTasks:
+				list.Hidden++
+			default:
+				signed, _ := m.Latest() // a new signature brings a dismissed task back
+				key := dismissKey(kind, []record.ID{m.ID, signed.Record})
+				list.Tasks = append(list.Tasks, Task{What: what, About: m.ID, Dismiss: key})
+			}
+		}
+		return list
+	}
+}
+
+func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {
+	start, days := time.UnixMilli(m.Start), int(d.State.People.Bylaws.Number(member.MeetingNotice))
+	if d.TakesAttendance(m) || start.After(d.Now.AddDate(0, 0, days)) || m.Caller == d.Me.ID {
+		return nil
+	}
+	return reason.New("task/meeting-soon", m.ID, start, start.Format("15:04"))
+}
+
+func (d *Desk) askToAttend(m meeting.Meeting) *reason.Reason {
+	over := d.Now.Add(-attendanceReminder).UnixMilli() > m.Start
+	if !d.TakesAttendance(m) || over || d.State.Meetings.Attends(m.ID, d.Me.ID) || !d.Me.Full() {
+		return nil
+	}
+	return reason.New("task/meeting-attend", m.ID)
+}
+
+func (d *Desk) askToSign(m meeting.Meeting) *reason.Reason {
+	switch last, signed := m.Latest(); {
+	case !m.Signs(d.Me.ID) || d.Now.UnixMilli() < m.Start || last.By == d.Me.ID:
+		return nil
+	case len(m.Signatures) > 1:
+		return reason.New("task/meeting-sign-again", m.ID, last.By)
+	case signed:
+		return reason.New("task/meeting-countersign", m.ID, last.By)
+	}
+	return reason.New("task/meeting-sign", m.ID)
+}
+
+func (meetingTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case meeting.KindCall:
+		if b, ok := decodeFields[meeting.CallBody](r); ok {
+			return reason.New("record/meeting-call", excerpt(b.Title))
+		}
+	case meeting.KindAttend:
+		if b, ok := decodeFields[meeting.AttendBody](r); ok && b.Absent {
+			return reason.New("record/meeting-absent", b.Meeting)
+		} else if ok {
+			return reason.New("record/meeting-attend", b.Meeting)
+		}
+	case meeting.KindAppoint:
+		if b, ok := decodeFields[meeting.AppointBody](r); ok {
+			return reason.New("record/meeting-appoint", b.Meeting, b.Chair, b.Secretary)
+		}
+	case meeting.KindCancel:
+		if b, ok := decodeFields[meeting.CancelBody](r); ok {
+			return reason.New("record/meeting-cancel", b.Meeting)
+		}
+	case meeting.KindSign:
+		if b, ok := decodeFields[meeting.SignBody](r); ok {
+			return reason.New("record/meeting-sign", b.Meeting)
+		}
+	}
+	return nil
+}
+
+func (meetingTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if n.by == r.Me.ID {
+		return
+	}
+	meetings := r.State.Meetings.Meetings
+	switch kind {
+	case document.KindCreate:
+		r.readDiscussion(n)
+	case document.KindCreateText:
+		r.readOutcome(n)
+	case meeting.KindCall:
+		if m, ok := meetings.Get(n.ID); ok {
+			r.notify(n, WhyAll, m.ID, reason.New("news/meeting-call", n.by, m.ID, time.UnixMilli(m.Start)))
+		}
+	case meeting.KindCancel:
+		b, _ := decodeFields[meeting.CancelBody](r.Load(ref))
+		if _, rejected := r.State.Problem(n.ID); !rejected && meetings.Has(b.Meeting) {
+			r.notify(n, WhyAll, b.Meeting, reason.New("news/meeting-cancelled", b.Meeting))
+		}
+	case meeting.KindSign:
+		b, _ := decodeFields[meeting.SignBody](r.Load(ref))
+		m, _ := meetings.Get(b.Meeting)
+		if last, _ := m.Latest(); m.Final && last.Record == n.ID {
+			r.notify(n, WhyAll, m.ID, reason.New("news/meeting-final", m.ID))
+		}
+	}
+}

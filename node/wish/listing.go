@@ -300,18 +300,22 @@ func (a *Author) editListing(
 	return a.editDocument(l.ID, func(v document.Value) ([]document.Op, error) { return ops(v, l) })
 }
 
-// Comment posts a comment on a listing or a proposal.
+// Comment posts a comment on a listing, a proposal, a draft, an amendment or a meeting.
+// "@Name" in its text mentions and notifies a member.
 type Comment struct {
 	About string `json:"about"`
 	Text  string `json:"text"`
 }
 
 func (w Comment) Statements(a *Author) ([]Statement, error) {
-	about, err := desk.FindAbout(a.State, w.About)
+	about, err := desk.FindSubject(a.State, w.About)
+	if err == nil && a.State.Texts.Has(about) {
+		err = a.State.People.NeedRules(2) // older programs would not show it
+	}
 	if err != nil {
 		return nil, err
 	}
-	ops, err := listing.NewComment(about, w.Text)
+	ops, err := listing.NewComment(about, desk.StoreMentions(a.State, w.Text))
 	return createDocument(listing.CommentSchemaName, ops), err
 }
 
@@ -322,7 +326,8 @@ type EditComment struct {
 }
 
 func (w EditComment) Statements(a *Author) ([]Statement, error) {
-	return a.editComment(w.ID, func(v document.Value) ([]document.Op, error) { return listing.EditComment(v, w.Text) })
+	stored := desk.StoreMentions(a.State, w.Text)
+	return a.editComment(w.ID, func(v document.Value) ([]document.Op, error) { return listing.EditComment(v, stored) })
 }
 
 // WithdrawComment withdraws one of this member's comments.

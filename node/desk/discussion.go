@@ -1,0 +1,124 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/listing"
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// FindSubject is like [FindAbout], and also finds the drafts, meetings and amendments that can be discussed.
+func FindSubject(s *coop.State, typed string) (record.ID, error) {
+	id, err := FindAbout(s, typed)
+	if !reason.Is(err, "about/none") {
+		return id, err
+	}
+	if id, none := findEither(s.Texts, s.Meetings.Meetings, "about", typed); none == nil {
+		return id, nil
+	}
+	if doc, none := findByID(s.Documents, "about", typed); none == nil && doc.Schema == proposal.AmendmentSchemaName {
+		return doc.ID, nil
+	}
+	return id, err
+}
+
+// SubjectOf returns the listing, proposal, draft or meeting in whose discussion c belongs.
+func SubjectOf(s *coop.State, c listing.Comment) record.ID {
+	doc, ok := s.Documents.Get(c.About)
+	if ok && (doc.Schema == meeting.ReplySchema || doc.Schema == proposal.AmendmentSchemaName) {
+		return doc.About
+	}
+	return c.About
+}
+
+// SubjectsOf returns id and, if it is a proposal's, the IDs of its drafts, whose comments are part of its discussion.
+func SubjectsOf(s *coop.State, id record.ID) []record.ID {
+	all := []record.ID{id}
+	if p, ok := s.Proposals.Proposals.Get(id); ok {
+		all = append(all, p.Doc)
+		for _, earlier := range s.Proposals.PollOf(id).Revisions {
+			all = append(all, earlier.Doc)
+		}
+	}
+	return slices.DeleteFunc(all, func(id record.ID) bool { return id == record.ID{} })
+}
+
+// Answered returns the ID of the comment that c replies to, which may have been erased.
+func (d *Desk) Answered(c listing.Comment) (id record.ID, isReply bool) {
+	if doc, _ := d.State.Documents.Get(c.About); doc.Schema != meeting.ReplySchema {
+		return id, false
+	}
+	v, _ := d.Coop.Library().Value(c.About)
+	id, err := record.ParseID(v.Text("to"))
+	return id, err == nil
+}
+
+// Emoji is one of the reactions that Coop offers.
+type Emoji struct {
+	Name   string // what to type in its place
+	Symbol string
+}
+
+// Emojis lists the reactions that Coop offers. Any other is ignored.
+var Emojis = []Emoji{{"agree", "👍"}, {"disagree", "👎"}, {"thanks", "🙏"}, {"celebrate", "🎉"}, {"unsure", "🤔"}}
+
+// Reactions returns the people who reacted to a comment, by emoji. Only each person's latest reaction counts.
+func (d *Desk) Reactions(comment record.ID) map[string][]record.ID {
+	all, seen, visited := map[string][]record.ID{}, map[record.ID]bool{}, 0
+	for doc := range d.State.DocumentsAbout(meeting.ReactionSchema, comment) {
+		if visited++; visited > maxReadDocuments {
+			break
+		}
+		if by, known := d.State.People.Person(doc.Owner); known && !seen[by.ID] {
+			seen[by.ID] = true
+			v, _ := d.Coop.Library().Value(doc.ID)
+			all[v.Text("emoji")] = append(all[v.Text("emoji")], by.ID)
+		}
+	}
+	return all
+}
+
+// readDiscussion reports mentions, replies, and the comments that [newsReader.readDocument] does not know.
+func (r *newsReader) readDiscussion(n News) {
+	c, ok := r.State.Comments.Get(n.ID)
+	if !ok || c.Withdrawn {
+		return
+	}
+	subject := SubjectOf(r.State, c)
+	owned, known := r.ownsSubject(subject)
+	answered, isReply := r.Answered(c)
+	parent, _ := r.State.Comments.Get(answered)
+	switch said := reason.New(saidCode, n.by, subject); {
+	case !known:
+	case slices.Contains(Mentioned(c.Text), r.Me.ID):
+		r.notify(n, WhyYours, subject, reason.New("news/mentioned", n.by, subject))
+	case isReply && r.isMe(parent.Owner):
+		r.notify(n, WhyYours, subject, reason.New("news/replied", n.by, subject))
+	case r.State.Listings.Has(c.About) || r.State.Proposals.Proposals.Has(c.About):
+	case owned:
+		r.notify(n, WhyYours, subject, said)
+	case r.hasCommented(subject):
+		r.notify(n, WhyCommented, subject, said)
+	default:
+		r.notify(n, WhyFollowed, subject, said)
+	}
+}
+
+// ownsSubject reports whether the user created the subject of a discussion, and whether there is such a subject.
+func (d *Desk) ownsSubject(id record.ID) (owned, known bool) {
+	if l, ok := d.State.Listings.Get(id); ok {
+		return d.isMe(l.Owner), true
+	}
+	if t, ok := d.State.Texts.Get(id); ok {
+		return d.isMe(t.Owner), true
+	}
+	if m, ok := d.State.Meetings.Meetings.Get(id); ok {
+		return m.Caller == d.Me.ID, true
+	}
+	p, ok := d.State.Proposals.Proposals.Get(id)
+	return p.Author == d.Me.ID, ok
+}

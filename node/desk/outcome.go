@@ -1,0 +1,146 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The states of an outcome. The values appear in documents and in the JSON API.
+const (
+	OutcomePlanned = "planned"
+	OutcomeStarted = "started"
+	OutcomeDone    = "done"
+	OutcomeDropped = "dropped"
+)
+
+// OutcomeStates lists the states of an outcome.
+var OutcomeStates = []string{OutcomePlanned, OutcomeStarted, OutcomeDone, OutcomeDropped}
+
+const (
+	maxOutcomeReports = 20   // reports that are shown for one decision
+	maxReadDocuments  = 5000 // reports or reactions that are visited for one subject
+)
+
+// Outcome is how far a passed proposal has been carried out.
+type Outcome struct {
+	Owners   []record.ID     // those who report on it: its assignees who are still here, or else its author
+	Assigned bool            // whether the decision named the owners
+	Reports  []OutcomeReport // newest first
+}
+
+// OutcomeReport is one report on a decision.
+type OutcomeReport struct {
+	ID       record.ID
+	By       record.ID
+	Created  time.Time
+	Text     string
+	State    string
+	Progress int    // 0 to 100
+	Review   string // the day of the next review as YYYY-MM-DD, or ""
+}
+
+// Current returns the newest report, or one that says that the work is planned.
+func (o Outcome) Current() OutcomeReport {
+	if len(o.Reports) == 0 {
+		return OutcomeReport{State: OutcomePlanned}
+	}
+	return o.Reports[0]
+}
+
+// Finished reports whether the work is done or was dropped.
+func (r OutcomeReport) Finished() bool { return r.State == OutcomeDone || r.State == OutcomeDropped }
+
+// Due reports whether the day of the review has come by the local clock.
+func (r OutcomeReport) Due(now time.Time) bool {
+	return r.Review != "" && r.Review <= now.Local().Format(time.DateOnly)
+}
+
+// OutcomeOf returns the outcome of a passed proposal. Reports by anyone who never owned it are ignored.
+func (d *Desk) OutcomeOf(p proposal.Proposal) (o Outcome) {
+	assignees := d.State.Meetings.Assignees(p.ID)
+	o.Owners = slices.DeleteFunc(slices.Clone(assignees), func(id record.ID) bool {
+		m, _ := d.State.People.Members.Get(id)
+		return m.Gone()
+	})
+	if o.Assigned = len(o.Owners) > 0; !o.Assigned {
+		o.Owners = []record.ID{p.Author}
+	}
+	visited := 0
+	for doc := range d.State.DocumentsAbout(meeting.OutcomeSchema, p.ID) {
+		if visited++; visited > maxReadDocuments || len(o.Reports) == maxOutcomeReports {
+			break
+		}
+		by, _ := d.State.People.Person(doc.Owner)
+		if slices.Contains(assignees, by.ID) || slices.Contains(o.Owners, by.ID) {
+			o.Reports = append(o.Reports, d.outcomeReport(doc, by.ID))
+		}
+	}
+	return o
+}
+
+// outcomeReport reads a report. No rule checks its values, so it replaces those that make no sense.
+func (d *Desk) outcomeReport(doc coop.Document, by record.ID) OutcomeReport {
+	v, _ := d.Coop.Library().Value(doc.ID)
+	r := OutcomeReport{
+		ID: doc.ID, By: by, Created: time.UnixMilli(doc.Created), Text: v.Text("text"), State: OutcomePlanned,
+		Progress: int(min(max(v.Int("progress"), 0), 100)),
+	}
+	if slices.Contains(OutcomeStates, v.Text("state")) {
+		r.State = v.Text("state")
+	}
+	if _, err := time.Parse(time.DateOnly, v.Text("review")); err == nil {
+		r.Review = v.Text("review")
+	}
+	return r
+}
+
+// outcomeTasks asks the owner of a decision for a report when its review is due, and reminds an assignee of
+// unfinished work that has no review date.
+func (d *Desk) outcomeTasks() (list TaskList) {
+	if d.State.People.Rules < 2 {
+		return list
+	}
+	for id, p := range d.State.Proposals.Proposals.All() {
+		if p.Status != proposal.StatusPassed ||
+			p.Author != d.Me.ID && !slices.Contains(d.State.Meetings.Assignees(id), d.Me.ID) {
+			continue
+		}
+		o := d.OutcomeOf(p)
+		var what *reason.Reason
+		switch now := o.Current(); {
+		case !slices.Contains(o.Owners, d.Me.ID):
+			continue
+		case now.Due(d.Now):
+			what = reason.New("task/outcome-review", id)
+		case o.Assigned && now.Review == "" && !now.Finished():
+			what = reason.New("task/outcome-assigned", id)
+		default:
+			continue
+		}
+		key := dismissKey(TaskOutcome, []record.ID{id, o.Current().ID})
+		list.Tasks = append(list.Tasks, Task{What: what, Proposal: new(p), Dismiss: key})
+	}
+	return list
+}
+
+// readOutcome tells everyone that a decision was carried out or dropped.
+func (r *newsReader) readOutcome(n News) {
+	doc, _ := r.State.Documents.Get(n.ID)
+	p, ok := r.State.Proposals.Proposals.Get(doc.About)
+	if !ok || doc.Schema != meeting.OutcomeSchema || p.Status != proposal.StatusPassed {
+		return
+	}
+	switch now := r.OutcomeOf(p).Current(); {
+	case now.ID != n.ID:
+	case now.State == OutcomeDone:
+		r.notify(n, WhyAll, p.ID, reason.New("news/outcome-done", n.by, p.ID))
+	case now.State == OutcomeDropped:
+		r.notify(n, WhyAll, p.ID, reason.New("news/outcome-dropped", n.by, p.ID))
+	}
+}

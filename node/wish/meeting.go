@@ -1,0 +1,158 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/meeting"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// CallMeeting gives notice of a meeting. It also starts the shared draft of the meeting minutes, from the agenda.
+type CallMeeting struct {
+	Title     string `json:"title"`
+	Start     string `json:"start"` // the date and time, such as "2027-01-14 18:00"
+	Place     string `json:"place,omitempty"`
+	Agenda    string `json:"agenda"`          // in Markdown
+	Chair     string `json:"chair,omitempty"` // a name or ID; the user by default
+	Secretary string `json:"secretary"`       // a name or ID
+}
+
+func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
+	b := meeting.CallBody{Title: text.Line(w.Title), Place: text.Line(w.Place)}
+	if err := cmp.Or(a.State.People.NeedRules(2), meeting.CheckTitle(b.Title)); err != nil {
+		return nil, err
+	}
+	start, dayEnds, err := readMoment(w.Start)
+	switch {
+	case err != nil || !dayEnds.Equal(start):
+		return nil, reason.New("meeting/start", w.Start)
+	case text.Line(w.Agenda) == "":
+		return nil, reason.New("meeting/no-agenda")
+	case w.Secretary == "":
+		return nil, reason.New("meeting/one-signer")
+	}
+	b.Start = start.UnixMilli()
+	if b.Chair, b.Secretary, err = a.findOfficers(cmp.Or(w.Chair, a.Me.ID.String()), w.Secretary); err != nil {
+		return nil, err
+	}
+	naming := func(doc record.ID) []byte {
+		b.Doc, b.Version = doc, []record.ID{doc}
+		return record.MarshalFields(b)
+	}
+	draft, err := DraftProposal{Title: b.Title, Text: w.Agenda}.Statements(a)
+	return append(draft, Statement{Kind: meeting.KindCall, Body: naming(a.Me.ID), Naming: naming}), err
+}
+
+func (a *Author) findOfficers(chair, secretary string) (record.ID, record.ID, error) {
+	c, noChair := desk.FindMember(a.State, chair)
+	s, noSecretary := desk.FindMember(a.State, secretary)
+	return c.ID, s.ID, cmp.Or(noChair, noSecretary)
+}
+
+// AttendMeeting records that the user is present at a meeting, or withdraws that.
+type AttendMeeting struct {
+	Meeting string `json:"meeting"` // its ID or a prefix of it
+	Absent  bool   `json:"absent,omitempty"`
+}
+
+func (w AttendMeeting) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	if err == nil && !w.Absent && !a.TakesAttendance(m) {
+		err = reason.New("meeting/not-begun", time.UnixMilli(m.Start))
+	}
+	return fieldStatement(meeting.KindAttend, meeting.AttendBody{Meeting: m.ID, Absent: w.Absent}), err
+}
+
+// AppointOfficers replaces the chair or the secretary of a meeting that the user called.
+type AppointOfficers struct {
+	Meeting   string `json:"meeting"`
+	Chair     string `json:"chair,omitempty"`     // a name or ID; empty keeps the current one
+	Secretary string `json:"secretary,omitempty"` // a name or ID; empty keeps the current one
+}
+
+func (w AppointOfficers) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	if err != nil {
+		return nil, err
+	}
+	b := meeting.AppointBody{Meeting: m.ID}
+	b.Chair, b.Secretary, err = a.findOfficers(
+		cmp.Or(w.Chair, m.Chair.String()), cmp.Or(w.Secretary, m.Secretary.String()))
+	if err == nil && b.Chair == m.Chair && b.Secretary == m.Secretary {
+		err = reason.New("document/nothing-changed")
+	}
+	return fieldStatement(meeting.KindAppoint, b), err
+}
+
+// CancelMeeting cancels a meeting that the user called. Its open polls carry on.
+type CancelMeeting struct {
+	Meeting string `json:"meeting"`
+}
+
+func (w CancelMeeting) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	return fieldStatement(meeting.KindCancel, meeting.CancelBody{Meeting: m.ID}), err
+}
+
+// SignMinutes signs the minutes of a meeting, as its chair or secretary.
+type SignMinutes struct {
+	Meeting string `json:"meeting"`
+	// the version of the draft that the user read: the current one, or the one that was signed last. Any other is
+	// refused. If it is empty, the current version is signed
+	Version []record.ID `json:"version,omitempty"`
+	// the names or IDs of those present. It defaults to the list that was signed last, or else to everyone who
+	// recorded their attendance
+	Present []string `json:"present,omitempty"`
+}
+
+func (w SignMinutes) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	if err != nil {
+		return nil, err
+	}
+	b := meeting.SignBody{Meeting: m.ID, Doc: m.Doc, Version: a.Coop.Library().Version(m.Doc)}
+	last, signed := m.Latest()
+	switch {
+	case a.Now.UnixMilli() < m.Start:
+		err = reason.New("meeting/not-begun", time.UnixMilli(m.Start))
+	case signed && slices.Equal(w.Version, last.Version):
+		b.Doc, b.Version = last.Doc, last.Version
+	case len(w.Version) > 0 && !slices.Equal(w.Version, b.Version):
+		err = reason.New("meeting/changed")
+	default:
+		err = a.checkNoConflicts(m.Doc)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if b.Present, err = w.present(a, m); err != nil {
+		return nil, err
+	}
+	same := last.Agrees(meeting.Signature{Doc: b.Doc, Version: b.Version, Present: b.Present})
+	if m.Open() && last.By == a.Me.ID && same {
+		return nil, reason.New("meeting/signed")
+	}
+	_, unread := a.MeetingText(b.Doc, b.Version)
+	return fieldStatement(meeting.KindSign, b), unread
+}
+
+func (w SignMinutes) present(a *Author, m meeting.Meeting) (ids []record.ID, err error) {
+	if last, signed := m.Latest(); w.Present == nil && signed {
+		return last.Present, nil
+	} else if w.Present == nil {
+		return a.State.Meetings.Attendees(m.ID), nil
+	}
+	for _, typed := range w.Present {
+		person, err := desk.FindMember(a.State, typed)
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, person.ID)
+	}
+	return record.SortIDs(ids), nil
+}

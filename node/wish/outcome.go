@@ -1,0 +1,79 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/document"
+	"coop/crdt/listing"
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// ReportOutcome reports how far a passed proposal has been carried out. Only its owner can.
+type ReportOutcome struct {
+	Proposal string `json:"proposal"`
+	Text     string `json:"text,omitempty"`     // what has happened, in one line
+	State    string `json:"state,omitempty"`    // planned, started, done or dropped; follows the progress by default
+	Progress *int   `json:"progress,omitempty"` // 0 to 100; unchanged by default
+	// the day of the next review, as YYYY-MM-DD, or "" for none. By default, a day that is still ahead is kept
+	// while the work is unfinished
+	Review *string `json:"review,omitempty"`
+}
+
+func (w ReportOutcome) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindProposal(a.State, w.Proposal)
+	if err != nil {
+		return nil, err
+	}
+	o := a.OutcomeOf(p)
+	r, err := w.after(o.Current(), a.Now)
+	switch {
+	case p.Status != proposal.StatusPassed:
+		return nil, reason.New("outcome/not-passed")
+	case !slices.Contains(o.Owners, a.Me.ID):
+		return nil, reason.New("outcome/not-owner", o.Owners[0])
+	}
+	made := document.Create{Schema: meeting.OutcomeSchema, Ops: []document.Op{
+		document.Put("about", p.ID.String()), document.Put("text", text.Line(w.Text)), document.Put("state", r.State),
+		document.PutInt("progress", int64(r.Progress)), document.Put("review", r.Review),
+	}}
+	return []Statement{{Kind: document.KindCreateText, Body: made.Encode()}}, err
+}
+
+// after returns the report that w makes of the previous one.
+func (w ReportOutcome) after(r desk.OutcomeReport, now time.Time) (desk.OutcomeReport, error) {
+	if w.Progress != nil {
+		switch r.Progress = *w.Progress; {
+		case r.Progress < 0 || r.Progress > 100:
+			return r, reason.New("outcome/progress")
+		case r.Progress == 100:
+			r.State = desk.OutcomeDone
+		case r.Progress > 0:
+			r.State = desk.OutcomeStarted
+		default:
+			r.State = desk.OutcomePlanned
+		}
+	}
+	if r.State = cmp.Or(w.State, r.State); !slices.Contains(desk.OutcomeStates, r.State) {
+		return r, reason.New("outcome/state", w.State)
+	}
+	if r.State == desk.OutcomeDone {
+		r.Progress = 100
+	}
+	if r.Due(now) || r.Finished() || w.Review != nil {
+		r.Review = ""
+	}
+	if w.Review != nil && strings.TrimSpace(*w.Review) != "" {
+		day, ok := listing.ParseDay(*w.Review, time.Local)
+		if r.Review = day.Format(time.DateOnly); !ok || r.Due(now) {
+			return r, reason.New("outcome/review", *w.Review)
+		}
+	}
+	return r, nil
+}
