@@ -30,7 +30,9 @@ type writer func(*Actor) any
 
 var writers = func() map[string]writer {
 	all := map[string]writer{}
-	for _, some := range []map[string]writer{dealWriters, orderWriters, shopWriters, pollWriters, booksWriters} {
+	for _, some := range []map[string]writer{
+		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters,
+	} {
 		maps.Copy(all, some)
 	}
 	return all

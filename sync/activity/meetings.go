@@ -1,0 +1,36 @@
+package activity
+
+import (
+	"iter"
+
+	"coop/crdt/meeting"
+	"coop/crdt/record"
+)
+
+func openMeetings(a *Actor) iter.Seq[meeting.Meeting] { return a.Meetings.AllOpen() }
+
+var meetingWriters = map[string]writer{
+	meeting.KindCall: rarely(func(a *Actor) any {
+		doc := a.People.Coop // no rule reads the agenda
+		return meeting.CallBody{
+			Title: "General meeting", Doc: doc, Version: []record.ID{doc}, Start: a.Now + day,
+			Chair: a.Me.ID, Secretary: a.somebody(),
+		}
+	}),
+	meeting.KindAttend: on(openMeetings, func(a *Actor, m meeting.Meeting) any {
+		return meeting.AttendBody{Meeting: m.ID, Absent: a.chance(4)}
+	}),
+	meeting.KindAppoint: on(openMeetings, func(a *Actor, m meeting.Meeting) any {
+		return meeting.AppointBody{Meeting: m.ID, Chair: m.Chair, Secretary: a.somebody()}
+	}),
+	meeting.KindCancel: on(openMeetings, func(_ *Actor, m meeting.Meeting) any {
+		return meeting.CancelBody{Meeting: m.ID}
+	}),
+	meeting.KindSign: on(openMeetings, func(a *Actor, m meeting.Meeting) any {
+		b := meeting.SignBody{Meeting: m.ID, Doc: m.Doc, Version: m.Agenda, Present: []record.ID{a.somebody()}}
+		if last, signed := m.Latest(); signed && !a.chance(4) {
+			b.Present = last.Present
+		}
+		return b
+	}),
+}
