@@ -40,31 +40,36 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) error {
 		return nil
 	}
 	if signed, _ := m.Latest(); m.Final {
-		m.Members, m.Proxies = uint32(len(s.People.Voters())), s.Represented(m.ID, signed.Present)
+		s.CountAttendance(&m, signed.Present)
 		s.Meetings.Meetings.Put(m.ID, m)
 	}
 	s.Proposals.EndMeeting(m.ID)
 	return nil
 }
 
-// Represented returns the absent members whose proxy for a meeting is held by someone in the sorted list present.
-// Each holder represents their earliest grantors, up to the limit in the bylaws.
-func (a *Acts) Represented(id record.ID, present []record.ID) (all []meeting.Proxy) {
+// CountAttendance sets the members, proxies and count of m from the sorted list of those present. A member who is
+// present represents their earliest grantors, up to the limit in the bylaws.
+func (a *Acts) CountAttendance(m *meeting.Meeting, present []record.ID) {
 	limit, voters := a.People.Bylaws.Number(member.ProxyMax), a.People.Voters()
 	has := func(sorted []record.ID, who record.ID) bool {
 		_, found := slices.BinarySearchFunc(sorted, who, record.ID.Compare)
 		return found
 	}
+	m.Members, m.Counted, m.Proxies = uint32(len(voters)), 0, nil
 	for _, holder := range present {
+		if !has(voters, holder) {
+			continue
+		}
+		m.Counted++
 		held := int64(0)
 		for _, g := range a.Proposals.GrantsTo(holder) {
-			if g.Scope != id && g.Scope != (record.ID{}) || !has(voters, g.Grantor) || !has(voters, holder) {
+			if g.Scope != m.ID && g.Scope != (record.ID{}) || !has(voters, g.Grantor) {
 				continue
 			}
 			if held++; held <= limit && !has(present, g.Grantor) {
-				all = append(all, meeting.Proxy{Member: g.Grantor, Holder: holder})
+				m.Proxies = append(m.Proxies, meeting.Proxy{Member: g.Grantor, Holder: holder})
+				m.Counted++
 			}
 		}
 	}
-	return all
 }

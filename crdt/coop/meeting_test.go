@@ -111,7 +111,7 @@ func TestMeetingMinutes(t *testing.T) {
 	same(all...)
 	m := dee.meeting(id)
 	equal(t, "final", m.Final, true)
-	equal(t, "members", m.Members, 4)
+	equal(t, "members and count", [2]uint32{m.Members, m.Counted}, [2]uint32{4, 4})
 	equalSlices(t, "proxies", m.Proxies, []meeting.Proxy{{Member: dee.id(), Holder: ana.id()}})
 	refuse(t, ben.meetingProblem(meeting.KindSign, meetingMinutes(id, 3, ben)), "meeting/final")
 }

@@ -50,7 +50,8 @@ func (m Meeting) MayOrganise(people *member.State, by member.Member) bool {
 	return by.Full() && (by.ID == caller.ID || !caller.Full())
 }
 
-func (s *State) findOpen(id record.ID) (Meeting, error) {
+// FindOpen returns an open meeting, or why there is none with that ID.
+func (s *State) FindOpen(id record.ID) (Meeting, error) {
 	switch m, known := s.Meetings.Get(id); {
 	case !known:
 		return m, reason.New("meeting/none", id.Short())
@@ -64,7 +65,7 @@ func (s *State) findOpen(id record.ID) (Meeting, error) {
 }
 
 func (s *State) findOrganised(people *member.State, by member.Member, id record.ID) (Meeting, error) {
-	m, err := s.findOpen(id)
+	m, err := s.FindOpen(id)
 	if err == nil && !m.MayOrganise(people, by) {
 		err = reason.New("meeting/not-caller", m.Caller)
 	}
@@ -112,7 +113,7 @@ func (s *State) attend(people *member.State, by member.Member, r *record.Record)
 	if err := people.DecodeBody(r, &b); err != nil {
 		return m, err
 	}
-	if m, err = s.findOpen(b.Meeting); err != nil {
+	if m, err = s.FindOpen(b.Meeting); err != nil {
 		return m, err
 	}
 	switch link := (table.Link{Under: m.ID, ID: by.ID}); {
@@ -159,7 +160,7 @@ func (s *State) sign(people *member.State, by member.Member, r *record.Record) (
 	if err := cmp.Or(people.DecodeBody(r, &b), b.check()); err != nil {
 		return m, err
 	}
-	if m, err = s.findOpen(b.Meeting); err != nil {
+	if m, err = s.FindOpen(b.Meeting); err != nil {
 		return m, err
 	}
 	if !m.Signs(by.ID) || !by.Full() {

@@ -38,6 +38,7 @@ type Meeting struct {
 	Cancelled  bool
 	Final      bool    // whether both signatures agree
 	Members    uint32  // how many members could vote when it became final
+	Counted    uint32  // how many of them were present or represented
 	Proxies    []Proxy // who was represented when it became final
 }
 
