@@ -17,8 +17,19 @@ const (
 func listings(a *Actor) iter.Seq[listing.Listing] { return values(a.Listings.All()) }
 func myDeals(a *Actor) iter.Seq[deal.Deal]        { return a.Deals.OfParty(a.Me.ID, a.Deals.Next()) }
 
+// toAnswer, toProvide and myLoans leave out the deals that are over. Late steps would otherwise be very rare.
+func toAnswer(a *Actor) iter.Seq[deal.Deal] {
+	return where(myDeals(a), func(d deal.Deal) bool { return d.Status == deal.Requested })
+}
+
+func toProvide(a *Actor) iter.Seq[deal.Deal] {
+	return where(myDeals(a), func(d deal.Deal) bool {
+		return d.Status == deal.Accepted || d.Status == deal.Delivered || d.Loan && d.Status == deal.Received
+	})
+}
+
 func myLoans(a *Actor) iter.Seq[deal.Deal] {
-	return where(myDeals(a), func(d deal.Deal) bool { return d.Loan })
+	return where(toProvide(a), func(d deal.Deal) bool { return d.Loan })
 }
 
 // stockOf returns the terms of a listing, which follow from its ID.
@@ -57,12 +68,12 @@ var dealWriters = map[string]writer{
 		}
 		return b
 	}),
-	deal.KindAccept:  answerDeal,
+	deal.KindAccept:  on(toAnswer, func(_ *Actor, d deal.Deal) any { return deal.AnswerBody{Deal: d.ID} }),
 	deal.KindDecline: rarely(answerDeal),
 	deal.KindCancel:  rarely(answerDeal),
 	deal.KindDispute: rarely(answerDeal),
 	deal.KindReturn:  on(myLoans, func(_ *Actor, d deal.Deal) any { return deal.AnswerBody{Deal: d.ID} }),
-	deal.KindDeliver: on(myDeals, func(a *Actor, d deal.Deal) any {
+	deal.KindDeliver: on(toProvide, func(a *Actor, d deal.Deal) any {
 		return deal.DeliverBody{Deal: d.ID, Amount: a.amount(), Day: a.Now / deal.MillisPerDay}
 	}),
 	deal.KindReceive: on(myDeals, func(_ *Actor, d deal.Deal) any {

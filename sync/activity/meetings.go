@@ -17,15 +17,15 @@ var meetingWriters = map[string]writer{
 			Chair: a.Me.ID, Secretary: a.somebody(),
 		}
 	}),
-	meeting.KindAttend: on(openMeetings, func(a *Actor, m meeting.Meeting) any {
+	meeting.KindAttend: rarely(on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		return meeting.AttendBody{Meeting: m.ID, Absent: a.chance(4)}
-	}),
-	meeting.KindAppoint: on(openMeetings, func(a *Actor, m meeting.Meeting) any {
+	})),
+	meeting.KindAppoint: rarely(on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		return meeting.AppointBody{Meeting: m.ID, Chair: m.Chair, Secretary: a.somebody()}
-	}),
-	meeting.KindCancel: on(openMeetings, func(_ *Actor, m meeting.Meeting) any {
+	})),
+	meeting.KindCancel: rarely(on(openMeetings, func(_ *Actor, m meeting.Meeting) any {
 		return meeting.CancelBody{Meeting: m.ID}
-	}),
+	})),
 	meeting.KindSign: on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		b := meeting.SignBody{Meeting: m.ID, Doc: m.Doc, Version: m.Agenda, Present: []record.ID{a.somebody()}}
 		if last, signed := m.Latest(); signed && !a.chance(4) {
