@@ -156,3 +156,21 @@ func (w SignMinutes) present(a *Author, m meeting.Meeting) (ids []record.ID, err
 	}
 	return record.SortIDs(ids), nil
 }
+
+// WriteMinutes replaces the text of a meeting's minutes until they are final. To merge with concurrent edits, use
+// [EditText] on the meeting's draft.
+type WriteMinutes struct {
+	Meeting string `json:"meeting"`
+	Text    string `json:"text"` // in Markdown
+}
+
+func (w WriteMinutes) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	if err == nil {
+		_, err = a.State.Meetings.FindOpen(m.ID)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return EditText{Draft: m.Doc.String(), Text: w.Text}.Statements(a)
+}

@@ -13,7 +13,7 @@ import (
 )
 
 type (
-	// Comment is a comment on a listing or a proposal.
+	// Comment is a comment on a listing, a proposal, a draft or a meeting.
 	Comment struct {
 		ID        record.ID  `json:"id"`
 		Author    Who        `json:"author"`
@@ -25,9 +25,11 @@ type (
 		Erasing   bool       `json:"erasing,omitempty"`   // whether an erasure of it waits to be committed
 		Hidden    *Hidden    `json:"hidden,omitempty"`    // set if it is hidden; lists then leave out its text
 		Text      string     `json:"text"`
+
+		Links *CommentLinks `json:"links,omitempty"` // set if it is a reply, or has mentions or reactions
 	}
 
-	// CommentsQ requests the comments on a listing or a proposal, earliest first.
+	// CommentsQ requests the comments on one subject, earliest first.
 	CommentsQ struct {
 		ID string `json:"id"`
 		Page
@@ -44,7 +46,7 @@ type (
 // comments of others.
 const maxCommentsPerAuthor = 100
 
-// comments returns the comments on a listing or a proposal in causal order, and how many are left out.
+// comments returns the comments on a subject in causal order, and how many are left out.
 func (v *View) comments(about record.ID) (out []Comment, more int) {
 	out = []Comment{}
 	refs := slices.SortedFunc(v.refsOfComments(about), v.causalOrder)
@@ -64,8 +66,12 @@ func (v *View) comments(about record.ID) (out []Comment, more int) {
 // refsOfComments iterates over the records that created the comments on a subject.
 func (v *View) refsOfComments(about record.ID) iter.Seq[history.Ref] {
 	return func(yield func(history.Ref) bool) {
+		subjects := desk.SubjectsOf(v.State, about)
 		for _, c := range v.State.Comments.All() {
-			if ref, held := v.Coop.History().Find(c.ID); held && c.About == about && !yield(ref) {
+			if c.About != about && !slices.Contains(subjects, desk.SubjectOf(v.State, c)) {
+				continue
+			}
+			if ref, held := v.Coop.History().Find(c.ID); held && !yield(ref) {
 				return
 			}
 		}
@@ -90,7 +96,7 @@ func (v *View) commentInThread(ref history.Ref) Comment {
 
 // commentsOn returns a page of comments, without the limit per author.
 func (v *View) commentsOn(q CommentsQ) (out CommentsA, err error) {
-	about, err := desk.FindAbout(v.State, q.ID)
+	about, err := desk.FindSubject(v.State, q.ID)
 	if err != nil {
 		return out, err
 	}
@@ -129,5 +135,6 @@ func (v *View) comment(c listing.Comment) Comment {
 			out.Text, _ = v.reads(c.ID)
 		}
 	}
+	out.Text, out.Links = desk.ShowMentions(v.State, out.Text, v.labels.Name), v.commentLinks(c)
 	return out
 }

@@ -1,0 +1,54 @@
+package api
+
+import (
+	"fmt"
+	"strings"
+)
+
+// plainMarkdown escapes one line of text, so that no Markdown reader takes any of it for markup.
+var plainMarkdown = strings.NewReplacer(
+	`\`, `\\`, "`", "\\`", "*", `\*`, "_", `\_`, "[", `\[`, "]", `\]`, "#", `\#`, "|", `\|`, "~", `\~`,
+	"<", "&lt;", "&", "&amp;", "\n", " ", "\r", " ",
+)
+
+// quotedMarkdown continues a block quote over a text that members wrote. Its formatting is kept, but it cannot contain
+// HTML, load an image, hide a link definition or pass for a section of the minutes.
+var quotedMarkdown = strings.NewReplacer(
+	"<", "&lt;", "![", `!\[`, "]:", `]\:`, "\r\n", "\n> ", "\r", "\n> ", "\n", "\n> ",
+)
+
+// markdown returns the minutes as a Markdown document with GitHub's tables.
+func (m MeetingMinutes) markdown() string {
+	var b strings.Builder
+	plain := plainMarkdown.Replace
+	row := func(cells []string) {
+		for _, c := range cells {
+			b.WriteString("| " + plain(c) + " ")
+		}
+		b.WriteString("|\n")
+	}
+	fmt.Fprintf(&b, "# %s\n\n%s.\n", plain(m.Heading), plain(m.Notice))
+	for _, p := range m.Parts {
+		if p.Heading != "" {
+			fmt.Fprintf(&b, "\n## %s\n", plain(p.Heading))
+		}
+		if p.Text != "" {
+			fmt.Fprintf(&b, "\n> %s\n", quotedMarkdown.Replace(strings.TrimRight(p.Text, "\n")))
+		}
+		if len(p.Facts) > 0 {
+			b.WriteString("\n")
+		}
+		for _, f := range p.Facts {
+			fmt.Fprintf(&b, "- **%s:** %s\n", plain(f.Label), plain(f.Value))
+		}
+		for _, t := range p.Tables {
+			b.WriteString("\n")
+			row(t.Head)
+			b.WriteString(strings.Repeat("|---", len(t.Head)) + "|\n")
+			for _, r := range t.Rows {
+				row(r)
+			}
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,263 @@
+package api
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+	"coop/node/desk"
+)
+
+type (
+	// MeetingMinutes is the record of a meeting, worded in the reader's language.
+	MeetingMinutes struct {
+		Meeting  MeetingSummary `json:"meeting"`
+		Heading  string         `json:"heading"`
+		Notice   string         `json:"notice"` // says whether they are signed and confirmed
+		Parts    []MinutesPart  `json:"parts"`
+		Records  int            `json:"records"`  // how many records the evidence holds
+		SHA256   string         `json:"sha256"`   // the hash of the evidence, in hexadecimal
+		Markdown string         `json:"markdown"` // all of the above as one document
+	}
+
+	// MinutesPart is one section of a meeting's minutes.
+	MinutesPart struct {
+		Heading string         `json:"heading,omitempty"`
+		Text    string         `json:"text,omitempty"` // what members wrote, in Markdown
+		Facts   []MinutesFact  `json:"facts,omitempty"`
+		Tables  []MinutesTable `json:"tables,omitempty"`
+	}
+
+	// MinutesFact is a labelled line of plain text.
+	MinutesFact struct {
+		Label string `json:"label"`
+		Value string `json:"value"`
+	}
+
+	// MinutesTable is a table of plain text.
+	MinutesTable struct {
+		Head []string   `json:"head"`
+		Rows [][]string `json:"rows"`
+	}
+
+	// MeetingEvidenceQ selects the evidence that a copy of a meeting's minutes refers to.
+	MeetingEvidenceQ struct {
+		ID      string `json:"id"`
+		Records int    `json:"records,omitempty"` // the number of records that the copy states; all by default
+	}
+)
+
+func (v *View) meetingEvidence(q MeetingEvidenceQ) (EvidenceA, error) {
+	m, err := desk.FindMeeting(v.State, q.ID)
+	if err != nil {
+		return EvidenceA{}, err
+	}
+	held := v.Coop.History().Len()
+	if q.Records < 0 || q.Records > held {
+		return EvidenceA{}, reason.New("meeting/records", held)
+	}
+	return EvidenceA{v.evidenceOfMeeting(m, cmp.Or(q.Records, held))}, nil
+}
+
+// evidenceOfMeeting returns the first n records. Its subject is the notice, which never changes.
+func (v *View) evidenceOfMeeting(m meeting.Meeting, n int) []byte {
+	return v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), n)
+}
+
+func (v *View) meetingMinutes(q IDQ) (out MeetingMinutes, err error) {
+	m, err := v.meetingOf(q)
+	if err != nil {
+		return out, err
+	}
+	row, _ := v.State.Meetings.Meetings.Get(m.ID)
+	out = MeetingMinutes{
+		Meeting: m.MeetingSummary, Heading: v.label(reason.New("meeting/minutes")) + ": " + m.Title,
+		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(),
+	}
+	sum := sha256.Sum256(v.evidenceOfMeeting(row, out.Records))
+	out.SHA256 = hex.EncodeToString(sum[:])
+	notes := MinutesPart{Heading: v.label(reason.New("meeting/notes")), Text: m.Text}
+	if m.Unread != nil {
+		notes.Text = m.Unread.Text
+	}
+	out.Parts = []MinutesPart{
+		v.minutesHead(m), v.minutesAttendance(m), {Heading: v.label(reason.New("meeting/agenda")), Text: m.Agenda},
+	}
+	if notes.Text != m.Agenda {
+		out.Parts = append(out.Parts, notes)
+	}
+	for _, poll := range m.Polls {
+		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
+		out.Parts = append(out.Parts, v.minutesPoll(v.whole(p)))
+	}
+	out.Parts = append(out.Parts, v.minutesSignatures(m, out))
+	out.Markdown = out.markdown()
+	return out, nil
+}
+
+func minutesStatus(m Meeting) *reason.Reason {
+	switch {
+	case m.Status == "cancelled":
+		return reason.New("meeting/cancelled")
+	case m.Status != "signed":
+		return reason.New("meeting/minutes-draft")
+	case !m.Minuted:
+		return reason.New("meeting/minutes-pending")
+	}
+	return reason.New("meeting/minutes-final")
+}
+
+// label words a message and capitalizes it.
+func (v *View) label(what *reason.Reason) string {
+	text := v.say(what).Text
+	first, n := utf8.DecodeRuneInString(text)
+	return string(unicode.ToUpper(first)) + text[n:]
+}
+
+// addFact adds a line to a part of the minutes, unless its value is empty.
+func (v *View) addFact(p *MinutesPart, label *reason.Reason, value string) {
+	if value != "" {
+		p.Facts = append(p.Facts, MinutesFact{v.label(label), value})
+	}
+}
+
+func (v *View) dateAndTime(at time.Time) string {
+	return v.say(reason.New("meeting/date-time", at.Local(), at.Local().Format("15:04 MST"))).Text
+}
+
+func (v *View) minutesHead(m Meeting) (p MinutesPart) {
+	v.addFact(&p, reason.New("meeting/label-coop"), v.State.People.Name)
+	v.addFact(&p, reason.New("meeting/label-date"), v.dateAndTime(m.Start))
+	v.addFact(&p, reason.New("meeting/label-place"), m.Place)
+	v.addFact(&p, reason.New("meeting/label-called"), m.Caller.Name+", "+v.dateAndTime(m.Called))
+	v.addFact(&p, reason.New("meeting/label-chair"), m.Chair.Name)
+	v.addFact(&p, reason.New("meeting/label-secretary"), m.Secretary.Name)
+	return p
+}
+
+func (v *View) minutesAttendance(m Meeting) MinutesPart {
+	p := MinutesPart{Heading: v.label(reason.New("meeting/attendance"))}
+	v.addFact(&p, reason.New("meeting/label-present"), joinNames(m.Present))
+	v.addFact(&p, reason.New("meeting/label-proxies"), v.joinProxies(m.Represented))
+	counted := v.say(reason.New("meeting/counted", m.Counted, m.Members)).Text
+	v.addFact(&p, reason.New("meeting/label-counted"), counted)
+	return p
+}
+
+func joinNames(people []Who) string {
+	var names []string
+	for _, who := range people {
+		names = append(names, who.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+func (v *View) joinProxies(proxies []ProxyVote) string {
+	var all []string
+	for _, p := range proxies {
+		all = append(all, v.say(reason.New("meeting/proxy", p.Holder.ID, p.Voter.ID)).Text)
+	}
+	return strings.Join(all, ", ")
+}
+
+func (v *View) minutesPoll(poll Proposal) MinutesPart {
+	p := MinutesPart{Heading: v.label(reason.New("meeting/poll")) + ": " + poll.Title, Text: poll.Text}
+	v.addFact(&p, reason.New("meeting/label-result"), v.minutesResult(poll))
+	if !poll.Minuted {
+		v.addFact(&p, reason.New("meeting/label-status"), v.label(reason.New("meeting/poll-pending")))
+	}
+	for _, e := range poll.Effects {
+		if v.addFact(&p, reason.New("meeting/label-effect"), e.Does.Text); e.Failed != nil {
+			v.addFact(&p, reason.New("meeting/label-failed"), e.Failed.Text)
+		}
+	}
+	v.addFact(&p, reason.New("meeting/label-proxies"), v.joinProxies(poll.Poll.Proxies))
+	for _, t := range []MinutesTable{v.totalsTable(poll.Result), v.votesTable(poll.Votes)} {
+		if len(t.Rows) > 0 {
+			p.Tables = append(p.Tables, t)
+		}
+	}
+	if poll.Type == string(tally.TypeElect) && poll.Result.Details != nil {
+		v.addFact(&p, reason.New("meeting/label-quota"), poll.Result.Details.Quota)
+		p.Tables = append(p.Tables, v.stageTables(poll.Result)...)
+	}
+	return p
+}
+
+func (v *View) minutesResult(p Proposal) string {
+	switch status := proposal.Status(p.Status); {
+	case status == proposal.StatusOpen:
+		return v.label(reason.New("meeting/poll-open"))
+	case status == proposal.StatusWithdrawn:
+		return v.label(reason.New("meeting/poll-withdrawn"))
+	case p.Result.Sentence != nil:
+		return p.Result.Sentence.Text
+	case status == proposal.StatusPassed:
+		return v.label(reason.New("meeting/poll-passed"))
+	}
+	return v.label(reason.New("meeting/poll-rejected"))
+}
+
+func (v *View) optionLabel(o OptionTotal) string { return cmp.Or(o.Label, v.language.Sentence(o.Name)) }
+
+func (v *View) totalsTable(r Result) MinutesTable {
+	t := MinutesTable{Head: []string{v.label(reason.New("meeting/option")), v.label(reason.New("meeting/total"))}}
+	for _, o := range r.Options {
+		t.Rows = append(t.Rows, []string{v.optionLabel(o), strconv.Itoa(o.Votes)})
+	}
+	return t
+}
+
+func (v *View) votesTable(votes []Vote) MinutesTable {
+	t := MinutesTable{Head: []string{v.label(reason.New("meeting/voter")), v.label(reason.New("meeting/ballot"))}}
+	for _, vote := range votes {
+		text := v.language.Sentence(vote.Option)
+		if vote.Ballot != nil {
+			text = vote.Ballot.Text
+		}
+		if !vote.Late && !vote.Replaced && (vote.Ballot == nil || !vote.Ballot.Lapsed) {
+			t.Rows = append(t.Rows, []string{vote.Member.Name, text})
+		}
+	}
+	return t
+}
+
+// stageTables returns one table for each stage of an election, so that any number of stages fits on paper.
+func (v *View) stageTables(r Result) (all []MinutesTable) {
+	for _, s := range r.Details.Stages {
+		stage := v.label(reason.New("meeting/stage", s.Stage))
+		t := MinutesTable{Head: []string{stage, v.label(reason.New("meeting/total"))}}
+		for i, votes := range s.Votes {
+			t.Rows = append(t.Rows, []string{v.optionLabel(r.Options[i]), votes})
+		}
+		for _, n := range s.Elected {
+			t.Rows[n-1][0] += " (" + v.say(reason.New("meeting/elected")).Text + ")"
+		}
+		t.Rows = append(t.Rows, []string{v.label(reason.New("meeting/non-transferable")), s.NonTransferable})
+		all = append(all, t)
+	}
+	return all
+}
+
+func (v *View) minutesSignatures(m Meeting, minutes MeetingMinutes) MinutesPart {
+	p := MinutesPart{Heading: v.label(reason.New("meeting/signatures"))}
+	for _, s := range m.Signatures {
+		if !s.Outdated {
+			signed := s.By.Name + ", " + v.dateAndTime(s.Time) + ", " + s.Record.Short()
+			v.addFact(&p, reason.New("meeting/label-signed"), signed)
+		}
+	}
+	v.addFact(&p, reason.New("meeting/label-id"), m.ID.String())
+	v.addFact(&p, reason.New("meeting/label-records"), strconv.Itoa(minutes.Records))
+	v.addFact(&p, reason.New("meeting/label-hash"), minutes.SHA256)
+	return p
+}
