@@ -7,7 +7,7 @@ var decisionsRoutes = []page{
 	{"/decisions/{id}", decision, withTalk(acts{"vote": vote, "withdraw": withdraw, "close": closeDecision})},
 	{"/decisions/{id}/proof", proof, acts{"stay": stay}},
 	{"/drafts/new", newDraft, acts{"": addDraft}},
-	{"/drafts/{id}", draft, acts{"": saveDraft}},
+	{"/drafts/{id}", draft, withTalk(acts{"": saveDraft, "say": commentOnDraft})},
 	{"/drafts/{id}/history", versions, nil},
 	{"/drafts/{id}/history/{edit}", version, acts{"": restoreVersion}},
 	{"/bylaws", bylaws, nil},

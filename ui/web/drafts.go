@@ -16,6 +16,8 @@ type draftPage struct {
 	Typed, Base string     // the text in the editor, and the version that it edits
 	Meanwhile   []excerpt  // concurrent edits that were merged on saving
 	Versions    []revision // the latest edits, newest first
+	Comments    []api.Comment
+	Meeting     *api.Meeting // the meeting whose minutes it is, if any
 }
 
 // maxRecentEdits is the number of edits on a draft's own page.
@@ -35,9 +37,14 @@ func draft(v *api.View, r *visit) (shown, error) {
 	default:
 		d.Meanwhile = compareTexts(typed, now.Text)
 	}
+	d.Comments = v.Discussion(now.ID)
+	if id, ok := v.State.Meetings.Drafts.Get(now.ID); ok {
+		m, _ := api.MeetingR.Answer(v, api.IDQ{ID: id.String()}) // it exists
+		d.Meeting = &m
+	}
 	edits, err := api.HistoryR.Answer(v, api.HistoryQ{ID: id, Newest: true, Page: api.Page{Limit: maxRecentEdits}})
 	d.Versions = revisions(v, versioned{ID: now.ID, Page: "/drafts/" + now.ID.String()}, edits.Edits, "")
-	return shown{file: "draft", title: "{0}", of: now.Title, data: d, live: "head apart now history"}, err
+	return shown{file: "draft", title: "{0}", of: now.Title, data: d, live: "head apart now history comments"}, err
 }
 
 func newDraft(*api.View, *visit) (shown, error) {

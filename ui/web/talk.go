@@ -9,12 +9,13 @@ import (
 
 // withTalk adds the actions for posting, editing and hiding comments to the actions of a page.
 func withTalk(own acts) acts {
-	maps.Copy(own, acts{"say": comment, "reword": reword, "unsay": unsay, "hide": hide, "show": unhide,
-		"hide-here": hideHere, "show-here": hideHere})
-	return own
+	all := acts{"say": comment, "reword": reword, "unsay": unsay, "hide": hide, "show": unhide,
+		"hide-here": hideHere, "show-here": hideHere, "reply": replyToComment, "react": reactToComment}
+	maps.Copy(all, own)
+	return all
 }
 
-// comment posts a comment on the listing or proposal of the page.
+// comment posts a comment on the subject of the page.
 func comment(v *visit) (string, error) {
 	made, err := v.do(wish.Comment{About: v.PathValue("id"), Text: v.typed("text")})
 	return "#c-" + made.ID.String(), err
