@@ -31,6 +31,9 @@ func (t *terminal) printComment(c api.Comment) {
 	} else if c.Edited != nil {
 		about = append(about, t.tr("edited %s", t.when(*c.Edited)))
 	}
+	if c.Links != nil && c.Links.ReplyTo != nil {
+		about = append(about, t.tr("reply to %s", t.id(c.Links.ReplyTo.String())))
+	}
 	if c.Erasing {
 		about = append(about, t.word("to be erased"))
 	}
@@ -39,11 +42,17 @@ func (t *terminal) printComment(c api.Comment) {
 	}
 	fmt.Fprintf(t.out, "%s (%s):", line(c.Author.Name), strings.Join(about, ", "))
 	t.printText(cmp.Or(c.Text, "-"))
+	if c.Links != nil {
+		for _, r := range c.Links.Reactions {
+			fmt.Fprintf(t.out, "  %s %s\n", r.Emoji, peopleList(r.Who))
+		}
+	}
 }
 
 func commentCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
 		Use: "comment ID TEXT", Short: "Comment on a listing or a proposal",
+		Long:    "You can also comment on a draft, an amendment or a meeting. Write @ and a name to notify someone.",
 		Example: `coop comment k3fabcde "Is this still available?"`,
 		GroupID: "trade", Args: args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
@@ -55,7 +64,31 @@ func commentCmd(t *terminal) *cobra.Command {
 		},
 	}
 	c.AddCommand(commentListCmd(t), commentShowCmd(t), commentEditCmd(t), commentWithdrawCmd(t))
+	c.AddCommand(commentReplyCmd(t), commentReactCmd(t))
 	return c
+}
+
+func commentReplyCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "reply ID TEXT", Short: "Reply to a comment", Args: args(cobra.ExactArgs(2)),
+		RunE: func(c *cobra.Command, a []string) error {
+			text, err := t.readText(a[1])
+			if err != nil {
+				return err
+			}
+			return t.make(c.Context(), wish.Reply{Comment: a[0], Text: text}, "reply posted")
+		},
+	}
+}
+
+func commentReactCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use:   "react ID [agree|disagree|thanks|celebrate|unsure]",
+		Short: "React to a comment, or remove your reaction", Args: args(cobra.RangeArgs(1, 2)),
+		RunE: func(c *cobra.Command, a []string) error {
+			return t.make(c.Context(), wish.React{Comment: a[0], Emoji: strings.Join(a[1:], "")}, "reaction saved")
+		},
+	}
 }
 
 func commentEditCmd(t *terminal) *cobra.Command {
