@@ -84,8 +84,8 @@ func meetingForms(t *testing.T, covered map[string]bool) {
 	a.send("/outcomes/"+taskDecided("Ana", ana, others[0]), "", "progress", "10")
 }
 
-// pageSays checks that a page has each of the texts, or lacks those that start with "!".
-func pageSays(t *testing.T, p *person, path string, texts ...string) {
+// checkPageTexts checks that a page has each of the texts, or lacks those that start with "!".
+func checkPageTexts(t *testing.T, p *person, path string, texts ...string) {
 	t.Helper()
 	page := seen(p.get(path))
 	for _, text := range texts {
@@ -104,7 +104,7 @@ func TestMeetingOnPages(t *testing.T) {
 	page := "/meetings/" + id
 	ana.Votes(ana.Does(wish.OpenProposal{Title: "Buy a *freezer*", Meeting: id}), proposal.Yes)
 	nodetest.AwaitSame(ana, bo)
-	pageSays(t, b, "/", "Record attendance", "Review the minutes")
+	checkPageTexts(t, b, "/", "Record attendance", "Review the minutes")
 	a.post(page, "do", "attend")
 	b.post(page, "do", "attend")
 	nodetest.AwaitSame(ana, bo)
@@ -119,10 +119,10 @@ func TestMeetingOnPages(t *testing.T) {
 	if answer := seen(a.submit(stale)); !strings.Contains(answer, "have changed since you read them") {
 		t.Errorf("a stale form was not refused:\n%s", answer)
 	}
-	pageSays(t, a, page+"/minutes", "Draft:")
+	checkPageTexts(t, a, page+"/minutes", "Draft:")
 	a.submit(form(a))
 	nodetest.AwaitSame(ana, bo)
-	pageSays(t, b, page, "Minutes signed", "present or represented: 2 of 2", "!Sign these minutes")
+	checkPageTexts(t, b, page, "Minutes signed", "present or represented: 2 of 2", "!Sign these minutes")
 	ana.Refuses(wish.WriteMinutes{Meeting: id, Text: "Other"}, "meeting/final")
 
 	markdown := a.get(page + "/minutes?format=markdown")
@@ -162,18 +162,18 @@ func TestDiscussionOnPages(t *testing.T) {
 	page := "/drafts/" + draft
 	first := ana.Does(wish.Comment{About: draft, Text: "What does @bo think?"})
 	nodetest.AwaitSame(ana, bo)
-	pageSays(t, b, "/news", "mentioned you")
+	checkPageTexts(t, b, "/news", "mentioned you")
 	b.post(page, "do", "reply", "to", first.String(), "reply", "Not on Sundays")
 	b.post(page, "do", "react", "to", first.String(), "emoji", "agree")
 	b.post(page, "do", "react", "to", first.String(), "emoji", "unsure")
 	nodetest.AwaitSame(ana, bo)
-	pageSays(t, a, "/news", "replied to your comment")
-	pageSays(t, a, page, "What does @Bo think?", "Not on Sundays", "Not sure: ", "!I agree: ")
+	checkPageTexts(t, a, "/news", "replied to your comment")
+	checkPageTexts(t, a, page, "What does @Bo think?", "Not on Sundays", "Not sure: ", "!I agree: ")
 
 	decision := ana.Does(wish.OpenProposal{Draft: draft}).String()
 	ana.Does(wish.Erase{ID: first.String()})
 	ana.Await("the erasure", func(d *desk.Desk) bool { return !d.State.Comments.Has(first) })
-	pageSays(t, a, "/decisions/"+decision, "Not on Sundays", "!What does")
+	checkPageTexts(t, a, "/decisions/"+decision, "Not on Sundays", "!What does")
 }
 
 // TestOutcomeOnPages follows a task from its decision through a review to its end.
@@ -184,19 +184,19 @@ func TestOutcomeOnPages(t *testing.T) {
 	id := taskDecided("Bo", ana, bo)
 	page := "/outcomes/" + id
 	ana.Refuses(wish.ReportOutcome{Proposal: id, State: "done"}, "outcome/not-owner")
-	pageSays(t, b, "/", "gives you a task")
+	checkPageTexts(t, b, "/", "gives you a task")
 	b.post(page, "progress", "40", "review", bo.Now().AddDate(0, 0, 2).Format(time.DateOnly), "text", "Two are in")
-	pageSays(t, b, "/", "!Report progress")
+	checkPageTexts(t, b, "/", "!Report progress")
 	nodetest.AwaitSame(ana, bo)
-	pageSays(t, a, "/outcomes", "40% done", "Next review on")
+	checkPageTexts(t, a, "/outcomes", "40% done", "Next review on")
 
 	ana.Sleep(72 * time.Hour)
 	bo.Sleep(72 * time.Hour)
 	a, b = sit(t, ana), sit(t, bo)
-	pageSays(t, b, "/", "Report progress")
+	checkPageTexts(t, b, "/", "Report progress")
 	b.post(page, "progress", "40", "state", "done")
-	pageSays(t, b, "/", "!Report progress")
+	checkPageTexts(t, b, "/", "!Report progress")
 	nodetest.AwaitSame(ana, bo)
-	pageSays(t, a, "/news", "has carried out")
-	pageSays(t, a, page, "Carried out", "Two are in", "!Post report")
+	checkPageTexts(t, a, "/news", "has carried out")
+	checkPageTexts(t, a, page, "Carried out", "Two are in", "!Post report")
 }
