@@ -29,7 +29,7 @@ var layers = map[string][]string{
 	"crdt/document":  {"crdt/history", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/text":      {"crdt/reason"},
 	"crdt/lookalike": {"crdt/text"},
-	"crdt/member":    {"crdt/tally", "crdt/history", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
+	"crdt/member":    {"crdt/document", "crdt/tally", "crdt/history", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/amount":    {"crdt/reason"},
 	"crdt/blob":      {"crdt/record"},
 	"crdt/listing":   {"crdt/amount", "crdt/blob", "crdt/document", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},

@@ -2,6 +2,7 @@ package start
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -37,7 +38,9 @@ func (a adoption) records(founding *record.Record, device *record.Private) ([]*r
 	w.coop = coop.New(func(ref history.Ref) *record.Record { return w.records[ref] })
 	_, _, err := w.coop.Add(founding)
 	if err == nil && a.rules > 1 {
-		err = w.decide("Adopt the current rules", []proposal.Effect{{Kind: proposal.EffectRules, Amount: a.rules}})
+		// Titles are signed, and so never translated.
+		adopt := proposal.Effect{Kind: proposal.EffectRules, Amount: a.rules}
+		err = w.decide(fmt.Sprint("Version ", a.rules), []proposal.Effect{adopt})
 	}
 	var effects []proposal.Effect
 	for _, s := range a.clauses {
@@ -47,7 +50,7 @@ func (a adoption) records(founding *record.Record, device *record.Private) ([]*r
 	}
 	for some := range slices.Chunk(effects, proposal.MaxEffects) {
 		if err == nil {
-			err = w.decide("Set the founding bylaws", some)
+			err = w.decide("Bylaws", some)
 		}
 	}
 	return w.records, err

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/node/nodetest"
+	"coop/node/start"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -20,9 +21,11 @@ import (
 // TestAnythingCanBeRead checks that every query returns portable JSON, whatever records members have written.
 func TestAnythingCanBeRead(t *testing.T) {
 	reads, acted, done := routes(t), map[string]bool{}, map[string]bool{}
-	for _, seed := range []uint64{2, 4} {
-		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
-			ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "hour", "euro")
+	for i, seed := range []uint64{2, 4, 2} {
+		t.Run(strconv.Itoa(i), func(t *testing.T) {
+			ana := nodetest.FoundWith(t, nodetest.NewStreet(), start.FoundAs{
+				Name: "Willow Street", As: "Ana", Device: "laptop", Units: []string{"hour", "euro"}, Rules: int64(1 + i/2),
+			})
 			ids := ana.Anything(seed, 300)
 			handler := api.New(ana.Node, words.English, api.Process{})
 			asked := 0
