@@ -87,7 +87,7 @@ func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {
 	if d.TakesAttendance(m) || start.After(d.Now.AddDate(0, 0, days)) || m.Caller == d.Me.ID {
 		return nil
 	}
-	return reason.New("task/meeting-soon", m.ID, start, start.Format("15:04"))
+	return reason.New("task/meeting-soon", m.ID, start)
 }
 
 func (d *Desk) askToAttend(m meeting.Meeting) *reason.Reason {

@@ -130,15 +130,14 @@ func (v *View) addFact(p *MinutesPart, label *reason.Reason, value string) {
 	}
 }
 
-func (v *View) dateAndTime(at time.Time) string {
-	return v.say(reason.New("meeting/date-time", at.Local(), at.Local().Format("15:04 MST"))).Text
-}
+// dateAndTime formats a time for a document that is kept, where "today" would soon be wrong.
+func dateAndTime(at time.Time) string { return at.Local().Format("2006-01-02 15:04 MST") }
 
 func (v *View) minutesHead(m Meeting) (p MinutesPart) {
 	v.addFact(&p, reason.New("meeting/label-coop"), v.State.People.Name)
-	v.addFact(&p, reason.New("meeting/label-date"), v.dateAndTime(m.Start))
+	v.addFact(&p, reason.New("meeting/label-date"), dateAndTime(m.Start))
 	v.addFact(&p, reason.New("meeting/label-place"), m.Place)
-	v.addFact(&p, reason.New("meeting/label-called"), m.Caller.Name+", "+v.dateAndTime(m.Called))
+	v.addFact(&p, reason.New("meeting/label-called"), m.Caller.Name+", "+dateAndTime(m.Called))
 	v.addFact(&p, reason.New("meeting/label-chair"), m.Chair.Name)
 	v.addFact(&p, reason.New("meeting/label-secretary"), m.Secretary.Name)
 	return p
@@ -252,7 +251,7 @@ func (v *View) minutesSignatures(m Meeting, minutes MeetingMinutes) MinutesPart 
 	p := MinutesPart{Heading: v.label(reason.New("meeting/signatures"))}
 	for _, s := range m.Signatures {
 		if !s.Outdated {
-			signed := s.By.Name + ", " + v.dateAndTime(s.Time) + ", " + s.Record.Short()
+			signed := s.By.Name + ", " + dateAndTime(s.Time) + ", " + s.Record.Short()
 			v.addFact(&p, reason.New("meeting/label-signed"), signed)
 		}
 	}
