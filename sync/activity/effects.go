@@ -47,6 +47,7 @@ func (a *Actor) Effect() proposal.Effect {
 	effects := []proposal.Effect{
 		{Kind: proposal.EffectOffice, Member: who, Name: member.Auditor, On: true},
 		{Kind: proposal.EffectOffice, Member: who, Name: member.Treasurer, On: true},
+		{Kind: proposal.EffectTask, Member: who, Text: "Fix the roof"},
 		proposal.NewEffect(proposal.EffectSettle, proposal.SettleBody{Deal: disputed.ID, Amount: 1, Unit: unit}),
 		proposal.NewEffect(proposal.EffectFund, fund.FundBody{Name: "Roof", Unit: unit, Amount: 5, Purpose: "Tiles"}),
 		proposal.NewEffect(proposal.EffectRound,
