@@ -106,6 +106,8 @@ type decisionPage struct {
 	Since  []excerpt  // edits to the draft since the vote started
 	Known  api.RecordA
 	Quorum string
+
+	Outcome *api.Outcome // the progress of a decision that passed, or nil
 }
 
 // maxListedBallots is how many ballots with options the page lists unless it is asked for all.
@@ -135,7 +137,7 @@ func decision(v *api.View, r *visit) (shown, error) {
 	if err != nil {
 		return shown{}, err
 	}
-	d := decisionPage{Proposal: p, Quorum: quorum(v)}
+	d := decisionPage{Proposal: p, Quorum: quorum(v), Outcome: outcomeOf(v, p)}
 	d.groupVotes()
 	if d.Hidden = len(d.Marked) > maxListedBallots && !r.URL.Query().Has("ballots"); d.Hidden {
 		d.Marked = slices.DeleteFunc(d.Marked, func(vote api.Vote) bool { return vote.Reason == "" })

@@ -20,10 +20,11 @@ type newPollPage struct {
 	Purpose  *pollPurpose // nil shows the menu
 	MenuPath string
 
-	Slots   []timeSlot // the rows of a time poll's form
-	Members []api.Who  // the possible candidates
-	Role    api.Role   // the role that the link to the form names, if any
-	Command wish.OpenProposal
+	Meetings []api.MeetingSummary // those that a poll can still be part of
+	Slots    []timeSlot           // the rows of a time poll's form
+	Members  []api.Who            // the possible candidates
+	Role     api.Role             // the role that the link to the form names, if any
+	Command  wish.OpenProposal
 }
 
 // timeSlot is one row of a time poll's form, as it was typed.
@@ -66,8 +67,20 @@ func (p *newPollPage) fillForm(v *api.View, r *visit) (err error) {
 	if i := slices.IndexFunc(roles.Roles, func(role api.Role) bool { return role.Name == p.Role.Name }); i >= 0 {
 		p.Role = roles.Roles[i]
 	}
-	return cmp.Or(err, rolesErr)
+	var meetingsErr error
+	p.Meetings, meetingsErr = openMeetings(v)
+	return cmp.Or(err, rolesErr, meetingsErr)
 }
+
+// openMeetings returns the meetings that polls and proxies can still name.
+func openMeetings(v *api.View) ([]api.MeetingSummary, error) {
+	all, err := api.MeetingsR.Answer(v, api.MeetingsQ{})
+	over := func(m api.MeetingSummary) bool { return !v.State.Proposals.Meetings.Has(m.ID) }
+	return slices.DeleteFunc(all.Meetings, over), err
+}
+
+// Meeting returns the ID of the meeting that the link to the form names, or "".
+func (p newPollPage) Meeting() string { return p.query.Get("meeting") }
 
 // fullMembers returns the people who can vote and stand for election, sorted by name.
 func fullMembers(v *api.View) (all []api.Who, err error) {
@@ -140,15 +153,14 @@ func (v *visit) pollOptions() (all []wish.PollOption) {
 
 // pollCommand returns the command that the posted form describes.
 func (v *visit) pollCommand() (w wish.OpenProposal, err error) {
-	query := v.URL.Query()
-	purpose := v.findPurpose(query.Get("for"))
+	purpose := v.findPurpose(v.URL.Query().Get("for"))
 	if purpose == nil {
 		return w, reason.New("request/field", "for")
 	}
 	w = wish.OpenProposal{
 		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: string(purpose.pollType()),
 		Options: v.pollOptions(), Role: strings.Join(strings.Fields(v.typed("role")), "-"), Until: v.typed("until"),
-		Meeting: query.Get("meeting"),
+		Meeting: v.typed("meeting"),
 	}
 	switch {
 	case purpose.Name != forNominations && purpose.Name != forElection:

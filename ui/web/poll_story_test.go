@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
 	"coop/node/desk"
@@ -68,7 +69,7 @@ func othersVote(people []*person, at, ballot string) {
 	}
 }
 
-// TestSweepWorkerCoop follows a worker co-op from a shared draft to its elected board.
+// TestSweepWorkerCoop follows a worker co-op from a shared draft to the signed minutes of its annual meeting.
 func TestSweepWorkerCoop(t *testing.T) {
 	ctx := looking(t)
 	c := newPollCoop(t, "Bo", "Chiara", "Dilnoza", "Emeka", "Farah", "Goran", "Hana", "Ivo")
@@ -83,10 +84,16 @@ func TestSweepWorkerCoop(t *testing.T) {
 	awaitMainText(t, ctx, "Passed", "We open on Saturdays until noon.", "Consent 9")
 	w.visit(w.bo, date)
 	awaitMainText(t, ctx, "Decided", "Chosen")
-	if won := w.proposal(date).Result.Winners; len(won) != 1 || won[0] != 4 {
-		t.Errorf("the dates %v won, want the fourth", won)
+	dates := w.proposal(date)
+	if won := dates.Result.Winners; len(won) != 1 || won[0] != 4 {
+		t.Fatalf("the dates %v won, want the fourth", won)
 	}
-	w.electBoard()
+	start := dates.Poll.Options[3].From.Local()
+	meeting := w.callMeeting(start)
+	election := w.voteForBoard(meeting)
+	w.closeAfter(start.Add(time.Hour).Sub(w.ana.Now()))
+	w.checkBoard(election)
+	w.holdMeeting(meeting)
 }
 
 func (w workerCoop) proposal(at string) api.Proposal {
@@ -151,7 +158,7 @@ func (w workerCoop) findDate() (poll string) {
 	w.press("Find a date")
 	w.fill("Title", "Annual meeting")
 	for n := 1; n <= 6; n++ {
-		w.fill("Date "+strconv.Itoa(n), w.ana.Now().AddDate(0, 0, 30+n).Format(time.DateOnly))
+		w.fill("Date "+strconv.Itoa(n), w.ana.Now().AddDate(0, 0, 20+n).Format(time.DateOnly))
 	}
 	evaluate[bool](w.t, w.ctx, `document.getElementsByName('start').forEach(field => field.value = '18:00') || true`)
 	poll = w.start("18:00")
@@ -171,12 +178,21 @@ func (w workerCoop) nominate() {
 	othersVote(w.people, at, "option=yes")
 }
 
-// electBoard fills five seats. The quota is two votes, and Bo and Emeka win on transfers alone.
-func (w workerCoop) electBoard() {
+// callMeeting gives notice of a meeting that Ana chairs, with Bo as its secretary.
+func (w workerCoop) callMeeting(start time.Time) (meeting string) {
+	w.visit(w.ana, "/meetings/new")
+	w.fill("Title", "Annual meeting", "Date", start.Format(time.DateOnly), "Start time", start.Format("15:04"),
+		"Agenda", "We elect the board.", "Secretary", w.bo.See().Me.ID.String())
+	return w.press("Send notice", "We elect the board.")
+}
+
+// voteForBoard opens the election to five seats as part of the meeting, and has everyone vote.
+func (w workerCoop) voteForBoard(meeting string) (election string) {
 	w.visit(w.ana, "/")
 	w.press("View roles", "Candidates:")
 	w.press("Start the election")
 	w.fill("How many people", "5", "Last day", w.ana.Now().AddDate(1, 0, 0).Format(time.DateOnly))
+	w.fill("Meeting", strings.TrimPrefix(meeting, "/meetings/"))
 	at := w.start("Ivo", "5 seats")
 	w.fill("Ana", "1", "Bo", "1", "Chiara", "3")
 	w.press("Submit vote", "each number only once")
@@ -189,9 +205,12 @@ func (w workerCoop) electBoard() {
 	othersVote(w.people[1:4], at, field["Ana"]+"=1&"+field["Bo"]+"=2")
 	othersVote(w.people[4:7], at, field["Dilnoza"]+"=1&"+field["Emeka"]+"=5")
 	othersVote(w.people[7:], at, field["Farah"]+"=1")
-	w.closeAll()
+	return at
+}
 
-	w.visit(w.bo, at)
+// checkBoard checks the result. The quota is two votes, and Bo and Emeka win on transfers alone.
+func (w workerCoop) checkBoard(election string) {
+	w.visit(w.bo, election)
 	awaitMainText(w.t, w.ctx, "Decided", "2 votes guarantee a seat",
 		"Stage 2: the votes that Ana does not need go to their next choices. Elected: Bo")
 	w.visit(w.bo, "/roles")
@@ -200,5 +219,32 @@ func (w workerCoop) electBoard() {
 		`[...document.querySelectorAll('[aria-labelledby=role-board] .name')].map(n => n.textContent).sort().join()`)
 	if board != "Ana,Bo,Dilnoza,Emeka,Farah" {
 		w.t.Errorf("the board is %s", board)
+	}
+}
+
+// holdMeeting records who came, has the officers sign the minutes, and prints them.
+func (w workerCoop) holdMeeting(meeting string) {
+	for _, p := range w.people[:7] {
+		p.post(meeting, "do", "attend")
+	}
+	w.visit(w.bo, meeting)
+	awaitMainText(w.t, w.ctx, "7 of 9")
+	w.press("Edit the minutes")
+	evaluate[string](w.t, w.ctx, `document.querySelector('textarea.whole').value += ' We thanked the old board.'`)
+	w.press("Save")
+	for _, officer := range []*person{w.bo, w.ana} {
+		w.visit(officer, meeting)
+		w.press("Sign these minutes", officer.Name+" signed these minutes.")
+	}
+	w.press("Print or download")
+	run(w.t, w.ctx, emulates(emulation.SetEmulatedMediaParams{Media: "print"}))
+	printed := evaluate[string](w.t, w.ctx, `document.body.innerText`)
+	for _, want := range []string{"Annual meeting", "We thanked the old board.", "Election: board", "quota of 2", "SHA-256"} {
+		if !strings.Contains(printed, want) {
+			w.t.Errorf("the printed minutes lack %q:\n%s", want, printed)
+		}
+	}
+	if strings.Contains(printed, "Download as Markdown") {
+		w.t.Errorf("the printed minutes include the page's buttons:\n%s", printed)
 	}
 }

@@ -56,10 +56,13 @@ func (c pollCoop) open(purpose string, fields ...string) string {
 }
 
 // closeAll lets the deadlines pass and waits for the results.
-func (c pollCoop) closeAll() {
+func (c pollCoop) closeAll() { c.closeAfter(8 * 24 * time.Hour) }
+
+// closeAfter advances every clock by d, by which time all polls must be due, and waits for the results.
+func (c pollCoop) closeAfter(d time.Duration) {
 	c.sync()
 	for _, h := range slices.Backward(c.houses) {
-		h.Sleep(8 * 24 * time.Hour)
+		h.Sleep(d)
 	}
 	c.houses[0].Await("the results", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
 	c.sync()

@@ -13,20 +13,22 @@ import (
 // suggest a limit for it.
 type proxiesPage struct {
 	api.ProxiesA
-	Holders []api.Who      // the members who can hold the user's proxy
-	Open    []api.Proposal // the open proposals in which proxies count
-	Meeting string         // the ID of the meeting that the link names, if any
-	Scope   string         // the suggested value of the field "scope"
+	Holders  []api.Who            // the members who can hold the user's proxy
+	Open     []api.Proposal       // the open proposals in which proxies count
+	Meetings []api.MeetingSummary // the meetings that are not over
+	Scope    string               // the suggested value of the field "scope"
 }
 
 // The value of the field "scope" is empty, or one of these prefixes and an ID.
 const proposalScope, meetingScope = "proposal:", "meeting:"
 
 func proxies(v *api.View, r *visit) (shown, error) {
-	d := proxiesPage{Meeting: r.URL.Query().Get("meeting"), Scope: proposalScope + r.URL.Query().Get("proposal")}
-	if d.Meeting != "" {
-		d.Scope = meetingScope + d.Meeting
+	d := proxiesPage{Scope: proposalScope + r.URL.Query().Get("proposal")}
+	if id := r.URL.Query().Get("meeting"); id != "" {
+		d.Scope = meetingScope + id
 	}
+	var meetingsErr error
+	d.Meetings, meetingsErr = openMeetings(v)
 	all, err := api.ProxiesR.Answer(v, api.Nothing{})
 	members, membersErr := fullMembers(v)
 	open, openErr := api.ProposalsR.Answer(v, api.ProposalsQ{Status: "open", Page: api.Page{Limit: proposalsPerPage}})
@@ -34,7 +36,8 @@ func proxies(v *api.View, r *visit) (shown, error) {
 	d.Holders = slices.DeleteFunc(members, func(w api.Who) bool { return w.ID == v.Me.ID })
 	noProxies := func(p api.Proposal) bool { return p.Poll == nil || p.Poll.MaxProxy == 0 }
 	d.Open = slices.DeleteFunc(open.Proposals, noProxies)
-	return shown{file: "proxy", title: "Proxies", data: d, live: "mine proxies"}, cmp.Or(err, membersErr, openErr)
+	out := shown{file: "proxy", title: "Proxies", data: d, live: "mine proxies"}
+	return out, cmp.Or(err, meetingsErr, membersErr, openErr)
 }
 
 func giveProxy(v *visit) (string, error) {
