@@ -41,7 +41,7 @@ var layers = map[string][]string{
 	"crdt/books":     {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/deal":      {"crdt/arith", "crdt/document", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/fund":      {"crdt/arith", "crdt/bank", "crdt/ledger", "crdt/listing", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
-	"crdt/meeting":   {"crdt/table"},
+	"crdt/meeting":   {"crdt/document", "crdt/member", "crdt/reason", "crdt/record", "crdt/text", "crdt/table"},
 	"crdt/order":     {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/shelf":     {"crdt/arith", "crdt/ledger", "crdt/member", "crdt/order", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
 	"crdt/shift":     {"crdt/member", "crdt/reason", "crdt/record", "crdt/table", "crdt/text"},
@@ -63,7 +63,7 @@ var layers = map[string][]string{
 	"node/store":            {"node/files", "crdt/reason", "crdt/record"},
 	"node/album":            {"node/files", "crdt/blob", "crdt/reason", "crdt/record"},
 	"node/past":             {"node/files", "crdt/reason", "crdt/record"},
-	"node/picture":          {"crdt/listing", "crdt/reason"},
+	"node/picture":          {"node/picture/internal/jpegscale", "crdt/listing", "crdt/reason"},
 	"node/photos":           {"node/album", "node/picture", "sync/replica", "sync/wire", "crdt/"},
 	"node/cacher":           {"node/keys", "node/store", "sync/replica", "crdt/"},
 	"node/eraser":           {"node/photos", "node/store", "crdt/"},
@@ -71,7 +71,7 @@ var layers = map[string][]string{
 	"node/places":           {"node/keys", "sync/replica", "sync/wire", "crdt/record"},
 	"node/keys":             {"node/files", "sync/bundle", "crdt/reason", "crdt/record", "crdt/text"},
 	"node/desk":             {"node/keys", "sync/replica", "crdt/"},
-	"node/wish":             {"node/sheet", "node/pricelist", "node/reconcile", "node/statement", "node/desk", "node/keys", "crdt/"},
+	"node/wish":             {"node/movein", "node/sheet", "node/pricelist", "node/reconcile", "node/statement", "node/desk", "node/keys", "crdt/"},
 	"node/clock":            {"node/store", "sync/replica", "crdt/"},
 	"node/oracle":           {"node/desk", "node/store", "crdt/"},
 	"node/attention":        {"node/desk", "node/store", "crdt/"},
@@ -85,14 +85,16 @@ var layers = map[string][]string{
 	"node/sheet":            {"crdt/listing", "crdt/reason", "node/charset"},
 	"node/statement":        {"crdt/amount", "crdt/reason", "node/charset", "node/sheet"},
 	"node/report":           {"crdt/"},
+	"node/movein": {"node/charset", "node/sheet", "crdt/"},
+	"node/picture/internal/jpegscale": {},
 	"node/carry":            {"node", "node/desk", "node/files", "node/past", "node/wish", "crdt/"},
 	"node/format0":          {"node/format0/internal/", "node/keys", "node/store", "crdt/"},
 	"node/start":            {"node/carry", "node/files", "node/format0", "node/past", "node", "node/album", "node/backup", "node/desk", "node/store", "node/keys", "crdt/"},
 	"node/nodetest":         {"sync/activity", "node", "node/start", "node/desk", "node/oracle", "node/wish", "node/store", "node/keys", "sync/replica", "sync/wire", "crdt/"},
 	"node/nodetest/machine": {},
 	"ui/words":              {"crdt/amount", "crdt/reason", "crdt/record"},
-	"ui/api":                {"node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"ui/web":                {"node/charset", "node/pricelist", "node/sheet", "node/statement", "node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
+	"ui/api":                {"node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
+	"ui/web":                {"node/movein", "node/charset", "node/pricelist", "node/sheet", "node/statement", "node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/web/fetch":          {},
 	"ui/apiv1":              {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
 	"cmd/compat":            {},
@@ -109,6 +111,7 @@ var layers = map[string][]string{
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
 	"cmd/coop": {
+		"node/movein",
 		"node/charset", "node/sheet", "node/statement",
 		"cmd/coop/locale", "cmd/internal/desktop", "cmd/internal/host",
 		"node/carry", "node/format0", "node/past", "ui/apiv1", "ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
@@ -228,7 +231,8 @@ func TestOwners(t *testing.T) {
 	for _, f := range parseAll(t) {
 		for _, path := range imports(f) {
 			for library, owner := range owners {
-				if strings.HasPrefix(path, library) && f.dir != owner && !f.test {
+				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
+				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !parsesLoomio {
 					t.Errorf("%s imports %s, which only %s may", f.path, path, owner)
 				}
 			}

@@ -70,7 +70,7 @@ func (d *Desk) shiftSoonTasks() (list TaskList) {
 		if placed, _ := slot.Split(s.Places); slot.Until > d.Now.UnixMilli() && slices.Contains(placed, d.Me.ID) {
 			from := time.UnixMilli(slot.From)
 			list.Tasks = append(list.Tasks, Task{
-				What:  reason.New("task/shift-soon", s.ID, from, from.Format("15:04")),
+				What:  reason.New("task/shift-soon", s.ID, from),
 				About: s.ID, Dismiss: dismissKey(TaskShiftSoon, slot.Key),
 			})
 		}

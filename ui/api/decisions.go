@@ -262,7 +262,7 @@ func (v *View) drafts(q DraftsQ) (out DraftsA, err error) {
 	}
 	proposed := v.proposed()
 	for _, t := range v.State.Texts.All() {
-		if _, gone := proposed[t.ID]; !gone {
+		if _, gone := proposed[t.ID]; !gone && !v.State.Meetings.Drafts.Has(t.ID) {
 			page.offer(t)
 		}
 	}

@@ -161,7 +161,7 @@ func (s *Server) routes() []served {
 		s.coreRoutes(),
 		s.dealRoutes(), s.orderRoutes(), s.shelfRoutes(), s.shiftRoutes(), s.pollRoutes(),
 		s.meetingRoutes(), s.joiningRoutes(), s.bankRoutes(), s.fundRoutes(), s.booksRoutes(),
-		s.reportRoutes(), s.moveinRoutes(), s.uploadRoutes(), s.repairRoutes(),
+		s.reportRoutes(), s.moveinRoutes(),
 	)
 }
 

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"coop/crdt/member"
+	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -96,7 +97,7 @@ func (v voice) markup(arg any) template.HTML {
 
 // name links to a person or the treasury.
 func (v voice) name(who api.Who) template.HTML {
-	if who.Name == who.ID.Short() { // a record can name an unknown ID, which has no page
+	if who.Name == who.ID.Short() || who.ID == (record.ID{}) { // a record can name an unknown ID, which has no page
 		return isolated(who.Name)
 	}
 	to := "/people/" + who.ID.String()

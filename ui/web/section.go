@@ -21,7 +21,7 @@ var sections = []section{
 	{routes: slices.Concat(homeRoutes, offersRoutes, decisionsRoutes, moneyRoutes, peopleRoutes, settingsRoutes)},
 	dealSection, orderSection, shelfSection, shiftSection, pollSection,
 	meetingSection, proxySection, joiningSection, reportSection, bankSection,
-	fundSection, booksSection, moveinSection, uploadSection, repairSection,
+	fundSection, booksSection, moveinSection, uploadSection,
 	rulesSection,
 }
 

@@ -1,4 +1,0 @@
-package api
-
-// uploadRoutes pairs the endpoints for price list imports with their handlers.
-func (s *Server) uploadRoutes() []served { return nil }

@@ -1,4 +1,0 @@
-package web
-
-// repairSection has the pages for damaged data.
-var repairSection = section{}
