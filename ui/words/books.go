@@ -74,7 +74,7 @@ var booksMessages = Table{
 	"period/not-open": {Text: "period {0} is not the open period, which is {1}"},
 	"period/moved":    {Text: "a decision has changed when period {0} ends"},
 	"period/not-over": {
-		Text: "period {0} runs until {1}",
+		Text: "period {0} runs until {1d}",
 		Hint: "wait until then, or close it early",
 	},
 	"period/not-closed": {Text: "period {0} is not closed yet"},

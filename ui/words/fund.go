@@ -153,8 +153,8 @@ var fundMessages = Table{
 	"does/fund":         {Text: "set up the fund {0q}"},
 	"does/fund-grant":   {Text: "move {1} from the treasury to the fund {0q}"},
 	"does/fund-purpose": {Text: "{0}, for {1q}"},
-	"does/round":        {Text: "open the budget round {0q} with {1} from the treasury, until {2}"},
-	"does/round-fund":   {Text: "open the budget round {0q} with {1} from the fund {3}, until {2}"},
+	"does/round":        {Text: "open the budget round {0q} with {1} from the treasury, until {2d}"},
+	"does/round-fund":   {Text: "open the budget round {0q} with {1} from the fund {3}, until {2d}"},
 	"propose/fund":      {Text: "Create or add to a fund", Hint: "Set money aside for one purpose."},
 	"propose/round": {
 		Text: "Open a budget round",

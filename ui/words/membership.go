@@ -104,7 +104,7 @@ var joiningWording = wording{
 			Hint: "to respond to all voters, comment on the proposal {1#}",
 		},
 		"task/suspended": {
-			Text: "you are suspended until {0}",
+			Text: "you are suspended until {0d}",
 			Hint: "you can still trade and comment, but not vote, propose, invite or use a role",
 		},
 		"task/agreement": {

@@ -278,7 +278,7 @@ var pollWording = wording{messages: Table{
 	},
 	"does/fill": {Text: "give the role {0t} to the winners, in place of its current holders"},
 	"does/fill-until": {
-		Text: "give the role {0t} to the winners until {1}, in place of its current holders",
+		Text: "give the role {0t} to the winners until {1d}, in place of its current holders",
 	},
 	"does/mandate": {Text: "let {0} hold one election for {1t} ({2 seat seats}, method: {3})"},
 	"propose/mandate": {
@@ -297,8 +297,8 @@ var pollWording = wording{messages: Table{
 	"task/open-election":       {Text: "start the election for {0t}, now that nominations have closed"},
 	"task/call-nominations":    {Text: "ask members to stand for {0t}"},
 	"task/open-draw":           {Text: "start the draw for {0t}"},
-	"task/term-ends":           {Text: "hold an election for {0t}, whose term ends on {1}"},
-	"task/term-ended":          {Text: "hold an election for {0t}, whose term ended on {1}"},
+	"task/term-ends":           {Text: "hold an election for {0t}, whose term ends on {1d}"},
+	"task/term-ended":          {Text: "hold an election for {0t}, whose term ended on {1d}"},
 	"news/amendment":           {Text: "{0} proposed an amendment to {1}"},
 	"news/amended":             {Text: "{0} was amended, and everyone is asked to vote again"},
 	"news/amendment-refused":   {Text: "{0} refused your amendment to {1}"},

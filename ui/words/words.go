@@ -112,7 +112,7 @@ func (s Speaker) fill(sentence string, args []reason.Arg) string {
 // place renders the argument that a placeholder refers to.
 func (s Speaker) place(place string, args []reason.Arg) string {
 	number, nouns, counts := strings.Cut(place, " ")
-	digits := strings.TrimRight(number, "q#!.,_;tn")
+	digits := strings.TrimRight(number, "q#!.,_;tnd")
 	i, err := strconv.Atoi(digits)
 	if err != nil || i >= len(args) {
 		return "{" + place + "}"
@@ -157,6 +157,10 @@ func (s Speaker) marked(a reason.Arg, marks string) string {
 		return s.Language.Quote(s.Arg(a))
 	case "t":
 		return s.Language.Sentence(s.Arg(a))
+	case "d":
+		if a.Kind == reason.KindTime {
+			return s.Language.Time("2 January 2006", time.UnixMilli(a.Number()))
+		}
 	case "n":
 		return s.Language.Number(s.Arg(a))
 	case "#":

@@ -26,6 +26,7 @@ func TestPlaces(t *testing.T) {
 		args []any
 	}{
 		"{0} and {1}":         {"x and 7", []any{"x", 7}},
+		"until {0d}":          {"until 5 March 2031", []any{time.Date(2031, 3, 5, 12, 0, 0, 0, time.Local)}},
 		"{0q}":                {`"a b"`, []any{"a b"}},
 		"{0 day days}":        {"1 day", []any{1}},
 		"{0 day days} ":       {"3 days ", []any{3}},
