@@ -21,7 +21,7 @@ const (
 const maxTaskScan = 1000
 
 // bankTopic is the [topic] of bank and cash accounts.
-type bankTopic struct{ noTopic }
+type bankTopic struct{}
 
 func (bankTopic) taskSources() []taskSource {
 	return []taskSource{

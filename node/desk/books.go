@@ -14,7 +14,7 @@ import (
 )
 
 // booksTopic is the [topic] of levies, periods and shares.
-type booksTopic struct{ noTopic }
+type booksTopic struct{}
 
 // The kinds of tasks about the books.
 const (

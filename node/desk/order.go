@@ -20,7 +20,7 @@ const (
 )
 
 // orderTopic is the [topic] of collective orders.
-type orderTopic struct{ noTopic }
+type orderTopic struct{}
 
 // FindOrder returns the order whose ID starts with typed.
 func FindOrder(s *coop.State, typed string) (order.Order, error) {

@@ -21,7 +21,7 @@ const (
 )
 
 // shelfTopic is the [topic] of the shop shelf.
-type shelfTopic struct{ noTopic }
+type shelfTopic struct{}
 
 // FindBooking returns the booking whose ID starts with typed.
 func FindBooking(s *coop.State, typed string) (shelf.Booking, error) {

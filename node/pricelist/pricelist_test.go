@@ -199,7 +199,6 @@ func TestDialectsReadAlike(t *testing.T) {
 	}
 	for _, path := range paths {
 		file, _ := os.ReadFile(path)
-		//lint:ignore SA1019 the deprecated reader is the reference
 		want := listing.ReadTable(bytes.NewReader(file), listing.TableOptions{Reader: listing.Reader{Unit: "euro", Units: units}})
 		got, _ := pricelist.Read(file, units, pricelist.Options{Unit: "euro"})
 		if !reflect.DeepEqual(got.Rows, want.Rows) || got.Doubt != nil {
