@@ -136,7 +136,7 @@ func (e Export) bookings() []booking {
 	var account ledger.AccountKey
 	var period books.PeriodNumber
 	var periodEnd, confirmed uint64 // the account's first entry after the period, and its first provisional one
-	for at, entry := range s.Ledger.Entries.All() {
+	for at, entry := range s.Ledger.Entries.Scan() {
 		if at.Account != account {
 			account, period, periodEnd, confirmed = at.Account, 0, 0, s.Minuted.Ledger.Account(at.Account).Entries
 		}
@@ -150,7 +150,7 @@ func (e Export) bookings() []booking {
 		}
 	}
 	all := make([]booking, 0, len(found))
-	for _, id := range s.Ledger.Numbers.All() {
+	for _, id := range s.Ledger.Numbers.Scan() {
 		if b, ok := found[id]; ok {
 			all = append(all, b)
 		}

@@ -71,7 +71,7 @@ func (e Export) writeValueFlows(w io.Writer) error {
 	for _, d := range g.acts.Deals.Deals.All() {
 		g.addDeal(d)
 	}
-	for _, entry := range g.acts.Ledger.Entries.All() {
+	for _, entry := range g.acts.Ledger.Entries.Scan() {
 		if entry.Change < 0 {
 			g.addPayment(entry)
 		}
