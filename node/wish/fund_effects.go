@@ -37,13 +37,19 @@ func fundFields() []field {
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		scannedBy(scanRest, booksField(
+		scannedBy(scanPurpose, booksField(
 			FormField{Name: "for", Input: InputLine, Optional: true, Label: reason.New("form/fund-purpose")},
 			"[,PURPOSE]", func(_ *Author, typed string, _ Values, b *fund.FundBody) error {
 				b.Purpose = text.Line(typed)
 				return b.Check()
 			})),
 	}
+}
+
+// scanPurpose takes the remaining text, which may be blank.
+func scanPurpose(_ *Author, name, typed string, values Values) (rest string, err error) {
+	values.set(name, strings.TrimSpace(typed))
+	return "", nil
 }
 
 // scanGrant takes an amount that a purpose may follow.
