@@ -95,7 +95,7 @@ func nameOf(s *coop.State, labels *desk.Labels, language *words.Language, id rec
 	if l, ok := s.Listings.Get(id); ok {
 		return language.Say(`"{0}"`, l.Title)
 	}
-	if thing, ok := desk.Identify(s, id); ok && !s.Ledger.Owners.Has(id) {
+	if thing, ok := desk.Identify(s, id); ok && s.People.Rules >= 2 && !s.Ledger.Owners.Has(id) {
 		return language.Say(`"{0}"`, thing.Title)
 	}
 	return labels.Name(id)
