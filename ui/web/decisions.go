@@ -147,12 +147,12 @@ func decision(v *api.View, r *visit) (shown, error) {
 	}
 	d.Known, err = api.RecordR.Answer(v, api.IDQ{ID: p.ID.String()})
 	out := shown{file: "decision", title: "{0}", of: p.DisplayTitle, data: d,
-		live: "state effects tally ended votes comments known"}
+		live: "state effects tally ended amendment-list votes comments progress known"}
 	if !d.IsSimple() {
 		out.live, out.style = out.live+" count", "polls"
 	}
 	if d.ShowsAmendments() {
-		out.live, out.style = out.live+" amendment-list", "polls"
+		out.style = "polls"
 	}
 	return out, err
 }
