@@ -30,6 +30,8 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 			return true
 		})
 	}
+	// These are fields of requests that merely share a name with a stored one.
+	requests := map[string]bool{"node/wish/meeting.go Present": true, "ui/api/client.go Body": true}
 	for _, f := range files {
 		if f.test || !names([]string{"crdt/", "node/desk", "node/wish", "ui/api"}, f.dir) || f.dir == "crdt/record" {
 			continue
@@ -38,8 +40,11 @@ func TestStoredSlicesAreNotComparedWithNil(t *testing.T) {
 			if e, ok := n.(*ast.BinaryExpr); ok && (e.Op == token.EQL || e.Op == token.NEQ) {
 				field, _ := e.X.(*ast.SelectorExpr)
 				with, _ := e.Y.(*ast.Ident)
-				if field != nil && with != nil && with.Name == "nil" && stored[field.Sel.Name] && !other[field.Sel.Name] {
-					t.Errorf("%s compares .%s with nil", f.path, field.Sel.Name)
+				if field == nil || with == nil || with.Name != "nil" {
+					return true
+				}
+				if name := field.Sel.Name; stored[name] && !other[name] && !requests[f.path+" "+name] {
+					t.Errorf("%s compares .%s with nil", f.path, name)
 				}
 			}
 			return true

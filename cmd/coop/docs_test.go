@@ -272,7 +272,11 @@ func TestCommandsExist(t *testing.T) {
 		for _, m := range named.FindAllStringSubmatch(read(t, path), -1) {
 			if !seen[m[1]] {
 				seen[m[1]] = true
-				if _, errs, status := coop.Execute(home, strings.Fields("help "+m[1])...); status != 0 {
+				words := strings.Fields("help " + m[1])
+				if words[1] == "move-in" { // its first argument is the name of a program
+					words = words[:2]
+				}
+				if _, errs, status := coop.Execute(home, words...); status != 0 {
 					t.Errorf("%s names `coop %s`: %s", path, m[1], errs)
 				}
 			}

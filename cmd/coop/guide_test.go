@@ -332,7 +332,7 @@ func (p *readers) pay() {
 func (p *readers) vote() {
 	p.ana.press("Decisions")
 	p.ana.press("New proposal")
-	p.ana.press("Start a poll")
+	p.ana.press("Vote yes or no")
 	p.ana.types("Title", "Open on Saturdays?")
 	p.ana.press("Preview")
 	p.ana.press("Start the vote")
@@ -369,10 +369,10 @@ func (p *readers) propose() {
 	for _, r := range []*reader{p.ana, p.bo} {
 		r.awaits("Close the door behind you. Lights off at eleven.")
 	}
-	p.step("Select **Propose this draft** and choose what should change, or **Start a poll**. Select **Preview**, " +
-		"then **Start the vote**.")
+	p.step("Select **Propose this draft** and choose what you want to do, such as **Vote yes or no**. " +
+		"Select **Preview**, then **Start the vote**.")
 	p.ana.press("Propose this draft")
-	p.ana.press("Start a poll")
+	p.ana.press("Vote yes or no")
 	p.ana.press("Preview")
 	p.ana.press("Start the vote")
 	p.ana.sees("House rules", "Submit vote")

@@ -58,7 +58,7 @@ func TestHistory(t *testing.T) {
 	says(t, a.post(first, "base", base), "These edits by other people were kept too", "Sweep.")
 	says(t, a.get(at), "Current version Close the door. Sweep.")
 	page = a.post(first, "base", hidden(a.get(first), "base"))
-	if says(t, page, "Current version Close the door. Recent"); path(page) != at {
+	if says(t, page, "Current version Close the door. Discussion"); path(page) != at {
 		t.Errorf("it ends on %s", path(page))
 	}
 	a.posted(first, http.StatusBadRequest, "base", "x")

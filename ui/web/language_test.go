@@ -369,7 +369,7 @@ func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page 
 			to := attribute(n, "href")
 			kind := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*`).ReplaceAllString(to, "*")
 			if n.Data != "a" || !strings.HasPrefix(to, "/") || seen[to] || len(kinds[kind]) == most || strings.Contains(to, "save=") ||
-				strings.HasSuffix(to, "/proof") {
+				strings.HasSuffix(to, "/proof") || to == "/meetings/calendar" { // downloads
 				continue
 			}
 			seen[to] = true

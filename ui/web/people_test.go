@@ -254,7 +254,10 @@ func TestRegister(t *testing.T) {
 	_, ana, others := nodetest.Willow(t, false, "Bo")
 	nodetest.Decide([]string{"members:Bo"}, ana)
 	first := nodetest.Ask(ana, func(d *desk.Desk) (id record.ID) {
-		for id = range d.State.Proposals.Proposals.All() {
+		for _, p := range d.State.Proposals.Proposals.All() {
+			if !desk.PartOfFounding(d.State, p) {
+				id = p.ID
+			}
 		}
 		return id
 	})
