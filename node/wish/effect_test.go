@@ -69,6 +69,7 @@ func TestFormsOfferValidTargets(t *testing.T) {
 	ana.minute()
 	rest := map[string]wish.Values{
 		"office": {"office": {"treasurer"}}, "credit-limit": {"amount": {"5"}}, "budget": {"amount": {"5"}, "for": {"tea"}},
+		"suspend": {"length": {"30"}}, "task": {"work": {"Sweep"}},
 	}
 	for _, kind := range wish.EffectKinds() {
 		form, _ := wish.EffectForm(ana.desk(), kind.Kind, nil)

@@ -37,7 +37,7 @@ func fundFields() []field {
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		scannedBy(scanPurpose, booksField(
+		scannedBy(scanOptionalRest, booksField(
 			FormField{Name: "for", Input: InputLine, Optional: true, Label: reason.New("form/fund-purpose")},
 			"[,PURPOSE]", func(_ *Author, typed string, _ Values, b *fund.FundBody) error {
 				b.Purpose = text.Line(typed)
@@ -46,8 +46,8 @@ func fundFields() []field {
 	}
 }
 
-// scanPurpose takes the remaining text, which may be blank.
-func scanPurpose(_ *Author, name, typed string, values Values) (rest string, err error) {
+// scanOptionalRest takes the remaining text, which may be blank.
+func scanOptionalRest(_ *Author, name, typed string, values Values) (rest string, err error) {
 	values.set(name, strings.TrimSpace(typed))
 	return "", nil
 }
