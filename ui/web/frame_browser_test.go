@@ -244,7 +244,7 @@ func testLostDeviceCard(t *testing.T, ctx context.Context) {
 func testTaskCards(t *testing.T, ctx context.Context) {
 	p := signIn(t, ctx, withTasks(t))
 	for _, card := range []struct{ kind, says, page, then string }{
-		{"final-balance", "still owes €34.40", "statement", "34.40"},
+		{"final-balance", "still owes €34.40", "leavers", "34.40"},
 		{"pay-expense", "Pay €12.00 to Bo", "treasury-pay", "Paint for the shed"},
 		{"propose-members", "They cannot vote, and they start without credit", "decision", "Dilnoza"},
 	} {
