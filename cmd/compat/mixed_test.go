@@ -37,7 +37,7 @@ func runMixed(t *testing.T, first, second string, foundFlags ...string) {
 	}), "", foundFlags...)
 	// The story has already compared the state digests after every step.
 	for _, query := range [][]string{{"ledger", "show", "Cleo"}, {"ledger", "show", "treasury"}, {"ledger", "payments"}, {"proposal", "list"}} {
-		if a, b := s.do("ana", query...), s.do("bo", query...); a != b {
+		if a, b := s.do("ana", query...), s.do("bo", query...); !sameRows(a, b) {
 			t.Errorf("coop %s differs:\n%s\n\n%s", query, a, b)
 		}
 	}
@@ -46,4 +46,11 @@ func runMixed(t *testing.T, first, second string, foundFlags ...string) {
 		t.Error("the sync file did not bring its listing")
 	}
 	s.do("bo", "verify", "files/ledger")
+}
+
+// sameRows reports whether two piped tables are equal, apart from columns that one program has added at the end.
+func sameRows(a, b string) bool {
+	return slices.EqualFunc(strings.Split(a, "\n"), strings.Split(b, "\n"), func(x, y string) bool {
+		return x == y || strings.HasPrefix(x, y+"\t") || strings.HasPrefix(y, x+"\t")
+	})
 }

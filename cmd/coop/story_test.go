@@ -392,6 +392,7 @@ func approveBudget(ana, bo, chi *screen) {
 
 	chi.visit("/")
 	ana.press("Propose this draft")
+	ana.press("Change members, money or bylaws")
 	ana.press("Approve a budget")
 	ana.types("who", "Bo")
 	ana.types("amount", "5")
