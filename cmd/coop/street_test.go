@@ -127,7 +127,8 @@ func newerProgram(t *testing.T) string {
 			"case h.Version != Version:", "case h.Version != 1 && h.Version != Version:",
 		},
 		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
-		"crdt/member/rules.go":  {"const Rules = 1", "const Rules = 2"}, // forces the state to be rebuilt
+		"crdt/member/rules.go":  {"const Rules = 2", "const Rules = 3"},              // forces the state to be rebuilt
+		"node/start/found.go":   {"cmp.Or(rules, member.Rules)", "cmp.Or(rules, 2)"}, // so that today's program can join
 	} {
 		source := read(t, file)
 		for i := 0; i < len(change); i += 2 {
@@ -239,13 +240,13 @@ func outdated(t *testing.T, program string) {
 			t.Errorf("coop %v: status %d, %s", args, status, errs)
 		}
 	}
-	id := newer.coop("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:2", "--quiet")
+	id := newer.coop("Ana", "proposal", "open", "--title", "Next", "--effect", "rules:3", "--quiet")
 	newer.equal("Ana", "Bo")
-	refused("this needs version 2", "vote", id, "yes")
+	refused("this needs version 3", "vote", id, "yes")
 	newer.coop("Ana", "vote", id, "yes")
 	paid := newer.coop("Ana", "pay", "Bo", "1", "--quiet")
 	h.until("Bo holds the payment", func() bool { return h.status("Bo").Records == h.status("Ana").Records })
-	refused("has upgraded to version 2", "listing", "add", "--offer", "--title", "Eggs")
+	refused("has upgraded to version 3", "listing", "add", "--offer", "--title", "Eggs")
 	if s := h.status("Bo"); !saidOf(s.Broken, "install the latest version") || len(s.ToConfirm) > 0 || s.Trouble > 0 {
 		t.Errorf("the older program says %+v", s)
 	}
