@@ -272,6 +272,7 @@ func (w *World) nextRound() {
 func (w *World) awaitConvergence() {
 	healed, next := w.now, w.now
 	w.pulls = 0
+	held := w.mostRecords()
 	w.run(w.now.Add(maxHealTime), func() bool {
 		if w.now.Before(next) {
 			return false
@@ -295,9 +296,24 @@ func (w *World) awaitConvergence() {
 	if err := w.meshed(); err != nil {
 		w.fail(RuleMesh, "%v after the network healed: %v", w.Stats.Healed, err)
 	}
-	if most := maxPullsPerPair * len(w.nodes) * len(w.nodes); w.pulls > most {
+	most := maxPullsPerPair * len(w.nodes) * len(w.nodes)
+	if w.cfg.Trading {
+		// Overdue closes, reveals and period ends follow each other, and each may cost every node a pull.
+		most += len(w.nodes) * max(0, w.mostRecords()-held)
+	}
+	if w.pulls > most {
 		w.fail(RuleSets, "the nodes needed %d pulls to agree, more than %d", w.pulls, most)
 	}
+}
+
+// mostRecords returns the largest number of records that a running node holds.
+func (w *World) mostRecords() (most int) {
+	for _, n := range w.nodes {
+		if n.up {
+			most = max(most, n.coop.History().Len())
+		}
+	}
+	return most
 }
 
 // meet runs one meeting of a random group of nodes, which may be a single node.
