@@ -66,6 +66,7 @@ func TestBadFields(t *testing.T) {
 func TestFormsOfferValidTargets(t *testing.T) {
 	ana, others := willow(t, "Bo", "Cleo", "Dee")
 	guest := ana.join(ana, "Zoe")
+	ana.decides("rules:2")
 	ana.minute()
 	rest := map[string]wish.Values{
 		"office": {"office": {"treasurer"}}, "credit-limit": {"amount": {"5"}}, "budget": {"amount": {"5"}, "for": {"tea"}},

@@ -70,10 +70,10 @@ func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
 	for q := (api.MembersQ{Page: api.Page{Limit: api.PageMost}}); ; {
 		people, err := api.MembersR.Answer(v, q)
 		for _, p := range people.Members {
-			if p.Standing == string(member.StatusMember) {
+			if p.Standing == member.StatusMember.String() {
 				d.Officers = append(d.Officers, named(p))
 			}
-			if !d.IsPresent(named(p)) && p.Standing != string(member.StatusArchive) {
+			if !d.IsPresent(named(p)) && p.Standing != member.StatusArchive.String() {
 				d.Everyone = append(d.Everyone, named(p))
 			}
 		}
