@@ -9,7 +9,7 @@ import (
 // meetingEffects describes the effects that concern meetings.
 var meetingEffects = []effectSpec{{
 	kind: proposal.EffectTask, group: peopleGroup, title: reason.New("propose/task"),
-	fields: []field{personField(members), taskField()},
+	fields: []field{personField(traders), taskField()},
 }}
 
 func taskField() field {
