@@ -125,16 +125,23 @@ func (s *Server) open(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case known && s.now().Before(way.until):
 		http.SetCookie(w, s.kept(s.cookie(), hex.EncodeToString(s.key[:])))
-		if way.invite != "" {
-			s.invite.Store(&way.invite)
-			http.Redirect(w, r, "/join", http.StatusSeeOther)
-			return
-		}
+		http.Redirect(w, r, s.Entry(way.invite), http.StatusSeeOther)
+		return
 	case !s.knows(r):
 		s.closed(w, r)
 		return
 	}
 	http.Redirect(w, r, "/", http.StatusSeeOther)
+}
+
+// Entry returns the path of the first page to show: Home, or the join form filled in with an invitation code if one is
+// given. The code does not appear in the path.
+func (s *Server) Entry(invite string) string {
+	if invite == "" {
+		return "/"
+	}
+	s.invite.Store(&invite)
+	return "/join"
 }
 
 // kept returns a cookie with this server's attributes and lifetime.

@@ -37,6 +37,7 @@ type frame struct {
 	Keys        bool   // whether keyboard shortcuts are on
 	Theme       string // light or dark, or "" to follow the system
 	Sample      bool   // whether the page belongs to the sample co-op
+	Phone       bool   // see [Server.Phone]
 	ShowsResult bool   // whether the page is the result of a POST, which a GET would not show again
 
 	voice
@@ -190,7 +191,7 @@ func (v *visit) refuse(status api.Status, err *api.Error) {
 // write executes a page's template. It buffers the output, so that a failure does not send half a page.
 func (s *Server) write(w http.ResponseWriter, code int, file string, f frame) {
 	var page bytes.Buffer
-	f.File = file
+	f.File, f.Phone = file, s.Phone
 	err := f.template(file).ExecuteTemplate(&page, "page", f)
 	out := page.Bytes()
 	if err == nil && f.Err != nil {

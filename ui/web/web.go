@@ -61,6 +61,9 @@ type saved struct {
 
 // Server serves the pages of one data directory.
 type Server struct {
+	// Phone adapts the pages to a node that runs in a phone's browser. Set it before the first request.
+	Phone bool
+
 	key       [32]byte // the secret in the cookie of an authorized browser
 	log       *slog.Logger
 	now       func() time.Time
@@ -117,7 +120,10 @@ func (s *Server) visited(w http.ResponseWriter, r *http.Request) *visit {
 }
 
 // Handler returns the handler for all pages. It admits only authorized browsers on this computer.
-func (s *Server) Handler() http.Handler {
+func (s *Server) Handler() http.Handler { return s.guard(s.routes()) }
+
+// routes returns the handler for all pages, without access control.
+func (s *Server) routes() http.Handler {
 	mux := http.NewServeMux()
 	for _, p := range table {
 		s.serve(mux, p, s.within)
@@ -136,7 +142,7 @@ func (s *Server) Handler() http.Handler {
 	mux.HandleFunc("GET "+static, serveStatic)
 	mux.HandleFunc("GET /photos/{id}", s.photo)
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) { s.lost(w, r) })
-	return s.guard(mux)
+	return mux
 }
 
 // within returns where to redirect a request for a page that needs a co-op, or "" if there is one.
