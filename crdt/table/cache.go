@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"reflect"
 	"runtime"
 	"sync/atomic"
 
@@ -30,9 +31,22 @@ const stride = 32
 const maxMemoizedRows = 4096
 
 // codec decodes the rows of one table type.
-type codec struct {
-	row func([]byte) (i item, rest []byte, err error)
-	key func([]byte) (key any, err error) // decodes only a row's key
+type codec struct{ pair reflect.Type }
+
+// keyField is the index of the field Key in a [pair].
+const keyField = 1
+
+func (c codec) row(b []byte) (i item, rest []byte, err error) {
+	p := reflect.New(c.pair)
+	rest, err = record.UnmarshalFirst(b, p.Interface())
+	return item{p.Elem().Field(keyField).Addr().Interface(), p.Interface()}, rest, err
+}
+
+// key decodes only a row's key.
+func (c codec) key(b []byte) (key any, err error) {
+	key = reflect.New(c.pair.Field(keyField).Type).Interface()
+	_, err = record.UnmarshalFirst(b[1:], key) // skip the pair's array header
+	return key, err
 }
 
 // cachedRows holds encoded rows in key order. It is immutable apart from memoized decoding, and
@@ -42,7 +56,7 @@ type cachedRows struct {
 	owner      any // keeps the memory of rows and ends alive
 	decode     codec
 	parts      []atomic.Pointer[part]
-	transient  bool // whether decoded rows are dropped after use; see [Table.Scan]
+	transient  bool // whether decoded rows are dropped after use; see [Scan]
 }
 
 // part memoizes the decoding of [stride] consecutive rows.
@@ -109,7 +123,7 @@ func (k *cachedRows) wasRead(err error) {
 // with each range of unchanged cached rows. It decodes only the keys needed to find those ranges.
 func (t *tree) encode(changed func(row []byte), kept func(from, to int)) {
 	from := 0
-	t.changed.Scan(func(i item) bool {
+	changes(t).Scan(func(i item) bool {
 		to, hidden := t.search(i.key)
 		kept(from, to)
 		if from = to; hidden {
@@ -171,16 +185,10 @@ func (t *tree) writeTo(w io.Writer) (n int64, err error) {
 // Rows that were written to a [Cache] are decoded lazily from b. The caller must have verified b
 // with a checksum, and b must not change while owner is reachable. The table and its clones keep
 // owner reachable.
-func (t Table[K, V]) Read(b []byte, owner any) (rest []byte, err error) {
-	rest, err = t.tree.read(b, owner, codec{row: func(b []byte) (item, []byte, error) {
-		p := new(pair[K, V])
-		rest, err := record.UnmarshalFirst(b, p)
-		return p.item(), rest, err
-	}, key: func(b []byte) (any, error) {
-		k := new(K)
-		_, err := record.UnmarshalFirst(b[1:], k) // skip the pair's array header
-		return k, err
-	}})
+//
+//go:noinline
+func (t untyped) Read(b []byte, owner any) (rest []byte, err error) {
+	rest, err = t.tree.read(b, owner, codec{t.tree.row})
 	if err != nil {
 		return nil, fmt.Errorf("table: %w", err)
 	}
@@ -200,9 +208,9 @@ func (t *tree) read(b []byte, owner any, decode codec) (rest []byte, err error) 
 		if i, b, err = decode.row(b); err != nil {
 			return nil, err
 		}
-		t.writable().Load(i)
+		writable(t).Load(i)
 	}
-	if t.len = t.changed.Len(); t.len != int(n) {
+	if t.len = changes(t).Len(); t.len != int(n) {
 		return nil, fmt.Errorf("%d keys, not %d", t.len, n)
 	}
 	return b, nil

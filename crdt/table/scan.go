@@ -9,11 +9,11 @@ import (
 
 // Scan is like [Table.All], but does not retain the rows that it decodes from a cache. Use it for an occasional pass
 // over a table that may be large.
-func (t Table[K, V]) Scan() iter.Seq2[K, V] {
+func Scan[K Ordered[K], V any](t Table[K, V]) iter.Seq2[K, V] {
 	return func(yield func(K, V) bool) {
 		once, cached := *t.tree, *t.tree.cached
 		once.cached, cached.transient = &cached, true
-		once.walk(nil, up, each(yield))
+		rows[K, V](&once, nil, up)(yield)
 	}
 }
 
@@ -38,7 +38,7 @@ func ScanBytes(t Table[record.ID, record.Bytes], visit func(id record.ID, value 
 		}
 	}
 	var value []byte
-	t.tree.changed.Scan(func(i item) bool {
+	changes(t.tree).Scan(func(i item) bool {
 		visitCached(i.key.(*record.ID))
 		if p, ok := i.row.(*pair[record.ID, record.Bytes]); ok {
 			value = append(value[:0], p.Value...)

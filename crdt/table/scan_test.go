@@ -37,7 +37,7 @@ func TestScansAgreeWithAll(t *testing.T) {
 		}
 		var inPlace, once, want []string
 		table.ScanBytes(rows, func(id record.ID, v []byte) { inPlace = append(inPlace, id.String()+string(v)) })
-		for id, v := range rows.Scan() {
+		for id, v := range table.Scan(rows) {
 			once = append(once, id.String()+string(v))
 		}
 		for id, v := range rows.All() {
@@ -60,7 +60,7 @@ func TestScansRetainNothing(t *testing.T) {
 	if got := testing.AllocsPerRun(2, func() { table.ScanBytes(rows, func(record.ID, []byte) {}) }); got > 10 {
 		t.Errorf("ScanBytes allocates %v times", got)
 	}
-	scan := func() { rows.Scan()(func(record.ID, record.Bytes) bool { return true }) }
+	scan := func() { table.Scan(rows)(func(record.ID, record.Bytes) bool { return true }) }
 	if got := testing.AllocsPerRun(2, scan); got < n {
 		t.Errorf("a repeated Scan decodes only %v rows", got)
 	}

@@ -21,30 +21,43 @@ type Ordered[K any] interface {
 
 // pair is one row. Trees share pointers to pairs, so a pair is immutable.
 type pair[K, V any] struct {
-	_     struct{} `cbor:",toarray"`
+	_     [0]func() `cbor:",toarray"` // not comparable, so that the compiler generates no equality function
 	Key   K
 	Value V
 }
 
-func (p *pair[K, V]) item() item { return item{&p.Key, p} }
-
 // Table is a map sorted by key. The zero Table is not usable: call [New]. One goroutine may write
 // to a Table while others use its clones.
-type Table[K Ordered[K], V any] struct{ tree *tree }
+type Table[K Ordered[K], V any] struct{ untyped }
+
+// untyped has the methods of a [Table] that do not depend on its types.
+//
+// The compiler generates every method of every table type, along with two wrappers, in each package
+// that can reach the type. A co-op's state has about a hundred tables, so each method of Table adds
+// minutes to a full build with tests. Keep them few and small, and prefer a function such as [Scan].
+type untyped struct{ tree *tree }
 
 // New returns an empty table.
-func New[K Ordered[K], V any]() Table[K, V] {
-	return Table[K, V]{newTree(func(a, b item) bool {
-		return (*a.key.(*K)).Compare(*b.key.(*K)) < 0
-	})}
+func New[K Ordered[K], V any]() (t Table[K, V]) {
+	t.begin()
+	return t
 }
 
+func (t *Table[K, V]) begin() { t.tree = newTree(keyOrder[K]{}, (*pair[K, V])(nil)) }
+
+// keyOrder compares keys of type K.
+type keyOrder[K Ordered[K]] struct{}
+
+func (keyOrder[K]) less(a, b item) bool { return (*a.key.(*K)).Compare(*b.key.(*K)) < 0 }
+
 // Clone returns an independent copy in constant time.
-func (t Table[K, V]) Clone() Table[K, V] { return Table[K, V]{new(t.tree.share())} }
+func (t Table[K, V]) Clone() Table[K, V] { return Table[K, V]{untyped{t.tree.clone()}} }
 
 // Get returns the value for k and whether it is present.
+//
+//go:noinline
 func (t Table[K, V]) Get(k K) (v V, ok bool) {
-	if t.Len() == 0 { // many tables are empty, and this avoids allocating the key
+	if t.tree.len == 0 { // many tables are empty, and this avoids allocating the key
 		return v, false
 	}
 	row, ok := t.tree.get(new(k))
@@ -55,53 +68,53 @@ func (t Table[K, V]) Get(k K) (v V, ok bool) {
 }
 
 // Has reports whether k is in the table.
-func (t Table[K, V]) Has(k K) bool {
-	_, ok := t.Get(k)
-	return ok
-}
+//
+//go:noinline
+func (t Table[K, V]) Has(k K) bool { return t.tree.len > 0 && t.tree.has(new(k)) }
 
 // Put sets the value for k.
-func (t Table[K, V]) Put(k K, v V) { t.tree.put((&pair[K, V]{Key: k, Value: v}).item()) }
+//
+//go:noinline
+func (t Table[K, V]) Put(k K, v V) {
+	p := &pair[K, V]{Key: k, Value: v}
+	t.tree.put(item{&p.Key, p})
+}
 
 // Delete removes k if it is present.
+//
+//go:noinline
 func (t Table[K, V]) Delete(k K) { t.tree.delete(&k) }
 
 // Len returns the number of keys.
-func (t Table[K, V]) Len() int { return t.tree.len }
+func (t untyped) Len() int { return t.tree.len }
 
 // All iterates over the table in key order. The table must not be modified during iteration;
 // iterate over a clone instead.
-func (t Table[K, V]) All() iter.Seq2[K, V] {
-	return func(yield func(K, V) bool) {
-		t.tree.walk(nil, up, each(yield))
-	}
-}
+func (t Table[K, V]) All() iter.Seq2[K, V] { return rows[K, V](t.tree, nil, up) }
 
 // From iterates in ascending order over the keys that are at least k.
-func (t Table[K, V]) From(k K) iter.Seq2[K, V] {
-	return func(yield func(K, V) bool) {
-		t.tree.walk(&k, up, each(yield))
-	}
-}
+func (t Table[K, V]) From(k K) iter.Seq2[K, V] { return rows[K, V](t.tree, &k, up) }
 
 // Down iterates in descending order over the keys that are at most k.
-func (t Table[K, V]) Down(k K) iter.Seq2[K, V] {
-	return func(yield func(K, V) bool) {
-		t.tree.walk(&k, down, each(yield))
-	}
-}
+func (t Table[K, V]) Down(k K) iter.Seq2[K, V] { return rows[K, V](t.tree, &k, down) }
 
-// each adapts a typed yield function to tree items.
-func each[K, V any](yield func(K, V) bool) func(item) bool {
-	return func(i item) bool {
-		p := i.row.(*pair[K, V])
-		return yield(p.Key, p.Value)
+// rows adapts [tree.walk] to a typed iterator.
+//
+//go:noinline
+func rows[K, V any](t *tree, from any, way int) iter.Seq2[K, V] {
+	return func(yield func(K, V) bool) {
+		t.walk(from, way, func(i item) bool {
+			p := i.row.(*pair[K, V])
+			return yield(p.Key, p.Value)
+		})
 	}
 }
 
 // WriteTo writes the row count followed by the rows, in the deterministic encoding of package
 // record. Equal tables write equal bytes. If w is a [Cache], it also writes an index.
-func (t Table[K, V]) WriteTo(w io.Writer) (n int64, err error) { return t.tree.writeTo(w) }
+//
+//go:noinline
+func (t untyped) WriteTo(w io.Writer) (n int64, err error) { return t.tree.writeTo(w) }
 
 // Any is a pointer to a table of any key and value type. A state lists its tables once as []Any and
 // passes the list to [Make], [Part], [Write] and [Read].
@@ -112,8 +125,8 @@ type Any interface {
 	part(into *tree)
 }
 
-func (t *Table[K, V]) begin()          { *t = New[K, V]() }
-func (t *Table[K, V]) part(into *tree) { *into, t.tree = t.tree.share(), into }
+//go:noinline
+func (t *untyped) part(into *tree) { *into, t.tree = t.tree.share(), into }
 
 // Make initializes each table as empty.
 func Make(tables []Any) {

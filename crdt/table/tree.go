@@ -1,6 +1,7 @@
 package table
 
 import (
+	"reflect"
 	"sort"
 
 	"github.com/tidwall/btree"
@@ -17,20 +18,30 @@ type item struct{ key, row any }
 // uses it, and a B-tree per table type would dominate build time. Its methods are not inlined for
 // the same reason.
 type tree struct {
-	cached  *cachedRows         // the rows loaded from a cache
-	changed *btree.BTreeG[item] // later changes, which shadow cached rows
-	len     int
-	shared  bool // changed may be shared with clones and must be copied before a write
+	cached *cachedRows  // the rows loaded from a cache
+	btree  any          // later changes, which shadow cached rows; see [changes]
+	row    reflect.Type // the type of a row, which is a [pair]
+	len    int
+	shared bool // btree may be shared with clones and must be copied before a write
 }
+
+// changes returns the B-tree of t. No field or method of tree names the B-tree's type, or every
+// package that can reach a table would compile its methods again.
+func changes(t *tree) *btree.BTreeG[item] { return t.btree.(*btree.BTreeG[item]) }
 
 // degree is small because the first write after a clone copies every node on its path.
 const degree = 8
 
+// newTree returns an empty tree for rows of the type that row points to.
+//
 //go:noinline
-func newTree(less func(a, b item) bool) *tree {
-	return &tree{cached: &cachedRows{},
-		changed: btree.NewBTreeGOptions(less, btree.Options{NoLocks: true, Degree: degree})}
+func newTree(order interface{ less(a, b item) bool }, row any) *tree {
+	return &tree{cached: &cachedRows{}, row: reflect.TypeOf(row).Elem(),
+		btree: btree.NewBTreeGOptions(order.less, btree.Options{NoLocks: true, Degree: degree})}
 }
+
+//go:noinline
+func (t *tree) clone() *tree { return new(t.share()) }
 
 // share returns a copy-on-write copy of t. The cost is deferred to the first write, because most
 // clones are only read and most tables do not change between clones.
@@ -43,18 +54,18 @@ func (t *tree) share() tree {
 	return *t
 }
 
-// writable returns t.changed, after copying it if it is shared.
-func (t *tree) writable() *btree.BTreeG[item] {
+// writable returns the changes of t, after copying them if they are shared.
+func writable(t *tree) *btree.BTreeG[item] {
 	if t.shared {
-		was := *t.changed // Copy modifies its receiver
-		t.changed, t.shared = was.Copy(), false
+		was := *changes(t) // Copy modifies its receiver
+		t.btree, t.shared = was.Copy(), false
 	}
-	return t.changed
+	return changes(t)
 }
 
 //go:noinline
 func (t *tree) get(k any) (any, bool) {
-	if i, ok := t.changed.Get(item{key: k}); ok {
+	if i, ok := changes(t).Get(item{key: k}); ok {
 		return i.row, i.row != nil
 	}
 	if at, ok := t.search(k); ok {
@@ -63,10 +74,16 @@ func (t *tree) get(k any) (any, bool) {
 	return nil, false
 }
 
+//go:noinline
+func (t *tree) has(k any) bool {
+	_, ok := t.get(k)
+	return ok
+}
+
 // search returns the index of the first cached row whose key is at least k, and whether that key
 // equals k.
 func (t *tree) search(k any) (at int, found bool) {
-	behind := func(at int) bool { return t.changed.Less(item{key: k}, item{key: t.cached.key(at)}) }
+	behind := func(at int) bool { return changes(t).Less(item{key: k}, item{key: t.cached.key(at)}) }
 	no := sort.Search(len(t.cached.parts), func(no int) bool { return behind(no * stride) }) - 1
 	if no < 0 {
 		return 0, false
@@ -75,13 +92,13 @@ func (t *tree) search(k any) (at int, found bool) {
 	last := item{key: t.cached.key(at)} // the greatest key found so far that is at most k
 	for end := min(at+stride, t.cached.len()); at+1 < end; {
 		mid := (at + end) / 2
-		if i := (item{key: t.cached.key(mid)}); t.changed.Less(item{key: k}, i) {
+		if i := (item{key: t.cached.key(mid)}); changes(t).Less(item{key: k}, i) {
 			end = mid
 		} else {
 			at, last = mid, i
 		}
 	}
-	if t.changed.Less(last, item{key: k}) {
+	if changes(t).Less(last, item{key: k}) {
 		return at + 1, false
 	}
 	return at, true
@@ -89,7 +106,7 @@ func (t *tree) search(k any) (at int, found bool) {
 
 //go:noinline
 func (t *tree) put(i item) {
-	old, had := t.writable().Set(i)
+	old, had := writable(t).Set(i)
 	if had {
 		had = old.row != nil
 	} else {
@@ -102,14 +119,14 @@ func (t *tree) put(i item) {
 
 //go:noinline
 func (t *tree) delete(k any) {
-	if _, ok := t.get(k); !ok {
+	if !t.has(k) {
 		return
 	}
 	t.len--
 	if _, kept := t.search(k); kept {
-		t.writable().Set(item{key: k})
+		writable(t).Set(item{key: k})
 	} else {
-		t.writable().Delete(item{key: k})
+		writable(t).Delete(item{key: k})
 	}
 }
 
@@ -129,7 +146,7 @@ func (t *tree) walk(from any, way int, visit func(item) bool) {
 		}
 	}
 	before := func(a, b item) bool {
-		return way == up && t.changed.Less(a, b) || way == down && t.changed.Less(b, a)
+		return way == up && changes(t).Less(a, b) || way == down && changes(t).Less(b, a)
 	}
 	left := func() bool { return goOn && at >= 0 && at < t.cached.len() }
 	merge := func(i item) bool {
@@ -143,11 +160,11 @@ func (t *tree) walk(from any, way int, visit func(item) bool) {
 	}
 	switch {
 	case from == nil:
-		t.changed.Scan(merge)
+		changes(t).Scan(merge)
 	case way == up:
-		t.changed.Ascend(item{key: from}, merge)
+		changes(t).Ascend(item{key: from}, merge)
 	default:
-		t.changed.Descend(item{key: from}, merge)
+		changes(t).Descend(item{key: from}, merge)
 	}
 	for ; left(); at += way {
 		goOn = visit(t.cached.item(at))

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/table"
 	"coop/crdt/text"
 )
 
@@ -136,7 +137,7 @@ func (e Export) bookings() []booking {
 	var account ledger.AccountKey
 	var period books.PeriodNumber
 	var periodEnd, confirmed uint64 // the account's first entry after the period, and its first provisional one
-	for at, entry := range s.Ledger.Entries.Scan() {
+	for at, entry := range table.Scan(s.Ledger.Entries) {
 		if at.Account != account {
 			account, period, periodEnd, confirmed = at.Account, 0, 0, s.Minuted.Ledger.Account(at.Account).Entries
 		}
@@ -150,7 +151,7 @@ func (e Export) bookings() []booking {
 		}
 	}
 	all := make([]booking, 0, len(found))
-	for _, id := range s.Ledger.Numbers.Scan() {
+	for _, id := range table.Scan(s.Ledger.Numbers) {
 		if b, ok := found[id]; ok {
 			all = append(all, b)
 		}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/record"
+	"coop/crdt/table"
 )
 
 // object is a node of a JSON-LD graph.
@@ -71,7 +72,7 @@ func (e Export) writeValueFlows(w io.Writer) error {
 	for _, d := range g.acts.Deals.Deals.All() {
 		g.addDeal(d)
 	}
-	for _, entry := range g.acts.Ledger.Entries.Scan() {
+	for _, entry := range table.Scan(g.acts.Ledger.Entries) {
 		if entry.Change < 0 {
 			g.addPayment(entry)
 		}

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/listing"
 	"coop/crdt/reason"
+	"coop/crdt/table"
 	"coop/node/desk"
 	"coop/node/pricelist"
 )
@@ -178,7 +179,7 @@ type BringListings struct {
 
 func (w BringListings) Statements(a *Author) (all []Statement, err error) {
 	has := map[string]bool{}
-	for _, l := range a.State.Listings.Scan() {
+	for _, l := range table.Scan(a.State.Listings) {
 		if owner, _ := a.State.People.Person(l.Owner); owner.ID == a.Me.ID {
 			has[contentKey(l.Draft())] = true
 		}

@@ -13,6 +13,7 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/table"
 	"coop/crdt/text"
 )
 
@@ -44,7 +45,7 @@ func (a *Author) matchRows(rows []listing.Row, trustCodes bool) *matching {
 		claimed: map[record.ID]bool{},
 	}
 	owner := a.Owner()
-	for _, l := range a.State.Listings.Scan() {
+	for _, l := range table.Scan(a.State.Listings) {
 		if l.Owner == owner {
 			m.own = append(m.own, &l)
 		}
