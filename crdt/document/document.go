@@ -24,8 +24,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/hashicorp/golang-lru/v2/simplelru"
-
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -62,9 +60,9 @@ type Library struct {
 	schemas     []Schema
 	docs        table.Table[history.Ref, summary]
 	edited      map[history.Ref]*edits // edit graphs of documents edited after their creation
-	values      *simplelru.LRU[history.Ref, Value]
-	views       *simplelru.LRU[history.Ref, map[string][]Passage] // cached passages of branched documents, by field
-	replays     *simplelru.LRU[history.Ref, *replay]
+	values      lru[Value]
+	views       lru[map[string][]Passage] // cached passages of branched documents, by field
+	replays     lru[*replay]
 	replayBytes int // estimated memory use of replays
 	runs        uint64
 }
@@ -98,14 +96,6 @@ func NewLibrary(h *history.History, source Source, schemas []Schema) *Library {
 	l.views = newLRU[map[string][]Passage](maxReplays, nil)
 	l.replays = newLRU(maxReplays, func(_ history.Ref, r *replay) { l.replayBytes -= r.lenBytes() })
 	return l
-}
-
-func newLRU[V any](size int, dropped func(history.Ref, V)) *simplelru.LRU[history.Ref, V] {
-	lru, err := simplelru.NewLRU(size, dropped)
-	if err != nil {
-		panic("document: " + err.Error())
-	}
-	return lru
 }
 
 // Add applies a newly admitted document record. Call it once per record, in order of admission. It
