@@ -31,7 +31,9 @@ func TestGuide(t *testing.T) {
 		return all.String()
 	}
 	guide := readAll(docs + "/guide.md")
-	pages := readAll("pages/*.html", "pages/shared/*.html", "frame.go", "checklist.go", "tasks.go")
+	pages := readAll("pages/*.html", "pages/shared/*.html")
+	sources, _ := filepath.Glob("*.go")
+	pages += readAll(slices.DeleteFunc(sources, func(file string) bool { return strings.HasSuffix(file, "_test.go") })...)
 
 	labels := regexp.MustCompile(`\*\*([^*]+)\*\*`).FindAllStringSubmatch(guide, -1)
 	for _, m := range labels {
