@@ -1,10 +1,7 @@
 package p2p
 
 import (
-	"context"
 	"crypto/ed25519"
-	"crypto/hkdf"
-	"crypto/sha256"
 	"errors"
 	"io"
 	"slices"
@@ -22,23 +19,20 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/net/swarm"
 	"github.com/libp2p/go-libp2p/p2p/net/upgrader"
 	"github.com/libp2p/go-libp2p/p2p/security/noise"
-	libp2pquic "github.com/libp2p/go-libp2p/p2p/transport/quic"
-	"github.com/libp2p/go-libp2p/p2p/transport/quicreuse"
-	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
-	"github.com/quic-go/quic-go"
 )
 
-// leanHost is a libp2p host with only TCP and QUIC. It is assembled by hand because libp2p.New
-// links WebRTC, WebSocket, WebTransport and a dependency injection framework, whatever its options
-// say. It has no connection manager, which would disconnect members. The gate limits strangers
-// instead.
+// leanHost is a libp2p host with only the transports that Coop uses. It is assembled by hand because
+// libp2p.New links WebRTC, WebSocket, WebTransport and a dependency injection framework, whatever
+// its options say. It has no connection manager, which would disconnect members. The gate limits
+// strangers instead.
 type leanHost struct {
 	*basichost.BasicHost
 	key       crypto.PrivKey
 	gate      connmgr.ConnectionGater
 	swarm     *swarm.Swarm
+	sockets   *udpSockets
 	upgrader  transport.Upgrader // secures and multiplexes sockets and relay circuits
 	announced []ma.Multiaddr
 	parts     []io.Closer // what Close closes, in order of creation
@@ -74,11 +68,10 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 	if err := errors.Join(peers.AddPrivKey(id, h.key), peers.AddPubKey(id, h.key.GetPublic())); err != nil {
 		return err
 	}
-	sockets, err := newSockets(seed, limits)
-	if err != nil {
+	if h.sockets, err = newSockets(seed, limits); err != nil {
 		return err
 	}
-	h.parts = append(h.parts, sockets)
+	h.parts = append(h.parts, h.sockets)
 	bus := eventbus.NewBus()
 	// The black-hole detectors are off. They take many failed dials for a network without UDP or IPv6, and
 	// then block both for minutes. Here most dials fail simply because members are offline.
@@ -89,13 +82,16 @@ func (h *leanHost) assemble(seed [32]byte, limits network.ResourceManager) (err 
 		return err
 	}
 	h.parts = append(h.parts, h.swarm)
-	if err := errors.Join(h.addTCP(), h.addQUIC(sockets)); err != nil {
+	if err := h.addUpgrader(); err != nil {
+		return err
+	}
+	if err := h.addSocketTransports(); err != nil {
 		return err
 	}
 	h.BasicHost, err = basichost.NewHost(h.swarm,
 		&basichost.HostOpts{EventBus: bus, UserAgent: "coop", AddrsFactory: h.forAnybody})
 	if err == nil {
-		h.parts = []io.Closer{sockets, h.BasicHost} // BasicHost closes the other parts
+		h.parts = []io.Closer{h.sockets, h.BasicHost} // BasicHost closes the other parts
 	}
 	return err
 }
@@ -116,8 +112,9 @@ func (h *leanHost) Close() (err error) {
 	return err
 }
 
-// addTCP adds TCP with Noise. Unlike TLS, which QUIC requires, Noise does not depend on the clock.
-func (h *leanHost) addTCP() error {
+// addUpgrader sets up Noise and yamux for TCP, pipes and circuits. Unlike TLS, which QUIC requires,
+// Noise does not depend on the clock.
+func (h *leanHost) addUpgrader() error {
 	mux := *yamux.DefaultTransport
 	mux.KeepAliveInterval, mux.MeasureRTTInterval = probeIdle, probeRTT
 	// yamux reserves memory for a stream before the resource manager counts it. This bounds what a burst of
@@ -129,49 +126,5 @@ func (h *leanHost) addTCP() error {
 		return err
 	}
 	h.upgrader, err = upgrader.New([]sec.SecureTransport{secure}, muxers, nil, h.swarm.ResourceManager(), h.gate)
-	if err != nil {
-		return err
-	}
-	// With port reuse, two nodes could share a TCP port and get each other's peers. QUIC keeps its
-	// socket reuse: it shares no port, and would otherwise leave a socket behind for each dial.
-	t, err := tcp.NewTCPTransport(h.upgrader, h.swarm.ResourceManager(), nil, tcp.DisableReuseport())
-	if err != nil {
-		return err
-	}
-	return h.swarm.AddTransport(t)
-}
-
-// addQUIC adds QUIC with a short idle timeout. With the default, a killed node appears connected
-// for up to 45 seconds. The shorter timeout of the two ends applies to both.
-func (h *leanHost) addQUIC(sockets *quicreuse.ConnManager) error {
-	sockets.ClientConfig().MaxIdleTimeout = idleTimeout
-	t, err := libp2pquic.NewTransport(h.key, sockets, nil, h.gate, h.swarm.ResourceManager())
-	if err != nil {
-		return err
-	}
-	return h.swarm.AddTransport(t)
-}
-
-// newSockets returns the manager of QUIC's sockets. A handshake counts against limits from its
-// first packet. The keys are derived from seed, so that a restarted node can reset its peers' old
-// connections (RFC 9000, 10.3).
-func newSockets(seed [32]byte, limits network.ResourceManager) (*quicreuse.ConnManager, error) {
-	keys, err := hkdf.Key(sha256.New, seed[:], nil, "coop/quic", 64)
-	if err != nil {
-		return nil, err
-	}
-	count := func(ctx context.Context, caller *quic.ClientInfo) (context.Context, error) {
-		from, err := quicreuse.ToQuicMultiaddr(caller.RemoteAddr, quic.Version1)
-		if err != nil {
-			return ctx, err
-		}
-		scope, err := limits.OpenConnection(network.DirInbound, false, from)
-		if err != nil {
-			return ctx, err
-		}
-		context.AfterFunc(ctx, scope.Done)
-		return network.WithConnManagementScope(ctx, scope), nil
-	}
-	return quicreuse.NewConnManager(quic.StatelessResetKey(keys[:32]), quic.TokenGeneratorKey(keys[32:]),
-		quicreuse.ConnContext(count), quicreuse.VerifySourceAddress(limits.VerifySourceAddress))
+	return err
 }

@@ -2,7 +2,6 @@ package p2p
 
 import (
 	"cmp"
-	"fmt"
 	"io"
 	"net/netip"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"github.com/libp2p/go-libp2p/core/peer"
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
-	"github.com/quic-go/quic-go"
 	bucket "golang.org/x/time/rate"
 )
 
@@ -72,9 +70,8 @@ func connKey(c network.ConnMultiaddrs) string {
 	if ready, ok := c.(network.Conn); ok && relayed(ready) {
 		return ready.ID()
 	}
-	var inner *quic.Conn
-	if outer, ok := c.(interface{ As(any) bool }); ok && outer.As(&inner) {
-		return fmt.Sprintf("%p", inner) // the table keeps the connection alive, so the pointer is not reused
+	if key, ok := quicKey(c); ok {
+		return key
 	}
 	return c.LocalMultiaddr().String() + " " + c.RemoteMultiaddr().String()
 }
