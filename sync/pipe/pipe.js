@@ -1,0 +1,153 @@
+// @ts-check
+
+// This module holds the WebRTC connections of a node that runs in a worker, because
+// RTCPeerConnection exists only in a window. dial_js.go is the worker's side.
+//
+// The worker sends a Target with a new MessagePort for each pipe. On that port both sides send
+// a Uint8Array for each message of the data channel, and "close" at the end. The page also sends
+// "open" once, and the number of bytes that have left since it last sent a number.
+
+/**
+ * @typedef {object} Target
+ * @property {string} host an IP address or a DNS name
+ * @property {string} port a UDP port
+ * @property {string} username the listener's ICE username fragment
+ * @property {string} password the listener's ICE password
+ * @property {string} fingerprint the SHA-256 of the listener's certificate
+ */
+
+/** Sent bytes are reported in steps of this size, and only while no more than this is buffered. */
+const creditBytes = 64 << 10;
+
+/**
+ * After this many milliseconds off screen, pipes are replaced. The system may have suspended the
+ * page, and finding out that the other end has given up takes longer than dialling again.
+ */
+const maxHiddenTime = 10_000;
+
+/**
+ * Starts to open pipes for a worker, and tells it when to dial again.
+ *
+ * @returns {MessagePort} the port that the worker must store in `globalThis.coopPipes`
+ */
+export function servePipes() {
+  const { port1: worker, port2 } = new MessageChannel();
+  /** @type {Set<() => void>} the function that closes each pipe */
+  const pipes = new Set();
+  worker.onmessage = (event) => dial(event.data, event.ports[0], pipes);
+
+  /** @param {boolean} stale whether the existing pipes are probably dead */
+  const wake = (stale) => {
+    if (stale) pipes.forEach((close) => close());
+    worker.postMessage("wake");
+  };
+  let hiddenAt = Date.now(); // the monotonic clock can stop while a phone sleeps
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) hiddenAt = Date.now();
+    else wake(Date.now() - hiddenAt > maxHiddenTime);
+  });
+  addEventListener("online", () => wake(false));
+
+  // A move from mobile data to Wi-Fi fires no "online" event. Only some browsers report it.
+  const network = /** @type {{connection?: EventTarget & {type?: string}}} */ (navigator).connection;
+  let type = network?.type;
+  network?.addEventListener("change", () => {
+    if (network.type !== type) wake(true);
+    type = network.type;
+  });
+  return port2;
+}
+
+/**
+ * Opens one pipe and connects it to a port.
+ *
+ * @param {Target} target
+ * @param {MessagePort} port
+ * @param {Set<() => void>} pipes holds the pipe's close function until it ends
+ */
+async function dial(target, port, pipes) {
+  /** @type {RTCPeerConnection | undefined} */
+  let connection;
+  const close = () => {
+    if (!pipes.delete(close)) return;
+    connection?.close();
+    port.postMessage("close");
+    port.close();
+  };
+  pipes.add(close);
+  try {
+    const peer = (connection = new RTCPeerConnection());
+    peer.oniceconnectionstatechange = peer.onconnectionstatechange = () => {
+      if (peer.iceConnectionState === "disconnected" || peer.connectionState === "failed") close();
+    };
+    forward(peer.createDataChannel("", { negotiated: true, id: 0 }), port, close);
+    const offer = await peer.createOffer();
+    await peer.setLocalDescription(offer);
+    await peer.setRemoteDescription({ type: "answer", sdp: answer(offer.sdp ?? "", target) });
+  } catch (error) {
+    if (pipes.has(close)) console.warn("cannot open a pipe", error);
+    close();
+  }
+}
+
+/**
+ * Passes messages between a data channel and a port, in both directions.
+ *
+ * @param {RTCDataChannel} channel
+ * @param {MessagePort} port
+ * @param {() => void} close
+ */
+function forward(channel, port, close) {
+  let unreported = 0;
+  const report = () => {
+    if (unreported < creditBytes || channel.bufferedAmount > creditBytes) return;
+    port.postMessage(unreported);
+    unreported = 0;
+  };
+  channel.binaryType = "arraybuffer";
+  channel.bufferedAmountLowThreshold = creditBytes;
+  channel.onbufferedamountlow = report;
+  channel.addEventListener("open", () => port.postMessage("open"), { once: true });
+  channel.onclose = channel.onerror = close;
+  channel.onmessage = ({ data }) => {
+    if (data instanceof ArrayBuffer && data.byteLength > 0) port.postMessage(new Uint8Array(data), [data]);
+  };
+  port.onmessage = ({ data }) => {
+    if (data === "close") return close();
+    try {
+      channel.send(data);
+    } catch {
+      return close(); // a stream cannot continue after a gap
+    }
+    unreported += data.length;
+    report();
+  };
+}
+
+/**
+ * Returns the session description that the listener would send if there were signalling.
+ *
+ * @param {string} offer
+ * @param {Target} target
+ */
+function answer(offer, { host, port, username, password, fingerprint }) {
+  const mid = /^a=mid:(\S+)/m.exec(offer)?.[1] ?? "0";
+  return `v=0
+o=- 0 0 IN IP4 0.0.0.0
+s=-
+t=0 0
+a=ice-lite
+a=group:BUNDLE ${mid}
+m=application 9 UDP/DTLS/SCTP webrtc-datachannel
+c=IN IP4 0.0.0.0
+a=mid:${mid}
+a=ice-ufrag:${username}
+a=ice-pwd:${password}
+a=fingerprint:sha-256 ${fingerprint}
+a=setup:passive
+a=sctp-port:5000
+a=max-message-size:16384
+a=candidate:1 1 UDP 2130706431 ${host} ${port} typ host
+a=end-of-candidates
+`.replaceAll("\n", "\r\n");
+}
