@@ -20,6 +20,9 @@ const dialStagger = 250 * time.Millisecond
 // whereas over TCP the nodes can at least compare their clocks. Over the internet QUIC comes first,
 // so that a relay sees the port to use for hole punching. Relay circuits come last.
 func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
+	if inBrowser {
+		addrs = onePerPipe(addrs)
+	}
 	var ranks [3][]ma.Multiaddr
 	for _, a := range addrs {
 		rank := 1

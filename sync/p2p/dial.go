@@ -118,6 +118,9 @@ func (n *Net) dialAll() time.Duration {
 			room[c.bond()]--
 		}
 	}
+	if inBrowser {
+		limitBrowserDials(room, len(n.host.Network().Peers()))
+	}
 	wait := dialNear
 	for p, c := range n.callees { // random order, so that a flood of announcements starves nobody
 		addrs, b := slices.Concat(c.found, known[p], n.told[p]), c.bond()
@@ -162,6 +165,8 @@ func (b bond) maxPause(near bool) time.Duration {
 		return dialTold
 	case b == friendly && near:
 		return dialNear
+	case b == friendly && inBrowser:
+		return dialBrowser
 	}
 	return dialFar
 }
@@ -380,6 +385,22 @@ func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Add
 	}
 	c.found = addrs[:min(len(addrs), addrsPerPeer)]
 	n.wakeDialling()
+}
+
+// Suggest dials addresses that the user has supplied, such as those on a newer poster, and keeps
+// trying them like announced ones. Each must end in a peer id; others are ignored. It returns at
+// once.
+func (n *Net) Suggest(addrs []string) {
+	byPeer := map[peer.ID][]ma.Multiaddr{}
+	for _, a := range addrs {
+		if info, err := peer.AddrInfoFromString(a); err == nil {
+			byPeer[info.ID] = append(byPeer[info.ID], info.Addrs...)
+		}
+	}
+	for p, addrs := range byPeer {
+		n.noteAnnouncement(p, addrs, netip.Addr{})
+	}
+	n.redialAll(true)
 }
 
 // roomForFind reports whether source may announce another peer. If the table is full, it evicts the

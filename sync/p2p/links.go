@@ -128,7 +128,7 @@ func (n *Net) refreshLinks(told bool) bool {
 		n.closeGone(links)
 	}
 	n.Probe()
-	n.redialAll(changed)
+	n.redialAll(changed || inBrowser)
 	n.announce()
 	return true
 }

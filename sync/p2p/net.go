@@ -4,6 +4,8 @@
 // each other directly. This is the only package that imports libp2p, and it leaves the meaning of
 // messages to package replica.
 //
+// In a browser a node only dials, and reaches the same addresses through package pipe.
+//
 // Create a [Net] with [New], call [Net.Start], and finish with [Net.Stop]. Incoming messages go to
 // a [Handler]. A slow handler slows its peers down, so their messages do not pile up.
 //
@@ -92,8 +94,9 @@ type Net struct {
 	cancel       context.CancelFunc
 	running      sync.WaitGroup
 	host         *leanHost
-	punches      *holepunch.Service
-	relayRedials *bucket.Limiter // limits redials after a new relay appears, which a member can repeat
+	pipes        *pipeTransport
+	punches      *holepunch.Service // nil in a browser
+	relayRedials *bucket.Limiter    // limits redials after a new relay appears, which a member can repeat
 	listen       []ma.Multiaddr
 	gossip       *pubsub.PubSub
 	topic        *pubsub.Topic
@@ -186,9 +189,12 @@ func (n *Net) Start() error {
 			return reason.New("network/cannot-listen", a.String(), err)
 		}
 	}
+	if err := n.listenForPipes(); err != nil {
+		return err
+	}
 	n.spawn(n.keepDialling)
 	n.spawn(n.keepWatching)
-	if n.cfg.MDNS {
+	if n.cfg.MDNS && !inBrowser {
 		n.spawn(n.keepDiscovering)
 	}
 	return nil
@@ -214,6 +220,9 @@ func (n *Net) startHost() error {
 	}
 	if n.host, err = newHost(n.cfg.Seed, limits, gate{n}, announced...); err != nil {
 		return err
+	}
+	if n.pipes, err = n.host.addPipes(n.cfg.Secret); err != nil {
+		return errors.Join(err, n.host.Close())
 	}
 	n.opened, err = n.host.EventBus().Emitter(new(event.EvtPeerProtocolsUpdated))
 	return err
@@ -275,9 +284,10 @@ func (n *Net) PeerAddrs(id replica.SessionID) []string {
 
 // listensAt returns the addresses at which a session's peer can be dialled directly.
 func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
-	if c := s.stream.Conn(); c.Stat().Direction == network.DirOutbound || !isTCP(c.RemoteMultiaddr()) {
+	c := s.stream.Conn()
+	if c.Stat().Direction == network.DirOutbound || !isTCP(c.RemoteMultiaddr()) && !isPipe(c.RemoteMultiaddr()) {
 		// The current address comes first, because a new peer has not reported any others yet. It
-		// is useless for inbound TCP, which comes from an ephemeral port.
+		// is useless for inbound TCP and pipes, which come from an ephemeral port.
 		all = append(all, c.RemoteMultiaddr())
 	}
 	said := n.host.Peerstore().Addrs(s.peer)

@@ -25,6 +25,9 @@ const (
 // relay dial each other at the same moment, so that each router treats the incoming packets as
 // replies.
 func (n *Net) startPunching() error {
+	if inBrowser {
+		return nil
+	}
 	identified, err := n.host.EventBus().Subscribe(new(event.EvtPeerIdentificationCompleted))
 	if err != nil {
 		return err
@@ -51,7 +54,7 @@ func (n *Net) startPunching() error {
 // punch keeps trying for a direct connection while a session runs through a relay. The side that
 // accepted the connection initiates.
 func (n *Net) punch(s *session) {
-	if s.stream.Conn().Stat().Direction != network.DirInbound || !s.await(s.letIn) {
+	if inBrowser || s.stream.Conn().Stat().Direction != network.DirInbound || !s.await(s.letIn) {
 		return
 	}
 	for pause := punchFirst; ; pause = min(4*pause, punchLast) {

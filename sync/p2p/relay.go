@@ -66,6 +66,9 @@ func (n *Net) startCircuits() error {
 }
 
 func (n *Net) newRelay(on host.Host) (*relay.Relay, error) {
+	if inBrowser {
+		return nil, errors.ErrUnsupported
+	}
 	// No limit is set, because libp2p does not run gossip over a limited circuit. newcomerStream
 	// limits newcomers instead.
 	return relay.New(carrier{on, n}, relay.WithACL(carrier{on, n}), relay.WithResources(relay.Resources{

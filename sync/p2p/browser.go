@@ -1,0 +1,29 @@
+package p2p
+
+import (
+	"runtime"
+	"time"
+)
+
+// inBrowser is a constant so that the linker drops what a browser cannot use.
+const inBrowser = runtime.GOOS == "js"
+
+// A browser dials sparingly. Each attempt costs it a WebRTC connection, it runs on a battery, and no
+// other node depends on it.
+const (
+	browserPeers       = 3 // connected peers from which it dials no more
+	browserDialsAtOnce = 4 // of each kind of peer
+
+	// dialBrowser is the longest pause for a remembered peer. A browser cannot tell which are local.
+	dialBrowser = 15 * time.Second
+)
+
+// limitBrowserDials lowers the number of dials that may start, given the number of connected peers.
+func limitBrowserDials(room map[bond]int, peers int) {
+	atOnce := map[bond]int{friendly: friendsAtOnce, told: toldAtOnce, strange: strangersAtOnce}
+	for b, all := range atOnce {
+		if room[b] -= all - browserDialsAtOnce; peers >= browserPeers {
+			room[b] = 0
+		}
+	}
+}
