@@ -1,0 +1,71 @@
+// @ts-check
+// The dedicated worker that runs the node. It holds the lock itself, so the lock is released exactly when the node can
+// no longer write. Two nodes on one data directory would sign conflicting records.
+import './wasm_exec.js'
+import {Exchange} from './exchange.js'
+
+/**
+ * @typedef {object} Node the functions that the Go program provides
+ * @property {import('./exchange.js').Serve} serve
+ * @property {(invite: string) => string} entry returns the page that an invitation leads to
+ */
+
+const scope = /** @type {any} */ (self)
+
+/** @type {(node: Node) => void} */
+let onReady
+/** @type {Promise<Node>} */
+const ready = new Promise(resolve => { onReady = resolve })
+/** @type {Exchange} */
+let exchange
+
+/** @param {unknown} why */
+const fail = why => postMessage({type: 'failed', why: String(why)})
+addEventListener('unhandledrejection', event => fail(event.reason))
+
+// The functions that the Go program calls.
+scope.shell = {
+  progress: (/** @type {number} */ done, /** @type {number} */ all) => postMessage({type: 'progress', done, all}),
+  opened: () => postMessage({type: 'opened'}),
+  erased() {
+    exchange.clearCookies()
+    postMessage({type: 'erased'})
+  },
+  ready(/** @type {Node} */ node) {
+    onReady(node)
+    postMessage({type: 'ready'})
+  },
+  failed: fail,
+}
+
+async function runProgram() {
+  // Package syscall reads these when it starts. The files themselves are in package kvfs.
+  scope.fs.constants = {
+    O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DIRECTORY: 65536,
+  }
+  const go = new scope.Go()
+  go.exit = (/** @type {number} */ status) => fail(`the node exited with status ${status}`)
+  const {instance} = await WebAssembly.instantiateStreaming(fetch('/coop.wasm'), go.importObject)
+  await go.run(instance)
+}
+
+onmessage = async ({data, ports}) => {
+  switch (data.type) {
+    case 'start':
+      exchange = new Exchange(data.cookies, data.languages)
+      scope.coopPipes = data.pipes
+      return runProgram()
+    case 'request':
+      return exchange.answer((await ready).serve, data.request, ports[0])
+    case 'enter':
+      return postMessage({type: 'entered', path: (await ready).entry(data.invite)})
+  }
+}
+
+// After a reload, the previous worker holds the lock for a moment longer. That is not worth a message.
+const waiting = setTimeout(() => postMessage({type: 'waiting'}), 500)
+navigator.locks.request('node', () => {
+  clearTimeout(waiting)
+  postMessage({type: 'locked'})
+  return new Promise(() => {})
+})
