@@ -1,0 +1,136 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"io"
+	"log/slog"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"coop/node"
+	"coop/node/keys"
+	"coop/node/start"
+	"coop/node/store"
+	"coop/sync/p2p"
+	"coop/ui/api"
+	"coop/ui/web"
+	"coop/ui/words"
+)
+
+// dataDir is the path of the phone's only data directory.
+const dataDir = "/coop"
+
+// An app runs the phone's data directory: empty at first, then with a node, and empty again if the user removes the
+// co-op. It implements [web.Beginner].
+type app struct {
+	log      *slog.Logger
+	current  atomic.Pointer[handlers]
+	removing atomic.Bool // whether the user has asked to remove the co-op
+
+	mu      sync.Mutex // guards the fields below
+	home    *keys.Home
+	store   *store.Store
+	node    *node.Node // nil while the directory is empty
+	network *p2p.Net   // nil while the directory is empty
+}
+
+// handlers answer requests for one state of the data directory.
+type handlers struct {
+	ui    *web.Server
+	pages http.Handler
+	api   http.Handler
+}
+
+// open opens the data directory, and starts its node if it has a co-op.
+func (a *app) open() (err error) {
+	if a.home, err = keys.Open(dataDir); err != nil {
+		return err
+	}
+	if a.store, err = store.Open(a.home.StoreDir()); err != nil {
+		return err
+	}
+	ui := web.New([32]byte{}, a.log) // the key only names the cookies
+	ui.Phone = true
+	ui.Begin(a)
+	a.current.Store(&handlers{ui, ui.EmbeddedHandler(), api.Begin(words.English, api.Process{})})
+	if a.home.Empty() {
+		return nil
+	}
+	return a.startNode()
+}
+
+func (a *app) startNode() (err error) {
+	cfg := node.Config{
+		Home: a.home, Store: a.store, Now: time.Now, Log: a.log, Agent: "coop-phone " + version, Phone: true,
+		Reading: func(done, all int) { shell.Call("progress", done, all) },
+	}
+	rand.Read(cfg.Seed[:]) // never fails
+	if a.node, err = node.Open(cfg); err != nil {
+		return err
+	}
+	secrets := a.home.Secrets()
+	a.network, err = p2p.New(context.Background(), p2p.Config{
+		Seed: secrets.Transport, Secret: secrets.Network, Handler: a.node, Log: a.log, Addrs: a.node.KnownAddrs,
+	})
+	if err != nil {
+		return err
+	}
+	if err := a.node.Attach(a.network); err != nil {
+		return err
+	}
+	if err := a.network.Start(); err != nil {
+		return err
+	}
+	process := api.Process{Remove: func() { a.removing.Store(true) }}
+	h := *a.current.Load()
+	h.ui.Attach(a.node, process)
+	h.api = api.New(a.node, words.English, process)
+	a.current.Store(&h)
+	shell.Call("opened")
+	return nil
+}
+
+// Join asks to join a co-op, or adds the phone as a device.
+func (a *app) Join(_ context.Context, in start.JoinAs) error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.node != nil { // the form was sent twice
+		return nil
+	}
+	if _, err := start.Join(a.home, in, time.Now()); err != nil {
+		return err
+	}
+	if err := a.startNode(); err != nil {
+		fail(err) // the request is stored, so a restart continues with it
+	}
+	return nil
+}
+
+// Found refuses: phones do not reach each other, so a co-op starts on a computer.
+func (*app) Found(context.Context, start.FoundAs) error { return errors.ErrUnsupported }
+
+// Restore refuses: a phone gets the records from a member's computer.
+func (*app) Restore(context.Context, io.Reader, string) error { return errors.ErrUnsupported }
+
+// removeIfAsked erases the data directory if the user has asked for that, and opens it again empty.
+func (a *app) removeIfAsked() {
+	if !a.removing.Swap(false) {
+		return
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.home.RemoveOnClose()
+	a.network.Stop()
+	a.node.Close()
+	a.store.Close()
+	a.home.Close()
+	a.node, a.network = nil, nil
+	if err := a.open(); err != nil {
+		fail(err)
+	}
+	shell.Call("erased")
+}

@@ -1,0 +1,176 @@
+// Package site builds the static files of the phone app. Equal sources and an equal Go version give equal files.
+package site
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"html"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"coop/sync/pipe"
+)
+
+const (
+	programName = "coop.wasm"
+	workerName  = "service-worker.js"
+	shellName   = "index.html"
+	sumsName    = "SHA256SUMS"
+)
+
+// mediaTypes maps extensions to media types. The system's table is not used, because it differs between computers.
+var mediaTypes = map[string]string{
+	".html": "text/html; charset=utf-8", ".js": "text/javascript", ".css": "text/css", ".png": "image/png",
+	".webmanifest": "application/manifest+json", ".wasm": "application/wasm",
+}
+
+// Files maps the name of each file that a host must serve to its content.
+type Files map[string][]byte
+
+// Compile returns the node as a WebAssembly program. Root is the directory of the module.
+func Compile(root, version string) ([]byte, error) {
+	dir, err := os.MkdirTemp("", "phone")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	out := filepath.Join(dir, programName)
+	_, err = runGo(root, "build", "-trimpath", "-buildvcs=false", "-gcflags=all=-dwarf=false",
+		"-ldflags=-s -w -buildid= -X main.version="+version, "-o", out, "./cmd/phone")
+	if err != nil {
+		return nil, err
+	}
+	return os.ReadFile(out)
+}
+
+// runGo runs the Go tool for js/wasm, and returns its output.
+func runGo(dir string, args ...string) (string, error) {
+	var problems strings.Builder
+	cmd := exec.Command("go", args...)
+	cmd.Dir, cmd.Stderr = dir, &problems
+	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWASM=", "GOFLAGS=", "CGO_ENABLED=0")
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("go %s: %w\n%s", args[0], err, &problems)
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+// Assemble returns the files of the app, given the result of [Compile].
+func Assemble(root, version string, program []byte, effort Effort) (Files, error) {
+	files, err := readSources(root)
+	if err != nil {
+		return nil, err
+	}
+	files[shellName] = bytes.Replace(files[shellName], []byte("{{VERSION}}"), []byte(html.EscapeString(version)), 1)
+	files[programName] = program
+	list, err := files.describe(effort)
+	if err != nil {
+		return nil, err
+	}
+	files[workerName] = bytes.Replace(files[workerName], []byte("{{FILES}}"), list, 1)
+
+	delete(files, programName)
+	maps.Copy(files, compress(programName, program, effort))
+	var sums bytes.Buffer
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		fmt.Fprintf(&sums, "%s  %s\n", hash(files[name]), name)
+	}
+	files[sumsName] = sums.Bytes()
+	return files, nil
+}
+
+// readSources returns the static files, and the script with which the Go distribution starts a program.
+func readSources(root string) (Files, error) {
+	static := filepath.Join(root, "cmd", "phone", "static")
+	entries, err := os.ReadDir(static)
+	if err != nil {
+		return nil, err
+	}
+	files := Files{"pipe.js": []byte(pipe.Script)}
+	for _, e := range entries {
+		if strings.HasPrefix(e.Name(), ".") { // left by an editor or a file manager
+			continue
+		}
+		if files[e.Name()], err = os.ReadFile(filepath.Join(static, e.Name())); err != nil {
+			return nil, err
+		}
+	}
+	goroot, err := runGo(root, "env", "GOROOT")
+	if err != nil {
+		return nil, err
+	}
+	files["wasm_exec.js"], err = os.ReadFile(filepath.Join(goroot, "lib", "wasm", "wasm_exec.js"))
+	return files, err
+}
+
+// An appFile tells the service worker how to download and verify a file.
+type appFile struct {
+	SHA256 string `json:"sha256"`
+	Type   string `json:"type"`
+	Size   int    `json:"size"`
+	Gzip   bool   `json:"gzip,omitempty"`
+	Brotli bool   `json:"br,omitempty"`
+}
+
+// describe returns the JSON that tells the service worker which files make up this version. A change to any file
+// therefore changes the service worker, which is how a browser notices an update.
+func (f Files) describe(effort Effort) ([]byte, error) {
+	byPath, id := map[string]appFile{}, sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(f)) {
+		file := appFile{SHA256: hash(f[name]), Type: mediaTypes[filepath.Ext(name)], Size: len(f[name])}
+		if file.Type == "" {
+			return nil, fmt.Errorf("%s has no known media type: add one, or remove the file", name)
+		}
+		fmt.Fprintln(id, name, file.SHA256)
+		switch name {
+		case workerName: // the browser keeps it
+		case shellName:
+			byPath["/"] = file
+		default:
+			file.Gzip, file.Brotli = name == programName, name == programName && effort == Smallest
+			byPath["/"+name] = file
+		}
+	}
+	return json.Marshal(map[string]any{"id": hex.EncodeToString(id.Sum(nil)[:8]), "files": byPath})
+}
+
+func hash(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
+
+// DownloadBytes returns how much a phone downloads to install the app, with or without support for Brotli.
+func (f Files) DownloadBytes(brotli bool) (n int) {
+	unused := programName + ".br"
+	if brotli && f[unused] != nil {
+		unused = programName + ".gz"
+	}
+	for name, content := range f {
+		if name != unused && name != sumsName {
+			n += len(content)
+		}
+	}
+	return n
+}
+
+// Write stores the files in a directory. It replaces an earlier build, and leaves other files alone.
+func (f Files) Write(dir string) error {
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	// A quick build has no Brotli copy, and must not leave that of another version.
+	if err := os.Remove(filepath.Join(dir, programName+".br")); err != nil && !os.IsNotExist(err) {
+		return err
+	}
+	for name, content := range f {
+		if err := os.WriteFile(filepath.Join(dir, name), content, 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
+}
