@@ -1,0 +1,172 @@
+package main_test
+
+import (
+	"bytes"
+	"context"
+	"io/fs"
+	"log/slog"
+	"maps"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"coop/cmd/internal/desktop"
+	"coop/cmd/internal/host"
+	"coop/cmd/phone/site"
+	"coop/node/keys"
+	"coop/node/start"
+	"coop/node/store"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// moduleRoot is the directory of the module, relative to this package.
+const moduleRoot = "../.."
+
+// compileApp compiles the node once for all tests.
+var compileApp = sync.OnceValues(func() ([]byte, error) {
+	// Listing the sources makes Go's test cache depend on the files that only the app is built from.
+	for _, dir := range []string{"cmd/phone", "crdt", "node", "sync", "ui"} {
+		_ = filepath.WalkDir(filepath.Join(moduleRoot, dir), func(string, fs.DirEntry, error) error { return nil })
+	}
+	return site.Compile(moduleRoot, "test")
+})
+
+var assembleApp = sync.OnceValues(func() (site.Files, error) {
+	program, err := compileApp()
+	if err != nil {
+		return nil, err
+	}
+	return site.Assemble(moduleRoot, "test", program, site.Fastest)
+})
+
+// appFiles returns the app's files. The caller may add and replace entries.
+func appFiles(t testing.TB) site.Files {
+	t.Helper()
+	files, err := assembleApp()
+	check(t, err)
+	return maps.Clone(files)
+}
+
+// An appHost is a plain HTTPS file server on the internet.
+type appHost struct {
+	url    string // ends in a slash
+	server *httptest.Server
+
+	mu        sync.Mutex
+	files     site.Files
+	requests  []string                                      // the method and address of each request
+	intercept func(http.ResponseWriter, *http.Request) bool // if not nil, reports whether it has answered
+}
+
+// newAppHost serves the app. Every name below example.com leads to it.
+func newAppHost(t testing.TB) *appHost {
+	t.Helper()
+	needNetwork(t)
+	h := &appHost{files: appFiles(t)}
+	listener, err := net.Listen("tcp", hostIP+":0")
+	check(t, err)
+	h.server = &httptest.Server{Listener: listener, Config: &http.Server{
+		Handler: h, ErrorLog: slog.NewLogLogger(slog.DiscardHandler, slog.LevelError),
+	}}
+	h.server.StartTLS()
+	t.Cleanup(func() {
+		h.server.CloseClientConnections()
+		h.server.Close()
+	})
+	h.url = strings.Replace(h.server.URL, hostIP, "app.example.com", 1) + "/"
+	return h
+}
+
+// change runs f, which may read and write the host's fields.
+func (h *appHost) change(f func()) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	f()
+}
+
+func (h *appHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	name := strings.TrimPrefix(r.URL.Path, "/")
+	if name == "" {
+		name = "index.html"
+	}
+	h.mu.Lock()
+	content, found := h.files[name]
+	intercept := h.intercept
+	h.requests = append(h.requests, r.Method+" "+r.RequestURI)
+	h.mu.Unlock()
+	switch {
+	case intercept != nil && intercept(w, r):
+	case !found:
+		http.NotFound(w, r)
+	default:
+		http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(content))
+	}
+}
+
+// A shop is Ana's computer: a native node on the Wi-Fi. She has founded the co-op Willow, which counts in euros.
+type shop struct {
+	*host.Instance
+	t testing.TB
+}
+
+type quietObserver struct{}
+
+func (quietObserver) Replaying(int, int)   {}
+func (quietObserver) ReadOnly(error)       {}
+func (quietObserver) Failed(string, error) {}
+
+func newShop(t testing.TB) *shop {
+	t.Helper()
+	needNetwork(t)
+	dir, err := os.MkdirTemp("", "shop") // it holds a Unix socket, so its path must be short
+	check(t, err)
+	t.Cleanup(func() { os.RemoveAll(dir) })
+	home, err := host.OpenKeys(t.Context(), dir, nil)
+	check(t, err)
+	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
+		return start.Found(home, host.AppendTo(s), start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}}, time.Now())
+	})
+	home.Close()
+	check(t, err)
+	h := &host.Host{
+		Session: desktop.Session{Getenv: func(string) string { return dir }}, Observer: quietObserver{}, Now: time.Now,
+		Log: slog.New(slog.DiscardHandler), Agent: "coop test",
+	}
+	instance, err := h.Start(context.Background(), dir, host.Network{Listen: []string{shopIP + ":0"}, NoMDNS: true}, nil)
+	check(t, err)
+	t.Cleanup(instance.Close)
+	return &shop{instance, t}
+}
+
+// do signs a command as Ana.
+func (s *shop) do(w wish.Wish) api.Made {
+	s.t.Helper()
+	made, err := s.Client().Do(s.t.Context(), w)
+	check(s.t, err)
+	return made
+}
+
+// invite returns a new invitation code.
+func (s *shop) invite(q api.InviteQ) string {
+	s.t.Helper()
+	return ask(s.t, s.Client(), api.InviteR, q).Code
+}
+
+func (s *shop) status() api.Status {
+	s.t.Helper()
+	return ask(s.t, s.Client(), api.StatusR, api.StatusQ{Full: true})
+}
+
+func ask[Q, A any](t testing.TB, c *api.Client, route api.Route[Q, A], q Q) A {
+	t.Helper()
+	answer, err := api.Ask(t.Context(), c, route, q)
+	check(t, err)
+	return answer
+}
