@@ -1,3 +1,5 @@
+//go:build !js
+
 package store
 
 import (
@@ -19,15 +21,6 @@ import (
 
 // Each cache is a file with the value followed by a four-byte checksum. Badger
 // would split a large value, sync each piece, and copy it again in compactions.
-
-// Names of the caches that are derived from record positions: the causal graph
-// and the state. Their checksums are also stored with the records, so that they
-// are valid only for the records they were written for, whatever is restored
-// from a backup. [Store.Replace] deletes the graph.
-const (
-	Graph = "graph"
-	Fold  = "fold"
-)
 
 func dependsOnPositions(cache string) bool { return cache == Graph || cache == Fold }
 
@@ -206,8 +199,6 @@ func (s *Store) DeleteCache(name string) error {
 }
 
 func (s *Store) cachePath(name string) string { return filepath.Join(s.dir, cacheDir, name) }
-
-var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // checksumBytes encodes sum. The result is never all zeros, which a power
 // failure can leave behind.

@@ -1,17 +1,16 @@
+//go:build !js
+
 package store
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"errors"
 	"log/slog"
-	"maps"
 	"os"
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
 	"slices"
-	"sync"
 
 	"github.com/dgraph-io/badger/v4"
 
@@ -22,41 +21,15 @@ import (
 // damagedFile exists from the discovery of damage until [Store.Rebuild].
 const damagedFile = "damaged"
 
-// damage is what an open store knows about its own damage.
-type damage struct {
-	mu         sync.Mutex
-	opened     bool         // whether Open has succeeded; it leaves no file behind otherwise
-	found      bool         // whether anything is damaged
-	unreadable map[int]bool // the positions of the damaged records
-}
-
-// Damage reports whether damage was found since the last [Store.Rebuild], also by
-// an earlier process. It returns the positions, in ascending order, of the
-// records that this process found damaged. [Store.Scan] finds them all.
-func (s *Store) Damage() (positions []int, found bool) {
-	s.damage.mu.Lock()
-	defer s.damage.mu.Unlock()
-	if !s.damage.found {
-		return nil, false
-	}
-	return slices.Sorted(maps.Keys(s.damage.unreadable)), true
-}
-
 // noteDamage records that the store is damaged, and which records are.
 func (s *Store) noteDamage(positions ...int) {
 	d := &s.damage
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	if d.unreadable == nil {
-		d.unreadable = map[int]bool{}
-	}
-	for _, pos := range positions {
-		d.unreadable[pos] = true
-	}
 	if !d.found && d.opened {
 		s.saveDamage()
 	}
-	d.found = true
+	d.add(positions)
 }
 
 func (s *Store) saveDamage() {
@@ -113,37 +86,6 @@ func (s *Store) VerifyFiles(proceed func() bool) error {
 		}
 	}
 	return nil
-}
-
-// Scan reads the records at the positions from from up to to, and compares each
-// with its body's hash and with the ID that id returns for the position. It adds
-// those that fail to [Store.Damage].
-func (s *Store) Scan(from, to int, id func(pos int) record.ID) error {
-	for from < to {
-		err := s.Read(span(from, min(to, from+1<<blockBits)), func(pos int, raw Raw) error {
-			r, err := record.Trusted(raw.Header, raw.Sig, raw.Body, raw.Hollow)
-			if err != nil || r.ID != id(pos) || !r.Hollow && sha256.Sum256(r.Body) != r.BodyHash {
-				s.noteDamage(pos)
-			}
-			from++
-			return nil
-		})
-		if reason.Is(err, Damaged) {
-			from++ // Read has noted it
-		} else if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// span returns the positions from from up to to.
-func span(from, to int) []int {
-	positions := make([]int, to-from)
-	for i := range positions {
-		positions[i] = from + i
-	}
-	return positions
 }
 
 // Repair stores intact copies of the damaged records at positions.

@@ -40,4 +40,9 @@
 // store stays usable, but Badger is kept from rewriting a damaged table. The
 // caller obtains copies of the damaged records, passes them to [Store.Repair],
 // and then calls [Store.Rebuild].
+//
+// # In a browser
+//
+// The js build has the same API without Badger. It keeps records in small files
+// of package kvfs; see docs/phone-storage.md.
 package store

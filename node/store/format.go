@@ -1,13 +1,11 @@
+//go:build !js
+
 package store
 
 import (
 	"coop/crdt/reason"
 	"coop/node/files"
 )
-
-// OtherVersion is the reason code for a store that a later program wrote. Its
-// argument is the store's directory.
-const OtherVersion = "store/other-version"
 
 // format is the version of the directory layout and of the keys in the
 // database. A store without a format file has version 1.

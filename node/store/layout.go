@@ -1,3 +1,5 @@
+//go:build !js
+
 package store
 
 import (
@@ -6,13 +8,6 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"coop/crdt/record"
-)
-
-// States of a record's body, stored in the meta byte of its header.
-const (
-	bodyStored byte = iota
-	bodyEmpty
-	bodyHollow
 )
 
 const (

@@ -1,3 +1,5 @@
+//go:build !js
+
 package store
 
 import (
@@ -10,25 +12,6 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
-
-// Raw is a record in its stored form. Its slices are valid only during the
-// callback that receives it.
-type Raw struct {
-	Header []byte // the signed bytes
-	Sig    record.Sig
-	Body   []byte // nil if Hollow
-	Hollow bool   // whether the record is header-only
-}
-
-// Encode returns the record's canonical encoding.
-func (r Raw) Encode() []byte {
-	return (&record.Record{Raw: r.Header, Sig: r.Sig, Body: r.Body, Hollow: r.Hollow}).Encode()
-}
-
-// Record decodes r into a record that owns its memory.
-func (r Raw) Record() (*record.Record, error) {
-	return record.Trusted(bytes.Clone(r.Header), r.Sig, bytes.Clone(r.Body), r.Hollow)
-}
 
 // Read calls fn for the records at positions, in that order and with their
 // bodies. Consecutive positions are fastest. It stops at the first error from fn
@@ -79,15 +62,6 @@ func (s *Store) raw(headers, bodies *badger.Iterator, pos int) (Raw, error) {
 	case where == bodyStored:
 		r.Body, err = s.value(bodies, pos, bodyPart)
 	}
-	return r, err
-}
-
-// Record returns the record at pos.
-func (s *Store) Record(pos int) (r *record.Record, err error) {
-	err = s.Read([]int{pos}, func(_ int, raw Raw) error {
-		r, err = raw.Record()
-		return err
-	})
 	return r, err
 }
 

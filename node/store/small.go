@@ -1,19 +1,12 @@
+//go:build !js
+
 package store
 
 import (
 	"errors"
 
 	"github.com/dgraph-io/badger/v4"
-
-	"coop/crdt/record"
 )
-
-// Small is a named value that is stored alongside the records, such as a
-// setting.
-type Small struct {
-	Name  string
-	Value []byte
-}
 
 func smallKey(name string) []byte { return []byte(string(smallPrefix) + name) }
 
@@ -40,14 +33,4 @@ func (s *Store) Small(name string) (value []byte, err error) {
 		return nil, nil
 	}
 	return value, classify(s.dir, err)
-}
-
-// ReadSmall decodes the value stored under name, which [record.Marshal] must
-// have produced, and reports whether there was one.
-func (s *Store) ReadSmall(name string, into any) (written bool, err error) {
-	b, err := s.Small(name)
-	if b == nil || err != nil {
-		return false, err
-	}
-	return true, record.Unmarshal(b, into)
 }

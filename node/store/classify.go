@@ -1,0 +1,42 @@
+//go:build !js
+
+package store
+
+import (
+	"errors"
+	"io/fs"
+	"slices"
+	"strings"
+	"syscall"
+
+	"github.com/dgraph-io/badger/v4"
+
+	"coop/crdt/reason"
+	"coop/node/files"
+)
+
+// classify maps an error of the system to a reason code. Any other error that
+// Badger reports about its files counts as damage.
+func classify(dir string, err error) error {
+	is := func(nos ...syscall.Errno) bool {
+		return slices.ContainsFunc(nos, func(no syscall.Errno) bool { // Badger keeps only the error's text
+			return errors.Is(err, no) || strings.Contains(err.Error(), no.Error())
+		})
+	}
+	switch {
+	case err == nil:
+		return nil
+	case reason.Is(err, failed), reason.Is(err, Damaged):
+		return err
+	case is(syscall.EROFS):
+		return reason.New(ReadOnly, dir, err)
+	case is(syscall.EACCES, syscall.EPERM), errors.Is(err, fs.ErrPermission):
+		return reason.New(Forbidden, dir, err)
+	case is(files.FullErrors...):
+		return reason.New(Full, dir, err)
+	case is(syscall.EMFILE, syscall.ENFILE, syscall.ENOMEM, syscall.ENOTDIR), errors.Is(err, badger.ErrDBClosed),
+		errors.Is(err, badger.ErrBlockedWrites):
+		return reason.New(failed, dir, err)
+	}
+	return damaged(dir, err)
+}
