@@ -93,11 +93,7 @@ func (s *Store) Repair(positions []int, rs []*record.Record) error {
 	defer s.replaced.Add(1)
 	err := s.overwrite(positions, rs)
 	if err == nil {
-		s.damage.mu.Lock()
-		defer s.damage.mu.Unlock()
-		for _, pos := range positions {
-			delete(s.damage.unreadable, pos)
-		}
+		s.damage.forget(positions)
 	}
 	return err
 }

@@ -74,3 +74,12 @@ func span(from, to int) []int {
 	}
 	return positions
 }
+
+// forget notes that the records at positions have been repaired.
+func (d *damage) forget(positions []int) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, pos := range positions {
+		delete(d.unreadable, pos)
+	}
+}

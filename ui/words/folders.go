@@ -168,6 +168,33 @@ var folderMessages = mergeTables(damageMessages, Table{
 	"store/stopped": {Text: "the database cannot save records until Coop is restarted: {0}", Status: Failed},
 	"store/unread":  {Text: "{0}; it cannot be read either: {1}", Status: Failed},
 
+	// A browser's storage.
+	"storage/full": {
+		Text:   "this phone's storage is full. Everything that was already saved is safe",
+		Hint:   "free up space on the phone, then reopen Coop. Don't clear this app's data: it holds your keys",
+		Status: Failed,
+	},
+	"storage/in-use": {
+		Text:   "Coop is already open in another tab or window",
+		Hint:   "close it there, then try again",
+		Status: Failed,
+	},
+	"storage/newer": {
+		Text:   "a newer version of Coop saved the data on this phone",
+		Hint:   "connect to the internet and reopen Coop to update it",
+		Status: Failed,
+	},
+	"storage/unavailable": {
+		Text:   "this browser doesn't let Coop use its storage: {0}",
+		Hint:   "leave private browsing, allow this site to store data, or update the browser",
+		Status: Failed,
+	},
+	"storage/no-excel": {
+		Text:   "Excel files aren't supported on a phone",
+		Hint:   "use a CSV file, or do this on a computer",
+		Status: Usage,
+	},
+
 	// Details that complete the messages above.
 	"disk/left":           {Text: "{0} MB is free, and Coop needs {1} MB"},
 	"file/changed":        {Text: "its contents do not match the checksum on its last line"},
