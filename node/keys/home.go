@@ -7,8 +7,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/gofrs/flock"
-
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/files"
@@ -45,7 +43,7 @@ const (
 // addresses must be used from a single goroutine.
 type Home struct {
 	dir  string
-	lock *flock.Flock
+	lock fileLock
 
 	changing sync.Mutex // serializes read-modify-write cycles of the secrets
 
@@ -83,8 +81,7 @@ func OpenWith(dir, passphrase string) (*Home, error) {
 	if err := secureDir(dir); err != nil {
 		return nil, err
 	}
-	h := &Home{dir: dir, lock: flock.New(filepath.Join(dir, lockFile),
-		flock.SetFlag(os.O_CREATE|os.O_RDONLY|files.NoFollow), flock.SetPermissions(0o600))}
+	h := &Home{dir: dir, lock: newLock(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDONLY)}
 	ok, err := h.lock.TryLock()
 	if err != nil {
 		return nil, writeError(dir, err)
@@ -110,7 +107,7 @@ func (h *Home) Close() error {
 	}
 	h.witness.close()
 	if h.removed.Swap(false) {
-		err = errors.Join(err, h.remove())
+		err = errors.Join(err, h.remove(), files.Purge())
 	}
 	return errors.Join(err, h.lock.Unlock())
 }

@@ -6,11 +6,15 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/gofrs/flock"
-
 	"coop/crdt/reason"
-	"coop/node/files"
 )
+
+// A fileLock keeps other processes from opening a data directory.
+type fileLock interface {
+	TryLock() (bool, error)
+	Unlock() error
+	Close() error
+}
 
 // writePID records this process in the lock file, only for the error message of
 // other processes. It overwrites the file without truncating it, so that a
@@ -34,7 +38,7 @@ func (h *Home) inUseError() error {
 // Busy reports whether a process has the data directory dir open. It needs no
 // passphrase and creates nothing.
 func Busy(dir string) bool {
-	lock := flock.New(filepath.Join(dir, lockFile), flock.SetFlag(os.O_RDONLY|files.NoFollow))
+	lock := newLock(filepath.Join(dir, lockFile), os.O_RDONLY)
 	defer lock.Close()
 	free, err := lock.TryLock()
 	return err == nil && !free

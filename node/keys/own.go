@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 
 	"coop/crdt/reason"
 	"coop/node/files"
@@ -15,6 +16,9 @@ import (
 // who had write access before could have planted their own files, or links that
 // make this user overwrite other files. After the restriction nobody else can.
 func secureDir(dir string) error {
+	if runtime.GOOS == "js" {
+		return nil // a browser has no other users, and the walk would delay each start
+	}
 	info, err := os.Stat(dir) // dir itself may be a link, since the user chose the path
 	if err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"coop/crdt/record"
+	"coop/node/files"
 )
 
 // A Secret is a 32-byte key known only to this computer or to the co-op.
@@ -93,7 +94,13 @@ func (h *Home) ForgetWords(paper string) error {
 			return err
 		}
 	}
-	return h.updateSecrets(func(s *Secrets) { s.Words = "" })
+	if err := h.updateSecrets(func(s *Secrets) { s.Words = "" }); err != nil {
+		return err
+	}
+	if err := files.Purge(); err != nil {
+		return writeError(h.path(secretsFile), err)
+	}
+	return nil
 }
 
 // TakeCode replaces the invitation, network secret and join request of a device
