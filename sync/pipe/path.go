@@ -6,6 +6,7 @@ import (
 	"net"
 	"os"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -15,7 +16,7 @@ import (
 const (
 	maxQueuedPackets = 256 // for one pipe; more than its receive window needs
 
-	// maxHandshakeBytes bounds what a peer may send before the channel is open, including repeats.
+	// maxHandshakeBytes bounds a peer's DTLS handshake, including repeated packets.
 	maxHandshakeBytes = 64 << 10
 )
 
@@ -25,20 +26,27 @@ type path struct {
 	socket         net.PacketConn
 	packets        chan []byte
 	readDeadline   *deadline.Deadline
+	closed         chan struct{}
+	closeOnce      sync.Once
 	handshakeBytes atomic.Int64
 	open           atomic.Bool // whether the channel has opened
 	onServerHello  func()      // called before each ServerHello is sent, or nil
 }
 
 func newPath(c *conn, socket net.PacketConn) *path {
-	return &path{conn: c, socket: socket, packets: make(chan []byte, maxQueuedPackets), readDeadline: deadline.New()}
+	return &path{
+		conn: c, socket: socket, packets: make(chan []byte, maxQueuedPackets), readDeadline: deadline.New(),
+		closed: make(chan struct{}),
+	}
 }
 
 // deliver queues a copy of a DTLS packet from the peer, or drops it. It never blocks.
 func (p *path) deliver(packet []byte) {
-	if open := p.open.Load(); open && !isTraffic(packet) {
+	switch {
+	case isTraffic(packet):
+	case p.open.Load():
 		return
-	} else if !open && p.handshakeBytes.Add(int64(len(packet))) > maxHandshakeBytes {
+	case p.handshakeBytes.Add(int64(len(packet))) > maxHandshakeBytes:
 		p.cancel()
 		return
 	}
@@ -55,7 +63,7 @@ func (p *path) ReadFrom(b []byte) (int, net.Addr, error) {
 		return copy(b, packet), p.remote, nil
 	case <-p.readDeadline.Done():
 		return 0, nil, os.ErrDeadlineExceeded
-	case <-p.ctx.Done():
+	case <-p.closed:
 		return 0, nil, net.ErrClosed
 	}
 }
@@ -67,6 +75,13 @@ func (p *path) WriteTo(packet []byte, _ net.Addr) (int, error) {
 	}
 	_, _ = p.socket.WriteTo(packet, p.remote)
 	return len(packet), nil
+}
+
+// Close ends the pipe. Reads go on until then, so that DTLS can tell the peer first.
+func (p *path) Close() error {
+	p.cancel()
+	p.closeOnce.Do(func() { close(p.closed) })
+	return nil
 }
 
 func (p *path) SetReadDeadline(t time.Time) error {
