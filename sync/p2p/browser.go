@@ -11,8 +11,8 @@ const inBrowser = runtime.GOOS == "js"
 // A browser dials sparingly. Each attempt costs it a WebRTC connection, it runs on a battery, and no
 // other node depends on it.
 const (
-	browserPeers       = 3 // connected peers from which it dials no more
-	browserDialsAtOnce = 4 // of each kind of peer
+	browserPeers      = 3 // connected peers from which it dials no more
+	browserToldAtOnce = 8 // concurrent dials of forwarded addresses
 
 	// dialBrowser is the longest pause for a remembered peer. A browser cannot tell which are local.
 	dialBrowser = 15 * time.Second
@@ -20,10 +20,8 @@ const (
 
 // limitBrowserDials lowers the number of dials that may start, given the number of connected peers.
 func limitBrowserDials(room map[bond]int, peers int) {
-	atOnce := map[bond]int{friendly: friendsAtOnce, told: toldAtOnce, strange: strangersAtOnce}
-	for b, all := range atOnce {
-		if room[b] -= all - browserDialsAtOnce; peers >= browserPeers {
-			room[b] = 0
-		}
+	room[told] -= toldAtOnce - browserToldAtOnce
+	if peers >= browserPeers {
+		clear(room)
 	}
 }
