@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"slices"
 	"syscall"
 	"time"
 
@@ -12,14 +13,27 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 
 	"coop/crdt/reason"
+	"coop/sync/pipe"
 )
 
 // mdnsAnswerTimeout is how long an mDNS answer can take, given that both sides are rate-limited.
 const mdnsAnswerTimeout = askFirst + tellGap + time.Second
 
 // Examine returns what prevents other computers from reaching or discovering this node, or nil if
-// it finds nothing. It takes up to three seconds if it has to query the local network.
+// it finds nothing. Last, it checks that phones can connect. It takes up to three seconds if it has
+// to query the local network, and five more if the node does not answer its own pipe.
 func (n *Net) Examine(ctx context.Context) *reason.Reason {
+	if inBrowser {
+		return nil // nobody dials or discovers a browser
+	}
+	if why := n.examineLinks(ctx); why != nil {
+		return why
+	}
+	return n.examinePipes(ctx)
+}
+
+// examineLinks returns what prevents other computers from reaching or discovering this node.
+func (n *Net) examineLinks(ctx context.Context) *reason.Reason {
 	if why := n.Unreachable(); why.Code != "" {
 		return &why
 	}
@@ -34,6 +48,26 @@ func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	if silent := n.unannounced(); silent > 0 {
 		return reason.New("network/no-multicast", silent)
 	}
+	return nil
+}
+
+// examinePipes opens a pipe to this node's best UDP address. That cannot reveal a firewall that
+// stops only other computers' packets.
+func (n *Net) examinePipes(ctx context.Context) *reason.Reason {
+	far, _, near := n.places()
+	all := slices.Concat(far, near)
+	i := slices.IndexFunc(all, func(p place) bool { return !isTCP(p.addr) })
+	if i < 0 || far != nil && i >= len(far) {
+		return reason.New("network/phones-need-udp")
+	}
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	defer cancel()
+	target := pipeTarget(all[i].addr)
+	c, err := pipe.Dial(ctx, n.pipes.credentials, target)
+	if err != nil {
+		return reason.New("network/phones-blocked", target)
+	}
+	c.Close()
 	return nil
 }
 

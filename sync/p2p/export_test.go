@@ -1,6 +1,7 @@
 package p2p
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"time"
@@ -8,8 +9,12 @@ import (
 	"github.com/libp2p/go-libp2p/core/host"
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/transport"
 	"github.com/libp2p/go-libp2p/p2p/protocol/circuitv2/client"
 	ma "github.com/multiformats/go-multiaddr"
+
+	"coop/crdt/reason"
+	"coop/sync/pipe"
 )
 
 // BareHost returns a host on loopback with no limits and no gate, to play a misbehaving peer.
@@ -60,4 +65,26 @@ func (n *Net) Dialling() bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return slices.ContainsFunc(slices.Collect(maps.Values(n.callees)), func(c *callee) bool { return c.busy })
+}
+
+// DialPipes makes a computer dial pipes, at addresses that end in /webrtc. Call it before any dial.
+func (n *Net) DialPipes() { n.pipes.dials = isPipe }
+
+// ExaminePipes is the last step of [Net.Examine].
+func (n *Net) ExaminePipes(ctx context.Context) *reason.Reason { return n.examinePipes(ctx) }
+
+// ForgetSecret makes the node dial pipes with another co-op's credentials.
+func (n *Net) ForgetSecret() (err error) {
+	n.pipes.credentials, err = pipe.Derive([32]byte{})
+	return err
+}
+
+// Pipes returns the transport for pipes.
+func (n *Net) Pipes() transport.Transport { return n.pipes }
+
+// Tracked returns the number of connections in the gate's table.
+func (n *Net) Tracked() int {
+	n.connections.mu.Lock()
+	defer n.connections.mu.Unlock()
+	return len(n.connections.all)
 }

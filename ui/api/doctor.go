@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"coop/crdt/reason"
@@ -79,10 +80,13 @@ func (s *Server) checkNetwork(ctx context.Context) (string, *reason.Reason) {
 	if s.process.Examine != nil {
 		why = s.process.Examine(ctx)
 	}
-	if why != nil {
-		return CheckIll, why
+	switch {
+	case why == nil:
+		return CheckWell, reason.New("doctor/reachable")
+	case strings.HasPrefix(why.Code, "network/phones-"):
+		return CheckUnknown, why // a fault only if the co-op has phones, and this computer should serve them
 	}
-	return CheckWell, reason.New("doctor/reachable")
+	return CheckIll, why
 }
 
 // checkStore reads every stored record and compares the files with their checksums.

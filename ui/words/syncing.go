@@ -117,6 +117,14 @@ var syncMessages = Table{
 			"or discovery is turned off there",
 		Hint: "allow multicast and UDP port 5353 in the router and firewall, or connect to a device by its address",
 	},
+	"network/phones-blocked": {
+		Text: "other computers can connect, but a test connection for phones to {0} got no answer",
+		Hint: "allow that port for UDP in this computer's firewall",
+	},
+	"network/phones-need-udp": {
+		Text: "other computers can connect, but phones cannot, because Coop is listening for TCP only",
+		Hint: "to use both TCP and UDP, write the --listen option like :4001",
+	},
 	"network/none": {Text: "other devices cannot reach this computer until it is connected to a network"},
 	"network/not-listening": {
 		Text: "other devices cannot reach this computer, because Coop is not listening on any of its addresses",

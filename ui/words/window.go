@@ -237,11 +237,12 @@ var pageHints = map[string]string{
 	"doctor/nobody":           "",
 	"door/awaited": "if that is you, join with your recovery phrase from the previous co-op. Otherwise " +
 		"choose another name",
-	"network/cannot-listen": "",
-	"network/not-listening": "",
-	"network/off":           "",
-	"network/port-taken":    "close that program",
-	"peer/not-connected":    "try connecting to its address",
+	"network/cannot-listen":   "",
+	"network/not-listening":   "",
+	"network/off":             "",
+	"network/phones-need-udp": "",
+	"network/port-taken":      "close that program",
+	"peer/not-connected":      "try connecting to its address",
 	"staging/delayed": "ask them why before you allow it, because every member will store these changes " +
 		"permanently",
 	"staging/yours": "nothing is lost. Wait, or ask them to allow your changes",
