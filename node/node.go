@@ -45,6 +45,10 @@ type Config struct {
 	// connected peers learn them.
 	Unlisted bool
 
+	// Phone tells the co-op that this device is a phone, so that no node
+	// suggests it as a teller.
+	Phone bool
+
 	// Automerge starts a process that runs Automerge. If it is nil, documents
 	// are neither cross-checked nor exported in that format.
 	Automerge oracle.Program

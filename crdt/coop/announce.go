@@ -9,6 +9,7 @@ import (
 // ackBody is the optional body of a [KindAck]. The state machine ignores it.
 type ackBody struct {
 	Rules int64 `field:"1"` // the latest version of the rules that the author's program implements
+	Phone bool  `field:"2"` // whether the author is a phone
 }
 
 // AckBody returns the body for this program's acknowledgements. While the co-op's rules are older
@@ -44,4 +45,44 @@ func (c *Coop) AnnouncedRules(device record.Key) int64 {
 		return b.Rules
 	}
 	return 0
+}
+
+// PhoneAckBody is like [Coop.AckBody] for a node on a phone, and also announces that it is one.
+func (c *Coop) PhoneAckBody() []byte {
+	b := ackBody{Phone: true}
+	if c.People().Rules < member.Rules {
+		b.Rules = member.Rules
+	}
+	return record.MarshalFields(b)
+}
+
+// phoneAnnouncedWithin is how many of a device's first records can announce that it is a phone.
+const phoneAnnouncedWithin = 4
+
+// IsPhone reports whether a device has announced that it is a phone. Phones sync only while their
+// app is open, so they make poor tellers. No rule depends on the result.
+func (c *Coop) IsPhone(device record.Key) bool {
+	tips := c.h.TipsOf(device)
+	if len(tips) != 1 {
+		return false
+	}
+	last := uint64(c.h.At(tips[0]).Seq)
+	for seq := uint64(1); seq <= min(last, phoneAnnouncedWithin); seq++ {
+		ref := c.h.Back(tips[0], last-seq)
+		if n := c.h.At(ref); n.Kind != KindAck || n.BodyLen == 0 {
+			continue
+		}
+		var b ackBody
+		if record.UnmarshalFields(c.load(ref).Body, &b, member.Rules) == nil && b.Phone {
+			return true
+		}
+	}
+	return false
+}
+
+// MayAnnouncePhone reports whether a device has not announced that it is a phone, and its next
+// record still could.
+func (c *Coop) MayAnnouncePhone(device record.Key) bool {
+	tips := c.h.TipsOf(device)
+	return len(tips) == 0 || c.h.At(tips[0]).Seq < phoneAnnouncedWithin && !c.IsPhone(device)
 }

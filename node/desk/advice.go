@@ -50,6 +50,8 @@ func (d *Desk) Advice() *reason.Reason {
 		return reason.New("tellers/silent", silent, d.ChangeTellers())
 	case len(fine) >= tellersWanted || len(people.Voters()) < tellersWanted:
 		return nil
+	case d.tooFewComputers():
+		return nil
 	case len(d.Suggest(But())) < tellersWanted:
 		return reason.New("tellers/few-there", fine)
 	}
@@ -168,8 +170,8 @@ func (d *Desk) tellerVoteOpen() bool {
 
 // SeatAdvice says how to revoke a device of the user's that is a teller.
 func (d *Desk) SeatAdvice(from record.Key) *reason.Reason {
-	for _, key := range d.Me.Devices {
-		if key != from && d.State.People.Stands(key) {
+	for _, key := range d.Computers(d.Me) {
+		if key != from {
 			return reason.New("device/pass-seat", from, key)
 		}
 	}

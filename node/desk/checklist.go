@@ -62,9 +62,13 @@ func (d *Desk) foundingSteps() []Step {
 		}
 	}
 	enoughTellers := len(d.State.People.Tellers) >= tellersWanted
-	return []Step{
+	steps := []Step{
 		{Name: StepInvite, Done: people > 1},
 		{Name: StepMembers, Done: members > 1, Blocked: people <= 1},
 		{Name: StepTellers, Done: enoughTellers, Blocked: !enoughTellers && members < tellersWanted},
 	}
+	if !enoughTellers && len(d.State.People.Voters()) >= tellersWanted && d.tooFewComputers() {
+		return steps[:len(steps)-1]
+	}
+	return steps
 }

@@ -20,7 +20,12 @@ type candidate struct {
 
 // compare puts current tellers first, then reachable devices, then those that wrote most recently.
 func (c candidate) compare(o candidate) int {
-	absent := func(c candidate) int { return map[bool]int{false: 1}[c.reachable] }
+	absent := func(c candidate) int {
+		if c.reachable {
+			return 0
+		}
+		return 1
+	}
 	return cmp.Or(
 		cmp.Compare(c.seat, o.seat), cmp.Compare(absent(c), absent(o)), o.wrote.Compare(c.wrote), c.key.Compare(o.key),
 	)
@@ -59,8 +64,8 @@ func But(who ...record.ID) func(member.Device) bool {
 	return func(d member.Device) bool { return !slices.Contains(who, d.Member) }
 }
 
-// candidates returns a member's devices that could become tellers. It leaves out inactive devices and, if the member
-// is said to have lost their keys, unreachable ones.
+// candidates returns a member's devices that could become tellers. It leaves out phones, inactive devices and, if
+// the member is said to have lost their keys, unreachable ones.
 func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) bool) (all []candidate) {
 	people := d.State.People
 	for _, key := range m.Devices {
@@ -68,6 +73,9 @@ func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) b
 		there := d.Reached(key)
 		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) ||
 			!d.seemsActive(key) || lost && !there {
+			continue
+		}
+		if d.Coop.IsPhone(key) {
 			continue
 		}
 		c := candidate{key: key, seat: len(people.Tellers), reachable: there, wrote: d.Wrote(key)}
@@ -87,4 +95,26 @@ func TellerDevice(people *member.State, m member.Member) (key record.Key, ok boo
 		}
 	}
 	return key, ok
+}
+
+// Computers returns a member's authorized devices that are not phones.
+func (d *Desk) Computers(m member.Member) []record.Key {
+	return slices.DeleteFunc(slices.Clone(m.Devices), func(key record.Key) bool {
+		return !d.State.People.Stands(key) || d.Coop.IsPhone(key)
+	})
+}
+
+// tooFewComputers reports whether so many voters have only phones that the co-op cannot have the tellers it should.
+func (d *Desk) tooFewComputers() bool {
+	others := 0
+	for _, id := range d.State.People.Voters() {
+		m, _ := d.State.People.Members.Get(id)
+		if len(d.Computers(m)) > 0 || !slices.ContainsFunc(m.Devices, d.Coop.IsPhone) {
+			others++
+		}
+		if others == tellersWanted {
+			return false
+		}
+	}
+	return true
 }

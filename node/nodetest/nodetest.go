@@ -46,6 +46,7 @@ type House struct {
 	dir    string
 	street *Street
 	port   *port
+	phone  bool
 
 	mu  sync.Mutex
 	off time.Duration // the offset of the house's clock; guarded by mu
@@ -75,6 +76,14 @@ func Join(t testing.TB, street *Street, code, who string) *House {
 	t.Helper()
 	h := house(t, street, who)
 	return join(h, start.JoinAs{Code: code, As: who, Device: "laptop"})
+}
+
+// JoinByPhone is like [Join] for a node that runs on a phone.
+func JoinByPhone(t testing.TB, street *Street, code, who string) *House {
+	t.Helper()
+	h := house(t, street, who)
+	h.phone = true
+	return join(h, start.JoinAs{Code: code, As: who, Device: "phone"})
 }
 
 // JoinWith is like [Join] with all options.
@@ -171,7 +180,7 @@ func (h *House) open() error {
 	n, err := node.Open(node.Config{
 		Home: h.Home, Store: h.Store, Now: h.Now, Seed: sha256.Sum256(secret[:]),
 		Log: slog.New(slog.DiscardHandler), Agent: "nodetest", Unlisted: h.Unlisted,
-		PhotosMost: h.PhotosMost, Automerge: h.Automerge,
+		PhotosMost: h.PhotosMost, Automerge: h.Automerge, Phone: h.phone,
 	})
 	if err != nil {
 		return err

@@ -200,6 +200,9 @@ func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
 			continue
 		}
 		for _, key := range m.Devices {
+			if d.Coop.IsPhone(key) && !slices.Contains(people.Tellers, key) {
+				continue
+			}
 			if device, _ := people.Devices.Get(key); people.Stands(key) {
 				choices = append(choices, Choice{
 					Value: m.ID.String() + "/" + key.String(), Name: labels.Name(m.ID), Note: device.Name,
@@ -246,14 +249,20 @@ func (a *Author) Seats(names []string) (keys []record.Key, err error) {
 }
 
 // findSeat returns the device of m that typed names. If typed is empty, it
-// returns the default of [desk.TellerDevice].
+// returns the default of [desk.TellerDevice], but never newly chooses a phone.
 func (a *Author) findSeat(m member.Member, typed string) (record.Key, error) {
 	if typed == "" {
 		key, ok := desk.TellerDevice(a.State.People, m)
 		if !ok {
 			return key, reason.New("device/none-stands", m.ID)
 		}
-		return key, nil
+		if !a.Coop.IsPhone(key) || slices.Contains(a.State.People.Tellers, key) {
+			return key, nil
+		}
+		if computers := a.Computers(m); len(computers) > 0 {
+			return computers[0], nil
+		}
+		return key, reason.New("teller/only-phone", m.ID)
 	}
 	d, err := desk.FindSeat(a.State.People, m, typed)
 	return d.Key, err

@@ -23,3 +23,10 @@ func (r *Replica) announceRules(now time.Time) {
 		r.writeDuty(now, coop.KindAck, nil)
 	}
 }
+
+// announcePhone writes the acknowledgement by which a phone announces itself, as soon as it may write.
+func (r *Replica) announcePhone(now time.Time) {
+	if r.cfg.Phone && r.coop.MayAnnouncePhone(r.cfg.Device) {
+		r.writeDuty(now, coop.KindAck, nil)
+	}
+}

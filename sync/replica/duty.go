@@ -98,6 +98,7 @@ func (r *Replica) runDuties(now time.Time) {
 	}
 	if r.duty.planned != r.duty.seen {
 		r.duty.planned = r.duty.seen
+		r.announcePhone(now)
 		r.planCover(now)
 		r.planReceipt()
 		r.admitWaiting(now)

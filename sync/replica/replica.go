@@ -45,6 +45,8 @@ type Config struct {
 	Refused func(member.Card) bool
 	// Announce makes acknowledgements carry [coop.Coop.AckBody].
 	Announce bool
+	// Phone makes the device announce that it is a phone. See [coop.Coop.IsPhone].
+	Phone bool
 	// Random supplies nonces and jitter. The driver seeds it from the system or from a simulation.
 	Random *rand.Rand
 
@@ -215,7 +217,10 @@ func (r *Replica) sign(now time.Time, kind string, body []byte) (*record.Record,
 	if err != nil {
 		return nil, err
 	}
-	if kind == coop.KindAck && r.cfg.Announce {
+	switch {
+	case kind == coop.KindAck && r.cfg.Phone:
+		body = r.coop.PhoneAckBody()
+	case kind == coop.KindAck && r.cfg.Announce:
 		body = r.coop.AckBody()
 	}
 	rec, err := record.New(h, body, r.cfg.Key)
