@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -138,6 +139,7 @@ func (c Clause) existsIn(rules int64) bool { return c.Added == nil || c.Added.Si
 
 var allClauses = slices.Concat(
 	clauses, orderClauses, shiftClauses, pollClauses, meetingClauses, joiningClauses, fundClauses, booksClauses,
+	phoneClauses,
 )
 
 var clauses = []Clause{
@@ -237,6 +239,9 @@ func (s Setting) check(units []Unit, laws Bylaws, rules int64) error {
 	}
 	switch c.Kind {
 	case ClauseText:
+		if c.Name == AppAddress {
+			return cmp.Or(checkText(s.Name, s.Text, int(c.Max)), checkAppAddress(s.Text))
+		}
 		return checkText(s.Name, s.Text, int(c.Max))
 	case ClauseUnitNouns:
 		if err := s.checkDistinctNouns(unit, units, laws); err != nil {

@@ -20,6 +20,10 @@ func ReadClause(typed string) (s member.Setting, err error) {
 		return s, reason.New("effect/bylaw", typed)
 	}
 	s.Name = clause
+	if clause == member.AppAddress {
+		s.Text, err = member.TidyAppAddress(value)
+		return s, err
+	}
 	number, err := amount.ReadForScale(value, amount.Unknown, 0)
 	if unclear := (*amount.Unclear)(nil); errors.As(err, &unclear) {
 		return s, err
