@@ -117,7 +117,7 @@ func (n *Node) newCode(ctx context.Context, d *desk.Desk, lasts time.Duration) (
 	code := member.Invite{
 		Coop: people.Coop, CoopName: people.Name, Seed: once.Seed(ctx, n.cfg.Home.Secrets().Transport),
 		Secret:  n.cfg.Home.Secrets().Network,
-		Addrs:   n.places.ForInvite(),
+		Addrs:   n.addrsForInvite(),
 		Anchors: desk.AnchorsHash(d.Coop.Minutes().Anchors()), Leader: d.State.Last, Agreement: people.Agreement,
 		Expires: d.Now.Add(lasts).UnixMilli(),
 	}

@@ -51,6 +51,9 @@ type (
 		Uses    int       `json:"uses"`
 		Expires time.Time `json:"expires"`
 		ShutOut *Said     `json:"shut_out,omitempty"`
+
+		// the URL that opens the code in the phone app; absent unless the bylaw app-address is set
+		AppLink string `json:"app_link,omitempty"`
 	}
 )
 
@@ -101,6 +104,8 @@ func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error)
 		return out, err
 	}
 	out = InviteA{ID: made.ID, Code: made.Code, Uses: made.Uses, Expires: made.Expires.UTC()}
-	err = s.node.Read(ctx, func(d *desk.Desk) { out.ShutOut = s.viewOf(d).say(d.ShutOut) })
+	err = s.node.Read(ctx, func(d *desk.Desk) {
+		out.ShutOut, out.AppLink = s.viewOf(d).say(d.ShutOut), d.State.People.Bylaws.AppLink(made.Code)
+	})
 	return out, err
 }

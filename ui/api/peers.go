@@ -60,6 +60,8 @@ type (
 	// SyncQ asks peers for changes.
 	SyncQ struct {
 		Peer string `json:"peer"` // a member's name or an address; empty for all peers
+		// an invitation code of this co-op, whose addresses are dialled first; it is not used up
+		Code string `json:"code,omitempty"`
 	}
 
 	// SyncA counts the peers after a sync.
@@ -141,6 +143,11 @@ func (v *View) otherVersion() *Said {
 
 // sync pulls from peers and then counts them.
 func (s *Server) sync(ctx context.Context, q SyncQ) (out SyncA, err error) {
+	if q.Code != "" {
+		if err = s.node.SyncByCode(ctx, q.Code); err != nil {
+			return out, err
+		}
+	}
 	if err = s.node.Sync(ctx, q.Peer); err != nil {
 		return out, err
 	}

@@ -52,7 +52,7 @@ type (
 		Act   record.ID  `json:"act"`             // the record that changed the name
 	}
 
-	// Device is a member's computer.
+	// Device is a member's computer or phone.
 	Device struct {
 		Name   string     `json:"name"`
 		Key    record.Key `json:"key"`
@@ -60,6 +60,8 @@ type (
 		Teller bool       `json:"teller"` // whether it is a teller
 		Here   bool       `json:"here"`   // whether it is this computer
 		Act    *record.ID `json:"act"`    // the record that added it
+
+		Phone bool `json:"phone,omitempty"` // whether it has announced that it is a phone
 	}
 )
 
@@ -186,7 +188,7 @@ func (v *View) device(key record.Key) Device {
 	d, _ := v.State.People.Devices.Get(key)
 	out := Device{
 		Name: d.Name, Key: key, State: "in use", Teller: slices.Contains(v.State.Minuted.People.Tellers, key),
-		Here: key == v.Device,
+		Here: key == v.Device, Phone: v.Coop.IsPhone(key),
 	}
 	if ref, ok := v.Coop.History().IntroducedBy(key); ok {
 		out.Act = idOf(v.Coop.History().ID(ref))
