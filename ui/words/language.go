@@ -15,6 +15,8 @@ type Language struct {
 	own  map[string]Nouns // the co-op's own nouns, see [Language.Calling]
 
 	base *Language // the language that [Language.Calling] copied, or nil
+
+	onPhone bool // see [Language.OnPhone]
 }
 
 // ForPeople returns a language whose messages format amounts as [Language.FormatAmount] does, and use the on-screen
@@ -37,9 +39,9 @@ func (l *Language) Sentence(english string) string {
 		return own
 	}
 	if e, ok := l.Says[english]; ok {
-		return e.Text
+		return l.nameDevice(e.Text)
 	}
-	return english
+	return l.nameDevice(english)
 }
 
 // Say translates a sentence and replaces {0}, {1} and so on with texts.

@@ -13,7 +13,7 @@ var subjects = mergeWordings(
 	rulesWording,
 	dealWording, orderWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording,
-	reportWording, moveinWording, uploadWording, repairWording,
+	reportWording, moveinWording, uploadWording, repairWording, phoneWording,
 )
 
 func mergeWordings(wordings ...wording) wording {

@@ -100,7 +100,9 @@ func (s Speaker) entry(r reason.Reason) Entry {
 	e, ok := s.Language.Says[explainSystemError(r)]
 	if !ok {
 		e.Text = strings.ReplaceAll(r.Error(), "{", "(")
+		return e
 	}
+	e.Text, e.Hint = s.Language.nameDevice(e.Text), s.Language.nameDevice(e.Hint)
 	return e
 }
 
