@@ -125,6 +125,8 @@ func (v voice) worth(name, value string) template.HTML {
 				return isolated(capitalized(v.speaker().Text(*choice.Label)))
 			}
 		}
+	case name == member.AppAddress && (value == "" || value == "0"): // an effect has no text then
+		return v.say("Not set")
 	case c.Kind == member.ClauseNumber:
 		return isolated(v.number(value))
 	case c.Kind == member.ClausePercent && c.Added != nil:

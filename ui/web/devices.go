@@ -42,11 +42,16 @@ func listDevices(v *api.View) (deviceList, error) {
 	for _, device := range own.Devices {
 		active := device.State == deviceInUse
 		row := deviceRow{Device: device, Blocked: list.Misses}
-		row.CanTakeOver = active && list.HasTeller && !list.Misses && !device.Teller
+		row.CanTakeOver = active && list.HasTeller && !list.Misses && !device.Teller && !device.Phone
 		if device.Teller {
 			row.Successors = slices.DeleteFunc(slices.Clone(own.Devices), func(other api.Device) bool {
 				return other.Key == device.Key || other.State != deviceInUse
 			})
+			// A phone is offered only if nothing else could take over from a lost teller.
+			isPhone := func(d api.Device) bool { return d.Phone }
+			if computers := slices.DeleteFunc(slices.Clone(row.Successors), isPhone); len(computers) > 0 {
+				row.Successors = computers
+			}
 		}
 		list.Rows = append(list.Rows, row)
 		list.TellerHere = list.TellerHere || device.Here && device.Teller

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"math"
 	"strings"
 
 	"coop/crdt/member"
@@ -89,19 +90,24 @@ func (d joinPage) ByWords() bool { return d.Back || d.Invite.ForRecovery() }
 func (v *visit) pastedCode() string { return start.FindCode(v.typed("code")) }
 
 func showJoinForm(_ *api.View, r *visit) (shown, error) {
-	d := joinPage{Code: r.pastedCode(), Back: r.URL.Query().Get("back") != ""}
-	if link := r.s.invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
+	return shown{file: "join", title: "Join a co-op", data: r.offeredCode()}, nil
+}
+
+// offeredCode returns the invitation code that was posted or opened as a link. An invalid one becomes the page's error.
+func (v *visit) offeredCode() joinPage {
+	d := joinPage{Code: v.pastedCode(), Back: v.URL.Query().Get("back") != ""}
+	if link := v.s.invite.Swap(nil); link != nil && d.Code == "" { // a code from a link is offered only once
 		d.Code = *link
 	}
 	if d.Code != "" {
 		i, err := member.ParseInvite(d.Code)
 		if err == nil {
 			d.Invite = &i
-		} else if r.err == nil {
-			r.err = r.wrong(err)
+		} else if v.err == nil {
+			v.err = v.wrong(err)
 		}
 	}
-	return shown{file: "join", title: "Join a co-op", data: d}, nil
+	return d
 }
 
 // checkCode validates the code before the user is asked for anything else.
@@ -112,7 +118,7 @@ func checkCode(v *visit) (string, error) {
 
 // scanCode reads a QR code from the posted image and continues as if its text had been pasted.
 func scanCode(v *visit) (string, error) {
-	code, err := codeIn(v.picture)
+	code, err := v.scanned()
 	if err != nil {
 		return "", err
 	}
@@ -120,10 +126,22 @@ func scanCode(v *visit) (string, error) {
 	return checkCode(v)
 }
 
+// scanned returns the text of the posted QR code, which either the browser has read or the posted image contains.
+func (v *visit) scanned() (string, error) {
+	if text := v.typed("scanned"); text != "" {
+		return text, nil
+	}
+	return codeIn(v.picture)
+}
+
 func joinCoop(v *visit) (string, error) {
+	var device string // a computer goes by its host name
+	if v.s.Phone {
+		device = v.language.Say("phone")
+	}
 	err := (*v.s.begin.Load()).Join(v.Context(), start.JoinAs{
 		Code: v.pastedCode(), As: v.typed("as"), Words: v.typed("words"), Kept: v.typed("kept"),
-		Spare: v.typed("spare"),
+		Spare: v.typed("spare"), Device: device,
 	})
 	return "/wait", err
 }
@@ -135,6 +153,9 @@ const waitRefreshSeconds = "10"
 type waitPage struct {
 	CoopName string // according to the invitation
 	Refused  bool   // whether a member has refused the request
+
+	Received int // how many records have arrived
+	Expected int // how many there will be in all, or 0 while no peer is sending them
 }
 
 // showWaiting redirects to Home once the computer is admitted. After a recovery, Home offers to remove the lost device.
@@ -149,6 +170,14 @@ func showWaiting(v *api.View, r *visit) (shown, error) {
 	d := waitPage{CoopName: r.inside.node.Knocks()}
 	if shut := v.ShutOut; shut != nil && len(shut.Args) > 1 { // the arguments are the peer and its reason
 		d.Refused = shut.Args[1].Reason().Code == "door/refused"
+	}
+	if v.Coop != nil {
+		d.Received = v.Coop.History().Len()
+	}
+	for _, p := range v.Peers {
+		if p.Live {
+			d.Expected = max(d.Expected, d.Received+int(min(p.Left, math.MaxInt32)))
+		}
 	}
 	r.w.Header().Set("Refresh", waitRefreshSeconds)
 	return shown{file: "wait", title: "Waiting to join", data: d, live: "door"}, nil

@@ -26,6 +26,9 @@ func (f frame) Sync() syncStatus {
 		return syncStatus{"triangle-alert", f.say("Needs attention"), why, to, true}
 	}
 	offline := func(more template.HTML) syncStatus {
+		if f.Phone {
+			return syncStatus{"circle-dashed", f.say("Not connected to your co-op"), more, connectPath, false}
+		}
 		return syncStatus{"circle-dashed", f.say("No one else online"), more, "/sync", false}
 	}
 	syncing := syncStatus{Icon: "refresh-cw", Word: f.say("Syncing"), To: "/sync"}
@@ -49,7 +52,7 @@ func (f frame) Sync() syncStatus {
 		return syncing
 	case s.Kept > 0:
 		unsynced := f.count("1 change", "{0} changes", s.Kept)
-		return syncStatus{"laptop", f.say("Waiting to sync"), unsynced, "/sync", false}
+		return syncStatus{f.DeviceIcon(), f.say("Waiting to sync"), unsynced, "/sync", false}
 	case peers.inSync == 0 || s.Delayed != nil:
 		return syncing
 	}
@@ -88,6 +91,9 @@ func (f frame) Regions() string {
 	ids := f.Live
 	if f.Status.Joined {
 		ids = append([]string{"sync", "bell", "nav"}, ids...)
+	}
+	if f.Status.Joined && f.Phone {
+		ids = append(ids, "unsent")
 	}
 	return "#" + strings.Join(ids, ":outerMorph,#") + ":outerMorph"
 }

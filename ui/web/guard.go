@@ -7,10 +7,12 @@ import (
 	"encoding/hex"
 	"net"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
 	"coop/crdt/reason"
+	"coop/node/start"
 	"coop/ui/api"
 )
 
@@ -135,12 +137,15 @@ func (s *Server) open(w http.ResponseWriter, r *http.Request) {
 }
 
 // Entry returns the path of the first page to show: Home, or the join form filled in with an invitation code if one is
-// given. The code does not appear in the path.
+// given. A phone that has a co-op is offered the code's addresses instead. The code does not appear in the path.
 func (s *Server) Entry(invite string) string {
-	if invite == "" {
+	if invite = start.FindCode(strings.TrimPrefix(invite, "#")); invite == "" {
 		return "/"
 	}
 	s.invite.Store(&invite)
+	if s.Phone && s.inside.Load() != nil {
+		return connectPath
+	}
 	return "/join"
 }
 

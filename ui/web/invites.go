@@ -28,6 +28,7 @@ type invitationsPage struct {
 	Others       []api.Who    // the people for whom the user can create a recovery invitation
 	DefaultDays  int          // how long an invitation is valid according to the bylaws
 	MemberCredit []api.Amount // see memberCredit
+	AppAddress   string       // where the co-op hosts the phone app, or ""
 }
 
 // Program returns the path of the running executable, which others can copy.
@@ -39,15 +40,17 @@ func (invitationsPage) System() string {
 	return cmp.Or(name, runtime.GOOS) + " (" + runtime.GOARCH + ")"
 }
 
-// invitationCode is an invitation ready to be handed on. The code is a secret, so it never appears in a URL. It is
+// invitationCode is an invitation ready to be handed on. The code is a secret, so it is never sent in a URL. It is
 // only in the response to the form that created it, and to forms that post it back.
 type invitationCode struct {
 	member.Invite
-	Text     string
-	UsesLeft int           // 0 for device and recovery invitations, which have no record
-	Picture  template.HTML // the QR code
-	For      *api.Who      // the person whose device it adds or whose access it restores, or nil
-	Mine     bool          // whether that person is the user
+	Text       string
+	AppAddress string        // where the co-op hosts the phone app, or ""
+	AppLink    string        // the URL that opens the code in that app, or ""
+	UsesLeft   int           // 0 for device and recovery invitations, which have no record
+	Picture    template.HTML // the QR code
+	For        *api.Who      // the person whose device it adds or whose access it restores, or nil
+	Mine       bool          // whether that person is the user
 }
 
 // Until returns when the invitation expires.
@@ -65,6 +68,7 @@ func (c invitationCode) Grouped() string {
 func showInvitations(v *api.View, r *visit) (out shown, err error) {
 	days := v.State.People.Bylaws.Number(member.InviteDays)
 	d := invitationsPage{DefaultDays: int(days), MemberCredit: memberCredit(v)}
+	d.AppAddress = v.State.People.Bylaws.Text(member.AppAddress)
 	if text := r.typed("code"); text != "" {
 		code, err := r.readInvitation(v, text)
 		if err != nil {
@@ -119,8 +123,26 @@ func (v voice) readInvitation(view *api.View, code string) (*invitationCode, err
 		}
 		d.For = new(named(who))
 	}
-	d.Picture, err = drawCode(d.Text, v.say("QR code of the invitation"))
+	laws, label := view.State.People.Bylaws, v.say("QR code of the invitation")
+	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {
+		d.Picture, err = drawLink(laws.AppLink(strings.ToUpper(d.Text)), label)
+	} else {
+		d.Picture, err = drawCode(d.Text, label)
+	}
 	return d, err
+}
+
+// drawLink renders a URL as a QR code in SVG. Runs of upper case get the denser encoding.
+func drawLink(url string, label template.HTML) (template.HTML, error) {
+	segments, err := go_qr.MakeSegmentsOptimally(url, go_qr.Low, go_qr.MinVersion, go_qr.MaxVersion)
+	if err != nil {
+		return "", err
+	}
+	q, err := go_qr.EncodeStandardSegments(segments, go_qr.Low)
+	if err != nil {
+		return "", err
+	}
+	return drawModules(q, label), nil
 }
 
 // drawCode renders a case-insensitive code as a QR code in SVG. Upper case allows a denser encoding.

@@ -18,14 +18,14 @@ func (s *Server) languageCookie() string { return s.cookie() + "-language" }
 func (s *Server) voiceFor(r *http.Request) voice {
 	chosen, _ := r.Cookie(s.languageCookie())
 	var tags []language.Tag
-	for _, l := range s.languages {
+	for _, l := range s.spoken() {
 		if chosen != nil && chosen.Value == l.Tag {
 			return voice{l}
 		}
 		tags = append(tags, language.Make(l.Tag))
 	}
 	_, i := language.MatchStrings(language.NewMatcher(tags), r.Header.Get("Accept-Language"))
-	return voice{s.languages[i]}
+	return voice{s.spoken()[i]}
 }
 
 // choose stores the chosen language and returns to the page that the form was on.

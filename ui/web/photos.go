@@ -71,7 +71,7 @@ func (v *visit) addPhoto(part *multipart.Part) (string, error) {
 	if err != nil {
 		return "", api.UnreadableRequest(err)
 	}
-	if v.inside == nil || v.URL.Path == picturesPath || v.URL.Path == qrCodePath {
+	if v.inside == nil || v.URL.Path == picturesPath || v.URL.Path == qrCodePath || v.URL.Path == connectPath {
 		v.picture = b
 		return "", nil
 	}

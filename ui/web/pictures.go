@@ -107,7 +107,7 @@ func startQRSync(v *visit) (string, error) {
 }
 
 func scanPart(v *visit) (string, error) {
-	code, err := codeIn(v.picture)
+	code, err := v.scanned()
 	if err == nil {
 		_, err = v.parts().with(code)
 		v.PostForm.Add("part", code)

@@ -33,7 +33,7 @@ func qrCodes(v *api.View, r *visit) (out shown, err error) {
 
 // scanPaymentCode opens the form that the code in the posted image prepares.
 func scanPaymentCode(v *visit) (string, error) {
-	text, err := codeIn(v.picture)
+	text, err := v.scanned()
 	if err != nil {
 		return "", err
 	}

@@ -50,8 +50,16 @@ func showReplacement(v *api.View, r *visit) (out shown, err error) {
 		}
 	}
 	members, err := api.MembersR.Answer(v, api.MembersQ{Standing: "member", Page: api.Page{Limit: api.PageMost}})
-	d.People = members.Members
+	d.People = slices.DeleteFunc(members.Members, hasOnlyPhones)
 	return shown{file: "reseat", title: "Replace the tellers", data: d}, err
+}
+
+// hasOnlyPhones reports whether m uses a phone and no computer.
+func hasOnlyPhones(m api.Member) bool {
+	uses := func(phone bool) bool {
+		return slices.ContainsFunc(m.Devices, func(d api.Device) bool { return d.State == deviceInUse && d.Phone == phone })
+	}
+	return uses(true) && !uses(false)
 }
 
 // reseatText returns the pasted replacement, with the line endings that it had before the browser changed them.

@@ -75,7 +75,7 @@ func (f frame) Menu() []menuLink {
 		return nil
 	}
 	menu := all[here].menu
-	return slices.DeleteFunc(all, func(l menuLink) bool { return l.menu != menu })
+	return slices.DeleteFunc(all, func(l menuLink) bool { return l.menu != menu || f.Phone && needsComputer(l.Path) })
 }
 
 // taskStyle says how Home shows a kind of task. The task's own sentence is its title.

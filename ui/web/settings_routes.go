@@ -19,6 +19,7 @@ var settingsRoutes = []page{
 	{pastPath, showImportedHistory, acts{"": importPast, "read": readPast, "remove": removePast}},
 	{"/remove", showRemoveCoop, acts{"": removeCoop}},
 	{"/sync", showSync, acts{"": syncNow, "relay": switchRelay}},
+	{connectPath, showConnect, acts{"": connectByCode, "look": checkCode, "scan": scanCode}},
 	{stickPath, showDrive, acts{
 		"": importSyncFiles, "save": downloadSyncFile, "admit": approveRequest, "refuse": refuseRequest,
 	}},

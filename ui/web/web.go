@@ -30,7 +30,7 @@ type page struct {
 }
 
 // atDoor lists the pages that someone who is not in the co-op may open.
-var atDoor = []string{"/wait", "/words", "/words/check", "/homes", "/remove", stickPath}
+var atDoor = []string{"/wait", "/words", "/words/check", "/homes", "/remove", stickPath, connectPath}
 
 // show builds a page. The view is nil while no node is attached.
 type show func(*api.View, *visit) (shown, error)
@@ -61,7 +61,7 @@ type saved struct {
 
 // Server serves the pages of one data directory.
 type Server struct {
-	// Phone adapts the pages to a node that runs in a phone's browser. Set it before the first request.
+	// Phone adapts the pages to a node that runs in a phone's browser. Set it before calling any method.
 	Phone bool
 
 	key       [32]byte // the secret in the cookie of an authorized browser
@@ -104,7 +104,7 @@ func NewChoice(log *slog.Logger) *Server {
 // Attach makes the pages show a running node.
 func (s *Server) Attach(n *node.Node, process api.Process) {
 	all := map[voice]*inside{}
-	for _, l := range s.languages {
+	for _, l := range s.spoken() {
 		all[voice{l}] = &inside{n, api.Direct(api.New(n, l, process)), process.Relaying}
 	}
 	s.inside.Store(&all)
@@ -137,6 +137,7 @@ func (s *Server) routes() http.Handler {
 	mux.HandleFunc("GET "+manifestPath, s.manifest)
 	mux.HandleFunc("GET /events", s.events)
 	mux.HandleFunc("GET /notices", s.notices)
+	mux.HandleFunc("GET /sync/header", s.syncHeader)
 	mux.HandleFunc("GET /sent", s.sentResult)
 	mux.HandleFunc("POST /language", s.choose)
 	mux.HandleFunc("GET "+static, serveStatic)
@@ -169,6 +170,7 @@ func (s *Server) outside(v *visit) string {
 
 // serve registers a route. Requests for which elsewhere returns an address are redirected there.
 func (s *Server) serve(mux *http.ServeMux, p page, elsewhere func(*visit) string) {
+	p = s.forDevice(p)
 	pattern := p.path
 	if pattern == "/" {
 		pattern = "/{$}"

@@ -7,13 +7,14 @@ const offer = (selector, supported, action) => {
 }
 
 const code = document.querySelector('#invitation [name=code]')?.value
+const shared = document.querySelector('#invitation')?.dataset.link || code
 
 offer('[data-print-sheet]', true, () => print())
 
 offer('[data-copy]', navigator.clipboard, async () => {
   const status = document.querySelector('#copied')
   try {
-    await navigator.clipboard.writeText(code)
+    await navigator.clipboard.writeText(shared)
     status.textContent = status.dataset.done
   } catch {
     status.textContent = status.dataset.failed
@@ -22,7 +23,7 @@ offer('[data-copy]', navigator.clipboard, async () => {
 })
 
 // The promise is rejected when the user closes the share dialog, which needs no message.
-offer('[data-share]', navigator.share, () => navigator.share({text: code}).catch(() => {}))
+offer('[data-share]', navigator.share, () => navigator.share({text: shared}).catch(() => {}))
 
 // The code is shown only in the response to a form. Join requests that arrive later come from a page without it, so
 // their forms get it here. It then stays on screen for the next person.

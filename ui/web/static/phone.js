@@ -1,0 +1,79 @@
+// @ts-check
+// What the pages need only on a phone: a header that always says whether changes have been sent, and photos that are
+// small enough for the node to decode.
+
+const sendingInterval = 1000 // milliseconds between checks while changes are on their way
+const maxPhotoSide = 2048 // pixels
+
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let nextCheck
+
+function checkWhileSending() {
+  clearTimeout(nextCheck)
+  if (document.querySelector('[data-sending]')) nextCheck = setTimeout(refreshHeader, sendingInterval)
+}
+
+async function refreshHeader() {
+  const response = await fetch('/sync/header').catch(() => null)
+  if (!response?.ok) return
+  const fresh = new DOMParser().parseFromString(await response.text(), 'text/html')
+  for (const part of [...fresh.body.children]) {
+    const shown = document.getElementById(part.id)
+    // Replacing equal text would make a screen reader repeat it.
+    if (shown && shown.textContent !== part.textContent) shown.replaceChildren(...part.childNodes)
+  }
+  checkWhileSending()
+}
+
+// A page with live regions refreshes its header along with them.
+if (!document.getElementById('fresh')) document.getElementById('live')?.addEventListener('news', refreshHeader)
+addEventListener('htmx:after:swap', checkWhileSending)
+checkWhileSending()
+
+/**
+ * Returns a photo as a JPEG of limited size. The node needs four bytes for each pixel, and cannot read every format
+ * that cameras write. A file that the browser cannot read either is returned as it is, and the node reports it.
+ * @param {File} file
+ */
+async function shrink(file) {
+  const image = await createImageBitmap(file).catch(() => null)
+  if (!image) return file
+  const scale = Math.min(1, maxPhotoSide / Math.max(image.width, image.height))
+  const canvas = document.createElement('canvas')
+  canvas.width = Math.max(1, Math.round(image.width * scale))
+  canvas.height = Math.max(1, Math.round(image.height * scale))
+  const context = canvas.getContext('2d')
+  if (!context) return file
+  context.fillStyle = 'white' // JPEG has no transparency
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  context.drawImage(image, 0, 0, canvas.width, canvas.height)
+  image.close()
+  /** @type {Blob | null} */
+  const jpeg = await new Promise(done => canvas.toBlob(done, 'image/jpeg', .9))
+  return jpeg ? new File([jpeg], file.name, {type: jpeg.type}) : file
+}
+
+/** @type {WeakSet<File>} */
+const shrunk = new WeakSet()
+
+/** @type {WeakSet<HTMLFormElement>} */
+const preparing = new WeakSet()
+
+addEventListener('submit', async event => {
+  const form = /** @type {HTMLFormElement} */ (event.target)
+  const fields = /** @type {HTMLInputElement[]} */ ([...form.querySelectorAll('[type=file][accept^="image/"]')])
+    .filter(field => [...field.files ?? []].some(file => !shrunk.has(file)))
+  if (fields.length === 0) return
+  event.preventDefault()
+  event.stopImmediatePropagation()
+  if (preparing.has(form)) return
+  preparing.add(form)
+  for (const field of fields) {
+    const small = new DataTransfer()
+    for (const file of field.files ?? []) small.items.add(await shrink(file))
+    field.files = small.files
+    for (const file of field.files) shrunk.add(file)
+  }
+  preparing.delete(form)
+  form.requestSubmit(event.submitter)
+}, true)
