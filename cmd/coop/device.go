@@ -75,7 +75,7 @@ undone.
 
 If the device is a teller, use --seat-to to move that role to another of your devices.
 Unless you run the command on the teller itself, this requires your recovery phrase.`,
-		Example: "coop device revoke laptop --seat-to phone --words -",
+		Example: "coop device revoke laptop --seat-to desktop --words -",
 		RunE: func(c *cobra.Command, a []string) (err error) {
 			if w.Words, err = t.wordsFrom(words); err != nil {
 				return err

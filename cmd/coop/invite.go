@@ -69,6 +69,9 @@ func (t *terminal) printInvitation(c *cobra.Command, q api.InviteQ, next ...stri
 		for _, n := range next {
 			t.note("  %s", n)
 		}
+		if out.AppLink != "" {
+			t.note("  on a phone, open this link instead: %s", out.AppLink)
+		}
 		t.note("  keep `coop up` running here until the code has been used")
 		t.shutOut(out.ShutOut)
 	})

@@ -110,7 +110,7 @@ Join a co-op:    coop join - --as Bo`,
 	for _, add := range []func(*terminal, *cobra.Command){
 		addDealCommands, addOrderCommands, addShelfCommands, addShiftCommands, addPollCommands,
 		addMeetingCommands, addJoiningCommands, addBankCommands, addFundCommands, addBooksCommands,
-		addReportCommands, addMoveinCommands,
+		addReportCommands, addMoveinCommands, addPhoneCommands,
 	} {
 		add(t, root)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"coop/crdt/member"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/start"
@@ -183,7 +184,7 @@ func syncCmd(t *terminal) *cobra.Command {
 	var wait bool
 	var timeout time.Duration
 	c := &cobra.Command{
-		Use: "sync [PEER|ADDR]", Short: "Sync with other computers now",
+		Use: "sync [PEER|ADDR|CODE]", Short: "Sync with other computers now",
 		GroupID: "node", Args: args(cobra.MaximumNArgs(1)),
 		Long: `Coop syncs automatically; this command does it right now. It syncs with all connected
 computers, or with one. Give a member's name, or an address that coop peers shows on their
@@ -195,6 +196,9 @@ computer.`,
 			q := api.SyncQ{}
 			if len(a) == 1 {
 				q.Peer = a[0]
+			}
+			if invite, err := member.ParseInvite(start.FindCode(q.Peer)); err == nil {
+				q = api.SyncQ{Code: invite.String()}
 			}
 			out, err := t.syncOnce(c.Context(), q, wait, timeout)
 			if err != nil {
