@@ -17,7 +17,9 @@ func joinByPhone(t *testing.T, street *nodetest.Street, ana *nodetest.House, cod
 	phone := nodetest.JoinByPhone(t, street, code, who)
 	street.Meet(ana, phone)
 	key := phone.Await("joined", nodetest.Joined).Device
-	ana.Await("the announcement", func(d *desk.Desk) bool { return d.Coop.IsPhone(key) })
+	ana.Await("the announcement", func(*desk.Desk) bool {
+		return nodetest.Ask(ana, func(d *desk.Desk) bool { return d.Coop.IsPhone(key) })
+	})
 	return phone
 }
 

@@ -89,7 +89,7 @@ var phoneWording = wording{
 		},
 		"app/host": {
 			Text:   "{0q} is not an address or name of a local network",
-			Hint:   "use a private address such as 192.168.1.10, or a name that ends in .local, .lan, .internal or .home.arpa",
+			Hint:   "use a private address such as 192.168.1.10, or a name that ends in .local, .lan or .internal",
 			Status: Usage,
 		},
 		"app/no-network": {
