@@ -57,7 +57,9 @@ func showReplacement(v *api.View, r *visit) (out shown, err error) {
 // hasOnlyPhones reports whether m uses a phone and no computer.
 func hasOnlyPhones(m api.Member) bool {
 	uses := func(phone bool) bool {
-		return slices.ContainsFunc(m.Devices, func(d api.Device) bool { return d.State == deviceInUse && d.Phone == phone })
+		return slices.ContainsFunc(m.Devices, func(d api.Device) bool {
+			return d.State == deviceInUse && d.Phone == phone
+		})
 	}
 	return uses(true) && !uses(false)
 }

@@ -76,7 +76,8 @@ var phoneWording = wording{
 			Text: "this is not available on a phone", Hint: "use Coop on a computer for this",
 		},
 		"connect/other-coop": {
-			Text: "this code belongs to another co-op, {0q}", Hint: "use a recent poster or invitation of your own co-op",
+			Text: "this code belongs to another co-op, {0q}",
+			Hint: "use a recent poster or invitation of your own co-op",
 		},
 		"connect/no-address": {
 			Text: "this code contains no address",

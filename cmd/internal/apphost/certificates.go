@@ -68,7 +68,9 @@ func newAuthority(host string, from time.Time) (a authority, err error) {
 		template.PermittedIPRanges = []*net.IPNet{ipRange(ip, ip.BitLen())}
 	} else {
 		template.PermittedDNSDomains = []string{host}
-		template.ExcludedIPRanges = []*net.IPNet{ipRange(netip.IPv4Unspecified(), 0), ipRange(netip.IPv6Unspecified(), 0)}
+		template.ExcludedIPRanges = []*net.IPNet{
+			ipRange(netip.IPv4Unspecified(), 0), ipRange(netip.IPv6Unspecified(), 0),
+		}
 	}
 	if a.key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
 		return a, err
