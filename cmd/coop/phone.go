@@ -50,7 +50,8 @@ their data under the address from which they installed the app, so choose it onc
 				return err
 			case remove || address != "":
 				w := wish.OpenProposal{
-					Title: t.tr("Address of the phone app"), Effects: []string{"bylaw:" + member.AppAddress + "=" + address},
+					Title:   t.tr("Address of the phone app"),
+					Effects: []string{"bylaw:" + member.AppAddress + "=" + address},
 				}
 				return t.make(c.Context(), w, "proposal opened", voteHint)
 			}
