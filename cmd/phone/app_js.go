@@ -24,6 +24,12 @@ import (
 // dataDir is the path of the phone's only data directory.
 const dataDir = "/coop"
 
+// A browser grants less storage than a computer has. See [node.Config].
+const (
+	maxStagedBytes = 16 << 20
+	maxPhotoBytes  = 16 << 20
+)
+
 // An app runs the phone's data directory: empty at first, then with a node, and empty again if the user removes the
 // co-op. It implements [web.Beginner].
 type app struct {
@@ -66,6 +72,7 @@ func (a *app) open() (err error) {
 func (a *app) startNode() (err error) {
 	cfg := node.Config{
 		Home: a.home, Store: a.store, Now: time.Now, Log: a.log, Agent: "coop-phone " + version, Phone: true,
+		StagedMost: maxStagedBytes, PhotosMost: maxPhotoBytes,
 		Reading: func(done, all int) { shell.Call("progress", done, all) },
 	}
 	rand.Read(cfg.Seed[:]) // never fails
