@@ -79,6 +79,7 @@ export const sentences = {
   restart: ['Restart Coop', 'Coop neu starten', 'Reiniciar Coop'],
   retry: ['Try again', 'Erneut versuchen', 'Reintentar'],
   later: ['Later', 'Später', 'Más tarde'],
+  no: ['No thanks', 'Nein, danke', 'No, gracias'],
   ok: ['OK', 'OK', 'Aceptar'],
   details: ['Details', 'Details', 'Detalles'],
 }

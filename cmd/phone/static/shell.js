@@ -13,11 +13,14 @@ import {hideNotice, showNotice, showProgress, showScreen} from './screen.js'
 
 const otherTabs = new BroadcastChannel('shell')
 const reload = () => location.reload()
+const remember = (/** @type {string} */ choice) => () => localStorage.setItem(choice, 'yes')
 
 /** @type {Worker | undefined} the worker, which may still be waiting for the lock */
 let worker
 /** Whether the worker has the lock. */
 let hasNode = false
+/** Whether the node has keys, and so something to lose. */
+let hasKeys = false
 
 /** Takes the invitation out of the address, so that it stays in no history. */
 function takeInvite() {
@@ -80,8 +83,12 @@ const workerEvents = {
   entered: ({path}) => showPage(path),
   cookies: ({cookies}) => localStorage.setItem('cookies', JSON.stringify(cookies)),
   download: ({file}) => saveFile(file),
-  opened: keepStorage,
+  opened() {
+    hasKeys = true
+    keepStorage()
+  },
   erased() {
+    hasKeys = false
     localStorage.clear()
     sessionStorage.clear()
     hideNotice('evictableText')
@@ -96,15 +103,14 @@ function enter() {
 /** Asks the browser never to evict the keys and records, and tells the user once if it refuses. */
 async function keepStorage() {
   if (await navigator.storage?.persist?.()) hideNotice('evictableText')
-  else if (!localStorage.getItem('warned')) {
-    showNotice('evictableText', ['ok', () => localStorage.setItem('warned', 'yes')])
-  }
+  else if (!localStorage.getItem('knowsEviction')) showNotice('evictableText', ['ok', remember('knowsEviction')])
 }
 
 /** @param {Event & {prompt?: () => void}} event */
 function offerInstallation(event) {
   event.preventDefault()
-  showNotice('installText', ['install', () => event.prompt?.()], ['later', () => {}])
+  if (localStorage.getItem('declinedInstall')) return // the browser's menu still offers it
+  showNotice('installText', ['install', () => event.prompt?.()], ['no', remember('declinedInstall')])
 }
 
 /** Safari keeps a tab's storage apart from the installed app's, and may delete it. So no keys are made in a tab. */
@@ -151,7 +157,7 @@ function run() {
   otherTabs.onmessage = () => { if (hasNode) releaseNode() }
   addEventListener('hashchange', () => { if (hasNode && location.hash) enter() })
   addEventListener('beforeinstallprompt', offerInstallation)
-  addEventListener('appinstalled', () => { if (localStorage.getItem('warned')) keepStorage() })
+  addEventListener('appinstalled', () => { if (hasKeys) keepStorage() })
   watchForUpdates()
   if (!sessionStorage.getItem('released')) return startWorker()
   sessionStorage.removeItem('released')
