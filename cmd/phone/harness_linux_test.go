@@ -20,6 +20,7 @@ import (
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
 	"coop/node/nodetest/machine"
@@ -127,6 +128,14 @@ func (p *phone) join(s *shop, name string) {
 	p.awaitTrue("the navigation", `!!page.querySelector('#nav')`)
 }
 
+// dismissNotices answers the shell's offer to install the app, and its warning that the browser may evict the data.
+// Headless Chromium never grants persistent storage.
+func (p *phone) dismissNotices() {
+	p.t.Helper()
+	p.awaitTrue("two notices", `document.querySelectorAll('.notice').length === 2`)
+	p.run(`document.querySelectorAll('.notice button:last-child').forEach(button => button.click())`)
+}
+
 // awaitSame waits until the phone and the shop have the same state.
 func (p *phone) awaitSame(s *shop) {
 	p.t.Helper()
@@ -144,7 +153,7 @@ func (p *phone) newTab() *tab {
 
 func (p *phone) openTab(parent context.Context) *tab {
 	p.t.Helper()
-	ctx, closeTab := chromedp.NewContext(parent, chromedp.WithErrorf(func(string, ...any) {}))
+	ctx, closeTab := chromedp.NewContext(parent)
 	check(p.t, chromedp.Do(ctx,
 		chromedp.EmulateViewport(screenWidth, screenHeight, chromedp.EmulateMobile, chromedp.EmulateTouch)))
 	return &tab{p.t, ctx, closeTab}
@@ -191,7 +200,8 @@ func (b *tab) awaitNextPage() {
 func try[T any](b *tab, expression string) (T, error) {
 	ctx, cancel := context.WithTimeout(b.ctx, *patience)
 	defer cancel()
-	return chromedp.Run(ctx, chromedp.Evaluate[T](inShell(expression), chromedp.EvalAwaitPromise))
+	return chromedp.Run(ctx, chromedp.Evaluate[T](inShell(expression), chromedp.EvalAwaitPromise,
+		func(p *runtime.EvaluateParams) { p.UserGesture = new(true) }))
 }
 
 func inShell(expression string) string {
@@ -264,25 +274,23 @@ func (b *tab) fill(selector, value string) {
 	b.awaitTrue("the field "+selector, fmt.Sprintf(`!!Object.assign(page.querySelector(%q), {value: %q})`, selector, value))
 }
 
-// tap touches the first visible button, link or label, in the shell or the frame, whose text starts with label. It
-// fails if something else covers it, or if the page is wider than the screen.
+// tap activates the first visible button, link or label, in the shell or the frame, whose text starts with label. It
+// fails if something else covers it, or if the page is wider than the screen. It looks and clicks in one step, because
+// a live update could move the control before a real touch arrives.
 func (b *tab) tap(label string) {
 	b.t.Helper()
-	var at []float64
-	b.eventually(fmt.Sprintf("a control %q", label), func() bool {
-		at, _ = try[[]float64](b, fmt.Sprintf(`{at() {
-			const control = [document, page].flatMap(d => [...d.querySelectorAll('button:enabled, a, label, summary')])
-				.find(e => e.checkVisibility() && e.innerText.trim().startsWith(%q))
-			const owner = control.ownerDocument
-			if (owner.readyState !== 'complete' || owner.documentElement.scrollWidth > innerWidth) return []
-			control.scrollIntoView({block: 'center', behavior: 'instant'})
-			const box = control.getClientRects()[0], x = box.x + box.width / 2, y = box.y + box.height / 2
-			if (!control.contains(owner.elementFromPoint(x, y))) return []
-			return [x, y + (owner === document ? 0 : document.querySelector('iframe').offsetTop)]
-		}}.at()`, label))
-		return len(at) == 2
-	})
-	check(b.t, chromedp.Do(b.ctx, chromedp.TapXY(at[0], at[1])))
+	b.awaitTrue(fmt.Sprintf("an uncovered control %q on a page that fits the screen", label), fmt.Sprintf(`{tap() {
+		const control = [document, page].flatMap(d => [...d.querySelectorAll('button:enabled, a, label, summary')])
+			.find(e => e.checkVisibility() && e.innerText.trim().startsWith(%q))
+		const owner = control.ownerDocument
+		if (owner.readyState !== 'complete' || owner.documentElement.scrollWidth > innerWidth) return false
+		control.scrollIntoView({block: 'center', behavior: 'instant'})
+		const box = control.getClientRects()[0]
+		if (!control.contains(owner.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2))) return false
+		control.focus()
+		control.click()
+		return true
+	}}.tap()`, label))
 }
 
 // press is like [tab.tap] for a control that leads to another page, and waits for that page.
