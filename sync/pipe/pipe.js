@@ -76,7 +76,7 @@ async function dial(target, port, pipes) {
   };
   pipes.add(close);
   try {
-    const peer = (connection = new RTCPeerConnection());
+    const peer = (connection = newConnection());
     peer.oniceconnectionstatechange = peer.onconnectionstatechange = () => {
       if (peer.iceConnectionState === "disconnected" || peer.connectionState === "failed") close();
     };
@@ -88,6 +88,25 @@ async function dial(target, port, pipes) {
     if (pipes.has(close)) console.warn("cannot open a pipe", error);
     close();
   }
+}
+
+let connectionsMade = 0;
+
+/**
+ * Returns a new connection. Chromium allows 500, and counts closed ones until they are garbage
+ * collected. A page that only dials allocates too little to cause that, so a phone away from the
+ * shop would soon be unable to dial at all. A large buffer prompts a collection, and takes no
+ * physical memory because it is never touched.
+ */
+function newConnection() {
+  if (++connectionsMade % 100 === 0) {
+    try {
+      for (let i = 0; i < 2; i++) new ArrayBuffer(128 << 20);
+    } catch {
+      // A failed allocation prompts a collection too.
+    }
+  }
+  return new RTCPeerConnection();
 }
 
 /**
