@@ -190,43 +190,6 @@ var clean = sync.OnceValue(func() *bluemonday.Policy {
 	return p
 })
 
-// The parser needs quadratic time for each of the things that these limits bound.
-const (
-	maxLinks        = 5000
-	maxEscapedPipes = 1000
-	maxTableColumns = 12
-	maxTableCells   = 20_000      // short rows are padded, so a table can be far larger than its source
-	maxInlinePairs  = 2000 * 2000 // the squared number of inline delimiters, summed over all paragraphs
-)
-
-var (
-	deeplyNested   = regexp.MustCompile(`(?m)^(?:[ \t]*(?:[-+*>]|\d+[.)])){30}`)
-	tableDelimiter = regexp.MustCompile(`(?m)^[-:|> \t\r]*\|[-:| \t\r]*$`)
-)
-
-// isTooComplex reports whether rendering a text as Markdown could take long.
-func isTooComplex(source string) bool {
-	pairs, cells := 0, 0
-	for paragraph := range strings.SplitSeq(source, "\n\n") {
-		delimiters, columns := 0, 0
-		for _, delimiter := range []string{"*", "_", "~", "`", "[", "]", "<"} {
-			delimiters += strings.Count(paragraph, delimiter)
-		}
-		if strings.Contains(paragraph, "|") {
-			for _, row := range tableDelimiter.FindAllString(paragraph, -1) {
-				columns = max(columns, strings.Count(strings.Trim(row, "|> \t\r"), "|")+1)
-			}
-		}
-		pairs += delimiters * delimiters
-		cells += columns * strings.Count(paragraph, "\n")
-		if pairs > maxInlinePairs || columns > maxTableColumns || cells > maxTableCells {
-			return true
-		}
-	}
-	return strings.Count(source, "](") > maxLinks || strings.Count(source, `\|`) > maxEscapedPipes ||
-		deeplyNested.MatchString(source)
-}
-
 // renderProse renders a user's Markdown. It shows the text as typed if rendering would take long or would change its
 // letters or numbers, for example 2*3*4 to 234.
 func renderProse(says string) template.HTML {
@@ -258,23 +221,39 @@ func renderMarkdown(says string) (page string, ok bool) {
 
 // gist reduces a text to its letters and numbers, with a space after each number.
 func gist(says string) string {
-	all, kept := []rune(" "+says+" "), strings.Builder{}
-	for i := 1; i < len(all); i++ {
-		switch r, inNumber := all[i], unicode.IsDigit(all[i-1]); {
-		case unicode.IsDigit(r), inNumber && (r == '.' || r == ',') && unicode.IsDigit(all[i+1]):
+	var kept strings.Builder
+	kept.Grow(len(says))
+	inNumber := false
+	for at, r := range says {
+		isDigit := unicode.IsDigit(r)
+		switch {
+		case isDigit, inNumber && (r == '.' || r == ',') && isDigitFirst(says[at+1:]):
 			kept.WriteRune(r)
 		case inNumber:
 			kept.WriteByte(' ')
 		}
-		if unicode.IsLetter(all[i]) {
-			kept.WriteRune(all[i])
+		if inNumber = isDigit; unicode.IsLetter(r) {
+			kept.WriteRune(r)
 		}
+	}
+	if inNumber {
+		kept.WriteByte(' ')
 	}
 	return kept.String()
 }
 
-// tag matches a tag in generated HTML, where all other angle brackets are escaped.
-var tag = regexp.MustCompile(`<[^>]*>`)
+func isDigitFirst(s string) bool {
+	r, _ := utf8.DecodeRuneInString(s)
+	return unicode.IsDigit(r)
+}
 
-// unmarked returns the text of a fragment of generated HTML.
-func unmarked(part string) string { return entities.UnescapeString(tag.ReplaceAllString(part, "")) }
+// unmarked returns the text of a fragment of generated HTML, in which all angle brackets outside tags are escaped.
+func unmarked(part string) string {
+	var plain strings.Builder
+	for part != "" {
+		before, tag, _ := strings.Cut(part, "<")
+		plain.WriteString(before)
+		_, part, _ = strings.Cut(tag, ">")
+	}
+	return entities.UnescapeString(plain.String())
+}

@@ -3,6 +3,7 @@ package web
 import (
 	"fmt"
 	"html/template"
+	"sort"
 	"strings"
 	"testing"
 	"time"
@@ -33,22 +34,31 @@ func TestTextsAreRenderedOnce(t *testing.T) {
 }
 
 // BenchmarkTargetRender reports the time for the slowest of several hostile texts of the greatest accepted length.
-// The target is 100 ms.
+// Each repeats a pattern throughout, and then as often as it still counts as Markdown. The target is 100 ms.
 func BenchmarkTargetRender(b *testing.B) {
 	patterns := []string{
 		"A *long* text with **many** paragraphs.\n\n", "c* ", "[", "> ", "- a\n", "1. a\n", "a\n", "a\n\n", "# A\n",
 		"www.example.org ", "[a](/b)\n\n", "a|b\n-|-\n1|2\n\n", "<&\"", "a**b" + strings.Repeat("c* ", 300) + "\n\n",
-		strings.Repeat("> ", 25) + "a\n\n", "🥕",
+		strings.Repeat("> ", 25) + "a\n\n", "🥕", "&\"", "a@b.org ", "a.b", "\n", "\t", "(a ", "\\", "!",
 	}
+	const filler = "\n\n" + "Members share the work and the harvest, and they decide together how the co-op spends its money. "
 	for b.Loop() {
 		var slowest time.Duration
 		for _, p := range patterns {
-			source := strings.Repeat(p, proposal.MaxTextLen/len([]rune(p)))
-			began := time.Now()
-			renderProse(source)
-			took := time.Since(began)
-			if slowest = max(slowest, took); took > 100*time.Millisecond {
-				b.Logf("%.20q takes %v", p, took)
+			fill := func(n int) string {
+				source := strings.Repeat(p, n)
+				return source + strings.Repeat(filler, (proposal.MaxTextLen-len([]rune(source)))/len(filler))
+			}
+			most := proposal.MaxTextLen / len([]rune(p))
+			accepted := sort.Search(most, func(n int) bool { return isTooComplex(fill(n + 1)) })
+			for _, n := range []int{most, accepted} {
+				source := fill(n)
+				began := time.Now()
+				renderProse(source)
+				took := time.Since(began)
+				if slowest = max(slowest, took); took > 100*time.Millisecond {
+					b.Logf("%d times %.20q takes %v", n, p, took)
+				}
 			}
 		}
 		b.ReportMetric(slowest.Seconds()*1000, "ms/text")

@@ -37,13 +37,17 @@ func TestMarkupRenders(t *testing.T) {
 	}
 }
 
-// TestComplexTextsStayPlain checks that texts which would take quadratic time are not parsed.
+// TestComplexTextsStayPlain checks that texts which would take long are not parsed.
 func TestComplexTextsStayPlain(t *testing.T) {
 	for _, source := range []string{
 		"a**b" + strings.Repeat("c* ", 20_000),
 		strings.Repeat("a**b"+strings.Repeat("c* ", 1500)+"\n\n", 60),
 		strings.Repeat("a|", 500) + "\n" + strings.Repeat("-|", 500) + strings.Repeat("\nb", 500),
 		"a|b\n-|-" + strings.Repeat("\nc", 50_000),
+		strings.Repeat("a**b"+strings.Repeat("c* ", 1500)+"\n\n", 3),
+		strings.Repeat("- a\n", 8000),
+		strings.Repeat("www.example.org ", 2001),
+		strings.Repeat("> 1. ", 15) + "a",
 	} {
 		if strings.Contains(web.Prose("*Begin*\n\n"+source), "<em>") {
 			t.Errorf("%.30q… is parsed", source)
