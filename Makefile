@@ -36,14 +36,21 @@ SWEEPS = ^Test($(subst $() ,|,$(strip $(LONG))))$$
 # The packages with benchmarks for stated targets.
 TARGETS = $(sort $(dir $(shell grep -rl '^func BenchmarkTarget' --include='*_test.go' ./cmd ./crdt ./node ./ui)))
 
+# The packages that run goroutines side by side.
+RACY = ./sync/p2p ./node ./ui/api ./crdt/table ./node/album ./node/photos
+
 # Under the race detector, these would watch a single goroutine for minutes.
 SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
 
 # The compiler and the tests are faster with a larger heap.
-bin/coop lint race test sweep: export GOGC = 400
+bin/coop lint race test sweep check: export GOGC = 400
 
-.PHONY: help build run demo install uninstall test sweep quick check lint race small vuln pin sim fuzz mutate bench \
-	assets screenshots axe release clean
+# Compiling is faster without debug information. GOFLAGS also reaches the builds that tests and linters start, so
+# that all share one cache. For a debugger, build with the Go tool directly.
+export GOFLAGS := $(filter-out -gcflags=all=-dwarf=false,$(shell $(GO) env GOFLAGS)) -gcflags=all=-dwarf=false
+
+.PHONY: help build run demo install uninstall test sweep quick check foreground background lint race small vuln pin sim \
+	fuzz mutate bench assets screenshots axe release clean
 
 build: bin/coop ## build the program
 
@@ -54,7 +61,7 @@ help: ## list the targets
 bin/coop: FORCE
 	@command -v gcc >/dev/null || command -v cc >/dev/null || { echo "Coop needs a C compiler (Debian: apt-get install gcc libc6-dev)"; exit 1; }
 	@test -e bin/coop || echo "Compiling. The first build takes a few minutes."
-	$(GO) build -ldflags "-X main.version=$(VERSION)" -o bin/coop ./cmd/coop
+	$(GO) build -ldflags "-w -X main.version=$(VERSION)" -o bin/coop ./cmd/coop
 
 FORCE:
 
@@ -83,7 +90,20 @@ quick: ## format, vet and the fast tests; run this before each commit
 	$(GO) vet ./...
 	$(TEST) -short -skip '$(SWEEPS)' $(QUICK)
 
-check: lint small race sweep test ## everything that CI runs
+check: ## everything that CI runs
+	$(MAKE) foreground background -j 2
+	$(MAKE) race
+
+foreground:
+	$(MAKE) build
+	$(MAKE) test
+	$(MAKE) sweep
+	$(MAKE) small
+
+# The tests often wait, so work that only computes runs beside them at the lowest priority.
+background:
+	nice -n 19 $(TEST) -race -list '^$$' $(RACY) ./ui/web
+	nice -n 19 $(MAKE) lint
 
 lint:
 	@test -z "$$(gofmt -l . | tee /dev/stderr)" || { echo "run gofmt -w on the files above"; exit 1; }
@@ -91,7 +111,7 @@ lint:
 	$(GO) tool -modfile=tools/go.mod staticcheck ./...
 
 race: ## test the concurrent packages under the race detector
-	$(TEST) -race -short -skip '$(SEQUENTIAL)' -p 3 ./sync/p2p ./node ./ui/api ./crdt/table ./node/album ./node/photos
+	$(TEST) -race -short -skip '$(SEQUENTIAL)' -p 3 $(RACY)
 	$(TEST) -race -short -run 'Live|Notices|Stick' ./ui/web
 
 small: ## run every other target once, on a small workload

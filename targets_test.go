@@ -37,8 +37,8 @@ func TestTargetsRun(t *testing.T) {
 	for todo := []string{"check"}; len(todo) > 0; todo = todo[1:] {
 		next := slices.Clone(needs[todo[0]])
 		for _, line := range runs[todo[0]] {
-			for _, m := range regexp.MustCompile(`\$\(MAKE\) ([a-z]+)`).FindAllStringSubmatch(line, -1) {
-				next = append(next, m[1])
+			for _, m := range regexp.MustCompile(`\$\(MAKE\)((?: [a-z]+)+)`).FindAllStringSubmatch(line, -1) {
+				next = append(next, strings.Fields(m[1])...)
 			}
 		}
 		ran, todo = append(ran, next...), append(todo, next...)
