@@ -2,6 +2,7 @@ package books
 
 import (
 	"cmp"
+	"iter"
 
 	"coop/crdt/ledger"
 	"coop/crdt/record"
@@ -37,17 +38,22 @@ type Figures struct {
 // Running returns an account's figures for the entries since the last period closed. The first period
 // includes everything since the founding.
 func (e Env) Running(k ledger.AccountKey) Figures {
+	f := e.opening(k)
+	e.addEntries(map[ledger.AccountKey]*Figures{k: &f})
+	return f
+}
+
+// opening returns an account's figures for the open period, before any of its entries.
+func (e Env) opening(k ledger.AccountKey) Figures {
 	last, ok := e.Books.Figures.Get(FiguresKey{Period: e.Books.Closed(), Account: k})
 	opening := last.Closing
 	if !ok {
 		opening = e.foundingBalance(k)
 	}
-	f := Figures{
+	return Figures{
 		Opening: opening, Closing: opening, Lowest: opening, Highest: opening,
 		FirstEntry: last.EndEntry, EndEntry: last.EndEntry,
 	}
-	e.addEntries(&f, k)
-	return f
 }
 
 // foundingBalance returns an account's balance before its first entry.
@@ -58,48 +64,46 @@ func (e Env) foundingBalance(k ledger.AccountKey) int64 {
 	return e.Ledger.Account(k).Balance
 }
 
-// addEntries adds the entries that f does not include yet.
-func (e Env) addEntries(f *Figures, k ledger.AccountKey) {
-	for entry, p := range e.Ledger.Statement(k, f.EndEntry) {
-		if f.EndEntry == f.FirstEntry || p.Number < f.oldest {
-			f.oldest = p.Number
+// addEntries adds the entries that the figures of each account do not include yet.
+func (e Env) addEntries(figures map[ledger.AccountKey]*Figures) {
+	missing := uint64(0)
+	for k, f := range figures {
+		missing += e.Ledger.Account(k).Entries - f.EndEntry
+	}
+	entries, owners := make([]ledger.Entry, 0, missing), make([]*Figures, 0, missing)
+	for k, f := range figures { // accounts do not affect each other, so their order is irrelevant
+		for entry := range e.entries(k, f.EndEntry) {
+			entries, owners = append(entries, entry), append(owners, f)
 		}
-		f.EndEntry++
-		f.Closing, f.Lowest, f.Highest = entry.Balance, min(f.Lowest, entry.Balance), max(f.Highest, entry.Balance)
-		f.In, f.Out = addCapped(f.In, max(entry.Change, 0)), addCapped(f.Out, max(-entry.Change, 0))
-		label := e.label(p.ID)
-		f.Received = addCapped(f.Received, e.receipt(entry, p, label))
-		if weight := e.weightOf(f, entry, p, label); weight != nil {
-			*weight = addCapped(*weight, -entry.Change)
-		}
+	}
+	for i, p := range e.classify(entries) {
+		owners[i].add(entries[i], p)
 	}
 }
 
-// receipt returns what an entry adds to [Figures.Received].
-func (e Env) receipt(entry ledger.Entry, p ledger.Payment, label string) int64 {
-	refund := p.Reverses != (record.ID{})
-	if entry.Change > 0 == refund || label == LabelAdjustment || label == LabelEstate ||
-		!e.People.Members.Has(p.To) || !e.People.Members.Has(p.From) {
-		return 0
+// add adds the account's next entry, which belongs to a payment of the class p.
+func (f *Figures) add(entry ledger.Entry, p paymentClass) {
+	if f.EndEntry == f.FirstEntry || p.number < f.oldest {
+		f.oldest = p.number
 	}
-	return entry.Change
+	f.EndEntry++
+	f.Closing, f.Lowest, f.Highest = entry.Balance, min(f.Lowest, entry.Balance), max(f.Highest, entry.Balance)
+	f.In, f.Out = addCapped(f.In, max(entry.Change, 0)), addCapped(f.Out, max(-entry.Change, 0))
+	f.Received = addCapped(f.Received, p.receipt(entry))
+	if weight := p.weightOf(f, entry); weight != nil {
+		*weight = addCapped(*weight, -entry.Change)
+	}
 }
 
-// weightOf returns the dividend weight in f that an entry counts towards, or nil. Only the buyer's side of a
-// purchase or its refund counts.
-func (e Env) weightOf(f *Figures, entry ledger.Entry, p ledger.Payment, label string) *int64 {
-	byBuyer := entry.Change < 0
-	if p.Reverses != (record.ID{}) {
-		label, byBuyer = e.label(p.Reverses), !byBuyer
+// entries iterates over an account's entries, starting at the number from.
+func (e Env) entries(k ledger.AccountKey, from uint64) iter.Seq[ledger.Entry] {
+	return func(yield func(ledger.Entry) bool) {
+		for at, entry := range e.Ledger.Entries.From(ledger.EntryKey{Account: k, Number: from}) {
+			if at.Account != k || !yield(entry) {
+				return
+			}
+		}
 	}
-	switch {
-	case byBuyer && (label == "order/charge" || label == "shelf/take"),
-		!byBuyer && (label == "order/refund" || label == "shelf/refund"):
-		return &f.Purchases
-	case byBuyer && label == "deal/payment":
-		return &f.Deals
-	}
-	return nil
 }
 
 // maxSum bounds the magnitude of the sums in [Figures].

@@ -109,13 +109,10 @@ func (e Env) levyBase(l ledger.Levy, k ledger.AccountKey, f Figures) int64 {
 // receivedSince is [Figures.Received] for the payments from a number on, so that a new levy does not reach
 // back to payments that were made before it.
 func (e Env) receivedSince(k ledger.AccountKey, f Figures, since ledger.Number) (sum int64) {
-	left := f.EndEntry - f.FirstEntry
-	for entry, p := range e.Ledger.Statement(k, f.FirstEntry) {
-		if left == 0 {
-			break
-		}
-		if left--; p.Number >= since {
-			sum = addCapped(sum, e.receipt(entry, p, e.label(p.ID)))
+	entries := slices.Collect(e.entries(k, f.FirstEntry))[:f.EndEntry-f.FirstEntry]
+	for i, p := range e.classify(entries) {
+		if p.number >= since {
+			sum = addCapped(sum, p.receipt(entries[i]))
 		}
 	}
 	return sum
@@ -123,7 +120,7 @@ func (e Env) receivedSince(k ledger.AccountKey, f Figures, since ledger.Number) 
 
 // chargeLevies charges the periodic levies, by unit, owner and name. All are computed from the figures before
 // any of them, and they may exceed credit limits.
-func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]Figures) {
+func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures) {
 	units := map[string]bool{}
 	for _, l := range e.Ledger.Levies.All() {
 		units[l.Unit] = true
@@ -131,7 +128,7 @@ func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]Figures) {
 	for _, unit := range slices.Sorted(maps.Keys(units)) {
 		for id := range e.People.Members.All() {
 			k := ledger.AccountKey{Unit: unit, Owner: id}
-			for _, a := range e.Assess(k, figures[k]) {
+			for _, a := range e.Assess(k, *cmp.Or(figures[k], &Figures{})) {
 				_ = e.post(ledger.Derived{ // a levy that would overflow a balance is waived
 					Cause: p.ID, Label: "levy/" + a.Levy.Kind, Party: ledger.PartyOf(a.Levy.Name, id), By: id, From: id,
 					To: a.Levy.To, Unit: unit, Amount: a.Amount, Note: string(a.Levy.Name), Overdraw: true,

@@ -122,15 +122,21 @@ func (e Env) CloseIfEnded() {
 
 // close charges the periodic levies, redeems shares, and stores every account's figures.
 func (e Env) close(p Period) {
-	figures := map[ledger.AccountKey]Figures{}
-	for k := range e.Ledger.Accounts.All() {
-		figures[k] = e.Running(k)
+	figures := map[ledger.AccountKey]*Figures{}
+	update := func() {
+		for k := range e.Ledger.Accounts.All() {
+			if figures[k] == nil {
+				figures[k] = new(e.opening(k))
+			}
+		}
+		e.addEntries(figures)
 	}
+	update()
 	e.chargeLevies(p, figures)
 	e.redeemShares(p)
+	update()
 	for k, a := range e.Ledger.Accounts.All() {
-		f := figures[k]
-		e.addEntries(&f, k)
+		f := *figures[k]
 		f.oldest = 0
 		if a.Entries > 0 || a.Balance != 0 {
 			e.Books.Figures.Put(FiguresKey{Period: p.Number, Account: k}, f)
