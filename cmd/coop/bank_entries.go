@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
@@ -64,6 +65,9 @@ func (t *terminal) printBankAccount(out api.BankEntriesA, notes map[string]strin
 				t.bankDay(b.Day), t.sum(b.Difference, a.Unit))
 		}
 	}
+	if slices.ContainsFunc(out.Posted, func(e api.BankEntry) bool { return e.Unidentified }) {
+		t.note("  to move an entry out of suspense: coop bank assign ID WHO")
+	}
 	if out.Next != "" {
 		t.note("  for more entries, add --after %s", out.Next)
 	}
@@ -84,8 +88,12 @@ func (t *terminal) printBankEntries(out api.BankEntriesA, notes map[string]strin
 			for _, who := range e.By {
 				by = append(by, line(who.Name))
 			}
+			state := word
+			if e.Reassigning {
+				state = "reassigning"
+			}
 			rows = append(rows, []string{e.ID.Short(), t.bankDay(e.Day), t.amount(e.Amount, unit),
-				t.counterAccount(e.Other, e.PayoutTo), status(word, e.Disputed), strings.Join(by, ", "),
+				t.counterAccount(e.Other, e.PayoutTo), status(state, e.Disputed), strings.Join(by, ", "),
 				line(notes[e.Payment.String()])})
 		}
 	}
@@ -108,7 +116,7 @@ func (t *terminal) bankStatus(status string) string {
 		"waiting": t.tr("to confirm"), "posted": t.tr("booked"), "disputed": t.tr("disputed"),
 		"balance": t.tr("closing balance"), "new": t.tr("new"), "unmatched": t.tr("unmatched"),
 		"confirming": t.tr("second signature"), "known": t.tr("already imported"), "conflicting": t.tr("disputed"),
-		"closed": t.tr("day is closed"),
+		"closed": t.tr("day is closed"), "reassigning": t.tr("change to confirm"),
 	}[status]
 }
 
@@ -214,9 +222,11 @@ func (t *terminal) reviewBankEntries(ctx context.Context, account string, yes bo
 
 func bankAssignCmd(t *terminal) *cobra.Command {
 	return &cobra.Command{
-		Use: "assign ID WHO", Short: "Assign a waiting entry to another account", Args: args(cobra.ExactArgs(2)),
+		Use: "assign ID WHO", Short: "Assign a waiting or unidentified entry to another account",
+		Args: args(cobra.ExactArgs(2)),
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.signBank(c.Context(), wish.AssignBankEntry{Entry: a[0], Other: a[1]}, t.tr("entry reassigned"))
+			return t.signBank(c.Context(), wish.AssignBankEntry{Entry: a[0], Other: a[1]},
+				t.tr("new account signed. It applies once a second person agrees"))
 		},
 	}
 }

@@ -39,6 +39,7 @@ const (
 const (
 	LabelLine           = "bank/line"            // a posted line; its cause is the account
 	LabelOpening        = "bank/opening"         // an account's opening balance
+	LabelReassigned     = "bank/reassigned"      // between suspense and a posted line's new counter-account
 	LabelPayout         = "bank/payout"          // from a person to suspense; its cause is the request
 	LabelPayoutDeclined = "bank/payout-declined" // from suspense back to the person
 )
@@ -145,13 +146,16 @@ type State struct {
 	Waiting  table.Table[Key, []Version]
 	Payouts  table.Table[record.ID, Payout] // the open ones
 
+	// Reassigning holds the new counter-accounts for posted lines that need a second signature. See [Line.Unidentified].
+	Reassigning table.Table[Key, []Version]
+
 	days     table.Table[Key, int64] // the sum of each day's posted lines, under a key without amount and number
 	payoutOf table.Index             // Payouts by person
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
 func (s *State) Tables() []table.Any {
-	return []table.Any{&s.Accounts, &s.Posted, &s.Waiting, &s.Payouts, &s.days, &s.payoutOf}
+	return []table.Any{&s.Accounts, &s.Posted, &s.Waiting, &s.Payouts, &s.Reassigning, &s.days, &s.payoutOf}
 }
 
 // AccountID returns the owner ID of the account with the given name. Case and accents make no difference.

@@ -27,6 +27,8 @@ type LineBody struct {
 	N      uint32    `field:"3"`
 	Other  record.ID `field:"4"` // zero discards a waiting line
 	Payout record.ID `field:"5"`
+	// Reassign says that the line is posted to suspense, and should move to Other or pay Payout.
+	Reassign bool `field:"6"`
 }
 
 // Signed returns the body that signs a version of the line k. The zero version discards the line.
@@ -86,35 +88,58 @@ func (s *State) Book(people *member.State, l *ledger.State, by member.Member, r 
 // signLine records the author's version of a line, and posts the line if a second signer agrees.
 func (b *booking) signLine(line LineBody) error {
 	k := Key{Account: b.account.ID, Day: line.Day, Amount: line.Amount, N: line.N}
+	mine := Version{By: b.by, Other: line.Other, Payout: line.Payout}
+	if line.Reassign {
+		return b.signReassignment(k, mine)
+	}
 	if b.Posted.Has(k) {
 		return nil
 	}
 	versions, waiting := b.Waiting.Get(k)
 	discard := line.Other == (record.ID{})
-	if (discard || !waiting) && !b.signers.IsTreasurer(b.by) {
-		return reason.New("bank/treasurer-first")
+	if err := b.checkSigner(discard, waiting); err != nil {
+		return err
 	}
 	if discard {
 		b.stopWaiting(k)
 		return nil
 	}
-	mine := Version{By: b.by, Other: line.Other, Payout: line.Payout}
 	if err := b.checkLine(k, mine); err != nil {
 		return err
 	}
-	for _, v := range versions {
-		if v.Other == mine.Other && v.Payout == mine.Payout && b.signers.Pair(v.By, b.by) {
-			return b.post(k, v, mine)
-		}
+	if first, ok := b.findAgreeing(versions, mine); ok {
+		return b.post(k, first, mine)
 	}
 	if !waiting {
 		if b.account.Waiting++; b.account.Waiting > MaxWaiting {
 			return reason.New("bank/many-waiting", MaxWaiting)
 		}
 	}
-	versions = slices.DeleteFunc(slices.Clone(versions), func(v Version) bool { return b.replaces(v.By) })
-	b.Waiting.Put(k, append(versions, mine))
+	b.Waiting.Put(k, b.addVersion(versions, mine))
 	return nil
+}
+
+// checkSigner fails if someone who is not a treasurer discards a line, or signs one that is not waiting.
+func (b *booking) checkSigner(discard, waiting bool) error {
+	if (discard || !waiting) && !b.signers.IsTreasurer(b.by) {
+		return reason.New("bank/treasurer-first")
+	}
+	return nil
+}
+
+// findAgreeing returns a version that equals the author's, by someone who forms a pair with them.
+func (b *booking) findAgreeing(versions []Version, mine Version) (Version, bool) {
+	for _, v := range versions {
+		if v.Other == mine.Other && v.Payout == mine.Payout && b.signers.Pair(v.By, b.by) {
+			return v, true
+		}
+	}
+	return Version{}, false
+}
+
+// addVersion returns a copy of versions with the author's, and without those that it replaces.
+func (b *booking) addVersion(versions []Version, mine Version) []Version {
+	return append(slices.DeleteFunc(slices.Clone(versions), func(v Version) bool { return b.replaces(v.By) }), mine)
 }
 
 // replaces reports whether the author's signature replaces one by signer. People who are not
@@ -135,6 +160,11 @@ func (b *booking) checkLine(k Key, v Version) error {
 	case k.N == 0 && v.Other != b.people.Coop:
 		return reason.New("bank/counter-account", v.Other)
 	}
+	return b.checkVersion(k, v)
+}
+
+// checkVersion fails unless v's payout and counter-account suit the amount of the line k.
+func (b *booking) checkVersion(k Key, v Version) error {
 	if v.Payout != (record.ID{}) {
 		p, open := b.Payouts.Get(v.Payout)
 		if open && (p.Unit != b.unit || p.Amount != -k.Amount) || v.Other != SuspenseID(b.people.Coop) {
@@ -168,15 +198,20 @@ func CheckOther(people *member.State, l *ledger.State, unit string, amount int64
 	return reason.New("bank/counter-account", other)
 }
 
-// post moves the money. It ignores credit limits, because the bank has moved it already.
-func (b *booking) post(k Key, first, second Version) error {
-	d := k.derived()
+// move posts d as the payment of a line's amount from one account to another, or the other way if it is negative.
+// It ignores credit limits, because the bank has moved the money already.
+func (b *booking) move(d ledger.Derived, amount int64, from, to record.ID) error {
 	d.By, d.Unit, d.Time, d.Overdraw = b.by, b.unit, b.time, true
-	d.From, d.To, d.Amount = k.Account, second.Other, k.Amount
-	if k.Amount < 0 {
-		d.From, d.To, d.Amount = second.Other, k.Account, -k.Amount
+	d.From, d.To, d.Amount = from, to, amount
+	if amount < 0 {
+		d.From, d.To, d.Amount = to, from, -amount
 	}
-	if err := b.ledger.PostDerived(b.people, d); err != nil {
+	return b.ledger.PostDerived(b.people, d)
+}
+
+// post books a line on which two signers agree.
+func (b *booking) post(k Key, first, second Version) error {
+	if err := b.move(k.derived(), k.Amount, k.Account, second.Other); err != nil {
 		return err
 	}
 	b.stopWaiting(k)

@@ -187,3 +187,45 @@ func TestBankPayouts(t *testing.T) {
 	b.has(b.suspense, 0)
 	b.has(b.account, -20)
 }
+
+func TestBankReassignsUnidentifiedLinesOnce(t *testing.T) {
+	b := newBankWorld(t)
+	b.post(bankLine(100, 60, b.suspense), bankLine(100, -5, b.suspense), bankLine(100, 7, b.treasury))
+	b.state(b.ana, "", 110, 62)
+	b.state(b.bo, "", 110, 62)
+	reassign := func(amount int64, other record.ID) bank.LineBody {
+		l := bankLine(100, amount, other)
+		l.Reassign = true
+		return l
+	}
+	b.book(b.ana, "bank/debits-person", reassign(-5, b.chi.id()))
+	b.book(b.ana, "bank/in-suspense", reassign(60, b.suspense))
+	b.book(b.ana, "", reassign(60, b.chi.id()), reassign(60, b.chi.id()))
+	b.book(b.bo, "", reassign(60, record.ID{}))
+	b.book(b.bo, "", reassign(60, b.chi.id()))
+	b.has(b.suspense, 55)
+
+	b.book(b.ana, "", reassign(60, b.chi.id()))
+	b.post(reassign(-5, b.treasury), reassign(60, b.bo.id()), reassign(7, b.bo.id()), reassign(8, b.bo.id()))
+	b.has(b.chi.id(), 60)
+	b.has(b.bo.id(), 0)
+	b.has(b.treasury, 2)
+	b.has(b.suspense, 0)
+	b.has(b.account, -62)
+	equal(t, "reconciled", b.row().Reconciled, 110)
+	equal(t, "waiting reassignments", b.ana.c.State().Bank.Reassigning.Len(), 0)
+
+	transfer := bankLine(120, -30, b.suspense)
+	b.post(transfer)
+	transfer.Reassign, transfer.Payout = true, record.ID{1}
+	b.book(b.ana, "bank/payout-unknown", transfer)
+	transfer.Payout = b.try(b.chi, "", bank.KindPayout, bank.PayoutBody{Unit: "euro", Amount: 30})
+	b.setRole(b.bo, member.Treasurer, false)
+	b.book(b.bo, "bank/treasurer-first", transfer)
+	b.post(transfer)
+	equal(t, "open payouts", b.ana.c.State().Bank.Payouts.Len(), 0)
+	transfer.Other, transfer.Payout = b.treasury, record.ID{}
+	b.post(transfer)
+	b.has(b.suspense, 0)
+	same(b.ana, b.bo, b.chi)
+}

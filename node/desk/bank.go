@@ -15,9 +15,10 @@ const (
 	TaskConfirmBank TaskKind = "confirm-bank" // give the second signature for bank or cash entries
 	TaskPayOut      TaskKind = "pay-out"      // transfer a payout to the person who asked for it
 	TaskPaySupplier TaskKind = "pay-supplier" // transfer what the co-op owes a supplier
+	TaskAssignBank  TaskKind = "assign-bank"  // find the counter-accounts of entries that are booked to suspense
 )
 
-// maxTaskScan limits how many waiting lines of an account are examined for a task.
+// maxTaskScan limits how many lines of an account are examined for a task.
 const maxTaskScan = 1000
 
 // bankTopic is the [topic] of bank and cash accounts.
@@ -28,13 +29,14 @@ func (bankTopic) taskSources() []taskSource {
 		{TaskConfirmBank, (*Desk).confirmBankTasks},
 		{TaskPayOut, (*Desk).payOutTasks},
 		{TaskPaySupplier, (*Desk).paySupplierTasks},
+		{TaskAssignBank, (*Desk).assignBankTasks},
 	}
 }
 
 // confirmBankTasks can be dismissed by members who are not treasurers, since any one of them will do.
 func (d *Desk) confirmBankTasks() (list TaskList) {
 	for id, account := range d.State.Bank.Accounts.All() {
-		if account.Waiting == 0 && len(account.Closings) == 0 {
+		if account.Waiting == 0 && len(account.Closings) == 0 && d.State.Bank.Reassigning.Len() == 0 {
 			continue
 		}
 		scanned := 0
@@ -84,6 +86,37 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 	return list
 }
 
+// assignBankTasks has a task for each account with an unidentified line among its latest. There is none while such
+// lines cancel out, as they do when cash is banked.
+func (d *Desk) assignBankTasks() (list TaskList) {
+	if !d.Me.Holds(member.Treasurer) {
+		return list
+	}
+	for _, a := range BankAccounts(d.State) {
+		sum := reason.Amount{N: unidentifiedMoney(d.State, a.Unit), Unit: a.Unit}
+		if sum.N != 0 && d.hasUnidentifiedLine(a.ID) {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/assign-bank", a.ID), About: a.ID,
+				Dismiss: dismissKey(TaskAssignBank, a.ID, sum.N),
+			})
+		}
+	}
+	return list
+}
+
+func (d *Desk) hasUnidentifiedLine(account record.ID) bool {
+	scanned, suspense := 0, bank.SuspenseID(d.State.People.Coop)
+	for l := range d.State.Bank.PostedLines(account) {
+		if l.Unidentified(suspense) && !d.State.Bank.Reassigning.Has(l.Key) {
+			return true
+		}
+		if scanned++; scanned == maxTaskScan {
+			break
+		}
+	}
+	return false
+}
+
 // firstBankAccount returns a bank or cash account in a unit, or zero if there is none.
 func (d *Desk) firstBankAccount(unit string) record.ID {
 	for _, a := range BankAccounts(d.State) {
@@ -130,7 +163,7 @@ func (bankTopic) describePayment(d *Desk, p ledger.Payment, label string) *reaso
 		return reason.New("bank/for-payout")
 	case label == bank.LabelPayoutDeclined:
 		return reason.New("bank/for-payout-declined")
-	case label != bank.LabelLine:
+	case label != bank.LabelLine && label != bank.LabelReassigned:
 		return nil
 	case d.State.People.Members.Has(p.To):
 		return reason.New("bank/for-top-up")
@@ -153,7 +186,11 @@ func (bankTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 		b, _ := decodeFields[bank.BookBody](r.Load(ref))
 		for _, l := range b.Lines {
 			if l.Other == r.Me.ID {
-				id := bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N}.Payment()
+				k := bank.Key{Account: b.Account, Day: l.Day, Amount: l.Amount, N: l.N}
+				id := k.Payment()
+				if l.Reassign {
+					id = k.Reassignment()
+				}
 				notify(id, func(sum reason.Amount) *reason.Reason { return reason.New("news/top-up", sum) })
 			}
 		}

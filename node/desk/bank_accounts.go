@@ -76,6 +76,8 @@ type BankSignature struct {
 	// ID covers everything that was signed, so confirming an ID confirms exactly what the user saw.
 	ID      record.ID
 	Closing bool // whether it states a balance, which is then Key.Amount
+	// Reassign is whether it moves a posted line out of suspense.
+	Reassign bool
 	bank.Key
 	bank.Version
 
@@ -83,19 +85,30 @@ type BankSignature struct {
 	Disputed    bool // whether another signer has signed something else for the same line or day
 }
 
-// BankSignatures iterates over the open signatures of an account: those of lines by day, then those of balances.
+// Sign returns the body that signs another version of the same line. The zero version discards what is waiting.
+func (s BankSignature) Sign(v bank.Version) bank.LineBody {
+	line := s.Signed(v)
+	line.Reassign = s.Reassign
+	return line
+}
+
+// BankSignatures iterates over the open signatures of an account: those of reassignments and of new lines, each by
+// day, and then those of balances.
 func (d *Desk) BankSignatures(a bank.Account) iter.Seq[BankSignature] {
 	return func(yield func(BankSignature) bool) {
 		signers := bank.SignersOf(d.State.People)
-		for l := range d.State.Bank.WaitingLines(a.ID) {
-			for _, v := range l.Versions {
-				s := BankSignature{ID: sha256.Sum256(record.Marshal([]any{l.Key, v})), Key: l.Key, Version: v}
-				s.Confirmable = signers.Pair(v.By, d.Me.ID) && d.State.Bank.Accepts(a, l.Key)
-				s.Disputed = slices.ContainsFunc(l.Versions, func(o bank.Version) bool {
-					return o.Other != v.Other || o.Payout != v.Payout
-				})
-				if !yield(s) {
-					return
+		for _, lines := range []iter.Seq[bank.Line]{d.State.Bank.Reassignments(a.ID), d.State.Bank.WaitingLines(a.ID)} {
+			for l := range lines {
+				for _, v := range l.Versions {
+					s := BankSignature{Reassign: l.Posted, Key: l.Key, Version: v}
+					s.ID = sha256.Sum256(record.Marshal([]any{l.Key, v, l.Posted}))
+					s.Confirmable = signers.Pair(v.By, d.Me.ID) && (l.Posted || d.State.Bank.Accepts(a, l.Key))
+					s.Disputed = slices.ContainsFunc(l.Versions, func(o bank.Version) bool {
+						return o.Other != v.Other || o.Payout != v.Payout
+					})
+					if !yield(s) {
+						return
+					}
 				}
 			}
 		}
@@ -142,6 +155,49 @@ func (d *Desk) FindBankSignatures(typed []string) (found []BankSignature, err er
 		found = append(found, matches[0])
 	}
 	return found, nil
+}
+
+// FindAssignableLine returns what a new counter-account can be signed for: the open signature with an ID prefix, or
+// else the unidentified line whose payment has it. For such a line, the result has the posted version.
+func (d *Desk) FindAssignableLine(typed string) (found BankSignature, err error) {
+	open, err := d.FindBankSignatures([]string{typed})
+	if err == nil {
+		return open[0], nil
+	}
+	if !reason.Is(err, "bank/unknown-entry") {
+		return found, err
+	}
+	p, unknown := FindPayment(d.State, typed)
+	if unknown != nil {
+		return found, err
+	}
+	for l := range d.State.Bank.PostedLines(p.For) {
+		switch {
+		case max(l.Amount, -l.Amount) != p.Amount || l.Payment() != p.ID:
+		case l.Unidentified(bank.SuspenseID(d.State.People.Coop)):
+			return BankSignature{ID: p.ID, Reassign: true, Key: l.Key, Version: l.Versions[0]}, nil
+		default:
+			return found, reason.New("bank/booked", p.ID)
+		}
+	}
+	return found, err
+}
+
+// unidentifiedMoney returns the balance of suspense in a unit, less the open payouts and the lines whose
+// reassignment only needs a second signature.
+func unidentifiedMoney(s *coop.State, unit string) int64 {
+	sum := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: bank.SuspenseID(s.People.Coop)}).Balance
+	for _, p := range s.Bank.Payouts.All() {
+		if p.Unit == unit {
+			sum -= p.Amount
+		}
+	}
+	for k := range s.Bank.Reassigning.All() {
+		if account, _ := s.Ledger.Owners.Get(k.Account); account.Unit == unit {
+			sum -= k.Amount
+		}
+	}
+	return sum
 }
 
 // FindPayout returns the open payout that has an ID prefix.

@@ -89,7 +89,7 @@ func fundOf(a *coop.Acts, x account) Fund {
 var categoryOfLabel = map[string]Category{
 	order.LabelCharge: Orders, order.LabelRefund: Orders, order.LabelSupplier: Goods,
 	shelf.TakeLabel: Shop, shelf.RefundLabel: Shop, "levy/dues": Dues, fund.LabelExpense: Expenses,
-	bank.LabelLine: BankEntries, bank.LabelOpening: BroughtIn,
+	bank.LabelLine: BankEntries, bank.LabelReassigned: BankEntries, bank.LabelOpening: BroughtIn,
 	books.LabelAdjustment: Corrections, books.LabelDividend: Dividends, books.LabelWriteOff: WriteOffs,
 	books.LabelShareKept: Contributions, books.LabelEstate: Contributions,
 }

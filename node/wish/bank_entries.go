@@ -151,20 +151,23 @@ func (w ConfirmBankEntries) Statements(a *Author) ([]Statement, error) {
 	})
 }
 
-// AssignBankEntry signs a waiting entry with another counter-account.
+// AssignBankEntry signs another counter-account for an entry that is waiting, or that is booked to suspense.
 type AssignBankEntry struct {
 	Entry string `json:"entry"` // its ID or a prefix of it
 	Other string `json:"other"` // a person, a supplier, a fund, "treasury" or "suspense"
 }
 
 func (w AssignBankEntry) Statements(a *Author) ([]Statement, error) {
-	return a.signEach([]string{w.Entry}, func(s desk.BankSignature) (bank.Version, error) {
-		if s.Closing {
-			return s.Version, reason.New("bank/is-balance", s.ID)
-		}
-		owner, _ := a.State.Ledger.Owners.Get(s.Account)
-		return reconcile.NewMatcher(a.State, owner.Unit, reconcile.Memory{}).Choose(w.Other, s.Amount)
-	})
+	s, err := a.FindAssignableLine(w.Entry)
+	if err != nil {
+		return nil, err
+	}
+	if s.Closing {
+		return nil, reason.New("bank/is-balance", s.ID)
+	}
+	owner, _ := a.State.Ledger.Owners.Get(s.Account)
+	v, err := reconcile.NewMatcher(a.State, owner.Unit, reconcile.Memory{}).Choose(w.Other, s.Amount)
+	return bookStatements(bank.BookBody{Account: s.Account, Lines: []bank.LineBody{s.Sign(v)}}), err
 }
 
 // DiscardBankEntries removes waiting entries that are wrong. Only a treasurer may.
@@ -201,7 +204,7 @@ func (a *Author) signEach(typed []string, choose func(desk.BankSignature) (bank.
 			closing := bank.ClosingBody{Day: s.Day, Balance: s.Amount}
 			balances = append(balances, bookStatements(bank.BookBody{Account: s.Account, Closing: closing})...)
 		} else {
-			byAccount[s.Account] = append(byAccount[s.Account], s.Signed(v))
+			byAccount[s.Account] = append(byAccount[s.Account], s.Sign(v))
 		}
 	}
 	for id := range a.State.Bank.Accounts.All() {

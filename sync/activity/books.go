@@ -39,6 +39,11 @@ var booksWriters = map[string]writer{
 		for i := a.IntN(statementLines); i < statementLines && len(b.Lines) < 4; i++ {
 			line := statementLine(i)
 			line.Other = a.People.Coop
+			if i%2 == 1 { // the second of two lines is unidentified at first
+				if line.Reassign = a.chance(2); !line.Reassign {
+					line.Other = bank.SuspenseID(a.People.Coop)
+				}
+			}
 			b.Lines = append(b.Lines, line)
 		}
 		return b

@@ -94,6 +94,11 @@ type (
 		By          []Who     `json:"by"`                // who signed it
 		Confirmable bool      `json:"confirmable"`       // whether the user's signature would post it
 		Disputed    bool      `json:"disputed"`          // whether someone signed another counter-account
+
+		// whether it is posted to suspense, and can be assigned to another counter-account
+		Unidentified bool `json:"unidentified,omitempty"`
+		// whether it is posted to suspense, and waits to be moved to Other
+		Reassigning bool `json:"reassigning,omitempty"`
 	}
 
 	// BankBalance is one person's statement of an account's balance at the end of a day.
@@ -185,18 +190,34 @@ func (v *View) bankEntries(q BankEntriesQ) (out BankEntriesA, err error) {
 			out.Balances = append(out.Balances, v.bankBalance(a, s))
 		} else if onPage() {
 			e := v.bankEntry(a, s.Key, s.Version)
-			e.ID, e.Confirmable, e.Disputed = s.ID, s.Confirmable, s.Disputed
+			e.ID, e.Confirmable, e.Disputed, e.Reassigning = s.ID, s.Confirmable, s.Disputed, s.Reassign
 			out.Waiting = append(out.Waiting, e)
 		}
 	}
+	suspense := bank.SuspenseID(v.State.People.Coop)
 	for l := range v.State.Bank.PostedLines(a.ID) {
 		if onPage() {
-			out.Posted = append(out.Posted, v.bankEntry(a, l.Key, l.Versions...))
+			e := v.bankEntry(a, l.Key, l.Versions...)
+			e.Unidentified = l.Unidentified(suspense)
+			out.Posted = append(out.Posted, e)
 		} else if out.Next != "" {
 			break
 		}
 	}
 	return out, nil
+}
+
+// AssignableEntry returns an entry that is waiting, or that is booked to suspense.
+func (v *View) AssignableEntry(id string) (BankEntry, error) {
+	s, err := v.FindAssignableLine(id)
+	if err != nil || s.Closing {
+		return BankEntry{}, cmp.Or(err, error(reason.New("bank/is-balance", s.ID)))
+	}
+	a, err := desk.FindBankAccount(v.State, s.Account.String())
+	e := v.bankEntry(a, s.Key, s.Version)
+	e.Unidentified = s.ID == e.Payment
+	e.ID, e.Reassigning = s.ID, s.Reassign && !e.Unidentified
+	return e, err
 }
 
 // bankEntry describes a line by versions that agree.

@@ -22,7 +22,7 @@ var bankCommands = []Wish{
 	want[wish.EnterBankLine]("enter-bank-line", "sign one entry of a cash box or bank account, as a treasurer"),
 	want[wish.StateBankBalance]("state-bank-balance", "sign the balance of a bank account or cash box on a day"),
 	want[wish.ConfirmBankEntries]("confirm-bank-entries", "give the second signature for entries and balances"),
-	want[wish.AssignBankEntry]("assign-bank-entry", "sign a waiting entry with another counter-account"),
+	want[wish.AssignBankEntry]("assign-bank-entry", "sign another account for a waiting or unidentified entry"),
 	want[wish.DiscardBankEntries]("discard-bank-entries", "remove waiting entries, as a treasurer"),
 	want[wish.RequestPayout]("request-payout", "ask for some of the user's balance to be paid out"),
 	want[wish.DeclinePayout]("decline-payout", "return a requested payout to the person's balance"),

@@ -231,3 +231,32 @@ func BenchmarkTargetStatement(b *testing.B) {
 		}
 	}
 }
+
+func TestEntriesLeaveSuspense(t *testing.T) {
+	t.Parallel()
+	ana, bo := bankers(t)
+	ana.imports(bo, "2020-01-02,60.00,160.00,B,,no reference\n2020-01-03,-4.90,155.10,Bank,,Fee\n",
+		"unmatched suspense, unmatched suspense")
+	bo.confirmAll(ana)
+	posted := askBank(ana, api.BankEntriesR, api.BankEntriesQ{}).Posted
+	if !ana.hasTask(desk.TaskAssignBank) || bo.hasTask(desk.TaskAssignBank) || !posted[0].Unidentified {
+		t.Fatalf("the treasurer alone should be asked to assign %+v", posted)
+	}
+	ana.Refuses(wish.AssignBankEntry{Entry: posted[2].ID.Short(), Other: "Bo"}, "bank/booked")
+	ana.Does(wish.AssignBankEntry{Entry: posted[0].ID.Short(), Other: "treasury"})
+	ana.Does(wish.AssignBankEntry{Entry: posted[1].ID.Short(), Other: "Ana"})
+	nodetest.AwaitSame(ana.House, bo.House)
+	if ana.hasTask(desk.TaskAssignBank) || !bo.hasTask(desk.TaskConfirmBank) {
+		t.Error("it should be Bo's turn")
+	}
+	bo.confirmAll(ana)
+	ana.holds("155.10 0 2020-01-03")
+	if left := askBank(ana, api.BankR, api.Nothing{}).Suspense; len(left) != 0 {
+		t.Errorf("suspense holds %v", left)
+	}
+	moved := askBank(ana, api.StatementR, api.StatementQ{Unit: "euro"}).Movements
+	if len(moved) != 1 || moved[0].Change != "60.00" || moved[0].Cause.What.Code != "bank/for-top-up" {
+		t.Errorf("Ana's statement has %+v", moved)
+	}
+	ana.imports(bo, "2020-01-02,60.00,160.00,B,,no reference\n", "known Ana")
+}

@@ -5,13 +5,11 @@ import (
 	"html/template"
 	"net/url"
 	"slices"
-	"strconv"
 	"time"
 
 	"coop/crdt/bank"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
@@ -111,7 +109,7 @@ type bankAccountPage struct {
 	api.BankEntriesA
 	Today   string        // YYYY-MM-DD
 	CanOpen bool          // whether the account can still get an opening balance
-	Entry   api.BankEntry // on the page of one waiting entry, that entry
+	Entry   api.BankEntry // on the page of one entry, that entry
 }
 
 // AnyConfirmable reports whether the user can confirm anything on the page.
@@ -151,29 +149,14 @@ func stateBankBalance(v *visit) (string, error) {
 	return v.signBank(w, v.say("Balance saved."), "")
 }
 
-// bankEntry shows one waiting entry, to reassign or discard it.
+// bankEntry shows one waiting or unidentified entry, to reassign or discard it.
 func bankEntry(v *api.View, r *visit) (out shown, err error) {
-	found, err := v.FindBankSignatures([]string{r.PathValue("entry")})
+	d, err := newBankAccountPage(v, r, api.Page{Limit: 1})
 	if err != nil {
 		return out, err
 	}
-	account, _ := v.State.Bank.Accounts.Get(found[0].Account)
-	position := 0
-	for s := range v.BankSignatures(account) {
-		if s.ID == found[0].ID {
-			break
-		}
-		position++
-	}
-	d, err := newBankAccountPage(v, r, api.Page{After: strconv.Itoa(position), Limit: 1})
-	if err != nil {
-		return out, err
-	}
-	if len(d.Waiting) == 0 || d.Waiting[0].ID != found[0].ID {
-		return out, reason.New("bank/unknown-entry", r.PathValue("entry"))
-	}
-	d.Entry = d.Waiting[0]
-	return shown{file: "bank-entry", title: "Change entry", data: d}, nil
+	d.Entry, err = v.AssignableEntry(r.PathValue("entry"))
+	return shown{file: "bank-entry", title: "Change entry", data: d}, err
 }
 
 func assignBankEntry(v *visit) (string, error) {

@@ -31,6 +31,7 @@ var bankSection = section{
 			path: func(api.Task) string { return bankPath + "#due" }}
 		return map[desk.TaskKind]taskStyle{
 			desk.TaskConfirmBank: {tab: moneyMenu, heading: f.say("Bank and cash"), action: f.say("Check entries")},
+			desk.TaskAssignBank:  {tab: moneyMenu, heading: f.say("Suspense"), action: f.say("Check entries")},
 			desk.TaskPayOut:      due,
 			desk.TaskPaySupplier: due,
 		}

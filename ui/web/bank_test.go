@@ -4,6 +4,7 @@ import (
 	"context"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -102,6 +103,16 @@ func bankForms(t *testing.T, covered map[string]bool) {
 	b.send("/top-up", "payout", "amount", "5")
 	nodetest.AwaitSame(ana, bo)
 	a.send("/books/bank", "decline")
+
+	a.send(account, "enter", "amount", "3", "other", "suspense")
+	nodetest.AwaitSame(ana, bo)
+	b.send(account, "confirm")
+	nodetest.AwaitSame(ana, bo)
+	link := regexp.MustCompile(`href="([^"]+)">Reassign entry`).FindStringSubmatch(a.get(account))
+	if link == nil {
+		t.Fatal("the entry in suspense cannot be reassigned")
+	}
+	a.send(link[1], "assign", "other", "Bo")
 }
 
 func TestSweepBankForms(t *testing.T) { bankForms(t, map[string]bool{}) }

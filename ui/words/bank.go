@@ -18,6 +18,10 @@ var bankWording = wording{
 			Hint:   "a BIC has 8 or 11 letters and digits",
 			Status: Usage,
 		},
+		"bank/booked": {
+			Text: "entry {0#} is booked, and only entries in suspense can be reassigned",
+			Hint: "correct it with a combined payment, or propose a correction",
+		},
 		"bank/cannot-confirm": {
 			Text: "you cannot confirm entry {0#}",
 			Hint: "someone other than its signer must confirm it, and its day must still be open",
@@ -63,6 +67,10 @@ var bankWording = wording{
 			Status: Usage,
 		},
 		"bank/in-line": {Text: "line {0}: {1}", Status: Usage},
+		"bank/in-suspense": {
+			Text: "the entry is in suspense already",
+			Hint: "name a member, a supplier, a fund or treasury",
+		},
 		"bank/is-balance": {
 			Text: "{0#} is a balance, not an entry",
 			Hint: "to correct it, sign the right balance for that day",
@@ -277,6 +285,7 @@ var bankWording = wording{
 			Hint:   downloadAgain,
 			Status: Usage,
 		},
+		"task/assign-bank":  {Text: "assign the entries of {0} that are in suspense"},
 		"task/confirm-bank": {Text: "check and confirm the entries of {0}"},
 		"task/pay-out":      {Text: "send {0} their payout of {1}"},
 		"task/pay-supplier": {Text: "pay {1} to the supplier {0}"},

@@ -1,0 +1,65 @@
+package bank
+
+import (
+	"iter"
+
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Unidentified reports whether l is posted to suspense and pays no payout. Two signers can reassign such a line
+// once, even after its day is reconciled, because that does not change the bank account.
+func (l Line) Unidentified(suspense record.ID) bool {
+	return l.Posted && l.Versions[0].Other == suspense && l.Versions[0].Payout == record.ID{}
+}
+
+// Reassignments iterates over an account's posted lines whose reassignment needs a second signature, oldest first.
+// Their versions are the proposed ones.
+func (s *State) Reassignments(account record.ID) iter.Seq[Line] {
+	return linesOf(s.Reassigning.From(Key{Account: account}), account, true)
+}
+
+// Reassignment returns the ID of the payment that moves the line's amount out of suspense, once it is reassigned.
+func (k Key) Reassignment() record.ID {
+	return ledger.DerivedID(k.Account, LabelReassigned, k.derived().Party)
+}
+
+// signReassignment records the author's new version of an unidentified line, and reassigns the line if a second
+// signer agrees. It does nothing for any other line, so that a late signature fails none of the record's other lines.
+func (b *booking) signReassignment(k Key, mine Version) error {
+	suspense := SuspenseID(b.people.Coop)
+	if l, _ := b.Line(k); !l.Unidentified(suspense) {
+		return nil
+	}
+	versions, waiting := b.Reassigning.Get(k)
+	discard := mine.Other == record.ID{}
+	switch err := b.checkSigner(discard, waiting); {
+	case err != nil:
+		return err
+	case discard:
+		b.Reassigning.Delete(k)
+		return nil
+	case mine.Other == suspense && mine.Payout == record.ID{}:
+		return reason.New("bank/in-suspense")
+	case mine.Other == suspense && !b.Payouts.Has(mine.Payout):
+		return reason.New("bank/payout-unknown", mine.Payout.Short())
+	}
+	if err := b.checkVersion(k, mine); err != nil {
+		return err
+	}
+	first, agreed := b.findAgreeing(versions, mine)
+	if !agreed {
+		b.Reassigning.Put(k, b.addVersion(versions, mine))
+		return nil
+	}
+	b.Reassigning.Delete(k)
+	b.Posted.Put(k, []Version{first, mine})
+	if mine.Other == suspense { // the payout's amount is there already
+		b.closePayout(mine.Payout)
+		return nil
+	}
+	d := k.derived()
+	d.Label = LabelReassigned
+	return b.move(d, k.Amount, suspense, mine.Other)
+}
