@@ -56,7 +56,7 @@ type Plan struct {
 	Account desk.BankAccount // zero if the co-op has none yet, so that nothing can be signed
 	Number  string           // the account's number in the file
 	Lines   []Line
-	Opening *Line              // the opening balance, if the import signs it
+	Opening *Line              // the opening balance, unless it is zero or the user has signed it already
 	Closing *statement.Balance // the file's closing balance, or nil
 	// Difference is the closing balance less what the account would hold once all lines are posted.
 	Difference int64
@@ -254,7 +254,7 @@ func (p *planner) planOpening(b *statement.Balance) error {
 	if err != nil || l.Day.IsZero() || !known && p.State.Bank.FirstDay(p.Account.ID) <= l.Key.Day {
 		return err
 	}
-	if p.compare(&l); l.Sign && amount != 0 {
+	if p.compare(&l); (l.Sign || l.Status == New) && amount != 0 {
 		p.Opening = &l
 	}
 	for later := range p.State.Bank.WaitingLines(p.Account.ID) {

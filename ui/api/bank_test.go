@@ -260,3 +260,12 @@ func TestEntriesLeaveSuspense(t *testing.T) {
 	}
 	ana.imports(bo, "2020-01-02,60.00,160.00,B,,no reference\n", "known Ana")
 }
+
+func TestAnyMembersPreviewCountsTheOpeningBalance(t *testing.T) {
+	t.Parallel()
+	_, bo := bankers(t)
+	file := []byte("Date,Amount,Balance\n2020-01-02,60.00,160.00\n")
+	if out := askBank(bo, api.BankImportR, api.BankImportQ{File: file, DryRun: true}); out.Difference != "" || out.Signs {
+		t.Errorf("got %+v", out)
+	}
+}
