@@ -11,7 +11,7 @@ import (
 
 var (
 	mtTag     = regexp.MustCompile(`^:(\d\d[A-Z]?|NS):`)
-	mtStart   = regexp.MustCompile(`(?m)^\W*:(60[FM]|61|25):`)
+	mtStart   = regexp.MustCompile(`(?m)(?:^|\r)\W*:(60[FM]|61|25):`)
 	mtBalance = regexp.MustCompile(`^([CD]) ?(\d{6}) ?([A-Z]{3})? ?(\d+(?:[,.]\d*)?)\s*(?:-\}?)?$`)
 	// An entry has a value date, an optional booking date, a mark, an optional funds code and an amount.
 	mtEntry = regexp.MustCompile(`^(\d{6})(\d{4}| {4})?(R?[CD]|E[CD])[A-Z]? ?(\d+(?:[,.]\d*)?)(?:[A-Z /]|$)`)

@@ -53,7 +53,8 @@ var samples = []string{"january.xml", "january.sta", "january.csv"}
 func TestFormatsAgree(t *testing.T) {
 	for _, name := range samples {
 		text := load(t, name)
-		for _, text := range []string{text, "\ufeff" + strings.ReplaceAll(text, "\n", "\r\n")} {
+		windows, oldMac := "\ufeff"+strings.ReplaceAll(text, "\n", "\r\n"), strings.ReplaceAll(text, "\n", "\r")
+		for _, text := range []string{text, windows, oldMac} {
 			f := read(t, text, statement.Layout{})
 			s := f.Statements[0]
 			got := fmt.Sprintln(summary(f), s.Account, s.Currency, s.Opening.Amount, s.Lines[0].Name, s.Lines[0].Account,
@@ -141,6 +142,7 @@ func TestRefusals(t *testing.T) {
 		{"statement/decimal", "Date,Amount\n2026-01-02,1.250\n"},
 		{"statement/row-date", "Date,Amount\n2026-01-02,1.00\n2026-02-31,2.00\n"},
 		{"statement/row-amount", "Date,Amount\n2026-01-02,1.00\n2026-01-03,n/a\n"},
+		{"statement/row-amount", "Date,IBAN,Amount,Balance\n2026-01-02,NL91ABNA0417164300,,9.00\n2026-01-03,,1.00,10.00\n"},
 		{"statement/row-sign", "Date,Amount,D/C\n2026-01-02,1.00,X\n"},
 	} {
 		if _, err := statement.Read([]byte(c.text), statement.Layout{}); !reason.Is(err, c.code) {

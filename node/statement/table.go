@@ -228,7 +228,7 @@ func (t *table) readRow(row sheet.Row, a *account) error {
 	case !named && t.has("sign") && says([]string{"turnover"}), !dated && !given && !t.isDated(row):
 	case !dated:
 		return reason.New("statement/row-date", row.Number, t.cell(cells, "day"))
-	case !given && !hasBalance:
+	case !given && (!hasBalance || t.cell(cells, "iban") != ""): // only a balance has neither amount nor IBAN
 		return reason.New("statement/row-amount", row.Number, "")
 	default:
 		e := entry{row: row.Number, Line: Line{Day: day, Amount: sum, Name: t.cell(cells, "name"),
