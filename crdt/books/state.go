@@ -26,6 +26,7 @@ const (
 // The labels of the payments that this package derives. A periodic levy has "levy/" and its kind.
 const (
 	LabelAdjustment      = "books/adjust"
+	LabelOpening         = "books/opening" // a balance from another program
 	LabelDividend        = "dividend/payment"
 	LabelDividendShares  = "dividend/shares" // the part of a dividend that buys shares
 	LabelSharePurchase   = "share/buy"
@@ -53,14 +54,15 @@ type State struct {
 	Corrections table.Table[record.ID, record.ID]     // for each adjustment, the payment that it corrects
 	WrittenOff  table.Table[ledger.AccountKey, int64] // debts that were written off and not recovered
 
-	ends table.Table[endKey, member.Closers]
+	ends    table.Table[endKey, member.Closers]
+	carried table.Table[record.ID, record.ID] // the payments of opening balances, by their parties
 }
 
 // Tables lists the state's tables, so that package coop can create, clone and serialize it.
 func (s *State) Tables() []table.Any {
 	return []table.Any{
 		&s.Periods, &s.Figures, &s.Signatures, &s.Audits, &s.Classes, &s.Holdings, &s.Movements, &s.Notices,
-		&s.Dividends, &s.Portions, &s.Corrections, &s.WrittenOff, &s.ends,
+		&s.Dividends, &s.Portions, &s.Corrections, &s.WrittenOff, &s.ends, &s.carried,
 	}
 }
 

@@ -14,6 +14,7 @@ const (
 	EffectCapital  = "capital"  // [books.CapitalBody]
 	EffectDividend = "dividend" // [books.DividendBody]
 	EffectEstate   = "estate"   // [books.EstateBody]
+	EffectBalances = "balances" // [books.BalancesBody]
 )
 
 // booksEffects are the effects that concern levies, periods and shares.
@@ -23,6 +24,7 @@ var booksEffects = map[string]effectSpec{
 	EffectCapital:  booksEffect(books.Env.SetCapital, describeCapital),
 	EffectDividend: booksEffect(books.Env.PayDividend, describeDividend),
 	EffectEstate:   booksEffect(books.Env.Settle, describeEstate),
+	EffectBalances: booksEffect(books.Env.CarryOver, describeBalances),
 }
 
 func booksEffect[B interface{ Check() error }](
@@ -55,6 +57,10 @@ func describeAdjustment(b books.AdjustBody) *reason.Reason {
 		return reason.New("does/adjust", sum, b.From, b.To, b.Note)
 	}
 	return reason.New("does/adjust-payment", sum, b.From, b.To, b.Note, b.Corrects)
+}
+
+func describeBalances(b books.BalancesBody) *reason.Reason {
+	return reason.New("does/balances", len(b.Balances), b.Source, reason.Amount{N: -b.Total(), Unit: b.Unit})
 }
 
 func describeCapital(b books.CapitalBody) *reason.Reason {

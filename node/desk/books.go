@@ -132,6 +132,8 @@ func (t booksTopic) describePayment(d *Desk, p ledger.Payment, label string) *re
 			return reason.New("cause/correction-of", wrong)
 		}
 		return reason.New("cause/correction")
+	case books.LabelOpening:
+		return reason.New("cause/opening")
 	case books.LabelDividend:
 		return reason.New("cause/dividend")
 	case books.LabelDividendShares:

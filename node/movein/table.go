@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"coop/crdt/amount"
+	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/reason"
 	"coop/crdt/text"
@@ -91,13 +92,10 @@ func (t *table) each(kind Kind, used []int, read func(sheet.Row) error) {
 	}
 }
 
-// maxKeyLen is the length of the longest key in bytes.
-const maxKeyLen = 64
-
 // key returns a cell that identifies its row. No other row may have the same.
 func (t *table) key(row sheet.Row, column int) (string, error) {
 	key := cell(row, column)
-	if key == "" || len(key) > maxKeyLen {
+	if key == "" || len(key) > books.MaxKeyLen {
 		return "", t.badCell(row, column)
 	}
 	if earlier := t.keys[key]; earlier != 0 {

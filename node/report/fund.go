@@ -30,7 +30,7 @@ const (
 	BankEntries   Category = "bank" // bank and cash entries that were booked to the fund, such as fees
 	Corrections   Category = "corrections"
 	Other         Category = "other"
-	BroughtIn     Category = "brought-in" // the opening balance of a bank account or cash box
+	BroughtIn     Category = "brought-in" // opening balances, in the bank or from another program
 	Transfers     Category = "transfers"  // between funds
 	Dividends     Category = "dividends"
 )
@@ -89,7 +89,8 @@ func fundOf(a *coop.Acts, x account) Fund {
 var categoryOfLabel = map[string]Category{
 	order.LabelCharge: Orders, order.LabelRefund: Orders, order.LabelSupplier: Goods,
 	shelf.TakeLabel: Shop, shelf.RefundLabel: Shop, "levy/dues": Dues, fund.LabelExpense: Expenses,
-	bank.LabelLine: BankEntries, bank.LabelReassigned: BankEntries, bank.LabelOpening: BroughtIn,
+	bank.LabelLine: BankEntries, bank.LabelReassigned: BankEntries,
+	bank.LabelOpening: BroughtIn, books.LabelOpening: BroughtIn,
 	books.LabelAdjustment: Corrections, books.LabelDividend: Dividends, books.LabelWriteOff: WriteOffs,
 	books.LabelShareKept: Contributions, books.LabelEstate: Contributions,
 }

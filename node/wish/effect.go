@@ -41,7 +41,7 @@ var (
 	rulesGroup  = reason.New("propose/rules")
 )
 
-// effectSpecs has a row for each kind of effect in package proposal.
+// effectSpecs has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes.
 var effectSpecs = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
 ))

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"coop/crdt/books"
-	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -14,42 +13,42 @@ import (
 	"coop/node/movein"
 )
 
-// carriedBalance is an adjustment in a proposal, seen from the account that is not the treasury.
-type carriedBalance struct {
+// earlierBalance is a balance that a decision has carried over, or that an open proposal would.
+type earlierBalance struct {
 	proposal record.ID
 	status   MoveStatus
 	account  record.ID
 	sum      reason.Amount
 }
 
-// balanceNote returns the note of the adjustment for an account. A later import recognizes the account by it, so its
-// form must not change.
-func balanceNote(source movein.Source, key string) string { return string(source) + " #" + key }
-
-// carriedBalances returns the adjustments that have been applied or are being voted on, by note.
-func carriedBalances(s *coop.State) map[string][]carriedBalance {
-	all := map[string][]carriedBalance{}
-	for id, p := range s.Proposals.Proposals.All() {
-		for i, e := range p.Effects {
-			applied := p.Status == proposal.StatusPassed && (i >= len(p.Failed) || p.Failed[i].Code == "")
-			if e.Kind != proposal.EffectAdjust || !applied && p.Status != proposal.StatusOpen {
+// earlierBalances returns those of the balances that were imported before, by key.
+func (a *Author) earlierBalances(source movein.Source, balances []movein.Balance) map[string]earlierBalance {
+	all := map[string]earlierBalance{}
+	for _, p := range a.Open() {
+		for _, e := range p.Effects {
+			if e.Kind != proposal.EffectBalances {
 				continue
 			}
-			b := proposal.BodyOf[books.AdjustBody](e)
-			c := carriedBalance{id, MoveProposed, b.To, reason.Amount{N: b.Amount, Unit: b.Unit}}
-			if b.To == s.People.Coop {
-				c.account, c.sum.N = b.From, -b.Amount
+			if b := proposal.BodyOf[books.BalancesBody](e); b.Source == string(source) {
+				for _, o := range b.Balances {
+					all[o.Key] = earlierBalance{p.ID, MoveProposed, o.Account, reason.Amount{N: o.Amount, Unit: b.Unit}}
+				}
 			}
-			if applied {
-				c.status = MoveKnown
+		}
+	}
+	for _, b := range balances {
+		if p, ok := a.State.BooksEnv().Carried(string(source), b.Key); ok {
+			earlier := earlierBalance{p.For, MoveKnown, p.To, reason.Amount{N: p.Amount, Unit: p.Unit}}
+			if p.To == a.State.People.Coop {
+				earlier.account, earlier.sum.N = p.From, -p.Amount
 			}
-			all[b.Note] = append(all[b.Note], c)
+			all[b.Key] = earlier
 		}
 	}
 	return all
 }
 
-// moveBalances proposes an adjustment between the treasury and each matched account that has had none.
+// moveBalances proposes to carry over the balance of each matched account that was not imported before.
 func (w MoveIn) moveBalances(
 	a *Author, source movein.Source, balances []movein.Balance, out *Move,
 ) (_ []Statement, err error) {
@@ -58,58 +57,55 @@ func (w MoveIn) moveBalances(
 		holders[i], numbers[i] = b.Holder, b.Row
 	}
 	out.Rows, err = w.matchHolders(a.State, holders, numbers)
-	carried, treasury := carriedBalances(a.State), a.State.People.Coop
-	var effects []proposal.Effect
+	earlier := a.earlierBalances(source, balances)
+	var fresh []books.OpeningBalance
 	for i, b := range balances {
-		r, note := &out.Rows[i], balanceNote(source, b.Key)
+		r := &out.Rows[i]
 		switch r.Amount = b.Amount; {
-		case carried[note] != nil:
-			out.noteCarried(r, carried[note])
-		case b.Amount == 0 || r.Account == treasury:
+		case earlier[b.Key].status != "":
+			out.noteEarlier(r, earlier[b.Key])
+		case b.Amount == 0 || r.Account == a.State.People.Coop:
 			r.Status = MoveEmpty
 		case r.Account == record.ID{}:
 			r.Status = MoveUnmatched
 		default:
-			body := books.AdjustBody{From: treasury, To: r.Account, Unit: out.Unit, Amount: b.Amount, Note: note}
-			if b.Amount < 0 {
-				body.From, body.To, body.Amount = r.Account, treasury, -b.Amount
-			}
-			r.Status, effects = MoveNew, append(effects, proposal.NewEffect(proposal.EffectAdjust, body))
-			out.Treasury -= b.Amount
+			r.Status, out.Treasury = MoveNew, out.Treasury-b.Amount
+			fresh = append(fresh, books.OpeningBalance{Key: b.Key, Account: r.Account, Amount: b.Amount})
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	out.Proposals = (len(effects) + proposal.MaxEffects - 1) / proposal.MaxEffects
-	return a.proposeInParts(cmp.Or(text.Line(w.Title), string(source)), effects)
+	var effects []proposal.Effect
+	for part := range slices.Chunk(fresh, books.MaxBalances) {
+		body := books.BalancesBody{Source: string(source), Unit: out.Unit, Balances: part}
+		effects = append(effects, proposal.NewEffect(proposal.EffectBalances, body))
+	}
+	out.Proposals = len(effects)
+	return a.proposeEach(cmp.Or(text.Line(w.Title), string(source)), effects)
 }
 
-// noteCarried completes a row whose balance is in earlier proposals, and warns if they disagree with it.
-func (out *Move) noteCarried(r *MovedRow, earlier []carriedBalance) {
-	first, sum := earlier[0], reason.Amount{N: r.Amount, Unit: out.Unit}
-	r.Status, r.Account, r.Proposal = first.status, first.account, first.proposal
-	switch {
-	case len(earlier) > 1:
-		out.LeftOut = append(out.LeftOut,
-			reason.New("import/row", r.Row, reason.New("movein/twice", first.proposal, earlier[1].proposal)))
-	case first.sum != sum:
-		out.LeftOut = append(out.LeftOut, reason.New("import/row", r.Row, reason.New("movein/differs", first.sum, sum)))
+// noteEarlier completes a row whose balance was imported before, and warns if it has changed since.
+func (out *Move) noteEarlier(r *MovedRow, earlier earlierBalance) {
+	r.Status, r.Account, r.Proposal = earlier.status, earlier.account, earlier.proposal
+	if sum := (reason.Amount{N: r.Amount, Unit: out.Unit}); sum != earlier.sum {
+		differs := reason.New("movein/differs", earlier.sum, sum)
+		out.LeftOut = append(out.LeftOut, reason.New("import/row", r.Row, differs))
 	}
 }
 
-// proposeInParts opens as many proposals as the effects need, and numbers them if there are several.
-func (a *Author) proposeInParts(title string, effects []proposal.Effect) (all []Statement, err error) {
-	parts := slices.Collect(slices.Chunk(effects, proposal.MaxEffects))
-	for i, part := range parts {
+// proposeEach opens a proposal for each effect, and numbers them if there are several.
+func (a *Author) proposeEach(title string, effects []proposal.Effect) (all []Statement, err error) {
+	for i := range effects {
 		t, err := OpenProposal{Title: title}.terms(a)
 		if err != nil {
 			return nil, err
 		}
-		if t.Effects, t.Rule = part, proposal.RuleFor(part); len(parts) > 1 {
-			t.Title += fmt.Sprintf(" (%d/%d)", i+1, len(parts))
+		t.Effects = effects[i : i+1]
+		if t.Rule = proposal.RuleFor(t.Effects); len(effects) > 1 {
+			t.Title += fmt.Sprintf(" (%d/%d)", i+1, len(effects))
 		}
-		if err := cmp.Or(a.checkEffectsApply(part), a.setDeadline(&t, 0)); err != nil {
+		if err := cmp.Or(a.checkEffectsApply(t.Effects), a.setDeadline(&t, 0)); err != nil {
 			return nil, err
 		}
 		opening, err := a.openWithText(t, "")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"coop/crdt/books"
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/order"
@@ -32,12 +33,12 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 	t.Parallel()
 	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
 	file, assign := "code,name,balance\nDEBT,Ana,-500.25\nLATE,Bo,3\nZERO,Cy,0\n", map[string]string{"DEBT": "Ana"}
-	for i := range 24 {
+	for i := range books.MaxBalances + 4 {
 		file += fmt.Sprintf("W%d,,1.50\n", i)
 		assign[fmt.Sprint("W", i)] = "Ana"
 	}
 	w := wish.MoveIn{From: "komunitin", File: []byte(file), Assign: assign}
-	if n, out := planMove(t, ana, w); n != 2 || out.Treasury != 46425 || out.Rows[1].Status != wish.MoveUnmatched {
+	if n, out := planMove(t, ana, w); n != 2 || out.Treasury != 19425 || out.Rows[1].Status != wish.MoveUnmatched {
 		t.Fatalf("%d records: %+v", n, out)
 	}
 	ana.Does(w)
@@ -59,7 +60,7 @@ func TestMoveInCarriesEachBalanceOnce(t *testing.T) {
 		ana.Does(wish.Vote{Proposal: id, Option: "yes"})
 	}
 	ana.Await("the balance", func(d *desk.Desk) bool {
-		return d.State.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: d.Me.ID}).Balance == -46425
+		return d.State.Ledger.Account(ledger.AccountKey{Unit: "hour", Owner: d.Me.ID}).Balance == -19425
 	})
 	w.File = []byte(strings.Replace(file, "-500.25", "-400", 1))
 	n, out := planMove(t, ana, w)

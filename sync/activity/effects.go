@@ -54,6 +54,8 @@ func (a *Actor) Effect() proposal.Effect {
 			fund.RoundBody{Unit: unit, Amount: 60, ClosesAt: a.Now + day, Title: "Spring"}),
 		proposal.NewEffect(proposal.EffectAdjust,
 			books.AdjustBody{From: a.People.Coop, To: who, Unit: unit, Amount: a.amount(), Note: "Correction"}),
+		proposal.NewEffect(proposal.EffectBalances, books.BalancesBody{Source: "Foodsoft", Unit: unit,
+			Balances: []books.OpeningBalance{{Key: who.Short(), Account: who, Amount: a.amount()}}}),
 		proposal.NewEffect(proposal.EffectEstate, books.EstateBody{Member: who, Unit: unit}),
 		proposal.NewEffect(proposal.EffectDividend, books.DividendBody{
 			Unit: unit, Amount: 1 + a.Int64N(100), From: max(audited, 2) - 1, To: audited, Cash: 100,

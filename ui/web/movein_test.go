@@ -35,11 +35,13 @@ func moveInPages(t *testing.T, ctx context.Context) {
 	pressLabelled(t, ctx, "Propose balances")
 	ana.Await("the proposal", func(d *desk.Desk) bool { return len(d.Open()) == 1 })
 	p := nodetest.Ask(ana, func(d *desk.Desk) proposal.Proposal { return *d.Open()[0] })
-	if len(p.Effects) != 2 || p.Title != "Opening balances from TimeOverflow" {
+	if len(p.Effects) != 1 || p.Title != "Opening balances from TimeOverflow" {
 		t.Errorf("%q has %d effects", p.Title, len(p.Effects))
 	}
+	says(t, a.get("/decisions/"+p.ID.String()), "Carry over 2 balances", "Bo Lindqvist")
 	looks(t, ctx, a, map[string]string{
-		"movein":         "/books/move-in",
-		"movein-preview": "/books/move-in with do=preview&from=TimeOverflow&whose-4=Ana&packed=" + packed,
+		"movein-decision": "/decisions/" + p.ID.String(),
+		"movein":          "/books/move-in",
+		"movein-preview":  "/books/move-in with do=preview&from=TimeOverflow&whose-4=Ana&packed=" + packed,
 	})
 }

@@ -9,6 +9,8 @@ const (
 // moveinWording has the messages about imports from other programs.
 var moveinWording = wording{
 	messages: Table{
+		"cause/opening": {Text: "balance from the previous program"},
+		"does/balances": {Text: "carry over {0 balance balances} from {1q}, which changes the treasury by {2}"},
 		"movein/bad-cell": {
 			Text:   "{0q} is not a valid value for the column {1q}",
 			Hint:   correctExport,
@@ -79,12 +81,9 @@ var moveinWording = wording{
 			Hint:   "give the supplier's name with --supplier",
 			Status: Usage,
 		},
-		"movein/table":     {Text: "records of the table {0q} that are not carried over: {1}"},
-		"movein/title":     {Text: "Opening balances from {0}"},
-		"movein/title-row": {Text: "this row is above the headings and is ignored"},
-		"movein/twice": {
-			Text: "proposals {0#} and {1#} both have this balance, so one must be withdrawn or corrected",
-		},
+		"movein/table":       {Text: "records of the table {0q} that are not carried over: {1}"},
+		"movein/title":       {Text: "Opening balances from {0}"},
+		"movein/title-row":   {Text: "this row is above the headings and is ignored"},
 		"movein/unavailable": {Text: "{0q} is not available and is not carried over"},
 		"movein/unit": {
 			Text:   "the file does not say which of the co-op's currencies it uses: {0}",

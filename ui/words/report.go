@@ -9,7 +9,7 @@ var reportWording = wording{
 		"report/assets":        {Text: "assets"},
 		"report/balance-sheet": {Text: "balance sheet"},
 		"report/bank":          {Text: "bank and cash entries"},
-		"report/brought-in":    {Text: "opening bank and cash balances"},
+		"report/brought-in":    {Text: "opening balances"},
 		"report/budgets":       {Text: "approved budgets"},
 		"report/by-fund":       {Text: "income and spending"},
 		"report/circulation":   {Text: "circulation"},
