@@ -143,21 +143,8 @@ func (s *Server) openOrder(ctx context.Context, q OpenOrderQ) (StockedA, error) 
 
 // stock executes or previews a command, and reports its result.
 func (s *Server) stock(ctx context.Context, w *stockingWish, look bool) (out StockedA, err error) {
-	var refusal error
-	report := func(d *desk.Desk, ids []record.ID, refused error) {
-		if v := s.viewOf(d); refused != nil {
-			refusal = v.Error(refused)
-		} else {
-			out = v.stocked(w.out, ids)
-		}
-	}
-	if !look {
-		_, err = s.node.Do(ctx, w, report)
-		return out, cmp.Or(refusal, err)
-	}
-	refused := s.node.Try(ctx, w)
-	err = s.node.Read(ctx, func(d *desk.Desk) { report(d, nil, refused) })
-	return out, cmp.Or(refusal, refused, err)
+	err = s.doOrTry(ctx, w, look, func(v *View, ids []record.ID) { out = v.stocked(w.out, ids) })
+	return out, err
 }
 
 func (v *View) stocked(plan wish.Stocking, ids []record.ID) StockedA {
