@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/node/sheet"
 )
 
 // MaxBytes is the size of the largest export. Tables have a lower limit.
@@ -100,33 +101,12 @@ func Read(data []byte, o Options) (e Export, err error) {
 		err = e.readTable(data, o)
 	}
 	if err == nil {
-		err = JoinErrors(e.bad)
+		err = sheet.JoinErrors(e.bad)
 	}
 	if err != nil {
 		return Export{}, err
 	}
 	return e, nil
-}
-
-// maxErrors limits how many bad rows one error lists.
-const maxErrors = 20
-
-// JoinErrors returns one error that lists the first of errs and counts the others, or nil if there are none.
-func JoinErrors(errs []error) error {
-	switch len(errs) {
-	case 0:
-		return nil
-	case 1:
-		return errs[0]
-	}
-	var listed []*reason.Reason
-	for _, err := range errs[:min(len(errs), maxErrors)] {
-		listed = append(listed, reason.Of(err))
-	}
-	if len(errs) > maxErrors {
-		listed = append(listed, reason.New("table/more-errors", len(errs)-maxErrors))
-	}
-	return reason.New("fields/wrong", listed)
 }
 
 // check records the error of a row, if there is one.

@@ -179,26 +179,15 @@ func readBatchHeader(rows []sheet.Row, order []batchColumn) (columns []batchColu
 	return columns, unit, nil
 }
 
-// maxRowErrors limits how many bad rows one error lists.
-const maxRowErrors = 20
-
 // eachRow calls read for every row, and returns the errors together, each with its row's number.
 func eachRow(rows []batchRow, read func(batchRow) error) error {
-	var wrong []*reason.Reason
+	var wrong []error
 	for _, r := range rows {
-		err := read(r)
-		if err != nil && r.number > 0 {
-			err = reason.New("import/row", r.number, err)
-		}
-		if err != nil && len(wrong) < maxRowErrors {
-			wrong = append(wrong, reason.Of(err))
+		if err := read(r); err != nil && r.number > 0 {
+			wrong = append(wrong, reason.New("import/row", r.number, err))
+		} else if err != nil {
+			wrong = append(wrong, err)
 		}
 	}
-	switch len(wrong) {
-	case 0:
-		return nil
-	case 1:
-		return wrong[0]
-	}
-	return reason.New("fields/wrong", wrong)
+	return sheet.JoinErrors(wrong)
 }

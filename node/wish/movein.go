@@ -16,6 +16,7 @@ import (
 	"coop/node/desk"
 	"coop/node/movein"
 	"coop/node/pricelist"
+	"coop/node/sheet"
 )
 
 // MoveIn imports one file that another program exported. It leaves out what was imported before, and signs nothing
@@ -152,7 +153,7 @@ func (w MoveIn) matchHolders(s *coop.State, holders []movein.Holder, numbers []i
 			wrong = append(wrong, reason.New("movein/no-key", key))
 		}
 	}
-	return rows, movein.JoinErrors(wrong)
+	return rows, sheet.JoinErrors(wrong)
 }
 
 // memberNamed returns the current member with the first of names that exactly one has, or zero.
@@ -205,7 +206,7 @@ func (w MoveIn) moveListings(
 			r.Status, all = MoveNew, append(all, made...)
 		}
 	}
-	return all, cmp.Or(err, movein.JoinErrors(wrong))
+	return all, cmp.Or(err, sheet.JoinErrors(wrong))
 }
 
 func (w MoveIn) moveArticles(a *Author, list []byte, out *Move) (all []Statement, err error) {
