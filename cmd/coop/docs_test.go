@@ -267,14 +267,16 @@ func TestCommandsExist(t *testing.T) {
 	t.Parallel()
 	home := t.TempDir()
 	named := regexp.MustCompile("(?m)(?:`|^\\$ |^ {4,})(?:bin/)?coop ([a-z][a-z-]*(?: [a-z][a-z-]*)?)")
+	takesArgument := regexp.MustCompile(`Usage:\n  coop \S+ \[?[A-Z]`)
 	seen := map[string]bool{}
 	for _, path := range markdownPages(t) {
 		for _, m := range named.FindAllStringSubmatch(read(t, path), -1) {
 			if !seen[m[1]] {
 				seen[m[1]] = true
 				words := strings.Fields("help " + m[1])
-				if words[1] == "move-in" { // its first argument is the name of a program
-					words = words[:2]
+				if help, _, _ := coop.Execute(home, words[:2]...); takesArgument.MatchString(help) &&
+					!strings.Contains(help, "Available Commands:") {
+					words = words[:2] // the second word is not a subcommand
 				}
 				if _, errs, status := coop.Execute(home, words...); status != 0 {
 					t.Errorf("%s names `coop %s`: %s", path, m[1], errs)
