@@ -105,10 +105,32 @@ func (e *exporter) writeAll() {
 	e.writePayments()
 	writeRows(e, "budgets", fetchAll(e, api.BudgetsR, api.BudgetsQ{}).Budgets)
 	e.writeBooks()
+	e.writeVouchers()
 	e.writeListings()
 	e.writeDecisions()
 	writeRows(e, "comments", e.comments)
 	e.writeDocument("ledger")
+}
+
+// writeVouchers writes what an auditor needs beside the journals. The receipts of claims go among the photos.
+func (e *exporter) writeVouchers() {
+	claims := fetchAll(e, api.ExpensesR, api.ExpensesQ{}).Expenses
+	writeRows(e, "books/expenses", claims)
+	for _, c := range claims {
+		for _, p := range c.Receipts {
+			if c.Status != "cancelled" { // withdrawing a claim deletes its receipts
+				e.writePhoto(p.Small)
+				e.writePhoto(p.Large)
+			}
+		}
+	}
+	writeRows(e, "books/bills", fetchAll(e, api.BillsR, api.Page{}).Bills)
+	writeRows(e, "books/periods", fetchOne(e, api.PeriodsR, api.Nothing{}).Periods)
+	writeRows(e, "books/shares", fetchOne(e, api.SharesR, api.WhoQ{}).Classes)
+	for _, a := range fetchOne(e, api.BankR, api.Nothing{}).Accounts {
+		entries := fetchAll(e, api.BankEntriesR, api.BankEntriesQ{Account: a.ID.String()})
+		writeRows(e, "books/"+a.Kind+"-"+a.ID.Short(), entries.Posted)
+	}
 }
 
 func (e *exporter) writePeople() {
