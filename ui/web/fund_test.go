@@ -5,7 +5,9 @@ import (
 	"encoding/base64"
 	"image/color"
 	"net/http"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -84,6 +86,11 @@ func TestFundPages(t *testing.T) {
 	says(t, bo.posted("/bills/journal/new", http.StatusBadRequest,
 		"do", "look", "kind", "journal", "note", "Swap", "from-1", "Ana"),
 		"needs a payer, a recipient and an amount")
+	request := regexp.MustCompile(`/payments/\w{52}`).FindString(bo.get("/bills/" + c.bill))
+	if !strings.Contains(bo.get(request), `href="/records/`+c.bill) {
+		t.Error("a bill's request does not link to the bill's record")
+	}
+	bo.get("/records/" + c.bill)
 	says(t, bo.get("/news"), "€5.00", "is open for projects")
 	for _, kind := range []string{"fund", "round"} {
 		says(t, bo.get("/decisions/new?what="+kind), "Name")

@@ -16,7 +16,7 @@ type paymentPage struct {
 	Preview   *api.PreviewA   // the effect of paying it, if it is a request that the user can pay; otherwise nil
 	Reversed  *api.Listing    // the subject's listing if paying the request would go the unusual way, or nil
 	Echo      *hoursEcho      // how the amount of a posted refund was read, or nil
-	HasRecord bool            // whether a record has its ID; a derived payment has none
+	Record    *record.ID      // the signed record that made it, or nil if the rules derived it
 	Tellers   api.TellersA
 }
 
@@ -36,7 +36,11 @@ func payment(v *api.View, r *visit) (out shown, err error) {
 	if d.For != nil {
 		d.Subject, _ = findPaymentSubject(v, d.For.String()) // it may not have synced yet
 	}
-	_, d.HasRecord = v.Coop.History().Find(d.ID)
+	if bill, ok := v.State.Funds.BillOf.Get(d.ID); ok {
+		d.Record = &bill
+	} else if _, ok := v.Coop.History().Find(d.ID); ok {
+		d.Record = &d.ID
+	}
 	me := v.Me.ID
 	open := d.Status == "pending" && (d.From.ID == me || d.To.ID == me)
 	d.CanAnswer = open && mustAnswer(d.Payment, me)
