@@ -225,3 +225,10 @@ func SupplierDebts(s *coop.State) (all []SupplierDebt) {
 	}
 	return all
 }
+
+// TakesRefunds reports whether a payment from an account can be refunded. Nobody pays a bank account, a cash box, a
+// supplier or share capital directly.
+func TakesRefunds(s *coop.State, payer record.ID) bool {
+	kind := s.Ledger.KindOf(payer)
+	return kind == "" || kind == ledger.OwnerFund || kind == ledger.OwnerSuspense
+}

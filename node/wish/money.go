@@ -204,6 +204,9 @@ func (w Reverse) Statements(a *Author) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
+	if !desk.TakesRefunds(a.State, p.From) {
+		return nil, reason.New("bank/no-refund", p.From)
+	}
 	back := p.Amount // if nothing is left, the ledger refuses this with the best message
 	if left := a.State.Ledger.Reversible(p); left > 0 {
 		back = left

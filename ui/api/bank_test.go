@@ -269,3 +269,15 @@ func TestAnyMembersPreviewCountsTheOpeningBalance(t *testing.T) {
 		t.Errorf("got %+v", out)
 	}
 }
+
+func TestTopUpIsNotRefundable(t *testing.T) {
+	t.Parallel()
+	ana, bo := bankers(t)
+	ana.imports(bo, "2020-01-02,60.00,60.00,B,,\n", "new Bo", api.BankChoice{Line: 1, Other: "Bo"})
+	bo.confirmAll(ana)
+	id := askBank(bo, api.BankEntriesR, api.BankEntriesQ{}).Posted[0].Payment.String()
+	if p := askBank(bo, api.PaymentR, api.IDQ{ID: id}); p.Left != "" {
+		t.Errorf("%s can be refunded", p.Left)
+	}
+	bo.Refuses(wish.Reverse{Payment: id}, "bank/no-refund")
+}

@@ -147,7 +147,7 @@ func (v *View) payment(p ledger.Payment) Payment {
 		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: v.PaymentPurpose(p),
 		Cause: v.cause(p), Levies: v.paymentLevies(p),
 	}
-	if left := v.State.Ledger.Reversible(p); left > 0 {
+	if left := v.State.Ledger.Reversible(p); left > 0 && desk.TakesRefunds(v.State, p.From) {
 		out.Left = v.amount(left, p.Unit)
 	}
 	if p.Asked {

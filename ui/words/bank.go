@@ -102,6 +102,10 @@ var bankWording = wording{
 			Text: "the co-op has no bank account or cash box yet",
 			Hint: "propose one: coop bank add NAME",
 		},
+		"bank/no-refund": {
+			Text: "a payment from {0} cannot be refunded",
+			Hint: "to get money back to your bank account, request a payout",
+		},
 		"bank/not-second-signer": {
 			Text: "{0} cannot be the second signer",
 			Hint: "ask a member who is not an auditor",
