@@ -106,6 +106,9 @@ func (t *terminal) printStatement(s api.StatementA, from string) {
 		if !m.Minuted {
 			state = t.cell("not in the minutes yet")
 		}
+		if m.Note == "" && m.Cause != nil && m.Cause.What != nil && t.forPerson() {
+			m.Note = m.Cause.What.Text
+		}
 		rows = append(rows, []string{
 			t.id(m.ID.String()), t.when(m.Time), t.accountName(m.Other), t.number(m.Change), t.number(m.Balance),
 			t.unit(s.Unit), line(m.Note), state, localDay(m.Time),
