@@ -38,6 +38,8 @@ func describeValue(c member.Clause, e Effect) any {
 	switch _, unit, _ := strings.Cut(e.Name, "/"); {
 	case c.IsText():
 		return e.Text
+	case c.Name == member.PeriodFirst:
+		return fmt.Sprintf("%d-%02d", e.Amount/100, e.Amount%100)
 	case c.Kind == member.ClausePercent:
 		return fmt.Sprintf("%d%%", e.Amount)
 	case c.PerUnit():
