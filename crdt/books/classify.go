@@ -9,7 +9,7 @@ import (
 	"coop/crdt/record"
 )
 
-// paymentClass is what [Figures] need to know about a payment.
+// paymentClass holds the facts about a payment that [Figures] depend on.
 type paymentClass struct {
 	number ledger.Number
 	label  string // for a refund, that of the payment that it refunds

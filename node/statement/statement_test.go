@@ -142,7 +142,7 @@ func TestRefusals(t *testing.T) {
 		{"statement/decimal", "Date,Amount\n2026-01-02,1.250\n"},
 		{"statement/row-date", "Date,Amount\n2026-01-02,1.00\n2026-02-31,2.00\n"},
 		{"statement/row-amount", "Date,Amount\n2026-01-02,1.00\n2026-01-03,n/a\n"},
-		{"statement/row-amount", "Date,IBAN,Amount,Balance\n2026-01-02,NL91ABNA0417164300,,9.00\n2026-01-03,,1.00,10.00\n"},
+		{"statement/row-amount", "Date,IBAN,Amount,Balance\n2026-01-02,NL91ABNA0417164300,,9\n2026-01-03,,1,10\n"},
 		{"statement/row-sign", "Date,Amount,D/C\n2026-01-02,1.00,X\n"},
 	} {
 		if _, err := statement.Read([]byte(c.text), statement.Layout{}); !reason.Is(err, c.code) {

@@ -265,7 +265,8 @@ func TestAnyMembersPreviewCountsTheOpeningBalance(t *testing.T) {
 	t.Parallel()
 	_, bo := bankers(t)
 	file := []byte("Date,Amount,Balance\n2020-01-02,60.00,160.00\n")
-	if out := askBank(bo, api.BankImportR, api.BankImportQ{File: file, DryRun: true}); out.Difference != "" || out.Signs {
+	out := askBank(bo, api.BankImportR, api.BankImportQ{File: file, DryRun: true})
+	if out.Difference != "" || out.Signs {
 		t.Errorf("got %+v", out)
 	}
 }
