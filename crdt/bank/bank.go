@@ -146,7 +146,7 @@ type State struct {
 	Waiting  table.Table[Key, []Version]
 	Payouts  table.Table[record.ID, Payout] // the open ones
 
-	// Reassigning holds the new counter-accounts for posted lines that need a second signature. See [Line.Unidentified].
+	// Reassigning holds the new versions of posted lines that need a second signature. See [Line.Unidentified].
 	Reassigning table.Table[Key, []Version]
 
 	days     table.Table[Key, int64] // the sum of each day's posted lines, under a key without amount and number
