@@ -133,6 +133,7 @@ func TestFloodWithPassword(t *testing.T) {
 func TestFloodOfChecks(t *testing.T) {
 	onLAN(t, func(t *testing.T, n *lan) {
 		caller, callee := n.connect(n.bind(address(1, 1)))
+		time.Sleep(2 * retryInterval) // the caller now checks only every few seconds
 		check := ours.newCheck("name")
 		for i := range 2 * maxChecked {
 			n.inject(address(1000+i, 1), check)
@@ -141,7 +142,7 @@ func TestFloodOfChecks(t *testing.T) {
 			t.Errorf("%d addresses and %d callers", n.listener.checked.Len(), n.callers())
 		}
 		began := time.Now()
-		if transfer(t, caller, callee, 1000); time.Since(began) >= checkInterval/2 {
+		if transfer(t, caller, callee, 1000); time.Since(began) >= retryInterval {
 			t.Error("the pipe stalled until its next check")
 		}
 	})
@@ -183,6 +184,32 @@ func TestForgedPackets(t *testing.T) {
 		}
 		transfer(t, caller, callee, 1000)
 	})
+}
+
+// TestOpenPipeReadsOnlyTraffic checks which packets reach DTLS after the handshake.
+func TestOpenPipeReadsOnlyTraffic(t *testing.T) {
+	record := func(kind, epoch byte) []byte {
+		return []byte{kind, 0xfe, 0xfd, 0, epoch, 0, 0, 0, 0, 0, 1, 0, 2, 2, 40}
+	}
+	data := record(recordData, 1)
+	for name, c := range map[string]struct {
+		packet []byte
+		queued int
+	}{
+		"data":                   {data, 1},
+		"data and an alert":      {slices.Concat(data, record(recordAlert, 1)), 1},
+		"an unencrypted alert":   {record(recordAlert, 0), 0},
+		"an encrypted handshake": {record(recordHandshake, 1), 0},
+		"data and a handshake":   {slices.Concat(data, record(recordHandshake, 1)), 0},
+		"data cut short":         {data[:len(data)-1], 0},
+		"data and a remainder":   {slices.Concat(data, []byte{0}), 0},
+	} {
+		p := newPath(newConn(t.Context(), nil, nil), nil)
+		p.open.Store(true)
+		if p.deliver(c.packet); len(p.packets) != c.queued {
+			t.Errorf("%s: %d packets queued, want %d", name, len(p.packets), c.queued)
+		}
+	}
 }
 
 // FuzzPacket gives the listener one packet from an unknown address and one from a checked address.
