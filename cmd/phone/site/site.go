@@ -34,6 +34,17 @@ var mediaTypes = map[string]string{
 // Files maps the name of each file that a host must serve to its content.
 type Files map[string][]byte
 
+// compilerFlags shorten the names of generic functions and the code for defer statements.
+const compilerFlags = "-dwarf=false -d=maxshapelen=64,noopendefer=1"
+
+// inlinedPackages are those in which a node spends its time. Elsewhere inlining is off, which shrinks the download.
+var inlinedPackages = []string{
+	"runtime", "internal/...", "sync/...", "math/bits", "encoding/binary", "bytes", "strings", "unicode/...", "reflect",
+	"hash/...", "image/...", "crypto/internal/...", "golang.org/x/crypto/...", "github.com/oasisprotocol/...",
+	"filippo.io/edwards25519/...", "github.com/klauspost/...", "github.com/fxamacker/...", "github.com/tidwall/...",
+	"coop/crdt/record", "coop/crdt/column", "coop/crdt/history", "coop/crdt/table",
+}
+
 // Compile returns the node as a WebAssembly program. Root is the directory of the module.
 func Compile(root, version string) ([]byte, error) {
 	dir, err := os.MkdirTemp("", "phone")
@@ -42,9 +53,14 @@ func Compile(root, version string) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 	out := filepath.Join(dir, programName)
-	_, err = runGo(root, "build", "-trimpath", "-buildvcs=false", "-gcflags=all=-dwarf=false",
-		"-ldflags=-s -w -buildid= -X main.version="+version, "-o", out, "./cmd/phone")
-	if err != nil {
+	args := []string{
+		"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid= -X main.version=" + version, "-o", out,
+		"-gcflags=all=" + compilerFlags + " -l",
+	}
+	for _, pattern := range inlinedPackages {
+		args = append(args, "-gcflags="+pattern+"="+compilerFlags)
+	}
+	if _, err := runGo(root, append(args, "./cmd/phone")...); err != nil {
 		return nil, err
 	}
 	return os.ReadFile(out)
