@@ -387,22 +387,6 @@ func (n *Net) noteAnnouncement(p peer.ID, addrs []ma.Multiaddr, source netip.Add
 	n.wakeDialling()
 }
 
-// Suggest dials addresses that the user has supplied, such as those on a newer poster, and keeps
-// trying them like announced ones. Each must end in a peer id; others are ignored. It returns at
-// once.
-func (n *Net) Suggest(addrs []string) {
-	byPeer := map[peer.ID][]ma.Multiaddr{}
-	for _, a := range addrs {
-		if info, err := peer.AddrInfoFromString(a); err == nil {
-			byPeer[info.ID] = append(byPeer[info.ID], info.Addrs...)
-		}
-	}
-	for p, addrs := range byPeer {
-		n.noteAnnouncement(p, addrs, netip.Addr{})
-	}
-	n.redialAll(true)
-}
-
 // roomForFind reports whether source may announce another peer. If the table is full, it evicts the
 // announced peer with the most failed dials. The caller holds n.mu.
 func (n *Net) roomForFind(source netip.Addr) bool {

@@ -138,19 +138,6 @@ func TestPipesOfStrangers(t *testing.T) {
 	exchange(t, ana, bo)
 }
 
-// TestSuggest gives a node the address on a newer poster.
-func TestSuggest(t *testing.T) {
-	t.Parallel()
-	ana := start(t, "Ana")
-	old := "/ip4/127.0.0.1/utp/p2p/" + ana.net.Host().ID().String() // no transport dials this
-	bo := start(t, "Bo", func(o *options) { o.addrs = []string{old} })
-	bo.net.Suggest(append([]string{"", "no address", "/ip4/127.0.0.1/tcp/1"}, ana.net.Addrs()...))
-	until(t, "the nodes meet", func() bool { return len(bo.live()) == 1 })
-	if got := bo.net.PeerAddrs(bo.live()[0]); got[0] != ana.net.Addrs()[0] {
-		t.Errorf("the addresses to remember are %v", got)
-	}
-}
-
 func TestExaminePipes(t *testing.T) {
 	t.Parallel()
 	ana, bo := start(t, "Ana", onUDP), start(t, "Bo")
