@@ -199,7 +199,7 @@ func (t *terminal) importBundles(
 	for again := !q.Look; again; {
 		again = false
 		for i, f := range all {
-			if f.Broken == nil || f.Broken.Code != codeBundleGap && f.Broken.Code != codeUnknownInvite {
+			if !f.Premature {
 				continue
 			}
 			next := t.importBundle(ctx, c, q, f.File)
@@ -210,12 +210,6 @@ func (t *terminal) importBundles(
 	}
 	return all
 }
-
-// The error codes for a sync file or a join request that depends on records that the node does not have.
-const (
-	codeBundleGap     = "bundle/gap"
-	codeUnknownInvite = "invite/unknown"
-)
 
 func (t *terminal) importBundle(
 	ctx context.Context, c *api.Client, q api.ReadBundleQ, path string,

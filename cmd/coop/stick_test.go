@@ -210,3 +210,21 @@ func noise(i int) (text string) {
 	}
 	return text
 }
+
+// TestJoinRequestBeforeItsInvitation reads a newcomer's file before the file that has their invitation.
+func TestJoinRequestBeforeItsInvitation(t *testing.T) {
+	t.Parallel()
+	v := newValleys(t)
+	v.try("cleo", "join", v.run("ana", "invite"), "--as", "Cleo", "--wait", "0s")
+	request := filepath.Join(v.dir, "request.bundle")
+	v.run("cleo", "bundle", "write", request)
+	v.run("ana", "bundle", "read", request)
+	v.sync("ana")
+
+	if _, errs, status := v.try("bo", "bundle", "read", request); status == 0 || !strings.Contains(errs, "had not received") {
+		t.Errorf("the request alone: status %d, %s", status, errs)
+	}
+	if _, errs, status := v.try("bo", "bundle", "read", request, v.file("ana")); status != 0 || strings.Contains(errs, "invitation") {
+		t.Errorf("the request, then the invitation: status %d, %s", status, errs)
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/courier"
 	"coop/node/desk"
+	"coop/sync/replica"
 )
 
 // BundleQ selects the contents and the recipients of a sync file.
@@ -38,6 +39,9 @@ type ReadBundleA struct {
 	Latest  *time.Time     `json:"latest,omitempty"` // the timestamp of the file's latest record
 	Holds   string         `json:"holds"`            // the sync note of the file's writer, if it has one
 	Broken  *Said          `json:"broken,omitempty"` // why reading stopped early; the records before that are kept
+
+	// Premature is set if the file depends on records that this node lacks. Read it again after other files.
+	Premature bool `json:"premature,omitempty"`
 }
 
 // HaveA tells those who write sync files for this computer which records it has.
@@ -104,7 +108,8 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 	}
 	out = ReadBundleA{Records: came.Records, Known: came.Known, Kinds: came.Kinds, Photos: came.Photos,
 		Broken: say(s.speaker(), came.Why)}
-	if came.Why != nil && came.Why.Code == "invite/unknown" { // unlike a peer, a file can be ahead of this node
+	out.Premature = came.Why != nil && (came.Why.Code == replica.BundleGap || lacksInvitation(*came.Why))
+	if came.Why != nil && lacksInvitation(*came.Why) { // unlike a peer, a file can be ahead of this node
 		explained := say(s.speaker(), reason.New("bundle/invitation-not-here"))
 		out.Broken.Text, out.Broken.Hint = explained.Text, explained.Hint
 	}
@@ -115,6 +120,11 @@ func (s *Server) readBundle(ctx context.Context, q ReadBundleQ, from io.Reader) 
 		out.Holds = s.node.Courier().Note(came.Holds)
 	}
 	return out, nil
+}
+
+// lacksInvitation reports whether a join request was refused because its invitation is unknown here.
+func lacksInvitation(why reason.Reason) bool {
+	return why.Code == replica.DoorInvite && len(why.Args) > 0 && why.Args[0].Reason().Code == "invite/unknown"
 }
 
 // have also works before the node is admitted, because joining can happen through sync files.
