@@ -33,6 +33,8 @@ func (f frame) Sync() syncStatus {
 	}
 	syncing := syncStatus{Icon: "refresh-cw", Word: f.say("Syncing"), To: "/sync"}
 	switch {
+	case f.Starting():
+		return syncStatus{Icon: "refresh-cw", Word: f.say("Connecting…"), To: connectPath}
 	case s.Broken != nil:
 		return attention("/settings", f.say("changes can’t be saved"))
 	case s.Damage != nil:

@@ -2,11 +2,14 @@ package web
 
 import (
 	"bytes"
+	"context"
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"coop/crdt/reason"
+	"coop/node/desk"
 	"coop/ui/api"
 	"coop/ui/words"
 )
@@ -38,10 +41,46 @@ func (s *Server) forDevice(p page) page {
 	for name, action := range p.acts {
 		if needsComputer(p.path) || slices.Contains(actionsNotOnPhones[p.path], name) {
 			action = func(*visit) (string, error) { return "", refusal }
+		} else if name != "scan" && p.path != connectPath {
+			action = afterStartCheck(action)
 		}
 		adapted.acts[name] = action
 	}
 	return adapted
+}
+
+// startCheck is the code with which a node refuses to sign until it has asked a peer whether its data was rolled
+// back, or has found none for 15 seconds. A computer does so after a reboot, and a phone whenever the app is opened.
+const startCheck = "home/unasked"
+
+// How an action waits for the end of the [startCheck].
+const (
+	maxStartCheckWait  = 20 * time.Second
+	startCheckInterval = 100 * time.Millisecond
+)
+
+// afterStartCheck delays an action until the [startCheck] is over, so that the user need not send the form again.
+func afterStartCheck(action func(*visit) (string, error)) func(*visit) (string, error) {
+	return func(v *visit) (string, error) {
+		for range maxStartCheckWait / startCheckInterval {
+			if v.inside == nil || !v.inside.checksStart(v.Context()) {
+				break
+			}
+			time.Sleep(startCheckInterval)
+		}
+		return action(v)
+	}
+}
+
+func (in *inside) checksStart(ctx context.Context) bool {
+	checks := false
+	err := in.node.Read(ctx, func(d *desk.Desk) { checks = d.Broken != nil && d.Broken.Code == startCheck })
+	return err == nil && checks
+}
+
+// Starting reports whether a phone is in its routine [startCheck], which is no reason for a warning.
+func (f frame) Starting() bool {
+	return f.Phone && f.Status.Broken != nil && f.Status.Broken.Code == startCheck
 }
 
 // spoken returns the server's languages, adapted to its device.

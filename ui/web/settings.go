@@ -21,6 +21,9 @@ type settingsPage struct {
 
 func showSettings(v *api.View, r *visit) (out shown, err error) {
 	d := settingsPage{NeedsTrust: v.Broken != nil && strings.HasPrefix(v.Broken.Code, "home/")}
+	if r.s.Phone && d.NeedsTrust {
+		d.NeedsTrust = v.Broken.Code != startCheck
+	}
 	if d.Devices, err = listDevices(v); err != nil {
 		return out, err
 	}

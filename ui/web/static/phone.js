@@ -1,16 +1,17 @@
 // @ts-check
-// What the pages need only on a phone: a header that always says whether changes have been sent, and photos that are
-// small enough for the node to decode.
+// What the pages need only on a phone: a header that always says whether changes have been sent, a sign that a form is
+// being handled, and photos that are small enough for the node to decode.
 
-const sendingInterval = 1000 // milliseconds between checks while changes are on their way
+const checkInterval = 1000 // milliseconds between checks while the node is connecting or sending
+const maxBusyTime = 20000 // milliseconds
 const maxPhotoSide = 2048 // pixels
 
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let nextCheck
 
-function checkWhileSending() {
+function checkWhileTransient() {
   clearTimeout(nextCheck)
-  if (document.querySelector('[data-sending]')) nextCheck = setTimeout(refreshHeader, sendingInterval)
+  if (document.querySelector('[data-transient]')) nextCheck = setTimeout(refreshHeader, checkInterval)
 }
 
 async function refreshHeader() {
@@ -22,13 +23,20 @@ async function refreshHeader() {
     // Replacing equal text would make a screen reader repeat it.
     if (shown && shown.textContent !== part.textContent) shown.replaceChildren(...part.childNodes)
   }
-  checkWhileSending()
+  checkWhileTransient()
 }
 
 // A page with live regions refreshes its header along with them.
 if (!document.getElementById('fresh')) document.getElementById('live')?.addEventListener('news', refreshHeader)
-addEventListener('htmx:after:swap', checkWhileSending)
-checkWhileSending()
+addEventListener('htmx:after:swap', checkWhileTransient)
+checkWhileTransient()
+
+// An installed app has no address bar that would show that the next page is loading.
+addEventListener('submit', ({submitter}) => {
+  submitter?.setAttribute('aria-busy', 'true')
+  setTimeout(() => submitter?.removeAttribute('aria-busy'), maxBusyTime) // a download loads no page
+}, true)
+addEventListener('pageshow', () => document.querySelector('[aria-busy]')?.removeAttribute('aria-busy'))
 
 /**
  * Returns a photo as a JPEG of limited size. The node needs four bytes for each pixel, and cannot read every format
