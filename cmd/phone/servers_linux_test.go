@@ -113,7 +113,9 @@ func (h *appHost) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 // A shop is Ana's computer: a native node on the Wi-Fi. She has founded the co-op Willow, which counts in euros.
 type shop struct {
 	*host.Instance
-	t testing.TB
+	t    testing.TB
+	host *host.Host
+	dir  string
 }
 
 type quietObserver struct{}
@@ -139,10 +141,28 @@ func newShop(t testing.TB) *shop {
 		Session: desktop.Session{Getenv: func(string) string { return dir }}, Observer: quietObserver{}, Now: time.Now,
 		Log: slog.New(slog.DiscardHandler), Agent: "coop test",
 	}
-	instance, err := h.Start(context.Background(), dir, host.Network{Listen: []string{shopIP + ":0"}, NoMDNS: true}, nil)
-	check(t, err)
-	t.Cleanup(instance.Close)
-	return &shop{instance, t}
+	s := &shop{t: t, host: h, dir: dir}
+	s.start()
+	t.Cleanup(func() {
+		if s.Instance != nil {
+			s.Close()
+		}
+	})
+	return s
+}
+
+func (s *shop) start() {
+	s.t.Helper()
+	var err error
+	s.Instance, err = s.host.Start(context.Background(), s.dir, host.Network{Listen: []string{shopIP + ":0"}, NoMDNS: true}, nil)
+	check(s.t, err)
+}
+
+// move restarts the node on other ports.
+func (s *shop) move() {
+	s.t.Helper()
+	s.Close()
+	s.start()
 }
 
 // do signs a command as Ana.
@@ -156,6 +176,7 @@ func (s *shop) do(w wish.Wish) api.Made {
 // invite returns a new invitation code.
 func (s *shop) invite(q api.InviteQ) string {
 	s.t.Helper()
+	q.Uses = max(q.Uses, 1)
 	return ask(s.t, s.Client(), api.InviteR, q).Code
 }
 
