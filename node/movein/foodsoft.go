@@ -12,6 +12,9 @@ import (
 	"coop/node/sheet"
 )
 
+// foodsoftEncoding is the encoding that Foodsoft exports in by default, so a guess of it needs no confirmation.
+const foodsoftEncoding = "ISO-8859-15"
+
 // articleLayout has the positions of the columns that both of Foodsoft's layouts have. The first three columns are
 // always the availability, the order number and the name.
 type articleLayout struct {

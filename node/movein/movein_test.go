@@ -156,3 +156,10 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+func TestFoodsoftsEncodingNeedsNoConfirmation(t *testing.T) {
+	e, err := Read([]byte(groups+"1;M\xfcller;zahlt 5 \xa4;-12.25;;;;;;;;\n"), Options{Source: Foodsoft, Scale: 2})
+	if err != nil || e.Balances[0].Names[0] != "Müller" {
+		t.Errorf("got %+v, %v", e.Balances, err)
+	}
+}

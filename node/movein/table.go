@@ -27,6 +27,9 @@ type table struct {
 
 func (e *Export) readTable(data []byte, o Options) error {
 	file, err := sheet.Read(bytes.NewReader(data), sheet.Options{Encoding: o.Encoding})
+	if o.Source == Foodsoft && file.Encoding == foodsoftEncoding {
+		file.Doubt = nil
+	}
 	if err := cmp.Or(err, file.Doubt); err != nil {
 		return err
 	}
