@@ -133,3 +133,13 @@ func (t *terminal) printUnsettled(all ...api.Unsettled) {
 	}
 	t.table([]string{"NAME", forPrograms, "ITEM", "AMOUNT", "CURRENCY"}, rows)
 }
+
+// printBooksEffect prints what voters should check about an effect on the books.
+func (t *terminal) printBooksEffect(e api.Effect) {
+	if b := e.Bank; b != nil {
+		t.fields("holder", line(b.Holder), "IBAN", line(b.IBAN), "BIC", line(b.BIC))
+	}
+	for _, b := range e.Balances {
+		t.fields("balance", t.accountName(b.Who)+" "+t.sum(b.Amount, b.Unit))
+	}
+}

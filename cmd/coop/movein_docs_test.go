@@ -39,7 +39,9 @@ func TestMovingInGuide(t *testing.T) {
 	run(`bin/coop found --name "Willow Street" --as Ana --unit hour --unit euro > words`)
 	out := expect(run(commands...), `2\t1\tAna\t2.50\tnew\tAna\n`, `3\t2\tBo\t-1.50\tunmatched`,
 		`not carried over: Email`, `Apple juice`, `Loomio 2024: 1`, `coop vote \w+ yes`)
-	run("bin/" + regexp.MustCompile(`coop vote \w+ yes`).FindString(out))
+	id := regexp.MustCompile(`coop vote (\w+) yes`).FindStringSubmatch(out)[1]
+	expect(run("bin/coop proposal show "+id), `carry over 1 balance`, `balance +Ana 2.50`)
+	run("bin/coop vote " + id + " yes")
 	expect(run(commands...), `Ana\t2.50\tknown`, `(?s)(nothing new to sign.*){3}`)
 	expect(run("bin/coop ledger", "bin/coop move-in timeoverflow members.csv --json"),
 		`Ana\t2.50\thour`, `"status": ?"known"`, `"ids": ?\[\]`)

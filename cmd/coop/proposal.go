@@ -362,6 +362,7 @@ func (t *terminal) printProposal(p api.Proposal) {
 	t.printPollFacts(p)
 	for _, e := range p.Effects {
 		t.fields("change", said(e.Does), "erases", e.Erases, "code", e.Words, "failed", said(e.Failed))
+		t.printBooksEffect(e)
 	}
 	t.fields("warning", t.tellerRemovalWarning(p))
 	t.printText(p.Text)

@@ -3,6 +3,7 @@ package statement
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -48,4 +49,13 @@ func mod97(text string) (rest int) {
 		}
 	}
 	return rest
+}
+
+// Grouped separates an IBAN or a reference into groups of four characters.
+func Grouped(code string) string {
+	var groups []string
+	for part := range slices.Chunk([]rune(code), 4) {
+		groups = append(groups, string(part))
+	}
+	return strings.Join(groups, " ")
 }

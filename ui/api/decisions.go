@@ -127,6 +127,9 @@ type (
 		// the verification code of a recovery request; only when one proposal is requested
 		Words  string `json:"words,omitempty"`
 		Failed *Said  `json:"failed,omitempty"` // why the change could not be applied
+
+		Bank     *BankDetails     `json:"bank,omitempty"`     // where members would send their top-ups
+		Balances []CarriedBalance `json:"balances,omitempty"` // the balances from another program
 	}
 
 	// Vote is one vote by a member.
@@ -503,6 +506,7 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
 func (v *View) effect(e proposal.Effect) Effect {
 	out := Effect{Kind: e.Kind, Does: v.say(e.Says(v.State.Ledger)), Keys: e.Keys, Name: e.Name, On: e.On,
 		Text: e.Text, Parts: e.Parts, Days: e.Days, Of: v.decision(e.Proposal)}
+	out.Bank, out.Balances = v.proposedBankDetails(e), v.proposedBalances(e)
 	if e.Member != (record.ID{}) {
 		out.Who = []Who{v.who(e.Member)}
 	}

@@ -51,7 +51,8 @@ func bankPages(t *testing.T, ctx context.Context) {
 	bo, a := others[0], sit(t, ana)
 	run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()))
 	looks(t, ctx, a, map[string]string{"bank-new": "/books/bank/new"})
-	ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: bankIBAN})
+	proposed := ana.Does(wish.ProposeBankAccount{Name: "Current account", IBAN: bankIBAN})
+	says(t, a.get("/decisions/"+proposed.String()), "DE89 3704 0044 0532 0130 00")
 	account := passOpen("Current account", ana, bo)
 
 	file := filepath.Join(t.TempDir(), "statement.csv")

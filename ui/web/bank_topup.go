@@ -2,11 +2,11 @@ package web
 
 import (
 	"html/template"
-	"strings"
 
 	go_qr "github.com/piglig/go-qr"
 
 	"coop/crdt/ledger"
+	bankfile "coop/node/statement"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -21,13 +21,7 @@ type topUpPage struct {
 }
 
 // Grouped separates an IBAN or a reference into groups of four characters.
-func (topUpPage) Grouped(code string) string {
-	var groups []string
-	for ; len(code) > 4; code = code[4:] {
-		groups = append(groups, code[:4])
-	}
-	return strings.Join(append(groups, code), " ")
-}
+func (topUpPage) Grouped(code string) string { return bankfile.Grouped(code) }
 
 func topUp(v *api.View, r *visit) (out shown, err error) {
 	all, err := api.BankR.Answer(v, api.Nothing{})

@@ -1,0 +1,51 @@
+package api
+
+import (
+	"coop/crdt/bank"
+	"coop/crdt/books"
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+type (
+	// BankDetails says where members send their top-ups.
+	BankDetails struct {
+		Holder string `json:"holder"`
+		IBAN   string `json:"iban"`
+		BIC    string `json:"bic,omitempty"`
+	}
+
+	// CarriedBalance is a balance that a proposal carries over from another program.
+	CarriedBalance struct {
+		Who    Who    `json:"who"`
+		Key    string `json:"key"`    // identifies the account in that program
+		Amount string `json:"amount"` // negative for a debt
+		Unit   string `json:"unit"`
+	}
+)
+
+// GroupedIBAN returns the IBAN as it is printed.
+func (b BankDetails) GroupedIBAN() string { return statement.Grouped(b.IBAN) }
+
+// proposedBankDetails returns the details that an effect gives a bank account, or nil.
+func (v *View) proposedBankDetails(e proposal.Effect) *BankDetails {
+	if e.Kind != proposal.EffectOutside {
+		return nil
+	}
+	if details := v.BankDetails(proposal.BodyOf[bank.AccountBody](e).Details); details != (desk.BankDetails{}) {
+		return new(BankDetails(details))
+	}
+	return nil
+}
+
+func (v *View) proposedBalances(e proposal.Effect) (all []CarriedBalance) {
+	if e.Kind != proposal.EffectBalances {
+		return nil
+	}
+	b := proposal.BodyOf[books.BalancesBody](e)
+	for _, o := range b.Balances {
+		all = append(all, CarriedBalance{v.who(o.Account), o.Key, v.amount(o.Amount, b.Unit), b.Unit})
+	}
+	return all
+}
