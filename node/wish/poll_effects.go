@@ -48,7 +48,7 @@ func mandateSeatsField() field {
 
 func mandateTypeField() field {
 	return field{
-		FormField: FormField{Name: "type", Input: InputOne, Label: reason.New("form/election-type")},
+		FormField: FormField{Name: "method", Input: InputOne, Label: reason.New("form/election-type")},
 		choices: func(*desk.Desk) (choices []Choice) {
 			for i, t := range proposal.ElectionTypes() {
 				choices = append(choices, Choice{Value: string(t), Label: member.PollTypeName(t), Selected: i == 0})
@@ -58,7 +58,7 @@ func mandateTypeField() field {
 		syntax: []string{",TYPE"},
 		scan:   scanItem,
 		read: func(_ *Author, v Values, e *proposal.Effect) error {
-			editBody(e, func(b *proposal.MandateBody) { b.Type = tally.Type(v.get("type")) })
+			editBody(e, func(b *proposal.MandateBody) { b.Type = tally.Type(v.get("method")) })
 			return nil
 		},
 	}

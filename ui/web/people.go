@@ -163,7 +163,7 @@ func (f frame) Office(office string) template.HTML {
 	case member.Moderator:
 		return f.say("Moderator")
 	}
-	return f.say("{0}", office)
+	return f.say("{0}", f.Heading(f.term(office)))
 }
 
 // Holds reports whether the user has a role.

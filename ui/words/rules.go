@@ -34,8 +34,8 @@ var rulesWording = wording{
 			Text: "{1} IDs start with {0q}", Hint: "type more characters of the ID", Status: NotFound,
 		},
 
-		"form/office-buyer":   {Text: "buyer", Hint: "manages suppliers, orders and the shop"},
-		"form/office-auditor": {Text: "auditor", Hint: "checks and signs the books"},
+		"form/office-buyer":   {Text: "Buyer", Hint: "Manages suppliers, orders and the shop"},
+		"form/office-auditor": {Text: "Auditor", Hint: "Checks and signs the books"},
 	},
 	pageHints: map[string]string{
 		"rules/upgrade-needed": "a member can propose the upgrade under Decisions",
