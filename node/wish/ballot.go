@@ -62,6 +62,7 @@ func (b ballotReader) marks(choices []string) ([]int, error) {
 	if shape == tally.One {
 		return b.answer(choices)
 	}
+	choices = b.splitLists(choices)
 	if len(choices) == 1 && strings.EqualFold(choices[0], noOption) {
 		if _, err := b.option(choices[0]); err != nil {
 			choices = nil
@@ -87,17 +88,48 @@ func (b ballotReader) marks(choices []string) ([]int, error) {
 	return marks, nil
 }
 
+// splitLists replaces a choice such as "Eggs,Milk" by its parts, if it names no option and each of them does.
+func (b ballotReader) splitLists(choices []string) (all []string) {
+	unknown := func(typed string) bool {
+		_, _, _, err := b.optionAndValue(typed)
+		return err != nil
+	}
+	for _, typed := range choices {
+		parts := strings.FieldsFunc(typed, func(r rune) bool { return r == ',' })
+		if len(parts) == 0 || !unknown(typed) || slices.ContainsFunc(parts, unknown) {
+			parts = []string{typed}
+		}
+		all = append(all, parts...)
+	}
+	return all
+}
+
+// optionAndValue reads OPTION or OPTION=VALUE.
+func (b ballotReader) optionAndValue(typed string) (option int, value string, hasValue bool, err error) {
+	option, err = b.option(typed)
+	if at := strings.LastIndex(typed, "="); err != nil && at >= 0 {
+		option, err = b.option(typed[:at])
+		return option, strings.TrimSpace(typed[at+1:]), true, err
+	}
+	return option, "", false, err
+}
+
 // answer reads a ballot that gives one of the fixed answers.
 func (b ballotReader) answer(choices []string) ([]int, error) {
-	if len(choices) == 1 {
-		if mark := answerMark(b.poll.Type, choices[0]); mark >= 0 {
+	if len(choices) != 1 {
+		return nil, b.poll.CheckBallot(nil, "")
+	}
+	if mark := answerMark(b.poll.Type, choices[0]); mark >= 0 {
+		return []int{mark}, nil
+	}
+	var names []string
+	for mark, a := range b.poll.Type.Answers() {
+		if b.poll.Type == tally.TypeGradients && choices[0] == strconv.Itoa(mark) {
 			return []int{mark}, nil
 		}
-		if n, err := strconv.Atoi(choices[0]); err == nil && b.poll.Type == tally.TypeGradients {
-			return []int{n}, nil
-		}
+		names = append(names, a.Name)
 	}
-	return nil, b.poll.CheckBallot(nil, "")
+	return nil, reason.New("choice/no-answer", choices[0], names)
 }
 
 // answerMark returns the mark of a fixed answer, or -1.
@@ -110,11 +142,9 @@ func answerMark(t tally.Type, typed string) int {
 func (b ballotReader) numbers(choices []string) ([]int, error) {
 	marks, seen, numbered := make([]int, len(b.names)), map[int]bool{}, 0
 	for i, typed := range choices {
-		option, err := b.option(typed)
-		value, at := "", strings.LastIndex(typed, "=")
-		if err != nil && at >= 0 {
-			option, err = b.option(typed[:at])
-			value, numbered = strings.TrimSpace(typed[at+1:]), numbered+1
+		option, value, hasValue, err := b.optionAndValue(typed)
+		if hasValue {
+			numbered++
 		}
 		switch {
 		case err != nil:

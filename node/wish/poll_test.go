@@ -68,8 +68,8 @@ func TestChoicesBecomeMarks(t *testing.T) {
 		polls[kind] = ana.does(pollWith(kind, "Red", "a=b", "1"))
 	}
 	for _, c := range [][3]string{
-		{"consent", "Stand aside", "[2]"}, {"consent", "object", "vote/needs-reason"}, {"consent", "yes", "ballot/one-answer"},
-		{"consent", "consent|consent", "ballot/one-answer"}, {"gradients", "6", "[6]"}, {"gradients", "8", "ballot/one-answer"},
+		{"consent", "Stand aside", "[2]"}, {"consent", "object", "vote/needs-reason"}, {"consent", "yes", "choice/no-answer"},
+		{"consent", "consent|consent", "ballot/one-answer"}, {"gradients", "6", "[6]"}, {"gradients", "8", "choice/no-answer"},
 		{"approve", "1|red", "[0 2]"}, {"approve", "#1|2", "[0 1]"}, {"approve", "none", "[]"}, {"approve", "Blue", "choice/unknown"},
 		{"approve", "Red|#1", "choice/twice"}, {"approve", "#4", "choice/unknown"}, {"approve", "", "choice/unknown"},
 		{"elect", "1|Red", "[2 0]"}, {"elect", "none", "ballot/empty"},

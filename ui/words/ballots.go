@@ -7,5 +7,6 @@ var ballotWording = wording{messages: Table{
 		Hint:   "use each number only once",
 		Status: Usage,
 	},
+	"choice/no-answer": {Text: "{0q} is not an answer in this poll", Hint: "choose one of {1}", Status: Usage},
 	"election/no-role": {Text: "enter the role that is to be filled", Status: Usage},
 }}

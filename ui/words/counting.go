@@ -58,8 +58,8 @@ var countMessages = Table{
 	},
 	"ballot/unsorted": {Text: "the approved options are not in ascending order", Status: Usage},
 	"ballot/dots": {
-		Text:   "you used {0} points, but you have only {1}",
-		Hint:   "remove some points",
+		Text:   "you used {0} dots, but you have only {1}",
+		Hint:   "remove some dots",
 		Status: Usage,
 	},
 	"ballot/empty": {Text: "the ballot is empty", Hint: "rank at least one option", Status: Usage},
