@@ -1,6 +1,7 @@
 package wish
 
 import (
+	"slices"
 	"time"
 
 	"coop/crdt/document"
@@ -178,7 +179,7 @@ func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
 			continue
 		}
 		switch e := effects[i]; {
-		case e.Kind == proposal.EffectMembers:
+		case e.Kind == proposal.EffectMembers && !slices.ContainsFunc(e.Members, a.State.People.MustAgree):
 			return reason.New("effect/not-associates", why)
 		case e.Kind == proposal.EffectExpel && a.State.People.IsTeller(e.Member):
 			return reason.New("effect/of-a-teller", why, a.ChangeTellers(e.Member))
