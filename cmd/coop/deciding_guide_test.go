@@ -49,7 +49,7 @@ func TestSweepDecidingGuide(t *testing.T) {
 			s.run(b[1], "bin/coop vote "+id+" "+b[2])
 		}
 		await("Ana", "proposal list", id[:8]+".*3 voted of 3")
-		wantQuoted(t, example, s.run("Ana", "bin/coop proposal show "+id))
+		wantQuoted(t, example, s.run("Ana", "bin/coop proposal show --json "+id)) // has the result at the close
 	}
 	if polls != 6 {
 		t.Errorf("the guide has %d polls, want 6", polls)

@@ -40,9 +40,7 @@ func (t *terminal) printPollFacts(p api.Proposal) {
 	}
 	t.fields("follows", t.describeLink(poll.Follows), "next poll", t.describeLink(poll.Next))
 	if p.Status == "open" && !poll.AwaitsLot {
-		if r.Cast > 0 {
-			t.fields("so far", said(r.Sentence))
-		}
+		t.fields("so far", said(r.Forecast))
 		return
 	}
 	t.fields("result", said(r.Sentence), "all voters", said(r.FirstCount))

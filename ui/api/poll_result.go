@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"encoding/hex"
 	"slices"
 
@@ -33,7 +34,9 @@ func (v *View) pollResult(p proposal.Proposal, poll proposal.Poll) Result {
 		sentence = reason.New("result/counts-differ")
 		out.FirstCount = v.say(explain(r.First))
 	}
-	out.Sentence = v.say(sentence)
+	if out.Sentence = v.say(sentence); v.State.Proposals.AcceptsVotes(p.ID) && out.Cast > 0 {
+		out.Forecast = v.say(cmp.Or(forecast(r.First, labels), sentence))
+	}
 	if r.Late != nil {
 		out.WithLate = v.say(explain(*r.Late))
 	}
@@ -45,6 +48,34 @@ func (v *View) pollResult(p proposal.Proposal, poll proposal.Poll) Result {
 		}
 	}
 	return out
+}
+
+// forecast says how a poll would end with its present ballots. It returns nil for a poll that has no winning option
+// and cannot pass, because the sentence of its result claims nothing final.
+func forecast(c proposal.Counting, labels []string) *reason.Reason {
+	named := func(options []int) (names []string) {
+		for _, i := range options {
+			names = append(names, labels[i])
+		}
+		return names
+	}
+	switch motion := c.Contest.Type.Motion(); {
+	case motion && c.Blocks >= max(1, c.Contest.Clauses.Blocks):
+		return reason.New("forecast/blocked", c.Blocks)
+	case !c.Quorate():
+		return reason.New("forecast/no-quorum")
+	case motion && c.Carried:
+		return reason.New("forecast/pass")
+	case motion:
+		return reason.New("forecast/fail")
+	case len(labels) == 0:
+		return nil
+	case c.Carried:
+		return reason.New("forecast/win", named(c.Winners))
+	case len(c.Tied) > 0 && c.Support.Missing() == 0:
+		return reason.New("forecast/tie", named(c.Tied))
+	}
+	return reason.New("forecast/no-winner")
 }
 
 // markPending sets how much of each total is not confirmed yet.

@@ -131,6 +131,14 @@ var countMessages = Table{
 	},
 	"count/with-lots": {Text: "{0} Lots broke {1 tie ties} during the count."},
 
+	"forecast/no-quorum": {Text: "If voting ended now, too few people would have taken part."},
+	"forecast/blocked":   {Text: "If voting ended now, {0 person people} would block the proposal."},
+	"forecast/pass":      {Text: "If voting ended now, the proposal would pass."},
+	"forecast/fail":      {Text: "If voting ended now, the proposal would not pass."},
+	"forecast/win":       {Text: "If voting ended now, {0} would win."},
+	"forecast/tie":       {Text: "If voting ended now, there would be a tie between {0}."},
+	"forecast/no-winner": {Text: "If voting ended now, there would be no winner."},
+
 	"blt/line": {Text: "line {0}: {1}", Status: Usage},
 	"blt/too-large": {
 		Text:   "the file is larger than {0} MiB",
