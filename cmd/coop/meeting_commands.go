@@ -179,7 +179,7 @@ func (t *terminal) printMeeting(m api.Meeting) {
 		t.fields("by proxy", t.tr("%s for %s", p.Holder.Name, p.Voter.Name))
 	}
 	for _, p := range m.Polls {
-		t.fields("proposal", t.id(p.ID.String())+" "+line(p.Title)+" ("+t.word(p.Status)+")")
+		t.fields("proposal", t.id(p.ID.String())+" "+line(p.Title)+" ("+t.pollStatus(p)+")")
 	}
 	for _, s := range m.Signatures {
 		if s.Outdated {

@@ -1,12 +1,14 @@
 package main
 
 import (
+	"context"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"coop/crdt/record"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -48,6 +50,23 @@ func (f *pollFlags) pollOptions() (all []wish.PollOption, err error) {
 		all[n-1].Effects = append(all[n-1].Effects, effect)
 	}
 	return all, nil
+}
+
+// warnOfPastOptions points out the times of a poll that are over, which usually have a mistyped year.
+func (t *terminal) warnOfPastOptions(ctx context.Context, poll record.ID) error {
+	if t.quiet || t.json {
+		return nil
+	}
+	p, err := ask(t, ctx, api.ProposalR, api.IDQ{ID: poll.String()})
+	if err != nil {
+		return err
+	}
+	for _, o := range p.Poll.Options {
+		if o.Past {
+			t.note("! %s is in the past", line(o.Label))
+		}
+	}
+	return nil
 }
 
 func pollTypesCmd(t *terminal) *cobra.Command {

@@ -13,6 +13,19 @@ import (
 // isSimple reports whether p is answered by yes, no or abstain and decided by a majority.
 func isSimple(p api.Proposal) bool { return p.Poll == nil || p.Type == string(tally.TypeSimple) }
 
+// pollStatus returns a proposal's status for people. Only a motion passes or is rejected.
+func (t *terminal) pollStatus(p api.Proposal) string {
+	switch kind := tally.Type(p.Type); {
+	case p.Poll == nil || p.Poll.Motion || p.Status == "open" || p.Status == "withdrawn":
+		return t.word(p.Status)
+	case kind == tally.TypeCheck || kind == tally.TypeOptIn:
+		return t.tr("voting closed")
+	case p.Status == "passed":
+		return t.tr("decided")
+	}
+	return t.tr("no result")
+}
+
 // describeTurnout says how many have voted in a poll that is not simple.
 func (t *terminal) describeTurnout(p api.Proposal) string {
 	r := p.Result
@@ -68,12 +81,25 @@ func (t *terminal) printPollCount(p api.Proposal) {
 		return
 	}
 	fmt.Fprintln(t.out)
+	switch tally.Type(p.Type) {
+	case tally.TypeElect:
+		fmt.Fprintln(t.out, t.tr("First choices:"))
+	case tally.TypeRank:
+		fmt.Fprintln(t.out, t.tr("Options beaten:"))
+	}
 	var labels []string
 	for _, o := range p.Result.Options {
 		labels = append(labels, o.Label)
 		t.printTotal(p, o)
 	}
-	t.fields("waiting", names(p.Result.Waiting))
+	switch others := names(p.Result.Waiting); {
+	case p.Type != string(tally.TypeDraw):
+		t.fields("waiting", others)
+	case len(p.Result.Chosen) > 0:
+		t.fields("not drawn", others)
+	default:
+		t.fields("entered", others)
+	}
 	if p.Result.Details != nil {
 		t.printCount(labels, *p.Result.Details)
 	}

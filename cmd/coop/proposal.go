@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"coop/crdt/proposal"
+	"coop/crdt/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -17,7 +18,7 @@ import (
 
 func proposalCmd(t *terminal) *cobra.Command {
 	c := &cobra.Command{
-		Use: "proposal", Short: "Create and view proposals", GroupID: "decide", Aliases: []string{"proposals"},
+		Use: "proposal", Short: "Create and view proposals", GroupID: "decide",
 	}
 	c.AddCommand(proposalOpenCmd(t), proposalListCmd(t), proposalShowCmd(t), proposalDraftCmd(t), proposalEditCmd(t),
 		proposalWithdrawCmd(t), proposalCloseCmd(t))
@@ -50,7 +51,14 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 			if w.Type != "" {
 				next = t.tr("cast your vote: coop vote ID %s", ballotSyntax(w.Type))
 			}
-			return t.make(c.Context(), w, "proposal opened", next)
+			m, err := t.do(c.Context(), w)
+			if err != nil {
+				return err
+			}
+			if err := t.made(m, "proposal opened", next); err != nil || w.Type != string(tally.TypeTime) {
+				return err
+			}
+			return t.warnOfPastOptions(c.Context(), m.ID)
 		},
 	}
 	fs := c.Flags()
@@ -230,7 +238,7 @@ func (t *terminal) printProposals(out proposalList) {
 			last = "time is over; the tellers have to close it" // a released cell, which terminals do not show
 		}
 		if t.tty {
-			title = displayTitle(p)
+			status, title = t.pollStatus(p), displayTitle(p)
 			if p.Over {
 				status = t.tr("voting ended")
 			}
@@ -350,7 +358,7 @@ func (t *terminal) printDraft(d api.Draft) {
 // printProposal prints a proposal with its votes.
 func (t *terminal) printProposal(p api.Proposal) {
 	fmt.Fprintln(t.out, line(displayTitle(p)))
-	status, confirmed := t.word(p.Status), said(p.Waits)
+	status, confirmed := t.pollStatus(p), said(p.Waits)
 	if p.Over {
 		status += ": " + t.tr(deadlinePassed)
 	}
@@ -372,9 +380,7 @@ func (t *terminal) printProposal(p api.Proposal) {
 	}
 	t.printPollCount(p)
 	fmt.Fprintf(t.out, "\n%s\n", t.tr("Votes are not secret. All members can see them permanently."))
-	for _, v := range p.Votes {
-		t.printVote(v)
-	}
+	t.printVotes(p.Votes)
 	if p.Status == "open" {
 		t.fields("not yet", names(p.Silent))
 	} else {
@@ -383,8 +389,24 @@ func (t *terminal) printProposal(p api.Proposal) {
 	t.printProxiesAndAmendments(p)
 }
 
-// printVote prints one member's vote.
-func (t *terminal) printVote(v api.Vote) {
+// printVotes prints one line for each vote.
+func (t *terminal) printVotes(votes []api.Vote) {
+	width := t.labelWidth()
+	for _, v := range votes {
+		first, _ := t.voteCells(v)
+		width = max(width, utf8.RuneCountInString(first))
+	}
+	for _, v := range votes {
+		first, second := t.voteCells(v)
+		fmt.Fprintf(t.out, "  %-*s %s  %s\n", width, first, second, line(v.Reason))
+		if v.Waits != nil {
+			t.fields("", v.Waits.Text)
+		}
+	}
+}
+
+// voteCells returns a vote's answer and its voter. The voter comes first if the ballot marks options, which may be long.
+func (t *terminal) voteCells(v api.Vote) (first, second string) {
 	voter := line(v.Member.Name)
 	switch {
 	case v.Replaced:
@@ -394,16 +416,10 @@ func (t *terminal) printVote(v api.Vote) {
 	case v.Ballot != nil && v.Ballot.Lapsed:
 		voter = t.tr("%s (on revision %d, no longer counts)", voter, v.Ballot.Revision)
 	}
-	answer := t.word(v.Option)
 	if v.Option == string(proposal.Marked) {
-		answer, voter = voter, line(v.Ballot.Text)
-	} else if v.Ballot != nil {
-		answer = v.Ballot.Text
+		return voter, line(v.Ballot.Text)
 	}
-	fmt.Fprintf(t.out, "  %-*s %s  %s\n", t.labelWidth(), answer, voter, line(v.Reason))
-	if v.Waits != nil {
-		t.fields("", v.Waits.Text)
-	}
+	return t.describeBallot(v), voter
 }
 
 // tellerRemovalWarning returns a warning if the proposal would undo a teller replacement, and otherwise "".

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,7 +16,7 @@ import (
 func voteCmd(t *terminal) *cobra.Command {
 	var w wish.CastBallot
 	c := &cobra.Command{
-		Use: "vote ID yes|no|abstain", Short: "Vote, or change your vote", GroupID: "decide",
+		Use: "vote ID yes|no|abstain|CHOICE…", Short: "Vote, or change your vote", GroupID: "decide",
 		Args: args(cobra.MinimumNArgs(2)),
 		Long: `Votes on a proposal. Votes are not secret: all members can see yours permanently.
 You can change your vote while the proposal is open.`,
@@ -72,35 +73,40 @@ func voteCommand(p api.Proposal, w wish.CastBallot) wish.Wish {
 func (t *terminal) vote(ctx context.Context, w wish.CastBallot) error {
 	return t.talk(ctx, func(ctx context.Context, c *api.Client) error {
 		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
-		command, choices := voteCommand(p, w), t.list(w.Choices)
-		if vote, ok := command.(wish.Vote); ok && isSimple(p) {
-			choices = t.word(vote.Option)
-		}
-		m, err := c.Do(ctx, command)
-		if err == nil {
-			err = t.made(m, t.tr("vote recorded: %s", line(choices)))
-		}
-		if err != nil || t.quiet || t.json {
+		m, err := c.Do(ctx, voteCommand(p, w))
+		if err != nil {
 			return err
 		}
-		return t.reportVoteResult(ctx, c, w.Proposal)
+		p, unread := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal})
+		understood := t.list(w.Choices)
+		if i := slices.IndexFunc(p.Votes, func(v api.Vote) bool { return v.ID == m.ID }); i >= 0 {
+			understood = t.describeBallot(p.Votes[i])
+		}
+		if err := t.made(m, t.tr("vote recorded: %s", line(understood))); err != nil || t.quiet || t.json {
+			return err
+		}
+		if unread != nil {
+			return unread
+		}
+		return t.reportVoteResult(ctx, c, p)
 	})
 }
 
-// reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
-func (t *terminal) reportVoteResult(ctx context.Context, c *api.Client, id string) error {
-	p, err := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: id})
-	if err != nil {
-		return err
+// describeBallot returns the content of a vote in one line.
+func (t *terminal) describeBallot(v api.Vote) string {
+	if v.Ballot != nil {
+		return v.Ballot.Text
 	}
+	return t.word(v.Option)
+}
+
+// reportVoteResult prints a proposal's count after the user's vote, and warns if the vote may not count.
+func (t *terminal) reportVoteResult(ctx context.Context, c *api.Client, p api.Proposal) error {
 	s, err := api.Ask(ctx, c, api.StatusR, api.StatusQ{})
 	if err != nil {
 		return err
 	}
-	t.note("  %s: %s", t.word(p.Status), t.describeTally(p))
-	if !isSimple(p) && len(p.Poll.Options) > 0 && p.Mine != nil && p.Mine.Ballot != nil {
-		t.note("  your ballot: %s", line(p.Mine.Ballot.Text))
-	}
+	t.note("  %s: %s", t.pollStatus(p), t.describeTally(p))
 	if p.Over {
 		t.note("! the voting period has ended. " +
 			"Your vote counts only if it reaches the tellers before they close voting")

@@ -62,6 +62,7 @@ type (
 		Text    string     `json:"text,omitempty"`
 		From    *time.Time `json:"from,omitempty"`
 		Until   *time.Time `json:"until,omitempty"`
+		Past    bool       `json:"past,omitempty"` // whether the day on which it starts is over
 		Person  *Who       `json:"person,omitempty"`
 		Effects []Effect   `json:"effects,omitempty"` // what changes if it wins
 	}
@@ -156,6 +157,7 @@ func (v *View) poll(p proposal.Proposal, poll proposal.Poll) *Poll {
 	for i, label := range v.optionLabels(poll) {
 		c := poll.Choices[i]
 		o := PollOption{Number: i + 1, Label: label, Text: c.Text, From: timeOf(c.From), Until: timeOf(c.Until)}
+		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < v.Now.Local().Format(time.DateOnly)
 		if c.Person != (record.ID{}) {
 			o.Person = new(v.who(c.Person))
 		}
