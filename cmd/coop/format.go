@@ -19,6 +19,7 @@ var screenWords = map[string]string{
 	// People and devices.
 	"associate":         msg("guest"),
 	"resting":           msg("inactive"),
+	api.Suspended:       msg("suspended"),
 	"awaited":           msg("not joined yet"),
 	"founder":           msg("founder"),
 	"sponsor":           msg("membership admin"),

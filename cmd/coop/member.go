@@ -79,7 +79,7 @@ func roles(m api.Member, word func(string) string) string {
 // describeStanding describes a person's status, with their previous name, any debt they left, and people with similar
 // names.
 func (t *terminal) describeStanding(m api.Member) string {
-	parts := []string{t.word(m.Standing)}
+	parts := []string{t.word(m.ShownStanding())}
 	if n := len(m.Former); n > 0 {
 		parts = append(parts, t.tr("formerly %s", m.Former[n-1].Name))
 	}
@@ -158,8 +158,9 @@ func (t *terminal) printRegister(out api.RegisterA) {
 	var rows [][]string
 	for _, p := range out.People {
 		by, title, _ := t.describeDecision(p.Decision, p.Act.String())
+		status := t.pipedOr(p.Standing, t.word(p.ShownStanding()))
 		rows = append(rows, []string{
-			t.id(p.ID.String()), line(p.Name), t.cell(p.Standing), t.when(p.Since), t.when(p.Joined), by, title,
+			t.id(p.ID.String()), line(p.Name), status, t.when(p.Since), t.when(p.Joined), by, title,
 		})
 	}
 	t.table([]string{"ID", "NAME", "STATUS", "SINCE", "JOINED", "RECORD", ""}, rows)

@@ -62,12 +62,12 @@ func (t *terminal) printStatus(s api.Status) {
 		return
 	}
 	fmt.Fprintln(t.out, line(s.Coop.Name))
-	you := []string{s.Me.Name, t.word(s.Standing)}
+	you := []string{s.Me.Name, t.word(s.ShownStanding())}
 	for _, role := range s.Offices {
 		you = append(you, t.word(role))
 	}
 	t.fields("you", strings.Join(you, ", "), "sync", t.describeSync(s))
-	if s.Standing == "resting" {
+	if s.ShownStanding() == "resting" {
 		t.fields("inactive", t.tr("you do not count as a voter until you next vote, pay or open a proposal"))
 	}
 	t.printOwnBalances(s)

@@ -144,6 +144,36 @@ func (v *View) admission(m member.Member) *Admission {
 	}
 }
 
+// Suspended is the status that people are shown for a suspended member. Scripts get "resting".
+const Suspended = "suspended"
+
+// ShownStanding returns the person's status for people to read, which tells suspended members from inactive ones.
+func (m Member) ShownStanding() string { return shownStanding(m.Standing, m.Suspension != nil) }
+
+// ShownStanding is like [Member.ShownStanding].
+func (r Registered) ShownStanding() string { return shownStanding(r.Standing, r.Suspended) }
+
+// ShownStanding is like [Member.ShownStanding].
+func (s Status) ShownStanding() string { return shownStanding(s.Standing, s.Suspended) }
+
+func shownStanding(standing string, suspended bool) string {
+	if suspended && standing == member.StatusResting.String() {
+		return Suspended
+	}
+	return standing
+}
+
+// suspendedAt reports whether a person in the register was suspended. For an earlier register, that is known only if
+// the suspension changed their status.
+func (v *View) suspendedAt(s desk.Standing, current bool) bool {
+	if current {
+		return v.State.People.Suspensions.Has(s.Member)
+	}
+	p, _ := v.State.Proposals.Proposals.Get(s.Decision)
+	_, suspends := p.Suspension()
+	return suspends
+}
+
 func (v *View) suspension(person record.ID) *Suspension {
 	x, ok := v.State.People.Suspensions.Get(person)
 	if !ok {

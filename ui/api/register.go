@@ -33,6 +33,8 @@ type (
 		Since    time.Time `json:"since"`    // when they got this status, by the signer's clock
 		Act      record.ID `json:"act"`      // the record that gave them this status
 		Decision *Decision `json:"decision,omitempty"`
+
+		Suspended bool `json:"suspended,omitempty"` // a suspended member's standing is resting
 	}
 )
 
@@ -60,7 +62,7 @@ func (v *View) register(q RegisterQ) (out RegisterA, err error) {
 		s := people[m.ID]
 		return Registered{
 			ID: m.ID, Name: m.Name, Standing: s.Status.String(), Joined: s.Joined.UTC(), Since: s.Since.UTC(),
-			Act: s.Act, Decision: v.decision(s.Decision),
+			Act: s.Act, Decision: v.decision(s.Decision), Suspended: v.suspendedAt(s, out.AsOf == nil),
 		}
 	}
 	out.People, out.Next = shown(page, show, func(row Registered) record.ID { return row.ID })

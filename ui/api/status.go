@@ -17,6 +17,8 @@ type (
 		Me         *Who       `json:"me,omitempty"`       // the user; absent unless this computer may act for one
 		Standing   string     `json:"standing,omitempty"` // the user's membership status
 		Offices    []string   `json:"offices,omitempty"`  // the user's roles
+		// whether the user is suspended; their standing is then resting
+		Suspended bool `json:"suspended,omitempty"`
 		Device     record.Key `json:"device"`             // this computer's public key
 		DeviceName string     `json:"device_name,omitempty"`
 		Joined     bool       `json:"joined"`             // whether this computer is in the co-op
@@ -160,7 +162,7 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	if v.Me.ID != (record.ID{}) {
 		me := v.who(v.Me.ID)
 		out.Me, out.Standing, out.Offices = &me, v.Me.Status.String(), list(v.Me.Offices)
-		out.Balances = v.balances(v.Me.ID)
+		out.Balances, out.Suspended = v.balances(v.Me.ID), s.People.Suspensions.Has(v.Me.ID)
 	} else if m, ok := v.FormerMember(); ok {
 		out.Former = &FinalAccount{Who: v.who(m.ID), Standing: m.Status.String(), Balances: v.balances(m.ID)}
 	}

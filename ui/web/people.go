@@ -67,14 +67,34 @@ func showPeople(v *api.View, r *visit) (out shown, err error) {
 		if a.Next != "" {
 			g.More = "/people?" + url.Values{"which": {standing}, "after": {a.Next}}.Encode()
 		}
-		if g.Count > 0 {
-			d.Groups = append(d.Groups, g)
-		}
+		d.Groups = append(d.Groups, g.separateSuspended(v)...)
 	}
 	if d.Filter == "" {
 		err = d.fillOverview(v)
 	}
 	return shown{file: "people", title: "People", data: d, live: "door people"}, err
+}
+
+// separateSuspended gives the suspended members of g a group of their own, and leaves out groups without people.
+func (g peopleGroup) separateSuspended(v *api.View) []peopleGroup {
+	suspended, all := peopleGroup{Standing: api.Suspended}, g.People
+	for id := range v.State.People.Suspensions.All() {
+		if m, _ := v.State.People.Members.Get(id); m.Full() && m.Status.String() == g.Standing {
+			suspended.Count++
+		}
+	}
+	g.Count, g.People = g.Count-suspended.Count, nil
+	for _, m := range all {
+		if m.ShownStanding() == api.Suspended {
+			suspended.People = append(suspended.People, m)
+		} else {
+			g.People = append(g.People, m)
+		}
+	}
+	if len(g.People) == 0 {
+		suspended.More = g.More
+	}
+	return slices.DeleteFunc([]peopleGroup{suspended, g}, func(g peopleGroup) bool { return len(g.People) == 0 })
 }
 
 // fillOverview adds the join requests, the roles and the tellers.

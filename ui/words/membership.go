@@ -123,6 +123,7 @@ var joiningWording = wording{
 	},
 	pageHints: map[string]string{
 		"task/agreement":      "guests must accept it to become members",
+		"task/hearing":        "to respond to all voters, comment on the proposal",
 		"task/join-questions": "your answers help the members to get to know you",
 	},
 }
