@@ -232,19 +232,43 @@ func (v *View) votesTable(votes []Vote) MinutesTable {
 
 // stageTables returns one table for each stage of an election, so that any number of stages fits on paper.
 func (v *View) stageTables(r Result) (all []MinutesTable) {
+	elected, excluded := map[int]bool{}, map[int]bool{} // by option number
 	for _, s := range r.Details.Stages {
-		stage := v.label(reason.New("meeting/stage", s.Stage))
-		t := MinutesTable{Head: []string{stage, v.label(reason.New("meeting/total"))}}
-		for i, votes := range s.Votes {
-			t.Rows = append(t.Rows, []string{v.optionLabel(r.Options[i]), votes})
-		}
+		t := MinutesTable{Head: []string{v.label(stageHeading(r, s)), v.label(reason.New("meeting/total"))}}
+		excluded[s.From] = s.Action == string(tally.Exclusion)
 		for _, n := range s.Elected {
-			t.Rows[n-1][0] += " (" + v.say(reason.New("meeting/elected")).Text + ")"
+			elected[n] = true
+		}
+		for i, o := range r.Options {
+			name := v.optionLabel(o)
+			if elected[o.Number] {
+				name += " (" + v.say(reason.New("meeting/elected")).Text + ")"
+			}
+			if !excluded[o.Number] && !o.Withdrawn {
+				t.Rows = append(t.Rows, []string{name, s.Votes[i]})
+			}
 		}
 		t.Rows = append(t.Rows, []string{v.label(reason.New("meeting/non-transferable")), s.NonTransferable})
 		all = append(all, t)
 	}
 	return all
+}
+
+// stageHeading says what happened at one stage of an election.
+func stageHeading(r Result, s CountStage) *reason.Reason {
+	var what *reason.Reason
+	switch tally.Action(s.Action) {
+	case tally.Surplus:
+		what = reason.New("meeting/stage-surplus", s.Stage, r.Options[s.From-1].Label)
+	case tally.Exclusion:
+		what = reason.New("meeting/stage-exclusion", s.Stage, r.Options[s.From-1].Label)
+	default:
+		what = reason.New("meeting/stage-first", s.Stage)
+	}
+	if s.ByLot {
+		return reason.New("meeting/stage-by-lot", what)
+	}
+	return what
 }
 
 func (v *View) minutesSignatures(m Meeting, minutes MeetingMinutes) MinutesPart {
