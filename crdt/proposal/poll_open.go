@@ -102,6 +102,12 @@ func (c Choice) repeats(o Choice) bool {
 		(!isZero(c.Person) || c.From == o.From && c.Until == o.Until && text.Same(c.Text, o.Text))
 }
 
+// MayCarry reports whether a poll of type t may have an effect of the given kind.
+func MayCarry(t tally.Type, kind string) bool {
+	effects := []Effect{{Kind: kind}}
+	return Terms{OpenBody: OpenBody{Rule: RuleFor(effects), Effects: effects}, Type: t}.checkEffectsFit() == nil
+}
+
 // checkEffectsFit checks that a poll of t's type may carry its effects.
 func (t Terms) checkEffectsFit() error {
 	all := AllEffects(t.Effects, t.Choices)

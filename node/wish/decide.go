@@ -97,15 +97,8 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 			d.Title = text.Line(draft.Title)
 		}
 	}
-	if d.Effects, err = a.parseEffects(w.Effects); err != nil {
+	if d.Effects, err = a.readEffects(w.Effects, w.Changes); err != nil {
 		return d, err
-	}
-	for _, c := range w.Changes {
-		effects, err := a.readChange(c)
-		if err != nil {
-			return d, err
-		}
-		d.Effects = append(d.Effects, effects...)
 	}
 	if err := a.readPoll(w, &d); err != nil {
 		return d, err
@@ -120,13 +113,21 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	return d, err
 }
 
-func (a *Author) parseEffects(typed []string) (effects []proposal.Effect, err error) {
+// readEffects resolves effects that are given as text, then those given as fields.
+func (a *Author) readEffects(typed []string, changes []Change) (effects []proposal.Effect, err error) {
 	for _, one := range typed {
 		e, err := a.parseEffect(one)
 		if err != nil {
 			return nil, err
 		}
 		effects = append(effects, e)
+	}
+	for _, c := range changes {
+		more, err := a.readChange(c)
+		if err != nil {
+			return nil, err
+		}
+		effects = append(effects, more...)
 	}
 	return effects, nil
 }

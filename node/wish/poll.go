@@ -27,6 +27,7 @@ type PollOption struct {
 	When    string   `json:"when,omitempty"`
 	Person  string   `json:"person,omitempty"`  // the name or id of a member
 	Effects []string `json:"effects,omitempty"` // what changes if it wins, each as KIND:DETAILS
+	Changes []Change `json:"changes,omitempty"` // further effects, each given as named fields
 }
 
 // readPoll resolves the fields of w that only polls have into t, whose effects are already set.
@@ -77,7 +78,7 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 			return c, err
 		}
 	}
-	if c.Effects, err = a.parseEffects(o.Effects); err != nil {
+	if c.Effects, err = a.readEffects(o.Effects, o.Changes); err != nil {
 		return c, err
 	}
 	return c, a.checkEffectsApply(c.Effects)

@@ -25,6 +25,10 @@ type newPollPage struct {
 	Members  []api.Who            // the possible candidates
 	Role     api.Role             // the role that the link to the form names, if any
 	Command  wish.OpenProposal
+
+	Kinds              []api.EffectKind // the changes that an option can have
+	Added              []addedChange    // those that the options have
+	Target, TargetName string           // the key and the name of the option that is getting one; see poll_changes.go
 }
 
 // timeSlot is one row of a time poll's form, as it was typed.
@@ -46,9 +50,14 @@ func newPoll(v *api.View, r *visit) (shown, error) {
 	if err := p.fillDrafts(v, cmp.Or(r.typed("draft"), query.Get("draft"))); err != nil || p.Purpose == nil {
 		return out, err
 	}
-	if do := r.typed("do"); (do == "look" || do == "open") && r.err == nil {
+	p.Kinds = optionEffectKinds(v, p.Purpose.pollType())
+	switch do := r.typed("do"); {
+	case do == "pick" && r.err == nil, do == "attach" && r.err != nil:
+		return out, p.fillChangeForm(v, r)
+	case (do == "look" || do == "open" || do == "attach") && r.err == nil:
 		return out, p.fillPollPreview(v, r)
 	}
+	p.fillAddedChanges(v, r)
 	return out, p.fillForm(v, r)
 }
 
@@ -101,9 +110,7 @@ func (p *newPollPage) fillPollPreview(v *api.View, r *visit) (err error) {
 	}
 	opening, err := v.Opening(p.Command)
 	p.Opening, p.DraftChanged = &opening, r.typed("do") == "open"
-	p.Typed = slices.DeleteFunc(r.fields(), func(f field) bool {
-		return slices.Contains([]string{"do", tokenField, "seen"}, f.Name)
-	})
+	p.Typed = r.pollFields()
 	return err
 }
 
@@ -132,6 +139,14 @@ func (v *visit) timeSlots() (slots []timeSlot) {
 		}
 	}
 	return slots
+}
+
+// checkSlotsHaveDays refuses a row of a time poll's form that has only a time.
+func (v *visit) checkSlotsHaveDays() error {
+	if i := slices.IndexFunc(v.timeSlots(), func(slot timeSlot) bool { return slot.Day == "" }); i >= 0 {
+		return reason.New("option/no-day", i+1)
+	}
+	return nil
 }
 
 // pollOptions returns the options, times or candidates of the posted form.
@@ -172,7 +187,8 @@ func (v *visit) pollCommand() (w wish.OpenProposal, err error) {
 	default:
 		w.Title = v.language.Say("Election: {0}", v.term(w.Role))
 	}
-	var errs [3]error
+	changes, err := v.postedChanges()
+	errs := [...]error{3: err, 4: addChanges(w.Options, changes...), 5: v.checkSlotsHaveDays()}
 	w.Seats, errs[0] = v.optionalNumber("seats")
 	w.Top, errs[1] = v.optionalNumber("top")
 	w.Days, errs[2] = v.optionalNumber("days")

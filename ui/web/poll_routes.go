@@ -8,7 +8,10 @@ import (
 // pollSection has the pages for polls and amendments. A poll itself is shown by [decision].
 var pollSection = section{
 	routes: []page{
-		{newPollPath, newPoll, acts{"look": previewPoll, "change": change, "more": change, "open": openPoll}},
+		{newPollPath, newPoll, acts{
+			"look": previewPoll, "change": change, "more": change, "pick": previewPoll, "attach": attachChange,
+			"open": openPoll,
+		}},
 		{"/decisions/{id}/ballots", ballotFile, acts{"stay": stay}},
 		{"/decisions/{id}/amend", newAmendment, acts{"look": previewAmendment, "amend": proposeAmendment}},
 		{"/decisions/{id}/amendments/{amendment}", showAmendment,

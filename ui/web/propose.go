@@ -7,7 +7,9 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
+	"coop/crdt/tally"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -37,7 +39,9 @@ type proposePage struct {
 	DraftChanged   bool         // whether the draft changed after it was previewed
 	TitleSuggested bool         // whether the title was generated from the effects
 
-	query url.Values
+	query    url.Values
+	prefix   string // precedes the names of the effect's fields if they share a form with others
+	unfilled bool   // whether a form was posted, but it did not have the effect's fields yet
 }
 
 // menuGroup is a section of the menu of effects.
@@ -61,7 +65,7 @@ func (p proposePage) Control(f frame, field api.FormField) control { return cont
 
 // Chosen reports whether a choice is selected: as it was submitted, or else by default.
 func (c control) Chosen(choice api.FormChoice) bool {
-	if c.Frame.form != nil {
+	if c.Frame.form != nil && !c.Page.unfilled {
 		return slices.Contains(c.Frame.form[c.Name], choice.Value)
 	}
 	return choice.Selected
@@ -69,6 +73,9 @@ func (c control) Chosen(choice api.FormChoice) bool {
 
 // Value returns the field's value: as it was submitted, or else from the link to the form.
 func (c control) Value() any { return c.Frame.Was(c.Name, c.Page.query.Get(c.Name)) }
+
+// UnitField returns the name of the field for an amount's currency.
+func (c control) UnitField() string { return c.Page.prefix + "unit" }
 
 // Unit returns the currency that the link to the form names, or "".
 func (c control) Unit() string { return c.Page.query.Get("unit") }
@@ -81,8 +88,10 @@ func newDecision(v *api.View, r *visit) (out shown, err error) {
 	if err != nil {
 		return out, err
 	}
-	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool { return !t.Motion })
-	if err := p.fillBylaws(v); err != nil {
+	p.Types = slices.DeleteFunc(types.Types, func(t api.PollType) bool {
+		return !t.Motion || p.Title != nil && !proposal.MayCarry(tally.Type(t.Type), p.Kind)
+	})
+	if err := p.fillBylaws(v, p.query.Get("clause")); err != nil {
 		return out, err
 	}
 	if err := p.fillDrafts(v, cmp.Or(r.typed("draft"), p.query.Get("draft"))); err != nil {
@@ -116,10 +125,10 @@ func (p *proposePage) fillEffects(v *api.View) {
 	}
 }
 
-func (p *proposePage) fillBylaws(v *api.View) error {
+func (p *proposePage) fillBylaws(v *api.View, chosen string) error {
 	laws, err := api.BylawsR.Answer(v, api.Nothing{})
 	p.Units, p.Clauses = laws.Units, laws.Clauses
-	if i := slices.IndexFunc(p.Clauses, func(c api.Clause) bool { return c.Name == p.query.Get("clause") }); i >= 0 {
+	if i := slices.IndexFunc(p.Clauses, func(c api.Clause) bool { return c.Name == chosen }); i >= 0 {
 		p.Clause = &p.Clauses[i]
 	}
 	return err
