@@ -11,15 +11,14 @@ type (
 	// Status describes the user, the node, and what needs attention.
 	Status struct {
 		// the co-op's ID and name; empty until the node has its records
-		Coop     Who        `json:"coop"`
-		Succeeds *record.ID `json:"succeeds,omitempty"` // the co-op from which this one continues
-		Rules    int64      `json:"rules,omitempty"`    // the version of the rules that the co-op has adopted
-		Me       *Who       `json:"me,omitempty"`       // the user; absent unless this computer may act for one
-		Standing string     `json:"standing,omitempty"` // the user's membership status
-		Offices  []string   `json:"offices,omitempty"`  // the user's roles
-		// whether the user is suspended; their standing is then resting
-		Suspended  bool       `json:"suspended,omitempty"`
-		Device     record.Key `json:"device"` // this computer's public key
+		Coop       Who        `json:"coop"`
+		Succeeds   *record.ID `json:"succeeds,omitempty"`  // the co-op from which this one continues
+		Rules      int64      `json:"rules,omitempty"`     // the version of the rules that the co-op has adopted
+		Me         *Who       `json:"me,omitempty"`        // the user; absent unless this computer may act for one
+		Standing   string     `json:"standing,omitempty"`  // the user's membership status
+		Offices    []string   `json:"offices,omitempty"`   // the user's roles
+		Suspended  bool       `json:"suspended,omitempty"` // if so, the user's standing is resting
+		Device     record.Key `json:"device"`              // this computer's public key
 		DeviceName string     `json:"device_name,omitempty"`
 		Joined     bool       `json:"joined"`             // whether this computer is in the co-op
 		Waits      *Said      `json:"waits,omitempty"`    // what this computer's join request waits for
