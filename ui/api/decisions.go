@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"time"
@@ -289,17 +290,26 @@ func (v *View) draftOf(q IDQ) (Draft, error) {
 }
 
 func (v *View) proposalOf(q IDQ) (Proposal, error) {
+	out, _, err := v.AbridgedProposal(q, math.MaxInt)
+	return out, err
+}
+
+// AbridgedProposal is like [ProposalR], but if a poll with options counts more than maxBallots ballots, it leaves out
+// the counted ones that give no reason. It reports whether it did.
+func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged bool, err error) {
 	p, err := desk.FindProposal(v.State, q.ID)
 	if err != nil {
-		return Proposal{}, err
+		return out, false, err
 	}
-	out := v.whole(p)
+	out = v.withoutVotes(p)
+	abridged = out.Result.Shape != string(tally.One) && out.Result.Cast > maxBallots
+	v.fillVotes(&out, p, abridged)
 	out.Comments, out.MoreComments = v.comments(p.ID)
 	out.Hearing = v.hearing(p, out.Comments)
 	if out.Mine != nil && p.Status == proposal.StatusOpen {
 		v.fillMine(out.Mine, p)
 	}
-	return out, nil
+	return out, abridged, nil
 }
 
 // fillMine sets what this node's member can do about an open proposal.
@@ -383,6 +393,13 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 // whole returns p with its text and votes. Each verification code in it takes about 10
 // ms to derive.
 func (v *View) whole(p proposal.Proposal) Proposal {
+	out := v.withoutVotes(p)
+	v.fillVotes(&out, p, false)
+	return out
+}
+
+// withoutVotes is like [View.whole], but does not list the votes.
+func (v *View) withoutVotes(p proposal.Proposal) Proposal {
 	out := v.proposal(p)
 	text, unread := desk.TextOf(v.Coop, p)
 	if out.Text = text; unread != nil {
@@ -391,7 +408,6 @@ func (v *View) whole(p proposal.Proposal) Proposal {
 	for i, e := range p.Effects {
 		out.Effects[i].Words = wordsOf(e)
 	}
-	v.fillVotes(&out, p)
 	if out.Poll != nil {
 		out.Poll.Amendments, out.Poll.MoreAmendments = v.amendments(p)
 		for _, proxy := range v.State.Proposals.PollOf(p.ID).Proxies {
@@ -480,7 +496,8 @@ func (v *View) mineOf(p proposal.Proposal) *Mine {
 	return out
 }
 
-func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
+// fillVotes lists the votes and the silent voters. If abridged, a counted vote is listed only if it gives a reason.
+func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 	writer := v.ballotWriter(p.ID)
 	for _, voter := range p.Voters {
 		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
@@ -493,6 +510,9 @@ func (v *View) fillVotes(out *Proposal, p proposal.Proposal) {
 		for i, vote := range ballot.Votes {
 			replaced := slices.ContainsFunc(ballot.Votes[i+1:],
 				func(next proposal.Vote) bool { return next.Late == vote.Late })
+			if abridged && !replaced && !vote.Late && vote.Reason == "" {
+				continue
+			}
 			out.Votes = append(out.Votes, Vote{
 				ID: vote.ID, Member: v.who(voter), Option: string(vote.Option), Reason: vote.Reason,
 				Time: time.UnixMilli(vote.Time).UTC(), Late: vote.Late, Replaced: replaced, Waits: v.waits(vote.ID),

@@ -109,6 +109,12 @@ func (v *View) recordOf(q IDQ) (RecordA, error) {
 	return out, nil
 }
 
+// Provenance returns a record's summary and how many people are known to hold it. Unlike [RecordR], it names no one
+// else, which matters in a large co-op.
+func (v *View) Provenance(id record.ID) (_ Signed, holders int) {
+	return v.signed(v.Signed([]record.ID{id})[0]), len(v.ReachOf(id).Held)
+}
+
 func (v *View) field(f coop.Field) Field {
 	out := Field{Name: f.Name, Value: f.Value}
 	switch value := f.Value.(type) {

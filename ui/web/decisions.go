@@ -1,6 +1,7 @@
 package web
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -104,7 +105,8 @@ type decisionPage struct {
 	Late   []api.Vote
 	Former []api.Vote // votes that were later changed
 	Since  []excerpt  // edits to the draft since the vote started
-	Known  api.RecordA
+	Known  api.Signed // the record that opened it
+	Copies int        // how many people hold that record
 	Quorum string
 
 	Outcome *api.Outcome // the progress of a decision that passed, or nil
@@ -133,19 +135,20 @@ func (s optionVotes) Len() int { return len(s.Votes) + len(s.Quiet) }
 
 func decision(v *api.View, r *visit) (shown, error) {
 	id := api.IDQ{ID: r.PathValue("id")}
-	p, err := api.ProposalR.Answer(v, id)
+	maxBallots := maxListedBallots
+	if r.URL.Query().Has("ballots") {
+		maxBallots = math.MaxInt
+	}
+	p, abridged, err := v.AbridgedProposal(id, maxBallots)
 	if err != nil {
 		return shown{}, err
 	}
-	d := decisionPage{Proposal: p, Quorum: quorum(v), Outcome: outcomeOf(v, p)}
+	d := decisionPage{Proposal: p, Hidden: abridged, Quorum: quorum(v), Outcome: outcomeOf(v, p)}
 	d.groupVotes()
-	if d.Hidden = len(d.Marked) > maxListedBallots && !r.URL.Query().Has("ballots"); d.Hidden {
-		d.Marked = slices.DeleteFunc(d.Marked, func(vote api.Vote) bool { return vote.Reason == "" })
-	}
 	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
 		d.Since = compareTexts(p.Text, now.Text)
 	}
-	d.Known, err = api.RecordR.Answer(v, api.IDQ{ID: p.ID.String()})
+	d.Known, d.Copies = v.Provenance(p.ID)
 	out := shown{file: "decision", title: "{0}", of: p.DisplayTitle, data: d,
 		live: "state effects tally ended amendment-list votes comments progress known"}
 	if !d.IsSimple() {
@@ -154,7 +157,7 @@ func decision(v *api.View, r *visit) (shown, error) {
 	if d.ShowsAmendments() {
 		out.style = "polls"
 	}
-	return out, err
+	return out, nil
 }
 
 // ShowsAmendments reports whether the proposal has amendments, or the user can propose one.
