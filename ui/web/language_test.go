@@ -360,21 +360,30 @@ func TestNoEnglishAtFirst(t *testing.T) {
 }
 
 // walk follows links from the main pages, calls read for at most most pages of each kind, and returns their paths by
-// kind.
+// kind. Downloads are fetched, but are not pages.
 func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page string) *html.Node) map[string][]string {
 	t.Helper()
-	seen, kinds := map[string]bool{}, map[string][]string{}
+	seen, downloads, kinds := map[string]bool{}, map[string]bool{}, map[string][]string{}
 	for todo := []string{"/", "/find?q=a", "/computer", "/words", "/sync/others"}; len(todo) > 0; todo = todo[1:] {
-		for n := range read(t, todo[0], p.get(todo[0])).Descendants() {
+		page, download := p.fetch(todo[0])
+		if download {
+			downloads[todo[0]] = true
+			continue
+		}
+		for n := range read(t, todo[0], page).Descendants() {
 			to := attribute(n, "href")
 			kind := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*`).ReplaceAllString(to, "*")
-			if n.Data != "a" || !strings.HasPrefix(to, "/") || seen[to] || len(kinds[kind]) == most || strings.Contains(to, "save=") ||
-				strings.HasSuffix(to, "/proof") || to == "/meetings/calendar" { // downloads
+			if n.Data != "a" || !strings.HasPrefix(to, "/") || seen[to] || len(kinds[kind]) == most {
 				continue
 			}
 			seen[to] = true
 			kinds[kind] = append(kinds[kind], to)
 			todo = append(todo, to)
+		}
+	}
+	for kind, paths := range kinds {
+		if kinds[kind] = slices.DeleteFunc(paths, func(path string) bool { return downloads[path] }); len(kinds[kind]) == 0 {
+			delete(kinds, kind)
 		}
 	}
 	if len(kinds) < 30 {

@@ -67,7 +67,7 @@ func TestPages(t *testing.T) {
 		return // coverage is meaningful only after a full run
 	}
 	for _, path := range web.Paths() {
-		if !looked.paths[path] && !strings.HasSuffix(path, "/proof") && path != "/meetings/calendar" { // downloads
+		if !looked.paths[path] {
 			t.Errorf("nobody looked at %s", path)
 		}
 	}

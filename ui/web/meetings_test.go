@@ -63,6 +63,7 @@ func meetingPages(t *testing.T, ctx context.Context) {
 		"meetings": "/meetings", "meeting-new": "/meetings/new", "meeting": "/meetings/" + id,
 		"meeting-minutes": "/meetings/" + id + "/minutes", "outcomes": "/outcomes", "outcome": "/outcomes/" + decision,
 	})
+	checkDownloads(t, a, "/meetings/calendar", "/meetings/"+id+"/proof")
 }
 
 func meetingForms(t *testing.T, covered map[string]bool) {

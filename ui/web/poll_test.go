@@ -280,12 +280,13 @@ func pollPages(t *testing.T, ctx context.Context) {
 		"poll-menu": "/decisions/ask", "poll-dates": "/decisions/ask?for=time", "poll-election": election,
 		"poll-time": date, "poll-rank": logo, "poll-amend": motion + "/amend", "poll-amendment": amendment,
 		"poll-proxy": "/proxy", "poll-roles": "/roles",
+		"poll-change": "/decisions/ask?for=approve with do=pick&title=Stock&options=Eggs%0AMilk&target=Eggs&kind=budget",
+		"poll-preview": "/decisions/ask?for=approve with do=attach&title=Stock&options=Eggs%0AMilk&target=Eggs&kind=task" +
+			"&effect-who=Bo&effect-work=Order+eggs",
 	}
 	if *review != "" {
 		pages["poll-consent"], pages["poll-list"] = motion, "/decisions"
 	}
 	looks(t, ctx, ana, pages)
-	if strings.Contains(ana.get(election+"/ballots"), "Chiara") { // a download, which a browser does not show
-		looked.paths[patternOf(election+"/ballots")] = true
-	}
+	checkDownloads(t, ana, election+"/ballots", election+"/proof", strings.Replace(election, "decisions", "records", 1)+"/proof")
 }
