@@ -112,6 +112,9 @@ func TestSuspensionOnPages(t *testing.T) {
 	pass(15, member.StatusResting)
 	pageSays(t, sit(t, dee), "/", "You are suspended until", true)
 	pageSays(t, sit(t, ana), pageOfPerson(dee), "Propose ending the suspension", true)
+	checkPageTexts(t, sit(t, ana), "/people", "Suspended members 1", "!Inactive")
+	checkPageTexts(t, sit(t, ana), "/people/register", "Suspended", "!Inactive")
+	checkPageTexts(t, sit(t, dee), "/decisions/ask?for=simple", "while you are suspended", "!Preview")
 	pass(11, member.StatusMember)
 	pageSays(t, sit(t, dee), "/news", "Your suspension has ended", true)
 }
