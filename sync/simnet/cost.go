@@ -155,15 +155,13 @@ func (n *Node) checkCost() {
 func (n *Node) checkCloses(stored []*record.Record) {
 	w := n.w
 	for _, r := range stored {
-		if _, known := w.opened[r.ID]; r.Kind == proposal.KindOpen && !known {
+		if _, known := w.opened[r.ID]; (r.Kind == proposal.KindOpen || r.Kind == proposal.KindPoll) && !known {
 			w.opened[r.ID] = w.now
 		}
-		var b proposal.CloseBody
-		own := n.lie == nil && r.Device == n.device()
-		if !own || r.Kind != proposal.KindClose || record.Unmarshal(r.Body, &b) != nil {
+		if n.lie != nil || r.Device != n.device() {
 			continue
 		}
-		for _, id := range b.Proposals {
+		for _, id := range closedBy(r) {
 			if open := w.now.Sub(w.opened[id]); open < 24*time.Hour-time.Second {
 				w.fail(RulePower, "%s closes %s after %v", n.name, id.Short(), open)
 			}

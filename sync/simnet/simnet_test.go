@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -54,7 +53,7 @@ var traders = flag.Int("traders", 10, "how many simulated co-ops TestSweepTradin
 
 // TestSweepTrading runs co-ops that adopt rules version 2, with partitions. Two of three have dishonest members.
 func TestSweepTrading(t *testing.T) {
-	var trades atomic.Int64
+	total := make(chan simnet.Stats, *traders)
 	t.Run("seed", func(t *testing.T) {
 		for seed := *first; seed < *first+uint64(*traders); seed++ {
 			t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -65,12 +64,25 @@ func TestSweepTrading(t *testing.T) {
 				if err := w.Run(); err != nil {
 					t.Errorf("%v\nrepeat it with: go test ./sync/simnet -run Trading -traders 1 -days %d -first %d", err, *days, seed)
 				}
-				trades.Add(int64(w.Stats.Trades))
+				t.Logf("%+v", w.Stats.Cheats)
+				total <- w.Stats
 			})
 		}
 	})
-	if t.Logf("%d trades", trades.Load()); *traders >= 10 && trades.Load() == 0 {
-		t.Error("no co-op got as far as trading")
+	close(total)
+	var sum simnet.Stats
+	for s := range total {
+		sum = sum.Add(s)
+	}
+	t.Logf("%d trades, %+v", sum.Trades, sum.Cheats)
+	for what, n := range map[string]int{
+		"trades": sum.Trades, "second ballots": sum.Cheats.SecondBallots, "late ballots": sum.Cheats.LateBallots,
+		"ballots on old revisions": sum.Cheats.StaleBallots, "withheld nonces": sum.Cheats.WithheldNonces,
+		"backdated closes": sum.Cheats.BackdatedCloses,
+	} {
+		if *traders >= 10 && n == 0 {
+			t.Errorf("no %s in %d co-ops: the simulation is too tame", what, *traders)
+		}
 	}
 }
 

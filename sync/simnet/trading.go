@@ -1,6 +1,7 @@
 package simnet
 
 import (
+	"cmp"
 	"math/rand/v2"
 
 	"coop/crdt/coop"
@@ -11,16 +12,12 @@ import (
 )
 
 // cheat is the behaviour of the liars in a world with [Config.Trading]. Beyond the given lie, they write records of
-// rules version 2 that the rules may reject: second and late votes, votes on old versions, sales of what is gone.
-// A teller also closes polls early, with a commitment that it never reveals.
+// rules version 2 that the rules may reject, such as sales of what is gone, and try the [pollCheats].
 func cheat(n *Node) {
-	a := n.actor()
-	kind, body, ok := a.Next(func(string, []byte) bool { return true })
-	if ok && kind == proposal.KindClosePoll {
-		a.Key = n.w.key("withheld nonce")
-		body, ok = a.Body(kind)
-	}
-	if ok {
+	if n.w.chance(0.3) {
+		pollCheats[n.w.IntN(len(pollCheats))](n)
+		n.w.Stats.Lies++
+	} else if kind, body, ok := n.actor().Next(func(string, []byte) bool { return true }); ok {
 		n.w.Stats.Lies++
 		n.writeUnchecked(kind, body)
 	}
@@ -79,7 +76,7 @@ func (w *World) campaign(n *Node, a *activity.Actor, effects ...proposal.Effect)
 func (n *Node) checkTrading(s *coop.State, all bool) {
 	err := activity.CheckMoney(&s.Acts)
 	if err == nil && all {
-		err = activity.Check(n.coop)
+		err = cmp.Or(activity.Check(n.coop), checkBallots(&s.Acts))
 	}
 	if err != nil {
 		n.w.fail(RuleTrade, "%s: %v", n.name, err)

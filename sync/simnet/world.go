@@ -134,6 +134,7 @@ type Stats struct {
 	Founders, Camps, Old, Carried, Payments, Differed, Reseated, Rewritten,
 	Told, Delayed int
 	Erased, Filled, Trades int
+	Cheats                 PollStats
 
 	Contacts int           // pulls needed to converge after the network healed
 	Healed   time.Duration // virtual time needed to converge
@@ -152,7 +153,7 @@ func (s Stats) Add(o Stats) Stats {
 		s.Reseated+o.Reseated, s.Rewritten+o.Rewritten
 	s.Told, s.Delayed = s.Told+o.Told, s.Delayed+o.Delayed
 	s.Erased, s.Filled = s.Erased+o.Erased, s.Filled+o.Filled
-	s.Trades += o.Trades
+	s.Trades, s.Cheats = s.Trades+o.Trades, s.Cheats.Add(o.Cheats)
 	s.Contacts, s.Healed = max(s.Contacts, o.Contacts), max(s.Healed, o.Healed)
 	return s
 }
