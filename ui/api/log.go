@@ -109,9 +109,10 @@ func (v *View) recordOf(q IDQ) (RecordA, error) {
 	return out, nil
 }
 
-// Provenance returns a record's summary and how many people are known to hold it. Unlike [RecordR], it names no one
-// else, which matters in a large co-op.
-func (v *View) Provenance(id record.ID) (_ Signed, holders int) {
+// Provenance returns the record that opened a proposal, and how many people are known to hold it. For a run-off, that
+// is the record that ended the tied poll. Unlike [RecordR], it does not name the holders, who may be many.
+func (v *View) Provenance(proposal record.ID) (_ Signed, holders int) {
+	id := v.State.Proposals.PollOf(proposal).Began
 	return v.signed(v.Signed([]record.ID{id})[0]), len(v.ReachOf(id).Held)
 }
 

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -94,10 +95,16 @@ func TestRunOffOnPages(t *testing.T) {
 	runOff := "/decisions/" + next(ana.Await("the run-off", func(d *desk.Desk) bool { return next(d) != record.ID{} })).String()
 	c.sync()
 	checkPageTexts(t, bo, at, "A run-off will break the tie between Red and Blue.", "Next vote: Paint", "!If voting ended now")
-	checkPageTexts(t, bo, runOff, "Follows on from Paint", "Red Blue", "!Green")
+	checkPageTexts(t, bo, runOff, "Follows on from Paint", "Red Blue", "!Green", "Opened automatically after a tie")
+	says(t, bo.post(runOff, "do", "say", "text", "Blue hides the dirt."), "Blue hides the dirt.")
+	says(t, bo.get("/"), "Paint")
 	othersVote(c.people, runOff, "option=#2")
 	c.closeAll()
-	says(t, ana.get(runOff), "Blue won with the most approvals")
+	says(t, ana.get(runOff), "Blue won with the most approvals", "Blue hides the dirt.")
+	says(t, bo.get("/news"), "Paint")
+	if _, _, err := coop.Audit([]byte(ana.get(runOff + "/proof"))); err != nil {
+		t.Errorf("the audit file of the run-off: %v", err)
+	}
 }
 
 // TestLateVoteOnPages checks that a vote from someone who was offline is shown, with the result that it would give.
