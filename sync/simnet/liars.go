@@ -24,6 +24,8 @@ type lie struct {
 	p     float64                                            // probability of act; 0 means 0.15
 }
 
+const closesEarly = "closes polls early"
+
 // lies lists the Byzantine behaviours. Consensus tolerates the number of equivocating tellers, except with
 // Config.Captured.
 var lies = []lie{
@@ -44,7 +46,7 @@ var lies = []lie{
 	// tellers, if the liar is one
 	{name: "signs two acks in one slot", act: forkAcks, p: 0.4},
 	{name: "acks without what others wrote", act: censor},
-	{name: "closes polls early", act: closeEarly},
+	{name: closesEarly, act: closeEarly},
 	{name: "stalls, and skips rounds", act: stall, p: 0.5},
 	// on the wire
 	{name: "sends garbage", wire: sendGarbage},
@@ -97,6 +99,10 @@ func (w *World) assignLiars() {
 	}
 	if w.cfg.Stolen {
 		w.assignTheft()
+		return
+	}
+	if w.cfg.LyingTeller {
+		w.beLiar(w.nodes[1], slices.IndexFunc(lies, func(l lie) bool { return l.name == closesEarly }))
 		return
 	}
 	for range min(w.cfg.Liars, len(w.nodes)-2) {

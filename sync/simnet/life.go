@@ -340,7 +340,7 @@ func (w *World) propose(n *Node, s *coop.State, me member.Member) {
 	switch k := w.IntN(10); {
 	case k < 5 && len(associates) > 0:
 		add(proposal.Effect{Kind: proposal.EffectMembers, Members: associates})
-	case k < 6 && len(devices) > 0 && !w.cfg.fourTellers():
+	case k < 6 && len(devices) > 0 && !w.cfg.fourTellers() && !w.cfg.LyingTeller:
 		add(proposal.Effect{Kind: proposal.EffectTellers, Keys: devices})
 	case k < 7 && who.Status == member.StatusMember && !who.Holds(member.Sponsor):
 		add(proposal.Effect{Kind: proposal.EffectOffice, Member: who.ID, Name: member.Sponsor, On: true})

@@ -28,19 +28,24 @@ func (s PollStats) Add(o PollStats) PollStats {
 // pollCheats lists the ways in which a liar attacks polls.
 var pollCheats = []func(*Node){castTwice, castOnOldRevision, spoilDraw}
 
-// castTwice casts two ballots in a poll, whether or not it has closed.
+// castTwice casts two ballots in a poll that is open, and two in one that has closed.
 func castTwice(n *Node) {
 	a := n.actor()
-	var polls []proposal.Poll
-	for _, poll := range a.Proposals.Polls.All() {
-		if !poll.Simple() && len(poll.Choices) == 0 {
-			polls = append(polls, poll)
+	byOpen := map[bool][]proposal.Poll{}
+	for id, poll := range a.Proposals.Polls.All() {
+		if open := a.Proposals.AcceptsVotes(id); len(poll.Choices) == 0 {
+			byOpen[open] = append(byOpen[open], poll)
 		}
 	}
-	if len(polls) > 0 {
+	for _, polls := range [][]proposal.Poll{byOpen[true], byOpen[false]} {
+		if len(polls) == 0 {
+			continue
+		}
 		poll := polls[a.IntN(len(polls))]
-		for mark := range 2 {
-			n.writeUnchecked(poll.BallotRecord(poll.Revision, []int{mark}, "Because"))
+		for mark := range uint16(2) {
+			n.writeUnchecked(proposal.KindBallot, record.MarshalFields(proposal.BallotBody{
+				Poll: poll.ID, Revision: poll.Revision, Marks: []uint16{mark}, Reason: "Because",
+			}))
 		}
 	}
 }
@@ -142,7 +147,7 @@ func (w *World) countPollCheats(n *Node) (stats PollStats) {
 		for i, v := range ballot.Votes {
 			ref, _ := h.Find(v.ID)
 			switch {
-			case poll.Simple() || !w.lying(h.At(ref).Device):
+			case h.At(ref).Kind != proposal.KindBallot || !w.lying(h.At(ref).Device):
 			case v.Late:
 				stats.LateBallots++
 			case s.Proposals.MarkingOf(v).Revision < poll.Revision:

@@ -18,7 +18,7 @@ const reseatPause = time.Minute
 func (c Config) fourTellers() bool { return c.Captured || c.Lost }
 
 // hasFourFounders reports whether the co-op has exactly four founders, honest or not.
-func (c Config) hasFourFounders() bool { return c.fourTellers() || c.Stolen }
+func (c Config) hasFourFounders() bool { return c.fourTellers() || c.Stolen || c.LyingTeller }
 
 // destroy permanently removes the computers of two of the four tellers. Their users keep their root keys on paper.
 func (w *World) destroy() {

@@ -51,7 +51,8 @@ func config(seed uint64) simnet.Config {
 
 var traders = flag.Int("traders", 10, "how many simulated co-ops TestSweepTrading runs")
 
-// TestSweepTrading runs co-ops that adopt rules version 2, with partitions. Two of three have dishonest members.
+// TestSweepTrading runs co-ops that adopt rules version 2, with partitions. One in three has a dishonest teller, and
+// one in three has dishonest members.
 func TestSweepTrading(t *testing.T) {
 	total := make(chan simnet.Stats, *traders)
 	t.Run("seed", func(t *testing.T) {
@@ -60,11 +61,12 @@ func TestSweepTrading(t *testing.T) {
 				t.Parallel()
 				w := simnet.New(simnet.Config{
 					Seed: seed, Nodes: 5 + int(seed%4), Active: 3 * time.Minute, Days: *days, Liars: int(seed % 3), Trading: true,
+					LyingTeller: seed%3 == 1,
 				})
 				if err := w.Run(); err != nil {
 					t.Errorf("%v\nrepeat it with: go test ./sync/simnet -run Trading -traders 1 -days %d -first %d", err, *days, seed)
 				}
-				t.Logf("%+v", w.Stats.Cheats)
+				t.Logf("%d %+v", seed, w.Stats.Cheats)
 				total <- w.Stats
 			})
 		}

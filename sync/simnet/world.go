@@ -52,7 +52,9 @@ type Config struct {
 	Fault   Fault
 
 	Trading bool // the co-op adopts rules version 2, and mostly uses what they add
-	Erasing bool // users erase listings, and liars forward all listings as if they were erased
+	// LyingTeller makes one of four founding tellers a liar, which is as many as consensus tolerates.
+	LyingTeller bool
+	Erasing     bool // users erase listings, and liars forward all listings as if they were erased
 
 	// Only restricts the run to the named actions and faults (see World.Happened). Nil allows all of them.
 	Only  []string                         `json:",omitempty"`
