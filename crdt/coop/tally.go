@@ -159,12 +159,13 @@ func (c *Coop) classifyProblem(a *Acts, p Problem, r *record.Record) (TroubleKin
 func (c *Coop) hasAncestor(id, other record.ID) bool { return c.h.InPast(c.find(other), c.find(id)) }
 
 // concurrentPayments returns payments that may have used up the funds for r: those
-// by the same payer, in the same unit, that r's author had not seen.
+// by the same payer, in the same unit, that r's author had not seen. It leaves out
+// derived payments, such as levies, which have no record to serve as evidence.
 func (c *Coop) concurrentPayments(a *Acts, payer record.ID, r *record.Record) (others []record.ID) {
 	var b ledger.TransferBody
 	_ = record.Unmarshal(r.Body, &b) // the ledger has already decoded it
 	for id := range a.Ledger.Spent(ledger.AccountKey{Unit: b.Unit, Owner: payer}) {
-		if !c.hasAncestor(r.ID, id) {
+		if _, signed := c.h.Find(id); signed && !c.hasAncestor(r.ID, id) {
 			if others = append(others, id); len(others) == MaxEvidence-1 {
 				break
 			}
