@@ -109,16 +109,19 @@ func TestRunOffOnPages(t *testing.T) {
 
 // TestLateVoteOnPages checks that a vote from someone who was offline is shown, with the result that it would give.
 func TestLateVoteOnPages(t *testing.T) {
-	street, ana, others := nodetest.Willow(t, true, "Bo")
-	bo := others[0]
+	street, ana, others := nodetest.Willow(t, true, "Bo", "Chiara")
+	bo, chiara := others[0], others[1]
 	a, b := sit(t, ana), sit(t, bo)
 	at := path(a.post("/decisions/ask?for=score", "do", "open", "title", "Deliveries", "options", "Van\nBike", "top", "5"))
 	a.post(at, "do", "vote", "mark-1", "2")
-	nodetest.AwaitSame(ana, bo)
+	nodetest.AwaitSame(ana, bo, chiara)
+	sit(t, chiara).post(at, "do", "vote", "mark-1", "0")
+	nodetest.AwaitSame(ana, bo, chiara)
 	street.Part(bo)
 	b.post(at, "do", "vote", "mark-2", "5")
-	bo.Sleep(8 * 24 * time.Hour)
-	ana.Sleep(8 * 24 * time.Hour)
+	for _, h := range []*nodetest.House{bo, chiara, ana} {
+		h.Sleep(8 * 24 * time.Hour)
+	}
 	ana.Await("the result", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Undecided.Len() == 0 })
 	street.Meet(ana, bo)
 	nodetest.AwaitSame(ana, bo)
@@ -162,13 +165,13 @@ func TestOptionChangesOnPages(t *testing.T) {
 	page := step(ana.get(at), "look", "title", "Spending", "options", "Paint\n\"Proxies\"")
 	page = step(page, "pick", "target", "Paint", "kind", proposal.EffectBudget)
 	says(t, page, "Approve a budget", "automatically if")
-	budget := []string{"effect-who", "Bo", "effect-unit", "euro", "effect-for", "Brushes"}
+	budget := []string{"effect-who", "Bo", "effect-unit", "hour", "effect-for", "Brushes"}
 	page = step(page, "attach", append(budget, "effect-amount", "lots")...)
 	if says(t, page, "There is a problem"); !strings.Contains(page, `value="Brushes"`) {
 		t.Errorf("the refused change is lost:\n%s", seen(page))
 	}
 	page = step(page, "attach", append(budget, "effect-amount", "40")...)
-	says(t, page, "The treasury may pay Bo up to €40")
+	says(t, page, "The treasury may pay Bo up to 40")
 	page = step(step(page, "pick", "target", `"Proxies"`, "kind", proposal.EffectBylaw), "pick", "effect-clause", "proxy-max")
 	page = step(page, "attach", "effect-value", "2")
 
@@ -178,7 +181,7 @@ func TestOptionChangesOnPages(t *testing.T) {
 	page = step(page, "look", "options", "Nothing\n\"Proxies\"\nPaint")
 	poll := path(step(page, "open"))
 	c.sync()
-	says(t, c.people[1].get(poll), "The treasury may pay Bo up to €40")
+	says(t, c.people[1].get(poll), "The treasury may pay Bo up to 40")
 	othersVote(c.people, poll, "option=#2")
 	c.closeAfter(31 * 24 * time.Hour)
 	says(t, ana.get("/proxy"), "A member can hold 2 proxies.")

@@ -166,7 +166,7 @@ func TestPollFormsKeepInput(t *testing.T) {
 	says(t, page, "1 and 2 are the same", "Red Red")
 	slots := []string{"title", "T", "day", "2031-01-14", "start", "18:00", "end", "", "day", "", "start", "19:00", "end", ""}
 	page = ana.posted("/decisions/ask?for=time", http.StatusBadRequest, append(slots, "do", "look")...)
-	if says(t, page, "Date 2 has a time but no day"); !strings.Contains(page, `value="19:00"`) {
+	if says(t, page, "date 2 has a time but no day"); !strings.Contains(page, `value="19:00"`) {
 		t.Error("the time without a date is lost")
 	}
 	page = ana.post("/decisions/ask?for=time", append(slots, "do", "more")...)
