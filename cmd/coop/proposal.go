@@ -405,7 +405,7 @@ func (t *terminal) printVotes(votes []api.Vote) {
 	}
 }
 
-// voteCells returns a vote's answer and its voter. The voter comes first if the ballot marks options, which may be long.
+// voteCells returns a vote's answer and its voter. The voter comes first if the ballot marks options.
 func (t *terminal) voteCells(v api.Vote) (first, second string) {
 	voter := line(v.Member.Name)
 	switch {

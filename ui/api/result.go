@@ -31,7 +31,7 @@ type (
 
 		// The remaining fields are absent in a simple poll. Options are numbered from 1.
 		Sentence   *Said `json:"sentence,omitempty"`    // who or what won and why; if it is open, as if it closed now
-		Forecast   *Said `json:"forecast,omitempty"`    // what would happen if it closed now; only while votes are accepted
+		Forecast   *Said `json:"forecast,omitempty"`    // while it is open, what closing now would bring
 		FirstCount *Said `json:"first_count,omitempty"` // the result of this count, if the second count differs
 		WithLate   *Said `json:"with_late,omitempty"`   // the result with the late ballots, if it is another
 		Blocks     int   `json:"blocks,omitempty"`      // the objections, blocks or vetoes

@@ -8,7 +8,11 @@ var ballotWording = wording{messages: Table{
 		Status: Usage,
 	},
 	"choice/no-answer": {Text: "{0q} is not an answer in this poll", Hint: "choose one of {1}", Status: Usage},
-	"option/no-day":    {Text: "date {0} has a time but no day", Hint: "enter the day, or clear the time", Status: Usage},
+	"option/no-day": {
+		Text:   "date {0} has a time but no day",
+		Hint:   "enter the day, or clear the time",
+		Status: Usage,
+	},
 	"option/gone": {
 		Text:   "a change belongs to {0q}, which is no longer an option",
 		Hint:   "restore that option, or remove the change",
