@@ -360,19 +360,24 @@ func TestNoEnglishAtFirst(t *testing.T) {
 }
 
 // walk follows links from the main pages, calls read for at most most pages of each kind, and returns their paths by
-// kind. Downloads are fetched, but are not pages.
+// kind. One download of each kind is fetched, but it is not a page.
 func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page string) *html.Node) map[string][]string {
 	t.Helper()
+	variable := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*`)
+	kindOf := func(path string) string { return variable.ReplaceAllString(path, "*") }
 	seen, downloads, kinds := map[string]bool{}, map[string]bool{}, map[string][]string{}
 	for todo := []string{"/", "/find?q=a", "/computer", "/words", "/sync/others"}; len(todo) > 0; todo = todo[1:] {
+		if downloads[kindOf(todo[0])] {
+			continue
+		}
 		page, download := p.fetch(todo[0])
 		if download {
-			downloads[todo[0]] = true
+			downloads[kindOf(todo[0])] = true
 			continue
 		}
 		for n := range read(t, todo[0], page).Descendants() {
 			to := attribute(n, "href")
-			kind := regexp.MustCompile(`[a-z2-7]{52}|=[^&]*`).ReplaceAllString(to, "*")
+			kind := kindOf(to)
 			if n.Data != "a" || !strings.HasPrefix(to, "/") || seen[to] || len(kinds[kind]) == most {
 				continue
 			}
@@ -381,10 +386,8 @@ func walk(t *testing.T, p *person, most int, read func(t *testing.T, path, page 
 			todo = append(todo, to)
 		}
 	}
-	for kind, paths := range kinds {
-		if kinds[kind] = slices.DeleteFunc(paths, func(path string) bool { return downloads[path] }); len(kinds[kind]) == 0 {
-			delete(kinds, kind)
-		}
+	for kind := range downloads {
+		delete(kinds, kind)
 	}
 	if len(kinds) < 30 {
 		t.Errorf("only %d kinds of pages were seen", len(kinds))

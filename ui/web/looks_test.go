@@ -166,7 +166,7 @@ func opens(t testing.TB, ctx context.Context, p *person, page string) {
 				const form = document.createElement('form')
 				form.method = 'post'
 				for (const [name, value] of new URLSearchParams(%q)) {
-					form.append(Object.assign(document.createElement('input'), {name, value}))
+					form.append(Object.assign(document.createElement('input'), {type: 'hidden', name, value}))
 				}
 				document.body.append(form)
 				document.body.id = 'before'
