@@ -25,6 +25,8 @@ var pin = flag.String("pin", "", "add the fixture of this `commit`")
 const (
 	fixtureDir  = "../../testdata/releases"
 	fixtureFile = "coop.zip"
+	// backdatedDays is how long ago the stories begin, so that their deadlines have passed.
+	backdatedDays = 40
 	// indexFile lists the pinned releases, oldest first, each with the SHA-256 of its fixture.
 	indexFile = fixtureDir + "/pinned.txt"
 )
@@ -48,17 +50,20 @@ func TestPin(t *testing.T) {
 		t.Fatalf("%s exists, and fixtures are never replaced", path)
 	}
 	program := releasedProgram(t, *pin)
-	backdated, err := release.BackdatedProgram(*pin)
+	backdated, err := release.BackdatedProgram(*pin, backdatedDays)
+	check(t, err)
+	later, err := release.BackdatedProgram(*pin, 10)
 	check(t, err)
 	s := tell(newLab(t, only(program)), backdated)
-	for _, home := range append(slices.Clone(finalHomes), "files") {
+	second := tellSecond(s.lab, backdated, later)
+	for _, home := range slices.Concat(finalHomes, secondHomes, []string{"files"}) {
 		check(t, os.CopyFS(s.path("fixture/"+home), os.DirFS(s.path(home))))
 	}
 
 	// Record from an unpacked copy, which is what later programs will see.
 	l := unpack(t, archive(t, s.path("fixture")), program)
 	m := manifest{Commands: listCommands(l), Codes: listCodes(t, *pin), Photo: s.photo}
-	for _, q := range s.queries() {
+	for _, q := range s.queries(second) {
 		m.Calls = append(m.Calls, l.try(q[0], q[1:]...), l.try(q[0], append(q[1:], "--json")...))
 	}
 	m.Pages = visitPages(l, s.pages())
@@ -74,7 +79,7 @@ func TestPin(t *testing.T) {
 }
 
 // queries returns the commands whose answers are recorded, each preceded by its data folder.
-func (s *story) queries() (all [][]string) {
+func (s *story) queries(second *secondStory) (all [][]string) {
 	add := func(home string, commands ...string) {
 		for _, c := range commands {
 			all = append(all, append([]string{home}, strings.Fields(c)...))
@@ -101,17 +106,16 @@ func (s *story) queries() (all [][]string) {
 	for _, id := range s.proposals {
 		add("bo", "proposal show "+id)
 	}
-	kinds := map[string]bool{}
-	for entry := range strings.Lines(s.do("ana", "log")) {
-		columns := strings.Split(entry, "\t")
-		if id, kind := columns[0], columns[4]; !kinds[kind] {
-			kinds[kind] = true
-			add("ana", "log show "+id)
-		}
-	}
+	add("max", second.queries...)
+	older, newer := firstOfEachKind(s.lab, "ana"), firstOfEachKind(s.lab, "eva")
 	for _, kind := range coop.Kinds() {
-		if !kinds[kind] {
-			s.t.Fatalf("the story writes no record of the kind %s: extend it", kind)
+		switch {
+		case older[kind] != "":
+			add("ana", "log show "+older[kind])
+		case newer[kind] != "":
+			add("eva", "log show "+newer[kind])
+		default:
+			s.t.Fatalf("no story writes a record of the kind %s: extend one", kind)
 		}
 	}
 	// One failure for each exit status that needs no network.

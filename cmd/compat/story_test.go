@@ -10,8 +10,9 @@ import (
 	"coop/node/nodetest"
 )
 
-// A story makes a co-op that has every kind of record and every effect. It uses
-// only released commands, so it also shows that an old script still runs.
+// A story makes a co-op that has every kind of record and every effect of rules
+// version 1. It uses only released commands, so it also shows that an old script
+// still runs.
 type story struct {
 	*lab
 	foundFlags                            []string // further flags for creating the co-op

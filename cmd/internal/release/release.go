@@ -53,11 +53,12 @@ func Program(commit string) (string, error) {
 	return build(commit, "coop-"+commit, func(string) error { return nil })
 }
 
-// BackdatedProgram is like [Program], but the program's clock is 40 days slow.
+// BackdatedProgram is like [Program], but the program's clock is some days slow.
 // It lets a test open a proposal whose deadline has passed by today.
-func BackdatedProgram(commit string) (string, error) {
-	return build(commit, "coop-"+commit+"-backdated", func(dir string) error {
-		const clock, slow = "now: time.Now,", "now: func() time.Time { return time.Now().AddDate(0, 0, -40) },"
+func BackdatedProgram(commit string, days int) (string, error) {
+	return build(commit, fmt.Sprintf("coop-%s-%d-days-slow", commit, days), func(dir string) error {
+		const clock = "now: time.Now,"
+		slow := fmt.Sprintf("now: func() time.Time { return time.Now().AddDate(0, 0, -%d) },", days)
 		files, _ := filepath.Glob(filepath.Join(dir, "cmd", "coop", "*.go"))
 		for _, file := range files {
 			if b, _ := os.ReadFile(file); bytes.Contains(b, []byte(clock)) && !strings.HasSuffix(file, "_test.go") {
