@@ -150,6 +150,9 @@ func TestDamagedCache(t *testing.T) {
 			if err := os.Truncate(filepath.Join(ana.Home.StoreDir(), "cache", "fold"), 0); err != nil {
 				t.Fatal(err)
 			}
+			if err := ana.Read(t.Context(), func(d *desk.Desk) { d.State.Digest() }); err != nil {
+				t.Errorf("the first read after a truncation: %v", err)
+			}
 			ana.Does(offers("Pears"))
 		},
 		"truncation during a read": func() {

@@ -56,6 +56,7 @@ func TestOrderFromOpeningToRefund(t *testing.T) {
 	w.fill(bo, id, line(0, 4, 0, 159), line(1, 500, 0, 1103))
 	w.fill(chi, id, line(0, 1, 1, 159))
 	w.expect(bo, 0, 4*159+552)
+	w.expect(chi, 0, 2*159) // the tolerance is reserved too
 	w.refuse(ana, order.KindDeliver, order.DeliverBody{Order: id}, "order/is-open")
 	w.close(id)
 	w.refuse(ana, order.KindBasket, basket(id, line(0, 1, 0, 159)), "order/is-closed")

@@ -210,6 +210,15 @@ func TestLotNeedsEveryClosersNonce(t *testing.T) {
 	w.closeRound(id, 2, 0)
 	w.closeRound(id, 1) // the first close of the round that gives up
 	w.mark(2, id, 0)    // too late to break the tie
+	late := 0
+	for _, ballot := range w.s.Ballots.All() {
+		if ballot.Votes[0].Late {
+			late++
+		}
+	}
+	if late != 1 {
+		t.Errorf("%d ballots are late, want 1", late)
+	}
 	wants(t, w.withdraw(0, id), "proposal/decided")
 	wants(t, w.reveal(1, id), "poll/no-nonce-due")
 	wants(t, w.fields(0, proposal.KindReveal, proposal.RevealBody{Poll: id, Nonce: nonce(2)}), "poll/wrong-nonce")
