@@ -34,6 +34,7 @@ const (
 // co-op. It implements [web.Beginner].
 type app struct {
 	log      *slog.Logger
+	cookies  cookieJar
 	current  atomic.Pointer[handlers]
 	removing atomic.Bool // whether the user has asked to remove the co-op
 
@@ -136,6 +137,7 @@ func (a *app) removeIfAsked() {
 	a.store.Close()
 	a.home.Close()
 	a.node, a.network = nil, nil
+	a.cookies.clear()
 	if err := a.open(); err != nil {
 		fail(err)
 	}

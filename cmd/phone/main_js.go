@@ -23,6 +23,7 @@ func main() {
 		fail(err)
 	}
 	a := &app{log: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))}
+	a.cookies.load()
 	if err := a.open(); err != nil {
 		fail(err)
 	}

@@ -30,7 +30,7 @@ func serve(a *app, request, onPart js.Value) (cancel js.Value) {
 		defer stop()
 		defer onAbort.Release()
 		defer controller.Get("signal").Set("onabort", nil)
-		w := &response{header: http.Header{}, onPart: onPart}
+		w := &response{header: http.Header{}, cookies: &a.cookies, onPart: onPart}
 		err := a.handle(ctx, w, request)
 		a.removeIfAsked() // before the page that says so is sent
 		w.finish(err)
@@ -59,6 +59,7 @@ func (a *app) handle(ctx context.Context, w http.ResponseWriter, request js.Valu
 	for i := range headers.Length() {
 		r.Header.Add(headers.Index(i).Index(0).String(), headers.Index(i).Index(1).String())
 	}
+	a.cookies.addTo(r)
 	r.Header.Del("Accept-Encoding") // a browser does not decode what a service worker returns
 	if h := a.current.Load(); request.Get("api").Truthy() {
 		h.api.ServeHTTP(w, r)
@@ -83,11 +84,12 @@ func (r *arrayReader) Read(p []byte) (int, error) {
 
 // A response is an [http.ResponseWriter] that passes the response to JavaScript in parts.
 type response struct {
-	header http.Header
-	onPart js.Value
-	begun  bool           // whether the header has been written
-	head   map[string]any // the status and headers, from when they are written until they are sent
-	body   bytes.Buffer   // what has been written and not sent
+	header  http.Header
+	cookies *cookieJar
+	onPart  js.Value
+	begun   bool           // whether the header has been written
+	head    map[string]any // the status and headers, from when they are written until they are sent
+	body    bytes.Buffer   // what has been written and not sent
 }
 
 func (w *response) Header() http.Header { return w.header }
@@ -96,10 +98,7 @@ func (w *response) WriteHeader(status int) {
 	if w.begun {
 		return
 	}
-	cookies := map[string]any{}
-	for _, c := range (&http.Response{Header: w.header}).Cookies() {
-		cookies[c.Name] = c.Value
-	}
+	w.cookies.keep(w.header)
 	headers := []any{}
 	for name, values := range w.header {
 		for _, value := range values {
@@ -108,9 +107,7 @@ func (w *response) WriteHeader(status int) {
 	}
 	_, disposition, _ := mime.ParseMediaType(w.header.Get("Content-Disposition")) // only downloads have one
 	w.begun = true
-	w.head = map[string]any{
-		"status": status, "headers": headers, "cookies": cookies, "filename": disposition["filename"],
-	}
+	w.head = map[string]any{"status": status, "headers": headers, "filename": disposition["filename"]}
 }
 
 func (w *response) Write(p []byte) (int, error) {

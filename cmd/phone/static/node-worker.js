@@ -2,7 +2,7 @@
 // The dedicated worker that runs the node. It holds the lock itself, so the lock is released exactly when the node can
 // no longer write. Two nodes on one data directory would sign conflicting records.
 import './wasm_exec.js'
-import {Exchange} from './exchange.js'
+import {answer} from './exchange.js'
 
 /**
  * @typedef {object} Node the functions that the Go program provides
@@ -16,8 +16,6 @@ const scope = /** @type {any} */ (self)
 let onReady
 /** @type {Promise<Node>} */
 const ready = new Promise(resolve => { onReady = resolve })
-/** @type {Exchange} */
-let exchange
 
 /** @param {unknown} why */
 const fail = why => postMessage({type: 'failed', why: String(why)})
@@ -27,10 +25,7 @@ addEventListener('unhandledrejection', event => fail(event.reason))
 scope.shell = {
   progress: (/** @type {number} */ done, /** @type {number} */ all) => postMessage({type: 'progress', done, all}),
   opened: () => postMessage({type: 'opened'}),
-  erased() {
-    exchange.clearCookies()
-    postMessage({type: 'erased'})
-  },
+  erased: () => postMessage({type: 'erased'}),
   ready(/** @type {Node} */ node) {
     onReady(node)
     postMessage({type: 'ready'})
@@ -52,11 +47,10 @@ async function runProgram() {
 onmessage = async ({data, ports}) => {
   switch (data.type) {
     case 'start':
-      exchange = new Exchange(data.cookies, data.languages)
       scope.coopPipes = data.pipes
       return runProgram()
     case 'request':
-      return exchange.answer((await ready).serve, data.request, ports[0])
+      return answer((await ready).serve, data.request, ports[0])
     case 'enter':
       return postMessage({type: 'entered', path: (await ready).entry(data.invite)})
   }

@@ -75,13 +75,11 @@ const workerEvents = {
     hasNode = true
     claimRequests()
     const pipes = servePipes()
-    const cookies = JSON.parse(localStorage.getItem('cookies') ?? '{}')
-    worker.postMessage({type: 'start', cookies, languages: navigator.languages, pipes}, [pipes])
+    worker.postMessage({type: 'start', pipes}, [pipes])
   },
   progress: ({done, all}) => showProgress(done / all),
   ready: () => location.hash ? enter() : showPage(lastPath()),
   entered: ({path}) => showPage(path),
-  cookies: ({cookies}) => localStorage.setItem('cookies', JSON.stringify(cookies)),
   download: ({file}) => saveFile(file),
   opened() {
     hasKeys = true
