@@ -59,5 +59,7 @@ func (j *cookieJar) clear() {
 
 func (j *cookieJar) save() {
 	encoded, _ := json.Marshal(j.values) // a map of strings cannot fail
-	_ = files.Write(cookiesPath, encoded)
+	if files.Write(cookiesPath, encoded) == nil {
+		_ = files.SyncDir("/")
+	}
 }
