@@ -63,7 +63,9 @@ export function showProgress(fraction) {
 export function showNotice(text, ...actions) {
   hideNotice(text)
   const notice = Object.assign(document.createElement('div'), {id: text, className: 'notice'})
-  notice.append(Object.assign(document.createElement('p'), {textContent: say(text)}), ...actions.map(button))
+  const buttons = document.createElement('div')
+  buttons.append(...actions.map(button))
+  notice.append(Object.assign(document.createElement('p'), {textContent: say(text)}), buttons)
   notice.onclick = event => { if (event.target instanceof HTMLButtonElement) notice.remove() }
   element('#notices').append(notice)
 }

@@ -21,6 +21,8 @@ let worker
 let hasNode = false
 /** Whether the node has keys, and so something to lose. */
 let hasKeys = false
+/** @type {Event & {prompt?: () => void} | undefined} the browser's offer to install the app */
+let installPrompt
 
 /** Takes the invitation out of the address, so that it stays in no history. */
 function takeInvite() {
@@ -83,6 +85,7 @@ const workerEvents = {
   download: ({file}) => saveFile(file),
   opened() {
     hasKeys = true
+    offerInstallation()
     keepStorage()
   },
   erased() {
@@ -104,11 +107,10 @@ async function keepStorage() {
   else if (!localStorage.getItem('knowsEviction')) showNotice('evictableText', ['ok', remember('knowsEviction')])
 }
 
-/** @param {Event & {prompt?: () => void}} event */
-function offerInstallation(event) {
-  event.preventDefault()
-  if (localStorage.getItem('declinedInstall')) return // the browser's menu still offers it
-  showNotice('installText', ['install', () => event.prompt?.()], ['no', remember('declinedInstall')])
+/** Offers to install the app once it has keys. Before that, the installed app would open without the invitation. */
+function offerInstallation() {
+  if (!installPrompt || !hasKeys || localStorage.getItem('declinedInstall')) return
+  showNotice('installText', ['install', () => installPrompt?.prompt?.()], ['no', remember('declinedInstall')])
 }
 
 /** Safari keeps a tab's storage apart from the installed app's, and may delete it. So no keys are made in a tab. */
@@ -154,7 +156,11 @@ function run() {
   }
   otherTabs.onmessage = () => { if (hasNode) releaseNode() }
   addEventListener('hashchange', () => { if (hasNode && location.hash) enter() })
-  addEventListener('beforeinstallprompt', offerInstallation)
+  addEventListener('beforeinstallprompt', event => {
+    event.preventDefault()
+    installPrompt = event
+    offerInstallation()
+  })
   addEventListener('appinstalled', () => { if (hasKeys) keepStorage() })
   watchForUpdates()
   if (!sessionStorage.getItem('released')) return startWorker()
