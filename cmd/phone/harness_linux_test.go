@@ -30,7 +30,7 @@ import (
 var (
 	shots    = flag.String("shots", "", "save screenshots in this `directory`")
 	patience = flag.Duration("patience", 2*time.Minute, "how long to wait for each step")
-	console  = flag.Bool("console", false, "log the browser's console even if the test passes")
+	console  = flag.Bool("console", false, "log each wait, and the browser's console even if the test passes")
 )
 
 const (
@@ -233,6 +233,11 @@ func (b *tab) text() string {
 // eventually waits for a condition. If it does not come true, the test ends and shows the screen.
 func (b *tab) eventually(what string, condition func() bool) {
 	b.t.Helper()
+	defer func(began time.Time) {
+		if b.t.Helper(); *console {
+			b.t.Logf("%.1f s for %s", time.Since(began).Seconds(), what)
+		}
+	}(time.Now())
 	for deadline := time.Now().Add(*patience); !condition(); time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			b.screenshot("failed")
