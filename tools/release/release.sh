@@ -29,18 +29,22 @@ build() {
 	$GO build -buildvcs=false "${flags[@]}" -ldflags "$link" -o "$1" ./cmd/coop 2>"$work/log" || fail "$(cat "$work/log")"
 }
 
-# again FILE checks that the build is reproducible: a rebuild in another directory, with no cache, must be identical.
-again() {
+copy_sources() {
 	mkdir -p "$work/else/where"
 	cp -R go.mod go.sum cmd crdt node sync ui "$work/else/where"
+}
+
+# again FILE checks that the build is reproducible: a rebuild in another directory, with no cache, must be identical.
+again() {
+	copy_sources
 	(cd "$work/else/where" && GOCACHE=$work/else/cache build "$work/else/coop")
 	cmp "$1" "$work/else/coop" || fail "two builds for $GOOS/$GOARCH differ"
 	rm -rf "$work/else"
 }
 
-# bill FILE lists the modules linked into a program, as CycloneDX. A module without a checksum is a local replacement.
+# bill converts the output of "go version -m" to CycloneDX. A module without a checksum is a local replacement.
 bill() {
-	$GO version -m "$1" | awk -v version="$VERSION" '
+	awk -v version="$VERSION" '
 		function library(name, at) { printf "{\"type\":\"library\",\"name\":\"%s\",\"version\":\"%s\",\"purl\":\"pkg:golang/%s@%s\"}", name, at, name, at }
 		NR == 1 {
 			printf "{\"bomFormat\":\"CycloneDX\",\"specVersion\":\"1.5\",\"version\":1,\n"
@@ -51,11 +55,11 @@ bill() {
 		END { print "\n]}" }'
 }
 
-# notices prints the licences of third-party code and assets.
+# notices PACKAGE prints the licences of third-party code and assets.
 notices() {
 	{
 		echo "Go $($GO env GOROOT)"
-		$GO list -deps -f '{{with .Module}}{{if not (or .Main .Replace)}}{{.Path}} {{.Dir}}{{end}}{{end}}' ./cmd/coop | sort -u
+		$GO list -deps -f '{{with .Module}}{{if not (or .Main .Replace)}}{{.Path}} {{.Dir}}{{end}}{{end}}' "$1" | sort -u
 	} | while read -r name dir; do
 		printf '\n==> %s <==\n' "$name"
 		find "$dir/" -maxdepth 1 -type f -iregex '.*/\(licen[cs]e\|copying\|notice\)[^/]*' -print0 | sort -z | xargs -0 -r cat
@@ -71,12 +75,13 @@ notices() {
 # pack NAME builds the packages from the directory NAME.
 pack() {
 	find "$work/$1" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
-	if [ "$GOOS" != linux ]; then
+	if [ "$GOOS" = darwin ] || [ "$GOOS" = windows ]; then
 		rm -f "$OUT/$1.zip"
 		(cd "$work" && find "$1" | sort | zip -qX -@ "$OUT/$1.zip")
 		return
 	fi
 	tar -C "$work" --sort=name --owner=0 --group=0 --numeric-owner -c "$1" | gzip -n >"$OUT/$1.tar.gz"
+	[ "$GOOS" = linux ] || return 0
 	for format in $FORMATS; do
 		(cd "$work/$1" && "$work/nfpm" package -f "$here/nfpm.yaml" -p "$format" -t "$OUT/$1.$format" >/dev/null)
 	done
@@ -114,10 +119,36 @@ release() {
 	build "$program"
 	if $EXACT; then again "$program"; fi
 	cp LICENSE docs/install.md "$dir"
-	notices >"$dir/NOTICES.txt"
-	bill "$program" >"$OUT/$name.cdx.json"
+	notices ./cmd/coop >"$dir/NOTICES.txt"
+	$GO version -m "$program" | bill >"$OUT/$name.cdx.json"
 	pack "$name"
 	echo "$name: $(stat -c %s "$program") bytes"
+}
+
+# release_phone packages the phone app. The hashes of its files are also published by themselves, so that anyone can
+# check what a host serves.
+release_phone() {
+	local name=coop-$VERSION-phone flags=(-version "$VERSION")
+	local dir=$work/$name
+	$EXACT || flags+=(-quick)
+	$GO build -o "$work/phone" ./cmd/phone
+	"$work/phone" "${flags[@]}" -o "$dir"
+	if $EXACT; then
+		copy_sources
+		# Compression is deterministic and slow, so only its input is compared.
+		(cd "$work/else/where" && GOCACHE=$work/else/cache "$work/phone" -version "$VERSION" -quick -o ../phone >/dev/null)
+		zcmp "$dir/coop.wasm.gz" "$work/else/phone/coop.wasm.gz" || fail "two builds of the phone app differ"
+		rm -rf "$work/else"
+	fi
+	export GOOS=js GOARCH=wasm CGO_ENABLED=0
+	cp "$dir/SHA256SUMS" "$OUT/$name.sha256"
+	cp LICENSE "$dir"
+	notices ./cmd/phone >"$dir/NOTICES.txt"
+	{ # "go version -m" cannot read WebAssembly
+		$GO env GOVERSION
+		$GO list -deps -f '{{with .Module}}{{if not .Replace}}dep {{.Path}} {{.Version}} {{.Sum}}{{end}}{{end}}' ./cmd/phone | sort -u
+	} | bill >"$OUT/$name.cdx.json"
+	pack "$name"
 }
 
 mkdir -p "$OUT"
@@ -125,5 +156,7 @@ mkdir -p "$OUT"
 tag=$(git describe --tags --abbrev=0 --match 'v[0-9]*' 2>/dev/null || echo v0.0.0)
 export NUMBER=${tag#v}+$SOURCE_DATE_EPOCH
 [ -z "$FORMATS" ] || $GO build -C "$here" -o "$work/nfpm" github.com/goreleaser/nfpm/v2/cmd/nfpm
-for system in $SYSTEMS; do (release "$system"); done
+for system in $SYSTEMS; do
+	if [ "$system" = phone ]; then (release_phone); else (release "$system"); fi
+done
 cd "$OUT" && sha256sum "coop-$VERSION"-* >SHA256SUMS
