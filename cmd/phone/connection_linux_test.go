@@ -11,10 +11,18 @@ import (
 
 // watchConnections makes the shell list its WebRTC connections in globalThis.connections. While globalThis.stalled is
 // set, new ones never open.
-const watchConnections = `globalThis.connections = [], globalThis.RTCPeerConnection = class extends RTCPeerConnection {
-	constructor() { super(), connections.push(this) }
-	setRemoteDescription(answer) { return globalThis.stalled ? new Promise(() => {}) : super.setRemoteDescription(answer) }
-}`
+const watchConnections = `(() => {
+	const frames = HTMLIFrameElement.prototype, {get} = Object.getOwnPropertyDescriptor(frames, 'contentWindow')
+	globalThis.connections = []
+	Object.defineProperty(frames, 'contentWindow', {get() {
+		const inner = get.call(this)
+		if (this.getRootNode() === document) return inner // the frame that shows the pages
+		return {RTCPeerConnection: class extends inner.RTCPeerConnection {
+			constructor() { super(), connections.push(this) }
+			setRemoteDescription(sdp) { return globalThis.stalled ? new Promise(() => {}) : super.setRemoteDescription(sdp) }
+		}}
+	}})
+})()`
 
 // returnToApp tells the shell that it was off screen for some time and is visible again.
 func (p *phone) returnToApp(after time.Duration) {
@@ -31,7 +39,7 @@ func (p *phone) returnToApp(after time.Duration) {
 	})()`, after.Milliseconds()))
 }
 
-// TestSweepPhoneReconnects returns to the app in several states, and then moves the shop's computer to a new address.
+// TestSweepPhoneReconnects returns to the app in several states, and after the shop's computer has moved.
 func TestSweepPhoneReconnects(t *testing.T) {
 	shop, bo := newShop(t), newPhone(t, newAppHost(t))
 	bo.join(shop, "Bo")
@@ -78,6 +86,15 @@ func TestSweepPhoneReconnects(t *testing.T) {
 	bo.run(`page.querySelector('main form.box button').click()`) // by its label, "Connecting…" would match first
 	bo.await("Connected to your co-op.")
 	syncs("Apples")
-	bo.restart()
+
+	// The browser starts and dials with no network at all, and the Wi-Fi comes later.
+	bo.kill()
+	bo.setWiFi(false)
+	bo.start()
+	bo.launch("")
+	bo.run(watchConnections)
+	bo.returnToApp(time.Second)
+	bo.awaitTrue("a dial without a network", `connections.some(c => c.remoteDescription)`)
+	bo.setWiFi(true)
 	syncs("Pears")
 }

@@ -38,6 +38,7 @@ export function servePipes() {
 
   /** @param {boolean} stale whether the existing pipes are probably dead */
   const wake = (stale) => {
+    currentScope?.retire();
     if (stale) pipes.forEach((close) => close());
     worker.postMessage("wake");
   };
@@ -68,15 +69,16 @@ export function servePipes() {
 async function dial(target, port, pipes) {
   /** @type {RTCPeerConnection | undefined} */
   let connection;
+  const scope = (currentScope ??= new Scope());
   const close = () => {
     if (!pipes.delete(close)) return;
-    connection?.close();
+    if (connection) scope.close(connection);
     port.postMessage("close");
     port.close();
   };
   pipes.add(close);
   try {
-    const peer = (connection = newConnection());
+    const peer = (connection = scope.open());
     peer.oniceconnectionstatechange = peer.onconnectionstatechange = () => {
       if (peer.iceConnectionState === "disconnected" || peer.connectionState === "failed") close();
     };
@@ -90,23 +92,66 @@ async function dial(target, port, pipes) {
   }
 }
 
+/** @type {Scope | undefined} the scope for new connections */
+let currentScope;
+
+/**
+ * A Scope is a window in which connections are made. In Chromium it is an empty frame, which is
+ * replaced when the network may have changed: a document that first dialled while the browser had
+ * no network never finds a local address again.
+ */
+class Scope {
+  #holder = document.createElement("div");
+  #window = globalThis;
+  #connections = 0;
+
+  constructor() {
+    if (!("userAgentData" in navigator)) return; // only Chromium has it
+    const frame = document.createElement("iframe");
+    this.#holder.hidden = true;
+    this.#holder.attachShadow({ mode: "closed" }).append(frame); // the page's selectors must not find it
+    document.documentElement.append(this.#holder);
+    this.#window = /** @type {Window & typeof globalThis} */ (frame.contentWindow);
+  }
+
+  /** Returns a new connection, which must be passed to {@link Scope.close} in the end. */
+  open() {
+    collectClosedConnections();
+    const connection = new this.#window.RTCPeerConnection();
+    this.#connections++;
+    return connection;
+  }
+
+  /** @param {RTCPeerConnection} connection */
+  close(connection) {
+    const foundAddress = connection.localDescription?.sdp.includes("a=candidate:");
+    connection.close();
+    this.#connections--;
+    if (!foundAddress || this !== currentScope) this.retire();
+  }
+
+  /** Makes later connections use a new scope. This one lasts until its connections are closed. */
+  retire() {
+    if (this === currentScope) currentScope = undefined;
+    if (this.#connections === 0) this.#holder.remove();
+  }
+}
+
 let connectionsMade = 0;
 
 /**
- * Returns a new connection. Chromium allows 500, and counts closed ones until they are garbage
- * collected. A page that only dials allocates too little to cause that, so a phone away from the
- * shop would soon be unable to dial at all. A large buffer prompts a collection, and takes no
- * physical memory because it is never touched.
+ * Prompts a garbage collection on every hundredth call. Chromium allows 500 connections, and counts
+ * closed ones until they are collected. A page that only dials allocates too little to cause that,
+ * so a phone away from the shop would soon be unable to dial at all. The buffers take no physical
+ * memory, because they are never touched.
  */
-function newConnection() {
-  if (++connectionsMade % 100 === 0) {
-    try {
-      for (let i = 0; i < 2; i++) new ArrayBuffer(128 << 20);
-    } catch {
-      // A failed allocation prompts a collection too.
-    }
+function collectClosedConnections() {
+  if (++connectionsMade % 100 !== 0) return;
+  try {
+    for (let i = 0; i < 2; i++) new ArrayBuffer(128 << 20);
+  } catch {
+    // A failed allocation prompts a collection too.
   }
-  return new RTCPeerConnection();
 }
 
 /**
@@ -129,7 +174,7 @@ function forward(channel, port, close) {
   channel.addEventListener("open", () => port.postMessage("open"), { once: true });
   channel.onclose = channel.onerror = close;
   channel.onmessage = ({ data }) => {
-    if (data instanceof ArrayBuffer && data.byteLength > 0) port.postMessage(new Uint8Array(data), [data]);
+    if (typeof data !== "string" && data.byteLength > 0) port.postMessage(new Uint8Array(data), [data]);
   };
   port.onmessage = ({ data }) => {
     if (data === "close") return close();
