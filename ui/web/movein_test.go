@@ -38,7 +38,7 @@ func moveInPages(t *testing.T, ctx context.Context) {
 	if len(p.Effects) != 1 || p.Title != "Opening balances from TimeOverflow" {
 		t.Errorf("%q has %d effects", p.Title, len(p.Effects))
 	}
-	says(t, a.get("/decisions/"+p.ID.String()), "Carry over 2 balances", "Bo Lindqvist")
+	says(t, a.get("/decisions/"+p.ID.String()), "carry over 2 balances", "Bo Lindqvist")
 	looks(t, ctx, a, map[string]string{
 		"movein-decision": "/decisions/" + p.ID.String(),
 		"movein":          "/books/move-in",
