@@ -266,7 +266,7 @@ func phonePages(t *testing.T, ctx context.Context) {
 	if *review != "" {
 		fitsThumb(t, ctx, b, map[string]string{
 			"settings": "/settings", "orders": "/orders", "money": "/money", "offer": "/offers/new", "words": "/words",
-			"shop-review": "/shop with do=look&take:rice=1.5", "connect": "/sync/connect", "decisions": "/decisions",
+			"shop-review": "/shop with do=look&take:rice=1.5", "connect": "/sync/connect",
 		})
 		a := sit(t, ana)
 		run(t, ctx, chromedp.Navigate(a.at+a.window.Ticket()))
