@@ -184,11 +184,13 @@ func syncCmd(t *terminal) *cobra.Command {
 	var wait bool
 	var timeout time.Duration
 	c := &cobra.Command{
-		Use: "sync [PEER|ADDR|CODE]", Short: "Sync with other computers now",
+		Use: "sync [PEER|ADDR|-]", Short: "Sync with other computers now",
 		GroupID: "node", Args: args(cobra.MaximumNArgs(1)),
 		Long: `Coop syncs automatically; this command does it right now. It syncs with all connected
 computers, or with one. Give a member's name, or an address that coop peers shows on their
-computer.`,
+computer.
+
+With -, it asks for an invitation code of your co-op and connects to the addresses in it.`,
 		RunE: func(c *cobra.Command, a []string) error {
 			if !t.running() {
 				return notRunning()
@@ -197,8 +199,15 @@ computer.`,
 			if len(a) == 1 {
 				q.Peer = a[0]
 			}
-			if invite, err := member.ParseInvite(start.FindCode(q.Peer)); err == nil {
-				q = api.SyncQ{Code: invite.String()}
+			if q.Peer == "-" {
+				code, err := t.codeFrom(q.Peer)
+				if err == nil {
+					_, err = member.ParseInvite(code)
+				}
+				if err != nil {
+					return err
+				}
+				q = api.SyncQ{Code: code}
 			}
 			out, err := t.syncOnce(c.Context(), q, wait, timeout)
 			if err != nil {
