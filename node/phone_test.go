@@ -60,7 +60,6 @@ func TestPhoneAnnouncesItselfOnce(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	phone := joinByPhone(t, street, ana, ana.DeviceCode(0), "phone")
 	nodetest.AwaitSame(ana, phone)
-	before := ana.See().State.Records
 	phone.Reopen()
 	street.Meet(ana, phone)
 	for range 6 {
@@ -68,8 +67,12 @@ func TestPhoneAnnouncesItselfOnce(t *testing.T) {
 	}
 	nodetest.AwaitSame(ana, phone)
 	key := phone.See().Device
-	if got := ana.See().State.Records - before; got != 6 {
-		t.Errorf("%d records were written, want only the 6 listings", got)
+	written := nodetest.Ask(ana, func(d *desk.Desk) uint64 {
+		h := d.Coop.History()
+		return uint64(h.At(h.TipsOf(key)[0]).Seq)
+	})
+	if written != 7 {
+		t.Errorf("the phone wrote %d records, want the announcement and 6 listings", written)
 	}
 	if !nodetest.Ask(ana, func(d *desk.Desk) bool { return d.Coop.IsPhone(key) && !d.Coop.IsPhone(d.Device) }) {
 		t.Error("the phone and the laptop are not told apart")
