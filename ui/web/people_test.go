@@ -105,7 +105,7 @@ func TestInvite(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	says(t, page, "It does not run on phones", program)
+	says(t, page, "Phones can join once your co-op hosts the phone app", program)
 	says(t, a.post("/invites", "do", "poster", "code", code), "Willow Street", "Valid for 2 people",
 		"Ask Ana for a copy")
 	if file := a.post("/invites", "do", "keep", "code", code); strings.TrimSpace(file) != code {
