@@ -14,7 +14,7 @@ SHOTS   ?= bin/screenshots
 PAGES   ?= TestPages
 READS   ?= en,de,es
 QUICK   ?= . ./crdt/... ./sync/wire ./sync/replica ./sync/bundle ./node/keys ./node/desk ./node/wish ./ui/words
-SYSTEMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
+SYSTEMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64 phone
 FORMATS ?= deb rpm
 EXACT   ?= true
 OUT     ?= bin/release
@@ -37,7 +37,7 @@ SWEEPS = ^Test($(subst $() ,|,$(strip $(LONG))))$$
 TARGETS = $(sort $(dir $(shell grep -rl '^func BenchmarkTarget' --include='*_test.go' ./cmd ./crdt ./node ./ui)))
 
 # The packages that run goroutines side by side.
-RACY = ./sync/p2p ./node ./ui/api ./crdt/table ./node/album ./node/photos
+RACY = ./sync/p2p ./sync/pipe ./node ./ui/api ./crdt/table ./node/album ./node/photos
 
 # Under the race detector, these would watch a single goroutine for minutes.
 SEQUENTIAL = Sweep|Anything|Floods|Language|ManyTroubles
@@ -50,7 +50,7 @@ bin/coop lint race test sweep check: export GOGC = 400
 export GOFLAGS := $(filter-out -gcflags=all=-dwarf=false,$(shell $(GO) env GOFLAGS)) -gcflags=all=-dwarf=false
 
 .PHONY: help build run demo install uninstall test sweep quick check foreground background lint race small vuln pin sim \
-	fuzz mutate bench assets screenshots axe release clean
+	fuzz mutate bench assets screenshots axe phone release clean
 
 build: bin/coop ## build the program
 
@@ -102,6 +102,7 @@ foreground:
 
 # The tests often wait, so work that only computes runs beside them at the lowest priority.
 background:
+	nice -n 19 $(MAKE) phone EXACT=false
 	nice -n 19 $(TEST) -race -list '^$$' $(RACY) ./ui/web
 	nice -n 19 $(MAKE) lint
 
@@ -127,7 +128,7 @@ small: ## run every other target once, on a small workload
 	timeout 480 $(MAKE) bench BENCH='-small -runs 2'
 	timeout 240 $(MAKE) mutate RULES='^crdt/blob '
 	timeout 480 $(MAKE) fuzz FUZZ=1x BELOW=./crdt/record
-	timeout 480 $(MAKE) release SYSTEMS=linux/$$($(GO) env GOARCH) FORMATS= EXACT=false OUT=bin/small
+	timeout 900 $(MAKE) release SYSTEMS="linux/$$($(GO) env GOARCH) phone" FORMATS= EXACT=false OUT=bin/small
 	timeout 120 $(MAKE) assets ASSETS=-check
 	timeout 480 $(MAKE) screenshots PAGES=TestPages/photos SHOTS=bin/small/screenshots
 	timeout 240 $(MAKE) axe PAGES=TestPages/photos READS=es
@@ -175,6 +176,9 @@ screenshots: ## save a picture of every page in SHOTS, and update those in the d
 
 axe: ## audit every page with axe-core in the languages READS, in both themes and at four sizes
 	$(TEST) ./ui/web -run '$(PAGES)' -count 1 -timeout 60m -reads $(READS)
+
+phone: ## write the phone app to bin/phone; EXACT=false is faster but makes a larger download
+	$(GO) run ./cmd/phone -version '$(VERSION)' -o bin/phone $(if $(filter false,$(EXACT)),-quick)
 
 release: build ## package Coop for SYSTEMS in OUT; EXACT=false is faster but not reproducible
 	GO='$(GO)' VERSION='$(VERSION)' SYSTEMS='$(SYSTEMS)' FORMATS='$(FORMATS)' EXACT=$(EXACT) OUT='$(abspath $(OUT))' tools/release/release.sh
