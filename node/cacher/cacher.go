@@ -26,12 +26,6 @@ import (
 )
 
 const (
-	// minUncached is the number of uncached records at which a save becomes due.
-	// A start after a crash has to replay them. The threshold grows with the
-	// co-op, so that a long catch-up does not rewrite everything again and
-	// again.
-	minUncached = 2000
-
 	idleDelay    = time.Second // a save waits until no record has arrived for this long
 	maxSaveDelay = time.Minute // but it waits no longer than this
 
@@ -48,7 +42,7 @@ const (
 // switches.
 func maxInHeap(kept int) int { return max(minHeapLimit, kept/32) }
 
-var minHeapLimit = 40_000 // a variable so that tests can lower it
+var minHeapLimit = initialHeapLimit // a variable so that tests can lower it
 
 // A Cacher manages the caches of one node. Set the exported fields, except
 // Covers, before the first call. All records of the co-op must be in the store
@@ -180,7 +174,7 @@ func (c *Cacher) mustSwitch() bool   { return c.Coop.History().Len()-c.mapped >=
 // is any work for it.
 func (c *Cacher) Due() (in time.Duration, owed bool) {
 	switch {
-	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.Covers/2):
+	case !c.shouldSwitch() && c.uncached() < max(minUncached, c.Covers/uncachedRatio):
 		c.dueSince = time.Time{}
 		return 0, false
 	case c.dueSince.IsZero():
