@@ -12,6 +12,7 @@ import (
 	"net/http"
 	"path"
 	"regexp"
+	"runtime"
 	"strings"
 	"sync"
 
@@ -65,6 +66,9 @@ func styleSheet(pattern string) (css []byte) {
 	for _, name := range names {
 		b, _ := files.ReadFile(name) // embedded, so reading cannot fail
 		css = append(css, b...)
+	}
+	if runtime.GOOS == "js" {
+		return css // it crosses no network there, and shrinking it would delay each start
 	}
 	return cssPadding.ReplaceAll(css, []byte("$1$2"))
 }
