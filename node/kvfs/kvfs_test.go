@@ -203,14 +203,15 @@ func TestPurgeSurvivesCrashes(t *testing.T) {
 			return nil
 		}
 		crashed, host.Before = f.Purge() != nil, nil
-		if f = open(t, host); crashed {
+		if crashed {
+			f = open(t, host)
 			expect(t, f, want)
 			check(t, f.Purge())
 		}
-		expect(t, open(t, host), want)
 		if host.Retains([]byte("secret")) || host.Used() > 2*len(large)+1000 {
 			t.Fatalf("after a crash at step %d, old data remains among %d bytes", steps, host.Used())
 		}
+		expect(t, open(t, host), want)
 	}
 }
 
