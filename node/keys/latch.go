@@ -105,7 +105,10 @@ func (l *Latch) Protect(guard, passphrase, before string) error {
 	}
 	l.home.changing.Lock()
 	defer l.home.changing.Unlock()
-	return l.home.writeSecrets(l.home.Secrets(), w)
+	if err := l.home.writeSecrets(l.home.Secrets(), w); err != nil {
+		return err
+	}
+	return l.home.purgeSecrets()
 }
 
 // Words returns the recovery phrase, which must be shown only to the user. It

@@ -97,6 +97,11 @@ func (h *Home) ForgetWords(paper string) error {
 	if err := h.updateSecrets(func(s *Secrets) { s.Words = "" }); err != nil {
 		return err
 	}
+	return h.purgeSecrets()
+}
+
+// purgeSecrets makes the earlier versions of the secrets unrecoverable.
+func (h *Home) purgeSecrets() error {
 	if err := files.Purge(); err != nil {
 		return writeError(h.path(secretsFile), err)
 	}
