@@ -154,8 +154,9 @@ type waitPage struct {
 	CoopName string // according to the invitation
 	Refused  bool   // whether a member has refused the request
 
-	Received int // how many records have arrived
-	Expected int // how many there will be in all, or 0 while no peer is sending them
+	Admitted bool // whether a peer has accepted this node, and so is sending the records
+	Received int  // how many records have arrived
+	Expected int  // how many there will be in all, or 0 until a peer has said so
 }
 
 // showWaiting redirects to Home once the computer is admitted. After a recovery, Home offers to remove the lost device.
@@ -176,6 +177,7 @@ func showWaiting(v *api.View, r *visit) (shown, error) {
 	}
 	for _, p := range v.Peers {
 		if p.Live {
+			d.Admitted = true
 			d.Expected = max(d.Expected, d.Received+int(min(p.Left, math.MaxInt32)))
 		}
 	}
