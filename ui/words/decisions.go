@@ -114,7 +114,7 @@ var decisionMessages = Table{
 	"does/erase":        {Text: "permanently erase the listing or comment {0#}"},
 	"does/expel":        {Text: "expel {0}"},
 	"does/members":      {Text: "approve membership for {0}"},
-	"does/office":       {Text: "make {0} a {1t}"},
+	"does/office":       {Text: "give {0} the role {1t}"},
 	"does/office-taken": {Text: "remove {0} as {1t}"},
 	"does/readmit":      {Text: "lift the expulsion of {0}"},
 	"does/recover": {

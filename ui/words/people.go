@@ -47,8 +47,8 @@ var peopleMessages = Table{
 		Hint: "let the computer join as a guest under its own name, then propose that guest",
 	},
 
-	"office/held":     {Text: "{0} is already a {1t}"},
-	"office/not-held": {Text: "{0} is not a {1t}"},
+	"office/held":     {Text: "{0} already has the role {1t}"},
+	"office/not-held": {Text: "{0} does not have the role {1t}"},
 	"office/unknown":  {Text: "there is no role {0q}. The roles are {1}"},
 
 	"rest/acted":    {Text: "{0} has been active since the proposal was made, so they cannot be marked inactive"},
