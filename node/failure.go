@@ -9,7 +9,7 @@ import (
 )
 
 // writable returns nil if records can be accepted and written now. Work is not
-// even started on a nearly full disk, so the node resumes by itself when there
+// even started on a nearly full disk, so the node resumes automatically when there
 // is space again.
 func (n *Node) writable() error {
 	if n.broken != nil {

@@ -10,7 +10,7 @@ import "coop/node/store"
 // syncsByFileName is the small value that is not empty if the last sync was by file.
 const syncsByFileName = "syncs-by-file"
 
-// fileSync is what the node knows about its use of sync files.
+// fileSync tracks the node's use of sync files.
 type fileSync struct {
 	last bool // whether the last sync was by file and not over the network
 	read bool // whether this process has read a sync file

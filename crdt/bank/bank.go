@@ -114,7 +114,7 @@ func (k Key) Payment() record.ID {
 	return ledger.DerivedID(d.Cause, d.Label, d.Party)
 }
 
-// Version is what one person signed for a line.
+// Version is a line as one person signed it.
 type Version struct {
 	_      struct{} `cbor:",toarray"`
 	By     record.ID

@@ -67,7 +67,7 @@ func (e Env) SetLevy(b LevyBody) error {
 	return e.Ledger.SetLevy(l)
 }
 
-// Assessment is what one periodic levy takes from one account.
+// Assessment is the amount that one periodic levy takes from one account.
 type Assessment struct {
 	Levy   ledger.Levy
 	Base   int64 // the minor units to which its rate applies; 0 for dues

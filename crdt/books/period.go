@@ -68,7 +68,7 @@ func (s *State) Open(people *member.State) (Period, bool) {
 	return p, true
 }
 
-// endKey is what a teller's statement applies to. Statements lapse if the bylaws move the period's end.
+// endKey identifies the subject of a teller's statement. Statements lapse if the bylaws move the period's end.
 type endKey struct {
 	_      struct{} `cbor:",toarray"`
 	Period PeriodNumber

@@ -24,7 +24,7 @@ const (
 	Settled   Status = "settled"
 )
 
-// Event is what happened in one [Step]. Each [Status] is also the event that leads to it.
+// Event is the kind of a [Step]. Each [Status] is also the event that leads to it.
 type Event string
 
 // The events that leave the status as it is.

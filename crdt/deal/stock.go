@@ -21,7 +21,7 @@ const (
 	Unlimited             // nothing is counted, as for a listing without stock
 )
 
-// Stock is what the owner of a listing has to give.
+// Stock is the availability of a listing.
 type Stock struct {
 	_     struct{} `cbor:",toarray"`
 	Count int64    // unsold items, or the capacity if the listing is [Bookable]

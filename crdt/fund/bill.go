@@ -20,7 +20,7 @@ type BillBody struct {
 	Source record.ID  `field:"6"` // a hash of the file that it was read from, or zero; each is used only once
 }
 
-// BillLine is what a bill asks of one person.
+// BillLine is one person's part of a bill.
 type BillLine struct {
 	From   record.ID `field:"1"`
 	Amount int64     `field:"2"` // minor units

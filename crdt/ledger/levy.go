@@ -80,7 +80,7 @@ func (s *State) SetLevy(l Levy) error {
 	return nil
 }
 
-// Charge is what one levy takes from one payer.
+// Charge is the amount that one levy takes from one payer.
 type Charge struct {
 	_      struct{} `cbor:",toarray"`
 	Levy   LevyName

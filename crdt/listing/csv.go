@@ -393,7 +393,7 @@ func (t *Table) addRow(l line, cols columns, o TableOptions) {
 	t.Rows = append(t.Rows, Row{Draft: d, Row: l.row, Fields: slices.Sorted(maps.Keys(l.cells)), Cells: l.cells})
 }
 
-// missingValues are what programs and people write in place of a number that they lack.
+// missingValues are the placeholders that programs and people write for a missing number.
 var missingValues = []string{"-", "–", "—", "?", "n/a", "na", "nan", "inf", "null", "none", "undefined"}
 
 // readMissingPrice handles a price cell that holds no price. It closes the row if the cell says that

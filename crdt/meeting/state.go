@@ -56,7 +56,7 @@ func (m Meeting) Latest() (Signature, bool) {
 	return m.Signatures[len(m.Signatures)-1], true
 }
 
-// Signature is what the chair or the secretary signed.
+// Signature is the chair's or the secretary's approval of the minutes.
 type Signature struct {
 	_       struct{} `cbor:",toarray"`
 	By      record.ID

@@ -24,7 +24,7 @@ type Item struct {
 	Refunded int64 // the amount of both kinds of refund; at most Charge
 }
 
-// Sold is what a settled order keeps of an article that somebody wanted or that was delivered.
+// Sold is a settled order's summary of an article that somebody wanted or that was delivered.
 type Sold struct {
 	_                      struct{} `cbor:",toarray"`
 	Number                 uint32

@@ -75,7 +75,7 @@ type Listed struct {
 	Net      int64 // the invoiced net price
 }
 
-// Basket is what one member wants from an order.
+// Basket is one member's part of an order.
 type Basket struct {
 	_        struct{} `cbor:",toarray"`
 	Lines    []Line

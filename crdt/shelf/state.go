@@ -57,7 +57,7 @@ const (
 	Reversed Status = "reversed"
 )
 
-// Booking is what one member took at one time.
+// Booking is one member's purchase.
 type Booking struct {
 	_      struct{} `cbor:",toarray"`
 	ID     record.ID

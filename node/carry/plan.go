@@ -37,7 +37,7 @@ type Source struct {
 	Text     func(proposal.Proposal) string // returns the text that was put to the vote
 }
 
-// Plan is what one data folder carries over. Member IDs in it are those of the successor.
+// Plan lists the things that one data folder carries over. Member IDs in it are those of the successor.
 type Plan struct {
 	Predecessor record.ID       `json:"predecessor"`
 	Title       string          `json:"title"` // begins the titles of the founder's proposals

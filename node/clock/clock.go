@@ -43,7 +43,7 @@ const (
 // Floor is a time before any co-op existed, in Unix milliseconds.
 var Floor = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
 
-// Clock is what is known about the local clock. Times are in Unix milliseconds
+// Clock tracks how reliable the local clock is. Times are in Unix milliseconds
 // and offsets in milliseconds.
 type Clock struct {
 	_      struct{} `cbor:",toarray"`

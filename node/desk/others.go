@@ -11,7 +11,7 @@ import (
 	"coop/sync/replica"
 )
 
-// Others is what a node remembers about other devices after their sessions end. It covers only devices that were added
+// Others keeps the last known state of other devices after their sessions end. It covers only devices that were added
 // to the co-op.
 type Others struct {
 	Parted map[record.Key]time.Time // when the last session with each device ended

@@ -77,7 +77,7 @@ func (d *database) transact(mode string, issue func(store js.Value)) error {
 	}
 	err = try(func() { issue(txn.Call("objectStore", objectStore)) })
 	if err != nil {
-		_ = try(func() { txn.Call("abort") }) // it may have aborted by itself
+		_ = try(func() { txn.Call("abort") }) // it may have aborted already
 		return err
 	}
 	return await(txn, "oncomplete", "onabort")

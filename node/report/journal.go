@@ -37,7 +37,7 @@ func dayOf(t time.Time) day {
 
 func (d day) String() string { return time.Unix(int64(d)*secondsPerDay, 0).UTC().Format(time.DateOnly) }
 
-// header is what a journal declares. All of its text is on one line.
+// header holds the declarations of a journal. All of its text is on one line.
 type header struct {
 	coop     string
 	id       record.ID

@@ -12,7 +12,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// numberFormat is what an Excel number format says about the meaning of a number.
+// numberFormat is the meaning that an Excel number format gives a number.
 type numberFormat struct {
 	date, clock, percent bool
 	digits               int    // the width to which a code is padded with zeros, or 0

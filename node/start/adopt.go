@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 )
 
-// adoption is what a new co-op decides right after its founding. The founding record always has rules version 1, so
+// adoption holds a new co-op's decisions right after its founding. The founding record always has rules version 1, so
 // that its format never changes.
 type adoption struct {
 	rules   int64

@@ -12,7 +12,7 @@ import (
 	"coop/node/past"
 )
 
-// evidenceSubject is what the stored history of a predecessor shows when it is verified.
+// evidenceSubject is the subject that a predecessor's stored history shows when it is verified.
 const evidenceSubject = "ledger"
 
 // openProposalTexts returns the texts that the open proposals put to the vote.

@@ -26,7 +26,7 @@ const (
 	unfinishedFile = "upgrading"
 )
 
-// UpgradeAs is what a person provides to upgrade a data folder.
+// UpgradeAs holds a person's choices for upgrading a data folder.
 type UpgradeAs struct {
 	Code  string // an invitation to the successor, or empty to found it
 	Words string // the recovery phrase, needed only if the old folder lacks it

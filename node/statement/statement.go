@@ -35,7 +35,7 @@ type File struct {
 	Header     []string    // a table's header row, or else its first entry
 }
 
-// Statement is what a file says about one account.
+// Statement is the part of a file that covers one account.
 type Statement struct {
 	Account  string   // the IBAN or account number, or "" if the file names none
 	Currency string   // the ISO 4217 code, or "" if the file names none

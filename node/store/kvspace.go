@@ -22,7 +22,7 @@ const (
 	freeingPoll    = 100 * time.Millisecond
 )
 
-// errQuotaFull is what a browser reports in place of [Full].
+// errQuotaFull is the error that a browser reports in place of [Full].
 var errQuotaFull error = reason.New("storage/full")
 
 func (s *kvStore) Room() error {

@@ -13,7 +13,7 @@ import (
 // maxScanRecords is the number of records that [Store.Scan] reads at once.
 const maxScanRecords = 1024
 
-// damage is what an open store knows about its own damage.
+// damage records the damage found in an open store.
 type damage struct {
 	mu         sync.Mutex
 	opened     bool         // whether Open has succeeded; it leaves no file behind otherwise

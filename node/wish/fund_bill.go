@@ -26,7 +26,7 @@ type SendBill struct {
 	BatchFile
 }
 
-// BillLine is what a [SendBill] asks of one person.
+// BillLine is one person's part of a [SendBill].
 type BillLine struct {
 	Who    string `json:"who"` // a name or an ID prefix
 	Amount string `json:"amount,omitempty"`

@@ -11,7 +11,7 @@ import (
 	"coop/node/desk"
 )
 
-// BasketLine is what a member wants of one article. Quantities are pieces, or weights such as "1.5" or "500 g".
+// BasketLine is a member's quantity of one article. Quantities are pieces, or weights such as "1.5" or "500 g".
 type BasketLine struct {
 	Code      string `json:"code"` // the article's code, or its name if that is unique
 	Count     string `json:"count"`

@@ -30,7 +30,7 @@ type Config struct {
 	Forked    bool                                      // whether the device equivocated and must not sign
 	Transport []byte                                    // this node's transport identity, as peers see it
 	Secret    [32]byte                                  // the network secret
-	// Card is what a newcomer presents in the handshake: a join or recovery request, a device
+	// Card is a newcomer's credential in the handshake: a join or recovery request, a device
 	// request, or its own device card. It is nil on other nodes.
 	Card   []byte
 	Agent  string     // the program's name for peers, such as "coop 0.1.0"

@@ -62,7 +62,7 @@ type (
 		Portions  []Portion         `json:"portions"`  // everyone's, by name
 	}
 
-	// PeriodPurchases is what one period adds to a member's weight.
+	// PeriodPurchases is one period's contribution to a member's weight.
 	PeriodPurchases struct {
 		Period Period `json:"period"`
 		Amount string `json:"amount"`

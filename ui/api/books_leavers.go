@@ -8,7 +8,7 @@ import (
 )
 
 type (
-	// Unsettled is what is open between one person and the co-op.
+	// Unsettled lists the open items between one person and the co-op.
 	Unsettled struct {
 		Who      Who       `json:"who"`
 		Balances []Balance `json:"balances"` // those that are not zero or have a reservation

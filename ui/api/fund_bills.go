@@ -35,7 +35,7 @@ type (
 		Lines  []BillLine `json:"lines,omitempty"`
 	}
 
-	// BillLine is what a bill asks of one person.
+	// BillLine is one person's part of a bill.
 	BillLine struct {
 		Request record.ID `json:"request,omitzero"` // the payment request; absent from a preview
 		Who     Who       `json:"who"`

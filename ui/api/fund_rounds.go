@@ -47,7 +47,7 @@ type (
 		Fund    *record.ID    `json:"fund,omitempty"` // the fund that it received
 	}
 
-	// RoundPledge is what one member has pledged to a project.
+	// RoundPledge is one member's pledge to a project.
 	RoundPledge struct {
 		Who    Who    `json:"who"`
 		Amount string `json:"amount"`

@@ -70,7 +70,7 @@ type (
 		Mine      *Share `json:"mine,omitempty"`    // the user's line
 	}
 
-	// Share is what one member wants and gets of an article. Until delivery, it assumes that all arrives as ordered.
+	// Share is one member's order and allocation of an article. Until delivery, it assumes that all arrives as ordered.
 	Share struct {
 		Who       Who    `json:"who"`
 		Code      string `json:"code"`

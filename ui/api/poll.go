@@ -20,7 +20,7 @@ import (
 )
 
 type (
-	// Poll is what a proposal has beyond a yes/no vote. Its count is the proposal's result.
+	// Poll holds the terms of a proposal that is not a yes/no vote. Its count is the proposal's result.
 	Poll struct {
 		Name    *Said    `json:"name"`              // the name of its type; the hint says what that type is for
 		Motion  bool     `json:"motion"`            // whether it passes or fails one question, and can be amended

@@ -42,7 +42,7 @@ type (
 		Bookings []ShelfBooking `json:"bookings"`
 	}
 
-	// ShelfBooking is what one member took from the shelf at one time.
+	// ShelfBooking is one member's purchase from the shelf.
 	ShelfBooking struct {
 		ID      record.ID   `json:"id"`
 		By      Who         `json:"by"`

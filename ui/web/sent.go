@@ -177,7 +177,7 @@ func (v *visit) stopRepeat(earlier sentForm, exact bool) (next string) {
 	return gone
 }
 
-// formToken is what the forms of a page carry so that they are signed once.
+// formToken identifies the forms of a page, so that each is signed once.
 type formToken struct {
 	inherited string    // the token of the posted form that this page continues, or "" for a new token per form
 	reviewed  time.Time // when this page was shown as a review, or zero if it is not one

@@ -35,7 +35,7 @@ type keyBody struct {
 	Key record.Key
 }
 
-// passTerms is what a root key signs to pass a teller's seat. Format 1 signs another counter.
+// passTerms is the message that a root key signs to pass a teller's seat. Format 1 signs another counter.
 type passTerms struct {
 	_        struct{} `cbor:",toarray"`
 	Coop     record.ID
