@@ -109,7 +109,7 @@ var layers = map[string][]string{
 	},
 	"cmd/internal/release": {},
 	"cmd/internal/apphost": {"crdt/reason"},
-	"cmd/phone":            {"cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
+	"cmd/phone":            {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
 	"cmd/phone/site":       {"sync/pipe"},
 	"cmd/mutate":           {},
 	"cmd/bench": {
