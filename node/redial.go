@@ -29,7 +29,7 @@ func (n *Node) SyncByCode(ctx context.Context, code string) error {
 		go func() { results <- n.Sync(ctx, addr) }()
 	}
 	for range invite.Addrs {
-		// A peer that has not let this node in was reached all the same.
+		// A peer that has not let this node in was still reached.
 		if err := <-results; err == nil || reason.Is(err, "peer/not-let-in") {
 			return nil
 		}
