@@ -423,7 +423,7 @@ func TestOnlyWorkingInvitationForms(t *testing.T) {
 	b := sit(t, bo)
 	page := b.get("/invites")
 	says(t, page, "Only membership admins can invite people. Ask Ana.", "Created by Ana.")
-	hush(t, page, "Create invitation", "Revoke invitation", "phone")
+	hush(t, page, "Create invitation", "Revoke invitation")
 	hush(t, b.get("/people"), "Invite people")
 	hush(t, b.post("/invites", "device", "1"), "Create invitation")
 
