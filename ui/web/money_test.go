@@ -379,7 +379,6 @@ func moneyPages(t *testing.T, ctx context.Context) {
 		for _, h := range all {
 			h.Sleep(11 * 24 * time.Hour)
 		}
-		street.Meet(all...) // sleeping drops connections
 		to := "Ana"
 		if p.by == 0 {
 			to = "Fatou Ndiaye"
