@@ -28,9 +28,11 @@ function reaches(worker, state) {
 export async function install() {
   showScreen('downloading', {text: 'downloadingText', busy: true})
   let details = ''
-  workers.onmessage = ({data}) => {
+  workers.onmessage = ({data, source}) => {
     if (data.type === 'progress') showProgress(data.fraction)
-    if (data.type === 'failed') details = data.why
+    if (data.type !== 'failed') return
+    details = data.why
+    source?.postMessage({type: 'heard'})
   }
   try {
     // A forced reload bypasses an installed worker. Registering it again would need the internet.

@@ -22,9 +22,25 @@ async function install() {
   try {
     await Promise.all(Object.keys(version.files).map(appFile))
   } catch (error) {
-    await tellShells({type: 'failed', why: String(error)})
+    await reportFailure(String(error))
     throw error
   }
+}
+
+const maxReportWait = 10_000 // milliseconds
+let onHeard = () => {}
+
+/**
+ * Tells the shells why the installation failed, and waits for an answer. Otherwise they could see this worker give up
+ * before they get the message.
+ * @param {string} why
+ */
+function reportFailure(why) {
+  return new Promise(resolve => {
+    onHeard = () => resolve(undefined)
+    setTimeout(resolve, maxReportWait)
+    tellShells({type: 'failed', why})
+  })
 }
 
 async function deleteOtherVersions() {
@@ -36,6 +52,7 @@ worker.addEventListener('activate', event => event.waitUntil(deleteOtherVersions
 worker.addEventListener('fetch', event => event.respondWith(route(event.request)))
 worker.addEventListener('message', ({data, source}) => {
   if (data.type === 'activate') worker.skipWaiting()
+  if (data.type === 'heard') onHeard()
   if (data.type === 'claim' && source instanceof Client) claim(source.id)
 })
 

@@ -149,7 +149,8 @@ export function callAPI(path, {method = 'GET', headers = [], body = ''} = {}) {
 
 function run() {
   navigator.serviceWorker.oncontrollerchange = reload
-  navigator.serviceWorker.onmessage = ({data, ports}) => {
+  navigator.serviceWorker.onmessage = ({data, ports, source}) => {
+    if (data.type === 'failed') source?.postMessage({type: 'heard'}) // an update failed; the next check tries again
     if (!hasNode) return
     if (data.type === 'who') claimRequests()
     if (data.type === 'request') worker?.postMessage(data, [...ports, data.request.body.buffer])
