@@ -303,7 +303,7 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 	bo.setInternet(false)
 	bo.start()
 	bo.launch("")
-	bo.press("Español")
+	bo.chooseLanguage("Español", "Save language")
 	if version() != "test" {
 		t.Fatalf("after an interrupted update, the version is %s", version())
 	}
@@ -333,7 +333,7 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 
 // checkRemoval removes the co-op from the phone, which can then join again.
 func checkRemoval(t *testing.T, bo *phone, shop *shop) {
-	bo.press("English")
+	bo.chooseLanguage("English", "Guardar idioma")
 	bo.visit("/remove")
 	bo.fill("[name=coop]", "Willow")
 	bo.run(`page.querySelector('[name=sure]')?.click()`)
@@ -354,4 +354,12 @@ func checkRemoval(t *testing.T, bo *phone, shop *shop) {
 	bo.run(`page.left = true`)
 	bo.awaitNextPage()
 	bo.await("Waiting to join")
+}
+
+// chooseLanguage changes the language in the settings. save is the button's label in the current language.
+func (p *phone) chooseLanguage(name, save string) {
+	p.t.Helper()
+	p.visit("/settings")
+	p.tap(name)
+	p.press(save)
 }
