@@ -236,7 +236,7 @@ func TestUnsurePurgeStopsWrites(t *testing.T) {
 	host := &unsureHost{}
 	f := open(t, host)
 	check(t, f.Write(kv.Set("/a", []byte("kept"))))
-	if f.Purge() == nil || f.Purge() == nil || f.Write(kv.Set("/b", nil)) == nil {
+	if first, again := f.Purge(), f.Purge(); first == nil || again == nil || f.Write(kv.Set("/b", nil)) == nil {
 		t.Error("a write was acknowledged although the current database is unknown")
 	}
 	expect(t, open(t, host), map[string]string{"/a": "kept"})

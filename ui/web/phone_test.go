@@ -158,7 +158,7 @@ func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 
 // TestPhoneLinksToNothingForComputers follows the links of the pages on which a phone differs.
 func TestPhoneLinksToNothingForComputers(t *testing.T) {
-	_, ana, bo := shopWithPhone(t)
+	_, _, bo := shopWithPhone(t)
 	b, fresh := onPhone(t, bo), onPhone(t, nil)
 	forbidden := regexp.MustCompile(`(href|action)="/(found|restore|homes|sample|computer/(guard|past)|sync/stick|` +
 		`books/move-in)|value="(relay|stop|backup|habits|seat)"|[Tt]his computer|<code>coop`)
@@ -177,7 +177,7 @@ func TestPhoneLinksToNothingForComputers(t *testing.T) {
 
 	// Ana has a laptop, which is the teller, and adds a phone.
 	street := nodetest.NewStreet()
-	ana = nodetest.Found(t, street, "Ana")
+	ana := nodetest.Found(t, street, "Ana")
 	second := nodetest.JoinByPhone(t, street, ana.DeviceCode(0), "phone")
 	street.Meet(ana, second)
 	key := second.Await("joined", nodetest.Joined).Device
