@@ -4,7 +4,7 @@
 //
 //	go run ./cmd/phone -o bin/phone
 //
-// The app has four parts, whose scripts are in the directory static:
+// The app has four parts, whose scripts are in the directory site/static:
 //
 //   - The shell (shell.js) is the only top-level page. It starts the worker and holds its WebRTC connections.
 //   - The worker (node-worker.js) holds a Web Lock, so that only one tab has a node, and runs this program.

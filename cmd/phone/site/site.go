@@ -4,6 +4,7 @@ package site
 import (
 	"bytes"
 	"crypto/sha256"
+	"embed"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -103,19 +104,18 @@ func Assemble(root, version string, program []byte, effort Effort) (Files, error
 	return files, nil
 }
 
+//go:embed static
+var static embed.FS
+
 // readSources returns the static files, and the script with which the Go distribution starts a program.
 func readSources(root string) (Files, error) {
-	static := filepath.Join(root, "cmd", "phone", "static")
-	entries, err := os.ReadDir(static)
+	entries, err := static.ReadDir("static")
 	if err != nil {
 		return nil, err
 	}
 	files := Files{"pipe.js": []byte(pipe.Script)}
 	for _, e := range entries {
-		if strings.HasPrefix(e.Name(), ".") { // left by an editor or a file manager
-			continue
-		}
-		if files[e.Name()], err = os.ReadFile(filepath.Join(static, e.Name())); err != nil {
+		if files[e.Name()], err = static.ReadFile("static/" + e.Name()); err != nil {
 			return nil, err
 		}
 	}
