@@ -273,7 +273,7 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 	state := evaluate[string](bo.tab, `navigator.serviceWorker.ready.then(r => r.update()).then(({installing: worker}) =>
 		new Promise(ended => worker.onstatechange = () => ended(worker.state)))`)
 	if state != "redundant" {
-		t.Errorf("a version with the wrong program is %s", state)
+		t.Fatalf("a version with the wrong program is %s", state)
 	}
 
 	// The browser is killed halfway through the download.
