@@ -34,7 +34,7 @@ type Table[K Ordered[K], V any] struct{ untyped }
 //
 // The compiler generates every method of every table type, along with two wrappers, in each package
 // that can reach the type. A co-op's state has about a hundred tables, so each method of Table adds
-// minutes to a full build with tests. Keep them few and small, and prefer a function such as [Scan].
+// noticeably to the time of a build. Keep them few and small, and prefer a function such as [Scan].
 type untyped struct{ tree *tree }
 
 // New returns an empty table.

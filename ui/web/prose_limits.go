@@ -16,7 +16,7 @@ const (
 )
 
 // maxMarkup bounds the lines, line markers and inline delimiters of a text together. Each becomes an element that is
-// parsed, rendered and sanitized. A handbook of the greatest accepted length has about half as many.
+// parsed, rendered and sanitized.
 const maxMarkup = 15_000
 
 // tableDelimiter matches the line below a table's header.
