@@ -113,6 +113,8 @@ Join a co-op:    coop join - --as Bo`,
 		addMeetingCommands, addJoiningCommands, addBankCommands, addFundCommands, addBooksCommands,
 		addAllowanceCommands, addReportCommands, addMoveinCommands, addPhoneCommands,
 		addCategoryCommands, addYearCommands, addHoursCommands, addAttachmentCommands,
+		addHelperCommands, addMenuCommands, addHostingCommands,
+		addReminderCommands, addRoomCommands, addBoardCommands, addClassCommands,
 	} {
 		add(t, root)
 	}

@@ -48,6 +48,8 @@ var modules = []struct {
 	{booksRules{}, member.Bookkeeping}, {allowanceRules{}, member.Allowances}, {invoiceRules{}, member.Invoices},
 	{categoryRules{}, member.Categories}, {yearRules{}, member.FinancialYears}, {hoursRules{}, member.HoursWorked},
 	{attachmentRules{}, member.Attachments},
+	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {hostingRules{}, member.Hosting},
+	{roomRules{}, member.MeetingVotes}, {boardRules{}, member.Boards}, {classRules{}, member.Classes},
 }
 
 // noRules provides a module with defaults that do nothing.

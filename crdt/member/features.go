@@ -43,6 +43,14 @@ const (
 	FinancialYears   Feature = "financial-years"   // accounting days, and years whose accounts members adopt
 	Attachments      Feature = "attachments"       // files on entries, proposals and meetings
 	HoursWorked      Feature = "hours-worked"      // confirmed hours, and dividends by them
+	Helpers          Feature = "helpers"           // acting for someone else, and members without a device
+	Menus            Feature = "menus"             // a co-op chooses the parts that it uses
+	Hosting          Feature = "hosting"           // an always-on node has a name, and may be a teller
+	ManagedPolls     Feature = "managed-polls"     // polls can be extended, withdrawn and given more options
+	MeetingVotes     Feature = "meeting-votes"     // meetings can be moved, and conclude their votes
+	Boards           Feature = "boards"            // boards and committees decide within their powers
+	Classes          Feature = "classes"           // classes of member
+	Hearings         Feature = "hearings"          // an expulsion needs a hearing
 )
 
 // features has the version of the rules that introduced each feature.
@@ -54,6 +62,7 @@ var features = map[Feature]int64{
 
 	BasketMaximum: 3, OrderCorrections: 3, CatalogueOrders: 3, WeeklyOrders: 3, Invoices: 3, ShopEdits: 3,
 	Categories: 3, EntryCorrections: 3, FinancialYears: 3, Attachments: 3, HoursWorked: 3,
+	Helpers: 3, Menus: 3, Hosting: 3, ManagedPolls: 3, MeetingVotes: 3, Boards: 3, Classes: 3, Hearings: 3,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

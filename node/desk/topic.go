@@ -34,7 +34,8 @@ type topic interface {
 var topics = []topic{
 	dealTopic{}, correctionTopic{}, orderTopic{}, basketTopic{}, invoiceTopic{}, shelfTopic{}, shiftTopic{},
 	pollTopic{}, meetingTopic{}, joiningTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
-	allowanceTopic{}, categoryTopic{}, yearTopic{}, hoursTopic{}, attachmentTopic{}, upgradeTopic{},
+	allowanceTopic{}, categoryTopic{}, yearTopic{}, hoursTopic{}, attachmentTopic{},
+	helperTopic{}, menuTopic{}, hostingTopic{}, roomTopic{}, boardTopic{}, classTopic{}, upgradeTopic{},
 }
 
 // noTopic provides a topic with defaults that do nothing.

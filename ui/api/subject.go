@@ -43,6 +43,8 @@ func allSubjects() []subject {
 		shiftSubject(), pollSubject(), meetingSubject(), ledgerSubject(), bankSubject(), fundSubject(), booksSubject(),
 		allowanceSubject(), invoiceSubject(), correctionSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
+		helperSubject(), menuSubject(), hostingSubject(),
+		reminderSubject(), roomSubject(), boardSubject(), classSubject(),
 	}
 }
 

@@ -54,6 +54,7 @@ var sections = []section{
 	shelfSection, shiftSection, pollSection, meetingSection, proxySection, joiningSection, reportSection, bankSection,
 	fundSection, allowanceSection, booksSection, moveinSection, uploadSection,
 	categorySection, yearSection, hoursSection, attachmentSection,
+	helperSection, menuSection, hostingSection, reminderSection, roomSection, boardSection, classSection,
 	rulesSection,
 }
 

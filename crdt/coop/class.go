@@ -1,0 +1,4 @@
+package coop
+
+// classRules is the [module] for classes of member.
+type classRules struct{ noRules }

@@ -1,0 +1,4 @@
+package coop
+
+// roomRules is the [module] for votes at meetings.
+type roomRules struct{ noRules }

@@ -1,0 +1,4 @@
+package desk
+
+// boardTopic is the [topic] for boards and committees.
+type boardTopic struct{ noTopic }

@@ -1,0 +1,3 @@
+package activity
+
+var boardWriters = map[string]writer{}

@@ -1,0 +1,3 @@
+package activity
+
+var classWriters = map[string]writer{}

@@ -1,0 +1,3 @@
+package activity
+
+var helperWriters = map[string]writer{}

@@ -1,0 +1,3 @@
+package activity
+
+var hostingWriters = map[string]writer{}

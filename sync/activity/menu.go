@@ -1,0 +1,3 @@
+package activity
+
+var menuWriters = map[string]writer{}

@@ -1,0 +1,3 @@
+package activity
+
+var roomWriters = map[string]writer{}

@@ -1,0 +1,4 @@
+package api
+
+// boardCommands lists the commands for boards and committees.
+var boardCommands = []Wish{}

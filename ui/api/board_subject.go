@@ -1,0 +1,3 @@
+package api
+
+func boardSubject() subject { return subject{} }

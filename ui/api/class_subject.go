@@ -1,0 +1,3 @@
+package api
+
+func classSubject() subject { return subject{} }

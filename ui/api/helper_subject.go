@@ -1,0 +1,3 @@
+package api
+
+func helperSubject() subject { return subject{} }

@@ -1,0 +1,4 @@
+package api
+
+// hostingCommands lists the commands for the always-on node.
+var hostingCommands = []Wish{}

@@ -1,0 +1,3 @@
+package api
+
+func hostingSubject() subject { return subject{} }

@@ -1,0 +1,3 @@
+package api
+
+func menuSubject() subject { return subject{} }

@@ -1,0 +1,3 @@
+package api
+
+func reminderSubject() subject { return subject{} }

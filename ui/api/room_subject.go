@@ -1,0 +1,3 @@
+package api
+
+func roomSubject() subject { return subject{} }

@@ -1,0 +1,4 @@
+package web
+
+// boardSection declares the pages for boards and committees.
+var boardSection = section{}

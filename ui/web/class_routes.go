@@ -1,0 +1,4 @@
+package web
+
+// classSection declares the pages for classes of member.
+var classSection = section{}

@@ -1,0 +1,4 @@
+package web
+
+// reminderSection declares the pages for reminders outside the app.
+var reminderSection = section{}

@@ -1,0 +1,4 @@
+package web
+
+// roomSection declares the pages for votes at meetings.
+var roomSection = section{}

@@ -1,0 +1,4 @@
+package words
+
+// boardWording has the sentences about boards and committees.
+var boardWording = wording{}

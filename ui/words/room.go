@@ -1,0 +1,4 @@
+package words
+
+// roomWording has the sentences about votes at meetings.
+var roomWording = wording{}
