@@ -1,0 +1,41 @@
+package menu
+
+import "slices"
+
+// Part names a group of pages that a co-op can do without. The values appear in records and do not change.
+type Part string
+
+// The parts.
+const (
+	Orders    Part = "orders"
+	Shop      Part = "shop"
+	Shifts    Part = "shifts"
+	Offers    Part = "offers"
+	Hours     Part = "hours"
+	Meetings  Part = "meetings"
+	Rounds    Part = "rounds"
+	Bank      Part = "bank"
+	Expenses  Part = "expenses"
+	Bills     Part = "bills"
+	Dues      Part = "dues"
+	Shares    Part = "shares"
+	Dividends Part = "dividends"
+	Books     Part = "books"
+)
+
+// Parts returns the parts that this program has, in display order.
+func Parts() []Part {
+	return []Part{
+		Orders, Shop, Shifts, Offers, Hours, Meetings, Rounds, Bank, Expenses, Bills, Dues, Shares, Dividends, Books,
+	}
+}
+
+// Jobs returns the parts that can be a co-op's main job.
+func Jobs() []Part { return []Part{Orders, Shop, Shifts, Offers, Hours} }
+
+// Only returns the choice that uses the given parts and no others.
+func Only(main Part, others ...Part) Choice {
+	hidden := slices.DeleteFunc(Parts(), func(p Part) bool { return p == main || slices.Contains(others, p) })
+	slices.Sort(hidden)
+	return Choice{main, hidden}
+}
