@@ -117,7 +117,15 @@ const (
 	moneyMenu     = "/money"
 	peopleMenu    = "/people"
 	settingsMenu  = "/settings"
-	booksMenu     = "/books" // reached from the money menu
+	manageTab     = "/manage" // the officers' tools
+)
+
+// The menus under [manageTab].
+const (
+	buyingMenu  = "buying"
+	booksMenu   = "/books"
+	reportsMenu = "reports"
+	setupMenu   = "setup"
 )
 
 // menuLink is an entry of the menu above a page.
