@@ -16,6 +16,7 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
@@ -53,6 +54,7 @@ type Acts struct {
 	Years       year.State
 	Hours       hours.State
 	Attachments attachment.State
+	Menus       menu.State
 
 	tallies tallies
 	erased  []record.ID // keys added to Erasures since the last settleErased or clone
@@ -105,6 +107,7 @@ var additions = []struct {
 	{feature: member.FinancialYears, tables: func(a *Acts) []table.Any { return a.Years.Tables() }},
 	{feature: member.HoursWorked, tables: func(a *Acts) []table.Any { return a.Hours.Tables() }},
 	{feature: member.Attachments, tables: func(a *Acts) []table.Any { return a.Attachments.Tables() }},
+	{feature: member.Menus, tables: func(a *Acts) []table.Any { return a.Menus.Tables() }},
 }
 
 // subjectTables returns the added tables that belong to no part.
