@@ -48,13 +48,15 @@ type Ruling struct {
 
 // Amendable returns why the text of p cannot be amended now, or nil.
 func (s *State) Amendable(p Proposal) error {
-	switch poll, ok := s.Polls.Get(p.ID); {
+	switch poll, ok := s.PollOf(p.ID), s.Polls.Has(p.ID); {
 	case p.Status != StatusOpen:
 		return reason.New("proposal/decided")
 	case !ok:
 		return reason.New("amend/old-proposal")
 	case !poll.Type.Motion():
 		return reason.New("amend/not-motion")
+	case poll.Procedure.InRoom:
+		return reason.New("vote/in-room")
 	case len(p.Closers) > 0:
 		return reason.New("amend/closing")
 	case len(poll.Revisions) >= MaxAmendments:
@@ -80,7 +82,7 @@ func (s *State) amend(people *member.State, by member.Member, r *record.Record) 
 		return nil, err
 	}
 	poll := s.PollOf(p.ID)
-	if err := cmp.Or(s.Amendable(p), s.checkAmend(p, poll, b)); err != nil {
+	if err := cmp.Or(s.Amendable(p), s.checkUnlocked(people, p), s.checkAmend(p, poll, b)); err != nil {
 		return nil, err
 	}
 	switch {
@@ -89,22 +91,27 @@ func (s *State) amend(people *member.State, by member.Member, r *record.Record) 
 			return nil, err
 		}
 		if poll.second(people, Second{By: by.ID, Amendment: b.Amendment, Body: r.Body}) < Seconders {
-			s.Polls.Put(p.ID, poll)
+			s.updatePoll(poll)
 			return nil, nil
 		}
 	case by.ID != p.Author:
 		return nil, reason.New("amend/of-another", p.Author)
 	}
+	s.revise(people, &p, &poll, b, r.ID, people.Bylaws.Number(member.AmendDays))
+	return []record.ID{p.ID}, nil
+}
+
+// revise stores the next revision of a motion. Tellers then wait the given number of days.
+func (s *State) revise(people *member.State, p *Proposal, poll *Poll, b AmendBody, at record.ID, days int64) {
 	replaced := Revision{Doc: p.Doc, Version: p.Version, Amendment: b.Amendment}
 	poll.Revisions = append(slices.Clone(poll.Revisions), replaced)
 	poll.Revision, poll.Seconds = poll.Revision+1, nil
 	p.Doc, p.Version, p.ClosesAt = b.Doc, b.Version, b.ClosesAt
-	poll.nextRound(&p, r.ID, people.Bylaws.Number(member.AmendDays))
-	s.lapseVotes(people, &p, &poll)
-	s.Proposals.Put(p.ID, p)
-	s.Polls.Put(p.ID, poll)
-	s.Rulings.Put(AmendmentKey{Poll: p.ID, Amendment: b.Amendment}, Ruling{Record: r.ID, Revision: poll.Revision})
-	return []record.ID{p.ID}, nil
+	poll.nextRound(p, at, days)
+	s.lapseVotes(people, p, poll)
+	s.Proposals.Put(p.ID, *p)
+	s.updatePoll(*poll)
+	s.Rulings.Put(AmendmentKey{Poll: p.ID, Amendment: b.Amendment}, Ruling{Record: at, Revision: poll.Revision})
 }
 
 func (s *State) checkAmend(p Proposal, poll Poll, b AmendBody) error {
@@ -163,7 +170,7 @@ func (s *State) refuse(people *member.State, by member.Member, r *record.Record)
 		return err
 	}
 	key := AmendmentKey{Poll: p.ID, Amendment: b.Amendment}
-	switch poll, ok := s.Polls.Get(p.ID); {
+	switch poll, ok := s.PollOf(p.ID), s.Polls.Has(p.ID); {
 	case p.Status != StatusOpen || !ok || !poll.Type.Motion():
 		return s.Amendable(p)
 	case by.ID != p.Author:
@@ -174,7 +181,7 @@ func (s *State) refuse(people *member.State, by member.Member, r *record.Record)
 		return reason.New("amend/many-refused", MaxRefusals)
 	default:
 		poll.Refusals++
-		s.Polls.Put(p.ID, poll)
+		s.updatePoll(poll)
 		s.Rulings.Put(key, Ruling{Record: r.ID, Note: b.Note})
 		return nil
 	}

@@ -21,7 +21,7 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 	case KindPoll:
 		return nil, s.openPoll(people, by, r)
 	case KindWithdraw:
-		return nil, s.withdraw(by, r)
+		return nil, s.withdraw(people, by, r)
 	case KindCast:
 		return s.cast(people, by, r)
 	case KindClose:
@@ -61,7 +61,7 @@ func (s *State) add(people *member.State, by member.Member, r *record.Record, b 
 	switch {
 	case !contains(people.Voters(), by.ID):
 		return reason.New("proposal/by-associate", by.ID)
-	case !contains(voters, by.ID):
+	case !contains(voters, by.ID) && excludesAnyone(b.Effects):
 		return reason.New("proposal/own-expulsion")
 	case len(voters) < member.MinRemain && expelsMember(people, b.Effects):
 		return reason.New("proposal/few-to-expel", len(voters), member.MinRemain)
@@ -71,8 +71,11 @@ func (s *State) add(people *member.State, by member.Member, r *record.Record, b 
 		return reason.New("proposal/many-open", by.ID, open)
 	}
 	p.ID, p.Author, p.Opened, poll.Began = r.ID, by.ID, r.Time, r.ID
-	s.insert(people, p, poll)
-	return nil
+	p, poll, err := s.prepared(people, b, p, poll)
+	if err == nil {
+		s.insert(people, p, poll)
+	}
+	return err
 }
 
 func expelsMember(people *member.State, effects []Effect) bool {
@@ -82,7 +85,7 @@ func expelsMember(people *member.State, effects []Effect) bool {
 	})
 }
 
-func (s *State) withdraw(by member.Member, r *record.Record) error {
+func (s *State) withdraw(people *member.State, by member.Member, r *record.Record) error {
 	p, err := s.findNamed(r)
 	if err != nil {
 		return err
@@ -95,8 +98,10 @@ func (s *State) withdraw(by member.Member, r *record.Record) error {
 	case s.othersVoted(p) || s.PollOf(p.ID).Began != p.ID: // a run-off continues a poll that others voted on
 		return reason.New("proposal/voted-on")
 	}
-	p.Status, p.Decided = StatusWithdrawn, r.ID
-	s.storeOpen(p)
+	if err := s.checkUnlocked(people, p); err != nil {
+		return err
+	}
+	s.end(people, p, s.PollOf(p.ID), StatusWithdrawn, r.ID)
 	return nil
 }
 
@@ -170,9 +175,11 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	if isZero(poll.Closed) {
 		s.markDeparted(people, &p, departed)
 	}
-	if poll.Simple() {
+	switch {
+	case poll.Procedure.InRoom && isZero(poll.Closed) && !p.isClosed(people):
+	case poll.Simple():
 		p = s.judgeSimple(people, p, poll, at)
-	} else {
+	default:
 		p = s.judgePoll(people, p, poll, at)
 	}
 	return p, p.Status == StatusPassed
@@ -181,20 +188,25 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 // judgeSimple is [State.Judge] for a simple poll. It returns the proposal afterwards.
 func (s *State) judgeSimple(people *member.State, p Proposal, poll Poll, at record.ID) Proposal {
 	closed := p.isClosed(people)
-	if !closed && !p.mayEndEarly(poll.Clauses.Early) || p.staysOpen(closed) {
+	if !closed && !p.mayEndEarly(poll.Clauses.Early) || p.staysOpen(poll, closed) {
 		return p
 	}
 	if closed {
 		poll.Closed, poll.Proxies = at, s.proxiesFor(people, p, poll)
 		for _, proxy := range poll.Proxies {
-			v, _ := s.Voted(p.ID, proxy.Holder)
+			v, _ := s.voteFor(poll, proxy.Voter, proxy.Holder)
 			p.Count.add(v.Option, 1)
 		}
 	}
 	there := s.countMembers(people, p, poll)
-	if status := p.verdict(there, closed); status != StatusOpen {
+	if status := p.verdict(poll, there, closed); status != StatusOpen {
 		p.There = there
-		return s.end(p, poll, status, at)
+		if closed || status == StatusPassed {
+			if poll.End = s.objectionTo(people, p, poll); poll.End != "" {
+				status = StatusRejected
+			}
+		}
+		return s.end(people, p, poll, status, at)
 	}
 	return p
 }

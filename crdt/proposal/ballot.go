@@ -63,7 +63,7 @@ func (s *State) Asked(p Proposal, voter record.ID) bool {
 // counted returns the vote that counts for voter: their own, or else that of their proxy.
 func (s *State) counted(poll Poll, voter record.ID) (Vote, bool) {
 	if holder, ok := poll.HolderFor(voter); ok {
-		voter = holder
+		return s.voteFor(poll, voter, holder)
 	}
 	return s.Voted(poll.ID, voter)
 }
@@ -155,6 +155,9 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	if err := cmp.Or(p.checkVoter(by, ballot), s.checkNewest(ballot, m)); err != nil {
 		return nil, err
 	}
+	if poll.Procedure.InRoom {
+		return nil, reason.New("vote/in-room")
+	}
 	v.Late = p.Status != StatusOpen || !isZero(poll.Closed)
 	m.Lapsed = m.Revision < poll.Revision && !poll.Type.Stance(m.Marks).Opposes()
 	old, replaces := s.Voted(p.ID, by.ID)
@@ -178,7 +181,7 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	if poll.Simple() {
 		s.Proposals.Put(p.ID, p)
 	} else {
-		s.Polls.Put(p.ID, poll)
+		s.updatePoll(poll)
 	}
 	return []record.ID{p.ID}, nil
 }

@@ -10,29 +10,41 @@ import (
 const millisPerDay = 24 * 60 * 60 * 1000
 
 // Silent returns the number of voters who have not voted and still may.
-func (p Proposal) Silent() int { return len(p.Voters) - len(p.Gone) - p.Count.Cast() }
+func (p Proposal) Silent() int { return max(0, len(p.Voters)-len(p.Gone)-p.Count.Cast()) }
+
+// Result is [Poll.Result] for a proposal that no meeting or board decides.
+func (p Proposal) Result() tally.Result { return Poll{}.Result(p) }
+
+// ResultAmong is [Poll.ResultAmong] for a proposal that no meeting or board decides.
+func (p Proposal) ResultAmong(t There) tally.Result { return Poll{}.ResultAmong(p, t) }
 
 // Result counts the votes of a simple poll against the electorate that was frozen when
 // it was opened. For other types, see [State.Recount].
-func (p Proposal) Result() tally.Result {
-	return p.Rule.Count(p.Count, len(p.Voters), p.Silent(), p.Quorum)
+func (poll Poll) Result(p Proposal) tally.Result {
+	if poll.Procedure.InRoom {
+		return countBy(poll.Method(p.Rule), p.Count, max(len(p.Voters), p.Count.Cast()), 0, p.Quorum)
+	}
+	return countBy(poll.Method(p.Rule), p.Count, len(p.Voters), p.Silent(), p.Quorum)
 }
 
-// ResultAmong counts the votes against the membership that t describes. A
-// proposal passes only if this count and [Proposal.Result] both pass.
-func (p Proposal) ResultAmong(t There) tally.Result {
-	return p.Rule.Count(t.Count, t.Members, len(p.Voters)-len(t.Away)-t.Count.Cast(), t.Quorum)
+// ResultAmong counts the votes against the membership that t describes. A proposal passes only if this count and
+// [Poll.Result] both pass. Papers have no names, so they have no second count.
+func (poll Poll) ResultAmong(p Proposal, t There) tally.Result {
+	if poll.Procedure.InRoom {
+		return poll.Result(p)
+	}
+	return countBy(poll.Method(p.Rule), t.Count, t.Members, len(p.Voters)-len(t.Away)-t.Count.Cast(), t.Quorum)
 }
 
 // electoratePassed reports whether the first count has passed. Effects with a notice
 // period pass only once voting is closed.
-func (p Proposal) electoratePassed(closed bool) bool {
-	return p.Result().Passes(closed) && (closed || Patience(p.Effects) == 0)
+func (p Proposal) electoratePassed(poll Poll, closed bool) bool {
+	return poll.Result(p).Passes(closed) && (closed || Patience(p.Effects) == 0 && !poll.Procedure.FullTerm)
 }
 
 // cannotPass reports whether a proposal that has not passed never will: voting is
 // closed, or it would fail even if all outstanding voters voted yes.
-func (p Proposal) cannotPass(closed bool) bool { return closed || !p.Result().Possible }
+func (p Proposal) cannotPass(poll Poll, closed bool) bool { return closed || !poll.Result(p).Possible }
 
 // mayEndEarly reports whether the bylaws let the votes so far decide p before its close.
 func (p Proposal) mayEndEarly(early tally.Early) bool {
@@ -40,16 +52,16 @@ func (p Proposal) mayEndEarly(early tally.Early) bool {
 }
 
 // staysOpen reports whether the proposal stays open whatever the current membership is.
-func (p Proposal) staysOpen(closed bool) bool {
-	return !p.electoratePassed(closed) && !p.cannotPass(closed)
+func (p Proposal) staysOpen(poll Poll, closed bool) bool {
+	return !p.electoratePassed(poll, closed) && !p.cannotPass(poll, closed)
 }
 
 // verdict returns the status that follows from the votes.
-func (p Proposal) verdict(t There, closed bool) Status {
+func (p Proposal) verdict(poll Poll, t There, closed bool) Status {
 	switch {
-	case p.electoratePassed(closed) && p.ResultAmong(t).Passes(closed):
+	case p.electoratePassed(poll, closed) && poll.ResultAmong(p, t).Passes(closed):
 		return StatusPassed
-	case p.cannotPass(closed):
+	case p.cannotPass(poll, closed):
 		return StatusRejected
 	}
 	return StatusOpen
@@ -93,7 +105,8 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	if !ok {
 		return Tally{}, false
 	}
-	poll, result := s.PollOf(id), p.Result()
+	poll := s.PollOf(id)
+	result := poll.Result(p)
 	t := Tally{Proposal: p, Needed: result.Support.Needed, Turnout: result.Turnout.Needed}
 	if t.There = p.There; p.Status == StatusOpen {
 		t.There = s.countMembers(people, p, poll)
@@ -113,7 +126,7 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	}
 	if again != p.Count {
 		p.Count, p.There.Count = again, there
-		t.CouldChange = p.verdict(p.There, true) != t.Proposal.Status
+		t.CouldChange = p.verdict(poll, p.There, true) != t.Proposal.Status
 	}
 	return t, true
 }

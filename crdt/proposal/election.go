@@ -73,13 +73,18 @@ func (s *State) inForce(election record.ID) bool {
 	return p.Status == StatusOpen || p.Status == StatusPassed
 }
 
+// FromFloor reports whether an election takes its nominations at a meeting, instead of from an earlier poll.
+func (s *State) FromFloor(people *member.State, t Terms) bool {
+	return people.Has(member.MeetingVotes) && !isZero(t.Meeting) && !s.Calls.Has(t.Follows)
+}
+
 // checkElection checks that a poll which fills a role has its mandate and leaves no nominee out.
 func (s *State) checkElection(people *member.State, by member.Member, t Terms) error {
 	fill, fills := FillOf(t.Effects)
 	if !fills {
 		return nil
 	}
-	if t.Type == tally.TypeDraw {
+	if t.Type == tally.TypeDraw || s.FromFloor(people, t) {
 		return s.checkMandate(people, by, t, fill.Role)
 	}
 	nominees, err := s.Nominees(people, t.Follows, fill.Role)
@@ -120,10 +125,10 @@ func (s *State) noteElection(id record.ID, t Terms) {
 	if !fills {
 		return
 	}
-	if t.Type != tally.TypeDraw {
+	if t.Type != tally.TypeDraw && s.Calls.Has(t.Follows) {
 		nominations := s.PollOf(t.Follows)
 		nominations.Next = id
-		s.Polls.Put(t.Follows, nominations)
+		s.updatePoll(nominations)
 	}
 	key := MandateKey{Role: fill.Role, Decision: t.Mandate}
 	if m, ok := s.Mandates.Get(key); ok {

@@ -101,6 +101,6 @@ func (s *State) reveal(people *member.State, r *record.Record) ([]record.ID, err
 	}
 	poll.Lot = slices.Clone(poll.Lot)
 	poll.Lot[i].Nonce = b.Nonce[:]
-	s.Polls.Put(poll.ID, poll)
+	s.updatePoll(poll)
 	return []record.ID{poll.ID}, nil
 }

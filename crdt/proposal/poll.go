@@ -56,6 +56,9 @@ type Poll struct {
 	Winners []int       // the options that won
 	Chosen  []record.ID // the people who won: by opting in, in a draw, or as options
 	Next    record.ID   // its run-off, or the latest election among its nominees
+
+	// Procedure has a table of its own, because a released row cannot grow. Only [State.PollOf] fills it in.
+	Procedure Procedure `cbor:"-"`
 }
 
 // Choice is one option of a poll. It has a text, a time, a person, or several of these.
@@ -90,6 +93,7 @@ const (
 // none, and is described as a simple poll without amendments or proxies.
 func (s *State) PollOf(id record.ID) Poll {
 	if poll, ok := s.Polls.Get(id); ok {
+		poll.Procedure, _ = s.procedures.Get(id)
 		return poll
 	}
 	return Poll{
@@ -100,15 +104,26 @@ func (s *State) PollOf(id record.ID) Poll {
 // updatePoll stores a changed poll, unless its proposal was opened under rules version 1.
 func (s *State) updatePoll(poll Poll) {
 	if s.Polls.Has(poll.ID) {
-		s.Polls.Put(poll.ID, poll)
+		s.putPoll(poll)
 	}
 }
 
-// Simple reports whether the poll is answered by yes, no or abstain and counted by [Proposal.Result].
+func (s *State) putPoll(poll Poll) {
+	s.putProcedure(poll.ID, poll.Procedure)
+	poll.Procedure = Procedure{}
+	s.Polls.Put(poll.ID, poll)
+}
+
+// Simple reports whether the poll is answered by yes, no or abstain and counted by [Poll.Result].
 func (poll Poll) Simple() bool { return poll.Type == tally.TypeSimple }
 
 // AcceptsVotes reports whether a vote on the proposal id would still be in time.
 func (s *State) AcceptsVotes(id record.ID) bool {
+	return s.Unclosed(id) && !s.PollOf(id).Procedure.InRoom
+}
+
+// Unclosed reports whether the proposal id is open, and the tellers have not closed voting.
+func (s *State) Unclosed(id record.ID) bool {
 	return s.Undecided.Has(id) && s.PollOf(id).Closed == record.ID{}
 }
 

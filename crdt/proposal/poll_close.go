@@ -42,7 +42,7 @@ func (s *State) addCloser(people *member.State, p Proposal, device record.Key, r
 	s.Proposals.Put(p.ID, p)
 	if !poll.Simple() {
 		poll.Commitments = append(slices.Clone(poll.Commitments), commit)
-		s.Polls.Put(p.ID, poll)
+		s.updatePoll(poll)
 	}
 	return nil
 }
@@ -69,7 +69,9 @@ func (s *State) ClosingTime(
 ) (at int64, known bool) {
 	poll := s.PollOf(p.ID)
 	opened, known := held(poll.Began)
-	at = p.Over(people, opened)
+	if !poll.Procedure.InRoom {
+		at = p.Over(people, opened)
+	}
 	for _, w := range []Wait{poll.Wait, {Since: poll.Meeting, Days: people.Bylaws.Number(member.MeetingNotice)}} {
 		if !isZero(w.Since) {
 			since, ok := held(w.Since)
@@ -78,6 +80,10 @@ func (s *State) ClosingTime(
 	}
 	if isZero(poll.Closed) {
 		at += people.Bylaws.Number(member.GraceDays) * millisPerDay
+	}
+	for _, f := range forumsOf(people) {
+		adjusted, ok := f.closingTime(sitting{s, people, p, poll}, held, at)
+		at, known = adjusted, known && ok
 	}
 	return at, known
 }

@@ -27,7 +27,7 @@ type Recount struct {
 // Recount counts the ballots of p. It visits every voter.
 func (s *State) Recount(people *member.State, p Proposal) Recount {
 	poll := s.PollOf(p.ID)
-	if p.Status == StatusWithdrawn || s.AcceptsVotes(p.ID) {
+	if p.Status == StatusWithdrawn || s.Unclosed(p.ID) {
 		p.There = s.countMembers(people, p, poll)
 		poll.markIneligible(people, p)
 	}
@@ -49,7 +49,7 @@ func (poll Poll) CountNothing(p Proposal) Counting {
 // contest returns the input of a count, without its electorate.
 func (poll Poll) contest(rule Rule) tally.Contest {
 	c := tally.Contest{
-		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top, Majority: rule.Method(),
+		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top, Majority: poll.Method(rule),
 		Excluded: poll.Excluded, Seed: poll.Seed(),
 	}
 	for i, o := range poll.Choices {
@@ -67,11 +67,23 @@ func (poll Poll) contestAmong(p Proposal, voters []record.ID, size, outstanding 
 	if poll.Simple() {
 		c.Clauses.Quorum = quorum
 	}
+	if poll.Procedure.Bar.Set() {
+		c.Clauses.Quorum, c.Clauses.OfElectorate = 0, false
+	}
 	return c
 }
 
 // countBoth returns the first and the second count. The membership of the second is p.There.
 func (s *State) countBoth(p Proposal, poll Poll) (first, second Counting) {
+	for _, f := range forums {
+		if c, ok := f.count(s, p, poll); ok {
+			return c, c
+		}
+	}
+	if poll.Procedure.InRoom {
+		first = poll.countPapers(p)
+		return first, first
+	}
 	var all, ofMembers []tally.Vote
 	var members []record.ID
 	for _, voter := range p.Voters {
@@ -172,7 +184,7 @@ func (poll *Poll) markIneligible(people *member.State, p Proposal) {
 	}
 	poll.Withdrawn, poll.Excluded = nil, nil
 	for i, c := range poll.Choices {
-		if !isZero(c.Person) && gone(c.Person) {
+		if !isZero(c.Person) && gone(c.Person) || slices.Contains(poll.Procedure.StoodDown, i) {
 			poll.Withdrawn = append(poll.Withdrawn, i)
 		}
 	}

@@ -18,7 +18,7 @@ func (s *State) judgePoll(people *member.State, p Proposal, poll Poll, at record
 		return s.conclude(people, p, poll, first, second, at)
 	case !isZero(poll.Closed) && closed:
 		poll.End = EndSpoiled
-		return s.end(p, poll, StatusRejected, at)
+		return s.end(people, p, poll, StatusRejected, at)
 	case closed:
 		return s.closeVoting(people, p, poll, at)
 	case poll.Type.Motion() && poll.Clauses.Early != tally.AtClose && poll.countTotals(p).EndsEarly:
@@ -34,9 +34,12 @@ func (s *State) endEarly(people *member.State, open Proposal, poll Poll, at reco
 	p.There = s.countMembers(people, p, poll)
 	switch first, second := s.countBoth(p, poll); {
 	case !first.Carried:
-		return s.end(p, poll, StatusRejected, at)
+		return s.end(people, p, poll, StatusRejected, at)
 	case second.Certain:
-		return s.end(p, poll, StatusPassed, at)
+		if poll.End = s.objectionTo(people, p, poll); poll.End != "" {
+			return s.end(people, p, poll, StatusRejected, at)
+		}
+		return s.end(people, p, poll, StatusPassed, at)
 	}
 	return open
 }
@@ -49,7 +52,9 @@ func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at
 	p.There = s.countMembers(people, p, poll)
 	poll.markIneligible(people, p)
 	first, second := s.countBoth(p, poll)
-	switch {
+	switch poll.End = s.objectionTo(people, p, poll); {
+	case poll.End != "":
+		return s.end(people, p, poll, StatusRejected, at)
 	case !(first.Quorate() && second.Quorate()) && poll.Clauses.Extend > 0 && !poll.Extended:
 		p, poll = open, before
 		p.ClosesAt = min(p.ClosesAt+poll.Clauses.Extend*millisPerDay, record.MaxTime)
@@ -62,7 +67,7 @@ func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at
 		return s.conclude(people, p, poll, first, second, at)
 	}
 	s.Proposals.Put(p.ID, p)
-	s.Polls.Put(p.ID, poll)
+	s.updatePoll(poll)
 	return p
 }
 
@@ -84,10 +89,10 @@ func (s *State) conclude(
 ) Proposal {
 	switch {
 	case !decisive(first.Outcome):
-		return s.end(p, poll, StatusRejected, at)
+		return s.end(people, p, poll, StatusRejected, at)
 	case (poll.Type.Motion() || poll.changesAnything(p)) && !second.agrees(first.Outcome):
 		poll.End = EndDisagreed
-		return s.end(p, poll, StatusRejected, at)
+		return s.end(people, p, poll, StatusRejected, at)
 	}
 	poll.Winners, poll.Chosen = first.Winners, slices.Concat(poll.Elected, first.Chosen)
 	var won []Effect
@@ -104,19 +109,22 @@ func (s *State) conclude(
 		poll.End = EndTied
 	}
 	if len(first.Tied) > 0 && len(first.Winners) == 0 {
-		return s.end(p, poll, StatusRejected, at)
+		return s.end(people, p, poll, StatusRejected, at)
 	}
 	p.Effects = slices.Concat(p.Effects, won)
-	return s.end(p, poll, StatusPassed, at)
+	return s.end(people, p, poll, StatusPassed, at)
 }
 
-// end stores a proposal that has just passed or been rejected.
-func (s *State) end(p Proposal, poll Poll, status Status, at record.ID) Proposal {
+// end stores a proposal that has just passed, been rejected or been withdrawn.
+func (s *State) end(people *member.State, p Proposal, poll Poll, status Status, at record.ID) Proposal {
 	if p.Status, p.Decided = status, at; status == StatusPassed {
 		p.Failed = make([]reason.Reason, len(p.Effects))
 	}
 	s.storeOpen(p)
 	s.updatePoll(poll)
+	for _, f := range forumsOf(people) {
+		f.ended(sitting{s, people, p, poll})
+	}
 	return p
 }
 
@@ -132,7 +140,8 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 	t := Terms{
 		OpenBody: OpenBody{
 			Doc: tied.Doc, Version: tied.Version, Title: tied.Title, Rule: tied.Rule, Effects: tied.Effects,
-			Electorate: member.Roll(people.Voters()), ClosesAt: min(tied.ClosesAt+days*millisPerDay, record.MaxTime),
+			Electorate: member.Roll(Electorate(people, tied.Effects)),
+			ClosesAt:   min(tied.ClosesAt+days*millisPerDay, record.MaxTime),
 		},
 		Type: before.Type, Seats: max(1, before.Seats) - len(before.Winners), Top: before.Top, Follows: tied.ID,
 		Meeting: before.Meeting,
@@ -147,6 +156,7 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 	p.ID, p.Author, p.Opened = RunOffID(tied.ID), tied.Author, tied.ClosesAt
 	poll.Clauses, poll.Began, poll.Elected = before.Clauses, at, before.Chosen
 	poll.Clauses.Tie, poll.Wait = tally.TieLot, Wait{Since: at, Days: days}
+	poll.Procedure.Bar = before.Procedure.Bar
 	s.insert(people, p, poll)
 	return p.ID
 }

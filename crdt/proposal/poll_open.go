@@ -187,8 +187,11 @@ func (s *State) insert(people *member.State, p Proposal, poll Poll) {
 		return
 	}
 	poll.ID = p.ID
-	s.Polls.Put(p.ID, poll)
+	s.putPoll(poll)
 	if !isZero(poll.Meeting) {
 		s.byMeeting.Put(table.Link{Under: poll.Meeting, Rank: int64(people.Acts), ID: p.ID}, true)
+	}
+	for _, f := range forumsOf(people) {
+		f.opened(sitting{s, people, p, poll})
 	}
 }

@@ -148,6 +148,9 @@ type State struct {
 	markings  table.Table[record.ID, Marking] // by vote; see [State.MarkingOf]
 	byHolder  table.Index                     // Grants by holder, in log order
 	byMeeting table.Index                     // Polls by meeting, in log order
+
+	// The tables of rules version 3.
+	procedures table.Table[record.ID, Procedure] // by poll
 }
 
 func (s *State) tables() []table.Any {
@@ -163,17 +166,22 @@ func (s *State) AddedTables() []table.Any {
 	}
 }
 
+// LaterTables is like [State.AddedTables] for rules version 3.
+func (s *State) LaterTables() []table.Any {
+	return []table.Any{&s.procedures}
+}
+
 // New returns a state without proposals.
 func New() *State {
 	s := &State{}
-	table.Make(append(s.tables(), s.AddedTables()...))
+	table.Make(slices.Concat(s.tables(), s.AddedTables(), s.LaterTables()))
 	return s
 }
 
 // Clone returns an independent copy in constant time.
 func (s *State) Clone() *State {
 	c := *s
-	table.Part(append(c.tables(), c.AddedTables()...))
+	table.Part(slices.Concat(c.tables(), c.AddedTables(), c.LaterTables()))
 	return &c
 }
 

@@ -47,8 +47,8 @@ func (poll Poll) HolderFor(voter record.ID) (record.ID, bool) {
 
 // Lapsed reports whether the poll or meeting of a grant is over, with all polls of that meeting.
 func (s *State) Lapsed(g Grant) bool {
-	return !isZero(g.Scope) && !s.AcceptsVotes(g.Scope) && !s.Meetings.Has(g.Scope) &&
-		!slices.ContainsFunc(s.PollsOfMeeting(g.Scope), s.AcceptsVotes)
+	return !isZero(g.Scope) && !s.Unclosed(g.Scope) && !s.Meetings.Has(g.Scope) &&
+		!slices.ContainsFunc(s.PollsOfMeeting(g.Scope), s.Unclosed)
 }
 
 // GrantsTo returns the grants that name a holder, earliest first. Some may have lapsed.
@@ -126,20 +126,23 @@ func (s *State) Depart(who record.ID) {
 // proxiesFor returns, sorted by voter, who would receive their holder's ballot if p closed now.
 // Only a holder's own ballot is passed on, so proxies never chain.
 func (s *State) proxiesFor(people *member.State, p Proposal, poll Poll) (all []Proxy) {
-	if poll.Clauses.ProxyMax == 0 || s.Grants.Len() == 0 {
+	if poll.Clauses.ProxyMax == 0 || s.Grants.Len() == 0 || poll.Procedure.InRoom {
 		return nil
 	}
 	eligible := func(id record.ID) bool {
 		return contains(p.Voters, id) && contains(people.Voters(), id) && !contains(p.Gone, id)
 	}
 	for _, holder := range p.Voters {
-		if _, voted := s.Voted(p.ID, holder); !voted || !eligible(holder) {
+		if !eligible(holder) {
 			continue
 		}
 		grants := slices.DeleteFunc(s.GrantsTo(holder), func(g Grant) bool {
 			return !eligible(g.Grantor) || !g.Covers(poll)
 		})
 		for _, g := range grants[:min(len(grants), poll.Clauses.ProxyMax)] {
+			if _, cast := s.voteFor(poll, g.Grantor, holder); !cast {
+				continue
+			}
 			if _, voted := s.Voted(p.ID, g.Grantor); !voted {
 				all = append(all, Proxy{Voter: g.Grantor, Holder: holder})
 			}

@@ -49,7 +49,11 @@ func (r Rule) Poll() bool { return r.Method().UsesQuorum }
 // Count counts votes under r. Outstanding is the number of people in the
 // electorate who may still vote, and quorum is a percentage.
 func (r Rule) Count(votes Count, electorate, outstanding int, quorum int64) tally.Result {
-	return r.Method().Count(tally.Poll{
+	return countBy(r.Method(), votes, electorate, outstanding, quorum)
+}
+
+func countBy(m tally.Method, votes Count, electorate, outstanding int, quorum int64) tally.Result {
+	return m.Count(tally.Poll{
 		Electorate: electorate, Outstanding: outstanding, Quorum: quorum,
 		Ballots: []tally.Ballot{
 			{Marks: []int{tally.Yes}, Voters: votes.Yes},

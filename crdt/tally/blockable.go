@@ -12,8 +12,7 @@ func (c Contest) countBlockable(answers []Answer, votes []Vote, o *Outcome, supp
 		sums[a.Stance] += int(o.Totals[mark])
 	}
 	now := stances{sums[InFavour], sums[Neutral], sums[Against], sums[Blocking]}
-	required := c.requiredSupport()
-	needed := func(s stances) int { return max(required, support(s)) }
+	needed := func(s stances) int { return max(c.requiredSupport(s), support(s)) }
 	carries := func(s stances) bool {
 		return s.blocking < c.blockLimit() && s.inFavour >= needed(s) &&
 			s.inFavour+s.neutral+s.against+s.blocking >= o.Turnout.Needed

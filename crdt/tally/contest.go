@@ -184,7 +184,11 @@ func (c Contest) standing() (options []int) {
 	return options
 }
 
-// requiredSupport returns how many votes in favour c.Majority requires, however the others vote.
-func (c Contest) requiredSupport() int {
-	return c.Majority.Count(Poll{Electorate: c.Electorate}).Support.Needed
+// requiredSupport returns how many votes in favour c.Majority requires, given the ballots.
+func (c Contest) requiredSupport(s stances) int {
+	return c.Majority.Count(Poll{Electorate: c.Electorate, Ballots: []Ballot{
+		{Marks: []int{Yes}, Voters: s.inFavour},
+		{Marks: []int{No}, Voters: s.against + s.blocking},
+		{Marks: []int{Abstain}, Voters: s.neutral},
+	}}).Support.Needed
 }
