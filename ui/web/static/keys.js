@@ -4,16 +4,18 @@ const places = {h: '/', o: '/offers', d: '/decisions', m: '/money', p: '/people'
 const sequenceTimeout = 1500 // milliseconds to wait for the letter after "g"
 let sequenceStart = -sequenceTimeout
 
+const visible = element => element.checkVisibility?.() ?? element.offsetParent !== null
+
 const step = by => {
   const items = [...document.querySelectorAll('main :is(li h2, li h3, li, td) > a, main li .name')]
-    .filter(item => item.checkVisibility())
+    .filter(visible)
   const at = items.indexOf(document.activeElement)
   items[at < 0 ? (by > 0 ? 0 : items.length - 1) : at + by]?.focus()
 }
 
 const keys = {
   '/': () => {
-    const field = [...document.querySelectorAll('main input[type=search], #q')].find(field => field.checkVisibility())
+    const field = [...document.querySelectorAll('main input[type=search], #q')].find(visible)
     field ? field.focus() : location.assign('/find')
   },
   '?': () => location.assign('/settings#keys'),
