@@ -63,6 +63,7 @@ func (n *Node) runDueWork() time.Duration {
 		n.commit() // write the automatic records that were held back
 	}
 	n.repairStore()
+	n.rememberDelivery()
 	if n.eraser.Due() {
 		n.flush()
 		n.eraser.Scrub()

@@ -106,3 +106,23 @@ func saveSightings(o desk.Others, s *store.Store, log *slog.Logger) {
 		log.Warn("cannot save the sync status of other devices", "error", err)
 	}
 }
+
+// rememberDelivery saves a phone's sightings as soon as its changes have reached a
+// peer. A phone's node is killed instead of closed, and would otherwise call those
+// changes unsent at its next start.
+func (n *Node) rememberDelivery() {
+	if !n.cfg.Phone {
+		return
+	}
+	peers := n.replica.Peers()
+	if n.others.See(n.coop, peers); !n.others.NewlyDelivered(n.coop, n.cfg.Home.Device().Public()) {
+		return
+	}
+	others := n.others.Clone()
+	for _, p := range peers {
+		others.Part(n.coop, p.Device, n.cfg.Now())
+	}
+	if n.flush(); n.writable() == nil { // sightings must count only stored records
+		saveSightings(others, n.cfg.Store, n.cfg.Log)
+	}
+}

@@ -79,6 +79,21 @@ func TestPhoneAnnouncesItselfOnce(t *testing.T) {
 	}
 }
 
+// TestPhoneStoresThatItDelivered reads the store of a running node, because a phone's node is never closed.
+func TestPhoneStoresThatItDelivered(t *testing.T) {
+	street, ana, _ := nodetest.Willow(t, true)
+	phone := joinByPhone(t, street, ana, ana.Code(0), "Bo")
+	for range 2 {
+		before := phone.Store.Count()
+		phone.Offers("Plums") // no teller acknowledges a listing
+		phone.Await("the stored sighting", func(*desk.Desk) bool {
+			var stored []desk.Sighting
+			_, err := phone.Store.ReadSmall("others", &stored)
+			return err == nil && desk.NewOthers(stored).Shared[ana.See().Device] > before
+		})
+	}
+}
+
 func TestSyncByCode(t *testing.T) {
 	street, ana, _ := nodetest.Willow(t, true)
 	poster := ana.Code(0)

@@ -17,6 +17,8 @@ type Others struct {
 	Parted map[record.Key]time.Time // when the last session with each device ended
 	// how many of this node's records, in order of arrival, each device was seen to hold
 	Shared map[record.Key]int
+
+	delivered history.Ref // the record that [Others.NewlyDelivered] last reported
 }
 
 // Sighting is the stored form of one device's entries in [Others].
@@ -29,7 +31,7 @@ type Sighting struct {
 
 // NewOthers restores the result of [Others.Sightings] from an earlier run.
 func NewOthers(kept []Sighting) Others {
-	o := Others{map[record.Key]time.Time{}, map[record.Key]int{}}
+	o := Others{Parted: map[record.Key]time.Time{}, Shared: map[record.Key]int{}}
 	for _, s := range kept {
 		o.Parted[s.Device], o.Shared[s.Device] = time.UnixMilli(s.Parted), s.Shared
 	}
@@ -61,8 +63,27 @@ func (o Others) See(c *coop.Coop, peers []replica.Peer) {
 	}
 }
 
+// NewlyDelivered reports whether a peer was seen to hold the latest record of this node's device. It reports each
+// record once.
+func (o *Others) NewlyDelivered(c *coop.Coop, device record.Key) bool {
+	tips := c.History().TipsOf(device)
+	if len(tips) != 1 || tips[0] == o.delivered {
+		return false
+	}
+	for _, held := range o.Shared {
+		if int(tips[0]) < held {
+			o.delivered = tips[0]
+			return true
+		}
+	}
+	return false
+}
+
 // Clone returns an independent copy.
-func (o Others) Clone() Others { return Others{maps.Clone(o.Parted), maps.Clone(o.Shared)} }
+func (o Others) Clone() Others {
+	o.Parted, o.Shared = maps.Clone(o.Parted), maps.Clone(o.Shared)
+	return o
+}
 
 // LacksMost is the count at which [Desk.Lacks] stops.
 const LacksMost = 100
