@@ -92,6 +92,15 @@ func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
 	return all
 }
 
+// addedBy marks effects as belonging to the version of the rules that has the feature f.
+func addedBy(f member.Feature, specs map[string]effectSpec) map[string]effectSpec {
+	for kind, spec := range specs {
+		spec.since = f.Since()
+		specs[kind] = spec
+	}
+	return specs
+}
+
 // firstEffects are the effects of rules version 1.
 var firstEffects = map[string]effectSpec{
 	EffectMembers:     membersEffect,
