@@ -148,7 +148,8 @@ func (c *Coop) dequeueCommitted(came bool) {
 	var again []history.Ref
 	minuted := func(w *waiting) bool { return c.minutes.Minuted(w.ref) }
 	for party, q := range c.queues {
-		if came && party.Newcomers || slices.ContainsFunc(q.folded, minuted) ||
+		moved := party.Newcomers || c.committed.People.Linked(party.Person)
+		if came && moved || slices.ContainsFunc(q.folded, minuted) ||
 			slices.ContainsFunc(q.rest, c.minutes.Minuted) {
 			delete(c.queues, party)
 			again = append(again, q.rest...)

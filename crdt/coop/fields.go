@@ -21,6 +21,9 @@ type Field struct {
 // Fields flattens a record's body into its fields, in order. It returns nil if
 // there is no body or this version cannot decode it.
 func Fields(r *record.Record) []Field {
+	if act, owner := Unwrap(r); act != r {
+		return append([]Field{{"owner", owner}, {"kind", act.Kind}}, Fields(act)...)
+	}
 	of := kinds[r.Kind].body
 	if of == nil {
 		return nil

@@ -328,7 +328,7 @@ func (c *Coop) checkReseatTerms(l *branch, r *reseat) error {
 	then := c.stateAt(l, after).People
 	n := 0
 	for _, who := range r.signers {
-		if m, _ := then.Members.Get(who); m.Status == member.StatusMember {
+		if slices.Contains(then.Voters(), who) {
 			n++
 		}
 	}

@@ -11,9 +11,7 @@ type shelfRules struct{ noRules }
 
 func (shelfRules) kinds() map[string]kind {
 	const visitsLines = 16 // extra weight of a refund, which goes through the lines of a booking
-	act := func(s *step, by member.Member, r *record.Record) error {
-		return s.Shop.ApplyIn(s.orderEnv(), by, r)
-	}
+	act := (*step).applyShelf
 	return map[string]kind{
 		shelf.KindStock:  {act: act, body: shelf.StockBody{}},
 		shelf.KindTake:   {act: act, body: shelf.TakeBody{}},
@@ -24,4 +22,8 @@ func (shelfRules) kinds() map[string]kind {
 
 func (shelfRules) superseded() []string {
 	return []string{"shelf/paid", "shelf/reversed", "shelf/surplus-added"}
+}
+
+func (s *step) applyShelf(by member.Member, r *record.Record) error {
+	return s.Shop.ApplyIn(s.orderEnv(), by, r)
 }

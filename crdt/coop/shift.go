@@ -12,7 +12,7 @@ type shiftRules struct{ noRules }
 func (shiftRules) kinds() map[string]kind {
 	const visitsPeople = 4 // extra weight of the acts that go through everyone in a slot
 	const visitsSlots = 16 // extra weight of an edit, which can go through everyone in every slot
-	act := func(s *step, by member.Member, r *record.Record) error { return s.Shifts.Apply(s.People, by, r) }
+	act := (*step).applyShift
 	return map[string]kind{
 		shift.KindOpen:    {act: act, body: shift.OpenBody{}},
 		shift.KindJoin:    {act: act, body: shift.SlotBody{}},
@@ -28,3 +28,8 @@ func (shiftRules) superseded() []string {
 }
 
 func (shiftRules) depart(s *step, who record.ID) { s.Shifts.Depart(who, s.at) }
+
+func (s *step) applyShift(by member.Member, r *record.Record) error {
+	s.forgetSignUp(by.ID, r)
+	return s.Shifts.Apply(s.People, by, r)
+}

@@ -141,6 +141,10 @@ func (c *Coop) tallyOutcome(a *Acts, w *waiting, rejected bool) {
 // unless its request was already paid.
 func (c *Coop) classifyProblem(a *Acts, p Problem, r *record.Record) (TroubleKind, tally) {
 	d, unpaid := a.People.Slots(p.Device), p.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
+	if p.Kind == KindOnBehalf && r != nil {
+		act, _ := Unwrap(r)
+		unpaid = act.Kind == ledger.KindTransfer && p.Reason.Code != ledger.PaidBefore
+	}
 	_, out := a.People.Author(p.Device)
 	switch {
 	case p.Reason.Code == member.NewerRules: // this program is outdated; the author did nothing wrong

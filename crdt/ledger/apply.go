@@ -187,13 +187,13 @@ const Short = "ledger/short"
 const PaidBefore = "payment/request-paid"
 
 // Agreed reports whether a transfer is accepted automatically: it goes to the
-// co-op, pays a request or a former member's debt, reverses a payment, or matches
-// the payee's auto-accept rule.
+// co-op or to a member without a device, pays a request or a former member's debt,
+// reverses a payment, or matches the payee's auto-accept rule.
 func (s *State) Agreed(people *member.State, p Payment) bool {
 	if s.takesTransfers(people, p.To) || p.Request != (record.ID{}) || p.Reverses != (record.ID{}) {
 		return true
 	}
-	if s.LeaverDebt(people, p.payee()) > 0 {
+	if s.LeaverDebt(people, p.payee()) > 0 || people.WithoutDevice(p.To) {
 		return true
 	}
 	clauses, _ := s.Rules.Get(p.To)

@@ -171,8 +171,13 @@ func (s *State) invite(by Member, r *record.Record) error {
 	if !s.maySponsor(by) {
 		return reason.New("member/no-sponsor", by.ID)
 	}
+	return s.issue(by, r.Kind, b)
+}
+
+// issue stores the invitation that an operation of the given kind creates.
+func (s *State) issue(by Member, kind string, b InviteBody) error {
 	if err := b.Key.Check(); err != nil {
-		return unreadable(r.Kind, err)
+		return unreadable(kind, err)
 	}
 	if b.Uses == 0 || b.Uses > MaxUses {
 		return reason.New("invite/uses", b.Uses, MaxUses)
@@ -207,6 +212,7 @@ func (s *State) uninvite(by Member, r *record.Record) error {
 	}
 	i.Revoked = true
 	s.Invites.Put(b.Key, i)
+	s.endAuthorization(i.By, i.helperKey())
 	return nil
 }
 
@@ -302,7 +308,7 @@ func (s *State) checkInviteUsable(c Card) error {
 		return reason.New("invite/revoked", c.Name)
 	case i.Used >= i.Uses:
 		return reason.New(UsedUp, c.Name, i.Used, i.Uses)
-	case !s.maySponsor(issuer):
+	case !s.maySponsor(issuer) && !s.ForHousehold(i):
 		return reason.New("invite/by-no-sponsor", c.Name, i.By)
 	}
 	return nil
@@ -346,6 +352,7 @@ func (s *State) admit(by Member, r *record.Record) error {
 	}
 	m.SponsoredBy, m.Invite, m.Admitted, m.Since = by.ID, c.Invite, r.ID, r.Time
 	s.addDevice(m, c.Device, c.DeviceName)
+	s.joinHousehold(i, m.ID)
 	return nil
 }
 
@@ -393,6 +400,7 @@ func (s *State) remove(m Member, status Status) {
 		if m.Full() {
 			s.Turnover++
 		}
+		s.endHelping(m.ID)
 		m.Offices = nil
 		s.Members.Put(m.ID, s.setStatus(m, status))
 		s.Removals++

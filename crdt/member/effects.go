@@ -46,6 +46,7 @@ func (s *State) MakeArchive(id record.ID) error {
 	if m.Status != StatusAssociate {
 		return reason.New("archive/no-guest", id)
 	}
+	s.endHelping(id)
 	s.Members.Put(id, s.setStatus(m, StatusArchive))
 	return nil
 }
@@ -78,7 +79,7 @@ func (s *State) checkRemoval(m Member, deciders int) error {
 			return reason.New("member/few-decided", id, deciders, MinRemain)
 		}
 		others := len(s.Voters())
-		if m.Status == StatusMember {
+		if slices.Contains(s.Voters(), id) {
 			others--
 		}
 		if others < MinRemain {
@@ -112,6 +113,8 @@ func (s *State) SetOffice(id record.ID, office string, on bool) error {
 		return err
 	case on && !m.Full():
 		return reason.New("member/associate", id)
+	case on && m.WithoutDevice():
+		return reason.New("deviceless/cannot", id)
 	case on && m.Holds(office):
 		return reason.New("office/held", id, office)
 	case !on && !m.Holds(office):
@@ -211,6 +214,8 @@ func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 	switch {
 	case err != nil:
 		return m, err
+	case m.WithoutDevice():
+		return m, reason.New("deviceless/cannot", id)
 	case c.Coop != s.Coop:
 		return m, reason.New("card/other-coop", id)
 	case c.Recovers != id:
@@ -223,8 +228,8 @@ func (s *State) recoverable(id record.ID, c Card) (Member, error) {
 	return m, s.checkDeviceFree(c.Device)
 }
 
-// rekey replaces all of m's keys with those of c. It also cancels their spare root and their open
-// invites, which a thief may have created.
+// rekey replaces all of m's keys with those of c. It also cancels their spare root, their open
+// invites and their authorizations, which a thief may have created.
 func (s *State) rekey(m Member, c Card) {
 	for _, k := range m.Devices {
 		d, _ := s.Devices.Get(k)
@@ -240,6 +245,9 @@ func (s *State) rekey(m Member, c Card) {
 			s.Invites.Put(i.Key, i)
 		}
 	}
+	if !s.Lenient {
+		s.endHelpersOf(m.ID)
+	}
 	m.Root, m.Spare, m.Devices = c.Root, record.ID{}, nil
 	s.Persons.Put(c.Member(), m.ID)
 	s.addDevice(m, c.Device, c.DeviceName)
@@ -254,6 +262,8 @@ func (s *State) Rest(id record.ID, since uint64) error {
 		return err
 	case m.Status != StatusMember:
 		return reason.New("rest/no-voter", id)
+	case m.WithoutDevice():
+		return reason.New("deviceless/cannot", id)
 	case m.Stirred > since:
 		return reason.New("rest/acted", id)
 	}

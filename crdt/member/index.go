@@ -25,29 +25,50 @@ func calledKey(name string, who record.ID) pair {
 	return pair{Under: sha256.Sum256([]byte(text.Fold(name))), Is: who}
 }
 
-// Voters returns the current electorate: the sorted IDs of all active members. The slice is shared
-// and must not be modified.
+// Voters returns the current electorate: the sorted IDs of the members who have a vote and a device.
+// The slice is shared and must not be modified.
 func (s *State) Voters() []record.ID { return s.voters }
+
+// VotersWithoutDevice is like [State.Voters], for the members who can vote only in the room.
+func (s *State) VotersWithoutDevice() []record.ID { return s.votersWithoutDevice }
+
+// RoomVoters returns the sorted IDs of all members who have a vote, with or without a device.
+func (s *State) RoomVoters() []record.ID {
+	return record.SortIDs(slices.Concat(s.voters, s.votersWithoutDevice))
+}
+
+func (s *State) hasVote(m Member) bool { return m.Status == StatusMember }
 
 // Recount rebuilds the electorate. Call it after filling s.Members by any means other than applying
 // operations.
 func (s *State) Recount() {
-	s.voters = nil
+	s.voters, s.votersWithoutDevice = nil, nil
 	for id, m := range s.Members.All() {
-		if m.Status == StatusMember {
+		switch {
+		case !s.hasVote(m):
+		case m.WithoutDevice():
+			s.votersWithoutDevice = append(s.votersWithoutDevice, id)
+		default:
 			s.voters = append(s.voters, id)
 		}
 	}
 }
 
-// setVoter adds id to the electorate or removes it.
-func (s *State) setVoter(id record.ID, votes bool) {
-	switch at, voted := slices.BinarySearchFunc(s.voters, id, record.ID.Compare); {
-	case votes && !voted:
-		s.voters = slices.Concat(s.voters[:at], []record.ID{id}, s.voters[at:])
-	case voted && !votes:
-		s.voters = slices.Concat(s.voters[:at], s.voters[at+1:])
+// setVoter brings m's place in the electorate up to date.
+func (s *State) setVoter(m Member) {
+	s.voters = withID(s.voters, m.ID, s.hasVote(m) && !m.WithoutDevice())
+	s.votersWithoutDevice = withID(s.votersWithoutDevice, m.ID, s.hasVote(m) && m.WithoutDevice())
+}
+
+// withID returns the sorted ids with or without id. It does not modify ids.
+func withID(ids []record.ID, id record.ID, in bool) []record.ID {
+	switch at, was := slices.BinarySearchFunc(ids, id, record.ID.Compare); {
+	case in && !was:
+		return slices.Concat(ids[:at], []record.ID{id}, ids[at:])
+	case was && !in:
+		return slices.Concat(ids[:at], ids[at+1:])
 	}
+	return ids
 }
 
 // Roll returns the hash that identifies an electorate. ids must be sorted.

@@ -26,7 +26,7 @@ type Change struct {
 // must store the result.
 func (s *State) setStatus(m Member, status Status) Member {
 	m.Status = status
-	s.setVoter(m.ID, status == StatusMember)
+	s.setVoter(m)
 	s.Register.Put(Row(s.Register.Len()), Change{Member: m.ID, Status: status, Act: s.act, Decision: s.decision})
 	return m
 }

@@ -32,6 +32,11 @@ func (s *State) rename(by Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
+	return s.setName(by, name, r)
+}
+
+// setName gives by a valid name.
+func (s *State) setName(by Member, name string, r *record.Record) error {
 	if name == by.Name {
 		return reason.New("member/name-kept", name)
 	}

@@ -79,7 +79,7 @@ type Member struct {
 	Name      string
 	Status    Status
 	Offices   []string   // roles, sorted
-	Root      record.Key // the current root key
+	Root      record.Key // the current root key, or zero; see [Member.WithoutDevice]
 	Spare     record.ID  // MemberID of the committed successor to Root, or zero
 	Rotations uint8      // root rotations since admission or the last recovery by decision
 	// Devices lists the devices added since the last recovery or readmission, including revoked
@@ -194,8 +194,9 @@ type State struct {
 	Issued    table.Table[pair, bool]            // index: a person, and each invite they issued with their current root
 
 	Standing // the tables of rules version 2
+	Helping
 
-	voters []record.ID // see [State.Voters]; not serialized
+	voters, votersWithoutDevice []record.ID // see [State.Voters]; not serialized
 
 	act, decision record.ID // the cause of current changes, set by Advance and Decides; not serialized
 
@@ -215,6 +216,11 @@ func (s *State) tables() []table.Any {
 	}
 }
 
+// addedTables lists the tables of later rules, which package coop serializes.
+func (s *State) addedTables() []table.Any {
+	return slices.Concat(s.Standing.Tables(), s.HelperTables())
+}
+
 // MemberID returns the ID of the person whose first root key is root.
 func MemberID(coop record.ID, root record.Key) record.ID {
 	return record.DomainMember.Hash(coop[:], root[:])
@@ -223,7 +229,7 @@ func MemberID(coop record.ID, root record.Key) record.ID {
 // Clone returns an independent copy of s in constant time.
 func (s *State) Clone() *State {
 	c := *s // slices are replaced, never modified in place
-	table.Part(append(c.tables(), c.Standing.Tables()...))
+	table.Part(append(c.tables(), c.addedTables()...))
 	return &c
 }
 
@@ -253,7 +259,7 @@ func (s *State) KeyBeginning(begins [8]byte) (key [32]byte, ok bool) {
 func (s *State) Person(owner record.ID) (Member, bool) {
 	id, ok := s.Persons.Get(owner)
 	if !ok {
-		return Member{}, false
+		id = owner // a member without a device has no root
 	}
 	return s.Members.Get(id)
 }
@@ -448,7 +454,7 @@ func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 // New returns an empty state for [State.Read]. Use [Found] for the initial state of a co-op.
 func New() *State {
 	s := &State{Head: Head{Rules: 1}}
-	table.Make(append(s.tables(), s.Standing.Tables()...))
+	table.Make(append(s.tables(), s.addedTables()...))
 	return s
 }
 

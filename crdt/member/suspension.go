@@ -44,9 +44,9 @@ func (s *Standing) CheckNotSuspended(id record.ID) error {
 }
 
 // InGoodStanding reports whether m may sign for the co-op or hold a position in it. That is a full
-// member who, from [GoodStanding] on, is not suspended.
+// member with a device who, from [GoodStanding] on, is not suspended.
 func (s *State) InGoodStanding(m Member) bool {
-	return m.Full() && !(s.Suspensions.Has(m.ID) && s.Enforces(GoodStanding))
+	return m.Full() && !m.WithoutDevice() && !(s.Suspensions.Has(m.ID) && s.Enforces(GoodStanding))
 }
 
 // Suspend suspends a full member, under the same conditions as [State.Expel]. deciders is the
@@ -59,6 +59,7 @@ func (s *State) Suspend(id record.ID, days uint32, deciders int, now int64) erro
 	if err := cmp.Or(err, s.CheckNotSuspended(id), s.checkRemoval(m, deciders)); err != nil {
 		return err
 	}
+	s.endHelping(id)
 	active := m.Status == StatusMember
 	s.Suspensions.Put(id, Suspension{
 		Decision: s.decision, Act: s.act, Since: now, Days: days, Active: active, Offices: m.Offices,

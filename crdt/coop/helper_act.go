@@ -1,0 +1,148 @@
+package coop
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/shift"
+)
+
+// KindOnBehalf is the act by which a helper acts on someone else's account. Its body is an [OnBehalfBody].
+const KindOnBehalf = "helper/act"
+
+// OnBehalfBody wraps an act, which takes effect as if Owner had signed it, under the ID of the wrapping record.
+type OnBehalfBody struct {
+	Owner record.ID `field:"1"`
+	Kind  string    `field:"2"`
+	Body  []byte    `field:"3"`
+}
+
+// OwnBenefit is the reason code for an act by which a helper would pay themselves from the account of a member without
+// a device. They must request the amount instead; see [Acts.Countersigns].
+const OwnBenefit = "helper/own-benefit"
+
+// Unwrap returns the act inside a well-formed [KindOnBehalf] record, and the owner of the account. The act has r's
+// header, so it can be read but not verified. For any other record Unwrap returns r and zero.
+func Unwrap(r *record.Record) (act *record.Record, owner record.ID) {
+	var b OnBehalfBody
+	if r.Kind != KindOnBehalf || record.UnmarshalFields(r.Body, &b, member.Rules) != nil || ScopeOf(b.Kind) == 0 {
+		return r, owner
+	}
+	return b.within(r), b.Owner
+}
+
+func (b OnBehalfBody) within(r *record.Record) *record.Record {
+	act := &record.Record{Header: r.Header, ID: r.ID, Body: b.Body}
+	act.Kind = b.Kind
+	return act
+}
+
+func (s *step) actOnBehalf(by member.Member, r *record.Record) error {
+	var b OnBehalfBody
+	if err := s.People.DecodeBody(r, &b); err != nil {
+		return err
+	}
+	d, ok := delegableAs(b.Kind)
+	if !ok {
+		return reason.New("helper/personal")
+	}
+	act := b.within(r)
+	helper := s.answerable(by, b.Owner, act)
+	authorization, err := s.People.AuthorizationOf(helper, b.Owner)
+	if err != nil {
+		return err
+	}
+	if authorization.Terms.May&d.scope == 0 {
+		return reason.New("helper/scope", b.Owner, authorization.Terms.May.Says())
+	}
+	owner, _ := s.People.Members.Get(b.Owner)
+	before, payments := s.uncommitted(owner.ID, d.stake(s.Acts, owner.ID, act)), s.Ledger.Payments.Len()
+	if err := d.act(s, owner, act); err != nil {
+		return err
+	}
+	after := d.stake(s.Acts, owner.ID, act)
+	if after.other == by.ID && owner.WithoutDevice() {
+		return reason.New(OwnBenefit, owner.ID)
+	}
+	for i, left := range s.uncommitted(owner.ID, after) {
+		cost := reason.Amount{N: before[i] - left, Unit: s.People.Units[i].Code}
+		if err := s.People.CountSpending(helper, owner.ID, after.thing, cost); err != nil {
+			return err
+		}
+	}
+	s.noteHelper(by.ID, owner.ID, act, after.thing, ledger.Number(payments))
+	return nil
+}
+
+// uncommitted returns, for each unit, the part of an owner's balance that is neither reserved nor promised in st.
+func (a *Acts) uncommitted(owner record.ID, st stake) []int64 {
+	all := make([]int64, len(a.People.Units))
+	for i, u := range a.People.Units {
+		account := a.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: owner})
+		if all[i] = account.Balance - account.Reserved; u.Code == st.promised.Unit {
+			all[i] -= st.promised.N
+		}
+	}
+	return all
+}
+
+// Countersigns reports whether by may pay or decline request as its second signer. The request must be a helper's, to
+// the member without a device whom they help, and by must be another officer.
+func (a *Acts) Countersigns(by member.Member, request ledger.Payment) bool {
+	return request.Asked && request.To != by.ID && a.People.IsOfficer(by) && a.People.WithoutDevice(request.From) &&
+		a.People.ActsFor(request.To, request.From)
+}
+
+// answerable returns the helper whose authorization an act uses. That is its author, unless they countersign.
+func (a *Acts) answerable(by member.Member, owner record.ID, act *record.Record) member.Member {
+	var id record.ID
+	switch act.Kind {
+	case ledger.KindTransfer:
+		id = arrayBody[ledger.TransferBody](act).Request
+	case ledger.KindDecline:
+		id = arrayBody[ledger.AnswerBody](act).ID
+	}
+	if request, _ := a.Ledger.Payments.Get(id); request.From == owner && a.Countersigns(by, request) {
+		by, _ = a.People.Members.Get(request.To)
+	}
+	return by
+}
+
+// noteHelper stores who signed an act, for the act itself and for what came of it: the payments from the number first
+// on, the later charge for a basket, or a sign-up.
+func (s *step) noteHelper(helper, owner record.ID, act *record.Record, thing record.ID, first ledger.Number) {
+	s.People.Acted.Put(act.ID, helper)
+	for _, id := range s.Ledger.Numbers.From(first) {
+		if p, _ := s.Ledger.Payments.Get(id); p.From == owner {
+			s.People.Acted.Put(id, helper)
+		}
+	}
+	switch act.Kind {
+	case order.KindLines:
+		s.People.Acted.Put(BasketID(thing, owner), helper)
+	case shift.KindJoin:
+		s.People.Acted.Put(signUpOf(act, owner), helper)
+	}
+}
+
+// forgetSignUp forgets which helper signed someone up for the slot that they leave by r.
+func (s *step) forgetSignUp(who record.ID, r *record.Record) {
+	if r.Kind == shift.KindLeave {
+		s.People.Acted.Delete(signUpOf(r, who))
+	}
+}
+
+func signUpOf(r *record.Record, who record.ID) record.ID {
+	b := fieldsBody[shift.SlotBody](r)
+	return SignUpID(shift.SlotKey{Shift: b.Shift, Number: b.Slot}, who)
+}
+
+// BasketID returns the key of a basket in [member.Helping.Acted]. It is also the ID of the basket's charge.
+func BasketID(in, owner record.ID) record.ID { return ledger.DerivedID(in, order.LabelCharge, owner) }
+
+// SignUpID returns the key of a sign-up in [member.Helping.Acted].
+func SignUpID(slot shift.SlotKey, who record.ID) record.ID {
+	return record.DomainDerived.Hash(record.Marshal([]any{slot, shift.KindJoin, who}))
+}

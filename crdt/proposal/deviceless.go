@@ -1,0 +1,31 @@
+package proposal
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+)
+
+// EffectDeviceless admits members without a device, and names their helpers. Its body is a [member.DevicelessBody].
+const EffectDeviceless = "without-device"
+
+var devicelessEffects = map[string]effectSpec{EffectDeviceless: devicelessEffect()}
+
+func devicelessEffect() effectSpec {
+	spec := withBody(effectSpec{
+		rule: Governance,
+		apply: func(on Subjects, _ Proposal, e Effect) error {
+			return on.People.AdmitWithoutDevice(BodyOf[member.DevicelessBody](e), on.Time)
+		},
+		describe: func(_ *ledger.State, e Effect) *reason.Reason {
+			b := BodyOf[member.DevicelessBody](e)
+			var helpers []*reason.Reason
+			for _, t := range b.Helpers {
+				helpers = append(helpers, t.Says())
+			}
+			return reason.New("does/without-device", b.Names, helpers)
+		},
+	}, member.DevicelessBody.Check)
+	spec.since = member.Helpers.Since()
+	return spec
+}
