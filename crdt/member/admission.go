@@ -69,7 +69,7 @@ func (s *State) Endorsers(guest record.ID) []record.ID {
 	all, _ := s.Endorsements.Get(guest)
 	return slices.DeleteFunc(slices.Clone(all), func(id record.ID) bool {
 		m, _ := s.Members.Get(id)
-		return m.Status != StatusMember
+		return !s.hasVote(m)
 	})
 }
 
@@ -90,6 +90,8 @@ func (s *State) CheckEndorse(by Member, person record.ID) error {
 		return reason.New("endorse/off")
 	case !by.Full():
 		return reason.New("endorse/by-guest")
+	case s.Voteless(by.ID):
+		return reason.New("class/no-vote")
 	case guest.Status != StatusAssociate:
 		return reason.New("endorse/no-guest", person)
 	case slices.Contains(s.Endorsers(person), by.ID) && !s.endorsed(person):

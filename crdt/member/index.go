@@ -37,7 +37,7 @@ func (s *State) RoomVoters() []record.ID {
 	return record.SortIDs(slices.Concat(s.voters, s.votersWithoutDevice))
 }
 
-func (s *State) hasVote(m Member) bool { return m.Status == StatusMember }
+func (s *State) hasVote(m Member) bool { return m.Status == StatusMember && !s.Voteless(m.ID) }
 
 // Recount rebuilds the electorate. Call it after filling s.Members by any means other than applying
 // operations.

@@ -195,6 +195,7 @@ type State struct {
 
 	Standing // the tables of rules version 2
 	Helping
+	Structure
 
 	voters, votersWithoutDevice []record.ID // see [State.Voters]; not serialized
 
@@ -218,7 +219,7 @@ func (s *State) tables() []table.Any {
 
 // addedTables lists the tables of later rules, which package coop serializes.
 func (s *State) addedTables() []table.Any {
-	return slices.Concat(s.Standing.Tables(), s.HelperTables())
+	return slices.Concat(s.Standing.Tables(), s.HelperTables(), s.StructureTables())
 }
 
 // MemberID returns the ID of the person whose first root key is root.
