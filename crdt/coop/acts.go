@@ -107,6 +107,7 @@ var additions = []struct {
 	{feature: member.FinancialYears, tables: func(a *Acts) []table.Any { return a.Years.Tables() }},
 	{feature: member.HoursWorked, tables: func(a *Acts) []table.Any { return a.Hours.Tables() }},
 	{feature: member.Attachments, tables: func(a *Acts) []table.Any { return a.Attachments.Tables() }},
+	{member.Helpers, func(a *Acts) []table.Any { return a.People.HelperTables() }, true},
 	{member.ManagedPolls, func(a *Acts) []table.Any { return a.Proposals.LaterTables() }, true},
 	{feature: member.Menus, tables: func(a *Acts) []table.Any { return a.Menus.Tables() }},
 }
