@@ -81,7 +81,7 @@ type effectSpec struct {
 // ui/words.
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects,
+	yearEffects, devicelessEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
