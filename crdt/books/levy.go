@@ -67,6 +67,24 @@ func (e Env) SetLevy(b LevyBody) error {
 	return e.Ledger.SetLevy(l)
 }
 
+// LeviesOf returns the levies in force for a person, in the order of their names. If their class has dues of its own,
+// those come last and replace all other dues.
+func (e Env) LeviesOf(person record.ID) (all []ledger.Levy) {
+	class := e.People.ClassOf(person)
+	for _, l := range e.Ledger.Levies.All() {
+		if l.Kind != ledger.LevyDues || !class.OwnDues {
+			all = append(all, l)
+		}
+	}
+	if class.Dues == 0 {
+		return all
+	}
+	return append(all, ledger.Levy{
+		Name: ledger.LevyName(class.Name), Unit: class.Unit, Kind: ledger.LevyDues, Amount: class.Dues,
+		To: e.People.Coop, Decision: class.Decision,
+	})
+}
+
 // Assessment is the amount that one periodic levy takes from one account.
 type Assessment struct {
 	Levy   ledger.Levy
@@ -81,7 +99,7 @@ func (e Env) Assess(k ledger.AccountKey, f Figures) (all []Assessment) {
 	if !ok || m.Gone() {
 		return nil
 	}
-	for _, l := range e.Ledger.Levies.All() {
+	for _, l := range e.LeviesOf(k.Owner) {
 		if l.Unit != k.Unit || l.Kind == ledger.LevyTrade || l.Kind == ledger.LevyDues && !m.Full() {
 			continue
 		}
@@ -124,6 +142,11 @@ func (e Env) chargeLevies(p Period, figures map[ledger.AccountKey]*Figures) {
 	units := map[string]bool{}
 	for _, l := range e.Ledger.Levies.All() {
 		units[l.Unit] = true
+	}
+	for _, c := range e.People.Classes.All() {
+		if c.Dues > 0 {
+			units[c.Unit] = true
+		}
 	}
 	for _, unit := range slices.Sorted(maps.Keys(units)) {
 		for id := range e.People.Members.All() {

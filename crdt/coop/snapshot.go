@@ -302,5 +302,8 @@ func readActs(b []byte, owner any) (a *Acts, rest []byte, err error) {
 		}
 	}
 	b, err = table.Read(b, owner, append(a.addedTables(), a.indexes()...))
+	if err == nil && a.People.Classes.Len() > 0 {
+		a.People.Recount() // a class may have no vote
+	}
 	return a, b, err
 }

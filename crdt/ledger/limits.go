@@ -36,10 +36,10 @@ func (s *State) SetReceipts(k AccountKey, received int64) {
 	}
 }
 
-// grownLimit returns the bylaws' credit limit for a full member's account, with the growth that its receipts
+// grownLimit returns the credit limit of a full member's class or of the bylaws, with the growth that their receipts
 // have earned.
 func (s *State) grownLimit(people *member.State, k AccountKey) int64 {
-	limit := people.CreditLimit(k.Unit)
+	limit := people.CreditLimitOf(k.Owner, k.Unit)
 	received, ok := s.Receipts.Get(k)
 	if !ok {
 		return limit

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -132,6 +133,106 @@ func (s *Structure) SeatsOf(role string) (Board, SeatGroup, bool) {
 // SitsOn reports whether m has a seat on b and is not suspended.
 func (m Member) SitsOn(b Board) bool {
 	return slices.ContainsFunc(b.Seats, func(g SeatGroup) bool { return m.Holds(g.Role) })
+}
+
+// SetCharter creates a board, or replaces its charter. What it has granted still counts unless the unit changes.
+func (s *State) SetCharter(c Charter) error {
+	b, exists := s.Boards.Get(NameID(c.Name))
+	if !exists && s.Boards.Len() >= MaxBoards {
+		return reason.New("board/too-many", MaxBoards)
+	}
+	if _, ok := s.Unit(c.Unit); !ok {
+		return reason.New("unit/unknown", c.Unit)
+	}
+	for _, g := range c.Seats {
+		if err := s.checkSeatGroup(c.Name, g); err != nil {
+			return err
+		}
+	}
+	for _, old := range b.Seats {
+		if !slices.ContainsFunc(c.Seats, func(g SeatGroup) bool { return g.Role == old.Role }) {
+			s.vacate(old)
+		}
+	}
+	if b.Unit != c.Unit {
+		b.Spent, b.Renewed = 0, s.decision
+	}
+	b.Charter, b.Decision = c, s.decision
+	s.Boards.Put(NameID(c.Name), b)
+	return nil
+}
+
+func (s *State) checkSeatGroup(board string, g SeatGroup) error {
+	if other, _, taken := s.SeatsOf(g.Role); taken && !text.Same(other.Name, board) {
+		return reason.New("board/role", g.Role)
+	}
+	if held := len(s.Appointed(g.Role)); held > int(g.Count) {
+		return reason.New("board/overfull", g.Role, held, g.Count)
+	}
+	if g.Class == "" {
+		return nil
+	}
+	class, err := s.Class(g.Class)
+	if class.NoVote {
+		return reason.New("class/has-seats", class.Name, board)
+	}
+	return err
+}
+
+// vacate takes the seats of g from those who have them, and returns how many those were.
+func (s *State) vacate(g SeatGroup) int {
+	holders := s.Appointed(g.Role)
+	for _, id := range holders {
+		_ = s.SetOffice(id, g.Role, false) // they hold it
+	}
+	return len(holders)
+}
+
+// Recall vacates all seats of a board.
+func (s *State) Recall(name string) error {
+	b, err := s.Board(name)
+	recalled := 0
+	for _, g := range b.Seats {
+		recalled += s.vacate(g)
+	}
+	if err == nil && recalled == 0 {
+		return reason.New("board/vacant", b.Name)
+	}
+	return err
+}
+
+// Dissolve removes a board and its seats.
+func (s *State) Dissolve(name string) error {
+	b, err := s.Board(name)
+	for _, g := range b.Seats {
+		s.vacate(g)
+	}
+	s.Boards.Delete(NameID(name))
+	return err
+}
+
+// Renew lets a board grant its whole total again.
+func (s *State) Renew(name string) error {
+	b, err := s.Board(name)
+	if err == nil {
+		b.Spent, b.Renewed = 0, s.decision
+		s.Boards.Put(NameID(name), b)
+	}
+	return err
+}
+
+// Narrow replaces a board's powers, ceiling and total with those of c, none of which may grow.
+func (s *State) Narrow(c Charter) error {
+	b, err := s.Board(c.Name)
+	isNew := func(power string) bool { return !slices.Contains(b.Powers, power) }
+	if c.Unit != b.Unit || c.Ceiling > b.Ceiling || c.Total > b.Total || slices.ContainsFunc(c.Powers, isNew) {
+		err = cmp.Or[error](err, reason.New("board/wider", b.Name))
+	}
+	if err == nil {
+		b.Powers, b.Ceiling, b.Total, b.Decision = c.Powers, c.Ceiling, c.Total, s.decision
+		s.Boards.Put(NameID(b.Name), b)
+	}
+	return err
 }
 
 // CheckGrant returns an error unless a decision of b may grant a further amount.

@@ -81,7 +81,7 @@ type effectSpec struct {
 // ui/words.
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects, devicelessEffects,
+	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
@@ -143,6 +143,9 @@ type Subjects struct {
 func (e Effect) Act(on Subjects, p Proposal) error {
 	if err := on.People.NeedRules(e.Since()); err != nil {
 		return err
+	}
+	if d, ok := DelegationOf(p.Effects); ok {
+		return d.act(on, p, e)
 	}
 	return effectSpecs[e.Kind].apply(on, p, e)
 }
@@ -238,6 +241,9 @@ func Patience(effects []Effect) (days int64) {
 // Notice is like [Patience], and includes the periods that the bylaws set.
 func Notice(people *member.State, effects []Effect) int64 {
 	days := Patience(effects)
+	if needsHearing(people, effects) {
+		days = people.Bylaws.Number(member.HearingDays)
+	}
 	for _, e := range effects {
 		if clause := effectSpecs[e.Kind].noticeClause; clause != "" {
 			days = max(days, people.Bylaws.Number(clause))

@@ -72,6 +72,9 @@ func fillRole(on Subjects, p Proposal, e Effect) error {
 	if len(winners) == 0 {
 		return reason.New("election/winners-gone")
 	}
+	if err := checkSeats(on.People, b.Role, len(winners)); err != nil {
+		return err
+	}
 	holders := on.People.Appointed(b.Role)
 	for _, id := range slices.Concat(holders, winners) {
 		if wins := slices.Contains(winners, id); wins != contains(holders, id) {

@@ -15,7 +15,12 @@ var officeEffect = effectSpec{
 	checkForm:     func(e Effect) error { return member.CheckRole(e.Name, 1) },
 	checkPollForm: func(e Effect) error { return member.CheckRole(e.Name, 2) },
 	checkRefs:     checkMemberExists,
-	apply:         func(on Subjects, _ Proposal, e Effect) error { return on.People.SetOffice(e.Member, e.Name, e.On) },
+	apply: func(on Subjects, _ Proposal, e Effect) error {
+		if err := checkAppointment(on.People, e); err != nil {
+			return err
+		}
+		return on.People.SetOffice(e.Member, e.Name, e.On)
+	},
 	describe: func(_ *ledger.State, e Effect) *reason.Reason {
 		if e.On {
 			return reason.New("does/office", e.Member, e.Name)

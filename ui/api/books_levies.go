@@ -58,7 +58,7 @@ func listLevies(v *View, q WhoQ) (out LeviesA, err error) {
 		return out, err
 	}
 	out = LeviesA{Who: v.who(who), Levies: []Levy{}}
-	for _, l := range v.State.Ledger.Levies.All() {
+	for _, l := range v.State.BooksEnv().LeviesOf(who) {
 		out.Levies = append(out.Levies, describeLevy(v, l))
 	}
 	open, ok := v.State.Books.Open(v.State.People)
@@ -70,7 +70,8 @@ func listLevies(v *View, q WhoQ) (out LeviesA, err error) {
 	for _, u := range v.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: who}
 		for _, a := range env.Assess(k, env.Running(k)) {
-			l := &out.Levies[slices.IndexFunc(out.Levies, func(l Levy) bool { return l.Name == string(a.Levy.Name) })]
+			same := func(l Levy) bool { return l.Name == string(a.Levy.Name) && l.Kind == a.Levy.Kind }
+			l := &out.Levies[slices.IndexFunc(out.Levies, same)]
 			if l.Due = v.amount(a.Amount, u.Code); l.Kind != ledger.LevyDues {
 				l.Base = v.amount(a.Base, u.Code)
 			}

@@ -1,0 +1,134 @@
+package proposal
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+// EffectByBoard has a board decide its proposal in place of the members. Its body is a [Delegation]. It changes
+// nothing itself, but selects the voters and limits the other effects.
+const EffectByBoard = "by-board"
+
+// Delegation is the body of an [EffectByBoard].
+type Delegation struct {
+	Board string `field:"1"` // its name
+	// The people whom the other effects concern, sorted; see [Concerned]. Neither they nor their helpers vote.
+	Concerns []record.ID `field:"2"`
+}
+
+// DelegationOf returns the first [EffectByBoard] among the effects, and whether there is one.
+func DelegationOf(effects []Effect) (Delegation, bool) {
+	i := slices.IndexFunc(effects, isDelegation)
+	if i < 0 {
+		return Delegation{}, false
+	}
+	return BodyOf[Delegation](effects[i]), true
+}
+
+func isDelegation(e Effect) bool { return e.Kind == EffectByBoard }
+
+var byBoardEffect = withBody(effectSpec{
+	rule:  Governance,
+	apply: func(Subjects, Proposal, Effect) error { return nil },
+	describe: func(_ *ledger.State, e Effect) *reason.Reason {
+		return reason.New("does/by-board", BodyOf[Delegation](e).Board)
+	},
+}, func(d Delegation) error {
+	if len(d.Concerns) > MaxMembers || !slices.Equal(d.Concerns, record.SortIDs(slices.Clone(d.Concerns))) {
+		return reason.New("effect/people-unsorted")
+	}
+	return member.CheckGroupName(d.Board)
+})
+
+// Recuses reports whether a member of the board has no vote because of whom the proposal concerns.
+func (d Delegation) Recuses(people *member.State, id record.ID) bool {
+	return slices.ContainsFunc(d.Concerns, func(c record.ID) bool { return c == id || people.ActsFor(id, c) })
+}
+
+// Entitled returns those of the voters who decide on the effects: a board's members if it is the board's decision,
+// a class if they fill its seats, and otherwise all. It does not modify voters.
+func Entitled(people *member.State, effects []Effect, voters []record.ID) []record.ID {
+	if d, ok := DelegationOf(effects); ok {
+		b, _ := people.Board(d.Board)
+		return slices.DeleteFunc(slices.Clone(voters), func(id record.ID) bool {
+			m, _ := people.Members.Get(id)
+			return !m.SitsOn(b) || d.Recuses(people, id)
+		})
+	}
+	if class, ok := ElectingClass(people, effects); ok {
+		return slices.DeleteFunc(slices.Clone(voters), func(id record.ID) bool {
+			return people.ClassOf(id).Name != class.Name
+		})
+	}
+	return voters
+}
+
+func (boardForum) prepare(c *sitting, t Terms) error {
+	if needsHearing(c.people, t.Effects) {
+		c.poll.Procedure.FullTerm = true
+	}
+	if !slices.ContainsFunc(AllEffects(t.Effects, t.Choices), isDelegation) {
+		return checkBoardElection(c.people, t)
+	}
+	others := slices.DeleteFunc(slices.Clone(t.Effects), isDelegation)
+	if t.Type != tally.TypeSimple || len(others) != len(t.Effects)-1 {
+		return reason.New("board/yes-or-no")
+	}
+	d, _ := DelegationOf(t.Effects)
+	b, err := c.people.Board(d.Board)
+	for _, e := range others {
+		err = cmp.Or(err, checkPower(b, e))
+	}
+	switch voters := len(Electorate(c.people, t.Effects)); {
+	case err != nil:
+		return err
+	case t.Rule != Governance:
+		return reason.New("effect/other-rule", string(Governance), string(t.Rule))
+	case voters < b.Majority():
+		return reason.New("board/too-few", b.Name, b.Majority(), voters)
+	}
+	c.poll.Procedure.Bar = tally.Bar{Least: b.Majority()}
+	c.poll.Clauses.ProxyMax, c.poll.Clauses.Early = 0, tally.WhenDecided
+	return nil
+}
+
+func checkPower(b member.Board, e Effect) error {
+	if !slices.Contains(b.Powers, e.Kind) {
+		return reason.New("board/no-power", b.Name, e.Kind)
+	}
+	return nil
+}
+
+// act applies an effect of the board's decision p, if the charter allows it as it is now.
+func (d Delegation) act(on Subjects, p Proposal, e Effect) error {
+	b, err := on.People.Board(d.Board)
+	if err != nil || isDelegation(e) {
+		return err
+	}
+	if err := checkPower(b, e); err != nil {
+		return err
+	}
+	if p.Status == StatusPassed && p.There.Count.Yes < b.Majority() { // it has been given more seats meanwhile
+		return reason.New("board/too-few", b.Name, b.Majority(), p.There.Count.Yes)
+	}
+	for _, id := range Concerned(on, e) {
+		if !contains(d.Concerns, id) {
+			return reason.New("board/undeclared", id)
+		}
+	}
+	at := powers[e.Kind].stake(on, e)
+	if err := on.People.CheckGrant(b, p.ID, reason.Amount{N: at.amount, Unit: at.unit}); err != nil {
+		return err
+	}
+	if err := effectSpecs[e.Kind].apply(on, p, e); err != nil {
+		return err
+	}
+	on.People.Grant(b, p.ID, at.amount)
+	return nil
+}

@@ -1,0 +1,77 @@
+package proposal
+
+import (
+	"maps"
+	"slices"
+
+	"coop/crdt/books"
+	"coop/crdt/fund"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// stake is what an effect would grant if it were applied now, and whose accounts it concerns.
+type stake struct {
+	unit     string
+	amount   int64 // minor units
+	concerns []record.ID
+}
+
+// powers lists the effects that a board can be given. None of them changes roles, bylaws or the electorate.
+var powers = map[string]struct {
+	name  *reason.Reason
+	stake func(Subjects, Effect) stake
+}{
+	EffectBudget: {reason.New("power/budget"), func(_ Subjects, e Effect) stake {
+		return stake{e.Unit, e.Amount, []record.ID{e.Member}}
+	}},
+	EffectBudgetEnd: {reason.New("power/budget-end"), func(on Subjects, e Effect) stake {
+		b, _ := on.Ledger.Budgets.Get(e.budgetKey())
+		return stake{concerns: []record.ID{b.Line.Payee}}
+	}},
+	EffectCreditLimit: {reason.New("power/credit-limit"), func(on Subjects, e Effect) stake {
+		limit := on.Ledger.Limit(on.People, ledger.AccountKey{Unit: e.Unit, Owner: e.Member})
+		return stake{e.Unit, max(e.Amount-limit, 0), []record.ID{e.Member}}
+	}},
+	EffectFund: {reason.New("power/fund"), func(_ Subjects, e Effect) stake {
+		b := BodyOf[fund.FundBody](e)
+		return stake{unit: b.Unit, amount: b.Amount}
+	}},
+	EffectRound: {reason.New("power/round"), func(_ Subjects, e Effect) stake {
+		b := BodyOf[fund.RoundBody](e)
+		return stake{unit: b.Unit, amount: b.Amount}
+	}},
+	EffectAdjust: {reason.New("power/adjust"), func(_ Subjects, e Effect) stake {
+		b := BodyOf[books.AdjustBody](e)
+		return stake{b.Unit, b.Amount, []record.ID{b.From, b.To}}
+	}},
+	EffectSettle: {reason.New("power/settle"), func(on Subjects, e Effect) stake {
+		b := BodyOf[SettleBody](e)
+		d, _ := on.Deals.Deals.Get(b.Deal) // either party gets all that is in dispute, so all of it counts
+		return stake{b.Unit, max(b.Amount, d.Reserved), []record.ID{d.Owner, d.Requester}}
+	}},
+	EffectEstate: {reason.New("power/estate"), func(on Subjects, e Effect) stake {
+		b := BodyOf[books.EstateBody](e)
+		balance := on.Ledger.Account(ledger.AccountKey{Unit: b.Unit, Owner: b.Member}).Balance
+		return stake{b.Unit, min(max(balance, -balance), MaxAmount), []record.ID{b.Member, b.PayTo}}
+	}},
+	EffectTask: {reason.New("power/task"), func(Subjects, Effect) stake { return stake{} }},
+}
+
+// Powers returns the kinds of effect that a board can be given, sorted.
+func Powers() []string { return slices.Sorted(maps.Keys(powers)) }
+
+// PowerName returns the name for people of one of the [Powers].
+func PowerName(kind string) *reason.Reason { return powers[kind].name }
+
+// Concerned returns, sorted, the people whose money the effects concern. It reads only the people, the ledger and
+// the deals, and skips effects that no board can decide.
+func Concerned(on Subjects, effects ...Effect) (ids []record.ID) {
+	for _, e := range effects {
+		if power, ok := powers[e.Kind]; ok {
+			ids = append(ids, power.stake(on, e).concerns...)
+		}
+	}
+	return record.SortIDs(slices.DeleteFunc(ids, func(id record.ID) bool { return !on.People.Members.Has(id) }))
+}
