@@ -106,6 +106,7 @@ var additions = []struct {
 	{feature: member.Categories, tables: func(a *Acts) []table.Any { return a.Funds.PurposeTables() }},
 	{feature: member.FinancialYears, tables: func(a *Acts) []table.Any { return a.Years.Tables() }},
 	{feature: member.HoursWorked, tables: func(a *Acts) []table.Any { return a.Hours.Tables() }},
+	{member.Boards, func(a *Acts) []table.Any { return a.People.StructureTables() }, true},
 	{feature: member.Attachments, tables: func(a *Acts) []table.Any { return a.Attachments.Tables() }},
 	{member.Helpers, func(a *Acts) []table.Any { return a.People.HelperTables() }, true},
 	{member.ManagedPolls, func(a *Acts) []table.Any { return a.Proposals.LaterTables() }, true},

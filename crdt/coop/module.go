@@ -49,7 +49,7 @@ var modules = []struct {
 	{categoryRules{}, member.Categories}, {yearRules{}, member.FinancialYears}, {hoursRules{}, member.HoursWorked},
 	{attachmentRules{}, member.Attachments},
 	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {hostingRules{}, member.Hosting},
-	{roomRules{}, member.MeetingVotes}, {boardRules{}, member.Boards}, {classRules{}, member.Classes},
+	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
 }
 
 // noRules provides a module with defaults that do nothing.
