@@ -21,7 +21,12 @@ func OfficesIn(rules int64) []string {
 	if !OwnRoles.In(rules) {
 		return Offices()
 	}
-	return slices.Concat([]string{Auditor, Buyer}, Offices())
+	all := slices.Concat([]string{Auditor, Buyer}, Offices())
+	if MeetingVotes.In(rules) {
+		all = append(all, Scrutineer)
+		slices.Sort(all)
+	}
+	return all
 }
 
 // CheckRole returns an error unless name can be a role under a version of the rules. From version 2
