@@ -122,7 +122,7 @@ func (p *planner) signedSum(day bank.Day) int64 {
 func (p *planner) expected(day bank.Day) int64 {
 	sum := p.signedSum(day)
 	for _, l := range p.allLines() {
-		if _, known := p.State.Bank.Line(l.Key); !known && l.Status != Closed {
+		if _, known := p.State.Bank.Line(l.Key); !known && l.Status != Closed && l.Resembles == "" {
 			sum += l.Key.Amount
 		}
 	}

@@ -50,6 +50,8 @@ type Note struct {
 	Sender string    `json:"sender,omitempty"` // see senderKey
 	Format string    `json:"format,omitempty"`
 	Other  record.ID `json:"other,omitzero"` // the counter-account when this computer last looked
+
+	Batch statement.Amount `json:"batch,omitempty"` // the total of the batch that it was part of
 }
 
 func noteText(l statement.Line) string {
@@ -168,7 +170,7 @@ func (m *Memory) learnLines(p Plan) {
 	}
 	for _, l := range p.Lines {
 		n := Note{Payment: l.Key.Payment(), Text: noteText(l.Line), Key: l.Key, Name: shortName(l.Name),
-			Sender: senderKey(l.Line), Format: p.format, Other: cmp.Or(l.Theirs, l.Other)}
+			Sender: senderKey(l.Line), Format: p.format, Other: cmp.Or(l.Theirs, l.Other), Batch: l.Batch}
 		if l.Status != Closed && l.Resembles == "" && n.Text != "" {
 			m.Notes = append(m.Notes, n)
 		}

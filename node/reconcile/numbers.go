@@ -9,32 +9,6 @@ import (
 	"coop/node/statement"
 )
 
-// rejoinBatches replaces the parts of a batch with one line if the books already have it as a whole.
-func (p *planner) rejoinBatches(lines []statement.Line) (joined []statement.Line) {
-	keyOf := func(l statement.Line, a statement.Amount) bank.Key {
-		amount, _ := a.Minor(p.scale)
-		return bank.Key{Account: p.Account.ID, Day: bank.DayOf(l.Day), Amount: amount}
-	}
-	explained := map[bank.Key]int{}
-	for _, l := range lines {
-		explained[keyOf(l, l.Amount)]++
-	}
-	for len(lines) > 0 {
-		l, parts := lines[0], 1
-		for sum := l.Amount; l.Batch != 0 && sum != l.Batch && parts < len(lines); parts++ {
-			sum += lines[parts].Amount
-		}
-		if k := keyOf(l, l.Batch); parts > 1 && len(p.State.Bank.Alike(k)) > explained[k] {
-			explained[k]++
-			joined = append(joined, statement.Line{Day: l.Day, Amount: l.Batch})
-		} else {
-			joined = append(joined, lines[:parts]...)
-		}
-		lines = lines[parts:]
-	}
-	return joined
-}
-
 // numberLines numbers the lines that share a day and an amount. See [planner.continuedDay] for continued.
 func (p *planner) numberLines(continued bank.Day) {
 	groups := map[bank.Key][]*Line{}

@@ -62,7 +62,7 @@ type Line struct {
 	Guess       bool   // whether the evidence is weak, so that the user should check it
 	Description string // a new one, which needs a document
 	// Resembles is the text of an imported line with this day and amount, if the line is taken for that one although
-	// its own text or the file's balance suggests another payment.
+	// its own text or the file's balance suggests another payment. For the total of a batch, it lists the parts.
 	Resembles string
 
 	typed   Details
@@ -124,6 +124,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	for i := range p.Lines {
 		p.compare(&p.Lines[i])
 	}
+	p.skipBatchTotals(continued)
 	if n := len(p.Lines); n > 0 {
 		p.Balance = p.expected(p.Lines[n-1].Key.Day)
 	}

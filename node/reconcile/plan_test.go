@@ -171,3 +171,21 @@ func TestCategoriesAreConfirmedAndRepeated(t *testing.T) {
 		return []any{l.Status, l.Purpose().Split[0].Category, attached.Description}
 	}, "[known rent January], [new rent ]")
 }
+
+func TestTotalOfABookedBatchIsNotBookedAgain(t *testing.T) {
+	b := newBankers(t)
+	parts := []statement.Line{
+		line(2, 50, "a"), line(2, 30, "b"), line(2, 5, "c"), line(2, 6, "d"), line(3, 1, "e"), line(3, 2, "f"),
+	}
+	parts[0].Batch, parts[1].Batch, parts[2].Batch, parts[3].Batch = euros(80), euros(80), euros(11), euros(11)
+	totals := linesOf(line(2, 80, ""), line(2, 11, ""), line(2, 11, ""), line(3, 3, ""))
+	b.learn(&totals.Memory, linesOf(parts...))
+	b.expect(b.ana, totals, status, "known, known, unmatched signed, known")
+	if p := b.plan(b.ana, totals); p.Balance != 105_00 || p.Lines[0].Resembles != "30.00 + 50.00" {
+		t.Errorf("the balance is %d, and the first total resembles %q", p.Balance, p.Lines[0].Resembles)
+	}
+	b.expect(b.bo, linesOf(line(3, 3, "")), status, "known") // his computer has not seen the parts' file
+	b.expect(b.ana, linesOf(parts[4], parts[5], line(3, 3, "")), status, "known, known, unmatched signed")
+	totals.Details = map[int]reconcile.Details{1: {Separate: true}}
+	b.expect(b.ana, totals, status, "unmatched signed, known, unmatched signed, known")
+}
