@@ -3,6 +3,7 @@ package reconcile_test
 import (
 	"testing"
 
+	"coop/node/reconcile"
 	"coop/node/wish"
 )
 
@@ -23,4 +24,21 @@ func TestMatchSeveralInvoices(t *testing.T) {
 		line(3, -31, ""), line(3, -55, "invoices r1, R/3"), line(3, -55, "R-1 R-33"), line(3, 4, "C-4"),
 		line(3, 5, "C-4"),
 	), b.match, "Dairy by invoice, Dairy by invoice, -, Dairy by invoice, -")
+}
+
+func TestPaymentOfAnInvoiceTakesNoCategory(t *testing.T) {
+	b := newBankers(t)
+	b.do(b.ana, wish.BookInvoice{Party: "Hall", New: true, Total: "40", Day: "2020-01-01", Category: new("rent")})
+	plain := choosing(linesOf(line(3, -40, "")), 1, "Hall")
+	categorized := plain
+	categorized.Details = map[int]reconcile.Details{1: {Category: "rent"}}
+	if _, err := tryPlan(b.ana, categorized); err == nil {
+		t.Error("the import counts the invoice twice")
+	}
+	b.sign(b.ana, plain)
+	b.sign(b.bo, plain)
+	rent := wish.EntryPurpose{Categories: &[]string{"rent"}}
+	paid := b.plan(b.ana, plain).Lines[0].Key.Payment().String()
+	b.ana.Refuses(wish.CorrectBookEntry{Entry: paid, EntryPurpose: rent}, "bank/pays-invoice")
+	b.do(b.ana, wish.EnterBankLine{Amount: "5", Out: true, Other: "Hall", EntryPurpose: rent}) // nothing is owed now
 }

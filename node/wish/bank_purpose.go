@@ -59,6 +59,9 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 	if s.Other == (record.ID{}) {
 		return s, reason.New("bank/which-other")
 	}
+	if err := desk.CheckTakesCategory(a.State, k, s.Other); err != nil && len(s.purpose.Split) > 0 {
+		return s, err
+	}
 	if w.Shares != "" {
 		s.purpose.Shares = strings.ToLower(strings.TrimSpace(w.Shares))
 	}

@@ -25,6 +25,7 @@ var categorySection = section{
 	errorFields: errorFields{
 		"amount": {"part-*"}, "attachment/long-description": {"description", "reason"},
 		"bank/before-opening": {"day"}, "bank/opening-late": {"day"}, "bank/no-top-up": {"returned"},
+		"bank/pays-invoice":      {"category"},
 		"bank/takes-no-category": {"category"}, "bank/whose-shares": {"other"}, "category/kind": {"kind"},
 		"category/name": {"name"}, "category/name-taken": {"name"}, "category/number": {"number"},
 		"category/number-taken": {"number"}, "category/other-kind": {"kind"},

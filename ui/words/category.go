@@ -22,6 +22,11 @@ var categoryWording = wording{
 			Hint:   "remove the category, or book the entry to the treasury, a fund or a supplier",
 			Status: Usage,
 		},
+		"bank/pays-invoice": {
+			Text:   "this entry pays an invoice of {0}, so a category would count it twice",
+			Hint:   "remove the category, or book the entry to the treasury if it has no invoice in Coop",
+			Status: Usage,
+		},
 		"bank/whose-shares": {
 			Text: "money for shares must name the member who buys them",
 			Hint: "book it to that member, and give the class of shares",

@@ -1,0 +1,29 @@
+package desk
+
+import (
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// CheckTakesCategory returns an error if the line k would settle what a supplier is owed or owes. The invoice has
+// been counted already, so a category on the line would count it again.
+func CheckTakesCategory(s *coop.State, k bank.Key, other record.ID) error {
+	if s.Ledger.KindOf(other) != ledger.OwnerSupplier {
+		return nil
+	}
+	account, _ := s.Ledger.Owners.Get(k.Account)
+	owed := s.Ledger.Account(ledger.AccountKey{Unit: account.Unit, Owner: other}).Balance
+	if l, _ := s.Bank.Line(k); l.Posted && l.Versions[0].Other == other {
+		if len(s.Bank.PurposeOf(k).Split) > 0 { // only the choice of category changes
+			return nil
+		}
+		owed -= k.Amount
+	}
+	if owed != 0 && (owed > 0) == (k.Amount < 0) {
+		return reason.New("bank/pays-invoice", other)
+	}
+	return nil
+}
