@@ -1,6 +1,7 @@
 package api
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"encoding/csv"
@@ -83,12 +84,13 @@ func (f accountsFile) writeCSV(to io.Writer) error {
 	if _, err := io.WriteString(to, "\ufeff"); err != nil { // without it, Excel does not detect UTF-8
 		return err
 	}
-	out, w := csv.NewWriter(to), f.writer
+	out, w := csv.NewWriter(bufio.NewWriterSize(to, 64<<10)), f.writer
 	guard := func(s string) string { return sheet.Guard(text.Line(s)) }
 	out.Write([]string{ // out.Error reports any failure
 		"day", "entry", "section", "number", "account", "fund", "debit", "credit", "currency", "description",
 		"belongs_to", "receipts",
 	})
+	titles := map[report.Account][2]string{} // a few accounts recur in all rows
 	for e := range f.Entries() {
 		var paths []string
 		for _, r := range f.receiptsOf(e) {
@@ -99,13 +101,18 @@ func (f accountsFile) writeCSV(to io.Writer) error {
 			belongsTo = e.Day.String()
 		}
 		for _, p := range e.Postings {
-			number, name := w.title(p.Account)
+			title, known := titles[p.Account]
+			if !known {
+				number, name := w.title(p.Account)
+				title = [2]string{guard(number), guard(name)}
+				titles[p.Account] = title
+			}
 			fund := ""
 			if p.Fund != (record.ID{}) {
-				fund = w.who(p.Fund).Name
+				fund = guard(w.who(p.Fund).Name)
 			}
 			out.Write([]string{
-				e.Counts.String(), e.ID.String(), string(p.Section), guard(number), guard(name), guard(fund),
+				e.Counts.String(), e.ID.String(), string(p.Section), title[0], title[1], fund,
 				w.amount(max(p.Debit, 0)), w.amount(max(-p.Debit, 0)), f.Unit, description, belongsTo, receipts,
 			})
 		}
