@@ -22,7 +22,7 @@ const (
 const maxTaskScan = 1000
 
 // bankTopic is the [topic] of bank and cash accounts.
-type bankTopic struct{}
+type bankTopic struct{ noTopic }
 
 func (bankTopic) taskSources() []taskSource {
 	return []taskSource{

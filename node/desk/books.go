@@ -15,7 +15,7 @@ import (
 )
 
 // booksTopic is the [topic] of levies, periods and shares.
-type booksTopic struct{}
+type booksTopic struct{ noTopic }
 
 // The kinds of tasks about the books.
 const (

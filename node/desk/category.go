@@ -21,7 +21,7 @@ const (
 )
 
 // categoryTopic is the [topic] for categories, the entries between them, and corrections.
-type categoryTopic struct{}
+type categoryTopic struct{ noTopic }
 
 func (categoryTopic) taskSources() []taskSource {
 	return []taskSource{

@@ -9,7 +9,7 @@ import (
 )
 
 // dealTopic is the [topic] of deals.
-type dealTopic struct{}
+type dealTopic struct{ noTopic }
 
 func (dealTopic) identify(s *coop.State, id record.ID) Thing {
 	if x, ok := s.Deals.Deals.Get(id); ok {

@@ -15,7 +15,7 @@ import (
 )
 
 // fundTopic is the [topic] of funds, expense claims, budget rounds, bills and journal entries.
-type fundTopic struct{}
+type fundTopic struct{ noTopic }
 
 func (fundTopic) identify(s *coop.State, id record.ID) Thing {
 	if c, ok := s.Funds.Claims.Get(id); ok {

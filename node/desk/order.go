@@ -22,7 +22,7 @@ const (
 )
 
 // orderTopic is the [topic] of collective orders.
-type orderTopic struct{}
+type orderTopic struct{ noTopic }
 
 // FindOrder returns the order whose ID starts with typed.
 func FindOrder(s *coop.State, typed string) (order.Order, error) {

@@ -21,7 +21,7 @@ const (
 )
 
 // shelfTopic is the [topic] of the shop shelf.
-type shelfTopic struct{}
+type shelfTopic struct{ noTopic }
 
 // FindBooking returns the booking whose ID starts with typed.
 func FindBooking(s *coop.State, typed string) (shelf.Booking, error) {

@@ -6,6 +6,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
+	"coop/crdt/listing"
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -20,6 +21,9 @@ type topic interface {
 
 	// identify returns the thing that has an ID.
 	identify(s *coop.State, id record.ID) Thing
+
+	// searchable returns the IDs of the things that a search finds by their titles, the most relevant first.
+	searchable(d *Desk) []record.ID
 
 	// describeRecord says what a record does. See [Desk.Says].
 	describeRecord(d *Desk, r *record.Record) *reason.Reason
@@ -42,6 +46,7 @@ var topics = []topic{
 type noTopic struct{}
 
 func (noTopic) taskSources() []taskSource                                    { return nil }
+func (noTopic) searchable(*Desk) []record.ID                                 { return nil }
 func (noTopic) identify(*coop.State, record.ID) Thing                        { return Thing{} }
 func (noTopic) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }
 func (noTopic) describePayment(*Desk, ledger.Payment, string) *reason.Reason { return nil }
@@ -62,6 +67,19 @@ func Identify(s *coop.State, id record.ID) (Thing, bool) {
 		}
 	}
 	return Thing{}, false
+}
+
+// FindThings returns up to limit things whose titles contain all the words.
+func (d *Desk) FindThings(words string, limit int) (found []Thing) {
+	query := listing.NewQuery(words, "")
+	for _, t := range topics {
+		for _, id := range t.searchable(d) {
+			if thing := t.identify(d.State, id); len(found) < limit && query.Finds(thing.Title) {
+				found = append(found, thing)
+			}
+		}
+	}
+	return found
 }
 
 // PaymentCause returns the label of a derived payment and says what it is for. For any other payment the label is "".

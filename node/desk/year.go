@@ -107,6 +107,16 @@ func (yearTopic) identify(s *coop.State, id record.ID) Thing {
 	return Thing{}
 }
 
+func (yearTopic) searchable(d *Desk) (ids []record.ID) {
+	if !d.State.People.Has(member.FinancialYears) || d.State.Bank.Accounts.Len()+len(d.State.Years.Signed()) == 0 {
+		return nil
+	}
+	for _, y := range d.State.YearEnv().UpTo(d.Today()) {
+		ids = append(ids, YearID(d.State, y))
+	}
+	return ids
+}
+
 func (yearTopic) taskSources() []taskSource {
 	return []taskSource{{TaskSignYear, (*Desk).signYearTasks}, {TaskAdoptYear, (*Desk).adoptYearTasks}}
 }

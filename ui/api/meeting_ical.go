@@ -29,6 +29,7 @@ const (
 func getICal(v *View, _ Nothing) (ICalA, error) {
 	w := iCalWriter{now: v.Now}
 	w.line("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Coop//Coop//EN")
+	w.yearEvents(v)
 	w.shifts(v)
 	w.bookings(v)
 	for m := range v.State.Meetings.Newest() {

@@ -18,6 +18,7 @@ type searchPage struct {
 	Invoices   api.InvoicesA
 	Entries    api.BookEntriesA
 	Hours      api.HoursA
+	Things     []*api.Thing // those that have no section of their own
 
 	Attachments api.AttachmentsA
 
@@ -62,7 +63,7 @@ func searchOrCorrect(v *api.View, words string, everywhere bool, search func(str
 
 // HasResults reports whether anything was found.
 func (p searchPage) HasResults() bool {
-	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals)+len(p.Articles)+
+	return len(p.Offers.Listings)+len(p.People.Members)+len(p.Decisions.Proposals)+len(p.Articles)+len(p.Things)+
 		len(p.Attachments.Attachments)+len(p.Entries.Entries)+len(p.Invoices.Invoices)+len(p.Hours.Entries) > 0
 }
 
@@ -92,6 +93,10 @@ func (p *searchPage) search(v *api.View, words string) (err error) {
 		if p.Entries, err = api.BookEntriesR.Answer(v, api.BookEntriesQ{Search: words, Page: page}); err != nil {
 			return err
 		}
+	}
+	p.Things = nil
+	for _, t := range v.FindThings(words, maxResultsPerKind) {
+		p.Things = append(p.Things, new(api.Thing(t)))
 	}
 	p.Decisions, err = api.ProposalsR.Answer(v, api.ProposalsQ{Search: words, Page: page})
 	return err

@@ -75,6 +75,46 @@ func TestYearPageListsWhatIsMissing(t *testing.T) {
 	wantText(t, bo.get("/books/year?year=2019"), "found nothing missing")
 }
 
+func TestYearPageListsUnfinishedBusiness(t *testing.T) {
+	c := newYearCoop(t, 0)
+	c.payRent("2020-03-01", "100")
+	for id := range c.ana.See().State.Bank.Bookings.All() {
+		c.do(c.ana, wish.ReverseBookEntry{Entry: id.String()})
+	}
+	c.do(c.ana, wish.AddBookEntry{Amount: "40", From: "equipment", To: "depreciation", Day: "2020-12-31"})
+	c.do(c.ana, wish.BookInvoice{Party: "Plumber", New: true, Total: "900", Day: "2020-06-01", Category: new("rent")})
+	bo := openAsMember(t, c.bo)
+	wantText(t, bo.get("/books/year?year=2020"), "entry of €40.00 needs a second signature",
+		"correction of an entry of €100.00 is not booked", "Plumber")
+
+	var list wish.SupplierFile
+	list.File, list.Unit = []byte("supplier,code,name,price\nDairy,milk,Milk,1.00\n"), "euro"
+	c.do(c.ana, wish.OpenOrder{SupplierFile: list, Title: "Milk week"})
+	for o := range c.ana.See().State.Orders.Active() {
+		c.do(c.ana, wish.CloseOrder{Order: o.ID.String()})
+		c.do(c.ana, wish.DeliverOrder{Order: o.ID.String()})
+	}
+	wantText(t, bo.get("/books/year?year="+time.Now().UTC().Format("2006")), "was delivered but is not settled")
+}
+
+func TestYearInSearchAndCalendar(t *testing.T) {
+	c := newYearCoop(t, 0)
+	c.confirm(wish.EnterBankLine{Amount: "30", Other: "Bo", Day: "2020-12-31"})
+	for id := range c.ana.See().State.Bank.Bookings.All() {
+		c.do(c.ana, wish.ReverseBookEntry{Entry: id.String()})
+	}
+	for open := range c.ana.See().State.Bank.OpenCorrections() {
+		c.do(c.chi, wish.ReviewBookEntry{ID: open.ID.String()})
+	}
+	wantText(t, openAsMember(t, c.bo).get("/find?q=2020"), "Financial year 2020")
+	for h, want := range map[*nodetest.House]int{c.ana: 1, c.bo: 2, c.chi: 0} {
+		client := api.Direct(api.New(h.Node, words.English, api.Process{}))
+		if got, _ := api.Ask(t.Context(), client, api.ICalR, api.Nothing{}); got.Events != want {
+			t.Errorf("got %d events, want %d:\n%s", got.Events, want, got.Calendar)
+		}
+	}
+}
+
 func TestYearFromAuditToAdoption(t *testing.T) {
 	const path = "/books/year?year=2020"
 	c := newYearCoop(t, 0)
@@ -155,7 +195,7 @@ func yearPages(t *testing.T, ctx context.Context) {
 	c.leaveGaps()
 	b := openAsMember(t, c.bo)
 	run(t, ctx, chromedp.Navigate(b.baseURL+b.server.Ticket()))
-	checkPages(t, ctx, b, map[string]string{"year": "/books/year"})
+	checkPages(t, ctx, b, map[string]string{"year": "/books/year", "year-found": "/find?q=2020"})
 	c.do(c.bo, wish.SignYear{Year: "2020", Incomplete: true, Note: "Compared with the statements"})
 	checkPages(t, ctx, b, map[string]string{"year-audited": "/books/year/2020"})
 }

@@ -57,6 +57,7 @@ var yearWording = wording{
 		"gap/order":           {Text: "the order {0q} was delivered but is not settled"},
 		"gap/period":          {Text: "period {0} is not closed yet"},
 		"gap/pending":         {Text: "some entries are pending confirmation, so the report does not show them yet"},
+		"year/last-day":       {Text: "last day of the financial year {0}"},
 		"task/sign-year":      {Text: "check and sign the accounts for {0}"},
 		"task/adopt-year":     {Text: "ask the members to adopt the audited accounts for {0}"},
 		"news/year-signed":    {Text: "{0} signed the accounts for {1}"},
