@@ -25,6 +25,10 @@ func ReadClause(typed string) (s member.Setting, err error) {
 		s.Text, err = member.TidyAppAddress(value)
 		return s, err
 	}
+	if clause == member.HostName && strings.TrimSpace(value) != "" {
+		s.Text, err = member.TidyHostName(value)
+		return s, err
+	}
 	if clause == member.TimeZone {
 		if s.Text = strings.TrimSpace(value); s.Text != "" && zone.Find(s.Text) == nil {
 			err = reason.New("year/time-zone", s.Text)
