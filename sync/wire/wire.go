@@ -493,6 +493,11 @@ func NewCodec() (*Codec, error) {
 	return &Codec{encoder: packer, decoder: unpacker}, nil
 }
 
+// Share returns a codec for another stream that takes turns with c in using its zstd state. That
+// state is about a megabyte, which is too much for each of hundreds of sessions. Frames are
+// independent, and are whole before zstd sees them, so a slow peer cannot hold it.
+func (c *Codec) Share() *Codec { return &Codec{encoder: c.encoder, decoder: c.decoder} }
+
 // WriteFrame writes one message and returns the number of bytes written. It panics if the message
 // exceeds its size limit, which is a bug in the caller.
 func (c *Codec) WriteFrame(w io.Writer, m Message) (int, error) {
