@@ -38,11 +38,12 @@ func (n *Node) SyncByCode(ctx context.Context, code string) error {
 }
 
 // addrsForInvite returns the addresses that a new invitation names. Nobody can
-// dial a phone, so it names the computers that it reached most recently.
+// dial a phone, so it names the always-on node and the computers that it reached most recently.
 func (n *Node) addrsForInvite() (addrs []string) {
 	if !n.cfg.Phone {
 		return n.places.ForInvite()
 	}
+	addrs = n.places.AlwaysOn()
 	for _, addr := range slices.Backward(n.KnownAddrs()) {
 		if len(addr) <= member.MaxAddrLen && len(addrs) < member.MaxAddrs && !slices.Contains(addrs, addr) {
 			addrs = append(addrs, addr)

@@ -85,6 +85,7 @@ func (p *Places) SeeTo(now time.Time) (left time.Duration, waits bool) {
 		}
 		p.publish(now, all)
 		p.forgetRemoved()
+		p.updateAlwaysOn()
 	}
 	if p.dirty {
 		keep := pauseLeft(p.savedAt, now, saveInterval)
@@ -124,15 +125,20 @@ func (p *Places) publish(now time.Time, all []string) {
 	}
 }
 
-// ForInvite returns the addresses to put in an invite: this node's and those of its relays. The
-// list is short enough for a QR code.
+// ForInvite returns the addresses to put in an invite: this node's, and those of the always-on node
+// and of its relays. The list is short enough for a QR code.
 func (p *Places) ForInvite() []string {
 	if p.network == nil {
-		return nil
+		return p.AlwaysOn()
 	}
 	long := func(a string) bool { return len(a) > wire.MaxAddrLen }
 	own := slices.DeleteFunc(slices.Clone(p.network.Addrs()), long)
-	relays := slices.DeleteFunc(p.network.LastRelays(), long)
+	relays := p.AlwaysOn()
+	for _, a := range p.network.LastRelays() {
+		if !long(a) && !slices.Contains(relays, a) {
+			relays = append(relays, a)
+		}
+	}
 	return append(own[:min(len(own), wire.MaxAddrs-len(relays))], relays...)
 }
 

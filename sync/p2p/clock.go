@@ -18,15 +18,18 @@ const dialStagger = 250 * time.Millisecond
 // inOrder ranks a peer's addresses for dialling. On the local network TCP comes first. QUIC's
 // handshake checks certificates against the clock and fails if two clocks differ by an hour,
 // whereas over TCP the nodes can at least compare their clocks. Over the internet QUIC comes first,
-// so that a relay sees the port to use for hole punching. Relay circuits come last.
+// so that a relay sees the port to use for hole punching. A computer tries WebSockets after both,
+// and relay circuits come last.
 func inOrder(addrs []ma.Multiaddr) (ranked []network.AddrDelay) {
 	if inBrowser {
 		addrs = onePerPipe(addrs)
 	}
-	var ranks [3][]ma.Multiaddr
+	var ranks [4][]ma.Multiaddr
 	for _, a := range addrs {
 		rank := 1
 		if isCircuit(a) {
+			rank = 3
+		} else if isSocket(a) && !inBrowser {
 			rank = 2
 		} else if isTCP(a) != manet.IsPublicAddr(a) {
 			rank = 0

@@ -133,7 +133,7 @@ func (n *Net) dialAll() time.Duration {
 			delete(n.dialTargets, p)
 		case due > 0:
 			wait = min(wait, due)
-		case room[b] > 0:
+		case room[b] > 0 || n.alwaysOn.is(p):
 			room[b]--
 			n.dial(p, c, addrs, b, inLocalSubnet(addrs, links))
 		}
@@ -200,6 +200,9 @@ func (n *Net) dial(p peer.ID, c *dialTarget, addrs []ma.Multiaddr, b dialPriorit
 		c.busy = false
 		if parent.Err() == nil {
 			c.noteResult(err == nil, b, near)
+			if n.alwaysOn.is(p) && c.pause > maxAlwaysOnPause {
+				c.next = c.begun.Add(maxAlwaysOnPause)
+			}
 		}
 		n.wakeDialling()
 	})
@@ -415,7 +418,8 @@ func (n *Net) roomForFind(source netip.Addr) bool {
 	return true
 }
 
-// known returns the remembered peers with their latest addresses.
+// known returns the remembered peers with their latest addresses, and the always-on node. The caller
+// holds n.mu.
 func (n *Net) known() map[peer.ID][]ma.Multiaddr {
 	known := map[peer.ID][]ma.Multiaddr{}
 	for _, s := range n.cfg.Addrs() {
@@ -426,6 +430,9 @@ func (n *Net) known() map[peer.ID][]ma.Multiaddr {
 			all := append(known[info.ID], info.Addrs...)
 			known[info.ID] = all[max(0, len(all)-maxKnownAddrs):]
 		}
+	}
+	for p, addrs := range n.alwaysOn.peers() {
+		known[p] = append(known[p], addrs...)
 	}
 	return known
 }

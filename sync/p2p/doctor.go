@@ -21,12 +21,15 @@ const mdnsAnswerTimeout = askFirst + minResponseGap + time.Second
 
 // Examine returns what prevents other computers from reaching or discovering this node, or nil if
 // it finds nothing. Last, it checks that phones can connect. It takes up to three seconds if it has
-// to query the local network, and five more if the node does not answer its own pipe.
+// to query the local network, and five more for each of its own addresses that does not answer.
 func (n *Net) Examine(ctx context.Context) *reason.Reason {
 	if inBrowser {
 		return nil // nobody dials or discovers a browser
 	}
 	if why := n.examineLinks(ctx); why != nil {
+		return why
+	}
+	if why := n.examineAnnounced(ctx); why != nil {
 		return why
 	}
 	return n.examinePipes(ctx)

@@ -4,7 +4,8 @@
 // each other directly. This is the only package that imports libp2p, and it leaves the meaning of
 // messages to package replica.
 //
-// In a browser a node only dials, and reaches the same addresses through package pipe.
+// In a browser a node only dials, and reaches the same addresses through package pipe. An always-on
+// node also accepts WebSockets under its domain name, from browsers and computers alike.
 //
 // Create a [Net] with [New], call [Net.Start], and finish with [Net.Stop]. Incoming messages go to
 // a [Handler]. A slow handler slows its peers down, so their messages do not pile up.
@@ -85,6 +86,7 @@ type Config struct {
 
 	Relay    bool     // whether to relay between members who cannot reach each other
 	Announce []string // host:port pairs that a router forwards to this node
+	Name     string   // of an always-on node: the domain name, and port unless 443, of [Net.SocketHandler]
 }
 
 // Net is a node's network. Its methods are safe for concurrent use.
@@ -94,6 +96,7 @@ type Net struct {
 	cancel       context.CancelFunc
 	running      sync.WaitGroup
 	host         *leanHost
+	codec *wire.Codec // shared by all sessions
 	pipes        *pipeTransport
 	punches      *holepunch.Service // nil in a browser
 	relayRedials *bucket.Limiter    // limits redials after a new relay appears, which a member can repeat
@@ -128,12 +131,14 @@ type Net struct {
 	dialTargets  map[peer.ID]*dialTarget
 	forwarded    map[peer.ID][]ma.Multiaddr // forwarded addresses; see [Net.PassedOn]
 	lastRelays   []lastRelay                // see [Net.LastRelays]
+	alwaysOn     alwaysOn
 	links        []link
 	local        map[network.Conn]netip.Addr // the local address of each connection
 	dialling     context.Context             // parent of the dials in progress
 	stopDialling context.CancelFunc
 
 	redial, moved, wakeUps chan struct{} // wake-ups: check whom to dial, announce by mDNS, query by mDNS
+	renamed                chan struct{} // signals that the always-on node has another name
 }
 
 // backoff is the pause after a session that either side refused.
@@ -154,11 +159,14 @@ func New(ctx context.Context, cfg Config) (*Net, error) {
 		welcomedPeers: map[peer.ID]bool{}, dialTargets: map[peer.ID]*dialTarget{}, local: map[network.Conn]netip.Addr{},
 		redial: make(chan struct{}, 1), moved: make(chan struct{}, 1), wakeUps: make(chan struct{}, 1),
 		relayRedials: bucket.NewLimiter(bucket.Every(maxForwardedPause), maxMoves), versions: map[network.Conn]uint64{},
-		versionLog: bucket.Sometimes{Interval: time.Minute},
+		versionLog: bucket.Sometimes{Interval: time.Minute}, renamed: make(chan struct{}, 1),
 	}
 	var err error
 	if n.links, err = readLinks(); err != nil {
 		return nil, fmt.Errorf("this computer's network interfaces: %w", err)
+	}
+	if n.codec, err = wire.NewCodec(); err != nil {
+		return nil, err
 	}
 	if n.listen, err = listenAddrs(cfg.Listen); err != nil {
 		return nil, err
@@ -194,6 +202,7 @@ func (n *Net) Start() error {
 	}
 	n.spawn(n.keepDialling)
 	n.spawn(n.keepWatching)
+	n.spawn(n.keepIdentifying)
 	if n.cfg.MDNS && !inBrowser {
 		n.spawn(n.keepDiscovering)
 	}
@@ -213,6 +222,13 @@ func (n *Net) startHost() error {
 	announced, err := announcedAddrs(n.cfg.Announce)
 	if err != nil {
 		return err
+	}
+	if n.cfg.Name != "" {
+		socket, err := socketAddr(n.cfg.Name)
+		if err != nil {
+			return err
+		}
+		announced = slices.Insert(announced, 0, socket)
 	}
 	limits, err := newLimits()
 	if err != nil {
@@ -291,7 +307,8 @@ func (n *Net) listensAt(s *session) (all []ma.Multiaddr) {
 		all = append(all, c.RemoteMultiaddr())
 	}
 	said := n.host.Peerstore().Addrs(s.peer)
-	return slices.DeleteFunc(slices.Concat(all, ma.FilterAddrs(said, hasName), said), isCircuit)
+	all = slices.Concat(all, ma.FilterAddrs(said, isSocket), ma.FilterAddrs(said, hasName), said)
+	return slices.DeleteFunc(all, isCircuit)
 }
 
 func isTCP(a ma.Multiaddr) bool {

@@ -43,11 +43,13 @@ func onePerPipe(addrs []ma.Multiaddr) []ma.Multiaddr {
 }
 
 // pipeTransport is a libp2p transport that secures and multiplexes pipes like TCP connections.
-// Browsers dial with it, and computers listen.
+// Over WebRTC, browsers dial and computers listen. Over WebSockets, both dial an always-on node.
 type pipeTransport struct {
 	host        *leanHost
 	credentials *pipe.Credentials
-	dials       func(ma.Multiaddr) bool // selects the addresses to dial
+	dials       func(ma.Multiaddr) bool // selects the addresses to dial over WebRTC
+	dialSocket  func(ctx context.Context, url string) (net.Conn, error)
+	sockets     chan *pipeConn // inbound WebSockets, on their way to the listener
 
 	mu         sync.Mutex
 	handshakes map[peer.ID]chan struct{}         // those in progress; each is closed when it ends
@@ -63,19 +65,20 @@ func (h *leanHost) addPipes(secret [32]byte) (*pipeTransport, error) {
 	t := &pipeTransport{
 		host: h, credentials: credentials, dials: func(a ma.Multiaddr) bool { return inBrowser && isDirect(a) },
 		handshakes: map[peer.ID]chan struct{}{}, conns: map[peer.ID]transport.CapableConn{},
+		dialSocket: pipe.DialSocket, sockets: make(chan *pipeConn),
 	}
 	return t, h.swarm.AddTransport(t)
 }
 
 // Protocols, Proxy, CanDial and Dial implement [transport.Transport].
-func (*pipeTransport) Protocols() []int { return []int{ma.P_WEBRTC} }
+func (*pipeTransport) Protocols() []int { return []int{ma.P_WEBRTC, ma.P_WSS} }
 
 func (*pipeTransport) Proxy() bool { return false }
 
-func (t *pipeTransport) CanDial(a ma.Multiaddr) bool { return t.dials(a) }
+func (t *pipeTransport) CanDial(a ma.Multiaddr) bool { return isSocket(a) || t.dials(a) }
 
 func (t *pipeTransport) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (c transport.CapableConn, err error) {
-	raw, err := pipe.Dial(ctx, t.credentials, pipeTarget(a))
+	raw, err := t.open(ctx, a)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +93,15 @@ func (t *pipeTransport) Dial(ctx context.Context, a ma.Multiaddr, p peer.ID) (c 
 	return t.host.upgrader.Upgrade(ctx, t, &pipeConn{raw, pipeSuffix, a}, network.DirOutbound, p, scope)
 }
 
-// SkipResolve implements [transport.SkipResolver]. Only the browser itself can look up a name.
+func (t *pipeTransport) open(ctx context.Context, a ma.Multiaddr) (net.Conn, error) {
+	if isSocket(a) {
+		return t.dialSocket(ctx, socketURL(a))
+	}
+	return pipe.Dial(ctx, t.credentials, pipeTarget(a))
+}
+
+// SkipResolve implements [transport.SkipResolver]. Only the browser itself can look up a name, and a
+// WebSocket needs the name to check the certificate.
 func (*pipeTransport) SkipResolve(context.Context, ma.Multiaddr) bool { return true }
 
 var errConnected = errors.New("another pipe to this peer is open")

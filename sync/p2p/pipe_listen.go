@@ -13,7 +13,13 @@ import (
 )
 
 // listenForPipes accepts pipes on the sockets on which the node listens for QUIC, if there are any.
+// A node with a name also accepts them over WebSockets.
 func (n *Net) listenForPipes() error {
+	if n.cfg.Name != "" {
+		if err := n.host.swarm.Listen(socketSuffix); err != nil {
+			return err
+		}
+	}
 	if len(n.host.quicAddrs()) == 0 {
 		return nil
 	}
@@ -35,7 +41,10 @@ func (h *leanHost) quicAddrs() (addrs []*net.UDPAddr) {
 
 // Listen implements [transport.Transport]. The upgrader shows each pipe to the gate, so that it
 // takes a stranger's slot like a TCP connection.
-func (t *pipeTransport) Listen(ma.Multiaddr) (transport.Listener, error) {
+func (t *pipeTransport) Listen(a ma.Multiaddr) (transport.Listener, error) {
+	if a.Equal(socketSuffix) {
+		return t.upgrade(newSocketListener(t.sockets)), nil
+	}
 	l := pipeListener{pipe.NewListener(t.credentials)}
 	for _, at := range t.host.quicAddrs() {
 		socket, err := t.host.sockets.SharedNonQUICPacketConn("udp", at)
@@ -45,7 +54,11 @@ func (t *pipeTransport) Listen(ma.Multiaddr) (transport.Listener, error) {
 		}
 		l.Serve(socket)
 	}
-	return t.host.upgrader.UpgradeGatedMaListener(t, t.host.upgrader.GateMaListener(l)), nil
+	return t.upgrade(l), nil
+}
+
+func (t *pipeTransport) upgrade(l manet.Listener) transport.Listener {
+	return t.host.upgrader.UpgradeGatedMaListener(t, t.host.upgrader.GateMaListener(l))
 }
 
 // pipeListener adapts a [pipe.Listener] to [manet.Listener].
@@ -62,11 +75,19 @@ func (l pipeListener) Accept() (manet.Conn, error) {
 		if err != nil {
 			return nil, err
 		}
-		local, errLocal := manet.FromNetAddr(c.LocalAddr())
-		remote, errRemote := manet.FromNetAddr(c.RemoteAddr())
-		if errLocal == nil && errRemote == nil {
-			return &pipeConn{c, local.Encapsulate(pipeSuffix), remote.Encapsulate(pipeSuffix)}, nil
+		if inbound, ok := inboundPipe(c, pipeSuffix); ok {
+			return inbound, nil
 		}
-		c.Close()
 	}
+}
+
+// inboundPipe gives an accepted pipe its multiaddrs, which end in suffix. If it cannot, it closes the pipe.
+func inboundPipe(c net.Conn, suffix ma.Multiaddr) (*pipeConn, bool) {
+	local, errLocal := manet.FromNetAddr(c.LocalAddr())
+	remote, errRemote := manet.FromNetAddr(c.RemoteAddr())
+	if errLocal != nil || errRemote != nil {
+		c.Close()
+		return nil, false
+	}
+	return &pipeConn{c, local.Encapsulate(suffix), remote.Encapsulate(suffix)}, true
 }

@@ -230,11 +230,7 @@ func (n *Net) resume(p peer.ID) {
 
 // read passes each message to the handler and waits until it has been handled.
 func (n *Net) read(s *session) {
-	codec, err := wire.NewCodec()
-	if err != nil {
-		n.cfg.Log.Error("no codec", "error", err)
-		return
-	}
+	codec := n.codec.Share()
 	in := &countingReader{r: s.stream, n: &n.Received, onRead: func() { s.lastReceived.Store(n.now()) }}
 	var taking sync.WaitGroup // handles one batch of records while the next is read and verified
 	for {
@@ -275,11 +271,7 @@ func (c *countingReader) streamEnded(err error) bool {
 
 // write sends the handler's messages one at a time, as fast as the peer reads them.
 func (n *Net) write(s *session) {
-	codec, err := wire.NewCodec()
-	if err != nil {
-		n.cfg.Log.Error("no codec", "error", err)
-		return
-	}
+	codec := n.codec.Share()
 	for {
 		for m, ok := n.cfg.Handler.Next(s.id); ok; m, ok = n.cfg.Handler.Next(s.id) {
 			if err := n.writeOne(codec, s, m); err != nil {
