@@ -23,7 +23,7 @@ const (
 
 var (
 	errNoPage   = errors.New("the page has not given this worker a port for pipes")
-	errNoAnswer = errors.New("the data channel did not open")
+	errNoAnswer = errors.New("the connection did not open")
 )
 
 // Dial opens a pipe to the listener at address, a host and a UDP port. ctx limits only the time
@@ -33,6 +33,17 @@ func Dial(ctx context.Context, credentials *Credentials, address string) (net.Co
 	if err != nil {
 		return nil, err
 	}
+	return dialThroughPage(ctx, map[string]any{
+		"host": host, "port": port, "username": listenerName, "password": credentials.password,
+		"fingerprint": fingerprint(credentials.certificate),
+	})
+}
+
+// DialSocket is like [Dial] for the WebSocket at url.
+func DialSocket(ctx context.Context, url string) (net.Conn, error) { return dialThroughPage(ctx, url) }
+
+// dialThroughPage asks the page for a pipe. See pipe.js for the forms of target.
+func dialThroughPage(ctx context.Context, target any) (net.Conn, error) {
 	page := js.Global().Get(portName)
 	if !page.Truthy() {
 		return nil, errNoPage
@@ -40,10 +51,7 @@ func Dial(ctx context.Context, credentials *Credentials, address string) (net.Co
 	ports := js.Global().Get("MessageChannel").New()
 	c := newConn(context.Background(), &net.UDPAddr{}, &net.UDPAddr{}) // a browser reveals neither address
 	channel := newPageChannel(c, ports.Get("port1"))
-	page.Call("postMessage", map[string]any{
-		"host": host, "port": port, "username": listenerName, "password": credentials.password,
-		"fingerprint": fingerprint(credentials.certificate),
-	}, []any{ports.Get("port2")})
+	page.Call("postMessage", target, []any{ports.Get("port2")})
 	select {
 	case <-channel.opened:
 		go c.copyBothWays(channel)
@@ -73,8 +81,8 @@ func OnWake(ctx context.Context, f func()) {
 	})
 }
 
-// pageChannel is a data channel that the page holds for this worker. pipe.js describes the messages
-// on its port.
+// pageChannel is a data channel or a WebSocket that the page holds for this worker. pipe.js
+// describes the messages on its port.
 type pageChannel struct {
 	conn   *conn
 	port   js.Value

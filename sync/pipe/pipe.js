@@ -1,10 +1,10 @@
 // @ts-check
 
-// This module holds the WebRTC connections of a node that runs in a worker, because
-// RTCPeerConnection exists only in a window. dial_js.go is the worker's side.
+// This module holds the connections of a node that runs in a worker, because only a window has
+// RTCPeerConnection and knows when the phone has slept. dial_js.go is the worker's side.
 //
-// The worker sends a Target with a new MessagePort for each pipe. On that port both sides send
-// a Uint8Array for each message of the data channel, and "close" at the end. The page also sends
+// For each pipe, the worker sends a Target or a WebSocket's URL, with a new MessagePort. On that port
+// both sides send a Uint8Array for each message, and "close" at the end. The page also sends
 // "open" once, and the number of bytes that have left since it last sent a number.
 
 /**
@@ -18,6 +18,12 @@
 
 /** Sent bytes are reported in steps of this size, and only while no more than this is buffered. */
 const creditBytes = 64 << 10;
+
+/** The length of the longest message that the worker accepts. */
+const maxMessageBytes = 16 << 10;
+
+/** A WebSocket does not announce that its buffer has drained, so it is checked after this many milliseconds. */
+const drainInterval = 20;
 
 /**
  * After this many milliseconds off screen, pipes are replaced. The system may have suspended the
@@ -62,23 +68,29 @@ export function servePipes() {
 /**
  * Opens one pipe and connects it to a port.
  *
- * @param {Target} target
+ * @param {Target | string} target
  * @param {MessagePort} port
  * @param {Set<() => void>} pipes holds the pipe's close function until it ends
  */
 async function dial(target, port, pipes) {
-  /** @type {RTCPeerConnection | undefined} */
-  let connection;
-  const scope = (currentScope ??= new Scope());
+  let hangUp = () => {};
   const close = () => {
     if (!pipes.delete(close)) return;
-    if (connection) scope.close(connection);
+    hangUp();
     port.postMessage("close");
     port.close();
   };
   pipes.add(close);
   try {
-    const peer = (connection = scope.open());
+    if (typeof target === "string") {
+      const socket = new WebSocket(target);
+      hangUp = () => socket.close();
+      return forward(socket, port, close);
+    }
+    if (!("RTCPeerConnection" in globalThis)) return close();
+    const scope = (currentScope ??= new Scope());
+    const peer = scope.open();
+    hangUp = () => scope.close(peer);
     peer.oniceconnectionstatechange = peer.onconnectionstatechange = () => {
       if (peer.iceConnectionState === "disconnected" || peer.connectionState === "failed") close();
     };
@@ -155,26 +167,38 @@ function collectClosedConnections() {
 }
 
 /**
- * Passes messages between a data channel and a port, in both directions.
+ * Passes messages between a data channel or a WebSocket and a port, in both directions.
  *
- * @param {RTCDataChannel} channel
+ * @param {RTCDataChannel | WebSocket} channel
  * @param {MessagePort} port
  * @param {() => void} close
  */
 function forward(channel, port, close) {
   let unreported = 0;
+  let nextCheck = 0;
   const report = () => {
-    if (unreported < creditBytes || channel.bufferedAmount > creditBytes) return;
-    port.postMessage(unreported);
-    unreported = 0;
+    clearTimeout(nextCheck);
+    if (unreported < creditBytes) return;
+    if (channel.bufferedAmount <= creditBytes) {
+      port.postMessage(unreported);
+      unreported = 0;
+    } else if (channel instanceof WebSocket && channel.readyState === WebSocket.OPEN) {
+      nextCheck = setTimeout(report, drainInterval);
+    }
   };
   channel.binaryType = "arraybuffer";
-  channel.bufferedAmountLowThreshold = creditBytes;
-  channel.onbufferedamountlow = report;
+  if (!(channel instanceof WebSocket)) {
+    channel.bufferedAmountLowThreshold = creditBytes;
+    channel.onbufferedamountlow = report;
+  }
   channel.addEventListener("open", () => port.postMessage("open"), { once: true });
   channel.onclose = channel.onerror = close;
   channel.onmessage = ({ data }) => {
-    if (typeof data !== "string" && data.byteLength > 0) port.postMessage(new Uint8Array(data), [data]);
+    if (typeof data === "string") return;
+    for (let at = 0, length = data.byteLength; at < length; at += maxMessageBytes) {
+      const part = length > maxMessageBytes ? data.slice(at, at + maxMessageBytes) : data;
+      port.postMessage(new Uint8Array(part), [part]);
+    }
   };
   port.onmessage = ({ data }) => {
     if (data === "close") return close();
