@@ -33,6 +33,7 @@ type File struct {
 	Seats      int
 	Candidates []tally.Candidate
 	Ballots    []Ballot
+	Seed       *tally.Seed // the seed that a comment in the file gives, or nil
 }
 
 // Ballot stands for all ballots of a file that are written alike.

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"coop/crdt/reason"
 	"coop/crdt/tally"
@@ -17,6 +18,7 @@ type parser struct {
 	total int    // the number of ballots so far
 
 	indexOf map[string]int // the index in Ballots, by a ballot's preferences as they are written
+	badSeed error          // why a comment that gives the seed is invalid
 }
 
 var lineEnds = strings.NewReplacer("\r\r\n", "\n", "\r\n", "\n", "\r", "\n")
@@ -32,6 +34,9 @@ func Parse(text string) (File, error) {
 		if err := read(); err != nil {
 			return File{}, atLine(max(1, p.line), err)
 		}
+	}
+	if p.badSeed != nil {
+		return File{}, p.badSeed
 	}
 	return p.File, nil
 }
@@ -51,17 +56,38 @@ func firstLongLine(text string) int {
 func (p *parser) nextLine() (line string) {
 	for line == "" && p.rest != "" {
 		line, p.rest, _ = strings.Cut(p.rest, "\n")
-		line = strings.TrimSpace(line)
+		line = strings.TrimRightFunc(strings.TrimSpace(line), isSeparator)
 		p.line++
+	}
+	if err := p.readSeed(line); err != nil {
+		p.badSeed = atLine(p.line, err)
 	}
 	return line
 }
 
+// isSeparator reports whether r is white space, or what a spreadsheet writes between cells.
+func isSeparator(r rune) bool { return r == ',' || r == ';' || unicode.IsSpace(r) }
+
+// ballotID matches the ID that may precede a ballot.
+var ballotID = regexp.MustCompile(`^\([^()]*\)[\s,;]*(\d)`)
+
 // nextFields returns the fields of the next line that has any outside a comment, or nil at the end of the file.
 func (p *parser) nextFields() []string {
 	for line := p.nextLine(); line != ""; line = p.nextLine() {
-		if line, _, _ = strings.Cut(line, "#"); line != "" {
-			return strings.Fields(line)
+		if line[0] == '(' {
+			line = ballotID.ReplaceAllString(line, "$1")
+		}
+		line, _, _ = strings.Cut(line, "#")
+		fields := strings.Fields(line)
+		if len(fields) == 1 { // a spreadsheet's row; among other separators, a comma might be part of a number
+			separator := ','
+			if strings.Contains(line, ";") {
+				separator = ';'
+			}
+			fields = strings.FieldsFunc(fields[0], func(r rune) bool { return r == separator })
+		}
+		if len(fields) > 0 {
+			return fields
 		}
 	}
 	return nil
@@ -119,11 +145,14 @@ func (p *parser) readWithdrawn(fields []string) error {
 	return nil
 }
 
+// wholeWeight matches a whole number with decimals. Three zeros are left out, because they may mean thousands.
+var wholeWeight = regexp.MustCompile(`^(\d+)[.,](?:0{1,2}|0{4,})$`)
+
 func (p *parser) readBallot(fields []string) error {
 	if len(fields) > 1 && strings.HasPrefix(fields[0], "(") && strings.HasSuffix(fields[0], ")") {
-		fields = fields[1:] // the ballot's ID
+		fields = fields[1:] // an ID that has brackets of its own
 	}
-	b := Ballot{Line: p.line, Copies: number(fields[0])}
+	b := Ballot{Line: p.line, Copies: number(wholeWeight.ReplaceAllString(fields[0], "$1"))}
 	switch {
 	case b.Copies < 1:
 		return reason.New("blt/weight", excerpt(fields[0]))
@@ -201,10 +230,12 @@ func excerpt(field string) string {
 var prefLibName = regexp.MustCompile(`^# ALTERNATIVE NAME \d+: *(.*)`)
 
 // readNames reads the candidates' names and the title. If there is one line for each, further strings on a line give
-// details such as the party. Otherwise every string is a name.
+// details such as the party. Otherwise every string is a name. A source and a comment may follow the title, if all
+// lines are in quotes: a stray line of ballots must not pass for a name.
 func (p *parser) readNames() error {
 	const maxStrings = 20 * maxCandidates // a name and its details
 	var byLine, byString []string
+	maxNotes := 2
 	for line := p.nextLine(); line != ""; line = p.nextLine() {
 		parts := []string{line}
 		switch match := prefLibName.FindStringSubmatch(line); {
@@ -216,6 +247,8 @@ func (p *parser) readNames() error {
 			if parts = unquote(line); parts == nil {
 				return reason.New("blt/quotes")
 			}
+		default:
+			maxNotes = 0
 		}
 		name := parts[0]
 		if details := strings.Join(parts[1:], ", "); details != "" {
@@ -227,10 +260,11 @@ func (p *parser) readNames() error {
 		}
 	}
 	names, n := byLine, len(p.Candidates)
-	if len(names) != n+1 {
-		names = byString
+	fits := func() bool { return len(names) > n && len(names) <= n+1+maxNotes }
+	if !fits() {
+		names, maxNotes = byString, 0
 	}
-	if len(names) != n+1 {
+	if !fits() {
 		return reason.New("blt/names", n, len(names))
 	}
 	for i := range p.Candidates {

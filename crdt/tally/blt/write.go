@@ -13,6 +13,7 @@ import (
 
 // Write returns the valid ballots of a poll of type [tally.TypeElect] or [tally.TypeRank] as a BLT file. It merges
 // identical ballots and sorts the lines, so the file says nothing about who voted or when. The options need a Name.
+// If the poll has a seed, a last comment gives it.
 func Write(title string, c tally.Contest, votes []tally.Vote) []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%d %d\n", len(c.Options), max(1, c.Seats))
@@ -39,6 +40,9 @@ func Write(title string, c tally.Contest, votes []tally.Vote) []byte {
 		fmt.Fprintln(&b, quote(option.Name))
 	}
 	fmt.Fprintln(&b, quote(title))
+	if c.Seed != nil {
+		fmt.Fprintf(&b, "# Coop seed: %x\n", c.Seed[:])
+	}
 	return b.Bytes()
 }
 
