@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -41,12 +42,36 @@ func (c *Coop) Evidence(subject string) []byte { return c.EvidenceUpTo(subject, 
 // EvidenceUpTo returns what [Coop.Evidence] returned when this node held n
 // records, unless some of them were erased since.
 func (c *Coop) EvidenceUpTo(subject string, n int) []byte {
+	return c.writeEvidence(subject, n, c.load)
+}
+
+// Excerpt is like [Coop.EvidenceUpTo] for an outsider. The records of erasable
+// documents, which no rule reads, are reduced to their headers. The exceptions
+// are listed in keep, each as a record or as a whole document.
+func (c *Coop) Excerpt(subject string, n int, keep ...record.ID) []byte {
+	kept := map[record.ID]bool{}
+	for _, id := range keep {
+		kept[id] = true
+		for _, ref := range c.Library().History(id) {
+			kept[c.h.ID(ref)] = true
+		}
+	}
+	return c.writeEvidence(subject, n, func(ref history.Ref) *record.Record {
+		r := c.load(ref)
+		if document.Erasable(r.Kind) && !kept[r.ID] {
+			return r.Erase()
+		}
+		return r
+	})
+}
+
+func (c *Coop) writeEvidence(subject string, n int, load Source) []byte {
 	b := []byte(evidenceMagic + subject + "\n")
 	if c.h.Len() > 0 && c.isUpgraded() {
 		b = append(b, evidenceGuard...)
 	}
 	for ref := range history.Ref(min(n, c.h.Len())) {
-		b = appendFramed(b, c.load(ref).Encode())
+		b = appendFramed(b, load(ref).Encode())
 	}
 	return b
 }
