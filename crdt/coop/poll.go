@@ -40,6 +40,24 @@ func (pollRules) superseded() []string {
 
 func (pollRules) depart(s *step, who record.ID) { s.Proposals.Depart(who) }
 
+// managedPollRules is the [module] for changes to open polls, and for templates and discussions.
+type managedPollRules struct{ noRules }
+
+func (managedPollRules) kinds() map[string]kind {
+	apply := (*step).applyProposal
+	return map[string]kind{
+		proposal.KindExtend:       {act: apply, body: proposal.ExtendBody{}, weight: countWeight},
+		proposal.KindWithdrawPoll: {act: apply, body: proposal.WithdrawBody{}},
+		proposal.KindSecond:       {act: apply, body: proposal.SecondBody{}, weight: countWeight},
+		proposal.KindAddOption:    {act: apply, body: proposal.OptionBody{}},
+		proposal.KindRemind:       {act: apply, body: proposal.RemindBody{}},
+	}
+}
+
+func (managedPollRules) schemas() []document.Schema { return proposal.LaterSchemas() }
+
+func (managedPollRules) superseded() []string { return []string{"manage/no-request", "vote/in-room"} }
+
 // DueWithKey is [Coop.Due] for the device that has key. It adds the closes that commit to a nonce,
 // which only the key can derive.
 func (c *Coop) DueWithKey(key *record.Private, now time.Time) (due []Automatic, next time.Time) {

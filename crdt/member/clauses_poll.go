@@ -15,6 +15,9 @@ const (
 
 	// MeetingNotice is how long tellers leave a meeting's polls open after it was called.
 	MeetingNotice = "notice-days"
+
+	// AllVoted says what tellers do once everyone has voted on a poll. CloseAtOnce is its default.
+	AllVoted, CloseAtOnce = "all-voted", "close"
 )
 
 // The clauses that are set for each type of poll, besides [Quorum]. See [PollClause].
@@ -45,6 +48,12 @@ func commonPollClauses() []Clause {
 		{Name: GraceDays, Kind: ClauseDays, Max: 30, Added: added(reason.New("bylaw/grace-days"))},
 		{Name: AmendDays, Kind: ClauseDays, Default: 3, Min: 1, Max: 30, Added: added(reason.New("bylaw/amend-days"))},
 		{Name: ProxyMax, Kind: ClauseNumber, Max: 100, Added: added(reason.New("bylaw/proxy-max"))},
+		{Name: AllVoted, Kind: ClauseChoice, Added: &Addition{
+			Since: ManagedPolls.Since(), Group: reason.New("bylaws/voting"), Label: reason.New("bylaw/all-voted"),
+			Choices: []Choice{
+				{CloseAtOnce, reason.New("bylaw/all-voted-close")}, {"wait", reason.New("bylaw/all-voted-wait")},
+			},
+		}},
 	}
 }
 

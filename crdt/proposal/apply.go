@@ -36,6 +36,16 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 		return s.amend(people, by, r)
 	case KindRefuse:
 		return nil, s.refuse(people, by, r)
+	case KindExtend:
+		return nil, s.extend(people, by, r)
+	case KindWithdrawPoll:
+		return nil, s.withdrawPoll(people, by, r)
+	case KindSecond:
+		return nil, s.secondRequest(people, by, r)
+	case KindAddOption:
+		return nil, s.addOption(people, by, r)
+	case KindRemind:
+		return nil, s.remind(people, by, r)
 	case KindProxy:
 		return nil, s.setProxy(people, by, r)
 	}

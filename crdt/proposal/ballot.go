@@ -50,14 +50,18 @@ func (s *State) LastVote(id, voter record.ID) (Vote, bool) {
 	return b.last(false)
 }
 
-// Asked reports whether p is waiting for a vote by voter. After an amendment, everyone is asked
-// again.
+// Asked reports whether p is waiting for a vote by voter. After an amendment or a new option,
+// everyone is asked again.
 func (s *State) Asked(p Proposal, voter record.ID) bool {
 	if !contains(p.Voters, voter) || contains(p.Gone, voter) || !s.AcceptsVotes(p.ID) {
 		return false
 	}
-	v, voted := s.LastVote(p.ID, voter)
-	return !voted || s.MarkingOf(v).Revision < s.PollOf(p.ID).Revision
+	return !s.votedOnLatest(s.PollOf(p.ID), voter)
+}
+
+func (s *State) votedOnLatest(poll Poll, voter record.ID) bool {
+	v, voted := s.LastVote(poll.ID, voter)
+	return voted && (poll.Revision == 1 || s.MarkingOf(v).Revision >= poll.Revision)
 }
 
 // counted returns the vote that counts for voter: their own, or else that of their proxy.
@@ -138,7 +142,11 @@ func (s *State) castBallot(people *member.State, by member.Member, r *record.Rec
 	if b.Revision < 1 || b.Revision > poll.Revision {
 		return nil, reason.New("vote/revision", b.Revision, poll.Revision)
 	}
-	if err := poll.CheckBallot(m.Marks, b.Reason); err != nil {
+	checked := m.Marks
+	if b.Revision < poll.Revision {
+		checked = poll.fitMarks(checked)
+	}
+	if err := poll.CheckBallot(checked, b.Reason); err != nil {
 		return nil, err
 	}
 	v := Vote{ID: r.ID, Option: Marked, Reason: b.Reason, Time: r.Time}
@@ -159,7 +167,7 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 		return nil, reason.New("vote/in-room")
 	}
 	v.Late = p.Status != StatusOpen || !isZero(poll.Closed)
-	m.Lapsed = m.Revision < poll.Revision && !poll.Type.Stance(m.Marks).Opposes()
+	m.Lapsed = m.Revision < poll.Revision && poll.Type.Motion() && !poll.Type.Stance(m.Marks).Opposes()
 	old, replaces := s.Voted(p.ID, by.ID)
 	if before := s.MarkingOf(old); replaces && slices.Equal(before.Marks, m.Marks) {
 		m.Position = before.Position

@@ -43,10 +43,11 @@ type Mandate struct {
 	Election record.ID // the poll that used it, or zero
 }
 
-// Unused reports whether m can still be used. An election that was withdrawn does not use it up.
+// Unused reports whether m can still be used. An election does not use it up if it was withdrawn
+// before anyone else voted.
 func (s *State) Unused(m Mandate) bool {
 	p, used := s.Proposals.Get(m.Election)
-	return !used || p.Status == StatusWithdrawn
+	return !used || p.Status == StatusWithdrawn && !s.othersVoted(p)
 }
 
 var mandateEffect = withBody(effectSpec{

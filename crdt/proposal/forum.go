@@ -89,6 +89,7 @@ func (s *State) prepared(people *member.State, t Terms, p Proposal, poll Poll) (
 			return p, poll, err
 		}
 	}
+	c.poll.Procedure.WhenAllVoted = c.closesWhenAllVoted()
 	return c.p, c.poll, nil
 }
 

@@ -34,7 +34,7 @@ type Poll struct {
 	Began   record.ID   // the record that opened it; only a run-off has another ID
 	Elected []record.ID // for a run-off, the people who had already won a seat
 
-	Revision  uint32     // 1, plus the number of accepted amendments
+	Revision  uint32     // 1, plus the number of accepted amendments or added options
 	Revisions []Revision // the earlier revisions, oldest first
 	Seconds   []Second   // the acceptances of amendments that have too few seconders so far
 	Refusals  int        // the number of refused amendments

@@ -36,6 +36,7 @@ type PollBody struct {
 	Mandate    record.ID       `field:"13"`
 	Meeting    record.ID       `field:"14"`
 	Role       string          `field:"15"`
+	Offset     int64           `field:"16,since=3"`
 }
 
 // ChoiceBody is a [Choice] as a [KindPoll] record carries it.
@@ -100,7 +101,7 @@ func (b PollBody) terms(rules int64) (t Terms, err error) {
 			ClosesAt: b.ClosesAt,
 		},
 		Type: cmp.Or(b.Type, tally.TypeSimple), Seats: int(b.Seats), Top: int(b.Top), Follows: b.Follows,
-		Mandate: b.Mandate, Meeting: b.Meeting, Role: b.Role,
+		Mandate: b.Mandate, Meeting: b.Meeting, Role: b.Role, Offset: b.Offset,
 	}
 	for _, o := range b.Options {
 		c := Choice{Text: o.Text, From: o.From, Until: o.Until, Person: o.Person}
@@ -117,7 +118,7 @@ func (t Terms) body() PollBody {
 	b := PollBody{
 		Title: t.Title, Rule: t.Rule, Doc: t.Doc, Version: t.Version, Electorate: t.Electorate, ClosesAt: t.ClosesAt,
 		Effects: encodeEffects(t.Effects), Seats: uint32(t.Seats), Top: uint32(t.Top), Follows: t.Follows,
-		Mandate: t.Mandate, Meeting: t.Meeting, Role: t.Role,
+		Mandate: t.Mandate, Meeting: t.Meeting, Role: t.Role, Offset: t.Offset,
 	}
 	if t.Type != tally.TypeSimple {
 		b.Type = t.Type

@@ -69,6 +69,9 @@ func (s *State) ClosingTime(
 ) (at int64, known bool) {
 	poll := s.PollOf(p.ID)
 	opened, known := held(poll.Began)
+	if isZero(poll.Closed) && s.AllVoted(p, poll) {
+		return opened, known
+	}
 	if !poll.Procedure.InRoom {
 		at = p.Over(people, opened)
 	}
@@ -86,4 +89,21 @@ func (s *State) ClosingTime(
 		at, known = adjusted, known && ok
 	}
 	return at, known
+}
+
+// closesWhenAllVoted returns [Procedure.WhenAllVoted] for a poll that is about to open.
+func (c sitting) closesWhenAllVoted() bool {
+	return c.people.Has(member.ManagedPolls) && c.people.Bylaws.Text(member.AllVoted) == member.CloseAtOnce &&
+		isZero(c.poll.Meeting) && Notice(c.people, c.p.Effects) == 0 && !c.poll.Procedure.FullTerm
+}
+
+// AllVoted reports whether p need not wait for its deadline, because everyone has voted on its latest revision.
+// Proxies do not count, since their grantors may still vote.
+func (s *State) AllVoted(p Proposal, poll Poll) bool {
+	if !poll.Procedure.WhenAllVoted || poll.Simple() && p.Silent() > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(p.Voters, func(voter record.ID) bool {
+		return !contains(p.Gone, voter) && !s.votedOnLatest(poll, voter)
+	})
 }

@@ -26,7 +26,10 @@ type Recount struct {
 
 // Recount counts the ballots of p. It visits every voter.
 func (s *State) Recount(people *member.State, p Proposal) Recount {
-	poll := s.PollOf(p.ID)
+	return s.recount(people, p, s.PollOf(p.ID))
+}
+
+func (s *State) recount(people *member.State, p Proposal, poll Poll) Recount {
 	if p.Status == StatusWithdrawn || s.Unclosed(p.ID) {
 		p.There = s.countMembers(people, p, poll)
 		poll.markIneligible(people, p)
@@ -39,6 +42,13 @@ func (s *State) Recount(people *member.State, p Proposal) Recount {
 		}
 	}
 	return r
+}
+
+// Forecast is [State.Recount] for an open poll as if it closed now, with the ballots that proxies would add.
+func (s *State) Forecast(people *member.State, p Proposal) (r Recount, proxies []Proxy) {
+	poll := s.PollOf(p.ID)
+	poll.Proxies = s.proxiesFor(people, p, poll)
+	return s.recount(people, p, poll), poll.Proxies
 }
 
 // CountNothing returns the count of a poll that has no ballots yet.
@@ -114,6 +124,9 @@ func (s *State) forCount(voter record.ID, v Vote) tally.Vote {
 // count runs one count. A draw among everyone counts silent voters as taking part, but that must
 // not let one member change anything alone, so a draw with effects needs real ballots.
 func count(p Proposal, poll Poll, c tally.Contest, votes []tally.Vote) Counting {
+	for i := range votes {
+		votes[i].Marks = poll.fitMarks(votes[i].Marks)
+	}
 	o := c.Count(votes)
 	if poll.Type == tally.TypeDraw && len(p.Effects) > 0 {
 		o.Turnout.Reached = o.Cast
@@ -159,6 +172,12 @@ func (s *State) lateVote(id, voter record.ID) (Vote, bool) {
 	b, _ := s.Ballots.Get(BallotKey{Proposal: id, Voter: voter})
 	v, ok := b.last(true)
 	return v, ok && !s.MarkingOf(v).Lapsed
+}
+
+// Void reports whether the second count would overturn a poll that the first one decides.
+func (r Recount) Void(p Proposal, poll Poll) bool {
+	return decisive(r.First.Outcome) && (poll.Type.Motion() || poll.changesAnything(p)) &&
+		!r.Second.agrees(r.First.Outcome)
 }
 
 // agrees reports whether c has the same result as o, in whatever order the winners come.

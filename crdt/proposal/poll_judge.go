@@ -90,7 +90,7 @@ func (s *State) conclude(
 	switch {
 	case !decisive(first.Outcome):
 		return s.end(people, p, poll, StatusRejected, at)
-	case (poll.Type.Motion() || poll.changesAnything(p)) && !second.agrees(first.Outcome):
+	case Recount{First: first, Second: second}.Void(p, poll):
 		poll.End = EndDisagreed
 		return s.end(people, p, poll, StatusRejected, at)
 	}
@@ -144,7 +144,7 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 			ClosesAt:   min(tied.ClosesAt+days*millisPerDay, record.MaxTime),
 		},
 		Type: before.Type, Seats: max(1, before.Seats) - len(before.Winners), Top: before.Top, Follows: tied.ID,
-		Meeting: before.Meeting,
+		Meeting: before.Meeting, Offset: before.Procedure.Offset,
 	}
 	if t.Type == tally.TypeApprove {
 		t.Top = t.Seats // approving every option would only repeat the tie
@@ -156,7 +156,7 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 	p.ID, p.Author, p.Opened = RunOffID(tied.ID), tied.Author, tied.ClosesAt
 	poll.Clauses, poll.Began, poll.Elected = before.Clauses, at, before.Chosen
 	poll.Clauses.Tie, poll.Wait = tally.TieLot, Wait{Since: at, Days: days}
-	poll.Procedure.Bar = before.Procedure.Bar
+	poll.Procedure.Bar, poll.Procedure.WhenAllVoted = before.Procedure.Bar, before.Procedure.WhenAllVoted
 	s.insert(people, p, poll)
 	return p.ID
 }

@@ -27,6 +27,7 @@ type Terms struct {
 	Mandate record.ID // the decision that allows it to fill a built-in role, or zero
 	Meeting record.ID
 	Role    string
+	Offset  int64 // see [Procedure.Offset]
 }
 
 func (s *State) openPoll(people *member.State, by member.Member, r *record.Record) error {
@@ -166,7 +167,7 @@ func (t Terms) Preview(people *member.State) (Proposal, Poll) {
 	}
 	poll := Poll{
 		Type: t.Type, Choices: t.Choices, Seats: t.Seats, Top: t.Top, Follows: t.Follows, Meeting: t.Meeting,
-		Role: t.Role, Clauses: clausesFor(people, t), Revision: 1, Round: 1,
+		Role: t.Role, Clauses: clausesFor(people, t), Revision: 1, Round: 1, Procedure: Procedure{Offset: t.Offset},
 	}
 	switch {
 	case poll.Simple() && p.Rule.Poll():

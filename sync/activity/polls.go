@@ -203,6 +203,12 @@ var pollWriters = map[string]writer{
 		return b
 	}),
 
+	proposal.KindExtend:       on(myPolls, extendPoll),
+	proposal.KindWithdrawPoll: rarely(on(myPolls, withdrawPoll)),
+	proposal.KindRemind:       rarely(on(myPolls, remindVoters)),
+	proposal.KindAddOption:    on(myPollsWithOptions, addPollOption),
+	proposal.KindSecond:       on(pollsWithRequests, secondRequest),
+
 	member.KindAgree:   acceptAgreement,
 	member.KindEndorse: endorseSomebody,
 	member.KindRestore: rarely(endSuspension),
