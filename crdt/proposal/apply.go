@@ -69,6 +69,8 @@ func (s *State) add(people *member.State, by member.Member, r *record.Record, b 
 	voters := p.Voters
 	open, _ := s.Open.Get(by.ID)
 	switch {
+	case people.Voteless(by.ID):
+		return reason.New("class/no-vote")
 	case !contains(people.Voters(), by.ID):
 		return reason.New("proposal/by-associate", by.ID)
 	case !contains(voters, by.ID) && excludesAnyone(b.Effects):

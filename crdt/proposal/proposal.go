@@ -197,10 +197,10 @@ func (s *State) Read(b []byte, owner any) (rest []byte, err error) {
 }
 
 // Electorate returns, sorted, who could vote on a proposal with these effects if it
-// were opened now: all members except anyone whom it would expel. The caller must not
+// were opened now: the [Entitled] members except anyone whom it would expel. The caller must not
 // modify the result.
 func Electorate(people *member.State, effects []Effect) []record.ID {
-	voters := people.Voters()
+	voters := Entitled(people, effects, people.Voters())
 	for _, e := range effects {
 		if at, ok := slices.BinarySearchFunc(voters, e.Member, record.ID.Compare); ok && e.excludesTarget() {
 			voters = slices.Concat(voters[:at], voters[at+1:])
