@@ -22,7 +22,7 @@ func (p Proposal) ResultAmong(t There) tally.Result { return Poll{}.ResultAmong(
 // it was opened. For other types, see [State.Recount].
 func (poll Poll) Result(p Proposal) tally.Result {
 	if poll.Procedure.InRoom {
-		return countBy(poll.Method(p.Rule), p.Count, max(len(p.Voters), p.Count.Cast()), 0, p.Quorum)
+		return countBy(poll.Method(p.Rule), p.Count, poll.Procedure.RoomVoters, 0, p.Quorum)
 	}
 	return countBy(poll.Method(p.Rule), p.Count, len(p.Voters), p.Silent(), p.Quorum)
 }

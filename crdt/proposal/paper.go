@@ -3,7 +3,6 @@ package proposal
 import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/table"
 	"coop/crdt/tally"
 )
 
@@ -48,19 +47,6 @@ func (s *State) Reopen(id, at record.ID, days int64) {
 	}
 }
 
-// Reschedule gives a poll that is [State.Unclosed] a new deadline, at the same meeting or another.
-func (s *State) Reschedule(id, meeting record.ID, closesAt int64, at record.ID, days int64) {
-	if !s.Unclosed(id) {
-		return
-	}
-	p, _ := s.Proposals.Get(id)
-	poll := s.PollOf(id)
-	s.byMeeting.Delete(table.Link{Under: poll.Meeting, Rank: int64(p.Since), ID: id})
-	s.byMeeting.Put(table.Link{Under: meeting, Rank: int64(p.Since), ID: id}, true)
-	p.ClosesAt, poll.Meeting = closesAt, meeting
-	s.restart(p, poll, at, days)
-}
-
 // restart stores a changed poll in its next round.
 func (s *State) restart(p Proposal, poll Poll, at record.ID, days int64) {
 	poll.nextRound(&p, at, days)
@@ -84,15 +70,4 @@ func (s *State) countSimple(p Proposal, poll Poll) (c Count) {
 		c.add(v.Option, 1)
 	}
 	return c
-}
-
-// countPapers counts a poll that was voted on in a room. Members without a device vote there too, so there may be
-// more papers than voters.
-func (poll Poll) countPapers(p Proposal) Counting {
-	var votes []tally.Vote
-	cast := 0
-	for _, paper := range poll.Procedure.Papers {
-		votes, cast = append(votes, tally.Vote{Marks: paper.Marks, Copies: paper.Copies}), cast+paper.Copies
-	}
-	return count(p, poll, poll.contestAmong(p, nil, max(cast, len(p.Voters)), 0, p.Quorum), votes)
 }

@@ -90,10 +90,6 @@ func (s *State) countBoth(p Proposal, poll Poll) (first, second Counting) {
 			return c, c
 		}
 	}
-	if poll.Procedure.InRoom {
-		first = poll.countPapers(p)
-		return first, first
-	}
 	var all, ofMembers []tally.Vote
 	var members []record.ID
 	for _, voter := range p.Voters {

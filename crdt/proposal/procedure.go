@@ -17,6 +17,8 @@ type Procedure struct {
 	Papers    []Paper
 	StoodDown []int // the options whose candidate withdrew at a meeting
 
+	RoomVoters int // the size of the electorate of Papers, with the members who have no device
+
 	WhenAllVoted bool     // whether tellers close it as soon as everyone has voted
 	Changes      []Change // what its author has changed, oldest first
 	Request      Change   // the change that waits for a second member, or zero

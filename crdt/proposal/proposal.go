@@ -150,6 +150,7 @@ type State struct {
 	byMeeting table.Index                     // Polls by meeting, in log order
 
 	// The tables of rules version 3.
+	RoomState
 	procedures table.Table[record.ID, Procedure] // by poll
 }
 
@@ -168,7 +169,7 @@ func (s *State) AddedTables() []table.Any {
 
 // LaterTables is like [State.AddedTables] for rules version 3.
 func (s *State) LaterTables() []table.Any {
-	return []table.Any{&s.procedures}
+	return append(s.roomTables(), &s.procedures)
 }
 
 // New returns a state without proposals.
