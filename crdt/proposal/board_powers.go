@@ -75,3 +75,13 @@ func Concerned(on Subjects, effects ...Effect) (ids []record.ID) {
 	}
 	return record.SortIDs(slices.DeleteFunc(ids, func(id record.ID) bool { return !on.People.Members.Has(id) }))
 }
+
+// GrantUnit returns the unit of what a board's decision granted, or "". The board may have another unit by now.
+func GrantUnit(on Subjects, p Proposal) (unit string) {
+	for i, why := range p.Failed {
+		if power, ok := powers[p.Effects[i].Kind]; ok && why.Zero() && unit == "" {
+			unit = power.stake(on, p.Effects[i]).unit
+		}
+	}
+	return unit
+}

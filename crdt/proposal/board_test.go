@@ -250,11 +250,11 @@ func TestBoardElection(t *testing.T) {
 	w := newBoardWorld(t)
 	w.must(w.apply(giveRole(4, "board")))
 	wants(t, w.apply(giveRole(5, "board")), "board/overfull")
-	w.refuses(w.election("board", 3), "board/needs-mandate")
+	w.refuses(w.election("board", 5), "board/needs-mandate")
 	w.must(w.people.Recall("Board"))
 	w.refuses(w.election("board", 2), "board/election-seats")
 
-	id := w.poll(w.election("board", 3))
+	id := w.poll(w.election("board", 5))
 	w.must(w.apply(charter(func(c *member.Charter) { c.Seats[0].Count = 2 })))
 	w.refuses(w.election("board", 3), "board/election-seats")
 	w.ballots(id, "012 012 012 012 012")
