@@ -1,4 +1,49 @@
 package desk
 
-// classTopic is the [topic] for classes of member.
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+// classTopic is the [topic] of classes of member.
 type classTopic struct{ noTopic }
+
+// Classes returns the classes of member, sorted by name.
+func (d *Desk) Classes() (all []member.Class) {
+	for _, c := range d.State.People.Classes.All() {
+		all = append(all, c)
+	}
+	slices.SortFunc(all, func(a, b member.Class) int { return cmp.Compare(text.Fold(a.Name), text.Fold(b.Name)) })
+	return all
+}
+
+func (classTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch b, ok := decodeFields[member.ClassConsentBody](r); {
+	case !ok || r.Kind != member.KindClassConsent:
+		return nil
+	case b.Class == "":
+		return reason.New("record/class-consent-withdrawn")
+	default:
+		return reason.New("record/class-consent", b.Class)
+	}
+}
+
+func (classTopic) identify(s *coop.State, id record.ID) Thing {
+	if c, ok := s.People.Classes.Get(id); ok {
+		return Thing{Kind: "class", ID: id, Title: c.Name}
+	}
+	return Thing{}
+}
+
+func (classTopic) searchable(d *Desk) (ids []record.ID) {
+	for id := range d.State.People.Classes.All() {
+		ids = append(ids, id)
+	}
+	return ids
+}

@@ -15,7 +15,7 @@ import (
 
 // The kinds of tasks about membership.
 const (
-	TaskHearing       TaskKind = "hearing"        // respond to a proposal to suspend the user
+	TaskHearing       TaskKind = "hearing"        // respond to a proposal against the user
 	TaskSuspended     TaskKind = "suspended"      // a notice that the user is suspended
 	TaskAgreement     TaskKind = "agreement"      // accept the membership agreement
 	TaskJoinQuestions TaskKind = "join-questions" // answer the questions for guests
@@ -57,18 +57,6 @@ func (joiningTopic) taskSources() []taskSource {
 		{TaskHearing, (*Desk).hearingTasks}, {TaskSuspended, (*Desk).suspendedTasks},
 		{TaskAgreement, (*Desk).agreementTasks}, {TaskJoinQuestions, (*Desk).joinQuestionTasks},
 	}
-}
-
-func (d *Desk) hearingTasks() (list TaskList) {
-	for id := range d.State.Proposals.Undecided.All() {
-		p, _ := d.State.Proposals.Proposals.Get(id)
-		if e, ok := p.Suspension(); ok && e.Member == d.Me.ID {
-			list.Tasks = append(list.Tasks, Task{
-				What: reason.New("task/hearing", p.Author, id), Proposal: &p, Dismiss: dismissKey(TaskHearing, id),
-			})
-		}
-	}
-	return list
 }
 
 func (d *Desk) suspendedTasks() (list TaskList) {

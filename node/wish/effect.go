@@ -41,10 +41,11 @@ var (
 	rulesGroup  = reason.New("propose/rules")
 )
 
-// effectSpecs has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes.
+// effectSpecs has a row for each kind of effect in package proposal, except the one that only [MoveIn] proposes
+// and the one that [OpenProposal.Board] adds.
 var effectSpecs = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects,
+	yearEffects, boardEffects, classEffects, hearingEffects,
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.

@@ -79,6 +79,9 @@ func EffectForm(d *desk.Desk, kind string, preset Values) (fields []FormField, o
 		if f.Input != "" {
 			fields = append(fields, f.formField(d, preset[f.Name]))
 		}
+		if f.family != nil {
+			fields = append(fields, f.family(d)...)
+		}
 	}
 	if spec.before == "" {
 		return fields, ok
@@ -112,7 +115,7 @@ func (f field) formField(d *desk.Desk, preset []string) FormField {
 func ChangeFromForm(kind string, submitted Values) Change {
 	c := Change{Kind: kind, Fields: Values{}}
 	spec, _ := findEffectSpec(kind)
-	for _, name := range spec.fieldNames(func(f field) bool { return f.Input != "" }) {
+	for _, name := range spec.fieldNames(submitted, func(f field) bool { return f.Input != "" }) {
 		for _, value := range submitted[name] {
 			c.Fields[name] = append(c.Fields[name], strings.TrimSpace(strings.ReplaceAll(value, "\r\n", "\n")))
 		}
@@ -121,8 +124,8 @@ func ChangeFromForm(kind string, submitted Values) Change {
 }
 
 // fieldNames returns the keys in [Values] of the fields that keep selects,
-// including those of a preceding effect.
-func (s effectSpec) fieldNames(keep func(field) bool) (names []string) {
+// including those of a preceding effect, and those in given that belong to a field's family.
+func (s effectSpec) fieldNames(given Values, keep func(field) bool) (names []string) {
 	before, _ := findEffectSpec(s.before)
 	for _, f := range slices.Concat(s.fields, before.fields) {
 		if !keep(f) {
@@ -130,6 +133,11 @@ func (s effectSpec) fieldNames(keep func(field) bool) (names []string) {
 		}
 		if names = append(names, f.Name); f.Input == InputAmount {
 			names = append(names, "unit")
+		}
+		for name := range given {
+			if f.family != nil && strings.HasPrefix(name, f.Name+"-") {
+				names = append(names, name)
+			}
 		}
 	}
 	return names
@@ -146,7 +154,7 @@ func (a *Author) readChange(c Change) (effects []proposal.Effect, err error) {
 		}
 		return nil, reason.New("effect/kind", c.Kind, kinds)
 	}
-	names := spec.fieldNames(func(field) bool { return true })
+	names := spec.fieldNames(c.Fields, func(field) bool { return true })
 	for _, name := range slices.Sorted(maps.Keys(c.Fields)) {
 		if !slices.Contains(names, name) {
 			return nil, reason.New("request/field", name)

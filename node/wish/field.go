@@ -22,6 +22,10 @@ type field struct {
 	syntax  []string                  // its alternative placeholders in help, each with its leading separator
 	scan    scanner                   // nil if the scanner of an earlier field supplies the value
 
+	// family, if it is not nil, returns further controls that depend on the co-op. Their names begin with the field's
+	// name and a hyphen.
+	family func(*desk.Desk) []FormField
+
 	// read validates the field's value and stores it in the effect. Fields are
 	// read in order, so it may use what earlier fields stored.
 	read func(*Author, Values, *proposal.Effect) error

@@ -1,3 +1,31 @@
 package api
 
-func boardSubject() subject { return subject{} }
+import "coop/crdt/proposal"
+
+func boardSubject() subject {
+	return subject{
+		effects: []string{
+			proposal.EffectBoard, proposal.EffectBoardLimit, proposal.EffectBoardRenew, proposal.EffectBoardRecall,
+			proposal.EffectBoardEnd, proposal.EffectByBoard,
+		},
+		tables: []subjectTable{{name: "boards", title: "Boards and committees", like: Board{}, read: (*View).boardRows,
+			successor: func(p Predecessor) leftItems { return allInForce(p.People.Boards.Len()) }}},
+	}
+}
+
+func (v *View) boardRows(p *rowPage) error {
+	for _, b := range v.Boards() {
+		p.add(v.Board(b))
+	}
+	return nil
+}
+
+func (b Board) cells() []cell {
+	return []cell{
+		nameColumn.with(b.Name), column{name: "members", title: "Members"}.with(b.Members()),
+		forPrograms("seats", b.Seats), forPrograms("months", b.Months), forPrograms("powers", b.PowerKinds()),
+		column{name: "ceiling", title: "Limit per decision", kind: ColumnNumber}.with(b.Ceiling),
+		column{name: "total", title: "Total", kind: ColumnNumber}.with(b.Total), forPrograms("left", b.Left),
+		unitColumn.with(b.Unit), decisionColumn.with(b.Decision),
+	}
+}

@@ -1,12 +1,10 @@
 package api
 
 import (
-	"slices"
 	"time"
 
 	"coop/crdt/listing"
 	"coop/crdt/member"
-	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -72,13 +70,6 @@ type (
 		Until    time.Time `json:"until"` // when it is expected to end
 		Decision *Decision `json:"decision"`
 		Offices  []string  `json:"offices"` // the roles that return afterwards
-	}
-
-	// Hearing holds the response of a person to the proposal to suspend them.
-	Hearing struct {
-		Who      Who       `json:"who"`
-		Mine     bool      `json:"mine"`     // whether that is the user
-		Comments []Comment `json:"comments"` // their comments on the proposal, earliest first
 	}
 )
 
@@ -183,17 +174,4 @@ func describeSuspension(v *View, person record.ID) *Suspension {
 	}
 	return &Suspension{Until: desk.EndOfSuspension(x).UTC(), Decision: v.decision(x.Decision),
 		Offices: nonNil(x.Offices)}
-}
-
-// describeHearing picks the response of the person whom p would suspend from its comments. It is nil for other
-// proposals.
-func describeHearing(v *View, p proposal.Proposal, comments []Comment) *Hearing {
-	e, ok := p.Suspension()
-	if !ok {
-		return nil
-	}
-	theirs := slices.DeleteFunc(nonNil(slices.Clone(comments)), func(c Comment) bool {
-		return c.Author.ID != e.Member || c.Text == ""
-	})
-	return &Hearing{Who: v.who(e.Member), Mine: e.Member == v.Me.ID, Comments: theirs}
 }

@@ -11,7 +11,9 @@ func joiningSubject() subject {
 	return subject{
 		kinds:   []string{member.KindAgree, member.KindEndorse, member.KindRestore},
 		schemas: []string{member.ProfileSchemaName, member.ApplicationSchemaName},
-		effects: []string{proposal.EffectAgreement, proposal.EffectSuspend, proposal.EffectReinstate},
+		effects: []string{
+			proposal.EffectAgreement, proposal.EffectSuspend, proposal.EffectReinstate, proposal.EffectInterim,
+		},
 		tables: []subjectTable{
 			{name: "profiles", title: "Profiles", like: Profile{}, read: (*View).profileRows,
 				successor: personalDocumentsLeft(member.ProfileSchemaName)},

@@ -1,0 +1,91 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/history"
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Expulsion returns an open proposal to expel a person, or nil.
+func (d *Desk) Expulsion(person record.ID) *proposal.Proposal {
+	for _, p := range d.Open() {
+		if p.Expels(person) {
+			return p
+		}
+	}
+	return nil
+}
+
+func (d *Desk) hearingTasks() (list TaskList) {
+	for _, p := range d.Open() {
+		if accused, ok := p.Accused(); !ok || accused != d.Me.ID {
+			continue
+		}
+		what := reason.New("task/hearing", p.Author, p.ID)
+		switch p.Effects[0].Kind {
+		case proposal.EffectExpel:
+			what = reason.New("task/hearing-expel", p.Author, p.ID)
+		case proposal.EffectClassDemote:
+			what = reason.New("task/hearing-demote", p.Author, p.ID)
+		}
+		list.Tasks = append(list.Tasks, Task{What: what, Proposal: p, Dismiss: dismissKey(TaskHearing, p.ID)})
+	}
+	return list
+}
+
+// ResponseAtDecision returns the comments of the accused on p as they were among the ancestors of the record that
+// decided it, in no particular order. It uses no timestamps, which their author could backdate.
+//
+// It also reports whether something that they wrote during the hearing has been erased since. What an erased
+// document was about is no longer known.
+func (d *Desk) ResponseAtDecision(p proposal.Proposal) (response []listing.Comment, erased bool) {
+	h := d.Coop.History()
+	opened, _ := h.Find(p.ID)
+	decided, ok := h.Find(p.Decided)
+	if !ok {
+		return nil, false
+	}
+	accused, _ := p.Accused()
+	wroteBefore := func(doc record.ID) (history.Ref, bool) {
+		ref, held := h.Find(doc)
+		author, _ := d.State.People.Person(h.At(ref).Owner)
+		return ref, held && author.ID == accused && h.InPast(ref, decided)
+	}
+	subjects := SubjectsOf(d.State, p.ID)
+	for id := range d.State.Comments.All() { // all of them, because an edit can move a comment to another subject
+		if _, theirs := wroteBefore(id); theirs {
+			if c := d.commentBefore(id, decided); c.Text != "" && slices.Contains(subjects, SubjectOf(d.State, c)) {
+				response = append(response, c)
+			}
+		}
+	}
+	for doc, by := range d.State.Erased.All() {
+		if decision, ok := d.State.Proposals.Proposals.Get(by); ok {
+			by = decision.Decided
+		}
+		ref, theirs := wroteBefore(doc)
+		erasure, _ := h.Find(by)
+		erased = erased || theirs && h.InPast(opened, ref) && !h.InPast(erasure, decided)
+	}
+	return response, erased
+}
+
+// commentBefore returns a comment with only those edits that are ancestors of a record.
+func (d *Desk) commentBefore(id record.ID, at history.Ref) listing.Comment {
+	h, library := d.Coop.History(), d.Coop.Library()
+	var version []record.ID
+	for _, edit := range library.History(id) {
+		if h.InPast(edit, at) {
+			version = append(version, h.ID(edit))
+		}
+	}
+	value, err := library.ValueAt(id, version)
+	if err != nil {
+		return listing.Comment{}
+	}
+	return listing.CommentFromValue(id, value)
+}

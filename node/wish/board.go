@@ -1,0 +1,71 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/text"
+)
+
+// UsualCharter returns a board of five for two years, which may decide all that a board can up to 500 at a time and
+// 5,000 in total.
+func UsualCharter(name string, unit member.Unit) member.Charter {
+	return member.Charter{
+		Name: name, Seats: []member.SeatGroup{{Role: seatRole(name), Count: 5}}, Months: 24, Powers: proposal.Powers(),
+		Unit: unit.Code, Ceiling: 500 * unit.Minor(), Total: 5000 * unit.Minor(),
+	}
+}
+
+// roleSpelling replaces the letters of the supported languages that a role's name cannot have.
+var roleSpelling = strings.NewReplacer(
+	"ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "á", "a", "é", "e", "í", "i", "ó", "o", "ú", "u", "ñ", "n")
+
+// seatRole returns the role for the seats that have a name, such as "board-workers" for "Board Workers". Where that
+// loses letters, a hash keeps different names apart.
+func seatRole(name string) string {
+	role := strings.Join(strings.Fields(roleSpelling.Replace(strings.ToLower(name))), "-")
+	if member.CheckRole(role, member.Rules) == nil {
+		return role
+	}
+	letters := strings.FieldsFunc(role, func(r rune) bool { return r < 'a' || r > 'z' })
+	role, hash := cmp.Or(strings.Join(letters, "-"), "board"), "-"+member.NameID(name).Short()[:4]
+	return role[:min(len(role), member.MaxRoleLen-len(hash))] + hash
+}
+
+// fitToBoard has the named board decide t, if there is a name. It also completes an election to a board.
+func (a *Author) fitToBoard(name string, t *proposal.Terms) error {
+	if name == "" {
+		a.completeBoardElection(t)
+		return nil
+	}
+	people := a.State.People
+	b, err := people.Board(text.Line(name))
+	if err := cmp.Or(people.Need(member.Boards), err); err != nil {
+		return err
+	}
+	for _, e := range t.Effects {
+		if spec, _ := findEffectSpec(e.Kind); !slices.Contains(b.Powers, e.Kind) {
+			return reason.New("board/no-power", b.Name, spec.menuTitle())
+		}
+	}
+	d := proposal.Delegation{Board: b.Name, Concerns: a.State.Concerned(t.Effects)}
+	t.Effects = append(t.Effects, proposal.NewEffect(proposal.EffectByBoard, d))
+	return nil
+}
+
+// completeBoardElection takes the seats and the term from the charter, unless the user gave others.
+func (a *Author) completeBoardElection(t *proposal.Terms) {
+	fill, _ := proposal.FillOf(t.Effects)
+	b, seats, isSeat := a.State.People.SeatsOf(fill.Role)
+	if !isSeat {
+		return
+	}
+	t.Seats = cmp.Or(t.Seats, int(seats.Count))
+	fill.Until = cmp.Or(fill.Until, a.Now.AddDate(0, int(b.Months), 0).UnixMilli())
+	i := slices.IndexFunc(t.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectFill })
+	t.Effects[i] = proposal.NewEffect(proposal.EffectFill, fill)
+}

@@ -1,0 +1,30 @@
+package wish
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/node/desk"
+)
+
+// hearingEffects describes the interim suspension, which the page of an expulsion offers.
+var hearingEffects = []effectSpec{
+	{kind: proposal.EffectInterim, title: reason.New("propose/suspend-interim"), fields: []field{accusedField()}},
+}
+
+// accusedField is a member whose expulsion is being voted on.
+func accusedField() field {
+	f := personField(members)
+	f.choices = func(d *desk.Desk) []Choice {
+		return personChoices(d, func(m member.Member) bool { return m.Full() && d.Expulsion(m.ID) != nil })
+	}
+	f.read = func(a *Author, v Values, e *proposal.Effect) error {
+		m, err := desk.FindMember(a.State, v.get("who"))
+		if p := a.Expulsion(m.ID); p != nil {
+			e.Proposal = p.ID
+		}
+		e.Member = m.ID
+		return err
+	}
+	return f
+}

@@ -1,0 +1,159 @@
+package api
+
+import (
+	"cmp"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// The endpoints for boards and committees.
+var (
+	BoardsR = query(listBoards, Route[Nothing, BoardsA]{Path: "boards",
+		Does: "list the boards and committees with their members, powers and totals"})
+	BoardDecisionsR = query(listBoardDecisions, Route[BoardDecisionsQ, ProposalsA]{Path: "board-decisions",
+		Does: "list the proposals that a board has decided or has to decide, newest first"})
+)
+
+type (
+	// BoardsA lists the boards and committees by name.
+	BoardsA struct {
+		Boards []Board `json:"boards"`
+	}
+
+	// Board is a board or a committee.
+	Board struct {
+		ID        record.ID    `json:"id"`
+		Name      string       `json:"name"`
+		Seats     int          `json:"seats"`
+		Needed    int          `json:"needed"`     // the yes votes that a decision needs
+		CanDecide bool         `json:"can_decide"` // whether that many of its members can vote
+		Groups    []BoardSeats `json:"groups"`
+		Months    int          `json:"months"` // the length of a term
+		Powers    []BoardPower `json:"powers"`
+		Unit      string       `json:"unit"`
+		Ceiling   string       `json:"ceiling"`  // the most that one decision may grant
+		Total     string       `json:"total"`    // the most that it may grant until the members renew it
+		Left      string       `json:"left"`     // the part of the total that it has not granted
+		Decision  *Decision    `json:"decision"` // the decision that last set its powers
+		Renewed   *Decision    `json:"renewed"`  // the decision since which its grants count
+	}
+
+	// BoardSeats are the seats that one election fills.
+	BoardSeats struct {
+		Role    string     `json:"role"`            // the role to elect people to
+		Class   string     `json:"class,omitempty"` // the class that elects them, unless all members do
+		Seats   int        `json:"seats"`
+		Holders []Who      `json:"holders"`
+		Until   *time.Time `json:"until,omitempty"` // the end of their term; they serve until they are replaced
+	}
+
+	// BoardPower is a kind of effect that a board may decide.
+	BoardPower struct {
+		Kind string `json:"kind"`
+		Name *Said  `json:"name"`
+	}
+
+	// BoardDecisionsQ requests a page of a board's proposals.
+	BoardDecisionsQ struct {
+		Board string `json:"board"` // its name
+		Page
+	}
+
+	// Decider says who decides a proposal. With neither a board nor a class, all members who have a vote do.
+	Decider struct {
+		Board    string `json:"board,omitempty"`
+		Class    string `json:"class,omitempty"`
+		Concerns []Who  `json:"concerns,omitempty"` // neither they nor those who act for them vote on the board
+		Granted  string `json:"granted,omitempty"`  // what it counted towards the board's total
+		Unit     string `json:"unit,omitempty"`
+	}
+)
+
+// Members returns the people on b.
+func (b Board) Members() (all []Who) {
+	for _, g := range b.Groups {
+		all = append(all, g.Holders...)
+	}
+	return all
+}
+
+// PowerKinds returns the kinds of effect that b may decide.
+func (b Board) PowerKinds() (kinds []string) {
+	for _, p := range b.Powers {
+		kinds = append(kinds, p.Kind)
+	}
+	return kinds
+}
+
+func listBoards(v *View, _ Nothing) (BoardsA, error) {
+	out := BoardsA{Boards: []Board{}}
+	for _, b := range v.Boards() {
+		out.Boards = append(out.Boards, v.Board(b))
+	}
+	return out, v.State.People.Need(member.Boards)
+}
+
+// Board converts a board for a response.
+func (v *View) Board(b member.Board) Board {
+	out := Board{
+		ID:   member.NameID(b.Name),
+		Name: b.Name, Seats: b.Size(), Needed: b.Majority(), CanDecide: v.CanDecide(b), Months: int(b.Months),
+		Powers: []BoardPower{}, Unit: b.Unit, Ceiling: v.amount(b.Ceiling, b.Unit), Total: v.amount(b.Total, b.Unit),
+		Left: v.amount(b.Left(), b.Unit), Decision: v.decision(b.Decision), Renewed: v.decision(b.Renewed),
+	}
+	for _, g := range b.Seats {
+		holders := v.State.People.Appointed(g.Role)
+		seats := BoardSeats{Role: g.Role, Class: g.Class, Seats: int(g.Count), Holders: v.whosByName(holders)}
+		if term, _ := v.State.Proposals.Terms.Get(proposal.RoleName(g.Role)); len(holders) > 0 {
+			seats.Until = timeOf(term.Until)
+		}
+		out.Groups = append(out.Groups, seats)
+	}
+	for _, kind := range b.Powers {
+		out.Powers = append(out.Powers, BoardPower{kind, v.localize(proposal.PowerName(kind))})
+	}
+	return out
+}
+
+// listBoardDecisions also answers for a board that was dissolved, if it had any proposals.
+func listBoardDecisions(v *View, q BoardDecisionsQ) (out ProposalsA, err error) {
+	newest := func(a, b *proposal.Proposal) int { return cmp.Compare(b.Since, a.Since) }
+	page, err := newPager(q.Page, newest, func(typed string) (*proposal.Proposal, error) {
+		p, err := desk.FindProposal(v.State, typed)
+		return &p, err
+	})
+	if err := cmp.Or(v.State.People.Need(member.Boards), err); err != nil {
+		return out, err
+	}
+	_, unknown := v.State.People.Board(q.Board)
+	for _, p := range v.State.Proposals.Proposals.All() {
+		if d, ok := proposal.DelegationOf(p.Effects); ok && text.Same(d.Board, q.Board) {
+			page.offer(new(p))
+			unknown = nil
+		}
+	}
+	show := func(p *proposal.Proposal) Proposal { return v.proposal(*p) }
+	out.Proposals, out.Next = convertPage(page, show, func(row Proposal) record.ID { return row.ID })
+	return out, unknown
+}
+
+// describeDecider returns nil in a co-op where the members decide everything.
+func describeDecider(v *View, p proposal.Proposal) *Decider {
+	people := v.State.People
+	d, delegated := proposal.DelegationOf(p.Effects)
+	if !delegated && people.Boards.Len()+people.Classes.Len() == 0 {
+		return nil
+	}
+	class, _ := proposal.ElectingClass(people, p.Effects)
+	out := &Decider{Board: d.Board, Class: class.Name, Concerns: v.whos(d.Concerns)}
+	if granted, _ := people.Granted.Get(p.ID); granted > 0 {
+		out.Unit = v.State.GrantUnit(p)
+		out.Granted = v.amount(int64(granted), out.Unit)
+	}
+	return out
+}
