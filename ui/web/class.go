@@ -20,7 +20,7 @@ var classSection = section{
 		{"/classes/{id}", showClasses, nil},
 	},
 	tab:      peopleMenu,
-	subjects: map[string]subject{"class": {path: "/classes"}},
+	subjects: map[string]subject{"class": {path: "/classes/"}},
 	links: func(f frame) []menuLink {
 		if !f.Supports(member.Classes) {
 			return nil

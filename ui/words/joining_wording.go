@@ -38,7 +38,7 @@ var joiningWording = wording{
 			Hint: "One must come from a membership admin. With 0, only a vote can do this.",
 		},
 		"bylaw/hearing-days": {
-			Text: "Hearing before a suspension",
+			Text: "Hearing before a suspension or expulsion",
 			Hint: "How long a member has to respond before the vote can pass.",
 		},
 		"agreement/none": {Text: "this co-op has no membership agreement", Status: NotFound},

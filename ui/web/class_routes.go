@@ -1,4 +1,0 @@
-package web
-
-// classSection declares the pages for classes of member.
-var classSection = section{}
