@@ -25,13 +25,14 @@ type Structure struct {
 	Classes       table.Table[record.ID, Class]     // by [NameID]
 	ClassConsents table.Table[record.ID, record.ID] // by person, the class without a vote that they agree to join
 	Interims      table.Table[record.ID, record.ID] // by proposal to expel, the decision that suspended meanwhile
+	Unheard       table.Table[record.ID, bool]      // the proposals to expel that were opened without a hearing
 
 	placed table.Table[record.ID, record.ID] // by person, their class unless it is the default
 }
 
 // StructureTables lists the tables, which package coop serializes once the co-op has adopted [Boards].
 func (s *Structure) StructureTables() []table.Any {
-	return []table.Any{&s.Boards, &s.Granted, &s.Classes, &s.ClassConsents, &s.Interims, &s.placed}
+	return []table.Any{&s.Boards, &s.Granted, &s.Classes, &s.ClassConsents, &s.Interims, &s.Unheard, &s.placed}
 }
 
 // NameID returns the key of a board or a class. Names that differ only in case have the same key.

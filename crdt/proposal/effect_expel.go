@@ -14,6 +14,9 @@ var expelEffect = effectSpec{
 	usedFields:     onlyMember,
 	checkRefs:      checkMemberExists,
 	apply: func(on Subjects, p Proposal, e Effect) error {
+		if err := checkHeard(on.People, p, e.Member); err != nil {
+			return err
+		}
 		if err := on.People.Expel(e.Member, len(p.Voters)); err != nil {
 			return err
 		}

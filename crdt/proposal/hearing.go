@@ -43,6 +43,21 @@ func needsHearing(people *member.State, effects []Effect) bool {
 	return people.Has(member.Hearings) && expelsMember(people, effects) && effects[0].Kind == EffectExpel
 }
 
+// opened notes an expulsion that gets no hearing, because its target may still become a member.
+func (boardForum) opened(c sitting) {
+	if accused, _ := c.p.Accused(); c.p.Expels(accused) && !needsHearing(c.people, c.p.Effects) {
+		c.people.Unheard.Put(c.p.ID, true)
+	}
+}
+
+// checkHeard fails if the expulsion p needs a hearing now, and was opened without one.
+func checkHeard(people *member.State, p Proposal, accused record.ID) error {
+	if m, _ := people.Members.Get(accused); m.Full() && people.Unheard.Has(p.ID) {
+		return reason.New("hearing/missed", accused)
+	}
+	return nil
+}
+
 func suspendMeanwhile(on Subjects, p Proposal, e Effect) error {
 	switch expulsion, _ := on.Proposals.Proposals.Get(e.Proposal); {
 	case expulsion.Status != StatusOpen || !expulsion.Expels(e.Member):

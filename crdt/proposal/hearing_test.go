@@ -39,6 +39,13 @@ func TestExpulsionNeedsHearing(t *testing.T) {
 	w.must(w.carry(earlier, 0, 1, 2, 3))
 }
 
+func TestExpulsionOfPromotedGuest(t *testing.T) {
+	w := newBoardWorld(t)
+	id := w.expel(8)
+	w.must(w.people.MakeMember([]record.ID{who(8)}))
+	wants(t, w.carry(id, 0, 1, 2, 3, 4), "hearing/missed")
+}
+
 func TestInterimSuspensionEnds(t *testing.T) {
 	for name, end := range map[string]func(boardWorld, record.ID){
 		"withdrawn": func(w boardWorld, id record.ID) { w.must(w.withdraw(0, id)) },

@@ -7,6 +7,10 @@ var hearingWording = wording{messages: Table{
 		Hint: "propose the expulsion first, or an ordinary suspension",
 	},
 	"hearing/interim-used": {Text: "{0} was already suspended once during this hearing"},
+	"hearing/missed": {
+		Text: "{0} became a member after this was proposed, and has had no hearing",
+		Hint: "propose the expulsion again",
+	},
 	"does/suspend-interim": {Text: "suspend {0} until the expulsion is decided, for at most {1} days"},
 	"propose/suspend-interim": {
 		Text: "Suspend a member during a hearing",
