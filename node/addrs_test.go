@@ -92,7 +92,7 @@ func TestExpelledIsForgotten(t *testing.T) {
 		}
 	}
 	ana.Close()
-	nodetest.Decide([]string{"expel:Ana"}, others...)
+	nodetest.Expel("Ana", others...)
 	forgotten := func(h *nodetest.House) {
 		t.Helper()
 		h.Await("Ana is forgotten", func(*desk.Desk) bool { return !calls(h) })

@@ -64,7 +64,7 @@ func TestWhoReads(t *testing.T) {
 	reads(t, dee, forAll)
 
 	gone := dee.See().Me.ID
-	nodetest.Decide([]string{"expel:Dee"}, ana, bo, chi)
+	nodetest.Expel("Dee", ana, bo, chi)
 	forAll, _ = writes(t, ana, courier.Order{})
 	reads(t, bo, forAll)
 	if _, err := dee.Courier().Read(t.Context(), bytes.NewReader(forAll), "", false); !reason.Is(err, bundle.NotForUs) {
