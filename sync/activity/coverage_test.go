@@ -131,6 +131,8 @@ func (c *coverage) count(w *world) {
 			c.note("effect "+p.Reason.Args[1].String(), true)
 		} else if strings.HasPrefix(p.Reason.Code, "election/") {
 			c.note("effect "+proposal.EffectFill, true)
+		} else if p.Reason.Code == "board/unknown" || p.Reason.Code == "board/no-power" {
+			c.note("effect "+proposal.EffectByBoard, true)
 		}
 	}
 	for _, p := range s.Proposals.Proposals.All() {

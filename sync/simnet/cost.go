@@ -178,6 +178,9 @@ func (n *Node) checkMandates(s *coop.State) {
 		if p.Status != proposal.StatusPassed || p.Rule.Poll() {
 			continue
 		}
+		if _, delegated := proposal.DelegationOf(p.Effects); delegated {
+			continue // package activity checks the majority, powers and limits of a board
+		}
 		decided, _ := h.Find(p.Decided)
 		members := map[record.ID]bool{}
 		for _, row := range s.Minuted.People.Register.All() {

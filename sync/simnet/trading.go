@@ -38,6 +38,7 @@ func (w *World) trade(n *Node) {
 		w.campaign(n, a, proposal.Effect{Kind: proposal.EffectRules, Amount: member.Rules})
 	case a.Ledger.Levies.Len() == 0:
 		w.campaign(n, a, activity.Setup(a.People, n.clock())...)
+	case w.chance(0.3) && w.runBoard(n, a):
 	case n.lie != nil && w.chance(0.5):
 		cheat(n)
 	case w.chance(0.05):
@@ -76,7 +77,7 @@ func (w *World) campaign(n *Node, a *activity.Actor, effects ...proposal.Effect)
 func (n *Node) checkTrading(s *coop.State, all bool) {
 	err := activity.CheckMoney(&s.Acts)
 	if err == nil && all {
-		err = cmp.Or(activity.Check(n.coop), checkBallots(&s.Acts))
+		err = cmp.Or(activity.Check(n.coop), checkBallots(&s.Acts), activity.CheckBoards(&s.Acts))
 	}
 	if err != nil {
 		n.w.fail(RuleTrade, "%s: %v", n.name, err)
