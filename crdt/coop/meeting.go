@@ -1,8 +1,6 @@
 package coop
 
 import (
-	"slices"
-
 	"coop/crdt/document"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
@@ -35,41 +33,23 @@ func (s *step) applyMeeting(by member.Member, r *record.Record) error {
 	if err != nil {
 		return err
 	}
-	if m.Open() {
-		s.Proposals.OpenMeeting(m.ID)
-		return nil
-	}
 	if signed, _ := m.Latest(); m.Final {
 		s.CountAttendance(&m, signed.Present)
 		s.Meetings.Meetings.Put(m.ID, m)
 	}
-	s.Proposals.EndMeeting(m.ID)
-	return nil
+	if m.Open() {
+		s.Proposals.OpenMeeting(m.ID)
+	} else {
+		s.Proposals.EndMeeting(m.ID)
+	}
+	if !s.People.Has(member.MeetingVotes) {
+		return nil
+	}
+	return s.Proposals.FollowMeeting(s.People, m, by.ID, r)
 }
 
 // CountAttendance sets the members, proxies and count of m from the sorted list of those present. A member who is
 // present represents their earliest grantors, up to the limit in the bylaws.
 func (a *Acts) CountAttendance(m *meeting.Meeting, present []record.ID) {
-	limit, voters := a.People.Bylaws.Number(member.ProxyMax), a.People.Voters()
-	has := func(sorted []record.ID, who record.ID) bool {
-		_, found := slices.BinarySearchFunc(sorted, who, record.ID.Compare)
-		return found
-	}
-	m.Members, m.Counted, m.Proxies = uint32(len(voters)), 0, nil
-	for _, holder := range present {
-		if !has(voters, holder) {
-			continue
-		}
-		m.Counted++
-		held := int64(0)
-		for _, g := range a.Proposals.GrantsTo(holder) {
-			if g.Scope != m.ID && g.Scope != (record.ID{}) || !has(voters, g.Grantor) {
-				continue
-			}
-			if held++; held <= limit && !has(present, g.Grantor) {
-				m.Proxies = append(m.Proxies, meeting.Proxy{Member: g.Grantor, Holder: holder})
-				m.Counted++
-			}
-		}
-	}
+	a.Proposals.CountAttendance(a.People, m, present)
 }

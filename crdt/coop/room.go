@@ -1,4 +1,38 @@
 package coop
 
+import (
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
 // roomRules is the [module] for votes at meetings.
 type roomRules struct{ noRules }
+
+func (roomRules) kinds() map[string]kind {
+	apply := (*step).applyRoom
+	return map[string]kind{
+		meeting.KindMove:         {act: (*step).applyMeeting, body: meeting.MoveBody{}, weight: countWeight},
+		proposal.KindConclude:    {act: apply, body: proposal.ConcludeBody{}, weight: countWeight},
+		proposal.KindFloorAmend:  {act: apply, body: proposal.FloorAmendBody{}, weight: countWeight},
+		proposal.KindNominate:    {act: apply, body: proposal.NominateBody{}},
+		proposal.KindDrop:        {act: apply, body: proposal.ItemBody{}, weight: countWeight},
+		proposal.KindProxyBallot: {act: apply, body: proposal.ProxyBallotBody{}},
+		proposal.KindRoll:        {act: apply, body: proposal.RollBody{}, weight: countWeight},
+		proposal.KindCount:       {act: apply, body: proposal.CountBody{}, weight: countWeight},
+		proposal.KindDemand:      {act: apply, body: proposal.ItemBody{}},
+	}
+}
+
+func (roomRules) superseded() []string { return []string{"room/demanded", "room/signed"} }
+
+func (roomRules) adopt(s *step, from int64) {
+	if !member.MeetingVotes.In(from) {
+		s.Proposals.AdoptMeetings(&s.Meetings)
+	}
+}
+
+func (s *step) applyRoom(by member.Member, r *record.Record) error {
+	return s.Proposals.ApplyRoom(s.People, &s.Meetings, by, r)
+}

@@ -22,6 +22,8 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 		m, err = s.appoint(people, by, r)
 	case KindCancel:
 		m, err = s.cancel(people, by, r)
+	case KindMove:
+		m, err = s.move(people, by, r)
 	default:
 		m, err = s.sign(people, by, r)
 	}

@@ -28,6 +28,7 @@ type CallBody struct {
 	Place     string      `field:"5"`
 	Chair     record.ID   `field:"6"`
 	Secretary record.ID   `field:"7"`
+	End       int64       `field:"8,since=3"` // Unix milliseconds, or 0 for the [UsualLength]
 }
 
 // AttendBody is the body of a [KindAttend] record.
@@ -70,6 +71,8 @@ func (b CallBody) check() error {
 		return reason.New("meeting/place", MaxLineLen)
 	case b.Start <= 0 || b.Start > record.MaxTime:
 		return reason.New("meeting/start-range")
+	case b.End != 0 && (b.End <= b.Start || b.End > b.Start+maxLength):
+		return reason.New("room/end")
 	}
 	return cmp.Or(CheckTitle(b.Title), text.CheckLine(b.Place), checkVersion(b.Doc, b.Version))
 }

@@ -120,6 +120,12 @@ func (s *State) Attends(meeting, who record.ID) bool {
 	return s.attendance.Has(table.Link{Under: meeting, ID: who})
 }
 
+func (s *State) clearAttendance(meeting record.ID) {
+	for _, who := range s.Attendees(meeting) {
+		s.attendance.Delete(table.Link{Under: meeting, ID: who})
+	}
+}
+
 // Assign records that a decision gave a person work to do.
 func (s *State) Assign(decision, who record.ID) {
 	s.assignees.Put(table.Link{Under: decision, ID: who}, true)

@@ -1,0 +1,222 @@
+package proposal
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/table"
+	"coop/crdt/tally"
+)
+
+// FollowMeeting keeps a meeting's items in step with the record r of package meeting, which by has written and which
+// led to m. After an error the caller must discard the state.
+func (s *State) FollowMeeting(people *member.State, m meeting.Meeting, by record.ID, r *record.Record) (err error) {
+	a, _ := s.Assemblies.Get(m.ID)
+	switch link := (table.Link{Under: m.ID, ID: by}); {
+	case r.Kind == meeting.KindAttend && s.attending.Has(link):
+		s.attending.Delete(link)
+	case r.Kind == meeting.KindAttend:
+		s.attending.Put(link, true)
+	case r.Kind == meeting.KindCall:
+		a = newAssembly(m, SignedBody[meeting.CallBody](r.Body).End)
+	case r.Kind == meeting.KindMove:
+		err = s.move(m.ID, &a, newNotice(r.ID, m.Start, SignedBody[meeting.MoveBody](r.Body).End))
+	case m.Cancelled && s.WasHeld(m.ID):
+		return reason.New("room/held")
+	case !m.Open():
+		if m.Final {
+			a.Final = s.QuorumOfMeeting(people, m)
+		}
+		s.lapseAll(people, m.ID, r.ID)
+	}
+	a.Officers = officersOf(m)
+	s.Assemblies.Put(m.ID, a)
+	return err
+}
+
+// AdoptMeetings lets the meetings that were called under earlier rules take items. Their polls so far count as before.
+func (s *State) AdoptMeetings(meetings *meeting.State) {
+	for m := range meetings.AllOpen() {
+		s.Assemblies.Put(m.ID, newAssembly(m, 0))
+		for _, who := range meetings.Attendees(m.ID) {
+			s.attending.Put(table.Link{Under: m.ID, ID: who}, true)
+		}
+	}
+}
+
+func officersOf(m meeting.Meeting) []record.ID { return []record.ID{m.Caller, m.Chair, m.Secretary} }
+
+func newAssembly(m meeting.Meeting, end int64) Assembly {
+	return Assembly{Notices: []MeetingNotice{newNotice(m.ID, m.Start, end)}, Advanced: m.ID, Officers: officersOf(m)}
+}
+
+func newNotice(id record.ID, start, end int64) MeetingNotice {
+	return MeetingNotice{Record: id, Start: start, End: min(cmp.Or(end, start+meeting.UsualLength), record.MaxTime)}
+}
+
+// WasHeld reports whether a meeting has concluded an item.
+func (s *State) WasHeld(meeting record.ID) bool {
+	return slices.ContainsFunc(s.PollsOfMeeting(meeting), func(id record.ID) bool {
+		item, _ := s.Items.Get(id)
+		return item.Concluded()
+	})
+}
+
+func (s *State) move(id record.ID, a *Assembly, to MeetingNotice) error {
+	from := a.Notice()
+	switch {
+	case len(a.Notices) >= maxNotices:
+		return reason.New("room/many-changes", maxNotices)
+	case to.Start != from.Start && s.WasHeld(id):
+		return reason.New("room/held")
+	case to.Start < from.Start:
+		a.Advanced = to.Record
+	}
+	if a.Notices = append(slices.Clone(a.Notices), to); to.Start != from.Start {
+		a.Roll = Pair{}
+		for _, who := range s.attendees(id) {
+			s.attending.Delete(table.Link{Under: id, ID: who})
+		}
+	}
+	for _, id := range s.PollsOfMeeting(id) {
+		p, _ := s.Proposals.Get(id)
+		poll := s.PollOf(id)
+		_, byBoard := DelegationOf(p.Effects)
+		if s.AwaitsMeeting(id) || byBoard && s.Unclosed(id) {
+			p.ClosesAt = to.End
+			s.restart(p, poll, poll.Wait.Since, poll.Wait.Days)
+		}
+	}
+	return nil
+}
+
+// AwaitsMeeting reports whether a poll is an open item that lapses unless its meeting concludes it. A run-off never
+// lapses, because it may open when the meeting is over.
+func (s *State) AwaitsMeeting(id record.ID) bool {
+	item, ok := s.Items.Get(id)
+	return ok && s.Unclosed(id) && !item.Concluded() && item.Noticed == id
+}
+
+func (s *State) lapseAll(people *member.State, meeting, at record.ID) {
+	for _, id := range s.PollsOfMeeting(meeting) {
+		if s.AwaitsMeeting(id) {
+			s.lapse(people, id, at)
+		}
+	}
+}
+
+func (s *State) lapse(people *member.State, id, at record.ID) {
+	p, _ := s.Proposals.Get(id)
+	poll := s.PollOf(id)
+	p.There, poll.End = s.countMembers(people, p, poll), EndLapsed
+	s.end(people, p, poll, StatusRejected, at)
+}
+
+// isItem reports whether a new poll is one that its meeting must conclude. A sign-up keeps its own deadline, and a
+// board decides by its own rules.
+func (c sitting) isItem() bool {
+	_, byBoard := DelegationOf(c.p.Effects)
+	return c.Assemblies.Has(c.poll.Meeting) && c.poll.Type != tally.TypeOptIn && !byBoard
+}
+
+var meetingMajorities = map[string]tally.Bar{
+	member.OverHalf: {Num: 1, Den: 2}, member.TwoThirds: {Num: 2, Den: 3}, member.ThreeQuarters: {Num: 3, Den: 4},
+}
+
+func (meetingForum) prepare(c *sitting, t Terms) error {
+	a, ok := c.Assemblies.Get(t.Meeting)
+	if !ok {
+		return nil
+	}
+	if err := cmp.Or(c.checkAgenda(a), c.checkCandidates(t)); err != nil || !c.isItem() {
+		return err
+	}
+	c.p.ClosesAt, c.poll.Clauses.Extend = a.Notice().End, 0
+	laws := c.people.Bylaws
+	listed := MeetingMayDecide(c.people, AllEffects(t.Effects, t.Choices))
+	if listed && laws.Text(member.MeetingDecides) == member.ByVotesCast && t.Type != tally.TypeDraw {
+		c.poll.Procedure.Bar = meetingMajorities[laws.Text(member.MeetingMajority(string(t.Rule)))]
+		c.poll.Procedure.Bar.Abstentions = laws.Text(member.MeetingAbstentions) == member.AbstentionsCounted
+	}
+	return nil
+}
+
+// checkAgenda keeps one member from filling the agenda of someone else's meeting.
+func (c sitting) checkAgenda(a Assembly) error {
+	all, own := c.PollsOfMeeting(c.poll.Meeting), 0
+	if len(all) >= maxItems {
+		return reason.New("room/many-items", maxItems)
+	}
+	for _, id := range all {
+		if p, _ := c.Proposals.Get(id); p.Author == c.p.Author {
+			own++
+		}
+	}
+	if own >= maxMemberItems && !slices.Contains(a.Officers, c.p.Author) {
+		return reason.New("room/many-items", maxMemberItems)
+	}
+	return nil
+}
+
+// checkCandidates refuses an election whose author has labelled a candidate, or added an option that is no person.
+func (c sitting) checkCandidates(t Terms) error {
+	labelled := func(o Choice) bool { return o.Text != "" || o.From != 0 }
+	if _, fills := FillOf(t.Effects); fills && slices.ContainsFunc(t.Choices, labelled) {
+		return reason.New("room/candidates")
+	}
+	return nil
+}
+
+func (meetingForum) opened(c sitting) {
+	earlier, followsItem := c.Items.Get(c.poll.Follows)
+	if c.poll.Began != c.p.ID && followsItem { // a run-off
+		c.Items.Put(c.p.ID, Item{Noticed: earlier.Noticed, Percent: earlier.Percent, Present: earlier.Present})
+	}
+	if c.poll.Began != c.p.ID || !c.isItem() {
+		return
+	}
+	item := Item{Noticed: c.p.ID, Percent: c.people.Bylaws.Number(member.MeetingQuorum)}
+	if c.isSecondCall() {
+		item.Repeats, item.Percent = c.poll.Follows, min(item.Percent, c.people.Bylaws.Number(member.SecondQuorum))
+	}
+	for _, e := range c.p.Effects {
+		item.Amounts = append(item.Amounts, e.AmendableAmount().N)
+	}
+	for _, o := range c.poll.Choices {
+		if c.Calls.Has(c.poll.Follows) {
+			item.Sponsors = append(item.Sponsors, o.Person)
+		} else {
+			item.Sponsors = append(item.Sponsors, c.p.Author)
+		}
+	}
+	c.Items.Put(c.p.ID, item)
+	if first := c.PollOf(c.poll.Follows); c.repeats(first) {
+		first.Next = c.p.ID
+		c.updatePoll(first)
+	}
+}
+
+// LeftUndecided reports whether the poll is an item that ended without a decision, and can go to another meeting.
+func (poll Poll) LeftUndecided() bool { return poll.End == EndLapsed || poll.End == EndInquorate }
+
+// repeats reports whether a new item is the first to take up an undecided one, with the same title and effects.
+func (c sitting) repeats(first Poll) bool {
+	substance := func(p Proposal, poll Poll) []byte {
+		effects := encodeEffects(AllEffects(p.Effects, poll.Choices))
+		return record.Marshal([]any{p.Title, p.Rule, poll.Type, poll.Seats, effects})
+	}
+	p, _ := c.Proposals.Get(first.ID)
+	return first.LeftUndecided() && !c.inForce(first.Next) && bytes.Equal(substance(p, first), substance(c.p, c.poll))
+}
+
+// isSecondCall reports whether a new item repeats one of a meeting whose signed minutes show that it had no quorum.
+func (c sitting) isSecondCall() bool {
+	first := c.PollOf(c.poll.Follows)
+	a, _ := c.Assemblies.Get(first.Meeting)
+	return !a.Final.Met() && isZero(first.Next) && c.repeats(first)
+}

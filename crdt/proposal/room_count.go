@@ -1,0 +1,170 @@
+package proposal
+
+import (
+	"encoding/binary"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+)
+
+// readCount validates a count against the stored item. It returns the attendance and the ballots.
+func (c sitting) readCount(b CountBody) (present Quorum, papers []Paper, err error) {
+	item, _ := c.Items.Get(c.p.ID)
+	switch a, _ := c.Assemblies.Get(c.poll.Meeting); {
+	case item.Count.Agreed() && b.Roll == SignedBody[CountBody](item.Count.Body).Roll:
+		present = item.Present // a correction, whoever has left since
+	case !a.Roll.Agreed():
+		return present, nil, reason.New("room/no-roll")
+	case b.Roll != a.Roll.Record:
+		return present, nil, reason.New("room/other-roll")
+	default:
+		present = c.quorumAmong(item, c.RollOf(c.poll.Meeting).Present)
+	}
+	if !present.Met() {
+		return present, nil, reason.New("room/inquorate", present.Counted, present.Needed)
+	}
+	if cast := b.Cast(); cast < 1 || cast > int64(present.Counted) {
+		return present, nil, reason.New("room/cast", cast, present.Counted)
+	}
+	if papers, err = b.papers(c.poll); err != nil {
+		return present, nil, err
+	}
+	return present, papers, c.checkRunOff(b, present, papers)
+}
+
+// Cast returns how many people voted.
+func (b CountBody) Cast() (n int64) {
+	if b.Voters > 0 {
+		return int64(b.Voters)
+	}
+	for _, paper := range b.Ranked {
+		n += int64(paper.Copies)
+	}
+	return n + sumOfVotes(b.Totals)
+}
+
+func sumOfVotes(totals []uint32) (n int64) {
+	for _, votes := range totals {
+		n += int64(votes)
+	}
+	return n
+}
+
+// papers returns valid ballots that add up to b. The caller must have bounded [CountBody.Cast].
+func (b CountBody) papers(poll Poll) (all []Paper, err error) {
+	switch ranked := len(b.Ranked) > 0; {
+	case poll.Type.Motion() && !ranked && b.Voters == 0 && len(b.Totals) == len(poll.Type.Answers()):
+		for mark, n := range b.Totals {
+			if n > 0 {
+				all = append(all, Paper{Marks: []int{mark}, Copies: int(n)})
+			}
+		}
+	case poll.Type == tally.TypeApprove && !ranked && b.Voters > 0 && len(b.Totals) == len(poll.Choices):
+		if most := slices.Max(b.Totals); most > b.Voters {
+			return nil, reason.New("room/cast", most, b.Voters)
+		}
+		all = dealApprovals(b.Totals, int(b.Voters))
+	case poll.Type.Shape() == tally.Ranks && b.Voters == 0 && len(b.Totals) == 0:
+		for _, paper := range b.Ranked {
+			all = append(all, Paper{Marks: widenMarks(paper.Marks), Copies: int(paper.Copies)})
+		}
+	default:
+		return nil, reason.New("room/count-form")
+	}
+	contest := poll.contest(Ordinary)
+	for _, paper := range all {
+		if paper.Copies == 0 {
+			return nil, reason.New("room/count-form")
+		}
+		if err := contest.CheckBallot(paper.Marks); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// dealApprovals spreads the approvals evenly over the voters, so the ballots are valid if any with these totals are.
+func dealApprovals(totals []uint32, voters int) (all []Paper) {
+	hands, next := make([][]int, voters), 0
+	for option, n := range totals {
+		for range n {
+			hands[next], next = append(hands[next], option), (next+1)%voters
+		}
+	}
+	for i, marks := range hands {
+		if i == 0 || !slices.Equal(marks, hands[i-1]) {
+			all = append(all, Paper{Marks: marks})
+		}
+		all[len(all)-1].Copies++
+	}
+	return all
+}
+
+// withPapers returns the poll as it would be with a count.
+func (c sitting) withPapers(present Quorum, papers []Paper) Poll {
+	c.poll.Procedure.Papers, c.poll.Procedure.RoomVoters = papers, present.Members
+	c.poll.markIneligible(c.people, c.p)
+	return c.poll
+}
+
+func (c sitting) checkRunOff(b CountBody, present Quorum, papers []Paper) error {
+	if len(b.RunOff) == 0 {
+		return nil
+	}
+	first := CountBody{}.count(c.p, c.withPapers(present, papers))
+	seats := max(1, c.poll.Seats) - len(first.Winners)
+	fits := slices.Max(b.RunOff) <= uint32(present.Counted) && sumOfVotes(b.RunOff) <= int64(seats*present.Counted)
+	if len(b.RunOff) != len(first.Tied) || !fits {
+		return reason.New("room/run-off")
+	}
+	return nil
+}
+
+// TryCount returns the result that a count would give the item p, or why the count is invalid.
+func (s *State) TryCount(people *member.State, p Proposal, b CountBody) (Counting, error) {
+	c := sitting{s, people, p, s.PollOf(p.ID)}
+	present, papers, err := c.readCount(b)
+	if err != nil {
+		return Counting{}, err
+	}
+	return b.count(p, c.withPapers(present, papers)), nil
+}
+
+func (meetingForum) count(s *State, p Proposal, poll Poll) (Counting, bool) {
+	if !poll.Procedure.InRoom {
+		return Counting{}, false
+	}
+	item, _ := s.Items.Get(p.ID)
+	return SignedBody[CountBody](item.Count.Body).count(p, poll), true
+}
+
+// count counts the poll's papers, and breaks a tie by the run-off and the lot of b. It never waits for the tellers'
+// nonces, because the room needs its result at once.
+func (b CountBody) count(p Proposal, poll Poll) Counting {
+	var votes []tally.Vote
+	for _, paper := range poll.Procedure.Papers {
+		votes = append(votes, tally.Vote{Marks: paper.Marks, Copies: paper.Copies})
+	}
+	c := poll.contestAmong(p, nil, poll.Procedure.RoomVoters, 0, p.Quorum)
+	c.Seed, c.Clauses.Tie = new(tally.NewSeed(poll.ID, binary.BigEndian.AppendUint32(nil, b.Lot))), tally.TieNone
+	first := count(p, poll, c, votes)
+	if len(first.Tied) == 0 || !decisive(first.Outcome) {
+		return first
+	}
+	second := tally.Contest{Type: tally.TypeApprove, Options: c.Options, Seed: c.Seed}
+	if second.Seats = max(1, c.Seats) - len(first.Winners); b.Lot == 0 {
+		second.Clauses.Tie = tally.TieNone
+	}
+	again := []tally.Vote{{Marks: first.Tied}} // keeps them all in the running, also without a run-off
+	for i, n := range b.RunOff {
+		if n > 0 && len(b.RunOff) == len(first.Tied) {
+			again = append(again, tally.Vote{Marks: []int{first.Tied[i]}, Copies: int(n)})
+		}
+	}
+	o := second.Count(again)
+	first.Winners, first.Tied, first.Lots = slices.Concat(first.Winners, o.Winners), o.Tied, o.Lots
+	first.Carried = o.Carried
+	return first
+}

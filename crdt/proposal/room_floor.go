@@ -1,0 +1,148 @@
+package proposal
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// isOfficer reports whether a person is the chair or the secretary, and in good standing.
+func (a *roomAct) isOfficer(id record.ID) bool {
+	m, _ := a.people.Members.Get(id)
+	return a.meeting.Signs(id) && a.people.InGoodStanding(m)
+}
+
+func (a *roomAct) loadAsOfficer(id record.ID) error {
+	err := a.loadOnFloor(id)
+	if err == nil && !a.isOfficer(a.by.ID) {
+		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
+	}
+	return err
+}
+
+// requestClose signs a request to close. It can be repeated, since tellers ignore one that came too early.
+func (a *roomAct) requestClose(b ConcludeBody) error {
+	if err := cmp.Or(a.loadAsOfficer(b.Poll), a.checkRevision(b.Revision)); err != nil {
+		return err
+	}
+	if a.item.Count.Agreed() {
+		return reason.New("room/concluded")
+	}
+	if a.item.Close.sign(a.by.ID, a.r, a.isOfficer) {
+		a.item.Present, a.item.Count = a.quorum(), Pair{}
+	}
+	a.Items.Put(b.Poll, a.item)
+	return nil
+}
+
+func (a *roomAct) drop(b ItemBody) error {
+	if err := a.loadAsOfficer(b.Poll); err != nil {
+		return err
+	}
+	if !a.AwaitsMeeting(b.Poll) {
+		return reason.New("room/concluded")
+	}
+	a.lapse(a.people, b.Poll, a.r.ID)
+	return nil
+}
+
+func (a *roomAct) amendFromFloor(b FloorAmendBody) error {
+	if err := a.loadAsOfficer(b.Poll); err != nil {
+		return err
+	}
+	if err := cmp.Or(a.item.checkUnconcluded(), a.Amendable(a.p), a.checkRevision(b.Revision)); err != nil {
+		return err
+	}
+	if Notice(a.people, a.p.Effects) > 0 {
+		return reason.New("room/hearing")
+	}
+	effects, err := a.lowered(b.Amounts)
+	amended := OpenBody{
+		Doc: b.Doc, Version: b.Version, Title: b.Title, Rule: a.p.Rule, Effects: effects, ClosesAt: a.p.ClosesAt,
+	}
+	if err := cmp.Or(err, amended.checkIn(a.people.Rules)); err != nil {
+		return err
+	}
+	wait := a.poll.Wait
+	a.p.Title, a.p.Effects = b.Title, effects
+	change := AmendBody{Amendment: a.r.ID, Doc: b.Doc, Version: b.Version, ClosesAt: a.p.ClosesAt}
+	a.revise(a.people, &a.p, &a.poll, change, a.r.ID, 0)
+	a.poll.Wait, a.item.Close, a.item.Count = wait, Pair{}, Pair{}
+	a.updatePoll(a.poll)
+	a.Items.Put(b.Poll, a.item)
+	return nil
+}
+
+// lowered returns the item's effects with new amounts, none of which exceeds the one in the notice.
+func (a *roomAct) lowered(amounts []int64) (effects []Effect, err error) {
+	if len(amounts) != len(a.item.Amounts) {
+		return nil, reason.New("room/amounts", len(a.item.Amounts))
+	}
+	for i, e := range a.p.Effects {
+		if most := a.item.Amounts[i]; amounts[i] > most || amounts[i] < min(1, most) {
+			return nil, reason.New("room/raised", reason.Amount{N: most, Unit: e.AmendableAmount().Unit})
+		}
+		effects = append(effects, e.editAmount(func(n *int64, _ string) { *n = amounts[i] }))
+	}
+	return effects, nil
+}
+
+// TakesNominations reports whether p is an election that still awaits its meeting, and that nobody has begun to count.
+func (s *State) TakesNominations(p Proposal) bool {
+	_, fills := FillOf(p.Effects)
+	item, _ := s.Items.Get(p.ID)
+	return fills && s.AwaitsMeeting(p.ID) && len(item.Sponsors) > 0 && len(item.Count.Waiting) == 0
+}
+
+func (a *roomAct) nominate(b NominateBody) error {
+	if err := a.loadOnFloor(b.Poll); err != nil {
+		return err
+	}
+	if !a.TakesNominations(a.p) {
+		return reason.New("room/no-nominations")
+	}
+	change := a.addCandidate
+	if b.Withdraw {
+		change = a.withdrawCandidate
+	}
+	option := slices.IndexFunc(a.poll.Choices, func(c Choice) bool { return c.Person == b.Person })
+	if err := change(b.Person, option); err != nil {
+		return err
+	}
+	a.updatePoll(a.poll)
+	a.Items.Put(b.Poll, a.item)
+	return nil
+}
+
+// addCandidate nominates a person. Their option is -1 unless they were nominated before.
+func (a *roomAct) addCandidate(person record.ID, option int) error {
+	stoodDown := slices.Index(a.poll.Procedure.StoodDown, option)
+	switch m, _ := a.people.Members.Get(person); {
+	case person != a.by.ID && !a.isOfficer(a.by.ID):
+		return reason.New("room/not-officer", a.meeting.Chair, a.meeting.Secretary)
+	case !a.people.InGoodStanding(m):
+		return reason.New("poll/candidate", person)
+	case stoodDown >= 0:
+		a.poll.Procedure.StoodDown = slices.Delete(slices.Clone(a.poll.Procedure.StoodDown), stoodDown, stoodDown+1)
+		a.item.Sponsors = slices.Replace(slices.Clone(a.item.Sponsors), option, option+1, a.by.ID)
+		return nil
+	case option >= 0:
+		return reason.New("room/nominated", person)
+	}
+	a.poll.Choices = append(slices.Clone(a.poll.Choices), Choice{Person: person})
+	a.item.Sponsors = append(slices.Clone(a.item.Sponsors), a.by.ID)
+	return a.poll.contest(a.p.Rule).Check()
+}
+
+func (a *roomAct) withdrawCandidate(person record.ID, option int) error {
+	switch {
+	case option < 0 || slices.Contains(a.poll.Procedure.StoodDown, option):
+		return reason.New("room/not-nominated", person)
+	case a.by.ID != person && (a.by.ID != a.item.Sponsors[option] || a.othersVoted(a.p)):
+		return reason.New("room/not-sponsor", person)
+	}
+	a.poll.Procedure.StoodDown = append(slices.Clone(a.poll.Procedure.StoodDown), option)
+	return nil
+}

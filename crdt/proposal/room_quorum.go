@@ -1,0 +1,122 @@
+package proposal
+
+import (
+	"slices"
+
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/table"
+	"coop/crdt/tally"
+)
+
+func newQuorum(applies bool, percent int64, members, counted int) Quorum {
+	q := Quorum{Applies: applies, Members: members, Counted: counted}
+	if applies {
+		q.Needed = tally.Turnout(percent, members)
+	}
+	return q
+}
+
+func (s *State) attendees(meeting record.ID) (ids []record.ID) {
+	for l := range table.Linked(s.attending, meeting) {
+		ids = append(ids, l.ID)
+	}
+	return ids
+}
+
+// RollOf returns the list of those present that two scrutineers have signed, or the zero value.
+func (s *State) RollOf(meeting record.ID) RollBody {
+	a, _ := s.Assemblies.Get(meeting)
+	return SignedBody[RollBody](a.Roll.Body)
+}
+
+// Represented returns the absent voters for whom someone is present at a meeting. Both lists are sorted. Each voter
+// who is present represents their earliest grantors, then those who gave them a written proxy, up to the bylaws' limit.
+func (s *State) Represented(people *member.State, id record.ID, voters, present []record.ID) (all []meeting.Proxy) {
+	limit := people.Bylaws.Number(member.ProxyMax)
+	written, onPaper := map[record.ID][]record.ID{}, map[record.ID]bool{}
+	for _, p := range s.RollOf(id).Proxies {
+		written[p.Holder], onPaper[p.Member] = append(written[p.Holder], p.Member), true
+	}
+	for _, holder := range present {
+		var grantors []record.ID
+		for _, g := range s.GrantsTo(holder) {
+			if (g.Scope == id || isZero(g.Scope)) && !onPaper[g.Grantor] {
+				grantors = append(grantors, g.Grantor)
+			}
+		}
+		held := int64(0)
+		for _, grantor := range append(grantors, written[holder]...) {
+			if !contains(voters, holder) || !contains(voters, grantor) {
+				continue
+			}
+			if held++; held <= limit && !contains(present, grantor) {
+				all = append(all, meeting.Proxy{Member: grantor, Holder: holder})
+			}
+		}
+	}
+	return all
+}
+
+// CountAttendance sets the members, proxies and count of m from the sorted list of those present.
+func (s *State) CountAttendance(people *member.State, m *meeting.Meeting, present []record.ID) {
+	voters := people.RoomVoters()
+	m.Proxies = s.Represented(people, m.ID, voters, present)
+	m.Members, m.Counted = uint32(len(voters)), uint32(countAmong(voters, present)+len(m.Proxies))
+}
+
+func countAmong(voters, ids []record.ID) (n int) {
+	for _, id := range ids {
+		if contains(voters, id) {
+			n++
+		}
+	}
+	return n
+}
+
+// QuorumOfMeeting returns the quorum of a meeting whose attendance is counted. It is the lowest of its items' quorums.
+func (s *State) QuorumOfMeeting(people *member.State, m meeting.Meeting) Quorum {
+	var percents []int64
+	for _, id := range s.PollsOfMeeting(m.ID) {
+		if item, ok := s.Items.Get(id); ok && s.PollOf(id).Procedure.Bar.Set() {
+			percents = append(percents, item.Percent)
+		}
+	}
+	if percents == nil {
+		applies := people.Bylaws.Text(member.MeetingDecides) == member.ByVotesCast
+		return newQuorum(applies, people.Bylaws.Number(member.MeetingQuorum), int(m.Members), int(m.Counted))
+	}
+	return newQuorum(true, slices.Min(percents), int(m.Members), int(m.Counted))
+}
+
+// QuorumOfItem returns the attendance that counts for the item p.
+func (s *State) QuorumOfItem(people *member.State, p Proposal) Quorum {
+	if item, _ := s.Items.Get(p.ID); p.Status != StatusOpen {
+		return item.Present
+	}
+	return sitting{s, people, p, s.PollOf(p.ID)}.quorum()
+}
+
+// quorum returns the attendance for an item. Whoever votes in the app takes part, wherever they are. A quorum that
+// the item had when it was concluded stays, so that neither leaving nor a demand is a veto.
+func (c sitting) quorum() Quorum {
+	item, _ := c.Items.Get(c.p.ID)
+	if item.Present.Members > 0 && item.Present.Met() {
+		return item.Present
+	}
+	present := append(c.attendees(c.poll.Meeting), c.RollOf(c.poll.Meeting).Present...)
+	for key := range c.Ballots.From(BallotKey{Proposal: c.p.ID}) {
+		if key.Proposal != c.p.ID {
+			break
+		}
+		present = append(present, key.Voter)
+	}
+	return c.quorumAmong(item, record.SortIDs(present))
+}
+
+func (c sitting) quorumAmong(item Item, present []record.ID) Quorum {
+	voters := Entitled(c.people, c.p.Effects, c.people.RoomVoters())
+	counted := countAmong(voters, present) + len(c.Represented(c.people, c.poll.Meeting, voters, present))
+	return newQuorum(c.poll.Procedure.Bar.Set(), item.Percent, len(voters), counted)
+}

@@ -1,0 +1,152 @@
+package proposal
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+// CheckScrutineer returns why a person may not count the votes on p. With a zero p, it checks only their role.
+func (s *State) CheckScrutineer(people *member.State, id record.ID, p Proposal) error {
+	who, _ := people.Members.Get(id)
+	choices := s.PollOf(p.ID).Choices
+	switch {
+	case !who.Holds(member.Scrutineer) || !people.InGoodStanding(who):
+		return reason.New("room/not-scrutineer")
+	case slices.ContainsFunc(choices, func(c Choice) bool { return c.Person == id }),
+		slices.ContainsFunc(AllEffects(p.Effects, choices), func(e Effect) bool { return e.isAbout(people, who) }):
+		return reason.New("room/concerned")
+	}
+	return nil
+}
+
+// CheckCountable returns why the item p cannot be voted on in the room.
+func (s *State) CheckCountable(people *member.State, p Proposal) error {
+	switch poll := s.PollOf(p.ID); {
+	case !MeetingMayDecide(people, AllEffects(p.Effects, poll.Choices)):
+		return reason.New("room/needs-signed")
+	case !poll.Type.Motion() && poll.Type != tally.TypeApprove && poll.Type.Shape() != tally.Ranks:
+		return reason.New("room/type")
+	}
+	return nil
+}
+
+// countersign adds a scrutineer's signature to a pair, and reports whether that made it agree.
+func (a *roomAct) countersign(pair *Pair) (bool, error) {
+	if err := a.CheckScrutineer(a.people, a.by.ID, a.p); err != nil {
+		return false, err
+	}
+	if bytes.Equal(pair.Body, a.r.Body) {
+		return false, reason.New("room/signed")
+	}
+	return pair.sign(a.by.ID, a.r, func(id record.ID) bool { return a.CheckScrutineer(a.people, id, a.p) == nil }), nil
+}
+
+func (a *roomAct) signRoll(b RollBody) error {
+	if _, err := a.meetings.FindOpen(b.Meeting); err != nil {
+		return err
+	}
+	assembly, _ := a.Assemblies.Get(b.Meeting)
+	_, err := a.countersign(&assembly.Roll)
+	if err := cmp.Or(err, b.check(a.people)); err != nil {
+		return err
+	}
+	a.Assemblies.Put(b.Meeting, assembly)
+	return nil
+}
+
+func (b RollBody) check(people *member.State) error {
+	var absent []record.ID
+	limit, held := people.Bylaws.Number(member.ProxyMax), map[record.ID]int64{}
+	for _, p := range b.Proxies {
+		absent = append(absent, p.Member)
+		switch held[p.Holder]++; {
+		case limit == 0:
+			return reason.New("proxy/off")
+		case held[p.Holder] > limit:
+			return reason.New("proxy/too-many", p.Holder, limit)
+		case !contains(b.Present, p.Holder) || contains(b.Present, p.Member):
+			return reason.New("room/written-proxy", p.Holder, p.Member)
+		}
+	}
+	isSet := func(ids []record.ID) bool { return slices.Equal(ids, record.SortIDs(slices.Clone(ids))) }
+	if len(b.Present) == 0 || len(b.Present) > meeting.MaxPresent || !isSet(b.Present) || !isSet(absent) {
+		return reason.New("room/roll-form", meeting.MaxPresent)
+	}
+	voters := people.RoomVoters()
+	for _, id := range append(absent, b.Present...) {
+		if !contains(voters, id) {
+			return reason.New("room/no-vote", id)
+		}
+	}
+	return nil
+}
+
+func (a *roomAct) signCount(b CountBody) error {
+	if err := a.loadOnFloor(b.Poll); err != nil {
+		return err
+	}
+	switch err := cmp.Or(a.CheckCountable(a.people, a.p), a.checkRevision(b.Revision)); {
+	case err != nil:
+		return err
+	case a.item.Close.Agreed():
+		return reason.New("room/concluded")
+	case a.item.Counts >= maxCounts:
+		return reason.New("room/many-changes", maxCounts)
+	}
+	agreed, mayNot := a.countersign(&a.item.Count)
+	present, papers, err := a.readCount(b)
+	if err := cmp.Or(mayNot, err); err != nil {
+		return err
+	}
+	if agreed {
+		if a.item.Counts++; a.item.Counts == 1 {
+			a.item.DemandsNeeded = demandsNeeded(len(Electorate(a.people, a.p.Effects)))
+		}
+		a.item.Present, a.item.Close, a.poll.Procedure.RoomVoters = present, Pair{}, present.Members
+		a.updatePoll(a.poll)
+		a.showDeadline(DemandDays)
+		err = a.RecordPapers(b.Poll, papers, a.r.ID, DemandDays)
+	}
+	a.Items.Put(b.Poll, a.item)
+	return err
+}
+
+// demandsNeeded returns how many of the voters with a device can demand a vote in the app: a tenth, and at least two.
+func demandsNeeded(voters int) int { return min(voters, max(2, tally.Turnout(10, voters))) }
+
+// showDeadline sets the deadline that members see. It comes from the act's author, so tellers do not go by it.
+func (a *roomAct) showDeadline(days int64) {
+	a.p.ClosesAt = min(max(a.r.Time, a.meeting.Start)+days*millisPerDay, record.MaxTime)
+	a.Proposals.Put(a.p.ID, a.p)
+}
+
+func (a *roomAct) demand(b ItemBody) error {
+	switch err := a.load(b.Poll); {
+	case err != nil:
+		return err
+	case !isZero(a.item.Demanded):
+		return reason.New("room/demanded")
+	case !a.item.Count.Agreed():
+		return reason.New("room/not-counted")
+	case !contains(Electorate(a.people, a.p.Effects), a.by.ID):
+		return reason.New("vote/not-asked", a.by.ID)
+	case contains(a.item.Demands, a.by.ID):
+		return reason.New("room/signed")
+	}
+	a.item.Demands = record.SortIDs(append(slices.Clone(a.item.Demands), a.by.ID))
+	if len(a.item.Demands) >= a.item.DemandsNeeded {
+		days := a.people.Bylaws.Number(member.PollDays)
+		a.item.Demanded, a.item.Count.Waiting = a.r.ID, nil
+		a.showDeadline(days)
+		a.Reopen(b.Poll, a.r.ID, days)
+	}
+	a.Items.Put(b.Poll, a.item)
+	return nil
+}
