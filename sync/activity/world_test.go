@@ -273,6 +273,9 @@ func (w *world) violate(kind string) {
 
 // decideOn decides an effect of the kind. It looks for one that will succeed or one that will fail.
 func (w *world) decideOn(kind string, succeeds bool) {
+	if succeeds {
+		w.prepareFor(kind)
+	}
 	for _, a := range w.actors(w.State()) {
 		effect, ok := a.EffectOf(kind)
 		effects := []proposal.Effect{effect}
