@@ -48,7 +48,7 @@ func CheckMoney(s *coop.Acts) error {
 func Check(c *coop.Coop) error {
 	s := &c.State().Acts
 	return cmp.Or(CheckMoney(s), checkStock(c, s), checkOrders(s), checkOrderCosts(s), CheckCharges(c), checkBank(s),
-		checkBookings(s), checkLevies(s), checkDividends(s))
+		checkBookings(s), checkLevies(s), checkDividends(s), checkItems(s))
 }
 
 // checkStock checks that no item was sold or booked twice.

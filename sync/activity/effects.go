@@ -40,7 +40,7 @@ func Setup(people *member.State, now time.Time) []proposal.Effect {
 	for _, levy := range levies(unit) {
 		effects = append(effects, proposal.NewEffect(proposal.EffectLevy, levy))
 	}
-	return effects
+	return append(effects, meetingSetup(people)...)
 }
 
 // commonEffects are those of [Actor.Effect]. None of them changes the members or the terms of [Setup].

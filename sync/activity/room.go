@@ -28,9 +28,6 @@ func meetingSetup(people *member.State) []effect {
 
 // AgendaItem returns the body that opens a poll at an open meeting, or nil. Its effect may be beyond the meeting.
 func (a *Actor) AgendaItem() any {
-	if !a.People.Has(member.MeetingVotes) {
-		return nil
-	}
 	return on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		t := proposal.Terms{Type: tally.TypeSimple, Meeting: m.ID}
 		t.Title, t.ClosesAt = "An item", m.Start
@@ -135,7 +132,16 @@ func inventCount(a *Actor, i agendaItem) any {
 
 func nameItem(_ *Actor, i agendaItem) any { return proposal.ItemBody{Poll: i.p.ID} }
 
+// openItemOrPoll replaces the writer of polls, so that meetings have enough to decide.
+func openItemOrPoll(a *Actor) any {
+	if a.People.Has(member.MeetingVotes) && a.chance(6) {
+		return a.AgendaItem()
+	}
+	return pollWriters[proposal.KindPoll](a)
+}
+
 var roomWriters = map[string]writer{
+	proposal.KindPoll: openItemOrPoll,
 	meeting.KindMove: rarely(on(openMeetings, func(a *Actor, m meeting.Meeting) any {
 		return meeting.MoveBody{Meeting: m.ID, Title: m.Title, Version: m.Agenda, Start: a.Now + a.Int64N(3)*day}
 	})),

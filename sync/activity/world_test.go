@@ -319,7 +319,7 @@ func (w *world) conclude(id record.ID) {
 		}
 	}
 	for _, teller := range w.People().Tellers {
-		if w.State().Proposals.AcceptsVotes(id) {
+		if s := w.State().Proposals; s.AcceptsVotes(id) && !s.AwaitsMeeting(id) {
 			kind, body := poll().CloseRecord(w.keys[teller])
 			w.writeIfAllowed(teller, kind, body)
 		}
