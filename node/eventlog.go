@@ -18,6 +18,8 @@ type eventLog struct {
 	log     *slog.Logger
 	now     func() time.Time
 	entries []eventEntry // oldest first
+
+	appDiffers *reason.Reason // a warning that stays until it is cleared; see [Node.SetAppDiffers]
 }
 
 type eventEntry struct {

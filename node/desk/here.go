@@ -20,6 +20,8 @@ type Here struct {
 	Damage *reason.Reason   // a warning that the store is damaged, or nil
 	Bugs   []*reason.Reason // warnings about bugs that this program has survived
 
+	AppDiffers *reason.Reason // a warning that the served phone app is not this release's, or nil
+
 	Waits   *reason.Reason // what the join request waits for, as a peer last reported
 	ShutOut *reason.Reason // which peer rejected this node since it was last admitted and why, or nil
 

@@ -1,4 +1,119 @@
 package desk
 
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// TaskCheckApp warns that the co-op's phone app is not the one that came with this program.
+const TaskCheckApp TaskKind = "check-app"
+
+// safeTellers is the smallest number of tellers that tolerates a dishonest one.
+const safeTellers = 4
+
 // hostingTopic is the [topic] for the always-on node.
 type hostingTopic struct{ noTopic }
+
+func (hostingTopic) taskSources() []taskSource {
+	return []taskSource{{TaskCheckApp, (*Desk).checkAppTasks}}
+}
+
+// checkAppTasks lets the warning be dismissed for a month, because different releases cause it too.
+func (d *Desk) checkAppTasks() (list TaskList) {
+	if d.AppDiffers != nil {
+		list.Tasks = []Task{{What: d.AppDiffers, Dismiss: dismissKey(TaskCheckApp, d.Now.Format("2006-01"))}}
+	}
+	return list
+}
+
+// AlwaysOn returns the archive that is the always-on node. That is the one made by the decision that set the node's
+// name, or else the only archive, or else the one that has the node's name as its own.
+func (d *Desk) AlwaysOn() (node member.Member, ok bool) {
+	people := d.State.People
+	name := people.Bylaws.Text(member.HostName)
+	if name == "" {
+		return node, false
+	}
+	decision, _ := people.Amended.Get(member.HostName)
+	p, _ := d.State.Proposals.Proposals.Get(decision)
+	var archives []member.Member
+	for _, m := range people.Members.All() {
+		if m.Status != member.StatusArchive {
+			continue
+		}
+		if archives = append(archives, m); makesArchive(p.Effects, m.ID) {
+			return m, true
+		}
+	}
+	for _, m := range archives {
+		if len(archives) == 1 || m.Name == name {
+			return m, true
+		}
+	}
+	return node, false
+}
+
+func makesArchive(effects []proposal.Effect, who record.ID) bool {
+	return slices.ContainsFunc(effects, func(e proposal.Effect) bool {
+		return e.Kind == proposal.EffectArchive && e.Member == who
+	})
+}
+
+// ClauseSetBy returns the text that effects give to a clause, and whether they set it.
+func ClauseSetBy(effects []proposal.Effect, clause string) (text string, ok bool) {
+	for _, e := range effects {
+		if e.Kind == proposal.EffectBylaw && e.Name == clause {
+			text, ok = e.Text, true
+		}
+	}
+	return text, ok
+}
+
+// HostPowers says what effects would let an always-on node do. It follows from the effects alone, so the author of a
+// proposal cannot leave it out.
+func (d *Desk) HostPowers(effects []proposal.Effect) (powers []*reason.Reason) {
+	people := d.State.People
+	name, named := ClauseSetBy(effects, member.HostName)
+	if name != "" {
+		powers = append(powers, reason.New("host/can-read", name))
+	} else if !named {
+		name = people.Bylaws.Text(member.HostName)
+	}
+	for _, e := range effects {
+		for _, key := range e.Keys {
+			m, _ := people.Author(key)
+			if e.Kind == proposal.EffectTellers && (m.Status == member.StatusArchive || makesArchive(effects, m.ID)) {
+				powers = append(powers, seatPowers(m.ID, len(e.Keys))...)
+			}
+		}
+	}
+	app, moved := ClauseSetBy(effects, member.AppAddress)
+	if named && !moved {
+		app = people.Bylaws.Text(member.AppAddress)
+	}
+	if app == AppAddressAt(name) {
+		powers = append(powers, reason.New("host/can-take-keys", name))
+	}
+	return powers
+}
+
+func seatPowers(archive record.ID, tellers int) []*reason.Reason {
+	powers := []*reason.Reason{reason.New("host/can-confirm", archive)}
+	if tellers < safeTellers {
+		powers = append(powers, reason.New("host/can-undo"))
+	}
+	switch tellers {
+	case 1:
+		powers = append(powers, reason.New("host/can-decide"))
+	case 2:
+		powers = append(powers, reason.New("host/can-stall"))
+	}
+	return powers
+}
+
+// AppAddressAt returns the address of the phone app if the always-on node with a name serves it.
+func AppAddressAt(name string) string { return "https://" + name + "/" }

@@ -71,7 +71,8 @@ func (d *Desk) candidates(m member.Member, lost bool, fits func(member.Device) b
 	for _, key := range m.Devices {
 		device, _ := people.Devices.Get(key)
 		there := d.Reached(key)
-		if m.Status != member.StatusMember || !people.Stands(key) || !fits(device) ||
+		seatedArchive := m.Status == member.StatusArchive && slices.Contains(people.Tellers, key)
+		if m.Status != member.StatusMember && !seatedArchive || !people.Stands(key) || !fits(device) ||
 			!d.seemsActive(key) || lost && !there {
 			continue
 		}

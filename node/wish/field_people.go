@@ -170,7 +170,7 @@ func tellerLostKeys(d *desk.Desk) *reason.Reason {
 }
 
 // seatsField is a list of tellers' computers. Forms offer the computers of those
-// who have one of the statuses.
+// who have one of the statuses, and archives where the rules allow it.
 func seatsField(statuses []member.Status) field {
 	return field{
 		FormField: FormField{
@@ -196,7 +196,8 @@ func seatChoices(d *desk.Desk, statuses []member.Status) (choices []Choice) {
 	}
 	for _, m := range people.Members.All() {
 		lostKeys := slices.ContainsFunc(requests, func(c desk.Card) bool { return c.Card.Recovers == m.ID })
-		if lostKeys || !slices.Contains(statuses, m.Status) {
+		archive := m.Status == member.StatusArchive && people.MayBeTeller(m)
+		if lostKeys || !archive && !slices.Contains(statuses, m.Status) {
 			continue
 		}
 		for _, key := range m.Devices {

@@ -1,0 +1,138 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// minMemberSeats is how many members' computers share the tellers' seats with an always-on node. With fewer, nothing
+// could be confirmed while that node is down.
+const minMemberSeats = 2
+
+// AddHost proposes a computer as the co-op's always-on node, in place of any other. If its join request is waiting, it
+// approves that first.
+type AddHost struct {
+	Name   string `json:"name"`             // its domain name
+	Device string `json:"device"`           // its device key, as connect-host returned it
+	Teller bool   `json:"teller,omitempty"` // also make it a teller
+	App    bool   `json:"app,omitempty"`    // also make it the address of the phone app
+	Title  string `json:"title,omitempty"`  // the proposal's title; defaults to the name
+}
+
+func (w AddHost) Statements(a *Author) ([]Statement, error) {
+	people := a.State.People
+	name, err := member.TidyHostName(w.Name)
+	if err := cmp.Or(people.Need(member.Hosting), err); err != nil {
+		return nil, err
+	}
+	node, admission, err := a.findHost(name, w.Device)
+	if err != nil {
+		return nil, err
+	}
+	var effects []proposal.Effect
+	if !people.IsArchive(node.Key) {
+		effects = append(effects, proposal.Effect{Kind: proposal.EffectArchive, Member: node.Member})
+	}
+	old, replaces := a.AlwaysOn()
+	replaces = replaces && old.ID != node.Member
+	if effects != nil || replaces || people.Bylaws.Text(member.HostName) != name {
+		effects = append(effects, setText(member.HostName, name))
+	}
+	if app := desk.AppAddressAt(name); w.App && people.Bylaws.Text(member.AppAddress) != app {
+		effects = append(effects, setText(member.AppAddress, app))
+	}
+	others := a.Suggest(desk.But(old.ID, node.Member))
+	switch seats := w.Teller && !people.IsTeller(node.Member); {
+	case seats && len(others) < minMemberSeats:
+		return nil, reason.New("host/few-computers")
+	case seats:
+		others = others[:min(len(others), max(minMemberSeats, len(people.Tellers)-1))]
+		effects = append(effects, setTellers(slices.Insert(others, 0, node.Key)))
+	case replaces && people.IsTeller(old.ID):
+		effects = append(effects, setTellers(a.Suggest(desk.But(old.ID))))
+	}
+	if replaces {
+		effects = append(effects, proposal.Effect{Kind: proposal.EffectExpel, Member: old.ID})
+	}
+	if effects == nil {
+		return nil, reason.New("host/unchanged", name)
+	}
+	if admission == nil { // otherwise the state does not know the node yet
+		if err := a.checkEffectsApply(effects); err != nil {
+			return nil, err
+		}
+	}
+	opening, err := a.proposeHostChange(cmp.Or(w.Title, name), effects)
+	return append(admission, opening...), err
+}
+
+// findHost returns the device with a key, and its admission if it is still waiting to join.
+func (a *Author) findHost(name, typed string) (member.Device, []Statement, error) {
+	var key record.Key
+	if key.UnmarshalText([]byte(typed)) == nil {
+		if m, err := a.State.People.Author(key); err == nil {
+			return member.Device{Key: key, Member: m.ID}, nil, nil
+		}
+		for _, c := range a.pendingCards() {
+			if c.Device == key {
+				return member.Device{Key: key, Member: c.Member()}, []Statement{a.admission(c)}, nil
+			}
+		}
+	}
+	return member.Device{}, nil, reason.New("host/not-invited", name)
+}
+
+// RemoveHost proposes to remove the always-on node with its name, and its teller's seat and the app's address if it has
+// them.
+type RemoveHost struct {
+	Title string `json:"title,omitempty"` // the proposal's title; defaults to the node's name
+}
+
+func (w RemoveHost) Statements(a *Author) ([]Statement, error) {
+	people := a.State.People
+	name := people.Bylaws.Text(member.HostName)
+	if name == "" {
+		return nil, cmp.Or(people.Need(member.Hosting), error(reason.New("host/none")))
+	}
+	effects := []proposal.Effect{setText(member.HostName, "")}
+	if people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(name) {
+		effects = append(effects, setText(member.AppAddress, ""))
+	}
+	if node, ok := a.AlwaysOn(); ok {
+		if people.IsTeller(node.ID) {
+			effects = append(effects, setTellers(a.Suggest(desk.But(node.ID))))
+		}
+		effects = append(effects, proposal.Effect{Kind: proposal.EffectExpel, Member: node.ID})
+	}
+	if err := a.checkEffectsApply(effects); err != nil {
+		return nil, err
+	}
+	return a.proposeHostChange(cmp.Or(w.Title, name), effects)
+}
+
+func setText(clause, value string) proposal.Effect {
+	return proposal.Effect{Kind: proposal.EffectBylaw, Name: clause, Text: value}
+}
+
+func setTellers(keys []record.Key) proposal.Effect {
+	return proposal.Effect{Kind: proposal.EffectTellers, Keys: keys}
+}
+
+func (a *Author) proposeHostChange(title string, effects []proposal.Effect) ([]Statement, error) {
+	t := proposal.Terms{
+		OpenBody: proposal.OpenBody{Title: text.Line(title), Rule: proposal.RuleFor(effects), Effects: effects},
+		Type:     tally.TypeSimple,
+	}
+	if err := a.setDeadline(&t, 0); err != nil {
+		return nil, err
+	}
+	return a.openWithText(t, "")
+}
