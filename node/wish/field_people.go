@@ -69,14 +69,15 @@ func officeField() field {
 			for _, office := range member.OfficesIn(d.State.People.Rules) {
 				choices = append(choices, Choice{Value: office, Label: labels[office]})
 			}
-			return choices
+			return append(choices, seatRoleChoices(d)...)
 		},
 		syntax: []string{",OFFICE", "," + removal + "OFFICE"},
 		scan:   scanOffice,
 		read: func(a *Author, v Values, e *proposal.Effect) error {
 			people := a.State.People
 			switch e.Name = v.get("office"); {
-			case slices.Contains(member.OfficesIn(people.Rules), e.Name), people.Holders(e.Name) != nil:
+			case slices.Contains(member.OfficesIn(people.Rules), e.Name), people.Holders(e.Name) != nil,
+				slices.Contains(a.SeatRoles(), e.Name):
 				return nil
 			case slices.Contains(member.OfficesIn(member.Rules), e.Name):
 				return people.Need(member.OwnRoles)
