@@ -65,6 +65,8 @@ func officeField() field {
 				member.Treasurer: reason.New("form/office-treasurer"),
 				member.Buyer:     reason.New("form/office-buyer"),
 				member.Auditor:   reason.New("form/office-auditor"),
+
+				member.Scrutineer: reason.New("form/office-scrutineer"),
 			}
 			for _, office := range member.OfficesIn(d.State.People.Rules) {
 				choices = append(choices, Choice{Value: office, Label: labels[office]})

@@ -162,6 +162,8 @@ func (v translator) roleName(name string) template.HTML {
 		return v.say("buyer")
 	case "auditor":
 		return v.say("auditor")
+	case "scrutineer":
+		return v.say("scrutineer")
 	}
 	return isolated(name)
 }
