@@ -44,6 +44,7 @@ func meetingCallCmd(t *terminal) *cobra.Command {
 	}, func(w *wish.CallMeeting, in *inputs) {
 		in.StringVar(&w.Title, "title", "", "the name of the meeting")
 		in.StringVar(&w.Start, "start", "", "its date and start time")
+		in.StringVar(&w.End, "end", "", "the time at which it ends")
 		in.StringVar(&w.Place, "place", "", "its place or video link")
 		in.StringVar(&w.Agenda, "agenda", "", "its agenda, or - to read standard input")
 		officerFlags(in.cmd, &w.Chair, &w.Secretary)
@@ -105,14 +106,14 @@ func printMeetings(t *terminal, out api.MeetingsA) {
 	var rows [][]string
 	for _, m := range out.Meetings {
 		rows = append(rows, []string{
-			t.id(m.ID.String()), meetingStart(t, m), line(m.Title), meetingStatus(t, m), line(m.Place),
+			t.id(m.ID.String()), meetingTime(t, m.Start), line(m.Title), meetingStatus(t, m), line(m.Place),
 		})
 	}
 	t.printTable([]string{"ID", "WHEN", "TITLE", "STATUS", "LOCATION"}, rows)
 }
 
-func meetingStart(t *terminal, m api.MeetingSummary) string {
-	return t.pipedOr(m.Start.Format(time.RFC3339), m.Start.Local().Format("2006-01-02 15:04"))
+func meetingTime(t *terminal, at time.Time) string {
+	return t.pipedOr(at.Format(time.RFC3339), at.Local().Format("2006-01-02 15:04"))
 }
 
 func meetingStatus(t *terminal, m api.MeetingSummary) string {
@@ -124,7 +125,7 @@ func meetingStatus(t *terminal, m api.MeetingSummary) string {
 
 func printMeeting(t *terminal, m api.Meeting) {
 	fmt.Fprintln(t.out, line(m.Title))
-	t.printFields("status", meetingStatus(t, m.MeetingSummary), "starts", meetingStart(t, m.MeetingSummary),
+	t.printFields("status", meetingStatus(t, m.MeetingSummary), "starts", meetingTime(t, m.Start),
 		"location", line(m.Place), "chair", m.Chair.Name, "secretary", m.Secretary.Name,
 		"present", joinNames(m.Present))
 	for _, p := range m.Represented {
@@ -139,6 +140,9 @@ func printMeeting(t *terminal, m api.Meeting) {
 		} else {
 			t.printFields("signed by", s.By.Name)
 		}
+	}
+	if t.printFields("ends", meetingTime(t, m.End)); m.Status != "cancelled" {
+		printRoom(t, m)
 	}
 	printPapers(t, m.Attachments)
 	var version []string

@@ -45,6 +45,15 @@ func (d *Desk) TakesAttendance(m meeting.Meeting) bool {
 	return d.Now.Add(arrivalTime).UnixMilli() >= m.Start
 }
 
+// PresentAt returns, sorted, the list in the minutes that were signed last. Until then it has those who recorded their
+// attendance, and those whom the scrutineers listed.
+func (d *Desk) PresentAt(m meeting.Meeting) []record.ID {
+	if last, signed := m.Latest(); signed {
+		return last.Present
+	}
+	return record.SortIDs(append(d.State.Meetings.Attendees(m.ID), d.State.Proposals.RollOf(m.ID).Present...))
+}
+
 func (meetingTopic) identify(s *coop.State, id record.ID) Thing {
 	if m, ok := s.Meetings.Meetings.Get(id); ok {
 		return Thing{Kind: "meeting", ID: id, Title: m.Title}
@@ -75,6 +84,9 @@ func meetingTasks(kind TaskKind, ask func(*Desk, meeting.Meeting) *reason.Reason
 			default:
 				signed, _ := m.Latest() // a new signature brings a dismissed task back
 				key := dismissKey(kind, []record.ID{m.ID, signed.Record})
+				if a, _ := d.State.Proposals.Assemblies.Get(m.ID); len(a.Notices) > 1 { // so does a new notice
+					key = dismissKey(kind, key, a.Notice().Record)
+				}
 				list.Tasks = append(list.Tasks, Task{What: what, About: m.ID, Dismiss: key})
 			}
 		}

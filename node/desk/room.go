@@ -1,4 +1,201 @@
 package desk
 
-// roomTopic is the [topic] for votes at meetings.
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/history"
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks about votes at meetings.
+const (
+	TaskRoomSign   TaskKind = "room-sign"   // give the second signature on a list, a count or a request to close
+	TaskRoomResult TaskKind = "room-result" // check a result from the room while a vote in the app can be demanded
+)
+
+// roomTopic is the [topic] of votes at meetings.
 type roomTopic struct{ noTopic }
+
+// MeetingEnd returns when a meeting ends, in Unix milliseconds.
+func (d *Desk) MeetingEnd(m meeting.Meeting) int64 {
+	if a, ok := d.State.Proposals.Assemblies.Get(m.ID); ok {
+		return a.Notice().End
+	}
+	return min(m.Start+meeting.UsualLength, record.MaxTime)
+}
+
+// heldByTellers returns since when most tellers have held a record. One who has not acknowledged it may get it now.
+func (d *Desk) heldByTellers(id record.ID) (int64, bool) {
+	var times []int64
+	for _, teller := range d.State.People.Tellers {
+		since, ok := d.Coop.HeldSince(teller, id)
+		if !ok {
+			since = d.Now
+		}
+		times = append(times, since.UnixMilli())
+	}
+	slices.Sort(times)
+	return times[len(times)/2], true
+}
+
+// ItemTimes returns when the tellers will consider the notice of a meeting's item served, when they will close it,
+// and whether they accept a request to close it.
+func (d *Desk) ItemTimes(p proposal.Proposal) (noticeEnd, closing time.Time, requested bool) {
+	end, requested := d.State.Proposals.ItemTimes(d.State.People, p, d.heldByTellers)
+	at, _ := d.State.Proposals.ClosingTime(d.State.People, p, d.heldByTellers)
+	return time.UnixMilli(min(end, record.MaxTime)), time.UnixMilli(min(at, record.MaxTime)), requested
+}
+
+// VotingStopped reports whether the chair and the secretary have ended the vote on p, and only the tellers' close is
+// missing. A request that the tellers will not follow yet stops nobody from voting.
+func (d *Desk) VotingStopped(p proposal.Proposal) bool {
+	if item, _ := d.State.Proposals.Items.Get(p.ID); !item.Close.Agreed() || p.Status != proposal.StatusOpen {
+		return false
+	}
+	noticeEnd, _, requested := d.ItemTimes(p)
+	return requested && !d.Now.Before(noticeEnd)
+}
+
+func (roomTopic) searchable(d *Desk) (ids []record.ID) {
+	for m := range d.State.Meetings.Newest() {
+		ids = append(ids, m.ID)
+	}
+	return ids
+}
+
+func (roomTopic) taskSources() []taskSource {
+	return []taskSource{{TaskRoomSign, (*Desk).roomSignTasks}, {TaskRoomResult, (*Desk).roomResultTasks}}
+}
+
+func (l *TaskList) addRoomTask(t Task) {
+	if len(l.Tasks) < maxMeetingTasks {
+		l.Tasks = append(l.Tasks, t)
+	} else {
+		l.Hidden++
+	}
+}
+
+func (d *Desk) roomSignTasks() (list TaskList) {
+	s, people := d.State.Proposals, d.State.People
+	ask := func(pair proposal.Pair, may bool, t Task) {
+		if n := len(pair.Waiting); may && n > 0 && pair.Waiting[n-1].By != d.Me.ID {
+			t.Dismiss = dismissKey(TaskRoomSign, pair.Waiting[n-1].Record)
+			list.addRoomTask(t)
+		}
+	}
+	counts := s.CheckScrutineer(people, d.Me.ID, proposal.Proposal{}) == nil
+	for m := range d.State.Meetings.AllOpen() {
+		if !counts && !m.Signs(d.Me.ID) {
+			continue
+		}
+		a, _ := s.Assemblies.Get(m.ID)
+		ask(a.Roll, counts, Task{What: reason.New("task/room-roll", m.ID), About: m.ID})
+		for _, id := range slices.DeleteFunc(s.PollsOfMeeting(m.ID), func(id record.ID) bool { return !s.Unclosed(id) }) {
+			item, _ := s.Items.Get(id)
+			p, _ := s.Proposals.Get(id)
+			ask(item.Close, m.Signs(d.Me.ID), Task{What: reason.New("task/room-close", id), Proposal: &p})
+			ask(item.Count, s.CheckScrutineer(people, d.Me.ID, p) == nil,
+				Task{What: reason.New("task/room-count", id), Proposal: &p})
+		}
+	}
+	return list
+}
+
+func (d *Desk) roomResultTasks() (list TaskList) {
+	for _, p := range d.Open() {
+		item, _ := d.State.Proposals.Items.Get(p.ID)
+		answered := slices.Contains(item.Demands, d.Me.ID) || slices.Contains(item.Count.Signers, d.Me.ID)
+		if item.Count.Agreed() && item.Demanded == (record.ID{}) && !answered && slices.Contains(p.Voters, d.Me.ID) {
+			key := dismissKey(TaskRoomResult, item.Count.Record)
+			list.addRoomTask(Task{What: reason.New("task/room-result", p.ID), Proposal: p, Dismiss: key})
+		}
+	}
+	return list
+}
+
+// roomSubject returns the meeting or the poll that a record of this topic names, and what the record does.
+func roomSubject(r *record.Record) (id record.ID, what *reason.Reason) {
+	switch r.Kind {
+	case meeting.KindMove:
+		b, _ := decodeFields[meeting.MoveBody](r)
+		return b.Meeting, reason.New("record/room-move", b.Meeting)
+	case proposal.KindRoll:
+		b, _ := decodeFields[proposal.RollBody](r)
+		return b.Meeting, reason.New("record/room-roll", b.Meeting)
+	case proposal.KindConclude:
+		b, _ := decodeFields[proposal.ConcludeBody](r)
+		return b.Poll, reason.New("record/room-close", b.Poll)
+	case proposal.KindFloorAmend:
+		b, _ := decodeFields[proposal.FloorAmendBody](r)
+		return b.Poll, reason.New("record/room-amend", b.Poll)
+	case proposal.KindNominate:
+		b, _ := decodeFields[proposal.NominateBody](r)
+		if b.Withdraw {
+			return b.Poll, reason.New("record/room-stand-down", b.Poll, b.Person)
+		}
+		return b.Poll, reason.New("record/room-nominate", b.Poll, b.Person)
+	case proposal.KindProxyBallot:
+		b, _ := decodeFields[proposal.ProxyBallotBody](r)
+		return b.Poll, reason.New("record/room-cast", b.Poll, b.Grantor)
+	case proposal.KindCount:
+		b, _ := decodeFields[proposal.CountBody](r)
+		return b.Poll, reason.New("record/room-count", b.Poll)
+	case proposal.KindDrop:
+		b, _ := decodeFields[proposal.ItemBody](r)
+		return b.Poll, reason.New("record/room-drop", b.Poll)
+	case proposal.KindDemand:
+		b, _ := decodeFields[proposal.ItemBody](r)
+		return b.Poll, reason.New("record/room-demand", b.Poll)
+	}
+	return id, nil
+}
+
+func (roomTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	if id, what := roomSubject(r); id != (record.ID{}) {
+		return what
+	}
+	return nil
+}
+
+func (roomTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	if kind != meeting.KindMove && !strings.HasPrefix(kind, "room/") || n.by == r.Me.ID {
+		return
+	}
+	if _, rejected := r.State.Problem(n.ID); rejected {
+		return
+	}
+	signed := r.Load(ref)
+	id, what := roomSubject(signed)
+	item, _ := r.State.Proposals.Items.Get(id)
+	switch a, _ := r.State.Proposals.Assemblies.Get(id); {
+	case a.Notice().Record == n.ID:
+		r.notify(n, WhyAll, id, reason.New("news/room-move", n.by, id, time.UnixMilli(a.Notice().Start)))
+	case a.Roll.Record == n.ID:
+		r.readRoll(n, r.State.Proposals.RollOf(id))
+	case item.Count.Record == n.ID:
+		r.notify(n, WhyAll, id, reason.New("news/room-count", id, item.Count.Signers))
+	case item.Demanded == n.ID:
+		r.notify(n, WhyAll, id, reason.New("news/room-demanded", id))
+	case kind == proposal.KindFloorAmend, kind == proposal.KindDrop:
+		r.notify(n, WhyAll, id, reason.New("news/room-act", n.by, what))
+	case kind == proposal.KindNominate && proposal.SignedBody[proposal.NominateBody](signed.Body).Person == r.Me.ID:
+		r.notify(n, WhyYours, id, reason.New("news/room-act", n.by, what))
+	}
+}
+
+// readRoll tells members what the scrutineers have signed about them, so that an invented attendance is noticed.
+func (r *newsReader) readRoll(n News, roll proposal.RollBody) {
+	if slices.Contains(roll.Present, r.Me.ID) && !r.State.Meetings.Attends(roll.Meeting, r.Me.ID) {
+		r.notify(n, WhyYours, roll.Meeting, reason.New("news/room-present", roll.Meeting))
+	}
+	for _, p := range roll.Proxies {
+		if p.Member == r.Me.ID {
+			r.notify(n, WhyYours, roll.Meeting, reason.New("news/room-proxy", roll.Meeting, p.Holder))
+		}
+	}
+}

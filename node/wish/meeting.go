@@ -21,6 +21,7 @@ type CallMeeting struct {
 	Agenda    string `json:"agenda"`          // in Markdown
 	Chair     string `json:"chair,omitempty"` // a name or ID; the user by default
 	Secretary string `json:"secretary"`       // a name or ID
+	End       string `json:"end,omitempty"`   // a time such as "21:00", or a date and time; three hours later by default
 }
 
 func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
@@ -28,17 +29,20 @@ func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(a.State.People.Need(member.Meetings), meeting.CheckTitle(b.Title)); err != nil {
 		return nil, err
 	}
-	start, dayEnds, err := readMoment(w.Start)
-	switch {
-	case err != nil || !dayEnds.Equal(start):
-		return nil, reason.New("meeting/start", w.Start)
+	start, err := readMeetingTime(w.Start)
+	end, noEnd := readMeetingEnd(w.End, start)
+	switch err := cmp.Or(err, noEnd); {
+	case err != nil:
+		return nil, err
+	case end != 0 && !a.State.People.Has(member.MeetingVotes):
+		return nil, a.State.People.Need(member.MeetingVotes)
 	case text.Line(w.Agenda) == "":
 		return nil, reason.New("meeting/no-agenda")
 	case w.Secretary == "":
 		return nil, reason.New("meeting/one-signer")
 	}
-	b.Start = start.UnixMilli()
-	if b.Chair, b.Secretary, err = a.findOfficers(cmp.Or(w.Chair, a.Me.ID.String()), w.Secretary); err != nil {
+	b.Start, b.End = start, end
+	if b.Chair, b.Secretary, err = a.findTwo(cmp.Or(w.Chair, a.Me.ID.String()), w.Secretary); err != nil {
 		return nil, err
 	}
 	naming := func(doc record.ID) []byte {
@@ -49,10 +53,10 @@ func (w CallMeeting) Statements(a *Author) ([]Statement, error) {
 	return append(draft, Statement{Kind: meeting.KindCall, Body: naming(a.Me.ID), Naming: naming}), err
 }
 
-func (a *Author) findOfficers(chair, secretary string) (record.ID, record.ID, error) {
-	c, noChair := desk.FindMember(a.State, chair)
-	s, noSecretary := desk.FindMember(a.State, secretary)
-	return c.ID, s.ID, cmp.Or(noChair, noSecretary)
+func (a *Author) findTwo(first, second string) (record.ID, record.ID, error) {
+	one, noFirst := desk.FindMember(a.State, first)
+	other, noSecond := desk.FindMember(a.State, second)
+	return one.ID, other.ID, cmp.Or(noFirst, noSecond)
 }
 
 // AttendMeeting records that the user is present at a meeting, or withdraws that.
@@ -82,7 +86,7 @@ func (w AppointOfficers) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	b := meeting.AppointBody{Meeting: m.ID}
-	b.Chair, b.Secretary, err = a.findOfficers(
+	b.Chair, b.Secretary, err = a.findTwo(
 		cmp.Or(w.Chair, m.Chair.String()), cmp.Or(w.Secretary, m.Secretary.String()))
 	if err == nil && b.Chair == m.Chair && b.Secretary == m.Secretary {
 		err = reason.New("document/nothing-changed")
@@ -90,7 +94,7 @@ func (w AppointOfficers) Statements(a *Author) ([]Statement, error) {
 	return fieldStatement(meeting.KindAppoint, b), err
 }
 
-// CancelMeeting cancels a meeting that the user called. Its open polls carry on.
+// CancelMeeting cancels a meeting that the user called. Its proposals lapse; under rules 2 they carry on.
 type CancelMeeting struct {
 	Meeting string `json:"meeting"`
 }
@@ -107,7 +111,7 @@ type SignMinutes struct {
 	// refused. If it is empty, the current version is signed
 	Version []record.ID `json:"version,omitempty"`
 	// the names or IDs of those present. It defaults to the list that was signed last, or else to everyone who
-	// recorded their attendance
+	// recorded their attendance or is on the scrutineers' list
 	Present []string `json:"present,omitempty"`
 }
 
@@ -142,13 +146,16 @@ func (w SignMinutes) Statements(a *Author) ([]Statement, error) {
 	return fieldStatement(meeting.KindSign, b), unread
 }
 
-func (w SignMinutes) present(a *Author, m meeting.Meeting) (ids []record.ID, err error) {
-	if last, signed := m.Latest(); w.Present == nil && signed {
-		return last.Present, nil
-	} else if w.Present == nil {
-		return a.State.Meetings.Attendees(m.ID), nil
+func (w SignMinutes) present(a *Author, m meeting.Meeting) ([]record.ID, error) {
+	if w.Present == nil {
+		return a.PresentAt(m), nil
 	}
-	for _, typed := range w.Present {
+	return a.findAttendees(w.Present)
+}
+
+// findAttendees returns the IDs of people, sorted.
+func (a *Author) findAttendees(names []string) (ids []record.ID, err error) {
+	for _, typed := range names {
 		person, err := desk.FindMember(a.State, typed)
 		if err != nil {
 			return nil, err

@@ -29,6 +29,7 @@ type (
 		Start  time.Time `json:"start"`
 		Place  string    `json:"place,omitempty"`
 		Status string    `json:"status"` // upcoming, unsigned (it has begun), signed or cancelled
+		End    time.Time `json:"end"`    // three hours after the start, unless the notice says otherwise
 	}
 
 	// Meeting is a meeting with everything that belongs to it.
@@ -59,11 +60,24 @@ type (
 		Comments     []Comment  `json:"comments"`
 		MoreComments int        `json:"more_comments,omitempty"`
 		Minuted      bool       `json:"minuted"` // whether its notice, status and signatures are committed
-		// what the user can do: attend, withdraw, sign, appoint or cancel
+		// what the user can do: attend, withdraw, sign, appoint, cancel, move or list (those present)
 		Actions []string `json:"actions"`
 
 		Attachments []Attachment `json:"attachments,omitempty"`
 		MayAttach   bool         `json:"may_attach,omitempty"` // whether the user can attach files
+
+		Changes      []MeetingChange  `json:"changes,omitempty"` // of its notice, oldest first
+		Quorum       *MeetingQuorum   `json:"quorum,omitempty"`  // absent if the bylaws set none
+		Scrutineers  []Who            `json:"scrutineers,omitempty"`
+		List         *AttendanceList  `json:"list,omitempty"` // what two of them have signed
+		ListsWaiting []AttendanceList `json:"lists_waiting,omitempty"`
+	}
+
+	// MeetingChange is a new notice of a meeting.
+	MeetingChange struct {
+		Record    record.ID  `json:"record"`
+		Time      time.Time  `json:"time"`                 // by its author's clock
+		MovedFrom *time.Time `json:"moved_from,omitempty"` // the start before, if it changed
 	}
 
 	// MeetingSignature is the latest signature of the chair or the secretary.
@@ -91,6 +105,7 @@ func listMeetings(v *View, q MeetingsQ) (out MeetingsA, err error) {
 
 func (v *View) meetingSummary(m meeting.Meeting) MeetingSummary {
 	out := MeetingSummary{ID: m.ID, Title: m.Title, Start: *timeOf(m.Start), Place: m.Place, Status: "upcoming"}
+	out.End = *timeOf(v.MeetingEnd(m))
 	switch {
 	case m.Cancelled:
 		out.Status = "cancelled"
@@ -114,7 +129,7 @@ func getMeeting(v *View, q IDQ) (Meeting, error) {
 		Secretary: v.who(m.Secretary), Draft: m.Doc, Polls: []Proposal{}, Actions: meetingActions(v, m),
 		Minuted: known && slices.Equal(record.Marshal(committed), record.Marshal(m)),
 	}
-	out.ShortNotice = m.Open() && out.Start.Before(out.Called.AddDate(0, 0, out.NoticeDays))
+	fillNotices(v, &out, m)
 	fillMeetingTexts(v, &out, m)
 	fillAttendance(v, &out, m)
 	out.Attachments, out.MayAttach = v.papers(m.ID), v.State.CheckAttach(v.Me, m.ID) == nil
@@ -124,6 +139,20 @@ func getMeeting(v *View, q IDQ) (Meeting, error) {
 	}
 	out.Comments, out.MoreComments = v.comments(m.ID)
 	return out, nil
+}
+
+func fillNotices(v *View, out *Meeting, m meeting.Meeting) {
+	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
+	noticed := time.UnixMilli(v.recordTime(cmp.Or(a.Advanced, m.ID))).UTC()
+	out.ShortNotice = m.Open() && out.Start.Before(noticed.AddDate(0, 0, out.NoticeDays))
+	for i := 1; i < len(a.Notices); i++ {
+		id := a.Notices[i].Record
+		change := MeetingChange{Record: id, Time: time.UnixMilli(v.recordTime(id)).UTC()}
+		if before := a.Notices[i-1].Start; before != a.Notices[i].Start {
+			change.MovedFrom = timeOf(before)
+		}
+		out.Changes = append(out.Changes, change)
+	}
 }
 
 func fillMeetingTexts(v *View, out *Meeting, m meeting.Meeting) {
@@ -148,15 +177,14 @@ func fillMeetingTexts(v *View, out *Meeting, m meeting.Meeting) {
 }
 
 func fillAttendance(v *View, out *Meeting, m meeting.Meeting) {
-	present := v.State.Meetings.Attendees(m.ID)
-	out.Attendees, out.Proxies = v.whosByName(present), v.State.People.Bylaws.Number(member.ProxyMax) > 0
-	if last, signed := m.Latest(); signed {
-		present = last.Present
-	}
+	present := v.PresentAt(m)
+	out.Attendees = v.whosByName(v.State.Meetings.Attendees(m.ID))
+	out.Proxies = v.State.People.Bylaws.Number(member.ProxyMax) > 0
 	if !m.Final {
 		v.State.CountAttendance(&m, present)
 	}
 	out.Present, out.Members, out.Counted = v.whosByName(present), int(m.Members), int(m.Counted)
+	fillRoom(v, out, m, present)
 	out.Represented = []ProxyVote{}
 	for _, p := range m.Proxies {
 		out.Represented = append(out.Represented, ProxyVote{Voter: v.who(p.Member), Holder: v.who(p.Holder)})
@@ -175,10 +203,14 @@ func meetingActions(v *View, m meeting.Meeting) []string {
 		return actions
 	}
 	attends, organises := v.State.Meetings.Attends(m.ID, v.Me.ID), m.MayOrganise(v.State.People, v.Me)
+	people, polls := v.State.People, v.State.Proposals
+	decides := people.Has(member.MeetingVotes)
 	for action, allowed := range map[string]bool{
 		"attend": !attends && v.TakesAttendance(m), "withdraw": attends,
 		"sign":    m.Signs(v.Me.ID) && v.Now.UnixMilli() >= m.Start,
-		"appoint": organises, "cancel": organises && len(m.Signatures) == 0,
+		"appoint": organises, "cancel": organises && len(m.Signatures) == 0 && !polls.WasHeld(m.ID),
+		"move": decides && m.MayMove(people, v.Me) && len(m.Signatures) == 0,
+		"list": decides && v.TakesAttendance(m) && v.Me.Holds(member.Scrutineer),
 	} {
 		if allowed {
 			actions = append(actions, action)

@@ -2,6 +2,7 @@ package api
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -39,9 +40,13 @@ func getICal(v *View, _ Nothing) (ICalA, error) {
 		}
 		agenda, _ := v.MeetingText(m.Doc, m.Agenda) // the date is still useful without it
 		more := []string{"DESCRIPTION:" + iCalText(agenda), "LOCATION:" + iCalText(m.Place)}
+		a, _ := v.State.Proposals.Assemblies.Get(m.ID)
+		changes := max(0, len(a.Notices)-1)
 		if m.Cancelled {
-			more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
+			more, changes = append(more, "STATUS:CANCELLED"), changes+1
 		}
+		end := time.UnixMilli(v.MeetingEnd(m)).UTC()
+		more = append(more, "SEQUENCE:"+strconv.Itoa(changes), "DTEND:"+end.Format(iCalTime))
 		w.event("meeting", m.ID, "DTSTART:"+start.Format(iCalTime), m.Title, more...)
 	}
 	for id, p := range v.State.Proposals.Proposals.All() {

@@ -10,6 +10,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"coop/crdt/coop"
 	"coop/crdt/meeting"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
@@ -53,6 +54,8 @@ type (
 	MeetingEvidenceQ struct {
 		ID      string `json:"id"`
 		Records int    `json:"records,omitempty"` // the number of records that the copy states; all by default
+		// whether it includes erasable text, as the files did whose hash release 0.3 printed
+		Whole bool `json:"whole,omitempty"`
 	}
 )
 
@@ -65,26 +68,49 @@ func getMeetingEvidence(v *View, q MeetingEvidenceQ) (EvidenceA, error) {
 	if q.Records < 0 || q.Records > held {
 		return EvidenceA{}, reason.New("meeting/records", held)
 	}
+	if q.Whole {
+		return EvidenceA{v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), cmp.Or(q.Records, held))}, nil
+	}
 	return EvidenceA{evidenceOfMeeting(v, m, cmp.Or(q.Records, held))}, nil
 }
 
-// evidenceOfMeeting returns the first n records. Its subject is the notice, which never changes.
+// evidenceOfMeeting returns the first n records, without erasable text. Its subject is the call.
 func evidenceOfMeeting(v *View, m meeting.Meeting, n int) []byte {
-	return v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), n)
+	return v.Coop.Excerpt(aboutRecord+m.ID.String(), n)
 }
 
-func getMeetingMinutes(v *View, q IDQ) (out MeetingMinutes, err error) {
+func getMeetingMinutes(v *View, q IDQ) (MeetingMinutes, error) {
+	m, err := desk.FindMeeting(v.State, q.ID)
+	if err != nil {
+		return MeetingMinutes{}, err
+	}
+	return writeMinutes(v, q, evidenceOfMeeting(v, m, v.Coop.History().Len()))
+}
+
+// auditedMinutes returns the minutes that an audit file proves, or nil if its subject is not a confirmed meeting.
+func auditedMinutes(report coop.Report, file []byte) *MeetingMinutes {
+	id, ok := strings.CutPrefix(report.Subject, aboutRecord)
+	if !ok {
+		return nil
+	}
+	v := committedView(report.Coop, defaultSpeaker)
+	v.Now = medianTellerTime(v.State, v.Coop.History())
+	if minutes, err := writeMinutes(v, IDQ{ID: id}, file); err == nil {
+		return &minutes
+	}
+	return nil
+}
+
+func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err error) {
 	m, err := getMeeting(v, q)
 	if err != nil {
 		return out, err
 	}
-	row, _ := v.State.Meetings.Meetings.Get(m.ID)
+	sum := sha256.Sum256(evidence)
 	out = MeetingMinutes{
 		Meeting: m.MeetingSummary, Heading: v.label(reason.New("meeting/minutes")) + ": " + m.Title,
-		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(),
+		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
 	}
-	sum := sha256.Sum256(evidenceOfMeeting(v, row, out.Records))
-	out.SHA256 = hex.EncodeToString(sum[:])
 	notes := MinutesPart{Heading: v.label(reason.New("meeting/notes")), Text: m.Text}
 	if m.Unread != nil {
 		notes.Text = m.Unread.Text
@@ -97,7 +123,7 @@ func getMeetingMinutes(v *View, q IDQ) (out MeetingMinutes, err error) {
 	}
 	for _, poll := range m.Polls {
 		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		out.Parts = append(out.Parts, minutesPoll(v, v.fullProposal(p)))
+		out.Parts = append(out.Parts, minutesPoll(v, v.fullProposal(p), describeItem(v, &poll, p)))
 	}
 	out.Parts = append(out.Parts, minutesSignatures(v, m, out))
 	out.Markdown = out.markdown()
@@ -117,8 +143,9 @@ func minutesStatus(m Meeting) *reason.Reason {
 }
 
 // label words a message and capitalizes it.
-func (v *View) label(what *reason.Reason) string {
-	text := v.localize(what).Text
+func (v *View) label(what *reason.Reason) string { return withCapital(v.localize(what).Text) }
+
+func withCapital(text string) string {
 	first, n := utf8.DecodeRuneInString(text)
 	return string(unicode.ToUpper(first)) + text[n:]
 }
@@ -130,14 +157,29 @@ func addMinutesFact(v *View, p *MinutesPart, label *reason.Reason, value string)
 	}
 }
 
+// addMinutesSentence is like addMinutesFact for a message, which may be nil.
+func addMinutesSentence(v *View, p *MinutesPart, label *reason.Reason, value *Said) {
+	if value != nil {
+		addMinutesFact(v, p, label, withCapital(value.Text))
+	}
+}
+
 // dateAndTime formats a time for a document that is kept, where "today" would soon be wrong.
 func dateAndTime(at time.Time) string { return at.Local().Format("2006-01-02 15:04 MST") }
 
 func minutesHead(v *View, m Meeting) (p MinutesPart) {
 	addMinutesFact(v, &p, reason.New("meeting/label-coop"), v.State.People.Name)
 	addMinutesFact(v, &p, reason.New("meeting/label-date"), dateAndTime(m.Start))
+	addMinutesFact(v, &p, reason.New("room/label-end"), dateAndTime(m.End))
 	addMinutesFact(v, &p, reason.New("meeting/label-place"), m.Place)
 	addMinutesFact(v, &p, reason.New("meeting/label-called"), m.Caller.Name+", "+dateAndTime(m.Called))
+	for _, c := range m.Changes {
+		when := dateAndTime(c.Time)
+		if c.MovedFrom != nil {
+			when = v.localize(reason.New("room/moved-from", when, dateAndTime(*c.MovedFrom))).Text
+		}
+		addMinutesFact(v, &p, reason.New("room/label-changed"), when)
+	}
 	addMinutesFact(v, &p, reason.New("meeting/label-chair"), m.Chair.Name)
 	addMinutesFact(v, &p, reason.New("meeting/label-secretary"), m.Secretary.Name)
 	return p
@@ -149,6 +191,14 @@ func minutesAttendance(v *View, m Meeting) MinutesPart {
 	addMinutesFact(v, &p, reason.New("meeting/label-proxies"), joinProxies(v, m.Represented))
 	counted := v.localize(reason.New("meeting/counted", m.Counted, m.Members)).Text
 	addMinutesFact(v, &p, reason.New("meeting/label-counted"), counted)
+	quorum := v.localize(reason.New("room/quorum-none"))
+	if m.Quorum != nil {
+		quorum = m.Quorum.Sentence
+	}
+	addMinutesSentence(v, &p, reason.New("room/label-quorum"), quorum)
+	if m.List != nil {
+		addMinutesFact(v, &p, reason.New("room/label-scrutineers"), joinNames(m.List.Signers))
+	}
 	return p
 }
 
@@ -168,22 +218,65 @@ func joinProxies(v *View, proxies []ProxyVote) string {
 	return strings.Join(all, ", ")
 }
 
-func minutesPoll(v *View, poll Proposal) MinutesPart {
+// minutesMotion returns what a proposal asks for, and what it takes to pass.
+func minutesMotion(v *View, poll Proposal) MinutesPart {
 	p := MinutesPart{Heading: v.label(reason.New("meeting/poll")) + ": " + poll.Title, Text: poll.Text}
-	addMinutesFact(v, &p, reason.New("meeting/label-result"), minutesResult(v, poll))
+	addMinutesFact(v, &p, reason.New("room/label-mover"), poll.Author.Name)
+	for _, e := range poll.Effects {
+		label := reason.New("meeting/label-effect")
+		if poll.Status == string(proposal.StatusPassed) {
+			label = reason.New("room/label-resolved")
+		}
+		addMinutesFact(v, &p, label, e.Does.Text)
+		addMinutesSentence(v, &p, reason.New("meeting/label-failed"), e.Failed)
+	}
+	addMinutesSentence(v, &p, reason.New("room/label-majority"), poll.Result.Summary)
+	return p
+}
+
+// minutesItem adds how a meeting dealt with one of its items.
+func minutesItem(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
+	if n := poll.Poll.Revision - 1; n > 0 {
+		addMinutesFact(v, p, reason.New("room/label-amendments"), strconv.Itoa(n))
+	}
+	addMinutesSentence(v, p, reason.New("room/label-procedure"), item.Procedure)
+	if item.Quorum != nil && item.SecondCall {
+		addMinutesSentence(v, p, reason.New("room/quorum-again"), item.Quorum.Sentence)
+	} else if item.Quorum != nil {
+		addMinutesSentence(v, p, reason.New("room/label-quorum"), item.Quorum.Sentence)
+	}
+	addMinutesSentence(v, p, reason.New("meeting/label-result"), item.Outcome)
+	addMinutesSentence(v, p, reason.New("meeting/label-status"), item.Next)
+	if item.InRoom {
+		for _, total := range item.Count.RunOff {
+			addMinutesFact(v, p, reason.New("room/label-run-off"), total.Label+": "+strconv.Itoa(total.Votes))
+		}
+	}
+	if item.InRoom && item.Count.Lot > 0 {
+		addMinutesFact(v, p, reason.New("room/label-lot"), strconv.FormatInt(item.Count.Lot, 10))
+	}
+}
+
+func minutesPoll(v *View, poll Proposal, item *AgendaItem) MinutesPart {
+	p, votes := minutesMotion(v, poll), votesTable(v, poll.Votes)
+	if item == nil {
+		addMinutesFact(v, &p, reason.New("meeting/label-result"), minutesResult(v, poll))
+	} else {
+		minutesItem(v, &p, poll, item)
+		for _, b := range item.ProxyBallots {
+			votes.Rows = append(votes.Rows, []string{joinProxies(v, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}}), b.Text})
+		}
+	}
 	if !poll.Minuted {
 		addMinutesFact(v, &p, reason.New("meeting/label-status"), v.label(reason.New("meeting/poll-pending")))
 	}
-	for _, e := range poll.Effects {
-		if addMinutesFact(v, &p, reason.New("meeting/label-effect"), e.Does.Text); e.Failed != nil {
-			addMinutesFact(v, &p, reason.New("meeting/label-failed"), e.Failed.Text)
-		}
-	}
 	addMinutesFact(v, &p, reason.New("meeting/label-proxies"), joinProxies(v, poll.Poll.Proxies))
-	for _, t := range []MinutesTable{totalsTable(v, poll.Result), votesTable(v, poll.Votes)} {
-		if len(t.Rows) > 0 {
-			p.Tables = append(p.Tables, t)
-		}
+	addMinutesFact(v, &p, reason.New("room/label-id"), poll.ID.String())
+	if item != nil && item.Stage == "lapsed" {
+		return p
+	}
+	if p.Tables = []MinutesTable{totalsTable(v, poll.Result)}; len(votes.Rows) > 0 && (item == nil || !item.InRoom) {
+		p.Tables = append(p.Tables, votes)
 	}
 	if poll.Type == string(tally.TypeElect) && poll.Result.Details != nil {
 		addMinutesFact(v, &p, reason.New("meeting/label-quota"), poll.Result.Details.Quota)
@@ -279,6 +372,7 @@ func minutesSignatures(v *View, m Meeting, minutes MeetingMinutes) MinutesPart {
 			addMinutesFact(v, &p, reason.New("meeting/label-signed"), signed)
 		}
 	}
+	addMinutesFact(v, &p, reason.New("room/label-coop-id"), v.State.People.Coop.String())
 	addMinutesFact(v, &p, reason.New("meeting/label-id"), m.ID.String())
 	addMinutesFact(v, &p, reason.New("meeting/label-records"), strconv.Itoa(minutes.Records))
 	addMinutesFact(v, &p, reason.New("meeting/label-hash"), minutes.SHA256)

@@ -1,3 +1,4 @@
 package api
 
-func roomSubject() subject { return subject{} }
+// roomSubject has no table, because each meeting's row includes its items.
+func roomSubject() subject { return subject{kinds: []string{"room/"}} }

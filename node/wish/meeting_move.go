@@ -1,0 +1,138 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// MoveMeeting changes the notice of a meeting, as its caller or chair. Fields that are left out stay as they are.
+type MoveMeeting struct {
+	Meeting string  `json:"meeting"`
+	Start   string  `json:"start,omitempty"` // the date and time; the meeting keeps its length
+	End     string  `json:"end,omitempty"`   // a time such as "21:00", or a date and time
+	Title   string  `json:"title,omitempty"`
+	Place   *string `json:"place,omitempty"`
+	Agenda  string  `json:"agenda,omitempty"` // in Markdown
+}
+
+func (w MoveMeeting) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	if err := cmp.Or(a.State.People.Need(member.MeetingVotes), err); err != nil {
+		return nil, err
+	}
+	b := meeting.MoveBody{
+		Meeting: m.ID, Title: cmp.Or(text.Line(w.Title), m.Title), Version: m.Agenda, Start: m.Start,
+		Place: text.Line(*cmp.Or(w.Place, &m.Place)),
+	}
+	if w.Start != "" {
+		b.Start, err = readMeetingTime(w.Start)
+	}
+	end, noEnd := readMeetingEnd(w.End, b.Start)
+	if err := cmp.Or(err, noEnd); err != nil {
+		return nil, err
+	}
+	b.End = cmp.Or(end, b.Start+a.MeetingEnd(m)-m.Start)
+	agenda, _ := a.MeetingText(m.Doc, m.Agenda) // one that cannot be read differs from any new one
+	if typed := strings.TrimSpace(w.Agenda); typed != "" && typed != strings.TrimSpace(agenda) {
+		return a.moveWithAgenda(m, b, w.Agenda)
+	}
+	if b.Title == m.Title && b.Place == m.Place && b.Start == m.Start && b.End == a.MeetingEnd(m) {
+		return nil, reason.New("document/nothing-changed")
+	}
+	return fieldStatement(meeting.KindMove, b), nil
+}
+
+func (a *Author) moveWithAgenda(m meeting.Meeting, b meeting.MoveBody, agenda string) ([]Statement, error) {
+	naming := func(edit record.ID) []byte {
+		b.Version = []record.ID{edit}
+		return record.MarshalFields(b)
+	}
+	edits, err := EditText{Draft: m.Doc.String(), Text: agenda, Base: m.Agenda}.Statements(a)
+	return append(edits, Statement{Kind: meeting.KindMove, Body: naming(m.Doc), Naming: naming}), err
+}
+
+func readMeetingTime(typed string) (int64, error) {
+	at, dayEnds, err := readMoment(typed)
+	if err != nil || !dayEnds.Equal(at) {
+		return 0, reason.New("meeting/start", typed)
+	}
+	return at.UnixMilli(), nil
+}
+
+// readMeetingEnd returns 0 for "". A time without a date is the next such time after the start.
+func readMeetingEnd(typed string, start int64) (int64, error) {
+	if typed = strings.TrimSpace(typed); typed == "" {
+		return 0, nil
+	}
+	clock, err := time.Parse("15:04", typed)
+	if err != nil {
+		return readMeetingTime(typed)
+	}
+	y, m, d := time.UnixMilli(start).Date()
+	end := time.Date(y, m, d, clock.Hour(), clock.Minute(), 0, 0, time.Local)
+	if end.UnixMilli() <= start {
+		end = end.AddDate(0, 0, 1)
+	}
+	return end.UnixMilli(), nil
+}
+
+// lastUntilMeeting keeps a poll open until the end of its meeting, also where the rules do not see to that. A sign-up
+// keeps its deadline, since a meeting may need its result.
+func (a *Author) lastUntilMeeting(t *proposal.Terms) {
+	if m, ok := a.State.Meetings.Meetings.Get(t.Meeting); ok && t.Type != tally.TypeOptIn {
+		t.ClosesAt = max(t.ClosesAt, a.MeetingEnd(m))
+	}
+}
+
+// PostponeItem takes a proposal off its meeting's agenda, as the chair or the secretary, and can put it on that of
+// another meeting. Any member can do the latter once it has lapsed. Its votes start afresh.
+type PostponeItem struct {
+	Proposal string `json:"proposal"`
+	Meeting  string `json:"meeting,omitempty"` // the other meeting
+}
+
+func (w PostponeItem) Statements(a *Author) (all []Statement, err error) {
+	p, poll, err := a.findItem(w.Proposal, 0)
+	if !poll.LeftUndecided() || w.Meeting == "" {
+		all = fieldStatement(proposal.KindDrop, proposal.ItemBody{Poll: p.ID})
+	}
+	if err != nil || w.Meeting == "" {
+		return all, err
+	}
+	if next, ok := a.State.Proposals.Proposals.Get(poll.Next); ok && next.Status != proposal.StatusWithdrawn {
+		return nil, reason.New("room/postponed", next.ID)
+	}
+	t := proposal.Terms{
+		OpenBody: proposal.OpenBody{Doc: p.Doc, Version: p.Version, Title: p.Title, Rule: p.Rule, Effects: p.Effects},
+		Type:     poll.Type, Seats: poll.Seats, Top: poll.Top, Follows: p.ID,
+	}
+	for i, c := range poll.Choices {
+		m, isPerson := a.State.People.Members.Get(c.Person)
+		if !slices.Contains(poll.Procedure.StoodDown, i) && (!isPerson || m.Full()) {
+			t.Choices = append(t.Choices, c)
+		}
+	}
+	for key, m := range a.State.Proposals.Mandates.All() {
+		fill, _ := proposal.FillOf(p.Effects)
+		if key.Role == fill.Role && m.Convener == a.Me.ID && (m.Election == p.ID || a.State.Proposals.Unused(m)) {
+			t.Mandate = key.Decision
+		}
+	}
+	if t.Meeting, err = a.FindMeetingID(w.Meeting); err != nil {
+		return nil, err
+	}
+	a.lastUntilMeeting(&t)
+	opening, err := a.openWithText(t, "")
+	return append(all, opening...), err
+}

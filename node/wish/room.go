@@ -1,0 +1,193 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// findItem returns a proposal that a meeting must conclude. Unless revision is 0, it must be the current one.
+func (a *Author) findItem(typed string, revision int) (proposal.Proposal, proposal.Poll, error) {
+	p, err := desk.FindProposal(a.State, typed)
+	poll := a.State.Proposals.PollOf(p.ID)
+	switch err = cmp.Or(a.State.People.Need(member.MeetingVotes), err); {
+	case err != nil:
+	case !a.State.Proposals.Items.Has(p.ID):
+		err = reason.New("room/no-item", p.ID)
+	case revision != 0 && revision != int(poll.Revision):
+		err = reason.New("room/amended")
+	}
+	return p, poll, err
+}
+
+func (a *Author) checkMeetingBegun(id record.ID) error {
+	if m, _ := a.State.Meetings.Meetings.Get(id); a.Now.UnixMilli() < m.Start {
+		return reason.New("meeting/not-begun", time.UnixMilli(m.Start))
+	}
+	return nil
+}
+
+// signPair returns the user's signature on a body that two people must sign, unless they have just given it.
+func (a *Author) signPair(kind string, pair proposal.Pair, body []byte) ([]Statement, error) {
+	for _, s := range pair.Waiting {
+		if s.By == a.Me.ID && slices.Equal(s.Body, body) {
+			return nil, reason.New("room/signed")
+		}
+	}
+	return []Statement{{Kind: kind, Body: body}}, nil
+}
+
+// ConcludeItem asks the tellers to close a meeting's vote in the app. The chair and the secretary must both give it.
+type ConcludeItem struct {
+	Proposal string `json:"proposal"`
+	Revision int    `json:"revision,omitempty"` // if set, the command is refused after a further amendment
+}
+
+func (w ConcludeItem) Statements(a *Author) ([]Statement, error) {
+	p, poll, err := a.findItem(w.Proposal, w.Revision)
+	if err := cmp.Or(err, a.checkMeetingBegun(poll.Meeting)); err != nil {
+		return nil, err
+	}
+	if _, _, requested := a.ItemTimes(p); requested {
+		return nil, reason.New("room/concluded")
+	}
+	if q := a.State.Proposals.QuorumOfItem(a.State.People, p); !q.Met() {
+		return nil, reason.New("room/inquorate", q.Counted, q.Needed)
+	}
+	item, _ := a.State.Proposals.Items.Get(p.ID)
+	b := proposal.ConcludeBody{Poll: p.ID, Revision: poll.Revision}
+	return a.signPair(proposal.KindConclude, item.Close, record.MarshalFields(b))
+}
+
+// AmendItem records a meeting's amendment to a motion, as the chair or the secretary. Empty fields stay as they are.
+type AmendItem struct {
+	Proposal string `json:"proposal"`
+	Title    string `json:"title,omitempty"`
+	Text     string `json:"text,omitempty"` // the complete new text, in Markdown
+	// one for each of its changes that has an amount, in order. None may exceed that in the notice
+	Amounts  []string `json:"amounts,omitempty"`
+	Revision int      `json:"revision,omitempty"` // if set, the command is refused after a further amendment
+}
+
+func (w AmendItem) Statements(a *Author) ([]Statement, error) {
+	p, poll, err := a.findItem(w.Proposal, w.Revision)
+	if err := cmp.Or(err, a.checkMeetingBegun(poll.Meeting)); err != nil {
+		return nil, err
+	}
+	b := proposal.FloorAmendBody{
+		Poll: p.ID, Revision: poll.Revision, Title: cmp.Or(text.Line(w.Title), p.Title), Doc: p.Doc, Version: p.Version,
+	}
+	lowered := false
+	if b.Amounts, lowered, err = w.amounts(a, p); err != nil {
+		return nil, err
+	}
+	before, _ := desk.TextOf(a.Coop, p) // one that cannot be read differs from any new one
+	if typed := strings.TrimSpace(w.Text); typed == "" || typed == strings.TrimSpace(before) {
+		if !lowered && b.Title == p.Title {
+			return nil, reason.New("document/nothing-changed")
+		}
+		return fieldStatement(proposal.KindFloorAmend, b), nil
+	}
+	naming := func(doc record.ID) []byte {
+		b.Doc, b.Version = doc, []record.ID{doc}
+		return record.MarshalFields(b)
+	}
+	draft, err := DraftProposal{Title: b.Title, Text: w.Text}.Statements(a)
+	return append(draft, Statement{Kind: proposal.KindFloorAmend, Body: naming(p.ID), Naming: naming}), err
+}
+
+func (w AmendItem) amounts(a *Author, p proposal.Proposal) (all []int64, changed bool, err error) {
+	read := 0
+	for _, e := range p.Effects {
+		now := e.AmendableAmount()
+		n := now.N
+		if n > 0 && read < len(w.Amounts) {
+			var unit member.Unit
+			if unit, n, err = readPositiveAmount(a.State, w.Amounts[read], now.Unit); err != nil {
+				return nil, false, err
+			} else if unit.Code != now.Unit {
+				return nil, false, reason.New("room/raised", now)
+			}
+		}
+		if all, changed = append(all, n), changed || n != now.N; n > 0 {
+			read++
+		}
+	}
+	if len(w.Amounts) > 0 && len(w.Amounts) != read {
+		err = reason.New("room/amounts", read)
+	}
+	return all, changed, err
+}
+
+// NominateCandidate adds a candidate to a meeting's election, or withdraws one. Members can nominate themselves, and
+// the chair and the secretary can nominate anyone.
+type NominateCandidate struct {
+	Proposal string `json:"proposal"`
+	Person   string `json:"person,omitempty"` // a name or ID; the user by default
+	Withdraw bool   `json:"withdraw,omitempty"`
+}
+
+func (w NominateCandidate) Statements(a *Author) ([]Statement, error) {
+	p, _, err := a.findItem(w.Proposal, 0)
+	m, unknown := desk.FindMember(a.State, cmp.Or(w.Person, a.Me.ID.String()))
+	b := proposal.NominateBody{Poll: p.ID, Person: m.ID, Withdraw: w.Withdraw}
+	return fieldStatement(proposal.KindNominate, b), cmp.Or(err, unknown)
+}
+
+// VoteByProxy casts a separate ballot for one member whose proxy the user holds at a meeting.
+type VoteByProxy struct {
+	Proposal string   `json:"proposal"`
+	Grantor  string   `json:"grantor"` // a name or ID
+	Choices  []string `json:"choices"` // as in the user's own ballot
+	Reason   string   `json:"reason,omitempty"`
+	Revision int      `json:"revision,omitempty"` // if set, the ballot is refused after a further amendment
+}
+
+func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
+	p, poll, err := a.findItem(w.Proposal, w.Revision)
+	grantor, unknown := desk.FindMember(a.State, w.Grantor)
+	if err := cmp.Or(err, unknown, a.checkVotingGoesOn(p)); err != nil {
+		return nil, err
+	}
+	marks, err := a.itemReader(poll).marks(w.Choices)
+	return fieldStatement(proposal.KindProxyBallot, proposal.ProxyBallotBody{
+		Poll: p.ID, Revision: poll.Revision, Marks: narrowMarks(marks), Reason: text.Line(w.Reason), Grantor: grantor.ID,
+	}), err
+}
+
+// checkVotingGoesOn refuses a ballot once a meeting has ended the vote.
+func (a *Author) checkVotingGoesOn(p proposal.Proposal) error {
+	if a.VotingStopped(p) {
+		return reason.New("room/concluded")
+	}
+	return nil
+}
+
+func (a *Author) itemReader(poll proposal.Poll) ballotReader {
+	return ballotReader{poll, desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)}
+}
+
+func narrowMarks(marks []int) (all []uint16) {
+	for _, m := range marks {
+		all = append(all, uint16(m))
+	}
+	return all
+}
+
+// DemandVote asks for a vote in the app in place of the one that was counted in a meeting's room.
+type DemandVote struct {
+	Proposal string `json:"proposal"`
+}
+
+func (w DemandVote) Statements(a *Author) ([]Statement, error) {
+	p, _, err := a.findItem(w.Proposal, 0)
+	return fieldStatement(proposal.KindDemand, proposal.ItemBody{Poll: p.ID}), err
+}

@@ -1,0 +1,236 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/crdt/tally/blt"
+	"coop/node/desk"
+)
+
+// countersign signs what another scrutineer has signed in the record whose ID starts with typed.
+func (a *Author) countersign(kind string, pair proposal.Pair, typed string) ([]Statement, error) {
+	id, err := a.FindRecord(typed)
+	for _, s := range pair.Waiting {
+		if s.Record == id {
+			return a.signPair(kind, pair, s.Body)
+		}
+	}
+	return nil, cmp.Or(err, error(reason.New("room/not-waiting")))
+}
+
+// SignAttendance signs who is in a meeting's room, as a scrutineer. A second one must sign the same list.
+type SignAttendance struct {
+	Meeting string   `json:"meeting"`
+	Present []string `json:"present,omitempty"` // names or IDs
+	Proxies []string `json:"proxies,omitempty"` // the written proxies, each as MEMBER=HOLDER
+	Confirm string   `json:"confirm,omitempty"` // the ID of another scrutineer's list, to sign that instead
+}
+
+func (w SignAttendance) Statements(a *Author) ([]Statement, error) {
+	m, err := desk.FindMeeting(a.State, w.Meeting)
+	assembly, _ := a.State.Proposals.Assemblies.Get(m.ID)
+	switch err := cmp.Or(a.State.People.Need(member.MeetingVotes), err); {
+	case err != nil:
+		return nil, err
+	case !a.TakesAttendance(m):
+		return nil, reason.New("meeting/not-begun", time.UnixMilli(m.Start))
+	case w.Confirm != "" && len(w.Present)+len(w.Proxies) > 0:
+		return nil, reason.New("room/confirm-alone")
+	case w.Confirm != "":
+		return a.countersign(proposal.KindRoll, assembly.Roll, w.Confirm)
+	}
+	b := proposal.RollBody{Meeting: m.ID}
+	if b.Present, err = a.findAttendees(w.Present); err != nil {
+		return nil, err
+	}
+	for _, typed := range w.Proxies {
+		absent, holder, _ := strings.Cut(typed, "=")
+		if absent == "" || holder == "" {
+			return nil, reason.New("room/proxy-form")
+		}
+		var p proposal.WrittenProxy
+		if p.Member, p.Holder, err = a.findTwo(absent, holder); err != nil {
+			return nil, err
+		}
+		b.Proxies = append(b.Proxies, p)
+	}
+	slices.SortFunc(b.Proxies, func(p, q proposal.WrittenProxy) int { return p.Member.Compare(q.Member) })
+	return a.signPair(proposal.KindRoll, assembly.Roll, record.MarshalFields(b))
+}
+
+// SignCount signs the votes that were cast in a meeting's room, as a scrutineer. A second one must sign the same. Until
+// the minutes are signed, two scrutineers can replace a count.
+type SignCount struct {
+	Proposal string   `json:"proposal"`
+	Totals   []string `json:"totals,omitempty"`   // each as ANSWER=N or OPTION=N; those left out have no votes
+	Voters   uint32   `json:"voters,omitempty"`   // how many voted in an approval poll
+	OnPaper  bool     `json:"on_paper,omitempty"` // whether the totals come from papers instead of a show of hands
+	BLT      string   `json:"blt,omitempty"`      // the text of a BLT file with the ranked papers
+	// in its place, one line for each ranked paper, with the numbers of the options in order of preference
+	Papers   string   `json:"papers,omitempty"`
+	RunOff   []string `json:"run_off,omitempty"`  // the second round among tied options, each as OPTION=N
+	Lot      uint32   `json:"lot,omitempty"`      // a number that was drawn in the room, to break ties
+	Confirm  string   `json:"confirm,omitempty"`  // the ID of another scrutineer's count, to sign that instead
+	Revision int      `json:"revision,omitempty"` // if set, the count is refused after a further amendment
+}
+
+func (w SignCount) Statements(a *Author) ([]Statement, error) {
+	s, people := a.State.Proposals, a.State.People
+	p, poll, err := a.findItem(w.Proposal, w.Revision)
+	item, _ := s.Items.Get(p.ID)
+	err = cmp.Or(err, a.checkMeetingBegun(poll.Meeting), s.CheckCountable(people, p))
+	switch err := cmp.Or(err, s.CheckScrutineer(people, a.Me.ID, p)); {
+	case err != nil:
+		return nil, err
+	case w.Confirm != "" && len(w.Totals)+len(w.BLT)+len(w.Papers)+len(w.RunOff) > 0:
+		return nil, reason.New("room/confirm-alone")
+	case w.Confirm != "":
+		return a.countersign(proposal.KindCount, item.Count, w.Confirm)
+	}
+	b, err := w.body(a.itemReader(poll))
+	if err != nil {
+		return nil, err
+	}
+	assembly, _ := s.Assemblies.Get(poll.Meeting)
+	b.Roll = assembly.Roll.Record
+	first, err := s.TryCount(people, p, b)
+	if err != nil && item.Count.Agreed() { // people may have left since the vote that this corrects
+		b.Roll = proposal.SignedBody[proposal.CountBody](item.Count.Body).Roll
+		first, err = s.TryCount(people, p, b)
+	}
+	if err == nil {
+		err = w.breakTies(a.itemReader(poll), &b, first.Outcome)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return a.signPair(proposal.KindCount, item.Count, record.MarshalFields(b))
+}
+
+// body returns the votes of the first round.
+func (w SignCount) body(r ballotReader) (b proposal.CountBody, err error) {
+	b = proposal.CountBody{Poll: r.poll.ID, Revision: r.poll.Revision, OnPaper: w.OnPaper, Voters: w.Voters}
+	var votes []tally.Vote
+	switch ranked := r.poll.Type.Shape() == tally.Ranks; {
+	case ranked != (w.BLT+w.Papers != ""), ranked == (len(w.Totals) > 0), w.BLT != "" && w.Papers != "",
+		(r.poll.Type == tally.TypeApprove) != (w.Voters > 0):
+		return b, reason.New("room/count-form")
+	case !ranked:
+		b.Totals, err = r.totals(w.Totals)
+		return b, err
+	case w.BLT != "":
+		votes, err = r.papersInFile(w.BLT)
+	default:
+		votes, err = r.typedPapers(w.Papers)
+	}
+	// Sorting hides the order of the papers, and lets two scrutineers reach the same body independently.
+	slices.SortFunc(votes, func(a, b tally.Vote) int { return slices.Compare(a.Marks, b.Marks) })
+	for i, v := range votes {
+		if i == 0 || !slices.Equal(v.Marks, votes[i-1].Marks) {
+			b.Ranked = append(b.Ranked, proposal.RankedPaper{Marks: narrowMarks(v.Marks)})
+		}
+		copies := &b.Ranked[len(b.Ranked)-1].Copies
+		*copies = uint32(min(int64(*copies)+int64(v.Copies), 1<<31))
+	}
+	b.OnPaper = true
+	return b, err
+}
+
+// breakTies adds the run-off and the lot to b, whose first round has the outcome first.
+func (w SignCount) breakTies(r ballotReader, b *proposal.CountBody, first tally.Outcome) error {
+	if b.Lot = w.Lot; w.Lot == 0 && len(first.Lots) > 0 {
+		return reason.New("room/needs-lot")
+	}
+	totals, err := r.totals(w.RunOff)
+	if err != nil || len(w.RunOff) == 0 {
+		return err
+	}
+	for option, n := range totals {
+		if slices.Contains(first.Tied, option) {
+			b.RunOff = append(b.RunOff, n)
+		} else if n > 0 {
+			return reason.New("room/run-off")
+		}
+	}
+	return nil
+}
+
+// totals reads NAME=N for the answers of a motion, or else for the options.
+func (r ballotReader) totals(typed []string) ([]uint32, error) {
+	totals, seen := make([]uint32, cmp.Or(len(r.names), len(r.poll.Type.Answers()))), map[int]bool{}
+	for _, one := range typed {
+		at := strings.LastIndex(one, "=")
+		n, err := strconv.ParseUint(strings.TrimSpace(one[at+1:]), 10, 31)
+		if at < 0 || err != nil {
+			return nil, reason.New("room/total", one)
+		}
+		marks := []int{0}
+		if len(r.names) == 0 {
+			marks, err = r.answer([]string{one[:at]})
+		} else {
+			marks[0], err = r.option(one[:at])
+		}
+		if err != nil {
+			return nil, err
+		} else if seen[marks[0]] {
+			return nil, reason.New("choice/twice", one[:at])
+		}
+		totals[marks[0]], seen[marks[0]] = uint32(n), true
+	}
+	return totals, nil
+}
+
+func (r ballotReader) typedPapers(lines string) (all []tally.Vote, err error) {
+	for i, line := range strings.Split(lines, "\n") {
+		numbers := strings.Fields(strings.ReplaceAll(line, ",", " "))
+		if len(numbers) == 0 {
+			continue
+		}
+		marks, err := r.marks(numbers)
+		if err != nil {
+			return nil, reason.New("room/paper", i+1, err)
+		}
+		all = append(all, tally.Vote{Marks: marks, Copies: 1})
+	}
+	return all, nil
+}
+
+// papersInFile reads a BLT file, whose candidates are matched by name. Blank papers are left out.
+func (r ballotReader) papersInFile(text string) (all []tally.Vote, err error) {
+	file, err := blt.Parse(text)
+	if err == nil {
+		_, _, err = file.Contest(r.poll.Type)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, ballot := range file.Ballots {
+		var choices []string
+		for rank, equals := range ballot.Ranks {
+			for _, candidate := range equals {
+				choice := file.Candidates[candidate].Name
+				if r.poll.Type == tally.TypeRank {
+					choice += "=" + strconv.Itoa(rank+1)
+				}
+				choices = append(choices, choice)
+			}
+		}
+		marks, err := r.marks(choices)
+		if err != nil {
+			return nil, reason.New("room/paper", ballot.Line, err)
+		}
+		if len(choices) > 0 && ballot.Copies > 0 {
+			all = append(all, tally.Vote{Marks: marks, Copies: ballot.Copies})
+		}
+	}
+	return all, nil
+}

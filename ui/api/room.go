@@ -1,0 +1,289 @@
+package api
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+type (
+	// AgendaItem is the state of a proposal that a meeting must conclude.
+	AgendaItem struct {
+		Meeting MeetingSummary `json:"meeting"`
+		// waiting (for the meeting), closing (ended in the app), counted (in the room, not yet in effect), voting
+		// (in the app, beyond the meeting), lapsed or ended
+		Stage      string         `json:"stage"`
+		Procedure  *Said          `json:"procedure"`         // how it is or was voted on
+		Next       *Said          `json:"next,omitempty"`    // what happens next
+		Outcome    *Said          `json:"outcome,omitempty"` // its result once voting has stopped, even if provisional
+		Quorum     *MeetingQuorum `json:"quorum,omitempty"`  // absent unless the meeting's thresholds decide it
+		SecondCall bool           `json:"second_call,omitempty"`
+		AppOnly    *Said          `json:"app_only,omitempty"` // why it cannot be voted on in the room
+
+		Closing       []Who       `json:"closing,omitempty"` // who has asked to close it, and awaits the other officer
+		InRoom        bool        `json:"in_room,omitempty"` // whether the count decides it, and not signed votes
+		Count         *RoomCount  `json:"count,omitempty"`   // what two scrutineers have signed
+		CountsWaiting []RoomCount `json:"counts_waiting,omitempty"`
+		Demands       []Who       `json:"demands,omitempty"` // who has demanded a vote in the app
+		DemandsNeeded int         `json:"demands_needed,omitempty"`
+
+		ProxyBallots []ProxyBallot `json:"proxy_ballots,omitempty"` // the separate ballots for grantors
+		Grantors     []Who         `json:"grantors,omitempty"`      // for whom the user can cast one
+		// what the user can do: amend, close, count, demand, nominate, postpone or stand
+		Actions []string `json:"actions"`
+	}
+
+	// RoomCount is what scrutineers have signed about a vote in the room.
+	RoomCount struct {
+		Record  record.ID   `json:"record"` // its latest signature
+		Signers []Who       `json:"signers"`
+		OnPaper bool        `json:"on_paper"` // false for a show of hands
+		Cast    int         `json:"cast"`
+		Totals  []RoomTotal `json:"totals"` // by answer or option, or else one for each kind of ranked paper
+		RunOff  []RoomTotal `json:"run_off,omitempty"`
+		Lot     int64       `json:"lot,omitempty"` // the number that was drawn to break ties
+	}
+
+	// RoomTotal is one line of a [RoomCount].
+	RoomTotal struct {
+		Label string `json:"label"`
+		Marks []int  `json:"marks"` // the answer or option from 0, or the marks of a ranked paper
+		Votes int    `json:"votes"`
+	}
+
+	// ProxyBallot is a ballot that a holder cast for one grantor alone.
+	ProxyBallot struct {
+		Voter  Who    `json:"voter"`
+		Holder Who    `json:"holder"`
+		Text   string `json:"text"`
+	}
+)
+
+// itemView describes one item.
+type itemView struct {
+	*View
+	p      proposal.Proposal
+	poll   proposal.Poll
+	item   proposal.Item
+	byMark []string // the labels of its options, or else of its answers
+}
+
+// describeItem returns what a meeting has done with p, or nil if p is no item. It corrects what shown says about the
+// deadline and the user's vote.
+func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
+	s := v.State.Proposals
+	item, ok := s.Items.Get(p.ID)
+	if !ok {
+		return nil
+	}
+	i := itemView{v, p, s.PollOf(p.ID), item, nil}
+	if i.byMark = optionLabels(v, i.poll); len(i.byMark) == 0 {
+		for _, answer := range shown.Poll.Answers {
+			i.byMark = append(i.byMark, answer.Label.Text)
+		}
+	}
+	m, _ := v.State.Meetings.Meetings.Get(i.poll.Meeting)
+	stage, next := i.stage()
+	out := &AgendaItem{
+		Meeting: v.meetingSummary(m), Stage: stage, Procedure: v.localize(i.procedure()), Next: v.localize(next),
+		Quorum: describeQuorum(v, s.QuorumOfItem(v.State.People, p)), SecondCall: item.Repeats != record.ID{},
+		InRoom: i.poll.Procedure.InRoom, Demands: v.whos(item.Demands), DemandsNeeded: item.DemandsNeeded,
+	}
+	if err := s.CheckCountable(v.State.People, p); err != nil && stage == "waiting" {
+		out.AppOnly = v.localize(reason.Of(err))
+	}
+	if stage != "waiting" && stage != "voting" {
+		out.Outcome = v.localize(i.outcome(out.Quorum))
+	}
+	i.fillSignatures(out)
+	i.fillProxies(out)
+	out.Actions = i.actions(out)
+	if shown.Over = shown.Over && stage != "waiting"; stage == "closing" && shown.Mine != nil {
+		shown.Mine.Asked, shown.Mine.NoVote = false, v.localize(reason.New("room/concluded"))
+	}
+	return out
+}
+
+func (i itemView) stage() (stage string, next *reason.Reason) {
+	switch {
+	case i.poll.LeftUndecided() && i.poll.Next != record.ID{}:
+		return "lapsed", reason.New("room/postponed", i.poll.Next)
+	case i.poll.LeftUndecided():
+		return "lapsed", reason.New("room/next-meeting")
+	case i.p.Status != proposal.StatusOpen:
+		return "ended", nil
+	}
+	noticeEnd, closing, requested := i.ItemTimes(i.p)
+	switch {
+	case i.poll.Procedure.InRoom:
+		return "counted", reason.New("room/next-demands", dateAndTime(closing), i.item.DemandsNeeded)
+	case i.VotingStopped(i.p) || !i.State.Proposals.Unclosed(i.p.ID):
+		return "closing", reason.New("room/next-tellers")
+	case requested:
+		return "voting", reason.New("room/next-notice", dateAndTime(noticeEnd))
+	case i.item.Count.Agreed() || !i.State.Proposals.Meetings.Has(i.poll.Meeting):
+		return "voting", reason.New("room/next-ballots", dateAndTime(closing))
+	case i.item.Close.Agreed():
+		return "waiting", reason.New("room/next-early")
+	case noticeEnd.UnixMilli() > i.p.ClosesAt:
+		return "waiting", reason.New("room/next-notice", dateAndTime(noticeEnd))
+	}
+	return "waiting", nil
+}
+
+func (i itemView) procedure() *reason.Reason {
+	switch count := i.item.Count; {
+	case i.item.Demanded != record.ID{}:
+		return reason.New("room/by-demand", i.item.Demands)
+	case count.Agreed() && proposal.SignedBody[proposal.CountBody](count.Body).OnPaper:
+		return reason.New("room/by-paper", count.Signers)
+	case count.Agreed():
+		return reason.New("room/by-hands", count.Signers)
+	case i.item.Close.Agreed():
+		return reason.New("room/by-app", i.item.Close.Signers)
+	case i.p.Status != proposal.StatusOpen:
+		return reason.New("room/by-nobody")
+	}
+	return reason.New("room/by-meeting")
+}
+
+func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
+	switch {
+	case i.p.Status == proposal.StatusWithdrawn:
+		return reason.New("meeting/poll-withdrawn")
+	case i.poll.End == proposal.EndLapsed:
+		return reason.New("room/lapsed")
+	case quorum != nil && !quorum.Met:
+		return reason.New("room/no-quorum")
+	}
+	r := i.State.Proposals.Recount(i.State.People, i.p)
+	if i.State.Proposals.Unclosed(i.p.ID) {
+		r, _ = i.State.Proposals.Forecast(i.State.People, i.p)
+	}
+	why := withNames(r.First.Contest, optionLabels(i.View, i.poll)).Explain(r.First.Outcome)
+	carried := i.p.Status == proposal.StatusPassed ||
+		i.p.Status == proposal.StatusOpen && r.First.Carried && r.Second.Carried
+	switch totals := r.First.Totals; {
+	case i.poll.End == proposal.EndSpoiled:
+		return reason.New("result/spoiled", i.poll.Unrevealed())
+	case r.First.Carried && !carried:
+		return reason.New("result/counts-differ")
+	case i.poll.Simple() && carried:
+		return reason.New("room/carried", totals[tally.MarkYes], totals[tally.MarkNo], totals[tally.MarkAbstain])
+	case i.poll.Simple() && r.First.Quorate():
+		return reason.New("room/defeated", totals[tally.MarkYes], totals[tally.MarkNo], totals[tally.MarkAbstain])
+	case carried && len(r.First.Tied) == 0 && i.poll.Procedure.InRoom && i.signedCount().RunOff != nil:
+		return reason.New("room/won-run-off", i.ballotText(tally.TypeApprove, r.First.Winners))
+	}
+	return why
+}
+
+func (i itemView) signedCount() proposal.CountBody {
+	return proposal.SignedBody[proposal.CountBody](i.item.Count.Body)
+}
+
+func (i itemView) fillSignatures(out *AgendaItem) {
+	if count := i.item.Count; count.Agreed() {
+		out.Count = new(i.describeCount(count.Record, i.signedCount(), count.Signers...))
+	}
+	if !i.State.Proposals.Unclosed(i.p.ID) || !i.State.Proposals.Meetings.Has(i.poll.Meeting) {
+		return
+	}
+	for _, s := range i.item.Count.Waiting {
+		count := i.describeCount(s.Record, proposal.SignedBody[proposal.CountBody](s.Body), s.By)
+		out.CountsWaiting = append(out.CountsWaiting, count)
+	}
+	for _, s := range i.item.Close.Waiting {
+		out.Closing = append(out.Closing, i.who(s.By))
+	}
+}
+
+func (i itemView) describeCount(id record.ID, b proposal.CountBody, signers ...record.ID) RoomCount {
+	out := RoomCount{Record: id, Signers: i.whos(signers), OnPaper: b.OnPaper, Cast: int(b.Cast()), Lot: int64(b.Lot)}
+	line := func(t tally.Type, votes uint32, marks ...int) RoomTotal {
+		return RoomTotal{i.ballotText(t, marks), append([]int{}, marks...), int(votes)}
+	}
+	for mark, n := range b.Totals {
+		out.Totals = append(out.Totals, line(i.poll.Type, n, mark))
+	}
+	if i.poll.Simple() {
+		slices.Reverse(out.Totals[:2]) // yes before no
+	}
+	for _, paper := range b.Ranked {
+		var marks []int
+		for _, m := range paper.Marks {
+			marks = append(marks, int(m))
+		}
+		out.Totals = append(out.Totals, line(i.poll.Type, paper.Copies, marks...))
+	}
+	if runOff := b.RunOff; runOff != nil {
+		b.RunOff, b.Lot = nil, 0
+		first, _ := i.State.Proposals.TryCount(i.State.People, i.p, b) // a stale count has no tied options
+		for n, option := range first.Tied[:min(len(first.Tied), len(runOff))] {
+			out.RunOff = append(out.RunOff, line(tally.TypeApprove, runOff[n], option))
+		}
+	}
+	return out
+}
+
+// ballotText words marks of the given type.
+func (i itemView) ballotText(t tally.Type, marks []int) string {
+	var parts []string
+	for n, mark := range marks {
+		switch {
+		case t == tally.TypeRank && mark == 0:
+		case t == tally.TypeRank || t.Shape() == tally.Numbers:
+			parts = append(parts, i.byMark[n]+": "+strconv.Itoa(mark))
+		default:
+			parts = append(parts, i.byMark[mark])
+		}
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (i itemView) fillProxies(out *AgendaItem) {
+	s, proxies := i.State.Proposals, slices.Clone(i.poll.Proxies)
+	for _, g := range s.GrantsTo(i.Me.ID) {
+		_, voted := s.Voted(i.p.ID, g.Grantor)
+		if out.Outcome == nil && g.Covers(i.poll) && !voted && slices.Contains(i.p.Voters, g.Grantor) {
+			out.Grantors = append(out.Grantors, i.who(g.Grantor))
+			proxies = append(proxies, proposal.Proxy{Voter: g.Grantor, Holder: g.Holder})
+		}
+	}
+	for _, p := range proxies {
+		if vote, ok := s.ProxyBallot(i.poll, p.Voter, p.Holder); ok {
+			text := i.ballotText(i.poll.Type, s.MarkingOf(vote).Marks)
+			out.ProxyBallots = append(out.ProxyBallots, ProxyBallot{i.who(p.Voter), i.who(p.Holder), text})
+		}
+	}
+}
+
+func (i itemView) actions(out *AgendaItem) []string {
+	s, people, me := i.State.Proposals, i.State.People, i.Me.ID
+	m, _ := i.State.Meetings.Meetings.Get(i.poll.Meeting)
+	sitting, waiting := out.Meeting.Status == "unsigned", out.Stage == "waiting"
+	presides := sitting && waiting && m.Signs(me)
+	actions := []string{}
+	for action, allowed := range map[string]bool{
+		"amend": presides && !i.item.Concluded() && s.Amendable(i.p) == nil && proposal.Notice(people, i.p.Effects) == 0,
+		"close": presides && !slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me }),
+		"count": sitting && (waiting && !i.item.Concluded() && out.AppOnly == nil || out.Stage == "counted") &&
+			s.CheckScrutineer(people, me, i.p) == nil,
+		"demand": out.Stage == "counted" && !slices.Contains(i.item.Demands, me) &&
+			slices.Contains(proposal.Electorate(people, i.p.Effects), me),
+		"nominate": m.Signs(me) && s.TakesNominations(i.p),
+		"stand":    s.TakesNominations(i.p),
+		"postpone": m.Signs(me) && s.AwaitsMeeting(i.p.ID) || i.poll.LeftUndecided() && i.poll.Next == record.ID{},
+	} {
+		if allowed && people.InGoodStanding(i.Me) {
+			actions = append(actions, action)
+		}
+	}
+	slices.Sort(actions)
+	return actions
+}

@@ -1,0 +1,94 @@
+package api
+
+import (
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+type (
+	// MeetingQuorum compares the attendance with what the bylaws require of a meeting.
+	MeetingQuorum struct {
+		Members  int   `json:"members"` // who can vote, with or without a device; for a board, its members
+		Counted  int   `json:"counted"` // how many of them are present or represented
+		Needed   int   `json:"needed"`
+		Met      bool  `json:"met"`
+		Sentence *Said `json:"sentence"`
+	}
+
+	// AttendanceList is what scrutineers have signed about who is in the room.
+	AttendanceList struct {
+		Record  record.ID   `json:"record"` // its latest signature
+		Signers []Who       `json:"signers"`
+		Present []Who       `json:"present"`
+		Proxies []ProxyVote `json:"proxies"` // the written ones
+	}
+)
+
+// describeQuorum returns nil if the bylaws set no quorum.
+func describeQuorum(v *View, q proposal.Quorum) *MeetingQuorum {
+	if !q.Applies {
+		return nil
+	}
+	says := reason.New("room/quorum-missed", q.Counted, q.Members, q.Needed)
+	if q.Met() {
+		says = reason.New("room/quorum-met", q.Counted, q.Members, q.Needed)
+	}
+	return &MeetingQuorum{q.Members, q.Counted, q.Needed, q.Met(), v.localize(says)}
+}
+
+// fillRoom sets the quorum and the scrutineers' lists. The attendance of m must be counted.
+func fillRoom(v *View, out *Meeting, m meeting.Meeting, present []record.ID) {
+	a, _ := v.State.Proposals.Assemblies.Get(m.ID)
+	q := a.Final
+	if ofBoard, ok := boardQuorum(v, m, present); ok {
+		q = ofBoard
+	} else if m.Open() {
+		q = v.State.Proposals.QuorumOfMeeting(v.State.People, m)
+	}
+	out.Quorum, out.Scrutineers = describeQuorum(v, q), v.whosByName(v.State.People.Holders(member.Scrutineer))
+	if a.Roll.Agreed() {
+		out.List = new(attendanceList(v, a.Roll.Record, a.Roll.Body, a.Roll.Signers...))
+	}
+	for _, s := range a.Roll.Waiting {
+		out.ListsWaiting = append(out.ListsWaiting, attendanceList(v, s.Record, s.Body, s.By))
+	}
+}
+
+// boardQuorum returns the quorum of a meeting whose proposals are all for one board: a majority of its seats. It goes
+// by the proposals' voters, so that a later election does not change the minutes.
+func boardQuorum(v *View, m meeting.Meeting, present []record.ID) (q proposal.Quorum, ok bool) {
+	board, seated := "", map[record.ID]bool{}
+	for _, id := range v.State.Proposals.PollsOfMeeting(m.ID) {
+		p, _ := v.State.Proposals.Proposals.Get(id)
+		d, delegated := proposal.DelegationOf(p.Effects)
+		if !delegated || board != "" && board != d.Board {
+			return q, false
+		}
+		board, q.Needed = d.Board, v.State.Proposals.PollOf(id).Procedure.Bar.Least
+		for _, voter := range p.Voters {
+			seated[voter] = true
+		}
+	}
+	for _, id := range present {
+		if seated[id] {
+			q.Counted++
+		}
+	}
+	q.Applies, q.Members = true, len(seated)
+	return q, board != ""
+}
+
+func attendanceList(v *View, id record.ID, body []byte, signers ...record.ID) AttendanceList {
+	b := proposal.SignedBody[proposal.RollBody](body)
+	out := AttendanceList{Record: id, Signers: v.whos(signers), Present: v.whosByName(b.Present), Proxies: []ProxyVote{}}
+	for _, p := range b.Proxies {
+		out.Proxies = append(out.Proxies, ProxyVote{Voter: v.who(p.Member), Holder: v.who(p.Holder)})
+	}
+	return out
+}
+
+// RoomVoters returns, by name, everyone who can vote in a meeting's room.
+func (v *View) RoomVoters() []Who { return v.whosByName(v.State.People.RoomVoters()) }
