@@ -191,7 +191,7 @@ func (d *Desk) HeardFrom(devices ...record.Key) (last time.Time) {
 func (d *Desk) HeardOf() *reason.Reason {
 	heard, others := 0, 0
 	for _, m := range d.State.People.Members.All() {
-		if m.Gone() || m.Status == member.StatusArchive || m.ID == d.Me.ID {
+		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() || m.ID == d.Me.ID {
 			continue
 		}
 		if others++; d.Now.Sub(d.Heard(m)).Abs() <= heardWithin {
