@@ -11,7 +11,6 @@ import (
 	"unicode"
 
 	lru "github.com/hashicorp/golang-lru/v2"
-	"go.mau.fi/util/confusable"
 
 	"coop/crdt/text"
 )
@@ -55,8 +54,8 @@ func skeletons(name string) [2]string {
 	if k, ok := skeletonCache.Get(name); ok {
 		return k
 	}
-	k := [2]string{"as written " + text.Fold(confusable.Skeleton(name)),
-		"in one case " + confusable.Skeleton(text.Fold(name))}
+	k := [2]string{"as written " + text.Fold(skeleton(name)),
+		"in one case " + skeleton(text.Fold(name))}
 	skeletonCache.Add(name, k)
 	return k
 }
