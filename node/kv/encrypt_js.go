@@ -2,6 +2,7 @@ package kv
 
 import (
 	"crypto/rand"
+	"encoding/binary"
 	"errors"
 	"syscall/js"
 )
@@ -15,6 +16,9 @@ const (
 	seedKey      = "seed"
 	seedBytes    = 80 << 10
 	counterBytes = 16
+
+	// stepBytes is how much is encrypted in one call, of which the browser makes several copies.
+	stepBytes = 256 << 10
 )
 
 var subtle = js.Global().Get("crypto").Get("subtle")
@@ -35,7 +39,7 @@ func (d *database) cryptoKey(create bool) (key js.Value, err error) {
 		return key, errors.New("the seed of the database is missing")
 	case seed.IsUndefined():
 		seed = randomArray(seedBytes)
-		if err := d.transact("readwrite", func(store js.Value) { store.Call("add", seed, seedKey) }); err != nil {
+		if err := d.transact("readwrite", func(store js.Value) { store.Call("put", seed, seedKey) }); err != nil {
 			return key, err
 		}
 	}
@@ -48,14 +52,14 @@ func (d *database) cryptoKey(create bool) (key js.Value, err error) {
 
 // encrypt returns the stored form of a private value: an array of the initial counter
 // and the ciphertext. It has no tag, so damage stays as local as in plain text.
+// The ciphertext takes the place of plain.
 func (d *database) encrypt(plain js.Value) (js.Value, error) {
 	key, err := d.cryptoKey(true)
 	if err != nil {
 		return js.Value{}, err
 	}
 	counter := randomArray(counterBytes)
-	encrypted, err := callSubtle("encrypt", counterMode(counter), key, plain)
-	return js.ValueOf([]any{counter, encrypted}), err
+	return js.ValueOf([]any{counter, plain.Get("buffer")}), applyKeyStream(key, counter, plain)
 }
 
 // decrypt reverses [database.encrypt].
@@ -64,12 +68,26 @@ func (d *database) decrypt(stored js.Value) (js.Value, error) {
 	if err != nil {
 		return js.Value{}, err
 	}
-	plain, err := callSubtle("decrypt", counterMode(stored.Index(0)), key, stored.Index(1))
-	return uint8Array.New(plain), err
+	data := uint8Array.New(stored.Index(1))
+	return data, applyKeyStream(key, stored.Index(0), data)
 }
 
-func counterMode(counter js.Value) map[string]any {
-	return map[string]any{"name": "AES-CTR", "counter": counter, "length": 64}
+// applyKeyStream encrypts or decrypts an array in place.
+func applyKeyStream(key, firstCounter, data js.Value) error {
+	counter := make([]byte, counterBytes)
+	js.CopyBytesToGo(counter, firstCounter)
+	for at := 0; at < data.Length(); at += stepBytes {
+		mode := map[string]any{"name": "AES-CTR", "counter": toArray(Set("", counter)), "length": 64}
+		result, err := callSubtle("encrypt", mode, key, data.Call("subarray", at, at+stepBytes))
+		if err != nil {
+			return err
+		}
+		step := uint8Array.New(result)
+		data.Call("set", step, at)
+		free(step)
+		binary.BigEndian.PutUint64(counter[8:], binary.BigEndian.Uint64(counter[8:])+stepBytes/counterBytes)
+	}
+	return nil
 }
 
 func randomArray(n int) js.Value {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 	"syscall/js"
+	"time"
 )
 
 const (
@@ -14,28 +15,57 @@ const (
 	objectStore   = "values"
 )
 
+// iOS may end the process that holds the databases while the app is in the background.
+// Requests then fail, or are never answered. So each is tried twice, with these time
+// limits. The second allows for a large write on a slow phone.
+const (
+	firstWait  = 5 * time.Second
+	secondWait = time.Minute
+)
+
+var errLost = errors.New("the connection to the browser's storage was lost")
+
+// retry calls attempt, and once more if that lost its connection.
+func retry(attempt func(limit time.Duration) error) error {
+	lost := attempt(firstWait)
+	if !errors.Is(lost, errLost) {
+		return lost
+	}
+	err := attempt(secondWait)
+	if errors.Is(err, ErrFull) {
+		return lost // ErrFull would promise that the first attempt has changed nothing
+	}
+	return err
+}
+
 // IndexedDB is the [Host] of the browser's origin. Its methods wait for events,
 // so they must not be called from a [js.Func].
 type IndexedDB struct{}
 
 // Open implements [Host].
 func (IndexedDB) Open(name string) (DB, error) {
-	conn, err := connect(name, true)
+	d := &database{name: name}
+	err := retry(func(limit time.Duration) (err error) {
+		d.conn, err = connect(name, true, limit)
+		return err
+	})
 	if err != nil {
 		return nil, err
 	}
-	return &database{name: name, conn: conn}, nil
+	return d, nil
 }
 
 // Delete implements [Host].
-func (IndexedDB) Delete(name string) (err error) {
-	defer catch(&err)
-	return await(js.Global().Get("indexedDB").Call("deleteDatabase", name), "onsuccess", "onerror")
+func (IndexedDB) Delete(name string) error {
+	return retry(func(limit time.Duration) (err error) {
+		defer catch(&err)
+		return watch(js.Global().Get("indexedDB").Call("deleteDatabase", name), "onsuccess", "onerror").await(limit)
+	})
 }
 
 // connect opens a connection to a database. Unless create is set, it fails if the
 // database does not exist.
-func connect(name string, create bool) (conn js.Value, err error) {
+func connect(name string, create bool, limit time.Duration) (conn js.Value, err error) {
 	defer catch(&err)
 	factory := js.Global().Get("indexedDB")
 	if !factory.Truthy() {
@@ -50,11 +80,18 @@ func connect(name string, create bool) (conn js.Value, err error) {
 		}
 		return nil
 	})
-	defer upgrade.Release()
 	request.Set("onupgradeneeded", upgrade)
-	if err := await(request, "onsuccess", "onerror"); err != nil {
+	opened := watch(request, "onsuccess", "onerror")
+	if err := opened.await(limit); err != nil {
+		go func() { // a request cannot be cancelled, and a late connection would block Delete
+			defer upgrade.Release()
+			if <-opened.done; opened.err == nil {
+				request.Get("result").Call("close")
+			}
+		}()
 		return conn, err
 	}
+	upgrade.Release()
 	return request.Get("result"), nil
 }
 
@@ -70,31 +107,41 @@ type database struct {
 
 // transact runs issue in a transaction, and waits until that has completed. A
 // transaction commits as soon as the event loop runs, so issue must not block.
+//
+// It may repeat a transaction whose outcome is unknown, so issue must be idempotent.
+// The browser runs transactions in the order of their creation, so an abandoned one
+// cannot overwrite a later one.
 func (d *database) transact(mode string, issue func(store js.Value)) error {
-	txn, err := d.begin(mode)
-	if err != nil {
+	return retry(func(limit time.Duration) error {
+		txn, err := d.begin(mode, limit)
+		if err != nil {
+			return err
+		}
+		if err = try(func() { issue(txn.Call("objectStore", objectStore)) }); err == nil {
+			err = watch(txn, "oncomplete", "onabort").await(limit)
+		}
+		if err != nil {
+			_ = try(func() { txn.Call("abort") }) // it may have ended already
+		}
+		if errors.Is(err, errLost) {
+			txn.Get("db").Call("close") // makes begin reconnect
+		}
 		return err
-	}
-	err = try(func() { issue(txn.Call("objectStore", objectStore)) })
-	if err != nil {
-		_ = try(func() { txn.Call("abort") }) // it may have aborted already
-		return err
-	}
-	return await(txn, "oncomplete", "onabort")
+	})
 }
 
-// begin starts a transaction. A browser may close the connection while the app is
-// in the background, so begin reconnects once. It never recreates a database that
-// was deleted meanwhile, which would then hold a fragment of the data.
-func (d *database) begin(mode string) (txn js.Value, err error) {
+// begin starts a transaction, and reconnects if the connection is closed. It never
+// recreates a database that was deleted meanwhile, which would then hold a fragment
+// of the data.
+func (d *database) begin(mode string, limit time.Duration) (txn js.Value, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	start := func() { txn = d.conn.Call("transaction", objectStore, mode, map[string]any{"durability": "strict"}) }
-	if err = try(start); err == nil {
+	if try(start) == nil {
 		return txn, nil
 	}
-	conn, again := connect(d.name, false)
-	if again != nil {
+	conn, err := connect(d.name, false, limit)
+	if err != nil {
 		return txn, err
 	}
 	d.conn = conn
@@ -141,7 +188,9 @@ func (d *database) List(prefix string) (map[string][]byte, error) {
 func (d *database) Commit(changes ...Change) error {
 	values := make([]js.Value, len(changes))
 	for i, c := range changes {
-		if values[i] = toArray(c); c.Private {
+		values[i] = toArray(c)
+		defer free(values[i])
+		if c.Private {
 			var err error
 			if values[i], err = d.encrypt(values[i]); err != nil {
 				return err
@@ -175,7 +224,15 @@ func toArray(c Change) js.Value {
 	return array
 }
 
-// toBytes converts a value from its stored form.
+// free releases the memory of an array, if the browser can. Otherwise that waits for a
+// garbage collection in Go, and then for one in JavaScript.
+func free(array js.Value) {
+	if buffer := array.Get("buffer"); buffer.Get("transfer").Truthy() {
+		buffer.Call("transfer", 0)
+	}
+}
+
+// toBytes converts a value from its stored form, which it uses up.
 func (d *database) toBytes(value js.Value) (_ []byte, err error) {
 	if value.IsUndefined() {
 		return nil, nil
@@ -190,22 +247,44 @@ func (d *database) toBytes(value js.Value) (_ []byte, err error) {
 	}
 	b := make([]byte, value.Length())
 	js.CopyBytesToGo(b, value)
+	free(value)
 	return b, nil
 }
 
-// await waits until a request or a transaction fires one of two events. After the
-// second, it returns the target's error.
-func await(target js.Value, success, failure string) error {
-	succeeded := make(chan bool, 1)
-	for event, ok := range map[string]bool{success: true, failure: false} {
-		handler := js.FuncOf(func(js.Value, []js.Value) any { succeeded <- ok; return nil })
-		defer handler.Release()
-		target.Set(event, handler)
-	}
-	if <-succeeded {
+// An outcome is the future result of a request or a transaction.
+type outcome struct {
+	done chan struct{}
+	err  error // valid once done is closed
+}
+
+// watch returns the outcome that target reports by one of two events.
+func watch(target js.Value, success, failure string) *outcome {
+	o := &outcome{done: make(chan struct{})}
+	var handler js.Func
+	handler = js.FuncOf(func(_ js.Value, args []js.Value) any {
+		if "on"+args[0].Get("type").String() == failure {
+			o.err = toError(target.Get("error"))
+		}
+		handler.Release()
+		close(o.done)
 		return nil
+	})
+	target.Set(success, handler)
+	target.Set(failure, handler)
+	return o
+}
+
+// await returns the outcome, or errLost after limit. It counts single seconds, so the
+// time in which the app is suspended does not use up the limit.
+func (o *outcome) await(limit time.Duration) error {
+	for range limit / time.Second {
+		select {
+		case <-o.done:
+			return o.err
+		case <-time.After(time.Second):
+		}
 	}
-	return toError(target.Get("error"))
+	return errLost
 }
 
 // try calls do, and returns the exception that it throws as an error.
@@ -236,6 +315,8 @@ func toError(exception js.Value) error {
 		return ErrFull
 	case "VersionError":
 		return ErrNewer
+	case "UnknownError", "AbortError", "InvalidStateError":
+		return fmt.Errorf("%w: %s", errLost, exception.Get("message").String())
 	default:
 		return fmt.Errorf("%s: %s", name, exception.Get("message").String())
 	}
