@@ -44,6 +44,7 @@ type invitationCode struct {
 	Text       string
 	AppAddress string        // where the co-op hosts the phone app, or ""
 	AppLink    string        // the URL that opens the code in that app, or ""
+	Hosted     bool          // whether the co-op has an always-on node, so that any internet connection will do
 	UsesLeft   int           // 0 for device and recovery invitations, which have no record
 	Picture    template.HTML // the QR code
 	For        *api.Who      // the person whose device it adds or whose access it restores, or nil
@@ -71,7 +72,7 @@ func showInvitations(v *api.View, r *visit) (out pageResult, err error) {
 		if err != nil {
 			return out, err
 		}
-		switch r.typed("do") {
+		switch cmp.Or(r.typed("do"), r.typed("show")) {
 		case "keep":
 			return pageResult{attachment: &attachment{"coop-invite.txt", []byte(code.Text + "\n")}}, nil
 		case "poster":
@@ -121,6 +122,7 @@ func (v translator) readInvitation(view *api.View, code string) (*invitationCode
 		d.For = new(displayName(who))
 	}
 	laws, label := view.State.People.Bylaws, v.say("QR code of the invitation")
+	d.Hosted = laws.Text(member.HostName) != ""
 	if d.AppAddress, d.AppLink = laws.Text(member.AppAddress), laws.AppLink(d.Text); d.AppLink != "" {
 		d.Picture, err = drawLink(laws.AppLink(strings.ToUpper(d.Text)), label)
 	} else {

@@ -128,6 +128,21 @@ func TestPosterLeadsToTheApp(t *testing.T) {
 	wantText(t, b.uploadCode("/sync/connect", picture, http.StatusOK), "only to find your co-op’s computer")
 }
 
+func TestPosterSuitsTheCoop(t *testing.T) {
+	_, ana, bo := shopWithPhone(t)
+	a := openAsMember(t, ana)
+	const onlyOne, wiFi = "stops working once one person has joined", "our Wi-Fi"
+	single := a.post("/invites", "do", "poster", "code", value(t, a.post("/invites"), "code"))
+	wantText(t, single, onlyOne, wiFi, "scan this code again")
+
+	nodetest.Decide([]string{"bylaw:host-name=localhost:8443"}, ana, bo)
+	larger := a.post("/invites", "once", value(t, single, "once"), "show", value(t, single, "show"), "uses", "50")
+	wantText(t, larger, "Valid for 50 people")
+	if strings.Contains(larger, onlyOne) || strings.Contains(larger, wiFi) {
+		t.Errorf("the poster of a co-op with an always-on node says:\n%s", mainText(larger))
+	}
+}
+
 func TestPhoneSaysWhatIsUnsent(t *testing.T) {
 	street, ana, bo := shopWithPhone(t)
 	poster := ana.Code(0)

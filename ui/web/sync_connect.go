@@ -12,11 +12,13 @@ const connectPath = "/sync/connect"
 type connectPage struct {
 	joinPage
 	Unsent []api.Kept // the latest changes that no other device is known to hold
+	Hosted bool       // whether the co-op has an always-on node
 }
 
 func showConnect(v *api.View, r *visit) (pageResult, error) {
 	peers, err := api.PeersR.Answer(v, api.Nothing{})
-	d := connectPage{r.offeredCode(), syncPage{PeersA: peers}.LatestKept()}
+	d := connectPage{joinPage: r.offeredCode(), Unsent: syncPage{PeersA: peers}.LatestKept()}
+	d.Hosted = v.State != nil && v.State.People.Bylaws.Text(member.HostName) != ""
 	return pageResult{file: "connect", title: "Connect to your co-op", data: d, live: "connection"}, err
 }
 
