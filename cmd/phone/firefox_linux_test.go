@@ -32,9 +32,7 @@ func TestFirefox(t *testing.T) {
 		t.Skip("needs the flag -firefox")
 	}
 	shop, host, radio, profile := newShop(t), newAppHost(t), newRadio(t), t.TempDir()
-	program, err := compileApp()
-	check(t, err)
-	host.change(func() { useBrotli(t, host.files, program) }) // Firefox lets a script decode it
+	host.change(func() { useBrotli(t, host.files) }) // Firefox lets a script decode it
 	url := host.server.URL + "/"
 	shop.do(wish.OpenProposal{Title: "Buy a fridge", Text: "The old one is loud."})
 

@@ -2,6 +2,7 @@ package main_test
 
 import (
 	"bytes"
+	"compress/gzip"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -42,7 +43,7 @@ func TestSweepPhoneShell(t *testing.T) {
 		run  func(*testing.T, *phone, *shop)
 	}{
 		{"manifest", checkManifest}, {"history", checkHistory}, {"files", checkFiles}, {"foreign", checkForeignSite},
-		{"tabs", checkTwoTabs}, {"update", checkUpdate}, {"remove", checkRemoval},
+		{"tabs", checkTwoTabs}, {"repair", checkRepair}, {"update", checkUpdate}, {"remove", checkRemoval},
 	} {
 		passed := t.Run(step.name, func(sub *testing.T) {
 			bo.reportTo(sub)
@@ -81,10 +82,10 @@ func checkFirstVisit(t *testing.T, bo *phone) {
 
 	bo.host.change(func() {
 		bo.host.intercept = func(w http.ResponseWriter, r *http.Request) bool {
-			if r.URL.Path == "/coop.wasm.gz" {
+			if r.URL.Path == "/coop.pack.gz" {
 				http.Error(w, "overloaded", http.StatusServiceUnavailable)
 			}
-			return r.URL.Path == "/coop.wasm.gz"
+			return r.URL.Path == "/coop.pack.gz"
 		}
 	})
 	bo.bringToFront()
@@ -105,14 +106,16 @@ func declareEncoding(w http.ResponseWriter, r *http.Request) (answered bool) {
 }
 
 // useBrotli replaces the gzip copy of the program with a quickly compressed Brotli copy.
-func useBrotli(t *testing.T, files site.Files, program []byte) {
+func useBrotli(t *testing.T, files site.Files) {
+	program, err := gzip.NewReader(bytes.NewReader(files["coop.pack.gz"]))
+	check(t, err)
 	var compressed bytes.Buffer
 	w := brotli.NewWriterLevel(&compressed, brotli.BestSpeed)
-	_, err := w.Write(program)
+	_, err = io.Copy(w, program)
 	check(t, errors.Join(err, w.Close()))
-	delete(files, "coop.wasm.gz")
-	files["coop.wasm.br"] = compressed.Bytes()
-	files["service-worker.js"] = bytes.Replace(files["service-worker.js"], []byte(`"gzip":true`), []byte(`"gzip":true,"br":true`), 1)
+	delete(files, "coop.pack.gz")
+	files["coop.pack.br"] = compressed.Bytes()
+	files["service-worker.js"] = bytes.Replace(files["service-worker.js"], []byte(`"br":false`), []byte(`"br":true`), 1)
 }
 
 // checkHistory goes back and reloads in the frame. The service worker must not take either for another site's request.
@@ -257,6 +260,17 @@ func checkTwoTabs(t *testing.T, bo *phone, shop *shop) {
 	}
 }
 
+// checkRepair takes a piece of the program out of the cache. The next start downloads it again.
+func checkRepair(t *testing.T, bo *phone, _ *shop) {
+	deleted := evaluate[bool](bo.tab, `caches.open((await caches.keys())[0]).then(async cache =>
+		cache.delete((await cache.keys()).findLast(key => key.url.includes('/coop.pack/'))))`)
+	if !deleted {
+		t.Fatal("the cache has no piece of the program")
+	}
+	bo.launch("")
+	bo.await("Willow")
+}
+
 // checkUpdate publishes a new version, whose first two downloads fail. It also checks that the language outlasts a restart.
 func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 	program, err := compileApp()
@@ -267,9 +281,9 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 	version := func() string { return evaluate[string](bo.tab, `document.querySelector('[name=version]').content`) }
 
 	// The host has the new service worker and the old program, as during an upload.
-	old := appFiles(t)["coop.wasm.gz"]
-	current := next["coop.wasm.gz"]
-	bo.host.change(func() { next["coop.wasm.gz"], bo.host.files = old, next })
+	old := appFiles(t)["coop.pack.gz"]
+	current := next["coop.pack.gz"]
+	bo.host.change(func() { next["coop.pack.gz"], bo.host.files = old, next })
 	state := evaluate[string](bo.tab, `navigator.serviceWorker.ready.then(r => r.update()).then(({installing: worker}) =>
 		new Promise(ended => worker.onstatechange = () => ended(worker.state)))`)
 	if state != "redundant" {
@@ -279,9 +293,9 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 	// The browser is killed halfway through the download.
 	halfway := make(chan struct{}, 1)
 	bo.host.change(func() {
-		next["coop.wasm.gz"] = current
+		next["coop.pack.gz"] = current
 		bo.host.intercept = func(w http.ResponseWriter, r *http.Request) bool {
-			if r.URL.Path != "/coop.wasm.gz" {
+			if r.URL.Path != "/coop.pack.gz" {
 				return false
 			}
 			io.CopyN(w, bytes.NewReader(current), int64(len(current)/2))
@@ -309,7 +323,7 @@ func checkUpdate(t *testing.T, bo *phone, shop *shop) {
 	}
 
 	bo.host.change(func() {
-		useBrotli(t, next, program)
+		useBrotli(t, next)
 		bo.host.intercept = declareEncoding
 	})
 	bo.setInternet(true)

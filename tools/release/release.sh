@@ -138,7 +138,7 @@ build_phone() {
 		copy_sources
 		# Compression is deterministic and slow, so only its input is compared.
 		(cd "$work/else/where" && GOCACHE=$work/else/cache "$work/phone" -version "$VERSION" -quick -o ../phone >/dev/null)
-		zcmp "$dir/coop.wasm.gz" "$work/else/phone/coop.wasm.gz" || fail "two builds of the phone app differ"
+		zcmp "$dir/coop.pack.gz" "$work/else/phone/coop.pack.gz" || fail "two builds of the phone app differ"
 		rm -rf "$work/else"
 	fi
 	export GOOS=js GOARCH=wasm CGO_ENABLED=0

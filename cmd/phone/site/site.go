@@ -16,20 +16,24 @@ import (
 	"slices"
 	"strings"
 
+	"coop/cmd/phone/site/pack"
 	"coop/sync/pipe"
 )
 
 const (
-	programName = "coop.wasm"
+	programName = "coop.pack"
 	workerName  = "service-worker.js"
 	shellName   = "index.html"
 	sumsName    = "SHA256SUMS"
 )
 
+// workerParts are appended to the service worker. Not every supported browser lets it import modules.
+var workerParts = []string{"download.js", "unpack.js", "notifications.js"}
+
 // mediaTypes maps extensions to media types. The system's table is not used, because it differs between computers.
 var mediaTypes = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript", ".css": "text/css", ".png": "image/png",
-	".webmanifest": "application/manifest+json", ".wasm": "application/wasm",
+	".webmanifest": "application/manifest+json",
 }
 
 // Files maps the name of each file that a host must serve to its content.
@@ -37,6 +41,13 @@ type Files map[string][]byte
 
 // compilerFlags shorten the names of generic functions and the code for defer statements.
 const compilerFlags = "-dwarf=false -d=maxshapelen=64,noopendefer=1"
+
+// buildTags leave out HTTP/2. "tinygo" affects only secp256k1, which libp2p imports: it then computes without
+// unusedTable, so the linker may empty that half a megabyte.
+const (
+	buildTags   = "nethttpomithttp2,tinygo"
+	unusedTable = "github.com/decred/dcrd/dcrec/secp256k1/v4.compressedBytePoints"
+)
 
 // inlinedPackages are those in which a node spends its time. Elsewhere inlining is off, which shrinks the download.
 var inlinedPackages = []string{
@@ -49,7 +60,7 @@ var inlinedPackages = []string{
 // Environment returns the variables with which the Go tool compiles the app, as NAME=value. A linter that runs with
 // them reuses the app's compiled packages.
 func Environment() []string {
-	flags := "-trimpath -buildvcs=false '-gcflags=all=" + compilerFlags + " -l'"
+	flags := "-trimpath -buildvcs=false -tags=" + buildTags + " '-gcflags=all=" + compilerFlags + " -l'"
 	for _, pattern := range inlinedPackages {
 		flags += " '-gcflags=" + pattern + "=" + compilerFlags + "'"
 	}
@@ -63,8 +74,8 @@ func Compile(root, version string) ([]byte, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	out := filepath.Join(dir, programName)
-	linkerFlags := "-ldflags=-s -w -buildid= -X main.version=" + version
+	out := filepath.Join(dir, "coop.wasm")
+	linkerFlags := "-ldflags=-s -w -buildid= -X " + unusedTable + "= -X main.version=" + version
 	if _, err := runGo(root, "build", linkerFlags, "-o", out, "./cmd/phone"); err != nil {
 		return nil, err
 	}
@@ -91,15 +102,17 @@ func Assemble(root, version string, program []byte, effort Effort) (Files, error
 		return nil, err
 	}
 	files[shellName] = bytes.Replace(files[shellName], []byte("{{VERSION}}"), []byte(html.EscapeString(version)), 1)
-	files[programName] = program
-	list, err := files.describe(effort)
+	packed, err := pack.New(program)
+	if err != nil {
+		return nil, err
+	}
+	list, err := files.describe(packed.Pieces, effort)
 	if err != nil {
 		return nil, err
 	}
 	files[workerName] = bytes.Replace(files[workerName], []byte("{{FILES}}"), list, 1)
 
-	delete(files, programName)
-	maps.Copy(files, compress(programName, program, effort))
+	maps.Copy(files, compress(programName, packed.Packed, effort))
 	var sums bytes.Buffer
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		fmt.Fprintf(&sums, "%s  %s\n", hash(files[name]), name)
@@ -123,6 +136,10 @@ func readSources(root string) (Files, error) {
 			return nil, err
 		}
 	}
+	for _, name := range workerParts {
+		files[workerName] = slices.Concat(files[workerName], []byte("\n"), files[name])
+		delete(files, name)
+	}
 	goroot, err := runGo(root, "env", "GOROOT")
 	if err != nil {
 		return nil, err
@@ -135,17 +152,14 @@ func readSources(root string) (Files, error) {
 type appFile struct {
 	SHA256 string `json:"sha256"`
 	Type   string `json:"type"`
-	Size   int    `json:"size"`
-	Gzip   bool   `json:"gzip,omitempty"`
-	Brotli bool   `json:"br,omitempty"`
 }
 
 // describe returns the JSON that tells the service worker which files make up this version. A change to any file
 // therefore changes the service worker, which is how a browser notices an update.
-func (f Files) describe(effort Effort) ([]byte, error) {
+func (f Files) describe(pieces []pack.Piece, effort Effort) ([]byte, error) {
 	byPath, id := map[string]appFile{}, sha256.New()
 	for _, name := range slices.Sorted(maps.Keys(f)) {
-		file := appFile{SHA256: hash(f[name]), Type: mediaTypes[filepath.Ext(name)], Size: len(f[name])}
+		file := appFile{SHA256: hash(f[name]), Type: mediaTypes[filepath.Ext(name)]}
 		if file.Type == "" {
 			return nil, fmt.Errorf("%s has no known media type: add one, or remove the file", name)
 		}
@@ -155,11 +169,15 @@ func (f Files) describe(effort Effort) ([]byte, error) {
 		case shellName:
 			byPath["/"] = file
 		default:
-			file.Gzip, file.Brotli = name == programName, name == programName && effort == Smallest
 			byPath["/"+name] = file
 		}
 	}
-	return json.Marshal(map[string]any{"id": hex.EncodeToString(id.Sum(nil)[:8]), "files": byPath})
+	for _, piece := range pieces {
+		fmt.Fprintln(id, piece.SHA256)
+	}
+	return json.Marshal(map[string]any{
+		"id": hex.EncodeToString(id.Sum(nil)[:8]), "files": byPath, "pieces": pieces, "br": effort == Smallest,
+	})
 }
 
 func hash(content []byte) string { return fmt.Sprintf("%x", sha256.Sum256(content)) }
@@ -183,9 +201,11 @@ func (f Files) Write(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
-	// A quick build has no Brotli copy, and must not leave that of another version.
-	if err := os.Remove(filepath.Join(dir, programName+".br")); err != nil && !os.IsNotExist(err) {
-		return err
+	// A quick build has no Brotli copy, and must not leave that of another version. Nor does an unpacked program stay.
+	for _, name := range []string{programName + ".br", "coop.wasm.gz", "coop.wasm.br"} {
+		if err := os.Remove(filepath.Join(dir, name)); err != nil && !os.IsNotExist(err) {
+			return err
+		}
 	}
 	for name, content := range f {
 		if err := os.WriteFile(filepath.Join(dir, name), content, 0o644); err != nil {

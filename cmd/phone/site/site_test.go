@@ -11,15 +11,18 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/andybalholm/brotli"
 
 	"coop/cmd/phone/site"
+	"coop/cmd/phone/site/pack"
 )
 
-var program = bytes.Repeat([]byte("\x00asm program"), 1000)
+// program has no functions, and a custom section.
+var program = []byte("\x00asm\x01\x00\x00\x00\x0a\x01\x00\x00\x02\x01x")
 
 func assemble(t *testing.T, version string, program []byte, effort site.Effort) site.Files {
 	t.Helper()
@@ -34,12 +37,18 @@ func assemble(t *testing.T, version string, program []byte, effort site.Effort) 
 func TestWorkerListsEveryFile(t *testing.T) {
 	files := assemble(t, "v1", program, site.Smallest)
 	var listed struct {
-		Files map[string]struct{ SHA256 string }
+		Files  map[string]struct{ SHA256 string }
+		Pieces []pack.Piece
 	}
 	list := regexp.MustCompile(`JSON\.parse\('(.*)'\)`).FindSubmatch(files["service-worker.js"])[1]
 	if err := json.Unmarshal(list, &listed); err != nil {
 		t.Fatal(err)
 	}
+	packed, err := pack.New(program)
+	if err != nil || !slices.Equal(listed.Pieces, packed.Pieces) {
+		t.Fatalf("the service worker expects the pieces %+v (%v)", listed.Pieces, err)
+	}
+	listed.Files["/coop.pack"] = struct{ SHA256 string }{fmt.Sprintf("%x", sha256.Sum256(packed.Packed))}
 	for name, content := range files {
 		if name == "SHA256SUMS" {
 			continue
@@ -54,11 +63,11 @@ func TestWorkerListsEveryFile(t *testing.T) {
 			continue
 		case "index.html":
 			path = "/"
-		case "coop.wasm.gz":
-			path = "/coop.wasm"
+		case "coop.pack.gz":
+			path = "/coop.pack"
 			decoded, _ = gzip.NewReader(decoded)
-		case "coop.wasm.br":
-			path, decoded = "/coop.wasm", brotli.NewReader(decoded)
+		case "coop.pack.br":
+			path, decoded = "/coop.pack", brotli.NewReader(decoded)
 		}
 		content, err := io.ReadAll(decoded)
 		if want := fmt.Sprintf("%x", sha256.Sum256(content)); err != nil || listed.Files[path].SHA256 != want {
@@ -73,7 +82,7 @@ func TestAnyChangeIsAnUpdate(t *testing.T) {
 		t.Error("two builds differ")
 	}
 	for what, other := range map[string]site.Files{
-		"version": assemble(t, "v2", program, site.Smallest), "program": assemble(t, "v1", program[1:], site.Smallest),
+		"version": assemble(t, "v2", program, site.Smallest), "program": assemble(t, "v1", program[:11], site.Smallest),
 	} {
 		if bytes.Equal(files["service-worker.js"], other["service-worker.js"]) {
 			t.Errorf("another %s has the same service worker, so no phone would update", what)
@@ -91,7 +100,7 @@ func TestWriteReplacesABuild(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for name, want := range map[string]bool{"CNAME": true, "coop.wasm.gz": true, "coop.wasm.br": false} {
+	for name, want := range map[string]bool{"CNAME": true, "coop.pack.gz": true, "coop.pack.br": false} {
 		if _, err := os.Stat(filepath.Join(dir, name)); (err == nil) != want {
 			t.Errorf("%s: %v", name, err)
 		}

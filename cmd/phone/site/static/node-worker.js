@@ -3,6 +3,7 @@
 // no longer write. Two nodes on one data directory would sign conflicting records.
 import './wasm_exec.js'
 import {answer} from './exchange.js'
+import {loadProgram} from './program.js'
 
 /**
  * @typedef {object} Node the functions that the Go program provides
@@ -39,9 +40,9 @@ async function runProgram() {
     O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DIRECTORY: 65536,
   }
   const go = new scope.Go()
+  go.env = {GOGC: '50'} // WebAssembly never gives memory back, so the heap must not run far ahead of its contents
   go.exit = (/** @type {number} */ status) => fail(`the node exited with status ${status}`)
-  const {instance} = await WebAssembly.instantiateStreaming(fetch('/coop.wasm'), go.importObject)
-  await go.run(instance)
+  await go.run(await loadProgram(go.importObject))
 }
 
 onmessage = async ({data, ports}) => {

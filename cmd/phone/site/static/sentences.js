@@ -7,9 +7,9 @@ export const languages = ['en', 'de', 'es']
 export const sentences = {
   downloading: ['Downloading Coop', 'Coop wird heruntergeladen', 'Descargando Coop'],
   downloadingText: [
-    'You only need the internet for this step. After that, Coop works on your co-op’s Wi-Fi.',
-    'Nur für diesen Schritt brauchst du Internet. Danach funktioniert Coop im WLAN deiner Genossenschaft.',
-    'Solo necesitas internet para este paso. Después, Coop funciona con el wifi de tu cooperativa.',
+    'Keep this page open. After the download, Coop also starts without internet.',
+    'Lass diese Seite geöffnet. Nach dem Download startet Coop auch ohne Internet.',
+    'Mantén esta página abierta. Tras la descarga, Coop también se inicia sin internet.',
   ],
   downloadFailed: ['The download did not finish', 'Der Download wurde nicht abgeschlossen', 'La descarga no terminó'],
   downloadFailedText: [
@@ -37,9 +37,9 @@ export const sentences = {
     'Coop cannot run in this browser', 'Coop läuft in diesem Browser nicht', 'Coop no funciona en este navegador',
   ],
   unsupportedText: [
-    'Open this link in an up-to-date Chrome, Safari or Firefox, and not in a private tab.',
-    'Öffne diesen Link in einem aktuellen Chrome, Safari oder Firefox und nicht in einem privaten Tab.',
-    'Abre este enlace en una versión reciente de Chrome, Safari o Firefox, y no en una pestaña privada.',
+    'Coop needs at least iOS 16.4, Chrome 108 or Firefox 121, and does not work in a private tab.',
+    'Coop braucht mindestens iOS 16.4, Chrome 108 oder Firefox 121 und funktioniert nicht in einem privaten Tab.',
+    'Coop necesita como mínimo iOS 16.4, Chrome 108 o Firefox 121, y no funciona en una pestaña privada.',
   ],
   misplaced: [
     'Coop cannot run at this address', 'Coop läuft unter dieser Adresse nicht', 'Coop no funciona en esta dirección',

@@ -1,26 +1,14 @@
 // @ts-check
 // The service worker keeps one whole version of the app for use without internet, and passes the frame's requests to
 // the node. It also takes the place of the web UI's access control: see route.
-
-/**
- * @typedef {object} AppFile
- * @property {string} sha256 the hash of the content, in hex
- * @property {string} type its media type
- * @property {number} size its length in bytes
- * @property {boolean} [gzip] whether the host has the compressed copy NAME.gz in place of the file
- * @property {boolean} [br] whether it also has NAME.br
- */
-
-/** @type {{id: string, files: Record<string, AppFile>}} The build fills this in. */
-const version = JSON.parse('{{FILES}}')
+// The build appends download.js, unpack.js and notifications.js.
 
 const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self))
-const cacheName = 'coop-' + version.id
 
 // Installation fails unless every file arrives intact. Until then, the previous version stays in use.
 async function install() {
   try {
-    await Promise.all(Object.keys(version.files).map(appFile))
+    await Promise.all([...Object.keys(version.files).map(appFile), describeProgram()])
   } catch (error) {
     await reportFailure(String(error))
     throw error
@@ -49,7 +37,7 @@ async function deleteOtherVersions() {
 
 worker.addEventListener('install', event => event.waitUntil(install()))
 worker.addEventListener('activate', event => event.waitUntil(deleteOtherVersions()))
-worker.addEventListener('fetch', event => event.respondWith(route(event.request)))
+worker.addEventListener('fetch', event => { if (!isMailLink(event.request)) event.respondWith(route(event.request)) })
 worker.addEventListener('message', ({data, source}) => {
   if (data.type === 'activate') worker.skipWaiting()
   if (data.type === 'heard') onHeard()
@@ -70,6 +58,7 @@ async function route(request) {
   if (request.mode !== 'navigate' && url.pathname !== '/' && Object.hasOwn(version.files, url.pathname)) {
     return appFile(url.pathname)
   }
+  if (request.mode !== 'navigate' && url.pathname === programPath) return describeProgram()
   if (!request.referrer.startsWith(location.origin + '/')) return refuse()
   return url.pathname.startsWith('/static/') ? pageAsset(request) : askNode(request)
 }
@@ -83,90 +72,6 @@ async function tellShells(message) {
   for (const client of await worker.clients.matchAll({includeUncontrolled: true})) {
     if (client.frameType === 'top-level') client.postMessage(message)
   }
-}
-
-// The app's files.
-
-const appHeaders = {
-  'Content-Security-Policy': "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; frame-ancestors 'none'",
-  'Cross-Origin-Opener-Policy': 'same-origin',
-  'Cross-Origin-Resource-Policy': 'same-origin',
-  'Referrer-Policy': 'same-origin',
-  'X-Content-Type-Options': 'nosniff',
-}
-
-/**
- * Returns a file of this version. If the cache lacks it, it is copied from another version or downloaded. The hash is
- * part of the key, so a file of one version never passes for another's.
- * @param {string} path
- * @returns {Promise<Response>}
- */
-async function appFile(path) {
-  const file = version.files[path], key = `${path}?${file.sha256}`
-  const cache = await caches.open(cacheName)
-  const cached = await cache.match(key)
-  if (cached) return cached
-  const headers = {...appHeaders, 'Content-Type': file.type}
-  await cache.put(key, await caches.match(key) ?? new Response(await download(path, file), {headers}))
-  return await cache.match(key) ?? Response.error()
-}
-
-/**
- * Downloads a file and verifies it.
- * @param {string} path
- * @param {AppFile} file
- */
-async function download(path, file) {
-  const content = file.gzip ? await downloadCompressed(path, file) : await (await get(path)).arrayBuffer()
-  const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', content))
-  if (Array.from(hash, byte => byte.toString(16).padStart(2, '0')).join('') !== file.sha256) {
-    throw new Error(`${path} does not belong to this version`)
-  }
-  return content
-}
-
-/**
- * Downloads the smallest copy that can be decoded. A host may declare a copy's encoding, and the browser then decodes
- * it. Most hosts do not, and only some browsers let a script decode Brotli.
- * @param {string} path
- * @param {AppFile} file
- */
-async function downloadCompressed(path, file) {
-  const declares = (/** @type {Response} */ response, /** @type {string} */ encoding) =>
-    response.headers.get('Content-Encoding') === encoding
-  const brotli = file.br && (decoder('brotli') || declares(await fetch(path + '.br', {method: 'HEAD'}), 'br'))
-  const response = await get(path + (brotli ? '.br' : '.gz'))
-  let body = /** @type {ReadableStream} */ (response.body)
-  if (!declares(response, brotli ? 'br' : 'gzip')) {
-    body = body.pipeThrough(/** @type {DecompressionStream} */ (decoder(brotli ? 'brotli' : 'gzip')))
-  }
-  const content = new Uint8Array(file.size)
-  let done = 0, reported = 0
-  for (const reader = body.getReader(); ;) {
-    const {value} = await reader.read()
-    if (!value) return content
-    content.set(value, done) // throws if the file is too long
-    done += value.length
-    if (done - reported < file.size / 100) continue
-    reported = done
-    tellShells({type: 'progress', fraction: done / file.size})
-  }
-}
-
-/** @param {string} format */
-function decoder(format) {
-  try {
-    return new DecompressionStream(/** @type {CompressionFormat} */ (format))
-  } catch {
-    return undefined
-  }
-}
-
-/** @param {string} path */
-async function get(path) {
-  const response = await fetch(path, {cache: 'no-store'})
-  if (!response.ok) throw new Error(`${path}: HTTP status ${response.status}`)
-  return response
 }
 
 // The node's pages.

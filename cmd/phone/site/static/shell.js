@@ -174,7 +174,7 @@ function run() {
 
 /** Returns the names of the browser features that Coop needs and cannot find. */
 function missingFeatures() {
-  const global = ['WebAssembly', 'DecompressionStream', 'RTCPeerConnection', 'indexedDB', 'caches']
+  const global = ['WebAssembly', 'DecompressionStream', 'indexedDB', 'caches']
   return [...global.filter(name => !(name in self)), ...['serviceWorker', 'locks'].filter(name => !(name in navigator))]
 }
 
