@@ -47,6 +47,7 @@ type phone struct {
 	*radio
 	t       testing.TB
 	host    *appHost
+	appURL  string
 	profile string
 	options []chromedp.ExecAllocatorOption
 	stop    func() // ends the browser; nil while it is not running
@@ -56,10 +57,21 @@ type phone struct {
 // newPhone starts a browser with an empty profile, on the Wi-Fi and with internet.
 func newPhone(t testing.TB, host *appHost, options ...chromedp.ExecAllocatorOption) *phone {
 	t.Helper()
+	key := sha256.Sum256(host.server.Certificate().RawSubjectPublicKeyInfo)
+	p := newPhoneAt(t, newRadio(t), host.url, append(options,
+		chromedp.Flag("host-resolver-rules", "MAP *.example.com "+hostIP+", MAP * ~NOTFOUND, EXCLUDE "+shopIP),
+		chromedp.Flag("ignore-certificate-errors-spki-list", base64.StdEncoding.EncodeToString(key[:])))...)
+	p.host = host
+	return p
+}
+
+// newPhoneAt is like [newPhone] in any namespace, for the app at any address.
+func newPhoneAt(t testing.TB, r *radio, appURL string, options ...chromedp.ExecAllocatorOption) *phone {
+	t.Helper()
 	if _, err := exec.LookPath("chromium"); err != nil {
 		machine.Lacks(t, "there is no chromium")
 	}
-	p := &phone{radio: newRadio(t), t: t, host: host, profile: t.TempDir(), options: options}
+	p := &phone{radio: r, t: t, appURL: appURL, profile: t.TempDir(), options: options}
 	t.Cleanup(func() {
 		p.kill()
 		if t.Failed() || *console {
@@ -75,7 +87,6 @@ func (p *phone) start() {
 	p.t.Helper()
 	path, err := exec.LookPath("chromium")
 	check(p.t, err)
-	key := sha256.Sum256(p.host.server.Certificate().RawSubjectPublicKeyInfo)
 	options := append([]chromedp.ExecAllocatorOption{
 		chromedp.ExecPath(path), chromedp.Headless, chromedp.DisableGPU, chromedp.NoFirstRun,
 		chromedp.UserDataDir(p.profile), chromedp.ModifyCmdFunc(p.enter), chromedp.UserAgent(androidAgent),
@@ -83,8 +94,6 @@ func (p *phone) start() {
 		chromedp.Flag("disable-quic", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("no-proxy-server", true),
 		chromedp.Flag("password-store", "basic"), chromedp.Flag("accept-lang", "en"),
-		chromedp.Flag("host-resolver-rules", "MAP *.example.com "+hostIP+", MAP * ~NOTFOUND, EXCLUDE "+shopIP),
-		chromedp.Flag("ignore-certificate-errors-spki-list", base64.StdEncoding.EncodeToString(key[:])),
 	}, p.options...)
 	allocator, stopAllocator := chromedp.NewExecAllocator(context.Background(), options...)
 	p.stop = stopAllocator
@@ -104,18 +113,21 @@ func (p *phone) kill() {
 	p.stop, p.tab = nil, nil
 }
 
-// restart kills the browser, starts it again, and opens the app.
+// restart kills the browser, starts it again, and opens the app. WebKit keeps nothing between automated sessions, so
+// there only the page and its node end.
 func (p *phone) restart() {
 	p.t.Helper()
-	p.kill()
-	p.start()
+	if p.webKit == nil {
+		p.kill()
+		p.start()
+	}
 	p.launch("")
 }
 
 // launch opens the app, with an invitation code unless that is "", and waits for its first page.
 func (p *phone) launch(code string) {
 	p.t.Helper()
-	p.open(strings.TrimSuffix(p.host.url+"#"+code, "#"))
+	p.open(strings.TrimSuffix(p.appURL+"#"+code, "#"))
 	p.awaitState("running")
 }
 
@@ -129,10 +141,10 @@ func (p *phone) join(s *shop, name string) {
 }
 
 // dismissNotices answers the shell's offer to install the app, and its warning that the browser may evict the data.
-// Headless Chromium never grants persistent storage.
+// An automated browser never grants persistent storage, and WebKit makes no offer.
 func (p *phone) dismissNotices() {
 	p.t.Helper()
-	p.awaitTrue("two notices", `document.querySelectorAll('.notice').length === 2`)
+	p.awaitTrue("the notices", `document.querySelectorAll('.notice').length === 1 + ('onbeforeinstallprompt' in self)`)
 	p.run(`document.querySelectorAll('.notice button:last-child').forEach(button => button.click())`)
 }
 
@@ -156,14 +168,15 @@ func (p *phone) openTab(parent context.Context) *tab {
 	ctx, closeTab := chromedp.NewContext(parent)
 	check(p.t, chromedp.Do(ctx,
 		chromedp.EmulateViewport(screenWidth, screenHeight, chromedp.EmulateMobile, chromedp.EmulateTouch)))
-	return &tab{p.t, ctx, closeTab}
+	return &tab{t: p.t, ctx: ctx, close: closeTab}
 }
 
 // A tab is a tab of the phone's browser.
 type tab struct {
-	t     testing.TB
-	ctx   context.Context
-	close func()
+	t      testing.TB
+	ctx    context.Context
+	close  func()
+	webKit *webKit // if not nil, the tab is this browser's only one, and ctx and close are unset
 }
 
 // open goes to an address. It does not wait for the page, which may reload itself.
@@ -197,7 +210,11 @@ func (b *tab) awaitNextPage() {
 
 // try evaluates a JavaScript expression in the shell, in which page is the frame's document, or the shell's if there
 // is no frame. The expression may use await.
-func try[T any](b *tab, expression string) (T, error) {
+func try[T any](b *tab, expression string) (value T, err error) {
+	if b.webKit != nil {
+		err = b.webKit.evaluate(inShell(expression), &value)
+		return value, err
+	}
 	ctx, cancel := context.WithTimeout(b.ctx, *patience)
 	defer cancel()
 	return chromedp.Run(ctx, chromedp.Evaluate[T](inShell(expression), chromedp.EvalAwaitPromise,
@@ -311,13 +328,21 @@ func (b *tab) screenshot(name string) {
 	if *shots == "" {
 		return
 	}
-	picture, err := chromedp.Run(b.ctx, chromedp.CaptureScreenshot())
+	picture, err := b.capture()
 	if err == nil {
 		err = os.WriteFile(filepath.Join(*shots, "phone-"+name+".png"), picture, 0o644)
 	}
 	if err != nil {
 		b.t.Errorf("screenshot %s: %v", name, err)
 	}
+}
+
+func (b *tab) capture() (png []byte, err error) {
+	if b.webKit != nil {
+		err = b.webKit.call(http.MethodGet, "/screenshot", nil, &png)
+		return png, err
+	}
+	return chromedp.Run(b.ctx, chromedp.CaptureScreenshot())
 }
 
 // client returns a client for the JSON API of the node in this tab. Its calls may run in other goroutines.

@@ -3,6 +3,7 @@ package main_test
 import (
 	"bytes"
 	"context"
+	"flag"
 	"io/fs"
 	"log/slog"
 	"maps"
@@ -29,8 +30,13 @@ import (
 // moduleRoot is the directory of the module, relative to this package.
 const moduleRoot = "../.."
 
+var programPath = flag.String("program", "", "use this WebAssembly `file` instead of compiling the node")
+
 // compileApp compiles the node once for all tests.
 var compileApp = sync.OnceValues(func() ([]byte, error) {
+	if *programPath != "" {
+		return os.ReadFile(*programPath)
+	}
 	// Listing the sources makes Go's test cache depend on the files that only the app is built from.
 	for _, dir := range []string{"cmd/phone", "crdt", "node", "sync", "ui"} {
 		_ = filepath.WalkDir(filepath.Join(moduleRoot, dir), func(string, fs.DirEntry, error) error { return nil })

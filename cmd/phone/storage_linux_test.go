@@ -27,12 +27,15 @@ var kills = flag.Int("kills", 2, "how often to kill the browser while it writes"
 
 // The parts share one installation, which costs more than any of them.
 func TestSweepPhoneStorage(t *testing.T) {
-	s := &storageTest{t: t, shop: newShop(t), phone: newPhone(t, newAppHost(t)), acknowledged: map[record.ID]bool{}}
+	host := newAppHost(t)
+	host.appendTo("node-worker.js", databaseFaults)
+	s := &storageTest{t: t, shop: newShop(t), phone: newPhone(t, host), acknowledged: map[record.ID]bool{}}
 	s.phone.join(s.shop, "Bo")
 	makeMember(s.shop, "Bo")
 	s.phone.awaitSame(s.shop)
 	s.phone.setInternet(false)
 
+	s.loseConnections()
 	s.erase()
 	random := mathrand.New(mathrand.NewPCG(1, 2))
 	for round := range *kills {

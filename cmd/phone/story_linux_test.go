@@ -18,10 +18,20 @@ Mill Farm,juice,Apple juice,1.00,1 l
 // it installs the app, and Bo votes with no network at all.
 func TestSweepPhoneStory(t *testing.T) {
 	t.Parallel()
-	shop, host := newShop(t), newAppHost(t)
-	poster := shop.invite(api.InviteQ{Uses: 20, Asks: true})
-	bo := newPhone(t, host)
+	tellStory(t, newShop(t), newPhone(t, newAppHost(t)))
+}
 
+// TestSweepPhoneWebKit is [TestSweepPhoneStory] in the engine of iPhones. WebKitGTK has no WebRTC, so the phone reaches
+// the shop through a WebSocket.
+func TestSweepPhoneWebKit(t *testing.T) {
+	t.Parallel()
+	shop, host := newShop(t), newAppHost(t)
+	shop.acceptSockets(host.server.TLS.Certificates[0])
+	tellStory(t, shop, newWebKitPhone(t, host))
+}
+
+func tellStory(t *testing.T, shop *shop, bo *phone) {
+	host, poster := bo.host, shop.invite(api.InviteQ{Uses: 20, Asks: true})
 	bo.launch(poster)
 	if address := evaluate[string](bo.tab, `location.href`); address != host.url {
 		t.Errorf("the address bar shows %s", address)
@@ -47,7 +57,10 @@ func TestSweepPhoneStory(t *testing.T) {
 
 	// Bo votes on the way home, and the phone then closes the app.
 	bo.setWiFi(false)
-	bo.visit("/decisions/" + fridge)
+	bo.press("Read and vote")
+	if evaluate[bool](bo.tab, `page.location.hash !== '' || page.defaultView.scrollY > 0`) {
+		t.Error("the page does not start at the question")
+	}
 	bo.tap("Yes")
 	bo.awaitTrue("the choice", `page.querySelector('input[value=yes]').checked`)
 	bo.press("Submit vote")

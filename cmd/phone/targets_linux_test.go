@@ -21,14 +21,47 @@ import (
 
 var targetRecords = flag.Int("records", 10_000, "the number of listings in the benchmark's co-op")
 
+// runs is how often a short step is measured.
+const runs = 3
+
 // BenchmarkTargetPhone joins a co-op of 10,000 listings, restarts the browser, and votes. It reports each step's
 // duration, and the CPU time of the app's renderer process, which is more telling on a busy machine. The memory is the
 // peak of that process's private memory, which includes the compiled program and the pages.
 func BenchmarkTargetPhone(b *testing.B) {
 	shop := newShop(b)
 	addListings(shop, *targetRecords)
+	p := measureJoining(b, shop)
+	makeMember(shop, "Bo")
+	measureStarting(b, p, shop)
+	awaitSigning(p)
+	medians(b, "vote", runs, func(i int) sample {
+		id := shop.do(wish.OpenProposal{Title: fmt.Sprint("Open on Sundays ", i)}).ID
+		p.awaitSame(shop)
+		p.visit("/decisions/" + id.String())
+		p.run(`page.querySelector('[name=option][value=yes]').checked = true`)
+		s := observe(p, func() { p.press("Submit vote") })
+		p.await("Change vote")
+		return s
+	})
+}
+
+// BenchmarkTargetPhoneFoodCoop is like [BenchmarkTargetPhone] for a food co-op after three years. It ends by opening
+// this week's order.
+func BenchmarkTargetPhoneFoodCoop(b *testing.B) {
+	shop := newShop(b)
+	open, records := addWeeklyOrders(shop, 3*52)
+	b.ReportMetric(float64(records), "records")
+	p := measureJoining(b, shop)
+	measureStarting(b, p, shop)
+	measure(b, p, "order", func() { p.visit("/orders/" + open.String()) })
+	p.await("Organic article")
+}
+
+// measureJoining installs the app on a new phone, and joins as Bo.
+func measureJoining(b *testing.B, shop *shop) *phone {
+	b.ReportMetric(0, "ns/op")
 	p := newPhone(b, newAppHost(b))
-	p.launch(shop.invite(api.InviteQ{Uses: 1}))
+	measure(b, p, "install", func() { p.launch(shop.invite(api.InviteQ{Uses: 1})) })
 	p.fill("[name=as]", "Bo")
 	var screens []string
 	measure(b, p, "join", func() {
@@ -42,11 +75,12 @@ func BenchmarkTargetPhone(b *testing.B) {
 		})
 	})
 	b.ReportMetric(float64(len(slices.Compact(screens))), "join-progress-steps")
-	makeMember(shop, "Bo")
+	return p
+}
+
+func measureStarting(b *testing.B, p *phone, shop *shop) {
 	p.awaitSame(shop)
 	measure(b, p, "settle", func() { time.Sleep(5 * time.Second) }) // as a member would look at the page
-
-	const runs = 3
 	medians(b, "start", runs, func(int) sample {
 		p.kill()
 		p.start()
@@ -55,17 +89,6 @@ func BenchmarkTargetPhone(b *testing.B) {
 			p.awaitTrue("the first page", `!!page.querySelector('#nav')`)
 		})
 	})
-	awaitSigning(p)
-	medians(b, "vote", runs, func(i int) sample {
-		id := shop.do(wish.OpenProposal{Title: fmt.Sprint("Open on Sundays ", i)}).ID
-		p.awaitSame(shop)
-		p.visit("/decisions/" + id.String())
-		p.run(`page.querySelector('[name=option][value=yes]').checked = true`)
-		s := observe(p, func() { p.press("Submit vote") })
-		p.await("Change vote")
-		return s
-	})
-	b.ReportMetric(0, "ns/op")
 }
 
 func addListings(s *shop, n int) {
