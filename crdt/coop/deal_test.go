@@ -123,7 +123,11 @@ func TestDealOfAnExpelledPayer(t *testing.T) {
 	accepted := bo.pull(ana).dealAct(deal.KindRequest, requestOf(ana, bread, 300))
 	waiting := bo.dealAct(deal.KindRequest, requestOf(ana, bread, 100))
 	ana.pull(bo).dealAct(deal.KindAccept, deal.AnswerBody{Deal: accepted})
-	ana.decide(others, proposal.Effect{Kind: proposal.EffectExpel, Member: bo.id()})
+	expulsion := ana.decide(others, proposal.Effect{Kind: proposal.EffectExpel, Member: bo.id()})
+	for _, teller := range ds { // the hearing ends
+		teller.pull(ana).act(proposal.KindClose, record.Marshal(proposal.CloseBody{Proposals: []record.ID{expulsion}}))
+		ana.pull(teller)
+	}
 	equal(t, "the request", ana.dealByID(waiting).Status, deal.Declined)
 	equal(t, "the accepted deal", ana.dealByID(accepted).Status, deal.Disputed)
 	checkDealReservations(t, ana.c.State())

@@ -99,6 +99,8 @@ func FuzzEffect(f *testing.F) {
 			f.Add(strings.NewReplacer("NAME", "Ana", "AMOUNT UNIT", "1,50 euro", "CLAUSE=VALUE", "quorum=4").Replace(syntax))
 		}
 	}
+	f.Add("board:Board,3+Workers=2,24,budget+fund,5,50 euro,600")
+	f.Add("class:Users,voting,2,50 euro,80")
 	f.Fuzz(func(t *testing.T, typed string) {
 		_, ana := found(t)
 		terms, err := wish.OpenProposal{Effects: []string{typed}}.Terms(ana.desk())
