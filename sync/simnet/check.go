@@ -383,6 +383,7 @@ func (w *World) finalChecks() {
 		len(s.Epochs), len(in)
 	if w.cfg.Trading {
 		n.checkTrading(s, true)
+		w.Stats.Room = countRoomVotes(n.coop.State())
 		w.Stats.Cheats, w.Stats.Board = w.countPollCheats(n), countBoardEffects(n.coop.State())
 	}
 	w.Stats.Reseated = len(s.Reseatings)

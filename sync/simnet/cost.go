@@ -181,6 +181,9 @@ func (n *Node) checkMandates(s *coop.State) {
 		if _, delegated := proposal.DelegationOf(p.Effects); delegated {
 			continue // package activity checks the majority, powers and limits of a board
 		}
+		if how := s.Minuted.Proposals.PollOf(p.ID).Procedure; how.InRoom || how.Bar.Set() {
+			continue // and what a meeting may decide
+		}
 		decided, _ := h.Find(p.Decided)
 		members := map[record.ID]bool{}
 		for _, row := range s.Minuted.People.Register.All() {

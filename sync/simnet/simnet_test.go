@@ -76,12 +76,13 @@ func TestSweepTrading(t *testing.T) {
 	for s := range total {
 		sum = sum.Add(s)
 	}
-	t.Logf("%d trades, %+v, board: %+v", sum.Trades, sum.Cheats, sum.Board)
+	t.Logf("%d trades, %+v, board: %+v, room: %+v", sum.Trades, sum.Cheats, sum.Board, sum.Room)
 	for what, n := range map[string]int{
 		"trades": sum.Trades, "second ballots": sum.Cheats.SecondBallots, "late ballots": sum.Cheats.LateBallots,
 		"ballots on old revisions": sum.Cheats.StaleBallots, "withheld nonces": sum.Cheats.WithheldNonces,
 		"backdated closes":  sum.Cheats.BackdatedCloses,
 		"grants by a board": sum.Board.Applied, "grants beyond a board's limits": sum.Board.Refused,
+		"invented counts": sum.Room.Counted, "counts that were set aside": sum.Room.SetAside,
 	} {
 		if *traders >= 10 && n == 0 {
 			t.Errorf("no %s in %d co-ops: the simulation is too tame", what, *traders)

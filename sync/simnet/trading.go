@@ -39,6 +39,8 @@ func (w *World) trade(n *Node) {
 	case a.Ledger.Levies.Len() == 0:
 		w.campaign(n, a, activity.Setup(a.People, n.clock())...)
 	case w.chance(0.3) && w.runBoard(n, a):
+	case w.chance(0.3):
+		w.rigMeeting(n)
 	case n.lie != nil && w.chance(0.5):
 		cheat(n)
 	case w.chance(0.05):

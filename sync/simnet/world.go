@@ -138,6 +138,7 @@ type Stats struct {
 	Erased, Filled, Trades int
 	Cheats                 PollStats
 	Board                  BoardStats
+	Room                   RoomStats
 
 	Contacts int           // pulls needed to converge after the network healed
 	Healed   time.Duration // virtual time needed to converge
@@ -157,6 +158,7 @@ func (s Stats) Add(o Stats) Stats {
 	s.Told, s.Delayed = s.Told+o.Told, s.Delayed+o.Delayed
 	s.Erased, s.Filled = s.Erased+o.Erased, s.Filled+o.Filled
 	s.Trades, s.Cheats = s.Trades+o.Trades, s.Cheats.Add(o.Cheats)
+	s.Room = RoomStats{s.Room.Counted + o.Room.Counted, s.Room.SetAside + o.Room.SetAside}
 	s.Board = BoardStats{s.Board.Applied + o.Board.Applied, s.Board.Refused + o.Board.Refused}
 	s.Contacts, s.Healed = max(s.Contacts, o.Contacts), max(s.Healed, o.Healed)
 	return s
