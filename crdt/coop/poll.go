@@ -40,7 +40,7 @@ func (pollRules) superseded() []string {
 
 func (pollRules) depart(s *step, who record.ID) { s.Proposals.Depart(who) }
 
-// managedPollRules is the [module] for changes to open polls, and for templates and discussions.
+// managedPollRules is the [module] for changes to open polls, and for templates.
 type managedPollRules struct{ noRules }
 
 func (managedPollRules) kinds() map[string]kind {
@@ -54,7 +54,9 @@ func (managedPollRules) kinds() map[string]kind {
 	}
 }
 
-func (managedPollRules) schemas() []document.Schema { return proposal.LaterSchemas() }
+func (managedPollRules) schemas() []document.Schema {
+	return []document.Schema{proposal.TemplateSchema()}
+}
 
 func (managedPollRules) superseded() []string { return []string{"manage/no-request", "vote/in-room"} }
 

@@ -276,6 +276,7 @@ func FindAbout(s *coop.State, typed string) (record.ID, error) {
 // moderated has the added schemas whose documents can be hidden and erased like listings and comments.
 var moderated = map[string]bool{
 	deal.ReviewSchemaName: true, member.ProfileSchemaName: true, member.ApplicationSchemaName: true,
+	proposal.TemplateSchemaName: true,
 }
 
 // FindContent returns the ID of the listing, comment, review, profile or application that has an ID prefix.

@@ -16,6 +16,7 @@ const (
 	TaskAnswerAmendment TaskKind = "answer-amendment" // accept or refuse amendments to the user's motion
 	TaskOpenElection    TaskKind = "open-election"    // start an election whose nominations or mandate are ready
 	TaskEndOfTerm       TaskKind = "end-of-term"      // call for nominations for a role whose term is ending
+	TaskSecondChange    TaskKind = "second-change"    // agree that a proposal is extended or withdrawn
 )
 
 // pollTopic is the [topic] of polls.
@@ -26,6 +27,7 @@ func (pollTopic) taskSources() []taskSource {
 		{TaskAnswerAmendment, (*Desk).amendmentTasks},
 		{TaskOpenElection, (*Desk).openElectionTasks},
 		{TaskEndOfTerm, (*Desk).endOfTermTasks},
+		{TaskSecondChange, (*Desk).secondTasks},
 	}
 }
 
@@ -58,7 +60,8 @@ func (pollTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	case proposal.KindProxy:
 		return describePollBody(r, describeProxy)
 	}
-	return nil
+	_, what := readPollChange(r)
+	return what
 }
 
 // describePollBody describes a record whose body is a field list of type B, or returns nil if it is not.
@@ -82,6 +85,12 @@ func (pollTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	}
 	proposals := r.State.Proposals
 	switch kind {
+	case proposal.KindExtend, proposal.KindSecond, proposal.KindAddOption, proposal.KindRemind:
+		r.notifyPollChange(n, r.Load(ref))
+	case document.KindCreate:
+		if c, _ := r.State.Comments.Get(n.ID); OpensDiscussion(r.State, c) && !c.Withdrawn {
+			r.notify(n, WhyAll, c.ID, reason.New("news/discussion", n.by, c.ID))
+		}
 	case document.KindCreateText:
 		doc, _ := r.State.Documents.Get(n.ID)
 		p, ok := proposals.Proposals.Get(doc.About)

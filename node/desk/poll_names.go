@@ -1,13 +1,16 @@
 package desk
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/tally"
+	"coop/node/zone"
 )
 
 // AnswerName returns the label of a fixed answer, such as "stand-aside". See [tally.Type.Answers].
@@ -48,9 +51,12 @@ func FormatSlot(from, until int64) string {
 	return FormatSlotWith(from, until, func(t time.Time) string { return t.Format(time.DateOnly) })
 }
 
-// FormatSlotWith is like [FormatSlot] with another format for days. A slot that begins at midnight and has no end is
-// a whole day.
+// FormatSlotWith is like [FormatSlot] with another format for days. Before [proposal.WholeDay], a day was stored
+// as a slot that begins at its author's midnight and has no end.
 func FormatSlotWith(from, until int64, day func(time.Time) string) string {
+	if whole, ok := (proposal.Choice{From: from, Until: until}).Day(); ok {
+		return day(LocalDay(whole))
+	}
 	const clock = "15:04"
 	begins, ends := time.UnixMilli(from), time.UnixMilli(until)
 	start := day(begins) + " " + begins.Format(clock)
@@ -63,4 +69,24 @@ func FormatSlotWith(from, until int64, day func(time.Time) string) string {
 		return start + "-" + ends.Format(clock)
 	}
 	return start + " .. " + day(ends) + " " + ends.Format(clock)
+}
+
+// LocalDay returns the start of the local day that has the same date as t.
+func LocalDay(t time.Time) time.Time {
+	start := time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.Local)
+	if start.Day() != t.Day() { // a change of the clocks skipped midnight
+		return start.Add(time.Hour)
+	}
+	return start
+}
+
+// ZonesDiffer reports whether the user's clock differs from that of a poll's author or from the co-op's.
+func (d *Desk) ZonesDiffer(poll proposal.Poll) bool {
+	if len(poll.Choices) == 0 {
+		return false
+	}
+	first := time.UnixMilli(poll.Choices[0].From)
+	_, local := first.Zone()
+	_, common := first.In(cmp.Or(zone.Find(d.State.People.Bylaws.Text(member.TimeZone)), time.Local)).Zone()
+	return local != common || int64(local) != poll.Procedure.Offset
 }

@@ -38,9 +38,17 @@ type OpenProposal struct {
 	Until   string `json:"until,omitempty"`   // the last day of the winners' term, as YYYY-MM-DD
 	Follows string `json:"follows,omitempty"` // the id of an earlier poll; an election defaults to its nominations
 	Meeting string `json:"meeting,omitempty"` // the id of the meeting that it belongs to
+
+	// the deadline in place of days, such as "2027-01-14 18:00"; a day alone means its last minute
+	Closes   string `json:"closes,omitempty"`
+	Template string `json:"template,omitempty"` // the name or id of a template that fills in what is left out
 }
 
 func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
+	w, err := w.withTemplate(a.Desk)
+	if err != nil {
+		return nil, err
+	}
 	if w.Draft != "" && w.Text != "" {
 		return nil, reason.New("draft/has-text")
 	}
@@ -78,6 +86,10 @@ func (w OpenProposal) Terms(d *desk.Desk) (proposal.OpenBody, error) {
 
 // PollTerms is like [OpenProposal.Terms], and includes the type and the options.
 func (w OpenProposal) PollTerms(d *desk.Desk) (proposal.Terms, error) {
+	w, err := w.withTemplate(d)
+	if err != nil {
+		return proposal.Terms{}, err
+	}
 	return w.terms(&Author{Desk: d})
 }
 
@@ -109,7 +121,9 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	if d.Rule == "" {
 		d.Rule = proposal.RuleFor(proposal.AllEffects(d.Effects, d.Choices))
 	}
-	err = a.setDeadline(&d, w.Days)
+	if err = a.setDeadline(&d, w.Days); err == nil && w.Closes != "" {
+		d.ClosesAt, err = a.readDeadline(w, d)
+	}
 	return d, err
 }
 
@@ -140,6 +154,23 @@ func (a *Author) setDeadline(t *proposal.Terms, typed int) error {
 	days, err := openDays(a.State.People, typed, t.OpenBody)
 	t.ClosesAt = a.Now.UnixMilli() + days*int64(24*time.Hour/time.Millisecond)
 	return err
+}
+
+// readDeadline returns the moment that w names. It refuses one that the tellers would not honour.
+func (a *Author) readDeadline(w OpenProposal, t proposal.Terms) (int64, error) {
+	at, err := parseDeadline(w.Closes)
+	over := proposal.Proposal{Effects: t.Effects, ClosesAt: at}.Over(a.State.People, a.Now.UnixMilli())
+	switch {
+	case w.Days != 0:
+		return 0, reason.New("deadline/days-or-time")
+	case err != nil:
+		return 0, err
+	case at < over:
+		return 0, reason.New("deadline/too-soon", time.UnixMilli(over).Add(time.Minute))
+	case at > over:
+		return 0, reason.New("manage/too-late", proposal.MaxDays)
+	}
+	return at, nil
 }
 
 // checkNoConflicts refuses a draft in which concurrent edits changed the same words.
@@ -230,7 +261,8 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	poll, now := a.State.Proposals.PollOf(p.ID), a.Now.UnixMilli()
-	if err := p.MayClose(a.State.People, a.Device, a.Held(poll.Began), now); err != nil {
+	err = p.MayClose(a.State.People, a.Device, a.Held(poll.Began), now)
+	if err != nil && !reason.Is(err, "proposal/not-over") { // some polls close before their deadline
 		return nil, err
 	}
 	held := func(id record.ID) (int64, bool) { return a.Held(id), true }
@@ -244,18 +276,34 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	return []Statement{{Kind: kind, Body: body}}, nil
 }
 
-// WithdrawProposal withdraws one of this member's open proposals, if nobody else has
-// voted on it.
+// WithdrawProposal withdraws one of this member's open proposals. If others have voted
+// on it and it has effects, it stays open until one of them agrees. See [SecondChange].
 type WithdrawProposal struct {
 	Proposal string `json:"proposal"`
 }
 
 func (w WithdrawProposal) Statements(a *Author) ([]Statement, error) {
+	return WithdrawPoll{Proposal: w.Proposal}.Statements(a)
+}
+
+// WithdrawPoll is [WithdrawProposal] with an explanation that all members can read.
+type WithdrawPoll struct {
+	Proposal string `json:"proposal"`
+	Note     string `json:"note,omitempty"`
+}
+
+func (w WithdrawPoll) Statements(a *Author) ([]Statement, error) {
 	p, err := desk.FindProposal(a.State, w.Proposal)
 	if err != nil {
 		return nil, err
 	}
-	return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
+	plain, note := singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), text.Line(w.Note)
+	votedOn := reason.Is(a.Coop.Try(a.Device, plain[0].Kind, plain[0].Body), "proposal/voted-on")
+	if note != "" || votedOn && a.State.People.Has(member.ManagedPolls) {
+		b := proposal.WithdrawBody{Poll: p.ID, Note: note}
+		return fieldStatement(proposal.KindWithdrawPoll, b), a.State.People.Need(member.ManagedPolls)
+	}
+	return plain, nil
 }
 
 // DraftProposal creates a draft that all members can edit before it is proposed.

@@ -51,6 +51,10 @@ func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
 		}
 		t.Choices = append(t.Choices, c)
 	}
+	if len(t.Choices) > 0 && t.Choices[0].From != 0 && a.State.People.Has(member.ManagedPolls) {
+		_, offset := time.UnixMilli(t.Choices[0].From).Zone()
+		t.Offset = int64(offset)
+	}
 	if err := a.readElection(w, t); err != nil {
 		return err
 	}
@@ -70,6 +74,10 @@ func (a *Author) readOption(o PollOption, t tally.Type) (c proposal.Choice, err 
 	if c.Text = text.Line(o.Text); o.When != "" {
 		if c.From, c.Until, err = parseSlot(o.When); err != nil {
 			return c, err
+		}
+		// Programs that lack these rules would show a whole day as a slot of 24 hours.
+		if from, until, isDay := parseWholeDay(o.When); isDay && a.State.People.Has(member.ManagedPolls) {
+			c.From, c.Until = from, until
 		}
 	}
 	if o.Person != "" {

@@ -34,6 +34,9 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 	}
 	poll, why := a.State.Proposals.PollOf(p.ID), text.Line(w.Reason)
 	if w.Revision != 0 && w.Revision != int(poll.Revision) {
+		if !poll.Type.Motion() {
+			return nil, reason.New("vote/option-added")
+		}
 		return nil, reason.New("vote/amended")
 	}
 	names := desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)
@@ -193,10 +196,12 @@ func (b ballotReader) option(typed string) (int, error) {
 	if numbered && typed[0] == '#' {
 		return n - 1, nil
 	}
+	dayFrom, dayUntil, isDay := parseWholeDay(typed)
 	from, until, notTime := parseSlot(typed)
 	for _, matches := range []func(int, proposal.Choice) bool{
 		func(i int, _ proposal.Choice) bool { return text.Same(b.names[i], typed) },
 		func(_ int, c proposal.Choice) bool { return c.Text != "" && text.Same(c.Text, typed) },
+		func(_ int, c proposal.Choice) bool { return isDay && c.From == dayFrom && c.Until == dayUntil },
 		func(_ int, c proposal.Choice) bool {
 			return notTime == nil && c.From == from && (until == 0 || c.Until == until)
 		},

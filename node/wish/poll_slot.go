@@ -5,13 +5,40 @@ import (
 	"time"
 
 	"coop/crdt/listing"
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 )
+
+// maxOvernight is the longest slot that may end on the next day without saying so. A longer one, such as 20:00-18:00,
+// is more likely a mistake.
+const maxOvernight = 16 * time.Hour
+
+// parseWholeDay parses a date without a time. See [proposal.WholeDay].
+func parseWholeDay(typed string) (from, until int64, ok bool) {
+	typed = strings.TrimSpace(typed)
+	day, ok := listing.ParseDay(typed, time.UTC)
+	from, until = proposal.WholeDay(day.Date())
+	return from, until, ok && from > 0 && !strings.Contains(typed, ":")
+}
+
+// parseDeadline parses a moment to Unix milliseconds. A day alone means its last minute.
+func parseDeadline(typed string) (int64, error) {
+	full := strings.TrimSpace(typed)
+	if _, _, isDay := parseWholeDay(typed); isDay {
+		full += " 23:59"
+	}
+	at, ok := parseMoment(full)
+	if !ok {
+		return 0, reason.New("deadline/unreadable", typed)
+	}
+	return at.UnixMilli(), nil
+}
 
 // parseSlot parses a day or a time slot to Unix milliseconds. See [PollOption.When] for the forms. Without an end,
 // until is 0.
 func parseSlot(typed string) (from, until int64, err error) {
 	start, end, hasEnd := strings.Cut(strings.ReplaceAll(strings.TrimSpace(typed), "–", "-"), "..")
+	oneDay := !hasEnd
 	if day, clocks, _ := strings.Cut(start, " "); !hasEnd && strings.Contains(clocks, "-") {
 		first, last, _ := strings.Cut(clocks, "-")
 		start, end, hasEnd = day+" "+first, day+" "+last, true
@@ -24,6 +51,9 @@ func parseSlot(typed string) (from, until int64, err error) {
 		return begins.UnixMilli(), 0, nil
 	}
 	ends, ok := parseMoment(end)
+	if next := ends.AddDate(0, 0, 1); ok && oneDay && next.Sub(begins) <= maxOvernight {
+		ends = next
+	}
 	switch {
 	case !ok:
 		return 0, 0, reason.New("option/time", typed)

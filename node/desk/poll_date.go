@@ -1,0 +1,52 @@
+package desk
+
+import (
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+// ChosenDate is the winner of a time poll.
+type ChosenDate struct {
+	Start, End time.Time // End is zero if the option has none
+	WholeDay   bool
+	Meeting    record.ID // the meeting around that time with the poll's title, or zero
+	Secretary  record.ID // someone other than the user who can come, or zero
+}
+
+// ChosenDate returns the winner of p, if it is a time poll that has one.
+func (d *Desk) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
+	proposals := d.State.Proposals
+	poll := proposals.PollOf(p.ID)
+	if poll.Type != tally.TypeTime || p.Status != proposal.StatusPassed || len(poll.Winners) == 0 {
+		return date, false
+	}
+	winner := poll.Winners[0]
+	c := poll.Choices[winner]
+	date.Start = time.UnixMilli(c.From)
+	if day, whole := c.Day(); whole {
+		date.Start, date.WholeDay = LocalDay(day), true
+	} else if c.Until != 0 {
+		date.End = time.UnixMilli(c.Until)
+	} else {
+		date.WholeDay = date.Start.Equal(LocalDay(date.Start))
+	}
+	for m := range d.State.Meetings.Newest() {
+		if m.Title == p.Title && !m.Cancelled && time.UnixMilli(m.Start).Sub(date.Start).Abs() < 2*day {
+			date.Meeting = m.ID
+		}
+	}
+	for _, voter := range p.Voters {
+		vote, voted := proposals.Voted(p.ID, voter)
+		m, _ := d.State.People.Members.Get(voter)
+		marks := proposals.MarkingOf(vote).Marks
+		comes := voted && winner < len(marks) && marks[winner] != tally.TimeNo
+		if comes && voter != d.Me.ID && d.State.People.InGoodStanding(m) {
+			date.Secretary = voter
+			break
+		}
+	}
+	return date, true
+}

@@ -1,0 +1,55 @@
+package desk
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"coop/crdt/coop"
+	"coop/crdt/listing"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+)
+
+// OpensDiscussion reports whether c starts a discussion of its own. Such a comment is about the co-op itself, and its
+// first line is the title. It is edited, hidden and erased like any other.
+func OpensDiscussion(s *coop.State, c listing.Comment) bool {
+	return c.ID != record.ID{} && c.About == s.People.Coop
+}
+
+// DiscussionTitle returns the title of the discussion that c opens, or its ID if its text may not be shown.
+func DiscussionTitle(s *coop.State, c listing.Comment) string {
+	title, _, _ := strings.Cut(c.Text, "\n")
+	if c.Withdrawn || s.Hidden.Has(c.ID) {
+		title = ""
+	}
+	return cmp.Or(fmt.Sprintf("%.*s", proposal.MaxTitleLen, text.Line(title)), c.ID.Short())
+}
+
+// FindDiscussion returns the opening comment of the discussion that has an ID prefix.
+func FindDiscussion(s *coop.State, typed string) (listing.Comment, error) {
+	none := reason.New("discussion/none", typed)
+	c, err := findRow(s.Comments, typed, none)
+	if err == nil && !OpensDiscussion(s, c) {
+		err = none
+	}
+	return c, orErased(s, typed, err)
+}
+
+func (pollTopic) identify(s *coop.State, id record.ID) Thing {
+	if c, _ := s.Comments.Get(id); OpensDiscussion(s, c) {
+		return Thing{Kind: "discussion", ID: id, Title: DiscussionTitle(s, c)}
+	}
+	return Thing{}
+}
+
+func (pollTopic) searchable(d *Desk) (ids []record.ID) {
+	for id, c := range d.State.Comments.All() {
+		if OpensDiscussion(d.State, c) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}

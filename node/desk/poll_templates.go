@@ -1,0 +1,74 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+	"coop/crdt/text"
+)
+
+// MaxPollTemplates is how many of one person's templates are shown, newest first.
+const MaxPollTemplates = 20
+
+// PollOutline is what a template keeps of a poll. As JSON, it is also the file that shares it with another co-op.
+type PollOutline struct {
+	Name    string   `json:"name"`
+	Type    string   `json:"type,omitempty"` // simple by default
+	Title   string   `json:"title,omitempty"`
+	Text    string   `json:"text,omitempty"`
+	Options []string `json:"options,omitempty"`
+	Seats   int      `json:"seats,omitempty"`
+	Top     int      `json:"top,omitempty"`
+	Days    int      `json:"days,omitempty"` // the voting period; 0 uses the default of the bylaws
+}
+
+// PollTemplate is a saved [PollOutline].
+type PollTemplate struct {
+	PollOutline
+	ID, Author record.ID
+}
+
+// PollTemplates returns the templates that are neither hidden nor being erased, by name.
+func (d *Desk) PollTemplates() (all []PollTemplate) {
+	shown := map[record.ID]int{}
+	for doc := range d.State.DocumentsAbout(proposal.TemplateSchemaName, record.ID{}) {
+		author, _ := d.State.People.Person(doc.Owner)
+		if shown[author.ID] == MaxPollTemplates || d.State.Hidden.Has(doc.ID) || d.State.Erasures.Has(doc.ID) {
+			continue
+		}
+		shown[author.ID]++
+		v, _ := d.Coop.Library().Value(doc.ID)
+		o := PollOutline{
+			Name: text.Line(v.Text("name")), Type: v.Text("type"), Title: v.Text("title"), Text: v.Text("text"),
+			Options: strings.FieldsFunc(v.Text("options"), func(r rune) bool { return r == '\n' }),
+			Seats:   int(v.Int("seats")), Top: int(v.Int("top")), Days: int(v.Int("days")),
+		}
+		if o.Name != "" && tally.Type(o.Type).Known() {
+			all = append(all, PollTemplate{o, doc.ID, author.ID})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b PollTemplate) int {
+		return cmp.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
+	})
+	return all
+}
+
+// FindPollTemplate returns the template that has a name or an ID prefix.
+func (d *Desk) FindPollTemplate(typed string) (PollTemplate, error) {
+	typed = text.Line(typed)
+	found := slices.DeleteFunc(d.PollTemplates(), func(t PollTemplate) bool {
+		return !text.Same(t.Name, typed) && (len(typed) < minPrefix || !strings.HasPrefix(t.ID.String(), typed))
+	})
+	switch len(found) {
+	case 0:
+		return PollTemplate{}, reason.New("template/none", typed)
+	case 1:
+		return found[0], nil
+	}
+	return PollTemplate{}, reason.New("template/several", typed)
+}

@@ -1,0 +1,43 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+// MeetAsPolled calls a meeting at the time that won a poll, with the poll's title and with its text as the agenda.
+type MeetAsPolled struct {
+	Proposal  string `json:"proposal"`
+	Time      string `json:"time,omitempty"` // when it starts, such as "18:00"; required if a whole day won
+	Place     string `json:"place,omitempty"`
+	Secretary string `json:"secretary,omitempty"` // a name or id; by default, someone who can come
+}
+
+func (w MeetAsPolled) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindProposal(a.State, w.Proposal)
+	date, won := a.ChosenDate(p)
+	switch {
+	case err != nil:
+		return nil, err
+	case !won:
+		return nil, reason.New("date/no-winner")
+	case date.Meeting != record.ID{}:
+		return nil, reason.New("date/called", date.Meeting)
+	case date.WholeDay && w.Time == "":
+		return nil, reason.New("date/needs-time")
+	}
+	agenda, _ := desk.TextOf(a.Coop, p) // the title will do
+	call := CallMeeting{
+		Title: p.Title, Agenda: cmp.Or(strings.TrimSpace(agenda), p.Title), Place: w.Place, Secretary: w.Secretary,
+		Start: date.Start.Format(time.DateOnly) + " " + cmp.Or(w.Time, date.Start.Format("15:04")),
+	}
+	if w.Secretary == "" && date.Secretary != (record.ID{}) {
+		call.Secretary = date.Secretary.String()
+	}
+	return call.Statements(a)
+}

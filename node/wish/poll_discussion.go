@@ -1,0 +1,26 @@
+package wish
+
+import (
+	"cmp"
+	"strings"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// StartDiscussion starts a discussion that belongs to no proposal or draft. See [desk.OpensDiscussion].
+type StartDiscussion struct {
+	Title string `json:"title"`
+	Text  string `json:"text,omitempty"` // "@Name" mentions and notifies a member
+}
+
+func (w StartDiscussion) Statements(a *Author) ([]Statement, error) {
+	title := text.Line(w.Title)
+	whole := strings.TrimSpace(title + "\n\n" + desk.StoreMentions(a.State, w.Text))
+	ops, err := listing.NewComment(a.State.People.Coop, whole)
+	err = cmp.Or(a.State.People.Need(member.ManagedPolls), proposal.CheckTitle(title), err)
+	return createDocument(listing.CommentSchemaName, ops), err
+}

@@ -1,0 +1,109 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// findManaged returns a proposal for which the user may write a record of the given kind.
+func (a *Author) findManaged(typed, kind string) (proposal.Proposal, error) {
+	p, err := desk.FindProposal(a.State, typed)
+	if err := cmp.Or(a.State.People.Need(member.ManagedPolls), err); err != nil {
+		return p, err
+	}
+	return p, a.State.Proposals.Manageable(a.State.People, p, a.Me.ID, kind)
+}
+
+// ExtendProposal moves the deadline of one of this member's open proposals. If others have voted on it and it has
+// effects, one of them must agree. See [SecondChange].
+type ExtendProposal struct {
+	Proposal string `json:"proposal"`
+	Days     int    `json:"days,omitempty"`   // added to the deadline, or to the present time if that is later
+	Closes   string `json:"closes,omitempty"` // the new deadline in place of days, such as "2027-01-14 18:00"
+	Note     string `json:"note,omitempty"`   // an explanation that all members can read
+}
+
+func (w ExtendProposal) Statements(a *Author) ([]Statement, error) {
+	p, err := a.findManaged(w.Proposal, proposal.KindExtend)
+	b, now := proposal.ExtendBody{Poll: p.ID, Note: text.Line(w.Note)}, a.Now.UnixMilli()
+	switch err = cmp.Or(err, a.checkClock()); {
+	case err != nil:
+	case w.Days < 0, (w.Days == 0) == (w.Closes == ""):
+		err = reason.New("deadline/days-or-time")
+	case w.Days > proposal.MaxDays:
+		err = reason.New("manage/too-late", proposal.MaxDays)
+	case w.Days > 0:
+		b.ClosesAt = time.UnixMilli(max(p.ClosesAt, now)).AddDate(0, 0, w.Days).UnixMilli()
+	default:
+		if b.ClosesAt, err = parseDeadline(w.Closes); err == nil && b.ClosesAt <= now {
+			err = reason.New("manage/not-later")
+		}
+	}
+	return fieldStatement(proposal.KindExtend, b), err
+}
+
+// SecondChange agrees to an author's request to extend or withdraw their proposal.
+type SecondChange struct {
+	Proposal string `json:"proposal"`
+	Request  string `json:"request,omitempty"` // the full id of the request that the user saw; any other is refused
+	Cancel   bool   `json:"cancel,omitempty"`  // takes back the user's own request instead
+}
+
+func (w SecondChange) Statements(a *Author) ([]Statement, error) {
+	p, err := desk.FindProposal(a.State, w.Proposal)
+	request := a.State.Proposals.PollOf(p.ID).Procedure.Request.Record
+	if err == nil && w.Request != "" && w.Request != request.String() {
+		err = reason.New("manage/no-request")
+	}
+	b := proposal.SecondBody{Poll: p.ID, Request: request, Cancel: w.Cancel}
+	return fieldStatement(proposal.KindSecond, b), cmp.Or(a.State.People.Need(member.ManagedPolls), err)
+}
+
+// AddOption adds an option to one of this member's open polls. See [PollOption] for its fields.
+type AddOption struct {
+	Proposal string `json:"proposal"`
+	Text     string `json:"text,omitempty"`
+	When     string `json:"when,omitempty"`
+	Person   string `json:"person,omitempty"`
+}
+
+func (w AddOption) Statements(a *Author) ([]Statement, error) {
+	p, err := a.findManaged(w.Proposal, proposal.KindAddOption)
+	if err != nil {
+		return nil, err
+	}
+	typed := PollOption{Text: w.Text, When: w.When, Person: w.Person}
+	c, err := a.readOption(typed, a.State.Proposals.PollOf(p.ID).Type)
+	b := proposal.OptionBody{Poll: p.ID, Text: c.Text, From: c.From, Until: c.Until, Person: c.Person}
+	return fieldStatement(proposal.KindAddOption, b), err
+}
+
+// RemindVoters notifies those who have not voted on one of this member's open proposals.
+type RemindVoters struct {
+	Proposal string `json:"proposal"`
+}
+
+// reminderPause is the least time between two reminders about one poll.
+const reminderPause = 12 * time.Hour
+
+func (w RemindVoters) Statements(a *Author) ([]Statement, error) {
+	p, err := a.findManaged(w.Proposal, proposal.KindRemind)
+	silent := func(voter record.ID) bool { return voter != a.Me.ID && a.State.Proposals.Asked(p, voter) }
+	recent := func(c proposal.Change) bool { return a.Now.Sub(time.UnixMilli(c.Time)).Abs() < reminderPause }
+	switch {
+	case err != nil:
+	case !slices.ContainsFunc(p.Voters, silent):
+		err = reason.New("manage/all-voted")
+	case slices.ContainsFunc(a.State.Proposals.PollOf(p.ID).Procedure.ChangesOf(proposal.KindRemind), recent):
+		err = reason.New("manage/just-reminded", int(reminderPause.Hours()))
+	}
+	return fieldStatement(proposal.KindRemind, proposal.RemindBody{Poll: p.ID}), err
+}

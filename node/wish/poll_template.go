@@ -1,0 +1,122 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/document"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// SavePollTemplate saves a template that every member can use. It replaces this member's template of the same name.
+type SavePollTemplate struct {
+	desk.PollOutline
+	// the id of a poll that supplies everything but the name. Its dates, candidates and effects are left out
+	Proposal string `json:"proposal,omitempty"`
+}
+
+func (w SavePollTemplate) Statements(a *Author) ([]Statement, error) {
+	o, err := w.outline(a)
+	if err := cmp.Or(a.State.People.Need(member.ManagedPolls), err, checkOutline(o)); err != nil {
+		return nil, err
+	}
+	ops := func(old document.Value) ([]document.Op, error) {
+		return slices.Concat([]document.Op{
+			document.Put("name", o.Name), document.Put("type", o.Type), document.Put("title", o.Title),
+			document.PutInt("seats", int64(o.Seats)), document.PutInt("top", int64(o.Top)),
+			document.PutInt("days", int64(o.Days)),
+		}, document.Diff("text", old.Text("text"), o.Text),
+			document.Diff("options", old.Text("options"), strings.Join(o.Options, "\n"))), nil
+	}
+	own := slices.DeleteFunc(a.PollTemplates(), func(t desk.PollTemplate) bool { return t.Author != a.Me.ID })
+	if i := slices.IndexFunc(own, func(t desk.PollTemplate) bool { return text.Same(t.Name, o.Name) }); i >= 0 {
+		return a.editDocument(own[i].ID, ops)
+	}
+	if len(own) >= desk.MaxPollTemplates {
+		return nil, reason.New("template/too-many", desk.MaxPollTemplates)
+	}
+	created, err := ops(document.Value{})
+	return createDocument(proposal.TemplateSchemaName, created), err
+}
+
+// outline returns the tidied content of the template.
+func (w SavePollTemplate) outline(a *Author) (desk.PollOutline, error) {
+	o := w.PollOutline
+	o.Name, o.Title, o.Options = text.Line(o.Name), text.Line(o.Title), nil
+	if w.Proposal == "" {
+		for _, option := range w.Options {
+			o.Options = append(o.Options, text.Line(option))
+		}
+		o.Type = cmp.Or(o.Type, string(tally.TypeSimple))
+		return o, nil
+	}
+	p, err := desk.FindProposal(a.State, w.Proposal)
+	if err != nil {
+		return o, err
+	}
+	poll := a.State.Proposals.PollOf(p.ID)
+	o.Type, o.Title, o.Seats, o.Top = string(poll.Type), p.Title, poll.Seats, poll.Top
+	const day = 24 * time.Hour
+	o.Days = min(max(0, int(time.UnixMilli(p.ClosesAt).Sub(time.UnixMilli(p.Opened)).Round(day)/day)), proposal.MaxDays)
+	for _, c := range poll.Choices {
+		if c.Text != "" && c.From == 0 {
+			o.Options = append(o.Options, c.Text)
+		}
+	}
+	o.Text, err = desk.TextOf(a.Coop, p)
+	return o, err
+}
+
+// checkOutline checks what it can before the poll is complete.
+func checkOutline(o desk.PollOutline) error {
+	switch kind := tally.Type(o.Type); {
+	case proposal.CheckTitle(o.Name) != nil:
+		return reason.New("template/name", proposal.MaxTitleLen)
+	case !kind.Known(), len(o.Options) > kind.MaxOptions():
+		return tally.Contest{Type: kind, Options: make([]tally.Candidate, len(o.Options))}.Check()
+	case min(o.Seats, o.Top, o.Days) < 0:
+		return reason.New("template/negative")
+	case o.Days > proposal.MaxDays:
+		return reason.New("manage/too-late", proposal.MaxDays)
+	}
+	return nil
+}
+
+// DeletePollTemplate erases one of this member's templates.
+type DeletePollTemplate struct {
+	Template string `json:"template"` // its name or id
+}
+
+func (w DeletePollTemplate) Statements(a *Author) ([]Statement, error) {
+	t, err := a.FindPollTemplate(w.Template)
+	return singleStatement(coop.KindErase, coop.EraseBody{Doc: t.ID}), err
+}
+
+// withTemplate fills in what w leaves out from its template, if it names one.
+func (w OpenProposal) withTemplate(d *desk.Desk) (OpenProposal, error) {
+	if w.Template == "" {
+		return w, nil
+	}
+	t, err := d.FindPollTemplate(w.Template)
+	w.Type, w.Seats, w.Top = cmp.Or(w.Type, t.Type), cmp.Or(w.Seats, t.Seats), cmp.Or(w.Top, t.Top)
+	if w.Draft == "" {
+		w.Title, w.Text = cmp.Or(w.Title, t.Title, t.Name), cmp.Or(w.Text, t.Text)
+	}
+	if w.Closes == "" && w.Meeting == "" {
+		w.Days = cmp.Or(w.Days, t.Days)
+	}
+	if len(w.Options) == 0 {
+		for _, option := range t.Options {
+			w.Options = append(w.Options, PollOption{Text: option})
+		}
+	}
+	return w, err
+}
