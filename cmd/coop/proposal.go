@@ -369,6 +369,7 @@ func printProposal(t *terminal, p api.Proposal) {
 	t.printFields("status", status, "rule", t.word(p.Rule), "votes", describeTally(t, p), "by", p.Author.Name,
 		"opened", t.when(p.Opened), "closes", t.optionalTime(p.ClosesAt), "record", confirmed, "id", p.ID.String())
 	printPollFacts(t, p)
+	printAgendaItem(t, p.Item)
 	for _, e := range p.Effects {
 		t.printFields("change", formatMessage(e.Does), "erases", e.Erases, "code", e.Words, "failed",
 			formatMessage(e.Failed))

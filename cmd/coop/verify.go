@@ -119,6 +119,8 @@ func (t *terminal) printAudit(a api.Audited) {
 	switch {
 	case a.Proposal != nil:
 		printProposal(t, *a.Proposal)
+	case a.Minutes != nil:
+		printMinutes(t, *a.Minutes)
 	case a.Record != nil:
 		printSignedRecord(t, *a.Record)
 	default:

@@ -124,6 +124,9 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	if err = a.setDeadline(&d, w.Days); err == nil && w.Closes != "" {
 		d.ClosesAt, err = a.readDeadline(w, d)
 	}
+	if w.Days == 0 {
+		a.lastUntilMeeting(&d)
+	}
 	return d, err
 }
 

@@ -49,6 +49,8 @@ type Audited struct {
 	Payments   []Payment   `json:"payments,omitempty"`
 	Record     *Signed     `json:"record,omitempty"` // may be uncommitted, and says so if it is
 
+	Minutes *MeetingMinutes `json:"minutes,omitempty"` // if Record called a meeting
+
 	Format0 bool `json:"format0,omitempty"` // the file is from release 3a2c32c and was checked by its rules
 	// Incomplete says why the results may be wrong. If it is set, the check has failed.
 	Incomplete *Said       `json:"incomplete,omitempty"`
@@ -108,7 +110,9 @@ func Examine(file []byte) (Audited, error) {
 	if err != nil {
 		return Audited{}, err
 	}
-	return committedView(report.Coop, defaultSpeaker).auditReport(report, report.Subject)
+	out, err := committedView(report.Coop, defaultSpeaker).auditReport(report, report.Subject)
+	out.Minutes = auditedMinutes(report, file)
+	return out, err
 }
 
 // Failure returns [Audited.Incomplete] as an error, or nil if the results are complete.

@@ -76,6 +76,8 @@ type (
 
 		// set for a proposal to suspend someone; only in a single-proposal response
 		Hearing *Hearing `json:"hearing,omitempty"`
+
+		Item *AgendaItem `json:"item,omitempty"` // set if a meeting must conclude it
 	}
 
 	// Mine is the relation of this node's member to a proposal.
@@ -455,6 +457,7 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot
 	}
 	out.Mine = v.ownRelation(p)
+	out.Item = describeItem(v, &out, p)
 	if !out.Minuted {
 		act := v.State.Proposals.PollOf(p.ID).Began
 		if ok {
