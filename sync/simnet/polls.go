@@ -104,6 +104,9 @@ func (n *Node) writeBackdated(kind string, body []byte) record.ID {
 func checkBallots(s *coop.Acts) error {
 	for id, poll := range s.Proposals.Polls.All() {
 		p, _ := s.Proposals.Proposals.Get(id)
+		if s.Proposals.PollOf(id).Procedure.InRoom {
+			continue // papers have no names; package activity checks them
+		}
 		counted := map[record.ID][]int{}
 		for _, v := range s.Proposals.Recount(s.People, p).First.Votes {
 			if _, twice := counted[v.Voter]; twice {
@@ -117,6 +120,9 @@ func checkBallots(s *coop.Acts) error {
 				holder = voter
 			}
 			want, votes := expectedMarks(s.Proposals, poll, holder)
+			if v, separate := s.Proposals.ProxyBallot(poll, voter, holder); separate {
+				want, votes = s.Proposals.MarkingOf(v).Marks, true
+			}
 			if got, counts := counted[voter]; counts != votes || !slices.Equal(got, want) {
 				return fmt.Errorf("poll %s counts %v for %s, not %v", id.Short(), got, voter.Short(), want)
 			}

@@ -141,6 +141,9 @@ func TestElectionInMinutes(t *testing.T) {
 	for i, second := range []string{"Mill", "Dairy", "Dairy"} {
 		c.houses[i].Does(wish.CastBallot{Proposal: id.String(), Choices: []string{"Farm", second}})
 	}
+	for _, officer := range c.houses[:2] {
+		officer.Does(wish.ConcludeItem{Proposal: id.String()})
+	}
 	c.closeAfter(15 * 24 * time.Hour)
 	at := "/meetings/" + meeting
 	checkPageTexts(t, c.people[1], at, "Suppliers · Decided")

@@ -91,7 +91,14 @@ func TestSweepWorkerCoop(t *testing.T) {
 	start := dates.Poll.Options[3].From.Local()
 	meeting := w.callMeeting(start)
 	election := w.voteForBoard(meeting)
-	w.closeAfter(start.Add(time.Hour).Sub(w.ana.Now()))
+	w.sync()
+	for _, h := range w.houses {
+		h.Sleep(start.Add(time.Hour).Sub(h.Now()))
+	}
+	for _, officer := range w.people[:2] {
+		officer.post(strings.Replace(election, "decisions", "items", 1), "do", "close")
+	}
+	w.closeAfter(time.Minute)
 	w.checkBoard(election)
 	w.holdMeeting(meeting)
 }
