@@ -377,6 +377,9 @@ func printProposal(t *terminal, p api.Proposal) {
 	}
 	printPapers(t, p.Attachments)
 	t.printFields("warning", tellerRemovalWarning(t, p))
+	for _, power := range p.Powers {
+		t.printFields("warning", line(power.Text))
+	}
 	t.printText(p.Text)
 	if p.TextUnread != nil {
 		fmt.Fprintln(t.out, t.tr("! the text cannot be shown (%s). Ask its author before you vote",

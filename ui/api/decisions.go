@@ -57,6 +57,8 @@ type (
 		Silent     []Who  `json:"silent,omitempty"` // the people who have not voted, except those who left
 		Minuted    bool   `json:"minuted"`          // whether its status is confirmed
 		Waits      *Said  `json:"waits,omitempty"`  // what confirmation is waiting for
+		// what it would let an always-on node do
+		Powers []*Said `json:"powers,omitempty"`
 		// tellers whom it would remove although a forced change appointed them after it was opened
 		Unseats  []Who     `json:"unseats,omitempty"`
 		Comments []Comment `json:"comments,omitempty"`
@@ -464,6 +466,9 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 			act = p.Decided
 		}
 		out.Waits = v.pendingReason(act)
+	}
+	for _, power := range v.HostPowers(proposal.AllEffects(p.Effects, v.State.Proposals.PollOf(p.ID).Choices)) {
+		out.Powers = append(out.Powers, v.localize(power))
 	}
 	if who := v.Unseats(p); who != nil {
 		out.Unseats = v.whos(who)
