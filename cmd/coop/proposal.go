@@ -76,6 +76,7 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 	fs.StringArrayVar(&w.Effects, "effect", nil, "a change to make if the proposal passes (repeatable)")
 	fs.StringVar(&w.Rule, "rule", "", "ordinary, governance or constitutional (default: the lowest rule allowed)")
 	fs.IntVar(&w.Days, "days", 0, "how many days voting stays open (default: set by the bylaws)")
+	fs.StringVar(&w.Board, "board", "", "the board that decides it (default: all members)")
 	poll.add(fs, &w)
 	c.Long += "\n\n" + effectsHelp(t) + "\n\n" + t.tr(placeholderHelp)
 	return c

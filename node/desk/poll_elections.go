@@ -82,7 +82,7 @@ func (d *Desk) UnderElection(role string) *proposal.Proposal {
 
 // Roles returns, sorted, the built-in roles and all others that are held, or that an election is about.
 func (d *Desk) Roles() []string {
-	roles := member.OfficesIn(d.State.People.Rules)
+	roles := append(d.SeatRoles(), member.OfficesIn(d.State.People.Rules)...)
 	for _, m := range d.State.People.Members.All() {
 		roles = append(roles, m.Offices...)
 	}

@@ -38,6 +38,7 @@ type OpenProposal struct {
 	Until   string `json:"until,omitempty"`   // the last day of the winners' term, as YYYY-MM-DD
 	Follows string `json:"follows,omitempty"` // the id of an earlier poll; an election defaults to its nominations
 	Meeting string `json:"meeting,omitempty"` // the id of the meeting that it belongs to
+	Board   string `json:"board,omitempty"`   // the name of the board that decides it in place of the members
 
 	// the deadline in place of days, such as "2027-01-14 18:00"; a day alone means its last minute
 	Closes   string `json:"closes,omitempty"`
@@ -113,6 +114,9 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 		return d, err
 	}
 	if err := a.readPoll(w, &d); err != nil {
+		return d, err
+	}
+	if err := a.fitToBoard(w.Board, &d); err != nil {
 		return d, err
 	}
 	if err := a.checkEffectsApply(d.Effects); err != nil {

@@ -47,7 +47,7 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 	if poll.Type.Stance(marks) == tally.InFavour || len(poll.Choices) > 0 {
 		err = checkRulesKnown(proposal.AllEffects(p.Effects, poll.Choices)...)
 	}
-	if err := cmp.Or(err, poll.CheckBallot(marks, why), a.checkVotingGoesOn(p)); err != nil {
+	if err := cmp.Or(err, a.CheckEntitled(p), poll.CheckBallot(marks, why), a.checkVotingGoesOn(p)); err != nil {
 		return nil, err
 	}
 	kind, body := poll.BallotRecord(poll.Revision, marks, why)

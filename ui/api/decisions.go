@@ -76,8 +76,11 @@ type (
 		Type string `json:"type,omitempty"`
 		Poll *Poll  `json:"poll,omitempty"` // absent if it was opened under rules version 1
 
-		// set for a proposal to suspend someone; only in a single-proposal response
+		// set for a proposal against someone; only in a single-proposal response
 		Hearing *Hearing `json:"hearing,omitempty"`
+
+		Decider *Decider      `json:"decider,omitempty"`  // absent in a co-op without boards or classes
+		ByClass []ClassResult `json:"by_class,omitempty"` // only in a single-proposal response
 
 		Item *AgendaItem `json:"item,omitempty"` // set if a meeting must conclude it
 	}
@@ -314,7 +317,7 @@ func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged b
 	v.fillVotes(&out, p, abridged)
 	out.Attachments, out.MayAttach = v.papers(p.ID), v.State.CheckAttach(v.Me, p.ID) == nil
 	out.Comments, out.MoreComments = v.comments(p.ID)
-	out.Hearing = describeHearing(v, p, out.Comments)
+	out.Hearing, out.ByClass = describeHearing(v, p, out.Comments), resultsByClass(v, p, out.Result)
 	if out.Mine != nil && p.Status == proposal.StatusOpen {
 		v.fillMine(out.Mine, p)
 	}
@@ -326,7 +329,7 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	proposals := v.State.Proposals
 	poll := proposals.PollOf(p.ID)
 	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
-	if why := v.Coop.Try(v.Device, kind, vote); why != nil {
+	if why := cmp.Or(v.CheckEntitled(p), v.Coop.Try(v.Device, kind, vote)); why != nil {
 		out.NoVote = v.localize(reason.Of(why))
 	} else if !proposals.AcceptsVotes(p.ID) {
 		out.NoVote = v.localize(reason.New("vote/closed"))
@@ -442,6 +445,7 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 		DisplayTitle: v.DisplayTitle(p),
 	}
 	v.fillCount(&out, p)
+	out.Decider = describeDecider(v, p)
 	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
 	out.Turnout = out.Result.Turnout.Needed
 	for i, e := range p.Effects {

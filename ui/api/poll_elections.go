@@ -27,6 +27,8 @@ type (
 		Nominations *Decision `json:"nominations,omitempty"` // closed nominations that await their election
 		Nominees    []Who     `json:"nominees,omitempty"`    // their candidates
 		Mandate     *Mandate  `json:"mandate,omitempty"`     // a mandate that has not been used
+
+		Seats int `json:"seats,omitempty"` // the seats on a board that it stands for
 	}
 
 	// Mandate allows one member to open one election to a role.
@@ -58,6 +60,9 @@ func listElectedRoles(v *View, _ Nothing) (out RolesA, err error) {
 			role.Mandate = &Mandate{
 				Decision: v.decision(decision), Convener: v.who(m.Convener), Seats: int(m.Seats), Type: string(m.Type),
 			}
+		}
+		if _, seats, ok := people.SeatsOf(name); ok {
+			role.Seats = int(seats.Count)
 		}
 		out.Roles = append(out.Roles, role)
 	}

@@ -104,7 +104,7 @@ func (p newPollPage) DefaultSeats() int {
 	if p.Role.Mandate != nil {
 		return p.Role.Mandate.Seats
 	}
-	return max(1, len(p.Role.Holders))
+	return max(1, len(p.Role.Holders), p.Role.Seats)
 }
 
 // DefaultTop returns the highest score, or the number of dots, that the form suggests.
