@@ -1,10 +1,12 @@
 package activity_test
 
 import (
+	"slices"
 	"testing"
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
+	"coop/crdt/record"
 	"coop/sync/activity"
 )
 
@@ -49,24 +51,34 @@ func (w *world) passOnBoard(a *activity.Actor, outcomes map[string]int) {
 	}
 }
 
-// prepareFor does what an effect on a board, a class or a hearing needs in order to succeed, which is rare by chance.
+// prepareFor takes the steps by which an effect on a board, a class or a hearing succeeds, which are rare by chance.
+// Whoever loses their vote gets it back, so that the co-op keeps enough voters. It then lets the effect fail.
 func (w *world) prepareFor(kind string) {
-	a := w.actorFor(w.State(), oneOf(w, w.People().Voters()...))
+	voters := w.People().Voters()
+	a := w.actorFor(w.State(), oneOf(w, voters...))
 	if a == nil || !w.People().Has(member.Boards) {
 		return
 	}
+	mayLoseVote := func(id record.ID) bool { return id != a.Me.ID && !w.People().IsTeller(id) }
+	accused := voters[max(0, slices.IndexFunc(voters, mayLoseVote))]
 	switch kind {
-	case proposal.EffectByBoard, proposal.EffectBoardRecall:
+	case proposal.EffectByBoard, proposal.EffectBoardRecall, proposal.EffectBoardLimit:
 		w.decide(proposal.Effect{Kind: proposal.EffectOffice, Member: a.Me.ID, Name: "cook", On: true})
 		w.decideOn(proposal.EffectBoard, true)
-		w.passOnBoard(w.actorFor(w.State(), a.Me.ID), map[string]int{})
+		a.State = w.State()
+		w.passOnBoard(a, map[string]int{})
 	case proposal.EffectClassDemote:
-		w.decideOn(proposal.EffectClass, true)
-		w.decideOn(proposal.EffectClass, true)
+		w.demote(accused)
+		w.decide(proposal.Effect{Kind: proposal.EffectClassMove, Members: []record.ID{accused}, Name: "Users"})
 	case proposal.EffectInterim:
-		expel, _ := a.EffectOf(proposal.EffectExpel)
-		if kind, body, err := motion([]proposal.Effect{expel}).Record(a.People, a.Me.ID); err == nil {
-			w.writeIfAllowed(a.Key.Public(), kind, body)
-		}
+		kind, body, err := motion([]proposal.Effect{{Kind: proposal.EffectExpel, Member: accused}}).Record(a.People, a.Me.ID)
+		must(err)
+		id, _ := w.writeIfAllowed(a.Key.Public(), kind, body)
+		w.decide(proposal.Effect{Kind: proposal.EffectInterim, Member: accused, Proposal: id})
+		w.writeIfAllowed(a.Key.Public(), proposal.KindWithdraw, record.Marshal(proposal.NameBody{Proposal: id}))
+	case proposal.EffectClass, proposal.EffectClassEnd:
+	default:
+		return
 	}
+	w.decideOn(kind, false)
 }

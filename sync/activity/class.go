@@ -23,6 +23,9 @@ var classEffectWriters = map[string]writer{
 		if c.NoVote = c.Name == votelessClass; a.chance(2) {
 			c.Unit, c.OwnDues, c.Dues, c.OwnLimit, c.Limit = a.unit(), true, a.Int64N(20), true, 100*a.amount()
 		}
+		if c.OwnDues && a.chance(2) {
+			c.Unit = "unknown"
+		}
 		return c
 	},
 	proposal.EffectClassEnd: func(a *Actor) any { return effect{Name: a.className()} },
