@@ -1,6 +1,7 @@
 package words
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 	"time"
@@ -16,8 +17,19 @@ type Language struct {
 
 	base *Language // the language that [Language.Calling] copied, or nil
 
-	onPhone bool // see [Language.OnPhone]
+	onPhone bool           // see [Language.OnPhone]
+	zone    *time.Location // see [Language.In]; nil for the local zone
 }
+
+// In returns a copy of l for a reader in another time zone.
+func (l *Language) In(zone *time.Location) *Language {
+	there := *l.ForPeople()
+	there.zone = zone
+	return &there
+}
+
+// local returns t in the reader's time zone.
+func (l *Language) local(t time.Time) time.Time { return t.In(cmp.Or(l.zone, time.Local)) }
 
 // ForPeople returns a language whose messages format amounts as [Language.FormatAmount] does, and use the on-screen
 // words for statuses and roles. All languages do so except [English], whose output programs rely on.
@@ -123,7 +135,7 @@ func (l *Language) Time(layout string, at time.Time) string {
 // Day formats a time as part of a sentence, such as "today at 10:24". If now is zero, it gives the full date.
 // A time on a later day keeps its hour, unless it is that day's first or last moment and so stands for the day.
 func (l *Language) Day(at, now time.Time) string {
-	at, now = at.Local(), now.Local()
+	at, now = l.local(at), l.local(now)
 	midnight := func(t time.Time) time.Time { return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC) }
 	switch days := midnight(now).Sub(midnight(at)) / (24 * time.Hour); {
 	case days == 0:

@@ -5,36 +5,40 @@ import "time"
 // Period formats the time from one moment up to another, which is not part of it. It joins the [Language.Bounds], and
 // names a single day only once.
 func (l *Language) Period(from, until time.Time) string {
+	from, until = l.local(from), l.local(until)
 	starts, ends := l.Bounds(from, until)
-	switch sameDay := from.Local().Format(time.DateOnly) == lastMoment(until).Format(time.DateOnly); {
+	switch sameDay := from.Format(time.DateOnly) == lastMoment(until).Format(time.DateOnly); {
 	case !sameDay:
 		return starts + " – " + ends
-	case WholeDays(from, until):
+	case startsDay(from) && startsDay(until):
 		return starts
 	case startsDay(until):
 		return starts + "–24:00"
 	}
-	return starts + "–" + l.Time("15:04", until.Local())
+	return starts + "–" + l.Time("15:04", until)
 }
 
 // Bounds formats the start and the end of a period that excludes until. Whole days are given as the first and the
 // last day, and any other period with its hours.
 func (l *Language) Bounds(from, until time.Time) (starts, ends string) {
-	starts, lastDay := l.Time("2 January 2006, 15:04", from.Local()), l.Time("2 January 2006", lastMoment(until))
+	from, until = l.local(from), l.local(until)
+	starts, lastDay := l.Time("2 January 2006, 15:04", from), l.Time("2 January 2006", lastMoment(until))
 	switch {
-	case WholeDays(from, until):
-		return l.Time("2 January 2006", from.Local()), lastDay
+	case startsDay(from) && startsDay(until):
+		return l.Time("2 January 2006", from), lastDay
 	case startsDay(until):
 		return starts, lastDay + ", 24:00"
 	}
-	return starts, l.Time("2 January 2006, 15:04", until.Local())
+	return starts, l.Time("2 January 2006, 15:04", until)
 }
 
-// lastMoment returns the last local time before an exclusive end.
-func lastMoment(until time.Time) time.Time { return until.Add(-time.Millisecond).Local() }
+// lastMoment returns the last time before an exclusive end.
+func lastMoment(until time.Time) time.Time { return until.Add(-time.Millisecond) }
 
 // WholeDays reports whether a period starts and ends between two local days.
-func WholeDays(from, until time.Time) bool { return startsDay(from) && startsDay(until) }
+func WholeDays(from, until time.Time) bool {
+	return startsDay(from.Local()) && startsDay(until.Local())
+}
 
-// startsDay reports whether t is the first moment of a local day. That is not midnight where clocks skip it.
-func startsDay(t time.Time) bool { return t.Local().Day() != lastMoment(t).Day() }
+// startsDay reports whether t is the first moment of a day in its zone. That is not midnight where clocks skip it.
+func startsDay(t time.Time) bool { return t.Day() != lastMoment(t).Day() }
