@@ -33,8 +33,8 @@ type Network interface {
 // report each session through [Node.Connected], [Node.Message], [Node.Gossip],
 // [Node.Garbage] and [Node.Disconnected], and send what [Node.Next] returns.
 //
-// The first call also starts the fetching of photos, and the daily checks of the
-// documents and the store.
+// The first call also starts the fetching of photos, the handing over of
+// [Reminders], and the daily checks of the documents and the store.
 func (n *Node) Attach(network Network) error {
 	first := false
 	err := n.read(context.Background(), func() {
@@ -46,6 +46,9 @@ func (n *Node) Attach(network Network) error {
 		return err
 	}
 	n.Oracle.Start()
+	if _, ok := network.(reminderNetwork); ok {
+		go n.Reminders.keepHandingOver()
+	}
 	n.verifier.Go(n.verifyInBackground)
 	return n.startPhotos()
 }
@@ -77,6 +80,8 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 		switch m.(type) {
 		case wire.Welcome, wire.Pull, wire.Clock:
 			n.clock.PeersChanged()
+		case wire.End:
+			n.Reminders.wake()
 		}
 		n.replica.Message(n.cfg.Now(), id, m)
 		return nil

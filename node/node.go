@@ -110,6 +110,8 @@ type Node struct {
 	Backups *backup.Maker // writes backups; safe for concurrent use
 	Latch   *keys.Latch   // locks signing behind the passphrase; safe for concurrent use
 	Past    past.Shelf    // imported histories of other co-ops; safe for concurrent use
+
+	Reminders *Reminders
 }
 
 // ErrClosed is returned by calls on a node that has been closed.
@@ -124,6 +126,9 @@ func Open(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	if n.wishes, err = once.Read(cfg.Store); err != nil {
+		return nil, err
+	}
+	if n.Reminders, err = loadReminders(n); err != nil {
 		return nil, err
 	}
 	if h := n.coop.History(); h.Len() > 0 && h.Coop() != cfg.Home.Secrets().Coop {

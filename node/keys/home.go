@@ -36,6 +36,7 @@ const (
 	storeFolder  = "store"
 	photosFolder = "photos"
 	pastFolder   = "past"
+	remindFolder = "reminders"
 )
 
 // A Home is an open data directory. Only one process can have it open at a time.
@@ -122,6 +123,9 @@ func (h *Home) StoreDir() string { return h.path(storeFolder) }
 
 // PhotosDir returns the directory of the photos.
 func (h *Home) PhotosDir() string { return h.path(photosFolder) }
+
+// RemindersDir returns the folder in which the data directory dir keeps what it needs to send reminders.
+func RemindersDir(dir string) string { return filepath.Join(dir, remindFolder) }
 
 // PastDir returns the directory of the imported histories of other co-ops.
 func (h *Home) PastDir() string { return h.path(pastFolder) }

@@ -10,8 +10,8 @@ import (
 // homeEntries lists the contents of a data directory in the order of removal. A
 // crash at any point leaves a directory that can be opened and removed again.
 var homeEntries = []string{
-	storeFolder, photosFolder, pastFolder, addrsFile, peersFile, windowFile, socketFile, markerFile, secretsFile,
-	refillFile, files.FormatFile, lockFile,
+	storeFolder, photosFolder, pastFolder, remindFolder, addrsFile, peersFile, windowFile, socketFile, markerFile,
+	secretsFile, refillFile, files.FormatFile, lockFile,
 }
 
 // RemoveOnClose makes [Home.Close] delete the data directory, including its

@@ -1,0 +1,131 @@
+package desk
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"slices"
+
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/reminder"
+)
+
+const (
+	// maxEventAge is the age from which a notification is no longer worth a reminder.
+	maxEventAge = 7 * day
+
+	// maxRemindersPerKind bounds the reminders about tasks of one kind.
+	maxRemindersPerKind = 20
+)
+
+// reminderTopics gives the topic for each result of [AboutWhat]. Any other subject belongs to [reminder.Other].
+var reminderTopics = map[string]string{
+	"order": reminder.Orders, "supplier": reminder.Orders, "booking": reminder.Orders,
+
+	"proposal": reminder.Decisions, "meeting": reminder.Decisions, "draft": reminder.Decisions,
+	"round": reminder.Decisions,
+
+	"payment": reminder.Money, "bank": reminder.Money, "period": reminder.Money, "dividend": reminder.Money,
+	"entry": reminder.Money, "expense": reminder.Money, "bill": reminder.Money, "journal": reminder.Money,
+	"fund": reminder.Money, "invoice": reminder.Money, "year": reminder.Money,
+
+	"shift": reminder.Shifts, "hours": reminder.Shifts,
+	"deal": reminder.Deals, "listing": reminder.Deals,
+}
+
+// Ignored returns the subjects that the user has hidden or muted, and the keys of the tasks that they have dismissed.
+func (d *Desk) Ignored() []record.ID {
+	const maxDismissals = 128 // older ones are about tasks that have ended
+	ids := slices.Clone(d.Hidden)
+	for _, t := range d.Threads {
+		if !t.Loud {
+			ids = append(ids, t.ID)
+		}
+	}
+	return append(ids, d.Dismissed[max(0, len(d.Dismissed)-maxDismissals):]...)
+}
+
+// OfDevice returns a view that is good for the [Desk.Reminders] of another device's owner. Of what is private to that
+// device, it knows only the result of [Desk.Ignored].
+func (d *Desk) OfDevice(device record.Key, ignored []record.ID) *Desk {
+	other := &Desk{Coop: d.Coop, State: d.State, Device: device, Now: d.Now, Others: d.Others, Lately: new(Lately),
+		Load: d.Load, Panics: d.Panics}
+	other.Me, _ = d.State.People.Author(device)
+	other.Here = Here{Joined: true, Known: true, HasPhoto: d.HasPhoto, HasAttachment: d.HasAttachment}
+	for _, id := range slices.SortedFunc(slices.Values(ignored), record.ID.Compare) {
+		if id != (record.ID{}) {
+			other.Hidden, other.Threads = append(other.Hidden, id), append(other.Threads, Thread{ID: id})
+		}
+	}
+	other.Dismissed = other.Hidden
+	return other
+}
+
+// Reminders returns the user's deadlines, tasks and recent unread notifications, in that order and worded by say.
+func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item) {
+	add := func(kind reminder.Kind, about record.ID, what *reason.Reason, facts ...any) *reminder.Item {
+		key := sha256.Sum256(record.Marshal([]any{about, what.Code, facts}))
+		items = append(items, reminder.Item{Key: hex.EncodeToString(key[:8]), Kind: kind, About: about,
+			Topic: cmp.Or(reminderTopics[AboutWhat(d.State, about)], reminder.Other), Text: say(*what)})
+		return &items[len(items)-1]
+	}
+	news, _ := d.News()
+	for _, n := range news {
+		if n.Why == WhyDue && !d.hasOrdered(n) {
+			what := n.What
+			if n.Until.After(d.Now) {
+				what = reason.New("reminder/until", what, n.Until)
+			}
+			add(reminder.Deadline, n.About, what, *n.What, n.Until.Unix()) // a deadline that moves is told again
+		}
+	}
+	for _, list := range d.Tasks() {
+		for _, t := range list.Tasks[:min(len(list.Tasks), maxRemindersPerKind)] {
+			if d.Hears(t.subject()) == Quiet {
+				continue
+			}
+			item := add(reminder.Task, t.subject(), t.What, t.Dismiss, t.names())
+			if item.Topic == reminder.Other && len(t.Amounts) > 0 {
+				item.Topic = reminder.Money
+			}
+		}
+	}
+	for _, n := range news {
+		if n.Why != WhyDue && n.New && d.Now.Sub(n.Time) < maxEventAge {
+			item := add(reminder.Event, n.About, n.What, n.ID)
+			if item.General = n.Why == WhyAll; item.General && d.State.Listings.Has(n.About) {
+				item.Topic = reminder.Listings
+			}
+		}
+	}
+	return items
+}
+
+// hasOrdered reports whether a notification is the deadline of an order in which the user has saved a basket.
+func (d *Desk) hasOrdered(n News) bool {
+	basket, ok := d.State.Orders.Baskets.Get(order.Key{In: n.ID, Of: d.Me.ID})
+	return ok && !basket.Standing
+}
+
+// subject returns the ID of what a task is about, or zero.
+func (t Task) subject() record.ID {
+	switch {
+	case t.Proposal != nil:
+		return t.Proposal.ID
+	case t.Payment != nil:
+		return t.Payment.ID
+	case t.Listing != nil:
+		return t.Listing.ID
+	}
+	return t.About
+}
+
+// names returns the arguments of a task's sentence that tell it from others of its kind. Amounts and counts are left
+// out, since they change while the task stays the same.
+func (t Task) names() []reason.Arg {
+	return slices.DeleteFunc(slices.Clone(t.What.Args), func(a reason.Arg) bool {
+		return a.Kind != reason.KindID && a.Kind != reason.KindKey && a.Kind != reason.KindText
+	})
+}

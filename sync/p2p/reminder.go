@@ -1,0 +1,107 @@
+package p2p
+
+import (
+	"context"
+	"errors"
+	"io"
+	"time"
+
+	"github.com/libp2p/go-libp2p/core/network"
+	"github.com/libp2p/go-libp2p/core/peer"
+
+	"coop/sync/replica"
+)
+
+// A device hands its choices of reminders to the always-on node on a stream beside their session, so that nodes without
+// this protocol never see an unknown message. Each side writes one message and closes its half.
+const (
+	remindersProtocol   = "/coop/reminders/1"
+	maxRemindersMessage = 64 << 10
+	remindersTimeout    = 15 * time.Second
+)
+
+// ServeReminders answers the requests of welcomed peers. If answer fails, the peer's stream is reset.
+func (n *Net) ServeReminders(answer func(from replica.SessionID, request []byte) ([]byte, error)) {
+	guarded{n.host, n}.SetStreamHandler(remindersProtocol, func(stream network.Stream) {
+		n.mu.Lock()
+		s := n.byPeer[stream.Conn().RemotePeer()]
+		n.mu.Unlock()
+		_ = stream.SetDeadline(time.Now().Add(remindersTimeout))
+		message, err := readRemindersMessage(stream)
+		if err == nil && s != nil {
+			message, err = answer(s.id, message)
+		}
+		if err != nil || s == nil {
+			_ = stream.Reset()
+			return
+		}
+		_, _ = stream.Write(message) // a peer without an answer asks again
+		_ = stream.Close()
+	})
+}
+
+// IsAlwaysOn reports whether a session's peer appears to be the always-on node.
+func (n *Net) IsAlwaysOn(id replica.SessionID) bool {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	s, proven := n.sessions[id], n.byPeer[n.alwaysOn.identified]
+	return s != nil && (s == proven || proven == nil && n.alwaysOn.is(s.peer))
+}
+
+// checkAlwaysOn fails unless p is the peer that answers with the certificate for the always-on node's name. Any archive
+// can list that name among its addresses.
+func (n *Net) checkAlwaysOn(ctx context.Context, p peer.ID) (err error) {
+	n.mu.Lock()
+	known := n.alwaysOn
+	n.mu.Unlock()
+	if known.identified != p && known.socket != nil {
+		if known.identified, err = n.identify(ctx, known.socket); err != nil {
+			return err
+		}
+		n.mu.Lock()
+		if known.socket.Equal(n.alwaysOn.socket) {
+			n.alwaysOn.identified = known.identified
+		}
+		n.mu.Unlock()
+	}
+	if known.identified != p {
+		return errors.New("the peer is not the always-on node")
+	}
+	return nil
+}
+
+// AskReminders sends a request to the always-on node, and returns what its [Net.ServeReminders] answers. It sends
+// nothing if the session is with any other peer.
+func (n *Net) AskReminders(ctx context.Context, to replica.SessionID, request []byte) ([]byte, error) {
+	n.mu.Lock()
+	s := n.sessions[to]
+	n.mu.Unlock()
+	if s == nil {
+		return nil, network.ErrNoConn
+	}
+	ctx, cancel := context.WithTimeout(ctx, remindersTimeout)
+	defer cancel()
+	if err := n.checkAlwaysOn(ctx, s.peer); err != nil {
+		return nil, err
+	}
+	stream, err := guarded{n.host, n}.NewStream(ctx, s.peer, remindersProtocol)
+	if err != nil {
+		return nil, err
+	}
+	context.AfterFunc(ctx, func() { _ = stream.Reset() })
+	if _, err := stream.Write(request); err != nil {
+		return nil, err
+	}
+	if err := stream.CloseWrite(); err != nil {
+		return nil, err
+	}
+	return readRemindersMessage(stream)
+}
+
+func readRemindersMessage(r io.Reader) ([]byte, error) {
+	b, err := io.ReadAll(io.LimitReader(r, maxRemindersMessage+1))
+	if len(b) > maxRemindersMessage {
+		return nil, errors.New("the message about reminders is too long")
+	}
+	return b, err
+}
