@@ -1,0 +1,126 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/reminder"
+)
+
+// The endpoints for reminders outside the app.
+var (
+	RemindersR = call((*Server).reminders, Route[Nothing, RemindersA]{Path: "reminders",
+		Does: "get the user's settings for reminders outside the app"})
+	SetRemindersR = call((*Server).setReminders, Route[SetRemindersQ, RemindersA]{Path: "set-reminders",
+		Acts: true, Guarded: true, Does: "change the user's settings for reminders outside the app"})
+)
+
+type (
+	// RemindersA holds the user's settings for reminders outside the app.
+	RemindersA struct {
+		Host    string   `json:"host,omitempty"` // the name of the always-on node, without which there is no email or push
+		Topics  []string `json:"topics"`         // those that are on
+		Quiet   string   `json:"quiet"`          // the quiet hours as in 21:00-08:00, or empty
+		Pending bool     `json:"pending"`        // whether the always-on node has yet to get the topics and quiet hours
+		Desktop bool     `json:"desktop"`        // whether this computer shows reminders
+
+		Address string          `json:"address,omitempty"` // the user's email address
+		Email   ReminderChannel `json:"email"`
+		Push    ReminderChannel `json:"push"`               // to this device
+		PushKey string          `json:"push_key,omitempty"` // the applicationServerKey for a browser, once it is known
+	}
+
+	// ReminderChannel says how far email or push works.
+	ReminderChannel struct {
+		State string `json:"state"`          // off, pending, no-account, limited, unconfirmed, on, failing or ended
+		What  *Said  `json:"what,omitempty"` // the same in words, unless it is off
+	}
+
+	// SetRemindersQ changes the settings. An absent field stays as it is, and an empty one turns something off.
+	// Reminders are sent in the language of the latest change.
+	SetRemindersQ struct {
+		Topics  *[]string         `json:"topics,omitempty"` // of orders, decisions, money, shifts, deals, listings, other
+		Quiet   *string           `json:"quiet,omitempty"`  // as in 21:00-08:00
+		Email   *string           `json:"email,omitempty"`  // the address, which gets a link to confirm it
+		Push    *PushSubscription `json:"push,omitempty"`
+		Desktop *bool             `json:"desktop,omitempty"`
+	}
+
+	// PushSubscription is a browser's Web Push subscription. The keys are in base64url.
+	PushSubscription struct {
+		Endpoint string `json:"endpoint,omitempty"`
+		Key      string `json:"p256dh,omitempty"`
+		Auth     string `json:"auth,omitempty"`
+	}
+)
+
+// ReminderItems returns what the user can be reminded of outside the app.
+func (v *View) ReminderItems() []reminder.Item { return v.Reminders(v.speaker.Text) }
+
+// ReminderSettings describes a device's settings.
+func (v *View) ReminderSettings(s reminder.Settings) RemindersA {
+	host := v.State.People.Bylaws.Text(member.HostName)
+	email, push := s.Delivery.EmailState, s.Delivery.PushState
+	if host == "" {
+		email, push = reminder.Off, reminder.Off
+	}
+	return RemindersA{
+		Host: host, Quiet: s.Choices.Quiet.String(), Pending: s.ChoicesChanged && host != "", Desktop: s.Desktop,
+		Topics:  slices.DeleteFunc(slices.Clone(reminder.Topics), func(t string) bool { return !s.Choices.Wants(t) }),
+		Address: s.Email, PushKey: s.Delivery.PushKey,
+		Email: ReminderChannel{string(email), v.localize(map[reminder.State]*reason.Reason{
+			reminder.Pending:     reason.New("reminder/pending", host),
+			reminder.NoAccount:   reason.New("reminder/no-account", host),
+			reminder.Limited:     reason.New("reminder/email-limited"),
+			reminder.Unconfirmed: reason.New("reminder/email-unconfirmed", s.Email),
+			reminder.On:          reason.New("reminder/email-on", s.Email),
+			reminder.Failing:     reason.New("reminder/email-failing", s.Email, host),
+			reminder.Ended:       reason.New("reminder/email-ended"),
+		}[email])},
+		Push: ReminderChannel{string(push), v.localize(map[reminder.State]*reason.Reason{
+			reminder.Pending: reason.New("reminder/pending", host),
+			reminder.On:      reason.New("reminder/push-on"),
+			reminder.Failing: reason.New("reminder/push-failing"),
+			reminder.Ended:   reason.New("reminder/push-ended"),
+		}[push])},
+	}
+}
+
+func (s *Server) reminders(ctx context.Context, _ Nothing) (RemindersA, error) {
+	s.node.Reminders.Refresh(ctx)
+	return s.storedReminders(ctx)
+}
+
+func (s *Server) storedReminders(ctx context.Context) (RemindersA, error) {
+	var out RemindersA
+	var outside error
+	if err := s.node.Read(ctx, func(d *desk.Desk) {
+		if d.State == nil || !d.Known {
+			outside = d.NotIn
+		} else {
+			out = s.viewOf(d).ReminderSettings(s.node.Reminders.Settings())
+		}
+	}); err != nil {
+		return RemindersA{}, err
+	}
+	return out, outside
+}
+
+func (s *Server) setReminders(ctx context.Context, q SetRemindersQ) (RemindersA, error) {
+	before, err := s.storedReminders(ctx)
+	if err != nil {
+		return before, err
+	}
+	if before.Host == "" && (q.Email != nil && *q.Email != "" || q.Push != nil && *q.Push != PushSubscription{}) {
+		return before, reason.New("reminder/no-host")
+	}
+	change := reminder.Change{Topics: q.Topics, Quiet: q.Quiet, Email: q.Email, Desktop: q.Desktop,
+		Push: (*reminder.Subscription)(q.Push), Language: s.plainSpeaker.Language.Tag}
+	if err := s.node.Reminders.Change(ctx, change); err != nil {
+		return before, err
+	}
+	return s.storedReminders(ctx)
+}

@@ -1,0 +1,98 @@
+package api_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/reminder"
+	"coop/node/wish"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+func reminderItems(d *desk.Desk, zone *time.Location) []reminder.Item {
+	return api.ViewOf(d, words.Speaker{Language: words.Window.In(zone)}).ReminderItems()
+}
+
+// TestRemindersOfAnotherMember checks that another node works out the same reminders as a member's own.
+func TestRemindersOfAnotherMember(t *testing.T) {
+	_, ana, others := nodetest.Willow(t, true, "Bo")
+	bo, zone := others[0], time.FixedZone("", 7*3600+7*60)
+	closes := ana.Now().Add(48 * time.Hour).Truncate(time.Hour)
+	open := wish.OpenOrder{Title: "Week 20", Closes: closes.Local().Format("2006-01-02 15:04")}
+	open.File, open.Unit = []byte("supplier,code,name,price,unit\nMill,flour,Flour,1.50,1 kg\n"), "euro"
+	ana.Does(open)
+	fridge := ana.Does(wish.OpenProposal{Title: "Fridge"})
+	jam, _ := ana.Offers("Jam")
+	ana.Does(wish.Pay{Who: "Bo", Amount: "3", Unit: "euro"})
+
+	var week record.ID
+	list := func(now time.Time) (text string) {
+		t.Helper()
+		nodetest.AwaitSame(ana, bo)
+		own := nodetest.Ask(bo, func(d *desk.Desk) []reminder.Item { d.Now = now; return reminderItems(d, zone) })
+		device, ignored := bo.See().Device, bo.See().Ignored()
+		derived := nodetest.Ask(ana, func(d *desk.Desk) []reminder.Item {
+			d.Now = now
+			return reminderItems(d.OfDevice(device, ignored), zone)
+		})
+		for _, item := range derived {
+			if text += fmt.Sprintln(item.Topic, item.Text); item.Topic == reminder.Orders {
+				week = item.About
+			}
+			if !slices.Contains(own, item) || len(own) != len(derived) {
+				t.Fatalf("Bo has %v, but Ana derives %v", own, derived)
+			}
+		}
+		return text
+	}
+	check := func(text string, want bool, parts ...string) {
+		t.Helper()
+		for _, part := range parts {
+			if strings.Contains(text, part) != want {
+				t.Errorf("%q: want %v in\n%s", part, want, text)
+			}
+		}
+	}
+	deadline := "closes today at " + closes.In(zone).Format("15:04")
+	avoidable := []string{`orders the order "Week 20"`, `decisions vote on "Fridge"`, `listings Ana is offering "Jam"`, deadline}
+	check(list(ana.Now()), false, "closes")
+	check(list(closes.Add(-time.Minute)), true, append(avoidable, "money Ana sent you €3.00")...)
+	check(list(closes.AddDate(0, 0, 7)), false, "Jam")
+
+	bo.Does(wish.FillBasket{Order: week.String(), Lines: []wish.BasketLine{{Code: "flour", Count: "2"}}})
+	bo.Votes(fridge, proposal.Yes)
+	if err := bo.Hear(t.Context(), jam.String(), desk.Quiet); err != nil {
+		t.Fatal(err)
+	}
+	check(list(closes.Add(-time.Minute)), false, avoidable...)
+}
+
+// TestRemindersOfBusyCoop checks that the tasks of every subject can be worked out without their owner's device.
+func TestRemindersOfBusyCoop(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	ana.Busy(1, 300, "Jam")
+	topics := nodetest.Ask(ana, func(d *desk.Desk) map[string]int {
+		topics := map[string]int{}
+		for device := range d.State.People.Devices.All() {
+			other := d.OfDevice(device, nil)
+			for _, item := range reminderItems(other, time.UTC) {
+				topics[item.Topic]++
+			}
+			if other.Bugs != nil {
+				t.Errorf("a source of tasks panicked for %s", other.Me.Name)
+			}
+		}
+		return topics
+	})
+	if len(topics) < 4 {
+		t.Errorf("only these topics have reminders: %v", topics)
+	}
+}
