@@ -116,7 +116,9 @@ func meetingCountCmd(t *terminal) *cobra.Command {
 	}, func(ctx context.Context, w wish.SignCount) error {
 		if path != "" {
 			file, err := t.readInput(path, maxPapersBytes)
-			if err == nil {
+			if len(file) > maxPapersBytes {
+				return usage("this file is too large for the papers of one meeting")
+			} else if err == nil {
 				w.BLT, err = charset.Text(file, "")
 			}
 			if err != nil {

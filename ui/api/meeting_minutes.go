@@ -123,7 +123,7 @@ func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err erro
 	}
 	for _, poll := range m.Polls {
 		p, _ := v.State.Proposals.Proposals.Get(poll.ID)
-		out.Parts = append(out.Parts, minutesPoll(v, v.fullProposal(p), describeItem(v, &poll, p)))
+		out.Parts = append(out.Parts, minutesPoll(v, v.fullProposal(p)))
 	}
 	out.Parts = append(out.Parts, minutesSignatures(v, m, out))
 	out.Markdown = out.markdown()
@@ -257,8 +257,8 @@ func minutesItem(v *View, p *MinutesPart, poll Proposal, item *AgendaItem) {
 	}
 }
 
-func minutesPoll(v *View, poll Proposal, item *AgendaItem) MinutesPart {
-	p, votes := minutesMotion(v, poll), votesTable(v, poll.Votes)
+func minutesPoll(v *View, poll Proposal) MinutesPart {
+	p, votes, item := minutesMotion(v, poll), votesTable(v, poll.Votes), poll.Item
 	if item == nil {
 		addMinutesFact(v, &p, reason.New("meeting/label-result"), minutesResult(v, poll))
 	} else {

@@ -71,7 +71,7 @@ func newMeetingPage(v *api.View, m api.Meeting) (meetingPage, error) {
 	for q := (api.MembersQ{Page: api.Page{Limit: api.PageMost}}); ; {
 		people, err := api.MembersR.Answer(v, q)
 		for _, p := range people.Members {
-			if p.Standing == member.StatusMember.String() {
+			if p.Standing == member.StatusMember.String() && !v.State.People.WithoutDevice(p.ID) {
 				d.Officers = append(d.Officers, displayName(p))
 			}
 			if !d.IsPresent(displayName(p)) && p.Standing != member.StatusArchive.String() {
@@ -105,7 +105,7 @@ func showMeeting(v *api.View, r *visit) (pageResult, error) {
 func callMeeting(v *visit) (string, error) {
 	return v.signAndOpen("/meetings/", wish.CallMeeting{
 		Title: v.typed("title"), Start: v.typed("day") + " " + v.typed("start"), Place: v.typed("place"),
-		Agenda: v.typed("agenda"), Chair: v.typed("chair"), Secretary: v.typed("secretary"),
+		Agenda: v.typed("agenda"), Chair: v.typed("chair"), Secretary: v.typed("secretary"), End: v.typed("end"),
 	})
 }
 
@@ -149,7 +149,8 @@ func downloadMeetingProof(v *api.View, r *visit) (pageResult, error) {
 	if err != nil {
 		return pageResult{}, reason.New("request/number", "records", typed)
 	}
-	e, err := api.MeetingEvidenceR.Answer(v, api.MeetingEvidenceQ{ID: r.PathValue("id"), Records: n})
+	q := api.MeetingEvidenceQ{ID: r.PathValue("id"), Records: n, Whole: r.URL.Query().Has("whole")}
+	e, err := api.MeetingEvidenceR.Answer(v, q)
 	return pageResult{attachment: &attachment{"minutes.evidence", e.Evidence}}, err
 }
 

@@ -121,6 +121,11 @@ func TestMeetingOnPages(t *testing.T) {
 		t.Errorf("a stale form was not refused:\n%s", answer)
 	}
 	checkPageTexts(t, a, page+"/minutes", "Draft:")
+	checkPageTexts(t, a, page, "It lapses when the minutes are final.")
+	if draft := a.get(page + "/minutes?format=markdown"); !strings.Contains(draft, "| Ana | yes |\n") {
+		t.Errorf("the draft lacks the vote:\n%s", draft)
+	}
+	calendar := a.get("/meetings/calendar")
 	a.submit(form(a))
 	nodetest.AwaitSame(ana, bo)
 	checkPageTexts(t, b, page, "Minutes signed", "present or represented: 2 of 2", "!Sign these minutes")
@@ -129,7 +134,7 @@ func TestMeetingOnPages(t *testing.T) {
 	markdown := a.get(page + "/minutes?format=markdown")
 	for _, want := range []string{
 		"\n> ## Signatures &lt;img src=x>\n", `Hall \| &lt;b>2&lt;/b>`, `## Proposal: Buy a \*freezer\*`,
-		"**Present:** Ana, Bo\n", "| Ana | yes |\n",
+		"**Present:** Ana, Bo\n", "**Result:** Not decided, because the meeting did not vote on it\n",
 	} {
 		if !strings.Contains(markdown, want) {
 			t.Errorf("want %q in:\n%s", want, markdown)
@@ -148,9 +153,10 @@ func TestMeetingOnPages(t *testing.T) {
 	if m, _ := desk.FindMeeting(audited.State(), id); !m.Final {
 		t.Error("the evidence lacks the signatures")
 	}
-	if file := a.get("/meetings/calendar"); !strings.Contains(file, "\r\nDESCRIPTION:1. The roof\\n2. Any") ||
-		!strings.Contains(file, "\r\nSUMMARY:Voting ends: Buy a *freezer*\r\n") {
-		t.Errorf("the calendar is:\n%s", file)
+	for _, want := range []string{"DESCRIPTION:1. The roof\\n2. Any", "SUMMARY:Voting ends: Buy a *freezer*\r\n", "DTEND:"} {
+		if !strings.Contains(calendar, "\r\n"+want) {
+			t.Errorf("want %q in the calendar:\n%s", want, calendar)
+		}
 	}
 }
 

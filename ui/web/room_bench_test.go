@@ -1,0 +1,50 @@
+package web_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/meeting"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/sync/flood"
+)
+
+// BenchmarkTargetChairPage measures the chair's page (target 50 ms). Of 1,000 members, 300 are present and have voted
+// on each of ten open items.
+func BenchmarkTargetChairPage(b *testing.B) {
+	const members, present, items = 1000, 300, 10
+	c := &foodCoop{House: nodetest.Found(b, nodetest.NewStreet(), "Ana"), b: b}
+	nodetest.Decide([]string{"bylaw:meeting-decides=votes-cast", "bylaw:proxy-max=2"}, c.House)
+	people := c.See().State.People
+	yes := func(id record.ID) []byte {
+		return record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.Yes})
+	}
+	c.appendRecords(func() {
+		c.pens = flood.Enrol(people, c.teller.Key, 1, members, func(kind string, body []byte) { c.write(c.teller, kind, body) })
+		c.write(c.teller, proposal.KindCast, yes(c.last.ID))
+	})
+	id := c.Does(wish.CallMeeting{Title: "AGM", Start: c.Now().Format(time.RFC3339), Agenda: "All", Secretary: "Member 100"})
+	var polls []record.ID
+	for i := range items {
+		polls = append(polls, c.Does(wish.OpenProposal{Title: fmt.Sprint("Motion ", i), Meeting: id.String()}))
+	}
+	c.appendRecords(func() {
+		for _, pen := range c.pens[:present] {
+			c.write(pen, meeting.KindAttend, record.MarshalFields(meeting.AttendBody{Meeting: id}))
+			for _, poll := range polls {
+				c.write(pen, proposal.KindCast, yes(poll))
+			}
+		}
+		c.write(c.teller, coop.KindAck, nil)
+	})
+	ana, at := openAsMember(b, c.House), "/items/"+polls[0].String()
+	wantText(b, ana.get(at), "Quorum reached: 300 of 1", "End the vote in the app")
+	for b.Loop() {
+		reportMilliseconds(b, "page", 21, func() { ana.get(at) })
+	}
+}
