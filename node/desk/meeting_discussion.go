@@ -20,14 +20,21 @@ func FindSubject(s *coop.State, typed string) (record.ID, error) {
 	if id, none := findEither(s.Texts, s.Meetings.Meetings, "about", typed); none == nil {
 		return id, nil
 	}
+	if c, none := FindDiscussion(s, typed); none == nil {
+		return c.ID, nil
+	}
 	if doc, none := findByID(s.Documents, "about", typed); none == nil && doc.Schema == proposal.AmendmentSchemaName {
 		return doc.ID, nil
 	}
 	return id, err
 }
 
-// SubjectOf returns the listing, proposal, draft or meeting in whose discussion c belongs.
+// SubjectOf returns the listing, proposal, draft or meeting in whose discussion c belongs, or else the comment
+// that opened that discussion.
 func SubjectOf(s *coop.State, c listing.Comment) record.ID {
+	if OpensDiscussion(s, c) {
+		return c.ID
+	}
 	doc, ok := s.Documents.Get(c.About)
 	if ok && (doc.Schema == meeting.ReplySchema || doc.Schema == proposal.AmendmentSchemaName) {
 		return doc.About
@@ -112,6 +119,9 @@ func (r *newsReader) readDiscussion(n News) {
 func (d *Desk) ownsSubject(id record.ID) (owned, known bool) {
 	if l, ok := d.State.Listings.Get(id); ok {
 		return d.isMe(l.Owner), true
+	}
+	if c, _ := d.State.Comments.Get(id); OpensDiscussion(d.State, c) {
+		return d.isMe(c.Owner), true
 	}
 	if t, ok := d.State.Texts.Get(id); ok {
 		return d.isMe(t.Owner), true
