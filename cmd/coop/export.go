@@ -56,7 +56,7 @@ the changes with "coop listing import". The last column, "apart", shows conflict
 		Use: "ledger FILE", Short: "Export an audit file for all balances", Args: args(cobra.ExactArgs(1)),
 		Long: auditFileHelp,
 		RunE: func(c *cobra.Command, a []string) error {
-			return t.exportEvidence(c.Context(), api.EvidenceQ{}, a[0])
+			return t.exportEvidence(c.Context(), api.EvidenceQ{Ledger: true}, a[0])
 		},
 	}, exportPhotoCmd(t), exportAllCmd(t))
 	return c
@@ -68,6 +68,9 @@ const (
 	privateFileHelp = "The export is not encrypted. Share it only with people allowed to see the co-op's records."
 	auditFileHelp   = `Exports the co-op's signed records. Anyone can check the result with "coop verify FILE",
 without joining the co-op or trusting the person who exported it.
+
+The file shows every member's name, votes and payments, and the text of all proposals and drafts.
+It leaves out profiles, applications, comments and listings, unless one is its subject.
 
 ` + privateFileHelp
 )

@@ -15,7 +15,8 @@ import (
 
 // addPollCommands adds the commands for polls.
 func addPollCommands(t *terminal, root *cobra.Command) {
-	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t))
+	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t), discussionCmd(t))
+	mustFind(root, "proposal").AddCommand(append(manageCmds(t), pollTemplateCmd(t))...)
 	mustFind(root, "proposal").AddCommand(queryCmd(t, api.PollTypesR, printPollTypes, &cobra.Command{
 		Use: "types", Short: "List the types of poll",
 	}, nil))
@@ -33,6 +34,8 @@ func (f *pollFlags) add(fs *pflag.FlagSet, w *wish.OpenProposal) {
 	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1)")
 	fs.IntVar(&w.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
 	fs.StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
+	fs.StringVar(&w.Closes, "closes", "", `when voting ends, such as "2027-01-14 18:00"`)
+	fs.StringVar(&w.Template, "template", "", "the name of a template that fills in what you leave out")
 }
 
 // pollOptions returns the options that the flags describe.

@@ -39,9 +39,15 @@ func describeTurnout(t *terminal, p api.Proposal) string {
 // printPollFacts prints the fields that only some proposals have.
 func printPollFacts(t *terminal, p api.Proposal) {
 	poll, r := p.Poll, p.Result
+	for _, said := range []*api.Said{r.Warning, r.Cause} {
+		if said != nil {
+			t.printFields("warning", said.Text+" "+said.Hint)
+		}
+	}
 	if poll == nil {
 		return
 	}
+	printManagement(t, p)
 	if !isSimple(p) {
 		t.printFields("type", poll.Name.Text+". "+r.Summary.Text)
 	}
@@ -94,7 +100,7 @@ func printPollCount(t *terminal, p api.Proposal) {
 		t.printFields("entered", others)
 	}
 	if p.Result.Details != nil {
-		printCount(t, labels, *p.Result.Details)
+		printCount(t, labels, *p.Result.Details, p.Status == "passed")
 	}
 	if p.Result.Tickets != nil {
 		fmt.Fprintf(t.out, "\n%s\n", t.tr("Seed for lots: %s", p.Result.Details.Seed))
@@ -145,7 +151,7 @@ func printProxiesAndAmendments(t *terminal, p api.Proposal) {
 		return
 	}
 	for _, proxy := range p.Poll.Proxies {
-		t.printFields("proxy", t.tr("%s for %s", proxy.Holder.Name, proxy.Voter.Name))
+		t.printFields("proxy", t.tr("%s on behalf of %s", proxy.Holder.Name, proxy.Voter.Name))
 	}
 	for _, a := range p.Poll.Amendments {
 		row := fmt.Sprintf("%s  %s, %s  %s", a.ID.Short(), a.Author.Name, amendmentStatus(t, a), a.Reason)

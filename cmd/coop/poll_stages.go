@@ -13,14 +13,14 @@ import (
 )
 
 // printCount prints the stages of an election or the comparisons of a ranked poll, and any lots. The names are those
-// of the options, in order.
-func printCount(t *terminal, names []string, d api.CountDetails) {
+// of the options, in order. Unless the count decided the poll, nobody is called elected.
+func printCount(t *terminal, names []string, d api.CountDetails, decided bool) {
 	switch {
 	case d.Pairwise != nil:
 		printRanking(t, names, d)
 	case len(d.Stages) > 0:
 		t.printFields("quota", t.number(d.Quota))
-		printStages(t, names, d.Stages)
+		printStages(t, names, d.Stages, decided)
 	}
 	if len(d.Lots) == 0 {
 		return
@@ -39,13 +39,13 @@ func printCount(t *terminal, names []string, d api.CountDetails) {
 }
 
 // printStages says what happened at each stage of an election, then prints every candidate's votes.
-func printStages(t *terminal, names []string, stages []api.CountStage) {
+func printStages(t *terminal, names []string, stages []api.CountStage, decided bool) {
 	fmt.Fprintln(t.out)
 	columns := [][]string{slices.Concat([]string{""}, names, []string{t.tr("Not transferable")})}
 	excluded := map[int]bool{}
 	for _, s := range stages {
 		heading := t.tr("Stage %d", s.Stage)
-		fmt.Fprintf(t.out, "%s: %s\n", heading, line(describeStage(t, names, s)))
+		fmt.Fprintf(t.out, "%s: %s\n", heading, line(describeStage(t, names, s, decided)))
 		if s.Action == string(tally.Exclusion) {
 			excluded[s.From] = true
 		}
@@ -61,7 +61,7 @@ func printStages(t *terminal, names []string, stages []api.CountStage) {
 	printColumns(t, columns)
 }
 
-func describeStage(t *terminal, names []string, s api.CountStage) string {
+func describeStage(t *terminal, names []string, s api.CountStage, decided bool) string {
 	var sentences []string
 	switch tally.Action(s.Action) {
 	case tally.Surplus:
@@ -74,7 +74,9 @@ func describeStage(t *terminal, names []string, s api.CountStage) string {
 	if s.ByLot {
 		sentences = append(sentences, t.tr("A lot broke the tie."))
 	}
-	if len(s.Elected) > 0 {
+	if len(s.Elected) > 0 && !decided {
+		sentences = append(sentences, t.tr("Leading: %s.", nameOptions(t, names, s.Elected)))
+	} else if len(s.Elected) > 0 {
 		sentences = append(sentences, t.tr("Elected: %s.", nameOptions(t, names, s.Elected)))
 	}
 	return strings.Join(sentences, " ")

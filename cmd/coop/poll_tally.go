@@ -1,7 +1,6 @@
 package main
 
 import (
-	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
 	"strconv"
@@ -24,8 +23,8 @@ func tallyCmd(t *terminal) *cobra.Command {
 		Long: `Counts a BLT file and shows each stage of the count. You do not need a co-op.
 
 Use stv (the Scottish single transferable vote) to elect people, and schulze to rank options.
-Ties are broken by lot, seeded with the file's SHA-256. To repeat the lots of a co-op's poll,
-give that poll's seed with --seed.`,
+Ties are broken by lot. A file from "coop export ballots" has the seed of its poll. For other
+files the seed comes from the names and ballots, however the file is laid out.`,
 		Example: "  coop tally --method stv board.blt",
 		RunE: func(_ *cobra.Command, a []string) error {
 			pollType, ok := tallyMethods[method]
@@ -36,11 +35,11 @@ give that poll's seed with --seed.`,
 			if err != nil {
 				return err
 			}
-			seed, err := chooseSeed(seedHex, data)
+			seed, err := parseSeed(seedHex)
 			if err != nil {
 				return err
 			}
-			out, err := api.RecountFile(data, pollType, seed, words.Speaker{Language: t.language()})
+			out, err := api.RecountFileWith(data, pollType, seed, words.Speaker{Language: t.language()})
 			if err != nil {
 				return err
 			}
@@ -52,16 +51,16 @@ give that poll's seed with --seed.`,
 	return c
 }
 
-// chooseSeed returns the seed that was typed, or else the hash of the file.
-func chooseSeed(typed string, file []byte) (tally.Seed, error) {
+// parseSeed returns the seed that was typed, or nil.
+func parseSeed(typed string) (*tally.Seed, error) {
 	if typed == "" {
-		return sha256.Sum256(file), nil
+		return nil, nil
 	}
 	b, err := hex.DecodeString(typed)
 	if err != nil || len(b) != len(tally.Seed{}) {
-		return tally.Seed{}, usage("--seed must be 64 hexadecimal digits")
+		return nil, usage("--seed must be 64 hexadecimal digits")
 	}
-	return tally.Seed(b), nil
+	return new(tally.Seed(b)), nil
 }
 
 func printRecount(t *terminal, r api.Recount) {
@@ -77,6 +76,6 @@ func printRecount(t *terminal, r api.Recount) {
 		t.printFields("blank", t.number(strconv.Itoa(r.Blank)))
 	}
 	t.printFields("withdrawn", nameOptions(t, r.Candidates, r.Withdrawn))
-	printCount(t, r.Candidates, r.CountDetails)
+	printCount(t, r.Candidates, r.CountDetails, true)
 	fmt.Fprintf(t.out, "\n%s\n", line(r.Sentence))
 }

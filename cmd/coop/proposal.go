@@ -24,10 +24,6 @@ func proposalCmd(t *terminal) *cobra.Command {
 	}
 	c.AddCommand(
 		proposalOpenCmd(t), proposalListCmd(t), proposalShowCmd(t), proposalDraftCmd(t), proposalEditCmd(t),
-		signCmd(t, &cobra.Command{
-			Use: "withdraw ID", Short: "Withdraw your proposal before anyone else votes",
-			ValidArgsFunction: t.completeWith(completeProposals),
-		}, func(w *wish.WithdrawProposal, in *inputs) { in.arg(&w.Proposal) }, "proposal withdrawn"),
 		proposalCloseCmd(t),
 	)
 	return c
@@ -43,7 +39,7 @@ func proposalOpenCmd(t *terminal) *cobra.Command {
 		Example: `coop proposal open --title "Make Bo treasurer" --effect office:Bo,treasurer
 coop proposal open --title "Paint" --type rank --option Red --option Green --option Blue`,
 		RunE: func(c *cobra.Command, _ []string) (err error) {
-			if w.Title == "" && w.Draft == "" {
+			if w.Title == "" && w.Draft == "" && w.Template == "" {
 				return usage("give the proposal a title with --title")
 			}
 			if c.Flags().Changed("days") && w.Days == 0 {
@@ -58,6 +54,8 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 			next := voteHint
 			if w.Type != "" {
 				next = t.tr("cast your vote: coop vote ID %s", ballotSyntax(w.Type))
+			} else if w.Template != "" {
+				next = "coop proposal show ID"
 			}
 			m, err := t.do(c.Context(), w)
 			if err != nil {

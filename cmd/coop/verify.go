@@ -109,6 +109,7 @@ func (t *terminal) printAudit(a api.Audited) {
 		"as of", t.tr("%s, by the tellers' clocks", t.when(a.Latest)),
 		"ends with", t.tr("%s by %s. Later records are not in this file", a.Leader.String(), a.LeaderBy.Name),
 		"tellers", t.describeTellers(a.Tellers, a.MayLie))
+	t.printFields("discloses", formatMessage(a.Discloses))
 	if len(a.Forked) > 0 {
 		t.printFields("warning", t.tr("these devices signed conflicting records: %s", t.forkedDevices(a.Forked)))
 	}
@@ -119,6 +120,7 @@ func (t *terminal) printAudit(a api.Audited) {
 	switch {
 	case a.Proposal != nil:
 		printProposal(t, *a.Proposal)
+		t.printFields("entitled", joinNames(a.Entitled))
 	case a.Minutes != nil:
 		printMinutes(t, *a.Minutes)
 	case a.Record != nil:

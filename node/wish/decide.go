@@ -128,7 +128,7 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	if err = a.setDeadline(&d, w.Days); err == nil && w.Closes != "" {
 		d.ClosesAt, err = a.readDeadline(w, d)
 	}
-	if w.Days == 0 {
+	if w.Days == 0 && w.Closes == "" {
 		a.lastUntilMeeting(&d)
 	}
 	return d, err

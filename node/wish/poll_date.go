@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -38,6 +39,9 @@ func (w MeetAsPolled) Statements(a *Author) ([]Statement, error) {
 	}
 	if w.Secretary == "" && date.Secretary != (record.ID{}) {
 		call.Secretary = date.Secretary.String()
+	}
+	if w.Time == "" && !date.End.IsZero() && a.State.People.Has(member.MeetingVotes) {
+		call.End = date.End.Format("2006-01-02 15:04")
 	}
 	return call.Statements(a)
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"coop/crdt/coop"
+	"coop/crdt/document"
 	"coop/crdt/history"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -16,10 +17,12 @@ import (
 )
 
 type (
-	// EvidenceQ selects the subject of an audit export. If both fields are empty, the subject is the ledger.
+	// EvidenceQ selects the subject of an audit export. The export leaves out the erasable text that its subject
+	// does not need. If all fields are empty, the subject is the ledger and nothing is left out.
 	EvidenceQ struct {
 		Decision string `json:"decision,omitempty"` // ID of a proposal
 		Record   string `json:"record,omitempty"`   // ID of a record; takes precedence over Decision
+		Ledger   bool   `json:"ledger,omitempty"`
 	}
 	// EvidenceA is an export with which others can verify a decision, a record or the ledger without a node.
 	// See [Audit].
@@ -51,6 +54,9 @@ type Audited struct {
 
 	Minutes *MeetingMinutes `json:"minutes,omitempty"` // if Record called a meeting
 
+	Entitled  []Who `json:"entitled,omitempty"`  // who could vote on Proposal when it was opened
+	Discloses *Said `json:"discloses,omitempty"` // what anyone who has the file can read
+
 	Format0 bool `json:"format0,omitempty"` // the file is from release 3a2c32c and was checked by its rules
 	// Incomplete says why the results may be wrong. If it is set, the check has failed.
 	Incomplete *Said       `json:"incomplete,omitempty"`
@@ -66,6 +72,10 @@ const (
 // getEvidence returns the export for the ledger, or for the requested decision or record.
 func getEvidence(v *View, q EvidenceQ) (EvidenceA, error) {
 	about := aboutLedger
+	if q == (EvidenceQ{}) {
+		return EvidenceA{v.Coop.Evidence(about)}, nil
+	}
+	var keep []record.ID
 	if q.Decision != "" {
 		p, err := desk.FindProposal(v.State, q.Decision)
 		if err != nil {
@@ -78,9 +88,34 @@ func getEvidence(v *View, q EvidenceQ) (EvidenceA, error) {
 		if err != nil {
 			return EvidenceA{}, err
 		}
-		about = aboutRecord + id.String()
+		about, keep = aboutRecord+id.String(), neededFor(v, id)
 	}
-	return EvidenceA{v.Coop.Evidence(about)}, nil
+	return EvidenceA{v.Coop.Excerpt(about, v.Coop.History().Len(), keep...)}, nil
+}
+
+// neededFor returns a record and, if it is an edit, the document without which it would seem invalid.
+func neededFor(v *View, id record.ID) []record.ID {
+	ref, _ := v.Coop.History().Find(id)
+	if r := v.Coop.Record(ref); r.Kind == document.KindEdit {
+		edit, _ := document.DecodeEdit(r.Body) // a malformed one names no document
+		return []record.ID{id, edit.Doc}
+	}
+	return []record.ID{id}
+}
+
+// disclosure says what the records of an export reveal.
+func disclosure(c *coop.Coop) *reason.Reason {
+	h, readable := c.History(), 0
+	for ref := range history.Ref(h.Len()) {
+		if document.Erasable(h.At(ref).Kind) && !c.Hollow(ref) {
+			readable++
+		}
+	}
+	permanent := reason.New("evidence/permanent")
+	if readable > 0 {
+		return reason.New("evidence/with-erasable", permanent, readable)
+	}
+	return reason.New("evidence/without-erasable", permanent)
 }
 
 // Audit is [Examine] for callers that need a complete result. It also fails if a
@@ -125,6 +160,7 @@ func (a Audited) Failure() error {
 
 func (v *View) auditReport(report coop.Report, about string) (Audited, error) {
 	out, err := v.audit(about)
+	out.Discloses = v.localize(disclosure(report.Coop))
 	if report.Incomplete == nil {
 		return out, err
 	}
@@ -190,7 +226,9 @@ func (v *View) audit(about string) (out Audited, err error) {
 		return Audited{}, reason.New("evidence/no-decision")
 	}
 	shown := v.fullProposal(p)
-	out.Proposal = &shown
+	out.Proposal, out.Entitled = &shown, v.whos(p.Voters)
+	byName := words.Order()
+	slices.SortStableFunc(out.Entitled, func(a, b Who) int { return byName(a.Name, b.Name) })
 	return out, nil
 }
 

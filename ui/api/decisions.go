@@ -37,8 +37,8 @@ type (
 		DecidedBy  *record.ID `json:"decided_by,omitempty"` // the record that ended the vote
 		// when it ended, by the clock of that record's author
 		Decided *time.Time `json:"decided,omitempty"`
-		// whether a vote ended it before the deadline, because the remaining votes could not change
-		// the outcome
+		// whether it ended before the deadline, because everyone had voted or the remaining votes could
+		// not change the outcome
 		Early bool `json:"early,omitempty"`
 		// whether it is past its deadline by this computer's clock and waiting for the tellers to
 		// close it
@@ -97,6 +97,12 @@ type (
 		Close    bool  `json:"close,omitempty"`    // whether they can close voting as a teller
 		Amend    bool  `json:"amend,omitempty"`    // whether they can propose an amendment
 		Proxy    *Who  `json:"proxy,omitempty"`    // whose ballot counts for them if they do not vote
+
+		Extend      bool `json:"extend,omitempty"`       // whether they can move its deadline
+		AddOption   bool `json:"add_option,omitempty"`   // whether they can add an option
+		Remind      bool `json:"remind,omitempty"`       // whether they can remind those who have not voted
+		NeedsSecond bool `json:"needs_second,omitempty"` // whether extending or withdrawing takes a second member
+		Second      bool `json:"second,omitempty"`       // whether they can agree to the author's request
 
 		// their last ballot in time, if the poll is not simple or was amended. It is set in lists too
 		Ballot *Ballot `json:"ballot,omitempty"`
@@ -313,7 +319,8 @@ func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged b
 		return out, false, err
 	}
 	out = v.proposalWithoutVotes(p)
-	abridged = out.Result.Shape != string(tally.One) && out.Result.Cast > maxBallots
+	abridged = out.Result.Shape != string(tally.One) && out.Result.Cast > maxBallots &&
+		(out.Item == nil || !out.Item.InRoom)
 	v.fillVotes(&out, p, abridged)
 	out.Attachments, out.MayAttach = v.papers(p.ID), v.State.CheckAttach(v.Me, p.ID) == nil
 	out.Comments, out.MoreComments = v.comments(p.ID)
@@ -340,8 +347,9 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	}
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
-	out.Close = p.TimeOver(v.Now.UnixMilli()) && p.Closable(v.State.People, v.Device) == nil &&
-		len(poll.Lot) == 0
+	due := p.TimeOver(v.Now.UnixMilli()) && !proposals.Items.Has(p.ID) || proposals.AllVoted(p, poll)
+	out.Close = due && p.Closable(v.State.People, v.Device) == nil && len(poll.Lot) == 0
+	fillOwnManagement(v, out, p)
 }
 
 // anyMarks returns a valid ballot, with which to try whether someone may vote.
@@ -377,12 +385,16 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 	}
 	people := v.State.People.Clone()
 	people.Wake(v.Me.ID) // opening a proposal makes an inactive author active
-	p, poll := d.Preview(people)
+	p, poll, err := v.State.Proposals.Preview(people, d)
+	if err != nil {
+		return out, err
+	}
 	voters := p.Voters
-	count := d.Rule.Count(proposal.Count{}, len(voters), len(voters), people.Bylaws.Number(member.Quorum))
+	count := poll.Result(p)
 	out = Opening{
-		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(d.ClosesAt).UTC(),
-		Needed: count.Support.Needed, Turnout: count.Turnout.Needed, Result: v.result(d.Rule.Method(), count, count),
+		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(p.ClosesAt).UTC(),
+		Needed: count.Support.Needed, Turnout: count.Turnout.Needed,
+		Result: v.result(poll.Method(p.Rule), count, count),
 	}
 	if out.Type = string(d.Type); people.Has(member.Polls) {
 		out.Poll = describePoll(v, p, poll)
@@ -421,6 +433,7 @@ func (v *View) proposalWithoutVotes(p proposal.Proposal) Proposal {
 		out.Effects[i].Words = verificationCode(e)
 	}
 	if out.Poll != nil {
+		fillManagement(v, out.Poll, p)
 		out.Poll.Amendments, out.Poll.MoreAmendments = describeAmendments(v, p)
 		for _, proxy := range v.State.Proposals.PollOf(p.ID).Proxies {
 			counted := ProxyVote{Voter: v.who(proxy.Voter), Holder: v.who(proxy.Holder)}
@@ -445,6 +458,8 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 		DisplayTitle: v.DisplayTitle(p),
 	}
 	v.fillCount(&out, p)
+	poll := v.State.Proposals.PollOf(p.ID)
+	explainEnding(v, &out.Result, p, poll)
 	out.Decider = describeDecider(v, p)
 	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
 	out.Turnout = out.Result.Turnout.Needed
@@ -460,12 +475,13 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	if ref, held := v.Coop.History().Find(p.Decided); held {
 		act := v.Coop.History().At(ref)
 		out.Decided, out.DecidedBy = timeOf(act.Time), &act.ID
-		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot
+		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot ||
+			len(p.Closers)+len(poll.Lot) > 0 && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll)
 	}
 	out.Mine = v.ownRelation(p)
 	out.Item = describeItem(v, &out, p)
 	if !out.Minuted {
-		act := v.State.Proposals.PollOf(p.ID).Began
+		act := poll.Began
 		if ok {
 			act = p.Decided
 		}
@@ -516,6 +532,9 @@ func (v *View) ownRelation(p proposal.Proposal) *Mine {
 // fillVotes lists the votes and the silent voters. If abridged, a counted vote is listed only if it gives a reason.
 func (v *View) fillVotes(out *Proposal, p proposal.Proposal, abridged bool) {
 	writer := newBallotWriter(v, p.ID)
+	if writer.poll.Procedure.InRoom {
+		return // papers have no names, and no signed ballot counts
+	}
 	for _, voter := range p.Voters {
 		ballot, voted := v.State.Proposals.Ballots.Get(proposal.BallotKey{Proposal: p.ID, Voter: voter})
 		if voted && writer.poll.Revision > 1 {

@@ -77,8 +77,8 @@ func discussedItem(s *coop.State, c listing.Comment) (id record.ID, name string,
 	if t, ok := s.Texts.Get(id); ok {
 		return id, t.Title, true
 	}
-	m, ok := s.Meetings.Meetings.Get(id)
-	return id, m.Title, ok
+	thing, ok := desk.Identify(s, id)
+	return id, thing.Title, ok
 }
 
 func (v *View) commentRows(p *rowPage) error {

@@ -34,7 +34,7 @@ type (
 		Follows   *Decision  `json:"follows,omitempty"` // the nominations, tied poll or motion that led to it
 		Next      *Decision  `json:"next,omitempty"`    // its run-off, or the election among its nominees
 		Meeting   *record.ID `json:"meeting,omitempty"`
-		Revision  int        `json:"revision"`             // 1, plus the number of accepted amendments
+		Revision  int        `json:"revision"`             // 1, plus the accepted amendments or added options
 		Extended  bool       `json:"extended,omitempty"`   // whether it was extended for lack of a quorum
 		MaxProxy  int        `json:"max_proxy,omitempty"`  // how many proxies one member may use in it
 		AwaitsLot bool       `json:"awaits_lot,omitempty"` // whether voting is closed and a lot has to be drawn
@@ -42,10 +42,16 @@ type (
 		End    string  `json:"end,omitempty"`
 		Nonces []Nonce `json:"nonces,omitempty"` // the parts of the seed of its lots, in order
 
+		ClosesEarly   bool `json:"closes_early,omitempty"`   // whether it closes as soon as everyone has voted
+		WithoutDevice int  `json:"without_device,omitempty"` // while it is open, the members who cannot vote in the app
+
 		// The following are set only when one proposal is requested.
-		Proxies        []ProxyVote `json:"proxies,omitempty"`         // the ballots that counted for someone else too
-		Amendments     []Amendment `json:"amendments,omitempty"`      // newest first
-		MoreAmendments int         `json:"more_amendments,omitempty"` // how many are left out
+		Proxies        []ProxyVote  `json:"proxies,omitempty"`         // the ballots that counted for someone else too
+		Amendments     []Amendment  `json:"amendments,omitempty"`      // newest first
+		MoreAmendments int          `json:"more_amendments,omitempty"` // how many are left out
+		Changes        []PollChange `json:"changes,omitempty"`         // what its author has changed, oldest first
+		Request        *PollChange  `json:"request,omitempty"`         // the change that waits for a second member
+		Date           *ChosenDate  `json:"date,omitempty"`            // the winner of a time poll
 	}
 
 	// Answer is one of the fixed answers of a type of poll.
@@ -62,6 +68,7 @@ type (
 		Text    string     `json:"text,omitempty"`
 		From    *time.Time `json:"from,omitempty"`
 		Until   *time.Time `json:"until,omitempty"`
+		Day     string     `json:"day,omitempty"`  // a whole day as YYYY-MM-DD; from is then its local start
 		Past    bool       `json:"past,omitempty"` // whether the day on which it starts is over
 		Person  *Who       `json:"person,omitempty"`
 		Effects []Effect   `json:"effects,omitempty"` // what changes if it wins
@@ -138,7 +145,13 @@ func pollAnswers(v *View, t tally.Type) (all []Answer) {
 // optionLabels returns the names of a poll's options in the reader's language.
 func optionLabels(v *View, poll proposal.Poll) []string {
 	day := func(t time.Time) string { return v.speaker.Language.Time("Monday 2 January 2006", t) }
-	when := func(from, until int64) string { return desk.FormatSlotWith(from, until, day) }
+	when := func(from, until int64) string {
+		label := desk.FormatSlotWith(from, until, day)
+		if timed := strings.Contains(label, ":"); timed && v.ZonesDiffer(poll) {
+			label += time.UnixMilli(from).Format(" MST")
+		}
+		return label
+	}
 	return desk.ChoiceNames(v.labels, poll.Choices, when)
 }
 
@@ -150,7 +163,10 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 		Seats:   poll.Seats, Top: poll.Top, Role: poll.Role + fill.Role, Follows: v.decision(poll.Follows),
 		Next: v.decision(poll.Next), Meeting: idOf(poll.Meeting), Revision: int(poll.Revision), Extended: poll.Extended,
 		MaxProxy: poll.Clauses.ProxyMax, AwaitsLot: p.Status == proposal.StatusOpen && len(poll.Lot) > 0,
-		End: string(poll.End),
+		End: string(poll.End), ClosesEarly: poll.Procedure.WhenAllVoted,
+	}
+	if people := v.State.People; p.Status == proposal.StatusOpen && !poll.Procedure.InRoom {
+		out.WithoutDevice = len(proposal.Entitled(people, p.Effects, people.VotersWithoutDevice()))
 	}
 	if poll.Type != tally.TypeOptIn {
 		out.Seats = max(1, poll.Seats)
@@ -158,6 +174,9 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 	for i, label := range optionLabels(v, poll) {
 		c := poll.Choices[i]
 		o := PollOption{Number: i + 1, Label: label, Text: c.Text, From: timeOf(c.From), Until: timeOf(c.Until)}
+		if day, whole := c.Day(); whole {
+			o.Day, o.From, o.Until = day.Format(time.DateOnly), new(desk.LocalDay(day).UTC()), nil
+		}
 		o.Past = o.From != nil && o.From.Local().Format(time.DateOnly) < v.Now.Local().Format(time.DateOnly)
 		if c.Person != (record.ID{}) {
 			o.Person = new(v.who(c.Person))

@@ -62,6 +62,11 @@ type CountLot struct {
 
 // RecountFile counts a BLT file as a poll of type [tally.TypeElect] or [tally.TypeRank].
 func RecountFile(data []byte, t tally.Type, seed tally.Seed, speaker words.Speaker) (Recount, error) {
+	return RecountFileWith(data, t, &seed, speaker)
+}
+
+// RecountFileWith is like [RecountFile], but a nil seed stands for [blt.File.SeedForLots].
+func RecountFileWith(data []byte, t tally.Type, seed *tally.Seed, speaker words.Speaker) (Recount, error) {
 	file, err := readBLT(data)
 	if err != nil {
 		return Recount{}, err
@@ -70,12 +75,14 @@ func RecountFile(data []byte, t tally.Type, seed tally.Seed, speaker words.Speak
 	if err != nil {
 		return Recount{}, err
 	}
-	contest.Seed = &seed
+	if contest.Seed = seed; seed == nil {
+		contest.Seed = new(file.SeedForLots())
+	}
 	outcome := contest.Count(votes)
 	r := Recount{
 		Title: file.Title, Seats: file.Seats, Withdrawn: []int{}, Ballots: outcome.Cast, Blank: outcome.Invalid,
 		Elected: numberOptions(outcome.Winners), Sentence: speaker.Text(*contest.Explain(outcome)),
-		CountDetails: countDetailsOf(outcome, &seed),
+		CountDetails: countDetailsOf(outcome, contest.Seed),
 	}
 	for i, c := range file.Candidates {
 		r.Candidates = append(r.Candidates, c.Name)

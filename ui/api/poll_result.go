@@ -26,7 +26,10 @@ func pollResult(v *View, p proposal.Proposal, poll proposal.Poll) Result {
 	if p.Status == proposal.StatusWithdrawn {
 		return out
 	}
-	sentence := explain(r.First)
+	if p.Status == proposal.StatusOpen {
+		out.Leading = out.Winners
+	}
+	sentence := cmp.Or(endReasons[poll.End], explain(r.First))
 	switch poll.End {
 	case proposal.EndSpoiled:
 		sentence = reason.New("result/spoiled", poll.Unrevealed())
@@ -41,7 +44,8 @@ func pollResult(v *View, p proposal.Proposal, poll proposal.Poll) Result {
 		out.WithLate = v.localize(explain(*r.Late))
 	}
 	second := r.Second
-	if second.Electorate != r.First.Electorate || second.Cast != r.First.Cast || out.FirstCount != nil {
+	changed := second.Electorate != r.First.Electorate || second.Cast != r.First.Cast
+	if changed || out.FirstCount != nil || r.Void(p, poll) {
 		out.Current = &MemberCount{
 			Members: second.Electorate, Support: thresholdOf(second.Support), Turnout: thresholdOf(second.Turnout),
 			Carried: second.Carried, Sentence: v.localize(explain(second)),
@@ -98,7 +102,7 @@ func markPending(v *View, out *Result, p proposal.Proposal) {
 func describePollCount(v *View, p proposal.Proposal, poll proposal.Poll, c proposal.Counting) Result {
 	out := Result{
 		Method: string(poll.Type), Shape: string(poll.Type.Shape()), Summary: v.localize(summaryOf(c.Contest)),
-		Share: v.localize(p.Rule.Method().Share), Options: optionTotals(v, p, poll, c),
+		Share: v.localize(poll.Method(p.Rule).Share), Options: optionTotals(v, p, poll, c),
 		Electorate: c.Electorate, Cast: c.Cast, Outstanding: c.Outstanding,
 		Ineligible: c.Electorate - c.Cast - c.Outstanding,
 		Support:    thresholdOf(c.Support), Turnout: thresholdOf(c.Turnout), Carried: c.Carried, Blocks: c.Blocks,

@@ -12,12 +12,29 @@ var pollCommands = []Wish{
 		"open a new motion with the text of a refused amendment"),
 	declareCommand[wish.SetProxy]("set-proxy", "let another member's ballot count for the user"),
 	declareCommand[wish.RevokeProxy]("revoke-proxy", "end the user's proxy"),
+	declareCommand[wish.ExtendProposal]("extend-proposal", "move the deadline of the user's proposal"),
+	declareCommand[wish.WithdrawPoll]("withdraw-poll", "withdraw the user's proposal with an explanation"),
+	declareCommand[wish.SecondChange]("second-change", "agree that a proposal is extended or withdrawn"),
+	declareCommand[wish.AddOption]("add-option", "add an option to the user's poll"),
+	declareCommand[wish.RemindVoters]("remind-voters", "remind those who have not voted on the user's proposal"),
+	declareCommand[wish.MeetAsPolled]("meet-as-polled", "call a meeting at the time that won a poll"),
+	declareCommand[wish.SavePollTemplate]("save-poll-template", "save a template for polls"),
+	declareCommand[wish.DeletePollTemplate]("delete-poll-template", "erase one of the user's templates"),
+	declareCommand[wish.StartDiscussion]("start-discussion", "start a discussion without a proposal"),
 }
 
 // The endpoints for polls.
 var (
 	PollTypesR = query(listPollTypes, Route[Nothing, PollTypesA]{Path: "poll-types",
 		Does: "list the types of poll"})
+	PollTemplatesR = query(listPollTemplates, Route[Nothing, PollTemplatesA]{Path: "poll-templates",
+		Does: "list the templates for polls"})
+	PollTemplateR = query(getPollTemplate, Route[IDQ, PollTemplate]{Path: "poll-template",
+		Does: "get one template by its id or name"})
+	DiscussionsR = query(listDiscussions, Route[DiscussionsQ, DiscussionsA]{Path: "discussions",
+		Does: "list the discussions that have no proposal"})
+	DiscussionR = query(getDiscussion, Route[IDQ, Discussion]{Path: "discussion",
+		Does: "get one discussion with its comments"})
 	AmendmentR = query(getAmendment, Route[IDQ, Amendment]{Path: "amendment",
 		Does: "get one amendment with its changes"})
 	BallotFileR = query(getBallotFile, Route[IDQ, BallotFileA]{Path: "ballot-file",

@@ -10,7 +10,7 @@ import (
 func pollSubject() subject {
 	return subject{
 		kinds:   []string{"proposal/", "vote/", "poll/", "proxy/", "text/"},
-		schemas: []string{proposal.TextSchemaName, proposal.AmendmentSchemaName},
+		schemas: []string{proposal.TextSchemaName, proposal.AmendmentSchemaName, proposal.TemplateSchemaName},
 		effects: []string{proposal.EffectFill, proposal.EffectMandate},
 		tables: []subjectTable{
 			{name: "proposals", title: "Proposals", like: Proposal{}, read: (*View).proposalRows, hasSection: true,
@@ -32,6 +32,13 @@ func pollSubject() subject {
 						if doc.Schema == proposal.AmendmentSchemaName {
 							l.add(false)
 						}
+					}
+					return l
+				}},
+			{name: "poll-templates", title: "Poll templates", like: PollTemplate{}, read: (*View).templateRows,
+				successor: func(p Predecessor) (l leftItems) {
+					for range p.DocumentsAbout(proposal.TemplateSchemaName, record.ID{}) {
+						l.add(false)
 					}
 					return l
 				}},
@@ -179,6 +186,19 @@ func (d Draft) cells() []cell {
 }
 
 func (d Draft) attachments() Attachments { return Attachments{Documents: []record.ID{d.ID}} }
+
+func (v *View) templateRows(p *rowPage) error {
+	out, err := listPollTemplates(v, Nothing{})
+	return addPage(p, out.Templates, "", err)
+}
+
+func (t PollTemplate) cells() []cell {
+	return []cell{
+		column{name: "name", title: "Name"}.with(t.Name), titleColumn.with(t.Title), byColumn.with(t.Author),
+		forPrograms("type", t.Type), textColumn.with(t.Text), forPrograms("options", t.Options),
+		forPrograms("seats", t.Seats), forPrograms("top", t.Top), forPrograms("days", t.Days), idColumn.with(t.ID),
+	}
+}
 
 func (v *View) proxyRows(p *rowPage) error {
 	out, err := listProxies(v, Nothing{})

@@ -9,7 +9,7 @@ type (
 	// Result is the count of a proposal's votes. Clients display it and need no counting rules of their own.
 	// The fields cast, outstanding and ineligible add up to electorate.
 	Result struct {
-		Method  string `json:"method"`          // simple-majority, absolute-majority, two-thirds, or a poll's type
+		Method  string `json:"method"`          // a poll's type, or a majority such as two-thirds or votes-cast
 		Shape   string `json:"shape"`           // the input that a ballot takes: one, many, numbers or ranks
 		Summary *Said  `json:"summary"`         // what it takes to pass
 		Share   *Said  `json:"share,omitempty"` // the part of the electorate that must be in favour, if that is fixed
@@ -29,7 +29,12 @@ type (
 		// decision. It is absent if it is the same as this count
 		Current *MemberCount `json:"current,omitempty"`
 
-		// The remaining fields are absent in a simple poll. Options are numbered from 1.
+		Warning *Said `json:"warning,omitempty"`  // while it is open, why the second count would void it
+		Cause   *Said `json:"cause,omitempty"`    // why it failed, unless it was voted down; the hint is the next step
+		ByProxy int   `json:"by_proxy,omitempty"` // while it is open, the votes that proxies would add
+		Leading []int `json:"leading,omitempty"`  // while it is open, the options that lead with those votes
+
+		// Apart from a forecast, the remaining fields are absent in a simple poll. Options are numbered from 1.
 		Sentence   *Said `json:"sentence,omitempty"`    // who or what won and why; if it is open, as if it closed now
 		Forecast   *Said `json:"forecast,omitempty"`    // while it is open, what closing now would bring
 		FirstCount *Said `json:"first_count,omitempty"` // the result of this count, if the second count differs
@@ -115,8 +120,9 @@ func (v *View) result(method tally.Method, r, confirmed tally.Result) Result {
 // proposalResult returns both counts of p. There is the membership for the second.
 func (v *View) proposalResult(p proposal.Proposal, there proposal.There) Result {
 	committed, _ := v.State.Minuted.Proposals.Proposals.Get(p.ID)
-	first, second := p.Result(), p.ResultAmong(there)
-	out := v.result(p.Rule.Method(), first, committed.Result())
+	poll := v.State.Proposals.PollOf(p.ID)
+	first, second := poll.Result(p), poll.ResultAmong(p, there)
+	out := v.result(poll.Method(p.Rule), first, committed.Result())
 	differs := second.Electorate != first.Electorate || second.Support != first.Support ||
 		second.Turnout != first.Turnout
 	if differs && p.Status != proposal.StatusWithdrawn {

@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"coop/crdt/proposal"
 	"coop/crdt/tally"
 	"coop/ui/api"
 	"coop/ui/words"
@@ -21,6 +22,8 @@ type decisionsPage struct {
 	Drafts  []api.Draft
 	More    string // the address of the next page, if there is one
 	Quorum  string
+
+	Discussions api.DiscussionsA
 }
 
 const (
@@ -69,7 +72,9 @@ func (d *decisionsPage) fillOverview(v *api.View) error {
 	slices.SortStableFunc(d.Past, func(a, b api.Proposal) int { return decidedAt(b).Compare(decidedAt(a)) })
 	d.Past = d.Past[:min(len(d.Past), maxRecentDecisions)]
 	drafts, err := api.DraftsR.Answer(v, api.DraftsQ{})
-	d.Drafts = drafts.Drafts
+	if d.Drafts = drafts.Drafts; err == nil {
+		d.Discussions, err = api.DiscussionsR.Answer(v, api.DiscussionsQ{Page: api.Page{Limit: maxRecentDecisions}})
+	}
 	return err
 }
 
@@ -143,13 +148,16 @@ func showDecision(v *api.View, r *visit) (pageResult, error) {
 		return pageResult{}, err
 	}
 	d := decisionPage{Proposal: p, Hidden: abridged, Quorum: quorum(v), Outcome: outcomeOf(v, p)}
+	if o := d.Outcome; o != nil && !leadsToWork(p) && len(o.Reports) == 0 {
+		d.Outcome = nil
+	}
 	d.groupVotes()
 	if now, err := api.DraftR.Answer(v, id); err == nil && p.TextUnread == nil {
 		d.Since = compareTexts(p.Text, now.Text)
 	}
 	d.Known, d.Copies = v.Provenance(p.ID)
 	out := pageResult{file: "decision", title: "{0}", titleArg: p.DisplayTitle, data: d,
-		live: "state item effects tally ended papers amendment-list votes comments progress known"}
+		live: "state item managed effects tally ended papers amendment-list votes comments progress known"}
 	if !d.IsSimple() {
 		out.live, out.style = out.live+" count", "polls"
 	}
@@ -158,6 +166,16 @@ func showDecision(v *api.View, r *visit) (pageResult, error) {
 	}
 	return out, nil
 }
+
+// leadsToWork reports whether a decision has progress to report. Choosing people or a date is complete in itself.
+func leadsToWork(p api.Proposal) bool {
+	complete := []tally.Type{tally.TypeDraw, tally.TypeElect, tally.TypeOptIn, tally.TypeTime, tally.TypeCheck}
+	return !slices.Contains(complete, tally.Type(p.Type)) ||
+		slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return e.Kind == proposal.EffectTask })
+}
+
+// InRoom reports whether the votes were cast at a meeting, without names.
+func (d decisionPage) InRoom() bool { return d.Item != nil && d.Item.InRoom }
 
 // ShowsAmendments reports whether the proposal has amendments, or the user can propose one.
 func (d decisionPage) ShowsAmendments() bool {

@@ -30,10 +30,11 @@ func voterGroups(r api.Result) []voterGroup {
 	return slices.Concat(yes, others, outstanding) // the line marks the turnout, so all votes come first
 }
 
-// pollGroups returns the groups of a poll that is not a yes/no vote: its answers, or else everyone who voted.
+// pollGroups returns the groups of a poll that is not a yes/no vote: its answers, or else everyone who voted, in a
+// colour that does not suggest support.
 func pollGroups(r api.Result) (groups []voterGroup) {
-	if r.Shape != string(tally.One) {
-		return []voterGroup{{"yes", r.Cast}, {"sil", r.Outstanding}}
+	if r.Shape != string(tally.One) || r.Method == string(tally.TypeDraw) { // a draw may count silence as yes
+		return []voterGroup{{"abs", r.Cast}, {"sil", r.Outstanding}}
 	}
 	for _, o := range answersOf(r) {
 		groups = append(groups, voterGroup{stanceClasses[tally.Stance(o.Stance)], o.Votes})
@@ -53,7 +54,8 @@ func threshold(r api.Result) int {
 func (p decisionPage) IsTie() bool {
 	r := p.Result
 	yes := r.Option("yes").Votes
-	return p.Status == "rejected" && r.Support.Needed == 0 && r.Turnout.Missing == 0 && yes > 0 &&
+	return p.Status == "rejected" && (p.Poll == nil || p.Poll.End == "") &&
+		r.Support.Needed == 0 && r.Turnout.Missing == 0 && yes > 0 &&
 		yes == r.Option("no").Votes
 }
 

@@ -13,7 +13,7 @@ var decisionSection = section{
 			"open": openDecision}},
 		{"/decisions/{id}", showDecision, withComments(actions{
 			"vote": castBallot, "withdraw": signForm[wish.WithdrawProposal]("proposal"),
-			"close": signForm[wish.CloseProposal]("proposal"),
+			"close": signForm[wish.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
 		})},
 		{"/decisions/{id}/proof", downloadDecisionProof, actions{"stay": reloadPage}},
 		{"/drafts/new", showNewDraft, actions{"": addDraft}},

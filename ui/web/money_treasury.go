@@ -31,7 +31,7 @@ type treasuryPage struct {
 
 func showTreasury(v *api.View, r *visit) (out pageResult, err error) {
 	if r.URL.Query().Get("save") != "" {
-		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{})
+		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: true})
 		return pageResult{attachment: &attachment{"coop.books", books.Evidence}}, err
 	}
 	d := treasuryPage{IsTreasurer: v.Me.Holds(member.Treasurer)}

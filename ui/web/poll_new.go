@@ -18,6 +18,9 @@ type newPollPage struct {
 	Purpose  *pollPurpose // nil shows the menu
 	MenuPath string
 
+	Templates []api.PollTemplate
+	presets   map[string]string // see [newPollPage.Preset]
+
 	Meetings []api.MeetingSummary // those that a poll can still be part of
 	Slots    []timeSlot           // the rows of a time poll's form
 	Members  []api.Who            // the possible candidates
@@ -45,6 +48,9 @@ func showPollForm(v *api.View, r *visit) (pageResult, error) {
 		return pageResult{redirect: "/decisions/new"}, nil
 	}
 	p.query = query
+	if err := p.fillTemplates(v); err != nil {
+		return out, err
+	}
 	if err := p.fillDrafts(v, cmp.Or(r.typed("draft"), query.Get("draft"))); err != nil || p.Purpose == nil {
 		return out, err
 	}
@@ -160,7 +166,7 @@ func (v *visit) pollCommand() (w wish.OpenProposal, err error) {
 	w = wish.OpenProposal{
 		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: string(purpose.pollType()),
 		Options: v.pollOptions(), Role: strings.Join(strings.Fields(v.typed("role")), "-"), Until: v.typed("until"),
-		Meeting: v.typed("meeting"),
+		Meeting: v.typed("meeting"), Closes: v.typed("closes"),
 	}
 	switch {
 	case purpose.Name != forNominations && purpose.Name != forElection:

@@ -93,7 +93,7 @@ func (d decisionPage) ResultRows() (rows []resultRow) {
 	}
 	full := d.fullBar()
 	for _, o := range r.Options {
-		row := resultRow{OptionTotal: o, Leads: o.Won || d.Status == "open" && slices.Contains(r.Winners, o.Number)}
+		row := resultRow{OptionTotal: o, Leads: o.Won || slices.Contains(r.Leading, o.Number)}
 		class := leaderClass(row.Leads)
 		row.Picture = drawBar(float64(full), 0, barPart{class, float64(o.Votes - o.IfNeedBe)},
 			barPart{"maybe", float64(o.IfNeedBe)})
@@ -145,6 +145,15 @@ func (d decisionPage) OptionLabels(numbers []int) template.HTML {
 		names = append(names, string(isolated(d.OptionLabel(n))))
 	}
 	return template.HTML(strings.Join(names, ", "))
+}
+
+// Availability returns a voter's answer for each date of a time poll. It is nil for a date that was added later.
+func (d decisionPage) Availability(vote api.Vote) []*api.Answer {
+	answers := make([]*api.Answer, len(d.Poll.Options))
+	for i, mark := range vote.Ballot.Marks {
+		answers[i] = &d.Poll.Answers[mark]
+	}
+	return answers
 }
 
 // duel compares the leading option of a ranked poll with one other.

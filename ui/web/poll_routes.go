@@ -1,6 +1,9 @@
 package web
 
-import "coop/node/desk"
+import (
+	"coop/node/desk"
+	"coop/node/wish"
+)
 
 // pollSection has the pages for polls and amendments. A poll itself is shown by [showDecision].
 var pollSection = section{
@@ -9,13 +12,25 @@ var pollSection = section{
 			"look": previewPoll, "change": redisplay, "more": redisplay, "pick": previewPoll, "attach": attachChange,
 			"open": openPoll,
 		}},
+		{"/decisions/{id}/manage", showManagement, actions{
+			"extend": managePoll[wish.ExtendProposal], "withdraw": managePoll[wish.WithdrawPoll],
+			"remind": managePoll[wish.RemindVoters], "option": addPollOption, "template": savePollTemplate,
+		}},
+		{templatesPath, showPollTemplates,
+			actions{"import": importPollTemplate, "delete": signForm[wish.DeletePollTemplate](noID)}},
+		{templatesPath + "/{id}", downloadPollTemplate, actions{"stay": reloadPage}},
+		{"/discussions", showDiscussions, actions{"start": startDiscussion}},
+		{"/discussions/{id}", showDiscussion, withComments(nil)},
 		{"/decisions/{id}/ballots", downloadBallots, actions{"stay": reloadPage}},
 		{"/decisions/{id}/amend", showAmendmentForm, actions{"look": previewAmendment, "amend": proposeAmendment}},
 		{"/decisions/{id}/amendments/{amendment}", showAmendment,
 			actions{"accept": acceptAmendment, "refuse": refuseAmendment, "promote": promoteAmendment}},
 	},
-	tab: decisionsMenu,
+	tab:      decisionsMenu,
+	subjects: map[string]subject{"discussion": {"/discussions/", "message-circle"}},
 	errorFields: errorFields{
+		"deadline": {"closes"}, "manage/not-later": {"closes"}, "manage/too-late": {"closes"}, "date": {"time"},
+		"option": {"options", "day"}, "template/name": {"name"}, "template/file": {tableField},
 		"amend/no-change": {"text"}, "ballot": {"option", "mark-1", "place-1"}, "choice": {"mark-1", "place-1"},
 		"election/end-of-term": {"until"}, "election/no-role": {"role"}, "poll/option": {"options", "day", "effect-*"},
 		"poll/same-options": {"options", "day"}, "poll/seats": {"seats"},
@@ -26,6 +41,8 @@ var pollSection = section{
 		return map[desk.TaskKind]taskStyle{desk.TaskAnswerAmendment: {
 			tab: decisionsMenu, heading: f.say("Amendments"), action: f.say("Review amendments"),
 			suffix: "#amendments",
+		}, desk.TaskSecondChange: {
+			tab: decisionsMenu, heading: f.say("Changes to votes"), action: f.say("Review request"), suffix: "#managed",
 		}}
 	},
 }

@@ -1,7 +1,7 @@
 package words
 
 // ballotWording has the messages about the forms for ballots and elections.
-var ballotWording = wording{messages: Table{
+var ballotWording = mergeWordings(manageWording, wording{messages: Table{
 	"choice/same-place": {
 		Text:   "you gave the number {0} to more than one candidate",
 		Hint:   "use each number only once",
@@ -19,4 +19,4 @@ var ballotWording = wording{messages: Table{
 		Status: Usage,
 	},
 	"election/no-role": {Text: "enter the role that is to be filled", Status: Usage},
-}}
+}})

@@ -1,0 +1,78 @@
+package api
+
+import (
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/tally"
+)
+
+// endReasons explains the ends that a poll's votes do not.
+var endReasons = map[proposal.End]*reason.Reason{
+	proposal.EndLapsed: reason.New("ending/not-concluded"), proposal.EndInquorate: reason.New("ending/inquorate"),
+}
+
+// explainEnding adds what closing an open poll now would bring, or why a closed one has no result.
+func explainEnding(v *View, out *Result, p proposal.Proposal, poll proposal.Poll) {
+	proposals := v.State.Proposals
+	switch {
+	case p.Status == proposal.StatusRejected:
+		out.Cause = v.localize(causeOfRejection(*out, p, poll))
+	case !proposals.AcceptsVotes(p.ID) || out.Cast == 0:
+	case out.Current != nil || poll.Clauses.ProxyMax > 0 && proposals.Grants.Len() > 0:
+		forecastAnew(v, out, p, poll)
+	}
+}
+
+// forecastAnew replaces the forecast of the first count by one that includes proxies and the second count.
+func forecastAnew(v *View, out *Result, p proposal.Proposal, poll proposal.Poll) {
+	r, proxies := v.State.Proposals.Forecast(v.State.People, p)
+	what := forecast(r.First, optionLabels(v, poll))
+	switch out.ByProxy = len(proxies); {
+	case r.Void(p, poll):
+		t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
+		why := secondCountFails(thresholdOf(r.Second.Turnout))
+		out.Warning = v.localize(reason.New("ending/would-be-void", changeOfMembers(p, t.There), why))
+		what = reason.New("forecast/void")
+	case out.ByProxy == 0 || what == nil:
+		return
+	}
+	if out.ByProxy > 0 {
+		what = reason.New("forecast/with-proxies", what, out.ByProxy)
+	}
+	out.Forecast, out.Leading = v.localize(what), numberOptions(r.First.Winners)
+}
+
+// causeOfRejection returns nil if the poll was simply voted down.
+func causeOfRejection(r Result, p proposal.Proposal, poll proposal.Poll) *reason.Reason {
+	overturned := poll.End == proposal.EndDisagreed || poll.Simple() && r.Carried
+	switch closed := idOf(poll.Closed) != nil || len(p.Closers) > 0; {
+	case endReasons[poll.End] != nil:
+		return nil // its meeting says why
+	case overturned && r.Current != nil:
+		return reason.New("ending/void", changeOfMembers(p, p.There), secondCountFails(r.Current.Turnout))
+	case closed && r.Turnout.Missing > 0 && poll.Type != tally.TypeCheck:
+		return reason.New("ending/turnout", r.Turnout.Reached, r.Turnout.Needed)
+	}
+	return nil
+}
+
+func secondCountFails(turnout Threshold) *reason.Reason {
+	if turnout.Missing > 0 {
+		return reason.New("ending/few-current", turnout.Reached, turnout.Needed)
+	}
+	return reason.New("ending/other-result")
+}
+
+// changeOfMembers says how the membership of the second count differs from the electorate of p.
+func changeOfMembers(p proposal.Proposal, there proposal.There) *reason.Reason {
+	away, joined := there.Away, there.Members-len(p.Voters)+len(there.Away)
+	switch {
+	case len(away) > 0 && joined > 0:
+		return reason.New("ending/left-and-joined", away, joined)
+	case len(away) > 0:
+		return reason.New("ending/left", away)
+	case joined > 0:
+		return reason.New("ending/joined", joined)
+	}
+	return reason.New("ending/quorum-raised")
+}

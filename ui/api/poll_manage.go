@@ -1,0 +1,86 @@
+package api
+
+import (
+	"time"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+type (
+	// PollChange is something that an author did to their open poll, or has asked to do.
+	PollChange struct {
+		ID       record.ID  `json:"id"`   // the record that made the change or the request
+		Kind     string     `json:"kind"` // poll/extend, poll/withdraw, poll/option or poll/remind
+		What     *Said      `json:"what"`
+		Time     time.Time  `json:"time"`
+		Note     string     `json:"note,omitempty"`
+		ClosesAt *time.Time `json:"closes_at,omitempty"` // the new deadline
+		Seconder *Who       `json:"seconder,omitempty"`
+	}
+
+	// ChosenDate is the winner of a time poll.
+	ChosenDate struct {
+		Start     time.Time `json:"start"`
+		WholeDay  bool      `json:"whole_day,omitempty"`
+		Meeting   *Thing    `json:"meeting,omitempty"`   // the meeting that was called for it
+		Secretary *Who      `json:"secretary,omitempty"` // whom meet-as-polled would name
+	}
+)
+
+// fillManagement adds the author's changes to a poll, and the date that it chose.
+func fillManagement(v *View, out *Poll, p proposal.Proposal) {
+	describe := func(c proposal.Change, requested bool) PollChange {
+		shown := PollChange{
+			ID: c.Record, Kind: c.Kind, Time: time.UnixMilli(c.Time).UTC(), Note: c.Note, ClosesAt: timeOf(c.ClosesAt),
+		}
+		what := wordChange(p.Author, c, out.Options, requested)
+		if c.Seconder != (record.ID{}) {
+			shown.Seconder, what = new(v.who(c.Seconder)), reason.New("managed/seconded", what, c.Seconder)
+		}
+		shown.What = v.localize(what)
+		return shown
+	}
+	for _, c := range v.State.Proposals.PollOf(p.ID).Procedure.Changes {
+		out.Changes = append(out.Changes, describe(c, false))
+	}
+	if c, _ := v.PendingChange(p); c.Kind != "" {
+		out.Request = new(describe(c, true))
+	}
+	if date, ok := v.ChosenDate(p); ok {
+		out.Date = &ChosenDate{Start: date.Start.UTC(), WholeDay: date.WholeDay, Meeting: v.thing(date.Meeting)}
+		if date.Secretary != (record.ID{}) {
+			out.Date.Secretary = new(v.who(date.Secretary))
+		}
+	}
+}
+
+func wordChange(author record.ID, c proposal.Change, options []PollOption, requested bool) *reason.Reason {
+	switch {
+	case c.Kind == proposal.KindAddOption:
+		return reason.New("managed/option", author, options[c.Option].Label)
+	case c.Kind == proposal.KindRemind:
+		return reason.New("managed/reminded", author)
+	case c.Kind == proposal.KindExtend && requested:
+		return reason.New("managed/asks-extension", author, time.UnixMilli(c.ClosesAt))
+	case c.Kind == proposal.KindExtend:
+		return reason.New("managed/extended", author, time.UnixMilli(c.ClosesAt))
+	case requested:
+		return reason.New("managed/asks-withdrawal", author)
+	}
+	return reason.New("managed/withdrawn", author)
+}
+
+// fillOwnManagement sets how the user can manage an open proposal.
+func fillOwnManagement(v *View, out *Mine, p proposal.Proposal) {
+	people, proposals := v.State.People, v.State.Proposals
+	may := func(kind string) bool {
+		return people.Has(member.ManagedPolls) && proposals.Manageable(people, p, v.Me.ID, kind) == nil
+	}
+	out.Extend, out.AddOption = may(proposal.KindExtend), may(proposal.KindAddOption)
+	out.Remind, out.Withdraw = may(proposal.KindRemind), out.Withdraw || may(proposal.KindWithdrawPoll)
+	out.NeedsSecond = out.Withdraw && proposals.NeedsSecond(p)
+	_, out.Second = v.PendingChange(p)
+}

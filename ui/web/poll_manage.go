@@ -1,0 +1,63 @@
+package web
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// managePage lets an author change an open poll, and anyone save it as a template.
+type managePage struct {
+	api.Proposal
+	Candidates []api.Who // who could be added, if the options are people
+	OfPeople   bool
+}
+
+func showManagement(v *api.View, r *visit) (out pageResult, err error) {
+	if err := v.State.People.Need(member.ManagedPolls); err != nil {
+		return out, err
+	}
+	var p managePage
+	if p.Proposal, _, err = v.AbridgedProposal(api.IDQ{ID: r.PathValue("id")}, 0); err != nil {
+		return out, err
+	}
+	if p.OfPeople = p.Mine != nil && p.Mine.AddOption && p.Poll.Options[0].Person != nil; p.OfPeople {
+		p.Candidates, err = fullMembers(v)
+		p.Candidates = slices.DeleteFunc(p.Candidates, func(who api.Who) bool {
+			stands := func(o api.PollOption) bool { return o.Person != nil && o.Person.ID == who.ID }
+			return slices.ContainsFunc(p.Poll.Options, stands)
+		})
+	}
+	return pageResult{file: "poll-manage", title: "Manage vote", style: "polls", data: p}, err
+}
+
+// managePoll signs a form that has the fields of W, and returns to the poll.
+func managePoll[W wish.Wish](v *visit) (string, error) {
+	_, err := signForm[W]("proposal")(v)
+	return "/decisions/" + v.PathValue("id"), err
+}
+
+func addPollOption(v *visit) (string, error) {
+	w := wish.AddOption{Proposal: v.PathValue("id")}
+	if posted := v.pollOptions(); len(posted) > 0 {
+		w.Text, w.When, w.Person = posted[0].Text, posted[0].When, posted[0].Person
+	}
+	_, err := v.do(w)
+	return "/decisions/" + w.Proposal, err
+}
+
+func secondChange(v *visit) (string, error) {
+	cancel := v.PostForm.Has("cancel")
+	return v.sign(wish.SecondChange{Proposal: v.PathValue("id"), Request: v.typed("request"), Cancel: cancel})
+}
+
+func meetAsPolled(v *visit) (string, error) {
+	return v.signAndOpen("/meetings/", wish.MeetAsPolled{Proposal: v.PathValue("id"), Time: v.typed("time")})
+}
+
+// NeedsMeeting reports whether more than a third of the members cannot vote in the app.
+func (d decisionPage) NeedsMeeting() bool {
+	return d.Poll.Meeting == nil && 2*d.Poll.WithoutDevice > d.Electorate
+}
