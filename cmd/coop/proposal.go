@@ -385,6 +385,8 @@ func printProposal(t *terminal, p api.Proposal) {
 			line(p.TextUnread.Text)))
 	}
 	printPollCount(t, p)
+	printClassResults(t, p)
+	printHearing(t, p.Hearing)
 	fmt.Fprintf(t.out, "\n%s\n", t.tr("Votes are not secret. All members can see them permanently."))
 	printVotes(t, p.Votes)
 	if p.Status == "open" {
