@@ -66,10 +66,6 @@ type Process struct {
 	// SetRelay turns relaying on or off, now and after restarts. It is nil if the
 	// process has no network.
 	SetRelay func(on bool) error
-
-	// TestNotification shows a notification on the desktop, in the language with
-	// the given tag. It is nil if the process shows none.
-	TestNotification func(ctx context.Context, language string) error
 }
 
 // New returns the handler for a node's API. Messages are in the given language,
