@@ -49,6 +49,7 @@ func (n *Node) localStatus() desk.Here {
 		HasPhoto: n.photos.Has, HasAttachment: n.photos.Attachments.Has,
 		Differ: n.Oracle.Found(), Backup: n.Backups.Last(),
 	}
+	h.AppDiffers = n.events.appDiffers
 	n.Attention.Lay(&h)
 	if n.replica != nil {
 		doubt := n.clock.Check()

@@ -61,7 +61,7 @@ func (s *step) run(r *record.Record) error {
 		defer afterAct(s.Acts, r)
 	}
 	by, err := s.People.AuthorOf(r)
-	if err := cmp.Or(member.CheckRules(s.People.Rules), err, by.MayWrite(r.Kind)); err != nil {
+	if err := cmp.Or(member.CheckRules(s.People.Rules), err, s.mayWrite(by, r)); err != nil {
 		return err
 	}
 	s.time = r.Time

@@ -163,7 +163,7 @@ func (s *State) SetTellers(devices []record.Key) error {
 }
 
 // CheckTellers returns an error unless devices are 1 to [MaxTellers] authorized devices of distinct
-// full members.
+// owners for whom [State.MayBeTeller] holds.
 func (s *State) CheckTellers(devices []record.Key) error {
 	if len(devices) == 0 || len(devices) > MaxTellers {
 		return reason.New("seat/number", len(devices), MaxTellers)
@@ -174,7 +174,7 @@ func (s *State) CheckTellers(devices []record.Key) error {
 		if err != nil {
 			return err
 		}
-		if !m.Full() {
+		if !s.MayBeTeller(m) {
 			return reason.New("member/associate", m.ID)
 		}
 		if err := s.CheckNotSuspended(m.ID); err != nil {

@@ -66,6 +66,9 @@ type Process struct {
 	// SetRelay turns relaying on or off, now and after restarts. It is nil if the
 	// process has no network.
 	SetRelay func(on bool) error
+
+	// Hosting is nil if the process has no network, and on a phone.
+	Hosting Hosting
 }
 
 // New returns the handler for a node's API. Messages are in the given language,
