@@ -32,6 +32,7 @@ type (
 		Became []Became `json:"became,omitempty"`
 
 		Suspension  *Suspension  `json:"suspension,omitempty"`  // a suspended member's standing is resting
+		Class       string       `json:"class,omitempty"`       // a full member's class, if the co-op has classes
 		Profile     *Profile     `json:"profile,omitempty"`     // only in a single-member response
 		Application *Application `json:"application,omitempty"` // only in a single-member response
 		Admission   *Admission   `json:"admission,omitempty"`   // only in a single-member response
@@ -154,6 +155,9 @@ func (v *View) member(m member.Member) Member {
 	}
 	minuted, _ := v.State.Minuted.People.Members.Get(m.ID)
 	out.Minuted, out.Suspension = minuted.Status == m.Status, describeSuspension(v, m.ID)
+	if m.Full() {
+		out.Class = v.State.People.ClassOf(m.ID).Name
+	}
 	if m.SponsoredBy != (record.ID{}) {
 		sponsor := v.who(m.SponsoredBy)
 		out.Sponsor = &sponsor
