@@ -159,7 +159,7 @@ func (d *Desk) voteTasks() (list TaskList) {
 	for _, p := range Interleave(open, func(p *proposal.Proposal) record.ID { return p.Author }) {
 		what := reason.New("task/vote", p.ID)
 		if _, before := d.State.Proposals.LastVote(p.ID, d.Me.ID); before {
-			what = reason.New("task/vote-again", p.ID)
+			what = d.describeRevote(p.ID)
 		}
 		list.Tasks = append(list.Tasks, Task{What: what, Proposal: p})
 	}
