@@ -1,4 +1,15 @@
 package coop
 
+import (
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/crdt/record"
+)
+
 // menuRules is the [module] for the parts that a co-op uses.
 type menuRules struct{ noRules }
+
+func (menuRules) kinds() map[string]kind {
+	set := func(s *step, by member.Member, r *record.Record) error { return s.Menus.Set(s.People, by, r) }
+	return map[string]kind{menu.KindSet: {act: set, body: menu.Choice{}}}
+}

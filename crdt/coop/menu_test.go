@@ -1,0 +1,20 @@
+package coop_test
+
+import (
+	"fmt"
+	"testing"
+
+	"coop/crdt/member"
+	"coop/crdt/menu"
+)
+
+func TestAdminChoosesParts(t *testing.T) {
+	m, choice := newMill(t, 2), menu.Only(menu.Orders, menu.Bank)
+	m.refused(m.ana, member.NeedsUpgrade, menu.KindSet, choice)
+	m.adopt(member.Rules)
+	m.refused(m.bo, "parts/not-admin", menu.KindSet, choice)
+	m.refused(m.ana, "parts/malformed", menu.KindSet, menu.Choice{})
+	m.do(m.ana, menu.KindSet, choice)
+	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
+	equal(t, "the choice from the caches", fmt.Sprint(restored.State().Menus.Choice()), fmt.Sprint(choice))
+}
