@@ -22,6 +22,11 @@ var screenWords = map[string]string{
 	"waiting":  msg("waiting"),
 	"declined": msg("declined"),
 
+	// Parts, and what is coming up.
+	"main": msg("main job"), "shown": msg("shown"), "hidden": msg("hidden"), "closes": msg("closes"),
+	"pickup": msg("pickup"), "shift": msg("shift"), "booking": msg("booking"), "meeting": msg("meeting"),
+	"vote": msg("vote"),
+
 	// Attachments.
 	"stored": msg("stored"), "not-stored": msg("not stored"),
 

@@ -26,6 +26,7 @@ join request.`,
 			if err := parseValidityHours(expires, &q.Hours); err != nil {
 				return err
 			}
+			t.note("  anyone who joins receives all of the co-op's records, even as a guest")
 			return createInvitation(t, c, q,
 				t.tr("the person you invite runs this and pastes the code: coop join - --as NAME"))
 		},

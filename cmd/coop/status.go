@@ -84,7 +84,7 @@ func (t *terminal) printStatus(s api.Status) {
 	})
 	t.printReminders(s)
 	t.printStatusDetails(s)
-	t.printChecklist(s.Checklist)
+	t.printChecklist(s.Checklist, s.Setup)
 }
 
 // printOwnBalances prints the user's balance in each currency, with the confirmed balance if that differs.

@@ -32,7 +32,10 @@ var taskFormats = map[desk.TaskKind]taskFormat{
 	desk.TaskFinalBalance: {listAll: "coop ledger", command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger statement %s --unit %s", task.People[0].ID.Short(), task.Amounts[0].Unit)
 	}},
-	desk.TaskProposeMembers: {label: msg("guests"), command: func(_ api.Status, task api.Task) string {
+	desk.TaskProposeMembers: {label: msg("guests"), command: func(s api.Status, task api.Task) string {
+		if s.Setup.Endorses {
+			return "coop member endorse " + task.People[0].ID.Short()
+		}
 		command := "coop member propose"
 		for _, guest := range task.People {
 			command += " " + guest.ID.Short()

@@ -7,20 +7,20 @@ import (
 	"coop/crdt/record"
 )
 
-// The steps of a [Checklist], in order. The values appear in the JSON API and do not change.
+// The steps of a [Checklist]. The values appear in the JSON API and do not change.
 const (
 	StepInvite  = "invite"  // done when a second person has joined
 	StepMembers = "members" // done when the co-op has a second member
 	StepTellers = "tellers" // done when it has three tellers
 	StepPhrase  = "phrase"  // done when the user has the recovery phrase somewhere other than on this device
-	StepPost    = "post"    // done when it has a listing
+	StepPost    = "post"    // done when it has a listing or, if listings are its main job, the user has one
 )
 
 // Step is one item of a [Checklist].
 type Step struct {
 	Name    string // one of the Step constants
 	Done    bool
-	Blocked bool // whether an earlier step has to bring in more people first
+	Blocked bool // whether something else has to happen first
 }
 
 // Checklist holds the first steps in a new co-op. It is zero when there is nothing to show.
@@ -29,21 +29,19 @@ type Checklist struct {
 	Dismiss record.ID // the key with which the user can hide it, see [Desk.WithDismissed]
 }
 
-// Checklist returns the user's first steps until all are done or the user dismisses them. Sponsors, who may invite
-// people, get every step. Other members and guests get only the two that they can do alone, and archives get none.
+// Checklist returns the user's first steps until all are done or the user dismisses them. They follow the co-op's main
+// job and the user's roles. Archives get none.
 func (d *Desk) Checklist() Checklist {
 	key := dismissKey("checklist")
 	if d.Me.ID == (record.ID{}) || d.Me.Status == member.StatusArchive || slices.Contains(d.Dismissed, key) {
 		return Checklist{}
 	}
-	var steps []Step
+	steps, last := d.jobSteps()
 	if d.Me.Holds(member.Sponsor) {
-		steps = d.foundingSteps()
+		steps = append(steps, d.foundingSteps()...)
 	}
-	steps = append(steps,
-		Step{Name: StepPhrase, Done: !d.Words || d.AddedItself()},
-		Step{Name: StepPost, Done: d.State.Listings.Len() > 0},
-	)
+	steps = append(steps, Step{Name: StepPhrase, Done: !d.Words || d.AddedItself()})
+	steps = append(steps, last...)
 	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done }) {
 		return Checklist{}
 	}

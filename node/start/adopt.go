@@ -9,6 +9,7 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 )
@@ -18,6 +19,7 @@ import (
 type adoption struct {
 	rules   int64
 	clauses []member.Setting // clauses that the founding record cannot have
+	parts   menu.Choice      // zero if the co-op uses all
 }
 
 // take moves the clauses that need later rules from terms to a.
@@ -54,6 +56,9 @@ func (a adoption) records(founding *record.Record, device *record.Private) ([]*r
 		if err == nil {
 			err = w.decide("Bylaws", some)
 		}
+	}
+	if err == nil && a.parts.Main != "" && member.Menus.In(a.rules) {
+		err = w.write(menu.KindSet, record.MarshalFields(a.parts))
 	}
 	return w.records, err
 }

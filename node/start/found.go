@@ -67,12 +67,13 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		}
 		terms.Bylaws = terms.Bylaws.With(clause)
 	}
-	return found(home, append, terms, in.Rules, keys.NewPhrase(), in.As, in.Device, now)
+	later := adoption{rules: in.Rules, parts: template.Parts}
+	return found(home, append, terms, later, keys.NewPhrase(), in.As, in.Device, now)
 }
 
 // found signs terms with the owner of phrase as the only founder, and fills the folder.
 func found(
-	home *keys.Home, append func(*record.Record) error, terms member.Founding, rules int64, phrase keys.Phrase,
+	home *keys.Home, append func(*record.Record) error, terms member.Founding, later adoption, phrase keys.Phrase,
 	as, computer string, now time.Time,
 ) (words string, err error) {
 	if as, err = member.TidyName(as); err != nil {
@@ -82,10 +83,10 @@ func found(
 		return "", err
 	}
 	device, root := record.NewPrivate(random32()), phrase.Root()
-	if rules < 0 || rules > member.Rules {
-		return "", reason.New("rules/no-such-version", rules, member.Rules)
+	if later.rules < 0 || later.rules > member.Rules {
+		return "", reason.New("rules/no-such-version", later.rules, member.Rules)
 	}
-	later := adoption{rules: cmp.Or(rules, member.Rules)}
+	later.rules = cmp.Or(later.rules, member.Rules)
 	later.take(&terms)
 	terms.Nonce = random32()
 	terms.Founders = []member.Founder{{

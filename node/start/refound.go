@@ -167,7 +167,8 @@ func Refound(
 		return err
 	}
 	terms.Name, terms.Purpose = cmp.Or(in.Name, terms.Name), cmp.Or(in.Purpose, terms.Purpose)
-	_, err = found(home, append, terms, in.Rules, phrase, cmp.Or(in.As, old.Me.Name), in.Device, now)
+	later := adoption{rules: in.Rules, parts: old.State.Menus.Choice()}
+	_, err = found(home, append, terms, later, phrase, cmp.Or(in.As, old.Me.Name), in.Device, now)
 	return err
 }
 

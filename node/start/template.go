@@ -4,15 +4,17 @@ import (
 	"slices"
 
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 )
 
-// Template is a starting point for the currency and the bylaws of a kind of co-op.
+// Template is a starting point for the currency, the bylaws and the menus of a kind of co-op.
 type Template struct {
 	Name   string           // such as "food"
 	Label  *reason.Reason   // its name for people; the hint summarizes Bylaws
 	Unit   string           // the currency, unless the founder chooses others
 	Bylaws []member.Setting // the clauses that differ from the defaults. Those per unit apply to Unit only
+	Parts  menu.Choice      // the parts that the menus show
 }
 
 // Templates returns the built-in templates.
@@ -22,17 +24,20 @@ func Templates() []Template {
 		{"food", reason.New("founding/food"), "euro", []member.Setting{
 			set(member.EndorsementsNeeded, 1), set(member.ShiftPoints, 3), set(member.Quorum, 20),
 			set(member.OfflineLimit, 100), // a visit to the shop while no teller is reachable
-		}},
+		}, menu.Only(menu.Orders, menu.Shop, menu.Shifts, menu.Meetings, menu.Bank, menu.Expenses, menu.Dues,
+			menu.Shares, menu.Books)},
 		{"worker", reason.New("founding/worker"), "euro", []member.Setting{
 			set(member.Quorum, 60), set(member.ProxyMax, 1), set(member.ExpenseMax, 250),
 			set(member.TreasuryLimit, 250),
-		}},
+		}, menu.Only(menu.Hours, menu.Shifts, menu.Meetings, menu.Bank, menu.Expenses, menu.Shares,
+			menu.Dividends, menu.Books)},
 		{"time-bank", reason.New("founding/time-bank"), "hour", []member.Setting{
 			set(member.EndorsementsNeeded, 2), set(member.CreditLimit, 20), set(member.MaxBalance, 100),
-		}},
+		}, menu.Only(menu.Offers, menu.Meetings)},
 		{"housing", reason.New("founding/housing"), "euro", []member.Setting{
 			set(member.Quorum, 50), set(member.PollDays, 14), set(member.ProxyMax, 2), set(member.HearingDays, 30),
-		}},
+		}, menu.Only(menu.Shifts, menu.Offers, menu.Meetings, menu.Rounds, menu.Bank, menu.Expenses, menu.Bills,
+			menu.Dues, menu.Shares, menu.Books)},
 	}
 }
 

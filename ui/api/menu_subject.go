@@ -1,3 +1,32 @@
 package api
 
-func menuSubject() subject { return subject{} }
+import "coop/crdt/menu"
+
+func menuSubject() subject {
+	return subject{
+		kinds: []string{menu.KindSet},
+		tables: []subjectTable{
+			{name: "parts", title: "Parts in use", like: Part{}, read: (*View).partRows, successor: carriedOver},
+		},
+	}
+}
+
+func (v *View) partRows(p *rowPage) error {
+	all, err := listParts(v, Nothing{})
+	for _, part := range all.Parts {
+		if part.Used {
+			p.add(part)
+		}
+	}
+	return err
+}
+
+func (p Part) cells() []cell {
+	var title string
+	if p.Label != nil {
+		title = p.Label.Text
+	}
+	return []cell{
+		forPrograms("part", p.Name), column{name: "name", title: "Name"}.with(title), forPrograms("main", p.Main),
+	}
+}

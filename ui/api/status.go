@@ -68,6 +68,7 @@ type (
 		Attention    int           `json:"attention"`               // number of problems that are not harmless
 		OtherVersion *Said         `json:"other_version,omitempty"` // set if a peer is incompatible
 		Bugs         []*Said       `json:"bugs,omitempty"`          // warnings about bugs that Coop has survived
+		Setup        Setup         `json:"setup,omitzero"`
 	}
 
 	// FinalAccount is the account of a user who is no longer in the co-op, as far as this computer knows it.
@@ -176,6 +177,7 @@ func (v *View) fillStatus(out *Status, q StatusQ) {
 	v.Section(func() { v.fillLimits(out) })
 	v.Section(func() { v.fillTasks(out) })
 	v.Section(func() { out.Checklist = v.checklist() })
+	v.Section(func() { out.Setup = v.setup(out.Tasks) })
 	v.Section(func() {
 		out.Gone, out.More.Gone = convertFirst(v.debtsOfFormerMembers(), func(d Debt) Debt { return d })
 	})

@@ -37,9 +37,11 @@ type (
 
 	// Step is one item of the checklist.
 	Step struct {
-		Name    string `json:"name"` // invite, members, tellers, phrase or post
+		// invite, members, tellers, phrase, post, bank, supplier, order, shelf, shift, decision, top-up, basket,
+		// exchange or hours
+		Name    string `json:"name"`
 		Done    bool   `json:"done"`
-		Blocked bool   `json:"blocked,omitempty"` // whether an earlier step has to bring in more people first
+		Blocked bool   `json:"blocked,omitempty"` // whether something else has to happen first
 	}
 
 	// DismissQ dismisses a task or the checklist on this computer.

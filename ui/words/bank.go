@@ -299,7 +299,7 @@ var bankWording = wording{
 		"task/pay-supplier": {Text: "pay {1} to the supplier {0}"},
 	},
 	pageHints: map[string]string{
-		"bank/no-accounts":     "add one under Books › Bank and cash",
+		"bank/no-accounts":     "add one under Manage › Bank and cash",
 		"bank/other-number":    "if it is the right file, choose the account below",
 		"bank/unknown-account": "",
 		"bank/which-account":   "choose one below",

@@ -20,6 +20,6 @@ budget:NAME,AMOUNT UNIT,FOR[,PARTS,DAYS]
                            instalments DAYS apart; FOR is the purpose and may contain commas
 budget-end:PROPOSAL[,LINE]
                            end a budget that PROPOSAL approved
-erase:ID                   erase a listing or comment, whoever wrote it
+erase:ID                   erase a listing, comment or attachment, whoever wrote it
 bylaw:CLAUSE=VALUE         change a bylaw, such as quorum=40 or credit-limit/hour=80
 tellers:NAME,NAME          choose who confirms payments and votes, as NAME or NAME/DEVICE`

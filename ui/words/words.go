@@ -62,6 +62,9 @@ type Speaker struct {
 	Amount   func(reason.Amount) string // an amount with its unit
 	Decimals func(reason.Amount) string // an amount as a plain decimal number, for programs
 	Now      time.Time                  // the reference for "today"; if zero, dates are given in full
+
+	Listed func(record.Key) string            // replaces Device in a list of several devices
+	Remedy func(reason.Reason) *reason.Reason // a message whose hint replaces that of the given one, or nil
 }
 
 // Said is a message in words.
@@ -86,6 +89,11 @@ func (s Speaker) Text(r reason.Reason) string {
 
 // hint returns the hint of a message, or else that of its first nested message that has one.
 func (s Speaker) hint(r reason.Reason) string {
+	if s.Remedy != nil {
+		if better := s.Remedy(r); better != nil {
+			r = *better
+		}
+	}
 	hint := s.fill(s.entry(r).Hint, r.Args)
 	for _, a := range r.Args {
 		if hint == "" && a.Kind == reason.KindReason {
@@ -148,6 +156,9 @@ func periodOf(place string, args []reason.Arg) (from, until time.Time, ok bool) 
 // marked renders an argument according to the modifiers of its placeholder.
 func (s Speaker) marked(a reason.Arg, marks string) string {
 	if a.Kind == reason.KindList {
+		if len(a.List()) > 1 && s.Listed != nil {
+			s.Device = s.Listed
+		}
 		var all []string
 		for _, one := range a.List() {
 			said := s.marked(one, strings.TrimRight(marks, ",_;"))

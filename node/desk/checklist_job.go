@@ -1,0 +1,88 @@
+package desk
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/crdt/order"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+// The steps of a [Checklist] that depend on the co-op's main job.
+const (
+	StepBank     = "bank"     // done when the co-op has a bank account or a cash box
+	StepSupplier = "supplier" // done when it has a catalogue or an order
+	StepOrder    = "order"    // done when it has an order
+	StepShelf    = "shelf"    // done when its shop has an item
+	StepShift    = "shift"    // done when it has a shift
+	StepDecision = "decision" // done when it has a proposal that is not about setting it up
+	StepTopUp    = "top-up"   // done when the user's statement has an entry
+	StepBasket   = "basket"   // done when the user has ordered
+	StepExchange = "exchange" // done when the user has a deal, or has paid or been paid
+	StepHours    = "hours"    // done when the user has recorded hours
+)
+
+// jobSteps returns the steps that lead the user to the co-op's main job. Those in before come ahead of inviting
+// people, since they give newcomers something to do.
+func (d *Desk) jobSteps() (before, after []Step) {
+	s, choice := d.State, d.State.Menus.Choice()
+	if choice.Main == "" {
+		return nil, []Step{{Name: StepPost, Done: s.Listings.Len() > 0}}
+	}
+	switch job := choice.Job(); {
+	case job == menu.Orders:
+		return append(d.bankSteps(choice), d.orderSteps()...), nil
+	case job == menu.Shop:
+		if before = d.bankSteps(choice); s.People.MayBuy(d.Me) {
+			before = append(before, Step{Name: StepShelf, Done: s.Shop.Items.Len() > 0})
+		}
+	case job == menu.Offers:
+		done := d.hasExchanged()
+		return []Step{{Name: StepPost, Done: d.hasListing()}},
+			[]Step{{Name: StepExchange, Done: done, Blocked: !done && s.People.Members.Len() < 2}}
+	case job == menu.Shifts && d.Me.Holds(member.Sponsor):
+		before = []Step{{Name: StepShift, Done: s.Shifts.Shifts.Len() > 0}}
+	case job == menu.Hours && d.Me.Full():
+		after = []Step{
+			{Name: StepDecision, Done: mayHave(s.Proposals.Proposals.All(), isEverydayProposal)},
+			{Name: StepHours, Done: notEmpty(s.Hours.Of(d.Me.ID))},
+		}
+	}
+	return before, after
+}
+
+func (d *Desk) bankSteps(choice menu.Choice) []Step {
+	switch units := d.TopUpUnits(); {
+	case !choice.Uses(menu.Bank):
+	case d.Me.Holds(member.Treasurer):
+		return []Step{{Name: StepBank, Done: units != nil}}
+	case units != nil:
+		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, d.hasEntries)}}
+	}
+	return nil
+}
+
+func (d *Desk) orderSteps() []Step {
+	orders := &d.State.Orders
+	opened := orders.Orders.Len() > 0
+	if !d.State.People.MayBuy(d.Me) {
+		return []Step{{Name: StepBasket, Done: d.hasOrdered(), Blocked: !opened}}
+	}
+	stocked := opened || mayHave(orders.Suppliers.All(), func(id record.ID, _ order.Supplier) bool {
+		return notEmpty(orders.Catalogue(id))
+	})
+	return []Step{{Name: StepSupplier, Done: stocked}, {Name: StepOrder, Done: opened, Blocked: !stocked}}
+}
+
+func (d *Desk) hasExchanged() bool {
+	s := d.State
+	return notEmpty(s.Deals.OfParty(d.Me.ID, s.Deals.Next())) ||
+		slices.ContainsFunc(s.People.Units, func(u member.Unit) bool { return d.hasEntries(u.Code) })
+}
+
+func isEverydayProposal(_ record.ID, p proposal.Proposal) bool {
+	setup := []string{proposal.EffectRules, proposal.EffectBylaw, proposal.EffectMembers, proposal.EffectTellers}
+	return len(p.Effects) == 0 || !slices.Contains(setup, p.Effects[0].Kind)
+}

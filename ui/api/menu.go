@@ -1,0 +1,70 @@
+package api
+
+import (
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/menu"
+	"coop/crdt/reason"
+)
+
+type (
+	// Part is a group of pages that a co-op can leave out of its menus.
+	Part struct {
+		Name  string `json:"name"`
+		Label *Said  `json:"label"` // its name for people; the hint says what it is for
+		Used  bool   `json:"used"`
+		Main  bool   `json:"main"` // whether it is the co-op's main job
+		Job   bool   `json:"job"`  // whether it could be
+	}
+
+	// PartsA lists all parts.
+	PartsA struct {
+		Parts     []Part `json:"parts"`
+		MayChange bool   `json:"may_change"` // whether the user may choose them
+	}
+
+	// Setup says how the user's menus and advice are adapted to the co-op.
+	Setup struct {
+		Main string `json:"main"` // the part that is the co-op's main job
+		// the parts that the co-op does not use, and in which the user has no money, task or history
+		Hidden   []string `json:"hidden,omitempty"`
+		TopUp    []string `json:"top_up,omitempty"`   // the units in which balances can be topped up
+		Endorses bool     `json:"endorses,omitempty"` // whether endorsements can make a guest a member now
+	}
+)
+
+var partLabels = map[menu.Part]*reason.Reason{
+	menu.Orders: reason.New("part/orders"), menu.Shop: reason.New("part/shop"), menu.Shifts: reason.New("part/shifts"),
+	menu.Offers: reason.New("part/offers"), menu.Hours: reason.New("part/hours"), menu.Bank: reason.New("part/bank"),
+	menu.Meetings: reason.New("part/meetings"), menu.Rounds: reason.New("part/rounds"),
+	menu.Expenses: reason.New("part/expenses"), menu.Bills: reason.New("part/bills"),
+	menu.Dues: reason.New("part/dues"), menu.Shares: reason.New("part/shares"),
+	menu.Dividends: reason.New("part/dividends"), menu.Books: reason.New("part/books"),
+}
+
+func listParts(v *View, _ Nothing) (PartsA, error) {
+	people, choice := v.State.People, v.State.Menus.Choice()
+	out := PartsA{MayChange: people.Has(member.Menus) && menu.MaySet(people, v.Me)}
+	for _, p := range menu.Parts() {
+		out.Parts = append(out.Parts, Part{
+			Name: string(p), Label: v.localize(partLabels[p]), Used: choice.Uses(p), Main: p == choice.Job(),
+			Job: slices.Contains(menu.Jobs(), p),
+		})
+	}
+	return out, nil
+}
+
+func (v *View) setup(tasks []Task) Setup {
+	out := Setup{Main: string(v.State.Menus.Choice().Job()), TopUp: v.TopUpUnits(), Endorses: v.AdmitsByEndorsement()}
+	var kinds []string
+	for _, t := range tasks {
+		if t.About != nil {
+			kinds = append(kinds, t.About.Kind)
+		}
+	}
+	for _, p := range v.HiddenParts(kinds) {
+		out.Hidden = append(out.Hidden, string(p))
+	}
+	return out
+}
