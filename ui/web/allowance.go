@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -15,11 +16,12 @@ const costsPath = "/books/costs"
 var allowanceSection = section{
 	routes: []page{{costsPath, showCosts, actions{"approve": approveCosts,
 		"decline": signForm[wish.DeclineCost](noID)}}},
-	tab:   moneyMenu,
-	links: func(f frame) []menuLink { return []menuLink{{booksMenu, costsPath, f.say("Buyers’ costs")}} },
+	tab:   manageTab,
+	parts: map[string]menu.Part{costsPath: menu.Orders},
+	links: func(f frame) []menuLink { return []menuLink{{buyingMenu, costsPath, f.say("Buyers’ costs")}} },
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		style := taskStyle{
-			tab: moneyMenu, heading: f.say("Buyers’ costs"), action: f.say("Review costs"),
+			tab: manageTab, heading: f.say("Buyers’ costs"), action: f.say("Review costs"),
 			path: func(api.Task) string { return costsPath },
 		}
 		return map[desk.TaskKind]taskStyle{desk.TaskApproveCost: style, desk.TaskReviewCosts: style}

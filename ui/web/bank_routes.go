@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -23,8 +24,9 @@ var bankSection = section{
 		{bankPath + "/{id}/{entry}", showBankEntry, actions{"assign": assignBankEntry, "discard": discardBankEntry}},
 		{topUpPath, showTopUp, actions{"look": reviewPayout, "payout": requestPayout}},
 	},
-	tab:      moneyMenu,
-	subjects: map[string]subject{"bank": {path: "/books/bank/"}},
+	tab:       manageTab,
+	otherTabs: map[string]string{topUpPath: moneyMenu},
+	subjects:  map[string]subject{"bank": {path: "/books/bank/"}},
 	errorFields: errorFields{
 		"amount": {"balance"}, "bank/amount": {"amount", "balance"}, "bank/bic": {"bic"},
 		"bank/cash-has-no-iban": {"iban*", "bic*", "number*"}, "bank/counter-account": {"other"},
@@ -35,15 +37,16 @@ var bankSection = section{
 		"statement": {"statement"}, "bank/national-number": {"number"},
 	},
 	streamedFields: map[string]string{bankImportPath: "statement"},
+	parts:          map[string]menu.Part{topUpPath: menu.Bank, bankPath: menu.Bank},
 	links: func(f frame) []menuLink {
 		return []menuLink{{moneyMenu, topUpPath, f.say("Top up")}, {booksMenu, bankPath, f.say("Bank and cash")}}
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
-		due := taskStyle{tab: moneyMenu, heading: f.say("Transfers to make"), action: f.say("View details"),
+		due := taskStyle{tab: manageTab, heading: f.say("Transfers to make"), action: f.say("View details"),
 			path: func(api.Task) string { return bankPath + "#due" }}
 		return map[desk.TaskKind]taskStyle{
-			desk.TaskConfirmBank: {tab: moneyMenu, heading: f.say("Bank and cash"), action: f.say("Check entries")},
-			desk.TaskAssignBank:  {tab: moneyMenu, heading: f.say("Suspense"), action: f.say("Check entries")},
+			desk.TaskConfirmBank: {tab: manageTab, heading: f.say("Bank and cash"), action: f.say("Check entries")},
+			desk.TaskAssignBank:  {tab: manageTab, heading: f.say("Suspense"), action: f.say("Check entries")},
 			desk.TaskPayOut:      due,
 			desk.TaskPaySupplier: due,
 		}

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -17,25 +18,27 @@ var booksSection = section{
 		{"/books/periods/{id}", showPeriod, actions{"close": closePeriod, "sign": signPeriod}},
 		{"/books/leavers", showLeavers, nil},
 	},
-	tab:      moneyMenu,
-	subjects: map[string]subject{"period": {path: "/books/periods/"}, "dividend": {path: "/dividends/"}},
+	tab:       moneyMenu,
+	otherTabs: map[string]string{"/books": manageTab},
+	subjects:  map[string]subject{"period": {path: "/books/periods/"}, "dividend": {path: "/dividends/"}},
 	errorFields: errorFields{
 		"period/long-ago": {"first"}, "period/month": {"first"}, "share/count": {"count"}, "share/not-member": {"to"},
 		"share/to-oneself": {"to"}, "share/too-few": {"count"},
 	},
+	parts: map[string]menu.Part{"/money/levies": menu.Dues, "/shares": menu.Shares, "/dividends": menu.Dividends},
 	links: func(f frame) []menuLink {
 		return []menuLink{
 			{moneyMenu, "/money/levies", f.say("Dues")},
 			{moneyMenu, "/shares", f.say("Shares")},
 			{moneyMenu, "/dividends", f.say("Dividends")},
-			{booksMenu, "/books/periods", f.say("Periods")},
+			{reportsMenu, "/books/periods", f.say("Periods")},
 			{booksMenu, "/books/leavers", f.say("Former members")},
 		}
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{
-			desk.TaskAudit:         {tab: "/money", heading: f.say("Audit"), action: f.say("Review the books")},
-			desk.TaskWitnessPeriod: {tab: "/money", heading: f.say("Periods"), action: f.say("Review the books")},
+			desk.TaskAudit:         {tab: manageTab, heading: f.say("Audit"), action: f.say("Review the books")},
+			desk.TaskWitnessPeriod: {tab: manageTab, heading: f.say("Periods"), action: f.say("Review the books")},
 			desk.TaskLimit: {
 				tab: "/money", heading: f.say("Your balance"), action: f.say("View account"),
 				path: func(t api.Task) string { return "/money/" + t.Amounts[0].Unit },

@@ -1,6 +1,9 @@
 package web
 
-import "coop/node/desk"
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+)
 
 // Paths of the pages for categories and entries.
 const (
@@ -20,7 +23,7 @@ var categorySection = section{
 			"accept": answerEntryCorrection, "object": answerEntryCorrection,
 		}},
 	},
-	tab:      moneyMenu,
+	tab:      manageTab,
 	subjects: map[string]subject{"entry": {entriesPath + "/", "receipt"}},
 	errorFields: errorFields{
 		"amount": {"part-*"}, "attachment/long-description": {"description", "reason"},
@@ -34,6 +37,7 @@ var categorySection = section{
 		"category/which-amount": {"part-1"}, "entry/own-benefit": {"other"}, "entry/same-category": {"to"},
 		"share/not-whole": {"shares"},
 	},
+	parts: map[string]menu.Part{entriesPath: menu.Books, categoriesPath: menu.Books},
 	links: func(f frame) []menuLink {
 		return []menuLink{
 			{booksMenu, entriesPath, f.say("Entries and corrections")},
@@ -41,8 +45,9 @@ var categorySection = section{
 		}
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
-		style := taskStyle{tab: moneyMenu, heading: f.say("Entries and corrections"), action: f.say("View details")}
+		style := taskStyle{tab: manageTab, heading: f.say("Entries and corrections"), action: f.say("View details")}
 		debit := style
+		debit.tab = moneyMenu
 		debit.heading = f.say("Your balance")
 		return map[desk.TaskKind]taskStyle{desk.TaskAnswerCorrection: debit, desk.TaskConfirmEntry: style}
 	},

@@ -32,7 +32,11 @@ func (f frame) Checklist() *checklist {
 	}
 	list := &checklist{Dismiss: f.Status.Checklist.Dismiss}
 	for _, step := range f.Status.Checklist.Steps {
-		list.Steps = append(list.Steps, f.describeStep(step))
+		s := f.describeStep(step)
+		if step.Name == desk.StepMembers && f.Status.Setup.Endorses {
+			s.Path, s.Action = peopleMenu, f.say("Endorse guests as members")
+		}
+		list.Steps = append(list.Steps, s)
 		if step.Done {
 			list.Done++
 		}
@@ -61,14 +65,58 @@ func (v translator) describeStep(step api.Step) checklistStep {
 	case desk.StepPost:
 		s.Path, s.Action = "/offers/new", v.say("Post an offer or request")
 		s.Why = v.say("Listings show people what they can trade: bread, an hour of help, a drill to borrow.")
+	default:
+		return v.describeJobStep(step)
 	}
 	return s
 }
 
-// TellerAdvice returns the advice about the tellers, unless the checklist already asks for more of them.
+// describeJobStep words a step that leads to the co-op's main job.
+func (v translator) describeJobStep(step api.Step) checklistStep {
+	s := checklistStep{Step: step}
+	switch step.Name {
+	case desk.StepBank:
+		s.Path, s.Action = bankPath+"/new", v.say("Add the bank account")
+		s.Why = v.say("Members top up their balances there. You propose the account, and a vote adds it.")
+	case desk.StepSupplier:
+		s.Path, s.Action = "/suppliers", v.say("Add a supplier and its articles")
+		s.Why = v.say("Import a price list, or enter a few articles by hand.")
+	case desk.StepOrder:
+		s.Path, s.Action = "/suppliers", v.say("Open the first order")
+		s.Why = v.say("Set a deadline and a pickup time. Members then fill their baskets.")
+		s.Needs = v.say("Available once a supplier has articles.")
+	case desk.StepShelf:
+		s.Path, s.Action = "/shop/stock", v.say("Stock the shop")
+		s.Why = v.say("Members book what they take, and pay from their balances.")
+	case desk.StepShift:
+		s.Path, s.Action = "/shifts/new", v.say("Plan the first shift")
+		s.Why = v.say("Members sign up for the dates that suit them.")
+	case desk.StepDecision:
+		s.Path, s.Action = "/decisions/new?what=poll", v.say("Take your first decision")
+		s.Why = v.say("Start with something small, such as the day of your team meeting.")
+	case desk.StepTopUp:
+		s.Path, s.Action = topUpPath, v.say("Top up your balance")
+		s.Why = v.say("Your purchases are paid from your balance.")
+	case desk.StepBasket:
+		s.Path, s.Action = "/orders", v.say("Fill your first basket")
+		s.Why = v.say("You can change it until the order closes.")
+		s.Needs = v.say("Available once a buyer has opened an order.")
+	case desk.StepExchange:
+		s.Path, s.Action = "/offers", v.say("Make your first exchange")
+		s.Why = v.say("Choose an offer from someone else and request it. You pay when it is done.")
+		s.Needs = v.say("Available once someone has joined.")
+	case desk.StepHours:
+		s.Path, s.Action = hoursPath, v.say("Record your first hours")
+		s.Why = v.say("They count once a second person confirms them.")
+	}
+	return s
+}
+
+// TellerAdvice returns the advice about the tellers, unless the checklist already asks for more of them. In the
+// sample co-op, other tellers would never be online.
 func (f frame) TellerAdvice() *api.Said {
 	advice, list := f.Status.Advice, f.Status.Checklist
-	if advice != nil && advice.Code == "tellers/few" && list != nil &&
+	if f.Sample || advice != nil && advice.Code == "tellers/few" && list != nil &&
 		slices.Contains(list.Steps, api.Step{Name: desk.StepTellers}) {
 		return nil
 	}

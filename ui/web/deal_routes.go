@@ -1,6 +1,9 @@
 package web
 
-import "coop/node/desk"
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+)
 
 // dealSection has the pages for deals.
 var dealSection = section{
@@ -24,6 +27,7 @@ var dealSection = section{
 		"request/day": {"day"}, "review/long": {"text"}, "review/no-choice": {"recommends"}, "saved-search": {"words"},
 		"stock/short": {"count"},
 	},
+	parts: map[string]menu.Part{"/deals": menu.Offers, "/searches": menu.Offers},
 	links: func(f frame) []menuLink {
 		return []menuLink{
 			{offersMenu, "/deals", f.say("My deals")},

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/menu"
 	"coop/crdt/proposal"
 	"coop/crdt/tally"
 	"coop/node/wish"
@@ -45,7 +46,15 @@ type proposePage struct {
 // menuGroup is a section of the menu of effects.
 type menuGroup struct {
 	Title string
+	Code  string // the message code of its title
 	Kinds []api.EffectKind
+}
+
+// partsOfEffects has the effects that the menu offers only if the co-op uses a part. That part's pages link to them.
+var partsOfEffects = map[string]menu.Part{
+	proposal.EffectSettle: menu.Offers, proposal.EffectRound: menu.Rounds, proposal.EffectLevy: menu.Dues,
+	proposal.EffectCapital: menu.Shares, proposal.EffectDividend: menu.Dividends, proposal.EffectFund: menu.Books,
+	proposal.EffectAccounts: menu.Books, proposal.EffectOutside: menu.Bank,
 }
 
 // control is a form field with the page that it is on, as a partial template needs it.
@@ -76,7 +85,7 @@ func (c control) UnitField() string { return c.Page.prefix + "unit" }
 func (c control) Unit() string { return c.Page.query.Get("unit") }
 
 func showProposalForm(v *api.View, r *visit) (out pageResult, err error) {
-	out = pageResult{file: "decision-new", title: "New proposal"}
+	out = pageResult{file: "decision-new", title: "New proposal", style: "menus"}
 	p := proposePage{Quorum: quorum(v), query: r.URL.Query()}
 	p.fillEffects(v)
 	types, err := api.PollTypesR.Answer(v, api.Nothing{})
@@ -101,7 +110,7 @@ func showProposalForm(v *api.View, r *visit) (out pageResult, err error) {
 
 // fillEffects builds the menu, and the form if an effect was chosen.
 func (p *proposePage) fillEffects(v *api.View) {
-	chosen := p.query.Get("what")
+	chosen, parts := p.query.Get("what"), v.State.Menus.Choice()
 	if chosen == pollKind {
 		p.Kind = pollKind
 	}
@@ -109,12 +118,12 @@ func (p *proposePage) fillEffects(v *api.View) {
 		if k.Kind == chosen {
 			p.Kind, p.Title, p.Fields = k.Kind, k.Title, v.EffectForm(k.Kind, wish.Values(p.query))
 		}
-		if k.Group == nil {
+		if k.Group == nil || !parts.Uses(partsOfEffects[k.Kind]) {
 			continue
 		}
 		i := slices.IndexFunc(p.Menu, func(g menuGroup) bool { return g.Title == k.Group.Text })
 		if i < 0 {
-			i, p.Menu = len(p.Menu), append(p.Menu, menuGroup{Title: k.Group.Text})
+			i, p.Menu = len(p.Menu), append(p.Menu, menuGroup{Title: k.Group.Text, Code: k.Group.Code})
 		}
 		p.Menu[i].Kinds = append(p.Menu[i].Kinds, k)
 	}

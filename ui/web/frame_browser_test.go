@@ -221,7 +221,7 @@ func testTabsFit(t *testing.T, ctx context.Context) {
 	for _, l := range words.Languages() {
 		run(t, ctx, preferLanguage(l.Tag), chromedp.Navigate(p.baseURL))
 		for _, width := range []int64{320, 375, 736, 1280} {
-			run(t, ctx, chromedp.EmulateViewport(width, 700), chromedp.WaitVisible(chromedp.CSS(`#nav a[href="/settings"]`)))
+			run(t, ctx, chromedp.EmulateViewport(width, 700), chromedp.WaitVisible(chromedp.CSS(`#nav a[href="/money"]`)))
 			if cut := evaluate[[]string](t, ctx, `document.fonts.ready.then(() => `+cutTabs+`)`); len(cut) > 0 {
 				t.Errorf("at %d px these tabs are cut off: %q", width, cut)
 			}

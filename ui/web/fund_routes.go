@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -30,7 +31,7 @@ var fundSection = section{
 		}},
 	},
 	tab:       moneyMenu,
-	otherTabs: map[string]string{"/rounds": decisionsMenu},
+	otherTabs: map[string]string{"/rounds": decisionsMenu, "/books": manageTab},
 	subjects: map[string]subject{
 		"expense": {"/expenses/", "receipt"}, "round": {path: "/rounds/"}, "bill": {path: "/bills/"},
 		"fund": {path: "/books/funds/"}, "journal": {path: "/bills/journal/"},
@@ -42,6 +43,9 @@ var fundSection = section{
 		"fund/name-reserved": {"title"}, "fund/no-note": {"note"}, "fund/other-unit": {"unit"},
 		"record/too-long": {"note"}, "round/over-allowance": {"pledge-*"}, "round/target": {"target"},
 		"round/title-taken": {"title"}, "expense/day": {"day"},
+	},
+	parts: map[string]menu.Part{
+		"/expenses": menu.Expenses, "/bills": menu.Bills, "/rounds": menu.Rounds, "/books/funds": menu.Books,
 	},
 	links: func(f frame) []menuLink {
 		return []menuLink{

@@ -1,8 +1,10 @@
 package web
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
+	"time"
 
 	"coop/node/wish"
 	"coop/ui/api"
@@ -13,14 +15,11 @@ type dashboardPage struct {
 	api.NewsA
 	Pending    []api.Payment         // the user's payments that are not confirmed yet
 	Unaccepted map[string]unaccepted // by currency, the payments that the balances leave out
-	Dates      []api.OrderDate       // the next deadlines and pickups of orders
+	Dates      []api.UpcomingDate    // what is coming up
 	FirstVisit bool                  // whether this browser shows Home for the first time
 	Missing    *api.Error            // a warning that a bug keeps a section from being shown, or nil
 	Words      bool                  // whether the recovery phrase is stored here and no other copy is known
 }
-
-// maxHomeDates is how many deadlines and pickups Home lists.
-const maxHomeDates = 6
 
 // homeActions are the actions of the forms on Home.
 var homeActions = actions{
@@ -57,8 +56,8 @@ func showHome(v *api.View, r *visit) (out pageResult, err error) {
 	}
 	v.Section(func() { d.Unaccepted = findUnaccepted(v, v.Me.ID) })
 	v.Section(func() {
-		all, _ := api.OrderDatesR.Answer(v, api.Nothing{}) // it cannot fail
-		d.Dates = all.Dates[:min(len(all.Dates), maxHomeDates)]
+		all, _ := api.UpcomingR.Answer(v, api.Nothing{}) // it cannot fail
+		d.Dates = all.Dates
 	})
 	d.Words = v.Words && !v.AddedItself()
 	v.Section(func() { d.NewsA, err = latestNews(v) })
@@ -70,6 +69,14 @@ func showHome(v *api.View, r *visit) (out pageResult, err error) {
 		http.SetCookie(r.w, r.s.newCookie(r.s.cookieName()+"-begun", "1"))
 	}
 	return pageResult{file: "home", title: "Home", data: d, listings: listings, live: "hello waiting yours new"}, err
+}
+
+// calendarLeaf is a day as a tear-off calendar shows it.
+type calendarLeaf struct{ Weekday, Day string }
+
+// Leaf returns the calendar leaf of a time.
+func (f frame) Leaf(at time.Time) calendarLeaf {
+	return calendarLeaf{fmt.Sprintf("%.2s", f.language.Sentence(at.Local().Weekday().String())), at.Local().Format("2")}
 }
 
 // acceptListed accepts a payment, or pays a request, from a list.

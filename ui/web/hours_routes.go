@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -22,10 +23,11 @@ var hoursSection = section{
 		"hours/not-confirmer": {"who"}, "hours/not-member": {"who"}, "hours/range": {"hours"},
 		"hours/unchanged": {"hours"}, "hours/unreadable": {"hours"}, "note": {"reason"},
 	},
+	parts: map[string]menu.Part{hoursPath: menu.Hours},
 	links: func(f frame) []menuLink { return []menuLink{{moneyMenu, hoursPath, f.say("Hours worked")}} },
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{desk.TaskConfirmHours: {
-			tab: moneyMenu, heading: f.say("Hours worked"), action: f.say("Review hours"),
+			tab: hoursPath, heading: f.say("Hours worked"), action: f.say("Review hours"),
 			path: func(api.Task) string { return hoursPath },
 		}}
 	},

@@ -1,6 +1,9 @@
 package web
 
-import "coop/node/wish"
+import (
+	"coop/crdt/menu"
+	"coop/node/wish"
+)
 
 // invoiceSection has the pages for suppliers' invoices.
 var invoiceSection = section{
@@ -16,8 +19,9 @@ var invoiceSection = section{
 			"look": reviewInvoice, "change": redisplay, "sign": enterInvoice,
 		}},
 	},
-	tab:      offersMenu,
-	subjects: map[string]subject{"invoice": {"/invoices/", "receipt"}},
+	tab:       manageTab,
+	otherTabs: map[string]string{"/orders": offersMenu},
+	subjects:  map[string]subject{"invoice": {"/invoices/", "receipt"}},
 	errorFields: errorFields{
 		"amount":      {"total", "delivery", "discount", "deposits", "returned", "shelf", goodsField + "*"},
 		"invoice/day": {"day"}, "invoice/exceeds-total": {"total"}, "invoice/goods-differ": {goodsField + "*", "total"},
@@ -29,7 +33,8 @@ var invoiceSection = section{
 		"invoice/name-taken": {"name"}, "invoice/no-number": {"number"}, "invoice/no-party": {"party", "name"},
 		"invoice/twice": {"additional"}, "invoice/unknown-party": {"party", "name"},
 	},
+	parts: map[string]menu.Part{"/invoices": menu.Books},
 	links: func(f frame) []menuLink {
-		return []menuLink{{offersMenu, "/invoices", f.say("Invoices")}, {booksMenu, "/invoices", f.say("Invoices")}}
+		return []menuLink{{booksMenu, "/invoices", f.say("Invoices")}}
 	},
 }

@@ -44,7 +44,7 @@ func approveRequest(v *visit) (string, error) {
 	case err != nil || name == "": // without a pending request, the form was sent twice
 	case isAdmin:
 		v.setConfirmation(v.say(
-			"{0} has joined as a guest, and cannot vote or use credit until the members decide otherwise.",
+			"{0} has joined as a guest, and cannot vote or use credit until they become a member.",
 			isolated(name)))
 	default:
 		v.setConfirmation(v.say("The request from {0} was forwarded to the membership admins.", isolated(name)))

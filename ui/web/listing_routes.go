@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -22,6 +23,8 @@ var listingSection = section{
 	},
 	tab:       offersMenu,
 	otherTabs: map[string]string{"/erase": noTab, "/find": noTab},
+	parts:     map[string]menu.Part{"/offers": menu.Offers},
+	links:     func(f frame) []menuLink { return []menuLink{{offersMenu, "/offers", f.say("Listings")}} },
 	subjects:  map[string]subject{"listing": {"/offers/", "store"}},
 	errorFields: errorFields{
 		"comment": {"text", "new", "reply", "comment"}, "date": {"expires"}, "field/too-long": {namedField},

@@ -1,5 +1,7 @@
 package web
 
+import "coop/crdt/menu"
+
 // importPath is the page that imports listings from a price list.
 const importPath = "/offers/import"
 
@@ -9,5 +11,8 @@ var uploadSection = section{
 	tab:            offersMenu,
 	errorFields:    errorFields{"table": {"table"}},
 	streamedFields: map[string]string{importPath: tableField},
-	links:          func(f frame) []menuLink { return []menuLink{{offersMenu, importPath, f.say("Import")}} },
+	parts:          map[string]menu.Part{importPath: menu.Offers},
+	links: func(f frame) []menuLink {
+		return []menuLink{{setupMenu, importPath, f.say("Import your listings")}}
+	},
 }

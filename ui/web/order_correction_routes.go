@@ -2,6 +2,7 @@ package web
 
 import (
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -37,6 +38,7 @@ var correctionSection = section{
 		"order/tax-rate": {"tax"}, "order/too-many-pieces": {"g:*", "count"}, "order/weight": quantityFields,
 		"order/whose-portion": {"who", "count", "amount"}, "order/quantity-alone": {"count-*", "cases"},
 	},
+	parts: map[string]menu.Part{owedPath: menu.Orders},
 	links: func(f frame) []menuLink {
 		if !f.Supports(member.OrderCorrections) {
 			return nil

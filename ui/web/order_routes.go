@@ -1,6 +1,9 @@
 package web
 
-import "coop/node/desk"
+import (
+	"coop/crdt/menu"
+	"coop/node/desk"
+)
 
 // orderSection has the pages for suppliers and collective orders.
 var orderSection = section{
@@ -25,8 +28,9 @@ var orderSection = section{
 		"order/pickup": {"pickup"}, "order/pickup-past": {"pickup"}, "order/pickup-early": {"pickup", "until"},
 		"order/repeat-deadline": {"closes", "repeat"},
 	},
+	parts: map[string]menu.Part{"/orders": menu.Orders},
 	links: func(f frame) []menuLink {
-		return []menuLink{{offersMenu, "/orders", f.say("Orders")}, {offersMenu, "/suppliers", f.say("Suppliers")}}
+		return []menuLink{{offersMenu, "/orders", f.say("Orders")}}
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		heading := f.say("Orders")

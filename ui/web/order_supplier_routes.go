@@ -1,5 +1,7 @@
 package web
 
+import "coop/crdt/menu"
+
 // supplierSection has the pages for suppliers and their catalogues.
 var supplierSection = section{
 	routes: []page{
@@ -9,8 +11,10 @@ var supplierSection = section{
 		{"/suppliers/{id}/article", showCatalogueArticle,
 			actions{"save": saveCatalogueArticle, "remove": removeCatalogueArticle}},
 	},
-	tab:            offersMenu,
+	tab:            manageTab,
 	subjects:       map[string]subject{"supplier": {path: "/suppliers/"}},
+	parts:          map[string]menu.Part{"/suppliers": menu.Orders},
+	links:          func(f frame) []menuLink { return []menuLink{{buyingMenu, "/suppliers", f.say("Suppliers")}} },
 	streamedFields: map[string]string{"/suppliers/import": tableField},
 	errorFields: errorFields{
 		"order/case-step": {"step"}, "supplier/ask-basis": {"basis"}, "supplier/ask-case-size": {"basis"},

@@ -68,33 +68,6 @@ func (f frame) Has(field, value string, before any) bool {
 // When formats a time relative to now: "10:24", "yesterday 17:20", "Friday 09:00" or "16 November".
 func (f frame) When(at any) template.HTML { return f.when(f.now, at) }
 
-// tab is an entry of the main navigation.
-type tab struct {
-	Path, Icon string
-	Word       template.HTML
-	Count      int // number of tasks
-}
-
-// Tabs returns the main navigation.
-func (f frame) Tabs() []tab {
-	tabs := []tab{
-		{Path: "/", Icon: "house", Word: f.say("Home")},
-		{Path: "/offers", Icon: "store", Word: f.say("Offers")},
-		{Path: "/decisions", Icon: "vote", Word: f.say("Decisions")},
-		{Path: "/money", Icon: "wallet", Word: f.say("Money")},
-		{Path: "/people", Icon: "users", Word: f.say("People")},
-		{Path: "/settings", Icon: "settings", Word: f.say("Settings")},
-	}
-	counts := f.taskCounts()
-	for i := range tabs {
-		tabs[i].Count = counts[tabs[i].Path]
-	}
-	return tabs
-}
-
-// Here reports whether the page belongs to a tab.
-func (f frame) Here(t tab) bool { return t.Path == tabOf(f.Path) }
-
 // templateSets caches a *templateSet for each language.
 var templateSets sync.Map
 

@@ -45,7 +45,7 @@ func showFinancialReport(v *api.View, r *visit) (out pageResult, err error) {
 	}
 	periods, err := api.PeriodsR.Answer(v, api.Nothing{})
 	d.Periods, d.Title = periods.Periods, d.ReportA.Title(r.language)
-	d.URL = booksMenu + "?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
+	d.URL = "/books?" + url.Values{"unit": {d.Unit}, "from": {q.From}, "to": {q.To}}.Encode()
 	return pageResult{file: "report", title: "Financial report", data: d, style: "report"}, err
 }
 

@@ -1,16 +1,21 @@
 package web
 
+import "coop/crdt/menu"
+
 // reportSection has the pages for reports and exports.
 var reportSection = section{
 	routes: []page{
-		{booksMenu, showFinancialReport, actions{"export": downloadLedger}},
+		{"/books", showFinancialReport, actions{"export": downloadLedger}},
 		{annualPath, showAnnualAccounts, actions{"export": downloadAccounts}},
 		{annualPath + "/entries", showReportEntries, nil},
 		{annualPath + "/tax", showTaxSales, nil},
 		{annualPath + "/unusual", showUnusualPayments, nil},
 	},
-	tab: moneyMenu,
+	tab:   manageTab,
+	parts: map[string]menu.Part{annualPath: menu.Books},
 	links: func(f frame) []menuLink {
-		return []menuLink{{booksMenu, booksMenu, f.say("Reports")}, {booksMenu, annualPath, f.say("Annual accounts")}}
+		return []menuLink{
+			{reportsMenu, "/books", f.say("Reports")}, {reportsMenu, annualPath, f.say("Annual accounts")},
+		}
 	},
 }

@@ -20,6 +20,13 @@ type Sampler interface {
 	OpenSample(ctx context.Context, language string) (address string, err error)
 }
 
+// TemplateSampler is a [Sampler] that has several kinds of sample.
+type TemplateSampler interface {
+	// OpenSampleOf is like [Sampler.OpenSample] for the kind of co-op that a founding
+	// template describes. It replaces a sample of another kind. "" accepts any kind.
+	OpenSampleOf(ctx context.Context, template, language string) (address string, err error)
+}
+
 // Sample is the [Computer] of the sample co-op's own pages.
 type Sample interface {
 	// RemoveSample deletes the sample co-op. It returns an address that lets a
@@ -62,16 +69,20 @@ func restrictSample(next http.Handler, language *words.Language) http.Handler {
 // sampleRoute is the page that describes, opens and removes the sample co-op.
 var sampleRoute = page{path: "/sample", show: showSample, actions: actions{"open": openSample, "remove": removeSample}}
 
-func showSample(_ *api.View, r *visit) (pageResult, error) {
-	return pageResult{file: "sample", title: "Sample co-op", data: r.s.isSample()}, nil
+func showSample(*api.View, *visit) (pageResult, error) {
+	return pageResult{file: "sample", title: "Sample co-op", style: "menus"}, nil
 }
 
-func openSample(v *visit) (string, error) {
+func openSample(v *visit) (address string, err error) {
 	c, ok := v.s.computer.(Sampler)
 	if !ok {
 		return "", reason.New("window/none")
 	}
-	address, err := c.OpenSample(v.Context(), v.language.Tag)
+	if kinds, ok := c.(TemplateSampler); ok && !v.s.isSample() { // a sample cannot wait for its own removal
+		address, err = kinds.OpenSampleOf(v.Context(), v.typed("template"), v.language.Tag)
+	} else {
+		address, err = c.OpenSample(v.Context(), v.language.Tag)
+	}
 	if err != nil {
 		return "", err
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/ui/api"
 )
@@ -17,7 +17,7 @@ type section struct {
 	routes []page
 
 	// tab is the path of the tab under which the pages are, or [noTab]. otherTabs has the exceptions, by the first
-	// segment of their paths.
+	// segment of their paths. A page at or below a menu entry is under that entry's tab instead.
 	tab       string
 	otherTabs map[string]string
 
@@ -34,6 +34,9 @@ type section struct {
 	// needsComputer lists what a phone lacks: a page as its path, and an action as its path, a space and its name.
 	needsComputer []string
 
+	// parts has the part that a menu entry belongs to, by its path. Every co-op has the other entries.
+	parts map[string]menu.Part
+
 	links func(frame) []menuLink                  // its menu entries; may be nil
 	tasks func(frame) map[desk.TaskKind]taskStyle // how Home shows its kinds of tasks; may be nil
 }
@@ -49,12 +52,12 @@ type subject struct {
 
 // sections lists the sections of a co-op in the order of their menu entries.
 var sections = []section{
-	homeSection, listingSection, decisionSection, moneySection, peopleSection, settingsSection,
-	dealSection, orderSection, basketSection, correctionSection, supplierSection, invoiceSection,
-	shelfSection, shiftSection, pollSection, meetingSection, proxySection, joiningSection, reportSection, bankSection,
-	fundSection, allowanceSection, booksSection, moveinSection, uploadSection,
-	categorySection, yearSection, hoursSection, attachmentSection,
-	helperSection, menuSection, hostingSection, reminderSection, roomSection, boardSection, classSection,
+	homeSection, listingSection, decisionSection, moneySection, peopleSection, settingsSection, menuSection,
+	bankSection, dealSection, orderSection, basketSection, correctionSection, supplierSection, invoiceSection,
+	shelfSection, shiftSection, pollSection, meetingSection, proxySection, joiningSection, reportSection,
+	fundSection, allowanceSection, moveinSection, uploadSection,
+	categorySection, booksSection, yearSection, hoursSection, attachmentSection,
+	helperSection, hostingSection, reminderSection, roomSection, boardSection, classSection,
 	rulesSection,
 }
 
@@ -66,12 +69,16 @@ type declarations struct {
 	errorFields    errorFields
 	streamedFields map[string]string
 	needsComputer  []string
+	parts          map[string]menu.Part
 }
 
 var declared = mergeSections(allSections())
 
 func mergeSections(all []section) declarations {
-	d := declarations{map[string]string{}, map[string]subject{}, errorFields{}, map[string]string{}, nil}
+	d := declarations{
+		tabs: map[string]string{}, subjects: map[string]subject{}, errorFields: errorFields{},
+		streamedFields: map[string]string{}, parts: map[string]menu.Part{},
+	}
 	for _, s := range all {
 		for _, p := range s.routes {
 			d.tabs[firstSegment(p.path)] = s.tabOf(p.path)
@@ -79,6 +86,7 @@ func mergeSections(all []section) declarations {
 		for code, fields := range s.errorFields {
 			d.errorFields[code] = append(d.errorFields[code], fields...)
 		}
+		maps.Copy(d.parts, s.parts)
 		maps.Copy(d.subjects, s.subjects)
 		maps.Copy(d.streamedFields, s.streamedFields)
 		d.needsComputer = append(d.needsComputer, s.needsComputer...)
@@ -110,61 +118,9 @@ func routesOf(sections []section) (all []page) {
 	return all
 }
 
-// The tabs and their menus, each named by the path of its first page.
-const (
-	offersMenu    = "/offers"
-	decisionsMenu = "/decisions"
-	moneyMenu     = "/money"
-	peopleMenu    = "/people"
-	settingsMenu  = "/settings"
-	manageTab     = "/manage" // the officers' tools
-)
-
-// The menus under [manageTab].
-const (
-	buyingMenu  = "buying"
-	booksMenu   = "/books"
-	reportsMenu = "reports"
-	setupMenu   = "setup"
-)
-
-// menuLink is an entry of the menu above a page.
-type menuLink struct {
-	menu  string
-	Path  string
-	Label template.HTML
-}
-
-// Menu returns the menu that lists this page, or nil. A co-op with rules version 1 has no menus, because it has none
-// of their features.
-func (f frame) Menu() []menuLink {
-	if !f.Supports(member.Trading) {
-		return nil
-	}
-	all := []menuLink{
-		{offersMenu, offersMenu, f.say("Listings")},
-		{decisionsMenu, decisionsMenu, f.say("Proposals")},
-		{moneyMenu, moneyMenu, f.say("Account")},
-		{peopleMenu, peopleMenu, f.say("Members")},
-		{booksMenu, moneyMenu, f.say("Account")},
-	}
-	for _, s := range sections {
-		if s.links != nil {
-			all = append(all, s.links(f)...)
-		}
-	}
-	all = append(all, menuLink{moneyMenu, booksMenu, f.say("Books")})
-	here := slices.IndexFunc(all, func(l menuLink) bool { return l.Path == f.Path })
-	if here < 0 {
-		return nil
-	}
-	menu := all[here].menu
-	return slices.DeleteFunc(all, func(l menuLink) bool { return l.menu != menu || f.Phone && needsComputer(l.Path) })
-}
-
 // taskStyle says how Home shows a kind of task. The task's own sentence is its title.
 type taskStyle struct {
-	tab     string // the path of the tab that counts it, or "" for Home
+	tab     string // a page of the tab that counts it, or "" for Home
 	heading template.HTML
 	action  template.HTML         // the label of its button
 	path    func(api.Task) string // where the button leads; nil means the page of its subject

@@ -5,13 +5,16 @@ import (
 	"strings"
 	"testing"
 
+	"coop/crdt/member"
+	"coop/ui/api"
 	"coop/ui/words"
 )
 
 // TestSectionsDeclareTheirPages checks that every page has a tab, and that all declarations refer to something.
 func TestSectionsDeclareTheirPages(t *testing.T) {
 	tabs := []string{noTab}
-	for _, tab := range (frame{translator: translator{words.Window}}).Tabs() {
+	n := frame{translator: translator{words.Window}, Status: api.Status{Rules: member.Rules}}.Navigation()
+	for _, tab := range slices.Concat(n.Main, n.Tools, []tab{n.People, n.More}) {
 		tabs = append(tabs, tab.Path)
 	}
 	for _, s := range allSections() {
@@ -28,6 +31,9 @@ func TestSectionsDeclareTheirPages(t *testing.T) {
 		named := slices.Clone(s.needsComputer)
 		for _, subject := range s.subjects {
 			named = append(named, subject.path+"{id}")
+		}
+		for path := range s.parts {
+			named = append(named, path)
 		}
 		for path := range s.streamedFields {
 			named = append(named, path)

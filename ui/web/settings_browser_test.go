@@ -24,7 +24,8 @@ func TestSettingsInBrowser(t *testing.T) {
 func reachSections(t *testing.T, ctx context.Context) {
 	run(t, ctx, chromedp.EmulateViewport(375, 700), preferTheme("light"))
 	signIn(t, ctx, nodetest.Found(t, nodetest.NewStreet(), "Ana"))
-	run(t, ctx, awaitPage("home"), chromedp.Click(chromedp.CSS(`#nav a[href="/settings"]`)), awaitPage("settings"))
+	run(t, ctx, chromedp.EmulateViewport(1280, 900), awaitPage("home"),
+		chromedp.Click(chromedp.CSS(`#nav a[href="/settings"]`)), awaitPage("settings"))
 	for _, section := range []string{"Profile", "Devices", "Security", "Backup", "Sync", "Language and display"} {
 		evaluate[bool](t, ctx, `scrollTo(0, 0), true`)
 		run(t, ctx, chromedp.Click(`//main//nav/a[normalize-space() = "`+section+`"]`))

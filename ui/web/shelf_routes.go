@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -28,6 +29,7 @@ var shelfSection = section{
 		"shelf/no-price": {"price"}, "shelf/quantity": {"add", "counted", "take:*"},
 		"shelf/needs-count": {"counted"}, "shelf/needs-price": {"price"}, "shelf/per": {"per"},
 	},
+	parts: map[string]menu.Part{"/shop": menu.Shop},
 	links: func(f frame) []menuLink {
 		return []menuLink{{offersMenu, "/shop", f.say("Shop")}, {moneyMenu, qrCodePath, f.say("QR code")}}
 	},

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 )
@@ -20,6 +21,7 @@ var shiftSection = section{
 		"shift/points": {"points"}, "shift/slots": {"dates", "add"}, "shift/start": {"day", "start"},
 		"shift/times": {"end"}, "shift/title": {"title"}, "shift/note": {"note"}, "shift/order": {"day"},
 	},
+	parts: map[string]menu.Part{"/shifts": menu.Shifts},
 	links: func(f frame) []menuLink { return []menuLink{{offersMenu, "/shifts", f.say("Shifts")}} },
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		return map[desk.TaskKind]taskStyle{

@@ -70,6 +70,9 @@ func foundCoop(v *visit) (string, error) {
 			bylaws = append(bylaws, clause+"="+nouns)
 		}
 	}
+	if v.typed("template") != "" { // not in the template itself, because scripts rely on automatic approval
+		bylaws = append(bylaws, member.JoinApproval+"="+member.ApproveAlways)
+	}
 	err := (*v.s.beginner.Load()).Found(v.Context(), start.FoundAs{
 		Name: v.typed("name"), As: v.typed("as"), Purpose: v.typed("purpose"), Units: units, Bylaws: bylaws,
 		Template: v.typed("template"),

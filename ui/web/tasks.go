@@ -37,13 +37,15 @@ func (f frame) TaskSections() (sections []taskSection) {
 	return sections
 }
 
-// taskCounts returns the number of tasks by the path of their tab. Every task counts on exactly one tab.
-func (f frame) taskCounts() map[string]int {
-	counts, styles := map[string]int{}, f.taskStyles()
-	for _, group := range f.Status.TaskGroups() {
-		counts[cmp.Or(styles[group.Kind].tab, "/")] += len(group.Tasks) + group.More
+// ToolTasks returns the tasks that count on the tab of the officers' tools.
+func (f frame) ToolTasks() (cards []taskCard) {
+	styles := f.taskStyles()
+	for _, task := range f.Status.Tasks {
+		if styles[desk.TaskKind(task.Kind)].tab == manageTab {
+			cards = append(cards, f.TaskCard(task))
+		}
 	}
-	return counts
+	return cards
 }
 
 // taskCard is a task with its wording.
@@ -87,6 +89,11 @@ func (f frame) TaskCard(task api.Task) taskCard {
 			"credit. The members decide in a vote.") + " " +
 			f.say("If the proposal passes, they get a vote and the members’ credit limit.")
 		c.Action = f.say("Start the vote")
+		if f.Status.Setup.Endorses {
+			c.Title = f.say("Endorse {0} for membership", task.People)
+			c.Text = f.say("In this co-op, endorsements make a guest a member. No vote is needed.")
+			c.Path, c.Action = cmp.Or(subjectPath(task), peopleMenu), f.say("Review and endorse")
+		}
 	default:
 		style := f.taskStyles()[desk.TaskKind(task.Kind)]
 		c.Title, c.Path = isolated(f.Heading(task.What.Text)), subjectPath(task)+style.suffix
@@ -97,8 +104,16 @@ func (f frame) TaskCard(task api.Task) taskCard {
 		if style.path != nil {
 			c.Path = style.path(task)
 		}
+		if f.TopUpHelps(*task.What) {
+			c.Path, c.Action = topUpPath, f.say("Top up")
+		}
 	}
 	return c
+}
+
+// TopUpHelps reports whether a message advises a top-up.
+func (f frame) TopUpHelps(said api.Said) bool {
+	return said.Hint == f.speaker().Say(*desk.TopUpRemedy()).Hint
 }
 
 // subjectPath returns the page of a task's subject, or "" if it has none.

@@ -51,7 +51,7 @@ func TestTabCounts(t *testing.T) {
 	page := openAsMember(t, withTasks(t)).get("/")
 	wantText(t, page, "You have 3 things to do")
 	nav := regexp.MustCompile(`(?s)<nav class="nav".*?</nav>`).FindString(page)
-	if got := strings.TrimSpace(mainText("<main>" + nav)); got != "Home 2 to do Offers Decisions Money 1 to do People Settings" {
+	if got := strings.TrimSpace(mainText("<main>" + nav)); got != "Home 2 to do Offers Decisions Money 1 to do People More Manage Settings" {
 		t.Errorf("the tabs are %q", got)
 	}
 }

@@ -2,6 +2,7 @@ package web
 
 import (
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/node/desk"
 )
 
@@ -13,20 +14,21 @@ var yearSection = section{
 		{yearsPath, showYear, nil},
 		{yearsPath + "/{id}", showYear, actions{"sign": signYear, "withdraw": withdrawYearSignature}},
 	},
-	tab:      moneyMenu,
+	tab:      manageTab,
 	subjects: map[string]subject{"year": {path: yearsPath + "/"}},
 	errorFields: errorFields{
 		"year/incomplete": {"incomplete"}, "year/unknown": {"year"}, "year/time-zone": {"value"},
 		"year/above-surplus": {"amount"},
 	},
+	parts: map[string]menu.Part{yearsPath: menu.Books},
 	links: func(f frame) []menuLink {
 		if !f.Supports(member.FinancialYears) {
 			return nil
 		}
-		return []menuLink{{booksMenu, yearsPath, f.say("Year end")}}
+		return []menuLink{{reportsMenu, yearsPath, f.say("Year end")}}
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
-		style := taskStyle{tab: moneyMenu, heading: f.say("Year end"), action: f.say("Review the accounts")}
+		style := taskStyle{tab: manageTab, heading: f.say("Year end"), action: f.say("Review the accounts")}
 		return map[desk.TaskKind]taskStyle{desk.TaskSignYear: style, desk.TaskAdoptYear: style}
 	},
 }

@@ -31,12 +31,6 @@ if (!document.getElementById('fresh')) document.getElementById('live')?.addEvent
 addEventListener('htmx:after:swap', checkWhileTransient)
 checkWhileTransient()
 
-// The menu of a section is one row that scrolls sideways.
-const menu = document.querySelector('.menu'), current = menu?.querySelector('[aria-current]')
-if (menu && current instanceof HTMLElement) {
-  menu.scrollLeft = current.offsetLeft - (menu.clientWidth - current.offsetWidth) / 2
-}
-
 // An installed app has no address bar that would show that the next page is loading.
 addEventListener('submit', ({submitter}) => {
   submitter?.setAttribute('aria-busy', 'true')
