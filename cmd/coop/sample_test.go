@@ -23,7 +23,7 @@ func TestSample(t *testing.T) {
 	want := func(page string, texts ...string) {
 		t.Helper()
 		for _, text := range texts {
-			if !strings.Contains(page, text) {
+			if !strings.Contains(strings.ReplaceAll(page, "\u00a0", " "), text) {
 				t.Fatalf("the page lacks %q:\n%s", text, page)
 			}
 		}
@@ -32,17 +32,17 @@ func TestSample(t *testing.T) {
 		all, _ := filepath.Glob(filepath.Join(temp, "coop-sample-*"))
 		return all
 	}
-	open := url.Values{"do": {"open"}}
+	open := url.Values{"do": {"open"}, "template": {"time-bank"}}
 	want(welcome.get("/"), "Explore a sample co-op")
 	alex := welcome.postAndSwitch("/sample", open)
 	for path, texts := range map[string][]string{
-		"/":          {"Hold a market", "€6.00"},
+		"/":          {"Hold a repair café", "Guitar lesson"},
 		"/people":    {"Ana", "Bo", "Chi"},
-		"/offers":    {"Sourdough bread"},
-		"/money":     {"€1.50", "Bicycle repair"},
-		"/decisions": {"Hold a market"},
+		"/offers":    {"Help moving a sofa"},
+		"/money":     {"1 h 30 min", "Bicycle repair"},
+		"/decisions": {"Hold a repair café"},
 	} {
-		want(alex.get(path), append(texts, "This is a sample co-op.")...)
+		want(alex.get(path), append(texts, "Remove sample")...)
 	}
 	if again := welcome.postAndSwitch("/sample", open); again.address != alex.address || len(samples()) != 1 {
 		t.Errorf("a second click made another sample: %q", samples())
@@ -59,7 +59,7 @@ func TestSample(t *testing.T) {
 	proposal := find("/", `href="(/decisions/[0-9a-z]{20,})`)
 	want(alex.post(proposal, url.Values{"do": {"vote"}, "option": {"yes"}}), "Passed")
 	alex.post("/money", url.Values{"do": {"accept"}, "id": {find("/money", `name="id" value="([^"]+)"`)}})
-	want(alex.get("/money"), "€7.50")
+	want(alex.get("/money"), "3 h 30 min")
 
 	resp, err := alex.browser.PostForm(alex.address+"/invites", url.Values{"uses": {"1"}})
 	if err != nil {
@@ -88,7 +88,12 @@ func TestSample(t *testing.T) {
 	}
 
 	welcome.post("/language", url.Values{"language": {"de"}, "back": {"/"}})
-	want(welcome.postAndSwitch("/sample", open).get("/offers"), "Sauerteigbrot")
+	open.Del("template")
+	want(welcome.postAndSwitch("/sample", open).get("/"), "Bestellung der Woche", "Lieferung verteilen", "Mitgliederversammlung")
+	open.Set("template", "worker")
+	if want(welcome.postAndSwitch("/sample", open).get("/hours"), "Reparaturen", "21:45"); len(samples()) != 1 {
+		t.Errorf("another kind does not replace the sample: %q", samples())
+	}
 	_ = program.Process.Signal(syscall.SIGINT)
 	_ = program.Wait()
 	if left, _ := os.ReadDir(temp); len(left) > 0 {

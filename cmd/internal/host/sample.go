@@ -1,8 +1,11 @@
 package host
 
 import (
+	"cmp"
 	"context"
+	"maps"
 	"os"
+	"slices"
 	"sync"
 
 	"coop/crdt/reason"
@@ -16,6 +19,7 @@ import (
 
 // A sample is the running sample co-op.
 type sample struct {
+	template string
 	ui       *webUI
 	stop     context.CancelFunc // starts to remove it, without waiting
 	lifetime context.Context    // ends when stop is called
@@ -47,23 +51,32 @@ func (s *sampleSlot) inUse() bool {
 
 // OpenSample implements [web.Sampler].
 func (c computer) OpenSample(ctx context.Context, language string) (address string, err error) {
+	return c.OpenSampleOf(ctx, "", language)
+}
+
+// OpenSampleOf implements [web.TemplateSampler].
+func (c computer) OpenSampleOf(ctx context.Context, template, language string) (address string, err error) {
+	if template != "" && sampleStories[template] == nil {
+		return "", reason.New("founding/no-template", template, slices.Sorted(maps.Keys(sampleStories)))
+	}
 	slot := &c.group.sample
 	slot.mu.Lock()
 	defer slot.mu.Unlock()
 	if s := slot.current; s != nil {
-		if s.lifetime.Err() == nil {
+		if s.lifetime.Err() == nil && (template == "" || template == s.template) {
 			return s.ui.address(""), nil
 		}
+		s.stop()
 		<-s.removed
 	}
-	if slot.current, err = c.startSample(ctx, language); err != nil {
+	if slot.current, err = c.startSample(ctx, cmp.Or(template, defaultSample), language); err != nil {
 		return "", err
 	}
 	return slot.current.ui.address(""), nil
 }
 
 // startSample builds the sample co-op and serves its web UI.
-func (c computer) startSample(ctx context.Context, language string) (_ *sample, err error) {
+func (c computer) startSample(ctx context.Context, template, language string) (_ *sample, err error) {
 	h := c.group.host
 	dir, err := os.MkdirTemp("", "coop-sample-")
 	if err != nil {
@@ -74,7 +87,7 @@ func (c computer) startSample(ctx context.Context, language string) (_ *sample, 
 			os.RemoveAll(dir)
 		}
 	}()
-	visitor, err := h.buildSample(ctx, dir, language)
+	visitor, err := h.buildSample(ctx, dir, template, language)
 	if err != nil {
 		return nil, err
 	}
@@ -84,7 +97,7 @@ func (c computer) startSample(ctx context.Context, language string) (_ *sample, 
 		return nil, err
 	}
 	lifetime, stop := context.WithCancel(c.group.ctx)
-	s := &sample{stop: stop, lifetime: lifetime, removed: make(chan struct{})}
+	s := &sample{template: template, stop: stop, lifetime: lifetime, removed: make(chan struct{})}
 	server := web.NewChoice(h.Log) // its cookies end with the browser
 	server.AttachSample(visitor.node, api.Process{Down: stop, Remove: stop})
 	s.ui = newWebUI(l, server, sampleComputer{

@@ -25,6 +25,7 @@ type sampleBuilder struct {
 	ctx      context.Context
 	host     Host // with a clock that runs behind by lag
 	dir      string
+	template string
 	language string
 	lag      atomic.Int64 // a time.Duration
 	people   []*samplePerson
@@ -38,15 +39,16 @@ type samplePerson struct {
 
 // buildSample creates the sample co-op below dir, and returns the visitor's open
 // folder. The visitor is the only teller, so whatever they do is confirmed at once.
-func (h *Host) buildSample(ctx context.Context, dir, language string) (folder, error) {
-	b := &sampleBuilder{ctx: ctx, host: *h, dir: dir, language: language}
+func (h *Host) buildSample(ctx context.Context, dir, template, language string) (folder, error) {
+	b := &sampleBuilder{ctx: ctx, host: *h, dir: dir, template: template, language: language}
 	b.lag.Store(int64(sampleAge))
 	b.host.Now = func() time.Time { return h.Now().Add(-time.Duration(b.lag.Load())) }
-	b.play()
+	sampleStories[template](b)
 	b.lag.Store(0)
 	if b.err == nil { // the recovery phrase could bring the sample back as a real co-op
 		b.err = b.people[0].node.ForgetWords(ctx, "")
 	}
+	b.dismissChecklist()
 	for i, p := range b.people {
 		if i > 0 || b.err != nil {
 			p.close()
@@ -56,6 +58,17 @@ func (h *Host) buildSample(ctx context.Context, dir, language string) (folder, e
 		return folder{}, fmt.Errorf("creating the sample co-op: %w", b.err)
 	}
 	return b.people[0].folder, nil
+}
+
+// dismissChecklist hides the visitor's first steps, because the sample is past them.
+func (b *sampleBuilder) dismissChecklist() {
+	if b.err != nil {
+		return
+	}
+	status, err := api.Ask(b.ctx, b.people[0].client, api.StatusR, api.StatusQ{})
+	if b.err = err; status.Checklist != nil {
+		b.err = b.people[0].node.Dismiss(b.ctx, status.Checklist.Dismiss.String())
+	}
 }
 
 // text chooses the wording in the sample's language.

@@ -1,67 +1,63 @@
 package host
 
 import (
+	"time"
+
 	"coop/node/start"
 	"coop/node/wish"
 )
 
-// play writes the sample's history. It leaves the visitor, Alex, with a payment to
-// accept and a proposal to vote on.
-func (b *sampleBuilder) play() {
-	alex := b.addPerson(b.host.founder(start.FoundAs{
-		Name: b.text("Sample co-op", "Beispiel-Genossenschaft", "Cooperativa de ejemplo"), As: "Alex",
-		Purpose: b.text("Neighbours who share food, tools and time",
-			"Nachbarschaft, die Lebensmittel, Werkzeug und Zeit teilt",
-			"Un barrio que comparte comida, herramientas y tiempo"),
-		Device: sampleDevice, Units: []string{"euro", "hour"},
+// sampleStories has the week of each kind of sample, by the name of its founding template. Each leaves the visitor,
+// Alex, with the co-op's main job to do and a proposal to vote on.
+var sampleStories = map[string]func(*sampleBuilder){
+	defaultSample: (*sampleBuilder).playFoodCoop,
+	"worker":      (*sampleBuilder).playWorkerCoop,
+	"time-bank":   (*sampleBuilder).playTimeBank,
+}
+
+const defaultSample = "food"
+
+// found creates the co-op with three guests.
+func (b *sampleBuilder) found(name, purpose string) (alex, ana, bo, chi *samplePerson) {
+	alex = b.addPerson(b.host.founder(start.FoundAs{
+		Name: name, As: "Alex", Purpose: purpose, Device: sampleDevice, Template: b.template,
 	}))
-	ana, bo, chi := b.admit("Ana"), b.admit("Bo"), b.admit("Chi")
-	members := b.do(alex, wish.OpenProposal{
+	return alex, b.admit("Ana"), b.admit("Bo"), b.admit("Chi")
+}
+
+// decideAlone opens a proposal and passes it, while Alex is the only member.
+func (b *sampleBuilder) decideAlone(alex *samplePerson, w wish.Wish) {
+	b.do(alex, wish.Vote{Proposal: b.do(alex, w), Option: "yes"})
+}
+
+// makeMembers promotes the guests. They accept payments automatically, because they are offline during the visit.
+func (b *sampleBuilder) makeMembers(alex *samplePerson, unit string, guests ...*samplePerson) {
+	b.decideAlone(alex, wish.OpenProposal{
 		Title: b.text("Make Ana, Bo and Chi members", "Ana, Bo und Chi als Mitglieder aufnehmen",
 			"Admitir a Ana, Bo y Chi como miembros"),
 		Effects: []string{"members:Ana,Bo,Chi"},
 	})
-	b.do(alex, wish.Vote{Proposal: members, Option: "yes"})
-	for _, p := range []*samplePerson{ana, bo, chi} { // they are offline when the visitor pays them
-		b.do(p, wish.AcceptAlways{Max: "100", Unit: "euro"})
-		b.do(p, wish.AcceptAlways{Max: "100", Unit: "hour"})
+	for _, p := range guests {
+		b.do(p, wish.AcceptAlways{Max: "100", Unit: unit})
 	}
+}
 
-	b.nextDay()
-	food, help := b.text("Food", "Lebensmittel", "Alimentos"), b.text("Help", "Hilfe", "Ayuda")
-	bread := b.text("Sourdough bread", "Sauerteigbrot", "Pan de masa madre")
-	repair := b.text("Bicycle repair", "Fahrradreparatur", "Reparación de bicicletas")
-	vegetables := b.text("Box of vegetables", "Gemüsekiste", "Caja de verduras")
-	honey := b.text("Honey from the roof garden", "Honig vom Dachgarten", "Miel de la azotea")
-	breadID := b.post(ana, "offer", "4.50 euro", food, bread)
-	repairID := b.post(bo, "offer", "1 hour", help, repair)
-	vegetablesID := b.post(chi, "offer", "9 euro", food, vegetables)
-	honeyID := b.post(alex, "offer", "6 euro", food, honey)
-	b.post(ana, "need", "2 hour", help,
-		b.text("Help moving a sofa", "Hilfe beim Tragen eines Sofas", "Ayuda para trasladar un sofá"))
-	b.post(chi, "need", "gift", food, b.text("Empty jam jars", "Leere Marmeladengläser", "Tarros de mermelada vacíos"))
-
-	b.nextDay()
-	b.do(alex, wish.Pay{Who: "Ana", Amount: "4.50 euro", For: breadID, Note: bread})
-	b.do(alex, wish.Accept{Payment: b.do(chi, wish.Pay{Who: "Alex", Amount: "6 euro", For: honeyID, Note: honey})})
-	b.nextDay()
-	b.do(alex, wish.Pay{Who: "Bo", Amount: "1 hour", For: repairID, Note: repair})
-	b.do(ana, wish.Pay{Who: "Chi", Amount: "9 euro", For: vegetablesID, Note: vegetables})
-
-	b.nextDay()
-	market := b.do(ana, wish.OpenProposal{
-		Title: b.text("Hold a market every first Saturday", "Markt an jedem ersten Samstag",
-			"Un mercado el primer sábado de cada mes"),
-		Text: b.text("We could meet in the courtyard from 10 to 1, and take turns setting up the tables.",
-			"Wir könnten uns von 10 bis 13 Uhr im Hof treffen und abwechselnd die Tische aufbauen.",
-			"Podríamos vernos en el patio de 10 a 13 y turnarnos para montar las mesas."),
+// openBankAccount adds a bank account. Its IBAN is a well-known example.
+func (b *sampleBuilder) openBankAccount(alex *samplePerson) {
+	b.decideAlone(alex, wish.ProposeBankAccount{
+		Name: b.text("Current account", "Girokonto", "Cuenta corriente"), IBAN: "DE89 3704 0044 0532 0130 00",
 	})
-	b.do(ana, wish.Vote{Proposal: market, Option: "yes"})
-	b.do(chi, wish.Vote{Proposal: market, Option: "yes"})
-	b.do(bo, wish.Vote{Proposal: market, Option: "no",
-		Reason: b.text("I work on Saturdays.", "Ich arbeite samstags.", "Trabajo los sábados.")})
-	b.do(chi, wish.Comment{About: market,
-		Text: b.text("I can lend two tables.", "Ich kann zwei Tische leihen.", "Puedo prestar dos mesas.")})
-	b.nextDay()
-	b.do(bo, wish.Pay{Who: "Alex", Amount: "6 euro", For: honeyID, Note: honey})
+}
+
+// debate opens a poll that only lacks the visitor's vote.
+func (b *sampleBuilder) debate(author, supporter, opponent *samplePerson, title, text, objection string) {
+	id := b.do(author, wish.OpenProposal{Title: title, Text: text})
+	b.do(author, wish.Vote{Proposal: id, Option: "yes"})
+	b.do(supporter, wish.Vote{Proposal: id, Option: "yes"})
+	b.do(opponent, wish.Vote{Proposal: id, Option: "no", Reason: objection})
+}
+
+// inDays returns a time of day, some days after the story's present, as commands read it.
+func (b *sampleBuilder) inDays(days int, clock string) string {
+	return b.host.Now().Local().AddDate(0, 0, days).Format(time.DateOnly) + " " + clock
 }
