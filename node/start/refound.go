@@ -135,7 +135,7 @@ func (o *Old) Terms() (member.Founding, error) {
 	}
 	f.Opening = slices.Clone(o.awaited) // their accounts cannot have changed
 	for _, m := range people.Members.All() {
-		if m.Gone() || m.Status == member.StatusArchive {
+		if m.Gone() || m.Status == member.StatusArchive || m.WithoutDevice() { // package carry admits the last
 			continue
 		}
 		opening := member.Opening{Name: m.Name, Root: m.Root, Member: m.Status != member.StatusAssociate}
