@@ -23,7 +23,7 @@ var screenWords = map[string]string{
 	"declined": msg("declined"),
 
 	// Parts, and what is coming up.
-	"main": msg("main job"), "shown": msg("shown"), "hidden": msg("hidden"), "closes": msg("closes"),
+	"main": msg("main job"), "shown": msg("shown"), "closes": msg("closes"),
 	"pickup": msg("pickup"), "shift": msg("shift"), "booking": msg("booking"), "meeting": msg("meeting"),
 	"vote": msg("vote"),
 

@@ -113,7 +113,7 @@ func (f frame) TaskCard(task api.Task) taskCard {
 
 // TopUpHelps reports whether a message advises a top-up.
 func (f frame) TopUpHelps(said api.Said) bool {
-	return said.Hint == f.speaker().Say(*desk.TopUpRemedy()).Hint
+	return said.Hint == f.localizeError(desk.TopUpRemedy()).Hint
 }
 
 // subjectPath returns the page of a task's subject, or "" if it has none.
