@@ -27,6 +27,7 @@ type proposePage struct {
 	Quorum string
 	Types  []api.PollType // the types of motion that the co-op's rules have
 
+	Decider deciderChoice
 	Units   []api.Unit
 	Clauses []api.Clause
 	Clause  *api.Clause // the clause that was chosen, if any
@@ -88,6 +89,7 @@ func showProposalForm(v *api.View, r *visit) (out pageResult, err error) {
 	out = pageResult{file: "decision-new", title: "New proposal", style: "menus"}
 	p := proposePage{Quorum: quorum(v), query: r.URL.Query()}
 	p.fillEffects(v)
+	p.Decider = newDeciderChoice(v, p.query)
 	types, err := api.PollTypesR.Answer(v, api.Nothing{})
 	if err != nil {
 		return out, err
@@ -202,7 +204,7 @@ func (p proposePage) Link(pairs ...string) string {
 func (v *visit) proposalCommand() (w wish.OpenProposal, err error) {
 	w = wish.OpenProposal{
 		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: v.typed("type"),
-		Meeting: v.URL.Query().Get("meeting"),
+		Meeting: v.URL.Query().Get("meeting"), Board: v.typed("board"),
 	}
 	if kind := v.URL.Query().Get("what"); kind != pollKind {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
