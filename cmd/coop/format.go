@@ -67,6 +67,8 @@ var screenWords = map[string]string{
 	"home":      msg("data folder"),
 	"network":   msg("network"),
 	"store":     msg("database"),
+	"host":      msg("always-on node"),
+	"app":       msg("phone app"),
 	"others":    msg("other devices"),
 	"clock":     msg("clock"),
 
