@@ -209,6 +209,7 @@ func (v *visit) proposalCommand() (w wish.OpenProposal, err error) {
 	if kind := v.URL.Query().Get("what"); kind != pollKind {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}
 	}
+	w.Closes = v.typed("closes")
 	w.Days, err = v.optionalNumber("days")
 	return w, err
 }
