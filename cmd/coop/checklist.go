@@ -73,6 +73,11 @@ var checklistSteps = map[string]struct{ title, why, command string }{
 		msg("Choose an offer from someone else and request it. You pay when it is done."),
 		"coop listing list",
 	},
+	desk.StepBoard: {
+		msg("Set up a board, if you want one"),
+		msg("A board decides routine matters without asking all members."),
+		"coop board --help",
+	},
 	desk.StepHours: {
 		msg("Record your first hours"),
 		msg("They count once a second person confirms them."),

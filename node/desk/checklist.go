@@ -42,7 +42,7 @@ func (d *Desk) Checklist() Checklist {
 	}
 	steps = append(steps, Step{Name: StepPhrase, Done: !d.Words || d.AddedItself()})
 	steps = append(steps, last...)
-	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done }) {
+	if !slices.ContainsFunc(steps, func(s Step) bool { return !s.Done && s.Name != StepBoard }) {
 		return Checklist{}
 	}
 	return Checklist{Steps: steps, Dismiss: key}

@@ -22,6 +22,7 @@ const (
 	StepBasket   = "basket"   // done when the user has ordered
 	StepExchange = "exchange" // done when the user has a deal, or has paid or been paid
 	StepHours    = "hours"    // done when the user has recorded hours
+	StepBoard    = "board"    // done when the co-op has a board; the checklist does not wait for it
 )
 
 // jobSteps returns the steps that lead the user to the co-op's main job. Those in before come ahead of inviting
@@ -33,7 +34,7 @@ func (d *Desk) jobSteps() (before, after []Step) {
 	}
 	switch job := choice.Job(); {
 	case job == menu.Orders:
-		return append(d.bankSteps(choice), d.orderSteps()...), nil
+		before = append(d.bankSteps(choice), d.orderSteps()...)
 	case job == menu.Shop:
 		if before = d.bankSteps(choice); s.People.MayBuy(d.Me) {
 			before = append(before, Step{Name: StepShelf, Done: s.Shop.Items.Len() > 0})
@@ -49,6 +50,9 @@ func (d *Desk) jobSteps() (before, after []Step) {
 			{Name: StepDecision, Done: mayHave(s.Proposals.Proposals.All(), isEverydayProposal)},
 			{Name: StepHours, Done: notEmpty(s.Hours.Of(d.Me.ID))},
 		}
+	}
+	if d.Me.Holds(member.Sponsor) {
+		after = append(after, Step{Name: StepBoard, Done: s.People.Boards.Len() > 0})
 	}
 	return before, after
 }
@@ -68,7 +72,7 @@ func (d *Desk) orderSteps() []Step {
 	orders := &d.State.Orders
 	opened := orders.Orders.Len() > 0
 	if !d.State.People.MayBuy(d.Me) {
-		return []Step{{Name: StepBasket, Done: d.hasOrdered(), Blocked: !opened}}
+		return []Step{{Name: StepBasket, Done: d.hasEverOrdered(), Blocked: !opened}}
 	}
 	stocked := opened || mayHave(orders.Suppliers.All(), func(id record.ID, _ order.Supplier) bool {
 		return notEmpty(orders.Catalogue(id))

@@ -59,7 +59,7 @@ func (d *Desk) hasHistoryIn(p menu.Part) bool {
 	s, me := d.State, d.Me.ID
 	switch p {
 	case menu.Orders:
-		return d.hasOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me))
+		return d.hasEverOrdered() || notEmpty(s.Orders.UnpaidDebts(me)) || notEmpty(s.Orders.StandingOf(me))
 	case menu.Shop:
 		return notEmpty(s.Shop.BookingsOf(me))
 	case menu.Shifts:
@@ -100,7 +100,7 @@ func (d *Desk) hasHistoryIn(p menu.Part) bool {
 	return false
 }
 
-func (d *Desk) hasOrdered() bool {
+func (d *Desk) hasEverOrdered() bool {
 	return mayHave(d.State.Orders.Orders.All(), func(_ record.ID, o order.Order) bool { return d.takesPart(o) })
 }
 

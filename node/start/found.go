@@ -57,15 +57,18 @@ func Found(home *keys.Home, append func(*record.Record) error, in FoundAs, now t
 		return "", err
 	}
 	terms := member.Founding{Name: in.Name, Purpose: in.Purpose, Units: units, Bylaws: template.bylawsFor(units)}
-	if template.Name != "" && member.Categories.In(cmp.Or(in.Rules, member.Rules)) {
-		terms.Bylaws = terms.Bylaws.With(member.Setting{Name: member.CategorySet, Text: template.Name})
-	}
+	chosen := map[string]bool{}
 	for _, typed := range in.Bylaws {
 		clause, err := desk.ReadClause(typed)
 		if err != nil {
 			return "", err
 		}
-		terms.Bylaws = terms.Bylaws.With(clause)
+		terms.Bylaws, chosen[clause.Name] = terms.Bylaws.With(clause), true
+	}
+	for _, clause := range template.laterBylaws(cmp.Or(in.Rules, member.Rules), terms.Bylaws.Number(member.Quorum)) {
+		if !chosen[clause.Name] {
+			terms.Bylaws = terms.Bylaws.With(clause)
+		}
 	}
 	later := adoption{rules: in.Rules, parts: template.Parts}
 	return found(home, append, terms, later, keys.NewPhrase(), in.As, in.Device, now)

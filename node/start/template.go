@@ -6,6 +6,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/menu"
 	"coop/crdt/reason"
+	"coop/crdt/tally"
 )
 
 // Template is a starting point for the currency, the bylaws and the menus of a kind of co-op.
@@ -15,6 +16,8 @@ type Template struct {
 	Unit   string           // the currency, unless the founder chooses others
 	Bylaws []member.Setting // the clauses that differ from the defaults. Those per unit apply to Unit only
 	Parts  menu.Choice      // the parts that the menus show
+
+	meetingQuorum int64 // in percent; it is halved for an item that is called again
 }
 
 // Templates returns the built-in templates.
@@ -25,19 +28,19 @@ func Templates() []Template {
 			set(member.EndorsementsNeeded, 1), set(member.ShiftPoints, 3), set(member.Quorum, 20),
 			set(member.OfflineLimit, 100), // a visit to the shop while no teller is reachable
 		}, menu.Only(menu.Orders, menu.Shop, menu.Shifts, menu.Meetings, menu.Bank, menu.Expenses, menu.Dues,
-			menu.Shares, menu.Books)},
+			menu.Shares, menu.Books), 10},
 		{"worker", reason.New("founding/worker"), "euro", []member.Setting{
 			set(member.Quorum, 60), set(member.ProxyMax, 1), set(member.ExpenseMax, 250),
 			set(member.TreasuryLimit, 250),
 		}, menu.Only(menu.Hours, menu.Shifts, menu.Meetings, menu.Bank, menu.Expenses, menu.Shares,
-			menu.Dividends, menu.Books)},
+			menu.Dividends, menu.Books), 50},
 		{"time-bank", reason.New("founding/time-bank"), "hour", []member.Setting{
 			set(member.EndorsementsNeeded, 2), set(member.CreditLimit, 20), set(member.MaxBalance, 100),
-		}, menu.Only(menu.Offers, menu.Meetings)},
+		}, menu.Only(menu.Offers, menu.Meetings), 10},
 		{"housing", reason.New("founding/housing"), "euro", []member.Setting{
 			set(member.Quorum, 50), set(member.PollDays, 14), set(member.ProxyMax, 2), set(member.HearingDays, 30),
 		}, menu.Only(menu.Shifts, menu.Offers, menu.Meetings, menu.Rounds, menu.Bank, menu.Expenses, menu.Bills,
-			menu.Dues, menu.Shares, menu.Books)},
+			menu.Dues, menu.Shares, menu.Books), 30},
 	}
 }
 
@@ -68,4 +71,35 @@ func (t Template) bylawsFor(units []member.Unit) (laws member.Bylaws) {
 		laws = laws.With(s)
 	}
 	return laws
+}
+
+// laterBylaws returns the clauses that the template sets only under newer rules. quorum is that of a yes/no poll, which
+// the other deciding polls then share.
+func (t Template) laterBylaws(rules, quorum int64) (all []member.Setting) {
+	if t.Name == "" {
+		return nil
+	}
+	if member.Categories.In(rules) {
+		all = append(all, member.Setting{Name: member.CategorySet, Text: t.Name})
+	}
+	if member.MeetingVotes.In(rules) {
+		all = append(all, member.Setting{Name: member.MeetingDecides, Text: member.ByVotesCast},
+			member.Setting{Name: member.MeetingQuorum, Number: t.meetingQuorum},
+			member.Setting{Name: member.SecondQuorum, Number: t.meetingQuorum / 2})
+	}
+	if member.ManagedPolls.In(rules) {
+		const overHalf = 51 // so that a tie is no consensus
+		share := member.PollClause(string(tally.TypeConsensus), member.PollShare)
+		all = append(all, member.Setting{Name: share, Number: overHalf})
+		for _, poll := range decidingPolls {
+			all = append(all, member.Setting{Name: member.PollClause(string(poll), member.Quorum), Number: quorum})
+		}
+	}
+	return all
+}
+
+// decidingPolls lists the types of poll, besides yes/no, that decide something. The others collect dates or names.
+var decidingPolls = []tally.Type{
+	tally.TypeConsent, tally.TypeConsensus, tally.TypeGradients, tally.TypeApprove, tally.TypeScore, tally.TypeDot,
+	tally.TypeRank, tally.TypeElect, tally.TypeDraw,
 }

@@ -38,7 +38,7 @@ type (
 	// Step is one item of the checklist.
 	Step struct {
 		// invite, members, tellers, phrase, post, bank, supplier, order, shelf, shift, decision, top-up, basket,
-		// exchange or hours
+		// exchange, hours or board
 		Name    string `json:"name"`
 		Done    bool   `json:"done"`
 		Blocked bool   `json:"blocked,omitempty"` // whether something else has to happen first

@@ -105,6 +105,9 @@ func (v translator) describeJobStep(step api.Step) checklistStep {
 		s.Path, s.Action = "/offers", v.say("Make your first exchange")
 		s.Why = v.say("Choose an offer from someone else and request it. You pay when it is done.")
 		s.Needs = v.say("Available once someone has joined.")
+	case desk.StepBoard:
+		s.Path, s.Action = "/boards", v.say("Set up a board, if you want one")
+		s.Why = v.say("A board decides routine matters without asking all members.")
 	case desk.StepHours:
 		s.Path, s.Action = hoursPath, v.say("Record your first hours")
 		s.Why = v.say("They count once a second person confirms them.")

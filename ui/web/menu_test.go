@@ -67,8 +67,8 @@ func TestMenuForms(t *testing.T) { menuForms(t, map[string]bool{}) }
 
 func TestTemplatesChooseMenus(t *testing.T) {
 	for _, test := range []struct{ template, menu, steps, tool, noTool string }{
-		{"food", "/orders /shop /shifts", "/books/bank/new /suppliers /invites /words", "/suppliers", "/offers/import"},
-		{"worker", "/hours /shifts", "/invites /words /decisions/new?what=poll /hours", "/invoices", "/suppliers"},
+		{"food", "/orders /shop /shifts", "/books/bank/new /suppliers /invites /words /boards", "/suppliers", "/offers/import"},
+		{"worker", "/hours /shifts", "/invites /words /decisions/new?what=poll /hours /boards", "/invoices", "/suppliers"},
 		{"time-bank", "/offers /deals /searches", "/offers/new /invites /words", "/books", "/books/bank"},
 	} {
 		p, job := openAsMember(t, newTemplateCoop(t, test.template).ana), strings.Fields(test.menu)[0]
