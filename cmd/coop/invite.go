@@ -60,20 +60,22 @@ func createInvitation(t *terminal, c *cobra.Command, q api.InviteQ, next string)
 
 // printInvitation creates an invitation and prints its code, followed by the given instructions.
 func printInvitation(t *terminal, c *cobra.Command, q api.InviteQ, next ...string) error {
-	return callAndPrint(t, c.Context(), api.InviteR, q, func(out api.InviteA) {
-		fmt.Fprintln(t.out, out.Code)
-		until := t.date(out.Expires) + " " + out.Expires.Local().Format("15:04")
-		t.note(pluralize(out.Uses, "  valid for %d use until %s. Anyone who has the code can use it",
-			"  valid for %d uses until %s. Anyone who has the code can use it"), out.Uses, until)
-		for _, n := range next {
-			t.note("  %s", n)
-		}
-		if out.AppLink != "" {
-			t.note("  on a phone, open this link instead: %s", out.AppLink)
-		}
-		t.note("  keep `coop up` running here until the code has been used")
-		t.warnIfRejected(out.ShutOut)
-	})
+	return callAndPrint(t, c.Context(), api.InviteR, q, func(out api.InviteA) { printInvitationCode(t, out, next...) })
+}
+
+func printInvitationCode(t *terminal, out api.InviteA, next ...string) {
+	fmt.Fprintln(t.out, out.Code)
+	until := t.date(out.Expires) + " " + out.Expires.Local().Format("15:04")
+	t.note(pluralize(out.Uses, "  valid for %d use until %s. Anyone who has the code can use it",
+		"  valid for %d uses until %s. Anyone who has the code can use it"), out.Uses, until)
+	for _, n := range next {
+		t.note("  %s", n)
+	}
+	if out.AppLink != "" {
+		t.note("  on a phone, open this link instead: %s", out.AppLink)
+	}
+	t.note("  keep `coop up` running here until the code has been used")
+	t.warnIfRejected(out.ShutOut)
 }
 
 func inviteListCmd(t *terminal) *cobra.Command {
