@@ -58,7 +58,7 @@ func newEveryday(t *testing.T) *everyday {
 		c.Env = append(c.Env, "DISPLAY=", "WAYLAND_DISPLAY=")
 		return openAddress(t, "", printedAddress(t, c)).newFormUser(func(label string) { e.used[label] = true })
 	}
-	e.run("Ana", `coop found --name "Willow Street" --as Ana --unit euro`,
+	e.run("Ana", `coop found --name "Willow Street" --as Ana --unit euro`, "coop parts set --main orders",
 		`coop vote "$(coop bank add Current --iban "DE89 3704 0044 0532 0130 00")" yes`)
 	e.ana = open("Ana")
 	e.run("Ana", "coop invite > code")
@@ -103,7 +103,7 @@ func (e *everyday) topUp() {
 func (e *everyday) order() {
 	e.organize(`printf 'supplier,code,name,price,case\nMill Farm,flour,Flour,2.00,6\n' > mill.csv`,
 		"coop supplier import mill.csv", `coop order open --supplier "Mill Farm" --title "Week 20" > order`)
-	e.open("Offers", "Orders", "Fill your basket")
+	e.open("Order", "Fill your basket")
 	e.bo.fill("Quantity", "4")
 	e.open("Flour")
 	e.bo.fill("Extra", "2")
@@ -130,7 +130,7 @@ func (e *everyday) order() {
 
 func (e *everyday) shop() {
 	e.organize(`coop shelf stock oil --name "Olive oil" --price 8 --add 6`)
-	e.open("Offers", "Shop")
+	e.open("Order", "Shop")
 	e.bo.fill("Olive oil", "2")
 	e.open("Review purchase", "Pay")
 	e.wantBalance("€22.00")
@@ -138,7 +138,7 @@ func (e *everyday) shop() {
 
 func (e *everyday) signUp() {
 	e.organize(`coop shift open --title "Unload the van" --start "2099-01-05 16:00" --end 18:00`)
-	e.open("Offers", "Shifts", "Sign up")
+	e.open("Order", "Shifts", "Sign up")
 	e.bo.wantText("You have a place")
 	e.open("Withdraw my sign-up")
 	e.bo.wantText("No one has signed up.")
@@ -146,7 +146,8 @@ func (e *everyday) signUp() {
 
 func (e *everyday) deal() {
 	e.organize(`coop listing add --offer --title Bread --price "3 euro"`)
-	e.open("Offers", "Bread", "Request this offer", "Continue", "Send request")
+	e.organize("coop parts set --main offers")
+	e.open("Home", "Offers", "Bread", "Request this offer", "Continue", "Send request")
 	e.ana.waitForText("View deal")
 	e.ana.press("View deal")
 	e.ana.press("Accept")

@@ -143,8 +143,15 @@ func TestTemplatesTable(t *testing.T) {
 			name, value, _ := strings.Cut(setting, "=")
 			documented[name] = value
 		}
+		quorum, ok := documented["quorum"]
+		if !ok {
+			quorum = "30"
+		}
+		for poll := range strings.FieldsSeq("consent consensus gradients approve score dot rank elect draw") {
+			documented[poll+"-quorum"] = quorum // as the text below the table says
+		}
 		for _, c := range bylawsOfNewCoop(t, "--template", row[0]).Clauses {
-			if c.Value != c.Default {
+			if c.Value != c.Default || strings.HasSuffix(c.Name, "-quorum") && documented[c.Name] != "" {
 				actual[c.Name] = c.Value
 			}
 		}
