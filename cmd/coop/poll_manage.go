@@ -32,11 +32,7 @@ func manageCmds(t *terminal) []*cobra.Command {
 			in.arg(&w.Proposal)
 			in.StringVar(&w.Note, "note", "", "an explanation for the other members")
 		}, func(ctx context.Context, w wish.WithdrawPoll) error {
-			var command wish.Wish = w
-			if w.Note == "" { // a running node of an earlier release knows only this one
-				command = wish.WithdrawProposal{Proposal: w.Proposal}
-			}
-			return signOrRequest(t, ctx, command, w.Proposal, t.tr("proposal withdrawn"))
+			return signOrRequest(t, ctx, w, w.Proposal, t.tr("proposal withdrawn"))
 		}),
 		signCmd(t, &cobra.Command{
 			Use: "second ID", Short: "Agree that a proposal is extended or withdrawn",

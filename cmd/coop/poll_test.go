@@ -17,7 +17,7 @@ import (
 )
 
 // TestVerifyShowsStagesAndLots checks that the output of "coop verify" is enough to recompute the seed, and that a
-// recount of the BLT file with that seed elects the same option.
+// recount of the BLT file has that seed and elects the same option.
 func TestVerifyShowsStagesAndLots(t *testing.T) {
 	_, ana, rest := nodetest.Willow(t, true, "Bo")
 	id := ana.Does(wish.OpenProposal{Title: "Paint", Type: "elect", Options: []wish.PollOption{{Text: "Red"}, {Text: "Blue"}}})
@@ -49,7 +49,8 @@ func TestVerifyShowsStagesAndLots(t *testing.T) {
 	if seed := fmt.Sprintf("%x", sha256.Sum256(append([]byte("coop/1 seed\x00"), parts...))); seed != found[2] {
 		t.Errorf("the parts give the seed %s", seed)
 	}
-	if recount := run("tally", "--method", "stv", "--seed", found[2], ballots); !strings.Contains(recount, "Elected: "+found[1]) {
+	if recount := run("tally", "--method", "stv", ballots); !strings.Contains(recount, "Elected: "+found[1]) ||
+!strings.Contains(recount, found[2]) {
 		t.Errorf("the recount does not elect %s:\n%s", found[1], recount)
 	}
 }

@@ -283,20 +283,25 @@ func (w CloseProposal) Statements(a *Author) ([]Statement, error) {
 	return []Statement{{Kind: kind, Body: body}}, nil
 }
 
-// WithdrawProposal withdraws one of this member's open proposals. If others have voted
-// on it and it has effects, it stays open until one of them agrees. See [SecondChange].
+// WithdrawProposal withdraws one of this member's open proposals, if nobody else has
+// voted on it. Otherwise it takes [WithdrawPoll].
 type WithdrawProposal struct {
 	Proposal string `json:"proposal"`
 }
 
 func (w WithdrawProposal) Statements(a *Author) ([]Statement, error) {
-	return WithdrawPoll{Proposal: w.Proposal}.Statements(a)
+p, err := desk.FindProposal(a.State, w.Proposal)
+if err != nil {
+return nil, err
+}
+return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
 }
 
-// WithdrawPoll is [WithdrawProposal] with an explanation that all members can read.
+// WithdrawPoll is like [WithdrawProposal], also after others have voted. If the proposal
+// has effects, it then stays open until a second member agrees. See [SecondChange].
 type WithdrawPoll struct {
 	Proposal string `json:"proposal"`
-	Note     string `json:"note,omitempty"`
+	Note     string `json:"note,omitempty"` // an explanation that all members can read
 }
 
 func (w WithdrawPoll) Statements(a *Author) ([]Statement, error) {

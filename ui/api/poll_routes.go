@@ -13,7 +13,7 @@ var pollCommands = []Wish{
 	declareCommand[wish.SetProxy]("set-proxy", "let another member's ballot count for the user"),
 	declareCommand[wish.RevokeProxy]("revoke-proxy", "end the user's proxy"),
 	declareCommand[wish.ExtendProposal]("extend-proposal", "move the deadline of the user's proposal"),
-	declareCommand[wish.WithdrawPoll]("withdraw-poll", "withdraw the user's proposal with an explanation"),
+	declareCommand[wish.WithdrawPoll]("withdraw-poll", "withdraw the user's proposal, also after others have voted"),
 	declareCommand[wish.SecondChange]("second-change", "agree that a proposal is extended or withdrawn"),
 	declareCommand[wish.AddOption]("add-option", "add an option to the user's poll"),
 	declareCommand[wish.RemindVoters]("remind-voters", "remind those who have not voted on the user's proposal"),

@@ -30,8 +30,8 @@ type treasuryPage struct {
 }
 
 func showTreasury(v *api.View, r *visit) (out pageResult, err error) {
-	if r.URL.Query().Get("save") != "" {
-		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: true})
+	if save := r.URL.Query().Get("save"); save != "" {
+		books, err := api.EvidenceR.Answer(v, api.EvidenceQ{Ledger: save == "books"})
 		return pageResult{attachment: &attachment{"coop.books", books.Evidence}}, err
 	}
 	d := treasuryPage{IsTreasurer: v.Me.Holds(member.Treasurer)}

@@ -82,7 +82,7 @@ func TestMandateOnPages(t *testing.T) {
 func TestRunOffOnPages(t *testing.T) {
 	c := newPollCoop(t, "Bo")
 	ana, bo := c.people[0], c.people[1]
-	nodetest.Decide([]string{"bylaw:approve-tie=again"}, c.houses...)
+	nodetest.Decide([]string{"bylaw:approve-tie=again", "bylaw:all-voted=wait"}, c.houses...)
 	at := c.open("approve", "title", "Paint", "options", "Red\nGreen\nBlue")
 	wantText(t, ana.post(at, "do", "vote", "option", "#1"), "If voting ended now, Red would win.")
 	c.sync()
