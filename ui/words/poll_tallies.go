@@ -65,7 +65,7 @@ var tallyMessages = Table{
 		Hint: "Their computers confirm payments and votes automatically.",
 	},
 	"propose/erase": {
-		Text: "Erase a listing or comment",
+		Text: "Erase a listing, comment or attachment",
 		Hint: "It is erased permanently, whoever wrote it.",
 	},
 	"propose/upgrade": {
