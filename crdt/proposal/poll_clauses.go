@@ -1,6 +1,8 @@
 package proposal
 
 import (
+	"slices"
+
 	"coop/crdt/member"
 	"coop/crdt/tally"
 )
@@ -43,6 +45,12 @@ func clausesFor(people *member.State, t Terms) Clauses {
 		c.ProxyMax = 0
 	}
 	return c
+}
+
+// needsMoreThanTie reports whether a poll is a consensus in a co-op that has not chosen a share of its own.
+func needsMoreThanTie(people *member.State, t tally.Type) bool {
+	chosen := func(s member.Setting) bool { return s.Name == member.PollClause(string(t), member.PollShare) }
+	return t == tally.TypeConsensus && people.Has(member.ManagedPolls) && !slices.ContainsFunc(people.Bylaws, chosen)
 }
 
 func (c Clauses) forCount() tally.Clauses {

@@ -62,6 +62,7 @@ func (poll Poll) contest(rule Rule) tally.Contest {
 		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top, Majority: poll.Method(rule),
 		Excluded: poll.Excluded, Seed: poll.Seed(),
 	}
+	c.Clauses.NoTie = poll.Procedure.NoTie
 	for i, o := range poll.Choices {
 		c.Options = append(c.Options, tally.Candidate{
 			Name: o.Text, Person: o.Person, From: o.From, Withdrawn: slices.Contains(poll.Withdrawn, i),

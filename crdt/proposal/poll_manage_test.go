@@ -218,3 +218,14 @@ func TestForecastCountsProxies(t *testing.T) {
 		t.Errorf("forecast %+v with the proxies %v", forecast.First.Outcome, proxies)
 	}
 }
+
+func TestConsensusNeedsMoreThanATie(t *testing.T) {
+	w := newManagedWorld(t, 2, 1)
+	for _, want := range []proposal.Status{proposal.StatusRejected, proposal.StatusPassed} {
+		id := w.poll(pollTerms(tally.TypeConsensus))
+		w.ballots(id, "1 3")
+		w.closeRound(id)
+		w.is(id, want)
+		w.setBylaws("consensus-share=60", "consensus-share=50") // a co-op's own choice stands
+	}
+}

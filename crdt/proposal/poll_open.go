@@ -167,7 +167,8 @@ func (t Terms) Preview(people *member.State) (Proposal, Poll) {
 	}
 	poll := Poll{
 		Type: t.Type, Choices: t.Choices, Seats: t.Seats, Top: t.Top, Follows: t.Follows, Meeting: t.Meeting,
-		Role: t.Role, Clauses: clausesFor(people, t), Revision: 1, Round: 1, Procedure: Procedure{Offset: t.Offset},
+		Role: t.Role, Clauses: clausesFor(people, t), Revision: 1, Round: 1,
+		Procedure: Procedure{Offset: t.Offset, NoTie: needsMoreThanTie(people, t.Type)},
 	}
 	switch {
 	case poll.Simple() && p.Rule.Poll():

@@ -19,6 +19,7 @@ type Procedure struct {
 
 	RoomVoters int // the size of the electorate of Papers, with the members who have no device
 
+	NoTie        bool     // see [tally.Clauses]
 	WhenAllVoted bool     // whether tellers close it as soon as everyone has voted
 	Changes      []Change // what its author has changed, oldest first
 	Request      Change   // the change that waits for a second member, or zero

@@ -36,5 +36,8 @@ func (c Contest) shareNeeded(s stances) int {
 	if c.Clauses.OfElectorate {
 		base = c.Electorate
 	}
+	if c.Clauses.NoTie {
+		return base/2 + 1
+	}
 	return max(1, Turnout(c.Clauses.Share, base))
 }

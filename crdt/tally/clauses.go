@@ -7,6 +7,7 @@ type Clauses struct {
 	OfElectorate bool  // whether Share refers to the electorate instead of the ballots that do not abstain
 	Blocks       int   // how many objections, blocks or vetoes stop a motion; at least 1
 	Silence      bool  // whether a consent poll needs no quorum
+	NoTie        bool  // whether more than half must be in favour, in place of Share
 	Early        Early
 	Tie          Tie
 }

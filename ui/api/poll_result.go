@@ -163,6 +163,10 @@ func summaryOf(c tally.Contest) *reason.Reason {
 	case tally.TypeConsent:
 		return reason.New("summary/consent", blocks)
 	case tally.TypeConsensus, tally.TypeGradients:
+		if c.Clauses.NoTie {
+			c.Clauses.NoTie = false
+			return reason.New("summary/no-tie", summaryOf(c))
+		}
 		if c.Clauses.OfElectorate {
 			return reason.New("summary/share-of-all", c.Clauses.Share, blocks)
 		}

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 
 	"coop/node/desk"
@@ -78,18 +77,15 @@ func (p *testUser) uploadTemplate(status int, once, content string) string {
 
 // checkDragging drags the third option of a ballot above the two that are ranked.
 func checkDragging(t *testing.T, ctx context.Context, url string) {
-	var at [3]float64
-	var ranks string
-	run(t, ctx, chromedp.Navigate(url), chromedp.WaitVisible(chromedp.CSS(".grip")), chromedp.Evaluate(`{
+	run(t, ctx, chromedp.Navigate(url), chromedp.WaitVisible(chromedp.CSS(".grip")))
+	at := evaluate[[]float64](t, ctx, `{
 		const grips = document.querySelectorAll('.grip')
 		grips[1].scrollIntoView({block: 'center', behavior: 'instant'})
 		const from = grips[2].getBoundingClientRect();
 		[from.x + 9, from.y + 9, grips[0].getBoundingClientRect().y]
-	}`, &at))
-	run(t, ctx, chromedp.MouseEvent(input.MousePressed, at[0], at[1], chromedp.ButtonLeft),
-		chromedp.MouseEvent(input.MouseMoved, at[0], at[2], chromedp.ButtonLeft),
-		chromedp.MouseEvent(input.MouseReleased, at[0], at[2], chromedp.ButtonLeft),
-		chromedp.Evaluate(`[1, 2, 3].map(n => document.getElementById('mark-' + n).value).join()`, &ranks))
+	}`)
+	run(t, ctx, chromedp.DragAndDropXY(at[0], at[1], at[0], at[2]))
+	ranks := evaluate[string](t, ctx, `[1, 2, 3].map(n => document.getElementById('mark-' + n).value).join()`)
 	if ranks != "2,3,1" {
 		t.Errorf("after dragging, the ranks are %s", ranks)
 	}

@@ -77,6 +77,8 @@ var manageWording = wording{messages: Table{
 	"task/second-extension":  {Text: "decide whether {0} may extend {1}"},
 	"task/second-withdrawal": {Text: "decide whether {0} may withdraw {1}"},
 
+	"summary/no-tie": {Text: "{0} A tie is not enough."},
+
 	"forecast/void":         {Text: "If voting ended now, nothing would be decided."},
 	"forecast/with-proxies": {Text: "{0} This includes {1 vote votes} by proxy."},
 
