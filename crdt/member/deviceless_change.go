@@ -50,7 +50,7 @@ func (s *State) ChangeDeviceless(by Member, c DevicelessChange, r *record.Record
 		s.link(m, c.Guest)
 		return c.Guest, nil
 	case c.What == ChangeReturned:
-		s.endHelpersOf(m.ID)
+		s.Helped.Put(m.ID, Helped{})
 		s.Members.Put(m.ID, s.setStatus(m, StatusMember))
 	default:
 		s.remove(m, StatusLeft)
@@ -140,4 +140,27 @@ func (s *State) link(m Member, id record.ID) {
 func (s *State) Linked(id record.ID) bool {
 	now, ok := s.Persons.Get(id)
 	return ok && now != id && s.Members.Has(id)
+}
+
+// NamedWithoutDevice returns the member without a device who has a name now.
+func (s *State) NamedWithoutDevice(name string) (Member, bool) {
+	first := calledKey(name, record.ID{})
+	for k := range s.Called.From(first) {
+		if k.Under != first.Under {
+			break
+		}
+		if m, _ := s.Members.Get(k.Is); m.WithoutDevice() && text.Same(m.Name, name) {
+			return m, true
+		}
+	}
+	return Member{}, false
+}
+
+// Claims returns the current member without a device under whose name a guest has joined.
+func (s *State) Claims(guest Member) (record.ID, bool) {
+	if guest.Status != StatusAssociate {
+		return record.ID{}, false
+	}
+	m, ok := s.NamedWithoutDevice(guest.Name)
+	return m.ID, ok && !m.Gone()
 }

@@ -203,7 +203,9 @@ func (s *State) endHelpersOf(owner record.ID) {
 	for _, a := range s.Authorizations(owner) {
 		s.endAuthorization(owner, a.Terms.Key())
 	}
-	s.Helped.Delete(owner)
+	if s.Helped.Has(owner) {
+		s.Helped.Put(owner, Helped{})
+	}
 }
 
 // endHelping ends the authorizations that name a person as owner or as helper.
