@@ -1,6 +1,7 @@
 package activity
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"iter"
@@ -70,7 +71,7 @@ func mustSign[T any](card T, err error) T {
 func (a *Actor) joinRequest(i member.Invitation) member.Card {
 	terms, root := member.CardTerms{Coop: a.People.Coop, Name: a.name(), DeviceName: "laptop"}, a.newKey()
 	if m := a.somebodyWho(member.Member.Gone); a.People.Members.Len() >= maxPeople || m.Gone() && a.chance(2) {
-		terms.Name, root = m.Name, a.Keys[m.Root]
+		terms.Name, root = m.Name, cmp.Or(a.Keys[m.Root], root) // a member without a device has none
 	}
 	return mustSign(member.NewCard(terms, a.Keys[i.Key], root, a.newKey()))
 }
@@ -123,8 +124,9 @@ var peopleWriters = map[string]writer{
 		if a.chance(4) {
 			owner, _ = a.People.Members.Get(a.randomPerson())
 		}
+		root := cmp.Or(a.Keys[owner.Root], a.Keys[a.Me.Root]) // a member without a device has none
 		terms := member.DeviceTerms{Coop: a.People.Coop, Name: "tablet"}
-		return mustSign(member.SignDeviceCard(terms, a.Keys[owner.Root], a.newKey())).Encode()
+		return mustSign(member.SignDeviceCard(terms, root, a.newKey())).Encode()
 	}),
 	member.KindRevoke: rarely(on(myOtherDevices, func(_ *Actor, k record.Key) any { return member.KeyBody{Key: k} })),
 	member.KindSeatPass: on(myOtherDevices, func(a *Actor, to record.Key) any {
