@@ -44,6 +44,7 @@ func (n *Node) Do(
 func (n *Node) doOnce(
 	ctx context.Context, w wish.Wish, looks ...func(d *desk.Desk, ids []record.ID, refused error),
 ) (ids []record.ID, err error) {
+	w = wish.OnBehalfOf(Behalf(ctx), w)
 	done := make(chan error, 1)
 	var unseen error
 	err = n.enqueue(ctx, input{do: func() error {
@@ -66,7 +67,7 @@ func (n *Node) doOnce(
 // none of the records of w, but pings the tellers as Do does.
 func (n *Node) Try(ctx context.Context, w wish.Wish) error {
 	check := func() error {
-		_, err := n.authorize(w)
+		_, err := n.authorize(wish.OnBehalfOf(Behalf(ctx), w))
 		return err
 	}
 	if err := n.do(ctx, check); !overOfflineLimit(err) {

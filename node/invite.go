@@ -28,13 +28,23 @@ func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks b
 	if uses < 1 || uses > member.MaxUses {
 		return out, reason.New("invite/uses", uses, member.MaxUses)
 	}
+	return n.invite(ctx, uses, lasts, func(_ *wish.Author, code member.Invite) ([]wish.Statement, error) {
+		body := member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks)
+		return []wish.Statement{{Kind: member.KindInvite, Body: body}}, nil
+	})
+}
+
+// invite creates a code, and signs the statement that issue returns for it.
+func (n *Node) invite(
+	ctx context.Context, uses int, lasts time.Duration,
+	issue func(*wish.Author, member.Invite) ([]wish.Statement, error),
+) (out Invited, err error) {
 	var code member.Invite
 	ids, err := n.Do(ctx, commandFunc(func(a *wish.Author) ([]wish.Statement, error) {
 		if code, err = n.newCode(ctx, a.Desk, lasts); err != nil {
 			return nil, err
 		}
-		return []wish.Statement{{Kind: member.KindInvite,
-			Body: member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks)}}, nil
+		return issue(a, code)
 	}))
 	if err == nil && code.Coop == (record.ID{}) { // a repeated command: derive the same code again
 		err = n.do(ctx, func() error {
@@ -99,6 +109,9 @@ func bindToLostMember(a *wish.Author, typed string, code *member.Invite) error {
 	who, err := desk.FindMember(a.State, typed)
 	if err == nil && who.Gone() {
 		err = reason.New("recover/gone", who.ID)
+	}
+	if who.WithoutDevice() {
+		err = reason.New("deviceless/cannot", who.ID)
 	}
 	code.Member = who.ID
 	return err

@@ -49,10 +49,13 @@ func (p *Plan) restorations(founder record.ID) (all []motion) {
 	add := func(subject string, needs []record.ID, effects ...proposal.Effect) {
 		for part := range slices.Chunk(effects, proposal.MaxEffects) {
 			all = append(all, motion{
-				Author: founder, Title: fmt.Sprintf("%.*s", proposal.MaxTitleLen, p.Title+": "+subject),
+				Author: founder, Title: text.Line(fmt.Sprintf("%.*s", proposal.MaxTitleLen, p.Title+": "+subject)),
 				Rule: proposal.RuleFor(part), Effects: part, Needs: needs, Vote: proposal.Yes, restores: true,
 			})
 		}
+	}
+	for _, effects := range p.Deviceless {
+		add(strings.Join(proposal.BodyOf[member.DevicelessBody](effects[0]).Names, ", "), nil, effects...)
 	}
 	var everyone []record.ID
 	hasSponsor := false

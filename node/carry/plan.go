@@ -51,6 +51,8 @@ type Plan struct {
 	Lost        []storedItem    `json:"lost"`    // what stays in the history alone
 	Waiting     []storedItem    `json:"waiting"` // what the last Step left open
 	Done        map[string]bool `json:"done"`    // by task key
+
+	Deviceless [][]proposal.Effect `json:"without_device,omitempty"` // the effects of each decision that admits them
 }
 
 type person struct {
@@ -94,6 +96,7 @@ func NewPlan(from Source, successor record.ID, title string) *Plan {
 		}
 	}
 	p.Tellers = p.owners(old.Tellers)
+	p.addDeviceless(successor)
 	p.addBudgets()
 	p.addRule()
 	p.addPayments()

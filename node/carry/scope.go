@@ -20,7 +20,7 @@ func ScopeOf(s *coop.State) Scope {
 func successorIDs(old *member.State, successor record.ID) map[record.ID]record.ID {
 	ids := map[record.ID]record.ID{}
 	for id, m := range old.Members.All() {
-		if !m.Gone() && m.Status != member.StatusArchive {
+		if !m.Gone() && m.Status != member.StatusArchive && !m.WithoutDevice() {
 			ids[id] = member.MemberID(successor, m.Root)
 		}
 	}

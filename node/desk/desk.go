@@ -37,7 +37,9 @@ type Desk struct {
 	Load     func(history.Ref) *record.Record // reads a stored record with its body
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [Desk.Section]
 
-	open []*proposal.Proposal // the cache of [Desk.Open]
+	open   []*proposal.Proposal // the cache of [Desk.Open]
+	helped *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
+	own    *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
 }
 
 // Open returns the undecided proposals, sorted by ID. The result is cached and must not be modified.

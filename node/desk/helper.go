@@ -1,4 +1,153 @@
 package desk
 
-// helperTopic is the [topic] for acting for someone else.
+import (
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// OnBehalfOf returns the view of someone whom the user helps, given by name or ID. Its Me is that person, without
+// their roles. It returns d itself if typed is empty or names the user.
+func (d *Desk) OnBehalfOf(typed string) (*Desk, error) {
+	if typed == "" || d.State == nil {
+		return d, nil
+	}
+	if err := d.State.People.Need(member.Helpers); err != nil {
+		return d, err
+	}
+	owner, err := d.FindPerson(typed)
+	if err != nil || owner.ID == d.Me.ID {
+		return d, err
+	}
+	if _, err := d.State.People.AuthorizationOf(d.Me, owner.ID); err != nil {
+		return d, err
+	}
+	return d.as(owner), nil
+}
+
+// FindPerson is like [FindMember]. It returns the user if typed is empty, and finds a whole ID without a scan.
+// It prefers a member without a device to the guest who has joined under their name.
+func (d *Desk) FindPerson(typed string) (member.Member, error) {
+	if typed == "" {
+		return d.Me, nil
+	}
+	if id, err := record.ParseID(typed); err == nil {
+		if m, ok := d.State.People.Members.Get(id); ok {
+			return m, nil
+		}
+	}
+	if m, ok := d.State.People.NamedWithoutDevice(typed); ok && !m.Gone() {
+		return m, nil
+	}
+	return FindMember(d.State, typed)
+}
+
+func (d *Desk) as(owner member.Member) *Desk {
+	theirs := *d
+	theirs.Me, theirs.own = owner, d
+	theirs.Me.Offices = nil
+	return &theirs
+}
+
+// Own returns the user's own view, which is d unless it came from [Desk.OnBehalfOf].
+func (d *Desk) Own() *Desk {
+	if d.own != nil {
+		return d.own
+	}
+	return d
+}
+
+// Helped returns the people for whom the user may act, sorted by ID.
+func (d *Desk) Helped() (all []member.Member) {
+	for _, id := range d.State.People.HelpedBy(d.Own().Me) {
+		m, _ := d.State.People.Members.Get(id)
+		all = append(all, m)
+	}
+	return all
+}
+
+// HouseholdOf returns the member whose household m belongs to: m is a guest, and acts for that member alone.
+func HouseholdOf(people *member.State, m member.Member) (record.ID, bool) {
+	if m.Status != member.StatusAssociate {
+		return record.ID{}, false
+	}
+	if owners := people.HelpedBy(m); len(owners) == 1 {
+		return owners[0], true
+	}
+	return record.ID{}, false
+}
+
+// Nominee is someone whom an open proposal would admit without a device.
+type Nominee struct {
+	Name     string
+	Proposal record.ID
+}
+
+// ProposedWithoutDevice returns those people by their future IDs.
+func ProposedWithoutDevice(s *coop.State) map[record.ID]Nominee {
+	all := map[record.ID]Nominee{}
+	for id := range s.Proposals.Undecided.All() {
+		p, _ := s.Proposals.Proposals.Get(id)
+		for _, e := range p.Effects {
+			if e.Kind != proposal.EffectDeviceless {
+				continue
+			}
+			for _, name := range proposal.BodyOf[member.DevicelessBody](e).Names {
+				all[member.DevicelessID(s.People.Coop, name)] = Nominee{name, id}
+			}
+		}
+	}
+	return all
+}
+
+// WithHelper adds to a message about a record, payment or sign-up which helper signed it, if one did.
+func (d *Desk) WithHelper(what *reason.Reason, id record.ID) *reason.Reason {
+	if helper, ok := d.State.People.Acted.Get(id); ok {
+		return reason.New("helper/through", what, helper)
+	}
+	return what
+}
+
+// helperTopic is the [topic] for acting for someone else, and for members without a device.
 type helperTopic struct{ noTopic }
+
+func (helperTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case coop.KindOnBehalf:
+		if act, owner := coop.Unwrap(r); act != r {
+			return reason.New("helper/says-act", owner, d.Says(act))
+		}
+	case member.KindAuthorize:
+		if b, ok := decodeFields[member.AuthorizeBody](r); ok {
+			return reason.New("helper/says-add", b.Owner, b.Terms.Says())
+		}
+	case member.KindUnauthorize:
+		if b, ok := decodeFields[member.UnauthorizeBody](r); ok {
+			return reason.New("helper/says-remove", b.Owner)
+		}
+	case member.KindDevicelessChange:
+		if c, ok := decodeFields[member.DevicelessChange](r); ok {
+			return reason.New("deviceless/says", DescribeChange(c))
+		}
+	}
+	return nil
+}
+
+// DescribeChange states a change to a member without a device.
+func DescribeChange(c member.DevicelessChange) *reason.Reason {
+	switch c.What {
+	case member.ChangeLink:
+		return reason.New("deviceless/link", c.Member, c.Guest)
+	case member.ChangeResigned:
+		return reason.New("deviceless/resigned", c.Member)
+	case member.ChangeDied:
+		return reason.New("deviceless/died", c.Member)
+	case member.ChangeReturned:
+		return reason.New("deviceless/returned", c.Member)
+	case member.ChangeName:
+		return reason.New("deviceless/name", c.Name)
+	}
+	return reason.New("deviceless/withdrawn", c.Member)
+}

@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"cmp"
 	"strings"
 	"time"
 	"unicode"
@@ -16,9 +17,10 @@ import (
 
 // Labels gives people display names that cannot be mistaken for one another, and marks former members.
 type Labels struct {
-	Word  func(string) string // translates words that are not names; nil leaves them in English
-	state *coop.State
-	alike lookalike.Names[member.Member] // built on first use
+	Word     func(string) string // translates words that are not names; nil leaves them in English
+	state    *coop.State
+	alike    lookalike.Names[member.Member] // built on first use
+	nominees map[record.ID]Nominee          // built on first use
 }
 
 // NewLabels returns the labels for the people in s.
@@ -41,7 +43,10 @@ func (l *Labels) label(id record.ID, gone bool) string {
 		if l.state.Ledger != nil && l.state.Ledger.KindOf(id) == ledger.OwnerCapital {
 			return l.translate("share capital") + " (" + name + ")"
 		}
-		return name
+		if l.nominees == nil && l.state.People.Has(member.Helpers) {
+			l.nominees = ProposedWithoutDevice(l.state)
+		}
+		return cmp.Or(l.nominees[id].Name, name)
 	}
 	var marks []string
 	if l.Alike(m) != nil || l.likeTreasury(m.Name) {
@@ -172,6 +177,9 @@ func distinguish(s *coop.State, m member.Member) *reason.Reason {
 	if m.Gone() {
 		return reason.New("member/apart-gone", m.ID, m.Name, describeDeparture(s, m))
 	}
+	if m.WithoutDevice() {
+		return reason.New("deviceless/apart", m.ID, m.Name)
+	}
 	if m.SponsoredBy != (record.ID{}) {
 		return reason.New("member/apart", m.ID, m.Name, m.Status.String(), time.UnixMilli(m.Since), m.SponsoredBy)
 	}
@@ -197,6 +205,9 @@ func Doubts(s *coop.State, c member.Card) (all []*reason.Reason) {
 		switch {
 		case m.ID == s.People.Coop:
 			all = append(all, reason.New("newcomer/like-treasury", c.Name))
+		case s.People.Linked(m.ID):
+		case m.WithoutDevice() && !m.Gone():
+			all = append(all, reason.New("deviceless/namesake", m.Name))
 		case m.Root == c.Root:
 			all = append(all, reason.New("newcomer/was-here", c.Name, m.Name, describeDeparture(s, m)))
 		case m.Gone():

@@ -110,7 +110,7 @@ type Lately struct {
 // News returns the user's notifications and how many of them are new. Reminders come first, then events from the
 // latest back. Syncing causes no notifications.
 func (d *Desk) News() (all []News, fresh int) {
-	if d.Me.ID == (record.ID{}) {
+	if d = d.Own(); d.Me.ID == (record.ID{}) {
 		return nil, 0
 	}
 	all = d.reminders()
@@ -172,7 +172,7 @@ type newsReader struct {
 
 // cachedNews returns the cache, after refreshing it if the co-op has changed.
 func (d *Desk) cachedNews() *Lately {
-	if d.Lately.changed != d.Coop.Changed() {
+	if d = d.Own(); d.Lately.changed != d.Coop.Changed() {
 		*d.Lately = d.scanNews()
 	}
 	return d.Lately
@@ -231,30 +231,35 @@ func (r *newsReader) read(ref history.Ref) {
 	for _, id := range r.decided[at.ID] { // any kind of record can decide a proposal
 		r.notifyOutcome(n, id)
 	}
-	switch at.Kind {
+	r.readAct(n, at.Kind, ref)
+}
+
+// readAct adds the notifications for a record of a kind, which counts as an action of n.by.
+func (r *newsReader) readAct(n News, kind string, ref history.Ref) {
+	switch kind {
 	case proposal.KindCast, proposal.KindClose:
-		r.readVote(n, at.Kind, ref)
+		r.readVote(n, kind, ref)
 	case member.KindSpare, member.KindRotate:
 		r.readKeyChange(n, ref)
 	}
 	for _, t := range topics {
-		t.readNews(r, n, at.Kind, ref)
+		t.readNews(r, n, kind, ref)
 	}
-	if author.ID == r.Me.ID {
+	if n.by == r.Me.ID {
 		return // no notifications about the user's own actions
 	}
-	switch at.Kind {
+	switch kind {
 	case document.KindCreate:
 		r.readDocument(n)
 	case proposal.KindOpen, proposal.KindPoll:
-		if p, ok := r.State.Proposals.Proposals.Get(at.ID); ok && p.Status == proposal.StatusOpen {
+		if p, ok := r.State.Proposals.Proposals.Get(n.ID); ok && p.Status == proposal.StatusOpen {
 			r.notify(n, WhyAll, p.ID, reason.New("news/proposes", n.by, p.ID))
 		}
 	case member.KindAdmit:
 		r.readAdmission(n, ref)
 	case member.KindLeave:
-		if author.Status == member.StatusLeft {
-			r.notify(n, WhyAll, author.ID, reason.New("news/left", author.ID))
+		if author, _ := r.State.People.Members.Get(n.by); author.Status == member.StatusLeft {
+			r.notify(n, WhyAll, n.by, reason.New("news/left", n.by))
 		}
 	case ledger.KindTransfer, ledger.KindRequest, ledger.KindInstalment:
 		r.readPayment(n)

@@ -34,6 +34,10 @@ func (d *Desk) Register(asOf record.ID) (people map[record.ID]Standing, final bo
 		if int(row) == end {
 			break
 		}
+		if change.Status.Gone() && d.State.People.Linked(change.Member) { // they go on under their earlier entry
+			delete(people, change.Member)
+			continue
+		}
 		by, _ := h.Find(change.Act)
 		was, known := people[change.Member]
 		now := Standing{Change: change, Since: time.UnixMilli(h.At(by).Time), Joined: was.Joined}

@@ -80,20 +80,28 @@ func (d *Desk) Tasks() (lists []TaskList) {
 	if d.Me.ID == (record.ID{}) {
 		return nil
 	}
-	sources := slices.Clip(taskSources)
-	for _, t := range topics {
-		sources = append(sources, t.taskSources()...)
-	}
-	for _, source := range sources {
+	for _, source := range allTaskSources() {
 		var list TaskList
-		d.Section(func() { list = source.find(d) })
+		d.Section(func() { list = source.find(d.deskFor(source.kind)) })
 		list.Kind = source.kind
-		list.Tasks = slices.DeleteFunc(list.Tasks, func(t Task) bool { return slices.Contains(d.Dismissed, t.Dismiss) })
+		list.Tasks = d.withoutDismissed(list.Tasks)
 		if len(list.Tasks)+list.Hidden > 0 {
 			lists = append(lists, list)
 		}
 	}
 	return lists
+}
+
+func allTaskSources() []taskSource {
+	sources := slices.Clone(taskSources)
+	for _, t := range topics {
+		sources = append(sources, t.taskSources()...)
+	}
+	return sources
+}
+
+func (d *Desk) withoutDismissed(tasks []Task) []Task {
+	return slices.DeleteFunc(tasks, func(t Task) bool { return slices.Contains(d.Dismissed, t.Dismiss) })
 }
 
 // dismissKey derives the key of a dismissible task. A dismissed task returns when one of the facts changes.
@@ -115,7 +123,10 @@ func (d *Desk) WithDismissed(typed string) ([]record.ID, error) {
 			keys = append(keys, t.Dismiss)
 		}
 	}
-	switch keys = slices.DeleteFunc(keys, func(key record.ID) bool { return !matches(key) }); {
+	for _, t := range d.withoutDismissed(d.helpedTasks()) {
+		keys = append(keys, t.Dismiss)
+	}
+	switch keys = slices.DeleteFunc(record.SortIDs(keys), func(key record.ID) bool { return !matches(key) }); {
 	case len(keys) > 1:
 		return nil, reason.New("task/several", typed, len(keys))
 	case len(keys) == 1:
@@ -321,7 +332,8 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 	var guests []record.ID
 	var newest member.Member
 	for id, m := range d.State.People.Members.All() {
-		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || d.statusUnderVote(id) {
+		if m.Status != member.StatusAssociate || len(guests) == proposal.MaxMembers || d.statusUnderVote(id) ||
+			d.needsNoMembership(m) {
 			continue
 		}
 		if guests = append(guests, id); m.Since >= newest.Since {

@@ -159,7 +159,7 @@ func (w Accept) Statements(a *Author) ([]Statement, error) {
 	if err := a.Offline(p.Unit, a.costOf(p)); err != nil {
 		return nil, err
 	}
-	return singleStatement(ledger.KindTransfer, ledger.TransferBody{
+	return a.answerTo(p, ledger.KindTransfer, ledger.TransferBody{
 		To: p.To, Unit: p.Unit, Amount: p.Amount, Note: cmp.Or(note, p.Note), For: p.For, Request: p.ID,
 	}), nil
 }
@@ -189,7 +189,7 @@ func (a *Author) answerPayment(kind, typed, note string) ([]Statement, error) {
 	if err != nil {
 		return nil, err
 	}
-	return singleStatement(kind, ledger.AnswerBody{ID: p.ID, Note: text.Line(note)}), nil
+	return a.answerTo(p, kind, ledger.AnswerBody{ID: p.ID, Note: text.Line(note)}), nil
 }
 
 // Reverse refunds all or part of a payment that this member received.

@@ -28,8 +28,13 @@ type MoveIn struct {
 	Unit     string `json:"unit,omitempty"`     // of balances and prices; needed if several could be meant
 	Supplier string `json:"supplier,omitempty"` // whose articles the file lists
 	Title    string `json:"title,omitempty"`    // of the proposals that move balances
-	// whose each account is, by its key in the file; "-" leaves it for later. Others are matched by name
+	// whose each account is, by its key in the file; "-" leaves it for later, and "+" matches it with nobody.
+	// Others are matched by name
 	Assign map[string]string `json:"assign,omitempty"`
+
+	WithoutDevice bool     `json:"without_device,omitempty"` // admit those who match nobody, without a device
+	Helpers       []string `json:"helpers,omitempty"`        // their helpers, each a name or role:NAME; default: the user
+	Powers
 }
 
 // MoveStatus says what an import does with a row.
@@ -55,6 +60,7 @@ type MovedRow struct {
 	Who       string    // the name by which Account was looked up
 	Account   record.ID // zero if it has none
 	Proposal  record.ID // the earlier proposal that has the balance, or zero
+	Admits    bool      // whether the import admits Who as a member without a device
 }
 
 // Move summarizes what a [MoveIn] does.
@@ -129,7 +135,7 @@ func (w MoveIn) matchHolders(s *coop.State, holders []movein.Holder, numbers []i
 	for i, h := range holders {
 		r := MovedRow{Row: numbers[i], Key: h.Key, Name: h.Names[0], Who: strings.TrimSpace(w.Assign[h.Key])}
 		switch r.Who {
-		case "-":
+		case "-", "+":
 			r.Who = ""
 		case "":
 			r.Account, r.Who = memberNamed(s, h.Names)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"coop/crdt/books"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -58,31 +59,66 @@ func (w MoveIn) moveBalances(
 	}
 	out.Rows, err = w.matchHolders(a.State, holders, numbers)
 	earlier := a.earlierBalances(source, balances)
-	var fresh []books.OpeningBalance
+	if w.WithoutDevice {
+		w.register(a, earlier, out)
+	}
+	var fresh []MovedRow
 	for i, b := range balances {
 		r := &out.Rows[i]
 		switch r.Amount = b.Amount; {
 		case earlier[b.Key].status != "":
 			out.noteEarlier(r, earlier[b.Key])
-		case b.Amount == 0 || r.Account == a.State.People.Coop:
+		case r.Status == MoveProposed:
+		case b.Amount == 0 && !r.Admits || r.Account == a.State.People.Coop:
 			r.Status = MoveEmpty
 		case r.Account == record.ID{}:
 			r.Status = MoveUnmatched
 		default:
 			r.Status, out.Treasury = MoveNew, out.Treasury-b.Amount
-			fresh = append(fresh, books.OpeningBalance{Key: b.Key, Account: r.Account, Amount: b.Amount})
+			fresh = append(fresh, *r)
 		}
 	}
 	if err != nil {
 		return nil, err
 	}
-	var effects []proposal.Effect
-	for part := range slices.Chunk(fresh, books.MaxBalances) {
-		body := books.BalancesBody{Source: string(source), Unit: out.Unit, Balances: part}
-		effects = append(effects, proposal.NewEffect(proposal.EffectBalances, body))
+	proposals, err := w.decisions(a, books.BalancesBody{Source: string(source), Unit: out.Unit}, fresh)
+	if err != nil {
+		return nil, err
 	}
-	out.Proposals = len(effects)
-	return a.proposeEach(cmp.Or(text.Line(w.Title), string(source)), effects)
+	out.Proposals = len(proposals)
+	return a.proposeEach(cmp.Or(text.Line(w.Title), string(source)), proposals)
+}
+
+// decisions returns the effects of each proposal that the rows need. empty names their source and unit.
+func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) (all [][]proposal.Effect, err error) {
+	var helpers []member.HelperTerms
+	size := books.MaxBalances
+	if w.WithoutDevice {
+		if size = maxRegisterRows; len(w.Helpers) == 0 {
+			w.Helpers = []string{a.Me.ID.String()}
+		}
+		helpers, err = a.readHelpers(w.Helpers, w.Powers)
+	}
+	for part := range slices.Chunk(rows, size) {
+		admit, b := member.DevicelessBody{Helpers: helpers}, empty
+		for _, r := range part {
+			if r.Admits {
+				admit.Names = append(admit.Names, r.Who)
+			}
+			if r.Amount != 0 {
+				b.Balances = append(b.Balances, books.OpeningBalance{Key: r.Key, Account: r.Account, Amount: r.Amount})
+			}
+		}
+		var effects []proposal.Effect
+		if admit.Names != nil {
+			effects = append(effects, proposal.NewEffect(proposal.EffectDeviceless, admit))
+		}
+		if b.Balances != nil {
+			effects = append(effects, proposal.NewEffect(proposal.EffectBalances, b))
+		}
+		all = append(all, effects)
+	}
+	return all, err
 }
 
 // noteEarlier completes a row whose balance was imported before, and warns if it has changed since.
@@ -94,14 +130,14 @@ func (out *Move) noteEarlier(r *MovedRow, earlier earlierBalance) {
 	}
 }
 
-// proposeEach opens a proposal for each effect, and numbers them if there are several.
-func (a *Author) proposeEach(title string, effects []proposal.Effect) (all []Statement, err error) {
+// proposeEach opens a proposal for each list of effects, and numbers them if there are several.
+func (a *Author) proposeEach(title string, effects [][]proposal.Effect) (all []Statement, err error) {
 	for i := range effects {
 		t, err := OpenProposal{Title: title}.terms(a)
 		if err != nil {
 			return nil, err
 		}
-		t.Effects = effects[i : i+1]
+		t.Effects = effects[i]
 		if t.Rule = proposal.RuleFor(t.Effects); len(effects) > 1 {
 			t.Title += fmt.Sprintf(" (%d/%d)", i+1, len(effects))
 		}

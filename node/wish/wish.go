@@ -57,6 +57,10 @@ func (a *Author) Permitted(w Wish) ([]Statement, error) {
 
 // checkStatement returns an error if s cannot be signed or would be rejected.
 func (a *Author) checkStatement(s Statement) error {
+	s, err := a.asSigned(s)
+	if err != nil {
+		return err
+	}
 	return a.tryStatement(a.Coop.Trial(a.Device), record.ID{}, s)
 }
 

@@ -1,0 +1,76 @@
+package desk
+
+import (
+	"coop/crdt/coop"
+	"coop/crdt/history"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Load is [Desk.Load], except that it returns the act inside a helper's record.
+func (r *newsReader) Load(ref history.Ref) *record.Record {
+	act, _ := coop.Unwrap(r.Desk.Load(ref))
+	return act
+}
+
+func (helperTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	switch kind {
+	case coop.KindOnBehalf:
+		r.readOnBehalf(n, ref)
+	case member.KindAuthorize, member.KindUnauthorize, member.KindDevicelessChange:
+		if _, rejected := r.State.Problem(n.ID); !rejected && n.by != r.Me.ID {
+			r.readAuthorization(n, r.Load(ref))
+		}
+	}
+}
+
+// readOnBehalf tells the owner what a helper did, and the helper if it failed. Everyone else is notified as if the
+// owner had acted, with the helper's name added.
+func (r *newsReader) readOnBehalf(n News, ref history.Ref) {
+	act, owner := coop.Unwrap(r.Desk.Load(ref))
+	switch problem, rejected := r.State.Problem(n.ID); {
+	case rejected && n.by == r.Me.ID:
+		r.notify(n, WhyAccount, owner, reason.New("helper/news-rejected", owner, problem.Reason))
+	case rejected || n.by == r.Me.ID || !r.State.People.Acted.Has(n.ID):
+	case owner == r.Me.ID:
+		about := owner
+		if AboutWhat(r.State, n.ID) != "member" {
+			about = n.ID
+		}
+		r.notify(n, WhyAccount, about, reason.New("helper/news-act", n.by, r.Says(act)))
+	default:
+		first := len(r.news)
+		n.by = owner
+		r.readAct(n, act.Kind, ref)
+		for i := first; i < len(r.news); i++ {
+			r.news[i].What = r.WithHelper(r.news[i].What, n.ID)
+		}
+	}
+}
+
+// readAuthorization tells owner and helper of a changed authorization, and officers too if the owner has no device.
+// Everyone learns of a change to such a member.
+func (r *newsReader) readAuthorization(n News, rec *record.Record) {
+	people := r.State.People
+	oversees := func(owner record.ID) bool {
+		return owner == r.Me.ID || people.WithoutDevice(owner) && people.IsOfficer(r.Me)
+	}
+	switch rec.Kind {
+	case member.KindAuthorize:
+		if b, _ := decodeFields[member.AuthorizeBody](rec); b.Terms.Covers(r.Me) || oversees(b.Owner) {
+			r.notify(n, WhyAccount, b.Owner, reason.New("helper/news-added", n.by, b.Owner, b.Terms.Says()))
+		}
+	case member.KindUnauthorize:
+		if b, _ := decodeFields[member.UnauthorizeBody](rec); b.Key == r.Me.ID || oversees(b.Owner) {
+			r.notify(n, WhyAccount, b.Owner, reason.New("helper/news-removed", n.by, b.Owner))
+		}
+	default:
+		c, _ := decodeFields[member.DevicelessChange](rec)
+		what := DescribeChange(c)
+		if people.Linked(c.Guest) {
+			what = reason.New("deviceless/linked", c.Member)
+		}
+		r.notify(n, WhyAll, c.Member, reason.New("deviceless/news", n.by, what))
+	}
+}

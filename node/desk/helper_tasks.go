@@ -1,0 +1,244 @@
+package desk
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/ledger"
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks of helpers, and of those who oversee them.
+const (
+	TaskHelp            TaskKind = "help"             // answer something for a member without a device
+	TaskPrintStatements TaskKind = "print-statements" // print last month's statements for such members
+	TaskPrintNotice     TaskKind = "print-notice"     // print the notice of a meeting or a proposal for them
+	TaskCountersign     TaskKind = "countersign"      // approve a helper's payment to themselves
+	TaskRenewHelper     TaskKind = "renew-helper"     // renew a total that is nearly used up
+	TaskConfirmChange   TaskKind = "confirm-change"   // be the second officer for a first device or a departure
+)
+
+// accountTasks are the kinds of tasks that go with an account, so that its helpers can do them. The value says whether
+// someone waits for an answer.
+var accountTasks = map[TaskKind]bool{
+	TaskConfirm: true, TaskDeal: true, TaskAnswerDebt: true, TaskPayBooking: true, TaskCheckBasket: true,
+	TaskFillBasket: false, TaskShiftSoon: false,
+}
+
+// deskFor returns the view from which tasks of a kind are found. While acting for someone, the user keeps their own
+// votes and duties.
+func (d *Desk) deskFor(kind TaskKind) *Desk {
+	if _, ok := accountTasks[kind]; ok {
+		return d
+	}
+	return d.Own()
+}
+
+func (helperTopic) taskSources() []taskSource {
+	return []taskSource{
+		{TaskHelp, (*Desk).helpTasks}, {TaskPrintStatements, (*Desk).printStatementTasks},
+		{TaskPrintNotice, (*Desk).printNoticeTasks}, {TaskCountersign, (*Desk).countersignTasks},
+		{TaskRenewHelper, (*Desk).renewHelperTasks}, {TaskConfirmChange, (*Desk).confirmChangeTasks},
+	}
+}
+
+// HelpedWithoutDevice returns those of [Desk.Helped] who have no device.
+func (d *Desk) HelpedWithoutDevice() []member.Member {
+	if d.helped == nil {
+		d.helped = new(slices.DeleteFunc(d.Helped(), func(m member.Member) bool { return !m.WithoutDevice() }))
+	}
+	return *d.helped
+}
+
+func (d *Desk) helpTasks() (list TaskList) {
+	if len(d.HelpedWithoutDevice()) == 0 {
+		return list
+	}
+	sources := slices.DeleteFunc(allTaskSources(), func(s taskSource) bool { return !accountTasks[s.kind] })
+	for _, m := range d.HelpedWithoutDevice() {
+		theirs := d.as(m)
+		waits := func(s taskSource) bool { return len(d.withoutDismissed(s.find(theirs).Tasks)) > 0 }
+		if slices.ContainsFunc(sources, waits) {
+			list.Tasks = append(list.Tasks, Task{What: reason.New("task/help", m.ID), People: []record.ID{m.ID}})
+		}
+	}
+	return list
+}
+
+// helpedTasks returns the tasks that go with the accounts on which the user may act.
+func (d *Desk) helpedTasks() (all []Task) {
+	sources := allTaskSources()
+	for _, m := range d.Helped() {
+		for _, s := range sources {
+			if _, ok := accountTasks[s.kind]; ok {
+				all = append(all, s.find(d.as(m)).Tasks...)
+			}
+		}
+	}
+	return all
+}
+
+func (d *Desk) printStatementTasks() (list TaskList) {
+	now := d.Now.Local()
+	month := time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, time.Local)
+	if slices.ContainsFunc(d.HelpedWithoutDevice(), func(m member.Member) bool { return m.Since < month.UnixMilli() }) {
+		list.Tasks = []Task{{
+			What:    reason.New("task/print-statements"),
+			Dismiss: dismissKey(TaskPrintStatements, month.Format(time.DateOnly)),
+		}}
+	}
+	return list
+}
+
+// ComingMeetings returns the meetings that have not begun.
+func (d *Desk) ComingMeetings() (all []meeting.Meeting) {
+	for m := range d.State.Meetings.AllOpen() {
+		if m.Start > d.Now.UnixMilli() && len(all) < maxMeetingTasks {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// OpenAbout returns the open proposals with an effect on a person.
+func (d *Desk) OpenAbout(id record.ID) (all []*proposal.Proposal) {
+	for _, p := range d.Open() {
+		accused, _ := p.Accused()
+		if accused == id || slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Member == id }) {
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+func (d *Desk) printNoticeTasks() (list TaskList) {
+	if len(d.HelpedWithoutDevice()) == 0 {
+		return list
+	}
+	for _, m := range d.ComingMeetings() {
+		list.Tasks = append(list.Tasks, Task{
+			What: reason.New("task/print-meeting", m.ID), About: m.ID,
+			Dismiss: dismissKey(TaskPrintNotice, m.ID, m.Start, m.Place),
+		})
+	}
+	for _, m := range d.HelpedWithoutDevice() {
+		for _, p := range d.OpenAbout(m.ID) {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/print-proposal", p.ID, m.ID), Proposal: p, People: []record.ID{m.ID},
+				Dismiss: dismissKey(TaskPrintNotice, p.ID, m.ID),
+			})
+		}
+	}
+	return list
+}
+
+// ToCountersign returns the requests to an account that the user can approve as their second signer.
+func (d *Desk) ToCountersign(owner record.ID) []ledger.Payment {
+	return slices.DeleteFunc(d.State.Ledger.Pending(owner), func(p ledger.Payment) bool {
+		return p.From != owner || !d.State.Countersigns(d.Me, p)
+	})
+}
+
+// overseen calls do for the user's own account and, if the user is an officer, for all others that have helpers.
+func (d *Desk) overseen(do func(owner record.ID, h member.Helped)) {
+	people := d.State.People
+	if !people.IsOfficer(d.Me) {
+		h, _ := people.Helped.Get(d.Me.ID)
+		do(d.Me.ID, h)
+		return
+	}
+	for owner, h := range people.Helped.All() {
+		do(owner, h)
+	}
+}
+
+func (d *Desk) countersignTasks() (list TaskList) {
+	d.overseen(func(owner record.ID, _ member.Helped) {
+		for _, p := range d.ToCountersign(owner) {
+			what := reason.New("task/countersign", p.To, reason.Amount{N: p.Amount, Unit: p.Unit}, owner)
+			list.Tasks = append(list.Tasks, Task{What: what, Payment: &p, People: []record.ID{owner}})
+		}
+	})
+	return list
+}
+
+// nearlySpent reports whether more than four fifths of one of a's totals are used.
+func nearlySpent(a member.Authorization) bool {
+	for i, total := range a.Terms.Totals {
+		if 5*a.Spent[i] > 4*total.Amount {
+			return true
+		}
+	}
+	return false
+}
+
+func (d *Desk) renewHelperTasks() (list TaskList) {
+	people := d.State.People
+	d.overseen(func(id record.ID, h member.Helped) {
+		add := func(what *reason.Reason, facts ...any) {
+			key := dismissKey(TaskRenewHelper, id, facts)
+			list.Tasks = append(list.Tasks, Task{What: what, People: []record.ID{id}, Dismiss: key})
+		}
+		if len(h.Authorizations) > 0 && !slices.ContainsFunc(h.Authorizations, nearlySpent) {
+			return
+		}
+		owner, _ := people.Members.Get(id)
+		for _, a := range h.Authorizations {
+			if nearlySpent(a) && people.CheckAuthorizes(d.Me, owner, a.Terms) == nil {
+				add(reason.New("task/renew-helper", a.Terms.Who(), id), a.Act, a.Terms.Key())
+			}
+		}
+		if len(h.Authorizations) == 0 && owner.WithoutDevice() && owner.Status == member.StatusMember {
+			add(reason.New("task/no-helper", id))
+		}
+	})
+	return list
+}
+
+// WaitingChanges returns the changes to members without a device that one officer has signed, also by admitting a
+// guest under such a member's name.
+func (d *Desk) WaitingChanges() (all []member.Helped) {
+	people := d.State.People
+	for _, h := range people.Helped.All() {
+		if h.ChangeBy != (record.ID{}) {
+			all = append(all, h)
+		}
+	}
+	if people.Helped.Len() == 0 {
+		return all
+	}
+	for _, guest := range people.Members.All() {
+		owner, ok := people.Claims(guest)
+		if ok && !slices.ContainsFunc(all, func(h member.Helped) bool { return h.Change.Member == owner }) {
+			link := member.DevicelessChange{Member: owner, What: member.ChangeLink, Guest: guest.ID}
+			all = append(all, member.Helped{Change: link, ChangeBy: guest.SponsoredBy, ChangeAct: guest.Admitted})
+		}
+	}
+	return all
+}
+
+func (d *Desk) confirmChangeTasks() (list TaskList) {
+	if !d.State.People.IsOfficer(d.Me) {
+		return list
+	}
+	for _, h := range d.WaitingChanges() {
+		if h.ChangeBy != d.Me.ID {
+			list.Tasks = append(list.Tasks, Task{
+				What:   reason.New("task/confirm-change", h.ChangeBy, DescribeChange(h.Change)),
+				People: []record.ID{h.Change.Member}, Dismiss: dismissKey(TaskConfirmChange, h.ChangeAct),
+			})
+		}
+	}
+	return list
+}
+
+// needsNoMembership reports whether a guest is in a member's household, or has come to take over their own account.
+func (d *Desk) needsNoMembership(guest member.Member) bool {
+	_, partner := HouseholdOf(d.State.People, guest)
+	_, claims := d.State.People.Claims(guest)
+	return partner || claims
+}

@@ -1,0 +1,108 @@
+package wish
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// ProposeWithoutDevice proposes people who have no device as members.
+type ProposeWithoutDevice struct {
+	Title   string   `json:"title,omitempty"` // default: an English one with the names
+	Names   []string `json:"names"`
+	Helpers []string `json:"helpers"` // each a name, an id prefix, or role:NAME
+	Powers
+}
+
+func (w ProposeWithoutDevice) Statements(a *Author) (_ []Statement, err error) {
+	var b member.DevicelessBody
+	if b.Helpers, err = a.readHelpers(w.Helpers, w.Powers); err != nil {
+		return nil, err
+	}
+	seen := map[string]bool{}
+	for _, typed := range w.Names {
+		name := text.Line(typed)
+		err := a.State.People.CheckNewName(name)
+		if reason.Is(err, "member/name-taken") || seen[text.Fold(name)] {
+			return nil, reason.New("deviceless/name-taken", name)
+		}
+		b.Names, seen[text.Fold(name)] = append(b.Names, name), true
+	}
+	if err := b.Check(); err != nil {
+		return nil, err
+	}
+	title := text.Line(cmp.Or(w.Title, w.Titled("New members without a device").Title))
+	return a.proposeEach(title, [][]proposal.Effect{{proposal.NewEffect(proposal.EffectDeviceless, b)}})
+}
+
+// Titled returns w with a title of a heading and as many of the names as fit.
+func (w ProposeWithoutDevice) Titled(heading string) ProposeWithoutDevice {
+	w.Title = text.Begin(heading+": "+strings.Join(w.Names, ", "), proposal.MaxTitleLen-1)
+	return w
+}
+
+// readHelpers returns the terms of the helpers of new members without a device.
+func (a *Author) readHelpers(typed []string, p Powers) (all []member.HelperTerms, err error) {
+	if err := a.State.People.Need(member.Helpers); err != nil {
+		return nil, err
+	}
+	for _, helper := range typed {
+		t, err := a.findHelper(helper)
+		if err == nil {
+			t, err = p.terms(a, t, true)
+		}
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, t)
+	}
+	return all, nil
+}
+
+// ChangeMember signs a change to a member without a device, as an officer.
+type ChangeMember struct {
+	Who string `json:"who"`
+	// link, resigned, died or returned, which need two officers; name; or withdraw, for one that waits
+	What  string `json:"what"`
+	Guest string `json:"guest,omitempty"` // for link, the guest whose devices become theirs; default: their namesake
+	Name  string `json:"name,omitempty"`  // for name, the correct name
+}
+
+func (w ChangeMember) Statements(a *Author) ([]Statement, error) {
+	m, err := a.FindPerson(w.Who)
+	if err := cmp.Or(a.State.People.Need(member.Helpers), err); err != nil {
+		return nil, err
+	}
+	c := member.DevicelessChange{Member: m.ID, What: w.What, Name: text.Line(w.Name)}
+	if w.What == member.ChangeLink {
+		if c.Guest, err = a.findGuest(m, w.Guest); err != nil {
+			return nil, err
+		}
+	}
+	h, _ := a.State.People.Helped.Get(m.ID)
+	if h.Change == c && h.ChangeBy == a.Me.ID && !a.State.People.Completes(a.Me, c) {
+		return nil, reason.New("deviceless/signed")
+	}
+	return fieldStatement(member.KindDevicelessChange, c), nil
+}
+
+// findGuest returns the guest whom typed names, or else the one who waits to be linked to m.
+func (a *Author) findGuest(m member.Member, typed string) (record.ID, error) {
+	if typed != "" {
+		guest, err := desk.FindMember(a.State, typed)
+		return guest.ID, err
+	}
+	waiting := a.WaitingChanges()
+	links := func(h member.Helped) bool { return h.Change.Member == m.ID && h.Change.What == member.ChangeLink }
+	if i := slices.IndexFunc(waiting, links); i >= 0 {
+		return waiting[i].Change.Guest, nil
+	}
+	return record.ID{}, reason.New("deviceless/which-guest", m.ID)
+}

@@ -1,0 +1,52 @@
+package wish
+
+import (
+	"coop/crdt/coop"
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// OnBehalfOf returns the command that carries out w on the account of someone whom the user helps, given by name or ID.
+func OnBehalfOf(owner string, w Wish) Wish { return onBehalf{owner, w} }
+
+type onBehalf struct {
+	owner string
+	wish  Wish
+}
+
+func (w onBehalf) Statements(a *Author) (all []Statement, err error) {
+	helper := *a
+	if helper.Desk, err = a.OnBehalfOf(w.owner); err != nil {
+		return nil, err
+	}
+	all, err = w.wish.Statements(&helper)
+	for i := 0; err == nil && i < len(all); i++ {
+		all[i], err = helper.asSigned(all[i])
+	}
+	return all, err
+}
+
+// asSigned returns s as this device signs it, which is wrapped while the user acts for someone else.
+func (a *Author) asSigned(s Statement) (Statement, error) {
+	switch {
+	case a.Own() == a.Desk:
+		return s, nil
+	case coop.ScopeOf(s.Kind) == 0 || s.Naming != nil:
+		return s, reason.New("helper/personal")
+	}
+	return s.onBehalfOf(a.Me.ID), nil
+}
+
+func (s Statement) onBehalfOf(owner record.ID) Statement {
+	return fieldStatement(coop.KindOnBehalf, coop.OnBehalfBody{Owner: owner, Kind: s.Kind, Body: s.Body})[0]
+}
+
+// answerTo returns the statement that answers p. An officer answers a helper's request in place of the account's owner.
+func (a *Author) answerTo(p ledger.Payment, kind string, body any) []Statement {
+	all := singleStatement(kind, body)
+	if kind != ledger.KindCancel && a.State.Countersigns(a.Me, p) {
+		all[0] = all[0].onBehalfOf(p.From)
+	}
+	return all
+}

@@ -1,0 +1,53 @@
+package wish
+
+import (
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// maxRegisterRows is how many people with the longest names and keys fit one proposal together with their balances.
+const maxRegisterRows = 150
+
+// personName turns a name from another program into one without the characters that a member's name cannot have.
+func personName(name string) string {
+	return text.Line(strings.NewReplacer(",", " ", "/", " ", ":", " ", "(", " ", ")", " ").Replace(name))
+}
+
+// register gives each unmatched row the account of a member without a device. People who share a name are told apart
+// by their keys.
+func (w MoveIn) register(a *Author, earlier map[string]earlierBalance, out *Move) {
+	people, proposed, uses := a.State.People, desk.ProposedWithoutDevice(a.State), map[string]int{}
+	for _, r := range out.Rows {
+		uses[text.Fold(personName(r.Name))]++
+	}
+	given := map[record.ID]bool{}
+	for i := range out.Rows {
+		r, name := &out.Rows[i], personName(out.Rows[i].Name)
+		if r.Account != (record.ID{}) || r.Who != "" || w.Assign[r.Key] == "-" || earlier[r.Key].status != "" {
+			continue
+		}
+		id := member.DevicelessID(people.Coop, name)
+		taken := !people.Members.Has(id) && reason.Is(people.CheckNewName(name), "member/name-taken")
+		if uses[text.Fold(name)] > 1 || taken {
+			name = personName(name + " " + r.Key)
+			id = member.DevicelessID(people.Coop, name)
+		}
+		switch err := people.CheckNewName(name); {
+		case given[id]:
+		case people.Members.Has(id):
+			r.Account, r.Who = id, name
+		case proposed[id].Name != "":
+			r.Status, r.Account, r.Proposal = MoveProposed, id, proposed[id].Proposal
+		case err != nil:
+			out.LeftOut = append(out.LeftOut, reason.New("import/row", r.Row, err))
+		default:
+			r.Account, r.Who, r.Admits = id, name, true
+		}
+		given[id] = true
+	}
+}
