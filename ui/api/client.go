@@ -274,6 +274,7 @@ func (c *Client) open(ctx context.Context, method, path string, body io.Reader) 
 	if err != nil {
 		return nil, err
 	}
+	setBehalfHeader(req)
 	if c.language != "" {
 		req.Header.Set(LanguageHeader, c.language)
 	}

@@ -148,6 +148,7 @@ func getDeal(v *View, q IDQ) (Deal, error) {
 			Note: s.Note, Time: time.UnixMilli(s.Time).UTC(), Record: s.Act,
 		}
 		if s.Cause == "" {
+			step.What = v.localize(v.WithHelper(desk.DescribeStep(d, s), s.Act))
 			step.By = new(v.who(s.By))
 		}
 		out.Steps = append(out.Steps, step)

@@ -1,3 +1,46 @@
 package api
 
-func helperSubject() subject { return subject{} }
+import (
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+)
+
+func helperSubject() subject {
+	return subject{
+		kinds: []string{"helper/"}, effects: []string{proposal.EffectDeviceless},
+		tables: []subjectTable{
+			{name: "helpers", title: "Helpers", like: Authorization{}, read: (*View).helperRows,
+				successor: func(p Predecessor) (l leftItems) {
+					for _, h := range p.People.Helped.All() {
+						l.count += len(h.Authorizations)
+					}
+					return l
+				}},
+		},
+	}
+}
+
+func (v *View) helperRows(p *rowPage) error {
+	unranked := func(member.Helped) int64 { return 0 }
+	return eachInPage(p, v.State.People.Helped, unranked, func(owner record.ID, h member.Helped) error {
+		for _, a := range h.Authorizations {
+			p.add(v.Authorization(owner, a))
+		}
+		return nil
+	})
+}
+
+func (a Authorization) cells() []cell {
+	var limits, left []string
+	for _, t := range a.Totals {
+		limits, left = append(limits, t.Limit+" "+t.Unit), append(left, t.Left+" "+t.Unit)
+	}
+	return []cell{
+		personColumn.with(a.Owner), column{name: "helper", title: "Helper"}.with(a.Name),
+		forPrograms("may", strings.Join(a.May, " ")), forPrograms("unlimited", a.Unlimited),
+		forPrograms("limit", strings.Join(limits, ", ")), forPrograms("left", strings.Join(left, ", ")),
+	}
+}

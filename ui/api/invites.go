@@ -103,6 +103,10 @@ func (s *Server) invite(ctx context.Context, q InviteQ) (out InviteA, err error)
 	if err != nil {
 		return out, err
 	}
+	return s.describeInvited(ctx, made)
+}
+
+func (s *Server) describeInvited(ctx context.Context, made node.Invited) (out InviteA, err error) {
 	out = InviteA{ID: made.ID, Code: made.Code, Uses: made.Uses, Expires: made.Expires.UTC()}
 	err = s.node.Read(ctx, func(d *desk.Desk) {
 		out.ShutOut, out.AppLink = s.viewOf(d).localize(d.ShutOut), d.State.People.Bylaws.AppLink(made.Code)

@@ -21,8 +21,8 @@ func memberSubject() subject {
 		tables: []subjectTable{
 			{name: "people", title: "People", like: Member{}, read: (*View).peopleRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
-					for id := range p.People.Members.All() {
-						if !p.Carries.Person(id) {
+					for id, m := range p.People.Members.All() {
+						if !p.Carries.Person(id) && !p.People.Linked(id) && (m.Gone() || !m.WithoutDevice()) {
 							l.add(false)
 						}
 					}

@@ -45,6 +45,7 @@ type (
 		Account  *record.ID `json:"account,omitempty"`
 		Who      string     `json:"who,omitempty"`      // the account's name, or what was assigned
 		Proposal *record.ID `json:"proposal,omitempty"` // the earlier proposal that has the balance
+		Admits   bool       `json:"admits,omitempty"`   // whether who becomes a member without a device
 	}
 
 	// MovedDocument is a draft with past transfers or polls.
@@ -120,6 +121,9 @@ func describeMoveIn(v *View, m wish.Move, ids []record.ID) MoveInA {
 		}
 		if r.Proposal != (record.ID{}) {
 			row.Proposal, row.Who = &r.Proposal, labels.Name(r.Account)
+		}
+		if row.Admits = r.Admits; r.Admits {
+			out.Counts["admitted"]++
 		}
 		out.Rows = append(out.Rows, row)
 		out.Counts[row.Status]++

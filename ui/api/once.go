@@ -62,7 +62,7 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 		}
 		r.Body = io.NopCloser(bytes.NewReader(body))
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
-		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+"\x00"), body...))
+		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
 		h.ServeHTTP(w, r.WithContext(once.With(r.Context(), call, wish)))
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/order"
@@ -169,10 +170,11 @@ type (
 		Members  []OrderMember  `json:"members,omitempty"` // sorted by name
 		Missed   []Who          `json:"missed,omitempty"`  // whose standing orders lacked the funds
 
-		Standing  bool  `json:"standing"`          // whether the user has a standing order in its series
-		MayManage bool  `json:"may_manage"`        // whether the user is a buyer
-		Warning   *Said `json:"warning,omitempty"` // why the user's basket has less than they asked for
-		Pending   bool  `json:"pending"`           // whether the user's latest change to their basket is uncommitted
+		Standing  bool   `json:"standing"`          // whether the user has a standing order in its series
+		MayManage bool   `json:"may_manage"`        // whether the user is a buyer
+		Warning   *Said  `json:"warning,omitempty"` // why the user's basket has less than they asked for
+		Pending   bool   `json:"pending"`           // whether the user's latest change to their basket is uncommitted
+		Acted     *Acted `json:"acted,omitempty"`   // set if a helper has changed the basket
 
 		// StandingLeft is how many more orders the user's standing order fills. It is absent if there is no limit.
 		StandingLeft *uint32 `json:"standing_left,omitempty"`
@@ -264,6 +266,7 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 	out := OrderA{Order: v.order(o), MayManage: v.State.People.MayBuy(v.Me), Standing: orders.Standing.Has(standing),
 		Pending: !o.Status.Final() && (!slices.Equal(basket.Lines, committed.Lines) ||
 			basket.Reserved != committed.Reserved)}
+	out.Acted = v.acted(coop.BasketID(o.ID, v.Me.ID), v.Me.ID)
 	for _, why := range v.BasketWarnings(o) {
 		out.Warnings = append(out.Warnings, v.localize(why))
 		out.Warning = out.Warnings[0]

@@ -39,6 +39,7 @@ type (
 		Cause      *Cause      `json:"cause,omitempty"`   // set if the rules made it, as for an order
 
 		Levies []LevyCharge `json:"levies,omitempty"` // what the payer pays on top
+		Acted  *Acted       `json:"acted,omitempty"`  // set if a helper made it
 	}
 
 	// Rule is one clause of the user's auto-accept rule.
@@ -146,14 +147,14 @@ func (v *View) payment(p ledger.Payment) Payment {
 		Unit: p.Unit, Sum: v.sum(p.Amount, p.Unit), Note: p.Note, Time: time.UnixMilli(p.Time).UTC(),
 		Status: p.Status.String(), For: idOf(p.For),
 		Reverses: idOf(p.Reverses), Pays: idOf(p.Request), Answer: p.Answer, Purpose: v.PaymentPurpose(p),
-		Cause: v.cause(p), Levies: paymentLevies(v, p),
+		Cause: v.cause(p), Levies: paymentLevies(v, p), Acted: v.acted(p.ID, p.From),
 	}
 	final := p.Reverses != record.ID{} && v.State.People.Has(member.FinalRefunds)
 	if left := v.State.Ledger.Reversible(p); left > 0 && !final && desk.TakesRefunds(v.State, p.From) {
 		out.Left = v.amount(left, p.Unit)
 	}
 	if p.Asked {
-		out.Pays, out.PaidBy = nil, out.Pays
+		out.Pays, out.PaidBy, out.Acted = nil, out.Pays, v.acted(p.ID, p.To)
 	}
 	if back, ok := v.State.Ledger.Returned.Get(p.ID); ok {
 		out.Returned = v.amount(back, p.Unit)

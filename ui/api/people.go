@@ -36,6 +36,9 @@ type (
 		Profile     *Profile     `json:"profile,omitempty"`     // only in a single-member response
 		Application *Application `json:"application,omitempty"` // only in a single-member response
 		Admission   *Admission   `json:"admission,omitempty"`   // only in a single-member response
+
+		WithoutDevice bool `json:"without_device,omitempty"` // whether they take part only through helpers
+		Household     *Who `json:"household,omitempty"`      // the member whose account this guest shares
 	}
 
 	// Became is a change of a person's membership status.
@@ -108,7 +111,9 @@ func (v *View) members(q MembersQ) (out MembersA, err error) {
 		}
 	}
 	for _, m := range v.State.People.Members.All() {
-		offer(m, m.Status.String())
+		if !m.Gone() || !v.State.People.Linked(m.ID) {
+			offer(m, m.Status.String())
+		}
 	}
 	for _, a := range v.State.People.Awaited.All() {
 		offer(member.Member{ID: a.ID, Name: a.Name}, awaited)
@@ -158,6 +163,7 @@ func (v *View) member(m member.Member) Member {
 	if m.Full() {
 		out.Class = v.State.People.ClassOf(m.ID).Name
 	}
+	out.WithoutDevice, out.Household = m.WithoutDevice(), v.household(m)
 	if m.SponsoredBy != (record.ID{}) {
 		sponsor := v.who(m.SponsoredBy)
 		out.Sponsor = &sponsor

@@ -18,6 +18,7 @@ import (
 	"strconv"
 	"strings"
 
+	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
 	"coop/crdt/reason"
@@ -91,7 +92,7 @@ func (s *Server) handler() http.Handler {
 	m.HandleFunc(Base, func(w http.ResponseWriter, r *http.Request) {
 		s.respond(w, nil, reason.New("request/route", r.Method, r.URL.Path))
 	})
-	return s.surviveFaults(s.withIdempotencyKey(m))
+	return s.surviveFaults(s.withBehalf(s.withIdempotencyKey(m)))
 }
 
 // Begin returns the handler for a process that has no node yet, because its user
@@ -126,8 +127,11 @@ type handlerEntry struct {
 func serveQuery[Q, A any](s *Server, r Route[Q, A]) handlerEntry {
 	return serveCall(s, r, func(ctx context.Context, q Q) (out A, err error) {
 		asked := s.node.Read(ctx, func(d *desk.Desk) {
-			v := s.viewOf(d)
-			if out, err = r.Answer(v, q); err != nil {
+			var v *View
+			if v, err = s.viewOf(d).ViewFor(node.Behalf(ctx)); err == nil {
+				out, err = r.Answer(v, q)
+			}
+			if err != nil {
 				err = v.Error(err)
 			}
 		})
@@ -409,11 +413,12 @@ func (v *View) paymentOfRecord(act record.ID) (ledger.Payment, bool) {
 		return p, true
 	}
 	ref, held := v.Coop.History().Find(act)
-	if !held || !strings.HasPrefix(v.Coop.History().At(ref).Kind, "ledger/") {
+	if !held {
 		return ledger.Payment{}, false
 	}
 	var answer ledger.AnswerBody
-	if record.Unmarshal(v.Load(ref).Body, &answer) != nil {
+	r, _ := coop.Unwrap(v.Load(ref))
+	if !strings.HasPrefix(r.Kind, "ledger/") || record.Unmarshal(r.Body, &answer) != nil {
 		return ledger.Payment{}, false
 	}
 	return v.State.Ledger.Payments.Get(answer.ID)

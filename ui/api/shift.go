@@ -33,8 +33,9 @@ type (
 		Until     time.Time `json:"until"`
 		Status    string    `json:"status"` // upcoming, running, over, confirmed or cancelled
 		Places    int       `json:"places"`
-		Free      int       `json:"free"`      // places that nobody has taken
-		SignedUp  []Who     `json:"signed_up"` // those who have a place
+		Free      int       `json:"free"`            // places that nobody has taken
+		SignedUp  []Who     `json:"signed_up"`       // those who have a place
+		Acted     []Acted   `json:"acted,omitempty"` // the sign-ups that helpers made
 		Waiting   []Who     `json:"waiting"`
 		Attended  []Who     `json:"attended"`
 		Mine      string    `json:"mine,omitempty"` // the user's part: signed-up, waiting or attended
@@ -109,6 +110,7 @@ func describeShiftDate(v *View, s shift.Shift, slot shift.Slot) ShiftDate {
 		Shift: s.ID, Date: int(slot.Key.Number), Dates: int(s.Slots), Title: s.Title, Organizer: v.who(s.Organizer),
 		Points: int(s.Points), From: *timeOf(slot.From), Until: *timeOf(slot.Until), Status: slotStatus(v, slot),
 		Places: int(s.Places), Free: int(s.Places) - len(placed), SignedUp: v.whos(placed), Waiting: v.whos(waiting),
+		Acted:    v.signUpsByHelpers(slot),
 		Attended: v.whos(slot.Attended), Actions: slotActions(v, s, slot), Note: details.Note,
 		Minuted: known && details == committedDetails && slices.Equal(record.Marshal(committed), record.Marshal(slot)),
 	}

@@ -53,7 +53,8 @@ type (
 		Purpose string    `json:"purpose,omitempty"` // the approved expense that the treasury paid with it
 		Cause   *Cause    `json:"cause,omitempty"`   // set if the rules made it, as for an order
 		// its accounting day, if the statement goes by that and not by its time, as for a bank entry
-		Day string `json:"day,omitempty"`
+		Day   string `json:"day,omitempty"`
+		Acted *Acted `json:"acted,omitempty"` // set if a helper made it
 	}
 )
 
@@ -218,7 +219,7 @@ func (v *View) movements(
 		all = append(all, Movement{
 			Number: int(e.End), ID: p.ID, Time: at.UTC(), Other: v.who(other), Change: v.amount(change, k.Unit),
 			Balance: v.amount(after, k.Unit), Note: p.Note, Minuted: e.First < minuted, Purpose: v.PaymentPurpose(p),
-			Cause: v.cause(p),
+			Cause: v.cause(p), Acted: v.acted(p.ID, p.From),
 		})
 		if day := v.State.Ledger.DayOf(p.ID); day != 0 {
 			all[len(all)-1].Day = bank.Day(day).String()

@@ -179,12 +179,14 @@ func (v *visit) stopRepeat(earlier sentForm, exact bool) (next string) {
 
 // formToken identifies the forms of a page, so that each is signed once.
 type formToken struct {
-	inherited string    // the token of the posted form that this page continues, or "" for a new token per form
-	reviewed  time.Time // when this page was shown as a review, or zero if it is not one
+	inherited string        // the token of the posted form that this page continues, or "" for a new token per form
+	reviewed  time.Time     // when this page was shown as a review, or zero if it is not one
+	account   accountSwitch // the account on which the forms act
 }
 
 // formToken returns the token for the forms of the page that answers this request.
 func (v *visit) formToken() (t formToken) {
+	t.account = v.account
 	spent := v.signed || v.usedToken && (v.err == nil || v.err.Code == "once/said-before")
 	if posted := v.PostForm.Get(tokenField); !spent && len(posted) <= api.MaxOnceLen {
 		t.inherited = posted
@@ -201,7 +203,7 @@ func (f frame) Once() template.HTML {
 	if token == "" {
 		token = api.NewToken()
 	}
-	fields := hiddenField(tokenField, token)
+	fields := hiddenField(tokenField, token) + f.token.account.field()
 	if !f.token.reviewed.IsZero() {
 		fields += hiddenField(reviewedField, strconv.FormatInt(f.token.reviewed.UnixNano(), 10))
 	}

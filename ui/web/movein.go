@@ -19,11 +19,13 @@ type moveInPage struct {
 	Names                     []string     // the accounts to suggest
 	Packed                    string       // the file, compressed for a hidden field
 	Preview                   *api.MoveInA // nil before a readable file is uploaded
+	Helpers                   helperChoices
 }
 
 func showMoveIn(v *api.View, r *visit) (out pageResult, err error) {
 	d := moveInPage{Sources: movein.Sources(), Units: desk.Units(v.State), Encodings: charset.Names()}
 	if w, ok := r.result.(wish.MoveIn); ok {
+		d.Helpers = newMemberChoices(v)
 		preview, err := v.PreviewMoveIn(w)
 		if err != nil {
 			r.err = cmp.Or(r.err, r.localizeError(v.Error(err)))
@@ -41,7 +43,8 @@ func showMoveIn(v *api.View, r *visit) (out pageResult, err error) {
 		v.State.People.Need(member.Bookkeeping)
 }
 
-// previewMove keeps the import that the form describes for the page. An account whose field is empty is left for later.
+// previewMove keeps the import that the form describes for the page. An account whose field is empty is left for
+// later, or becomes that of a member without a device.
 func previewMove(v *visit) (string, error) {
 	upload, err := v.statementRequest()
 	if err != nil {
@@ -51,14 +54,22 @@ func previewMove(v *visit) (string, error) {
 		From: v.typed("from"), File: upload.File, Encoding: v.typed("encoding"), Unit: v.typed("unit"),
 		Supplier: v.typed("supplier"), Assign: map[string]string{},
 	}
+	nobody := "-"
+	if w.WithoutDevice = v.typed("without-device") != ""; w.WithoutDevice {
+		nobody = "+"
+	}
+	if w.WithoutDevice && v.typed("helper") != "" {
+		w.Helpers = []string{v.typed("helper")}
+		w.Powers, err = v.postedPowers()
+	}
 	for _, f := range v.postedFields() {
 		key, ok := strings.CutPrefix(f.Name, "whose-")
 		if who := strings.TrimSpace(f.Value); ok && (who != "" || w.Assign[key] == "") {
-			w.Assign[key] = cmp.Or(who, "-")
+			w.Assign[key] = cmp.Or(who, nobody)
 		}
 	}
 	v.result = w
-	return showAgain, nil
+	return showAgain, err
 }
 
 // importMove signs the import. Repeating it signs nothing, because the rows are then known.

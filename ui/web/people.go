@@ -198,6 +198,10 @@ func (f peopleHelpers) About(m api.Member) template.HTML {
 	switch {
 	case m.Standing == "awaited":
 		parts = append(parts, f.say("Was in the previous co-op"))
+	case m.WithoutDevice:
+		parts = append(parts, f.say("No device"))
+	case m.Household != nil:
+		parts = append(parts, f.say("Shares the account of {0}", plainName(*m.Household)))
 	case !isUser && !isFormer(m):
 		parts = append(parts, f.Heard(m.Heard))
 	}

@@ -119,9 +119,9 @@ func (f peopleHelpers) ProposalLinks(d personPage) (links []proposalLink) {
 		}
 	}
 	offer(d.Standing == "associate", proposal.EffectMembers, f.say("Propose as a member"))
-	offer(d.Standing == "member", proposal.EffectOffice, f.say("Propose a role change"))
+	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectOffice, f.say("Propose a role change"))
 	offer(d.Trades(), proposal.EffectCreditLimit, f.say("Propose a new credit limit"))
-	offer(d.Standing == "member", proposal.EffectRest, f.say("Propose marking as inactive"))
+	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectRest, f.say("Propose marking as inactive"))
 	offer(d.Standing == "member" && f.Supports(member.Profiles), proposal.EffectSuspend, f.say("Propose a suspension"))
 	offer(d.Suspension != nil && d.Current(), proposal.EffectReinstate, f.say("Propose ending the suspension"))
 	offer(d.Current(), proposal.EffectExpel, f.say("Propose expulsion"))

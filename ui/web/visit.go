@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"coop/crdt/reason"
+	"coop/node"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -34,11 +35,15 @@ type visit struct {
 	usedToken bool // whether the form's token was given to the node
 	reviewing bool // whether the page asks the user to confirm the posted form
 
-	tasks []api.Task // the user's tasks, set before a page is built
+	tasks   []api.Task    // the user's tasks, set before a page is built
+	account accountSwitch // see [visit.useAccount]
 }
 
 // show renders a page. It answers a GET, or a POST that was rejected or needs review.
 func (v *visit) show(p page) {
+	if v.switchAccount(p) {
+		return
+	}
 	var out pageResult
 	var status api.Status
 	var err error
@@ -50,6 +55,7 @@ func (v *visit) show(p page) {
 			v.translator = v.s.withNouns(v.translator, view.Nouns)
 			v.now = d.Now
 			status, _ = api.StatusR.Answer(view, api.StatusQ{})
+			view, status = v.useAccount(p, view, status)
 			v.tasks = status.Tasks
 			if !mayOpen(status, p.path) {
 				out.redirect = "/wait"
@@ -100,8 +106,11 @@ func (v *visit) setDownloadHeaders(name string) {
 // readView calls at with a view of the node's state, for an action that must look something up first.
 func (v *visit) readView(at func(*api.View) error) (err error) {
 	asked := v.backend.node.Read(v.Context(), func(d *desk.Desk) {
-		view := api.ViewOf(d, v.speaker())
-		if err = at(view); err != nil {
+		var view *api.View
+		if view, err = api.ViewOf(d, v.speaker()).ViewFor(node.Behalf(v.Context())); err == nil {
+			err = at(view)
+		}
+		if err != nil {
 			err = view.Error(err)
 		}
 	})
@@ -161,6 +170,7 @@ func (v *visit) handleForm(p page) {
 		v.show(p)
 		return
 	}
+	v.bindFormAccount(p)
 	next, err := v.runOnce(do)
 	if err != nil {
 		if v.err = v.localizeError(err); v.err.Code == codeLocked {

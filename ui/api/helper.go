@@ -1,0 +1,151 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"coop/crdt/coop"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/shift"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/words"
+)
+
+type (
+	// Authorization lets a helper act on someone's account.
+	Authorization struct {
+		Key       record.ID     `json:"key"` // identifies it among those of its owner
+		Owner     Who           `json:"owner"`
+		Helper    *Who          `json:"helper,omitempty"` // absent for a role, and until an invited person has joined
+		Role      string        `json:"role,omitempty"`   // the role whose holders share it
+		Name      string        `json:"name"`             // the helper or role, for display
+		May       []string      `json:"may"`              // any of order, pay, trade and shifts
+		Unlimited bool          `json:"unlimited"`
+		Totals    []HelperTotal `json:"totals"`
+		Actions   []string      `json:"actions"` // what the user may do with it: renew, remove
+		Minuted   bool          `json:"minuted"` // whether it is committed
+	}
+
+	// HelperTotal is what a helper may spend in one unit until it is renewed.
+	HelperTotal struct {
+		Unit  string `json:"unit"`
+		Limit string `json:"limit"`
+		Left  string `json:"left"`
+	}
+
+	// HelpersA lists the authorizations that concern one person.
+	HelpersA struct {
+		Who           Who             `json:"who"`
+		WithoutDevice bool            `json:"without_device"`
+		Helpers       []Authorization `json:"helpers"`          // who may act for them
+		Accounts      []Authorization `json:"accounts"`         // for whom they may act, by name
+		ToCountersign []Payment       `json:"to_countersign"`   // their helpers' requests that the user may approve
+		Change        *WaitingChange  `json:"change,omitempty"` // a change that waits for a second officer
+	}
+
+	// WaitingChange is a change to a member without a device that one officer has signed.
+	WaitingChange struct {
+		What  string `json:"what"` // link, resigned, died or returned
+		Guest *Who   `json:"guest,omitempty"`
+		By    Who    `json:"by"`
+		Says  *Said  `json:"says"`
+		// whether they signed it by admitting the guest under the member's name, which cannot be withdrawn
+		Admission bool `json:"admission,omitempty"`
+	}
+)
+
+func listHelpers(v *View, q WhoQ) (out HelpersA, err error) {
+	people := v.State.People
+	if err := people.Need(member.Helpers); err != nil {
+		return out, err
+	}
+	m, err := v.FindPerson(q.Who)
+	if err != nil {
+		return out, err
+	}
+	out = HelpersA{Who: v.who(m.ID), WithoutDevice: m.WithoutDevice(), Change: v.waitingChange(m),
+		Helpers: []Authorization{}, Accounts: []Authorization{}, ToCountersign: []Payment{}}
+	for _, a := range people.Authorizations(m.ID) {
+		out.Helpers = append(out.Helpers, v.Authorization(m.ID, a))
+	}
+	for _, owner := range people.HelpedBy(m) {
+		a, _ := people.AuthorizationOf(m, owner)
+		out.Accounts = append(out.Accounts, v.Authorization(owner, a))
+	}
+	byName := words.Order()
+	slices.SortStableFunc(out.Accounts, func(a, b Authorization) int { return byName(a.Owner.Name, b.Owner.Name) })
+	for _, p := range v.ToCountersign(m.ID) {
+		out.ToCountersign = append(out.ToCountersign, v.payment(p))
+	}
+	return out, nil
+}
+
+// Authorization describes one of owner's authorizations.
+func (v *View) Authorization(owner record.ID, a member.Authorization) Authorization {
+	people, t, user := v.State.People, a.Terms, v.Own().Me
+	committed, _ := v.State.Minuted.People.Authorized(owner, t.Key())
+	out := Authorization{
+		Key: t.Key(), Owner: v.who(owner), Role: t.Role, Name: v.localize(t.Who()).Text, May: t.May.Names(),
+		Unlimited: t.Unlimited, Totals: []HelperTotal{}, Actions: []string{}, Minuted: committed.Act == a.Act,
+	}
+	if t.Helper != (record.ID{}) {
+		out.Helper = new(v.who(t.Helper))
+	}
+	for i, total := range t.Totals {
+		limit, left := v.amount(total.Amount, total.Unit), v.amount(total.Amount-a.Spent[i], total.Unit)
+		out.Totals = append(out.Totals, HelperTotal{total.Unit, limit, left})
+	}
+	m, _ := people.Members.Get(owner)
+	if slices.ContainsFunc(a.Spent, func(n int64) bool { return n > 0 }) && people.CheckAuthorizes(user, m, t) == nil {
+		out.Actions = append(out.Actions, "renew")
+	}
+	if people.MayUnauthorize(user, owner, t.Key()) {
+		out.Actions = append(out.Actions, "remove")
+	}
+	return out
+}
+
+func (v *View) waitingChange(m member.Member) *WaitingChange {
+	for _, h := range v.WaitingChanges() {
+		if c := h.Change; c.Member == m.ID {
+			out := &WaitingChange{What: c.What, By: v.who(h.ChangeBy), Says: v.localize(desk.DescribeChange(c))}
+			if c.What == member.ChangeLink {
+				guest, _ := v.State.People.Members.Get(c.Guest)
+				out.Guest, out.Admission = new(v.who(c.Guest)), guest.Admitted == h.ChangeAct
+			}
+			return out
+		}
+	}
+	return nil
+}
+
+// household returns the member whose account a guest shares, or nil.
+func (v *View) household(m member.Member) *Who {
+	if owner, ok := desk.HouseholdOf(v.State.People, m); ok {
+		return new(v.who(owner))
+	}
+	return nil
+}
+
+// signUpsByHelpers returns the sign-ups for a slot that helpers made.
+func (v *View) signUpsByHelpers(slot shift.Slot) (all []Acted) {
+	for _, who := range slot.SignUps {
+		if acted := v.acted(coop.SignUpID(slot.Key, who), who); acted != nil {
+			all = append(all, *acted)
+		}
+	}
+	return all
+}
+
+func (s *Server) inviteHousehold(ctx context.Context, p wish.Powers) (InviteA, error) {
+	made, err := s.node.InviteHousehold(ctx, 0, p)
+	if err != nil {
+		return InviteA{}, err
+	}
+	return s.describeInvited(ctx, made)
+}
+
+// People returns the display names of people.
+func (v *View) People(ids []record.ID) []Who { return v.whos(ids) }

@@ -1,0 +1,69 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"net/url"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node"
+)
+
+// BehalfHeader is the request header that names, percent-encoded, someone whom the user helps. Commands then act on
+// that person's account, and queries answer as they would for that person.
+const BehalfHeader = "Coop-On-Behalf-Of"
+
+// OnBehalfOf returns a context whose requests carry [BehalfHeader]. owner is a name or an ID, or "" for the user.
+func OnBehalfOf(ctx context.Context, owner string) context.Context {
+	return node.OnBehalfOf(ctx, owner)
+}
+
+func setBehalfHeader(r *http.Request) {
+	if owner := node.Behalf(r.Context()); owner != "" {
+		r.Header.Set(BehalfHeader, url.PathEscape(owner))
+	}
+}
+
+// withBehalf moves [BehalfHeader] into the request's context, where the node finds it.
+func (s *Server) withBehalf(h http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		owner, err := url.PathUnescape(r.Header.Get(BehalfHeader))
+		if err != nil {
+			s.respond(w, nil, reason.New("request/field", BehalfHeader))
+			return
+		}
+		h.ServeHTTP(w, r.WithContext(OnBehalfOf(r.Context(), owner)))
+	})
+}
+
+// ViewFor returns the view of someone whom the user helps. On error it returns the user's own.
+func (v *View) ViewFor(owner string) (_ *View, err error) {
+	theirs := *v
+	theirs.Desk, err = v.OnBehalfOf(owner)
+	return &theirs, err
+}
+
+// WithAccount returns the user's status with the balances and tasks of the account that v shows.
+func (v *View) WithAccount(own Status) Status {
+	own.Tasks, own.MoreTasks, own.Balances = nil, map[string]int{}, v.balances(v.Me.ID)
+	own.ToVote, own.ToConfirm, own.ToAdmit, own.ToSettle = nil, nil, nil, nil
+	v.fillTasks(&own)
+	return own
+}
+
+// Acted names both people behind something that a helper did.
+type Acted struct {
+	Helper Who    `json:"helper"`
+	For    Who    `json:"for"`
+	Text   string `json:"text"` // both names, for display
+}
+
+// acted returns who signed a record, payment, basket or sign-up for owner, or nil if owner did.
+func (v *View) acted(id, owner record.ID) *Acted {
+	helper, ok := v.State.People.Acted.Get(id)
+	if !ok {
+		return nil
+	}
+	return &Acted{v.who(helper), v.who(owner), v.localize(reason.New("helper/both", helper, owner)).Text}
+}
