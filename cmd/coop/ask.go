@@ -15,6 +15,9 @@ func (t *terminal) withClient(ctx context.Context, f func(context.Context, *api.
 		return err
 	}
 	defer done()
+	if ctx, err = t.behalfContext(ctx, client); err != nil {
+		return err
+	}
 	if t.idempotencyKey != "" {
 		ctx = api.WithOnce(ctx, t.idempotencyKey)
 	}

@@ -113,6 +113,7 @@ func printStatement(t *terminal, s api.StatementA, from string) {
 				m.Note = c.What.Text
 			}
 		}
+		m.Note = t.withActed(m.Note, m.Acted)
 		when := t.when(m.Time)
 		if m.Day != "" && t.forPerson() {
 			when = m.Day
@@ -220,7 +221,8 @@ func printPayments(t *terminal, all []api.Payment) {
 	for _, p := range all {
 		rows = append(rows, []string{
 			t.id(p.ID.String()), t.accountName(p.From), t.accountName(p.To), t.amount(p.Amount, p.Unit),
-			paymentStatus(t, p), t.when(p.Time), line(p.Note), waits.cell(p.Waits), localDay(p.Time), p.Amount, p.Unit,
+			paymentStatus(t, p), t.when(p.Time), line(t.withActed(p.Note, p.Acted)), waits.cell(p.Waits),
+			localDay(p.Time), p.Amount, p.Unit,
 		})
 	}
 	t.printTable([]string{

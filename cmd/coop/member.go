@@ -23,12 +23,7 @@ func memberCmd(t *terminal) *cobra.Command {
 		queryCmd(t, api.MemberR, printMember, &cobra.Command{
 			Use: "show WHO", Short: "Show a person's details", ValidArgsFunction: t.completeWith(completePeople),
 		}, func(q *api.WhoQ, in *inputs) { in.arg(&q.Who) }),
-		declare(t, &cobra.Command{
-			Use: "propose NAME…", Short: "Propose guests for membership",
-			ValidArgsFunction: t.completeWith(completePeople),
-		}, func(who *[]string, in *inputs) { in.remaining(who, 1) },
-			func(ctx context.Context, who []string) error { return proposeMembers(t, ctx, who) }),
-		memberRegisterCmd(t), memberWaitingCmd(t), memberAdmitCmd(t), memberRefuseCmd(t),
+		memberProposeCmd(t), memberRegisterCmd(t), memberWaitingCmd(t), memberAdmitCmd(t), memberRefuseCmd(t),
 		memberRecoverCmd(t), memberRenameCmd(t), memberLeaveCmd(t), memberAllowCmd(t),
 	)
 	return c
@@ -77,6 +72,9 @@ func formatRoles(m api.Member, word func(string) string) string {
 // names.
 func describeStanding(t *terminal, m api.Member) string {
 	parts := []string{t.word(m.ShownStanding())}
+	if m.WithoutDevice {
+		parts = append(parts, t.tr("no device"))
+	}
 	if n := len(m.Former); n > 0 {
 		parts = append(parts, t.tr("formerly %s", m.Former[n-1].Name))
 	}

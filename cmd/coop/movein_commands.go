@@ -24,6 +24,9 @@ and requests listings, and past transfers and polls drafts that cannot be erased
 Nothing is imported twice, and nothing at all if a row has an error.`,
 		Example: "coop move-in timeoverflow members.csv --dry-run",
 		RunE: func(c *cobra.Command, a []string) (err error) {
+			if err := checkWithoutDevice(q.WithoutDevice, q.Helpers, q.Powers); err != nil {
+				return err
+			}
 			q.From, q.Assign = a[0], map[string]string{}
 			for _, typed := range choices {
 				key, who, _ := strings.Cut(typed, "=")
@@ -48,6 +51,7 @@ Nothing is imported twice, and nothing at all if a row has an error.`,
 		},
 	}
 	fs := c.Flags()
+	bindWithoutDevice(&q.WithoutDevice, &q.Helpers, &q.Powers, &inputs{FlagSet: fs})
 	fs.BoolVar(&q.DryRun, "dry-run", false, "preview the import without changing anything")
 	fs.StringArrayVar(&choices, "assign", nil, "say whose an account is, as KEY=WHO; KEY=- skips it (repeatable)")
 	fs.StringVar(&q.Unit, "unit", "", "currency of the balances or prices")
@@ -70,6 +74,10 @@ func reportMoveIn(t *terminal, out api.MoveInA, dryRun bool) {
 	}
 	if n["unmatched"] > 0 {
 		t.note("  import the file again once these people have joined, or use --assign KEY=WHO")
+		t.note("  to admit them now as members without a device, add --without-device")
+	}
+	if n["admitted"] > 0 {
+		t.note("  new members without a device: %d", n["admitted"])
 	}
 	if n["others"] > 0 {
 		t.note("  listings that their owners must import themselves: %d", n["others"])

@@ -106,9 +106,13 @@ func printShifts(t *terminal, out api.ShiftsA) {
 		if d.Status == "confirmed" {
 			people = d.Attended
 		}
+		names := joinNames(people)
+		for _, acted := range d.Acted {
+			names = t.withActed(names, &acted)
+		}
 		rows = append(rows, []string{
 			t.id(d.Shift.String()), strconv.Itoa(d.Date), when, line(d.Title), t.cell(d.Status),
-			fmt.Sprintf("%d/%d", len(people), d.Places), joinNames(people), joinNames(d.Waiting),
+			fmt.Sprintf("%d/%d", len(people), d.Places), line(names), joinNames(d.Waiting),
 		})
 	}
 	t.printTable([]string{"ID", "DATE", "WHEN", "TITLE", "STATUS", "PLACES", "PEOPLE", "WAITING LIST"}, rows)

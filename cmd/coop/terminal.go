@@ -46,6 +46,7 @@ type terminal struct {
 	home           string  // the data folder given by --home or --coop, or ""
 	json           bool    // --json
 	quiet          bool    // --quiet
+	onBehalfOf     string  // see [terminal.behalfContext]
 	idempotencyKey string  // the idempotency key given by --once, or ""
 	encoding       string  // the text encoding given by --encoding, or ""
 	noBrowser      bool    // --no-browser
