@@ -103,7 +103,13 @@ func describeItem(v *View, shown *Proposal, p proposal.Proposal) *AgendaItem {
 	i.fillSignatures(out)
 	i.fillProxies(out)
 	out.Actions = i.actions(out)
-	if shown.Over = shown.Over && stage != "waiting"; stage == "closing" && shown.Mine != nil {
+	switch {
+	case stage == "waiting": // a meeting may run late
+		shown.Over = false
+	case stage == "counted" || stage == "voting":
+		_, closing, _ := v.ItemTimes(p)
+		shown.ClosesAt, shown.Over = new(closing.UTC()), !v.Now.Before(closing)
+	case stage == "closing" && shown.Mine != nil:
 		shown.Mine.Asked, shown.Mine.NoVote = false, v.localize(reason.New("room/concluded"))
 	}
 	return out

@@ -26,7 +26,8 @@ var roomSection = section{
 	tab: decisionsMenu,
 	errorFields: errorFields{
 		"room/end": {"end"}, "room/raised": {"amount"}, "room/needs-lot": {"lot"}, "room/paper": {"papers"},
-		"room/roll-form": {"present"}, "room/candidates": {"candidate"},
+		"room/roll-form": {"present"}, "room/candidates": {"candidate"}, "office/unknown": {"role"},
+		"meeting/start": {"end"}, "room/total": {"total-*", "again-*"}, "member/none": {"holder-*"},
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		tab, heading := decisionsMenu, f.say("Meetings")

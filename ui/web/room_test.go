@@ -23,15 +23,25 @@ type roomCoop struct {
 	meeting, motion, election string // IDs
 }
 
+// newEuroCoop is like newPollCoop, with euros.
+func newEuroCoop(t *testing.T, others ...string) (c pollCoop) {
+	_, ana, rest := nodetest.Willow(t, true, others...)
+	c.houses = append([]*nodetest.House{ana}, rest...)
+	for _, h := range c.houses {
+		c.people = append(c.people, openAsMember(t, h))
+	}
+	return c
+}
+
 func newRoomCoop(t *testing.T) roomCoop {
-	c := roomCoop{pollCoop: newPollCoop(t, "Bo", "Chi", "Dee")}
+	c := roomCoop{pollCoop: newEuroCoop(t, "Bo", "Chi", "Dee")}
 	c.ana, c.bo = c.houses[0], c.houses[1]
 	nodetest.Decide([]string{
 		"bylaw:meeting-decides=votes-cast", "bylaw:proxy-max=2", "office:Ana,scrutineer", "office:Bo,scrutineer",
 	}, c.houses...)
 	c.meeting = meetingBegun(c.ana)
 	c.motion = c.do(c.ana, wish.OpenProposal{
-		Title: "A <b>freezer", Text: "The old one leaks.", Effects: []string{"budget:Dee,900 euro"}, Meeting: c.meeting,
+		Title: "A <b>freezer", Text: "The old one leaks.", Effects: []string{"budget:Dee,900 euro,Freezer"}, Meeting: c.meeting,
 	})
 	c.election = c.addElection("elect")
 	c.do(c.houses[2], wish.SetProxy{Holder: "Ana", Meeting: c.meeting})
@@ -82,7 +92,7 @@ func roomForms(t *testing.T, covered map[string]bool) {
 	a.send(at+"/edit", "", "place", "The yard")
 	a.send(at+"/election", "", "title", "Baker", "role", "baker", "candidate", me)
 	a.send(motion, "amend", "amount", "700")
-	a.send(motion, "proxy", "option", "no")
+	a.send(motion, "proxy", "option", "no", "grantor", c.houses[2].See().Me.ID.String())
 	a.send("/items/"+c.election, "nominate", "person", me)
 	a.send("/items/"+c.election, "postpone")
 	a.send(at+"/roll", "sign", "present", me)
@@ -112,7 +122,8 @@ func TestRoomResultIsChallenged(t *testing.T) {
 	}
 	c.both(wish.SignCount{Proposal: c.motion, Totals: []string{"yes=3", "no=1"}})
 	checkPageTexts(t, chi, "/", "can still demand a vote in the app")
-	checkPageTexts(t, chi, "/decisions/"+c.motion, "Carried: 3 for, 1 against", "unless 2 members demand", "!Submit vote")
+	checkPageTexts(t, chi, "/decisions/"+c.motion, "Carried: 3 for, 1 against", "unless 2 members demand", "!Submit vote",
+		"votes cast", "!of all members", "!Not voted")
 	chi.post("/items/"+c.motion, "do", "demand")
 	dee.post("/items/"+c.motion, "do", "demand")
 	c.sync()
