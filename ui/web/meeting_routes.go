@@ -1,6 +1,7 @@
 package web
 
 import (
+	"coop/crdt/menu"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
@@ -30,6 +31,7 @@ var meetingSection = section{
 		"meeting/start": {"day", "start"}, "meeting/start-range": {"day"}, "meeting/title": {"title"},
 		"outcome/progress": {"progress"}, "outcome/review": {"review"},
 	},
+	parts: map[string]menu.Part{"/meetings": menu.Meetings},
 	links: func(f frame) []menuLink {
 		return []menuLink{
 			{decisionsMenu, "/meetings", f.say("Meetings")}, {decisionsMenu, "/outcomes", f.say("Outcomes")},
