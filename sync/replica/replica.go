@@ -114,6 +114,7 @@ type Replica struct {
 	cfg          Config
 	coop         *coop.Coop
 	sessions     map[SessionID]*session
+	sortedIDs    []SessionID // the cache of sessionIDs, or nil
 	orphans      *history.Orphans
 	out          Output
 	unstored     []*record.Record // records admitted since the last Take
@@ -378,11 +379,15 @@ func (r *Replica) Tick(now time.Time) {
 
 // sessionIDs returns the session ids in ascending order, which keeps simulations deterministic.
 func (r *Replica) sessionIDs() []SessionID {
+	if r.sortedIDs != nil {
+		return r.sortedIDs
+	}
 	ids := make([]SessionID, 0, len(r.sessions))
 	for id := range r.sessions {
 		ids = append(ids, id)
 	}
 	slices.Sort(ids)
+	r.sortedIDs = ids
 	return ids
 }
 

@@ -100,6 +100,7 @@ func (r *Replica) Connected(now time.Time, id SessionID, transport []byte, diale
 		binary.LittleEndian.PutUint64(s.nonce[i:], r.cfg.Random.Uint64())
 	}
 	r.sessions[id] = s
+	r.sortedIDs = nil
 	r.send(s, wire.Hello{Version: wire.Version, Nonce: s.nonce, Time: wireTime(now)})
 }
 
@@ -113,6 +114,7 @@ func (r *Replica) Disconnected(id SessionID) {
 func (r *Replica) forget(s *session) {
 	r.endPull(s)
 	delete(r.sessions, s.id)
+	r.sortedIDs = nil
 }
 
 // bye ends a session and abandons any pull response in progress.
