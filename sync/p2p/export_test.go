@@ -3,6 +3,7 @@ package p2p
 import (
 	"context"
 	"maps"
+	"net"
 	"slices"
 	"time"
 
@@ -87,4 +88,9 @@ func (n *Net) Tracked() int {
 	n.connections.mu.Lock()
 	defer n.connections.mu.Unlock()
 	return len(n.connections.all)
+}
+
+// DialSocketsWith replaces how WebSockets are opened. Call it before any dial.
+func (n *Net) DialSocketsWith(dial func(context.Context, string) (net.Conn, error)) {
+	n.pipes.dialSocket = dial
 }

@@ -79,9 +79,11 @@ func (n *Net) SetAlwaysOn(name string, archives []wire.AddrTerms) {
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if next.socket.Equal(n.alwaysOn.socket) {
+	sameName := next.socket.Equal(n.alwaysOn.socket)
+	if sameName {
 		next.identified = n.alwaysOn.identified
-	} else {
+	}
+	if !sameName || len(next.listed) != len(n.alwaysOn.listed) {
 		wake(n.renamed)
 		n.wakeDialling()
 	}
@@ -108,14 +110,14 @@ func addrsUnderName(socket ma.Multiaddr, lists []wire.AddrTerms) map[peer.ID][]m
 }
 
 // AlwaysOnAddrs returns up to three addresses of the always-on node with its peer id, whether or not it is online.
-// The WebSocket comes first. If two machines claim the name, it prefers the one that is connected.
+// The WebSocket comes first. If two machines claim the name, it prefers the one that last answered there.
 func (n *Net) AlwaysOnAddrs() (addrs []string) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	all := n.alwaysOn.peers()
 	var best peer.ID
 	for p := range all {
-		if best == "" || n.byPeer[p] != nil {
+		if best == "" || p == n.alwaysOn.identified {
 			best = p
 		}
 	}
@@ -125,8 +127,8 @@ func (n *Net) AlwaysOnAddrs() (addrs []string) {
 	return addrs
 }
 
-// keepIdentifying asks who answers under the always-on node's name, as long as that node is not connected. That finds
-// a machine that has replaced it, and serves a device that learned the name from a sync file.
+// keepIdentifying asks who answers under the always-on node's name, as long as that node is not connected or two claim
+// the name. That finds a machine that has replaced it, and serves a device that learned the name from a sync file.
 func (n *Net) keepIdentifying() {
 	var again <-chan time.Time
 	for {
@@ -143,7 +145,8 @@ func (n *Net) keepIdentifying() {
 		if was.socket == nil {
 			continue
 		}
-		if again = time.After(identifyEvery); slices.ContainsFunc(n.host.Network().Peers(), was.is) {
+		again = time.After(identifyEvery)
+		if len(was.peers()) == 1 && slices.ContainsFunc(n.host.Network().Peers(), was.is) {
 			continue
 		}
 		p, err := n.identify(n.ctx, was.socket)

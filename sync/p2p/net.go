@@ -96,7 +96,7 @@ type Net struct {
 	cancel       context.CancelFunc
 	running      sync.WaitGroup
 	host         *leanHost
-	codec *wire.Codec // shared by all sessions
+	codec        *wire.Codec // shared by all sessions
 	pipes        *pipeTransport
 	punches      *holepunch.Service // nil in a browser
 	relayRedials *bucket.Limiter    // limits redials after a new relay appears, which a member can repeat
@@ -138,7 +138,7 @@ type Net struct {
 	stopDialling context.CancelFunc
 
 	redial, moved, wakeUps chan struct{} // wake-ups: check whom to dial, announce by mDNS, query by mDNS
-	renamed                chan struct{} // signals that the always-on node has another name
+	renamed                chan struct{} // signals that the always-on node may have another name or identity
 }
 
 // backoff is the pause after a session that either side refused.

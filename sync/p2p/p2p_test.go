@@ -93,6 +93,7 @@ type node struct {
 // options are the settings that a test may change.
 type options struct {
 	listen string
+	name   string
 	relay  bool
 	secret [32]byte
 	card   []byte
@@ -132,7 +133,7 @@ func start(t *testing.T, name string, change ...func(*options)) *node {
 	var err error
 	n.net, err = p2p.New(ctx, p2p.Config{
 		Seed: o.seed, Secret: o.secret, Handler: n, Listen: []string{o.listen}, Addrs: func() []string { return o.addrs },
-		Log: slog.New(slog.DiscardHandler), Relay: o.relay,
+		Log: slog.New(slog.DiscardHandler), Relay: o.relay, Name: o.name,
 	})
 	n.mu.Unlock()
 	if err == nil {
