@@ -12,6 +12,9 @@ import (
 // TaskCheckApp warns that the co-op's phone app is not the one that came with this program.
 const TaskCheckApp TaskKind = "check-app"
 
+// TaskExpelHost asks a member to propose expelling an archive that is no longer the always-on node.
+const TaskExpelHost TaskKind = "expel-host"
+
 // safeTellers is the smallest number of tellers that tolerates a dishonest one.
 const safeTellers = 4
 
@@ -19,7 +22,34 @@ const safeTellers = 4
 type hostingTopic struct{ noTopic }
 
 func (hostingTopic) taskSources() []taskSource {
-	return []taskSource{{TaskCheckApp, (*Desk).checkAppTasks}}
+	return []taskSource{{TaskCheckApp, (*Desk).checkAppTasks}, {TaskExpelHost, (*Desk).expelHostTasks}}
+}
+
+func (d *Desk) expelHostTasks() (list TaskList) {
+	people := d.State.People
+	if !d.Me.Full() || !people.Amended.Has(member.HostName) {
+		return list
+	}
+	current, _ := d.AlwaysOn()
+	for id, m := range people.Members.All() {
+		if m.Status == member.StatusArchive && id != current.ID && !d.statusUnderVote(id) && d.joinedAsHost(id) {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("host/former", id), People: []record.ID{id}, Dismiss: dismissKey(TaskExpelHost, id),
+			})
+		}
+	}
+	return list
+}
+
+// joinedAsHost reports whether a decision made someone an archive in order to be the always-on node.
+func (d *Desk) joinedAsHost(who record.ID) bool {
+	for _, p := range d.State.Proposals.Proposals.All() {
+		if _, named := ClauseSetBy(p.Effects, member.HostName); named && makesArchive(p.Effects, who) &&
+			p.Status == proposal.StatusPassed {
+			return true
+		}
+	}
+	return false
 }
 
 // checkAppTasks lets the warning be dismissed for a month, because different releases cause it too.

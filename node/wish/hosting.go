@@ -59,9 +59,6 @@ func (w AddHost) Statements(a *Author) ([]Statement, error) {
 	case replaces && people.IsTeller(old.ID):
 		effects = append(effects, setTellers(a.Suggest(desk.But(old.ID))))
 	}
-	if replaces {
-		effects = append(effects, proposal.Effect{Kind: proposal.EffectExpel, Member: old.ID})
-	}
 	if effects == nil {
 		return nil, reason.New("host/unchanged", name)
 	}
@@ -90,8 +87,8 @@ func (a *Author) findHost(name, typed string) (member.Device, []Statement, error
 	return member.Device{}, nil, reason.New("host/not-invited", name)
 }
 
-// RemoveHost proposes to remove the always-on node with its name, and its teller's seat and the app's address if it has
-// them.
+// RemoveHost proposes to stop using the always-on node: its name, and its teller's seat and the app's address if it has
+// them. It stays an archive until it is expelled, which is always a proposal of its own.
 type RemoveHost struct {
 	Title string `json:"title,omitempty"` // the proposal's title; defaults to the node's name
 }
@@ -106,11 +103,8 @@ func (w RemoveHost) Statements(a *Author) ([]Statement, error) {
 	if people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(name) {
 		effects = append(effects, setText(member.AppAddress, ""))
 	}
-	if node, ok := a.AlwaysOn(); ok {
-		if people.IsTeller(node.ID) {
-			effects = append(effects, setTellers(a.Suggest(desk.But(node.ID))))
-		}
-		effects = append(effects, proposal.Effect{Kind: proposal.EffectExpel, Member: node.ID})
+	if node, ok := a.AlwaysOn(); ok && people.IsTeller(node.ID) {
+		effects = append(effects, setTellers(a.Suggest(desk.But(node.ID))))
 	}
 	if err := a.checkEffectsApply(effects); err != nil {
 		return nil, err

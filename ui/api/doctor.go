@@ -36,7 +36,7 @@ const (
 	CheckUnknown = "unknown"
 )
 
-// checkFunc runs one health check.
+// checkFunc runs one health check. It says nothing if the check does not apply to this co-op.
 type checkFunc func(*Server, context.Context) (state string, says *reason.Reason)
 
 // checks lists the health checks in the order in which they run.
@@ -50,12 +50,15 @@ var checks = []struct {
 	{"others", checkInView(checkPeers)},
 	{"clock", checkInView(checkClock)},
 	{"store", (*Server).checkStore},
+	{"host", (*Server).checkHost},
+	{"app", (*Server).checkApp},
 }
 
 func (s *Server) doctor(ctx context.Context, _ Nothing) (out DoctorA, err error) {
 	for _, c := range checks {
-		state, says := c.look(s, ctx)
-		out.Checks = append(out.Checks, Check{c.name, state, localizeReason(s.speaker(), says)})
+		if state, says := c.look(s, ctx); says != nil {
+			out.Checks = append(out.Checks, Check{c.name, state, localizeReason(s.speaker(), says)})
+		}
 	}
 	return out, ctx.Err()
 }
@@ -83,6 +86,8 @@ func (s *Server) checkNetwork(ctx context.Context) (string, *reason.Reason) {
 	switch {
 	case why == nil:
 		return CheckWell, reason.New("doctor/reachable")
+	case why.Code == "network/unconfirmed":
+		return CheckUnknown, why
 	case strings.HasPrefix(why.Code, "network/phones-"):
 		return CheckUnknown, why // a fault only if the co-op has phones, and this computer should serve them
 	}

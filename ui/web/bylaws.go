@@ -125,8 +125,8 @@ func (v translator) clauseValue(name, value string) template.HTML {
 				return isolated(capitalized(v.speaker().Text(*choice.Label)))
 			}
 		}
-	case name == member.AppAddress && (value == "" || value == "0"): // an effect has no text then
-		return v.say("Not set")
+	case (name == member.AppAddress || name == member.HostName) && (value == "" || value == "0"):
+		return v.say("Not set") // an effect has no text then
 	case name == member.TimeZone && (value == "" || value == "0"):
 		return v.say("Universal time (UTC)")
 	case c.Kind == member.ClauseNumber:

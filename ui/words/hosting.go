@@ -30,42 +30,46 @@ var hostingWording = wording{
 		},
 		"host/unreachable": {
 			Text: "{0} can't be reached from here",
-			Hint: "check your internet connection, that the node is running, and that its name and firewall " +
+			Hint: "check your internet connection, that the server is running, and that its name and firewall " +
 				"settings are right",
 			Status: Unavailable,
 		},
 		"host/untrusted": {
 			Text:   "{0} has no valid certificate",
-			Hint:   "check the name and this computer's clock, then repeat the set-up on the node",
+			Hint:   "check the name and this computer's clock, then repeat the set-up on the server",
 			Status: Unavailable,
 		},
 		"host/not-coop": {
 			Text:   "{0} answers, but not as an always-on node",
-			Hint:   "check the name, and that the set-up on the node has finished",
+			Hint:   "check the name, and that the set-up on the server has finished",
 			Status: Unavailable,
 		},
 		"host/not-invited": {
 			Text: "{0} has no valid invitation to this co-op",
-			Hint: "create a new invitation, and repeat the set-up on the node with it",
+			Hint: "create a new invitation, and repeat the set-up on the server with it",
 		},
 		"host/is-member": {
 			Text: "the always-on node must not have a member's keys",
 			Hint: "set it up in an empty data folder, with an invitation for a new person",
 		},
 		"host/few-computers": {
-			Text: "the node can be a teller only together with two members who have computers",
-			Hint: "add it without this option for now, so that the co-op keeps working when the node is off",
+			Text: "the always-on node can be a teller only together with two members who have computers",
+			Hint: "add it without this option for now, so that the co-op keeps working when it is off",
 		},
 		"host/unchanged": {Text: "{0} is already the always-on node with these options"},
-		"host/none":      {Text: "this co-op has no always-on node"},
+		"host/former": {
+			Text: "{0} is no longer the always-on node, but still receives the co-op's records until the " +
+				"members expel it",
+		},
+		"host/none": {Text: "this co-op has no always-on node"},
 		"host/no-app": {
 			Text: "{0} does not serve the phone app",
-			Hint: "repeat the set-up on the node with the app turned on",
+			Hint: "repeat the set-up on the server with the app turned on",
 		},
 		"host/can-read": {
 			Text: "whoever controls {0} can read all the co-op's records, see who connects from where, hold " +
-				"changes back and send false reminders. The node itself cannot vote, pay or alter a record, " +
-				"and the members can remove it",
+				"changes back and send false reminders. The server itself cannot vote, pay or alter a record," +
+				" and the members can remove it",
 		},
 		"host/can-confirm": {
 			Text: "as a teller, {0} confirms payments and votes and states that deadlines have passed. If " +
@@ -95,8 +99,8 @@ var hostingWording = wording{
 			Text: "the phone app was not checked, because this installation has no copy to compare it with",
 		},
 		"host/settings": {
-			Text:   "the node's settings in {0} can't be read: {1}",
-			Hint:   "repeat the set-up on the node",
+			Text:   "the always-on node's settings in {0} can't be read: {1}",
+			Hint:   "repeat the set-up on the server",
 			Status: Unavailable,
 		},
 		"host/same-port": {
@@ -136,7 +140,7 @@ var hostingWording = wording{
 		},
 		"host/no-systemd": {
 			Text:   "the service needs Linux with systemd",
-			Hint:   "to run the node in the foreground instead, add --no-service",
+			Hint:   "the command's help shows how to run the always-on node in the foreground",
 			Status: Unavailable,
 		},
 		"host/not-root": {
@@ -176,5 +180,4 @@ var hostingWording = wording{
 				"outside",
 		},
 	},
-	pageHints: map[string]string{"host/no-systemd": ""},
 }

@@ -150,7 +150,7 @@ var syncMessages = Table{
 	"doctor/clock-same": {Text: "this computer's clock agrees with {0 device devices}"},
 	"doctor/connected":  {Text: "connected to {0 device devices} in the co-op"},
 	"doctor/nobody": {
-		Text: "no one else is online. Their devices are off or on another network, or this network blocks " +
+		Text: "no one else can be reached. Their devices are off or on another network, or this network blocks " +
 			"discovery",
 		Hint: "if a device is on this network, run `coop peers` there to get its address, then `coop sync ADDR` " +
 			"here",

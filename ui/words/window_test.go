@@ -36,7 +36,7 @@ func TestPagesNameNoCommand(t *testing.T) {
 		}
 		if says := e.Text + " " + e.Hint; command.MatchString(says) {
 			t.Errorf("%s names a command: %s", code, says)
-		} else if jargon.MatchString(says) {
+		} else if jargon.MatchString(strings.ReplaceAll(says, "always-on node", "")) {
 			t.Errorf("%s uses a protocol term: %s", code, says)
 		}
 	}

@@ -1,0 +1,128 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// HostA describes the co-op's always-on node.
+	HostA struct {
+		Name      string     `json:"name"`               // its domain name, or empty if there is none
+		Node      *Who       `json:"node,omitempty"`     // the archive that it is
+		Connected bool       `json:"connected"`          // whether this device is connected to it, or is it
+		Teller    bool       `json:"teller"`             // whether it is a teller
+		App       bool       `json:"app"`                // whether it is the address of the phone app
+		Powers    []*Said    `json:"powers"`             // what whoever controls it could do
+		Proposal  *record.ID `json:"proposal,omitempty"` // an open proposal to add, replace or remove it
+		// a warning that the served phone app is not the one that came with this program
+		AppDiffers *Said `json:"app_differs,omitempty"`
+	}
+
+	// ConnectHostQ names a computer that was set up as an always-on node.
+	ConnectHostQ struct {
+		Name string `json:"name"` // its domain name
+	}
+
+	// ConnectHostA describes the computer that answered.
+	ConnectHostA struct {
+		Name   string     `json:"name"`
+		Device record.Key `json:"device"`
+		Code   string     `json:"code"` // the verification code, which must be the one that the computer printed
+		App    bool       `json:"app"`  // whether it serves the phone app
+	}
+)
+
+func getHost(v *View, _ Nothing) (HostA, error) {
+	people := v.State.People
+	out := HostA{Name: people.Bylaws.Text(member.HostName), AppDiffers: v.localize(v.AppDiffers)}
+	out.App = people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(out.Name)
+	if m, ok := v.AlwaysOn(); ok {
+		out.Node, out.Teller = new(v.who(m.ID)), people.IsTeller(m.ID)
+		out.Connected = m.ID == v.Me.ID || slices.ContainsFunc(m.Devices, v.Connected)
+	}
+	out.Powers = nonNil(v.hostPowers([]proposal.Effect{
+		{Kind: proposal.EffectBylaw, Name: member.HostName, Text: out.Name},
+		{Kind: proposal.EffectTellers, Keys: people.Tellers},
+	}))
+	for _, p := range v.Open() {
+		if _, ok := desk.ClauseSetBy(p.Effects, member.HostName); ok {
+			out.Proposal = idOf(p.ID)
+		}
+	}
+	return out, nil
+}
+
+func (v *View) hostPowers(effects []proposal.Effect) (all []*Said) {
+	for _, power := range v.HostPowers(effects) {
+		all = append(all, v.localize(power))
+	}
+	return all
+}
+
+func (s *Server) connectHost(ctx context.Context, q ConnectHostQ) (out ConnectHostA, err error) {
+	var unable error
+	unread := s.node.Read(ctx, func(d *desk.Desk) {
+		if unable = d.NotIn; d.Me.ID != (record.ID{}) {
+			unable = d.State.People.Need(member.Hosting)
+		}
+	})
+	out.Name, err = member.TidyHostName(q.Name)
+	if err := cmp.Or(unread, unable, err); err != nil {
+		return out, err
+	}
+	if s.process.Hosting == nil {
+		return out, reason.New("node/no-network")
+	}
+	var addr string
+	if addr, out.App, err = s.process.Hosting.FindHost(ctx, out.Name); err == nil {
+		out.Device, out.Code, err = s.node.MeetHost(ctx, out.Name, addr)
+	}
+	return out, err
+}
+
+// hostedAt returns the value of a clause that names a site, or "" if there is nothing that this process can check.
+func (s *Server) hostedAt(ctx context.Context, clause string) string {
+	var text string
+	err := s.node.Read(ctx, func(d *desk.Desk) {
+		if d.State != nil && d.Known {
+			text = d.State.People.Bylaws.Text(clause)
+		}
+	})
+	if err != nil || s.process.Hosting == nil {
+		return ""
+	}
+	return text
+}
+
+func (s *Server) checkHost(ctx context.Context) (string, *reason.Reason) {
+	name := s.hostedAt(ctx, member.HostName)
+	if name == "" {
+		return "", nil
+	}
+	if err := s.process.Hosting.CheckHost(ctx, name); err != nil {
+		return CheckIll, reason.Of(err)
+	}
+	return CheckWell, reason.New("host/answers", name)
+}
+
+func (s *Server) checkApp(ctx context.Context) (string, *reason.Reason) {
+	address := s.hostedAt(ctx, member.AppAddress)
+	if address == "" {
+		return "", nil
+	}
+	switch err := s.process.Hosting.CompareApp(ctx, address); {
+	case reason.Is(err, "host/app-differs"):
+		return CheckIll, reason.Of(err)
+	case err != nil:
+		return CheckUnknown, reason.Of(err)
+	}
+	return CheckWell, reason.New("host/app-same", address)
+}
