@@ -1,6 +1,95 @@
 package main
 
-import "github.com/spf13/cobra"
+import (
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"coop/cmd/internal/hosting"
+	"coop/crdt/reason"
+	"coop/node/wish"
+	"coop/ui/api"
+)
 
 // addHostingCommands adds the commands for the always-on node.
-func addHostingCommands(t *terminal, root *cobra.Command) {}
+func addHostingCommands(t *terminal, root *cobra.Command) {
+	c := hostCmd(t)
+	c.AddCommand(
+		hostAddCmd(t),
+		queryCmd(t, api.HostR, printHost, &cobra.Command{
+			Use: "show", Short: "Show the always-on node and what it could do",
+		}, nil),
+		&cobra.Command{
+			Use: "remove", Short: "Propose removing the always-on node", Args: args(cobra.NoArgs),
+			RunE: func(c *cobra.Command, _ []string) error {
+				w := wish.RemoveHost{Title: t.tr("Remove the always-on node")}
+				return t.sign(c.Context(), w, "proposal opened", voteHint)
+			},
+		},
+		&cobra.Command{
+			Use: "uninstall", Short: "Stop and remove the always-on node's system service", Args: args(cobra.NoArgs),
+			RunE: func(c *cobra.Command, _ []string) error {
+				if err := hosting.RemoveService(c.Context()); err != nil {
+					return err
+				}
+				return t.printResult(api.Nothing{}, func() {
+					t.note("✓ the service is no longer installed. Its data folder was kept")
+				})
+			},
+		},
+	)
+	root.AddCommand(c)
+}
+
+func hostAddCmd(t *terminal) *cobra.Command {
+	var w wish.AddHost
+	var yes bool
+	c := &cobra.Command{
+		Use: "add NAME", Short: "Connect to a new always-on node and propose it to the members",
+		Example: "coop host add coop.example.org --teller", Args: args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error { return t.addHost(c.Context(), a[0], w, yes) },
+	}
+	c.Flags().BoolVar(&w.Teller, "teller", false, "also make it a teller")
+	c.Flags().BoolVar(&w.App, "app", false, "also make it the address of the phone app")
+	c.Flags().BoolVar(&yes, "yes", false, "don't ask whether the verification code matches")
+	return c
+}
+
+func (t *terminal) addHost(ctx context.Context, name string, w wish.AddHost, yes bool) error {
+	found, err := callRoute(t, ctx, api.ConnectHostR, api.ConnectHostQ{Name: name})
+	if err != nil {
+		return err
+	}
+	if w.App && !found.App {
+		return reason.New("host/no-app", found.Name)
+	}
+	if t.note("  verification code: %s", found.Code); !yes {
+		err := t.confirm(msg("Did the node print the same four words?"), msg("compare the verification code first"), false)
+		if err != nil {
+			return err
+		}
+	}
+	w.Name, w.Device, w.Title = found.Name, found.Device.String(), t.tr("Set up the always-on node")
+	return t.sign(ctx, w, "proposal opened", voteHint)
+}
+
+func printHost(t *terminal, h api.HostA) {
+	switch {
+	case h.Name == "":
+		t.warn(&t.localize(reason.New("host/none")).Said)
+	case h.Connected:
+		fmt.Fprintln(t.out, h.Name)
+		t.note("✓ connected to the node")
+	default:
+		fmt.Fprintln(t.out, h.Name)
+		t.note("! not connected to the node. To find out why: coop doctor")
+	}
+	for _, power := range h.Powers {
+		t.printFields("warning", line(power.Text))
+	}
+	t.warn(h.AppDiffers)
+	if h.Proposal != nil {
+		t.note("  next: %s", "coop proposal show "+h.Proposal.Short())
+	}
+}

@@ -233,7 +233,7 @@ func (t *terminal) describeDownload(s api.Status) string {
 // request was refused.
 func (t *terminal) describeJoinState(s api.Status) (waits, hint string) {
 	waits = cmp.Or(t.describeDownload(s), formatMessage(s.Waits),
-		t.tr("waiting for someone in the co-op to come online. You can leave this running"))
+		t.tr("no member's computer can be reached. They may be off, or behind a router. You can leave this running"))
 	if n := len(s.Events); n > 0 {
 		last := s.Events[n-1].What
 		if waits = formatMessage(last); s.ShutOut != nil && last.Same(*s.ShutOut) {

@@ -177,7 +177,7 @@ func TestFiltered(t *testing.T) {
 			l.address(i, last)
 			stops = append(stops, l.startNode(i))
 		}
-		doctor(1, "? others: no one else is online")
+		doctor(1, "? others: no one else can be reached")
 		for i := 1; i < hosts; i++ {
 			l.mustRun(i, "sync", l.status(0).Addrs[0])
 		}

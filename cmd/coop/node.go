@@ -229,7 +229,7 @@ func (t *terminal) printSyncResult(out api.SyncA) {
 		return
 	}
 	if out.Peers == 0 {
-		t.note("! no one else is online. Check that another member is running Coop on this network")
+		t.note("! no one else can be reached. Check that another member is running Coop on this network")
 		t.note("  next: or connect to an address that `coop peers` shows on their computer: coop sync ADDR")
 		return
 	}

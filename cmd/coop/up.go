@@ -189,7 +189,7 @@ func (t *terminal) printReady(s *runningNode, dir string, archive bool) error {
 		t.warn(out.Unreachable)
 		if status, err := s.status(); err == nil {
 			t.warn(status.Clock)
-			if archive && status.Joined && status.Standing != member.StatusArchive.String() {
+			if archive && s.Public == nil && status.Joined && status.Standing != member.StatusArchive.String() {
 				t.note("! this computer is not an archive until the members have approved it")
 				t.note("  next: on a member's computer, run: coop proposal open --title Archive --effect archive:%s",
 					status.Me.ID.Short())

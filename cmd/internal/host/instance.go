@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"coop/cmd/internal/hosting"
 	"coop/crdt/record"
 	"coop/node"
 	"coop/node/carry"
@@ -31,9 +32,11 @@ type Network struct {
 // An Instance is a running node with its network, its API socket and its web UI.
 // Its owner must call [Instance.Close].
 type Instance struct {
-	Node *node.Node
-	Net  *p2p.Net
+	Node   *node.Node
+	Net    *p2p.Net
+	Public *hosting.Server // nil unless this is an always-on node
 
+	hosting hosting.Settings
 	host    *Host
 	home    *keys.Home
 	ui      *webUI
@@ -67,11 +70,18 @@ func (h *Host) start(
 		return nil, err
 	}
 	i.cleanup = append(i.cleanup, i.ui.close)
-	if err := i.startNetwork(network); err != nil {
+	if i.hosting, err = hosting.Load(dir); err != nil {
+		return nil, err
+	}
+	if err := i.startNetwork(network.forHosting(i.hosting)); err != nil {
+		return nil, err
+	}
+	if err := i.startPublic(); err != nil {
 		return nil, err
 	}
 	process := api.Process{
 		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
+		Hosting: i,
 		Remove: func() {
 			h.removeOnClose(f.home)
 			stop()
@@ -84,6 +94,7 @@ func (h *Host) start(
 		return nil, err
 	}
 	i.cleanup = append(i.cleanup, serveHTTP(listener, apiv1.Handler(i.handler)))
+	go i.keepComparingApp()
 	return i, nil
 }
 
@@ -115,6 +126,7 @@ func (i *Instance) startNetwork(n Network) (err error) {
 	i.Net, err = p2p.New(i.ctx, p2p.Config{
 		Seed: secrets.Transport, Secret: secrets.Network, Handler: i.Node, Listen: n.Listen, MDNS: !n.NoMDNS,
 		Log: i.host.Log, Addrs: i.Node.KnownAddrs, Relay: n.Relay || secrets.Relay, Announce: n.Announce,
+		Name: i.hosting.Name,
 	})
 	if err != nil {
 		return err
