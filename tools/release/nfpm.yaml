@@ -14,5 +14,7 @@ contents:
   - {src: coop.desktop, dst: /usr/share/applications/coop.desktop}
   - {src: coop.svg, dst: /usr/share/icons/hicolor/scalable/apps/coop.svg}
   - {src: coop.service, dst: /usr/lib/systemd/user/coop.service}
+  - {src: Containerfile, dst: /usr/share/doc/coop/examples/Containerfile}
+  - {src: cloud-init.yaml, dst: /usr/share/doc/coop/examples/cloud-init.yaml}
   - {src: LICENSE, dst: /usr/share/doc/coop/copyright}
   - {src: NOTICES.txt, dst: /usr/share/doc/coop/NOTICES.txt}
