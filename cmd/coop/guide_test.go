@@ -106,13 +106,16 @@ func TestGuideSteps(t *testing.T) {
 
 func (p *guideUsers) create() {
 	p.ana, _ = p.start("ana")
-	p.step("Select **Explore a sample co-op**. Try anything: vote, pay someone or post an offer.")
+	p.step("Select **Explore a sample co-op**, then a kind of co-op, such as **Time bank**. " +
+		"Try anything: vote, order or pay someone.")
 	p.ana.press("Explore a sample co-op")
-	p.ana.wantText("This is a sample co-op.")
+	p.ana.press("Time bank")
+	p.ana.wantText("Sample co-op", "Guitar lesson")
 	p.step("When you have finished, select **Remove sample** at the top of any page.")
 	p.ana.press("Remove sample")
 
-	p.step("Select **Create a co-op**.")
+	p.step("Select **Create a co-op**. A template, if you choose one, fits the bylaws, the menus and the checklist " +
+		"to your kind of co-op.")
 	p.ana.press("Create a co-op")
 	p.step("Enter the **Name of the co-op** and **Your name**, and select a **Currency**. " +
 		"You can't change the currency later.")
