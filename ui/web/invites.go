@@ -49,6 +49,7 @@ type invitationCode struct {
 	Picture    template.HTML // the QR code
 	For        *api.Who      // the person whose device it adds or whose access it restores, or nil
 	Mine       bool          // whether that person is the user
+	Household  bool          // whether whoever joins with it shares the account of its issuer
 }
 
 // Until returns when the invitation expires.
@@ -64,6 +65,9 @@ func (c invitationCode) Grouped() string {
 }
 
 func showInvitations(v *api.View, r *visit) (out pageResult, err error) {
+	if r.typed("do") == "household" && r.err != nil {
+		return showHelpers(v, r) // which has that form
+	}
 	days := v.State.People.Bylaws.Number(member.InviteDays)
 	d := invitationsPage{DefaultDays: int(days), MemberCredit: memberCredit(v)}
 	d.AppAddress = v.State.People.Bylaws.Text(member.AppAddress)
@@ -97,7 +101,7 @@ func showInvitations(v *api.View, r *visit) (out pageResult, err error) {
 	d.Admins = displayNames(admins.Members)
 	everyone, err := api.MembersR.Answer(v, api.MembersQ{Page: api.Page{Limit: api.PageMost}})
 	for _, m := range everyone.Members {
-		if m.ID != v.Me.ID && m.Standing != "awaited" && !isFormer(m) {
+		if m.ID != v.Me.ID && m.Standing != "awaited" && !isFormer(m) && !m.WithoutDevice {
 			d.Others = append(d.Others, displayName(m))
 		}
 	}
@@ -112,7 +116,7 @@ func (v translator) readInvitation(view *api.View, code string) (*invitationCode
 	}
 	d := &invitationCode{Invite: i, Text: i.String(), Mine: i.Member == view.Me.ID}
 	if known, ok := view.State.People.Invites.Get(i.Key().Public()); ok {
-		d.UsesLeft = int(known.Uses - known.Used)
+		d.UsesLeft, d.Household = int(known.Uses-known.Used), view.State.People.ForHousehold(known)
 	}
 	if i.Member != (record.ID{}) {
 		who, err := api.MemberR.Answer(view, api.WhoQ{Who: i.Member.String()})
