@@ -102,7 +102,7 @@ release() {
 			export CC=$machine-linux-gnu-gcc
 			need "$CC" "gcc-${machine/_/-}-linux-gnu libc6-dev-$GOARCH-cross"
 		fi
-		cp cmd/coop/coop.desktop "$here/coop.service" "$dir"
+		cp cmd/coop/coop.desktop "$here"/{coop.service,Containerfile,cloud-init.yaml} "$dir"
 		cp ui/web/static/favicon.svg "$dir/coop.svg"
 		bin/coop man | gzip -9n >"$dir/coop.1.gz"
 		;;

@@ -26,7 +26,7 @@ var tellerMessages = Table{
 
 	// Warnings, and the advice that goes in their hints.
 	"minutes/out-of-reach": {
-		Text: "payments and votes cannot be confirmed because too few tellers are online. Offline: {0}",
+		Text: "payments and votes cannot be confirmed because too few tellers can be reached. Missing: {0}",
 		Hint: "{1}",
 	},
 	"minutes/stand-still": {
@@ -50,7 +50,7 @@ var tellerMessages = Table{
 		Text: "{0} can no longer confirm payments and votes, unless another of their devices takes over",
 		Hint: "{1}",
 	},
-	"tellers/out-of-reach": {Text: "these tellers are offline: {0}"},
+	"tellers/out-of-reach": {Text: "these tellers cannot be reached: {0}"},
 	"tellers/propose":      {Text: `coop proposal open --title "Choose tellers" --effect tellers:{0!,}`},
 	"tellers/silent":       {Text: "these tellers have been inactive for a month: {0}", Hint: "{1}"},
 
