@@ -1,0 +1,117 @@
+package host
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"coop/cmd/internal/remind"
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/node"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/push"
+	"coop/sync/replica"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// startReminders starts the desktop notifications and, on an always-on node, email and push.
+func (i *Instance) startReminders() {
+	ctx, stop := context.WithCancel(i.ctx)
+	var running sync.WaitGroup
+	i.cleanup = append(i.cleanup, running.Wait, stop)
+	folder := remind.Folder(keys.RemindersDir(i.home.Dir()))
+	if i.Public != nil {
+		origin := strings.TrimSuffix(i.Public.URL(), "/")
+		source := hostedCoop{i.Node, i.hosting.Name}
+		service := remind.Open(remind.Config{Folder: folder, Origin: origin, Source: source, Now: i.host.Now,
+			Log: i.host.Log, Pusher: push.NewSender(i.home.Secrets().Network, origin)})
+		i.Public.Handle(remind.Path, service)
+		i.Net.ServeReminders(func(from replica.SessionID, request []byte) ([]byte, error) {
+			device, err := source.deviceOf(ctx, from)
+			if err != nil {
+				return nil, err
+			}
+			return service.Answer(device.Member, device.Key, request)
+		})
+		running.Go(func() { service.Run(ctx) })
+	}
+	desktop := &remind.Desktop{Folder: folder, Settings: i.Node.Reminders.Settings, List: i.ownReminders,
+		Show: i.host.Session.Notify, Now: i.host.Now, Log: i.host.Log}
+	running.Go(func() { desktop.Run(ctx) })
+	i.Node.Reminders.TestDesktop = desktop.Test
+}
+
+func (i *Instance) ownReminders(ctx context.Context, l *words.Language) (remind.List, error) {
+	return readJoined(ctx, i.Node, func(d *desk.Desk) (remind.List, error) { return listReminders(d, l), nil })
+}
+
+func listReminders(d *desk.Desk, l *words.Language) remind.List {
+	items := api.ViewOf(d, words.Speaker{Language: l}).ReminderItems()
+	return remind.List{Coop: d.State.People.Name, Member: d.Me.Name, Items: items}
+}
+
+// readJoined returns what read makes of a node's view. It fails unless the node is in its co-op.
+func readJoined[T any](ctx context.Context, n *node.Node, read func(*desk.Desk) (T, error)) (none T, _ error) {
+	var out T
+	var failed error
+	if err := n.Read(ctx, func(d *desk.Desk) {
+		if failed = d.NotIn; d.State != nil && d.Joined {
+			out, failed = read(d)
+		}
+	}); err != nil {
+		return none, err
+	}
+	return out, failed
+}
+
+// hostedCoop is the [remind.Source] of the node that hosts under a name.
+type hostedCoop struct {
+	node *node.Node
+	name string
+}
+
+// checkAppointed fails unless the members have made this node their always-on node, and its records are current. With
+// a full disk, for example, it would remind people of what they have done long ago.
+func (c hostedCoop) checkAppointed(d *desk.Desk) error {
+	if people := d.State.People; !people.IsArchive(d.Device) || people.Bylaws.Text(member.HostName) != c.name {
+		return errors.New("this is not the co-op's always-on node")
+	}
+	if d.Broken != nil {
+		return d.Broken
+	}
+	return nil
+}
+
+// deviceOf returns the authorized device at the other end of a session.
+func (c hostedCoop) deviceOf(ctx context.Context, session replica.SessionID) (member.Device, error) {
+	return readJoined(ctx, c.node, func(d *desk.Desk) (member.Device, error) {
+		for _, p := range d.Peers {
+			if p.Session == session && d.State.People.Stands(p.Device) {
+				device, _ := d.State.People.Devices.Get(p.Device)
+				return device, c.checkAppointed(d)
+			}
+		}
+		return member.Device{}, errors.New("the peer is not a member's device")
+	})
+}
+
+func (c hostedCoop) Devices(ctx context.Context, id record.ID) ([]record.Key, error) {
+	return readJoined(ctx, c.node, func(d *desk.Desk) ([]record.Key, error) {
+		m, _ := d.State.People.Members.Get(id)
+		removed := func(device record.Key) bool { return !d.State.People.Stands(device) }
+		return slices.DeleteFunc(slices.Clone(m.Devices), removed), c.checkAppointed(d)
+	})
+}
+
+func (c hostedCoop) List(
+	ctx context.Context, device record.Key, ignored []record.ID, l *words.Language,
+) (remind.List, error) {
+	return readJoined(ctx, c.node, func(d *desk.Desk) (remind.List, error) {
+		return listReminders(d.OfDevice(device, ignored), l), c.checkAppointed(d)
+	})
+}
