@@ -25,6 +25,13 @@ var taskFormats = map[desk.TaskKind]taskFormat{
 	desk.TaskSettle: {
 		label: msg("conflict"), listAll: "coop listing list --mine", print: (*terminal).printSettleTask,
 	},
+
+	desk.TaskHelp:            {command: helperTaskCommand},
+	desk.TaskPrintStatements: {command: helperTaskCommand},
+	desk.TaskCountersign:     {command: helperTaskCommand},
+	desk.TaskRenewHelper:     {command: helperTaskCommand},
+	desk.TaskConfirmChange:   {command: helperTaskCommand},
+
 	desk.TaskRemoveDevice: {label: msg("device"), listAll: "coop device list", command: removeDeviceCommand},
 	desk.TaskPayExpense: {label: msg("to pay"), command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger instalment %s --line %d", task.Budget.Proposal.Short(), task.Budget.Line)
