@@ -47,7 +47,7 @@ var modules = []struct {
 	{joiningRules{}, member.Profiles}, {bankRules{}, member.Bookkeeping}, {fundRules{}, member.Bookkeeping},
 	{booksRules{}, member.Bookkeeping}, {allowanceRules{}, member.Allowances}, {invoiceRules{}, member.Invoices},
 	{categoryRules{}, member.Categories}, {yearRules{}, member.FinancialYears}, {hoursRules{}, member.HoursWorked},
-	{attachmentRules{}, member.Attachments},
+	{attachmentRules{}, member.Attachments}, {managedPollRules{}, member.ManagedPolls},
 	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {hostingRules{}, member.Hosting},
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
 }
