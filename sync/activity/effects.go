@@ -85,7 +85,7 @@ func (a *Actor) anyEffect(t tally.Type) []proposal.Effect {
 type effect = proposal.Effect
 
 // effectWriters has a row for each kind of effect. It returns the effect without its kind, or the effect's body.
-var effectWriters = merge(boardEffectWriters, classEffectWriters, map[string]writer{
+var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWriters, map[string]writer{
 	proposal.EffectMembers: func(a *Actor) any { return effect{Members: []record.ID{a.somebodyWho(isGuest).ID}} },
 	proposal.EffectArchive: func(a *Actor) any { return effect{Member: a.somebodyWho(isGuest).ID} },
 	proposal.EffectExpel:   func(a *Actor) any { return effect{Member: a.dispensable()} },
