@@ -55,7 +55,7 @@ func CheckCharges(c *coop.Coop) error {
 	s := c.State()
 	var refs []history.Ref
 	for _, kind := range []string{order.KindOpen, order.KindArticles, order.KindStanding, order.KindBasket,
-		order.KindLines, order.KindRelease, order.KindAnswer} {
+		order.KindLines, order.KindRelease, order.KindAnswer, coop.KindOnBehalf} {
 		for _, ref := range c.History().OfKind(kind) {
 			if id := c.Record(ref).ID; !s.Acts.Problems.Has(id) && !s.Deferred.Has(id) {
 				refs = append(refs, ref)
@@ -70,9 +70,9 @@ func CheckCharges(c *coop.Coop) error {
 	})
 	all := agreements{&s.Orders, map[order.Key]map[string]int64{}, map[order.Key]int64{}, map[order.Key]int64{}}
 	for _, ref := range refs {
-		r := c.Record(ref)
+		r, owner := coop.Unwrap(c.Record(ref))
 		device, _ := s.People.Devices.Get(r.Device)
-		all.add(s.People.Coop, device.Member, r)
+		all.add(s.People.Coop, cmp.Or(owner, device.Member), r)
 	}
 	charged := map[order.Key]int64{}
 	for id, p := range s.Ledger.Payments.All() {

@@ -6,8 +6,12 @@ import (
 	"coop/crdt/record"
 )
 
-// prepareJoining gives the village a guest to endorse, a suspension to end and an agreement to accept.
+// prepareJoining gives the village a member without a device, a guest to endorse,
+// a suspension to end and an agreement to accept.
 func (v *Village) prepareJoining() {
+	helpers := []member.HelperTerms{{Role: member.Treasurer, May: member.AllScopes}}
+	admission := member.DevicelessBody{Names: []string{"Mrs Lind"}, Helpers: helpers}
+	v.Decide(proposal.NewEffect(proposal.EffectDeviceless, admission))
 	v.admit("Guest")
 	suspended := v.admit("Suspended")
 	v.Decide(proposal.Effect{Kind: proposal.EffectMembers, Members: []record.ID{suspended}})

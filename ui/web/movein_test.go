@@ -35,10 +35,10 @@ func moveInPages(t *testing.T, ctx context.Context) {
 	pressLabelled(t, ctx, "Propose balances")
 	ana.Await("the proposal", func(d *desk.Desk) bool { return len(d.Open()) == 1 })
 	p := nodetest.Ask(ana, func(d *desk.Desk) proposal.Proposal { return *d.Open()[0] })
-	if len(p.Effects) != 1 || p.Title != "Opening balances from TimeOverflow" {
+	if len(p.Effects) != 2 || p.Title != "Opening balances from TimeOverflow" {
 		t.Errorf("%q has %d effects", p.Title, len(p.Effects))
 	}
-	wantText(t, a.get("/decisions/"+p.ID.String()), "carry over 2 balances", "Bo Lindqvist")
+	wantText(t, a.get("/decisions/"+p.ID.String()), "Cy and Di without a device", "carry over 3 balances", "Bo Lindqvist")
 	checkPages(t, ctx, a, map[string]string{
 		"movein-decision": "/decisions/" + p.ID.String(),
 		"movein":          "/books/move-in",
