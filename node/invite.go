@@ -23,13 +23,14 @@ type Invited struct {
 
 // Invite creates an invitation with which up to uses people can join. It is
 // valid for lasts, or for the period in the bylaws if lasts is zero. If asks is
-// set, a member must approve each join request.
+// set or the bylaws say so, a member must approve each join request.
 func (n *Node) Invite(ctx context.Context, uses int, lasts time.Duration, asks bool) (out Invited, err error) {
 	if uses < 1 || uses > member.MaxUses {
 		return out, reason.New("invite/uses", uses, member.MaxUses)
 	}
-	return n.invite(ctx, uses, lasts, func(_ *wish.Author, code member.Invite) ([]wish.Statement, error) {
-		body := member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks)
+	return n.invite(ctx, uses, lasts, func(a *wish.Author, code member.Invite) ([]wish.Statement, error) {
+		always := a.State.People.Bylaws.Text(member.JoinApproval) == member.ApproveAlways
+		body := member.NewInvite(code.Key().Public(), uint32(uses), code.Expires, asks || always)
 		return []wish.Statement{{Kind: member.KindInvite, Body: body}}, nil
 	})
 }

@@ -52,6 +52,13 @@ func coopSpeaker(d *desk.Desk, labels *desk.Labels, out words.Speaker) words.Spe
 	out.Now = d.Now
 	out.Name = func(id record.ID) string { return nameOf(s, labels, language, id) }
 	out.Device = func(key record.Key) string { return deviceName(d, labels, language, key) }
+	out.Listed = func(key record.Key) string {
+		if len(d.Me.Devices) == 1 && d.Me.Devices[0] == key {
+			return labels.Name(d.Me.ID) // as the others in the list are named
+		}
+		return deviceName(d, labels, language, key)
+	}
+	out.Remedy = d.Remedy
 	out.Decimals = func(a reason.Amount) string {
 		u, _ := s.People.Unit(a.Unit)
 		return ledger.FormatAmount(a.N, u)

@@ -124,6 +124,7 @@ func (f peopleHelpers) ProposalLinks(d personPage) (links []proposalLink) {
 	offer(d.Standing == "member" && !d.WithoutDevice, proposal.EffectRest, f.say("Propose marking as inactive"))
 	offer(d.Standing == "member" && f.Supports(member.Profiles), proposal.EffectSuspend, f.say("Propose a suspension"))
 	offer(d.Suspension != nil && d.Current(), proposal.EffectReinstate, f.say("Propose ending the suspension"))
+	offer(d.Standing == "associate", proposal.EffectArchive, f.say("Propose as an archive"))
 	offer(d.Current(), proposal.EffectExpel, f.say("Propose expulsion"))
 	offer(d.Standing == "expelled", proposal.EffectReadmit, f.say("Propose lifting the expulsion"))
 	return links
