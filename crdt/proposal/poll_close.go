@@ -6,6 +6,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/tally"
 )
 
 func (s *State) closePoll(people *member.State, r *record.Record) ([]record.ID, error) {
@@ -98,10 +99,16 @@ func (c sitting) closesWhenAllVoted() bool {
 }
 
 // AllVoted reports whether p need not wait for its deadline, because everyone has voted on its latest revision.
-// Proxies do not count, since their grantors may still vote.
+// Proxies do not count, since their grantors may still vote. An objection keeps a motion open, because the answer to
+// it is an amendment.
 func (s *State) AllVoted(p Proposal, poll Poll) bool {
 	if !poll.Procedure.WhenAllVoted || poll.Simple() && p.Silent() > 0 {
 		return false
+	}
+	for mark, n := range poll.Totals {
+		if n > 0 && poll.Type.Stance([]int{mark}) == tally.Blocking {
+			return false
+		}
 	}
 	return !slices.ContainsFunc(p.Voters, func(voter record.ID) bool {
 		return !contains(p.Gone, voter) && !s.votedOnLatest(poll, voter)

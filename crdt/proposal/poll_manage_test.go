@@ -171,7 +171,9 @@ func TestTellersCloseOnceEveryoneHasVoted(t *testing.T) {
 		w.closesAtOnce(id, want)
 		return id
 	}
-	try(pollTerms(tally.TypeConsent), true)
+	motion := try(pollTerms(tally.TypeConsent), true)
+	w.ballots(motion, "0")
+	w.closesAtOnce(motion, false) // an objection leaves time to amend it
 	draw := try(pollTerms(tally.TypeDraw), true)
 	w.closeRound(draw)
 	w.closesAtOnce(draw, false) // that would spoil the lot

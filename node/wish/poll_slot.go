@@ -38,10 +38,11 @@ func parseDeadline(typed string) (int64, error) {
 // until is 0.
 func parseSlot(typed string) (from, until int64, err error) {
 	start, end, hasEnd := strings.Cut(strings.ReplaceAll(strings.TrimSpace(typed), "–", "-"), "..")
-	oneDay := !hasEnd
+	endsAtClock := false
 	if day, clocks, _ := strings.Cut(start, " "); !hasEnd && strings.Contains(clocks, "-") {
 		first, last, _ := strings.Cut(clocks, "-")
 		start, end, hasEnd = day+" "+first, day+" "+last, true
+		endsAtClock = last != ""
 	}
 	begins, ok := parseMoment(start)
 	if !ok || begins.UnixMilli() < 1 {
@@ -51,7 +52,7 @@ func parseSlot(typed string) (from, until int64, err error) {
 		return begins.UnixMilli(), 0, nil
 	}
 	ends, ok := parseMoment(end)
-	if next := ends.AddDate(0, 0, 1); ok && oneDay && next.Sub(begins) <= maxOvernight {
+	if next := ends.AddDate(0, 0, 1); ok && endsAtClock && next.Sub(begins) <= maxOvernight {
 		ends = next
 	}
 	switch {

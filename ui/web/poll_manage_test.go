@@ -123,7 +123,7 @@ func TestVoidVotesAreExplained(t *testing.T) {
 	bo.post(simple, "do", "vote", "option", "yes")
 	c.sync()
 	checkPageTexts(t, ana, election, "Leading: Farm", "!Elected", "!at risk")
-	bo.Does(wish.Leave{})
+	bo.Does(wish.Leave{Coop: "Willow Street"})
 	ana.Await("Bo has left", func(d *desk.Desk) bool { return len(d.State.People.Voters()) == 3 })
 	c.houses = append(c.houses[:1], c.houses[2:]...)
 	for _, at := range []string{election, simple} {
