@@ -91,7 +91,9 @@ func (d *Desk) electBoardTasks() (list TaskList) {
 // renewBoardTasks tells a board's members when less than a tenth of its total is left.
 func (d *Desk) renewBoardTasks() (list TaskList) {
 	for _, b := range d.Boards() {
-		renews := func(e proposal.Effect) bool { return e.Kind == proposal.EffectBoardRenew && text.Same(e.Name, b.Name) }
+		renews := func(e proposal.Effect) bool {
+			return e.Kind == proposal.EffectBoardRenew && text.Same(e.Name, b.Name)
+		}
 		proposed := func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, renews) }
 		if d.Me.SitsOn(b) && 10*b.Left() < b.Total && !slices.ContainsFunc(d.Open(), proposed) {
 			list.Tasks = append(list.Tasks, Task{

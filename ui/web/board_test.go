@@ -1,0 +1,128 @@
+package web_test
+
+import (
+	"context"
+	"html"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+
+	"coop/crdt/member"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+func init() {
+	pageGroups = append(pageGroups, pageGroup{"boards", boardPages})
+	moreForms = append(moreForms, classForms)
+}
+
+// previewFromLink follows the link with a label to the form of a proposal, and sends that form.
+func (p *testUser) previewFromLink(t *testing.T, path, label string, fields ...string) (at, page string) {
+	t.Helper()
+	link := regexp.MustCompile(`href="(/decisions/[^"]*)">` + label + `</a>`).FindStringSubmatch(p.get(path))
+	if link == nil {
+		t.Fatalf("%s has no link %q:\n%s", path, label, mainText(p.get(path)))
+	}
+	at = html.UnescapeString(link[1])
+	return at, p.proceed(t, at, p.get(at), "look", append(fields, "title", label)...)
+}
+
+// proposeFromLink is like previewFromLink for Ana, who then opens the proposal. It returns the proposal's path.
+func (c pollCoop) proposeFromLink(t *testing.T, path, label string, fields ...string) string {
+	t.Helper()
+	defer c.sync()
+	at, preview := c.people[0].previewFromLink(t, path, label, fields...)
+	return pagePath(c.people[0].proceed(t, at, preview, "open"))
+}
+
+// sayYes has the people with the given indexes vote for a proposal.
+func (c pollCoop) sayYes(at string, voters ...int) {
+	for _, i := range voters {
+		c.people[i].post(at, "do", "vote", "option", "yes")
+	}
+	c.sync()
+}
+
+// TestBoardOnPages creates a board, elects it, has it decide, and recalls it.
+func TestBoardOnPages(t *testing.T) {
+	c := newEuroCoop(t, "Bo", "Chi", "Dee")
+	ana, bo, dee := c.people[0], c.people[1], c.people[3]
+	c.sayYes(c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "3", "unit", "euro", "total", "520"), 0, 1, 2)
+	checkPageTexts(t, dee, "/", "too few members to decide")
+	c.sayYes(c.proposeFromLink(t, "/roles", "Call for nominations"), 1, 2, 3)
+	c.closeAll()
+	othersVote(c.people, c.proposeFromLink(t, "/roles", "Start the election"), "place-1=1")
+	c.closeAll()
+	checkPageTexts(t, ana, "/boards", "Seats filled: 3 of 3", "End of term:", "€520.00 left")
+	checkPageTexts(t, ana, "/roles", "re-elected at a meeting")
+
+	_, page := ana.previewFromLink(t, "/boards", "Budgets", "who", "Dee", "amount", "501", "unit", "euro", "for", "Roof")
+	wantText(t, page, "can approve up to €500.00 per decision")
+	budget := c.proposeFromLink(t, "/boards", "Budgets", "who", "Dee", "amount", "500", "unit", "euro", "for", "Roof")
+	checkPageTexts(t, ana, budget, "Who decides: Board", "only the members of", "2 more yes votes")
+	checkPageTexts(t, dee, budget, "it concerns you")
+	c.sayYes(budget, 1, 2)
+	checkPageTexts(t, ana, budget, "€500.00 counted towards its total")
+	checkPageTexts(t, bo, "/", "which has €20.00 left")
+	if found := bo.get("/find?q=board"); !strings.Contains(found, "/boards/"+member.NameID("Board").String()) {
+		t.Errorf("the search does not find the board:\n%s", mainText(found))
+	}
+
+	c.sayYes(c.proposeFromLink(t, "/boards", "Renew the total"), 0, 1, 2)
+	c.sayYes(c.proposeFromLink(t, "/boards", "Reduce its powers", "ceiling", "100"), 0, 1, 2)
+	c.sayYes(c.proposeFromLink(t, "/boards", "Recall its members"), 0, 1, 2)
+	checkPageTexts(t, ana, "/boards", "Seats filled: 0 of 3", "€100.00", "€520.00 left", "Disputes")
+}
+
+var threeClasses = []string{"class:Users,voting", "class:Workers,voting,5 euro,80", "class:Investors,non-voting"}
+
+func TestClassesOnPages(t *testing.T) {
+	c := newEuroCoop(t, "Bo", "Chi", "Dee")
+	ana, bo, dee := c.people[0], c.people[1], c.people[3]
+	c.sayYes(c.proposeFromLink(t, "/classes", "Propose a new class", "name", "Users"), 0, 1, 2)
+	nodetest.Decide(append(threeClasses, "class-move:Workers,Bo"), c.houses...)
+	checkPageTexts(t, ana, pageOfPerson(c.houses[1]), "Class of member: Workers")
+
+	dee.proceed(t, "/classes", dee.get("/classes"), "consent")
+	c.sync()
+	c.sayYes(c.proposeFromLink(t, "/classes", "Move people here"), 0, 1, 2)
+	checkPageTexts(t, dee, "/classes", "You are in this class. Its members have no vote.", "!Propose")
+
+	at := c.proposeFromLink(t, "/boards", "Propose a new board", "name", "Board", "seats", "2", wish.SeatsField("Workers"), "1")
+	checkPageTexts(t, dee, at, "your class of member has no vote")
+	bo.post(at, "do", "vote", "option", "no")
+	c.sync()
+	c.sayYes(at, 0, 2)
+	checkPageTexts(t, ana, at, "Users 2 of 2 have voted. Yes: 2 · No: 0", "Workers 1 of 1 have voted. Yes: 0 · No: 1")
+	checkPageTexts(t, ana, "/boards", "Elected by the class", "Seats filled: 0 of 1", "Seats filled: 0 of 2")
+}
+
+// boardPages visits the pages of boards and classes for [TestPages].
+func boardPages(t *testing.T, ctx context.Context) {
+	c := newEuroCoop(t, "Bo")
+	ana, b := c.houses[0], c.people[0]
+	nodetest.Decide(append(threeClasses, "class-move:Workers,Bo", "board:Board,2+Workers=1,24,all,500 euro,5000"), c.houses...)
+	nodetest.Decide([]string{"office:Ana,board", "office:Bo,board"}, c.houses...)
+	decision := "/decisions/" + ana.Does(wish.OpenProposal{Title: "Roof", Board: "Board", Effects: []string{"fund:Roof,400 euro"}}).String()
+	poll := "/decisions/" + ana.Does(wish.OpenProposal{Title: "A party"}).String()
+	c.sync()
+	c.sayYes(decision, 0, 1)
+	c.sayYes(poll, 1)
+	run(t, ctx, chromedp.Navigate(b.baseURL+b.server.Ticket()))
+	checkPages(t, ctx, b, map[string]string{
+		"boards": "/boards", "board": "/boards/" + member.NameID("Board").String(), "board-decision": decision,
+		"board-form": "/decisions/new?what=board", "board-budget": "/decisions/new?what=budget&board=Board",
+		"classes": "/classes", "class": "/classes/" + member.NameID("Users").String(), "class-results": poll,
+	})
+}
+
+func classForms(t *testing.T, covered map[string]bool) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana", "euro")
+	nodetest.Decide(threeClasses, ana)
+	a := formTrial{openAsMember(t, ana), t, covered}
+	a.send("/classes", "consent")
+	a.send("/classes", "withdraw")
+}
