@@ -73,7 +73,7 @@ func previewSuccession(old *start.Old, name string) (out succession, err error) 
 		Accounts: ownAccounts(old, f.Units), Rules: s.People.Rules,
 	}
 	rest := make([]int64, len(f.Units))
-	for _, p := range f.Opening {
+	for _, p := range append(f.Opening, devicelessAccounts(old, f.Units)...) {
 		standing := member.StatusAssociate
 		if p.Member {
 			standing = member.StatusMember
@@ -91,6 +91,22 @@ func previewSuccession(old *start.Old, name string) (out succession, err error) 
 	slices.SortStableFunc(out.People, func(a, b successor) int { return byName(a.Name, b.Name) })
 	out.Treasury = successor{member.Treasury, "", formatAmounts(f.Units, rest)}
 	return out, nil
+}
+
+// devicelessAccounts returns the members without a device, whom the successor's first decisions bring along.
+func devicelessAccounts(old *start.Old, units []member.Unit) (all []member.Opening) {
+	for id, m := range old.State.People.Members.All() {
+		if !m.WithoutDevice() || m.Gone() {
+			continue
+		}
+		o := member.Opening{Name: m.Name, Member: true}
+		for _, u := range units {
+			account := old.State.Ledger.Account(ledger.AccountKey{Unit: u.Code, Owner: id})
+			o.Balances = append(o.Balances, account.Balance)
+		}
+		all = append(all, o)
+	}
+	return all
 }
 
 // formerAccounts returns the former members whose balance is not zero.

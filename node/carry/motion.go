@@ -199,6 +199,6 @@ func (m motion) open(a *wish.Author) ([]wish.Statement, error) {
 		}
 		b.Doc, b.Version = d.ID, a.Coop.Library().Version(d.ID)
 	}
-	body, err := proposal.Open(people, a.Me.ID, b)
-	return []wish.Statement{{Kind: proposal.KindOpen, Body: body}}, err
+	kind, body, err := proposal.OpenRecord(people, a.Me.ID, b)
+	return []wish.Statement{{Kind: kind, Body: body}}, err
 }
