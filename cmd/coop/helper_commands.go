@@ -53,7 +53,8 @@ func bindHelper(helper, of *string, in *inputs) {
 }
 
 func bindPowers(p *wish.Powers, in *inputs) {
-	in.StringArrayVar(&p.Limits, "limit", nil, "the total that a helper may spend until it is renewed (once per currency)")
+	in.StringArrayVar(&p.Limits, "limit", nil,
+		"the total that a helper may spend until it is renewed (once per currency)")
 	in.StringSliceVar(&p.May, "may", nil, "what a helper may do: order, pay, trade, shifts (default: all)")
 }
 
@@ -156,7 +157,7 @@ func printHelpers(t *terminal, out api.HelpersA) {
 	if rows == nil {
 		t.note("There are no helpers.")
 	} else {
-		t.printTable([]string{"ACCOUNT", "HELPER", "MAY", "TOTAL", "LEFT", "UNIT"}, rows)
+		t.printTable([]string{"ACCOUNT", "HELPER", "MAY", "TOTAL", "LEFT", "CURRENCY"}, rows)
 	}
 	printWaitingChange(t, out.Change)
 }

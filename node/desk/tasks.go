@@ -180,7 +180,8 @@ func (d *Desk) voteTasks() (list TaskList) {
 // awaitingAnswer returns the payments that the user has to accept and the requests that the user is asked to pay.
 func (d *Desk) awaitingAnswer() (pending []ledger.Payment) {
 	for _, p := range d.State.Ledger.Pending(d.Me.ID) {
-		if p.Answerer() == d.Me.ID {
+		forOfficer := p.To == d.Own().Me.ID && d.Me.WithoutDevice() // a helper cannot pay their own request
+		if p.Answerer() == d.Me.ID && !forOfficer {
 			pending = append(pending, p)
 		}
 	}

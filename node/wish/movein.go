@@ -33,7 +33,7 @@ type MoveIn struct {
 	Assign map[string]string `json:"assign,omitempty"`
 
 	WithoutDevice bool     `json:"without_device,omitempty"` // admit those who match nobody, without a device
-	Helpers       []string `json:"helpers,omitempty"`        // their helpers, each a name or role:NAME; default: the user
+	Helpers       []string `json:"helpers,omitempty"`        // their helpers, as names or roles; default: the user
 	Powers
 }
 

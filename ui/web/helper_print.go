@@ -35,6 +35,7 @@ type printedNotice struct {
 	Title, Place, Text string
 	At                 time.Time     // when the meeting starts, or voting ends
 	Proposal           *api.Proposal // nil for a meeting
+	Items              []string      // the titles of a meeting's proposals
 }
 
 // recipients returns the people on the requested page, and sets d.More.
@@ -64,7 +65,8 @@ func showHelperStatements(v *api.View, r *visit) (out pageResult, err error) {
 			}
 			s := statementPage{Since: d.Month, Until: d.Month.AddDate(0, 1, -1)}
 			s.StatementA, err = wholeStatement(v, api.StatementQ{
-				Who: who.ID.String(), Unit: unit, From: s.Since.Format(time.DateOnly), To: s.Until.Format(time.DateOnly),
+				Who: who.ID.String(), Unit: unit,
+				From: s.Since.Format(time.DateOnly), To: s.Until.Format(time.DateOnly),
 			})
 			if err != nil {
 				return out, err
@@ -81,8 +83,13 @@ func showHelperNotices(v *api.View, r *visit) (out pageResult, err error) {
 	var meetings []printedNotice
 	for _, m := range v.ComingMeetings() {
 		agenda, _ := v.MeetingText(m.Doc, m.Agenda) // the notice is still needed if that cannot be read
-		meetings = append(meetings,
-			printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)})
+		n := printedNotice{Title: m.Title, Place: m.Place, Text: agenda, At: time.UnixMilli(m.Start)}
+		for _, p := range v.Open() {
+			if v.State.Proposals.PollOf(p.ID).Meeting == m.ID {
+				n.Items = append(n.Items, v.DisplayTitle(*p))
+			}
+		}
+		meetings = append(meetings, n)
 	}
 	for _, who := range d.recipients(v, r.URL.Query()) {
 		for _, n := range meetings {

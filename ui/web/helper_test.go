@@ -63,7 +63,7 @@ func helperForms(t *testing.T, covered map[string]bool) {
 	wantText(t, f.get("/"), "Mrs Lind has no device and no helper")
 	f.send(at, "add", "helper", bo.See().Me.ID.String())
 	f.send(at, "change", "what", "name", "name", "Eva Lind")
-	f.send("/helpers/new", "propose", "names", "Mr Roy")
+	f.send("/helpers/new", "propose", "names", "Mr Roy", "helper", "role:treasurer")
 }
 
 func TestHelperForms(t *testing.T) { helperForms(t, map[string]bool{}) }
@@ -76,6 +76,9 @@ func TestHelperFormKeepsItsAccount(t *testing.T) {
 		form, _ := fillForm(t, "/money/pay", bo.get("/money/pay?acting="+lind), "look", "to", "treasury", "amount", amount)
 		form, _ = fillForm(t, "/money/pay", bo.submit(form), "sign")
 		return form
+	}
+	if strings.Contains(bo.get("/"), "needs an answer") {
+		t.Error("Bo is asked to answer his own request")
 	}
 	first, second := review("1"), review("2")
 	for _, path := range []string{"/", "/orders", "/deals", "/shifts", "/shop", "/top-up", "/owed", "/money/statement"} {
@@ -107,7 +110,7 @@ func TestSweepEveryoneTakesPart(t *testing.T) {
 		ana: openMoneyTab(t, ctx, ana), bo: openMoneyTab(t, ctx, others[0]), chi: openMoneyTab(t, ctx, others[1]),
 	}, street}
 	run(t, ctx, chromedp.EmulateViewport(375, 800))
-	nodetest.Decide([]string{"office:Chi,auditor", "office:Bo,coordinator"}, y.houses[:2]...)
+	nodetest.Decide([]string{"office:Chi,auditor", "office:Bo,moderator"}, y.houses[:2]...)
 	nodetest.AwaitSame(y.houses...)
 	y.moveIn()
 	y.bookHours()
@@ -144,7 +147,7 @@ func (y everyone) moveIn() {
 		y.ana.wantText(want)
 	}
 	preview("New members without a device: 97.")
-	y.submit(y.ana, "import", "helper", "role:coordinator")
+	y.submit(y.ana, "import", "helper", "role:moderator")
 	preview("0 new, 0 unmatched, 98 already")
 	y.voteFor()
 	preview("0 new, 0 unmatched, 96 already")
