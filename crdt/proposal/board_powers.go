@@ -11,7 +11,7 @@ import (
 	"coop/crdt/record"
 )
 
-// stake is what an effect would grant if it were applied now, and whose accounts it concerns.
+// stake holds the amount that an effect would grant now, and the owners of the accounts that it concerns.
 type stake struct {
 	unit     string
 	amount   int64 // minor units
