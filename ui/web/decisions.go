@@ -157,7 +157,7 @@ func showDecision(v *api.View, r *visit) (pageResult, error) {
 	}
 	d.Known, d.Copies = v.Provenance(p.ID)
 	out := pageResult{file: "decision", title: "{0}", titleArg: p.DisplayTitle, data: d,
-		live: "state item managed effects tally ended papers amendment-list votes comments progress known"}
+		live: "state item managed effects decider tally ended papers amendment-list votes comments progress known"}
 	if !d.IsSimple() {
 		out.live, out.style = out.live+" count", "polls"
 	}
