@@ -114,7 +114,7 @@ func (s *State) CheckSeconder(people *member.State, p Proposal, by member.Member
 	return cmp.Or(p.checkVoter(by, Ballot{}), people.CheckNotSuspended(by.ID))
 }
 
-// isSubject reports whether m stands in p, or one of its effects names m or a device of theirs.
+// isSubject reports whether m is a candidate in p, or one of its effects names m or a device of theirs.
 func (s *State) isSubject(p Proposal, m member.Member) bool {
 	poll := s.PollOf(p.ID)
 	vote, _ := s.Voted(p.ID, m.ID)

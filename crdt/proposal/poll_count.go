@@ -59,8 +59,8 @@ func (poll Poll) CountNothing(p Proposal) Counting {
 // contest returns the input of a count, without its electorate.
 func (poll Poll) contest(rule Rule) tally.Contest {
 	c := tally.Contest{
-		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top, Majority: poll.Method(rule),
-		Excluded: poll.Excluded, Seed: poll.Seed(),
+		Type: poll.Type, Clauses: poll.Clauses.forCount(), Seats: poll.Seats, Top: poll.Top,
+		Majority: poll.Method(rule), Excluded: poll.Excluded, Seed: poll.Seed(),
 	}
 	c.Clauses.NoTie = poll.Procedure.NoTie
 	for i, o := range poll.Choices {

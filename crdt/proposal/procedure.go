@@ -23,7 +23,7 @@ type Procedure struct {
 	WhenAllVoted bool     // whether tellers close it as soon as everyone has voted
 	Changes      []Change // what its author has changed, oldest first
 	Request      Change   // the change that waits for a second member, or zero
-	Offset       int64    // the seconds by which its author's zone is ahead of UTC at its first option; no rule reads it
+	Offset       int64    // its author's offset from UTC at its first option, in seconds; no rule reads it
 }
 
 // Method returns the majority that the poll needs, given the rule of its proposal. An ordinary poll among options

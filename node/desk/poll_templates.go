@@ -15,7 +15,7 @@ import (
 // MaxPollTemplates is how many of one person's templates are shown, newest first.
 const MaxPollTemplates = 20
 
-// PollOutline is what a template keeps of a poll. As JSON, it is also the file that shares it with another co-op.
+// PollOutline is the content of a template. As JSON, it is also the file that shares it with another co-op.
 type PollOutline struct {
 	Name    string   `json:"name"`
 	Type    string   `json:"type,omitempty"` // simple by default

@@ -33,10 +33,26 @@ func showManagement(v *api.View, r *visit) (out pageResult, err error) {
 	return pageResult{file: "poll-manage", title: "Manage vote", style: "polls", data: p}, err
 }
 
-// managePoll signs a form that has the fields of W, and returns to the poll.
-func managePoll[W wish.Wish](v *visit) (string, error) {
-	_, err := signForm[W]("proposal")(v)
+// changePoll executes a command, and returns to the poll's page.
+func (v *visit) changePoll(w wish.Wish) (string, error) {
+	_, err := v.do(w)
 	return "/decisions/" + v.PathValue("id"), err
+}
+
+func extendPoll(v *visit) (string, error) {
+	w, err := decodeForm[wish.ExtendProposal](v, "proposal")
+	if err != nil {
+		return "", err
+	}
+	return v.changePoll(w)
+}
+
+func withdrawPoll(v *visit) (string, error) {
+	return v.changePoll(wish.WithdrawPoll{Proposal: v.PathValue("id"), Note: v.typed("note")})
+}
+
+func remindVoters(v *visit) (string, error) {
+	return v.changePoll(wish.RemindVoters{Proposal: v.PathValue("id")})
 }
 
 func addPollOption(v *visit) (string, error) {
@@ -44,8 +60,7 @@ func addPollOption(v *visit) (string, error) {
 	if posted := v.pollOptions(); len(posted) > 0 {
 		w.Text, w.When, w.Person = posted[0].Text, posted[0].When, posted[0].Person
 	}
-	_, err := v.do(w)
-	return "/decisions/" + w.Proposal, err
+	return v.changePoll(w)
 }
 
 func secondChange(v *visit) (string, error) {

@@ -107,7 +107,7 @@ func TestTimePollBecomesAMeeting(t *testing.T) {
 	othersVote(c.people, at, "mark-3=2")
 	c.awaitResult(at)
 	checkPageTexts(t, bo, at, "Voting ended early because everyone had voted.", "!Not started")
-	wantText(t, ana.post(at, "do", "meet"), "Party", "11 July 2031", "22:00", "02:00")
+	wantText(t, ana.post(at, "do", "meet"), "Party", "11 July 2031", "22:00", "12 July 2031")
 	checkPageTexts(t, ana, at, "View meeting", "!Call a meeting on this date")
 }
 

@@ -13,8 +13,8 @@ var pollSection = section{
 			"open": openPoll,
 		}},
 		{"/decisions/{id}/manage", showManagement, actions{
-			"extend": managePoll[wish.ExtendProposal], "withdraw": managePoll[wish.WithdrawPoll],
-			"remind": managePoll[wish.RemindVoters], "option": addPollOption, "template": savePollTemplate,
+			"extend": extendPoll, "withdraw": withdrawPoll,
+			"remind": remindVoters, "option": addPollOption, "template": savePollTemplate,
 		}},
 		{templatesPath, showPollTemplates,
 			actions{"import": importPollTemplate, "delete": signForm[wish.DeletePollTemplate](noID)}},
@@ -30,7 +30,8 @@ var pollSection = section{
 	subjects: map[string]subject{"discussion": {"/discussions/", "message-circle"}},
 	errorFields: errorFields{
 		"deadline": {"closes"}, "manage/not-later": {"closes"}, "manage/too-late": {"closes"}, "date": {"time"},
-		"option": {"options", "day"}, "template/name": {"name"}, "template/file": {tableField},
+		"meeting/start": {"time"},
+		"option":        {"options", "day"}, "template/name": {"name"}, "template/file": {tableField},
 		"amend/no-change": {"text"}, "ballot": {"option", "mark-1", "place-1"}, "choice": {"mark-1", "place-1"},
 		"election/end-of-term": {"until"}, "election/no-role": {"role"}, "poll/option": {"options", "day", "effect-*"},
 		"poll/same-options": {"options", "day"}, "poll/seats": {"seats"},

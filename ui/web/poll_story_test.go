@@ -218,7 +218,7 @@ func (w workerCoop) voteForBoard(meeting string) (election string) {
 // checkBoard checks the result. The quota is two votes, and Bo and Emeka win on transfers alone.
 func (w workerCoop) checkBoard(election string) {
 	w.visit(w.bo, election)
-	awaitMainText(w.t, w.ctx, "Decided", "2 votes guarantee a seat",
+	awaitMainText(w.t, w.ctx, "Decided", "guarantees a seat: 2.",
 		"Stage 2: the votes that Ana does not need go to their next choices. Elected: Bo")
 	w.visit(w.bo, "/roles")
 	awaitMainText(w.t, w.ctx, "The term ends on")

@@ -235,7 +235,7 @@ func TestProxiesOnPages(t *testing.T) {
 	wantText(t, bo.get(at), "the vote of Ana counts for you")
 	ana.post(at, "do", "vote", "option", "consent")
 	c.closeAll()
-	wantText(t, bo.get(at), "Ana voted for Bo.", "2 of 2 have voted")
+	wantText(t, bo.get(at), "Ana voted on behalf of Bo.", "2 of 2 have voted")
 }
 
 func pollForms(t *testing.T, covered map[string]bool) {
@@ -249,7 +249,7 @@ func pollForms(t *testing.T, covered map[string]bool) {
 	a.send(refused, "refuse")
 	a.send(refused, "promote")
 	a.send(a.send(at+"/amend", "amend", "text", "Build a small shed."), "accept")
-manageForms(c, a)
+	manageForms(c, a)
 }
 
 func TestPollFormsSignOnce(t *testing.T) { pollForms(t, map[string]bool{}) }
@@ -285,12 +285,12 @@ func pollPages(t *testing.T, ctx context.Context) {
 		"poll-preview": "/decisions/ask?for=approve with do=attach&title=Stock&options=Eggs%0AMilk&target=Eggs&kind=task" +
 			"&effect-who=Bo&effect-work=Order+eggs",
 	}
-ana.post(date+"/manage", "do", "option", "day", "2031-07-11", "start", "22:00", "end", "02:00")
-template := ana.Does(wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: "Weekly check", Type: "check"}})
-pages["poll-manage"], pages["poll-templates"], pages["poll-discussions"] = date+"/manage", "/poll-templates", "/discussions"
-pages["poll-discussion"] = "/discussions/" + ana.Does(wish.StartDiscussion{Title: "Parking", Text: "It is tight."}).String()
-checkDownloads(t, ana, "/poll-templates/"+template.String())
-checkDragging(t, ctx, ana.baseURL+logo)
+	ana.post(date+"/manage", "do", "option", "day", "2031-07-11", "start", "22:00", "end", "02:00")
+	template := ana.Does(wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: "Weekly check", Type: "check"}})
+	pages["poll-manage"], pages["poll-templates"], pages["poll-discussions"] = date+"/manage", "/poll-templates", "/discussions"
+	pages["poll-discussion"] = "/discussions/" + ana.Does(wish.StartDiscussion{Title: "Parking", Text: "It is tight."}).String()
+	checkDownloads(t, ana, "/poll-templates/"+template.String())
+	checkDragging(t, ctx, ana.baseURL+logo)
 	if *review != "" {
 		pages["poll-consent"], pages["poll-list"] = motion, "/decisions"
 	}
