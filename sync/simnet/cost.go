@@ -151,7 +151,8 @@ func (n *Node) checkCost() {
 	}
 }
 
-// checkCloses checks that an honest teller closes no proposal within a day of its first appearance.
+// checkCloses checks that an honest teller closes no proposal within a day of its first appearance, unless
+// everyone has voted.
 func (n *Node) checkCloses(stored []*record.Record) {
 	w := n.w
 	for _, r := range stored {
@@ -162,7 +163,7 @@ func (n *Node) checkCloses(stored []*record.Record) {
 			continue
 		}
 		for _, id := range closedBy(r) {
-			if open := w.now.Sub(w.opened[id]); open < 24*time.Hour-time.Second {
+			if open := w.now.Sub(w.opened[id]); open < 24*time.Hour-time.Second && !n.mayCloseEarly(id) {
 				w.fail(RulePower, "%s closes %s after %v", n.name, id.Short(), open)
 			}
 		}
@@ -215,4 +216,14 @@ func (w *World) allowAll() {
 		}
 		n.commit()
 	}
+}
+
+// mayCloseEarly reports whether a poll may close once everyone has voted, and the node holds a ballot of each voter.
+func (n *Node) mayCloseEarly(id record.ID) bool {
+	s := n.coop.State().Proposals
+	p, _ := s.Proposals.Get(id)
+	silent := func(voter record.ID) bool {
+		return !slices.Contains(p.Gone, voter) && !s.Ballots.Has(proposal.BallotKey{Proposal: id, Voter: voter})
+	}
+	return s.PollOf(id).Procedure.WhenAllVoted && !slices.ContainsFunc(p.Voters, silent)
 }
