@@ -79,6 +79,7 @@ func (h *Host) start(
 	if err := i.startPublic(); err != nil {
 		return nil, err
 	}
+	i.startReminders()
 	process := api.Process{
 		Down: stop, Open: i.ui.address, Examine: i.Net.Examine, Relaying: i.Net.Relaying, SetRelay: i.setRelay,
 		Hosting: i,
