@@ -43,8 +43,8 @@ func (n *Node) MeetHost(ctx context.Context, name, addr string) (device record.K
 	return device, "", reason.New("host/not-invited", name)
 }
 
-// deviceOfPeer returns the device with a peer id if it is authorized or has asked to join, and otherwise zero. The owner
-// of one that has asked has only a root key.
+// deviceOfPeer returns the device with a peer id if it is authorized or has asked to join, and otherwise zero. The
+// owner of one that has asked has only a root key.
 func deviceOfPeer(d *desk.Desk, id string) (device record.Key, owner member.Member) {
 	for _, p := range d.Peers {
 		if !strings.HasSuffix(d.Where[p.Session], id) {

@@ -65,7 +65,8 @@ func (t *terminal) addHost(ctx context.Context, name string, w wish.AddHost, yes
 		return reason.New("host/no-app", found.Name)
 	}
 	if t.note("  verification code: %s", found.Code); !yes {
-		err := t.confirm(msg("Did the node print the same four words?"), msg("compare the verification code first"), false)
+		err := t.confirm(msg("Did the node print the same four words?"),
+			msg("compare the verification code first"), false)
 		if err != nil {
 			return err
 		}

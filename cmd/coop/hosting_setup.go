@@ -171,7 +171,7 @@ func (t *terminal) runHost(ctx context.Context, f hostFlags) error {
 		return t.printResult(hostSetUp{f.Name, dir, code}, func() {})
 	}
 	t.photosMiB, t.noBrowser = archivePhotosMiB, true
-	return t.up(ctx, networkFlags{}, false)
+	return t.up(ctx, networkFlags{}, true)
 }
 
 // joinAsHost makes sure that the folder has a join request, and returns its verification code.
