@@ -95,7 +95,10 @@ func (d *Desk) roomSignTasks() (list TaskList) {
 		}
 		a, _ := s.Assemblies.Get(m.ID)
 		ask(a.Roll, counts, Task{What: reason.New("task/room-roll", m.ID), About: m.ID})
-		for _, id := range slices.DeleteFunc(s.PollsOfMeeting(m.ID), func(id record.ID) bool { return !s.Unclosed(id) }) {
+		for _, id := range s.PollsOfMeeting(m.ID) {
+			if !s.Unclosed(id) {
+				continue
+			}
 			item, _ := s.Items.Get(id)
 			p, _ := s.Proposals.Get(id)
 			ask(item.Close, m.Signs(d.Me.ID), Task{What: reason.New("task/room-close", id), Proposal: &p})

@@ -21,7 +21,7 @@ type CallMeeting struct {
 	Agenda    string `json:"agenda"`          // in Markdown
 	Chair     string `json:"chair,omitempty"` // a name or ID; the user by default
 	Secretary string `json:"secretary"`       // a name or ID
-	End       string `json:"end,omitempty"`   // a time such as "21:00", or a date and time; three hours later by default
+	End       string `json:"end,omitempty"`   // a time such as "21:00", or a date and time; 3 hours later by default
 }
 
 func (w CallMeeting) Statements(a *Author) ([]Statement, error) {

@@ -159,7 +159,8 @@ func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
 	}
 	marks, err := a.itemReader(poll).marks(w.Choices)
 	return fieldStatement(proposal.KindProxyBallot, proposal.ProxyBallotBody{
-		Poll: p.ID, Revision: poll.Revision, Marks: narrowMarks(marks), Reason: text.Line(w.Reason), Grantor: grantor.ID,
+		Poll: p.ID, Revision: poll.Revision, Marks: narrowMarks(marks), Reason: text.Line(w.Reason),
+		Grantor: grantor.ID,
 	}), err
 }
 

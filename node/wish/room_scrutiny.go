@@ -171,7 +171,7 @@ func (r ballotReader) totals(typed []string) ([]uint32, error) {
 		at := strings.LastIndex(one, "=")
 		n, err := strconv.ParseUint(strings.TrimSpace(one[at+1:]), 10, 31)
 		if at < 0 || err != nil {
-			return nil, reason.New("room/total", one)
+			return nil, reason.New("room/total", one[at+1:])
 		}
 		marks := []int{0}
 		if len(r.names) == 0 {

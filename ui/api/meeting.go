@@ -7,6 +7,7 @@ import (
 
 	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
@@ -117,7 +118,32 @@ func (v *View) meetingSummary(m meeting.Meeting) MeetingSummary {
 	return out
 }
 
-func getMeeting(v *View, q IDQ) (Meeting, error) {
+func getMeeting(v *View, q IDQ) (Meeting, error) { return describeMeeting(v, q, v.proposal) }
+
+// MeetingOutline is like [MeetingR], but counts no votes. Its polls have only their title, type and stage.
+func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
+	return describeMeeting(v, q, func(p proposal.Proposal) Proposal {
+		poll := v.State.Proposals.PollOf(p.ID)
+		out := Proposal{ID: p.ID, Title: p.Title, Status: string(p.Status), Type: string(poll.Type)}
+		out.Poll = &Poll{Motion: poll.Type.Motion(), End: string(poll.End)}
+		if item, ok := v.State.Proposals.Items.Get(p.ID); ok {
+			stage, _ := itemView{View: v, p: p, poll: poll, item: item}.stage()
+			out.Item = &AgendaItem{Stage: stage}
+		}
+		return out
+	})
+}
+
+// ProposalTotals is like [ProposalR] without the list of votes and the discussion.
+func (v *View) ProposalTotals(q IDQ) (Proposal, error) {
+	p, err := desk.FindProposal(v.State, q.ID)
+	if err != nil {
+		return Proposal{}, err
+	}
+	return v.proposalWithoutVotes(p), nil
+}
+
+func describeMeeting(v *View, q IDQ, describe func(proposal.Proposal) Proposal) (Meeting, error) {
 	m, err := desk.FindMeeting(v.State, q.ID)
 	if err != nil {
 		return Meeting{}, err
@@ -135,7 +161,7 @@ func getMeeting(v *View, q IDQ) (Meeting, error) {
 	out.Attachments, out.MayAttach = v.papers(m.ID), v.State.CheckAttach(v.Me, m.ID) == nil
 	for _, id := range v.State.Proposals.PollsOfMeeting(m.ID) {
 		p, _ := v.State.Proposals.Proposals.Get(id)
-		out.Polls = append(out.Polls, v.proposal(p))
+		out.Polls = append(out.Polls, describe(p))
 	}
 	out.Comments, out.MoreComments = v.comments(m.ID)
 	return out, nil

@@ -102,7 +102,7 @@ func auditedMinutes(report coop.Report, file []byte) *MeetingMinutes {
 }
 
 func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err error) {
-	m, err := getMeeting(v, q)
+	m, err := v.MeetingOutline(q)
 	if err != nil {
 		return out, err
 	}
@@ -230,7 +230,11 @@ func minutesMotion(v *View, poll Proposal) MinutesPart {
 		addMinutesFact(v, &p, label, e.Does.Text)
 		addMinutesSentence(v, &p, reason.New("meeting/label-failed"), e.Failed)
 	}
-	addMinutesSentence(v, &p, reason.New("room/label-majority"), poll.Result.Summary)
+	rule := poll.Result.Summary
+	if !poll.Poll.Motion { // its summary addresses a voter
+		rule = poll.Poll.Name
+	}
+	addMinutesSentence(v, &p, reason.New("room/label-majority"), rule)
 	return p
 }
 
@@ -264,7 +268,8 @@ func minutesPoll(v *View, poll Proposal) MinutesPart {
 	} else {
 		minutesItem(v, &p, poll, item)
 		for _, b := range item.ProxyBallots {
-			votes.Rows = append(votes.Rows, []string{joinProxies(v, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}}), b.Text})
+			who := joinProxies(v, []ProxyVote{{Voter: b.Voter, Holder: b.Holder}})
+			votes.Rows = append(votes.Rows, []string{who, b.Text})
 		}
 	}
 	if !poll.Minuted {

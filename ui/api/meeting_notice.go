@@ -15,7 +15,7 @@ type MeetingNotice struct {
 }
 
 func getMeetingNotice(v *View, q IDQ) (out MeetingNotice, err error) {
-	m, err := getMeeting(v, q)
+	m, err := v.MeetingOutline(q)
 	if err != nil {
 		return out, err
 	}

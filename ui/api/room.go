@@ -276,7 +276,8 @@ func (i itemView) actions(out *AgendaItem) []string {
 	presides := sitting && waiting && m.Signs(me)
 	actions := []string{}
 	for action, allowed := range map[string]bool{
-		"amend": presides && !i.item.Concluded() && s.Amendable(i.p) == nil && proposal.Notice(people, i.p.Effects) == 0,
+		"amend": presides && !i.item.Concluded() && s.Amendable(i.p) == nil &&
+			proposal.Notice(people, i.p.Effects) == 0,
 		"close": presides && !slices.ContainsFunc(out.Closing, func(w Who) bool { return w.ID == me }),
 		"count": sitting && (waiting && !i.item.Concluded() && out.AppOnly == nil || out.Stage == "counted") &&
 			s.CheckScrutineer(people, me, i.p) == nil,

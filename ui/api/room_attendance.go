@@ -83,7 +83,8 @@ func boardQuorum(v *View, m meeting.Meeting, present []record.ID) (q proposal.Qu
 
 func attendanceList(v *View, id record.ID, body []byte, signers ...record.ID) AttendanceList {
 	b := proposal.SignedBody[proposal.RollBody](body)
-	out := AttendanceList{Record: id, Signers: v.whos(signers), Present: v.whosByName(b.Present), Proxies: []ProxyVote{}}
+	out := AttendanceList{Record: id, Signers: v.whos(signers), Present: v.whosByName(b.Present)}
+	out.Proxies = []ProxyVote{}
 	for _, p := range b.Proxies {
 		out.Proxies = append(out.Proxies, ProxyVote{Voter: v.who(p.Member), Holder: v.who(p.Holder)})
 	}

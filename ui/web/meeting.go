@@ -92,7 +92,7 @@ func showMeetingForm(v *api.View, _ *visit) (pageResult, error) {
 }
 
 func showMeeting(v *api.View, r *visit) (pageResult, error) {
-	m, err := api.MeetingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	m, err := v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
 	if err != nil {
 		return pageResult{}, err
 	}

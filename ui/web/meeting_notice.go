@@ -35,7 +35,7 @@ func showMeetingNotice(v *api.View, r *visit) (pageResult, error) {
 
 // votingMeeting returns the meeting of a page that needs [member.MeetingVotes].
 func votingMeeting(v *api.View, r *visit) (api.Meeting, error) {
-	m, err := api.MeetingR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	m, err := v.MeetingOutline(api.IDQ{ID: r.PathValue("id")})
 	return m, cmp.Or(err, v.State.People.Need(member.MeetingVotes))
 }
 

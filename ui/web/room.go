@@ -41,10 +41,10 @@ func showChair(v *api.View, r *visit) (pageResult, error) {
 }
 
 func itemWithMeeting(v *api.View, r *visit) (p api.Proposal, m api.Meeting, err error) {
-	if p, _, err = v.AbridgedProposal(api.IDQ{ID: r.PathValue("id")}, 0); p.Item == nil {
+	if p, err = v.ProposalTotals(api.IDQ{ID: r.PathValue("id")}); p.Item == nil {
 		return p, m, cmp.Or(err, error(reason.New("room/no-item", p.ID)))
 	}
-	m, err = api.MeetingR.Answer(v, api.IDQ{ID: p.Item.Meeting.ID.String()})
+	m, err = v.MeetingOutline(api.IDQ{ID: p.Item.Meeting.ID.String()})
 	return p, m, err
 }
 

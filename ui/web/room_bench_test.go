@@ -43,7 +43,7 @@ func BenchmarkTargetChairPage(b *testing.B) {
 		c.write(c.teller, coop.KindAck, nil)
 	})
 	ana, at := openAsMember(b, c.House), "/items/"+polls[0].String()
-	wantText(b, ana.get(at), "Quorum reached: 300 of 1", "End the vote in the app")
+	wantText(b, ana.get(at), "Quorate: 300 of 1", "End the vote in the app")
 	for b.Loop() {
 		reportMilliseconds(b, "page", 21, func() { ana.get(at) })
 	}

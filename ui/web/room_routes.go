@@ -13,7 +13,9 @@ var roomSection = section{
 		{"/meetings/{id}/notice", showMeetingNotice, nil},
 		{"/meetings/{id}/election", showMeetingElection, actions{"": addMeetingElection}},
 		{"/meetings/{id}/chair", showChair, nil},
-		{"/meetings/{id}/roll", showRoll, actions{"sign": signRoll, "confirm": signForm[wish.SignAttendance]("meeting")}},
+		{"/meetings/{id}/roll", showRoll, actions{
+			"sign": signRoll, "confirm": signForm[wish.SignAttendance]("meeting"),
+		}},
 		{"/items/{id}", showItem, actions{
 			"close": signForm[wish.ConcludeItem]("proposal"), "demand": signForm[wish.DemandVote]("proposal"),
 			"amend": amendItem, "nominate": nominateCandidate, "stand-down": nominateCandidate, "proxy": voteByProxy,
