@@ -46,6 +46,9 @@ func (v *View) describeEffects(language *words.Language, effects []proposal.Effe
 	speaker := v.titleSpeaker(language)
 	var parts []string
 	for _, e := range effects {
+		if e.Kind == proposal.EffectMembers { // further names would be cut off
+			e.Members = e.Members[:min(len(e.Members), proposal.MaxTitleLen/len("A, ")+2)]
+		}
 		parts = append(parts, strings.TrimRight(speaker.Text(*e.Says(v.State.Ledger)), "."))
 	}
 	title := text.Line(strings.Join(parts, "; "))
@@ -66,6 +69,7 @@ func (v *View) titleSpeaker(language *words.Language) words.Speaker {
 		return speaker
 	}
 	called := language.Calling(v.Nouns)
+	v.labels.Alike(v.Me) // builds the index of names, so that the copies share it
 	labels := *v.labels
 	labels.Word = called.Sentence
 	speaker = coopSpeaker(v.Desk, &labels, words.Speaker{Language: called})
