@@ -75,7 +75,9 @@ func (v *visit) chosenAccount(own *api.View) string {
 		return v.PostFormValue(actingField)
 	}
 	if c, err := v.Cookie(v.s.actingCookie()); err == nil {
-		return c.Value
+		if _, ended := own.OnBehalfOf(c.Value); ended == nil {
+			return c.Value
+		}
 	}
 	if owner, ok := desk.HouseholdOf(own.State.People, own.Me); ok {
 		return owner.String()
