@@ -20,7 +20,8 @@ import (
 func addReminderCommands(t *terminal, root *cobra.Command) {
 	c := &cobra.Command{Use: "reminders", GroupID: "node", Short: "Get reminders by email or on the desktop"}
 	c.AddCommand(
-		queryCmd(t, api.RemindersR, printReminders, &cobra.Command{Use: "show", Short: "Show your reminder settings"}, nil),
+		queryCmd(t, api.RemindersR, printReminders,
+			&cobra.Command{Use: "show", Short: "Show your reminder settings"}, nil),
 		remindersSetCmd(t), remindersMailCmd(t),
 	)
 	root.AddCommand(c)
@@ -38,7 +39,8 @@ func remindersSetCmd(t *terminal) *cobra.Command {
 	flags.StringVar(&quiet, "quiet-hours", "", "when to send nothing, as in 21:00-08:00, or off")
 	flags.StringVar(&topics, "topics", "", "any of orders, decisions, money, shifts, deals, listings and other")
 	flags.BoolVar(&desktop, "desktop", false, "show notifications on this computer; --desktop=false stops them")
-	_ = c.RegisterFlagCompletionFunc("topics", cobra.FixedCompletions(reminder.Topics, cobra.ShellCompDirectiveNoFileComp))
+	_ = c.RegisterFlagCompletionFunc("topics",
+		cobra.FixedCompletions(reminder.Topics, cobra.ShellCompDirectiveNoFileComp))
 	given := func(flag, value string) *string {
 		switch {
 		case !flags.Changed(flag):

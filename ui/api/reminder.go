@@ -21,7 +21,7 @@ var (
 type (
 	// RemindersA holds the user's settings for reminders outside the app.
 	RemindersA struct {
-		Host    string   `json:"host,omitempty"` // the name of the always-on node, without which there is no email or push
+		Host    string   `json:"host,omitempty"` // the name of the always-on node, which email and push need
 		Topics  []string `json:"topics"`         // those that are on
 		Quiet   string   `json:"quiet"`          // the quiet hours as in 21:00-08:00, or empty
 		Pending bool     `json:"pending"`        // whether the always-on node has yet to get the topics and quiet hours
@@ -42,7 +42,7 @@ type (
 	// SetRemindersQ changes the settings. An absent field stays as it is, and an empty one turns something off.
 	// Reminders are sent in the language of the latest change.
 	SetRemindersQ struct {
-		Topics  *[]string         `json:"topics,omitempty"` // of orders, decisions, money, shifts, deals, listings, other
+		Topics  *[]string         `json:"topics,omitempty"` // orders, decisions, money, shifts, deals, listings, other
 		Quiet   *string           `json:"quiet,omitempty"`  // as in 21:00-08:00
 		Email   *string           `json:"email,omitempty"`  // the address, which gets a link to confirm it
 		Push    *PushSubscription `json:"push,omitempty"`

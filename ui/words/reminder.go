@@ -44,7 +44,7 @@ var reminderWording = wording{messages: Table{
 	},
 	"reminder/not-hosting": {
 		Text: "the data folder {0} does not belong to an always-on node",
-		Hint: "set the mail account on that node, in its data folder",
+		Hint: "set the mail account on that machine, in its data folder",
 	},
 	"reminder/no-desktop": {
 		Text: "the desktop could not show a notification: {0}",

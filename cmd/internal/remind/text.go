@@ -48,8 +48,8 @@ func capitalize(text string) string {
 	return ""
 }
 
-// oneLine shortens text in the middle, since a sentence often ends with its deadline. It also blanks the characters with
-// which a member's text could pass for a line of its own.
+// oneLine shortens text in the middle, since a sentence often ends with its deadline. It also blanks the characters
+// with which a member's text could pass for a line of its own.
 func oneLine(text string, maxRunes int) string {
 	runes := []rune(strings.Map(func(c rune) rune {
 		if unicode.In(c, unicode.Cc, unicode.Zl, unicode.Zp, unicode.Bidi_Control) {
@@ -104,7 +104,8 @@ func (w writer) digest(list List, fresh, waiting []reminder.Item, unsubscribe st
 // confirmation returns the email that asks whether an address is the member's. It may reach a stranger, so it names
 // only the co-op.
 func (w writer) confirmation(coop, confirm, unsubscribe string) mail.Message {
-	return mail.Message{FromName: coop, Subject: w.say(reason.New("reminder/confirm-subject")), Unsubscribe: unsubscribe,
+	return mail.Message{FromName: coop, Unsubscribe: unsubscribe,
+		Subject: w.say(reason.New("reminder/confirm-subject")),
 		Body: w.say(reason.New("reminder/confirm-body", coop, confirmDays)) + "\n" + confirm + "\n\n" +
 			w.say(reason.New("reminder/confirm-ignore")) + "\n" + unsubscribe + "\n"}
 }
