@@ -217,6 +217,7 @@ func (y everyone) shareBasket() {
 	y.submit(y.chi, "save", "n:flour", "6")
 	pat.open(order)
 	pat.wantText("You are using the account of Chi")
+	pat.click("All articles")
 	y.submit(pat, "save", "n:juice", "2")
 	y.chi.open(order)
 	y.chi.wantText("Basket changed by Pat, for Chi", "€11.40")
