@@ -512,8 +512,7 @@ func (p *guideUsers) changeSettings() {
 			p.t.Error(err)
 		}
 	}
-	p.step("Select **Add a device** to use your account on a second computer. " +
-		"A household can share one account and one vote this way.")
+	p.step("Select **Add a device** to use your account on a second computer.")
 	p.bo.press("Add a device")
 	p.bo.wantText("Invitation for your other computer", "It works once.")
 	p.ana.press("Settings") // her recovery phrase is only on paper
