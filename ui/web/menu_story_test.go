@@ -24,7 +24,7 @@ const frameFaults = `document.fonts.ready.then(() => {
 		boxes('#nav a').length > 5 && 'more than five tabs',
 		new Set(boxes('.menu a').map(b => b.top)).size > 1 && 'the menu wraps',
 		boxes('.menu [aria-current]').some(b => b.left < 0 || b.right > innerWidth) && 'the current entry is out of view',
-		boxes('h1')[0].top + scrollY > innerHeight / 3 && 'the content starts below the top third',
+		boxes('h1, .idhead')[0].top + scrollY > innerHeight / 3 && 'the content starts below the top third',
 	].filter(Boolean)
 })`
 

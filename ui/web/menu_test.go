@@ -178,6 +178,7 @@ func foodWeek(t *testing.T) (bo *nodetest.House, order string) {
 	ana.Does(wish.CallMeeting{Title: "Members’ meeting", Start: in(20, "19:00"), Secretary: "Bo", Agenda: "Suppliers"})
 	ana.Does(wish.OpenProposal{Title: "Keep the pickup open until 20:00"})
 	nodetest.AwaitSame(ana, bo)
+	bo.Does(wish.ConfirmBankEntries{Entries: waitingEntries(bo)})
 	bo.Does(wish.JoinShift{Shift: shift})
 	bo.Does(wish.FillBasket{Order: order, Lines: []wish.BasketLine{{Code: "apples", Count: "2"}, {Code: "box", Count: "1"}}})
 	nodetest.AwaitSame(ana, bo)

@@ -15,6 +15,7 @@ func (b *sampleBuilder) playFoodCoop() {
 		b.do(alex, wish.EnterBankLine{Other: topUp[0], Amount: topUp[1]})
 	}
 	b.makeMembers(alex, "euro", ana, bo, chi)
+	b.confirmBankEntries(ana)
 	farm := wish.SupplierFile{Supplier: b.text("Mill Farm", "Mühlenhof", "Granja El Molino")}
 	b.do(alex, wish.ImportCatalogue{SupplierFile: wish.SupplierFile{Supplier: farm.Supplier, File: b.priceList()}})
 	b.do(alex, wish.StockShelf{Items: []wish.ShelfItem{

@@ -15,6 +15,7 @@ func (b *sampleBuilder) playWorkerCoop() {
 		Other: "treasury", Amount: "850", Out: true, EntryPurpose: wish.EntryPurpose{Categories: &[]string{"rent"}},
 	})
 	b.makeMembers(alex, "euro", ana, bo, chi)
+	b.confirmBankEntries(ana)
 
 	repairs, counter := b.text("Repairs", "Reparaturen", "Reparaciones"), b.text("Counter", "Verkauf", "Mostrador")
 	for _, hours := range []string{"7:30", "8:00", "6:15"} {

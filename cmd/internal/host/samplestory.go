@@ -3,6 +3,7 @@ package host
 import (
 	"time"
 
+	"coop/node/desk"
 	"coop/node/start"
 	"coop/node/wish"
 )
@@ -47,6 +48,20 @@ func (b *sampleBuilder) openBankAccount(alex *samplePerson) {
 	b.decideAlone(alex, wish.ProposeBankAccount{
 		Name: b.text("Current account", "Girokonto", "Cuenta corriente"), IBAN: "DE89 3704 0044 0532 0130 00",
 	})
+}
+
+// confirmBankEntries has p give the second signature to the entries that Alex made.
+func (b *sampleBuilder) confirmBankEntries(p *samplePerson) {
+	if b.err != nil {
+		return
+	}
+	var w wish.ConfirmBankEntries
+	b.err = p.node.Read(b.ctx, func(d *desk.Desk) {
+		for s := range d.BankSignatures(desk.BankAccounts(d.State)[0].Account) {
+			w.Entries = append(w.Entries, s.ID.String())
+		}
+	})
+	b.do(p, w)
 }
 
 // debate opens a poll that only lacks the visitor's vote.
