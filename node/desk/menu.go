@@ -80,7 +80,9 @@ func (d *Desk) hasHistoryIn(p menu.Part) bool {
 	case menu.Bank:
 		return slices.ContainsFunc(d.TopUpUnits(), d.hasEntries)
 	case menu.Expenses:
-		return mayHave(s.Funds.Claims.All(), func(_ record.ID, c fund.Claim) bool { return c.By == me || c.Payee == me })
+		return mayHave(s.Funds.Claims.All(), func(_ record.ID, c fund.Claim) bool {
+			return c.By == me || c.Payee == me
+		})
 	case menu.Bills:
 		return mayHave(s.Funds.BillOf.All(), func(request, _ record.ID) bool {
 			p, _ := s.Ledger.Payments.Get(request)

@@ -37,7 +37,8 @@ func (b *sampleBuilder) playWorkerCoop() {
 	b.debate(ana, chi, bo, b.text("Open on Saturday mornings", "Samstagvormittags öffnen", "Abrir los sábados"),
 		b.text("We would try it for three months, and take turns.", "Wir probieren es drei Monate lang im Wechsel.",
 			"Lo probaríamos tres meses, por turnos."),
-		b.text("I have no childcare then.", "Da habe ich keine Kinderbetreuung.", "No tengo con quién dejar a los niños."))
+		b.text("I have no childcare then.", "Da habe ich keine Kinderbetreuung.",
+			"No tengo con quién dejar a los niños."))
 	b.do(alex, wish.CallMeeting{
 		Title: b.text("Quarterly meeting", "Quartalsversammlung", "Reunión trimestral"), Start: b.inDays(16, "09:00"),
 		Place: b.text("The workshop", "In der Werkstatt", "El taller"), Secretary: "Bo",
