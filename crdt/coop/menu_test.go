@@ -6,11 +6,12 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/menu"
+	"coop/crdt/record"
 )
 
 func TestAdminChoosesParts(t *testing.T) {
 	m, choice := newMill(t, 2), menu.Only(menu.Orders, menu.Bank)
-	m.refused(m.ana, member.NeedsUpgrade, menu.KindSet, choice)
+	refuse(t, m.ana.problem(m.ana.write(menu.KindSet, record.MarshalFields(choice))), "act/unknown")
 	m.adopt(member.Rules)
 	m.refused(m.bo, "parts/not-admin", menu.KindSet, choice)
 	m.refused(m.ana, "parts/malformed", menu.KindSet, menu.Choice{})
