@@ -139,6 +139,7 @@ func (c Clause) existsIn(rules int64) bool { return c.Added == nil || c.Added.Si
 
 var allClauses = slices.Concat(
 	clauses, orderClauses, shiftClauses, pollClauses, meetingClauses, joiningClauses, fundClauses, booksClauses,
+	hostingClauses,
 	phoneClauses, allowanceClauses, yearClauses, categoryClauses, approvalClauses,
 )
 
@@ -241,6 +242,9 @@ func (s Setting) check(units []Unit, laws Bylaws, rules int64) error {
 	case ClauseText:
 		if c.Name == AppAddress {
 			return cmp.Or(checkText(s.Name, s.Text, int(c.Max)), checkAppAddress(s.Text))
+		}
+		if c.Name == HostName {
+			return checkHostName(s.Text)
 		}
 		if c.Name == TimeZone {
 			return cmp.Or(checkText(s.Name, s.Text, int(c.Max)), checkTimeZone(s.Text))
