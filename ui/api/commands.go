@@ -14,7 +14,7 @@ var Wanted = slices.Concat(
 	dealCommands, orderCommands, supplierCommands, correctionCommands, invoiceCommands, shelfCommands, shiftCommands,
 	pollCommands, meetingCommands, joiningCommands, bankCommands, fundCommands, booksCommands, allowanceCommands,
 	categoryCommands, yearCommands, hoursCommands, attachmentCommands,
-	helperCommands, menuCommands, hostingCommands, roomCommands, boardCommands, classCommands,
+	helperCommands, menuCommands, hostingCommands, roomCommands, classCommands,
 )
 
 var coreCommands = []Wish{

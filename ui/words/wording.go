@@ -16,7 +16,7 @@ var subjects = mergeWordings(
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
 	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording,
 	helperWording, menuWording, hostingWording, reminderWording, roomWording, boardWording, classWording,
-	reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,
+	hearingWording, reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,
 )
 
 func mergeWordings(wordings ...wording) wording {
