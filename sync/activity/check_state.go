@@ -12,6 +12,7 @@ import (
 var stateChecks = []func(*coop.Acts) error{
 	checkBookings,
 	CheckMoney, checkStatements, checkRefunds, checkOrders, checkBankLines, checkShares, checkPeriods, checkCosts,
+	checkItems,
 	checkYears,
 	checkInvoices, checkHours, checkOrderCosts,
 }

@@ -66,6 +66,7 @@ var stories = [][]string{
 		bank.KindLapse, bank.KindLapse, bank.KindLapse, bank.KindConsent,
 	},
 	{shift.KindOpen, shift.KindJoin, shift.KindLeave, shift.KindJoin, shift.KindConfirm, shift.KindCancel},
+	meetingStory,
 	{meeting.KindCall, attachment.KindAdd, attachment.KindAdd},
 	{meeting.KindCall, meeting.KindAttend, meeting.KindAppoint, meeting.KindSign, meeting.KindSign, meeting.KindCancel},
 	{proposal.KindOpen, proposal.KindOpen, proposal.KindAmend, proposal.KindRefuse, proposal.KindWithdraw},
