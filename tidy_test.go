@@ -121,7 +121,8 @@ var layers = map[string][]string{
 	"cmd/internal/release": {},
 	"cmd/internal/apphost": {"crdt/reason"},
 	"cmd/phone":            {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
-	"cmd/phone/site":       {"sync/pipe"},
+	"cmd/phone/site":       {"cmd/phone/site/pack", "sync/pipe"},
+	"cmd/phone/site/pack":  {},
 	"cmd/mutate":           {},
 	"cmd/bench": {
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
