@@ -30,6 +30,7 @@ func tellThird(l *lab, updated, backdated string) *thirdStory {
 	s.correct(backdated)
 	s.adoptAccounts()
 	s.attach()
+	s.delegate()
 	s.update("tom", updated)
 	s.settle()
 	s.correctEntries(backdated)
@@ -51,6 +52,18 @@ func (s *thirdStory) begin() {
 	s.welcome("tom", "Tom")
 	s.act("tom", []string{"accept", s.eva("pay", "Tom", "2")})
 	s.act("tom", []string{"order", "basket", s.openOrder, "flour=1"})
+}
+
+// delegate creates classes, and a board that makes a decision.
+func (s *thirdStory) delegate() {
+	s.decide("Classes", "class:Users,voting", "class:Investors,non-voting", "class:Staff,voting,2 euro,80",
+		"class-end:Staff", "class-move:Investors,Tom")
+	s.max("class", "consent", "Investors")
+	s.decide("A council", "board:Council,1,12,all,50 euro,80", "office:Eva,council",
+		"board:Garden,1,12,none,0 euro,0", "board-end:Garden")
+	s.eva("vote", s.eva("proposal", "open", "--title", "Paint", "--board", "Council", "--effect", "budget:Max,20 euro,paint"), "yes")
+	s.decide("Less for the council", "board-renew:Council", "board-limit:Council,budget,10 euro,20", "board-recall:Council")
+	s.show("board list", "board decisions Council", "class list")
 }
 
 // attach puts a file on a proposal.

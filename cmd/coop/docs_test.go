@@ -404,6 +404,9 @@ func TestEffectsTable(t *testing.T) {
 		"estate": {"Bo,hour,write-off", 5}, "fill": {"board", 5}, "outside": {"Till,cash,hour,EUR", 0},
 		"task": {"Bo,sweep", 0}, "suspend": {"Bo,30", 5}, "reinstate": {"Bo", 5}, "agreement": {"Terms", 2},
 		"fund": {"Roof,0 hour", 0}, "round": {"Spring,5 hour,2099-01-01", 5}, "accounts": {"2020", 5},
+		"board": {"Board,3,12,all,5 hour,50", 0}, "board-limit": {"Board,none,1 hour,1", 3}, "board-renew": {"Board", 3},
+		"board-recall": {"Board", 3}, "board-end": {"Board", 3}, "class": {"Users,voting", 0}, "class-end": {"Users", 3},
+		"class-move": {"Users,Bo", 3}, "class-demote": {"Users,Bo", 3}, "suspend-interim": {"Bo", 5},
 	}
 	for _, form := range effectSyntaxes(documented) {
 		if form == "office:NAME,OFFICE" { // the remaining effects need members

@@ -13,7 +13,7 @@ var stateChecks = []func(*coop.Acts) error{
 	checkBookings,
 	CheckMoney, checkStatements, checkRefunds, checkOrders, checkBankLines, checkShares, checkPeriods, checkCosts,
 	checkItems,
-	checkYears,
+	checkYears, CheckBoards,
 	checkInvoices, checkHours, checkOrderCosts,
 }
 
