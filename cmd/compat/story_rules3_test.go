@@ -30,6 +30,7 @@ func tellThird(l *lab, updated, backdated string) *thirdStory {
 	s.correct(backdated)
 	s.adoptAccounts()
 	s.attach()
+	s.holdMeeting()
 	s.delegate()
 	s.update("tom", updated)
 	s.settle()
@@ -249,4 +250,26 @@ func (s *thirdStory) adoptAccounts() {
 	s.max("year", "sign", "2010", "--incomplete")
 	s.decide("Accounts", "accounts:2010")
 	s.show("year show 2010")
+}
+
+// holdMeeting moves a meeting, and has it vote in the app and in the room.
+func (s *thirdStory) holdMeeting() {
+	s.decide("Meetings", "bylaw:meeting-decides=votes-cast", "bylaw:proxy-max=3", "office:Eva,scrutineer", "office:Max,scrutineer")
+	m := s.eva("meeting", "call", "--title", "AGM", "--start", "2026-03-04 18:00", "--secretary", "Max", "--agenda", "Roof")
+	item := func(title string, flags ...string) string {
+		return s.eva(append([]string{"proposal", "open", "--meeting", m, "--title", title}, flags...)...)
+	}
+	roof, hours, cook := item("Roof"), item("Hours"), item("Cook", "--role", "cook", "--candidate", "Eva")
+	s.eva("meeting", "move", m, "--start", "2026-03-11 18:00")
+	s.max("proxy", "set", "Eva", "--meeting", m)
+	s.eva("meeting", "amend", roof, "--title", "Gutter")
+	s.eva("meeting", "vote-for", roof, "Max", "no")
+	s.max("meeting", "roll", m, "--confirm", s.eva("meeting", "roll", m, "--present", "Eva", "--present", "Max"))
+	s.eva("meeting", "conclude", roof)
+	s.max("meeting", "count", hours, "--confirm", s.eva("meeting", "count", hours, "yes=2"))
+	for _, member := range []func(...string) string{s.eva, s.max} {
+		member("meeting", "demand", hours)
+	}
+	s.max("meeting", "nominate", cook)
+	s.eva("meeting", "postpone", cook)
 }
