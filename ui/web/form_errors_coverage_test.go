@@ -70,6 +70,7 @@ var actionsWithoutInput = []string{
 	"/settings backup", "/settings clock", "/settings habits", "/settings keys", "/settings stop", "/settings theme",
 	"/settings trust", "/computer/guard lock", "/computer/past read", "/computer/past remove", "/sync relay",
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
+	"/settings/reminders desktop", "/settings/reminders push",
 	"/sync/others sign", "/sync/connect ",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
@@ -80,6 +81,7 @@ func TestRejectedForms(t *testing.T) {
 	street, ana, others := nodetest.Willow(t, true, "Bo")
 	ana.Does(wish.ProposeBankAccount{Name: "Bank", Unit: "euro", Title: "Bank"})
 	passOpen("Bank", ana, others[0])
+	nodetest.Decide([]string{"bylaw:host-name=coop.example.org"}, ana, others[0])
 	member, newcomer := openAsMember(t, ana), newBeginner(t, street, ana)
 	long, actions, covered := strings.Repeat("x", 5000), web.Actions(), map[string]bool{}
 	owes := "owes-" + others[0].See().Me.ID.String()
@@ -108,6 +110,8 @@ func TestRejectedForms(t *testing.T) {
 		{member, "/books/move-in", "import", "from=foodsoft", "table"},
 		{member, "/books/bank/import", "preview", "", "statement"},
 		{member, "/books/bank/import", "import", "", "statement"},
+		{member, "/settings/reminders", "topics", "from=22:00", "from"},
+		{member, "/settings/reminders", "email", "email=x", "email"},
 		{member, "/words/check", "", "word=x", "word"},
 		{member, "/computer/guard", "", "guard=passphrase&new=one&again=two", "again"},
 		{member, "/computer/past", "", "", "evidence"},
