@@ -179,6 +179,8 @@ func (s *thirdStory) correct(backdated string) {
 	s.eva("invoice", "correct", s.eva("invoice", "enter", "Hall Trust", "4 euro", "--new"), "--category", "rent")
 	s.eva("invoice", "issued", "Elm School", "12 euro", "--new", "--number", "1", "--category", "sales")
 	s.show("hours list")
+	s.eva("parts", "set", "--main", "orders", "--hide", "rounds")
+	s.show("parts list")
 	s.show("order show "+week, "order adjustments "+week, "order owed list --all", "order invoices list", "shift show "+van)
 }
 
