@@ -78,7 +78,7 @@ var layers = map[string][]string{
 	"node/cacher":                     {"node/keys", "node/store", "sync/replica", "crdt/"},
 	"node/eraser":                     {"node/photos", "node/store", "crdt/"},
 	"node/courier":                    {"node/keys", "node/photos", "sync/bundle", "sync/replica", "sync/wire", "crdt/"},
-	"node/places":                     {"node/keys", "sync/replica", "sync/wire", "crdt/record"},
+	"node/places":                     {"node/keys", "sync/replica", "sync/wire", "crdt/member", "crdt/record"},
 	"node/keys":                       {"node/files", "sync/bundle", "crdt/reason", "crdt/record", "crdt/text"},
 	"node/desk":                       {"node/reminder", "node/report", "node/zone", "node/keys", "sync/replica", "crdt/"},
 	"node/wish":                       {"node/movein", "node/sheet", "node/pricelist", "node/reconcile", "node/statement", "node/desk", "node/keys", "crdt/"},
@@ -120,21 +120,25 @@ var layers = map[string][]string{
 	"cmd/coop/locale":                 {},
 	"cmd/internal/desktop":            {"node/keys", "crdt/reason"},
 	"cmd/internal/host": {
+		"cmd/internal/apphost", "cmd/internal/hosting",
 		"cmd/internal/remind", "node/push", "sync/replica",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
-	"cmd/internal/release": {},
-	"cmd/internal/apphost": {"crdt/reason"},
-	"cmd/phone":            {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
-	"cmd/phone/site":       {"cmd/phone/site/pack", "sync/pipe"},
-	"cmd/phone/site/pack":  {},
-	"cmd/mutate":           {},
+	"cmd/internal/hosting":   {"crdt/reason", "node/files"},
+	"node/nodetest/internet": {"node/nodetest/machine"},
+	"cmd/internal/release":   {},
+	"cmd/internal/apphost":   {"crdt/reason"},
+	"cmd/phone":              {"node/files", "cmd/phone/site", "node", "node/keys", "node/kvfs", "node/start", "node/store", "sync/p2p", "ui/api", "ui/web", "ui/words"},
+	"cmd/phone/site":         {"cmd/phone/site/pack", "sync/pipe"},
+	"cmd/phone/site/pack":    {},
+	"cmd/mutate":             {},
 	"cmd/bench": {
 		"ui/api", "ui/web", "ui/words", "node", "node/desk", "node/keys", "node/start", "node/store", "node/wish",
 		"sync/flood", "sync/p2p", "sync/replica", "sync/wire", "crdt/",
 	},
 	"cmd/coop": {
+		"cmd/internal/hosting",
 		"cmd/internal/remind", "node/mail", "node/reminder",
 		"cmd/internal/apphost", "cmd/coop/internal/layout",
 		"node/movein",
@@ -162,6 +166,8 @@ var owners = map[string]string{
 	"github.com/quic-go/":                "sync/p2p",
 	"github.com/SherClockHolmes/":        "node/push",
 	"github.com/emersion/":               "node/mail/mailtest",
+	"github.com/coder/websocket":         "sync/pipe",
+	"github.com/huin/goupnp":             "cmd/internal/hosting",
 	"github.com/pion/":                   "sync/pipe",
 	"github.com/multiformats/":           "sync/p2p",
 	"golang.org/x/net/dns/":              "sync/p2p",
@@ -260,8 +266,9 @@ func TestOwners(t *testing.T) {
 	for _, f := range parseAll(t) {
 		for _, path := range imports(f) {
 			for library, owner := range owners {
+				hosts := f.dir == "cmd/internal/hosting" && (strings.Contains(path, "/crypto/acme") || strings.HasSuffix(path, "/go-netroute"))
 				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
-				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !parsesLoomio {
+				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !hosts && !parsesLoomio {
 					t.Errorf("%s imports %s, which only %s may", f.path, path, owner)
 				}
 			}
@@ -337,7 +344,7 @@ func TestPackageComments(t *testing.T) {
 func TestWordsStandAbove(t *testing.T) {
 	typed := regexp.MustCompile(`\bcoop [a-z]| coop"$|--[a-z]`) // "update coop" too
 	for _, f := range parseAll(t) {
-		if f.test || f.dir == "ui/words" || strings.HasPrefix(f.dir, "cmd/") {
+		if f.test || f.dir == "ui/words" || f.dir == "node/nodetest/internet" || strings.HasPrefix(f.dir, "cmd/") {
 			continue
 		}
 		ast.Inspect(f.ast, func(n ast.Node) bool {
