@@ -49,6 +49,10 @@ var stories = [][]string{
 		allowance.KindReview, invoice.KindWithdraw,
 	}),
 	slices.Concat(placeOrder, []string{order.KindCancel}),
+	{
+		proposal.EffectDeviceless, member.KindAuthorize, coop.KindOnBehalf, coop.KindOnBehalf, member.KindUnauthorize,
+		member.KindDevicelessChange, member.KindDevicelessChange,
+	},
 	{hours.KindAdd, hours.KindReview, hours.KindCorrect, hours.KindReview},
 	slices.Concat(placeOrder, []string{
 		order.KindLines, order.KindLines, order.KindAmend, order.KindEdit, order.KindClose, order.KindCases,

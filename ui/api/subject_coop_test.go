@@ -102,6 +102,7 @@ func (c fullCoop) order() {
 	c.do(c.ana, wish.SettleOrder{Order: first})
 	c.do(c.ana, wish.RefundOrder{Order: first, Who: "Bo", Code: "rye", Count: "1"})
 	c.do(c.ana, wish.EnterInvoice{Orders: []wish.InvoicedOrder{{Order: first}}, Total: new("1")})
+	c.do(c.ana, wish.AddHelper{Helper: "Bo"})
 	c.do(c.ana, wish.AddHours{Hours: "2"})
 	crate := []wish.MemberAmount{{Who: "Bo", Amount: "3"}}
 	c.do(c.ana, wish.AdjustOrder{Order: first, Reason: "Crate", Charges: crate})

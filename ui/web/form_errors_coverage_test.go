@@ -97,6 +97,7 @@ func TestRejectedForms(t *testing.T) {
 		{newcomer, "/join", "", "as=A,B&code=" + ana.Code(0), "as"},
 		{newcomer, "/restore", "", "", "backup"},
 		{member, "/invites", "", "uses=x", "uses"},
+		{member, "/invites", "household", "household-limit-hour=x", "household-limit-hour"},
 		{member, "/searches", "save", "words=" + long, "words"},
 		{member, "/decisions/ask?for=approve", "attach",
 			"title=T&options=A%0AB&target=A&kind=credit-limit&effect-who=Bo&effect-amount=x", "effect-amount"},
