@@ -30,6 +30,7 @@ func tellThird(l *lab, updated, backdated string) *thirdStory {
 	s.correct(backdated)
 	s.adoptAccounts()
 	s.attach()
+	s.managePolls()
 	s.holdMeeting()
 	s.delegate()
 	s.update("tom", updated)
@@ -279,4 +280,19 @@ func (s *thirdStory) holdMeeting() {
 	}
 	s.max("meeting", "nominate", cook)
 	s.eva("meeting", "postpone", cook)
+}
+
+// managePolls changes two open polls, one of them with a second member, and saves a template.
+func (s *thirdStory) managePolls() {
+	date := s.eva("proposal", "open", "--title", "Party", "--type", "time", "--option", "2031-07-04", "--option", "2031-07-05")
+	s.eva("proposal", "add-option", date, "2031-07-06")
+	s.eva("proposal", "extend", date, "--days", "2")
+	s.eva("proposal", "remind", date)
+	s.eva("proposal", "template", "save", "Party", date)
+	s.eva("proposal", "withdraw", date)
+	task := s.eva("proposal", "open", "--title", "Sweep", "--type", "consent", "--effect", "task:Eva,Sweep")
+	s.max("vote", task, "consent")
+	s.eva("proposal", "withdraw", task, "--note", "Already done")
+	s.max("proposal", "second", task)
+	s.eva("discussion", "start", "--title", "Parking")
 }
