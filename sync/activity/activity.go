@@ -53,7 +53,7 @@ var (
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters,
-		helperWriters, menuWriters, hostingWriters, roomWriters, classWriters,
+		helperWriters, menuWriters, roomWriters, classWriters,
 	)
 
 	writers = merge(addedWriters, peopleWriters, proposalWriters, paymentWriters, documentWriters)

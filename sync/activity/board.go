@@ -14,8 +14,6 @@ import (
 	"coop/crdt/tally"
 )
 
-var boardWriters = map[string]writer{}
-
 // BoardSetup returns the effects that create a board with all powers and low limits, and give it to the people.
 func BoardSetup(people *member.State, seated ...record.ID) []proposal.Effect {
 	const role = "council"

@@ -44,7 +44,7 @@ func allSubjects() []subject {
 		allowanceSubject(), invoiceSubject(), correctionSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
 		helperSubject(), menuSubject(), hostingSubject(),
-		reminderSubject(), roomSubject(), boardSubject(), classSubject(),
+		roomSubject(), boardSubject(), classSubject(),
 	}
 }
 

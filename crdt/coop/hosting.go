@@ -1,4 +1,0 @@
-package coop
-
-// hostingRules is the [module] for the always-on node.
-type hostingRules struct{ noRules }

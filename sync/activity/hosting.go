@@ -1,3 +1,0 @@
-package activity
-
-var hostingWriters = map[string]writer{}

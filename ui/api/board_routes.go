@@ -1,4 +1,0 @@
-package api
-
-// boardCommands lists the commands for boards and committees.
-var boardCommands = []Wish{}

@@ -1,3 +1,0 @@
-package api
-
-func reminderSubject() subject { return subject{} }
