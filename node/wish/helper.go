@@ -50,11 +50,11 @@ func (p Powers) terms(a *Author, t member.HelperTerms, withoutDevice bool) (memb
 		}
 		t.Totals = append(t.Totals, member.HelperTotal{Unit: u.Code, Amount: n})
 	}
-	if t.Totals == nil && withoutDevice {
+	if len(t.Totals) == 0 && withoutDevice {
 		t.Totals = UsualTotals(a.State.People)
 	}
 	slices.SortFunc(t.Totals, func(a, b member.HelperTotal) int { return strings.Compare(a.Unit, b.Unit) })
-	t.May, t.Unlimited = cmp.Or(t.May, member.AllScopes), t.Totals == nil
+	t.May, t.Unlimited = cmp.Or(t.May, member.AllScopes), len(t.Totals) == 0
 	return t, nil
 }
 

@@ -113,7 +113,7 @@ func (w MoveIn) decisions(a *Author, empty books.BalancesBody, rows []MovedRow) 
 		if admit.Names != nil {
 			effects = append(effects, proposal.NewEffect(proposal.EffectDeviceless, admit))
 		}
-		if b.Balances != nil {
+		if len(b.Balances) > 0 {
 			effects = append(effects, proposal.NewEffect(proposal.EffectBalances, b))
 		}
 		all = append(all, effects)

@@ -69,7 +69,7 @@ func (w AdjustOrder) Resolve(d *desk.Desk) (o order.Order, body order.AdjustBody
 			body.Changes = append(body.Changes, order.Change{Member: who, Amount: amounts[who]})
 		}
 	}
-	if body.Changes == nil {
+	if len(body.Changes) == 0 {
 		err = reason.New("order/no-adjustment")
 	}
 	return o, body, err

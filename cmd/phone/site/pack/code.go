@@ -6,14 +6,16 @@ import "encoding/binary"
 // differ everywhere, which defeats compression. So tokens give them relative to the current block and frame. A token
 // is used only where it reproduces the bytes exactly.
 const (
-	beforeReturn  = "\x20\x01\x41\x08\x6b\x22\x01\x24\x00\x20\x01\x42" // make room on the stack; i64.const
-	beforeCallee  = "\x37\x03\x00\x41\x00\x10"                         // store the return address; call
-	indirectCall  = "\x37\x03\x00\x42\x10\x88\xa7\x21\x00\x41\x00\x20\x00\x11\x00\x00"
-	beforeUnwind  = "\x23\x00\x21\x01\x0d"                                                 // reload the stack pointer; br_if
-	beforeAddress = "\x42"                                                                 // i64.const
-	beforeFrame   = "\x20\x01\x41"                                                         // get the stack pointer; i32.const
-	afterEnter    = "\x6b\x22\x01\x24\x00"                                                 // lower the stack pointer
-	afterLeave    = "\x6a\x22\x01\x24\x00\x20\x01\x41\x08\x6a\x22\x01\x24\x00\x41\x00\x0f" // raise it; return
+	beforeReturn = "\x20\x01\x41\x08\x6b\x22\x01\x24\x00\x20\x01\x42" // make room on the stack; i64.const
+	beforeCallee = "\x37\x03\x00\x41\x00\x10"                         // store the return address; call
+	indirectCall = "\x37\x03\x00\x42\x10\x88\xa7\x21\x00\x41\x00\x20\x00\x11\x00\x00"
+
+	beforeUnwind  = "\x23\x00\x21\x01\x0d" // reload the stack pointer; br_if
+	beforeAddress = "\x42"                 // i64.const
+	beforeFrame   = "\x20\x01\x41"         // get the stack pointer; i32.const
+	afterEnter    = "\x6b\x22\x01\x24\x00" // lower the stack pointer
+
+	afterLeave = "\x6a\x22\x01\x24\x00\x20\x01\x41\x08\x6a\x22\x01\x24\x00\x41\x00\x0f" // raise it; return
 
 	firstFunction = 0x1000 // the number of the first function in a return address
 	counterBits   = 16     // the bits of a return address that hold the program counter

@@ -27,7 +27,7 @@ const (
 )
 
 // WebAssembly has no goto, and cannot suspend a function. So Go compiles a function into a loop around nested blocks.
-// A table at their centre, the dispatch, takes a program counter and leaves as many blocks as lead to its code. To jump,
+// The dispatch, a central table, takes a program counter and leaves as many blocks as lead to its code. To jump,
 // the code sets the counter and repeats the loop.
 const (
 	openLoop   = "\x03\x40"

@@ -47,7 +47,8 @@ func New(wasm []byte) (*Program, error) {
 
 func (p *Program) add(e *encoder, address *int) {
 	packed := e.finish()
-	p.Pieces = append(p.Pieces, Piece{fmt.Sprintf("%x", sha256.Sum256(e.content)), len(e.content), len(packed), address})
+	sum := fmt.Sprintf("%x", sha256.Sum256(e.content))
+	p.Pieces = append(p.Pieces, Piece{sum, len(e.content), len(packed), address})
 	p.Packed = append(p.Packed, packed...)
 }
 
