@@ -8,7 +8,7 @@ import (
 
 func meetingSubject() subject {
 	return subject{
-		kinds:   []string{"meeting/"},
+		kinds:   []string{"meeting/", "room/"},
 		schemas: []string{meeting.OutcomeSchema},
 		effects: []string{proposal.EffectTask},
 		tables: []subjectTable{

@@ -43,8 +43,8 @@ func allSubjects() []subject {
 		shiftSubject(), pollSubject(), meetingSubject(), ledgerSubject(), bankSubject(), fundSubject(), booksSubject(),
 		allowanceSubject(), invoiceSubject(), correctionSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
-		helperSubject(), menuSubject(), hostingSubject(),
-		roomSubject(), boardSubject(), classSubject(),
+		helperSubject(), menuSubject(),
+		boardSubject(), classSubject(),
 	}
 }
 

@@ -140,6 +140,7 @@ func (c fullCoop) deliberate() {
 	c.do(c.bo, wish.ProposeAmendment{Proposal: motion, Text: "Buy a shed."})
 	poll := c.do(c.ana, wish.OpenProposal{Title: "Paint", Type: "approve",
 		Options: []wish.PollOption{{Text: "Red"}, {Text: "Blue"}}})
+	c.do(c.ana, wish.SavePollTemplate{PollOutline: desk.PollOutline{Name: "Colours"}, Proposal: poll})
 	c.do(c.ana, wish.CastBallot{Proposal: poll, Choices: []string{"Blue"}})
 	c.do(c.bo, wish.SetProxy{Holder: "Ana"})
 	c.do(c.ana, wish.DraftProposal{Title: "Bees", Text: "Two hives."})

@@ -1,3 +1,0 @@
-package api
-
-func hostingSubject() subject { return subject{} }
