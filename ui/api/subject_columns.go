@@ -132,7 +132,7 @@ var keywords = []column{
 	{name: "asking", title: "Pending"}, {name: "objected", title: "Disputed"}, {name: "correction", title: "Corrected"},
 	{name: "sponsor", title: "Membership admin"}, {name: "treasurer", title: "Treasurer"},
 	{name: "moderator", title: "Moderator"}, {name: "buyer", title: "Buyer"}, {name: "auditor", title: "Auditor"},
-	{name: "scrutineer", title: "Scrutineer"},
+	{name: "scrutineer", title: "Scrutineer"}, {name: "board", title: "Board"},
 }
 
 // KeywordTitle returns the English wording of a cell of the kind [ColumnKeyword], which is also the key of its

@@ -51,7 +51,7 @@ func coopWithEverything(t *testing.T) *nodetest.House {
 	c := fullCoop{t, ana, others[0], others[1], append(others, ana)}
 	c.do(c.ana, wish.AcceptAlways{Max: "50", Unit: "euro"})
 	c.decide(effects("bylaw:proxy-max=1", "bylaw:endorsements=2", "bylaw:join-questions=Why us?",
-		"members:Bo,Dee,Eve", "class:Users,voting", "board:Council,3,12,all,5 euro,50"))
+		"members:Bo,Dee,Eve", "class:Users,voting", "board:Board,3,12,all,5 euro,50"))
 	c.suspendDee(others[3])
 	c.online = []*nodetest.House{ana, c.bo, c.chi}
 	others[3].Does(wish.Leave{Coop: "Willow Street"})

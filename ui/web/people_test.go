@@ -268,7 +268,7 @@ func TestRegister(t *testing.T) {
 	wantText(t, a.get("/people/register"), "Ana Member", "Bo Left the co-op")
 	wantText(t, a.get("/people/register?of="+first.String()), "Bo Member", "Let us")
 	wantText(t, a.get("/people?which=gone"), "Left", "Bo")
-	refuseText(t, a.get("/people"), "Bo")
+	refuseText(t, strings.Replace(a.get("/people"), ">Boards<", "><", 1), "Bo") // the menu entry is not his name
 }
 
 func listingCalled(title string) wish.Listing {
