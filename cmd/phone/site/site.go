@@ -170,6 +170,15 @@ type appFile struct {
 	Type   string `json:"type"`
 }
 
+// An appVersion lists the files of one version, and the forms in which the host has the program.
+type appVersion struct {
+	ID     string             `json:"id"`
+	Files  map[string]appFile `json:"files"`
+	Pieces []pack.Piece       `json:"pieces"`
+	Gzip   bool               `json:"gzip"`
+	Brotli bool               `json:"br"`
+}
+
 // describe returns the JSON that tells the service worker which files make up this version. A change to any file
 // therefore changes the service worker, which is how a browser notices an update.
 func (f Files) describe(pieces []pack.Piece, effort Effort) ([]byte, error) {
@@ -191,8 +200,8 @@ func (f Files) describe(pieces []pack.Piece, effort Effort) ([]byte, error) {
 	for _, piece := range pieces {
 		fmt.Fprintln(id, piece.SHA256)
 	}
-	return json.Marshal(map[string]any{
-		"id": hex.EncodeToString(id.Sum(nil)[:8]), "files": byPath, "pieces": pieces, "br": effort == Smallest,
+	return json.Marshal(appVersion{
+		ID: hex.EncodeToString(id.Sum(nil)[:8]), Files: byPath, Pieces: pieces, Gzip: true, Brotli: effort == Smallest,
 	})
 }
 
