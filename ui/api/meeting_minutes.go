@@ -12,6 +12,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/meeting"
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/tally"
@@ -74,8 +75,12 @@ func getMeetingEvidence(v *View, q MeetingEvidenceQ) (EvidenceA, error) {
 	return EvidenceA{evidenceOfMeeting(v, m, cmp.Or(q.Records, held))}, nil
 }
 
-// evidenceOfMeeting returns the first n records, without erasable text. Its subject is the call.
+// evidenceOfMeeting returns the first n records, without erasable text. Its subject is the call. Under older
+// rules the text stays in, so that the file matches the hash on minutes that were printed under them.
 func evidenceOfMeeting(v *View, m meeting.Meeting, n int) []byte {
+	if !v.State.People.Has(member.MeetingVotes) {
+		return v.Coop.EvidenceUpTo(aboutRecord+m.ID.String(), n)
+	}
 	return v.Coop.Excerpt(aboutRecord+m.ID.String(), n)
 }
 
@@ -170,7 +175,9 @@ func dateAndTime(at time.Time) string { return at.Local().Format("2006-01-02 15:
 func minutesHead(v *View, m Meeting) (p MinutesPart) {
 	addMinutesFact(v, &p, reason.New("meeting/label-coop"), v.State.People.Name)
 	addMinutesFact(v, &p, reason.New("meeting/label-date"), dateAndTime(m.Start))
-	addMinutesFact(v, &p, reason.New("room/label-end"), dateAndTime(m.End))
+	if v.State.People.Has(member.MeetingVotes) {
+		addMinutesFact(v, &p, reason.New("room/label-end"), dateAndTime(m.End))
+	}
 	addMinutesFact(v, &p, reason.New("meeting/label-place"), m.Place)
 	addMinutesFact(v, &p, reason.New("meeting/label-called"), m.Caller.Name+", "+dateAndTime(m.Called))
 	for _, c := range m.Changes {
@@ -195,7 +202,9 @@ func minutesAttendance(v *View, m Meeting) MinutesPart {
 	if m.Quorum != nil {
 		quorum = m.Quorum.Sentence
 	}
-	addMinutesSentence(v, &p, reason.New("room/label-quorum"), quorum)
+	if v.State.People.Has(member.MeetingVotes) {
+		addMinutesSentence(v, &p, reason.New("room/label-quorum"), quorum)
+	}
 	if m.List != nil {
 		addMinutesFact(v, &p, reason.New("room/label-scrutineers"), joinNames(m.List.Signers))
 	}
@@ -377,7 +386,9 @@ func minutesSignatures(v *View, m Meeting, minutes MeetingMinutes) MinutesPart {
 			addMinutesFact(v, &p, reason.New("meeting/label-signed"), signed)
 		}
 	}
-	addMinutesFact(v, &p, reason.New("room/label-coop-id"), v.State.People.Coop.String())
+	if v.State.People.Has(member.MeetingVotes) {
+		addMinutesFact(v, &p, reason.New("room/label-coop-id"), v.State.People.Coop.String())
+	}
 	addMinutesFact(v, &p, reason.New("meeting/label-id"), m.ID.String())
 	addMinutesFact(v, &p, reason.New("meeting/label-records"), strconv.Itoa(minutes.Records))
 	addMinutesFact(v, &p, reason.New("meeting/label-hash"), minutes.SHA256)
