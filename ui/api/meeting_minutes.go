@@ -29,6 +29,8 @@ type (
 		Records  int            `json:"records"`  // how many records the evidence holds
 		SHA256   string         `json:"sha256"`   // the hash of the evidence, in hexadecimal
 		Markdown string         `json:"markdown"` // all of the above as one document
+
+		Excerpt bool `json:"excerpt,omitempty"` // whether the audit file leaves out erasable text
 	}
 
 	// MinutesPart is one section of a meeting's minutes.
@@ -115,6 +117,7 @@ func writeMinutes(v *View, q IDQ, evidence []byte) (out MeetingMinutes, err erro
 	out = MeetingMinutes{
 		Meeting: m.MeetingSummary, Heading: v.label(reason.New("meeting/minutes")) + ": " + m.Title,
 		Notice: v.label(minutesStatus(m)), Records: v.Coop.History().Len(), SHA256: hex.EncodeToString(sum[:]),
+		Excerpt: v.State.People.Has(member.MeetingVotes),
 	}
 	notes := MinutesPart{Heading: v.label(reason.New("meeting/notes")), Text: m.Text}
 	if m.Unread != nil {
