@@ -8,6 +8,7 @@ import (
 
 	"coop/crdt/coop"
 	"coop/crdt/member"
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/sync/activity"
@@ -75,7 +76,7 @@ func TestSweepCostsOfAddedKinds(t *testing.T) {
 	}
 }
 
-var histories = flag.Uint64("histories", 4, "how many random co-ops TestRandomActivity runs")
+var histories = flag.Uint64("histories", 12, "how many random co-ops TestRandomActivity runs")
 
 // TestRandomActivity checks the money after every act of random co-ops, and that every added kind occurs in them.
 func TestRandomActivity(t *testing.T) {
@@ -83,6 +84,8 @@ func TestRandomActivity(t *testing.T) {
 	for seed := range *histories {
 		v := flood.NewVillage(6, 0)
 		v.Upgrade()
+		v.Decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Workers"}))
+		v.Decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Investors", NoVote: true}))
 		v.Live(rand.New(rand.NewPCG(seed, 1)), 800, func(r *record.Record) {
 			accepted[r.Kind]++
 			if err := activity.CheckMoney(&v.State().Acts); err != nil {
