@@ -267,7 +267,7 @@ func (s *thirdStory) holdMeeting() {
 	item := func(title string, flags ...string) string {
 		return s.eva(append([]string{"proposal", "open", "--meeting", m, "--title", title}, flags...)...)
 	}
-	roof, hours, cook := item("Roof"), item("Hours"), item("Cook", "--role", "cook", "--candidate", "Eva")
+	roof, hours, cook := item("Roof"), item("Hours"), item("Cook", "--type", "elect", "--effect", "fill:cook", "--candidate", "Eva")
 	s.eva("meeting", "move", m, "--start", "2026-03-11 18:00")
 	s.max("proxy", "set", "Eva", "--meeting", m)
 	s.eva("meeting", "amend", roof, "--title", "Gutter")
