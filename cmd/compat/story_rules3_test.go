@@ -61,8 +61,8 @@ func (s *thirdStory) delegate() {
 	s.decide("Classes", "class:Users,voting", "class:Investors,non-voting", "class:Staff,voting,2 euro,80",
 		"class-end:Staff", "class-move:Investors,Tom")
 	s.max("class", "consent", "Investors")
-	s.decide("A council", "board:Council,1,12,all,50 euro,80", "office:Eva,council",
-		"board:Garden,1,12,none,0 euro,0", "board-end:Garden")
+	s.decide("A council", "board:Council,1,12,all,50 euro,80", "board:Garden,1,12,none,0 euro,0")
+	s.decide("Its member", "office:Eva,council", "board-end:Garden")
 	s.eva("vote", s.eva("proposal", "open", "--title", "Paint", "--board", "Council", "--effect", "budget:Max,20 euro,paint"), "yes")
 	s.decide("Less for the council", "board-renew:Council", "board-limit:Council,budget,10 euro,20", "board-recall:Council")
 	s.show("board list", "board decisions Council", "class list")
