@@ -50,7 +50,7 @@ func TestVerifyShowsStagesAndLots(t *testing.T) {
 		t.Errorf("the parts give the seed %s", seed)
 	}
 	if recount := run("tally", "--method", "stv", ballots); !strings.Contains(recount, "Elected: "+found[1]) ||
-!strings.Contains(recount, found[2]) {
+		!strings.Contains(recount, found[2]) {
 		t.Errorf("the recount does not elect %s:\n%s", found[1], recount)
 	}
 }

@@ -1,12 +1,12 @@
 package proposal
 
 import (
-"cmp"
+	"cmp"
 
-"coop/crdt/meeting"
-"coop/crdt/member"
-"coop/crdt/reason"
-"coop/crdt/record"
+	"coop/crdt/meeting"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
 )
 
 // roomAct is the context of one act at a meeting. [roomAct.load] sets the fields about the item.

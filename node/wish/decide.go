@@ -290,11 +290,11 @@ type WithdrawProposal struct {
 }
 
 func (w WithdrawProposal) Statements(a *Author) ([]Statement, error) {
-p, err := desk.FindProposal(a.State, w.Proposal)
-if err != nil {
-return nil, err
-}
-return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
+	p, err := desk.FindProposal(a.State, w.Proposal)
+	if err != nil {
+		return nil, err
+	}
+	return singleStatement(proposal.KindWithdraw, proposal.NameBody{Proposal: p.ID}), nil
 }
 
 // WithdrawPoll is like [WithdrawProposal], also after others have voted. If the proposal
