@@ -16,7 +16,7 @@ const (
 	maxItems       = 200 // polls per meeting
 	maxMemberItems = 10  // polls per meeting by one member other than its caller, chair and secretary
 	maxNotices     = 50  // notices per meeting
-	maxCounts      = 10  // agreed counts per item, so that corrections cannot delay its effects for ever
+	maxCounts      = 10  // agreed counts per item, so that corrections cannot delay its effects indefinitely
 )
 
 // The values of [Poll.End] at a meeting.
@@ -38,7 +38,7 @@ func (s *RoomState) roomTables() []table.Any {
 	return []table.Any{&s.Assemblies, &s.Items, &s.attending, &s.proxyBallots}
 }
 
-// Assembly is what the polls of a meeting depend on. Its slices must not be modified.
+// Assembly holds the facts about a meeting that its polls depend on. Its slices must not be modified.
 type Assembly struct {
 	_        struct{}        `cbor:",toarray"`
 	Notices  []MeetingNotice // the call, then each change

@@ -40,7 +40,7 @@ var (
 	errNotPublic = errors.New("the push service has no public address")
 )
 
-// Subscription is what a browser's PushManager returns. The keys are in base64url.
+// Subscription is a push address from a browser's PushManager. The keys are in base64url.
 type Subscription struct {
 	Endpoint string
 	Key      string // the browser's public key, "p256dh"

@@ -13,7 +13,7 @@ import (
 	"coop/crdt/record"
 )
 
-// Settings is what one device stores.
+// Settings holds one device's reminder settings.
 type Settings struct {
 	Choices  Choices      `json:"choices"`
 	Email    string       `json:"email"`

@@ -12,7 +12,7 @@ import (
 	"coop/node/zone"
 )
 
-// Request is what a device tells the always-on node. The node takes Choices and Email if they are marked as changed,
+// Request is a device's message to the always-on node. The node takes Choices and Email if they are marked as changed,
 // or if it knows nothing about the member, as after its machine was replaced.
 type Request struct {
 	Choices        Choices `json:"choices"`
@@ -25,14 +25,14 @@ type Request struct {
 	Ignored []record.ID  `json:"ignored,omitempty"` // muted or hidden subjects, and the keys of dismissed tasks
 }
 
-// Response is what the always-on node holds for the member once it has stored a [Request].
+// Response has the member's settings once the always-on node has stored a [Request].
 type Response struct {
 	Choices Choices `json:"choices"`
 	Email   string  `json:"email,omitempty"`
 	Delivery
 }
 
-// Delivery is what the always-on node reports about sending.
+// Delivery is the always-on node's report about sending.
 type Delivery struct {
 	EmailState State  `json:"email_state,omitempty"`
 	PushState  State  `json:"push_state,omitempty"` // for the device that asked

@@ -50,7 +50,7 @@ func socketURL(a ma.Multiaddr) string {
 	return "wss://" + strings.TrimSuffix(net.JoinHostPort(a[0].Value(), a[1].Value()), ":443") + SocketPath
 }
 
-// alwaysOn is what a node knows about the co-op's always-on node.
+// alwaysOn is a node's view of the co-op's always-on node.
 type alwaysOn struct {
 	socket     ma.Multiaddr               // its WebSocket, or nil if there is none or this node is it
 	listed     map[peer.ID][]ma.Multiaddr // the addresses under its name that archives have published

@@ -28,7 +28,7 @@ type (
 		Minuted   bool          `json:"minuted"` // whether it is committed
 	}
 
-	// HelperTotal is what a helper may spend in one unit until it is renewed.
+	// HelperTotal is the amount that a helper may spend in one unit until it is renewed.
 	HelperTotal struct {
 		Unit  string `json:"unit"`
 		Limit string `json:"limit"`

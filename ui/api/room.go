@@ -38,7 +38,7 @@ type (
 		Actions []string `json:"actions"`
 	}
 
-	// RoomCount is what scrutineers have signed about a vote in the room.
+	// RoomCount is the scrutineers' signed count of a vote in the room.
 	RoomCount struct {
 		Record  record.ID   `json:"record"` // its latest signature
 		Signers []Who       `json:"signers"`

@@ -18,7 +18,7 @@ type (
 		Sentence *Said `json:"sentence"`
 	}
 
-	// AttendanceList is what scrutineers have signed about who is in the room.
+	// AttendanceList is the scrutineers' signed list of who is in the room.
 	AttendanceList struct {
 		Record  record.ID   `json:"record"` // its latest signature
 		Signers []Who       `json:"signers"`

@@ -9,7 +9,7 @@ import (
 )
 
 const (
-	leaseTime    = 20 * time.Minute // after a crash, the router closes the ports by itself
+	leaseTime    = 20 * time.Minute // after a crash, the router closes the ports automatically
 	renewEvery   = time.Minute      // a router that restarts forgets its mappings
 	mapTimeout   = 20 * time.Second
 	unmapTimeout = 3 * time.Second

@@ -19,7 +19,7 @@ const (
 	probeTimeout = 10 * time.Second
 )
 
-// Info is what an always-on node tells anyone. It says nothing about the co-op.
+// Info is the public description of an always-on node. It says nothing about the co-op.
 type Info struct {
 	Name string `json:"name"`
 	App  bool   `json:"app"` // whether it serves the phone app

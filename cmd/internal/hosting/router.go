@@ -62,7 +62,7 @@ func (r pmpRouter) close(_ context.Context, p port) {
 	_, _ = r.client.AddPortMapping(strings.ToLower(p.protocol), p.number, 0, 0) // otherwise the lease runs out
 }
 
-// upnpService is what the three kinds of connection service have in common.
+// upnpService has the methods that the three kinds of connection service share.
 type upnpService interface {
 	GetServiceClient() *goupnp.ServiceClient
 	GetExternalIPAddressCtx(context.Context) (string, error)

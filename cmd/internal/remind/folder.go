@@ -62,7 +62,7 @@ func (f Folder) Account() (a mail.Account, err error) {
 }
 
 // SetAccount sends a test email to the account's own address, and stores the account if that works. A running
-// [Service] notices the change by itself.
+// [Service] notices the change automatically.
 func (f Folder) SetAccount(ctx context.Context, a mail.Account, language string, now time.Time) error {
 	text := writerFor(language).say(reason.New("reminder/test"))
 	test := mail.Message{FromName: "Coop", To: a.From, Subject: text, Body: text + ".\n", Date: now}

@@ -25,7 +25,7 @@ import (
 	"coop/ui/words"
 )
 
-// List is what one member could be reminded of at one moment.
+// List holds the possible reminders for one member at one moment.
 type List struct {
 	Coop, Member string          // their names
 	Items        []reminder.Item // deadlines, then tasks, then events

@@ -45,7 +45,7 @@ func (b mailbox) expired(now time.Time) bool {
 	return !b.Confirmed && !b.Asked.IsZero() && now.After(b.Asked.AddDate(0, 0, confirmDays))
 }
 
-// A device is what one of a member's devices has handed over for itself.
+// A device holds the settings that one of a member's devices has sent.
 type device struct {
 	Key     record.Key            `json:"key"`
 	Push    reminder.Subscription `json:"push,omitzero"`

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// A functionTable is what the Go runtime knows about its functions, for stack traces and garbage collection. Its layout
+// A functionTable holds the Go runtime's function metadata, for stack traces and garbage collection. Its layout
 // is that of pcHeader and _func in package runtime. The zero value is a table that was not found, and has no functions.
 type functionTable struct {
 	memory []byte

@@ -123,7 +123,7 @@ func (r *reader) number() int {
 	return int(value)
 }
 
-// unsigned and signed are like number, but fail unless it has the shortest form, which is what the decoder writes.
+// unsigned and signed are like number, but fail unless it has the shortest form, which the decoder writes.
 func (r *reader) unsigned() int { return r.shortest(0x80) }
 func (r *reader) signed() int   { return r.shortest(0x40) }
 
