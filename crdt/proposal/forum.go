@@ -49,24 +49,20 @@ type forum interface {
 }
 
 type (
-	meetingForum struct{ noForum }
-	boardForum   struct{ noForum }
+	meetingForum struct{}
+	boardForum   struct{}
 )
 
 // forums lists the forums in the order in which they are asked, which is part of the protocol.
 var forums = []forum{meetingForum{}, boardForum{}}
 
-// noForum provides a forum with defaults that change nothing.
-type noForum struct{}
+// A board's poll is counted and closed like any other.
 
-func (noForum) prepare(*sitting, Terms) error                             { return nil }
-func (noForum) opened(sitting)                                            {}
-func (noForum) locked(sitting) error                                      { return nil }
-func (noForum) count(*State, Proposal, Poll) (Counting, bool)             { return Counting{}, false }
-func (noForum) closingTime(_ sitting, _ Held, usual int64) (int64, bool)  { return usual, true }
-func (noForum) objection(sitting) End                                     { return "" }
-func (noForum) ended(sitting)                                             {}
-func (noForum) proxyVote(*State, Poll, record.ID, record.ID) (Vote, bool) { return Vote{}, false }
+func (boardForum) locked(sitting) error                                      { return nil }
+func (boardForum) count(*State, Proposal, Poll) (Counting, bool)             { return Counting{}, false }
+func (boardForum) closingTime(_ sitting, _ Held, usual int64) (int64, bool)  { return usual, true }
+func (boardForum) objection(sitting) End                                     { return "" }
+func (boardForum) proxyVote(*State, Poll, record.ID, record.ID) (Vote, bool) { return Vote{}, false }
 
 // forumsOf returns the forums that the rules in force have.
 func forumsOf(people *member.State) []forum {
