@@ -128,6 +128,8 @@ func interruptAfter(t *testing.T, c *exec.Cmd, text string) {
 		done <- c.Wait()
 		writer.Close()
 	}()
+	limit := time.AfterFunc(maxSyncWait, func() { _ = c.Process.Kill() })
+	defer limit.Stop()
 	printed, pressed := "", false
 	for s := bufio.NewScanner(reader); s.Scan(); {
 		printed += s.Text() + "\n"
@@ -136,7 +138,7 @@ func interruptAfter(t *testing.T, c *exec.Cmd, text string) {
 			if err := c.Process.Signal(syscall.SIGINT); err != nil {
 				t.Error(err)
 			}
-			time.AfterFunc(maxSyncWait, func() { _ = c.Process.Kill() })
+			limit.Reset(maxSyncWait)
 		}
 	}
 	var exit *exec.ExitError
@@ -163,7 +165,7 @@ func TestInterrupted(t *testing.T) {
 	}
 	run("found", "--name", "Willow Street", "--as", "Ana", "--quiet")
 	code := run("invite")
-	interruptAfter(t, coop("--home", filepath.Join(dir, "bo"), "join", code, "--as", "Bo", "--no-mdns", "--listen", "127.0.0.1:0"), "waiting for someone")
+	interruptAfter(t, coop("--home", filepath.Join(dir, "bo"), "join", code, "--as", "Bo", "--no-mdns", "--listen", "127.0.0.1:0"), "can be reached")
 	node := coop("up", "--no-mdns", "--listen", "127.0.0.1:0")
 	if err := start(node); err != nil {
 		t.Fatal(err)
