@@ -98,6 +98,14 @@ type Tally struct {
 	CouldChange bool    // whether each person's last late vote would have changed the outcome
 }
 
+// Membership returns [Tally.There] without the cost of listing the votes.
+func (s *State) Membership(people *member.State, p Proposal) There {
+	if p.Status != StatusOpen {
+		return p.There
+	}
+	return s.countMembers(people, p, s.PollOf(p.ID))
+}
+
 // Tally returns the proposal id with all its votes, and whether it exists. For an open
 // proposal, people is the membership of the second count.
 func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
@@ -108,9 +116,7 @@ func (s *State) Tally(people *member.State, id record.ID) (Tally, bool) {
 	poll := s.PollOf(id)
 	result := poll.Result(p)
 	t := Tally{Proposal: p, Needed: result.Support.Needed, Turnout: result.Turnout.Needed}
-	if t.There = p.There; p.Status == StatusOpen {
-		t.There = s.countMembers(people, p, poll)
-	}
+	t.There = s.Membership(people, p)
 	again, there := p.Count, p.There.Count
 	for _, voter := range p.Voters {
 		b, _ := s.Ballots.Get(BallotKey{Proposal: id, Voter: voter})

@@ -503,9 +503,9 @@ func (v *View) fillCount(out *Proposal, p proposal.Proposal) {
 		out.Poll = describePoll(v, p, poll)
 	}
 	if poll.Simple() {
-		t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
-		out.Members, out.YesOfThem = t.There.Members, t.There.Count.Yes
-		out.Result = v.proposalResult(p, t.There)
+		there := v.State.Proposals.Membership(v.State.People, p)
+		out.Members, out.YesOfThem = there.Members, there.Count.Yes
+		out.Result = v.proposalResult(p, there)
 		return
 	}
 	out.Result, out.Members = pollResult(v, p, poll), len(p.Voters)

@@ -29,9 +29,9 @@ func forecastAnew(v *View, out *Result, p proposal.Proposal, poll proposal.Poll)
 	what := forecast(r.First, optionLabels(v, poll))
 	switch out.ByProxy = len(proxies); {
 	case r.Void(p, poll):
-		t, _ := v.State.Proposals.Tally(v.State.People, p.ID)
+		there := v.State.Proposals.Membership(v.State.People, p)
 		why := secondCountFails(thresholdOf(r.Second.Turnout))
-		out.Warning = v.localize(reason.New("ending/would-be-void", changeOfMembers(p, t.There), why))
+		out.Warning = v.localize(reason.New("ending/would-be-void", changeOfMembers(p, there), why))
 		what = reason.New("forecast/void")
 	case out.ByProxy == 0 || what == nil:
 		return
