@@ -53,10 +53,10 @@ func (r *Replica) askForBodies(now time.Time) {
 	for _, id := range r.sessionIDs() {
 		s := r.sessions[id]
 		f := &s.filling
-		if s.stage != stageLive || s.pulling || f.peerDigest == nil || len(f.left) > 0 || !r.roundPauseOver(now, s) {
+		if s.stage != stageLive || s.pulling || f.peerDigest == nil || len(f.left) > 0 {
 			continue
 		}
-		if ours := r.coop.HollowDigest(); ours != *f.peerDigest && ours != f.ownDigest {
+		if ours := r.coop.HollowDigest(); ours != *f.peerDigest && ours != f.ownDigest && r.roundPauseOver(now, s) {
 			f.ownDigest, f.left, f.work = ours, r.coop.Lacking(), 0
 			r.requestBodies(s)
 		}
