@@ -74,7 +74,10 @@ func (d *Desk) FindThings(words string, limit int) (found []Thing) {
 	query := listing.NewQuery(words, "")
 	for _, t := range topics {
 		for _, id := range t.searchable(d) {
-			if thing := t.identify(d.State, id); len(found) < limit && query.Finds(thing.Title) {
+			if len(found) >= limit {
+				return found
+			}
+			if thing := t.identify(d.State, id); query.Finds(thing.Title) {
 				found = append(found, thing)
 			}
 		}
