@@ -8,9 +8,9 @@ import (
 	"coop/crdt/record"
 )
 
-// CheckTakesCategory returns an error if the line k would settle what a supplier is owed or owes. The invoice has
+// CheckCategoryAllowed returns an error if the line k would settle what a supplier is owed or owes. The invoice has
 // been counted already, so a category on the line would count it again.
-func CheckTakesCategory(s *coop.State, k bank.Key, other record.ID) error {
+func CheckCategoryAllowed(s *coop.State, k bank.Key, other record.ID) error {
 	if s.Ledger.KindOf(other) != ledger.OwnerSupplier {
 		return nil
 	}

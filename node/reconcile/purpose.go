@@ -42,7 +42,7 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 	}
 	l.Evidence, l.Guess = ByChoice, false
 	l.setCategory(c.Code)
-	return desk.CheckTakesCategory(p.State, l.Key, l.Other)
+	return desk.CheckCategoryAllowed(p.State, l.Key, l.Other)
 }
 
 // repeatCategory gives the line of a known sender the category of their latest line. Not so for a supplier with a

@@ -59,7 +59,7 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 	if s.Other == (record.ID{}) {
 		return s, reason.New("bank/which-other")
 	}
-	if err := desk.CheckTakesCategory(a.State, k, s.Other); err != nil && len(s.purpose.Split) > 0 {
+	if err := desk.CheckCategoryAllowed(a.State, k, s.Other); err != nil && len(s.purpose.Split) > 0 {
 		return s, err
 	}
 	if w.Shares != "" {

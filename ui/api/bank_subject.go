@@ -58,7 +58,7 @@ type bankEntryRow struct {
 }
 
 func (v *View) bankEntryRows(p *rowPage) error {
-	return eachInPage(p.atMost(1), v.State.Bank.Accounts, nil, func(id record.ID, _ bank.Account) error {
+	return eachInPage(p.limitSize(1), v.State.Bank.Accounts, nil, func(id record.ID, _ bank.Account) error {
 		all, err := Whole(BankEntriesQ{Account: id.String()}, v.bankEntries)
 		for _, e := range all.Waiting {
 			p.add(bankEntryRow{v.who(id), all.Account.Unit, "waiting", e})

@@ -73,7 +73,7 @@ func (c ExpenseClaim) attachments() Attachments { return Attachments{Photos: pho
 
 func (v *View) roundRows(p *rowPage) error {
 	rank := func(r fund.Round) int64 { return r.Rank }
-	return eachInPage(p.atMost(maxLongItems), v.State.Funds.Rounds, rank, func(id record.ID, _ fund.Round) error {
+	return eachInPage(p.limitSize(maxLongItems), v.State.Funds.Rounds, rank, func(id record.ID, _ fund.Round) error {
 		r, err := getRound(v, IDQ{ID: id.String()})
 		p.add(r)
 		return err
@@ -103,7 +103,7 @@ func billsLeft(p Predecessor) leftItems {
 
 func (v *View) billRows(p *rowPage) error {
 	rank := func(b fund.Bill) int64 { return b.Rank }
-	return eachInPage(p.atMost(maxLongItems), v.State.Funds.Bills, rank, func(_ record.ID, b fund.Bill) error {
+	return eachInPage(p.limitSize(maxLongItems), v.State.Funds.Bills, rank, func(_ record.ID, b fund.Bill) error {
 		p.add(billWithLines(v, b, billRequests(v, b)))
 		return nil
 	})

@@ -26,7 +26,7 @@ var attendanceColumn = column{name: "attended", title: "Attendance"}
 
 func (v *View) meetingRows(p *rowPage) error {
 	start := func(m meeting.Meeting) int64 { return m.Start }
-	return eachInPage(p.atMost(maxLongItems), v.State.Meetings.Meetings, start,
+	return eachInPage(p.limitSize(maxLongItems), v.State.Meetings.Meetings, start,
 		func(id record.ID, _ meeting.Meeting) error {
 			m, err := getMeeting(v, IDQ{ID: id.String()})
 			p.add(m)

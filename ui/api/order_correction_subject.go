@@ -38,7 +38,7 @@ func (d OrderDebt) cells() []cell {
 
 func (v *View) adjustmentRows(p *rowPage) error {
 	number := func(o order.Order) int64 { return o.Number }
-	return eachInPage(p.atMost(maxLongItems), v.State.Orders.Orders, number, func(_ record.ID, o order.Order) error {
+	return eachInPage(p.limitSize(maxLongItems), v.State.Orders.Orders, number, func(_ record.ID, o order.Order) error {
 		for _, a := range v.adjustments(o) {
 			p.add(a)
 		}

@@ -57,7 +57,7 @@ type catalogueRow struct {
 }
 
 func (v *View) catalogueRows(p *rowPage) error {
-	p.atMost(maxLongItems)
+	p.limitSize(maxLongItems)
 	return eachInPage(p, v.State.Orders.Suppliers, nil, func(id record.ID, s order.Supplier) error {
 		for a := range v.State.Orders.Catalogue(id) {
 			p.add(catalogueRow{Who{id, s.Name}, describeArticle(v, a, s.Unit), s.Unit})
@@ -79,7 +79,7 @@ func (a catalogueRow) cells() []cell {
 // eachOrder calls add for one page of orders, latest first.
 func (v *View) eachOrder(p *rowPage, withBaskets bool, add func(OrderA)) error {
 	number := func(o order.Order) int64 { return o.Number }
-	return eachInPage(p.atMost(maxLongItems), v.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
+	return eachInPage(p.limitSize(maxLongItems), v.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
 		o, err := getOrder(v, OrderQ{ID: id.String(), Members: withBaskets})
 		add(o)
 		return err

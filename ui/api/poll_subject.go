@@ -62,7 +62,7 @@ func pollSubject() subject {
 func (v *View) eachProposal(p *rowPage, add func(proposal.Proposal) error) error {
 	const maxProposals = 100 // each may have a ballot from every member
 	opened := func(x proposal.Proposal) int64 { return v.sortableTime(x.Opened) }
-	return eachInPage(p.atMost(maxProposals), v.State.Proposals.Proposals, opened,
+	return eachInPage(p.limitSize(maxProposals), v.State.Proposals.Proposals, opened,
 		func(_ record.ID, x proposal.Proposal) error {
 			if desk.PartOfFounding(v.State, x) {
 				return nil

@@ -33,8 +33,8 @@ const maxLongItems = 10
 
 func (p *rowPage) add(r row) { p.rows = append(p.rows, r) }
 
-// atMost lowers the page size to n.
-func (p *rowPage) atMost(n int) *rowPage {
+// limitSize lowers the page size to n.
+func (p *rowPage) limitSize(n int) *rowPage {
 	if p.Limit == 0 || p.Limit > n {
 		p.Limit = n
 	}
