@@ -197,7 +197,7 @@ func TestSweepTimeBankInBrowser(t *testing.T) {
 	tab = turnOf(tr.ana)
 	tab.wantText("pay Bo 1 h 30 min")
 	tab.press(link("View deal"))
-	tab.wantText("1 h 30 min (first agreed: 1 h)", "Your balance once paid −1 h 30 min")
+	tab.wantText("1 h 30 min (first agreed: 1 h)", "Balance once paid −1 h 30 min")
 	tab.press(button("Confirm and pay 1 h 30 min"))
 	tab.press(button("Close listing"))
 	choose("[name=recommends][value=yes]")

@@ -116,6 +116,14 @@ func sortedByName(people []api.Who) []api.Who {
 // Acting returns the data of the switch.
 func (f frame) Acting() accountSwitch { return f.token.account }
 
+// BalanceTitle returns the heading for the balance of the account in use.
+func (f frame) BalanceTitle() template.HTML {
+	if f.Acting().InUse != nil {
+		return f.say("Balance")
+	}
+	return f.say("Your balance")
+}
+
 // KeptQuery returns the parameters of the page's address, which the switch passes on.
 func (f frame) KeptQuery() (all []field) {
 	_, raw, _ := strings.Cut(f.Self, "?")

@@ -102,9 +102,9 @@ func reviewingDuplicate(t *testing.T, ctx context.Context) {
 	tab.send()
 	tab.review("Bo", "4,4", "euro")
 	tab.wantText("You recently sent the same amount", "€4.40 sent to Bo, awaiting acceptance",
-		"Your pending payments −€4.40", "Your balance once paid −€8.80", "Send €4.40 anyway")
+		"Your pending payments −€4.40", "Balance once paid −€8.80", "Send €4.40 anyway")
 	tab.review("Bo", "1", "euro")
-	tab.wantText("Your balance once paid −€5.40")
+	tab.wantText("Balance once paid −€5.40")
 	if evaluate[bool](t, ctx, `!!document.querySelector('#duplicate')`) {
 		t.Error("another amount is reported as a duplicate")
 	}

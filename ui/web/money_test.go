@@ -59,7 +59,7 @@ func TestPay(t *testing.T) {
 	}
 	look := a.post("/money/pay", "to", "Bo", "amount", "6,6", "unit", "euro", "for", bread, "note",
 		"Two <b>loaves</b>", "do", "look")
-	wantText(t, look, "You are about to send €6.60 to Bo.", "Bread", "Two <b>loaves</b>", "Your balance now€0.00",
+	wantText(t, look, "You are about to send €6.60 to Bo.", "Bread", "Two <b>loaves</b>", "Balance now€0.00",
 		"once paid −€6.60", "Bo has to accept the payment", "Send €6.60")
 	wantNoText(t, look, "Check who should pay", "recently", "anyway")
 	wantText(t, a.get("/money"), "No transactions yet.")
@@ -481,7 +481,7 @@ func TestPaymentHeadlines(t *testing.T) {
 	wantText(t, unconfirmed, "€1.00 sent to treasury, awaiting confirmation", "Pending until confirmed by Ana")
 	wantNoText(t, unconfirmed, "You paid")
 	wantText(t, b.post("/money/pay", "to", "Chi", "amount", "0.5", "unit", "euro", "do", "look"),
-		"Your balance now−€2.00 −€3.00 once pending", "Your pending payments−€1.00", "once paid −€4.50")
+		"Balance now−€2.00 −€3.00 once pending", "Your pending payments−€1.00", "once paid −€4.50")
 }
 
 // TestPayDirection checks the warning for each kind of listing, owner and direction, on the form and on the review.
