@@ -98,7 +98,7 @@ func printStatement(t *terminal, s api.StatementA, from string) {
 	if !t.quiet {
 		rows = append(rows, []string{
 			"", from, t.accountName(s.Who), "", t.number(s.Before), t.unit(s.Unit), t.cell("balance before"), "",
-			"", "",
+			"", "", "",
 		})
 	}
 	for _, m := range s.Movements {
@@ -120,10 +120,12 @@ func printStatement(t *terminal, s api.StatementA, from string) {
 		}
 		rows = append(rows, []string{
 			t.id(m.ID.String()), when, t.accountName(m.Other), t.number(m.Change), t.number(m.Balance),
-			t.unit(s.Unit), line(m.Note), state, localDay(m.Time), localDay(m.Date()),
+			t.unit(s.Unit), line(m.Note), state, localDay(m.Time), localDay(m.Date()), line(m.Acted.HelperName()),
 		})
 	}
-	t.printTable([]string{"ID", "WHEN", "WITH", "AMOUNT", "BALANCE", "CURRENCY", "NOTE", "", pipeOnly, pipeOnly}, rows)
+	t.printTable([]string{
+		"ID", "WHEN", "WITH", "AMOUNT", "BALANCE", "CURRENCY", "NOTE", "", pipeOnly, pipeOnly, pipeOnly,
+	}, rows)
 	if len(s.Pending) > 0 && !t.quiet {
 		fmt.Fprintln(t.out)
 		printPayments(t, s.Pending)
@@ -222,11 +224,11 @@ func printPayments(t *terminal, all []api.Payment) {
 		rows = append(rows, []string{
 			t.id(p.ID.String()), t.accountName(p.From), t.accountName(p.To), t.amount(p.Amount, p.Unit),
 			paymentStatus(t, p), t.when(p.Time), line(t.withActed(p.Note, p.Acted)), waits.cell(p.Waits),
-			localDay(p.Time), p.Amount, p.Unit,
+			localDay(p.Time), p.Amount, p.Unit, line(p.Acted.HelperName()),
 		})
 	}
 	t.printTable([]string{
-		"ID", "FROM", "TO", "AMOUNT", "STATUS", "WHEN", "NOTE", pipeOnly, pipeOnly, pipeOnly, pipeOnly,
+		"ID", "FROM", "TO", "AMOUNT", "STATUS", "WHEN", "NOTE", pipeOnly, pipeOnly, pipeOnly, pipeOnly, pipeOnly,
 	}, rows)
 	t.printPendingSummary(waits)
 }

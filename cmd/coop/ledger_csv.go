@@ -21,7 +21,7 @@ func (t *terminal) printCSV(rows [][]sheet.Cell) error {
 }
 
 func paymentRows(all []api.Payment) [][]sheet.Cell {
-	rows := [][]sheet.Cell{sheet.Texts("day", "from", "to", "amount", "unit", "note", "status", "final", "id")}
+	rows := [][]sheet.Cell{sheet.Texts("day", "from", "to", "amount", "unit", "note", "status", "final", "id", "helper")}
 	for _, p := range all {
 		status := p.Status
 		if p.Asked {
@@ -30,7 +30,7 @@ func paymentRows(all []api.Payment) [][]sheet.Cell {
 		rows = append(rows, []sheet.Cell{
 			sheet.Date(p.Time.Local()), sheet.Text(p.From.Name), sheet.Text(p.To.Name), sheet.Number(p.Amount),
 			sheet.Text(p.Unit), sheet.Text(p.Note), sheet.Text(status), sheet.Text(strconv.FormatBool(p.Minuted)),
-			sheet.Text(p.ID.String()),
+			sheet.Text(p.ID.String()), sheet.Text(p.Acted.HelperName()),
 		})
 	}
 	return rows

@@ -59,6 +59,14 @@ type Acted struct {
 	Text   string `json:"text"` // both names, for display
 }
 
+// HelperName returns the helper's name, or "" if a is nil.
+func (a *Acted) HelperName() string {
+	if a == nil {
+		return ""
+	}
+	return a.Helper.Name
+}
+
 // acted returns who signed a record, payment, basket or sign-up for owner, or nil if owner did.
 func (v *View) acted(id, owner record.ID) *Acted {
 	helper, ok := v.State.People.Acted.Get(id)

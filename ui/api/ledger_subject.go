@@ -69,6 +69,7 @@ func (p Payment) cells() []cell {
 		unitColumn.with(p.Unit), noteColumn.with(p.Note), forPrograms("status", p.Status),
 		forPrograms("final", p.Minuted), idColumn.with(p.ID), forPrograms("from_id", p.From.ID),
 		forPrograms("to_id", p.To.ID), forPrograms("day", p.Time.Local().Format(time.DateOnly)),
+		forPrograms("helper", p.Acted.HelperName()),
 	}
 }
 
