@@ -167,7 +167,7 @@ func newHostedCoop(t *testing.T, in *internet.Internet) (ana, node *nativeNode, 
 	program, app := *nativePath, in.TempDir()
 	if program == "" {
 		program = filepath.Join(in.TempDir(), "coop")
-		if out, err := exec.Command("go", "build", "-o", program, "../coop").CombinedOutput(); err != nil {
+		if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "../coop").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)
 		}
 	}
