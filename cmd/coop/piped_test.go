@@ -50,7 +50,7 @@ func TestOthersReadLists(t *testing.T) {
 	ana.Close()
 	ledger, listings := pipedOutput(t, home, "ledger"), pipedOutput(t, home, "listing", "list")
 
-	if got := column(t, ledger, 11, 6); !slices.Equal(got, want) {
+	if got := column(t, ledger, 12, 6); !slices.Equal(got, want) {
 		t.Errorf("a reader of tab-separated files reads the notes\n%q\nwant\n%q\nof\n%s", got, want, ledger)
 	}
 	if got := column(t, listings, 0, 2); !slices.Equal(got, want) {
@@ -206,10 +206,10 @@ func TestBooksUseTheLocalDay(t *testing.T) {
 	home := filepath.Dir(ana.Home.StoreDir())
 	ana.Close()
 	ledger := pipedOutput(t, home, "ledger")
-	at, err := time.Parse(time.RFC3339, column(t, ledger, 11, 5)[0])
+	at, err := time.Parse(time.RFC3339, column(t, ledger, 12, 5)[0])
 	day := at.Local().Format(time.DateOnly)
-	if statement := pipedOutput(t, home, "ledger", "statement"); err != nil || column(t, ledger, 11, 8)[0] != day ||
-		column(t, statement, 10, 8)[1] != day {
+	if statement := pipedOutput(t, home, "ledger", "statement"); err != nil || column(t, ledger, 12, 8)[0] != day ||
+		column(t, statement, 11, 8)[1] != day {
 		t.Errorf("want the day %s in\n%s%s%v", day, ledger, statement, err)
 	}
 	if _, balances := hledger(t, ledger); !strings.Contains(balances, `"members:treasury","1.00 ""kg-rice"""`) {

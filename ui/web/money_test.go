@@ -298,7 +298,7 @@ func TestTreasury(t *testing.T) {
 	id := regexp.MustCompile(`/money/statement\?who=(\w+)`).FindStringSubmatch(a.get("/treasury"))[1]
 	wantText(t, a.get("/money/statement?unit=euro&who="+id), "treasury · Willow Street", "Payment to Bo", "−€3.00",
 		"Approved expense: mill")
-	for format, want := range map[string]string{"csv": ",mill\n", "journal": ") mill\n"} {
+	for format, want := range map[string]string{"csv": ",mill,\n", "journal": ") mill\n"} {
 		if file := a.get("/money/statement?unit=euro&who=" + id + "&save=" + format); !strings.Contains(file, want) {
 			t.Errorf("the %s file lacks the purpose:\n%s", format, file)
 		}
