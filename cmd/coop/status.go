@@ -67,6 +67,9 @@ func (t *terminal) printStatus(s api.Status) {
 		you = append(you, t.word(role))
 	}
 	t.printFields("you", strings.Join(you, ", "), "sync", t.describeSync(s))
+	if s.HostAway != nil && t.isRunning() {
+		t.printFields("warning", s.HostAway.Text+"   coop doctor")
+	}
 	if s.ShownStanding() == "resting" {
 		t.printFields("inactive", t.tr("you do not count as a voter until you next vote, pay or open a proposal"))
 	}
@@ -149,7 +152,7 @@ func (t *terminal) printOutsiderStatus(s api.Status) {
 	if s.Broken == nil {
 		fmt.Fprintln(t.out, t.tr("you have not joined yet"))
 		if waits == "" && s.ShutOut == nil && len(s.Peers) == 0 {
-			waits = t.tr("no one in the co-op is online. Leave `coop up` running, or run `coop join` again")
+			waits = t.tr("no one in the co-op can be reached. Leave `coop up` running, or run `coop join` again")
 		}
 	}
 	t.printFields("waiting", waits, "refused", formatMessage(s.ShutOut), "code", t.verificationCode(s.CardWords))
@@ -212,13 +215,13 @@ func (t *terminal) describeSync(s api.Status) string {
 	case live == 0 && s.ShutOut != nil:
 		return t.tr("not connected: %s", formatMessage(s.ShutOut))
 	case live == 0 && atRisk && t.isRunning():
-		return t.tr("no one else is online")
+		return t.tr("no one can be reached")
 	case live == 0 && atRisk:
 		return t.tr("Coop is not running")
 	case live == 0 && !t.isRunning():
 		return t.tr("Coop is not running. Your changes are saved and will sync when you run `coop up`")
 	case live == 0:
-		return t.tr("no one else is online. Your changes are saved and will sync later")
+		return t.tr("no one can be reached. Your changes are saved and will sync later")
 	case left > 0:
 		return t.tr("syncing, records left: %d", left)
 	case equal == live:

@@ -46,7 +46,7 @@ func getHost(v *View, _ Nothing) (HostA, error) {
 	out.App = people.Bylaws.Text(member.AppAddress) == desk.AppAddressAt(out.Name)
 	if m, ok := v.AlwaysOn(); ok {
 		out.Node, out.Teller = new(v.who(m.ID)), people.IsTeller(m.ID)
-		out.Connected = m.ID == v.Me.ID || slices.ContainsFunc(m.Devices, v.Connected)
+		out.Connected = v.hostAway() == nil
 	}
 	out.Powers = nonNil(v.hostPowers([]proposal.Effect{
 		{Kind: proposal.EffectBylaw, Name: member.HostName, Text: out.Name},
@@ -58,6 +58,15 @@ func getHost(v *View, _ Nothing) (HostA, error) {
 		}
 	}
 	return out, nil
+}
+
+// hostAway returns a warning if the co-op has an always-on node and this device is not connected to it.
+func (v *View) hostAway() *reason.Reason {
+	m, ok := v.AlwaysOn()
+	if !ok || m.ID == v.Me.ID || slices.ContainsFunc(m.Devices, v.Connected) {
+		return nil
+	}
+	return reason.New("host/unreachable", v.State.People.Bylaws.Text(member.HostName))
 }
 
 func (v *View) hostPowers(effects []proposal.Effect) (all []*Said) {

@@ -29,7 +29,7 @@ func (f frame) Sync() syncStatus {
 		if f.Phone {
 			return syncStatus{"circle-dashed", f.say("Not connected to your co-op"), more, connectPath, false}
 		}
-		return syncStatus{"circle-dashed", f.say("No one else online"), more, "/sync", false}
+		return syncStatus{"circle-dashed", f.say("No one reachable"), more, "/sync", false}
 	}
 	syncing := syncStatus{Icon: "refresh-cw", Word: f.say("Syncing"), To: "/sync"}
 	switch {

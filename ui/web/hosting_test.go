@@ -112,6 +112,7 @@ func TestHostIsAddedReplacedAndRemoved(t *testing.T) {
 	c.street.Part(c.pi)
 	c.newMachine(t, "Server")
 	c.add(t, "teller", "1")
+	wantText(t, c.get("/sync"), "be reached from here")
 	c.pass(t)
 	if people := c.See().State.People; people.IsTeller(old) || len(people.Tellers) != 3 || people.Tellers[0] != c.pi.See().Device {
 		t.Errorf("the new machine has not taken over: %v", people.Tellers)

@@ -188,7 +188,7 @@ func TestSync(t *testing.T) {
 	b = openAsMember(t, others[0])
 	others[0].Does(wish.Pay{Who: "Ana", Amount: "1", Unit: "hour"})
 	page := b.get("/sync")
-	wantText(t, page, "No one else online", "1 change is saved only on this computer", "1 h to Ana",
+	wantText(t, page, "No one reachable", "1 change is saved only on this computer", "1 h to Ana",
 		"Tellers are the members whose computers confirm", "1 item is waiting for confirmation")
 	refuseText(t, page, "coop ", "minutes", "Bread")
 	refuseText(t, b.post("/sync"), "Sync started")
@@ -212,9 +212,9 @@ func TestSyncWords(t *testing.T) {
 		{"Needs attention changes can’t be saved", 1, api.Status{Broken: wrong, ShutOut: wrong, Peers: busy.Peers}},
 		{"Needs attention 2 new problems", 2, busy},
 		{"Needs attention another computer refused to sync", 0, api.Status{ShutOut: wrong, Alone: &since}},
-		{"No one else online changes will sync later", 0, api.Status{}},
-		{"No one else online since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
-		{"No one else online 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
+		{"No one reachable changes will sync later", 0, api.Status{}},
+		{"No one reachable since", 0, api.Status{Alone: &since, Peers: []api.Peer{{Equal: true}}}},
+		{"No one reachable 2 changes are waiting to sync", 0, api.Status{Alone: &since, Kept: 2}},
 		{"Syncing 3 changes left", 0, busy},
 		{"Waiting to sync 2 changes", 0, api.Status{Kept: 2, Peers: []api.Peer{peer(true, 0)}}},
 		{"Syncing ", 0, api.Status{Peers: []api.Peer{peer(false, 0)}}},

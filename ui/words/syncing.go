@@ -142,7 +142,7 @@ var syncMessages = Table{
 		Text: "another program is using Coop's address, {0}",
 		Hint: "close that program, or choose another port with `coop up --listen`",
 	},
-	"doctor/clock-alone": {Text: "no other device is online to compare clocks with"},
+	"doctor/clock-alone": {Text: "no other device is connected to compare clocks with"},
 	"doctor/clock-apart": {
 		Text: "this computer's clock differs from that of {0} by {1 minute minutes}",
 		Hint: "correct the one that is wrong",
