@@ -181,7 +181,11 @@ const nobody = peer.ID("nobody")
 func (n *Net) identify(ctx context.Context, a ma.Multiaddr) (peer.ID, error) {
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
 	defer cancel()
-	_, err := n.host.swarm.TransportForDialing(a).Dial(ctx, a, nobody)
+	dialer := n.host.swarm.TransportForDialing(a)
+	if dialer == nil { // the network has stopped
+		return "", network.ErrNoConn
+	}
+	_, err := dialer.Dial(ctx, a, nobody)
 	if mismatch, ok := errors.AsType[sec.ErrPeerIDMismatch](err); ok {
 		return mismatch.Actual, nil
 	}

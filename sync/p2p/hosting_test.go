@@ -49,6 +49,9 @@ func TestAlwaysOnHasOneName(t *testing.T) {
 	t.Parallel()
 	ana, bo, _ := startAlwaysOn(t)
 	bo.stop() // so that it dials none of these
+	if _, err := bo.net.Identify(t.Context(), "localhost"); err == nil {
+		t.Error("a stopped network has identified the node")
+	}
 	addrs := []string{"/dns/other.test/tcp/1", "/dns/localhost/tcp/443/wss", "/dns/localhost/tcp/1"}
 	bo.net.SetAlwaysOn("localhost", []wire.AddrTerms{{Transport: []byte(ana.peerID()), Addrs: addrs}})
 	id := "/p2p/" + ana.peerID().String()
