@@ -81,6 +81,9 @@ func (c hostedCoop) checkAppointed(d *desk.Desk) error {
 	if people := d.State.People; !people.IsArchive(d.Device) || people.Bylaws.Text(member.HostName) != c.name {
 		return errors.New("this is not the co-op's always-on node")
 	}
+	if current, ok := d.AlwaysOn(); ok && current.ID != d.Me.ID {
+		return errors.New("another machine has taken over the name")
+	}
 	if d.Broken != nil {
 		return d.Broken
 	}
