@@ -78,7 +78,9 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 			if n.Until.After(d.Now) {
 				what = reason.New("reminder/until", what, n.Until)
 			}
-			add(reminder.Deadline, n.About, what, *n.What, n.Until.Unix()) // a deadline that moves is told again
+			// A deadline that moves is told again. So is a vote on its last day, since it can be due from its first.
+			lastDay := n.What.Code == "due/vote" && n.Until.Sub(d.Now) <= day
+			add(reminder.Deadline, n.About, what, n.ID, *n.What, n.Until.Unix(), lastDay)
 		}
 	}
 	for _, list := range d.Tasks() {

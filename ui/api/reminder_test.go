@@ -75,6 +75,28 @@ func TestRemindersOfAnotherMember(t *testing.T) {
 	check(list(closes.Add(-time.Minute)), false, avoidable...)
 }
 
+// TestVoteIsRemindedOnLastDay checks that a long shortest voting period does not use up the reminder of the deadline.
+func TestVoteIsRemindedOnLastDay(t *testing.T) {
+	_, ana, _ := nodetest.Willow(t, true)
+	ana.Votes(ana.Does(wish.OpenProposal{Title: "Slower", Effects: []string{"bylaw:shortest-days=7"}}), proposal.Yes)
+	fridge := ana.Does(wish.OpenProposal{Title: "Fridge"})
+	key := func(left time.Duration) string {
+		return nodetest.Ask(ana, func(d *desk.Desk) string {
+			p, _ := d.State.Proposals.Proposals.Get(fridge)
+			d.Now = time.UnixMilli(p.Over(d.State.People, p.Opened)).Add(-left)
+			for _, item := range reminderItems(d, time.UTC) {
+				if item.Kind == reminder.Deadline && item.About == fridge {
+					return item.Key
+				}
+			}
+			return ""
+		})
+	}
+	if early, late := key(72*time.Hour), key(time.Hour); early == "" || early == late || late != key(2*time.Hour) {
+		t.Errorf("the keys are %q and %q", early, late)
+	}
+}
+
 // TestRemindersOfBusyCoop checks that the tasks of every subject can be worked out without their owner's device.
 func TestRemindersOfBusyCoop(t *testing.T) {
 	_, ana, _ := nodetest.Willow(t, true)
