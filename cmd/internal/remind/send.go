@@ -36,15 +36,19 @@ func (s *Service) Run(ctx context.Context) {
 
 // sendDue serves the members whose turn it is.
 func (s *Service) sendDue(ctx context.Context) {
+	account, err := s.cfg.Folder.Account()
 	var due []record.ID
 	s.mu.Lock()
+	if account != s.account { // members may be waiting for their confirmation emails
+		s.account = account
+		clear(s.checked)
+	}
 	for id := range s.members {
 		if now := s.cfg.Now(); now.Sub(s.checked[id]).Abs() >= checkInterval {
 			due, s.checked[id] = append(due, id), now
 		}
 	}
 	s.mu.Unlock()
-	account, err := s.cfg.Folder.Account()
 	if err != nil && due != nil {
 		s.cfg.Log.Warn("no email is sent", "error", err)
 	}

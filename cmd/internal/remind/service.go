@@ -65,9 +65,10 @@ var errTooManyRequests = errors.New("too many requests about reminders")
 
 // A Service keeps the members' choices and sends their reminders. It is safe for concurrent use.
 type Service struct {
-	cfg    Config
-	wake   chan struct{}
-	outage mailOutage // belongs to [Service.Run]
+	cfg     Config
+	wake    chan struct{}
+	outage  mailOutage   // belongs to [Service.Run]
+	account mail.Account // the one that [Service.Run] last read
 
 	mu       sync.Mutex // guards the fields below and the members' files; never held while sending
 	members  map[record.ID]subscriber
@@ -174,4 +175,6 @@ func (s *Service) forget(member record.ID) {
 		return
 	}
 	delete(s.members, member)
+	delete(s.checked, member)
+	delete(s.requests, member)
 }

@@ -85,8 +85,13 @@ func TestMailFailures(t *testing.T) {
 	w.noMail("right after a failure")
 	w.wait(alertGap)
 	w.oneMail("Basket")
+	account := w.service.account
 	w.equal("removing the account", w.service.cfg.Folder.RemoveAccount(), nil)
 	w.equal("state", w.connect(laptop).Delivery.EmailState, reminder.NoAccount)
+	w.change(laptop, reminder.Change{Email: new("new@example.org")})
+	w.equal("restoring the account", w.service.cfg.Folder.write(accountFile, account), nil)
+	w.wait(time.Minute)
+	w.oneMail("within 7 days")
 }
 
 func TestPush(t *testing.T) {
