@@ -22,6 +22,7 @@ import (
 	"coop/node/past"
 	"coop/node/photos"
 	"coop/node/places"
+	"coop/node/reminder"
 	"coop/node/store"
 	"coop/node/vigil"
 	"coop/node/zone"
@@ -197,7 +198,8 @@ func loadNode(cfg Config) (*Node, error) {
 	if errPhotos == nil {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
 			Stopped: n.stopped, Files: n.photos.Attachments.Album(),
-			Settings: append([]string{bankMemoryName}, attention.Names...)}
+			Settings: append([]string{bankMemoryName, remindersName}, attention.Names...),
+			Trim:     map[string]func([]byte) []byte{remindersName: reminder.ForBackup}}
 		errPhotos = n.Backups.Read()
 	}
 	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,

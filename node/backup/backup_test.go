@@ -11,6 +11,7 @@ import (
 	"coop/node/backup"
 	"coop/node/keys"
 	"coop/node/nodetest"
+	"coop/node/reminder"
 )
 
 func TestMain(m *testing.M) { nodetest.RunDir()(m.Run()) }
@@ -113,4 +114,16 @@ func TestFile(t *testing.T) {
 	ana.Close()
 	_, err = maker.File(t.Context(), path+"-2")
 	nodetest.Refuse(t, err, "node/closed")
+}
+
+func TestReminderSettings(t *testing.T) {
+	ana := nodetest.Found(t, nodetest.NewStreet(), "Ana")
+	change := reminder.Change{Quiet: new("22:00-06:00"), Desktop: new(true), Email: new("ana@example.org")}
+	if err := ana.Reminders.Change(t.Context(), change); err != nil {
+		t.Fatal(err)
+	}
+	s := nodetest.Restore(t, nodetest.NewStreet(), ana.Backup(), ana.Phrase(), "spare").Reminders.Settings()
+	if s.Choices.Quiet.String() != "22:00-06:00" || !s.Desktop || s.Email != "" || s.ChoicesChanged {
+		t.Errorf("restored %+v", s)
+	}
 }

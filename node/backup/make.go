@@ -32,6 +32,9 @@ type Maker struct {
 	Files    *album.Album // the blobs of attached files, or nil
 	Settings []string     // the names of the small values to include
 
+	// Trim has a function for each setting of which only a part belongs in a backup.
+	Trim map[string]func(value []byte) []byte
+
 	// Look runs a query in the node's event loop, and Do runs a write there.
 	// Both fail once Stopped is closed.
 	Look    func(context.Context, func(*desk.Desk)) error
@@ -228,6 +231,9 @@ func (m *Maker) settings() (all [][]byte, err error) {
 		value, err := m.Store.Large(name)
 		if err != nil {
 			return nil, err
+		}
+		if trim := m.Trim[name]; trim != nil {
+			value = trim(value)
 		}
 		if value != nil {
 			all = append(all, record.Marshal(setting{Name: name, Value: value}))

@@ -97,6 +97,16 @@ func OpenDevice(saved []byte, save func([]byte) error) *Device {
 	return d
 }
 
+// ForBackup returns the part of saved settings that a new device can take over, or nil if there are none. It has no
+// address, subscription or pending change, so an old backup cannot undo what the always-on node has heard since.
+func ForBackup(saved []byte) []byte {
+	var s Settings
+	if json.Unmarshal(saved, &s) != nil {
+		return nil
+	}
+	return encode(Settings{Choices: s.Choices, Desktop: s.Desktop, Delivery: Delivery{EmailState: Off, PushState: Off}})
+}
+
 // Settings returns the current settings. It never blocks.
 func (d *Device) Settings() Settings { return *d.settings.Load() }
 
