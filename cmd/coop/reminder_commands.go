@@ -73,6 +73,9 @@ func printReminders(t *terminal, out api.RemindersA) {
 	if out.Email.What != nil {
 		t.note("%s", line(out.Email.What.Text))
 	}
+	if out.Host == "" && out.Address != "" {
+		t.warn(&t.localize(reason.New("reminder/no-host")).Said)
+	}
 	if out.Pending {
 		t.note("your topics and quiet hours have not reached %s yet", out.Host)
 	}
