@@ -256,6 +256,9 @@ func checkHarmless(t *testing.T, path, page string) *html.Node {
 		for _, attr := range n.Attr {
 			own := regexp.MustCompile(`^(/$|/[^/\\]|[#?])`).MatchString(attr.Val)
 			away := n.Data == "a" && strings.HasPrefix(attr.Val, "http") && strings.Contains(rel(n), "noopener")
+			if strings.HasSuffix(path, "/notice") { // a draft without a recipient, in which all text is escaped
+				own = own || regexp.MustCompile(`^mailto:\?subject=[\w%.~-]*(&body=[\w%.~-]*)?$`).MatchString(attr.Val)
+			}
 			switch {
 			case strings.HasPrefix(attr.Key, "on"), attr.Key == "style":
 				t.Errorf("%s has %s=%q", path, attr.Key, attr.Val)
