@@ -24,7 +24,7 @@ func (w *World) rigMeeting(n *Node) {
 		if body := a.AgendaItem(); body != nil {
 			n.write(proposal.KindPoll, activity.Encode(body))
 		}
-	case w.chance(0.5):
+	case w.chance(0.5) && w.cfg.Seed%2 == 1: // in the other worlds, invented counts stand
 		steps = append(steps, proposal.KindDemand)
 	}
 	for _, kind := range steps {
