@@ -109,8 +109,19 @@ func (s *State) Completes(by Member, c DevicelessChange) bool {
 	h, _ := s.Helped.Get(c.Member)
 	m, _ := s.Members.Get(c.Member)
 	guest, _ := s.Members.Get(c.Guest)
-	// Renaming either of them fails while the other has that name, so the names were equal at the admission.
-	return h.Change == c && other(h.ChangeBy) || text.Same(guest.Name, m.Name) && other(guest.SponsoredBy)
+	// Renaming either of them fails while the other has that name, so the names were equal at the later admission.
+	return h.Change == c && other(h.ChangeBy) ||
+		text.Same(guest.Name, m.Name) && other(guest.SponsoredBy) && s.registeredBefore(m.ID, guest.ID)
+}
+
+// registeredBefore reports whether a entered the register before b did.
+func (s *State) registeredBefore(a, b record.ID) bool {
+	for _, c := range s.Register.All() {
+		if c.Member == a || c.Member == b {
+			return c.Member == a
+		}
+	}
+	return false
 }
 
 // link moves a guest's keys and devices to m. The guest's entry stays, as that of someone who left.

@@ -180,3 +180,14 @@ func TestDevicelessChanges(t *testing.T) {
 	w.addDevice("Mrs Lind", "tablet")
 	refuse(t, w.change("Ana", member.ChangeDied, ""), "deviceless/has-device")
 }
+
+// A guest can take a name from a proposal while it is open. Their sponsor has then approved no namesake.
+func TestEarlierNamesakeNeedsTwoOfficers(t *testing.T) {
+	w := newHelpedWorld(t)
+	w.must(w.AdmitWithoutDevice(member.DevicelessBody{Names: []string{"Gus"}}, 0))
+	w.lind = member.DevicelessID(w.Coop, "Gus")
+	w.must(w.change("Bo", member.ChangeLink, "Gus"))
+	w.expect("one officer links nothing", w.WithoutDevice(w.lind))
+	w.must(w.change("Ana", member.ChangeLink, "Gus"))
+	w.expect("two officers do", !w.WithoutDevice(w.lind))
+}
