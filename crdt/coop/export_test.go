@@ -7,3 +7,12 @@ var IsContent = isContent
 
 // Takeable is Takes for a whole record.
 func (c *Coop) Takeable(r *record.Record) bool { return c.Takes(ClaimOf(r)) }
+
+// Weights returns the extra weight of each kind.
+func Weights() map[string]int {
+	all := map[string]int{}
+	for name, k := range kinds {
+		all[name] = k.weight
+	}
+	return all
+}

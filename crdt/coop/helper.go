@@ -12,7 +12,7 @@ type helperRules struct{ noRules }
 
 func (helperRules) kinds() map[string]kind {
 	const recounts = 16 // the weight of an act that can change the electorate
-	const wraps = 4     // the weight of a wrapped act, which must be known without reading its body
+	const wraps = 16    // that of the heaviest act that can be wrapped, since acts are weighed without their bodies
 	return map[string]kind{
 		KindOnBehalf: {act: (*step).actOnBehalf, body: OnBehalfBody{}, weight: wraps},
 		member.KindAuthorize: {

@@ -113,3 +113,12 @@ func TestFirstDevice(t *testing.T) {
 	restored, _ := restore(t, m.ana.held, cached(m.ana.c), m.ana.c.Minutes().Anchors())
 	equal(t, "digest from the caches", restored.State().Digest(), m.ana.c.State().Digest())
 }
+
+func TestWrappingSavesNoWeight(t *testing.T) {
+	weights := coop.Weights()
+	for kind, weight := range weights {
+		if coop.ScopeOf(kind) != 0 && weight > weights[coop.KindOnBehalf] {
+			t.Errorf("%s weighs %d, but only %d when a helper signs it", kind, weight, weights[coop.KindOnBehalf])
+		}
+	}
+}
