@@ -191,9 +191,7 @@ func (b *booking) describe(k Key, purpose Purpose, by record.ID) {
 
 // rebook changes the booking of a payment, and has the year's totals follow.
 func (x act) rebook(payment record.ID, b Booking) {
-	if was, _ := x.Bookings.Get(payment); !slices.Equal(was.Split, b.Split) || was.ReversedBy != b.ReversedBy {
-		x.ledger.Touch(payment)
-	}
+	x.ledger.Touch(payment)
 	x.Bookings.Put(payment, b)
 }
 
