@@ -38,8 +38,8 @@ func (a *roomAct) castForGrantor(b ProxyBallotBody) error {
 	return nil
 }
 
-// ProxyBallot returns the separate ballot that a holder cast for one grantor. Like any other, it outlasts an
-// amendment only if it opposes the motion.
+// ProxyBallot returns the separate ballot that a holder cast for one grantor. Like any other, it outlasts a new
+// option, but an amendment only if it opposes the motion.
 func (s *State) ProxyBallot(poll Poll, grantor, holder record.ID) (Vote, bool) {
 	if isZero(poll.Meeting) {
 		return Vote{}, false
@@ -47,7 +47,7 @@ func (s *State) ProxyBallot(poll Poll, grantor, holder record.ID) (Vote, bool) {
 	ballot, _ := s.proxyBallots.Get(proxyKey(poll.ID, grantor, holder))
 	v, ok := ballot.last(false)
 	m := s.MarkingOf(v)
-	return v, ok && (m.Revision == poll.Revision || poll.Type.Stance(m.Marks).Opposes())
+	return v, ok && (m.Revision == poll.Revision || !poll.Type.Motion() || poll.Type.Stance(m.Marks).Opposes())
 }
 
 func (meetingForum) proxyVote(s *State, poll Poll, grantor, holder record.ID) (Vote, bool) {

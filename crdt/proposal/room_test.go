@@ -302,3 +302,16 @@ func TestRoomLapseReturnsMandate(t *testing.T) {
 	w.try(1, proposal.KindDrop, proposal.ItemBody{Poll: w.poll(terms)}, "")
 	w.poll(terms)
 }
+
+func TestRoomProxyBallotOutlastsNewOption(t *testing.T) {
+	w := newRoomWorld(t)
+	terms := w.motion()
+	terms.Type, terms.Choices = tally.TypeApprove, []proposal.Choice{{Text: "Red"}, {Text: "Green"}}
+	id := w.poll(terms)
+	w.must(w.fields(10, proposal.KindProxy, proposal.ProxyBody{Holder: who(0), Scope: w.meeting}))
+	w.try(0, proposal.KindProxyBallot, proposal.ProxyBallotBody{Poll: id, Revision: 1, Marks: []uint16{1}, Grantor: who(10)}, "")
+	w.must(w.fields(0, proposal.KindAddOption, proposal.OptionBody{Poll: id, Text: "Blue"}))
+	w.roll(8)
+	w.conclude(id)
+	w.closesAs(id, proposal.StatusPassed, "", 1)
+}
