@@ -50,12 +50,13 @@ func MeetingMayDecide(people *member.State, effects []Effect) bool {
 
 // isAbout reports whether a person is the subject of an effect that a meeting may decide.
 func (e Effect) isAbout(people *member.State, who member.Member) bool {
+	uses := func(account record.ID) bool { return account == who.ID || people.ActsFor(who.ID, account) }
 	switch e.Kind {
 	case EffectAdjust:
 		b := BodyOf[books.AdjustBody](e)
-		return b.From == who.ID || b.To == who.ID
+		return uses(b.From) || uses(b.To)
 	case EffectEstate:
-		return BodyOf[books.EstateBody](e).PayTo == who.ID
+		return uses(BodyOf[books.EstateBody](e).PayTo)
 	case EffectMandate:
 		return BodyOf[MandateBody](e).Convener == who.ID
 	case EffectAccounts:
@@ -64,7 +65,7 @@ func (e Effect) isAbout(people *member.State, who member.Member) bool {
 		board, _ := people.Board(e.Name)
 		return who.SitsOn(board)
 	}
-	return e.Member == who.ID || people.ActsFor(who.ID, e.Member)
+	return uses(e.Member)
 }
 
 // AmendableAmount returns the amount of e that a meeting may lower, or zero if it has none.

@@ -3,6 +3,7 @@ package proposal_test
 import (
 	"testing"
 
+	"coop/crdt/books"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -314,4 +315,21 @@ func TestRoomProxyBallotOutlastsNewOption(t *testing.T) {
 	w.roll(8)
 	w.conclude(id)
 	w.closesAs(id, proposal.StatusPassed, "", 1)
+}
+
+func TestRoomScrutineerHelpsNoParty(t *testing.T) {
+	w := newRoomWorld(t)
+	helps := member.Authorization{Terms: member.HelperTerms{Helper: who(2)}}
+	w.people.Helped.Put(who(7), member.Helped{Authorizations: []member.Authorization{helps}})
+	for _, e := range []proposal.Effect{
+		budgetFor(7, 10),
+		proposal.NewEffect(proposal.EffectAdjust, books.AdjustBody{From: who(7)}),
+		proposal.NewEffect(proposal.EffectAdjust, books.AdjustBody{To: who(7)}),
+		proposal.NewEffect(proposal.EffectEstate, books.EstateBody{PayTo: who(7)}),
+	} {
+		var p proposal.Proposal
+		p.Effects = []proposal.Effect{e}
+		wants(t, w.s.CheckScrutineer(w.people, who(2), p), "room/concerned")
+		w.must(w.s.CheckScrutineer(w.people, who(3), p))
+	}
 }
