@@ -164,10 +164,17 @@ func (c sitting) checkAgenda(a Assembly) error {
 }
 
 // checkCandidates refuses an election whose author has labelled a candidate, or added an option that is no person.
+// A candidate needs a device, because a winner who cannot hold the role would void the election for all winners.
 func (c sitting) checkCandidates(t Terms) error {
 	labelled := func(o Choice) bool { return o.Text != "" || o.From != 0 }
-	if _, fills := FillOf(t.Effects); fills && slices.ContainsFunc(t.Choices, labelled) {
+	_, fills := FillOf(t.Effects)
+	if fills && slices.ContainsFunc(t.Choices, labelled) {
 		return reason.New("room/candidates")
+	}
+	for _, o := range t.Choices {
+		if fills && c.people.WithoutDevice(o.Person) {
+			return reason.New("deviceless/cannot", o.Person)
+		}
 	}
 	return nil
 }

@@ -333,3 +333,14 @@ func TestRoomScrutineerHelpsNoParty(t *testing.T) {
 		w.must(w.s.CheckScrutineer(w.people, who(3), p))
 	}
 }
+
+func TestRoomCandidateNeedsDevice(t *testing.T) {
+	w := newRoomWorld(t)
+	w.people.Coop = coop
+	w.must(w.people.AdmitWithoutDevice(member.DevicelessBody{Names: []string{"Mrs Lind"}}, 0))
+	terms := w.election(tally.TypeApprove, 2, 5, 6)
+	terms.Choices = append(terms.Choices, proposal.Choice{Person: member.DevicelessID(coop, "Mrs Lind")})
+	w.refusesPoll(0, terms, "deviceless/cannot")
+	terms.Effects = nil
+	w.poll(terms)
+}
