@@ -52,10 +52,12 @@ func (d *Desk) Advice() *reason.Reason {
 		return nil
 	case d.tooFewComputers():
 		return nil
-	case len(d.Suggest(But())) < tellersWanted:
+	}
+	seats := d.Suggest(But())
+	if len(seats) < tellersWanted {
 		return reason.New("tellers/few-there", fine)
 	}
-	return reason.New("tellers/few", fine, d.ChangeTellers())
+	return reason.New("tellers/few", fine, reason.New("tellers/propose", seats))
 }
 
 // lostTellers returns the committed teller devices that are no longer authorized or are silent.
