@@ -37,7 +37,7 @@ SWEEPS = $(call tests,$(LONG))
 # The sweeps that "make check" leaves out. It runs others of each kind: docs/internals/testing.md lists which.
 REST = OlderAmongNewer SweepMixedVersions SweepNewerFiles SweepKilledUpgrade WithoutC SweepTrading \
 	SweepCostsOfAddedKinds SweepPhoneShell SweepPhoneStorage SweepPhoneCamera SweepPhoneReconnects \
-	SweepStoryByKeyboard SweepTimeBankInBrowser SweepWorkerCoop SweepTreasurersYear SweepTwentyTabs
+	SweepStoryByKeyboard SweepTimeBankInBrowser SweepWorkerCoop SweepTreasurersYear SweepTwentyTabs SweepPhoneFromRelease
 REST_TESTS = $(call tests,$(REST))|^TestDamagedHomes$$/./^(member|second_computer)$$
 
 # The arguments of "go test" for each PART of the sweeps.

@@ -132,6 +132,12 @@ func (quietObserver) Failed(string, error) {}
 
 func newShop(t testing.TB) *shop {
 	t.Helper()
+	return newShopWithRules(t, 0)
+}
+
+// newShopWithRules founds the co-op under a version of the rules, where 0 is the latest.
+func newShopWithRules(t testing.TB, rules int64) *shop {
+	t.Helper()
 	needNetwork(t)
 	dir, err := os.MkdirTemp("", "shop") // it holds a Unix socket, so its path must be short
 	check(t, err)
@@ -139,7 +145,8 @@ func newShop(t testing.TB) *shop {
 	home, err := host.OpenKeys(t.Context(), dir, nil)
 	check(t, err)
 	_, err = host.Fill(home, func(home *keys.Home, s *store.Store) (string, error) {
-		return start.Found(home, host.AppendTo(s), start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}}, time.Now())
+		as := start.FoundAs{Name: "Willow", As: "Ana", Units: []string{"euro"}, Rules: rules}
+		return start.Found(home, host.AppendTo(s), as, time.Now())
 	})
 	home.Close()
 	check(t, err)
