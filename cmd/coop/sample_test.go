@@ -89,7 +89,8 @@ func TestSample(t *testing.T) {
 
 	welcome.post("/language", url.Values{"language": {"de"}, "back": {"/"}})
 	open.Del("template")
-	want(welcome.postAndSwitch("/sample", open).get("/"), "Bestellung der Woche", "Lieferung verteilen", "Mitgliederversammlung")
+	want(welcome.postAndSwitch("/sample", open).get("/"), "Bestellung der Woche", "Lieferung verteilen",
+		"Mitgliederversammlung", "Beispiel entfernen")
 	open.Set("template", "worker")
 	if want(welcome.postAndSwitch("/sample", open).get("/hours"), "Reparaturen", "21:45"); len(samples()) != 1 {
 		t.Errorf("another kind does not replace the sample: %q", samples())

@@ -127,6 +127,7 @@ func (s *Server) redeemTicket(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case known && s.now().Before(way.until):
 		http.SetCookie(w, s.newCookie(s.cookieName(), hex.EncodeToString(s.key[:])))
+		s.adoptLanguage(w, r)
 		http.Redirect(w, r, s.Entry(way.invite), http.StatusSeeOther)
 		return
 	case !s.isAuthorized(r):

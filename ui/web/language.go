@@ -41,6 +41,21 @@ func (s *Server) chooseLanguage(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, back, http.StatusSeeOther)
 }
 
+// withLanguage adds the chosen language, if any, to the address of another server's [Server.Ticket].
+func (v *visit) withLanguage(address string) string {
+	if _, err := v.Cookie(v.s.languageCookie()); err != nil {
+		return address
+	}
+	return address + "&language=" + v.language.Tag
+}
+
+// adoptLanguage stores the language that [visit.withLanguage] added to a ticket.
+func (s *Server) adoptLanguage(w http.ResponseWriter, r *http.Request) {
+	if tag := r.URL.Query().Get("language"); tag != "" {
+		http.SetCookie(w, s.newCookie(s.languageCookie(), tag))
+	}
+}
+
 // Languages returns the languages to choose from.
 func (f frame) Languages() []*words.Language { return words.Languages() }
 

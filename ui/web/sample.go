@@ -86,7 +86,7 @@ func openSample(v *visit) (address string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return v.forwardTo(address), nil
+	return v.forwardTo(v.withLanguage(address)), nil
 }
 
 func removeSample(v *visit) (string, error) {
