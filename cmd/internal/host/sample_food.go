@@ -8,7 +8,7 @@ import (
 
 // playFoodCoop settles last week's order and opens this week's.
 func (b *sampleBuilder) playFoodCoop() {
-	alex, ana, bo, chi := b.found(b.text("Corner Pantry", "Speisekammer", "La Despensa"),
+	alex, ana, bo, chi := b.found(b.text("Corner Pantry", "Gute Ernte", "La Despensa"),
 		b.text("Good food from farms nearby", "Gutes Essen von Höfen aus der Nähe", "Buena comida de granjas cercanas"))
 	b.openBankAccount(alex)
 	for _, topUp := range [][2]string{{"Alex", "60"}, {"Ana", "80"}, {"Bo", "50"}, {"Chi", "100"}} {
