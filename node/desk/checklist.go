@@ -30,10 +30,13 @@ type Checklist struct {
 }
 
 // Checklist returns the user's first steps until all are done or the user dismisses them. They follow the co-op's main
-// job and the user's roles. Archives get none.
+// job and the user's roles. Archives get none, and neither do the accounts that the user helps with.
 func (d *Desk) Checklist() Checklist {
 	key := dismissKey("checklist")
 	if d.Me.ID == (record.ID{}) || d.Me.Status == member.StatusArchive || slices.Contains(d.Dismissed, key) {
+		return Checklist{}
+	}
+	if d.own != nil {
 		return Checklist{}
 	}
 	steps, last := d.jobSteps()
@@ -48,10 +51,14 @@ func (d *Desk) Checklist() Checklist {
 	return Checklist{Steps: steps, Dismiss: key}
 }
 
-// foundingSteps returns the steps that turn one person's co-op into a group's.
+// foundingSteps returns the steps that turn one person's co-op into a group's. It counts only people who are
+// or should become members with a device.
 func (d *Desk) foundingSteps() []Step {
 	people, members := 0, 0
 	for _, m := range d.State.People.Members.All() {
+		if m.WithoutDevice() || d.needsNoMembership(m) {
+			continue
+		}
 		if !m.Gone() && m.Status != member.StatusArchive {
 			people++
 		}

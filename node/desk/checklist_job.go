@@ -40,7 +40,7 @@ func (d *Desk) jobSteps() (before, after []Step) {
 			before = append(before, Step{Name: StepShelf, Done: s.Shop.Items.Len() > 0})
 		}
 	case job == menu.Offers:
-		done := d.hasExchanged()
+		done := d.usualAccount().hasExchanged()
 		return []Step{{Name: StepPost, Done: d.hasListing()}},
 			[]Step{{Name: StepExchange, Done: done, Blocked: !done && s.People.Members.Len() < 2}}
 	case job == menu.Shifts && d.Me.Holds(member.Sponsor):
@@ -57,13 +57,22 @@ func (d *Desk) jobSteps() (before, after []Step) {
 	return before, after
 }
 
+// usualAccount returns the view of the household's account for a partner, and d for everyone else.
+func (d *Desk) usualAccount() *Desk {
+	if id, ok := HouseholdOf(d.State.People, d.Me); ok {
+		owner, _ := d.State.People.Members.Get(id)
+		return d.as(owner)
+	}
+	return d
+}
+
 func (d *Desk) bankSteps(choice menu.Choice) []Step {
 	switch units := d.TopUpUnits(); {
 	case !choice.Uses(menu.Bank):
 	case d.Me.Holds(member.Treasurer):
 		return []Step{{Name: StepBank, Done: units != nil}}
 	case units != nil:
-		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, d.hasEntries)}}
+		return []Step{{Name: StepTopUp, Done: slices.ContainsFunc(units, d.usualAccount().hasEntries)}}
 	}
 	return nil
 }
@@ -72,7 +81,7 @@ func (d *Desk) orderSteps() []Step {
 	orders := &d.State.Orders
 	opened := orders.Orders.Len() > 0
 	if !d.State.People.MayBuy(d.Me) {
-		return []Step{{Name: StepBasket, Done: d.hasEverOrdered(), Blocked: !opened}}
+		return []Step{{Name: StepBasket, Done: d.usualAccount().hasEverOrdered(), Blocked: !opened}}
 	}
 	stocked := opened || mayHave(orders.Suppliers.All(), func(id record.ID, _ order.Supplier) bool {
 		return notEmpty(orders.Catalogue(id))
