@@ -58,7 +58,7 @@ func (v translator) describeStep(step api.Step) checklistStep {
 		s.Path, s.Action = "/decisions/new?what=tellers", v.say("Choose three tellers")
 		s.Why = v.say("Tellers are the members whose computers confirm payments and votes. " +
 			"With three, the co-op keeps working when one is off.")
-		s.Needs = v.say("Available once the co-op has three members.")
+		s.Needs = v.say("Available once the co-op has three members with a device.")
 	case desk.StepPhrase:
 		s.Path, s.Action = "/words", v.say("Write down your recovery phrase")
 		s.Why = v.say("These 24 words restore your access if this computer is lost or broken.")
