@@ -134,3 +134,15 @@ func (w RemoveHelper) Statements(a *Author) ([]Statement, error) {
 	owner, t, err := a.findAuthorization(w.Helper, w.Of)
 	return fieldStatement(member.KindUnauthorize, member.UnauthorizeBody{Owner: owner.ID, Key: t.Key()}), err
 }
+
+// checkNoneAwaitsLink refuses a second membership for guests who have joined under the name of a member without a
+// device. As members, they could no longer be linked to that account.
+func (a *Author) checkNoneAwaitsLink(guests ...record.ID) error {
+	for _, id := range guests {
+		guest, _ := a.State.People.Members.Get(id)
+		if owner, ok := a.State.People.Claims(guest); ok {
+			return reason.New("deviceless/awaits-link", owner)
+		}
+	}
+	return nil
+}

@@ -30,6 +30,9 @@ type Endorse struct {
 
 func (w Endorse) Statements(a *Author) ([]Statement, error) {
 	m, err := desk.FindMember(a.State, w.Who)
+	if err == nil {
+		err = a.checkNoneAwaitsLink(m.ID)
+	}
 	return fieldStatement(member.KindEndorse, member.EndorseBody{Person: m.ID}), err
 }
 

@@ -86,6 +86,10 @@ var helperWording = wording{
 			Hint:   "say which guest they are",
 			Status: Usage,
 		},
+		"deviceless/awaits-link": {
+			Text: "{0} is already a member without a device",
+			Hint: "ask a second officer to link this guest to that account. A different person must change their name",
+		},
 		"deviceless/apart": {Text: "{0#}: {1}, member without a device"},
 		"deviceless/namesake": {
 			Text: "{0} is a member without a device. Approve only if this is that person, because a second " +
