@@ -213,6 +213,14 @@ func openDays(people *member.State, typed int, d proposal.OpenBody) (int64, erro
 // checkEffectsApply refuses effects that would fail in the current state, to spare
 // members a pointless vote.
 func (a *Author) checkEffectsApply(effects []proposal.Effect) error {
+	for _, e := range effects {
+		if e.Kind != proposal.EffectMembers {
+			continue
+		}
+		if err := a.checkNoneAwaitsLink(e.Members...); err != nil {
+			return err
+		}
+	}
 	for i, why := range a.Coop.TryEffects(effects) {
 		if why == nil {
 			continue
