@@ -18,6 +18,7 @@ type dashboardPage struct {
 	Dates      []api.UpcomingDate    // what is coming up
 	FirstVisit bool                  // whether this browser shows Home for the first time
 	Missing    *api.Error            // a warning that a bug keeps a section from being shown, or nil
+	AwaitsLink bool                  // whether the user has joined to take over an account without a device
 	Words      bool                  // whether the recovery phrase is stored here and no other copy is known
 }
 
@@ -59,6 +60,7 @@ func showHome(v *api.View, r *visit) (out pageResult, err error) {
 		all, _ := api.UpcomingR.Answer(v, api.Nothing{}) // it cannot fail
 		d.Dates = all.Dates
 	})
+	_, d.AwaitsLink = v.State.People.Claims(v.Me)
 	d.Words = v.Words && !v.AddedItself()
 	v.Section(func() { d.NewsA, err = latestNews(v) })
 	if len(v.Bugs) > warned { // the status has the earlier ones

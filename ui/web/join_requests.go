@@ -1,10 +1,12 @@
 package web
 
 import (
+	"html/template"
 	"slices"
 
 	"coop/crdt/member"
 	"coop/crdt/text"
+	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 )
@@ -26,13 +28,13 @@ func joinRequests(v *api.View) (requestList, error) {
 // approveRequest admits an applicant. If the user is not a membership admin, it forwards the request to the admins.
 func approveRequest(v *visit) (string, error) {
 	w := wish.Admit{Who: v.typed("id"), Sure: v.typed("sure") != ""}
-	var name string
+	var approved api.Newcomer
 	var isAdmin bool
 	err := v.readView(func(view *api.View) error {
 		pending, err := joinRequests(view)
 		for _, request := range pending.Requests {
 			if request.ID.String() == w.Who {
-				name, isAdmin = request.Name, view.Me.Holds(member.Sponsor)
+				approved, isAdmin = request, view.Me.Holds(member.Sponsor)
 			}
 		}
 		return err
@@ -41,15 +43,36 @@ func approveRequest(v *visit) (string, error) {
 		_, err = v.do(w)
 	}
 	switch {
-	case err != nil || name == "": // without a pending request, the form was sent twice
+	case err != nil || approved.Name == "": // without a pending request, the form was sent twice
 	case isAdmin:
-		v.setConfirmation(v.say(
-			"{0} has joined as a guest, and cannot vote or use credit until they become a member.",
-			isolated(name)))
+		v.setConfirmation(v.describeApproval(approved))
 	default:
-		v.setConfirmation(v.say("The request from {0} was forwarded to the membership admins.", isolated(name)))
+		v.setConfirmation(v.say("The request from {0} was forwarded to the membership admins.",
+			isolated(approved.Name)))
 	}
 	return "", err
+}
+
+// describeApproval says what an approved request has made of the applicant.
+func (v *visit) describeApproval(request api.Newcomer) template.HTML {
+	var partner, awaitsLink bool
+	_ = v.readView(func(view *api.View) error { // without a view, the general sentence will do
+		people := view.State.People
+		device, _ := people.Devices.Get(request.ID)
+		guest, _ := people.Members.Get(device.Member)
+		_, partner = desk.HouseholdOf(people, guest)
+		_, awaitsLink = people.Claims(guest)
+		return nil
+	})
+	name := isolated(request.Name)
+	switch {
+	case awaitsLink:
+		return v.say("{0} has joined. Another membership admin, treasurer or auditor must now link their account.",
+			name)
+	case partner:
+		return v.say("{0} has joined, and shares the account of their household.", name)
+	}
+	return v.say("{0} has joined as a guest, and cannot vote or use credit until they become a member.", name)
 }
 
 // refuseRequest refuses a join or recovery request on this computer.
