@@ -167,11 +167,15 @@ func showDecision(v *api.View, r *visit) (pageResult, error) {
 	return out, nil
 }
 
-// leadsToWork reports whether a decision has progress to report. Choosing people or a date is complete in itself.
+// leadsToWork reports whether a decision has progress to report. Choosing people or a date is complete in itself, and
+// so is every effect other than a task or money to spend.
 func leadsToWork(p api.Proposal) bool {
+	if len(p.Effects) > 0 {
+		work := []string{proposal.EffectTask, proposal.EffectBudget, proposal.EffectFund}
+		return slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return slices.Contains(work, e.Kind) })
+	}
 	complete := []tally.Type{tally.TypeDraw, tally.TypeElect, tally.TypeOptIn, tally.TypeTime, tally.TypeCheck}
-	return !slices.Contains(complete, tally.Type(p.Type)) ||
-		slices.ContainsFunc(p.Effects, func(e api.Effect) bool { return e.Kind == proposal.EffectTask })
+	return !slices.Contains(complete, tally.Type(p.Type))
 }
 
 // InRoom reports whether the votes were cast at a meeting, without names.
