@@ -94,6 +94,31 @@ func TestHelperFormKeepsItsAccount(t *testing.T) {
 	wantText(t, bo.submit(second), "Bo may not act for Mrs Lind")
 }
 
+// TestHelperAdvice checks that households and members without a device do not get the advice for ordinary guests.
+func TestHelperAdvice(t *testing.T) {
+	street := nodetest.NewStreet()
+	ana := nodetest.Found(t, street, "Ana")
+	admit := wish.ProposeWithoutDevice{Names: []string{"Mrs Lind", "Mr Oak"}, Helpers: []string{"Ana"}}
+	ana.Votes(ana.Does(admit), proposal.Yes)
+	a := openAsMember(t, ana)
+	wantText(t, a.get("/"), "Available once someone has joined", "Available once the co-op has three members")
+
+	lind := nodetest.Join(t, street, ana.Code(0), "Mrs Lind")
+	street.Meet(ana, lind)
+	ana.Await("the request", func(d *desk.Desk) bool { return len(d.AtDoor()) > 0 })
+	wantText(t, a.post("/people", "do", "admit", "id", lind.See().Device.String(), "sure", "1"), "link their account")
+	lind.Await("joined", nodetest.Joined)
+	nodetest.AwaitSame(ana, lind)
+	wantText(t, openAsMember(t, lind).get("/"), "Your account is not linked yet")
+	guest := lind.See().Me.ID.String()
+	ana.Refuses(wish.Endorse{Who: guest}, "deviceless/awaits-link")
+	ana.Refuses(wish.OpenProposal{Title: "Twice", Effects: []string{"members:" + guest}}, "deviceless/awaits-link")
+
+	invitation := a.post("/invites", "do", "household")
+	wantText(t, invitation, "share your basket and balance")
+	refuseText(t, invitation, "Make a poster")
+}
+
 // everyone is a co-op of three people with devices, which is used through a browser at the width of a phone.
 type everyone struct {
 	*treasurersYear
