@@ -148,6 +148,8 @@ var layers = map[string][]string{
 		"node/files", "node/wish", "sync/p2p", "crdt/",
 	},
 
+	"crdt/internal/elgamal": {"crdt/record"},
+
 	// The rules of format 0 are frozen, so they must not use the live rules.
 	"node/format0/internal/member":   {"crdt/history", "crdt/record", "crdt/table"},
 	"node/format0/internal/minutes":  {"crdt/history", "crdt/record"},
@@ -268,7 +270,8 @@ func TestOwners(t *testing.T) {
 			for library, owner := range owners {
 				hosts := f.dir == "cmd/internal/hosting" && (strings.Contains(path, "/crypto/acme") || strings.HasSuffix(path, "/go-netroute"))
 				parsesLoomio := f.dir == "node/movein" && path == "golang.org/x/net/html"
-				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !hosts && !parsesLoomio {
+				encrypts := f.dir == "crdt/internal/elgamal" && path == "filippo.io/edwards25519"
+				if strings.HasPrefix(path, library) && f.dir != owner && !f.test && !encrypts && !hosts && !parsesLoomio {
 					t.Errorf("%s imports %s, which only %s may", f.path, path, owner)
 				}
 			}

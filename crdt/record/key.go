@@ -273,6 +273,12 @@ const (
 	DomainSeed    Domain = "coop/1 seed\x00"    // the seed of a poll's lots
 	DomainLot     Domain = "coop/1 lot\x00"     // one lot
 	DomainBooks   Domain = "coop/1 books\x00"   // the digest of a period's closing balances
+
+	// Rules version 3 added these for secret ballots. All are for hashes.
+	DomainBallot      Domain = "coop/1 ballot\x00"      // the challenge of a ballot's owner proof
+	DomainShare       Domain = "coop/1 share\x00"       // the challenge of the second proof of a decryption
+	DomainCommitments Domain = "coop/1 commitments\x00" // what a trustee will deal
+	DomainScalar      Domain = "coop/1 scalar\x00"      // a random value that is derived from a secret
 )
 
 // Domains returns all domains, so that a test can check that none is a prefix of another.
@@ -283,7 +289,7 @@ func Domains() []Domain {
 		DomainFrontier, DomainHollow, DomainAnchors, DomainSeat, DomainReseat, DomainInvite, DomainWords,
 		DomainBlob, DomainBackup, DomainBundle, DomainSpare,
 		DomainSplit, DomainDerived, DomainFund, DomainOutside, DomainReview, DomainNonce, DomainSeed, DomainLot,
-		DomainBooks,
+		DomainBooks, DomainBallot, DomainShare, DomainCommitments, DomainScalar,
 	}
 }
 
