@@ -45,6 +45,8 @@ type Coop struct {
 	work    Work
 	shown   viewCache
 
+	verdicts verdicts
+
 	bugs
 	report   func(value any)                  // see Survive
 	findZone func(name string) *time.Location // see UseZones
@@ -71,7 +73,7 @@ func (c *Coop) reset(h *history.History, load Source) *Coop {
 	*c = Coop{
 		changed: c.changed, work: c.Work(), report: c.report, bugs: bugs{unshown: map[record.ID]bool{}},
 		bodies: bodies{source: load, unstored: map[history.Ref]*record.Record{}},
-		h:      h, findZone: c.findZone,
+		h:      h, findZone: c.findZone, verdicts: c.verdicts,
 		contents: EmptyContents(), sorter: listing.NewSorter(), edited: map[record.ID]bool{},
 		cardOf: map[record.Key]record.Key{}, cards: map[record.Key]int{},
 		branch: &branch{}, reseats: map[record.ID][]*reseat{}, anchors: map[record.ID][]record.ID{},

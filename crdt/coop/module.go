@@ -50,6 +50,7 @@ var modules = []struct {
 	{attachmentRules{}, member.Attachments}, {managedPollRules{}, member.ManagedPolls},
 	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus},
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
+	{secretRules{}, member.SecretBallots},
 }
 
 // noRules provides a module with defaults that do nothing.

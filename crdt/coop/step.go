@@ -19,6 +19,7 @@ type step struct {
 	time     int64       // Unix milliseconds of the act, by its author's clock; for display only
 	asked    mandate     // the mandate when the open proposals were last counted
 	departed []record.ID // members who left or were expelled during this act
+	verdicts *verdicts
 }
 
 // mandate identifies the current electorate and set of tellers. When it changes,
@@ -38,7 +39,7 @@ func (c *Coop) apply(a *Acts, w *waiting) (removed bool) {
 	c.work.Folded++
 	n, before := c.h.At(w.ref), a.People.Removals
 	s := a.step(c.h, n.ID)
-	s.leader = w.leader
+	s.leader, s.verdicts = w.leader, &c.verdicts
 	err := a.People.Advance(n.ID, n.Device, n.Seq)
 	if err == nil && kinds[n.Kind].place == inOrder {
 		if w.record == nil {
@@ -52,7 +53,10 @@ func (c *Coop) apply(a *Acts, w *waiting) (removed bool) {
 	if !a.People.Lenient { // the lenient state is never shown
 		c.noteOutcome(a, w, err)
 	}
-	return a.People.Removals != before
+	if removed = a.People.Removals != before; removed {
+		a.Proposals.ReviewTrustees(a.People)
+	}
+	return removed
 }
 
 // run checks the author of an act and dispatches it through the kinds table.

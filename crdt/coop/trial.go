@@ -63,6 +63,7 @@ func (t *Trial) apply(id record.ID, kind string, body []byte) error {
 	}
 	header := record.Header{Coop: t.c.h.Coop(), Device: t.device, Kind: kind}
 	s := t.acts.step(t.c.h, id)
+	s.verdicts = &t.c.verdicts
 	err := s.run(&record.Record{ID: id, Header: header, Body: body})
 	s.review()
 	s.Ledger.CheckZero()

@@ -38,7 +38,7 @@ const OfElectorate = "electorate"
 func PollClause(pollType, name string) string { return pollType + "-" + name }
 
 // pollClauses are the clauses that concern polls.
-var pollClauses = slices.Concat(commonPollClauses(), typeClauses())
+var pollClauses = slices.Concat(commonPollClauses(), secretClauses, typeClauses())
 
 func commonPollClauses() []Clause {
 	added := func(label *reason.Reason) *Addition {

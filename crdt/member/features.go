@@ -51,6 +51,7 @@ const (
 	Boards           Feature = "boards"            // boards and committees decide within their powers
 	Classes          Feature = "classes"           // classes of member
 	Hearings         Feature = "hearings"          // an expulsion needs a hearing
+	SecretBallots    Feature = "secret-ballots"    // trustees, and polls whose ballots are encrypted
 )
 
 // features has the version of the rules that introduced each feature.
@@ -61,7 +62,7 @@ var features = map[Feature]int64{
 	FinalRefunds: 3, ShareRegister: 3, LapsingPrices: 3, StandingTerms: 3,
 
 	BasketMaximum: 3, OrderCorrections: 3, CatalogueOrders: 3, WeeklyOrders: 3, Invoices: 3, ShopEdits: 3,
-	Categories: 3, EntryCorrections: 3, FinancialYears: 3, Attachments: 3, HoursWorked: 3,
+	Categories: 3, EntryCorrections: 3, FinancialYears: 3, Attachments: 3, HoursWorked: 3, SecretBallots: 3,
 	Helpers: 3, Menus: 3, Hosting: 3, ManagedPolls: 3, MeetingVotes: 3, Boards: 3, Classes: 3, Hearings: 3,
 }
 

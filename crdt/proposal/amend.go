@@ -62,7 +62,7 @@ func (s *State) Amendable(p Proposal) error {
 	case len(poll.Revisions) >= MaxAmendments:
 		return reason.New("amend/too-many", MaxAmendments)
 	}
-	return nil
+	return s.checkUnsupported(p.ID)
 }
 
 // AuthorGone reports whether the author of p is no longer in good standing. It then takes [Seconders]

@@ -46,6 +46,12 @@ func (s *State) Apply(people *member.State, by member.Member, r *record.Record) 
 		return nil, s.addOption(people, by, r)
 	case KindRemind:
 		return nil, s.remind(people, by, r)
+	case KindSupport:
+		return nil, s.support(people, by, r)
+	case KindShare:
+		return s.addShare(people, r)
+	case KindKeyOffer, KindKeyDeal, KindKeyConfirm, KindKeyComplain:
+		return nil, s.applyCeremony(people, r)
 	case KindProxy:
 		return nil, s.setProxy(people, by, r)
 	}
@@ -189,6 +195,8 @@ func (s *State) Judge(people *member.State, id, at record.ID, departed []record.
 	}
 	switch {
 	case poll.Procedure.InRoom && isZero(poll.Closed) && !p.isClosed(people):
+	case poll.Encrypted():
+		p = s.judgeSecret(people, p, poll, at)
 	case poll.Simple():
 		p = s.judgeSimple(people, p, poll, at)
 	default:

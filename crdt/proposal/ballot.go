@@ -96,7 +96,7 @@ func (poll Poll) CheckBallot(marks []int, why string) error {
 	return checkText("vote/reason-length", why, 0, MaxReasonLen)
 }
 
-// VotedOn returns the proposal that a [KindCast] or [KindBallot] record names, or zero.
+// VotedOn returns the proposal that a [KindCast], [KindBallot] or [KindSecretBallot] record names, or zero.
 func VotedOn(r *record.Record) record.ID {
 	var cast CastBody
 	var ballot BallotBody
@@ -105,6 +105,9 @@ func VotedOn(r *record.Record) record.ID {
 		return cast.Proposal
 	case r.Kind == KindBallot && record.UnmarshalFields(r.Body, &ballot, member.Rules) == nil:
 		return ballot.Poll
+	case r.Kind == KindSecretBallot:
+		poll, _ := SecretBallotFor(r.Body)
+		return poll
 	}
 	return record.ID{}
 }
@@ -165,6 +168,9 @@ func (s *State) addVote(p Proposal, poll Poll, by member.Member, v Vote, m Marki
 	}
 	if poll.Procedure.InRoom {
 		return nil, reason.New("vote/in-room")
+	}
+	if poll.Procedure.Secret {
+		return nil, reason.New("secret/open-ballot")
 	}
 	v.Late = p.Status != StatusOpen || !isZero(poll.Closed)
 	m.Lapsed = m.Revision < poll.Revision && poll.Type.Motion() && !poll.Type.Stance(m.Marks).Opposes()

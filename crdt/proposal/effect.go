@@ -81,7 +81,7 @@ type effectSpec struct {
 // ui/words.
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects,
+	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects, secretEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {

@@ -104,6 +104,9 @@ func (s *State) checkMandate(people *member.State, by member.Member, t Terms, ro
 		return nil
 	}
 	m, ok := s.Mandates.Get(MandateKey{Role: role, Decision: t.Mandate})
+	if m.Type == tally.TypeElect && t.MustBeSecret(people) {
+		m.Type = tally.TypeApprove
+	}
 	switch {
 	case !ok || !s.Unused(m):
 		return reason.New("election/no-mandate", role)

@@ -50,19 +50,20 @@ type forum interface {
 
 type (
 	meetingForum struct{}
-	boardForum   struct{}
+	boardForum   struct{ plainForum }
 )
 
 // forums lists the forums in the order in which they are asked, which is part of the protocol.
-var forums = []forum{meetingForum{}, boardForum{}}
+var forums = []forum{meetingForum{}, boardForum{}, secretForum{}}
 
-// A board's poll is counted and closed like any other.
+// plainForum provides a forum with defaults that change nothing.
+type plainForum struct{}
 
-func (boardForum) locked(sitting) error                                      { return nil }
-func (boardForum) count(*State, Proposal, Poll) (Counting, bool)             { return Counting{}, false }
-func (boardForum) closingTime(_ sitting, _ Held, usual int64) (int64, bool)  { return usual, true }
-func (boardForum) objection(sitting) End                                     { return "" }
-func (boardForum) proxyVote(*State, Poll, record.ID, record.ID) (Vote, bool) { return Vote{}, false }
+func (plainForum) locked(sitting) error                                      { return nil }
+func (plainForum) count(*State, Proposal, Poll) (Counting, bool)             { return Counting{}, false }
+func (plainForum) closingTime(_ sitting, _ Held, usual int64) (int64, bool)  { return usual, true }
+func (plainForum) objection(sitting) End                                     { return "" }
+func (plainForum) proxyVote(*State, Poll, record.ID, record.ID) (Vote, bool) { return Vote{}, false }
 
 // forumsOf returns the forums that the rules in force have.
 func forumsOf(people *member.State) []forum {
@@ -111,6 +112,9 @@ func (s *State) voteFor(poll Poll, grantor, holder record.ID) (Vote, bool) {
 		if v, ok := f.proxyVote(s, poll, grantor, holder); ok {
 			return v, true
 		}
+	}
+	if poll.Procedure.Secret { // a doubled ballot could give the holder's vote away
+		return Vote{}, false
 	}
 	return s.Voted(poll.ID, holder)
 }

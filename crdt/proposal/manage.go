@@ -93,6 +93,8 @@ func (s *State) Manageable(people *member.State, p Proposal, by record.ID, kind 
 		return reason.New("tally/no-options", string(poll.Type))
 	case kind == KindAddOption && (poll.changesAnything(p) || poll.Began != p.ID):
 		return reason.New("manage/fixed-options")
+	case kind == KindAddOption && s.SecrecyOf(p.ID).Supported:
+		return s.checkUnsupported(p.ID)
 	}
 	return cmp.Or(people.CheckNotSuspended(by), s.checkUnlocked(people, p))
 }
@@ -249,7 +251,7 @@ func (s *State) addOption(people *member.State, by member.Member, r *record.Reco
 	poll.Choices, poll.Revision = append(slices.Clone(poll.Choices), added), poll.Revision+1
 	t := Terms{Type: poll.Type, Choices: poll.Choices, Seats: poll.Seats, Top: poll.Top}
 	err = cmp.Or(t.checkContest(), t.checkChoices(people.Rules), s.checkRefs(people, Terms{Choices: []Choice{added}}))
-	if err == nil {
+	if err = cmp.Or(err, poll.checkBoxes()); err == nil {
 		s.restart(p, poll, r.ID, people.Bylaws.Number(member.ShortestDays))
 	}
 	return err

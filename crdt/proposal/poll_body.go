@@ -37,6 +37,7 @@ type PollBody struct {
 	Meeting    record.ID       `field:"14"`
 	Role       string          `field:"15"`
 	Offset     int64           `field:"16,since=3"`
+	Secret     bool            `field:"17,since=3"`
 }
 
 // ChoiceBody is a [Choice] as a [KindPoll] record carries it.
@@ -101,7 +102,7 @@ func (b PollBody) terms(rules int64) (t Terms, err error) {
 			ClosesAt: b.ClosesAt,
 		},
 		Type: cmp.Or(b.Type, tally.TypeSimple), Seats: int(b.Seats), Top: int(b.Top), Follows: b.Follows,
-		Mandate: b.Mandate, Meeting: b.Meeting, Role: b.Role, Offset: b.Offset,
+		Mandate: b.Mandate, Meeting: b.Meeting, Role: b.Role, Offset: b.Offset, Secret: b.Secret,
 	}
 	for _, o := range b.Options {
 		c := Choice{Text: o.Text, From: o.From, Until: o.Until, Person: o.Person}
@@ -118,7 +119,7 @@ func (t Terms) body() PollBody {
 	b := PollBody{
 		Title: t.Title, Rule: t.Rule, Doc: t.Doc, Version: t.Version, Electorate: t.Electorate, ClosesAt: t.ClosesAt,
 		Effects: encodeEffects(t.Effects), Seats: uint32(t.Seats), Top: uint32(t.Top), Follows: t.Follows,
-		Mandate: t.Mandate, Meeting: t.Meeting, Role: t.Role, Offset: t.Offset,
+		Mandate: t.Mandate, Meeting: t.Meeting, Role: t.Role, Offset: t.Offset, Secret: t.Secret,
 	}
 	if t.Type != tally.TypeSimple {
 		b.Type = t.Type
@@ -135,7 +136,11 @@ func (t Terms) Record(people *member.State, by record.ID) (kind string, body []b
 	if err := t.Check(); err != nil {
 		return "", nil, err
 	}
-	if t.Type == tally.TypeSimple && isZero(t.Follows) && isZero(t.Meeting) {
+	if t.Secret = t.Secret || t.MustBeSecret(people); t.Secret {
+		if err := people.Need(member.SecretBallots); err != nil {
+			return "", nil, err
+		}
+	} else if t.Type == tally.TypeSimple && isZero(t.Follows) && isZero(t.Meeting) {
 		if body, err = Open(people, by, t.OpenBody); err == nil {
 			return KindOpen, body, nil
 		}

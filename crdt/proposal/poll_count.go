@@ -86,6 +86,9 @@ func (poll Poll) contestAmong(p Proposal, voters []record.ID, size, outstanding 
 
 // countBoth returns the first and the second count. The membership of the second is p.There.
 func (s *State) countBoth(p Proposal, poll Poll) (first, second Counting) {
+	if poll.Encrypted() {
+		return s.countSecret(p, poll)
+	}
 	for _, f := range forums {
 		if c, ok := f.count(s, p, poll); ok {
 			return c, c

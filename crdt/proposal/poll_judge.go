@@ -60,6 +60,8 @@ func (s *State) closeVoting(people *member.State, open Proposal, before Poll, at
 		p.ClosesAt = min(p.ClosesAt+poll.Clauses.Extend*millisPerDay, record.MaxTime)
 		poll.Extended = true
 		poll.nextRound(&p, at, poll.Clauses.Extend)
+	case poll.Encrypted():
+		return sitting{s, people, p, poll}.awaitShares(first.Quorate() && second.Quorate(), at)
 	case first.NeedsLot || second.NeedsLot && decisive(first.Outcome) && poll.changesAnything(p):
 		poll.Lot = poll.closersOf(people, p)
 		poll.nextRound(&p, at, RevealDays)
@@ -144,7 +146,7 @@ func (s *State) openRunOff(people *member.State, tied Proposal, before Poll, opt
 			ClosesAt:   min(tied.ClosesAt+days*millisPerDay, record.MaxTime),
 		},
 		Type: before.Type, Seats: max(1, before.Seats) - len(before.Winners), Top: before.Top, Follows: tied.ID,
-		Meeting: before.Meeting, Offset: before.Procedure.Offset,
+		Meeting: before.Meeting, Offset: before.Procedure.Offset, Secret: before.Procedure.Secret,
 	}
 	if t.Type == tally.TypeApprove {
 		t.Top = t.Seats // approving every option would only repeat the tie

@@ -28,6 +28,7 @@ type Terms struct {
 	Meeting record.ID
 	Role    string
 	Offset  int64 // see [Procedure.Offset]
+	Secret  bool  // [Terms.Record] also sets it if the bylaws require it
 }
 
 func (s *State) openPoll(people *member.State, by member.Member, r *record.Record) error {
@@ -168,7 +169,7 @@ func (t Terms) Preview(people *member.State) (Proposal, Poll) {
 	poll := Poll{
 		Type: t.Type, Choices: t.Choices, Seats: t.Seats, Top: t.Top, Follows: t.Follows, Meeting: t.Meeting,
 		Role: t.Role, Clauses: clausesFor(people, t), Revision: 1, Round: 1,
-		Procedure: Procedure{Offset: t.Offset, NoTie: needsMoreThanTie(people, t.Type)},
+		Procedure: Procedure{Offset: t.Offset, NoTie: needsMoreThanTie(people, t.Type), Secret: t.Secret},
 	}
 	switch {
 	case poll.Simple() && p.Rule.Poll():

@@ -24,6 +24,8 @@ type Procedure struct {
 	Changes      []Change // what its author has changed, oldest first
 	Request      Change   // the change that waits for a second member, or zero
 	Offset       int64    // its author's offset from UTC at its first option, in seconds; no rule reads it
+
+	Secret bool // whether its ballots are secret; see [State.SecrecyOf]
 }
 
 // Method returns the majority that the poll needs, given the rule of its proposal. An ordinary poll among options

@@ -151,6 +151,7 @@ type State struct {
 
 	// The tables of rules version 3.
 	RoomState
+	SecretState
 	procedures table.Table[record.ID, Procedure] // by poll
 }
 
@@ -169,7 +170,7 @@ func (s *State) AddedTables() []table.Any {
 
 // LaterTables is like [State.AddedTables] for rules version 3.
 func (s *State) LaterTables() []table.Any {
-	return append(s.roomTables(), &s.procedures)
+	return slices.Concat(s.roomTables(), []table.Any{&s.procedures}, s.secretTables())
 }
 
 // New returns a state without proposals.

@@ -87,17 +87,12 @@ func (b CountBody) papers(poll Poll) (all []Paper, err error) {
 
 // dealApprovals spreads the approvals evenly over the voters, so the ballots are valid if any with these totals are.
 func dealApprovals(totals []uint32, voters int) (all []Paper) {
-	hands, next := make([][]int, voters), 0
-	for option, n := range totals {
-		for range n {
-			hands[next], next = append(hands[next], option), (next+1)%voters
-		}
+	var row []int
+	for _, n := range totals {
+		row = append(row, int(n))
 	}
-	for i, marks := range hands {
-		if i == 0 || !slices.Equal(marks, hands[i-1]) {
-			all = append(all, Paper{Marks: marks})
-		}
-		all[len(all)-1].Copies++
+	for _, v := range tally.Spread(voters, [][]int{row}) {
+		all = append(all, Paper{Marks: v.Marks, Copies: v.Copies})
 	}
 	return all
 }

@@ -131,6 +131,9 @@ func (a *roomAct) addCandidate(person record.ID, option int) error {
 	case option >= 0:
 		return reason.New("room/nominated", person)
 	}
+	if err := a.checkUnsupported(a.p.ID); err != nil {
+		return err
+	}
 	a.poll.Choices = append(slices.Clone(a.poll.Choices), Choice{Person: person})
 	a.item.Sponsors = append(slices.Clone(a.item.Sponsors), a.by.ID)
 	return a.poll.contest(a.p.Rule).Check()

@@ -26,6 +26,8 @@ func (a *roomAct) castForGrantor(b ProxyBallotBody) error {
 		return err
 	case a.poll.Procedure.InRoom:
 		return reason.New("vote/in-room")
+	case a.poll.Procedure.Secret:
+		return reason.New("secret/open-ballot")
 	case g.Holder != a.by.ID || !g.Covers(a.poll):
 		return reason.New("room/no-proxy", b.Grantor)
 	}
@@ -41,7 +43,7 @@ func (a *roomAct) castForGrantor(b ProxyBallotBody) error {
 // ProxyBallot returns the separate ballot that a holder cast for one grantor. Like any other, it outlasts a new
 // option, but an amendment only if it opposes the motion.
 func (s *State) ProxyBallot(poll Poll, grantor, holder record.ID) (Vote, bool) {
-	if isZero(poll.Meeting) {
+	if isZero(poll.Meeting) && !poll.Procedure.Secret {
 		return Vote{}, false
 	}
 	ballot, _ := s.proxyBallots.Get(proxyKey(poll.ID, grantor, holder))
