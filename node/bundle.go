@@ -1,11 +1,17 @@
 package node
 
-import "coop/node/courier"
+import (
+	"context"
+
+	"coop/crdt/record"
+	"coop/node/courier"
+)
 
 // Courier returns the reader and writer of this node's bundles, the files with
 // which nodes sync offline.
 func (n *Node) Courier() courier.Courier {
 	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
 		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
-		FileRead: func() { n.noteSync(true) }, Resume: n.resumeWithoutPeer}
+		FileRead: func() { n.noteSync(true) }, Resume: n.resumeWithoutPeer,
+		Verify: func(ctx context.Context, rs []*record.Record) { n.verifyBallots(ctx, rs, func() bool { return true }) }}
 }

@@ -8,6 +8,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/desk"
+	"coop/node/internal/trustee"
 	"coop/node/keys"
 	"coop/sync/replica"
 	"coop/sync/wire"
@@ -27,6 +28,7 @@ func (n *Node) replicaConfig() (replica.Config, error) {
 		Card: secrets.Card, Agent: n.cfg.Agent, Random: newRandom(n.cfg.Seed), Load: n.commits.record,
 		Stage: func() (replica.Area, error) { return n.cfg.Store.Stage() }, StagedMost: n.cfg.StagedMost,
 		Refused: n.refusals.has, Announce: true, CatchUp: true, Phone: n.cfg.Phone,
+		Trustee: (&trustee.Trustee{Home: home, Coop: n.coop, Warn: n.events.say}).Next,
 	}
 	c.ShowSig = key.Sign(record.DomainTransport, wire.TransportClaim(secrets.Coop, transport))
 	invite, err := InviteOf(home)

@@ -73,7 +73,9 @@ func (n *Node) Expects(id replica.SessionID) (e wire.Expected) {
 func (n *Node) Message(id replica.SessionID, m wire.Message) {
 	replica.Check(m)
 	do := n.do
-	if rs, ok := m.(wire.Records); ok && rs.Left > 0 {
+	rs, _ := m.(wire.Records)
+	n.verifyBallots(context.Background(), rs.Records, func() bool { return n.replica.Welcome(id) })
+	if rs.Left > 0 {
 		do = n.doUntilSealed // apply the next records while these are written
 	}
 	err := do(context.Background(), func() error {
@@ -118,6 +120,7 @@ func (n *Node) Next(id replica.SessionID) (m wire.Message, ok bool) {
 // Gossip handles records that a peer published, and reports whether to forward
 // them. It ignores peers that have not completed the handshake.
 func (n *Node) Gossip(id replica.SessionID, rs []*record.Record) (pass bool, err error) {
+	n.verifyBallots(context.Background(), rs, func() bool { return n.replica.Welcome(id) })
 	if asked := n.runNow(context.Background(), false, func() {
 		if n.replica.Welcome(id) {
 			pass, err = n.replica.Gossip(n.cfg.Now(), id, rs)

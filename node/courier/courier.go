@@ -46,6 +46,9 @@ type Courier struct {
 	// node that a file has been imported, and Resume that a signature is needed. Both run inside Do,
 	// and may be nil.
 	FileRead, Resume func()
+
+	// Verify checks the proofs in records before the loop gets them. It may be nil.
+	Verify func(context.Context, []*record.Record)
 }
 
 func call(optional func()) {

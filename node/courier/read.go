@@ -90,8 +90,11 @@ func (u *fileImport) message(ctx context.Context, m wire.Message) error {
 		return u.piece(ctx, piece)
 	}
 	replica.Check(m)
+	rs, _ := m.(wire.Records)
+	if u.Verify != nil && !u.previewOnly {
+		u.Verify(ctx, rs.Records)
+	}
 	return u.Do(ctx, func() error {
-		rs, _ := m.(wire.Records)
 		u.count(rs.Records)
 		if _, says := m.(wire.Pull); u.previewOnly && !says {
 			return nil

@@ -43,6 +43,8 @@ type OpenProposal struct {
 	// the deadline in place of days, such as "2027-01-14 18:00"; a day alone means its last minute
 	Closes   string `json:"closes,omitempty"`
 	Template string `json:"template,omitempty"` // the name or id of a template that fills in what is left out
+	// whether the ballots are secret. Only simple, check, approve, score and time can be. The bylaws may require it
+	Secret bool `json:"secret,omitempty"`
 }
 
 func (w OpenProposal) Statements(a *Author) ([]Statement, error) {
@@ -122,6 +124,7 @@ func (w OpenProposal) terms(a *Author) (d proposal.Terms, err error) {
 	if err := a.checkEffectsApply(d.Effects); err != nil {
 		return d, err
 	}
+	d.Secret = d.Secret || d.MustBeSecret(a.State.People)
 	if d.Rule == "" {
 		d.Rule = proposal.RuleFor(proposal.AllEffects(d.Effects, d.Choices))
 	}

@@ -32,7 +32,7 @@ type PollOption struct {
 
 // readPoll resolves the fields of w that only polls have into t, whose effects are already set.
 func (a *Author) readPoll(w OpenProposal, t *proposal.Terms) (err error) {
-	t.Type, t.Seats, t.Top = tally.Type(w.Type), w.Seats, w.Top
+	t.Type, t.Seats, t.Top, t.Secret = tally.Type(w.Type), w.Seats, w.Top, w.Secret
 	if w.Follows != "" {
 		p, err := desk.FindProposal(a.State, w.Follows)
 		if t.Follows = p.ID; err != nil {
@@ -120,6 +120,9 @@ func (a *Author) completeElection(t *proposal.Terms, role string) error {
 	decision, mandate, err := a.mandateFor(role)
 	if err != nil {
 		return err
+	}
+	if cmp.Or(mandate.Type, tally.TypeElect) == tally.TypeElect && (t.Secret || t.MustBeSecret(a.State.People)) {
+		mandate.Type = tally.TypeApprove
 	}
 	t.Mandate, t.Type = decision, cmp.Or(t.Type, mandate.Type, tally.TypeElect)
 	t.Seats = cmp.Or(t.Seats, int(mandate.Seats))

@@ -50,6 +50,9 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(err, a.CheckEntitled(p), poll.CheckBallot(marks, why), a.checkVotingGoesOn(p)); err != nil {
 		return nil, err
 	}
+	if poll.Procedure.Secret {
+		return a.secretBallot(p.ID, a.Me.ID, marks, why)
+	}
 	kind, body := poll.BallotRecord(poll.Revision, marks, why)
 	return []Statement{{Kind: kind, Body: body}}, nil
 }

@@ -153,11 +153,17 @@ type VoteByProxy struct {
 
 func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
 	p, poll, err := a.findItem(w.Proposal, w.Revision)
+	if poll.Procedure.Secret && reason.Is(err, "room/no-item") { // a secret poll needs no meeting for this
+		err = nil
+	}
 	grantor, unknown := desk.FindMember(a.State, w.Grantor)
 	if err := cmp.Or(err, unknown, a.checkVotingGoesOn(p)); err != nil {
 		return nil, err
 	}
 	marks, err := a.itemReader(poll).marks(w.Choices)
+	if poll.Procedure.Secret && err == nil {
+		return a.secretBallot(p.ID, grantor.ID, marks, text.Line(w.Reason))
+	}
 	return fieldStatement(proposal.KindProxyBallot, proposal.ProxyBallotBody{
 		Poll: p.ID, Revision: poll.Revision, Marks: narrowMarks(marks), Reason: text.Line(w.Reason),
 		Grantor: grantor.ID,

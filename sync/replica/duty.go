@@ -32,6 +32,7 @@ const dueCheckInterval = time.Second
 type duty struct {
 	seen          uint64    // coop.Changed when runDuties last ran
 	planned       uint64    // coop.Changed when the timers were last planned
+	trusteeAsked  uint64    // coop.Changed when Config.Trustee was last called
 	coveringAckAt time.Time // when to cover records, or zero if none need it
 	ackAt         time.Time // when to write a teller's ack, or zero if none is due
 	epoch, wave   int       // the epoch and wave in which an ack was last possible
@@ -108,6 +109,7 @@ func (r *Replica) runDuties(now time.Time) {
 		r.closeOver(now)
 	}
 	r.ack(now)
+	r.writeAsTrustee(now)
 	r.announceRules(now)
 	r.duty.pings.answer(r, now)
 }
@@ -217,6 +219,18 @@ func (r *Replica) closeOver(now time.Time) {
 	}
 	for _, automatic := range append(reveals, over...) {
 		r.writeDuty(now, automatic.Kind, automatic.Body)
+	}
+}
+
+// writeAsTrustee writes all records of [Config.Trustee]. They wait for no timer, because the node
+// may be running only to read one sync file.
+func (r *Replica) writeAsTrustee(now time.Time) {
+	for r.cfg.Trustee != nil && r.duty.trusteeAsked != r.coop.Changed() {
+		r.duty.trusteeAsked = r.coop.Changed()
+		if automatic, ok := r.cfg.Trustee(now); ok {
+			r.writeDuty(now, automatic.Kind, automatic.Body)
+			r.ack(now)
+		}
 	}
 }
 

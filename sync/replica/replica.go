@@ -50,6 +50,9 @@ type Config struct {
 	CatchUp bool
 	// Phone makes the device announce that it is a phone. See [coop.Coop.IsPhone].
 	Phone bool
+	// Trustee returns the next record that the device owes as a trustee of secret ballots, and whether
+	// there is one. It may be nil.
+	Trustee func(now time.Time) (coop.Automatic, bool)
 	// Random supplies nonces and jitter. The driver seeds it from the system or from a simulation.
 	Random *rand.Rand
 

@@ -1,0 +1,128 @@
+package node_test
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/courier"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+)
+
+// passDrive has each house read the sync file of the one before it, and the first that of the last.
+func passDrive(t *testing.T, houses ...*nodetest.House) {
+	t.Helper()
+	for i, from := range houses {
+		var drive bytes.Buffer
+		if err := from.Courier().Write(t.Context(), &drive, courier.Order{}, func(int) {}); err != nil {
+			t.Fatal(err)
+		}
+		came, err := houses[(i+1)%len(houses)].Courier().Read(t.Context(), &drive, "", false)
+		if err != nil || came.Why != nil {
+			t.Fatal(came, err)
+		}
+	}
+}
+
+// trusteeSecrets returns the secrets on a house's disk, by ceremony.
+func trusteeSecrets(t *testing.T, h *nodetest.House) map[record.ID]proposal.TrusteeSecret {
+	t.Helper()
+	var list []proposal.TrusteeSecret
+	b, err := h.Home.TrusteeSecrets()
+	if err != nil || record.Unmarshal(b, &list) != nil {
+		t.Fatal("unreadable secrets: ", err)
+	}
+	all := map[record.ID]proposal.TrusteeSecret{}
+	for _, s := range list {
+		all[s.Ceremony] = s
+	}
+	return all
+}
+
+// TestSecretElectionByFiles makes the keys, votes and counts with no two nodes ever connected. One trustee restarts
+// between all steps, and another is away for the count.
+func TestSecretElectionByFiles(t *testing.T) {
+	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed", "Flo", "Gus")
+	bo, cy, di, all := rest[0], rest[1], rest[2], append([]*nodetest.House{ana}, rest...)
+	for _, h := range all {
+		street.Part(h)
+	}
+	decide := func(w wish.OpenProposal, choices ...string) record.ID {
+		id := ana.Does(w)
+		passDrive(t, all...)
+		for i, choice := range choices {
+			all[i].Does(wish.Vote{Proposal: id.String(), Option: choice})
+		}
+		passDrive(t, all...)
+		return id
+	}
+	decide(wish.OpenProposal{Title: "Trustees", Effects: []string{"trustees:Bo,Cy,Di"}}, "yes", "yes", "yes", "yes", "yes")
+	for range 3 {
+		passDrive(t, ana, bo, cy, di)
+		bo.Reopen()
+	}
+	if n := ana.See().State.Proposals.ReadyKeys(); n != proposal.StockedKeys {
+		t.Fatalf("%d keys are ready after three rounds", n)
+	}
+	closeNow := func() {
+		ana.Sleep(time.Hour)
+		passDrive(t, ana)
+	}
+	decide(wish.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}, "out", "out", "out", "out", "in", "in", "in")
+	closeNow()
+	id := decide(wish.OpenProposal{Title: "Board", Role: "board", Seats: 2, Top: 2, Secret: true})
+	vote := func(names string) wish.Vote { return wish.Vote{Proposal: id.String(), Option: names} }
+	bo.Refuses(vote("Ed"), "secret/unsupported")
+	bo.Does(wish.SupportProposal{Proposal: id.String()})
+	bo.Refuses(vote("Ed"), "secret/pending")
+	passDrive(t, bo, ana)
+	passDrive(t, all...)
+	bo.Refuses(wish.Vote{Proposal: id.String(), Option: "Ed", Reason: "I like Ed"}, "secret/reason")
+	bo.Does(vote("Flo"))
+	for i, names := range []string{"Ed,Gus", "Gus", "Ed,Flo", "none", "Ed,Gus", "Flo,Gus", "Gus"} {
+		all[i].Does(vote(names))
+	}
+	passDrive(t, all...)
+	if n := nodetest.Ask(ana, func(d *desk.Desk) uint64 { return d.Coop.BallotsVerified() }); n != 1 {
+		t.Errorf("the event loop verified %d ballots, want only its own", n)
+	}
+	closeNow()
+
+	key := ana.See().State.Proposals.SecrecyOf(id).Key
+	passDrive(t, ana, bo)
+	if s := trusteeSecrets(t, bo)[key]; s.Sum == [32]byte{} || s.Seed != [32]byte{} {
+		t.Error("the trustee did not note the sum, or kept the seed of its ceremony")
+	}
+	if ana.See().State.Proposals.SecrecyOf(id).Decrypted() {
+		t.Fatal("one trustee decrypted the sum")
+	}
+	passDrive(t, ana, cy)
+	s := ana.See().State
+	got := map[string]int{}
+	for i, c := range s.Proposals.PollOf(id).Choices {
+		m, _ := s.People.Members.Get(c.Person)
+		if got[m.Name] = s.Proposals.SecrecyOf(id).Totals[0][i]; slices.Contains(m.Offices, "board") == (m.Name == "Flo") {
+			t.Errorf("%s has the roles %v", m.Name, m.Offices)
+		}
+	}
+	if got["Ed"] != 3 || got["Flo"] != 2 || got["Gus"] != 5 {
+		t.Errorf("got the totals %v", got)
+	}
+	passDrive(t, all...)
+	for _, h := range rest[:3] {
+		if _, kept := trusteeSecrets(t, h)[key]; kept {
+			t.Error("a trustee kept its share after the count")
+		}
+	}
+	restored := nodetest.Restore(t, street, bo.Backup(), bo.Phrase(), "new")
+	if _, err := os.Stat(filepath.Join(restored.Home.Dir(), "trustee")); !os.IsNotExist(err) {
+		t.Errorf("a backup brought back a trustee's secrets: %v", err)
+	}
+}
