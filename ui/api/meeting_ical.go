@@ -25,8 +25,8 @@ const (
 	maxICalPastAge = 365 // days after which an event is left out
 )
 
-// getICal exports the meetings, the deadlines of open proposals, the review dates of the user's decisions, and the
-// deadlines and pickups of orders.
+// getICal exports the meetings, the deadlines of open proposals, the review dates of the user's decisions, the
+// deadlines and pickups of orders, and the ends of terms.
 func getICal(v *View, _ Nothing) (ICalA, error) {
 	w := iCalWriter{now: v.Now}
 	w.line("BEGIN:VCALENDAR", "VERSION:2.0", "PRODID:-//Coop//Coop//EN")
@@ -62,11 +62,24 @@ func getICal(v *View, _ Nothing) (ICalA, error) {
 		}
 	}
 	w.orderEvents(v)
+	w.termEvents(v)
 	w.line("END:VCALENDAR")
 	if w.events == 0 { // a calendar without a component is invalid
 		return ICalA{}, reason.New("meeting/empty-calendar")
 	}
 	return ICalA{Calendar: w.out.String(), Events: w.events}, nil
+}
+
+// termEvents writes the last day of the term of each elected role that someone holds, such as the seats of a board.
+func (w *iCalWriter) termEvents(v *View) {
+	for name, term := range v.State.Proposals.Terms.All() {
+		role, until := string(name), time.UnixMilli(term.Until)
+		if until.Before(v.Now.AddDate(0, 0, -maxICalPastAge)) || len(v.State.People.Appointed(role)) == 0 {
+			continue
+		}
+		summary := v.label(reason.New("meeting/term-ends", role))
+		w.event("term", term.Election, "DTSTART;VALUE=DATE:"+until.Format("20060102"), summary)
+	}
 }
 
 // iCalWriter builds a calendar file.

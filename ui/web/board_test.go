@@ -58,6 +58,9 @@ func TestBoardOnPages(t *testing.T) {
 	c.closeAll()
 	checkPageTexts(t, ana, "/boards", "Seats filled: 3 of 3", "End of term:", "€520.00 left")
 	checkPageTexts(t, ana, "/roles", "re-elected at a meeting")
+	if calendar := ana.get("/meetings/calendar"); !strings.Contains(calendar, "SUMMARY:End of term: ") {
+		t.Errorf("the calendar lacks the end of the board's term:\n%s", calendar)
+	}
 
 	_, page := ana.previewFromLink(t, "/boards", "Budgets", "who", "Dee", "amount", "501", "unit", "euro", "for", "Roof")
 	wantText(t, page, "can approve up to €500.00 per decision")

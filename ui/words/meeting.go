@@ -98,6 +98,7 @@ var meetingWording = wording{
 		"meeting/elected":          {Text: "elected"},
 		"meeting/non-transferable": {Text: "non-transferable"},
 		"meeting/voting-ends":      {Text: "voting ends"},
+		"meeting/term-ends":        {Text: "end of term: {0t}"},
 		"outcome/review-of":        {Text: "review"},
 		"outcome/task-text":        {Text: "describe the task in 1 to {0} characters", Status: Usage},
 		"outcome/not-passed":       {Text: "only a proposal that has passed has an outcome"},
