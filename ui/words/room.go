@@ -122,7 +122,7 @@ var roomWording = wording{messages: Table{
 	"room/by-nobody":    {Text: "no vote was concluded at the meeting"},
 	"room/next-meeting": {Text: "any member can move it to another meeting"},
 	"room/next-demands": {
-		Text: "it takes effect on {0}, unless {1} members demand a vote in the app before then",
+		Text: "the result becomes final on {0}, unless {1} members demand a vote in the app before then",
 	},
 	"room/next-tellers":      {Text: "it takes effect when the tellers confirm it"},
 	"room/next-notice":       {Text: "the notice period runs until {0}, so nothing is final before then"},
