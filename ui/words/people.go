@@ -14,8 +14,8 @@ var peopleMessages = Table{
 		Hint: "they can only rejoin if the members vote to lift the expulsion",
 	},
 	"member/few-decided": {
-		Text: "{0} is now a member, and expelling a member needs at least {2} voters, but this proposal had {1}",
-		Hint: "make the proposal again",
+		Text: "expelling or suspending the member {0} needs at least {2} other voters, but this proposal has {1}",
+		Hint: "make the proposal again once the co-op has enough voting members",
 	},
 	"member/few-remain": {Text: "expelling {0} needs at least {2} other voting members, and the co-op has {1}"},
 	"member/left":       {Text: "{0} has left the co-op", Hint: "rejoining needs a new invitation"},
