@@ -124,7 +124,7 @@ var roomWording = wording{messages: Table{
 	"room/next-demands": {
 		Text: "the result becomes final on {0}, unless {1} members demand a vote in the app before then",
 	},
-	"room/next-tellers":      {Text: "it takes effect when the tellers confirm it"},
+	"room/next-tellers":      {Text: "the result becomes final when the tellers confirm it"},
 	"room/next-notice":       {Text: "the notice period runs until {0}, so nothing is final before then"},
 	"room/next-ballots":      {Text: "members can vote in the app until {0}"},
 	"room/next-early":        {Text: "that was before the meeting began, so voting continues"},
