@@ -155,6 +155,8 @@ func TestRoomTies(t *testing.T) {
 	at := "/items/" + tied + "/count"
 	c.people[0].proceed(t, at, c.people[0].get(at), "sign", "again-#1", "1", "again-#2", "3")
 	c.sync()
+	checkPageTexts(t, c.people[1], "/items/"+tied, "entered a new count", "The result becomes final on")
+	checkPageTexts(t, c.people[1], "/meetings/"+c.meeting, "it can no longer be signed")
 	wantText(t, c.people[1].proceed(t, at, c.people[1].get(at), "confirm"), "Chosen after a run-off: Dee")
 }
 
