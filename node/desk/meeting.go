@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"slices"
 	"time"
 
 	"coop/crdt/coop"
@@ -104,7 +105,8 @@ func (d *Desk) announceMeeting(m meeting.Meeting) *reason.Reason {
 
 func (d *Desk) askToAttend(m meeting.Meeting) *reason.Reason {
 	over := d.Now.Add(-attendanceReminder).UnixMilli() > m.Start
-	if !d.TakesAttendance(m) || over || d.State.Meetings.Attends(m.ID, d.Me.ID) || !d.Me.Full() {
+	listed := slices.Contains(d.State.Proposals.RollOf(m.ID).Present, d.Me.ID)
+	if !d.TakesAttendance(m) || over || listed || d.State.Meetings.Attends(m.ID, d.Me.ID) || !d.Me.Full() {
 		return nil
 	}
 	return reason.New("task/meeting-attend", m.ID)
