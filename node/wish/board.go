@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"coop/crdt/member"
 	"coop/crdt/proposal"
@@ -65,7 +66,11 @@ func (a *Author) completeBoardElection(t *proposal.Terms) {
 		return
 	}
 	t.Seats = cmp.Or(t.Seats, int(seats.Count))
-	fill.Until = cmp.Or(fill.Until, a.Now.AddDate(0, int(b.Months), 0).UnixMilli())
+	start := a.Now
+	if m, ok := a.State.Meetings.Meetings.Get(t.Meeting); ok {
+		start = time.UnixMilli(m.Start)
+	}
+	fill.Until = cmp.Or(fill.Until, start.AddDate(0, int(b.Months), 0).UnixMilli())
 	i := slices.IndexFunc(t.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectFill })
 	t.Effects[i] = proposal.NewEffect(proposal.EffectFill, fill)
 }
