@@ -133,6 +133,7 @@ func printMeeting(t *terminal, m api.Meeting) {
 	}
 	for _, p := range m.Polls {
 		t.printFields("proposal", t.id(p.ID.String())+" "+line(p.Title)+" ("+pollStatus(t, p)+")")
+		printItemProgress(t, p.Item)
 	}
 	for _, s := range m.Signatures {
 		if s.Outdated {

@@ -41,6 +41,18 @@ func printRoomCount(t *terminal, count api.RoomCount) {
 	}
 }
 
+// printItemProgress prints an item's result, and warns of a count that final minutes would discard. The item may be nil.
+func printItemProgress(t *terminal, i *api.AgendaItem) {
+	if i == nil {
+		return
+	}
+	t.printFields("result", formatMessage(i.Outcome))
+	for _, count := range i.CountsWaiting {
+		t.printFields("to confirm", t.id(count.Record.String())+" "+joinNames(count.Signers))
+		t.note("! this count needs a second signature before the minutes are signed")
+	}
+}
+
 // printRoom prints a meeting's quorum, and the attendance lists that need a second signature.
 func printRoom(t *terminal, m api.Meeting) {
 	if m.Quorum != nil && m.Status != "upcoming" {
