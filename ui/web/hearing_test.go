@@ -16,6 +16,7 @@ func TestHearingOnPages(t *testing.T) {
 	c.sync()
 	c.sayYes(at, 0, 1, 2)
 	checkPageTexts(t, c.people[3], "/", "proposes to expel you")
+	checkPageTexts(t, c.people[3], at, "a proposal about yourself", "!not eligible")
 	c.sayYes(c.proposeFromLink(t, at, "Propose an interim suspension", "who", "Dee"), 0, 1)
 	checkPageTexts(t, c.people[3], "/", "You are suspended")
 
