@@ -109,6 +109,7 @@ var layers = map[string][]string{
 	"node/format0":                    {"node/format0/internal/", "node/keys", "node/store", "crdt/"},
 	"node/start":                      {"node/carry", "node/files", "node/format0", "node/past", "node", "node/album", "node/backup", "node/desk", "node/store", "node/keys", "crdt/"},
 	"node/nodetest":                   {"sync/activity", "node", "node/start", "node/desk", "node/oracle", "node/wish", "node/store", "node/keys", "sync/replica", "sync/wire", "crdt/"},
+	"node/nodetest/belenios":          {},
 	"node/nodetest/machine":           {},
 	"ui/words":                        {"crdt/amount", "crdt/reason", "crdt/record"},
 	"ui/api":                          {"node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
