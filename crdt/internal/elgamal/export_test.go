@@ -1,0 +1,103 @@
+package elgamal
+
+import (
+	"bytes"
+	"flag"
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"coop/crdt/record"
+	"coop/node/nodetest/belenios"
+)
+
+var update = flag.Bool("update", false, "write the vectors in testdata; needs belenios-tool")
+
+func checkVector(t *testing.T, name string, got []byte) {
+	t.Helper()
+	if *update {
+		wantError(t, name, os.WriteFile("testdata/"+name, got, 0o644), nil)
+	}
+	if !bytes.Equal(got, must(os.ReadFile("testdata/"+name))) {
+		t.Errorf("the output differs from testdata/%s", name)
+	}
+}
+
+// The files were accepted by belenios-tool 3.0, so this test shows compatibility where the tool is missing.
+func TestExportVectors(t *testing.T) {
+	for name, p := range plans {
+		x, _ := p.run(t)
+		if *update {
+			wantError(t, name, belenios.Check(t, x.Export()), nil)
+		}
+		checkVector(t, name+".tar", x.Export())
+	}
+}
+
+func TestSpecificationVectors(t *testing.T) {
+	x, secrets := plans["simple"].run(t)
+	c, e, b := x.Ceremony, x.Election, x.Ballots[0]
+	var bodies []byte
+	list := func(kind string, i int, body any) {
+		bodies = fmt.Appendf(bodies, "%s %d %x\n", kind, i, record.MarshalFields(body))
+	}
+	for i := range c.Size {
+		list("key/offer", i, c.Offers[i])
+		list("key/deal", i, c.Deals[i])
+		list("key/confirm", i, c.Confirms[i])
+		list("secret/share", i, e.Decrypt(x.Sum, secrets[i]))
+	}
+	for i, b := range x.Ballots {
+		list("secret/cast", i, b)
+	}
+	checkVector(t, "simple.txt", bodies)
+
+	var want strings.Builder
+	show := func(name string, value any) { fmt.Fprintf(&want, "%-20s%x\n", name, value) }
+	show("offer 0: hash", c.Offers[0].Hash)
+	show("secret 0", secrets[0])
+	show("verification key 0", c.VerificationKey(0))
+	show("key", e.Key)
+	show("fingerprint", e.Fingerprint())
+	show("credential 0", b.Credential)
+	show("owner proof 0: c", b.Owner[:32])
+	show("owner proof 0: r", b.Owner[32:])
+	show("tracker 0", b.Tracker())
+	show("hash of the sum", e.SumHash(x.Sum))
+	show("share 0: factor 0", x.Shares[0].Factors[0].Factor)
+	page, err := os.ReadFile("../../../docs/protocol/ballot-cryptography.md")
+	if !strings.Contains(string(page), want.String()) {
+		t.Errorf("the specification (error %v) lacks:\n%s", err, &want)
+	}
+}
+
+func TestBeleniosAccepts(t *testing.T) {
+	for name := range plans {
+		wantError(t, name, belenios.Check(t, must(os.ReadFile("testdata/"+name+".tar"))), nil)
+	}
+	for seed := range *elections {
+		x, _ := randomPlan(seed).run(t)
+		wantError(t, fmt.Sprint("seed ", seed), belenios.Check(t, x.Export()), nil)
+	}
+}
+
+func TestBeleniosRejects(t *testing.T) {
+	p := plans["simple"]
+	_, secrets := p.run(t)
+	for name, f := range map[string]fault[Transcript]{
+		"false total": {belenios.ErrElection, func(x *Transcript) { x.Totals[0][1]++ }},
+		"false share": {belenios.ErrElection, func(x *Transcript) { x.Shares[0].Factors[0].Proof[0]++ }},
+		// Every command of the tool checks the trustees, so the first one fails.
+		"false deal":    {belenios.ErrBallot, func(x *Transcript) { x.Ceremony.Deals[0].Endorsement[0]++ }},
+		"a vote missed": {belenios.ErrSum, func(x *Transcript) { x.count(t, x.Ballots[1:], secrets, p.present) }},
+		"a double vote": {belenios.ErrBallot, func(x *Transcript) {
+			x.Ballots[0] = x.Election.encrypt(x.Election.Key.trusted(), filled(3), [][]int{{2, 0, 0}}, integer(5))
+			x.count(t, x.Ballots, secrets, p.present)
+		}},
+	} {
+		x, _ := p.run(t)
+		f.change(&x)
+		wantError(t, name, belenios.Check(t, x.Export()), f.want)
+	}
+}
