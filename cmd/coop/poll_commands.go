@@ -20,7 +20,7 @@ func addPollCommands(t *terminal, root *cobra.Command) {
 	mustFind(root, "proposal").AddCommand(queryCmd(t, api.PollTypesR, printPollTypes, &cobra.Command{
 		Use: "types", Short: "List the types of poll",
 	}, nil))
-	mustFind(root, "export").AddCommand(exportBallotsCmd(t))
+	mustFind(root, "export").AddCommand(exportBallotsCmd(t), exportBeleniosCmd(t))
 }
 
 // pollFlags holds the flags of "proposal open" that describe options.

@@ -121,6 +121,7 @@ func (t *terminal) printAudit(a api.Audited) {
 	case a.Proposal != nil:
 		printProposal(t, *a.Proposal)
 		t.printFields("entitled", joinNames(a.Entitled))
+		t.printSecretAudit(a.Secret)
 	case a.Minutes != nil:
 		printMinutes(t, *a.Minutes)
 	case a.Record != nil:

@@ -53,6 +53,7 @@ type Audited struct {
 	Record     *Signed     `json:"record,omitempty"` // may be uncommitted, and says so if it is
 
 	Minutes *MeetingMinutes `json:"minutes,omitempty"` // if Record called a meeting
+	Secret  *SecretAudit    `json:"secret,omitempty"`  // if Proposal is a secret poll that has a key
 
 	Entitled  []Who `json:"entitled,omitempty"`  // who could vote on Proposal when it was opened
 	Discloses *Said `json:"discloses,omitempty"` // what anyone who has the file can read
@@ -226,7 +227,7 @@ func (v *View) audit(about string) (out Audited, err error) {
 		return Audited{}, reason.New("evidence/no-decision")
 	}
 	shown := v.fullProposal(p)
-	out.Proposal, out.Entitled = &shown, v.whos(p.Voters)
+	out.Proposal, out.Entitled, out.Secret = &shown, v.whos(p.Voters), v.auditSecret(p.ID)
 	byName := words.Order()
 	slices.SortStableFunc(out.Entitled, func(a, b Who) int { return byName(a.Name, b.Name) })
 	return out, nil

@@ -39,6 +39,8 @@ var (
 		Does: "get one amendment with its changes"})
 	BallotFileR = query(getBallotFile, Route[IDQ, BallotFileA]{Path: "ballot-file",
 		Does: "export ranked ballots as a BLT file"})
+	BeleniosR = query(getBelenios, Route[IDQ, BeleniosA]{Path: "belenios",
+		Does: "export a counted secret poll for belenios-tool"})
 	ProxiesR = query(listProxies, Route[Nothing, ProxiesA]{Path: "proxies",
 		Does: "list the proxies in force"})
 	RolesR = query(listElectedRoles, Route[Nothing, RolesA]{Path: "roles",

@@ -1,0 +1,81 @@
+package api
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/node/desk"
+)
+
+type (
+	// SecretAudit shows how a secret poll was counted. Every proof behind it has been verified.
+	SecretAudit struct {
+		Trustees    []Who `json:"trustees"`     // who holds the poll's key
+		Threshold   int   `json:"threshold"`    // number of trustees that can decrypt
+		DecryptedBy []Who `json:"decrypted_by"` // trustees who sent a valid share
+		FalseShares []Who `json:"false_shares"` // trustees who sent an invalid one
+		// Ballots are those in the sum, sorted by tracking code. There are none before the close.
+		Ballots []TrackedBallot `json:"ballots"`
+		// Totals has the ticks in each box of each question, in Belenios's order. It is absent until they are known.
+		Totals [][]int `json:"totals,omitempty"`
+	}
+	// TrackedBallot is an encrypted ballot that counts.
+	TrackedBallot struct {
+		Code   string    `json:"code"` // the tracking code
+		Voter  Who       `json:"voter"`
+		Record record.ID `json:"record"`
+	}
+	// BeleniosA is a tar file with which belenios-tool can recount a secret poll.
+	BeleniosA struct {
+		Archive []byte `json:"archive"`
+	}
+)
+
+// auditSecret returns nil unless the poll has a key and is counted with it.
+func (v *View) auditSecret(poll record.ID) *SecretAudit {
+	s := v.State.Proposals
+	x := s.SecrecyOf(poll)
+	key, ok := s.Ceremonies.Get(x.Key)
+	if !ok || !s.PollOf(poll).Encrypted() {
+		return nil
+	}
+	out := &SecretAudit{
+		Threshold: key.Threshold(), Totals: x.Totals,
+		DecryptedBy: []Who{}, FalseShares: []Who{}, Ballots: []TrackedBallot{},
+	}
+	for _, device := range key.Trustees {
+		out.Trustees = append(out.Trustees, v.seat(device).Member)
+	}
+	for _, share := range x.Shares {
+		out.DecryptedBy = append(out.DecryptedBy, v.seat(share.Device).Member)
+	}
+	for _, device := range x.False {
+		out.FalseShares = append(out.FalseShares, v.seat(device).Member)
+	}
+	for _, id := range x.Counted {
+		b, _ := s.SealedBallots.Get(id)
+		_, voter := proposal.SecretBallotFor(v.recordBody(id))
+		out.Ballots = append(out.Ballots, TrackedBallot{b.TrackingCode(), v.who(voter), id})
+	}
+	slices.SortFunc(out.Ballots, func(a, b TrackedBallot) int { return strings.Compare(a.Code, b.Code) })
+	return out
+}
+
+// recordBody returns the body of a record, or nil if there is no such record.
+func (v *View) recordBody(id record.ID) []byte {
+	if ref, ok := v.Coop.History().Find(id); ok {
+		return v.Load(ref).Body
+	}
+	return nil
+}
+
+func getBelenios(v *View, q IDQ) (BeleniosA, error) {
+	p, err := desk.FindProposal(v.State, q.ID)
+	if err != nil {
+		return BeleniosA{}, err
+	}
+	archive, err := v.State.Proposals.ExportForBelenios(p.ID, v.recordBody)
+	return BeleniosA{archive}, err
+}
