@@ -13,5 +13,7 @@ func (n *Node) Courier() courier.Courier {
 	return courier.Courier{Do: n.do, Ask: n.readDurable, Stored: n.cfg.Store.Count, Now: n.cfg.Now,
 		Replica: n.replica, Photos: n.photos, Names: n.photoNames, Home: n.cfg.Home,
 		FileRead: func() { n.noteSync(true) }, Resume: n.resumeWithoutPeer,
-		Verify: func(ctx context.Context, rs []*record.Record) { n.verifyBallots(ctx, rs, func() bool { return true }) }}
+		Verify: func(ctx context.Context, rs []*record.Record) {
+			n.verifyBallots(ctx, rs, func() bool { return true })
+		}}
 }

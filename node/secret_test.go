@@ -2,6 +2,7 @@ package node_test
 
 import (
 	"bytes"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
@@ -71,12 +72,15 @@ func TestSecretElectionByFiles(t *testing.T) {
 	if n := ana.See().State.Proposals.ReadyKeys(); n != proposal.StockedKeys {
 		t.Fatalf("%d keys are ready after three rounds", n)
 	}
-	closeNow := func() {
+	closePoll := func(id record.ID) {
 		ana.Sleep(time.Hour)
 		passDrive(t, ana)
+		ana.Await("the close", func(d *desk.Desk) bool {
+			return !d.State.Minuted.Proposals.Unclosed(id)
+		})
 	}
-	decide(wish.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}, "out", "out", "out", "out", "in", "in", "in")
-	closeNow()
+	call := wish.OpenProposal{Title: "Who stands?", Type: "optin", Role: "board"}
+	closePoll(decide(call, "no", "no", "no", "no", "yes", "yes", "yes"))
 	id := decide(wish.OpenProposal{Title: "Board", Role: "board", Seats: 2, Top: 2, Secret: true})
 	vote := func(names string) wish.Vote { return wish.Vote{Proposal: id.String(), Option: names} }
 	bo.Refuses(vote("Ed"), "secret/unsupported")
@@ -93,7 +97,7 @@ func TestSecretElectionByFiles(t *testing.T) {
 	if n := nodetest.Ask(ana, func(d *desk.Desk) uint64 { return d.Coop.BallotsVerified() }); n != 1 {
 		t.Errorf("the event loop verified %d ballots, want only its own", n)
 	}
-	closeNow()
+	closePoll(id)
 
 	key := ana.See().State.Proposals.SecrecyOf(id).Key
 	passDrive(t, ana, bo)
@@ -124,5 +128,40 @@ func TestSecretElectionByFiles(t *testing.T) {
 	restored := nodetest.Restore(t, street, bo.Backup(), bo.Phrase(), "new")
 	if _, err := os.Stat(filepath.Join(restored.Home.Dir(), "trustee")); !os.IsNotExist(err) {
 		t.Errorf("a backup brought back a trustee's secrets: %v", err)
+	}
+}
+
+// TestTrusteeStorage checks that a trustee signs nothing while it cannot store its secrets, that it starts afresh
+// after damage, and that the keys go when a trustee does.
+func TestTrusteeStorage(t *testing.T) {
+	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy")
+	bo, cy := rest[0], rest[1]
+	file := filepath.Join(bo.Home.Dir(), "trustee")
+	if err := os.MkdirAll(filepath.Join(file, "in the way"), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	nodetest.Decide([]string{"trustees:Ana,Bo,Cy"}, ana, bo, cy)
+	nodetest.AwaitSame(ana, bo, cy)
+	s := bo.See().State.Proposals
+	if kind := s.Owed(s.Trustees().Stock[0], bo.See().Device); kind != proposal.KindKeyOffer {
+		t.Fatal("the trustee made an offer whose secret is not stored")
+	}
+	bo.Close()
+	if err := errors.Join(os.RemoveAll(file), os.WriteFile(file, []byte("damaged"), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	bo.Reopen()
+	street.Meet(ana, bo, cy)
+	ana.Await("the keys", func(d *desk.Desk) bool { return d.State.Proposals.ReadyKeys() == proposal.StockedKeys })
+
+	tablet := nodetest.Join(t, street, cy.DeviceCode(0), "tablet")
+	street.Meet(cy, tablet)
+	tablet.Await("joining", nodetest.Joined)
+	street.Meet(ana, tablet)
+	nodetest.AwaitSame(ana, bo, cy, tablet)
+	tablet.Does(wish.RevokeDevice{Device: cy.See().Device.String()})
+	bo.Await("the removal", func(d *desk.Desk) bool { return d.State.Minuted.Proposals.Trustees().Stopped() })
+	if bo.Reopen(); len(trusteeSecrets(t, bo)) > 0 {
+		t.Error("the trustee kept the secrets of discarded keys")
 	}
 }

@@ -44,10 +44,10 @@ type Mandate struct {
 }
 
 // Unused reports whether m can still be used. An election does not use it up if it was withdrawn
-// before anyone else voted.
+// before anyone else voted, or was secret and never got a key.
 func (s *State) Unused(m Mandate) bool {
 	p, used := s.Proposals.Get(m.Election)
-	return !used || p.Status == StatusWithdrawn && !s.othersVoted(p)
+	return !used || p.Status == StatusWithdrawn && !s.othersVoted(p) || s.PollOf(p.ID).End == EndNoKey
 }
 
 var mandateEffect = withBody(effectSpec{

@@ -1,6 +1,8 @@
 package proposal
 
 import (
+	"iter"
+
 	"coop/crdt/internal/elgamal"
 	"coop/crdt/record"
 	"coop/crdt/table"
@@ -114,6 +116,17 @@ type SealedBallot struct {
 func (s *State) SecrecyOf(poll record.ID) Secrecy {
 	x, _ := s.secrecy.Get(poll)
 	return x
+}
+
+// OpenSecretPolls yields the IDs of the secret polls that have not ended.
+func (s *State) OpenSecretPolls() iter.Seq[record.ID] {
+	return func(yield func(record.ID) bool) {
+		for link := range s.openSecret.All() {
+			if !yield(link.ID) {
+				return
+			}
+		}
+	}
 }
 
 // Encrypted reports whether the poll is secret and is not being counted on paper.

@@ -20,7 +20,7 @@ const TrusteeSecretsLost = "trustees/secrets-lost"
 func (h *Home) trusteeWrapping() wrapping {
 	seed := h.Device().Seed()
 	mac := hmac.New(sha256.New, seed[:])
-	mac.Write([]byte("coop trustee file"))
+	mac.Write([]byte("coop/1 trustee secrets"))
 	return wrapping{key: Secret(mac.Sum(nil))}
 }
 

@@ -28,7 +28,8 @@ func (a *Author) secretBallot(poll, voter record.ID, marks []int, why string) ([
 		return nil, reason.New("secret/reason")
 	}
 	s := a.State.Proposals
-	if err := cmp.Or(a.Coop.CheckSecretVoting(poll), s.CheckSecretVoter(a.State.People, poll, a.Me, voter)); err != nil {
+	err := cmp.Or(a.Coop.CheckSecretVoting(poll), s.CheckSecretVoter(a.State.People, poll, a.Me, voter))
+	if err != nil {
 		return nil, err
 	}
 	b, err := s.EncryptBallot(poll, voter, marks, rand.Reader)

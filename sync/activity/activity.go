@@ -53,7 +53,7 @@ var (
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
 		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters,
-		helperWriters, menuWriters, roomWriters, classWriters,
+		helperWriters, menuWriters, roomWriters, classWriters, secretWriters,
 	)
 
 	writers = merge(addedWriters, peopleWriters, proposalWriters, paymentWriters, documentWriters)
@@ -93,7 +93,8 @@ func Encode(fields any) []byte {
 	if body, encoded := fields.([]byte); encoded {
 		return body
 	}
-	if reflect.TypeOf(fields).Field(0).Name == "_" { // marks the fixed arrays of rules version 1
+	// Only the fixed arrays of rules version 1 have a marker and no field numbers.
+	if t := reflect.TypeOf(fields); t.Field(0).Name == "_" && t.Field(t.NumField()-1).Tag.Get("field") == "" {
 		return record.Marshal(fields)
 	}
 	return record.MarshalFields(fields)

@@ -12,7 +12,7 @@ import (
 var stateChecks = []func(*coop.Acts) error{
 	checkBookings,
 	CheckMoney, checkStatements, checkRefunds, checkOrders, checkBankLines, checkShares, checkPeriods, checkCosts,
-	checkItems,
+	checkItems, checkSecrecy,
 	checkYears, CheckBoards,
 	checkInvoices, checkHours, checkOrderCosts,
 }

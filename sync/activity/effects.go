@@ -106,6 +106,7 @@ var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWr
 		return effect{Member: a.randomPerson(), Name: oneOf(a, member.Auditor, member.Treasurer), On: true}
 	},
 	proposal.EffectTellers:   func(a *Actor) any { return effect{Keys: a.someTellers()} },
+	proposal.EffectTrustees:  func(a *Actor) any { return effect{Keys: a.someTrustees()} },
 	proposal.EffectAgreement: func(*Actor) any { return effect{Text: "House rules"} },
 	proposal.EffectBylaw:     func(a *Actor) any { return a.bylaw() },
 	proposal.EffectRules:     func(a *Actor) any { return effect{Amount: a.People.Rules} }, // never an upgrade

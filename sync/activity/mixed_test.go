@@ -74,6 +74,9 @@ func run(t *testing.T, seed uint64, from, to int64, done func(*world)) {
 			w.adopt(to)
 			w.setUp()
 		}
+		if step == steps*3/5 {
+			w.holdSecretVote()
+		}
 		w.step()
 		must(activity.CheckMoney(&w.State().Acts))
 		if step%restartEvery != 0 {

@@ -63,6 +63,7 @@ func (a *Actor) poll() any {
 		return a.recoveryPoll()
 	} else if a.Varied {
 		a.varyPoll(&terms)
+		terms.Secret = a.Proposals.ReadyKeys() > 0 && a.chance(8)
 	}
 	return a.openBody(proposal.KindPoll, terms)
 }
