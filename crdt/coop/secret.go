@@ -37,7 +37,8 @@ func (secretRules) superseded() []string {
 func (secretRules) review(s *step) { s.Proposals.ReviewTrustees(s.People) }
 
 func (s *step) castSecret(by member.Member, r *record.Record) error {
-	return s.Proposals.CastSecret(s.People, by, r, s.verdicts.valid)
+	checked, _ := s.verdicts.find(r.BodyHash)
+	return s.Proposals.CastSecret(s.People, by, r, checked, s.verdicts.check)
 }
 
 // CheckSecretVoting returns why no ballot should be made for a secret poll now, or nil. Its key can change until the

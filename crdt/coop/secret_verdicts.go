@@ -9,48 +9,48 @@ import (
 )
 
 // maxVerdicts is the size of one generation of [verdicts].
-const maxVerdicts = 1 << 14
+const maxVerdicts = 1 << 12
 
 // verdicts caches whether the proofs of recent secret ballots hold, by the hash of their body. That depends on the
 // body alone, so the cache cannot change the state.
 type verdicts struct {
-	recent, older map[[32]byte]bool
+	recent, older map[[32]byte]proposal.CheckedBallot
 	verified      uint64 // see [Coop.BallotsVerified]
 }
 
-func (v *verdicts) find(hash [32]byte) (valid, known bool) {
-	if valid, known = v.recent[hash]; !known {
-		valid, known = v.older[hash]
+func (v *verdicts) find(hash [32]byte) (b proposal.CheckedBallot, known bool) {
+	if b, known = v.recent[hash]; !known {
+		b, known = v.older[hash]
 	}
-	return valid, known
+	return b, known
 }
 
 func (v *verdicts) add(b BallotVerdict) {
 	if v.recent == nil || len(v.recent) >= maxVerdicts {
-		v.recent, v.older = map[[32]byte]bool{}, v.recent
+		v.recent, v.older = map[[32]byte]proposal.CheckedBallot{}, v.recent
 	}
-	v.recent[b.hash] = b.valid
+	v.recent[b.hash] = b.checked
 }
 
-func (v *verdicts) valid(body []byte) bool {
-	if valid, known := v.find(sha256.Sum256(body)); known {
-		return valid
+func (v *verdicts) check(body []byte) proposal.CheckedBallot {
+	if b, known := v.find(sha256.Sum256(body)); known {
+		return b
 	}
 	b := VerifyBallot(body)
 	v.add(b)
 	v.verified++
-	return b.valid
+	return b.checked
 }
 
 // BallotVerdict is the result of [VerifyBallot].
 type BallotVerdict struct {
-	hash  [32]byte
-	valid bool
+	hash    [32]byte
+	checked proposal.CheckedBallot
 }
 
 // VerifyBallot checks the proofs in the body of a secret ballot. It is safe for concurrent use.
 func VerifyBallot(body []byte) BallotVerdict {
-	return BallotVerdict{sha256.Sum256(body), proposal.ProofsHold(body)}
+	return BallotVerdict{sha256.Sum256(body), proposal.CheckProofs(body)}
 }
 
 // AddVerdicts spares the state machine the verification of ballots that are about to be added.

@@ -66,22 +66,42 @@ func SecretBallotFor(body []byte) (poll, voter record.ID) {
 	return b.Poll, b.Voter
 }
 
-// ProofsHold reports whether the body of a [KindSecretBallot] record is valid in itself. It takes about a millisecond
-// for each box.
-func ProofsHold(body []byte) bool {
-	var b SecretBallotBody
-	return record.UnmarshalFields(body, &b, member.Rules) == nil && b.Verify() == nil
+// CheckedBallot is the result of [CheckProofs]. It is zero for an invalid ballot.
+type CheckedBallot struct {
+	Valid bool
+	Code  [32]byte
+	Body  SecretBallotBody // without the proofs of its answers, which are most of its size
 }
 
-// CastSecret is [State.Apply] for a [KindSecretBallot] record. The function proofsHold is [ProofsHold] or a cache of
-// it, and is called only after every other check.
+// CheckProofs checks whether the body of a [KindSecretBallot] record is valid in itself. That takes up to a
+// millisecond for each box.
+func CheckProofs(body []byte) CheckedBallot {
+	var b SecretBallotBody
+	if record.UnmarshalFields(body, &b, member.Rules) != nil || b.Verify() != nil {
+		return CheckedBallot{}
+	}
+	code := b.Tracker()
+	for i, answer := range b.Answers {
+		b.Answers[i].Overall = nil
+		for j := range answer.Boxes {
+			answer.Boxes[j].Proofs = nil
+		}
+	}
+	return CheckedBallot{Valid: true, Code: code, Body: b}
+}
+
+// CastSecret is [State.Apply] for a [KindSecretBallot] record. The argument checked is the result of [CheckProofs] if
+// the caller has it, and otherwise zero. The function check provides it, and is called only after every other check.
 func (s *State) CastSecret(
-	people *member.State, by member.Member, r *record.Record, proofsHold func(body []byte) bool,
-) error {
-	b, err := record.Parse(r, func([]byte) (b SecretBallotBody, err error) {
-		err = people.DecodeBody(r, &b)
-		return b, err
-	})
+	people *member.State, by member.Member, r *record.Record, checked CheckedBallot, check func([]byte) CheckedBallot,
+) (err error) {
+	b := checked.Body
+	if !checked.Valid {
+		b, err = record.Parse(r, func([]byte) (b SecretBallotBody, err error) {
+			err = people.DecodeBody(r, &b)
+			return b, err
+		})
+	}
 	if err := cmp.Or(err, s.CheckSecretVoter(people, b.Poll, by, b.Voter)); err != nil {
 		return err
 	}
@@ -90,13 +110,15 @@ func (s *State) CastSecret(
 	}
 	key, credential := proxyKey(b.Poll, b.Voter, by.ID), BallotKey{Proposal: b.Poll, Voter: record.ID(b.Credential)}
 	cast, _ := s.attempts.Get(key)
-	s.attempts.Put(key, cast+1)
-	if owner, used := s.credentials.Get(credential); used && owner != b.Voter || !proofsHold(r.Body) {
+	if s.attempts.Put(key, cast+1); !checked.Valid {
+		checked = check(r.Body)
+	}
+	if owner, used := s.credentials.Get(credential); used && owner != b.Voter || !checked.Valid {
 		s.SealedBallots.Put(r.ID, SealedBallot{Device: r.Device, Spoiled: true})
 		return nil
 	}
 	s.credentials.Put(credential, b.Voter)
-	s.SealedBallots.Put(r.ID, SealedBallot{Device: r.Device, Code: b.Tracker(), Boxes: b.Ciphertexts()})
+	s.SealedBallots.Put(r.ID, SealedBallot{Device: r.Device, Code: checked.Code, Boxes: b.Ciphertexts()})
 	s.markings.Put(r.ID, Marking{Revision: s.PollOf(b.Poll).Revision})
 	ballots := &s.proxyBallots
 	if b.Voter == by.ID {

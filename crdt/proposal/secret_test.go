@@ -84,7 +84,8 @@ func (w *world) encrypt(voter int, id record.ID, marks ...int) proposal.SecretBa
 
 func (w *world) castSealed(by int, b proposal.SecretBallotBody) error {
 	m, _ := w.people.Members.Get(who(by))
-	return w.s.CastSecret(w.people, m, &record.Record{ID: w.nextID(), Body: record.MarshalFields(b)}, proposal.ProofsHold)
+	r := &record.Record{ID: w.nextID(), Body: record.MarshalFields(b)}
+	return w.s.CastSecret(w.people, m, r, proposal.CheckedBallot{}, proposal.CheckProofs)
 }
 
 // sealed is like [world.ballots] for a secret poll.
@@ -236,7 +237,7 @@ func TestSecretCredentialReuse(t *testing.T) {
 	b.Voter = who(1) // with the first voter's help, its proofs can hold
 	m, _ := w.people.Members.Get(b.Voter)
 	r := &record.Record{ID: w.nextID(), Body: record.MarshalFields(b)}
-	w.must(w.s.CastSecret(w.people, m, r, func([]byte) bool { return true }))
+	w.must(w.s.CastSecret(w.people, m, r, proposal.CheckedBallot{Valid: true, Body: b}, nil))
 	if _, voted := w.s.Voted(id, b.Voter); voted {
 		t.Error("two voters share a credential")
 	}

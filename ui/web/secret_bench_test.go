@@ -68,7 +68,12 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 	for range b.N {
 		street := nodetest.NewStreet()
 		c, id := openLargeSecretPoll(b, street)
-		reader := nodetest.Restore(b, nodetest.NewStreet(), c.Backup(), c.Phrase(), "desktop")
+		reader := nodetest.Join(b, street, c.DeviceCode(0), "desktop")
+		street.Meet(c.House, reader)
+		reader.Await("joining", nodetest.Joined)
+		nodetest.AwaitSame(c.House, reader)
+		reader.Close()
+		c.Does(wish.DraftProposal{Title: "Agenda"}) // appendRecords continues from the teller's own record
 		s := c.See().State
 		c.appendRecords(func() {
 			for i, pen := range c.pens {
@@ -80,17 +85,17 @@ func BenchmarkTargetPagesWhileVerifying(b *testing.B) {
 			}
 			c.write(c.teller, coop.KindAck, nil)
 		})
-		const passphrase = "a thousand ballots on one drive"
 		var drive bytes.Buffer
-		if err := c.Courier().Write(b.Context(), &drive, courier.Order{Passphrase: passphrase}, func(int) {}); err != nil {
+		if err := c.Courier().Write(b.Context(), &drive, courier.Order{}, func(int) {}); err != nil {
 			b.Fatal(err)
 		}
 		c.Close()
+		reader.Reopen()
 		ana, at := openAsMember(b, reader), "/decisions/"+id.String()
-		ana.get(at)
+		reportMilliseconds(b, "idle-page", 11, func() { ana.get(at) })
 		began, done := time.Now(), make(chan error, 1)
 		go func() {
-			_, err := reader.Courier().Read(b.Context(), &drive, passphrase, false)
+			_, err := reader.Courier().Read(b.Context(), &drive, "", false)
 			done <- err
 		}()
 		var took []float64
