@@ -198,6 +198,5 @@ func (a Answer) verify(context string, key *element) error {
 	return nil
 }
 
-// Tracker returns the hash by which a voter finds b among the counted ballots. Belenios shows it in base 64, as the
-// "smart ballot tracker".
+// Tracker returns the hash by which a voter finds b among the counted ballots. Belenios lists the same hash.
 func (b Ballot) Tracker() [32]byte { return sha256.Sum256([]byte(b.json())) }

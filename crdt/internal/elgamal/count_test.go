@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-var elections = flag.Int("elections", 10, "the number of random elections")
+var elections = flag.Int("elections", 20, "the number of random elections")
 
 func TestRandomElections(t *testing.T) {
 	for seed := range *elections {

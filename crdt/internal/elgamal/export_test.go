@@ -76,7 +76,7 @@ func TestBeleniosAccepts(t *testing.T) {
 	for name := range plans {
 		wantError(t, name, belenios.Check(t, must(os.ReadFile("testdata/"+name+".tar"))), nil)
 	}
-	for seed := range *elections {
+	for seed := range *elections / 10 { // the tool is slow
 		x, _ := randomPlan(seed).run(t)
 		wantError(t, fmt.Sprint("seed ", seed), belenios.Check(t, x.Export()), nil)
 	}

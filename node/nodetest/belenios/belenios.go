@@ -1,4 +1,5 @@
-// Package belenios lets tests recount the export of a secret poll with belenios-tool.
+// Package belenios lets tests recount the export of a secret poll with belenios-tool. It runs the commands that the
+// specification gives to auditors, so those are tested too.
 package belenios
 
 import (
@@ -8,8 +9,11 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 )
+
+const specification = "docs/protocol/ballot-cryptography.md"
 
 // The errors of the three checks. The last check does not include the other two.
 var (
@@ -18,45 +22,44 @@ var (
 	ErrElection = errors.New("belenios-tool rejects the election")
 )
 
-// Check unpacks an export and runs the checks of docs/protocol/ballot-cryptography.md. It skips the test unless
-// version 3 of the tool is installed. It does so in CI too, because Debian 12 has version 2.0, which lacks Ed25519.
+// Check returns the error of the first check that an export fails. It skips the test unless version 3 of the tool is
+// installed. It does so in CI too, because Debian 12 has version 2.0, which lacks Ed25519.
 func Check(t testing.TB, export []byte) error {
 	t.Helper()
-	if version, _ := exec.Command("belenios-tool", "--version").Output(); !bytes.HasPrefix(version, []byte("3.")) {
+	dir, lines := t.TempDir(), commands(t)
+	failures := []error{errors.New("tar rejects the export"), ErrBallot, ErrSum, ErrElection}
+	if len(lines) != 1+len(failures) {
+		t.Fatalf("%s has the commands %q, want the version, tar and three checks", specification, lines)
+	}
+	run := func(line string) ([]byte, error) {
+		cmd := exec.Command("sh", "-c", line)
+		cmd.Dir = dir
+		return cmd.CombinedOutput()
+	}
+	if version, _ := run(lines[0]); !bytes.HasPrefix(version, []byte("3.")) {
 		t.Skip("belenios-tool 3 is not installed; Debian 13 has it")
 	}
-	dir := t.TempDir()
-	unpack := exec.Command("tar", "-xf", "-", "-C", dir)
-	unpack.Stdin = bytes.NewReader(export)
-	if out, err := unpack.CombinedOutput(); err != nil {
-		t.Fatalf("tar: %v: %s", err, out)
+	if err := os.WriteFile(filepath.Join(dir, "poll.tar"), export, 0o600); err != nil {
+		t.Fatal(err)
 	}
-	ballots, _ := filepath.Glob(filepath.Join(dir, "ballots", "*.json"))
-	sum, err := os.ReadFile(filepath.Join(dir, "sum.json"))
-	if len(ballots) == 0 || len(sum) == 0 {
-		t.Fatalf("the export has %d ballots and the sum %q (%v)", len(ballots), sum, err)
-	}
-	for _, ballot := range ballots {
-		if _, err := run(dir, "verify-ballot", "--dir", "ballots", "--ballot", ballot); err != nil {
-			return errors.Join(ErrBallot, err)
+	for i, line := range lines[1:] {
+		if out, err := run(line); err != nil {
+			return fmt.Errorf("%w: %v: %s", failures[i], err, out)
 		}
-	}
-	if out, err := run(dir, "compute-encrypted-tally", "--dir", "election"); err != nil || !bytes.HasPrefix(out, sum) {
-		return errors.Join(ErrSum, err)
-	}
-	if _, err := run(dir, "verify", "--dir", "election"); err != nil {
-		return errors.Join(ErrElection, err)
 	}
 	return nil
 }
 
-func run(dir string, args ...string) ([]byte, error) {
-	var stderr bytes.Buffer
-	cmd := exec.Command("belenios-tool", append([]string{"election"}, args...)...)
-	cmd.Dir, cmd.Stderr = dir, &stderr
-	out, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("%w: %s", err, &stderr)
+// commands returns the lines of the specification's shell script, which it looks for above the working directory.
+func commands(t testing.TB) []string {
+	t.Helper()
+	for dir, _ := os.Getwd(); dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if page, err := os.ReadFile(filepath.Join(dir, specification)); err == nil {
+			_, rest, _ := strings.Cut(string(page), "```sh\n")
+			script, _, _ := strings.Cut(rest, "\n```")
+			return strings.Split(script, "\n")
+		}
 	}
-	return out, nil
+	t.Fatalf("%s not found", specification)
+	return nil
 }
