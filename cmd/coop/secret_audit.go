@@ -48,7 +48,7 @@ func (t *terminal) printSecretAudit(a *api.SecretAudit) {
 	} else {
 		say(t.tr("Counted by %s. The proofs of the key, the counted votes and the totals are valid.",
 			joinNames(a.DecryptedBy)))
-		say(t.tr("Totals, in the order of the ballot: %s", fmt.Sprint(a.Totals)))
+		say(t.tr("Totals as Belenios lists them: %s", fmt.Sprint(a.Totals)))
 	}
 	if len(a.Ballots) > 0 {
 		say(t.tr("Tracking codes of the %d votes that count:", len(a.Ballots)))
