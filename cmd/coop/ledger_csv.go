@@ -21,7 +21,9 @@ func (t *terminal) printCSV(rows [][]sheet.Cell) error {
 }
 
 func paymentRows(all []api.Payment) [][]sheet.Cell {
-	rows := [][]sheet.Cell{sheet.Texts("day", "from", "to", "amount", "unit", "note", "status", "final", "id", "helper")}
+	rows := [][]sheet.Cell{
+		sheet.Texts("day", "from", "to", "amount", "unit", "note", "status", "final", "id", "helper"),
+	}
 	for _, p := range all {
 		status := p.Status
 		if p.Asked {

@@ -41,7 +41,7 @@ func printRoomCount(t *terminal, count api.RoomCount) {
 	}
 }
 
-// printItemProgress prints an item's result, and warns of a count that final minutes would discard. The item may be nil.
+// printItemProgress prints an item's result, and warns of a count that final minutes would discard. It ignores nil.
 func printItemProgress(t *terminal, i *api.AgendaItem) {
 	if i == nil {
 		return

@@ -79,7 +79,8 @@ func (a catalogueRow) cells() []cell {
 // eachOrder calls add for one page of orders, latest first.
 func (v *View) eachOrder(p *rowPage, withBaskets bool, add func(OrderA)) error {
 	number := func(o order.Order) int64 { return o.Number }
-	return eachInPage(p.limitSize(maxLongItems), v.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
+	p.limitSize(maxLongItems)
+	return eachInPage(p, v.State.Orders.Orders, number, func(id record.ID, _ order.Order) error {
 		o, err := getOrder(v, OrderQ{ID: id.String(), Members: withBaskets})
 		add(o)
 		return err
