@@ -143,6 +143,8 @@ func reportBankImport(t *terminal, out api.BankImportA, dryRun bool) {
 	}
 	if out.Closing != nil {
 		t.note("  closing balance on %s: %s", formatBankDay(t, out.Closing.Day), sum(out.Closing.Amount))
+	} else if len(out.Lines) > n["known"] {
+		t.note("! the file has no balance to check it against. If money in and out are swapped, add --signs flip")
 	}
 	noteImportDoubts(t, out)
 	if out.Difference != "" {

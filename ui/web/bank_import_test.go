@@ -53,7 +53,8 @@ func statementImportPages(t *testing.T, ctx context.Context) {
 	wantText(t, a.get(account), "Farm Ltd", "Hall in January")
 
 	upload("2020-02-02,Farm Ltd,Done,-70.00\n", ".statement-lines")
-	wantText(t, evaluate[string](t, ctx, `document.documentElement.outerHTML`), "Matched entries", "175.00")
+	wantText(t, evaluate[string](t, ctx, `document.documentElement.outerHTML`), "Matched entries", "175.00",
+		"no balance to check it against")
 
 	run(t, ctx, chromedp.SetValue(chromedp.CSS("#to-1"), "Bo"), chromedp.SetValue(chromedp.CSS("#signs"), "flip"))
 	pressLabelled(t, ctx, "Import statement")
