@@ -41,10 +41,10 @@ type Cost struct {
 	ID     record.ID // that of the derived payment which it is part of
 	Rank   int64     // its position in log order
 	By     record.ID // the officer who caused it
-	Cause  record.ID // the order or the shelf booking
+	Cause  record.ID // the order, the shelf booking or the sale
 	Label  string    // that of the payment
 	Fund   record.ID
-	To     record.ID // a supplier or a person
+	To     record.ID // a supplier or a person, or zero for [State.Advance]
 	Unit   string
 	Amount int64 // minor units
 	Note   string

@@ -152,7 +152,7 @@ func (x act) carryOut(c Correction) error {
 func (x act) plan(c *Correction) (book func() error, err error) {
 	b := c.Change
 	forLine := b.Other != record.ID{} || b.Payout != record.ID{} || b.Purpose.Shares != "" ||
-		b.Purpose.Returns != record.ID{}
+		b.Purpose.Returns != record.ID{} || b.Purpose.ForSale()
 	if b.Reverse && (forLine || len(b.Purpose.Split) > 0) {
 		return nil, reason.New("entry/reverse-only")
 	}
@@ -240,7 +240,7 @@ func (x act) planLine(c *Correction, l Line) (func() error, error) {
 func (x act) movesMoney(c Correction, was Version) bool {
 	to := c.Change
 	return to.Other != was.Other || to.Payout != was.Payout || to.Purpose.Shares != c.Was.Shares ||
-		to.Purpose.Returns != c.Was.Returns ||
+		to.Purpose.Returns != c.Was.Returns || to.Purpose.Sale != c.Was.Sale ||
 		x.ledger.KindOf(was.Other) == ledger.OwnerSupplier && (len(to.Purpose.Split) == 0) != (len(c.Was.Split) == 0)
 }
 

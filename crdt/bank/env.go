@@ -14,6 +14,7 @@ type Env struct {
 	Ledger     *ledger.State
 	Categories *category.State
 	Register   Register
+	Till       Till
 
 	// FinalThrough is the last day of the last year whose accounts the members adopted, or 0.
 	FinalThrough Day

@@ -151,6 +151,9 @@ func (b *booking) move(k Key, label string, source, other record.ID, p Purpose) 
 		}
 		b.addBooking(k, purchase, nil)
 	}
+	if p.ForSale() {
+		return b.paySale(k, other, p.Sale)
+	}
 	b.setReturned(p.Returns, k)
 	return nil
 }
@@ -200,6 +203,11 @@ func (b *booking) unpost(l Line) error {
 	p := b.postingOf(l.Key)
 	for _, id := range slices.Backward(p.Payments) {
 		if err := b.reverse(id, p.Purpose.Shares); err != nil {
+			return err
+		}
+	}
+	if p.Purpose.ForSale() {
+		if err := b.env.Till.Count(p.Purpose.Sale, l.Key, -1); err != nil {
 			return err
 		}
 	}

@@ -19,11 +19,13 @@ type Purpose struct {
 	Document record.ID      `field:"2"` // its description and receipts, or zero
 	Shares   string         `field:"3"` // the class of shares that the counter-account buys with it, or ""
 	Returns  record.ID      `field:"4"` // the payment of the top-up that the bank took back, or zero
+	Sale     record.ID      `field:"5"` // the sale that it pays or refunds, or zero
 }
 
 // Equal reports whether p and o say the same.
 func (p Purpose) Equal(o Purpose) bool {
-	return slices.Equal(p.Split, o.Split) && p.Document == o.Document && p.Shares == o.Shares && p.Returns == o.Returns
+	return slices.Equal(p.Split, o.Split) && p.Document == o.Document && p.Shares == o.Shares &&
+		p.Returns == o.Returns && p.Sale == o.Sale
 }
 
 // Add appends a line with its purpose. A body whose lines have none is valid under all rules.
@@ -87,6 +89,9 @@ func (b *booking) checkPurpose(k Key, other record.ID, p Purpose) error {
 			return err
 		}
 	}
+	if p.ForSale() {
+		return b.checkSale(k, other, p)
+	}
 	if p.Shares != "" {
 		if err := b.env.Register.CheckPaid(p.Shares, other, reason.Amount{N: k.Amount, Unit: b.unit}); err != nil {
 			return err
@@ -117,7 +122,7 @@ func TakesCategory(coop record.ID, l *ledger.State, other record.ID) bool {
 
 // mayReturn reports whether the line k can be the bank's return of a person's top-up.
 func (s *State) mayReturn(k Key, topUp Line, person record.ID) bool {
-	if !topUp.Posted || topUp.Versions[0].Other != person {
+	if !topUp.Posted || topUp.Versions[0].Other != person || s.PurposeOf(topUp.Key).ForSale() {
 		return false
 	}
 	by := s.postingOf(topUp.Key).ReturnedBy

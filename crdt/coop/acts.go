@@ -20,6 +20,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/proposal"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 	"coop/crdt/shelf"
 	"coop/crdt/shift"
 	"coop/crdt/table"
@@ -55,6 +56,7 @@ type Acts struct {
 	Hours       hours.State
 	Attachments attachment.State
 	Menus       menu.State
+	Sales       sale.State
 
 	tallies tallies
 	erased  []record.ID // keys added to Erasures since the last settleErased or clone
@@ -111,6 +113,9 @@ var additions = []struct {
 	{member.Helpers, func(a *Acts) []table.Any { return a.People.HelperTables() }, true},
 	{member.ManagedPolls, func(a *Acts) []table.Any { return a.Proposals.LaterTables() }, true},
 	{feature: member.Menus, tables: func(a *Acts) []table.Any { return a.Menus.Tables() }},
+	{feature: member.Storefront, tables: func(a *Acts) []table.Any {
+		return slices.Concat(a.Sales.Tables(), a.Orders.SaleTables())
+	}},
 }
 
 // subjectTables returns the added tables that belong to no part.

@@ -5,6 +5,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/member"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 )
 
 // bankRules is the [module] for bank and cash accounts.
@@ -27,6 +28,7 @@ func (s *step) applyBank(by member.Member, r *record.Record) error {
 		People: s.People, Ledger: s.Ledger, Categories: &s.Categories, Register: s.booksAct(),
 		FinalThrough: s.Years.FinalThrough(), Final: s.YearEnv().IsFinal, Changed: s.yearAct().Changed,
 		Adjusted: s.Books.Adjusted, Keep: s.Attachments.Book, Atomically: s.atomically,
+		Till: sale.Till{State: &s.Sales, Env: s.saleEnv(r)},
 	}, by, r)
 }
 

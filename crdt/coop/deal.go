@@ -42,6 +42,10 @@ func (dealRules) depart(s *step, who record.ID) {
 }
 
 func (s *step) applyDeal(by member.Member, r *record.Record) error {
+	return s.Deals.Apply(s.dealEnv(r), by, r)
+}
+
+func (s *step) dealEnv(r *record.Record) deal.Env {
 	owner := func(listing record.ID) (record.ID, error) {
 		made, err := s.erasable(listing, s.actOrigin())
 		if err != nil {
@@ -50,7 +54,7 @@ func (s *step) applyDeal(by member.Member, r *record.Record) error {
 		maker, _ := s.People.Person(made.Owner)
 		return maker.ID, nil
 	}
-	return s.Deals.Apply(deal.Env{People: s.People, Ledger: s.Ledger, Act: r.ID, Time: r.Time, Owner: owner}, by, r)
+	return deal.Env{People: s.People, Ledger: s.Ledger, Act: r.ID, Time: r.Time, Owner: owner}
 }
 
 // ConfirmedReviews returns the number of commitments to reviews in the committed log. It is much

@@ -48,7 +48,7 @@ var modules = []struct {
 	{booksRules{}, member.Bookkeeping}, {allowanceRules{}, member.Allowances}, {invoiceRules{}, member.Invoices},
 	{categoryRules{}, member.Categories}, {yearRules{}, member.FinancialYears}, {hoursRules{}, member.HoursWorked},
 	{attachmentRules{}, member.Attachments}, {managedPollRules{}, member.ManagedPolls},
-	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus},
+	{helperRules{}, member.Helpers}, {menuRules{}, member.Menus}, {saleRules{}, member.Storefront},
 	{roomRules{}, member.MeetingVotes}, {classRules{}, member.Classes},
 	{secretRules{}, member.SecretBallots},
 }

@@ -50,7 +50,10 @@ func (s *State) checkBooking(d Deal, capacity int64) error {
 		}
 	}
 	if b, full := firstExcess(overlapping, capacity-d.Count); full {
-		holder, _ := s.Deals.Get(b.Deal)
+		holder, ok := s.Deals.Get(b.Deal)
+		if !ok {
+			return reason.New("sale/booked", time.UnixMilli(b.From), time.UnixMilli(b.Until))
+		}
 		return reason.New("booking/taken", holder.Recipient(), time.UnixMilli(b.From), time.UnixMilli(b.Until))
 	}
 	return nil

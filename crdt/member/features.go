@@ -52,6 +52,7 @@ const (
 	Classes          Feature = "classes"           // classes of member
 	Hearings         Feature = "hearings"          // an expulsion needs a hearing
 	SecretBallots    Feature = "secret-ballots"    // trustees, and polls whose ballots are encrypted
+	Storefront       Feature = "storefront"        // a public storefront, and sales to customers
 )
 
 // features has the version of the rules that introduced each feature.
@@ -64,6 +65,7 @@ var features = map[Feature]int64{
 	BasketMaximum: 3, OrderCorrections: 3, CatalogueOrders: 3, WeeklyOrders: 3, Invoices: 3, ShopEdits: 3,
 	Categories: 3, EntryCorrections: 3, FinancialYears: 3, Attachments: 3, HoursWorked: 3, SecretBallots: 3,
 	Helpers: 3, Menus: 3, Hosting: 3, ManagedPolls: 3, MeetingVotes: 3, Boards: 3, Classes: 3, Hearings: 3,
+	Storefront: 3,
 }
 
 // Since returns the version of the rules that introduced f. It panics if f is unknown.

@@ -46,6 +46,9 @@ type Lot struct {
 
 	Withdrawn bool // whether a buyer took it off the offer
 	CasesSet  bool // whether a buyer set Ordered
+
+	Promised  int64 // the quantity that was sold to the storefront's customers
+	Customers int64 // the part of Delivered that they get
 }
 
 // Allocation says who gets what from an order, and for how much.
@@ -84,8 +87,12 @@ func (s *State) Demand(o Order) Allocation {
 	}
 	for i := range out.Lots {
 		lot, m := &out.Lots[i], s.markOf(o, uint32(i))
+		p, _ := lookup(s.promises, articleKey{Order: o.ID, Number: lot.Number})
+		if lot.Promised = p.Kept; m.Withdrawn {
+			p.Bought = 0
+		}
 		if lot.Withdrawn, lot.CasesSet = m.Withdrawn, m.CasesSet; !m.CasesSet {
-			m.Cases = lot.Cases(lot.Count, lot.Tolerance)
+			m.Cases = lot.cases(p.Bought)
 		}
 		lot.Ordered = m.Cases * lot.Case
 		lot.Delivered = lot.Ordered
@@ -156,6 +163,8 @@ func (s *State) Allocate(o Order) Allocation {
 			}
 			lot.Surplus -= c.Quantity
 		}
+		lot.Customers = min(lot.Promised, max(0, lot.Surplus))
+		lot.Surplus -= lot.Customers
 	}
 	s.addTabs(o, &out, capped)
 	return out
@@ -182,7 +191,7 @@ func (a Allocation) Settlement(o Order) SettleBody {
 
 // shares returns how many steps each claim gets.
 func (lot *Lot) shares(o Order) []int64 {
-	steps, wanted := lot.Delivered/lot.Step, lot.Count/lot.Step
+	steps, wanted := max(0, lot.Delivered-lot.Promised)/lot.Step, lot.Count/lot.Step
 	counts, tolerances := make([]int64, len(lot.Claims)), make([]int64, len(lot.Claims))
 	for i, c := range lot.Claims {
 		counts[i], tolerances[i] = c.Count/lot.Step, c.Tolerance/lot.Step

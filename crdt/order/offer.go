@@ -146,6 +146,9 @@ func (x act) amend(b AmendBody) error {
 // they can still be asked again, that includes a measure that they saw.
 func (x act) correctArticle(o Order, lot Lot, a Article) error {
 	repacked := a.Per != lot.Per || o.Status == Open && lot.Measure != "" && !lot.Pack().matches(a)
+	if repacked && lot.Promised > 0 {
+		return reason.New("order/article-in-use", lot.Name)
+	}
 	for _, c := range slices.Concat(lot.Claims, lot.Dropped) {
 		if repacked || c.CheckSteps(a) != nil {
 			return reason.New("order/article-in-use", lot.Name)

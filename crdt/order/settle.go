@@ -136,6 +136,7 @@ func (x act) settle(b SettleBody) error {
 	if err := x.paySupplier(o, allocation.Gross, allocation.Charged); err != nil {
 		return err
 	}
+	x.settlePromises(o, allocation)
 	x.sold.Put(o.ID, encodeRow(allocation.Sold()))
 	o.Charged, o.Gross = allocation.Charged, allocation.Gross
 	x.finish(o, Settled)

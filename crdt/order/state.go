@@ -138,7 +138,8 @@ type State struct {
 	sold       table.Table[record.ID, []byte] // the encoded []Sold of each settled order
 	receipts   table.Table[Key, []byte]       // the encoded []Item, by settled order and member
 
-	terms table.Table[Key, StandingTerms] // under the keys of Standing
+	terms    table.Table[Key, StandingTerms] // under the keys of Standing
+	promises table.Table[articleKey, promise]
 
 	billing
 	corrections

@@ -16,6 +16,7 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 	"coop/crdt/year"
 )
 
@@ -81,7 +82,7 @@ type effectSpec struct {
 // ui/words.
 var effectSpecs = mergeEffects(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects, secretEffects,
+	yearEffects, devicelessEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects,
 )
 
 func mergeEffects(lists ...map[string]effectSpec) map[string]effectSpec {
@@ -136,6 +137,7 @@ type Subjects struct {
 	Books     *books.State
 	Hours     books.Timesheet
 	Years     year.Env
+	Sales     *sale.State
 	Time      int64 // Unix milliseconds of the record that decided the proposal; for display only
 }
 

@@ -1,0 +1,42 @@
+package allowance
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/table"
+)
+
+// CheckAdvance returns an error unless a new cost for [State.Advance] fits its author's allowance. Goods cannot wait
+// for a second signer as a payment can.
+func (s *State) CheckAdvance(people *member.State, c Cost) error {
+	if n, _ := s.count.Get(c.By); c.Amount > 0 && n >= MaxOpen {
+		return reason.New("allowance/many-open", MaxOpen)
+	}
+	if left := s.Left(people, c.author()); c.Amount > left {
+		in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: c.Unit} }
+		return reason.New("sale/allowance", in(c.Amount), in(left))
+	}
+	return nil
+}
+
+// Advance sets the cost of goods that were given out before they were paid for. It has no payment and no payee. An
+// amount of 0 removes it. Once it is approved it no longer changes.
+func (s *State) Advance(people *member.State, c Cost) {
+	old, known := s.Costs.Get(c.ID)
+	if c.Rank, c.Status = old.Rank, Spent; !known {
+		c.Rank = int64(people.Acts)
+	}
+	switch {
+	case old.Status == Approved:
+	case c.Amount > 0:
+		s.put(c)
+	case known:
+		s.tally(old, -1)
+		s.Costs.Delete(c.ID)
+		link := table.Link{Rank: c.Rank, ID: c.ID}
+		s.open.Delete(link)
+		s.all.Delete(link)
+		link.Under = c.Cause
+		s.all.Delete(link)
+	}
+}

@@ -1,0 +1,51 @@
+package bank
+
+import (
+	"coop/crdt/ledger"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// Till keeps track of what customers have paid for sales. A negative amount is a refund.
+type Till interface {
+	// Check returns an error unless a line with this counter-account and amount can name the sale.
+	Check(sale, other record.ID, amount reason.Amount) error
+	// Levies returns what the seller pays on a further amount. For a refund, the charges are negative.
+	Levies(sale record.ID, amount int64) []ledger.Charge
+	// Count adds a posted line to the sale or, with the sign -1, removes it.
+	Count(sale record.ID, k Key, sign int64) error
+}
+
+// ForSale reports whether the line pays or refunds a sale.
+func (p Purpose) ForSale() bool { return p.Sale != record.ID{} }
+
+// checkSale is the part of checkPurpose for a line that names a sale.
+func (b *booking) checkSale(k Key, other record.ID, p Purpose) error {
+	if k.N == 0 || p.Shares != "" || p.Returns != (record.ID{}) {
+		return reason.New("sale/other-purpose")
+	}
+	amount := reason.Amount{N: k.Amount, Unit: b.unit}
+	if b.PurposeOf(k).Sale == p.Sale { // a correction, and the line is counted already
+		amount.N = 0
+	}
+	return b.env.Till.Check(p.Sale, other, amount)
+}
+
+// paySale posts the levies on the line k, and counts it towards its sale.
+func (b *booking) paySale(k Key, seller, sale record.ID) error {
+	for _, c := range b.env.Till.Levies(sale, k.Amount) {
+		d := ledger.Derived{
+			Cause: b.PaymentOf(k), Label: ledger.LabelTradeLevy, Party: ledger.PartyOf(c.Levy), From: seller, To: c.To,
+			Amount: c.Amount, Note: string(c.Levy),
+		}
+		if c.Amount < 0 {
+			d.Label, d.From, d.To, d.Amount = ledger.LabelLevyRefund, c.To, seller, -c.Amount
+		}
+		id, err := b.pay(d)
+		if err != nil {
+			return err
+		}
+		b.addBooking(k, id, nil)
+	}
+	return b.env.Till.Count(sale, k, 1)
+}

@@ -1,0 +1,30 @@
+package coop
+
+import (
+	"coop/crdt/member"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+// saleRules is the [module] for the storefront and its sales.
+type saleRules struct{ noRules }
+
+func (saleRules) kinds() map[string]kind {
+	const scans = 16 // the weight of an act that can go through many listings, or their bookings or queues
+	act := func(s *step, by member.Member, r *record.Record) error { return s.Sales.Apply(s.saleEnv(r), by, r) }
+	return map[string]kind{
+		sale.KindEdit:    {act: act, body: sale.Details{}},
+		sale.KindPublish: {act: act, body: sale.PublishBody{}, weight: scans},
+		sale.KindOpen:    {act: act, body: sale.OpenBody{}, weight: scans},
+		sale.KindReprice: {act: act, body: sale.RepriceBody{}},
+		sale.KindClose:   {act: act, body: sale.CloseBody{}, weight: scans},
+	}
+}
+
+func (s *step) saleEnv(r *record.Record) sale.Env {
+	return sale.Env{Env: s.dealEnv(r), Deals: &s.Deals, Shelf: &s.Shop, Orders: &s.Orders, Allowances: &s.Allowances}
+}
+
+func (saleRules) superseded() []string {
+	return []string{"sale/twice", "sale/is-cancelled", "sale/is-completed"}
+}

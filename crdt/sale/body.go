@@ -1,0 +1,57 @@
+package sale
+
+import "coop/crdt/record"
+
+// The record kinds, with their bodies and authors.
+const (
+	KindEdit    = "storefront/edit" // [Details], by a membership admin
+	KindPublish = "listing/publish" // [PublishBody], by the listings' owner
+	KindOpen    = "sale/open"       // [OpenBody], by the seller
+	KindReprice = "sale/reprice"    // [RepriceBody], by the seller
+	KindClose   = "sale/close"      // [CloseBody], by the seller
+)
+
+// Limits of one record. They are protocol constants.
+const (
+	MaxPublished = 200 // listings
+	MaxLines     = 50
+	maxBooked    = 4 // lines with a period
+)
+
+// PublishBody shows listings in the storefront, or takes them out.
+type PublishBody struct {
+	Listings []record.ID `field:"1"`
+	Public   bool        `field:"2"`
+}
+
+// OpenBody accepts a customer's request.
+type OpenBody struct {
+	Source record.ID `field:"1"` // the request's random ID
+	Unit   string    `field:"2"`
+	Amount int64     `field:"3"` // what the customer is asked to pay, in minor units
+	Lines  []Goods   `field:"4"`
+}
+
+// Goods is a quantity of a listing, of an order's article or, with neither ID, of an item on the shelf.
+type Goods struct {
+	_        struct{}  `cbor:",toarray"`
+	Listing  record.ID `field:"1"`
+	Order    record.ID `field:"2"`
+	Code     string    `field:"3"` // of the article or item
+	Per      int64     `field:"4"` // 1, or 1000 if the quantity is in grams
+	Quantity int64     `field:"5"`
+	From     int64     `field:"6"` // Unix milliseconds, or 0 unless it is a booking
+	Until    int64     `field:"7"`
+}
+
+// RepriceBody corrects what the customer is asked to pay.
+type RepriceBody struct {
+	Sale   record.ID `field:"1"`
+	Amount int64     `field:"2"`
+}
+
+// CloseBody says that the customer has the goods, or cancels the sale.
+type CloseBody struct {
+	Sale      record.ID `field:"1"`
+	Cancelled bool      `field:"2"`
+}
