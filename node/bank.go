@@ -18,7 +18,18 @@ func (n *Node) BankMemory() (m reconcile.Memory, err error) {
 	if stored != nil && err == nil {
 		err = json.Unmarshal(stored, &m)
 	}
+	if err == nil && len(m.Notes) > 0 && n.replica.Joined() && m.ForgetCustomers(n.coop.State()) {
+		err = n.saveBankMemory(m)
+	}
 	return m, err
+}
+
+func (n *Node) saveBankMemory(m reconcile.Memory) error {
+	stored, err := json.Marshal(m)
+	if err != nil {
+		return err
+	}
+	return n.cfg.Store.SetLarge(bankMemoryName, stored)
 }
 
 // UpdateBankMemory changes what [Node.BankMemory] returns, and returns when that is durable.
@@ -29,10 +40,6 @@ func (n *Node) UpdateBankMemory(ctx context.Context, change func(*reconcile.Memo
 			return err
 		}
 		change(&m)
-		stored, err := json.Marshal(m)
-		if err != nil {
-			return err
-		}
-		return n.cfg.Store.SetLarge(bankMemoryName, stored)
+		return n.saveBankMemory(m)
 	})
 }

@@ -49,6 +49,9 @@ func (d *Desk) CostPurpose(c allowance.Cost) *reason.Reason {
 	if thing.Kind == "invoice" {
 		return d.describeInvoice(c.Cause)
 	}
+	if thing.Kind == "sale" {
+		return reason.New("sale/for-cost", thing.Title)
+	}
 	if c.Label == order.LabelSupplier || c.Label == order.LabelInvoice {
 		return reason.New("allowance/invoice", c.To, thing.Title)
 	}

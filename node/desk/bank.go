@@ -201,6 +201,10 @@ func (r *newsReader) postedBy(n News, id record.ID) (ledger.Payment, bool) {
 }
 
 func (r *newsReader) readBankLine(n News, k bank.Key) {
+	if x, ok := r.State.Sales.Sales.Get(r.State.Bank.PurposeOf(k).Sale); ok {
+		r.readSaleLine(n, k, x)
+		return
+	}
 	payments := r.State.Bank.PaymentsOf(k)
 	if len(payments) == 0 { // under older rules, or if it was reversed
 		payments = []record.ID{k.Payment(), k.Reassignment()}

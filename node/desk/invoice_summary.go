@@ -59,7 +59,7 @@ func SummarizeOrder(a *coop.Acts, o order.Order) (s OrderSummary) {
 func (s *OrderSummary) addAllocation(o order.Order, all order.Allocation) {
 	s.Members, s.Estimate, s.Owed, s.Delivery = all.Charged, all.Gross, -all.Owed, all.Shared
 	for _, lot := range all.Lots {
-		s.addArticle(o, lot.Article, lot.Delivered, lot.Surplus)
+		s.addArticle(o, lot.Article, lot.Delivered, lot.Surplus+lot.Customers)
 		for _, c := range lot.Claims {
 			s.addPortion(o, lot.Article, c.Quantity, c.Charge)
 		}
@@ -71,7 +71,7 @@ func (s *OrderSummary) addSettled(a *coop.Acts, o order.Order) {
 	articles := map[uint32]order.Article{}
 	for _, sold := range a.Orders.Sold(o.ID) {
 		articles[sold.Number] = sold.Article()
-		s.addArticle(o, sold.Article(), sold.Delivered, sold.Surplus)
+		s.addArticle(o, sold.Article(), sold.Delivered, sold.Surplus+a.Orders.ForCustomers(o.ID, sold.Number))
 	}
 	for _, receipt := range a.Orders.Receipts(o.ID) {
 		for _, item := range receipt {

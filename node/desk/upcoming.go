@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/deal"
 	"coop/crdt/record"
+	"coop/crdt/sale"
 )
 
 // UpcomingDate is a deadline or an appointment of the user's.
@@ -53,6 +54,13 @@ func (d *Desk) comingDates() (all []UpcomingDate) {
 	for x := range s.Deals.OpenOf(d.Me.ID, s.Deals.Next()) {
 		if x.Status == deal.Accepted && x.Until > now {
 			add("booking", x.From, "deal", x.ID, x.Title)
+		}
+	}
+	for _, x := range d.BookedSales() {
+		for _, l := range x.Lines {
+			if x.Status == sale.Open && l.Goods.Until > now {
+				add("booking", l.Goods.From, "sale", x.ID, SaleLineTitle(s, l))
+			}
 		}
 	}
 	for m := range s.Meetings.AllOpen() {

@@ -171,6 +171,9 @@ func (m *Memory) learnLines(p Plan) {
 	for _, l := range p.Lines {
 		n := Note{Payment: l.Key.Payment(), Text: noteText(l.Line), Key: l.Key, Name: shortName(l.Name),
 			Sender: senderKey(l.Line), Format: p.format, Other: cmp.Or(l.Theirs, l.Other), Batch: l.Batch}
+		if l.reference != "" {
+			n = n.anonymous(l.reference)
+		}
 		if l.Status != Closed && l.Resembles == "" && n.Text != "" {
 			m.Notes = append(m.Notes, n)
 		}

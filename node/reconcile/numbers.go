@@ -6,6 +6,7 @@ import (
 
 	"coop/crdt/bank"
 	"coop/crdt/record"
+	"coop/node/desk"
 	"coop/node/statement"
 )
 
@@ -51,11 +52,14 @@ type group struct {
 func (g group) number() {
 	slices.SortStableFunc(g.lines, func(a, b *Line) int {
 		return cmp.Or(compareBools(a.Evidence == "", b.Evidence == ""),
-			a.Other.Compare(b.Other), a.Payout.Compare(b.Payout))
+			a.Other.Compare(b.Other), a.Payout.Compare(b.Payout), cmp.Compare(a.reference, b.reference))
 	})
 	byText, signedFor, all := map[string][]bank.Key{}, map[record.ID][]bank.Key{}, []bank.Key{}
 	for _, known := range g.known {
-		if n, noted := g.notes[known.Key]; noted {
+		if x, ok := g.State.Sales.Sales.Get(saleOf(&g.State.Bank, known.Key)); ok {
+			reference := desk.SaleReference(x.Source)
+			byText[reference] = append(byText[reference], known.Key)
+		} else if n, noted := g.notes[known.Key]; noted {
 			byText[n.Text] = append(byText[n.Text], known.Key)
 		}
 		for _, v := range known.Versions {
@@ -64,7 +68,7 @@ func (g group) number() {
 		all = append(all, known.Key)
 	}
 	for _, l := range g.lines {
-		text := noteText(l.Line)
+		text := cmp.Or(l.reference, noteText(l.Line))
 		byText[text] = g.take(l, byText[text])
 	}
 	for _, l := range g.lines {
@@ -100,6 +104,9 @@ func (g group) take(l *Line, candidates []bank.Key) []bank.Key {
 		n, noted := g.notes[k]
 		differs := noted && n.Format == g.format && n.Text != text
 		separate := l.typed.Separate && (!noted || n.Text != text || g.continues)
+		if sale := saleOf(&g.State.Bank, k); sale != (record.ID{}) && sale != l.Purpose().Sale {
+			differs, separate = true, separate || l.Evidence == BySale
+		}
 		if g.taken[k.N] || separate || differs && (g.continues || otherName(n.Name, name)) {
 			continue
 		}

@@ -65,8 +65,9 @@ type Line struct {
 	// its own text or the file's balance suggests another payment. For the total of a batch, it lists the parts.
 	Resembles string
 
-	typed   Details
-	purpose *bank.Purpose // nil if it has none; a pointer, so that lines stay comparable
+	typed     Details
+	reference string        // that of the sale that it concerns, which is then all that is remembered of it
+	purpose   *bank.Purpose // nil if it has none; a pointer, so that lines stay comparable
 }
 
 // Purpose returns what the line's money was for.
@@ -107,7 +108,7 @@ func Make(d *desk.Desk, in Input) (Plan, error) {
 	}
 	unit, _ := d.State.People.Unit(account.Unit)
 	p := planner{Desk: d, Plan: Plan{Account: account, Number: s.Account, Closing: s.Closing},
-		signers: bank.SignersOf(d.State.People), scale: int(unit.Scale)}
+		signers: bank.SignersOf(d.State.People), scale: int(unit.Scale), refunded: map[record.ID]int64{}}
 	p.format, p.sheets, p.corrected = in.File.Format, in.File.Sheets, in.Memory.corrections(&d.State.Bank)
 	in.Memory.correct(p.corrected)
 	p.indexNotes(in.Memory.Notes)
@@ -153,6 +154,8 @@ type planner struct {
 	scale   int
 	notes   map[bank.Key]Note
 	latest  map[string]bank.Key // each sender's latest posted line
+
+	refunded map[record.ID]int64 // the sum of the file's new refunds, by sale
 }
 
 func (p *planner) indexNotes(notes []Note) {
@@ -261,6 +264,9 @@ func (p *planner) adopt(l *Line, status Status, known bank.Line, version int) {
 	l.Status, l.Version, l.Suspense = status, v, v.Other == bank.SuspenseID(p.State.People.Coop)
 	if l.purpose, l.Description = new(p.State.Bank.SignedPurpose(l.Key, v.By)), ""; known.Posted {
 		l.purpose = new(p.State.Bank.PurposeOf(l.Key))
+	}
+	if x, ok := p.State.Sales.Sales.Get(l.purpose.Sale); ok {
+		l.reference = desk.SaleReference(x.Source)
 	}
 }
 

@@ -13,9 +13,11 @@ import (
 
 // assign gives a line its counter-account and its purpose. chosen is the account that the user typed, or "".
 func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
-	if chosen == "" {
+	switch {
+	case p.assignSale(l, chosen):
+	case chosen == "":
 		l.Version, l.Evidence, l.Guess = m.match(l.Line, l.Key.Amount)
-	} else {
+	default:
 		l.Evidence = ByChoice
 		l.Version, err = m.Choose(chosen, l.Key.Amount)
 	}
@@ -73,7 +75,8 @@ func (p *planner) followPurpose(l *Line, known bank.Line) {
 	for _, v := range known.Versions {
 		signed := p.State.Bank.SignedPurpose(l.Key, v.By)
 		movesMoney := signed.Shares != "" || signed.Returns != record.ID{}
-		if known.Posted || v.Other != l.Other || movesMoney && l.Evidence != ByChoice {
+		otherSale := l.Purpose().ForSale() && l.Purpose().Sale != signed.Sale
+		if known.Posted || otherSale || v.Other != l.Other || movesMoney && l.Evidence != ByChoice {
 			continue
 		}
 		if l.typed.Category != "" {

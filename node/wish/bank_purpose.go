@@ -11,6 +11,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/reconcile"
+	"coop/node/statement"
 )
 
 // EntryPurpose says what an entry of a bank account or cash box was for. In a change, what is omitted stays.
@@ -19,6 +20,7 @@ type EntryPurpose struct {
 	Categories *[]string `json:"categories,omitempty"`
 	Shares     string    `json:"shares,omitempty"`   // the class of shares that the member buys with the money
 	Returned   bool      `json:"returned,omitempty"` // whether the bank took back the member's direct debit
+	Sale       string    `json:"sale,omitempty"`     // the reference or ID of the sale that it pays or refunds
 	Attached
 }
 
@@ -38,12 +40,19 @@ func (a *Author) readSide(k bank.Key, s side, other string, w EntryPurpose) (_ s
 			return s, err
 		}
 	}
+	if _, ok := desk.ReferencedSale(a.State, statement.Line{Reference: other}); ok {
+		w.Sale, other = other, ""
+	}
 	named := strings.TrimSpace(other) != ""
-	if named {
+	if w.Sale != "" {
+		if s, err = a.saleSide(k, s, w.Sale); err != nil {
+			return s, err
+		}
+	} else if named {
 		if s.Version, err = a.readOther(k, account.Unit, other, w.Returned); err != nil {
 			return s, err
 		}
-		s.purpose.Shares, s.purpose.Returns = "", record.ID{}
+		s.purpose.Shares, s.purpose.Returns, s.purpose.Sale = "", record.ID{}, record.ID{}
 	}
 	if w.Categories != nil {
 		if s.purpose.Split, err = a.readSplit(*w.Categories, account.Unit, k.Magnitude()); err != nil {

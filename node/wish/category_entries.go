@@ -75,7 +75,7 @@ func (w CorrectBookEntry) newSide(a *Author, id record.ID) (s side, err error) {
 	s.purpose = bank.Purpose{Split: booked.Split, Document: booked.Document}
 	switch {
 	case !isPayment || booked.Cancelled(): // the rules say why not
-	case w.Other != "" || w.Shares != "" || w.Returned:
+	case w.Other != "" || w.Shares != "" || w.Returned || w.Sale != "":
 		err = reason.New("entry/category-only")
 	case w.Categories != nil:
 		s.purpose.Split, err = a.readSplit(*w.Categories, p.Unit, p.Amount)

@@ -17,6 +17,7 @@ type effectSpec struct {
 	group  *reason.Reason // its section in a menu of effects; nil leaves it out of menus
 	title  *reason.Reason // its name, with a description as the hint; nil uses the sentence of the effect
 	fields []field        // in the order of the text syntax
+	bare   bool           // whether its kind alone is a valid text
 
 	// before names an effect that may have to precede this one in the same
 	// proposal. The form includes its fields while needsBefore returns a reason.
@@ -45,7 +46,7 @@ var (
 // and the one that [OpenProposal.Board] adds.
 var effectSpecs = byGroup(slices.Concat(
 	firstEffects, dealEffects, pollEffects, joiningEffects, meetingEffects, bankEffects, fundEffects, booksEffects,
-	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects,
+	yearEffects, boardEffects, classEffects, hearingEffects, secretEffects, saleEffects,
 ))
 
 // byGroup sorts effects so that those of one group are adjacent, in the order of the groups' first effects.

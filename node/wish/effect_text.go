@@ -21,7 +21,7 @@ type scanner func(a *Author, name, text string, values Values) (rest string, err
 func (a *Author) parseEffect(typed string) (proposal.Effect, error) {
 	kind, details, _ := strings.Cut(typed, ":")
 	e, err := proposal.Effect{}, errSyntax
-	if spec, known := findEffectSpec(kind); known && details != "" {
+	if spec, known := findEffectSpec(kind); known && (details != "" || spec.bare) {
 		e, err = a.parseDetails(spec, details)
 	}
 	if err != errSyntax {

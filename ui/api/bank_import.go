@@ -29,7 +29,7 @@ type (
 	// BankChoice says what a line is. Each field but the line may be empty.
 	BankChoice struct {
 		Line  int    `json:"line"`  // its number in the preview
-		Other string `json:"other"` // a person, a supplier, a fund, "treasury" or "suspense"
+		Other string `json:"other"` // a person, a supplier, a fund, a sale's reference, "treasury" or "suspense"
 
 		Category    string `json:"category,omitempty"`    // its code, name or number
 		Description string `json:"description,omitempty"` // all members can see it
@@ -90,7 +90,7 @@ type (
 		Text   string `json:"text,omitempty"`
 		Status string `json:"status"`               // new, unmatched, confirming, waiting, known, conflicting or closed
 		Other  *Who   `json:"other,omitempty"`      // the counter-account
-		Match  string `json:"matched_by,omitempty"` // choice, reference, payout, sender or invoice
+		Match  string `json:"matched_by,omitempty"` // choice, reference, payout, sender, invoice or sale
 		Theirs *Who   `json:"theirs,omitempty"`     // for a conflicting line, the account that someone else signed
 
 		PayoutTo *Who `json:"payout_to,omitempty"`

@@ -37,6 +37,7 @@ type (
 		Attached   *Attached      `json:"attached,omitempty"`
 		Shares     string         `json:"shares,omitempty"` // the class of shares that it bought
 		Returns    record.ID      `json:"returns,omitzero"` // the top-up that the bank took back with it
+		Sale       *Thing         `json:"sale,omitempty"`   // the sale that it pays or refunds
 	}
 )
 
@@ -78,5 +79,5 @@ func (v *View) categoryParts(split category.Split, unit string) (all []CategoryP
 }
 
 func (v *View) entryPurpose(p bank.Purpose, unit string) EntryPurpose {
-	return EntryPurpose{v.categoryParts(p.Split, unit), v.Attached(p.Document), p.Shares, p.Returns}
+	return EntryPurpose{v.categoryParts(p.Split, unit), v.Attached(p.Document), p.Shares, p.Returns, v.thing(p.Sale)}
 }

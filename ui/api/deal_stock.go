@@ -37,6 +37,8 @@ type (
 	CalendarA struct {
 		Month    string `json:"month"`
 		Bookings []Deal `json:"bookings"`
+
+		Sales []SaleBooking `json:"sales,omitempty"` // what customers of the storefront have booked
 	}
 )
 
@@ -69,14 +71,15 @@ func listCalendar(v *View, q CalendarQ) (out CalendarA, err error) {
 	}
 	from, until := month.UnixMilli(), month.AddDate(0, 1, 0).UnixMilli()
 	candidates, scanned := v.State.Deals.OfParty(v.Me.ID, v.State.Deals.Next()), 0
+	var on record.ID
 	if q.Listing != "" {
 		l, err := desk.FindListing(v.State, q.Listing)
 		if err != nil {
 			return out, err
 		}
-		candidates = bookedDeals(v, l.ID, from)
+		on, candidates = l.ID, bookedDeals(v, l.ID, from)
 	}
-	out = CalendarA{Month: month.Format(MonthLayout), Bookings: []Deal{}}
+	out = CalendarA{Month: month.Format(MonthLayout), Bookings: []Deal{}, Sales: v.saleBookings(on, from, until)}
 	for d := range candidates {
 		if scanned++; scanned > deal.MaxBookings {
 			break
@@ -93,7 +96,7 @@ func listCalendar(v *View, q CalendarQ) (out CalendarA, err error) {
 func bookedDeals(v *View, on record.ID, after int64) iter.Seq[deal.Deal] {
 	return func(yield func(deal.Deal) bool) {
 		for b := range v.State.Deals.Bookings(on, after) {
-			if d, _ := v.State.Deals.Deals.Get(b.Deal); !yield(d) {
+			if d, ok := v.State.Deals.Deals.Get(b.Deal); ok && !yield(d) {
 				return
 			}
 		}

@@ -35,6 +35,8 @@ type (
 		Comments []Comment  `json:"comments,omitempty"`
 		// comments left out because their author wrote more than 100
 		MoreComments int `json:"more_comments,omitempty"`
+
+		Public bool `json:"public,omitempty"` // whether its owner has published it in the storefront
 	}
 
 	// Apart is a field or a passage with conflicting concurrent edits. Until it is edited again, a field shows one
@@ -140,6 +142,7 @@ func (v *View) listing(l listing.Listing) Listing {
 		Title: l.Title, Text: l.Text, Category: l.Category,
 		Tags: l.Tags, Price: l.Price.String(), Quantity: l.Quantity, Place: l.Place, Code: l.Code, List: l.List,
 		Made: timeOf(v.recordTime(l.ID)), Expires: timeOf(l.Expires), Owner: v.who(l.Owner), Mine: v.isMine(l.Owner),
+		Public: v.State.Sales.Public.Has(l.ID),
 		Hidden: v.hidden(l.ID), Photos: v.photos(l.Photos), Erasing: v.State.Erasures.Has(l.ID),
 	}
 	if v.Coop.Library().Branched(l.ID) {

@@ -33,6 +33,7 @@ func getICal(v *View, _ Nothing) (ICalA, error) {
 	w.yearEvents(v)
 	w.shifts(v)
 	w.bookings(v)
+	w.sales(v)
 	for m := range v.State.Meetings.Newest() {
 		start := time.UnixMilli(m.Start).UTC()
 		if start.Before(v.Now.AddDate(0, 0, -maxICalPastAge)) {

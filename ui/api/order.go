@@ -85,6 +85,7 @@ type (
 		CasesSet   bool   `json:"cases_set,omitempty"`   // whether a buyer chose the number of cases
 		Withdrawn  bool   `json:"withdrawn,omitempty"`   // whether a buyer took it out of the order
 		Recent     bool   `json:"recent,omitempty"`      // whether it is listed first, as ordered last time
+		Customers  string `json:"customers,omitempty"`   // the part of delivered that the storefront's customers get
 	}
 
 	// Share is one member's order and allocation of an article. Until delivery, it assumes that all arrives as ordered.
@@ -169,6 +170,7 @@ type (
 		Mine     *OrderMember   `json:"mine,omitempty"`
 		Members  []OrderMember  `json:"members,omitempty"` // sorted by name
 		Missed   []Who          `json:"missed,omitempty"`  // whose standing orders lacked the funds
+		Sales    []Sale         `json:"sales,omitempty"`   // with members, what to pack for customers
 
 		Standing  bool   `json:"standing"`          // whether the user has a standing order in its series
 		MayManage bool   `json:"may_manage"`        // whether the user is a buyer

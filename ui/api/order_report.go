@@ -68,7 +68,8 @@ func (r *orderReport) addSettled() {
 	for _, s := range sold {
 		a := s.Article()
 		index[s.Number] = r.addArticle(order.Lot{Article: a, Price: a.Price(r.o.Markup), ListNet: s.ListNet,
-			Ordered: s.Ordered, Delivered: s.Delivered, Surplus: s.Surplus})
+			Ordered: s.Ordered, Delivered: s.Delivered, Surplus: s.Surplus,
+			Customers: orders.ForCustomers(r.o.ID, s.Number)})
 		r.net += a.Cost(s.Delivered, s.Net)
 	}
 	unpaid := map[record.ID]int64{}
@@ -114,10 +115,10 @@ func (r *orderReport) addArticle(lot order.Lot) int {
 
 // missingFromCase returns how much more would fill a case that is begun but too empty to be ordered, or else 0.
 func missingFromCase(lot order.Lot) int64 {
-	if lot.Count <= lot.Ordered || lot.CasesSet {
+	if lot.Count+lot.Promised <= lot.Ordered || lot.CasesSet {
 		return 0
 	}
-	return lot.Ordered + lot.Case - lot.Count - lot.Tolerance
+	return lot.Ordered + lot.Case - lot.Count - lot.Promised - lot.Tolerance
 }
 
 func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
@@ -127,6 +128,9 @@ func (r *orderReport) describeLot(lot order.Lot) OrderArticle {
 		Count: quantityOf(a, lot.Count), Tolerance: quantityOf(a, lot.Tolerance), Cases: lot.Ordered / a.Case,
 		Ordered: quantityOf(a, lot.Ordered), Delivered: quantityOf(a, lot.Delivered),
 		Value: r.amount(lot.Cost(lot.Ordered, lot.ListNet)), Surplus: quantityOf(a, lot.Surplus)}
+	if lot.Customers > 0 {
+		row.Customers = quantityOf(a, lot.Customers)
+	}
 	if missing := missingFromCase(lot); missing > 0 {
 		row.Filling, row.Missing = quantityOf(a, a.Case-missing), quantityOf(a, missing)
 		row.AlmostFull = 2*missing <= a.Case
@@ -160,6 +164,7 @@ func (r *orderReport) finish() {
 	for _, m := range r.members {
 		out.Members = append(out.Members, *m)
 	}
+	out.Sales = r.v.salesToPack(r.o.ID)
 	byName := words.Order()
 	slices.SortFunc(out.Members, func(a, b OrderMember) int {
 		return cmp.Or(byName(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID))

@@ -43,7 +43,7 @@ func allSubjects() []subject {
 		shiftSubject(), pollSubject(), meetingSubject(), ledgerSubject(), bankSubject(), fundSubject(), booksSubject(),
 		allowanceSubject(), invoiceSubject(), correctionSubject(),
 		categorySubject(), yearSubject(), hoursSubject(), attachmentSubject(),
-		helperSubject(), menuSubject(),
+		helperSubject(), menuSubject(), saleSubject(),
 		boardSubject(), classSubject(),
 	}
 }

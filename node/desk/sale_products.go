@@ -1,0 +1,171 @@
+package desk
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/order"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+const (
+	productKeyLen = 16
+	freeTimeSpan  = 60 * 24 * time.Hour
+)
+
+// Product is something that the storefront offers. Seller and Payee must not be shown to the public.
+type Product struct {
+	Key    string    // stable, and safe in a URL or a file name; it reveals no ID
+	Kind   string    // listing, shelf or order
+	Seller record.ID // a listing's owner, or zero for the buyers
+	Payee  record.ID // the account that gets the money; a sale has only one
+
+	Title, Category string
+	Text            string // Markdown for a listing
+	Measure         string // what the price is for, such as "500 ml"
+	Photos          []listing.Photo
+
+	Price  reason.Amount // for one piece or kilogram; its unit is always set
+	Priced bool          // whether there is an exact price; otherwise the seller states the amount
+	Asked  listing.Price // a listing's price as its owner wrote it
+
+	Weighed  bool  // whether quantities are in grams
+	Step     int64 // quantities are multiples of this
+	Counted  bool  // whether Stock limits the quantity
+	Stock    int64 // what is left or, if it is bookable, how many can be booked at once
+	Bookable bool
+	Free     []FreeTime // within the next 60 days
+
+	Order            string // the title of its order
+	ClosesAt, Pickup time.Time
+
+	goods sale.Goods // without a quantity
+}
+
+// FreeTime is a period in which Count items can be booked.
+type FreeTime struct {
+	From, Until time.Time
+	Count       int64
+}
+
+// PublicProducts returns what the committed state offers to the public, by category and title.
+func PublicProducts(s *coop.State, now time.Time) []Product {
+	all := productsIn(s, s.Minuted, now)
+	slices.SortStableFunc(all, func(a, b Product) int {
+		return cmp.Or(strings.Compare(a.Category, b.Category), strings.Compare(a.Title, b.Title))
+	})
+	return all
+}
+
+func productsIn(s *coop.State, a *coop.Acts, now time.Time) (all []Product) {
+	front, open := a.Sales.Storefront()
+	if !open {
+		return nil
+	}
+	for id := range a.Sales.Public.All() {
+		// Taking a listing off the site does not wait for the tellers.
+		if l, ok := s.Listings.Get(id); ok && s.Sales.Public.Has(id) && Publishable(s, l, now) {
+			all = append(all, listingProduct(s, a, l, now))
+		}
+	}
+	if front.Shelf {
+		all = append(all, shelfProducts(a)...)
+	}
+	for o := range a.Orders.Active() {
+		closed := o.Status != order.Open || o.ClosesAt != 0 && o.ClosesAt <= now.UnixMilli()
+		if !closed && slices.Contains(front.Suppliers, o.Supplier) {
+			all = append(all, orderProducts(a, o)...)
+		}
+	}
+	for i, p := range all {
+		all[i].Key = ledger.PartyOf(p.goods.Listing, p.goods.Order, p.goods.Code, p.goods.Per).String()[:productKeyLen]
+	}
+	return all
+}
+
+// Publishable reports whether the storefront shows a listing once its owner has published it.
+func Publishable(s *coop.State, l listing.Listing, now time.Time) bool {
+	owner, _ := s.People.Person(l.Owner)
+	stock, _ := s.Deals.Stocks.Get(l.ID)
+	return l.Kind == listing.Offer && !l.Over(now.UnixMilli()) && !stock.Loan && !s.Hidden.Has(l.ID) &&
+		!s.Erasures.Has(l.ID) && sale.MaySell(s.People, owner)
+}
+
+func listingProduct(s *coop.State, a *coop.Acts, l listing.Listing, now time.Time) Product {
+	stock, counted := a.Deals.Stocks.Get(l.ID)
+	p := Product{
+		Kind: "listing", Seller: OwnerOf(s, l), Title: l.Title, Category: l.Category, Text: l.Text,
+		Measure: l.Price.Per, Photos: l.Photos, Asked: l.Price, Step: 1, Counted: counted, Stock: stock.Count,
+		Bookable: stock.Mode == deal.Bookable, goods: sale.Goods{Listing: l.ID, Per: 1},
+	}
+	p.Price, p.Priced = ItemPrice(s, l)
+	p.Payee, p.Priced = p.Seller, p.Priced && l.Price.Kind != listing.PriceBarter
+	if p.Price.Unit == "" {
+		p.Price.Unit = customersUnit(s)
+	}
+	if p.Bookable {
+		p.Free = freeTimes(a, l.ID, stock.Count, now.Truncate(time.Hour).Add(time.Hour))
+	}
+	return p
+}
+
+// customersUnit returns the unit in which customers pay for a listing that names none.
+func customersUnit(s *coop.State) string {
+	if accounts := BankAccounts(s); len(accounts) > 0 {
+		return accounts[0].Unit
+	}
+	return s.People.Units[0].Code
+}
+
+func freeTimes(a *coop.Acts, id record.ID, free int64, start time.Time) (all []FreeTime) {
+	from, until := start.UnixMilli(), start.Add(freeTimeSpan).UnixMilli()
+	changes := map[int64]int64{until: 0}
+	for b := range a.Deals.Bookings(id, from) {
+		changes[min(max(b.From, from), until)] -= b.Count
+		changes[min(b.Until, until)] += b.Count
+	}
+	for _, at := range slices.Sorted(maps.Keys(changes)) {
+		if free > 0 && at > from {
+			all = append(all, FreeTime{time.UnixMilli(from), time.UnixMilli(at), free})
+		}
+		from, free = at, free+changes[at]
+	}
+	return all
+}
+
+func shelfProducts(a *coop.Acts) (all []Product) {
+	for _, item := range a.Shop.Items.All() {
+		all = append(all, Product{
+			Kind: "shelf", Payee: item.Fund, Title: item.Name, Price: reason.Amount{N: item.Price, Unit: item.Unit},
+			Priced: true, Weighed: item.Article().Weighed(), Step: 1, Counted: true, Stock: max(0, item.Quantity),
+			goods: sale.Goods{Code: item.Code, Per: item.Per},
+		})
+	}
+	return all
+}
+
+func orderProducts(a *coop.Acts, o order.Order) (all []Product) {
+	p := Product{Kind: "order", Payee: o.Fund, Priced: true, Order: o.Title}
+	if o.ClosesAt != 0 {
+		p.ClosesAt = time.UnixMilli(o.ClosesAt)
+	}
+	if at := a.Orders.PlanOf(o.ID).Pickup; at != 0 {
+		p.Pickup = time.UnixMilli(at)
+	}
+	for x := range a.Orders.Offered(o) {
+		p.Title, p.Category, p.Text, p.Measure = x.Name, x.Category, x.Note, x.Measure
+		p.Price, p.Weighed, p.Step = reason.Amount{N: x.Price(o.Markup), Unit: o.Unit}, x.Weighed(), x.Step
+		p.goods = sale.Goods{Order: o.ID, Code: x.Code, Per: x.Per}
+		all = append(all, p)
+	}
+	return all
+}

@@ -1,0 +1,77 @@
+package reconcile
+
+import (
+	"slices"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+	"coop/node/statement"
+)
+
+// BySale is the evidence of a line that has the reference of a sale.
+const BySale Evidence = "sale"
+
+// assignSale gives a line to the sale whose reference the user typed or, without a choice, the line has. It reports
+// whether there is one. A refund that the rules would reject is left to the user, so that it cannot fail the import.
+func (p *planner) assignSale(l *Line, chosen string) bool {
+	named, by := l.Line, BySale
+	if chosen != "" {
+		named, by = statement.Line{Reference: chosen}, ByChoice
+	}
+	x, ok := desk.ReferencedSale(p.State, named)
+	if !ok {
+		return false
+	}
+	l.reference = desk.SaleReference(x.Source)
+	if by == BySale && (x.Unit != p.Account.Unit || !p.takeRefund(x, l.Key)) {
+		return false
+	}
+	l.Version, l.Evidence, l.purpose = bank.Version{Other: x.Payee}, by, new(desk.SalePurpose(x, l.Key.Magnitude()))
+	return true
+}
+
+// takeRefund reports whether the sale has room for the line k, after the file's earlier refunds.
+func (p *planner) takeRefund(x sale.Sale, k bank.Key) bool {
+	posted := func(l bank.Line) bool { return l.Posted && saleOf(&p.State.Bank, l.Key) == x.ID }
+	if k.Amount > 0 || slices.ContainsFunc(p.State.Bank.Alike(k), posted) {
+		return true
+	}
+	p.refunded[x.ID] -= k.Amount
+	return p.refunded[x.ID] <= x.Refundable()
+}
+
+// saleOf returns the sale that a line names, or that a signer has proposed for it, or zero.
+func saleOf(books *bank.State, k bank.Key) record.ID {
+	waiting, _ := books.Waiting.Get(k)
+	moving, _ := books.Reassigning.Get(k)
+	for _, v := range slices.Concat(waiting, moving) {
+		if p := books.SignedPurpose(k, v.By); p.ForSale() {
+			return p.Sale
+		}
+	}
+	return books.PurposeOf(k).Sale
+}
+
+// anonymous returns n with a sale's reference in place of all that the bank wrote.
+func (n Note) anonymous(reference string) Note {
+	n.Text, n.Name, n.Sender, n.Format = reference, "", "", ""
+	return n
+}
+
+// ForgetCustomers removes the senders and texts of lines that were assigned to a sale after their import. It reports
+// whether there were any.
+func (m *Memory) ForgetCustomers(s *coop.State) (changed bool) {
+	if s.Sales.Sales.Len() == 0 {
+		return false
+	}
+	for i, n := range m.Notes {
+		if x, ok := s.Sales.Sales.Get(saleOf(&s.Bank, n.Key)); ok && n.Text != desk.SaleReference(x.Source) {
+			m.Senders = slices.DeleteFunc(m.Senders, func(s Sender) bool { return s.Key == n.Sender })
+			m.Notes[i], changed = n.anonymous(desk.SaleReference(x.Source)), true
+		}
+	}
+	return changed
+}

@@ -1,0 +1,142 @@
+package wish
+
+import (
+	"cmp"
+	"crypto/rand"
+	"slices"
+	"strings"
+
+	"coop/crdt/bank"
+	"coop/crdt/ledger"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+)
+
+// PublishListings shows the user's listings in the storefront, or takes them out.
+type PublishListings struct {
+	Listings []string `json:"listings"`          // their IDs or prefixes of them
+	Private  bool     `json:"private,omitempty"` // whether to take them out
+}
+
+func (w PublishListings) Statements(a *Author) (all []Statement, err error) {
+	if len(w.Listings) == 0 {
+		return nil, reason.New("sale/lines", sale.MaxPublished)
+	}
+	for chunk := range slices.Chunk(w.Listings, sale.MaxPublished) {
+		b := sale.PublishBody{Public: !w.Private}
+		for _, typed := range chunk {
+			l, err := desk.FindListing(a.State, typed)
+			if err != nil {
+				return nil, err
+			}
+			if b.Public && sale.MaySell(a.State.People, a.Me) && !desk.Publishable(a.State, l, a.Now) {
+				return nil, reason.New("sale/not-publishable", l.Title)
+			}
+			b.Listings = append(b.Listings, l.ID)
+		}
+		all = append(all, fieldStatement(sale.KindPublish, b)...)
+	}
+	return all, nil
+}
+
+// OpenSale records a sale to a customer, and takes its goods.
+type OpenSale struct {
+	Source string          `json:"source,omitempty"` // the ID of the customer's request, if there is one
+	Items  []desk.SaleItem `json:"items"`
+	Amount string          `json:"amount,omitempty"` // the total; defaults to the listed prices
+}
+
+func (w OpenSale) Statements(a *Author) ([]Statement, error) {
+	q, err := desk.QuoteSale(a.State, a.Now, w.Items)
+	if err := cmp.Or(a.State.People.Need(member.Storefront), err); err != nil {
+		return nil, err
+	}
+	b := sale.OpenBody{Unit: q.Unit, Amount: q.Total}
+	if w.Source == "" {
+		rand.Read(b.Source[:])
+	} else if b.Source, err = record.ParseID(w.Source); err != nil {
+		return nil, reason.New("sale/source", w.Source)
+	}
+	if strings.TrimSpace(w.Amount) != "" {
+		_, b.Amount, err = ReadAmount(a.State, w.Amount, q.Unit)
+	} else if !q.Priced {
+		err = reason.New("sale/no-price")
+	}
+	for _, l := range q.Lines {
+		b.Lines = append(b.Lines, l.Goods())
+	}
+	return fieldStatement(sale.KindOpen, b), err
+}
+
+// CloseSale says that the customer has the goods, or cancels the sale and puts them back.
+type CloseSale struct {
+	Sale   string `json:"sale"` // its reference, its ID or a prefix of that
+	Cancel bool   `json:"cancel,omitempty"`
+}
+
+func (w CloseSale) Statements(a *Author) ([]Statement, error) {
+	x, err := desk.FindSale(a.State, w.Sale)
+	return fieldStatement(sale.KindClose, sale.CloseBody{Sale: x.ID, Cancelled: w.Cancel}), err
+}
+
+// RepriceSale corrects what the customer is asked to pay.
+type RepriceSale struct {
+	Sale   string `json:"sale"` // its reference, its ID or a prefix of that
+	Amount string `json:"amount"`
+}
+
+func (w RepriceSale) Statements(a *Author) ([]Statement, error) {
+	x, err := desk.FindSale(a.State, w.Sale)
+	if err != nil {
+		return nil, err
+	}
+	_, n, err := ReadAmount(a.State, w.Amount, x.Unit)
+	return fieldStatement(sale.KindReprice, sale.RepriceBody{Sale: x.ID, Amount: n}), err
+}
+
+// PaySale gives the first signature for a cash or bank entry that pays or refunds a sale.
+type PaySale struct {
+	Sale    string `json:"sale"`              // its reference, its ID or a prefix of that
+	Account string `json:"account,omitempty"` // defaults to the only cash box, or the only account
+	Amount  string `json:"amount,omitempty"`  // defaults to what is due, less the entries that are waiting
+	Date    string `json:"date,omitempty"`    // YYYY-MM-DD; defaults to today
+	Refund  bool   `json:"refund,omitempty"`
+}
+
+func (w PaySale) Statements(a *Author) ([]Statement, error) {
+	x, err := desk.FindSale(a.State, w.Sale)
+	if err != nil {
+		return nil, err
+	}
+	if strings.TrimSpace(w.Amount) == "" {
+		due := x.Due()
+		for _, k := range desk.WaitingForSale(a.State, x.ID) {
+			due -= k.Amount
+		}
+		if due == 0 || due < 0 != w.Refund {
+			return nil, reason.New("sale/nothing-due")
+		}
+		unit, _ := a.State.People.Unit(x.Unit)
+		w.Amount = ledger.FormatAmount(max(due, -due), unit)
+	}
+	boxes := slices.DeleteFunc(desk.BankAccounts(a.State), func(b desk.BankAccount) bool {
+		return b.Unit != x.Unit || a.State.Ledger.KindOf(b.ID) != ledger.OwnerCash
+	})
+	if w.Account == "" && len(boxes) == 1 {
+		w.Account = boxes[0].ID.String()
+	}
+	return EnterBankLine{
+		Account: w.Account, Amount: w.Amount, Out: w.Refund, Day: w.Date, EntryPurpose: EntryPurpose{Sale: w.Sale},
+	}.Statements(a)
+}
+
+// saleSide returns the side s of the line k after it is assigned to a sale.
+func (a *Author) saleSide(k bank.Key, s side, typed string) (side, error) {
+	x, err := desk.FindSale(a.State, typed)
+	purpose := desk.SalePurpose(x, k.Magnitude())
+	purpose.Document = s.purpose.Document
+	return side{bank.Version{Other: x.Payee}, purpose}, err
+}

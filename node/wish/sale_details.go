@@ -1,0 +1,55 @@
+package wish
+
+import (
+	"bytes"
+	"strings"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/crdt/text"
+	"coop/node/picture"
+)
+
+// EditStorefront corrects the storefront's details without a vote. What is omitted stays, and what is empty is removed.
+type EditStorefront struct {
+	Name     *string `json:"name,omitempty"`
+	Tagline  *string `json:"tagline,omitempty"`
+	Colour   *string `json:"colour,omitempty"`   // such as #2f6b3c
+	Language *string `json:"language,omitempty"` // such as de
+	Contact  *string `json:"contact,omitempty"`
+	Pickup   *string `json:"pickup,omitempty"`
+	Legal    *string `json:"legal,omitempty"`
+	Privacy  *string `json:"privacy,omitempty"`
+	Logo     *[]byte `json:"logo,omitempty"` // a JPEG, PNG, GIF or WebP of up to 5 megapixels
+}
+
+func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
+	f, open := a.State.Sales.Storefront()
+	d := f.Details
+	for field, typed := range map[*string]*string{
+		&d.Name: w.Name, &d.Tagline: w.Tagline, &d.Colour: w.Colour, &d.Language: w.Language,
+		&d.Contact: w.Contact, &d.Pickup: w.Pickup, &d.Legal: w.Legal, &d.Privacy: w.Privacy,
+	} {
+		if typed != nil {
+			*field = *typed
+		}
+	}
+	if tidyDetails(&d); w.Logo != nil {
+		if d.Logo = nil; len(*w.Logo) > 0 {
+			d.Logo, err = picture.Logo(*w.Logo, sale.MaxLogoLen)
+		}
+	}
+	if open && err == nil && bytes.Equal(record.MarshalFields(d), record.MarshalFields(f.Details)) {
+		err = reason.New("document/nothing-changed")
+	}
+	return fieldStatement(sale.KindEdit, d), err
+}
+
+func tidyDetails(d *sale.Details) {
+	d.Name, d.Tagline = text.Line(d.Name), text.Line(d.Tagline)
+	d.Colour, d.Language = strings.ToLower(text.Line(d.Colour)), strings.ToLower(text.Line(d.Language))
+	for _, s := range []*string{&d.Contact, &d.Pickup, &d.Legal, &d.Privacy} {
+		*s = strings.TrimSpace(text.Lines(*s))
+	}
+}

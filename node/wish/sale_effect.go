@@ -1,0 +1,226 @@
+package wish
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/crdt/text"
+	"coop/node/desk"
+)
+
+// noSetting clears a setting of the storefront, since one that is left empty stays as it is.
+const noSetting = "none"
+
+// maxDecisionChoices is how many decisions the storefront's form offers beyond those that are public.
+const maxDecisionChoices = 30
+
+// saleEffects describes the effects that concern the storefront.
+var saleEffects = []effectSpec{{
+	kind: proposal.EffectStorefront, group: rulesGroup, title: reason.New("propose/storefront"), bare: true,
+	fields: append([]field{storefrontSwitch()}, storefrontFields()...),
+}}
+
+type storefrontReader func(a *Author, typed string, v Values, f *sale.Storefront) error
+
+func storefrontField(name string, input Input, label *reason.Reason, read storefrontReader) field {
+	f := booksField(FormField{Name: name, Input: input, Optional: true, Label: label}, "", read)
+	f.syntax, f.scan = nil, nil
+	return f
+}
+
+// storefrontSwitch is the first field. It starts from the settings in force, and scans the text for all fields.
+func storefrontSwitch() field {
+	f := storefrontField("state", InputOne, reason.New("form/action"),
+		func(a *Author, typed string, _ Values, f *sale.Storefront) error {
+			if typed != "" && typed != "on" && typed != "off" {
+				return reason.New("effect/choice-gone", "state")
+			}
+			*f, _ = a.State.Sales.Storefront()
+			f.Off, f.Details = typed == "off", sale.Details{}
+			return a.State.People.Need(member.Storefront)
+		})
+	f.syntax, f.scan = []string{",SETTING=VALUE,SETTING=VALUE", ",off"}, scanStorefront
+	return offering(func(*desk.Desk) []Choice {
+		return []Choice{
+			{Value: "on", Label: reason.New("form/storefront-on"), Selected: true},
+			{Value: "off", Label: reason.New("form/storefront-off")},
+		}
+	}, f)
+}
+
+func storefrontFields() []field {
+	type details = *sale.Details
+	detail := func(name string, input Input, label *reason.Reason, of func(details) *string) field {
+		return storefrontField(name, input, label, func(_ *Author, typed string, _ Values, f *sale.Storefront) error {
+			*of(&f.Details) = typed
+			tidyDetails(&f.Details)
+			return nil
+		})
+	}
+	return []field{
+		detail("name", InputLine, reason.New("form/storefront-name"), func(d details) *string { return &d.Name }),
+		storefrontField("address", InputLine, reason.New("form/storefront-address"), readSiteAddress),
+		offering(siteHostChoices,
+			storefrontField("host", InputSelect, reason.New("form/storefront-host"), readSiteHost)),
+		offering(shownChoices, storefrontField("show", InputMany, reason.New("form/storefront-show"), readShown)),
+		storefrontField("licence", InputLine, reason.New("form/storefront-licence"), readSiteLicence),
+		detail("contact", InputText, reason.New("form/shop-contact"), func(d details) *string { return &d.Contact }),
+		detail("pickup", InputText, reason.New("form/shop-pickup"), func(d details) *string { return &d.Pickup }),
+		detail("legal", InputText, reason.New("form/shop-legal"), func(d details) *string { return &d.Legal }),
+		detail("privacy", InputText, reason.New("form/shop-privacy"), func(d details) *string { return &d.Privacy }),
+		detail("tagline", "", nil, func(d details) *string { return &d.Tagline }),
+		detail("colour", "", nil, func(d details) *string { return &d.Colour }),
+		detail("language", "", nil, func(d details) *string { return &d.Language }),
+	}
+}
+
+func readSiteAddress(_ *Author, typed string, _ Values, f *sale.Storefront) error {
+	switch typed = strings.TrimRight(text.Line(typed), "/"); {
+	case typed == noSetting:
+		f.Address = ""
+	case strings.Contains(typed, "://"):
+		f.Address = typed
+	case typed != "":
+		f.Address = "https://" + typed
+	}
+	return nil
+}
+
+func readSiteLicence(_ *Author, typed string, _ Values, f *sale.Storefront) error {
+	if f.Licence = cmp.Or(text.Line(typed), f.Licence); typed == noSetting {
+		f.Licence = ""
+	}
+	return nil
+}
+
+func readSiteHost(a *Author, typed string, _ Values, f *sale.Storefront) (err error) {
+	var host member.Member
+	switch typed {
+	case "":
+		return nil
+	case noSetting:
+	default:
+		host, err = desk.FindMember(a.State, typed)
+	}
+	f.Host = host.ID
+	return err
+}
+
+func siteHostChoices(d *desk.Desk) []Choice {
+	f, _ := d.State.Sales.Storefront()
+	all := personChoices(d, func(m member.Member) bool { return m.Full() || m.Status == member.StatusArchive })
+	for i := range all {
+		all[i].Selected = all[i].Value == f.Host.String()
+	}
+	none := Choice{Value: noSetting, Label: reason.New("form/storefront-no-host"), Selected: f.Host == record.ID{}}
+	return append([]Choice{none}, all...)
+}
+
+// shownParts returns the switches of f by name.
+func shownParts(f *sale.Storefront) map[string]*bool {
+	return map[string]*bool{"shelf": &f.Shelf, "about": &f.About, "bylaws": &f.Bylaws, "totals": &f.Totals}
+}
+
+// shownChoices offers all that can be public: the [shownParts], "supplier=ID" and "decision=ID".
+func shownChoices(d *desk.Desk) []Choice {
+	f, _ := d.State.Sales.Storefront()
+	all := []Choice{{Value: "shelf", Label: reason.New("form/show-shelf"), Selected: f.Shelf}}
+	for id := range d.State.Orders.Suppliers.All() {
+		all = append(all, Choice{Value: "supplier=" + id.String(), Label: reason.New("form/show-supplier", id),
+			Selected: slices.Contains(f.Suppliers, id)})
+	}
+	all = append(all,
+		Choice{Value: "about", Label: reason.New("form/show-about"), Selected: f.About},
+		Choice{Value: "bylaws", Label: reason.New("form/show-bylaws"), Selected: f.Bylaws},
+		Choice{Value: "totals", Label: reason.New("form/show-totals"), Selected: f.Totals})
+	var decided []proposal.Proposal
+	for id, p := range d.State.Proposals.Proposals.All() {
+		if !d.State.Proposals.Undecided.Has(id) {
+			decided = append(decided, p)
+		}
+	}
+	slices.SortStableFunc(decided, func(a, b proposal.Proposal) int { return cmp.Compare(b.Since, a.Since) })
+	for i, p := range decided {
+		if shown := slices.Contains(f.Decisions, p.ID); shown || i < maxDecisionChoices {
+			label := reason.New("form/show-decision", p.Title)
+			all = append(all, Choice{Value: "decision=" + p.ID.String(), Label: label, Selected: shown})
+		}
+	}
+	return all
+}
+
+// readShown replaces all that is public besides listings.
+func readShown(a *Author, _ string, v Values, f *sale.Storefront) error {
+	parts := shownParts(f)
+	for name, on := range parts {
+		*on = slices.Contains(v["show"], name)
+	}
+	f.Suppliers, f.Decisions, f.About = nil, nil, f.About || f.Bylaws || f.Totals
+	for _, value := range v["show"] {
+		switch kind, typed, _ := strings.Cut(value, "="); {
+		case kind == "supplier":
+			s, err := desk.FindSupplier(a.State, typed)
+			if f.Suppliers = record.SortIDs(append(f.Suppliers, s.ID)); err != nil {
+				return err
+			}
+		case kind == "decision":
+			p, err := desk.FindProposal(a.State, typed)
+			if f.Decisions, f.About = record.SortIDs(append(f.Decisions, p.ID)), true; err != nil {
+				return err
+			}
+		case parts[value] == nil:
+			return reason.New("effect/choice-gone", "show")
+		}
+	}
+	return nil
+}
+
+// settingStart matches the name of a setting. A comma that no name follows is part of a value.
+var settingStart = regexp.MustCompile(`(?:^|,) *([a-z]+)=`)
+
+// scanStorefront takes "off" or a list of SETTING=VALUE. What it does not name stays as it is.
+func scanStorefront(a *Author, name, typed string, v Values) (string, error) {
+	for _, c := range shownChoices(a.Desk) {
+		if c.Selected {
+			v["show"] = append(v["show"], c.Value)
+		}
+	}
+	if typed == "" || typed == "on" || typed == "off" {
+		v.set(name, typed)
+		return "", nil
+	}
+	values := settingStart.Split(typed, -1)
+	if values[0] != "" {
+		return "", errSyntax
+	}
+	for i, match := range settingStart.FindAllStringSubmatch(typed, -1) {
+		if err := putSetting(v, match[1], strings.TrimSpace(values[i+1])); err != nil {
+			return "", err
+		}
+	}
+	return "", nil
+}
+
+func putSetting(v Values, name, value string) error {
+	isPart, isList := shownParts(new(sale.Storefront))[name] != nil, name == "supplier" || name == "decision"
+	switch {
+	case isPart && value == "no", isList && value == noSetting:
+		v["show"] = slices.DeleteFunc(v["show"], func(s string) bool { return strings.HasPrefix(s, name) })
+	case isPart && value == "yes":
+		v["show"] = append(v["show"], name)
+	case isList:
+		v["show"] = append(v["show"], name+"="+value)
+	case name != "show" && slices.ContainsFunc(storefrontFields(), func(f field) bool { return f.Name == name }):
+		v.set(name, value)
+	default:
+		return reason.New("storefront/setting", name+"="+value)
+	}
+	return nil
+}

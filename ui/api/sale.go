@@ -1,0 +1,182 @@
+package api
+
+import (
+	"slices"
+	"time"
+
+	"coop/crdt/bank"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+)
+
+// maxPackedSales is how many sales an order's packing list has.
+const maxPackedSales = 1000
+
+type (
+	// Sale is a sale to someone who is not a member. It says nothing about the customer.
+	Sale struct {
+		ID        record.ID  `json:"id"`
+		Reference string     `json:"reference"` // for the customer's transfer
+		Source    record.ID  `json:"source"`    // the ID of the customer's request
+		Time      time.Time  `json:"time"`
+		Status    string     `json:"status"`  // of the goods: open, completed or cancelled
+		Payment   string     `json:"payment"` // unpaid, partial, paid, refund (is due), or none if it was cancelled
+		By        Who        `json:"by"`
+		Payee     Who        `json:"payee"` // the owner of the listings, or a fund
+		Unit      string     `json:"unit"`
+		Amount    string     `json:"amount"`
+		Paid      string     `json:"paid"` // less refunds
+		Due       string     `json:"due"`  // negative if a refund is due
+		Lines     []SaleLine `json:"lines"`
+		Closed    *time.Time `json:"closed,omitempty"`
+		Minuted   bool       `json:"minuted"` // whether its status is committed
+	}
+
+	// SaleLine is one line of a sale.
+	SaleLine struct {
+		Title    string     `json:"title"`
+		Quantity string     `json:"quantity"` // pieces or kilograms
+		Weighed  bool       `json:"weighed"`
+		Listing  *record.ID `json:"listing,omitempty"`
+		Order    *Thing     `json:"order,omitempty"`
+		Code     string     `json:"code,omitempty"` // of an article, or an item on the shelf
+		From     *time.Time `json:"from,omitempty"` // for a booking
+		Until    *time.Time `json:"until,omitempty"`
+	}
+
+	// SalePayment is a bank or cash entry that names a sale.
+	SalePayment struct {
+		ID      record.ID `json:"id"`
+		Day     string    `json:"day"`
+		Amount  string    `json:"amount"` // negative for a refund
+		Account Who       `json:"account"`
+		Waiting bool      `json:"waiting"` // whether it lacks its second signature, and so does not count yet
+	}
+
+	// SaleA is a sale in full.
+	SaleA struct {
+		Sale
+		Payments  []SalePayment `json:"payments"`
+		Warnings  []*Said       `json:"warnings,omitempty"`
+		MayManage bool          `json:"may_manage"` // whether the user may complete, reprice and cancel it
+		MayPay    bool          `json:"may_pay"`    // whether the user may enter payments and refunds
+	}
+
+	// SalesQ selects sales.
+	SalesQ struct {
+		Unpaid bool `json:"unpaid,omitempty"` // only those with a payment or a refund due
+		Open   bool `json:"open,omitempty"`   // only those whose goods were not handed over
+		Mine   bool `json:"mine,omitempty"`   // only those that the user accepted
+		Page
+	}
+
+	// SalesA is a page of sales, newest first.
+	SalesA struct {
+		Sales []Sale `json:"sales"`
+		Next  string `json:"next,omitempty"`
+	}
+)
+
+func salePayment(x sale.Sale) string {
+	switch due := x.Due(); {
+	case due < 0:
+		return "refund"
+	case x.Status == sale.Cancelled:
+		return "none"
+	case due == 0:
+		return "paid"
+	case x.Paid > 0:
+		return "partial"
+	}
+	return "unpaid"
+}
+
+func (v *View) sale(x sale.Sale) Sale {
+	committed, _ := v.State.Minuted.Sales.Sales.Get(x.ID)
+	out := Sale{
+		ID: x.ID, Reference: desk.SaleReference(x.Source), Source: x.Source, Time: time.UnixMilli(x.Time).UTC(),
+		Status: string(x.Status), Payment: salePayment(x), By: v.who(x.By), Payee: v.who(x.Payee), Unit: x.Unit,
+		Amount: v.amount(x.Amount, x.Unit), Paid: v.amount(x.Paid, x.Unit), Due: v.amount(x.Due(), x.Unit),
+		Closed: timeOf(x.Closed), Minuted: committed.Status == x.Status,
+	}
+	for _, l := range x.Lines {
+		out.Lines = append(out.Lines, v.saleLine(l))
+	}
+	return out
+}
+
+func (v *View) saleLine(l sale.Line) SaleLine {
+	g, a := l.Goods, order.Article{Per: l.Goods.Per}
+	out := SaleLine{
+		Title: desk.SaleLineTitle(v.State, l), Quantity: quantityOf(a, g.Quantity), Weighed: a.Weighed(),
+		Order: v.thing(g.Order), Code: g.Code, From: timeOf(g.From), Until: timeOf(g.Until),
+	}
+	if g.IsListing() {
+		out.Listing = &g.Listing
+	}
+	return out
+}
+
+func listSales(v *View, q SalesQ) (out SalesA, err error) {
+	if err := v.State.People.Need(member.Storefront); err != nil {
+		return out, err
+	}
+	all := v.State.Sales.Of(record.ID{})
+	if q.Unpaid || q.Open {
+		all = v.State.Sales.Unfinished()
+	}
+	matching := func(yield func(sale.Sale) bool) {
+		for x := range all {
+			skip := q.Unpaid && x.Due() == 0 || q.Open && x.Status != sale.Open || q.Mine && x.By != v.Me.ID
+			if !skip && !yield(x) {
+				return
+			}
+		}
+	}
+	rows, next, err := pageByRank(v, q.Page, matching, desk.FindSale,
+		func(x sale.Sale) (int64, record.ID) { return x.Number, x.ID })
+	out = SalesA{Sales: []Sale{}, Next: next}
+	for _, x := range rows {
+		out.Sales = append(out.Sales, v.sale(x))
+	}
+	return out, err
+}
+
+func getSale(v *View, q IDQ) (out SaleA, err error) {
+	s := v.State
+	x, err := desk.FindSale(s, q.ID)
+	if err != nil {
+		return out, err
+	}
+	out = SaleA{
+		Sale: v.sale(x), Payments: []SalePayment{}, MayPay: bank.SignersOf(s.People).IsTreasurer(v.Me.ID),
+		MayManage: x.Status != sale.Cancelled && x.MayManage(s.People, v.Me),
+	}
+	for _, k := range append(slices.Collect(s.Sales.Payments(x.ID)), desk.WaitingForSale(s, x.ID)...) {
+		out.Payments = append(out.Payments, SalePayment{
+			s.Bank.PaymentOf(k), k.Day.String(), v.amount(k.Amount, x.Unit), v.who(k.Account), !s.Bank.Posted.Has(k),
+		})
+	}
+	for _, why := range v.SaleWarnings(x) {
+		out.Warnings = append(out.Warnings, v.localize(why))
+	}
+	return out, nil
+}
+
+// salesToPack returns the sales from an order that were not cancelled, each with its lines from that order.
+func (v *View) salesToPack(id record.ID) (all []Sale) {
+	for x := range v.State.Sales.Of(id) {
+		if x.Status == sale.Cancelled {
+			continue
+		}
+		x.Lines = slices.DeleteFunc(slices.Clone(x.Lines), func(l sale.Line) bool { return l.Goods.Order != id })
+		if all = append(all, v.sale(x)); len(all) == maxPackedSales {
+			break
+		}
+	}
+	slices.Reverse(all)
+	return all
+}

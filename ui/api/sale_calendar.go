@@ -1,0 +1,66 @@
+package api
+
+import (
+	"slices"
+	"strconv"
+
+	"coop/crdt/deal"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+)
+
+// SaleBooking is a period that a customer has booked.
+type SaleBooking struct {
+	Sale      record.ID `json:"sale"`
+	Reference string    `json:"reference"`
+	SaleLine
+}
+
+// saleBookings returns the customers' bookings of a listing that overlap a period, in order of their starts. The zero
+// ID selects the user's listings.
+func (v *View) saleBookings(on record.ID, from, until int64) (all []SaleBooking) {
+	for _, x := range v.salesBooking(on, from) {
+		for _, l := range x.Lines {
+			g := l.Goods
+			if x.Status != sale.Cancelled && g.From != 0 && g.From < until && g.Until > from &&
+				(on == g.Listing || on == record.ID{}) {
+				all = append(all, SaleBooking{x.ID, desk.SaleReference(x.Source), v.saleLine(l)})
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b SaleBooking) int { return a.From.Compare(*b.From) })
+	return all
+}
+
+func (v *View) salesBooking(on record.ID, after int64) (all []sale.Sale) {
+	if on == (record.ID{}) {
+		return v.BookedSales()
+	}
+	seen := map[record.ID]bool{}
+	for b := range v.State.Deals.Bookings(on, after) {
+		if x, ok := v.State.Sales.Sales.Get(b.Deal); ok && !seen[x.ID] {
+			all = append(all, x)
+		}
+		if seen[b.Deal] = true; len(seen) == deal.MaxBookings {
+			break
+		}
+	}
+	return all
+}
+
+// sales writes the periods that customers have booked with the user.
+func (w *iCalWriter) sales(v *View) {
+	oldest := v.Now.AddDate(0, 0, -maxICalPastAge).UnixMilli()
+	for _, x := range v.BookedSales() {
+		for i, l := range x.Lines {
+			more := []string{iCalMoment("DTEND", l.Goods.Until), "DESCRIPTION:" + desk.SaleReference(x.Source)}
+			if x.Status == sale.Cancelled {
+				more = append(more, "STATUS:CANCELLED", "SEQUENCE:1")
+			}
+			if start := iCalMoment("DTSTART", l.Goods.From); l.Goods.Until >= oldest {
+				w.event("sale-"+strconv.Itoa(i), x.ID, start, desk.SaleLineTitle(v.State, l), more...)
+			}
+		}
+	}
+}

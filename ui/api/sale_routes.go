@@ -1,0 +1,23 @@
+package api
+
+import "coop/node/wish"
+
+// saleCommands lists the commands for the storefront and its sales.
+var saleCommands = []Wish{
+	declareCommand[wish.EditStorefront]("edit-storefront", "correct the storefront's name, look and notices"),
+	declareCommand[wish.PublishListings]("publish-listings", "show listings in the storefront, or take them out"),
+	declareCommand[wish.OpenSale]("open-sale", "record a sale to a customer"),
+	declareCommand[wish.RepriceSale]("reprice-sale", "correct the total of a sale"),
+	declareCommand[wish.CloseSale]("close-sale", "complete or cancel a sale"),
+	declareCommand[wish.PaySale]("pay-sale", "enter a customer's payment or refund"),
+}
+
+// The endpoints for the storefront and its sales.
+var (
+	StorefrontR = query(getStorefront, Route[Nothing, StorefrontA]{Path: "storefront",
+		Does: "get the settings of the public storefront"})
+	ProductsR = query(listProducts, Route[ProductsQ, ProductsA]{Path: "products",
+		Does: "list what the storefront offers"})
+	SalesR = query(listSales, Route[SalesQ, SalesA]{Path: "sales", Does: "list sales to customers, newest first"})
+	SaleR  = query(getSale, Route[IDQ, SaleA]{Path: "sale", Does: "get a sale with its payments"})
+)

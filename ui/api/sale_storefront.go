@@ -1,0 +1,146 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+)
+
+type (
+	// StorefrontA has the settings of the public storefront.
+	StorefrontA struct {
+		Open      bool    `json:"open"` // whether the co-op has a storefront now
+		Address   string  `json:"address,omitempty"`
+		Host      *Who    `json:"host,omitempty"` // whose node takes customers' requests
+		Shelf     bool    `json:"shelf"`
+		Suppliers []Who   `json:"suppliers"` // those whose open orders are for sale
+		About     bool    `json:"about"`     // whether there is a page about the co-op
+		Bylaws    bool    `json:"bylaws"`
+		Totals    bool    `json:"totals"`
+		Decisions []Thing `json:"decisions"`
+		Licence   string  `json:"licence,omitempty"`
+
+		Name     string `json:"name,omitempty"` // absent if it is the co-op's name
+		Tagline  string `json:"tagline,omitempty"`
+		Colour   string `json:"colour,omitempty"`
+		Language string `json:"language,omitempty"`
+		Contact  string `json:"contact,omitempty"`
+		Pickup   string `json:"pickup,omitempty"`
+		Legal    string `json:"legal,omitempty"`
+		Privacy  string `json:"privacy,omitempty"`
+		Logo     []byte `json:"logo,omitempty"` // a PNG
+
+		MayEdit bool `json:"may_edit"` // whether the user may correct the name and what follows it
+		MaySell bool `json:"may_sell"` // whether the user may publish their listings
+	}
+
+	// Product is something that the storefront offers. Quantities are pieces or, for weighed goods, grams.
+	Product struct {
+		Key      string     `json:"key"`
+		Kind     string     `json:"kind"` // listing, shelf or order
+		Title    string     `json:"title"`
+		Category string     `json:"category,omitempty"`
+		Measure  string     `json:"measure,omitempty"`
+		Order    string     `json:"order,omitempty"` // the title of its order
+		Payee    Who        `json:"payee"`           // the listing's owner, or a fund
+		Price    string     `json:"price,omitempty"` // for a piece or a kilogram; absent if the seller states it
+		Unit     string     `json:"unit"`
+		Weighed  bool       `json:"weighed"`
+		Step     int64      `json:"step"`
+		Stock    *int64     `json:"stock,omitempty"` // absent if it is not counted
+		Bookable bool       `json:"bookable"`
+		Free     []FreeTime `json:"free,omitempty"` // within the next 60 days
+		Mine     bool       `json:"mine"`           // whether the user sells it
+	}
+
+	// FreeTime is a period in which a product can be booked.
+	FreeTime struct {
+		From  time.Time `json:"from"`
+		Until time.Time `json:"until"`
+		Count int64     `json:"count"` // how many at once
+	}
+
+	// ProductsQ selects products.
+	ProductsQ struct {
+		Mine   bool   `json:"mine,omitempty"`   // only those that the user sells
+		Search string `json:"search,omitempty"` // words in the title
+		Page
+	}
+
+	// ProductsA is a page of products, by category and title.
+	ProductsA struct {
+		Products []Product `json:"products"`
+		Next     string    `json:"next,omitempty"`
+	}
+)
+
+func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
+	f, open := v.State.Sales.Storefront()
+	d, people := f.Details, v.State.People
+	out := StorefrontA{
+		Open: open, Address: f.Address, Shelf: f.Shelf, Suppliers: nonNil(v.whosByName(f.Suppliers)), About: f.About,
+		Bylaws: f.Bylaws, Totals: f.Totals, Decisions: []Thing{}, Licence: f.Licence,
+		Name: d.Name, Tagline: d.Tagline, Colour: d.Colour, Language: d.Language, Contact: d.Contact, Pickup: d.Pickup,
+		Legal: d.Legal, Privacy: d.Privacy, Logo: d.Logo,
+		MayEdit: open && sale.MayEdit(people, v.Me), MaySell: open && sale.MaySell(people, v.Me),
+	}
+	if f.Host != (record.ID{}) {
+		out.Host = new(v.who(f.Host))
+	}
+	for _, id := range f.Decisions {
+		if p, ok := v.State.Proposals.Proposals.Get(id); ok {
+			out.Decisions = append(out.Decisions, Thing{Kind: "proposal", ID: id, Title: p.Title})
+		}
+	}
+	return out, people.Need(member.Storefront)
+}
+
+func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
+	all, search := desk.PublicProducts(v.State, v.Now), listing.NewQuery(q.Search, "")
+	buyer := v.State.People.MayBuy(v.Me)
+	sells := func(p desk.Product) bool { return p.Payee == v.Me.ID || buyer && p.Seller == record.ID{} }
+	page, err := newPager(q.Page, cmp.Compare[int], func(key string) (int, error) {
+		if i := slices.IndexFunc(all, func(p desk.Product) bool { return p.Key == key }); i >= 0 {
+			return i, nil
+		}
+		return 0, reason.New("sale/no-product", key)
+	})
+	if err := cmp.Or(v.State.People.Need(member.Storefront), err); err != nil {
+		return out, err
+	}
+	for i, p := range all {
+		if (!q.Mine || sells(p)) && search.Finds(p.Title) {
+			page.offer(i)
+		}
+	}
+	out.Products, out.Next = convertPage(page, func(i int) Product { return v.product(all[i], sells(all[i])) },
+		func(Product) record.ID { return record.ID{} })
+	if out.Next != "" { // a product has a key in place of an ID
+		out.Next = out.Products[len(out.Products)-1].Key
+	}
+	return out, nil
+}
+
+func (v *View) product(p desk.Product, mine bool) Product {
+	out := Product{
+		Key: p.Key, Kind: p.Kind, Title: p.Title, Category: p.Category, Measure: p.Measure, Order: p.Order,
+		Payee: v.who(p.Payee), Unit: p.Price.Unit, Weighed: p.Weighed, Step: p.Step, Bookable: p.Bookable, Mine: mine,
+	}
+	if p.Priced {
+		out.Price = v.amount(p.Price.N, p.Price.Unit)
+	}
+	if p.Counted {
+		out.Stock = &p.Stock
+	}
+	for _, f := range p.Free {
+		out.Free = append(out.Free, FreeTime{f.From.UTC(), f.Until.UTC(), f.Count})
+	}
+	return out
+}

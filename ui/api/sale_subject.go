@@ -1,0 +1,65 @@
+package api
+
+import (
+	"slices"
+	"strings"
+
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+func saleSubject() subject {
+	return subject{
+		kinds:   []string{"sale/", sale.KindEdit, sale.KindPublish},
+		effects: []string{proposal.EffectStorefront},
+		tables: []subjectTable{
+			{name: "storefront", title: "Storefront", like: StorefrontA{}, read: (*View).storefrontRows,
+				successor: storefrontLeft},
+			{name: "sales", title: "Sales", like: Sale{}, read: (*View).saleRows, successor: salesLeft},
+		},
+	}
+}
+
+func storefrontLeft(p Predecessor) leftItems {
+	if _, open := p.Sales.Storefront(); open {
+		return leftItems{count: 1, open: 1}
+	}
+	return leftItems{}
+}
+
+func salesLeft(p Predecessor) leftItems {
+	return leftItems{count: p.Sales.Sales.Len(), open: len(slices.Collect(p.Sales.Unfinished()))}
+}
+
+func (v *View) storefrontRows(p *rowPage) error {
+	if f, err := getStorefront(v, Nothing{}); err == nil && f.Open { // older rules have none
+		p.add(f)
+	}
+	return nil
+}
+
+func (f StorefrontA) cells() []cell {
+	return []cell{nameColumn.with(f.Name), forPrograms("address", f.Address), textColumn.with(f.Legal)}
+}
+
+func (v *View) saleRows(p *rowPage) error {
+	rank := func(x sale.Sale) int64 { return x.Number }
+	return eachInPage(p, v.State.Sales.Sales, rank, func(_ record.ID, x sale.Sale) error {
+		p.add(v.sale(x))
+		return nil
+	})
+}
+
+func (x Sale) cells() []cell {
+	var items []string
+	for _, l := range x.Lines {
+		items = append(items, l.Quantity+" × "+l.Title)
+	}
+	return []cell{
+		timeColumn.with(x.Time), column{name: "reference", title: "Reference"}.with(x.Reference), byColumn.with(x.By),
+		itemsColumn.with(strings.Join(items, "; ")), amountColumn.with(x.Amount),
+		column{name: "paid", title: "Paid", kind: ColumnNumber}.with(x.Paid), unitColumn.with(x.Unit),
+		statusColumn.with(x.Status), forPrograms("payee", x.Payee), idColumn.with(x.ID),
+	}
+}
