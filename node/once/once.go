@@ -30,6 +30,15 @@ func With(ctx context.Context, token, wish [32]byte) context.Context {
 	return context.WithValue(ctx, key{}, &request{token: token, wish: wish})
 }
 
+// Redact gives the command in ctx a second hash, which leaves out its secrets. If
+// it writes a record of the given kind, only that hash is remembered, because the
+// secrets could be guessed from the first.
+func Redact(ctx context.Context, kind string, wish [32]byte) {
+	if s, ok := ctx.Value(key{}).(*request); ok {
+		s.secretKind, s.redacted = kind, wish
+	}
+}
+
 // Rewind makes the next step of the command in ctx reuse the key of the previous
 // one. Call it before retrying a step that was rejected. Otherwise a repeat of
 // the command that succeeds on its first attempt would be executed twice.
@@ -46,12 +55,23 @@ type key struct{}
 type request struct {
 	token, wish [32]byte
 	steps       byte
+
+	secretKind string // see [Redact]
+	redacted   [32]byte
 }
 
 // nextKey returns the key of the next step.
 func (s *request) nextKey() [32]byte {
 	s.steps++
 	return sha256.Sum256(append(s.token[:], s.steps))
+}
+
+// hashFor returns the hash that identifies the command, given its first record.
+func (s *request) hashFor(h *history.History, first record.ID) [32]byte {
+	if ref, ok := h.Find(first); ok && h.At(ref).Kind == s.secretKind {
+		return s.redacted
+	}
+	return s.wish
 }
 
 // An entry records an executed command. Its records are the Count consecutive
@@ -113,9 +133,9 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	if !ok {
 		return write()
 	}
-	w := entry{Token: s.nextKey(), Wish: s.wish}
+	w := entry{Token: s.nextKey()}
 	if done, ok := all.byKey[w.Token]; ok {
-		if done.Wish != w.Wish {
+		if done.Wish != s.hashFor(h, done.First) {
 			return nil, reason.New("once/said-before")
 		}
 		return done.recordIDs(h), nil
@@ -124,7 +144,7 @@ func (all *Wishes) Do(ctx context.Context, h *history.History, write func() ([]r
 	if err != nil || len(ids) == 0 {
 		return ids, err
 	}
-	w.Number, w.First, w.Count = all.next, ids[0], len(ids)
+	w.Number, w.Wish, w.First, w.Count = all.next, s.hashFor(h, ids[0]), ids[0], len(ids)
 	all.add(w)
 	all.unstored = append(all.unstored, store.Small{Name: w.slot(), Value: record.Marshal(w)})
 	return ids, nil

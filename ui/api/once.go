@@ -6,15 +6,18 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"io"
 	"net/http"
 
+	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/node/once"
 )
 
 // OnceHeader is the header that carries the idempotency key of a POST, 1 to [MaxOnceLen] bytes long. A repeated
-// request with the same key and path is not executed again, and gets the result of the first.
+// request with the same key and path is not executed again, and gets the result of the first. The choices of a
+// secret ballot are not compared, because nothing may remember them.
 const OnceHeader = "Coop-Once"
 
 // MaxOnceLen is the longest idempotency key, in bytes.
@@ -63,6 +66,16 @@ func (s *Server) withIdempotencyKey(h http.Handler) http.Handler {
 		r.Body = io.NopCloser(bytes.NewReader(body))
 		call := sha256.Sum256([]byte(token + "\x00" + r.URL.Path))
 		wish := sha256.Sum256(append([]byte(r.URL.RawQuery+r.Header.Get(BehalfHeader)+"\x00"), body...))
-		h.ServeHTTP(w, r.WithContext(once.With(r.Context(), call, wish)))
+		ctx := once.With(r.Context(), call, wish)
+		once.Redact(ctx, proposal.KindSecretBallot, hashWithoutMarks(body))
+		h.ServeHTTP(w, r.WithContext(ctx))
 	})
+}
+
+// hashWithoutMarks identifies a command that casts a ballot by its poll and its voter.
+func hashWithoutMarks(body []byte) [32]byte {
+	var ballot struct{ Proposal, Grantor string }
+	// The prefix spares other commands, which may carry whole files, a second decoding.
+	_ = json.Unmarshal(body[:min(len(body), 64<<10)], &ballot)
+	return sha256.Sum256([]byte(ballot.Proposal + "\x00" + ballot.Grantor))
 }
