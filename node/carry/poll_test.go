@@ -21,3 +21,14 @@ func TestOtherTypesOfPollDoNotReturnAsYesNoVotes(t *testing.T) {
 		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
 	}
 }
+
+func TestSecretPollDoesNotReturnAsPublicVote(t *testing.T) {
+	_, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
+	nodetest.Decide([]string{"trustees:Ana,Bo,Cy"}, append(rest, ana)...)
+	ana.Does(wish.OpenProposal{Title: "Soup", Secret: true})
+	d := ana.See()
+	from := carry.Source{State: d.State, Me: d.Me.ID, Text: func(proposal.Proposal) string { return "" }}
+	if plan := carry.NewPlan(from, record.ID{1}, "Carried"); len(plan.Proposals) != 0 || len(plan.Lost) != 1 {
+		t.Errorf("carried %+v, lost %+v", plan.Proposals, plan.Lost)
+	}
+}

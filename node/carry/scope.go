@@ -41,13 +41,14 @@ func (s Scope) Payment(x ledger.Payment) bool {
 // Budget reports whether b has money left for a person who continues.
 func (s Scope) Budget(b ledger.Budget) bool { return b.Left() > 0 && s.Person(b.Line.Payee) }
 
-// Proposal reports whether x is open and can be opened again. Only a vote of yes or no can, and only if its author
-// and everything that its effects name continue.
+// Proposal reports whether x is open and can be opened again. Only a public vote of yes or no can, and only if its
+// author and everything that its effects name continue.
 func (s Scope) Proposal(x proposal.Proposal) bool {
 	for _, e := range x.Effects {
 		if _, ok := s.p.translateEffect(e); !ok {
 			return false
 		}
 	}
-	return x.Status == proposal.StatusOpen && s.Person(x.Author) && s.p.State.Proposals.PollOf(x.ID).Simple()
+	poll := s.p.State.Proposals.PollOf(x.ID)
+	return x.Status == proposal.StatusOpen && s.Person(x.Author) && poll.Simple() && !poll.Procedure.Secret
 }

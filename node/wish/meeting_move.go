@@ -116,6 +116,7 @@ func (w PostponeItem) Statements(a *Author) (all []Statement, err error) {
 	t := proposal.Terms{
 		OpenBody: proposal.OpenBody{Doc: p.Doc, Version: p.Version, Title: p.Title, Rule: p.Rule, Effects: p.Effects},
 		Type:     poll.Type, Seats: poll.Seats, Top: poll.Top, Follows: p.ID,
+		Secret: poll.Procedure.Secret,
 	}
 	for i, c := range poll.Choices {
 		m, isPerson := a.State.People.Members.Get(c.Person)

@@ -137,6 +137,7 @@ func (w PromoteAmendment) Statements(a *Author) ([]Statement, error) {
 	t := proposal.Terms{
 		OpenBody: proposal.OpenBody{Title: cmp.Or(text.Line(w.Title), p.Title), Rule: p.Rule, Effects: p.Effects},
 		Type:     a.State.Proposals.PollOf(p.ID).Type, Follows: p.ID,
+		Secret: a.State.Proposals.PollOf(p.ID).Procedure.Secret,
 	}
 	if err := cmp.Or(a.checkEffectsApply(t.Effects), a.setDeadline(&t, w.Days)); err != nil {
 		return nil, err
