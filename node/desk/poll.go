@@ -129,6 +129,8 @@ func pollOutcome(s *coop.State, p proposal.Proposal) *reason.Reason {
 	switch poll := s.Proposals.PollOf(p.ID); {
 	case poll.End == proposal.EndRunOff:
 		return reason.New("news/run-off", p.ID)
+	case poll.End == proposal.EndNoKey || poll.End == proposal.EndTooFew || poll.End == proposal.EndUnopened:
+		return reason.New("news/uncounted", p.ID)
 	case !poll.Type.Motion() && p.Status != proposal.StatusWithdrawn:
 		return reason.New("news/poll-ended", p.ID)
 	}

@@ -13,7 +13,7 @@ type ChosenDate struct {
 	Start, End time.Time // End is zero if the option has none
 	WholeDay   bool
 	Meeting    record.ID // the meeting around that time with the poll's title, or zero
-	Secretary  record.ID // someone other than the user who can come, or zero
+	Secretary  record.ID // someone other than the user who is not known to be away, or zero
 }
 
 // ChosenDate returns the winner of p, if it is a time poll that has one.
@@ -42,7 +42,7 @@ func (d *Desk) ChosenDate(p proposal.Proposal) (date ChosenDate, ok bool) {
 		vote, voted := proposals.Voted(p.ID, voter)
 		m, _ := d.State.People.Members.Get(voter)
 		marks := proposals.MarkingOf(vote).Marks
-		comes := voted && winner < len(marks) && marks[winner] != tally.TimeNo
+		comes := voted && (poll.Encrypted() || winner < len(marks) && marks[winner] != tally.TimeNo)
 		if comes && voter != d.Me.ID && d.State.People.InGoodStanding(m) {
 			date.Secretary = voter
 			break

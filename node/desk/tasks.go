@@ -155,7 +155,7 @@ func Interleave[T any](items []T, person func(T) record.ID) []T {
 // awaitingVote returns the open proposals on which the user may vote and has not, or not since an amendment.
 func (d *Desk) awaitingVote() (open []*proposal.Proposal) {
 	for _, p := range d.Open() {
-		if d.State.Proposals.Asked(*p, d.Me.ID) && !d.VotingStopped(*p) {
+		if d.AwaitsVote(*p) && !d.VotingStopped(*p) {
 			open = append(open, p)
 		}
 	}

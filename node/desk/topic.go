@@ -40,6 +40,7 @@ var topics = []topic{
 	pollTopic{}, meetingTopic{}, joiningTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
 	allowanceTopic{}, categoryTopic{}, yearTopic{}, hoursTopic{}, attachmentTopic{},
 	helperTopic{}, menuTopic{}, hostingTopic{}, roomTopic{}, boardTopic{}, classTopic{}, upgradeTopic{},
+	secretTopic{},
 }
 
 // noTopic provides a topic with defaults that do nothing.

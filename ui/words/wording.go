@@ -10,7 +10,7 @@ type wording struct {
 
 // subjects combines the wording of the subjects that have one.
 var subjects = mergeWordings(
-	rulesWording, secretRulesWording, secretExportWording,
+	rulesWording, secretRulesWording, secretWording, secretExportWording,
 	dealWording, orderWording, basketWording, correctionWording, weeklyWording, supplierWording, invoiceWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,

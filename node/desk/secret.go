@@ -1,0 +1,189 @@
+package desk
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/history"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+)
+
+// The kinds of tasks that concern secret ballots.
+const (
+	TaskSupport     TaskKind = "support"      // support a secret poll, so that voting can begin
+	TaskSecretProxy TaskKind = "secret-proxy" // cast a secret ballot for the grantor of a proxy
+	TaskSecretCount TaskKind = "secret-count" // bring the trustees online for a count
+	TaskSecretKeys  TaskKind = "secret-keys"  // bring the trustees online to make keys, or choose others
+)
+
+// secretTopic is the [topic] of secret ballots.
+type secretTopic struct{ noTopic }
+
+func (secretTopic) taskSources() []taskSource {
+	return []taskSource{
+		{TaskSupport, (*Desk).supportTasks},
+		{TaskSecretProxy, (*Desk).secretProxyTasks},
+		{TaskSecretCount, (*Desk).secretCountTasks},
+		{TaskSecretKeys, (*Desk).secretKeyTasks},
+	}
+}
+
+// AwaitsVote reports whether p lacks the user's vote and is ready to take it.
+func (d *Desk) AwaitsVote(p proposal.Proposal) bool {
+	s := d.State.Proposals
+	return s.Asked(p, d.Me.ID) && (!s.PollOf(p.ID).Encrypted() || d.Coop.CheckSecretVoting(p.ID) == nil)
+}
+
+// CheckSecretBallot returns why the user cannot cast a ballot for voter in the secret poll p now, or nil.
+func (d *Desk) CheckSecretBallot(p proposal.Proposal, voter record.ID) error {
+	if d.VotingStopped(p) {
+		return reason.New("room/concluded")
+	}
+	return cmp.Or(d.CheckEntitled(p), d.Coop.CheckSecretVoting(p.ID),
+		d.State.Proposals.CheckSecretVoter(d.State.People, p.ID, d.Me, voter))
+}
+
+// Represented returns the voters whose proxy the user holds in p, unless they have voted themselves.
+func (d *Desk) Represented(p proposal.Proposal) (grantors []record.ID) {
+	s := d.State.Proposals
+	for _, g := range s.GrantsTo(d.Me.ID) {
+		_, voted := s.Voted(p.ID, g.Grantor)
+		if !voted && g.Covers(s.PollOf(p.ID)) && slices.Contains(p.Voters, g.Grantor) {
+			grantors = append(grantors, g.Grantor)
+		}
+	}
+	return grantors
+}
+
+// KeyWarning says why a new secret poll might have to wait for a key. It returns nil if there are no trustees.
+func (d *Desk) KeyWarning() *reason.Reason {
+	s := d.State.Proposals
+	switch t := s.Trustees(); {
+	case t.Lost != record.Key{}:
+		return reason.New("trustees/lost", t.Lost)
+	case t.Stopped():
+		return reason.New("trustees/failed", d.BlamedTrustees())
+	case len(t.Devices) > 0 && s.ReadyKeys() < proposal.LowKeys:
+		return reason.New("trustees/low", s.AwaitedTrustees())
+	}
+	return nil
+}
+
+// BlamedTrustees returns the current trustees who have made a ceremony fail.
+func (d *Desk) BlamedTrustees() (devices []record.Key) {
+	for _, id := range d.State.Proposals.Trustees().Failed {
+		if c, _ := d.State.Proposals.Ceremonies.Get(id); !slices.Contains(devices, c.Blamed) {
+			devices = append(devices, c.Blamed)
+		}
+	}
+	return devices
+}
+
+func (d *Desk) openSecretPolls() (open []*proposal.Proposal) {
+	if len(d.State.Proposals.Trustees().Devices) == 0 {
+		return nil
+	}
+	for _, p := range d.Open() {
+		if d.State.Proposals.PollOf(p.ID).Encrypted() {
+			open = append(open, p)
+		}
+	}
+	return open
+}
+
+// supportTasks leaves out an election that still takes nominations, because support would end them.
+func (d *Desk) supportTasks() (list TaskList) {
+	for _, p := range d.openSecretPolls() {
+		if s := d.State.Proposals; s.CheckSupporter(d.State.People, *p, d.Me) == nil && !s.TakesNominations(*p) {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/support", p.Author, p.ID), Proposal: p, Dismiss: dismissKey(TaskSupport, p.ID),
+			})
+		}
+	}
+	return list
+}
+
+func (d *Desk) secretProxyTasks() (list TaskList) {
+	s := d.State.Proposals
+	for _, p := range d.openSecretPolls() {
+		for _, grantor := range d.Represented(*p) {
+			_, cast := s.ProxyBallot(s.PollOf(p.ID), grantor, d.Me.ID)
+			if !cast && d.CheckSecretBallot(*p, grantor) == nil {
+				list.Tasks = append(list.Tasks, Task{
+					What: reason.New("task/secret-proxy", grantor, p.ID), Proposal: p, People: []record.ID{grantor},
+					Dismiss: dismissKey(TaskSecretProxy, p.ID, grantor),
+				})
+			}
+		}
+	}
+	return list
+}
+
+// secretCountTasks tells a poll's author, and the awaited trustees, whom a reminder may reach on another device.
+func (d *Desk) secretCountTasks() (list TaskList) {
+	isMine := func(device record.Key) bool { return slices.Contains(d.Me.Devices, device) }
+	for _, p := range d.openSecretPolls() {
+		awaited := d.State.Proposals.AwaitedShares(p.ID)
+		if len(awaited) > 0 && p.Author == d.Me.ID || slices.ContainsFunc(awaited, isMine) {
+			list.Tasks = append(list.Tasks, Task{
+				What: reason.New("task/secret-count", p.ID, awaited), Proposal: p,
+				Dismiss: dismissKey(TaskSecretCount, p.ID),
+			})
+		}
+	}
+	return list
+}
+
+func (d *Desk) secretKeyTasks() (list TaskList) {
+	if what := d.KeyWarning(); what != nil && d.State.People.InGoodStanding(d.Me) {
+		key := dismissKey(TaskSecretKeys, what.Code, d.State.Proposals.Trustees().Started)
+		list.Tasks = []Task{{What: what, Dismiss: key}}
+	}
+	return list
+}
+
+func (secretTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
+	switch r.Kind {
+	case proposal.KindSupport:
+		return describePollBody(r, func(b proposal.SupportBody) *reason.Reason {
+			return reason.New("record/supports", b.Poll)
+		})
+	case proposal.KindSecretBallot:
+		return describePollBody(r, func(b proposal.SecretBallotBody) *reason.Reason {
+			return reason.New("record/secret-ballot", b.Poll, b.Voter)
+		})
+	case proposal.KindShare:
+		return describePollBody(r, func(b proposal.ShareBody) *reason.Reason {
+			return reason.New("record/secret-share", b.Poll)
+		})
+	case proposal.KindKeyOffer, proposal.KindKeyDeal, proposal.KindKeyConfirm:
+		return reason.New("record/makes-key")
+	case proposal.KindKeyComplain:
+		return reason.New("record/disputes-key")
+	}
+	return nil
+}
+
+// readNews tells an author that their poll was supported, and a voter that their ballot does not count.
+func (secretTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
+	switch s := r.State.Proposals; {
+	case kind == proposal.KindSupport:
+		b, _ := decodeFields[proposal.SupportBody](r.Load(ref))
+		_, rejected := r.State.Problem(n.ID)
+		if p, _ := s.Proposals.Get(b.Poll); !rejected && p.Author == r.Me.ID {
+			r.notify(n, WhyYours, p.ID, reason.New("news/supported", n.by, p.ID))
+		}
+	case kind == proposal.KindSecretBallot && n.by == r.Me.ID:
+		why := *reason.New("secret/spoiled")
+		if problem, rejected := r.State.Problem(n.ID); rejected {
+			why = problem.Reason
+		} else if b, _ := s.SealedBallots.Get(n.ID); !b.Spoiled {
+			return
+		}
+		if poll, _ := proposal.SecretBallotFor(r.Load(ref).Body); s.Proposals.Has(poll) {
+			r.notify(n, WhyYours, poll, reason.New("news/secret-refused", poll, why))
+		}
+	}
+}
