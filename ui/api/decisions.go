@@ -83,6 +83,8 @@ type (
 		ByClass []ClassResult `json:"by_class,omitempty"` // only in a single-proposal response
 
 		Item *AgendaItem `json:"item,omitempty"` // set if a meeting must conclude it
+
+		Secret *SecretPoll `json:"secret,omitempty"` // set if its ballots are encrypted
 	}
 
 	// Mine is the relation of this node's member to a proposal.
@@ -160,7 +162,8 @@ type (
 		Late     bool      `json:"late,omitempty"`     // whether it came after the decision and does not count
 		Replaced bool      `json:"replaced,omitempty"` // whether the member voted again afterwards
 		Waits    *Said     `json:"waits,omitempty"`
-		// its content, if the poll is not simple or was amended. Option is "ballot" if it marks options
+		// its content, if the poll is not simple or was amended. Option is "ballot" if it marks options, and
+		// "secret" if it is encrypted; it then has no marks or choices
 		Ballot *Ballot `json:"ballot,omitempty"`
 	}
 
@@ -320,13 +323,16 @@ func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged b
 	}
 	out = v.proposalWithoutVotes(p)
 	abridged = out.Result.Shape != string(tally.One) && out.Result.Cast > maxBallots &&
-		(out.Item == nil || !out.Item.InRoom)
+		(out.Item == nil || !out.Item.InRoom) && out.Secret == nil
 	v.fillVotes(&out, p, abridged)
 	out.Attachments, out.MayAttach = v.papers(p.ID), v.State.CheckAttach(v.Me, p.ID) == nil
 	out.Comments, out.MoreComments = v.comments(p.ID)
 	out.Hearing, out.ByClass = describeHearing(v, p, out.Comments), resultsByClass(v, p, out.Result)
 	if out.Mine != nil && p.Status == proposal.StatusOpen {
 		v.fillMine(out.Mine, p)
+	}
+	if out.Mine != nil && out.Secret != nil {
+		v.fillOwnSecrecy(out.Secret, p)
 	}
 	return out, abridged, nil
 }
@@ -335,8 +341,7 @@ func (v *View) AbridgedProposal(q IDQ, maxBallots int) (out Proposal, abridged b
 func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	proposals := v.State.Proposals
 	poll := proposals.PollOf(p.ID)
-	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
-	if why := cmp.Or(v.CheckEntitled(p), v.Coop.Try(v.Device, kind, vote)); why != nil {
+	if why := v.tryVoting(p, poll); why != nil {
 		out.NoVote = v.localize(reason.Of(why))
 	} else if !proposals.AcceptsVotes(p.ID) {
 		out.NoVote = v.localize(reason.New("vote/closed"))
@@ -348,8 +353,17 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
 	due := p.TimeOver(v.Now.UnixMilli()) && !proposals.Items.Has(p.ID) || proposals.AllVoted(p, poll)
-	out.Close = due && p.Closable(v.State.People, v.Device) == nil && len(poll.Lot) == 0
+	out.Close = due && p.Closable(v.State.People, v.Device) == nil && proposals.Unclosed(p.ID)
 	fillOwnManagement(v, out, p)
+}
+
+// tryVoting returns why the user cannot vote on p, or nil.
+func (v *View) tryVoting(p proposal.Proposal, poll proposal.Poll) error {
+	if poll.Procedure.Secret {
+		return v.CheckSecretBallot(p, v.Me.ID)
+	}
+	kind, vote := poll.BallotRecord(poll.Revision, anyMarks(poll), "-")
+	return cmp.Or(v.CheckEntitled(p), v.Coop.Try(v.Device, kind, vote))
 }
 
 // anyMarks returns a valid ballot, with which to try whether someone may vote.
@@ -394,7 +408,7 @@ func (v *View) Opening(w wish.OpenProposal) (out Opening, err error) {
 	out = Opening{
 		Effects: []Effect{}, Rule: string(d.Rule), Voters: v.whos(voters), ClosesAt: time.UnixMilli(p.ClosesAt).UTC(),
 		Needed: count.Support.Needed, Turnout: count.Turnout.Needed,
-		Result: v.result(poll.Method(p.Rule), count, count),
+		Result: v.result(methodOf(p, poll), count, count),
 	}
 	if out.Type = string(d.Type); people.Has(member.Polls) {
 		out.Poll = describePoll(v, p, poll)
@@ -459,6 +473,9 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	}
 	v.fillCount(&out, p)
 	poll := v.State.Proposals.PollOf(p.ID)
+	if poll.Encrypted() {
+		v.fillSecrecy(&out, p, poll)
+	}
 	explainEnding(v, &out.Result, p, poll)
 	out.Decider = describeDecider(v, p)
 	out.Electorate, out.Needed = out.Result.Electorate, out.Result.Support.Needed
@@ -475,8 +492,9 @@ func (v *View) proposal(p proposal.Proposal) Proposal {
 	if ref, held := v.Coop.History().Find(p.Decided); held {
 		act := v.Coop.History().At(ref)
 		out.Decided, out.DecidedBy = timeOf(act.Time), &act.ID
+		closed := len(p.Closers)+len(poll.Lot) > 0 || act.Kind == proposal.KindShare
 		out.Early = act.Kind == proposal.KindCast || act.Kind == proposal.KindBallot ||
-			len(p.Closers)+len(poll.Lot) > 0 && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll)
+			closed && act.Time < p.ClosesAt && v.State.Proposals.AllVoted(p, poll)
 	}
 	out.Mine = v.ownRelation(p)
 	out.Item = describeItem(v, &out, p)
@@ -522,7 +540,7 @@ func (v *View) ownRelation(p proposal.Proposal) *Mine {
 		return nil
 	}
 	vote, _ := v.State.Proposals.Voted(p.ID, v.Me.ID)
-	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: v.State.Proposals.Asked(p, v.Me.ID)}
+	out := &Mine{Vote: string(vote.Option), Reason: vote.Reason, Asked: v.AwaitsVote(p)}
 	if last, voted := v.State.Proposals.LastVote(p.ID, v.Me.ID); voted {
 		out.Ballot = newBallotWriter(v, p.ID).ballot(last)
 	}

@@ -284,6 +284,10 @@ func minutesPoll(v *View, poll Proposal) MinutesPart {
 			votes.Rows = append(votes.Rows, []string{who, b.Text})
 		}
 	}
+	if poll.Secret != nil {
+		addMinutesSentence(v, &p, reason.New("secrecy/label"), poll.Secret.Progress)
+		addMinutesSentence(v, &p, reason.New("secrecy/label"), poll.Secret.Warning)
+	}
 	if !poll.Minuted {
 		addMinutesFact(v, &p, reason.New("meeting/label-status"), v.label(reason.New("meeting/poll-pending")))
 	}
@@ -292,7 +296,10 @@ func minutesPoll(v *View, poll Proposal) MinutesPart {
 	if item != nil && item.Stage == "lapsed" {
 		return p
 	}
-	if p.Tables = []MinutesTable{totalsTable(v, poll.Result)}; len(votes.Rows) > 0 && (item == nil || !item.InRoom) {
+	if !poll.Result.Sealed {
+		p.Tables = []MinutesTable{totalsTable(v, poll.Result)}
+	}
+	if len(votes.Rows) > 0 && (item == nil || !item.InRoom) {
 		p.Tables = append(p.Tables, votes)
 	}
 	if poll.Type == string(tally.TypeElect) && poll.Result.Details != nil {

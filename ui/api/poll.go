@@ -38,10 +38,11 @@ type (
 		Extended  bool       `json:"extended,omitempty"`   // whether it was extended for lack of a quorum
 		MaxProxy  int        `json:"max_proxy,omitempty"`  // how many proxies one member may use in it
 		AwaitsLot bool       `json:"awaits_lot,omitempty"` // whether voting is closed and a lot has to be drawn
-		// why it has no plain result: tied, run-off, spoiled or counts-differ
+		// why it has no plain result: tied, run-off, spoiled or counts-differ; if secret, no-key, too-few or unopened
 		End    string  `json:"end,omitempty"`
 		Nonces []Nonce `json:"nonces,omitempty"` // the parts of the seed of its lots, in order
 
+		Secret        bool `json:"secret,omitempty"`         // whether it is a secret ballot, in the app or on paper
 		ClosesEarly   bool `json:"closes_early,omitempty"`   // whether it closes as soon as everyone has voted
 		WithoutDevice int  `json:"without_device,omitempty"` // while it is open, the members who cannot vote in the app
 
@@ -163,7 +164,7 @@ func describePoll(v *View, p proposal.Proposal, poll proposal.Poll) *Poll {
 		Seats:   poll.Seats, Top: poll.Top, Role: poll.Role + fill.Role, Follows: v.decision(poll.Follows),
 		Next: v.decision(poll.Next), Meeting: idOf(poll.Meeting), Revision: int(poll.Revision), Extended: poll.Extended,
 		MaxProxy: poll.Clauses.ProxyMax, AwaitsLot: p.Status == proposal.StatusOpen && len(poll.Lot) > 0,
-		End: string(poll.End), ClosesEarly: poll.Procedure.WhenAllVoted,
+		End: string(poll.End), ClosesEarly: poll.Procedure.WhenAllVoted, Secret: poll.Procedure.Secret,
 	}
 	if people := v.State.People; p.Status == proposal.StatusOpen && !poll.Procedure.InRoom {
 		out.WithoutDevice = len(proposal.Entitled(people, p.Effects, people.VotersWithoutDevice()))
@@ -201,22 +202,26 @@ type ballotWriter struct {
 	poll    proposal.Poll
 	labels  []string // of the options
 	answers []Answer
+	sealed  string // the text of an encrypted ballot
 }
 
 func newBallotWriter(v *View, id record.ID) ballotWriter {
 	poll := v.State.Proposals.PollOf(id)
-	return ballotWriter{v.State.Proposals, poll, optionLabels(v, poll), pollAnswers(v, poll.Type)}
+	sealed := v.localize(reason.New("secrecy/ballot")).Text
+	return ballotWriter{v.State.Proposals, poll, optionLabels(v, poll), pollAnswers(v, poll.Type), sealed}
 }
 
 // ballot returns the content of a vote, or nil if its option says everything.
 func (w ballotWriter) ballot(vote proposal.Vote) *Ballot {
-	if vote.Option == "" || w.poll.Simple() && w.poll.Revision == 1 {
+	if vote.Option == "" || w.poll.Simple() && w.poll.Revision == 1 && vote.Option != proposal.Sealed {
 		return nil
 	}
 	m := w.state.MarkingOf(vote)
 	out := &Ballot{Revision: int(m.Revision), Marks: append([]int{}, m.Marks...), Choices: []string{}, Lapsed: m.Lapsed}
 	var parts []string
 	switch shape := w.poll.Type.Shape(); {
+	case vote.Option == proposal.Sealed:
+		parts = []string{w.sealed}
 	case shape == tally.One:
 		out.Choices, parts = []string{w.answers[m.Marks[0]].Name}, []string{w.answers[m.Marks[0]].Label.Text}
 	case shape == tally.Numbers || w.poll.Type == tally.TypeRank:

@@ -17,7 +17,7 @@ func explainEnding(v *View, out *Result, p proposal.Proposal, poll proposal.Poll
 	switch {
 	case p.Status == proposal.StatusRejected:
 		out.Cause = v.localize(causeOfRejection(*out, p, poll))
-	case !proposals.AcceptsVotes(p.ID) || out.Cast == 0:
+	case !proposals.AcceptsVotes(p.ID) || out.Cast == 0 || out.Sealed:
 	case out.Current != nil || poll.Clauses.ProxyMax > 0 && proposals.Grants.Len() > 0:
 		forecastAnew(v, out, p, poll)
 	}
@@ -48,6 +48,8 @@ func causeOfRejection(r Result, p proposal.Proposal, poll proposal.Poll) *reason
 	switch closed := idOf(poll.Closed) != nil || len(p.Closers) > 0; {
 	case endReasons[poll.End] != nil:
 		return nil // its meeting says why
+	case r.Sealed && poll.End != "":
+		return nil // its sentence says why
 	case overturned && r.Current != nil:
 		return reason.New("ending/void", changeOfMembers(p, p.There), secondCountFails(r.Current.Turnout))
 	case closed && r.Turnout.Missing > 0 && poll.Type != tally.TypeCheck:

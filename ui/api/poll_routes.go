@@ -15,6 +15,7 @@ var pollCommands = []Wish{
 	declareCommand[wish.ExtendProposal]("extend-proposal", "move the deadline of the user's proposal"),
 	declareCommand[wish.WithdrawPoll]("withdraw-poll", "withdraw the user's proposal, also after others have voted"),
 	declareCommand[wish.SecondChange]("second-change", "agree that a proposal is extended or withdrawn"),
+	declareCommand[wish.SupportProposal]("support-proposal", "support a secret poll, so that voting can begin"),
 	declareCommand[wish.AddOption]("add-option", "add an option to the user's poll"),
 	declareCommand[wish.RemindVoters]("remind-voters", "remind those who have not voted on the user's proposal"),
 	declareCommand[wish.MeetAsPolled]("meet-as-polled", "call a meeting at the time that won a poll"),
@@ -41,6 +42,8 @@ var (
 		Does: "export ranked ballots as a BLT file"})
 	BeleniosR = query(getBelenios, Route[IDQ, BeleniosA]{Path: "belenios",
 		Does: "export a counted secret poll for belenios-tool"})
+	TrusteesR = query(getTrustees, Route[Nothing, TrusteesA]{Path: "trustees",
+		Does: "get the trustees of secret ballots and their stock of keys"})
 	ProxiesR = query(listProxies, Route[Nothing, ProxiesA]{Path: "proxies",
 		Does: "list the proxies in force"})
 	RolesR = query(listElectedRoles, Route[Nothing, RolesA]{Path: "roles",

@@ -9,9 +9,9 @@ import (
 
 func pollSubject() subject {
 	return subject{
-		kinds:   []string{"proposal/", "vote/", "poll/", "proxy/", "text/"},
+		kinds:   []string{"proposal/", "vote/", "poll/", "proxy/", "text/", "secret/", "key/"},
 		schemas: []string{proposal.TextSchemaName, proposal.AmendmentSchemaName, proposal.TemplateSchemaName},
-		effects: []string{proposal.EffectFill, proposal.EffectMandate},
+		effects: []string{proposal.EffectFill, proposal.EffectMandate, proposal.EffectTrustees},
 		tables: []subjectTable{
 			{name: "proposals", title: "Proposals", like: Proposal{}, read: (*View).proposalRows, hasSection: true,
 				successor: func(p Predecessor) (l leftItems) {
@@ -145,7 +145,9 @@ func (v *View) pollRows(p *rowPage) error {
 func (r pollRow) cells() []cell {
 	var totals []string
 	for _, o := range r.Result.Options {
-		totals = append(totals, o.Label+": "+cellText(o.Votes))
+		if !r.Result.Sealed {
+			totals = append(totals, o.Label+": "+cellText(o.Votes))
+		}
 	}
 	return []cell{
 		titleColumn.with(r.Proposal), forPrograms("type", r.Type), statusColumn.with(r.Status),

@@ -15,6 +15,8 @@ type (
 		Share   *Said  `json:"share,omitempty"` // the part of the electorate that must be in favour, if that is fixed
 
 		Options []OptionTotal `json:"options"` // in the order of the ballot
+		// whether the totals of a secret poll are still encrypted. They are then zero, and sentence says why
+		Sealed bool `json:"sealed,omitempty"`
 
 		Electorate  int `json:"electorate"`  // the number of people against whom the thresholds are measured
 		Cast        int `json:"cast"`        // how many voted in time, including those who abstained
@@ -122,7 +124,7 @@ func (v *View) proposalResult(p proposal.Proposal, there proposal.There) Result 
 	committed, _ := v.State.Minuted.Proposals.Proposals.Get(p.ID)
 	poll := v.State.Proposals.PollOf(p.ID)
 	first, second := poll.Result(p), poll.ResultAmong(p, there)
-	out := v.result(poll.Method(p.Rule), first, committed.Result())
+	out := v.result(methodOf(p, poll), first, committed.Result())
 	differs := second.Electorate != first.Electorate || second.Support != first.Support ||
 		second.Turnout != first.Turnout
 	if differs && p.Status != proposal.StatusWithdrawn {

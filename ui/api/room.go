@@ -128,6 +128,8 @@ func (i itemView) stage() (stage string, next *reason.Reason) {
 	switch {
 	case i.poll.Procedure.InRoom:
 		return "counted", reason.New("room/next-demands", dateAndTime(closing), i.item.DemandsNeeded)
+	case i.isSealed(i.poll) && !i.State.Proposals.Unclosed(i.p.ID):
+		return "closing", nil // see [SecretPoll.Progress]
 	case i.VotingStopped(i.p) || !i.State.Proposals.Unclosed(i.p.ID):
 		return "closing", reason.New("room/next-tellers")
 	case requested:
@@ -166,6 +168,10 @@ func (i itemView) outcome(quorum *MeetingQuorum) *reason.Reason {
 		return reason.New("room/lapsed")
 	case quorum != nil && !quorum.Met:
 		return reason.New("room/no-quorum")
+	case i.isSealed(i.poll) && i.p.Status == proposal.StatusOpen:
+		return nil
+	case i.isSealed(i.poll):
+		return reason.New("secrecy/no-result")
 	}
 	r := i.State.Proposals.Recount(i.State.People, i.p)
 	if i.State.Proposals.Unclosed(i.p.ID) {
@@ -254,16 +260,18 @@ func (i itemView) ballotText(t tally.Type, marks []int) string {
 
 func (i itemView) fillProxies(out *AgendaItem) {
 	s, proxies := i.State.Proposals, slices.Clone(i.poll.Proxies)
-	for _, g := range s.GrantsTo(i.Me.ID) {
-		_, voted := s.Voted(i.p.ID, g.Grantor)
-		if out.Outcome == nil && g.Covers(i.poll) && !voted && slices.Contains(i.p.Voters, g.Grantor) {
-			out.Grantors = append(out.Grantors, i.who(g.Grantor))
-			proxies = append(proxies, proposal.Proxy{Voter: g.Grantor, Holder: g.Holder})
+	if out.Outcome == nil && !i.poll.Procedure.Secret { // see [SecretPoll.Ballots]
+		for _, grantor := range i.Represented(i.p) {
+			out.Grantors = append(out.Grantors, i.who(grantor))
+			proxies = append(proxies, proposal.Proxy{Voter: grantor, Holder: i.Me.ID})
 		}
 	}
 	for _, p := range proxies {
 		if vote, ok := s.ProxyBallot(i.poll, p.Voter, p.Holder); ok {
 			text := i.ballotText(i.poll.Type, s.MarkingOf(vote).Marks)
+			if vote.Option == proposal.Sealed {
+				text = i.localize(reason.New("secrecy/ballot")).Text
+			}
 			out.ProxyBallots = append(out.ProxyBallots, ProxyBallot{i.who(p.Voter), i.who(p.Holder), text})
 		}
 	}

@@ -1,0 +1,207 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/tally"
+)
+
+type (
+	// SecretPoll is the progress of a poll whose ballots are encrypted.
+	SecretPoll struct {
+		// unsupported, preparing, voting, counting, counted, or uncounted if it ended without being decrypted
+		Stage    string `json:"stage"`
+		Progress *Said  `json:"progress"`          // the stage in words
+		Awaited  []Who  `json:"awaited,omitempty"` // the trustees from whom its key or its count lacks a record
+		Warning  *Said  `json:"warning,omitempty"` // names the trustees who sent a false share
+		// in a counted score poll, how often each option got each score from 0 upwards
+		Scores [][]int `json:"scores,omitempty"`
+
+		// The following are set only when one proposal is requested.
+		MaySupport      bool           `json:"may_support,omitempty"`
+		EndsNominations bool           `json:"ends_nominations,omitempty"` // whether support would end them
+		Ballots         []SecretBallot `json:"ballots,omitempty"`          // the user's, then those they cast as proxy
+	}
+
+	// SecretBallot is what the user can know of one voter's ballot. Nothing holds its marks.
+	SecretBallot struct {
+		Voter   Who  `json:"voter"`
+		MayCast bool `json:"may_cast"` // whether the user can cast or replace it now
+
+		// The following are absent until it is cast.
+		Record *record.ID `json:"record,omitempty"`
+		Code   string     `json:"code,omitempty"`   // the tracking code
+		Device *Seat      `json:"device,omitempty"` // the device that cast it
+		// unsent until another device is known to hold it, then pending, confirmed, and counted or uncounted
+		Status   string `json:"status,omitempty"`
+		Sentence *Said  `json:"sentence,omitempty"` // the status in words
+	}
+
+	// TrusteesA describes the devices that hold the keys for secret ballots.
+	TrusteesA struct {
+		Trustees  []Seat `json:"trustees"`
+		ReadyKeys int    `json:"ready_keys"`
+		Awaited   []Who  `json:"awaited,omitempty"` // whose computers the next keys wait for
+		Blamed    []Who  `json:"blamed,omitempty"`  // whose computers have spoiled a key
+		Warning   *Said  `json:"warning,omitempty"` // why a new secret poll might have to wait
+	}
+)
+
+func getTrustees(v *View, _ Nothing) (TrusteesA, error) {
+	s := v.State.Proposals
+	out := TrusteesA{
+		Trustees: []Seat{}, ReadyKeys: s.ReadyKeys(), Awaited: v.deviceOwners(s.AwaitedTrustees()),
+		Blamed: v.deviceOwners(v.BlamedTrustees()), Warning: v.localize(v.KeyWarning()),
+	}
+	for _, device := range s.Trustees().Devices {
+		out.Trustees = append(out.Trustees, v.seat(device))
+	}
+	return out, nil
+}
+
+func (v *View) deviceOwners(devices []record.Key) (all []Who) {
+	for _, device := range devices {
+		all = append(all, v.seat(device).Member)
+	}
+	return all
+}
+
+// isSealed reports whether a poll's totals are encrypted.
+func (v *View) isSealed(poll proposal.Poll) bool {
+	return poll.Encrypted() && !v.State.Proposals.SecrecyOf(poll.ID).Decrypted()
+}
+
+// methodOf is [proposal.Poll.Method] with a summary that does not promise an early result of a secret poll.
+func methodOf(p proposal.Proposal, poll proposal.Poll) tally.Method {
+	method := poll.Method(p.Rule)
+	if poll.Procedure.Secret && method.Summary.Code == "tally/simple-majority" {
+		method.Summary = reason.New("secrecy/majority")
+	}
+	return method
+}
+
+// fillSecrecy adds the progress of an encrypted poll. Until it is decrypted, its result has only the turnout.
+func (v *View) fillSecrecy(out *Proposal, p proposal.Proposal, poll proposal.Poll) {
+	s := v.State.Proposals
+	x := s.SecrecyOf(p.ID)
+	stage, progress := v.secretStage(p, poll)
+	out.Secret = &SecretPoll{Stage: stage, Progress: v.localize(progress)}
+	out.Secret.Awaited, out.Over = v.deviceOwners(s.AwaitedShares(p.ID)), out.Over && s.Unclosed(p.ID)
+	if stage == "preparing" && idOf(x.Key) == nil {
+		out.Secret.Awaited = v.deviceOwners(s.AwaitedTrustees())
+	}
+	if len(x.False) > 0 {
+		out.Secret.Warning = v.localize(reason.New("secret/false-share", x.False))
+	}
+	if poll.Type == tally.TypeScore {
+		out.Secret.Scores = x.Totals
+	}
+	if x.Decrypted() {
+		return
+	}
+	r, c := out.Result, s.Recount(v.State.People, p).First
+	for i := range r.Options {
+		r.Options[i].Place = 0
+	}
+	out.Result = Result{
+		Sealed: true, Method: r.Method, Shape: r.Shape, Summary: r.Summary, Share: r.Share, Options: r.Options,
+		Electorate: c.Electorate, Cast: c.Cast, Outstanding: c.Outstanding,
+		Ineligible: c.Electorate - c.Cast - c.Outstanding, Sentence: out.Secret.Progress,
+		Support: r.Support, Turnout: thresholdOf(c.Turnout),
+	}
+}
+
+// secretStage returns the [SecretPoll.Stage] of an encrypted poll, and its wording.
+func (v *View) secretStage(p proposal.Proposal, poll proposal.Poll) (stage string, progress *reason.Reason) {
+	s := v.State.Proposals
+	x := s.SecrecyOf(p.ID)
+	key, hasKey := s.Ceremonies.Get(x.Key)
+	switch awaited, missing := s.AwaitedShares(p.ID), key.Threshold()-len(x.Shares); {
+	case x.Decrypted():
+		var counters []record.Key
+		for _, share := range x.Shares {
+			counters = append(counters, share.Device)
+		}
+		return "counted", reason.New("secrecy/counted", counters)
+	case poll.End == proposal.EndUnopened:
+		return "uncounted", reason.New("secrecy/unopened", slices.Concat(awaited, x.False))
+	case poll.End == proposal.EndTooFew:
+		return "uncounted", reason.New("secrecy/too-few", proposal.MinSecretBallots)
+	case poll.End == proposal.EndNoKey && x.Supported:
+		return "uncounted", reason.New("secrecy/never-keyed")
+	case poll.End == proposal.EndNoKey:
+		return "uncounted", reason.New("secrecy/never-supported")
+	case p.Status != proposal.StatusOpen:
+		return "uncounted", reason.New("secrecy/uncounted")
+	case !s.Unclosed(p.ID) && len(awaited) < missing:
+		return "counting", reason.New("secrecy/unopened", x.False)
+	case !s.Unclosed(p.ID):
+		return "counting", reason.New("secrecy/counting", missing, awaited)
+	case !x.Supported:
+		return "unsupported", reason.New("secrecy/unsupported")
+	case !hasKey:
+		return "preparing", reason.New("secrecy/no-key", cmp.Or(v.KeyWarning(), reason.New("secret/no-key")))
+	case v.Coop.CheckSecretVoting(p.ID) != nil:
+		return "preparing", reason.New("secrecy/pending")
+	}
+	return "voting", reason.New("secrecy/voting", proposal.MinSecretBallots)
+}
+
+// fillOwnSecrecy adds what the user can do in an encrypted poll, and the ballots that concern them.
+func (v *View) fillOwnSecrecy(out *SecretPoll, p proposal.Proposal) {
+	s, me := v.State.Proposals, v.Me.ID
+	out.MaySupport, out.EndsNominations = s.CheckSupporter(v.State.People, p, v.Me) == nil, s.TakesNominations(p)
+	if !slices.Contains(p.Voters, me) {
+		return
+	}
+	poll := s.PollOf(p.ID)
+	holder, _ := poll.HolderFor(me)
+	var grantors []record.ID
+	for _, proxy := range poll.Proxies {
+		if proxy.Holder == me {
+			grantors = append(grantors, proxy.Voter)
+		}
+	}
+	if g, _ := s.Grants.Get(me); s.Unclosed(p.ID) {
+		if grantors = v.Represented(p); g.Covers(poll) {
+			holder = g.Holder
+		}
+	}
+	own, voted := s.Voted(p.ID, me)
+	if !voted {
+		own, _ = s.ProxyBallot(poll, me, holder)
+	}
+	out.Ballots = []SecretBallot{v.secretBallot(p, me, own.ID)}
+	for _, grantor := range grantors {
+		vote, _ := s.ProxyBallot(poll, grantor, me)
+		out.Ballots = append(out.Ballots, v.secretBallot(p, grantor, vote.ID))
+	}
+}
+
+// secretBallot describes the ballot with an ID, which is zero if the voter has none.
+func (v *View) secretBallot(p proposal.Proposal, voter, id record.ID) SecretBallot {
+	s := v.State.Proposals
+	out := SecretBallot{Voter: v.who(voter), MayCast: v.CheckSecretBallot(p, voter) == nil}
+	b, cast := s.SealedBallots.Get(id)
+	if !cast {
+		return out
+	}
+	x, status, said := s.SecrecyOf(p.ID), "confirmed", reason.New("tracking/confirmed")
+	switch inSum := slices.Contains(x.Counted, id); {
+	case inSum && x.Decrypted():
+		status, said = "counted", reason.New("tracking/counted")
+	case p.Status != proposal.StatusOpen || !inSum && !s.Unclosed(p.ID):
+		status, said = "uncounted", reason.New("tracking/uncounted")
+	case slices.Contains(v.Kept(), id):
+		status, said = "unsent", reason.New("tracking/unsent")
+	case !v.State.Minuted.Proposals.SealedBallots.Has(id):
+		status, said = "pending", reason.New("tracking/pending")
+	}
+	out.Record, out.Code, out.Device = &id, b.TrackingCode(), new(v.seat(b.Device))
+	out.Status, out.Sentence = status, v.localize(said)
+	return out
+}
