@@ -161,6 +161,9 @@ func showDecision(v *api.View, r *visit) (pageResult, error) {
 	if !d.IsSimple() {
 		out.live, out.style = out.live+" count", "polls"
 	}
+	if p.Secret != nil {
+		out.live += " vote"
+	}
 	if d.ShowsAmendments() {
 		out.style = "polls"
 	}
@@ -191,7 +194,9 @@ func (d *decisionPage) groupVotes() {
 	byName := words.Order()
 	slices.SortStableFunc(d.Votes, func(a, b api.Vote) int { return byName(a.Member.Name, b.Member.Name) })
 	slices.SortStableFunc(d.Silent, func(a, b api.Who) int { return byName(a.Name, b.Name) })
-	if d.Result.Shape == string(tally.One) {
+	if d.Secret != nil {
+		d.Sides = []optionVotes{{Option: api.OptionTotal{Name: string(proposal.Sealed)}}}
+	} else if d.Result.Shape == string(tally.One) {
 		for _, o := range d.Answers() {
 			d.Sides = append(d.Sides, optionVotes{Option: o})
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"coop/crdt/proposal"
 	"coop/crdt/tally"
 	"coop/ui/api"
 )
@@ -18,7 +19,7 @@ type voterGroup struct {
 
 // voterGroups returns the groups of a chart in drawing order. People who can no longer vote are in none.
 func voterGroups(r api.Result) []voterGroup {
-	if !isSimple(r) {
+	if !isSimple(r) || r.Sealed {
 		return pollGroups(r)
 	}
 	yes := []voterGroup{{"yes", r.Option("yes").Confirmed()}, {"wait", r.Option("yes").Pending}}
@@ -33,7 +34,8 @@ func voterGroups(r api.Result) []voterGroup {
 // pollGroups returns the groups of a poll that is not a yes/no vote: its answers, or else everyone who voted, in a
 // colour that does not suggest support.
 func pollGroups(r api.Result) (groups []voterGroup) {
-	if r.Shape != string(tally.One) || r.Method == string(tally.TypeDraw) { // a draw may count silence as yes
+	isDraw := r.Method == string(tally.TypeDraw) // it may count silence as yes
+	if r.Shape != string(tally.One) || r.Sealed || isDraw {
 		return []voterGroup{{"abs", r.Cast}, {"sil", r.Outstanding}}
 	}
 	for _, o := range answersOf(r) {
@@ -44,6 +46,9 @@ func pollGroups(r api.Result) (groups []voterGroup) {
 
 // threshold returns the number of voters before the dashed line of a chart.
 func threshold(r api.Result) int {
+	if r.Sealed {
+		return max(r.Turnout.Needed, proposal.MinSecretBallots)
+	}
 	if !isSimple(r) {
 		return r.Turnout.Needed
 	}
@@ -61,7 +66,7 @@ func (p decisionPage) IsTie() bool {
 
 // describeResult returns the text alternative of a chart.
 func (v translator) describeResult(r api.Result) template.HTML {
-	if !isSimple(r) {
+	if !isSimple(r) || r.Sealed {
 		return v.say("{0} of {1} have voted.", r.Cast, r.Electorate)
 	}
 	said := v.say("Yes: {0}. No: {1}. Abstained: {2}. Not voted: {3}.",

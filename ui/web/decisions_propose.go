@@ -204,7 +204,7 @@ func (p proposePage) Link(pairs ...string) string {
 func (v *visit) proposalCommand() (w wish.OpenProposal, err error) {
 	w = wish.OpenProposal{
 		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: v.typed("type"),
-		Meeting: v.URL.Query().Get("meeting"), Board: v.typed("board"),
+		Meeting: v.URL.Query().Get("meeting"), Board: v.typed("board"), Secret: v.typed("secret") != "",
 	}
 	if kind := v.URL.Query().Get("what"); kind != pollKind {
 		w.Changes = []wish.Change{wish.ChangeFromForm(kind, wish.Values(v.PostForm))}

@@ -14,6 +14,7 @@ var decisionSection = section{
 		{"/decisions/{id}", showDecision, withComments(actions{
 			"vote": castBallot, "withdraw": signForm[wish.WithdrawProposal]("proposal"),
 			"close": signForm[wish.CloseProposal]("proposal"), "second": secondChange, "meet": meetAsPolled,
+			"support": signForm[wish.SupportProposal]("proposal"),
 		})},
 		{"/decisions/{id}/proof", downloadDecisionProof, actions{"stay": reloadPage}},
 		{"/drafts/new", showNewDraft, actions{"": addDraft}},

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -111,6 +112,9 @@ func (v *visit) digest() formDigest {
 	content := maps.Clone(v.PostForm)
 	delete(content, tokenField)
 	delete(content, reviewedField)
+	if strings.HasSuffix(v.URL.Path, secretBallotSuffix) { // its marks could be guessed from the hash
+		maps.DeleteFunc(content, func(name string, _ []string) bool { return name != "replaces" })
+	}
 	return sha256.Sum256([]byte(v.URL.RequestURI() + " " + content.Encode()))
 }
 

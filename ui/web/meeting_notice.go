@@ -85,7 +85,7 @@ func addMeetingElection(v *visit) (string, error) {
 	if err != nil || w.Options == nil {
 		return "", cmp.Or(err, error(reason.New("room/candidates")))
 	}
-	if w.Type == "approve" {
+	if w.Secret = v.typed("secret") != ""; w.Type == "approve" {
 		w.Top = w.Seats
 	}
 	return v.signAndOpen("/decisions/", w)

@@ -166,7 +166,7 @@ func (v *visit) pollCommand() (w wish.OpenProposal, err error) {
 	w = wish.OpenProposal{
 		Title: v.typed("title"), Text: v.typed("text"), Draft: v.typed("draft"), Type: string(purpose.pollType()),
 		Options: v.pollOptions(), Role: strings.Join(strings.Fields(v.typed("role")), "-"), Until: v.typed("until"),
-		Meeting: v.typed("meeting"), Closes: v.typed("closes"),
+		Meeting: v.typed("meeting"), Closes: v.typed("closes"), Secret: v.typed("secret") != "",
 	}
 	switch {
 	case purpose.Name != forNominations && purpose.Name != forElection:

@@ -3,6 +3,7 @@ package web
 import (
 	"coop/node/desk"
 	"coop/node/wish"
+	"coop/ui/api"
 )
 
 // pollSection has the pages for polls and amendments. A poll itself is shown by [showDecision].
@@ -21,6 +22,8 @@ var pollSection = section{
 		{templatesPath + "/{id}", downloadPollTemplate, actions{"stay": reloadPage}},
 		{"/discussions", showDiscussions, actions{"start": startDiscussion}},
 		{"/discussions/{id}", showDiscussion, withComments(nil)},
+		{secrecyPath, showSecrecy, nil},
+		{"/decisions/{id}" + secretBallotSuffix, showSecretBallot, actions{"vote": castSecretBallot}},
 		{"/decisions/{id}/ballots", downloadBallots, actions{"stay": reloadPage}},
 		{"/decisions/{id}/amend", showAmendmentForm, actions{"look": previewAmendment, "amend": proposeAmendment}},
 		{"/decisions/{id}/amendments/{amendment}", showAmendment,
@@ -36,14 +39,18 @@ var pollSection = section{
 		"election/end-of-term": {"until"}, "election/no-role": {"role"}, "poll/option": {"options", "day", "effect-*"},
 		"poll/same-options": {"options", "day"}, "poll/seats": {"seats"},
 		"tally/option-count": {"options", "day", "candidate"}, "tally/seats": {"seats"}, "tally/top": {"top"},
-		"vote/reason-length": {"note"},
+		"vote/reason-length": {"note"}, "secret/type": {"secret"}, "secret/few-voters": {"secret"},
+		"secret/no-trustees": {"secret"}, "secret/many-boxes": {"options", "day"}, "trustees": {"seat"},
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
+		secret := taskStyle{tab: decisionsMenu, heading: f.say("Secret ballots")}
 		return map[desk.TaskKind]taskStyle{desk.TaskAnswerAmendment: {
 			tab: decisionsMenu, heading: f.say("Amendments"), action: f.say("Review amendments"),
 			suffix: "#amendments",
 		}, desk.TaskSecondChange: {
 			tab: decisionsMenu, heading: f.say("Changes to votes"), action: f.say("Review request"), suffix: "#managed",
+		}, desk.TaskSupport: secret, desk.TaskSecretProxy: secret, desk.TaskSecretCount: secret, desk.TaskSecretKeys: {
+			tab: decisionsMenu, heading: secret.heading, path: func(api.Task) string { return secrecyPath },
 		}}
 	},
 }

@@ -8,6 +8,9 @@ addEventListener('submit', event => {
   if (token && !('result' in document.body.dataset)) history.replaceState({sent: token}, '')
 })
 
+// A refused secret ballot must not stay in the history as a POST.
+if (location.pathname.endsWith('/secret-ballot')) history.replaceState(history.state, '')
+
 addEventListener('pageshow', async () => {
   const token = history.state?.sent
   if (!token || document.getElementById('already-sent')) return

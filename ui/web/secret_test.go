@@ -1,0 +1,216 @@
+package web_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/proposal"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func init() {
+	pageGroups = append(pageGroups, pageGroup{"secret", secretPages})
+	moreForms = append(moreForms, secretForms)
+}
+
+// secretCoop is a co-op of five whose trustees are Ana, Dee and Eli.
+type secretCoop struct {
+	pollCoop
+	t                      *testing.T
+	street                 *nodetest.Street
+	ana, bo, chi, dee, eli *testUser
+}
+
+func newSecretCoop(t *testing.T) secretCoop {
+	street, ana, rest := nodetest.Willow(t, true, "Bo", "Chi", "Dee", "Eli")
+	c := pollCoop{houses: append([]*nodetest.House{ana}, rest...)}
+	for _, h := range c.houses {
+		c.people = append(c.people, openAsMember(t, h))
+	}
+	nodetest.Decide([]string{"trustees:Ana,Dee,Eli", "bylaw:proxy-max=1", "bylaw:meeting-decides=votes-cast"}, c.houses...)
+	s := secretCoop{c, t, street, c.people[0], c.people[1], c.people[2], c.people[3], c.people[4]}
+	s.awaitKeys()
+	return s
+}
+
+func (c secretCoop) awaitKeys() {
+	c.ana.Await("the keys", func(d *desk.Desk) bool {
+		return d.State.Minuted.Proposals.ReadyKeys() == proposal.StockedKeys
+	})
+	c.sync()
+}
+
+// start opens a secret poll, which Bo supports.
+func (c secretCoop) start(purpose string, fields ...string) string {
+	at := c.open(purpose, append(fields, "secret", "yes")...)
+	c.bo.post(at, "do", "support")
+	c.sync()
+	return at
+}
+
+func (c secretCoop) proposal(at string) api.Proposal {
+	return workerCoop{t: c.t, ana: c.ana}.proposal(at)
+}
+
+func (c secretCoop) lacks(page string, texts ...string) {
+	c.t.Helper()
+	for _, text := range texts {
+		if strings.Contains(mainText(page), text) {
+			c.t.Errorf("the page shows %q:\n%s", text, mainText(page))
+		}
+	}
+}
+
+func secretPages(t *testing.T, ctx context.Context) {
+	c := newSecretCoop(t)
+	c.chi.Does(wish.SetProxy{Holder: "Bo"})
+	counted := c.start("score", "title", "Paint", "options", "Red\nBlue", "top", "3")
+	othersVote(c.people, counted+"/secret-ballot", "mark-1=2")
+	c.awaitResult(counted)
+	open := c.start("simple", "title", "Buy a <b>van")
+	othersVote(c.people[:2], open+"/secret-ballot", "option=yes")
+	waiting := c.open("approve", "title", "Name", "options", "Oak\nElm", "secret", "yes")
+	checkPages(t, ctx, openMoneyTab(t, ctx, c.bo.House).testUser, map[string]string{
+		"secret-ballots": "/secret-ballots", "secret-open": open, "secret-ballot": open + "/secret-ballot",
+		"secret-counted": counted, "secret-waiting": waiting, "secret-trustees": "/decisions/new?what=trustees",
+	})
+}
+
+func secretForms(t *testing.T, covered map[string]bool) {
+	c := newSecretCoop(t)
+	at, f := c.open("simple", "title", "Van", "secret", "yes"), formTrial{c.bo, t, covered}
+	c.street.Part(c.bo.House) // the trustees would add records
+	f.send(at, "support")
+	c.street.Meet(c.houses...)
+	c.sync()
+	c.awaitKeys()
+	f.send(at+"/secret-ballot", "vote", "option", "yes")
+}
+
+func TestSecretForms(t *testing.T) { secretForms(t, map[string]bool{}) }
+
+// TestSecretMotion follows a motion with a proxy, an offline voter, a late ballot and absent trustees.
+func TestSecretMotion(t *testing.T) {
+	c := newSecretCoop(t)
+	c.chi.Does(wish.SetProxy{Holder: "Bo"})
+	at := c.open("simple", "title", "Van", "secret", "yes")
+	ballot := at + "/secret-ballot"
+	wantText(t, c.bo.get("/"), "support the secret ballot")
+	c.lacks(c.bo.get("/"), "Read and vote")
+	c.lacks(c.ana.get(ballot), "Submit secret vote", "Support holding")
+	c.bo.post(at, "do", "support")
+	c.sync()
+	c.awaitKeys()
+	wantText(t, c.ana.get("/news"), "Bo supported your secret ballot")
+	wantText(t, c.bo.get("/"), "Read and vote", "on behalf of Chi")
+	othersVote([]*testUser{c.ana, c.bo, c.dee, c.eli}, ballot, "option=yes")
+	c.bo.post(ballot+"?for="+c.chi.See().Me.ID.String(), "do", "vote", "option", "no")
+	c.sync()
+	c.lacks(c.bo.get("/"), "on behalf of Chi")
+	wantText(t, c.chi.get(at), "4 of 5 have voted", "Cast by Bo", "This vote is confirmed")
+	c.lacks(c.bo.get(at), "Yes", "If voting ended now")
+	if page := c.bo.get(ballot); strings.Contains(page, " checked") || !strings.Contains(page, `autocomplete="off"`) {
+		t.Error("the ballot shows the earlier vote, or lets the browser keep the next")
+	}
+
+	c.street.Part(c.dee.House)
+	c.street.Part(c.eli.House)
+	wantText(t, c.dee.post(ballot, "do", "vote", "option", "no"), "Not sent yet. Keep the app open.")
+	for _, h := range c.houses {
+		h.Sleep(8 * 24 * time.Hour)
+	}
+	id := c.proposal(at).ID
+	c.ana.Await("her share", func(d *desk.Desk) bool { return len(d.State.Proposals.AwaitedShares(id)) == 2 })
+	wantText(t, c.ana.get(at), "Voting closed", "5 of 5 have voted", "needs 1 more of these trustees")
+	c.lacks(c.ana.get(at), "Close voting", "Change vote")
+	wantText(t, c.ana.get("/"), "The count of")
+	wantText(t, c.ana.postExpecting(ballot, http.StatusConflict, "do", "vote", "option", "no"), "does not count")
+	c.street.Meet(c.houses...)
+	c.awaitResult(at)
+	wantText(t, c.bo.get(at), "Passed", "Yes 4", "No 1", "Counted by", "Vote on behalf of Chi This vote was counted")
+	wantText(t, c.bo.get("/records/"+c.proposal(at).Votes[0].ID.String()), "the secret vote of")
+	wantText(t, c.dee.get("/news"), "was not accepted: voting has closed")
+}
+
+func TestSecretPollsWithoutResult(t *testing.T) {
+	c := newSecretCoop(t)
+	c.street.Part(c.eli.House)
+	c.houses = c.houses[:4]
+	few, unsupported := c.start("simple", "title", "Few"), c.open("check", "title", "Alone", "secret", "yes")
+	c.start("time", "title", "Party", "day", "2031-07-04", "day", "2031-07-05")
+	c.start("check", "title", "Mood")
+	othersVote(c.people[:4], few+"/secret-ballot", "option=yes")
+	c.closeAll()
+	wantText(t, c.bo.get(few), "No result", "fewer than 5 votes", "This vote was not counted")
+	wantText(t, c.bo.get(unsupported), "no second member supported it")
+	wantText(t, c.bo.get("/news"), "ended without a result")
+	c.lacks(c.bo.get("/decisions"), "0 of 5 voted yes")
+	for _, title := range []string{"Fourth", "Fifth", "Sixth"} {
+		c.lacks(c.bo.get("/"), "running low")
+		c.start("check", "title", title)
+	}
+	wantText(t, c.bo.get("/"), "running low", "Eli")
+	wantText(t, c.bo.get(c.start("check", "title", "Seventh")), "begin yet", "waiting for Eli")
+}
+
+func TestSecretAtMeeting(t *testing.T) {
+	c := newSecretCoop(t)
+	meeting := meetingBegun(c.ana.House)
+	at, moved := c.start("simple", "title", "Van", "meeting", meeting), c.start("simple", "title", "Bike", "meeting", meeting)
+	item, minutes := strings.Replace(at, "decisions", "items", 1), "/meetings/"+meeting+"/minutes"
+	wantText(t, c.chi.get(item), "Vote in secret", "Yes –")
+	othersVote(c.people[:4], at+"/secret-ballot", "option=yes")
+	othersVote(c.people[4:], at+"/secret-ballot", "option=no")
+	c.sync()
+	c.lacks(c.ana.get(minutes), "yes0", "Elino")
+
+	later := c.ana.Does(wish.CallMeeting{
+		Title: "Next", Agenda: "Bike", Secretary: "Bo", Start: c.ana.Now().AddDate(0, 1, 0).Format("2006-01-02 15:04"),
+	})
+	c.ana.post(strings.Replace(moved, "decisions", "items", 1), "do", "postpone", "meeting", later.String())
+	if next := c.proposal(moved).Poll.Next; next == nil || c.proposal(next.ID.String()).Secret == nil {
+		t.Error("the postponed vote is not secret")
+	}
+	for _, officer := range c.people[:2] {
+		c.sync()
+		officer.post(item, "do", "close")
+	}
+	c.sync()
+	for _, h := range slices.Backward(c.houses) {
+		h.Sleep(15 * 24 * time.Hour)
+	}
+	c.awaitResult(at)
+	wantText(t, c.ana.get(minutes), "Secret ballotCounted by", "yes4", "Elisecret")
+}
+
+// TestMarksAreNotRemembered checks that neither the node nor the pages keep a hash against which to test a guess.
+func TestMarksAreNotRemembered(t *testing.T) {
+	c := newSecretCoop(t)
+	public, secret := c.open("simple", "title", "Bike"), c.start("simple", "title", "Van")
+	for at, path := range map[string]string{public: public, secret: secret + "/secret-ballot"} {
+		once := api.NewToken()
+		c.bo.post(path, "do", "vote", "option", "no", "once", once)
+		body, _ := json.Marshal(wish.CastBallot{Proposal: strings.TrimPrefix(at, "/decisions/"), Choices: []string{"no"}})
+		hash := sha256.Sum256(append([]byte{0}, body...))
+		if stored := len(c.bo.FilesWith(hash[:])) > 0; stored != (at == public) {
+			t.Errorf("%s: the hash of the command is on disk: %v", path, stored)
+		}
+		guess := func(option string) string { return pagePath(c.bo.post(path, "do", "vote", "option", option, "once", once)) }
+		if at == secret && (guess("yes") != at || guess("no") != at) {
+			t.Error("repeating the form tells a right guess from a wrong one")
+		}
+	}
+	c.sync()
+	if votes := c.proposal(secret).Votes; len(votes) != 1 || len(votes[0].Ballot.Marks) > 0 {
+		t.Errorf("got the votes %+v", votes)
+	}
+}
