@@ -17,6 +17,7 @@ import (
 func addPollCommands(t *terminal, root *cobra.Command) {
 	root.AddCommand(tallyCmd(t), amendmentCmd(t), proxyCmd(t), electionCmd(t), discussionCmd(t))
 	mustFind(root, "proposal").AddCommand(append(manageCmds(t), pollTemplateCmd(t))...)
+	mustFind(root, "proposal").AddCommand(secretCmds(t)...)
 	mustFind(root, "proposal").AddCommand(queryCmd(t, api.PollTypesR, printPollTypes, &cobra.Command{
 		Use: "types", Short: "List the types of poll",
 	}, nil))
@@ -35,6 +36,7 @@ func (f *pollFlags) add(fs *pflag.FlagSet, w *wish.OpenProposal) {
 	fs.IntVar(&w.Top, "top", 0, "the most options to approve, the highest score, or the number of dots")
 	fs.StringVar(&w.Meeting, "meeting", "", "the ID of the meeting that the poll belongs to")
 	fs.StringVar(&w.Closes, "closes", "", `when voting ends, such as "2027-01-14 18:00"`)
+	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
 	fs.StringVar(&w.Template, "template", "", "the name of a template that fills in what you leave out")
 }
 

@@ -76,6 +76,7 @@ func electionOpenCmd(t *terminal) *cobra.Command {
 	fs.IntVar(&w.Seats, "seats", 0, "how many options or people win (default: 1)")
 	fs.StringVar(&w.Until, "until", "", "the last day of the term, as YYYY-MM-DD")
 	fs.StringVar(&w.Follows, "nominations", "", "the ID of the nominations (default: the latest)")
+	fs.BoolVar(&w.Secret, "secret", false, secretFlagHelp)
 	fs.BoolVar(&everyone, "everyone", false, "draw among all members who do not opt out")
 	return c
 }

@@ -16,6 +16,8 @@ func isSimple(p api.Proposal) bool { return p.Poll == nil || p.Type == string(ta
 // pollStatus returns a proposal's status for people. Only a motion passes or is rejected.
 func pollStatus(t *terminal, p api.Proposal) string {
 	switch kind := tally.Type(p.Type); {
+	case p.Result.Sealed && p.Status == "rejected":
+		return t.tr("no result")
 	case p.Poll == nil || p.Poll.Motion || p.Status == "open" || p.Status == "withdrawn":
 		return t.word(p.Status)
 	case kind == tally.TypeCheck || kind == tally.TypeOptIn:
@@ -58,7 +60,10 @@ func printPollFacts(t *terminal, p api.Proposal) {
 		t.printFields("extended", t.tr("too few had voted by the first deadline"))
 	}
 	t.printFields("follows", t.describeLink(poll.Follows), "next poll", t.describeLink(poll.Next))
-	if p.Status == "open" && !poll.AwaitsLot {
+	if p.Secret != nil {
+		printSecrecy(t, p)
+	}
+	if r.Sealed || p.Status == "open" && !poll.AwaitsLot {
 		t.printFields("so far", formatMessage(r.Forecast))
 		return
 	}
@@ -124,7 +129,7 @@ func printTotal(t *terminal, p api.Proposal, o api.OptionTotal) {
 	if o.Number > 0 {
 		label = fmt.Sprintf("#%d %s", o.Number, o.Label)
 	}
-	var notes []string
+	notes := scoreCounts(t, p, o)
 	if o.IfNeedBe > 0 {
 		notes = append(notes, t.tr("%d if need be", o.IfNeedBe))
 	}
@@ -137,7 +142,11 @@ func printTotal(t *terminal, p api.Proposal, o api.OptionTotal) {
 	if notes != nil {
 		label += " (" + strings.Join(notes, ", ") + ")"
 	}
-	fmt.Fprintf(t.out, "  %5d  %s\n", o.Votes, line(label))
+	total := strconv.Itoa(o.Votes)
+	if p.Result.Sealed {
+		total = "?"
+	}
+	fmt.Fprintf(t.out, "  %5s  %s\n", total, line(label))
 	if o.Number > 0 {
 		for _, e := range p.Poll.Options[o.Number-1].Effects {
 			fmt.Fprintf(t.out, "         %s\n", line(t.tr("if it wins: %s", formatMessage(e.Does))))

@@ -52,7 +52,9 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 				return err
 			}
 			next := voteHint
-			if w.Type != "" {
+			if w.Secret {
+				next = supportHint
+			} else if w.Type != "" {
 				next = t.tr("cast your vote: coop vote ID %s", ballotSyntax(w.Type))
 			} else if w.Template != "" {
 				next = "coop proposal show ID"
@@ -265,9 +267,9 @@ func displayTitle(p api.Proposal) string { return cmp.Or(p.DisplayTitle, p.Title
 func votesCell(t *terminal, p api.Proposal) string {
 	r := p.Result
 	switch {
-	case !isSimple(p) && t.tty:
+	case (!isSimple(p) || r.Sealed) && t.tty:
 		return t.tr("%d of %d voted", r.Cast, r.Electorate)
-	case !isSimple(p):
+	case !isSimple(p) || r.Sealed:
 		return fmt.Sprintf("%s: %d voted of %d", p.Type, r.Cast, r.Electorate)
 	case t.tty:
 		return t.tr("%d yes, %d no of %d", r.Option("yes").Votes, r.Option("no").Votes, r.Electorate)
@@ -288,7 +290,7 @@ func votesCell(t *terminal, p api.Proposal) string {
 
 // describeTally describes a proposal's count and what it needs to pass.
 func describeTally(t *terminal, p api.Proposal) string {
-	if !isSimple(p) {
+	if !isSimple(p) || p.Result.Sealed {
 		return describeTurnout(t, p)
 	}
 	r := p.Result
@@ -387,7 +389,9 @@ func printProposal(t *terminal, p api.Proposal) {
 	printPollCount(t, p)
 	printClassResults(t, p)
 	printHearing(t, p.Hearing)
-	fmt.Fprintf(t.out, "\n%s\n", t.tr("Votes are not secret. All members can see them permanently."))
+	if fmt.Fprintln(t.out); p.Poll == nil || !p.Poll.Secret {
+		fmt.Fprintln(t.out, t.tr("Votes are not secret. All members can see them permanently."))
+	}
 	printVotes(t, p.Votes)
 	if p.Status == "open" {
 		t.printFields("not yet", joinNames(p.Silent))

@@ -77,13 +77,13 @@ func meetingPostponeCmd(t *terminal) *cobra.Command {
 }
 
 func meetingProxyVoteCmd(t *terminal) *cobra.Command {
-	return signCmd(t, &cobra.Command{
+	return declare(t, &cobra.Command{
 		Use: "vote-for PROPOSAL WHO CHOICE...", Short: "Vote separately for someone whose proxy you hold",
 	}, func(w *wish.VoteByProxy, in *inputs) {
 		in.arg(&w.Proposal, &w.Grantor)
 		in.remaining(&w.Choices, 1)
 		in.StringVar(&w.Reason, "reason", "", "their reason, which all members can read")
-	}, "proxy vote recorded")
+	}, func(ctx context.Context, w wish.VoteByProxy) error { return castProxyVote(t, ctx, w) })
 }
 
 func meetingRollCmd(t *terminal) *cobra.Command {

@@ -32,6 +32,14 @@ var taskFormats = map[desk.TaskKind]taskFormat{
 	desk.TaskRenewHelper:     {command: helperTaskCommand},
 	desk.TaskConfirmChange:   {command: helperTaskCommand},
 
+	desk.TaskSecretKeys: {command: func(api.Status, api.Task) string { return "coop proposal trustees" }},
+	desk.TaskSupport: {command: func(_ api.Status, task api.Task) string {
+		return "coop proposal support " + task.Proposal.ID.Short()
+	}},
+	desk.TaskSecretProxy: {command: func(_ api.Status, task api.Task) string {
+		return fmt.Sprintf("coop meeting vote-for %s %s -", task.Proposal.ID.Short(), task.People[0].ID.Short())
+	}},
+
 	desk.TaskRemoveDevice: {label: msg("device"), listAll: "coop device list", command: removeDeviceCommand},
 	desk.TaskPayExpense: {label: msg("to pay"), command: func(_ api.Status, task api.Task) string {
 		return fmt.Sprintf("coop ledger instalment %s --line %d", task.Budget.Proposal.Short(), task.Budget.Line)
@@ -122,7 +130,11 @@ func (t *terminal) printVoteTask(task api.Task) {
 		t.printFields("vote", fmt.Sprintf("%s  %s   %s", id, displayTitle(p), t.tr(deadlinePassed)))
 		return
 	}
-	t.printFields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s %[3]s", id, displayTitle(p), ballotSyntax(p.Type)),
+	choices := ballotSyntax(p.Type)
+	if p.Secret != nil {
+		choices = "-"
+	}
+	t.printFields("vote", fmt.Sprintf("%s  %s   coop vote %[1]s %[3]s", id, displayTitle(p), choices),
 		"warning", tellerRemovalWarning(t, p))
 }
 

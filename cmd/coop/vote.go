@@ -17,7 +17,7 @@ func voteCmd(t *terminal) *cobra.Command {
 	c := declare(t, &cobra.Command{
 		Use: "vote ID yes|no|abstain|CHOICE…", Short: "Vote, or change your vote", GroupID: "decide",
 		ValidArgsFunction: t.completeWith(completeProposals),
-		Long: `Votes on a proposal. Votes are not secret: all members can see yours permanently.
+		Long: `Votes on a proposal. Unless the ballot is secret, all members can see your vote permanently.
 You can change your vote while the proposal is open.`,
 		Example: `coop vote k3fabcde yes --reason "We need a new roof"
 coop vote k3fabcde object --reason "It costs too much"
@@ -28,7 +28,7 @@ coop vote k3fabcde Green=7 Blue=3`,
 		in.remaining(&w.Choices, 1)
 		in.StringVar(&w.Reason, "reason", "", "a short explanation of your vote")
 	}, func(ctx context.Context, w wish.CastBallot) error { return castVote(t, ctx, w) })
-	c.Long += "\n\n" + t.tr(choicesHelp)
+	c.Long += "\n\n" + t.tr(choicesHelp) + "\n\n" + t.tr(secretVoteHelp)
 	return c
 }
 
@@ -68,7 +68,11 @@ func voteCommand(p api.Proposal, w wish.CastBallot) wish.Wish {
 	return vote
 }
 
-func castVote(t *terminal, ctx context.Context, w wish.CastBallot) error {
+func castVote(t *terminal, ctx context.Context, w wish.CastBallot) (err error) {
+	typed := w.Choices
+	if w.Choices, err = readChoices(t, ctx, w.Proposal, typed); err != nil {
+		return err
+	}
 	return t.withClient(ctx, func(ctx context.Context, c *api.Client) error {
 		p, _ := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal}) // the command reports the same error
 		m, err := c.Do(ctx, voteCommand(p, w))
@@ -76,7 +80,10 @@ func castVote(t *terminal, ctx context.Context, w wish.CastBallot) error {
 			return err
 		}
 		p, unread := api.Ask(ctx, c, api.ProposalR, api.IDQ{ID: w.Proposal})
-		understood := t.list(w.Choices)
+		if p.Secret != nil {
+			return reportSecretBallot(t, m, p, typed)
+		}
+		understood := t.list(typed)
 		if i := slices.IndexFunc(p.Votes, func(v api.Vote) bool { return v.ID == m.ID }); i >= 0 {
 			understood = describeBallot(t, p.Votes[i])
 		}
