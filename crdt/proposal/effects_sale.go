@@ -57,6 +57,10 @@ func describeStorefront(_ *ledger.State, e Effect) *reason.Reason {
 		add(true, reason.New("storefront/with-decision", id))
 	}
 	add(f.Licence != "", reason.New("storefront/with-licence", f.Licence))
+	d := f.Details
+	for _, s := range []string{d.Tagline, d.Contact, d.Pickup, d.Legal, d.Privacy} {
+		add(s != "", reason.New("storefront/with-text", s))
+	}
 	return joinParts(parts)
 }
 

@@ -37,7 +37,7 @@ type topic interface {
 
 var topics = []topic{
 	dealTopic{}, correctionTopic{}, orderTopic{}, basketTopic{}, invoiceTopic{}, shelfTopic{}, shiftTopic{},
-	pollTopic{}, meetingTopic{}, joiningTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
+	pollTopic{}, meetingTopic{}, joiningTopic{}, saleTopic{}, bankTopic{}, fundTopic{}, booksTopic{},
 	allowanceTopic{}, categoryTopic{}, yearTopic{}, hoursTopic{}, attachmentTopic{},
 	helperTopic{}, menuTopic{}, hostingTopic{}, roomTopic{}, boardTopic{}, classTopic{}, upgradeTopic{},
 	secretTopic{},

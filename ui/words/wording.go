@@ -14,7 +14,7 @@ var subjects = mergeWordings(
 	dealWording, orderWording, basketWording, correctionWording, weeklyWording, supplierWording, invoiceWording,
 	orderRulesWording, shelfWording, shiftWording, pollWording, ballotWording,
 	meetingWording, joiningWording, bankWording, fundWording, booksWording, allowanceWording,
-	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording,
+	categoryWording, yearWording, hoursWording, attachmentWording, bankImportWording, saleWording,
 	helperWording, menuWording, hostingWording, reminderWording, roomWording, boardWording, classWording,
 	hearingWording, reportWording, moveinWording, uploadWording, repairWording, phoneWording, bugWording,
 )
