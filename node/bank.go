@@ -12,7 +12,7 @@ import (
 const bankMemoryName = backup.BankMemory
 
 // BankMemory returns what this computer remembers from the bank statements imported on it. It may only be called from
-// the event loop, such as in the callback of [Node.Read].
+// the event loop, such as in the callback of [Node.Read]. It first deletes what has turned out to concern customers.
 func (n *Node) BankMemory() (m reconcile.Memory, err error) {
 	stored, err := n.cfg.Store.Large(bankMemoryName)
 	if stored != nil && err == nil {
@@ -22,6 +22,14 @@ func (n *Node) BankMemory() (m reconcile.Memory, err error) {
 		err = n.saveBankMemory(m)
 	}
 	return m, err
+}
+
+// bankMemoryForBackup returns the stored value after [Node.BankMemory] has removed the customers from it.
+func (n *Node) bankMemoryForBackup(stored []byte) []byte {
+	if m, err := n.BankMemory(); stored != nil && err == nil {
+		stored, _ = json.Marshal(m) // it was decoded from JSON
+	}
+	return stored
 }
 
 func (n *Node) saveBankMemory(m reconcile.Memory) error {

@@ -199,7 +199,9 @@ func loadNode(cfg Config) (*Node, error) {
 		n.Backups = &backup.Maker{Home: cfg.Home, Store: cfg.Store, Album: n.photos.Album(), Look: n.Read, Do: n.do,
 			Stopped: n.stopped, Files: n.photos.Attachments.Album(),
 			Settings: append([]string{bankMemoryName, remindersName}, attention.Names...),
-			Trim:     map[string]func([]byte) []byte{remindersName: reminder.ForBackup}}
+			Trim: map[string]func([]byte) []byte{
+				remindersName: reminder.ForBackup, bankMemoryName: n.bankMemoryForBackup,
+			}}
 		errPhotos = n.Backups.Read()
 	}
 	return n, errors.Join(n.vigil.ReadFork(), errHandshake, errAttention, errSightings, errRefusals, errFiles,

@@ -52,7 +52,7 @@ var (
 	// addedWriters has the kinds that were added after rules version 1.
 	addedWriters = merge(
 		dealWriters, orderWriters, shopWriters, pollWriters, meetingWriters, booksWriters, allowanceWriters,
-		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters,
+		invoiceWriters, categoryWriters, yearWriters, hoursWriters, attachmentWriters, saleWriters,
 		helperWriters, menuWriters, roomWriters, classWriters, secretWriters,
 	)
 

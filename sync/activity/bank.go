@@ -63,6 +63,8 @@ func (a *Actor) bookAnything(account bank.Account) bank.BookBody {
 	switch {
 	case requested && a.chance(2):
 		line.Amount, line.Other, line.Payout = -payout.Amount, suspense, payout.ID
+	case a.paySale(&b, line):
+		return b
 	case found && a.chance(3):
 		line = unidentified.Signed(bank.Version{Other: line.Other})
 		line.Reassign = true

@@ -100,6 +100,7 @@ func checkOrders(s *coop.Acts) error {
 			return fmt.Errorf("order %s charged %d, and its receipts say %d", o.ID.Short(), o.Charged, charged)
 		}
 		for _, sold := range s.Orders.Sold(o.ID) {
+			handed[sold.Number] += s.Orders.ForCustomers(o.ID, sold.Number)
 			if !sold.Article().Weighed() && handed[sold.Number]+sold.Surplus != sold.Delivered {
 				return fmt.Errorf("order %s handed out %d of %+v", o.ID.Short(), handed[sold.Number], sold)
 			}

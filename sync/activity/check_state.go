@@ -14,7 +14,7 @@ var stateChecks = []func(*coop.Acts) error{
 	CheckMoney, checkStatements, checkRefunds, checkOrders, checkBankLines, checkShares, checkPeriods, checkCosts,
 	checkItems, checkSecrecy,
 	checkYears, CheckBoards,
-	checkInvoices, checkHours, checkOrderCosts,
+	checkInvoices, checkHours, checkOrderCosts, checkSales,
 }
 
 // CheckState returns an error if the state breaks an invariant. Unlike [Check], it makes no assumption about the

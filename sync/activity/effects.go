@@ -40,6 +40,7 @@ func Setup(people *member.State, now time.Time) []proposal.Effect {
 	for _, levy := range levies(unit) {
 		effects = append(effects, proposal.NewEffect(proposal.EffectLevy, levy))
 	}
+	effects = append(effects, storefrontSetup(people)...)
 	return append(effects, meetingSetup(people)...)
 }
 
@@ -86,6 +87,8 @@ type effect = proposal.Effect
 
 // effectWriters has a row for each kind of effect. It returns the effect without its kind, or the effect's body.
 var effectWriters = merge(helperEffectWriters, boardEffectWriters, classEffectWriters, map[string]writer{
+	proposal.EffectStorefront: storefrontEffect,
+
 	proposal.EffectMembers: func(a *Actor) any { return effect{Members: []record.ID{a.somebodyWho(isGuest).ID}} },
 	proposal.EffectArchive: func(a *Actor) any { return effect{Member: a.somebodyWho(isGuest).ID} },
 	proposal.EffectExpel:   func(a *Actor) any { return effect{Member: a.dispensable()} },

@@ -18,6 +18,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/order"
 	"coop/crdt/proposal"
+	"coop/crdt/sale"
 	"coop/crdt/shelf"
 	"coop/crdt/shift"
 	"coop/crdt/year"
@@ -70,6 +71,10 @@ var stories = [][]string{
 		bank.KindLapse, bank.KindLapse, bank.KindLapse, bank.KindConsent,
 	},
 	{shift.KindOpen, shift.KindJoin, shift.KindLeave, shift.KindJoin, shift.KindConfirm, shift.KindCancel},
+	slices.Concat(placeOrder, []string{
+		proposal.EffectStorefront, sale.KindPublish, sale.KindOpen, sale.KindOpen, bank.KindBook, bank.KindBook,
+		sale.KindReprice, order.KindClose, sale.KindClose, order.KindDeliver, order.KindSettle,
+	}),
 	meetingStory,
 	{meeting.KindCall, attachment.KindAdd, attachment.KindAdd},
 	{meeting.KindCall, meeting.KindAttend, meeting.KindAppoint, meeting.KindSign, meeting.KindSign, meeting.KindCancel},

@@ -81,6 +81,8 @@ func (c fullCoop) trade() {
 	c.do(c.ana, wish.Request{Who: "Bo", Amount: "1", Unit: "euro"})
 	c.do(c.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Oil", Price: "2", Add: "6"}}})
 	c.do(c.bo, wish.TakeFromShelf{Items: []wish.TakenItem{{Code: "Oil", Quantity: "1"}}})
+	c.decide(effects("storefront:shelf=yes,name=Corner shop"))
+	c.do(c.ana, wish.OpenSale{Items: []desk.SaleItem{{Product: "Oil", Quantity: 1}}})
 	c.do(c.ana, wish.OpenShift{Title: "Unload the van", Start: "2099-01-05 16:00", End: "18:00", Dates: 2, Every: 7})
 }
 

@@ -1,0 +1,108 @@
+package activity
+
+import (
+	"fmt"
+	"iter"
+
+	"coop/crdt/bank"
+	"coop/crdt/coop"
+	"coop/crdt/deal"
+	"coop/crdt/ledger"
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/order"
+	"coop/crdt/proposal"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+func sales(a *Actor) iter.Seq[sale.Sale] { return a.Sales.Of(record.ID{}) }
+
+func storefrontSetup(people *member.State) []effect {
+	if !people.Has(member.Storefront) {
+		return nil
+	}
+	return []effect{proposal.NewEffect(proposal.EffectStorefront, sale.Storefront{Shelf: true})}
+}
+
+func storefrontEffect(a *Actor) any {
+	f := sale.Storefront{Off: a.chance(10), Shelf: !a.chance(10), About: a.chance(2), Host: a.account()}
+	for id := range where(keys(a.Orders.Suppliers.All()), func(record.ID) bool { return !a.chance(10) }) {
+		f.Suppliers = append(f.Suppliers, id)
+	}
+	return f
+}
+
+var saleWriters = map[string]writer{
+	sale.KindEdit: rarely(func(a *Actor) any {
+		return sale.Details{Name: fmt.Sprint("Shop ", a.IntN(9)), Colour: oneOf(a, "", "#2f6b3c")}
+	}),
+	sale.KindPublish: on(listings, func(a *Actor, l listing.Listing) any {
+		return sale.PublishBody{Listings: []record.ID{l.ID}, Public: !a.chance(6)}
+	}),
+	sale.KindOpen: rarely(func(a *Actor) any {
+		g, unit := a.goods()
+		b := sale.OpenBody{Source: ledger.PartyOf(a.Int64()), Unit: unit, Amount: a.amount(), Lines: []sale.Goods{g}}
+		if a.chance(4) {
+			g, _ = a.goods()
+			b.Lines = append(b.Lines, g)
+		}
+		return b
+	}),
+	sale.KindReprice: rarely(on(sales, func(a *Actor, x sale.Sale) any {
+		return sale.RepriceBody{Sale: x.ID, Amount: a.amount()}
+	})),
+	sale.KindClose: rarely(on(sales, func(a *Actor, x sale.Sale) any {
+		return sale.CloseBody{Sale: x.ID, Cancelled: a.chance(2)}
+	})),
+}
+
+// goods returns something that may be for sale, and the unit of its price.
+func (a *Actor) goods() (g sale.Goods, unit string) {
+	if o, ok := pick(a, ordersThatAre(order.Open)(a)); ok && a.chance(2) {
+		offer, _ := pick(a, a.Orders.Offered(o))
+		return sale.Goods{Order: o.ID, Code: offer.Code, Per: offer.Per, Quantity: offer.Step}, o.Unit
+	}
+	if item, ok := pick(a, values(a.Shop.Items.All())); ok && a.chance(2) {
+		return sale.Goods{Code: item.Code, Per: item.Per, Quantity: 1}, item.Unit
+	}
+	g = sale.Goods{Per: 1, Quantity: 1}
+	g.Listing, _ = pick(a, keys(a.Sales.Public.All()))
+	if stock, _ := a.Deals.Stocks.Get(g.Listing); stock.Mode == deal.Bookable {
+		g.From = 1 + a.Int64N(10)
+		g.Until = g.From + 1 + a.Int64N(3)
+	}
+	return g, a.unit()
+}
+
+// checkSales checks that each sale was paid what the posted lines that name it add up to, and to its payee.
+func checkSales(s *coop.Acts) error {
+	paid := map[record.ID]int64{}
+	for k, versions := range s.Bank.Posted.All() {
+		if p := s.Bank.PurposeOf(k); p.ForSale() {
+			if x, _ := s.Sales.Sales.Get(p.Sale); x.Payee != versions[0].Other {
+				return fmt.Errorf("the line %+v does not go to the payee of its sale", k)
+			}
+			paid[p.Sale] += k.Amount
+		}
+	}
+	for id, x := range s.Sales.Sales.All() {
+		if x.Paid != paid[id] || x.Paid < 0 {
+			return fmt.Errorf("sale %s was paid %d, and has lines for %d", id.Short(), x.Paid, paid[id])
+		}
+	}
+	return nil
+}
+
+// paySale sometimes adds line to b as a payment or refund of a sale, and reports whether it did.
+func (a *Actor) paySale(b *bank.BookBody, line bank.LineBody) bool {
+	x, ok := pick(a, sales(a))
+	if !ok || !a.chance(3) {
+		return false
+	}
+	if line.Other = x.Payee; x.Refundable() > 0 && a.chance(2) {
+		line.Amount = -x.Refundable()
+	}
+	b.Add(line, bank.Purpose{Sale: x.ID})
+	return true
+}

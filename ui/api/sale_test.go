@@ -1,0 +1,159 @@
+package api_test
+
+import (
+	"bytes"
+	"fmt"
+	"image"
+	"image/jpeg"
+	"image/png"
+	"strings"
+	"testing"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/node/desk"
+	"coop/node/nodetest"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+type sellers struct{ ana, bo *nodetest.House }
+
+func (c sellers) do(by *nodetest.House, w wish.Wish) string {
+	defer nodetest.AwaitSame(c.ana, c.bo)
+	return by.Does(w).String()
+}
+
+func (c sellers) decide(effect string) {
+	yes := wish.Vote{Proposal: c.do(c.ana, wish.OpenProposal{Title: "Shop", Effects: []string{effect}}), Option: "yes"}
+	c.do(c.ana, yes)
+	c.do(c.bo, yes)
+}
+
+// newSellers returns bankers whose storefront sells oil at 4.00 from the shelf.
+func newSellers(t *testing.T) (c sellers, ana, bo banker) {
+	ana, bo = newBankers(t)
+	c = sellers{ana.House, bo.House}
+	c.decide("storefront:name=Oil, bread and more,shelf=yes,address=shop.example.org/")
+	c.do(c.ana, wish.StockShelf{Unit: "euro", Items: []wish.ShelfItem{{Name: "Oil", Price: "4", Add: "6"}}})
+	return c, ana, bo
+}
+
+func sellOne(product string) wish.OpenSale {
+	return wish.OpenSale{Items: []desk.SaleItem{{Product: product, Quantity: 1}}}
+}
+
+func (b banker) shows(want string, got ...any) {
+	b.t.Helper()
+	if text := strings.TrimSpace(fmt.Sprintln(got...)); text != want {
+		b.t.Errorf("got %q, want %q", text, want)
+	}
+}
+
+func (b banker) sale(id string) api.SaleA { return askBank(b, api.SaleR, api.IDQ{ID: id}) }
+
+func TestSalesAreImported(t *testing.T) {
+	t.Parallel()
+	c, ana, bo := newSellers(t)
+	var refs []string
+	for range 3 {
+		refs = append(refs, ana.sale(c.do(c.ana, sellOne("oil"))).Reference)
+	}
+	row := func(day int, amount, text string) string {
+		return fmt.Sprintf("2020-01-0%d,%s,,Zelda Quill,%s,Quill %s\n", day, amount, senderIBAN, strings.ToLower(text))
+	}
+	ana.importStatement(bo, row(2, "3.00", refs[0]), "new treasury")
+	ana.importStatement(bo, row(2, "3.00", refs[1]), "new treasury") // the same day and amount
+	both := row(2, "3.00", refs[1]) + row(2, "3.00", refs[0])
+	bo.importStatement(ana, both, "confirming treasury, confirming treasury")
+	ana.shows("partial 1.00", ana.sale(refs[0]).Payment, ana.sale(refs[1]).Due)
+	ana.importStatement(bo, both+row(3, "2.00", refs[0])+row(4, "1.00", "thanks"),
+		"known treasury, known treasury, new treasury, new treasury", api.BankChoice{Line: 4, Other: refs[1]})
+	bo.confirmAll(ana)
+	ana.shows("refund paid true", ana.sale(refs[0]).Payment, ana.sale(refs[1]).Payment, ana.hasTask(desk.TaskRefundSale))
+	stored := func() bool {
+		return nodetest.Ask(c.ana, func(*desk.Desk) bool {
+			m, _ := c.ana.BankMemory()
+			return strings.Contains(fmt.Sprint(m), "Quill") || strings.Contains(fmt.Sprint(m), senderIBAN)
+		})
+	}
+	ana.importStatement(bo, row(5, "-1.00", refs[0])+row(5, "-9.00", refs[1]), "new treasury, unmatched suspense")
+	bo.confirmAll(ana)
+	ana.shows("false", stored())
+
+	ana.importStatement(bo, row(6, "4.00", "oil"), "unmatched suspense")
+	ana.shows("true", stored())
+	entry := askBank(ana, api.BankEntriesR, api.BankEntriesQ{}).Waiting[0].ID.String()
+	c.do(c.ana, wish.AssignBankEntry{Entry: entry, Other: refs[2]})
+	bo.confirmAll(ana)
+	ana.shows("false []", stored(), askBank(ana, api.SalesR, api.SalesQ{Unpaid: true}).Sales)
+	ana.importStatement(bo, row(6, "4.00", "oil"), "known treasury")
+	ana.shows("[{category/sales Sales 12.00}]", askBank(ana, api.ReportR, api.ReportQ{Unit: "euro"}).Income.Lines)
+}
+
+func TestSaleOfABooking(t *testing.T) {
+	t.Parallel()
+	c, ana, bo := newSellers(t)
+	c.decide("levy:Fee,trade,10% euro")
+	repair := c.do(c.bo, wish.AddListing{Listing: wish.Listing{Kind: new("offer"), Title: new("Repair"), Price: new("10 euro/hour")}})
+	c.do(c.bo, wish.SetStock{Listing: repair, Mode: "bookable"})
+	mine := func() []api.Product { return askBank(bo, api.ProductsR, api.ProductsQ{Mine: true}).Products }
+	bo.shows("[]", mine())
+	c.do(c.bo, wish.PublishListings{Listings: []string{repair}})
+	from := c.bo.Now().Add(48 * time.Hour).Truncate(time.Hour)
+	item := desk.SaleItem{Product: mine()[0].Key, Quantity: 1, From: from, Until: from.Add(2 * time.Hour)}
+	id := c.do(c.bo, wish.OpenSale{Items: []desk.SaleItem{item}})
+	free := mine()[0].Free
+	bo.shows("20.00 true true", bo.sale(id).Amount, free[0].Until.Equal(from), free[1].From.Equal(item.Until))
+	for _, listing := range []string{"", repair} {
+		month := askBank(bo, api.CalendarR, api.CalendarQ{Listing: listing, Month: from.Local().Format(api.MonthLayout)})
+		bo.shows("0 1", len(month.Bookings), len(month.Sales))
+	}
+	c.do(c.ana, wish.PaySale{Sale: id})
+	if _, err := c.ana.Do(t.Context(), wish.PaySale{Sale: id}); !reason.Is(err, "sale/nothing-due") {
+		t.Errorf("entering the payment twice: %v", err)
+	}
+	bo.confirmAll(ana)
+	report := askBank(ana, api.ReportR, api.ReportQ{Unit: "euro"})
+	bo.shows("paid 2.00 18.00", bo.sale(id).Payment, report.Income.Total, report.Liabilities.Closing)
+	c.do(c.bo, wish.CloseListing{ID: repair})
+	bo.shows("[]", mine())
+}
+
+func TestSalesArePacked(t *testing.T) {
+	t.Parallel()
+	c, ana, _ := newSellers(t)
+	list := wish.SupplierFile{Supplier: "Mill", File: []byte("code,name,price\nrye,Rye,1.50 euro\n")}
+	c.do(c.ana, wish.ImportCatalogue{SupplierFile: list})
+	order := c.do(c.ana, wish.OpenOrder{SupplierFile: wish.SupplierFile{Supplier: "Mill"}, Title: "Flour"})
+	c.decide("storefront:supplier=Mill")
+	first := askBank(ana, api.ProductsR, api.ProductsQ{Page: api.Page{Limit: 1}})
+	rest := askBank(ana, api.ProductsR, api.ProductsQ{Page: api.Page{After: first.Next}})
+	ana.shows("Oil Rye", first.Products[0].Title, rest.Products[0].Title)
+	x := ana.sale(c.do(c.ana, sellOne("Rye")))
+	o := askBank(ana, api.OrderR, api.OrderQ{ID: order, Members: true})
+	ana.shows(x.Reference+" 1 0 0", o.Sales[0].Reference, o.Articles[0].Customers, o.Articles[0].Surplus, len(x.Warnings))
+	c.do(c.ana, wish.CancelOrder{Order: order})
+	ana.shows("1", len(ana.sale(x.Reference).Warnings))
+}
+
+func TestStorefrontSettings(t *testing.T) {
+	t.Parallel()
+	c, ana, _ := newSellers(t)
+	var logo bytes.Buffer
+	if err := jpeg.Encode(&logo, image.NewGray(image.Rect(0, 0, 640, 100)), nil); err != nil {
+		t.Fatal(err)
+	}
+	c.do(c.ana, wish.EditStorefront{Colour: new("#2F6B3C"), Logo: new(logo.Bytes())})
+	c.decide("storefront:off")
+	ana.shows("[]", askBank(ana, api.ProductsR, api.ProductsQ{}).Products)
+	c.decide("storefront")
+	c.decide("storefront:host=Bo,totals=yes")
+	f := askBank(ana, api.StorefrontR, api.Nothing{})
+	size, err := png.DecodeConfig(bytes.NewReader(f.Logo))
+	ana.shows("Oil, bread and more https://shop.example.org #2f6b3c Bo true true 320 <nil>",
+		f.Name, f.Address, f.Colour, f.Host.Name, f.Shelf, f.About, size.Width, err)
+	if _, err := c.ana.Do(t.Context(), wish.OpenProposal{Title: "Shop", Effects: []string{"storefront:shelf=maybe"}}); !reason.Is(err, "storefront/setting") {
+		t.Errorf("a wrong setting: %v", err)
+	}
+}
