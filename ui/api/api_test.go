@@ -751,7 +751,7 @@ func TestDoctorOnClocks(t *testing.T) {
 	}
 	says(1, "well: this computer's clock agrees with 1 device")
 	street.Part(others[0])
-	says(0, "unknown: no other device is online")
+	says(0, "unknown: no other device is connected")
 	others[0].Sleep(20*time.Minute + 30*time.Second)
 	street.Meet(ana, others[0])
 	says(1, "ill: this computer's clock differs from that of Bo by 20 minutes")
