@@ -2,6 +2,7 @@ package wish
 
 import (
 	"bytes"
+	"cmp"
 	"strings"
 
 	"coop/crdt/reason"
@@ -43,7 +44,7 @@ func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
 	if open && err == nil && bytes.Equal(record.MarshalFields(d), record.MarshalFields(f.Details)) {
 		err = reason.New("document/nothing-changed")
 	}
-	return fieldStatement(sale.KindEdit, d), err
+	return fieldStatement(sale.KindEdit, d), cmp.Or(err, sale.Storefront{Details: d}.Check())
 }
 
 func tidyDetails(d *sale.Details) {
