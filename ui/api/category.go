@@ -45,7 +45,9 @@ type (
 func (p EntryPurpose) IsReturn() bool { return p.Returns != record.ID{} }
 
 // IsStated reports whether p has more than a description and receipts.
-func (p EntryPurpose) IsStated() bool { return len(p.Categories) > 0 || p.Shares != "" || p.IsReturn() }
+func (p EntryPurpose) IsStated() bool {
+	return len(p.Categories) > 0 || p.Shares != "" || p.IsReturn() || p.Sale != nil
+}
 
 func listCategories(v *View, _ Nothing) (CategoriesA, error) {
 	return CategoriesA{v.Categories(), v.Me.Holds(member.Treasurer)}, v.State.People.Need(member.Categories)

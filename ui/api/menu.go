@@ -31,6 +31,8 @@ type (
 		Hidden   []string `json:"hidden,omitempty"`
 		TopUp    []string `json:"top_up,omitempty"`   // the units in which balances can be topped up
 		Endorses bool     `json:"endorses,omitempty"` // whether endorsements can make a guest a member now
+
+		Storefront bool `json:"storefront,omitempty"` // whether the co-op sells to the public
 	}
 )
 
@@ -57,6 +59,7 @@ func listParts(v *View, _ Nothing) (PartsA, error) {
 
 func (v *View) setup(tasks []Task) Setup {
 	out := Setup{Main: string(v.State.Menus.Choice().Job()), TopUp: v.TopUpUnits(), Endorses: v.AdmitsByEndorsement()}
+	_, out.Storefront = v.State.Sales.Storefront()
 	var kinds []string
 	for _, t := range tasks {
 		if t.About != nil {

@@ -284,7 +284,8 @@ func getOrder(v *View, q OrderQ) (OrderA, error) {
 			out.Missed = append(out.Missed, v.who(who))
 		}
 	}
-	r := orderReport{v: v, o: o, out: &out, everyone: q.Members, members: map[record.ID]*OrderMember{}}
+	r := orderReport{v: v, o: o, out: &out, everyone: q.Members, members: map[record.ID]*OrderMember{},
+		forCustomers: map[string]int64{}}
 	if o.Status == order.Settled {
 		r.addSettled()
 		out.Held = v.localize(v.UnpaidCost(o.ID))

@@ -92,11 +92,11 @@ func (o OrderA) Tab(list string) sheet.Tab {
 				number(a.Value), text(o.Unit)})
 		}
 	case "members":
-		for _, m := range o.Members {
+		for _, m := range o.ForPacking().Members {
 			addShares(m.Shares)
 		}
 	case "articles":
-		for _, p := range o.ByArticle() {
+		for _, p := range o.ForPacking().ByArticle() {
 			addShares(p.Shares)
 		}
 	case "amounts":

@@ -20,6 +20,8 @@ type orderReport struct {
 	members  map[record.ID]*OrderMember
 
 	value, net, gross, charged, owed, shared int64
+
+	forCustomers map[string]int64 // by article code, the quantity that no sale has got yet
 }
 
 func (r *orderReport) amount(n int64) string { return r.v.amount(n, r.o.Unit) }
@@ -109,6 +111,9 @@ func (r *orderReport) addTab(t order.Tab) *OrderMember {
 // addArticle appends an article and returns its index.
 func (r *orderReport) addArticle(lot order.Lot) int {
 	r.value += lot.Cost(lot.Ordered, lot.ListNet)
+	if lot.Customers > 0 {
+		r.forCustomers[lot.Code] = lot.Customers
+	}
 	r.out.Articles = append(r.out.Articles, r.describeLot(lot))
 	return len(r.out.Articles) - 1
 }
@@ -165,6 +170,7 @@ func (r *orderReport) finish() {
 		out.Members = append(out.Members, *m)
 	}
 	out.Sales = r.v.salesToPack(r.o.ID)
+	r.shareAmongCustomers()
 	byName := words.Order()
 	slices.SortFunc(out.Members, func(a, b OrderMember) int {
 		return cmp.Or(byName(a.Who.Name, b.Who.Name), a.Who.ID.Compare(b.Who.ID))

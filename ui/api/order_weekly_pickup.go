@@ -31,7 +31,7 @@ type (
 		Members  []PickupMember `json:"members"`            // sorted by name
 	}
 
-	// PickupMember is what one member collects.
+	// PickupMember is what one member collects. For a customer, who has the ID and the reference of the sale.
 	PickupMember struct {
 		Who   Who          `json:"who"`
 		Lines []PickupLine `json:"lines"` // by order
@@ -108,7 +108,7 @@ func (p *PickupA) addOrders(v *View, orders []order.Order) error {
 			return err
 		}
 		p.Orders = append(p.Orders, full.Order)
-		for _, m := range full.Members {
+		for _, m := range full.ForPacking().Members {
 			for _, s := range m.Shares {
 				lines[m.Who] = append(lines[m.Who], PickupLine{o.ID, o.Title, s, o.Unit})
 			}

@@ -38,7 +38,8 @@ type (
 	// SaleLine is one line of a sale.
 	SaleLine struct {
 		Title    string     `json:"title"`
-		Quantity string     `json:"quantity"` // pieces or kilograms
+		Quantity string     `json:"quantity"`       // pieces or kilograms
+		Gets     string     `json:"gets,omitempty"` // on a packing list, how much of that the order supplies
 		Weighed  bool       `json:"weighed"`
 		Listing  *record.ID `json:"listing,omitempty"`
 		Order    *Thing     `json:"order,omitempty"`

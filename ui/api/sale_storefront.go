@@ -102,10 +102,13 @@ func getStorefront(v *View, _ Nothing) (StorefrontA, error) {
 	return out, people.Need(member.Storefront)
 }
 
+// Sells reports whether the user is a seller of p.
+func (v *View) Sells(p desk.Product) bool {
+	return p.Payee == v.Me.ID || p.Seller == record.ID{} && v.State.People.MayBuy(v.Me)
+}
+
 func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 	all, search := desk.PublicProducts(v.State, v.Now), listing.NewQuery(q.Search, "")
-	buyer := v.State.People.MayBuy(v.Me)
-	sells := func(p desk.Product) bool { return p.Payee == v.Me.ID || buyer && p.Seller == record.ID{} }
 	page, err := newPager(q.Page, cmp.Compare[int], func(key string) (int, error) {
 		if i := slices.IndexFunc(all, func(p desk.Product) bool { return p.Key == key }); i >= 0 {
 			return i, nil
@@ -116,11 +119,11 @@ func listProducts(v *View, q ProductsQ) (out ProductsA, err error) {
 		return out, err
 	}
 	for i, p := range all {
-		if (!q.Mine || sells(p)) && search.Finds(p.Title) {
+		if (!q.Mine || v.Sells(p)) && search.Finds(p.Title) {
 			page.offer(i)
 		}
 	}
-	out.Products, out.Next = convertPage(page, func(i int) Product { return v.product(all[i], sells(all[i])) },
+	out.Products, out.Next = convertPage(page, func(i int) Product { return v.product(all[i], v.Sells(all[i])) },
 		func(Product) record.ID { return record.ID{} })
 	if out.Next != "" { // a product has a key in place of an ID
 		out.Next = out.Products[len(out.Products)-1].Key
