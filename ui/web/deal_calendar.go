@@ -17,6 +17,7 @@ type calendarPage struct {
 	Weeks    [][]calendarDay // from Monday to Sunday
 	Chosen   time.Time       // the day whose bookings are listed, or zero for the whole month
 	Bookings []api.Deal
+	Sales    []api.SaleBooking
 	More     int // number of bookings that are not listed
 }
 
@@ -47,7 +48,7 @@ func showCalendar(v *api.View, r *visit) (out pageResult, err error) {
 	if err != nil {
 		return out, err
 	}
-	p := calendarPage{Bookings: month.Bookings}
+	p := calendarPage{Bookings: month.Bookings, Sales: month.Sales}
 	if q.Listing != "" {
 		l, err := api.ListingR.Answer(v, api.IDQ{ID: q.Listing})
 		if err != nil {
@@ -56,26 +57,30 @@ func showCalendar(v *api.View, r *visit) (out pageResult, err error) {
 		p.Listing = &l
 	}
 	p.Month, _ = time.ParseInLocation(api.MonthLayout, month.Month, time.Local)
-	p.Weeks = weeksOf(p.Month, v.Now, month.Bookings)
+	p.Weeks = weeksOf(p.Month, v.Now, month)
 	if day, err := time.ParseInLocation(time.DateOnly, r.FormValue("day"), time.Local); err == nil {
-		p.Chosen, p.Bookings = day, bookingsOn(day, month.Bookings)
+		p.Chosen, p.Bookings, p.Sales = day, bookingsOn(day, month.Bookings), salesOn(day, month.Sales)
 	}
 	if p.More = max(0, len(p.Bookings)-maxCalendarRows); p.More > 0 {
 		p.Bookings = p.Bookings[:maxCalendarRows]
+	}
+	if more := len(p.Sales) - maxCalendarRows; more > 0 {
+		p.More, p.Sales = p.More+more, p.Sales[:maxCalendarRows]
 	}
 	return pageResult{file: "calendar", title: "Calendar", data: p, live: "month bookings", style: "calendar"}, nil
 }
 
 // weeksOf lays out the month that begins at first.
-func weeksOf(first, now time.Time, bookings []api.Deal) (weeks [][]calendarDay) {
+func weeksOf(first, now time.Time, month api.CalendarA) (weeks [][]calendarDay) {
 	offset := -(int(first.Weekday()) + 6) % 7 // from the first of the month back to a Monday
 	for ; first.AddDate(0, 0, offset).Before(first.AddDate(0, 1, 0)); offset += 7 {
 		var week []calendarDay
 		for i := range 7 {
 			day := first.AddDate(0, 0, offset+i)
 			week = append(week, calendarDay{
-				Time: day, InMonth: day.Month() == first.Month(), Bookings: len(bookingsOn(day, bookings)),
-				Today: day.Format(time.DateOnly) == now.Local().Format(time.DateOnly),
+				Time: day, InMonth: day.Month() == first.Month(),
+				Bookings: len(bookingsOn(day, month.Bookings)) + len(salesOn(day, month.Sales)),
+				Today:    day.Format(time.DateOnly) == now.Local().Format(time.DateOnly),
 			})
 		}
 		weeks = append(weeks, week)
@@ -87,6 +92,15 @@ func bookingsOn(day time.Time, all []api.Deal) (found []api.Deal) {
 	for _, d := range all {
 		if d.From.Before(day.AddDate(0, 0, 1)) && d.Until.After(day) {
 			found = append(found, d)
+		}
+	}
+	return found
+}
+
+func salesOn(day time.Time, all []api.SaleBooking) (found []api.SaleBooking) {
+	for _, b := range all {
+		if b.From.Before(day.AddDate(0, 0, 1)) && b.Until.After(day) {
+			found = append(found, b)
 		}
 	}
 	return found

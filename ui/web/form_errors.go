@@ -13,6 +13,7 @@ import (
 
 	"golang.org/x/net/html"
 
+	"coop/crdt/text"
 	"coop/ui/api"
 )
 
@@ -100,14 +101,16 @@ func isMalformed(field *html.Node, value string) bool {
 	return known && err != nil
 }
 
-// quotes reports whether an error, or one within it, has a value as an argument. It may give a long one by its length.
+// quotes reports whether an error, or one within it, has a value as an argument. It may give a long one by its length
+// or its beginning.
 func quotes(why api.Said, value string) bool {
-	const long = 100
+	const long, quoted = 100, 30
 	length := utf8.RuneCountInString(value)
 	return slices.ContainsFunc(why.Args, func(arg any) bool {
 		var inner api.Said
 		var number int
-		return arg == any(value) || length > long && convertArg(arg, &number) == nil && number == length ||
+		return arg == any(value) || arg == any(text.Begin(value, quoted)) ||
+			length > long && convertArg(arg, &number) == nil && number == length ||
 			convertArg(arg, &inner) == nil && quotes(inner, value)
 	})
 }

@@ -13,7 +13,7 @@ var listingSection = section{
 		{"/offers/new", showNewListing, actions{"": addListing}},
 		{"/offers/{id}", showListing, withComments(actions{
 			"close": signForm[wish.CloseListing]("id"), "reopen": signForm[wish.ReopenListing]("id"),
-			"renew": renewListing,
+			"renew": renewListing, "publish": publishListings, "unpublish": publishListings,
 		})},
 		{"/offers/{id}/edit", showEditListing, actions{"": saveListing}},
 		{"/offers/{id}/history", showHistory, nil},

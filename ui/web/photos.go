@@ -73,14 +73,15 @@ func (v *visit) addUpload(part *multipart.Part) (string, error) {
 	return f.String(), err
 }
 
-// addPhoto stores an uploaded picture as a photo and returns its name. A picture of a QR code is not stored, but kept
+// addPhoto stores an uploaded picture as a photo and returns its name. A QR code or a logo is not stored, but kept
 // in v.picture for the page that asked for it.
 func (v *visit) addPhoto(part *multipart.Part) (string, error) {
 	b, err := io.ReadAll(io.LimitReader(part, node.MaxPictureBytes+1)) // the extra byte reveals an oversized file
 	if err != nil {
 		return "", api.UnreadableRequest(err)
 	}
-	if v.backend == nil || v.URL.Path == qrSyncPath || v.URL.Path == qrCodePath || v.URL.Path == connectPath {
+	if v.backend == nil || v.URL.Path == qrSyncPath || v.URL.Path == qrCodePath || v.URL.Path == connectPath ||
+		v.URL.Path == storefrontEditPath {
 		v.picture = b
 		return "", nil
 	}

@@ -204,7 +204,9 @@ func TestMarksAreNotRemembered(t *testing.T) {
 		if stored := len(c.bo.FilesWith(hash[:])) > 0; stored != (at == public) {
 			t.Errorf("%s: the hash of the command is on disk: %v", path, stored)
 		}
-		guess := func(option string) string { return pagePath(c.bo.post(path, "do", "vote", "option", option, "once", once)) }
+		guess := func(option string) string {
+			return pagePath(c.bo.post(path, "do", "vote", "option", option, "once", once))
+		}
 		if at == secret && (guess("yes") != at || guess("no") != at) {
 			t.Error("repeating the form tells a right guess from a wrong one")
 		}

@@ -58,7 +58,7 @@ var sections = []section{
 	fundSection, allowanceSection, moveinSection, uploadSection,
 	categorySection, booksSection, yearSection, hoursSection, attachmentSection,
 	helperSection, hostingSection, reminderSection, roomSection, boardSection, classSection,
-	rulesSection,
+	saleSection, rulesSection,
 }
 
 // declarations holds what all sections declare. Code that a section refers to must not use [declared], because that

@@ -1,0 +1,61 @@
+package web
+
+import (
+	"coop/crdt/ledger"
+	"coop/node/desk"
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+// salesPage has a page of all sales.
+type salesPage struct {
+	api.SalesA
+	Show string // open, unpaid, or "" for all
+}
+
+func showSales(v *api.View, r *visit) (out pageResult, err error) {
+	d := salesPage{Show: r.URL.Query().Get("show")}
+	d.SalesA, err = api.SalesR.Answer(v, api.SalesQ{
+		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.URL.Query().Get("after")},
+	})
+	return pageResult{file: "sales", title: "Customer orders", data: d, live: "sales"}, err
+}
+
+// salePage shows a sale.
+type salePage struct {
+	api.SaleA
+	Accounts []api.Who // the bank and cash accounts in its currency
+	CashBox  string    // the ID of the account that is chosen at first
+	Today    string
+}
+
+func showSale(v *api.View, r *visit) (out pageResult, err error) {
+	d := salePage{Today: localDay(v)}
+	if d.SaleA, err = api.SaleR.Answer(v, api.IDQ{ID: r.PathValue("id")}); err != nil {
+		return out, err
+	}
+	for _, a := range desk.BankAccounts(v.State) {
+		if a.Unit != d.Unit {
+			continue
+		}
+		if d.Accounts = append(d.Accounts, api.Who{ID: a.ID, Name: a.Name}); a.Kind == ledger.OwnerCash {
+			d.CashBox = a.ID.String()
+		}
+	}
+	return pageResult{file: "sale", title: "Sale", data: d, live: "sale", style: "sales"}, nil
+}
+
+func closeSale(v *visit) (string, error) {
+	return v.sign(wish.CloseSale{Sale: v.PathValue("id"), Cancel: v.typed("do") == "cancel"})
+}
+
+func repriceSale(v *visit) (string, error) {
+	return v.sign(wish.RepriceSale{Sale: v.PathValue("id"), Amount: v.typed("total")})
+}
+
+func paySale(v *visit) (string, error) {
+	return v.sign(wish.PaySale{
+		Sale: v.PathValue("id"), Account: v.typed("account"), Amount: v.typed("amount"), Date: v.typed("day"),
+		Refund: v.typed("do") == "refund",
+	})
+}
