@@ -147,6 +147,10 @@ func printCalendar(t *terminal, out api.CalendarA) {
 			t.id(d.ID.String()), starts, ends, line(d.Title), strconv.FormatInt(d.Count, 10), line(d.Recipient.Name),
 		})
 	}
+	for _, b := range out.Sales {
+		starts, ends := formatBooking(t, api.Deal{From: b.From, Until: b.Until})
+		rows = append(rows, []string{t.id(b.Sale.String()), starts, ends, line(b.Title), b.Quantity, b.Reference})
+	}
 	t.printTable([]string{"ID", "STARTS", "ENDS", "TITLE", "QUANTITY", "RECIPIENT"}, rows)
 	t.note(pluralize(len(rows), "%d booking in %s", "%d bookings in %s"), len(rows), out.Month)
 }

@@ -113,7 +113,7 @@ Join a co-op:    coop join - --as Bo`,
 		addMeetingCommands, addJoiningCommands, addBankCommands, addFundCommands, addBooksCommands,
 		addAllowanceCommands, addReportCommands, addMoveinCommands, addPhoneCommands,
 		addCategoryCommands, addYearCommands, addHoursCommands, addAttachmentCommands,
-		addHelperCommands, addMenuCommands, addHostingCommands,
+		addHelperCommands, addMenuCommands, addHostingCommands, addSaleCommands,
 		addReminderCommands, addRoomCommands, addBoardCommands, addClassCommands,
 	} {
 		add(t, root)

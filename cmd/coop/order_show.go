@@ -72,12 +72,12 @@ func printOrderList(t *terminal, o api.OrderA, list string) {
 	case "amounts":
 		printOrderAmounts(t, o)
 	case "members":
-		for _, m := range o.Members {
+		for _, m := range o.ForPacking().Members {
 			shares = append(shares, m.Shares...)
 		}
 		printOrderShares(t, shares, o.Unit)
 	case "articles":
-		for _, p := range o.ByArticle() {
+		for _, p := range o.ForPacking().ByArticle() {
 			shares = append(shares, p.Shares...)
 		}
 		printOrderShares(t, shares, o.Unit)
