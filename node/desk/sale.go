@@ -82,7 +82,15 @@ func (d *Desk) fallsShort(o order.Order, l sale.Line) bool {
 		lot := d.State.Orders.Demand(o).Lots[l.Article]
 		return lot.Delivered < lot.Promised
 	}
-	return o.Status != order.Settled || d.State.Orders.ForCustomers(o.ID, l.Article) < l.Goods.Quantity
+	left := d.State.Orders.ForCustomers(o.ID, l.Article)
+	for _, x := range latestSales(d.State.Sales.Of(o.ID)) {
+		for _, other := range x.Lines {
+			if x.Status != sale.Cancelled && other.Goods.Order == o.ID && other.Article == l.Article {
+				left -= other.Goods.Quantity
+			}
+		}
+	}
+	return o.Status != order.Settled || left < 0
 }
 
 func latestSales(all iter.Seq[sale.Sale]) (latest []sale.Sale) {

@@ -101,10 +101,11 @@ func FuzzEffect(f *testing.F) {
 	}
 	f.Add("board:Board,3+Workers=2,24,budget+fund,5,50 euro,600")
 	f.Add("class:Users,voting,2,50 euro,80")
+	f.Add("storefront:name=a, b,shelf=yes,supplier=none,host=Ana")
 	f.Fuzz(func(t *testing.T, typed string) {
 		_, ana := found(t)
 		terms, err := wish.OpenProposal{Effects: []string{typed}}.Terms(ana.desk())
-		if err == nil && (len(terms.Effects) != 1 || !strings.HasPrefix(typed, terms.Effects[0].Kind+":")) {
+		if err == nil && (len(terms.Effects) != 1 || !strings.HasPrefix(typed+":", terms.Effects[0].Kind+":")) {
 			t.Errorf("%q was read as %+v", typed, terms.Effects)
 		}
 	})

@@ -102,6 +102,9 @@ func costRow(v *View, reviewers allowance.Reviewers, c allowance.Cost) Cost {
 		MayApprove: c.Status != allowance.Approved && reviewers.MayApprove(c, v.Me.ID),
 		MayDecline: reviewers.MayDecline(c, v.Me.ID),
 	}
+	if c.To == (record.ID{}) { // the customer of a sale has no name
+		out.To = Who{}
+	}
 	if c.Reviewer != (record.ID{}) {
 		out.Reviewer = new(v.who(c.Reviewer))
 	}
