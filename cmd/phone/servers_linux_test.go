@@ -156,12 +156,15 @@ func newShopWithRules(t testing.TB, rules int64) *shop {
 	}
 	s := &shop{t: t, host: h, dir: dir}
 	s.start()
-	t.Cleanup(func() {
-		if s.Instance != nil {
-			s.Close()
-		}
-	})
+	t.Cleanup(s.stop)
 	return s
+}
+
+func (s *shop) stop() {
+	if s.Instance != nil {
+		s.Close()
+		s.Instance = nil
+	}
 }
 
 func (s *shop) start() {
