@@ -96,6 +96,9 @@ var orderWriters = merge(correctionWriters, map[string]writer{
 	order.KindExpire: rarely(on(activeOrders, deadlineBody)),
 	order.KindCancel: rarely(rarely(nameOrder)),
 	order.KindDeliver: on(ordersThatAre(order.Closed, order.Delivered), func(a *Actor, o order.Order) any {
+		if late := !a.Varied && o.Status == order.Closed && o.ID[0]%3 == 0; late && !a.chance(10) {
+			return nil // members then get to release their baskets
+		}
 		b := order.DeliverBody{Order: o.ID, Arrivals: []order.Arrival{{Article: 1, Quantity: a.Int64N(12), Net: 30}}}
 		if b.Amend = a.varies(2); a.varies(4) {
 			b.Arrivals[0].Net = 100 * a.amount() // far more than members agreed to pay
