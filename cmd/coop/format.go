@@ -22,6 +22,9 @@ var screenWords = map[string]string{
 	"waiting":  msg("waiting"),
 	"declined": msg("declined"),
 
+	// Sales.
+	"completed": msg("completed"),
+
 	// Parts, and what is coming up.
 	"main": msg("main job"), "shown": msg("shown"), "closes": msg("closes"),
 	"pickup": msg("pickup"), "shift": msg("shift"), "booking": msg("booking"), "meeting": msg("meeting"),

@@ -70,13 +70,12 @@ func printStorefront(t *terminal, f api.StorefrontA) {
 		t.note("There is no storefront. To propose one: coop proposal open --title Storefront --effect storefront")
 		return
 	}
-	// The labels are the names of the effect's settings.
 	t.printFields("name", f.Name, "tagline", f.Tagline, "address", f.Address, "colour", f.Colour,
 		"language", f.Language, "contact", f.Contact, "pickup", f.Pickup, "legal", f.Legal, "privacy", f.Privacy)
 	if f.Host != nil {
 		t.printFields("host", f.Host.Name)
 	}
-	shown := map[bool]string{true: "yes", false: "no"}
+	shown := map[bool]string{true: t.word("yes"), false: t.word("no")}
 	t.printFields("shelf", shown[f.Shelf], "about", shown[f.About], "bylaws", shown[f.Bylaws],
 		"totals", shown[f.Totals], "licence", f.Licence)
 	for _, s := range f.Suppliers {
