@@ -49,7 +49,8 @@ func (v *visit) chosenItems() (items []desk.SaleItem, err error) {
 			if !v.chose(p) {
 				continue
 			}
-			item, err := wish.ReadSaleItem(p, v.typed("n:"+p.Key), v.typed("from:"+p.Key), v.typed("until:"+p.Key), at.Now)
+			from, until := v.typed("from:"+p.Key), v.typed("until:"+p.Key)
+			item, err := wish.ReadSaleItem(p, v.typed("n:"+p.Key), from, until, at.Now)
 			if err != nil {
 				return err
 			}
