@@ -10,7 +10,7 @@ import (
 	"coop/crdt/listing"
 	"coop/crdt/text"
 	"coop/ui/api"
-	"coop/ui/web/internal/markdown"
+	"coop/ui/internal/markdown"
 )
 
 const (

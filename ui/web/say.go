@@ -14,7 +14,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/ui/api"
-	"coop/ui/web/internal/markdown"
+	"coop/ui/internal/markdown"
 	"coop/ui/words"
 )
 
