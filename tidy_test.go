@@ -114,8 +114,9 @@ var layers = map[string][]string{
 	"node/nodetest/machine":           {},
 	"ui/words":                        {"crdt/amount", "crdt/reason", "crdt/record"},
 	"ui/api":                          {"node/reminder", "node/movein", "node/report", "node/charset", "node/reconcile", "node/sheet", "node/statement", "node/format0", "sync/replica", "node/files", "ui/words", "node", "node/backup", "node/courier", "node/desk", "node/once", "node/past", "node/wish", "crdt/"},
-	"ui/web":                          {"node/reminder", "ui/internal/markdown", "node/movein", "node/charset", "node/pricelist", "node/sheet", "node/statement", "node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
+	"ui/web":                          {"node/reminder", "ui/internal/markdown", "ui/storefront", "node/movein", "node/charset", "node/pricelist", "node/sheet", "node/statement", "node/carry", "node/past", "ui/api", "ui/words", "node", "node/desk", "node/picture", "node/start", "node/wish", "crdt/"},
 	"ui/internal/markdown":            {},
+	"ui/storefront":                   {"ui/api", "ui/internal/markdown", "ui/words", "node/desk", "node/files", "crdt/"},
 	"ui/web/fetch":                    {},
 	"ui/apiv1":                        {"ui/api", "ui/words", "node/wish", "crdt/reason", "crdt/record"},
 	"cmd/compat":                      {},
@@ -124,7 +125,7 @@ var layers = map[string][]string{
 	"cmd/internal/desktop":            {"node/keys", "crdt/reason"},
 	"cmd/internal/host": {
 		"cmd/internal/apphost", "cmd/internal/hosting",
-		"cmd/internal/remind", "node/push", "sync/replica",
+		"cmd/internal/remind", "node/push", "sync/replica", "ui/storefront",
 		"cmd/internal/desktop", "ui/api", "ui/apiv1", "ui/web", "ui/words", "node", "node/carry", "node/desk", "node/format0",
 		"node/keys", "node/oracle", "node/start", "node/store", "node/wish", "sync/p2p", "crdt/",
 	},
@@ -147,7 +148,7 @@ var layers = map[string][]string{
 		"node/movein",
 		"node/charset", "node/pricelist", "node/sheet", "node/statement",
 		"cmd/coop/locale", "cmd/internal/desktop", "cmd/internal/host",
-		"node/carry", "node/format0", "node/past", "ui/apiv1", "ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
+		"node/carry", "node/format0", "node/past", "ui/storefront", "ui/apiv1", "ui/api", "ui/web", "ui/words", "node", "node/backup", "node/desk", "node/keys", "node/oracle", "node/start", "node/store",
 		"node/files", "node/wish", "sync/p2p", "crdt/",
 	},
 

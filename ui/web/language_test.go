@@ -51,13 +51,13 @@ func sentences(t *testing.T) map[string]string {
 	for month := range 12 {
 		said[time.Month(month+1).String()] = "a month"
 	}
-	for _, folder := range []string{"pages", "pages/shared"} {
+	for _, folder := range []string{"pages", "pages/shared", "../storefront/pages"} {
 		files, _ := filepath.Glob(folder + "/*.html")
 		for _, path := range files {
 			addTemplateSentences(t, path, said)
 		}
 	}
-	for _, folder := range []string{".", "../api", "../words"} {
+	for _, folder := range []string{".", "../api", "../storefront", "../words"} {
 		files, _ := filepath.Glob(folder + "/*.go")
 		for _, path := range files {
 			if !strings.HasSuffix(path, "_test.go") {

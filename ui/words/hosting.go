@@ -17,6 +17,15 @@ var hostingWording = wording{
 			Hint:   "choose a shorter one, so that it fits into invitations",
 			Status: Usage,
 		},
+		"host/storefront-name": {
+			Text:   "the storefront needs a domain name of its own, without a port",
+			Hint:   "use a name such as shop.{0}",
+			Status: Usage,
+		},
+		"site/other-file": {
+			Text: "{0} already exists and is not part of the storefront",
+			Hint: "move that file, or choose an empty folder",
+		},
 		"host/unknown": {
 			Text: "the name {0} was not found",
 			Hint: "check its spelling, its DNS record and your internet connection. A new record can take an " +

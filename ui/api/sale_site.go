@@ -1,0 +1,212 @@
+package api
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"time"
+
+	"coop/crdt/listing"
+	"coop/crdt/member"
+	"coop/crdt/proposal"
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/desk"
+	"coop/ui/words"
+)
+
+// PublicSiteR is the only source of the public pages. Its response must never name a member or a record.
+var PublicSiteR = query(getPublicSite, Route[Nothing, PublicSiteA]{Path: "storefront/site",
+	Does: "get everything that the storefront shows to the public"})
+
+type (
+	// PublicSiteA is the confirmed content of the storefront, worded in the storefront's language.
+	PublicSiteA struct {
+		Address  string          `json:"address,omitempty"`
+		Hosted   bool            `json:"hosted"` // whether a host takes customers' requests
+		Language string          `json:"language"`
+		TimeZone string          `json:"time_zone"`
+		Name     string          `json:"name"`
+		Tagline  string          `json:"tagline,omitempty"`
+		Colour   string          `json:"colour,omitempty"`
+		Logo     []byte          `json:"logo,omitempty"` // a PNG
+		Contact  string          `json:"contact,omitempty"`
+		Pickup   string          `json:"pickup,omitempty"`
+		Legal    string          `json:"legal,omitempty"`
+		Privacy  string          `json:"privacy,omitempty"`
+		Products []PublicProduct `json:"products"` // by category and title
+		About    *PublicAbout    `json:"about,omitempty"`
+	}
+
+	// PublicProduct is a product as customers see it. Quantities are pieces or, for weighed goods, grams.
+	PublicProduct struct {
+		Key      string     `json:"key"`
+		Title    string     `json:"title"`
+		Category string     `json:"category,omitempty"`
+		Text     string     `json:"text,omitempty"` // Markdown
+		Photos   []Photo    `json:"photos,omitempty"`
+		Label    string     `json:"label"`           // the price in words
+		Price    string     `json:"price,omitempty"` // for a piece or a kilogram; absent if the seller states it
+		Unit     string     `json:"unit"`
+		Weighed  bool       `json:"weighed"`
+		Step     int64      `json:"step"`
+		Stock    *int64     `json:"stock,omitempty"` // absent if it is not counted
+		Bookable bool       `json:"bookable"`
+		Free     []FreeTime `json:"free,omitempty"`
+		ClosesAt time.Time  `json:"closes_at,omitzero"`
+		Pickup   time.Time  `json:"pickup,omitzero"`
+	}
+
+	// PublicAbout is what the members chose to publish about the co-op.
+	PublicAbout struct {
+		Purpose   string           `json:"purpose,omitempty"` // Markdown
+		Bylaws    []PublicClause   `json:"bylaws,omitempty"`
+		Decisions []PublicDecision `json:"decisions,omitempty"` // latest first
+		Years     []PublicYear     `json:"years,omitempty"`     // those that have ended, latest first
+		Licence   string           `json:"licence,omitempty"`
+	}
+
+	// PublicClause is a bylaw in words.
+	PublicClause struct {
+		Label string `json:"label"`
+		Value string `json:"value"`
+	}
+
+	// PublicDecision is a proposal that was voted on, without its author, voters and effects.
+	PublicDecision struct {
+		Title  string    `json:"title"`
+		Text   string    `json:"text,omitempty"` // Markdown
+		Opened time.Time `json:"opened"`
+		Passed bool      `json:"passed"`
+	}
+
+	// PublicYear has the totals of a financial year, in words.
+	PublicYear struct {
+		Name     string `json:"name"`
+		Final    bool   `json:"final"`
+		Income   string `json:"income"`
+		Spending string `json:"spending"`
+		Surplus  string `json:"surplus"`
+	}
+)
+
+// Words returns the storefront's language, or English if Coop has no translation for it.
+func (a PublicSiteA) Words() *words.Language {
+	all := words.Languages()
+	return all[max(0, slices.IndexFunc(all, func(l *words.Language) bool { return l.Tag == a.Language }))]
+}
+
+func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
+	front, open := v.State.Minuted.Sales.Storefront()
+	if !open {
+		return out, reason.New("storefront/none")
+	}
+	d, people := front.Details, v.State.Minuted.People
+	out = PublicSiteA{
+		Address: front.Address, Hosted: front.Host != record.ID{}, Language: d.Language,
+		TimeZone: cmp.Or(people.Bylaws.Text(member.TimeZone), "UTC"), Name: cmp.Or(d.Name, people.Name),
+		Tagline: d.Tagline, Colour: d.Colour, Logo: d.Logo, Contact: d.Contact, Pickup: d.Pickup, Legal: d.Legal,
+		Privacy: d.Privacy, Products: []PublicProduct{},
+	}
+	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
+	out.Language = v.language.Tag
+	for _, p := range desk.PublicProducts(v.State, v.Now) {
+		out.Products = append(out.Products, v.publicProduct(p))
+	}
+	if front.About {
+		out.About, err = v.publicAbout(front)
+	}
+	return out, err
+}
+
+func (v *View) publicProduct(p desk.Product) PublicProduct {
+	l := v.speaker.Language
+	out := PublicProduct{
+		Key: p.Key, Title: p.Title, Category: p.Category, Text: p.Text, Photos: v.photos(p.Photos), Unit: p.Price.Unit,
+		Weighed: p.Weighed, Step: max(1, p.Step), Bookable: p.Bookable, ClosesAt: p.ClosesAt, Pickup: p.Pickup,
+	}
+	if p.Weighed {
+		p.Measure = "kg"
+	}
+	switch {
+	case p.Priced:
+		out.Price = v.amount(p.Price.N, p.Price.Unit)
+		out.Label = l.FormatPrice(out.Price, "", out.Unit, p.Measure)
+	case p.Asked.From != "":
+		out.Label = l.FormatPrice(p.Asked.From, p.Asked.To, p.Asked.Unit, p.Asked.Per)
+	case p.Asked.Kind == listing.PriceText:
+		out.Label = p.Asked.Text
+	default:
+		out.Label = l.Say("Price on request")
+	}
+	if p.Counted {
+		out.Stock = new(p.Stock)
+	}
+	for _, free := range p.Free {
+		out.Free = append(out.Free, FreeTime(free))
+	}
+	return out
+}
+
+func (v *View) publicAbout(front sale.Storefront) (out *PublicAbout, err error) {
+	out = &PublicAbout{Purpose: v.State.Minuted.People.Bylaws.Text(member.Purpose), Licence: front.Licence}
+	if front.Bylaws {
+		out.Bylaws = v.publicBylaws()
+	}
+	for _, id := range front.Decisions {
+		p, _ := v.State.Minuted.Proposals.Proposals.Get(id)
+		voted := p.Status == proposal.StatusPassed || p.Status == proposal.StatusRejected
+		if voted && !v.State.Hidden.Has(id) && !v.State.Erasures.Has(id) {
+			text, _ := desk.TextOf(v.Coop, p) // an erased text leaves the title
+			out.Decisions = append(out.Decisions,
+				PublicDecision{p.Title, text, time.UnixMilli(p.Opened), p.Status == proposal.StatusPassed})
+		}
+	}
+	slices.SortStableFunc(out.Decisions, func(a, b PublicDecision) int { return b.Opened.Compare(a.Opened) })
+	if front.Totals && v.accountingUnit() != "" {
+		out.Years, err = v.publicYears()
+	}
+	return out, err
+}
+
+// publicBylaws returns the rules for voting, and the clauses in which the co-op chooses between fixed options. Amounts
+// and the addresses of its computers stay private.
+func (v *View) publicBylaws() []PublicClause {
+	l, people := v.speaker.Language, v.State.Minuted.People
+	number := func(name string) string { return strconv.FormatInt(people.Bylaws.Number(name), 10) }
+	all := []PublicClause{
+		{l.Say("Minimum turnout for polls"), l.Say("{0}% of members", number(member.Quorum))},
+		{l.Say("Days to vote in a poll"), number(member.PollDays)},
+		{l.Say("Days to vote on other proposals"), number(member.ProposalDays)},
+	}
+	for _, c := range member.ClausesIn(people.Rules) {
+		if c.Kind != member.ClauseChoice {
+			continue
+		}
+		for _, choice := range c.Added.Choices {
+			if choice.Value == people.Bylaws.Text(c.Name) {
+				all = append(all, PublicClause{v.speaker.Text(*c.Added.Label), v.speaker.Text(*choice.Label)})
+			}
+		}
+	}
+	return all
+}
+
+func (v *View) publicYears() (all []PublicYear, err error) {
+	years, err := listYears(v, Nothing{})
+	for _, y := range years.Years {
+		if !y.Ended {
+			continue
+		}
+		r, err := YearReportR.Answer(v, YearReportQ{Year: y.Name})
+		if err != nil {
+			return nil, err
+		}
+		format := func(n string) string { return v.speaker.Language.FormatAmount(n, r.Unit) }
+		all = append(all, PublicYear{
+			y.Name, y.Status == "final", format(r.Income.Amount), format(r.Spending.Amount), format(r.Surplus.Amount),
+		})
+	}
+	return all, err
+}

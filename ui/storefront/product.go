@@ -1,0 +1,50 @@
+package storefront
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+
+	"coop/crdt/record"
+	"coop/ui/api"
+)
+
+type product struct {
+	api.PublicProduct
+	Pictures []picture
+}
+
+// picture is a photo with the names of its files.
+type picture struct {
+	Small, Large  string
+	Width, Height int
+}
+
+// newProduct adds the files for those of a product's photos that have arrived.
+func (s *Site) newProduct(public api.PublicProduct, photos Photos) *product {
+	add := func(id record.ID) string {
+		name := "photo-" + shortHash(id.String()) + ".jpg"
+		s.files[name] = func() ([]byte, error) { return photos(id) }
+		return name
+	}
+	p := &product{PublicProduct: public}
+	for _, photo := range public.Photos {
+		if !photo.LargeHere {
+			photo.Large = photo.Small
+		}
+		if photo.SmallHere {
+			p.Pictures = append(p.Pictures, picture{add(photo.Small), add(photo.Large), photo.Width, photo.Height})
+		}
+	}
+	return p
+}
+
+func (p *product) File() string { return "product-" + p.Key + ".html" }
+
+func (p *product) SoldOut() bool {
+	return p.Stock != nil && *p.Stock < p.Step || p.Bookable && len(p.Free) == 0
+}
+
+func shortHash(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return hex.EncodeToString(sum[:8])
+}

@@ -1,0 +1,179 @@
+// Package storefront renders a co-op's public website and reads its order form.
+//
+// Its only input is an [api.PublicSiteA], so a page cannot show anything else of the co-op's records. Pages have no
+// scripts, and their links are relative.
+package storefront
+
+import (
+	"bytes"
+	"embed"
+	"fmt"
+	"html/template"
+	"slices"
+	"sync"
+	"time"
+
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/words"
+)
+
+// productsPerPage is small enough for one sale to hold a whole page.
+const productsPerPage = 48
+
+//go:embed pages
+var sources embed.FS
+
+// Photos returns the JPEG for one size of a photo.
+type Photos func(record.ID) ([]byte, error)
+
+// Site is one version of the website. It renders each page on first use, and is safe for concurrent use.
+type Site struct {
+	content   api.PublicSiteA
+	language  *words.Language
+	zone      *time.Location
+	templates *template.Template
+	action    string // where forms post, or "" if there are none
+	preview   bool
+
+	products   map[string]*product
+	categories []link
+	files      map[string]func() ([]byte, error)
+	indexed    []string // the pages for the sitemap
+}
+
+type link struct{ File, Title string }
+
+// page is the argument of a template.
+type page struct {
+	link
+	Shop       *api.PublicSiteA
+	Categories []link
+	Action     string
+	Preview    bool
+	Unlisted   bool // whether search engines should skip it
+
+	Lines          []line
+	Previous, Next string
+	Text           string // Markdown
+	Form           form
+}
+
+// New returns the site for any web server. Its forms post to the storefront's address, if that has a host.
+func New(content api.PublicSiteA, photos Photos) *Site {
+	s := &Site{
+		content: content, language: content.Words(), zone: time.UTC,
+		products: map[string]*product{}, files: map[string]func() ([]byte, error){},
+	}
+	if zone, err := time.LoadLocation(content.TimeZone); err == nil {
+		s.zone = zone
+	}
+	if content.Hosted && content.Address != "" {
+		s.action = s.url(orderFile)
+	}
+	s.templates = template.Must(template.New("").Funcs(s.funcs()).ParseFS(sources, "pages/*.html"))
+	s.addProducts(photos)
+	s.addNotices()
+	s.addMetadata()
+	s.files["style.css"] = sync.OnceValues(s.style)
+	if len(content.Logo) > 0 {
+		s.files["logo.png"] = func() ([]byte, error) { return content.Logo, nil }
+	}
+	return s
+}
+
+// Preview returns the site with forms that cannot be sent.
+func Preview(content api.PublicSiteA, photos Photos) *Site {
+	s := New(content, photos)
+	s.preview = true
+	return s
+}
+
+func (s *Site) addProducts(photos Photos) {
+	var all []line
+	byCategory := map[link][]line{}
+	for _, public := range s.content.Products {
+		l := line{product: s.newProduct(public, photos)}
+		s.products[l.Key], all = l.product, append(all, l)
+		if l.Category != "" {
+			c := link{"category-" + shortHash(l.Category) + ".html", l.Category}
+			if byCategory[c] = append(byCategory[c], l); len(byCategory[c]) == 1 {
+				s.categories = append(s.categories, c)
+			}
+		}
+		if !l.Weighed {
+			l.Quantity = fmt.Sprint(l.Step)
+		}
+		s.addPage("product", page{link: link{l.File(), l.Title}, Lines: []line{l}})
+	}
+	s.addCatalogue(link{File: indexFile}, all)
+	for _, c := range s.categories {
+		s.addCatalogue(c, byCategory[c])
+	}
+}
+
+// addCatalogue adds a list of products, on as many pages as it needs.
+func (s *Site) addCatalogue(first link, lines []line) {
+	p := page{link: first}
+	for number := 2; p.File != ""; number++ {
+		p.Lines = slices.Clip(lines[:min(len(lines), productsPerPage)])
+		if lines = lines[len(p.Lines):]; len(lines) > 0 {
+			p.Next = fmt.Sprintf("page-%d-%s", number, first.File)
+		}
+		s.addPage("catalogue", p)
+		p = page{link: link{p.Next, first.Title}, Previous: p.File}
+	}
+}
+
+func (s *Site) addNotices() {
+	l, c := s.language, s.content
+	for _, p := range []page{
+		{link: link{"legal.html", l.Say("Legal notice")}, Text: c.Legal},
+		{link: link{"privacy.html", l.Say("Privacy notice")}, Text: c.Privacy},
+		{link: link{thanksFile, l.Say("Thank you for your order")}, Unlisted: true,
+			Text: l.Say("We will reply with the total and how to pay. Nothing is reserved until then.")},
+		{link: link{missingFile, l.Say("Page not found")}, Unlisted: true,
+			Text: l.Say("This product may no longer be available.")},
+	} {
+		if p.Text != "" {
+			s.addPage("notice", p)
+		}
+	}
+	if c.About != nil {
+		s.addPage("about", page{link: link{aboutFile, l.Say("About our co-op")}})
+	}
+}
+
+func (s *Site) addPage(name string, p page) {
+	s.files[p.File] = sync.OnceValues(func() ([]byte, error) { return s.render(name, p) })
+	if !p.Unlisted {
+		s.indexed = append(s.indexed, p.File)
+	}
+}
+
+func (s *Site) render(name string, p page) ([]byte, error) {
+	p.Shop, p.Categories, p.Action, p.Preview = &s.content, s.categories, s.action, s.preview
+	var b bytes.Buffer
+	err := s.templates.ExecuteTemplate(&b, name+".html", p)
+	return bytes.Clone(b.Bytes()), err
+}
+
+// The files that the code refers to.
+const (
+	indexFile   = "index.html"
+	aboutFile   = "about.html"
+	thanksFile  = "thanks.html"
+	missingFile = "404.html"
+	orderFile   = "order"
+)
+
+// url returns the address of a file, which is relative if the storefront has none.
+func (s *Site) url(file string) string {
+	switch {
+	case s.content.Address == "":
+		return file
+	case file == indexFile:
+		file = ""
+	}
+	return s.content.Address + "/" + file
+}
