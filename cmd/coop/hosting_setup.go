@@ -39,6 +39,7 @@ type hostFlags struct {
 	port                             uint16
 	user                             string
 	app, noService, setUpOnly, again bool
+	storefront                       bool
 }
 
 func hostCmd(t *terminal) *cobra.Command {
@@ -59,6 +60,8 @@ func hostCmd(t *terminal) *cobra.Command {
 	fs := c.Flags()
 	fs.BoolVar(&f.app, "app", false, "also serve the phone app (this computer could then take phones' keys)")
 	fs.StringVar(&f.App, "files", "", "the folder with the app (default: the one installed with this program)")
+	fs.BoolVar(&f.storefront, "storefront", false, "also serve the public storefront")
+	fs.StringVar(&f.Storefront, "storefront-name", "", "the storefront's domain name (default: shop.NAME)")
 	fs.BoolVar(&f.Router, "router", false, "ask your router to forward the ports, by UPnP or NAT-PMP")
 	fs.Uint16Var(&f.port, "port", hosting.DefaultPort, "the TCP and UDP port for members' devices, besides 443")
 	fs.StringVar(&f.Email, "email", "", "a contact address for the certificate authority")
@@ -83,6 +86,11 @@ func (f *hostFlags) resolve(name string) (err error) {
 	}
 	if f.App != "" && !f.app {
 		return usage("--files needs --app")
+	}
+	if f.storefront || f.Storefront != "" {
+		if f.Storefront, err = member.TidyHostName(cmp.Or(f.Storefront, "shop."+f.Domain())); err != nil {
+			return err
+		}
 	}
 	if f.app {
 		program, err := os.Executable()

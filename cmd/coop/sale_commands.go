@@ -44,6 +44,7 @@ func addSaleCommands(t *terminal, root *cobra.Command) {
 	)
 	front := &cobra.Command{Use: "storefront", GroupID: "trade", Short: "Manage the public website"}
 	front.AddCommand(storefrontSettingCommands(t)...)
+	front.AddCommand(storefrontBuildCmd(t))
 	root.AddCommand(c, front)
 	mustFind(root, "listing").AddCommand(publishCommands(t)...)
 }

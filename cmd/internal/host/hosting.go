@@ -48,6 +48,11 @@ func (i *Instance) startPublic() (err error) {
 		return err
 	}
 	i.cleanup = append(i.cleanup, i.Public.Close)
+	if i.hosting.Storefront != "" {
+		if err := i.startStorefront(); err != nil {
+			return err
+		}
+	}
 	i.Public.Handle("GET "+p2p.SocketPath, i.Net.SocketHandler())
 	if i.hosting.App != "" {
 		i.Public.Handle("/", apphost.Files(i.hosting.App))

@@ -24,13 +24,13 @@ func newCertificateSource(dir string, s Settings) (certificateSource, error) {
 		return nil, err
 	}
 	if s.Certificate != "" {
-		return certificateFile(s.Certificate, s.Domain())
+		return certificateFile(s.Certificate, s.domains()...)
 	}
 	directory := cmp.Or(s.ACME, autocert.DefaultACMEDirectory)
 	// Each authority has its own cache, or a certificate from a trial would stay in use.
 	hash := sha256.Sum256([]byte(directory))
 	m := &autocert.Manager{
-		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist(s.Domain()), Email: s.Email,
+		Prompt: autocert.AcceptTOS, HostPolicy: autocert.HostWhitelist(s.domains()...), Email: s.Email,
 		Cache:  autocert.DirCache(filepath.Join(dir, certificatesDir, fmt.Sprintf("%x", hash[:4]))),
 		Client: &acme.Client{DirectoryURL: directory},
 	}
@@ -39,12 +39,14 @@ func newCertificateSource(dir string, s Settings) (certificateSource, error) {
 
 // certificateFile reads a file for each handshake, so that another program can renew it. While the file is invalid,
 // the last good certificate stays in use.
-func certificateFile(path, domain string) (certificateSource, error) {
+func certificateFile(path string, domains ...string) (certificateSource, error) {
 	var last atomic.Pointer[tls.Certificate]
 	load := func() error {
 		c, err := tls.LoadX509KeyPair(path, path)
-		if err == nil {
-			err = c.Leaf.VerifyHostname(domain)
+		for _, domain := range domains {
+			if err == nil {
+				err = c.Leaf.VerifyHostname(domain)
+			}
 		}
 		if err != nil {
 			return reason.New("host/certificate-file", path, err)
@@ -58,12 +60,21 @@ func certificateFile(path, domain string) (certificateSource, error) {
 	}, load()
 }
 
-// Certify returns once the server has a certificate, and asks the authority for one if necessary.
+// Certify returns once the server has a certificate for each name, and asks the authority if necessary.
 func (s *Server) Certify(ctx context.Context) error {
+	for _, domain := range s.settings.domains() {
+		if err := s.certify(ctx, domain); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Server) certify(ctx context.Context, domain string) error {
 	done := make(chan error, 1)
 	go func() { // autocert takes no context, and gives up after five minutes
 		_, err := s.certificate(&tls.ClientHelloInfo{
-			ServerName: s.settings.Domain(), CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256},
+			ServerName: domain, CipherSuites: []uint16{tls.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256},
 		})
 		done <- err
 	}()
@@ -72,7 +83,7 @@ func (s *Server) Certify(ctx context.Context) error {
 		return ctx.Err()
 	case err := <-done:
 		if err != nil {
-			return reason.New("host/no-certificate", s.settings.Name, describePorts(s.settings.ports()), err)
+			return reason.New("host/no-certificate", domain, describePorts(s.settings.ports()), err)
 		}
 		return nil
 	}

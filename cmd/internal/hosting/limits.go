@@ -47,11 +47,16 @@ func newLimitedListener(l net.Listener, limits limits) *limitedListener {
 	return &limitedListener{Listener: l, limits: limits, sources: map[netip.Prefix]*source{}}
 }
 
-// sourceOf returns the entry for a remote address. The caller holds l.mu.
-func (l *limitedListener) sourceOf(remote string) *source {
+func sourcePrefix(remote string) netip.Prefix {
 	at, _ := netip.ParseAddrPort(remote)
 	ip := at.Addr().Unmap()
 	prefix, _ := ip.Prefix(min(ip.BitLen(), 56))
+	return prefix
+}
+
+// sourceOf returns the entry for a remote address. The caller holds l.mu.
+func (l *limitedListener) sourceOf(remote string) *source {
+	prefix := sourcePrefix(remote)
 	if l.sources[prefix] == nil {
 		if len(l.sources) >= 2*l.limits.conns {
 			maps.DeleteFunc(l.sources, func(_ netip.Prefix, s *source) bool { return s.conns == 0 })

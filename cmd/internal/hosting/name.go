@@ -24,7 +24,14 @@ func isPublic(ip netip.Addr) bool {
 // request, of which only a few may fail each hour. Behind a router that neither tells its address nor forwards calls
 // from inside, only the authority can find out.
 func (s *Server) CheckName(ctx context.Context) error {
-	domain := s.settings.Domain()
+	err := s.checkDomain(ctx, s.settings.Domain())
+	if err == nil && s.settings.Storefront != "" && !s.settings.IsLocal() { // browsers resolve *.localhost themselves
+		err = s.checkDomain(ctx, s.settings.Storefront)
+	}
+	return err
+}
+
+func (s *Server) checkDomain(ctx context.Context, domain string) error {
 	ips, err := net.DefaultResolver.LookupNetIP(ctx, "ip", domain)
 	if err != nil {
 		return reason.New("host/unknown", domain)

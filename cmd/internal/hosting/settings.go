@@ -34,6 +34,10 @@ type Settings struct {
 	App    string `json:"app,omitempty"`    // the folder of the phone app, if it is served
 	Router bool   `json:"router,omitempty"` // whether to ask the router to forward the ports
 
+	// Storefront is the domain of the storefront, if it is served. It differs from the node's own, so that public pages
+	// never share an origin with the phone app, whose storage holds members' keys.
+	Storefront string `json:"storefront,omitempty"`
+
 	ACME        string `json:"acme,omitempty"`        // the authority's directory URL; the default is Let's Encrypt
 	Email       string `json:"email,omitempty"`       // the contact for that authority
 	Certificate string `json:"certificate,omitempty"` // a PEM file with a chain and its key, to use instead of ACME
@@ -67,6 +71,14 @@ func (s Settings) Domain() string {
 	return domain
 }
 
+// domains returns the names that need a certificate.
+func (s Settings) domains() []string {
+	if s.Storefront == "" {
+		return []string{s.Domain()}
+	}
+	return []string{s.Domain(), s.Storefront}
+}
+
 // IsLocal reports whether the node is only for this computer, and so listens on loopback.
 func (s Settings) IsLocal() bool { return s.Domain() == "localhost" }
 
@@ -81,6 +93,8 @@ func (s Settings) Check() error {
 	switch {
 	case s.Port == s.httpsPort():
 		return reason.New("host/same-port", strconv.Itoa(s.Port))
+	case s.Storefront != "" && (s.Storefront == s.Domain() || strings.ContainsAny(s.Storefront, ":/{ \t")):
+		return reason.New("host/storefront-name", s.Domain())
 	case s.Certificate == "" && (s.httpsPort() != 443 || s.IsLocal()):
 		return reason.New("host/needs-certificate", s.Name)
 	}

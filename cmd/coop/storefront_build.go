@@ -1,0 +1,58 @@
+package main
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"coop/crdt/record"
+	"coop/ui/api"
+	"coop/ui/storefront"
+)
+
+// builtSite is the JSON output of "coop storefront build".
+type builtSite struct {
+	Folder        string `json:"folder"`
+	Files         int    `json:"files"`
+	Products      int    `json:"products"`
+	MissingPhotos int    `json:"missing_photos"`
+}
+
+func storefrontBuildCmd(t *terminal) *cobra.Command {
+	return &cobra.Command{
+		Use: "build DIR", Short: "Write the website into a folder, for any web server", Args: args(cobra.ExactArgs(1)),
+		RunE: func(c *cobra.Command, a []string) error {
+			return t.withClient(c.Context(), func(ctx context.Context, client *api.Client) error {
+				return t.buildStorefront(ctx, client, a[0])
+			})
+		},
+	}
+}
+
+func (t *terminal) buildStorefront(ctx context.Context, client *api.Client, dir string) error {
+	content, err := api.Ask(ctx, client, api.PublicSiteR, api.Nothing{})
+	if err != nil {
+		return err
+	}
+	site := storefront.New(content, func(id record.ID) ([]byte, error) {
+		photo, err := api.Ask(ctx, client, api.PhotoR, api.IDQ{ID: id.String()})
+		return photo.JPEG, err
+	})
+	out := builtSite{Folder: dir, Products: len(content.Products)}
+	if out.Files, err = site.Write(dir); err != nil {
+		return err
+	}
+	for _, p := range content.Products {
+		for _, photo := range p.Photos {
+			if !photo.SmallHere {
+				out.MissingPhotos++
+			}
+		}
+	}
+	return t.printResult(out, func() {
+		t.note("✓ the website is in %s", dir)
+		if out.MissingPhotos > 0 {
+			t.note("! some photos are not on this computer yet. Build it again after syncing")
+		}
+	})
+}
