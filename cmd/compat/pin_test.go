@@ -13,7 +13,6 @@ import (
 	"testing"
 
 	"coop/cmd/internal/release"
-	"coop/crdt/coop"
 )
 
 var pin = flag.String("pin", "", "add the fixture of this `commit`")
@@ -118,7 +117,7 @@ func (s *story) queries(second *secondStory, third *thirdStory) (all [][]string)
 	add(thirdFolder+"max", append(third.queries, "verify "+thirdFolder+"ledger.audit")...)
 	older, newer := firstOfEachKind(s.lab, "ana"), firstOfEachKind(s.lab, "eva")
 	newest := firstOfEachKind(third.lab, "eva")
-	for _, kind := range coop.Kinds() {
+	for _, kind := range honestKinds() {
 		switch {
 		case older[kind] != "":
 			add("ana", "log show "+older[kind])

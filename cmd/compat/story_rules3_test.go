@@ -5,8 +5,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"coop/crdt/coop"
 )
 
 // A thirdStory makes a co-op of rules version 2 that has an order, a poll and a period open. The co-op adopts version
@@ -36,6 +34,7 @@ func tellThird(l *lab, updated, backdated string) *thirdStory {
 	s.update("tom", updated)
 	s.settle()
 	s.correctEntries(backdated)
+	s.voteInSecret(updated)
 	s.down("eva", "max", "tom")
 	s.do("eva", "export", "ledger", "ledger.audit")
 	s.show("status --full", "bylaws", "log", "ledger", "ledger payments", "trouble")
@@ -245,7 +244,7 @@ func TestSweepAdoptRules3(t *testing.T) {
 	written, pinned := firstOfEachKind(s.lab, "eva"), unpack(t, readFixture(t, "056cc02"), current)
 	maps.Copy(written, firstOfEachKind(pinned, "ana"))
 	maps.Copy(written, firstOfEachKind(pinned, "eva"))
-	for _, kind := range coop.Kinds() {
+	for _, kind := range honestKinds() {
 		if written[kind] == "" {
 			t.Errorf("no story writes a record of the kind %s: extend this one", kind)
 		}

@@ -26,6 +26,7 @@ func (h *House) Busy(seed uint64, n int, texts ...string) []record.ID {
 	h.t.Helper()
 	return h.generate(seed, texts, func(a *generator) {
 		a.village(h.Home.Device())
+		a.voteInSecret()
 		for i := range n {
 			by := pick(a, a.writers...)
 			actor := a.actor(by)
