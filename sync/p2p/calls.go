@@ -8,26 +8,37 @@ import (
 
 	"github.com/libp2p/go-libp2p/core/network"
 	"github.com/libp2p/go-libp2p/core/peer"
+	"github.com/libp2p/go-libp2p/core/protocol"
 
 	"coop/sync/replica"
 )
 
-// A device hands its choices of reminders to the always-on node on a stream beside their session, so that nodes without
-// this protocol never see an unknown message. Each side writes one message and closes its half.
+// A device calls the services of the always-on node on a stream beside their session, so that nodes without these
+// protocols never see an unknown message. Each side writes one message and closes its half.
 const (
-	remindersProtocol   = "/coop/reminders/1"
-	maxRemindersMessage = 64 << 10
-	remindersTimeout    = 15 * time.Second
+	remindersProtocol  = "/coop/reminders/1"
+	storefrontProtocol = "/coop/storefront/1"
+	maxCallBytes       = 64 << 10
+	callTimeout        = 15 * time.Second
 )
 
 // ServeReminders answers the requests of welcomed peers. If answer fails, the peer's stream is reset.
 func (n *Net) ServeReminders(answer func(from replica.SessionID, request []byte) ([]byte, error)) {
-	guarded{n.host, n}.SetStreamHandler(remindersProtocol, func(stream network.Stream) {
+	n.serveCalls(remindersProtocol, answer)
+}
+
+// ServeStorefront is like [Net.ServeReminders], for sellers who fetch and answer their customers' requests.
+func (n *Net) ServeStorefront(answer func(from replica.SessionID, request []byte) ([]byte, error)) {
+	n.serveCalls(storefrontProtocol, answer)
+}
+
+func (n *Net) serveCalls(id protocol.ID, answer func(replica.SessionID, []byte) ([]byte, error)) {
+	guarded{n.host, n}.SetStreamHandler(id, func(stream network.Stream) {
 		n.mu.Lock()
 		s := n.byPeer[stream.Conn().RemotePeer()]
 		n.mu.Unlock()
-		_ = stream.SetDeadline(time.Now().Add(remindersTimeout))
-		message, err := readRemindersMessage(stream)
+		_ = stream.SetDeadline(time.Now().Add(callTimeout))
+		message, err := readCallMessage(stream)
 		if err == nil && s != nil {
 			message, err = answer(s.id, message)
 		}
@@ -73,18 +84,27 @@ func (n *Net) checkAlwaysOn(ctx context.Context, p peer.ID) (err error) {
 // AskReminders sends a request to the always-on node, and returns what its [Net.ServeReminders] answers. It sends
 // nothing if the session is with any other peer.
 func (n *Net) AskReminders(ctx context.Context, to replica.SessionID, request []byte) ([]byte, error) {
+	return n.callAlwaysOn(ctx, remindersProtocol, to, request)
+}
+
+// AskStorefront is like [Net.AskReminders], for [Net.ServeStorefront].
+func (n *Net) AskStorefront(ctx context.Context, to replica.SessionID, request []byte) ([]byte, error) {
+	return n.callAlwaysOn(ctx, storefrontProtocol, to, request)
+}
+
+func (n *Net) callAlwaysOn(ctx context.Context, id protocol.ID, to replica.SessionID, request []byte) ([]byte, error) {
 	n.mu.Lock()
 	s := n.sessions[to]
 	n.mu.Unlock()
 	if s == nil {
 		return nil, network.ErrNoConn
 	}
-	ctx, cancel := context.WithTimeout(ctx, remindersTimeout)
+	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	if err := n.checkAlwaysOn(ctx, s.peer); err != nil {
 		return nil, err
 	}
-	stream, err := guarded{n.host, n}.NewStream(ctx, s.peer, remindersProtocol)
+	stream, err := guarded{n.host, n}.NewStream(ctx, s.peer, id)
 	if err != nil {
 		return nil, err
 	}
@@ -95,13 +115,13 @@ func (n *Net) AskReminders(ctx context.Context, to replica.SessionID, request []
 	if err := stream.CloseWrite(); err != nil {
 		return nil, err
 	}
-	return readRemindersMessage(stream)
+	return readCallMessage(stream)
 }
 
-func readRemindersMessage(r io.Reader) ([]byte, error) {
-	b, err := io.ReadAll(io.LimitReader(r, maxRemindersMessage+1))
-	if len(b) > maxRemindersMessage {
-		return nil, errors.New("the message about reminders is too long")
+func readCallMessage(r io.Reader) ([]byte, error) {
+	b, err := io.ReadAll(io.LimitReader(r, maxCallBytes+1))
+	if len(b) > maxCallBytes {
+		return nil, errors.New("the message is too long")
 	}
 	return b, err
 }
