@@ -49,6 +49,9 @@ func (n *Node) Attach(network Network) error {
 	if _, ok := network.(reminderNetwork); ok {
 		go n.Reminders.keepHandingOver()
 	}
+	if sells, ok := network.(storefrontNetwork); ok {
+		go n.keepFetchingRequests(sells)
+	}
 	n.verifier.Go(n.verifyInBackground)
 	return n.startPhotos()
 }
@@ -84,6 +87,7 @@ func (n *Node) Message(id replica.SessionID, m wire.Message) {
 			n.clock.PeersChanged()
 		case wire.End:
 			n.Reminders.wake()
+			notify(n.requestsDue)
 		}
 		n.replica.Message(n.cfg.Now(), id, m)
 		return nil

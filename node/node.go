@@ -14,6 +14,7 @@ import (
 	"coop/node/backup"
 	"coop/node/cacher"
 	"coop/node/clock"
+	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/eraser"
 	"coop/node/keys"
@@ -113,6 +114,9 @@ type Node struct {
 	Past    past.Shelf    // imported histories of other co-ops; safe for concurrent use
 
 	Reminders *Reminders
+
+	Customers   *customer.Book // safe for concurrent use; see [Node.CustomersChanged]
+	requestsDue chan struct{}  // signals that there may be requests to fetch or answers to send
 }
 
 // ErrClosed is returned by calls on a node that has been closed.
@@ -131,6 +135,10 @@ func Open(cfg Config) (*Node, error) {
 	}
 	if n.Reminders, err = loadReminders(n); err != nil {
 		return nil, err
+	}
+	n.requestsDue = make(chan struct{}, 1)
+	if n.Customers, err = customer.OpenBook(keys.CustomersDir(cfg.Home.Dir())); err != nil {
+		n.cfg.Log.Warn("some customers' requests were skipped", "error", err)
 	}
 	if h := n.coop.History(); h.Len() > 0 && h.Coop() != cfg.Home.Secrets().Coop {
 		return nil, reason.New("home/two-coops")

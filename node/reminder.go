@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -80,9 +79,12 @@ func (r *Reminders) RefreshSoon() {
 	r.wake()
 }
 
-func (r *Reminders) wake() {
+func (r *Reminders) wake() { notify(r.due) }
+
+// notify signals a channel with a buffer of one, unless it already holds a signal.
+func notify(due chan<- struct{}) {
 	select {
-	case r.due <- struct{}{}:
+	case due <- struct{}{}:
 	default:
 	}
 }
@@ -124,26 +126,36 @@ func (r *Reminders) handOver(ctx context.Context, refresh bool) error {
 	return err
 }
 
-// alwaysOnLink returns the link to the always-on node. It is zero unless that node is connected, and the members have
-// made it an archive.
-func (n *Node) alwaysOnLink() (link reminder.Link) {
+// alwaysOnPeer returns the always-on node, if it is connected and the members have made it an archive.
+func (n *Node) alwaysOnPeer() (_ replica.Peer, found bool) {
 	network, ok := n.network.(reminderNetwork)
 	if !ok || !n.replica.Joined() {
-		return link
+		return replica.Peer{}, false
 	}
-	peers := slices.DeleteFunc(n.replica.Peers(), func(p replica.Peer) bool {
-		return !p.Live || p.Left > 0 || !network.IsAlwaysOn(p.Session)
-	})
-	for _, p := range peers {
-		if d := n.view(); d.State.People.IsArchive(p.Device) && !d.State.People.IsArchive(d.Device) {
-			return reminder.Link{
-				Session: uint64(p.Session), Ignored: d.Ignored(),
-				Zone: reminder.ZoneOf(d.Now.Local(), d.State.People.Bylaws.Text(member.TimeZone)),
-				Ask: func(ctx context.Context, request []byte) ([]byte, error) {
-					return network.AskReminders(ctx, p.Session, request)
-				},
-			}
+	for _, p := range n.replica.Peers() {
+		if !p.Live || p.Left > 0 || !network.IsAlwaysOn(p.Session) {
+			continue
+		}
+		people := n.coop.State().People
+		if people.IsArchive(p.Device) && !people.IsArchive(n.cfg.Home.Device().Public()) {
+			return p, true
 		}
 	}
-	return link
+	return replica.Peer{}, false
+}
+
+// alwaysOnLink returns the link to the [Node.alwaysOnPeer], or zero.
+func (n *Node) alwaysOnLink() reminder.Link {
+	p, found := n.alwaysOnPeer()
+	if !found {
+		return reminder.Link{}
+	}
+	d, network := n.view(), n.network.(reminderNetwork)
+	return reminder.Link{
+		Session: uint64(p.Session), Ignored: d.Ignored(),
+		Zone: reminder.ZoneOf(d.Now.Local(), d.State.People.Bylaws.Text(member.TimeZone)),
+		Ask: func(ctx context.Context, request []byte) ([]byte, error) {
+			return network.AskReminders(ctx, p.Session, request)
+		},
+	}
 }

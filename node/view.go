@@ -19,6 +19,9 @@ func (n *Node) view() *desk.Desk {
 	d := &desk.Desk{Coop: n.coop, Device: n.cfg.Home.Device().Public(), Now: n.cfg.Now(), Load: n.load,
 		Here: n.localStatus(), Lately: &n.lately, Panics: n.panics}
 	d.Refused, d.Searches = n.refusals.snapshot().has, n.Attention.Searches()
+	if n.Customers != nil {
+		d.Requests = n.Customers.All()
+	}
 	if n.replica != nil {
 		d.Peers, d.Delays = n.replica.Peers(), n.replica.Delays()
 		n.others.See(n.coop, d.Peers)

@@ -33,13 +33,15 @@ type Desk struct {
 	Others
 	Here
 	Searches []Search                         // the user's saved searches, oldest first
+	Requests []Request                        // the customers' requests on this device, oldest first
 	Lately   *Lately                          // the cache of [Desk.News], which the node keeps between desks
 	Load     func(history.Ref) *record.Record // reads a stored record with its body
 	Panics   func(do func()) bool             // calls do and reports whether it panicked; see [Desk.Section]
 
-	open   []*proposal.Proposal // the cache of [Desk.Open]
-	helped *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
-	own    *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
+	open     []*proposal.Proposal // the cache of [Desk.Open]
+	helped   *[]member.Member     // the cache of [Desk.HelpedWithoutDevice]
+	products []Product            // the cache of [Desk.Quote]
+	own      *Desk                // the user's own view, if this one is from [Desk.OnBehalfOf]
 }
 
 // Open returns the undecided proposals, sorted by ID. The result is cached and must not be modified.

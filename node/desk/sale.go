@@ -129,7 +129,10 @@ func (saleTopic) searchable(d *Desk) (ids []record.ID) {
 }
 
 func (saleTopic) taskSources() []taskSource {
-	return []taskSource{{TaskRefundSale, (*Desk).refundSaleTasks}, {TaskUnpaidSale, (*Desk).unpaidSaleTasks}}
+	return []taskSource{
+		{TaskRequest, (*Desk).requestTasks}, {TaskRefundSale, (*Desk).refundSaleTasks},
+		{TaskUnpaidSale, (*Desk).unpaidSaleTasks},
+	}
 }
 
 func (d *Desk) refundSaleTasks() (list TaskList) {

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/order"
 	"coop/crdt/reason"
@@ -42,17 +41,19 @@ var pricedPeriods = map[string]time.Duration{
 	"day": 24 * time.Hour, "tag": 24 * time.Hour, "día": 24 * time.Hour,
 }
 
-// QuoteSale prices items as this node has them. Whether they are in stock is for the rules to say.
-func QuoteSale(s *coop.State, now time.Time, items []SaleItem) (q Quote, err error) {
-	if _, open := s.Sales.Storefront(); !open {
+// Quote prices items as this node has them. Whether they are in stock is for the rules to say.
+func (d *Desk) Quote(items []SaleItem) (q Quote, err error) {
+	if _, open := d.State.Sales.Storefront(); !open {
 		return q, reason.New("storefront/none")
 	}
 	if len(items) == 0 || len(items) > sale.MaxLines {
 		return q, reason.New("sale/lines", sale.MaxLines)
 	}
-	products := productsIn(s, &s.Acts, now)
+	if d.products == nil {
+		d.products = productsIn(d.State, &d.State.Acts, d.Now)
+	}
 	for i, item := range items {
-		p, err := findProduct(products, item.Product)
+		p, err := findProduct(d.products, item.Product)
 		switch {
 		case err != nil:
 			return q, err

@@ -33,10 +33,12 @@ const (
 	lockFile    = "lock"
 	socketFile  = "node.sock"
 
-	storeFolder  = "store"
-	photosFolder = "photos"
-	pastFolder   = "past"
-	remindFolder = "reminders"
+	storeFolder     = "store"
+	photosFolder    = "photos"
+	pastFolder      = "past"
+	remindFolder    = "reminders"
+	customersFolder = "customers"
+	mailboxFolder   = "mailbox"
 )
 
 // A Home is an open data directory. Only one process can have it open at a time.
@@ -123,6 +125,12 @@ func (h *Home) StoreDir() string { return h.path(storeFolder) }
 
 // PhotosDir returns the directory of the photos.
 func (h *Home) PhotosDir() string { return h.path(photosFolder) }
+
+// CustomersDir returns the folder in which the data directory dir of a seller keeps customers' requests.
+func CustomersDir(dir string) string { return filepath.Join(dir, customersFolder) }
+
+// MailboxDir returns the folder in which the data directory dir of a storefront's host keeps them, encrypted.
+func MailboxDir(dir string) string { return filepath.Join(dir, mailboxFolder) }
 
 // RemindersDir returns the folder in which the data directory dir keeps what it needs to send reminders.
 func RemindersDir(dir string) string { return filepath.Join(dir, remindFolder) }

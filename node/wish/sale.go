@@ -50,7 +50,7 @@ type OpenSale struct {
 }
 
 func (w OpenSale) Statements(a *Author) ([]Statement, error) {
-	q, err := desk.QuoteSale(a.State, a.Now, w.Items)
+	q, err := a.Quote(w.Items)
 	if err := cmp.Or(a.State.People.Need(member.Storefront), err); err != nil {
 		return nil, err
 	}

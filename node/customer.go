@@ -1,0 +1,82 @@
+package node
+
+import (
+	"context"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/sale"
+	"coop/sync/replica"
+)
+
+const (
+	requestPause    = time.Second      // the least time between two exchanges with the storefront's host
+	requestInterval = 20 * time.Second // between two exchanges while there is nothing to send
+)
+
+// A storefrontNetwork is a [Network] that can reach the customers' requests on the always-on node.
+type storefrontNetwork interface {
+	AskStorefront(ctx context.Context, to replica.SessionID, request []byte) ([]byte, error)
+}
+
+// CustomersChanged updates open pages after a change to [Node.Customers], and sends any answer that is ready.
+func (n *Node) CustomersChanged(ctx context.Context) error { return n.read(ctx, n.followers.wake) }
+
+// keepFetchingRequests exchanges requests and answers with the storefront's host until the node stops.
+func (n *Node) keepFetchingRequests(network storefrontNetwork) {
+	ctx := context.Background()
+	_ = n.read(ctx, func() { n.followers[n.requestsDue] = struct{}{} })
+	var next time.Time // when to ask without a reason
+	for n.pauseRequests() {
+		var s *coop.State
+		var host replica.SessionID
+		var connected bool
+		if n.read(ctx, func() { s, host, connected = n.storefrontHost() }) != nil || s == nil {
+			continue
+		}
+		changed, err := false, n.Customers.Expire(s, n.cfg.Now())
+		if !connected {
+			next = time.Time{}
+		} else if time.Now().After(next) || n.Customers.NextLetter(s) != nil {
+			next = time.Now().Add(requestInterval)
+			ask := func(b []byte) ([]byte, error) { return network.AskStorefront(ctx, host, b) }
+			changed, err = n.Customers.Exchange(s, n.cfg.Home.Device(), n.cfg.Now(), ask)
+		}
+		if err != nil {
+			n.cfg.Log.Debug("customers' requests were not updated", "error", err)
+		}
+		if changed {
+			next = time.Time{}
+			_ = n.CustomersChanged(ctx) // fails only if the node has stopped
+		}
+	}
+}
+
+// pauseRequests waits until there may be something to exchange, and reports whether the node still runs.
+func (n *Node) pauseRequests() bool {
+	select {
+	case <-n.requestsDue:
+	case <-time.After(requestInterval):
+	case <-n.stopped:
+	}
+	select {
+	case <-time.After(requestPause):
+		return true
+	case <-n.stopped:
+		return false
+	}
+}
+
+// storefrontHost returns the session with the storefront's host, if the user may sell. The state is nil if there can
+// be nothing to do.
+func (n *Node) storefrontHost() (s *coop.State, host replica.SessionID, connected bool) {
+	p, connected := n.alwaysOnPeer()
+	if !n.replica.Joined() || !connected && len(n.Customers.All()) == 0 {
+		return nil, host, false
+	}
+	s = n.coop.State()
+	me, _ := s.People.Author(n.cfg.Home.Device().Public())
+	front, open := s.Sales.Storefront()
+	device, _ := s.People.Devices.Get(p.Device)
+	return s, p.Session, connected && open && device.Member == front.Host && sale.MaySell(s.People, me)
+}

@@ -1,0 +1,225 @@
+package customer
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"os"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"coop/crdt/coop"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/crdt/text"
+	"coop/node/desk"
+	"coop/node/files"
+	"coop/sync/bundle"
+)
+
+// maxOffered bounds the requests that a device takes from a host: the user's own, and those for the buyers.
+const maxOffered = 2 * maxWaiting
+
+// entry is a request in a [Book].
+type entry struct {
+	desk.Request
+	Offered bool `json:"offered"` // whether the host may still have it
+}
+
+// A Book holds the requests on a seller's device. It is safe for concurrent use.
+type Book struct {
+	folder   folder
+	snapshot atomic.Pointer[[]desk.Request] // so that the node's event loop never waits for a write
+
+	mu      sync.Mutex
+	entries map[record.ID]entry
+}
+
+// OpenBook reads the folder dir. The book is usable even if some files could not be read.
+func OpenBook(dir string) (*Book, error) {
+	b := &Book{folder: folder(dir), entries: map[record.ID]entry{}}
+	all, err := readFolder[entry](b.folder)
+	for _, e := range all {
+		b.entries[e.ID] = e
+	}
+	b.publish()
+	return b, err
+}
+
+// All returns the requests, oldest first. The caller must not modify them.
+func (b *Book) All() []desk.Request { return *b.snapshot.Load() }
+
+func (b *Book) publish() {
+	var all []desk.Request
+	for _, e := range b.entries {
+		all = append(all, e.Request)
+	}
+	slices.SortFunc(all, func(x, y desk.Request) int {
+		return cmp.Or(x.Received.Compare(y.Received), x.ID.Compare(y.ID))
+	})
+	b.snapshot.Store(&all)
+}
+
+func (b *Book) put(e entry) error {
+	if err := b.folder.write(e.ID, e); err != nil {
+		return err
+	}
+	b.entries[e.ID] = e
+	b.publish()
+	return nil
+}
+
+func (b *Book) remove(id record.ID) error {
+	if err := os.RemoveAll(b.folder.path(id)); err != nil {
+		return err
+	}
+	delete(b.entries, id)
+	b.publish()
+	return files.Purge()
+}
+
+// Change edits a request durably, and creates it if necessary.
+func (b *Book) Change(id record.ID, edit func(*desk.Request)) error {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	e := b.entries[id]
+	e.ID = id
+	if edit(&e.Request); e.Reply.State == desk.ReplyPending && !e.Offered {
+		e.Reply.State = desk.ReplyManual
+	}
+	return b.put(e)
+}
+
+// Forget deletes a customer's details. If the host still has the request, it is told to drop it without an email.
+func (b *Book) Forget(id record.ID) error {
+	err := b.Change(id, func(r *desk.Request) {
+		*r = desk.Request{ID: id, Received: r.Received, Reply: desk.Reply{State: desk.ReplyPending, Declined: true}}
+	})
+	return errors.Join(err, files.Purge())
+}
+
+// Expire deletes the requests that are no longer needed.
+func (b *Book) Expire(s *coop.State, now time.Time) (err error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for id, e := range b.entries {
+		x, sold := s.Sales.BySource(id)
+		switch age := now.Sub(e.Received); {
+		case !sold && age > keptUnsold, x.Closed != 0 && now.Sub(time.UnixMilli(x.Closed)) > keptAfterEnd:
+			err = errors.Join(err, b.remove(id))
+		case e.Offered && age > keptByHost+day: // the day allows for clocks that differ
+			err = errors.Join(err, b.put(e.withdrawn()))
+		}
+	}
+	return err
+}
+
+// withdrawn returns e as it is once the host no longer has it.
+func (e entry) withdrawn() entry {
+	if e.Offered = false; e.Reply.State == desk.ReplyPending {
+		e.Reply.State = desk.ReplyManual
+	}
+	return e
+}
+
+// NextLetter returns an answer that is ready to go out, or nil. A customer is promised nothing before the sale is
+// committed. If the sale has changed since the answer was worded, the seller has to write instead.
+func (b *Book) NextLetter(s *coop.State) *Letter {
+	for _, r := range b.All() {
+		if r.Reply.State != desk.ReplyPending {
+			continue
+		}
+		l := &Letter{r.ID, r.Reply.Declined, r.Customer.Contact, r.Reply.Subject, r.Reply.Body}
+		x, sold := s.Sales.BySource(r.ID)
+		switch _, committed := s.Minuted.Sales.BySource(r.ID); {
+		case !l.Declined && !committed:
+			continue
+		case sold && (l.Declined || x.Amount != r.Reply.Amount || x.Status == sale.Cancelled):
+			return &Letter{ID: r.ID}
+		}
+		return l
+	}
+	return nil
+}
+
+// Exchange hands one answer to the host through ask, and stores the requests that come back. It reports whether the
+// book has changed, in which case the host may have more.
+func (b *Book) Exchange(
+	s *coop.State, device *record.Private, now time.Time, ask func([]byte) ([]byte, error),
+) (changed bool, err error) {
+	out, in := fetch{b.offered(), b.NextLetter(s)}, delivery{}
+	response, err := ask(encode(out))
+	if err := cmp.Or(err, json.Unmarshal(response, &in)); err != nil {
+		return false, err
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	before := b.snapshot.Load()
+	if out.Letter != nil {
+		err = b.noteSent(*out.Letter, in.Emailed)
+	}
+	for _, id := range in.Answered {
+		_, sold := s.Sales.BySource(id)
+		switch e := b.entries[id]; {
+		case !e.Offered || e.Reply.State != "":
+		case sold:
+			err = errors.Join(err, b.put(e.withdrawn()))
+		default:
+			err = errors.Join(err, b.remove(id))
+		}
+	}
+	for _, sealed := range in.Sealed[:min(len(in.Sealed), max(0, maxOffered-len(out.Have)))] {
+		err = errors.Join(err, b.receive(sealed, device, now))
+	}
+	return b.snapshot.Load() != before, err
+}
+
+func (b *Book) offered() (ids []record.ID) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for id, e := range b.entries {
+		if e.Offered {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+func (b *Book) noteSent(l Letter, emailed bool) error {
+	e, ok := b.entries[l.ID]
+	if !ok {
+		return nil
+	}
+	if e = e.withdrawn(); emailed && e.Reply.Body == l.Body { // the seller may have changed their mind meanwhile
+		e.Reply.State = desk.ReplyEmailed
+	}
+	return b.put(e)
+}
+
+// receive stores a new request. The host wrote it, so only what a customer could have typed is kept.
+func (b *Book) receive(sealed []byte, device *record.Private, now time.Time) error {
+	var r desk.Request
+	plain, err := bundle.Open(bytes.NewReader(sealed), "", device)
+	if err == nil {
+		err = json.NewDecoder(plain).Decode(&r)
+	}
+	if err != nil {
+		return err
+	}
+	if _, known := b.entries[r.ID]; known {
+		return nil
+	}
+	if r.Received.After(now) {
+		r.Received = now
+	}
+	r.Customer, r.Reply = Clean(r.Customer), desk.Reply{}
+	return b.put(entry{r, true})
+}
+
+// Clean removes control characters and stray spaces from a customer's details.
+func Clean(c desk.Customer) desk.Customer {
+	return desk.Customer{Name: text.Line(c.Name), Contact: text.Line(c.Contact), Note: text.Lines(c.Note)}
+}

@@ -1,0 +1,197 @@
+package customer
+
+import (
+	"bytes"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"os"
+	"slices"
+	"sync"
+	"time"
+
+	"coop/crdt/record"
+	"coop/node/desk"
+	"coop/sync/bundle"
+)
+
+var errFull = errors.New("the seller has too many unanswered requests")
+
+// An Envelope is a request as the host stores it. Once answered it has no content, and only tells other devices so.
+type Envelope struct {
+	ID       record.ID    `json:"id"`
+	Seller   record.ID    `json:"seller"` // see [desk.Product]
+	Readers  []record.Key `json:"readers"`
+	Received time.Time    `json:"received"`
+	Sealed   []byte       `json:"sealed,omitempty"` // a [desk.Request] for the readers
+	Declined bool         `json:"declined,omitempty"`
+	Emailed  bool         `json:"emailed,omitempty"`
+}
+
+func (e Envelope) waitsFor(device record.Key) bool {
+	return e.Sealed != nil && slices.Contains(e.Readers, device)
+}
+
+// Seal splits an order into one request for each payee and unit, and encrypts each to its sellers' devices.
+func Seal(d *desk.Desk, order desk.Request) (all []Envelope, err error) {
+	products := map[string]desk.Product{}
+	for _, p := range desk.PublicProducts(d.State, d.Now) {
+		products[p.Key] = p
+	}
+	for left := slices.Clone(order.Items); len(left) > 0; {
+		first, offered := products[left[0].Product]
+		if !offered {
+			return nil, errors.New("a product is no longer offered")
+		}
+		r := desk.Request{Received: d.Now, Customer: order.Customer, Language: order.Language}
+		left = slices.DeleteFunc(left, func(item desk.SaleItem) bool {
+			p := products[item.Product]
+			together := p.Payee == first.Payee && p.Price.Unit == first.Price.Unit
+			if together {
+				r.Items = append(r.Items, item)
+			}
+			return together
+		})
+		rand.Read(r.ID[:])
+		readers := d.SellersDevices(first.Seller)
+		e := Envelope{ID: r.ID, Seller: first.Seller, Readers: readers[:min(len(readers), maxReaders)], Received: d.Now}
+		if e.Sealed, err = encrypt(r, e.Readers); err != nil {
+			return nil, err
+		}
+		all = append(all, e)
+	}
+	return all, nil
+}
+
+func encrypt(r desk.Request, readers []record.Key) ([]byte, error) {
+	var sealed bytes.Buffer
+	w, err := bundle.Seal(&sealed, readers)
+	if err != nil {
+		return nil, err
+	}
+	err = errors.Join(json.NewEncoder(w).Encode(r), w.Close())
+	return sealed.Bytes(), err
+}
+
+// A Mailbox holds the requests on the host. It is safe for concurrent use.
+type Mailbox struct {
+	folder folder
+	send   func(Letter) bool
+
+	sending sync.Mutex // held while a letter is handled, so that each request causes at most one email
+	mu      sync.Mutex
+	all     []Envelope
+}
+
+// OpenMailbox reads the folder dir. The function send emails a letter, and reports whether it could. The mailbox is
+// usable even if some files could not be read.
+func OpenMailbox(dir string, send func(Letter) bool) (*Mailbox, error) {
+	all, err := readFolder[Envelope](folder(dir))
+	return &Mailbox{folder: folder(dir), send: send, all: all}, err
+}
+
+// Add stores all of one customer's envelopes durably, or none.
+func (m *Mailbox) Add(envelopes []Envelope) (err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	waiting, all := map[record.ID]int{}, slices.Concat(m.all, envelopes)
+	for _, e := range all {
+		if e.Sealed != nil {
+			waiting[e.Seller]++
+		}
+	}
+	if slices.ContainsFunc(envelopes, func(e Envelope) bool { return waiting[e.Seller] > maxWaiting }) {
+		return errFull
+	}
+	for _, e := range envelopes {
+		err = errors.Join(err, m.folder.write(e.ID, e))
+	}
+	if err != nil {
+		for _, e := range envelopes {
+			_ = os.Remove(m.folder.path(e.ID)) // it may not have been written
+		}
+		return err
+	}
+	m.all = all
+	return nil
+}
+
+// Expire deletes the envelopes that are too old.
+func (m *Mailbox) Expire(now time.Time) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	m.all = slices.DeleteFunc(m.all, func(e Envelope) bool {
+		return now.Sub(e.Received) > keptByHost && os.RemoveAll(m.folder.path(e.ID)) == nil
+	})
+}
+
+// Waiting returns the unanswered requests for any of some devices. They have only what a reminder needs.
+func (m *Mailbox) Waiting(devices []record.Key) (all []desk.Request) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for _, e := range m.all {
+		if slices.ContainsFunc(devices, e.waitsFor) {
+			all = append(all, desk.Request{ID: e.ID, Received: e.Received})
+		}
+	}
+	return all
+}
+
+// Answer responds to the message that [Book.Exchange] sent from an authorized device.
+func (m *Mailbox) Answer(from record.Key, message []byte) (_ []byte, err error) {
+	var in fetch
+	var out delivery
+	if err := json.Unmarshal(message, &in); err != nil {
+		return nil, err
+	}
+	if in.Letter != nil {
+		if out.Emailed, err = m.forward(from, *in.Letter); err != nil {
+			return nil, err
+		}
+	}
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	size := 0
+	for _, e := range m.all {
+		switch held := slices.Contains(in.Have, e.ID); {
+		case held && e.Sealed == nil:
+			out.Answered = append(out.Answered, e.ID)
+		case !held && e.waitsFor(from) && size < maxBatchBytes:
+			out.Sealed, size = append(out.Sealed, e.Sealed), size+len(e.Sealed)
+		}
+	}
+	return encode(out), nil
+}
+
+// forward deletes a request's content and emails its first answer. Repeating that answer gives the same result.
+func (m *Mailbox) forward(from record.Key, l Letter) (emailed bool, err error) {
+	m.sending.Lock()
+	defer m.sending.Unlock()
+	first := false
+	err = m.update(l.ID, from, func(e *Envelope) {
+		if first = e.Sealed != nil; first {
+			e.Sealed, e.Declined = nil, l.Declined
+		}
+		emailed = e.Emailed && e.Declined == l.Declined
+	})
+	if err != nil || !first || l.To == "" || !m.send(l) {
+		return emailed, err
+	}
+	return true, m.update(l.ID, from, func(e *Envelope) { e.Emailed = true })
+}
+
+// update changes an envelope durably. It does nothing unless the envelope is for the reader.
+func (m *Mailbox) update(id record.ID, reader record.Key, change func(*Envelope)) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	for i, e := range m.all {
+		if e.ID == id && slices.Contains(e.Readers, reader) {
+			change(&e)
+			if err := m.folder.write(id, e); err != nil {
+				return err
+			}
+			m.all[i] = e
+		}
+	}
+	return nil
+}

@@ -1,0 +1,102 @@
+package desk
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+)
+
+// TaskRequest asks a seller to answer a customer, or to send an answer that could not be emailed.
+const TaskRequest TaskKind = "answer-request"
+
+// Customer has the personal details of someone who orders in the storefront. They must never reach a record.
+type Customer struct {
+	Name    string `json:"name"`
+	Contact string `json:"contact"` // an email address or a phone number
+	Note    string `json:"note,omitempty"`
+}
+
+// Request is a customer's order for one sale. It is accepted for as long as a sale has its ID as the source, so it
+// waits again if that sale loses a race for the last item.
+type Request struct {
+	ID       record.ID  `json:"id"`
+	Received time.Time  `json:"received"`
+	Items    []SaleItem `json:"items"`
+	Customer Customer   `json:"customer"` // zero once it has been forgotten
+	Language string     `json:"language"`
+	Reply    Reply      `json:"reply,omitzero"`
+}
+
+// Reply is the answer that a seller gave on this device.
+type Reply struct {
+	State    ReplyState `json:"state"`
+	Declined bool       `json:"declined"`
+	Amount   int64      `json:"amount"` // the total that Body names, in minor units
+	Subject  string     `json:"subject"`
+	Body     string     `json:"body"`
+}
+
+// ReplyState says how far a [Reply] has got.
+type ReplyState string
+
+// The states of a reply.
+const (
+	ReplyPending ReplyState = "pending" // it waits for the sale's confirmation, or for the host
+	ReplyEmailed ReplyState = "emailed"
+	ReplyManual  ReplyState = "yours" // the seller has to send it
+)
+
+// Awaits reports whether a request has no answer.
+func (d *Desk) Awaits(r Request) bool {
+	_, accepted := d.State.Sales.BySource(r.ID)
+	return !accepted && !r.Reply.Declined
+}
+
+// FindRequest returns the request on this device whose ID starts with typed, or that has it as its reference.
+func (d *Desk) FindRequest(typed string) (Request, error) {
+	prefix := strings.ToLower(strings.TrimSpace(typed))
+	found := slices.DeleteFunc(slices.Clone(d.Requests), func(r Request) bool {
+		named := strings.HasPrefix(r.ID.String(), prefix) || strings.EqualFold(SaleReference(r.ID), prefix)
+		return !named || r.Customer == Customer{}
+	})
+	switch {
+	case len(prefix) < minPrefix:
+		return Request{}, reason.New("id/short", typed, minPrefix)
+	case len(found) == 0:
+		return Request{}, reason.New("request/none", typed)
+	case len(found) > 1:
+		return Request{}, reason.New("id/several", typed, len(found))
+	}
+	return found[0], nil
+}
+
+// SellersDevices returns the authorized devices of those who can accept a request for a [Product.Seller].
+func (d *Desk) SellersDevices(seller record.ID) (devices []record.Key) {
+	people := d.State.People
+	for id, m := range people.Members.All() {
+		if (id == seller || seller == record.ID{} && people.MayBuy(m)) && sale.MaySell(people, m) {
+			devices = append(devices, m.Devices...)
+		}
+	}
+	return slices.DeleteFunc(devices, func(key record.Key) bool { return !people.Stands(key) })
+}
+
+// requestTasks names no customer, because tasks become reminders.
+func (d *Desk) requestTasks() (list TaskList) {
+	for _, r := range d.Requests {
+		switch {
+		case d.Awaits(r):
+			what := reason.New("task/answer-request", SaleReference(r.ID))
+			list.Tasks = append(list.Tasks, Task{What: what, About: r.ID})
+		case r.Reply.State == ReplyManual && r.Reply.Body != "":
+			what := reason.New("task/send-reply", SaleReference(r.ID))
+			key := dismissKey(TaskRequest, r.ID, r.Reply.Declined)
+			list.Tasks = append(list.Tasks, Task{What: what, About: r.ID, Dismiss: key})
+		}
+	}
+	return list
+}

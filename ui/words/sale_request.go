@@ -1,0 +1,19 @@
+package words
+
+// requestWording has the sentences about customers' requests, and those of the answers to them.
+var requestWording = wording{
+	messages: Table{
+		"request/none":        {Text: "this device has no customer's request {0q}", Status: NotFound},
+		"request/accepted":    {Text: "this request has been accepted", Hint: "cancel its sale instead"},
+		"request/customer":    {Text: "enter the customer's details in at most {0} characters", Status: Usage},
+		"task/answer-request": {Text: "answer the customer's request {0}"},
+		"task/send-reply":     {Text: "send your answer to request {0} yourself, because it was not emailed"},
+		"reply/subject":       {Text: "your order from {0}"},
+		"reply/confirmed":     {Text: "thank you, your order is confirmed"},
+		"reply/declined":      {Text: "we are sorry, but we can't fulfil your order"},
+		"reply/pickup":        {Text: "pickup: {0}"},
+		"reply/total":         {Text: "total: {0}"},
+		"reply/transfer":      {Text: "please pay in cash, or by transfer to this account with the reference {0}"},
+		"reply/cash":          {Text: "please pay in cash, and mention the reference {0}"},
+	},
+}
