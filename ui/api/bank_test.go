@@ -29,13 +29,14 @@ type banker struct {
 	*nodetest.House
 	t      testing.TB
 	client *api.Client
+	street *nodetest.Street
 }
 
 // newBankers returns Ana, the only treasurer, and the member Bo.
 func newBankers(t testing.TB) (ana, bo banker) {
-	_, first, others := nodetest.Willow(t, true, "Bo")
+	street, first, others := nodetest.Willow(t, true, "Bo")
 	join := func(h *nodetest.House) banker {
-		return banker{h, t, api.Direct(api.New(h.Node, words.English, api.Process{}))}
+		return banker{h, t, api.Direct(api.New(h.Node, words.English, api.Process{})), street}
 	}
 	id := first.Does(wish.ProposeBankAccount{Name: "Current", IBAN: coopIBAN})
 	for _, h := range []*nodetest.House{first, others[0]} {

@@ -52,6 +52,11 @@ func (v *View) thing(id record.ID) *Thing {
 	if t, ok := desk.Identify(v.State, id); ok {
 		return new(Thing(t))
 	}
+	for _, r := range v.Requests {
+		if r.ID == id {
+			return &Thing{Kind: "request", ID: id, Title: desk.SaleReference(id)}
+		}
+	}
 	return nil
 }
 

@@ -1,0 +1,224 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"time"
+	"unicode/utf8"
+
+	"coop/crdt/reason"
+	"coop/crdt/record"
+	"coop/crdt/sale"
+	"coop/node/customer"
+	"coop/node/desk"
+	"coop/node/wish"
+)
+
+// maxCustomerRunes limits the details of one customer that a seller types.
+const maxCustomerRunes = 1000
+
+// The endpoints for customers' requests. Each device has only those that it has fetched.
+var (
+	RequestsR = query(listRequests, Route[Nothing, RequestsA]{Path: "customer-requests",
+		Does: "list the customers' requests that wait for an answer"})
+	RequestR = query(getRequest, Route[IDQ, CustomerRequest]{Path: "customer-request",
+		Does: "get a customer's request, whose ID is the source of its sale"})
+	AcceptRequestR = call((*Server).acceptRequest, Route[AcceptRequestQ, CustomerRequest]{
+		Path: "accept-customer-request", Acts: true, Guarded: true, Does: "record a sale and answer the customer"})
+	DeclineRequestR = call((*Server).declineRequest, Route[IDQ, CustomerRequest]{
+		Path: "decline-customer-request", Acts: true, Guarded: true, Does: "decline a customer's request"})
+	SetCustomerR = call((*Server).setCustomer, Route[SetCustomerQ, CustomerRequest]{
+		Path: "set-customer", Acts: true, Guarded: true, Does: "enter or correct a sale's customer on this device"})
+	ForgetCustomerR = call((*Server).forgetCustomer, Route[IDQ, Nothing]{
+		Path: "forget-customer", Acts: true, Guarded: true, Does: "delete a request's customer from this device"})
+)
+
+type (
+	// Customer has the personal details of a customer. They stay on sellers' devices.
+	Customer struct {
+		Name    string `json:"name"`
+		Contact string `json:"contact"` // an email address or a phone number
+		Note    string `json:"note,omitempty"`
+	}
+
+	// CustomerRequest is a customer's order, at the prices that this device has.
+	CustomerRequest struct {
+		ID       record.ID  `json:"id"`
+		Received time.Time  `json:"received"`
+		Customer Customer   `json:"customer"`
+		Lines    []SaleLine `json:"lines"`
+		Unit     string     `json:"unit"`
+		Total    string     `json:"total"`             // empty if the seller has to state it
+		Problem  *Said      `json:"problem,omitempty"` // why it cannot be accepted
+		Status   string     `json:"status"`            // waiting, accepted or declined
+		Sale     *record.ID `json:"sale,omitempty"`
+		Reply    string     `json:"reply,omitempty"` // pending, emailed, or yours if the seller has to send it
+		Subject  string     `json:"subject,omitempty"`
+		Message  string     `json:"message,omitempty"` // the answer, in the customer's language
+	}
+
+	// RequestsA lists requests, oldest first.
+	RequestsA struct {
+		Requests []CustomerRequest `json:"requests"`
+	}
+
+	// AcceptRequestQ accepts a request, even one that was declined.
+	AcceptRequestQ struct {
+		ID     string `json:"id"`               // its ID or a prefix of it
+		Amount string `json:"amount,omitempty"` // the total; defaults to the listed prices
+	}
+
+	// SetCustomerQ replaces the details of a sale's customer.
+	SetCustomerQ struct {
+		Sale string `json:"sale"` // its reference, its ID or a prefix of that
+		Customer
+	}
+)
+
+func listRequests(v *View, _ Nothing) (RequestsA, error) {
+	out := RequestsA{Requests: []CustomerRequest{}}
+	for _, r := range v.Requests {
+		if v.Awaits(r) {
+			out.Requests = append(out.Requests, describeRequest(v, r))
+		}
+	}
+	return out, nil
+}
+
+func getRequest(v *View, q IDQ) (CustomerRequest, error) {
+	r, err := v.FindRequest(q.ID)
+	if err != nil {
+		return CustomerRequest{}, err
+	}
+	return describeRequest(v, r), nil
+}
+
+func describeRequest(v *View, r desk.Request) CustomerRequest {
+	out := CustomerRequest{ID: r.ID, Received: r.Received.UTC(), Customer: Customer(r.Customer), Status: "waiting"}
+	if x, sold := v.State.Sales.BySource(r.ID); sold {
+		s := v.sale(x)
+		out.Status, out.Sale, out.Lines, out.Unit, out.Total = "accepted", &x.ID, s.Lines, s.Unit, s.Amount
+	} else if out.fillQuote(v, r); r.Reply.Declined {
+		out.Status = "declined"
+	}
+	if !v.Awaits(r) {
+		reply := writeReply(v, r)
+		out.Reply, out.Subject, out.Message = string(r.Reply.State), reply.Subject, reply.Body
+	}
+	return out
+}
+
+// fillQuote prices a request that has no sale, and tries whether the rules would accept one.
+func (out *CustomerRequest) fillQuote(v *View, r desk.Request) {
+	q, err := v.Quote(r.Items)
+	body := sale.OpenBody{Source: r.ID, Unit: q.Unit, Amount: q.Total}
+	out.Lines, out.Unit = []SaleLine{}, q.Unit
+	for _, l := range q.Lines {
+		body.Lines = append(body.Lines, l.Goods())
+		out.Lines = append(out.Lines, v.saleLine(sale.Line{Goods: l.Goods(), Name: l.Product.Title}))
+	}
+	if err == nil && q.Priced {
+		out.Total, err = v.amount(q.Total, q.Unit), v.Coop.Try(v.Device, sale.KindOpen, record.MarshalFields(body))
+	}
+	if err != nil {
+		out.Problem = v.localize(reason.Of(err))
+	}
+}
+
+// withView calls read with a view of the co-op.
+func (s *Server) withView(ctx context.Context, read func(*View) error) error {
+	var failed error
+	if err := s.node.Read(context.WithoutCancel(ctx), func(d *desk.Desk) {
+		if failed = d.NotIn; d.State != nil && d.Known {
+			failed = read(s.viewOf(d))
+		}
+	}); err != nil {
+		return err
+	}
+	return failed
+}
+
+// findRequest returns a request, and whether it has a sale.
+func (s *Server) findRequest(ctx context.Context, typed string) (r desk.Request, sold bool, err error) {
+	err = s.withView(ctx, func(v *View) (err error) {
+		r, err = v.FindRequest(typed)
+		_, sold = v.State.Sales.BySource(r.ID)
+		return err
+	})
+	return r, sold, err
+}
+
+func (s *Server) acceptRequest(ctx context.Context, q AcceptRequestQ) (CustomerRequest, error) {
+	r, _, err := s.findRequest(ctx, q.ID)
+	if err == nil {
+		_, err = s.node.Do(ctx, wish.OpenSale{Source: r.ID.String(), Items: r.Items, Amount: q.Amount})
+	}
+	if err != nil {
+		return CustomerRequest{}, err
+	}
+	return s.answerRequest(ctx, r)
+}
+
+func (s *Server) declineRequest(ctx context.Context, q IDQ) (CustomerRequest, error) {
+	switch r, sold, err := s.findRequest(ctx, q.ID); {
+	case err != nil:
+		return CustomerRequest{}, err
+	case sold:
+		return CustomerRequest{}, reason.New("request/accepted")
+	default:
+		return s.answerRequest(ctx, r)
+	}
+}
+
+// answerRequest queues the reply that fits the state, unless the same one has been queued before.
+func (s *Server) answerRequest(ctx context.Context, r desk.Request) (CustomerRequest, error) {
+	var reply desk.Reply
+	if err := s.withView(ctx, func(v *View) error { reply = writeReply(v, r); return nil }); err != nil {
+		return CustomerRequest{}, err
+	}
+	return s.changeRequest(ctx, r.ID, func(r *desk.Request) {
+		if r.Reply.Body != reply.Body {
+			r.Reply = reply
+		}
+	})
+}
+
+func (s *Server) changeRequest(
+	ctx context.Context, id record.ID, edit func(*desk.Request),
+) (out CustomerRequest, err error) {
+	if err := cmp.Or(s.node.Customers.Change(id, edit), s.node.CustomersChanged(ctx)); err != nil {
+		return out, err
+	}
+	err = s.withView(ctx, func(v *View) (err error) {
+		out, err = getRequest(v, IDQ{id.String()})
+		return err
+	})
+	return out, err
+}
+
+func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerRequest, err error) {
+	c := customer.Clean(desk.Customer(q.Customer))
+	if n := utf8.RuneCountInString(c.Name + c.Contact + c.Note); n == 0 || n > maxCustomerRunes {
+		return out, reason.New("request/customer", maxCustomerRunes)
+	}
+	var x sale.Sale
+	if err := s.withView(ctx, func(v *View) (err error) {
+		x, err = desk.FindSale(v.State, q.Sale)
+		return err
+	}); err != nil {
+		return out, err
+	}
+	return s.changeRequest(ctx, x.Source, func(r *desk.Request) {
+		if r.Customer = c; r.Received.IsZero() {
+			r.Received, r.Reply.State = time.UnixMilli(x.Time), desk.ReplyManual
+		}
+	})
+}
+
+func (s *Server) forgetCustomer(ctx context.Context, q IDQ) (Nothing, error) {
+	r, _, err := s.findRequest(ctx, q.ID)
+	if err != nil {
+		return Nothing{}, err
+	}
+	return Nothing{}, cmp.Or(s.node.Customers.Forget(r.ID), s.node.CustomersChanged(ctx))
+}
