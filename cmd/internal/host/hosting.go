@@ -48,6 +48,7 @@ func (i *Instance) startPublic() (err error) {
 		return err
 	}
 	i.cleanup = append(i.cleanup, i.Public.Close)
+	i.serveRequests()
 	if i.hosting.Storefront != "" {
 		if err := i.startStorefront(); err != nil {
 			return err

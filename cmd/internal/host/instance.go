@@ -12,6 +12,7 @@ import (
 	"coop/crdt/record"
 	"coop/node"
 	"coop/node/carry"
+	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/sync/p2p"
@@ -37,6 +38,7 @@ type Instance struct {
 	Public *hosting.Server // nil unless this is an always-on node
 
 	hosting hosting.Settings
+	mailbox *customer.Mailbox // nil unless this is an always-on node
 	host    *Host
 	home    *keys.Home
 	ui      *webUI

@@ -11,6 +11,7 @@ import (
 	"coop/crdt/member"
 	"coop/crdt/record"
 	"coop/node"
+	"coop/node/customer"
 	"coop/node/desk"
 	"coop/node/keys"
 	"coop/node/push"
@@ -27,7 +28,7 @@ func (i *Instance) startReminders() {
 	folder := remind.Folder(keys.RemindersDir(i.home.Dir()))
 	if i.Public != nil {
 		origin := strings.TrimSuffix(i.Public.URL(), "/")
-		source := hostedCoop{i.Node, i.hosting.Name}
+		source := hostedCoop{i.Node, i.hosting.Name, i.mailbox}
 		service := remind.Open(remind.Config{Folder: folder, Origin: origin, Source: source, Now: i.host.Now,
 			Log: i.host.Log, Pusher: push.NewSender(i.home.Secrets().Network, origin)})
 		i.Public.Handle(remind.Path, service)
@@ -71,8 +72,9 @@ func readJoined[T any](ctx context.Context, n *node.Node, read func(*desk.Desk) 
 
 // hostedCoop is the [remind.Source] of the node that hosts under a name.
 type hostedCoop struct {
-	node *node.Node
-	name string
+	node    *node.Node
+	name    string
+	mailbox *customer.Mailbox
 }
 
 // checkAppointed fails unless the members have made this node their always-on node, and its records are current. With
@@ -115,6 +117,8 @@ func (c hostedCoop) List(
 	ctx context.Context, device record.Key, ignored []record.ID, l *words.Language,
 ) (remind.List, error) {
 	return readJoined(ctx, c.node, func(d *desk.Desk) (remind.List, error) {
-		return listReminders(d.OfDevice(device, ignored), l), c.checkAppointed(d)
+		theirs := d.OfDevice(device, ignored)
+		theirs.Requests = c.mailbox.Waiting(theirs.Me.Devices)
+		return listReminders(theirs, l), c.checkAppointed(d)
 	})
 }

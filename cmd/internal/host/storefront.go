@@ -24,7 +24,7 @@ const (
 // publicSite serves the current storefront. Visitors who only read never reach the node's event loop.
 type publicSite struct {
 	node    *node.Node
-	deliver func(context.Context, storefront.Request) error // nil if the site takes no orders
+	deliver func(context.Context, storefront.Request) error
 	orders  *hosting.Quota
 
 	content api.PublicSiteA              // what handler shows; only refresh uses it
@@ -39,7 +39,7 @@ func (i *Instance) startStorefront() error {
 	if err != nil {
 		return err
 	}
-	s := &publicSite{node: i.Node, orders: hosting.NewQuota(maxOrdersPerHour)}
+	s := &publicSite{node: i.Node, deliver: i.takeRequest, orders: hosting.NewQuota(maxOrdersPerHour)}
 	i.Public.Handle(i.hosting.Storefront+"/", s)
 	go func() {
 		for ctx.Err() == nil {
@@ -93,7 +93,7 @@ func (s *publicSite) read(ctx context.Context) (api.PublicSiteA, bool, error) {
 		if front, open := d.State.Minuted.Sales.Storefront(); open {
 			v := api.ViewOf(d, words.Speaker{Language: words.English})
 			content, failed = api.PublicSiteR.Answer(v, api.Nothing{})
-			content.Hosted = content.Hosted && front.Host == d.Me.ID && s.deliver != nil
+			content.Hosted = content.Hosted && front.Host == d.Me.ID
 		}
 	})
 	if err != nil {

@@ -1,0 +1,66 @@
+package host
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"coop/cmd/internal/remind"
+	"coop/node/customer"
+	"coop/node/desk"
+	"coop/node/keys"
+	"coop/node/mail"
+	"coop/sync/replica"
+	"coop/ui/storefront"
+)
+
+// letterTimeout is shorter than the time for which a seller's device waits for the result.
+const letterTimeout = 12 * time.Second
+
+// serveRequests lets sellers fetch and answer their customers' requests from an always-on node.
+func (i *Instance) serveRequests() {
+	var err error
+	if i.mailbox, err = customer.OpenMailbox(keys.MailboxDir(i.home.Dir()), i.emailCustomer); err != nil {
+		i.host.Log.Warn("some customers' requests were skipped", "error", err)
+	}
+	source := hostedCoop{i.Node, i.hosting.Name, i.mailbox}
+	i.Net.ServeStorefront(func(from replica.SessionID, message []byte) ([]byte, error) {
+		device, err := source.deviceOf(i.ctx, from)
+		if err != nil {
+			return nil, err
+		}
+		return i.mailbox.Answer(device.Key, message)
+	})
+	ctx, stop := context.WithCancel(i.ctx)
+	i.cleanup = append(i.cleanup, stop)
+	go func() {
+		for ; ctx.Err() == nil; wait(ctx, time.Hour, nil) {
+			i.mailbox.Expire(i.host.Now())
+		}
+	}()
+}
+
+// takeRequest stores an order from the public form.
+func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error {
+	who := desk.Customer{Name: r.Name, Contact: r.Contact, Note: r.Note}
+	sealed, err := readJoined(ctx, i.Node, func(d *desk.Desk) ([]customer.Envelope, error) {
+		return customer.Seal(d, desk.Request{Items: r.Items, Customer: who, Language: r.Language})
+	})
+	if err != nil {
+		return err
+	}
+	return i.mailbox.Add(sealed)
+}
+
+// emailCustomer sends a letter through the co-op's mail account. It logs no error, since that may quote the address.
+func (i *Instance) emailCustomer(l customer.Letter) bool {
+	ctx, cancel := context.WithTimeout(i.ctx, letterTimeout)
+	defer cancel()
+	account, unreadable := remind.Folder(keys.RemindersDir(i.home.Dir())).Account()
+	shop, err := readJoined(ctx, i.Node, func(d *desk.Desk) (string, error) {
+		front, _ := d.State.Sales.Storefront()
+		return cmp.Or(front.Details.Name, d.State.People.Name), nil
+	})
+	message := mail.Message{FromName: shop, To: l.To, Subject: l.Subject, Body: l.Body, Date: i.host.Now()}
+	return cmp.Or(unreadable, err) == nil && account != mail.Account{} && account.Send(ctx, message) == nil
+}
