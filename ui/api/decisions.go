@@ -353,6 +353,10 @@ func (v *View) fillMine(out *Mine, p proposal.Proposal) {
 	name := record.Marshal(proposal.NameBody{Proposal: p.ID})
 	out.Withdraw = v.Coop.Try(v.Device, proposal.KindWithdraw, name) == nil
 	due := p.TimeOver(v.Now.UnixMilli()) && !proposals.Items.Has(p.ID) || proposals.AllVoted(p, poll)
+	if poll.Encrypted() && v.VotingStopped(p) { // the meeting has no result until the close
+		_, closing, _ := v.ItemTimes(p)
+		due = !v.Now.Before(closing)
+	}
 	out.Close = due && p.Closable(v.State.People, v.Device) == nil && proposals.Unclosed(p.ID)
 	fillOwnManagement(v, out, p)
 }

@@ -27,7 +27,7 @@ type (
 		Ballots         []SecretBallot `json:"ballots,omitempty"`          // the user's, then those they cast as proxy
 	}
 
-	// SecretBallot is what the user can know of one voter's ballot. Nothing holds its marks.
+	// SecretBallot is the status of one voter's encrypted ballot.
 	SecretBallot struct {
 		Voter   Who  `json:"voter"`
 		MayCast bool `json:"may_cast"` // whether the user can cast or replace it now

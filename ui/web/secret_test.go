@@ -166,10 +166,12 @@ func TestSecretAtMeeting(t *testing.T) {
 	c := newSecretCoop(t)
 	meeting := meetingBegun(c.ana.House)
 	at, moved := c.start("simple", "title", "Van", "meeting", meeting), c.start("simple", "title", "Bike", "meeting", meeting)
+	second := c.start("simple", "title", "Shed", "meeting", meeting)
 	item, minutes := strings.Replace(at, "decisions", "items", 1), "/meetings/"+meeting+"/minutes"
 	wantText(t, c.chi.get(item), "Vote in secret", "Yes –")
 	othersVote(c.people[:4], at+"/secret-ballot", "option=yes")
 	othersVote(c.people[4:], at+"/secret-ballot", "option=no")
+	othersVote(c.people, second+"/secret-ballot", "option=no")
 	c.sync()
 	c.lacks(c.ana.get(minutes), "yes0", "Elino")
 
@@ -186,10 +188,19 @@ func TestSecretAtMeeting(t *testing.T) {
 	}
 	c.sync()
 	for _, h := range slices.Backward(c.houses) {
-		h.Sleep(15 * 24 * time.Hour)
+		h.Sleep(14*24*time.Hour + time.Minute) // the notice period
 	}
 	c.awaitResult(at)
 	wantText(t, c.ana.get(minutes), "Secret ballotCounted by", "yes4", "Elisecret")
+
+	c.lacks(c.ana.get(second), "Close voting")
+	for _, officer := range c.people[:2] {
+		officer.post(strings.Replace(second, "decisions", "items", 1), "do", "close")
+		c.sync()
+	}
+	wantText(t, c.ana.get(second), "Close voting") // her node pauses between its own closes
+	c.ana.post(second, "do", "close")
+	c.awaitResult(second)
 }
 
 // TestMarksAreNotRemembered checks that neither the node nor the pages keep a hash against which to test a guess.
