@@ -126,6 +126,7 @@ func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
 		poll := v.State.Proposals.PollOf(p.ID)
 		out := Proposal{ID: p.ID, Title: p.Title, Status: string(p.Status), Type: string(poll.Type)}
 		out.Poll = &Poll{Motion: poll.Type.Motion(), End: string(poll.End)}
+		out.Result.Sealed = v.isSealed(poll)
 		if item, ok := v.State.Proposals.Items.Get(p.ID); ok {
 			stage, _ := itemView{View: v, p: p, poll: poll, item: item}.stage()
 			out.Item = &AgendaItem{Stage: stage}
