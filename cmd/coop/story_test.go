@@ -400,7 +400,7 @@ func approveBudget(ana, bo, chi *browserTab) {
 	chi.visit("/")
 	ana.press("Propose this draft")
 	ana.press("Change members, money or bylaws")
-	ana.press("Decide about money")
+	ana.activate("Decide about money")
 	ana.press("Approve a budget")
 	ana.fill("who", "Bo")
 	ana.fill("amount", "5")
