@@ -120,7 +120,8 @@ func (v *View) meetingSummary(m meeting.Meeting) MeetingSummary {
 
 func getMeeting(v *View, q IDQ) (Meeting, error) { return describeMeeting(v, q, v.proposal) }
 
-// MeetingOutline is like [MeetingR], but counts no votes. Its polls have only their title, type and stage.
+// MeetingOutline is like [MeetingR], but counts no votes. Its polls have only their title, type and stage,
+// unless a count awaits its second signature.
 func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
 	return describeMeeting(v, q, func(p proposal.Proposal) Proposal {
 		poll := v.State.Proposals.PollOf(p.ID)
@@ -130,6 +131,9 @@ func (v *View) MeetingOutline(q IDQ) (Meeting, error) {
 		if item, ok := v.State.Proposals.Items.Get(p.ID); ok {
 			stage, _ := itemView{View: v, p: p, poll: poll, item: item}.stage()
 			out.Item = &AgendaItem{Stage: stage}
+			if len(item.Count.Waiting) > 0 {
+				return v.proposal(p)
+			}
 		}
 		return out
 	})
