@@ -1,12 +1,29 @@
 package desk
 
 import (
+	"coop/crdt/allowance"
 	"coop/crdt/bank"
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
+	"coop/crdt/member"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 )
+
+// OwedTo returns what the co-op owes a supplier, including costs that await approval. It is negative for a customer
+// who has yet to pay.
+func OwedTo(s *coop.State, unit string, supplier record.ID) int64 {
+	owed := s.Ledger.Account(ledger.AccountKey{Unit: unit, Owner: supplier}).Balance
+	if !s.People.Has(member.Allowances) {
+		return owed
+	}
+	for c := range s.Allowances.Unreviewed() {
+		if c.Status == allowance.Waiting && c.To == supplier && c.Unit == unit {
+			owed += c.Amount
+		}
+	}
+	return owed
+}
 
 // CheckCategoryAllowed returns an error if the line k would settle what a supplier is owed or owes. The invoice has
 // been counted already, so a category on the line would count it again.
@@ -15,7 +32,7 @@ func CheckCategoryAllowed(s *coop.State, k bank.Key, other record.ID) error {
 		return nil
 	}
 	account, _ := s.Ledger.Owners.Get(k.Account)
-	owed := s.Ledger.Account(ledger.AccountKey{Unit: account.Unit, Owner: other}).Balance
+	owed := OwedTo(s, account.Unit, other)
 	if l, _ := s.Bank.Line(k); l.Posted && l.Versions[0].Other == other {
 		if len(s.Bank.PurposeOf(k).Split) > 0 { // only the choice of category changes
 			return nil

@@ -14,11 +14,11 @@ import (
 // maxNumberWords is how many words of a line an invoice number can span.
 const maxNumberWords = 4
 
-// enteredInvoice is an invoice or a credit note that a buyer entered.
+// enteredInvoice is an invoice or a credit note that a buyer or a treasurer entered.
 type enteredInvoice struct {
 	number   string // see plainNumber
-	total    int64
-	unposted int64 // the part of total that is for orders in progress
+	total    int64  // negative if the co-op is owed it
+	unposted int64  // the part of total that is for orders in progress
 }
 
 func plainNumber(s string) string { return strings.ReplaceAll(spaced(s), " ", "") }
@@ -32,7 +32,7 @@ func (m *Matcher) enteredInvoices(supplier record.ID) (all []enteredInvoice) {
 		if v.Withdrawn || v.Unit != m.unit {
 			continue
 		}
-		entered := enteredInvoice{plainNumber(v.Number), v.Sum().Total, m.unposted(v)}
+		entered := enteredInvoice{plainNumber(v.Number), v.Owed(), m.unposted(v)}
 		if all = append(all, entered); len(all) == maxInvoices {
 			break
 		}
@@ -93,4 +93,30 @@ func (m *Matcher) cited(l statement.Line, amount int64) (record.ID, bool) {
 		return record.ID{}, false
 	}
 	return found[0], true
+}
+
+// isSettledBy reports whether a line's amount is the unpaid balance of s, or one invoice that fits into it.
+func (s supplier) isSettledBy(amount int64) bool {
+	if -amount < min(s.owed, 0) || -amount > max(s.owed, 0) {
+		return false
+	}
+	hasAmount := func(v enteredInvoice) bool { return v.total == -amount }
+	return s.owed == -amount || slices.ContainsFunc(s.entered, hasAmount)
+}
+
+// settled returns the only supplier or customer whose unpaid invoice a line seems to pay. The line has its amount,
+// and either their name or its number.
+func (m *Matcher) settled(l statement.Line, amount int64) (id record.ID, ok bool) {
+	for _, s := range m.suppliers {
+		if !s.isSettledBy(amount) {
+			continue
+		}
+		if cited, _ := m.cited(l, amount); cited == s.id || sameName(l.Name, s.name) {
+			if ok {
+				return record.ID{}, false
+			}
+			id, ok = s.id, true
+		}
+	}
+	return id, ok
 }

@@ -3,6 +3,7 @@ package reconcile_test
 import (
 	"testing"
 
+	"coop/node/nodetest"
 	"coop/node/reconcile"
 	"coop/node/wish"
 )
@@ -41,4 +42,23 @@ func TestPaymentOfAnInvoiceTakesNoCategory(t *testing.T) {
 	paid := b.plan(b.ana, plain).Lines[0].Key.Payment().String()
 	b.ana.Refuses(wish.CorrectBookEntry{Entry: paid, EntryPurpose: rent}, "bank/pays-invoice")
 	b.do(b.ana, wish.EnterBankLine{Amount: "5", Out: true, Other: "Hall", EntryPurpose: rent}) // nothing is owed now
+}
+
+func TestUnpaidInvoicesAreNotCountedTwice(t *testing.T) {
+	b := newBankers(t)
+	var memory reconcile.Memory
+	b.learn(&memory, choosing(linesOf(named("Hall", line(2, -400, ""))), 1, "treasury"))
+	b.do(b.ana, wish.BookInvoice{Party: "Hall", New: true, Total: "400", Day: "2020-01-03"}) // awaits approval
+	b.do(b.ana, wish.BookInvoice{Party: "School", New: true, Issued: true, Total: "120", Number: new("S-4")})
+	in := linesOf(named("Hall", line(4, -400, "")), named("Hall", line(4, -7, "")), line(5, 120, "S-4"),
+		named("School", line(6, 120, "")), named("School", line(6, 8, "")), line(7, -120, "S-4"))
+	in.Memory = memory
+	b.expect(b.ana, in, b.certainty,
+		"Hall by invoice?, treasury by sender, School by invoice, School by invoice?, -, -")
+	for number, category := range map[int]string{1: "rent", 4: "sales"} {
+		in.Details = map[int]reconcile.Details{number: {Category: category}}
+		_, err := tryPlan(b.ana, in)
+		nodetest.Refuse(t, err, "bank/in-line", "bank/pays-invoice")
+		b.plan(b.ana, choosing(in, number, "treasury"))
+	}
 }

@@ -57,6 +57,7 @@ type supplier struct {
 	words    string  // its name; see spaced
 	invoices []int64 // amounts that would settle its balance, or some of its recent invoices
 	entered  []enteredInvoice
+	owed     int64 // see [desk.OwedTo]
 }
 
 // NewMatcher returns a matcher for lines in a unit.
@@ -87,7 +88,8 @@ func NewMatcher(s *coop.State, unit string, memory Memory) *Matcher {
 		if o.Kind == ledger.OwnerSupplier && (o.Unit == "" || o.Unit == unit) {
 			entered := m.enteredInvoices(id)
 			amounts := append(m.invoicesOf(id), m.unpaidSums(id, entered)...)
-			m.suppliers = append(m.suppliers, supplier{id, o.Name, spaced(o.Name), amounts, entered})
+			m.suppliers = append(m.suppliers,
+				supplier{id, o.Name, spaced(o.Name), amounts, entered, desk.OwedTo(s, unit, id)})
 		}
 	}
 	return m
@@ -149,14 +151,20 @@ func (m *Matcher) match(l statement.Line, amount int64) (v bank.Version, by Evid
 	}
 	sender, known := m.sender(senderKey(l), l.Name)
 	other := sender.Owner
+	party, settles := m.settled(l, amount)
 	switch {
 	case other == m.suspense: // the user has rejected a match
 		return bank.Version{Other: other}, "", false
+	case settles && m.state.Ledger.IsFund(m.state.People, other): // the fund would bear the invoice twice
+		return bank.Version{Other: party}, ByInvoice, true
 	case known && bank.CheckOther(m.state.People, m.state.Ledger, m.unit, amount, other) == nil:
 		return bank.Version{Other: other}, BySender, sender.Inferred
 	}
 	if supplier, cited, ok := m.invoiced(l, amount); ok && !referenced {
 		return bank.Version{Other: supplier}, ByInvoice, !cited
+	}
+	if settles && !referenced {
+		return bank.Version{Other: party}, ByInvoice, true
 	}
 	return bank.Version{Other: m.suspense}, "", false
 }

@@ -36,7 +36,8 @@ func (p *planner) assign(m *Matcher, l *Line, chosen string) (err error) {
 	if err != nil {
 		return err
 	}
-	if l.Evidence == "" || l.Guess {
+	// A category overrides a guess, unless the line seems to pay an invoice, which would then count twice.
+	if party, _ := m.settled(l.Line, l.Key.Amount); l.Evidence == "" || l.Guess && l.Other != party {
 		l.Version = bank.Version{Other: p.State.People.Coop}
 	}
 	if !bank.TakesCategory(p.State.People.Coop, p.State.Ledger, l.Other) {
@@ -54,7 +55,7 @@ func (p *planner) repeatCategory(l *Line) {
 	if l.Evidence != BySender || !known || last.Versions[0].Other != l.Other {
 		return
 	}
-	owed := p.State.Ledger.Account(ledger.AccountKey{Unit: p.Account.Unit, Owner: l.Other}).Balance
+	owed := desk.OwedTo(p.State, p.Account.Unit, l.Other)
 	split := p.State.Bank.PurposeOf(last.Key).Split
 	if len(split) != 1 || owed != 0 && p.State.Ledger.KindOf(l.Other) == ledger.OwnerSupplier {
 		return
