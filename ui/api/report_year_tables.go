@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"coop/crdt/reason"
+	"coop/crdt/text"
 	"coop/node/sheet"
 	"coop/ui/words"
 )
@@ -29,6 +30,9 @@ func (s ReportScope) Notes(l *words.Language) (notes []string) {
 	}
 	for _, signature := range s.Year.Signatures {
 		add(reason.New("report/signed", signature.Auditor.Name))
+		if signature.Note != "" {
+			add(reason.New("report/signed-note", text.Line(signature.Note)))
+		}
 	}
 	if s.Unconfirmed > 0 {
 		add(reason.New("report/unconfirmed", s.Unconfirmed))

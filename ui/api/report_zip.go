@@ -44,7 +44,8 @@ func (f accountsFile) receiptsOf(e report.Entry) (all []receiptFile) {
 	return all
 }
 
-// writeZip writes a year's reports, entries and receipts. Its about.txt lists the receipts that this node lacks.
+// writeZip writes a year's reports, entries and receipts. Its about.txt lists what the accounts still lack, and
+// the receipts that are not on this node.
 func (f accountsFile) writeZip(to io.Writer) error {
 	z := &zipFile{Writer: zip.NewWriter(to), now: f.writer.v.Now}
 	for i, tab := range f.tables() {
@@ -53,13 +54,28 @@ func (f accountsFile) writeZip(to io.Writer) error {
 	}
 	z.add("entries.csv", f.writeCSV)
 	z.add("entries.journal", f.WriteHledger)
-	about, speaker := f.about(), f.writer.v.speaker
+	about, speaker := append(f.about(), f.gaps()...), f.writer.v.speaker
 	about = append(about, "", heading(speaker, reason.New("report/zip-contents")))
 	if missing := f.addReceipts(z); missing != nil {
 		about = append(append(about, "", heading(speaker, reason.New("report/zip-missing"))), missing...)
 	}
 	z.addBytes("about.txt", []byte(strings.Join(about, "\n")+"\n"))
 	return cmp.Or(z.err, z.Close())
+}
+
+// gaps returns a paragraph that lists what the year's accounts still lack, or nil.
+func (f accountsFile) gaps() (lines []string) {
+	if f.writer.scope.SecondView {
+		return nil
+	}
+	v := f.writer.v
+	for i, g := range v.YearGaps(f.writer.year) {
+		if i == 0 {
+			lines = []string{"", heading(v.speaker, reason.New("report/zip-gaps"))}
+		}
+		lines = append(lines, "- "+heading(v.speaker, g.What))
+	}
+	return lines
 }
 
 // addReceipts adds each receipt once, and returns the paths of those that cannot be read.

@@ -135,6 +135,9 @@ func TestAuditorsDownload(t *testing.T) {
 			t.Errorf("%s lacks %q:\n%s", path, want, read(path))
 		}
 	}
+	if about := read("about.txt"); !strings.Contains(about, "Current account is not reconciled") {
+		t.Errorf("about.txt does not say what is still to do:\n%s", about)
+	}
 	rows, err := csv.NewReader(strings.NewReader(read("entries.csv"))).ReadAll()
 	if err != nil || len(rows) != 9 { // the heading, and two postings for the opening balances and for each entry
 		t.Fatalf("%q, %v", rows, err)

@@ -90,6 +90,7 @@ var reportWording = wording{
 		"report/several-figures": {Text: "several lines are called {0q}",
 			Hint: "choose one of {1}", Status: NotFound},
 		"report/signed":          {Text: "signed by the auditor {0}"},
+		"report/signed-note":     {Text: "the auditor's note: {0}"},
 		"report/tax":             {Text: "tax"},
 		"report/tax-adjustments": {Text: "orders' other charges, refunds and unpaid amounts"},
 		"report/tax-other":       {Text: "all other income"},
@@ -101,6 +102,7 @@ var reportWording = wording{
 		"report/unusual":         {Text: "unusual payments"},
 		"report/why":             {Text: "reason"},
 		"report/zip-contents":    {Text: "the last column of entries.csv names each entry's receipts"},
+		"report/zip-gaps":        {Text: "still to do"},
 		"report/zip-missing": {
 			Text: "missing receipts (unless they were erased, download again while a treasurer is online)"},
 	},
