@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/customer"
 	"coop/node/desk"
@@ -101,7 +100,7 @@ func TestRequestIsAccepted(t *testing.T) {
 	}
 	_, err = api.Ask(t.Context(), bo.client, api.DeclineRequestR, id)
 	askBank(bo, api.ForgetCustomerR, id)
-	bo.shows("true []", reason.Is(err, "request/accepted"), bo.FilesWith([]byte("Quill")))
+	bo.shows("this request has been accepted []", err, bo.FilesWith([]byte("Quill")))
 
 	h.do(h.ana, wish.CloseSale{Sale: sold})
 	ana.Reopen()
