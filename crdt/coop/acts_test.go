@@ -1,8 +1,12 @@
 package coop_test
 
 import (
+	"reflect"
 	"runtime"
+	"strings"
 	"testing"
+
+	"coop/crdt/coop"
 )
 
 // A command copies the state for its trial, for rolling back, for the provisional layer and for readers. The cost of a
@@ -17,7 +21,23 @@ func TestCopyOfStateIsCheap(t *testing.T) {
 	runtime.ReadMemStats(&after)
 	bytes := (after.TotalAlloc - before.TotalAlloc) / runs
 	t.Logf("a trial begins with %v allocations of %d bytes", allocations, bytes)
-	if allocations > 3 || bytes > 4<<10 {
-		t.Error("that is more than 3 allocations or 4 KiB")
+	tables := countTables(reflect.TypeFor[coop.Acts]())
+	if allocations > 3 || bytes > 1<<10+16*tables {
+		t.Errorf("that is more than 3 allocations, or than 1 KiB and two words for each of %d tables", tables)
 	}
+}
+
+// countTables counts the tables in a state, including those of the states that it points to.
+func countTables(t reflect.Type) (n uint64) {
+	switch {
+	case t.PkgPath() == "coop/crdt/table" && strings.HasPrefix(t.Name(), "Table["):
+		return 1
+	case t.Kind() == reflect.Pointer && t.Elem().Name() == "State":
+		return countTables(t.Elem())
+	case t.Kind() == reflect.Struct:
+		for field := range t.Fields() {
+			n += countTables(field.Type)
+		}
+	}
+	return n
 }
