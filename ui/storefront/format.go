@@ -19,6 +19,7 @@ func (s *Site) funcs() template.FuncMap {
 	return template.FuncMap{
 		"say": s.language.Say, "url": s.url, "schema": s.schema, "prose": prose, "summary": summary, "anchor": anchor,
 		"date":    func(layout string, at time.Time) string { return s.language.Time(layout, at.In(s.zone)) },
+		"period":  s.language.In(s.zone).Period,
 		"zone":    s.zone.String,
 		"has":     func(file string) bool { return s.files[file] != nil },
 		"initial": func(title string) string { return strings.ToUpper(fmt.Sprintf("%.1s", title)) },
