@@ -34,7 +34,7 @@ import (
 // WebSockets and half over QUIC. Each then has circuits to two others through it, and all receive ten new listings.
 func BenchmarkTargetAlwaysOn(b *testing.B) {
 	const devices, batch, targetMB = 300, 50, 250
-	pid, home := startBenchHost(b)
+	pid, home := startBenchHost(b, hosting.Settings{})
 	client := api.Dial(keys.Socket(home))
 	var all []*lightDevice
 	awaitAll := func() {
@@ -67,12 +67,16 @@ func BenchmarkTargetAlwaysOn(b *testing.B) {
 	if peers := orPanic(api.Ask(b.Context(), client, api.StatusR, api.StatusQ{})).Peers; len(peers) != devices {
 		b.Errorf("%d devices are connected", len(peers))
 	}
+	checkPeakMemory(b, pid, targetMB)
+}
+
+func checkPeakMemory(b *testing.B, pid int, targetMB float64) {
 	var kib float64
 	_, peak, _ := strings.Cut(string(orPanic(os.ReadFile(fmt.Sprintf("/proc/%d/status", pid)))), "VmHWM:")
 	orPanic(fmt.Sscan(peak, &kib))
 	mb := kib * 1024 / 1e6
 	if b.ReportMetric(mb, "peak-MB"); mb > targetMB {
-		b.Errorf("the node took %.0f MB, and the target is %d", mb, targetMB)
+		b.Errorf("the node took %.0f MB, and the target is %.0f", mb, targetMB)
 	}
 }
 
@@ -84,19 +88,20 @@ func orPanic[T any](v T, err error) T {
 }
 
 // startBenchHost runs a node with a public listener on loopback. It is the founder's, so it admits newcomers itself.
-func startBenchHost(b *testing.B) (pid int, home string) {
+func startBenchHost(b testing.TB, s hosting.Settings) (pid int, home string) {
 	freePort := func() int {
 		l := orPanic(net.Listen("tcp", "127.0.0.1:0"))
 		defer l.Close()
 		return l.Addr().(*net.TCPAddr).Port
 	}
 	home, pem := filepath.Join(b.TempDir(), "home"), filepath.Join(b.TempDir(), "own.pem")
-	certificate, key := internet.SelfSigned(b, "localhost")
+	certificate, key := internet.SelfSigned(b, "localhost", shopName)
 	orPanic(0, os.WriteFile(pem, []byte(certificate+key), 0o600))
 	b.Setenv("SSL_CERT_FILE", pem)
 	b.Setenv("GOGC", "")
 	orPanic(exec.Command("coop", "--home", home, "found", "--name", "Big", "--as", "Ana").Output())
-	orPanic(0, hosting.Settings{Name: fmt.Sprint("localhost:", freePort()), Port: freePort(), Certificate: pem}.Save(home))
+	s.Name, s.Port, s.Certificate = fmt.Sprint("localhost:", freePort()), freePort(), pem
+	orPanic(0, s.Save(home))
 	up := exec.CommandContext(b.Context(), "coop", "--home", home, "up", "--archive")
 	out := orPanic(up.StdoutPipe())
 	orPanic(0, up.Start())

@@ -13,7 +13,7 @@ import (
 )
 
 // SelfSigned returns a certificate for a name or an IP address, and its key, both in PEM.
-func SelfSigned(t testing.TB, host string) (certificate, key string) {
+func SelfSigned(t testing.TB, host string, otherNames ...string) (certificate, key string) {
 	t.Helper()
 	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -24,7 +24,7 @@ func SelfSigned(t testing.TB, host string) (certificate, key string) {
 	if ip := net.ParseIP(host); ip != nil {
 		template.IPAddresses = []net.IP{ip}
 	} else {
-		template.DNSNames = []string{host}
+		template.DNSNames = append([]string{host}, otherNames...)
 	}
 	signed, errSign := x509.CreateCertificate(rand.Reader, template, template, private.Public(), private)
 	secret, errKey := x509.MarshalPKCS8PrivateKey(private)

@@ -1,0 +1,224 @@
+package main_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"image"
+	"image/png"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"coop/cmd/internal/hosting"
+	"coop/crdt/member"
+	"coop/crdt/sale"
+	"coop/node/keys"
+	"coop/node/wish"
+	"coop/sync/p2p"
+	"coop/ui/api"
+)
+
+const shopName = "shop.localhost"
+
+// hostedShop is Ana's node, which serves a storefront and a phone app on loopback.
+type hostedShop struct {
+	t      testing.TB
+	pid    int
+	home   string
+	client *api.Client
+}
+
+func startShop(t testing.TB) hostedShop {
+	app := t.TempDir()
+	orPanic(0, os.WriteFile(filepath.Join(app, "app.js"), []byte("the app"), 0o600))
+	pid, home := startBenchHost(t, hosting.Settings{Storefront: shopName, App: app})
+	s := hostedShop{t, pid, home, api.Dial(keys.Socket(home))}
+	s.decide("storefront:host=Ana,address=shop.example.org")
+	return s
+}
+
+func (s hostedShop) do(w wish.Wish) string { return orPanic(s.client.Do(s.t.Context(), w)).ID.String() }
+
+func (s hostedShop) decide(effect string) string {
+	id := s.do(wish.OpenProposal{Title: "Open a shop", Text: "For the neighbours", Effects: []string{effect}})
+	s.do(wish.Vote{Proposal: id, Option: "yes"})
+	return id
+}
+
+func (s hostedShop) offer(title, category string, photos ...string) string {
+	return s.do(wish.AddListing{Listing: wish.Listing{
+		Kind: new("offer"), Title: &title, Category: &category, Price: new("2 hour"), Photos: &photos,
+		Text: new(strings.Repeat(title+" is made **by hand** every morning. ", 8)),
+	}})
+}
+
+// visitor returns a function that gets pages from the node. Each visitor has a loopback address of their own, because
+// the node limits each address.
+func (s hostedShop) visitor(number byte) func(url string) (status int, body string) {
+	settings, roots := orPanic(hosting.Load(s.home)), x509.NewCertPool()
+	roots.AppendCertsFromPEM(orPanic(os.ReadFile(settings.Certificate)))
+	dialer := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2+number)}}
+	client := http.Client{Transport: &http.Transport{
+		TLSClientConfig: &tls.Config{RootCAs: roots},
+		DialContext: func(ctx context.Context, _, _ string) (net.Conn, error) {
+			return dialer.DialContext(ctx, "tcp4", settings.Name)
+		},
+	}}
+	s.t.Cleanup(client.CloseIdleConnections)
+	return func(url string) (int, string) {
+		response := orPanic(client.Get("https://" + url))
+		defer response.Body.Close()
+		return response.StatusCode, string(orPanic(io.ReadAll(response.Body)))
+	}
+}
+
+func (s hostedShop) await(path, want string) {
+	s.t.Helper()
+	get, body := s.visitor(0), ""
+	if _, ok := timeUntil(30*time.Second, func() bool {
+		time.Sleep(50 * time.Millisecond)
+		_, body = get(shopName + path)
+		return strings.Contains(body, want)
+	}); !ok {
+		s.t.Fatalf("%s lacks %q:\n%s", path, want, body)
+	}
+}
+
+func (s hostedShop) build() (dir string) {
+	dir = s.t.TempDir()
+	orPanic(exec.Command("coop", "--home", s.home, "storefront", "build", dir).Output())
+	return dir
+}
+
+func TestHostedStorefront(t *testing.T) {
+	s := startShop(t)
+	var picture bytes.Buffer
+	orPanic(0, png.Encode(&picture, image.NewGray(image.Rect(0, 0, 600, 400))))
+	photo := orPanic(api.Ask(t.Context(), s.client, api.AddPhotoR, api.AddPhotoQ{Picture: picture.Bytes()}))
+	bread, decision := s.offer("Bread", "bakery", photo.Name), s.decide("storefront:about=yes,bylaws=yes,totals=yes")
+	s.offer("Unpublished", "bakery")
+	s.do(wish.PublishListings{Listings: []string{bread}})
+	s.decide("storefront:decision=" + decision)
+	s.await("/feed.atom", "For the neighbours")
+	s.await("/about.html", "Minimum turnout")
+	s.await("/", ".jpg")
+
+	get := s.visitor(0)
+	ana := orPanic(api.Ask(t.Context(), s.client, api.StorefrontR, api.Nothing{})).Host.ID.String()
+	for _, file := range orPanic(filepath.Glob(s.build() + "/?*.*")) {
+		status, served := get(shopName + "/" + filepath.Base(file))
+		for _, private := range []string{"Ana", "Unpublished", ana[:8], bread[:8], decision[:8]} {
+			if status != http.StatusOK || strings.Contains(served+string(orPanic(os.ReadFile(file))), private) {
+				t.Errorf("%s has the status %d, or contains %q", file, status, private)
+			}
+		}
+	}
+	for url, want := range map[string]int{
+		"localhost/app.js": 200, "localhost/about.html": 404, shopName + "/app.js": 404, shopName + "/settings": 404,
+		shopName + "/v1/status": 404, shopName + p2p.SocketPath: 404, shopName + ":8443/about.html": 200,
+	} {
+		if status, _ := get(url); status != want {
+			t.Errorf("%s has the status %d, want %d", url, status, want)
+		}
+	}
+	s.do(wish.PublishListings{Listings: []string{bread}, Private: true})
+	s.await("/", "Nothing is for sale")
+}
+
+// startLargeShop publishes 2,000 listings without photos, and returns the paths of their pages.
+func startLargeShop(b *testing.B) (s hostedShop, paths []string) {
+	const products = 2000
+	s = startShop(b)
+	var ids []string
+	for i := range products {
+		ids = append(ids, s.offer(fmt.Sprint("Product ", i), fmt.Sprint("aisle ", i%20)))
+	}
+	for some := range slices.Chunk(ids, sale.MaxPublished) {
+		s.do(wish.PublishListings{Listings: some})
+	}
+	s.await("/sitemap.xml", "page-42-index")
+	for _, p := range orPanic(api.Ask(b.Context(), s.client, api.PublicSiteR, api.Nothing{})).Products {
+		paths = append(paths, "/product-"+p.Key+".html")
+	}
+	if len(paths) != products {
+		b.Fatalf("%d products are public", len(paths))
+	}
+	return s, paths
+}
+
+// BenchmarkTargetStorefrontBuild times the whole command.
+func BenchmarkTargetStorefrontBuild(b *testing.B) {
+	const target = 5 * time.Second
+	s, paths := startLargeShop(b)
+	for b.Loop() {
+		orPanic(os.Stat(s.build() + paths[len(paths)-1]))
+	}
+	if took := b.Elapsed() / time.Duration(b.N); took > target {
+		b.Errorf("a build took %v, and the target is %v", took, target)
+	}
+}
+
+// BenchmarkTargetStorefrontServe has 32 visitors get pages over TLS, of which every tenth is the front page. Meanwhile
+// a listing is published every second, and must reach a member's device.
+func BenchmarkTargetStorefrontServe(b *testing.B) {
+	const visitors, pagesEach, targetRate, targetMB = 32, 1500, 2000, 150
+	s, paths := startLargeShop(b)
+	invite := orPanic(member.ParseInvite(orPanic(api.Ask(b.Context(), s.client, api.InviteR, api.InviteQ{Uses: 1})).Code))
+	quic := slices.IndexFunc(invite.Addrs, func(addr string) bool { return strings.Contains(addr, "quic") })
+	device := joinLightly(b, invite, 0, invite.Addrs[quic])
+	publish := func(limit time.Duration) time.Duration {
+		began := time.Now()
+		s.do(wish.PublishListings{Listings: []string{s.offer("Eggs", "farm")}})
+		want := orPanic(api.Ask(b.Context(), s.client, api.StatusR, api.StatusQ{})).Records
+		if _, ok := timeUntil(limit, func() bool { return device.holds(want) }); !ok {
+			b.Error("the member has not caught up")
+		}
+		return time.Since(began)
+	}
+	publish(time.Minute)
+	var load, members sync.WaitGroup
+	var done atomic.Bool
+	var slowest time.Duration
+	members.Go(func() {
+		for ; !done.Load(); time.Sleep(time.Second) {
+			slowest = max(slowest, publish(2*time.Second))
+		}
+	})
+	began := time.Now()
+	for v := range visitors {
+		get := s.visitor(byte(1 + v))
+		load.Go(func() {
+			for i := range pagesEach {
+				path := paths[(v*61+i)%len(paths)]
+				if i%10 == 0 {
+					path = "/"
+				}
+				if status, _ := get(shopName + path); status != http.StatusOK {
+					b.Errorf("%s has the status %d", path, status)
+					return
+				}
+			}
+		})
+	}
+	load.Wait()
+	rate := visitors * pagesEach / time.Since(began).Seconds()
+	done.Store(true)
+	members.Wait()
+	b.ReportMetric(float64(slowest.Milliseconds()), "slowest-sync-ms")
+	if b.ReportMetric(rate, "pages/s"); rate < targetRate {
+		b.Errorf("the node served %.0f pages a second, and the target is %d", rate, targetRate)
+	}
+	checkPeakMemory(b, s.pid, targetMB)
+}

@@ -1,0 +1,25 @@
+package api_test
+
+import (
+	"testing"
+
+	"coop/node/wish"
+	"coop/ui/api"
+)
+
+func TestPublicSiteShowsWhatWasDecided(t *testing.T) {
+	t.Parallel()
+	c, ana, bo := newSellers(t)
+	site := func() api.PublicSiteA { return askBank(ana, api.PublicSiteR, api.Nothing{}) }
+	row := "2020-01-02,4.00,,Zelda," + senderIBAN + "," + ana.sale(c.do(c.ana, sellOne("oil"))).Reference + "\n"
+	ana.importStatement(bo, row, "new treasury")
+	bo.importStatement(ana, row, "confirming treasury")
+	ana.shows("€4.00 5 <nil>", site().Products[0].Label, *site().Products[0].Stock, site().About)
+	c.decide("storefront:about=yes")
+	ana.shows("[] [] []", site().About.Bylaws, site().About.Years, site().About.Decisions)
+	c.decide("storefront:totals=yes")
+	years := site().About.Years
+	ana.shows("{2020 false €4.00 €0.00 €4.00}", years[len(years)-1])
+	c.do(c.ana, wish.EditStorefront{Language: new("de")})
+	ana.shows("4,00", site().Products[0].Label[:4])
+}
