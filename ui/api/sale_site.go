@@ -107,11 +107,13 @@ func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
 		Address: front.Address, Hosted: front.Host != record.ID{}, Language: d.Language,
 		TimeZone: cmp.Or(people.Bylaws.Text(member.TimeZone), "UTC"), Name: cmp.Or(d.Name, people.Name),
 		Tagline: d.Tagline, Colour: d.Colour, Logo: d.Logo, Contact: d.Contact, Pickup: d.Pickup, Legal: d.Legal,
-		Privacy: d.Privacy, Products: []PublicProduct{},
+		Privacy: d.Privacy,
 	}
 	v = ViewOf(v.Desk, words.Speaker{Language: out.Words()})
 	out.Language = v.language.Tag
-	for _, p := range desk.PublicProducts(v.State, v.Now) {
+	products := desk.PublicProducts(v.State, v.Now)
+	out.Products = make([]PublicProduct, 0, len(products))
+	for _, p := range products {
 		out.Products = append(out.Products, v.publicProduct(p))
 	}
 	if front.About {

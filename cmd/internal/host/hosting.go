@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -20,6 +21,9 @@ const (
 	firstAppCheck = 10 * time.Minute
 	appCheckEvery = 24 * time.Hour
 )
+
+// storefrontGCPercent trades speed for memory. Visitors cause constant garbage, and hosts are small machines.
+const storefrontGCPercent = 20
 
 // forHosting returns n as an always-on node with the given settings needs it.
 func (n Network) forHosting(s hosting.Settings) Network {
@@ -50,6 +54,9 @@ func (i *Instance) startPublic() (err error) {
 	i.cleanup = append(i.cleanup, i.Public.Close)
 	i.serveRequests()
 	if i.hosting.Storefront != "" {
+		if os.Getenv("GOGC") == "" {
+			debug.SetGCPercent(storefrontGCPercent)
+		}
 		if err := i.startStorefront(); err != nil {
 			return err
 		}
