@@ -14,7 +14,7 @@ import (
 	"coop/node/wish"
 )
 
-// maxCustomerRunes limits the details of one customer that a seller types.
+// maxCustomerRunes limits each detail of a customer that a seller types.
 const maxCustomerRunes = 1000
 
 // The endpoints for customers' requests. Each device has only those that it has fetched.
@@ -196,11 +196,24 @@ func (s *Server) changeRequest(
 	return out, err
 }
 
-func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerRequest, err error) {
-	c := customer.Clean(desk.Customer(q.Customer))
-	if n := utf8.RuneCountInString(c.Name + c.Contact + c.Note); n == 0 || n > maxCustomerRunes {
-		return out, reason.New("request/customer", maxCustomerRunes)
+// Check returns an error if the details are empty, or one of them is too long.
+func (c Customer) Check() error {
+	if customer.Clean(desk.Customer(c)) == (desk.Customer{}) {
+		return reason.New("request/customer", maxCustomerRunes)
 	}
+	for _, f := range []struct{ name, value string }{{"name", c.Name}, {"contact", c.Contact}, {"note", c.Note}} {
+		if n := utf8.RuneCountInString(f.value); n > maxCustomerRunes {
+			return reason.New("field/too-long", f.name, n, maxCustomerRunes)
+		}
+	}
+	return nil
+}
+
+func (s *Server) setCustomer(ctx context.Context, q SetCustomerQ) (out CustomerRequest, err error) {
+	if err := q.Check(); err != nil {
+		return out, err
+	}
+	c := customer.Clean(desk.Customer(q.Customer))
 	var x sale.Sale
 	if err := s.withView(ctx, func(v *View) (err error) {
 		x, err = desk.FindSale(v.State, q.Sale)
