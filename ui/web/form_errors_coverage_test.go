@@ -11,6 +11,7 @@ import (
 	"golang.org/x/net/html"
 
 	"coop/crdt/proposal"
+	"coop/node/desk"
 	"coop/node/nodetest"
 	"coop/node/wish"
 	"coop/ui/web"
@@ -71,6 +72,7 @@ var actionsWithoutInput = []string{
 	"/settings trust", "/computer/guard lock", "/computer/past read", "/computer/past remove", "/sync relay",
 	"/sync/stick save", "/sync/pictures ", "/sync/pictures take", "/sync/others replace",
 	"/settings/reminders desktop", "/settings/reminders push",
+	"/requests/{id} decline", "/requests/{id} forget",
 	"/sync/others sign", "/sync/connect ",
 	"/homes open", "/homes upgrade", // these show an error in the row of its account
 }
@@ -84,6 +86,9 @@ func TestRejectedForms(t *testing.T) {
 	nodetest.Decide([]string{"bylaw:host-name=coop.example.org"}, ana, others[0])
 	member, newcomer := openAsMember(t, ana), newBeginner(t, street, ana)
 	long, actions, covered := strings.Repeat("x", 5000), web.Actions(), map[string]bool{}
+	shop := newPublicShop(t)
+	seller, request := openAsMember(t, shop.ana), shop.request(t, "Zoe")
+	sale, _ := shop.sell(desk.SaleItem{Product: "Bread", Quantity: 1})
 	owes := "owes-" + others[0].See().Me.ID.String()
 	for _, c := range []struct {
 		by                   *testUser
@@ -113,6 +118,8 @@ func TestRejectedForms(t *testing.T) {
 		{member, "/books/bank/import", "import", "", "statement"},
 		{member, "/settings/reminders", "topics", "from=22:00", "from"},
 		{member, "/settings/reminders", "email", "email=x", "email"},
+		{seller, request, "accept", "total=x", "total"},
+		{seller, sale, "customer", "name=Zoe&contact=" + long, "contact"},
 		{member, "/words/check", "", "word=x", "word"},
 		{member, "/computer/guard", "", "guard=passphrase&new=one&again=two", "again"},
 		{member, "/computer/past", "", "", "evidence"},
@@ -129,7 +136,7 @@ func TestRejectedForms(t *testing.T) {
 		}
 		checkMarked(t, c.at+" "+c.do, c.by.submit(filledForm{action: c.at, values: values}), c.want)
 		route, _, _ := strings.Cut(c.at, "?")
-		covered[actions[route+" "+c.do]] = true
+		covered[actions[patternOf(route)+" "+c.do]] = true
 	}
 	for _, action := range actionsWithoutInput {
 		if actions[action] == "" {

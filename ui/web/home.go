@@ -16,6 +16,7 @@ type dashboardPage struct {
 	Pending    []api.Payment         // the user's payments that are not confirmed yet
 	Unaccepted map[string]unaccepted // by currency, the payments that the balances leave out
 	Dates      []api.UpcomingDate    // what is coming up
+	Requests   []api.CustomerRequest // the first of those that wait for the user
 	FirstVisit bool                  // whether this browser shows Home for the first time
 	Missing    *api.Error            // a warning that a bug keeps a section from being shown, or nil
 	AwaitsLink bool                  // whether the user has joined to take over an account without a device
@@ -59,6 +60,10 @@ func showHome(v *api.View, r *visit) (out pageResult, err error) {
 	v.Section(func() {
 		all, _ := api.UpcomingR.Answer(v, api.Nothing{}) // it cannot fail
 		d.Dates = all.Dates
+	})
+	v.Section(func() {
+		all, _ := waitingRequests(v) // without them, Home shows their plain tasks
+		d.Requests = all[:min(len(all), maxRequestCards)]
 	})
 	_, d.AwaitsLink = v.State.People.Claims(v.Me)
 	d.Words = v.Words && !v.AddedItself()

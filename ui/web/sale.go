@@ -2,15 +2,18 @@ package web
 
 import (
 	"coop/crdt/ledger"
+	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/wish"
 	"coop/ui/api"
 )
 
-// salesPage has a page of all sales.
+// salesPage has the requests that wait for the user, and a page of all sales.
 type salesPage struct {
 	api.SalesA
-	Show string // open, unpaid, or "" for all
+	Show     string // open, unpaid, or "" for all
+	Requests []api.CustomerRequest
+	Names    map[record.ID]string // by sale, the customers that this device knows
 }
 
 func showSales(v *api.View, r *visit) (out pageResult, err error) {
@@ -18,14 +21,32 @@ func showSales(v *api.View, r *visit) (out pageResult, err error) {
 	d.SalesA, err = api.SalesR.Answer(v, api.SalesQ{
 		Open: d.Show == "open", Unpaid: d.Show == "unpaid", Page: api.Page{After: r.URL.Query().Get("after")},
 	})
-	return pageResult{file: "sales", title: "Customer orders", data: d, live: "sales"}, err
+	if err == nil {
+		err = d.addCustomers(v)
+	}
+	return pageResult{file: "sales", title: "Customer orders", data: d, live: "requests sales"}, err
 }
 
-// salePage shows a sale.
+func (d *salesPage) addCustomers(v *api.View) (err error) {
+	d.Names = map[record.ID]string{}
+	for _, x := range d.Sales {
+		if r, err := customerOf(v, x); err != nil {
+			return err
+		} else if r != nil {
+			d.Names[x.ID] = r.Customer.Name
+		}
+	}
+	d.Requests, err = waitingRequests(v)
+	return err
+}
+
+// salePage shows a sale, and its customer if this device knows them.
 type salePage struct {
 	api.SaleA
-	Accounts []api.Who // the bank and cash accounts in its currency
-	CashBox  string    // the ID of the account that is chosen at first
+	Request  *api.CustomerRequest
+	Customer api.Customer // zero without a request
+	Accounts []api.Who    // the bank and cash accounts in its currency
+	CashBox  string       // the ID of the account that is chosen at first
 	Today    string
 }
 
@@ -42,7 +63,10 @@ func showSale(v *api.View, r *visit) (out pageResult, err error) {
 			d.CashBox = a.ID.String()
 		}
 	}
-	return pageResult{file: "sale", title: "Sale", data: d, live: "sale", style: "sales"}, nil
+	if d.Request, err = customerOf(v, d.Sale); d.Request != nil {
+		d.Customer = d.Request.Customer
+	}
+	return pageResult{file: "sale", title: "Sale", data: d, live: "sale customer", style: "sales"}, err
 }
 
 func closeSale(v *visit) (string, error) {

@@ -13,6 +13,7 @@ const maxProductRows = 30
 
 // newSalePage is the form for a sale that did not come through the site.
 type newSalePage struct {
+	Customer api.Customer
 	Products []productRow
 	More     bool // whether some are left out
 }
@@ -23,7 +24,7 @@ type productRow struct {
 }
 
 func showNewSale(v *api.View, r *visit) (pageResult, error) {
-	var d newSalePage
+	d := newSalePage{Customer: r.postedCustomer()}
 	search := listing.NewQuery(r.typed("words"), "")
 	for _, p := range desk.PublicProducts(v.State, v.Now) {
 		switch found := v.Sells(p) && search.Finds(p.Title); {
@@ -63,8 +64,16 @@ func (v *visit) chosenItems() (items []desk.SaleItem, err error) {
 
 func addSale(v *visit) (string, error) {
 	items, err := v.chosenItems()
+	named := v.postedCustomer() != api.Customer{}
+	if err == nil && named {
+		err = v.postedCustomer().Check()
+	}
 	if err != nil {
 		return "", err
 	}
-	return v.signAndOpen("/sales/", wish.OpenSale{Items: items, Amount: v.typed("total")})
+	made, err := v.do(wish.OpenSale{Items: items, Amount: v.typed("total")})
+	if err == nil && named {
+		err = v.setCustomer(made.ID.String())
+	}
+	return "/sales/" + made.ID.String(), err
 }

@@ -21,14 +21,19 @@ var saleSection = section{
 		{"/sales/new", showNewSale, actions{"add": addSale, "search": redisplay}},
 		{"/sales/{id}", showSale, actions{
 			"complete": closeSale, "cancel": closeSale, "reprice": repriceSale, "pay": paySale, "refund": paySale,
+			"customer": saveCustomer, "forget": forgetCustomer,
+		}},
+		{"/requests/{id}", showCustomerRequest, actions{
+			"accept": acceptCustomer, "decline": declineCustomer, "forget": forgetCustomer,
 		}},
 	},
 	tab:       offersMenu,
 	otherTabs: map[string]string{storefrontPath: manageTab},
-	subjects:  map[string]subject{"sale": {"/sales/", "store"}},
+	subjects:  map[string]subject{"sale": {"/sales/", "store"}, "request": {"/requests/", "store"}},
 	errorFields: errorFields{
 		"amount": {"total"}, "booking": {"from:*"}, "deal/moment": {"from:*", "until:*"}, "deal/period": {"until:*"},
-		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"}, "sale/refund": {"amount"},
+		"sale/lines": {"listing"}, "sale/no-price": {"total"}, "sale/nothing-due": {"amount"},
+		"sale/refund": {"amount"}, "request/customer": {"name"},
 		"storefront/address": {"address"}, "storefront/colour": {"colour"}, "storefront/logo": {"logo"},
 		"storefront/too-long": {"name", "tagline", "contact", "pickup", "legal", "privacy", "licence"},
 	},
@@ -43,6 +48,9 @@ var saleSection = section{
 	},
 	tasks: func(f frame) map[desk.TaskKind]taskStyle {
 		style := taskStyle{tab: salesPath, heading: f.say("Customer orders"), more: salesPath}
-		return map[desk.TaskKind]taskStyle{desk.TaskRefundSale: style, desk.TaskUnpaidSale: style}
+		return map[desk.TaskKind]taskStyle{
+			desk.TaskRefundSale: style, desk.TaskUnpaidSale: style,
+			desk.TaskRequest: {tab: salesPath, heading: f.say("Customers’ requests"), more: salesPath},
+		}
 	},
 }

@@ -135,6 +135,7 @@ func (s *Server) routes() http.Handler {
 	for _, p := range accountRoutes {
 		s.serve(mux, p, func(*visit) string { return "" })
 	}
+	s.servePreview(mux)
 	mux.HandleFunc("GET "+manifestPath, s.manifest)
 	mux.HandleFunc("GET /events", s.events)
 	mux.HandleFunc("GET /notices", s.notices)

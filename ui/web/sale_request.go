@@ -1,0 +1,66 @@
+package web
+
+import (
+	"context"
+
+	"coop/crdt/reason"
+	"coop/ui/api"
+)
+
+// maxRequestCards is how many customers' requests Home shows.
+const maxRequestCards = 5
+
+// waitingRequests returns the customers' requests that the user can answer.
+func waitingRequests(v *api.View) ([]api.CustomerRequest, error) {
+	out, err := api.RequestsR.Answer(v, api.Nothing{})
+	return out.Requests, err
+}
+
+// customerOf returns the request behind a sale, or nil if this device does not have it.
+func customerOf(v *api.View, x api.Sale) (*api.CustomerRequest, error) {
+	r, err := api.RequestR.Answer(v, api.IDQ{ID: x.Source.String()})
+	if reason.Is(err, "request/none") {
+		return nil, nil
+	}
+	return &r, err
+}
+
+func showCustomerRequest(v *api.View, r *visit) (pageResult, error) {
+	d, err := api.RequestR.Answer(v, api.IDQ{ID: r.PathValue("id")})
+	if d.Sale != nil {
+		return pageResult{redirect: "/sales/" + d.Sale.String()}, err
+	}
+	return pageResult{file: "sale-request", title: "Customer’s request", data: d, live: "customer", style: "sales"}, err
+}
+
+// acceptCustomer needs no token against repeats, because the rules allow one sale for each request.
+func acceptCustomer(v *visit) (string, error) {
+	_, err := api.Ask(context.WithoutCancel(v.Context()), v.backend.client, api.AcceptRequestR,
+		api.AcceptRequestQ{ID: v.PathValue("id"), Amount: v.typed("total")})
+	return "", err
+}
+
+func declineCustomer(v *visit) (string, error) {
+	_, err := api.Ask(v.Context(), v.backend.client, api.DeclineRequestR, api.IDQ{ID: v.PathValue("id")})
+	return "", err
+}
+
+func (v *visit) postedCustomer() api.Customer {
+	return api.Customer{Name: v.typed("name"), Contact: v.typed("contact"), Note: v.typed("note")}
+}
+
+func (v *visit) setCustomer(sale string) error {
+	_, err := api.Ask(context.WithoutCancel(v.Context()), v.backend.client, api.SetCustomerR,
+		api.SetCustomerQ{Sale: sale, Customer: v.postedCustomer()})
+	return err
+}
+
+func saveCustomer(v *visit) (string, error) { return "", v.setCustomer(v.PathValue("id")) }
+
+func forgetCustomer(v *visit) (string, error) {
+	_, err := api.Ask(v.Context(), v.backend.client, api.ForgetCustomerR, api.IDQ{ID: v.typed("request")})
+	if err == nil {
+		v.setConfirmation(v.say("The customer’s details are deleted from this device."))
+	}
+	return salesPath, err
+}
