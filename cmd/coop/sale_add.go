@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -19,6 +20,7 @@ import (
 type typedSale struct {
 	goods              []string
 	from, until, total string
+	customer           api.Customer
 }
 
 func saleAddCmd(t *terminal) *cobra.Command {
@@ -28,16 +30,30 @@ func saleAddCmd(t *terminal) *cobra.Command {
 			`coop sale add Repair --from "2030-05-17 10:00" --until "2030-05-17 11:00"`,
 	}, func(s *typedSale, in *inputs) {
 		in.remaining(&s.goods, 1)
+		bindCustomer(&s.customer, in)
 		in.StringVar(&s.from, "from", "", "when the booking starts")
 		in.StringVar(&s.until, "until", "", "when the booking ends")
 		in.StringVar(&s.total, "total", "", "the total, if not at the listed prices")
-	}, func(ctx context.Context, s typedSale) error {
-		items, err := s.items(t, ctx)
-		if err != nil {
-			return err
-		}
-		return t.sign(ctx, wish.OpenSale{Items: items, Amount: s.total}, "sale recorded")
-	})
+	}, func(ctx context.Context, s typedSale) error { return s.record(t, ctx) })
+}
+
+func (s typedSale) record(t *terminal, ctx context.Context) error {
+	items, err := s.items(t, ctx)
+	named := s.customer != api.Customer{}
+	if err == nil && named {
+		err = s.customer.Check()
+	}
+	if err != nil {
+		return err
+	}
+	made, err := t.do(ctx, wish.OpenSale{Items: items, Amount: s.total})
+	if err != nil {
+		return err
+	}
+	if named {
+		_, err = callRoute(t, ctx, api.SetCustomerR, api.SetCustomerQ{Sale: made.ID.String(), Customer: s.customer})
+	}
+	return cmp.Or(t.printSigned(made, "sale recorded"), err)
 }
 
 // items finds each of the goods by its code or title.

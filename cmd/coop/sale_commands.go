@@ -15,6 +15,7 @@ func addSaleCommands(t *terminal, root *cobra.Command) {
 	c := &cobra.Command{
 		Use: "sale", Aliases: []string{"sales"}, GroupID: "trade", Short: "Sell to people who are not members",
 	}
+	c.AddCommand(customerCommands(t)...)
 	c.AddCommand(
 		saleAddCmd(t),
 		listCmd(t, api.SalesR, printSales, &cobra.Command{Use: "list", Short: "List sales, newest first"},
@@ -78,26 +79,26 @@ func printSales(t *terminal, out api.SalesA) {
 	var rows [][]string
 	for _, x := range out.Sales {
 		rows = append(rows, []string{
-			t.id(x.ID.String()), x.Reference, t.cell(x.Status), x.Amount, x.Paid, x.Unit,
+			t.id(x.ID.String()), x.Reference, t.cell(x.Status), t.amount(x.Amount, x.Unit), t.amount(x.Paid, x.Unit),
 			describeSaleLines(t, x.Lines...),
 		})
 	}
-	t.printTable([]string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "CURRENCY", "GOODS"}, rows)
+	t.printTable([]string{"ID", "REFERENCE", "STATUS", "TOTAL", "PAID", "GOODS"}, rows)
 }
 
 func printSale(t *terminal, x api.SaleA) {
 	fmt.Fprintln(t.out, describeSaleLines(t, x.Lines...))
 	t.printFields(t.tr("reference"), x.Reference, t.tr("status"), t.withPending(t.cell(x.Status), x.Minuted),
-		t.tr("date"), t.when(x.Time), t.tr("seller"), x.By.Name, t.tr("total"), x.Amount+" "+x.Unit,
-		t.tr("paid"), x.Paid+" "+x.Unit)
+		t.tr("date"), t.when(x.Time), t.tr("seller"), x.By.Name, t.tr("total"), t.sum(x.Amount, x.Unit),
+		t.tr("paid"), t.sum(x.Paid, x.Unit))
 	for _, p := range x.Payments {
-		what := fmt.Sprintf("%s %s, %s", p.Amount, x.Unit, p.Account.Name)
+		what := t.sum(p.Amount, x.Unit) + ", " + p.Account.Name
 		if p.Waiting {
 			what += ", " + t.cell("waiting")
 		}
 		t.printFields(p.Day, what)
 	}
 	for _, warning := range x.Warnings {
-		fmt.Fprintln(t.out, line(warning.Text))
+		t.warn(warning)
 	}
 }
