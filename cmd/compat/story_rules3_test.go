@@ -33,6 +33,7 @@ func tellThird(l *lab, updated, backdated string) *thirdStory {
 	s.delegate()
 	s.update("tom", updated)
 	s.settle()
+	s.sell()
 	s.correctEntries(backdated)
 	s.voteInSecret(updated)
 	s.down("eva", "max", "tom")
@@ -65,6 +66,17 @@ func (s *thirdStory) delegate() {
 	s.eva("vote", s.eva("proposal", "open", "--title", "Paint", "--board", "Council", "--effect", "budget:Max,20 euro,paint"), "yes")
 	s.decide("Less for the council", "board-renew:Council", "board-limit:Council,budget,10 euro,20", "board-recall:Council")
 	s.show("board list", "board decisions Council", "class list")
+}
+
+// sell opens a storefront, and sells a listing to a customer who has not paid yet.
+func (s *thirdStory) sell() {
+	s.decide("A storefront", "storefront:address=shop.example.org")
+	s.eva("storefront", "edit", "--pickup", "On Fridays")
+	s.eva("listing", "publish", s.eva("listing", "add", "--offer", "--title", "Honey", "--price", "6 euro"))
+	sale := s.eva("sale", "add", "Honey=2")
+	s.eva("sale", "reprice", sale, "11")
+	s.eva("sale", "complete", sale)
+	s.show("storefront show", "storefront products", "sale list", "sale show "+sale)
 }
 
 // attach puts a file on a proposal.
