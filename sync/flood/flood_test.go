@@ -76,7 +76,7 @@ func TestSweepCostsOfAddedKinds(t *testing.T) {
 	}
 }
 
-var histories = flag.Uint64("histories", 12, "how many random co-ops TestRandomActivity runs")
+var histories = flag.Uint64("histories", 13, "how many random co-ops TestRandomActivity runs")
 
 // TestRandomActivity checks the money after every act of random co-ops, and that every added kind occurs in them.
 func TestRandomActivity(t *testing.T) {
@@ -86,12 +86,17 @@ func TestRandomActivity(t *testing.T) {
 		v.Upgrade()
 		v.Decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Workers"}))
 		v.Decide(proposal.NewEffect(proposal.EffectClass, member.Class{Name: "Investors", NoVote: true}))
-		v.Live(rand.New(rand.NewPCG(seed, 1)), 800, func(r *record.Record) {
+		random := rand.New(rand.NewPCG(seed, 1))
+		after := func(r *record.Record) {
 			accepted[r.Kind]++
 			if err := activity.CheckMoney(&v.State().Acts); err != nil {
 				t.Fatalf("seed %d, after a %s: %v", seed, r.Kind, err)
 			}
-		})
+		}
+		if seed%13 == 12 {
+			secretVillage{v, random, after}.hold(t)
+		}
+		v.Live(random, 800, after)
 		if err := activity.Check(v.Coop); err != nil {
 			t.Errorf("seed %d: %v", seed, err)
 		}

@@ -1,44 +1,80 @@
 package flood_test
 
 import (
+	"math/rand/v2"
 	"testing"
 
 	"coop/crdt/proposal"
 	"coop/crdt/record"
 	"coop/crdt/tally"
-	"coop/sync/activity"
 	"coop/sync/flood"
 )
+
+// secretVillage takes the steps of a secret poll, which random members would hardly complete. Its first members are
+// the trustees.
+type secretVillage struct {
+	*flood.Village
+	random *rand.Rand
+	after  func(*record.Record) // called for each act that takes effect
+}
+
+func (v secretVillage) try(who int, kind string, body []byte) {
+	if v.Try(v.Pens[who].Key.Public(), kind, body) == nil {
+		v.after(v.Write(who, kind, body))
+	}
+}
+
+// everyone has all members who can write each of the kinds in turn.
+func (v secretVillage) everyone(kinds ...string) {
+	for _, kind := range kinds {
+		for who := range v.Pens {
+			if body, ok := v.Actor(who, v.random).Body(kind); ok {
+				v.try(who, kind, body)
+			}
+		}
+	}
+}
+
+// open returns a secret poll that accepts ballots.
+func (v secretVillage) open(t *testing.T) record.ID {
+	trustees := []record.Key{v.Pens[0].Key.Public(), v.Pens[1].Key.Public(), v.Pens[2].Key.Public()}
+	v.Decide(proposal.Effect{Kind: proposal.EffectTrustees, Keys: trustees})
+	for range proposal.LowKeys {
+		v.everyone(proposal.KindKeyOffer, proposal.KindKeyDeal, proposal.KindKeyConfirm)
+	}
+	terms := proposal.Terms{Type: tally.TypeSimple, Secret: true}
+	terms.Title, terms.Rule, terms.ClosesAt = "Now", proposal.Ordinary, 1
+	kind, body, err := terms.Record(v.People(), v.People().OwnerOf(trustees[0]))
+	if err != nil {
+		t.Fatal(err)
+	}
+	id := v.Write(0, kind, body).ID
+	v.everyone(proposal.KindSupport)
+	v.Minute()
+	return id
+}
+
+// hold counts a secret poll, and then has a trustee complain about the next key.
+func (v secretVillage) hold(t *testing.T) {
+	id := v.open(t)
+	v.everyone(proposal.KindSecretBallot)
+	for who, pen := range v.Pens {
+		if polls := v.State().Proposals; polls.Unclosed(id) {
+			kind, body := polls.PollOf(id).CloseRecord(pen.Key)
+			v.try(who, kind, body)
+		}
+	}
+	v.everyone(proposal.KindShare, proposal.KindKeyOffer, proposal.KindKeyDeal)
+	unfounded := proposal.ComplaintBody{Ceremony: v.State().Proposals.Trustees().Stock[proposal.LowKeys-1]}
+	v.try(0, proposal.KindKeyComplain, record.MarshalFields(unfounded))
+}
 
 // TestSecretBallotFlood checks that one member's ballots cost at most ten verifications, however often they are
 // replayed.
 func TestSecretBallotFlood(t *testing.T) {
 	v := flood.NewVillage(6, 4)
 	v.Upgrade()
-	open := func(secret bool, effects ...proposal.Effect) record.ID {
-		terms := proposal.Terms{Type: tally.TypeSimple, Secret: secret, OpenBody: proposal.OpenBody{
-			Title: "Now", Rule: proposal.RuleFor(effects), Effects: effects, ClosesAt: 1,
-		}}
-		kind, body, err := terms.Record(v.People(), v.People().OwnerOf(v.Pens[0].Key.Public()))
-		if err != nil {
-			t.Fatal(err)
-		}
-		v.Write(0, kind, body)
-		return v.Pens[0].Last.ID
-	}
-	trustees := []record.Key{v.Pens[0].Key.Public(), v.Pens[1].Key.Public(), v.Pens[2].Key.Public()}
-	id := open(false, proposal.Effect{Kind: proposal.EffectTrustees, Keys: trustees})
-	for i := range v.Pens {
-		v.Write(i, proposal.KindCast, record.Marshal(proposal.CastBody{Proposal: id, Option: proposal.Yes}))
-	}
-	for _, ceremony := range v.State().Proposals.Trustees().Stock[:proposal.LowKeys] {
-		for i := range 9 {
-			kind, body := activity.AsTrustee(v.State().Proposals, trustees[i%3], ceremony)
-			v.Write(i%3, kind, record.MarshalFields(body))
-		}
-	}
-	v.Write(1, proposal.KindSupport, record.MarshalFields(proposal.SupportBody{Poll: open(true)}))
-	v.Minute()
+	secretVillage{v, rand.New(rand.NewPCG(1, 1)), func(*record.Record) {}}.open(t)
 	v.Take(v.Flood(flood.Repeated(proposal.KindSecretBallot), flood.Size{Records: 80, Bytes: 1 << 30})...)
 	v.Next()
 	v.Minute()
