@@ -12,8 +12,8 @@ import (
 	"coop/crdt/record"
 )
 
-// verifierSlots limits how many secret ballots the process verifies at once.
-var verifierSlots = make(chan struct{}, runtime.GOMAXPROCS(0))
+// verifierSlots limits how many secret ballots the process verifies at once. One core is left for the pages.
+var verifierSlots = make(chan struct{}, max(1, runtime.GOMAXPROCS(0)-1))
 
 // arrivingBallot is a secret ballot that the event loop has not seen yet.
 type arrivingBallot struct {
@@ -37,7 +37,7 @@ func ballotsAmong(rs []*record.Record) (all []arrivingBallot) {
 	return all
 }
 
-// verifyBallots checks the proofs of the secret ballots among rs on all cores, so that the event loop need not. It
+// verifyBallots checks the proofs of the secret ballots among rs in parallel, so that the event loop need not. It
 // does nothing unless welcome, which runs in the loop, trusts their source. The state machine verifies whatever this
 // leaves out.
 func (n *Node) verifyBallots(ctx context.Context, rs []*record.Record, welcome func() bool) {
