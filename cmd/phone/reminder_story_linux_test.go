@@ -42,7 +42,7 @@ func TestSweepMemberAtHome(t *testing.T) {
 	needNetwork(t)
 	in := internet.New(t)
 	ana, node, inbox := newHostedCoop(t, in)
-	bo := newPhoneOn(t, in.Router(internet.DropUDP).Computer())
+	bo := newPhoneOn(t, in.Router(internet.DropUDP).Computer(), nodeOrigin)
 	inSync := func(client *api.Client) {
 		t.Helper()
 		bo.eventually("the same digest as the node", func() bool {
@@ -163,7 +163,7 @@ func checkPushOnPhone(p *phone) {
 }
 
 // newHostedCoop returns Ana's laptop and her co-op's always-on node, which serves the app and sends email to inbox.
-func newHostedCoop(t *testing.T, in *internet.Internet) (ana, node *nativeNode, inbox *mailtest.Server) {
+func newHostedCoop(t *testing.T, in *internet.Internet, flags ...string) (ana, node *nativeNode, inbox *mailtest.Server) {
 	program, app := *nativePath, in.TempDir()
 	if program == "" {
 		program = filepath.Join(in.TempDir(), "coop")
@@ -178,11 +178,12 @@ func newHostedCoop(t *testing.T, in *internet.Internet) (ana, node *nativeNode, 
 	}
 	ana, node = install(in.Router().Computer()), install(in.Server())
 	in.SetName(nodeName, node.IP)
+	in.SetName(siteName, node.IP)
 
 	ana.run("", "found", "--name", "Willow", "--as", "Ana", "--unit", "euro")
 	ana.start("", "up", "--no-browser")
 	node.start(ask(t, ana.client, api.InviteR, api.InviteQ{Uses: 1}).Code,
-		"host", nodeName, "--no-service", "--acme", internet.ACME, "--app", "--files", app)
+		append([]string{"host", nodeName, "--no-service", "--acme", internet.ACME, "--app", "--files", app}, flags...)...)
 	ana.do(wish.Vote{Proposal: ana.run("", "host", "add", nodeName, "--app", "--yes"), Option: "yes"})
 	node.await("the members' approval", func() bool { return node.status().Standing == "archive" })
 
@@ -197,13 +198,13 @@ func newHostedCoop(t *testing.T, in *internet.Internet) (ana, node *nativeNode, 
 	return ana, node, inbox
 }
 
-// newPhoneOn starts a browser that uses a machine's network and name server, and trusts the node's certificate.
-func newPhoneOn(t *testing.T, m *internet.Machine) *phone {
-	response, err := m.Client().Get(nodeOrigin)
+// newPhoneOn starts a browser that uses a machine's network and name server, and trusts an origin's certificate.
+func newPhoneOn(t *testing.T, m *internet.Machine, origin string) *phone {
+	response, err := m.Client().Get(origin)
 	check(t, err)
 	response.Body.Close()
 	key := sha256.Sum256(response.TLS.PeerCertificates[0].RawSubjectPublicKeyInfo)
-	return newPhoneAt(t, nil, nodeOrigin+"/",
+	return newPhoneAt(t, nil, origin+"/",
 		chromedp.Flag("ignore-certificate-errors-spki-list", base64.StdEncoding.EncodeToString(key[:])),
 		chromedp.ModifyCmdFunc(func(cmd *exec.Cmd) {
 			there := m.Command(cmd.Path, cmd.Args[1:]...)
