@@ -58,7 +58,7 @@ func (s typedSale) record(t *terminal, ctx context.Context) error {
 
 // items finds each of the goods by its code or title.
 func (s typedSale) items(t *terminal, ctx context.Context) (items []desk.SaleItem, err error) {
-	all, err := callAllPages(t, ctx, api.ProductsR, api.ProductsQ{Mine: true})
+	all, err := callAllPages(t, ctx, api.ProductsR, api.ProductsQ{})
 	if err != nil {
 		return nil, err
 	}
@@ -67,6 +67,9 @@ func (s typedSale) items(t *terminal, ctx context.Context) (items []desk.SaleIte
 		found := slices.DeleteFunc(slices.Clone(all.Products), func(p api.Product) bool {
 			return p.Key != name && !text.Same(p.Title, name)
 		})
+		if len(found) > 1 {
+			found = slices.DeleteFunc(found, func(p api.Product) bool { return !p.Mine })
+		}
 		if len(found) != 1 {
 			return nil, reason.New("sale/no-product", name)
 		}
