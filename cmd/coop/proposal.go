@@ -53,7 +53,7 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 			}
 			next := voteHint
 			if w.Secret {
-				next = supportHint
+				next = "voting begins when a second member runs: coop proposal support ID"
 			} else if w.Type != "" {
 				next = t.tr("cast your vote: coop vote ID %s", ballotSyntax(w.Type))
 			} else if w.Template != "" {

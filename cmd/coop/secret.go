@@ -14,7 +14,6 @@ import (
 
 const (
 	secretFlagHelp = "hold a secret ballot"
-	supportHint    = "voting begins when a second member runs: coop proposal support ID"
 
 	maxBallotInput = 64 << 10 // bytes
 )
