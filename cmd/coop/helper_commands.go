@@ -98,7 +98,11 @@ func memberProposeCmd(t *terminal) *cobra.Command {
 		if !withoutDevice {
 			return proposeMembers(t, ctx, w.Names)
 		}
-		return t.sign(ctx, w.Titled(t.tr("New members without a device")), "proposal opened", voteHint)
+		m, err := t.do(ctx, w.Titled(t.tr("New members without a device")))
+		if err != nil {
+			return err
+		}
+		return t.printSigned(m, "proposal opened", hintAfterOpening(t, ctx, m, voteHint))
 	})
 }
 

@@ -160,13 +160,15 @@ func describeDevice(t *terminal, d api.Device) string {
 
 // proposeMembers opens a proposal to make people members.
 func proposeMembers(t *terminal, ctx context.Context, people []string) error {
-	return t.withClient(ctx, func(ctx context.Context, c *api.Client) error {
-		m, err := c.ProposeMembers(ctx, people)
-		if err != nil {
-			return err
-		}
-		return t.printSigned(m, "proposal opened", voteHint)
+	var m api.Made
+	err := t.withClient(ctx, func(ctx context.Context, c *api.Client) (err error) {
+		m, err = c.ProposeMembers(ctx, people)
+		return err
 	})
+	if err != nil {
+		return err
+	}
+	return t.printSigned(m, "proposal opened", hintAfterOpening(t, ctx, m, voteHint))
 }
 
 func memberRenameCmd(t *terminal) *cobra.Command {

@@ -53,7 +53,7 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 			}
 			next := voteHint
 			if w.Secret {
-				next = "voting begins when a second member runs: coop proposal support ID"
+				next = supportHint(t)
 			} else if w.Type != "" {
 				next = t.tr("cast your vote: coop vote ID %s", ballotSyntax(w.Type))
 			} else if w.Template != "" {
@@ -62,6 +62,9 @@ coop proposal open --title "Paint" --type rank --option Red --option Green --opt
 			m, err := t.do(c.Context(), w)
 			if err != nil {
 				return err
+			}
+			if len(w.Effects) > 0 || w.Draft != "" || w.Template != "" {
+				next = hintAfterOpening(t, c.Context(), m, next)
 			}
 			if err := t.printSigned(m, "proposal opened", next); err != nil || w.Type != string(tally.TypeTime) {
 				return err

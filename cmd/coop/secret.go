@@ -44,6 +44,22 @@ func printTrustees(t *terminal, out api.TrusteesA) {
 	}
 }
 
+func supportHint(t *terminal) string {
+	return t.tr("voting begins when a second member runs: coop proposal support ID")
+}
+
+// hintAfterOpening returns the next step for the new proposal m, which is usual unless it is secret. The bylaws can
+// make a proposal secret without the flag.
+func hintAfterOpening(t *terminal, ctx context.Context, m api.Made, usual string) string {
+	if t.quiet || t.json {
+		return usual
+	}
+	if p, err := callRoute(t, ctx, api.ProposalR, api.IDQ{ID: m.ID.String()}); err == nil && p.Secret != nil {
+		return supportHint(t)
+	}
+	return usual
+}
+
 // readChoices returns the choices of a ballot. If they are "-" and no option has that name, it reads them from
 // standard input.
 func readChoices(t *terminal, ctx context.Context, poll string, typed []string) (choices []string, err error) {

@@ -18,7 +18,7 @@ import (
 func TestSecretCommands(t *testing.T) {
 	street, ana, rest := nodetest.Willow(t, true, "Bo", "Cy", "Di", "Ed")
 	all, home := append([]*nodetest.House{ana}, rest...), filepath.Dir(ana.Home.StoreDir())
-	nodetest.Decide([]string{"trustees:Ana,Bo,Cy", "bylaw:proxy-max=1"}, all...)
+	nodetest.Decide([]string{"trustees:Ana,Bo,Cy", "bylaw:proxy-max=1", "bylaw:secret-people=1"}, all...)
 	ana.Await("the keys", func(d *desk.Desk) bool { return d.State.Proposals.ReadyKeys() == proposal.StockedKeys })
 	poll := rest[0].Does(wish.OpenProposal{
 		Title: "Paint", Type: "score", Top: 3, Secret: true, Options: []wish.PollOption{{Text: "Red"}, {Text: "Sky blue"}},
@@ -53,6 +53,7 @@ func TestSecretCommands(t *testing.T) {
 	run("", "proposal show ID", "1 of 5 voted", "?  #1 Red")
 	run("", "proposal open --title Van --secret", "coop proposal support")
 	run("", "proposal list", "simple: 0 voted of 5")
+	run("", "member propose --without-device Lind --helper Bo", "coop proposal support")
 	dir := filepath.Join(t.TempDir(), "all")
 	run("", "export all "+dir)
 	for name, want := range map[string]string{"votes.csv": "Paint,Ana,secret,", "polls.csv": "Paint,score,open,,"} {
