@@ -18,6 +18,8 @@ func pollStatus(t *terminal, p api.Proposal) string {
 	switch kind := tally.Type(p.Type); {
 	case p.Result.Sealed && p.Status == "rejected":
 		return t.tr("no result")
+	case p.Secret != nil && p.Secret.Stage == "counting":
+		return t.tr("voting closed")
 	case p.Poll == nil || p.Poll.Motion || p.Status == "open" || p.Status == "withdrawn":
 		return t.word(p.Status)
 	case kind == tally.TypeCheck || kind == tally.TypeOptIn:
