@@ -112,6 +112,8 @@ func showSubjectCommand(_ api.Status, task api.Task) string {
 	switch {
 	case task.What.Hint != "":
 		return task.What.Hint
+	case task.About != nil && task.Kind == string(desk.TaskRequest): // "coop request" is for payments
+		return "coop sale customer " + task.About.ID.Short()
 	case task.About != nil:
 		return "coop " + task.About.Kind + " show " + task.About.ID.Short()
 	case task.Proposal != nil:
