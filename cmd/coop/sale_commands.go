@@ -36,12 +36,12 @@ func addSaleCommands(t *terminal, root *cobra.Command) {
 		signCmd(t, &cobra.Command{Use: "reprice ID AMOUNT", Short: "Correct the total of a sale"},
 			func(w *wish.RepriceSale, in *inputs) { in.arg(&w.Sale, &w.Amount) }, "total corrected"),
 		signCmd(t, &cobra.Command{Use: "pay ID [AMOUNT]", Short: "Record a customer's payment"},
-			bindSalePayment, "payment recorded"),
+			bindSalePayment, "entry signed. It is booked once a second person confirms it"),
 		signCmd(t, &cobra.Command{Use: "refund ID [AMOUNT]", Short: "Record a refund to a customer"},
 			func(w *wish.PaySale, in *inputs) {
 				w.Refund = true
 				bindSalePayment(w, in)
-			}, "refund recorded"),
+			}, "entry signed. It is booked once a second person confirms it"),
 	)
 	front := &cobra.Command{Use: "storefront", GroupID: "trade", Short: "Manage the public website"}
 	front.AddCommand(storefrontSettingCommands(t)...)

@@ -104,7 +104,8 @@ var saleWording = wording{
 		},
 		"sale/refund": {
 			Text: "at most {0} can be refunded for this sale",
-			Hint: "a member who sold their own listing must first cancel the sale or lower its total",
+			Hint: "only confirmed payments count, and " +
+				"a member who sold their own listing must first cancel the sale or lower its total",
 		},
 		"sale/refunded": {Text: "this payment was refunded", Hint: "reverse the refund first"},
 		"sale/undelivered": {
