@@ -188,7 +188,7 @@ func (v *View) publicBylaws() []PublicClause {
 		}
 		for _, choice := range c.Added.Choices {
 			if choice.Value == people.Bylaws.Text(c.Name) {
-				all = append(all, PublicClause{v.speaker.Text(*c.Added.Label), v.speaker.Text(*choice.Label)})
+				all = append(all, PublicClause{heading(v.speaker, c.Added.Label), v.speaker.Text(*choice.Label)})
 			}
 		}
 	}
