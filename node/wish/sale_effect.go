@@ -113,9 +113,10 @@ func readSiteHost(a *Author, typed string, _ Values, f *sale.Storefront) (err er
 	return err
 }
 
+// siteHostChoices offers the current host and the archives, because sellers fetch requests only from an archive.
 func siteHostChoices(d *desk.Desk) []Choice {
 	f, _ := d.State.Sales.Storefront()
-	all := personChoices(d, func(m member.Member) bool { return m.Full() || m.Status == member.StatusArchive })
+	all := personChoices(d, func(m member.Member) bool { return m.Status == member.StatusArchive || m.ID == f.Host })
 	for i := range all {
 		all[i].Selected = all[i].Value == f.Host.String()
 	}
