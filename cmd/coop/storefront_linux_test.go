@@ -64,9 +64,8 @@ func (s hostedShop) offer(title, category string, photos ...string) string {
 	}})
 }
 
-// visitor returns a function that gets pages from the node. Each visitor has a loopback address of their own, because
-// the node limits each address.
-func (s hostedShop) visitor(number byte) func(url string) (status int, body string) {
+// browser returns a client for the node. Each has a loopback address of its own, because the node limits each address.
+func (s hostedShop) browser(number byte) *http.Client {
 	settings, roots := orPanic(hosting.Load(s.home)), x509.NewCertPool()
 	roots.AppendCertsFromPEM(orPanic(os.ReadFile(settings.Certificate)))
 	dialer := net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2+number)}}
@@ -77,6 +76,12 @@ func (s hostedShop) visitor(number byte) func(url string) (status int, body stri
 		},
 	}}
 	s.t.Cleanup(client.CloseIdleConnections)
+	return &client
+}
+
+// visitor returns a function that gets pages with a browser.
+func (s hostedShop) visitor(number byte) func(url string) (status int, body string) {
+	client := s.browser(number)
 	return func(url string) (int, string) {
 		response := orPanic(client.Get("https://" + url))
 		defer response.Body.Close()
@@ -132,6 +137,12 @@ func TestHostedStorefront(t *testing.T) {
 		if status, _ := get(url); status != want {
 			t.Errorf("%s has the status %d, want %d", url, status, want)
 		}
+	}
+	key := orPanic(api.Ask(t.Context(), s.client, api.ProductsR, api.ProductsQ{})).Products[0].Key
+	order := map[string][]string{"q-" + key: {"1"}, "name": {"Zoe"}, "contact": {"zoe@example.org"}}
+	response := orPanic(s.browser(0).PostForm("https://"+shopName+"/order", order))
+	if response.Body.Close(); response.StatusCode != http.StatusServiceUnavailable {
+		t.Errorf("no seller fetches from this node, but an order has the status %d", response.StatusCode)
 	}
 	s.do(wish.PublishListings{Listings: []string{bread}, Private: true})
 	s.await("/", "Nothing is for sale")

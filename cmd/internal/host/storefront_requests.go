@@ -44,6 +44,9 @@ func (i *Instance) serveRequests() {
 func (i *Instance) takeRequest(ctx context.Context, r storefront.Request) error {
 	who := desk.Customer{Name: r.Name, Contact: r.Contact, Note: r.Note}
 	sealed, err := readJoined(ctx, i.Node, func(d *desk.Desk) ([]customer.Envelope, error) {
+		if err := (hostedCoop{name: i.hosting.Name}).checkAppointed(d); err != nil {
+			return nil, err // no seller would ever fetch it
+		}
 		return customer.Seal(d, desk.Request{Items: r.Items, Customer: who, Language: r.Language})
 	})
 	if err != nil {
