@@ -6,7 +6,7 @@ import (
 	"coop/crdt/table"
 )
 
-// Sold is what one line of a sale to a customer takes from a listing. Sales and deals share the stock and the calendar.
+// Sold is the stock that one line of a sale takes from a listing. Sales and deals share the stock and the calendar.
 type Sold struct {
 	Sale        record.ID
 	Line        int

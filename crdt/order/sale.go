@@ -7,7 +7,7 @@ import (
 	"coop/crdt/table"
 )
 
-// promise is what the fund buys of one article for the storefront's customers.
+// promise is the quantity of one article bought for the storefront's customers.
 type promise struct {
 	_      struct{} `cbor:",toarray"`
 	Bought int64    // includes sales that were cancelled after the order had closed

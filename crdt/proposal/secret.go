@@ -103,7 +103,7 @@ type TrusteeShare struct {
 	Share  ShareBody
 }
 
-// SealedBallot is what the state keeps of a [KindSecretBallot] record.
+// SealedBallot is the stored part of a [KindSecretBallot] record.
 type SealedBallot struct {
 	_       struct{} `cbor:",toarray"`
 	Device  record.Key

@@ -6,7 +6,7 @@ import (
 	"coop/crdt/record"
 )
 
-// TrusteeSecret is what a trustee's device keeps of one ceremony. It is never part of a record or of the state.
+// TrusteeSecret is a trustee's private state for one ceremony. It is never part of a record or of the state.
 type TrusteeSecret struct {
 	_          struct{} `cbor:",toarray"`
 	Ceremony   record.ID

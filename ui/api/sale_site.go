@@ -58,7 +58,7 @@ type (
 		Pickup   time.Time  `json:"pickup,omitzero"`
 	}
 
-	// PublicAbout is what the members chose to publish about the co-op.
+	// PublicAbout holds the published facts about the co-op.
 	PublicAbout struct {
 		Purpose   string           `json:"purpose,omitempty"` // Markdown
 		Bylaws    []PublicClause   `json:"bylaws,omitempty"`

@@ -26,7 +26,7 @@ const (
 
 var phoneNumber = regexp.MustCompile(`^[+(]*(\d[ ()./-]*){5,20}$`)
 
-// Request is what a customer ordered. Its items may have different sellers.
+// Request is a customer's order. Its items may have different sellers.
 type Request struct {
 	Items    []desk.SaleItem
 	Name     string

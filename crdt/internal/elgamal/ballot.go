@@ -16,7 +16,7 @@ var errMarks = errors.New("the marks do not fit the questions")
 // Question is a row of boxes, of which a voter ticks from Min to Max.
 type Question struct{ Boxes, Min, Max int }
 
-// Election is what a ballot is made for.
+// Election is the poll, key and questions of a ballot.
 type Election struct {
 	Poll      record.ID
 	Key       Point // see [Ceremony.Key]
