@@ -94,17 +94,26 @@ func (m *Machine) Start(c *exec.Cmd) (kill func()) {
 
 // Do calls f in m's network. Sockets that f opens on its own goroutine stay there. f must use IP addresses, because
 // names are looked up on other goroutines.
+//
+// The thread returns to its own network afterwards. It may be the main thread, by which other tests find theirs, or
+// the parent of a process that would end with it.
 func (m *Machine) Do(f func() error) error {
-	done := make(chan error)
-	go func() {
-		runtime.LockOSThread() // and never unlock: the thread ends with the goroutine
-		err := m.enter()
-		if err == nil {
-			err = f()
+	runtime.LockOSThread()
+	defer runtime.UnlockOSThread()
+	own, err := os.Open("/proc/thread-self/ns/net")
+	if err != nil {
+		return err
+	}
+	defer own.Close()
+	if err := m.enter(); err != nil {
+		return err
+	}
+	defer func() {
+		if err := unix.Setns(int(own.Fd()), unix.CLONE_NEWNET); err != nil {
+			panic(err)
 		}
-		done <- err
 	}()
-	return <-done
+	return f()
 }
 
 func (m *Machine) enter() error {
