@@ -259,6 +259,9 @@ func checkHarmless(t *testing.T, path, page string) *html.Node {
 			if strings.HasSuffix(path, "/notice") { // a draft without a recipient, in which all text is escaped
 				own = own || regexp.MustCompile(`^mailto:\?subject=[\w%.~-]*(&body=[\w%.~-]*)?$`).MatchString(attr.Val)
 			}
+			if strings.HasPrefix(path, "/storefront/preview/") { // the site's files link to each other by name
+				own = own || regexp.MustCompile(`^[a-z0-9-]+\.(html|css|atom)$`).MatchString(attr.Val)
+			}
 			switch {
 			case strings.HasPrefix(attr.Key, "on"), attr.Key == "style":
 				t.Errorf("%s has %s=%q", path, attr.Key, attr.Val)
