@@ -51,6 +51,17 @@ func newTab(t *testing.T, ctx context.Context) context.Context {
 	return tab
 }
 
+// awaitLoaded waits until the open page has loaded. A navigation that starts earlier can take one of that page's
+// events for its own end.
+func awaitLoaded() chromedp.Action[chromedp.Void] {
+	return chromedp.Func(func(ctx context.Context, _ *chromedp.Target) error {
+		_, err := chromedp.Run(ctx, chromedp.Evaluate[bool](`new Promise(done =>
+			document.readyState == 'complete' ? done(true) : addEventListener('load', () => done(true)))`,
+			chromedp.EvalAwaitPromise))
+		return err
+	})
+}
+
 // signIn gives the browser access to the pages of a node, and opens Home.
 func signIn(t *testing.T, ctx context.Context, h *nodetest.House) *testUser {
 	t.Helper()

@@ -35,7 +35,7 @@ func (m moneyTab) open(path string) {
 func (m moneyTab) press(xpath string) {
 	m.t.Helper()
 	run(m.t, m.ctx, chromedp.Evaluate[chromedp.Void](`document.body.id = 'before'`), chromedp.Focus(xpath),
-		chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("body:not(#before) main")))
+		chromedp.KeyEvent("\r"), chromedp.WaitVisible(chromedp.CSS("body:not(#before) main")), awaitLoaded())
 }
 
 // review fills in the pay form and submits it.

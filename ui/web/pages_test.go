@@ -174,7 +174,7 @@ func openPage(t testing.TB, ctx context.Context, p *testUser, page string) {
 				return true
 			})()`, form)))
 			return err
-		}), chromedp.WaitVisible(chromedp.CSS("body:not(#before) main")))
+		}), chromedp.WaitVisible(chromedp.CSS("body:not(#before) main")), awaitLoaded())
 	}
 }
 

@@ -29,7 +29,7 @@ type workerCoop struct {
 func (w workerCoop) visit(p *testUser, page string) {
 	w.t.Helper()
 	w.sync()
-	run(w.t, w.ctx, chromedp.Navigate(p.baseURL+page))
+	run(w.t, w.ctx, chromedp.Navigate(p.baseURL+page), chromedp.WaitVisible(chromedp.CSS(".languages")))
 }
 
 // fill sets the fields with the given labels. The arguments alternate labels and values. A radio button is selected.
@@ -49,7 +49,7 @@ func (w workerCoop) press(label string, texts ...string) string {
 	w.t.Helper()
 	evaluate[bool](w.t, w.ctx, `document.documentElement.toggleAttribute('data-left', true)`)
 	pressLabelled(w.t, w.ctx, label)
-	run(w.t, w.ctx, chromedp.WaitVisible(chromedp.CSS(`html:not([data-left]) .languages`)))
+	run(w.t, w.ctx, chromedp.WaitVisible(chromedp.CSS(`html:not([data-left]) .languages`)), awaitLoaded())
 	awaitMainText(w.t, w.ctx, texts...)
 	return evaluate[string](w.t, w.ctx, `location.pathname`)
 }
