@@ -169,8 +169,9 @@ func TestDevicelessChanges(t *testing.T) {
 	w.must(w.authorize("Bo", w.lind, w.terms("Ana")))
 
 	refuse(t, w.change("Bo", member.ChangeLink, "Cy"), "deviceless/no-guest")
-	w.must(w.change("Bo", member.ChangeLink, "Gus"))
-	w.expect("admitting Gus was no consent to a link", w.WithoutDevice(w.lind))
+	w.join("Hal")
+	w.must(w.change("Bo", member.ChangeLink, "Hal"))
+	w.expect("admitting Hal was no consent to a link", w.WithoutDevice(w.lind))
 	w.join("Mrs Lind")
 	w.must(w.change("Bo", member.ChangeLink, "Mrs Lind"))
 	author, err := w.Author(deviceOf("Mrs Lind").Public())
