@@ -42,7 +42,8 @@ func buildSchemata(all []mutation) (source overlay, standalone map[string]bool, 
 			branches[m.file] = map[int]string{}
 		}
 		branches[m.file][b.offset] += b.code
-		source[filepath.Join(filepath.Dir(m.file), "mutant.go")] = fmt.Appendf(nil,
+		// The file sorts first, so its variable is set before any other initializer runs a mutated function.
+		source[filepath.Join(filepath.Dir(m.file), "0mutant.go")] = fmt.Appendf(nil,
 			"package %s\nimport \"os\"\nvar brokenRule = os.Getenv(%q)\n", b.pkg, mutantVariable)
 	}
 	for file, byOffset := range branches {
