@@ -128,7 +128,7 @@ func newerProgram(t *testing.T) string {
 		},
 		"crdt/proposal/body.go": {`"proposal/withdraw"`, `"proposal/retract"`},
 		"crdt/member/rules.go":  {"const Rules = 3", "const Rules = 4"},              // forces the state to be rebuilt
-		"node/start/found.go":   {"cmp.Or(rules, member.Rules)", "cmp.Or(rules, 3)"}, // so that today's program can join
+		"node/start/found.go":   {"(later.rules, member.Rules)", "(later.rules, 3)"}, // so that today's program can join
 	} {
 		source := readTextFile(t, file)
 		for i := 0; i < len(change); i += 2 {
