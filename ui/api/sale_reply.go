@@ -25,8 +25,7 @@ type replyWriter struct {
 // typed, because anyone can enter another person's address.
 func writeReply(v *View, r desk.Request) desk.Reply {
 	front, _ := v.State.Sales.Storefront()
-	all, tag := words.Languages(), cmp.Or(r.Language, front.Details.Language, v.language.Tag)
-	language := all[max(0, slices.IndexFunc(all, func(l *words.Language) bool { return l.Tag == tag }))]
+	language := languageByTag(cmp.Or(r.Language, front.Details.Language, v.language.Tag))
 	local := cmp.Or(zone.Find(v.State.People.Bylaws.Text(member.TimeZone)), time.UTC)
 	w := replyWriter{ViewOf(v.Desk, words.Speaker{Language: language.In(local)}), local}
 	shop := cmp.Or(front.Details.Name, v.State.People.Name)
@@ -42,11 +41,7 @@ func writeReply(v *View, r desk.Request) desk.Reply {
 	}
 }
 
-// say returns a message with a capital first letter.
-func (w replyWriter) say(r *reason.Reason) string {
-	said := []rune(w.speaker.Text(*r))
-	return strings.ToUpper(string(said[:1])) + string(said[1:])
-}
+func (w replyWriter) say(r *reason.Reason) string { return heading(w.speaker, r) }
 
 func (w replyWriter) moment(at time.Time) string { return at.In(w.zone).Format("2006-01-02 15:04") }
 

@@ -92,9 +92,11 @@ type (
 )
 
 // Words returns the storefront's language, or English if Coop has no translation for it.
-func (a PublicSiteA) Words() *words.Language {
+func (a PublicSiteA) Words() *words.Language { return languageByTag(a.Language) }
+
+func languageByTag(tag string) *words.Language {
 	all := words.Languages()
-	return all[max(0, slices.IndexFunc(all, func(l *words.Language) bool { return l.Tag == a.Language }))]
+	return all[max(0, slices.IndexFunc(all, func(l *words.Language) bool { return l.Tag == tag }))]
 }
 
 func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
