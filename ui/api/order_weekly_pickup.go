@@ -31,7 +31,7 @@ type (
 		Members  []PickupMember `json:"members"`            // sorted by name
 	}
 
-	// PickupMember is what one member collects. For a customer, who has the ID and the reference of the sale.
+	// PickupMember lists one member's goods. A customer is named by the ID and the reference of their sale.
 	PickupMember struct {
 		Who   Who          `json:"who"`
 		Lines []PickupLine `json:"lines"` // by order

@@ -22,7 +22,7 @@ type Transcript struct {
 // tool checks the ones that were used. The file contains:
 //
 //	election/UUID.bel  the public archive of the election
-//	ballots/UUID.bel   that archive before the first ballot, which is what the tool checks single ballots against
+//	ballots/UUID.bel   that archive before the first ballot, against which the tool checks single ballots
 //	ballots/*.json     the ballots, each named by its [Ballot.Tracker]
 //	sum.json           the encrypted sum
 func (t Transcript) Export() []byte {
