@@ -95,7 +95,7 @@ func (allowanceTopic) taskSources() []taskSource {
 func (d *Desk) approveCostTasks() (list TaskList) {
 	for _, c := range slices.Backward(d.CostsToReview(allowance.Waiting)) {
 		what := reason.New("task/approve-cost", costAmount(c), d.CostPurpose(c), c.By, c.ID)
-		list.Tasks = append(list.Tasks, Task{What: what, About: c.Cause})
+		list.add(Task{What: what, About: c.Cause})
 	}
 	return list
 }
@@ -107,7 +107,7 @@ func (d *Desk) reviewCostsTasks() (list TaskList) {
 		k := ledger.AccountKey{Unit: c.Unit, Owner: c.By}
 		used := d.State.Allowances.Used(k)
 		if !seen[k] && 2*used >= d.State.People.SpendingAllowance(c.Unit) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What:    reason.New("task/review-costs", c.By, reason.Amount{N: used, Unit: c.Unit}),
 				Dismiss: dismissKey(TaskReviewCosts, c.ID),
 			})

@@ -46,7 +46,7 @@ func (d *Desk) confirmBankTasks() (list TaskList) {
 				if !d.Me.Holds(member.Treasurer) {
 					task.Dismiss = dismissKey(TaskConfirmBank, s.ID)
 				}
-				list.Tasks = append(list.Tasks, task)
+				list.add(task)
 			}
 			if scanned++; s.Confirmable || scanned == maxTaskScan {
 				break
@@ -62,7 +62,7 @@ func (d *Desk) payOutTasks() (list TaskList) {
 	}
 	for id, p := range d.State.Bank.Payouts.All() {
 		sum := reason.Amount{N: p.Amount, Unit: p.Unit}
-		list.Tasks = append(list.Tasks, Task{
+		list.add(Task{
 			What: reason.New("task/pay-out", p.Member, sum), Dismiss: dismissKey(TaskPayOut, id),
 			About: d.firstBankAccount(p.Unit), People: []record.ID{p.Member}, Amounts: []reason.Amount{sum},
 		})
@@ -76,7 +76,7 @@ func (d *Desk) paySupplierTasks() (list TaskList) {
 	}
 	for _, debt := range SupplierDebts(d.State) {
 		if account := d.firstBankAccount(debt.Amount.Unit); account != (record.ID{}) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/pay-supplier", debt.Supplier, debt.Amount), About: account,
 				Dismiss: dismissKey(TaskPaySupplier, debt.Supplier, debt.Amount.N),
 				Amounts: []reason.Amount{debt.Amount},
@@ -95,7 +95,7 @@ func (d *Desk) assignBankTasks() (list TaskList) {
 	for _, a := range BankAccounts(d.State) {
 		sum := reason.Amount{N: unidentifiedMoney(d.State, a.Unit), Unit: a.Unit}
 		if sum.N != 0 && d.hasUnidentifiedLine(a.ID) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/assign-bank", a.ID), About: a.ID,
 				Dismiss: dismissKey(TaskAssignBank, a.ID, sum.N),
 			})

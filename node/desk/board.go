@@ -79,7 +79,7 @@ func (d *Desk) electBoardTasks() (list TaskList) {
 		}
 		if !d.CanDecide(b) && !slices.ContainsFunc(b.Seats, underWay) {
 			term, _ := d.State.Proposals.Terms.Get(proposal.RoleName(b.Seats[0].Role))
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What:    reason.New("task/elect-board", b.Name),
 				Dismiss: dismissKey(TaskElectBoard, b.Name+term.Election.String()),
 			})
@@ -96,7 +96,7 @@ func (d *Desk) renewBoardTasks() (list TaskList) {
 		}
 		proposed := func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, renews) }
 		if d.Me.SitsOn(b) && 10*b.Left() < b.Total && !slices.ContainsFunc(d.Open(), proposed) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What:    reason.New("task/renew-board", b.Name, reason.Amount{N: b.Left(), Unit: b.Unit}),
 				Dismiss: dismissKey(TaskRenewBoard, b.Name+b.Renewed.String()),
 			})

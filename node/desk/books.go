@@ -46,10 +46,10 @@ func (d *Desk) witnessTasks() (list TaskList) {
 	open, ok := d.State.Books.Open(people)
 	if ok && d.State.Books.Closers(open).Majority(people) && d.Coop.MonthStart(open.Until).After(d.Now) &&
 		d.MayClosePeriod(open) {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/witness-period", uint32(open.Number)), About: open.ID,
 			Dismiss: dismissKey(TaskWitnessPeriod, open.ID),
-		}}
+		})
 	}
 	return list
 }
@@ -57,9 +57,9 @@ func (d *Desk) witnessTasks() (list TaskList) {
 func (d *Desk) auditTasks() (list TaskList) {
 	b, audited := &d.State.Books, d.State.BooksEnv().LastAudited()
 	if p, _ := b.Periods.Get(b.Closed()); audited < p.Number && b.MaySign(d.Me, p.Number) == nil {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/audit", uint32(p.Number)), About: p.ID, Dismiss: dismissKey(TaskAudit, p.ID),
-		}}
+		})
 	}
 	return list
 }
@@ -69,7 +69,7 @@ func (d *Desk) limitTasks() (list TaskList) {
 	for _, u := range d.State.People.Units {
 		k := ledger.AccountKey{Unit: u.Code, Owner: d.Me.ID}
 		if warning := d.LimitWarning(k, 0); warning != nil {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: warning, Amounts: []reason.Amount{{N: d.State.Ledger.Account(k).Balance, Unit: u.Code}},
 				Dismiss: dismissKey(TaskLimit, k, warning.Code, d.State.Books.Closed()),
 			})

@@ -53,7 +53,7 @@ func (d *Desk) answerCorrectionTasks() (list TaskList) {
 	for c := range d.State.Bank.OpenCorrections() {
 		if c.Status == bank.StatusAsking && c.Debtor == d.Me.ID {
 			sum := CorrectedAmount(d.State, c)
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/answer-correction", sum), About: c.ID, Amounts: []reason.Amount{sum},
 			})
 		}
@@ -68,7 +68,7 @@ func (d *Desk) confirmEntryTasks() (list TaskList) {
 		if !d.Me.Holds(member.Treasurer) {
 			task.Dismiss = dismissKey(TaskConfirmEntry, id)
 		}
-		list.Tasks = append(list.Tasks, task)
+		list.add(task)
 	}
 	for c := range d.State.Bank.OpenCorrections() {
 		if d.MayConfirmCorrection(c) {

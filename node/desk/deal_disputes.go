@@ -84,7 +84,7 @@ func (d *Desk) mediateTasks() (list TaskList) {
 	disputes = Interleave(disputes, func(x deal.Deal) record.ID { return x.Requester })
 	list.Hidden = max(0, len(disputes)-maxMediateTasks)
 	for _, x := range disputes[:len(disputes)-list.Hidden] {
-		list.Tasks = append(list.Tasks, Task{
+		list.add(Task{
 			What: reason.New("task/mediate", x.Provider(), x.Recipient(), x.ID), About: x.ID,
 			Dismiss: dismissKey(TaskMediate, x.ID),
 		})

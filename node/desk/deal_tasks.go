@@ -51,7 +51,7 @@ func (d *Desk) dealTasks() (list TaskList) {
 			if dismissible {
 				t.Dismiss = dismissKey(TaskDeal, x.ID, what.Error())
 			}
-			list.Tasks = append(list.Tasks, t)
+			list.add(t)
 		}
 		if x.Requester == d.Me.ID {
 			if clash := d.Clash(x); clash != nil {
@@ -128,7 +128,7 @@ func (d *Desk) closeNeedTasks() (list TaskList) {
 	for _, x := range d.recentlyCompleted() {
 		if d.NeedMet(x) && !asked[x.Listing] {
 			asked[x.Listing] = true
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/close-need", x.Listing), About: x.ID, Dismiss: dismissKey(TaskCloseNeed, x.ID),
 			})
 		}
@@ -139,7 +139,7 @@ func (d *Desk) closeNeedTasks() (list TaskList) {
 func (d *Desk) reviewTasks() (list TaskList) {
 	for _, x := range d.recentlyCompleted() {
 		if _, done := x.Commitment(d.Me.ID); !done && !x.Open() {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/review", x.Other(d.Me.ID), x.ID), About: x.ID,
 				Dismiss: dismissKey(TaskReview, x.ID),
 			})

@@ -30,7 +30,7 @@ func (fundTopic) taskSources() []taskSource {
 // fairTaskList lists tasks that are given newest first, each with its originator in People. It puts each
 // originator's oldest first, and leaves out those beyond the limit.
 func (d *Desk) fairTaskList(tasks []Task) TaskList {
-	tasks = slices.DeleteFunc(tasks, func(t Task) bool { return slices.Contains(d.Dismissed, t.Dismiss) })
+	tasks = d.withoutDismissed(tasks)
 	slices.Reverse(tasks)
 	tasks = Interleave(tasks, func(t Task) record.ID { return t.People[0] })
 	shown := min(len(tasks), maxFundTasks)
@@ -72,7 +72,7 @@ func (d *Desk) refusedExpenseTasks() (list TaskList) {
 	approvers := d.State.FundsEnv().Approvers()
 	for _, c := range claims {
 		if no := approvers.Tally(c).No; no != nil {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("news/expense-refused", no[0], c.ID), About: c.ID,
 				Dismiss: dismissKey(TaskRefusedExpense, c.ID, no),
 			})
@@ -117,7 +117,7 @@ func (d *Desk) pledgeTasks() (list TaskList) {
 	for r := range d.State.Funds.OpenRounds() {
 		a, _ := d.State.Funds.Allowances.Get(fund.PersonKey{Of: r.ID, Person: d.Me.ID})
 		if d.Me.Full() && a.Amount > 0 && len(a.Pledges) == 0 {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/pledge", reason.Amount{N: a.Amount, Unit: r.Unit}, r.ID), About: r.ID,
 				Dismiss: dismissKey(TaskPledge, r.ID),
 			})

@@ -32,7 +32,7 @@ func (d *Desk) hearingTasks() (list TaskList) {
 		case proposal.EffectClassDemote:
 			what = reason.New("task/hearing-demote", p.Author, p.ID)
 		}
-		list.Tasks = append(list.Tasks, Task{What: what, Proposal: p, Dismiss: dismissKey(TaskHearing, p.ID)})
+		list.add(Task{What: what, Proposal: p, Dismiss: dismissKey(TaskHearing, p.ID)})
 	}
 	return list
 }

@@ -63,7 +63,7 @@ func (d *Desk) helpTasks() (list TaskList) {
 		theirs := d.as(m)
 		waits := func(s taskSource) bool { return len(d.withoutDismissed(s.find(theirs).Tasks)) > 0 }
 		if slices.ContainsFunc(sources, waits) {
-			list.Tasks = append(list.Tasks, Task{What: reason.New("task/help", m.ID), People: []record.ID{m.ID}})
+			list.add(Task{What: reason.New("task/help", m.ID), People: []record.ID{m.ID}})
 		}
 	}
 	return list
@@ -86,10 +86,10 @@ func (d *Desk) printStatementTasks() (list TaskList) {
 	now := d.Now.Local()
 	month := time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, time.Local)
 	if slices.ContainsFunc(d.HelpedWithoutDevice(), func(m member.Member) bool { return m.Since < month.UnixMilli() }) {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What:    reason.New("task/print-statements"),
 			Dismiss: dismissKey(TaskPrintStatements, month.Format(time.DateOnly)),
-		}}
+		})
 	}
 	return list
 }
@@ -120,14 +120,14 @@ func (d *Desk) printNoticeTasks() (list TaskList) {
 		return list
 	}
 	for _, m := range d.ComingMeetings() {
-		list.Tasks = append(list.Tasks, Task{
+		list.add(Task{
 			What: reason.New("task/print-meeting", m.ID), About: m.ID,
 			Dismiss: dismissKey(TaskPrintNotice, m.ID, m.Start, m.Place),
 		})
 	}
 	for _, m := range d.HelpedWithoutDevice() {
 		for _, p := range d.OpenAbout(m.ID) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/print-proposal", p.ID, m.ID), Proposal: p, People: []record.ID{m.ID},
 				Dismiss: dismissKey(TaskPrintNotice, p.ID, m.ID),
 			})
@@ -160,7 +160,7 @@ func (d *Desk) countersignTasks() (list TaskList) {
 	d.overseen(func(owner record.ID, _ member.Helped) {
 		for _, p := range d.ToCountersign(owner) {
 			what := reason.New("task/countersign", p.To, reason.Amount{N: p.Amount, Unit: p.Unit}, owner)
-			list.Tasks = append(list.Tasks, Task{What: what, Payment: &p, People: []record.ID{owner}})
+			list.add(Task{What: what, Payment: &p, People: []record.ID{owner}})
 		}
 	})
 	return list
@@ -181,7 +181,7 @@ func (d *Desk) renewHelperTasks() (list TaskList) {
 	d.overseen(func(id record.ID, h member.Helped) {
 		add := func(what *reason.Reason, facts ...any) {
 			key := dismissKey(TaskRenewHelper, id, facts)
-			list.Tasks = append(list.Tasks, Task{What: what, People: []record.ID{id}, Dismiss: key})
+			list.add(Task{What: what, People: []record.ID{id}, Dismiss: key})
 		}
 		if len(h.Authorizations) > 0 && !slices.ContainsFunc(h.Authorizations, nearlySpent) {
 			return
@@ -227,7 +227,7 @@ func (d *Desk) confirmChangeTasks() (list TaskList) {
 	}
 	for _, h := range d.WaitingChanges() {
 		if h.ChangeBy != d.Me.ID {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What:   reason.New("task/confirm-change", h.ChangeBy, DescribeChange(h.Change)),
 				People: []record.ID{h.Change.Member}, Dismiss: dismissKey(TaskConfirmChange, h.ChangeAct),
 			})

@@ -33,7 +33,7 @@ func (d *Desk) expelHostTasks() (list TaskList) {
 	current, _ := d.AlwaysOn()
 	for id, m := range people.Members.All() {
 		if m.Status == member.StatusArchive && id != current.ID && !d.statusUnderVote(id) && d.joinedAsHost(id) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("host/former", id), People: []record.ID{id}, Dismiss: dismissKey(TaskExpelHost, id),
 			})
 		}
@@ -55,7 +55,7 @@ func (d *Desk) joinedAsHost(who record.ID) bool {
 // checkAppTasks lets the warning be dismissed for a month, because different releases cause it too.
 func (d *Desk) checkAppTasks() (list TaskList) {
 	if d.AppDiffers != nil {
-		list.Tasks = []Task{{What: d.AppDiffers, Dismiss: dismissKey(TaskCheckApp, d.Now.Format("2006-01"))}}
+		list.add(Task{What: d.AppDiffers, Dismiss: dismissKey(TaskCheckApp, d.Now.Format("2006-01"))})
 	}
 	return list
 }

@@ -45,10 +45,10 @@ func (hoursTopic) taskSources() []taskSource {
 
 func (d *Desk) confirmHoursTasks() (list TaskList) {
 	if waiting := d.HoursToConfirm(); len(waiting) > 0 {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What:    reason.New("task/confirm-hours", len(waiting)),
 			Dismiss: dismissKey(TaskConfirmHours, waiting[0].Record),
-		}}
+		})
 	}
 	return list
 }

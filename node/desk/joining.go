@@ -61,10 +61,10 @@ func (joiningTopic) taskSources() []taskSource {
 
 func (d *Desk) suspendedTasks() (list TaskList) {
 	if x, ok := d.State.People.Suspensions.Get(d.Me.ID); ok {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What:    reason.New("task/suspended", EndOfSuspension(x)),
 			Dismiss: dismissKey(TaskSuspended, x.Decision),
-		}}
+		})
 	}
 	return list
 }
@@ -72,9 +72,9 @@ func (d *Desk) suspendedTasks() (list TaskList) {
 func (d *Desk) agreementTasks() (list TaskList) {
 	if d.State.People.MustAgree(d.Me.ID) && d.Me.MayWrite(member.KindAgree) == nil {
 		current, _ := d.State.People.CurrentAgreement()
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/agreement", current.Title), Dismiss: dismissKey(TaskAgreement, current.Decision),
-		}}
+		})
 	}
 	return list
 }
@@ -85,9 +85,9 @@ func (d *Desk) joinQuestionTasks() (list TaskList) {
 		return list
 	}
 	if _, _, answered := d.PersonalDocument(member.ApplicationSchemaName, d.Me.ID); !answered {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/join-questions"), Dismiss: dismissKey(TaskJoinQuestions, questions),
-		}}
+		})
 	}
 	return list
 }

@@ -78,17 +78,13 @@ func (meetingTopic) taskSources() []taskSource {
 func meetingTasks(kind TaskKind, ask func(*Desk, meeting.Meeting) *reason.Reason) func(*Desk) TaskList {
 	return func(d *Desk) (list TaskList) {
 		for m := range d.State.Meetings.AllOpen() {
-			switch what := ask(d, m); {
-			case what == nil:
-			case len(list.Tasks) == maxMeetingTasks:
-				list.Hidden++
-			default:
+			if what := ask(d, m); what != nil {
 				signed, _ := m.Latest() // a new signature brings a dismissed task back
 				key := dismissKey(kind, []record.ID{m.ID, signed.Record})
 				if a, _ := d.State.Proposals.Assemblies.Get(m.ID); len(a.Notices) > 1 { // so does a new notice
 					key = dismissKey(kind, key, a.Notice().Record)
 				}
-				list.Tasks = append(list.Tasks, Task{What: what, About: m.ID, Dismiss: key})
+				list.addUpTo(maxMeetingTasks, Task{What: what, About: m.ID, Dismiss: key})
 			}
 		}
 		return list

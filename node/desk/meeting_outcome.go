@@ -125,7 +125,7 @@ func (d *Desk) outcomeTasks() (list TaskList) {
 			continue
 		}
 		key := dismissKey(TaskOutcome, []record.ID{id, o.Current().ID})
-		list.Tasks = append(list.Tasks, Task{What: what, Proposal: new(p), Dismiss: key})
+		list.add(Task{What: what, Proposal: new(p), Dismiss: key})
 	}
 	return list
 }

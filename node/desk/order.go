@@ -68,7 +68,7 @@ func orderTasks(task func(*Desk, order.Order) Task) func(*Desk) TaskList {
 		for o := range d.State.Orders.Active() {
 			if t := task(d, o); t.What != nil {
 				t.About = o.ID
-				list.Tasks = append(list.Tasks, t)
+				list.add(t)
 			}
 		}
 		slices.Reverse(list.Tasks)
@@ -127,32 +127,24 @@ func (orderTopic) describePayment(d *Desk, p ledger.Payment, label string) *reas
 	return nil
 }
 
-// describeOrderBody describes a record whose body is a field list of type B.
-func describeOrderBody[B any](r *record.Record, describe func(B) *reason.Reason) *reason.Reason {
-	if body, ok := decodeFields[B](r); ok {
-		return describe(body)
-	}
-	return nil
-}
-
 func (orderTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindSupplier:
-		return describeOrderBody(r, func(b order.SupplierBody) *reason.Reason {
+		if b, ok := decodeFields[order.SupplierBody](r); ok {
 			return reason.New("order/says-supplier", b.Name)
-		})
+		}
 	case order.KindCatalogue:
-		return describeOrderBody(r, func(b order.CatalogueBody) *reason.Reason {
+		if b, ok := decodeFields[order.CatalogueBody](r); ok {
 			return reason.New("order/says-catalogue", b.Supplier)
-		})
+		}
 	case order.KindOpen:
-		return describeOrderBody(r, func(b order.OpenBody) *reason.Reason {
+		if b, ok := decodeFields[order.OpenBody](r); ok {
 			return reason.New("order/says-open", b.Title)
-		})
+		}
 	case order.KindStanding:
-		return describeOrderBody(r, func(b order.StandingBody) *reason.Reason {
+		if b, ok := decodeFields[order.StandingBody](r); ok {
 			return reason.New("order/says-standing", b.Series)
-		})
+		}
 	}
 	id, ok := order.NamedBy(r)
 	if !ok {

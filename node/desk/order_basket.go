@@ -17,13 +17,13 @@ type basketTopic struct{ noTopic }
 func (basketTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindLines:
-		return describeOrderBody(r, func(b order.LinesBody) *reason.Reason {
+		if b, ok := decodeFields[order.LinesBody](r); ok {
 			return reason.New("order/says-basket", d.orderTitle(b.Order))
-		})
+		}
 	case order.KindRelease:
-		return describeOrderBody(r, func(b order.NameBody) *reason.Reason {
+		if b, ok := decodeFields[order.NameBody](r); ok {
 			return reason.New("order/says-release", d.orderTitle(b.Order))
-		})
+		}
 	}
 	return nil
 }

@@ -48,7 +48,7 @@ func (d *Desk) answerDebtTasks() (list TaskList) {
 		if debt.Status == order.DebtOpen && debt.Member == d.Me.ID {
 			amount, title := d.debtAmount(debt)
 			what := reason.New("task/answer-debt", amount, title, debt.ID)
-			list.Tasks = append(list.Tasks, Task{What: what, About: debt.Order})
+			list.add(Task{What: what, About: debt.Order})
 		}
 	}
 	return list
@@ -62,7 +62,7 @@ func (d *Desk) resolveDebtTasks() (list TaskList) {
 		if debt.Status == order.DebtDisputed {
 			amount, title := d.debtAmount(debt)
 			what := reason.New("task/resolve-debt", debt.Member, amount, title, debt.ID)
-			list.Tasks = append(list.Tasks, Task{What: what, About: debt.Order})
+			list.add(Task{What: what, About: debt.Order})
 		}
 	}
 	return list

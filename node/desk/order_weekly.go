@@ -107,7 +107,7 @@ func (d *Desk) nextOrderTasks() (list TaskList) {
 	}
 	for o, next := range d.State.NextOrders(d.Now.Local()) {
 		if !next.Opens.After(d.Now) {
-			list.Tasks = append(list.Tasks, Task{About: o.ID,
+			list.add(Task{About: o.ID,
 				What: reason.New("task/next-order", next.Body.Title, time.UnixMilli(next.Body.ClosesAt))})
 		}
 	}

@@ -34,49 +34,38 @@ func (pollTopic) taskSources() []taskSource {
 func (pollTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindPoll:
-		return describePollBody(r, func(b proposal.PollBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.PollBody](r); ok {
 			return reason.New("record/proposes", b.Title)
-		})
+		}
 	case proposal.KindBallot:
-		return describePollBody(r, func(b proposal.BallotBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.BallotBody](r); ok {
 			return reason.New("record/ballot", b.Poll)
-		})
+		}
 	case proposal.KindClosePoll:
-		return describePollBody(r, func(b proposal.ClosePollBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.ClosePollBody](r); ok {
 			return reason.New("record/closes", []record.ID{b.Poll}, 1)
-		})
+		}
 	case proposal.KindReveal:
-		return describePollBody(r, func(b proposal.RevealBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.RevealBody](r); ok {
 			return reason.New("record/reveals", b.Poll)
-		})
+		}
 	case proposal.KindAmend:
-		return describePollBody(r, func(b proposal.AmendBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.AmendBody](r); ok {
 			return reason.New("record/amends", b.Poll)
-		})
+		}
 	case proposal.KindRefuse:
-		return describePollBody(r, func(b proposal.RefuseBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.RefuseBody](r); ok {
 			return reason.New("record/refuses-amendment", b.Poll)
-		})
+		}
 	case proposal.KindProxy:
-		return describePollBody(r, describeProxy)
+		if b, ok := decodeFields[proposal.ProxyBody](r); ok && b.Holder == (record.ID{}) {
+			return reason.New("record/revokes-proxy")
+		} else if ok {
+			return reason.New("record/grants-proxy", b.Holder)
+		}
 	}
 	_, what := readPollChange(r)
 	return what
-}
-
-// describePollBody describes a record whose body is a field list of type B, or returns nil if it is not.
-func describePollBody[B any](r *record.Record, describe func(B) *reason.Reason) *reason.Reason {
-	if body, ok := decodeFields[B](r); ok {
-		return describe(body)
-	}
-	return nil
-}
-
-func describeProxy(b proposal.ProxyBody) *reason.Reason {
-	if b.Holder == (record.ID{}) {
-		return reason.New("record/revokes-proxy")
-	}
-	return reason.New("record/grants-proxy", b.Holder)
 }
 
 func (pollTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {

@@ -123,7 +123,7 @@ func (d *Desk) amendmentTasks() (list TaskList) {
 		all, _ := d.Amendments(*p)
 		open := slices.DeleteFunc(all, func(a Amendment) bool { return a.Status != AmendmentOpen })
 		if len(open) > 0 {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/answer-amendment", len(open), p.ID), Proposal: p,
 				Dismiss: dismissKey(TaskAnswerAmendment, open[0].ID),
 			})

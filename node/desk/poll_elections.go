@@ -108,7 +108,7 @@ func (d *Desk) openElectionTasks() (list TaskList) {
 	for _, n := range ready {
 		_, mandate, _ := d.Mandate(n.role)
 		if cmp.Or(mandate.Convener, n.Author) == d.Me.ID && d.UnderElection(n.role) == nil {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/open-election", n.role), Proposal: &n.Proposal,
 				Dismiss: dismissKey(TaskOpenElection, n.ID),
 			})
@@ -124,7 +124,7 @@ func (d *Desk) openElectionTasks() (list TaskList) {
 			what = reason.New("task/open-draw", key.Role)
 		}
 		p, _ := d.State.Proposals.Proposals.Get(key.Decision)
-		list.Tasks = append(list.Tasks, Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskOpenElection, key)})
+		list.add(Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskOpenElection, key)})
 	}
 	return list
 }
@@ -144,7 +144,7 @@ func (d *Desk) endOfTermTasks() (list TaskList) {
 			what = reason.New("task/term-ended", role, until)
 		}
 		p, _ := d.State.Proposals.Proposals.Get(term.Election)
-		list.Tasks = append(list.Tasks, Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskEndOfTerm, p.ID)})
+		list.add(Task{What: what, Proposal: &p, Dismiss: dismissKey(TaskEndOfTerm, p.ID)})
 	}
 	return list
 }

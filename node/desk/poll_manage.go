@@ -72,7 +72,7 @@ func (d *Desk) secondTasks() (list TaskList) {
 				what = reason.New("task/second-extension", p.Author, p.ID)
 			}
 			key := dismissKey(TaskSecondChange, c.Record)
-			list.Tasks = append(list.Tasks, Task{What: what, Proposal: p, Dismiss: key})
+			list.add(Task{What: what, Proposal: p, Dismiss: key})
 		}
 	}
 	return list

@@ -72,20 +72,12 @@ func (roomTopic) taskSources() []taskSource {
 	return []taskSource{{TaskRoomSign, (*Desk).roomSignTasks}, {TaskRoomResult, (*Desk).roomResultTasks}}
 }
 
-func (l *TaskList) addRoomTask(t Task) {
-	if len(l.Tasks) < maxMeetingTasks {
-		l.Tasks = append(l.Tasks, t)
-	} else {
-		l.Hidden++
-	}
-}
-
 func (d *Desk) roomSignTasks() (list TaskList) {
 	s, people := d.State.Proposals, d.State.People
 	ask := func(pair proposal.Pair, may bool, t Task) {
 		if n := len(pair.Waiting); may && n > 0 && pair.Waiting[n-1].By != d.Me.ID {
 			t.Dismiss = dismissKey(TaskRoomSign, pair.Waiting[n-1].Record)
-			list.addRoomTask(t)
+			list.addUpTo(maxMeetingTasks, t)
 		}
 	}
 	counts := s.CheckScrutineer(people, d.Me.ID, proposal.Proposal{}) == nil
@@ -115,7 +107,7 @@ func (d *Desk) roomResultTasks() (list TaskList) {
 		answered := slices.Contains(item.Demands, d.Me.ID) || slices.Contains(item.Count.Signers, d.Me.ID)
 		if item.Count.Agreed() && item.Demanded == (record.ID{}) && !answered && slices.Contains(p.Voters, d.Me.ID) {
 			key := dismissKey(TaskRoomResult, item.Count.Record)
-			list.addRoomTask(Task{What: reason.New("task/room-result", p.ID), Proposal: p, Dismiss: key})
+			list.addUpTo(maxMeetingTasks, Task{What: reason.New("task/room-result", p.ID), Proposal: p, Dismiss: key})
 		}
 	}
 	return list

@@ -143,7 +143,7 @@ func (d *Desk) refundSaleTasks() (list TaskList) {
 		if x.Due() < 0 {
 			what := reason.New("task/refund-sale", reason.Amount{N: -x.Due(), Unit: x.Unit}, SaleReference(x.Source))
 			key := dismissKey(TaskRefundSale, x.ID, x.Due())
-			list.Tasks = append(list.Tasks, Task{What: what, About: x.ID, Dismiss: key})
+			list.add(Task{What: what, About: x.ID, Dismiss: key})
 		}
 	}
 	return list
@@ -154,7 +154,7 @@ func (d *Desk) unpaidSaleTasks() (list TaskList) {
 	for _, x := range latestSales(d.State.Sales.Unfinished()) {
 		if x.By == d.Me.ID && x.Due() > 0 && x.Time < before {
 			what := reason.New("task/unpaid-sale", reason.Amount{N: x.Due(), Unit: x.Unit}, SaleReference(x.Source))
-			list.Tasks = append(list.Tasks, Task{What: what, About: x.ID, Dismiss: dismissKey(TaskUnpaidSale, x.ID)})
+			list.add(Task{What: what, About: x.ID, Dismiss: dismissKey(TaskUnpaidSale, x.ID)})
 		}
 	}
 	return list

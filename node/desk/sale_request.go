@@ -91,11 +91,11 @@ func (d *Desk) requestTasks() (list TaskList) {
 		switch {
 		case d.Awaits(r):
 			what := reason.New("task/answer-request", SaleReference(r.ID))
-			list.Tasks = append(list.Tasks, Task{What: what, About: r.ID})
+			list.add(Task{What: what, About: r.ID})
 		case r.Reply.State == ReplyManual && r.Reply.Body != "":
 			what := reason.New("task/send-reply", SaleReference(r.ID))
 			key := dismissKey(TaskRequest, r.ID, r.Reply.Declined)
-			list.Tasks = append(list.Tasks, Task{What: what, About: r.ID, Dismiss: key})
+			list.add(Task{What: what, About: r.ID, Dismiss: key})
 		}
 	}
 	return list

@@ -97,7 +97,7 @@ func (d *Desk) openSecretPolls() (open []*proposal.Proposal) {
 func (d *Desk) supportTasks() (list TaskList) {
 	for _, p := range d.openSecretPolls() {
 		if s := d.State.Proposals; s.CheckSupporter(d.State.People, *p, d.Me) == nil && !s.TakesNominations(*p) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/support", p.Author, p.ID), Proposal: p, Dismiss: dismissKey(TaskSupport, p.ID),
 			})
 		}
@@ -111,7 +111,7 @@ func (d *Desk) secretProxyTasks() (list TaskList) {
 		for _, grantor := range d.Represented(*p) {
 			_, cast := s.ProxyBallot(s.PollOf(p.ID), grantor, d.Me.ID)
 			if !cast && d.CheckSecretBallot(*p, grantor) == nil {
-				list.Tasks = append(list.Tasks, Task{
+				list.add(Task{
 					What: reason.New("task/secret-proxy", grantor, p.ID), Proposal: p, People: []record.ID{grantor},
 					Dismiss: dismissKey(TaskSecretProxy, p.ID, grantor),
 				})
@@ -127,7 +127,7 @@ func (d *Desk) secretCountTasks() (list TaskList) {
 	for _, p := range d.openSecretPolls() {
 		awaited := d.State.Proposals.AwaitedShares(p.ID)
 		if len(awaited) > 0 && p.Author == d.Me.ID || slices.ContainsFunc(awaited, isMine) {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: reason.New("task/secret-count", p.ID, awaited), Proposal: p,
 				Dismiss: dismissKey(TaskSecretCount, p.ID),
 			})
@@ -139,7 +139,7 @@ func (d *Desk) secretCountTasks() (list TaskList) {
 func (d *Desk) secretKeyTasks() (list TaskList) {
 	if what := d.KeyWarning(); what != nil && d.State.People.InGoodStanding(d.Me) {
 		key := dismissKey(TaskSecretKeys, what.Code, d.State.Proposals.Trustees().Started)
-		list.Tasks = []Task{{What: what, Dismiss: key}}
+		list.add(Task{What: what, Dismiss: key})
 	}
 	return list
 }
@@ -147,17 +147,17 @@ func (d *Desk) secretKeyTasks() (list TaskList) {
 func (secretTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case proposal.KindSupport:
-		return describePollBody(r, func(b proposal.SupportBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.SupportBody](r); ok {
 			return reason.New("record/supports", b.Poll)
-		})
+		}
 	case proposal.KindSecretBallot:
-		return describePollBody(r, func(b proposal.SecretBallotBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.SecretBallotBody](r); ok {
 			return reason.New("record/secret-ballot", b.Poll, b.Voter)
-		})
+		}
 	case proposal.KindShare:
-		return describePollBody(r, func(b proposal.ShareBody) *reason.Reason {
+		if b, ok := decodeFields[proposal.ShareBody](r); ok {
 			return reason.New("record/secret-share", b.Poll)
-		})
+		}
 	case proposal.KindKeyOffer, proposal.KindKeyDeal, proposal.KindKeyConfirm:
 		return reason.New("record/makes-key")
 	case proposal.KindKeyComplain:

@@ -82,7 +82,7 @@ func (shelfTopic) taskSources() []taskSource {
 func (d *Desk) payBookingTasks() (list TaskList) {
 	for b := range d.State.Shop.UnpaidOf(d.Me.ID) {
 		what := reason.New("task/pay-booking", reason.Amount{N: b.Total, Unit: b.Unit}, b.ID)
-		list.Tasks = append(list.Tasks, Task{What: what, About: b.ID})
+		list.add(Task{What: what, About: b.ID})
 	}
 	return list
 }
@@ -93,7 +93,7 @@ func (d *Desk) recountTasks() (list TaskList) {
 	}
 	for _, item := range d.State.Shop.Items.All() {
 		if item.Quantity < 0 {
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What:    reason.New("task/recount", item.Name, item.Code),
 				Dismiss: dismissKey(TaskRecount, item.Code, item.Shrinkage),
 			})

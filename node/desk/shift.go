@@ -72,7 +72,7 @@ func (d *Desk) shiftSoonTasks() (list TaskList) {
 			if d.State.Shifts.Details.Has(s.ID) { // a dismissed reminder returns if the date is moved
 				facts = append(facts, slot.From)
 			}
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What:  reason.New("task/shift-soon", s.ID, from),
 				About: s.ID, Dismiss: dismissKey(TaskShiftSoon, facts...),
 			})
@@ -84,7 +84,7 @@ func (d *Desk) shiftSoonTasks() (list TaskList) {
 func (d *Desk) shiftAttendanceTasks() (list TaskList) {
 	add := func(slot shift.Slot, what *reason.Reason) {
 		key := dismissKey(TaskShiftAttendance, slot.Key)
-		list.Tasks = append(list.Tasks, Task{What: what, About: slot.Key.Shift, Dismiss: key})
+		list.add(Task{What: what, About: slot.Key.Shift, Dismiss: key})
 	}
 	now := d.Now.UnixMilli()
 	for slot := range d.State.Shifts.OrganisedBy(d.Me.ID) {

@@ -75,6 +75,17 @@ type TaskList struct {
 	Hidden int // number of further tasks that are left out to contain a flood, see [Shown]
 }
 
+func (l *TaskList) add(t Task) { l.Tasks = append(l.Tasks, t) }
+
+// addUpTo adds t, or counts it as hidden if the list already has limit tasks.
+func (l *TaskList) addUpTo(limit int, t Task) {
+	if len(l.Tasks) < limit {
+		l.add(t)
+	} else {
+		l.Hidden++
+	}
+}
+
 // Tasks returns the user's tasks by kind, without dismissed tasks and without empty lists.
 func (d *Desk) Tasks() (lists []TaskList) {
 	if d.Me.ID == (record.ID{}) {
@@ -172,7 +183,7 @@ func (d *Desk) voteTasks() (list TaskList) {
 		if _, before := d.State.Proposals.LastVote(p.ID, d.Me.ID); before {
 			what = d.describeRevote(p.ID)
 		}
-		list.Tasks = append(list.Tasks, Task{What: what, Proposal: p})
+		list.add(Task{What: what, Proposal: p})
 	}
 	return list
 }
@@ -203,7 +214,7 @@ func (d *Desk) confirmTasks() (list TaskList) {
 		if p.Asked {
 			what = reason.New("task/pay", p.To, sum)
 		}
-		list.Tasks = append(list.Tasks, Task{What: what, Payment: &p})
+		list.add(Task{What: what, Payment: &p})
 	}
 	return list
 }
@@ -224,11 +235,11 @@ func (d *Desk) admitTasks() TaskList {
 	cards, hidden := d.awaitingAdmission()
 	list := TaskList{Hidden: hidden}
 	for _, c := range cards {
-		list.Tasks = append(list.Tasks, Task{What: d.Wants(c), Card: &c})
+		list.add(Task{What: d.Wants(c), Card: &c})
 	}
 	if d.Me.Holds(member.Sponsor) {
 		for _, c := range d.Forwarded() {
-			list.Tasks = append(list.Tasks, Task{What: d.Wants(Card{Card: c.Card}), Carried: &c})
+			list.add(Task{What: d.Wants(Card{Card: c.Card}), Carried: &c})
 		}
 	}
 	return list
@@ -252,7 +263,7 @@ func (d *Desk) Forwarded() (all []member.Carried) {
 
 func (d *Desk) settleTasks() (list TaskList) {
 	for _, l := range d.Unsettled() {
-		list.Tasks = append(list.Tasks, Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
+		list.add(Task{What: reason.New("task/settle", l.ID), Listing: &l.Listing})
 	}
 	return list
 }
@@ -270,7 +281,7 @@ func (d *Desk) removeDeviceTasks() (list TaskList) {
 		if key == d.Device || !d.State.People.Stands(key) || held && h.InPast(recovered, added) {
 			continue
 		}
-		list.Tasks = append(list.Tasks, Task{
+		list.add(Task{
 			What: reason.New("task/remove-device", key), Device: key,
 			Dismiss: dismissKey(TaskRemoveDevice, d.Device, key),
 		})
@@ -288,7 +299,7 @@ func (d *Desk) payExpenseTasks() (list TaskList) {
 			continue
 		}
 		next := reason.Amount{N: b.Next(), Unit: b.Line.Unit}
-		list.Tasks = append(list.Tasks, Task{
+		list.add(Task{
 			What:   reason.New("task/pay-expense", b.Line.Payee, next, d.BudgetPurpose(key)),
 			Budget: &key, People: []record.ID{b.Line.Payee}, Amounts: []reason.Amount{next},
 			Dismiss: dismissKey(TaskPayExpense, key, b.Paid),
@@ -315,7 +326,7 @@ func (d *Desk) finalBalanceTasks() (list TaskList) {
 			if balance < 0 {
 				what = reason.New("task/final-debt", id, reason.Amount{N: -balance, Unit: u.Code})
 			}
-			list.Tasks = append(list.Tasks, Task{
+			list.add(Task{
 				What: what, People: []record.ID{id}, Amounts: []reason.Amount{{N: balance, Unit: u.Code}},
 				Dismiss: dismissKey(TaskFinalBalance, id, u.Code, balance),
 			})
@@ -342,10 +353,10 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 		}
 	}
 	if guests != nil {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/propose-members", guests), People: guests,
 			Dismiss: dismissKey(TaskProposeMembers, newest.Admitted),
-		}}
+		})
 	}
 	return list
 }

@@ -46,6 +46,6 @@ func (d *Desk) upgradeTasks() (list TaskList) {
 	if d.State.People.Has(member.Trading) {
 		what = reason.New("task/upgrade-safeguards", member.Rules)
 	}
-	list.Tasks = []Task{{What: what, Dismiss: dismissKey(TaskUpgrade, member.Rules)}}
+	list.add(Task{What: what, Dismiss: dismissKey(TaskUpgrade, member.Rules)})
 	return list
 }

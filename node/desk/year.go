@@ -128,10 +128,10 @@ func (d *Desk) signYearTasks() (list TaskList) {
 	}
 	y, years := d.YearToClose(), &d.State.Years
 	if d.MaySignYear(y) == nil && d.State.YearEnv().Status(y) == year.Open && !years.HasSigned(d.Me.ID, y) {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/sign-year", y.Name()), About: YearID(d.State, y),
 			Dismiss: dismissKey(TaskSignYear, y, years.CancelledOf(y)),
-		}}
+		})
 	}
 	return list
 }
@@ -141,10 +141,10 @@ func (d *Desk) adoptYearTasks() (list TaskList) {
 		return list
 	}
 	if y := d.YearToClose(); d.MayAdoptYear(y) && d.AdoptionProposal(y) == (record.ID{}) {
-		list.Tasks = []Task{{
+		list.add(Task{
 			What: reason.New("task/adopt-year", y.Name()), About: YearID(d.State, y),
 			Dismiss: dismissKey(TaskAdoptYear, y, d.State.Years.SignaturesOf(y)),
-		}}
+		})
 	}
 	return list
 }
