@@ -162,12 +162,7 @@ func (d *Desk) seemsActive(key record.Key) bool {
 
 // tellerVoteOpen reports whether a proposal to change the tellers is open.
 func (d *Desk) tellerVoteOpen() bool {
-	for _, p := range d.Open() {
-		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectTellers }) {
-			return true
-		}
-	}
-	return false
+	return d.underVote(func(e proposal.Effect) bool { return e.Kind == proposal.EffectTellers })
 }
 
 // SeatAdvice says how to revoke a device of the user's that is a teller.

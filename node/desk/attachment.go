@@ -26,11 +26,10 @@ func FindAttached(s *coop.State, typed string) (record.ID, error) {
 
 // FindAttachable returns the ID and the title of the proposal or meeting that has an ID prefix.
 func FindAttachable(s *coop.State, typed string) (Thing, error) {
-	none := reason.New("attachment/no-subject", typed)
 	if p, err := FindProposal(s, typed); err == nil {
 		return Thing{Kind: "proposal", ID: p.ID, Title: p.Title}, nil
 	}
-	m, err := findRow(s.Meetings.Meetings, typed, none)
+	m, err := findRow(s.Meetings.Meetings, typed, reason.New("attachment/no-subject", typed))
 	return Thing{Kind: "meeting", ID: m.ID, Title: m.Title}, err
 }
 

@@ -39,16 +39,13 @@ func (d *Desk) confirmBankTasks() (list TaskList) {
 		if account.Waiting == 0 && len(account.Closings) == 0 && d.State.Bank.Reassigning.Len() == 0 {
 			continue
 		}
-		scanned := 0
-		for s := range d.BankSignatures(account) {
+		for s := range firstOf(d.BankSignatures(account), maxTaskScan) {
 			if s.Confirmable {
 				task := Task{What: reason.New("task/confirm-bank", id), About: id}
 				if !d.Me.Holds(member.Treasurer) {
 					task.Dismiss = dismissKey(TaskConfirmBank, s.ID)
 				}
 				list.add(task)
-			}
-			if scanned++; s.Confirmable || scanned == maxTaskScan {
 				break
 			}
 		}
@@ -105,13 +102,10 @@ func (d *Desk) assignBankTasks() (list TaskList) {
 }
 
 func (d *Desk) hasUnidentifiedLine(account record.ID) bool {
-	scanned, suspense := 0, bank.SuspenseID(d.State.People.Coop)
-	for l := range d.State.Bank.PostedLines(account) {
+	suspense := bank.SuspenseID(d.State.People.Coop)
+	for l := range firstOf(d.State.Bank.PostedLines(account), maxTaskScan) {
 		if l.Unidentified(suspense) && !d.State.Bank.Reassigning.Has(l.Key) {
 			return true
-		}
-		if scanned++; scanned == maxTaskScan {
-			break
 		}
 	}
 	return false

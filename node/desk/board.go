@@ -94,8 +94,7 @@ func (d *Desk) renewBoardTasks() (list TaskList) {
 		renews := func(e proposal.Effect) bool {
 			return e.Kind == proposal.EffectBoardRenew && text.Same(e.Name, b.Name)
 		}
-		proposed := func(p *proposal.Proposal) bool { return slices.ContainsFunc(p.Effects, renews) }
-		if d.Me.SitsOn(b) && 10*b.Left() < b.Total && !slices.ContainsFunc(d.Open(), proposed) {
+		if d.Me.SitsOn(b) && 10*b.Left() < b.Total && !d.underVote(renews) {
 			list.add(Task{
 				What:    reason.New("task/renew-board", b.Name, reason.Amount{N: b.Left(), Unit: b.Unit}),
 				Dismiss: dismissKey(TaskRenewBoard, b.Name+b.Renewed.String()),

@@ -170,8 +170,7 @@ func OneCard[T any](typed string, cards []T, card func(T) member.Card) (found T,
 	var keys []record.Key
 	for _, t := range cards {
 		c := card(t)
-		begins := len(typed) >= minPrefix && strings.HasPrefix(c.Device.String(), strings.ToLower(typed))
-		if text.Same(c.Name, typed) || begins {
+		if text.Same(c.Name, typed) || hasIDPrefix(c.Device, typed) {
 			found = t
 			keys = append(keys, c.Device)
 		}

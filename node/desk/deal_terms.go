@@ -1,8 +1,6 @@
 package desk
 
 import (
-	"iter"
-
 	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/deal"
@@ -146,16 +144,4 @@ func (d *Desk) Clash(x deal.Deal) *reason.Reason {
 
 func clashBetween(winner, loser deal.Deal) *reason.Reason {
 	return reason.New("deal/clash", winner.Requester, loser.Requester, loser.Title)
-}
-
-// firstOf iterates over at most n deals.
-func firstOf(deals iter.Seq[deal.Deal], n int) iter.Seq[deal.Deal] {
-	return func(yield func(deal.Deal) bool) {
-		left := n
-		for x := range deals {
-			if left--; left < 0 || !yield(x) {
-				return
-			}
-		}
-	}
 }

@@ -55,6 +55,13 @@ func (d *Desk) Open() []*proposal.Proposal {
 	return d.open
 }
 
+// underVote reports whether an open proposal has an effect that matches.
+func (d *Desk) underVote(matches func(proposal.Effect) bool) bool {
+	return slices.ContainsFunc(d.Open(), func(p *proposal.Proposal) bool {
+		return slices.ContainsFunc(p.Effects, matches)
+	})
+}
+
 // Owner returns the ID under which the history records this device's owner. It is the member ID, unless the device was
 // added by a recovery.
 func (d *Desk) Owner() record.ID {

@@ -31,9 +31,8 @@ func (d *Desk) DuplicatePayment(p ledger.Payment) (found ledger.Payment, ok bool
 			found, ok = o, true
 		}
 	}
-	scanned := 0
-	for o := range d.State.Ledger.Latest(math.MaxUint64) {
-		if scanned++; scanned > maxDuplicateScan || ok && o.Number <= found.Number {
+	for o := range firstOf(d.State.Ledger.Latest(math.MaxUint64), maxDuplicateScan) {
+		if ok && o.Number <= found.Number {
 			break
 		}
 		if same(o) && o.Status == ledger.StatusAccepted && d.Now.Sub(time.UnixMilli(o.Time)) < duplicateWindow {

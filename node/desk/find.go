@@ -2,6 +2,7 @@ package desk
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -167,7 +168,7 @@ func isFormerName(m member.Member, typed string) bool {
 }
 
 // hasIDPrefix reports whether typed is a long enough prefix of id, ignoring case.
-func hasIDPrefix(id record.ID, typed string) bool {
+func hasIDPrefix[ID fmt.Stringer](id ID, typed string) bool {
 	return len(typed) >= minPrefix && strings.HasPrefix(id.String(), strings.ToLower(typed))
 }
 
@@ -361,8 +362,7 @@ func oneDevice(m member.Member, typed string, found []member.Device) (member.Dev
 func devicesNamed(people *member.State, m member.Member, typed string) (found []member.Device) {
 	for _, key := range m.Devices {
 		d, _ := people.Devices.Get(key)
-		begins := len(typed) >= minPrefix && strings.HasPrefix(key.String(), strings.ToLower(typed))
-		if !d.Revoked && (text.Same(d.Name, typed) || begins) {
+		if !d.Revoked && (text.Same(d.Name, typed) || hasIDPrefix(key, typed)) {
 			found = append(found, d)
 		}
 	}
@@ -379,7 +379,7 @@ func FindInvite(s *coop.State, typed string) (member.Invitation, error) {
 	}
 	var found []member.Invitation
 	for key, i := range s.People.Invites.All() {
-		if len(typed) >= minPrefix && strings.HasPrefix(key.String(), strings.ToLower(typed)) {
+		if hasIDPrefix(key, typed) {
 			found = append(found, i)
 		}
 	}

@@ -75,11 +75,8 @@ var Emojis = []Emoji{{"agree", "👍"}, {"disagree", "👎"}, {"thanks", "🙏"}
 
 // Reactions returns the people who reacted to a comment, by emoji. Only each person's latest reaction counts.
 func (d *Desk) Reactions(comment record.ID) map[string][]record.ID {
-	all, seen, visited := map[string][]record.ID{}, map[record.ID]bool{}, 0
-	for doc := range d.State.DocumentsAbout(meeting.ReactionSchema, comment) {
-		if visited++; visited > maxReadDocuments {
-			break
-		}
+	all, seen := map[string][]record.ID{}, map[record.ID]bool{}
+	for doc := range firstOf(d.State.DocumentsAbout(meeting.ReactionSchema, comment), maxReadDocuments) {
 		if by, known := d.State.People.Person(doc.Owner); known && !seen[by.ID] {
 			seen[by.ID] = true
 			v, _ := d.Coop.Library().Value(doc.ID)

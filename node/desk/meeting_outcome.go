@@ -72,9 +72,8 @@ func (d *Desk) OutcomeOf(p proposal.Proposal) (o Outcome) {
 	if o.Assigned = len(o.Owners) > 0; !o.Assigned {
 		o.Owners = []record.ID{p.Author}
 	}
-	visited := 0
-	for doc := range d.State.DocumentsAbout(meeting.OutcomeSchema, p.ID) {
-		if visited++; visited > maxReadDocuments || len(o.Reports) == maxOutcomeReports {
+	for doc := range firstOf(d.State.DocumentsAbout(meeting.OutcomeSchema, p.ID), maxReadDocuments) {
+		if len(o.Reports) == maxOutcomeReports {
 			break
 		}
 		by, _ := d.State.People.Person(doc.Owner)

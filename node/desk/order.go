@@ -77,7 +77,7 @@ func orderTasks(task func(*Desk, order.Order) Task) func(*Desk) TaskList {
 }
 
 func (d *Desk) fillBasketTask(o order.Order) (t Task) {
-	key := order.Key{In: o.ID, Of: d.Me.ID}
+	key := d.basketKey(o.ID)
 	if o.Status != order.Open || d.State.Orders.Baskets.Has(key) || d.State.Orders.Missed.Has(key) ||
 		d.Me.MayWrite(order.KindBasket) != nil {
 		return t

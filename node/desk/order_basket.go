@@ -14,6 +14,9 @@ import (
 // basketTopic is the [topic] of the user's baskets and standing orders.
 type basketTopic struct{ noTopic }
 
+// basketKey returns the key of the user's rows in an order.
+func (d *Desk) basketKey(id record.ID) order.Key { return order.Key{In: id, Of: d.Me.ID} }
+
 func (basketTopic) describeRecord(d *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {
 	case order.KindLines:
@@ -46,7 +49,7 @@ func OfferedArticle(s *coop.State, o order.Order, code string) (order.Article, b
 // basketArticles returns the articles of the user's basket in an order, or of their receipt once it is settled.
 func (d *Desk) basketArticles(o order.Order) (all []order.Article) {
 	orders := &d.State.Orders
-	if basket, ok := orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID}); ok {
+	if basket, ok := orders.Baskets.Get(d.basketKey(o.ID)); ok {
 		listed := orders.Articles(o)
 		for _, l := range basket.Lines {
 			all = append(all, listed[l.Article].Article)

@@ -87,7 +87,7 @@ func (basketTopic) readNews(r *newsReader, n News, kind string, ref history.Ref)
 // readOwnLines reports a save of the user that was rejected or that lost lines, unless they have saved those again.
 func (r *newsReader) readOwnLines(n News, b order.LinesBody, why reason.Reason) {
 	o, _ := r.State.Orders.Orders.Get(b.Order)
-	missed, _ := r.State.Orders.Missed.Get(order.Key{In: b.Order, Of: r.Me.ID})
+	missed, _ := r.State.Orders.Missed.Get(r.basketKey(b.Order))
 	var names []string
 	lost := false
 	for _, l := range b.Lines {
@@ -124,7 +124,7 @@ func (r *newsReader) readArticleChange(n News, rec *record.Record) {
 	switch rec.Kind {
 	case order.KindAmend:
 		b, _ := decodeFields[order.AmendBody](rec)
-		missed, _ := r.State.Orders.Missed.Get(order.Key{In: id, Of: r.Me.ID})
+		missed, _ := r.State.Orders.Missed.Get(r.basketKey(id))
 		if slices.ContainsFunc(b.Withdraw, func(code string) bool { return slices.Contains(missed.Codes, code) }) {
 			r.warnOnce(n, o, r.leftOutWarning(o))
 		}

@@ -55,7 +55,7 @@ func (d *Desk) checkBasketTask(o order.Order) (t Task) {
 
 // basketCost returns what the user's basket costs if all its extras are needed, and the prices of its lines.
 func (d *Desk) basketCost(o order.Order) (cost int64, prices []int64) {
-	basket, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID})
+	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
 	if len(basket.Lines) == 0 {
 		return 0, nil
 	}
@@ -80,7 +80,7 @@ func (d *Desk) OutgrownBasket(o order.Order) (prices []int64) {
 }
 
 func (d *Desk) droppedArticles(o order.Order) []string {
-	basket, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID})
+	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
 	return d.State.Orders.Dropped(o, basket)
 }
 
@@ -109,7 +109,7 @@ func (d *Desk) priceLimitWarning(o order.Order) *reason.Reason {
 
 // leftOutWarning says what was left out of the user's basket, and why.
 func (d *Desk) leftOutWarning(o order.Order) *reason.Reason {
-	missed, _ := d.State.Orders.Missed.Get(order.Key{In: o.ID, Of: d.Me.ID})
+	missed, _ := d.State.Orders.Missed.Get(d.basketKey(o.ID))
 	switch {
 	case missed.Short:
 		return reason.New("task/standing-short", o.Title)
@@ -135,7 +135,7 @@ func (d *Desk) whyLeftOut(o order.Order, code string) *reason.Reason {
 	}
 	key, price := d.standingKey(o), reason.Amount{N: offer.Price(o.Markup), Unit: o.Unit}
 	standing, _ := orders.Standing.Get(key)
-	basket, has := orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID})
+	basket, has := orders.Baskets.Get(d.basketKey(o.ID))
 	terms := orders.TermsOf(key)
 	i := slices.IndexFunc(standing.Lines, func(l order.StandingLine) bool { return text.Same(l.Code, code) })
 	if i < 0 || i >= len(terms.Packs) {
@@ -185,7 +185,7 @@ func (d *Desk) StandingOrdersLeft(o order.Order) (left uint32, limited bool) {
 
 // standingWarning says that the user's standing order has run out, or is about to after filling a basket in o.
 func (d *Desk) standingWarning(o order.Order) *reason.Reason {
-	basket, _ := d.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: d.Me.ID})
+	basket, _ := d.State.Orders.Baskets.Get(d.basketKey(o.ID))
 	switch left, limited := d.StandingOrdersLeft(o); {
 	case limited && left == 0:
 		return reason.New("task/standing-ended", o.Series)

@@ -160,7 +160,7 @@ func codesOf[T any](items []T, code func(T) string) (all []string) {
 // once the order is over, because the receipt then says what they got.
 func (r *newsReader) myArticles(id record.ID, codes []string) (names []string) {
 	o, _ := r.State.Orders.Orders.Get(id)
-	basket, _ := r.State.Orders.Baskets.Get(order.Key{In: id, Of: r.Me.ID})
+	basket, _ := r.State.Orders.Baskets.Get(r.basketKey(id))
 	for _, code := range codes {
 		offer, _ := r.State.Orders.FindOffer(o, code)
 		ordered := slices.ContainsFunc(basket.Lines, func(l order.Line) bool { return l.Article == offer.Number })
@@ -177,7 +177,7 @@ func (r *newsReader) readAmendment(n News, b order.AmendBody) {
 		r.notify(n, WhyAccount, o.ID, reason.New("order/news-corrected", n.by, o.Title, names))
 	}
 	var lost []string
-	missed, _ := r.State.Orders.Missed.Get(order.Key{In: o.ID, Of: r.Me.ID})
+	missed, _ := r.State.Orders.Missed.Get(r.basketKey(o.ID))
 	for _, code := range b.Withdraw {
 		if offer, _ := r.State.Orders.FindOffer(o, code); offer.Listed && slices.Contains(missed.Codes, offer.Code) {
 			lost = append(lost, offer.Name)

@@ -28,9 +28,8 @@ func (d *Desk) RecentOrders() iter.Seq[order.Order] {
 				return
 			}
 		}
-		seen := 0
-		for o := range d.State.Orders.Latest() {
-			if seen++; seen > maxRecentOrders || o.Status.Final() && !yield(o) {
+		for o := range firstOf(d.State.Orders.Latest(), maxRecentOrders) {
+			if o.Status.Final() && !yield(o) {
 				return
 			}
 		}
@@ -49,7 +48,7 @@ func (d *Desk) takesPart(o order.Order) bool {
 	if o.Status == order.Settled {
 		return len(d.State.Orders.Receipt(o.ID, d.Me.ID)) > 0
 	}
-	return d.State.Orders.Baskets.Has(order.Key{In: o.ID, Of: d.Me.ID})
+	return d.State.Orders.Baskets.Has(d.basketKey(o.ID))
 }
 
 // OrderDate is the deadline or the pickup of an order.

@@ -41,16 +41,8 @@ func (orderTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) 
 	}
 }
 
-// isLatest reports whether no later record has reported the same step of an order.
-func (r *newsReader) isLatest(o order.Order, step string) bool {
-	key := ledger.DerivedID(o.ID, step, record.ID{})
-	latest := !r.ended[key]
-	r.ended[key] = true
-	return latest
-}
-
 func (r *newsReader) readOrderOpening(n News, o order.Order) {
-	switch basket, _ := r.State.Orders.Baskets.Get(order.Key{In: o.ID, Of: r.Me.ID}); {
+	switch basket, _ := r.State.Orders.Baskets.Get(r.basketKey(o.ID)); {
 	case basket.Standing:
 		most := reason.Amount{N: r.State.Orders.ConsentsOf(o, r.Me.ID).Maximum(), Unit: o.Unit}
 		r.notify(n, WhyAccount, o.ID, reason.New("order/news-standing", o.Title, most))
@@ -66,7 +58,7 @@ func (r *newsReader) readOrderOpening(n News, o order.Order) {
 func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 	b, _ := decodeFields[order.EditBody](rec)
 	plan, mine := r.State.Orders.PlanOf(o.ID), n.by == r.Me.ID
-	if (b.Reopen || b.Changed&order.TermClosesAt != 0) && r.isLatest(o, "deadline") && o.Status == order.Open && !mine {
+	if (b.Reopen || b.Changed&order.TermClosesAt != 0) && r.first(o.ID, "deadline") && o.Status == order.Open && !mine {
 		closes := time.UnixMilli(o.ClosesAt)
 		reopened := b.Reopen && plan.ClosedAt != 0 && plan.ClosedAt <= rec.Time
 		what := reason.New("order/news-deadline", o.Title, closes)
@@ -80,7 +72,7 @@ func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 		}
 		r.notify(n, WhyAll, o.ID, what)
 	}
-	if b.Changed&order.TermPickup == 0 || !r.isLatest(o, "pickup") || mine ||
+	if b.Changed&order.TermPickup == 0 || !r.first(o.ID, "pickup") || mine ||
 		o.Status != order.Open && !r.takesPart(o) {
 		return
 	}
@@ -92,7 +84,7 @@ func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 }
 
 func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record) {
-	if !r.isLatest(o, "closing") || rec.Kind == order.KindClose && n.by == r.Me.ID {
+	if !r.first(o.ID, "closing") || rec.Kind == order.KindClose && n.by == r.Me.ID {
 		return
 	}
 	switch {
@@ -108,7 +100,7 @@ func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record)
 // readOrderArrival tells those who take part that the goods have arrived. Only the first delivery record counts,
 // because the others correct it.
 func (r *newsReader) readOrderArrival(n News, o order.Order, _ *record.Record) {
-	if !r.isLatest(o, "arrival") {
+	if !r.first(o.ID, "arrival") {
 		r.news = slices.DeleteFunc(r.news, func(later News) bool {
 			return later.About == o.ID &&
 				(later.What.Code == "order/news-arrived" || later.What.Code == "order/news-ready")

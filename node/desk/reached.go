@@ -36,7 +36,7 @@ func (d *Desk) Reached(device record.Key) bool {
 	if device == d.Device || d.Connected(device) {
 		return true
 	}
-	if !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
+	if !d.hasLivePeer() {
 		return false // no peer could pass anything on
 	}
 	mine, wrote := d.firstRecentRecord(d.Parted[device])
@@ -68,7 +68,7 @@ const repingAfter = 15 * time.Second
 // PingDue reports whether a ping could show that enough tellers are reachable: too few are known to be, some peer is
 // connected that could pass it on, and this device has not just sent one. See [replica.Replica.Ping].
 func (d *Desk) PingDue() bool {
-	if d.Reachable() || !slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
+	if d.Reachable() || !d.hasLivePeer() {
 		return false
 	}
 	h := d.Coop.History()
@@ -84,6 +84,10 @@ func (d *Desk) Connected(device record.Key) bool {
 	return slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live && p.Device == device })
 }
 
+func (d *Desk) hasLivePeer() bool {
+	return slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live })
+}
+
 // Holds reports whether a device is known to hold a record: it is this device, it built on the record, or it once
 // reported the same records as this node.
 func (d *Desk) Holds(device record.Key, ref history.Ref) bool {
@@ -94,7 +98,7 @@ func (d *Desk) Holds(device record.Key, ref history.Ref) bool {
 
 // Apart returns since when no peer has been connected. It returns zero if one is, or if the node has no network.
 func (d *Desk) Apart() time.Time {
-	if d.Since.IsZero() || slices.ContainsFunc(d.Peers, func(p replica.Peer) bool { return p.Live }) {
+	if d.Since.IsZero() || d.hasLivePeer() {
 		return time.Time{}
 	}
 	last := d.Since

@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"slices"
 
-	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/node/reminder"
@@ -107,7 +106,7 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 
 // hasOrdered reports whether a notification is the deadline of an order in which the user has saved a basket.
 func (d *Desk) hasOrdered(n News) bool {
-	basket, ok := d.State.Orders.Baskets.Get(order.Key{In: n.ID, Of: d.Me.ID})
+	basket, ok := d.State.Orders.Baskets.Get(d.basketKey(n.ID))
 	return ok && !basket.Standing
 }
 

@@ -93,13 +93,8 @@ func (d *Desk) fallsShort(o order.Order, l sale.Line) bool {
 	return o.Status != order.Settled || left < 0
 }
 
-func latestSales(all iter.Seq[sale.Sale]) (latest []sale.Sale) {
-	for x := range all {
-		if latest = append(latest, x); len(latest) == maxSalesScanned {
-			break
-		}
-	}
-	return latest
+func latestSales(all iter.Seq[sale.Sale]) []sale.Sale {
+	return slices.Collect(firstOf(all, maxSalesScanned))
 }
 
 // BookedSales returns the recent sales in which a customer booked one of the user's listings, newest first.

@@ -363,13 +363,11 @@ func (d *Desk) proposeMembersTasks() (list TaskList) {
 
 // statusUnderVote reports whether an open proposal would make a guest a member or an archive, or expel them.
 func (d *Desk) statusUnderVote(guest record.ID) bool {
-	return slices.ContainsFunc(d.Open(), func(p *proposal.Proposal) bool {
-		return slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool {
-			switch e.Kind {
-			case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel:
-				return e.Member == guest || slices.Contains(e.Members, guest)
-			}
-			return false
-		})
+	return d.underVote(func(e proposal.Effect) bool {
+		switch e.Kind {
+		case proposal.EffectMembers, proposal.EffectArchive, proposal.EffectExpel:
+			return e.Member == guest || slices.Contains(e.Members, guest)
+		}
+		return false
 	})
 }

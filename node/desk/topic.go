@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"iter"
 	"strings"
 
 	"coop/crdt/coop"
@@ -114,5 +115,17 @@ func findRow[V any](t table.Table[record.ID, V], typed string, none *reason.Reas
 	default:
 		row, _ = t.Get(id)
 		return row, nil
+	}
+}
+
+// firstOf yields the first n items.
+func firstOf[T any](items iter.Seq[T], n int) iter.Seq[T] {
+	return func(yield func(T) bool) {
+		left := n
+		for x := range items {
+			if left--; left < 0 || !yield(x) {
+				return
+			}
+		}
 	}
 }

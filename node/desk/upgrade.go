@@ -37,10 +37,8 @@ func (d *Desk) upgradeTasks() (list TaskList) {
 	if d.State.People.Rules >= member.Rules || !d.Me.Full() || d.CheckUpgrade(member.Rules) != nil {
 		return list
 	}
-	for _, p := range d.Open() {
-		if slices.ContainsFunc(p.Effects, func(e proposal.Effect) bool { return e.Kind == proposal.EffectRules }) {
-			return list
-		}
+	if d.underVote(func(e proposal.Effect) bool { return e.Kind == proposal.EffectRules }) {
+		return list
 	}
 	what := reason.New("task/upgrade", member.Rules)
 	if d.State.People.Has(member.Trading) {

@@ -86,14 +86,13 @@ func (d *Desk) MaySignYear(y year.Year) error {
 
 // AdoptionProposal returns an open proposal to adopt a year's current figures, or zero.
 func (d *Desk) AdoptionProposal(y year.Year) record.ID {
-	for id := range d.State.Proposals.Undecided.All() {
-		p, _ := d.State.Proposals.Proposals.Get(id)
+	for _, p := range d.Open() {
 		for _, e := range p.Effects {
 			if e.Kind != proposal.EffectAccounts {
 				continue
 			}
 			if b := proposal.BodyOf[year.AdoptBody](e); b.Year() == y && b.Digest == d.State.YearEnv().Digest(y) {
-				return id
+				return p.ID
 			}
 		}
 	}
