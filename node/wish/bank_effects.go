@@ -26,14 +26,10 @@ var bankEffects = []effectSpec{{
 
 // accountField is a field of a [bank.AccountBody].
 func accountField(name, syntax string, read func(*Author, string, *bank.AccountBody) error) field {
-	return field{
-		FormField: FormField{Name: name, Input: InputHidden, Optional: true},
-		syntax:    []string{syntax}, scan: scanItem,
-		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
-			editBody(e, func(b *bank.AccountBody) { err = read(a, strings.TrimSpace(v.get(name)), b) })
-			return err
-		},
-	}
+	return booksField(FormField{Name: name, Input: InputHidden, Optional: true}, syntax,
+		func(a *Author, typed string, _ Values, b *bank.AccountBody) error {
+			return read(a, strings.TrimSpace(typed), b)
+		})
 }
 
 // readAccountName also keeps the bank details of an existing account with that name.

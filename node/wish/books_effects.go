@@ -24,29 +24,6 @@ var booksEffects = []effectSpec{
 	{kind: proposal.EffectEstate, group: moneyGroup, title: reason.New("propose/estate"), fields: estateFields()},
 }
 
-// booksField returns a field that is one item of the text syntax, and that read stores in a body of type B.
-func booksField[B any](form FormField, syntax string, read func(a *Author, typed string, v Values, b *B) error) field {
-	return field{
-		FormField: form, syntax: []string{syntax}, scan: scanItem,
-		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
-			editBody(e, func(b *B) { err = read(a, v.get(form.Name), v, b) })
-			return err
-		},
-	}
-}
-
-// offering returns f with choices.
-func offering(choices func(*desk.Desk) []Choice, f field) field {
-	f.choices = choices
-	return f
-}
-
-// scannedBy returns f with another scanner.
-func scannedBy(scan scanner, f field) field {
-	f.scan = scan
-	return f
-}
-
 // accountChoices offers the people that keep selects, the treasury, and the co-op's accounts of the given kinds.
 func accountChoices(keep func(member.Member) bool, kinds ...ledger.OwnerKind) func(*desk.Desk) []Choice {
 	return func(d *desk.Desk) []Choice {
@@ -58,16 +35,6 @@ func accountChoices(keep func(member.Member) bool, kinds ...ledger.OwnerKind) fu
 		}
 		return append(choices, personChoices(d, keep)...)
 	}
-}
-
-func personChoices(d *desk.Desk, keep func(member.Member) bool) (choices []Choice) {
-	labels := desk.NewLabels(d.State)
-	for id, m := range d.State.People.Members.All() {
-		if keep != nil && keep(m) {
-			choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})
-		}
-	}
-	return choices
 }
 
 // endLevy is the choice of kind that ends a levy.
@@ -93,11 +60,7 @@ func levyFields() []field {
 			})),
 		booksField(FormField{Name: "amount", Input: InputAmount, Optional: true, Label: reason.New("form/levy-amount")},
 			"[,RATE", readLevyRate),
-		offering(func(d *desk.Desk) []Choice {
-			choices := accountChoices(nil, ledger.OwnerFund)(d)
-			choices[0].Selected = true
-			return choices
-		}, booksField(
+		offering(fundChoices, booksField(
 			FormField{Name: "fund", Input: InputOne, Optional: true, Label: reason.New("form/levy-fund")}, "[,FUND",
 			func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
 				if b.Kind != "" {

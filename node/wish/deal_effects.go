@@ -15,19 +15,15 @@ var dealEffects = []effectSpec{{
 
 // disputeField is a disputed deal.
 func disputeField() field {
-	return field{
-		FormField: FormField{
-			Name: "deal", Input: InputOne, Label: reason.New("form/dispute"), Empty: reason.New("form/no-dispute"),
-		},
-		choices: disputeChoices,
-		syntax:  []string{",DEAL"},
-		scan:    scanItem,
-		read: func(a *Author, v Values, e *proposal.Effect) error {
-			d, err := desk.FindDeal(a.State, v.get("deal"))
-			editBody(e, func(b *proposal.SettleBody) { b.Deal, b.Unit = d.ID, d.Unit })
-			return err
-		},
+	form := FormField{
+		Name: "deal", Input: InputOne, Label: reason.New("form/dispute"), Empty: reason.New("form/no-dispute"),
 	}
+	return offering(disputeChoices, booksField(form, ",DEAL",
+		func(a *Author, typed string, _ Values, b *proposal.SettleBody) error {
+			d, err := desk.FindDeal(a.State, typed)
+			b.Deal, b.Unit = d.ID, d.Unit
+			return err
+		}))
 }
 
 func disputeChoices(d *desk.Desk) (choices []Choice) {
@@ -44,14 +40,10 @@ func disputeChoices(d *desk.Desk) (choices []Choice) {
 
 // settlementField is the amount to pay for the deal in [disputeField], in that deal's unit.
 func settlementField() field {
-	return field{
-		FormField: FormField{Name: "amount", Input: InputLine, Label: reason.New("form/settlement")},
-		syntax:    []string{",AMOUNT"},
-		scan:      scanRest,
-		read: func(a *Author, v Values, e *proposal.Effect) error {
-			_, amount, err := a.findWithAmount(proposal.BodyOf[proposal.SettleBody](*e).Deal.String(), v.get("amount"))
-			editBody(e, func(b *proposal.SettleBody) { b.Amount = amount })
+	form := FormField{Name: "amount", Input: InputLine, Label: reason.New("form/settlement")}
+	return scannedBy(scanRest, booksField(form, ",AMOUNT",
+		func(a *Author, typed string, _ Values, b *proposal.SettleBody) (err error) {
+			_, b.Amount, err = a.findWithAmount(b.Deal.String(), typed)
 			return err
-		},
-	}
+		}))
 }

@@ -104,6 +104,19 @@ func countField(name, syntax string, label *reason.Reason, store func(*proposal.
 	}
 }
 
+// textField is a line that becomes the effect's text. It takes the rest of the text syntax.
+func textField(name, syntax string, label *reason.Reason) field {
+	return field{
+		FormField: FormField{Name: name, Input: InputLine, Label: label},
+		syntax:    []string{syntax},
+		scan:      scanRest,
+		read: func(_ *Author, v Values, e *proposal.Effect) error {
+			e.Text = text.Line(v.get(name))
+			return nil
+		},
+	}
+}
+
 // partsField is the number of instalments of a budget.
 func partsField() field {
 	return countField("parts", "[,PARTS", reason.New("form/parts"), func(e *proposal.Effect, n uint32) { e.Parts = n })
@@ -260,4 +273,27 @@ func readBudgetLine(a *Author, v Values, e *proposal.Effect) error {
 	}
 	e.Line = uint32(n)
 	return nil
+}
+
+// booksField returns a field that is one item of the text syntax, and that read stores in a body of type B.
+func booksField[B any](form FormField, syntax string, read func(a *Author, typed string, v Values, b *B) error) field {
+	return field{
+		FormField: form, syntax: []string{syntax}, scan: scanItem,
+		read: func(a *Author, v Values, e *proposal.Effect) (err error) {
+			editBody(e, func(b *B) { err = read(a, v.get(form.Name), v, b) })
+			return err
+		},
+	}
+}
+
+// offering returns f with choices.
+func offering(choices func(*desk.Desk) []Choice, f field) field {
+	f.choices = choices
+	return f
+}
+
+// scannedBy returns f with another scanner.
+func scannedBy(scan scanner, f field) field {
+	f.scan = scan
+	return f
 }

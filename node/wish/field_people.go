@@ -17,14 +17,8 @@ func personField(statuses []member.Status) field {
 		FormField: FormField{
 			Name: "who", Input: InputSelect, Label: reason.New("form/person"), Empty: reason.New("form/no-person"),
 		},
-		choices: func(d *desk.Desk) (choices []Choice) {
-			labels := desk.NewLabels(d.State)
-			for _, m := range d.State.People.Members.All() {
-				if slices.Contains(statuses, m.Status) {
-					choices = append(choices, Choice{Value: m.ID.String(), Name: labels.Name(m.ID)})
-				}
-			}
-			return choices
+		choices: func(d *desk.Desk) []Choice {
+			return personChoices(d, func(m member.Member) bool { return slices.Contains(statuses, m.Status) })
 		},
 		syntax: []string{",NAME"},
 		scan:   scanItem,
@@ -270,4 +264,14 @@ func (a *Author) findSeat(m member.Member, typed string) (record.Key, error) {
 	}
 	d, err := desk.FindSeat(a.State.People, m, typed)
 	return d.Key, err
+}
+
+func personChoices(d *desk.Desk, keep func(member.Member) bool) (choices []Choice) {
+	labels := desk.NewLabels(d.State)
+	for id, m := range d.State.People.Members.All() {
+		if keep != nil && keep(m) {
+			choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})
+		}
+	}
+	return choices
 }

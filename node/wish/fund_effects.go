@@ -82,11 +82,7 @@ func budgetRoundFields() []field {
 				}
 				return b.Check()
 			}),
-		offering(func(d *desk.Desk) []Choice {
-			choices := accountChoices(nil, ledger.OwnerFund)(d)
-			choices[0].Selected = true
-			return choices
-		}, booksField(
+		offering(fundChoices, booksField(
 			FormField{Name: "fund", Input: InputSelect, Optional: true, Label: reason.New("form/round-fund")},
 			"[,FUND]", func(a *Author, typed string, _ Values, b *fund.RoundBody) (err error) {
 				b.Fund, err = a.payingFund(typed)
@@ -102,4 +98,11 @@ func (a *Author) payingFund(typed string) (record.ID, error) {
 		return record.ID{}, nil
 	}
 	return id, err
+}
+
+// fundChoices offers the funds, with the treasury selected.
+func fundChoices(d *desk.Desk) []Choice {
+	choices := accountChoices(nil, ledger.OwnerFund)(d)
+	choices[0].Selected = true
+	return choices
 }

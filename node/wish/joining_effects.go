@@ -3,6 +3,7 @@ package wish
 import (
 	"slices"
 
+	"coop/crdt/member"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/text"
@@ -21,7 +22,7 @@ var joiningEffects = []effectSpec{
 	},
 	{
 		kind: proposal.EffectAgreement, group: rulesGroup, title: reason.New("propose/agreement"),
-		fields: []field{agreementTitleField()},
+		fields: []field{textField("agreement", ",TITLE", reason.New("form/agreement-title"))},
 	},
 }
 
@@ -34,28 +35,10 @@ func suspensionDaysField() field {
 
 func suspendedPersonField() field {
 	f := personField(traders)
-	f.choices = func(d *desk.Desk) (choices []Choice) {
-		labels := desk.NewLabels(d.State)
-		for id := range d.State.People.Suspensions.All() {
-			if m, _ := d.State.People.Members.Get(id); !m.Gone() {
-				choices = append(choices, Choice{Value: id.String(), Name: labels.Name(id)})
-			}
-		}
-		return choices
+	f.choices = func(d *desk.Desk) []Choice {
+		return personChoices(d, func(m member.Member) bool { return !m.Gone() && d.State.People.Suspensions.Has(m.ID) })
 	}
 	return f
-}
-
-func agreementTitleField() field {
-	return field{
-		FormField: FormField{Name: "agreement", Input: InputLine, Label: reason.New("form/agreement-title")},
-		syntax:    []string{",TITLE"},
-		scan:      scanRest,
-		read: func(_ *Author, v Values, e *proposal.Effect) error {
-			e.Text = text.Line(v.get("agreement"))
-			return nil
-		},
-	}
 }
 
 // checkAgreementText refuses a proposal that would adopt an agreement without a text.

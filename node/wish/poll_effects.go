@@ -31,19 +31,15 @@ func mandateRoleField() field {
 }
 
 func mandateSeatsField() field {
-	return field{
-		FormField: FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/election-seats")},
-		syntax:    []string{",SEATS"},
-		scan:      scanItem,
-		read: func(_ *Author, v Values, e *proposal.Effect) error {
-			n, err := strconv.ParseUint(v.get("seats"), 10, 32)
-			if err != nil {
-				return reason.New("request/number", "seats", v.get("seats"))
-			}
-			editBody(e, func(b *proposal.MandateBody) { b.Seats = uint32(n) })
-			return nil
-		},
-	}
+	form := FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/election-seats")}
+	return booksField(form, ",SEATS", func(_ *Author, typed string, _ Values, b *proposal.MandateBody) error {
+		n, err := strconv.ParseUint(typed, 10, 32)
+		if err != nil {
+			return reason.New("request/number", "seats", typed)
+		}
+		b.Seats = uint32(n)
+		return nil
+	})
 }
 
 func mandateTypeField() field {
@@ -75,26 +71,17 @@ func convenerField() field {
 }
 
 func fillRoleField() field {
-	return field{
-		FormField: FormField{Name: "role", Input: InputLine, Label: reason.New("form/office")},
-		syntax:    []string{",OFFICE"},
-		scan:      scanItem,
-		read: func(_ *Author, v Values, e *proposal.Effect) error {
-			editBody(e, func(b *proposal.Fill) { b.Role = strings.ToLower(v.get("role")) })
-			return nil
-		},
-	}
+	form := FormField{Name: "role", Input: InputLine, Label: reason.New("form/office")}
+	return booksField(form, ",OFFICE", func(_ *Author, typed string, _ Values, b *proposal.Fill) error {
+		b.Role = strings.ToLower(typed)
+		return nil
+	})
 }
 
 func endOfTermField() field {
-	return field{
-		FormField: FormField{Name: "until", Input: InputLine, Optional: true, Label: reason.New("form/end-of-term")},
-		syntax:    []string{"[,UNTIL]"},
-		scan:      scanItem,
-		read: func(a *Author, v Values, e *proposal.Effect) error {
-			until, err := a.parseEndOfTerm(v.get("until"))
-			editBody(e, func(b *proposal.Fill) { b.Until = until })
-			return err
-		},
-	}
+	form := FormField{Name: "until", Input: InputLine, Optional: true, Label: reason.New("form/end-of-term")}
+	return booksField(form, "[,UNTIL]", func(a *Author, typed string, _ Values, b *proposal.Fill) (err error) {
+		b.Until, err = a.parseEndOfTerm(typed)
+		return err
+	})
 }
