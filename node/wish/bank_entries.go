@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strings"
-	"time"
 
 	"coop/crdt/bank"
 	"coop/crdt/member"
@@ -49,29 +48,6 @@ func (w *ImportStatement) Statements(a *Author) (all []Statement, err error) {
 		err = reason.New("bank/treasurer-first")
 	}
 	return all, err
-}
-
-// readBankDay parses a day that is not in the future. The empty string means today.
-func (a *Author) readBankDay(typed string) (bank.Day, error) {
-	today := bank.DayOf(a.Now.Local())
-	if typed = strings.TrimSpace(typed); typed == "" {
-		return today, a.checkClock()
-	}
-	day, err := time.Parse(time.DateOnly, typed)
-	if err != nil || bank.DayOf(day) > today {
-		return 0, reason.New("bank/day", typed, today.String())
-	}
-	return bank.DayOf(day), nil
-}
-
-// readSignedAmount parses an amount that may begin with a minus sign.
-func (a *Author) readSignedAmount(typed, unit string) (int64, error) {
-	typed, negative := strings.CutPrefix(strings.ReplaceAll(strings.TrimSpace(typed), "−", "-"), "-")
-	_, n, err := ReadAmount(a.State, typed, unit)
-	if negative {
-		n = -n
-	}
-	return n, err
 }
 
 // EnterBankLine gives the first signature for one entry of a cash box or bank account. A new opening balance

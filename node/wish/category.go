@@ -60,15 +60,11 @@ func (w EditCategory) Statements(a *Author) ([]Statement, error) {
 	}
 	c.Hidden = !desk.OffersCategory(a.State, c.Code)
 	was := c
-	if w.Name != nil {
-		c.Name = text.Line(*w.Name)
-	}
+	setLineIfGiven(&c.Name, w.Name)
 	if w.Number != nil {
 		c.Number = strings.TrimSpace(*w.Number)
 	}
-	if w.Hidden != nil {
-		c.Hidden = *w.Hidden
-	}
+	setIfGiven(&c.Hidden, w.Hidden)
 	if c == was {
 		return nil, reason.New("entry/unchanged")
 	}

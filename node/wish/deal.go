@@ -65,9 +65,7 @@ func (w RequestDeal) Body(d *desk.Desk) (b deal.RequestBody, err error) {
 		Listing: l.ID, Version: d.Coop.Library().Version(l.ID), Title: l.Title, With: desk.OwnerOf(d.State, l),
 		Provides: l.Kind == listing.Need, Loan: w.Loan || stock.Loan, Count: 1, Note: text.Line(w.Note),
 	}
-	if w.Count != nil {
-		b.Count = *w.Count
-	}
+	setIfGiven(&b.Count, w.Count)
 	if b.With == d.Me.ID {
 		return b, reason.New("deal/own-listing")
 	}
@@ -136,28 +134,6 @@ func readDealPeriod(from, until string, now time.Time) (start, end int64, err er
 		return 0, 0, reason.New("deal/period-over")
 	}
 	return first.UnixMilli(), last.UnixMilli(), nil
-}
-
-// readMoment parses a day or a time, and returns when it begins and ends. For a time, both are the same.
-func readMoment(typed string) (begins, ends time.Time, err error) {
-	typed = strings.TrimSpace(typed)
-	if day, ok := listing.ParseDay(typed, time.Local); ok {
-		return day, day.AddDate(0, 0, 1), nil
-	}
-	for _, layout := range []string{"2006-01-02 15:04", "2006-01-02T15:04", time.RFC3339} {
-		if at, err := time.ParseInLocation(layout, typed, time.Local); err == nil {
-			return at, at, nil
-		}
-	}
-	return begins, ends, reason.New("deal/moment", typed)
-}
-
-// checkOffline applies the offline limit to an amount that the user newly commits to.
-func (a *Author) checkOffline(unit string, amount int64) error {
-	if amount <= 0 {
-		return nil
-	}
-	return a.Offline(unit, amount)
 }
 
 // DealNote names a deal, with an optional note that is permanent and visible to everyone in the co-op.

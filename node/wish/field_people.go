@@ -34,16 +34,9 @@ func personField(statuses []member.Status) field {
 func peopleField(statuses []member.Status) field {
 	f := personField(statuses).labelled(reason.New("form/people"))
 	f.Input, f.syntax, f.scan = InputMany, []string{",NAME,NAME"}, scanList
-	f.read = func(a *Author, v Values, e *proposal.Effect) error {
-		for _, name := range v["who"] {
-			m, err := desk.FindMember(a.State, name)
-			if err != nil {
-				return err
-			}
-			e.Members = append(e.Members, m.ID)
-		}
-		e.Members = record.SortIDs(e.Members)
-		return nil
+	f.read = func(a *Author, v Values, e *proposal.Effect) (err error) {
+		e.Members, err = a.findMembers(v["who"])
+		return err
 	}
 	return f
 }

@@ -60,12 +60,6 @@ func (l Listing) hasField(field string) bool {
 	return v.IsValid() && !v.IsNil()
 }
 
-func setIfGiven[T any](field *T, given *T) {
-	if given != nil {
-		*field = *given
-	}
-}
-
 // AddListing publishes an offer or a need.
 type AddListing struct{ Listing }
 

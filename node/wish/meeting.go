@@ -150,19 +150,7 @@ func (w SignMinutes) present(a *Author, m meeting.Meeting) ([]record.ID, error) 
 	if w.Present == nil {
 		return a.PresentAt(m), nil
 	}
-	return a.findAttendees(w.Present)
-}
-
-// findAttendees returns the IDs of people, sorted.
-func (a *Author) findAttendees(names []string) (ids []record.ID, err error) {
-	for _, typed := range names {
-		person, err := desk.FindMember(a.State, typed)
-		if err != nil {
-			return nil, err
-		}
-		ids = append(ids, person.ID)
-	}
-	return record.SortIDs(ids), nil
+	return a.findMembers(w.Present)
 }
 
 // WriteMinutes replaces the text of a meeting's minutes until they are final. To merge with concurrent edits, use

@@ -79,8 +79,7 @@ func readMeetingEnd(typed string, start int64) (int64, error) {
 	if err != nil {
 		return readMeetingTime(typed)
 	}
-	y, m, d := time.UnixMilli(start).Date()
-	end := time.Date(y, m, d, clock.Hour(), clock.Minute(), 0, 0, time.Local)
+	end := atTimeOfDay(time.UnixMilli(start), clock)
 	if end.UnixMilli() <= start {
 		end = end.AddDate(0, 0, 1)
 	}

@@ -238,14 +238,9 @@ func (w AcceptAlways) Statements(a *Author) ([]Statement, error) {
 		return nil, err
 	}
 	clause := ledger.Accept{Unit: u.Code, Max: most}
-	for _, name := range w.From {
-		m, err := desk.FindMember(a.State, name)
-		if err != nil {
-			return nil, err
-		}
-		clause.From = append(clause.From, m.ID)
+	if clause.From, err = a.findMembers(w.From); err != nil {
+		return nil, err
 	}
-	clause.From = record.SortIDs(clause.From)
 	return singleStatement(ledger.KindRule, ledger.RuleBody{Accepts: append(a.ruleWithout(u.Code), clause)}), nil
 }
 
@@ -350,4 +345,22 @@ func (a *Author) checkOverdraft(code string, n int64) error {
 	}
 	in := func(n int64) reason.Amount { return reason.Amount{N: n, Unit: code} }
 	return reason.New("treasury/overdrawn", in(has), in(n), in(has-n))
+}
+
+// checkOffline applies the offline limit to an amount that the user newly commits to.
+func (a *Author) checkOffline(unit string, amount int64) error {
+	if amount <= 0 {
+		return nil
+	}
+	return a.Offline(unit, amount)
+}
+
+// readSignedAmount parses an amount that may begin with a minus sign.
+func (a *Author) readSignedAmount(typed, unit string) (int64, error) {
+	typed, negative := strings.CutPrefix(strings.ReplaceAll(strings.TrimSpace(typed), "−", "-"), "-")
+	_, n, err := ReadAmount(a.State, typed, unit)
+	if negative {
+		n = -n
+	}
+	return n, err
 }

@@ -165,13 +165,10 @@ func (m *amendment) add(c ArticleCorrection) error {
 
 // apply returns a with the fields of c.
 func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_ order.Article, err error) {
-	for field, typed := range map[*string]*string{
-		&a.Name: c.Name, &a.Measure: c.Measure, &a.Category: c.Category, &a.Note: c.Note,
-	} {
-		if typed != nil {
-			*field = text.Line(*typed)
-		}
-	}
+	setLineIfGiven(&a.Name, c.Name)
+	setLineIfGiven(&a.Measure, c.Measure)
+	setLineIfGiven(&a.Category, c.Category)
+	setLineIfGiven(&a.Note, c.Note)
 	per := cmp.Or(a.Per, 1)
 	if c.Weighed != nil {
 		per = map[bool]int64{false: 1, true: order.Kilogram}[*c.Weighed]

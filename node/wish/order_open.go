@@ -53,7 +53,7 @@ func (w OpenOrder) Plan(a *Author) (all []Statement, out Stocking, err error) {
 	out.Notes = notes
 	for _, list := range lists {
 		if len(w.File) > 0 && list.supplier.Name != "" {
-			change := a.compareCatalogue(list, true)
+			change := list.compare(a.State, true)
 			all, out.Catalogues = append(all, change.statements()...), append(out.Catalogues, change)
 		}
 		body, err := w.body(a, list, len(lists) > 1)

@@ -70,7 +70,7 @@ func (w ImportCatalogue) Plan(a *Author) (all []Statement, out Stocking, err err
 		if list.supplier.Name == "" {
 			return nil, out, reason.New("supplier/unnamed", list.firstRow)
 		}
-		change := a.compareCatalogue(list, w.Keep)
+		change := list.compare(a.State, w.Keep)
 		all, out.Catalogues = append(all, change.statements()...), append(out.Catalogues, change)
 	}
 	if err := checkRoom(a.State, out.Catalogues); err != nil {
@@ -99,10 +99,6 @@ func checkRoom(s *coop.State, changes []CatalogueChange) error {
 
 func (a *Author) checkBuyer() error {
 	return cmp.Or(a.State.People.Need(member.Trading), order.CheckBuyer(a.State.People, a.Me))
-}
-
-func (a *Author) compareCatalogue(list supplierList, keep bool) CatalogueChange {
-	return list.compare(a.State, keep)
 }
 
 // compare returns what the list changes in its supplier's catalogue. With keep, it removes only withdrawn articles.

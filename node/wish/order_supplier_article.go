@@ -146,13 +146,11 @@ func (f CatalogueFields) save(s *coop.State, supplier order.Supplier, before ord
 
 // apply returns a with the fields that are present.
 func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ order.Article, err error) {
-	for field, typed := range map[*string]*string{
-		&a.Code: f.Code, &a.Name: f.Name, &a.Measure: f.Measure, &a.Category: f.Category, &a.Note: f.Note,
-	} {
-		if typed != nil {
-			*field = text.Line(*typed)
-		}
-	}
+	setLineIfGiven(&a.Code, f.Code)
+	setLineIfGiven(&a.Name, f.Name)
+	setLineIfGiven(&a.Measure, f.Measure)
+	setLineIfGiven(&a.Category, f.Category)
+	setLineIfGiven(&a.Note, f.Note)
 	if f.Weighed != nil && *f.Weighed != a.Weighed() {
 		if a.Per, a.Case, a.Step = 1, 0, 0; *f.Weighed {
 			a.Per = order.Kilogram

@@ -9,7 +9,6 @@ import (
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
-	"coop/crdt/text"
 	"coop/node/desk"
 )
 
@@ -71,12 +70,8 @@ func (w EditOrder) Statements(a *Author) ([]Statement, error) {
 // applyTo returns terms with the values that w gives.
 func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.EditBody, error) {
 	var errs [3]error
-	if w.Title != nil {
-		terms.Title = text.Line(*w.Title)
-	}
-	if w.Note != nil {
-		terms.Note = text.Line(*w.Note)
-	}
+	setLineIfGiven(&terms.Title, w.Title)
+	setLineIfGiven(&terms.Note, w.Note)
 	if w.Closes != nil {
 		terms.ClosesAt, errs[0] = readClosingTime(*w.Closes, time.Time{})
 	}
@@ -86,9 +81,7 @@ func (w EditOrder) applyTo(a *Author, terms order.EditBody, unit string) (order.
 	if w.Minimum != nil {
 		_, terms.Minimum, errs[2] = ReadAmount(a.State, cmp.Or(strings.TrimSpace(*w.Minimum), "0"), unit)
 	}
-	if w.Repeat != nil {
-		terms.Repeat = *w.Repeat
-	}
+	setIfGiven(&terms.Repeat, w.Repeat)
 	return terms, cmp.Or(errs[:]...)
 }
 

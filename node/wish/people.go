@@ -211,3 +211,15 @@ func (a *Author) Root(words string) (*record.Private, error) {
 	}
 	return phrase.Root(), nil
 }
+
+// findMembers returns the IDs of the named people, sorted and without duplicates.
+func (a *Author) findMembers(names []string) (ids []record.ID, err error) {
+	for _, typed := range names {
+		m, err := desk.FindMember(a.State, typed)
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, m.ID)
+	}
+	return record.SortIDs(ids), nil
+}

@@ -39,8 +39,7 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 		}
 		return nil, reason.New("vote/amended")
 	}
-	names := desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)
-	marks, err := ballotReader{poll, names}.marks(w.Choices)
+	marks, err := a.newBallotReader(poll).marks(w.Choices)
 	if err != nil {
 		return nil, err
 	}
@@ -61,6 +60,10 @@ func (w CastBallot) Statements(a *Author) ([]Statement, error) {
 type ballotReader struct {
 	poll  proposal.Poll
 	names []string // of the options
+}
+
+func (a *Author) newBallotReader(poll proposal.Poll) ballotReader {
+	return ballotReader{poll, desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)}
 }
 
 func (b ballotReader) marks(choices []string) ([]int, error) {

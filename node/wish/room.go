@@ -160,7 +160,7 @@ func (w VoteByProxy) Statements(a *Author) ([]Statement, error) {
 	if err := cmp.Or(err, unknown, a.checkVotingGoesOn(p)); err != nil {
 		return nil, err
 	}
-	marks, err := a.itemReader(poll).marks(w.Choices)
+	marks, err := a.newBallotReader(poll).marks(w.Choices)
 	if poll.Procedure.Secret && err == nil {
 		return a.secretBallot(p.ID, grantor.ID, marks, text.Line(w.Reason))
 	}
@@ -176,10 +176,6 @@ func (a *Author) checkVotingGoesOn(p proposal.Proposal) error {
 		return reason.New("room/concluded")
 	}
 	return nil
-}
-
-func (a *Author) itemReader(poll proposal.Poll) ballotReader {
-	return ballotReader{poll, desk.ChoiceNames(desk.NewLabels(a.State), poll.Choices, desk.FormatSlot)}
 }
 
 func narrowMarks(marks []int) (all []uint16) {

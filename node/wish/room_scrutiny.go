@@ -49,7 +49,7 @@ func (w SignAttendance) Statements(a *Author) ([]Statement, error) {
 		return a.countersign(proposal.KindRoll, assembly.Roll, w.Confirm)
 	}
 	b := proposal.RollBody{Meeting: m.ID}
-	if b.Present, err = a.findAttendees(w.Present); err != nil {
+	if b.Present, err = a.findMembers(w.Present); err != nil {
 		return nil, err
 	}
 	for _, typed := range w.Proxies {
@@ -96,7 +96,7 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 	case w.Confirm != "":
 		return a.countersign(proposal.KindCount, item.Count, w.Confirm)
 	}
-	b, err := w.body(a.itemReader(poll))
+	b, err := w.body(a.newBallotReader(poll))
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (w SignCount) Statements(a *Author) ([]Statement, error) {
 		first, err = s.TryCount(people, p, b)
 	}
 	if err == nil {
-		err = w.breakTies(a.itemReader(poll), &b, first.Outcome)
+		err = w.breakTies(a.newBallotReader(poll), &b, first.Outcome)
 	}
 	if err != nil {
 		return nil, err

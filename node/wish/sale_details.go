@@ -28,14 +28,14 @@ type EditStorefront struct {
 func (w EditStorefront) Statements(a *Author) (_ []Statement, err error) {
 	f, open := a.State.Sales.Storefront()
 	d := f.Details
-	for field, typed := range map[*string]*string{
-		&d.Name: w.Name, &d.Tagline: w.Tagline, &d.Colour: w.Colour, &d.Language: w.Language,
-		&d.Contact: w.Contact, &d.Pickup: w.Pickup, &d.Legal: w.Legal, &d.Privacy: w.Privacy,
-	} {
-		if typed != nil {
-			*field = *typed
-		}
-	}
+	setIfGiven(&d.Name, w.Name)
+	setIfGiven(&d.Tagline, w.Tagline)
+	setIfGiven(&d.Colour, w.Colour)
+	setIfGiven(&d.Language, w.Language)
+	setIfGiven(&d.Contact, w.Contact)
+	setIfGiven(&d.Pickup, w.Pickup)
+	setIfGiven(&d.Legal, w.Legal)
+	setIfGiven(&d.Privacy, w.Privacy)
 	if tidyDetails(&d); w.Logo != nil {
 		if d.Logo = nil; len(*w.Logo) > 0 {
 			d.Logo, err = picture.Logo(*w.Logo, sale.MaxLogoLen)

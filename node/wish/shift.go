@@ -7,7 +7,6 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/crdt/record"
 	"coop/crdt/shift"
 	"coop/crdt/text"
 	"coop/node/desk"
@@ -74,11 +73,6 @@ func shiftSpan(from, end time.Time) shift.Span {
 	return shift.Span{From: from.UnixMilli(), Until: until.UnixMilli()}
 }
 
-// atTimeOfDay returns the local time on day that has the hour and minute of clock.
-func atTimeOfDay(day, clock time.Time) time.Time {
-	return time.Date(day.Year(), day.Month(), day.Day(), clock.Hour(), clock.Minute(), 0, 0, time.Local)
-}
-
 // ShiftDate names one date of a shift.
 type ShiftDate struct {
 	Shift string `json:"shift"`          // its ID or a prefix of it
@@ -141,13 +135,6 @@ func (w ConfirmShift) Statements(a *Author) ([]Statement, error) {
 		return nil, reason.New("shift/not-begun", time.UnixMilli(slot.From))
 	}
 	b := shift.ConfirmBody{Shift: s.ID, Slot: slot.Key.Number}
-	for _, typed := range w.Attended {
-		m, err := desk.FindMember(a.State, typed)
-		if err != nil {
-			return nil, err
-		}
-		b.Attended = append(b.Attended, m.ID)
-	}
-	b.Attended = record.SortIDs(b.Attended)
-	return fieldStatement(shift.KindConfirm, b), nil
+	b.Attended, err = a.findMembers(w.Attended)
+	return fieldStatement(shift.KindConfirm, b), err
 }

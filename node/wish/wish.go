@@ -8,6 +8,7 @@ import (
 	"coop/crdt/document"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/crdt/text"
 	"coop/node/desk"
 )
 
@@ -158,4 +159,17 @@ func (a *Author) checkClock() error {
 		return a.Clock
 	}
 	return nil
+}
+
+func setIfGiven[T any](field *T, given *T) {
+	if given != nil {
+		*field = *given
+	}
+}
+
+// setLineIfGiven is like [setIfGiven], but tidies the text with [text.Line].
+func setLineIfGiven(field, given *string) {
+	if given != nil {
+		*field = text.Line(*given)
+	}
 }
