@@ -6,8 +6,10 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks that concern bank and cash accounts.
@@ -128,6 +130,8 @@ func (bankTopic) identify(s *coop.State, id record.ID) Thing {
 	owner, _ := s.Ledger.Owners.Get(id)
 	return Thing{Kind: "bank", ID: id, Title: owner.Name}
 }
+
+func (bankTopic) kinds() []thingKind { return []thingKind{{"bank", menu.Bank, reminder.Money}} }
 
 func (bankTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {

@@ -10,8 +10,10 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // booksTopic is the [topic] of levies, periods and shares.
@@ -93,6 +95,10 @@ func (booksTopic) identify(s *coop.State, id record.ID) Thing {
 		}
 	}
 	return Thing{}
+}
+
+func (booksTopic) kinds() []thingKind {
+	return []thingKind{{"period", "", reminder.Money}, {"dividend", menu.Dividends, reminder.Money}}
 }
 
 // FindPeriod returns the closed or open period with a number or an ID prefix.

@@ -10,8 +10,10 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks that concern entries between categories, and corrections.
@@ -89,6 +91,8 @@ func (categoryTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{Kind: "entry", ID: id, Title: id.Short()}
 }
+
+func (categoryTopic) kinds() []thingKind { return []thingKind{{"entry", menu.Books, reminder.Money}} }
 
 func (categoryTopic) describePayment(_ *Desk, _ ledger.Payment, label string) *reason.Reason {
 	switch label {

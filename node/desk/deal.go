@@ -4,8 +4,10 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/deal"
 	"coop/crdt/ledger"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // dealTopic is the [topic] of deals.
@@ -17,6 +19,8 @@ func (dealTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (dealTopic) kinds() []thingKind { return []thingKind{{"deal", menu.Offers, reminder.Deals}} }
 
 func (dealTopic) describePayment(_ *Desk, p ledger.Payment, label string) *reason.Reason {
 	if label != deal.PaymentLabel {

@@ -9,9 +9,11 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/text"
+	"coop/node/reminder"
 )
 
 // fundTopic is the [topic] of funds, expense claims, budget rounds, bills and journal entries.
@@ -34,6 +36,16 @@ func (fundTopic) identify(s *coop.State, id record.ID) Thing {
 		return Thing{Kind: "fund", ID: id, Title: f.Name}
 	}
 	return Thing{}
+}
+
+func (fundTopic) kinds() []thingKind {
+	return []thingKind{
+		{"expense", menu.Expenses, reminder.Money},
+		{"round", menu.Rounds, reminder.Decisions},
+		{"bill", menu.Bills, reminder.Money},
+		{"journal", menu.Bills, reminder.Money},
+		{"fund", "", reminder.Money},
+	}
 }
 
 // FindFund returns the ID of the fund with a name or an ID prefix. The treasury counts as one, and is the default.

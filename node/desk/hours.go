@@ -8,8 +8,10 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/hours"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // TaskConfirmHours is the task of confirming other members' hours worked.
@@ -62,6 +64,8 @@ func (hoursTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (hoursTopic) kinds() []thingKind { return []thingKind{{"hours", menu.Hours, reminder.Shifts}} }
 
 func (hoursTopic) describeRecord(_ *Desk, r *record.Record) *reason.Reason {
 	switch r.Kind {

@@ -9,9 +9,11 @@ import (
 	"coop/crdt/invoice"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // invoiceTopic is the [topic] of suppliers' invoices.
@@ -34,6 +36,8 @@ func (invoiceTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (invoiceTopic) kinds() []thingKind { return []thingKind{{"invoice", menu.Books, reminder.Money}} }
 
 func invoiceTotal(v invoice.Invoice) reason.Amount {
 	return reason.Amount{N: v.Sum().Total, Unit: v.Unit}

@@ -9,9 +9,11 @@ import (
 	"coop/crdt/history"
 	"coop/crdt/meeting"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks about meetings and outcomes.
@@ -63,6 +65,10 @@ func (meetingTopic) identify(s *coop.State, id record.ID) Thing {
 		return Thing{Kind: "draft", ID: id, Title: t.Title}
 	}
 	return Thing{}
+}
+
+func (meetingTopic) kinds() []thingKind {
+	return []thingKind{{"meeting", menu.Meetings, reminder.Decisions}, {"draft", "", reminder.Decisions}}
 }
 
 func (meetingTopic) taskSources() []taskSource {

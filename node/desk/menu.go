@@ -37,20 +37,12 @@ func (menuTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) {
 	}
 }
 
-// partsOfThings has the part that each Kind of [Thing] belongs to.
-var partsOfThings = map[string]menu.Part{
-	"order": menu.Orders, "supplier": menu.Orders, "booking": menu.Shop, "shift": menu.Shifts, "deal": menu.Offers,
-	"hours": menu.Hours, "meeting": menu.Meetings, "round": menu.Rounds, "bank": menu.Bank, "expense": menu.Expenses,
-	"bill": menu.Bills, "journal": menu.Bills, "dividend": menu.Dividends, "entry": menu.Books, "invoice": menu.Books,
-	"year": menu.Books,
-}
-
 // HiddenParts returns the parts that the user's menus leave out: those that the co-op does not use, and in which the
 // user has no money, task or history. taskKinds has the Kind of each [Thing] that the user's tasks are about.
 func (d *Desk) HiddenParts(taskKinds []string) []menu.Part {
 	choice := d.State.Menus.Choice()
 	return slices.DeleteFunc(menu.Parts(), func(p menu.Part) bool {
-		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return partsOfThings[kind] == p })
+		hasTask := slices.ContainsFunc(taskKinds, func(kind string) bool { return thingKinds[kind].part == p })
 		return choice.Uses(p) || hasTask || d.hasHistoryIn(p)
 	})
 }

@@ -6,9 +6,11 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/ledger"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks of collective orders.
@@ -49,6 +51,10 @@ func (orderTopic) identify(s *coop.State, id record.ID) Thing {
 		return Thing{Kind: "supplier", ID: id, Title: supplier.Name}
 	}
 	return Thing{}
+}
+
+func (orderTopic) kinds() []thingKind {
+	return []thingKind{{"order", menu.Orders, reminder.Orders}, {"supplier", menu.Orders, reminder.Orders}}
 }
 
 func (orderTopic) taskSources() []taskSource {

@@ -41,6 +41,9 @@ func (orderTopic) readNews(r *newsReader, n News, kind string, ref history.Ref) 
 	}
 }
 
+// isLatest reports whether no later record has reported the same step of an order.
+func (r *newsReader) isLatest(o order.Order, step string) bool { return r.first(o.ID, step) }
+
 func (r *newsReader) readOrderOpening(n News, o order.Order) {
 	switch basket, _ := r.State.Orders.Baskets.Get(r.basketKey(o.ID)); {
 	case basket.Standing:
@@ -58,7 +61,7 @@ func (r *newsReader) readOrderOpening(n News, o order.Order) {
 func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 	b, _ := decodeFields[order.EditBody](rec)
 	plan, mine := r.State.Orders.PlanOf(o.ID), n.by == r.Me.ID
-	if (b.Reopen || b.Changed&order.TermClosesAt != 0) && r.first(o.ID, "deadline") && o.Status == order.Open && !mine {
+	if (b.Reopen || b.Changed&order.TermClosesAt != 0) && r.isLatest(o, "deadline") && o.Status == order.Open && !mine {
 		closes := time.UnixMilli(o.ClosesAt)
 		reopened := b.Reopen && plan.ClosedAt != 0 && plan.ClosedAt <= rec.Time
 		what := reason.New("order/news-deadline", o.Title, closes)
@@ -72,7 +75,7 @@ func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 		}
 		r.notify(n, WhyAll, o.ID, what)
 	}
-	if b.Changed&order.TermPickup == 0 || !r.first(o.ID, "pickup") || mine ||
+	if b.Changed&order.TermPickup == 0 || !r.isLatest(o, "pickup") || mine ||
 		o.Status != order.Open && !r.takesPart(o) {
 		return
 	}
@@ -84,7 +87,7 @@ func (r *newsReader) readOrderEdit(n News, o order.Order, rec *record.Record) {
 }
 
 func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record) {
-	if !r.first(o.ID, "closing") || rec.Kind == order.KindClose && n.by == r.Me.ID {
+	if !r.isLatest(o, "closing") || rec.Kind == order.KindClose && n.by == r.Me.ID {
 		return
 	}
 	switch {
@@ -100,7 +103,7 @@ func (r *newsReader) readOrderClosing(n News, o order.Order, rec *record.Record)
 // readOrderArrival tells those who take part that the goods have arrived. Only the first delivery record counts,
 // because the others correct it.
 func (r *newsReader) readOrderArrival(n News, o order.Order, _ *record.Record) {
-	if !r.first(o.ID, "arrival") {
+	if !r.isLatest(o, "arrival") {
 		r.news = slices.DeleteFunc(r.news, func(later News) bool {
 			return later.About == o.ID &&
 				(later.What.Code == "order/news-arrived" || later.What.Code == "order/news-ready")

@@ -19,21 +19,6 @@ const (
 	maxRemindersPerKind = 20
 )
 
-// reminderTopics gives the topic for each result of [AboutWhat]. Any other subject belongs to [reminder.Other].
-var reminderTopics = map[string]string{
-	"order": reminder.Orders, "supplier": reminder.Orders, "booking": reminder.Orders,
-
-	"proposal": reminder.Decisions, "meeting": reminder.Decisions, "draft": reminder.Decisions,
-	"round": reminder.Decisions,
-
-	"payment": reminder.Money, "bank": reminder.Money, "period": reminder.Money, "dividend": reminder.Money,
-	"entry": reminder.Money, "expense": reminder.Money, "bill": reminder.Money, "journal": reminder.Money,
-	"fund": reminder.Money, "invoice": reminder.Money, "year": reminder.Money,
-
-	"shift": reminder.Shifts, "hours": reminder.Shifts,
-	"deal": reminder.Deals, "listing": reminder.Deals,
-}
-
 // Ignored returns the subjects that the user has hidden or muted, and the keys of the tasks that they have dismissed.
 func (d *Desk) Ignored() []record.ID {
 	const maxDismissals = 128 // older ones are about tasks that have ended
@@ -67,7 +52,7 @@ func (d *Desk) Reminders(say func(reason.Reason) string) (items []reminder.Item)
 	add := func(kind reminder.Kind, about record.ID, what *reason.Reason, facts ...any) *reminder.Item {
 		key := sha256.Sum256(record.Marshal([]any{about, what.Code, facts}))
 		items = append(items, reminder.Item{Key: hex.EncodeToString(key[:8]), Kind: kind, About: about,
-			Topic: cmp.Or(reminderTopics[AboutWhat(d.State, about)], reminder.Other), Text: say(*what)})
+			Topic: cmp.Or(thingKinds[AboutWhat(d.State, about)].reminders, reminder.Other), Text: say(*what)})
 		return &items[len(items)-1]
 	}
 	news, _ := d.News()

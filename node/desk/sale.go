@@ -31,7 +31,7 @@ const (
 )
 
 // saleTopic is the [topic] of the storefront and its sales.
-type saleTopic struct{}
+type saleTopic struct{ noTopic }
 
 // SaleReference returns the ISO 11649 reference with which the customer of a request pays.
 func SaleReference(source record.ID) string {

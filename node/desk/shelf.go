@@ -7,11 +7,13 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/ledger"
+	"coop/crdt/menu"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shelf"
 	"coop/crdt/text"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks about the shop shelf.
@@ -74,6 +76,8 @@ func (shelfTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (shelfTopic) kinds() []thingKind { return []thingKind{{"booking", menu.Shop, reminder.Orders}} }
 
 func (shelfTopic) taskSources() []taskSource {
 	return []taskSource{{TaskPayBooking, (*Desk).payBookingTasks}, {TaskRecount, (*Desk).recountTasks}}

@@ -7,9 +7,11 @@ import (
 	"coop/crdt/books"
 	"coop/crdt/coop"
 	"coop/crdt/history"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/shift"
+	"coop/node/reminder"
 )
 
 // The kinds of tasks about work shifts.
@@ -56,6 +58,8 @@ func (shiftTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (shiftTopic) kinds() []thingKind { return []thingKind{{"shift", menu.Shifts, reminder.Shifts}} }
 
 func (shiftTopic) taskSources() []taskSource {
 	return []taskSource{{TaskShiftSoon, (*Desk).shiftSoonTasks}, {TaskShiftAttendance, (*Desk).shiftAttendanceTasks}}

@@ -9,9 +9,11 @@ import (
 	"coop/crdt/ledger"
 	"coop/crdt/listing"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/table"
+	"coop/node/reminder"
 )
 
 // A topic adds one subject that came after rules version 1 to the views that span all subjects. Each method returns a
@@ -22,6 +24,10 @@ type topic interface {
 
 	// identify returns the thing that has an ID.
 	identify(s *coop.State, id record.ID) Thing
+
+	// kinds says where the things that it identifies belong. A kind that it leaves out is in no part of the menu, and
+	// its reminders go under [reminder.Other].
+	kinds() []thingKind
 
 	// searchable returns the IDs of the things that a search finds by their titles, the most relevant first.
 	searchable(d *Desk) []record.ID
@@ -44,10 +50,33 @@ var topics = []topic{
 	secretTopic{},
 }
 
+// thingKind says where one result of [AboutWhat] belongs.
+type thingKind struct {
+	name      string
+	part      menu.Part // the part of the menu that a task about it keeps visible, if any
+	reminders string    // the topic of its reminders
+}
+
+// thingKinds has the kinds of rules version 1 and those of the [topics], by name.
+var thingKinds = func() map[string]thingKind {
+	all := map[string]thingKind{
+		"proposal": {reminders: reminder.Decisions},
+		"payment":  {reminders: reminder.Money},
+		"listing":  {reminders: reminder.Deals},
+	}
+	for _, t := range topics {
+		for _, kind := range t.kinds() {
+			all[kind.name] = kind
+		}
+	}
+	return all
+}()
+
 // noTopic provides a topic with defaults that do nothing.
 type noTopic struct{}
 
 func (noTopic) taskSources() []taskSource                                    { return nil }
+func (noTopic) kinds() []thingKind                                           { return nil }
 func (noTopic) searchable(*Desk) []record.ID                                 { return nil }
 func (noTopic) identify(*coop.State, record.ID) Thing                        { return Thing{} }
 func (noTopic) describeRecord(*Desk, *record.Record) *reason.Reason          { return nil }

@@ -11,10 +11,12 @@ import (
 	"coop/crdt/coop"
 	"coop/crdt/history"
 	"coop/crdt/member"
+	"coop/crdt/menu"
 	"coop/crdt/proposal"
 	"coop/crdt/reason"
 	"coop/crdt/record"
 	"coop/crdt/year"
+	"coop/node/reminder"
 	"coop/node/zone"
 )
 
@@ -105,6 +107,8 @@ func (yearTopic) identify(s *coop.State, id record.ID) Thing {
 	}
 	return Thing{}
 }
+
+func (yearTopic) kinds() []thingKind { return []thingKind{{"year", menu.Books, reminder.Money}} }
 
 func (yearTopic) searchable(d *Desk) (ids []record.ID) {
 	if !d.State.People.Has(member.FinancialYears) || d.State.Bank.Accounts.Len()+len(d.State.Years.Signed()) == 0 {
