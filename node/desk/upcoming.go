@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"coop/crdt/deal"
+	"coop/crdt/meeting"
 	"coop/crdt/record"
 	"coop/crdt/sale"
 )
@@ -16,10 +17,7 @@ type UpcomingDate struct {
 	About Thing
 }
 
-const (
-	maxUpcomingPerKind = 2             // so that many orders cannot crowd out the next meeting
-	usualMeetingLength = 3 * time.Hour // how long after its start an open meeting is still listed
-)
+const maxUpcomingPerKind = 2 // so that many orders cannot crowd out the next meeting
 
 // Upcoming returns the user's next dates of each kind, earliest first.
 func (d *Desk) Upcoming() (next []UpcomingDate) {
@@ -64,7 +62,7 @@ func (d *Desk) comingDates() (all []UpcomingDate) {
 		}
 	}
 	for m := range s.Meetings.AllOpen() {
-		if m.Start > now-usualMeetingLength.Milliseconds() {
+		if m.Start > now-meeting.UsualLength {
 			add("meeting", m.Start, "meeting", m.ID, m.Title)
 		}
 	}

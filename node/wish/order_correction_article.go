@@ -4,16 +4,12 @@ import (
 	"cmp"
 	"strings"
 
-	"coop/crdt/amount"
-	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/order"
 	"coop/crdt/reason"
 	"coop/crdt/text"
+	"coop/node/pricelist"
 )
-
-// defaultStepGrams is the step in which a new weighed article is ordered, unless its case needs a smaller one.
-const defaultStepGrams = 100
 
 // ArticleCorrection adds an article to an order, or changes one. Absent fields keep their values, which for an article
 // that is only in the supplier's catalogue are those of the catalogue. Quantities are pieces or weights.
@@ -191,18 +187,13 @@ func (c ArticleCorrection) apply(s *coop.State, unit string, a order.Article) (_
 	set(&a.Tax, c.Tax, readTaxRate)
 	set(&a.Case, c.Case, quantity)
 	set(&a.Step, c.Step, quantity)
-	if a.Step == 0 && a.Weighed() {
-		for a.Step = defaultStepGrams; a.Case%a.Step != 0; a.Step-- {
-		}
-	}
-	a.Step = max(a.Step, 1)
-	a.Case = cmp.Or(a.Case, a.Step)
+	completeSizes(&a)
 	return a, cmp.Or(err, a.Check())
 }
 
 // readTaxRate parses a percentage and returns it in millionths. An empty text is zero.
 func readTaxRate(typed string) (int64, error) {
-	n, err := amount.Parse(cmp.Or(strings.TrimSpace(strings.TrimSuffix(typed, "%")), "0"), "%", 4, arith.Million)
+	n, err := pricelist.ReadRate(typed)
 	if err != nil {
 		return 0, reason.New("order/tax-rate", typed)
 	}

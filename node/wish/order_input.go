@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"coop/crdt/amount"
-	"coop/crdt/arith"
 	"coop/crdt/coop"
 	"coop/crdt/member"
 	"coop/crdt/order"
@@ -17,6 +16,7 @@ import (
 	"coop/crdt/record"
 	"coop/crdt/text"
 	"coop/node/desk"
+	"coop/node/pricelist"
 )
 
 // ReadQuantity parses a quantity of an article: a whole number of pieces, or a weight such as "1.5", "1,5 kg" or
@@ -59,12 +59,20 @@ func readArticlePrice(s *coop.State, a order.Article, typed, unit string, otherw
 
 // readMarkup parses a percentage and returns it in millionths. An empty text is zero.
 func readMarkup(typed string) (int64, error) {
-	number := strings.TrimSpace(strings.TrimSuffix(strings.TrimSpace(typed), "%"))
-	n, err := amount.Parse(cmp.Or(number, "0"), "%", 4, arith.Million)
+	n, err := pricelist.ReadRate(typed)
 	if err != nil {
 		return 0, reason.New("order/markup", typed)
 	}
 	return n, nil
+}
+
+// completeSizes gives an article the default step and case if it has none.
+func completeSizes(a *order.Article) {
+	if a.Step == 0 && a.Weighed() {
+		a.Step = pricelist.DefaultStep(a.Case)
+	}
+	a.Step = max(a.Step, 1)
+	a.Case = cmp.Or(a.Case, a.Step)
 }
 
 // readClosingTime parses a local time in the future and returns it in Unix milliseconds. A day alone means its last

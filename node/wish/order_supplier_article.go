@@ -188,10 +188,6 @@ func (f CatalogueFields) apply(s *coop.State, a order.Article, unit string) (_ o
 	if noCase && f.Case == nil {
 		a.Case = 0
 	}
-	if a.Step == 0 && a.Weighed() {
-		a.Step = pricelist.DefaultStep(a.Case)
-	}
-	a.Step = max(a.Step, 1)
-	a.Case = cmp.Or(a.Case, a.Step)
+	completeSizes(&a)
 	return a, nil
 }
