@@ -26,7 +26,7 @@ var bankEffects = []effectSpec{{
 
 // accountField is a field of a [bank.AccountBody].
 func accountField(name, syntax string, read func(*Author, string, *bank.AccountBody) error) field {
-	return booksField(FormField{Name: name, Input: InputHidden, Optional: true}, syntax,
+	return bodyField(FormField{Name: name, Input: InputHidden, Optional: true}, syntax,
 		func(a *Author, typed string, _ Values, b *bank.AccountBody) error {
 			return read(a, strings.TrimSpace(typed), b)
 		})

@@ -58,7 +58,7 @@ func narrowedBoardField() field {
 }
 
 func charterNameField() field {
-	return booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/board-name")}, ",BOARD",
+	return bodyField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/board-name")}, ",BOARD",
 		func(_ *Author, typed string, _ Values, c *member.Charter) error {
 			c.Name = text.Line(typed)
 			return member.CheckGroupName(c.Name)
@@ -75,7 +75,7 @@ func SeatsField(class string) string {
 
 // charterSeatsField is the number of seats that all members elect, and a further number for each class.
 func charterSeatsField() field {
-	f := booksField(FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/board-seats")}, ",SEATS",
+	f := bodyField(FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/board-seats")}, ",SEATS",
 		readSeats)
 	f.scan = scanSeats
 	f.family = func(d *desk.Desk) (more []FormField) {
@@ -138,7 +138,7 @@ func (a *Author) roleFor(board, class string) string {
 }
 
 func charterTermField() field {
-	return booksField(FormField{Name: "months", Input: InputNumber, Label: reason.New("form/board-term")}, ",MONTHS",
+	return bodyField(FormField{Name: "months", Input: InputNumber, Label: reason.New("form/board-term")}, ",MONTHS",
 		func(_ *Author, typed string, _ Values, c *member.Charter) error {
 			n, _ := strconv.ParseUint(typed, 10, 32) // anything but a number is out of range
 			c.Months = uint32(n)
@@ -148,12 +148,12 @@ func charterTermField() field {
 
 // powerFields are the powers, the ceiling and the total.
 func powerFields() []field {
-	powers := booksField(
+	powers := bodyField(
 		FormField{Name: "power", Input: InputMany, Optional: true, Label: reason.New("form/board-powers")}, ",POWERS",
 		readPowers)
 	return []field{
 		offering(powerChoices, scannedBy(scanPowers, powers)),
-		scannedBy(scanLeadingAmount, booksField(
+		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "ceiling", Input: InputAmount, Label: reason.New("form/board-ceiling")}, ",CEILING",
 			func(a *Author, typed string, v Values, c *member.Charter) error {
 				b, _ := a.State.People.Board(c.Name)
@@ -161,7 +161,7 @@ func powerFields() []field {
 				c.Unit, c.Ceiling = u.Code, n
 				return err
 			})),
-		scannedBy(scanRest, booksField(
+		scannedBy(scanRest, bodyField(
 			FormField{Name: "total", Input: InputLine, Label: reason.New("form/board-total")}, ",TOTAL",
 			func(a *Author, typed string, _ Values, c *member.Charter) (err error) {
 				if _, c.Total, err = ReadAmount(a.State, typed, c.Unit); err == nil && c.Ceiling > c.Total {

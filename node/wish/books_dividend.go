@@ -14,7 +14,7 @@ import (
 func dividendFields() []field {
 	period := func(name, syntax string, label *reason.Reason, at func(*books.DividendBody) *books.PeriodNumber) field {
 		form := FormField{Name: name, Input: InputSelect, Label: label, Empty: reason.New("form/no-audit")}
-		return offering(auditedChoices, booksField(form, syntax,
+		return offering(auditedChoices, bodyField(form, syntax,
 			func(a *Author, typed string, _ Values, b *books.DividendBody) error {
 				p, err := desk.FindPeriod(a.State, typed)
 				*at(b) = p.Number
@@ -22,7 +22,7 @@ func dividendFields() []field {
 			}))
 	}
 	return []field{
-		scannedBy(scanLeadingAmount, booksField(
+		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/dividend-amount")}, ",AMOUNT UNIT",
 			func(a *Author, typed string, v Values, b *books.DividendBody) error {
 				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
@@ -33,17 +33,17 @@ func dividendFields() []field {
 			func(b *books.DividendBody) *books.PeriodNumber { return &b.From }),
 		period("to", ",LAST", reason.New("form/last-period"),
 			func(b *books.DividendBody) *books.PeriodNumber { return &b.To }),
-		offering(basisChoices, booksField(
+		offering(basisChoices, bodyField(
 			FormField{Name: "basis", Input: InputOne, Optional: true, Label: reason.New("form/basis")}, "[,BASIS",
 			readBasis)),
-		booksField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
+		bodyField(FormField{Name: "cash", Input: InputNumber, Optional: true, Label: reason.New("form/dividend-cash")},
 			"[,CASH", func(_ *Author, typed string, _ Values, b *books.DividendBody) (err error) {
 				if b.Cash, err = strconv.ParseInt(cmp.Or(strings.TrimRight(typed, " %"), "100"), 10, 32); err != nil {
 					return reason.New("dividend/cash")
 				}
 				return nil
 			}),
-		booksField(FormField{Name: "class", Input: InputLine, Optional: true, Label: reason.New("form/dividend-class")},
+		bodyField(FormField{Name: "class", Input: InputLine, Optional: true, Label: reason.New("form/dividend-class")},
 			"[,CLASS", func(a *Author, typed string, _ Values, b *books.DividendBody) error {
 				if b.Cash >= 100 || b.Cash < 0 {
 					return b.Check()
@@ -52,7 +52,7 @@ func dividendFields() []field {
 				b.Shares = c.Code
 				return cmp.Or(err, b.Check())
 			}),
-		offering(surplusChoices, booksField(
+		offering(surplusChoices, bodyField(
 			FormField{Name: "surplus", Input: InputOne, Optional: true, Label: reason.New("form/dividend-surplus")},
 			"[,above-surplus]]]]", readSurplusChoice)),
 	}

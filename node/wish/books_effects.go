@@ -42,12 +42,12 @@ const endLevy = "end"
 
 func levyFields() []field {
 	return []field{
-		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/levy-name")}, ",LEVY",
+		bodyField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/levy-name")}, ",LEVY",
 			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
 				b.Name = text.Line(typed)
 				return nil
 			}),
-		offering(levyKindChoices, booksField(
+		offering(levyKindChoices, bodyField(
 			FormField{Name: "kind", Input: InputOne, Label: reason.New("form/levy-kind")}, ",KIND",
 			func(_ *Author, typed string, _ Values, b *books.LevyBody) error {
 				if kinds := append(ledger.LevyKinds(), endLevy); !slices.Contains(kinds, typed) {
@@ -58,9 +58,9 @@ func levyFields() []field {
 				}
 				return nil
 			})),
-		booksField(FormField{Name: "amount", Input: InputAmount, Optional: true, Label: reason.New("form/levy-amount")},
+		bodyField(FormField{Name: "amount", Input: InputAmount, Optional: true, Label: reason.New("form/levy-amount")},
 			"[,RATE", readLevyRate),
-		offering(fundChoices, booksField(
+		offering(fundChoices, bodyField(
 			FormField{Name: "fund", Input: InputOne, Optional: true, Label: reason.New("form/levy-fund")}, "[,FUND",
 			func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
 				if b.Kind != "" {
@@ -68,7 +68,7 @@ func levyFields() []field {
 				}
 				return err
 			})),
-		booksField(FormField{Name: "floor", Input: InputLine, Optional: true, Label: reason.New("form/levy-floor")},
+		bodyField(FormField{Name: "floor", Input: InputLine, Optional: true, Label: reason.New("form/levy-floor")},
 			"[,FLOOR]]]", func(a *Author, typed string, _ Values, b *books.LevyBody) (err error) {
 				if typed != "" && b.Kind != "" {
 					_, b.Floor, err = ReadAmount(a.State, typed, b.Unit)
@@ -119,12 +119,12 @@ func readLevyRate(a *Author, typed string, v Values, b *books.LevyBody) error {
 
 func capitalFields() []field {
 	return []field{
-		booksField(FormField{Name: "code", Input: InputLine, Label: reason.New("form/share-code")}, ",CLASS",
+		bodyField(FormField{Name: "code", Input: InputLine, Label: reason.New("form/share-code")}, ",CLASS",
 			func(_ *Author, typed string, _ Values, b *books.CapitalBody) error {
 				b.Code = books.ShareCode(strings.ToLower(typed))
 				return nil
 			}),
-		scannedBy(scanRest, booksField(
+		scannedBy(scanRest, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/share-price")}, ",AMOUNT UNIT",
 			func(a *Author, typed string, v Values, b *books.CapitalBody) error {
 				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
@@ -138,7 +138,7 @@ func adjustFields() []field {
 	accounts := accountChoices(func(member.Member) bool { return true },
 		ledger.OwnerFund, ledger.OwnerSupplier, ledger.OwnerSuspense, ledger.OwnerCapital)
 	account := func(name, syntax string, label *reason.Reason, at func(*books.AdjustBody) *record.ID) field {
-		return offering(accounts, booksField(FormField{Name: name, Input: InputSelect, Label: label}, syntax,
+		return offering(accounts, bodyField(FormField{Name: name, Input: InputSelect, Label: label}, syntax,
 			func(a *Author, typed string, _ Values, b *books.AdjustBody) (err error) {
 				*at(b), err = desk.FindAccount(a.State, typed)
 				return err
@@ -148,14 +148,14 @@ func adjustFields() []field {
 		account("from", ",FROM", reason.New("form/adjust-from"),
 			func(b *books.AdjustBody) *record.ID { return &b.From }),
 		account("to", ",TO", reason.New("form/adjust-to"), func(b *books.AdjustBody) *record.ID { return &b.To }),
-		scannedBy(scanLeadingAmount, booksField(
+		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/amount")}, ",AMOUNT UNIT",
 			func(a *Author, typed string, v Values, b *books.AdjustBody) error {
 				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		scannedBy(scanCorrection, booksField(
+		scannedBy(scanCorrection, bodyField(
 			FormField{Name: "for", Input: InputLine, Label: reason.New("form/adjust-note")}, ",FOR",
 			func(_ *Author, typed string, _ Values, b *books.AdjustBody) error {
 				if b.Note = text.Line(typed); b.Note == "" {
@@ -163,7 +163,7 @@ func adjustFields() []field {
 				}
 				return b.Check()
 			})),
-		booksField(FormField{Name: "payment", Input: InputLine, Optional: true, Label: reason.New("form/corrects")},
+		bodyField(FormField{Name: "payment", Input: InputLine, Optional: true, Label: reason.New("form/corrects")},
 			"[,PAYMENT]", func(a *Author, typed string, _ Values, b *books.AdjustBody) error {
 				if typed == "" {
 					return nil
@@ -194,7 +194,7 @@ func estateFields() []field {
 	recipients := accountChoices(func(m member.Member) bool { return slices.Contains(traders, m.Status) },
 		ledger.OwnerFund, ledger.OwnerSuspense)
 	return []field{
-		offering(func(d *desk.Desk) []Choice { return personChoices(d, member.Member.Gone) }, booksField(
+		offering(func(d *desk.Desk) []Choice { return personChoices(d, member.Member.Gone) }, bodyField(
 			FormField{
 				Name: "who", Input: InputSelect, Label: reason.New("form/leaver"), Empty: reason.New("form/no-leaver"),
 			}, ",NAME",
@@ -208,7 +208,7 @@ func estateFields() []field {
 				choices = append(choices, Choice{Value: u.Code, Name: u.Code, Selected: len(d.State.People.Units) == 1})
 			}
 			return choices
-		}, booksField(FormField{Name: "unit", Input: InputSelect, Label: reason.New("form/estate-unit")}, ",UNIT",
+		}, bodyField(FormField{Name: "unit", Input: InputSelect, Label: reason.New("form/estate-unit")}, ",UNIT",
 			func(a *Author, typed string, _ Values, b *books.EstateBody) error {
 				u, err := desk.FindUnit(a.State, typed)
 				b.Unit = u.Code
@@ -216,7 +216,7 @@ func estateFields() []field {
 			})),
 		offering(func(d *desk.Desk) []Choice {
 			return append([]Choice{{Value: writeOff, Label: reason.New("form/write-off")}}, recipients(d)...)
-		}, booksField(FormField{Name: "to", Input: InputSelect, Label: reason.New("form/estate-to")}, ",write-off|TO",
+		}, bodyField(FormField{Name: "to", Input: InputSelect, Label: reason.New("form/estate-to")}, ",write-off|TO",
 			func(a *Author, typed string, _ Values, b *books.EstateBody) (err error) {
 				switch typed {
 				case "":

@@ -74,7 +74,7 @@ const (
 
 func classTermFields() []field {
 	return []field{
-		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/class-name")}, ",CLASS",
+		bodyField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/class-name")}, ",CLASS",
 			func(_ *Author, typed string, _ Values, c *member.Class) error {
 				c.Name = text.Line(typed)
 				return member.CheckGroupName(c.Name)
@@ -84,14 +84,14 @@ func classTermFields() []field {
 				{Value: Voting, Label: reason.New("form/class-voting")},
 				{Value: NonVoting, Label: reason.New("form/class-non-voting")},
 			}
-		}, booksField(FormField{Name: "vote", Input: InputOne, Label: reason.New("form/class-vote")}, ",VOTE",
+		}, bodyField(FormField{Name: "vote", Input: InputOne, Label: reason.New("form/class-vote")}, ",VOTE",
 			func(_ *Author, typed string, _ Values, c *member.Class) error {
 				if c.NoVote = typed == NonVoting; !c.NoVote && typed != Voting {
 					return reason.New("class/vote", typed)
 				}
 				return nil
 			})),
-		scannedBy(scanDues, booksField(
+		scannedBy(scanDues, bodyField(
 			FormField{Name: "dues", Input: InputAmount, Optional: true, Label: reason.New("form/class-dues")}, "[,DUES",
 			func(a *Author, typed string, v Values, c *member.Class) (err error) {
 				if c.OwnDues = typed != ""; c.OwnDues {
@@ -99,7 +99,7 @@ func classTermFields() []field {
 				}
 				return err
 			})),
-		scannedBy(scanOptionalRest, booksField(
+		scannedBy(scanOptionalRest, bodyField(
 			FormField{Name: "limit", Input: InputLine, Optional: true, Label: reason.New("form/class-limit")},
 			"[,LIMIT]]", func(a *Author, typed string, v Values, c *member.Class) (err error) {
 				if c.OwnLimit = typed != ""; c.OwnLimit {

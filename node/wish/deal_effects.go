@@ -18,7 +18,7 @@ func disputeField() field {
 	form := FormField{
 		Name: "deal", Input: InputOne, Label: reason.New("form/dispute"), Empty: reason.New("form/no-dispute"),
 	}
-	return offering(disputeChoices, booksField(form, ",DEAL",
+	return offering(disputeChoices, bodyField(form, ",DEAL",
 		func(a *Author, typed string, _ Values, b *proposal.SettleBody) error {
 			d, err := desk.FindDeal(a.State, typed)
 			b.Deal, b.Unit = d.ID, d.Unit
@@ -41,7 +41,7 @@ func disputeChoices(d *desk.Desk) (choices []Choice) {
 // settlementField is the amount to pay for the deal in [disputeField], in that deal's unit.
 func settlementField() field {
 	form := FormField{Name: "amount", Input: InputLine, Label: reason.New("form/settlement")}
-	return scannedBy(scanRest, booksField(form, ",AMOUNT",
+	return scannedBy(scanRest, bodyField(form, ",AMOUNT",
 		func(a *Author, typed string, _ Values, b *proposal.SettleBody) (err error) {
 			_, b.Amount, err = a.findWithAmount(b.Deal.String(), typed)
 			return err

@@ -275,8 +275,8 @@ func readBudgetLine(a *Author, v Values, e *proposal.Effect) error {
 	return nil
 }
 
-// booksField returns a field that is one item of the text syntax, and that read stores in a body of type B.
-func booksField[B any](form FormField, syntax string, read func(a *Author, typed string, v Values, b *B) error) field {
+// bodyField returns a field that is one item of the text syntax, and that read stores in a body of type B.
+func bodyField[B any](form FormField, syntax string, read func(a *Author, typed string, v Values, b *B) error) field {
 	return field{
 		FormField: form, syntax: []string{syntax}, scan: scanItem,
 		read: func(a *Author, v Values, e *proposal.Effect) (err error) {

@@ -22,7 +22,7 @@ var fundEffects = []effectSpec{
 
 func fundFields() []field {
 	return []field{
-		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/fund-name")}, ",FUND",
+		bodyField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/fund-name")}, ",FUND",
 			func(a *Author, typed string, _ Values, b *fund.FundBody) error {
 				b.Name = text.Line(typed)
 				if m, err := desk.FindMember(a.State, b.Name); err == nil && text.Same(m.Name, b.Name) {
@@ -30,14 +30,14 @@ func fundFields() []field {
 				}
 				return b.Check()
 			}),
-		scannedBy(scanGrant, booksField(
+		scannedBy(scanGrant, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/fund-amount")}, ",AMOUNT UNIT",
 			func(a *Author, typed string, v Values, b *fund.FundBody) error {
 				u, n, err := ReadAmount(a.State, typed, v.get("unit"))
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		scannedBy(scanOptionalRest, booksField(
+		scannedBy(scanOptionalRest, bodyField(
 			FormField{Name: "for", Input: InputLine, Optional: true, Label: reason.New("form/fund-purpose")},
 			"[,PURPOSE]", func(_ *Author, typed string, _ Values, b *fund.FundBody) error {
 				b.Purpose = text.Line(typed)
@@ -62,19 +62,19 @@ func scanGrant(a *Author, name, typed string, values Values) (rest string, err e
 
 func budgetRoundFields() []field {
 	return []field{
-		booksField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/round-title")}, ",TITLE",
+		bodyField(FormField{Name: "name", Input: InputLine, Label: reason.New("form/round-title")}, ",TITLE",
 			func(_ *Author, typed string, _ Values, b *fund.RoundBody) error {
 				b.Title = text.Line(typed)
 				return nil
 			}),
-		scannedBy(scanLeadingAmount, booksField(
+		scannedBy(scanLeadingAmount, bodyField(
 			FormField{Name: "amount", Input: InputAmount, Label: reason.New("form/round-amount")}, ",AMOUNT UNIT",
 			func(a *Author, typed string, v Values, b *fund.RoundBody) error {
 				u, n, err := readPositiveAmount(a.State, typed, v.get("unit"))
 				b.Unit, b.Amount = u.Code, n
 				return err
 			})),
-		booksField(FormField{Name: "until", Input: InputLine, Label: reason.New("form/round-until")}, ",LAST-DAY",
+		bodyField(FormField{Name: "until", Input: InputLine, Label: reason.New("form/round-until")}, ",LAST-DAY",
 			func(a *Author, typed string, _ Values, b *fund.RoundBody) error {
 				day, ok := listing.ParseDay(typed, time.Local)
 				if end := listing.EndOfDay(day); ok && end.After(a.Now) {
@@ -82,7 +82,7 @@ func budgetRoundFields() []field {
 				}
 				return b.Check()
 			}),
-		offering(fundChoices, booksField(
+		offering(fundChoices, bodyField(
 			FormField{Name: "fund", Input: InputSelect, Optional: true, Label: reason.New("form/round-fund")},
 			"[,FUND]", func(a *Author, typed string, _ Values, b *fund.RoundBody) (err error) {
 				b.Fund, err = a.payingFund(typed)

@@ -11,8 +11,8 @@ import (
 	"coop/node/desk"
 )
 
-// RolePrefix marks a helper as the holders of a role, as in "role:coordinator". No person's name has a colon.
-const RolePrefix = "role:"
+// rolePrefix marks a helper as the holders of a role, as in "role:coordinator". No person's name has a colon.
+const rolePrefix = "role:"
 
 // Powers says what a helper may do.
 type Powers struct {
@@ -60,7 +60,7 @@ func (p Powers) terms(a *Author, t member.HelperTerms, withoutDevice bool) (memb
 
 // findHelper returns terms that only name a person, or a role that someone holds.
 func (a *Author) findHelper(typed string) (member.HelperTerms, error) {
-	role, isRole := strings.CutPrefix(strings.TrimSpace(typed), RolePrefix)
+	role, isRole := strings.CutPrefix(strings.TrimSpace(typed), rolePrefix)
 	if !isRole {
 		m, err := desk.FindMember(a.State, typed)
 		return member.HelperTerms{Helper: m.ID}, err

@@ -32,7 +32,7 @@ func mandateRoleField() field {
 
 func mandateSeatsField() field {
 	form := FormField{Name: "seats", Input: InputNumber, Label: reason.New("form/election-seats")}
-	return booksField(form, ",SEATS", func(_ *Author, typed string, _ Values, b *proposal.MandateBody) error {
+	return bodyField(form, ",SEATS", func(_ *Author, typed string, _ Values, b *proposal.MandateBody) error {
 		n, err := strconv.ParseUint(typed, 10, 32)
 		if err != nil {
 			return reason.New("request/number", "seats", typed)
@@ -72,7 +72,7 @@ func convenerField() field {
 
 func fillRoleField() field {
 	form := FormField{Name: "role", Input: InputLine, Label: reason.New("form/office")}
-	return booksField(form, ",OFFICE", func(_ *Author, typed string, _ Values, b *proposal.Fill) error {
+	return bodyField(form, ",OFFICE", func(_ *Author, typed string, _ Values, b *proposal.Fill) error {
 		b.Role = strings.ToLower(typed)
 		return nil
 	})
@@ -80,7 +80,7 @@ func fillRoleField() field {
 
 func endOfTermField() field {
 	form := FormField{Name: "until", Input: InputLine, Optional: true, Label: reason.New("form/end-of-term")}
-	return booksField(form, "[,UNTIL]", func(a *Author, typed string, _ Values, b *proposal.Fill) (err error) {
+	return bodyField(form, "[,UNTIL]", func(a *Author, typed string, _ Values, b *proposal.Fill) (err error) {
 		b.Until, err = a.parseEndOfTerm(typed)
 		return err
 	})

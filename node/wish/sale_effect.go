@@ -30,7 +30,7 @@ var saleEffects = []effectSpec{{
 type storefrontReader func(a *Author, typed string, v Values, f *sale.Storefront) error
 
 func storefrontField(name string, input Input, label *reason.Reason, read storefrontReader) field {
-	f := booksField(FormField{Name: name, Input: input, Optional: true, Label: label}, "", read)
+	f := bodyField(FormField{Name: name, Input: input, Optional: true, Label: label}, "", read)
 	f.syntax, f.scan = nil, nil
 	return f
 }

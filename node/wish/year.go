@@ -54,7 +54,7 @@ func (w WithdrawYearSignature) Statements(a *Author) ([]Statement, error) {
 // yearEffects describes the effects that concern financial years.
 var yearEffects = []effectSpec{{
 	kind: proposal.EffectAccounts, group: moneyGroup, title: reason.New("propose/accounts"),
-	fields: []field{offering(adoptableYears, booksField(FormField{
+	fields: []field{offering(adoptableYears, bodyField(FormField{
 		Name: "year", Input: InputOne, Label: reason.New("form/year"), Empty: reason.New("form/no-audited-year"),
 	}, ",YEAR", readAdoption))},
 }}
