@@ -5,16 +5,30 @@ import (
 	"net/url"
 )
 
-// This file serves the templates "input" and "header" in pages/shared/parts.html. A page builds their data in a
-// pipeline:
+// This file serves the templates in pages/shared/parts.html. A page builds their data in a pipeline:
 //
 //	{{template "input" .Input "day" (say "Date") `type="date" required` | initially .D.Today | hint (say "…")}}
+//	{{template "select" .Input "who" (say "Member") `required` | options .D.People | emptyOption (say "…")}}
+//	{{template "choice" .Radio "per" "kg" (say "By weight") | initially .D.Per | hint (say "…")}}
+//	{{template "button-form" .ButtonForm "cancel" (say "Cancel") "btn quiet" | sending "id" .D.ID}}
 //	{{template "header" header (say "New shift") | back "/shifts" (say "Shifts") | lede (say "…")}}
 
 // partialFuncs are the functions for those pipelines.
 var partialFuncs = template.FuncMap{
-	"initially": func(value any, in formInput) formInput { in.initial = value; return in },
-	"hint":      func(text template.HTML, in formInput) formInput { in.Hint = text; return in },
+	"plainInput": plainInput,
+	"initially":  func(value any, in formInput) formInput { in.initial, in.Blank = value, false; return in },
+	"hint":       func(text template.HTML, in formInput) formInput { in.Hint = text; return in },
+	"withID":     func(id string, in formInput) formInput { in.ID = id; return in },
+
+	"options":     func(list any, in formInput) formInput { in.Options = list; return in },
+	"emptyOption": func(label template.HTML, in formInput) formInput { in.EmptyOption = label; return in },
+
+	"checkedIf": checkedIf,
+	"class":     func(class string, in formInput) formInput { in.Class = class; return in },
+
+	"sending":   func(name string, value any, b buttonForm) buttonForm { b.Name, b.Value = name, value; return b },
+	"postTo":    func(path string, b buttonForm) buttonForm { b.Path = path; return b },
+	"asActions": func(b buttonForm) buttonForm { b.AsActions = true; return b },
 
 	"header":    func(title template.HTML) pageHeader { return pageHeader{Title: title} },
 	"userTitle": func(title string) pageHeader { return pageHeader{Title: isolated(title), ByUser: true} },
@@ -26,19 +40,29 @@ var partialFuncs = template.FuncMap{
 	},
 }
 
-// formInput is an input with its label.
+// formInput is an input, select, checkbox or radio button with its label.
 type formInput struct {
-	Name        string // also its id
+	Name, ID    string
 	Label, Hint template.HTML
 	Attributes  template.HTMLAttr // all others; a template can pass only a constant
 	Multiline   bool
+	Blank       bool // whether it has no value attribute
 	initial     any
 	posted      url.Values
+
+	// For a select:
+	Options     any           // a slice whose elements have an ID and a Name
+	EmptyOption template.HTML // the label of a first option that selects none of them
+
+	// For a checkbox or radio button:
+	Type   string
+	Option string // the value that it posts when checked
+	Class  string // further classes of its label
 }
 
 // Input returns an input that is empty at first.
 func (f frame) Input(name string, label template.HTML, attributes template.HTMLAttr) formInput {
-	return formInput{Name: name, Label: label, Attributes: attributes, initial: "", posted: f.form}
+	return formInput{Name: name, ID: name, Label: label, Attributes: attributes, initial: "", posted: f.form}
 }
 
 // TextArea is like [frame.Input] for several lines.
@@ -48,8 +72,52 @@ func (f frame) TextArea(name string, label template.HTML, attributes template.HT
 	return in
 }
 
+// plainInput returns an input that ignores what was posted, such as one for a file or a passphrase.
+func plainInput(name string, label template.HTML, attributes template.HTMLAttr) formInput {
+	return formInput{Name: name, ID: name, Label: label, Attributes: attributes, Blank: true}
+}
+
+// Checkbox returns a checkbox that posts option. It is checked at first if option is its initial value.
+func (f frame) Checkbox(name, option string, label template.HTML) formInput {
+	return formInput{Type: "checkbox", Name: name, Option: option, Label: label, posted: f.form}
+}
+
+// Radio is like [frame.Checkbox] for a radio button.
+func (f frame) Radio(name, option string, label template.HTML) formInput {
+	return formInput{Type: "radio", Name: name, Option: option, Label: label, posted: f.form}
+}
+
+// checkedIf makes a checkbox or radio button follow condition, whatever was posted.
+func checkedIf(condition any, in formInput) formInput {
+	in.posted, in.initial = nil, nil
+	if checked, _ := template.IsTrue(condition); checked {
+		in.initial = in.Option
+	}
+	return in
+}
+
 // Value returns what was posted in the input, or else its initial value.
 func (in formInput) Value() any { return frame{form: in.posted}.Was(in.Name, in.initial) }
+
+// Has reports whether option is selected or checked. See [frame.Has].
+func (in formInput) Has(option string) bool {
+	return frame{form: in.posted}.Has(in.Name, option, in.initial)
+}
+
+// buttonForm is a form that shows only one button.
+type buttonForm struct {
+	Once, Label   template.HTML
+	Action, Class string // of the button
+	Name          string // of an optional hidden field
+	Value         any    // of that field
+	Path          string // where it posts, if not to its own page
+	AsActions     bool   // whether it is laid out as a row of actions
+}
+
+// ButtonForm returns a form whose button runs action.
+func (f frame) ButtonForm(action string, label template.HTML, class string) buttonForm {
+	return buttonForm{Once: f.Once(), Label: label, Action: action, Class: class}
+}
 
 // pageHeader is the title of a page, with an optional link above it and an optional introduction below.
 type pageHeader struct {
