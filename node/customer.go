@@ -34,14 +34,19 @@ func (n *Node) keepFetchingRequests(network storefrontNetwork) {
 		if n.read(ctx, func() { s, host, connected = n.storefrontHost() }) != nil || s == nil {
 			continue
 		}
-		changed, err := false, n.Customers.Expire(s, n.cfg.Now())
+		if err := n.Customers.Expire(s, n.cfg.Now()); err != nil {
+			n.cfg.Log.Debug("expired requests of customers were not deleted", "error", err)
+		}
 		if !connected {
 			next = time.Time{}
-		} else if time.Now().After(next) || n.Customers.NextLetter(s) != nil {
-			next = time.Now().Add(requestInterval)
-			ask := func(b []byte) ([]byte, error) { return network.AskStorefront(ctx, host, b) }
-			changed, err = n.Customers.Exchange(s, n.cfg.Home.Device(), n.cfg.Now(), ask)
+			continue
 		}
+		if !time.Now().After(next) && n.Customers.NextLetter(s) == nil {
+			continue
+		}
+		next = time.Now().Add(requestInterval)
+		ask := func(b []byte) ([]byte, error) { return network.AskStorefront(ctx, host, b) }
+		changed, err := n.Customers.Exchange(s, n.cfg.Home.Device(), n.cfg.Now(), ask)
 		if err != nil {
 			n.cfg.Log.Debug("customers' requests were not updated", "error", err)
 		}
