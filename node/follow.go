@@ -8,10 +8,15 @@ type followers map[chan struct{}]struct{}
 // wake signals all followers without blocking.
 func (f followers) wake() {
 	for c := range f {
-		select {
-		case c <- struct{}{}:
-		default:
-		}
+		notify(c)
+	}
+}
+
+// notify signals a channel with a buffer of one, unless it already holds a signal.
+func notify(due chan<- struct{}) {
+	select {
+	case due <- struct{}{}:
+	default:
 	}
 }
 

@@ -81,14 +81,6 @@ func (r *Reminders) RefreshSoon() {
 
 func (r *Reminders) wake() { notify(r.due) }
 
-// notify signals a channel with a buffer of one, unless it already holds a signal.
-func notify(due chan<- struct{}) {
-	select {
-	case due <- struct{}{}:
-	default:
-	}
-}
-
 // keepHandingOver runs until the node stops.
 func (r *Reminders) keepHandingOver() {
 	n := r.node
