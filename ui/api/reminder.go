@@ -6,7 +6,6 @@ import (
 
 	"coop/crdt/member"
 	"coop/crdt/reason"
-	"coop/node/desk"
 	"coop/node/reminder"
 )
 
@@ -94,19 +93,12 @@ func (s *Server) reminders(ctx context.Context, _ Nothing) (RemindersA, error) {
 	return s.storedReminders(ctx)
 }
 
-func (s *Server) storedReminders(ctx context.Context) (RemindersA, error) {
-	var out RemindersA
-	var outside error
-	if err := s.node.Read(ctx, func(d *desk.Desk) {
-		if d.State == nil || !d.Known {
-			outside = d.NotIn
-		} else {
-			out = s.viewOf(d).ReminderSettings(s.node.Reminders.Settings())
-		}
-	}); err != nil {
-		return RemindersA{}, err
-	}
-	return out, outside
+func (s *Server) storedReminders(ctx context.Context) (out RemindersA, err error) {
+	err = s.withView(ctx, func(v *View) error {
+		out = v.ReminderSettings(s.node.Reminders.Settings())
+		return nil
+	})
+	return out, err
 }
 
 func (s *Server) setReminders(ctx context.Context, q SetRemindersQ) (RemindersA, error) {
