@@ -25,7 +25,7 @@ type replyWriter struct {
 // typed, because anyone can enter another person's address.
 func writeReply(v *View, r desk.Request) desk.Reply {
 	front, _ := v.State.Sales.Storefront()
-	language := languageByTag(cmp.Or(r.Language, front.Details.Language, v.language.Tag))
+	language := words.LanguageByTag(cmp.Or(r.Language, front.Details.Language, v.language.Tag))
 	local := cmp.Or(zone.Find(v.State.People.Bylaws.Text(member.TimeZone)), time.UTC)
 	w := replyWriter{ViewOf(v.Desk, words.Speaker{Language: language.In(local)}), local}
 	shop := cmp.Or(front.Details.Name, v.State.People.Name)

@@ -92,12 +92,7 @@ type (
 )
 
 // Words returns the storefront's language, or English if Coop has no translation for it.
-func (a PublicSiteA) Words() *words.Language { return languageByTag(a.Language) }
-
-func languageByTag(tag string) *words.Language {
-	all := words.Languages()
-	return all[max(0, slices.IndexFunc(all, func(l *words.Language) bool { return l.Tag == tag }))]
-}
+func (a PublicSiteA) Words() *words.Language { return words.LanguageByTag(a.Language) }
 
 func getPublicSite(v *View, _ Nothing) (out PublicSiteA, err error) {
 	front, open := v.State.Minuted.Sales.Storefront()

@@ -3,6 +3,7 @@ package words
 import (
 	"embed"
 	"io/fs"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -21,6 +22,12 @@ var Languages = sync.OnceValue(func() []*Language {
 		{Tag: "es", Name: "Español", Says: readTranslation("es")},
 	}
 })
+
+// LanguageByTag returns the one of [Languages] that has the tag, or else English.
+func LanguageByTag(tag string) *Language {
+	all := Languages()
+	return all[max(0, slices.IndexFunc(all, func(l *Language) bool { return l.Tag == tag }))]
+}
 
 // readTranslation merges the files in a language's folder.
 func readTranslation(tag string) Table {

@@ -32,10 +32,7 @@ type Alert struct {
 type writer struct{ language *words.Language }
 
 // writerFor returns the writer for a language tag, or the English one.
-func writerFor(tag string) writer {
-	all := words.Languages()
-	return writer{all[max(0, slices.IndexFunc(all, func(l *words.Language) bool { return l.Tag == tag }))]}
-}
+func writerFor(tag string) writer { return writer{words.LanguageByTag(tag)} }
 
 func (w writer) say(r *reason.Reason) string {
 	return capitalize(oneLine(words.Speaker{Language: w.language}.Text(*r), maxDigestRunes))
