@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
-	"unicode/utf8"
 
 	"coop/crdt/coop"
 	"coop/crdt/meeting"
@@ -17,6 +15,7 @@ import (
 	"coop/crdt/reason"
 	"coop/crdt/tally"
 	"coop/node/desk"
+	"coop/ui/words"
 )
 
 type (
@@ -151,12 +150,7 @@ func minutesStatus(m Meeting) *reason.Reason {
 }
 
 // label words a message and capitalizes it.
-func (v *View) label(what *reason.Reason) string { return withCapital(v.localize(what).Text) }
-
-func withCapital(text string) string {
-	first, n := utf8.DecodeRuneInString(text)
-	return string(unicode.ToUpper(first)) + text[n:]
-}
+func (v *View) label(what *reason.Reason) string { return words.Capitalize(v.localize(what).Text) }
 
 // addMinutesFact adds a line to a part of the minutes, unless its value is empty.
 func addMinutesFact(v *View, p *MinutesPart, label *reason.Reason, value string) {
@@ -168,7 +162,7 @@ func addMinutesFact(v *View, p *MinutesPart, label *reason.Reason, value string)
 // addMinutesSentence is like addMinutesFact for a message, which may be nil.
 func addMinutesSentence(v *View, p *MinutesPart, label *reason.Reason, value *Said) {
 	if value != nil {
-		addMinutesFact(v, p, label, withCapital(value.Text))
+		addMinutesFact(v, p, label, words.Capitalize(value.Text))
 	}
 }
 

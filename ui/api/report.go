@@ -8,6 +8,7 @@ import (
 	"coop/crdt/record"
 	"coop/node/desk"
 	"coop/node/report"
+	"coop/ui/words"
 )
 
 type (
@@ -205,7 +206,7 @@ func (w reportWriter) side(all []report.Position, names map[report.Class]*reason
 func (w reportWriter) who(owner record.ID) Who {
 	who := w.v.who(owner)
 	if class := report.ClassOf(&w.v.State.Acts, owner); class == report.Treasury || class == report.Capital {
-		who.Name = capitalize(who.Name)
+		who.Name = words.Capitalize(who.Name)
 	}
 	return who
 }

@@ -1,9 +1,6 @@
 package api
 
 import (
-	"strings"
-	"unicode/utf8"
-
 	"coop/crdt/category"
 	"coop/crdt/reason"
 	"coop/crdt/record"
@@ -102,9 +99,4 @@ func (w reportWriter) lineName(key report.Category, otherwise *reason.Reason) st
 }
 
 // heading words the name of a row or a column.
-func heading(s words.Speaker, name *reason.Reason) string { return capitalize(s.Text(*name)) }
-
-func capitalize(s string) string {
-	_, n := utf8.DecodeRuneInString(s)
-	return strings.ToUpper(s[:n]) + s[n:]
-}
+func heading(s words.Speaker, name *reason.Reason) string { return words.Capitalize(s.Text(*name)) }

@@ -29,7 +29,7 @@ func getReportFile(v *View, q ReportQ) (out ReportFileA, err error) {
 		sheet.Texts(v.State.People.Name), sheet.Texts(r.Title(v.speaker.Language)), {sheet.Date(v.Now.Local())},
 	}}
 	if r.Heard != nil {
-		about.Rows = append(about.Rows, sheet.Texts(capitalize(r.Heard.Text)))
+		about.Rows = append(about.Rows, sheet.Texts(words.Capitalize(r.Heard.Text)))
 	}
 	var file bytes.Buffer
 	err = sheet.WriteXLSX(&file, append(r.Tables(v.speaker.Language), about)...)

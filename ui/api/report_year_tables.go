@@ -38,7 +38,7 @@ func (s ReportScope) Notes(l *words.Language) (notes []string) {
 		add(reason.New("report/unconfirmed", s.Unconfirmed))
 	}
 	if s.Heard != nil {
-		notes = append(notes, capitalize(s.Heard.Text))
+		notes = append(notes, words.Capitalize(s.Heard.Text))
 	}
 	return notes
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"coop/crdt/proposal"
@@ -51,10 +50,7 @@ func (v *View) describeEffects(language *words.Language, effects []proposal.Effe
 		}
 		parts = append(parts, strings.TrimRight(speaker.Text(*e.Says(v.State.Ledger)), "."))
 	}
-	title := text.Line(strings.Join(parts, "; "))
-	if first, size := utf8.DecodeRuneInString(title); size > 0 {
-		title = string(unicode.ToUpper(first)) + title[size:]
-	}
+	title := words.Capitalize(text.Line(strings.Join(parts, "; ")))
 	if utf8.RuneCountInString(title) > proposal.MaxTitleLen {
 		title = text.Begin(title, proposal.MaxTitleLen-1)
 	}

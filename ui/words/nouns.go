@@ -27,7 +27,7 @@ func (l *Language) Calling(own map[string]Nouns) *Language {
 // "".
 func (l *Language) thing(english string) string {
 	one := strings.TrimSuffix(english, "s")
-	concept := capital(one)
+	concept := Capitalize(one)
 	if concept == "Request" { // the name of a need on screen
 		concept = "Need"
 	}
@@ -36,16 +36,20 @@ func (l *Language) thing(english string) string {
 	case !ok:
 		return ""
 	case one != english:
-		return capital(own.Many)
-	case capital(one) == one:
-		return capital(own.One)
+		return Capitalize(own.Many)
+	case Capitalize(one) == one:
+		return Capitalize(own.One)
 	}
 	return own.One
 }
 
-func capital(noun string) string {
-	first, size := utf8.DecodeRuneInString(noun)
-	return string(unicode.ToUpper(first)) + noun[size:]
+// Capitalize returns text with its first character in upper case.
+func Capitalize(text string) string {
+	first, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return ""
+	}
+	return string(unicode.ToUpper(first)) + text[size:]
 }
 
 // Unit returns the name of a unit as it follows the decimal number n.
@@ -93,7 +97,7 @@ func (l *Language) Called(unit string) []string {
 // OwnUnits returns the codes of the units for which the co-op has its own nouns.
 func (l *Language) OwnUnits() []string {
 	codes := slices.Sorted(maps.Keys(l.own))
-	return slices.DeleteFunc(codes, func(code string) bool { return capital(code) == code })
+	return slices.DeleteFunc(codes, func(code string) bool { return Capitalize(code) == code })
 }
 
 // guessPlural guesses the English plural of a unit. Currency codes and "euro" have none, and other languages are too

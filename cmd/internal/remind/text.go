@@ -35,14 +35,7 @@ type writer struct{ language *words.Language }
 func writerFor(tag string) writer { return writer{words.LanguageByTag(tag)} }
 
 func (w writer) say(r *reason.Reason) string {
-	return capitalize(oneLine(words.Speaker{Language: w.language}.Text(*r), maxDigestRunes))
-}
-
-func capitalize(text string) string {
-	for _, first := range text {
-		return string(unicode.ToUpper(first)) + strings.TrimPrefix(text, string(first))
-	}
-	return ""
+	return words.Capitalize(oneLine(words.Speaker{Language: w.language}.Text(*r), maxDigestRunes))
 }
 
 // oneLine shortens text in the middle, since a sentence often ends with its deadline. It also blanks the characters
@@ -67,7 +60,7 @@ func (w writer) lines(items []reminder.Item, maxLines, maxRunes int) (lines []st
 		if item.Kind != reminder.Event {
 			open[item.About] = item.About != record.ID{}
 		}
-		line := capitalize(oneLine(item.Text, maxRunes))
+		line := words.Capitalize(oneLine(item.Text, maxRunes))
 		if !(item.General && open[item.About]) && !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
