@@ -17,7 +17,9 @@ import (
 type decisionsPage struct {
 	Which   string         // the status to show, or empty for the overview
 	Missing []api.Proposal // open proposals that wait for the user's vote
-	Open    []api.Proposal // the other open proposals
+	Open    []api.Proposal // the others that are open for voting
+	Waiting []api.Proposal // secret polls in which voting has yet to begin
+	Closed  []api.Proposal // secret polls that await their count
 	Past    []api.Proposal
 	Drafts  []api.Draft
 	More    string // the address of the next page, if there is one
@@ -84,6 +86,10 @@ func (d *decisionsPage) addProposals(all []api.Proposal) {
 		switch {
 		case p.Status != "open":
 			d.Past = append(d.Past, p)
+		case p.Secret != nil && p.Secret.Stage == "counting":
+			d.Closed = append(d.Closed, p)
+		case p.Secret != nil && p.Secret.Stage != "voting":
+			d.Waiting = append(d.Waiting, p)
 		case p.Mine != nil && p.Mine.Asked:
 			d.Missing = append(d.Missing, p)
 		default:

@@ -104,6 +104,14 @@ func TestSecretMotion(t *testing.T) {
 	c.chi.Does(wish.SetProxy{Holder: "Bo"})
 	at := c.open("simple", "title", "Van", "secret", "yes")
 	ballot := at + "/secret-ballot"
+	wantListedUnder := func(heading string) {
+		t.Helper()
+		page := c.ana.get("/decisions")
+		if !strings.Contains(page, `<h2 id="`+heading+`"`) || strings.Contains(page, `<h2 id="open"`) {
+			t.Errorf("the poll is not listed under %q:\n%s", heading, mainText(page))
+		}
+	}
+	wantListedUnder("waiting")
 	wantText(t, c.bo.get("/"), "support the secret ballot")
 	c.lacks(c.bo.get("/"), "Read and vote")
 	c.lacks(c.ana.get(ballot), "Submit secret vote", "Support holding")
@@ -133,6 +141,7 @@ func TestSecretMotion(t *testing.T) {
 	wantText(t, c.ana.get(at), "Voting closed", "5 of 5 have voted", "needs 1 more of these trustees")
 	c.lacks(c.ana.get(at), "Close voting", "Change vote")
 	wantText(t, c.ana.get("/"), "The count of")
+	wantListedUnder("closed")
 	wantText(t, c.ana.postExpecting(ballot, http.StatusConflict, "do", "vote", "option", "no"), "does not count")
 	c.street.Meet(c.houses...)
 	c.awaitResult(at)
